@@ -2,7 +2,7 @@
 import { readdir, readFile } from "node:fs/promises";
 
 /** Returns the proportional and resident memory of one process. */
-export async function readMemoryMb(pid: number): Promise<{ pss: number; rss: number }> {
+export async function readMemoryMb(pid: number | string): Promise<{ pss: number; rss: number }> {
   const text = await readFile(`/proc/${pid}/smaps_rollup`, "utf8");
   return { pss: parseKilobytes(text, "Pss") / 1024, rss: parseKilobytes(text, "Rss") / 1024 };
 }
@@ -32,7 +32,7 @@ export async function listCompilerThreads(pid: number): Promise<string[]> {
 }
 
 /** Returns the processor time of a process's children that have ended. */
-export function readChildrenCpuSeconds(pid = process.pid): Promise<number> {
+export function readChildrenCpuSeconds(pid: number | string = process.pid): Promise<number> {
   return readTimes(pid, 13);
 }
 

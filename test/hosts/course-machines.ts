@@ -44,11 +44,7 @@ find jdk8 -printf '%p %s %T@\\n' | sort | cksum; find zookeeper; pgrep -f 'ZooKe
 export async function startCourseMachines(java: boolean): Promise<CourseMachines> {
   await using stack = new AsyncDisposableStack();
   const lab = stack.use(await startNamedHosts({ system: "centos7" }));
-  const prefix = prepareHome(lab.localHome);
-  const buildLogin = (host: string, argv: readonly string[], flag = "-T") => {
-    const command = ["bash", "-lc", 'LANG=en_US.UTF-8 exec "$@"', "bash", ...argv].map(quoteShellArg).join(" ");
-    return [...prefix, "ssh", "-F", "none", "-q", flag, `${hostUser.name}@${host}`, command];
-  };
+  const buildLogin = prepareLogin(lab);
   const runScript = (host: string, script: string) =>
     waitForOutput(startProcess("env", buildLogin(host, ["sh", "-ec", script, "sh", lab.shared])), timeouts.job);
   await shareFiles(lab);
@@ -69,6 +65,15 @@ export async function startCourseMachines(java: boolean): Promise<CourseMachines
     openTerminal: (...args) => new TestTerminal(buildLogin("node1", ["storm-lab", ...args], "-tt"), {}, terminalSize),
     assertUntouched: async () => assert.deepEqual(await describeOwnSoftware(), ownSoftwareBefore),
     [Symbol.asyncDispose]: () => owned.disposeAsync(),
+  };
+}
+
+/** Returns a function that builds the command which runs `argv` in the student's login shell. `flag` is for ssh. */
+export function prepareLogin({ localHome }: SshHosts) {
+  const prefix = prepareHome(localHome);
+  return (host: string, argv: readonly string[], flag = "-T"): string[] => {
+    const command = ["bash", "-lc", 'LANG=en_US.UTF-8 exec "$@"', "bash", ...argv].map(quoteShellArg).join(" ");
+    return [...prefix, "ssh", "-F", "none", "-q", flag, `${hostUser.name}@${host}`, command];
   };
 }
 

@@ -28,6 +28,8 @@ export interface SshHostMachine {
   readonly name: string;
   /** The current address. */
   readonly address: string;
+  /** A process of this machine that sees the running host's files. */
+  readonly pid: number | undefined;
   /** The host's key with its type, as in known_hosts. */
   readonly hostKey: string;
   /** The folder with the host's files on this machine: `home`, `root`, `tmp` … */
@@ -133,6 +135,9 @@ export async function startSshHosts(
         name: `node${number}`,
         get address() {
           return getAddress(number);
+        },
+        get pid() {
+          return machines.get(number)?.pid;
         },
         hostKey,
         disk: join(disk, "disk"),

@@ -1,0 +1,112 @@
+/** Types a student's first lesson inside node1. Each build gets the same commands, and hosts of its own. */
+import { copyFile, readFile, writeFile } from "node:fs/promises";
+import { basename, join } from "node:path";
+import { setTimeout as sleep } from "node:timers/promises";
+import { labTable } from "../../labs/lab-table.ts";
+import { must } from "../../src/platform/base/index.ts";
+import { findLab } from "../../src/teaching/lab-engine/index.ts";
+import { startNamedHosts } from "../../test/hosts/control-machine.ts";
+import { prepareLogin } from "../../test/hosts/course-machines.ts";
+import { listEdits } from "../../test/hosts/dashboard-student.ts";
+import { hostUser } from "../../test/hosts/ssh-hosts.ts";
+import { terminalSize } from "../../test/hosts/student-machine.ts";
+import { startProcess, timeouts, waitForOutput } from "../../test/kit/index.ts";
+import { type Edit, saveEdit } from "../../test/tui/student-edits.ts";
+import { TestTerminal } from "../../test/tui/terminal.ts";
+import type { Figures } from "../comparison.ts";
+import { sum } from "../kit.ts";
+import { HostMeter } from "./host-meter.ts";
+
+interface Student {
+  /** Her home folder, as a path on this machine. */
+  readonly home: string;
+  run(script: string): Promise<string>;
+  open(script: string): TestTerminal;
+}
+
+const folder = "lab-2-word-count";
+const submit = `cd ${folder}; storm-lab submit --replace . WordCountTopology`;
+const { steps } = must(findLab(labTable, "word-count").java, "the lab in Java");
+/** The edit for a step whose solution has none. */
+const smallEdit: Edit = ["src/main/java/org/example/SplitBolt.java", "public class", "public final class"];
+
+export async function measureLesson(bundle: string): Promise<Figures> {
+  await using lab = await startNamedHosts({ system: "centos7" });
+  const buildLogin = prepareLogin(lab);
+  const login = (script: string, flag?: string) => buildLogin("node1", ["sh", "-ec", `PATH=$PATH:~; ${script}`], flag);
+  const student: Student = {
+    home: join(must(lab.hosts[0], "node1").disk, "home", hostUser.name),
+    run: (script) => waitForOutput(startProcess("env", login(script)), timeouts.job),
+    open: (script) => new TestTerminal(login(`exec ${script}`, "-tt"), {}, terminalSize),
+  };
+  await copyFile(bundle, join(student.home, basename(bundle)));
+  for (const name of ["id_ed25519", "known_hosts"])
+    await writeFile(join(lab.shared, name), await readFile(join(lab.localHome, ".ssh", name)));
+  await student.run(`umask 077; cp ${lab.shared}/* .ssh`);
+  const meter = new HostMeter(lab.hosts);
+  const startMs = performance.now();
+  await meter.measure("import", () => student.run("tar xf *.tar* storm-lab; storm-lab bundle import *.tar*"));
+  await meter.measure("up", () => student.run("storm-lab init --yes --target ssh --hosts node1,node2,node3 --up"));
+  await doWordCount(student, meter);
+  const lesson = {
+    ...meter.cpuSeconds,
+    "all of these, processor s": sum(Object.values(meter.cpuSeconds)),
+    "all of these, s": (performance.now() - startMs) / 1000,
+  };
+  await leaveStepOpen(student, meter);
+  return { ...lesson, ...meter.cpuSeconds, ...meter.peaksMb };
+}
+
+/** Does lab 2. From its second step on, the lab is open in a second terminal, and checks by itself. */
+async function doWordCount({ home, run, open }: Student, meter: HostMeter): Promise<void> {
+  const solve = async (id: string, command: string): Promise<void> => {
+    const edits =
+      id === "count"
+        ? [smallEdit]
+        : listEdits(
+            must(
+              steps.find((step) => step.id === id),
+              id,
+            ),
+          );
+    for (const edit of edits) await saveEdit(join(home, folder), edit);
+    await run(command);
+  };
+  await meter.measure("choosing Java", () =>
+    run(`storm-lab lab start 2 --in java --fetch-jdk --manual --folder ${folder}`),
+  );
+  await meter.measure("first local", () =>
+    solve("first", `cd ${folder}; storm-lab local . FirstTopology; storm-lab lab check; storm-lab lab next`),
+  );
+  await using screen = open("storm-lab lab start");
+  let edits = 0;
+  let index = 0;
+  /** Advances to the step, and solves it. */
+  const reach = async (id: string, command: string): Promise<void> => {
+    const step = must(steps[++index], id);
+    const waitFor = (text: string) => screen.waitFor(new RegExp(`step ${index + 1} of [^]*${text}`), timeouts.job);
+    await waitFor("q quit");
+    if (step.kind === "predict") screen.type("2");
+    if (step.id === id) await solve(id, command);
+    await waitFor(step.check === undefined ? "Enter next" : "✓ done[^]*Enter next");
+    screen.type("\r");
+    if (step.id !== id) await reach(id, command);
+  };
+  await meter.measure("first submit", () => reach("missing", `${submit} /stormdata/wordcount.txt`));
+  for (const id of ["count", "once", "together", "acked"])
+    await meter.measure(`edit ${++edits}`, () => reach(id, submit));
+  await run("storm-lab kill wordcount2 -w 0");
+}
+
+/** Shows the step of lab 1 that waits for a killed worker in the dashboard. */
+async function leaveStepOpen({ run, open }: Student, meter: HostMeter): Promise<void> {
+  const pass = "until storm-lab lab check; do sleep 2; done; storm-lab lab next";
+  await run(`storm-lab lab start 1 --manual; ${pass}; storm-lab submit lab-1-five-minutes/topology.ts; ${pass}`);
+  await run("storm-lab lab predict 2; storm-lab lab next");
+  await using screen = open("storm-lab dashboard");
+  await screen.waitFor(/five-minutes/);
+  screen.type("7");
+  await screen.waitFor(/fault kill/);
+  await sleep(10_000);
+  await meter.measure("an open lab step for 30 s", () => sleep(30_000));
+}
