@@ -407,7 +407,7 @@ class FaultJudge {
 
   #findDropped(last: string): DroppedTuple | null {
     const { reference, isTransactional } = this.#baseline;
-    const dropped = isTransactional ? null : findDroppedTuple(this.#run, last);
+    const dropped = isTransactional ? null : findDroppedTuple(reference, this.#run, last);
     // A replay with a new id and new values cannot be told from a new message.
     const hasMoreMessages = getTrace(this.#run).messages.length > getTrace(reference).messages.length;
     return dropped?.cause === "no-replay" && hasMoreMessages && this.#run.get(dropped.component).died.size === 0

@@ -24,13 +24,14 @@ export interface DroppedTuple extends Evidence {
 const repeatsMin = 3;
 
 /** Finds a dropped tuple upstream of `last`, preferring one that descends from a spout message. */
-export function findDroppedTuple(run: RunSummary, last: string): DroppedTuple | null {
+export function findDroppedTuple(reference: RunSummary, run: RunSummary, last: string): DroppedTuple | null {
   const trace = getTrace(run);
   const upstream = listUpstream(run.nodes, last);
   const unreached = trace.emits.filter((emit) => upstream.some((id) => emit.unreached.includes(id)));
   // An untracked tuple needs no ack, except in a windowed bolt, which acks each tuple when it expires.
-  const isFinished = ({ component, event, hasReturned, isSettled }: Execution) =>
-    hasReturned && (isSettled || (!event.isTracked && !isWindowed(run.nodes, component)));
+  const isFinished = ({ component, event, hasReturned, ackedAt, isSettled }: Execution) =>
+    (hasReturned || (ackedAt !== null && acksLast(reference, component))) &&
+    (isSettled || (!event.isTracked && !isWindowed(run.nodes, component)));
   const unfinished = trace.executions.filter(
     (each) => upstream.includes(each.component) && each.diedAt !== null && !isFinished(each),
   );
@@ -146,6 +147,15 @@ export function findChangedReplay({ stableColumns }: Baseline, run: RunSummary):
 export function compareEmits({ reference, stableColumns }: Baseline, run: RunSummary, id: string): Difference[] {
   const count = (each: RunSummary) => countItems(keepColumns(each.get(id).emitted, stableColumns.get(id) ?? []));
   return compareEntries(count(reference), count(run));
+}
+
+/**
+ * Returns true if `execute` does nothing after its ack. A kill before its return then loses nothing. That happens by
+ * chance in Java, where a kill that is planned for one task interrupts the other threads anywhere.
+ */
+function acksLast(reference: RunSummary, component: string): boolean {
+  const own = getTrace(reference).executions.filter((each) => each.component === component);
+  return own.every(({ steps, ackedAt }) => ackedAt === null || steps.at(-1) === ackedAt);
 }
 
 /**

@@ -128,13 +128,25 @@ describe("a replay", () => {
 });
 
 describe("a lost tuple", () => {
-  const findCause = (...events: TaskEvent[]) => findDroppedTuple(summarize(...events), "bolt")?.cause;
+  const findCause = (...events: TaskEvent[]) => findDroppedTuple(summarize(), summarize(...events), "bolt")?.cause;
+
+  it("is not dropped by a kill between its ack and the return, unless work follows the ack", () => {
+    const [begin, write, end] = execute(0, "tea", "write", "counts.db") as [TaskEvent, TaskEvent, TaskEvent];
+    const ack: TaskEvent = { task: bolt, kind: "ack", input: 0 };
+    const killAfter = (done: TaskEvent[], rest: TaskEvent[]) => {
+      const run = (last: TaskEvent[]) => summarize(emit("tea", "a"), begin, done, last);
+      return findDroppedTuple(run(rest), run([{ task: bolt, kind: "death" }]), "bolt")?.cause;
+    };
+    assert.equal(killAfter([write, ack], [end]), undefined);
+    assert.equal(killAfter([ack], [write, end]), "early-ack");
+  });
 
   it("is dropped unless its message is replayed", () => {
     assert.equal(findCause(emit("tea", null), lose("tea")), "no-message-id");
     assert.equal(findCause(emit("tea", "a"), lose("tea"), fail("a")), "no-replay");
     assert.equal(
       findDroppedTuple(
+        summarize(),
         summarize(emit("tea", "a"), lose("tea"), fail("a"), emit("tea", "a"), execute(0, "tea", "print", "")),
         "bolt",
       ),
