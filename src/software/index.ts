@@ -110,7 +110,6 @@ export { getJdk } from "./jdk/get-jdk.ts";
 export { getUserJdksFolder, installJdk, unpackJdkScript } from "./jdk/install-jdk.ts";
 export { chooseJdkArchive, getJdksFolder, listJdkArchives } from "./jdk/jdk-archive.ts";
 export { computeChecksum, readFrom, writeChunks } from "./local-file.ts";
-export { labRunVariable, listLocalRuns, recordLocalRun } from "./local-runs.ts";
 export { runTool, type ToolRun } from "./tool.ts";
 export { isSafePath, unpackTar } from "./unpack-tar.ts";
 export { openZipFile } from "./zip-file.ts";

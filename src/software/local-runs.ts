@@ -1,5 +1,5 @@
 /**
- * Records the user's running local Java topologies as files in storm-lab's home, so that a lab's check does not start
+ * Records the user's running local topologies as files in storm-lab's home, so that a lab's check does not start
  * another at the same time.
  */
 import { FsError, listFolderIfExists, type Runtime, readTextIfExists, replaceFile } from "../runtime/index.ts";

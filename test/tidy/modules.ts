@@ -72,6 +72,7 @@ export const modules: readonly Module[] = [
     mayImport: ["base", "runtime", "i18n"],
     entryPoints: [
       "index.ts", "apache/given-options.ts", "apache/log-files.ts", "conda/index.ts", "conda/package-archive.ts", "executable-format.ts",
+      "lab-folders.ts", "local-runs.ts",
     ],
   },
   {

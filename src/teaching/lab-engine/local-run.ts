@@ -1,10 +1,11 @@
-/** Checks the student's program by running it with `storm-lab local`, as the student does. */
+/** Checks the student's program by the output of `storm-lab local`. */
 import { stripVTControlCharacters } from "node:util";
 import { exitCodes, verbatim } from "../../platform/base/index.ts";
 import { toSlashes } from "../../platform/base/paths.ts";
 import type { Text } from "../../platform/i18n/index.ts";
 import { getLabHome, stretchTimeout, waitFor, withTimeout } from "../../runtime/index.ts";
-import { labRunVariable, listLocalRuns } from "../../software/index.ts";
+import { digestLabFiles, readRunOutput, runLinesMax } from "../../software/lab-folders.ts";
+import { labRunVariable, listLocalRuns } from "../../software/local-runs.ts";
 import type { Check, Evidence, FolderCheckContext } from "./lab.ts";
 import { findLastEditMs } from "./lab-files.ts";
 
@@ -13,7 +14,6 @@ const timeoutMs = { first: 120_000, max: 960_000 } as const;
 /** The time that `local` gets to stop its JVM after Ctrl-C. */
 const stopMs = 30_000;
 const pollMs = 500;
-const linesMax = 1000;
 
 /** Why a run gives no verdict. */
 const interruptions = {
@@ -32,8 +32,8 @@ const interruptions = {
   },
   edited: { en: "a file was saved during the run", zh: "运行期间有文件被保存了" },
   ownRun: {
-    en: "your own storm-lab local or check is still running. The lab's check runs when it has ended",
-    zh: "你自己的 storm-lab local 或 check 还在运行。等它结束后再检查",
+    en: "your own storm-lab local or check is still running. The verdict follows when it has ended",
+    zh: "你自己的 storm-lab local 或 check 还在运行。等它结束后给出结果",
   },
 } as const satisfies Record<string, Text>;
 
@@ -43,9 +43,9 @@ interface Run {
 }
 
 /**
- * Returns a check that runs `storm-lab local` with `args`, and passes its output to `judge`. The verdict is cached
- * until the next edit; an unfinished run is retried. The check pauses while the student is running Java from the lab's
- * folder.
+ * Returns a check that passes the output of `storm-lab local` with `args` to `judge`. It takes the student's own last
+ * run if that had the same arguments and files, and otherwise runs the program itself. The verdict is cached until a
+ * file changes; an unfinished run is retried. The check starts no run while the student has one in the lab's folder.
  */
 export function createLocalCheck(
   args: readonly string[],
@@ -53,22 +53,34 @@ export function createLocalCheck(
   judge: (lines: readonly string[]) => Pick<Evidence, "met" | "seen">,
 ): Check<FolderCheckContext> {
   const where = `storm-lab local ${args.join(" ")}`;
-  let last: { readonly folder: string; readonly editMs: number; readonly evidence: Evidence } | null = null;
+  const toEvidence = (printed: readonly string[]): Evidence => {
+    const lines = printed.map((line) => stripVTControlCharacters(line));
+    const runs = [{ name: where, components: [], output: verbatim(lines.join("\n")) }];
+    return { ...judge(lines), expected, where, runs };
+  };
+  const toUnfinished = (seen: Text): Evidence => ({ met: false, isUnfinished: true, expected, seen, where });
+  let last: { readonly folder: string; readonly digest: string; readonly evidence: Evidence } | null = null;
   let limitMs: number = timeoutMs.first;
   return async (context) => {
     const { runtime, folder } = context;
+    // Ask this first: a run that has ended by now has also saved its output.
+    const isBusy = await isStudentRunning(context);
     const editMs = await findLastEditMs(runtime, folder);
-    if (last?.folder === folder && last.editMs === editMs) return last.evidence;
+    const digest = await digestLabFiles(runtime.fs, folder);
+    const own = await readRunOutput(runtime.fs, getLabHome(), { folder, args, digest });
+    if (own !== null) return toEvidence(own);
+    if (last?.folder === folder && last.digest === digest) return last.evidence;
+    if (isBusy) return toUnfinished(interruptions.ownRun);
     const { lines, ending } = await run(context, args, editMs, limitMs);
-    const runs = [{ name: where, components: [], output: verbatim(stripVTControlCharacters(lines.join("\n"))) }];
-    const evidence = { ...judge(lines), expected, where, runs };
+    const evidence = toEvidence(lines);
     if (ending === "finished" || (ending === "gaveUp" && evidence.met)) {
-      last = { folder, editMs, evidence };
+      // Take a new digest, or a program that writes a file would run again and again.
+      const after = await digestLabFiles(runtime.fs, folder);
+      if (editMs === (await findLastEditMs(runtime, folder))) last = { folder, digest: after, evidence };
       return evidence;
     }
     if (ending === "late") limitMs = Math.min(2 * limitMs, timeoutMs.max);
-    const seen = interruptions[ending];
-    return { met: false, isUnfinished: true, expected, seen, where };
+    return toUnfinished(interruptions[ending]);
   };
 }
 
@@ -81,7 +93,6 @@ async function run(
   const { runtime, folder } = context;
   const { processes, timers } = runtime;
   const lines: string[] = [];
-  if (await isStudentRunning(context)) return { lines, ending: "ownRun" };
   const child = await processes.spawn({
     program: "storm-lab",
     args: ["local", ...args],
@@ -90,7 +101,7 @@ async function run(
     output: "pipe",
   });
   child.onOutput((_stream, line) => {
-    if (lines.length < linesMax) lines.push(line);
+    if (lines.length < runLinesMax) lines.push(line);
   });
   const exit = new AbortController();
   const exited = child.exited.then(() => exit.abort());

@@ -5,6 +5,7 @@ import { pluralize, type StormLabError, suggest } from "../../platform/base/inde
 import { resolve } from "../../platform/base/paths.ts";
 import type { Runtime } from "../../runtime/index.ts";
 import { requireProgram } from "../../software/index.ts";
+import { registerLabFolder } from "../../software/lab-folders.ts";
 import { labNeedsError } from "./errors.ts";
 import type { ClusterLab, Lab } from "./lab.ts";
 import type { LabCluster } from "./lab-cluster.ts";
@@ -58,6 +59,7 @@ export async function startLab(
     await installFiles(runtime, starter, folder);
     await installTypes(runtime, root, starter, folder);
   }
+  await registerLabFolder(runtime.fs, context.home, folder);
   if (session.isFinished || (!resumed && session.progress !== null)) await session.resetLab();
   await session.start({ folder, cluster, contentHash: await hashLabContent(runtime, root, lab), portOffset, isChosen });
   return { resumed };

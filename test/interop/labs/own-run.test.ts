@@ -40,4 +40,9 @@ it("a lab checks only after the student's own Java run or check has ended", { sk
     await own.exit(timeouts.command);
   }
   assert.match(await lab.run(["lab", "check"]), /HELLO STORM/);
+  await using own = lab.startIn(folder, ["local", ".", "FirstTopology", "--lang", "zh"]);
+  await own.assertExit(exitCodes.done, timeouts.cluster);
+  // The check's own run would have printed English.
+  const { runs } = JSON.parse(await lab.run(["lab", "check", "-o", "json"]));
+  assert.match(runs[0].output.en, /got: HELLO STORM.*\p{Script=Han}/su);
 });

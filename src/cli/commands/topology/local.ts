@@ -79,6 +79,7 @@ export const localCommand = defineCommand({
     const settings = readProgramSettings(input, file, isJava);
     const { request } = settings;
     const { until, debugger: opensDebugger } = input.options;
+    const { withLabRecord } = await import("./local/lab-record.ts");
     if (isJava) {
       const { runLocalJar } = await import("./local/local-jar.ts");
       const { askForProgram } = await import("./java-build.ts");
@@ -88,14 +89,16 @@ export const localCommand = defineCommand({
         argv: input.rest,
         options: [...listSettingWords(settings), ...(opensDebugger ? [debuggerOption.flags] : [])],
       });
-      return await runLocalJar(context, { ...settings, file: path, args: argv, until, opensDebugger });
+      const program = { ...settings, file: path, args: argv, until, opensDebugger };
+      return await withLabRecord(context, program, (args) => runLocalJar(context, args));
     }
     await using _services =
       request.services.length === 0
         ? null
         : await (await import("../shared/run-services.ts")).startRunServices(context, request);
     const { runLocal } = await import("./local/run-local.ts");
-    await runLocal(context, { ...settings, file, args: input.rest, until, opensDebugger });
+    const program = { ...settings, file, args: input.rest, until, opensDebugger };
+    await withLabRecord(context, program, (args) => runLocal(context, args));
     return undefined;
   },
 });

@@ -3,7 +3,7 @@ import { readdir, writeFile } from "node:fs/promises";
 import { describe, it } from "node:test";
 import { exitCodes } from "../../../../src/platform/base/index.ts";
 import { createRealRuntime, type Runtime } from "../../../../src/runtime/index.ts";
-import { recordLocalRun } from "../../../../src/software/index.ts";
+import { recordLocalRun } from "../../../../src/software/local-runs.ts";
 import { createLocalCheck } from "../../../../src/teaching/lab-engine/index.ts";
 import { createTemporaryDirectory } from "../../../kit/index.ts";
 

@@ -1,7 +1,7 @@
 /** Runs `storm-lab check` for a jar, a Java source file or a folder. */
 
 import { getLabHome } from "../../../../runtime/index.ts";
-import { recordLocalRun } from "../../../../software/index.ts";
+import { recordLocalRun } from "../../../../software/local-runs.ts";
 import type { CheckReport, FileCheckContext } from "../../../../teaching/topology-check/index.ts";
 import { checkJar } from "../../../../teaching/topology-check/java/index.ts";
 import type { CheckOptions } from "../../../../teaching/topology-check/published.ts";

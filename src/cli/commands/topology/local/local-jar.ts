@@ -5,7 +5,7 @@ import { TraceFilter } from "../../../../java/index.ts";
 import { escapeControls, exitCodes } from "../../../../platform/base/index.ts";
 import { relative } from "../../../../platform/base/paths.ts";
 import { getLabHome } from "../../../../runtime/index.ts";
-import { labRunVariable, recordLocalRun } from "../../../../software/index.ts";
+import { labRunVariable, recordLocalRun } from "../../../../software/local-runs.ts";
 import { parseOverrides } from "../../../../storm/conf/index.ts";
 import {
   debugLimit,
@@ -60,12 +60,14 @@ export async function runLocalJar(
   localArgs: LocalArgs,
   given: LocalStandby | null = null,
 ): Promise<number> {
-  const { file: path, args: argv, overrides } = localArgs;
+  const { file: path, args: argv, overrides, transcript } = localArgs;
   requireSlots(localArgs);
   const conf = parseOverrides(overrides);
   const runtime = context.openRuntime({ name: "local", level: "error", keepsFilesPrivate: true });
   const isRunByLab = process.env[labRunVariable] !== undefined;
-  await using _record = isRunByLab ? null : await recordLocalRun(runtime, getLabHome(), path);
+  // A run with a transcript is already recorded.
+  await using _record =
+    isRunByLab || transcript !== undefined ? null : await recordLocalRun(runtime, getLabHome(), path);
   await using standby = given ?? (path.endsWith(".jar") ? null : await startStandby(context, localArgs));
   await using services = new ProgramServices(context, localArgs);
   let program: JavaProgram | null = null;
@@ -96,6 +98,7 @@ export async function runLocalJar(
         onOutput: (stream, line) => (stream === "stderr" ? traces?.add(line) : screen.printed(stream, line)),
         onEnding: ({ isComplete, isTimeLimit = false, reason }) => {
           hasGivenUp ||= isTimeLimit;
+          if (isTimeLimit && transcript !== undefined) transcript.isConclusive = false;
           screen.printNote(`${isComplete ? "" : "! "}${reason[screen.t.language]}`);
         },
         onWarning: (text) => {

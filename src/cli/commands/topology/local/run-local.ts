@@ -33,7 +33,7 @@ import { waitForNodeDebugger } from "./local-debugger.ts";
 import { warnOfLoss } from "./losses.ts";
 import { toNamedRun } from "./named-run.ts";
 import { renderProgress, renderWatermarks } from "./report-text.ts";
-import { endRun, Screen } from "./screen.ts";
+import { endRun, Screen, type Transcript } from "./screen.ts";
 import { UserCodeGuard } from "./user-code-guard.ts";
 import { printStayEvent } from "./waiting.ts";
 
@@ -50,6 +50,8 @@ export interface LocalArgs extends ProgramSettings {
   readonly until?: Until | undefined;
   /** True means that the run first waits for a debugger. Default: false. */
   readonly opensDebugger?: boolean;
+  /** Gets a copy of the output. Default: none. */
+  readonly transcript?: Transcript;
 }
 
 /** Starts the run, or returns null if it has already ended. Calling `onBusy` suppresses the slow-start notice. */
@@ -76,13 +78,13 @@ export async function runLocal(context: CommandContext, localArgs: LocalArgs, lo
     name: "local",
     ...(!localArgs.isJava && countWorkers(localArgs) > 1 ? { links: createZeromqLinks() } : {}),
   });
-  const screen = new Screen(context, runtime.timers);
+  const screen = new Screen(context, runtime.timers, localArgs.transcript);
   if (load === undefined && localArgs.opensDebugger)
     await waitForNodeDebugger(runtime, screen, countWorkers(localArgs));
   const userCodeGuard = new UserCodeGuard<LocalRun>(context, () => screen.restore());
   const { globals, stdout } = context;
   // Capture output only for a topology file, because other programs run in a separate process.
-  if (load === undefined && (globals.output !== "text" || stdout.interactive))
+  if (load === undefined && (globals.output !== "text" || stdout.interactive || localArgs.transcript !== undefined))
     userCodeGuard.releasePrints = captureOutput(process, screen.printed);
   if (load === undefined) watchLocalRun(context, screen, runtime.timers, () => userCodeGuard.run?.conf);
   const slowAfterMs = load === undefined ? slowMs : slowJavaMs;
@@ -185,7 +187,10 @@ async function runToItsEnd(context: CommandContext, runContext: LocalRunContext)
       const last = renderSummary(localArgs, seconds, interrupted.aborted, screen.t);
       // Show the watermarks only if windows may still be open: after Ctrl-C, or for a Java program.
       const watermarks = interrupted.aborted || localArgs.isJava ? renderWatermarks(report.components, screen.t) : [];
-      endRun(context, { live: screen.live, flow: run.flow }, report, seconds, [...watermarks, ...last]);
+      endRun(context, { live: screen.live, flow: run.flow, transcript: localArgs.transcript }, report, seconds, [
+        ...watermarks,
+        ...last,
+      ]);
       for (const [component, { counters }] of Object.entries(report.components))
         for (const kind of lossKinds) warnOfLoss(context, { kind, component, count: counters[kind] ?? 0 });
     }

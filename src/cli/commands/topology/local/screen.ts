@@ -14,16 +14,26 @@ import { countHandled, renderComponentTable, renderMetrics, renderResults } from
 /** The maximum number of times that the same error is printed. */
 const sameErrorMax = 3;
 
+/** Collects the output of a run as it would appear without a terminal. */
+export interface Transcript {
+  /** False if the run's end says nothing about the program, as after a time limit. */
+  isConclusive: boolean;
+  /** Adds one or more lines, without the last line break. */
+  add(text: string): void;
+}
+
 export class Screen {
   readonly #context: CommandContext;
   readonly #timers: Timers;
+  readonly #transcript: Transcript | undefined;
   readonly #seen = new Map<string, number>();
   readonly t: CommandTranslator;
   live: LiveTable | null = null;
   /** True once the run is waiting for the user to send records. */
   isWaiting = false;
 
-  constructor(context: CommandContext, timers: Timers) {
+  constructor(context: CommandContext, timers: Timers, transcript?: Transcript) {
+    this.#transcript = transcript;
     this.#context = context;
     this.#timers = timers;
     this.t = getCommandTranslator(context);
@@ -42,6 +52,7 @@ export class Screen {
   /** Prints one of storm-lab's own messages. */
   printNote(line: string): void {
     const { globals, stdout, stderr } = this.#context;
+    this.#transcript?.add(line);
     if (this.live !== null) this.live.print(`${line}\n`);
     else (globals.output === "text" ? stdout : stderr).write(`${line}\n`);
   }
@@ -49,6 +60,7 @@ export class Screen {
   /** Prints a line of output from user code. The line is altered only if it goes to a terminal. */
   printed = (stream: "stdout" | "stderr", line: string): void => {
     const { globals, stdout, stderr } = this.#context;
+    this.#transcript?.add(line);
     const to = stream === "stdout" && globals.output === "text" ? stdout : stderr;
     if (this.live !== null) this.live.print(`${renderPrintedLine(line)}\n`);
     else to.write(`${to.interactive ? renderPrintedLine(line) : line}\n`);
@@ -63,6 +75,7 @@ export class Screen {
     this.#seen.set(key, count);
     if (count > (isStall ? 1 : sameErrorMax)) return;
     const text = renderError(error, globals, stderr);
+    this.#transcript?.add(text.trimEnd());
     if (this.live !== null) this.live.print(text);
     else stderr.write(text);
   }
@@ -81,10 +94,16 @@ function renderPrintedLine(line: string): string {
   return sanitizeOutputLine(line.split("\r").findLast((part) => part !== "") ?? "");
 }
 
+interface RunDisplay {
+  readonly live: LiveTable | null;
+  readonly flow: readonly string[];
+  readonly transcript?: Transcript | undefined;
+}
+
 /** Prints the final table, the results, the metrics and `lastLines`, or a single object for JSON output. */
 export function endRun(
   context: CommandContext,
-  { live, flow }: { readonly live: LiveTable | null; readonly flow: readonly string[] },
+  { live, flow, transcript }: RunDisplay,
   report: TopologyReport,
   seconds: number,
   lastLines: readonly string[],
@@ -95,15 +114,15 @@ export function endRun(
     return;
   }
   const t = getCommandTranslator(context);
-  let lines = [...renderMetrics(components, flow, t), ...lastLines];
+  const lines = [...renderMetrics(components, flow, t), ...lastLines];
   const getRate = (id: string) => countHandled(components[id]) / Math.max(0.001, seconds);
-  if (live !== null) live.end(report, seconds);
-  else
-    lines = [
-      ...renderComponentTable(components, flow, getRate, context.stdout.columns, t),
-      "",
-      ...renderResults(report, t),
-      ...lines,
-    ];
-  context.stdout.write(`${lines.join("\n")}\n`);
+  const plain = [
+    ...renderComponentTable(components, flow, getRate, context.stdout.columns, t),
+    "",
+    ...renderResults(report, t),
+    ...lines,
+  ];
+  transcript?.add(plain.join("\n"));
+  live?.end(report, seconds);
+  context.stdout.write(`${(live === null ? plain : lines).join("\n")}\n`);
 }

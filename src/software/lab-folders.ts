@@ -1,0 +1,91 @@
+/**
+ * Lets `local` and `submit` leave facts for a lab's checks without loading the labs. Each lab folder has a folder of
+ * records in storm-lab's home; a program anywhere else is not recorded.
+ */
+import { createHash } from "node:crypto";
+import { isBackupFolder } from "../platform/base/index.ts";
+import { toSlashes } from "../platform/base/paths.ts";
+import {
+  type FileSystem,
+  listFiles,
+  listFolderIfExists,
+  type Runtime,
+  readBytesIfExists,
+  readTextIfExists,
+  replaceFile,
+} from "../runtime/index.ts";
+
+/** Identifies a run of `storm-lab local` in a lab's folder. */
+export interface RunKey {
+  readonly folder: string;
+  /** The arguments after `local`. */
+  readonly args: readonly string[];
+  /** The result of `digestLabFiles`. */
+  readonly digest: string;
+}
+
+/** A check reads at most this many lines of a run. */
+export const runLinesMax = 1000;
+
+/** Folders that storm-lab, npm and IDEs write. */
+const generatedFolders = ["report", "solution", "node_modules", "target", "out"];
+/** Hidden files, and the backups of editors. */
+const ignoredPath = /(^|\/)[.#]|~$/;
+/** A larger file counts by its size and time, because checks compute a digest every few seconds. */
+const readBytesMax = 1_000_000;
+
+export async function registerLabFolder(fs: FileSystem, home: string, folder: string): Promise<void> {
+  await fs.makeDirectory(await locateRecords(fs, home, folder));
+}
+
+export async function isLabFolder(fs: FileSystem, home: string, folder: string): Promise<boolean> {
+  return (await fs.stat(await locateRecords(fs, home, folder))) !== null;
+}
+
+/** Returns a digest of the names and contents of the student's files: code and input. */
+export async function digestLabFiles(fs: FileSystem, folder: string): Promise<string> {
+  const hash = createHash("sha256");
+  for (const path of await listLabFiles(fs, folder)) {
+    const { size = 0, modifiedMs = 0 } = (await fs.stat(`${folder}/${path}`)) ?? {};
+    const content = size > readBytesMax ? `${modifiedMs}` : await readBytesIfExists(fs, `${folder}/${path}`);
+    hash.update(`${path}\0${size}\0`).update(content ?? "");
+  }
+  return hash.digest("hex");
+}
+
+/** Saves what a finished run has printed, in place of the folder's previous run. The folder must be registered. */
+export async function saveRunOutput(
+  { fs, processes }: Runtime,
+  home: string,
+  key: RunKey,
+  lines: readonly string[],
+): Promise<void> {
+  const bytes = Buffer.from([formatKey(key), ...lines].join("\n"));
+  await replaceFile(fs, `${await locateRecords(fs, home, key.folder)}/last-run`, bytes, `.${processes.pid}`);
+}
+
+/** Returns the lines of the folder's last run, or null unless it had exactly these arguments and files. */
+export async function readRunOutput(fs: FileSystem, home: string, key: RunKey): Promise<string[] | null> {
+  const text = await readTextIfExists(fs, `${await locateRecords(fs, home, key.folder)}/last-run`);
+  const [first, ...lines] = (text ?? "").split("\n");
+  return first === formatKey(key) ? lines : null;
+}
+
+function formatKey({ args, digest }: RunKey): string {
+  return JSON.stringify([digest, ...args]);
+}
+
+async function listLabFiles(fs: FileSystem, folder: string): Promise<string[]> {
+  const paths: string[] = [];
+  for (const name of await listFolderIfExists(fs, folder)) {
+    if (ignoredPath.test(name) || generatedFolders.includes(name) || isBackupFolder(name)) continue;
+    if ((await fs.stat(`${folder}/${name}`))?.kind === "file") paths.push(name);
+    else for (const below of await listFiles(fs, `${folder}/${name}`)) paths.push(`${name}/${below}`);
+  }
+  return paths.filter((path) => !ignoredPath.test(path)).sort();
+}
+
+async function locateRecords(fs: FileSystem, home: string, folder: string): Promise<string> {
+  const real = toSlashes((await fs.realPath(folder)) ?? folder);
+  return `${home}/lab-folders/${createHash("sha256").update(real).digest("hex").slice(0, 16)}`;
+}

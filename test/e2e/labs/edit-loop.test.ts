@@ -1,0 +1,36 @@
+/** Tests the way from a student's save to the lab's verdict. */
+import assert from "node:assert/strict";
+import { appendFile, readFile } from "node:fs/promises";
+import { it } from "node:test";
+import { exitCodes } from "../../../src/platform/base/index.ts";
+import { timeouts } from "../../kit/index.ts";
+import { createClusterHome } from "../cluster-processes.ts";
+
+it("a check judges the student's own run, but only for the same code, arguments and input", async () => {
+  await using lab = await createClusterHome();
+  await lab.up("--zookeeper", "1");
+  const folder = lab.directory.join("work");
+  await lab.run(["lab", "start", "2", "--folder", folder]);
+  const program = `${folder}/first-topology.ts`;
+  await appendFile(program, 'console.log("got: process " + process.pid);\n');
+  const runLocal = async (exitCode: number, ...args: string[]) => {
+    await using own = lab.startIn(folder, ["local", "./first-topology.ts", ...args]);
+    await own.assertExit(exitCode, timeouts.command);
+    return /process \d+/.exec(own.stdout)?.[0];
+  };
+  const findJudged = async () => {
+    await using check = lab.start(["lab", "check"]);
+    await check.assertExit(exitCodes.labNotMet, timeouts.command);
+    return /process \d+/.exec(check.stdout)?.[0] ?? assert.fail(check.stdout);
+  };
+  assert.notEqual(await runLocal(0, "more"), await findJudged());
+  for (const file of [program, `${folder}/sample.txt`]) {
+    const own = await runLocal(0);
+    assert.equal(await findJudged(), own);
+    await appendFile(file, "\n");
+    assert.notEqual(await findJudged(), own);
+  }
+  await appendFile(program, 'throw new Error("no luck");\n');
+  assert.equal(await runLocal(exitCodes.usage), await findJudged());
+  assert.match(await readFile(`${folder}/report/steps/first.json`, "utf8"), /SL-TOPOLOGY-LOAD.*no luck/);
+});
