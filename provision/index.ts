@@ -93,11 +93,10 @@ export {
   saveCluster,
 } from "./operations/init.ts";
 export { withClusterLock } from "./operations/lock.ts";
-export { logSources } from "./operations/log-sources.ts";
 export { findOtherNimbus, otherClusterError, unnamedClusterError } from "./operations/other-cluster.ts";
 export { findNetworkProblems, probeNetwork } from "./operations/probe-network.ts";
 export { findResourceProblems } from "./operations/probe-resources.ts";
-export { type NamedEntry, readLogs } from "./operations/read-logs.ts";
+export { readLogs } from "./operations/read-logs.ts";
 export { readDeployedEngine } from "./operations/refuse-move.ts";
 export { fetchWorkerLosses } from "./operations/state-facts.ts";
 export {
@@ -112,7 +111,9 @@ export { describePlannedLoss, type Loss, needsConsent, requireConsent } from "./
 export { listKeptComponents } from "./plan/losses.ts";
 export { callAnyNimbus } from "./processes/call-nimbus.ts";
 export { readNetworkFaults } from "./processes/fault-file.ts";
+export { logSources } from "./processes/log-sources.ts";
 export { findOtherComputer } from "./processes/other-computer.ts";
+export type { NamedEntry } from "./processes/read-local-logs.ts";
 export { readWorkerResults } from "./processes/results.ts";
 export { findStaleListeners, type StaleListener } from "./processes/stale-listeners.ts";
 export { findStalePidFiles, removeStalePidFile } from "./processes/stale-pid-files.ts";

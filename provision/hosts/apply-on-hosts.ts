@@ -5,7 +5,7 @@
 import type { Text } from "../../src/platform/i18n/index.ts";
 import { type Action, describeAction, type HostPart, onHost, type PlanStep, trackPercent } from "../plan/actions.ts";
 import type { ProvisionContext } from "../site/provision-context.ts";
-import { callNode, getProgramPath } from "./call-node.ts";
+import { callNode, endNodeProcess, getProgramPath } from "./call-node.ts";
 import { openPartHost } from "./cluster-parts.ts";
 import { changeService } from "./host-service.ts";
 import { requireNodeProgram } from "./program.ts";
@@ -51,8 +51,10 @@ async function uploadPrograms(
     const text = onHost(part, describeAction(action));
     const host = await openPartHost(context, part);
     const options = { onProgress: steps.begin(text), signal };
-    if (action.kind === "install") await host.upload(program, getProgramPath(host), { mode: 0o755, ...options });
-    else await software?.install(host, action, options);
+    if (action.kind === "install") {
+      await endNodeProcess(host);
+      await host.upload(program, getProgramPath(host), { mode: 0o755, ...options });
+    } else await software?.install(host, action, options);
     steps.reportDone(text);
   }
 }
@@ -78,7 +80,7 @@ async function applyPart(
       await callNode(
         await openPartHost(context, part),
         { operation: what, layout: part.layout, plan },
-        { onStep, signal },
+        { onEvent: (event) => "step" in event && onStep(event.step), signal },
       );
     } else if (action.kind === "service") {
       const trouble = await changeService(await openPartHost(context, part), action);

@@ -1,19 +1,16 @@
-/** Calls `storm-lab node` on a host. */
+/**
+ * Sends requests to storm-lab on a host. All requests over one connection share a process, because starting one costs
+ * far more than a typical request.
+ */
 
-import { fromErrorData, readJson, type StormLabError, suggest, writeJson } from "../../src/platform/base/index.ts";
-import type { TopicRecord } from "../../src/services/servers.ts";
 import { executableFormat } from "../../src/software/index.ts";
 import type { ClusterLayout } from "../cluster/layout.ts";
-import type { PlanStep } from "../plan/actions.ts";
 import type { Host } from "../site/host.ts";
-import { hostProgramError } from "./errors.ts";
-import type { NodeLine, NodeRequest, NodeResponses } from "./node-messages.ts";
+import type { NodeRequest, NodeResponses } from "./node-messages.ts";
+import { type CallOptions, NodeProcess, NotBegunError } from "./node-process.ts";
+import { hostInterruptedError } from "./ssh/errors.ts";
 
-export interface CallOptions {
-  readonly onStep?: (step: PlanStep) => void;
-  readonly onRecord?: (record: TopicRecord) => void;
-  readonly signal?: AbortSignal | undefined;
-}
+const processes = new WeakMap<Host, NodeProcess>();
 
 /**
  * Sends a request to a node. Rejects with the remote error, with a connection error, or with SL-HOST-PROGRAM if the
@@ -22,28 +19,30 @@ export interface CallOptions {
 export async function callNode<R extends NodeRequest>(
   host: Host,
   request: R,
-  { onStep, onRecord, signal }: CallOptions = {},
+  options: CallOptions = {},
 ): Promise<NodeResponses[R["operation"]]> {
-  let last: NodeLine | null = null;
-  const { code, stderr } = await host.run(withProgram(host, request.layout, 'exec "$@" node'), {
-    input: writeJson(request),
-    env: buildHostEnv(host),
-    signal,
-    onLine: (text) => {
-      const line = readJson(text) as NodeLine;
-      if ("step" in line) onStep?.(line.step);
-      else if ("record" in line) onRecord?.(line.record);
-      else last = line;
-    },
-  });
-  const end = last as NodeLine | null;
-  if (end !== null && "error" in end) throw fromErrorData(end.error);
-  if (end !== null && "answer" in end) return end.answer as NodeResponses[R["operation"]];
-  throw noResponseError(host, code, stderr);
+  if (options.signal?.aborted === true) throw hostInterruptedError(host.name);
+  let process = processes.get(host);
+  if (process?.isOpen !== true) {
+    const argv = withProgram(host, request.layout, 'exec "$@" serve-node');
+    process = new NodeProcess(host, (run) => host.run(argv, { ...run, env: buildHostEnv(host) }));
+    processes.set(host, process);
+  }
+  try {
+    return (await process.call(request, options)) as NodeResponses[R["operation"]];
+  } catch (error) {
+    if (error instanceof NotBegunError) return callNode(host, request, options);
+    throw error;
+  }
+}
+
+/** Ends the process that serves this connection, if there is one. Call it when the program is replaced or removed. */
+export async function endNodeProcess(host: Host): Promise<void> {
+  await processes.get(host)?.kill();
 }
 
 /** Returns the environment that makes storm-lab on the host use `home` for all its files. */
-export function buildHostEnv({ home }: Pick<Host, "home">): Readonly<Record<string, string>> {
+function buildHostEnv({ home }: Pick<Host, "home">): Readonly<Record<string, string>> {
   return { STORM_LAB_HOME: home, XDG_CACHE_HOME: `${home}/cache` };
 }
 
@@ -83,20 +82,3 @@ export function buildProgramArgs(host: Pick<Host, "home">): string[] {
     getProgramPath(host),
   ];
 }
-
-export function noResponseError(host: Host, code: number | null, stderr: string): StormLabError {
-  const output = stderr.trim().split("\n").slice(0, linesShown).join(" · ");
-  return hostProgramError({
-    what: {
-      en: `storm-lab on ${host.name} (${host.address}) exited without a response (code ${code}): ${output || "it printed nothing"}`,
-      zh: `${host.name}（${host.address}）上的 storm-lab 没有应答就结束了（退出码 ${code}）：${output || "没有任何输出"}`,
-    },
-    why: {
-      en: "storm-lab is missing there, has another version, or cannot run on that machine",
-      zh: "那里没有这个程序、版本不同，或者它不能在那台机器上运行",
-    },
-    hint: suggest({ en: "{0}   installs the right version there", zh: "{0}   会在那里安装正确的版本" }, "storm-lab up"),
-  });
-}
-
-const linesShown = 3;

@@ -72,3 +72,7 @@ export async function saveFormerSpecs(
 function getFormerSpecsPath(context: ProvisionContext, name: string): string {
   return `${getClusterFolder(context, name)}/hosts.json`;
 }
+
+export function runsWorkers({ layout }: ClusterPart): boolean {
+  return layout.daemons.some(({ role }) => role === "supervisor");
+}

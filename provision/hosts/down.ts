@@ -11,7 +11,7 @@ import { planDown } from "../plan/make-plan.ts";
 import { getClusterFolder, type ProvisionContext } from "../site/provision-context.ts";
 import type { ApplyDownOptions } from "../site/site.ts";
 import { applyOnHosts, StepReporter } from "./apply-on-hosts.ts";
-import { callNode, hasProgram } from "./call-node.ts";
+import { callNode, endNodeProcess, hasProgram } from "./call-node.ts";
 import { findAbandonedParts, openPartHost } from "./cluster-parts.ts";
 import { hostLeftError } from "./errors.ts";
 import { planService } from "./host-service.ts";
@@ -97,6 +97,7 @@ export async function removePrograms(
       if (getTraits(part.spec).createsMachines) return;
       try {
         const host = await openPartHost(context, part);
+        await endNodeProcess(host);
         if (!keepData) await host.run(["sh", "-c", removeScript, "sh", part.spec.home, part.layout.folder]);
       } catch (error) {
         if (!isStormLabError(error)) throw error;

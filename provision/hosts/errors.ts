@@ -1,5 +1,6 @@
 /** The errors that several files of this folder throw. */
-import { defineError, exitCodes } from "../../src/platform/base/index.ts";
+import { defineError, exitCodes, type StormLabError, suggest } from "../../src/platform/base/index.ts";
+import type { Host } from "../site/host.ts";
 
 export const hostConnectionError = defineError({
   code: "SL-HOST-LOST",
@@ -34,3 +35,20 @@ export const hostProgramError = defineError({
   },
   exitCode: exitCodes.preflight,
 });
+
+export function noResponseError(host: Host, code: number | null, stderr: string): StormLabError {
+  const output = stderr.trim().split("\n").slice(0, linesShown).join(" · ");
+  return hostProgramError({
+    what: {
+      en: `storm-lab on ${host.name} (${host.address}) gave no response: ${output || `it exited with code ${code}`}`,
+      zh: `${host.name}（${host.address}）上的 storm-lab 没有给出应答：${output || `它以退出码 ${code} 结束了`}`,
+    },
+    why: {
+      en: "storm-lab is missing there, has another version, or cannot run on that machine",
+      zh: "那里没有这个程序、版本不同，或者它不能在那台机器上运行",
+    },
+    hint: suggest({ en: "{0}   installs the right version there", zh: "{0}   会在那里安装正确的版本" }, "storm-lab up"),
+  });
+}
+
+const linesShown = 3;

@@ -10,6 +10,7 @@ import type { ClusterLayout } from "../cluster/layout.ts";
 import { getHostName } from "../cluster/node-part.ts";
 import { getTraits } from "../cluster/target-traits.ts";
 import type { Host, Hosts, MissingMachine } from "../site/host.ts";
+import { endNodeProcess } from "./call-node.ts";
 import type { EngineAccess } from "./containers/engine.ts";
 import type { ConnectContext } from "./ssh/connection.ts";
 import type { SshEntry } from "./ssh/target.ts";
@@ -174,7 +175,7 @@ export class HostPool implements Hosts, AsyncDisposable {
     this.#hosts.clear();
     this.#loggedIn.clear();
     const hosts = all.flatMap((one) => (one.status === "fulfilled" ? [one.value] : []));
-    await Promise.all(hosts.map((host) => host[Symbol.asyncDispose]()));
+    await Promise.all(hosts.flatMap((host) => [endNodeProcess(host), host[Symbol.asyncDispose]()]));
   }
 }
 

@@ -1,5 +1,5 @@
 /**
- * Reaches the services of a cluster on hosts or in containers. `storm-lab node` on node1 makes each call, so this
+ * Reaches the services of a cluster on hosts or in containers. storm-lab on node1 makes each call, so this
  * machine needs no open port there, and no client of MariaDB.
  */
 import { PassThrough, pipeline, Readable } from "node:stream";
@@ -50,15 +50,15 @@ export function createHostServices({ hosts }: ProvisionContext, cluster: Cluster
       await callNode(
         await getHost(),
         { operation: "read", layout, ...options },
-        { signal, onRecord: (record) => onRecords([record]) },
+        { signal, onEvent: (event) => "record" in event && onRecords([event.record]) },
       );
     },
   };
 }
 
 /**
- * Combines the lines that arrive during a call into one batch for the next call, because each call starts a process on
- * node1.
+ * Combines the lines that arrive during a call into one batch for the next call, because each call connects to Kafka
+ * again.
  */
 async function* regroup(input: Lines): AsyncGenerator<readonly string[]> {
   const waiting = new PassThrough({ objectMode: true, highWaterMark: waitingGroupsMax });

@@ -14,12 +14,11 @@ import { type ClusterPart, getHostName, listClusterParts } from "../cluster/node
 import { getTraits } from "../cluster/target-traits.ts";
 import type { Plan } from "../plan/actions.ts";
 import { formatFaultFile, readNetworkFaults, writeFaults } from "../processes/fault-file.ts";
-import type { Host, RunOptions } from "../site/host.ts";
+import type { Host } from "../site/host.ts";
 import { getClusterFolder, type ProvisionContext } from "../site/provision-context.ts";
 import type {
   ApplyDownOptions,
   ApplyUpOptions,
-  HostsRunResult,
   NodeFiles,
   PlanUpOptions,
   PreparedUp,
@@ -28,8 +27,8 @@ import type {
   WorkerReport,
   WorkOptions,
 } from "../site/site.ts";
-import { buildHostEnv, callNode, getProgramPath, hasProgram } from "./call-node.ts";
-import { openPartHost, readFormerSpecs, saveFormerSpecs } from "./cluster-parts.ts";
+import { callNode, hasProgram } from "./call-node.ts";
+import { openPartHost, readFormerSpecs, runsWorkers, saveFormerSpecs } from "./cluster-parts.ts";
 import { applyDownOnHosts, planDownOnHosts } from "./down.ts";
 import { hostLeftError } from "./errors.ts";
 import { applyFirewallRules } from "./firewall.ts";
@@ -140,7 +139,7 @@ export class HostSite implements Site {
 
   readResults(topologyId: string): Promise<WorkerReport[]> {
     return this.#onParts(async (part) => {
-      if (!part.layout.daemons.some(({ role }) => role === "supervisor")) return [];
+      if (!runsWorkers(part)) return [];
       return callNode(await openPartHost(this.#context, part), {
         operation: "results",
         topologyId,
@@ -212,25 +211,6 @@ export class HostSite implements Site {
     const { code, stderr } = await host.run(buildShellCommand(host.home, line), { input, onLine, signal });
     onError(stderr);
     return code;
-  }
-
-  async runOnHosts(args: readonly string[], options: Pick<RunOptions, "onLine" | "signal">): Promise<HostsRunResult> {
-    const { spec } = this.#layout;
-    const lost: { host: string; error: unknown }[] = [];
-    const ended = await this.#onParts(async (part) => {
-      try {
-        const host = await openPartHost(this.#context, part);
-        const all = [getProgramPath(host), ...args, "--cluster", spec.name];
-        const result = await host.run(all, { ...options, env: buildHostEnv(host) });
-        return [{ ...result, host: getHostName(part) }];
-      } catch (error) {
-        lost.push({ host: getHostName(part), error });
-        return [];
-      }
-    });
-    const [first] = lost;
-    if (ended.length === 0 && first !== undefined) throw first.error;
-    return { ended, lost };
   }
 
   /** Sends each host the request for its own processes. Rejects with SL-HOST-LEFT if only some hosts succeed. */

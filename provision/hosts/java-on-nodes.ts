@@ -10,6 +10,7 @@ import { applyPlan } from "../processes/apply.ts";
 import type { ProvisionContext } from "../site/provision-context.ts";
 import type { ApplyUpOptions } from "../site/site.ts";
 import { applyOnHosts, StepReporter } from "./apply-on-hosts.ts";
+import { runsWorkers } from "./cluster-parts.ts";
 import { fetchInventory, planJdk } from "./packages-on-hosts.ts";
 import { SoftwarePacks } from "./software-on-hosts.ts";
 
@@ -38,10 +39,6 @@ export async function fetchJavaNodes(
       }
     });
   return (await Promise.all(asked)).flat();
-}
-
-export function runsWorkers({ layout }: ClusterPart): boolean {
-  return layout.daemons.some(({ role }) => role === "supervisor");
 }
 
 /** Plans a JDK for each node of `fetchJavaNodes` that lacks one, and changes nothing. */

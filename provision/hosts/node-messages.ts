@@ -1,10 +1,10 @@
 /**
- * The messages between the machine that controls a cluster and `storm-lab node` on each host. The request is JSON on
- * standard input. The response is JSON lines on standard output: finished steps or records, then a result or an error.
+ * The messages between the machine that controls a cluster and `storm-lab serve-node` on each host. They travel through
+ * the Runtime's typed channel, as JSON lines on the standard streams.
  */
 
-import type { ErrorData } from "../../src/platform/base/index.ts";
-import type { Signal } from "../../src/runtime/index.ts";
+import { readJson, writeJson } from "../../src/platform/base/index.ts";
+import { Channel, type Signal } from "../../src/runtime/index.ts";
 import type { ServiceCalls, TopicRecord } from "../../src/services/servers.ts";
 import type { DesiredFile } from "../../src/software/index.ts";
 import type { ProbeRequest, ProbeResponse } from "../../src/storm/topology/index.ts";
@@ -12,6 +12,7 @@ import type { ClusterSpec } from "../cluster/cluster-spec.ts";
 import type { ClusterLayout } from "../cluster/layout.ts";
 import type { Plan, PlanStep } from "../plan/actions.ts";
 import type { Observed } from "../plan/make-plan.ts";
+import type { LogSelection, NamedEntry } from "../processes/read-local-logs.ts";
 import type { ProcessRow, WorkerReport } from "../site/site.ts";
 
 /** A request to a node. `layout` is the node's part of the cluster or, for `verify`, the whole cluster. */
@@ -20,6 +21,7 @@ export type NodeRequest = { readonly layout: ClusterLayout } & (
   | { readonly operation: "up" | "down"; readonly plan: Plan }
   | { readonly operation: "verify"; readonly isUnchanged?: boolean }
   | { readonly operation: "list" }
+  | ({ readonly operation: "logs" } & LogSelection)
   | { readonly operation: "results"; readonly topologyId: string }
   | { readonly operation: "examine"; readonly withFiles: boolean }
   | { readonly operation: "probe"; readonly address: string; readonly request: ProbeRequest }
@@ -42,6 +44,7 @@ export interface NodeResponses {
   down: null;
   verify: null;
   list: readonly ProcessRow[];
+  logs: null;
   results: readonly WorkerReport[];
   /** Opaque here, because only the doctor interprets this value. */
   examine: unknown;
@@ -56,11 +59,41 @@ export interface NodeResponses {
   signal: readonly string[];
 }
 
-export type NodeLine =
-  | { readonly step: PlanStep }
-  | { readonly record: TopicRecord }
-  | { readonly answer: NodeResponses[keyof NodeResponses] }
-  | { readonly error: ErrorData };
+/** What a request reports before its response. */
+export type NodeEvent = { readonly step: PlanStep } | { readonly record: TopicRecord } | NamedEntry;
+
+export interface NodeServer {
+  /** `id` identifies the request in its events and in `cancel`. */
+  handle(id: number, request: NodeRequest): Promise<unknown>;
+  cancel(id: number): void;
+}
+
+export interface NodeClient {
+  onEvent(id: number, event: NodeEvent): void;
+  /** The server has answered every request that it began, and exits without reading another. */
+  onIdle(): void;
+}
+
+/** Creates one end of the channel. `receive` takes each line from the other end, and ignores what a library prints. */
+export function createLineChannel<Remote, Local extends object>(write: (line: string) => void, handlers: Local) {
+  let deliver: (message: unknown) => void;
+  const channel = new Channel<Remote, Local>({
+    send: (message) => write(`${writeJson(message)}\n`),
+    onMessage: (handler) => {
+      deliver = handler;
+    },
+  });
+  channel.listen(handlers);
+  const receive = (line: string): void => {
+    try {
+      if (line.startsWith('{"stormLab":')) deliver(readJson(line));
+    } catch (error) {
+      // A process that is killed may leave half a line.
+      channel.close(error);
+    }
+  };
+  return { channel, receive };
+}
 
 /** Turns maps and sets into lists, since JSON has neither. */
 export function serializeObserved({ running, workers, files, folders, software, ...plain }: Observed) {

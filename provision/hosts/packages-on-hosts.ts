@@ -17,8 +17,8 @@ import type { ClusterPart } from "../cluster/node-part.ts";
 import type { Action } from "../plan/actions.ts";
 import type { Host, UploadOptions } from "../site/host.ts";
 import type { ProvisionContext } from "../site/provision-context.ts";
-import { noResponseError } from "./call-node.ts";
 import { openPartHost } from "./cluster-parts.ts";
+import { noResponseError } from "./errors.ts";
 
 /** Lists the Java and the servers installed on a node. Rejects with host errors. */
 export async function fetchInventory(context: ProvisionContext, part: ClusterPart): Promise<Inventory> {

@@ -13,7 +13,7 @@ import { getHostName } from "../cluster/node-part.ts";
 import { getTraits } from "../cluster/target-traits.ts";
 import { type Action, type HostPart, listStartedDaemons } from "../plan/actions.ts";
 import type { ProvisionContext } from "../site/provision-context.ts";
-import { runsWorkers } from "./java-on-nodes.ts";
+import { runsWorkers } from "./cluster-parts.ts";
 import { fetchInventory, planJdk } from "./packages-on-hosts.ts";
 
 /**

@@ -4,6 +4,9 @@
  */
 import { StringDecoder } from "node:string_decoder";
 import { createLineSplitter } from "../../src/runtime/index.ts";
+import type { RunOptions } from "../site/host.ts";
+
+type OutputOptions = Pick<RunOptions, "onLine" | "discardsOutput">;
 
 export const groupMark = "storm-lab runs it in ";
 const preambleMax = 64 * 1024;
@@ -17,11 +20,10 @@ export class ProgramOutput {
   /** The output before the process group line. Null once the program's own output has begun. */
   #preamble: Buffer | null = Buffer.alloc(0);
   readonly #stdout: Collector;
-  readonly #stderr = new Collector();
+  readonly #stderr = new Collector({});
 
-  /** `onLine` gets each line of standard output as it comes. */
-  constructor(onLine?: (line: string) => void) {
-    this.#stdout = new Collector(onLine);
+  constructor(options: OutputOptions) {
+    this.#stdout = new Collector(options);
   }
 
   readonly stdout = (bytes: Uint8Array): void => this.#stdout.write(this.#stripPreamble(bytes));
@@ -53,15 +55,17 @@ export class ProgramOutput {
 class Collector {
   readonly #decoder = new StringDecoder("utf8");
   readonly #lines: ReturnType<typeof createLineSplitter> | undefined;
+  readonly #discardsOutput: boolean;
   #text = "";
 
-  constructor(onLine?: (line: string) => void) {
+  constructor({ onLine, discardsOutput = false }: OutputOptions) {
+    this.#discardsOutput = discardsOutput;
     this.#lines = onLine === undefined ? undefined : createLineSplitter(onLine, keptChars);
   }
 
   write(bytes: Uint8Array): void {
     this.#lines?.write(bytes);
-    this.#text += this.#decoder.write(bytes);
+    if (!this.#discardsOutput) this.#text += this.#decoder.write(bytes);
     if (this.#text.length > 2 * keptChars) this.#text = this.#text.slice(-keptChars);
   }
 

@@ -1,42 +1,82 @@
-/**
- * Runs `storm-lab node` on a host: it carries out one request, with the same code as on a machine that
- * has a whole cluster.
- */
-import { assertNever, isStormLabError, readJson, toErrorData } from "../../src/platform/base/index.ts";
+/** Carries out requests on a host, with the same code as on a machine that has a whole cluster. */
+import { assertNever } from "../../src/platform/base/index.ts";
+import { createLineSplitter, type Timer, waitForAbort } from "../../src/runtime/index.ts";
 import type { ClusterLayout } from "../cluster/layout.ts";
 import type { PlanStep } from "../plan/actions.ts";
 import { LocalSite } from "../processes/local-site.ts";
 import { observe } from "../processes/observe.ts";
+import { readLocalLogs } from "../processes/read-local-logs.ts";
 import { verifyCluster } from "../processes/verify.ts";
 import type { ProvisionContext } from "../site/provision-context.ts";
-import { type NodeLine, type NodeRequest, type NodeResponses, serializeObserved } from "./node-messages.ts";
+import {
+  createLineChannel,
+  type NodeClient,
+  type NodeEvent,
+  type NodeRequest,
+  type NodeResponses,
+  type NodeServer,
+  serializeObserved,
+} from "./node-messages.ts";
 
 export interface NodeServiceOptions {
   readonly context: ProvisionContext;
   readonly interrupted: AbortSignal;
-  readonly write: (line: NodeLine) => void;
+  readonly input: AsyncIterable<Uint8Array>;
+  readonly write: (line: string) => void;
   /** Calls the doctor, which this module must not import. */
   readonly examine: (layout: ClusterLayout, withFiles: boolean) => Promise<unknown>;
 }
 
-/** Handles the JSON request `text`. Errors are printed as response lines. */
-export async function serveNode(options: NodeServiceOptions, text: string): Promise<void> {
-  try {
-    options.write({ answer: await handleRequest(options, readJson(text) as NodeRequest) });
-  } catch (error) {
-    if (!isStormLabError(error)) throw error;
-    options.write({ error: toErrorData(error) });
-  }
+/**
+ * How long the server waits for another request. The limit frees the host's memory, and ends a server whose client has
+ * vanished without closing the connection.
+ */
+const idleTimeoutMs = 30_000;
+
+/** Serves requests until the input ends, or until it is idle or interrupted. Pending requests are then cancelled. */
+export async function serveNode(options: NodeServiceOptions): Promise<void> {
+  const closed = new AbortController();
+  const over = AbortSignal.any([options.interrupted, closed.signal]);
+  const pending = new Map<number, { readonly controller: AbortController; readonly response: Promise<unknown> }>();
+  let idle = null as Timer | null;
+  const closeIdle = (): void => {
+    closed.abort();
+    channel.notify.onIdle();
+  };
+  const { channel, receive } = createLineChannel<NodeClient, NodeServer>(options.write, {
+    handle: (id, request) => {
+      idle?.cancel();
+      const controller = new AbortController();
+      const report = (event: NodeEvent): void => channel.notify.onEvent(id, event);
+      const response = handleRequest({ ...options, interrupted: controller.signal }, request, report).finally(() => {
+        pending.delete(id);
+        if (pending.size === 0) idle = options.context.runtime.timers.after(idleTimeoutMs, closeIdle);
+      });
+      pending.set(id, { controller, response });
+      return response;
+    },
+    cancel: (id) => pending.get(id)?.controller.abort(),
+  });
+  const lines = createLineSplitter((line) => over.aborted || receive(line), Number.POSITIVE_INFINITY);
+  const readInput = async (): Promise<void> => {
+    for await (const bytes of options.input) lines.write(bytes);
+  };
+  // An input error means that the connection has broken, just as its end does.
+  await Promise.race([readInput().catch(() => {}), waitForAbort(over)]);
+  for (const { controller } of pending.values()) controller.abort();
+  await Promise.allSettled([...pending.values()].map(({ response }) => response));
+  idle?.cancel();
 }
 
 async function handleRequest(
   options: NodeServiceOptions,
   request: NodeRequest,
+  report: (event: NodeEvent) => void,
 ): Promise<NodeResponses[NodeRequest["operation"]]> {
-  const { context, interrupted, write } = options;
+  const { context, interrupted } = options;
   const { layout } = request;
   const site = new LocalSite(context, layout);
-  const onStep = (step: PlanStep) => write({ step });
+  const onStep = (step: PlanStep) => report({ step });
   switch (request.operation) {
     case "observe":
       return serializeObserved(await observe(context.runtime, layout, request.files, request.folders));
@@ -51,6 +91,9 @@ async function handleRequest(
       return null;
     case "list":
       return site.list();
+    case "logs":
+      await readLocalLogs(context, layout, { ...request, signal: interrupted }, report);
+      return null;
     case "results":
       return site.readResults(request.topologyId);
     case "examine":
@@ -63,7 +106,7 @@ async function handleRequest(
       return (await site.openServices()).sendLines([request.lines], { ...request, signal: interrupted });
     case "read":
       await (await site.openServices()).readRecords({ ...request, signal: interrupted }, (records) => {
-        for (const record of records) write({ record });
+        for (const record of records) report({ record });
       });
       return null;
     case "engine":

@@ -288,10 +288,6 @@ export class LocalSite implements Site {
     return (await child.exited).code ?? 0;
   }
 
-  runOnHosts(): Promise<null> {
-    return Promise.resolve(null);
-  }
-
   /** Stops keep-running.sh from restarting these daemons. */
   #stopKeeping(rows: readonly ProcessRow[]): Promise<void> {
     return this.#kept.withLock(() => this.#kept.remove(rows.map(({ id }) => id)));

@@ -58,6 +58,10 @@ export interface RunOptions {
   readonly env?: Readonly<Record<string, string>>;
   /** Called with each line of stdout as it arrives, without the newline. */
   readonly onLine?: (line: string) => void;
+  /** True means that the result need not contain stdout. For programs that run for a long time. Default: false. */
+  readonly discardsOutput?: boolean;
+  /** Called if the host refuses to run another program at the same time, so that this one can exit early. */
+  readonly onSessionRefused?: () => void;
   readonly signal?: AbortSignal | undefined;
 }
 

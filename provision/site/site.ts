@@ -10,7 +10,7 @@ import type { ProbeRequest, ProbeResponse } from "../../src/storm/topology/index
 import type { ClusterSpec } from "../cluster/cluster-spec.ts";
 import type { ClusterLayout, Node, Role } from "../cluster/layout.ts";
 import type { Plan, PlanStep } from "../plan/actions.ts";
-import type { RunOptions, RunResult, UserTerminal } from "./host.ts";
+import type { RunOptions, UserTerminal } from "./host.ts";
 
 export interface Site {
   /** Apache's programs that this machine must have so that the cluster can run. */
@@ -84,11 +84,6 @@ export interface Site {
    * process was killed or the connection was lost.
    */
   runOnNode(node: Node, line: string | null, options: WorkOptions): Promise<number | null>;
-  /**
-   * Runs a storm-lab command on every host, each for its own node. Returns null if all nodes are local, so that the
-   * caller must do the work itself. Rejects if no host is reachable.
-   */
-  runOnHosts(argv: readonly string[], options: Pick<RunOptions, "onLine" | "signal">): Promise<HostsRunResult | null>;
 }
 
 /** Access to the files on a node, by absolute path. */
@@ -175,11 +170,4 @@ export interface WorkOptions {
   readonly onLine: (line: string) => void;
   readonly onError: (text: string) => void;
   readonly signal: AbortSignal;
-}
-
-export interface HostsRunResult {
-  /** The result from each host, with the host's display name. */
-  readonly ended: readonly (RunResult & { readonly host: string })[];
-  /** Hosts that could not be reached, with the errors. */
-  readonly lost: readonly { readonly host: string; readonly error: unknown }[];
 }

@@ -24,8 +24,8 @@ import { zkCommand } from "./commands/cluster/zk.ts";
 import { componentCommand } from "./commands/daemons/component.ts";
 import { drpcCommand } from "./commands/daemons/drpc.ts";
 import { nimbusCommand } from "./commands/daemons/nimbus.ts";
-import { nodeCommand } from "./commands/daemons/node.ts";
 import { prometheusCommand } from "./commands/daemons/prometheus.ts";
+import { serveNodeCommand } from "./commands/daemons/serve-node.ts";
 import { serviceCommand } from "./commands/daemons/service.ts";
 import { killWorkersCommand, nodeHealthCheckCommand, supervisorCommand } from "./commands/daemons/supervisor.ts";
 import { uiCommand } from "./commands/daemons/ui.ts";
@@ -137,7 +137,7 @@ export const commandTable: readonly CommandSpec[] = [
     prometheusCommand,
     serviceCommand,
     workerCommand,
-    nodeCommand,
+    serveNodeCommand,
     componentCommand,
   ]),
 ];

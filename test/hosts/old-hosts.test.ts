@@ -12,10 +12,11 @@ import { hostsSkipped } from "./hosts-skipped.ts";
 import { oldJavaHome } from "./old-system/old-system.ts";
 import { hostUser, type SshHosts } from "./ssh-hosts.ts";
 
-/** node3 reports Linux 2.6, as CentOS 6 does. */
+/** node2 allows one session at a time. node3 reports Linux 2.6, as CentOS 6 does. */
 const setUp = `mkdir /opt/small /opt/noexec
 mount -t tmpfs -o size=10m small /opt/small
 mount -t tmpfs -o noexec noexec /opt/noexec
+[ "$1" != node2 ] || echo MaxSessions 1 >>/run/sshd_config
 [ "$1" != node3 ] || exec setarch --uname-2.6 /usr/sbin/sshd -D -e -f /run/sshd_config`;
 
 const children = `import { execSync, fork } from "node:child_process";

@@ -57,7 +57,7 @@ export class ContainerHost implements Host {
 
   async run(argv: readonly string[], options: RunOptions = {}): Promise<RunResult> {
     this.#throwIfAborted(options.signal);
-    const output = new ProgramOutput(options.onLine);
+    const output = new ProgramOutput(options);
     const env = Object.entries(options.env ?? {}).map(([name, value]) => `${name}=${value}`);
     // A stream such as a terminal may never end, so it must not be drained.
     const shell = options.input === undefined || options.input instanceof Readable ? announced : announcedReader;

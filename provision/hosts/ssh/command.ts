@@ -48,24 +48,26 @@ async function runInSession(
   argv: readonly string[],
   options: RunOptions,
 ): Promise<RunResult> {
-  const { env = {}, input = "", onLine, signal } = options;
+  const { env = {}, input = "", signal } = options;
   const isAborted = (): boolean => signal?.aborted === true;
   if (isAborted()) throw hostInterruptedError(connection.name);
   const settings = Object.entries(env).map(([variable, value]) => `export ${variable}=${quoteShellArg(value)}\n`);
   const text = `${settings.join("")}exec ${argv.map(quoteShellArg).join(" ")}\n`;
   const command = `sh -c '${launcher}' sh ${text.split("\n").length - 1}`;
-  const program = await start(runtime, connection, command, (channel) => attachProgram(channel, onLine));
+  const program = await start(runtime, connection, command, (channel) => attachProgram(channel, options));
   const onAbort = (): void => {
     endProgram(runtime, connection, program).catch(() => program.channel.close());
   };
   signal?.addEventListener("abort", onAbort, { once: true });
   if (isAborted()) onAbort();
+  connection.sessions.running.add(options);
   pipeInput(program.channel, text, input);
   try {
     const ended = await connection.hold(program.ended);
     if (isAborted()) throw hostInterruptedError(connection.name);
     return ended;
   } finally {
+    connection.sessions.running.delete(options);
     signal?.removeEventListener("abort", onAbort);
   }
 }
@@ -85,8 +87,8 @@ interface RemoteProgram {
   readonly ended: Promise<RunResult>;
 }
 
-function attachProgram(channel: Channel, onLine: RunOptions["onLine"]): RemoteProgram {
-  const output = new ProgramOutput(onLine);
+function attachProgram(channel: Channel, options: RunOptions): RemoteProgram {
+  const output = new ProgramOutput(options);
   const stderrEnded = Promise.withResolvers<void>();
   const closed = Promise.withResolvers<number | null>();
   channel.on("data", output.stdout);

@@ -204,6 +204,7 @@ export async function openChannel<T>(
     if ("value" in answered) return answered.value;
     // Retry only if the server refused the channel, which the `reason` property indicates.
     if (attempt === startsMax || !("reason" in answered.refusal)) throw answered.refusal;
+    for (const program of connection.sessions.running) program.onSessionRefused?.();
     await pause(runtime.timers, connectIntervalMs, connection.over);
   }
 }

@@ -1,11 +1,14 @@
 /** Limits concurrent sessions on one connection. sshd allows ten, and killing a program needs a session too. */
 import { pause, type Timers } from "../../../src/runtime/index.ts";
+import type { RunOptions } from "../../site/host.ts";
 
 const sessionsMax = 8;
 /** The wait is bounded because other sessions may run indefinitely. */
 const waitTimeoutMs = 30_000;
 
 export class Sessions {
+  /** The programs that hold a session. */
+  readonly running = new Set<Pick<RunOptions, "onSessionRefused">>();
   readonly #timers: Timers;
   readonly #waiting = new Set<AbortController>();
   #count = 0;

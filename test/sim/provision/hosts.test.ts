@@ -15,9 +15,11 @@ import {
   type PlanStep,
   readAllowList,
   readDeployedEngine,
+  readLogs,
   readNetworkFaults,
   up,
 } from "../../../provision/index.ts";
+import { pause } from "../../../src/runtime/index.ts";
 // Preload this lazily imported module, because virtual time does not wait for imports.
 import "../../../src/storm/cluster-state/index.ts";
 import { LabCluster } from "../../../src/teaching/lab-engine/index.ts";
@@ -58,6 +60,32 @@ async function setUp() {
       finish(down(context, "c", { acceptStateLoss: true, ...options }, callbacks)),
   };
 }
+
+describe("requests to a host", () => {
+  it("share one process, which ends when it is idle", async () => {
+    const { third, site, finish } = await setUp();
+    await finish(Promise.all([site.list(), site.list(), site.readResults("none")]));
+    assert.equal(third.serverStarts, 1);
+    await finish(pause(third.runtime.timers, 31_000));
+    assert.deepEqual(
+      (await finish(site.list())).map(({ state }) => state),
+      Array(4).fill("running"),
+    );
+    assert.equal(third.serverStarts, 2);
+  });
+
+  it("are answered beside an endless one, and survive its cancellation", async () => {
+    const { context, layout, site, finish } = await setUp();
+    const stop = new AbortController();
+    const following = readLogs(context, layout, { count: 1, follow: true, signal: stop.signal }, () => {});
+    const rows = await finish(site.list());
+    const stopping = site.stop(rows);
+    await finish(site.list());
+    stop.abort();
+    assert.deepEqual(await finish(following), { lostHosts: [], failures: [] });
+    assert.equal((await finish(stopping)).length, rows.length);
+  });
+});
 
 describe("up on hosts", () => {
   it("installs the program and a unit, starts the daemons, counts its steps, and has nothing to do afterwards", async () => {

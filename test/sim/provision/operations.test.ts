@@ -22,7 +22,7 @@ import {
   upgrade,
   withClusterLock,
 } from "../../../provision/index.ts";
-import type { LogQuery } from "../../../provision/operations/read-logs.ts";
+import type { LogQuery } from "../../../provision/processes/read-local-logs.ts";
 import { createSpout } from "../../kit/health-facts.ts";
 import { isWindows } from "../../kit/systems.ts";
 // Preload this lazily imported module, because virtual time does not wait for imports.

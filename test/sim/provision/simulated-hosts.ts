@@ -1,6 +1,6 @@
 /**
- * Simulated hosts that run the real `storm-lab node`. They have no shell, so they recognize each script by a keyword
- * and imitate its effect.
+ * Simulated hosts that run the real `storm-lab serve-node`. They have no shell, so they recognize each script by a
+ * keyword and imitate its effect.
  */
 import { createHash } from "node:crypto";
 import { hostLostError } from "../../../provision/hosts/ssh/errors.ts";
@@ -12,7 +12,7 @@ import {
   type RunResult,
   serveNode,
 } from "../../../provision/index.ts";
-import { must, writeJson } from "../../../src/platform/base/index.ts";
+import { must } from "../../../src/platform/base/index.ts";
 import { type Runtime, readTextIfExists } from "../../../src/runtime/index.ts";
 import type { SimulatedMachine } from "./simulated-machine.ts";
 
@@ -22,6 +22,7 @@ export class SimulatedHost implements Host {
   readonly home = "/opt/lab";
   readonly runtime: Runtime;
   isLost = false;
+  serverStarts = 0;
   /** The text of the installed executable. */
   program: string | null = null;
   /** The text of the systemd unit. */
@@ -60,9 +61,23 @@ export class SimulatedHost implements Host {
   async [Symbol.asyncDispose](): Promise<void> {}
 
   /** Returns the script's output, or null if it has failed, or is unknown. */
-  async #runScript(script: string, [first = "", ...rest]: readonly string[], { input = "", onLine }: RunOptions) {
+  async #runScript(
+    script: string,
+    [first = "", ...rest]: readonly string[],
+    { input = "", onLine, signal }: RunOptions,
+  ) {
     const { runtime, home, program } = this;
-    if (typeof input !== "string") throw new Error("a simulated host takes only a text as input");
+    if (typeof input !== "string") {
+      if (!script.endsWith("serve-node") || program === null) return null;
+      const context = { ...this.#machine.context, runtime, home };
+      const interrupted = AbortSignal.any([this.#machine.controller.signal, ...(signal ? [signal] : [])]);
+      this.serverStarts++;
+      // The world stops if it has no timer, even while a stream has yet to deliver its end.
+      const keepAlive = runtime.timers.every(1000, () => {});
+      await serveNode({ context, interrupted, input, write: (line) => onLine?.(line), examine: async () => null });
+      keepAlive.cancel();
+      return "";
+    }
     if (script.includes("sha256sum")) return program && createHash("sha256").update(program).digest("hex");
     if (script.includes("is-enabled")) return this.unit;
     if (script.includes("java-missing")) return "java-missing\nsystem Linux x86_64\n";
@@ -72,14 +87,7 @@ export class SimulatedHost implements Host {
       const texts = await Promise.all(rest.map((path) => readTextIfExists(runtime.fs, path)));
       return texts.includes(null) ? null : `${texts.join("\0")}\0`;
     }
-    if (script.endsWith('exec "$@" node') && program !== null) {
-      const context = { ...this.#machine.context, runtime, home };
-      const interrupted = this.#machine.controller.signal;
-      await serveNode(
-        { context, interrupted, write: (line) => onLine?.(writeJson(line)), examine: async () => null },
-        input,
-      );
-    } else if (script.endsWith('[ -x "$1" ]')) return program && "";
+    if (script.endsWith('[ -x "$1" ]')) return program && "";
     else if (script.includes("daemon-reload")) this.unit = input;
     else if (script.includes("iptables")) this.blocked = rest;
     else if (script.includes("rmdir")) this.program = null;

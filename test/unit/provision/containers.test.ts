@@ -168,7 +168,7 @@ describe("an existing container", () => {
 describe("the output of a remote program", () => {
   it("starts after the line with its process group, however it is chunked", async () => {
     const lines: string[] = [];
-    const output = new ProgramOutput((line) => lines.push(line));
+    const output = new ProgramOutput({ onLine: (line) => lines.push(line) });
     const bytes = Buffer.from("hello from .profile\nstorm-lab runs it in 4711\nfirst\n汉字");
     for (const byte of bytes) output.stdout(Uint8Array.of(byte));
     output.stderr(Buffer.from("12\n"));

@@ -6,53 +6,56 @@ import { layoutCluster } from "../../../provision/cluster/layout.ts";
 import { listClusterParts } from "../../../provision/cluster/node-part.ts";
 import { callNode } from "../../../provision/hosts/call-node.ts";
 import { applyDownOnHosts } from "../../../provision/hosts/down.ts";
+import { noResponseError } from "../../../provision/hosts/errors.ts";
+import { checkHostResults } from "../../../provision/hosts/host-logs.ts";
 import { defaultSpec, type ProvisionContext } from "../../../provision/index.ts";
-import { checkHostResults } from "../../../provision/operations/host-log-results.ts";
 import { planDown } from "../../../provision/plan/make-plan.ts";
-import type { Host } from "../../../provision/site/host.ts";
+import { noLogError } from "../../../provision/processes/log-sources.ts";
+import type { Host, RunOptions } from "../../../provision/site/host.ts";
 import { SimulatedWorld } from "../../../src/runtime/simulated/index.ts";
 
 const layout = layoutCluster(defaultSpec, "/lab/clusters/classroom", true);
 
 describe("a call of storm-lab on a host", () => {
-  function call(...lines: object[]) {
-    const run = async (_: unknown, { onLine }: { onLine: (line: string) => void }) => {
-      for (const line of lines) onLine(JSON.stringify(line));
+  const response = JSON.stringify({ stormLab: "result", id: 1, value: [] });
+
+  /** Each of `outputs` is what one process prints before it exits. */
+  function call(...outputs: string[][]) {
+    const run = async (_: unknown, { onLine }: RunOptions) => {
+      await Promise.resolve();
+      for (const line of outputs.shift() ?? []) onLine?.(line);
       return { code: 0, stdout: "", stderr: "" };
     };
-    const host = { name: "node1", home: "/lab", run } as unknown as Host;
-    return callNode(host, { operation: "observe", layout, files: [], folders: [] });
+    return callNode({ name: "node1", home: "/lab", run } as unknown as Host, { operation: "list", layout });
   }
 
-  it("returns the response in the last line of output", async () => {
-    assert.deepEqual(await call({ answer: { files: [] } }), { files: [] });
+  it("returns the response, and ignores other output", async () => {
+    assert.deepEqual(await call(["a library's warning", response]), []);
   });
 
-  it("fails when the program exits without a response", async () => {
-    await assert.rejects(call(), { code: "SL-HOST-PROGRAM" });
+  it("fails when the program exits without a whole response, and is not repeated", async () => {
+    for (const output of [[], [response.slice(0, -3)]])
+      await assert.rejects(call(output, [response]), { code: "SL-HOST-PROGRAM" });
+  });
+
+  it("goes to a new process if the old one has just become idle", async () => {
+    assert.deepEqual(await call([JSON.stringify({ stormLab: "event", method: "onIdle", args: [] })], [response]), []);
   });
 });
 
 describe("logs on hosts", () => {
-  const error = { code: "SL-CLUSTER-TARGET", message: "no log", why: "", hints: [], retriable: false, trace: [] };
-  const found = { host: "node1", code: 0, stdout: "", stderr: "" };
-  const unknown = { host: "node2", code: 2, stdout: "", stderr: `${JSON.stringify({ error })}\n` };
-  const empty = { host: "node3", code: 127, stdout: "", stderr: "sh: storm-lab: not found\n" };
+  const unknown = { host: "node2", error: noLogError("wc", { en: "", zh: "" }) };
+  const empty = { host: "node3", error: noResponseError({ name: "node3" } as Host, 127, "sh: storm-lab: not found\n") };
+  const message = /^the logs of node3 could not be read: .*sh: storm-lab: not found$/;
 
   it("are reported as unknown only if no host knows them", () => {
-    assert.throws(() => checkHostResults("wc", { ended: [unknown], lost: [] }), { code: "SL-CLUSTER-TARGET" });
-    assert.throws(() => checkHostResults("wc", { ended: [unknown, empty], lost: [] }), {
-      code: "SL-HOST-PROGRAM",
-      message: "the logs of node3 could not be read: sh: storm-lab: not found",
-    });
+    assert.throws(() => checkHostResults("wc", [unknown]), { code: "SL-CLUSTER-TARGET" });
+    assert.throws(() => checkHostResults("wc", [unknown, empty]), { code: "SL-HOST-PROGRAM", message });
   });
 
   it("report a host that failed while another responded", () => {
-    const { failures } = checkHostResults("wc", { ended: [found, unknown, empty], lost: [] });
-    assert.deepEqual(
-      failures.map(({ message }) => message),
-      ["the logs of node3 could not be read: sh: storm-lab: not found"],
-    );
+    const { failures } = checkHostResults("wc", [{ host: "node1" }, unknown, empty]);
+    assert.match(failures.map((failure) => failure.message).join("\n"), message);
   });
 });
 

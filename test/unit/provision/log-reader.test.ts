@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { appendFile, rename, writeFile } from "node:fs/promises";
 import { describe, it } from "node:test";
-import { LogReader, parseLogEntries } from "../../../provision/operations/log-reader.ts";
+import { LogReader, parseLogEntries } from "../../../provision/processes/log-reader.ts";
 import { createRealRuntime } from "../../../src/runtime/index.ts";
 import { createTemporaryDirectory } from "../../kit/index.ts";
 

@@ -6,7 +6,7 @@ import { needsAttention } from "../../../../storm/health/report.ts";
 import type { SharedProblem } from "../../../../teaching/classroom/index.ts";
 import { getCurrentSession, type LabContext, loadLabLayout } from "./lab-context.ts";
 
-/** The interval between diagnoses. It is long because each diagnosis starts a process on every host. */
+/** The interval between diagnoses. It is long because each diagnosis asks every daemon and host. */
 const intervalMs = 15_000;
 
 export class ProblemWatch {

@@ -1,11 +1,10 @@
 /** Finds the logs of a cluster: of every daemon, and of every worker that has ever run on its nodes. */
 
-import { type StormLabError, suggest } from "../../src/platform/base/index.ts";
+import { clusterTargetError, type StormLabError, suggest } from "../../src/platform/base/index.ts";
 import type { Text } from "../../src/platform/i18n/index.ts";
 import { listFolderIfExists } from "../../src/runtime/index.ts";
 import type { ClusterLayout } from "../cluster/layout.ts";
 import type { ProvisionContext } from "../site/provision-context.ts";
-import { unknownNameError } from "./choose.ts";
 
 export interface LogSource {
   /** A name such as `nimbus1` or `node2:6700 word-count-1-1767225600`. */
@@ -56,10 +55,10 @@ export async function logSources(
 }
 
 export function noLogError(selector: string, why: Text): StormLabError {
-  return unknownNameError(
-    { en: `the cluster has no log of ${selector}`, zh: `集群里没有叫 ${selector} 的日志` },
+  return clusterTargetError({
+    what: { en: `the cluster has no log of ${selector}`, zh: `集群里没有叫 ${selector} 的日志` },
     why,
-    suggest(
+    hint: suggest(
       {
         en: "{0}   shows the topologies, {1}   the processes; without a name you get all logs",
         zh: "{0}   列出 topology，{1}   列出进程；不写名字就显示所有日志",
@@ -67,7 +66,7 @@ export function noLogError(selector: string, why: Text): StormLabError {
       "storm-lab list",
       "storm-lab ps",
     ),
-  );
+  });
 }
 
 async function listWorkerLogs({ runtime }: ProvisionContext, { nodes }: ClusterLayout): Promise<LogSource[]> {
