@@ -1,4 +1,4 @@
-/** Keeps the model up to date: reads the event stream, and polls the data for the current view once a second. */
+/** Keeps the model up to date: reads the event stream, and polls the data for the current view. */
 
 import { isStormLabError, splitLines } from "../../platform/base/index.ts";
 import type { Runtime } from "../../runtime/index.ts";
@@ -19,6 +19,8 @@ import { sortByUrgency } from "./problem-marks.ts";
 import type { Focus } from "./state.ts";
 
 const pollIntervalMs = 1000;
+/** A lab stays open for a whole lesson, beside the student's compiler, and shows the cluster only at its side. */
+const labIntervalMs = 2500;
 /** The maximum number of events that are shown. */
 const eventsMax = 500;
 const loadsMs = 5000;
@@ -53,10 +55,16 @@ export class ClusterFeed {
     this.#model = options.model;
     this.#focus = options.focus;
     this.#changed = options.changed;
-    this.#poller = startPolling(options.runtime.timers, pollIntervalMs, () => this.#poll(this.#focus()));
-    this.#resultsPoller = startPolling(options.runtime.timers, resultsMs, () => this.#pollResults(this.#focus()));
-    this.#healthPoller = startPolling(options.runtime.timers, pollIntervalMs, () => this.#pollHealth(this.#focus()));
-    this.#pipelinePoller = startPolling(options.runtime.timers, resultsMs, () => this.#pollPipeline(this.#focus()));
+    const poll = (intervalMs: number, work: (focus: Focus) => Promise<void>) =>
+      startPolling(
+        options.runtime.timers,
+        () => (this.#focus().view === "lab" ? labIntervalMs : intervalMs),
+        () => work(this.#focus()),
+      );
+    this.#poller = poll(pollIntervalMs, (focus) => this.#poll(focus));
+    this.#resultsPoller = poll(resultsMs, (focus) => this.#pollResults(focus));
+    this.#healthPoller = poll(pollIntervalMs, (focus) => this.#pollHealth(focus));
+    this.#pipelinePoller = poll(resultsMs, (focus) => this.#pollPipeline(focus));
   }
 
   get model(): ClusterModel {

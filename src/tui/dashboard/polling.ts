@@ -1,7 +1,7 @@
 /** Repeats some work at intervals, and at once on request. */
 import { pause, type Timers } from "../../runtime/index.ts";
 
-export function startPolling(timers: Timers, everyMs: number, work: () => Promise<void>) {
+export function startPolling(timers: Timers, everyMs: number | (() => number), work: () => Promise<void>) {
   let wake = new AbortController();
   const pollNow = (): void => wake.abort();
   return {
@@ -13,7 +13,7 @@ export function startPolling(timers: Timers, everyMs: number, work: () => Promis
       while (!signal.aborted) {
         wake = new AbortController();
         await work();
-        if (!signal.aborted) await pause(timers, everyMs, wake.signal);
+        if (!signal.aborted) await pause(timers, typeof everyMs === "number" ? everyMs : everyMs(), wake.signal);
       }
       signal.removeEventListener("abort", pollNow);
     },

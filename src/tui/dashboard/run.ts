@@ -382,6 +382,6 @@ class Dashboard implements Disposable {
 }
 
 function hasMovingDots({ graph, rates }: ClusterModel, { view, frozen }: UiState): boolean {
-  const hasGraph = graph !== null && ["overview", "topologies", "graph", "results", "lab"].includes(view);
+  const hasGraph = graph !== null && ["overview", "topologies", "graph", "results"].includes(view);
   return hasGraph && frozen === null && [...rates.values()].some((rate) => rate > 0);
 }
