@@ -7,6 +7,7 @@ import type { ResidentCompile } from "../java/build/index.ts";
 import type { Language, Text } from "../platform/i18n/index.ts";
 import type { RealRuntimeOptions, Runtime } from "../runtime/index.ts";
 import type { ErrorClaim, ExitClaim } from "./crash-handler.ts";
+import type { StatusLine } from "./status-line.ts";
 
 export interface CommandSpec {
   readonly name: string;
@@ -136,6 +137,8 @@ export interface CommandContext {
   readonly globals: GlobalOptions;
   readonly stdout: Terminal;
   readonly stderr: Terminal;
+  /** Shows the phase of a wait. `phases.ts` lists the commands for which its clock runs from the start. */
+  readonly status: StatusLine;
   /**
    * Aborted by the first Ctrl-C or SIGTERM, or when the terminal or the output pipe is closed. The command then shuts
    * down gracefully, and the exit code indicates the interruption. A second Ctrl-C exits immediately.

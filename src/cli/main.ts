@@ -1,6 +1,6 @@
 /** The entry point of `storm-lab`: parses the command line, runs one command, and exits with its exit code. */
 
-import { exitCodes, shellKind } from "../platform/base/index.ts";
+import { exitCodes, reportPhasesVariable, shellKind } from "../platform/base/index.ts";
 import { resolve } from "../platform/base/paths.ts";
 import {
   createRealRuntime,
@@ -18,27 +18,54 @@ import { version } from "./commands/administrators/version.ts";
 import { getCommandTranslator, warn } from "./commands/shared/texts.ts";
 import { installCrashHandler } from "./crash-handler.ts";
 import { type Interruption, interruptedExitCode, watchForInterruption } from "./interruption.ts";
+import { findFirstPhase } from "./phases.ts";
 import { parseCommandLine, parseGlobalsForError } from "./program.ts";
 import { rejectRefusedOptions } from "./refused-options.ts";
 import { getExitCode, renderError } from "./render-error.ts";
 import { expandAliases, findMisplacedShortOptions } from "./reorder-args.ts";
 import { getShellCommand } from "./shell.ts";
+import { StatusLine } from "./status-line.ts";
 import { openTerminal } from "./terminal.ts";
 
 const argv = process.argv.slice(2);
 const allowColours = !argv.includes("--no-color");
+const errorGlobals = parseGlobalsForError(expandAliases(argv, commandTable), process.env);
+// Open the status line first, so that it sees what the terminals write.
+const status = openStatusLine();
 const stdout = openTerminal(process.stdout, allowColours);
 const stderr = openTerminal(process.stderr, allowColours);
-const errorGlobals = parseGlobalsForError(expandAliases(argv, commandTable), process.env);
 const lastResort = installCrashHandler(process, showError);
 /** The command's options, once they are parsed. */
 let given: ParsedInput["options"] = {};
 const interruption = watchForInterruption(process, () => performance.now(), lastResort.end);
 
 const exitCode = await runOnce(interruption);
+status.end();
 // Flush first, because output that is still buffered for a pipe would be lost on exit.
 await Promise.all([waitForDrain(process.stdout), waitForDrain(process.stderr)]);
 lastResort.end(exitCode);
+
+function openStatusLine(): StatusLine {
+  const { env, stdout, stderr } = process;
+  const hasParent = env[reportPhasesVariable] !== undefined;
+  // The commands that this one starts must not report to it.
+  delete env[reportPhasesVariable];
+  // If standard output is a pipe, its reader may write to the same terminal.
+  const canDraw = stdout.isTTY && stderr.isTTY && env.TERM !== "dumb" && errorGlobals.output === "text";
+  const ownTarget = canDraw ? "terminal" : "none";
+  const target = hasParent ? "parent" : ownTarget;
+  return new StatusLine({
+    target,
+    language: errorGlobals.language,
+    stdout,
+    stderr,
+    nowMs: () => performance.now(),
+    repeat: (periodMs, callback) => {
+      const timer = setInterval(callback, periodMs).unref();
+      return { cancel: () => clearInterval(timer) };
+    },
+  });
+}
 
 function openRuntime(options: Omit<RealRuntimeOptions, "self">): Runtime {
   return createRealRuntime({ ...options, self: { command: getSelfCommand() } });
@@ -59,6 +86,7 @@ async function runOnce({ signal }: Interruption): Promise<number> {
       globals: invocation.globals,
       stdout,
       stderr,
+      status,
       interrupted: signal,
       claimErrors,
       claimExit,
@@ -70,6 +98,9 @@ async function runOnce({ signal }: Interruption): Promise<number> {
     if (!argv.includes("--"))
       for (const [short = "", long = ""] of findMisplacedShortOptions(invocation))
         warn(context, getCommandTranslator(context)("shortOption", { short, long }));
+    const phase = findFirstPhase(invocation.spec, commandTable);
+    if (phase !== null) status.begin(phase);
+    signal.addEventListener("abort", () => status.end());
     const run = async () => invocation.spec.run?.(context, invocation.input);
     const exitCode = await run().catch(async (error: unknown) => {
       if (invocation.spec.offersJdk !== true) throw error;

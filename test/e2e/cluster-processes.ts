@@ -108,7 +108,12 @@ export class ClusterHome implements AsyncDisposable {
   async onTerminal(args: readonly string[], input: string): Promise<string> {
     await using shell = this.startOnTerminal(args, input);
     await shell.exit(timeouts.cluster);
-    return shell.stdout.replaceAll("\r", "");
+    // Of each line, keep only what follows the last erased status line.
+    return shell.stdout
+      .split("\n")
+      .map((line) => line.split("\r\u001b[K").at(-1))
+      .join("\n")
+      .replaceAll("\r", "");
   }
 
   /** Runs each command in `text` verbatim, and returns their outputs. */

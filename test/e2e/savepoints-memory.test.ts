@@ -29,7 +29,8 @@ async function measure(lab: ClusterHome, args: readonly string[]): Promise<{ lin
   await terminal.exit(timeouts.job);
   assert.doesNotMatch(terminal.stdout, /SL-[A-Z]/);
   const peakKib = Math.max(...(await readFile(peaks, "utf8")).trim().split("\n").map(Number));
-  return { lines: terminal.stdout.split("\r\u001b[K"), peakMib: Math.round(peakKib / 1024) };
+  const lines = terminal.stdout.split("\r\u001b[K").map((line) => line.replace(/ \d+:\d\d$/, ""));
+  return { lines, peakMib: Math.round(peakKib / 1024) };
 }
 
 /** Checks that the step was shown. With many keys, its counter must have advanced. */

@@ -62,7 +62,7 @@ const expectedScreens: Readonly<Record<string, RegExp>> = {
 const lastingCommands: readonly (readonly [string, RegExp])[] = [
   ["drpc call exclamation", /\$ storm-lab drpc call exclamation hello/],
   ["drpc bench", /│ reach /],
-  ["kafka send orders tuesday.txt --rate", /--rate 2 {2}running/],
+  ["kafka send orders tuesday.txt --rate", /--rate 2 {2}talking to Kafka/],
   ["results exact --watch", /--watch {2}running/],
 ];
 

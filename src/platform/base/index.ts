@@ -58,6 +58,7 @@ export { LongMap } from "./long-map.ts";
 export type { MaybeAsync } from "./maybe-async.ts";
 export { findNearest } from "./nearest.ts";
 export { formatPayload, type Payload, readPayload, toBytes } from "./payload.ts";
+export { addClock, clockAfterMs, formatPhaseLine, parsePhaseLine, reportPhasesVariable } from "./phase-lines.ts";
 export { type Property, parseProperties } from "./properties.ts";
 export { BoundedQueue } from "./queue.ts";
 export { retryProbe } from "./retry-probe.ts";

@@ -1,5 +1,5 @@
 /** Runs storm-lab's commands for the dashboard, stores their output, and interrupts them. */
-import { getErrorMessage, quoteTypedArg } from "../../platform/base/index.ts";
+import { getErrorMessage, parsePhaseLine, quoteTypedArg, reportPhasesVariable } from "../../platform/base/index.ts";
 import { type Child, type Runtime, withTimeout } from "../../runtime/index.ts";
 import type { CommandRun } from "./model.ts";
 
@@ -27,7 +27,7 @@ export class CommandRunner {
     changed: (commands: readonly CommandRun[]) => void,
   ) {
     this.#runtime = runtime;
-    this.#env = env;
+    this.#env = { ...env, [reportPhasesVariable]: "1" };
     this.#changed = changed;
   }
 
@@ -62,7 +62,11 @@ export class CommandRunner {
       });
     this.#children.set(id, starting);
     const child = await starting;
-    child?.onOutput((_, line) => addLine(line));
+    child?.onOutput((_, line) => {
+      const phase = parsePhaseLine(line);
+      if (phase === null) addLine(line);
+      else this.#update(id, { phase });
+    });
     const exitCode = (await child?.exited)?.code ?? 1;
     this.#children.delete(id);
     this.#update(id, { exitCode, endedMs: clock.nowMs() });

@@ -19,7 +19,7 @@ export function buildEventsView(model: ClusterModel, t: DashboardTranslator): Vi
   }));
   const run = model.commands.map((command) => {
     const { atMs, text, exitCode, output } = command;
-    const end = describeRunState(command, t);
+    const end = describeRunState(command, model.nowMs, t);
     const style = getExitStyle(exitCode);
     const outputRows = output.map(
       (line): Row => ({ isWrapped: true, cells: [cell(""), cell(`  ${escapeControls(line.text)}`)] }),

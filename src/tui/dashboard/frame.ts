@@ -108,8 +108,8 @@ function renderStatus(model: ClusterModel, state: UiState, width: number, t: Das
   if (last === undefined)
     return [lab?.activeLab == null ? [] : [span(` ${t("labFolder", { folder: lab.activeLab.folder })}`, "dim")]];
   const { text, exitCode, output, endedMs = last.atMs } = last;
-  const end = `  ${describeRunState(last, t)}`;
-  const command = fit(`$ ${text}`, Math.min(displayWidth(text) + 2, width - displayWidth(end)));
+  const end = `  ${describeRunState(last, model.nowMs, t)}`;
+  const command = fit(`$ ${text}`, Math.min(displayWidth(text) + 2, Math.max(0, width - displayWidth(end))));
   const line = [span(command, "accent"), span(end, hasFailed(last) ? "bad" : "plain")];
   // The lab view and view 9 already show the output.
   if (lab !== null) return [line];

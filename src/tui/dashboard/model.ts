@@ -1,5 +1,5 @@
 /** The dashboard's data model: the ui daemon's responses, and the commands run from the dashboard. */
-import { escapeControls } from "../../platform/base/index.ts";
+import { addClock, escapeControls } from "../../platform/base/index.ts";
 import type { Text } from "../../platform/i18n/index.ts";
 import {
   emptyUiSnapshot,
@@ -33,6 +33,8 @@ export interface CommandRun {
   readonly text: string;
   /** Null while the command is running. */
   readonly exitCode: number | null;
+  /** What the command waits for. Empty or absent if it has not said. */
+  readonly phase?: string;
   readonly endedMs?: number;
   /** True if the user interrupted the command with Ctrl-C. */
   readonly isInterrupted?: boolean;
@@ -49,9 +51,12 @@ export function listErrorLines({ output }: CommandRun): string[] {
   return output.slice(Math.max(0, start)).map(({ text }) => escapeControls(text));
 }
 
-export function describeRunState({ exitCode, isInterrupted }: CommandRun, t: DashboardTranslator): string {
+export function describeRunState(run: CommandRun, nowMs: number, t: DashboardTranslator): string {
+  const { exitCode, isInterrupted, phase = "", atMs } = run;
   if (isInterrupted === true) return t(exitCode === null ? "interrupting" : "interrupted");
-  return exitCode === null ? t("running") : t("exited", { code: exitCode });
+  return exitCode === null
+    ? addClock(escapeControls(phase) || t("running"), nowMs - atMs)
+    : t("exited", { code: exitCode });
 }
 
 /** Returns true for a command that navigates a lab, whose result the lab view already shows. */

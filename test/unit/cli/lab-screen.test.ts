@@ -32,7 +32,8 @@ async function collectScreens(runtime: Runtime, promises: object, saves: readonl
   const stdout = createRecordedTerminal();
   const quit = new AbortController();
   const t = createTranslator(labMessages, "en");
-  const context = { stdout, interrupted: quit.signal, globals: { language: "en" } };
+  const status = { begin: () => {}, setPhase: () => {}, end: () => {} };
+  const context = { stdout, status, interrupted: quit.signal, globals: { language: "en" } };
   const labContext = { context, runtime, file, t, catalog: { labs: labTable } } as unknown as LabContext;
   const text = { title: "", about: "", goals: [], steps: new Map() };
   const watching = watchLab(labContext, { context: labContext.context, t, text }, session);

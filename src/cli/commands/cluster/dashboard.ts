@@ -76,6 +76,7 @@ export async function showDashboard(
     import("../../command-table.ts"),
     import("../teachers/class/reader.ts"),
   ]);
+  context.status.end();
   const exitMessage = await runDashboard({
     runtime: provisionContext.runtime,
     cluster: layout.spec.name,
@@ -119,6 +120,7 @@ async function runPlainDashboard(
   provisionContext: ProvisionContext,
   layout: ClusterLayout,
 ): Promise<void> {
+  context.status.end();
   const { fetchClusterStatus } = await import("../../../../provision/index.ts");
   const { formatHealth } = await import("../shared/problem-lines.ts");
   const { stdout, interrupted } = context;

@@ -22,6 +22,7 @@ export async function runLogs(context: CommandContext, input: CommandInput<typeo
     follow: options.follow,
     signal: context.interrupted,
   };
+  if (options.follow) context.status.end();
   const { lostHosts, failures } = await readLogs(provisionContext, layout, query, (entry, isMerged) =>
     printEntry(context, entry, isMerged),
   );

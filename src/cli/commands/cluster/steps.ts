@@ -1,7 +1,10 @@
 /** Prints a plan and its progress, as a checklist or as one JSON event per line. */
+
 import { type Loss, listSteps, type Plan, type PlanStep } from "../../../../provision/index.ts";
+import { verbatim } from "../../../platform/base/index.ts";
 import { type Text, truncateLine } from "../../../platform/i18n/index.ts";
 import type { CommandContext } from "../../command.ts";
+import { phases } from "../../phases.ts";
 import { getCommandTranslator, printResult } from "../shared/texts.ts";
 import { formatLosses, toLossesJson } from "./loss-output.ts";
 
@@ -133,7 +136,10 @@ export class StepPrinter {
 
   /** Redraws the lines of the running steps. */
   #show(texts: Iterable<string>): void {
-    const { globals, stdout, interrupted } = this.#context;
+    const { globals, stdout, status, interrupted } = this.#context;
+    // A terminal lists the steps above the status line.
+    const [oldest] = stdout.interactive ? [] : this.#inProgress.values();
+    status.setPhase(oldest === undefined ? phases.changing : verbatim(oldest));
     if (!stdout.interactive || interrupted.aborted) return;
     const mark = globals.ascii ? "." : "·";
     const lines = [...texts]

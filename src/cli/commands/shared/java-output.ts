@@ -6,6 +6,7 @@ import type { StormInstallEvent } from "../../../software/index.ts";
 import { describeSoftwareStep, formatArtifact, storm1Version } from "../../../software/index.ts";
 import type { JavaEvent } from "../../../storm/java/index.ts";
 import type { CommandContext } from "../../command.ts";
+import { phases } from "../../phases.ts";
 import { printSubmitEvent, renderBar } from "../topology/submit/submit-output.ts";
 import { getCommandTranslator, warn } from "./texts.ts";
 
@@ -23,6 +24,12 @@ export function printJavaEvent(context: CommandContext, cluster: string, event: 
     case "idleProgramEnded":
     case "waitingForJava":
       stderr.write(`${translate(event.type)}\n`);
+      break;
+    case "mainStarted":
+      context.status.setChildPhase(phases.main);
+      break;
+    case "mainEnded":
+      context.status.setPhase(phases.nimbus);
       break;
     case "connection":
       stderr.write(`${escapeControls(event.text[context.globals.language])}\n`);
@@ -71,11 +78,9 @@ function printStormInstallEvent(context: CommandContext, event: StormInstallEven
     stderr.write(`${describeSoftwareStep(event.software)[globals.language]}${getCommandTranslator(context)(use)}\n`);
   } else if (event.type === "serverInstallStarted")
     stderr.write(`${getCommandTranslator(context)("getServer", event)}\n`);
-  else if (stderr.interactive)
-    stderr.write(
-      event.type === "stormInstallFinished"
-        ? "\r\u001b[K"
-        : `\r${renderDownload(context, event.receivedBytes, event.totalBytes)}`,
+  else
+    context.status.setDetail(
+      event.type === "stormInstallFinished" ? null : renderDownload(context, event.receivedBytes, event.totalBytes),
     );
 }
 

@@ -14,6 +14,7 @@ import { escapeControls, formatProgramWords } from "../../../platform/base/index
 import { relative, resolve } from "../../../platform/base/paths.ts";
 import { getLabHome, type Runtime, realFileSystem } from "../../../runtime/index.ts";
 import type { CommandContext } from "../../command.ts";
+import { phases } from "../../phases.ts";
 import { getShellCommand } from "../../shell.ts";
 import { canPromptAtKeyboard, promptLine } from "../cluster/confirm.ts";
 import { printBuildEvent } from "../shared/java-output.ts";
@@ -56,7 +57,9 @@ export async function prepareJavaProgram(
   const onEvent = (event: BuildEvent) => printBuildEvent(context, event);
   const buildContext = { runtime, labHome: getLabHome(), onEvent, residentCompile: context.residentCompile };
   if (!path.endsWith(".jar")) {
+    context.status.setPhase(phases.compiling);
     const built = await buildJavaSources(buildContext, options);
+    context.status.setPhase(phases.java);
     const { jar, mainClass, args, workingFolder } = built;
     return { ...common, jar, argv: [mainClass, ...args], jars: [...built.jars, ...jars], workingFolder };
   }

@@ -46,7 +46,10 @@ export async function runSend(context: CommandContext, { args, options }: KafkaI
     const others = known.length === 0 ? "" : ` ${t("others", { topics: known.join(", ") })}`;
     stderr.write(`${t("created", { topic })}${others}\n`);
   }
-  if (file === undefined && process.stdin.isTTY) stderr.write(`${t("type", { topic })}\n`);
+  if (file === undefined && process.stdin.isTTY) {
+    context.status.end();
+    stderr.write(`${t("type", { topic })}\n`);
+  }
   const records = await client.sendLines(input, { topic, rate: options.rate ?? null, signal });
   printResult(context, { topic, records }, `${t("sent", { topic, records })}\n`);
 }

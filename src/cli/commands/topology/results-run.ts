@@ -103,6 +103,7 @@ export async function watchResults(
   name: string,
   rowsMax?: number,
 ): Promise<void> {
+  context.status.end();
   const { globals, stdout, interrupted } = context;
   const t = getCommandTranslator(context);
   const render = (results: TopologyResults | null, linesMax?: number) =>

@@ -1,5 +1,4 @@
 /** Prints the progress of writing or restoring a savepoint. */
-import { escapeControls } from "../../../platform/base/index.ts";
 import type { Text } from "../../../platform/i18n/index.ts";
 import type { SavepointProgress } from "../../../storm/submit/index.ts";
 import type { CommandContext } from "../../command.ts";
@@ -16,13 +15,12 @@ export class SavepointProgressLine implements Disposable {
   }
 
   show(progress: SavepointProgress): void {
-    const { stderr, globals } = this.#context;
+    const { stderr, status, globals } = this.#context;
     if (globals.output !== "text") return;
     const { step, detail } = describe(progress);
     const { language } = globals;
-    if (stderr.interactive)
-      stderr.write(`\r\u001b[K${escapeControls(`${step[language]} ${detail[language]}`).slice(0, 78)}`);
-    else if (progress.step !== this.#step) stderr.write(`${step[language]}\n`);
+    status.setDetail(`${step[language]} ${detail[language]}`);
+    if (!stderr.interactive && progress.step !== this.#step) stderr.write(`${step[language]}\n`);
     this.#step = progress.step;
   }
 
@@ -32,7 +30,7 @@ export class SavepointProgressLine implements Disposable {
 
   /** Removes the line from a terminal. */
   clear(): void {
-    if (this.#step !== null && this.#context.stderr.interactive) this.#context.stderr.write("\r\u001b[K");
+    if (this.#step !== null) this.#context.status.setDetail(null);
     this.#step = null;
   }
 }

@@ -82,6 +82,7 @@ export async function submitJar(context: SubmitJarContext, options: SubmitJarOpt
   const run = `run-${runtime.random.uint32()}`;
   await runtime.fs.makeDirectory(labHome);
   await using proxy = await openNimbusProxy(context, options);
+  onEvent({ type: "mainStarted" });
   const end = await runProgram(context, program, {
     config: proxy.config,
     overrides: [
@@ -93,6 +94,7 @@ export async function submitJar(context: SubmitJarContext, options: SubmitJarOpt
     inheritStdout: options.inheritStdout === true,
     jvmOptions: [...mapped.jvmOptions, ...(options.jvmOptions ?? [])],
   });
+  onEvent({ type: "mainEnded" });
   if (context.signal.aborted) return { status: "interrupted" };
   if (end.exitCode !== 0)
     throw brokenSubmission.test(end.errors) ? submissionBrokenError(callBytesMax) : await program.explain(end);

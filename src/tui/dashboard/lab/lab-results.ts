@@ -31,7 +31,7 @@ export function findLabResults(
   const calls = model.commands
     .filter(({ text, atMs }) => text.startsWith(callPrefix) && atMs >= lab.startedMs)
     .slice(0, callsMax)
-    .map((run) => [span(run.text.slice(callPrefix.length)), renderAnswer(run, t)]);
+    .map((run) => [span(run.text.slice(callPrefix.length)), renderAnswer(run, model.nowMs, t)]);
   if (calls[0] !== undefined)
     return { title: t("lastCalls"), lines: calls.flat().map((each) => [each]), summary: calls[0] };
   const { results, topology } = model;
@@ -52,9 +52,9 @@ export function findLabResults(
   };
 }
 
-function renderAnswer(run: CommandRun, t: DashboardTranslator): Span {
+function renderAnswer(run: CommandRun, nowMs: number, t: DashboardTranslator): Span {
   if (run.exitCode === 0) return span(` → ${escapeControls(run.output.at(-1)?.text ?? "")}`, "good");
-  return span(` → ${run.exitCode === null ? t("callWaits") : describeRunState(run, t)}`, "warn");
+  return span(` → ${run.exitCode === null ? t("callWaits") : describeRunState(run, nowMs, t)}`, "warn");
 }
 
 /**

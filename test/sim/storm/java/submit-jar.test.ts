@@ -92,7 +92,11 @@ describe("submitJar", { skip: posixOnly("sh to find Java") }, () => {
       result.topologies.map(({ name, info }) => [name, info?.executors]),
       [["mine", []]],
     );
-    assert.deepEqual(events, [{ type: "submitted", topology: result.topologies[0], names: new ComponentNames() }]);
+    assert.deepEqual(events, [
+      { type: "mainStarted" },
+      { type: "mainEnded" },
+      { type: "submitted", topology: result.topologies[0], names: new ComponentNames() },
+    ]);
     assert.equal(Math.floor((world.nowMs - startMs) / 1000), 30);
   });
 
@@ -105,7 +109,7 @@ describe("submitJar", { skip: posixOnly("sh to find Java") }, () => {
     });
     assert.deepEqual(
       events.map(({ type }) => type),
-      ["output", "output", "output"],
+      ["mainStarted", "output", "output", "output", "mainEnded"],
     );
   });
 
@@ -138,7 +142,7 @@ describe("submitJar", { skip: posixOnly("sh to find Java") }, () => {
     await submit({ replace: (conf) => conf.run === 1, overrides: ['nimbus.seeds=["nimbus"]'] });
     assert.deepEqual(seen, [true, false, { run: 1 }]);
     assert.deepEqual(Object.fromEntries(topologies), { mine: { run: 2 }, theirs: {} });
-    assert.deepEqual(events, [{ type: "killed", name: "mine" }]);
+    assert.deepEqual(events, [{ type: "mainStarted" }, { type: "killed", name: "mine" }, { type: "mainEnded" }]);
   });
 
   it("gives the program a proxy to a nimbus behind a jump host, and removes its storm.yaml after a failure", async () => {

@@ -35,6 +35,7 @@ interface WatchContext {
 /** Runs until the lab is finished, or until q or Ctrl-C. */
 export async function watchLab(labContext: LabContext, page: Page, session: LabSession): Promise<void> {
   const { stdout } = labContext.context;
+  labContext.context.status.end();
   await using classLink = new ClassLink(labContext);
   using keys = new KeyReader(labContext.context.interrupted);
   const watching = { labContext, page, session, keys, classLink };

@@ -27,11 +27,7 @@ export async function checkJava(
       ...checkContext,
       runtime,
       labHome: getLabHome(),
-      onEvent: (event) => {
-        // Erase the progress line first.
-        if (event.type === "output" && context.stderr.interactive) context.stderr.write("\r\u001b[K");
-        print(event);
-      },
+      onEvent: print,
     }),
   );
 }

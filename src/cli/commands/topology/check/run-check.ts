@@ -191,18 +191,17 @@ class ProgressLine {
     ] as const) {
       if (sentence === undefined || this.#announced.has(key) || globals.output !== "text") continue;
       this.#announced.add(key);
-      this.clear();
       const line = this.#t(key, { sentence: sentence[this.#t.language] });
       stderr.write(`${wrapText(line, diagramColumns).join("\n")}\n\n`);
     }
-    if (stderr.interactive) stderr.write(`\r${text}\u001b[K`);
-    else if (globals.output === "text" && nowMs - this.#shownMs >= plainLineMs) {
+    this.#context.status.setDetail(text);
+    if (!stderr.interactive && globals.output === "text" && nowMs - this.#shownMs >= plainLineMs) {
       this.#shownMs = nowMs;
       stderr.write(`${text}\n`);
     }
   }
 
   clear(): void {
-    if (this.#context.stderr.interactive) this.#context.stderr.write("\r\u001b[K");
+    this.#context.status.setDetail(null);
   }
 }

@@ -89,8 +89,12 @@ export async function runLocal(context: CommandContext, localArgs: LocalArgs, lo
   if (load === undefined) watchLocalRun(context, screen, runtime.timers, () => userCodeGuard.run?.conf);
   const slowAfterMs = load === undefined ? slowMs : slowJavaMs;
   const slow = warnWhenSlow(runtime, screen, slowAfterMs, () => screen.t("toBeLoaded", { file: localArgs.file }));
+  const endLoading = () => {
+    slow.cancel();
+    context.status.end();
+  };
   // A program that controls its own LocalCluster counts as loaded, although its top-level code is still running.
-  void waitForLocalRun().then(() => slow.cancel());
+  void waitForLocalRun().then(endLoading);
   // The module's top-level code may wait for something that never comes.
   // Without this timer, Node would then end the process.
   const alive = runtime.timers.every(slowMs, () => {});
@@ -104,7 +108,7 @@ export async function runLocal(context: CommandContext, localArgs: LocalArgs, lo
       if (context.interrupted.aborted) screen.printNote(screen.t("stoppedBeforeLoaded"));
       return;
     }
-    slow.cancel();
+    endLoading();
     userCodeGuard.run = run;
     run.completed.catch(() => {
       userCodeGuard.hasFailed = true;

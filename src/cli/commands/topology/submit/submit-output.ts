@@ -8,6 +8,7 @@ import type { ComponentNames } from "../../../../storm/topology/index.ts";
 import type { ForeignAddon } from "../../../../storm/user-code/index.ts";
 import { createAdviceTranslator } from "../../../advice.ts";
 import type { CommandContext } from "../../../command.ts";
+import { phases } from "../../../phases.ts";
 import { isInDashboard } from "../../../shell.ts";
 import type { ConfInput } from "../../shared/storm-conf.ts";
 import { getCommandTranslator, printText, warn } from "../../shared/texts.ts";
@@ -77,24 +78,30 @@ export function printSubmitEvent(context: CommandContext, cluster: string, event
       warn(context, translate("programNotCarried"));
       break;
     case "waitingForTuples":
+      context.status.begin(phases.workers);
       printText(
         context,
         `${createAdviceTranslator(flowTexts, language)("awaitsTuples", { name: escapeControls(event.name) })}\n`,
       );
       break;
     case "firstBatch":
+      if (event.state === "awaited") context.status.begin(phases.workers);
+      else context.status.end();
       printText(
         context,
         `${createAdviceTranslator(firstBatchTexts, language)(event.state, { name: escapeControls(event.name) })}\n`,
       );
       break;
     case "tupleFlow":
+      context.status.end();
       printTupleFlow(context, event.name, event.flow);
       break;
     case "dryRun":
       printDryRun(context, event.topology);
       break;
     case "submitted":
+      // The user's program may keep running.
+      context.status.end();
       printSubmitted(context, cluster, event.topology, event.names);
       break;
     default:
@@ -173,14 +180,12 @@ export function renderBar({ globals }: CommandContext, done: number, total: numb
   return (globals.ascii ? "#" : "█").repeat(full).padEnd(uploadBarColumns);
 }
 
-/** Draws a progress bar on a terminal, and removes it when everything is sent. Elsewhere it prints nothing. */
+/** Shows a progress bar until everything is sent. */
 function drawUploadBar(context: CommandContext, sent: number, total: number): void {
-  const { globals, stderr } = context;
   const t = getCommandTranslator(context);
-  if (!stderr.interactive || globals.output !== "text") return;
   const bar = renderBar(context, sent, total);
   const text = t("uploading", { bar, sent: Math.ceil(sent / 1024), total: Math.ceil(total / 1024) });
-  stderr.write(sent === total ? "\r\u001b[K" : `\r${text}`);
+  context.status.setDetail(sent === total ? null : text);
 }
 
 function warnAboutAddons(context: CommandContext, addons: readonly ForeignAddon[]): void {

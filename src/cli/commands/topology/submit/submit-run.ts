@@ -15,6 +15,7 @@ import {
 import type { CommandContext } from "../../../command.ts";
 import type { CommandInput } from "../../../define-command.ts";
 import { exitAtHangup } from "../../../interruption.ts";
+import { phases } from "../../../phases.ts";
 import { findOwnExecutable } from "../../cluster/provision-context.ts";
 import { checkConfForEngine, createRetryReporter } from "../../shared/nimbus-call.ts";
 import { openClient } from "../../shared/storm-conf.ts";
@@ -54,6 +55,7 @@ export async function runSubmit(context: CommandContext, input: CommandInput<typ
   await using savepoints = openSavepointContext({ runtime, client: savepointClient, signal, onProgress }, conf);
   const onEvent = (event: SubmitEvent) => {
     line.clear();
+    if (event.type === "uploadProgress") context.status.setPhase(phases.nimbus);
     printSubmitEvent(context, cluster, event);
   };
   const states = { savepoints, probe: createDataProbe(context, opened), savepointFolder: `${getLabHome()}/savepoints` };
