@@ -8,7 +8,7 @@ import {
   type CheckContext,
   type ClusterLab,
   type Evidence,
-  getSpoutError,
+  fetchSpoutError,
   type LabCluster,
 } from "storm-lab/lab";
 import type { UiTopology } from "../../src/storm/client/index.ts";
@@ -115,7 +115,7 @@ async function checkFileMissing({ cluster }: CheckContext): Promise<Evidence> {
   const where = "storm-lab get-errors wordcount2   storm-lab status";
   const running = await cluster.findTopology(topology);
   if (running === null) return { met: false, expected, seen: notRunningText, where };
-  const error = getSpoutError(running);
+  const error = await fetchSpoutError(cluster.ui, running);
   const met = /ENOENT|NoSuchFileException|FileNotFoundException/.test(error);
   const seen = {
     en:

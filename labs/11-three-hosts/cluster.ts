@@ -1,6 +1,6 @@
 /** Checks the cluster on the three machines through its web UI and worker logs, however it was started. */
 
-import { describeError, type Evidence, type FolderCheckContext, getSpoutError, pluralize } from "storm-lab/lab";
+import { describeError, type Evidence, type FolderCheckContext, fetchSpoutError, pluralize } from "storm-lab/lab";
 import { UiClient, type UiTopology } from "../../src/storm/client/index.ts";
 import { findSshProblem, getLastLine, home, machines, runOnAll, runRemote } from "./machines.ts";
 
@@ -56,7 +56,7 @@ export async function checkMadeByUp(context: FolderCheckContext): Promise<Eviden
 /** Finds the spout's error on the machine that lacks the file. */
 export async function checkFileMissing({ runtime }: FolderCheckContext): Promise<Evidence> {
   const running = await fetchTopology(runtime);
-  const error = running === null ? "" : getSpoutError(running);
+  const error = running === null ? "" : await fetchSpoutError(open(runtime), running);
   const met = error.includes("ENOENT");
   const state = { en: `${topology} runs, without an error yet`, zh: `${topology} 在运行，还没有错误` };
   const seenWhileRunning = error === "" ? state : { en: error, zh: error };

@@ -41,7 +41,7 @@ describe("an infinite loop in a bolt", () => {
     await using log = lab.start(["logs", "-f", "-n", "1000"]);
     await log.waitForLine(named, timeouts.cluster);
     const fetchBoltError = async (): Promise<string | undefined> =>
-      JSON.parse(await lab.run(["get-errors", "test"]))["Comp-Errors"].b;
+      JSON.parse(await lab.run(["get-errors", "test", "-o", "json"]))["Comp-Errors"].b;
     assert.match(await eventually(fetchBoltError, timeouts.command, "the bolt's error"), line);
     assert.match(await lab.run(["status"]), named);
     await lab.run(["kill", "test", "-w", "0"]);
@@ -51,7 +51,7 @@ describe("an infinite loop in a bolt", () => {
       /Worker died: component "b".*Launching worker/s.test(await lab.run(["logs", "limited", "-n", "1000"]));
     await log.waitForLine(/Halting process: Worker died: component "b"/, timeouts.command);
     await eventually(async () => (await checkRestarted()) || undefined, timeouts.command, "the worker's next start");
-    assert.match(JSON.parse(await lab.run(["get-errors", "limited"]))["Comp-Errors"].b, line);
+    assert.match(JSON.parse(await lab.run(["get-errors", "limited", "-o", "json"]))["Comp-Errors"].b, line);
     assert.match(
       await lab.onTerminal(["get-errors", "limited", "--no-color"], ""),
       /^b {2}\d+ (s|min) ago, in the worker \S+\n {2}\S/m,

@@ -150,7 +150,7 @@ describe("storm-lab submit", () => {
     await lab.run(["submit", "bad.mjs"]);
     const fetchStatus = () => lab.run(["status"]);
     const errorPattern =
-      /broken of bad failed on \S+ \d+ s ago: Error: no database here\n[\s\S]*^ {2}\S*storm-lab get-errors bad/m;
+      /broken of bad failed on \S+ \d+ s ago: Error: no database here \(\S+:\d+\)\n[\s\S]*^ {2}\S*storm-lab get-errors bad/m;
     await lab.runUntilMatch(["status"], errorPattern);
     assert.match(await lab.run(["get-errors", "bad"]), /no database here/);
     await lab.runUntilMatch(["logs", "bad", "--level", "error"], /Halting process: Worker died[\s\S]*no database here/);

@@ -53,8 +53,8 @@ describe("the topology commands", () => {
     assert.deepEqual(await fetchStatuses(), ["wc INACTIVE", "wc2 ACTIVE"]);
     assert.equal(await run(on("activate", "wc")), "Activated topology: wc\n");
     assert.deepEqual(await fetchStatuses(), ["wc ACTIVE", "wc2 ACTIVE"]);
-    assert.equal(await run(on("get-errors", "wc")), '{"Comp-Errors":{},"Topology Name":"wc"}\n');
-    assert.equal(await run(on("get-errors", "no")), '{"Failure":"No topologies running with name no"}\n');
+    assert.equal(await run(on("get-errors", "wc", "-o", "json")), '{"Comp-Errors":{},"Topology Name":"wc"}\n');
+    assert.equal(await run(on("get-errors", "no", "-o", "json")), '{"Failure":"No topologies running with name no"}\n');
 
     assert.equal(
       await run(on("rebalance", "wc", "-w", "600", "-n", "3", "-e", "split=1")),

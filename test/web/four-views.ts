@@ -45,7 +45,11 @@ function submit(mistake: string, severity: Severity, sentence: string, options =
 export const faults = {
   "a bolt never acks": submit("no-ack", "error", "100% of the tuples of numbers .*sink does not ack"),
   "a bolt fails every tenth tuple": submit("fails", "warning", "% of the tuples of numbers .*sink fails them"),
-  "a bolt throws": submit("throws", "error", "sink of throws failed .*no such table"),
+  "a bolt throws": submit(
+    "throws",
+    "error",
+    "sink of throws failed .*no such table.* \\((topology.ts|Faulty.java):\\d+\\)",
+  ),
   "a bolt misses a file": submit("no-file", "error", "misses a file .*words.txt"),
   "an error is over": submit("once", "resolved", "has recovered .*one bad line"),
   "a window has dropped a tuple": submit("late", "error", "results of late may be wrong.* 1 late tuple"),

@@ -1,9 +1,12 @@
 /** Extracts a one-line summary from a component's error. */
 import { ErrorLineFinder } from "./error-line-finder.ts";
+import { findErrorLocation } from "./error-location.ts";
 
 /** Matches an error as storm-lab prints it. */
 const ownLine = /^\s*✗ (SL-[A-Z-]+ .+)$/m;
 const causePrefix = "Caused by: ";
+/** A Java exception without a message of its own repeats its cause, after its class. */
+const wrapperClasses = /^(?:(?:\w+\.)+[\w$]+: )+(?=(?:\w+\.)+[\w$]*(?:Exception|Error)\b)/;
 const endPrefix = "The subprocess has ended: ";
 /** The output of a subprocess within a Java exception. Source: ShellProcess, ShellBolt and ShellSpout of Storm 2.8. */
 const subprocessOutput =
@@ -13,8 +16,8 @@ const brokenPipe =
   /multilang\.NoOutputException|\tat org\.apache\.storm\.utils\.ShellProcess\.write|\.JsonSerializer\.write/;
 
 /**
- * Returns the first line, plus the root cause of an exception chain. For a multilang component, returns the
- * subprocess's last output, which Apache Storm embeds in a Java exception.
+ * Returns the root cause and the user's file and line, after the outer exception's message if it has its own. For a
+ * multilang component, returns the subprocess's last output, which Apache Storm embeds in a Java exception.
  */
 export function getErrorHeadline(error: string): string {
   const [first = "", ...others] = error.split("\n");
@@ -28,7 +31,10 @@ export function getErrorHeadline(error: string): string {
   // Python names its error at the end of a traceback.
   const ofSubprocess = isSubprocessEnd(error) || first.includes("Traceback") ? findSubprocessError(error) : "";
   if (ofSubprocess !== "") return ofSubprocess;
-  return first.includes(cause) ? first : `${first.trimEnd()}; caused by ${cause}`;
+  const outer = first.trimEnd().replace(wrapperClasses, "");
+  const text = first.includes(cause) ? outer : `${outer}; caused by ${cause}`;
+  const location = findErrorLocation(error);
+  return location === null ? text : `${text} (${location})`;
 }
 
 /** Returns true for the exception with which Apache Storm notices that the subprocess of a component has ended. */

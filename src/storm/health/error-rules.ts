@@ -164,6 +164,6 @@ function isOver({ secondsAgo, headline }: RecentError, { info: { executors } }: 
   if (executors.length === 0 || executors.some(hasOnlyFailures)) return false;
   const hasJustStarted = executors.some(({ uptime_secs }) => uptime_secs < recoveredSecs);
   // A call that blocks a Node worker is reported again when its time has doubled, or after a minute.
-  const hangSecs = Number(/ has been in .* for (\d+) s$/.exec(headline)?.[1] ?? 0);
+  const hangSecs = Number(/ has been in .* for (\d+) s\b/.exec(headline)?.[1] ?? 0);
   return secondsAgo - Math.min(hangSecs, 60) >= (hasJustStarted ? restartSecs : recoveredSecs);
 }

@@ -105,7 +105,7 @@ type NoteCommands = Record<KeyWithCommand, string> & Partial<Record<NoteKey, str
 export function listNoteCommands(name: string): NoteCommands {
   return {
     listAll: `storm-lab results ${name} --all`,
-    error: `storm-lab get-errors ${name}`,
+    error: `storm-lab get-errors ${name} --verbose`,
     silent: `storm-lab logs ${name}`,
     storedScanning: `storm-lab results ${name} --watch`,
     storedUnread: "storm-lab status",

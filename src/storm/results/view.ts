@@ -1,5 +1,5 @@
 /** Prepares results for display as size-limited tables, with notes that explain missing data. This code is pure. */
-import { quoteTypedArg, truncateText } from "../../platform/base/index.ts";
+import { getErrorHeadline, quoteTypedArg, truncateText } from "../../platform/base/index.ts";
 import { fillStoredText, type Text, type TextKey, type TextValues } from "../../platform/i18n/index.ts";
 import { describeAge, describeScheduling, freshErrorSecs } from "../../platform/i18n/storm-texts.ts";
 import type { UiResults } from "../client/index.ts";
@@ -13,8 +13,6 @@ interface Note extends Text {
 }
 
 const errorCharactersMax = 200;
-/** Matches stack frames from npm packages, Java and Storm. */
-const foreignFrame = /\/node_modules\/|^at (java|javax|jdk|sun|clojure|org\.apache\.storm(?!\.starter))\./;
 
 /** `rowsMax` is the maximum number of rows per table. */
 export function buildResultsView(results: TopologyResults, rowsMax: number): UiResults {
@@ -90,20 +88,11 @@ function listNotes(results: TopologyResults): Note[] {
   ];
 }
 
-/**
- * Returns the error's first line, and the first line of its stack in user code.
- * In Java, that is the stack of the last cause.
- */
+/** Shortens a long headline in the middle, because the file and line are at its end. */
 function summarizeError(error: string): string {
-  const lines = error.split("\n");
-  const causeAt = lines.findLastIndex((line) => line.startsWith("Caused by: "));
-  const frame = lines
-    .slice(Math.max(0, causeAt) + 1)
-    .flatMap((line) => (/^\s+at /.test(line) ? [line.trim()] : []))
-    .find((line) => !foreignFrame.test(line));
-  // Shorten the path so that the line number stays on screen.
-  const place = frame === undefined ? [] : [`  ${frame.replace(/(?<=^at |\()(file:)?\/.*\//, "")}`];
-  return [lines[0] ?? "", ...place].map((line) => truncateText(line, errorCharactersMax)).join("\n");
+  const headline = getErrorHeadline(error);
+  const half = errorCharactersMax / 2;
+  return headline.length <= errorCharactersMax ? headline : `${truncateText(headline, half)}${headline.slice(-half)}`;
 }
 
 /** Explains why there are no results. Returns null if another note already does. */

@@ -1,11 +1,12 @@
 /** Reads the errors of a topology's tasks, on either engine. This code is pure. */
+import { getErrorHeadline } from "../../platform/base/index.ts";
 import type { TopologyInfo } from "../../platform/wire/thrift/index.ts";
 
 export interface TaskError {
   readonly component: string;
   readonly host: string;
   readonly atSecs: number;
-  /** The first line of the task's own error. */
+  /** The headline of the task's own error. */
   readonly line: string;
 }
 
@@ -18,8 +19,7 @@ export function listTaskErrors({ errors }: Pick<TopologyInfo, "errors">): TaskEr
   const reported = all.filter(({ error }) => error.startsWith(reportedPrefix));
   return (reported.length > 0 ? reported : all)
     .map(({ component, host = "", error, error_time_secs: atSecs }) => {
-      const [line = ""] = error.replace(reportedPrefix, "").split("\n", 1);
-      return { component, host, atSecs, line };
+      return { component, host, atSecs, line: getErrorHeadline(error.replace(reportedPrefix, "")) };
     })
     .sort((a, b) => a.atSecs - b.atSecs);
 }

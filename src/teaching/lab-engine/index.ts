@@ -27,7 +27,7 @@ export type {
   RecordedRun,
 } from "./lab.ts";
 export { getLabFolderName, labLanguageNames } from "./lab.ts";
-export { formatProcess, getSpoutError, LabCluster } from "./lab-cluster.ts";
+export { fetchSpoutError, formatProcess, LabCluster } from "./lab-cluster.ts";
 export { toLabEnvironment } from "./lab-environment.ts";
 export {
   findLastChangeMs,

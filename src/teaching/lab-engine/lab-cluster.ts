@@ -58,9 +58,14 @@ export function formatProcess({ pid, node }: Pick<ProcessRow, "pid" | "node">): 
   return `${pid} (${node})`;
 }
 
-/** Returns the spouts' last error as one line, or "" if there is none. */
-export function getSpoutError({ spouts }: UiTopology): string {
-  return spouts.map(({ lastError }) => getErrorHeadline(lastError)).find((line) => line !== "") ?? "";
+/** Returns the spouts' last error as one line, or "" if there is none. Rejects with the errors of `ui`. */
+export async function fetchSpoutError(ui: UiClient, { id, spouts }: UiTopology): Promise<string> {
+  const spout = spouts.find(({ lastError }) => lastError !== "");
+  if (spout === undefined) return "";
+  // The topology's page has only the beginning of the error, without its stack.
+  const { componentErrors } = await ui.getComponent(id, spout.spoutId);
+  const whole = componentErrors.find(({ error }) => error.startsWith(spout.lastError));
+  return getErrorHeadline(whole?.error ?? spout.lastError);
 }
 
 export class LabCluster {

@@ -1,5 +1,5 @@
 /** The views of one topology: its components with their metrics, and one component. This code is pure. */
-import { escapeControls, getErrorHeadline, splitLines } from "../../platform/base/index.ts";
+import { escapeControls, getErrorHeadline } from "../../platform/base/index.ts";
 import type { UiComponent } from "../../storm/client/index.ts";
 import { type Line, span } from "../cells.ts";
 import { type ClusterModel, countText, findNames, formatAddress, formatUptime } from "./model.ts";
@@ -69,15 +69,9 @@ function renderErrors(model: ClusterModel, { componentErrors }: UiComponent, t: 
   const different = newestFirst.filter(
     (each, index) => index === newestFirst.findIndex(({ error }) => error === each.error),
   );
-  return different.slice(0, errorsShown).flatMap(({ error, errorHost, errorPort, errorLapsedSecs: seconds }) => {
+  return different.slice(0, errorsShown).map(({ error, errorHost, errorPort, errorLapsedSecs: seconds }) => {
     const where = formatAddress(model, errorHost, errorPort);
-    const lines = splitLines(error).map((line) => line.trim());
-    const cause = lines.findLastIndex((line) => line.startsWith("Caused by: "));
-    const frame = lines.slice(cause + 1).find((line) => line.startsWith("at "));
-    return [
-      [span(`✗ ${t("errorAgo", { seconds, where, error: escapeControls(getErrorHeadline(error)) })}`, "bad")],
-      ...(frame === undefined ? [] : [[span(`  ${escapeControls(frame)}`)]]),
-    ];
+    return [span(`✗ ${t("errorAgo", { seconds, where, error: escapeControls(getErrorHeadline(error)) })}`, "bad")];
   });
 }
 

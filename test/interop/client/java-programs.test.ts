@@ -128,7 +128,7 @@ describe("a student's Java program", { skip: interopSkipped }, () => {
 
     it("has its late tuples shown by `get-errors`, and its watermark by `results`", async () => {
       await lab.run(["submit", "LateTimes.java"]);
-      await lab.runUntilMatch(["get-errors", "late-times"], /"kind":"late-tuples","count":2\b/);
+      await lab.runUntilMatch(["get-errors", "late-times", "-o", "json"], /"kind":"late-tuples","count":2\b/);
       await lab.runUntilMatch(["results", "late-times"], watermarkLine);
       const log = await lab.run(["logs", "late-times", "--grep", "late tuple|CGroup"]);
       assert.match(log, /Received a late tuple/);

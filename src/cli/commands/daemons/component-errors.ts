@@ -1,6 +1,6 @@
-/** Formats the errors of a topology's components for `get-errors` and `dev`. */
+/** Formats the errors of a topology's components for `get-errors`. */
 
-import { escapeControls, splitLines } from "../../../platform/base/index.ts";
+import { escapeControls, getErrorHeadline, isForeignFrame, splitLines } from "../../../platform/base/index.ts";
 import { createTranslator } from "../../../platform/i18n/index.ts";
 import type { ErrorInfo } from "../../../platform/wire/thrift/index.ts";
 import type { CommandContext } from "../../command.ts";
@@ -13,8 +13,9 @@ const texts = {
 } as const;
 
 /**
- * Returns the newest error of each component, with its age, its worker and all its lines.
- * The oldest of them comes first, since it often causes the others. Returns "" if there is none.
+ * Returns the newest error of each component, with its age, its worker, its headline and the user's part of its stack.
+ * With `--verbose`, it has all lines as they were reported. The oldest error comes first, since it often causes the
+ * others. Returns "" if there is none.
  *
  * @param errors The errors of nimbus's `TopologyInfo`: by component, the newest first.
  * @param nowMs The time since 1970.
@@ -37,10 +38,18 @@ export function formatComponentErrors(
     .map(({ id, error, error_time_secs, host, port }) => {
       const age = formatAge(Math.floor(nowMs / 1000) - error_time_secs);
       const origin = host && port ? t("worker", { age, address: `${host}:${port}` }) : age;
+      const lines = globals.verbose ? splitLines(error.trimEnd()) : shortenError(error.trimEnd());
       // Java indents the lines of a stack with tabs.
-      const [message = "", ...rest] = splitLines(error.trimEnd().replaceAll("\t", "    ")).map(escapeControls);
+      const [message = "", ...rest] = lines.map((line) => escapeControls(line.replaceAll("\t", "    ")));
       const heading = `${stdout.style("bold", escapeControls(id))}  ${stdout.style("dim", escapeControls(origin))}`;
       return `${[heading, stdout.style("red", message), ...rest].join("\n  ")}\n`;
     })
     .join("\n");
+}
+
+function shortenError(error: string): string[] {
+  const [first = "", ...rest] = splitLines(error);
+  const headline = getErrorHeadline(error);
+  const isRepeated = (line: string) => `${first} ${headline}`.includes(line.replace(/^Caused by: /, ""));
+  return [headline, ...new Set(rest.filter((line) => !isForeignFrame(line) && !isRepeated(line)))];
 }

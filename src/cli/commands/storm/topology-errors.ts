@@ -1,6 +1,5 @@
 /**
- * `storm-lab get-errors NAME` prints each component's latest error, and errors that may have changed the results. The
- * output is text on a terminal, and otherwise Storm's JSON.
+ * `storm-lab get-errors NAME` prints each component's latest error, and errors that may have changed the results.
  */
 
 import { quoteTypedArg } from "../../../platform/base/index.ts";
@@ -12,18 +11,16 @@ export const getErrorsCommand = defineCommand({
   name: "get-errors",
   examples: [
     ["get-errors word-count", { en: "the newest error of each component", zh: "每个组件最近的一个" }],
-    [
-      "get-errors word-count -o json",
-      { en: "as Storm's JSON, also on a terminal", zh: "在终端上也输出 Storm 的 JSON" },
-    ],
+    ["get-errors word-count --verbose", { en: "with the whole stack traces", zh: "包括完整的调用栈" }],
+    ["get-errors word-count -o json", { en: "as Storm's JSON", zh: "输出 Storm 的 JSON" }],
     [
       "get-errors word-count --acknowledge",
       { en: "you have checked the results, so stop warning about them", zh: "你已核对过结果，不必再警告" },
     ],
   ],
   summary: {
-    en: "print the newest error of each component of a topology; in a pipe, as Storm's JSON",
-    zh: "打印 topology 每个组件最近的错误；输出到管道时是 Storm 的 JSON",
+    en: "print the newest error of each component of a topology",
+    zh: "打印 topology 每个组件最近的错误",
   },
   args: [{ name: "<name>", summary: { en: "the topology's name", zh: "topology 的名字" }, completes: "topology" }],
   options: [
@@ -38,7 +35,7 @@ export const getErrorsCommand = defineCommand({
   ],
   run: async (context, input) => {
     const { acknowledgeErrors, printErrors, printErrorsAsJson } = await import("./topology-errors-run.ts");
-    const print = context.stdout.interactive && context.globals.output === "text" ? printErrors : printErrorsAsJson;
+    const print = context.globals.output === "text" ? printErrors : printErrorsAsJson;
     const { cluster, config } = input.options;
     const clusterOption = Object.entries({ cluster, config })
       .flatMap(([key, value]) => (value ? `--${key} ${quoteTypedArg(value)}` : []))

@@ -25,5 +25,19 @@ it("an error's headline names the last cause of a chain once", () => {
     "java.lang.Error: no; caused by java.net.ConnectException: refused",
   );
   const repeating = "java.lang.RuntimeException: java.net.ConnectException: refused";
-  assert.equal(getErrorHeadline(repeating + causes), repeating);
+  assert.equal(getErrorHeadline(repeating + causes), "java.net.ConnectException: refused");
+});
+
+it("an error's headline names the user's line, not a library's", () => {
+  const stacks = {
+    "Parser.java:3": [
+      "com.google.gson.Gson.read(Gson.java:9)",
+      "cn.shop.util.Parser.read(Parser.java:3)",
+      "cn.shop.B.execute(B.java:5)",
+    ],
+    "B.java:5": ["com.google.gson.Gson.read(Gson.java:9)", "B.execute(B.java:5)"],
+    "b.ts:7": ["f (C:\\a b\\node_modules\\x\\i.js:1:2)", "parts.read (C:\\a b\\b.ts:7:9)", "file:///C:/a/c.ts:1:1"],
+  };
+  for (const [location, frames] of Object.entries(stacks))
+    assert.equal(getErrorHeadline(["Error: no", ...frames].join("\n\tat ")), `Error: no (${location})`);
 });

@@ -129,7 +129,7 @@ describe("missing results", () => {
           },
         ],
       },
-      /^b .*: Error: no\n {2}at B\.execute \(topology\.ts:7:9\)\nstorm-lab get-errors wc /,
+      /^b .*: Error: no \(topology\.ts:7\)\nstorm-lab get-errors wc /,
     ],
     [
       "a Java bolt has failed",
@@ -148,7 +148,7 @@ describe("missing results", () => {
           },
         ],
       },
-      /^b .*NumberFormatException: x\n {2}at org\.example\.B\.execute\(B\.java:12\)\n/,
+      /^b .*NumberFormatException: x \(B\.java:12\)\n/,
     ],
     [
       "a supervisor is down",
