@@ -36,6 +36,8 @@ export class ClusterFeed {
   readonly #client: UiClient;
   readonly #focus: () => Focus;
   readonly #changed: () => void;
+  /** The state of the event stream, which may stay open while requests time out. */
+  #stream: ClusterModel["connection"] = "connecting";
   #loadsMs = Number.NEGATIVE_INFINITY;
   readonly #rates = new Rates();
   readonly #poller;
@@ -88,8 +90,8 @@ export class ClusterFeed {
   async run(signal: AbortSignal): Promise<void> {
     const stream = this.#client.subscribe("events", {
       onEvent: (name, data) => this.#onEvent(name, data),
-      onConnected: () => this.patch({ connection: "live" }),
-      onDisconnected: () => this.patch({ connection: "disconnected" }),
+      onConnected: () => this.#onStreamChange("live"),
+      onDisconnected: () => this.#onStreamChange("disconnected"),
     });
     await Promise.all([
       this.#poller.run(signal),
@@ -98,6 +100,11 @@ export class ClusterFeed {
       this.#healthPoller.run(signal),
     ]);
     await stream.stop();
+  }
+
+  #onStreamChange(connection: ClusterModel["connection"]): void {
+    this.#stream = connection;
+    this.patch({ connection });
   }
 
   #onEvent(name: string, data: unknown): void {
@@ -125,11 +132,11 @@ export class ClusterFeed {
   async #poll(focus: Focus): Promise<void> {
     try {
       const answers = await this.#fetchViewData(focus);
-      this.patch({ ...answers, failure: null, lastReceivedMs: this.#runtime.clock.nowMs() });
+      this.patch({ ...answers, connection: this.#stream, failure: null, lastReceivedMs: this.#runtime.clock.nowMs() });
     } catch (error) {
       const failure = describeFailedRequest(error);
       // An unreachable daemon is shown as the connection state, not as a request error.
-      this.patch(isStormLabError(error, "SL-UI-UNREACHABLE") ? { connection: "disconnected", failure } : { failure });
+      this.patch({ connection: isStormLabError(error, "SL-UI-UNREACHABLE") ? "disconnected" : this.#stream, failure });
     }
   }
 
@@ -143,7 +150,7 @@ export class ClusterFeed {
 
   /** Polled separately, because a paused daemon makes this request slow, and it also works while nimbus is down. */
   async #pollHealth({ view }: Focus): Promise<void> {
-    if (!graphViews.includes(view)) return;
+    if (!graphViews.includes(view) && this.#model.failure === null) return;
     try {
       this.patch({ health: await this.#client.get("storm-lab/health"), healthFailure: null });
     } catch (error) {

@@ -9,6 +9,7 @@ import { dashboardKeys } from "./messages.ts";
 import { type ClusterModel, describeRunState, hasFailed, isLabCommand, listErrorLines } from "./model.ts";
 import { arrangePanes } from "./panes/arrange.ts";
 import { createPane, measure, type Pane, wrapLine } from "./panes/pane.ts";
+import { findNimbusProblem } from "./problem-marks.ts";
 import { type Menu, resultsKey, type UiState, viewKeys } from "./state.ts";
 import type { DashboardTranslator, View } from "./view.ts";
 
@@ -99,7 +100,8 @@ function renderTabs({ lab }: ClusterModel, state: UiState, width: number, t: Das
 /** Renders a failed request, or the last command with its result. An error expands to show its cause. */
 function renderStatus(model: ClusterModel, state: UiState, width: number, t: DashboardTranslator): Line[] {
   if (state.message !== "") return wrapLine([span(state.message, "warn")], width);
-  if (model.failure !== null) return wrapLine([span(`✗ ${escapeControls(model.failure[t.language])}`, "bad")], width);
+  const failure = model.failure && (findNimbusProblem(model)?.what ?? model.failure);
+  if (failure !== null) return wrapLine([span(`✗ ${escapeControls(failure[t.language])}`, "bad")], width);
   const lab = state.view === "lab" ? model.lab : null;
   const sinceMs = lab?.activeLab?.stepStartedMs ?? lab?.lastFinishedMs ?? 0;
   const last = model.commands.find(

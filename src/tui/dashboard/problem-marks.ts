@@ -3,6 +3,7 @@ import { escapeControls } from "../../platform/base/index.ts";
 import type { UiSnapshotTopology } from "../../storm/client/index.ts";
 import {
   type DescribedDaemon,
+  type DescribedProblem,
   findDaemonSeverity,
   findSeverity,
   type Severity,
@@ -69,4 +70,16 @@ export function renderProblems(
       return next === null ? [sentence] : [sentence, [span(`→ ${escapeControls(next[t.language])}`, "accent")]];
     },
   );
+}
+
+/** Returns the problem that keeps nimbus from responding, if the diagnosis has found one. */
+export function findNimbusProblem({
+  health: { daemons, problems },
+  healthFailure,
+}: ClusterModel): DescribedProblem | undefined {
+  if (healthFailure !== null || daemons.some(({ role, mode }) => role === "nimbus" && mode === "leader"))
+    return undefined;
+  return [{ role: "zookeeper", daemon: undefined }, { role: "nimbus" }].flatMap((each) =>
+    selectProblems(problems, each),
+  )[0];
 }

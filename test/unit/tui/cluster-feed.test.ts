@@ -1,8 +1,8 @@
-/** Tests what the dashboard's model has after the chosen topology has ended. */
+/** Tests what the dashboard's model has after the chosen topology has ended, and after the ui daemon was unreachable. */
 import assert from "node:assert/strict";
 import { it } from "node:test";
 import { createRealRuntime } from "../../../src/runtime/index.ts";
-import type { UiClient } from "../../../src/storm/client/index.ts";
+import { UiClient } from "../../../src/storm/client/index.ts";
 import { ClusterFeed } from "../../../src/tui/dashboard/cluster-feed.ts";
 import { type ClusterModel, createEmptyModel } from "../../../src/tui/dashboard/model.ts";
 import { createInitialState } from "../../../src/tui/dashboard/state.ts";
@@ -42,3 +42,28 @@ for (const view of ["graph", "component", "results"] as const) {
     assert.equal(feed.model[view === "graph" ? "topology" : view], null);
   });
 }
+
+it("is live again when requests succeed, if the event stream has stayed open", async () => {
+  const closed = new UiClient({ runtime, url: "http://127.0.0.1:1" });
+  const states: string[] = [];
+  const client = {
+    get: async () => (states.includes("disconnected") ? { topologies: [] } : closed.get("topology/summary")),
+    subscribe: (_name: string, { onConnected }: { onConnected: () => void }) => {
+      onConnected();
+      return { stop: async () => {} };
+    },
+  } as unknown as UiClient;
+  const ended = new AbortController();
+  const feed: ClusterFeed = new ClusterFeed({
+    runtime,
+    client,
+    model: createEmptyModel({ cluster: "c", url: "", nodes: [] }),
+    focus: () => ({ ...createInitialState({ theme: "dark", isReadOnly: false }), view: "events" }),
+    changed: () => {
+      if (states.at(-1) !== feed.model.connection) states.push(feed.model.connection);
+      if (feed.model.topologies !== null) ended.abort();
+    },
+  });
+  await feed.run(ended.signal);
+  assert.deepEqual(states, ["live", "disconnected", "live"]);
+});

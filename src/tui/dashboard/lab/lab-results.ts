@@ -34,7 +34,8 @@ export function findLabResults(
     .map((run) => [span(run.text.slice(callPrefix.length)), renderAnswer(run, model.nowMs, t)]);
   if (calls[0] !== undefined)
     return { title: t("lastCalls"), lines: calls.flat().map((each) => [each]), summary: calls[0] };
-  const { results, topology } = model;
+  const { results, topology, failure } = model;
+  if (failure !== null) return null;
   if (results == null || results.id !== topology?.id || !lab.topologies.includes(topology.name)) return null;
   const table = [...results.tables, ...tabulatePrintedCounts(results)].find(({ rows }) => rows.length > 0);
   if (table === undefined) return null;
