@@ -50,9 +50,11 @@ const typeScriptEdits: Readonly<Record<string, readonly Edit[]>> = {
 /** What the screen shows after the commands of a step: their output, or the graph. */
 const expectedScreens: Readonly<Record<string, RegExp>> = {
   "1 up": /supervisor2 +node3 +(running|运行)/,
-  "1 count": /▇.*sentences \(1\).*▼.*split \(2\).*▼.*count \(2\)/s,
+  "1 count": /▇.*sentences \(1\).*split \(2\).*count \(2\)/s,
+  "2 missing": /readfilesspout \(2\).*splitbolt \(4\).*wordcountbolt \(2\)/s,
   "2 once": /the +7 +▇/,
   "2 log": /\w+=\d+, \w+=\d+/,
+  "6 parts": /CountAggregator \(4\).*ReturnResults \(1\)/s,
   "6 once": /→ 8340 /,
   "24 send": /\w+,\d/,
   "24 chart": /(Wuhan|Chengdu) .*\d/,

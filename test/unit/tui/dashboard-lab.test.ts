@@ -152,6 +152,29 @@ describe("a step in the lab view", () => {
     assert.match(renderScreen({ ...withStep({}), commands }, opened), /reach b → waiting/);
   });
 
+  it("draws all of eight components beside DRPC calls and a long output, but none while nimbus is down", () => {
+    const ids = [..."abcdefgh"];
+    const toInputs = (index: number) =>
+      ids
+        .slice(0, index)
+        .slice(-1)
+        .map((id) => ({ ":component": id, ":stream": "default", ":grouping": "shuffle" }));
+    const graph = Object.fromEntries(ids.map((id, index) => [id, { ":type": "bolt", ":inputs": toInputs(index) }]));
+    const commands = [1, 2, 3].map((call) => createRun("drpc call reach a", 1000 + call, Array(9).fill("8340")));
+    const model = { ...withStep({ topologies: ["word-count"] }), graph, commands } as unknown as ClusterModel;
+    for (const rows of [24, 34])
+      assert.match(
+        renderScreen(model, opened, { columns: 120, rows }),
+        new RegExp(`→ 8340.*○ ${ids.join(" .*○ ")} `, "s"),
+      );
+    const what = { en: "nimbus1 is stopped", zh: "" };
+    const problem = { code: "", severity: "error", subject: { role: "nimbus" }, what, next: null } as const;
+    const health = { ...model.health, daemons: [], problems: [problem] };
+    const screen = renderScreen({ ...model, health, failure: { en: "answers 500", zh: "" } }, opened, projector);
+    assert.match(screen, /✗ nimbus1 is stopped/);
+    assert.doesNotMatch(screen, /ACTIVE|answers 500/);
+  });
+
   it("adds up the counts that Java prints, unless one is truncated or a prediction is pending", () => {
     const render = (second: string, choices: readonly string[] = []) => {
       const printed = ["task 1: {the=2, cow=1}", second].map((line) => ({ task: "count", lines: [line] }));

@@ -86,13 +86,14 @@ async function buildTopologyPage(
 /** Adds zero statistics for components without a heartbeat, and each component's last error and requested resources. */
 async function completeComponents(
   { state }: NimbusContext,
-  { id, topology, conf }: TopologyView,
+  view: TopologyView,
   numbers: {
     readonly spouts: Map<string, ComponentAggregateStats>;
     readonly bolts: Map<string, ComponentAggregateStats>;
   },
   includeSys: boolean,
 ) {
+  const { id, topology, conf } = view;
   const requests = getComponentRequests(conf, topology);
   const losses = await state.listLosses(id);
   const complete = async (componentId: string, found: ComponentAggregateStats): Promise<ComponentAggregateStats> => {
@@ -101,7 +102,11 @@ async function completeComponents(
     const [newest] = addLosses(last === null ? [] : [last], losses, componentId);
     return {
       ...found,
-      common_stats: { ...found.common_stats, ...optionalField("resources_map", request && toResourcesMap(request)) },
+      common_stats: {
+        ...found.common_stats,
+        ...(view.locations.length > 0 && countParallelism(view, componentId)),
+        ...optionalField("resources_map", request && toResourcesMap(request)),
+      },
       ...optionalField("last_error", newest),
     };
   };
@@ -125,6 +130,14 @@ function addLosses(errors: readonly ErrorInfo[], losses: readonly LossInfo[], co
     .filter(({ component }) => component === componentId)
     .map((loss) => ({ error: describeLoss(loss).en, error_time_secs: loss.time_secs ?? 0 }));
   return [...errors, ...own].sort((a, b) => b.error_time_secs - a.error_time_secs);
+}
+
+/** Counts a component's assigned executors and its tasks, including those without a heartbeat. */
+function countParallelism({ locations, components }: TopologyView, componentId: string) {
+  return {
+    num_executors: locations.filter((location) => location.componentId === componentId).length,
+    num_tasks: [...components.values()].filter((each) => each === componentId).length,
+  };
 }
 
 function getDeclaredTotals(component: Parameters<typeof getParallelismHint>[0]) {
@@ -176,8 +189,6 @@ async function buildComponentPage(
   }
   const kind = isSpout ? "SPOUT" : "BOLT";
   const heartbeats = view.heartbeats.filter((heartbeat) => heartbeat.componentId === componentId);
-  const executors = view.locations.filter((location) => location.componentId === componentId).length;
-  const tasks = [...view.components.values()].filter((each) => each === componentId).length;
   const request = getComponentRequests(view.conf, topology).get(componentId);
   return {
     component_id: componentId,
@@ -185,9 +196,7 @@ async function buildComponentPage(
     topology_id: id,
     topology_name: view.name,
     ...aggregateComponentStats(heartbeats, kind, window, includeSys),
-    // Executors without a heartbeat count, too.
-    num_executors: executors,
-    num_tasks: tasks,
+    ...countParallelism(view, componentId),
     errors: addLosses(await state.listErrors(id, componentId), await state.listLosses(id), componentId),
     topology_status: base.status,
     ...findEventLog(view, componentId),

@@ -24,9 +24,10 @@ import { createStepPane } from "./step-pane.ts";
 
 const stepWidth = pageColumns + 2 * frameSize;
 const sideWidthMin = 30;
-/** The minimum heights of the check and output panes, including their borders. */
+/** The minimum heights of the panes, including their borders. */
 const checkRowsMin = 4;
 const outputRowsMin = 4;
+const valueRowsMin = 4;
 const eventRowsMin = 6;
 /** The maximum share of the height that a check's main lines may take from the step's text. */
 const checkShareMax = 0.4;
@@ -58,8 +59,14 @@ export function arrangeLab(context: ArrangeContext, topology: TopologySummary | 
     Math.floor(height * checkShareMax),
   );
   const checkRows = Math.min(check.rows, Math.max(checkRowsMin, mainRows, spare - Math.min(outputRows, outputRowsMin)));
+  // Hide the graph while it cannot be updated.
+  const shown = model.failure === null && topology !== null && lab.topologies.includes(topology.name) ? topology : null;
+  const graphRowsMin = shown === null ? 0 : shown.components.length + frameSize;
+  const allValues =
+    results && sideWidth > 0 ? createTextPane({ title: results.title }, results.lines, sideWidth) : null;
   // If there are side panes, leave at least half of the height to them.
-  const outputRowsMax = Math.min(spare - checkRows, sideWidth > 0 ? Math.floor(height * 0.45) : height);
+  const sideRows = sideWidth === 0 ? 0 : Math.max(Math.ceil(height * 0.55), graphRowsMin + (allValues?.rows ?? 0));
+  const outputRowsMax = Math.min(spare - checkRows, height - sideRows);
   const below = output && limitRows(output, Math.min(outputRows, Math.max(outputRowsMin, outputRowsMax)));
   const note = checkRows < check.rows ? [...age, span(` + ${t("moreText")}`, "warn")] : age;
   const main = stack(
@@ -67,10 +74,10 @@ export function arrangeLab(context: ArrangeContext, topology: TopologySummary | 
     limitRows(createTextPane({ title, note, footer }, evidence, width - sideWidth), checkRows),
   );
   if (sideWidth === 0) return stack(main, below);
-  const values = results && createTextPane({ title: results.title }, results.lines, sideWidth);
-  const room = height - (below?.rows ?? 0) - (values?.rows ?? 0);
-  const graph =
-    topology !== null && lab.topologies.includes(topology.name) ? createVerticalGraphPane(topology, room) : null;
+  const sideHeight = height - (below?.rows ?? 0);
+  const values = allValues && limitRows(allValues, Math.max(valueRowsMin, sideHeight - graphRowsMin));
+  const room = sideHeight - (values?.rows ?? 0);
+  const graph = shown && createVerticalGraphPane(shown, room);
   const events = model.events.filter(({ atMs }) => atMs >= lab.startedMs);
   const side = stack(
     values,

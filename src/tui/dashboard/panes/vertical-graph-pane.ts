@@ -1,38 +1,52 @@
 /** Draws a topology from top to bottom, for a narrow pane. This code is pure. */
 import { escapeControls } from "../../../platform/base/index.ts";
 import { type Line, span } from "../../cells.ts";
-import type { ComponentSummary, TopologySummary } from "../topology-summary.ts";
+import type { ComponentSummary, StreamSummary, TopologySummary } from "../topology-summary.ts";
 import { createPane, frameSize, measure, type SizedPane } from "./pane.ts";
 
-/** Creates the pane. If boxes would need more than `rowsMax` rows, each component is drawn as a single line. */
+/** Creates the pane in the most detailed form that fits `rowsMax`: boxes, labels with arrows, or one line for each. */
 export function createVerticalGraphPane(topology: TopologySummary, rowsMax: number): SizedPane {
+  const { components } = topology;
   const draw = (drawComponent: (component: ComponentSummary) => Line[]) =>
-    topology.components.flatMap((component, index) => [...drawInputs(topology, index), ...drawComponent(component)]);
-  const boxes = draw(drawBox);
-  const lines = boxes.length + frameSize <= rowsMax ? boxes : draw((component) => [renderLabel(component)]);
+    components.flatMap((component, index) => [
+      ...listInputs(topology, index).map(drawArrow),
+      ...drawComponent(component),
+    ]);
+  const lines =
+    [draw(drawBox), draw((component) => [renderLabel(component)])].find(
+      ({ length }) => length + frameSize <= rowsMax,
+    ) ??
+    components.map((component, index) => [
+      ...renderLabel(component),
+      ...listInputs(topology, index).flatMap(renderInput),
+    ]);
   const rows = lines.length + frameSize;
   const footer = rows > rowsMax ? [span("…")] : [];
   return { pane: createPane({ title: topology.title, footer }, () => lines), rows: Math.min(rows, rowsMax) };
 }
 
-/**
- * Draws one arrow for each source of a component. If a source has several streams, the one with the shortest label (the
- * default stream) is shown. An arrow names its source unless the source is directly above.
- */
-function drawInputs({ components, streams }: TopologySummary, index: number): Line[] {
+interface Input extends StreamSummary {
+  /** The source's label, or null if the source is directly above. */
+  readonly source: string | null;
+}
+
+/** Lists one stream for each source of a component: the one with the shortest label, which is the default stream. */
+function listInputs({ components, streams }: TopologySummary, index: number): Input[] {
   const inputs = streams
     .filter(({ to }) => to === components[index]?.id)
     .sort((a, b) => b.label.length - a.label.length);
-  return [...new Map(inputs.map((stream) => [stream.from, stream])).values()].map(({ from, label, rateText }) => [
-    span(
-      from === components[index - 1]?.id
-        ? "   ▼ "
-        : `   ${escapeControls(components.find(({ id }) => id === from)?.label ?? from)} ▶ `,
-      "accent",
-    ),
-    span(rateText, "bold"),
-    span(`  ${label}`),
-  ]);
+  return [...new Map(inputs.map((stream) => [stream.from, stream])).values()].map((stream) => {
+    const label = components.find(({ id }) => id === stream.from)?.label ?? stream.from;
+    return { ...stream, source: stream.from === components[index - 1]?.id ? null : escapeControls(label) };
+  });
+}
+
+function drawArrow({ source, label, rateText }: Input): Line {
+  return [span(source === null ? "   ▼ " : `   ${source} ▶ `, "accent"), span(rateText, "bold"), span(`  ${label}`)];
+}
+
+function renderInput({ source, label }: Input): Line {
+  return source === null ? [span("↑ ", "accent"), span(`${label} `)] : [span(`← ${source} `, "accent")];
 }
 
 function renderLabel({ label, details, mark, style, executors }: ComponentSummary): Line {
