@@ -101,7 +101,7 @@ async function checkCounting({ cluster }: CheckContext): Promise<Evidence> {
     const seen = { en: "no topology five-minutes runs", zh: "没有名为 five-minutes 的 topology 在运行" };
     return { met: false, expected, seen, where };
   }
-  const total = await cluster.sumPublished("counted", running.id);
+  const total = await cluster.sumPublished("counted", running.id, running.workersTotal);
   const workers = (await cluster.listWorkers(topology)).length;
   const seen = {
     en: `${pluralize(workers, "worker")}, ${total} words counted`,

@@ -131,13 +131,13 @@ async function checkFileMissing({ cluster }: CheckContext): Promise<Evidence> {
 }
 
 async function checkCounting(context: CheckContext): Promise<Evidence> {
-  const expected = { en: "words are counted", zh: "单词有了计数" };
+  const expected = { en: `all words of ${text} are counted`, zh: `${text} 里的所有单词都有了计数` };
   const running = await readRunning(context);
   if (running === null) return { met: false, expected, seen: notRunningText, where: whereToLook };
   // Show only the number of distinct words, because a later step asks the student for the total.
   const different = new Set(running.counts.flatMap((task) => Object.keys(task))).size;
   return {
-    met: different > 0,
+    met: different > 0 && different >= (await countText(context)).different,
     expected,
     seen: { en: `${different} different words counted`, zh: `数到了 ${different} 个不同的单词` },
     where: whereToLook,
@@ -284,16 +284,14 @@ function describeUntracked(bolt: BoltAcks | undefined): Evidence["seen"] {
 }
 
 /** Computes the expected counts independently of the topology. */
-async function countText({
-  cluster,
-  folder,
-}: CheckContext): Promise<{ readonly lines: number; readonly words: number }> {
+async function countText({ cluster, folder }: CheckContext): Promise<Record<"lines" | "words" | "different", number>> {
   const { fs } = cluster.context.runtime;
   const inJava = `${folder}/src/main/resources/${text}`;
   const path = (await fs.stat(inJava)) === null ? `${folder}/${text}` : inJava;
   const content = new TextDecoder().decode(await fs.readFile(path));
   const lines = content.split("\n").filter((line) => line !== "").length;
-  return { lines, words: (content.match(/[^ \r\n]+/g) ?? []).length };
+  const words = content.match(/[^ \r\n]+/g) ?? [];
+  return { lines, words: words.length, different: new Set(words).size };
 }
 
 /** Returns the grouping of the bolt that no other component reads. */

@@ -241,6 +241,15 @@ function createFlowCheck(
           : { en: "groupings has emitted nothing yet", zh: "groupings 还没有发出任何水果" };
       return { met: false, expected, seen, where: whereToLook };
     }
-    return { expected, where: whereToLook, ...(await judge(flow, cluster)) };
+    const verdict = await judge(flow, cluster);
+    if (hasArrived(flow)) return { expected, where: whereToLook, ...verdict };
+    const waiting = { en: "not all fruits have arrived yet", zh: "水果还没有全部到达" };
+    return { met: false, expected, where: whereToLook, seen: verdict.met ? waiting : verdict.seen };
   };
+}
+
+/** Returns true if the spout has emitted all fruits, and each bolt has received its stream. */
+function hasArrived({ emitted, readers }: Flow): boolean {
+  const sent = Object.values(emitted).reduce((sum, count) => sum + count, 0);
+  return sent >= fruits && readers.every((reader) => countTuples(reader) >= (emitted[reader.stream] ?? 0));
 }

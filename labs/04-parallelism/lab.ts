@@ -184,7 +184,7 @@ async function takeSnapshot({ cluster }: CheckContext): Promise<WorkSnapshot> {
 
 /** Counts processed tuples. For Java, reads the printed counts, because Storm's metrics are stale after a rebalance. */
 async function countDone(cluster: LabCluster, { id, workers }: RunningTopology): Promise<number> {
-  if (!(await cluster.isJava(id))) return cluster.sumPublished("done", id);
+  if (!(await cluster.isJava(id))) return cluster.sumPublished("done", id, workers.length);
   const logs = await cluster.readWorkerLogs({ id, workers });
   const byWorker = logs.map(({ text }) => {
     const sinceStart = text.split("Launching worker for").at(-1) ?? "";

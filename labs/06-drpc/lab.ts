@@ -12,7 +12,7 @@ import {
   pluralize,
 } from "storm-lab/lab";
 import { mistakes } from "./mistakes.ts";
-import { reachOf } from "./solution/follower-graph.ts";
+import { followerCount, reachOf, tweetersOf } from "./solution/follower-graph.ts";
 
 const exclamation = "exclamation-drpc";
 const reach = "reach-drpc";
@@ -166,6 +166,16 @@ async function checkShared(context: CheckContext): Promise<Evidence> {
   const counted = await countFollowersByTask(context);
   if (counted === null) return { met: false, expected, seen: describeNotRunning(reach), where };
   const busy = counted.filter((followers) => followers > fewTuples);
+  const reported = counted.reduce((sum, followers) => sum + followers, 0);
+  const all = tweetersOf(url).reduce((sum, person) => sum + followerCount(person), 0);
+  // The call may still be running, and a Java task reports its count only with its next heartbeat.
+  if (busy.length > 0 && reported < all) {
+    const seen = {
+      en: `the tasks have reported only ${reported} of the ${all} follower tuples for ${url}`,
+      zh: `${url} 共有 ${all} 个粉丝 tuple，各个 task 目前只报告了 ${reported} 个`,
+    };
+    return { met: false, isUnfinished: true, expected, seen, where };
+  }
   const met = busy.length > 1;
   return {
     met,

@@ -2,13 +2,14 @@
  * Lab 14: the same text is counted at most once, at least once and exactly once, while the worker
  * dies at the same places.
  */
-import type { Action, CheckContext, ClusterLab, Evidence, Text } from "storm-lab/lab";
+import { type Action, type CheckContext, type ClusterLab, type Evidence, pause, type Text } from "storm-lab/lab";
 import { makeOpaque, writeSplit, writeStream } from "./edits.ts";
 import { mistakes } from "./mistakes.ts";
 
 /** Source: starter/text.ts. */
 const lines = 2000;
 const words = 4 * lines;
+const settleMs = 1000;
 
 const guarantees = ["most", "least", "once"] as const;
 type Guarantee = (typeof guarantees)[number];
@@ -98,9 +99,15 @@ async function isCounted(
   const where = `storm-lab logs ${guarantee} --grep dies`;
   const count = await readCount(context, guarantee);
   if (count === null) return { met: false, expected, seen: describeNotRunning(guarantee), where };
-  const met = count.sent === lines && holds(count.counted);
+  const met = count.sent === lines && holds(count.counted) && (await isSettled(context, guarantee, count));
   const actual = classifyCount(count.counted, words);
   return { met, expected, seen: describeCount(guarantee, count), where, ...(met ? { actual } : {}) };
+}
+
+/** Returns true if the count no longer grows. The last lines are sent before they are counted, and may get no ack. */
+async function isSettled(context: CheckContext, guarantee: Guarantee, { counted }: Count): Promise<boolean> {
+  await pause(context.runtime.timers, settleMs);
+  return (await readCount(context, guarantee))?.counted === counted;
 }
 
 /** Returns the correct prediction: choice 1 if too few words were counted, 2 if exactly all, 3 if too many. */

@@ -165,9 +165,13 @@ export class LabCluster {
     return createSite(this.context, this.layout).readResults(topologyId);
   }
 
-  /** Returns the sum of the numbers that the tasks of a topology have published under this name. */
-  async sumPublished(name: string, topologyId: string): Promise<number> {
-    const values = (await this.readPublished(topologyId)).flatMap(({ results }) => results[name] ?? []);
+  /**
+   * Returns the sum of the numbers that the tasks of a topology have published under this name. Returns 0 until
+   * `workersMin` workers have reported.
+   */
+  async sumPublished(name: string, topologyId: string, workersMin = 0): Promise<number> {
+    const reports = await this.readPublished(topologyId);
+    const values = reports.length < workersMin ? [] : reports.flatMap(({ results }) => results[name] ?? []);
     return values.reduce<number>((sum, value) => sum + Number(value), 0);
   }
 

@@ -33,7 +33,7 @@ const progress = [
   /^\d workers?, \d+ words counted$/,
   /^[01] of 2 workers run/,
   /^wordcount2 is ACTIVE, without an error$/,
-  /^0 different words counted$/,
+  /^\d+ different words counted$/,
   /^printed in worker.log of 0 /,
   /^[1-5]?\d words counted, the text has 59$/,
   /^0 of \d+ words are counted in two places; grouping FIELDS$/,
