@@ -102,7 +102,6 @@ export { fetchWorkerLosses } from "./operations/state-facts.ts";
 export {
   type ClusterStatus,
   fetchClusterStatus,
-  fetchNewestError,
 } from "./operations/status.ts";
 export { prepareClient } from "./operations/stored-state.ts";
 export { prepareChange, prepareUp } from "./operations/up.ts";

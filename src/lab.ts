@@ -41,4 +41,5 @@ export {
   type Text,
   textPrograms,
   withJava,
+  workerFaults,
 } from "./teaching/lab-engine/index.ts";

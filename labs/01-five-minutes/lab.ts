@@ -6,6 +6,7 @@ import {
   type Evidence,
   type LabCluster,
   pluralize,
+  workerFaults,
 } from "storm-lab/lab";
 import { mistakes } from "./mistakes.ts";
 
@@ -38,6 +39,7 @@ export const fiveMinutes: ClusterLab = {
     {
       id: "kill",
       kind: "break",
+      faults: workerFaults,
       baseline: ({ cluster }) => listWorkerSlots(cluster),
       check: checkWorkersKilled,
       proof: { fails: /^no worker has ended/, solution: [["fault", "kill", "worker"]] },
@@ -45,6 +47,7 @@ export const fiveMinutes: ClusterLab = {
     {
       id: "return",
       kind: "observe",
+      faults: workerFaults,
       check: checkWorkersBack,
       reveals: "guess",
       proof: {

@@ -49,6 +49,7 @@ export const wordCountTraps: ClusterLab = {
     {
       id: "missing",
       kind: "do",
+      faults: ["SL-DOCTOR-FILE-MISSING"],
       check: checkFileMissing,
       reveals: "guess-file",
       proof: {

@@ -116,6 +116,7 @@ export const workersExecutorsTasks: Lab = {
     {
       id: "full",
       kind: "break",
+      faults: ["SL-DOCTOR-SLOTS"],
       check: checkNoSlot,
       reveals: "guess-second",
       proof: {
@@ -126,6 +127,7 @@ export const workersExecutorsTasks: Lab = {
     {
       id: "share",
       kind: "do",
+      faults: ["SL-DOCTOR-SLOTS"],
       check: checkBothRun,
       proof: { fails: /^parallelism: 8 workers, second: 0 workers/, solution: [rebalance("-n", "2")] },
     },

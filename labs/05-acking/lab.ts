@@ -37,6 +37,7 @@ export const atLeastOnce: Lab = {
     {
       id: "fail",
       kind: "do",
+      faults: ["SL-DOCTOR-TUPLES-FAILED", "SL-DOCTOR-TUPLES-LATE"],
       check: createOrderCheck(
         { en: "one order has failed, and its mail is missing", zh: "有一个订单失败了，它的邮件没有发出" },
         (stats) => {
@@ -51,6 +52,7 @@ export const atLeastOnce: Lab = {
     {
       id: "again",
       kind: "do",
+      faults: ["SL-DOCTOR-TUPLES-FAILED", "SL-DOCTOR-TUPLES-LATE"],
       check: createOrderCheck(
         {
           en: "an order has failed, and every customer has a mail",
@@ -72,6 +74,7 @@ export const atLeastOnce: Lab = {
     {
       id: "once",
       kind: "do",
+      faults: ["SL-DOCTOR-TUPLES-FAILED", "SL-DOCTOR-TUPLES-LATE"],
       check: createOrderCheck(
         {
           en: "an order has failed, every customer has a mail, every order is booked once",
@@ -88,6 +91,7 @@ export const atLeastOnce: Lab = {
     {
       id: "forgotten",
       kind: "break",
+      faults: ["SL-DOCTOR-TUPLES-FAILED", "SL-DOCTOR-TUPLES-LATE"],
       check: createOrderCheck(
         { en: "an order has failed because nobody acked it", zh: "有一个订单因为没人 ack 而失败" },
         (stats) => {
@@ -121,6 +125,7 @@ export const atLeastOnce: Lab = {
     {
       id: "stuck",
       kind: "break",
+      faults: ["SL-DOCTOR-TUPLES-FAILED", "SL-DOCTOR-TUPLES-LATE"],
       // Passes only if the first order has timed out and no later order has been emitted.
       check: createOrderCheck(
         { en: "one order waits, and none behind it is sent", zh: "一个订单在等待，后面的都没有发出" },
@@ -139,6 +144,7 @@ export const atLeastOnce: Lab = {
     {
       id: "repaired",
       kind: "do",
+      faults: ["SL-DOCTOR-TUPLES-FAILED", "SL-DOCTOR-TUPLES-LATE"],
       check: createOrderCheck(
         {
           en: "every order is booked once, mailed and acked; max spout pending 10",

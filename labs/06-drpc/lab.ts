@@ -10,6 +10,7 @@ import {
   type Evidence,
   formatProcess,
   pluralize,
+  workerFaults,
 } from "storm-lab/lab";
 import { mistakes } from "./mistakes.ts";
 import { followerCount, reachOf, tweetersOf } from "./solution/follower-graph.ts";
@@ -46,6 +47,7 @@ export const functionCalls: ClusterLab = {
     {
       id: "early",
       kind: "do",
+      faults: ["SL-DOCTOR-DRPC-FUNCTION"],
       check: callWaits,
       reveals: "guess-nobody",
       proof: {
@@ -56,6 +58,7 @@ export const functionCalls: ClusterLab = {
     {
       id: "answer",
       kind: "do",
+      faults: ["SL-DOCTOR-DRPC-FUNCTION"],
       check: checkExclamation,
       proof: { fails: /^no topology exclamation-drpc runs/, solution: [["submit", "exclamation.ts", exclamation]] },
     },
@@ -85,6 +88,7 @@ export const functionCalls: ClusterLab = {
     {
       id: "kill",
       kind: "break",
+      faults: workerFaults,
       baseline: readKillBaseline,
       check: checkOutlivesWorkers,
       reveals: "guess-kill",

@@ -2,7 +2,7 @@
  * Lab 8: Storm's daemons keep their state in ZooKeeper. Each is killed while a topology keeps running, and resumes
  * where it left off.
  */
-import type { Action, ClusterLab } from "storm-lab/lab";
+import { type Action, type ClusterLab, workerFaults } from "storm-lab/lab";
 import {
   checkCounting,
   checkKnownAgain,
@@ -40,6 +40,7 @@ export const daemonsLab: ClusterLab = {
     {
       id: "kill-nimbus",
       kind: "break",
+      faults: ["nimbus"],
       baseline: ({ cluster }) => listWorkerPids(cluster),
       check: checkRunsWithoutNimbus,
       reveals: "guess-nimbus",
@@ -51,6 +52,7 @@ export const daemonsLab: ClusterLab = {
     {
       id: "back",
       kind: "do",
+      faults: ["nimbus"],
       baseline: ({ cluster }) => listWorkerPids(cluster),
       check: checkKnownAgain,
       reveals: "guess-back",
@@ -60,6 +62,7 @@ export const daemonsLab: ClusterLab = {
     {
       id: "kill-supervisor",
       kind: "break",
+      faults: ["supervisor"],
       baseline: ({ cluster }) => listWorkerPids(cluster),
       check: checkRunsWithoutSupervisor,
       reveals: "guess-supervisor",
@@ -69,6 +72,7 @@ export const daemonsLab: ClusterLab = {
     {
       id: "kill-workers",
       kind: "break",
+      faults: ["supervisor", ...workerFaults],
       baseline: ({ cluster }) => listWorkerAddresses(cluster),
       check: checkWorkersMoved,
       reveals: "guess-moved",
@@ -77,6 +81,7 @@ export const daemonsLab: ClusterLab = {
     {
       id: "mend",
       kind: "do",
+      faults: ["supervisor", ...workerFaults],
       check: checkRecovered,
       proof: {
         fails: /^not running: supervisor1; words is ACTIVE/,

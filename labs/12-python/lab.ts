@@ -8,6 +8,7 @@ import {
   formatProcess,
   type LabCluster,
   pythonProgram,
+  workerFaults,
 } from "storm-lab/lab";
 import { mistakes } from "./mistakes.ts";
 
@@ -49,6 +50,7 @@ export const boltInPython: ClusterLab = {
     {
       id: "death",
       kind: "break",
+      faults: ["SL-DOCTOR-SUBPROCESS", ...workerFaults],
       baseline: ({ cluster }) => findSplitter(cluster),
       check: checkRestarted,
       reveals: "guess-death",

@@ -6,6 +6,7 @@ import {
   type Evidence,
   formatProcess,
   type LabCluster,
+  workerFaults,
 } from "storm-lab/lab";
 import { mistakes } from "./mistakes.ts";
 
@@ -60,6 +61,7 @@ export const realThing: ClusterLab = {
     {
       id: "death",
       kind: "break",
+      faults: workerFaults,
       baseline: async ({ cluster }) => ({
         pids: await listPids(cluster),
         id: (await cluster.findTopology(wordsTopology))?.id,

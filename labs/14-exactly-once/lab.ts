@@ -2,7 +2,15 @@
  * Lab 14: the same text is counted at most once, at least once and exactly once, while the worker
  * dies at the same places.
  */
-import { type Action, type CheckContext, type ClusterLab, type Evidence, pause, type Text } from "storm-lab/lab";
+import {
+  type Action,
+  type CheckContext,
+  type ClusterLab,
+  type Evidence,
+  pause,
+  type Text,
+  workerFaults,
+} from "storm-lab/lab";
 import { makeOpaque, writeSplit, writeStream } from "./edits.ts";
 import { mistakes } from "./mistakes.ts";
 
@@ -36,6 +44,7 @@ export const exactlyOnce: ClusterLab = {
     {
       id: "most",
       kind: "do",
+      faults: workerFaults,
       check: (context) => isCounted(context, "most", (counted) => counted < words),
       reveals: "guess-most",
       proof: { fails: /^no topology most runs/, solution: [submit("most", "1")] },
@@ -44,6 +53,7 @@ export const exactlyOnce: ClusterLab = {
     {
       id: "least",
       kind: "do",
+      faults: workerFaults,
       check: (context) => isCounted(context, "least", (counted) => counted > words),
       reveals: "guess-least",
       proof: { fails: /^no topology least runs/, solution: [submit("least", "1")] },
@@ -51,6 +61,7 @@ export const exactlyOnce: ClusterLab = {
     {
       id: "trident",
       kind: "do",
+      faults: workerFaults,
       check: (context) => isCounted(context, "once", (counted) => counted >= words, allCounted),
       proof: {
         fails: /^no topology once runs/,
@@ -60,6 +71,7 @@ export const exactlyOnce: ClusterLab = {
     {
       id: "once",
       kind: "do",
+      faults: workerFaults,
       check: (context) => isCounted(context, "once", (counted) => counted === words),
       proof: {
         fails: /^once: all 2000 lines are sent; 8800 words counted, the text has 8000$/,

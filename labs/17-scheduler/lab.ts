@@ -35,6 +35,7 @@ export const ownScheduler: ClusterLab = {
     {
       id: "broken",
       kind: "break",
+      faults: ["SL-DOCTOR-SCHEDULER"],
       check: createPlacementCheck(true, {
         en: "nimbus says that your scheduler fails",
         zh: "nimbus 报告你的调度器出错了",
@@ -48,6 +49,7 @@ export const ownScheduler: ClusterLab = {
     {
       id: "back",
       kind: "do",
+      faults: ["SL-DOCTOR-SCHEDULER"],
       check: checkGivenBack,
       proof: {
         fails: /^nimbus uses .*scheduler\.ts$/,

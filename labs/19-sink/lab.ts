@@ -1,6 +1,6 @@
 /** Lab 19: the student writes a sink that counts exactly once, first under simulated crashes, then under real ones. */
 
-import type { Action, CheckContext, ClusterLab, Evidence, Text } from "storm-lab/lab";
+import { type Action, type CheckContext, type ClusterLab, type Evidence, type Text, workerFaults } from "storm-lab/lab";
 import { createPartSteps } from "../../src/teaching/checker/index.ts";
 import { mistakes } from "./mistakes.ts";
 import { sinkPart } from "./part.ts";
@@ -24,6 +24,7 @@ export const ownSink: ClusterLab = {
     {
       id: "real",
       kind: "break",
+      faults: workerFaults,
       check: checkCountsTrue,
       proof: {
         starter: ["starter", submit],

@@ -2,7 +2,7 @@
  * Lab 24: orders go from Kafka through a count to Redis. A killed worker corrupts the totals, and Trident makes them
  * exact.
  */
-import type { ClusterLab } from "storm-lab/lab";
+import { type ClusterLab, workerFaults } from "storm-lab/lab";
 import { killSales, killWorker, sendMonday, sendTuesday, submit, writeExact, writeSales } from "./actions.ts";
 import {
   checkChart,
@@ -48,6 +48,7 @@ export const pipelineLab: ClusterLab = {
     {
       id: "kill",
       kind: "break",
+      faults: workerFaults,
       baseline: createBaseline("sales"),
       check: checkForgotten,
       reveals: "guess",
@@ -62,6 +63,7 @@ export const pipelineLab: ClusterLab = {
     {
       id: "kill-again",
       kind: "break",
+      faults: workerFaults,
       baseline: createBaseline("exact"),
       check: checkStillExact,
       proof: { fails: /^no new worker/, solution: [sendMonday, killWorker, sendTuesday] },

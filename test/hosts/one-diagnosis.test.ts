@@ -8,7 +8,15 @@ import { must } from "../../src/platform/base/index.ts";
 import { repositoryRoot, timeouts, waitForOutput } from "../kit/index.ts";
 import { TestTerminal } from "../tui/terminal.ts";
 import { TestBrowser } from "../web/browser.ts";
-import { assertShown, dashboardSize, faults, testFault, type Views, waitUntilHealthy } from "../web/four-views.ts";
+import {
+  assertShown,
+  dashboardSize,
+  faults,
+  startLab,
+  testFault,
+  type Views,
+  waitUntilHealthy,
+} from "../web/five-views.ts";
 import { preinstallProgram, program, startKnownHosts, startStormLab, writeClusterFile } from "./control-machine.ts";
 import { hostsSkipped } from "./hosts-skipped.ts";
 import { useQuickJava } from "./quick-java.ts";
@@ -17,7 +25,7 @@ import type { SshHosts } from "./ssh-hosts.ts";
 /** These are the faults that a Java worker reports in its own way: by sampled counts, and by an error. */
 const titles = ["a bolt never acks", "a bolt throws"] as const;
 
-describe("on hosts, `status`, `doctor`, the dashboard and the page", { skip: hostsSkipped }, () => {
+describe("on hosts, `status`, `doctor`, `lab check`, the dashboard and the page", { skip: hostsSkipped }, () => {
   const resources = new AsyncDisposableStack();
   let lab: SshHosts;
   let views: Views;
@@ -35,6 +43,7 @@ describe("on hosts, `status`, `doctor`, the dashboard and the page", { skip: hos
       dashboard: resources.use(new TestTerminal([program, "dashboard"], env, dashboardSize, lab.localHome)),
       page: await resources.use(await TestBrowser.launch()).open(url),
     };
+    await startLab(views);
     await waitUntilHealthy(views);
   });
   after(() => resources.disposeAsync());

@@ -373,6 +373,7 @@ export const modules: readonly Module[] = [
     job: "lab definitions, student progress, and checks against the live cluster; starts, resets and verifies labs",
     mayImport: [
       "base", "runtime", "i18n", "topology", "conf", "wire", "client", "results", "user-code", "software", "provision", "services",
+      "health",
     ],
     entryPoints: ["index.ts", "new-project.ts"],
   },

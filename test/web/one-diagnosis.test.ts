@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { after, before, describe, it } from "node:test";
 import { must } from "../../src/platform/base/index.ts";
 import { createClusterHome } from "../e2e/cluster-processes.ts";
-import { repositoryRoot } from "../kit/index.ts";
+import { eventually, repositoryRoot, timeouts } from "../kit/index.ts";
 import { openDashboard } from "../tui/dashboard-terminal.ts";
 import { assertAccessible, TestBrowser, takeScreenshot, webSkipped } from "./browser.ts";
 import {
@@ -13,12 +13,13 @@ import {
   dashboardSize,
   faults,
   runCommand,
+  startLab,
   testFault,
   type Views,
   waitUntilHealthy,
-} from "./four-views.ts";
+} from "./five-views.ts";
 
-describe("`status`, `doctor`, the dashboard and the page", { skip: webSkipped }, () => {
+describe("`status`, `doctor`, `lab check`, the dashboard and the page", { skip: webSkipped }, () => {
   const resources = new AsyncDisposableStack();
   let views: Views;
   before(async () => {
@@ -32,6 +33,7 @@ describe("`status`, `doctor`, the dashboard and the page", { skip: webSkipped },
       dashboard: resources.use(openDashboard(lab, [], { size: dashboardSize })),
       page: await resources.use(await TestBrowser.launch()).open(url),
     };
+    await startLab(views);
     await waitUntilHealthy(views);
   });
   after(() => resources.disposeAsync());
@@ -49,5 +51,26 @@ describe("`status`, `doctor`, the dashboard and the page", { skip: webSkipped },
     const [, command = ""] = must(/ {3}storm-lab (get-errors .*?) {3}/.exec(views.dashboard.text), "the next step");
     assert.match(await runCommand(views, command), /^Acknowledged: .* 1 late tuple/);
     await waitUntilHealthy(views);
+  });
+
+  it("name the stopped daemons in lab 1, and how to start them", async () => {
+    const waitForCheck = (pattern: RegExp) => {
+      const check = async () => {
+        await using child = views.start(["lab", "check"]);
+        await child.assertExit(8, timeouts.cluster);
+        return pattern.test(child.stdout) || undefined;
+      };
+      return eventually(check, timeouts.cluster, String(pattern));
+    };
+    for (const line of [
+      "lab start 1",
+      "lab next",
+      "stop supervisor",
+      "submit lab-1-five-minutes/topology.ts --no-wait",
+    ])
+      await runCommand(views, line);
+    await waitForCheck(/problem +supervisor1 .*\n +try +\S*storm-lab\s+start\s+supervisor1/);
+    await runCommand(views, "stop nimbus");
+    await waitForCheck(/could not query the cluster\n +problem +nimbus1 .*\n +try +\S*storm-lab\s+start\s+nimbus1/);
   });
 });

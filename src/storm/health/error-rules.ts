@@ -16,7 +16,7 @@ import { isLasting } from "./result-rules.ts";
 import { hasOnlyFailures } from "./tuple-rules.ts";
 import { isStarting, listSilentSlots } from "./worker-rules.ts";
 
-export interface RecentError extends Pick<ErrorInfo, "error" | "kind"> {
+interface RecentError extends Pick<ErrorInfo, "error" | "kind"> {
   /** Null for an error of the worker itself. */
   readonly component: string | null;
   /** The worker's `host:port`. */
@@ -52,7 +52,7 @@ const largerHeap = {
  * Returns the newest error of each component within the last ten minutes. `nowSecs` is used if nimbus does not report
  * its time.
  */
-export function listRecentErrors(info: TopologyInfo, nowSecs: number): RecentError[] {
+function listRecentErrors(info: TopologyInfo, nowSecs: number): RecentError[] {
   return [...info.errors].flatMap(([id, [newest]]) => {
     if (newest === undefined) return [];
     const { error_time_secs, host = "?", port = 0, ...rest } = newest;

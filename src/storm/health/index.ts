@@ -1,7 +1,6 @@
 /** Diagnoses a cluster: collects facts from its daemons, and finds its problems with one pure function. */
 export { acknowledgeProblems, type ClusterClient, fetchLastingProblems } from "./acknowledge.ts";
 export { collectFacts } from "./collect.ts";
-export { listRecentErrors } from "./error-rules.ts";
 export { type ExpectedDaemon, type HealthFacts, isServingClients, type ProcessFacts } from "./facts.ts";
 export { callNimbusAt, fetchMetricsResponse, type NimbusRequest } from "./probes.ts";
 export { describeProblem, type Problem, problemTexts } from "./problem.ts";
@@ -19,4 +18,3 @@ export { buildHealthReport, findProblems } from "./rules.ts";
 export { getRoleTitle, type HealthSource, listConfiguredDaemons, listForeignDaemons } from "./source.ts";
 export { awaitStateQuery, queryTransactional } from "./state-query.ts";
 export type { ProblemText } from "./texts/problem-text.ts";
-export { isStarting } from "./worker-rules.ts";

@@ -62,6 +62,8 @@ export interface HealthReport {
   readonly daemons: readonly DescribedDaemon[];
   /** Most severe first. */
   readonly problems: readonly DescribedProblem[];
+  /** The names of the topologies whose workers are still starting after a submit or a rebalance. */
+  readonly starting: readonly string[];
 }
 
 type Selector = Readonly<Partial<Record<"role" | "daemon" | "node" | "topology" | "component", string | undefined>>>;
@@ -92,4 +94,9 @@ export function findSeverity(problems: readonly Rated[], selector: Selector = {}
 /** Considers both the daemon's own problems and those that concern all daemons of its role. */
 export function findDaemonSeverity(problems: readonly Rated[], { id, role }: Pick<DescribedDaemon, "id" | "role">) {
   return findSeverity(problems, { daemon: id }) ?? findSeverity(problems, { role, daemon: undefined });
+}
+
+/** Converts a problem for `-o json`, whose texts are in English. */
+export function toProblemJson({ what, next, ...problem }: DescribedProblem): object {
+  return { ...problem, what: what.en, next: next && { text: next.en, commands: next.commands } };
 }

@@ -32,6 +32,9 @@ export function buildHealthReport(facts: HealthFacts, clusterOption: string): He
       return { id, role, title, node, host, mode, isUp };
     }),
     problems: findProblems(facts).map((problem) => describeProblem(problem, clusterOption)),
+    starting: facts.topologies
+      .filter((each) => each.summary.status !== "KILLED" && isStarting(each, facts))
+      .map(({ summary }) => summary.name),
   };
 }
 

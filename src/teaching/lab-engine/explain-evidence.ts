@@ -1,25 +1,94 @@
-/**
- * Adds likely causes to a failed check: a topology error, workers that are still starting, or an unreachable cluster.
- */
-import type { StormLabError } from "../../platform/base/index.ts";
+/** Adds the cluster's diagnosis to a check that has not passed. The problems are those that `status` shows. */
+import { isStormLabError, type StormLabError } from "../../platform/base/index.ts";
 import { localize } from "../../platform/i18n/index.ts";
-import type { Evidence, Lab } from "./lab.ts";
-import type { LabCluster } from "./lab-cluster.ts";
+import { type DescribedProblem, isFailure } from "../../storm/health/report.ts";
+import type { CheckContext, ClusterLab, Evidence, Lab, LabStep } from "./lab.ts";
+import type { Diagnosis, LabCluster } from "./lab-cluster.ts";
 
-/** Notes if a topology has errors or is still starting, which may explain why the step is not complete. */
-export async function explainEvidence(lab: Lab, cluster: LabCluster, evidence: Evidence): Promise<Evidence> {
+/** How long a diagnosis is reused while nothing else has changed. A step is checked far more often. */
+const reuseMs = 10_000;
+const notQueried = { en: "the check could not query the cluster", zh: "检查无法查询集群" };
+
+interface RecentDiagnosis {
+  /** What was known without this diagnosis. */
+  readonly key: string;
+  readonly atMs: number;
+  readonly diagnosis: Diagnosis;
+}
+
+/** The key is the command's context, because each check has a new session and a new `LabCluster`. */
+const recentDiagnoses = new WeakMap<LabCluster["context"], RecentDiagnosis>();
+
+/**
+ * Returns the result of `check` with the problems that may explain it, and notes if workers are still starting. An
+ * error of storm-lab becomes a result, too.
+ */
+export async function runAndExplain(
+  lab: Lab,
+  step: LabStep,
+  { cluster }: CheckContext,
+  check: () => Promise<Evidence>,
+): Promise<Evidence> {
+  let hasUiFailed = false;
+  const evidence = await check().catch((error: unknown) => {
+    if (!isStormLabError(error)) throw error;
+    hasUiFailed = error.code === "SL-UI-REFUSED" || error.code === "SL-UI-UNREACHABLE";
+    return toErrorEvidence(lab, error);
+  });
   if (evidence.met || lab.needs === null) return evidence;
-  const { en, zh } = evidence.seen;
-  const error = await cluster.findNewestError(lab.topologies);
-  if (error !== null) {
-    const seen = { en: `${en}; newest error: ${error}`, zh: `${zh}；最近的错误：${error}` };
-    return en.includes(error) ? evidence : { ...evidence, seen };
+  const { problems, starting } = await diagnose(lab, step, cluster, evidence);
+  if (problems.some(({ severity }) => isFailure(severity))) {
+    const explained = { ...evidence, problems, where: "storm-lab status" };
+    return hasUiFailed && problems.some(isDaemonFailure)
+      ? { ...explained, isUnfinished: true, seen: notQueried }
+      : explained;
   }
-  // Ignore failures, because some steps stop nimbus on purpose.
-  const answers = await Promise.allSettled(lab.topologies.map((name) => cluster.hasUnreportedWorkers(name)));
-  if (!answers.some((answer) => answer.status === "fulfilled" && answer.value)) return evidence;
+  if (starting.length === 0) return problems.length === 0 ? evidence : { ...evidence, problems };
+  const { en, zh } = evidence.seen;
   const seen = { en: `${en}; the workers are still starting`, zh: `${zh}；worker 还在启动` };
-  return { ...evidence, isUnfinished: true, seen };
+  return { ...evidence, problems, isUnfinished: true, seen };
+}
+
+/**
+ * Asks the ui daemon first, which shares one diagnosis among all views. It cannot inspect other hosts, so it is enough
+ * only while the daemons work.
+ */
+async function diagnose(lab: ClusterLab, step: LabStep, cluster: LabCluster, { seen }: Evidence): Promise<Diagnosis> {
+  const { clock } = cluster.context.runtime;
+  const findRecent = (key: string) => {
+    const recent = recentDiagnoses.get(cluster.context);
+    return recent?.key === key && clock.monotonicMs() - recent.atMs < reuseMs ? recent.diagnosis : null;
+  };
+  const remember = (key: string, diagnosis: Diagnosis) => {
+    recentDiagnoses.set(cluster.context, { key, atMs: clock.monotonicMs(), diagnosis });
+    return diagnosis;
+  };
+  const select = ({ problems, starting }: Diagnosis): Diagnosis => ({
+    problems: problems.filter((problem) => concernsStep(lab, step, problem)),
+    starting: starting.filter((name) => lab.topologies.includes(name)),
+  });
+  const checkKey = `${lab.id} ${step.id} ${seen.en}`;
+  const recent = findRecent(checkKey);
+  if (recent?.problems.length === 0 && recent.starting.length === 0) return recent;
+  const answer = await cluster.fetchUiDiagnosis();
+  const shared = answer && select(answer);
+  if (shared !== null && !shared.problems.some(isDaemonFailure)) return remember(checkKey, shared);
+  const problemKey = JSON.stringify([checkKey, shared?.problems.map(({ code, subject }) => [code, subject])]);
+  return findRecent(problemKey) ?? remember(problemKey, select(await cluster.diagnose()));
+}
+
+/** Returns false for a problem of another topology, and for a fault that the step asks for. */
+function concernsStep(
+  { topologies }: ClusterLab,
+  { faults = [] }: LabStep,
+  { code, severity, subject }: DescribedProblem,
+): boolean {
+  if (severity === "info" || faults.includes(code)) return false;
+  return "topology" in subject ? topologies.includes(subject.topology) : !faults.includes(subject.role);
+}
+
+function isDaemonFailure({ severity, subject }: DescribedProblem): boolean {
+  return isFailure(severity) && "role" in subject;
 }
 
 /** Returns the check result for a cluster that could not be queried. */

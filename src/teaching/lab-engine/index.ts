@@ -7,7 +7,7 @@ export { pause, type SystemFeatures, systemFeatures } from "../../runtime/index.
 export { findJavaLab, findLab, findLabLanguage, listLabLanguages } from "./catalog.ts";
 export { describeError } from "./error-text.ts";
 export { labUnfinishedError } from "./errors.ts";
-export { explainEvidence, toErrorEvidence } from "./explain-evidence.ts";
+export { runAndExplain } from "./explain-evidence.ts";
 export { addJavaLines, type JavaParts, javaEdit, withJava } from "./java-lab.ts";
 export type {
   Action,
@@ -26,7 +26,7 @@ export type {
   Mistakes,
   RecordedRun,
 } from "./lab.ts";
-export { getLabFolderName, labLanguageNames } from "./lab.ts";
+export { getLabFolderName, labLanguageNames, workerFaults } from "./lab.ts";
 export { fetchSpoutError, formatProcess, LabCluster } from "./lab-cluster.ts";
 export { toLabEnvironment } from "./lab-environment.ts";
 export {

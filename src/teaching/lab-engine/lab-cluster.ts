@@ -5,7 +5,7 @@
 import {
   type ClusterLayout,
   createSite,
-  fetchNewestError,
+  fetchClusterStatus,
   getNodeHostName,
   listUiUrls,
   type NamedEntry,
@@ -37,8 +37,12 @@ import {
   type UiTopology,
 } from "../../storm/client/index.ts";
 import { parseStormYaml, StormConf } from "../../storm/conf/index.ts";
+import type { HealthReport } from "../../storm/health/report.ts";
 import type { BoltInput } from "./bolt-inputs.ts";
 import { labNeedsError } from "./errors.ts";
+
+/** The problems of a cluster, and the topologies that are starting. */
+export type Diagnosis = Pick<HealthReport, "problems" | "starting">;
 
 /** The tail of one worker's log. */
 export interface WorkerLog {
@@ -117,12 +121,6 @@ export class LabCluster {
     return (await this.listProcesses()).filter((row) => row.topology === running.id && row.state !== "stopped");
   }
 
-  /** Returns true if the topology has worker processes, but not all of them have reported to nimbus yet. */
-  async hasUnreportedWorkers(topology: string): Promise<boolean> {
-    const workers = (await this.findTopology(topology))?.workers ?? [];
-    return workers.some(({ uptimeSeconds }) => uptimeSeconds === 0) && (await this.listWorkers(topology)).length > 0;
-  }
-
   /** Returns true if the components are written in Java. They publish nothing, so checks read their logs. */
   async isJava(topologyId: string): Promise<boolean> {
     return isJavaTopology(await this.#fetchUserTopology(topologyId));
@@ -155,9 +153,20 @@ export class LabCluster {
     return (await import("./bolt-inputs.ts")).listBoltInputs(await this.#fetchUserTopology(topologyId));
   }
 
-  /** Returns the latest error of the named topologies, or null if they have no recent error. */
-  findNewestError(topologies: readonly string[]): Promise<string | null> {
-    return fetchNewestError(this.context, this.layout, topologies);
+  /** Returns the ui daemon's diagnosis, or null if no ui daemon gives one. */
+  async fetchUiDiagnosis(): Promise<Diagnosis | null> {
+    try {
+      return await this.ui.get("storm-lab/health", { signal: this.#signal });
+    } catch (error) {
+      if (this.#signal.aborted || !isStormLabError(error)) throw error;
+      return null;
+    }
+  }
+
+  /** Diagnoses the cluster as `storm-lab status` does, which queries every daemon and host. */
+  async diagnose(): Promise<Diagnosis> {
+    const { problems, topologies } = await fetchClusterStatus(this.context, this.layout);
+    return { problems, starting: topologies.filter(({ isStarting }) => isStarting).map(({ name }) => name) };
   }
 
   /** Returns what the running workers of a topology have published, one entry for each. */

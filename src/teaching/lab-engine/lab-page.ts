@@ -9,6 +9,8 @@ import { stepMessages } from "./step-messages.ts";
 
 /** The width of a page's text and diagram in cells. With a frame around it, a page fits 80 columns. */
 export const pageColumns = 76;
+/** More problems would hide the step. `storm-lab status` lists all. */
+const problemsMax = 3;
 
 /** A `diagram` is neither wrapped nor read as Markdown. */
 export interface PageBlock {
@@ -18,7 +20,7 @@ export interface PageBlock {
 
 /** One labelled statement of a check's result. `name` is a key of `stepMessages`. */
 export interface ResultField {
-  readonly name: "expected" | "seen" | "look";
+  readonly name: "expected" | "seen" | "problem" | "advice" | "look";
   readonly text: string;
 }
 
@@ -91,10 +93,17 @@ function describePrediction(
   return [describe("predicted", answer), describe("rightAnswer", actual)];
 }
 
-function toResult({ met, isUnfinished, expected, seen, where }: Evidence, language: Language): PageResult {
+function toResult(
+  { met, isUnfinished, expected, seen, where, problems = [] }: Evidence,
+  language: Language,
+): PageResult {
   const fields: ResultField[] = [
     { name: "expected", text: expected[language] },
     { name: "seen", text: seen[language] },
+    ...problems.slice(0, problemsMax).flatMap(({ what, next }): ResultField[] => [
+      { name: "problem", text: what[language] },
+      { name: "advice", text: next?.[language] ?? "" },
+    ]),
     { name: "look", text: met ? "" : where },
   ];
   const unmet = isUnfinished === true ? "unfinished" : "notYet";

@@ -2,6 +2,7 @@
 
 import type { Text } from "../../platform/i18n/index.ts";
 import type { Runtime } from "../../runtime/index.ts";
+import type { DescribedProblem } from "../../storm/health/report.ts";
 import type { ReportedComponent } from "../../storm/topology/index.ts";
 import type { LabCluster } from "./lab-cluster.ts";
 
@@ -113,11 +114,25 @@ export interface LabStep<Given extends FolderCheckContext = CheckContext> {
   readonly check?: Check<Given>;
   /** Short descriptions of the invariants for the student's code in this step, by name. */
   readonly promises?: Readonly<Record<string, Text>>;
+  /**
+   * The faults that the student has been asked to cause, which the check does not report as problems. Each is a role,
+   * such as `nimbus`, or the code of a problem, such as `SL-DOCTOR-WORKER-SILENT`. Default: none.
+   */
+  readonly faults?: readonly string[];
   /** The predict step whose answer this step shows. */
   readonly reveals?: string;
   /** The test of the check itself, which `storm-lab lab verify` runs. */
   readonly proof?: Proof;
 }
+
+/** The `faults` of a step in which workers are killed. */
+export const workerFaults: readonly string[] = [
+  "SL-DOCTOR-WORKER-SILENT",
+  "SL-DOCTOR-WORKER-DIED",
+  "SL-DOCTOR-TUPLES-FAILED",
+  "SL-DOCTOR-BATCHES-FAILED",
+  "SL-DOCTOR-DRPC-FUNCTION",
+];
 
 /** Checks a step by inspecting the actual files or cluster, never by trusting the student. */
 export type Check<Given extends FolderCheckContext = CheckContext> = (context: Given) => Promise<Evidence>;
@@ -156,6 +171,8 @@ export interface Evidence {
   readonly broken?: string;
   /** The checker's diagram of the failing run. */
   readonly diagram?: Text;
+  /** The cluster's problems, most severe first. storm-lab adds them if the step is not done. */
+  readonly problems?: readonly DescribedProblem[];
   /** A weakness of the lab itself. Only `lab verify` shows it. */
   readonly warning?: Text;
 }

@@ -5,7 +5,7 @@
 import { getErrorMessage, isStormLabError } from "../../platform/base/index.ts";
 import type { Runtime } from "../../runtime/index.ts";
 import { createCheckContext, type OpenCluster } from "./check-context.ts";
-import { explainEvidence, toErrorEvidence } from "./explain-evidence.ts";
+import { runAndExplain, toErrorEvidence } from "./explain-evidence.ts";
 import type { CheckContext, Evidence, Lab, LabStep, RecordedRun } from "./lab.ts";
 import { findLastEditMs } from "./lab-files.ts";
 import type { LabProgress, StepProgress } from "./progress.ts";
@@ -202,15 +202,18 @@ export class LabSession {
     }
   }
 
-  async #runCheck({ id, baseline, check }: LabStep): Promise<Evidence> {
+  async #runCheck(step: LabStep): Promise<Evidence> {
+    const { id, baseline, check } = step;
     try {
-      if (baseline !== undefined && this.stepProgress?.baseline === undefined) {
-        const late = (await baseline(await this.#createContext())) ?? null;
-        await this.#file.add({ lab: this.lab.id, event: "baseline-taken", step: id, baseline: late });
-      }
-      const given = await this.#createContext();
-      const evidence = await (check as NonNullable<LabStep["check"]>)(given);
-      return await explainEvidence(this.lab, given.cluster, evidence);
+      let given = await this.#createContext();
+      return await runAndExplain(this.lab, step, given, async () => {
+        if (baseline !== undefined && given.baselines.get(id) === undefined) {
+          const late = (await baseline(given)) ?? null;
+          await this.#file.add({ lab: this.lab.id, event: "baseline-taken", step: id, baseline: late });
+          given = await this.#createContext();
+        }
+        return (check as NonNullable<LabStep["check"]>)(given);
+      });
     } catch (error) {
       if (!isStormLabError(error)) throw error;
       return toErrorEvidence(this.lab, error);

@@ -130,7 +130,7 @@ export function createEmptyModel(given: Pick<ClusterModel, "cluster" | "url" | "
     snapshot: emptyUiSnapshot,
     events: [],
     commands: [],
-    health: { daemons: [], problems: [] },
+    health: { daemons: [], problems: [], starting: [] },
     healthFailure: null,
     supervisors: [],
     topologies: null,

@@ -25,7 +25,7 @@ describe("storm-lab lab", () => {
     const runCheck = async () => {
       await using check = lab.start(["lab", "check"]);
       await check.exit(timeouts.job);
-      return /newest\s+error:\s+worker\s.*\sno\s+dictionary/s.test(check.stdout) ? true : undefined;
+      return /problem\s.*worker.*\sno\s+dictionary/s.test(check.stdout) ? true : undefined;
     };
     await eventually(runCheck, timeouts.cluster, "the check to tell what workers die of");
     await lab.run(["lab", "solution"], 2);

@@ -5,16 +5,16 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { loadCluster, type ProvisionContext } from "../../../provision/index.ts";
-import { isStormLabError, must } from "../../../src/platform/base/index.ts";
+import { must } from "../../../src/platform/base/index.ts";
 import { createRealRuntime } from "../../../src/runtime/index.ts";
 import {
   type Check,
   type ClusterLab,
   type Evidence,
-  explainEvidence,
   LabCluster,
+  type LabStep,
+  runAndExplain,
   type StageReport,
-  toErrorEvidence,
   verifyLab,
 } from "../../../src/teaching/lab-engine/index.ts";
 import { createClusterHome } from "../../e2e/cluster-processes.ts";
@@ -65,14 +65,12 @@ describe("a lab on a quarter of a core", { skip }, () => {
       const context = { runtime, home, program } as unknown as ProvisionContext;
       const results: Evidence[] = [];
       const record =
-        (check: Check): Check =>
+        (step: LabStep, check: Check): Check =>
         async (given) => {
-          const evidence = await check({ ...given, runtime }).catch((error: unknown) => {
-            if (isStormLabError(error)) return toErrorEvidence(lab, error);
-            throw error;
-          });
-          results.push(await explainEvidence(lab, given.cluster, evidence));
-          return evidence;
+          const checking = check({ ...given, runtime });
+          const explained = await runAndExplain(lab, step, given, () => checking);
+          results.push(explained);
+          return checking.catch(() => explained);
         };
       const wrong: string[] = [];
       const onStage = ({ step, stage, ok, seen }: StageReport) => {
@@ -85,7 +83,7 @@ describe("a lab on a quarter of a core", { skip }, () => {
         t.diagnostic(`${step} ${stage}: ${all.length} checks, ${all.length - verdicts.length} did not finish; ${seen}`);
       };
       const steps = (wholeLabs === undefined ? lab.steps.slice(0, 1) : lab.steps).map((step) =>
-        step.check === undefined ? step : { ...step, check: record(step.check) },
+        step.check === undefined ? step : { ...step, check: record(step, step.check) },
       );
       await using quota = limitCpu(0.25);
       try {

@@ -9,7 +9,6 @@ import {
   chooseProcessesOrComponent,
   createSite,
   fetchClusterStatus,
-  fetchNewestError,
   findBusyPort,
   healNetwork,
   healProcesses,
@@ -82,21 +81,7 @@ async function setUpTopology() {
     errors: new Map(),
   };
   machine.topologies = [info];
-  const buildError = (component: string, secondsAgo: number) =>
-    new Map([
-      [
-        component,
-        [
-          {
-            error: "boom",
-            host,
-            port: 6700,
-            error_time_secs: Math.round(context.runtime.clock.nowMs() / 1000) - secondsAgo,
-          },
-        ],
-      ],
-    ]);
-  return { ...cluster, info, executor, buildError };
+  return { ...cluster, info, executor };
 }
 
 describe("the daemons of a cluster", () => {
@@ -284,13 +269,6 @@ describe("status", () => {
     const { isHealthy, problems } = await finish(fetchClusterStatus(context, layout));
     assert.match(problems.map(({ what }) => what.en).join(), /^wc has no running worker on [\d.]+:6701$/);
     assert.equal(isHealthy, false);
-  });
-
-  it("finds the newest error of the named topologies", async () => {
-    const { machine, context, layout, finish, info, buildError } = await setUpTopology();
-    machine.topologies = [{ ...info, errors: new Map([...buildError("split", 9), ...buildError("words", 2)]) }];
-    assert.equal(await finish(fetchNewestError(context, layout, ["wc"])), "words: boom");
-    assert.equal(await finish(fetchNewestError(context, layout, ["other"])), null);
   });
 });
 

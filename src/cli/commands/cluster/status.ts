@@ -4,6 +4,7 @@ import type { ClusterLayout, ClusterStatus } from "../../../../provision/index.t
 import { escapeControls, exitCodes } from "../../../platform/base/index.ts";
 import { formatTable } from "../../../platform/i18n/index.ts";
 import { describeScheduling } from "../../../platform/i18n/storm-texts.ts";
+import { toProblemJson } from "../../../storm/health/report.ts";
 import type { CommandContext } from "../../command.ts";
 import { type CommandInput, defineCommand } from "../../define-command.ts";
 import { formatTextTable, getCommandTranslator } from "../shared/texts.ts";
@@ -48,11 +49,7 @@ function toJson(status: ClusterStatus): object {
   return {
     ...status,
     parts: status.parts.map(({ severity, text }) => ({ severity, text: text.en })),
-    problems: status.problems.map(({ what, next, ...problem }) => ({
-      ...problem,
-      what: what.en,
-      next: next && { text: next.en, commands: next.commands },
-    })),
+    problems: status.problems.map(toProblemJson),
   };
 }
 

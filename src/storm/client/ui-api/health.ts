@@ -4,6 +4,7 @@ import * as z from "zod";
 const text = { en: z.string(), zh: z.string() };
 
 export const healthShape = z.strictObject({
+  starting: z.array(z.string()),
   daemons: z.array(
     z.strictObject({
       id: z.string(),

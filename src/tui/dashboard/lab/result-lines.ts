@@ -17,6 +17,8 @@ export function renderResultLines(
   const looks: Record<ResultField["name"], readonly [mark: string, style: Style]> = {
     expected: ["·", "plain"],
     seen: [verdict === "met" ? "✓" : "·", verdictStyles[verdict]],
+    problem: ["!", "bad"],
+    advice: ["→", "accent"],
     look: ["·", "plain"],
   };
   const nameWidth = Math.max(0, ...fields.map(({ name }) => displayWidth(t(name))));

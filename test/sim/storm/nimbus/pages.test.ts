@@ -65,7 +65,7 @@ async function startWithTopology(seed: number) {
 }
 
 /** Starts a topology that has one error, and statistics from two workers, one of which exited long ago. */
-async function startWithStats(seed: number) {
+async function startWithStats(seed: number, silentTask = 0) {
   const { fixture, id } = await startWithTopology(seed);
   // Tasks: __acker 1, count 2 and 3, sentences 4, split 5 and 6.
   const stats = [
@@ -75,7 +75,12 @@ async function startWithStats(seed: number) {
     // No executor with these tasks is assigned to this worker.
     [{ task_start: 5, task_end: 6 }, createBoltStats(1, 1)],
   ] as const;
-  const heartbeat = { storm_id: id, executor_stats: stats, time_secs: 0, uptime_secs: 50 };
+  const heartbeat = {
+    storm_id: id,
+    executor_stats: stats.filter(([{ task_start }]) => task_start !== silentTask),
+    time_secs: 0,
+    uptime_secs: 50,
+  };
   const [[, slot] = [[], { node: "", port: new Set<number>() }]] =
     (await fixture.finish(fixture.state.getAssignment(id)))?.executor_node_port ?? [];
   const port = [...slot.port][0] ?? 0;
@@ -112,6 +117,13 @@ describe("nimbus's page and settings calls", () => {
     assert.deepEqual(page.assigned_generic_resources, new Map([["gpu.count", 6]]));
     assert.equal(JSON.parse(page.topology_conf ?? "{}")["topology.name"], "wc");
     assert.equal(page.workers?.length, 1);
+  });
+
+  it("count an executor without a heartbeat, too", async () => {
+    const { fixture, id } = await startWithStats(2, 3);
+    const page = await fixture.call((calls) => calls.getTopologyPageInfo({ id, window: "600", is_include_sys: false }));
+    const { num_executors, num_tasks } = page.id_to_bolt_agg_stats?.get("count")?.common_stats ?? {};
+    assert.deepEqual([num_executors, num_tasks], [2, 2]);
   });
 
   it("sum the statistics of the executors of live workers", async () => {

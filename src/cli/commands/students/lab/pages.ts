@@ -94,7 +94,9 @@ function renderResult({ context: { stdout, globals }, t }: Page, { verdict, fiel
   const marks = { met: globals.ascii ? "ok" : "✓", notYet: globals.ascii ? "-" : "·", unfinished: "?" };
   // Leave the last column free. Some terminals wrap a full line, and watch mode could then not erase it.
   const lines = fields.flatMap(({ name, text }) =>
-    wrapText(text, getPageWidth({ columns: stdout.columns - 1 }), { first: `  ${padEnd(t(name), 9)} ` }),
+    wrapText(name === "advice" ? adaptAdvice(text) : text, getPageWidth({ columns: stdout.columns - 1 }), {
+      first: `  ${padEnd(t(name), 9)} `,
+    }),
   );
   return [stdout.style(verdict === "met" ? "green" : "yellow", `${marks[verdict]} ${t(verdict)}`), ...lines, ""].join(
     "\n",

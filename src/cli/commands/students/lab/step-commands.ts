@@ -3,6 +3,7 @@
 import { labReadings } from "../../../../../labs/lab-table.ts";
 import { defineError, exitCodes, suggest, suggestCommand } from "../../../../platform/base/index.ts";
 import type { Text } from "../../../../platform/i18n/index.ts";
+import { toProblemJson } from "../../../../storm/health/report.ts";
 import { type Evidence, getLabFolderName, type LabSession } from "../../../../teaching/lab-engine/index.ts";
 import {
   buildShellSetup,
@@ -123,6 +124,7 @@ function printEvidence(labContext: LabContext, page: Page, session: LabSession, 
     ...stepData(page, session),
     type: "lab-check",
     ...evidence,
+    problems: (evidence.problems ?? []).map(toProblemJson),
     ...(prediction === null ? {} : { prediction: prediction.answer }),
   });
   return met ? exitCodes.done : exitCodes.labNotMet;

@@ -1,5 +1,6 @@
-/** A table of faults, and the check that `status`, `doctor`, the dashboard and the page agree on each. */
+/** A table of faults, and the check that `status`, `doctor`, `lab check`, the dashboard and the page agree on each. */
 import assert from "node:assert/strict";
+import { join } from "node:path";
 import { isDeepStrictEqual } from "node:util";
 import { type Severity, type Subject, severityMarks } from "../../src/storm/health/report.ts";
 import { eventually, type RunningProcess, timeouts, waitForOutput } from "../kit/index.ts";
@@ -84,6 +85,11 @@ export async function testFault(views: Views, fault: Fault): Promise<void> {
   await waitUntilHealthy(views);
 }
 
+/** Starts the lab whose check is one of the views. */
+export async function startLab({ start }: Views): Promise<void> {
+  await waitForOutput(start(["lab", "start", join(import.meta.dirname, "diagnosis-lab")]), timeouts.command);
+}
+
 export function runCommand({ start, file }: Views, line: string): Promise<string> {
   return waitForOutput(start(line.split(/ +/).map((word) => (word === "FILE" ? file : word))), timeouts.largeCluster);
 }
@@ -108,7 +114,7 @@ export async function assertShown(views: Views, fault: Omit<Fault, "commands" | 
       ? page.locator("tr", { hasText: subject.topology })
       : page.locator(".node", { hasText: subject.node ?? "node1" });
   await place.locator(".badge", { hasText: markedLabel }).waitFor();
-  for (const command of ["status", "doctor"] as const) {
+  for (const command of ["status", "doctor", "lab check"] as const) {
     const exitCode = await waitForProblems(
       views,
       command,
@@ -121,7 +127,11 @@ export async function assertShown(views: Views, fault: Omit<Fault, "commands" | 
             new RegExp(sentence).test(each.what),
         ),
     );
-    assert.equal(exitCode !== 0, severity === "error", `${command} has the exit code ${exitCode}`);
+    assert.equal(
+      exitCode !== 0,
+      severity === "error" || command === "lab check",
+      `${command} has the exit code ${exitCode}`,
+    );
   }
 }
 
@@ -129,6 +139,7 @@ export async function waitUntilHealthy(views: Views): Promise<void> {
   await views.dashboard.waitFor(/^(?![\s\S]*┌ problems ─)[\s\S]*● DRPC/);
   await views.page.locator(".problems").waitFor({ state: "detached" });
   assert.equal(await waitForProblems(views, "status", ({ length }) => length === 0), 0);
+  await waitForProblems(views, "lab check", ({ length }) => length === 0);
 }
 
 interface PrintedProblem {
@@ -140,12 +151,12 @@ interface PrintedProblem {
 /** Repeats the command until `fit` accepts the problems that it reports, and returns that run's exit code. */
 async function waitForProblems(
   { start }: Views,
-  command: "status" | "doctor",
+  command: "status" | "doctor" | "lab check",
   fit: (problems: readonly PrintedProblem[]) => boolean,
 ) {
   let output = "";
   const look = async () => {
-    await using child = start([command, "-o", "json", ...(command === "status" ? ["--exit-code"] : [])]);
+    await using child = start([...command.split(" "), "-o", "json", ...(command === "status" ? ["--exit-code"] : [])]);
     const { code } = await child.exit(timeouts.cluster);
     output = child.stdout + child.stderr;
     const { problems, findings } = JSON.parse(child.stdout) as Record<string, PrintedProblem[]>;

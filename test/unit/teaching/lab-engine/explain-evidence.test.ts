@@ -1,0 +1,72 @@
+import assert from "node:assert/strict";
+import { it } from "node:test";
+import { labTable } from "../../../../labs/lab-table.ts";
+import { problemTexts } from "../../../../src/storm/health/problem.ts";
+import type { Subject } from "../../../../src/storm/health/report.ts";
+import { type CheckContext, type Lab, runAndExplain } from "../../../../src/teaching/lab-engine/index.ts";
+import { assertEvery } from "../../../kit/index.ts";
+
+const lab = { needs: {}, topologies: ["own"] } as unknown as Lab;
+const toProblem = (code: string, subject: Subject) => ({ code, severity: "error", subject });
+const nimbusDown = toProblem("STOPPED", { role: "nimbus" });
+
+function createCluster(problems: object[], starting: string[] = []) {
+  const state = { nowMs: 0, requests: [] as string[] };
+  const respond = (name: string) => async () => {
+    state.requests.push(name);
+    return { problems, starting };
+  };
+  const context = { runtime: { clock: { monotonicMs: () => state.nowMs } } };
+  const given = {
+    cluster: { context, fetchUiDiagnosis: respond("ui"), diagnose: respond("all") },
+  } as unknown as CheckContext;
+  const check = (faults: string[] = [], en = "0 words") => {
+    const seen = { en, zh: en };
+    return runAndExplain(lab, { id: "a", kind: "do", faults }, given, async () => ({
+      met: false,
+      expected: seen,
+      seen,
+      where: "",
+    }));
+  };
+  return { state, check };
+}
+
+it("a check reports neither the faults that its step asks for, nor other topologies", async () => {
+  const own = toProblem("ERROR", { topology: "own" });
+  const { state, check } = createCluster([
+    nimbusDown,
+    toProblem("SILENT", own.subject),
+    toProblem("ERROR", { topology: "other" }),
+    own,
+  ]);
+  assert.deepEqual((await check(["nimbus", "SILENT"])).problems, [own]);
+  assert.deepEqual(state.requests, ["ui"]);
+});
+
+it("a check gives no verdict while the lab's workers are starting", async () => {
+  assert.equal((await createCluster([], ["own"]).check()).isUnfinished, true);
+  assert.equal((await createCluster([], ["other"]).check()).isUnfinished, undefined);
+});
+
+it("a healthy cluster is diagnosed again after ten seconds, or when the check sees a change", async () => {
+  const { state, check } = createCluster([]);
+  for (; state.nowMs <= 10_000; state.nowMs += 2000) await check();
+  await check([], "1 word");
+  assert.deepEqual(state.requests, ["ui", "ui", "ui"]);
+});
+
+it("a broken cluster is not inspected at each check, but a repair shows at once", async () => {
+  const problems = [nimbusDown];
+  const { state, check } = createCluster(problems);
+  await check();
+  assert.deepEqual((await check()).problems, [nimbusDown]);
+  problems.pop();
+  assert.equal((await check()).problems, undefined);
+  assert.deepEqual(state.requests, ["ui", "all", "ui", "ui"]);
+});
+
+it("the faults of the labs' steps are roles or codes of problems", () => {
+  const all = labTable.flatMap(({ steps }) => steps.flatMap(({ faults = [] }) => faults));
+  assertEvery(all, (fault) => fault in problemTexts || fault === "nimbus" || fault === "supervisor");
+});
