@@ -28,7 +28,7 @@ export const modules: readonly Module[] = [
     path: "src/platform/base",
     job: "shared utilities: errors, assertions, collections, lossless JSON, paths, shell quoting, tar, zip",
     mayImport: ["i18n"],
-    entryPoints: ["index.ts", "paths.ts", "tar.ts", "yaml.ts", "zip.ts", "zip-archive.ts"],
+    entryPoints: ["index.ts", "highlight.ts", "paths.ts", "tar.ts", "yaml.ts", "zip.ts", "zip-archive.ts"],
   },
   {
     path: "src/runtime",
@@ -371,10 +371,8 @@ export const modules: readonly Module[] = [
   {
     path: "src/teaching/lab-engine",
     job: "lab definitions, student progress, and checks against the live cluster; starts, resets and verifies labs",
-    mayImport: [
-      "base", "runtime", "i18n", "topology", "conf", "wire", "client", "results", "user-code", "software", "provision", "services",
-      "health",
-    ],
+    mayImport: ["base", "runtime", "i18n", "topology", "conf", "wire", "client", "results", "user-code", "software", "provision",
+      "services", "health"],
     entryPoints: ["index.ts", "new-project.ts"],
   },
   {

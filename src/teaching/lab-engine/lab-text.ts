@@ -2,8 +2,9 @@
  * Reads a lab's text in one language from Markdown: `# Title`, an introduction, and its goals as a list. Then each step
  * has `## step: Title`, its text, three `### hint`, and possibly `### why` for after the step. This code is pure.
  */
+
+import { type CodeToken, highlightCode } from "../../platform/base/highlight.ts";
 import { unwrapLines, wrapText } from "../../platform/i18n/index.ts";
-import { type CodeToken, highlightCode } from "./highlight-code.ts";
 import type { LabLanguage } from "./lab.ts";
 
 export interface LabText {

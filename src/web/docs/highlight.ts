@@ -1,6 +1,5 @@
 /** Highlights syntax as HTML. */
-import { highlight } from "sugar-high";
-import { lang } from "sugar-high/lang";
+import { highlightAsHtml } from "../../platform/base/highlight.ts";
 import { escapeHtml } from "./escape-html.ts";
 
 /** Chinese characters and their punctuation. A terminal gives each two cells. */
@@ -11,9 +10,7 @@ const wideText = /[\p{sc=Han}\u3000-\u303f\uff01-\uff60]+/gu;
  * an unknown one gets no colours.
  */
 export function highlightLines(code: string, syntax: string): string[] {
-  const known = lang(syntax);
-  if (known === undefined || known === "plaintext") return code.split("\n").map(renderPlainLine);
-  return highlight(code, { lang: known }).split("\n");
+  return highlightAsHtml(code, syntax)?.split("\n") ?? code.split("\n").map(renderPlainLine);
 }
 
 /**

@@ -10,7 +10,7 @@ import {
 } from "../../../src/cli/commands/students/lab/pages.ts";
 import { labMessages } from "../../../src/cli/commands/students/lab/texts.ts";
 import { createTranslator } from "../../../src/platform/i18n/index.ts";
-import { pause, type Runtime } from "../../../src/runtime/index.ts";
+import type { Runtime } from "../../../src/runtime/index.ts";
 import { SimulatedWorld } from "../../../src/runtime/simulated/index.ts";
 import {
   type Evidence,
@@ -20,12 +20,7 @@ import {
   pageColumns,
   parseLabText,
 } from "../../../src/teaching/lab-engine/index.ts";
-import { LabController } from "../../../src/tui/dashboard/lab/controller.ts";
-import { buildBlockRows } from "../../../src/tui/dashboard/lab/text-rows.ts";
-import { dashboardMessages } from "../../../src/tui/dashboard/messages.ts";
-import { wrapLine } from "../../../src/tui/dashboard/panes/pane.ts";
-import { pressKeys, renderScreen } from "../tui/dashboard-driver.ts";
-import { recordedModel } from "../tui/recorded-model.ts";
+import { openLabView } from "../tui/lab-driver.ts";
 import { createRecordedTerminal } from "./recorded-terminal.ts";
 
 const text = parseLabText(`# Calls
@@ -56,27 +51,7 @@ async function openLab(runtime: Runtime, check: () => Promise<Evidence>) {
   const session = new LabSession(runtime, lab, file, () => assert.fail("no cluster"));
   await runtime.fs.makeDirectory("/lab");
   await session.start({ folder: "/lab", cluster: null, contentHash: "", portOffset: 0 });
-  const labs = { labs: [lab], current: session, getSession: () => session, loadText: async () => text };
-  let model = recordedModel;
-  const controller = new LabController({
-    runtime,
-    t: createTranslator(dashboardMessages, "en"),
-    openLabs: async () => ({
-      read: async () => ({ ...labs, progress: file.progress }),
-      syncWithClass: async () => ({ notes: [], status: null }),
-    }),
-    onSnapshot: (snapshot) => {
-      model = { ...recordedModel, commands: [], lab: snapshot };
-    },
-    onMessage: () => {},
-  });
-  void controller.run(new AbortController().signal);
-  const readScreen = async () => {
-    await controller.refresh();
-    await pause(runtime.timers, 5000);
-    return renderScreen(model, pressKeys(["7"]).state);
-  };
-  return { session, readScreen };
+  return { session, readScreen: openLabView(runtime, session, file, text) };
 }
 
 function runInWorld(work: (runtime: Runtime) => Promise<void>): Promise<void> {
@@ -125,13 +100,3 @@ for (const event of ["a save", "a check that throws"])
       if (event === "a save") await runtime.fs.writeFile("/lab/Bolt.java", new Uint8Array());
       assert.doesNotMatch(await readScreen(), /silence/);
     }));
-
-it("highlights a program, also in a wrapped line, but not a command", () => {
-  const listColours = (code: string) =>
-    buildBlockRows([{ kind: "markdown", text: `    ${code}` }])
-      .flatMap(({ line = [] }) => wrapLine(line, 20).flat())
-      .filter((each) => each.style !== "plain" && each.text.trim() !== "")
-      .map((each) => `${each.style} ${each.text.trim()}`);
-  assert.deepEqual(listColours('emit(new Values("a")); //b'), ["warn new", "accent Values", 'good "a"', "dim //b"]);
-  assert.deepEqual(listColours("storm-lab new A"), ["good storm-lab new A"]);
-});

@@ -1,4 +1,4 @@
-/** Tests what the dashboard's model has after the chosen topology has ended, and after the ui daemon was unreachable. */
+/** Tests the dashboard's model after the chosen topology has ended, and after the ui daemon was unreachable. */
 import assert from "node:assert/strict";
 import { it } from "node:test";
 import { createRealRuntime } from "../../../src/runtime/index.ts";

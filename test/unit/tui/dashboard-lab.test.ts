@@ -3,7 +3,9 @@ import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import type { LabPage, PageBlock } from "../../../src/teaching/lab-engine/index.ts";
 import type { ActiveLab, LabSnapshot } from "../../../src/tui/dashboard/lab/snapshot.ts";
+import { buildBlockRows } from "../../../src/tui/dashboard/lab/text-rows.ts";
 import type { ClusterModel, CommandRun } from "../../../src/tui/dashboard/model.ts";
+import { wrapLine } from "../../../src/tui/dashboard/panes/pane.ts";
 import { first, pressKeys, projector, renderScreen, toKeys } from "./dashboard-driver.ts";
 import { recordedModel } from "./recorded-model.ts";
 
@@ -205,4 +207,14 @@ describe("a step in the lab view", () => {
     const { effects } = pressKeys([":", ...toKeys('storm-lab fault kill "worker node2:6700"'), "enter"]);
     assert.deepEqual(effects, run("fault", "kill", "worker node2:6700"));
   });
+});
+
+it("highlights a program, also in a wrapped line, but not a command", () => {
+  const listColours = (code: string) =>
+    buildBlockRows([{ kind: "markdown", text: `    ${code}` }])
+      .flatMap(({ line = [] }) => wrapLine(line, 20).flat())
+      .filter((each) => each.style !== "plain" && each.text.trim() !== "")
+      .map((each) => `${each.style} ${each.text.trim()}`);
+  assert.deepEqual(listColours('emit(new Values("a")); //b'), ["warn new", "accent Values", 'good "a"', "dim //b"]);
+  assert.deepEqual(listColours("storm-lab new A"), ["good storm-lab new A"]);
 });

@@ -4,7 +4,6 @@ import type { ClusterLayout, ClusterStatus } from "../../../../provision/index.t
 import { escapeControls, exitCodes } from "../../../platform/base/index.ts";
 import { formatTable } from "../../../platform/i18n/index.ts";
 import { describeScheduling } from "../../../platform/i18n/storm-texts.ts";
-import { toProblemJson } from "../../../storm/health/report.ts";
 import type { CommandContext } from "../../command.ts";
 import { type CommandInput, defineCommand } from "../../define-command.ts";
 import { formatTextTable, getCommandTranslator } from "../shared/texts.ts";
@@ -40,12 +39,13 @@ async function run(context: CommandContext, input: CommandInput<typeof statusCom
   const provisionContext = openProvisionContext(context, "status", { isReadOnly: true });
   const layout = await resolveLayout(provisionContext, input, input.options.file);
   const status = await fetchClusterStatus(provisionContext, layout);
-  if (context.globals.output !== "text") context.stdout.write(`${JSON.stringify(toJson(status))}\n`);
+  if (context.globals.output !== "text") context.stdout.write(`${JSON.stringify(await toJson(status))}\n`);
   else await show(context, layout, status);
   return input.options.exitCode && !status.isHealthy ? exitCodes.noCluster : exitCodes.done;
 }
 
-function toJson(status: ClusterStatus): object {
+async function toJson(status: ClusterStatus): Promise<object> {
+  const { toProblemJson } = await import("../../../storm/health/report.ts");
   return {
     ...status,
     parts: status.parts.map(({ severity, text }) => ({ severity, text: text.en })),

@@ -1,4 +1,4 @@
-/** Renders the blocks of a lab's page as rows. Commands and answers are rows that `enter` chooses. This code is pure. */
+/** Renders a lab's page as rows. Commands and answers are rows that `enter` chooses. This code is pure. */
 import { escapeControls } from "../../../platform/base/index.ts";
 import { type PageBlock, pageColumns, setText, type TextLine } from "../../../teaching/lab-engine/index.ts";
 import { type Line, type Style, span, toPlainText } from "../../cells.ts";

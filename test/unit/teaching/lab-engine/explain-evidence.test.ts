@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { it } from "node:test";
 import { labTable } from "../../../../labs/lab-table.ts";
-import { problemTexts } from "../../../../src/storm/health/problem.ts";
+import { problemTexts } from "../../../../src/storm/health/index.ts";
 import type { Subject } from "../../../../src/storm/health/report.ts";
 import { type CheckContext, type Lab, runAndExplain } from "../../../../src/teaching/lab-engine/index.ts";
 import { assertEvery } from "../../../kit/index.ts";

@@ -1,5 +1,7 @@
-/** Finds the tokens to colour in the code of a lab's text. This code is pure. */
+/** Highlights syntax, for a terminal and as HTML. Only this file uses sugar-high. */
+import { highlight } from "sugar-high";
 import { parse } from "sugar-high/core";
+import { lang } from "sugar-high/lang";
 import * as java from "sugar-high/lang/java";
 
 export interface CodeToken {
@@ -7,8 +9,8 @@ export interface CodeToken {
   readonly text: string;
 }
 
-/** A code block does not name its language. Java and TypeScript are alike enough for one lexer. */
-const syntax = {
+/** A lab's code block does not name its language. Java and TypeScript are alike enough for one lexer. */
+const labSyntax = {
   ...java,
   keywords: new Set([...java.keywords, "async", "await", "export", "function", "let", "of", "true", "false"]),
   templateStrings: true,
@@ -21,9 +23,15 @@ const programLine = /[;{]( *\/\/.*)?$|^ *(new )?[\w.]+\(/m;
 export function highlightCode(block: string): CodeToken[][] {
   if (!programLine.test(block)) return [];
   return block.split("\n").map((line) =>
-    (parse(line, syntax).lines[0]?.tokens ?? []).map(({ type, value }) => ({
+    (parse(line, labSyntax).lines[0]?.tokens ?? []).map(({ type, value }) => ({
       kind: colouredKinds.find((kind) => kind === type) ?? "plain",
       text: value,
     })),
   );
+}
+
+/** `syntax` is the name of a code fence or a file's extension. Returns null if it has no colours. */
+export function highlightAsHtml(code: string, syntax: string): string | null {
+  const known = lang(syntax);
+  return known === undefined || known === "plaintext" ? null : highlight(code, { lang: known });
 }
