@@ -27,6 +27,9 @@ export function buildResultsView(results: TopologyResults, rowsMax: number): UiR
       task: formatTask(output),
       lines: output.lines.map(({ text }) => text),
     })),
+    ...(results.workers.some(({ state }) => state !== "running") && {
+      lacksWorkers: true,
+    }),
     notes: listNotes({ ...results, errors: results.errors.filter(({ secondsAgo }) => secondsAgo < freshErrorSecs) }),
   };
 }

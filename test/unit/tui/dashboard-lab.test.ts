@@ -177,13 +177,14 @@ describe("a step in the lab view", () => {
     assert.doesNotMatch(screen, /ACTIVE|answers 500/);
   });
 
-  it("adds up the counts that Java prints, unless one is truncated or a prediction is pending", () => {
-    const render = (second: string, choices: readonly string[] = []) => {
+  it("adds up the counts that Java prints, unless one is truncated or old, or a prediction is pending", () => {
+    const render = (second: string, choices: readonly string[] = [], lacksWorkers = false) => {
       const printed = ["task 1: {the=2, cow=1}", second].map((line) => ({ task: "count", lines: [line] }));
-      const results = { id: recordedModel.topology?.id ?? "", tables: [], notes: [], printed };
+      const results = { id: recordedModel.topology?.id ?? "", tables: [], notes: [], lacksWorkers, printed };
       return renderScreen({ ...withStep({ topologies: ["word-count"], choices }), results }, opened);
     };
     assert.match(render("task 2: {the=3}"), /counts: the 5 · cow 1/);
+    assert.doesNotMatch(render("task 2: {the=3}", [], true), /counts:/);
     assert.doesNotMatch(render("task 2: {the=3, …") + render("task 2: {the=3}", ["1"]), /counts:/);
   });
 

@@ -46,6 +46,8 @@ export const resultsShape = z.strictObject({
    * The last lines that each task printed, oldest first. `task` looks like `count[3]`, and is null outside any task.
    */
   printed: z.array(z.strictObject({ task: z.string().nullable(), lines: z.array(z.string()) })),
+  /** True means that a worker has not responded, so its values are old or missing. */
+  lacksWorkers: z.boolean().exactOptional(),
   /** Notes on missing results, with the cause and the fix. `commands` lists any command lines in the text. */
   notes: z.array(z.strictObject({ en: z.string(), zh: z.string(), commands: z.array(z.string()).exactOptional() })),
 });

@@ -35,7 +35,8 @@ export function findLabResults(
   if (calls[0] !== undefined)
     return { title: t("lastCalls"), lines: calls.flat().map((each) => [each]), summary: calls[0] };
   const { results, topology, failure } = model;
-  if (failure !== null) return null;
+  // There is no room here for the note that explains old or partial counts.
+  if (failure !== null || results?.lacksWorkers === true) return null;
   if (results == null || results.id !== topology?.id || !lab.topologies.includes(topology.name)) return null;
   const table = [...results.tables, ...tabulatePrintedCounts(results)].find(({ rows }) => rows.length > 0);
   if (table === undefined) return null;
