@@ -29,6 +29,7 @@ const lateAcks = {
   en: "; the bolts have acked every tuple, so the lines may have timed out on a busy machine. Submit it again",
   zh: "；bolt 已经 ack 了所有 tuple，这些行可能是因为机器太忙而超时的。请重新提交",
 };
+const missingFileFaults = ["SL-DOCTOR-FILE-MISSING", "SL-DOCTOR-WORKER-SILENT"];
 
 export const wordCountTraps: ClusterLab = {
   id: "word-count",
@@ -49,7 +50,7 @@ export const wordCountTraps: ClusterLab = {
     {
       id: "missing",
       kind: "do",
-      faults: ["SL-DOCTOR-FILE-MISSING"],
+      faults: missingFileFaults,
       check: checkFileMissing,
       reveals: "guess-file",
       proof: {
@@ -60,6 +61,7 @@ export const wordCountTraps: ClusterLab = {
     {
       id: "count",
       kind: "do",
+      faults: missingFileFaults,
       check: checkCounting,
       proof: { fails: /^0 different words/, solution: [kill, submit] },
     },
@@ -137,10 +139,14 @@ async function checkCounting(context: CheckContext): Promise<Evidence> {
   if (running === null) return { met: false, expected, seen: notRunningText, where: whereToLook };
   // Show only the number of distinct words, because a later step asks the student for the total.
   const different = new Set(running.counts.flatMap((task) => Object.keys(task))).size;
+  const error = different === 0 ? await fetchSpoutError(context.cluster.ui, running.page) : "";
   return {
     met: different > 0 && different >= (await countText(context)).different,
     expected,
-    seen: { en: `${different} different words counted`, zh: `数到了 ${different} 个不同的单词` },
+    seen: {
+      en: `${different} different words counted${error && `: ${error}`}`,
+      zh: `数到了 ${different} 个不同的单词${error && `：${error}`}`,
+    },
     where: whereToLook,
   };
 }
