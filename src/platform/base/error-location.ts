@@ -1,6 +1,5 @@
 /** Finds the user's code in the text of a stack trace, from Java or from Node. */
 
-const frameLine = /^\s+(at |\.\.\. \d+ more)/;
 /** These match a frame of Node, of an npm package, of Java, of Storm, or of a library that Storm's connectors use. */
 const libraryFrames = [
   /[( ]node:|[/\\]node_modules[/\\]/,
@@ -9,16 +8,20 @@ const libraryFrames = [
 ];
 const fileAndLine = /([^/\\( ]+\.\w+:\d+)(?::\d+)?\)?\s*$/;
 
-/** Returns true for a line of a stack trace that points to no line of the user's code. */
-export function isForeignFrame(line: string): boolean {
-  return frameLine.test(line) && (libraryFrames.some((each) => each.test(line)) || !fileAndLine.test(line));
+/** Returns true for a line of a stack trace that stands for calls, not for a message. */
+export function isStackFrame(line: string): boolean {
+  return /^\s+(at |\.\.\. \d+ more)/.test(line);
+}
+
+function isUserFrame(line: string): boolean {
+  return isStackFrame(line) && fileAndLine.test(line) && !libraryFrames.some((each) => each.test(line));
 }
 
 /** Returns the user's line that is nearest to the root cause, such as `Split.java:12`, or null if there is none. */
 export function findErrorLocation(error: string): string | null {
   const stacks = error
     .split(/^Caused by: /m)
-    .map((part) => part.split("\n").filter((line) => frameLine.test(line) && !isForeignFrame(line)))
+    .map((part) => part.split("\n").filter(isUserFrame))
     .filter(({ length }) => length > 0);
   // Storm has called the outermost frame. Frames of another organization are in libraries that the user has called.
   const owner = getOrganization(stacks[0]?.at(-1) ?? "");

@@ -98,7 +98,7 @@ function toResult(
   language: Language,
 ): PageResult {
   const fields: ResultField[] = [
-    { name: "expected", text: expected[language] },
+    { name: "expected", text: met ? "" : expected[language] },
     { name: "seen", text: seen[language] },
     ...problems.slice(0, problemsMax).flatMap(({ what, next }): ResultField[] => [
       { name: "problem", text: what[language] },

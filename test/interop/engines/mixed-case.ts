@@ -71,7 +71,8 @@ async function isSteered(engine: Engine, output: string): Promise<void> {
   await waitForFacts(engine, "credentials {fetched=ticket, given=second}");
   await engine.run(["set_log_level", name, "-l", "mixed=DEBUG:600"]);
   await waitForFacts(engine, "logs more");
-  const hasStack = async () => /only a test.*Mixed\$Last\.execute/s.test(await engine.run(["get-errors", name]));
+  const hasStack = async () =>
+    /only a test.*Mixed\$Last\.execute/s.test(await engine.run(["get-errors", name, "--verbose"]));
   await eventually(async () => (await hasStack()) || undefined, timeouts.largeCluster, "the error with its stack");
   const isLogged = async () => {
     const { eventLogLink } = (await (await fetch(`${topology}/component/shout`)).json()) as { eventLogLink?: string };

@@ -40,7 +40,7 @@ it("escapes terminal control sequences in errors", () => {
   assert.equal(text.split("\\x1b[2J").length, 5, text);
 });
 
-it("shows the root cause with the user's file and line, and only the user's frames", () => {
+it("shows the root cause with the user's file and line, without the stack", () => {
   const cause = "java.nio.file.NoSuchFileException: /words.txt";
   const error = [
     `java.lang.RuntimeException: java.io.UncheckedIOException: ${cause}`,
@@ -56,10 +56,6 @@ it("shows the root cause with the user's file and line, and only the user's fram
     format({ lines: [{ error, error_time_secs: 999 }] }, "en", false)
       .split("\n")
       .slice(1, -1),
-    [
-      `  ${cause} (Lines.java:37)`,
-      "      at org.example.Lines.open(Lines.java:40)",
-      "      at org.example.Lines.open(Lines.java:37)",
-    ],
+    [`  ${cause} (Lines.java:37)`],
   );
 });

@@ -1,6 +1,6 @@
 /** Formats the errors of a topology's components for `get-errors`. */
 
-import { escapeControls, getErrorHeadline, isForeignFrame, splitLines } from "../../../platform/base/index.ts";
+import { escapeControls, getErrorHeadline, isStackFrame, splitLines } from "../../../platform/base/index.ts";
 import { createTranslator } from "../../../platform/i18n/index.ts";
 import type { ErrorInfo } from "../../../platform/wire/thrift/index.ts";
 import type { CommandContext } from "../../command.ts";
@@ -13,7 +13,7 @@ const texts = {
 } as const;
 
 /**
- * Returns the newest error of each component, with its age, its worker, its headline and the user's part of its stack.
+ * Returns the newest error of each component, with its age, its worker, its headline and any further messages.
  * With `--verbose`, it has all lines as they were reported. The oldest error comes first, since it often causes the
  * others. Returns "" if there is none.
  *
@@ -51,5 +51,5 @@ function shortenError(error: string): string[] {
   const [first = "", ...rest] = splitLines(error);
   const headline = getErrorHeadline(error);
   const isRepeated = (line: string) => `${first} ${headline}`.includes(line.replace(/^Caused by: /, ""));
-  return [headline, ...new Set(rest.filter((line) => !isForeignFrame(line) && !isRepeated(line)))];
+  return [headline, ...rest.filter((line) => !isStackFrame(line) && !isRepeated(line))];
 }

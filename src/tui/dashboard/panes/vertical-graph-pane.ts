@@ -16,10 +16,7 @@ export function createVerticalGraphPane(topology: TopologySummary, rowsMax: numb
     [draw(drawBox), draw((component) => [renderLabel(component)])].find(
       ({ length }) => length + frameSize <= rowsMax,
     ) ??
-    components.map((component, index) => [
-      ...renderLabel(component),
-      ...listInputs(topology, index).flatMap(renderInput),
-    ]);
+    components.map((component, index) => [...renderLabel(component), ...renderInputs(listInputs(topology, index))]);
   const rows = lines.length + frameSize;
   const footer = rows > rowsMax ? [span("…")] : [];
   return { pane: createPane({ title: topology.title, footer }, () => lines), rows: Math.min(rows, rowsMax) };
@@ -45,8 +42,13 @@ function drawArrow({ source, label, rateText }: Input): Line {
   return [span(source === null ? "   ▼ " : `   ${source} ▶ `, "accent"), span(rateText, "bold"), span(`  ${label}`)];
 }
 
-function renderInput({ source, label }: Input): Line {
-  return source === null ? [span("↑ ", "accent"), span(`${label} `)] : [span(`← ${source} `, "accent")];
+/** Names the grouping from the component above, and then any other sources. */
+function renderInputs(inputs: readonly Input[]): Line {
+  const names = [
+    ...inputs.flatMap(({ source, label }) => (source === null ? label : [])),
+    ...inputs.flatMap(({ source }) => source ?? []),
+  ];
+  return names.length === 0 ? [] : [span("← ", "accent"), span(names.join(" + "))];
 }
 
 function renderLabel({ label, details, mark, style, executors }: ComponentSummary): Line {
