@@ -135,6 +135,13 @@ describe("a step in the lab view", () => {
     assert.match(renderScreen(later, pressKeys(["i"], opened, later).state), /DRPC means/);
   });
 
+  it("scrolls to the diagram after a save", () => {
+    const body = "long\n\n".repeat(30);
+    const parts = { diagram: toBlocks("broken promise"), hints: toBlocks(body) };
+    assert.doesNotMatch(renderScreen(withStep({ body, parts }), opened), /broken promise/);
+    assert.match(renderScreen(withStep({ body, parts, editedMs: 1001 }), opened), /broken promise/);
+  });
+
   it("scrolls to a new hint", () => {
     const model = withStep({ body: "long\n\n".repeat(30), parts: { hints: toBlocks("Look at the top.") } });
     assert.doesNotMatch(renderScreen(model, opened), /Look at the top/);

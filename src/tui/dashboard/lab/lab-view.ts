@@ -56,6 +56,10 @@ function buildStepView(
     ...(rowsBelow.length === 0 ? [] : [{ cells: [cell("")] }, ...rowsBelow]),
   ];
   const hasNewDiagram = page.diagram.length > 0 && lab.editedMs > lab.stepStartedMs;
+  // The diagram is the first part below the task.
+  const diagramEnd = hasNewDiagram
+    ? bodyRows.length - rowsBelow.length + buildBlockRows(page.diagram).length - 1
+    : undefined;
   const { main, details } = renderResultLines(page, t);
   // Ignore commands from before the last edit, because the student must run them again.
   const command = findNextCommand(
@@ -70,7 +74,7 @@ function buildStepView(
     ],
     columns: [{ title: "", isWide: true }],
     rows: bodyRows,
-    proposed: command ?? (isDone || hasNewDiagram ? bodyRows.length - 1 : 0),
+    proposed: command ?? diagramEnd ?? (isDone ? bodyRows.length - 1 : 0),
     empty: t("nothing"),
     bottom: [renderNextAction(lab, command !== undefined, t), ...notes, ...main, ...details],
   };

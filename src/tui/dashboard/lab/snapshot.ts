@@ -8,6 +8,7 @@ import {
   buildLabPage,
   type Evidence,
   findLabLanguage,
+  findLastEditMs,
   findNamedFiles,
   type Lab,
   type LabLanguage,
@@ -61,7 +62,7 @@ export interface ActiveLab {
   readonly files: readonly string[];
   /** The files that the step's text mentions. */
   readonly stepFiles: readonly string[];
-  /** When one of the step's files was last saved. It is 0 if there is none. */
+  /** When one of the step's files was last saved. If it names none, any program counts. */
   readonly editedMs: number;
   /** The names of the topologies that the lab submits. */
   readonly topologies: readonly string[];
@@ -129,10 +130,13 @@ async function readActiveLab(
     folder,
     files,
     stepFiles,
-    editedMs: findMax(
-      found.flatMap(({ path, modifiedMs }) => (stepFiles.includes(path) ? modifiedMs : [])),
-      0,
-    ),
+    editedMs:
+      stepFiles.length === 0
+        ? await findLastEditMs(runtime, folder)
+        : findMax(
+            found.flatMap(({ path, modifiedMs }) => (stepFiles.includes(path) ? modifiedMs : [])),
+            0,
+          ),
     steps: lab.steps.map((each) => progress?.steps.get(each.id)?.doneMs != null),
     step: number,
     stepStartedMs: stepProgress?.startedMs ?? 0,
