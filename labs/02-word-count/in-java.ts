@@ -4,7 +4,7 @@ import { boltLines, createFirstCheck, places } from "./first-topology.ts";
 
 const submit = ["submit", "--no-wait", ".", "WordCountTopology"];
 const kill: Action = ["kill", "wordcount2", "-w", "0"];
-const again = [kill, submit];
+const again = [...submit, "--replace"];
 
 const first = [
   addJavaLines(
@@ -38,12 +38,13 @@ const noAnchor = javaEdit("SplitBolt", "emit(tuple, new Values", "emit(new Value
 const byNum = javaEdit("WordCountTopology", 'new Fields("word")', 'new Fields("num")');
 
 export const wordCountInJava: JavaParts = {
+  submissions: [{ steps: ["once", "together", "acked"], topology: "wordcount2", args: [".", "WordCountTopology"] }],
   edits: [...first, once, ...groupingEdits, ...acked],
   mistakes: {
     together: [
-      { name: "groups by num", actions: [...groupingEdits, byNum, ...again], fails: /^0 of 47 .* one task counts all/ },
+      { name: "groups by num", actions: [...groupingEdits, byNum, again], fails: /^0 of 47 .* one task counts all/ },
     ],
-    acked: [{ name: "anchors no word", actions: [...acked, noAnchor, ...again], fails: /^8 of 8 .* not anchored/ }],
+    acked: [{ name: "anchors no word", actions: [...acked, noAnchor, again], fails: /^8 of 8 .* not anchored/ }],
   },
   steps: {
     first: {
@@ -58,12 +59,12 @@ export const wordCountInJava: JavaParts = {
     },
     count: { proof: { fails: /^0 different words/, solution: [kill, submit] } },
     log: { proof: { starter: [kill], fails: /^no topology wordcount2 runs/, solution: [submit] } },
-    once: { proof: { fails: /^118 words counted, the text has 59/, solution: [once, ...again] } },
-    together: { proof: { fails: /^\d+ of 47 words .*; grouping SHUFFLE/, solution: [...groupingEdits, ...again] } },
+    once: { proof: { fails: /^118 words counted, the text has 59/, solution: [once, again] } },
+    together: { proof: { fails: /^\d+ of 47 words .*; grouping SHUFFLE/, solution: [...groupingEdits, again] } },
     acked: {
       proof: {
         fails: /^0 of 8 lines acked/,
-        solution: [...acked, ...again],
+        solution: [...acked, again],
       },
     },
   },

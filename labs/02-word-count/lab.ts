@@ -19,8 +19,9 @@ import { type BoltAcks, readBoltAcks, readCounts, type WordCounts } from "./word
 const topology = "wordcount2";
 const text = "sample.txt";
 const kill: Action = ["kill", topology, "-w", "0"];
-const repaired: readonly Action[] = [kill, "solution", submit];
-const again: readonly Action[] = [kill, "starter", submit];
+const replace = [...submit, "--replace"];
+const repaired: readonly Action[] = ["solution", replace];
+const again: readonly Action[] = ["starter", replace];
 const whereToLook = "storm-lab status   storm-lab logs wordcount2   storm-lab open";
 /** Matches a printed map of counts, but not a Java worker's logged settings, which have non-numeric values. */
 const printedMap = /\{\S+=\d+(, \S+=\d+)*\}$/m;
@@ -37,6 +38,7 @@ export const wordCountTraps: ClusterLab = {
   minutes: 35,
   needs: { cluster: true, supervisors: 2, freeSlots: 2 },
   topologies: [topology],
+  submissions: [{ steps: ["once", "together", "acked"], topology, args: ["driver.ts", "cluster"] }],
   files: ["02-word-count/text/sample.txt"],
   mistakes,
   steps: [

@@ -27,6 +27,9 @@ const stream = [
 ];
 
 export const groupingsLabInJava: JavaParts = {
+  submissions: [
+    { steps: ["shuffle", "near", "fields", "all", "global", "stream"], topology: "groupings", args: ["."] },
+  ],
   edits: [...near, fields, all, global, ...stream],
   mistakes: {},
   solutions: {

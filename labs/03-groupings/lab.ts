@@ -55,6 +55,7 @@ export const groupingsLab: Lab = {
   minutes: 20,
   needs: { cluster: true, supervisors: 1, freeSlots: 2 },
   topologies: [topology],
+  submissions: [{ steps: ["shuffle", "near", "fields", "all", "global", "stream"], topology, args: ["topology.ts"] }],
   edits: [
     {
       edit: "fruit-spout.ts",

@@ -6,11 +6,12 @@ const rebalance = (name: string, ...args: readonly string[]): Action => ["rebala
 const eightTasks = javaEdit("WorkTopology", "setNumTasks(4)", "setNumTasks(8)");
 
 export const workersExecutorsTasksInJava: JavaParts = {
+  submissions: [{ steps: ["count", "tasks"], topology: "parallelism", args: [".", "WorkTopology"] }],
   edits: [eightTasks],
   mistakes: {},
   solutions: {
     count: [submit],
-    tasks: [["kill", "parallelism", "-w", "0"], eightTasks, submit, rebalance("parallelism", "-e", "work=8")],
+    tasks: [eightTasks, [...submit, "--replace"], rebalance("parallelism", "-e", "work=8")],
     full: [rebalance("parallelism", "-n", "20"), [...submit, "second"]],
     cores: [["submit", ".", "PrimesTopology"], rebalance("primes", "-e", "work=4")],
   },

@@ -13,8 +13,7 @@ type RunningTopology = NonNullable<Awaited<ReturnType<LabCluster["findTopology"]
 const topology = "parallelism";
 const second = "second";
 const primes = "primes";
-const submit: Action = ["submit", "topology.ts"];
-const kill: Action = ["kill", topology, "-w", "0"];
+const submit = ["submit", "topology.ts"];
 const rebalance = (...args: readonly string[]): Action => ["rebalance", topology, ...args, "-w", "0"];
 const whereToLook = "storm-lab status   storm-lab list   storm-lab open";
 const expectedTasks = 8;
@@ -25,6 +24,7 @@ export const workersExecutorsTasks: Lab = {
   minutes: 25,
   needs: { cluster: true, supervisors: 1, freeSlots: 4 },
   topologies: [topology, second, primes],
+  submissions: [{ steps: ["count", "tasks"], topology, args: ["topology.ts"] }],
   edits: [
     { edit: "topology.ts", from: "setNumTasks(4)", to: "setNumTasks(8)" },
     { edit: "topology.ts", from: "4 tasks.", to: "8 tasks." },
@@ -83,7 +83,7 @@ export const workersExecutorsTasks: Lab = {
       }),
       proof: {
         fails: /^work: 4 tasks in 4 executors/,
-        solution: [kill, "solution", submit, rebalance("-e", "work=8")],
+        solution: ["solution", [...submit, "--replace"], rebalance("-e", "work=8")],
       },
     },
     { id: "guess-memory", kind: "predict", choices: ["1", "2", "3"] },

@@ -9,6 +9,9 @@ const bookOnce = javaEdit("BookBolt", "book(order);", "if (!bookings.contains(or
 const forget = javaEdit("MailBolt", "collector.ack(tuple);", "if (order != 13) collector.ack(tuple);");
 
 export const atLeastOnceInJava: JavaParts = {
+  submissions: [
+    { steps: ["fail", "again", "once", "forgotten", "stuck", "repaired"], topology: "acking", args: ["."] },
+  ],
   edits: [sendAgain, bookOnce, configure("setMaxSpoutPending(10)")],
   mistakes: {
     again: [

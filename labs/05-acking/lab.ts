@@ -26,6 +26,9 @@ export const atLeastOnce: Lab = {
   minutes: 25,
   needs: { cluster: true, supervisors: 1, freeSlots: 1 },
   topologies: [topology],
+  submissions: [
+    { steps: ["fail", "again", "once", "forgotten", "stuck", "repaired"], topology, args: ["topology.ts"] },
+  ],
   edits: [
     sendAgain,
     bookOnce,

@@ -15,6 +15,10 @@ const once = javaEdit(
 );
 
 export const functionCallsInJava: JavaParts = {
+  submissions: [
+    { steps: ["answer"], topology: "exclamation-drpc", args: [".", "Exclamation", "exclamation-drpc"] },
+    { steps: ["parts", "once"], topology: "reach-drpc", args: [".", "ReachTopology"] },
+  ],
   edits: [mark, once],
   mistakes: {
     kill: mistakes.kill ?? [],
@@ -40,7 +44,7 @@ export const functionCallsInJava: JavaParts = {
     once: {
       proof: {
         fails: /^reach says [1-9]\d*, by 4 tasks$/,
-        solution: [once, ["kill", "reach-drpc", "-w", "0"], reach],
+        solution: [once, [...reach, "--replace"]],
       },
     },
     kill: { check: (context) => checkOutlivesWorkers(context, "lost") },

@@ -32,6 +32,10 @@ export const functionCalls: ClusterLab = {
   minutes: 20,
   needs: { cluster: true, supervisors: 2, freeSlots: 5 },
   topologies: [exclamation, reach],
+  submissions: [
+    { steps: ["answer"], topology: exclamation, args: ["exclamation.ts", "exclamation-drpc"] },
+    { steps: ["parts", "once"], topology: reach, args: ["reach-topology.ts"] },
+  ],
   files: ["exclamation", "count-aggregator", "follower-graph", "get-followers", "get-tweeters", "partial-uniquer"].map(
     (name) => `06-drpc/solution/${name}.ts`,
   ),
@@ -81,7 +85,7 @@ export const functionCalls: ClusterLab = {
       check: checkCountsOnce,
       proof: {
         fails: /^reach says [1-9]\d*, by 4 tasks$/,
-        solution: [["kill", reach, "-w", "0"], "solution", ["submit", "reach-topology.ts"]],
+        solution: ["solution", ["submit", "reach-topology.ts", "--replace"]],
       },
     },
     { id: "guess-kill", kind: "predict", choices: ["1", "2", "3"] },
@@ -272,13 +276,14 @@ export async function checkOutlivesWorkers(
       ". A call that hangs counts only after its timeout. If none was running, repeat the step",
       "。卡住的调用要等到超时才会被计入。如果当时没有调用在进行，请重做这一步",
     );
-    return { ...unmet, seen };
+    return { ...unmet, seen, waitsFor: { en: "waiting for a late or failed call", zh: "正在等待迟到或失败的调用" } };
   }
   // If the check made its call any earlier, it would be counted as one of the student's calls.
   if (now.pids.length === 0 || (await context.cluster.call("reach", url)) === null)
     return {
       ...unmet,
       isUnfinished: true,
+      waitsFor: { en: "waiting for a new worker", zh: "正在等待新的 worker" },
       seen: describe(". No new worker has answered yet", "。新的 worker 还没有回答"),
     };
   return { ...unmet, met: true, seen: describe(), actual: failed > 0 ? "3" : "2" };

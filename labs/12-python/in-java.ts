@@ -9,6 +9,7 @@ const splitWords = {
 const namePython = javaEdit("PythonTopology", '"python3"', `"${pythonProgram}"`);
 
 export const boltInPythonInJava: JavaParts = {
+  submissions: [{ steps: ["run", "split"], topology: "python", args: ["."] }],
   files: ["12-python/starter/resources"],
   solution: "12-python/solution",
   starterEdits: [namePython],
@@ -16,6 +17,6 @@ export const boltInPythonInJava: JavaParts = {
   mistakes: { split: [{ name: "does not submit again", actions: [splitWords], fails: /^counted as one word/ }] },
   solutions: {
     run: [["submit", "."]],
-    split: [["kill", "python", "-w", "0"], splitWords, ["submit", "."]],
+    split: [splitWords, ["submit", ".", "--replace"]],
   },
 };

@@ -1,6 +1,5 @@
 /** Lab 12: a Python bolt as a worker's subprocess: its protocol, and what happens to its tuples when it dies. */
 import {
-  type Action,
   type CheckContext,
   type ClusterLab,
   describeResubmit,
@@ -13,8 +12,7 @@ import {
 import { mistakes } from "./mistakes.ts";
 
 const topology = "python";
-const submit: Action = ["submit", "topology.ts"];
-const kill: Action = ["kill", topology, "-w", "0"];
+const submit = ["submit", "topology.ts"];
 const log = 'storm-lab logs python --grep "splitting in process"';
 const notRunningText = { en: "no topology python runs", zh: "没有名为 python 的 topology 在运行" };
 /** The splitter writes this into the worker's log, after the time. */
@@ -30,6 +28,7 @@ export const boltInPython: ClusterLab = {
   programs: [pythonProgram],
   starterEdits: [{ edit: "topology.ts", from: '"python3"', to: `"${pythonProgram}"` }],
   topologies: [topology],
+  submissions: [{ steps: ["run", "split"], topology, args: ["topology.ts"] }],
   mistakes,
   steps: [
     { id: "guess-place", kind: "predict", choices: ["1", "2", "3"] },
@@ -44,7 +43,7 @@ export const boltInPython: ClusterLab = {
       id: "split",
       kind: "do",
       check: checkWordsCounted,
-      proof: { fails: /^counted as one word: "[a-z]+ /, solution: [kill, "solution", submit] },
+      proof: { fails: /^counted as one word: "[a-z]+ /, solution: ["solution", [...submit, "--replace"]] },
     },
     { id: "guess-death", kind: "predict", choices: ["1", "2", "3"] },
     {

@@ -26,6 +26,12 @@ const makeOpaque = javaEdit(
 );
 
 export const exactlyOnceInJava: JavaParts = {
+  submissions: [
+    { steps: ["most"], topology: "most", args: [".", "Most", "1"] },
+    { steps: ["least"], topology: "least", args: [".", "Least", "1"] },
+    { steps: ["trident"], topology: "once", args: [".", "Once", "1"] },
+    { steps: ["once"], topology: "once", args: [".", "Once", "20"] },
+  ],
   edits: [...writeCount, makeOpaque],
   mistakes: { once: [{ name: "does not submit again", actions: [makeOpaque], fails: /8800 words counted/ }] },
   solutions: {

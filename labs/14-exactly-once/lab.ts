@@ -37,6 +37,12 @@ export const exactlyOnce: ClusterLab = {
   minutes: 35,
   needs: { cluster: true, supervisors: 1, freeSlots: 3 },
   topologies: guarantees,
+  submissions: [
+    { steps: ["most"], topology: "most", args: ["most.ts", "1"] },
+    { steps: ["least"], topology: "least", args: ["least.ts", "1"] },
+    { steps: ["trident"], topology: "once", args: ["once.ts", "1", "--fresh"] },
+    { steps: ["once"], topology: "once", args: ["once.ts", "20", "--fresh"] },
+  ],
   edits: [writeSplit, writeStream, makeOpaque],
   mistakes,
   steps: [

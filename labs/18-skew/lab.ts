@@ -1,6 +1,6 @@
 /** Lab 18: the student writes a grouping for a text in which a few words make up half of all occurrences. */
 
-import type { Action, Check, ClusterLab, Evidence, Text } from "storm-lab/lab";
+import type { Check, ClusterLab, Evidence, Text } from "storm-lab/lab";
 import { createPartSteps } from "../../src/teaching/checker/index.ts";
 import { countTuples, type Reader, readFlow } from "../03-groupings/flow.ts";
 import { overloadMax, textLength } from "./grouping-run.ts";
@@ -9,7 +9,7 @@ import { groupingPart } from "./part.ts";
 
 const topology = "skew";
 const namedMax = 4;
-const submit: Action = ["submit", "topology.ts"];
+const submit = ["submit", "topology.ts"];
 
 export const ownGrouping: ClusterLab = {
   id: "skew",
@@ -18,6 +18,7 @@ export const ownGrouping: ClusterLab = {
   in: "typescript",
   needs: { cluster: true, supervisors: 1, freeSlots: 2 },
   topologies: [topology],
+  submissions: [{ steps: ["fields", "real"], topology, args: ["topology.ts"] }],
   mistakes,
   steps: [
     { id: "guess-fields", kind: "predict", choices: ["1", "2", "3"] },
@@ -48,7 +49,7 @@ export const ownGrouping: ClusterLab = {
         }),
       ),
       reveals: "guess-partial",
-      proof: { fails: /^yours: [\d /]+, [1-9] words in two places/, solution: [["kill", topology, "-w", "0"], submit] },
+      proof: { fails: /^yours: [\d /]+, [1-9] words in two places/, solution: [[...submit, "--replace"]] },
     },
   ],
 };

@@ -1,6 +1,6 @@
 /** Lab 19: the student writes a sink that counts exactly once, first under simulated crashes, then under real ones. */
 
-import { type Action, type CheckContext, type ClusterLab, type Evidence, type Text, workerFaults } from "storm-lab/lab";
+import { type CheckContext, type ClusterLab, type Evidence, type Text, workerFaults } from "storm-lab/lab";
 import { createPartSteps } from "../../src/teaching/checker/index.ts";
 import { mistakes } from "./mistakes.ts";
 import { sinkPart } from "./part.ts";
@@ -9,7 +9,7 @@ import { sinkPart } from "./part.ts";
 const topology = "sink";
 const textLength = 400;
 const truth = 80;
-const submit: Action = ["submit", "topology.ts"];
+const submit = ["submit", "topology.ts"];
 
 export const ownSink: ClusterLab = {
   id: "sink",
@@ -18,6 +18,7 @@ export const ownSink: ClusterLab = {
   in: "typescript",
   needs: { cluster: true, supervisors: 1, freeSlots: 1 },
   topologies: [topology],
+  submissions: [{ steps: ["real"], topology, args: ["topology.ts"] }],
   mistakes,
   steps: [
     ...createPartSteps(sinkPart),
@@ -29,7 +30,7 @@ export const ownSink: ClusterLab = {
       proof: {
         starter: ["starter", submit],
         fails: /^the worker was killed 2 times; storm (?!80)\d+, /,
-        solution: [["kill", topology, "-w", "0"], "solution", submit],
+        solution: ["solution", [...submit, "--replace"]],
       },
     },
   ],
@@ -54,9 +55,8 @@ async function checkCountsTrue({ cluster }: CheckContext): Promise<Evidence> {
   const en = `the worker was killed ${killed} times; ${summary}`;
   const zh = `worker 被杀掉了 ${killed} 次；${summary}`;
   if (met) return { ...fail({ en, zh }), met };
-  const again = `storm-lab kill ${topology} -w 0`;
   return fail({
-    en: `${en}. The run is over, and ${truth} is right. Fix the sink, type ${again} and submit again.`,
-    zh: `${zh}。运行已经结束，正确的是 ${truth}。请修改 sink，输入 ${again}，再重新提交。`,
+    en: `${en}. The run is over, and ${truth} is right. Fix the sink, and press u.`,
+    zh: `${zh}。运行已经结束，正确的是 ${truth}。请修改 sink，再按 u。`,
   });
 }

@@ -4,7 +4,7 @@ import type { UiTopology } from "../../src/storm/client/index.ts";
 import { listSilentServices, readOrders, readStored, topic } from "./services.ts";
 import { countForgotten, describeDifference, type Stored, sumOrders, type Totals } from "./totals.ts";
 
-type Verdict = Pick<Evidence, "met" | "seen" | "actual">;
+type Verdict = Pick<Evidence, "met" | "seen" | "waitsFor" | "actual">;
 
 interface Pipeline extends Stored {
   readonly running: UiTopology;
@@ -96,7 +96,11 @@ export const checkStillExact = createCheck(
   },
   async (context, pipeline) => {
     const early = await describeNoNewWorker(context, "kill-again", pipeline);
-    return early === null ? judgeState(pipeline) : fail(early);
+    if (early !== null) return fail(early);
+    const verdict = judgeState(pipeline);
+    return verdict.met
+      ? verdict
+      : { ...verdict, waitsFor: { en: "waiting for the right totals", zh: "正在等待正确的总数" } };
   },
 );
 

@@ -34,6 +34,10 @@ const writeExact = javaEdit(
 );
 
 export const pipelineLabInJava: JavaParts = {
+  submissions: [
+    { steps: ["count"], topology: "sales", args: [".", "Sales"], needsRunNumber: true },
+    { steps: ["exact"], topology: "exact", args: [".", "Exact"], needsRunNumber: true },
+  ],
   files: ["24-pipeline/monday.txt", "24-pipeline/tuesday.txt"],
   edits: [...writeSales, writeExact],
   mistakes: {

@@ -23,6 +23,10 @@ export const pipelineLab: ClusterLab = {
   minutes: 60,
   needs: { cluster: true, supervisors: 1, freeSlots: 1 },
   topologies: ["sales", "exact"],
+  submissions: [
+    { steps: ["count"], topology: "sales", args: ["sales.ts"], needsRunNumber: true },
+    { steps: ["exact"], topology: "exact", args: ["exact.ts"], needsRunNumber: true },
+  ],
   fetches: "Apache Kafka",
   files: ["24-pipeline/monday.txt", "24-pipeline/tuesday.txt"],
   edits: [...writeSales, writeExact],

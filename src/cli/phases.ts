@@ -1,8 +1,9 @@
 /** What commands wait for, as their status line says it. */
-import type { Catalogue, Text } from "../platform/i18n/index.ts";
+import { type Catalogue, sharedPhases, type Text } from "../platform/i18n/index.ts";
 import type { CommandSpec } from "./command.ts";
 
 export const phases = {
+  ...sharedPhases,
   querying: { en: "querying the cluster", zh: "正在查询集群" },
   changing: { en: "changing the cluster", zh: "正在更改集群" },
   starting: { en: "starting the processes", zh: "正在启动进程" },
@@ -14,12 +15,9 @@ export const phases = {
   logs: { en: "reading the logs", zh: "正在读取日志" },
   copying: { en: "copying files", zh: "正在复制文件" },
   lab: { en: "preparing the lab", zh: "正在准备实验" },
-  checking: { en: "checking", zh: "正在检查" },
   loading: { en: "loading the program", zh: "正在加载程序" },
-  compiling: { en: "compiling", zh: "正在编译" },
   java: { en: "starting Java", zh: "正在启动 Java" },
   main: { en: "running main, which submits", zh: "正在运行 main 并提交" },
-  workers: { en: "the workers are starting", zh: "worker 正在启动" },
 } as const satisfies Catalogue;
 
 /** The commands that begin with each phase. Daemons, shells and commands with a live display have no status line. */

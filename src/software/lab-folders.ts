@@ -4,7 +4,7 @@
  */
 import { createHash } from "node:crypto";
 import { isBackupFolder } from "../platform/base/index.ts";
-import { toSlashes } from "../platform/base/paths.ts";
+import { dirname, resolve, toSlashes } from "../platform/base/paths.ts";
 import {
   type FileSystem,
   listFiles,
@@ -24,6 +24,9 @@ export interface RunKey {
   readonly digest: string;
 }
 
+/** The topology conf key with the `digestLabSources` of the lab folder from which the topology was submitted. */
+export const labSourcesKey = "storm-lab.lab.sources";
+
 /** A check reads at most this many lines of a run. */
 export const runLinesMax = 1000;
 
@@ -31,6 +34,8 @@ export const runLinesMax = 1000;
 const generatedFolders = ["report", "solution", "node_modules", "target", "out"];
 /** Hidden files, and the backups of editors. */
 const ignoredPath = /(^|\/)[.#]|~$/;
+/** Sources, and the resources of a Java project. Other files may be the output of a running topology. */
+const sourcePath = /\.(ts|js|java|py)$|^src\//;
 /** A larger file counts by its size and time, because checks compute a digest every few seconds. */
 const readBytesMax = 1_000_000;
 
@@ -39,13 +44,36 @@ export async function registerLabFolder(fs: FileSystem, home: string, folder: st
 }
 
 export async function isLabFolder(fs: FileSystem, home: string, folder: string): Promise<boolean> {
-  return (await fs.stat(await locateRecords(fs, home, folder))) !== null;
+  // Best effort: a path that cannot be read is for the command itself to report.
+  return (
+    (await locateRecords(fs, home, folder)
+      .then((records) => fs.stat(records))
+      .catch(() => null)) !== null
+  );
 }
 
 /** Returns a digest of the names and contents of the student's files: code and input. */
 export async function digestLabFiles(fs: FileSystem, folder: string): Promise<string> {
+  return digestFiles(fs, folder, await listLabFiles(fs, folder));
+}
+
+/** Like `digestLabFiles`, but only for code. */
+export async function digestLabSources(fs: FileSystem, folder: string): Promise<string> {
+  const sources = (await listLabFiles(fs, folder)).filter((path) => sourcePath.test(path));
+  // The prefix keeps Storm from reading the digest as a number.
+  return `sha256-${await digestFiles(fs, folder, sources)}`;
+}
+
+/** Returns the `KEY=VALUE` overrides with which to submit the program at `path`: none outside a lab's folder. */
+export async function listLabOverrides(fs: FileSystem, home: string, path: string): Promise<string[]> {
+  for (let folder = resolve(path); folder !== dirname(folder); folder = dirname(folder))
+    if (await isLabFolder(fs, home, folder)) return [`${labSourcesKey}=${await digestLabSources(fs, folder)}`];
+  return [];
+}
+
+async function digestFiles(fs: FileSystem, folder: string, paths: readonly string[]): Promise<string> {
   const hash = createHash("sha256");
-  for (const path of await listLabFiles(fs, folder)) {
+  for (const path of paths) {
     const { size = 0, modifiedMs = 0 } = (await fs.stat(`${folder}/${path}`)) ?? {};
     const content = size > readBytesMax ? `${modifiedMs}` : await readBytesIfExists(fs, `${folder}/${path}`);
     hash.update(`${path}\0${size}\0`).update(content ?? "");

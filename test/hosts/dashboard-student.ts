@@ -134,7 +134,7 @@ async function runCommands(student: Student, text: string): Promise<void> {
   for (const [, command = ""] of text.matchAll(/^ {4}storm-lab (.*)$/gm)) {
     const [verb = "", name = ""] = command.split(" ");
     await terminal.waitFor(new RegExp(`▸ +storm-lab ${verb} *${name}`));
-    terminal.type(enter + enter);
+    terminal.type(command.endsWith("--replace") ? "u" : enter + enter);
     const [, begun] = lastingCommands.find(([start]) => command.startsWith(start)) ?? [];
     await (begun === undefined ? waitForEnd(student, `${verb} *${name}`) : terminal.waitFor(begun));
   }

@@ -372,7 +372,7 @@ export const modules: readonly Module[] = [
     path: "src/teaching/lab-engine",
     job: "lab definitions, student progress, and checks against the live cluster; starts, resets and verifies labs",
     mayImport: ["base", "runtime", "i18n", "topology", "conf", "wire", "client", "results", "user-code", "software", "provision",
-      "services", "health"],
+      "services", "health", "java"],
     entryPoints: ["index.ts", "new-project.ts"],
   },
   {

@@ -39,6 +39,7 @@ const screenTexts = {
   predicted: { en: "Your prediction: [^✓]*Enter next", zh: "你的预测：[^✓]*回车 下一步" },
   done: { en: "✓ done[^\\0]*Enter next", zh: "✓ 完成[^\\0]*回车 下一步" },
   right: { en: "Your prediction was right: ", zh: "你的预测正确：" },
+  outdated: { en: "older code[^✓]*Press u to", zh: "旧代码[^✓]*按 u 提交" },
   finished: { en: "Lab 2 is finished", zh: "实验 2 完成了" },
 } as const satisfies Catalogue;
 
@@ -163,6 +164,11 @@ async function doStep({ left, right, t, folder }: LabTerminals, step: number, ed
     .map((part) => [...part.matchAll(/^ {4}(storm-lab .*)$/gm)]);
   const commands = parts.findLast((found) => found.length > 0)?.map(([, line = ""]) => line.trim()) ?? [];
   for (const line of commands) {
+    if (line.endsWith("--replace")) {
+      await left.waitFor(new RegExp(t("outdated")));
+      left.type("u");
+      continue;
+    }
     const done = right.text.split(`${prompt}storm-lab`).length;
     right.type(`${line}${enter}`);
     await right.waitFor(new RegExp(`(?:^\\$ storm-lab[^\\0]*?){${done}}^\\$ *$`, "m"));

@@ -14,4 +14,5 @@ export {
 } from "./catalogue.ts";
 export { formatLeftTable, formatTable, padEnd, type Row, truncateLine } from "./columns.ts";
 export { detectLanguage, type Language, languages } from "./language.ts";
+export { sharedPhases } from "./phase-texts.ts";
 export { displayWidth, unwrapLines, wrapText } from "./width.ts";

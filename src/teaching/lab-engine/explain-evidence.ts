@@ -1,6 +1,7 @@
 /** Adds the cluster's diagnosis to a check that has not passed. The problems are those that `status` shows. */
+
 import { isStormLabError, type StormLabError } from "../../platform/base/index.ts";
-import { localize } from "../../platform/i18n/index.ts";
+import { localize, sharedPhases } from "../../platform/i18n/index.ts";
 import { type DescribedProblem, isFailure } from "../../storm/health/report.ts";
 import type { CheckContext, ClusterLab, Evidence, Lab, LabStep } from "./lab.ts";
 import type { Diagnosis, LabCluster } from "./lab-cluster.ts";
@@ -46,7 +47,7 @@ export async function runAndExplain(
   if (starting.length === 0) return problems.length === 0 ? evidence : { ...evidence, problems };
   const { en, zh } = evidence.seen;
   const seen = { en: `${en}; the workers are still starting`, zh: `${zh}；worker 还在启动` };
-  return { ...evidence, problems, isUnfinished: true, seen };
+  return { ...evidence, problems, isUnfinished: true, seen, waitsFor: sharedPhases.workers };
 }
 
 /**

@@ -25,6 +25,7 @@ export type {
   Mistake,
   Mistakes,
   RecordedRun,
+  Submission,
 } from "./lab.ts";
 export { getLabFolderName, labLanguageNames, workerFaults } from "./lab.ts";
 export { fetchSpoutError, formatProcess, LabCluster } from "./lab-cluster.ts";
@@ -43,6 +44,7 @@ export {
 export {
   buildLabPage,
   type LabPage,
+  needsSubmit,
   type PageBlock,
   type PageResult,
   pageColumns,
@@ -83,5 +85,6 @@ export { getWorkFolderName, requireCapacity, startLab } from "./start.ts";
 export { stepMessages } from "./step-messages.ts";
 export { getRecordPath, isReportPath, reportPaths, type StepRecord } from "./step-record.ts";
 export { isStudentCopy, requireTeacherCopy } from "./student-copy.ts";
+export { buildReplaceArgs } from "./submissions.ts";
 export { type StageReport, verifyLab } from "./verify.ts";
 export { lintLabs, verifyLabs } from "./verify-labs.ts";

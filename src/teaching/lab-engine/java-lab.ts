@@ -4,7 +4,7 @@
 import type { Action, EditAction, Lab, LabStep, Mistakes } from "./lab.ts";
 import { getLabFolderName } from "./lab.ts";
 
-export interface JavaParts extends Pick<Lab, "solution" | "edits" | "files" | "starterEdits"> {
+export interface JavaParts extends Pick<Lab, "solution" | "edits" | "files" | "starterEdits" | "submissions"> {
   /** The Java solution of each step, by step id. Verification then continues from the previous step's state. */
   readonly solutions?: Readonly<Record<string, readonly Action[]>>;
   /** Other overrides, by step id. */
@@ -25,6 +25,7 @@ export function withJava<Form extends Lab>(lab: Form, parts: JavaParts): Form {
     edits: [],
     files: [],
     starterEdits: [],
+    submissions: [],
     ...parts,
     in: "java",
     fetches: "Apache Storm",

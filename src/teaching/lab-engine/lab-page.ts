@@ -20,7 +20,7 @@ export interface PageBlock {
 
 /** One labelled statement of a check's result. `name` is a key of `stepMessages`. */
 export interface ResultField {
-  readonly name: "expected" | "seen" | "problem" | "advice" | "look";
+  readonly name: "code" | "expected" | "seen" | "problem" | "advice" | "look";
   readonly text: string;
 }
 
@@ -28,6 +28,8 @@ export interface PageResult {
   /** A key of `stepMessages`. */
   readonly verdict: "met" | "notYet" | "unfinished";
   readonly fields: readonly ResultField[];
+  /** See `needsSubmit`. Default: false. */
+  readonly needsSubmit?: boolean;
 }
 
 /** The parts of a page, in one language. A part that does not apply now is empty. */
@@ -93,11 +95,15 @@ function describePrediction(
   return [describe("predicted", answer), describe("rightAnswer", actual)];
 }
 
-function toResult(
-  { met, isUnfinished, expected, seen, where, problems = [] }: Evidence,
-  language: Language,
-): PageResult {
+/** Returns true if the saved code compiles, and only has to be submitted. */
+export function needsSubmit({ isCodeOutdated, compileError }: Evidence): boolean {
+  return isCodeOutdated === true && compileError === undefined;
+}
+
+function toResult(evidence: Evidence, language: Language): PageResult {
+  const { met, isUnfinished, expected, seen, where, problems = [], compileError } = evidence;
   const fields: ResultField[] = [
+    { name: "code", text: (needsSubmit(evidence) ? stepMessages.outdated : compileError)?.[language] ?? "" },
     { name: "expected", text: met ? "" : expected[language] },
     { name: "seen", text: seen[language] },
     ...problems.slice(0, problemsMax).flatMap(({ what, next }): ResultField[] => [
@@ -107,5 +113,9 @@ function toResult(
     { name: "look", text: met ? "" : where },
   ];
   const unmet = isUnfinished === true ? "unfinished" : "notYet";
-  return { verdict: met ? "met" : unmet, fields: fields.filter(({ text }) => text !== "") };
+  return {
+    verdict: met ? "met" : unmet,
+    fields: fields.filter(({ text }) => text !== ""),
+    needsSubmit: needsSubmit(evidence),
+  };
 }

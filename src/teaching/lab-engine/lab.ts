@@ -67,6 +67,20 @@ interface LabParts<Given extends FolderCheckContext> {
   readonly starterEdits?: readonly EditAction[];
   readonly steps: readonly LabStep<Given>[];
   readonly mistakes: Mistakes;
+  /** The programs that the key `u` submits. Omit the steps that teach `submit` itself. Default: none. */
+  readonly submissions?: readonly Submission[];
+}
+
+/** A program that the student edits and submits. In its steps, each save is compiled. */
+export interface Submission {
+  /** The ids of these steps. */
+  readonly steps: readonly string[];
+  /** The name of the topology that the program submits. */
+  readonly topology: string;
+  /** The arguments of `storm-lab submit`, beginning with the program. */
+  readonly args: readonly string[];
+  /** True adds a number as the last argument, a new one each time. Default: false. */
+  readonly needsRunNumber?: boolean;
 }
 
 /** Typical wrong answers for each step with a check, by step id, or the reason why the step has none. */
@@ -144,6 +158,8 @@ export interface FolderCheckContext {
   readonly folder: string;
   /** The baselines of this step and of earlier ones, by step. */
   readonly baselines: ReadonlyMap<string, unknown>;
+  /** A slow check calls this with what it is doing. The student sees it beside a clock. */
+  readonly onPhase?: (phase: Text) => void;
 }
 
 export interface CheckContext extends FolderCheckContext {
@@ -165,6 +181,12 @@ export interface Evidence {
   readonly isUndecided?: boolean;
   /** True if the check timed out or got no response, which is no verdict. `met` is false, and the check is retried. */
   readonly isUnfinished?: boolean;
+  /** What the student only has to wait for. It is shown beside a clock. */
+  readonly waitsFor?: Text;
+  /** True if the running topology was submitted before the student's last change. storm-lab sets it. */
+  readonly isCodeOutdated?: boolean;
+  /** The first error in code that has not been submitted. storm-lab sets it. */
+  readonly compileError?: Text;
   /** The right answer of the predict step. */
   readonly actual?: string;
   /** The violated invariant, as a key of the step's `promises`. */

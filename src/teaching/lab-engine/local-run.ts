@@ -1,4 +1,5 @@
 /** Checks the student's program by the output of `storm-lab local`. */
+
 import { stripVTControlCharacters } from "node:util";
 import { exitCodes, verbatim } from "../../platform/base/index.ts";
 import { toSlashes } from "../../platform/base/paths.ts";
@@ -6,6 +7,7 @@ import type { Text } from "../../platform/i18n/index.ts";
 import { getLabHome, stretchTimeout, waitFor, withTimeout } from "../../runtime/index.ts";
 import { digestLabFiles, readRunOutput, runLinesMax } from "../../software/lab-folders.ts";
 import { labRunVariable, listLocalRuns } from "../../software/local-runs.ts";
+import { findCompileError } from "./compile-error.ts";
 import type { Check, Evidence, FolderCheckContext } from "./lab.ts";
 import { findLastEditMs } from "./lab-files.ts";
 
@@ -35,6 +37,11 @@ const interruptions = {
     en: "your own storm-lab local or check is still running. The verdict follows when it has ended",
     zh: "你自己的 storm-lab local 或 check 还在运行。等它结束后给出结果",
   },
+} as const satisfies Record<string, Text>;
+
+const phases = {
+  running: { en: "running your program", zh: "正在运行你的程序" },
+  ownRun: { en: "waiting for your run to end", zh: "正在等待你的运行结束" },
 } as const satisfies Record<string, Text>;
 
 interface Run {
@@ -68,9 +75,13 @@ export function createLocalCheck(
     const editMs = await findLastEditMs(runtime, folder);
     const digest = await digestLabFiles(runtime.fs, folder);
     const own = await readRunOutput(runtime.fs, getLabHome(), { folder, args, digest });
-    if (own !== null) return toEvidence(own);
+    if (own !== null && !own.some((line) => line.includes("SL-JAVA-COMPILE"))) return toEvidence(own);
     if (last?.folder === folder && last.digest === digest) return last.evidence;
-    if (isBusy) return toUnfinished(interruptions.ownRun);
+    if (isBusy) return { ...toUnfinished(interruptions.ownRun), waitsFor: phases.ownRun };
+    // Only Java needs this first: its run is slow to start, and the first line of its error names no source line.
+    const compileError = /\.[jt]s$/.test(args[0] ?? "") ? null : await findCompileError(context, args);
+    if (compileError !== null) return { met: false, expected, seen: compileError, where };
+    context.onPhase?.(phases.running);
     const { lines, ending } = await run(context, args, editMs, limitMs);
     const evidence = toEvidence(lines);
     if (ending === "finished" || (ending === "gaveUp" && evidence.met)) {
@@ -93,6 +104,8 @@ async function run(
   const { runtime, folder } = context;
   const { processes, timers } = runtime;
   const lines: string[] = [];
+  // The student may have started a run during the compilation.
+  if (await isStudentRunning(context)) return { lines, ending: "ownRun" };
   const child = await processes.spawn({
     program: "storm-lab",
     args: ["local", ...args],

@@ -2,19 +2,23 @@
  * Guides a student through a lab: start, check, predict, hint, advance and reset. It records events and queries the
  * cluster, but prints nothing.
  */
+
 import { getErrorMessage, isStormLabError } from "../../platform/base/index.ts";
 import type { Runtime } from "../../runtime/index.ts";
 import { createCheckContext, type OpenCluster } from "./check-context.ts";
 import { runAndExplain, toErrorEvidence } from "./explain-evidence.ts";
-import type { CheckContext, Evidence, Lab, LabStep, RecordedRun } from "./lab.ts";
+import type { CheckContext, Evidence, Lab, LabStep, RecordedRun, Submission } from "./lab.ts";
 import { findLastEditMs } from "./lab-files.ts";
 import type { LabProgress, StepProgress } from "./progress.ts";
 import type { ProgressFile } from "./progress-file.ts";
 import { writeStepRecord } from "./step-record.ts";
+import { inspectSavedCode } from "./submissions.ts";
 
 export const hintsPerStep = 3;
 /** Limits rechecks after an edit, so that an auto-saving editor cannot delay the result forever. */
 const checkTriesMax = 3;
+
+type PhaseListener = NonNullable<CheckContext["onPhase"]>;
 
 export class LabSession {
   readonly lab: Lab;
@@ -41,6 +45,11 @@ export class LabSession {
 
   get stepProgress(): StepProgress | null {
     return this.progress?.steps.get(this.step.id) ?? null;
+  }
+
+  /** The program that the key `u` submits in this step, or null if the step has no such key. */
+  get submission(): Submission | null {
+    return this.lab.submissions?.find(({ steps }) => steps.includes(this.step.id)) ?? null;
   }
 
   get number(): number {
@@ -87,10 +96,10 @@ export class LabSession {
   }
 
   /** Runs the current step's check. Returns null if the step has none. */
-  async check(): Promise<Evidence | null> {
+  async check(onPhase: PhaseListener = () => {}): Promise<Evidence | null> {
     const { step } = this;
     if (step.check === undefined) return null;
-    const evidence = await this.#checkNewestFiles(step);
+    const evidence = await this.#checkNewestFiles(step, onPhase);
     const { met, actual, broken } = evidence;
     const { en: seen, zh: seenZh } = evidence.seen;
     const before = this.stepProgress;
@@ -191,29 +200,35 @@ export class LabSession {
   }
 
   /** Repeats a failed check if the student saved a program while it ran, because the result is then stale. */
-  async #checkNewestFiles(step: LabStep): Promise<Evidence> {
+  async #checkNewestFiles(step: LabStep, onPhase: PhaseListener): Promise<Evidence> {
     const findEditMs = () => findLastEditMs(this.#runtime, this.progress?.folder ?? "");
     for (let tries = 1; ; tries++) {
       const editMs = await findEditMs();
-      const evidence = await this.#runCheck(step);
+      const evidence = await this.#runCheck(step, onPhase);
       // The observed outcome of a prediction remains valid after an edit.
       const isFinal = evidence.met || evidence.actual !== undefined;
       if (isFinal || tries === checkTriesMax || editMs === (await findEditMs())) return evidence;
     }
   }
 
-  async #runCheck(step: LabStep): Promise<Evidence> {
+  async #runCheck(step: LabStep, onPhase: PhaseListener): Promise<Evidence> {
     const { id, baseline, check } = step;
     try {
       let given = await this.#createContext();
-      return await runAndExplain(this.lab, step, given, async () => {
+      const evidence = await runAndExplain(this.lab, step, given, async () => {
         if (baseline !== undefined && given.baselines.get(id) === undefined) {
           const late = (await baseline(given)) ?? null;
           await this.#file.add({ lab: this.lab.id, event: "baseline-taken", step: id, baseline: late });
           given = await this.#createContext();
         }
-        return (check as NonNullable<LabStep["check"]>)(given);
+        return (check as NonNullable<LabStep["check"]>)({ ...given, onPhase });
       });
+      const { submission, stepProgress } = this;
+      if (evidence.met || submission === null) return evidence;
+      return {
+        ...evidence,
+        ...(await inspectSavedCode({ ...given, onPhase }, submission, stepProgress?.startedMs ?? 0)),
+      };
     } catch (error) {
       if (!isStormLabError(error)) throw error;
       return toErrorEvidence(this.lab, error);

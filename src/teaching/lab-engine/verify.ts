@@ -54,9 +54,12 @@ export function validateLabs(labs: readonly Lab[], texts: ReadonlyMap<string, La
     ...findDuplicates(labs.map(({ id }) => id)).map((id) => `two labs are called ${id}`),
     ...findDuplicates(labs.map(({ number }) => String(number))).map((number) => `two labs have the number ${number}`),
     ...labs.flatMap((lab) =>
-      [...stepFaults(lab), ...findMistakeFaults(lab), ...validateTexts(lab, texts.get(lab.id))].map(
-        (fault) => `${lab.id}: ${fault}`,
-      ),
+      [
+        ...stepFaults(lab),
+        ...findSubmissionFaults(lab),
+        ...findMistakeFaults(lab),
+        ...validateTexts(lab, texts.get(lab.id)),
+      ].map((fault) => `${lab.id}: ${fault}`),
     ),
   ];
 }
@@ -260,6 +263,16 @@ function findMistakeFaults({ steps, mistakes, folder }: Lab): string[] {
       .filter((id) => !checked.some((step) => step.id === id))
       .map((id) => `mistakes names ${id}, which is not a step with a check`),
   ];
+}
+
+function findSubmissionFaults(lab: Lab): string[] {
+  const topologies = lab.needs === null ? [] : lab.topologies;
+  return (lab.submissions ?? []).flatMap(({ steps, topology }) => [
+    ...(topologies.includes(topology) ? [] : [`submissions names ${topology}, which is not one of its topologies`]),
+    ...steps
+      .filter((id) => !lab.steps.some((step) => step.id === id))
+      .map((id) => `submissions names ${id}, which is not a step`),
+  ]);
 }
 
 function validateTexts(lab: Lab, texts: LabTexts | undefined): string[] {

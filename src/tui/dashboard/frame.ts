@@ -158,6 +158,7 @@ function renderKeyBar(
 ): Line {
   const isOfTopology = view === "topologies" || view === "graph" || view === "component";
   const isInLab = view === "lab" && lab?.activeLab != null;
+  const canReplace = lab?.activeLab?.submission != null;
   const isRunning = commands.some(({ exitCode }) => exitCode === null);
   const keys: (readonly [string, string, Span["style"]?])[] = [
     ...(isRunning ? ([["C-c", t("interrupt"), "warn"]] as const) : []),
@@ -181,6 +182,7 @@ function renderKeyBar(
       ? ([
           ["enter", t("runCommand")],
           ["e", t("edit")],
+          ...(canReplace ? ([["u", t("replace")]] as const) : []),
           ["h", t("hint")],
           ["n", t("next")],
           ["i", t("intro")],
@@ -204,7 +206,15 @@ function renderKeyBar(
   const spare = isInLab ? ["f", ...idleFilter] : [":", ...(view === "graph" ? idleFilter : [])];
   return (
     [[], spare].map(render).find((line) => measure(line) <= width) ??
-    render([...spare, ...idleFilter, "!", "f", "a", ...(isRunning ? ["i"] : [])])
+    render([
+      ...spare,
+      ...idleFilter,
+      "!",
+      "f",
+      "a",
+      ...(isRunning ? ["i"] : []),
+      ...(isRunning && canReplace ? ["u"] : []),
+    ])
   );
 }
 

@@ -272,7 +272,9 @@ class Dashboard implements Disposable {
   }
 
   async #runCommand(args: readonly string[]): Promise<void> {
-    const exitCode = await this.#commands.run(args, this.#getWorkingFolder(args[0] ?? ""));
+    const running = this.#commands.run(args, this.#getWorkingFolder(args[0] ?? ""));
+    const replaces = this.#feed.model.lab !== null && args[0] === "submit" && args.includes("--replace");
+    const exitCode = await (replaces ? this.#labs.pauseDuring(running) : running);
     // Discard the buffered keys, because the lab failed to start.
     if (args[0] === "lab" && args[1] === "start" && exitCode !== 0) this.#keys.clear();
     this.#feed.refresh();

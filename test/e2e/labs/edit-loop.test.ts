@@ -1,6 +1,6 @@
 /** Tests the way from a student's save to the lab's verdict. */
 import assert from "node:assert/strict";
-import { appendFile, readFile } from "node:fs/promises";
+import { appendFile, readFile, writeFile } from "node:fs/promises";
 import { it } from "node:test";
 import { exitCodes } from "../../../src/platform/base/index.ts";
 import { timeouts } from "../../kit/index.ts";
@@ -33,4 +33,33 @@ it("a check judges the student's own run, but only for the same code, arguments 
   await appendFile(program, 'throw new Error("no luck");\n');
   assert.equal(await runLocal(exitCodes.usage), await findJudged());
   assert.match(await readFile(`${folder}/report/steps/first.json`, "utf8"), /SL-TOPOLOGY-LOAD.*no luck/);
+});
+
+it("a check tells of a syntax error, and of older code on the cluster until its hint is typed", async () => {
+  await using lab = await createClusterHome();
+  await lab.up("--zookeeper", "1");
+  const folder = lab.directory.join("work");
+  await lab.run(["lab", "start", "3", "--folder", folder]);
+  await lab.run(["lab", "predict", "1"]);
+  await lab.run(["lab", "next"]);
+  const check = async () => {
+    await using command = lab.start(["lab", "check"]);
+    await command.assertExit(exitCodes.labNotMet, timeouts.command);
+    return command.stdout;
+  };
+  const program = `${folder}/topology.ts`;
+  const code = await readFile(program, "utf8");
+  await writeFile(program, `\nconst = 1;\n${code}`);
+  assert.match(await check(), /code +topology\.ts:2 does not parse/);
+  await writeFile(program, code);
+  // An inactive topology never passes the step.
+  await lab.run(["submit", program, "--inactive"]);
+  await writeFile(program, code);
+  assert.doesNotMatch(await check(), /^ +code /m);
+  await appendFile(program, "// changed\n");
+  const outdated = await check();
+  const [, hint = ""] = /older code.*^submit +storm-lab (.*?) {3}/ms.exec(outdated) ?? assert.fail(outdated);
+  await using replace = lab.startIn(folder, [...hint.split(" "), "--inactive"]);
+  await replace.assertExit(exitCodes.done, timeouts.command);
+  assert.doesNotMatch(await check(), /^ +code /m);
 });

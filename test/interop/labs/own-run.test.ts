@@ -16,6 +16,11 @@ const waiting = `public class Waiting {
   }
 }`;
 
+const misspelt = `package org.example;
+public class FirstTopology {
+  public static void main(String[] args) { missing(); }
+}`;
+
 it("a lab checks only after the student's own Java run or check has ended", { skip: interopSkipped }, async () => {
   await using lab = await createClusterHome();
   await warmHome(lab.home);
@@ -45,4 +50,8 @@ it("a lab checks only after the student's own Java run or check has ended", { sk
   // The check's own run would have printed English.
   const { runs } = JSON.parse(await lab.run(["lab", "check", "-o", "json"]));
   assert.match(runs[0].output.en, /got: HELLO STORM.*\p{Script=Han}/su);
+  await writeFile(`${folder}/src/main/java/org/example/FirstTopology.java`, misspelt);
+  await using broken = lab.start(["lab", "check"]);
+  await broken.assertExit(exitCodes.labNotMet, timeouts.cluster);
+  assert.match(broken.stdout, /FirstTopology\.java:3:.*missing\(\)/s);
 });

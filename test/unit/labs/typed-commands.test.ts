@@ -59,6 +59,21 @@ describe("the texts of the labs", () => {
     assert.ok(findPosix("posix").includes("cp zoo_sample.cfg zoo.cfg"));
   });
 
+  it("mention the key u only in steps that have it, and print the command that it runs", () => {
+    for (const lab of labTable.flatMap((each) => [each, each.java ?? []].flat()))
+      for (const language of ["en", "zh"]) {
+        const markdown = readFileSync(`${repositoryRoot}/labs/${getLabFolderName(lab)}/${language}.md`, "utf8");
+        for (const [id, step] of parseLabText(selectLabText(markdown, "posix", lab.in)).steps) {
+          const place = `${lab.id} ${lab.in} ${language} ${id}`;
+          const submission = lab.submissions?.find(({ steps }) => steps.includes(id));
+          const printed = /^ {4}storm-lab submit (.*)/m.exec(step.body.replace(" --replace", ""))?.[1];
+          if (submission === undefined) assert.doesNotMatch(JSON.stringify(step), /`u`/, place);
+          else if (printed !== undefined)
+            assert.equal(printed, `${submission.args.join(" ")}${submission.needsRunNumber ? " 1" : ""}`, place);
+        }
+      }
+  });
+
   it("ask for no other terminal in the dashboard, in labs 1, 2 and 6", () => {
     for (const lab of ["01-five-minutes", "02-word-count", "06-drpc"])
       for (const language of ["en", "zh"])

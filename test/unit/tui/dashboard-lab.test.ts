@@ -72,6 +72,29 @@ describe("the lab view", () => {
     assert.deepEqual(pressKeys(["!"], { ...opened, isReadOnly: true }).effects, []);
   });
 
+  it("replaces the step's topology with one key, but not twice at once", () => {
+    const submission = { steps: [], topology: "words", args: [".", "Words"] };
+    const model = withStep({ submission, parts: { result: { verdict: "notYet", fields: [], needsSubmit: true } } });
+    assert.match(renderScreen(model, opened), /Press u to submit.* u submit .* q quit/s);
+    assert.deepEqual(pressKeys(["u"], opened, model).effects, run("submit", ".", "Words", "--replace"));
+    const numbered = { ...withStep({ submission: { ...submission, needsRunNumber: true } }), nowMs: 5_000_042_000 };
+    assert.deepEqual(pressKeys(["u"], opened, numbered).effects, run("submit", ".", "Words", "42", "--replace"));
+    const busy = { ...model, commands: [createRun("submit . Words", 1, [], null)] };
+    for (const each of [busy, recordedModel]) assert.deepEqual(pressKeys(["u"], opened, each).effects, []);
+    assert.deepEqual(pressKeys(["u"], { ...opened, isReadOnly: true }, model).effects, []);
+  });
+
+  it("shows the phase and the clock of a long wait", () => {
+    const render = (waitedMs: number) => {
+      const sinceMs = recordedModel.nowMs - waitedMs;
+      const commands = [{ ...createRun("submit .", sinceMs, [], null), phase: "uploading" }];
+      const lab = { ...recorded, wait: { phase: "compiling", sinceMs } };
+      return renderScreen({ ...recordedModel, commands, lab }, opened);
+    };
+    assert.match(render(67_000), /compiling 1:07.*submit \. {2}uploading 1:07/s);
+    assert.doesNotMatch(render(1000), /compiling|uploading 0/);
+  });
+
   it("lists the labs when none is under way, and starts the chosen one", () => {
     const model = { ...recordedModel, lab: { ...recorded, activeLab: null } };
     assert.match(renderScreen(model, opened), /▸ 1 {2}Five minutes +5 {2}◐ begun\n {2}2 {2}The word count/);

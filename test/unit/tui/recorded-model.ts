@@ -267,6 +267,7 @@ export const recordedModel = {
       stepFiles: ["topology.ts"],
       stepStartedMs: 1000,
       topologies: ["five-minutes"],
+      submission: null,
       stepTitle: "Count words on it",
       checkedMs: null,
       page: {

@@ -223,6 +223,15 @@ export function findErrorLine(text: string): string | null {
   }
 }
 
+/** Throws SL-TOPOLOGY-PARSE unless `text`, the content of the file `name`, is valid TypeScript. It runs no code. */
+export function checkSyntax(name: string, text: string): void {
+  try {
+    stripTypes(text);
+  } catch (error) {
+    throw isSyntaxError(error) ? parseError(`${name}:${findErrorLine(text) ?? 1}`, error) : error;
+  }
+}
+
 function stripTypes(text: string): string {
   const { emitWarning } = process;
   // Suppress Node's warning that the function is experimental.

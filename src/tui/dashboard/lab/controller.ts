@@ -2,15 +2,18 @@
  * Calls the lab engine for the lab view: it reads the progress, checks the step, and carries out the student's actions.
  * Checks run the student's code only in other processes or threads, so that code cannot end or block the dashboard.
  */
+
 import { SerialQueue } from "../../../platform/base/index.ts";
+import { sharedPhases, type Text } from "../../../platform/i18n/index.ts";
 import { type Runtime, waitForAbort, withTimeout } from "../../../runtime/index.ts";
 import type { DeliveryStatus } from "../../../teaching/classroom/index.ts";
 import { findLastEditMs, type LabSession } from "../../../teaching/lab-engine/index.ts";
 import { formatFailure } from "../error-line.ts";
 import type { LabAction } from "../key-result.ts";
+import { dashboardMessages } from "../messages.ts";
 import { startPolling } from "../polling.ts";
 import type { DashboardTranslator } from "../view.ts";
-import { type FinishedCheck, type LabSnapshot, type LabSource, readLabSnapshot } from "./snapshot.ts";
+import { type FinishedCheck, type LabSnapshot, type LabSource, type LabWait, readLabSnapshot } from "./snapshot.ts";
 
 export interface LabControllerOptions {
   readonly runtime: Runtime;
@@ -23,6 +26,8 @@ export interface LabControllerOptions {
 
 /** The check interval, the same as in `storm-lab lab start`. */
 const pollMs = 2000;
+/** How often the files of an open step with code are polled for a save. */
+const saveMs = 500;
 const classMs = 5000;
 /** The maximum time that `next` waits for a check, which may take minutes while key presses queue up. */
 const checkWaitMs = 2000;
@@ -41,6 +46,11 @@ export class LabController {
   #checking: Promise<void> | null = null;
   /** `editMs` is the last save that the check has seen. */
   #newest: (FinishedCheck & { readonly stepId: string; readonly editMs: number }) | null = null;
+  /** The session of an open step in which the student writes code. */
+  #edited: LabSession | null = null;
+  #wait: LabWait | null = null;
+  /** The number of commands that are replacing a topology. */
+  #replacing = 0;
   #classStatus: DeliveryStatus | null = null;
   #teacherNotes: readonly string[] = [];
 
@@ -50,9 +60,13 @@ export class LabController {
       startPolling(options.runtime.timers, everyMs, async () => {
         if (this.#source !== null) await work(this.#source).catch((error: unknown) => this.#report(error));
       });
+    const checks = poll(pollMs, (source) => this.#check(source));
     this.#pollers = [
       poll(pollMs, () => this.#read()),
-      poll(pollMs, (source) => this.#check(source)),
+      checks,
+      poll(saveMs, async () => {
+        if (await this.#hasUncheckedSave()) checks.now();
+      }),
       poll(classMs, async (source) => {
         const { notes, status } = await source.syncWithClass().catch((error: unknown) => ({
           notes: [],
@@ -86,6 +100,19 @@ export class LabController {
     await this.refresh();
   }
 
+  /** Pauses the checks during a `submit --replace`. They would judge the old topology, or its absence. */
+  async pauseDuring<T>(replacement: Promise<T>): Promise<T> {
+    this.#replacing++;
+    try {
+      this.#newest = null;
+      this.#wait = null;
+      this.#showPhase(dashboardMessages.replacing);
+      return await replacement;
+    } finally {
+      this.#replacing--;
+    }
+  }
+
   async #act(source: LabSource, action: LabAction): Promise<void> {
     const { current } = await source.read();
     if (current === null) return;
@@ -111,11 +138,19 @@ export class LabController {
   #check(source: LabSource): Promise<void> {
     const check = async (): Promise<void> => {
       const { current } = await source.read();
-      if (current === null || !current.isWatched) return;
-      const evidence = await current.check().catch((error: unknown) => {
-        this.#newest = null;
-        throw error;
-      });
+      this.#edited = current?.isWatched === true && current.lab.in !== undefined ? current : null;
+      if (this.#replacing > 0) return;
+      if (current === null || !current.isWatched) return this.#setPhase(undefined);
+      if (this.#wait === null) this.#setPhase(sharedPhases.checking);
+      const evidence = await current
+        .check((phase) => this.#showPhase(phase))
+        .catch((error: unknown) => {
+          this.#newest = null;
+          this.#wait = null;
+          throw error;
+        });
+      if (this.#replacing > 0) return this.#showPhase(dashboardMessages.replacing);
+      this.#setPhase(evidence?.waitsFor);
       const endedMs = this.#options.runtime.clock.nowMs();
       this.#newest = { stepId: getStepId(current), evidence, endedMs, editMs: await this.#findEditMs(current) };
       await this.#read();
@@ -126,6 +161,18 @@ export class LabController {
     return this.#checking;
   }
 
+  /** The clock keeps running from one phase to the next. Undefined ends the wait. */
+  #setPhase(phase: Text | undefined): void {
+    const { runtime, t } = this.#options;
+    const sinceMs = this.#wait?.sinceMs ?? runtime.clock.nowMs();
+    this.#wait = phase === undefined ? null : { phase: phase[t.language], sinceMs };
+  }
+
+  #showPhase(phase: Text): void {
+    this.#setPhase(phase);
+    this.#read().catch((error: unknown) => this.#report(error));
+  }
+
   #read(): Promise<void> {
     const { runtime, t, openLabs, onSnapshot } = this.#options;
     return this.#reads.run(async () => {
@@ -134,6 +181,7 @@ export class LabController {
       const check = labs.current === null ? null : await this.#findCurrentCheck(labs.current);
       onSnapshot({
         ...(await readLabSnapshot(runtime, labs, check, t.language)),
+        wait: this.#wait,
         teacherNotes: this.#teacherNotes,
         classStatus: this.#classStatus,
       });
@@ -147,6 +195,11 @@ export class LabController {
     // Hide an old failure if the step is no longer checked, because a command may have completed it since.
     if (!session.isWatched) return check.evidence?.met === true ? check : null;
     return check.editMs === (await this.#findEditMs(session)) ? check : null;
+  }
+
+  async #hasUncheckedSave(): Promise<boolean> {
+    if (this.#edited === null || this.#newest === null || this.#checking !== null) return false;
+    return this.#newest.editMs !== (await this.#findEditMs(this.#edited));
   }
 
   #findEditMs({ progress }: LabSession): Promise<number> {

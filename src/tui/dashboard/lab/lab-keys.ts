@@ -1,5 +1,7 @@
 /** Handles the keys that have their own meaning in the lab view. This code is pure. */
-import type { LabLanguage } from "../../../teaching/lab-engine/index.ts";
+
+import { buildReplaceArgs, type LabLanguage, type Submission } from "../../../teaching/lab-engine/index.ts";
+import { requestCommand } from "../actions.ts";
 import { type KeyResult, type LabAction, withoutEffects } from "../key-result.ts";
 import { getSelectedRow, type KeyContext, releaseLabRow } from "../navigation.ts";
 import { type UiState, viewKeys } from "../state.ts";
@@ -21,6 +23,7 @@ export function handleLabKey(state: UiState, key: string, around: KeyContext): K
     effects: [{ kind: "lab", action }],
   });
   if (key === "i") return withoutEffects({ ...state, overlay: "intro" });
+  if (key === "u") return requestReplace(state, lab.submission, around);
   if (key === "h") return act({ name: "hint" });
   if (key === "e" || key === "E")
     return chooseFile(state, key === "e" && lab.stepFiles.length > 0 ? lab.stepFiles : lab.files, around);
@@ -48,6 +51,14 @@ export function dependsOnLab({ view, prompt, menu }: UiState, key: string): bool
 export function requestLabStart(state: UiState, number: number, language: LabLanguage, isChosen: boolean): KeyResult {
   const options = [...(isChosen ? ["--in", language] : []), ...(language === "java" ? ["--fetch-jdk"] : [])];
   return { state, effects: [{ kind: "run", args: ["lab", "start", String(number), "--manual", ...options] }] };
+}
+
+function requestReplace(state: UiState, submission: Submission | null, around: KeyContext): KeyResult {
+  const { model, t } = around;
+  if (submission === null) return withoutEffects({ ...state, message: t("noSubmission") });
+  if (model.commands.some(({ text, exitCode }) => exitCode === null && text.startsWith("storm-lab submit ")))
+    return withoutEffects({ ...state, message: t("stillSubmitting") });
+  return requestCommand(releaseLabRow(state), buildReplaceArgs(submission, model.nowMs), around);
 }
 
 function chooseLab(state: UiState, { number, language }: Target & { to: "lab" }, { t }: KeyContext): KeyResult {

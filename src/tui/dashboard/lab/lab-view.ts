@@ -1,6 +1,6 @@
 /** View 7 shows the current lab, or the list of labs. This code is pure. */
 
-import { escapeControls } from "../../../platform/base/index.ts";
+import { addClock, clockAfterMs, escapeControls } from "../../../platform/base/index.ts";
 import { type Line, span } from "../../cells.ts";
 import { type ClusterModel, type CommandRun, isLabCommand } from "../model.ts";
 import { cell, type DashboardTranslator, type Row, type View } from "../view.ts";
@@ -8,10 +8,11 @@ import { renderResultLines } from "./result-lines.ts";
 import type { ActiveLab, LabSnapshot } from "./snapshot.ts";
 import { buildBlockRows, renderInlineCode } from "./text-rows.ts";
 
-export function buildLabView({ lab, commands }: ClusterModel, t: DashboardTranslator): View {
+export function buildLabView(model: ClusterModel, t: DashboardTranslator): View {
+  const { lab } = model;
   if (lab === null) return { crumbs: [t("lab")], columns: [], rows: [], empty: t("connecting") };
   const notes = (lab.teacherNotes ?? []).map((note) => [span(escapeControls(note), "accent")]);
-  return lab.activeLab === null ? buildLabListView(lab, notes, t) : buildStepView(lab.activeLab, commands, notes, t);
+  return lab.activeLab === null ? buildLabListView(lab, notes, t) : buildStepView(lab.activeLab, model, notes, t);
 }
 
 function buildLabListView({ labs }: LabSnapshot, notes: readonly Line[], t: DashboardTranslator): View {
@@ -39,12 +40,8 @@ function buildLabListView({ labs }: LabSnapshot, notes: readonly Line[], t: Dash
   };
 }
 
-function buildStepView(
-  lab: ActiveLab,
-  commands: readonly CommandRun[],
-  notes: readonly Line[],
-  t: DashboardTranslator,
-): View {
+function buildStepView(lab: ActiveLab, model: ClusterModel, notes: readonly Line[], t: DashboardTranslator): View {
+  const { commands } = model;
   const { step, steps, page, isDone, stepTitle } = lab;
   const markOpenStep = (index: number) => (index === step - 1 ? "▸" : "·");
   const marks = steps.map((done, index) => (done ? "✓" : markOpenStep(index))).join("");
@@ -76,7 +73,7 @@ function buildStepView(
     rows: bodyRows,
     proposed: command ?? diagramEnd ?? (isDone ? bodyRows.length - 1 : 0),
     empty: t("nothing"),
-    bottom: [renderNextAction(lab, command !== undefined, t), ...notes, ...main, ...details],
+    bottom: [renderNextAction(lab, model, command !== undefined, t), ...notes, ...main, ...details],
   };
 }
 
@@ -103,11 +100,15 @@ function findNextCommand(rows: readonly Row[], runs: readonly CommandRun[]): num
 }
 
 /** Describes in one line what the student must do next. */
-function renderNextAction(lab: ActiveLab, hasCommandLeft: boolean, t: DashboardTranslator): Line {
+function renderNextAction(lab: ActiveLab, model: ClusterModel, hasCommandLeft: boolean, t: DashboardTranslator): Line {
   const { isDone, canAdvance, choices, page } = lab;
   if (isDone) return [span(t(hasCommandLeft ? "stepDoneButCommand" : "stepDone"), "good")];
   if (canAdvance) return [span(t("stepFree"), "good")];
   if (choices.length > 0) return [span(t("predict"), "warn")];
+  if (page.result?.needsSubmit === true) return [{ ...span(t("pressToReplace"), "warn"), press: "u" }];
+  const wait = model.lab?.wait;
+  if (wait != null && model.nowMs - wait.sinceMs >= clockAfterMs)
+    return [span(addClock(escapeControls(wait.phase), model.nowMs - wait.sinceMs), "heading")];
   if (page.result?.verdict === "unfinished") return [span(t("unfinished"), "heading")];
   return [span(t(page.result === null ? "checking" : "notDoneYet"), "heading")];
 }

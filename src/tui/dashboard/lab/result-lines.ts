@@ -15,6 +15,7 @@ export function renderResultLines(
 ): Record<"main" | "details", Line[]> {
   const { verdict = "unfinished", fields = [] } = result ?? {};
   const looks: Record<ResultField["name"], readonly [mark: string, style: Style]> = {
+    code: result?.needsSubmit === true ? ["!", "warn"] : ["✗", "bad"],
     expected: ["·", "plain"],
     seen: [verdict === "met" ? "✓" : "·", verdictStyles[verdict]],
     problem: ["!", "bad"],

@@ -17,6 +17,7 @@ import {
   type LabText,
   listStudentFiles,
   type Progress,
+  type Submission,
 } from "../../../teaching/lab-engine/index.ts";
 
 export interface LabSource {
@@ -35,7 +36,15 @@ interface StudentLabs {
   readonly loadText: (lab: Lab) => Promise<LabText>;
 }
 
+/** What the student waits for: a check, or the cluster. */
+export interface LabWait {
+  readonly phase: string;
+  readonly sinceMs: number;
+}
+
 export interface LabSnapshot {
+  /** Null or absent means that nothing is under way. */
+  readonly wait?: LabWait | null;
   readonly teacherNotes?: readonly string[];
   /** What the teacher has received. Null or absent means that there is no class. */
   readonly classStatus?: DeliveryStatus | null;
@@ -66,6 +75,8 @@ export interface ActiveLab {
   readonly editedMs: number;
   /** The names of the topologies that the lab submits. */
   readonly topologies: readonly string[];
+  /** The program that the key `u` submits, or null if this step has no such key. */
+  readonly submission: Submission | null;
   /** For each step of the lab: true if it is done. */
   readonly steps: readonly boolean[];
   /** The number of the current step, from 1. */
@@ -141,6 +152,7 @@ async function readActiveLab(
     step: number,
     stepStartedMs: stepProgress?.startedMs ?? 0,
     topologies: lab.needs === null ? [] : lab.topologies,
+    submission: session.submission,
     stepTitle: stepText?.title ?? step.id,
     page: buildLabPage(session, text, check?.evidence ?? null, language),
     checkedMs: check?.endedMs ?? null,

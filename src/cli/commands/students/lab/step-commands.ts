@@ -1,10 +1,16 @@
 /** `storm-lab lab show|check|next|predict|hint` guides the student through a lab, one command at a time. */
 
 import { labReadings } from "../../../../../labs/lab-table.ts";
-import { defineError, exitCodes, suggest, suggestCommand } from "../../../../platform/base/index.ts";
+import { defineError, exitCodes, quoteTypedArg, suggest, suggestCommand } from "../../../../platform/base/index.ts";
 import type { Text } from "../../../../platform/i18n/index.ts";
 import { toProblemJson } from "../../../../storm/health/report.ts";
-import { type Evidence, getLabFolderName, type LabSession } from "../../../../teaching/lab-engine/index.ts";
+import {
+  buildReplaceArgs,
+  type Evidence,
+  getLabFolderName,
+  type LabSession,
+  needsSubmit,
+} from "../../../../teaching/lab-engine/index.ts";
 import {
   buildShellSetup,
   findNextUnfinishedLab,
@@ -29,7 +35,7 @@ export async function runShow(labContext: LabContext): Promise<void> {
 export async function runCheck(labContext: LabContext): Promise<number> {
   const session = getCurrentSession(labContext);
   const page = await loadPage(labContext, session.lab);
-  const evidence = await session.check();
+  const evidence = await session.check((phase) => labContext.context.status.setPhase(phase));
   if (evidence === null) {
     printLabResult(
       labContext,
@@ -45,7 +51,7 @@ export async function runCheck(labContext: LabContext): Promise<number> {
 export async function runNext(labContext: LabContext): Promise<number> {
   const session = getCurrentSession(labContext);
   const page = await loadPage(labContext, session.lab);
-  const evidence = session.isDone ? null : await session.check();
+  const evidence = session.isDone ? null : await session.check((phase) => labContext.context.status.setPhase(phase));
   if (evidence !== null && !session.canAdvance) return printEvidence(labContext, page, session, evidence);
   if (evidence !== null && labContext.context.globals.output === "text")
     printEvidence(labContext, page, session, evidence);
@@ -83,7 +89,13 @@ export async function runHint(labContext: LabContext): Promise<void> {
 export function describeNextAction({ t }: Page, session: LabSession): string {
   const { step } = session;
   if (step.kind === "predict" && !session.isDone) return t("answer", { choices: (step.choices ?? []).join("|") });
-  return step.check === undefined || session.isDone ? t("nextStepHint") : t("doIt");
+  return step.check === undefined || session.isDone ? t("nextStepHint") : `${describeReplace(t, session)}${t("doIt")}`;
+}
+
+/** Returns a line with the command for the key `u`, which only watch mode and the dashboard have. */
+function describeReplace(t: Page["t"], { submission }: LabSession): string {
+  if (submission === null) return "";
+  return `${t("replaceByCommand", { args: buildReplaceArgs(submission, Date.now()).map(quoteTypedArg).join(" ") })}\n`;
 }
 
 export function endText(labContext: LabContext, { lab }: LabSession): string {
@@ -118,7 +130,8 @@ export function stepData(page: Page, session: LabSession) {
 
 function printEvidence(labContext: LabContext, page: Page, session: LabSession, evidence: Evidence): number {
   const { met } = evidence;
-  const after = met ? `\n${page.t("nextStepHint")}\n` : "";
+  const advice = needsSubmit(evidence) ? describeReplace(page.t, session) : "";
+  const after = met ? `\n${page.t("nextStepHint")}\n` : advice;
   const { prediction } = session;
   printLabResult(labContext, `${renderEvidence(page, session, evidence)}${after}`, {
     ...stepData(page, session),

@@ -71,6 +71,11 @@ export const labMessages = {
   answer: { en: "then     storm-lab lab predict {choices}", zh: "然后     storm-lab lab predict {choices}" },
   keysDone: { en: "Enter next · q quit", zh: "回车 下一步 · q 退出" },
   keysWait: { en: "h hint · q quit · checked automatically", zh: "h 提示 · q 退出 · 自动检查" },
+  keyReplace: { en: "u submit and check", zh: "u 提交并检查" },
+  replaceByCommand: {
+    en: "submit   storm-lab {args}   (in place of u)",
+    zh: "提交     storm-lab {args}   （相当于按 u）",
+  },
   keysPredict: { en: "{choices} your prediction · h hint · q quit", zh: "{choices} 你的预测 · h 提示 · q 退出" },
   left: {
     en: "Your progress is saved; storm-lab lab start resumes here. Nothing was stopped.",

@@ -6,12 +6,16 @@ import {
   findLastChangeMs,
   findLastEditMs,
   type LabSession,
+  needsSubmit,
   pageColumns,
 } from "../../../../teaching/lab-engine/index.ts";
 import { KeyReader } from "../../../key-reader.ts";
+import { phases } from "../../../phases.ts";
+import type { StatusLine } from "../../../status-line.ts";
 import { ClassLink } from "./class-link.ts";
 import type { LabContext } from "./lab-context.ts";
 import { type Page, renderEvidence, renderParts, renderPrediction, stepPage } from "./pages.ts";
+import { replaceTopology } from "./replace-topology.ts";
 import { endText } from "./step-commands.ts";
 
 const checkMs = 2000;
@@ -63,7 +67,9 @@ async function watchStep({ labContext, page, session, keys, classLink }: WatchCo
   let later: Evidence | null = null;
   const { status, print, show } = createFooter(page, session);
   const asksToWait = session.step.check !== undefined && !session.isDone;
-  stdout.write(asksToWait ? `\n${stdout.style("dim", page.t("keysWait"))}\n` : "\n");
+  const keysWait = [...(session.submission === null ? [] : [page.t("keyReplace")]), page.t("keysWait")].join(" · ");
+  using checks = createTimedChecks(context.status, session);
+  stdout.write(asksToWait ? `\n${stdout.style("dim", keysWait)}\n` : "\n");
   for (;;) {
     const key = keys.take();
     if (key === "q" || interrupted.aborted || classLink.hasEnded) {
@@ -73,6 +79,13 @@ async function watchStep({ labContext, page, session, keys, classLink }: WatchCo
     if (key === "h") {
       await session.takeHint();
       print(`${renderParts(page, session).hints}\n`);
+    }
+    if (key === "u" && session.submission !== null) {
+      print("");
+      checks.stopClock();
+      await replaceTopology(labContext, session);
+      checkedMs = Number.NEGATIVE_INFINITY;
+      continue;
     }
     if (key === "next" && session.canAdvance) {
       print("");
@@ -90,7 +103,7 @@ async function watchStep({ labContext, page, session, keys, classLink }: WatchCo
       editMs = edit;
       changeMs = change;
       const wasDone = session.isDone;
-      const evidence = await session.check();
+      const evidence = await checks.run();
       checkedMs = runtime.clock.monotonicMs();
       // If no file has changed, the check returns the same object as before.
       if (wasDone) later = evidence === first ? null : evidence;
@@ -105,12 +118,32 @@ async function watchStep({ labContext, page, session, keys, classLink }: WatchCo
   }
 }
 
+/** Runs the step's checks with a clock, which keeps running between them while the student has to wait. */
+function createTimedChecks(status: StatusLine, session: LabSession) {
+  let isWaiting = false;
+  const stopClock = () => {
+    isWaiting = false;
+    status.end();
+  };
+  const run = async (): Promise<Evidence | null> => {
+    if (!isWaiting) status.begin(phases.checking);
+    isWaiting = true;
+    const evidence = await session.check((phase) => status.setPhase(phase));
+    if (evidence?.waitsFor === undefined) stopClock();
+    else status.setPhase(evidence.waitsFor);
+    return evidence;
+  };
+  return { run, stopClock, [Symbol.dispose]: stopClock };
+}
+
 /** Creates the area below the step's text. Each `status` replaces the previous one; other messages remain. */
 function createFooter(page: Page, session: LabSession) {
   const { stdout } = page.context;
   let shown = "";
   let diagram = "";
-  const setStatus = (text: string) => {
+  const setStatus = (lines: string) => {
+    // Leave the cursor on a free line, for the clock.
+    const text = `${lines}\n`;
     if (text !== shown) stdout.write(`${eraseLines(shown)}${text}`);
     shown = text;
   };
@@ -120,9 +153,10 @@ function createFooter(page: Page, session: LabSession) {
   };
   const show = (evidence: Evidence, foot = "") => {
     const { diagram: drawn, result, prediction } = renderParts(page, session, evidence);
-    const sentence = `${result}${prediction}`.trimEnd() + foot;
+    const key = needsSubmit(evidence) ? page.t("pressToReplace") : "";
+    const sentence = `${result}${prediction}${key}`.trimEnd() + foot;
     // Lines that wrap or have scrolled off the screen cannot be erased.
-    const fits = stdout.columns > pageColumns && `${drawn}${sentence}`.split("\n").length <= stdout.rows;
+    const fits = stdout.columns > pageColumns && `${drawn}${sentence}`.split("\n").length < stdout.rows;
     if (!fits && drawn !== diagram) print(drawn);
     setStatus(fits ? `${drawn}${sentence}` : sentence);
     diagram = drawn;

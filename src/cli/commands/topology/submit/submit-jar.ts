@@ -3,6 +3,8 @@
 import { createSite, listClusterNames, loadCluster } from "../../../../../provision/index.ts";
 import type { BuildOptions } from "../../../../java/build/index.ts";
 import { exitCodes } from "../../../../platform/base/index.ts";
+import { getLabHome } from "../../../../runtime/index.ts";
+import { listLabOverrides } from "../../../../software/lab-folders.ts";
 import { NimbusClient } from "../../../../storm/client/index.ts";
 import { type SubmitJarOptions, submitJar } from "../../../../storm/java/index.ts";
 import type { SubmittedTopology } from "../../../../storm/submit/index.ts";
@@ -56,11 +58,12 @@ export async function runSubmitJar(
   const signal = context.interrupted;
   await using client = new NimbusClient({ runtime, conf, signal, onRetry: createRetryReporter(context) });
   const debugging = options.debugger ? await prepareDebugger(context, opened, client) : null;
+  const ofLab = await listLabOverrides(runtime.fs, getLabHome(), path);
   const topologies = await submitJavaProgram(context, opened, client, {
     ...libraries,
     path: program.path,
     argv: program.argv,
-    overrides: [...overrides, ...(debugging?.overrides ?? [])],
+    overrides: [...overrides, ...ofLab, ...(debugging?.overrides ?? [])],
     runsMainInWorker,
     wait: options.wait,
     replace: options.replace ? () => true : undefined,

@@ -3,6 +3,7 @@
 import { commandValueError, exitCodes, type StormLabError } from "../../../../platform/base/index.ts";
 import { resolve } from "../../../../platform/base/paths.ts";
 import { getLabHome } from "../../../../runtime/index.ts";
+import { listLabOverrides } from "../../../../software/lab-folders.ts";
 import { NimbusClient } from "../../../../storm/client/index.ts";
 import { allowSubmitKeys, parseOverrides } from "../../../../storm/conf/index.ts";
 import { openSavepointFile } from "../../../../storm/savepoint/index.ts";
@@ -59,6 +60,7 @@ export async function runSubmit(context: CommandContext, input: CommandInput<typ
     printSubmitEvent(context, cluster, event);
   };
   const states = { savepoints, probe: createDataProbe(context, opened), savepointFolder: `${getLabHome()}/savepoints` };
+  const ofLab = await listLabOverrides(runtime.fs, getLabHome(), path);
   const topologies = await submitFile(
     { runtime, client, signal, onEvent, states },
     {
@@ -66,7 +68,7 @@ export async function runSubmit(context: CommandContext, input: CommandInput<typ
       args: input.rest,
       workingDirectory: resolve(),
       name: options.name,
-      conf: parseOverrides([...overrides, ...(debugging?.overrides ?? [])]),
+      conf: parseOverrides([...overrides, ...ofLab, ...(debugging?.overrides ?? [])]),
       replace: options.replace ? () => true : undefined,
       inactive: options.inactive,
       fresh: options.fresh,
