@@ -116,6 +116,7 @@ export const dashboardMessages = {
   size: { en: "bytes", zh: "字节" },
   time: { en: "time", zh: "时间" },
   what: { en: "what", zh: "内容" },
+  startingStatus: { en: "{status}, starting", zh: "{status}，正在启动" },
   running: { en: "running", zh: "正在执行" },
   exited: { en: "exit code {code}", zh: "退出码 {code}" },
   confirm: { en: "type {name} to run “{command}”: ", zh: "输入 {name} 以执行“{command}”：" },

@@ -2,12 +2,19 @@
  * View 1 shows the nodes with their daemons, the problems, the topologies, and the latest events.
  * This code is pure.
  */
+
 import { escapeControls } from "../../platform/base/index.ts";
 import { type DescribedDaemon, findDaemonSeverity, findSeverity } from "../../storm/health/report.ts";
 import { type Line, type Span, span } from "../cells.ts";
 import { renderEvent } from "./events-view.ts";
 import { type ClusterModel, formatSlotUse, formatUptime, topologiesShown } from "./model.ts";
-import { getDaemonMark, getTopologyMark, renderProblems, sortByUrgency } from "./problem-marks.ts";
+import {
+  describeTopologyStatus,
+  getDaemonMark,
+  getTopologyMark,
+  renderProblems,
+  sortByUrgency,
+} from "./problem-marks.ts";
 import type { UiState } from "./state.ts";
 import { cell, type DashboardTranslator, type Row, renderNumbers, type View } from "./view.ts";
 
@@ -72,9 +79,10 @@ export function renderTopologies(model: ClusterModel, isAll: boolean, t: Dashboa
   const more = topologies.length - shown.length;
   const rows = shown.map(({ id, name, status, liveWorkers, slots }) => {
     const [mark, style] = getTopologyMark(model, { name, status });
+    const state = describeTopologyStatus(model, { name, status }, t);
     const { latencyMs = null, busiest = null } = model.loads.get(id) ?? {};
     return [
-      cell(`${mark} ${escapeControls(name)}${status === "ACTIVE" ? "" : ` ${status}`}`, style),
+      cell(`${mark} ${escapeControls(name)}${state === "ACTIVE" ? "" : ` ${state}`}`, style),
       cell(`${liveWorkers.length}/${slots.length}`, liveWorkers.length < slots.length ? style : "plain"),
       cell(latencyMs ?? ""),
       cell(

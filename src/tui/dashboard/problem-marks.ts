@@ -41,6 +41,15 @@ export function getTopologyMark(
   return findProblemMark(model, { topology: name }) ?? (runs ? ["●", "good"] : ["◐", "warn"]);
 }
 
+/** Returns Storm's status with a note if the workers are still starting, because that status is already ACTIVE. */
+export function describeTopologyStatus(
+  { health }: ClusterModel,
+  { name, status }: Pick<UiSnapshotTopology, "name" | "status">,
+  t: DashboardTranslator,
+): string {
+  return health.starting.includes(name) ? t("startingStatus", { status }) : status;
+}
+
 /** `○` marks a daemon that is not the leader, and `·` one that the ui daemon cannot observe. */
 export function getDaemonMark({ health }: ClusterModel, daemon: DescribedDaemon): Mark {
   const severity = findDaemonSeverity(health.problems, daemon);

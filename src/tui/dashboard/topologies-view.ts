@@ -1,8 +1,9 @@
 /** View 2 lists all topologies. This code is pure. */
+
 import { escapeControls } from "../../platform/base/index.ts";
 import { describeScheduling } from "../../platform/i18n/storm-texts.ts";
 import { type ClusterModel, formatUptime } from "./model.ts";
-import { getTopologyMark } from "./problem-marks.ts";
+import { describeTopologyStatus, getTopologyMark } from "./problem-marks.ts";
 import { cell, type DashboardTranslator, type Row, type View } from "./view.ts";
 
 export function buildTopologiesView(model: ClusterModel, t: DashboardTranslator): View {
@@ -18,7 +19,7 @@ export function buildTopologiesView(model: ClusterModel, t: DashboardTranslator)
       topology: each.name,
       cells: [
         cell(escapeControls(each.name), "bold"),
-        cell(`${mark} ${each.status}`, style),
+        cell(`${mark} ${describeTopologyStatus(model, each, t)}`, style),
         cell(`${liveWorkers}/${slots}`, liveWorkers < slots ? style : "plain"),
         cell(each.executorsTotal),
         cell(each.tasksTotal),

@@ -1,4 +1,5 @@
 /** Combines several daemon responses into the summary of a topology for the graph and the table. */
+
 import { escapeControls } from "../../platform/base/index.ts";
 import { formatShortNumber, getEdgeKey, type UiGraph, type UiTopology } from "../../storm/client/index.ts";
 import {
@@ -12,7 +13,13 @@ import {
 } from "../../storm/client/ui-snapshot.ts";
 import { type Line, type Style, span } from "../cells.ts";
 import { type ClusterModel, findNames, findPipeline, formatUptime } from "./model.ts";
-import { findProblemMark, getTopologyMark, type Mark, renderProblems } from "./problem-marks.ts";
+import {
+  describeTopologyStatus,
+  findProblemMark,
+  getTopologyMark,
+  type Mark,
+  renderProblems,
+} from "./problem-marks.ts";
 import { type DashboardTranslator, formatCountWithNoun } from "./view.ts";
 
 export interface ComponentSummary {
@@ -101,7 +108,7 @@ export function summarizeTopology(model: ClusterModel, t: DashboardTranslator): 
     name: topology.name,
     title: [
       span(escapeControls(topology.name), "heading"),
-      span(`  ${mark} ${topology.status}`, style),
+      span(`  ${mark} ${describeTopologyStatus(model, topology, t)}`, style),
       span(
         `  ${liveWorkers}/${slots} ${t("workers")}${topology.isJava ? " (Java)" : ""}`,
         liveWorkers < slots ? style : "plain",

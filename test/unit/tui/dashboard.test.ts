@@ -115,6 +115,8 @@ const changes: readonly (readonly [key: string, seen: RegExp, change: (model: Cl
     / count 1\.700$/m,
     (model) => withSecondTopology(withLoads(model, { busiest: { bolt: "count", capacity: 1.7 } })),
   ],
+  ["1", /ACTIVE, starting/, (model) => ({ ...model, health: { ...model.health, starting: ["word-count"] } })],
+  ["2", /ACTIVE, starting/, (model) => ({ ...model, health: { ...model.health, starting: ["word-count"] } })],
   ["2", /◐ INACTIVE/, (model) => withTopologies(model, { status: "INACTIVE" })],
   ["2", / 77 /, (model) => withTopologies(model, { executorsTotal: 77 })],
   ["2", / 78 /, (model) => withTopologies(model, { tasksTotal: 78 })],

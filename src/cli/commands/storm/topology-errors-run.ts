@@ -16,6 +16,10 @@ import { getCommandTranslator, printResult } from "../shared/texts.ts";
 
 const texts = {
   acknowledged: { en: "Acknowledged: {what}", zh: "已确认：{what}" },
+  unreported: {
+    en: "Not all workers have reported yet; they may still be starting. Ask again in a moment.",
+    zh: "还有 worker 没有报告，可能仍在启动。请稍后再查一次。",
+  },
   nothing: { en: "{name} has nothing to acknowledge.", zh: "{name} 没有需要确认的错误。" },
 } as const;
 const options = { num_err_choice: "ONE" } as const;
@@ -34,6 +38,8 @@ export async function printErrors(
   context.stdout.write(
     text || `${getCommandTranslator(context)("noComponentErrors", { name: escapeControls(name) })}\n`,
   );
+  if (text === "" && info.executors.some(({ stats }) => stats === undefined))
+    context.stdout.write(`${texts.unreported[context.globals.language]}\n`);
 }
 
 /** Prints the errors in Storm's JSON format. As in Storm, an unknown topology does not make the command fail. */
