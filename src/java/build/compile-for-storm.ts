@@ -9,7 +9,7 @@ import { sharedLibraries } from "../bridge/shared-libraries.ts";
 import type { BuildEvent, JavaContext } from "../context.ts";
 import { installStorm1 } from "../storm-home.ts";
 import type { BuildFile } from "./build-file.ts";
-import { type Compilation, compile } from "./javac.ts";
+import { type Compilation, type CompileError, compile } from "./javac.ts";
 import { installLibraries, usesPackage } from "./libraries.ts";
 import { keepsParameterNames } from "./pom.ts";
 import { hasStorm1Signatures, looksLikeStorm1, type SourceFile } from "./source-file.ts";
@@ -73,11 +73,19 @@ export async function compileForAnyStorm(
   let best = await compileFor(first);
   for (const target of others) {
     if (best.errors.every(({ message }) => notOfStorm.some((pattern) => pattern.test(message)))) break;
+    if (first === "running" && build.stormVersion?.startsWith("2.") && best.errors.every(isUndeclaredName)) break;
     // If another Storm cannot be downloaded, report the compile error rather than the network error.
     const next = await compileFor(target).catch(() => best);
     if (next.errors.length < best.errors.length) best = next;
   }
   return best;
+}
+
+/** True for a misspelt variable or a forgotten import. Trying Storm 1 for it only doubles the wait. */
+function isUndeclaredName({ source, details }: CompileError): boolean {
+  const [, owner] = /symbol: +(?:variable|class) \S+\s+location: class (\w+)/.exec(details.join("\n")) ?? [];
+  if (source === null || owner === undefined || source.code.includes(".*;")) return false;
+  return new RegExp(`\\bclass ${owner}\\b`).test(source.code);
 }
 
 /** Downloads what an offline build may need, except the build file's own dependencies. Throws SL-APACHE-MAVEN. */
