@@ -25,6 +25,7 @@ import { version } from "../administrators/version.ts";
 import { printResult, printText, renderStatusMark, warn } from "../shared/texts.ts";
 import { openLabCatalog } from "../students/lab/open-catalog.ts";
 import { findSubmissions, storeMarks } from "./class/grade-source.ts";
+import { loadRoster } from "./class/load-roster.ts";
 import type { gradeCommand } from "./grade.ts";
 
 /** The default memory limit of a Java submission. */
@@ -81,6 +82,7 @@ export async function runGrade(context: CommandContext, input: CommandInput<type
       ...{
         lab,
         ...source,
+        ...(options.roster !== undefined && { students: await loadRoster(context, runtime, options.roster) }),
         output: resolve(to),
         roster: options.roster === undefined ? null : resolve(options.roster),
       },

@@ -27,7 +27,6 @@ import { GradeFolder } from "./grade-folder.ts";
 import { type HandIn, selectVersion } from "./hand-ins.ts";
 import { groupIdentical, hashChanges } from "./identical-changes.ts";
 import { applyRoster, type ListedSubmission, type RosterEntry } from "./roster.ts";
-import { readRoster } from "./roster-file.ts";
 import { createPlainLauncher, describeIsolation, openSandbox } from "./sandbox.ts";
 import type { Submission } from "./submission-names.ts";
 import { listSubmissions, readSubmission } from "./submissions.ts";
@@ -36,9 +35,9 @@ export interface GradeOptions {
   readonly lab: Lab;
   /** The absolute path of the folder with the submissions. */
   readonly submissions: string;
-  /** The absolute path of the class list. Null means that there is none. */
+  /** The absolute path of the roster's file, which is not a submission. Null means that there is none. */
   readonly roster: string | null;
-  /** The students of a class, which replace `roster`. */
+  /** The students of the roster or the class. Each gets a row. */
   readonly students?: readonly RosterEntry[];
   /** The work that a class has received, with paths relative to `submissions`. Default: all entries of that folder. */
   readonly handIns?: readonly HandIn[];
@@ -83,7 +82,7 @@ export interface GradeResult {
 }
 
 /**
- * Grades the submissions, and writes the tables and pages. Throws SL-LAB-DEFINITION, SL-GRADE-FOLDER, SL-GRADE-ROSTER,
+ * Grades the submissions, and writes the tables and pages. Throws SL-LAB-DEFINITION, SL-GRADE-FOLDER,
  * SL-GRADE-SANDBOX and SL-GRADE-SOLUTION.
  */
 export async function gradeSubmissions(
@@ -285,14 +284,13 @@ async function requireHomework({ fs }: Runtime, { folder, id }: Lab): Promise<Ho
 }
 
 async function listRows(runtime: Runtime, options: GradeOptions, homework: Homework): Promise<ListedSubmission[]> {
-  const { roster, students, handIns } = options;
+  const { students, handIns } = options;
   if (handIns !== undefined) {
     const starter = await readStarters(runtime.fs, homework);
     return Promise.all(handIns.map((each) => selectVersion(runtime.fs, options.submissions, starter, each)));
   }
   const submissions = await requireSubmissions(runtime, options, homework);
-  const entries = students ?? (roster === null ? null : await readRoster(runtime.fs, roster));
-  return entries === null ? submissions : applyRoster(entries, submissions);
+  return students === undefined ? submissions : applyRoster(students, submissions);
 }
 
 async function requireSubmissions(

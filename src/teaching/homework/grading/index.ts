@@ -5,6 +5,6 @@
 export { getPoints, getStatus, getSummary, groupByCause, listIdenticalGroups, type Status } from "./grade.ts";
 export { identicalHeading } from "./grade-pages.ts";
 export { type GradeResult, gradeSubmissions } from "./grade-submissions.ts";
-export { rosterError } from "./roster.ts";
+export { describeStudents } from "./roster.ts";
 export { readRoster } from "./roster-file.ts";
 export { describeIsolation } from "./sandbox.ts";

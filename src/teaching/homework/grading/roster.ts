@@ -1,5 +1,5 @@
-/** Reads a class list, and finds each student's submission. This code is pure. */
-import { decodeText, defineError, escapeControls, exitCodes, parseCsv } from "../../../platform/base/index.ts";
+/** Finds the submission of each student on a class list. This code is pure. */
+import { defineError, escapeControls, exitCodes, pluralize } from "../../../platform/base/index.ts";
 import type { Text } from "../../../platform/i18n/index.ts";
 import type { Submission } from "./submission-names.ts";
 
@@ -16,43 +16,16 @@ export interface ListedSubmission extends Submission {
   readonly rosterEntry?: RosterEntry | null;
 }
 
-const siteIdHead = /^(id|identifier)$/i;
-/** The recognized headers of the student number column, in order of preference. */
-const numberHeads = [/^学号|^(student[ _]?(number|id|no\.?)|id number|sis user id)$/i, /^number$/i, siteIdHead];
-const nameHead = /姓名$|^((full|student|first|last)[ _]?)?name$|^(student|surname)$/i;
+const namesShown = 3;
 
-/**
- * Parses a roster. Without a header row, it must have two columns: numbers and names. `path` appears in error messages.
- * Throws SL-GRADE-ROSTER.
- */
-export function parseRoster(path: string, bytes: Uint8Array): RosterEntry[] {
-  const text = decodeText(bytes);
-  if (text.includes("\0")) throw rosterError(path, { en: "it is not a text file", zh: "它不是文本文件" });
-  const rows = parseCsv(text).map((row) => row.map((cell) => cell.trim()));
-  const findNumberColumn = (row: readonly string[]) =>
-    numberHeads.map((head) => row.findIndex((cell) => head.test(cell))).find((index) => index >= 0);
-  // Search for the header row, because a title may precede it.
-  const headsAt = rows.findIndex((row) => findNumberColumn(row) !== undefined);
-  const heads = rows[headsAt] ?? ["number", "name"];
-  const entries = rows
-    .slice(headsAt + 1)
-    .map((row) => {
-      const read = (head: RegExp) => row.filter((_, index) => head.test(heads[index] ?? "")).join(" ");
-      return {
-        number: row[findNumberColumn(heads) ?? 0] ?? "",
-        name: read(nameHead),
-        siteId: /\d+$/.exec(read(siteIdHead))?.[0] ?? "",
-      };
-    })
-    .filter(({ number }) => number !== "");
-  const isPlain =
-    rows.every((row) => row.length <= 2) && entries.every(({ number }) => /^[\w-]*\d[\w-]*$/.test(number));
-  if (entries.length === 0 || (headsAt < 0 && !isPlain))
-    throw rosterError(path, { en: "no column of student numbers was found", zh: "没有找到学号这一列" });
-  const repeated = entries.find((entry) => entries.find(({ number }) => number === entry.number) !== entry);
-  if (repeated === undefined) return entries;
-  const number = escapeControls(repeated.number);
-  throw rosterError(path, { en: `it has the number ${number} twice`, zh: `学号 ${number} 出现了两次` });
+/** Returns the count and the first students, so that a teacher can recognize a list. */
+export function describeStudents(students: readonly Pick<RosterEntry, "number" | "name">[]): Text {
+  const first = students.slice(0, namesShown).map(({ number, name }) => escapeControls(`${number} ${name}`.trim()));
+  const names = [...first, ...(students.length > namesShown ? ["…"] : [])].join(", ");
+  return {
+    en: `${pluralize(students.length, "student")}${names && ` (${names})`}`,
+    zh: `${students.length} 名学生${names && `（${names}）`}`,
+  };
 }
 
 /** Returns one submission for each roster entry, in roster order, followed by the submissions that match no entry. */
@@ -73,9 +46,10 @@ export const rosterError = defineError({
     zh: "把名单另存为 CSV：表头是“学号”和“姓名”，每名学生一行",
   },
   exitCode: exitCodes.usage,
-  describe: (path: string, why: Text) => ({
+  describe: (path: string, why: Text, hint?: Text) => ({
     what: { en: `${path} cannot be used as a class list`, zh: `无法把 ${path} 用作学生名单` },
     why,
+    ...(hint && { hint }),
   }),
 });
 

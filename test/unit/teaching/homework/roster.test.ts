@@ -1,6 +1,8 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import { applyRoster, parseRoster } from "../../../../src/teaching/homework/grading/roster.ts";
+import type { StormLabError } from "../../../../src/platform/base/index.ts";
+import { parseRoster } from "../../../../src/teaching/homework/grading/parse-roster.ts";
+import { applyRoster } from "../../../../src/teaching/homework/grading/roster.ts";
 import { groupSubmissions } from "../../../../src/teaching/homework/grading/submission-names.ts";
 
 const parse = (text: string | Uint8Array) => parseRoster("class.csv", Buffer.from(text));
@@ -23,6 +25,40 @@ describe("a roster", () => {
   it("is rejected if its student numbers are ambiguous", () => {
     for (const text of ["", "anna\nben", "1,2001,anna", "7,anna\n7,ben", "PK\0"])
       assert.throws(() => parse(text), { code: "SL-GRADE-ROSTER" });
+  });
+
+  it("is read from attendance sheets, and from lists with pages, totals and other people's names", () => {
+    for (const text of [
+      "签到表,,,,,\n序号,学号,姓名,序号,学号,姓名\n1,71,甲一,3,73,丙三\n2,72,乙二,4,,",
+      "姓名,学号,姓名,学号\n甲一,71,丙三,73\n乙二,72,,",
+      "序号,学 号,姓　名\n1,71,甲　一\n2,'72,乙二\n3,７３,丙三\n合计,3,",
+      "学号,姓名\n71,甲一\n72,乙二\n2班,\n姓名,学号\n丙三,73\n,合计：3人",
+      "学号,姓名,教师姓名\n71,甲一,王\n72,乙二,王\n73,丙三,王\n任课教师：,王,",
+      'Student,SIS User ID\n  Points Possible,\n甲一,71\n乙二,72\n丙三,73\n"Student, Test",',
+    ])
+      assert.equal(
+        parse(text)
+          .map(({ number, name }) => number + name)
+          .join(),
+        "71甲一,72乙二,73丙三",
+        text,
+      );
+  });
+
+  it("is refused with the row and the reason", () => {
+    for (const [text, reason] of [
+      ["学号,姓名\n2.02701E+11,甲一", /row 2 .*reformatted.*cell format/],
+      ["学号,姓名\n71,甲一\n,乙二", /row 3 has the name 乙二, but no number/],
+      ["7,anna\n\n07,ben", /row 3 repeats the number 07 of row 1/],
+      ["number,name\n7,Li, Bo", /row 2 has more cells/],
+      ["1,2023001", /row 1 has 2023001 in place of a name/],
+      ["学号,姓名,姓名\n71,甲一,乙二", /row 1 does not have one column of names/],
+    ] as const)
+      assert.throws(
+        () => parse(text),
+        ({ messages }: StormLabError) => reason.test(JSON.stringify(messages)),
+        text,
+      );
   });
 
   it("finds a student by number, by name, or by the id of the course site", () => {

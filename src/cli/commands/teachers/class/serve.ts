@@ -1,13 +1,11 @@
 /** `storm-lab class serve` shows the join code and the students who join, until Ctrl-C. */
 
 import { networkInterfaces } from "node:os";
-import { escapeControls } from "../../../../platform/base/index.ts";
 import { basename, extname, resolve } from "../../../../platform/base/paths.ts";
 import type { Runtime } from "../../../../runtime/index.ts";
 import { findDefaultAddress } from "../../../../runtime/real/machine.ts";
 import {
   type ClassAccess,
-  findByNumber,
   formatFingerprint,
   formatStudent,
   isStudentNumber,
@@ -21,6 +19,7 @@ import { printResult, printText } from "../../shared/texts.ts";
 import { openLabCatalog } from "../../students/lab/open-catalog.ts";
 import type { classCommand } from "../class.ts";
 import { getClassesHome, openClassRuntime } from "./class-context.ts";
+import { loadRoster } from "./load-roster.ts";
 import { renderQrCode } from "./qr.ts";
 import { type ClassTranslator, getClassTranslator } from "./texts.ts";
 
@@ -31,7 +30,8 @@ export async function runServe(
   const t = getClassTranslator(context.globals.language);
   const runtime = openClassRuntime(context);
   const name = chooseName(args.name, options.roster);
-  const roster = options.roster === undefined ? null : await loadRoster(runtime, resolve(options.roster));
+  const roster =
+    options.roster === undefined ? null : await loadRoster(context, runtime, options.roster, isStudentNumber);
   const labs = [];
   for (const folder of options.lab) labs.push(await prepareLab(runtime, folder));
   for (const { title, paths } of labs) printText(context, `${t("labFiles", { title, paths: paths.join(", ") })}\n`);
@@ -84,18 +84,6 @@ function chooseName(named: string | undefined, roster: string | undefined): stri
   throw badOptionError("NAME", name, {
     en: "up to 40 letters, digits, - and _",
     zh: "最多 40 个汉字、字母、数字、- 或 _",
-  });
-}
-
-async function loadRoster({ fs }: Runtime, path: string) {
-  const { readRoster, rosterError } = await import("../../../../teaching/homework/grading/index.ts");
-  const roster = await readRoster(fs, path);
-  const bad = roster.find((entry) => !isStudentNumber(entry.number) || findByNumber(roster, entry.number) !== entry);
-  if (bad === undefined) return roster;
-  const number = escapeControls(bad.number);
-  throw rosterError(path, {
-    en: `the number ${number} is repeated, or does not consist of digits and letters`,
-    zh: `学号 ${number} 重复了，或者不是由数字和字母组成的`,
   });
 }
 

@@ -10,6 +10,7 @@ const classMessages = {
     en: "The class {name} is open, with {count|student}.\nStudents press J in the dashboard, or type",
     zh: "课堂 {name} 已开放，共 {count} 名学生。学生在仪表盘里按 J，或输入",
   },
+  roster: { en: "The roster has {students}.", zh: "名单里有 {students}。" },
   others: { en: "Join codes for this computer's other networks", zh: "本机其他网络的口令" },
   otherClasses: {
     en: "Your other classes: {names}. To open one instead: storm-lab class serve NAME",

@@ -1,0 +1,156 @@
+/** Parses a class list as schools and course sites export it. A doubtful row is an error. This code is pure. */
+import { decodeText, escapeControls, parseCsv } from "../../../platform/base/index.ts";
+import type { Text } from "../../../platform/i18n/index.ts";
+import { type RosterEntry, rosterError } from "./roster.ts";
+
+/** The columns of one student. An attendance sheet has several such blocks side by side. */
+interface Block {
+  readonly number: number;
+  readonly names: readonly number[];
+  readonly siteIds: readonly number[];
+}
+
+interface RowProblem extends Text {
+  readonly hint?: Text;
+}
+
+const siteIdHead = /^(id|identifier)$/i;
+/** The recognized headers of the student numbers and of the names, each in order of preference. */
+const numberHeads = [
+  /^(学生)?学号$/,
+  /^学号|^(student[ _]?(number|id|no\.?)|id number|sis user id)$/i,
+  /^number$/i,
+  siteIdHead,
+];
+const namePartHead = /^(first|last|given|family|sur)[ _]?name$/i;
+const nameHeads = [/^(学生)?姓名$|^(full|student)[ _]?name$/i, /^(name|student|名字|学生)$/i, /(?<!师|员|长)姓名/];
+/** Matches the first cell of a total, of a labelled remark, and of the two rows that Canvas adds. */
+const remark = /^(合计|总计|共计|共 ?\d|总?人数|total\b|points possible$|student, test$|[\p{L} ]+:)/iu;
+
+/**
+ * Parses a roster. Without a header row, it must have two columns: numbers and names. `path` appears in error messages.
+ * `isNumber` restricts the student numbers. Throws SL-GRADE-ROSTER.
+ */
+export function parseRoster(path: string, bytes: Uint8Array, isNumber = (_text: string) => true): RosterEntry[] {
+  const text = decodeText(bytes);
+  if (text.includes("\0")) throw rosterError(path, { en: "it is not a text file", zh: "它不是文本文件" });
+  const rows = parseCsv(text).map((row) => row.map(normalizeCell));
+  const hasHeader = rows.some((row) => findColumns(row, numberHeads).length > 0);
+  let blocks: readonly Block[] = hasHeader ? [] : [{ number: 0, names: [1], siteIds: [] }];
+  let width = 2;
+  const found = new Map<string, { readonly entry: RosterEntry; readonly row: number; readonly block: number }>();
+  for (const [index, cells] of rows.entries()) {
+    const row = index + 1;
+    const fail = ({ en, zh, hint = correctRow }: RowProblem) =>
+      rosterError(path, { en: escapeControls(`row ${row} ${en}`), zh: escapeControls(`第 ${row} 行${zh}`) }, hint);
+    // A title may precede the header, and each page may repeat it.
+    if (findColumns(cells, numberHeads).length > 0 && !blocks.some(({ number }) => /\d/.test(cells[number] ?? ""))) {
+      blocks = findBlocks(cells);
+      width = cells.length;
+      if (blocks.length === 0) throw fail(unclearNames);
+      continue;
+    }
+    for (const [block, columns] of blocks.entries()) {
+      const entry = readEntry(cells, columns);
+      if (entry === null) continue;
+      const isWide = cells.slice(width).some((cell) => cell !== "");
+      if (!hasHeader && (isWide || !/\d/.test(entry.number))) throw fail(noHeader);
+      const problem = isWide ? tooWide : findProblem(entry, isNumber);
+      if (problem !== null) throw fail(problem);
+      const key = entry.number.toUpperCase().replace(/^0+/, "");
+      const first = found.get(key)?.row;
+      if (first !== undefined)
+        throw fail({
+          en: `repeats the number ${entry.number} of row ${first}`,
+          zh: `的学号 ${entry.number} 与第 ${first} 行重复`,
+        });
+      found.set(key, { entry, row, block });
+    }
+  }
+  if (found.size === 0) throw rosterError(path, { en: "it lists no student", zh: "里面没有学生" });
+  return [...found.values()].sort((a, b) => a.block - b.block).map(({ entry }) => entry);
+}
+
+const correctRow: Text = {
+  en: "correct or delete that row, and run the command again",
+  zh: "改正或删除这一行，再运行一次",
+};
+const nameColumns: Text = {
+  en: 'give one column the header "number", and one the header "name"',
+  zh: "把一列的表头写成“学号”，另一列写成“姓名”",
+};
+const noHeader: RowProblem = {
+  en: "is neither a known header nor a number with a name",
+  zh: "既不是可识别的表头，也不是学号加姓名",
+  hint: nameColumns,
+};
+const unclearNames: RowProblem = {
+  en: "does not have one column of names for each column of numbers",
+  zh: "的姓名列和学号列不能一一对应",
+  hint: nameColumns,
+};
+const tooWide: RowProblem = { en: "has more cells than the header", zh: "的单元格比表头多" };
+
+/** Removes the spaces that align Chinese words, and the quoting that makes a spreadsheet treat a number as text. */
+function normalizeCell(cell: string): string {
+  return cell
+    .normalize("NFKC")
+    .trim()
+    .replaceAll(/(?<=\p{sc=Han})\s+(?=\p{sc=Han})/gu, "")
+    .replace(/^(?:'|=")(\w+)"?$/, "$1");
+}
+
+/** Returns the columns that match the first of `heads` that matches any. */
+function findColumns(cells: readonly string[], heads: readonly RegExp[]): number[] {
+  const head = heads.find((each) => cells.some((cell) => each.test(cell)));
+  return cells.flatMap((cell, column) => (head?.test(cell) ? column : []));
+}
+
+/** Returns no block if it is unclear which name belongs to which number. */
+function findBlocks(heads: readonly string[]): Block[] {
+  const candidates = findColumns(heads, numberHeads);
+  const numbers = candidates.filter((column) => heads[column] === heads[candidates[0] ?? 0]);
+  const whole = findColumns(heads, nameHeads);
+  const parts = findColumns(heads, [namePartHead]);
+  // Beside a lone "Surname", the column "Name" has the given name.
+  const names =
+    whole.length === 0 || parts.length === numbers.length ? [...whole, ...parts].sort((a, b) => a - b) : whole;
+  if (whole.length > numbers.length || names.length % numbers.length !== 0) return [];
+  if (candidates.length > numbers.length && names.length === 0) return [];
+  const siteIds = findColumns(heads, [siteIdHead]);
+  return numbers.map((number, block) => {
+    const select = (all: number[]) => all.filter((_, at) => Math.floor((at * numbers.length) / all.length) === block);
+    return { number, names: select(names), siteIds: select(siteIds) };
+  });
+}
+
+/** Returns null for an empty block, a remark or a subheading. */
+function readEntry(cells: readonly string[], block: Block): RosterEntry | null {
+  const read = (columns: readonly number[]) => columns.flatMap((column) => cells[column] || []).join(" ");
+  const number = read([block.number]);
+  const name = read(block.names);
+  const isRemark = [cells.find((cell) => cell !== "") ?? "", number].some((cell) => remark.test(cell));
+  const isStudent = /^[\w-]+$/.test(number) && (/\d{4}/.test(number) || /\p{L}{2}/u.test(name));
+  const isSubheading = name === "" && /^$|\p{sc=Han}/u.test(number) && !/\d{5}/.test(number);
+  if ((isRemark && !isStudent) || isSubheading) return null;
+  return { number, name, siteId: /\d+$/.exec(read(block.siteIds))?.[0] ?? "" };
+}
+
+function findProblem({ number, name }: RosterEntry, isNumber: (text: string) => boolean): RowProblem | null {
+  if (number === "") return { en: `has the name ${name}, but no number`, zh: `有姓名 ${name}，但没有学号` };
+  if (/^\d([.,]\d+)?E\+\d+$|^\d[.,]\d+E\d+$|^\d+[.,]0+$/i.test(number))
+    return {
+      en: `has the number ${number}, which a spreadsheet has reformatted`,
+      zh: `的学号 ${number} 被电子表格改变了格式`,
+      hint: {
+        en: "in the original spreadsheet, set the column's cell format to Number with no decimals, and save it as CSV again",
+        zh: "在原始表格里把这一列的单元格格式设为“数值”、小数位数设为 0，再重新另存为 CSV",
+      },
+    };
+  if (!isNumber(number))
+    return {
+      en: `has the number ${number}, which is not just digits and letters`,
+      zh: `的学号 ${number} 不是由数字和字母组成的`,
+    };
+  return /^\d+$/.test(name) ? { en: `has ${name} in place of a name`, zh: `的姓名是数字 ${name}` } : null;
+}
