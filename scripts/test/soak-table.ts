@@ -43,6 +43,11 @@ export const soaks: Readonly<Record<string, Soak>> = {
     measure: "1000000 calls",
     env: { STORM_LAB_DRPC_CALLS: "1000000" },
   },
+  "class-seeds": createSeedSoak(
+    "terms of two small classes, with resets, stale copies, interrupted gradings and a hostile classmate",
+    "sim/teaching/classroom/term",
+    100,
+  ),
   "class-term": {
     what: "two classes of 60 students who share the computers for eight lessons",
     kind: "sim",

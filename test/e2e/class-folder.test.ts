@@ -7,7 +7,7 @@ import { createTemporaryDirectory } from "../kit/index.ts";
 import { createComputer, runAt, serveAt } from "./class-term.ts";
 
 describe("storm-lab lab start in a class", () => {
-  it("refuses to start over in a deleted folder, and restores work and inputs on another computer", async () => {
+  it("refuses to start over in a deleted folder, restores work on another computer and after a reset, and exports it", async () => {
     await using room = await createTemporaryDirectory();
     const teacher = await createComputer(room.join("teacher"));
     await runAt(teacher, "new lab orders");
@@ -24,12 +24,20 @@ describe("storm-lab lab start in a class", () => {
     await runAt(first, "lab show");
     await rm(room.join("first/student-1"), { recursive: true });
     assert.match(await runAt(first, "lab start orders", { exitCode: exitCodes.conflict }), /SL-CLASS-FOLDER/);
-    await startAt("second");
+    const second = await startAt("second");
     const read = (path: string) => readFile(room.join(path), "utf8");
     assert.match(await read("second/student-1/lab-orders/topology.ts"), /my answer/);
     assert.equal(
       await read("second/student-1/lab-orders/inputs/monday.txt"),
       await read("teacher/orders/inputs/monday.txt"),
     );
+    await runAt(second, "lab reset step");
+    const code = /Receipt (\w+).*before a reset/.exec(await runAt(second, "class data --versions"))?.[1];
+    await runAt(second, `class data --restore ${code}`);
+    await runAt(teacher, "grade orders --mark 1=7.5");
+    await runAt(teacher, "class export --files term");
+    assert.match(await read("teacher/term/class.csv"), /,7\.5,10,teacher /);
+    for (const file of ["topology.ts", "report/report.html"])
+      assert.match(await read(`teacher/term/1-Chen/orders/${file}`), /my answer/);
   });
 });

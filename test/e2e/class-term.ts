@@ -62,7 +62,8 @@ export async function playShortTerm(root: string, other: TestComputer): Promise<
   await runAt(pc, "lab start 10 --manual");
   await writeFile(await findFile(pc, "笔记.md"), "first\n");
   const outputs = [await runAt(pc, "class leave")];
-  await runAt(other, `class join ${first.code} --number 101`);
+  assert.match(await runAt(other, `class join ${first.code} --number 101`, { exitCode: 2 }), /run as your code/);
+  await runAt(other, `class join ${first.code} --number 101 --yes`);
   assert.equal(await readFile(await findFile(other, "笔记.md"), "utf8"), "first\n");
 
   // The server is killed as soon as it starts to write the upload.
@@ -86,7 +87,7 @@ export async function playShortTerm(root: string, other: TestComputer): Promise<
   outputs.push(await runAt(other, `class join ${third.code} --number 101`));
   await rm(pc.folder, { recursive: true });
   await mkdir(pc.folder);
-  await runAt(pc, `class join ${third.code} --number 101`);
+  await runAt(pc, `class join ${third.code} --number 101 --yes`);
   assert.equal(await readFile(await findFile(pc, "large.md"), "utf8"), large);
   await writeFile(await findFile(pc, "笔记.md"), "third\n");
   outputs.push(await runAt(pc, "class leave"));

@@ -49,6 +49,7 @@ describe("a class", () => {
         workingDirectory: folder,
         confirmOwnWork: async () => false,
         confirmUnsent: async () => true,
+        confirmServer: async () => {},
         findStarter: async () => null,
       });
     };
@@ -56,7 +57,7 @@ describe("a class", () => {
     assert.equal((await readBoard(teacher)).length, 60);
   });
 
-  it("requires consent, records progress of killed commands, resets a PIN, and deletes data on request", async () => {
+  it("requires consent, records progress of killed commands, resets a PIN, and removes data on request", async () => {
     const teacher = await createComputer(home.join("teacher"));
     const anna = await createComputer(home.join("anna"));
     await using server = await serveAt(teacher);
@@ -66,7 +67,7 @@ describe("a class", () => {
     );
     await runAt(anna, "lab start 1 --manual");
     const join = `class join ${server.code} --number 7 --name Anna`;
-    assert.match(await runAt(anna, join, { exitCode: 2 }), /source files.*--yes/s);
+    assert.match(await runAt(anna, join, { exitCode: 2 }), /source and small data files.*--yes/s);
     assert.deepEqual(await readBoard(teacher), []);
     await runAt(anna, `${join} --yes --bring-work`);
     await using hint = anna.start(["lab", "hint"]);
@@ -76,8 +77,8 @@ describe("a class", () => {
     assert.partialDeepStrictEqual(await readBoard(teacher), [{ step: "up", hints: 1 }]);
     const pin = "another";
     assert.match(await runAt(anna, join, { pin, exitCode: exitCodes.refused }), /the PIN is wrong/);
-    await runAt(teacher, "class board --reset-pin 7");
-    await runAt(anna, join, { pin });
+    const code = /Reset code (\S+)/.exec(await runAt(teacher, "class board --reset-pin 7"))?.[1];
+    await runAt(anna, `${join} --reset-code ${code}`, { pin });
     assert.match(await runAt(anna, "class data"), /"line":"left"/);
     await runAt(anna, "class leave --forget", { pin });
     assert.deepEqual(await readBoard(teacher), []);

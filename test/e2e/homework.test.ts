@@ -102,7 +102,10 @@ describe("homework", () => {
     const grade = ["grade", "orders", "--no-sandbox", "--to", "class-grades"];
     await runAs("teacher", [...grade, "--until", "2020-01-01"], 2);
     await runAs("teacher", grade);
-    assert.match(await runAs("teacher", ["class", "export"]), /lab101_mark_of_(\d+)\r?\n7,anna,.*,\1\r?\n$/);
+    assert.match(
+      await runAs("teacher", ["class", "export"]),
+      /orders_mark,orders_mark_of,.*\r?\n7,anna,.*,10,10,class /,
+    );
   });
 
   it("is graded on hidden inputs; a broken submission affects only its row, and an interruption loses nothing", async () => {

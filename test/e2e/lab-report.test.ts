@@ -40,7 +40,7 @@ describe("storm-lab lab report", () => {
     await check.assertExit(8, timeouts.job);
     await runAt(first, "class leave");
     const second = await createComputer(room.join("second"));
-    await runAt(second, `class join ${server.code} --number 101`);
+    await runAt(second, `class join ${server.code} --number 101 --yes`);
     const file = /^wrote (.*second.*)$/m.exec(await runAt(second, "lab report"))?.[1] ?? "";
     const html = await readFile(file, "utf8");
     assert.match(html, /<title>101-Chen-Lab 20.*<td>monday/s);

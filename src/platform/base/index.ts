@@ -55,6 +55,7 @@ export { type Hint, rewriteCommands, suggest, suggestCommand, toHint } from "./h
 export { type OptionKeys, requireKnownOptions } from "./known-options.ts";
 export { splitLines } from "./lines.ts";
 export { compareText, findMax, findMin, pushAll } from "./lists.ts";
+export { formatLocalTime } from "./local-time.ts";
 export { LongMap } from "./long-map.ts";
 export type { MaybeAsync } from "./maybe-async.ts";
 export { findNearest } from "./nearest.ts";

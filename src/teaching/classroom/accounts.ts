@@ -2,21 +2,29 @@
 import { isSameSecret } from "../../platform/base/index.ts";
 import type { Runtime } from "../../runtime/index.ts";
 import type { ClassStore } from "./class-store.ts";
-import { findByNumber, generateId, hashSecret } from "./identity.ts";
+import { findByNumber, generateId, hashSecret, toNumberKey } from "./identity.ts";
+import { isLocked } from "./locks.ts";
 import type { RefusalReason, ReplyTo, RequestOf } from "./messages.ts";
-import type { Note } from "./note.ts";
+import { ownRemovalsMax, recordQuotas } from "./quotas.ts";
 import type { Student } from "./student.ts";
 
 /** Maximum students in a class without a roster: twice a large classroom. */
 const studentsMax = 120;
-/** The maximum number of lines in a student's record. That lasts for over a day, even if every check adds a line. */
-export const linesMax = 60_000;
-/** Maximum wrong PINs for one number within `lockMs`. */
-const wrongPinsMax = 5;
-const lockMs = 10 * 60_000;
-/** How long a PIN reset is valid. It is short because anybody who knows the student number can set the new PIN. */
+/** How long the code of a PIN reset is valid. */
 const resetMs = 15 * 60_000;
 const keyBytes = 16;
+/** A reset code is too long to guess within `resetMs`. So wrong codes need no lock, which a classmate could trigger. */
+const resetDigits = 12;
+
+/** Ends the student's session and disables their PIN. Returns the one-time code with which they choose a new PIN. */
+export async function resetPin(runtime: Runtime, store: ClassStore, student: string): Promise<string> {
+  const digits = BigInt(`0x${generateId(runtime)}`)
+    .toString()
+    .padStart(resetDigits, "0")
+    .slice(-resetDigits);
+  await store.postNote({ kind: "reset-pin", student, codeHash: hashSecret(digits) });
+  return digits.replaceAll(/.{4}(?!$)/g, "$&-");
+}
 
 export class Accounts {
   readonly #runtime: Runtime;
@@ -54,12 +62,11 @@ export class Accounts {
     const name = found.name || request.name.trim();
     if (name === "") return "name";
     const student = findByNumber(store.students, found.number);
-    let refusal = student === undefined ? this.#checkRoom(from) : null;
-    if (student !== undefined && found.state === "claimed") refusal = await this.checkPin(student, request.pinProof);
+    const refusal = student === undefined ? this.#checkRoom(from) : await this.#checkOwner(student, request, from);
     if (refusal !== null) return refusal;
     const id = student?.id ?? generateId(this.#runtime);
     // A student whose events have reached the limit must still be able to join and restore.
-    if (store.countLines(id) >= 2 * linesMax) return "quota";
+    if (store.countBytes(id) >= recordQuotas.joins) return "quota";
     const key = generateId(this.#runtime, keyBytes);
     const atMs = this.#runtime.clock.nowMs();
     const allowsFaults = request.allowsFaults ?? student?.login?.allowsFaults ?? false;
@@ -71,10 +78,20 @@ export class Accounts {
       ]);
     } catch (error) {
       // Delete the incomplete record, or a retry would create a second one for the same student number.
-      if (student === undefined) await store.forget(id);
+      if (student === undefined) await store.discard(id);
       throw error;
     }
-    return { id, key, ...shown, nowMs: atMs };
+    return { id, key, ...shown, nowMs: atMs, serverProof: hashSecret(`${store.info.secret} ${id}`) };
+  }
+
+  /** Removes a student at their own request. Returns null if that succeeded. The teacher can undo it. */
+  async remove(student: Student, pinProof: string, from: string): Promise<RefusalReason | null> {
+    const refusal = await this.#checkPin(student, pinProof, from);
+    if (refusal !== null) return refusal;
+    const earlier = this.#listSelfRemoved().filter(({ number }) => toNumberKey(number) === toNumberKey(student.number));
+    if (earlier.length >= ownRemovalsMax) return "quota";
+    await this.#store.postNote({ kind: "remove", student: student.id, from });
+    return null;
   }
 
   /** Returns null unless the key belongs to the student's current session. */
@@ -84,23 +101,35 @@ export class Accounts {
     return isSameSecret(hashSecret(key), student.login.keyHash) ? student : null;
   }
 
+  async #checkOwner(student: Student, request: RequestOf<"join">, from: string): Promise<RefusalReason | null> {
+    const reset = this.#findReset(student);
+    if (reset === null) return this.#checkPin(student, request.pinProof, from);
+    const digits = (request.resetCode ?? "").normalize("NFKC").replaceAll(/\D/g, "");
+    return isSameSecret(hashSecret(digits), reset.codeHash) ? null : "reset-code";
+  }
+
   /** Returns null if the PIN is right. Wrong attempts are stored, so restarting the server does not lift a lock. */
-  async checkPin(student: Student, pinProof: string): Promise<RefusalReason | null> {
+  async #checkPin(student: Student, pinProof: string, from: string): Promise<RefusalReason | null> {
     const atMs = this.#runtime.clock.nowMs();
-    if (student.wrongPinsMs.filter((ms) => atMs - ms < lockMs).length >= wrongPinsMax) return "locked";
+    if (isLocked(student.wrongPins, { atMs, from }, student.login?.from ?? "")) return "locked";
     if (isSameSecret(hashSecret(pinProof), student.login?.pinHash ?? "")) return null;
-    await this.#store.add(student.id, [{ line: "wrong-pin", atMs }]);
+    await this.#store.add(student.id, [{ line: "wrong-pin", atMs, from }]);
     return "pin";
   }
 
   #checkRoom(from: string): RefusalReason | null {
     const { students, info } = this.#store;
     if (info.roster === null && students.length >= studentsMax) return "full";
-    return students.filter(({ login }) => login?.from === from).length >= this.#perAddress ? "address" : null;
+    const claims = [...students, ...this.#listSelfRemoved()];
+    return claims.filter(({ login }) => login?.from === from).length >= this.#perAddress ? "address" : null;
   }
 
-  #findReset({ id, login }: Student): Note | null {
-    const since = this.#store.notes.slice(login?.note);
-    return since.findLast((note) => note?.kind === "reset-pin" && note.student === id) ?? null;
+  #listSelfRemoved(): Student[] {
+    return this.#store.removals.flatMap(({ student, from }) => (from === null ? [] : student));
+  }
+
+  #findReset({ id, login }: Student) {
+    const resets = this.#store.notes.slice(login?.note).filter((note) => note?.kind === "reset-pin");
+    return resets.findLast(({ student }) => student === id) ?? null;
   }
 }

@@ -2,8 +2,10 @@
  * Computes the board of a class: a row for each student, a cell for each step, and statistics for the whole class.
  * This code is pure.
  */
+
 import type { LabProgress } from "../lab-engine/index.ts";
 import { compareNumbers } from "./identity.ts";
+import { listLockSources } from "./locks.ts";
 import type { Student } from "./student.ts";
 
 /** What the board needs to know about a lab. */
@@ -42,6 +44,8 @@ export interface BoardRow {
   /** A description of the invariant that the student's code violates at this step. */
   readonly broken: string | null;
   readonly concern: Concern | null;
+  /** The addresses whose wrong PINs have caused a lock of this number. */
+  readonly lockSources: readonly string[];
 }
 
 /**
@@ -150,6 +154,7 @@ function buildRow(student: Student, lab: BoardLab, { nowMs, stuckMs }: BoardOpti
     seenZh: current?.seenZh ?? "",
     broken: isAtIt ? (lab.steps[index]?.promises?.get(current.broken ?? "") ?? null) : null,
     concern: findConcern(student, isAtIt, nowMs),
+    lockSources: listLockSources(student.wrongPins, nowMs),
   };
 }
 

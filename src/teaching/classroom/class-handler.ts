@@ -1,9 +1,10 @@
 /** Answers students' requests, one at a time. A student who gets no reply can safely repeat the request. */
+
 import { isDeepStrictEqual } from "node:util";
 import { SerialQueue } from "../../platform/base/index.ts";
 import { FsError, type Runtime } from "../../runtime/index.ts";
 import { createRestoredEvent } from "../lab-engine/index.ts";
-import { Accounts, linesMax } from "./accounts.ts";
+import { Accounts } from "./accounts.ts";
 import { Attendance } from "./attendance.ts";
 import { type ClassStore, getHandoutPath, getWorkPath } from "./class-store.ts";
 import { labsMax, parseJson } from "./fields.ts";
@@ -11,6 +12,7 @@ import { pieceBytes } from "./handout.ts";
 import type { StudentName } from "./identity.ts";
 import { type ClassRequest, classRequest, type RefusalReason, type ReplyTo, type RequestOf } from "./messages.ts";
 import { broadcast, type SentNote } from "./note.ts";
+import { recordQuotas } from "./quotas.ts";
 import { getLatestReceipts, type Student, type StudentLine } from "./student.ts";
 import { Uploads } from "./uploads.ts";
 
@@ -50,12 +52,9 @@ export class ClassHandler {
     return Buffer.from(JSON.stringify(typeof reply === "string" ? { status: "refused", reason: reply } : reply));
   }
 
-  /** Deletes removed students and marks silent ones. The server calls this every few seconds. */
+  /** Marks silent students. The server calls this every few seconds. */
   async maintain(): Promise<void> {
-    await this.#run(async () => {
-      await this.#store.forgetRemoved();
-      await this.#attendance.markSilent();
-    });
+    await this.#run(() => this.#attendance.markSilent());
   }
 
   async #run<T>(work: () => Promise<T>): Promise<T | "disk"> {
@@ -100,15 +99,12 @@ export class ClassHandler {
       case "leave":
         await store.add(student.id, [{ line: "left", atMs }]);
         return {};
-      case "forget": {
-        const refusal = await this.#accounts.checkPin(student, request.pinProof);
-        if (refusal === null) await store.forget(student.id);
-        return refusal ?? {};
-      }
+      case "forget":
+        return (await this.#accounts.remove(student, request.pinProof, from)) ?? {};
     }
   }
 
-  async #receiveEvents(student: Student, request: RequestOf<"events">): Promise<ReplyTo<"events"> | RefusalReason> {
+  async #receiveEvents(student: Student, request: RequestOf<"events">): Promise<ReplyTo<"events">> {
     const store = this.#store;
     const nowMs = this.#runtime.clock.nowMs();
     const shift = Math.abs(nowMs - request.nowMs) < skewMs ? 0 : nowMs - request.nowMs;
@@ -122,11 +118,12 @@ export class ClassHandler {
     const { problem } = request;
     if (problem !== undefined && !isDeepStrictEqual(problem, student.problem)) lines.push({ line: "problem", problem });
     // Near the limit, failed checks and problems are dropped, so that finished steps still fit.
-    const kept = store.countLines(student.id) < linesMax / 2 ? lines : lines.filter(isEssential);
-    if (kept.length > 0 && store.countLines(student.id) >= linesMax) return "quota";
-    if (kept.length > 0) await store.add(student.id, kept);
+    const kept = store.countBytes(student.id) < recordQuotas.failedChecks ? lines : lines.filter(isEssential);
+    const isFull = kept.length > 0 && store.countBytes(student.id) >= recordQuotas.events;
+    if (kept.length > 0 && !isFull) await store.add(student.id, kept);
     const { progress, receipts } = store.findStudent(student.id) ?? student;
     return {
+      isFull,
       ...listNotesAfter(store, request.note, nowMs),
       labs: [...progress.labs.keys()].sort((a, b) => Number(a === progress.current) - Number(b === progress.current)),
       receipts: [...getLatestReceipts(receipts).values()],
@@ -138,7 +135,7 @@ export class ClassHandler {
     { digest, from }: RequestOf<"download">,
   ): Promise<ReplyTo<"download"> | RefusalReason> {
     const { folder, info } = this.#store;
-    const isOwn = student.receipts.some((each) => each.digest === digest);
+    const isOwn = student.versions.some((each) => each.digest === digest);
     if (!isOwn && !info.labs.some((each) => each.digest === digest)) return "missing";
     const file = await this.#runtime.fs.open(
       `${folder}/${isOwn ? getWorkPath(student.id, digest) : getHandoutPath(digest)}`,

@@ -2,6 +2,7 @@
  * Stores a class on the teacher's computer. The server, the board and other commands use the folder at the same time,
  * so each file is either append-only or replaced atomically. docs/design/classroom.md lists the files.
  */
+
 import * as z from "zod";
 import { basename } from "../../platform/base/paths.ts";
 import { listFolderIfExists, makeDurableDirectory, type Runtime } from "../../runtime/index.ts";
@@ -10,11 +11,14 @@ import { count, id, name, parseJson, studentNumber, time, token } from "./fields
 import { labOffer } from "./handout.ts";
 import { compareNumbers, generateId, sharedSessionMs, toNumberKey } from "./identity.ts";
 import { type NewNote, type Note, storedNote } from "./note.ts";
-import { readRecord, writeRecord } from "./record-file.ts";
+import { recordBytesMax } from "./quotas.ts";
+import { damagedError, readRecord, writeRecord } from "./record-file.ts";
 import { applyStudentLine, createEmptyStudent, type Student, type StudentLine, studentLine } from "./student.ts";
 
 const classInfo = z.object({
   id,
+  /** Lets a student's computer recognize this server. It is never sent. */
+  secret: token,
   port: count,
   /** When the class was last opened. */
   startedMs: time,
@@ -28,10 +32,19 @@ const classInfo = z.object({
 });
 export type ClassInfo = z.infer<typeof classInfo>;
 
+/** A removed student, whose record and files stay on disk until the class is deleted. */
+export interface Removal {
+  readonly student: Student;
+  readonly atMs: number;
+  /** The address from which the student asked for it. Null means that the teacher removed the student. */
+  readonly from: string | null;
+}
+
+const secretBytes = 16;
+
 interface Entry {
   readonly file: LineFile;
   readonly eventIds: Set<string>;
-  lineCount: number;
   student: Student | null;
 }
 
@@ -55,11 +68,18 @@ export function getHandoutPath(digest: string): string {
   return `labs/${digest}.zip`;
 }
 
+/** Adds a note to the class in `folder`, without reading the class. */
+export function appendNote(runtime: Runtime, folder: string, note: NewNote): Promise<void> {
+  return new LineFile(runtime, `${folder}/notes.ndjson`).append([
+    JSON.stringify({ atMs: runtime.clock.nowMs(), ...note }),
+  ]);
+}
+
 export class ClassStore {
   readonly folder: string;
   readonly #runtime: Runtime;
   readonly #entries = new Map<string, Entry>();
-  readonly #removed = new Set<string>();
+  readonly #removed = new Map<string, Omit<Removal, "student">>();
   #notesFile: LineFile;
   #notes: (Note | null)[] = [];
   /** The number of the last `dismiss` note, or 0. */
@@ -73,7 +93,7 @@ export class ClassStore {
     this.#notesFile = new LineFile(runtime, `${folder}/notes.ndjson`);
   }
 
-  /** Returns null if the folder holds no class. */
+  /** Returns null if the folder holds no class. Throws SL-CLASS-DAMAGED. */
   static async open(runtime: Runtime, folder: string): Promise<ClassStore | null> {
     const info = await readClassInfo(runtime, folder);
     if (info === null) return null;
@@ -85,7 +105,12 @@ export class ClassStore {
   static async create(runtime: Runtime, folder: string, port: number): Promise<ClassStore> {
     const info = { id: generateId(runtime), port, startedMs: runtime.clock.nowMs(), joinCodes: [], server: "" };
     await makeDurableDirectory(runtime.fs, `${folder}/students`);
-    const store = new ClassStore(runtime, folder, { ...info, roster: null, labs: [] });
+    const store = new ClassStore(runtime, folder, {
+      ...info,
+      secret: generateId(runtime, secretBytes),
+      roster: null,
+      labs: [],
+    });
     await store.update({});
     return store;
   }
@@ -137,16 +162,21 @@ export class ClassStore {
     return isShared && isOver ? { ...student, hasLeft: true } : student;
   }
 
-  isRemoved(id: string): boolean {
-    return this.#removed.has(id);
+  /** The removals that were not undone, newest first. */
+  get removals(): readonly Removal[] {
+    return [...this.#removed].reverse().flatMap(([id, removal]) => {
+      const student = this.#entries.get(id)?.student;
+      return student ? { ...removal, student } : [];
+    });
   }
 
   hasEvent(id: string, eventId: string): boolean {
     return this.#entries.get(id)?.eventIds.has(eventId) === true;
   }
 
-  countLines(id: string): number {
-    return this.#entries.get(id)?.lineCount ?? 0;
+  /** Returns the size of a student's record, without their files. */
+  countBytes(id: string): number {
+    return this.#entries.get(id)?.file.readBytes ?? 0;
   }
 
   async update(change: Partial<ClassInfo>): Promise<void> {
@@ -167,7 +197,11 @@ export class ClassStore {
     const names = await listFolderIfExists(this.#runtime.fs, `${this.folder}/students`);
     const ids = names.flatMap((each) => /^([0-9a-f]{16})\.ndjson$/.exec(each)?.[1] ?? []);
     for (const each of this.#entries.keys()) if (!ids.includes(each)) this.#entries.delete(each);
-    for (const each of ids) await this.#read(each);
+    for (const each of ids) {
+      const { path } = this.#getEntry(each).file;
+      if (((await this.#runtime.fs.stat(path))?.size ?? 0) > recordBytesMax) throw damagedError(path);
+      await this.#read(each);
+    }
   }
 
   /**
@@ -184,12 +218,13 @@ export class ClassStore {
       const note = parseJson(storedNote, line);
       this.#notes.push(note);
       if (note?.kind === "dismiss") this.#lastDismissal = this.#notes.length;
-      if (note?.kind === "remove") this.#removed.add(note.student);
+      if (note?.kind === "remove") this.#removed.set(note.student, { atMs: note.atMs, from: note.from ?? null });
+      if (note?.kind === "reinstate") this.#removed.delete(note.student);
     }
   }
 
   async postNote(note: NewNote): Promise<void> {
-    await this.#notesFile.append([JSON.stringify({ atMs: this.#runtime.clock.nowMs(), ...note })]);
+    await appendNote(this.#runtime, this.folder, note);
     await this.readNotes();
   }
 
@@ -204,25 +239,20 @@ export class ClassStore {
     return new LineFile(this.#runtime, this.#getEntry(id).file.path).read();
   }
 
-  /** Deletes a student's records and files. Only the server may call it. */
-  async forget(id: string): Promise<void> {
+  /** Deletes the record of a first join that failed. Only the server may call it. */
+  async discard(id: string): Promise<void> {
     const { fs } = this.#runtime;
     await fs.remove(this.#getEntry(id).file.path);
     this.#entries.delete(id);
     await fs.syncDirectory(`${this.folder}/students`);
-    await fs.remove(`${this.folder}/work/${id}`);
-  }
-
-  /** Deletes the data of the students whom the teacher has removed. Only the server may call it. */
-  async forgetRemoved(): Promise<void> {
-    for (const each of this.#removed) if (this.#entries.has(each)) await this.forget(each);
   }
 
   async #read(id: string): Promise<void> {
     const entry = this.#getEntry(id);
     for (const text of await entry.file.read()) {
-      entry.lineCount++;
       const line = parseJson(studentLine, text);
+      // A crash may truncate a line, but no other line is written before the first join is on disk.
+      if (line !== null && line.line !== "joined" && entry.student === null) throw damagedError(entry.file.path);
       if (line?.line === "event") {
         if (entry.eventIds.has(line.id)) continue;
         entry.eventIds.add(line.id);
@@ -235,7 +265,6 @@ export class ClassStore {
     const entry = this.#entries.get(id) ?? {
       file: new LineFile(this.#runtime, `${this.folder}/students/${id}.ndjson`),
       eventIds: new Set(),
-      lineCount: 0,
       student: null,
     };
     this.#entries.set(id, entry);

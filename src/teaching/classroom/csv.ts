@@ -1,10 +1,11 @@
 /** Writes the class as comma-separated values. This code is pure. */
-import { formatCsv } from "../../platform/base/index.ts";
+
+import { formatCsv, formatLocalTime } from "../../platform/base/index.ts";
 import type { StepProgress } from "../lab-engine/index.ts";
 import type { BoardLab } from "./board.ts";
-import { formatLocalTime } from "./delivery-text.ts";
+import { getHistory } from "./history.ts";
 import { findByNumber } from "./identity.ts";
-import type { LabMarks } from "./marks.ts";
+import type { Mark } from "./marks.ts";
 import type { StepHelp, Student } from "./student.ts";
 
 export interface TableInput {
@@ -36,7 +37,7 @@ const head = [
 /** Returns a row for each student, with columns for each lab that has been started or graded. */
 export function formatResultsCsv(
   { students, labs, isAnonymous }: TableInput,
-  marks: ReadonlyMap<string, LabMarks>,
+  marks: ReadonlyMap<string, readonly Mark[]>,
 ): string {
   const used = new Set([...students.flatMap(({ progress }) => [...progress.labs.keys()]), ...marks.keys()]);
   // A lab whose folder the teacher has since moved still gets its columns.
@@ -83,7 +84,7 @@ function identify({ number, name }: Student, index: number, isAnonymous: boolean
   return isAnonymous ? [index + 1, ""] : [number, name];
 }
 
-function listColumns(id: string, lab: BoardLab | undefined, graded: LabMarks | undefined): Column[] {
+function listColumns(id: string, lab: BoardLab | undefined, marks: readonly Mark[] | undefined): Column[] {
   const sum = (measure: (student: Student) => number[]) => (student: Student) =>
     student.progress.labs.has(id) ? Math.round(measure(student).reduce((total, each) => total + each, 0)) : "";
   const sumHelp = (kind: keyof StepHelp) =>
@@ -92,10 +93,6 @@ function listColumns(id: string, lab: BoardLab | undefined, graded: LabMarks | u
   const getHandInTime = ({ receipts }: Student) => {
     const receipt = receipts.findLast((each) => each.lab === id);
     return receipt === undefined ? "" : formatLocalTime(receipt.atMs);
-  };
-  const getMark = ({ number }: Student) => {
-    const mark = findByNumber(graded?.marks ?? [], number);
-    return mark?.points ?? mark?.status ?? "";
   };
   const columns: Column[] = [
     [
@@ -107,6 +104,27 @@ function listColumns(id: string, lab: BoardLab | undefined, graded: LabMarks | u
     ["solutions_shown", sumHelp("solutionShown")],
     ["handed_in", getHandInTime],
   ];
-  if (graded !== undefined) columns.push([`mark_of_${graded.maxPoints}`, getMark]);
-  return columns.map(([title, getCell]) => [`${lab === undefined ? id : `lab${lab.number}`}_${title}`, getCell]);
+  const all = marks === undefined ? columns : [...columns, ...listMarkColumns(id, marks)];
+  return all.map(([title, getCell]) => [`${id}_${title}`, getCell]);
+}
+
+function listMarkColumns(lab: string, marks: readonly Mark[]): Column[] {
+  const cells: Record<string, (mark: Mark, student: Student) => string | number> = {
+    mark: ({ points, status }) => points ?? status,
+    mark_of: ({ maxPoints }) => maxPoints,
+    // The source comes first, which also keeps a spreadsheet from reading the code as a number.
+    marked_version: ({ source, version }) => `${source} ${version?.slice(0, 8) ?? ""}`.trim(),
+    marked_at: ({ atMs }) => formatLocalTime(atMs),
+    late_answer: ({ untilMs }, student) => {
+      const { late } = getHistory(student, lab, untilMs);
+      return late === null ? "" : formatLocalTime(late.atMs);
+    },
+  };
+  return Object.entries(cells).map(([title, getCell]) => [
+    title,
+    (student) => {
+      const mark = findByNumber(marks, student.number);
+      return mark === undefined ? "" : getCell(mark, student);
+    },
+  ]);
 }

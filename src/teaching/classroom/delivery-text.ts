@@ -1,9 +1,9 @@
 /** Tells a student what the teacher has received, in the same words on every screen. This code is pure. */
-import { escapeControls } from "../../platform/base/index.ts";
+import { escapeControls, formatLocalTime } from "../../platform/base/index.ts";
 import { type Catalogue, createTranslator, type Language } from "../../platform/i18n/index.ts";
 import type { Delivery } from "./delivery.ts";
 import { describeRefusal } from "./errors.ts";
-import type { Receipt } from "./fields.ts";
+import type { Receipt, Version } from "./fields.ts";
 import type { StudentName } from "./identity.ts";
 
 export interface DeliveryStatus {
@@ -14,6 +14,12 @@ export interface DeliveryStatus {
 
 const messages = {
   complete: { en: "{who}: your teacher has all your work.", zh: "{who}：老师已收到你的全部实验内容。" },
+  sources: { en: "{who}: your teacher has your steps and code.", zh: "{who}：老师已收到你的步骤和代码。" },
+  omitted: { en: "Not sent, because of their type or size: {paths}.", zh: "因类型或大小而不发送的文件：{paths}。" },
+  more: { en: "… (all: storm-lab class data --versions)", zh: "…（查看全部：storm-lab class data --versions）" },
+  starter: { en: "the starter", zh: "起始代码" },
+  replaced: { en: "before a reset", zh: "重置之前" },
+  passed: { en: "passed step {step}", zh: "通过了第 {step} 步" },
   latest: { en: "Receipt: {time}.", zh: "回执：{time}。" },
   missing: { en: "{who}: your teacher has NOT received {parts}.", zh: "{who}：老师还没有收到{parts}。" },
   steps: { en: "your latest steps ({labs})", zh: "最新的步骤（{labs}）" },
@@ -47,26 +53,33 @@ const messages = {
   },
 } as const satisfies Catalogue;
 
-const pathsShown = 3;
-
-export function describeDelivery(student: StudentName, delivery: Delivery, language: Language): DeliveryStatus {
+/** `pathsShown` limits each list of files that are not sent. */
+export function describeDelivery(
+  student: StudentName,
+  delivery: Delivery,
+  language: Language,
+  pathsShown = 3,
+): DeliveryStatus {
   const t = createTranslator(messages, language);
-  const { failure, unsentSteps, unsentFiles, skipped, lostFolders, receipts } = delivery;
+  const { failure, unsentSteps, unsentFiles, skipped, omitted, lostFolders, receipts } = delivery;
   const who = formatStudent(student);
-  const paths = escapeControls(skipped.slice(0, pathsShown).join(", ")) + (skipped.length > pathsShown ? ", …" : "");
+  const list = (paths: readonly string[]) =>
+    [...paths.slice(0, pathsShown).map(escapeControls), ...(paths.length > pathsShown ? [t("more")] : [])].join(", ");
   const parts = [
     ...(unsentSteps.length > 0 ? [t("steps", { labs: unsentSteps.join(", ") })] : []),
     ...(unsentFiles.length > 0 ? [t("files", { labs: unsentFiles.join(", ") })] : []),
-    ...(skipped.length > 0 ? [t("skipped", { paths })] : []),
+    ...(skipped.length > 0 ? [t("skipped", { paths: list(skipped) })] : []),
   ];
   const isComplete = parts.length === 0;
-  const sentences = [isComplete ? t("complete", { who }) : t("missing", { who, parts: parts.join(t("and")) })];
+  const received = t(omitted.length === 0 ? "complete" : "sources", { who });
+  const sentences = [isComplete ? received : t("missing", { who, parts: parts.join(t("and")) })];
   const latest = receipts.toSorted((a, b) => a.atMs - b.atMs).at(-1);
   if (failure === "unreachable") sentences.push(t("unreachable"));
   else if (failure === "signed-out" || failure === "other-class") sentences.push(t("signedOut"));
   else if (failure !== null) sentences.push(t("refused", { reason: describeRefusal(failure)[language] }));
   else if (isComplete && latest !== undefined) sentences.push(t("latest", { time: formatLocalTime(latest.atMs) }));
   if (lostFolders.length > 0) sentences.push(t("lost", { labs: lostFolders.join(", ") }));
+  if (omitted.length > 0) sentences.push(t("omitted", { paths: list(omitted) }));
   return { text: sentences.join(language === "zh" ? "" : " "), isComplete: isComplete && lostFolders.length === 0 };
 }
 
@@ -90,11 +103,18 @@ export function describeReceipt({ lab, digest, files, atMs }: Receipt, language:
   });
 }
 
-export function formatStudent({ number, name }: StudentName): string {
-  return `${number} ${name}`.trim();
+/** Returns a line for each distinct version, by lab and oldest first, with the reasons why it was kept. */
+export function describeVersions(versions: readonly Version[], language: Language): string[] {
+  const t = createTranslator(messages, language);
+  const byLab = [...Map.groupBy(versions, ({ lab }) => lab).values()].flat();
+  return [...Map.groupBy(byLab, ({ lab, digest }) => lab + digest).values()].map((same) => {
+    const reasons = same.flatMap(({ checkpoint }) =>
+      checkpoint ? t(checkpoint.kind, { step: 0, ...checkpoint }) : [],
+    );
+    return [describeReceipt(same[0] as Version, language), ...reasons].join(" · ");
+  });
 }
 
-/** Returns a time such as `2026-03-09 14:05:00`, in this computer's time zone. */
-export function formatLocalTime(atMs: number): string {
-  return new Date(atMs).toLocaleString("sv");
+export function formatStudent({ number, name }: StudentName): string {
+  return `${number} ${name}`.trim();
 }

@@ -67,9 +67,20 @@ const refusals: Readonly<Record<RefusalReason, { readonly what: Text; readonly w
     hint: askForReset,
   },
   locked: {
-    what: { en: "this number is locked for up to 10 minutes", zh: "这个学号已被锁定，最多 10 分钟" },
-    why: { en: "a wrong PIN was entered five times", zh: "PIN 已经输错了五次" },
+    what: {
+      en: "this number is locked on this computer for up to 10 minutes",
+      zh: "这个学号在这台电脑上已被锁定，最多 10 分钟",
+    },
+    why: { en: "a wrong PIN was entered too often", zh: "PIN 输错的次数太多" },
     hint: askForReset,
+  },
+  "reset-code": {
+    what: { en: "the reset code is wrong", zh: "重置码不正确" },
+    why: {
+      en: "your PIN was reset, and only the latest code lets you choose a new one",
+      zh: "你的 PIN 已被重置，只有用最新的重置码才能设置新的 PIN",
+    },
+    hint: { en: "ask your teacher for the code, and join again", zh: "向老师要重置码，再重新加入" },
   },
   "reset-expired": {
     what: { en: "the reset of your PIN has expired", zh: "PIN 的重置已过期" },

@@ -1,7 +1,9 @@
 /** Schemas of the fields that messages and stored records have in common. Texts are made safe for a terminal. */
+
 import * as z from "zod";
 import { escapeControls } from "../../platform/base/index.ts";
 import { idPattern } from "../homework/index.ts";
+import type { Checkpoint } from "../lab-engine/index.ts";
 import { isStudentNumber } from "./identity.ts";
 
 /** Maximum labs per student, and maximum steps per lab. */
@@ -22,6 +24,18 @@ export const name = text(40);
 /** Confirms that a version of a lab's files is on the teacher's disk. `atMs` is by the teacher's clock. */
 export const receipt = z.object({ lab: labId, digest, atMs: time, files: count, bytes: count });
 export type Receipt = z.infer<typeof receipt>;
+
+export const checkpoint: z.ZodType<Checkpoint> = z.union([
+  z.object({ kind: z.enum(["starter", "replaced"]) }),
+  z.object({ kind: z.literal("passed"), step: count }),
+]);
+
+/**
+ * A version in a student's history. Without `checkpoint`, it is a save: the folder's content when it was sent.
+ * Versions that differ only in their report or inputs have the same `program`.
+ */
+export const version = receipt.extend({ program: id, checkpoint: checkpoint.optional() });
+export type Version = z.infer<typeof version>;
 
 /** A string that is cut to `length` characters. */
 export function text(length: number) {

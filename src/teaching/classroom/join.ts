@@ -1,9 +1,11 @@
 /** Signs a student in on this computer: checks number and PIN, selects their profile, and restores their labs. */
+
 import { makeDurableDirectory } from "../../runtime/index.ts";
 import { ProgressFile } from "../lab-engine/index.ts";
+import { moveCheckpoints } from "./checkpoints.ts";
 import { ClassConnection } from "./connection.ts";
 import { type Delivery, listUnsentLabs, readLocalWork } from "./delivery.ts";
-import { toNumberKey } from "./identity.ts";
+import { hashSecret, toNumberKey } from "./identity.ts";
 import type { ClassAddress } from "./join-code.ts";
 import { ClassMember } from "./member.ts";
 import type { ReplyTo, RequestOf } from "./messages.ts";
@@ -22,7 +24,8 @@ import {
 /** What the class says about a student number before the PIN is entered. */
 export type Lookup = ReplyTo<"lookup"> & { readonly address: ClassAddress };
 
-export interface JoinOptions extends Pick<RequestOf<"join">, "name" | "pinProof" | "isShared" | "allowsFaults"> {
+export interface JoinOptions
+  extends Pick<RequestOf<"join">, "name" | "pinProof" | "resetCode" | "isShared" | "allowsFaults"> {
   /** The student's folder is created here, unless this computer has one already. */
   readonly workingDirectory: string;
   /** Asks whether these lab folders, which belong to nobody in the class, are the student's own work. */
@@ -32,6 +35,7 @@ export interface JoinOptions extends Pick<RequestOf<"join">, "name" | "pinProof"
   /** Called before restoring, so that the caller can fetch the teacher's labs. */
   readonly onSignedIn?: (member: ClassMember) => Promise<void>;
   readonly findStarter: RestoreOptions["findStarter"];
+  readonly confirmServer: RestoreOptions["confirmServer"];
 }
 
 export interface JoinResult {
@@ -59,9 +63,11 @@ export async function lookUpStudent(computer: Computer, address: ClassAddress, n
 export async function joinClass(computer: Computer, lookup: Lookup, options: JoinOptions): Promise<JoinResult> {
   const { runtime } = computer;
   const { address, classId, className, number } = lookup;
-  const { name, pinProof, isShared, allowsFaults } = options;
+  const { name, pinProof, resetCode, isShared, allowsFaults, findStarter, confirmServer } = options;
   await using connection = new ClassConnection(runtime, { address, classId });
-  const { note, nowMs, ...account } = await connection.call("join", { number, name, pinProof, isShared, allowsFaults });
+  const request = { number, name, pinProof, resetCode, isShared, allowsFaults };
+  const { note, nowMs, serverProof, ...account } = await connection.call("join", request);
+  const server = hashSecret(serverProof);
   const joinedMs = runtime.clock.nowMs();
   const previous = await readSession(computer);
   if (previous !== null) await writeSession(computer, { ...previous, key: null });
@@ -73,10 +79,10 @@ export async function joinClass(computer: Computer, lookup: Lookup, options: Joi
   const workFolder = await prepareWorkFolder(computer, profile, number, options.workingDirectory);
   // All events are sent again, in case the teacher has restored the class from a backup.
   await updateSyncState(runtime, profile, { sent: 0, note, workFolder });
-  const session = { address, classId, className, number, ...account, isShared, joinedMs, workFolder };
+  const session = { address, classId, className, number, ...account, server, isShared, joinedMs, workFolder };
   await using member = new ClassMember(computer, session);
   await options.onSignedIn?.(member);
-  const restoreOptions = { findStarter: options.findStarter, skewMs: nowMs - joinedMs };
+  const restoreOptions = { findStarter, confirmServer, skewMs: nowMs - joinedMs };
   const canTransfer = previous !== null && previous.id !== account.id && isTransferable(previous, lookup);
   const restored = [
     ...(canTransfer ? await adoptWork(member, previous, options, restoreOptions) : []),
@@ -132,6 +138,7 @@ async function adoptWork(
   if (hasUnsent) await member.send(await readLocalWork(runtime, profile));
   await dropReceipts(runtime, profile, [...labs.keys()]);
   await (await ProgressFile.open(runtime, profile)).addLines(found.lines);
+  await moveCheckpoints(runtime, source, profile);
   await runtime.fs.remove(found.path);
   await runtime.fs.syncDirectory(source);
   return restored;

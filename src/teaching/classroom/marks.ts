@@ -1,70 +1,76 @@
-/** Connects a class with `grade`: lists what the students have handed in, and stores their marks. */
+/** Stores a class's marks. Records are only added, and the mark that counts is computed from them. */
 import * as z from "zod";
 import { listFolderIfExists, type Runtime } from "../../runtime/index.ts";
-import { type ClassStore, getWorkPath } from "./class-store.ts";
-import { findByNumber } from "./identity.ts";
+import type { ClassStore } from "./class-store.ts";
+import { digest, time } from "./fields.ts";
+import { findByNumber, toNumberKey } from "./identity.ts";
 import { readRecord, writeRecord } from "./record-file.ts";
 
-const labMarks = z.object({
+const mark = z.object({
+  /** Identifies the student's record. */
+  id: z.string(),
+  number: z.string(),
+  /** If this is null, `status` gives the reason. A teacher's record without points withdraws the entered mark. */
+  points: z.number().nullable(),
   maxPoints: z.number(),
-  /** `id` identifies the student's record. If `points` is null, `status` gives the reason. */
-  marks: z.array(
-    z.object({
-      id: z.string(),
-      number: z.string(),
-      points: z.number().nullable(),
-      status: z.string(),
-      isFromFolder: z.boolean().optional(),
-    }),
-  ),
+  status: z.string(),
+  /** What was graded: the class's files or a folder. `teacher` means that the mark was entered by hand. */
+  source: z.enum(["class", "folder", "teacher"]),
+  /** The digest of the marked files, or null if there were none. */
+  version: digest.nullable(),
+  atMs: time,
+  /** Versions that arrived after this time were not considered. */
+  untilMs: time,
 });
-export type LabMarks = z.infer<typeof labMarks>;
+export type Mark = z.infer<typeof mark>;
 
-/** Returns each student's last version up to `untilMs`, and the earlier ones, with paths in the class's folder. */
-export function listHandIns(store: ClassStore, lab: string, untilMs = Number.POSITIVE_INFINITY) {
-  return store.rows.map(({ id, number, name, receipts }) => {
-    const versions = receipts
-      .filter((each) => each.lab === lab && each.atMs <= untilMs)
-      .map(({ digest }) => ({ entry: getWorkPath(id, digest), name: `${number}.zip` }))
-      .reverse();
-    return {
-      student: number,
-      rosterEntry: { number, name, siteId: findByNumber(store.info.roster ?? [], number)?.siteId ?? "" },
-      parts: versions.slice(0, 1),
-      earlier: versions.slice(1),
-    };
-  });
-}
+const marksFile = z.object({ marks: z.array(mark) });
 
-/**
- * Saves the marks for a lab. Students who are not in `graded` keep their earlier marks, unless the lab's maximum has
- * changed. A mark from grading a folder is also kept if the class's copy of that work is missing or cannot be graded.
- */
+/** Adds marks for a lab, and returns all that count now. Throws SL-CLASS-DAMAGED. */
 export async function saveMarks(
   runtime: Runtime,
   store: ClassStore,
-  lab: string,
-  maxPoints: number,
-  graded: readonly Omit<LabMarks["marks"][number], "id">[],
-): Promise<void> {
-  const before = (await readMarks(runtime, store)).get(lab);
-  const earlier = before?.maxPoints === maxPoints ? before.marks : [];
-  const marks = store.rows.flatMap(({ id, number }) => {
-    const old = findByNumber(earlier, number);
-    const latest = findByNumber(graded, number) ?? old;
-    const mark = old?.isFromFolder && !latest?.isFromFolder && latest?.points === null ? old : latest;
-    return mark === undefined ? [] : [{ ...mark, id }];
+  { lab, ...origin }: Pick<Mark, "source" | "untilMs"> & { readonly lab: string },
+  results: readonly Pick<Mark, "number" | "points" | "maxPoints" | "status" | "version">[],
+): Promise<Mark[]> {
+  const atMs = runtime.clock.nowMs();
+  const added = store.rows.flatMap(({ id, number }) => {
+    const result = findByNumber(results, number);
+    return result === undefined ? [] : mark.parse({ ...result, ...origin, id, atMs });
   });
-  await writeRecord(runtime, `${store.folder}/marks/${lab}.json`, { maxPoints, marks });
+  const path = `${store.folder}/marks/${lab}.json`;
+  const marks = [...((await readRecord(runtime, path, marksFile))?.marks ?? []), ...added];
+  await writeRecord(runtime, path, { marks });
+  return selectCurrent(store, marks);
 }
 
-/** Returns the marks, keyed by lab id. Omits students whom the teacher has removed. */
-export async function readMarks(runtime: Runtime, store: ClassStore): Promise<Map<string, LabMarks>> {
-  const all = new Map<string, LabMarks>();
+/** Returns the marks that count, keyed by lab id. Throws SL-CLASS-DAMAGED. */
+export async function readMarks(runtime: Runtime, store: ClassStore): Promise<Map<string, Mark[]>> {
+  const all = new Map<string, Mark[]>();
   for (const name of await listFolderIfExists(runtime.fs, `${store.folder}/marks`)) {
-    const lab = name.endsWith(".json") ? await readRecord(runtime, `${store.folder}/marks/${name}`, labMarks) : null;
-    if (lab !== null)
-      all.set(name.replace(/\.json$/, ""), { ...lab, marks: lab.marks.filter(({ id }) => !store.isRemoved(id)) });
+    const file = name.endsWith(".json") ? await readRecord(runtime, `${store.folder}/marks/${name}`, marksFile) : null;
+    if (file !== null) all.set(name.replace(/\.json$/, ""), selectCurrent(store, file.marks));
   }
   return all;
+}
+
+/** Omits the students whom the teacher has removed. Students cannot shed a mark by removing themselves. */
+function selectCurrent({ removals }: ClassStore, marks: readonly Mark[]): Mark[] {
+  const removed = new Set(removals.flatMap(({ student, from }) => (from === null ? student.id : [])));
+  const valid = marks.filter(({ id }) => !removed.has(id));
+  return [...Map.groupBy(valid, ({ number }) => toNumberKey(number)).values()].flatMap((own) => {
+    const entered = own.findLast(({ source }) => source === "teacher");
+    if (entered?.points != null) return entered;
+    const graded = own.filter(({ source }) => source !== "teacher");
+    return graded.length === 0 ? [] : graded.reduce((old, next) => (replaces(next, old) ? next : old));
+  });
+}
+
+function replaces(next: Mark, old: Mark): boolean {
+  if (old.points === null) return old.source === "class" || next.status !== "missing";
+  if (next.status === "unfinished") return false;
+  // A student who has handed in a folder often has only a first attempt in the class.
+  if (old.source === "folder" && next.source === "class")
+    return (next.points ?? 0) / next.maxPoints > old.points / old.maxPoints;
+  return true;
 }

@@ -2,15 +2,17 @@
  * A student's side of a class: sends new steps and changed files, and receives the teacher's notes.
  * Everything also stays on the student's computer, so nothing is lost while the class is unreachable.
  */
+
 import { createHash } from "node:crypto";
 import { pushAll } from "../../platform/base/index.ts";
 import { FsError } from "../../runtime/index.ts";
 import { type FileTree, hashFiles } from "../homework/index.ts";
-import type { ProgressFile } from "../lab-engine/index.ts";
+import type { Checkpoint, ProgressFile } from "../lab-engine/index.ts";
+import { readCheckpoint } from "./checkpoints.ts";
 import { ClassConnection } from "./connection.ts";
 import { compareWork, type Delivery, type LocalWork, listChanged, readLocalWork } from "./delivery.ts";
 import { refusedError, toFailure } from "./errors.ts";
-import { parseJson, type Receipt } from "./fields.ts";
+import { parseJson, type Receipt, type Version } from "./fields.ts";
 import { type LabOffer, pieceBytes, verifyOffer } from "./handout.ts";
 import { eventsPerRequest, type ReplyTo, type RequestOf } from "./messages.ts";
 import type { SentNote } from "./note.ts";
@@ -26,7 +28,7 @@ import {
 } from "./session.ts";
 import { hideHome, type SharedProblem, sharedEvent, sharedProblem } from "./shared-event.ts";
 import { packSources } from "./source-files.ts";
-import { getLatestReceipts } from "./student.ts";
+import { getLatestReceipts, studentLine } from "./student.ts";
 
 export class ClassMember implements AsyncDisposable {
   readonly computer: Computer;
@@ -81,6 +83,7 @@ export class ClassMember implements AsyncDisposable {
         problem,
       });
       this.#inbox = reply;
+      if (reply.isFull) return reply;
       sent += lineCount;
       await updateSyncState(runtime, this.profile, { sent });
       if (sent === lines.length) return reply;
@@ -113,6 +116,12 @@ export class ClassMember implements AsyncDisposable {
     return lines;
   }
 
+  /** Returns all versions that the class has of this student's files, oldest first. Throws like `fetchData`. */
+  async fetchVersions(): Promise<Version[]> {
+    const lines = (await this.fetchData()).map((text) => parseJson(studentLine, text));
+    return lines.flatMap((line) => (line?.line === "receipt" ? line.receipt : []));
+  }
+
   /** Returns the labs that the class hands out. Throws SL-CLASS-UNREACHABLE and SL-CLASS-REFUSED. */
   async fetchOffers(): Promise<LabOffer[]> {
     return (await this.connection.call("offers", {})).offers;
@@ -131,7 +140,7 @@ export class ClassMember implements AsyncDisposable {
     return delivery;
   }
 
-  /** Asks the class to delete the student's records and files. Throws SL-CLASS-UNREACHABLE and SL-CLASS-REFUSED. */
+  /** Asks the class to remove the student. Throws SL-CLASS-UNREACHABLE and SL-CLASS-REFUSED. */
   async forget(pinProof: string): Promise<void> {
     await this.connection.call("forget", { pinProof });
     await updateSyncState(this.computer.runtime, this.profile, { sent: 0, receipts: [] });
@@ -153,19 +162,34 @@ export class ClassMember implements AsyncDisposable {
     return this.connection[Symbol.asyncDispose]();
   }
 
-  /** Sends new events and changed files. Throws SL-CLASS-UNREACHABLE and SL-CLASS-REFUSED. */
-  async send({ file, labs }: LocalWork, problem?: SharedProblem | null): Promise<void> {
-    const { receipts } = await this.sendEvents(file, problem);
-    await updateSyncState(this.computer.runtime, this.profile, { receipts });
+  /** Sends new events, checkpoints and changed files. Throws SL-CLASS-UNREACHABLE and SL-CLASS-REFUSED. */
+  async send({ file, labs, checkpoints }: LocalWork, problem?: SharedProblem | null): Promise<void> {
+    const { runtime } = this.computer;
+    const { receipts, isFull } = await this.sendEvents(file, problem);
+    const { sentCheckpoints } = await updateSyncState(runtime, this.profile, { receipts });
+    for (const { lab, name } of checkpoints.filter((each) => !sentCheckpoints.includes(each.name))) {
+      const saved = await readCheckpoint(runtime, this.profile, name);
+      if (saved !== null) await this.#upload(lab, saved.files, saved.checkpoint);
+      sentCheckpoints.push(name);
+      await updateSyncState(runtime, this.profile, { sentCheckpoints });
+    }
     for (const [lab, { files }] of listChanged(labs, receipts)) await this.saveReceipt(await this.#upload(lab, files));
+    if (isFull) throw refusedError("quota");
   }
 
-  async #upload(lab: string, files: FileTree): Promise<Receipt> {
+  async #upload(lab: string, files: FileTree, checkpoint?: Checkpoint): Promise<Receipt> {
     const zip = Buffer.from(await packSources(files));
     const digest = hashFiles(files);
     for (let from = 0; from < zip.length; from += pieceBytes) {
       const piece = zip.toString("base64", from, from + pieceBytes);
-      const { receipt } = await this.connection.call("upload", { lab, digest, size: zip.length, from, piece });
+      const { receipt } = await this.connection.call("upload", {
+        lab,
+        digest,
+        size: zip.length,
+        from,
+        piece,
+        checkpoint,
+      });
       if (receipt !== null) return receipt;
     }
     throw refusedError("files");

@@ -3,7 +3,7 @@
  * Both sides validate what they receive, since anybody on the network can send. This code is pure.
  */
 import * as z from "zod";
-import { count, digest, id, labId, labsMax, name, receipt, studentNumber, time, token } from "./fields.ts";
+import { checkpoint, count, digest, id, labId, labsMax, name, receipt, studentNumber, time, token } from "./fields.ts";
 import { labOffer } from "./handout.ts";
 import { sentNote } from "./note.ts";
 import { restoredEvent, sharedEvent, sharedProblem } from "./shared-event.ts";
@@ -26,6 +26,8 @@ export const classRequest = z.discriminatedUnion("method", [
     number: studentNumber,
     name,
     pinProof: digest,
+    /** The one-time code from the teacher, after a reset of the PIN. */
+    resetCode: token.optional(),
     isShared: z.boolean(),
     /** Null keeps the student's earlier answer. */
     allowsFaults: z.boolean().nullable(),
@@ -41,7 +43,16 @@ export const classRequest = z.discriminatedUnion("method", [
     problem: sharedProblem.nullish(),
   }),
   // One piece of a zip of `size` bytes. `digest` identifies the files in the zip.
-  z.object({ ...signed, method: z.literal("upload"), lab: labId, digest, size: count, from: count, piece: z.string() }),
+  z.object({
+    ...signed,
+    method: z.literal("upload"),
+    lab: labId,
+    digest,
+    size: count,
+    from: count,
+    piece: z.string(),
+    checkpoint: checkpoint.optional(),
+  }),
   // One piece of a lab that the teacher hands out, or of a version of the student's own files.
   z.object({ ...signed, method: z.literal("download"), digest, from: count }),
   z.object({ ...signed, method: z.literal("progress"), lab: labId }),
@@ -59,12 +70,15 @@ export const replies = {
     number: studentNumber,
     /** The student's name. Empty if the student has to type it. */
     name,
-    /** `new`: nobody has claimed the number. `reset`: the student chooses a new PIN. */
+    /** `new`: nobody has claimed the number. `reset`: the student needs the teacher's code. */
     state: z.enum(["new", "claimed", "reset"]),
     knowsPrevious: z.boolean(),
   }),
-  join: z.object({ id, key: token, name, allowsFaults: z.boolean(), note: count, nowMs: time }),
+  /** `serverProof` is the same at each join of this student, and nobody else gets it. */
+  join: z.object({ id, key: token, name, allowsFaults: z.boolean(), note: count, nowMs: time, serverProof: digest }),
   events: z.object({
+    /** True means that the events were not stored. The student can still hand in files. */
+    isFull: z.boolean(),
     note: count,
     notes: z.array(sentNote),
     /** The labs that the student has started, the current one last. */
@@ -88,7 +102,7 @@ export const refusal = z.object({
   status: z.literal("refused"),
   reason: z.enum([
     ...(["unreadable", "other-class", "signed-out", "not-listed", "name", "pin", "locked", "reset-expired"] as const),
-    ...(["full", "address", "quota", "disk", "files", "missing"] as const),
+    ...(["reset-code", "full", "address", "quota", "disk", "files", "missing"] as const),
   ]),
 });
 

@@ -1,6 +1,6 @@
 /** The teacher's notes: broadcasts to all students, and instructions for the server. This code is pure. */
 import * as z from "zod";
-import { count, id, text, time, token } from "./fields.ts";
+import { count, digest, id, text, time, token } from "./fields.ts";
 
 /**
  * The faults that a teacher can inject, with the command that each student's computer then runs.
@@ -26,12 +26,15 @@ export const broadcast = z.discriminatedUnion("kind", [
 ]);
 
 /**
- * `remove` deletes a student's records and frees the number. `reset-pin` lets the student choose a new PIN.
- * `dismiss` ends all sessions on shared computers.
+ * `remove` hides a student's record and frees the number; it has the address `from` if the student asked for it.
+ * `reinstate` undoes that. `reset-pin` lets whoever has the code choose a new PIN. `dismiss` ends all sessions on
+ * shared computers.
  */
 export const storedNote = z.union([
   broadcast,
-  z.object({ ...head, kind: z.enum(["remove", "reset-pin"]), student: id }),
+  z.object({ ...head, kind: z.literal("remove"), student: id, from: token.optional() }),
+  z.object({ ...head, kind: z.literal("reinstate"), student: id }),
+  z.object({ ...head, kind: z.literal("reset-pin"), student: id, codeHash: digest }),
   z.object({ ...head, kind: z.literal("dismiss") }),
 ]);
 export type Note = z.infer<typeof storedNote>;

@@ -1,7 +1,13 @@
 /** Opens the class that this machine serves or has joined, and reads the labs for its board. */
-import { defineError, exitCodes, suggestCommand } from "../../platform/base/index.ts";
+import {
+  defineError,
+  exitCodes,
+  isStormLabError,
+  type StormLabError,
+  suggestCommand,
+} from "../../platform/base/index.ts";
 import type { Language, Text } from "../../platform/i18n/index.ts";
-import { listFolderIfExists, type Runtime } from "../../runtime/index.ts";
+import { FsError, listFolderIfExists, type Runtime } from "../../runtime/index.ts";
 import { type Lab, readLabTexts } from "../lab-engine/index.ts";
 import type { BoardLab } from "./board.ts";
 import { type ClassInfo, ClassStore, readClassInfo } from "./class-store.ts";
@@ -11,7 +17,9 @@ import type { Computer } from "./session.ts";
 export interface ListedClass {
   readonly name: string;
   readonly folder: string;
-  readonly info: ClassInfo;
+  /** Null means that the settings cannot be read. Opening the class then throws the reason. */
+  readonly info: ClassInfo | null;
+  readonly startedMs: number;
 }
 
 /** Returns the classes in `home`, the most recently opened first. */
@@ -19,10 +27,21 @@ export async function listClasses(runtime: Runtime, home: string): Promise<Liste
   const classes: ListedClass[] = [];
   for (const name of await listFolderIfExists(runtime.fs, home)) {
     const folder = `${home}/${name}`;
-    const info = await readClassInfo(runtime, folder);
-    if (info !== null) classes.push({ name, folder, info });
+    try {
+      const info = await readClassInfo(runtime, folder);
+      if (info !== null) classes.push({ name, folder, info, startedMs: info.startedMs });
+    } catch (error) {
+      if (!isStormLabError(error) && !(error instanceof FsError)) throw error;
+      // A damaged class keeps its place, so that a command without a name does not silently use another class.
+      classes.push({
+        name,
+        folder,
+        info: null,
+        startedMs: (await runtime.fs.stat(`${folder}/class.json`))?.modifiedMs ?? 0,
+      });
+    }
   }
-  return classes.sort((a, b) => b.info.startedMs - a.info.startedMs);
+  return classes.sort((a, b) => b.startedMs - a.startedMs);
 }
 
 /** Finds a class by name, ignoring case as Windows folders do. Without a name, returns the first class. */
@@ -36,13 +55,17 @@ export async function openServedClass(runtime: Runtime, home: string, name?: str
   const found = findClass(classes, name);
   const store = found === undefined ? null : await ClassStore.open(runtime, found.folder);
   if (store !== null) return store;
+  throw unknownClassError(classes, name);
+}
+
+export function unknownClassError(classes: readonly ListedClass[], name: string | undefined): StormLabError {
   if (classes.length === 0)
-    throw noClassError(
+    return noClassError(
       { en: "no class has been served on this computer", zh: "本机没有开放过课堂" },
       suggestCommand("storm-lab class serve"),
     );
   const names = classes.map((each) => each.name).join(", ");
-  throw noClassError(
+  return noClassError(
     { en: `this computer has no class named "${name}"`, zh: `本机没有名叫“${name}”的课堂` },
     { en: `use one of these names: ${names}`, zh: `请使用这些名字之一：${names}` },
   );

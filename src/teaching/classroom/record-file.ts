@@ -44,15 +44,20 @@ export async function writeDurably(runtime: Runtime, path: string, bytes: Uint8A
   await replaceFile(runtime.fs, path, bytes, `.${generateId(runtime, 4)}.tmp`);
 }
 
-const damagedError = defineError({
+export const damagedError = defineError({
   code: "SL-CLASS-DAMAGED",
-  meaning: { en: "A file with a class's settings or marks is damaged.", zh: "保存课堂设置或成绩的文件已损坏。" },
+  meaning: {
+    en: "A file with a class's settings, marks or a student's record is damaged.",
+    zh: "保存课堂设置、成绩或学生记录的文件已损坏。",
+  },
   hint: {
     en:
-      "Restore the file from a backup, or delete it; the students' work stays. After deleting marks, run grade again. " +
+      "Restore the file from a backup, or delete it; the students' files stay. After deleting marks, run grade again. " +
+      "After deleting a student's record, let the student join again on their last computer. " +
       "After deleting class.json, serve the class with its name, roster and labs, and reset each PIN.",
     zh:
-      "从备份恢复这个文件，或者删除它；学生的实验不受影响。删除成绩文件后，请重新运行 grade。" +
+      "从备份恢复这个文件，或者删除它；学生的文件不受影响。删除成绩文件后，请重新运行 grade。" +
+      "删除学生记录后，请让这名学生在上次用的电脑上重新加入。" +
       "删除 class.json 后，请用原来的名字、名单和实验重新开放课堂，并重置每个人的 PIN。",
   },
   exitCode: exitCodes.conflict,

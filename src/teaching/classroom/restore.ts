@@ -5,13 +5,14 @@ import { backupFolders } from "../../platform/base/index.ts";
 import { dirname } from "../../platform/base/paths.ts";
 import { type FileSystem, makeDurableDirectory, type Runtime } from "../../runtime/index.ts";
 import { type FileTree, hashFiles, writeFolder } from "../homework/index.ts";
-import { applyEvent, type LabProgress, ProgressFile } from "../lab-engine/index.ts";
+import { applyEvent, isReportPath, type LabProgress, ProgressFile } from "../lab-engine/index.ts";
+import { readLocalWork } from "./delivery.ts";
 import { refusedError, toFailure } from "./errors.ts";
 import type { Receipt } from "./fields.ts";
 import type { ClassMember } from "./member.ts";
 import { type MergePlan, planMerge } from "./merge.ts";
 import { writeDurably } from "./record-file.ts";
-import { dropReceipts, readSyncState } from "./session.ts";
+import { dropReceipts, readSyncState, updateSyncState } from "./session.ts";
 import { isSourcePath, readSources, unpackSources, zipBytesMax } from "./source-files.ts";
 
 export interface Starter {
@@ -24,6 +25,8 @@ export interface Starter {
 export interface RestoreOptions {
   /** Returns null if this computer does not have the lab. */
   readonly findStarter: (lab: string, form: Pick<LabProgress, "isJava" | "portOffset">) => Promise<Starter | null>;
+  /** Called before the first download from a server that this computer does not know. Rejects to refuse its files. */
+  readonly confirmServer: () => Promise<void>;
   /** The teacher's clock minus this computer's. */
   readonly skewMs: number;
 }
@@ -53,10 +56,10 @@ export async function restoreLabs(member: ClassMember, options: RestoreOptions):
     if (folder !== undefined && (await readSources(runtime.fs, folder)).files.size === 0)
       await dropReceipts(runtime, member.profile, [lab]);
     if (folder === undefined || (await runtime.fs.stat(folder)) === null) {
-      folder = await createFolder(member, starter, receipt);
+      folder = await createFolder(member, starter, receipt && (await downloadVersion(member, receipt, options)));
       restored.push({ lab, folder, conflicts: [], backup: null });
     } else if (receipt !== undefined) {
-      const plan = await compareFolder(member, folder, starter, receipt, options.skewMs);
+      const plan = await compareFolder(member, folder, starter, receipt, options);
       if (plan !== null) restored.push({ lab, folder, ...(await applyMerge(runtime, folder, plan)) });
     }
     const local = { ...event, lab, folder };
@@ -68,6 +71,28 @@ export async function restoreLabs(member: ClassMember, options: RestoreOptions):
   return restored;
 }
 
+/**
+ * Replaces a lab's files with an earlier version, after handing in the current ones. Files of the report that the
+ * version lacks stay. Throws SL-CLASS-UNREACHABLE and SL-CLASS-REFUSED.
+ */
+export async function restoreVersion(
+  member: ClassMember,
+  version: Receipt,
+  options: Pick<RestoreOptions, "confirmServer">,
+): Promise<RestoredLab> {
+  const { runtime } = member.computer;
+  const { lab } = version;
+  const files = await downloadVersion(member, version, options);
+  const work = await readLocalWork(runtime, member.profile);
+  const folder = work.file.progress.labs.get(lab)?.folder;
+  if (folder === undefined) throw refusedError("missing");
+  await member.send(work);
+  const { files: local } = await readSources(runtime.fs, folder);
+  const remote = new Map([...[...local].filter(([path]) => isReportPath(path)), ...files]);
+  const plan = planMerge({ local, remote, base: local, newer: new Set() });
+  return { lab, folder, ...(await applyMerge(runtime, folder, plan)) };
+}
+
 /** Returns `path`, or the first of `path-2`, `path-3`, … that does not exist. */
 export async function findFreePath(fs: FileSystem, path: string): Promise<string> {
   for (let number = 1; ; number++) {
@@ -76,10 +101,9 @@ export async function findFreePath(fs: FileSystem, path: string): Promise<string
   }
 }
 
-/** Creates a lab's folder. The data files come from the starter, because the class stores only source files. */
-async function createFolder(member: ClassMember, starter: Starter, receipt: Receipt | undefined): Promise<string> {
+/** Creates a lab's folder. The starter provides what the class does not store, such as jars and large data. */
+async function createFolder(member: ClassMember, starter: Starter, sources = starter.files): Promise<string> {
   const { runtime } = member.computer;
-  const sources = receipt === undefined ? starter.files : await downloadVersion(member, receipt);
   const folder = await findFreePath(runtime.fs, `${member.session.workFolder}/${starter.folderName}`);
   await writeFolder(runtime.fs, new Map([...starter.files].filter(([path]) => !isSourcePath(path))), folder);
   for (const [path, bytes] of sources) await writeDurably(runtime, `${folder}/${path}`, bytes);
@@ -93,24 +117,24 @@ async function compareFolder(
   folder: string,
   starter: Starter,
   latest: Receipt,
-  skewMs: number,
+  options: RestoreOptions,
 ): Promise<MergePlan | null> {
   const { runtime } = member.computer;
   const { files: local } = await readSources(runtime.fs, folder);
   const { receipts } = await readSyncState(runtime, member.profile);
   const common = receipts.find(({ lab }) => lab === latest.lab);
   if (latest.digest === common?.digest || latest.digest === hashFiles(local)) return null;
-  const remote = await downloadVersion(member, latest);
+  const remote = await downloadVersion(member, latest, options);
   // Without a common version, use the starter as the merge base, so that an edited file wins over an untouched one.
   let base: FileTree = new Map([...starter.files].filter(([path]) => local.has(path) && remote.has(path)));
   try {
-    if (common !== undefined) base = await downloadVersion(member, common);
+    if (common !== undefined) base = await downloadVersion(member, common, options);
   } catch (error) {
     if (toFailure(error) !== "missing") throw error;
   }
   const newer = new Set<string>();
   for (const path of local.keys())
-    if (((await runtime.fs.stat(`${folder}/${path}`))?.modifiedMs ?? 0) + skewMs > latest.atMs) newer.add(path);
+    if (((await runtime.fs.stat(`${folder}/${path}`))?.modifiedMs ?? 0) + options.skewMs > latest.atMs) newer.add(path);
   const plan = planMerge({ local, remote, base, newer });
   return plan.conflicts.size + plan.outdated.length + plan.incoming.size === 0 ? null : plan;
 }
@@ -132,6 +156,8 @@ async function applyMerge(
   };
   const write = async (files: FileTree) => {
     for (const [path, bytes] of files) {
+      const isThere = (await fs.stat(`${folder}/${path}`))?.size === bytes.length;
+      if (isThere && Buffer.compare(await fs.readFile(`${folder}/${path}`), bytes) === 0) continue;
       // A file that the scan has skipped, such as a very large one, may be in the way.
       await moveAside(path);
       await writeDurably(runtime, `${folder}/${path}`, bytes);
@@ -143,7 +169,15 @@ async function applyMerge(
   return { conflicts: [...plan.conflicts.keys()], backup: (await fs.stat(backup)) === null ? null : backup };
 }
 
-async function downloadVersion({ connection }: ClassMember, { digest, bytes }: Receipt): Promise<FileTree> {
+async function downloadVersion(
+  { computer: { runtime }, connection, profile, session }: ClassMember,
+  { digest, bytes }: Receipt,
+  { confirmServer }: Pick<RestoreOptions, "confirmServer">,
+): Promise<FileTree> {
+  if ((await readSyncState(runtime, profile)).trustedServer !== session.server) {
+    await confirmServer();
+    await updateSyncState(runtime, profile, { trustedServer: session.server });
+  }
   const files = unpackSources(await connection.download(digest, Math.min(bytes, zipBytesMax)), digest);
   if (files === null) throw refusedError("files");
   return files;

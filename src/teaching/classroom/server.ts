@@ -4,12 +4,12 @@ import { defineError, exitCodes, type StormLabError, suggest, suggestCommand } f
 import { isLoopback, NetError, pause, type ReplyLink, type Runtime } from "../../runtime/index.ts";
 import { listReachableAddresses } from "./addresses.ts";
 import { ClassHandler } from "./class-handler.ts";
-import { type ClassInfo, ClassStore, getHandoutPath, isClassServed } from "./class-store.ts";
+import { appendNote, type ClassInfo, ClassStore, getHandoutPath, isClassServed } from "./class-store.ts";
 import { createOffer, type LabOffer, type ServedLab } from "./handout.ts";
 import type { StudentName } from "./identity.ts";
 import { toJoinCode, usualPort } from "./join-code.ts";
 import { messageBytes } from "./messages.ts";
-import { findClass, type ListedClass, listClasses, openServedClass } from "./open-class.ts";
+import { findClass, type ListedClass, listClasses, unknownClassError } from "./open-class.ts";
 import { writeDurably } from "./record-file.ts";
 
 /** How often the machine's addresses are read again, because the teacher may switch networks during the class. */
@@ -109,7 +109,9 @@ export async function forgetClasses(
   name: string | undefined,
   confirm: (folders: readonly string[]) => Promise<void>,
 ): Promise<string[]> {
-  const classes = name === undefined ? await listClasses(runtime, home) : [await openServedClass(runtime, home, name)];
+  const all = await listClasses(runtime, home);
+  const classes = name === undefined ? all : all.filter((each) => each === findClass(all, name));
+  if (name !== undefined && classes.length === 0) throw unknownClassError(all, name);
   requireClosed(runtime, classes);
   const folders = classes.map(({ folder }) => folder);
   if (folders.length > 0) await confirm(folders);
@@ -118,8 +120,7 @@ export async function forgetClasses(
 }
 
 function requireClosed(runtime: Runtime, classes: readonly ListedClass[]): void {
-  const served = classes.find(({ info }) => isClassServed(runtime, info));
-  if (served !== undefined) throw alreadyServedError(served.info);
+  for (const { info } of classes) if (info !== null && isClassServed(runtime, info)) throw alreadyServedError(info);
 }
 
 async function prepareClass(
@@ -130,8 +131,7 @@ async function prepareClass(
   const folder = findClass(classes, options.name)?.folder ?? `${options.home}/${options.name ?? "class"}`;
   const [last] = classes;
   // When the teacher switches classes, sign the previous class's students out of the shared computers.
-  if (last !== undefined && last.folder !== folder)
-    await (await ClassStore.open(runtime, last.folder))?.postNote({ kind: "dismiss" });
+  if (last !== undefined && last.folder !== folder) await appendNote(runtime, last.folder, { kind: "dismiss" });
   const store =
     (await ClassStore.open(runtime, folder)) ?? (await ClassStore.create(runtime, folder, options.port ?? usualPort));
   await store.sync();

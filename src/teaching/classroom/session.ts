@@ -25,6 +25,8 @@ const sessionRecord = z.object({
   name,
   /** The secret that authenticates requests. Null means that the session has ended. */
   key: token.nullable(),
+  /** The hash of the proof that the server gave at this join. */
+  server: token,
   /** True means that other people use this computer too. */
   isShared: z.boolean(),
   allowsFaults: z.boolean(),
@@ -42,6 +44,10 @@ const syncRecord = z.object({
   note: count,
   /** For each lab, the last version that both this computer and the class had. */
   receipts: z.array(receipt),
+  /** The names of the checkpoints that the class has confirmed. */
+  sentCheckpoints: z.array(z.string()),
+  /** The server whose files the student has agreed to, as in the session. Null means that there is none. */
+  trustedServer: token.nullable(),
   workFolder: z.string().nullable(),
 });
 export type SyncState = z.infer<typeof syncRecord>;
@@ -79,15 +85,23 @@ export async function readSyncState(runtime: Runtime, profile: string): Promise<
       sent: 0,
       note: 0,
       receipts: [],
+      sentCheckpoints: [],
+      trustedServer: null,
       workFolder: null,
     }
   );
 }
 
-export async function updateSyncState(runtime: Runtime, profile: string, change: Partial<SyncState>): Promise<void> {
+/** Returns the new state. */
+export async function updateSyncState(
+  runtime: Runtime,
+  profile: string,
+  change: Partial<SyncState>,
+): Promise<SyncState> {
   const before = await readSyncState(runtime, profile);
   const after = { ...before, ...change };
   if (JSON.stringify(after) !== JSON.stringify(before)) await writeRecord(runtime, `${profile}/sync.json`, after);
+  return after;
 }
 
 /** Forgets the last synced version of these labs, so that it is no longer used as the base of a merge. */

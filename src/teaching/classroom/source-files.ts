@@ -12,10 +12,14 @@ export interface Sources {
   readonly files: FileTree;
   /** Source files that cannot be sent: links, files beyond the limits, and names that Windows does not allow. */
   readonly skipped: readonly string[];
+  /** The other files that are not sent, such as documents, jars and large data. Generated files are not listed. */
+  readonly omitted: readonly string[];
 }
 
 const filesMax = 200;
 const fileBytesMax = 256 * 1024;
+/** Data files have a lower limit, because they may be a topology's output. */
+const dataBytesMax = 64 * 1024;
 const labBytesMax = 2 * 2 ** 20;
 /** The maximum size of a zip: the limit for a lab's files, plus room for the headers. */
 export const zipBytesMax = labBytesMax + 512 * 1024;
@@ -23,13 +27,13 @@ const pathLengthMax = 180;
 /** Maximum folders that one scan visits. A student may unpack a whole program into the lab's folder. */
 const foldersMax = 300;
 
-/**
- * Matches the files that the class keeps. Data files match only in `src` and `resources`, because elsewhere they may be
- * a topology's output.
- */
 const sourcePath =
   /^(src|resources)\/|\.(java|[cm]?[jt]s|py|sh|sql|xml|ya?ml|properties|cfg|steps|md)(\.conflict-\w+)*$/i;
-const generatedFile = /\.(class|jar|pyc|log|tmp|swp)$|~$|(^|\/)(Thumbs\.db|desktop\.ini)$/i;
+const dataPath = /\.(json|jsonl|ndjson|txt|csv|tsv|dat|conf|ini|toml)(\.conflict-\w+)*$/i;
+/** What storm-lab, ZooKeeper and editors write into a lab's folder. */
+const toolPath =
+  /^(expected\/|(package|tsconfig)\.json$|report\/report\.html$|failing-run\.)|(^|\/)zk-data[^/]*\/|\.iml$/;
+const generatedFile = /\.(class|pyc|log|tmp|swp)$|~$|(^|\/)(Thumbs\.db|desktop\.ini)$/i;
 /** Build output, copies, hidden files, and other labs that were started inside this one. */
 const excludedPath =
   /^(target|out|build|dist|solution|before-(reset|restore)[^/]*|lab-[^/]*|student-[^/]*)\/|(^|\/)(\.|(node_modules|__MACOSX)(\/|$))/i;
@@ -42,7 +46,14 @@ const unportableName = /^$|[<>:"\\|?*\p{Cc}]|[. ]$|~\d|^(con|prn|aux|nul|com\d|l
 export function isSourcePath(path: string): boolean {
   // Include the recorded results, so that the student can generate the lab report on any computer.
   const isRecord = path.startsWith(`${reportPaths.steps}/`);
-  return (isRecord || sourcePath.test(path)) && !generatedFile.test(path) && !excludedPath.test(path);
+  return (isRecord || sourcePath.test(path)) && !/\.jar$/i.test(path) && !isIgnored(path);
+}
+
+/** Returns the files that the class accepts. Source files get the available space first. */
+export function selectSendable(files: FileTree): FileTree {
+  const admit = createAdmission();
+  const sorted = [...files].sort(([a], [b]) => Number(isSourcePath(b)) - Number(isSourcePath(a)));
+  return new Map(sorted.filter(([path, { length }]) => admit(path, length)));
 }
 
 /** Paths with the same key are the same file on Windows and macOS. */
@@ -50,12 +61,18 @@ export function toPathKey(path: string): string {
   return path.normalize("NFC").toLowerCase();
 }
 
-/** Reads the source files of a lab's folder. A missing folder has none. Links are not followed. */
+/** Reads the source files and small data files of a lab's folder. A missing folder has none. Links are not followed. */
 export async function readSources(fs: FileSystem, folder: string): Promise<Sources> {
   const files = new Map<string, Uint8Array>();
   const skipped: string[] = [];
+  const omitted: string[] = [];
+  const others = new Map<string, number>();
   const root = toSlashes((await fs.realPath(folder)) ?? "");
   const admit = createAdmission();
+  const read = async (path: string) => {
+    const bytes = await readBytesIfExists(fs, `${root}/${path}`);
+    if (bytes !== null) files.set(path, bytes);
+  };
   const prefixes = root === "" ? [] : [""];
   for (const prefix of prefixes)
     for (const name of await listFolderIfExists(fs, `${root}/${prefix}`)) {
@@ -63,16 +80,21 @@ export async function readSources(fs: FileSystem, folder: string): Promise<Sourc
       const full = `${root}/${path}`;
       const stat = excludedPath.test(path) ? null : await fs.stat(full);
       const isFolder = stat?.kind === "directory";
-      if (stat === null || (isFolder ? excludedPath.test(`${path}/`) : !isSourcePath(path))) continue;
+      if (stat === null || isIgnored(isFolder ? `${path}/` : path)) continue;
       const isLink = toSlashes((await fs.realPath(full)) ?? full) !== full;
       if (!isLink && isFolder && prefixes.length < foldersMax) prefixes.push(`${path}/`);
-      else if (isLink || stat.kind !== "file" || !admit(path, stat.size)) skipped.push(path);
-      else {
-        const bytes = await readBytesIfExists(fs, full);
-        if (bytes !== null) files.set(path, bytes);
-      }
+      else if (isLink || stat.kind !== "file") (isFolder || isSourcePath(path) ? skipped : omitted).push(path);
+      else if (!isSourcePath(path)) others.set(path, stat.size);
+      else if (admit(path, stat.size)) await read(path);
+      else skipped.push(path);
     }
-  return { files, skipped };
+  for (const [path, size] of others) {
+    // A folder without source files counts as emptied, so that the next join restores it.
+    if (files.size === 0 || !admit(path, size)) omitted.push(path);
+    // Best effort: a table that Excel has locked must not hold back the code.
+    else await read(path).catch(() => omitted.push(path));
+  }
+  return { files, skipped, omitted };
 }
 
 export async function packSources(files: FileTree): Promise<Uint8Array> {
@@ -90,13 +112,16 @@ export function unpackSources(zip: Uint8Array, digest: string): FileTree | null 
       bytes += size;
       if (bytes > zipBytesMax) throw new RangeError("the unpacked files are too large");
     });
-    const admit = createAdmission();
-    const isValid = [...files].every(([path, { length }]) => isSourcePath(path) && admit(path, length));
+    const isValid = selectSendable(files).size === files.size;
     return isValid && files.size > 0 && hashFiles(files) === digest ? files : null;
   } catch (error) {
     if (isStormLabError(error, "SL-LAB-FILES")) return null;
     throw error;
   }
+}
+
+function isIgnored(path: string): boolean {
+  return [generatedFile, excludedPath, toolPath].some((pattern) => pattern.test(path));
 }
 
 /**
@@ -107,6 +132,8 @@ function createAdmission(): (path: string, size: number) => boolean {
   const keys: string[] = [];
   let bytes = 0;
   return (path, size) => {
+    const isSmallData = dataPath.test(path) && !isIgnored(path) && size <= dataBytesMax;
+    if (!isSourcePath(path) && !isSmallData) return false;
     const key = `${toPathKey(path)}/`;
     if (keys.length >= filesMax || size > fileBytesMax || bytes + size > labBytesMax) return false;
     if (path.length > pathLengthMax || path.split("/").some((name) => unportableName.test(name))) return false;

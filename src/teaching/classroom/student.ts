@@ -1,8 +1,10 @@
 /** Computes a student's record from the lines of an append-only file. This code is pure. */
+
 import * as z from "zod";
 import { applyEvent, type LabEvent, noProgress, type Progress, type StepProgress } from "../lab-engine/index.ts";
-import { count, labsMax, name, type Receipt, receipt, stepsMax, time, token } from "./fields.ts";
+import { count, labsMax, name, type Receipt, stepsMax, time, token, type Version, version } from "./fields.ts";
 import type { StudentName } from "./identity.ts";
+import { selectRecent, type WrongPin } from "./locks.ts";
 import { type SharedProblem, sharedEvent, sharedProblem } from "./shared-event.ts";
 
 /** One line of a student's record. */
@@ -21,9 +23,10 @@ export const studentLine = z.discriminatedUnion("line", [
     from: token,
   }),
   z.object({ line: z.literal("event"), id: token, event: sharedEvent }),
-  z.object({ line: z.literal("receipt"), receipt }),
+  z.object({ line: z.literal("receipt"), receipt: version }),
   z.object({ line: z.literal("problem"), problem: sharedProblem.nullable() }),
-  z.object({ line: z.enum(["left", "silent", "reconnected", "wrong-pin"]), atMs: time }),
+  z.object({ line: z.enum(["left", "silent", "reconnected"]), atMs: time }),
+  z.object({ line: z.literal("wrong-pin"), atMs: time, from: token }),
 ]);
 export type StudentLine = z.infer<typeof studentLine>;
 
@@ -33,8 +36,8 @@ export interface Student extends StudentName {
   /** The latest join, which replaces all earlier sessions. Null means that nobody has claimed the number. */
   readonly login: Extract<StudentLine, { readonly line: "joined" }> | null;
   readonly hasLeft: boolean;
-  /** The times of wrong PINs since the latest join. */
-  readonly wrongPinsMs: readonly number[];
+  /** The recent wrong PINs. A join clears those from its own address. */
+  readonly wrongPins: readonly WrongPin[];
   /** The time of the latest join or lab event. */
   readonly lastMs: number;
   /** When contact with the student's computer was lost. Null means that it is in contact. */
@@ -44,8 +47,10 @@ export interface Student extends StudentName {
   readonly mostStepsDone: ReadonlyMap<string, number>;
   /** The most help that was ever used, by `LAB/STEP`, so that a reset does not hide it. */
   readonly help: ReadonlyMap<string, StepHelp>;
-  /** The receipts for the student's uploads, oldest first. */
+  /** The receipts for the student's saves, oldest first. */
   readonly receipts: readonly Receipt[];
+  /** The saves and the checkpoints, in order of arrival. */
+  readonly versions: readonly Version[];
   /** The worst problem of the student's cluster. Null means that none is known. */
   readonly problem: SharedProblem | null;
 }
@@ -56,8 +61,8 @@ export type StepHelp = Pick<StepProgress, "hints" | "solutionShown">;
 const lateMs = 60_000;
 
 export function createEmptyStudent(id: string, { number, name }: StudentName): Student {
-  const contact = { login: null, hasLeft: false, wrongPinsMs: [], lastMs: 0, silentSinceMs: null };
-  const work = { progress: noProgress, mostStepsDone: new Map(), help: new Map(), receipts: [] };
+  const contact = { login: null, hasLeft: false, wrongPins: [], lastMs: 0, silentSinceMs: null };
+  const work = { progress: noProgress, mostStepsDone: new Map(), help: new Map(), receipts: [], versions: [] };
   return { id, number, name, ...contact, ...work, problem: null };
 }
 
@@ -65,17 +70,21 @@ export function createEmptyStudent(id: string, { number, name }: StudentName): S
 export function applyStudentLine(id: string, student: Student | null, line: StudentLine): Student | null {
   if (line.line === "joined") {
     const empty = createEmptyStudent(id, line);
-    const { progress, mostStepsDone, help, receipts } = student ?? empty;
-    return { ...empty, login: line, lastMs: line.atMs, progress, mostStepsDone, help, receipts };
+    const { progress, mostStepsDone, help, receipts, versions } = student ?? empty;
+    const wrongPins = student?.wrongPins.filter(({ from }) => from !== line.from) ?? [];
+    return { ...empty, login: line, lastMs: line.atMs, progress, mostStepsDone, help, receipts, versions, wrongPins };
   }
   if (student === null) return null;
   switch (line.line) {
     case "problem":
       return { ...student, problem: line.problem };
-    case "receipt":
-      return { ...student, receipts: [...student.receipts, line.receipt] };
+    case "receipt": {
+      const { checkpoint, program: _program, ...receipt } = line.receipt;
+      const receipts = checkpoint === undefined ? [...student.receipts, receipt] : student.receipts;
+      return { ...student, receipts, versions: [...student.versions, line.receipt] };
+    }
     case "wrong-pin":
-      return { ...student, wrongPinsMs: [...student.wrongPinsMs, line.atMs] };
+      return { ...student, wrongPins: [...selectRecent(student.wrongPins, line.atMs), line] };
     case "left":
       return { ...student, hasLeft: true };
     case "silent":
@@ -122,10 +131,15 @@ function addHelp(before: Student["help"], progress: Progress, lab: string): Stud
  * cannot undo newer work.
  */
 function mergeEvent(progress: Progress, event: LabEvent): Progress {
+  // Skip what cannot apply before copying the unlocked steps, so that a flood of events cannot slow the class down.
+  const room = labsMax * stepsMax - progress.unlocked.size;
+  if (event.event === "unlocked" && (room === 0 || progress.unlocked.has(`${event.lab}/${event.step}`)))
+    return progress;
+  if (event.event === "restored" && event.unlocked.length > room) return progress;
   const next = applyEvent(progress, event);
   const before = progress.labs.get(event.lab);
   const after = next.labs.get(event.lab);
-  if (next.labs.size > labsMax || next.unlocked.size > labsMax * stepsMax) return progress;
+  if (next.labs.size > labsMax) return progress;
   if (before === undefined || after === undefined) return next;
   if (after.steps.size > stepsMax) return progress;
   const isLate = [...before.steps.values()].some(

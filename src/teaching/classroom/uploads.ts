@@ -1,14 +1,14 @@
 /** Receives students' files on the server. A receipt is issued only after the files and the receipt are on disk. */
+
+import { isDeepStrictEqual } from "node:util";
 import type { Runtime } from "../../runtime/index.ts";
-import { linesMax } from "./accounts.ts";
+import { hashFiles, selectProgram } from "../homework/index.ts";
 import { type ClassStore, getWorkPath } from "./class-store.ts";
 import type { RefusalReason, ReplyTo, RequestOf } from "./messages.ts";
+import { versionQuotas } from "./quotas.ts";
 import { writeDurably } from "./record-file.ts";
 import { packSources, unpackSources, zipBytesMax } from "./source-files.ts";
 import type { Student } from "./student.ts";
-
-/** Maximum size of all versions of one student's files. A version of a typical lab has a few kilobytes. */
-const studentBytesMax = 128 * 2 ** 20;
 
 export class Uploads {
   readonly #runtime: Runtime;
@@ -22,16 +22,19 @@ export class Uploads {
   }
 
   async receive(
-    { id, receipts, progress }: Student,
+    { id, versions, progress }: Student,
     request: RequestOf<"upload">,
   ): Promise<ReplyTo<"upload"> | RefusalReason> {
-    const { lab, digest, size } = request;
+    const { lab, digest, size, checkpoint } = request;
     const store = this.#store;
-    const latest = receipts.findLast((each) => each.lab === lab);
-    if (latest?.digest === digest) return { receipt: latest };
+    const similar = versions.filter((each) => each.lab === lab && isDeepStrictEqual(each.checkpoint, checkpoint));
+    // A save that returns to an earlier version needs a new receipt, which makes it the latest.
+    const known = (checkpoint === undefined ? similar.slice(-1) : similar).find((each) => each.digest === digest);
+    if (known !== undefined) return { receipt: known };
     if (size > zipBytesMax || !progress.labs.has(lab)) return "files";
-    const used = receipts.reduce((sum, { bytes }) => sum + bytes, 0);
-    if (used + size > studentBytesMax || store.countLines(id) >= 2 * linesMax) return "quota";
+    const used = versions.reduce((sum, { bytes }) => sum + bytes, 0);
+    const quota = versionQuotas[checkpoint === undefined ? "saves" : "checkpoints"];
+    if (used + size > quota.bytes || versions.length >= quota.count) return "quota";
     const received = this.#append(request);
     if (received === null) return "files";
     if (received.length < size) return { receipt: null };
@@ -41,7 +44,8 @@ export class Uploads {
     const zip = await packSources(files);
     await writeDurably(this.#runtime, `${store.folder}/${getWorkPath(id, digest)}`, zip);
     const receipt = { lab, digest, atMs: this.#runtime.clock.nowMs(), files: files.size, bytes: zip.length };
-    await store.add(id, [{ line: "receipt", receipt }]);
+    const program = hashFiles(selectProgram(files)).slice(0, 16);
+    await store.add(id, [{ line: "receipt", receipt: { ...receipt, program, checkpoint } }]);
     return { receipt };
   }
 

@@ -199,6 +199,7 @@ function createCheck(
       seen: describeCheck(result),
       where,
       runs,
+      program: files,
       ...diagram,
       ...(warning === null ? {} : { warning }),
     };

@@ -5,7 +5,8 @@
 
 export { type FileTree, hashFiles, readLimitedFile, readZip, writeFolder } from "./file-tree.ts";
 export { getHandoutFolder, packHandout, unpackHandout } from "./handout.ts";
-export { idPattern } from "./homework-file.ts";
+export { idPattern, readHomework } from "./homework-file.ts";
 export { LabCatalog } from "./lab-catalog.ts";
 export { createLab } from "./new-lab.ts";
+export { isProgramPath, selectProgram } from "./program-files.ts";
 export { readStepRecord } from "./read-step-record.ts";

@@ -5,6 +5,7 @@ export type { Text } from "../../platform/i18n/index.ts";
 export { describeScheduling } from "../../platform/i18n/storm-texts.ts";
 export { pause, type SystemFeatures, systemFeatures } from "../../runtime/index.ts";
 export { findJavaLab, findLab, findLabLanguage, listLabLanguages } from "./catalog.ts";
+export type { Checkpoint, SaveCheckpoint } from "./checkpoint.ts";
 export { describeError } from "./error-text.ts";
 export { labUnfinishedError } from "./errors.ts";
 export { runAndExplain } from "./explain-evidence.ts";

@@ -177,6 +177,8 @@ export interface Evidence {
   readonly where: string;
   /** The runs that the check has made itself, for the lab report. Default: the lab's topologies on the cluster. */
   readonly runs?: readonly RecordedRun[];
+  /** The files that were checked, by path. The student may have saved others while the check ran. */
+  readonly program?: ReadonlyMap<string, Uint8Array>;
   /** True if `met` is false only because the check was inconclusive. */
   readonly isUndecided?: boolean;
   /** True if the check timed out or got no response, which is no verdict. `met` is false, and the check is retried. */

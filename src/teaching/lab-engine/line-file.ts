@@ -14,6 +14,11 @@ export class LineFile {
     this.path = path;
   }
 
+  /** The size of the lines that were read so far. */
+  get readBytes(): number {
+    return this.#readBytes;
+  }
+
   /** Returns the complete lines since the last call. */
   async read(): Promise<string[]> {
     const { fs } = this.#runtime;

@@ -43,6 +43,8 @@ export async function resetLab(runtime: Runtime, session: LabSession, options: R
   const killed = isFullReset ? await killOwn(lab, options.openCluster) : [];
   const schedulerRemoved = isFullReset && (await removeScheduler(runtime, lab, folder, options));
   const files = await readLabFiles(runtime, options.root, lab, "starter", portOffset);
+  await session.saveCheckpoint({ kind: "replaced" });
+  await session.saveCheckpoint({ kind: "starter" }, files);
   const added = isFullReset ? await clearFolder(runtime, files, folder) : [];
   const kept = [...added, ...(await installFiles(runtime, files, folder))];
   await installTypes(runtime, options.root, files, folder);

@@ -6,6 +6,7 @@
 import { getErrorMessage, isStormLabError } from "../../platform/base/index.ts";
 import type { Runtime } from "../../runtime/index.ts";
 import { createCheckContext, type OpenCluster } from "./check-context.ts";
+import type { Checkpoint, SaveCheckpoint } from "./checkpoint.ts";
 import { runAndExplain, toErrorEvidence } from "./explain-evidence.ts";
 import type { CheckContext, Evidence, Lab, LabStep, RecordedRun, Submission } from "./lab.ts";
 import { findLastEditMs } from "./lab-files.ts";
@@ -25,12 +26,14 @@ export class LabSession {
   readonly #runtime: Runtime;
   readonly #file: ProgressFile;
   readonly #open: OpenCluster;
+  readonly #save: SaveCheckpoint | undefined;
 
-  constructor(runtime: Runtime, lab: Lab, file: ProgressFile, open: OpenCluster) {
+  constructor(runtime: Runtime, lab: Lab, file: ProgressFile, open: OpenCluster, save?: SaveCheckpoint) {
     this.lab = lab;
     this.#runtime = runtime;
     this.#file = file;
     this.#open = open;
+    this.#save = save;
   }
 
   get progress(): LabProgress | null {
@@ -99,7 +102,7 @@ export class LabSession {
   async check(onPhase: PhaseListener = () => {}): Promise<Evidence | null> {
     const { step } = this;
     if (step.check === undefined) return null;
-    const evidence = await this.#checkNewestFiles(step, onPhase);
+    const { program, ...evidence } = await this.#checkNewestFiles(step, onPhase);
     const { met, actual, broken } = evidence;
     const { en: seen, zh: seenZh } = evidence.seen;
     const before = this.stepProgress;
@@ -111,8 +114,15 @@ export class LabSession {
     };
     // Save the record first, so that Ctrl-C cannot leave a finished step without one.
     if (before?.doneMs == null && (met || evidence.runs !== undefined)) await this.#saveRecord(step, evidence);
+    if (before?.doneMs == null && met) await this.saveCheckpoint({ kind: "passed", step: this.number }, program);
     await this.#file.add({ lab: this.lab.id, event: "checked", step: step.id, met, seen, seenZh, ...optionalFields });
     return evidence;
+  }
+
+  /** Keeps a copy of `program`, or else of the student's files. Does nothing before the lab has started. */
+  async saveCheckpoint(checkpoint: Checkpoint, program?: Evidence["program"]): Promise<void> {
+    if (this.progress !== null)
+      await this.#save?.({ lab: this.lab.id, folder: this.progress.folder }, checkpoint, program);
   }
 
   /** Starts the next step, finishes the lab, or returns what this step still needs. Runs no check. */

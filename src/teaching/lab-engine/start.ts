@@ -55,6 +55,7 @@ export async function startLab(
   // Keep the offset when resuming, because the lab's own processes may be using the ports.
   const portOffset = resumed ? (session.progress?.portOffset ?? 0) : await findPortOffset(runtime, lab);
   if (!resumed) {
+    await session.saveCheckpoint({ kind: "replaced" });
     const starter = await readLabFiles(runtime, root, lab, "starter", portOffset);
     await installFiles(runtime, starter, folder);
     await installTypes(runtime, root, starter, folder);
@@ -62,6 +63,7 @@ export async function startLab(
   await registerLabFolder(runtime.fs, context.home, folder);
   if (session.isFinished || (!resumed && session.progress !== null)) await session.resetLab();
   await session.start({ folder, cluster, contentHash: await hashLabContent(runtime, root, lab), portOffset, isChosen });
+  if (!resumed) await session.saveCheckpoint({ kind: "starter" });
   return { resumed };
 }
 

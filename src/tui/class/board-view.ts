@@ -104,11 +104,16 @@ export function buildStudentView({ lab }: Board, row: BoardRow, { t, getName, sn
   };
 }
 
-/** Returns how many students there are, how many are stuck, and how many have finished. */
-export function renderCounts({ rows, stuck, finished }: Board, t: BoardTranslator): Line {
+/** Returns how many students there are, and how many are stuck, have finished, or were removed. */
+export function renderCounts(
+  { rows, stuck, finished }: Board,
+  { removals = [] }: ClassSnapshot,
+  t: BoardTranslator,
+): Line {
   const counts: Span[] = [span(t("here", { count: rows.length }))];
   if (stuck > 0) counts.push(span(t("stuck", { count: stuck })));
   if (finished > 0) counts.push(span(t("finished", { count: finished })));
+  if (removals.length > 0) counts.push(span(t("removals", { count: removals.length })));
   return counts;
 }
 
@@ -126,6 +131,7 @@ function buildStudentRow(row: BoardRow, { t, getName, snapshot }: BoardViewConte
   else if (isFinished) state = cell(t("isFinished"), "dim");
   const isUnclaimed = student.login === null && snapshot.isOwnRow !== true;
   if (isUnclaimed) state = cell(t("neverJoined"), "dim");
+  if (row.lockSources.length > 0) state = cell(t("locked", { addresses: row.lockSources.join(", ") }), "bad");
   const presence = student.hasLeft || isUnclaimed ? "dim" : "plain";
   return {
     target: { to: "student", id: student.id },

@@ -2,7 +2,7 @@
  * Shows the board as a whole screen: a header, the rows or one student or a menu, a message, and the keys.
  * This code is pure.
  */
-import { displayWidth } from "../../platform/i18n/index.ts";
+import { displayWidth, wrapText } from "../../platform/i18n/index.ts";
 import { fit, fitLine, type Line, span, toPlainText } from "../cells.ts";
 import { renderView } from "../dashboard/table.ts";
 import { renderKeyHints, renderMenu } from "../keys.ts";
@@ -39,12 +39,12 @@ export function renderBoardFrame(
   const chosen = getSelectedIndex(board, state);
   const row = state.isOpen ? board.rows[chosen] : undefined;
   const view = row === undefined ? buildBoardView(board, names) : buildStudentView(board, row, names);
-  const body =
-    state.menu === null
-      ? renderView(view, { chosen: row === undefined ? chosen : (row.step ?? 0) }, width, height)
-      : renderOpenMenu(state.menu, listMenuItems(state.menu.kind, board, t), snapshot, t);
+  let body: readonly Line[];
+  if (state.menu !== null) body = renderOpenMenu(state.menu, listMenuItems(snapshot, state, t), snapshot, height, t);
+  else if (state.pending?.kind === "remove") body = renderRemoval(snapshot, state, width, t);
+  else body = renderView(view, { chosen: row === undefined ? chosen : (row.step ?? 0) }, width, height);
   const filled = Array.from({ length: height }, (_, index) => body[index] ?? []);
-  const counts = renderCounts(board, t)
+  const counts = renderCounts(board, snapshot, t)
     .map(({ text }) => text)
     .join("  ");
   const right = ` ${snapshot.isServed ? "" : `✗ ${t("notServed")}  `}${counts}  ${snapshot.joinCode} `;
@@ -75,25 +75,41 @@ export function renderBoardLines(
     snapshot,
   });
   const lines = renderView(view, { chosen: 0 }, columns, board.rows.length + reservedRows);
-  const head = `${view.crumbs.join(" › ")} · ${renderCounts(board, t)
+  const head = `${view.crumbs.join(" › ")} · ${renderCounts(board, snapshot, t)
     .map(({ text }) => text)
     .join(" · ")}`;
   return [head, ...lines.map((line) => toPlainText(line).replace(/^▸/, " ").trimEnd())];
+}
+
+/** Names everybody whom the pending removal affects. Those with the most work come first, in case not all fit. */
+function renderRemoval(snapshot: ClassSnapshot, state: BoardState, width: number, t: BoardTranslator): Line[] {
+  const getName = createNameFormatter(snapshot, state, t);
+  const names = snapshot.students
+    .filter(({ id }) => state.pending?.ids.includes(id))
+    .sort((a, b) => b.versions.length - a.versions.length)
+    .map((student) => getName({ student }));
+  return [
+    [span(` ${t("toRemove")}`, "bold")],
+    ...wrapText(names.join(", "), width, { first: " " }).map((line) => [span(line)]),
+  ];
 }
 
 function renderOpenMenu(
   { kind, chosen }: NonNullable<BoardState["menu"]>,
   items: readonly { readonly text: string }[],
   { students }: ClassSnapshot,
+  height: number,
   t: BoardTranslator,
 ): Line[] {
   const count = students.filter(({ login, hasLeft }) => login?.allowsFaults && !hasLeft).length;
-  const title = kind === "fault" ? t("faultFor", { count }) : t("toEveryone");
-  return renderMenu(
+  const title = { fault: t("faultFor", { count }), say: t("toEveryone"), undo: t("undoRemoval") }[kind];
+  const lines = renderMenu(
     title,
     items.map(({ text }) => text),
     chosen,
   );
+  // Scroll a long menu, so that the chosen item stays visible.
+  return lines.slice(Math.max(0, lines.length - items.length + chosen + 1 - height));
 }
 
 function renderStatusLine(snapshot: ClassSnapshot, state: BoardState, width: number, t: BoardTranslator): Line {

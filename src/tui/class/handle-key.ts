@@ -15,6 +15,7 @@ export type BoardEffect =
   | { readonly kind: "quit" }
   | { readonly kind: "redraw" }
   | { readonly kind: "say"; readonly note: NewNote }
+  | { readonly kind: "reset-pin"; readonly student: string; readonly names: string }
   | { readonly kind: "table" };
 
 export interface BoardKeyResult {
@@ -38,7 +39,7 @@ export function handleBoardKey(
   if (key === "C-l") return { state: calm, effects: [{ kind: "redraw" }] };
   if (calm.note !== null) return handleNoteKey(calm, calm.note, key, t);
   if (calm.pending !== null) return handleConfirmKey(calm, calm.pending, key, snapshot, t);
-  if (calm.menu !== null) return handleMenuKey(calm, calm.menu, key, board, t);
+  if (calm.menu !== null) return handleMenuKey(calm, calm.menu, key, snapshot, t);
   return handleTableKey(calm, key, board, snapshot, t);
 }
 
@@ -70,6 +71,9 @@ function handleTableKey(
       return withoutEffects({ ...state, menu: { kind: "say", chosen: 0 } });
     case "f":
       return withoutEffects({ ...state, menu: { kind: "fault", chosen: 0 } });
+    case "u":
+      if (!snapshot.removals?.length) return withoutEffects({ ...state, message: t("noRemovals") });
+      return withoutEffects({ ...state, menu: { kind: "undo", chosen: 0 } });
     case "a":
       return withoutEffects({ ...state, isAnonymous: !state.isAnonymous });
     case "p":
@@ -102,21 +106,20 @@ function handleMenuKey(
   state: BoardState,
   menu: NonNullable<BoardState["menu"]>,
   key: string,
-  board: Board,
+  snapshot: ClassSnapshot,
   t: BoardTranslator,
 ): BoardKeyResult {
-  const items = listMenuItems(menu.kind, board, t);
+  const items = listMenuItems(snapshot, state, t);
   const clicked = parseClickedRow(key);
   if (key === "escape" || key === "q") return withoutEffects({ ...state, menu: null });
   if (key !== "enter" && clicked === null) {
     const chosen = Math.max(0, Math.min(menu.chosen + (getScrollStep(key, pageRows) ?? 0), items.length - 1));
     return withoutEffects({ ...state, menu: { ...menu, chosen } });
   }
-  const note = items[clicked ?? menu.chosen]?.note ?? null;
+  const { note = null, message } = items[clicked ?? menu.chosen] ?? {};
   const closed = { ...state, menu: null };
-  if (note === null) return withoutEffects({ ...closed, note: "" });
-  const message = t(note.kind === "fault" ? "sentFault" : "sent");
-  return { state: { ...closed, message }, effects: [{ kind: "say", note }] };
+  if (message === undefined) return withoutEffects({ ...closed, note: "" });
+  return { state: { ...closed, message }, effects: note === null ? [] : [{ kind: "say", note }] };
 }
 
 function handleNoteKey(state: BoardState, text: string, key: string, t: BoardTranslator): BoardKeyResult {
@@ -139,7 +142,9 @@ function handleConfirmKey(
 ): BoardKeyResult {
   const closed = { ...state, pending: null };
   if (key !== "y") return withoutEffects(closed);
-  const message = t(kind === "remove" ? "removed" : "pinReset", { names: formatPendingNames(snapshot, state, t) });
+  const names = formatPendingNames(snapshot, state, t);
+  if (kind === "reset-pin") return { state: closed, effects: ids.map((student) => ({ kind, student, names })) };
+  const message = t("removed", { names });
   const effects = ids.map((student): BoardEffect => ({ kind: "say", note: { kind, student } }));
   return { state: { ...closed, isOpen: false, message }, effects };
 }

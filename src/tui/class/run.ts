@@ -9,6 +9,7 @@ import {
   encodeTable,
   formatResultsCsv,
   readMarks,
+  resetPin,
 } from "../../teaching/classroom/index.ts";
 import { findKeyAt, paintLine, type Theme } from "../cells.ts";
 import { openScreen, type Screen } from "../screen.ts";
@@ -94,7 +95,13 @@ class ClassBoard implements Disposable {
     if (effect.kind === "quit") this.#left.abort();
     else if (effect.kind === "redraw") this.#screen.forget();
     else if (effect.kind === "say") this.#runTask(() => this.#options.store.postNote(effect.note));
+    else if (effect.kind === "reset-pin") this.#runTask(() => this.#resetPin(effect.student, effect.names));
     else this.#runTask(() => this.#writeTable());
+  }
+
+  async #resetPin(student: string, names: string): Promise<void> {
+    const code = await resetPin(this.#options.runtime, this.#options.store, student);
+    this.#state = { ...this.#state, message: this.#t("pinReset", { names, code }) };
   }
 
   #runTask(work: () => Promise<void>): void {

@@ -3,7 +3,7 @@ import { decodeText } from "../../platform/base/index.ts";
 import type { Language } from "../../platform/i18n/index.ts";
 import { type Runtime, readBytesIfExists } from "../../runtime/index.ts";
 import { isSourcePath, readSources } from "../../teaching/classroom/index.ts";
-import { readStepRecord } from "../../teaching/homework/index.ts";
+import { type FileTree, readStepRecord } from "../../teaching/homework/index.ts";
 import {
   describeChoice,
   hashLabContent,
@@ -24,6 +24,8 @@ export interface ReportOptions {
   readonly lab: Lab;
   readonly text: LabText;
   readonly progress: LabProgress;
+  /** The starter that the student began from. Default: that of the installed lab. */
+  readonly starter?: FileTree | undefined;
   /** The student's details. An empty value leaves a blank to fill in by hand. */
   readonly student: { readonly number: string; readonly name: string; readonly className: string };
   /** The version of storm-lab. */
@@ -84,7 +86,8 @@ export async function collectLabReport(runtime: Runtime, options: ReportOptions)
     finishedMs: progress.finishedMs,
     steps: await Promise.all(lab.steps.map((step) => collectStep(runtime, options, step))),
     changes: await collectChanges(runtime, options),
-    isOtherVersion: progress.contentHash !== (await hashLabContent(runtime, root, lab)),
+    isOtherVersion:
+      options.starter === undefined && progress.contentHash !== (await hashLabContent(runtime, root, lab)),
     summary: summary === null ? "" : decodeText(summary).trim(),
   };
 }
@@ -121,9 +124,10 @@ function describeAnswer(body: string, choice: string | null = null): string | nu
   return choice === null ? null : describeChoice(body, choice);
 }
 
-async function collectChanges(runtime: Runtime, { root, lab, progress }: ReportOptions): Promise<FileChange[] | null> {
+async function collectChanges(runtime: Runtime, options: ReportOptions): Promise<FileChange[] | null> {
+  const { root, lab, progress } = options;
   if ((await runtime.fs.stat(progress.folder)) === null) return null;
-  const starter = await readLabFiles(runtime, root, lab, "starter", progress.portOffset);
+  const starter = options.starter ?? (await readLabFiles(runtime, root, lab, "starter", progress.portOffset));
   const { files, skipped } = await readSources(runtime.fs, progress.folder);
   const select = (all: typeof files) =>
     new Map([...all].filter(([path]) => isSourcePath(path) && !isReportPath(path) && !skipped.includes(path)));

@@ -71,7 +71,7 @@ describe("the class board", () => {
 
   it("resets a PIN only after confirmation", () => {
     assert.deepEqual(pressKeys("p", "n").effects, []);
-    assert.partialDeepStrictEqual(pressKeys("p", "y").effects, [{ note: { kind: "reset-pin" } }]);
+    assert.partialDeepStrictEqual(pressKeys("p", "y").effects, [{ kind: "reset-pin" }]);
   });
 
   it("removes a row only after confirmation, and hides names on request", () => {
@@ -82,5 +82,35 @@ describe("the class board", () => {
     assert.equal(all.length, classroom.students.length, "they joined from one address");
     const text = renderScreen(pressKeys("a").state, 160, 70).join("\n");
     for (const { name } of classroom.students) assert.ok(!text.includes(name), name);
+  });
+});
+
+describe("the class board, when something goes wrong", () => {
+  const [first = assert.fail(), ...others] = classroom.students;
+  const show = (snapshot: typeof classroom, state: BoardState) =>
+    renderBoardFrame(snapshot, state, { columns: 120, rows: 24 }, t).lines.map(toPlainText).join("\n");
+
+  it("names everybody whom a removal affects", () => {
+    const text = renderScreen(pressKeys("D").state, 80, 24).join("").replaceAll(" ", "");
+    for (const { number, name } of classroom.students)
+      assert.ok(text.includes(number + name.replaceAll(" ", "")), name);
+  });
+
+  it("undoes a removal, unless the number has joined again", () => {
+    const removed = { ...classroom, students: others, removals: [{ student: first, atMs: 0, from: "10.0.0.9" }] };
+    const { state } = handleBoardKey(start, "u", removed, t);
+    assert.match(show(removed, state), new RegExp(`1 removed.*${first.number} ${first.name}.*from 10.0.0.9`, "s"));
+    assert.deepEqual(handleBoardKey(state, "enter", removed, t).effects, [
+      { kind: "say", note: { kind: "reinstate", student: first.id } },
+    ]);
+    assert.deepEqual(
+      handleBoardKey(state, "enter", { ...removed, students: [{ ...first, id: "new" }] }, t).effects,
+      [],
+    );
+  });
+
+  it("shows where a lock came from", () => {
+    const wrongPins = Array.from({ length: 5 }, () => ({ atMs: classroom.nowMs, from: "10.0.0.9" }));
+    assert.match(show({ ...classroom, students: [{ ...first, wrongPins }] }, start), /PIN locked by 10.0.0.9/);
   });
 });

@@ -151,6 +151,13 @@ export const classCommand = defineCommand({
           summary: { en: "your name, if the class has no roster", zh: "你的姓名（课堂没有名单时）" },
         },
         {
+          flags: "--reset-code <code>",
+          summary: {
+            en: "the code from your teacher, after a reset of your PIN",
+            zh: "PIN 被重置后，老师给你的重置码",
+          },
+        },
+        {
           flags: "--own-computer",
           summary: {
             en: "no other student uses this computer, so stay signed in",
@@ -192,14 +199,14 @@ export const classCommand = defineCommand({
       summary: { en: "hand in your latest work, and sign out", zh: "提交最新的实验内容，并退出课堂" },
       examples: [
         ["class leave", { en: "prints your receipts", zh: "会显示你的回执" }],
-        ["class leave --forget", { en: "the class also deletes your data", zh: "同时删除你在课堂里的全部数据" }],
+        ["class leave --forget", { en: "also removes you from the class", zh: "同时把你从课堂里移除" }],
       ],
       options: [
         {
           flags: "--forget",
           summary: {
-            en: "delete your steps and files from the class; needs your PIN",
-            zh: "删除你在课堂里的步骤和文件；需要 PIN",
+            en: "withdraw your steps and files; needs your PIN, and your teacher can undo it",
+            zh: "撤回你的步骤和文件；需要 PIN，老师可以撤销",
           },
         },
       ],
@@ -207,9 +214,32 @@ export const classCommand = defineCommand({
     }),
     defineCommand({
       name: "data",
-      summary: { en: "show the data that the class keeps about you", zh: "显示课堂保存的你的全部数据" },
-      examples: [["class data", { en: "a line of JSON for each event", zh: "每个事件一行 JSON" }]],
-      run: async (context): Promise<void> => (await import("./class/membership.ts")).runData(context),
+      summary: {
+        en: "show what the class keeps about you, or restore a version of your files",
+        zh: "显示课堂保存的你的数据，或恢复文件的某个版本",
+      },
+      examples: [
+        ["class data", { en: "a line of JSON for each event", zh: "每个事件一行 JSON" }],
+        ["class data --versions", { en: "everything that you have handed in", zh: "你提交过的所有版本" }],
+      ],
+      options: [
+        {
+          flags: "--versions",
+          summary: {
+            en: "list your versions, and the files that are not sent",
+            zh: "列出你的各个版本，以及没有发送的文件",
+          },
+        },
+        {
+          flags: "--restore <receipt>",
+          summary: {
+            en: "put the version with this receipt code back into its lab's folder",
+            zh: "把这个回执编号对应的版本恢复到实验文件夹",
+          },
+        },
+        yesOption,
+      ],
+      run: async (context, input): Promise<void> => (await import("./class/membership.ts")).runData(context, input),
     }),
     defineCommand({
       name: "board",
@@ -225,8 +255,8 @@ export const classCommand = defineCommand({
         {
           flags: "--reset-pin <number>",
           summary: {
-            en: "let this student choose a new PIN, instead of showing the board",
-            zh: "让这名学生重新设置 PIN，不显示看板",
+            en: "only print a one-time code, with which this student chooses a new PIN",
+            zh: "只显示一个一次性的重置码，这名学生用它重新设置 PIN",
           },
         },
 
@@ -300,6 +330,13 @@ export const classCommand = defineCommand({
       options: [
         className,
         anonymous,
+        {
+          flags: "--files <folder>",
+          summary: {
+            en: "write the table, and each student's code and reports, into this new folder",
+            zh: "把表格以及每名学生的代码和实验报告写入这个新文件夹",
+          },
+        },
         { flags: "--steps", summary: { en: "one line for each step of each student", zh: "每个学生的每一步一行" } },
         {
           flags: "--to <file>",

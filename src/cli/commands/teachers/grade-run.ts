@@ -7,6 +7,7 @@ import { join, resolve } from "../../../platform/base/paths.ts";
 import { type Catalogue, padEnd, truncateLine } from "../../../platform/i18n/index.ts";
 import { getLabHome, type Runtime } from "../../../runtime/index.ts";
 import {
+  describeAttempts,
   describeIsolation,
   type GradeResult,
   getPoints,
@@ -14,6 +15,7 @@ import {
   getSummary,
   gradeSubmissions,
   groupByCause,
+  hasPassedInVain,
   identicalHeading,
   listIdenticalGroups,
   type Status,
@@ -24,8 +26,10 @@ import type { CommandInput } from "../../define-command.ts";
 import { version } from "../administrators/version.ts";
 import { printResult, printText, renderStatusMark, warn } from "../shared/texts.ts";
 import { openLabCatalog } from "../students/lab/open-catalog.ts";
+import { enterMarks } from "./class/enter-marks.ts";
 import { findSubmissions, storeMarks } from "./class/grade-source.ts";
 import { loadRoster } from "./class/load-roster.ts";
+import { getClassTranslator } from "./class/texts.ts";
 import type { gradeCommand } from "./grade.ts";
 
 /** The default memory limit of a Java submission. */
@@ -47,10 +51,6 @@ const messages = {
   review: {
     en: "You decide the points of submissions with the status review or unreadable. Unknown points are empty cells in the table.",
     zh: "状态为 review 或 unreadable 的作业由你决定得分。无法确定的得分在表格里是空的。",
-  },
-  stored: {
-    en: "The marks are now in the class's table: storm-lab class export --class {name} --to term.csv",
-    zh: "成绩已记入课堂的总表：storm-lab class export --class {name} --to term.csv",
   },
   causes: { en: "Why points are missing:", zh: "没有得满分的原因：" },
   unlisted: {
@@ -75,7 +75,8 @@ export async function runGrade(context: CommandContext, input: CommandInput<type
   const { timeout: timeoutSecs, memory: memoryMb, sandbox, to } = options;
   let shownMinutes = 0;
   const lab = await (await openLabCatalog(runtime)).resolve(args.lab);
-  const { store, source } = await findSubmissions(runtime, lab.id, input);
+  if (options.mark.length > 0) return enterMarks(context, runtime, lab, input);
+  const { target, source } = await findSubmissions(runtime, lab.id, input);
   const result = await gradeSubmissions(
     runtime,
     {
@@ -127,9 +128,9 @@ export async function runGrade(context: CommandContext, input: CommandInput<type
       },
     },
   );
-  if (store !== null) await storeMarks(runtime, store, result, args.submissions !== undefined);
+  const notes = target === null ? [] : await storeMarks(runtime, target, result, getClassTranslator(language));
   printGrades(context, result, options);
-  if (store !== null) printText(context, `${t("stored", { name: store.name })}\n`);
+  for (const note of notes) printText(context, `${note}\n`);
 }
 
 function printGrades(
@@ -147,12 +148,16 @@ function printGrades(
     .filter(({ rosterEntry }) => rosterEntry === null)
     .map(({ student }) => escapeControls(student));
   const identical = listIdenticalGroups(grades).map((names) => `  ${escapeControls(names)}`);
+  const versions = grades
+    .filter((grade) => (grade.attempts ?? []).length > 1 || grade.lateMs != null || hasPassedInVain(grade))
+    .map((grade) => `${grade.student}  ${describeAttempts(homework, grade, context.globals.language)}`);
   const statuses = new Set(grades.map(getStatus));
   const files = { csv: join(to, "grades.csv"), html: join(to, "index.html"), students: join(to, "students") };
   const counts = [...Map.groupBy(grades, getStatus)].map(([status, { length }]) => `${length} ${status}`).join(", ");
   const lines = [
     ...(causes.length === 0 ? [] : ["", t("causes"), ...causeLines]),
     ...(identical.length === 0 ? [] : ["", identicalHeading[context.globals.language], ...identical]),
+    ...(versions.length === 0 ? [] : ["", ...versions]),
     ...["", counts, t("files", files)],
     ...(keptTable === null ? [] : [t("kept", { file: keptTable })]),
     ...(statuses.has("review") || statuses.has("unreadable") ? [t("review")] : []),
@@ -172,6 +177,8 @@ function printGrades(
       points,
       maxPoints,
       checks,
+      version: grade.attempts?.[0]?.digest,
+      lateMs: grade.lateMs,
       sameAs: grade.sameAs,
     };
   });

@@ -54,8 +54,16 @@ export const gradeCommand = defineCommand({
     {
       flags: "--until <time>",
       summary: {
-        en: "grade the last version received by this deadline, such as 2026-03-09T16:00",
-        zh: "批改截止时间之前收到的最后一个版本，例如 2026-03-09T16:00",
+        en: "grade only the versions received by this deadline, such as 2026-03-09T16:00",
+        zh: "只批改截止时间之前收到的版本，例如 2026-03-09T16:00",
+      },
+    },
+    {
+      flags: "--mark <mark>",
+      repeatable: true,
+      summary: {
+        en: "enter a mark that later runs keep: NUMBER=8 or NUMBER=8/10; NUMBER=auto withdraws it",
+        zh: "手工录入成绩，以后的批改不会改动它：学号=8 或 学号=8/10；学号=auto 表示撤回",
       },
     },
     {

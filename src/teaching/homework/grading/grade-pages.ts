@@ -1,9 +1,11 @@
 /** Writes grades as a CSV table, an HTML table, and a page for each student. This code is pure. */
+
 import { escapeMarkup, formatCsv } from "../../../platform/base/index.ts";
 import { type Catalogue, createTranslator, type Language, type Text } from "../../../platform/i18n/index.ts";
 import { renderSvg } from "../../checker/index.ts";
 import type { Homework } from "../homework-file.ts";
 import { checkTitles, describeCheck } from "../judge.ts";
+import { describeAttempts } from "./attempts.ts";
 import {
   type Grade,
   getName,
@@ -79,6 +81,7 @@ const statusClasses: Partial<Record<Status, string>> = {
  */
 export function renderCsv({ homework, language }: PageContext, grades: readonly Grade[]): string {
   const hasIdentical = listIdenticalGroups(grades).length > 0;
+  const hasVersions = grades.some((grade) => describeAttempts(homework, grade, language) !== "");
   const rows = grades.map((grade) => {
     const { earned, total, max } = getPoints(homework, grade);
     const points = [total ?? "", max, ...earned.map((each) => each ?? "")];
@@ -89,6 +92,7 @@ export function renderCsv({ homework, language }: PageContext, grades: readonly 
       getStatus(grade),
       ...points,
       getSummary(grade)[language],
+      ...(hasVersions ? [describeAttempts(homework, grade, language)] : []),
       ...sameAs,
     ];
   });
@@ -100,6 +104,7 @@ export function renderCsv({ homework, language }: PageContext, grades: readonly 
     "max_points",
     ...homework.checks.map(({ name }) => name),
     "reason",
+    ...(hasVersions ? ["version"] : []),
     ...(hasIdentical ? ["same_changes_as"] : []),
   ];
   return `\ufeff${formatCsv([head, ...rows])}`;
@@ -115,10 +120,10 @@ export function renderTablePage(context: PageContext, grades: readonly Grade[], 
     const { earned, total } = getPoints(homework, grade);
     const name = escapeMarkup(getName(grade));
     const number = listNumberCell(grade).map(escapeMarkup);
+    const reason = escapeMarkup(`${getSummary(grade)[language]} ${describeAttempts(homework, grade, language)}`.trim());
     if (grade.judgement === null)
-      return renderRow("td", [...number, name, renderStatus(grade, language), "", ...earned.map(() => ""), ""]);
+      return renderRow("td", [...number, name, renderStatus(grade, language), "", ...earned.map(() => ""), reason]);
     const link = `<a href="students/${encodeURIComponent(grade.student)}.html">${name}</a>`;
-    const reason = escapeMarkup(getSummary(grade)[language]);
     return renderRow("td", [
       ...number,
       link,
@@ -171,9 +176,11 @@ export function renderStudentPage({ homework, title, language }: PageContext, gr
       ...(check.run === null || isRepeated ? [] : [`<p>${t("run")}</p>`, renderSvg(check.run, promise, language)]),
     ];
   });
+  const versions = describeAttempts(homework, grade, language);
   const output = failure?.output ?? [];
   return renderPage(`${title}: ${getName(grade)}`, language, [
     `<p><strong>${describePoints(total, max)}</strong>, ${renderStatus(grade, language)}</p>`,
+    ...(versions === "" ? [] : [`<p>${versions}</p>`]),
     ...sections,
     ...(output.length === 0 ? [] : [`<p>${t("output")}</p>`, `<pre>${escapeMarkup(output.join("\n"))}</pre>`]),
   ]);

@@ -21,12 +21,13 @@ import {
 } from "../run-check.ts";
 import { findSolutionWarning } from "../solution-warning.ts";
 import { findTopologyArgs } from "../topology-args.ts";
+import { rankAttempts } from "./attempts.ts";
 import { gradeFolderError } from "./errors.ts";
-import { estimateRemainingMs, type Grade, getName } from "./grade.ts";
+import { type Attempt, estimateRemainingMs, type Grade, getName, type ReceivedVersion } from "./grade.ts";
 import { GradeFolder } from "./grade-folder.ts";
-import { type HandIn, selectVersion } from "./hand-ins.ts";
+import { type HandIn, listCandidates, type Row, selectVersions } from "./hand-ins.ts";
 import { groupIdentical, hashChanges } from "./identical-changes.ts";
-import { applyRoster, type ListedSubmission, type RosterEntry } from "./roster.ts";
+import { applyRoster, type RosterEntry } from "./roster.ts";
 import { createPlainLauncher, describeIsolation, openSandbox } from "./sandbox.ts";
 import type { Submission } from "./submission-names.ts";
 import { listSubmissions, readSubmission } from "./submissions.ts";
@@ -97,7 +98,7 @@ export async function gradeSubmissions(
   const solution = await readSolution(fs, homework);
   const rows = await listRows(runtime, options, homework);
   const submissions = rows.filter(({ parts }) => parts.length > 0);
-  const { hasJava, identical } = await surveySubmissions(fs, homework, options.submissions, submissions);
+  const { hasJava, changes } = await surveySubmissions(fs, homework, options.submissions, submissions);
   const takesJava = hasJava || isJava(homework, solution);
   if (takesJava) await callbacks.installStorm();
   const sandbox = { labHome, takesJava, secretFolders: [homework.folder, options.submissions, output] };
@@ -121,18 +122,17 @@ export async function gradeSubmissions(
     checkOptions,
     task: JSON.stringify(task),
   };
-  const judgements = new Map<Submission, Judgement>();
+  const graded = new Map<Row, Grade>();
   for (const submission of submissions) {
-    const known = await gradeOne(context, submission, null);
-    if (known !== null) judgements.set(submission, known);
+    const known = await gradeRow(context, submission, null);
+    if (known !== null) graded.set(submission, known);
   }
-  callbacks.onStart({ all: submissions.length, known: judgements.size, inputs: inputs.size });
-  const waiting = submissions.filter((submission) => !judgements.has(submission));
-  const gradeAll = (queue: readonly Submission[], solved: SolutionRun, jobs: number) =>
-    gradeQueue(context, { queue, solved, jobs }, (submission, judgement, remainingMs) => {
-      judgements.set(submission, judgement);
-      const progress = { done: judgements.size, all: submissions.length, remainingMs };
-      callbacks.onGrade(homework, { student: submission.student, judgement }, progress);
+  callbacks.onStart({ all: submissions.length, known: graded.size, inputs: inputs.size });
+  const waiting = submissions.filter((submission) => !graded.has(submission));
+  const gradeAll = (queue: readonly Row[], solved: SolutionRun, jobs: number) =>
+    gradeQueue(context, { queue, solved, jobs }, (submission, grade, remainingMs) => {
+      graded.set(submission, grade);
+      callbacks.onGrade(homework, grade, { done: graded.size, all: submissions.length, remainingMs });
     });
   try {
     if (waiting.length > 0) {
@@ -140,17 +140,18 @@ export async function gradeSubmissions(
       if (hasJava && !isJava(homework, solution)) await fillJavaCache(context, trusted);
       await gradeAll(waiting, solved, options.jobs);
       // Parallel jobs compete for the processor, so unfinished submissions get a second try, one at a time.
-      const unfinished = waiting.filter((each) => judgements.get(each)?.failure?.kind === "unfinished");
+      const unfinished = waiting.filter((each) => graded.get(each)?.judgement?.failure?.kind === "unfinished");
       await gradeAll(unfinished, solved, 1);
     }
   } catch (error) {
     if (!signal.aborted) throw error;
   }
+  const getChanges = (row: Row) => changes.get(graded.get(row)?.attempts?.[0]?.version ?? row) ?? null;
+  const identical = groupIdentical(new Map(submissions.map((row) => [row, getChanges(row)])));
   const grades = rows.map((row) => ({
-    ...row,
+    ...(graded.get(row) ?? { ...row, judgement: null }),
     sameAs: (identical.find((group) => group.includes(row)) ?? []).filter((each) => each !== row).map(getName),
     isMissing: row.parts.length === 0,
-    judgement: judgements.get(row) ?? null,
   }));
   const { title } = (await readLabTexts(runtime, "", lab))[language];
   const keptTable = await folder.write({ homework, title, language }, grades, describeIsolation(options.sandbox));
@@ -216,8 +217,8 @@ async function readSpareInputs(fs: FileSystem, homework: Homework, hidden: FileT
 /** Grades the submissions of `queue`, `jobs` at a time. */
 async function gradeQueue(
   context: GradeContext,
-  { queue, solved, jobs }: { queue: readonly Submission[]; solved: SolutionRun; jobs: number },
-  onJudged: (submission: Submission, judgement: Judgement, remainingMs: number) => void,
+  { queue, solved, jobs }: { queue: readonly Row[]; solved: SolutionRun; jobs: number },
+  onJudged: (row: Row, grade: Grade, remainingMs: number) => void,
 ): Promise<void> {
   const { clock } = context.runtime;
   const waiting = [...queue];
@@ -225,30 +226,46 @@ async function gradeQueue(
   const work = async (): Promise<void> => {
     for (let next = waiting.shift(); next !== undefined; next = waiting.shift()) {
       const startMs = clock.monotonicMs();
-      const judgement = must(await gradeOne(context, next, solved), "a judgement");
+      const grade = must(await gradeRow(context, next, solved), "a grade");
       durationsMs.push(clock.monotonicMs() - startMs);
-      onJudged(next, judgement, estimateRemainingMs(durationsMs, queue.length, jobs));
+      onJudged(next, grade, estimateRemainingMs(durationsMs, queue.length, jobs));
     }
   };
   await settleAll(Array.from({ length: jobs }, work));
 }
 
-/** Grades one submission. If `solved` is null, it runs nothing, and returns the saved judgement or null. */
+/** Grades a row's versions until one has full marks. Returns null if `gradeOne` does. */
+async function gradeRow(context: GradeContext, row: Row, solved: SolutionRun | null): Promise<Grade | null> {
+  const tried: Attempt[] = [];
+  for (const { version, ...submission } of listCandidates(row)) {
+    const attempt = await gradeOne(context, submission, solved);
+    if (attempt === null) return null;
+    tried.push({ ...attempt, ...(version && { version, digest: version.digest }) });
+    if (attempt.judgement.checks.every(({ share }) => share === 1)) break;
+  }
+  const attempts = rankAttempts(context.homework, tried);
+  return { ...row, attempts, judgement: must(attempts[0], "a graded version").judgement };
+}
+
+/** Grades one version. If `solved` is null, it runs nothing, and returns the saved judgement or null. */
 async function gradeOne(
   { runtime, homework, inputs, spareInputs, folder, submissions, checkOptions, task }: GradeContext,
   submission: Submission,
   solved: SolutionRun | null,
-): Promise<Judgement | null> {
+): Promise<Attempt | null> {
   let files: FileTree;
   try {
     files = await readSubmission(runtime.fs, homework, submissions, submission);
   } catch (error) {
-    return solved === null ? null : toUnreadable(homework, error);
+    return solved === null ? null : { judgement: toUnreadable(homework, error), digest: null };
   }
-  const key = JSON.stringify([task, submission.student, hashFiles(files)]);
+  const digest = hashFiles(files);
+  const key = JSON.stringify([task, submission.student, digest]);
   // Changing the limits regrades only the submissions that exceeded one.
   const limitedKey = JSON.stringify([key, checkOptions.limits]);
-  if (solved === null) return (await folder.load(key)) ?? folder.load(limitedKey);
+  const saved = (await folder.load(key)) ?? (await folder.load(limitedKey));
+  if (saved !== null) return { judgement: saved, digest };
+  if (solved === null) return null;
   const checkInput = createInputChecker(runtime, solved.homework, files, inputs, checkOptions);
   const allInputs = new Map([...inputs, ...spareInputs]);
   const probe = {
@@ -262,7 +279,7 @@ async function gradeOne(
   // These failures are not saved, since the teacher can fix their cause and try again.
   if (kind !== "files" && kind !== "unfinished")
     await folder.save(kind === "time" || kind === "memory" ? limitedKey : key, judgement);
-  return judgement;
+  return { judgement, digest };
 }
 
 /** Turns an unreadable file or an invalid file name into a judgement. Rethrows other errors, such as a full disk. */
@@ -283,11 +300,11 @@ async function requireHomework({ fs }: Runtime, { folder, id }: Lab): Promise<Ho
   });
 }
 
-async function listRows(runtime: Runtime, options: GradeOptions, homework: Homework): Promise<ListedSubmission[]> {
+async function listRows(runtime: Runtime, options: GradeOptions, homework: Homework): Promise<Row[]> {
   const { students, handIns } = options;
   if (handIns !== undefined) {
     const starter = await readStarters(runtime.fs, homework);
-    return Promise.all(handIns.map((each) => selectVersion(runtime.fs, options.submissions, starter, each)));
+    return Promise.all(handIns.map((each) => selectVersions(runtime.fs, options.submissions, starter, each)));
   }
   const submissions = await requireSubmissions(runtime, options, homework);
   return students === undefined ? submissions : applyRoster(students, submissions);
@@ -315,26 +332,21 @@ async function requireSubmissions(
 }
 
 /**
- * Finds the groups of submissions with identical changes, and whether any submission is in Java.
+ * Returns the fingerprint of the changes in each submission or version, and whether any of them is in Java.
  * A class that answers only in TypeScript needs neither Java nor Storm's jars.
  */
-async function surveySubmissions(
-  fs: FileSystem,
-  homework: Homework,
-  folder: string,
-  submissions: readonly Submission[],
-): Promise<{ readonly hasJava: boolean; readonly identical: Submission[][] }> {
+async function surveySubmissions(fs: FileSystem, homework: Homework, folder: string, rows: readonly Row[]) {
   const starter = await readStarters(fs, homework);
-  const fingerprints = new Map<Submission, string | null>();
+  const changes = new Map<Submission | ReceivedVersion, string | null>();
   let hasJava = false;
-  for (const submission of submissions) {
+  for (const submission of rows.flatMap(listCandidates)) {
     // Best effort: the submission's own row says why it cannot be read.
     const files = await readSubmission(fs, homework, folder, submission).catch(() => null);
     if (files === null) continue;
     hasJava ||= isJava(homework, files);
-    fingerprints.set(submission, hashChanges(starter, files));
+    changes.set(submission.version ?? submission, hashChanges(submission.given ?? starter, files));
   }
-  return { hasJava, identical: groupIdentical(fingerprints) };
+  return { hasJava, changes };
 }
 
 /** Returns the starter files of all languages. */

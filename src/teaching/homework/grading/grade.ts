@@ -5,7 +5,34 @@ import type { Homework } from "../homework-file.ts";
 import { type CheckResult, describeCheck, type Judgement } from "../judge.ts";
 import type { RosterEntry } from "./roster.ts";
 
+/** A version that a class has received. */
+export interface ReceivedVersion {
+  /** The path of its zip in the class's folder. */
+  readonly entry: string;
+  readonly digest: string;
+  /** Equal for versions that have the same program. */
+  readonly program: string;
+  readonly atMs: number;
+  /** The step, from 1, for whose pass it was kept, or null. */
+  readonly passedStep: number | null;
+}
+
+/** The result of grading one version. */
+export interface Attempt {
+  readonly judgement: Judgement;
+  /** Identifies the files. Null means that they cannot be read. */
+  readonly digest: string | null;
+  /** Absent for a submission from a folder. */
+  readonly version?: ReceivedVersion;
+}
+
 export interface Grade {
+  /** The versions that were graded. The first one counts. */
+  readonly attempts?: readonly Attempt[];
+  /** True means that a step's check has passed on the student's computer. */
+  readonly hasPassed?: boolean;
+  /** When another answer arrived after the deadline. Null means that none did. */
+  readonly lateMs?: number | null;
   /** The name of the submission, and of its page. */
   readonly student: string;
   /** Null means that no line of the roster matches. Absent if there is no roster. */
@@ -20,7 +47,7 @@ export interface Grade {
 
 /**
  * A submission's status. `partial`: some checks pass on some inputs. `failed`: no check passes. `review`: a check was
- * inconclusive, so the teacher must decide.
+ * inconclusive, or passed steps have earned no points, so the teacher must decide.
  */
 export type Status =
   | "passed"
@@ -33,16 +60,22 @@ export type Status =
   | "timeout"
   | "unreadable";
 
-export function getStatus({ judgement, isMissing }: Grade): Status {
+export function getStatus(grade: Grade): Status {
+  const { judgement, isMissing } = grade;
   if (judgement === null) return isMissing === true ? "missing" : "pending";
   const kind = judgement.failure?.kind;
   if (kind === "files") return "unreadable";
   if (kind === "unfinished") return kind;
   const shares = judgement.checks.map(({ share }) => share);
-  if (judgement.checks.some(({ verdict }) => verdict === "unknown")) return "review";
+  if (hasPassedInVain(grade) || judgement.checks.some(({ verdict }) => verdict === "unknown")) return "review";
   if (kind !== undefined) return kind === "time" ? "timeout" : kind;
   if (shares.every((share) => share === 1)) return "passed";
   return shares.every((share) => share === 0) ? "failed" : "partial";
+}
+
+/** Returns true if the student has passed a step, but would get no points. A file may be missing from the hand-in. */
+export function hasPassedInVain({ hasPassed, judgement }: Grade): boolean {
+  return hasPassed === true && judgement?.checks.every(({ share }) => share === 0) === true;
 }
 
 /** Returns the name that tables show. */
@@ -65,7 +98,8 @@ export function groupByCause(grades: readonly Grade[]): { readonly cause: string
 }
 
 /** Returns the points `earned` for each check, and their `total`. Unknown points are null, and make the total null. */
-export function getPoints({ checks }: Pick<Homework, "checks">, { judgement }: Grade) {
+export function getPoints({ checks }: Pick<Homework, "checks">, grade: Grade) {
+  const judgement = hasPassedInVain(grade) ? null : grade.judgement;
   const earned = checks.map(({ points }, index) => {
     const share = judgement?.checks[index]?.share ?? null;
     if (share === null) return null;

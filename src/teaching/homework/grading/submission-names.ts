@@ -1,4 +1,5 @@
 /** Groups the entries of a folder by student, using the naming schemes of course sites. This code is pure. */
+import type { FileTree } from "../file-tree.ts";
 
 export interface Submission {
   /**
@@ -7,6 +8,8 @@ export interface Submission {
    */
   readonly student: string;
   readonly parts: readonly SubmissionPart[];
+  /** For a version from a class: the files of all starters that the student may have begun from, in any folders. */
+  readonly given?: FileTree;
 }
 
 export interface SubmissionPart {

@@ -1,4 +1,5 @@
 /** Finds the submissions in a folder, and the topology in each, however a student has packed it. */
+
 import { escapeControls, isBackupFolder, type StormLabError } from "../../../platform/base/index.ts";
 import { extname, join } from "../../../platform/base/paths.ts";
 import type { FileSystem } from "../../../runtime/index.ts";
@@ -13,6 +14,7 @@ import {
   selectSubtree,
 } from "../file-tree.ts";
 import type { Homework } from "../homework-file.ts";
+import { selectProgram } from "../program-files.ts";
 import { layOverStarter } from "./starter-overlay.ts";
 import { archiveExtension, groupSubmissions, type Submission, sourceExtension } from "./submission-names.ts";
 
@@ -50,7 +52,14 @@ export async function readSubmission(
   const javaStarter = [...answer.keys()].some((path) => path.endsWith(".java"))
     ? await readStarter("java/starter")
     : [];
-  return layOverStarter(homework, new Map([...(await readStarter("starter")), ...javaStarter]), answer);
+  const starter = new Map([...(await readStarter("starter")), ...javaStarter]);
+  if (submission.given === undefined) return layOverStarter(homework, starter, answer);
+  const program = selectProgram(answer);
+  const given = [...submission.given.values()];
+  // A file from an earlier starter must not count as the student's change, which would decide the language.
+  for (const [path, bytes] of program)
+    if (given.some((each) => Buffer.compare(each, bytes) === 0)) starter.set(path, bytes);
+  return layOverStarter(homework, starter, program);
 }
 
 /** Returns the one part that contains code. A part is a folder, an archive, or all loose files together. */

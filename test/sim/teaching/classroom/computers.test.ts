@@ -133,7 +133,16 @@ describe("a student's view", () => {
       assert.deepEqual((await pc.sync())?.unsentFiles, []);
     }));
 
-  it("names the source files that cannot be sent, and sends no other files", () =>
+  it("sends small data files, and names the others, except for generated ones", () =>
+    afterLesson(async (room, pc) => {
+      const omitted = { "big.csv": "x".repeat(70_000), "notes.docx": "", "lib/a.jar": "" };
+      await pc.write({ ...omitted, "config.json": "{}", "tsconfig.json": "", "zk-data/myid": "" });
+      const { text } = describeDelivery({ number: "1", name: "A" }, (await pc.sync()) ?? assert.fail(), "en");
+      assert.match(text, /has your steps and code.*Not sent.*: sums.big.csv, sums.notes.docx, sums.lib.a.jar\.$/);
+      assert.deepEqual(await (await joinAt(room, "other")).read(), { ...handedIn, "config.json": "{}" });
+    }));
+
+  it("names the source files that cannot be sent, and sends no hidden or built files", () =>
     afterLesson(async (room, pc) => {
       await pc.write({
         "src/a.java": "",

@@ -119,6 +119,7 @@ export class ClassClient {
       workingDirectory: "/home",
       confirmOwnWork: async () => false,
       confirmUnsent: async () => true,
+      confirmServer: async () => {},
       findStarter: async (lab) => ({ folderName: `lab-${lab}`, files: toTree(starter) }),
       ...options,
     });

@@ -1,19 +1,21 @@
 /** Tests what the class server accepts, refuses and stores. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import { listFiles } from "../../../../src/runtime/index.ts";
 import { ClassHandler } from "../../../../src/teaching/classroom/class-handler.ts";
 import { ClassConnection } from "../../../../src/teaching/classroom/connection.ts";
 import { verifyOffer } from "../../../../src/teaching/classroom/handout.ts";
 import { hashSecret } from "../../../../src/teaching/classroom/identity.ts";
 import {
   type ClassMember,
+  forgetClasses,
   formatResultsCsv,
-  listHandIns,
   openJoinedClass,
   readMarks,
+  resetPin,
   saveMarks,
 } from "../../../../src/teaching/classroom/index.ts";
+import { listLockSources } from "../../../../src/teaching/classroom/locks.ts";
+import { recordQuotas } from "../../../../src/teaching/classroom/quotas.ts";
 import { packSources } from "../../../../src/teaching/classroom/source-files.ts";
 import { hashFiles, writeFolder } from "../../../../src/teaching/homework/index.ts";
 import { type ClassClient, listDone, Room, toTree } from "./room.ts";
@@ -47,27 +49,59 @@ describe("joining a class", () => {
       );
     }));
 
-  it("locks a student number for ten minutes after five wrong PINs, across a restart", () =>
-    withStudent(async (room, pc) => {
-      for (let tries = 0; tries < 5; tries++)
-        await assert.rejects(room.createClient("eve").join("1", { pin: "guess" }), refused("pin"));
+  it("locks a number for ten minutes for the address that sent five wrong PINs, across a restart", () =>
+    withStudent(async (room) => {
+      const eve = room.createClient("eve");
+      await eve.join("2");
+      for (let tries = 0; tries < 5; tries++) await assert.rejects(eve.join("1", { pin: "guess" }), refused("pin"));
       await room.serve();
-      await assert.rejects(pc.join("1"), refused("locked"));
-      assert.equal((await pc.sync())?.failure, null, "the open session is not affected");
+      await room.createClient("other").join("1");
+      await assert.rejects(eve.join("1"), refused("locked"));
+      const { runtime, store } = await room.openClass();
+      assert.deepEqual(listLockSources(store.rows[0]?.wrongPins ?? [], runtime.clock.nowMs()), [
+        store.rows[1]?.login?.from,
+      ]);
       await room.pass(10 * minuteMs);
+      await eve.join("1");
+    }));
+
+  it("limits guesses from many addresses, but lets the student's last computer in", () =>
+    withStudent(async (room, pc) => {
+      for (let tries = 0; tries <= 20; tries++)
+        await assert.rejects(
+          room.createClient(`eve${tries}`).join("1", { pin: "guess" }),
+          refused(tries < 20 ? "pin" : "locked"),
+        );
       await pc.join("1");
     }));
 
-  it("accepts one new PIN shortly after a reset, and keeps the work", () =>
+  it("accepts one new PIN shortly after a reset, only with its code, and keeps the work", () =>
     withStudent(async (room, pc, { session }) => {
-      const { store } = await room.openClass();
-      await store.postNote({ kind: "reset-pin", student: session.id });
+      const { runtime, store } = await room.openClass();
+      const expired = await resetPin(runtime, store, session.id);
       assert.equal((await pc.sync())?.failure, "signed-out");
       await room.pass(16 * minuteMs);
-      await assert.rejects(pc.join("1"), refused("reset-expired"));
-      await store.postNote({ kind: "reset-pin", student: session.id });
-      assert.equal((await room.createClient("other").join("1", { pin: "new" })).restored.length, 1);
-      await assert.rejects(pc.join("1"), refused("pin"));
+      await assert.rejects(pc.join("1", { resetCode: expired }), refused("reset-expired"));
+      const resetCode = await resetPin(runtime, store, session.id);
+      for (const wrong of [undefined, expired])
+        await assert.rejects(pc.join("1", { resetCode: wrong }), refused("reset-code"));
+      assert.equal((await room.createClient("other").join("1", { pin: "new", resetCode })).restored.length, 1);
+      await assert.rejects(pc.join("1", { resetCode }), refused("pin"));
+    }));
+
+  it("writes no file from an unknown server until the student agrees, even if it has a known class's ids", () =>
+    withStudent(async (room) => {
+      const pc = room.createClient("other");
+      const declines = { confirmServer: () => Promise.reject(new Error("declined")) };
+      await assert.rejects(pc.join("1", declines), /declined/);
+      assert.deepEqual(await pc.fs.list("/home/student-1"), []);
+      for (const options of [{}, declines]) {
+        assert.equal((await pc.join("1", options)).restored.length, 1);
+        await pc.fs.remove("/home/student-1");
+      }
+      await (await room.openClass()).store.update({ secret: "of another server" });
+      await room.serve();
+      await assert.rejects(pc.join("1", declines), /declined/);
     }));
 
   it("refuses malformed requests, escapes names, and limits students in total and per address", () =>
@@ -136,7 +170,7 @@ describe("the class server", () => {
       assert.equal((await upload({ "a.ts": "" })).receipt?.files, 1);
     }));
 
-  it("stores each event once, without secrets or local paths, and deletes everything for the right PIN", () =>
+  it("stores each event once, without secrets or local paths, and removes the student for the right PIN", () =>
     withStudent(async (room, pc) => {
       const file = await pc.openProgress();
       for (let n = 0; n < 150; n++)
@@ -150,7 +184,7 @@ describe("the class server", () => {
         });
       const { session } = await pc.join("1");
       const member = await openJoinedClass(pc.computer);
-      const { runtime, store } = await room.openClass();
+      const { store } = await room.openClass();
       const stored = await store.readLines(session.id);
       assert.equal(stored.filter((line) => line.includes('"line":"event"')).length, 153);
       assert.doesNotMatch(stored.join(), new RegExp(`${hashSecret("1")}|${session.key}|/home|private|local| {500}`));
@@ -159,7 +193,36 @@ describe("the class server", () => {
       assert.doesNotMatch(shown.join(), /(?<!content)Hash/);
       await assert.rejects(member.forget(hashSecret("guess")), refused("pin"));
       await member.forget(hashSecret("1"));
-      assert.deepEqual(await listFiles(runtime.fs, store.folder), ["class.json"]);
+      const address = store.rows[0]?.login?.from;
+      await store.refresh();
+      assert.deepEqual([store.rows, store.removals.map(({ from }) => from)], [[], [address]]);
+    }));
+});
+
+describe("a student's storage", () => {
+  it("refuses events once the record is full, but still takes files and joins", () =>
+    withStudent(async (room, pc, { session }) => {
+      const { store } = await room.openClass();
+      const en = " ".repeat(recordQuotas.events);
+      await store.add(session.id, [{ line: "problem", problem: { severity: "error", what: { en, zh: "" } } }]);
+      await room.serve();
+      await pc.finishStep("two");
+      await pc.write({ "src/A.java": "new" });
+      assert.partialDeepStrictEqual(await pc.sync(), { failure: "quota", unsentSteps: ["sums"] });
+      const other = room.createClient("other");
+      await other.join("1");
+      assert.equal((await other.read())["src/A.java"], "new");
+    }));
+
+  it("cannot be renewed endlessly by leaving and joining", () =>
+    withStudent(async (_room, pc) => {
+      const renew = async () => {
+        await (await openJoinedClass(pc.computer)).forget(hashSecret("1"));
+        await pc.join("1");
+      };
+      await renew();
+      await renew();
+      await assert.rejects(renew(), refused("quota"));
     }));
 });
 
@@ -169,7 +232,7 @@ describe("a class during a lesson", () => {
       const { store } = await room.openClass();
       await store.postNote({ kind: "text", text: "before" });
       await pc.join("1");
-      await store.postNote({ kind: "reset-pin", student: "0".repeat(16) });
+      await store.postNote({ kind: "remove", student: "0".repeat(16) });
       await store.postNote({ kind: "fault", fault: "kill-worker" });
       const member = await openJoinedClass(pc.computer);
       for (const expected of [["3 fault"], []]) {
@@ -204,26 +267,30 @@ describe("a class during a lesson", () => {
 });
 
 describe("the records of a class", () => {
-  it("give `grade` the last version before a deadline, and drop the mark of a removed student", () =>
-    withStudent(async (room, pc, member) => {
-      const first = (await member.sync()).receipts[0] ?? assert.fail();
-      await pc.write({ "src/A.java": "late" });
-      // After this reset, the results table must still count the finished step.
-      await (await pc.openProgress()).add({ lab: "sums", event: "lab-reset" });
-      await pc.sync();
+  it("hide the mark of a removed student, until the teacher undoes the removal", () =>
+    withStudent(async (room, _pc, { session }) => {
       const { runtime, store } = await room.openClass();
-      const isFirst = (untilMs?: number) =>
-        listHandIns(store, "sums", untilMs)[0]?.parts[0]?.entry.includes(first.digest);
-      assert.deepEqual([isFirst(first.atMs - 1), isFirst(first.atMs), isFirst()], [undefined, true, false]);
-      await saveMarks(runtime, store, "sums", 10, [{ number: "1", points: 0, status: "failed" }]);
-      const table = formatResultsCsv(
-        { students: store.rows, labs: [], isAnonymous: false },
-        await readMarks(runtime, store),
-      );
-      assert.match(table, /sums_handed_in,sums_mark_of_10\r\n1,Student 1,1,.*:\d\d,0\r\n$/);
-      await store.postNote({ kind: "remove", student: member.session.id });
-      assert.deepEqual((await readMarks(runtime, store)).get("sums")?.marks, []);
+      const result = { number: "1", points: 0, maxPoints: 10, status: "failed", version: null };
+      const marks = await saveMarks(runtime, store, { lab: "sums", source: "class", untilMs: 0 }, [result]);
+      for (const kind of ["remove", "reinstate"] as const) {
+        await store.postNote({ kind, student: session.id });
+        await room.serve();
+        assert.deepEqual((await readMarks(runtime, store)).get("sums"), kind === "remove" ? [] : marks);
+      }
+      assert.equal((await room.createClient("other").join("1")).restored.length, 1);
     }));
+
+  for (const file of ["class.json", `students/${"0".repeat(16)}.ndjson`])
+    it(`affect no other class if ${file} is damaged, and can be deleted`, () =>
+      withStudent(async (room, pc) => {
+        const { runtime, store } = await room.openClass();
+        await writeFolder(runtime.fs, toTree({ [file]: '?\n{"line":"left","atMs":1}\n' }), store.folder);
+        await assert.rejects(room.openClass(), { code: "SL-CLASS-DAMAGED", message: new RegExp(file) });
+        await room.serve({ name: "other" });
+        await pc.join("2");
+        assert.equal((await room.openClass()).store.name, "other");
+        assert.deepEqual(await forgetClasses(runtime, "/class", "class", async () => {}), [store.folder]);
+      }));
 
   it("are not replaced if they are damaged, and the error's hint recovers the class", () =>
     withStudent(async (room, pc, member) => {
@@ -235,8 +302,8 @@ describe("the records of a class", () => {
       await pc.finishStep("two");
       await runtime.fs.remove(`${store.folder}/class.json`);
       await room.serve();
-      await store.postNote({ kind: "reset-pin", student: member.session.id });
-      await pc.join("1", { pin: "new", confirmOwnWork: async () => true });
+      const resetCode = await resetPin(runtime, store, member.session.id);
+      await pc.join("1", { pin: "new", resetCode, confirmOwnWork: async () => true });
       assert.deepEqual(listDone((await pc.openProgress()).progress), ["sums/one", "sums/two"]);
     }));
 

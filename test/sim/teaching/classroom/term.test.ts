@@ -1,8 +1,9 @@
 /**
  * Simulates a school term: two classes share the computers of one room. Computers are wiped and swapped, students
  * forget to sign out and work at home, the teacher's address changes, and the server is killed or loses power during
- * uploads.
+ * uploads. `TermMishaps` adds a graded lab.
  */
+
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { parseCsv } from "../../../../src/platform/base/index.ts";
@@ -12,11 +13,14 @@ import { toFailure } from "../../../../src/teaching/classroom/errors.ts";
 import type { Receipt } from "../../../../src/teaching/classroom/fields.ts";
 import { type Delivery, formatResultsCsv } from "../../../../src/teaching/classroom/index.ts";
 import { readZip } from "../../../../src/teaching/homework/index.ts";
+import type { Progress } from "../../../../src/teaching/lab-engine/index.ts";
 import { generateSeeds } from "../../../kit/index.ts";
+import { gradedLabId } from "./graded-lab.ts";
 import { type ClassClient, listDone, Room, starter } from "./room.ts";
+import { TermMishaps } from "./term-mishaps.ts";
 
 const isFull = process.env.STORM_LAB_FULL_TERM === "1";
-const classSize = isFull ? 60 : 6;
+const classSize = isFull ? 60 : 3;
 const lessons = isFull ? 8 : 4;
 const triesMax = 200;
 
@@ -33,13 +37,14 @@ interface Truth {
   hasHomework: boolean;
 }
 
-test("after a term, each student has exactly one correct row, and every file with a receipt is stored", async (t) => {
+test("after a term, each student has one correct row and the mark that they earned, and can restore every version", async (t) => {
   for (const seed of generateSeeds({ smoke: 1 }))
     await Room.run(async (room) => {
       const term = new Term(room);
       await term.run();
       assert.ok(term.crashes > 0);
-      t.diagnostic(`seed ${seed}: ${await term.verify()} receipts, ${term.crashes} crashes of the server`);
+      await term.verifyRows();
+      t.diagnostic(`seed ${seed}: ${await term.verifyWork()} versions, ${term.crashes} crashes of the server`);
     }, seed);
 });
 
@@ -47,11 +52,13 @@ class Term {
   crashes = 0;
   readonly #room: Room;
   readonly #random: SeededRandom;
+  readonly #mishaps: TermMishaps;
   readonly #classes = new Map(["a", "b"].map((name, index) => [name, createStudents(2023000 + 100 * index)]));
 
   constructor(room: Room) {
     this.#room = room;
     this.#random = new SeededRandom(room.world.seed);
+    this.#mishaps = new TermMishaps(room, this.#random);
   }
 
   async run(): Promise<void> {
@@ -62,6 +69,7 @@ class Term {
       for (const [name, students] of this.#classes) {
         if (this.#random.below(2) === 0) room.address = { ...room.address, port: room.address.port + 1 };
         await room.serve({ name, roster: lesson === 0 ? students.map((each) => ({ ...each, siteId: "" })) : null });
+        if (lesson > 0) await this.#mishaps.harass(name, students[this.#random.below(classSize)]?.number ?? "");
         const shift = this.#random.below(4);
         const over = new AbortController();
         const work = students.map((student, index) =>
@@ -69,15 +77,26 @@ class Term {
         );
         await Promise.all([Promise.all(work).finally(() => over.abort()), this.#crashServer(over.signal)]);
         room.world.crashHost("teacher");
+        await this.#mishaps.grade(name);
         await room.pass(10 * 60_000);
       }
       await room.pass(7 * 86_400_000);
     }
   }
 
-  /** Returns the number of receipts. */
-  async verify(): Promise<number> {
+  /** Collects what is left on the laptops, and checks marks and versions. Returns the number of versions. */
+  async verifyWork(): Promise<number> {
     let count = 0;
+    for (const [name, students] of this.#classes) {
+      await this.#room.serve({ name });
+      const numbers = students.map(({ number }) => number);
+      for (const number of numbers) await this.#room.createClient(`laptop${number}`).join(number, { isShared: false });
+      count += await this.#mishaps.verify(name, numbers);
+    }
+    return count;
+  }
+
+  async verifyRows(): Promise<void> {
     for (const [name, students] of this.#classes) {
       const { runtime, store } = await this.#room.openClass(name);
       assert.equal(store.students.length, classSize);
@@ -85,29 +104,27 @@ class Term {
         formatResultsCsv({ students: store.rows, labs: [], isAnonymous: false }, new Map()),
       );
       const countSteps = (row: string[]) =>
-        row.reduce((sum, cell, at) => sum + (head[at]?.endsWith("_done") ? Number(cell) : 0), 0);
+        row.reduce((sum, cell, at) => sum + (/^task.*_done$/.test(head[at] ?? "") ? Number(cell) : 0), 0);
       assert.deepEqual(
         table.map((row) => [row[0], row[1], countSteps(row)]),
         students.map((each) => [each.number, each.name, each.done.length]),
       );
       for (const [index, student] of students.entries()) {
         const row = store.rows[index] ?? assert.fail();
-        assert.deepEqual(listDone(row.progress), student.done.toSorted());
+        assert.deepEqual(listTaskSteps(row.progress), student.done.toSorted());
         assert.deepEqual(
-          row.receipts,
+          row.receipts.filter(({ lab }) => lab !== gradedLabId),
           student.receipts.map(({ receipt }) => receipt),
         );
         for (const { receipt, files } of student.receipts) {
           const zip = readZip(await runtime.fs.readFile(`${store.folder}/${getWorkPath(row.id, receipt.digest)}`), "");
-          assert.deepEqual(
-            Object.fromEntries([...zip].map(([path, bytes]) => [path, Buffer.from(bytes).toString()])),
-            files,
-          );
-          count++;
+          assert.deepEqual(Object.fromEntries([...zip].map(([path, bytes]) => [path, Buffer.from(bytes).toString()])), {
+            ...files,
+            "words.txt": starter["words.txt"],
+          });
         }
       }
     }
-    return count;
   }
 
   /** Kills the server at a random system call. Half of the crashes also lose what was not synced. */
@@ -130,13 +147,14 @@ class Term {
     const client = this.#room.createClient(isShared ? sharedHost : `laptop${student.number}`);
     if (isShared && random.below(3) === 0) await client.fs.remove("/home");
     await this.#retry(() => client.join(student.number, { isShared }).then(() => null, toFailure));
-    assert.deepEqual(listDone((await client.openProgress()).progress), student.done.toSorted());
+    assert.deepEqual(listTaskSteps((await client.openProgress()).progress), student.done.toSorted());
     for (const [lab, files] of student.files) assert.deepEqual(selectSources(await client.read(lab)), files);
     await this.#handIn(student, client);
     const lab = `task${Math.floor(lesson / 2)}`;
     if (!student.files.has(lab)) await client.start(lab);
     for (let steps = 1 + random.below(3); steps > 0; steps--) {
       await this.#work(student, client, lab);
+      await this.#mishaps.work(student.number, client);
       await this.#handIn(student, client);
     }
     if (!isShared || random.below(2) === 0) await client.leave();
@@ -146,6 +164,8 @@ class Term {
       const delivery = await client.sync();
       assert.deepEqual([delivery?.unsentSteps, delivery?.unsentFiles], [[lab], [lab]]);
     }
+    for (let times = isShared ? 0 : random.below(4); times > 0; times--)
+      await this.#mishaps.work(student.number, client);
     this.#room.world.kill(client.process.pid);
   }
 
@@ -170,7 +190,7 @@ class Term {
     return this.#retry(async () => {
       const { failure, unsentFiles, unsentSteps, receipts } = (await client.sync()) ?? assert.fail("signed out");
       if (unsentFiles.length + unsentSteps.length > 0) return failure ?? assert.fail("unsent without a reason");
-      for (const receipt of receipts)
+      for (const receipt of receipts.filter(({ lab }) => lab !== gradedLabId))
         if (!student.receipts.some((each) => each.receipt.digest === receipt.digest))
           student.receipts.push({ receipt, files: student.files.get(receipt.lab) ?? assert.fail() });
       return null;
@@ -202,4 +222,8 @@ function createStudents(first: number): Truth[] {
 
 function selectSources(files: Files): Files {
   return Object.fromEntries(Object.entries(files).filter(([path]) => path.startsWith("src/")));
+}
+
+function listTaskSteps(progress: Progress): string[] {
+  return listDone(progress).filter((step) => step.startsWith("task"));
 }

@@ -94,7 +94,8 @@ describe("the class board", () => {
     assert.deepEqual(
       formatResultsCsv({ students: [bob, cleo, dan], labs: [threeSteps], isAnonymous: false }, new Map()).split("\r\n"),
       [
-        "number,name,lab1_steps_done_of_3,lab1_minutes,lab1_hints,lab1_solutions_shown,lab1_handed_in," +
+        "number,name,five-minutes_steps_done_of_3,five-minutes_minutes,five-minutes_hints," +
+          "five-minutes_solutions_shown,five-minutes_handed_in," +
           "word-count_steps_done,word-count_minutes,word-count_hints,word-count_solutions_shown,word-count_handed_in",
         `${bob.number},Bob,1,4,1,0,,,,,,`,
         `${cleo.number},Cleo,2,2,0,0,,,,,,`,

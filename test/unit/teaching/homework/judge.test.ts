@@ -15,6 +15,7 @@ import { gradeSubmissions } from "../../../../src/teaching/homework/grading/grad
 import { writeFolder } from "../../../../src/teaching/homework/index.ts";
 import { judgeTopology } from "../../../../src/teaching/homework/judge.ts";
 import { loadLabFolder } from "../../../../src/teaching/homework/lab-folder.ts";
+import { printReport } from "../../../kit/check-report.ts";
 import { createTemporaryDirectory } from "../../../kit/index.ts";
 
 const checks = [
@@ -24,34 +25,6 @@ const checks = [
 ] as const;
 const context = { homework: { checks }, title: "Sums", language: "en" } as const;
 const limits = { timeoutSecs: 1, memoryMb: 1 };
-
-/**
- * Returns what `check` prints. `verdicts` has a letter for each property: holds, fails, unknown, or "-" for no runs.
- */
-function printReport(sum: ResultValue, verdicts: string, words = "words", initialSum: ResultValue = 0): string {
-  const sentence = { en: words, zh: words };
-  const run = {
-    processes: [words],
-    rows: [{ kind: "note", at: words, text: words }],
-    broken: { promise: "", at: words, sentence },
-  };
-  const properties = ["same-in-parallel", "acked-or-failed", "nothing-lost", "nothing-twice"].map((name, index) => ({
-    ...{
-      name,
-      runs: verdicts[index] === "-" ? 0 : 10,
-      reason: sentence,
-      findings: [{ cause: words, sentence, seed: 1, run }],
-    },
-    verdict: { h: "holds", f: "fails", u: "unknown", "-": "unknown" }[verdicts.charAt(index)],
-  }));
-  return JSON.stringify({
-    topology: "t",
-    notes: [],
-    compared: [],
-    outcome: { published: { sum }, tuples: {}, fields: {}, initial: { published: { sum: initialSum }, fields: {} } },
-    properties,
-  });
-}
 
 /** Each input has the same right result. */
 async function grade(outputs: readonly string[], student = "anna", right: ResultValue = 7) {

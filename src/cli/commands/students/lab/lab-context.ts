@@ -17,7 +17,7 @@ import {
 import { resolve } from "../../../../platform/base/paths.ts";
 import type { Runtime } from "../../../../runtime/index.ts";
 import { requireProgram } from "../../../../software/index.ts";
-import type { Session } from "../../../../teaching/classroom/index.ts";
+import { createCheckpointSaver, type Session } from "../../../../teaching/classroom/index.ts";
 import type { LabCatalog } from "../../../../teaching/homework/index.ts";
 import {
   findLabAt,
@@ -94,7 +94,14 @@ export function findNextUnfinishedLab({ file, catalog }: LabContext, after: numb
 /** Creates a session for the lab, in the programming language that the student started it in. */
 export function createSession(labContext: LabContext, lab: Lab): LabSession {
   const chosen = labContext.file.progress.labs.get(lab.id)?.isJava === true ? (lab.java ?? lab) : lab;
-  return new LabSession(labContext.runtime, chosen, labContext.file, () => openCluster(labContext, lab));
+  return createVariantSession(labContext, chosen);
+}
+
+/** Creates a session for the lab in the programming language of `variant`. */
+export function createVariantSession(labContext: LabContext, variant: Lab): LabSession {
+  const { runtime, file } = labContext;
+  const open = () => openCluster(labContext, variant);
+  return new LabSession(runtime, variant, file, open, createCheckpointSaver(runtime, file));
 }
 
 /**

@@ -11,7 +11,6 @@ import {
   type Lab,
   LabCluster,
   type LabLanguage,
-  LabSession,
   requireCapacity,
   startLab,
 } from "../../../../teaching/lab-engine/index.ts";
@@ -23,10 +22,10 @@ import { addMissingData, requireHandedInFolder } from "./class-folder.ts";
 import {
   buildShellSetup,
   createSession,
+  createVariantSession,
   findNextUnfinishedLab,
   type LabContext,
   loadPage,
-  openCluster,
   printLabResult,
 } from "./lab-context.ts";
 import { getLabsHome } from "./open-catalog.ts";
@@ -51,7 +50,7 @@ export async function runStart(
   const choice = await chooseLanguage(labContext, wanted, input.options.in);
   if (choice === null) return exitCodes.interrupted;
   const { lab, how } = choice;
-  const session = new LabSession(labContext.runtime, lab, labContext.file, () => openCluster(labContext, lab));
+  const session = createVariantSession(labContext, lab);
   const { folder } = input.options;
   if (folder === undefined) await requireHandedInFolder(labContext, session);
   const start = () =>

@@ -3,7 +3,14 @@
  * Without a terminal, it prints the board once.
  */
 
-import { type Board, type ClassStore, findByNumber, formatStudent } from "../../../../teaching/classroom/index.ts";
+import type { Runtime } from "../../../../runtime/index.ts";
+import {
+  type Board,
+  type ClassStore,
+  findByNumber,
+  formatStudent,
+  resetPin,
+} from "../../../../teaching/classroom/index.ts";
 import type { CommandContext } from "../../../command.ts";
 import type { SubcommandInput } from "../../../define-command.ts";
 import { canUseFullScreen, createRestoreHook, resolveTheme } from "../../../full-screen.ts";
@@ -25,7 +32,7 @@ export async function runBoard(
   const { language, ascii } = globals;
   const runtime = openClassRuntime(context);
   const store = await requireServedClass(runtime, input.options.class);
-  if (input.options.resetPin !== undefined) return resetPin(context, store, input.options.resetPin);
+  if (input.options.resetPin !== undefined) return printResetCode(context, runtime, store, input.options.resetPin);
   const labs = await loadBoardLabs(runtime, language);
   const stuckMs = input.options.stuck * minuteMs;
   const lab =
@@ -44,19 +51,24 @@ export async function runBoard(
   else stdout.write(`${JSON.stringify(toBoardJson(computeBoard(snapshot, start), isAnonymous))}\n`);
 }
 
-async function resetPin(context: CommandContext, store: ClassStore, number: string): Promise<void> {
+async function printResetCode(
+  context: CommandContext,
+  runtime: Runtime,
+  store: ClassStore,
+  number: string,
+): Promise<void> {
   const student = findByNumber(store.students, number);
   if (student === undefined)
     throw badOptionError("--reset-pin", number, {
       en: `the number of a student who has joined ${store.name}`,
       zh: `已加入 ${store.name} 的学生的学号`,
     });
-  await store.postNote({ kind: "reset-pin", student: student.id });
+  const code = await resetPin(runtime, store, student.id);
   const t = (await import("../../../../tui/class/index.ts")).getBoardTranslator(context.globals.language);
   printResult(
     context,
-    { v: 1, type: "class-pin-reset", number },
-    `${t("pinReset", { names: formatStudent(student) })}\n`,
+    { v: 1, type: "class-pin-reset", number, code },
+    `${t("pinReset", { names: formatStudent(student), code })}\n`,
   );
 }
 
@@ -81,6 +93,7 @@ function toBoardJson({ lab, rows, histogram, medianMs, finished, stuck }: Board,
       seen: row.seen,
       broken: row.broken,
       concern: row.concern,
+      lockSources: row.lockSources,
     })),
   };
 }

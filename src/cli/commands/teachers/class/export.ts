@@ -1,8 +1,20 @@
-/** `storm-lab class export` writes the class as a table for a spreadsheet. */
+/** `storm-lab class export` writes the class as a table for a spreadsheet, and the students' work as folders. */
 
-import { encodeTable, formatResultsCsv, formatStepsCsv, readMarks } from "../../../../teaching/classroom/index.ts";
+import { formatLocalTime } from "../../../../platform/base/index.ts";
+import { join, resolve } from "../../../../platform/base/paths.ts";
+import {
+  encodeTable,
+  findByNumber,
+  formatResultsCsv,
+  formatStepsCsv,
+  formatStudent,
+  getHistory,
+  readMarks,
+} from "../../../../teaching/classroom/index.ts";
 import type { CommandContext } from "../../../command.ts";
 import type { SubcommandInput } from "../../../define-command.ts";
+import { badOptionError } from "../../shared/option-values.ts";
+import { warn } from "../../shared/texts.ts";
 import { requireNewFile } from "../../topology/new-file.ts";
 import type { classCommand } from "../class.ts";
 import { loadBoardLabs, openClassRuntime, requireServedClass } from "./class-context.ts";
@@ -15,17 +27,29 @@ export async function runExport(
   const { stdout, globals } = context;
   const t = getClassTranslator(globals.language);
   const runtime = openClassRuntime(context);
-  if (input.options.to !== undefined) await requireNewFile(input.options.to);
+  const { to, files, anonymous } = input.options;
+  if (files !== undefined && anonymous)
+    throw badOptionError("--files", files, {
+      en: "omitted with --anonymous, since the work has names in it",
+      zh: "省略的，因为作业里有姓名，无法匿名",
+    });
+  for (const path of [to, files]) if (path !== undefined) await requireNewFile(path);
   const store = await requireServedClass(runtime, input.options.class);
   const labs = await loadBoardLabs(runtime, globals.language);
-  const content = { students: store.rows, labs, isAnonymous: input.options.anonymous };
-  const table = input.options.steps
-    ? formatStepsCsv(content)
-    : formatResultsCsv(content, await readMarks(runtime, store));
-  if (input.options.to === undefined) stdout.write(table);
-  else {
-    const file = input.options.to;
-    await runtime.fs.writeFile(file, encodeTable(table));
-    stdout.write(`${t("wrote", { file, class: store.name })}\n`);
-  }
+  const content = { students: store.rows, labs, isAnonymous: anonymous };
+  const marks = await readMarks(runtime, store);
+  const table = input.options.steps ? formatStepsCsv(content) : formatResultsCsv(content, marks);
+  if (files !== undefined)
+    await (await import("./export-files.ts")).exportFiles(context, runtime, { store, marks }, resolve(files));
+  const file = to ?? (files && join(files, "class.csv"));
+  if (file === undefined) return stdout.write(table);
+  await runtime.fs.writeFile(file, encodeTable(table));
+  for (const student of anonymous ? [] : store.rows)
+    for (const [lab, all] of marks) {
+      const { late } = getHistory(student, lab, findByNumber(all, student.number)?.untilMs);
+      if (late !== null)
+        warn(context, t("lateAnswer", { who: formatStudent(student), lab, time: formatLocalTime(late.atMs) }));
+    }
+  for (const path of [to, files])
+    if (path !== undefined) stdout.write(`${t("wrote", { file: path, class: store.name })}\n`);
 }

@@ -3,14 +3,26 @@
 import { wrongUsageError } from "../../../../platform/base/index.ts";
 import { resolve } from "../../../../platform/base/paths.ts";
 import type { Runtime } from "../../../../runtime/index.ts";
-import { type ClassStore, listHandIns, saveMarks } from "../../../../teaching/classroom/index.ts";
-import { type GradeResult, getPoints, getStatus } from "../../../../teaching/homework/grading/index.ts";
+import {
+  type ClassStore,
+  findByNumber,
+  listHandIns,
+  type Mark,
+  saveMarks,
+} from "../../../../teaching/classroom/index.ts";
+import { type GradeResult, listMarks } from "../../../../teaching/homework/grading/index.ts";
 import type { CommandInput } from "../../../define-command.ts";
 import { badOptionError } from "../../shared/option-values.ts";
 import type { gradeCommand } from "../grade.ts";
 import { requireServedClass } from "./class-context.ts";
+import type { ClassTranslator } from "./texts.ts";
 
-/** Returns the class, if one is involved, and the options that select the submissions. Throws SL-CLASS-NONE. */
+interface MarkTarget extends Pick<Mark, "untilMs"> {
+  readonly store: ClassStore;
+  readonly source: "class" | "folder";
+}
+
+/** Returns the class that gets the marks, if any, and the options that select the submissions. Throws SL-CLASS-NONE. */
 export async function findSubmissions(
   runtime: Runtime,
   lab: string,
@@ -22,17 +34,21 @@ export async function findSubmissions(
       en: "omitted for a folder, which has no receipts",
       zh: "省略的，因为文件夹里没有回执",
     });
-  if (folder !== null && options.class === undefined) return { store: null, source: { submissions: folder } };
+  if (folder !== null && options.class === undefined) return { target: null, source: { submissions: folder } };
   if (options.roster !== undefined)
     throw badOptionError("--roster", options.roster, {
       en: "omitted for a class, which has its own list",
       zh: "省略的，因为课堂有自己的名单",
     });
+  const deadlineMs = options.until === undefined ? undefined : parseDeadline(options.until);
   const store = await requireServedClass(runtime, options.class);
-  const handIns = listHandIns(store, lab, options.until === undefined ? undefined : parseDeadline(options.until));
+  const untilMs = Math.min(runtime.clock.nowMs(), deadlineMs ?? Number.POSITIVE_INFINITY);
+  const target: MarkTarget = { store, untilMs, source: folder === null ? "class" : "folder" };
+  const handIns = listHandIns(store, lab, deadlineMs);
   if (folder !== null)
-    return { store, source: { submissions: folder, students: handIns.map(({ rosterEntry }) => rosterEntry) } };
-  if (handIns.some(({ parts }) => parts.length > 0)) return { store, source: { submissions: store.folder, handIns } };
+    return { target, source: { submissions: folder, students: handIns.map(({ rosterEntry }) => rosterEntry) } };
+  if (handIns.some(({ versions }) => versions.length > 0))
+    return { target, source: { submissions: store.folder, handIns } };
   throw wrongUsageError({
     what: {
       en: `the class ${store.name} has no files to grade for ${lab}`,
@@ -49,25 +65,24 @@ export async function findSubmissions(
   });
 }
 
-/**
- * Saves the marks in the class. When a folder was graded, students without a submission in it keep their marks, because
- * the folder may contain only a few late submissions.
- */
-export function storeMarks(
+/** Saves the marks in the class. Returns lines that say where the class's table differs from this run's. */
+export async function storeMarks(
   runtime: Runtime,
-  store: ClassStore,
+  { store, ...origin }: MarkTarget,
   { homework, grades }: GradeResult,
-  isFolder: boolean,
-): Promise<void> {
-  const marks = grades.flatMap((grade) => {
-    const status = getStatus(grade);
-    if (grade.rosterEntry == null || (isFolder && status === "missing")) return [];
-    return [
-      { number: grade.rosterEntry.number, points: getPoints(homework, grade).total, status, isFromFolder: isFolder },
-    ];
-  });
-  const maxPoints = homework.checks.reduce((sum, { points }) => sum + points, 0);
-  return saveMarks(runtime, store, homework.id, maxPoints, marks);
+  t: ClassTranslator,
+): Promise<string[]> {
+  const results = listMarks(homework, grades, origin.source);
+  const marks = await saveMarks(runtime, store, { lab: homework.id, ...origin }, results);
+  const given = marks.filter(({ points }) => points !== null);
+  const kept = given.filter((mark) => (findByNumber(results, mark.number) ?? mark).points !== mark.points);
+  const scales = [...new Set(given.map(({ maxPoints }) => maxPoints))];
+  return [
+    ...kept.map(({ number, points, maxPoints }) => t("markKept", { number, mark: `${points}/${maxPoints}` })),
+    ...(scales.length > 1 ? [t("mixedScales", { scales: scales.join(", ") })] : []),
+    t("marksStored", { name: store.name }),
+    ...(marks.some(({ status }) => status === "review" || status === "unreadable") ? [t("enterMark")] : []),
+  ];
 }
 
 /** Parses a deadline in local time. The deadline is the end of the given minute, or of the day if no time is given. */

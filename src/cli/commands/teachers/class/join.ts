@@ -32,8 +32,8 @@ import { getLabsRoot, openLabCatalog } from "../../students/lab/open-catalog.ts"
 import type { classCommand } from "../class.ts";
 import { openClassRuntime } from "./class-context.ts";
 import { fetchNewLabs } from "./fetch-lab.ts";
-import { formatDelivery } from "./membership.ts";
-import { askFor, askForPin, askYesNo, cancelledError } from "./questions.ts";
+import { formatDelivery, formatRestored } from "./membership.ts";
+import { askFor, askForPin, askYesNo, cancelledError, confirmServer } from "./questions.ts";
 import { getClassTranslator } from "./texts.ts";
 
 type JoinInput = SubcommandInput<typeof classCommand, "join">;
@@ -53,9 +53,14 @@ export async function runJoin(context: CommandContext, { args, options }: JoinIn
   const name = lookup.name || (options.name ?? (await askFor(context, t("askName"), "--name")));
   printText(context, `${t("youAre", { who: formatStudent({ ...lookup, name }), class: lookup.className })}\n`);
   if (lookup.state === "new") await requireConsent(context, options);
+  const resetCode =
+    lookup.state === "reset"
+      ? (options.resetCode ?? (await askFor(context, t("askResetCode"), "--reset-code")))
+      : undefined;
   const pin = await askForPin(context, lookup.state !== "claimed");
   const result = await joinClass(computer, lookup, {
     name,
+    resetCode,
     pinProof: derivePinProof(lookup.classId, lookup.number, pin),
     ...(await askForSettings(context, options, lookup, owner === lookup.number)),
     workingDirectory: resolve(),
@@ -70,6 +75,7 @@ export async function runJoin(context: CommandContext, { args, options }: JoinIn
       const { declined } = await fetchNewLabs(context, member, false);
       if (declined > 0) printText(context, `${t("notFetched")}\n`);
     },
+    confirmServer: () => confirmServer(context, options, address),
     findStarter: (id, form) => findStarter(runtime, id, form),
   });
   printJoined(context, result);
@@ -118,11 +124,8 @@ function printJoined(context: CommandContext, { session, restored, delivery }: J
   const { number, name, className, allowsFaults, isShared, workFolder } = session;
   const lines = [
     t("welcome", { who: formatStudent(session), folder: workFolder }),
-    ...restored.flatMap(({ folder, conflicts, backup }) => [
-      t("restored", { folder }),
-      ...(backup === null ? [] : [t("backup", { backup })]),
-      ...conflicts.map((path) => context.stdout.style("yellow", t("conflict", { path }))),
-    ]),
+    ...restored.map((lab) => formatRestored(context, lab)),
+    ...(restored.length > 0 ? [t("earlierVersions")] : []),
     formatDelivery(context, session, delivery),
     ...(isShared ? [t(isInDashboard() ? "leaveByKey" : "leaveByCommand")] : []),
   ];

@@ -1,10 +1,11 @@
 /** Asks a student for the values that joining needs. Without a terminal, they come from options and the environment. */
 
 import { type StormLabError, wrongUsageError } from "../../../../platform/base/index.ts";
-import { pinLengthMin } from "../../../../teaching/classroom/index.ts";
+import { type ClassAddress, pinLengthMin, toJoinCode } from "../../../../teaching/classroom/index.ts";
 import type { CommandContext } from "../../../command.ts";
-import { confirm, notConfirmedError, promptLine, promptSecret } from "../../cluster/confirm.ts";
+import { confirm, needsYesError, notConfirmedError, promptLine, promptSecret } from "../../cluster/confirm.ts";
 import { canRunWizard } from "../../cluster/wizard.ts";
+import { printText } from "../../shared/texts.ts";
 import { getClassTranslator } from "./texts.ts";
 
 const pinTriesMax = 3;
@@ -48,6 +49,20 @@ export async function askForPin(context: CommandContext, isNew: boolean): Promis
     context.stdout.write(`${isShort ? t("pinTooShort", { length: pinLengthMin }) : t("pinsDiffer")}\n`);
   }
   throw cancelledError();
+}
+
+/** Asks whether to accept files from an unknown server. Throws unless the student agrees, or `--yes` is set. */
+export async function confirmServer(
+  context: CommandContext,
+  options: { readonly yes: boolean },
+  address: ClassAddress,
+): Promise<void> {
+  const t = getClassTranslator(context.globals.language);
+  printText(context, `${t("unknownServer", { server: toJoinCode(address) ?? `${address.host}:${address.port}` })}\n`);
+  if (options.yes) return;
+  if (!canRunWizard(context))
+    throw needsYesError([{ en: "accept files from this server", zh: "接收这个服务器的文件" }]);
+  if (!(await confirm(context, t("askServer")))) throw cancelledError();
 }
 
 export function cancelledError(): StormLabError {

@@ -25,8 +25,8 @@ const classMessages = {
     zh: "本机没有连接网络，所以这个口令只能在本机使用。请连接网络，新的口令会显示在这里。",
   },
   askForget: {
-    en: "Delete these classes, with all students' files and marks?",
-    zh: "删除这些课堂，以及其中全部学生的文件和成绩？",
+    en: "Delete these classes, with all students' files and marks? This cannot be undone.",
+    zh: "删除这些课堂，以及其中全部学生的文件和成绩？此操作无法撤销。",
   },
   nothingKept: { en: "This computer has no classes.", zh: "本机没有保存任何课堂。" },
   allForgotten: {
@@ -50,15 +50,30 @@ const classMessages = {
     en: `Your teacher will receive, and keep for you:
   - your number, your name and this computer's address
   - your steps, checks, hints, predictions and times, and cluster errors
-  - your labs' source files whenever you save them, and your runs' results
+  - your labs' source and small data files at each save, and your runs' results
 This is how you hand in. It is sent unencrypted over this network.`,
     zh: `老师会收到并为你保存：
   - 你的学号、姓名和这台电脑的地址
   - 你的步骤、检查、提示、预测、用时，以及集群的错误
-  - 实验文件夹里的源文件（每次保存后），以及运行结果
+  - 实验文件夹里的源文件和小的数据文件（每次保存后），以及运行结果
 作业也是这样提交的。这些内容在本网络里以明文传输。`,
   },
   askConsent: { en: "Is this you, and do you agree?", zh: "是你本人，并且同意吗？" },
+  askResetCode: { en: "Reset code from your teacher", zh: "老师给你的重置码" },
+  unknownServer: {
+    en: `This computer has not yet accepted files for you from the server {server}.
+They will run as your code. Accept them only if your teacher's screen shows this join code.`,
+    zh: "这台电脑还没有为你接收过服务器 {server} 的文件。\n这些文件会作为你的代码运行。只有老师的屏幕上显示同样的口令时才接收。",
+  },
+  askServer: { en: "Restore your files from this server?", zh: "从这个服务器恢复你的文件吗？" },
+  earlierVersions: {
+    en: "Your earlier versions: storm-lab class data --versions",
+    zh: "查看之前的版本：storm-lab class data --versions",
+  },
+  howToRestore: {
+    en: "To restore a version: storm-lab class data --restore {code}",
+    zh: "恢复某个版本：storm-lab class data --restore {code}",
+  },
   askPin: { en: "PIN (hidden):", zh: "PIN（不显示）：" },
   askNewPin: {
     en: "Choose a PIN that you use nowhere else ({length}+ characters, hidden):",
@@ -94,7 +109,7 @@ This is how you hand in. It is sent unencrypted over this network.`,
   },
   welcome: { en: "You are signed in as {who}.\nYour folder is {folder}", zh: "已加入：{who}。你的文件夹是 {folder}" },
   restored: { en: "Restored {folder}", zh: "已恢复 {folder}" },
-  backup: { en: "  The older files were moved to {backup}", zh: "  较旧的文件已移到 {backup}" },
+  backup: { en: "  The replaced files were moved to {backup}", zh: "  被替换的文件已移到 {backup}" },
   conflict: {
     en: "  A file was changed on two computers. The newer version is in use; the other is {path}",
     zh: "  有个文件在两台电脑上都改过。现在用的是较新的版本，另一个版本是 {path}",
@@ -144,12 +159,36 @@ First copy any other files that you need, such as documents, pictures and jars.`
     zh: "你已退出课堂。请在这台电脑上重新加入以补交其余内容，或者自己备份 {folder}",
   },
   forgetNotice: {
-    en: "The class will delete your steps and everything that you have handed in. Your PIN confirms this.",
-    zh: "课堂将删除你的步骤和你提交过的全部文件。输入 PIN 即表示确认。",
+    en: "This withdraws all steps and files of {who} from the class. Your PIN confirms this.",
+    zh: "这会从课堂撤回 {who} 的全部步骤和文件。输入 PIN 即表示确认。",
   },
   forgotten: {
-    en: "You have left the class, and it has deleted your steps and files.",
-    zh: "你已离开课堂，课堂也删除了你的步骤和文件。",
+    en: "You were removed from the class. Your teacher can undo this, and keeps a copy until the class is deleted.",
+    zh: "你已被移出课堂。老师可以撤销这次移除；课堂删除之前，老师那里仍有一份副本。",
+  },
+  marksStored: {
+    en: "The marks are now in the class's table: storm-lab class export --class {name} --to term.csv",
+    zh: "成绩已记入课堂的总表：storm-lab class export --class {name} --to term.csv",
+  },
+  markKept: {
+    en: "In the class's table, {number} keeps the earlier mark {mark}.",
+    zh: "在课堂的总表里，{number} 保留之前的成绩 {mark}。",
+  },
+  mixedScales: {
+    en: "This lab's marks have different maximums ({scales}). Grade or enter the older ones again to get one scale.",
+    zh: "这个实验的成绩有不同的满分（{scales}）。重新批改或录入较早的成绩，即可统一。",
+  },
+  enterMark: {
+    en: "To enter a mark yourself: storm-lab grade LAB --mark NUMBER=POINTS",
+    zh: "手工录入成绩：storm-lab grade LAB --mark NUMBER=POINTS",
+  },
+  exportFailed: {
+    en: "The export of {lab} for {who} is incomplete: {reason}",
+    zh: "{who} 的 {lab} 没有完整导出：{reason}",
+  },
+  lateAnswer: {
+    en: "{who} has a late answer for {lab} ({time}), which the mark does not cover.",
+    zh: "{who} 迟交了 {lab} 的答案（{time}），成绩里没有计入。",
   },
   broadcastSent: { en: "Sent to {count|student}.", zh: "已发送给 {count} 名学生。" },
   broadcastQueued: {

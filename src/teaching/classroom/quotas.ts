@@ -1,0 +1,18 @@
+/** Limits what one student can store in a class. As the space runs out, the least important data is refused first. */
+
+const mb = 2 ** 20;
+
+/** The size of a student's record, in bytes, from which each kind of line is refused. A line has about 250 bytes. */
+export const recordQuotas = { failedChecks: 4 * mb, events: 6 * mb, joins: 14 * mb } as const;
+
+/** The server cannot have written a larger record, so it counts as damaged and is not read. */
+export const recordBytesMax = 32 * mb;
+
+/** The limits for all versions of a student's files. A version of a typical lab has a few kilobytes. */
+export const versionQuotas = {
+  saves: { bytes: 112 * mb, count: 18_000 },
+  checkpoints: { bytes: 128 * mb, count: 20_000 },
+} as const;
+
+/** How often a number's owner may remove their own record. Removed records stay on disk, and a new one starts empty. */
+export const ownRemovalsMax = 2;
