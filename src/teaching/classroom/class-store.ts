@@ -41,6 +41,7 @@ export interface Removal {
 }
 
 const secretBytes = 16;
+const write = z.array(z.unknown());
 
 interface Entry {
   readonly file: LineFile;
@@ -230,13 +231,16 @@ export class ClassStore {
 
   /** Appends lines to a student's record, and resolves once they are on disk. Only the server may call it. */
   async add(id: string, lines: readonly StudentLine[]): Promise<void> {
-    await this.#getEntry(id).file.append(lines.map((line) => JSON.stringify(line)));
+    // They share one line of the file, so a power failure keeps all or none. If it kept only the later events, the
+    // earlier ones would be sent again, and then be applied out of order.
+    await this.#getEntry(id).file.append([JSON.stringify(lines)]);
     await this.#read(id);
   }
 
-  /** Returns the lines of a student's file as they are stored. */
+  /** Returns the lines of a student's record, each as JSON. */
   async readLines(id: string): Promise<string[]> {
-    return new LineFile(this.#runtime, this.#getEntry(id).file.path).read();
+    const writes = await new LineFile(this.#runtime, this.#getEntry(id).file.path).read();
+    return parseWrites(writes).map((line) => JSON.stringify(line));
   }
 
   /** Deletes the record of a first join that failed. Only the server may call it. */
@@ -249,8 +253,8 @@ export class ClassStore {
 
   async #read(id: string): Promise<void> {
     const entry = this.#getEntry(id);
-    for (const text of await entry.file.read()) {
-      const line = parseJson(studentLine, text);
+    for (const value of parseWrites(await entry.file.read())) {
+      const line = studentLine.safeParse(value).data ?? null;
       // A crash may truncate a line, but no other line is written before the first join is on disk.
       if (line !== null && line.line !== "joined" && entry.student === null) throw damagedError(entry.file.path);
       if (line?.line === "event") {
@@ -270,4 +274,9 @@ export class ClassStore {
     this.#entries.set(id, entry);
     return entry;
   }
+}
+
+/** Returns the lines that `add` has written. A write that a crash has damaged is skipped. */
+function parseWrites(writes: readonly string[]): unknown[] {
+  return writes.flatMap((text) => parseJson(write, text) ?? []);
 }

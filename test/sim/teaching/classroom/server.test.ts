@@ -284,7 +284,7 @@ describe("the records of a class", () => {
     it(`affect no other class if ${file} is damaged, and can be deleted`, () =>
       withStudent(async (room, pc) => {
         const { runtime, store } = await room.openClass();
-        await writeFolder(runtime.fs, toTree({ [file]: '?\n{"line":"left","atMs":1}\n' }), store.folder);
+        await writeFolder(runtime.fs, toTree({ [file]: '?\n[{"line":"left","atMs":1}]\n' }), store.folder);
         await assert.rejects(room.openClass(), { code: "SL-CLASS-DAMAGED", message: new RegExp(file) });
         await room.serve({ name: "other" });
         await pc.join("2");
@@ -304,6 +304,19 @@ describe("the records of a class", () => {
       await room.serve();
       const resetCode = await resetPin(runtime, store, member.session.id);
       await pc.join("1", { pin: "new", resetCode, confirmOwnWork: async () => true });
+      assert.deepEqual(listDone((await pc.openProgress()).progress), ["sums/one", "sums/two"]);
+    }));
+
+  it("lose no step if a power failure keeps only the end of a write, and the events are sent again", () =>
+    withStudent(async (room, pc, { session }) => {
+      const { runtime, store } = await room.openClass();
+      const path = `${store.folder}/students/${session.id}.ndjson`;
+      const { length } = await runtime.fs.readFile(path);
+      await pc.finishStep("two");
+      await pc.sync();
+      await runtime.fs.writeFile(path, Buffer.from(await runtime.fs.readFile(path)).fill(0, length, length + 20));
+      await room.serve();
+      await pc.join("1");
       assert.deepEqual(listDone((await pc.openProgress()).progress), ["sums/one", "sums/two"]);
     }));
 
