@@ -24,6 +24,8 @@ export interface Fault {
   readonly after: number | null;
   /** The additional words in the replayed batch. */
   readonly more: readonly string[];
+  /** Whether the replayed batch has its words in reverse order. */
+  readonly isReversed: boolean;
 }
 
 type RunListener = (event: RunEvent) => void;
@@ -32,6 +34,7 @@ interface BatchHistory {
   tries: number;
   hasDied: boolean;
   hasGrown: boolean;
+  isReordered: boolean;
   diedAfterAck: boolean;
   /** Whether the sink has written a key that is not a word. */
   hasMark: boolean;
@@ -51,7 +54,14 @@ export function runBatches(
   };
   for (const [index, batch] of batches.entries()) {
     const txid = index + 1;
-    const history: BatchHistory = { tries: 0, hasDied: false, hasGrown: false, diedAfterAck: false, hasMark: false };
+    const history: BatchHistory = {
+      tries: 0,
+      hasDied: false,
+      hasGrown: false,
+      isReordered: false,
+      diedAfterAck: false,
+      hasMark: false,
+    };
     let { words } = batch;
     for (const mishap of [...batch.mishaps, null]) {
       const end = runAttempt(sink, { txid, words }, mishap, { stored, history, onEvent: report });
@@ -63,6 +73,9 @@ export function runBatches(
         });
       history.hasGrown ||= mishap?.more.length !== 0;
       words = [...words, ...(mishap?.more ?? [])];
+      if (mishap?.isReversed !== true) continue;
+      history.isReordered = true;
+      words = words.toReversed();
     }
     for (const word of words) truth.set(word, (truth.get(word) ?? 0) + 1);
     for (const [word, right] of truth) {
@@ -164,6 +177,11 @@ function describeReason({ txid, isTwice }: Mismatch, isMore: boolean, story: Bat
     return {
       en: "your mark and this count are two writes, and the worker died between them",
       zh: "你的标记和这个计数是两次写入，worker 在两者之间崩溃了",
+    };
+  if (story.isReordered)
+    return {
+      en: `batch ${txid} came again in another order, and you relied on the old one`,
+      zh: `批次 ${txid} 重发时词的顺序变了，而你依赖了原来的顺序`,
     };
   if (isMore && story.tries > 2)
     return {

@@ -61,6 +61,14 @@ export const sinkPart: Part<readonly Batch[], Sink> = {
       "batch.txid, before: old.count }",
       /an earlier replay has overwritten/,
     ),
+    {
+      ...mistake("remembers each word's position", "opaque", "", "", /came again in another order/),
+      edits: [
+        [loop, "  for (const [at, word] of batch.words.entries()) {\n"],
+        [before, "    if (old.txid === batch.txid && old.before >= at) continue;\n    const before = at;\n"],
+        ["before + times", "old.count + 1"],
+      ],
+    },
   ],
   createScenario,
   shrink,
@@ -75,6 +83,7 @@ function createScenario(random: SeededRandom, name: string): Batch[] {
   const createFault = () => ({
     after: name === "replays" || random.chance(0.2) ? null : random.below(random.chance(0.7) ? 6 : 16),
     more: name === "opaque" ? generateList(0, 1, pickWord) : [],
+    isReversed: name === "opaque" && random.chance(0.3),
   });
   return generateList(1, 3, () => ({ words: generateList(1, 4, pickWord), mishaps: generateList(0, 3, createFault) }));
 }
@@ -84,9 +93,11 @@ function* shrink(batches: readonly Batch[]): Iterable<readonly Batch[]> {
   for (const [at, { words, mishaps }] of batches.entries()) {
     for (const fewer of shrinkList(mishaps)) yield batches.with(at, { words, mishaps: fewer });
     for (const fewer of shrinkList(words)) if (fewer.length > 0) yield batches.with(at, { words: fewer, mishaps });
-    for (const [index, { after, more }] of mishaps.entries()) {
-      const earlier = Array.from({ length: after ?? 0 }, (_, sooner) => ({ after: sooner, more }));
-      for (const mishap of [...(more.length > 0 ? [{ after, more: [] }] : []), ...earlier])
+    for (const [index, fault] of mishaps.entries()) {
+      const { after, more, isReversed } = fault;
+      if (isReversed) yield batches.with(at, { words, mishaps: mishaps.with(index, { ...fault, isReversed: false }) });
+      const earlier = Array.from({ length: after ?? 0 }, (_, sooner) => ({ ...fault, after: sooner }));
+      for (const mishap of [...(more.length > 0 ? [{ ...fault, more: [] }] : []), ...earlier])
         yield batches.with(at, { words, mishaps: mishaps.with(index, mishap) });
     }
   }
