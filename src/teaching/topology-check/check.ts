@@ -3,6 +3,7 @@ import type { Text } from "../../platform/i18n/index.ts";
 import type { Conf } from "../../storm/topology/index.ts";
 
 import type { Baseline } from "./analysis/diagnosis.ts";
+import { findStateView } from "./analysis/named-state.ts";
 import { listCompared } from "./analysis/view.ts";
 import { describeComponents } from "./graph.ts";
 import { applyLabels } from "./labels.ts";
@@ -19,8 +20,8 @@ export interface CheckOptions {
   /** The guarantee that decides the report's `verdict`. Default: `at-least-once`. */
   readonly expect?: Guarantee | undefined;
   /**
-   * The only result to compare: a published name, a terminal bolt's id, `bolt.field`, a file or a database. Default:
-   * inferred.
+   * The only result to compare: a published name, a terminal bolt's id, `bolt.field`, a file, a database or a
+   * Trident state. Default: inferred.
    */
   readonly result?: string | undefined;
   /**
@@ -92,13 +93,16 @@ export async function runCheck(runner: Runner, options: CheckOptions, context: C
   const { name, outside, isTransactional } = runner.topology;
   const { tuplesMax } = reference.scenario;
   const limited = isTransactional && reference.record.ending !== "complete" ? [] : reference.record.limitedSpouts;
+  const outcome = reference.toOutcome(options.key === undefined ? undefined : options.result);
+  const state = isTransactional && options.result !== undefined ? findStateView(reference, options.result) : null;
   return {
     topology: name,
     components: describeComponents(labelled.topology),
     engine: runner.engine,
     ...session.findings.judge(session.expected),
     compared: listCompared(baseline?.views ?? []),
-    outcome: reference.toOutcome(options.key === undefined ? undefined : options.result),
+    outcome: state === null ? outcome : { ...outcome, state: state.readValue(reference) },
+    ...(session.control && { control: session.control }),
     notes: [
       // Remove duplicates, because several runs may add the same note.
       ...new Map(session.notes.map((note) => [note.en, note])).values(),

@@ -54,6 +54,13 @@ export interface CheckReport {
   readonly compared: readonly ComparedResult[];
   /** The outcome of the run with one task for each component, and without faults. */
   readonly outcome: Outcome;
+  /** The run that withholds the second half of each spout's messages. Absent if there was none, as in Trident. */
+  readonly control?: {
+    /** The number of messages in the whole input. */
+    readonly messages: number;
+    /** The number of entries in that run's result that have another value with the whole input, or none. */
+    readonly changedValues: number;
+  };
   /** The limitations of this check, such as an endless spout. */
   readonly notes: readonly Text[];
   /** The number of tuples after which each spout was stopped. */
@@ -136,6 +143,8 @@ export interface Outcome {
    * and the lines of each written file.
    */
   readonly stored: Readonly<Record<string, ResultValue>>;
+  /** Only for Trident: the values of the state that the option `result` selects. */
+  readonly state?: ResultValue;
   /** The lines that each component has printed. */
   readonly printed: Readonly<Record<string, readonly string[]>>;
 }

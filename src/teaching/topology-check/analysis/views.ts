@@ -13,6 +13,7 @@ import { listFileUses } from "./file-uses.ts";
 import { listFileViews, listResultFiles } from "./file-views.ts";
 import { isMetric, namesTask } from "./guesses.ts";
 import { listLineViews, listPrintedTotalViews, mayPrintOwnId, printsEachTuple } from "./line-views.ts";
+import { findStateView } from "./named-state.ts";
 import type { RunSummary } from "./run-summary.ts";
 import { listStoredViews, listStores } from "./stored-views.ts";
 import { createFinalView, createSumView, listOutputViews, listTupleViews } from "./tuple-views.ts";
@@ -32,9 +33,7 @@ export interface ViewOptions {
 /** Returns no view if the topology has no such result. */
 export function chooseViews(reference: RunSummary, variations: Variations, options: ViewOptions): ComparedView[] {
   const chooser = new ViewChooser(reference, variations, options);
-  return options.result === undefined
-    ? chooser.infer(options.isTransactional)
-    : chooser.find(options.result, options.key);
+  return options.result === undefined ? chooser.infer(options.isTransactional) : chooser.find(options.result, options);
 }
 
 /** Returns the same views, with expected values from a different reference run. */
@@ -115,13 +114,18 @@ class ViewChooser {
     this.#lastBolts = listLastBolts(reference.nodes).map(({ id }) => id);
   }
 
-  find(name: string, key: number | undefined): ComparedView[] {
+  find(name: string, { key, isTransactional }: ViewOptions): ComparedView[] {
     const reference = this.#reference;
+    const state = isTransactional ? findStateView(reference, name) : null;
+    if (state !== null) return [this.#compare(state)];
     if (key !== undefined && this.#bolts.includes(name)) return [this.#compare(createFinalView(reference, name, key))];
     const published = this.#bolts
       .flatMap((id) => listPublishedViews(reference, id))
       .filter((view) => view.name === name);
     if (published.length === 0 && this.#lastBolts.includes(name)) {
+      // A bolt is often named after the map that holds its result.
+      if (Object.hasOwn(reference.get(name).snapshots.at(-1)?.fields ?? {}, name))
+        return [this.#compare(createSnapshotView(reference, name, "fields", name))];
       const tuples = this.#chooseTupleViews(name);
       return [...tuples, ...this.#chooseOutputViews(name, tuples).map((view) => ({ ...view, isAuxiliary: true }))];
     }

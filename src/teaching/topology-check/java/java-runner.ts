@@ -66,6 +66,7 @@ export interface JavaRunnerOptions extends JarOptions, RecorderOptions, ServerOp
   readonly calls?: readonly DrpcCall[] | undefined;
   /** See `CheckOptions`. */
   readonly key?: number | undefined;
+  readonly result?: string | undefined;
 }
 
 /** The timeout for the program's `main` to submit its topology. */
@@ -136,6 +137,7 @@ export async function openJavaRunner(context: JavaContext<BuildEvent>, options: 
       topics: recorder.summaries,
       servers,
       awaitsFinalValues: options.key !== undefined,
+      result: options.result,
     };
     return {
       ...(await createRunner(context, pool, poolOptions, code, topology, input)),
@@ -149,6 +151,7 @@ interface RunInput extends Pick<StartCommand, "calls" | "partitions"> {
   readonly topics: readonly TopicSummary[];
   readonly servers: PrivateServers;
   readonly awaitsFinalValues: boolean;
+  readonly result: string | undefined;
 }
 
 async function createRunner(
@@ -157,7 +160,7 @@ async function createRunner(
   { runtime, program, folder, hasOverlay, jars: allJars }: PoolOptions,
   code: ProgramCode,
   { name, components, conf }: CapturedTopology,
-  { calls, partitions, topics, servers, awaitsFinalValues }: RunInput,
+  { calls, partitions, topics, servers, awaitsFinalValues, result }: RunInput,
 ): Promise<Omit<Runner, typeof Symbol.asyncDispose>> {
   const reached = listReached(code, { components, conf }, servers);
   const outside = reached.filter((each) => each !== fileWrites || !hasOverlay);
@@ -222,7 +225,7 @@ async function createRunner(
     const read = await readServers(servers, record, { code, outside, isResult });
     const interval = { startMs, endMs: runtime.clock.nowMs() };
     const whole = await files.addTo({ ...record, ...read, topics, interval });
-    return isTrident ? addStates(whole, run.states, reachesServers || servers.byName.size > 0) : whole;
+    return isTrident ? addStates(whole, run.states, reachesServers || servers.byName.size > 0, result) : whole;
   };
   const choice = new ProcessChoice(chooseProcessKind(context, code, reached));
   return {

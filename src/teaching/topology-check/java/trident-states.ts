@@ -1,5 +1,6 @@
 /** Adds the contents of Trident states to a run's record. */
 import { isObject, type ResultObject, type ResultValue } from "../../../storm/results/values.ts";
+import { findNamedPart } from "../analysis/named-state.ts";
 import { nameState, type RunRecord, type TaskEvent } from "../runner.ts";
 import type { StateMessage } from "./messages.ts";
 
@@ -8,9 +9,14 @@ const bookkeepingField = /txid|txn|^tx|Tx|[bB]atch|[pP]rev|[pP]ending|[bB]uffer|
 
 /**
  * Adds the states' contents to the record. A state's in-memory fields are ignored if the program uses servers or the
- * bolt writes files, because they may then be only a cache.
+ * bolt writes files, because they may then be only a cache. The field that `result` names always counts.
  */
-export function addStates(record: RunRecord, messages: readonly StateMessage[], reachesServers: boolean): RunRecord {
+export function addStates(
+  record: RunRecord,
+  messages: readonly StateMessage[],
+  reachesServers: boolean,
+  result?: string,
+): RunRecord {
   const getComponent = (task: number) => record.tasks.find(({ id }) => id === task)?.component ?? "";
   const isCommit = (event: TaskEvent): event is TaskEvent & { kind: "write" } =>
     event.kind === "write" && event.isCommitted === true;
@@ -22,10 +28,10 @@ export function addStates(record: RunRecord, messages: readonly StateMessage[], 
   const stored = { ...record.stored };
   for (const [component, own] of Map.groupBy(messages, ({ task }) => getComponent(task))) {
     const hasSeveral = new Set(own.map(({ id }) => id)).size > 1;
+    const mayBeCache = reachesServers || writers.has(component);
     const parts = own
-      .filter(({ isAsked }) => isAsked || !(reachesServers || writers.has(component)))
       .toSorted((a, b) => a.task - b.task)
-      .map(({ id, isAsked, values }) => ({ id, values: isAsked ? values : omitBookkeeping(values) }))
+      .map(({ id, isAsked, values }) => ({ id, values: isAsked ? values : selectFields(values, mayBeCache, result) }))
       .filter(({ values }) => !isEmpty(values))
       .map(({ id, values }): ResultValue => (hasSeveral ? { [id]: values } : values));
     if (parts.length > 0) stored[nameState(component)] = parts.reduce(unite);
@@ -52,7 +58,10 @@ export function isBookkeeping(name: string): boolean {
   return bookkeepingField.test(name);
 }
 
-function omitBookkeeping(fields: ResultObject): ResultObject {
+function selectFields(fields: ResultObject, mayBeCache: boolean, result = ""): ResultObject {
+  const named = result === "" ? undefined : findNamedPart(fields, result);
+  if (named !== undefined) return { [result]: named };
+  if (mayBeCache) return {};
   return Object.fromEntries(Object.entries(fields).filter(([name]) => !isBookkeeping(name)));
 }
 

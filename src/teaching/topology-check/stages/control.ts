@@ -8,7 +8,7 @@ import type { RunSummary } from "../analysis/run-summary.ts";
 import { getTrace } from "../analysis/trace.ts";
 import { findUnseenResults } from "../analysis/unseen-results.ts";
 import { type ComparedView, listResultViews, showsControl, type Variations } from "../analysis/view.ts";
-import { chooseViews } from "../analysis/views.ts";
+import { chooseViews, listDifferences } from "../analysis/views.ts";
 import { explainUnknownResult, reasons } from "../reasons.ts";
 import type { MessageRef } from "../runner.ts";
 import type { CheckSession } from "./session.ts";
@@ -38,6 +38,12 @@ export async function runControl(
     open.length === 0
       ? first.map((view) => ({ ...view, showsControl: showsControl(view, controls) }))
       : chooseViews(reference, variations, { ...options, controls });
+  const [half] = controls;
+  if (half !== undefined && !options.isTransactional) {
+    const differences = listResultViews(views).flatMap((view) => listDifferences(view, half));
+    const changedValues = differences.filter(({ actual }) => actual !== undefined).length;
+    session.control = { messages: getTrace(reference).messages.length, changedValues };
+  }
   const unseen = findUnseenResults(reference, views, result !== undefined);
   for (const reason of unseen.values()) session.doubtResult(reason);
   if (views.length === 0)

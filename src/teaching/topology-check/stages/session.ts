@@ -9,7 +9,7 @@ import type { CheckContext, CheckOptions, CheckProgress } from "../check.ts";
 import { lateRunError } from "../errors.ts";
 import { Findings, isNeeded } from "../findings.ts";
 import { listUserComponents } from "../graph.ts";
-import type { Guarantee } from "../report.ts";
+import type { CheckReport, Guarantee } from "../report.ts";
 import { type ComponentNode, isDisturbed, type Runner, type Scenario, type TopologyGraph } from "../runner.ts";
 import { removeFaults, shrinkInput } from "./shrink.ts";
 
@@ -23,6 +23,7 @@ export class CheckSession {
   readonly notes: Text[] = [];
   progress: CheckProgress = { stage: "reference", done: 0, total: 0 };
   runs = 0;
+  control: CheckReport["control"];
   #doubt: Text | undefined;
   readonly #runner: Runner;
   readonly #context: CheckContext;

@@ -55,6 +55,7 @@ it("a state's fields count as results, except for its transaction ids, unless th
   );
   assert.deepEqual(addStates(record, messages, false).stored, { "state of b-0": { sums: { 1: 5, 2: 5 } } });
   assert.deepEqual(addStates(record, messages, true).stored, {});
+  assert.deepEqual(addStates(record, messages, true, "sums").stored, { "state of b-0": { sums: { 1: 5, 2: 5 } } });
 });
 
 it("a run whose state could not be read is unfinished", () =>
