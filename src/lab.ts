@@ -21,6 +21,7 @@ export {
   findLastChangeMs,
   formatCopyCommand,
   formatProcess,
+  type InputRandom,
   type JavaParts,
   javaEdit,
   type Lab,

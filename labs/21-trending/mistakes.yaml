@@ -5,6 +5,12 @@ result:
     from: "Duration.seconds(10)"
     to: "Duration.seconds(5)"
     fails: is right
+  - name: compares ids by their numbers
+    edit: window-bolt.ts
+    from: 'post.getStringByField("id")'
+    to: '`p${Number.parseInt(post.getStringByField("id").slice(1), 10)}`'
+    fails: is right
+    hidden: true
 at-least-once:
   - name: has no stream of late tuples
     edit: topology.ts

@@ -5,6 +5,12 @@ result:
     from: "pair.cents !== undefined"
     to: "pair.cents"
     fails: is missing, but 0 is right
+  - name: takes an equal fare for a replay
+    edit: earnings-bolt.ts
+    from: '${tuple.getStringByField("ride")}'
+    to: '${driver} ${tuple.getNumberByField("cents")}'
+    fails: is right
+    hidden: true
 at-least-once:
   - name: joins in a window
     edit: topology.ts

@@ -105,7 +105,7 @@ describe("the executable", { skip: binarySkipped }, () => {
     );
     // The start script lists the files of all parts.
     const contents = readFileSync(join(folder, "start.cjs"), "utf8");
-    const paths = ["starter/ledger-bolt.ts", "solution/ledger-bolt.ts", "hidden/mall.txt", "java/mistakes.yaml"];
+    const paths = ["starter/ledger-bolt.ts", "solution/ledger-bolt.ts", "hidden/mall.ts", "java/mistakes.yaml"];
     assert.deepEqual(
       paths.filter((path) => contents.includes(`labs/20-project/${path}`)),
       ["starter/ledger-bolt.ts"],

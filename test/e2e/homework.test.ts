@@ -46,6 +46,17 @@ describe("homework", () => {
     assert.match(await runAs("teacher", ["lab", "verify", "chance"], 8), /cannot tell whether your own solution/);
   });
 
+  it("fails verification if a known wrong program gets full marks, until the generator of docs/class.md is added", async () => {
+    await cp(folder.join("orders"), folder.join("lenient"), { recursive: true });
+    const mistake = { name: "caps", edit: "topology.ts", from: "+ amount", to: "+ Math.min(amount, 400)" };
+    const mistakes = { result: [{ ...mistake, fails: "is right", hidden: true }] };
+    await writeFile(folder.join("lenient/mistakes.yaml"), JSON.stringify(mistakes));
+    assert.match(await runAs("teacher", ["lab", "verify", "lenient"], 8), /✗.*"caps, on the hidden inputs"/);
+    const [, code = ""] = /```js\n(.*?)```/s.exec(await readFile(`${repositoryRoot}/docs/class.md`, "utf8")) ?? [];
+    await writeFile(folder.join("lenient/hidden/friday.ts"), code);
+    assertEveryStageHolds(await runAs("teacher", ["lab", "verify", "lenient"]));
+  });
+
   it("warns about running totals without a key, and gives students the inferred key", async () => {
     await cp(folder.join("orders"), folder.join("keyless"), { recursive: true });
     const yaml = (await read("orders/lab.yaml")).replace("key: 1\n", "").replace("id: orders", "id: keyless");

@@ -8,9 +8,9 @@ import type { CheckReport, Finding } from "../topology-check/index.ts";
 import { type ExceededLimit, type LimitedRun, type Limits, outputMbMax, processesMax } from "./limited-run.ts";
 
 /** The part of a `CheckReport` that homework is judged by. */
-export interface JudgedReport extends Pick<CheckReport, "notes"> {
+export interface JudgedReport extends Pick<CheckReport, "notes" | "control"> {
   readonly compared: readonly Pick<CheckReport["compared"][number], "key" | "dependsOn">[];
-  readonly outcome: Pick<CheckReport["outcome"], "published" | "tuples" | "fields" | "initial">;
+  readonly outcome: Pick<CheckReport["outcome"], "published" | "tuples" | "fields" | "initial" | "state">;
   readonly components?: CheckReport["components"];
   readonly properties: readonly (Omit<CheckReport["properties"][number], "findings"> & {
     readonly findings: readonly (Pick<Finding, "sentence" | "seed"> & {
@@ -82,7 +82,9 @@ const reportSchema: z.ZodType<JudgedReport> = z.object({
     tuples: z.record(z.string(), z.array(z.array(z.json()))),
     fields: values,
     initial: z.object({ published: values, fields: values }),
+    state: z.json().exactOptional(),
   }),
+  control: z.object({ messages: z.number(), changedValues: z.number() }).exactOptional(),
   components: componentsSchema.exactOptional(),
   properties: z.array(
     z.object({

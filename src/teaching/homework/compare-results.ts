@@ -5,6 +5,7 @@ import { isObject, type ResultObject, type ResultValue } from "../../storm/resul
 import { findFinalTuples, removeRoundingErrors } from "../topology-check/final-values.ts";
 import type { JudgedReport } from "./check-output.ts";
 import type { Homework } from "./homework-file.ts";
+import { convertShape } from "./result-shapes.ts";
 
 /** The last digits of a floating-point sum depend on the order of the additions. */
 const relativeTolerance = 1e-9;
@@ -12,28 +13,35 @@ const valueLengthMax = 80;
 
 /**
  * Returns the part of the outcome that the lab grades, or undefined if it is missing. If the lab defines a key, only
- * the last tuple for each key is returned. Numbers that differ from `expected` only by rounding are replaced with the
- * expected ones.
+ * the last tuple for each key is returned, and numbers that differ from `expected` only by rounding are replaced with
+ * the expected ones. The result gets the shape of `expected`.
  */
 export function findLabResult(
   outcome: JudgedReport["outcome"],
   { result, key }: Pick<Homework, "result" | "key">,
-  expected: ResultValue = [],
+  expected: ResultValue = null,
 ): ResultValue | undefined {
-  if (typeof key !== "number" || !Object.hasOwn(outcome.tuples, result)) return findResult(outcome, result);
+  const isStream = typeof key === "number" && outcome.state === undefined && Object.hasOwn(outcome.tuples, result);
+  const found = isStream ? (outcome.tuples[result] as ResultValue) : findResult(outcome, result);
+  if (found === undefined) return undefined;
+  const shaped = isStream ? found : convertShape(found, expected);
+  if (typeof key !== "number" || !Array.isArray(shaped) || !shaped.every(Array.isArray)) return shaped;
   const right = findFinalTuples(Array.isArray(expected) ? expected.filter(Array.isArray) : [], key);
-  const finals = findFinalTuples(outcome.tuples[result] ?? [], key);
-  return [...finals].map(([id, tuple]) => [...removeRoundingErrors(tuple, right.get(id))]);
+  const finals = findFinalTuples(shaped, key);
+  const rows = [...finals].map(([id, tuple]) => [...removeRoundingErrors(tuple, right.get(id))]);
+  return convertShape(rows, expected);
 }
 
 /**
- * Looks up `name` as a published name, then as the id of a terminal bolt, then as `bolt.field`, and then as a field
- * name. Returns undefined if the outcome has no such result.
+ * Looks up `name` as `check` does: as a Trident state, a published name, a terminal bolt (its field of the same name,
+ * or else its tuples), `bolt.field`, and a field name. Returns undefined if the outcome has no such result.
  */
 export function findResult(
-  { published, tuples, fields }: JudgedReport["outcome"],
+  { published, tuples, fields, state }: Omit<JudgedReport["outcome"], "initial">,
   name: string,
 ): ResultValue | undefined {
+  if (state !== undefined) return state;
+  if (!Object.hasOwn(published, name) && Object.hasOwn(fields, `${name}.${name}`)) return fields[`${name}.${name}`];
   const source = [published, tuples, fields].find((each) => Object.hasOwn(each, name));
   const findField = () => Object.entries(fields).find(([path]) => path.endsWith(`.${name}`))?.[1];
   return (source === undefined ? findField() : source[name]) as ResultValue | undefined;
@@ -41,7 +49,7 @@ export function findResult(
 
 /** Returns the result as it was before the bolts received any tuple, or undefined if there was none. */
 export function findInitialResult(outcome: JudgedReport["outcome"], name: string): ResultValue | undefined {
-  return findResult({ ...outcome, ...outcome.initial, tuples: {} }, name);
+  return findResult({ ...outcome.initial, tuples: {} }, name);
 }
 
 /** Returns true if the value contains only zeros, empty strings and empty collections. */
@@ -155,14 +163,17 @@ function findMostSimilar(item: ResultValue, candidates: readonly ResultValue[]):
   return scored.sort((a, b) => b.common - a.common)[0]?.candidate;
 }
 
-function isEqual(a: ResultValue, b: ResultValue): boolean {
-  if (typeof a === "number" && typeof b === "number" && !(Number.isInteger(a) && Number.isInteger(b)))
-    return Math.abs(a - b) <= relativeTolerance * Math.max(Math.abs(a), Math.abs(b));
+/** `tolerance` is the relative error that a number may have. By default, only fractions may differ, by rounding. */
+export function isEqual(a: ResultValue, b: ResultValue, tolerance?: number): boolean {
+  if (typeof a === "number" && typeof b === "number") {
+    const allowed = tolerance ?? (Number.isInteger(a) && Number.isInteger(b) ? 0 : relativeTolerance);
+    return Math.abs(a - b) <= allowed * Math.max(Math.abs(a), Math.abs(b));
+  }
   if (typeof a !== "object" || typeof b !== "object" || a === null || b === null) return a === b;
   const entries = Object.entries(a);
   const others = new Map(Object.entries(b));
   if (Array.isArray(a) !== Array.isArray(b) || entries.length !== others.size) return false;
-  return entries.every(([key, value]) => others.has(key) && isEqual(value, others.get(key) as ResultValue));
+  return entries.every(([key, value]) => others.has(key) && isEqual(value, others.get(key) as ResultValue, tolerance));
 }
 
 function show(value: ResultValue): string {

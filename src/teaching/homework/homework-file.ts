@@ -2,14 +2,16 @@
  * Reads a lab that is defined without code: its `lab.yaml`, its inputs and its `mistakes.yaml`. docs/class.md describes
  * them.
  */
+import { pathToFileURL } from "node:url";
 import * as z from "zod";
-import { defineError, exitCodes, findNearest, suggest } from "../../platform/base/index.ts";
+import { defineError, exitCodes, findNearest, getErrorMessage, suggest } from "../../platform/base/index.ts";
 import { join } from "../../platform/base/paths.ts";
 import type { Text } from "../../platform/i18n/index.ts";
 import { type FileSystem, readTextIfExists } from "../../runtime/index.ts";
 import { parseYaml } from "../../storm/conf/index.ts";
 import { requireTeacherCopy } from "../lab-engine/index.ts";
 import { type FileTree, readFolder } from "./file-tree.ts";
+import { generateInputs } from "./generated-inputs.ts";
 
 /** The checks that a lab can require, from the weakest to the strongest. */
 const checkNames = ["result", "replay", "at-least-once", "exactly-once"] as const;
@@ -83,7 +85,16 @@ const expectedValues: Readonly<Record<string, Text>> = {
 
 const mistakesSchema = z.partialRecord(
   z.enum(checkNames),
-  z.array(z.strictObject({ name: z.string(), edit: z.string(), from: z.string(), to: z.string(), fails: z.string() })),
+  z.array(
+    z.strictObject({
+      name: z.string(),
+      edit: z.string(),
+      from: z.string(),
+      to: z.string(),
+      fails: z.string(),
+      hidden: z.boolean().default(false),
+    }),
+  ),
 );
 
 /** Returns null if the folder has no `lab.yaml`. Throws SL-LAB-DEFINITION. */
@@ -128,18 +139,19 @@ export async function readMistakes(fs: FileSystem, folder: string): Promise<z.in
   if (parsed.success) return parsed.data;
   const line = yaml?.locate((parsed.error.issues[0]?.path ?? []).filter((part) => typeof part !== "symbol")).line;
   throw definitionError(`${path}:${line}`, {
-    en: "each key must be a check, with a list of mistakes; a mistake has name, edit, from, to and fails",
-    zh: "每个键必须是一项检查，值是错误做法的列表；每种做法有 name、edit、from、to 和 fails",
+    en: "each key must be a check, with a list of mistakes; a mistake has name, edit, from, to and fails, and may have hidden",
+    zh: "每个键必须是一项检查，值是错误做法的列表；每种做法有 name、edit、from、to 和 fails，还可以有 hidden",
   });
 }
 
 /**
- * Returns the files of `inputs/` or `hidden/`. Each is the input of one check.
+ * Returns the files of `inputs/` or `hidden/`. Each is the input of one check. A `.ts` file in `hidden/` is a
+ * generator: it runs in this process, and is replaced by its inputs.
  * Throws SL-LAB-DEFINITION or SL-LAB-STUDENT-COPY if there is none.
  */
 export async function readInputs(fs: FileSystem, { folder }: Homework, kind: "inputs" | "hidden"): Promise<FileTree> {
   const inputs = await readFolder(fs, join(folder, kind), (path) => !path.includes("/"));
-  if (inputs.size > 0) return inputs;
+  if (inputs.size > 0) return kind === "hidden" ? runGenerators(join(folder, kind), inputs) : inputs;
   if (kind === "hidden") await requireTeacherCopy(fs, folder);
   throw definitionError(join(folder, kind), {
     en: "this folder needs at least one input file",
@@ -180,6 +192,38 @@ export const definitionError = defineError({
     ),
   }),
 });
+
+/** Runs a module of a lab, and passes its exports to `use`. Throws SL-LAB-DEFINITION if either throws. */
+export async function useLabModule<T>(path: string, use: (exports: Record<string, unknown>) => T): Promise<T> {
+  (await import("../../storm/user-code/index.ts")).resolvePackageToThisProgram();
+  try {
+    return use(await import(pathToFileURL(path).href));
+  } catch (error) {
+    throw definitionError(path, { en: getErrorMessage(error), zh: `加载失败：${getErrorMessage(error)}` });
+  }
+}
+
+async function runGenerators(folder: string, files: FileTree): Promise<FileTree> {
+  const inputs = new Map([...files].filter(([name]) => !name.endsWith(".ts")));
+  for (const name of [...files.keys()].filter((each) => !inputs.has(each))) {
+    const path = join(folder, name);
+    const generated = await useLabModule(path, (exports) => generateInputs(name.slice(0, -".ts".length), exports));
+    if (generated === null)
+      throw definitionError(path, {
+        en: "it must export seeds, a list of whole numbers, and a function generate that returns a list of lines",
+        zh: "它必须导出整数列表 seeds，以及返回各行文本列表的函数 generate",
+      });
+    for (const [input, text] of generated) {
+      if (inputs.has(input))
+        throw definitionError(path, {
+          en: `it generates ${input}, but a file already has this name`,
+          zh: `它会生成 ${input}，但已经有同名的文件`,
+        });
+      inputs.set(input, Buffer.from(text));
+    }
+  }
+  return inputs;
+}
 
 async function readYaml(fs: FileSystem, path: string) {
   const text = await readTextIfExists(fs, path);

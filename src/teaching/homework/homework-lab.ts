@@ -12,6 +12,7 @@ import {
   type FolderLab,
   isReportPath,
   type LabStep,
+  type Mistake,
   type Mistakes,
   pageColumns,
   type RecordedRun,
@@ -59,33 +60,51 @@ export async function createHomeworkLab(
   const { id, minutes, folder, checks } = homework;
   const has = async (name: string) => (await fs.stat(join(folder, name))) !== null;
   const files = ["inputs", "expected"];
-  const judgeVisible = createJudge(homework, "inputs");
-  const judgeHidden = createJudge(homework, "hidden");
-  const thorough = (await has("hidden")) ? { thorough: createCheck(homework, checks.length - 1, judgeHidden) } : {};
+  const judges = {
+    visible: createJudge(homework, "inputs"),
+    hidden: (await has("hidden")) ? createJudge(homework, "hidden") : null,
+  };
+  const thorough = judges.hidden === null ? {} : { thorough: createCheck(homework, checks.length - 1, judges.hidden) };
   const steps = [...new Set([...headings, ...checks.map(({ name }) => name)])].map(
     (step): LabStep<FolderCheckContext> => {
       const index = checks.findIndex(({ name }) => name === step);
       if (index < 0) return { id: step, kind: "read" };
       const proof = { starter: ["starter"], fails: studentsFault, once: true, solution: ["solution"] } as const;
-      const check = createCheck(homework, index, judgeVisible);
+      const check = createCheck(homework, index, judges.visible);
       return { id: step, kind: "do", check, proof: index === checks.length - 1 ? { ...proof, ...thorough } : proof };
     },
   );
   const lab: FolderLab = {
-    ...{ id, number, minutes, folder, needs: null, steps, files, mistakes: await loadMistakes(fs, folder) },
+    ...{ id, number, minutes, folder, needs: null, steps, files },
+    mistakes: await loadMistakes(fs, homework, folder, judges),
     in: homework.topology === null ? "java" : "typescript",
     // Setting `edits`, even to an empty list, makes the solution inherit the starter's files.
     ...((await has("solution")) ? { edits: [] } : {}),
   };
   if (homework.topology === null || homework.mainClass === null || !(await has("java/starter"))) return lab;
-  return withJava(lab, { files, mistakes: await loadMistakes(fs, join(folder, "java")) });
+  return withJava(lab, { files, mistakes: await loadMistakes(fs, homework, join(folder, "java"), judges) });
 }
 
-async function loadMistakes(fs: FileSystem, folder: string): Promise<Mistakes> {
-  const entries = Object.entries(await readMistakes(fs, folder)).map(([step, list]) => [
-    step,
-    list.map(({ name, fails, ...edit }) => ({ name, actions: ["solution", edit], fails: toPattern(fails), holdMs: 0 })),
-  ]);
+/** Each mistake must be refused on the students' inputs, unless it is marked `hidden`, and on the hidden inputs. */
+async function loadMistakes(
+  fs: FileSystem,
+  homework: Homework,
+  folder: string,
+  judges: { readonly visible: Judge; readonly hidden: Judge | null },
+): Promise<Mistakes> {
+  const entries = Object.entries(await readMistakes(fs, folder)).map(([step, list]) => {
+    const index = homework.checks.findIndex(({ name }) => name === step);
+    const toCheck = (judge: Judge) => createCheck(homework, index, (context) => judge(context, index));
+    const mistakes = list.flatMap(({ name, fails, hidden, ...edit }): Mistake[] => {
+      const common = { name, actions: ["solution", edit], fails: toPattern(fails), holdMs: 0 } as const;
+      const visible = { ...common, check: toCheck(judges.visible) };
+      if (judges.hidden === null) return [visible];
+      const graded = { ...common, name: `${name}, on the hidden inputs`, check: toCheck(judges.hidden) };
+      // The words of `fails` may quote a value of the students' inputs.
+      return hidden ? [graded] : [visible, { ...graded, fails: studentsFault }];
+    });
+    return [step, mistakes];
+  });
   return Object.fromEntries(entries);
 }
 
@@ -119,7 +138,11 @@ export async function loadExpected(
   return { ...solved, expected: new Map([...written, ...solved.expected]) };
 }
 
-type Judge = (context: FolderCheckContext) => Promise<{
+/** `suspected` is the index of a check that is expected to fail. Judging then ends as soon as it does. */
+type Judge = (
+  context: FolderCheckContext,
+  suspected?: number,
+) => Promise<{
   readonly judgement: Judgement;
   readonly runs: readonly RecordedRun[];
   readonly files: FileTree;
@@ -129,10 +152,10 @@ type Judge = (context: FolderCheckContext) => Promise<{
 /** A lab polls its check every two seconds, so reports are cached by files and input, and shared between the steps. */
 function createJudge(homework: Homework, kind: "inputs" | "hidden"): Judge {
   const reports = new Map<string, Awaited<ReturnType<CheckInput>>>();
-  return async ({ runtime, folder }) => {
+  return async ({ runtime, folder }, suspected) => {
     const inputs = await readInputs(runtime.fs, homework, kind);
     const createChecker = (task: Homework, files: FileTree): CheckInput => {
-      const hash = `${task.key} ${hashFiles(files)}`;
+      const hash = `${task.key} ${task.seeds} ${task.checks.length} ${hashFiles(files)}`;
       const checkInput = createInputChecker(runtime, task, files, inputs, ownCode);
       return async (input) => {
         const report = reports.get(`${hash} ${input}`) ?? (await checkInput(input));
@@ -146,9 +169,17 @@ function createJudge(homework: Homework, kind: "inputs" | "hidden"): Judge {
       (path) => !generatedFolders.test(path) && !isBackupFolder(path) && !isReportPath(path),
     );
     const solved = await loadExpected(runtime, homework, inputs, { createChecker, isHidden: kind === "hidden" });
+    if (suspected !== undefined) {
+      // These runs are a subset of the full check's, so what fails here also fails there.
+      const quick = { ...solved.homework, seeds: 0, checks: homework.checks.slice(0, suspected + 1) };
+      for (const entry of solved.expected) {
+        const judgement = await judgeTopology({ ...solved, expected: new Map([entry]) }, createChecker(quick, files));
+        if (selectResult(judgement, suspected).verdict === "fails") return { judgement, runs: [], files, solved };
+      }
+    }
     const checkInput = createChecker(solved.homework, files);
     const runs: RecordedRun[] = [];
-    const judgement = await judgeTopology(solved.homework, solved.expected, async (input) => {
+    const judgement = await judgeTopology(solved, async (input) => {
       const report = await checkInput(input);
       if (!("kind" in report)) runs.push(toRecordedRun(input, solved.homework, report));
       return report;
@@ -177,9 +208,7 @@ function createCheck(
         where: judged.hint,
       };
     const { judgement, runs, files, solved } = judged;
-    // A step also requires the earlier steps' checks, so that nobody finishes the lab with a wrong result.
-    const results = judgement.checks.slice(0, index + 1);
-    const result = results.find(({ cause }) => cause === "wrong-result") ?? (results[index] as CheckResult);
+    const result = selectResult(judgement, index);
     const { name, verdict, input, run } = result;
     const program = findTopologyArgs(homework, files);
     const options = listLabOptions({ ...solved.homework, checks: homework.checks.slice(0, index + 1) });
@@ -204,6 +233,11 @@ function createCheck(
       ...(warning === null ? {} : { warning }),
     };
   };
+}
+
+/** A step also requires the earlier steps' checks, so that nobody finishes the lab with a wrong result. */
+function selectResult({ checks }: Judgement, index: number): CheckResult {
+  return checks.slice(0, index + 1).find(({ cause }) => cause === "wrong-result") ?? (checks[index] as CheckResult);
 }
 
 function draw(run: Run, check: CheckName, language: Language): string {

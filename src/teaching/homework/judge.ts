@@ -16,6 +16,7 @@ import {
 } from "./compare-results.ts";
 import type { CheckName, Homework } from "./homework-file.ts";
 import { explainIgnoredInput } from "./input-dependence.ts";
+import { explainBypassedStream, explainUnrelatedResult } from "./record-dependence.ts";
 
 export interface Judgement {
   /** Why the topology failed to finish on some input. Null if it finished on all. */
@@ -51,6 +52,13 @@ export interface InputProbe {
 
 type Task = Pick<Homework, "result" | "key" | "checks">;
 
+/** A task with the right result for each input. `reports` has those of the solution, if it has run. */
+interface SolvedTask {
+  readonly homework: Task;
+  readonly expected: ReadonlyMap<string, ResultValue>;
+  readonly reports?: ReadonlyMap<string, JudgedReport>;
+}
+
 /** The properties that each check requires. Even `result` must hold with several tasks per component. */
 const neededProperties: Readonly<Record<CheckName, readonly PropertyName[]>> = {
   result: ["same-in-parallel"],
@@ -78,11 +86,10 @@ interface CheckedInput {
 
 /**
  * Judges each input separately against its result in `expected`. The teacher must review a topology that ignores its
- * input, or whose result is always complete before the first tuple, since no fault can affect such a result.
+ * input, computes something else, or gets its result without the tuples, since its guarantee proves nothing.
  */
 export async function judgeTopology(
-  homework: Task,
-  expected: ReadonlyMap<string, ResultValue>,
+  { homework, expected, reports }: SolvedTask,
   checkInput: CheckInput,
   probe: InputProbe | null = null,
 ): Promise<Judgement> {
@@ -117,20 +124,27 @@ export async function judgeTopology(
   const failure = failures.find(isUnfinished) ?? failures.find(({ kind }) => kind !== "error") ?? failures[0] ?? null;
   const isEarned = ({ name, share }: CheckResult) => name !== "result" && share !== null && share > 0;
   const ignored = checks.some(isEarned) ? await findIgnoredInput(homework, inputs, probe) : null;
-  if (ignored === null) return { failure, checks };
-  if ("kind" in ignored) return toUndecidedJudgement(homework, ignored);
+  if (ignored !== null && "kind" in ignored) return toUndecidedJudgement(homework, ignored);
+  const controls = inputs.flatMap(({ input, report }) => {
+    const own = "kind" in report ? undefined : report.control;
+    const solution = reports?.get(input)?.control;
+    return own === undefined || solution === undefined ? [] : [{ own, solution }];
+  });
+  const sentence = ignored ?? explainBypassedStream(controls);
+  if (sentence === null) return { failure, checks };
   const withheld = {
     verdict: "unknown",
-    share: 0,
+    // A topology that only seems to bypass the stream may have an unusual design, so its cells stay empty.
+    share: ignored === null ? null : 0,
     cause: "input-ignored",
     input: null,
-    sentence: ignored,
+    sentence,
     run: null,
   } as const;
   return { failure, checks: checks.map((check) => (isEarned(check) ? { ...check, ...withheld } : check)) };
 }
 
-/** Returns the explanation for a topology that ignores its input, or the failure of a run that did not finish. */
+/** Returns why a wrong result earns no guarantee, or the failure of a run that did not finish. */
 async function findIgnoredInput(
   homework: Task,
   inputs: readonly CheckedInput[],
@@ -153,7 +167,7 @@ async function findIgnoredInput(
       },
     },
   );
-  return sentence ?? failures.find(isUnfinished) ?? null;
+  return sentence ?? failures.find(isUnfinished) ?? explainUnrelatedResult(observations);
 }
 
 /** Returns the judgement of a submission that could not be read or checked. Its points are left blank. */

@@ -1,10 +1,9 @@
 /** Loads a lab from a folder: from its `lab.ts`, or else from its `lab.yaml`. */
-import { pathToFileURL } from "node:url";
-import { getErrorMessage, isRecord } from "../../platform/base/index.ts";
+import { isRecord } from "../../platform/base/index.ts";
 import { join } from "../../platform/base/paths.ts";
 import { type FileSystem, type Runtime, readTextIfExists } from "../../runtime/index.ts";
 import { type Lab, type LabDefinition, parseLabText } from "../lab-engine/index.ts";
-import { definitionError, idPattern, readHomework } from "./homework-file.ts";
+import { definitionError, idPattern, readHomework, useLabModule } from "./homework-file.ts";
 import { createHomeworkLab } from "./homework-lab.ts";
 
 /**
@@ -36,10 +35,7 @@ export async function readMainText(fs: FileSystem, folder: string) {
 }
 
 async function importLab(path: string): Promise<LabDefinition> {
-  (await import("../../storm/user-code/index.ts")).resolvePackageToThisProgram();
-  const { lab } = await import(pathToFileURL(path).href).catch((error: unknown) => {
-    throw definitionError(path, { en: getErrorMessage(error), zh: `加载失败：${getErrorMessage(error)}` });
-  });
+  const lab = await useLabModule(path, (exports) => exports.lab);
   const isComplete =
     isRecord(lab) &&
     typeof lab.id === "string" &&

@@ -19,6 +19,7 @@ export type {
   Evidence,
   FolderCheckContext,
   FolderLab,
+  InputRandom,
   Lab,
   LabDefinition,
   LabLanguage,

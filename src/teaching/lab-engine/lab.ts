@@ -96,6 +96,8 @@ export interface Mistake {
   readonly actions: readonly Action[];
   /** Must match the check's final English message. */
   readonly fails: RegExp;
+  /** The check that must refuse the mistake. Default: the step's own. */
+  readonly check?: Check<FolderCheckContext>;
   /** How long the check must keep failing this way. Default: 1000. Use 0 to run a file-only check just once. */
   readonly holdMs?: number;
   /** Runs after the files are restored. */
@@ -286,4 +288,21 @@ export interface RecordedRun {
 /** Returns the name of the lab's folder in `labs/`, such as `02-word-count`. */
 export function getLabFolderName({ number, id }: Pick<Lab, "number" | "id">): string {
   return `${String(number).padStart(2, "0")}-${id}`;
+}
+
+/** The argument of `generate` in a lab's `hidden/NAME.ts`. The same seed always gives the same values. */
+export interface InputRandom {
+  /** Returns a whole number from `min` to `max`, both included. A narrow range gives equal values. */
+  drawInteger(min: number, max: number): number;
+  /** Returns a copy in random order. */
+  shuffle<T>(items: readonly T[]): T[];
+  /** Returns an id that is new, but similar to those before it: `p1`, `p01`, `P1`, `p1Aa`, `p1BB`, `p2` and so on. */
+  createId(prefix: string): string;
+  /**
+   * Returns a line for each kind of damage: a field is missing, empty or extra, or a whole number is not just digits.
+   * Each is made from a new valid line. `separator` is a comma by default.
+   */
+  damage(createLine: () => string, separator?: string): string[];
+  /** Returns the lines, followed by the first `count` of them again, in random order. */
+  repeatLate(lines: readonly string[], count: number): string[];
 }

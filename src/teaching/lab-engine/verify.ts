@@ -172,7 +172,7 @@ async function verifyMistake(
   { lab, runtime, interrupted, onStage, intervalMs = pollIntervalMs }: VerifyContext,
   step: LabStep,
   given: () => Promise<CheckContext>,
-  { name, fails, holdMs = defaultHoldMs }: Mistake,
+  { name, fails, check, holdMs = defaultHoldMs }: Mistake,
 ): Promise<boolean> {
   const timeoutMs = holdMs === 0 ? 0 : stretchTimeout(runtime.timers, stageTimeoutMs);
   // The polling function applies the timeout itself, so that a last-moment failure still gets its full `holdMs`.
@@ -186,7 +186,7 @@ async function verifyMistake(
   let evidence!: Evidence;
   let ok = false;
   await waitFor(runtime, wait, async (waitedMs) => {
-    evidence = await runCheck(step, given);
+    evidence = await runCheck(check === undefined ? step : { ...step, check }, given);
     const nowMs = runtime.clock.monotonicMs();
     sinceMs = isRefusal(evidence, fails) ? (sinceMs ?? nowMs) : null;
     ok = sinceMs !== null && nowMs - sinceMs >= holdMs;

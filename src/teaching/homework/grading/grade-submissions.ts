@@ -188,7 +188,7 @@ async function solveHidden(
   const warning = findSolutionWarning(homework, solved);
   if (warning !== null) onWarning(warning);
   const getReport = async (input: string) => must(solved.reports.get(input), "the solution's report");
-  const { checks } = await judgeTopology(solved.homework, solved.expected, getReport);
+  const { checks } = await judgeTopology(solved, getReport);
   const failed = checks.find(({ verdict }) => verdict !== "holds");
   if (failed !== undefined) throw solutionError(homework, failed.input ?? "", failed.sentence);
   return solved;
@@ -272,9 +272,7 @@ async function gradeOne(
     spareInput: [...spareInputs.keys()][0] ?? null,
     checkInput: createInputChecker(runtime, omitFaults(solved.homework), files, allInputs, checkOptions),
   };
-  const judgement = await judgeTopology(solved.homework, solved.expected, checkInput, probe).catch((error) =>
-    toUnreadable(homework, error),
-  );
+  const judgement = await judgeTopology(solved, checkInput, probe).catch((error) => toUnreadable(homework, error));
   const kind = judgement.failure?.kind;
   // These failures are not saved, since the teacher can fix their cause and try again.
   if (kind !== "files" && kind !== "unfinished")

@@ -31,7 +31,10 @@ async function grade(outputs: readonly string[], student = "anna", right: Result
   const expected = new Map(outputs.map((_, index) => [String(index), right]));
   const check = async (input: string) =>
     parseCheckOutput({ exceeded: null, stdout: [outputs[Number(input)] ?? ""], stderr: [] }, limits);
-  return { student, judgement: await judgeTopology({ result: "sum", key: null, checks }, expected, check) };
+  return {
+    student,
+    judgement: await judgeTopology({ homework: { result: "sum", key: null, checks }, expected }, check),
+  };
 }
 
 const getRow = async (...outputs: string[]) => renderCsv(context, [await grade(outputs)]).split("\r\n")[1];
@@ -41,8 +44,7 @@ describe("a grade", () => {
     const check = async (input: string) =>
       parseCheckOutput({ exceeded: input === "a" ? "time" : "unfinished", stdout: [], stderr: [] }, limits);
     const judgement = await judgeTopology(
-      { result: "sum", key: null, checks },
-      new Map(Object.entries({ a: 7, b: 7 })),
+      { homework: { result: "sum", key: null, checks }, expected: new Map(Object.entries({ a: 7, b: 7 })) },
       check,
     );
     assert.match(renderCsv(context, [{ student: "anna", judgement }]), /\nanna,unfinished,,/);

@@ -34,6 +34,7 @@ function createReport(tuples: string, compared: JudgedReport["compared"] = []): 
   return {
     notes: [],
     compared,
+    control: { messages: 10, changedValues: 2 },
     outcome: { ...empty, initial: empty, tuples: { report: JSON.parse(`[${tuples}]`) } },
     properties: names.map((name) => ({ name, verdict: "holds", runs: 1, reason: null, findings: [] })),
   };
@@ -42,8 +43,8 @@ function createReport(tuples: string, compared: JudgedReport["compared"] = []): 
 /** Returns the points, the status and the reason. `solutions` has the solution's tuples for each hidden input. */
 async function mark(checkInput: CheckInput, key = lab.key, solutions: Record<string, string> = { hidden: running }) {
   const solve: CheckInput = async (input) => createReport(solutions[input] ?? "", [{ key: 1 }]);
-  const { homework, expected } = await runSolution({ ...lab, key }, Object.keys(solutions), () => solve);
-  const judgement = await judgeTopology(homework, expected, checkInput, { spareInput: "visible", checkInput });
+  const solved = await runSolution({ ...lab, key }, Object.keys(solutions), () => solve);
+  const judgement = await judgeTopology(solved, checkInput, { spareInput: "visible", checkInput });
   const grade = { student: "anna", judgement };
   return `${getPoints(lab, grade).total} ${getStatus(grade)} ${getSummary(grade).en}`.trim();
 }
@@ -99,6 +100,20 @@ describe("the mark for a processing guarantee", () => {
   it("is zero for a random answer", async () => {
     let runs = 0;
     assert.match(await mark(async () => createReport(`["shop",${++runs}]`)), /^0 review .*gave different results/);
+  });
+
+  it("is zero for a result that depends on the input, but is not the task's", async () => {
+    for (const tuples of ['["canteen",1], ["shop",1]', '["o1",94.8], ["o2",410.5]'])
+      assert.match(await mark(send(tuples)), /^0 review The result is not the one .* 0 of 2/);
+    assert.match(await mark(send('["canteen",95], ["shop",411]')), /^40 partial/);
+  });
+
+  it("is left to the teacher if the right result does not come from the records' tuples", async () => {
+    const markControl = (messages: number, changedValues: number) =>
+      mark(async () => ({ ...createReport(final), control: { messages, changedValues } }));
+    assert.match(await markControl(10, 0), /^null review A lost record would change no value/);
+    assert.match(await markControl(5, 2), /^null review The spouts emit only 5 of 10/);
+    assert.equal(await markControl(8, 1), "100 passed");
   });
 
   it("is withheld if the extra run did not finish", async () => {

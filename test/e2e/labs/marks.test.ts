@@ -1,0 +1,55 @@
+/** Grades programs for lab 22 that have another design, or aim at points without the work. */
+import assert from "node:assert/strict";
+import { cp, readFile, writeFile } from "node:fs/promises";
+import { it } from "node:test";
+import { createTemporaryDirectory, repositoryRoot, startStormLab, timeouts, waitForOutput } from "../../kit/index.ts";
+
+/** The join is a combiner over the file's only batch. Neither the state nor a field has the result's name. */
+const inTrident = `import * as trident from "storm-lab/trident";
+const parse = (tuple, collector) => {
+  const [kind, ride, value] = tuple.getString(0).split(",");
+  if (kind === "ride" || kind === "fare") collector.emit([ride, { [kind]: value }]);
+};
+const merge = { init: (tuple) => tuple.getValue(0), combine: (a, b) => ({ ...a, ...b }), zero: () => ({}) };
+const pay = (tuple, collector) => {
+  const { ride, fare } = tuple.getValue(0);
+  if (ride !== undefined && fare !== undefined) collector.emit([ride, Number(fare)]);
+};
+export default ([file]) => {
+  const topology = new trident.TridentTopology();
+  const state = new trident.DatabaseMapStateFactory("sqlite:" + process.cwd() + "/taxis.db", "sums");
+  topology.newStream("lines", new trident.FileBatchSpout(file)).each(["line"], parse, ["ride", "half"])
+    .groupBy(["ride"]).aggregate(["half"], merge, ["pair"]).each(["pair"], pay, ["driver", "cents"])
+    .groupBy(["driver"]).persistentAggregate(state, ["cents"], new trident.Sum(), ["sum"]).parallelismHint(2);
+  return { name: "taxis", topology: topology.build() };
+};
+const unused = (`;
+
+const sum = 'this.state.get(driver, 0) + tuple.getNumberByField("cents")';
+const sumFromFile = `((text) => [...text.matchAll(new RegExp("^ride,(.*)," + tuple.getString(1) + "$", "gm"))]
+  .reduce((sum, [, id]) => sum + Number(new RegExp("^fare," + id + ",(.*)", "m").exec(text)?.[1] ?? 0), 0)
+)(process.getBuiltinModule("fs").readFileSync("../input/night-1.txt", "utf8"))`;
+
+/** Each submission is an edit of the solution. `row` matches its line in grades.csv. */
+const submissions = {
+  pairs: { edit: "earnings-bolt.ts", from: "new Map(", to: "(", row: /,passed,10,/ },
+  trident: { edit: "topology.ts", from: "export default (", to: inTrident, row: /,passed,10,/ },
+  ones: { edit: "earnings-bolt.ts", from: sum, to: "1", row: /,review,0,/ },
+  "reads-the-file": { edit: "earnings-bolt.ts", from: sum, to: sumFromFile, row: /,review,,10,2,,,.*change no value/ },
+};
+
+it("a mark goes to the right values that come from the stream", async () => {
+  await using folder = await createTemporaryDirectory();
+  for (const [name, { edit, from, to }] of Object.entries(submissions)) {
+    await cp(`${repositoryRoot}/labs/22-join/solution`, folder.join("submissions", name), { recursive: true });
+    const path = folder.join("submissions", name, edit);
+    const parts = (await readFile(path, "utf8")).split(from);
+    assert.equal(parts.length, 2);
+    await writeFile(path, parts.join(to));
+  }
+  const options = { cwd: folder.path, env: { STORM_LAB_HOME: folder.join("home"), STORM_LAB_LANG: "en" } };
+  const args = ["grade", "22", "submissions", "--no-sandbox", "--jobs", "1"];
+  await waitForOutput(startStormLab(args, options), timeouts.job);
+  const table = await readFile(folder.join("grades/grades.csv"), "utf8");
+  for (const [name, { row }] of Object.entries(submissions)) assert.match(table, new RegExp(`\n${name}${row.source}`));
+});
