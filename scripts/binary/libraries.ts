@@ -3,7 +3,6 @@ import { readFileSync } from "node:fs";
 import { posix } from "node:path";
 import { buffer } from "node:stream/consumers";
 import { isStormLabError, must } from "../../src/platform/base/index.ts";
-import type { TarEntry } from "../../src/platform/base/tar.ts";
 import { detectLanguage, localize, type Text } from "../../src/platform/i18n/index.ts";
 import { createRealRuntime, getLabHome } from "../../src/runtime/index.ts";
 import {
@@ -40,7 +39,8 @@ const libraries = [
 export async function readLibraries(arch: Architecture, printsBytes: boolean): Promise<Libraries> {
   const set = must(findPackageSet("libraries", `linux-${arch}`), `the libraries for ${arch}`);
   const runtime = createRealRuntime({ name: "build", self: { command: [process.execPath] } });
-  const contents = new Map<string, TarEntry["content"]>();
+  const contents = new Map<string, Buffer>();
+  const links = new Map<string, string>();
   try {
     const missing = await listMissingPackages(runtime, getLabHome(), [set]);
     const size = `${Math.ceil(missing.reduce((sum, { bytes }) => sum + bytes, 0) / 1_000_000)} MB`;
@@ -48,7 +48,10 @@ export async function readLibraries(arch: Architecture, printsBytes: boolean): P
       report({ en: `download the libraries for older systems (${size})`, zh: `下载旧系统所需的库（${size}）` });
     const onProgress = (received: number, total: number) => void process.stderr.write(`bytes ${received} ${total}\n`);
     const entries = readPackageSet(runtime, getLabHome(), set, printsBytes ? { onProgress } : {});
-    for await (const { path, content } of entries) contents.set(path, content);
+    for await (const { path, content } of entries) {
+      if (content.kind === "link") links.set(path, posix.join(posix.dirname(path), content.to));
+      if (content.kind === "file") contents.set(path, await buffer(ReadableStream.from(content.bytes())));
+    }
   } catch (error) {
     if (!isStormLabError(error)) throw error;
     const { what, why, hint } = error.messages;
@@ -60,10 +63,8 @@ export async function readLibraries(arch: Architecture, printsBytes: boolean): P
     return { files: new Map(), licences: "" };
   }
   const read = async (path: string): Promise<Buffer> => {
-    const content = contents.get(path);
-    if (content?.kind === "link") return read(posix.join(posix.dirname(path), content.to));
-    if (content?.kind !== "file") throw new Error(`the packages of ${set.title} have no ${path}`);
-    return buffer(ReadableStream.from(content.bytes()));
+    const target = links.get(path);
+    return target === undefined ? must(contents.get(path), `${path} in ${set.title}`) : read(target);
   };
   const files = new Map<string, Uint8Array>([[executableFormat.loader, await read(loaders[arch])]]);
   for (const path of libraries) files.set(`lib/${posix.basename(path)}`, await read(path));

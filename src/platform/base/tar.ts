@@ -101,7 +101,7 @@ export async function listTarFiles(readAt: (offset: number, size: number) => Pro
 type SelectPath = (path: string) => string | null;
 
 /**
- * Reads a large archive, and holds only one file at a time in the memory.
+ * Streams a large archive. A file can be read once, and only before the next entry is requested.
  * Yields files and links; a hard link becomes a symbolic one. The caller must check the paths.
  * Throws an Error for a damaged archive, and the reason of `signal`.
  */
@@ -111,33 +111,44 @@ export async function* readTarStream(
   signal?: AbortSignal,
 ): AsyncGenerator<TarEntry> {
   const { Parser } = await import("tar/parse");
-  const complete: TarEntry[] = [];
+  const begun: { path: string; entry: ReadEntry; chunks: Uint8Array[] }[] = [];
   const onReadEntry = (entry: ReadEntry) => {
     const path = ["File", "Link", "SymbolicLink"].includes(entry.type) ? select(entry.path) : null;
     if (path === null) return void entry.resume();
     const chunks: Uint8Array[] = [];
-    const mode = ((entry.mode ?? 0) & 0o100) === 0 ? 0o644 : 0o755;
-    entry.on("end", () => complete.push({ path, mode, content: toContent(entry, path, chunks, select) }));
+    begun.push({ path, entry, chunks });
     entry.on("data", (chunk) => chunks.push(chunk));
   };
   // The parser invokes its callbacks, and throws, synchronously from `write` and `end`.
   const parser = new Parser({ strict: true, onReadEntry });
-  for await (const { buffer, byteOffset, byteLength } of archive) {
-    signal?.throwIfAborted();
-    parser.write(Buffer.from(buffer, byteOffset, byteLength));
-    yield* complete.splice(0);
+  /** Each step parses one more piece of the archive. */
+  async function* parse(): AsyncGenerator<void> {
+    for await (const { buffer, byteOffset, byteLength } of archive) {
+      signal?.throwIfAborted();
+      yield void parser.write(Buffer.from(buffer, byteOffset, byteLength));
+    }
+    yield void parser.end();
   }
-  parser.end();
-  yield* complete;
+  const steps = parse();
+  async function* readFile(entry: ReadEntry, chunks: Uint8Array[]): AsyncGenerator<Uint8Array> {
+    do yield* chunks.splice(0);
+    while (!entry.emittedEnd && (await steps.next()).done !== true);
+  }
+  for await (const _ of steps)
+    for (let next = begun.shift(); next !== undefined; next = begun.shift()) {
+      const { path, entry, chunks } = next;
+      const mode = ((entry.mode ?? 0) & 0o100) === 0 ? 0o644 : 0o755;
+      yield { path, mode, content: toContent(entry, path, () => readFile(entry, chunks), select) };
+    }
 }
 
 function toContent(
   { type, size, linkpath = "" }: ReadEntry,
   path: string,
-  chunks: readonly Uint8Array[],
+  bytes: TarContent["bytes"],
   select: SelectPath,
 ): TarEntry["content"] {
-  if (type === "File") return { kind: "file", size, bytes: () => chunks };
+  if (type === "File") return { kind: "file", size, bytes };
   if (type === "SymbolicLink") return { kind: "link", to: linkpath };
   const target = select(linkpath);
   if (target === null) throw new Error(`${path} is a hard link to ${linkpath}, which is skipped`);
