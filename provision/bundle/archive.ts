@@ -16,6 +16,7 @@ export interface BundledFile {
   /** A relative path that cannot escape the destination folder. */
   readonly path: string;
   readonly size: number;
+  /** A chunk may be overwritten by the next one. */
   readonly bytes: () => AsyncIterable<Uint8Array> | Iterable<Uint8Array>;
 }
 
@@ -50,7 +51,11 @@ export async function openBundle(context: BundleContext, file: string): Promise<
     const quoted = JSON.stringify(path);
     if (!isSafePath(path)) throw damaged(`${quoted} would be outside the folder`, `${quoted} 会落在文件夹之外`);
     if (files.has(path)) throw damaged("it contains a file twice", "有一个文件出现了两次");
-    files.set(path, { path, size, bytes: () => readFrom(context.runtime, file, offset, offset + size) });
+    files.set(path, {
+      path,
+      size,
+      bytes: () => readFrom(context.runtime, file, offset, offset + size, { reusesBuffer: true }),
+    });
   }
   const sums = stored.at(-1);
   if (sums?.path !== checksumsFile) throw damaged("it has no SHA256SUMS", "它没有 SHA256SUMS");

@@ -3,14 +3,26 @@ import { createHash } from "node:crypto";
 import { must } from "../platform/base/index.ts";
 import { FsError, type Runtime } from "../runtime/index.ts";
 
-const chunkBytes = 1 << 20;
+/** A new buffer is small, so that it is garbage before V8 moves it to the old generation. */
+const chunkBytes = { reused: 1 << 20, fresh: 1 << 18 };
 
-/** Returns the bytes from `start` to `end`. Throws when the file has become shorter. */
-export async function* readFrom({ fs }: Runtime, path: string, start: number, end: number): AsyncGenerator<Uint8Array> {
+/**
+ * Returns the bytes from `start` to `end`. Throws when the file has become shorter. With `reusesBuffer`, each chunk
+ * overwrites the one before, which is several times faster.
+ */
+export async function* readFrom(
+  { fs }: Runtime,
+  path: string,
+  start: number,
+  end: number,
+  { reusesBuffer = false } = {},
+): AsyncGenerator<Uint8Array> {
   const handle = await fs.open(path, "read");
+  let chunk: Buffer | undefined;
   try {
     for (let position = start; position < end; ) {
-      const chunk = Buffer.alloc(Math.min(chunkBytes, end - position));
+      const size = Math.min(reusesBuffer ? chunkBytes.reused : chunkBytes.fresh, end - position);
+      chunk = reusesBuffer && chunk !== undefined ? chunk.subarray(0, size) : Buffer.allocUnsafe(size);
       const count = await handle.read(chunk, position);
       if (count === 0) throw new FsError("EIO", path, `${path} became shorter while it was read`);
       yield chunk.subarray(0, count);
@@ -21,11 +33,15 @@ export async function* readFrom({ fs }: Runtime, path: string, start: number, en
   }
 }
 
+/** Returns all bytes of an existing file. Each chunk overwrites the one before. */
+export async function* readChunks(runtime: Runtime, path: string): AsyncGenerator<Uint8Array> {
+  yield* readFrom(runtime, path, 0, must(await runtime.fs.stat(path), path).size, { reusesBuffer: true });
+}
+
 /** Returns the checksum in hexadecimal. */
 export async function computeChecksum(runtime: Runtime, path: string, algorithm = "sha256"): Promise<string> {
   const hash = createHash(algorithm);
-  const { size } = must(await runtime.fs.stat(path), path);
-  for await (const bytes of readFrom(runtime, path, 0, size)) hash.update(bytes);
+  for await (const bytes of readChunks(runtime, path)) hash.update(bytes);
   return hash.digest("hex");
 }
 

@@ -10,6 +10,7 @@ import { toSlashes } from "../../platform/base/paths.ts";
 import { type FileHandle, type FileStat, type FileSystem, FsError, type OpenMode } from "../runtime.ts";
 import { adaptToWindows } from "../windows-file-system.ts";
 import { reportShortage } from "./shortages.ts";
+import { countStreamedBytes } from "./streamed-bytes.ts";
 import { realTimers } from "./time.ts";
 
 const flags: Readonly<Record<OpenMode, string>> = {
@@ -87,10 +88,12 @@ class RealFileHandle implements FileHandle {
       if (part === 0) break;
       count += part;
     }
+    countStreamedBytes(into);
     return count;
   }
 
   async write(bytes: Uint8Array, position: number): Promise<void> {
+    countStreamedBytes(bytes);
     for (let count = 0; count < bytes.length; ) {
       const descriptor = this.#open();
       const at = this.#mode === "append" ? null : position + count;

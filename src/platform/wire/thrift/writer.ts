@@ -137,7 +137,8 @@ export class ThriftWriter {
     const start = this.#length;
     const end = start + count;
     if (end > this.#bytes.length) {
-      const larger = Buffer.allocUnsafeSlow(Math.max(end, this.#bytes.length * 2));
+      // The spare bytes keep the fields after a large value from doubling the buffer.
+      const larger = Buffer.allocUnsafeSlow(Math.max(end + initialBytes, this.#bytes.length * 2));
       this.#bytes.copy(larger, 0, 0, start);
       this.#bytes = larger;
     }

@@ -48,7 +48,8 @@ describe("bundle export and import", () => {
       assert.deepEqual(await test.import({ system, onProgress }), { software, packages: 0, maven: null, jdk: null });
       assert.ok(jar.equals(await readFile(`${software[0]}/${workerLibrary}/storm-client.jar`)));
       assert.deepEqual(await readdir(test.student), ["apache"]);
-      assert.equal(progress.join(" "), "1/3 2/3 3/3 1/3 2/3 3/3");
+      const ofExport = Array.from({ length: 12 }, (_, index) => `${(index + 1) / 4}/3`).join(" ");
+      assert.equal(progress.join(" "), `${ofExport} 1/3 2/3 3/3`);
     });
 
   it("install nothing from a changed archive, or on a disk that is too small", async () => {
