@@ -1,6 +1,6 @@
 /**
  * Bundles the pinned packages for the machine that imports the bundle, and for its nodes. A system without a pinned JDK
- * gets Eclipse Temurin's archive.
+ * gets Eclipse Temurin's archive. The sets are packed, so that no student has to do that for her nodes.
  */
 import { basename, relative } from "../../src/platform/base/paths.ts";
 import { allServices, getService } from "../../src/services/index.ts";
@@ -9,8 +9,10 @@ import {
   findPackageSet,
   getDownloadsFolder,
   getPackagePath,
+  getPackedSetPath,
   type PackageSet,
   type PackageSetName,
+  packPackageSet,
 } from "../../src/software/conda/index.ts";
 import {
   chooseJdkArchive,
@@ -53,9 +55,11 @@ export function listPackageDownloads(
 /** Maps each path in the bundle to its source file. Downloads are cached for the next export. Throws SL-DOWNLOAD. */
 export async function fetchPackageFiles(context: BundleContext, request: BundleRequest): Promise<[string, string][]> {
   const { runtime, home, signal, onProgress } = context;
-  const files = listPackageDownloads(context, request).map(({ path }) => path);
-  if (files.length > 0 || request.jdk) context.onStep("packages");
-  await downloadPackages(runtime, home, listSets(context.system, request), { signal, onProgress });
+  const sets = listSets(context.system, request);
+  if (sets.length > 0 || request.jdk) context.onStep("packages");
+  await downloadPackages(runtime, home, sets, { signal, onProgress });
+  const files: string[] = [];
+  for (const set of sets) files.push(await packPackageSet(runtime, home, set, { signal }));
   const temurin = { signal, onProgress, version: javaMin, folder: getJdksFolder(home) };
   for (const system of listSystems(context.system))
     if (request.jdk && findPackageSet("jdk", system) === undefined)
@@ -85,9 +89,10 @@ export async function needsBundledJdk(
   paths: readonly string[],
 ): Promise<boolean> {
   const files = paths.map((path) => `${home}/${path}`);
-  const hasJdk =
-    findPackageSet("jdk", system)?.packages.every((one) => files.includes(getPackagePath(home, one))) ??
-    files.some((file) => file.startsWith(getJdksFolder(home)));
+  const set = findPackageSet("jdk", system);
+  const hasJdk = files.some((file) =>
+    set === undefined ? file.startsWith(getJdksFolder(home)) : file === getPackedSetPath(home, set),
+  );
   return hasJdk && !hasNeededJava(await readLocalJavaFacts(runtime, []));
 }
 

@@ -1,9 +1,11 @@
 /** Downloads pinned packages. They are cached under STORM_LAB_HOME for other nodes, clusters and bundles. */
+import { hash } from "node:crypto";
 import { suggest } from "../../platform/base/index.ts";
 import type { Runtime } from "../../runtime/index.ts";
 import { type DownloadProgress, downloadFiles } from "../download/download-files.ts";
 import { computeChecksum } from "../local-file.ts";
 import type { CondaPackage, PackageSet } from "./package-set.ts";
+import { selectionVersion } from "./select-files.ts";
 
 const hint = suggest(
   {
@@ -22,14 +24,27 @@ export function getPackagePath(labHome: string, { file }: CondaPackage): string 
   return `${getDownloadsFolder(labHome)}/${file}`;
 }
 
-/** Returns the packages of these sets that this machine lacks, each once. A damaged file counts as missing. */
+/** Returns the path of the `.tar.gz` with the set's files, which `packPackageSet` or a bundle provides. */
+export function getPackedSetPath(labHome: string, set: PackageSet): string {
+  const digest = hash("sha256", JSON.stringify([selectionVersion, set]));
+  return `${getDownloadsFolder(labHome)}/packed/${set.folderName}-${digest.slice(0, 12)}.tar.gz`;
+}
+
+/**
+ * Returns the packages of these sets that this machine lacks, each once. A damaged file counts as missing. A set that
+ * is packed needs no packages.
+ */
 export async function listMissingPackages(
   runtime: Runtime,
   labHome: string,
   sets: readonly PackageSet[],
 ): Promise<CondaPackage[]> {
   const missing: CondaPackage[] = [];
-  for (const one of new Map(sets.flatMap(({ packages }) => packages.map((one) => [one.file, one]))).values()) {
+  const needed = new Map<string, CondaPackage>();
+  for (const set of sets)
+    if ((await runtime.fs.stat(getPackedSetPath(labHome, set))) === null)
+      for (const one of set.packages) needed.set(one.file, one);
+  for (const one of needed.values()) {
     const path = getPackagePath(labHome, one);
     const isThere = (await runtime.fs.stat(path)) !== null && (await computeChecksum(runtime, path)) === one.sha256;
     if (!isThere) missing.push(one);

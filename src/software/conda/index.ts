@@ -1,7 +1,13 @@
 /**
  * Programs from pinned conda-forge packages, for this machine, nodes, images and bundles (docs/design/packaging.md).
  */
-export { downloadPackages, getDownloadsFolder, getPackagePath, listMissingPackages } from "./download-packages.ts";
+export {
+  downloadPackages,
+  getDownloadsFolder,
+  getPackagePath,
+  getPackedSetPath,
+  listMissingPackages,
+} from "./download-packages.ts";
 export { packageInstallError } from "./errors.ts";
 export { installPackageSet, packPackageSet } from "./install-package-set.ts";
 export {

@@ -1,5 +1,4 @@
 /** Installs a set of packages on this machine, or packs it for a node. Both operations are atomic. */
-import { createHash } from "node:crypto";
 import { pipeline } from "node:stream/promises";
 import { constants, createGzip } from "node:zlib";
 import { getErrorMessage, isStormLabError } from "../../platform/base/index.ts";
@@ -10,11 +9,10 @@ import type { DownloadProgress } from "../download/download-files.ts";
 import { createAtomically } from "../download/partial-path.ts";
 import { writeChunks } from "../local-file.ts";
 import { runTool } from "../tool.ts";
-import { getDownloadsFolder } from "./download-packages.ts";
+import { getPackedSetPath } from "./download-packages.ts";
 import { packageInstallError } from "./errors.ts";
 import { installMark, type PackageSet } from "./package-set.ts";
 import { readPackageSet } from "./read-package-set.ts";
-import { selectionVersion } from "./select-files.ts";
 
 /**
  * Creates `folder` with the set's files, if its program runs on this machine.
@@ -56,10 +54,7 @@ export async function packPackageSet(
   set: PackageSet,
   progress: DownloadProgress = {},
 ): Promise<string> {
-  const digest = createHash("sha256")
-    .update(JSON.stringify([selectionVersion, set]))
-    .digest("hex");
-  const file = `${getDownloadsFolder(labHome)}/packed/${set.folderName}-${digest.slice(0, 12)}.tar.gz`;
+  const file = getPackedSetPath(labHome, set);
   if ((await runtime.fs.stat(file)) !== null) return file;
   await createAtomically(runtime, file, (partial) =>
     pipeline(

@@ -1,11 +1,12 @@
 /**
  * Opens a conda package without any other program. Source: "Conda package specification". A `.conda` file is an
- * uncompressed zip whose member `pkg-*` is a tar in Zstandard. An older package is a `.tar.bz2`.
+ * uncompressed zip whose member `pkg-*` is a tar in Zstandard. An older package is a `.tar.bz2`, and a packed
+ * set a `.tar.gz`.
  */
 
 import { pipeline } from "node:stream";
 import { buffer } from "node:stream/consumers";
-import { createZstdDecompress } from "node:zlib";
+import { createGunzip, createZstdDecompress } from "node:zlib";
 import createBzip2Decompress from "unbzip2-stream";
 import { must } from "../../platform/base/index.ts";
 import { skipZipHeader, zipHeaderBytesMax } from "../../platform/base/zip-archive.ts";
@@ -18,11 +19,13 @@ const chunkBytes = 1 << 20;
 export async function* decompressPackage(runtime: Runtime, path: string): AsyncGenerator<Uint8Array> {
   const { read, listEntries } = await openZipFile(runtime, path);
   if (path.endsWith(".tar.bz2")) return yield* decompressBzip2(read(0, Number.POSITIVE_INFINITY));
+  // An error of either stream also ends the iteration, so the callbacks have nothing to do.
+  if (path.endsWith(".tar.gz"))
+    return yield* pipeline(read(0, Number.POSITIVE_INFINITY), createGunzip({ chunkSize: chunkBytes }), () => {});
   const member = (await listEntries()).find(({ name }) => name.startsWith("pkg-"));
   const { offset, packedSize } = must(member, `the files of ${path}`);
   const head = await buffer(read(offset, offset + zipHeaderBytesMax));
   const start = offset + head.length - skipZipHeader(head, 0).length;
-  // An error of either stream also ends the iteration, so the callback has nothing to do.
   yield* pipeline(read(start, start + packedSize), createZstdDecompress({ chunkSize: chunkBytes }), () => {});
 }
 

@@ -4,13 +4,14 @@ import { readTarStream, type TarEntry } from "../../platform/base/tar.ts";
 import type { Runtime } from "../../runtime/index.ts";
 import type { DownloadProgress } from "../download/download-files.ts";
 import { isSafePath } from "../unpack-tar.ts";
-import { downloadPackages, getPackagePath } from "./download-packages.ts";
+import { downloadPackages, getPackagePath, getPackedSetPath } from "./download-packages.ts";
 import type { PackageSet } from "./package-set.ts";
 import { fileSelectors } from "./select-files.ts";
 
 /**
- * Downloads the missing packages, and yields the set's files and links, each path once. Writing them below a folder
- * changes nothing outside it. Throws the errors of `downloadPackages`, and an Error for an unsafe package.
+ * Downloads the missing packages, and yields the set's files and links, each path once, like `readTarStream`.
+ * Writing them below a folder changes nothing outside it. Throws the errors of `downloadPackages`, and an Error for an
+ * unsafe package.
  */
 export async function* readPackageSet(
   runtime: Runtime,
@@ -23,11 +24,13 @@ export async function* readPackageSet(
   const kinds = new Map<string, TarEntry["content"]["kind"]>();
   const isBelowLink = (path: string): boolean =>
     path.includes("/") && (kinds.get(posix.dirname(path)) === "link" || isBelowLink(posix.dirname(path)));
-  for (const one of set.packages) {
-    const archive = decompressPackage(runtime, getPackagePath(labHome, one));
-    for await (const entry of readTarStream(archive, fileSelectors[set.name], progress.signal)) {
+  const packed = getPackedSetPath(labHome, set);
+  const isPacked = (await runtime.fs.stat(packed)) !== null;
+  const select = isPacked ? (path: string) => path : fileSelectors[set.name];
+  for (const file of isPacked ? [packed] : set.packages.map((one) => getPackagePath(labHome, one))) {
+    for await (const entry of readTarStream(decompressPackage(runtime, file), select, progress.signal)) {
       if (!isSafePath(entry.path) || isBelowLink(entry.path) || pointsOutside(entry))
-        throw new Error(`${entry.path} of ${one.file} would be outside its folder`);
+        throw new Error(`${entry.path} of ${file} would be outside its folder`);
       if (kinds.has(entry.path)) continue;
       kinds.set(entry.path, entry.content.kind);
       yield entry;

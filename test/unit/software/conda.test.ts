@@ -9,7 +9,7 @@ import { type TarEntry, toTarContent, writeTar } from "../../../src/platform/bas
 import { encodeZip, packFile } from "../../../src/platform/base/zip-archive.ts";
 import { createRealRuntime } from "../../../src/runtime/index.ts";
 import { readChannelSettings } from "../../../src/software/conda/channel-settings.ts";
-import { findJdkSet, installPackageSet, type PackageSet } from "../../../src/software/conda/index.ts";
+import { findJdkSet, installPackageSet, type PackageSet, packPackageSet } from "../../../src/software/conda/index.ts";
 import { createTemporaryDirectory, posixOnly } from "../../kit/index.ts";
 
 const runtime = createRealRuntime({ name: "test", self: { command: [] } });
@@ -55,18 +55,26 @@ describe("a set of packages", { skip: posixOnly("sh and links") }, () => {
   const working = "#!/bin/sh\necho 17";
   const link = (path: string, to: string): TarEntry => ({ ...file(path), content: { kind: "link", to } });
 
-  async function install(home: string, entries: readonly TarEntry[]): Promise<void> {
+  async function writeSet(home: string, entries: readonly TarEntry[]): Promise<PackageSet> {
     const bytes = encodeZip(new Map([["pkg-a.tar.zst", packFile(zstdCompressSync(await buffer(writeTar(entries))))]]));
     await mkdir(`${home}/downloads`, { recursive: true });
     await writeFile(`${home}/downloads/a.conda`, bytes);
     const packages = [{ file: "a.conda", bytes: bytes.length, sha256: hash("sha256", bytes) }];
-    await installPackageSet(
-      runtime,
-      home,
-      { ...findJdkSet(17, "linux-x64"), packages } as PackageSet,
-      `${home}/to/jdk`,
-    );
+    return { ...findJdkSet(17, "linux-x64"), packages } as PackageSet;
   }
+
+  const install = async (home: string, entries: readonly TarEntry[]) =>
+    installPackageSet(runtime, home, await writeSet(home, entries), `${home}/to/jdk`);
+
+  it("is installed from its packed form alone, with a file of several chunks", async () => {
+    await using home = await createTemporaryDirectory();
+    const large = "0123456".repeat(400_000);
+    const set = await writeSet(home.path, [file("large", large), file("real", working), link("bin/java", "../real")]);
+    await packPackageSet(runtime, home.path, set);
+    await rm(home.join("downloads/a.conda"));
+    await installPackageSet(runtime, home.path, set, home.join("jdk"));
+    assert.ok((await readFile(home.join("jdk/large"), "utf8")) === large);
+  });
 
   it("is installed with its links and modes, and without unneeded files", async () => {
     await using home = await createTemporaryDirectory();
