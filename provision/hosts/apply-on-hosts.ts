@@ -5,10 +5,10 @@
 import type { Text } from "../../src/platform/i18n/index.ts";
 import { type Action, describeAction, type HostPart, onHost, type PlanStep, trackPercent } from "../plan/actions.ts";
 import type { ProvisionContext } from "../site/provision-context.ts";
-import { callNode, endNodeProcess, getProgramPath } from "./call-node.ts";
+import { callNode, endNodeProcess } from "./call-node.ts";
 import { openPartHost } from "./cluster-parts.ts";
 import { changeService } from "./host-service.ts";
-import { requireNodeProgram } from "./program.ts";
+import { installProgram, requireNodeProgram } from "./program.ts";
 import type { SoftwarePacks } from "./software-on-hosts.ts";
 
 export interface ApplyOnHostsOptions {
@@ -53,7 +53,7 @@ async function uploadPrograms(
     const options = { onProgress: steps.begin(text), signal };
     if (action.kind === "install") {
       await endNodeProcess(host);
-      await host.upload(program, getProgramPath(host), { mode: 0o755, ...options });
+      await installProgram(context, host, program, options);
     } else await software?.install(host, action, options);
     steps.reportDone(text);
   }

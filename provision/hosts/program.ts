@@ -1,8 +1,9 @@
-/** Locates the storm-lab executable for hosts, and compares it with the copy installed on a host. */
+/** Locates the storm-lab executable for hosts, installs it, and compares it with the copy on a host. */
+import { platform } from "../../src/runtime/index.ts";
 import { computeChecksum, requireProgram, runTool } from "../../src/software/index.ts";
 import type { ClusterSpec } from "../cluster/cluster-spec.ts";
 import { getNodeArch } from "../cluster/image-system.ts";
-import type { Host, ProgramFile } from "../site/host.ts";
+import type { Host, ProgramFile, UploadOptions } from "../site/host.ts";
 import type { ProvisionContext } from "../site/provision-context.ts";
 import { getProgramPath } from "./call-node.ts";
 
@@ -15,10 +16,14 @@ export function requireNodeProgram(context: ProvisionContext, spec: ClusterSpec)
 /** Throws SL-HOST-EXECUTABLE. */
 export async function readProgram(context: ProvisionContext, spec: ClusterSpec): Promise<ProgramFile> {
   const path = await requireNodeProgram(context, spec);
+  return { path, checksum: await readChecksum(context, path) };
+}
+
+async function readChecksum(context: ProvisionContext, path: string): Promise<string> {
   // Use a separate cache, because this machine may also be a host that caches another file's checksum.
   const [program, ...args] = buildChecksumCommand(path, `${context.home}/cache/given`);
   const known = /^[0-9a-f]{64}$/m.exec((await runTool(context.runtime, program, args))?.output ?? "");
-  return { path, checksum: known?.[0] ?? (await computeChecksum(context.runtime, path)) };
+  return known?.[0] ?? computeChecksum(context.runtime, path);
 }
 
 /** Returns whether the host has the same program. */
@@ -33,10 +38,43 @@ function buildChecksumCommand(file: string, cache: string): [string, ...string[]
   return ["sh", "-c", checksumScript, "sh", file, cache];
 }
 
+const identifyFile = `file=$(stat -Lc '%i %s %Z' "$1" 2>/dev/null)`;
+const cacheChecksum = 'mkdir -p "$2" && echo "$sum $file" >"$2/program.sha256"';
+
 /** Prints the checksum of file $1, cached in folder $2 because hashing takes seconds on a busy machine. */
 const checksumScript = `[ -f "$1" ] || exit 1
-file=$(stat -Lc '%i %s %Z' "$1" 2>/dev/null)
+${identifyFile}
 read -r sum known 2>/dev/null <"$2/program.sha256"
 [ -n "$file" ] && [ "$file" = "$known" ] && echo "$sum" && exit
 sum=$(sha256sum "$1") && sum=\${sum%% *} && echo "$sum"
-mkdir -p "$2" && echo "$sum $file" >"$2/program.sha256"`;
+${cacheChecksum}`;
+
+/** Installs the local executable `path` on a host. Rejects with SL-HOST-FILE. */
+export async function installProgram(
+  context: ProvisionContext,
+  host: Host,
+  path: string,
+  options: UploadOptions,
+): Promise<void> {
+  const checksum = await readChecksum(context, path);
+  const target = getProgramPath(host);
+  const here = platform === "linux" ? await runTool(context.runtime, "sh", ["-c", machineIdScript]) : null;
+  const copied =
+    here?.code === 0 && (await host.run(["sh", "-c", copyScript, "sh", path, target, here.output])).code === 0;
+  if (!copied) await host.upload(path, target, { mode: 0o755, ...options });
+  // Best effort: otherwise the host computes the checksum at the next `up`.
+  const record = `sum=$3; ${identifyFile}; ${cacheChecksum}`;
+  await host.run(["sh", "-c", record, "sh", target, `${host.home}/cache`, checksum]);
+}
+
+/** Prints what identifies a Linux machine. Cloned hosts may have the same name, and containers the same boot id. */
+export const machineIdScript = 'echo "$(uname -n) $(cat /proc/sys/kernel/random/boot_id)"';
+
+/**
+ * Copies the user's executable $1 to $2, if this is the first installation on the machine $3, where she types. Its
+ * unpacked files never change, so they get hard links, and her commands share their memory with the daemons. The
+ * executable unpacks any that are missing.
+ */
+const copyScript = `[ "$(${machineIdScript})" = "$3" ] && [ -O "$1" ] && [ ! -e "$2.d" ] || exit
+mkdir -p "\${2%/*}" && cp "$1" "$2.part" && chmod 755 "$2.part" && mv -fT "$2.part" "$2" || exit
+[ ! -O "$1.d" ] || cp -al "$1.d" "$2.d" || rm -rf "$2.d"`;
