@@ -43,6 +43,9 @@ const oldLibraries: Readonly<Record<string, PinnedLibrary>> = {
 /** Spring versions that parse class files themselves, and cannot read the Java 17 format. */
 const oldSpring = /\/spring-core-([2-4]|5\.[0-2])\.[^/]*$/;
 
+/** javac is slow to open these signed jars, and Storm's API does not mention them. */
+const bouncyCastle = /\/bc(prov|pkix|util)-[^/]*$/;
+
 /** Errors that another Storm version cannot fix: syntax errors, and missing packages outside Storm. */
 const notOfStorm = [
   / expected$|^(illegal |unclosed |reached end of file|not a statement)/,
@@ -61,8 +64,10 @@ export async function compileForAnyStorm(
   const release = Math.min(java.version, Math.max(javaMin, build.release ?? 0));
   const oldRelease = tools.libraries.some((path) => oldSpring.test(path)) ? Math.max(8, build.release ?? 0) : release;
   const [lombok = null] = await installLibraries(context, usesPackage(sources, "lombok") ? ["lombok"] : []);
+  const mayUseCrypto = tools.libraries.length > 0 || sources.some(({ code }) => code.includes("bouncycastle"));
+  const running = tools.storm.filter((path) => mayUseCrypto || !bouncyCastle.test(path));
   const compileFor = async (target: Target): Promise<StormCompilation> => {
-    const storm = await listStormJars(context, sources, target, tools.storm);
+    const storm = await listStormJars(context, sources, target, running);
     const classPath = [...storm.filter((path) => !isShared(path)), ...tools.libraries, ...storm.filter(isShared)];
     const options = { java, sources, classPath, lombok, keepsParameterNames: keepsParameterNames(build.poms) };
     const old = oldRelease < release ? await compile(context, { ...options, release: oldRelease }) : null;

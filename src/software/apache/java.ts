@@ -30,7 +30,8 @@ const loginShellJavaLookup = `bash -lc '${javaLookup}' 2>/dev/null | tail -n 1`;
 
 /**
  * A POSIX shell script for `parseJava`. Reading the `release` file is faster than running Java, but some packages lack
- * it. On macOS, /usr/bin/java is only a stub, and `readlink -f` requires macOS 12.3.
+ * it. A Java with rt.jar is 8 or older, and is skipped if `otherJavas` has found a suitable one.
+ * On macOS, /usr/bin/java is only a stub, and `readlink -f` requires macOS 12.3.
  */
 const javaScript = `java=$(${javaLookup}) || java=$(${loginShellJavaLookup})
 [ "$java" != /usr/bin/java ] || [ ! -x /usr/libexec/java_home ] || java=$(/usr/libexec/java_home 2>/dev/null)/bin/java
@@ -38,7 +39,8 @@ home=$(readlink -f "$java" 2>/dev/null || echo "$java") && home=\${home%/bin/jav
 told=$([ -x "$java" ] && sed -n 's/^JAVA_VERSION="/java-version /p' "$home/release" 2>/dev/null)
 [ -z "$told" ] || told="java-home $home
 $told"
-[ -n "$told" ] || told=$([ -x "$java" ] && "$java" -XshowSettings:properties -version 2>&1 |
+[ -n "$told" ] || { [ -n "$hasNew" ] && [ -e "$home/lib/rt.jar" -o -e "$home/jre/lib/rt.jar" ]; } ||
+  told=$([ -x "$java" ] && "$java" -XshowSettings:properties -version 2>&1 |
   sed -n -e 's/^ *java\\.home = /java-home /p' -e 's/^ *java\\.specification\\.version = /java-version /p')
 echo "\${told:-java-missing}"
 `;
@@ -65,12 +67,14 @@ const javaFolders = [
 ].join(" ");
 
 /** Lists other installations, including the one on the PATH if JAVA_HOME is old. The loop uses only shell builtins. */
-const otherJavas = `onPath=$(readlink -f "$(command -v java)" 2>/dev/null)
+const otherJavas = `hasNew= onPath=$(readlink -f "$(command -v java)" 2>/dev/null)
 for home in "\${onPath%/bin/java}" ${javaFolders}; do
   [ -x "$home/bin/java" ] && [ -r "$home/release" ] || continue
   [ -x "$home/bin/javac" ] && kind=other || kind=runtime
   while IFS='=".-+' read -r key _ major _; do
-    [ "$key" != JAVA_VERSION ] || echo "java-$kind $major $home"
+    [ "$key" = JAVA_VERSION ] || continue
+    echo "java-$kind $major $home"
+    ! [ "$major" -ge ${javaMin} ] 2>/dev/null || hasNew=yes
   done <"$home/release"
 done
 `;
