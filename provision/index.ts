@@ -22,7 +22,7 @@ export {
 export { editClusterFile } from "./cluster/edit-cluster-file.ts";
 export { type ClusterFile, formatClusterFileCopy, readCopy } from "./cluster/file-copy.ts";
 export { getFirewallScriptPath } from "./cluster/firewall-script.ts";
-export { estimateFootprint, type Footprint } from "./cluster/footprint.ts";
+export { commandsMb, estimateFootprints, type Footprint } from "./cluster/footprint.ts";
 export { buildGrafanaDashboards } from "./cluster/grafana.ts";
 export {
   type ClusterLayout,
@@ -177,6 +177,7 @@ export { hostLeftError } from "./hosts/errors.ts";
 export { listListeners, listProxiedServices } from "./hosts/listeners.ts";
 export { javaFrame } from "./machine/exit-reason.ts";
 export { listPermissiveHosts } from "./operations/change-allow-list.ts";
+export { findMemoryShortages } from "./operations/memory-shortages.ts";
 export { findCodeCopies, forgetTopology, restoreCode } from "./operations/restore-code.ts";
 export { listLocalClusterServices, openKafkaServices } from "./operations/services.ts";
 export { findLostCode, lostCodeError } from "./processes/lost-code.ts";

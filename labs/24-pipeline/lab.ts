@@ -21,7 +21,7 @@ export const pipelineLab: ClusterLab = {
   id: "pipeline",
   number: 24,
   minutes: 60,
-  needs: { cluster: true, supervisors: 1, freeSlots: 1 },
+  needs: { cluster: true, supervisors: 1, freeSlots: 1, services: ["kafka", "redis"] },
   topologies: ["sales", "exact"],
   submissions: [
     { steps: ["count"], topology: "sales", args: ["sales.ts"], needsRunNumber: true },

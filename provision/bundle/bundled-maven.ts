@@ -6,8 +6,10 @@ import {
   getLibrarySet,
   javaMin,
   librarySets,
+  readChunks,
   readMavenSettings,
   runTool,
+  writeChunks,
 } from "../../src/software/index.ts";
 import type { BundleContext } from "./bundle-context.ts";
 import { notBuiltError } from "./errors.ts";
@@ -79,7 +81,7 @@ export async function findMavenRepository({ runtime, packageFolder }: BundleCont
   return repository;
 }
 
-/** Copies missing artifacts from the unpacked bundle in `staged` to `repository`. */
+/** Moves missing artifacts from the unpacked bundle in `staged` to `repository`. */
 export async function installMavenFiles(
   { runtime, sharedFs: fs }: BundleContext,
   staged: string,
@@ -89,7 +91,11 @@ export async function installMavenFiles(
     const target = join(repository, path);
     if ((await fs.stat(target)) !== null) continue;
     await fs.makeDirectory(dirname(target));
-    await fs.writeFile(`${target}.${runtime.processes.pid}`, await fs.readFile(join(staged, mavenInBundle, path)));
-    await fs.rename(`${target}.${runtime.processes.pid}`, target);
+    const source = join(staged, mavenInBundle, path);
+    // A rename fails if the repository is on another disk.
+    await fs.rename(source, target).catch(async () => {
+      await writeChunks({ ...runtime, fs }, `${target}.${runtime.processes.pid}`, readChunks(runtime, source));
+      await fs.rename(`${target}.${runtime.processes.pid}`, target);
+    });
   }
 }

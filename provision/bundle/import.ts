@@ -50,7 +50,9 @@ async function install(context: BundleContext, file: string): Promise<ImportResu
   context.onStep("unpack");
   for (const { path, bytes } of files) {
     await fs.makeDirectory(dirname(`${staged}/${path}`));
-    await writeChunks(runtime, `${staged}/${path}`, bytes());
+    // Maven's files are not private.
+    const target = path.startsWith(`${mavenInBundle}/`) ? { ...runtime, fs: context.sharedFs } : runtime;
+    await writeChunks(target, `${staged}/${path}`, bytes());
   }
   const software = await installSoftware(context, staged);
   if (maven !== null) await installMavenFiles(context, staged, maven);

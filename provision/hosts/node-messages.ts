@@ -12,6 +12,7 @@ import type { ClusterSpec } from "../cluster/cluster-spec.ts";
 import type { ClusterLayout } from "../cluster/layout.ts";
 import type { Plan, PlanStep } from "../plan/actions.ts";
 import type { Observed } from "../plan/make-plan.ts";
+import type { ArchiveSharing } from "../processes/prepare-node-java.ts";
 import type { LogSelection, NamedEntry } from "../processes/read-local-logs.ts";
 import type { ProcessRow, WorkerReport } from "../site/site.ts";
 
@@ -33,6 +34,7 @@ export type NodeRequest = { readonly layout: ClusterLayout } & (
       readonly lines: readonly string[];
     }
   | { readonly operation: "read"; readonly topic: string; readonly follow: boolean }
+  | { readonly operation: "java"; readonly sharing: ArchiveSharing }
   | { readonly operation: "engine"; readonly engine: ClusterSpec["engine"] }
   | { readonly operation: "start" | "stop"; readonly rows: readonly ProcessRow[] }
   | { readonly operation: "signal"; readonly rows: readonly ProcessRow[]; readonly signal: Signal }
@@ -53,6 +55,7 @@ export interface NodeResponses {
   service: unknown;
   send: number;
   read: null;
+  java: null;
   engine: null;
   start: readonly string[];
   stop: readonly string[];

@@ -109,6 +109,11 @@ async function handleRequest(
         for (const record of records) report({ record });
       });
       return null;
+    case "java": {
+      const { prepareNodeJava } = await import("../processes/prepare-node-java.ts");
+      await prepareNodeJava(context, layout, request.sharing, interrupted);
+      return null;
+    }
     case "engine":
       await site.changeEngine(request.engine);
       return null;

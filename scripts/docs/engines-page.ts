@@ -89,7 +89,8 @@ web page mark such workers with \`(Java)\`.
 - For another Storm 2.8, write \`storm-lab.java.storm.version: "2.8.2"\` below \`storm:\` in cluster.yaml, and run \`storm-lab up\`.
 - Nodes need nothing else. The first submit puts Apache Storm (142 MB) into \`~/.storm-lab/apache\` on your machine, from Maven Central
   or from
-  your STORM_HOME. If the nodes are containers or other machines, the submit also stores it in the cluster, and each node fetches it from
+  your STORM_HOME. If the nodes are containers or other machines, the submit also stores it in the cluster (69 MB, without RocksDB),
+  and each node fetches it from
   there. Apache's \`storm jar\` does not do this, so run \`storm-lab submit\` once before you use it.
 - \`worker.childopts\`, \`worker.heap.memory.mb\`, \`topology.worker.childopts\` and \`topology.classpath\` work, with Storm's
   variables such as \`%HEAP-MEM%\`.

@@ -11,6 +11,7 @@ import {
   preferGivenCollector,
   readHeapMb,
   serialCollector,
+  smallFirstHeap,
 } from "../software/index.ts";
 
 /**
@@ -27,7 +28,7 @@ const laterQuickCompiler = [
   "-XX:Tier3MinInvocationThreshold=500",
   "-XX:Tier3CompileThreshold=10000",
 ];
-const noLogJmx = "-Dlog4j2.disableJmx=true";
+export const noLogJmx = "-Dlog4j2.disableJmx=true";
 /** Stops Netty from initializing Java Flight Recorder at its first connection. */
 const noNettyEvents = "-Dorg.apache.storm.shade.io.netty.jfr.enabled=false";
 /** Options for a short-lived JVM, such as javac. PerfData is off, because a killed JVM leaves its file behind. */
@@ -35,8 +36,8 @@ const shortLivedOptions = [quickCompiler, serialCollector, "-XX:-UsePerfData"];
 
 /** The options for each role. They may affect only speed and memory, not behaviour. */
 const tuning: Readonly<Record<JvmRole, readonly string[]>> = {
-  local: [quickCompiler, noLogJmx],
-  client: [quickCompiler, noLogJmx],
+  local: [quickCompiler, smallFirstHeap, noLogJmx],
+  client: [quickCompiler, serialCollector, smallFirstHeap, ...laterQuickCompiler, noLogJmx],
   check: [...shortLivedOptions, ...laterQuickCompiler, noLogJmx],
   // `listWorkerTuning` adds the options that depend on the conf.
   worker: [noLogJmx, noNettyEvents],
@@ -109,5 +110,5 @@ export function listWorkerTuning(childOptions: readonly string[], env: Environme
 
 /** The options of javac and the rewriter. */
 export function listShortLivedOptions(env: Environment): string[] {
-  return preferGivenCollector(shortLivedOptions, env);
+  return preferGivenCollector([...shortLivedOptions, smallFirstHeap], env);
 }

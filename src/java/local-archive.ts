@@ -1,7 +1,7 @@
 /** The class archive of the JVMs that `local`, `check` and `submit` start. It holds no class of the program. */
 import { dirname } from "../platform/base/paths.ts";
 import type { Runtime } from "../runtime/index.ts";
-import { type ClassArchive, openClassArchive } from "../software/index.ts";
+import { type ClassArchive, type ClassArchiveOptions, openClassArchive } from "../software/index.ts";
 
 /**
  * Opens the class archive for the `java` executable. `classPath` is the start of the program's class path, up to
@@ -14,12 +14,9 @@ export function openLocalArchive(
   classPath: readonly string[],
   requiredClass?: string,
 ): Promise<ClassArchive> {
-  const prefix = `${labHome}/java/local/classes`;
-  return openClassArchive(runtime, {
-    javaHome: dirname(dirname(java)),
-    prefix,
-    classPath,
-    requiredClass,
-    isDetached: true,
-  });
+  return openClassArchive(runtime, { ...describeLocalArchive(labHome, java, classPath), requiredClass });
+}
+
+export function describeLocalArchive(labHome: string, java: string, classPath: readonly string[]): ClassArchiveOptions {
+  return { javaHome: dirname(dirname(java)), prefix: `${labHome}/java/local/classes`, classPath, isDetached: true };
 }

@@ -42,7 +42,7 @@ export interface JavacRun {
 }
 
 /** The compiler is started by class name, because a container's Java has the class but no `javac` executable. */
-const compilerClass = "com.sun.tools.javac.Main";
+export const compilerClass = "com.sun.tools.javac.Main";
 const plainOutput = [
   "-Duser.language=en",
   ...["file", "stderr", "sun.stderr"].map((name) => `-D${name}.encoding=UTF-8`),

@@ -1,8 +1,8 @@
 /** Exports the parts that need no user program: Apache Storm, storm-lab's own classes, and class archives. */
 export { java8LocaleOption, listJava8Options } from "./java-8/locale-data.ts";
 export { parseJavaOptions } from "./jvm.ts";
-export { listJvmOptions, listWorkerTuning } from "./jvm-options.ts";
-export { openLocalArchive } from "./local-archive.ts";
+export { listJvmOptions, listWorkerTuning, noLogJmx } from "./jvm-options.ts";
+export { describeLocalArchive, openLocalArchive } from "./local-archive.ts";
 export { listAgentOptions } from "./needs/agent-options.ts";
 export {
   type CallRedirects,

@@ -4,7 +4,14 @@
  */
 export { addStormLabToPath } from "./add-to-path.ts";
 export { type ArtifactRequest, getAvailableArtifacts, type MissingArtifact } from "./apache/available-artifacts.ts";
-export { type ClassArchive, finishClassArchive, openClassArchive } from "./apache/class-archive.ts";
+export {
+  type ClassArchive,
+  type ClassArchiveOptions,
+  createClassArchive,
+  finishClassArchive,
+  isClassArchiveDue,
+  openClassArchive,
+} from "./apache/class-archive.ts";
 export { getArtifacts, missingArtifactsError } from "./apache/get-artifacts.ts";
 export {
   describeSoftwareStep,
@@ -20,6 +27,7 @@ export {
   preferGivenCollector,
   readHeapMb,
   serialCollector,
+  smallFirstHeap,
 } from "./apache/given-options.ts";
 export { installIfMissing, type StormInstallEvent } from "./apache/install-if-missing.ts";
 export { describeJdkInstall } from "./apache/install-java.ts";
@@ -58,7 +66,14 @@ export {
   listArtifacts,
 } from "./apache/maven.ts";
 export { type BrokenSettings, findBrokenMavenSettings, readMavenSettings } from "./apache/maven-settings.ts";
-export { listSoftwareFiles, packSoftware, unpackError, unpackScript, unpackSoftware } from "./apache/pack.ts";
+export {
+  listSoftwareEntries,
+  listSoftwareFiles,
+  packSoftware,
+  unpackError,
+  unpackScript,
+  unpackSoftware,
+} from "./apache/pack.ts";
 export { getLibrarySet, getPinnedLibraries, type PinnedLibrary, pinnedLibraries } from "./apache/pinned-jars.ts";
 export {
   type Artifact,
@@ -96,6 +111,7 @@ export {
   readXmlText,
   type XmlElement,
 } from "./apache/xml.ts";
+export { availableMemoryScript } from "./available-memory.ts";
 export { type DesiredFile, makeExecutable, makeFolderPrivate, makePrivate } from "./desired-file.ts";
 export { createAtomically, getPartialPath, listAbandonedPaths } from "./download/partial-path.ts";
 export { type ProgramTarget, readProgramTarget, requireProgram } from "./executable.ts";
@@ -109,7 +125,7 @@ export { downloadJdk } from "./jdk/download-jdk.ts";
 export { getJdk } from "./jdk/get-jdk.ts";
 export { getUserJdksFolder, installJdk, unpackJdkScript } from "./jdk/install-jdk.ts";
 export { chooseJdkArchive, getJdksFolder, listJdkArchives } from "./jdk/jdk-archive.ts";
-export { computeChecksum, readFrom, writeChunks } from "./local-file.ts";
+export { computeChecksum, readChunks, readFrom, writeChunks } from "./local-file.ts";
 export { runTool, type ToolRun } from "./tool.ts";
 export { isSafePath, unpackTar } from "./unpack-tar.ts";
 export { openZipFile } from "./zip-file.ts";

@@ -26,25 +26,27 @@ export async function removeCgroup(name: string): Promise<void> {
   await eventually(remove, burialMs, `the end of the cgroup ${name}`).catch(() => {});
 }
 
-/** Has the kernel kill a process for lack of memory: it shares a small cgroup with one that needs more than fits. */
-export async function killByOom(pid: number): Promise<void> {
-  const name = `storm-lab-test-${process.pid}-oom`;
+/** Moves a process into a new cgroup with this much memory and no swap. Dispose of it after the process has ended. */
+export async function limitMemory(pid: number, megabytes: number): Promise<AsyncDisposable & { folder: string }> {
+  const name = `storm-lab-test-${process.pid}-memory-${pid}`;
   const isV1 = existsSync(join(cgroups, "memory"));
   const folder = join(cgroups, isV1 ? "memory" : "", name);
   const swap = join(folder, isV1 ? "memory.swappiness" : "memory.swap.max");
   await mkdir(folder);
-  try {
-    await writeFile(join(folder, isV1 ? "memory.limit_in_bytes" : "memory.max"), "16M");
-    if (existsSync(swap)) await writeFile(swap, "0");
-    await writeFile(`/proc/${pid}/oom_score_adj`, "1000");
-    await writeFile(join(folder, "cgroup.procs"), `${pid}`);
-    const script = 'echo $$ >"$0/cgroup.procs" && exec dd if=/dev/zero of=/dev/null bs=64M count=1';
-    await using other = startProcess("sh", ["-c", script, folder]);
-    await other.exit(timeouts.process);
-    await eventually(() => !existsSync(`/proc/${pid}`) || undefined, timeouts.process, `the end of process ${pid}`);
-  } finally {
-    await removeCgroup(name);
-  }
+  await writeFile(join(folder, isV1 ? "memory.limit_in_bytes" : "memory.max"), `${megabytes}M`);
+  if (existsSync(swap)) await writeFile(swap, "0");
+  await writeFile(join(folder, "cgroup.procs"), `${pid}`);
+  return { folder, [Symbol.asyncDispose]: () => removeCgroup(name) };
+}
+
+/** Has the kernel kill a process for lack of memory: it shares a small cgroup with one that needs more than fits. */
+export async function killByOom(pid: number): Promise<void> {
+  await writeFile(`/proc/${pid}/oom_score_adj`, "1000");
+  await using group = await limitMemory(pid, 16);
+  const script = 'echo $$ >"$0/cgroup.procs" && exec dd if=/dev/zero of=/dev/null bs=64M count=1';
+  await using other = startProcess("sh", ["-c", script, group.folder]);
+  await other.exit(timeouts.process);
+  await eventually(() => !existsSync(`/proc/${pid}`) || undefined, timeouts.process, `the end of process ${pid}`);
 }
 
 /** Removes the innermost group first. */

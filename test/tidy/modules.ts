@@ -346,10 +346,11 @@ export const modules: readonly Module[] = [
     job: "sets up clusters on machines: plans and applies changes to their folders and processes",
     mayImport: [
       "base", "runtime", "i18n", "topology", "conf", "wire", "zookeeper", "rpc", "cluster-state", "results", "software", "stateful",
-      "client", "connectors", "services", "health", "http",
+      "client", "connectors", "services", "health", "http", "java", "storm/java",
     ],
     entryPoints: [
-      "index.ts", "access/service-proxy.ts", "data-loss/watch-services.ts", "machine/managed-process.ts", "processes/probe-data.ts",
+      "index.ts", "access/service-proxy.ts", "operations/prepare-java.ts",
+      "data-loss/watch-services.ts", "machine/managed-process.ts", "processes/probe-data.ts",
     ],
   },
   {

@@ -78,7 +78,7 @@ describe("storm-lab init on a terminal", { skip: tuiSkipped }, () => {
     terminal.type(enter);
     await terminal.waitFor(/such as 3 1 2x4/);
     terminal.type("1 1 1x1");
-    await terminal.waitFor(/\[about 215 to 325 MB\] 1 1 1x1[\s\S]*storm-lab init --yes --name/);
+    await terminal.waitFor(/\[about 230 to 340 MB\] 1 1 1x1[\s\S]*storm-lab init --yes --name/);
     terminal.type(ctrlC);
     assert.equal(await terminal.exit(), 130);
     assert.equal(terminal.isAlternate, false);

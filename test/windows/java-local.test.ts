@@ -42,7 +42,7 @@ describe("Java without a cluster on Windows", { skip: windowsSkipped }, () => {
     };
     assert.match(await readExecutorSource("first.log"), /storm-client.*\.jar/);
     await windows.waitForClassArchives();
-    assert.equal(await readExecutorSource("second.log"), "shared objects file");
+    assert.equal(await readExecutorSource("second.log"), "shared objects file (top)");
     assert.deepEqual(await windows.listLeftovers(), []);
   });
 });

@@ -179,7 +179,7 @@ async function waitForClassArchives(prefix: string): Promise<void> {
     (await readFile(`/proc/${file}`, "utf8").catch(() => "")).includes(text);
   const isDone = async () => {
     for (const pid of readdirSync("/proc"))
-      if ((await has(`${pid}/cmdline`, "-Xshare:dump")) && (await has(`${pid}/environ`, prefix))) return undefined;
+      if ((await has(`${pid}/cmdline`, ".jsa.work/dump")) && (await has(`${pid}/environ`, prefix))) return undefined;
     return true;
   };
   await eventually(isDone, timeouts.job, "the end of the dumps of classes");

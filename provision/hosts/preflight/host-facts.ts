@@ -3,11 +3,11 @@
  * parallel, with a timeout.
  */
 
-import { isStormLabError, type StormLabError } from "../../../src/platform/base/index.ts";
+import { isStormLabError, must, type StormLabError } from "../../../src/platform/base/index.ts";
 import type { Runtime } from "../../../src/runtime/index.ts";
 import { isService } from "../../../src/services/index.ts";
 import { buildJavaProbeScript, type JavaFacts, parseJavaFacts } from "../../../src/software/index.ts";
-import { countedRoles, estimateFootprint, type Footprint } from "../../cluster/footprint.ts";
+import { estimateFootprints, type Footprint } from "../../cluster/footprint.ts";
 import { type ClusterLayout, type Daemon, type PlannedPort, toInternalLayout } from "../../cluster/layout.ts";
 import { getNodeHostName } from "../../cluster/node-part.ts";
 import type { Host } from "../../site/host.ts";
@@ -72,10 +72,11 @@ export function inspectHosts(
   seenFromHere: ClusterLayout,
 ): Promise<readonly HostInspection[]> {
   const layout = toInternalLayout(seenFromHere);
+  const footprints = estimateFootprints(layout.spec);
   return Promise.all(
     layout.nodes.map(async ({ name, address }, index): Promise<HostInspection> => {
       const daemons = layout.daemons.filter(({ node }) => node === name);
-      const needs = estimateNeeds(layout, daemons);
+      const needs = must(footprints[index], `the footprint of ${name}`);
       const about = { node: name, host: getNodeHostName(layout, name), address, home: layout.spec.home, needs };
       try {
         const host = await context.hosts.getHost(layout.spec, index + 1);
@@ -92,12 +93,6 @@ export function inspectHosts(
 export async function inspectHostSystem(runtime: Runtime, host: Host): Promise<HostSystem> {
   const stdout = await runProbe(runtime, host, ["sh", "-c", systemScript]);
   return parseHostFacts(stdout, { ports: [], folder: "", nowMs: 0 });
-}
-
-function estimateNeeds({ spec }: ClusterLayout, daemons: readonly Daemon[]): Footprint {
-  const count = (targetRole: Daemon["role"]) => daemons.filter(({ role }) => role === targetRole).length;
-  const counts = Object.fromEntries(countedRoles.map((role) => [role, count(role)]));
-  return estimateFootprint(counts, spec.supervisors.slots, spec);
 }
 
 async function probeHost(

@@ -2,6 +2,7 @@
  * A POSIX shell script that collects facts about a host before storm-lab is installed. It prints one `name value` line
  * per fact, and omits facts for which a tool is missing.
  */
+import { availableMemoryScript } from "../../../src/software/index.ts";
 
 /** The read-only part of the probe, which shows whether storm-lab can run on the host. */
 export const systemScript = `echo "kernel $(uname -s)"
@@ -24,7 +25,8 @@ export LC_ALL=C
 home=$1 own=$2 ports=" $3 "
 shift 3
 ${systemScript}
-echo "memory $(sed -n 's/^MemAvailable: *\\([0-9]*\\) kB$/\\1/p' /proc/meminfo)"
+memory=$(${availableMemoryScript})
+echo "memory $memory"
 echo "files $(ulimit -H -n)"
 echo "disk $(df -Pk "$home" | tail -n 1 | tr -s ' ' | cut -d ' ' -f 4)"
 try=$home/.storm-lab-try-$$

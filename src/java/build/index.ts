@@ -3,6 +3,7 @@
 export type { ResidentCompile } from "../run-javac.ts";
 export { type BuildOptions, buildJavaSources } from "./build.ts";
 export { installCompilerLibraries } from "./compile-for-storm.ts";
+export { describeCompilerArchive } from "./javac.ts";
 export { findImpliedLibraries } from "./libraries.ts";
 export { isJavaSource, listJavaSources, listProgramChoices, type ProgramName, predictLaunch } from "./program.ts";
 export { openResidentCompiler } from "./resident-compiler.ts";

@@ -1,10 +1,11 @@
 /** Compiles a user's sources, and reads the compiler's errors. */
 
 import { dirname, join, toSlashes } from "../../platform/base/paths.ts";
-import { createTemporaryFolder } from "../../runtime/index.ts";
-import { type Java, openClassArchive } from "../../software/index.ts";
+import { createTemporaryFolder, getPackageFolder } from "../../runtime/index.ts";
+import { type ClassArchiveOptions, type Java, openClassArchive } from "../../software/index.ts";
 import type { JavaContext } from "../context.ts";
-import { runJavac } from "../run-javac.ts";
+import { compilerClass, runJavac } from "../run-javac.ts";
+import { supportSourceFolder } from "../support/support-sources.ts";
 import type { SourceFile } from "./source-file.ts";
 
 export interface CompileOptions {
@@ -34,8 +35,16 @@ export interface Compilation {
   readonly errors: readonly CompileError[];
 }
 
-/** javac's class archive is created only from a run that loaded this class, which happens only without errors. */
-const generatorClass = "com/sun/tools/javac/jvm/Code$State";
+/** Describes javac's class archive. The training run compiles one of our own sources, with a jar on the class path. */
+export function describeCompilerArchive(labHome: string, javaHome: string): ClassArchiveOptions {
+  const source = `${getPackageFolder()}/${supportSourceFolder}/stormlab/reflect/Reflection.java`;
+  const prepareTraining = async (folder: string) => [
+    ...["-m", `jdk.compiler/${compilerClass}`, "-proc:none", "-g"],
+    ...["-cp", `${javaHome}/lib/jrt-fs.jar`, "-d", folder, source],
+  ];
+  const prefix = `${labHome}/java/local/javac`;
+  return { javaHome, prefix, classPath: [], isDetached: true, recipe: { prepareTraining } };
+}
 
 /**
  * Compiles UTF-8 copies of the sources, under the file names that javac requires. Throws SL-APACHE-JAVA if this Java
@@ -52,14 +61,7 @@ export async function compile(
     await fs.makeDirectory(dirname(copy));
     await fs.writeFile(copy, Buffer.from(sources[at]?.text ?? ""));
   }
-  const archiveOptions = {
-    javaHome: java.home,
-    prefix: `${labHome}/java/local/javac`,
-    classPath: [],
-    requiredClass: generatorClass,
-    isDetached: true,
-  };
-  const archive = lombok === null ? await openClassArchive(runtime, archiveOptions) : null;
+  const archive = lombok === null ? await openClassArchive(runtime, describeCompilerArchive(labHome, java.home)) : null;
   const { classes, lines } = await runJavac(runtime, java, {
     sources: copies,
     classPath: lombok === null ? classPath : [...classPath, lombok],
@@ -73,8 +75,8 @@ export async function compile(
       "1000",
     ],
     jvmOptions: archive?.flags ?? ["--add-modules=ALL-SYSTEM"],
-    // Skip the resident compiler with Lombok, which patches javac, and while recording the class list for the archive.
-    resident: archive?.isListing === false ? residentCompile : undefined,
+    // Skip the resident compiler with Lombok, which patches javac.
+    resident: lombok === null ? residentCompile : undefined,
   }).finally(() => archive?.finish());
   if (classes !== null) return { classes, errors: [] };
   return { classes: new Map(), errors: parseErrors(lines, (copy) => sources[copies.indexOf(toSlashes(copy))]) };

@@ -14,9 +14,6 @@ interface CompilerJvm {
   compile(args: readonly string[]): JavacResult;
 }
 
-/** A small initial heap. By default, Java fills 1/64 of the machine's memory before it collects garbage. */
-const firstHeap = "-Xms48m";
-
 /**
  * Opens the resident compiler. Its JVM starts at the first call, and exits on disposal or with this process. After a
  * failure, each call returns null. `storm` is the folder, archive or version of Apache Storm, whose JSON parser the JVM
@@ -33,7 +30,7 @@ export function openResidentCompiler(
     const classPath = [jar, ...listStormJars(stormHome, "lib")].join(delimiter);
     const { channel } = await spawnJava<CompilerJvm, object>(runtime, scope, {
       program: java,
-      args: [...jvmOptions, firstHeap, "-cp", classPath, "stormlab.compiler.ResidentCompiler"],
+      args: [...jvmOptions, "-cp", classPath, "stormlab.compiler.ResidentCompiler"],
       output: "talk",
       handlers: {},
       onOutput: (_, line) => runtime.log.debug(line),

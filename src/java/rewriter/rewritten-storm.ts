@@ -1,7 +1,8 @@
 /** Applies the patches listed in storm-rewrites.ts to the jars of Apache Storm. */
 import { createHash } from "node:crypto";
 import { basename, dirname } from "../../platform/base/paths.ts";
-import { type FileSystem, replaceFile } from "../../runtime/index.ts";
+import { type FileSystem, replaceFile, systemFeatures } from "../../runtime/index.ts";
+import { runTool } from "../../software/index.ts";
 import { parseClass } from "../bridge/class-file.ts";
 import { JarFile } from "../bridge/jar-file.ts";
 import { findStormJars } from "../storm-home.ts";
@@ -33,7 +34,8 @@ export async function writeRewrittenStorm(toolchain: Toolchain, role: keyof type
   const sources = rows.map((row) => findJar(jars, row) ?? "");
   const rewriter = await findRewriter(toolchain);
   if (rewriter === null || !sources.every(isKnownVersion)) return null;
-  const stats = await Promise.all(sources.map((path) => fs.stat(path)));
+  // Nodes that share a class archive need the same name, so the inode is left out.
+  const stats = (await Promise.all(sources.map((path) => fs.stat(path)))).map((stat) => [stat?.size, stat?.modifiedMs]);
   const realPaths = await Promise.all(sources.map((path) => fs.realPath(path)));
   const inputs = JSON.stringify([rows, (await findSupportSources(fs, "waits")).id, realPaths, stats]);
   const digest = createHash("sha256").update(inputs).digest("hex").slice(0, 8);
@@ -46,7 +48,10 @@ export async function writeRewrittenStorm(toolchain: Toolchain, role: keyof type
   await fs.makeDirectory(dirname(file));
   // Keep a jar that another supervisor has just written: its worker has it open, and a class archive depends on its
   // mtime.
-  if ((await fs.stat(file)) === null) await replaceFile(fs, file, zip(classes), `.${random.uint32()}`);
+  if ((await fs.stat(file)) !== null) return file;
+  await replaceFile(fs, file, zip(classes), `.${random.uint32()}`);
+  // Another node's archive fits only if the jar has the same mtime there, as Storm's own jars do.
+  if (systemFeatures.hasPosixTools) await runTool(toolchain.runtime, "touch", ["-r", rewriter.asm, file]);
   return file;
 }
 

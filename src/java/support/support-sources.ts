@@ -2,7 +2,7 @@
 import { createHash } from "node:crypto";
 import { type FileSystem, getPackageFolder } from "../../runtime/index.ts";
 
-const supportSourceFolder = "src/java/agent/src/main/java";
+export const supportSourceFolder = "src/java/agent/src/main/java";
 
 const launcher = ["stormlab/reflect", "stormlab/channel", "stormlab/launcher"];
 const local = ["stormlab/local", "stormlab/stalls", "stormlab/watermarks", "stormlab/waits"];

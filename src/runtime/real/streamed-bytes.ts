@@ -1,6 +1,6 @@
 /**
  * Frees the buffers of a large transfer early. They hardly fill V8's heap, so it would let them pile up, and then
- * collect the whole heap. Collecting only the young generation took half the processor time.
+ * collect the whole heap. Collecting only the young generation is cheaper.
  */
 import { setFlagsFromString } from "node:v8";
 import { runInNewContext } from "node:vm";

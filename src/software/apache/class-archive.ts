@@ -1,18 +1,29 @@
 /**
- * Lets a JVM start from an archive of classes that Java has parsed and verified already (class data sharing). It needs
- * no shell, and no command waits for it. docs/design/java.md says why.
+ * Lets a JVM start from an archive of classes that Java has parsed and verified already (class data sharing).
+ * docs/design/java.md says why.
  *
  * | step | who | file |
  * |---|---|---|
  * | 1 | the first JVM lists the classes that it loads | `NAME.jsa.work/loaded-N` |
  * | 2 | `finish` starts a Java that dumps these classes | `NAME.jsa.work/list`, then `NAME.jsa.work/dump` |
  * | 3 | the next `openClassArchive` verifies and publishes the dump | `NAME.jsa` |
+ *
+ * An archive with a `recipe` needs no step 1, so `createClassArchive` can make it before the first JVM starts.
  */
 import { createHash } from "node:crypto";
 import { getErrorMessage } from "../../platform/base/index.ts";
 import { delimiter } from "../../platform/base/paths.ts";
-import { type FileSystem, type Runtime, readTextIfExists, replaceFile, systemFeatures } from "../../runtime/index.ts";
+import { type FileSystem, FsError, type Runtime, readTextIfExists, systemFeatures } from "../../runtime/index.ts";
+import { readAvailableMb } from "../available-memory.ts";
+import { readChunks, writeChunks } from "../local-file.ts";
 import { runTool } from "../tool.ts";
+import { preferGivenCollector, serialCollector, smallFirstHeap } from "./given-options.ts";
+
+/**
+ * The source of an archive's classes: a file that lists them, or a training run, whose JVM dumps them when it exits.
+ * `prepareTraining` gets a folder for its files, and returns the arguments of `java` after the class path.
+ */
+type Recipe = { readonly classList: string } | { readonly prepareTraining: (folder: string) => Promise<string[]> };
 
 export interface ClassArchiveOptions {
   readonly javaHome: string;
@@ -26,6 +37,8 @@ export interface ClassArchiveOptions {
   readonly isDetached: boolean;
   /** Where the JVM lists its classes, if another process calls `finishClassArchive`. Default: a new file. */
   readonly listFile?: string;
+  /** Default: the classes that the first JVM loads. */
+  readonly recipe?: Recipe;
 }
 
 /** How one JVM uses the archive, or helps to create it. */
@@ -42,6 +55,9 @@ export interface ClassArchive {
 const executorClass = "org/apache/storm/executor/Executor";
 /** The delay before a failed dump is retried. */
 const retryMs = 3_600_000;
+/** A dump takes about 250 MB. With less than this, it would crowd out the user's programs, so it is postponed. */
+const availableMbMin = 400;
+const dumpTimeoutMs = 600_000;
 const none: ClassArchive = {
   flags: [],
   isListing: false,
@@ -53,15 +69,15 @@ const none: ClassArchive = {
  * Call it before starting each JVM. An archive only saves time, so a failure is logged, and the JVM starts without one.
  */
 export async function openClassArchive(runtime: Runtime, options: ClassArchiveOptions): Promise<ClassArchive> {
-  const { fs, processes } = runtime;
-  // Use no archive if the user sets `-XX:` options, which may select another archive or conflict with ours.
-  if (processes.environment.JAVA_TOOL_OPTIONS?.includes("-XX:") === true) return none;
+  const { fs } = runtime;
   try {
-    const archive = await findArchivePath(fs, options);
+    const archive = await findArchivePath(runtime, options);
     if (archive === null) return none;
     // Class sharing logs are turned off, because Java would print a warning to stdout if the jars have changed.
     if ((await fs.stat(archive)) !== null || (await publishDump(runtime, options, archive)))
       return { ...none, flags: [`-XX:SharedArchiveFile=${archive}`, "-Xlog:cds*=off"] };
+    if (options.recipe !== undefined)
+      return { ...none, finish: () => dump(runtime, options, archive).catch((error) => logFailure(runtime, error)) };
     return (await isDumpDue(runtime, archive)) ? await beginList(runtime, options, archive) : none;
   } catch (error) {
     logFailure(runtime, error);
@@ -69,13 +85,39 @@ export async function openClassArchive(runtime: Runtime, options: ClassArchiveOp
   }
 }
 
+/** Returns true if the archive is missing, can be made now, and no other process is making it. */
+export async function isClassArchiveDue(runtime: Runtime, options: ClassArchiveOptions): Promise<boolean> {
+  const archive = await findArchivePath(runtime, options);
+  return archive !== null && (await isDumpDue(runtime, archive));
+}
+
+/**
+ * Makes an archive with a `recipe`, if it is due, while the user waits. `fetchCopy` may write another machine's archive
+ * to a path, which is taken if Java accepts it. Returns the archive's path if it was dumped here, and otherwise null.
+ */
+export async function createClassArchive(
+  runtime: Runtime,
+  options: ClassArchiveOptions,
+  fetchCopy?: (path: string) => Promise<void>,
+): Promise<string | null> {
+  const archive = await findArchivePath(runtime, options);
+  if (archive === null || !(await isDumpDue(runtime, archive))) return null;
+  await runtime.fs.makeDirectory(`${archive}.work`);
+  await fetchCopy?.(`${archive}.work/dump`).catch((error: unknown) => logFailure(runtime, error));
+  if (await publishDump(runtime, options, archive)) return null;
+  await dump(runtime, options, archive, { isUrgent: true });
+  return (await runtime.fs.stat(archive)) === null ? null : archive;
+}
+
 /**
  * Returns null if this Java lacks a default class archive, because it may then use different options, as OpenJ9 does.
  */
 async function findArchivePath(
-  fs: FileSystem,
+  { fs, processes }: Runtime,
   { javaHome, prefix, classPath }: ClassArchiveOptions,
 ): Promise<string | null> {
+  // Use no archive if the user sets `-XX:` options, which may select another archive or conflict with ours.
+  if (processes.environment.JAVA_TOOL_OPTIONS?.includes("-XX:") === true) return null;
   // On Windows, the JVM's files are under `bin`.
   const own = await Promise.all(["lib", "bin"].map((folder) => fs.stat(`${javaHome}/${folder}/server/classes.jsa`)));
   if (own.every((stat) => stat === null)) return null;
@@ -95,9 +137,11 @@ async function resolveEntry(fs: FileSystem, entry: string): Promise<string[]> {
   return (await fs.list(path)).filter((name) => name.endsWith(".jar")).map((name) => `${path}/${name}`);
 }
 
-async function isDumpDue({ fs, clock }: Runtime, archive: string): Promise<boolean> {
+async function isDumpDue(runtime: Runtime, archive: string): Promise<boolean> {
+  const { fs, clock } = runtime;
   const list = await fs.stat(`${archive}.work/list`);
-  return (list === null || clock.nowMs() - list.modifiedMs > retryMs) && (await fs.stat(archive)) === null;
+  if ((list !== null && clock.nowMs() - list.modifiedMs <= retryMs) || (await fs.stat(archive)) !== null) return false;
+  return ((await readAvailableMb(runtime)) ?? availableMbMin) >= availableMbMin;
 }
 
 async function beginList(runtime: Runtime, options: ClassArchiveOptions, archive: string): Promise<ClassArchive> {
@@ -124,27 +168,32 @@ export async function finishClassArchive(
   const { listFile, requiredClass = executorClass } = options;
   try {
     const loaded = (await readTextIfExists(fs, listFile)) ?? "";
-    const archive = await findArchivePath(fs, options);
+    const archive = await findArchivePath(runtime, options);
     // A JVM that still runs, or was killed, leaves an incomplete last line.
     const wholeLines = loaded.slice(0, loaded.lastIndexOf("\n") + 1);
     // A line with a source names a class from another class loader, such as the user's. It must not be archived.
     const classes = wholeLines.replaceAll(/^.* source: .*\r?\n/gm, "");
-    if (archive !== null && loaded.includes(requiredClass) && (await isDumpDue(runtime, archive)))
-      await dump(runtime, options, archive, classes);
+    if (archive !== null && loaded.includes(requiredClass)) await dump(runtime, options, archive, { classes });
     await fs.remove(listFile);
   } catch (error) {
     logFailure(runtime, error);
   }
 }
 
-async function dump(runtime: Runtime, options: ClassArchiveOptions, archive: string, classes: string): Promise<void> {
-  const { fs, processes } = runtime;
+/** Dumps the recipe's classes, or else `classes`, if that is due. The list's file also records the attempt. */
+async function dump(
+  runtime: Runtime,
+  options: ClassArchiveOptions,
+  archive: string,
+  { classes = "", isUrgent = false } = {},
+): Promise<void> {
+  const { fs, processes, timers } = runtime;
   const work = `${archive}.work`;
-  await fs.writeFile(`${work}/list`, Buffer.from(classes));
+  if (!(await isDumpDue(runtime, archive)) || !(await claimDump(runtime, work, classes))) return;
   const java = `${options.javaHome}/bin/java`;
-  const args = ["-Xshare:dump", `-XX:SharedClassListFile=${work}/list`, ...listDumpOptions(options, archive)];
+  const args = await buildDumpArgs(runtime, options, work);
   // In the sandbox of `grade`, wait for the dump, because all processes are killed when the command exits.
-  const isAwaited = processes.environment.STORM_LAB_AWAIT_ARCHIVES === "1";
+  const isAwaited = isUrgent || processes.environment.STORM_LAB_AWAIT_ARCHIVES === "1";
   const isDetached = options.isDetached && !isAwaited;
   const child = await processes.spawn({
     ...(systemFeatures.hasPosixTools && !isAwaited
@@ -156,8 +205,40 @@ async function dump(runtime: Runtime, options: ClassArchiveOptions, archive: str
     output: { stdout: `${work}/log`, stderr: `${work}/log` },
   });
   if (isDetached) return;
-  await child.exited;
-  if (!(await publishDump(runtime, options, archive))) throw new Error(`see ${work}/log`);
+  const timer = timers.after(dumpTimeoutMs, () => child.signal("SIGKILL"));
+  const { code } = await child.exited;
+  timer.cancel();
+  // A training run that has failed or was interrupted leaves an archive with too few classes.
+  if (code !== 0) await fs.remove(`${work}/dump`);
+  if (!(await publishDump(runtime, options, archive)) && (await fs.stat(archive)) === null)
+    throw new Error(`see ${work}/log`);
+}
+
+/** Writes the list. Returns false if another process has just done so, such as a second supervisor of this machine. */
+async function claimDump({ fs, clock }: Runtime, work: string, classes: string): Promise<boolean> {
+  const earlier = await fs.stat(`${work}/list`);
+  if (earlier !== null && clock.nowMs() - earlier.modifiedMs > retryMs) await fs.remove(`${work}/list`);
+  await fs.makeDirectory(work);
+  try {
+    await (await fs.open(`${work}/list`, "create-new")).close();
+  } catch (error) {
+    if (error instanceof FsError && error.code === "EEXIST") return false;
+    throw error;
+  }
+  await fs.writeFile(`${work}/list`, Buffer.from(classes));
+  await fs.remove(`${work}/dump`);
+  return true;
+}
+
+async function buildDumpArgs({ processes }: Runtime, options: ClassArchiveOptions, work: string): Promise<string[]> {
+  const { classPath, recipe = { classList: `${work}/list` } } = options;
+  if ("classList" in recipe)
+    return ["-Xshare:dump", `-XX:SharedClassListFile=${recipe.classList}`, ...listDumpOptions(options, work)];
+  return [
+    ...preferGivenCollector([serialCollector, smallFirstHeap, "-XX:TieredStopAtLevel=1"], processes.environment),
+    ...[`-XX:ArchiveClassesAtExit=${work}/dump`, "-cp", classPath.join(delimiter)],
+    ...(await recipe.prepareTraining(work)),
+  ];
 }
 
 /**
@@ -168,18 +249,20 @@ async function publishDump(runtime: Runtime, options: ClassArchiveOptions, archi
   const { fs, random } = runtime;
   const work = `${archive}.work`;
   if ((await fs.stat(`${work}/dump`)) === null) return false;
-  const args = ["-Xshare:on", "-XX:+VerifySharedSpaces", ...listDumpOptions(options, archive), "-version"];
+  const args = ["-Xshare:on", "-XX:+VerifySharedSpaces", ...listDumpOptions(options, work), "-version"];
   if ((await runTool(runtime, `${options.javaHome}/bin/java`, args))?.code !== 0) return false;
   // Write a synced copy, to survive a power failure. Windows cannot sync the read-only file that Java wrote.
-  await replaceFile(fs, archive, await fs.readFile(`${work}/dump`), `.${random.uint32()}`);
+  const copy = `${work}/copy-${random.uint32()}`;
+  await writeChunks(runtime, copy, readChunks(runtime, `${work}/dump`), { isDurable: true });
+  await fs.rename(copy, archive);
   // Removal can fail on Windows while a running worker has its class list open.
   for (const path of [`${work}/dump`, work])
     await fs.remove(path).catch((error: unknown) => logFailure(runtime, error));
   return true;
 }
 
-function listDumpOptions({ classPath }: ClassArchiveOptions, archive: string): string[] {
-  return [`-XX:SharedArchiveFile=${archive}.work/dump`, "-cp", classPath.join(delimiter)];
+function listDumpOptions({ classPath }: ClassArchiveOptions, work: string): string[] {
+  return [`-XX:SharedArchiveFile=${work}/dump`, "-cp", classPath.join(delimiter)];
 }
 
 function logFailure({ log }: Runtime, error: unknown): void {

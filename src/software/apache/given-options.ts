@@ -3,6 +3,8 @@
 export type Environment = Readonly<Record<string, string | undefined>>;
 
 export const serialCollector = "-XX:+UseSerialGC";
+/** By default, Java fills a heap of 1/64 of the machine's memory before it collects garbage. */
+export const smallFirstHeap = "-Xms24m";
 
 /** Matches a JVM option for the garbage collector or heap generations, or an options file that may contain one. */
 const collectorOption =
@@ -18,13 +20,20 @@ export function hasCollectorOption(env: Environment, ofCommand: readonly string[
   return listGivenOptions(env, ofCommand).some((option) => collectorOption.test(option));
 }
 
-/** Returns `ours`, without the serial collector if the user configures one. Java refuses to start with two. */
+/**
+ * Returns `ours`, without the serial collector and the initial heap if the user configures these. Java refuses to start
+ * with two collectors, or with a heap above its limit.
+ */
 export function preferGivenCollector(
   ours: readonly string[],
   env: Environment,
   ofCommand: readonly string[] = [],
 ): string[] {
-  return ours.filter((option) => option !== serialCollector || !hasCollectorOption(env, ofCommand));
+  const hasLimit = readHeapMb(listGivenOptions(env, ofCommand)) > 0;
+  const isGiven = hasCollectorOption(env, ofCommand);
+  return ours.filter(
+    (option) => !(isGiven && option === serialCollector) && !((isGiven || hasLimit) && option === smallFirstHeap),
+  );
 }
 
 /** Returns the heap limit of the last option such as `-Xmx1g`, in MB, or NaN if there is none. */

@@ -1,8 +1,9 @@
 /** Packs an Apache program into one archive, for uploading to hosts. */
-import { hostFileError, type StormLabError } from "../../platform/base/index.ts";
-import { encodeTarEntry, tarEnd } from "../../platform/base/tar.ts";
+import { hostFileError, must, type StormLabError } from "../../platform/base/index.ts";
+import { type TarContent, type TarEntry, writeTar } from "../../platform/base/tar.ts";
 import type { Text } from "../../platform/i18n/index.ts";
 import { listFiles, type Runtime, systemFeatures } from "../../runtime/index.ts";
+import { readChunks, writeChunks } from "../local-file.ts";
 import { runTool } from "../tool.ts";
 import { unpackTar } from "../unpack-tar.ts";
 
@@ -11,7 +12,9 @@ const neededFolders = ["lib", "lib-common", "lib-worker", "extlib", "extlib-daem
 
 /** Packs the program in `home` into the archive `file`. Throws SL-HOST-FILE. */
 export async function packSoftware(runtime: Runtime, home: string, file: string): Promise<void> {
-  if (!systemFeatures.hasPosixTools) return packFiles(runtime, home, file);
+  // Some Windows versions lack `tar`.
+  if (!systemFeatures.hasPosixTools)
+    return writeChunks(runtime, file, writeTar(await listSoftwareEntries(runtime, home)));
   const folders: string[] = [];
   for (const name of neededFolders) if ((await runtime.fs.stat(`${home}/${name}`)) !== null) folders.push(name);
   // The jars are compressed already.
@@ -31,18 +34,17 @@ export async function listSoftwareFiles({ fs }: Runtime, home: string): Promise<
   return paths;
 }
 
-/** Packs without `tar`, which some Windows versions lack. */
-async function packFiles(runtime: Runtime, home: string, file: string): Promise<void> {
-  const { fs } = runtime;
-  await fs.remove(file);
-  const handle = await fs.open(file, "append");
-  try {
-    for (const path of await listSoftwareFiles(runtime, home))
-      await handle.write(encodeTarEntry({ path, isExecutable: false, bytes: await fs.readFile(`${home}/${path}`) }), 0);
-    await handle.write(tarEnd, 0);
-  } finally {
-    await handle.close();
-  }
+/** Returns the files of `listSoftwareFiles` for `writeTar`, which streams them as `readChunks` does. */
+export async function listSoftwareEntries(
+  runtime: Runtime,
+  home: string,
+): Promise<(TarEntry & { content: TarContent })[]> {
+  const entries = (await listSoftwareFiles(runtime, home)).map(async (path) => {
+    const { size } = must(await runtime.fs.stat(`${home}/${path}`), path);
+    const bytes = () => readChunks(runtime, `${home}/${path}`);
+    return { path, mode: 0o644, content: { kind: "file", size, bytes } } as const;
+  });
+  return Promise.all(entries);
 }
 
 /** Unpacks `HOME.tar`, and removes it. Throws SL-HOST-FILE. */
@@ -60,7 +62,7 @@ async function unpackFiles({ fs }: Runtime, home: string): Promise<void> {
   await fs.remove(`${home}.tar`);
 }
 
-/** Unpacks $1.tar atomically into the folder $1. Also adds the link that a Storm packed on Windows lacks. */
+/** Unpacks $1.tar atomically into the folder $1. Also adds the link that `listSoftwareFiles` leaves out. */
 export const unpackScript = `rm -rf "$1.new" "$1" && mkdir "$1.new" && tar -xof "$1.tar" -C "$1.new" &&
 { [ -e "$1.new/lib-worker" ] || ! ls "$1.new"/lib/storm-client-*.jar >/dev/null 2>&1 || ln -s lib "$1.new/lib-worker"; } &&
 mv "$1.new" "$1" && rm "$1.tar"`;

@@ -8,23 +8,33 @@ import { openBlobMeta } from "./blob-store.ts";
 import { chunkBytes, type UploadProgress } from "./file-upload.ts";
 import type { NimbusCalls, NimbusClient } from "./nimbus-client.ts";
 
+/** Content that is too large for the memory. Its `size` in bytes is only for the progress, and may be approximate. */
+interface StreamedContent {
+  readonly size: number;
+  readonly pieces: AsyncIterable<Uint8Array>;
+}
+
 /** Uploads a blob unless nimbus already has `key`, which must identify the content. Returns true if it was uploaded. */
 export async function keepBlob(
   client: NimbusClient,
   key: string,
-  content: () => Promise<Uint8Array>,
+  content: () => Promise<Uint8Array | StreamedContent>,
   progress: UploadProgress = () => {},
 ): Promise<boolean> {
   if (await isBlobComplete(await client.getPinnedCalls(), key)) return false;
-  const bytes = await content();
+  const given = await content();
+  const { size, pieces } = "pieces" in given ? given : { size: given.length, pieces: [given] };
   const calls = await client.getPinnedCalls();
   const session = await beginUpload(calls, key);
-  progress(0, bytes.length, key);
-  for (let at = 0; at < bytes.length; at += chunkBytes) {
-    const chunk = bytes.subarray(at, at + chunkBytes);
-    await calls.uploadBlobChunk({ session, chunk });
-    progress(at + chunk.length, bytes.length, key);
-  }
+  let sent = 0;
+  progress(0, size, key);
+  for await (const bytes of pieces)
+    for (let at = 0; at < bytes.length; at += chunkBytes) {
+      const chunk = bytes.subarray(at, at + chunkBytes);
+      await calls.uploadBlobChunk({ session, chunk });
+      if (sent < size) progress(Math.min(sent + chunk.length, size), size, key);
+      sent += chunk.length;
+    }
   await calls.finishBlobUpload({ session });
   return true;
 }

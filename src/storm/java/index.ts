@@ -24,6 +24,8 @@
  *   `up` needs these too.
  * - `provision/hosts/java-on-nodes.ts` installs a JDK on hosts and containers.
  */
+
+export { prepareSharedArchive } from "./jar-launcher/shared-archive.ts";
 export { loadExtensionFiles } from "./listening/extension-files.ts";
 export type { JavaEvent } from "./submit/events.ts";
 export { runJavaClient } from "./submit/run-client.ts";

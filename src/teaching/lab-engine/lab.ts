@@ -2,6 +2,7 @@
 
 import type { Text } from "../../platform/i18n/index.ts";
 import type { Runtime } from "../../runtime/index.ts";
+import type { Service } from "../../services/index.ts";
 import type { DescribedProblem } from "../../storm/health/report.ts";
 import type { ReportedComponent } from "../../storm/topology/index.ts";
 import type { LabCluster } from "./lab-cluster.ts";
@@ -111,6 +112,8 @@ export interface LabNeeds {
   readonly cluster: boolean;
   readonly supervisors: number;
   readonly freeSlots: number;
+  /** The services that the student adds during the lab, for the estimate of its memory. Default: none. */
+  readonly services?: readonly Service[];
 }
 
 /**

@@ -5,20 +5,13 @@
 
 import {
   type ClusterSpec,
-  countNodes,
   defaultSpec,
-  estimateFootprint,
+  estimateFootprints,
   type Footprint,
   formatClusterFile,
   getTraits,
 } from "../../../provision/index.ts";
-import {
-  addressPattern,
-  type ExternalServer,
-  isService,
-  listManagedServices,
-  type ServiceEntry,
-} from "../../services/index.ts";
+import { addressPattern, type ExternalServer, isService, type ServiceEntry } from "../../services/index.ts";
 import { parseHosts } from "./host-names.ts";
 import { nobody, withViewers } from "./viewers.ts";
 
@@ -168,11 +161,9 @@ function listLocationKeys(target: Answers["target"]): readonly ("hosts" | "home"
   return sharesMachine ? [] : ["home"];
 }
 
+/** Returns the sums of all machines. */
 export function computeFootprint(answers: Answers): Footprint {
-  const { zookeeper, nimbus, supervisors, slots, drpc, ui } = answers;
-  const spec = toClusterSpec(answers);
-  const services = listManagedServices(spec.services);
-  const proxy = services.length === 0 || getTraits(answers).sharesMachine ? 0 : countNodes(spec);
-  const counts = { zookeeper, nimbus, supervisor: supervisors, drpc, ui, proxy };
-  return estimateFootprint({ ...counts, ...Object.fromEntries(services.map((service) => [service, 1])) }, slots, spec);
+  const machines = estimateFootprints(toClusterSpec(answers));
+  const sum = (key: keyof Footprint) => machines.reduce((total, machine) => total + machine[key], 0);
+  return { processes: sum("processes"), idleMb: sum("idleMb"), fullMb: sum("fullMb"), javaMb: sum("javaMb") };
 }

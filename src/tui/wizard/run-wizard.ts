@@ -19,13 +19,13 @@ import { applyReply, beginFlow, type Flow, getCurrentQuestion } from "./flow.ts"
 import { HostLogins, type HostsOptions } from "./host-logins.ts";
 import { KeyRouter, type TerminalInput } from "./key-router.ts";
 import { choose, type PromptResult, promptText } from "./prompts.ts";
-import { type Choice, formatFootprint, getQuestion, isFault, type MachineState, type Question } from "./questions.ts";
+import { type Choice, getQuestion, isFault, type MachineState, type Question } from "./questions.ts";
 import { findRunningServers, isLoginFailing, offerServers } from "./running-servers.ts";
 import { deleteSavedAnswers, readKept, type SavedAnswers, saveAnswers } from "./saved-answers.ts";
 import { Screen, type WizardTerminal } from "./screen.ts";
 import { type Heading, SubPrompt } from "./sub-prompt.ts";
 import { getWizardTranslator, type WizardTranslator } from "./texts.ts";
-import { formatShortFootprint, planLines } from "./view.ts";
+import { formatMemoryByMachine, formatShortFootprint, planLines } from "./view.ts";
 
 export interface WizardOptions {
   readonly context: ProvisionContext;
@@ -257,7 +257,8 @@ class Wizard implements AsyncDisposable {
       fault: flow.fault,
     });
     const { columns } = screen.getPromptStyle();
-    if (isLast) screen.printLines([...planLines(answers, t), ...wrapText(formatFootprint(answers, t), columns), ""]);
+    if (isLast)
+      screen.printLines([...planLines(answers, t), ...wrapText(formatMemoryByMachine(answers, t), columns), ""]);
     if (choices.length === 0) return this.#askText(question, `${t(`${question.key}Ask`)}`);
     if (this.#types) return this.#askTyped(question);
     const prompted = await this.#choose(question, choices);

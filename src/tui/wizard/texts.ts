@@ -44,6 +44,10 @@ const texts = {
     en: "{processes} processes, about {idle} MB; up to {full} MB with a worker in every slot",
     zh: "{processes} 个进程，约 {idle} MB 内存；每个 slot 都有 worker 时最多约 {full} MB",
   },
+  memoryByMachine: {
+    en: "Memory, idle to full of Java workers: {machines}. Your own commands add about {commands} MB.",
+    zh: "内存（从空闲到跑满 Java worker）：{machines}。你自己的命令还要约 {commands} MB。",
+  },
   footprintShort: { en: "about {idle} to {full} MB", zh: "约 {idle} 到 {full} MB" },
   memoryShort: { en: "{free} MB of memory are free now", zh: "目前空闲内存为 {free} MB" },
   filesShort: {

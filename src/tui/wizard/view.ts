@@ -1,8 +1,8 @@
 /** Renders the lines that the wizard shows next to its questions. This code is pure. */
 
-import { hideServicePasswords } from "../../../provision/index.ts";
+import { commandsMb, estimateFootprints, getHostName, hideServicePasswords } from "../../../provision/index.ts";
 import { displayWidth, padEnd, truncateLine, wrapText } from "../../platform/i18n/index.ts";
-import { type Answers, computeFootprint } from "./answers.ts";
+import { type Answers, computeFootprint, toClusterSpec } from "./answers.ts";
 import type { Draft } from "./draft.ts";
 import { formatAnswer, formatFootprint, type Question } from "./questions.ts";
 import type { WizardTranslator } from "./texts.ts";
@@ -114,4 +114,17 @@ const planRowsMax = 9;
 function renderYamlLines(draft: Draft, answers: Answers): string[] {
   const lines = hideServicePasswords(draft.toFileText(answers)).split("\n");
   return lines.filter((line) => line.trim() !== "" && !/^\s*#|^target: processes$|^storm: \{\}$/.test(line));
+}
+
+/** Lists the memory of each machine. Machines with the same figures share an entry. */
+export function formatMemoryByMachine(answers: Answers, t: WizardTranslator): string {
+  const spec = toClusterSpec(answers);
+  const rows = estimateFootprints(spec).map(({ idleMb, javaMb }, index) => ({
+    name: getHostName({ name: `node${index + 1}`, spec, number: index + 1 }),
+    range: `${[...new Set([idleMb, javaMb])].join("-")} MB`,
+  }));
+  const entries = [...Map.groupBy(rows, ({ range }) => range)].map(([range, same]) =>
+    rows.length === 1 ? range : `${same.map(({ name }) => name).join("/")} ${range}`,
+  );
+  return t("memoryByMachine", { machines: entries.join(", "), commands: commandsMb.java });
 }

@@ -18,6 +18,7 @@ import { parseAnswerFlags } from "../../../src/tui/wizard/flags.ts";
 import { applyReply, beginFlow, type Flow, getCurrentQuestion } from "../../../src/tui/wizard/flow.ts";
 import { findFreeName, questions } from "../../../src/tui/wizard/questions.ts";
 import { getWizardTranslator } from "../../../src/tui/wizard/texts.ts";
+import { formatMemoryByMachine } from "../../../src/tui/wizard/view.ts";
 
 const t = getWizardTranslator("en", false);
 const surroundings = {
@@ -131,6 +132,12 @@ describe("the estimate of memory", () => {
     const more = computeFootprint({ ...defaultAnswers, slots: defaultAnswers.slots + 1 });
     assert.equal(more.idleMb, usual.idleMb);
     assert.ok(more.fullMb > usual.fullMb);
+  });
+
+  it("is given for each host, with Java workers and the user's commands", () => {
+    const answers = { ...defaultAnswers, target: "ssh", hosts: "a,b,c" } as const;
+    const text = formatMemoryByMachine(answers, t);
+    assert.match(text, /Java workers: a 200 MB, b\/c 115-795 MB\. Your own commands add about 270 MB/);
   });
 });
 

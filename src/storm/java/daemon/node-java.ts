@@ -12,6 +12,7 @@ import { getErrorMessage } from "../../../platform/base/index.ts";
 import { KeyNotFoundException } from "../../../platform/wire/thrift/index.ts";
 import { type Runtime, systemFeatures } from "../../../runtime/index.ts";
 import {
+  type ApacheSoftware,
   addStormLabToPath,
   apacheStormVersion,
   createAtomically,
@@ -21,13 +22,15 @@ import {
   getStormBlobKey,
   isSoftwareInstalled,
   type Java,
+  openClassArchive,
   resolveSoftware,
   runTool,
   unpackSoftware,
   workerLibrary,
 } from "../../../software/index.ts";
 import { launcherClass, writeExtension, writeLauncher, writeWorkerLogging } from "../jar-launcher/shared-files.ts";
-import { createWorkerArchive } from "./worker-archive.ts";
+import type { JavaPrograms } from "../worker/launch-command.ts";
+import { describeWorkerArchive } from "./worker-archive.ts";
 
 /** Downloads a blob from the cluster to a file. */
 type Download = (key: string, path: string) => Promise<void>;
@@ -36,29 +39,12 @@ type Download = (key: string, path: string) => Promise<void>;
 export function createNodeJava(runtime: Runtime, base: string, stormVersion = apacheStormVersion) {
   const storm = resolveSoftware(base, "apache-storm", stormVersion);
   /** These promises are shared, because several slots may need the same files concurrently. */
-  let downloading: Promise<void> | null = null;
+  let downloading: Promise<string> | null = null;
   let writing: ReturnType<typeof writeSupport> | null = null;
   let rewriting: Promise<string | null> | null = null;
-  const archiveOptions = createWorkerArchive(runtime, storm.home);
   const find = async (): Promise<Java | null> => {
     const java = await findLocalJava(runtime);
     return typeof java === "string" ? null : java;
-  };
-  const get = async (download: Download): Promise<void> => {
-    if (await isSoftwareInstalled(runtime, storm)) return;
-    try {
-      await createAtomically(runtime, storm.home, async (work) => {
-        try {
-          await download(getStormBlobKey(stormVersion), `${work}.tar`);
-          await unpackSoftware(runtime, work);
-        } finally {
-          await runtime.fs.remove(`${work}.tar`);
-        }
-      });
-    } catch (error) {
-      if (!KeyNotFoundException.is(error)) throw error;
-      await getSoftware(runtime, storm);
-    }
   };
   const rewriteStorm = (toolchain: Toolchain) => {
     rewriting ??= writeRewrittenStorm(toolchain, "worker").finally(() => {
@@ -66,26 +52,30 @@ export function createNodeJava(runtime: Runtime, base: string, stormVersion = ap
     });
     return rewriting;
   };
-  const resolvePrograms = async (download: Download, isTuned: boolean) => {
+  /** Installs Storm if it is missing. `archive` describes the workers' class archive, and is null without Java. */
+  const install = async (download: Download, isTuned: boolean) => {
     const java = await find();
-    downloading ??= get(download).finally(() => {
+    downloading ??= fetchStorm(runtime, storm, download).finally(() => {
       downloading = null;
     });
-    await downloading;
-    const logging = formatLoggingFile(await writeWorkerLogging(runtime, storm.home));
-    const program = java === null ? "java" : `${java.home}/bin/java`;
-    const toolchain = { runtime, labHome: base, java: program, stormHome: storm.home };
+    const stormHome = await downloading;
+    const toolchain = { runtime, labHome: base, java: java === null ? "java" : `${java.home}/bin/java`, stormHome };
     const rewritten = isTuned ? await rewriteStorm(toolchain) : null;
-    const options = [
-      ...(await listJvmOptions(runtime.fs, program, "worker")),
-      ...(java === null ? [] : await archiveOptions(java.home, rewritten === null ? [] : [rewritten])),
-    ];
+    return { toolchain, rewritten, archive: java && describeWorkerArchive(java.home, stormHome, rewritten) };
+  };
+  const resolvePrograms = async (download: Download, isTuned: boolean) => {
+    const { toolchain, rewritten, archive } = await install(download, isTuned);
+    const logging = formatLoggingFile(await writeWorkerLogging(runtime, toolchain.stormHome));
+    const opened = archive && (await openClassArchive(runtime, archive));
+    // A missing archive is made in the background, for later workers.
+    void opened?.finish();
+    const options = [...(await listJvmOptions(runtime.fs, toolchain.java, "worker")), ...(opened?.flags ?? [])];
     writing ??= writeSupport(toolchain).finally(() => {
       writing = null;
     });
     return {
-      java: program,
-      storm: storm.home,
+      java: toolchain.java,
+      storm: toolchain.stormHome,
       library: workerLibrary,
       logging,
       options,
@@ -100,13 +90,38 @@ export function createNodeJava(runtime: Runtime, base: string, stormVersion = ap
   return {
     readVersion: async () => (await find())?.version ?? null,
     fetchPrograms: resolvePrograms,
-    prepareServicesAgent: ({ java }: { readonly java: string }, hosts: readonly string[]) =>
-      listAgentOptions({ runtime, labHome: base, java, stormHome: storm.home }, hosts),
-    prepareProgressAgent: ({ java }: { readonly java: string }) =>
-      listProgressOptions({ runtime, labHome: base, java, stormHome: storm.home }),
+    install,
+    prepareServicesAgent: ({ java, storm: stormHome }: JavaPrograms, hosts: readonly string[]) =>
+      listAgentOptions({ runtime, labHome: base, java, stormHome }, hosts),
+    prepareProgressAgent: ({ java, storm: stormHome }: JavaPrograms) =>
+      listProgressOptions({ runtime, labHome: base, java, stormHome }),
     preparePath: (folder: string, path?: string) => addStormLabToPath(runtime, folder, path),
     untar,
   };
+}
+
+/**
+ * Returns the folder of this machine's Storm, or else of the cluster's copy. That copy lacks a jar of Apache's nimbus,
+ * so its folder must not pass for a whole Storm.
+ */
+async function fetchStorm(runtime: Runtime, storm: ApacheSoftware, download: Download): Promise<string> {
+  const copy = `${storm.home}-worker`;
+  for (const home of [storm.home, copy]) if (await isSoftwareInstalled(runtime, { ...storm, home })) return home;
+  try {
+    await createAtomically(runtime, copy, async (work) => {
+      try {
+        await download(getStormBlobKey(storm.source), `${work}.tar`);
+        await unpackSoftware(runtime, work);
+      } finally {
+        await runtime.fs.remove(`${work}.tar`);
+      }
+    });
+    return copy;
+  } catch (error) {
+    if (!KeyNotFoundException.is(error)) throw error;
+    await getSoftware(runtime, storm);
+    return storm.home;
+  }
 }
 
 /** Writes the classes of storm-lab that a worker needs. */

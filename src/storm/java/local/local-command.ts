@@ -1,18 +1,18 @@
 /** Builds the command for Apache Storm's local mode, with options that speed up its startup. */
 
 import {
+  describeLocalArchive,
   findRewriter,
   findStormJars,
   localAddress,
-  openLocalArchive,
   type Toolchain,
   writeRewrittenStorm,
-  writeStandInJar,
 } from "../../../java/toolchain.ts";
 import type { FileSystem } from "../../../runtime/index.ts";
-import { buildJarProcess, listStormJars } from "../../../software/index.ts";
+import { buildJarProcess, listStormJars, openClassArchive } from "../../../software/index.ts";
 import { readMemoryLimitMb } from "../../conf/index.ts";
 import type { Conf } from "../../topology/index.ts";
+import { prepareSharedArchive } from "../jar-launcher/shared-archive.ts";
 import { writeLauncher } from "../jar-launcher/shared-files.ts";
 import { listListenOptions } from "../listening/listen-options.ts";
 import { writeLoopbackJar } from "./loopback-jar.ts";
@@ -71,10 +71,9 @@ export async function prepareLocalCommand(
     Object.keys(conf).some((key) => daemonKey.test(key));
   // Running without daemons requires rewritten Storm classes, which are not available for every Storm version.
   const hasDaemons = needsDaemons || isAsked || rewritten === null;
-  const cluster = hasDaemons
-    ? rewriter && (await writeLoopbackJar(runtime, labHome, home, rewriter))
-    : await writeStandInJar(toolchain, "local-mode");
-  const replacements = [rewritten, cluster].filter((jar) => jar !== null);
+  const shared = hasDaemons ? null : await prepareSharedArchive(toolchain);
+  const loopback = hasDaemons ? rewriter && (await writeLoopbackJar(runtime, labHome, home, rewriter)) : null;
+  const replacements = shared?.replacements ?? [rewritten, loopback].filter((jar) => jar !== null);
   const forced = { ...conf, ...exactCounts };
   const given = Object.entries(forced).map(([key, value]) => `${key}=${JSON.stringify(value)}`);
   const overrides = [
@@ -84,10 +83,11 @@ export async function prepareLocalCommand(
     ...given,
   ];
   const heapMb = readMemoryLimitMb(conf);
-  const archive = await openLocalArchive(runtime, labHome, java, [...replacements, ...listStormJars(home, "lib")]);
+  const classPath = [...replacements, ...listStormJars(home, "lib")];
+  const archive = await openClassArchive(runtime, shared ?? describeLocalArchive(labHome, java, classPath));
   return {
     hasDaemons,
-    isLoopbackOnly: cluster !== null,
+    isLoopbackOnly: !hasDaemons || loopback !== null,
     // An empty entry of a class path would mean the working directory.
     buildArgs: ({ jars: [jar = launcher, ...jars], priorityJars, argv }, flags) =>
       buildJarProcess({

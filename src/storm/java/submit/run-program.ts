@@ -10,7 +10,7 @@ import {
   type ProgramEvent,
   ProgramOutput,
 } from "../../../java/index.ts";
-import { openLocalArchive, writeStandInJar } from "../../../java/toolchain.ts";
+import { describeLocalArchive, type Toolchain, writeStandInJar } from "../../../java/toolchain.ts";
 import { Scope } from "../../../runtime/index.ts";
 import { listRouteWarnings } from "../../../services/routes.ts";
 import {
@@ -18,8 +18,10 @@ import {
   formatLoggingFile,
   type JarProcessOptions,
   listStormJars,
+  openClassArchive,
   workerLibrary,
 } from "../../../software/index.ts";
+import { prepareSharedArchive } from "../jar-launcher/shared-archive.ts";
 import { writeLauncher, writeSubmitterLogging } from "../jar-launcher/shared-files.ts";
 
 export interface ProgramContext extends JavaContext<ProgramEvent> {
@@ -55,16 +57,15 @@ export async function runProgram(
   const { java, home: stormHome, toolchain, linked, artifacts, run } = program;
   const [jar = run.jar, ...jars] = linked.paths;
   const logging = `-Dlog4j.configurationFile=${formatLoggingFile(await writeSubmitterLogging(runtime, labHome))}`;
-  const replacements = [await writeStandInJar(toolchain, "submitter")];
-  const classPath = [...replacements, ...listStormJars(stormHome, workerLibrary)];
+  const { library, replacements, afterStorm, archiveOptions } = await planClassPath(toolchain);
   await using scope = new Scope(runtime);
-  const archive = await openLocalArchive(runtime, labHome, java, classPath, uploadedClass);
+  const archive = await openClassArchive(runtime, archiveOptions);
   scope.defer(archive.finish);
   const { args } = buildJarProcess({
     ...options,
-    ...{ jar, jars, artifacts, priorityJars: linked.priorityJars },
+    ...{ jar, jars, artifacts, priorityJars: [...afterStorm, ...linked.priorityJars] },
     home: stormHome,
-    library: workerLibrary,
+    library,
     launcher: await writeLauncher(toolchain),
     replacements,
     mainClass: "stormlab.submit.Submitter",
@@ -93,4 +94,24 @@ export async function runProgram(
   const { code } = await child.exited;
   for (const text of listRouteWarnings(output.needs.routes)) onEvent({ type: "jarWarning", text });
   return output.summarize(code);
+}
+
+/** Uses the class path and the archive of `local`, unless this Storm gives its clients other jars. */
+async function planClassPath(toolchain: Toolchain) {
+  const { runtime, labHome, java, stormHome } = toolchain;
+  const submitter = await writeStandInJar(toolchain, "submitter");
+  const [all, ofClients] = await Promise.all(
+    ["lib", workerLibrary].map((name) => runtime.fs.realPath(`${stormHome}/${name}`)),
+  );
+  const shared = all === ofClients ? await prepareSharedArchive(toolchain) : null;
+  if (shared !== null)
+    return {
+      library: "lib",
+      replacements: shared.replacements,
+      afterStorm: [submitter],
+      archiveOptions: shared,
+    } as const;
+  const classPath = [submitter, ...listStormJars(stormHome, workerLibrary)];
+  const archiveOptions = { ...describeLocalArchive(labHome, java, classPath), requiredClass: uploadedClass };
+  return { library: workerLibrary, replacements: [submitter], afterStorm: [], archiveOptions } as const;
 }

@@ -17,7 +17,7 @@ import { listMainOptions } from "./main-in-worker.ts";
 import { mapServices, type Provide } from "./map-services.ts";
 import { openNimbusProxy, type ProxyContext, type ProxyOptions } from "./nimbus-proxy.ts";
 import { runProgram } from "./run-program.ts";
-import { uploadStorm } from "./upload-storm.ts";
+import { addOmittedArtifacts, uploadStorm } from "./upload-storm.ts";
 
 /** The properties of a cluster's site that a submission needs. They are documented at `Site` in provision. */
 interface JarSite {
@@ -82,8 +82,10 @@ export async function submitJar(context: SubmitJarContext, options: SubmitJarOpt
   const run = `run-${runtime.random.uint32()}`;
   await runtime.fs.makeDirectory(labHome);
   await using proxy = await openNimbusProxy(context, options);
+  // On Apache's engine too, because `migrate` may move the topology to ours.
+  const complete = isLocal ? program : await addOmittedArtifacts(program);
   onEvent({ type: "mainStarted" });
-  const end = await runProgram(context, program, {
+  const end = await runProgram(context, complete, {
     config: proxy.config,
     overrides: [
       ...(program.linked.isForJava8 ? [`${localeOptionKey}=${JSON.stringify(java8LocaleOption)}`] : []),

@@ -122,6 +122,6 @@ export function createHostFacts(node: string, changes: Readonly<Record<string, s
   );
   const ports = [{ host: "node2", port: 6700, use: { en: "a worker of node2", zh: "node2 的 worker" } }];
   const known = { ports, folder: "/export/clusters/three", nowMs: Date.UTC(2026, 0, 1) + 250 };
-  const needs = { processes: 2, idleMb: 115, fullMb: 555 };
+  const needs = { processes: 2, idleMb: 115, fullMb: 555, javaMb: 795 };
   return { node, host: node, address: node, home: "/export", needs, found: parseHostFacts(lines.join(""), known) };
 }

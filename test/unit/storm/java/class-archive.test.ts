@@ -1,10 +1,9 @@
 /** Tests how a JVM's first run produces a class data sharing archive for later runs, with a simulated `java`. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import type { Runtime } from "../../../../src/runtime/index.ts";
+import { type Runtime, readTextIfExists } from "../../../../src/runtime/index.ts";
 import { SimulatedWorld } from "../../../../src/runtime/simulated/index.ts";
-import { openClassArchive } from "../../../../src/software/index.ts";
-import { createWorkerArchive } from "../../../../src/storm/java/daemon/worker-archive.ts";
+import { createClassArchive, openClassArchive } from "../../../../src/software/index.ts";
 
 const executor = "org/apache/storm/executor/Executor\n";
 const readOption = (args: readonly string[], name: string) =>
@@ -13,8 +12,11 @@ const readOption = (args: readonly string[], name: string) =>
 /** Sets up a fake `java` that dumps a class archive by copying the class list. */
 async function setUp({ env = {}, jvmFolder = "lib", verifyCode = 0 } = {}) {
   const world = new SimulatedWorld({ seed: 1, logLevel: "error" });
+  const dumps: (readonly string[])[] = [];
   const java = async ({ fs }: Runtime, args: readonly string[]) => {
-    if (!args.includes("-Xshare:dump")) return verifyCode;
+    if (!args.includes("-Xshare:dump"))
+      return (await readTextIfExists(fs, readOption(args, "SharedArchiveFile"))) === "unfit" ? 1 : verifyCode;
+    dumps.push(args);
     await fs.writeFile(
       readOption(args, "SharedArchiveFile"),
       await fs.readFile(readOption(args, "SharedClassListFile")),
@@ -37,7 +39,7 @@ async function setUp({ env = {}, jvmFolder = "lib", verifyCode = 0 } = {}) {
     await finish(archive.finish());
     await world.run({ forMs: 1000 });
   };
-  return { world, runtime, finish, open, load, runFirst };
+  return { world, runtime, finish, open, runFirst, dumps };
 }
 
 describe("a class archive", () => {
@@ -78,12 +80,28 @@ describe("a class archive", () => {
     assert.deepEqual((await open()).flags, []);
   });
 
-  it("is created from a single worker while that worker runs", async () => {
-    const { world, runtime, finish, load } = await setUp({ env: { JAVA_TOOL_OPTIONS: "-Xss1m" } });
-    const listFlags = createWorkerArchive(runtime, "/storm");
-    await load(await finish(listFlags("/jdk", [])), executor);
-    assert.deepEqual(await finish(listFlags("/jdk", [])), []);
-    await world.run({ forMs: 10_000 });
-    assert.match(readOption(await finish(listFlags("/jdk", [])), "SharedArchiveFile"), /^\/storm\/classes-\w+\.jsa$/);
+  const withList = {
+    javaHome: "/jdk",
+    prefix: "/lab/a",
+    classPath: [],
+    isDetached: false,
+    recipe: { classList: "/list" },
+  };
+
+  it("is dumped from a recorded list only once, although two workers start together", async () => {
+    const { runtime, finish, dumps } = await setUp();
+    await finish(runtime.fs.writeFile("/list", Buffer.from(executor)));
+    await finish(Promise.all([1, 2].map(async () => (await openClassArchive(runtime, withList)).finish())));
+    assert.equal(dumps.length, 1);
+    assert.match(readOption((await finish(openClassArchive(runtime, withList))).flags, "SharedArchiveFile"), /\.jsa$/);
   });
+
+  for (const [copy, kept] of Object.entries({ fitting: "fitting", unfit: "own" }))
+    it(`is the ${kept} one if another node's copy is ${copy}`, async () => {
+      const { runtime, finish } = await setUp();
+      await finish(runtime.fs.writeFile("/list", Buffer.from("own")));
+      await finish(createClassArchive(runtime, withList, (path) => runtime.fs.writeFile(path, Buffer.from(copy))));
+      const { flags } = await finish(openClassArchive(runtime, withList));
+      assert.equal(await finish(readTextIfExists(runtime.fs, readOption(flags, "SharedArchiveFile"))), kept);
+    });
 });

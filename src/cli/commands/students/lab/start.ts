@@ -30,6 +30,7 @@ import {
 } from "./lab-context.ts";
 import { getLabsHome } from "./open-catalog.ts";
 import { renderIntroPage, stepPage } from "./pages.ts";
+import { prepareMachines } from "./prepare-machines.ts";
 import { describeNextAction, stepData } from "./step-commands.ts";
 import { watchLab } from "./watch.ts";
 
@@ -66,6 +67,7 @@ export async function runStart(
     return start();
   });
   if (goesOn) await addMissingData(labContext, session);
+  else await prepareMachines(labContext, lab, session.progress?.cluster ?? null);
   const page = await loadPage(labContext, lab);
   const watches = context.stdout.interactive && process.stdin.isTTY === true && !input.options.manual;
   const resumed = goesOn ? `${t("resumed")}\n\n` : "";

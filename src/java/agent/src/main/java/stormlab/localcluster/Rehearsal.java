@@ -9,6 +9,7 @@ import org.apache.storm.Config;
 import org.apache.storm.StormSubmitter;
 import org.apache.storm.daemon.worker.Worker;
 import org.apache.storm.generated.StormTopology;
+import org.apache.storm.generated.SubmitOptions;
 import org.apache.storm.serialization.SerializationFactory;
 import org.apache.storm.testing.TestWordSpout;
 import org.apache.storm.topology.BasicOutputCollector;
@@ -18,6 +19,8 @@ import org.apache.storm.topology.base.BaseBasicBolt;
 import org.apache.storm.tuple.Tuple;
 import org.apache.storm.utils.Utils;
 import org.apache.storm.validation.ConfigValidation;
+import stormlab.launcher.Launcher;
+import stormlab.standins.NimbusStandIn;
 import stormlab.standins.SupervisorStandIn;
 
 /**
@@ -32,11 +35,21 @@ final class Rehearsal {
 
     private Rehearsal() {}
 
+    /** Loads the classes of a submission and of a local run, for the class archive that Java writes at its exit. */
+    public static void main(String[] args) {
+        try {
+            System.setProperty("storm.home", System.getProperty("java.io.tmpdir"));
+            new DiscardingNimbus().install();
+            StormSubmitter.submitTopology(NAME, new Config(), buildTopology());
+            run();
+            System.exit(0);
+        } catch (Throwable thrown) {
+            Launcher.haltWith(thrown);
+        }
+    }
+
     static Void run() throws Exception {
-        TopologyBuilder builder = new TopologyBuilder();
-        builder.setSpout("words", new TestWordSpout());
-        builder.setBolt("sink", new Sink()).shuffleGrouping("words");
-        StormTopology topology = Utils.addVersions(builder.createTopology());
+        StormTopology topology = Utils.addVersions(buildTopology());
         Map<String, Object> own = new HashMap<>();
         own.put(Config.TOPOLOGY_NAME, NAME);
         StormSubmitter.prepareZookeeperAuthentication(own);
@@ -53,6 +66,18 @@ final class Rehearsal {
         // Clear the static cache of serializers, because the program's jars may add more.
         SerializationFactory.loader.reload();
         return null;
+    }
+
+    private static StormTopology buildTopology() {
+        TopologyBuilder builder = new TopologyBuilder();
+        builder.setSpout("words", new TestWordSpout());
+        builder.setBolt("sink", new Sink()).shuffleGrouping("words");
+        return builder.createTopology();
+    }
+
+    private static final class DiscardingNimbus extends NimbusStandIn {
+        @Override
+        public void submit(String name, Map<String, Object> conf, StormTopology topology, SubmitOptions options) {}
     }
 
     private static final class Sink extends BaseBasicBolt {

@@ -1,7 +1,13 @@
 package stormlab.submit;
 
+import java.io.DataInputStream;
+import java.io.File;
+import java.lang.reflect.Method;
+import java.net.URL;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
 import org.apache.storm.LocalDRPC;
 import org.apache.storm.StormSubmitter;
 import org.apache.storm.generated.KillOptions;
@@ -34,7 +40,8 @@ public final class Submitter extends NimbusStandIn {
     private volatile boolean isSubmitting;
     private final AtomicInteger submissions = new AtomicInteger();
 
-    public static void main(String[] args) {
+    public static void main(String[] args) throws Exception {
+        defineLocalDrpc();
         Channel.openForSending();
         Submitter submitter = new Submitter();
         submitter.installForLocalCluster();
@@ -42,6 +49,20 @@ public final class Submitter extends NimbusStandIn {
         Object run = Utils.readCommandLineOpts().get(RUN_KEY);
         if (run != null && ClassLoader.getSystemResource("org/springframework/boot/SpringApplication.class") != null) {
             Launcher.startDaemon("storm-lab-spring", () -> submitter.exitAfterSubmission(run));
+        }
+    }
+
+    /** Loads our LocalDRPC in place of Storm's. For the sake of the class archive, this jar may come after Storm's. */
+    private static void defineLocalDrpc() throws Exception {
+        URL location = Submitter.class.getProtectionDomain().getCodeSource().getLocation();
+        try (ZipFile jar = new ZipFile(new File(location.toURI()))) {
+            ZipEntry entry = jar.getEntry("org/apache/storm/LocalDRPC.class");
+            byte[] bytes = new byte[(int) entry.getSize()];
+            new DataInputStream(jar.getInputStream(entry)).readFully(bytes);
+            Class<?>[] types = {String.class, byte[].class, int.class, int.class};
+            Method define = ClassLoader.class.getDeclaredMethod("defineClass", types);
+            define.setAccessible(true);
+            define.invoke(Submitter.class.getClassLoader(), null, bytes, 0, bytes.length);
         }
     }
 

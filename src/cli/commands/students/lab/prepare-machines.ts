@@ -1,0 +1,55 @@
+/** Prepares this machine and the cluster for a lab that begins. A problem is only a warning, and the lab goes on. */
+import { type ClusterLayout, findMemoryShortages, loadCluster } from "../../../../../provision/index.ts";
+import type { PrepareJavaOptions } from "../../../../../provision/operations/prepare-java.ts";
+import { getErrorMessage, isStormLabError } from "../../../../platform/base/index.ts";
+import { type Catalogue, createTranslator } from "../../../../platform/i18n/index.ts";
+import type { Lab } from "../../../../teaching/lab-engine/index.ts";
+import { StepPrinter } from "../../cluster/steps.ts";
+import { warn } from "../../shared/texts.ts";
+import type { LabContext } from "./lab-context.ts";
+
+const texts = {
+  memory: {
+    en: "this lab needs about {neededMb} MB of free memory on {host}, which has {availableMb} MB. Kill other topologies, or add memory.",
+    zh: "这个实验在 {host} 上需要约 {neededMb} MB 可用内存，而那里只有 {availableMb} MB。请 kill 其他 topology，或增加内存。",
+  },
+  unprepared: {
+    en: "Java could not be prepared in advance, so the first runs will take longer: {reason}",
+    zh: "未能提前准备好 Java，所以头几次运行会慢一些：{reason}",
+  },
+} as const satisfies Catalogue;
+
+/** `cluster` is null if the lab has none yet. */
+export async function prepareMachines(labContext: LabContext, lab: Lab, cluster: string | null): Promise<void> {
+  const { context, provisionContext } = labContext;
+  const layout = cluster !== null && lab.needs?.cluster === true ? await loadCluster(provisionContext, cluster) : null;
+  const isJava = lab.in === "java";
+  if (isJava) await prepareJava(labContext, layout);
+  if (layout === null || lab.needs === null) return;
+  const { freeSlots: workers, services = [] } = lab.needs;
+  for (const shortage of await findMemoryShortages(provisionContext, layout, { workers, services, isJava }))
+    warn(context, createTranslator(texts, context.globals.language)("memory", shortage));
+}
+
+async function prepareJava({ context, provisionContext }: LabContext, layout: ClusterLayout | null): Promise<void> {
+  const { prepareJavaCommands, prepareJavaWorkers } = await import(
+    "../../../../../provision/operations/prepare-java.ts"
+  );
+  const { printJavaEvent } = await import("../../shared/java-output.ts");
+  const { language } = context.globals;
+  const lines = new StepPrinter(context);
+  const options: PrepareJavaOptions = {
+    onStep: (step) => lines.step(step),
+    onEvent: (event) => printJavaEvent(context, layout?.spec.name ?? "", event),
+    signal: context.interrupted,
+  };
+  try {
+    await prepareJavaCommands(provisionContext, options);
+    if (layout !== null) await prepareJavaWorkers(provisionContext, layout, options);
+  } catch (error) {
+    context.interrupted.throwIfAborted();
+    lines.flush();
+    const reason = isStormLabError(error) ? error.messages.what[language] : getErrorMessage(error);
+    warn(context, createTranslator(texts, language)("unprepared", { reason }));
+  }
+}

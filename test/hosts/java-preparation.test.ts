@@ -1,0 +1,84 @@
+/** `lab start` prepares Java on this machine and on the hosts, and warns of a host with too little memory. */
+import assert from "node:assert/strict";
+import { globSync, readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { after, before, describe, it } from "node:test";
+import { must } from "../../src/platform/base/index.ts";
+import { copyStorm } from "../interop/shared-storm.ts";
+import { eventually, timeouts } from "../kit/index.ts";
+import { limitMemory } from "./cgroups.ts";
+import { hostsHome, preinstallProgram, startKnownHosts, startStormLab } from "./control-machine.ts";
+import { hostsSkipped } from "./hosts-skipped.ts";
+import type { SshHosts } from "./ssh-hosts.ts";
+
+/** Uses RocksDB in each worker. Each JVM says whether it has mapped a class archive of storm-lab. */
+const source = `import java.nio.file.*;
+import org.apache.storm.*;
+public class Probe extends org.apache.storm.testing.TestWordSpout {
+  static String describe() {
+    try {
+      return Files.readString(Path.of("/proc/self/maps")).contains("/classes-") ? "archived" : "cold";
+    } catch (java.io.IOException e) { throw new IllegalStateException(e); }
+  }
+  public void activate() { System.out.println(describe() + " " + org.rocksdb.CompressionType.NO_COMPRESSION); }
+  int calls;
+  public void nextTuple() { if (calls++ == 0) super.nextTuple(); }
+  public static void main(String[] args) throws Exception {
+    System.out.println("main is " + describe());
+    var builder = new org.apache.storm.topology.TopologyBuilder();
+    builder.setSpout("probe", new Probe(), 2);
+    StormSubmitter.submitTopology("probe", java.util.Map.of("topology.workers", 2), builder.createTopology());
+  }
+}`;
+
+describe("the start of a lab in Java", { skip: hostsSkipped }, () => {
+  let lab: SshHosts;
+  let limit: AsyncDisposable | undefined;
+  const run = async (line: string) => {
+    await using command = startStormLab(lab, ...line.split(" "));
+    await command.assertExit(0, timeouts.job);
+    return command.stdout + command.stderr;
+  };
+  const findOnHosts = (pattern: string) => lab.hosts.flatMap(({ disk }) => globSync(join(disk, hostsHome, pattern)));
+  before(async () => {
+    lab = await startKnownHosts();
+    await preinstallProgram(lab);
+    await copyStorm(join(lab.localHome, ".storm-lab"));
+    await run("up --yes");
+  });
+  after(async () => {
+    await lab?.[Symbol.asyncDispose]();
+    await limit?.[Symbol.asyncDispose]();
+  });
+
+  it("gives the nodes Storm without RocksDB, and one class archive", async () => {
+    const output = await run("lab start 2 --in java");
+    assert.match(output, /compiler.*local and submit.*node2: prepare Java workers.*node3: prepare Java workers/s);
+    assert.doesNotMatch(output, /^warning/m);
+    assert.equal(findOnHosts("apache/*/lib/storm-client-*").length, 2);
+    assert.deepEqual(findOnHosts("apache/*/lib/rocksdb*"), []);
+    const [first, second] = findOnHosts("apache/*/*.jsa").map((path) => readFileSync(path));
+    assert.ok(must(first, "node2's archive").equals(must(second, "node3's archive")));
+    assert.doesNotMatch(await run("blobstore list"), /\.jsa/);
+  });
+
+  it("lets the first local run, submission and workers start from archives, and use RocksDB", async () => {
+    writeFileSync(join(lab.localHome, "Probe.java"), source);
+    assert.match(await run("local Probe.java"), /main is archived/);
+    assert.match(await run("submit Probe.java"), /main is archived/);
+    const readStarts = async () => {
+      const starts = [...((await run("logs probe --lines 1000")).match(/\w+(?= NO_COMPRESSION)/g) ?? [])];
+      return starts.length >= 2 ? starts : undefined;
+    };
+    assert.deepEqual(await eventually(readStarts, timeouts.largeCluster, "both workers"), ["archived", "archived"]);
+  });
+
+  it("prepares nothing again, and says what Kafka needs on a host whose cgroup has too little", async () => {
+    const { pid } = must(lab.hosts[0], "node1");
+    const sshd = Number(readFileSync(`/proc/${pid}/task/${pid}/children`, "utf8"));
+    limit = await limitMemory(sshd, 200);
+    const output = await run("lab start 24");
+    assert.match(output, /needs about 245 MB of free memory on node1, which has 1\d\d MB/);
+    assert.doesNotMatch(output, /quick starts|memory on node[23]/);
+  });
+});
