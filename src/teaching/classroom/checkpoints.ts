@@ -6,8 +6,8 @@ import * as z from "zod";
 import { dirname } from "../../platform/base/paths.ts";
 import { FsError, listFolderIfExists, type Runtime } from "../../runtime/index.ts";
 import { type FileTree, hashFiles, isProgramPath } from "../homework/index.ts";
-import type { ProgressFile, SaveCheckpoint } from "../lab-engine/index.ts";
-import { checkpoint } from "./fields.ts";
+import type { Checkpoint, ProgressFile, SaveCheckpoint } from "../lab-engine/index.ts";
+import { checkpoint, type Version } from "./fields.ts";
 import { ignoreDamaged, readRecord, writeDurably, writeRecord } from "./record-file.ts";
 import { readSources, selectSendable } from "./source-files.ts";
 
@@ -31,8 +31,8 @@ export function createCheckpointSaver(runtime: Runtime, progress: ProgressFile):
     const rest = [...(current?.files ?? [])].filter(([path]) => program === undefined || !isProgramPath(path));
     const files = selectSendable(new Map([...(program ?? []), ...rest]));
     if (files.size === 0) return;
-    const name = [runtime.clock.nowMs(), ...Object.values(checkpoint), hashFiles(files).slice(0, 8)].join("-");
-    await writeRecord(runtime, `${getFolder(dirname(progress.path))}/${name}.${lab}.json`, {
+    const name = `${runtime.clock.nowMs()}${toSuffix(lab, checkpoint, hashFiles(files))}`;
+    await writeRecord(runtime, `${getFolder(dirname(progress.path))}/${name}`, {
       checkpoint,
       files: [...files].map(([path, bytes]) => [path, Buffer.from(bytes).toString("base64")]),
     });
@@ -59,6 +59,20 @@ export async function moveCheckpoints(runtime: Runtime, from: string, to: string
   for (const { name } of await listCheckpoints(runtime, from))
     await writeDurably(runtime, `${getFolder(to)}/${name}`, await runtime.fs.readFile(`${getFolder(from)}/${name}`));
   await runtime.fs.remove(getFolder(from));
+}
+
+/** Returns the names of the checkpoints that are among `versions`. */
+export function selectReceived(names: readonly string[], versions: readonly Version[]): string[] {
+  const suffixes = versions.flatMap(({ lab, checkpoint, digest }) =>
+    checkpoint ? toSuffix(lab, checkpoint, digest) : [],
+  );
+  return names.filter((name) => suffixes.some((suffix) => name.endsWith(suffix)));
+}
+
+/** Returns the part of a checkpoint's file name that follows its time. */
+function toSuffix(lab: string, checkpoint: Checkpoint, digest: string): string {
+  const reason = checkpoint.kind === "passed" ? `passed-${checkpoint.step}` : checkpoint.kind;
+  return `-${reason}-${digest.slice(0, 8)}.${lab}.json`;
 }
 
 function getFolder(profile: string): string {

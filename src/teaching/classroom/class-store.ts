@@ -13,7 +13,8 @@ import { compareNumbers, generateId, sharedSessionMs, toNumberKey } from "./iden
 import { type NewNote, type Note, storedNote } from "./note.ts";
 import { recordBytesMax } from "./quotas.ts";
 import { damagedError, readRecord, writeRecord } from "./record-file.ts";
-import { applyStudentLine, createEmptyStudent, type Student, type StudentLine, studentLine } from "./student.ts";
+import { createEmptyStudent, type Student, type StudentLine } from "./student.ts";
+import { StudentFile } from "./student-file.ts";
 
 const classInfo = z.object({
   id,
@@ -41,13 +42,6 @@ export interface Removal {
 }
 
 const secretBytes = 16;
-const write = z.array(z.unknown());
-
-interface Entry {
-  readonly file: LineFile;
-  readonly eventIds: Set<string>;
-  student: Student | null;
-}
 
 /** Returns null if the folder holds no class. */
 export function readClassInfo(runtime: Runtime, folder: string): Promise<ClassInfo | null> {
@@ -79,7 +73,7 @@ export function appendNote(runtime: Runtime, folder: string, note: NewNote): Pro
 export class ClassStore {
   readonly folder: string;
   readonly #runtime: Runtime;
-  readonly #entries = new Map<string, Entry>();
+  readonly #entries = new Map<string, StudentFile>();
   readonly #removed = new Map<string, Omit<Removal, "student">>();
   #notesFile: LineFile;
   #notes: (Note | null)[] = [];
@@ -201,7 +195,7 @@ export class ClassStore {
     for (const each of ids) {
       const { path } = this.#getEntry(each).file;
       if (((await this.#runtime.fs.stat(path))?.size ?? 0) > recordBytesMax) throw damagedError(path);
-      await this.#read(each);
+      await this.#getEntry(each).refresh();
     }
   }
 
@@ -230,17 +224,13 @@ export class ClassStore {
   }
 
   /** Appends lines to a student's record, and resolves once they are on disk. Only the server may call it. */
-  async add(id: string, lines: readonly StudentLine[]): Promise<void> {
-    // They share one line of the file, so a power failure keeps all or none. If it kept only the later events, the
-    // earlier ones would be sent again, and then be applied out of order.
-    await this.#getEntry(id).file.append([JSON.stringify(lines)]);
-    await this.#read(id);
+  add(id: string, lines: readonly StudentLine[]): Promise<void> {
+    return this.#getEntry(id).append(lines);
   }
 
   /** Returns the lines of a student's record, each as JSON. */
-  async readLines(id: string): Promise<string[]> {
-    const writes = await new LineFile(this.#runtime, this.#getEntry(id).file.path).read();
-    return parseWrites(writes).map((line) => JSON.stringify(line));
+  readLines(id: string): Promise<string[]> {
+    return this.#getEntry(id).readLines();
   }
 
   /** Deletes the record of a first join that failed. Only the server may call it. */
@@ -251,32 +241,9 @@ export class ClassStore {
     await fs.syncDirectory(`${this.folder}/students`);
   }
 
-  async #read(id: string): Promise<void> {
-    const entry = this.#getEntry(id);
-    for (const value of parseWrites(await entry.file.read())) {
-      const line = studentLine.safeParse(value).data ?? null;
-      // A crash may truncate a line, but no other line is written before the first join is on disk.
-      if (line !== null && line.line !== "joined" && entry.student === null) throw damagedError(entry.file.path);
-      if (line?.line === "event") {
-        if (entry.eventIds.has(line.id)) continue;
-        entry.eventIds.add(line.id);
-      }
-      if (line !== null) entry.student = applyStudentLine(id, entry.student, line);
-    }
-  }
-
-  #getEntry(id: string): Entry {
-    const entry = this.#entries.get(id) ?? {
-      file: new LineFile(this.#runtime, `${this.folder}/students/${id}.ndjson`),
-      eventIds: new Set(),
-      student: null,
-    };
+  #getEntry(id: string): StudentFile {
+    const entry = this.#entries.get(id) ?? new StudentFile(this.#runtime, `${this.folder}/students`, id);
     this.#entries.set(id, entry);
     return entry;
   }
-}
-
-/** Returns the lines that `add` has written. A write that a crash has damaged is skipped. */
-function parseWrites(writes: readonly string[]): unknown[] {
-  return writes.flatMap((text) => parseJson(write, text) ?? []);
 }

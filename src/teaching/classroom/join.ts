@@ -2,7 +2,7 @@
 
 import { makeDurableDirectory } from "../../runtime/index.ts";
 import { ProgressFile } from "../lab-engine/index.ts";
-import { moveCheckpoints } from "./checkpoints.ts";
+import { moveCheckpoints, selectReceived } from "./checkpoints.ts";
 import { ClassConnection } from "./connection.ts";
 import { type Delivery, listUnsentLabs, readLocalWork } from "./delivery.ts";
 import { hashSecret, toNumberKey } from "./identity.ts";
@@ -77,10 +77,14 @@ export async function joinClass(computer: Computer, lookup: Lookup, options: Joi
   if (unsent.length > 0 && !(await options.confirmUnsent(unsent)))
     await runtime.fs.rename(profile, await findFreePath(runtime.fs, `${profile}-rejected`));
   const workFolder = await prepareWorkFolder(computer, profile, number, options.workingDirectory);
-  // All events are sent again, in case the teacher has restored the class from a backup.
-  await updateSyncState(runtime, profile, { sent: 0, note, workFolder });
+  // All events and the missing checkpoints are sent again, in case the teacher has restored the class from a backup.
+  const { sentCheckpoints } = await updateSyncState(runtime, profile, { sent: 0, note, workFolder });
   const session = { address, classId, className, number, ...account, server, isShared, joinedMs, workFolder };
   await using member = new ClassMember(computer, session);
+  if (sentCheckpoints.length > 0)
+    await updateSyncState(runtime, profile, {
+      sentCheckpoints: selectReceived(sentCheckpoints, await member.fetchVersions()),
+    });
   await options.onSignedIn?.(member);
   const restoreOptions = { findStarter, confirmServer, skewMs: nowMs - joinedMs };
   const canTransfer = previous !== null && previous.id !== account.id && isTransferable(previous, lookup);

@@ -61,11 +61,19 @@ export const damagedError = defineError({
       "删除 class.json 后，请用原来的名字、名单和实验重新开放课堂，并重置每个人的 PIN。",
   },
   exitCode: exitCodes.conflict,
-  describe: (path: string) => ({
+  describe: (path: string, line?: number) => ({
     what: { en: `${path} is damaged`, zh: `${path} 已损坏` },
     why: {
       en: "it was edited or copied incompletely, or the disk has failed",
       zh: "它被改动过、没有复制完整，或者磁盘出了故障",
     },
+    ...(line !== undefined && {
+      hint: {
+        en:
+          `stop class serve, and delete line ${line} of the file, or restore it from a backup; ` +
+          "then let the student named in line 1 join again on their last computer",
+        zh: `停止 class serve，删除这个文件的第 ${line} 行，或从备份恢复；再让第 1 行里的学生在上次用的电脑上重新加入`,
+      },
+    }),
   }),
 });

@@ -7,6 +7,7 @@ import { verifyOffer } from "../../../../src/teaching/classroom/handout.ts";
 import { hashSecret } from "../../../../src/teaching/classroom/identity.ts";
 import {
   type ClassMember,
+  createCheckpointSaver,
   forgetClasses,
   formatResultsCsv,
   openJoinedClass,
@@ -284,7 +285,11 @@ describe("the records of a class", () => {
     it(`affect no other class if ${file} is damaged, and can be deleted`, () =>
       withStudent(async (room, pc) => {
         const { runtime, store } = await room.openClass();
-        await writeFolder(runtime.fs, toTree({ [file]: '?\n[{"line":"left","atMs":1}]\n' }), store.folder);
+        await writeFolder(
+          runtime.fs,
+          toTree({ [file]: '?\n{"n":1,"lines":[{"line":"left","atMs":1}]}\n' }),
+          store.folder,
+        );
         await assert.rejects(room.openClass(), { code: "SL-CLASS-DAMAGED", message: new RegExp(file) });
         await room.serve({ name: "other" });
         await pc.join("2");
@@ -304,6 +309,31 @@ describe("the records of a class", () => {
       await room.serve();
       const resetCode = await resetPin(runtime, store, member.session.id);
       await pc.join("1", { pin: "new", resetCode, confirmOwnWork: async () => true });
+      assert.deepEqual(listDone((await pc.openProgress()).progress), ["sums/one", "sums/two"]);
+    }));
+
+  it("name a damaged line, and get steps and checkpoints again once damaged lines are deleted", () =>
+    withStudent(async (room, pc, { session }) => {
+      const checkpoint = { kind: "passed", step: 1 } as const;
+      const save = createCheckpointSaver(pc.computer.runtime, await pc.openProgress());
+      await save({ lab: "sums", folder: await pc.findFolder() }, checkpoint);
+      await pc.finishStep("two");
+      await pc.leave();
+      const { runtime, store } = await room.openClass();
+      const path = `${store.folder}/students/${session.id}.ndjson`;
+      const lines = Buffer.from(await runtime.fs.readFile(path))
+        .toString()
+        .split("\n");
+      const at = lines.findIndex((line) => line.includes('"passed"'));
+      for (const damaged of ["?", lines[at]?.replace("digest", "digesu") ?? ""]) {
+        await runtime.fs.writeFile(path, Buffer.from(lines.with(at, damaged).join("\n")));
+        await assert.rejects(room.serve(), { message: new RegExp(path), hint: new RegExp(`delete line ${at + 1} `) });
+      }
+      const kept = lines.filter((line) => !/"(passed|started)"/.test(line));
+      await runtime.fs.writeFile(path, Buffer.from(kept.join("\n")));
+      await room.serve();
+      await pc.join("1");
+      assert.partialDeepStrictEqual((await room.openClass()).store.rows[0]?.versions, [{ checkpoint }]);
       assert.deepEqual(listDone((await pc.openProgress()).progress), ["sums/one", "sums/two"]);
     }));
 
