@@ -105,6 +105,20 @@ const refusals: Readonly<Record<RefusalReason, { readonly what: Text; readonly w
     why: { en: "the class limits each student's files and events", zh: "课堂限制每名学生的文件大小和事件数量" },
     hint: tellTeacher,
   },
+  "data-quota": {
+    what: {
+      en: "to leave room for your code, changed data files are now sent only with your next change of code",
+      zh: "为了给代码留出空间，改动过的数据文件现在只随下一次代码改动一起发送",
+    },
+    why: {
+      en: "a program may keep rewriting a file in your lab's folder",
+      zh: "可能有程序在不断改写实验文件夹里的文件",
+    },
+    hint: {
+      en: "write output to the subfolder out, and edit a source file",
+      zh: "把输出写到子文件夹 out，再修改一个源文件",
+    },
+  },
   disk: {
     what: { en: "the teacher's computer cannot read or save your work", zh: "老师的电脑无法读取或保存你的实验" },
     why: { en: "its disk may be full", zh: "它的磁盘可能满了" },

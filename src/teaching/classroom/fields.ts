@@ -33,8 +33,9 @@ export const checkpoint: z.ZodType<Checkpoint> = z.union([
 /**
  * A version in a student's history. Without `checkpoint`, it is a save: the folder's content when it was sent.
  * Versions that differ only in their report or inputs have the same `program`.
+ * Those that differ only in data files have the same `code`.
  */
-export const version = receipt.extend({ program: id, checkpoint: checkpoint.optional() });
+export const version = receipt.extend({ program: id, code: id, checkpoint: checkpoint.optional() });
 export type Version = z.infer<typeof version>;
 
 /** A string that is cut to `length` characters. */

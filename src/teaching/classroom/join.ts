@@ -5,6 +5,7 @@ import { ProgressFile } from "../lab-engine/index.ts";
 import { moveCheckpoints, selectReceived } from "./checkpoints.ts";
 import { ClassConnection } from "./connection.ts";
 import { type Delivery, listUnsentLabs, readLocalWork } from "./delivery.ts";
+import { refusedError } from "./errors.ts";
 import { hashSecret, toNumberKey } from "./identity.ts";
 import type { ClassAddress } from "./join-code.ts";
 import { ClassMember } from "./member.ts";
@@ -139,7 +140,8 @@ async function adoptWork(
   // Adopting a folder replaces the student's own folder for that lab, so check for changes that are not sent yet.
   const hasUnsent = (await listUnsentLabs(computer, session)).some((lab) => labs.has(lab));
   const restored = hasUnsent ? await restoreLabs(member, restoreOptions) : [];
-  if (hasUnsent) await member.send(await readLocalWork(runtime, profile));
+  const refusal = hasUnsent ? await member.send(await readLocalWork(runtime, profile)) : null;
+  if (refusal !== null) throw refusedError(refusal);
   await dropReceipts(runtime, profile, [...labs.keys()]);
   await (await ProgressFile.open(runtime, profile)).addLines(found.lines);
   await moveCheckpoints(runtime, source, profile);

@@ -14,7 +14,7 @@ import { compareWork, type Delivery, type LocalWork, listChanged, readLocalWork 
 import { refusedError, toFailure } from "./errors.ts";
 import { parseJson, type Receipt, type Version } from "./fields.ts";
 import { type LabOffer, pieceBytes, verifyOffer } from "./handout.ts";
-import { eventsPerRequest, type ReplyTo, type RequestOf } from "./messages.ts";
+import { eventsPerRequest, type RefusalReason, type ReplyTo, type RequestOf } from "./messages.ts";
 import type { SentNote } from "./note.ts";
 import {
   type Computer,
@@ -29,6 +29,9 @@ import {
 import { hideHome, type SharedProblem, sharedEvent, sharedProblem } from "./shared-event.ts";
 import { packSources } from "./source-files.ts";
 import { getLatestReceipts, studentLine } from "./student.ts";
+
+/** The refusals that concern only one upload, the most serious first. */
+const uploadRefusals = ["quota", "files", "data-quota"] as const;
 
 export class ClassMember implements AsyncDisposable {
   readonly computer: Computer;
@@ -60,8 +63,7 @@ export class ClassMember implements AsyncDisposable {
   async sync(problem?: SharedProblem | null): Promise<Delivery> {
     const { runtime } = this.computer;
     const work = await readLocalWork(runtime, this.profile);
-    const failure =
-      this.session.key === null ? "signed-out" : await this.send(work, problem).then(() => null, toFailure);
+    const failure = this.session.key === null ? "signed-out" : await this.send(work, problem).catch(toFailure);
     if (failure === "signed-out" || (failure === "other-class" && this.session.isShared)) await this.#endSession();
     return { failure, ...compareWork(work, await readSyncState(runtime, this.profile)) };
   }
@@ -162,19 +164,33 @@ export class ClassMember implements AsyncDisposable {
     return this.connection[Symbol.asyncDispose]();
   }
 
-  /** Sends new events, checkpoints and changed files. Throws SL-CLASS-UNREACHABLE and SL-CLASS-REFUSED. */
-  async send({ file, labs, checkpoints }: LocalWork, problem?: SharedProblem | null): Promise<void> {
+  /**
+   * Sends new events, checkpoints and changed files. If the class refuses one of them, the others are still sent, and
+   * the reason is returned. Throws SL-CLASS-UNREACHABLE and SL-CLASS-REFUSED.
+   */
+  async send({ file, labs, checkpoints }: LocalWork, problem?: SharedProblem | null): Promise<RefusalReason | null> {
     const { runtime } = this.computer;
     const { receipts, isFull } = await this.sendEvents(file, problem);
     const { sentCheckpoints } = await updateSyncState(runtime, this.profile, { receipts });
+    const refusals = new Set(isFull ? ["quota"] : []);
+    const noteRefusal = (error: unknown) => {
+      const reason = uploadRefusals.find((each) => each === toFailure(error));
+      if (reason === undefined) throw error;
+      refusals.add(reason);
+      return null;
+    };
     for (const { lab, name } of checkpoints.filter((each) => !sentCheckpoints.includes(each.name))) {
       const saved = await readCheckpoint(runtime, this.profile, name);
-      if (saved !== null) await this.#upload(lab, saved.files, saved.checkpoint);
+      if (saved !== null && (await this.#upload(lab, saved.files, saved.checkpoint).catch(noteRefusal)) === null)
+        continue;
       sentCheckpoints.push(name);
       await updateSyncState(runtime, this.profile, { sentCheckpoints });
     }
-    for (const [lab, { files }] of listChanged(labs, receipts)) await this.saveReceipt(await this.#upload(lab, files));
-    if (isFull) throw refusedError("quota");
+    for (const [lab, { files }] of listChanged(labs, receipts)) {
+      const receipt = await this.#upload(lab, files).catch(noteRefusal);
+      if (receipt !== null) await this.saveReceipt(receipt);
+    }
+    return uploadRefusals.find((reason) => refusals.has(reason)) ?? null;
   }
 
   async #upload(lab: string, files: FileTree, checkpoint?: Checkpoint): Promise<Receipt> {

@@ -10,6 +10,8 @@ export const recordBytesMax = 32 * mb;
 
 /** The limits for all versions of a student's files. A version of a typical lab has a few kilobytes. */
 export const versionQuotas = {
+  /** Saves in which only data files have changed. A running program can cause one every few seconds. */
+  data: { bytes: 32 * mb, count: 5_000 },
   saves: { bytes: 112 * mb, count: 18_000 },
   checkpoints: { bytes: 128 * mb, count: 20_000 },
 } as const;

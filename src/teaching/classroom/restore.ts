@@ -86,6 +86,7 @@ export async function restoreVersion(
   const work = await readLocalWork(runtime, member.profile);
   const folder = work.file.progress.labs.get(lab)?.folder;
   if (folder === undefined) throw refusedError("missing");
+  // Full storage must not prevent a restore. The replaced files stay in the backup folder.
   await member.send(work);
   const { files: local } = await readSources(runtime.fs, folder);
   const remote = new Map([...[...local].filter(([path]) => isReportPath(path)), ...files]);

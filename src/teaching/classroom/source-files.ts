@@ -27,8 +27,8 @@ const pathLengthMax = 180;
 /** Maximum folders that one scan visits. A student may unpack a whole program into the lab's folder. */
 const foldersMax = 300;
 
-const sourcePath =
-  /^(src|resources)\/|\.(java|[cm]?[jt]s|py|sh|sql|xml|ya?ml|properties|cfg|steps|md)(\.conflict-\w+)*$/i;
+const sourceFolder = /^(src|resources)\//;
+const codePath = /\.(java|[cm]?[jt]s|py|sh|sql|xml|ya?ml|properties|cfg|steps|md)(\.conflict-\w+)*$/i;
 const dataPath = /\.(json|jsonl|ndjson|txt|csv|tsv|dat|conf|ini|toml)(\.conflict-\w+)*$/i;
 /** What storm-lab, ZooKeeper and editors write into a lab's folder. */
 const toolPath =
@@ -44,9 +44,12 @@ const excludedPath =
 const unportableName = /^$|[<>:"\\|?*\p{Cc}]|[. ]$|~\d|^(con|prn|aux|nul|com\d|lpt\d) *(\.|$)/iu;
 
 export function isSourcePath(path: string): boolean {
-  // Include the recorded results, so that the student can generate the lab report on any computer.
-  const isRecord = path.startsWith(`${reportPaths.steps}/`);
-  return (isRecord || sourcePath.test(path)) && !/\.jar$/i.test(path) && !isIgnored(path);
+  return (isCodePath(path) || sourceFolder.test(path)) && !/\.jar$/i.test(path) && !isIgnored(path);
+}
+
+/** Drops the data files, in whichever folder they are. */
+export function selectCode(files: FileTree): FileTree {
+  return new Map([...files].filter(([path]) => isCodePath(path)));
 }
 
 /** Returns the files that the class accepts. Source files get the available space first. */
@@ -118,6 +121,11 @@ export function unpackSources(zip: Uint8Array, digest: string): FileTree | null 
     if (isStormLabError(error, "SL-LAB-FILES")) return null;
     throw error;
   }
+}
+
+function isCodePath(path: string): boolean {
+  // Include the recorded results, so that the student can generate the lab report on any computer.
+  return codePath.test(path) || path.startsWith(`${reportPaths.steps}/`);
 }
 
 function isIgnored(path: string): boolean {

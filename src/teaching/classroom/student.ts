@@ -79,7 +79,7 @@ export function applyStudentLine(id: string, student: Student | null, line: Stud
     case "problem":
       return { ...student, problem: line.problem };
     case "receipt": {
-      const { checkpoint, program: _program, ...receipt } = line.receipt;
+      const { checkpoint, program: _program, code: _code, ...receipt } = line.receipt;
       const receipts = checkpoint === undefined ? [...student.receipts, receipt] : student.receipts;
       return { ...student, receipts, versions: [...student.versions, line.receipt] };
     }

@@ -7,7 +7,7 @@ import { type ClassStore, getWorkPath } from "./class-store.ts";
 import type { RefusalReason, ReplyTo, RequestOf } from "./messages.ts";
 import { versionQuotas } from "./quotas.ts";
 import { writeDurably } from "./record-file.ts";
-import { packSources, unpackSources, zipBytesMax } from "./source-files.ts";
+import { packSources, selectCode, unpackSources, zipBytesMax } from "./source-files.ts";
 import type { Student } from "./student.ts";
 
 export class Uploads {
@@ -33,19 +33,22 @@ export class Uploads {
     if (known !== undefined) return { receipt: known };
     if (size > zipBytesMax || !progress.labs.has(lab)) return "files";
     const used = versions.reduce((sum, { bytes }) => sum + bytes, 0);
-    const quota = versionQuotas[checkpoint === undefined ? "saves" : "checkpoints"];
-    if (used + size > quota.bytes || versions.length >= quota.count) return "quota";
+    const exceeds = (kind: keyof typeof versionQuotas) =>
+      used + size > versionQuotas[kind].bytes || versions.length >= versionQuotas[kind].count;
+    if (exceeds(checkpoint === undefined ? "saves" : "checkpoints")) return "quota";
     const received = this.#append(request);
     if (received === null) return "files";
     if (received.length < size) return { receipt: null };
     const files = unpackSources(received, digest);
     if (files === null) return "files";
+    const code = hashFiles(selectCode(files)).slice(0, 16);
+    if (checkpoint === undefined && code === similar.at(-1)?.code && exceeds("data")) return "data-quota";
     // Packing again drops anything in the zip that was not validated.
     const zip = await packSources(files);
     await writeDurably(this.#runtime, `${store.folder}/${getWorkPath(id, digest)}`, zip);
     const receipt = { lab, digest, atMs: this.#runtime.clock.nowMs(), files: files.size, bytes: zip.length };
     const program = hashFiles(selectProgram(files)).slice(0, 16);
-    await store.add(id, [{ line: "receipt", receipt: { ...receipt, program, checkpoint } }]);
+    await store.add(id, [{ line: "receipt", receipt: { ...receipt, program, code, checkpoint } }]);
     return { receipt };
   }
 

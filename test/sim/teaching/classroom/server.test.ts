@@ -13,13 +13,14 @@ import {
   openJoinedClass,
   readMarks,
   resetPin,
+  restoreVersion,
   saveMarks,
 } from "../../../../src/teaching/classroom/index.ts";
 import { listLockSources } from "../../../../src/teaching/classroom/locks.ts";
-import { recordQuotas } from "../../../../src/teaching/classroom/quotas.ts";
+import { recordQuotas, versionQuotas } from "../../../../src/teaching/classroom/quotas.ts";
 import { packSources } from "../../../../src/teaching/classroom/source-files.ts";
 import { hashFiles, writeFolder } from "../../../../src/teaching/homework/index.ts";
-import { type ClassClient, listDone, Room, toTree } from "./room.ts";
+import { type ClassClient, listDone, Room, starter, toTree } from "./room.ts";
 
 const minuteMs = 60_000;
 const refused = (reason: string) => ({ code: "SL-CLASS-REFUSED", details: { reason } });
@@ -213,6 +214,30 @@ describe("a student's storage", () => {
       const other = room.createClient("other");
       await other.join("1");
       assert.equal((await other.read())["src/A.java"], "new");
+    }));
+
+  it("refuses rewritten data long before code, says so, and still restores a version when it is full", () =>
+    withStudent(async (room, pc, member) => {
+      const [first = assert.fail()] = await member.fetchVersions();
+      const fill = async ({ bytes }: { bytes: number }) => {
+        const receipt = { ...first, bytes, checkpoint: { kind: "replaced" } } as const;
+        await (await room.openClass()).store.add(member.session.id, [{ line: "receipt", receipt }]);
+        await room.serve();
+      };
+      await pc.write({ "counts.txt": "1" });
+      assert.equal((await pc.sync())?.failure, null);
+      await fill(versionQuotas.data);
+      await pc.write({ "counts.txt": "2", "resources/counts": "2" });
+      await pc.start("other");
+      const delivery = await pc.sync();
+      assert.deepEqual([delivery?.failure, delivery?.unsentFiles], ["data-quota", ["sums"]]);
+      await pc.write({ "src/A.java": "new" });
+      assert.deepEqual((await pc.sync())?.unsentFiles, []);
+      await fill(versionQuotas.saves);
+      await pc.write({ "src/A.java": "newer" });
+      assert.equal((await pc.sync())?.failure, "quota");
+      await restoreVersion(await openJoinedClass(pc.computer), first, { confirmServer: async () => {} });
+      assert.partialDeepStrictEqual(await pc.read(), { ...starter, "before-restore/src/A.java": "newer" });
     }));
 
   it("cannot be renewed endlessly by leaving and joining", () =>
