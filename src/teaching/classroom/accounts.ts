@@ -5,7 +5,7 @@ import type { ClassStore } from "./class-store.ts";
 import { findByNumber, generateId, hashSecret, toNumberKey } from "./identity.ts";
 import { isLocked } from "./locks.ts";
 import type { RefusalReason, ReplyTo, RequestOf } from "./messages.ts";
-import { ownRemovalsMax, recordQuotas } from "./quotas.ts";
+import { manyClaims, ownRemovalsMax, recordQuotas } from "./quotas.ts";
 import type { Student } from "./student.ts";
 
 /** Maximum students in a class without a roster: twice a large classroom. */
@@ -118,7 +118,9 @@ export class Accounts {
   }
 
   #checkRoom(from: string): RefusalReason | null {
-    const { students, info } = this.#store;
+    const { students, removals, info } = this.#store;
+    const byTeacher = removals.filter((removal) => removal.from === null && removal.atMs >= info.startedMs);
+    if (byTeacher.filter(({ student }) => student.login?.from === from).length >= manyClaims) return "address-blocked";
     if (info.roster === null && students.length >= studentsMax) return "full";
     const claims = [...students, ...this.#listSelfRemoved()];
     return claims.filter(({ login }) => login?.from === from).length >= this.#perAddress ? "address" : null;

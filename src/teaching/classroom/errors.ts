@@ -100,6 +100,14 @@ const refusals: Readonly<Record<RefusalReason, { readonly what: Text; readonly w
       "storm-lab class serve --per-address 120",
     ),
   },
+  "address-blocked": {
+    what: { en: "no new student can join from your address", zh: "新学生不能从你的地址加入" },
+    why: { en: "your teacher has removed many students who joined from it", zh: "老师移除了很多从这个地址加入的学生" },
+    hint: {
+      en: "use another computer; if the room shares one address, ask your teacher to restart class serve",
+      zh: "换一台电脑；如果整个教室共用一个地址，请老师重新运行 class serve",
+    },
+  },
   quota: {
     what: { en: "your storage in the class is full", zh: "你在课堂里的存储空间已满" },
     why: { en: "the class limits each student's files and events", zh: "课堂限制每名学生的文件大小和事件数量" },

@@ -35,6 +35,7 @@ export { type Mark, readMarks, saveMarks } from "./marks.ts";
 export { ClassMember } from "./member.ts";
 export { type ClassFault, classFaults, type NewNote, type Note, noteLength, type SentNote } from "./note.ts";
 export { listClasses, openJoinedClass, openServedClass, readBoardLabs } from "./open-class.ts";
+export { manyClaims } from "./quotas.ts";
 export { type RestoredLab, restoreVersion, type Starter } from "./restore.ts";
 export { type ClassAccess, forgetClasses, serveClass } from "./server.ts";
 export {

@@ -102,7 +102,17 @@ export const refusal = z.object({
   status: z.literal("refused"),
   reason: z.enum([
     ...(["unreadable", "other-class", "signed-out", "not-listed", "name", "pin", "locked", "reset-expired"] as const),
-    ...(["reset-code", "full", "address", "quota", "data-quota", "disk", "files", "missing"] as const),
+    ...([
+      "reset-code",
+      "full",
+      "address",
+      "address-blocked",
+      "quota",
+      "data-quota",
+      "disk",
+      "files",
+      "missing",
+    ] as const),
   ]),
 });
 

@@ -16,5 +16,11 @@ export const versionQuotas = {
   checkpoints: { bytes: 128 * mb, count: 20_000 },
 } as const;
 
+/**
+ * This many numbers from one address mean a router, or somebody who claims the numbers of others. The board names such
+ * an address. Once the teacher has removed this many, it can claim no more until the server restarts.
+ */
+export const manyClaims = 10;
+
 /** How often a number's owner may remove their own record. Removed records stay on disk, and a new one starts empty. */
 export const ownRemovalsMax = 2;

@@ -3,6 +3,7 @@
  * This code is pure.
  */
 import { displayWidth, wrapText } from "../../platform/i18n/index.ts";
+import { manyClaims } from "../../teaching/classroom/index.ts";
 import { fit, fitLine, type Line, span, toPlainText } from "../cells.ts";
 import { renderView } from "../dashboard/table.ts";
 import { renderKeyHints, renderMenu } from "../keys.ts";
@@ -54,7 +55,7 @@ export function renderBoardFrame(
     [span(fit(left, Math.max(0, width - displayWidth(right))) + right, "bar")],
     [span("─".repeat(width), "dim")],
     ...filled,
-    [span(` ${state.message}`, "warn")],
+    renderMessage(snapshot, state, t),
     last,
   ].map((line) => fitLine(line, width));
   const x = Math.min(width - 1, displayWidth(toPlainText(last)));
@@ -78,7 +79,29 @@ export function renderBoardLines(
   const head = `${view.crumbs.join(" › ")} · ${renderCounts(board, snapshot, t)
     .map(({ text }) => text)
     .join(" · ")}`;
-  return [head, ...lines.map((line) => toPlainText(line).replace(/^▸/, " ").trimEnd())];
+  const rows = lines.map((line) => toPlainText(line).replace(/^▸/, " ").trimEnd());
+  return [head, ...rows, ...describeSharedAddresses(snapshot, t)];
+}
+
+function renderMessage(
+  snapshot: ClassSnapshot,
+  { message, pending, menu, note }: BoardState,
+  t: BoardTranslator,
+): Line {
+  if (pending !== null && pending.ids.length >= manyClaims) return [span(` ${t("blocksAddress")}`, "warn")];
+  const [shared] = describeSharedAddresses(snapshot, t);
+  const isIdle = message === "" && pending === null && menu === null && note === null;
+  return [isIdle && shared !== undefined ? span(` ${shared}${t("removeShared")}`, "dim") : span(` ${message}`, "warn")];
+}
+
+/** Returns a sentence for each address from which many students have joined, the busiest first. */
+function describeSharedAddresses({ students }: ClassSnapshot, t: BoardTranslator): string[] {
+  const logins = students.flatMap(({ login }) => login ?? []);
+  return [...Map.groupBy(logins, ({ from }) => from)]
+    .map(([address, { length: count }]) => ({ address, count }))
+    .filter(({ count }) => count >= manyClaims)
+    .sort((a, b) => b.count - a.count)
+    .map((values) => t("sharedAddress", values));
 }
 
 /** Names everybody whom the pending removal affects. Those with the most work come first, in case not all fit. */

@@ -1,5 +1,5 @@
 /** Handles a key press on the class board. It returns the new state and the effects to carry out. This code is pure. */
-import { type Board, type BoardOrder, type NewNote, noteLength } from "../../teaching/classroom/index.ts";
+import { type Board, type BoardOrder, type NewNote, noteLength, type Student } from "../../teaching/classroom/index.ts";
 import { applyTypedKey, getScrollStep, parseClickedRow } from "../keys.ts";
 import type { BoardTranslator } from "./messages.ts";
 import {
@@ -81,8 +81,7 @@ function handleTableKey(
     case "D": {
       const chosen = board.rows[at]?.student;
       if (!chosen?.login) return withoutEffects({ ...state, message: t("unclaimed") });
-      const { from } = chosen.login;
-      const students = key === "D" ? snapshot.students.filter(({ login }) => login?.from === from) : [chosen];
+      const students = key === "D" ? selectSameAddress(snapshot.students, chosen) : [chosen];
       return withoutEffects({
         ...state,
         pending: { kind: key === "p" ? "reset-pin" : "remove", ids: students.map(({ id }) => id) },
@@ -100,6 +99,12 @@ function handleTableKey(
     default:
       return withoutEffects(state);
   }
+}
+
+/** Real students may share the address, behind a router. So those with files are spared, unless `chosen` has some. */
+function selectSameAddress(students: readonly Student[], chosen: Student): Student[] {
+  const same = students.filter(({ login }) => login?.from === chosen.login?.from);
+  return chosen.versions.length > 0 ? same : same.filter(({ versions }) => versions.length === 0);
 }
 
 function handleMenuKey(

@@ -109,6 +109,19 @@ describe("the class board, when something goes wrong", () => {
     );
   });
 
+  it("names an address with many students, and spares those with files when empty rows are removed", () => {
+    assert.match(show(classroom, start), /60 students joined from 10.0.0.2/);
+    assert.doesNotMatch(show(createClass(9), start), /joined from/);
+    const versions = [{ lab: "word-count", digest: "", atMs: 0, files: 1, bytes: 1, program: "", code: "" }];
+    const room = { ...classroom, students: [{ ...first, versions }, ...others] };
+    const remove = (student = "") => handleBoardKey({ ...start, student }, "D", room, t).state;
+    assert.deepEqual(
+      remove(others[0]?.id).pending?.ids,
+      others.map(({ id }) => id),
+    );
+    assert.match(show(room, remove(first.id)), /until you restart class serve.*Remove 60 students/s);
+  });
+
   it("shows where a lock came from", () => {
     const wrongPins = Array.from({ length: 5 }, () => ({ atMs: classroom.nowMs, from: "10.0.0.9" }));
     assert.match(show({ ...classroom, students: [{ ...first, wrongPins }] }, start), /PIN locked by 10.0.0.9/);

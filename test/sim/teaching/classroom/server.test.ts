@@ -17,7 +17,7 @@ import {
   saveMarks,
 } from "../../../../src/teaching/classroom/index.ts";
 import { listLockSources } from "../../../../src/teaching/classroom/locks.ts";
-import { recordQuotas, versionQuotas } from "../../../../src/teaching/classroom/quotas.ts";
+import { manyClaims, recordQuotas, versionQuotas } from "../../../../src/teaching/classroom/quotas.ts";
 import { packSources } from "../../../../src/teaching/classroom/source-files.ts";
 import { hashFiles, writeFolder } from "../../../../src/teaching/homework/index.ts";
 import { type ClassClient, listDone, Room, starter, toTree } from "./room.ts";
@@ -136,6 +136,18 @@ describe("joining a class", () => {
 });
 
 describe("the class server", () => {
+  it("lets an address claim no number after the teacher has removed many from it, until a restart", () =>
+    withStudent(async (room, pc) => {
+      const { store } = await room.openClass();
+      for (let count = 0; count < manyClaims; count++)
+        await store.postNote({ kind: "remove", student: (await pc.join("2")).session.id });
+      await assert.rejects(pc.join("2"), refused("address-blocked"));
+      await room.createClient("owner").join("2");
+      await pc.join("1");
+      await room.serve();
+      await pc.join("3");
+    }));
+
   it("gives files and records only to their owner", () =>
     withStudent(async (room, pc, member) => {
       const { digest } = (await member.sync()).receipts[0] ?? assert.fail();
