@@ -69,6 +69,9 @@ function selectCurrent({ removals }: ClassStore, marks: readonly Mark[]): Mark[]
 function replaces(next: Mark, old: Mark): boolean {
   if (old.points === null) return old.source === "class" || next.status !== "missing";
   if (next.status === "unfinished") return false;
+  // The marked files still deserve their points if they cannot be run now, or are in a record that was given up.
+  if (next.status === "unreadable" && next.version === old.version) return false;
+  if (next.status === "missing" && next.id !== old.id) return false;
   // A student who has handed in a folder often has only a first attempt in the class.
   if (old.source === "folder" && next.source === "class")
     return (next.points ?? 0) / next.maxPoints > old.points / old.maxPoints;

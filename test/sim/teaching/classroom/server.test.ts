@@ -304,7 +304,21 @@ describe("a class during a lesson", () => {
     }));
 });
 
-describe("the records of a class", () => {
+describe("the marks of a class", () => {
+  it("survive a grading that cannot read the marked files, or follows the student's own removal", () =>
+    withStudent(async (room, pc, member) => {
+      const grade = async (points: number | null, status: string, version: string | null) => {
+        const { runtime, store } = await room.openClass();
+        const result = { number: "1", points, maxPoints: 10, status, version };
+        return saveMarks(runtime, store, { lab: "sums", source: "class", untilMs: 0 }, [result]);
+      };
+      const marks = await grade(6, "partial", hashSecret(""));
+      assert.deepEqual(await grade(null, "unreadable", hashSecret("")), marks);
+      await member.forget(hashSecret("1"));
+      await pc.join("1");
+      assert.deepEqual(await grade(null, "missing", null), marks);
+    }));
+
   it("hide the mark of a removed student, until the teacher undoes the removal", () =>
     withStudent(async (room, _pc, { session }) => {
       const { runtime, store } = await room.openClass();
@@ -317,7 +331,9 @@ describe("the records of a class", () => {
       }
       assert.equal((await room.createClient("other").join("1")).restored.length, 1);
     }));
+});
 
+describe("the records of a class", () => {
   for (const file of ["class.json", `students/${"0".repeat(16)}.ndjson`])
     it(`affect no other class if ${file} is damaged, and can be deleted`, () =>
       withStudent(async (room, pc) => {
