@@ -23,6 +23,9 @@ it("a submission runs on the teacher's unpacked program, and cannot change it", 
   mkdirSync(folder.join("submissions"));
   const solution = readFileSync(folder.join("orders/solution/topology.ts"), "utf8");
   writeFileSync(folder.join("submissions/ann.ts"), `${requireReadOnly}${solution}`);
+  writeFileSync(folder.join("submissions/ben.ts"), "const a = 1;\nconst b = ;\n");
   await run("grade", "orders", "submissions");
-  assert.match(readFileSync(folder.join("grades/grades.csv"), "utf8"), /^ann,passed,10/m);
+  const table = readFileSync(folder.join("grades/grades.csv"), "utf8");
+  assert.match(table, /^ann,passed,10/m);
+  assert.match(table, /^ben,error,.*topology\.ts:2 does not parse/m, "the reason names the student's line");
 });
