@@ -26,6 +26,8 @@ const namePartHead = /^(first|last|given|family|sur)[ _]?name$/i;
 const nameHeads = [/^(学生)?姓名$|^(full|student)[ _]?name$/i, /^(name|student|名字|学生)$/i, /(?<!师|员|长)姓名/];
 /** Matches the first cell of a total, of a labelled remark, and of the two rows that Canvas adds. */
 const remark = /^(合计|总计|共计|共 ?\d|总?人数|total\b|points possible$|student, test$|[\p{L} ]+:)/iu;
+/** Two or three characters that do not end like the name of a class or a group. */
+const chineseName = /^\p{sc=Han}{2,3}(?<![班组级系])$/u;
 
 /**
  * Parses a roster. Without a header row, it must have two columns: numbers and names. `path` appears in error messages.
@@ -37,7 +39,7 @@ export function parseRoster(path: string, bytes: Uint8Array, isNumber = (_text: 
   const rows = parseCsv(text).map((row) => row.map(normalizeCell));
   const hasHeader = rows.some((row) => findColumns(row, numberHeads).length > 0);
   let blocks: readonly Block[] = hasHeader ? [] : [{ number: 0, names: [1], siteIds: [] }];
-  let width = 2;
+  let heads: readonly string[] = ["number", "name"];
   const found = new Map<string, { readonly entry: RosterEntry; readonly row: number; readonly block: number }>();
   for (const [index, cells] of rows.entries()) {
     const row = index + 1;
@@ -46,14 +48,14 @@ export function parseRoster(path: string, bytes: Uint8Array, isNumber = (_text: 
     // A title may precede the header, and each page may repeat it.
     if (findColumns(cells, numberHeads).length > 0 && !blocks.some(({ number }) => /\d/.test(cells[number] ?? ""))) {
       blocks = findBlocks(cells);
-      width = cells.length;
+      heads = cells;
       if (blocks.length === 0) throw fail(unclearNames);
       continue;
     }
     for (const [block, columns] of blocks.entries()) {
       const entry = readEntry(cells, columns);
       if (entry === null) continue;
-      const isWide = cells.slice(width).some((cell) => cell !== "");
+      const isWide = hasExtraCells(cells, heads, entry);
       if (!hasHeader && (isWide || !/\d/.test(entry.number))) throw fail(noHeader);
       const problem = isWide ? tooWide : findProblem(entry, isNumber);
       if (problem !== null) throw fail(problem);
@@ -124,6 +126,14 @@ function findBlocks(heads: readonly string[]): Block[] {
   });
 }
 
+/** A spreadsheet pads the header with empty cells. Below those, a remark is harmless, but another number is not. */
+function hasExtraCells(cells: readonly string[], heads: readonly string[], { number }: RosterEntry): boolean {
+  const isLikeNumber = (cell: string) => cell.length === number.length && /\d{4}/.test(cell);
+  return cells.some((cell, column) =>
+    column >= heads.length ? cell !== "" : heads[column] === "" && isLikeNumber(cell),
+  );
+}
+
 /** Returns null for an empty block, a remark or a subheading. */
 function readEntry(cells: readonly string[], block: Block): RosterEntry | null {
   const read = (columns: readonly number[]) => columns.flatMap((column) => cells[column] || []).join(" ");
@@ -132,6 +142,7 @@ function readEntry(cells: readonly string[], block: Block): RosterEntry | null {
   const isRemark = [cells.find((cell) => cell !== "") ?? "", number].some((cell) => remark.test(cell));
   const isStudent = /^[\w-]+$/.test(number) && (/\d{4}/.test(number) || /\p{L}{2}/u.test(name));
   const isSubheading = name === "" && /^$|\p{sc=Han}/u.test(number) && !/\d{5}/.test(number);
+  if (isSubheading && !isRemark && chineseName.test(number)) return { number: "", name: number, siteId: "" };
   if ((isRemark && !isStudent) || isSubheading) return null;
   return { number, name, siteId: /\d+$/.exec(read(block.siteIds))?.[0] ?? "" };
 }
