@@ -45,6 +45,7 @@ export class NodeProcess {
       input: this.#input,
       onLine: receive,
       discardsOutput: true,
+      failsOnPause: true,
       onSessionRefused: () => void this.close(),
       signal: this.#kill.signal,
     }).then(

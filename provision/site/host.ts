@@ -60,6 +60,8 @@ export interface RunOptions {
   readonly onLine?: (line: string) => void;
   /** True means that the result need not contain stdout. For programs that run for a long time. Default: false. */
   readonly discardsOutput?: boolean;
+  /** True makes the run reject with SL-HOST-LOST if its container is paused. Default: false, so it waits. */
+  readonly failsOnPause?: boolean;
   /** Called if the host refuses to run another program at the same time, so that this one can exit early. */
   readonly onSessionRefused?: () => void;
   readonly signal?: AbortSignal | undefined;

@@ -1,9 +1,12 @@
 /** Makes a container that is used as a host. */
-import { after, before } from "node:test";
+import assert from "node:assert/strict";
+import { PassThrough } from "node:stream";
+import { after, before, it } from "node:test";
 import { openContainers } from "../../provision/index.ts";
 import { must } from "../../src/platform/base/index.ts";
 import { createRealRuntime } from "../../src/runtime/index.ts";
 import { provideMirror, sharedLabHome } from "../kit/conda.ts";
+import { timeouts, waitForOutput, withDeadline } from "../kit/index.ts";
 import { type ContainerEngine, type EngineKind, startContainerEngine } from "./container-engine.ts";
 import { describeHostContract } from "./host-contract.ts";
 
@@ -16,7 +19,7 @@ export function describeHostInContainer(kind: EngineKind): void {
   });
   after(() => engine?.[Symbol.asyncDispose]());
 
-  describeHostContract(async () => {
+  const open = async () => {
     const [node1] = await openContainers({
       runtime: createRealRuntime({ name: "test", self: { command: [] }, level: "error" }),
       environment: engine.environment,
@@ -28,5 +31,21 @@ export function describeHostInContainer(kind: EngineKind): void {
       nodes: [{ name: "node1", address: "127.0.0.1", ports: [] }],
     });
     return must(node1, "node1");
-  });
+  };
+  describeHostContract(open);
+
+  if (kind === "Docker")
+    it("stops waiting for a server whose container is paused", async () => {
+      const docker = (verb: string) => {
+        const args = ["--host", engine.environment.DOCKER_HOST, verb, "storm-lab-contract-node1"];
+        return waitForOutput(engine.startInside("docker", args), timeouts.command);
+      };
+      await using host = await open();
+      const started = Promise.withResolvers<string>();
+      const options = { input: new PassThrough(), onLine: started.resolve, failsOnPause: true };
+      const failed = assert.rejects(host.run(["sh", "-c", "echo started; cat"], options), /node1 is paused/);
+      await withDeadline(started.promise, timeouts.command, "the first line");
+      await docker("pause");
+      await withDeadline(failed, timeouts.reaction, "the end of the run").finally(() => docker("unpause"));
+    });
 }

@@ -1,14 +1,14 @@
 /** Implements `Host` for a container. The engine starts each program, so the container needs no storm-lab agent. */
 import { Readable } from "node:stream";
 import { exitCodes } from "../../../src/platform/base/index.ts";
-import { type Runtime, waitFor, waitForAbort } from "../../../src/runtime/index.ts";
+import { pause, type Runtime, waitFor, waitForAbort } from "../../../src/runtime/index.ts";
 import type { Host, Input, RunOptions, RunResult, UploadOptions, UserTerminal } from "../../site/host.ts";
 import { groupMark, ProgramOutput } from "../program-output.ts";
 import { buildShellCommand } from "../shell.ts";
 import { hostInterruptedError } from "../ssh/errors.ts";
 import { uploadFile } from "../upload.ts";
 import type { Engine, Execution, OutputHandlers } from "./engine.ts";
-import { containerLostError } from "./errors.ts";
+import { containerLostError, containerPausedError } from "./errors.ts";
 
 /** A wrapper that prints its process group id for signalling, because the engine cannot stop a single program. */
 const announced = ["/bin/sh", "-c", `echo "${groupMark}$$"; exec "$@"`, "sh"];
@@ -32,6 +32,8 @@ done`;
 /** The interval for polling the exit code, which may not be available yet when the output ends. */
 const exitCodePollMs = 10;
 const exitCodeWaitMs = 10_000;
+/** The interval for asking whether the container is paused. Its programs then only fall silent. */
+const pausePollMs = 5000;
 /** Exit codes that may mean that the container has stopped: 137 (SIGKILL), and the error codes of `podman` itself. */
 const ambiguousCodes = [137, 125, 255];
 
@@ -65,6 +67,7 @@ export class ContainerHost implements Host {
     const over = new AbortController();
     const ended = execution.outputEnded.then(() => over.abort());
     const givenUp = this.#killOnAbort(execution, options.signal, output, over.signal);
+    const wasPaused = options.failsOnPause === true && this.#closeOnPause(execution, over.signal);
     try {
       await Promise.race([this.#pipeInput(execution, options.input, over.signal), ended]);
     } finally {
@@ -73,6 +76,7 @@ export class ContainerHost implements Host {
       await givenUp;
     }
     this.#throwIfAborted(options.signal);
+    if (await wasPaused) throw containerPausedError(this.name);
     const code = await this.#exitCode(execution);
     return { code: isSignalExitCode(code) ? null : code, ...output.end() };
   }
@@ -132,6 +136,19 @@ export class ContainerHost implements Host {
       // The container is gone, and the program with it.
     } finally {
       execution.close();
+    }
+  }
+
+  /** Disconnects from the program if the container is paused before the run is over. Returns true if it has. */
+  async #closeOnPause(execution: Execution, over: AbortSignal): Promise<boolean> {
+    for (;;) {
+      await pause(this.#runtime.timers, pausePollMs, over);
+      if (over.aborted) return false;
+      // Best effort: if the engine is gone, the program's output ends.
+      const container = await this.#engine.inspectContainer(this.#container).catch(() => null);
+      if (container?.State.Paused !== true) continue;
+      execution.close();
+      return true;
     }
   }
 
