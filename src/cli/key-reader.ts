@@ -8,7 +8,7 @@ const keysMax = 16;
 
 /** Reads key by key. Disposing of it returns the terminal to its former state. */
 export class KeyReader implements Disposable {
-  readonly #queue: string[] = [];
+  #queue: string[] = [];
   readonly #onKey: (text: string | undefined, key: { readonly name?: string; readonly ctrl?: boolean }) => void;
   #wake: () => void = () => {};
 
@@ -27,6 +27,11 @@ export class KeyReader implements Disposable {
 
   take(): string | null {
     return this.#queue.shift() ?? null;
+  }
+
+  /** Forgets the buffered presses of `key`. */
+  discard(key: string): void {
+    this.#queue = this.#queue.filter((each) => each !== key);
   }
 
   /** Waits until `other` resolves or a key is pressed. */

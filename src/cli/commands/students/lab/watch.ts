@@ -84,6 +84,8 @@ async function watchStep({ labContext, page, session, keys, classLink }: WatchCo
       print("");
       checks.stopClock();
       await replaceTopology(labContext, session);
+      // Another press during the wait would kill the topology that has just started.
+      keys.discard("u");
       checkedMs = Number.NEGATIVE_INFINITY;
       continue;
     }
