@@ -234,7 +234,7 @@ export class LabSession {
         return (check as NonNullable<LabStep["check"]>)({ ...given, onPhase });
       });
       const { submission, stepProgress } = this;
-      if (evidence.met || submission === null) return evidence;
+      if (submission === null) return evidence;
       return {
         ...evidence,
         ...(await inspectSavedCode({ ...given, onPhase }, submission, stepProgress?.startedMs ?? 0)),

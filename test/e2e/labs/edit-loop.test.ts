@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { appendFile, readFile, writeFile } from "node:fs/promises";
 import { it } from "node:test";
 import { exitCodes } from "../../../src/platform/base/index.ts";
-import { timeouts } from "../../kit/index.ts";
+import { eventually, timeouts } from "../../kit/index.ts";
 import { createClusterHome } from "../cluster-processes.ts";
 
 it("a check judges the student's own run, but only for the same code, arguments and input", async () => {
@@ -62,4 +62,12 @@ it("a check tells of a syntax error, and of older code on the cluster until its 
   await using replace = lab.startIn(folder, [...hint.split(" "), "--inactive"]);
   await replace.assertExit(exitCodes.done, timeouts.command);
   assert.doesNotMatch(await check(), /^ +code /m);
+
+  await appendFile(program, "// changed again\n");
+  await lab.run(["activate", "groupings"]);
+  const findPass = async () => {
+    await using command = lab.start(["lab", "check"]);
+    return (await command.exit(timeouts.command)).code === exitCodes.done ? command.stdout : undefined;
+  };
+  assert.match(await eventually(findPass, timeouts.cluster, "the step to pass"), /done\n +code .*older code/);
 });
