@@ -8,6 +8,8 @@ type Verdict = Pick<Evidence, "met" | "seen" | "waitsFor" | "actual">;
 
 interface Pipeline extends Stored {
   readonly running: UiTopology;
+  /** The key in Redis, which ends with the run's number. */
+  readonly key: string;
   readonly lines: readonly string[];
   readonly right: Totals;
   /** How Redis differs from the expected totals, or null if they match. */
@@ -64,7 +66,7 @@ export const checkForgotten = createCheck(
   async (context, pipeline) => {
     const early = await describeNoNewWorker(context, "kill", pipeline);
     if (early !== null) return fail(early);
-    const { totals, right, lines, difference } = pipeline;
+    const { totals, right, lines, difference, key } = pipeline;
     if (difference === null)
       return fail({
         en: "the totals are right, because no offset was committed yet. Wait a minute, kill the worker, and send the file again",
@@ -72,8 +74,8 @@ export const checkForgotten = createCheck(
       });
     if (countForgotten(totals, lines) === null) return fail(difference);
     const seen = {
-      en: `Kafka has orders for ${sum(right)} cups, and Redis has only ${sum(totals)}`,
-      zh: `Kafka 里的订单共 ${sum(right)} 杯，Redis 里却只有 ${sum(totals)} 杯`,
+      en: `Kafka has orders for ${sum(right)} cups, and ${key} in Redis has only ${sum(totals)}`,
+      zh: `Kafka 里的订单共 ${sum(right)} 杯，Redis 的 ${key} 里却只有 ${sum(totals)} 杯`,
     };
     return { met: true, seen, actual: "3" };
   },
@@ -151,15 +153,18 @@ function createCheck(
     const right = sumOrders(lines);
     const inRedis = { en: `${key} in Redis`, zh: `Redis 的 ${key} 里` };
     const difference = right.size === 0 ? noOrders : describeDifference(stored.totals, right, inRedis);
-    const verdict = await judge(context, { ...stored, running, lines, right, difference });
+    const verdict = await judge(context, { ...stored, running, key, lines, right, difference });
     return { ...verdict, expected, where: `storm-lab results ${name}` };
   };
 }
 
-function judgeTotals({ difference, right }: Pipeline): Verdict {
+function judgeTotals({ difference, right, key }: Pipeline): Verdict {
   if (difference !== null) return fail(difference);
   const cups = sum(right);
-  return { met: true, seen: { en: `all totals are right: ${cups} cups`, zh: `所有总数都正确，共 ${cups} 杯` } };
+  return {
+    met: true,
+    seen: { en: `all totals in ${key} are right: ${cups} cups`, zh: `${key} 里的所有总数都正确，共 ${cups} 杯` },
+  };
 }
 
 /**
@@ -169,8 +174,8 @@ function judgeTotals({ difference, right }: Pipeline): Verdict {
 function judgeState(pipeline: Pipeline): Verdict {
   if (pipeline.totals.size === 0 || pipeline.isOpaque) return judgeTotals(pipeline);
   return fail({
-    en: "the state is not opaque, so a replayed batch can be counted wrongly. Change it, and submit with a new number",
-    zh: "状态不是 opaque 的，重发的批次可能被算错。请修改它，再换一个编号提交",
+    en: "the state is not opaque, so a replayed batch can be counted wrongly. Change it, and press u",
+    zh: "状态不是 opaque 的，重发的批次可能被算错。请修改它，再按 u",
   });
 }
 
