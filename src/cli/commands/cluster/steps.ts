@@ -72,13 +72,16 @@ const moveCursorUp = (lines: number) => `\u001b[${lines}A`;
  */
 export class StepPrinter {
   readonly #context: CommandContext;
+  readonly #phase: Text;
   readonly #inProgress = new Map<string, string>();
   #shown = 0;
   #written = 0;
   #removed = 0;
 
-  constructor(context: CommandContext) {
+  /** The status line shows `phase` while the steps run. */
+  constructor(context: CommandContext, phase: Text = phases.changing) {
     this.#context = context;
+    this.#phase = phase;
   }
 
   step(step: PlanStep): void {
@@ -139,7 +142,7 @@ export class StepPrinter {
     const { globals, stdout, status, interrupted } = this.#context;
     // A terminal lists the steps above the status line.
     const [oldest] = stdout.interactive ? [] : this.#inProgress.values();
-    status.setPhase(oldest === undefined ? phases.changing : verbatim(oldest));
+    status.setPhase(oldest === undefined ? this.#phase : verbatim(oldest));
     if (!stdout.interactive || interrupted.aborted) return;
     const mark = globals.ascii ? "." : "·";
     const lines = [...texts]

@@ -4,6 +4,7 @@ import type { PrepareJavaOptions } from "../../../../../provision/operations/pre
 import { getErrorMessage, isStormLabError } from "../../../../platform/base/index.ts";
 import { type Catalogue, createTranslator } from "../../../../platform/i18n/index.ts";
 import type { Lab } from "../../../../teaching/lab-engine/index.ts";
+import { phases } from "../../../phases.ts";
 import { StepPrinter } from "../../cluster/steps.ts";
 import { warn } from "../../shared/texts.ts";
 import type { LabContext } from "./lab-context.ts";
@@ -37,7 +38,7 @@ async function prepareJava({ context, provisionContext }: LabContext, layout: Cl
   );
   const { printJavaEvent } = await import("../../shared/java-output.ts");
   const { language } = context.globals;
-  const lines = new StepPrinter(context);
+  const lines = new StepPrinter(context, phases.lab);
   const options: PrepareJavaOptions = {
     onStep: (step) => lines.step(step),
     onEvent: (event) => printJavaEvent(context, layout?.spec.name ?? "", event),
