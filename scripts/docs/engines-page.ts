@@ -145,6 +145,8 @@ worker, so the column "on Apache Storm" says what it can do. But Java does its g
 take the same \`--config\`. \`storm-lab ui --config storm.yaml\` serves [the web page](ui.md), Storm's REST API and the events of that
 cluster. There, a topology's statistics arrive once a minute (\`executor.metrics.frequency.secs\`).
 
+On either engine, \`get-errors\` prints text, also into a pipe. For the JSON of \`storm get-errors\`, add \`-o json\`.
+
 \`storm-lab results\` needs the files of the workers, because Apache's nimbus does not forward results. So it shows them for a cluster
 that \`up\` has made on this machine. For other clusters it says that it cannot.
 
