@@ -101,6 +101,6 @@ export async function warmUp(side: Side): Promise<void> {
     await submitWords(cluster, 2);
     await sleep(settleMs);
     if (isFirst) await killTopology(cluster, "words").then(() => measurePipelineLab(cluster, 0));
-    await waitUntil("the class archives", async () => (await findProcesses(home, "-Xshare:")).length === 0);
+    await waitUntil("the class archives", async () => (await findProcesses(home, ".jsa.work/dump")).length === 0);
   }
 }

@@ -53,7 +53,8 @@ describe("a student with only Node and JDK 8", { skip: hostsSkipped }, () => {
       await waitFor("q 退出");
       const folder = find(screen.text, /^ +cd (\S+)/m);
       for (const edit of listEdits(step)) await saveEdit(laptop.locate(folder), edit);
-      await runCommands(readParts()[0] ?? "", folder);
+      // The check's result follows the keys, and its advice is not part of the task.
+      await runCommands(readParts()[0]?.split("q 退出")[0] ?? "", folder);
       if (step.kind === "predict") screen.type("2");
       await waitFor(step.check === undefined ? "回车 下一步" : "✓ 完成[^\\0]*回车 下一步");
       await runCommands(readParts()[1] ?? "", folder);

@@ -23,7 +23,7 @@ const template = join(repositoryRoot, "node_modules/.cache/warm-home");
 const sharedFiles = ["java/*.jar", "java/local/*.{jar,jsa}", "apache/*/*.jsa"];
 /** The code that writes the shared files. After a change in it, the template is created again. */
 const sources = [
-  "src/{java,storm/java,software/apache,teaching/topology-check/java}/**/*.{ts,java}",
+  "src/{java,storm/java,software/apache,teaching/topology-check/java}/**/*.{ts,java,classlist}",
   "src/platform/base/zip*.ts",
 ];
 
