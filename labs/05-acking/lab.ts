@@ -19,6 +19,8 @@ const bookOnce: EditAction = {
   to: "    if (!this.bookings.has(order)) this.book(order);\n",
 };
 const confLine = "  const conf = new Config().setNumWorkers(1);\n";
+/** Orders fail or time out on purpose. */
+const orderFaults = ["SL-DOCTOR-TUPLES-FAILED", "SL-DOCTOR-TUPLES-LATE"];
 
 export const atLeastOnce: Lab = {
   id: "acking",
@@ -40,7 +42,7 @@ export const atLeastOnce: Lab = {
     {
       id: "fail",
       kind: "do",
-      faults: ["SL-DOCTOR-TUPLES-FAILED", "SL-DOCTOR-TUPLES-LATE"],
+      faults: orderFaults,
       check: createOrderCheck(
         { en: "one order has failed, and its mail is missing", zh: "有一个订单失败了，它的邮件没有发出" },
         (stats) => {
@@ -55,7 +57,7 @@ export const atLeastOnce: Lab = {
     {
       id: "again",
       kind: "do",
-      faults: ["SL-DOCTOR-TUPLES-FAILED", "SL-DOCTOR-TUPLES-LATE"],
+      faults: orderFaults,
       check: createOrderCheck(
         {
           en: "an order has failed, and every customer has a mail",
@@ -77,7 +79,7 @@ export const atLeastOnce: Lab = {
     {
       id: "once",
       kind: "do",
-      faults: ["SL-DOCTOR-TUPLES-FAILED", "SL-DOCTOR-TUPLES-LATE"],
+      faults: orderFaults,
       check: createOrderCheck(
         {
           en: "an order has failed, every customer has a mail, every order is booked once",
@@ -94,7 +96,7 @@ export const atLeastOnce: Lab = {
     {
       id: "forgotten",
       kind: "break",
-      faults: ["SL-DOCTOR-TUPLES-FAILED", "SL-DOCTOR-TUPLES-LATE"],
+      faults: orderFaults,
       check: createOrderCheck(
         { en: "an order has failed because nobody acked it", zh: "有一个订单因为没人 ack 而失败" },
         (stats) => {
@@ -128,7 +130,7 @@ export const atLeastOnce: Lab = {
     {
       id: "stuck",
       kind: "break",
-      faults: ["SL-DOCTOR-TUPLES-FAILED", "SL-DOCTOR-TUPLES-LATE"],
+      faults: orderFaults,
       // Passes only if the first order has timed out and no later order has been emitted.
       check: createOrderCheck(
         { en: "one order waits, and none behind it is sent", zh: "一个订单在等待，后面的都没有发出" },
@@ -147,7 +149,7 @@ export const atLeastOnce: Lab = {
     {
       id: "repaired",
       kind: "do",
-      faults: ["SL-DOCTOR-TUPLES-FAILED", "SL-DOCTOR-TUPLES-LATE"],
+      faults: orderFaults,
       check: createOrderCheck(
         {
           en: "every order is booked once, mailed and acked; max spout pending 10",

@@ -8,7 +8,7 @@ import {
   hasCollectorOption,
   listGivenOptions,
   listUtf8Options,
-  preferGivenCollector,
+  omitConflictingOptions,
   readHeapMb,
   serialCollector,
   smallFirstHeap,
@@ -110,5 +110,5 @@ export function listWorkerTuning(childOptions: readonly string[], env: Environme
 
 /** The options of javac and the rewriter. */
 export function listShortLivedOptions(env: Environment): string[] {
-  return preferGivenCollector([...shortLivedOptions, smallFirstHeap], env);
+  return omitConflictingOptions([...shortLivedOptions, smallFirstHeap], env);
 }

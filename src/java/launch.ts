@@ -1,6 +1,6 @@
 /** Starts the JVMs of `local`, `dev`, `submit`, `run` and `check`. */
 import type { ChildChannel, Runtime, Scope } from "../runtime/index.ts";
-import { addStormLabToPath, formatLoggingFile, preferGivenCollector } from "../software/index.ts";
+import { addStormLabToPath, formatLoggingFile, omitConflictingOptions } from "../software/index.ts";
 import { type JavaOptions, spawnJava } from "./java-channel.ts";
 import { type JvmRole, listJvmOptions } from "./jvm-options.ts";
 
@@ -21,7 +21,7 @@ export async function launchJvm<Remote, Local extends object>(
   { role, ...options }: JavaOptions<Local> & { readonly role: JvmRole; readonly program: string },
 ): Promise<ChildChannel<Remote, Local>> {
   const common = await listJvmOptions(runtime.fs, options.program, role, options.output === "terminal");
-  const ours = preferGivenCollector(common, runtime.processes.environment, options.args);
+  const ours = omitConflictingOptions(common, runtime.processes.environment, options.args);
   return spawnJava(runtime, scope, { ...options, args: [...ours, ...options.args] });
 }
 

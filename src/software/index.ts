@@ -24,7 +24,7 @@ export {
   type Environment,
   hasCollectorOption,
   listGivenOptions,
-  preferGivenCollector,
+  omitConflictingOptions,
   readHeapMb,
   serialCollector,
   smallFirstHeap,

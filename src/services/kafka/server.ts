@@ -5,8 +5,8 @@ import { listFolderIfExists, type Runtime, stretchTimeout, withTimeout } from ".
 import {
   finishClassArchive,
   listUtf8Options,
+  omitConflictingOptions,
   openClassArchive,
-  preferGivenCollector,
   readLocalJavaFacts,
   requireJava,
   serialCollector,
@@ -37,7 +37,7 @@ export const kafkaServer: ServerDriver = {
     if (options.isDurable) await removeStaleZnodes(runtime, options);
     const home = must(options.home, "Kafka's folder");
     const archive = await openClassArchive(runtime, describeArchive(program, home));
-    const args = [...archive.flags, ...preferGivenCollector(listKafkaArgs(home), runtime.processes.environment)];
+    const args = [...archive.flags, ...omitConflictingOptions(listKafkaArgs(home), runtime.processes.environment)];
     return { program, args: options.isDurable ? [...args, ...syncArgs] : args };
   },
   finishStart: async (runtime, home) => {

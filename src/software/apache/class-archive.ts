@@ -17,7 +17,7 @@ import { type FileSystem, FsError, type Runtime, readTextIfExists, systemFeature
 import { readAvailableMb } from "../available-memory.ts";
 import { readChunks, writeChunks } from "../local-file.ts";
 import { runTool } from "../tool.ts";
-import { preferGivenCollector, serialCollector, smallFirstHeap } from "./given-options.ts";
+import { omitConflictingOptions, serialCollector, smallFirstHeap } from "./given-options.ts";
 
 /**
  * The source of an archive's classes: a file that lists them, or a training run, whose JVM dumps them when it exits.
@@ -235,7 +235,7 @@ async function buildDumpArgs({ processes }: Runtime, options: ClassArchiveOption
   if ("classList" in recipe)
     return ["-Xshare:dump", `-XX:SharedClassListFile=${recipe.classList}`, ...listDumpOptions(options, work)];
   return [
-    ...preferGivenCollector([serialCollector, smallFirstHeap, "-XX:TieredStopAtLevel=1"], processes.environment),
+    ...omitConflictingOptions([serialCollector, smallFirstHeap, "-XX:TieredStopAtLevel=1"], processes.environment),
     ...[`-XX:ArchiveClassesAtExit=${work}/dump`, "-cp", classPath.join(delimiter)],
     ...(await recipe.prepareTraining(work)),
   ];

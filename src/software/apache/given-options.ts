@@ -24,7 +24,7 @@ export function hasCollectorOption(env: Environment, ofCommand: readonly string[
  * Returns `ours`, without the serial collector and the initial heap if the user configures these. Java refuses to start
  * with two collectors, or with a heap above its limit.
  */
-export function preferGivenCollector(
+export function omitConflictingOptions(
   ours: readonly string[],
   env: Environment,
   ofCommand: readonly string[] = [],

@@ -21,10 +21,15 @@ export async function findCompileError(context: FolderCheckContext, args: readon
   const key = JSON.stringify([folder, args, await digestLabSources(runtime.fs, folder)]);
   if (last?.key !== key) {
     context.onPhase?.(sharedPhases.compiling);
-    const compiling = /\.[jt]s$/.test(args[0] ?? "") ? parseScripts(context) : buildJava(context, args);
+    const compiling = isScriptProgram(args) ? parseScripts(context) : buildJava(context, args);
     last = { key, error: await compiling.then(() => null, describeCompileError) };
   }
   return last.error;
+}
+
+/** Returns true if the arguments of `local` or `submit` begin with a TypeScript or JavaScript file. */
+export function isScriptProgram([program = ""]: readonly string[]): boolean {
+  return /\.[jt]s$/.test(program);
 }
 
 async function parseScripts({ runtime, folder }: FolderCheckContext): Promise<void> {

@@ -7,7 +7,7 @@ import type { Text } from "../../platform/i18n/index.ts";
 import { getLabHome, stretchTimeout, waitFor, withTimeout } from "../../runtime/index.ts";
 import { digestLabFiles, readRunOutput, runLinesMax } from "../../software/lab-folders.ts";
 import { labRunVariable, listLocalRuns } from "../../software/local-runs.ts";
-import { findCompileError } from "./compile-error.ts";
+import { findCompileError, isScriptProgram } from "./compile-error.ts";
 import type { Check, Evidence, FolderCheckContext } from "./lab.ts";
 import { findLastEditMs } from "./lab-files.ts";
 
@@ -79,7 +79,7 @@ export function createLocalCheck(
     if (last?.folder === folder && last.digest === digest) return last.evidence;
     if (isBusy) return { ...toUnfinished(interruptions.ownRun), waitsFor: phases.ownRun };
     // Only Java needs this first: its run is slow to start, and the first line of its error names no source line.
-    const compileError = /\.[jt]s$/.test(args[0] ?? "") ? null : await findCompileError(context, args);
+    const compileError = isScriptProgram(args) ? null : await findCompileError(context, args);
     if (compileError !== null) return { met: false, expected, seen: compileError, where };
     context.onPhase?.(phases.running);
     const { lines, ending } = await run(context, args, editMs, limitMs);

@@ -1,15 +1,15 @@
 /** Checks that the user's garbage collector takes precedence, because Java refuses to start with two. */
 import assert from "node:assert/strict";
 import { it } from "node:test";
-import { preferGivenCollector } from "../../../src/software/index.ts";
+import { omitConflictingOptions } from "../../../src/software/index.ts";
 
 const ours = ["-Xmx256m", "-XX:+UseSerialGC"];
 
 it("omits our garbage collector option if an environment variable or the command selects a collector", () => {
-  assert.deepEqual(preferGivenCollector(ours, { JAVA_TOOL_OPTIONS: "-Da=b -XX:+UseG1GC" }), ["-Xmx256m"]);
-  assert.deepEqual(preferGivenCollector(ours, {}, ["-XX:+UseParallelGC"]), ["-Xmx256m"]);
+  assert.deepEqual(omitConflictingOptions(ours, { JAVA_TOOL_OPTIONS: "-Da=b -XX:+UseG1GC" }), ["-Xmx256m"]);
+  assert.deepEqual(omitConflictingOptions(ours, {}, ["-XX:+UseParallelGC"]), ["-Xmx256m"]);
 });
 
 it("keeps our garbage collector option alongside other options", () => {
-  assert.deepEqual(preferGivenCollector(ours, { JAVA_TOOL_OPTIONS: "-Xmx1g" }, ["-Da=b"]), ours);
+  assert.deepEqual(omitConflictingOptions(ours, { JAVA_TOOL_OPTIONS: "-Xmx1g" }, ["-Da=b"]), ours);
 });

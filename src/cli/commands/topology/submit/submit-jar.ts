@@ -58,12 +58,12 @@ export async function runSubmitJar(
   const signal = context.interrupted;
   await using client = new NimbusClient({ runtime, conf, signal, onRetry: createRetryReporter(context) });
   const debugging = options.debugger ? await prepareDebugger(context, opened, client) : null;
-  const ofLab = await listLabOverrides(runtime.fs, getLabHome(), path);
+  const labOverrides = await listLabOverrides(runtime.fs, getLabHome(), path);
   const topologies = await submitJavaProgram(context, opened, client, {
     ...libraries,
     path: program.path,
     argv: program.argv,
-    overrides: [...overrides, ...ofLab, ...(debugging?.overrides ?? [])],
+    overrides: [...overrides, ...labOverrides, ...(debugging?.overrides ?? [])],
     runsMainInWorker,
     wait: options.wait,
     replace: options.replace ? () => true : undefined,

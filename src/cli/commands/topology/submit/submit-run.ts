@@ -60,7 +60,7 @@ export async function runSubmit(context: CommandContext, input: CommandInput<typ
     printSubmitEvent(context, cluster, event);
   };
   const states = { savepoints, probe: createDataProbe(context, opened), savepointFolder: `${getLabHome()}/savepoints` };
-  const ofLab = await listLabOverrides(runtime.fs, getLabHome(), path);
+  const labOverrides = await listLabOverrides(runtime.fs, getLabHome(), path);
   const topologies = await submitFile(
     { runtime, client, signal, onEvent, states },
     {
@@ -68,7 +68,7 @@ export async function runSubmit(context: CommandContext, input: CommandInput<typ
       args: input.rest,
       workingDirectory: resolve(),
       name: options.name,
-      conf: parseOverrides([...overrides, ...ofLab, ...(debugging?.overrides ?? [])]),
+      conf: parseOverrides([...overrides, ...labOverrides, ...(debugging?.overrides ?? [])]),
       replace: options.replace ? () => true : undefined,
       inactive: options.inactive,
       fresh: options.fresh,
