@@ -98,7 +98,8 @@ web page mark such workers with \`(Java)\`.
   They accept tuples only from senders that know the password of their topology.
   Supervisors compute it from the cluster's password ([security](security.md)).
 - A slow bolt holds its spout back, also from another worker: that is Storm's own back-pressure.
-- The first worker on a machine leaves an archive of Storm's classes (54 MB) beside Storm's jars. Later workers start sooner with it.
+- Workers start sooner with an archive of Storm's classes (47 MB), which lies beside Storm's jars. A machine gets it
+  from \`lab start\`, or else while its first worker starts.
   It is not used if \`JAVA_TOOL_OPTIONS\` has an option \`-XX:\`, such as an archive of your own.
 - \`submit\` refuses a jar if any class needs a newer Java than the nodes have. It skips \`META-INF/versions\` and \`module-info\`.
 - Most old jars run unchanged. \`submit\` and \`local\` name what does not link ([list](java-programs.md#jars-for-older-storms)).
