@@ -1,5 +1,6 @@
 /** Runs a lab in watch mode: checks the step every two seconds and on each save, and advances on a key press. */
 
+import { isDeepStrictEqual } from "node:util";
 import { pause } from "../../../../runtime/index.ts";
 import {
   type Evidence,
@@ -107,8 +108,8 @@ async function watchStep({ labContext, page, session, keys, classLink }: WatchCo
       const wasDone = session.isDone;
       const evidence = await checks.run();
       checkedMs = runtime.clock.monotonicMs();
-      // If no file has changed, the check returns the same object as before.
-      if (wasDone) later = evidence === first ? null : evidence;
+      // The result that completed the step is still on the screen.
+      if (wasDone) later = isDeepStrictEqual(evidence, first) ? null : evidence;
       else if (evidence?.met === true) {
         first = evidence;
         print(`${renderEvidence(page, session, evidence)}\n`);
