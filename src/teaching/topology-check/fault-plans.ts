@@ -269,12 +269,13 @@ function failRepeatedly(reference: RunSummary, component: string): Fault[] {
 }
 
 /**
- * Chooses up to five steps before which to kill the component:
+ * Chooses up to six steps before which to kill the component:
  * - work that follows an ack
  * - an ack
  * - an emit that only some inputs cause, as in a join
  * - the step after a Trident state's commit
- * - the second of two writes for one tuple
+ * - the second of two database writes for one tuple
+ * - the second of two files that one tuple saves
  */
 function chooseSteps(reference: RunSummary, component: string): number[] {
   const { events } = reference.record;
@@ -293,8 +294,24 @@ function chooseSteps(reference: RunSummary, component: string): number[] {
   const pick = (candidates: readonly number[]) => steps.indexOf(candidates[Math.floor(candidates.length * 0.6)] ?? -1);
   const commits = steps.filter((at) => events[at]?.isCommitted === true);
   const secondWrites = executions.flatMap((each) => listWrites(reference, each).slice(1, 2));
-  const lists = [late, acks.length > 0 ? acks : steps, rare, commits, secondWrites];
+  const secondFiles = executions.flatMap((each) => findSecondFile(reference, each) ?? []);
+  const lists = [late, acks.length > 0 ? acks : steps, rare, commits, secondWrites, secondFiles];
   return lists.map(pick).filter((step) => step >= 0);
+}
+
+/** Returns the index of the first write to another file. Moving a draft into place still belongs to the first file. */
+function findSecondFile({ record: { events } }: RunSummary, { steps, event: { task } }: Execution): number | undefined {
+  const writes = steps.flatMap((at) => {
+    const event = events[at];
+    return event?.kind === "write" && event.isFile === true ? { at, file: event.text } : [];
+  });
+  const isMove = (at: number): boolean => {
+    let next = at + 1;
+    while (next < events.length && events[next]?.task !== task) next++;
+    const event = events[next];
+    return event?.kind === "open" && event.mode === "move";
+  };
+  return writes.slice(1).find(({ at, file }, before) => file !== writes[before]?.file && !isMove(at))?.at;
 }
 
 /** Returns the indexes of the component's steps among the events. */

@@ -95,6 +95,29 @@ describe("the kills at rest of a join", () => {
   it("get no further one if the last separates a pair", () => assert.deepEqual(planPauses("abcd", "badc"), [3]));
 });
 
+describe("the kills of a bolt that saves files", () => {
+  const write = (text: string, mode: "replace" | "move"): TaskEvent[] => [
+    { task: bolt, kind: "write", text, isFile: true },
+    { task: bolt, kind: "open", text, mode },
+  ];
+  const save = [...write("store.new", "replace"), ...write("store", "move")];
+
+  /** Step 0 is the call of `execute`, and the last step is its ack. */
+  function planKills(...writes: TaskEvent[]): number[] {
+    const events = execute(0, "tea", "print", "").toSpliced(1, 1, ...writes, { task: bolt, kind: "ack", input: 0 });
+    const reference = summarize(emit("tea", "a"), events);
+    const baseline = { reference, views: [], isTransactional: false, coordinators: [], stableColumns: new Map() };
+    const faults = planDecisiveFaults(baseline, 1).flatMap((plan) => plan.faults);
+    return faults.flatMap((fault) => (fault.kind === "kill" && fault.component === "bolt" ? fault.step : []));
+  }
+
+  it("include one between two saves, but none inside an atomic save", () => {
+    assert.deepEqual(planKills(...save), [3]);
+    assert.deepEqual(planKills(...save, ...save), [5, 3]);
+    assert.deepEqual(planKills(...write("ids", "replace"), ...write("sums", "replace")), [3, 2]);
+  });
+});
+
 describe("a replay", () => {
   const listIndexes = (...events: TaskEvent[]) =>
     listReplays(summarize(), summarize(...events)).map(({ index }) => index);
