@@ -22,6 +22,8 @@ const lossesInRow = 20;
 const idleWritesMax = 4;
 /** The number of commits to fail. One is not enough, because a batch may not update a given state. */
 const failedCommits = 2;
+/** The number of unsaved inputs before a kill. One is not enough, because it may not affect the result. */
+const unsavedInputsMax = 3;
 
 /**
  * Returns the targeted faults, which every check injects. Kills while the topology is at rest come first, because they
@@ -269,13 +271,14 @@ function failRepeatedly(reference: RunSummary, component: string): Fault[] {
 }
 
 /**
- * Chooses up to six steps before which to kill the component:
+ * Chooses up to seven steps before which to kill the component:
  * - work that follows an ack
  * - an ack
  * - an emit that only some inputs cause, as in a join
  * - the step after a Trident state's commit
  * - the second of two database writes for one tuple
  * - the second of two files that one tuple saves
+ * - the input after the first ones, if these were acked but not saved
  */
 function chooseSteps(reference: RunSummary, component: string): number[] {
   const { events } = reference.record;
@@ -295,8 +298,28 @@ function chooseSteps(reference: RunSummary, component: string): number[] {
   const commits = steps.filter((at) => events[at]?.isCommitted === true);
   const secondWrites = executions.flatMap((each) => listWrites(reference, each).slice(1, 2));
   const secondFiles = executions.flatMap((each) => findSecondFile(reference, each) ?? []);
-  const lists = [late, acks.length > 0 ? acks : steps, rare, commits, secondWrites, secondFiles];
+  const lists = [
+    late,
+    acks.length > 0 ? acks : steps,
+    rare,
+    commits,
+    secondWrites,
+    secondFiles,
+    listAfterUnsaved(reference, executions),
+  ];
   return lists.map(pick).filter((step) => step >= 0);
+}
+
+/**
+ * Returns the index of an early execution, if the bolt saves a file for some inputs, but acks its first ones without
+ * that. Later in a run, the order of two streams varies too much to hit such a moment.
+ */
+function listAfterUnsaved({ record: { events } }: RunSummary, executions: readonly Execution[]): number[] {
+  const firstSave = executions.findIndex(({ steps }) =>
+    steps.map((at) => events[at]).some((event) => event?.kind === "write" && event.isFile === true),
+  );
+  const next = executions[Math.min(firstSave, unsavedInputsMax)];
+  return firstSave > 0 && next !== undefined && executions[0]?.isSettledOnReturn === true ? [next.at] : [];
 }
 
 /** Returns the index of the first write to another file. Moving a draft into place still belongs to the first file. */

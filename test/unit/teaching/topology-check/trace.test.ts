@@ -102,19 +102,27 @@ describe("the kills of a bolt that saves files", () => {
   ];
   const save = [...write("store.new", "replace"), ...write("store", "move")];
 
-  /** Step 0 is the call of `execute`, and the last step is its ack. */
-  function planKills(...writes: TaskEvent[]): number[] {
-    const events = execute(0, "tea", "print", "").toSpliced(1, 1, ...writes, { task: bolt, kind: "ack", input: 0 });
-    const reference = summarize(emit("tea", "a"), events);
+  /** Each argument has the writes for one input. The call of `execute` is a step before them, and the ack one after. */
+  function planKills(...inputs: TaskEvent[][]): number[] {
+    const reference = summarize(
+      ...inputs.flatMap((writes, input) => [
+        emit("tea", `${input}`),
+        execute(input, "tea", "print", "").toSpliced(1, 1, ...writes, { task: bolt, kind: "ack", input }),
+      ]),
+    );
     const baseline = { reference, views: [], isTransactional: false, coordinators: [], stableColumns: new Map() };
     const faults = planDecisiveFaults(baseline, 1).flatMap((plan) => plan.faults);
     return faults.flatMap((fault) => (fault.kind === "kill" && fault.component === "bolt" ? fault.step : []));
   }
 
   it("include one between two saves, but none inside an atomic save", () => {
-    assert.deepEqual(planKills(...save), [3]);
-    assert.deepEqual(planKills(...save, ...save), [5, 3]);
-    assert.deepEqual(planKills(...write("ids", "replace"), ...write("sums", "replace")), [3, 2]);
+    assert.deepEqual(planKills(save), [3]);
+    assert.deepEqual(planKills([...save, ...save]), [5, 3]);
+    assert.deepEqual(planKills([...write("ids", "replace"), ...write("sums", "replace")]), [3, 2]);
+  });
+
+  it("include one after the first inputs if these were acked but not saved", () => {
+    assert.deepEqual(planKills([], [], save, save, save), [11, 8, 4]);
   });
 });
 
