@@ -3,7 +3,7 @@ import type { Baseline } from "./analysis/diagnosis.ts";
 import type { RunSummary } from "./analysis/run-summary.ts";
 import { type Execution, getTrace, listPath } from "./analysis/trace.ts";
 import { mayBeCache } from "./analysis/views.ts";
-import { listWrites } from "./analysis/write-causes.ts";
+import { listFileWrites, listSecondFiles, listWrites } from "./analysis/write-causes.ts";
 import { listLastBolts, listSpouts, listUpstream } from "./graph.ts";
 import { type Fault, type MessageRef, nameState, type Scenario, stepKinds } from "./runner.ts";
 
@@ -297,7 +297,7 @@ function chooseSteps(reference: RunSummary, component: string): number[] {
   const pick = (candidates: readonly number[]) => steps.indexOf(candidates[Math.floor(candidates.length * 0.6)] ?? -1);
   const commits = steps.filter((at) => events[at]?.isCommitted === true);
   const secondWrites = executions.flatMap((each) => listWrites(reference, each).slice(1, 2));
-  const secondFiles = executions.flatMap((each) => findSecondFile(reference, each) ?? []);
+  const secondFiles = listSecondFiles(reference, executions);
   const lists = [
     late,
     acks.length > 0 ? acks : steps,
@@ -314,27 +314,10 @@ function chooseSteps(reference: RunSummary, component: string): number[] {
  * Returns the index of an early execution, if the bolt saves a file for some inputs, but acks its first ones without
  * that. Later in a run, the order of two streams varies too much to hit such a moment.
  */
-function listAfterUnsaved({ record: { events } }: RunSummary, executions: readonly Execution[]): number[] {
-  const firstSave = executions.findIndex(({ steps }) =>
-    steps.map((at) => events[at]).some((event) => event?.kind === "write" && event.isFile === true),
-  );
+function listAfterUnsaved(reference: RunSummary, executions: readonly Execution[]): number[] {
+  const firstSave = executions.findIndex((each) => listFileWrites(reference, each).length > 0);
   const next = executions[Math.min(firstSave, unsavedInputsMax)];
   return firstSave > 0 && next !== undefined && executions[0]?.isSettledOnReturn === true ? [next.at] : [];
-}
-
-/** Returns the index of the first write to another file. Moving a draft into place still belongs to the first file. */
-function findSecondFile({ record: { events } }: RunSummary, { steps, event: { task } }: Execution): number | undefined {
-  const writes = steps.flatMap((at) => {
-    const event = events[at];
-    return event?.kind === "write" && event.isFile === true ? { at, file: event.text } : [];
-  });
-  const isMove = (at: number): boolean => {
-    let next = at + 1;
-    while (next < events.length && events[next]?.task !== task) next++;
-    const event = events[next];
-    return event?.kind === "open" && event.mode === "move";
-  };
-  return writes.slice(1).find(({ at, file }, before) => file !== writes[before]?.file && !isMove(at))?.at;
 }
 
 /** Returns the indexes of the component's steps among the events. */

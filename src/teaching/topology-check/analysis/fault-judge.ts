@@ -52,7 +52,7 @@ import { getTrace } from "./trace.ts";
 import { listFieldViews } from "./value-views.ts";
 import { type ComparedView, readsTuples, type View, type ViewDifference } from "./view.ts";
 import { hasTaskReports, listDifferences } from "./views.ts";
-import { explainLostWrites, findInterruptedWrites, findLostTotals } from "./write-causes.ts";
+import { explainLostWrites, findInterruptedSaves, findInterruptedWrites, findLostTotals } from "./write-causes.ts";
 
 export interface FaultVerdict {
   readonly diagnoses: Diagnosis[];
@@ -422,7 +422,10 @@ class FaultJudge {
   /** Looks for a crash between two writes, unless the bolt is known to lose state, which already explains the loss. */
   #findInterruptedWrites(view: ComparedView): Evidence | null {
     if (this.#context.forgetful.has(view.component)) return null;
-    return findInterruptedWrites(this.#baseline.reference, this.#run, view);
+    const { reference } = this.#baseline;
+    return (
+      findInterruptedWrites(reference, this.#run, view) ?? findInterruptedSaves(reference, this.#run, view.component)
+    );
   }
 
   /** Returns the crashed components at or upstream of the view's component, nearest first. */

@@ -18,6 +18,47 @@ export function listWrites({ record }: RunSummary, { steps, component }: Executi
   });
 }
 
+/** Returns the execution's writes to files, each with its index. */
+export function listFileWrites({ record }: RunSummary, { steps }: Execution): { at: number; file: string }[] {
+  return steps.flatMap((at) => {
+    const event = record.events[at];
+    return event?.kind === "write" && event.isFile === true ? { at, file: event.text } : [];
+  });
+}
+
+/** Returns the index at which each execution begins a second file, if it does. A draft that is renamed is one file. */
+export function listSecondFiles(run: RunSummary, executions: readonly Execution[]): number[] {
+  const renamed = new Set(
+    run.record.events.flatMap((event) => (event.kind === "open" && event.mode === "move" ? event.text : [])),
+  );
+  return executions.flatMap((each) => {
+    const writes = listFileWrites(run, each);
+    return writes.slice(1).find(({ file }, before) => file !== writes[before]?.file && !renamed.has(file))?.at ?? [];
+  });
+}
+
+/** Finds a tuple whose bolt crashed between two saves of its files, and saved nothing for the replay. */
+export function findInterruptedSaves(reference: RunSummary, run: RunSummary, component: string): Evidence | null {
+  const listOwn = (each: RunSummary) => getTrace(each).executions.filter((one) => one.component === component);
+  for (const interrupted of listOwn(run).filter(({ diedAt, hasReturned }) => diedAt !== null && !hasReturned)) {
+    const isSame = ({ event }: Execution) => formatValue(event.values) === formatValue(interrupted.event.values);
+    const whole = listOwn(reference).find(isSame);
+    const replay = listOwn(run).find((each) => each.at > interrupted.at && each.hasReturned && isSame(each));
+    if (whole === undefined || replay === undefined || listFileWrites(run, replay).length > 0) continue;
+    const [second = Number.POSITIVE_INFINITY] = listSecondFiles(reference, [whole]);
+    const done = listFileWrites(run, interrupted);
+    const missed = listFileWrites(reference, whole)[done.length];
+    if (missed !== undefined && missed.at >= second)
+      return {
+        cause: "replay-ignored",
+        component,
+        database: done.at(-1)?.file ?? "",
+        listWitnesses: () => [interrupted, replay],
+      };
+  }
+  return null;
+}
+
 /** The triggers on which a bolt flushes buffered tuples that it has already acked. */
 interface Buffering {
   /** Flushes after every n tuples. */

@@ -10,6 +10,7 @@ import { listReplays } from "../../../../src/teaching/topology-check/analysis/re
 import { RunSummary } from "../../../../src/teaching/topology-check/analysis/run-summary.ts";
 import { createSnapshotView } from "../../../../src/teaching/topology-check/analysis/value-views.ts";
 import { mayBeCache } from "../../../../src/teaching/topology-check/analysis/views.ts";
+import { findInterruptedSaves } from "../../../../src/teaching/topology-check/analysis/write-causes.ts";
 import { planDecisiveFaults } from "../../../../src/teaching/topology-check/fault-plans.ts";
 import type { ComponentNode, Scenario, TaskEvent } from "../../../../src/teaching/topology-check/runner.ts";
 
@@ -119,6 +120,13 @@ describe("the kills of a bolt that saves files", () => {
     assert.deepEqual(planKills(save), [3]);
     assert.deepEqual(planKills([...save, ...save]), [5, 3]);
     assert.deepEqual(planKills([...write("ids", "replace"), ...write("sums", "replace")]), [3, 2]);
+  });
+
+  it("show a loss if the replay is skipped after only one of two saves", () => {
+    const run = (...writes: TaskEvent[]) => execute(0, "tea", "print", "").toSpliced(1, 1, ...writes);
+    const killed = summarize(run(...save).slice(0, -1), { task: bolt, kind: "death" }, run());
+    assert.equal(findInterruptedSaves(summarize(run(...save, ...save)), killed, "bolt")?.database, "store");
+    assert.equal(findInterruptedSaves(summarize(run(...save)), killed, "bolt"), null);
   });
 
   it("include one after the first inputs if these were acked but not saved", () => {
