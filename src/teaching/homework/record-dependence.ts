@@ -34,8 +34,8 @@ export function explainBypassedStream(pairs: readonly ControlPair[]): Text | nul
   const needed = count("solution", "messages");
   if (own >= messageShareMin * needed) return null;
   return {
-    en: `The spouts emit only ${own} of ${needed} records as tuples. No fault can reach the others, so the guarantee proves nothing.`,
-    zh: `${needed} 条记录里，spout 只把 ${own} 条作为 tuple 发出。故障影响不到其余的记录，所以这项保证说明不了什么。`,
+    en: `Only ${own} of ${needed} records reach the result as tuples. No fault can affect the others, so the guarantee proves nothing.`,
+    zh: `${needed} 条记录里，只有 ${own} 条是通过 tuple 进入结果的。故障影响不到其余的记录，所以这项保证说明不了什么。`,
   };
 }
 

@@ -56,7 +56,7 @@ export interface CheckReport {
   readonly outcome: Outcome;
   /** The run that withholds the second half of each spout's messages. Absent if there was none, as in Trident. */
   readonly control?: {
-    /** The number of messages in the whole input. */
+    /** The number of messages in the whole input, without those of a spout that has no effect on a named result. */
     readonly messages: number;
     /** The number of entries in that run's result that have another value with the whole input, or none. */
     readonly changedValues: number;

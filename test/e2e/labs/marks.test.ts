@@ -30,10 +30,20 @@ const sumFromFile = `((text) => [...text.matchAll(new RegExp("^ride,(.*)," + tup
   .reduce((sum, [, id]) => sum + Number(new RegExp("^fare," + id + ",(.*)", "m").exec(text)?.[1] ?? 0), 0)
 )(process.getBuiltinModule("fs").readFileSync("../input/night-1.txt", "utf8"))`;
 
+const fareFromFile = `if (!isRide) return this.collector.ack(tuple);
+const fare = new RegExp("^fare," + ride + ",(.*)", "m").exec(process.getBuiltinModule("fs").readFileSync("../input/night-1.txt", "utf8"));
+const pair = { ...(fare && { cents: Number(fare[1]) }),`;
+
 /** Each submission is an edit of the solution. `row` matches its line in grades.csv. */
 const submissions = {
   pairs: { edit: "earnings-bolt.ts", from: "new Map(", to: "(", row: /,passed,10,/ },
   trident: { edit: "topology.ts", from: "export default (", to: inTrident, row: /,passed,10,/ },
+  "ignores-a-stream": {
+    edit: "pair-bolt.ts",
+    from: "const pair = {",
+    to: fareFromFile,
+    row: /,review,,10,2,,,.*Only 29 of 57/,
+  },
   ones: { edit: "earnings-bolt.ts", from: sum, to: "1", row: /,review,0,/ },
   "reads-the-file": { edit: "earnings-bolt.ts", from: sum, to: sumFromFile, row: /,review,,10,2,,,.*change no value/ },
 };

@@ -42,7 +42,7 @@ export async function runControl(
   if (half !== undefined && !options.isTransactional) {
     const differences = listResultViews(views).flatMap((view) => listDifferences(view, half));
     const changedValues = differences.filter(({ actual }) => actual !== undefined).length;
-    session.control = { messages: getTrace(reference).messages.length, changedValues };
+    session.control = { messages: await countUsedMessages(session, reference, views), changedValues };
   }
   const unseen = findUnseenResults(reference, views, result !== undefined);
   for (const reason of unseen.values()) session.doubtResult(reason);
@@ -51,6 +51,28 @@ export async function runControl(
   // Even with a random result, a fault can still reveal a tuple that is never replayed.
   const isUseful = views.some(({ component, instability }) => !unseen.has(component) || instability === "chance");
   return isUseful || session.engine === "simulator" ? views : null;
+}
+
+/** Counts the spouts' messages. If the result is named, it leaves out each spout without which that stays the same. */
+async function countUsedMessages(
+  session: CheckSession,
+  reference: RunSummary,
+  views: readonly ComparedView[],
+): Promise<number> {
+  const bySpout = groupMessages(reference);
+  if (bySpout.length < 2 || session.options.result === undefined) return bySpout.flat().length;
+  let count = 0;
+  for (const omissions of bySpout) {
+    const run = await session.run({ ...reference.scenario, seed: controlSeed, omissions });
+    if (listResultViews(views).some((view) => listDifferences(view, run).length > 0)) count += omissions.length;
+  }
+  return count;
+}
+
+/** Returns the messages of each spout. */
+function groupMessages(reference: RunSummary): MessageRef[][] {
+  const all = getTrace(reference).messages.map(({ component, taskIndex, index }) => ({ component, taskIndex, index }));
+  return [...Map.groupBy(all, ({ component }) => component).values()];
 }
 
 /**
@@ -63,8 +85,8 @@ function planControls({ topology }: CheckSession, reference: RunSummary): Messag
     const coordinators = topology.components.filter(({ id }) => isBatchCoordinatorId(id));
     return [coordinators.map(({ id }) => ({ component: id, taskIndex: 0, index: 0 }))];
   }
-  const all = getTrace(reference).messages.map(({ component, taskIndex, index }) => ({ component, taskIndex, index }));
-  const bySpout = [...Map.groupBy(all, ({ component }) => component).values()];
+  const bySpout = groupMessages(reference);
+  const all = bySpout.flat();
   return [
     bySpout.flatMap((own) => own.slice(Math.floor(own.length / 2))),
     all.filter(({ index }) => index > 0),

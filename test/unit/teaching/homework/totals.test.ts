@@ -112,7 +112,7 @@ describe("the mark for a processing guarantee", () => {
     const markControl = (messages: number, changedValues: number) =>
       mark(async () => ({ ...createReport(final), control: { messages, changedValues } }));
     assert.match(await markControl(10, 0), /^null review A lost record would change no value/);
-    assert.match(await markControl(5, 2), /^null review The spouts emit only 5 of 10/);
+    assert.match(await markControl(5, 2), /^null review Only 5 of 10/);
     assert.equal(await markControl(8, 1), "100 passed");
   });
 
