@@ -13,7 +13,7 @@ export const dataFormats = {
   savepoint: 2,
   topologyArchive: 2,
   labProgress: 2,
-  classRecord: 2,
+  classRecord: 3,
 } as const;
 
 type DataKind = keyof typeof dataFormats;

@@ -354,7 +354,7 @@ describe("the records of a class", () => {
     withStudent(async (room, pc, member) => {
       const { runtime, store } = await room.openClass();
       const damaged = { code: "SL-CLASS-DAMAGED" };
-      await writeFolder(runtime.fs, toTree({ "class.json": '{"v":2,"id', "marks/sums.json": '{"v":2}' }), store.folder);
+      await writeFolder(runtime.fs, toTree({ "class.json": '{"v":3,"id', "marks/sums.json": '{"v":3}' }), store.folder);
       await assert.rejects(room.serve(), damaged);
       await assert.rejects(readMarks(runtime, store), damaged);
       await pc.finishStep("two");
