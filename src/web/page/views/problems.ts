@@ -14,7 +14,7 @@ export interface Health extends HealthReport {
 const everyMs = 1000;
 /** The number of problems shown. Further ones are collapsed, so that the rest of the page stays visible. */
 const unfoldedMax = 4;
-const noReport: HealthReport = { daemons: [], problems: [] };
+const noReport: HealthReport = { daemons: [], problems: [], starting: [] };
 
 export function useHealth(): Health {
   const { value, failure } = useQuery<HealthReport>("storm-lab/health", everyMs);
