@@ -86,7 +86,7 @@ export function describeClusterContract(
       const args = [await buildWordCountJar(folder.path), "WordCount", "java-words", "/tmp", `${javaLines}`, "100"];
       await using submit = steering().stormLab("submit", "-c", "topology.workers=2", ...args);
       await submit.assertExit(0, timeouts.largeCluster);
-      assert.match(submit.stderr, /^give the cluster Apache Storm [\d.]+ \(1\d\d MB, once for all its nodes\)$/m);
+      assert.match(submit.stderr, /^give the cluster Apache Storm [\d.]+ \(69 MB, once for all its nodes\)$/m);
       const readReports = () =>
         Promise.all(javaNodes.map((node) => run("ssh", node, "cat /tmp/spout 2>/dev/null || :")));
       const areAcked = async () =>
