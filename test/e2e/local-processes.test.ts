@@ -228,7 +228,7 @@ describe("one Ctrl-C", () => {
     const file = directory.join("topology.mjs");
     await writeFile(file, "await new Promise(() => {});\nexport default () => ({});\n");
     await using run = startLocal([file]);
-    await run.waitForLine(/still waiting, after 5 s, for .*topology\.mjs to be loaded/, timeouts.command);
+    await run.waitForLine(/^still waiting, after 5 s, for .*topology\.mjs to be loaded/, timeouts.command);
     run.signal("SIGINT");
     await run.assertExit(130, timeouts.command);
     assert.equal(run.stderr, "");

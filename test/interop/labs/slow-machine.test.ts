@@ -23,7 +23,7 @@ import { limitCpu } from "../../hosts/cpu-quota.ts";
 import { getStormLabCommand, repositoryRoot } from "../../kit/index.ts";
 import { builtInLabs } from "../../kit/labs.ts";
 import { interopSkipped } from "../interop.ts";
-import { shareStorm } from "../shared-storm.ts";
+import { warmHome } from "../warm-home.ts";
 
 const wholeLabs = process.env.STORM_LAB_CASES?.split(",");
 const skip = interopSkipped || (process.getuid?.() !== 0 && "needs root, for a cgroup");
@@ -51,7 +51,7 @@ describe("a lab on a quarter of a core", { skip }, () => {
       const lab = (found.java ?? found) as Lab & ClusterLab;
       await using cluster = await createClusterHome();
       const { home } = cluster;
-      await shareStorm(home);
+      await warmHome(home);
       // Give commands, daemons and checks a student's normal timeouts. Only the test itself waits longer.
       Object.assign(process.env, { STORM_LAB_HOME: home, STORM_LAB_TIMEOUT_FACTOR: "1" });
       const program = getStormLabCommand();

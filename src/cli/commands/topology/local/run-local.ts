@@ -88,7 +88,7 @@ export async function runLocal(context: CommandContext, localArgs: LocalArgs, lo
     userCodeGuard.releasePrints = captureOutput(process, screen.printed);
   if (load === undefined) watchLocalRun(context, screen, runtime.timers, () => userCodeGuard.run?.conf);
   const slowAfterMs = load === undefined ? slowMs : slowJavaMs;
-  const slow = warnWhenSlow(runtime, screen, slowAfterMs, () => screen.t("toBeLoaded", { file: localArgs.file }));
+  const slow = reportWhenSlow(runtime, screen, slowAfterMs, () => screen.t("toBeLoaded", { file: localArgs.file }));
   const endLoading = () => {
     slow.cancel();
     context.status.end();
@@ -163,7 +163,7 @@ interface LocalRunContext {
 async function runToItsEnd(context: CommandContext, runContext: LocalRunContext): Promise<void> {
   const { globals, interrupted } = context;
   const { runtime, run, screen, localArgs } = runContext;
-  const slow = warnWhenSlow(runtime, screen, slowMs, () =>
+  const slow = reportWhenSlow(runtime, screen, slowMs, () =>
     screen.t("toOpen", { components: run.describePending()[screen.t.language] }),
   );
   void waitForAbort(interrupted).then(() => slow.cancel());
@@ -214,9 +214,10 @@ function announceWaiting({ stays, kafkaSources = [] }: LocalRun, screen: Screen)
   printStayEvent(screen, { type: "waiting", topics, startingTasks: 0 }, listOwnTopics(kafkaSources).length > 0);
 }
 
-function warnWhenSlow(runtime: Runtime, screen: Screen, afterMs: number, what: () => string): Timer {
+/** The note is not a warning, which a lab would quote as the fault of the program: the machine may just be slow. */
+function reportWhenSlow(runtime: Runtime, screen: Screen, afterMs: number, what: () => string): Timer {
   return runtime.timers.after(afterMs, () =>
-    screen.printNote(`! ${screen.t("stillWaiting", { seconds: afterMs / 1000, what: escapeControls(what()) })}`),
+    screen.printNote(screen.t("stillWaiting", { seconds: afterMs / 1000, what: escapeControls(what()) })),
   );
 }
 
