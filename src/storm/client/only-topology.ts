@@ -37,7 +37,7 @@ const topologyWhichError = defineError({
     },
     hint:
       first === undefined
-        ? suggestCommand("storm-lab submit TOPOLOGY.ts")
+        ? suggestCommand("storm-lab submit FILE")
         : { en: "add one of these names to the command", zh: "请在命令里加上其中一个名字" },
   }),
 });

@@ -104,7 +104,7 @@ export async function nextCommands(
   context: CommandContext,
   provisionContext: ProvisionContext,
   name: string,
-  commands = ["storm-lab submit TOPOLOGY.ts", "storm-lab list", "storm-lab ps", "storm-lab down"],
+  commands = ["storm-lab submit FILE", "storm-lab list", "storm-lab ps", "storm-lab down"],
 ): Promise<string> {
   const lines = await Promise.all(commands.map((each) => formatClusterCommand(context, provisionContext, name, each)));
   return `\n${getCommandTranslator(context)("next")}  ${lines.join("   ")}\n`;
