@@ -3,6 +3,7 @@ import {
   type Check,
   type CheckContext,
   readTextIfExists,
+  refuse,
   replaceFile,
   reportBehind,
   type Text,
@@ -26,8 +27,6 @@ interface Trial {
 
 const trialFile = "trial.json";
 const sentFile = "sent.log";
-
-const fail = (seen: Text): Verdict => ({ met: false, seen });
 
 export const checkStore = createCheck("store", {
   en: `${table} has the right PV and UV of each page`,
@@ -59,12 +58,12 @@ function createCheck(stage: Stage, expected: Text): Check {
 async function judgeStage(context: CheckContext, stage: Stage): Promise<Verdict> {
   const { cluster, baselines } = context;
   if (stage === "apache" && cluster.layout.spec.engine !== "apache-storm")
-    return fail({ en: "the cluster's engine is still storm-lab", zh: "集群的引擎还是 storm-lab" });
+    return refuse({ en: "the cluster's engine is still storm-lab", zh: "集群的引擎还是 storm-lab" });
   const running = await cluster.findTopology(topology);
   if (running === null)
-    return fail({ en: `no topology ${topology} runs`, zh: `没有名为 ${topology} 的 topology 在运行` });
+    return refuse({ en: `no topology ${topology} runs`, zh: `没有名为 ${topology} 的 topology 在运行` });
   if (running.id === baselines.get(stage))
-    return fail({
+    return refuse({
       en: "the test begins when you submit the topology again",
       zh: "重新提交 topology 之后，测试才会开始",
     });
@@ -74,7 +73,7 @@ async function judgeStage(context: CheckContext, stage: Stage): Promise<Verdict>
   if (trial.phase === "killing")
     return reportBehind({ en: "another check is killing the workers", zh: "另一个检查正在杀掉 worker" });
   const fault = await findTableFault(cluster);
-  if (fault !== null) return fail(fault);
+  if (fault !== null) return refuse(fault);
   const log = generateTrialLog(trial.seed);
   const rows = await readRows(cluster, log.tag);
   const difference = (trial.phase === "killed" ? compareAfterKill : compareBeforeKill)(log, rows);
@@ -99,7 +98,7 @@ async function startTrial(context: CheckContext, stage: Stage, { id }: UiTopolog
       zh: "上一个 topology 的 worker 还在运行",
     });
   const missing = await prepareServices(cluster);
-  if (missing !== null) return fail(missing);
+  if (missing !== null) return refuse(missing);
   const seed = runtime.random.uint32();
   await sendLog(cluster, generateTrialLog(seed).before);
   await saveTrial(context, { stage, topologyId: id, seed, phase: "sent" });

@@ -4,11 +4,10 @@
  */
 import { type CheckContext, type LabCluster, labUnfinishedError, type Text, waitFor } from "storm-lab/lab";
 import type { UiTopology } from "../../src/storm/client/index.ts";
+import { waitForCommit } from "../pipeline/spout-commit.ts";
 import { database, query, sendLog, table, topology } from "./services.ts";
 import type { TrialLog } from "./trial-log.ts";
 
-/** By default, KafkaSpout commits its offsets every 30 seconds. */
-const commitMs = 35_000;
 const waitMs = 60_000;
 /** MySQL itself ends the lock after this time. */
 export const lockMs = 240_000;
@@ -23,9 +22,10 @@ export async function killInFlight(
   { tag, during }: TrialLog,
 ): Promise<boolean> {
   const { cluster } = context;
+  const isGone = async () => (await cluster.findTopology(topology))?.id !== running.id;
   // A spout that has reached this limit commits nothing, so it must commit the earlier lines first.
   const pendingMax = Number(running.configuration["topology.max.spout.pending"] ?? Infinity);
-  if (pendingMax <= during.length && !(await waitForCommit(context, running))) return false;
+  if (pendingMax <= during.length && (await waitForCommit(context, isGone))) return false;
   const holder = `id = IS_USED_LOCK('${tag}')`;
   const isLocked = `${holder} AND state = 'User sleep'`;
   // The named lock only identifies this connection.
@@ -43,7 +43,7 @@ export async function killInFlight(
       en: `waiting for a write to ${table}`,
       zh: `等待程序写表 ${table} `,
     });
-    if (!(await waitForCommit(context, running))) return false;
+    if (await waitForCommit(context, isGone)) return false;
     const writers = await listConnections(cluster, blockedWrite);
     if ((await cluster.killWorkers(topology)) === 0) return false;
     // MySQL would otherwise still run the statements of the dead workers.
@@ -53,16 +53,6 @@ export async function killInFlight(
     await endConnections(cluster, await listConnections(cluster, holder));
     await released;
   }
-}
-
-/** Returns false as soon as the topology is gone. */
-async function waitForCommit({ runtime, cluster, onPhase }: CheckContext, { id }: UiTopology): Promise<boolean> {
-  onPhase?.({
-    en: "giving the spout 35 seconds to commit, before the kill",
-    zh: "给 spout 35 秒提交 offset，然后杀掉 worker",
-  });
-  const wait = { what: "the spout's commit", intervalMs, timeoutMs: commitMs, isExact: true };
-  return !(await waitFor(runtime, wait, async () => (await cluster.findTopology(topology))?.id !== id));
 }
 
 async function waitForConnection(

@@ -1,5 +1,5 @@
 /** Judges a lock by what ZooKeeper has recorded. This code is pure. */
-import type { Text, Verdict } from "storm-lab/lab";
+import { refuse, type Text, type Verdict } from "storm-lab/lab";
 import type { LockState, Place, Turn } from "./lock-state.ts";
 
 /** The lock implementation that the sellers use, passed as the shop's argument. */
@@ -13,13 +13,11 @@ const expiryMinMs = 5000;
 const signOfLifeMs = 1000;
 const contenders = 3;
 
-const fail = (seen: Text): Verdict => ({ met: false, seen });
-
 export function judgeRace(state: LockState): Verdict {
   const unfinished = describeUnfinished(state);
-  if (unfinished !== null) return fail(unfinished);
+  if (unfinished !== null) return refuse(unfinished);
   const seen = describeStock(state);
-  return Number(state.stock) > 0 ? { met: true, seen, actual: "2" } : fail(seen);
+  return Number(state.stock) > 0 ? { met: true, seen, actual: "2" } : refuse(seen);
 }
 
 export function judgeSales(state: LockState, kind: LockKind): Verdict {
@@ -30,7 +28,7 @@ export function judgeSales(state: LockState, kind: LockKind): Verdict {
     describeUnfinished(state) ??
     describeDisorder(turns) ??
     describeWrongKind(turns, kind);
-  return fault === null ? { met: state.stock === "0", seen: describeStock(state) } : fail(fault);
+  return fault === null ? { met: state.stock === "0", seen: describeStock(state) } : refuse(fault);
 }
 
 export function judgeQueue(state: LockState): Verdict {
@@ -40,22 +38,22 @@ export function judgeQueue(state: LockState): Verdict {
     zh: `/lock 下有 ${length} 个节点，需要 ${contenders} 个`,
   };
   const fault = describeStuck(state.queue) ?? (length < contenders ? tooShort : describeWaiting(state));
-  return fault === null ? { met: true, seen: describeQueue(state) } : fail(fault);
+  return fault === null ? { met: true, seen: describeQueue(state) } : refuse(fault);
 }
 
 /** Detects that a waiter left: the first two znodes have a sequence gap, and the queue changed after both joined. */
 export function judgeWaiterGone(state: LockState): Verdict {
   const [first, second] = state.queue;
   if (first === undefined || second === undefined)
-    return fail({
+    return refuse({
       en: "nobody waits for the lock. Start all three again, and kill the second one",
       zh: "没有程序在等锁。请重新启动三个程序，再杀掉第二个",
     });
   const fault = describeStuck(state.queue) ?? describeWaiting(state);
-  if (fault !== null) return fail(fault);
+  if (fault !== null) return refuse(fault);
   const hasGap = getNumber(second.name) - getNumber(first.name) > 1;
   if (hasGap && state.changedZxid > second.createdZxid) return { met: true, seen: describeQueue(state), actual: "2" };
-  return fail({
+  return refuse({
     en: `no node has left between ${first.name} and ${second.name}`,
     zh: `${first.name} 和 ${second.name} 之间还没有节点离开`,
   });
@@ -65,14 +63,14 @@ export function judgeTakeover({ queue, turns }: LockState): Verdict {
   const last = turns.at(-1);
   const before = turns.at(-2);
   const place = queue.find(({ owner }) => owner === last?.session);
-  if (last === undefined || place === undefined) return fail({ en: "nobody holds the lock", zh: "没有程序持有锁" });
+  if (last === undefined || place === undefined) return refuse({ en: "nobody holds the lock", zh: "没有程序持有锁" });
   if (before === undefined || !hasWaited(place, last, before))
-    return fail({
+    return refuse({
       en: `${last.seller} holds the lock, and has not waited for another holder`,
       zh: `${last.seller} 持有锁，但不是从别的持有者那里接替的`,
     });
   const overlap = describeOverlap([before, last]);
-  if (overlap !== null) return fail(overlap);
+  if (overlap !== null) return refuse(overlap);
   const waitedMs = last.firstMs - before.lastMs;
   const seconds = (waitedMs / 1000).toFixed(1);
   const seen = {
@@ -80,7 +78,7 @@ export function judgeTakeover({ queue, turns }: LockState): Verdict {
     zh: `${before.seller} 最后一次活动之后 ${seconds} 秒，${last.seller} 获得了锁`,
   };
   if (waitedMs >= expiryMinMs) return { met: true, seen, actual: "2" };
-  return fail({ en: `${seen.en}, so no session has expired`, zh: `${seen.zh}，可见不是因为会话过期` });
+  return refuse({ en: `${seen.en}, so no session has expired`, zh: `${seen.zh}，可见不是因为会话过期` });
 }
 
 /** Returns true if the owner of `place` joined the queue while the previous holder was alive. */

@@ -35,12 +35,12 @@ export async function checkShop(context: CheckContext): Promise<Evidence> {
   const where = `storm-lab logs ${shop}   storm-lab status`;
   const load = await provideLoad(context);
   const running = await context.cluster.findTopology(shop);
-  const refuse = (en: string, zh: string) => ({ met: false, expected, seen: { en, zh }, where });
-  if (running === null) return refuse("no topology shop runs", "没有名为 shop 的 topology 在运行");
-  if (running.workersTotal === 0) return refuse("shop has no worker yet", "shop 还没有 worker");
+  const fail = (en: string, zh: string) => ({ met: false, expected, seen: { en, zh }, where });
+  if (running === null) return fail("no topology shop runs", "没有名为 shop 的 topology 在运行");
+  if (running.workersTotal === 0) return fail("shop has no worker yet", "shop 还没有 worker");
   const uneven = (await context.cluster.readInputs(running.id)).find(({ grouping }) => !grouping.endsWith("shuffle"));
   if (uneven !== undefined)
-    return refuse(`${uneven.bolt} must keep its shuffle grouping`, `${uneven.bolt} 必须保留 shuffle grouping`);
+    return fail(`${uneven.bolt} must keep its shuffle grouping`, `${uneven.bolt} 必须保留 shuffle grouping`);
   return { ...judgeSizes(load, running.bolts), expected, where };
 }
 

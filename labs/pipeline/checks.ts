@@ -1,5 +1,13 @@
 /** The checks of lab 16. The expected totals are always computed from the records currently in Kafka. */
-import { type Check, type CheckContext, describeResubmit, type Evidence, type Text, type Verdict } from "storm-lab/lab";
+import {
+  type Check,
+  type CheckContext,
+  describeResubmit,
+  type Evidence,
+  refuse,
+  type Text,
+  type Verdict,
+} from "storm-lab/lab";
 import type { UiTopology } from "../../src/storm/client/index.ts";
 import { listSilentServices, readStored, readTopic } from "./services.ts";
 import { countForgotten, describeDifference, type Stored, sumOrders, type Totals } from "./totals.ts";
@@ -21,7 +29,6 @@ interface Baseline {
 }
 
 const topic = "orders";
-const fail = (seen: Text): Verdict => ({ met: false, seen });
 const noOrders = { en: `the topic ${topic} has no orders`, zh: `topic ${topic} 里没有订单` };
 
 async function checkServices({ cluster }: CheckContext): Promise<Evidence> {
@@ -66,14 +73,14 @@ export const checkForgotten = createCheck(
   },
   async (context, pipeline) => {
     const early = await describeNoNewWorker(context, "kill", pipeline);
-    if (early !== null) return fail(early);
+    if (early !== null) return refuse(early);
     const { totals, right, lines, difference, key } = pipeline;
     if (difference === null)
-      return fail({
+      return refuse({
         en: "the totals are right, because no offset was committed yet. Wait a minute, kill the worker, and send the file again",
         zh: "总数是对的，因为 offset 还没有提交。请等一分钟，再杀掉 worker，重新发送文件",
       });
-    if (countForgotten(totals, lines) === null) return fail(difference);
+    if (countForgotten(totals, lines) === null) return refuse(difference);
     const seen = {
       en: `Kafka has orders for ${sum(right)} cups, and ${key} in Redis has only ${sum(totals)}`,
       zh: `Kafka 里的订单共 ${sum(right)} 杯，Redis 的 ${key} 里却只有 ${sum(totals)} 杯`,
@@ -99,7 +106,7 @@ export const checkStillExact = createCheck(
   },
   async (context, pipeline) => {
     const early = await describeNoNewWorker(context, "kill-again", pipeline);
-    if (early !== null) return fail(early);
+    if (early !== null) return refuse(early);
     const verdict = judgeState(pipeline);
     return verdict.met
       ? verdict
@@ -115,12 +122,12 @@ export const checkChart = createCheck(
   },
   async (context, pipeline) => {
     if (sum(pipeline.right) === context.baselines.get("chart"))
-      return fail({ en: "no new orders have come in this step", zh: "这一步里还没有新的订单" });
+      return refuse({ en: "no new orders have come in this step", zh: "这一步里还没有新的订单" });
     const shown = await readChart(context, pipeline.running);
     // Compare only the cities in the chart, which shows just the largest totals.
     const right = shown.size === 0 ? pipeline.right : new Map([...pipeline.right].filter(([city]) => shown.has(city)));
     const difference = describeDifference(shown, right, { en: "the chart", zh: "图上" });
-    return difference === null ? judgeState(pipeline) : fail(difference);
+    return difference === null ? judgeState(pipeline) : refuse(difference);
   },
 );
 
@@ -160,7 +167,7 @@ function createCheck(
 }
 
 function judgeTotals({ difference, right, key }: Pipeline): Verdict {
-  if (difference !== null) return fail(difference);
+  if (difference !== null) return refuse(difference);
   const cups = sum(right);
   return {
     met: true,
@@ -174,7 +181,7 @@ function judgeTotals({ difference, right, key }: Pipeline): Verdict {
  */
 function judgeState(pipeline: Pipeline): Verdict {
   if (pipeline.totals.size === 0 || pipeline.isOpaque) return judgeTotals(pipeline);
-  return fail({
+  return refuse({
     en: "the state is not opaque, so a replayed batch can be counted wrongly. Change it, and press u",
     zh: "状态不是 opaque 的，重发的批次可能被算错。请修改它，再按 u",
   });

@@ -2,7 +2,7 @@
  * Checks the exercise: it sends deliveries, kills the workers, and sends more. The topic shows how far a trial has
  * come. If two checks repeat a part of it, the right result stays the same.
  */
-import { type CheckContext, type Evidence, reportBehind, type Text, type Verdict, waitFor } from "storm-lab/lab";
+import { type CheckContext, type Evidence, refuse, reportBehind, type Verdict } from "storm-lab/lab";
 import type { UiTopology } from "../../src/storm/client/index.ts";
 import {
   compareAfterKill,
@@ -13,15 +13,12 @@ import {
   generateTrial,
 } from "./deliveries.ts";
 import { readStored, readTopic, sendLines } from "./services.ts";
+import { waitForCommit } from "./spout-commit.ts";
 
 const topology = "slowest";
 const topic = "deliveries";
-/** By default, KafkaSpout commits its offsets every 30 seconds. */
-const commitMs = 35_000;
-const intervalMs = 1000;
 
-const fail = (seen: Text): Verdict => ({ met: false, seen });
-const report = ({ isBehind, seen }: Difference) => (isBehind ? reportBehind(seen) : fail(seen));
+const report = ({ isBehind, seen }: Difference) => (isBehind ? reportBehind(seen) : refuse(seen));
 
 /** A spout needs its topic at its start, and `submit` creates none in the student's own Kafka. */
 export async function createTopic({ cluster }: CheckContext): Promise<void> {
@@ -44,7 +41,7 @@ async function runTrial(context: CheckContext): Promise<Verdict> {
   const { cluster } = context;
   const running = await cluster.findTopology(topology);
   if (running === null)
-    return fail({ en: `no topology ${topology} runs`, zh: `没有名为 ${topology} 的 topology 在运行` });
+    return refuse({ en: `no topology ${topology} runs`, zh: `没有名为 ${topology} 的 topology 在运行` });
   // The id ends with a counter and the time of the submission, so each submission gets an input of its own.
   const [counter = 0, seconds = 0] = running.id.split("-").slice(-2).map(Number);
   const trial = generateTrial(seconds + counter);
@@ -66,7 +63,8 @@ async function runTrial(context: CheckContext): Promise<Verdict> {
   }
   const difference = compareBeforeKill(trial, totals);
   if (difference !== null) return report(difference);
-  await waitForCommit(context, running);
+  // A replay of everything would hide a state that is only in memory.
+  await waitForCommit(context, () => hasNoLag(context, running));
   if ((await cluster.findTopology(topology))?.id !== running.id || (await cluster.killWorkers(topology)) === 0)
     return reportBehind({ en: "the topology has no worker to kill yet", zh: "topology 还没有可以杀掉的 worker" });
   await send(trial.after);
@@ -76,11 +74,7 @@ async function runTrial(context: CheckContext): Promise<Verdict> {
   });
 }
 
-/** Without a commit, the new spout would replay everything, and so hide a state that is only in memory. */
-async function waitForCommit({ runtime, cluster, onPhase }: CheckContext, { id }: UiTopology): Promise<void> {
-  onPhase?.({ en: "waiting for the spout to commit, before the kill", zh: "等 spout 提交 offset，然后杀掉 worker" });
-  await waitFor(runtime, { what: "the spout's commit", intervalMs, timeoutMs: commitMs, isExact: true }, async () => {
-    const lags = (await cluster.ui.getPipeline(id)).components.filter(({ lag }) => lag !== undefined);
-    return lags.length > 0 && lags.every(({ lag }) => lag === 0);
-  });
+async function hasNoLag({ cluster }: CheckContext, { id }: UiTopology): Promise<boolean> {
+  const lags = (await cluster.ui.getPipeline(id)).components.filter(({ lag }) => lag !== undefined);
+  return lags.length > 0 && lags.every(({ lag }) => lag === 0);
 }

@@ -57,14 +57,14 @@ export function judgeAccident(
       zh: `hello=${hello}，storm=${storm}；fail() 调用 ${failed} 次，ack() 调用 ${acked} 次${zh}`,
     },
   });
-  const refuse = (en: string, zh: string) =>
+  const fail = (en: string, zh: string) =>
     report(false, `. ${en}. Go back with b, or delete ${file}`, `。${zh}。请按 b 退回，或者删除 ${file}`);
   const extra = words.find((word) => (counts[word] ?? 0) > accident[word]);
-  if (extra !== undefined) return refuse(`"${extra}" was counted too often`, `“${extra}”数多了`);
-  if (failed > accident.failed) return refuse("The sentence has failed too often", "句子失败的次数太多了");
+  if (extra !== undefined) return fail(`"${extra}" was counted too often`, `“${extra}”数多了`);
+  if (failed > accident.failed) return fail("The sentence has failed too often", "句子失败的次数太多了");
   if (acked === 0) return report(false, "", "");
   if (hello === accident.hello && storm === accident.storm && failed === accident.failed) return report(true, "", "");
-  return refuse("The ack came too early, and nothing is replayed after it", "ack 来得太早，之后不会再重发");
+  return fail("The ack came too early, and nothing is replayed after it", "ack 来得太早，之后不会再重发");
 }
 
 /** Returns an action that writes the steps of the student's accident. For a mistake, `change` turns it into another. */

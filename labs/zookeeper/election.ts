@@ -1,6 +1,6 @@
 /** Checks the student's leader election by inspecting the znodes that it creates. */
 
-import type { Evidence, FolderCheckContext, Text } from "storm-lab/lab";
+import { type Evidence, type FolderCheckContext, refuse } from "storm-lab/lab";
 import { openZooKeeper } from "../../src/zookeeper/index.ts";
 import { readValidConfigs } from "./server-configs.ts";
 import { fetchStatuses, isServing, usualPort } from "./servers.ts";
@@ -27,18 +27,17 @@ async function inspectElection(
   servers: string,
 ): Promise<Pick<Evidence, "met" | "seen">> {
   await using client = openZooKeeper(runtime, { servers, connectionTimeoutMs: timeoutMs });
-  const fail = (seen: Text) => ({ met: false, seen });
   const election = await client.getChildren(folder);
   const names = [...(election?.children ?? [])].sort();
   const nodes = await Promise.all(names.map((name) => client.getData(`${folder}/${name}`)));
   const stays = nodes.findIndex((node) => node?.stat.ephemeralOwner === 0n);
   if (stays >= 0)
-    return fail({ en: `${names[stays]} stays when its program ends`, zh: `程序结束后，${names[stays]} 还会留着` });
+    return refuse({ en: `${names[stays]} stays when its program ends`, zh: `程序结束后，${names[stays]} 还会留着` });
   const [first] = nodes;
-  if (!election || !first) return fail({ en: `there is no candidate in ${folder}`, zh: `${folder} 里没有候选者` });
+  if (!election || !first) return refuse({ en: `there is no candidate in ${folder}`, zh: `${folder} 里没有候选者` });
   const text = (first.data ?? "").toString();
   if (!text.endsWith(" leads"))
-    return fail({ en: `${text} is first, but does not lead`, zh: `${text} 排在第一，却没有当 leader` });
+    return refuse({ en: `${text} is first, but does not lead`, zh: `${text} 排在第一，却没有当 leader` });
   // If the first candidate joined before the last membership change and became leader after it, another candidate has
   // left.
   const { czxid, mzxid } = first.stat;

@@ -5,9 +5,9 @@ import type { Evidence } from "./lab.ts";
 /** Whether a step is done, and what its check has seen. */
 export type Verdict = Omit<Evidence, "expected" | "where">;
 
-/** Returns the verdict on a step that is not done, with what the check has seen in English and in Chinese. */
-export function refuse(en: string, zh: string): Verdict {
-  return { met: false, seen: { en, zh } };
+/** Returns the verdict on a step that is not done, with what the check has seen, in English and Chinese. */
+export function refuse(...seen: [text: Text] | [en: string, zh: string]): Verdict {
+  return { met: false, seen: seen.length === 1 ? seen[0] : { en: seen[0], zh: seen[1] } };
 }
 
 /** Returns the verdict on a step whose topology may still catch up with its input. */
