@@ -58,8 +58,8 @@ describe("a lab on a quarter of a core", { skip }, () => {
       const real = createRealRuntime({ name: "test", self: { command: program }, level: "error" });
       const withFactor = (timeoutFactor: number) => ({ ...real, timers: { ...real.timers, timeoutFactor } });
       const runtime = withFactor(1);
-      // A cluster on this machine needs no hosts.
-      const context = { runtime, home, program } as unknown as ProvisionContext;
+      // A cluster on this machine has no hosts to log in to.
+      const context = { runtime, home, program, hosts: { enter: async () => false } } as unknown as ProvisionContext;
       const results: Evidence[] = [];
       const record =
         (step: LabStep, check: Check): Check =>
