@@ -18,7 +18,7 @@ import {
 } from "../../provision/index.ts";
 import { must } from "../../src/platform/base/index.ts";
 import { createRealRuntime } from "../../src/runtime/index.ts";
-import { createTemporaryDirectory, repositoryRoot, startStormLab, timeouts } from "../kit/index.ts";
+import { createTemporaryDirectory, repositoryRoot, startStormLab, timeouts, withDeadline } from "../kit/index.ts";
 import { LocalHost } from "../kit/local-hosts.ts";
 
 /** Makes three hosts, and the machine that manages them. */
@@ -42,13 +42,20 @@ async function createThreeHosts() {
     portHolder: () => Promise.resolve(null),
   };
   const home = hosts[0]?.home ?? "";
-  const up = async (changes = "", { at = home, port = 22, order = hosts } = {}): Promise<string[]> => {
+  const up = async (
+    changes = "",
+    { at = home, port = 22, order = hosts, onDone = (_text: string) => {} } = {},
+  ): Promise<string[]> => {
     const addresses = order.map(({ address }) => `\n  - { host: ${address}, port: ${port} }`).join("");
     const text = `name: three\ntarget: ssh\nports: 21600\nhosts:${addresses}\nhome: ${at}\n${changes}`;
     const done: string[] = [];
     const prepared = await prepareUp(context, await parseClusterFile(text, "cluster.yaml"), text);
     await createSite(context, prepared.layout).applyUp(prepared, {
-      onStep: (step) => !["begin", "progress"].includes(step.state) && !step.files && done.push(step.text.en),
+      onStep: ({ state, files, text }) => {
+        if (["begin", "progress"].includes(state) || files) return;
+        done.push(text.en);
+        onDone(text.en);
+      },
       interrupted: new AbortController().signal,
       retain: false,
     });
@@ -152,19 +159,26 @@ describe("a cluster on three hosts", { skip: why ?? false }, () => {
   it("starts no daemon during an upload to a host, and starts the other hosts if the upload fails", async (context) => {
     const { directory, hosts, up, down, rows } = await createThreeHosts();
     const [slow, ...others] = hosts as [LocalHost, ...LocalHost[]];
-    const uploads = others.map((host) => context.mock.method(host, "upload").mock);
+    // These hosts are on this machine, so a first installation would be a copy, and not an upload.
+    await slow.run(["mkdir", "-p", `${slow.home}/bin/storm-lab.d`]);
     const runs = others.map((host) => context.mock.method(host, "run").mock);
-    const countRuns = () => runs.map((run) => run.callCount());
+    const runsAtInstall = others.map(() => Promise.withResolvers<number | undefined>());
+    const onDone = (text: string) => {
+      const index = others.findIndex(({ name }) => text.startsWith(`${name}: put storm-lab`));
+      runsAtInstall[index]?.resolve(runs[index]?.callCount());
+    };
     context.mock.method(slow, "upload", async () => {
-      const before = countRuns();
+      const installed = Promise.all(runsAtInstall.map(({ promise }) => promise));
+      const before = await withDeadline(installed, timeouts.command, "the program on the other hosts");
       await setImmediate();
-      await Promise.all(uploads.map(({ calls }) => must(calls[0]?.result, "an upload")));
-      await setImmediate();
-      assert.deepEqual(countRuns(), before);
+      assert.deepEqual(
+        runs.map((run) => run.callCount()),
+        before,
+      );
       throw new Error("the upload has failed");
     });
     try {
-      await assert.rejects(up(), /the upload has failed/);
+      await assert.rejects(up("", { onDone }), /the upload has failed/);
       const running = (await rows()).filter(({ state }) => state === "running").map(({ id }) => id);
       assert.deepEqual(running, ["zookeeper2", "supervisor1", "zookeeper3", "supervisor2"]);
     } finally {
