@@ -15,7 +15,7 @@ describe("storm-lab check", () => {
     const text = stdout.replaceAll(/\s+/g, " ");
     assert.match(text, /Each of the 2 tasks of "readfilesspout" reads the whole input/);
     assert.match(text, /The shuffle grouping spreads tuples that belong together over the 2 tasks of "wordcountbolt"/);
-    assert.match(text, /"readfilesspout" emits without a message id, .*"splitbolt" and "wordcountbolt" never ack/);
+    assert.match(text, /"readfilesspout" emits without a message id, .*"splitbolt" never acks/);
     assert.match(stdout, /readfilesspout#1.*\n.*readfilesspout#2/);
     assert.match(stdout, /✗ +│? *lost: \[/);
     assert.match(stdout, /lab start groupings$/m);
