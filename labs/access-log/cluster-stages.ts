@@ -77,7 +77,7 @@ async function judgeStage(context: CheckContext, stage: Stage): Promise<Verdict>
   const log = generateTrialLog(trial.seed);
   const rows = await readRows(cluster, log.tag);
   const difference = (trial.phase === "killed" ? compareAfterKill : compareBeforeKill)(log, rows);
-  if (difference !== null) return (difference.isBehind ? reportBehind : fail)(difference.seen);
+  if (difference !== null) return (difference.isBehind ? reportBehind : refuse)(difference.seen);
   if (stage === "crash" && trial.phase === "sent") return crashWorkers(context, trial, running);
   return {
     met: true,

@@ -14,5 +14,5 @@ export async function waitForCommit(
     zh: `给 spout ${commitSecs} 秒提交 offset，然后杀掉 worker`,
   });
   const wait = { what: "the spout's commit", intervalMs: 1000, timeoutMs: commitSecs * 1000, isExact: true };
-  return waitFor(runtime, wait, endsEarly);
+  return (await waitFor(runtime, wait, endsEarly)) === true;
 }
