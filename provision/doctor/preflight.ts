@@ -121,7 +121,7 @@ async function requireLocalJava({ runtime }: ProvisionContext, layout: ClusterLa
 }
 
 /**
- * Explains why a cluster on hosts did not start in time. Throws the cause if the doctor finds one, such as a host that
+ * Explains why a cluster on hosts did not start. Throws the cause if the doctor finds one, such as a host that
  * resolves its own name to 127.0.1.1, and otherwise rethrows `error`.
  */
 async function throwWithCause(
@@ -130,6 +130,7 @@ async function throwWithCause(
   file: string,
   error: unknown,
 ): Promise<never> {
+  if (isStormLabError(error, "SL-DAEMON-ENDED")) await requireDiskSpace(context, layout, file);
   if (!isStormLabError(error, "SL-UP-DEADLINE")) throw error;
   const lostCode = await findLostCode(context.runtime, layout, createSite(context, layout));
   if (lostCode.length > 0) throw lostCodeError(layout.spec.name, lostCode);
@@ -140,6 +141,13 @@ async function throwWithCause(
   const causes = [...findings.filter(({ code }) => networkCodes.has(code)), ...shortages.map(toHostFinding)];
   const [first, ...others] = causes.length > 0 || lost.length > 0 ? causes : await findRefusedHosts(context, layout);
   throw first === undefined ? error : await preflightError(first, others.length, file);
+}
+
+/** Throws SL-DOCTOR-HOST-FULL. On a full disk, a daemon cannot even log why it exits. */
+async function requireDiskSpace(context: ProvisionContext, layout: ClusterLayout, file: string): Promise<void> {
+  const problems = await findResourceProblems(context, layout);
+  const [full, ...others] = problems.filter(({ code }) => code === "SL-DOCTOR-HOST-FULL");
+  if (full !== undefined) throw await preflightError((await loadChecks()).toHostFinding(full), others.length, file);
 }
 
 /** The findings that keep running daemons from finding each other. */

@@ -9,7 +9,7 @@ import type { ServiceCalls, TopicRecord } from "../../src/services/servers.ts";
 import type { DesiredFile } from "../../src/software/index.ts";
 import type { ProbeRequest, ProbeResponse } from "../../src/storm/topology/index.ts";
 import type { ClusterSpec } from "../cluster/cluster-spec.ts";
-import type { ClusterLayout } from "../cluster/layout.ts";
+import type { ClusterLayout, Daemon } from "../cluster/layout.ts";
 import type { Plan, PlanStep } from "../plan/actions.ts";
 import type { Observed } from "../plan/make-plan.ts";
 import type { ArchiveSharing } from "../processes/prepare-node-java.ts";
@@ -21,6 +21,7 @@ export type NodeRequest = { readonly layout: ClusterLayout } & (
   | { readonly operation: "observe"; readonly files: readonly DesiredFile[]; readonly folders: readonly string[] }
   | { readonly operation: "up" | "down"; readonly plan: Plan }
   | { readonly operation: "verify"; readonly isUnchanged?: boolean }
+  | { readonly operation: "requireRunning"; readonly daemons: readonly Daemon[] }
   | { readonly operation: "list" }
   | ({ readonly operation: "logs" } & LogSelection)
   | { readonly operation: "results"; readonly topologyId: string }
@@ -45,6 +46,7 @@ export interface NodeResponses {
   up: null;
   down: null;
   verify: null;
+  requireRunning: null;
   list: readonly ProcessRow[];
   logs: null;
   results: readonly WorkerReport[];

@@ -6,6 +6,7 @@ import type { PlanStep } from "../plan/actions.ts";
 import { LocalSite } from "../processes/local-site.ts";
 import { observe } from "../processes/observe.ts";
 import { readLocalLogs } from "../processes/read-local-logs.ts";
+import { requireRunning } from "../processes/start-errors.ts";
 import { verifyCluster } from "../processes/verify.ts";
 import type { ProvisionContext } from "../site/provision-context.ts";
 import {
@@ -88,6 +89,9 @@ async function handleRequest(
       return null;
     case "verify":
       await verifyCluster(context.runtime, layout, { isUnchanged: request.isUnchanged === true });
+      return null;
+    case "requireRunning":
+      await requireRunning(context.runtime, request.daemons);
       return null;
     case "list":
       return site.list();

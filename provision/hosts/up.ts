@@ -13,7 +13,7 @@ import { buildClientFiles, buildClusterFiles, listClusterFolders } from "../clus
 import { type ClusterLayout, toInternalLayout } from "../cluster/layout.ts";
 import { type ClusterPart, listClusterParts } from "../cluster/node-part.ts";
 import { getTraits } from "../cluster/target-traits.ts";
-import { type Action, type HostPart, listSteps, type Plan } from "../plan/actions.ts";
+import { type Action, type HostPart, listStartedDaemons, listSteps, type Plan } from "../plan/actions.ts";
 import { listPackageSets, planDownloads } from "../plan/downloads.ts";
 import { deferNewServers } from "../plan/ensemble-growth.ts";
 import { changeText, describeUpgrade, type Observed, planUp, verifyText } from "../plan/make-plan.ts";
@@ -242,7 +242,7 @@ export async function applyUpOnHosts(
   if (fullPlan !== plan) await applyHere(fullPlan.actions.filter(({ kind }) => kind === "download"));
   await using software = new SoftwarePacks(context);
   let left: readonly ClusterPart[] = [];
-  for (const action of fullPlan.actions) {
+  for (const [index, action] of fullPlan.actions.entries()) {
     if (action.kind === "hosts") await applyOnHosts(context, action, { steps, software, signal: interrupted });
     if (action.kind === "hosts" && action.operation === "down") left = await cleanUpFormerHosts(context, action.parts);
     if (action.kind !== "verify") continue;
@@ -250,9 +250,27 @@ export async function applyUpOnHosts(
     const request = { operation: "verify", layout: toInternalLayout(layout) } as const;
     steps.begin(action.what);
     await callNode(await context.hosts.getHost(spec, 1), request, { signal: interrupted });
+    await requireStartedDaemons(context, fullPlan.actions.slice(0, index), interrupted);
     steps.reportDone(action.what);
   }
   await saveFormerSpecs(context, spec.name, [...left.map((part) => part.spec), spec]);
+}
+
+/**
+ * Rejects with SL-DAEMON-ENDED if a daemon that `actions` have started has exited. The cluster may look ready without
+ * it: a majority of ZooKeeper servers is enough, and a killed supervisor stays registered until its session expires.
+ */
+async function requireStartedDaemons(
+  context: ProvisionContext,
+  actions: readonly Action[],
+  signal: AbortSignal,
+): Promise<void> {
+  const parts = actions.flatMap((action) => (action.kind === "hosts" ? action.parts : []));
+  for (const part of parts) {
+    const daemons = listStartedDaemons(part.actions);
+    const request = { operation: "requireRunning", layout: part.layout, daemons } as const;
+    if (daemons.length > 0) await callNode(await openPartHost(context, part), request, { signal });
+  }
 }
 
 async function planWithMachines(

@@ -6,7 +6,7 @@ import { type NetError, type Runtime, withTimeout } from "../../src/runtime/inde
 import type { ClusterLayout, Daemon, PlannedPort } from "../cluster/layout.ts";
 import { readExitReason } from "../machine/exit-reason.ts";
 import { findListenError, type LaunchedDaemon } from "../machine/launch-daemon.ts";
-import type { ManagedProcess } from "../machine/managed-process.ts";
+import { type ManagedProcess, readPidFile } from "../machine/managed-process.ts";
 import type { PortHolder, ProvisionContext } from "../site/provision-context.ts";
 
 /** Throws SL-PORT-BUSY if a port that a local cluster newly needs is in use. */
@@ -48,8 +48,8 @@ export async function daemonExitedError(
   isUndone = true,
 ): Promise<StormLabError> {
   const { code, signal } = await child.exited;
-  const { what, why, hint } = await readExitReason(runtime, outputFile);
-  return daemonEndedError({ id, signal, code, what, why, isUndone, hint });
+  const status = { en: signal ?? `code ${code}`, zh: signal ?? `退出码 ${code}` };
+  return daemonEndedError({ id, status, isUndone, ...(await readExitReason(runtime, outputFile)) });
 }
 
 const portBusyError = defineError({
@@ -103,6 +103,14 @@ export async function requireSurvival(runtime: Runtime, launched: readonly Launc
   if (ended !== null) throw await daemonExitedError(runtime, ended, false);
 }
 
+/** Throws SL-DAEMON-ENDED if one of these daemons, which an earlier request has started, no longer runs. */
+export async function requireRunning(runtime: Runtime, daemons: readonly Daemon[]): Promise<void> {
+  for (const { id, pidFile, outputFile } of daemons) {
+    if ((await readPidFile(runtime, id, pidFile)) === null)
+      throw daemonEndedError({ id, status: null, isUndone: false, ...(await readExitReason(runtime, outputFile)) });
+  }
+}
+
 const daemonEndedError = defineError({
   code: "SL-DAEMON-ENDED",
   meaning: {
@@ -113,24 +121,23 @@ const daemonEndedError = defineError({
   exitCode: exitCodes.preflight,
   describe: ({
     id,
-    signal,
-    code,
+    status,
     what,
     why,
     isUndone,
     hint,
   }: {
     id: string;
-    signal: string | null;
-    code: number | null;
+    /** The signal or exit code. Null means that it is unknown. */
+    status: Text | null;
     what: string;
     why: Text;
     isUndone: boolean;
     hint: string | null;
   }) => ({
     what: {
-      en: `${id} exited during startup (${signal ?? `code ${code}`}): ${what || "it printed nothing"}`,
-      zh: `${id} 启动时退出了（${signal ?? `退出码 ${code}`}）：${what || "它什么都没有打印"}`,
+      en: `${id} exited during startup${status === null ? "" : ` (${status.en})`}: ${what || "it printed nothing"}`,
+      zh: `${id} 启动时退出了${status === null ? "" : `（${status.zh}）`}：${what || "它什么都没有打印"}`,
     },
     why,
     hint: isUndone

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { join } from "node:path";
 import { after, before, describe, it } from "node:test";
 import { must } from "../../src/platform/base/index.ts";
-import { timeouts, waitForOutput } from "../kit/index.ts";
+import { eventually, timeouts, waitForOutput } from "../kit/index.ts";
 import { TestTerminal } from "../tui/terminal.ts";
 import { killByOom } from "./cgroups.ts";
 import { hostsHome, preinstallProgram, program, startKnownHosts } from "./control-machine.ts";
@@ -18,6 +18,7 @@ mount --bind /opt/etc /etc
 iptables-restore </etc/sysconfig/iptables`;
 
 const blocked = /node2: a firewall blocks connections from node1, node3 \(port \d+\)/;
+const filler = `${hostsHome}/clusters/filler`;
 const prohibit = "-j REJECT --reject-with icmp-host-prohibited";
 
 describe("problems of hosts", { skip: hostsSkipped }, () => {
@@ -45,6 +46,9 @@ describe("problems of hosts", { skip: hostsSkipped }, () => {
       iptables -A INPUT -i eth0 -p tcp --syn ${rule} && iptables-save >/etc/sysconfig/iptables`,
       host,
     );
+  const moveToOwnDisk = (folder: string) =>
+    runAsRoot(`cd ${folder} && mount -t tmpfs -o size=100m none "$PWD" && cp -a . "$PWD"`);
+  const fillDisk = () => runAsRoot(`! cat /dev/zero >${filler}`);
   const reboot = async () => {
     for (const host of lab.hosts) await host.powerOff();
     for (const host of lab.hosts) await host.powerOn();
@@ -122,13 +126,27 @@ describe("problems of hosts", { skip: hostsSkipped }, () => {
 
   it("names a full disk", async () => {
     await runOnNode2(0, "stop-all.sh");
-    await runAsRoot(`cd ${hostsHome}/clusters && mount -t tmpfs -o size=100m none "$PWD" && cp -a . "$PWD" &&
-      ! cat /dev/zero >"$PWD/filler"`);
+    await moveToOwnDisk(`${hostsHome}/clusters`);
+    await fillDisk();
     const full = /the disk that holds \S+ is full/;
     assert.match(await startAll(1), full);
     assert.match(await run(4, program, "status", "--exit-code"), full);
+    // The killed supervisor stays registered until its session expires. Only after that does `up` have to wait.
+    const fetchSummary = () =>
+      runAsRoot(`curl -sS --noproxy '*' http://${lab.hosts[0]?.address}:8080/api/v1/cluster/summary`);
+    const isUnregistered = async () => (await fetchSummary()).includes('"supervisors":1') || undefined;
+    await eventually(isUnregistered, timeouts.cluster, "the session of supervisor1 to expire");
     const failed = await run(3, program, "up");
     assert.match(failed, /✗ SL-DOCTOR-HOST-FULL node2: /);
     assert.match(failed, /^in progress for \d+ s: wait until/m, "a pipe shows progress");
+  });
+
+  it("names a full disk if the cluster is ready without the daemon that cannot start", async () => {
+    await runAsRoot(`rm ${filler}`);
+    // Otherwise the supervisor could free space for zookeeper2, by deleting a temporary file.
+    await moveToOwnDisk(`${hostsHome}/clusters/three/node2/storm-local`);
+    await run(0, program, "start", "supervisor1");
+    await fillDisk();
+    assert.match(await run(3, program, "up"), /✗ SL-DOCTOR-HOST-FULL node2: /);
   });
 });

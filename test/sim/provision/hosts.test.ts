@@ -140,6 +140,14 @@ describe("up on hosts", () => {
     machine.crashingRoles.add("supervisor");
     await assert.rejects(finish(site.start((await finish(site.list())).slice(-1))), { code: "SL-DAEMON-ENDED" });
   });
+
+  it("fails if a started daemon has exited, although nimbus still lists it", async () => {
+    const { machine, site, finish, runUp } = await setUp();
+    await finish(site.stop((await finish(site.list())).slice(-1)));
+    machine.crashingRoles.add("supervisor");
+    machine.listsExitedSupervisors = true;
+    await assert.rejects(runUp(), { code: "SL-DAEMON-ENDED", message: /supervisor2 exited during startup: / });
+  });
 });
 
 describe("a cluster on hosts", () => {

@@ -27,6 +27,8 @@ export class SimulatedMachine {
   agrees = true;
   /** How many of their next requests these daemons leave unanswered. */
   readonly missedRequests = { zookeeper: 0, nimbus: 0 };
+  /** Whether nimbus still lists supervisors that have exited, as it does until their sessions expire. */
+  listsExitedSupervisors = false;
   /** The topologies that nimbus reports. */
   topologies: readonly TopologyInfo[] = [];
   /** The address of each supervisor by its pid. */
@@ -130,9 +132,9 @@ export class SimulatedMachine {
   #serveNimbus(context: ProvisionContext, host: string, port: number) {
     const getClusterInfo = async () => ({
       nimbuses: [{ host, port, uptime_secs: 1, isLeader: true, version: "2.8" }],
-      supervisors: this.world.processes
-        .flatMap(({ pid }) => this.#supervisors.get(pid) ?? [])
-        .map((address) => ({
+      supervisors: [...this.#supervisors]
+        .filter(([pid]) => this.listsExitedSupervisors || this.world.processes.some((each) => each.pid === pid))
+        .map(([, address]) => ({
           host: address,
           supervisor_id: address,
           uptime_secs: 1,
