@@ -76,13 +76,18 @@ export class CodeStore {
   }
 
   /**
-   * Downloads the files that changed on nimbus, and returns true if workers must restart. On failure, keeps the old
-   * files and rejects.
+   * Downloads the files that changed on nimbus, and returns true if workers must restart. On failure, rejects and
+   * keeps the old version of the remaining files.
    */
   async refresh(topologyId: string): Promise<boolean> {
     const { fs, log, random } = this.#runtime;
     if (!this.#present.has(topologyId)) return false;
     let hasChanged = false;
+    // Count a change even if a later step fails, because the next refresh will find that file up to date.
+    using atEnd = new DisposableStack();
+    atEnd.defer(() => {
+      if (hasChanged) this.#generations.set(topologyId, this.getGeneration(topologyId) + 1);
+    });
     for (const name of changing) {
       const key = getTopologyBlobKey(topologyId, name);
       const path = `${this.getDirectory(topologyId)}/${name}`;
@@ -91,9 +96,9 @@ export class CodeStore {
       const aside = `${this.#tmp}/${createUuid(random)}`;
       await this.download(key, aside);
       await fs.rename(aside, path);
+      hasChanged = true;
       await fs.syncDirectory(this.getDirectory(topologyId));
       log.info(`Updated the blob ${key}`);
-      hasChanged = true;
     }
     for (const blob of await this.#readBlobMap(this.getDirectory(topologyId))) {
       try {
@@ -102,7 +107,6 @@ export class CodeStore {
         log.warn(`Could not update the blob ${blob.key}: ${getErrorMessage(error)}`);
       }
     }
-    if (hasChanged) this.#generations.set(topologyId, this.getGeneration(topologyId) + 1);
     return hasChanged;
   }
 

@@ -75,8 +75,8 @@ export class Slot {
   readonly #context: SlotContext;
   #state: SlotState = { name: "EMPTY" };
   #failures = 0;
-  /** The topology that the failure count applies to. A different topology starts in this slot without backoff. */
-  #failedTopology: string | null = null;
+  /** What the failure count applies to. A different topology, or a changed conf, starts without backoff. */
+  #failed: { readonly topologyId: string; readonly generation: number } | null = null;
   #notBeforeMs = 0;
   /**
    * Tracks the exit of a worker that this process launched. Null for an adopted worker, which is checked by pid file.
@@ -218,7 +218,10 @@ export class Slot {
       heartbeatAgeMs,
       isStale: worker !== null && code.getGeneration(worker.assignment.topology_id) !== this.#generation,
       heartbeatAgeMsMax: worker === null ? 0 : await this.#readTimeoutMs(worker),
-      notBeforeMs: desired?.topology_id === this.#failedTopology ? this.#notBeforeMs : 0,
+      notBeforeMs:
+        desired !== null && this.#hasFailed(desired.topology_id, code.getGeneration(desired.topology_id))
+          ? this.#notBeforeMs
+          : 0,
     };
   }
 
@@ -275,7 +278,7 @@ export class Slot {
         runtime.log.warn(`SLOT ${this.port}: worker ${action.worker.workerId} did not end in time, killing it`);
         return launcher.kill(action.worker.workerId);
       case "bury":
-        if (action.failed) this.#recordFailure(action.worker.assignment.topology_id);
+        if (action.failed) this.#recordFailure(action.worker.assignment.topology_id, this.#generation);
         this.#context.ended(action.worker.assignment.topology_id, this.port);
         // A worker that hangs for too long writes a report and exits.
         if (this.#seen?.cpuMs != null || action.failed) await this.#reportHang(action.worker);
@@ -312,7 +315,7 @@ export class Slot {
       this.#state = { name: "WAITING_FOR_WORKER_START", worker: { workerId, assignment, sinceMs } };
     } catch (error) {
       this.#context.onError(error);
-      this.#recordFailure(assignment.topology_id);
+      this.#recordFailure(assignment.topology_id, this.#generation);
       this.#context.reportError(assignment.topology_id, this.port, {
         componentId: "__system",
         error: formatLaunchError(error),
@@ -329,15 +332,19 @@ export class Slot {
     } catch (error) {
       this.#context.scope.signal.throwIfAborted();
       this.#context.onError(error);
-      this.#recordFailure(topologyId);
+      this.#recordFailure(topologyId, code.getGeneration(topologyId));
       runtime.log.warn(downloadFailure(topologyId, error));
     }
     await this.step();
   }
 
-  #recordFailure(topologyId: string): void {
-    if (topologyId !== this.#failedTopology) this.#failures = 0;
-    this.#failedTopology = topologyId;
+  #hasFailed(topologyId: string, generation: number): boolean {
+    return this.#failed?.topologyId === topologyId && this.#failed.generation === generation;
+  }
+
+  #recordFailure(topologyId: string, generation: number): void {
+    if (!this.#hasFailed(topologyId, generation)) this.#failures = 0;
+    this.#failed = { topologyId, generation };
     const delayMs = backoffMs[Math.min(this.#failures, backoffMs.length - 1)] as number;
     this.#failures++;
     this.#notBeforeMs = this.#context.clock.monotonicMs() + delayMs;

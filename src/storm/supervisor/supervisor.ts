@@ -384,8 +384,8 @@ class SupervisorDaemon {
   async #refreshCode(): Promise<void> {
     if (this.#refreshing) return;
     this.#refreshing = true;
-    const running = [...this.#slots.values()].filter(({ state }) => state.name === "RUNNING");
-    const ids = new Set(running.flatMap(({ worker }) => worker?.assignment.topology_id ?? []));
+    // Slots without a running worker count too: a new conf may be what stops their worker from crashing.
+    const ids = new Set([...this.#slots.values()].flatMap(({ desired }) => desired?.topology_id ?? []));
     for (const id of ids) {
       try {
         if (await this.#code.refresh(id)) this.#stepAll();
