@@ -6,7 +6,15 @@ import { mkdir, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { fetchKafka } from "../../../scripts/interop/apache-kafka-jars.ts";
 import { fetchMavenJars } from "../../../scripts/interop/maven-jars.ts";
-import { findFreePort, findFreePorts, type RunningProcess, startProcess, timeouts } from "../../kit/index.ts";
+import { loadKafkaAdmin } from "../../../src/services/kafka/client/index.ts";
+import {
+  eventually,
+  findFreePort,
+  findFreePorts,
+  type RunningProcess,
+  startProcess,
+  timeouts,
+} from "../../kit/index.ts";
 
 const version = "4.4.0";
 /** Any id works, as long as it never changes. */
@@ -75,11 +83,21 @@ offsets.topic.replication.factor=2`);
   }
 
   async #startOrKill(): Promise<this> {
-    await this.startAgain().catch(async (error: unknown) => {
+    try {
+      await this.startAgain();
+      await this.#waitForMetadata();
+      return this;
+    } catch (error) {
       await this.kill();
       throw error;
-    });
-    return this;
+    }
+  }
+
+  /** A broker logs "started" before the controller has sent it the list of brokers. Until then it creates no topic. */
+  async #waitForMetadata(): Promise<void> {
+    const admin = await loadKafkaAdmin(this.address);
+    const isServing = async () => (await admin.isServing([])) || undefined;
+    await eventually(isServing, timeouts.cluster, "the broker's metadata").finally(() => admin.close());
   }
 
   async #writeConfig(lines: string): Promise<void> {
