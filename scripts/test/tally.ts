@@ -184,7 +184,9 @@ function formatError(error: unknown): string {
   // A cleanup error may wrap the test's own error.
   if (isSuppressing(error)) return `${formatError(error.suppressed)}\nand then: ${formatError(error.error)}`;
   if (!(error instanceof Error) || error.stack === undefined) return inspect(error, { depth: 4 });
-  return error.cause === undefined ? error.stack : `${error.stack}\ncaused by: ${formatError(error.cause)}`;
+  const aggregated: unknown[] = "errors" in error && Array.isArray(error.errors) ? error.errors : [];
+  const causes = [error.cause, ...aggregated].filter((cause) => cause !== undefined);
+  return [error.stack, ...causes.map(formatError)].join("\ncaused by: ");
 }
 
 /** Recognizes a SuppressedError by its shape, because errors from another process lose their class. */

@@ -70,6 +70,11 @@ describe("the summary of a run", () => {
       'test("x", async () => { await using end = { [Symbol.asyncDispose]() { throw Error("late"); } }; throw Error("first"); });',
       /Error: first[\s\S]*and then: Error: late/,
     ],
+    [
+      "the errors in an AggregateError",
+      'test("x", () => Promise.any([Promise.reject(Error("inner"))]));',
+      /caused by: Error: inner/,
+    ],
     ["an unfinished test", 'test("x", { todo: true }, () => {});', /unfinished tests are not accepted/],
     ["a file that throws", 'throw new Error("at load");', /did not run to its end[\s\S]*at load/],
     [
