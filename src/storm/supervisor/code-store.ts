@@ -102,7 +102,7 @@ export class CodeStore {
     }
     for (const blob of await this.#readBlobMap(this.getDirectory(topologyId))) {
       try {
-        if ((await this.#localize(blob, this.getDirectory(topologyId))) && blob.workerRestart) hasChanged = true;
+        await this.#localize(blob, this.getDirectory(topologyId), () => (hasChanged ||= blob.workerRestart));
       } catch (error) {
         log.warn(`Could not update the blob ${blob.key}: ${getErrorMessage(error)}`);
       }
@@ -160,13 +160,17 @@ export class CodeStore {
     return this.#tools === undefined ? [] : listMappedBlobs(await readTopologyConf(this.#runtime, directory));
   }
 
-  /** Returns true if a new version of the blob was downloaded. */
-  async #localize(blob: MappedBlob, directory: string): Promise<boolean> {
+  async #localize(blob: MappedBlob, directory: string, onUpdate?: () => void): Promise<void> {
     const { fs, random } = this.#runtime;
     const { version } = await this.#nimbus.calls.getBlobMeta({ key: blob.key });
     const tools = must(this.#tools, "tools for blobs");
     const tempPath = `${this.#tmp}/${createUuid(random)}`;
-    return localizeBlob({ fs, tools, directory, tempPath, download: this.download.bind(this) }, blob, version);
+    return localizeBlob(
+      { fs, tools, directory, tempPath, download: this.download.bind(this) },
+      blob,
+      version,
+      onUpdate,
+    );
   }
 
   /** Deletes the code of all topologies except `topologyIds`. */

@@ -21,16 +21,20 @@ export interface BlobContext {
   readonly download: (key: string, path: string) => Promise<void>;
 }
 
-/** Returns false if this version is already present. If the download fails, keeps the old version and rejects. */
+/**
+ * Does nothing if this version is already present. If the download fails, keeps the old version and rejects. Calls
+ * `onUpdate` as soon as the new version is in place, because the cleanup after that can still fail.
+ */
 export async function localizeBlob(
   context: BlobContext,
   { key, name, uncompress }: MappedBlob,
   version: number,
-): Promise<boolean> {
+  onUpdate?: () => void,
+): Promise<void> {
   const { fs, tools, directory, tempPath } = context;
   const versioned = `${name}.${version}`;
   const before = await fs.realPath(`${directory}/${name}`);
-  if (before?.endsWith(`/${versioned}`)) return false;
+  if (before?.endsWith(`/${versioned}`)) return;
   const file = `${tempPath}/file`;
   const folder = `${tempPath}/folder`;
   const link = `${tempPath}/link`;
@@ -44,12 +48,12 @@ export async function localizeBlob(
     await fs.remove(`${directory}/${versioned}`);
     await fs.rename(unpack === null ? file : folder, `${directory}/${versioned}`);
     await fs.rename(link, `${directory}/${name}`);
+    onUpdate?.();
     await fs.syncDirectory(directory);
   } finally {
     await fs.remove(tempPath);
   }
   if (before !== null) await fs.remove(`${directory}/${name}${before.slice(before.lastIndexOf("."))}`);
-  return true;
 }
 
 /** As in Storm, the key's suffix determines the archive type. Returns null if the blob is not an archive. */

@@ -1,8 +1,7 @@
 /** Tests that the conf of a rebalance reaches a worker despite faults. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import { FsError } from "../../../../src/runtime/index.ts";
-import { codeFolder, startNode } from "./single-node.ts";
+import { startNode } from "./single-node.ts";
 
 const conf = { "supervisor.localizer.update.blob.interval.secs": 1 };
 
@@ -16,12 +15,10 @@ describe("a worker", () => {
     assert.deepEqual(node.listSpawns().at(-1)?.env, { FIXED: "yes" });
   });
 
-  it("restarts with a changed conf even if the rest of that update fails", async (context) => {
+  it("restarts with a changed conf even if the rest of that update fails", async () => {
     const node = await startNode({ conf });
     await node.waitForWorker();
-    context.mock
-      .method(node.fixture.getSupervisor("s1").runtime.fs, "syncDirectory")
-      .mock.mockImplementationOnce(() => Promise.reject(new FsError("EMFILE", codeFolder, "too many open files")));
+    node.failNextSync();
     node.fixture.topologyConf = { "topology.environment": { FIXED: "yes" } };
     await node.run(5000);
     assert.deepEqual(node.listSpawns().at(-1)?.env, { FIXED: "yes" });

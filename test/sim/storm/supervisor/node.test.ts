@@ -103,6 +103,7 @@ describe("a topology's code", () => {
         assert.deepEqual([worker.alive, await node.read(`${home}/words.txt`)], [true, "old"]);
         assert.ok(node.countLogs(/warn Could not update the blob words/) > 0);
         node.fixture.damagesDownloads = false;
+        node.failNextSync();
         await node.run(4000);
         assert.equal(await node.read(`${codeFolder}/words.txt`), "new");
         assert.equal(node.listSpawns().length, workerRestart ? 2 : 1);

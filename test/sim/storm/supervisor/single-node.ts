@@ -1,7 +1,7 @@
 /** A fixture with one supervisor and one topology, and helpers that inspect its files, processes and logs. */
 import { mock } from "node:test";
 import { must } from "../../../../src/platform/base/index.ts";
-import { listFolderIfExists, readTextIfExists } from "../../../../src/runtime/index.ts";
+import { FsError, listFolderIfExists, readTextIfExists } from "../../../../src/runtime/index.ts";
 import { SupervisorFixture } from "./supervisor-fixture.ts";
 
 export const topologyId = "wc-1-1";
@@ -51,6 +51,12 @@ export async function startNode(options: NodeOptions = {}) {
       await world.run({ forMs: 2000 });
       const [id] = await list("/storm-local/workers");
       return { worker: must(fixture.listWorkers()[0], "a worker").process, home: `/storm-local/workers/${id}` };
+    },
+    /** Makes the supervisor's next sync of a folder fail, which follows the rename of an updated file. */
+    failNextSync() {
+      mock
+        .method(fixture.getSupervisor("s1").runtime.fs, "syncDirectory")
+        .mock.mockImplementationOnce((path) => Promise.reject(new FsError("EMFILE", path, "too many open files")));
     },
     restart(conf = fixture.conf) {
       world.kill(fixture.getSupervisor("s1").pid);

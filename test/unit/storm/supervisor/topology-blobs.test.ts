@@ -20,8 +20,9 @@ it("a node replaces a blob atomically, and keeps the old one when the new one is
   for (const version of [1, 2]) {
     await writeFile(node.join("text"), `text ${version}`);
     execFileSync("tar", ["-czf", blob.key, "text"], { cwd: node.path });
-    assert.equal(await localizeBlob(context, blob, version), true);
-    assert.equal(await localizeBlob(context, blob, version), false);
+    const updates: string[] = [];
+    for (const call of ["first", "second"]) await localizeBlob(context, blob, version, () => updates.push(call));
+    assert.deepEqual(updates, ["first"]);
   }
   await writeFile(node.join(blob.key), "no archive");
   await assert.rejects(localizeBlob(context, blob, 3), /tar has failed/);
