@@ -130,7 +130,7 @@ async function throwWithCause(
   file: string,
   error: unknown,
 ): Promise<never> {
-  if (isStormLabError(error, "SL-DAEMON-ENDED")) await requireDiskSpace(context, layout, file);
+  if (isStormLabError(error, "SL-DAEMON-ENDED")) await requireResources(context, layout, file, error.details.daemon);
   if (!isStormLabError(error, "SL-UP-DEADLINE")) throw error;
   const lostCode = await findLostCode(context.runtime, layout, createSite(context, layout));
   if (lostCode.length > 0) throw lostCodeError(layout.spec.name, lostCode);
@@ -143,11 +143,19 @@ async function throwWithCause(
   throw first === undefined ? error : await preflightError(first, others.length, file);
 }
 
-/** Throws SL-DOCTOR-HOST-FULL. On a full disk, a daemon cannot even log why it exits. */
-async function requireDiskSpace(context: ProvisionContext, layout: ClusterLayout, file: string): Promise<void> {
-  const problems = await findResourceProblems(context, layout);
-  const [full, ...others] = problems.filter(({ code }) => code === "SL-DOCTOR-HOST-FULL");
-  if (full !== undefined) throw await preflightError((await loadChecks()).toHostFinding(full), others.length, file);
+/** Throws if the daemon `id` has a full disk or was killed for lack of memory, since it cannot log those causes. */
+async function requireResources(
+  context: ProvisionContext,
+  layout: ClusterLayout,
+  file: string,
+  id?: string,
+): Promise<void> {
+  const own = layout.daemons.find((daemon) => daemon.id === id)?.node;
+  const otherNodes = layout.nodes.map(({ name }) => name).filter((name) => name !== own);
+  const cause = (await findResourceProblems(context, layout, otherNodes)).find(
+    ({ code, values }) => code === "SL-DOCTOR-HOST-FULL" || (code === "SL-DOCTOR-HOST-OOM" && values.process === id),
+  );
+  if (cause !== undefined) throw await preflightError((await loadChecks()).toHostFinding(cause), 0, file);
 }
 
 /** The findings that keep running daemons from finding each other. */

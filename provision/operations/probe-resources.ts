@@ -8,11 +8,11 @@ import { parseResourceProblems, resourceScript } from "../host-problems/resource
 import type { ProvisionContext } from "../site/provision-context.ts";
 import { runScript, type ScriptTarget } from "./run-script.ts";
 
-/** Skips `lostNodes`, and machines that do not respond. So an empty result does not prove that all is well. */
+/** Also skips machines that do not respond. So an empty result does not prove that all is well. */
 export async function findResourceProblems(
   { runtime, hosts }: ProvisionContext,
   layout: ClusterLayout,
-  lostNodes: readonly string[] = [],
+  skippedNodes: readonly string[] = [],
 ): Promise<HostProblem[]> {
   const probe = async (target: ScriptTarget, on: string | null, { folder, daemons }: ClusterLayout) => {
     const args = [folder, ...daemons.map(({ id, pidFile }) => `${id} ${pidFile}`)];
@@ -20,7 +20,7 @@ export async function findResourceProblems(
   };
   if (getTraits(layout.spec).sharesMachine) return platform === "linux" ? probe("local", null, layout) : [];
   const found = listClusterParts(layout)
-    .filter(({ name }) => !lostNodes.includes(name))
+    .filter(({ name }) => !skippedNodes.includes(name))
     .map((part) => probe(() => hosts.getHost(part.spec, part.number), getHostName(part), part.layout));
   return (await Promise.all(found)).flat();
 }

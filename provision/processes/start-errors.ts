@@ -140,6 +140,7 @@ const daemonEndedError = defineError({
       zh: `${id} 启动时退出了${status === null ? "" : `（${status.zh}）`}：${what || "它什么都没有打印"}`,
     },
     why,
+    details: { daemon: id },
     hint: isUndone
       ? suggest(
           {
