@@ -1,6 +1,6 @@
 /** Tests a Windows laptop that reaches containers only through the engine's API and ports published at 127.0.0.1. */
 import assert from "node:assert/strict";
-import { cpSync, existsSync, readFileSync } from "node:fs";
+import { cpSync, existsSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { after, before, describe, it } from "node:test";
 import { startContainerEngine } from "../hosts/container-engine.ts";
@@ -28,8 +28,8 @@ describe("containers from a laptop with Windows", { skip: windowsSkipped }, () =
       const started = stack.use(startProcess("env", [...prefix, process.execPath, relay, role, tunnel, socket]));
       await started.waitForLine(/^ready$/, timeouts.command);
     }
-    pipe = stack.use(windows.start([windowsNode, "D:\\storm-lab\\test\\windows\\desktop-relay.ts", "pipe", "D:\\pid"]));
-    await eventually(() => existsSync(join(windows.drive, "pid")) || undefined, timeouts.command, "the named pipe");
+    pipe = stack.use(windows.start([windowsNode, "D:\\storm-lab\\test\\windows\\desktop-relay.ts", "pipe", "D:\\run"]));
+    await eventually(() => existsSync(join(windows.drive, "run")) || undefined, timeouts.command, "the named pipe");
     cpSync(join(repositoryRoot, "dist", "storm-lab.exe"), join(windows.drive, "storm-lab.exe"));
   });
   after(() => stack.disposeAsync());
@@ -76,7 +76,8 @@ describe("containers from a laptop with Windows", { skip: windowsSkipped }, () =
 
   it("removes the cluster, and leaves no process", async () => {
     await run("down", "--yes", "--accept-state-loss");
-    await windows.run(["taskkill", "/f", "/pid", readFileSync(join(windows.drive, "pid"), "utf8")]);
+    // The relay must exit by itself: after taskkill, Wine's exit code is sometimes 0 and sometimes 1.
+    rmSync(join(windows.drive, "run"));
     await pipe.assertExit(0, timeouts.command);
     assert.deepEqual(await windows.listLeftovers(), []);
   });

@@ -3,10 +3,10 @@
  *
  *   engine TUNNEL          on the engine's network: connects to the port that the first two bytes name
  *   laptop TUNNEL SOCKET   on the laptop's network: serves the engine's API, and the ports published at 127.0.0.1
- *   pipe FILE              under Wine: serves that API at Docker's named pipe, and then writes its process id into FILE
+ *   pipe FILE              under Wine: serves that API at Docker's named pipe, creates FILE, and exits once it is gone
  */
 import { once } from "node:events";
-import { writeFileSync } from "node:fs";
+import { existsSync, watchFile, writeFileSync } from "node:fs";
 import { get } from "node:http";
 import { connect, createServer, type Server, type Socket } from "node:net";
 
@@ -30,9 +30,10 @@ function publish(port: number): Server {
 }
 
 if (role === "pipe")
-  createServer((client) => join(client, connect(apiPort, host))).listen("//./pipe/docker_engine", () =>
-    writeFileSync(path, `${process.pid}`),
-  );
+  createServer((client) => join(client, connect(apiPort, host))).listen("//./pipe/docker_engine", () => {
+    writeFileSync(path, "");
+    watchFile(path, () => existsSync(path) || process.exit(0));
+  });
 
 if (role === "engine")
   createServer({ allowHalfOpen: true }, (client) => {
