@@ -141,6 +141,8 @@ public final class Oracle {
         Config conf = new Config();
         conf.setNumWorkers(1);
         conf.put(Config.TOPOLOGY_EXECUTOR_RECEIVE_BUFFER_SIZE, 4096);
+        // No run fills such a queue. So turn off the timer that ends back pressure, which can end the process at a worker's shutdown.
+        conf.put(Config.TOPOLOGY_BACKPRESSURE_CHECK_MILLIS, 3_600_000);
         for (String kind : new String[] {"spout", "bolt"}) {
             conf.put("topology." + kind + ".wait.strategy", "org.apache.storm.policy.WaitStrategyPark");
             conf.put("topology." + kind + ".wait.park.microsec", IDLE_MICROSECONDS);
