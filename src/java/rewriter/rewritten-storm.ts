@@ -20,7 +20,7 @@ import {
 const workerRows = [...stormRewrites.waits, ...stormRewrites["quick-start"]];
 const rowsByRole = {
   worker: workerRows,
-  local: [...workerRows, ...stormRewrites["short-sleeps"]],
+  local: [...workerRows, ...stormRewrites["short-sleeps"], ...stormRewrites.shutdown],
 };
 
 /**

@@ -26,10 +26,11 @@ export const localAddress = "127.0.0.1";
 
 const storm = "org/apache/storm";
 const queue = `${storm}/utils/JCQueue`;
+const timer = `${storm}/StormTimer`;
 const zooKeeperTls = "shade/org/apache/zookeeper/common/X509Util";
 const loopback = { "java/net/InetSocketAddress": "stormlab/localcluster/LoopbackAddress" };
 
-type RewriteGroup = "waits" | "quick-start" | "short-sleeps" | "loopback";
+type RewriteGroup = "waits" | "quick-start" | "short-sleeps" | "shutdown" | "loopback";
 
 export const stormRewrites: Readonly<Record<RewriteGroup, readonly StormRewrite[]>> = {
   /** Makes a worker's threads block until they have work. */
@@ -85,6 +86,23 @@ export const stormRewrites: Readonly<Record<RewriteGroup, readonly StormRewrite[
       jar: "storm-shaded-deps",
       path: "shade/org/apache/zookeeper/ClientCnxnSocketNIO",
       calls: [redirectSleep("sleepAfterClose", "java/lang/Thread")],
+    },
+  ],
+  /** Keeps the process alive when a worker in it shuts down, despite a race in `StormTimer.scheduleRecurringMs`. */
+  shutdown: [
+    {
+      jar: "storm-client",
+      path: "StormTimer$2",
+      calls: [
+        [
+          { owner: timer, name: "scheduleMs", descriptor: "(JLjava/lang/Runnable;ZI)V" },
+          {
+            owner: "stormlab/local/RecurringEvents",
+            name: "reschedule",
+            descriptor: `(L${timer};JLjava/lang/Runnable;ZI)V`,
+          },
+        ],
+      ],
     },
   ],
   /**
