@@ -121,7 +121,7 @@ async function requireLocalJava({ runtime }: ProvisionContext, layout: ClusterLa
 }
 
 /**
- * Explains why a cluster on hosts did not start. Throws the cause if the doctor finds one, such as a host that
+ * Explains why a cluster did not start. Throws the cause if the doctor finds one, such as a host that
  * resolves its own name to 127.0.1.1, and otherwise rethrows `error`.
  */
 async function throwWithCause(

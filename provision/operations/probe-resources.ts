@@ -8,7 +8,7 @@ import { parseResourceProblems, resourceScript } from "../host-problems/resource
 import type { ProvisionContext } from "../site/provision-context.ts";
 import { runScript, type ScriptTarget } from "./run-script.ts";
 
-/** Also skips machines that do not respond. So an empty result does not prove that all is well. */
+/** Leaves out `skippedNodes`, and machines that do not respond. So an empty result may hide a problem. */
 export async function findResourceProblems(
   { runtime, hosts }: ProvisionContext,
   layout: ClusterLayout,
