@@ -12,6 +12,8 @@ export interface SupervisorSettings {
   readonly localDir: string;
   readonly logDir: string;
   readonly heartbeatMs: number;
+  /** The timeout of its ZooKeeper session. */
+  readonly sessionTimeoutMs: number;
   readonly workerHeartbeatMs: number;
   readonly monitorMs: number;
   readonly workerTimeoutMs: number;
@@ -45,6 +47,7 @@ export function readSupervisorSettings(conf: StormConf, hostName: string): Super
     slotPorts: conf.getNumbers("supervisor.slots.ports"),
     localDir: conf.getString("storm.local.dir"),
     logDir: conf.getString("storm.log.dir"),
+    sessionTimeoutMs: conf.getNumber("storm.zookeeper.session.timeout"),
     heartbeatMs: readMs("supervisor.heartbeat.frequency.secs"),
     workerHeartbeatMs: readMs("worker.heartbeat.frequency.secs"),
     monitorMs: readMs("supervisor.monitor.frequency.secs"),

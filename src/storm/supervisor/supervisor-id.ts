@@ -1,12 +1,13 @@
 /** Persists a supervisor's id in its local folder, so that it keeps its assignments after a restart. */
 import { defineError, exitCodes } from "../../platform/base/index.ts";
 import { LSSupervisorId } from "../../platform/wire/thrift/index.ts";
-import type { Runtime } from "../../runtime/index.ts";
+import { type Runtime, waitFor } from "../../runtime/index.ts";
 import { type ClusterState, createUuid, type LocalState } from "../cluster-state/index.ts";
 import type { SupervisorSettings } from "./settings.ts";
 
 /** Storm's key in LocalState. */
 const idKey = "supervisor-id";
+const pollMs = 250;
 
 /** Returns the saved id, or saves a new one. */
 export async function loadSupervisorId(
@@ -21,15 +22,38 @@ export async function loadSupervisorId(
   return id;
 }
 
-/** Throws SL-SUPERVISOR-ID if another supervisor has the same id, which happens when a local folder is copied. */
+/**
+ * Throws SL-SUPERVISOR-ID if another supervisor has the same id, which happens when a local folder is copied. A
+ * registration under another address may also be this supervisor's own from before a reboot. That one sends no
+ * heartbeats, so this waits until its session has expired.
+ */
 export async function requireUniqueId(
+  runtime: Runtime,
   state: ClusterState,
   id: string,
-  { host, thriftPort, localDir }: SupervisorSettings,
+  { host, thriftPort, localDir, sessionTimeoutMs }: SupervisorSettings,
+  signal: AbortSignal,
 ): Promise<void> {
-  const other = await state.getSupervisorInfo(id);
-  if (other === null || (other.hostname === host && other.server_port === thriftPort)) return;
-  throw supervisorIdError({ id, hostname: other.hostname, server_port: other.server_port, localDir });
+  const fetchOther = async () => {
+    const info = await state.getSupervisorInfo(id);
+    return info?.hostname === host && info.server_port === thriftPort ? null : info;
+  };
+  const first = await fetchOther();
+  if (first === null) return;
+  const wait = {
+    what: "an earlier registration to expire",
+    intervalMs: pollMs,
+    timeoutMs: 2 * sessionTimeoutMs,
+    signal,
+  };
+  const verdict = await waitFor(runtime, wait, async () => {
+    const other = await fetchOther();
+    if (other === null) return "expired";
+    return other.time_secs === first.time_secs ? undefined : "alive";
+  });
+  signal.throwIfAborted();
+  if (verdict !== "expired")
+    throw supervisorIdError({ id, hostname: first.hostname, server_port: first.server_port, localDir });
 }
 
 const supervisorIdError = defineError({

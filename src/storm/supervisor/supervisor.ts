@@ -310,7 +310,7 @@ class SupervisorDaemon {
         return false;
       }
     });
-    await requireUniqueId(this.#state, this.#id, this.#settings);
+    await requireUniqueId(this.#runtime, this.#state, this.#id, this.#settings, signal);
     signal.throwIfAborted();
     this.#registration = this.#state.keepSupervisor(this.#id, this.#settings.heartbeatMs, () => this.#buildInfo());
     this.#watcher = watchZnodes(this.#runtime, {

@@ -261,9 +261,8 @@ describe("a supervisor", () => {
     await waitUntilRunning(fixture, wc);
   });
 
-  it("refuses to start with the id of another supervisor", async () => {
-    const fixture = await begin(6, ["s1"]);
-    const [id = ""] = await fixture.finish(fixture.state.listSupervisorIds(), "the id");
+  /** Gives s2 the id of s1. */
+  async function copyLocalState(fixture: SupervisorFixture): Promise<void> {
     const copy = fixture.world.start({ host: "s2", name: "copy" }).runtime;
     const original = fixture.world.start({ host: "s1", name: "reader" }).runtime;
     await fixture.finish(
@@ -275,6 +274,25 @@ describe("a supervisor", () => {
       })(),
       "the folder is copied",
     );
+  }
+
+  it("starts under a new address while its registration from before a crash is still there", async () => {
+    const fixture = await begin(6, ["s1"]);
+    await copyLocalState(fixture);
+    fixture.world.kill(fixture.getSupervisor("s1").pid);
+    fixture.startSupervisor("s2");
+    await fixture.world.run({ forMs: 30_000 });
+    const infos = await fixture.finish(fixture.state.getSupervisorInfos(), "the supervisors");
+    assert.deepEqual(
+      [...infos.values()].map(({ hostname }) => hostname),
+      ["s2"],
+    );
+  });
+
+  it("refuses to start with the id of another supervisor", async () => {
+    const fixture = await begin(6, ["s1"]);
+    const [id = ""] = await fixture.finish(fixture.state.listSupervisorIds(), "the id");
+    await copyLocalState(fixture);
     const world = fixture.world;
     const failed = assert.rejects(
       (async () => {
