@@ -12,6 +12,8 @@ export const readBytesMax = 512 * 1024;
 const framesMax = 10;
 /** After these log lines, Storm's worker reports errors itself. Source: BoltExecutor and SpoutExecutor of Storm 2.8. */
 const componentsStarted = /\[INFO\] (Preparing bolt|Opening spout) /;
+/** A worker logs an error for each attempt to connect to a peer that is not up yet, but keeps trying. */
+const firstError = /\[ERROR\] (?!connection attempt \d+ to )(.*)\n((?:(?!\d{4}-\d\d-\d\d ).*\n)*)/;
 
 /**
  * Returns the root cause of the first error, with its stack. `printed` is the JVM's own output, used if nothing was
@@ -19,7 +21,7 @@ const componentsStarted = /\[INFO\] (Preparing bolt|Opening spout) /;
  */
 export function findStartError(log: string, printed: string): string | null {
   if (componentsStarted.test(log)) return null;
-  const [, message, details = ""] = /\[ERROR\] (.*)\n((?:(?!\d{4}-\d\d-\d\d ).*\n)*)/.exec(log) ?? [];
+  const [, message, details = ""] = firstError.exec(log) ?? [];
   const cause = readJavaException(message === undefined ? printed : details).at(-1);
   if (cause !== undefined) return [formatJavaException(cause), ...cause.frames.slice(0, framesMax)].join("\n\tat ");
   const lines = splitLines(printed).filter((line) => line !== "" && !line.startsWith("Picked up "));

@@ -6,9 +6,9 @@ import { type LocalAssignment, LSApprovedWorkers } from "../../platform/wire/thr
 import {
   Channel,
   type Child,
+  isPortTaken,
   listFolderIfExists,
   loopbackAddress,
-  NetError,
   type Runtime,
   type SpawnOptions,
   stretchTimeout,
@@ -278,7 +278,7 @@ export class WorkerLauncher {
 async function requireDebuggerPort(runtime: Runtime, port: number): Promise<void> {
   await tryListen(runtime, { host: loopbackAddress, port }).catch((error: unknown) => {
     // Windows returns EACCES for the ports that it has reserved.
-    throw error instanceof NetError && ["EADDRINUSE", "EACCES"].includes(error.code) ? debuggerPortError(port) : error;
+    throw isPortTaken(error) ? debuggerPortError(port) : error;
   });
 }
 

@@ -35,6 +35,15 @@ ${logLine("ERROR", "Halting process: Worker died")}java.lang.RuntimeException: H
     assert.equal(await readAfter(failure), `InvalidClassException: Count; local class incompatible\n\tat ${frame}`);
   });
 
+  it("is not a failed attempt to connect to another worker, which Storm repeats", async () => {
+    const attempt = logLine(
+      "ERROR",
+      "connection attempt 1 to Netty-Client-node3/10.0.0.3:6700 failed: Connection refused",
+    );
+    assert.equal(await readAfter(attempt), null);
+    assert.match((await readAfter(attempt + failure)) ?? "", /^InvalidClassException/);
+  });
+
   it("is what Java has printed if nothing was logged", async () => {
     const printed = "Picked up JAVA_TOOL_OPTIONS: -Xss1m\nUnrecognized VM option 'UseConcMarkSweepGC'\n";
     assert.equal(await readAfter("", printed), "Unrecognized VM option 'UseConcMarkSweepGC'");
