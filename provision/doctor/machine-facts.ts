@@ -1,5 +1,6 @@
 /** Collects the facts about this machine that the doctor's checks need. */
 
+import { isPortTaken } from "../../src/runtime/index.ts";
 import { findBrokenMavenSettings, readLocalJavaFacts } from "../../src/software/index.ts";
 import { type ClusterLayout, createSite, findListenError, findStalePidFiles, type ProvisionContext } from "../index.ts";
 import type { LocalMachine } from "./machine.ts";
@@ -52,7 +53,7 @@ async function findTakenPorts(
   const found: TakenPort[] = [];
   for (const { id, node, ports } of layout.daemons) {
     for (const { host, port, use } of stopped.has(id) ? ports : []) {
-      if (own.has(`${node}:${port}`) || (await findListenError(context.runtime, host, port)) === null) continue;
+      if (own.has(`${node}:${port}`) || !isPortTaken(await findListenError(context.runtime, host, port))) continue;
       found.push({
         host,
         port,

@@ -1,5 +1,6 @@
 /** Finds ports of a cluster that are taken, and the program that has them. */
 
+import { isPortTaken } from "../../src/runtime/index.ts";
 import type { ClusterSpec } from "../cluster/cluster-spec.ts";
 import { layoutCluster, type PlannedPort } from "../cluster/layout.ts";
 import { getTraits } from "../cluster/target-traits.ts";
@@ -33,7 +34,7 @@ export async function findBusyPort(context: ProvisionContext, spec: ClusterSpec)
     const { host, port, isInner = false } = planned;
     // Containers use this machine's ports only for connections from outside.
     if (isInner && createsMachines) continue;
-    if ((await findListenError(runtime, host, port)) === null) continue;
+    if (!isPortTaken(await findListenError(runtime, host, port))) continue;
     const own = await findPortOwner(context, port);
     // A cluster may use its own ports.
     if (own?.cluster !== spec.name) return { ...planned, holder: own ?? (await context.portHolder(host, port)) };

@@ -2,7 +2,13 @@
 
 import { defineError, exitCodes, type StormLabError, suggest } from "../../src/platform/base/index.ts";
 import type { Text } from "../../src/platform/i18n/index.ts";
-import { type NetError, type Runtime, withTimeout } from "../../src/runtime/index.ts";
+import {
+  describeListenFailure,
+  isPortTaken,
+  type NetError,
+  type Runtime,
+  withTimeout,
+} from "../../src/runtime/index.ts";
 import type { ClusterLayout, Daemon, PlannedPort } from "../cluster/layout.ts";
 import { readExitReason } from "../machine/exit-reason.ts";
 import { findListenError, type LaunchedDaemon } from "../machine/launch-daemon.ts";
@@ -24,7 +30,7 @@ export async function requireNewPorts(
 }
 
 /**
- * Throws SL-PORT-BUSY if a port of these daemons is in use. The ports of the running `workers` are skipped, because a
+ * Throws SL-PORT-BUSY if a port of these daemons is in use, and SL-DAEMON-LISTEN if it fails otherwise. The ports of the running `workers` are skipped, because a
  * restarted supervisor adopts its workers.
  */
 export async function requireFreePorts(
@@ -36,7 +42,9 @@ export async function requireFreePorts(
     const taken = new Set(workers.get(id)?.map((worker) => Number(worker.id.slice(worker.id.lastIndexOf(":") + 1))));
     for (const { host, port, use } of ports) {
       const problem = taken.has(port) ? null : await findListenError(runtime, host, port);
-      if (problem !== null) throw portBusyError({ host, port, use, daemon: id }, await portHolder(host, port), problem);
+      if (problem === null) continue;
+      if (!isPortTaken(problem)) throw cannotListenError(id, `${host}:${port}`, problem);
+      throw portBusyError({ host, port, use, daemon: id }, await portHolder(host, port), problem);
     }
   }
 }
@@ -80,13 +88,31 @@ const portBusyError = defineError({
               en: `port ${port} on ${host} for ${use.en} is taken by process ${by}`,
               zh: `${daemon} 的端口 ${port}（${host}）已被进程 ${by} 占用`,
             },
-      why: {
-        en: "another cluster, Apache Storm, ZooKeeper or another program listens there",
-        zh: "那里有另一个集群、Apache Storm、ZooKeeper 或别的程序在监听",
-      },
+      why: describeListenFailure(cause),
       cause,
     };
   },
+});
+
+const cannotListenError = defineError({
+  code: "SL-DAEMON-LISTEN",
+  meaning: {
+    en: "A daemon cannot listen on its address, although no other program uses the port.",
+    zh: "守护进程无法监听它的地址，但端口并没有被其他程序占用。",
+  },
+  hint: suggest(
+    { en: "{0}   checks the names and addresses of all machines", zh: "{0}   会检查所有机器的主机名和地址" },
+    "storm-lab doctor",
+  ),
+  exitCode: exitCodes.preflight,
+  describe: (daemon: string, address: string, cause: NetError) => ({
+    what: {
+      en: `${daemon} cannot listen on ${address}: ${cause.message}`,
+      zh: `${daemon} 无法监听 ${address}：${cause.message}`,
+    },
+    why: describeListenFailure(cause),
+    cause,
+  }),
 });
 
 /** The length to which a command line is truncated for display. */

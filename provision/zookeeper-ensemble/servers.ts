@@ -2,7 +2,14 @@
 
 import { exitCodes, retryProbe, type StormLabError } from "../../src/platform/base/index.ts";
 import type { Text } from "../../src/platform/i18n/index.ts";
-import { listFolderIfExists, type NetError, type Runtime } from "../../src/runtime/index.ts";
+import {
+  checkAddressHint,
+  describeListenFailure,
+  isPortTaken,
+  listFolderIfExists,
+  type NetError,
+  type Runtime,
+} from "../../src/runtime/index.ts";
 import { askServerMode, loadZooKeeperServer, type ServerMode, zkPortBusyError } from "../../src/zookeeper/index.ts";
 import { endProcess } from "../machine/end-process.ts";
 import { findListenError, launchDaemon } from "../machine/launch-daemon.ts";
@@ -112,11 +119,13 @@ function portBusyError(port: number, use: Text, cause: NetError): StormLabError 
       en: `port ${port} for ${use.en} cannot be used (${cause.code})`,
       zh: `端口 ${port}（${use.zh}）无法监听（${cause.code}）`,
     },
-    why: { en: "another ZooKeeper, or another program, listens there", zh: "那里有另一个 ZooKeeper 或别的程序在监听" },
-    hint: {
-      en: "stop the other program; a new ensemble can use other ports: run the command again with --port-base 16000",
-      zh: "结束那个程序；新建的集群也可以换端口：加上 --port-base 16000 再运行",
-    },
+    why: describeListenFailure(cause),
+    hint: !isPortTaken(cause)
+      ? checkAddressHint
+      : {
+          en: "stop the other program; a new ensemble can use other ports: run the command again with --port-base 16000",
+          zh: "结束那个程序；新建的集群也可以换端口：加上 --port-base 16000 再运行",
+        },
     exitCode: exitCodes.conflict,
     cause,
   });

@@ -36,6 +36,7 @@ export { type Endpoint, isAddressOf, redirectRedis } from "./databases/external-
 export { computeGateState, type FaultPlan, type NetworkFault, parseFaultPlan } from "./faults/fault-plan.ts";
 export { copyFolder, createTemporaryFolder, listFiles, type TemporaryFolder } from "./folders.ts";
 export { ForwardingSocket } from "./forwarding-socket.ts";
+export { checkAddressHint, describeListenFailure, isPortTaken } from "./listen-failure.ts";
 export type { LogLine, LogSink } from "./log.ts";
 export {
   ignoreDenied,

@@ -4,8 +4,11 @@ import { defineError, exitCodes, getErrorMessage, listPortsCommand } from "../..
 import { encodeHttpResponse, type HttpRequest } from "../../platform/wire/http/index.ts";
 import {
   ConnectionTable,
+  checkAddressHint,
+  describeListenFailure,
   describeRefusal,
   isLoopback,
+  isPortTaken,
   type Refusal,
   type Runtime,
   type ServiceName,
@@ -133,14 +136,13 @@ const listenFault = defineError({
       en: `${name} cannot listen on ${where}: ${getErrorMessage(cause)}`,
       zh: `${name} 无法在 ${where} 上监听：${getErrorMessage(cause)}`,
     },
-    why: {
-      en: "another process uses the port, this user may not use it, or the address does not belong to this machine",
-      zh: "端口被另一个进程占用，当前用户无权使用它，或者这个地址不属于本机",
-    },
-    hint: {
-      en: `stop the process that has the port (${listPortsCommand} names it), or set another ${portKey}; or correct the address`,
-      zh: `结束占用端口的进程（${listPortsCommand} 可以找到它），或另设一个 ${portKey}；或者改正地址`,
-    },
+    why: describeListenFailure(cause),
+    hint: isPortTaken(cause)
+      ? {
+          en: `stop the process that has the port (${listPortsCommand} names it), or set another ${portKey}`,
+          zh: `结束占用端口的进程（${listPortsCommand} 可以找到它），或另设一个 ${portKey}`,
+        }
+      : checkAddressHint,
     cause,
   }),
 });

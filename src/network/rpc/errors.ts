@@ -2,6 +2,7 @@
 
 import { defineError, exitCodes, getErrorMessage, suggest } from "../../platform/base/index.ts";
 import type { Text } from "../../platform/i18n/index.ts";
+import { checkAddressHint, describeListenFailure, isPortTaken } from "../../runtime/index.ts";
 
 export const listenFault = defineError({
   code: "SL-RPC-LISTEN",
@@ -19,10 +20,8 @@ export const listenFault = defineError({
       en: `${service} cannot listen on ${where}: ${getErrorMessage(cause)}.`,
       zh: `${service} 无法在 ${where} 上监听：${getErrorMessage(cause)}`,
     },
-    why: {
-      en: "Another process uses the port, or this user may not use it.",
-      zh: "端口被另一个进程占用，或者当前用户无权使用它",
-    },
+    why: describeListenFailure(cause),
+    ...(!isPortTaken(cause) && { hint: checkAddressHint }),
     cause,
   }),
 });
