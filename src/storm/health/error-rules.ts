@@ -14,7 +14,7 @@ import { type HealthFacts, isFromApacheNimbus, type TopologyFacts } from "./fact
 import { createProblem, type Problem } from "./problem.ts";
 import { isLasting } from "./result-rules.ts";
 import { hasOnlyFailures } from "./tuple-rules.ts";
-import { isStarting, listSilentSlots } from "./worker-rules.ts";
+import { getRestartAgeSecs, isStarting, listSilentSlots } from "./worker-rules.ts";
 
 interface RecentError extends Pick<ErrorInfo, "error" | "kind"> {
   /** Null for an error of the worker itself. */
@@ -92,7 +92,7 @@ function judgeError(recent: RecentError, topology: TopologyFacts, facts: HealthF
   if (component === null) {
     const hasRun = executors.some(({ stats }) => stats !== undefined);
     const code = hasRun ? "SL-DOCTOR-WORKER-DIED" : "SL-DOCTOR-WORKER-START";
-    return isWorkerDown || isFreshWithoutWorker(recent, topology)
+    return isWorkerDown || isFreshWithoutWorker(recent, topology, facts)
       ? createProblem("error", code, subject, values, getErrors)
       : null;
   }
@@ -158,9 +158,9 @@ function findSubprocessCause(errors: readonly ErrorInfo[]): string | null {
  * Returns true if the error is recent and none of the topology's workers has reported statistics. The error's slot is
  * not compared, because nimbus moves a worker that cannot start to another slot.
  */
-function isFreshWithoutWorker({ secondsAgo }: RecentError, { info }: TopologyFacts): boolean {
-  const isSinceRebalance = secondsAgo <= (info.rebalance_age_secs ?? secondsAgo);
-  return secondsAgo < restartSecs && isSinceRebalance && info.executors.every(({ stats }) => stats === undefined);
+function isFreshWithoutWorker({ secondsAgo }: RecentError, { info }: TopologyFacts, facts: HealthFacts): boolean {
+  const isSinceRestart = secondsAgo <= Math.min(info.rebalance_age_secs ?? secondsAgo, getRestartAgeSecs(facts));
+  return secondsAgo < restartSecs && isSinceRestart && info.executors.every(({ stats }) => stats === undefined);
 }
 
 function isOver({ secondsAgo, headline }: RecentError, { info: { executors } }: TopologyFacts): boolean {

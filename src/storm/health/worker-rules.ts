@@ -38,10 +38,13 @@ export function listSilentSlots({ info }: TopologyFacts, { processes }: HealthFa
   return [...new Set(silent.map(({ host, port }) => `${host}:${port}`))].sort();
 }
 
-/** Returns true if workers are missing shortly after a submit or a rebalance, and nothing has failed since. */
+/**
+ * Returns true if workers are missing shortly after a submit, a rebalance or the start of a daemon, and nothing has
+ * failed since.
+ */
 export function isStarting(topology: TopologyFacts, facts: HealthFacts): boolean {
   const { info, summary } = topology;
-  const ageSecs = info.rebalance_age_secs ?? info.uptime_secs;
+  const ageSecs = Math.min(info.rebalance_age_secs ?? info.uptime_secs, getRestartAgeSecs(facts));
   if (summary.num_workers === 0) return ageSecs < schedulingSecsMax && !lacksSlots(topology, facts);
   const slots = listSilentSlots(topology, facts);
   const startSecs = (info.now_secs ?? facts.nowSecs) - ageSecs;
@@ -53,6 +56,11 @@ export function isStarting(topology: TopologyFacts, facts: HealthFacts): boolean
     info.rebalance_age_secs === undefined &&
     info.executors.some(({ host, port, stats }) => stats !== undefined && slots.includes(`${host}:${port}`));
   return slots.length > 0 && ageSecs < javaStartSecs && !hasFailed && !hasDied;
+}
+
+/** Returns the seconds since the youngest supervisor started. After a reboot, it has to launch its workers again. */
+export function getRestartAgeSecs({ summary }: HealthFacts): number {
+  return Math.min(...(summary?.supervisors ?? []).map(({ uptime_secs }) => uptime_secs));
 }
 
 function explainNoWorker(topology: TopologyFacts, facts: HealthFacts): Problem[] {
