@@ -101,9 +101,12 @@ export { readDeployedEngine } from "./operations/refuse-move.ts";
 export { fetchWorkerLosses } from "./operations/state-facts.ts";
 export {
   type ClusterStatus,
+  diagnoseCluster,
   fetchClusterStatus,
+  refuseBrokenCluster,
 } from "./operations/status.ts";
 export { prepareClient } from "./operations/stored-state.ts";
+export { requireReachableHosts, surveyHosts } from "./operations/survey-hosts.ts";
 export { prepareChange, prepareUp } from "./operations/up.ts";
 export { listSteps, type Plan, type PlanStep } from "./plan/actions.ts";
 export { describePlannedLoss, type Loss, needsConsent, requireConsent } from "./plan/loss.ts";

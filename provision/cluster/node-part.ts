@@ -1,4 +1,5 @@
 /** Extracts one node's part of a cluster in which each node has its own machine. This code is pure. */
+import { readJson } from "../../src/platform/base/index.ts";
 import { parseSubnet } from "../../src/runtime/index.ts";
 import type { ClusterSpec } from "./cluster-spec.ts";
 import { type ClusterLayout, countNodes, getClientYamlPath, toInternalLayout } from "./layout.ts";
@@ -69,4 +70,14 @@ export function extractNodeLayout(fullLayout: ClusterLayout, nodeName: string): 
     nodes: layout.nodes.filter(({ name }) => name === nodeName),
     ensemble: { ...ensemble, servers: ensemble.servers.filter(({ id }) => own.has(`zookeeper${id}`)) },
   };
+}
+
+/** Reads the node's name and its host's name in cluster.yaml from a node.json. Returns null for a corrupt file. */
+export function parseInstalledNode(text: string): { readonly node: string; readonly name: string } | null {
+  try {
+    const { name = "", address = "" } = (readJson(text) as ClusterLayout).nodes[0] ?? {};
+    return /^node[1-9]\d*$/.test(name) ? { node: name, name: address } : null;
+  } catch {
+    return null;
+  }
 }

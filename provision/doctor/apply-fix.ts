@@ -34,14 +34,15 @@ async function writeNew({ runtime: { fs } }: ProvisionContext, path: string, byt
 
 async function wake(
   context: ProvisionContext,
-  { kind, cluster, process: id }: Extract<SafeFix, { kind: "start" | "resume" }>,
+  fix: Extract<SafeFix, { kind: "start" | "start-all" | "resume" }>,
 ): Promise<void> {
+  const { cluster } = fix;
   const layout = await loadCluster(context, cluster);
   await withClusterLock(context, cluster, async () => {
     const site = createSite(context, layout);
-    const rows = (await site.list()).filter((row) => row.id === id);
-    if (kind === "start") await site.start(rows);
-    else await site.signal(rows, "SIGCONT");
+    const rows = (await site.list()).filter((row) => fix.kind === "start-all" || row.id === fix.process);
+    if (fix.kind === "resume") await site.signal(rows, "SIGCONT");
+    else await site.start(rows);
   });
 }
 

@@ -100,6 +100,8 @@ function addDetails(problem: Problem, { name: cluster, processes }: ClusterFacts
   const finding = toFinding(problem, `--cluster ${cluster}`, `storm-lab status --cluster ${cluster}`);
   const process = String(problem.values.process);
   if (problem.code === "SL-DOCTOR-PAUSED") return { ...finding, safe: { kind: "resume", cluster, process } };
+  if (problem.code === "SL-DOCTOR-CLUSTER-STOPPED" || problem.code === "SL-DOCTOR-NODE-STOPPED")
+    return { ...finding, safe: { kind: "start-all", cluster } };
   if (problem.code !== "SL-DOCTOR-STOPPED") return finding;
   const safe = { kind: "start", cluster, process } as const;
   const details = processes.find(({ id }) => id === process);

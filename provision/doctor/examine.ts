@@ -1,7 +1,8 @@
 /** Chooses what the doctor examines: this machine with all its clusters, or what the user names. */
 
-import { must } from "../../src/platform/base/index.ts";
+import { must, quoteTypedArg } from "../../src/platform/base/index.ts";
 import { getAllowListPath } from "../../src/runtime/index.ts";
+import { findHostProblem } from "../../src/storm/health/index.ts";
 import {
   type ClusterLayout,
   type ClusterSpec,
@@ -19,6 +20,7 @@ import {
   readClusterFileText,
   requireCluster,
   resolveClusterLayout,
+  surveyHosts,
 } from "../index.ts";
 import { hasStormKeys } from "./apache/storm-yaml.ts";
 import { checkCluster } from "./cluster-checks.ts";
@@ -26,12 +28,13 @@ import { gatherClusterFacts } from "./cluster-facts.ts";
 import { type ExaminedHosts, examineHosts, listLostNodes } from "./examine-hosts.ts";
 import { checkFiles } from "./files/check-files.ts";
 import type { FileVerdict } from "./files/judge-files.ts";
-import { error, type Finding, toErrorText, toHostFinding, warning } from "./finding.ts";
+import { error, type Finding, toErrorText, toFinding, toHostFinding, warning } from "./finding.ts";
 import type { LocalMachine } from "./machine.ts";
 import { checkMachine } from "./machine-checks.ts";
 import { gatherMachineFacts } from "./machine-facts.ts";
 import { type ExaminedParts, examineParts } from "./part-report.ts";
 import type { NamedText } from "./report.ts";
+import { withoutSymptoms } from "./root-cause.ts";
 import { withLostCode } from "./storm/lost-code.ts";
 
 export interface ExamineResult {
@@ -58,16 +61,16 @@ export async function examineFiles(
   machine: LocalMachine,
   files: readonly string[],
 ): Promise<ExamineResult> {
-  const plans: ClusterSpec[] = [];
+  const plans: { readonly spec: ClusterSpec; readonly file: string }[] = [];
   const others: string[] = [];
   for (const file of files) {
     const isYaml = /\.ya?ml$/.test(file) && (await context.runtime.fs.stat(file))?.kind === "file";
     const text = isYaml ? await readClusterFileText(context.runtime, file) : "";
     if (isYaml && (clusterFile.test(text) || /\/cluster\.ya?ml$/.test(file)) && !hasStormKeys(text))
-      plans.push(await parseClusterFile(text, file));
+      plans.push({ spec: await parseClusterFile(text, file), file });
     else others.push(file);
   }
-  const planned = await Promise.all(plans.map((spec) => examinePlan(context, machine, spec)));
+  const planned = await Promise.all(plans.map(({ spec, file }) => examinePlan(context, machine, spec, file)));
   const { findings, configurations, verdicts } =
     others.length === 0
       ? { findings: [], configurations: [], verdicts: [] }
@@ -89,12 +92,16 @@ async function examinePlan(
   context: ProvisionContext,
   machine: LocalMachine,
   spec: ClusterSpec,
+  file: string,
 ): Promise<Pick<ExamineResult, "findings" | "hosts">> {
   const layout = await resolveClusterLayout(context, spec);
   const site = createSite(context, layout);
   if (getTraits(spec).usesHostList) {
-    const hosts = await examineHosts(context, layout);
-    return { findings: hosts.findings, hosts: [hosts] };
+    const [hosts, survey] = await Promise.all([examineHosts(context, layout), surveyHosts(context, spec, file)]);
+    const cause = findHostProblem(survey);
+    if (cause === null) return { findings: hosts.findings, hosts: [hosts] };
+    const finding = { ...toFinding(cause, `--file ${quoteTypedArg(file)}`, file), isRootCause: true };
+    return { findings: withoutSymptoms([finding, ...hosts.findings]), hosts: [{ ...hosts, lost: [] }] };
   }
   // Containers have their own ports, and are not created just for this check.
   const needed = site.localLayout === null ? [] : [site.localLayout];
@@ -135,7 +142,7 @@ export async function examineAll(
   ]);
   const foundHere = await Promise.all(
     clusters.map(({ facts, missed }, index) =>
-      withLostCode(context, must(here[index], "a layout"), [...checkCluster(facts), ...missed]),
+      withLostCode(context, must(here[index], "a layout"), withoutSymptoms([...checkCluster(facts), ...missed])),
     ),
   );
   const findings = [
@@ -151,7 +158,7 @@ export async function examineAll(
     clusters: [...clusters.map((one) => one.facts), ...hosts.flatMap((one) => one.facts)],
   };
   return {
-    findings,
+    findings: findings.toSorted((a, b) => Number(b.isRootCause === true) - Number(a.isRootCause === true)),
     layouts,
     hosts,
     configurations: [],
@@ -194,14 +201,11 @@ async function examineRemoteMachines(
     examineParts(context, machine, layout, withFiles),
   ]);
   const isKnown = (host: string) => machines.lost.some((one) => one.host === host);
-  return {
-    ...parts,
-    inspections: machines.inspections,
-    findings: [
-      ...machines.findings,
-      ...(await examineResources(context, layout, listLostNodes(machines.inspections))),
-      ...(await withLostCode(context, layout, parts.findings)),
-    ],
-    lost: [...machines.lost, ...parts.lost.filter(({ host }) => !isKnown(host))],
-  };
+  const findings = withoutSymptoms([
+    ...machines.findings,
+    ...(await examineResources(context, layout, listLostNodes(machines.inspections))),
+    ...(await withLostCode(context, layout, parts.findings)),
+  ]);
+  const lost = [...machines.lost, ...parts.lost.filter(({ host }) => !isKnown(host))];
+  return { ...parts, inspections: machines.inspections, findings, lost: findings[0]?.isRootCause ? [] : lost };
 }

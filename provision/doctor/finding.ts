@@ -20,6 +20,8 @@ export interface Finding {
   readonly severity: Severity;
   /** Set if the finding comes from the health diagnosis that `status` also uses. */
   readonly subject?: Subject;
+  /** True if the finding explains why the whole cluster or a whole host fails. Default: false. */
+  readonly isRootCause?: boolean;
   /** The placeholder values for the finding's messages. */
   readonly values: Readonly<Record<string, TextValue>>;
   /** The file, the process or the response that shows the problem. */
@@ -35,6 +37,7 @@ export interface Finding {
 export type SafeFix =
   | { readonly kind: "remove-pid-file"; readonly path: string }
   | { readonly kind: "start" | "resume"; readonly cluster: string; readonly process: string }
+  | { readonly kind: "start-all"; readonly cluster: string }
   /** Writes the file only if there is none. */
   | { readonly kind: "write-file"; readonly path: string; readonly text: string }
   | { readonly kind: "copy-file"; readonly from: string; readonly path: string }
@@ -83,7 +86,8 @@ export function warning<Code extends DoctorCode>(...parts: FindingArgs<Code>): F
 export function toFinding(problem: Problem, clusterOption: string, where: string): Finding {
   const { code, severity, subject, values } = problem;
   const fix = describeProblem(problem, clusterOption).next ?? { en: "nothing needs to be done", zh: "不需要处理" };
-  return { code, severity, subject, values, where, fix, safe: null, on: null };
+  const finding = { code, severity, subject, values, where, fix, safe: null, on: null };
+  return problem.symptoms === undefined ? finding : { ...finding, isRootCause: true };
 }
 
 /** Converts a problem of a cluster's machines to a finding. */

@@ -62,7 +62,7 @@ function checkHost(inspection: HostInspection, facts: HostFacts, program: Progra
     ...checkMemory(inspection, facts),
     ...checkOpenFiles(openFilesMax, "ulimit -H -n"),
     ...takenPorts.map((taken) => reportTakenPort({ ...taken, isAdminServer: false })),
-    ...checkNames(inspection, facts),
+    ...checkOwnAddress(inspection, facts),
     ...checkClock(facts),
     ...checkJava(facts),
   ];
@@ -75,15 +75,11 @@ function checkMemory({ needs }: HostInspection, { availableBytes, runsOurs }: Ho
   return [warning("SL-DOCTOR-HOST-MEMORY", { available, idle, full }, "/proc/meminfo")];
 }
 
-function checkNames({ address: name }: HostInspection, facts: HostFacts): Finding[] {
-  const { ownAddress: address, isForeign, unknownNames } = facts;
-  const found: Finding[] = [];
-  const unknown = [...(address === null ? [name] : []), ...unknownNames].sort();
-  if (unknown.length > 0) found.push(error("SL-DOCTOR-HOST-UNKNOWN", { names: unknown.join(", ") }, "/etc/hosts"));
-  if (address !== null && /^127\.|^::1$/.test(address))
-    found.push(error("SL-DOCTOR-HOST-LOOPBACK", { name, address }, "/etc/hosts"));
-  else if (isForeign) found.push(error("SL-DOCTOR-HOST-FOREIGN", { name, address: address ?? "" }, "ip address"));
-  return found;
+/** Host names are checked by the diagnosis. This finds an address in cluster.yaml on which the host cannot listen. */
+function checkOwnAddress({ address: name }: HostInspection, { ownAddress: address, isForeign }: HostFacts): Finding[] {
+  if (address === null) return [];
+  if (/^127\.|^::1$/.test(address)) return [error("SL-DOCTOR-HOST-LOOPBACK", { name, address }, "cluster.yaml")];
+  return isForeign ? [error("SL-DOCTOR-HOST-FOREIGN", { name, address }, "ip address")] : [];
 }
 
 function checkClock({ aheadMs }: HostFacts): Finding[] {

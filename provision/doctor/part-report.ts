@@ -83,8 +83,8 @@ export async function examineParts(
     findings: [
       // Files on another machine must be repaired there.
       ...mergeFindings(found).map((finding) => ({ ...finding, safe: null })),
-      // Skip the client's findings if all machines are down. Outdated addresses are reported by each machine.
-      ...(reports.length === 0 ? [] : seen.filter(({ code }) => code !== "SL-DOCTOR-OLD-ADDRESS")),
+      // Outdated addresses are reported by each machine.
+      ...seen.filter(({ code }) => code !== "SL-DOCTOR-OLD-ADDRESS"),
       ...attempts.findings(),
     ],
     lost,

@@ -121,8 +121,8 @@ async function requireLocalJava({ runtime }: ProvisionContext, layout: ClusterLa
 }
 
 /**
- * Explains why a cluster did not start. Throws the cause if the doctor finds one, such as a host that
- * resolves its own name to 127.0.1.1, and otherwise rethrows `error`.
+ * Explains why a cluster did not start. Throws the cause if the doctor finds one, such as a firewall, and otherwise
+ * rethrows `error`.
  */
 async function throwWithCause(
   context: ProvisionContext,
@@ -160,7 +160,6 @@ async function requireResources(
 
 /** The findings that keep running daemons from finding each other. */
 const networkCodes = new Set([
-  "SL-DOCTOR-HOST-UNKNOWN",
   "SL-DOCTOR-HOST-LOOPBACK",
   "SL-DOCTOR-HOST-FOREIGN",
   "SL-DOCTOR-HOST-UNREACHABLE",

@@ -20,6 +20,13 @@ interface HostAccess extends EngineAccess, Omit<ConnectContext, "name"> {
    * Called once per cluster when SSH login or forwarding fails with `reason`, and direct connections are used instead.
    */
   readonly onDirect?: (reason: StormLabError) => void;
+  /**
+   * How long a failed login is remembered, so that the steps of one command do not each wait for the same host.
+   * Default: 0, so the next caller tries again.
+   */
+  readonly failureKeptMs?: number;
+  /** See `SshHostOptions`. */
+  readonly connectTo?: string;
 }
 
 /** Connects to the host of a node, numbered from 1. Rejects when it cannot be reached. */
@@ -43,6 +50,8 @@ export class HostPool implements Hosts, AsyncDisposable {
   readonly #hosts = new Map<string, Promise<Host>>();
   /** The entries of `#hosts` whose login has succeeded. */
   readonly #loggedIn = new Map<string, Host>();
+  /** The last failed login of each host. */
+  readonly #failures = new Map<string, { readonly error: unknown; readonly atMs: number }>();
   /** The routes to hosts over SSH, by address and by name. */
   readonly #routes = new Map<string, Route>();
   /** The clusters that use direct connections, subject to their allow lists, because SSH forwarding failed. */
@@ -67,6 +76,14 @@ export class HostPool implements Hosts, AsyncDisposable {
     const route = { spec, number, name, needsSsh: isShared || through !== null };
     for (const one of [address, name]) this.#routes.set(one, route);
     return address;
+  }
+
+  async describeRoute(spec: ClusterSpec, number: number): ReturnType<Hosts["describeRoute"]> {
+    return (await import("./ssh/route.ts")).describeRoute(this.#access, getNodeSshEntry(spec, number));
+  }
+
+  async openAt(spec: ClusterSpec, number: number, address: string): Promise<Host> {
+    return this.#open(spec, number, { ...this.#access, connectTo: address, acceptHostKey: async () => false });
   }
 
   async connect(options: ConnectOptions): Promise<Socket | null> {
@@ -145,12 +162,17 @@ export class HostPool implements Hosts, AsyncDisposable {
       if (this.#hosts.get(key) === known) this.#hosts.delete(key);
       return this.getHost(spec, number);
     }
+    const { runtime, failureKeptMs = 0 } = this.#access;
+    const failure = this.#failures.get(key);
+    if (failure !== undefined && runtime.clock.monotonicMs() - failure.atMs < failureKeptMs) throw failure.error;
     const opening = this.#open(spec, number, this.#access);
     this.#hosts.set(key, opening);
-    // After a failure the next caller tries again.
     opening.then(
       (host) => this.#loggedIn.set(key, host),
-      () => this.#hosts.delete(key),
+      (error: unknown) => {
+        this.#hosts.delete(key);
+        this.#failures.set(key, { error, atMs: runtime.clock.monotonicMs() });
+      },
     );
     return opening;
   }

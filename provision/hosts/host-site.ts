@@ -2,7 +2,7 @@
  * Implements `Site` for a cluster whose nodes have their own machines, by sending requests to storm-lab on each host.
  */
 
-import { isStormLabError, type StormLabError } from "../../src/platform/base/index.ts";
+import { isStormLabError, type StormLabError, toHint } from "../../src/platform/base/index.ts";
 import type { NetworkFault, Signal } from "../../src/runtime/index.ts";
 import type { ServiceClient } from "../../src/services/servers.ts";
 import type { ApacheSoftware } from "../../src/software/index.ts";
@@ -95,7 +95,10 @@ export class HostSite implements Site {
         if (isStormLabError(error, "SL-HOST-INTERRUPTED")) throw error;
         const isOff = getTraits(part.spec).createsMachines && isStormLabError(error, "SL-HOST-LOST");
         const state = isOff || (await isBare(host, part.layout)) ? "stopped" : "lost";
-        return part.layout.daemons.map((daemon) => toProcessRow(daemon, state));
+        const rows = part.layout.daemons.map((daemon) => toProcessRow(daemon, state));
+        if (state !== "lost") return rows;
+        if (!isStormLabError(error)) throw error;
+        return rows.map((row) => ({ ...row, error: { ...error.messages, hint: toHint(error.messages.hint) } }));
       }
     });
   }

@@ -1,9 +1,9 @@
 /** Reads the cluster state stored on a host. It uses only `sh`, so it works with any installed version of storm-lab. */
-import { readJson } from "../../src/platform/base/index.ts";
 import { buildFormatFile, requireDataFormat } from "../../src/runtime/index.ts";
 import type { ClusterSpec, Engine } from "../cluster/cluster-spec.ts";
 import { getNodePartPath } from "../cluster/files.ts";
-import { type ClusterLayout, getClientYamlPath } from "../cluster/layout.ts";
+import { getClientYamlPath } from "../cluster/layout.ts";
+import { parseInstalledNode } from "../cluster/node-part.ts";
 import { getLogFolder } from "../cluster/storm-yaml.ts";
 import type { Host } from "../site/host.ts";
 
@@ -38,17 +38,8 @@ export async function readHostState(host: Host, { home, name }: ClusterSpec): Pr
   if (code !== 0) return null;
   const [part = "", clusterFile = "", clientYaml = "", format = "", apacheFolders = ""] = stdout.split("\0");
   if (format.trim() !== "") requireDataFormat("clusterFolder", format, `${host.name}:${folder}`);
-  const nodeNumber = parseNodeNumber(part);
+  // `up` rewrites a corrupt node.json.
+  const node = parseInstalledNode(part)?.node;
   const engine = apacheFolders === "" ? "storm-lab" : "apache-storm";
-  return nodeNumber === null ? null : { nodeNumber, clusterFile, clientYaml, engine };
-}
-
-/** Returns null for a corrupt file, which `up` then rewrites. */
-function parseNodeNumber(part: string): number | null {
-  try {
-    const digits = /^node([1-9]\d*)$/.exec((readJson(part) as ClusterLayout).nodes[0]?.name ?? "")?.[1];
-    return digits === undefined ? null : Number(digits);
-  } catch {
-    return null;
-  }
+  return node === undefined ? null : { nodeNumber: Number(node.slice("node".length)), clusterFile, clientYaml, engine };
 }

@@ -10,13 +10,14 @@ import { getTraits } from "../cluster/target-traits.ts";
 import { listDestructiveSteps, listSteps, type Plan, type PlanStep } from "../plan/actions.ts";
 import { requireConsent } from "../plan/loss.ts";
 import { verifyText } from "../plan/make-plan.ts";
-import type { ProvisionContext } from "../site/provision-context.ts";
+import { getClusterFilePath, type ProvisionContext } from "../site/provision-context.ts";
 import type { PreparedUp } from "../site/site.ts";
 import { adoptBeforeUp } from "./adopt-from-file.ts";
 import { withSource } from "./cluster-file.ts";
 import { createSite } from "./create-site.ts";
 import { removeOldHeartbeats } from "./old-heartbeats.ts";
 import { recordLostFiles, withUpLosses } from "./plan-losses.ts";
+import { requireReachableHosts } from "./survey-hosts.ts";
 import { requireSupportedSystem } from "./system-support.ts";
 import { prepareUp } from "./up.ts";
 import { WaitReporter } from "./wait-reporter.ts";
@@ -103,6 +104,9 @@ export async function converge(
   const { signal, preflight, onWarning } = callbacks;
   const { clock } = context.runtime;
   const startedMs = clock.monotonicMs();
+  // This comes first, because hosts that have swapped addresses would be adopted in the wrong order.
+  const wanted = { ...(await parseClusterFile(desired.text, desired.source ?? "cluster.yaml")), name };
+  await requireReachableHosts(context, wanted, desired.source ?? getClusterFilePath(context, name));
   const file = await adoptBeforeUp(context, name, desired, onWarning);
   const spec = await parseClusterFile(file.text, file.source ?? "cluster.yaml");
   requireSupportedSystem(spec, platform);

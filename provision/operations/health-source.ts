@@ -15,14 +15,18 @@ import {
 } from "../../src/storm/health/index.ts";
 import { type ClusterLayout, type Daemon, listEndpoints } from "../cluster/layout.ts";
 import { getClusterServices } from "../cluster/service-daemons.ts";
+import { getTraits } from "../cluster/target-traits.ts";
+import { readNetworkFaults } from "../processes/fault-file.ts";
 import { findLostCode } from "../processes/lost-code.ts";
-import type { ProvisionContext } from "../site/provision-context.ts";
+import { getClusterFilePath, type ProvisionContext } from "../site/provision-context.ts";
 import type { ProcessRow } from "../site/site.ts";
+import { readRunningFile } from "./cluster-file.ts";
 import { createSite } from "./create-site.ts";
 import { findOtherNimbus } from "./other-cluster.ts";
 import { fetchSilentServices } from "./services.ts";
 import { listInnerHosts } from "./slot-workers.ts";
 import { queryClusterTransactional } from "./stored-state.ts";
+import { surveyFromHost, surveyHosts } from "./survey-hosts.ts";
 import { readWholeLayout } from "./whole-layout.ts";
 
 /** Opens the source. If `layout` is a single node's part, it covers only this machine's processes. */
@@ -58,11 +62,23 @@ export async function openHealthSource(context: ProvisionContext, layout: Cluste
       const silent = services.length === 0 ? null : await fetchSilentServices(context, layout);
       return new Map(silent === null ? [] : services.map((service) => [service, !silent.includes(service)]));
     },
+    ...(getTraits(whole.spec).usesHostList && { surveyHosts: () => survey(context, layout, whole) }),
     ...(!isPart && {
       findLostCode: () => findLostCode(runtime, layout, site),
       findOtherNimbus: () => findOtherNimbus(runtime, layout),
     }),
   };
+}
+
+async function survey(context: ProvisionContext, layout: ClusterLayout, whole: ClusterLayout) {
+  const { spec } = whole;
+  if (whole === layout) {
+    const { source } = await readRunningFile(context, spec.name);
+    return surveyHosts(context, spec, source ?? getClusterFilePath(context, spec.name));
+  }
+  // From inside, a host that the user has cut off on purpose would seem to be off.
+  if ((await readNetworkFaults(context, layout)).length > 0) return null;
+  return surveyFromHost(context.runtime, spec, layout.nodes[0]?.name ?? "");
 }
 
 function toExpectedDaemon(daemon: Daemon, host: string): ExpectedDaemon {
@@ -89,11 +105,20 @@ function toExternalDaemon(server: ExternalServer): ExpectedDaemon {
   };
 }
 
-function toProcessFacts({ id, state, topology, ports: [port = 0], isJava }: ProcessRow, host: string): ProcessFacts {
+function toProcessFacts(row: ProcessRow, host: string): ProcessFacts {
+  const {
+    id,
+    state,
+    error,
+    topology,
+    ports: [port = 0],
+    isJava,
+  } = row;
   return {
     id,
     host,
     state,
+    error,
     ...(topology !== null && { worker: { topologyId: topology, port, isJava: isJava === true } }),
   };
 }

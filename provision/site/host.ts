@@ -7,6 +7,7 @@ import type { Readable, Writable } from "node:stream";
 import type { Text } from "../../src/platform/i18n/index.ts";
 import type { ConnectOptions, Socket } from "../../src/runtime/index.ts";
 import type { PackageSet } from "../../src/software/conda/index.ts";
+import type { HostRoute } from "../../src/storm/health/index.ts";
 import type { ClusterSpec } from "../cluster/cluster-spec.ts";
 import type { ClusterLayout } from "../cluster/layout.ts";
 
@@ -111,6 +112,13 @@ export interface Hosts {
    * The other nodes may use another name.
    */
   resolveAddress(spec: ClusterSpec, number: number): Promise<string>;
+  /** Describes where this machine connects to reach an SSH host. `file` is null if cluster.yaml has the address. */
+  describeRoute(spec: ClusterSpec, number: number): Promise<Omit<HostRoute, "file"> & { readonly file: string | null }>;
+  /**
+   * Logs in to an SSH host at another address than its usual one. Rejects unless the machine there has the host's known
+   * key. The caller closes the connection.
+   */
+  openAt(spec: ClusterSpec, number: number, address: string): Promise<Host>;
   /**
    * Connects to a daemon through an SSH tunnel, so that the cluster's owner need not be on the allow list. Handles only
    * addresses returned by `resolveAddress`. Returns null if the caller must connect directly.

@@ -6,6 +6,7 @@
 import type { NetworkFault, Signal } from "../../src/runtime/index.ts";
 import type { ServiceClient } from "../../src/services/servers.ts";
 import type { ApacheSoftware } from "../../src/software/index.ts";
+import type { ProcessFacts } from "../../src/storm/health/index.ts";
 import type { ProbeRequest, ProbeResponse } from "../../src/storm/topology/index.ts";
 import type { ClusterSpec } from "../cluster/cluster-spec.ts";
 import type { ClusterLayout, Node, Role } from "../cluster/layout.ts";
@@ -128,6 +129,8 @@ export interface ProcessRow {
   readonly node: string;
   /** `lost`: the host cannot be reached. */
   readonly state: "running" | "paused" | "stopped" | "lost";
+  /** Why the state is `lost`. */
+  readonly error?: ProcessFacts["error"];
   /** Set if the process exited without a graceful shutdown. */
   readonly hasDied?: true;
   /** Null means that the process is stopped. */

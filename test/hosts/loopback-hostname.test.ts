@@ -81,7 +81,7 @@ describe("hosts that map their own names to 127.0.1.1", { skip: hostsSkipped }, 
   async function assertUpNamesHost(): Promise<void> {
     await using up = startStormLab(lab, "up", "--yes");
     await up.assertExit(3, timeouts.largeCluster);
-    assert.match(up.stderr, /SL-DOCTOR-HOST-LOOPBACK node1: the host resolves its own name node1 to 127\.0\.1\.1/);
+    assert.match(up.stderr, /SL-DOCTOR-HOSTS-FILE .*: on node1, node1 points to 127\.0\.1\.1, but its address is/);
   }
 
   it("are reported by the first up", async () => {

@@ -107,7 +107,9 @@ describe("a cluster whose hosts get new addresses", { skip: hostsSkipped }, () =
     await using doctor = startStormLab(lab, "doctor");
     await doctor.assertExit(3, timeouts.largeCluster);
     assert.ok(
-      doctor.stdout.includes(`✗ SL-DOCTOR-OLD-ADDRESS node3: zookeeper3 listens at ${oldAddress},`),
+      doctor.stdout.includes(
+        `✗ SL-DOCTOR-HOSTS-FILE /etc/hosts on node3 must be corrected: node3 points to ${oldAddress},`,
+      ),
       doctor.stdout,
     );
     await writeFile(file, current);

@@ -52,6 +52,7 @@ describe("on hosts, `status`, `doctor`, `lab check`, the dashboard and the page"
 
   it("agree when a host is off", async () => {
     await must(lab.hosts[2], "node3").powerOff();
-    await assertShown(views, faults["a supervisor is killed"]);
+    const subject = { role: "host", node: "node3" };
+    await assertShown(views, { severity: "error", subject, sentence: "cannot reach node3", label: "supervisor" });
   });
 });

@@ -91,6 +91,9 @@ describe("the preflight checks of hosts", { skip: hostsSkipped }, () => {
       names.map(({ alias }) => alias),
     );
     const text = await stormLab(3, "doctor", "cluster.yaml");
-    assert.match(text, /SL-DOCTOR-HOST-UNKNOWN storm1, storm2, storm3: the host cannot resolve storm1, storm2, storm3/);
+    assert.match(
+      text,
+      /SL-DOCTOR-HOSTS-FILE \/etc\/hosts on storm1, storm2 and storm3 must be corrected: storm1 has no entry/,
+    );
   });
 });

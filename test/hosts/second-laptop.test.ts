@@ -93,10 +93,7 @@ describe("a cluster on hosts that another machine created", { skip: hostsSkipped
     const node3 = must(first.hosts[2], "node3");
     node3.unplug();
     try {
-      assert.match(
-        await run(second, "status", "--file", "cluster.yaml"),
-        /the host of zookeeper3, node3, cannot be reached/,
-      );
+      assert.match(await run(second, "status", "--file", "cluster.yaml"), /cannot reach node3 at [\d.]+: no response/);
     } finally {
       node3.plug();
     }

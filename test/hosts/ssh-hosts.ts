@@ -48,6 +48,8 @@ export interface SshHostMachine {
    * and the local copy made by `startNamedHosts`.
    */
   changeAddress(): void;
+  /** Exchanges the addresses of two machines that are off. Updates the same files as `changeAddress`. */
+  swapAddress(other: SshHostMachine): void;
   /** Adds a second address, which becomes the source of outgoing connections. */
   sendFrom(address: string): void;
   /** Runs a program of this machine in the network of the running host. */
@@ -111,7 +113,7 @@ export async function startSshHosts(
     const numbers = Array.from({ length: count }, (_, index) => index + 1);
     const names = knowEachOther ? numbers.map((number) => `${net}.${number} node${number}\n`).join("") : "";
     const hostsFiles = [join(localHome, "hosts"), ...numbers.map((number) => folder.join(`node${number}/etc/hosts`))];
-    const { getAddress, changeAddress } = leaseAddresses(net, count, hostsFiles);
+    const { getAddress, changeAddress, swapAddresses } = leaseAddresses(net, count, hostsFiles);
     const wall = startSwitch(net);
     running.push(wall);
     await wall.waitForLine(/^ready$/, timeouts.process);
@@ -155,6 +157,7 @@ export async function startSshHosts(
         },
         ...createNetworkControls(net, () => machines.get(number)?.pid ?? 0),
         changeAddress: () => changeAddress(number, machines.get(number)?.pid),
+        swapAddress: ({ name }) => swapAddresses(number, Number(name.slice("node".length))),
       })),
       [Symbol.asyncDispose]: end,
     };
@@ -231,8 +234,8 @@ function connectThisMachine(net: string, wall: number): void {
 }
 
 function connectHost(address: string, number: number, host: number, wall: number): void {
-  // Use a fixed MAC address, because other hosts cache it across a reboot.
-  const card = `02:00:00:00:00:${number.toString(16).padStart(2, "0")}`;
+  // Derive the MAC address from the IP address, because other hosts cache it across a reboot.
+  const card = `02:00:00:00:00:${Number(address.split(".")[3]).toString(16).padStart(2, "0")}`;
   runInside(wall, `ip link add port${number} type veth peer name eth0 address ${card} netns ${host}`);
   runInside(wall, `ip link set port${number} master switch up`);
   runInside(host, `ip addr add ${address}/24 dev eth0 && ip link set eth0 up; ${formatIpv6Command(address, "eth0")}`);
@@ -259,7 +262,16 @@ function leaseAddresses(net: string, count: number, hostsFiles: readonly string[
     moveAddress(pid, hostsFiles, getAddress(number), `${net}.${leases}`);
     changed.set(number, `${net}.${leases}`);
   };
-  return { getAddress, changeAddress };
+  const swapAddresses = (one: number, other: number): void => {
+    const first = getAddress(one);
+    const second = getAddress(other);
+    const spare = `${net}.0`;
+    moveAddress(undefined, hostsFiles, first, spare);
+    moveAddress(undefined, hostsFiles, second, first);
+    moveAddress(undefined, hostsFiles, spare, second);
+    changed.set(one, second).set(other, first);
+  };
+  return { getAddress, changeAddress, swapAddresses };
 }
 
 /**

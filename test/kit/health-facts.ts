@@ -108,6 +108,7 @@ export function withTopology(
     stateFiles: [],
     lostCode: [],
     otherNimbus: null,
+    survey: null,
   };
 }
 

@@ -60,29 +60,18 @@ export const hostTexts = {
       zh: "给机器加内存，或在 cluster.yaml 里减少 slot",
     },
   },
-  "SL-DOCTOR-HOST-UNKNOWN": {
-    what: { en: "the host cannot resolve {names}", zh: "它无法解析主机名 {names}" },
-    why: {
-      en: "hosts connect to each other by the names in cluster.yaml; your own ssh configuration does not apply to them",
-      zh: "集群的主机通过 cluster.yaml 里的名字互相访问；你本机的 ssh 配置对它们不起作用",
-    },
-    hint: {
-      en: "add a line for each host to /etc/hosts there, or write addresses into cluster.yaml",
-      zh: "在那里的 /etc/hosts 里为每台主机加一行，或在 cluster.yaml 里写 IP 地址",
-    },
-  },
   "SL-DOCTOR-HOST-LOOPBACK": {
     what: {
-      en: "the host resolves its own name {name} to {address}",
-      zh: "在它自己那里，主机名 {name} 指向 {address}",
+      en: "{name} stands for the loopback address {address} there",
+      zh: "{name} 在那里指的是回环地址 {address}",
     },
     why: {
-      en: "some systems map the machine's own name to 127.0.1.1: other machines then cannot reach its servers",
-      zh: "有些系统把本机名解析到 127.0.1.1：服务器就监听在别的机器连不到的地址上",
+      en: "other machines cannot reach a daemon that listens on a loopback address",
+      zh: "守护进程监听在回环地址上时，其他机器无法连接它",
     },
     hint: {
-      en: "map the name to the real address in /etc/hosts there",
-      zh: "在那里的 /etc/hosts 里，把名字前面改成真实的 IP 地址",
+      en: "in cluster.yaml, use the host's name, or the address that `ip address` shows on it",
+      zh: "在 cluster.yaml 里写主机名，或者写该主机上 ip address 显示的地址",
     },
   },
   "SL-DOCTOR-HOST-SHARED": {
@@ -116,8 +105,8 @@ export const hostTexts = {
       zh: "{name} 是 {address}，但这不是那台机器自己的地址",
     },
     why: {
-      en: "a router or a cloud forwards connections from that address (NAT): the machine cannot listen on it",
-      zh: "连接是由路由器或云平台从那里转发的：机器自己无法在这个地址上监听",
+      en: "a daemon can listen only on an address of its own machine, and not on one that is forwarded to it (NAT)",
+      zh: "守护进程只能监听本机的地址，不能监听经过转发（NAT）的地址",
     },
     hint: {
       en: "name the hosts by the addresses that ip address shows on them",

@@ -58,8 +58,6 @@ export interface HostFacts extends HostSystem, JavaFacts {
   readonly takenPorts: readonly (PlannedPort & { readonly holder: PortHolder | null })[];
   /** Whether daemons of this cluster are running on the host. */
   readonly runsOurs: boolean;
-  /** Names of other nodes' machines that the host cannot resolve. */
-  readonly unknownNames: readonly string[];
   /** How far the host's clock is ahead of this machine's. */
   readonly aheadMs: number | null;
 }
@@ -104,14 +102,13 @@ async function probeHost(
 ): Promise<HostFacts> {
   // Skip the service ports. They cannot be changed, so require-services.ts checks them with different advice.
   const ports = daemons.flatMap(({ role, ports }) => (role === "proxy" || isService(role) ? [] : ports));
-  const peers = layout.nodes.map((node) => node.address).filter((other) => other !== address);
   const software = layout.software.filter(({ home }) => daemons.some(({ args }) => args.includes(home)));
   const { clock } = runtime;
   const sentAtMs = clock.nowMs();
   let receivedAtMs: number | null = null;
   // Starting Java is slow, so check it only on hosts that need it.
   const script = software.length > 0 ? `${probeScript}${buildJavaProbeScript(software, host.home)}` : probeScript;
-  const argv = ["sh", "-c", script, "sh", host.home, address, ports.map(({ port }) => port).join(" "), ...peers];
+  const argv = ["sh", "-c", script, "sh", host.home, address, ports.map(({ port }) => port).join(" ")];
   const onLine = (): void => {
     receivedAtMs ??= clock.nowMs();
   };
@@ -141,14 +138,10 @@ interface ProbeContext {
 
 /** Reads the facts from the script's output. */
 export function parseHostFacts(text: string, { ports, folder, nowMs }: ProbeContext): HostFacts {
-  // The results for the other hosts arrive in any order.
-  const entries = text
-    .split("\n")
-    .sort()
-    .map((line) => {
-      const at = line.indexOf(" ");
-      return { name: line.slice(0, at), value: line.slice(at + 1).trim() };
-    });
+  const entries = text.split("\n").map((line) => {
+    const at = line.indexOf(" ");
+    return { name: line.slice(0, at), value: line.slice(at + 1).trim() };
+  });
   const getAll = (name: string) => entries.filter((one) => one.name === name).map(({ value }) => value);
   const getFirst = (name: string) => getAll(name).find((value) => value !== "") ?? null;
   const taken = getAll("taken").map((value) => value.split(" "));
@@ -173,7 +166,6 @@ export function parseHostFacts(text: string, { ports, folder, nowMs }: ProbeCont
       return inode === undefined || isOurs(holder) ? [] : [{ ...planned, holder: holder ?? null }];
     }),
     runsOurs: [...holders.values()].some(isOurs),
-    unknownNames: [...new Set(getAll("unknown"))],
     aheadMs: computeClockSkewMs(getFirst("time"), nowMs),
     ...parseJavaFacts(text),
   };

@@ -16,14 +16,13 @@ done`;
 
 /**
  * $1: STORM_LAB_HOME on the host. $2: the host's own address. $3:
- * the ports that daemons will need, separated by spaces. The rest: the other hosts' addresses.
+ * the ports that daemons will need, separated by spaces.
  * Sources: proc(5), proc_net_tcp(5): state 0A means listening.
  */
 export const probeScript = `
 echo "time $(date +%s.%N)"
 export LC_ALL=C
 home=$1 own=$2 ports=" $3 "
-shift 3
 ${systemScript}
 memory=$(${availableMemoryScript})
 echo "memory $memory"
@@ -52,9 +51,4 @@ END
       case $inodes in *" $inode "*) echo "holder $inode $pid $(tr '\\0\\n' '  ' <"/proc/$pid/cmdline")" ;; esac ;;
   esac
 done
-
-for peer; do
-  { [ -n "$(getent ahosts "$peer")" ] || echo "unknown $peer"; } &
-done
-wait
 `;

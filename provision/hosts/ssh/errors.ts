@@ -11,6 +11,7 @@ import type { Text } from "../../../src/platform/i18n/index.ts";
 import { getNetErrorCode, NetError } from "../../../src/runtime/index.ts";
 import { hostConnectionError } from "../errors.ts";
 import { computeFingerprint, formatKnownHostName, type HostKey, type KnownHost } from "./known-hosts.ts";
+import { hostsFile } from "./route.ts";
 import type { Target } from "./target.ts";
 
 /** Returns `user@host`, with the port when it is unusual. For an alias: `user@alias (address:port)`. */
@@ -31,14 +32,17 @@ const causes: Readonly<Record<string, Text>> = {
     zh: "查不到这个名字：域名服务器没有应答",
   },
   ETIMEDOUT: {
-    en: "the machine does not answer: it is off, or a firewall blocks the connection",
-    zh: "机器没有应答：它已关机，或被防火墙挡住",
+    en: "no response (ETIMEDOUT): the machine may be off, suspended, at another address, or behind a firewall",
+    zh: "没有响应（ETIMEDOUT）：机器可能已关机、被挂起、换了地址，或被防火墙挡住",
   },
   LOGIN_TIMEOUT: {
     en: "the port accepts the connection, but the login takes too long: the machine is paused or overloaded, or sshd waits for DNS",
     zh: "端口接受了连接，但登录超时：机器已暂停或负载过高，或者 sshd 在等待域名服务器（UseDNS）",
   },
-  EHOSTUNREACH: { en: "the machine is off, or not in this network", zh: "机器已关机，或不在这个网络里" },
+  EHOSTUNREACH: {
+    en: "no response (EHOSTUNREACH): the machine may be off, suspended, or at another address",
+    zh: "没有响应（EHOSTUNREACH）：机器可能已关机、被挂起，或换了地址",
+  },
   ECONNRESET: {
     en: "its SSH server closes each connection at once: it blocks your address for a while after failed logins, or it has too many logins",
     zh: "它的 SSH 服务器马上关闭了连接：登录失败几次后，它会暂时不让这个地址连接；或者同时登录的人太多",
@@ -57,7 +61,8 @@ export const hostUnreachableError = defineError({
   retriable: true,
   describe: (target: Target, cause: Error & { code?: unknown }) => {
     const isShutOut = /lost before handshake/i.test(cause.message);
-    const why = causes[isShutOut ? "ECONNRESET" : getNetErrorCode(cause)] ?? {
+    const failure = isShutOut ? "ECONNRESET" : getNetErrorCode(cause);
+    const why = causes[failure] ?? {
       en: `the connection failed: ${cause.message}`,
       zh: `没能建立连接：${cause.message}`,
     };
@@ -71,6 +76,8 @@ export const hostUnreachableError = defineError({
             zh: "你的 ssh 配置为它写了 ProxyCommand，这里不支持：请改写成 ProxyJump",
           }
         : { en: `check whether this works: ${tryIt}`, zh: `看看这条命令能否成功：${tryIt}` },
+      // With a ProxyCommand, the failure says nothing about the host.
+      details: target.hasProxyCommand ? {} : { failure },
       cause,
     };
   },
@@ -156,24 +163,58 @@ const wrongHostKeyError = defineError({
   exitCode: exitCodes.access,
 });
 
-export function hostKeyChangedError(target: Target, shown: HostKey, known: KnownHost): StormLabError {
+/**
+ * `owner` is the line in which known_hosts has the shown key for another host. That host has most likely taken over the
+ * address, and deleting the known key would only hide the mix-up.
+ */
+export function hostKeyChangedError(
+  target: Target,
+  shown: HostKey,
+  known: KnownHost,
+  owner?: KnownHost,
+): StormLabError {
+  const { name: host } = target;
   const now = computeFingerprint(shown);
   const before = computeFingerprint(known.key);
   const name = formatKnownHostName(target.keyName, target.keyPort);
   const file = known.location.slice(0, known.location.lastIndexOf(":"));
+  const details = { expectedKey: known.location };
+  const what = {
+    en: `the host key of ${host} has changed: it is now ${now} (${shown.type}), but ${known.location} has ${before}`,
+    zh: `${host} 的主机密钥变了：现在是 ${now}（${shown.type}），而 ${known.location} 里是 ${before}`,
+  };
+  const check = {
+    en: `Check that you use the address which "ip address" shows on ${host}; if not, correct it in ${hostsFile}.`,
+    zh: `请确认你使用的地址就是 ${host} 上 ip address 显示的地址；如果不是，请在 ${hostsFile} 里改正。`,
+  };
+  if (owner !== undefined)
+    return wrongHostKeyError({
+      what,
+      why: {
+        en: `${owner.location} has this key for another host, so that host has taken over the address, or was cloned`,
+        zh: `${owner.location} 里记录这个密钥属于另一台主机：它占用了这个地址，或者被克隆过`,
+      },
+      hint: suggest(
+        {
+          en: `${check.en} If ${host} is a new clone, copy the key from ${owner.location} over the one in ${known.location}. Then run:   {0}`,
+          zh: `${check.zh}如果 ${host} 是新克隆的，请用 ${owner.location} 的密钥替换 ${known.location} 的密钥。然后运行：   {0}`,
+        },
+        "storm-lab up",
+      ),
+      details,
+    });
+  const remove = `ssh-keygen -f ${quoteTypedArg(file)} -R ${quoteTypedArg(name)}`;
   return wrongHostKeyError({
-    what: {
-      en: `${target.name} shows the host key ${now} (${shown.type}), but its known key is ${before} (${known.key.type}, ${known.location})`,
-      zh: `${target.name} 出示的主机密钥是 ${now}（${shown.type}），但已知的是 ${before}（${known.key.type}，${known.location}）`,
-    },
+    what,
     why: {
-      en: "the machine was reinstalled, or another machine pretends to be it",
-      zh: "那台机器重装过，或者有另一台机器在冒充它",
+      en: "the address now belongs to another machine, the host was reinstalled, or somebody is impersonating it",
+      zh: "这个地址现在属于另一台机器，或者主机重装过，也可能有人在冒充它",
     },
     hint: {
-      en: `ask its administrator; if the new key is right: ssh-keygen -f ${quoteTypedArg(file)} -R ${quoteTypedArg(name)}`,
-      zh: `请向它的管理员核实；如果新密钥无误：ssh-keygen -f ${quoteTypedArg(file)} -R ${quoteTypedArg(name)}`,
+      en: `${check.en} If the address is right and the host was reinstalled, remove its old key:   ${remove}`,
+      zh: `${check.zh}如果地址无误且主机重装过，请删除它的旧密钥：   ${remove}`,
     },
+    details,
   });
 }
 

@@ -59,7 +59,8 @@ export async function openHostKeyCheck(runtime: Runtime, target: Target, accept:
       const key = parseHostKey(blob);
       const verdict = verifyHostKey(lines, target.keyName, target.keyPort, key);
       if (verdict.kind === "known") return null;
-      if (verdict.kind === "changed") return hostKeyChangedError(target, key, verdict.known);
+      const owner = lines.find((line) => line.marker === null && line.key.base64 === key.base64);
+      if (verdict.kind === "changed") return hostKeyChangedError(target, key, verdict.known, owner);
       if (verdict.kind === "revoked") return hostKeyRevokedError(target, key, verdict.known);
       const isAccepted = await accept({ host: target.name, type: key.type, fingerprint: computeFingerprint(key) });
       if (!isAccepted) return hostKeyUnknownError(target, key, verdict.hasAuthority);

@@ -14,5 +14,6 @@ export {
 } from "./catalogue.ts";
 export { formatLeftTable, formatTable, padEnd, type Row, truncateLine } from "./columns.ts";
 export { detectLanguage, type Language, languages } from "./language.ts";
+export { joinNames, joinTexts } from "./lists.ts";
 export { sharedPhases } from "./phase-texts.ts";
 export { displayWidth, unwrapLines, wrapText } from "./width.ts";

@@ -20,10 +20,11 @@ import { fetchTopologyFacts } from "./topology-facts.ts";
 /** Rejects only with the errors of `source`. */
 export async function collectFacts(runtime: Runtime, source: HealthSource): Promise<HealthFacts> {
   const listing = source.listProcesses?.() ?? Promise.resolve([]);
-  const [processes, probed, otherNimbus = null] = await Promise.all([
+  const [processes, probed, otherNimbus = null, outsideSurvey] = await Promise.all([
     listing,
     probeDaemons(runtime, source, listing),
     source.findOtherNimbus?.(),
+    source.isInside ? null : source.surveyHosts?.(),
   ]);
   // Only the leader has the heartbeats.
   const nimbus =
@@ -32,19 +33,23 @@ export async function collectFacts(runtime: Runtime, source: HealthSource): Prom
     otherNimbus === null && nimbus?.summary && nimbus.address
       ? await fetchTopologies(runtime, source, nimbus.address, nimbus.summary)
       : { summary: null, topologies: [] };
-  const daemons = probed.map(({ summary: _, ...daemon }) => daemon);
+  const found = probed.map(({ summary: _, ...daemon }) => daemon);
+  const daemons = summary === null ? found : matchSupervisors(found, summary);
+  // The ui daemon collects the facts every second, so it surveys the hosts only to explain a failure.
+  const isSurveyDue = source.isInside && daemons.some(({ responds }) => responds === false);
   const isWaiting = topologies.some((each) => each.summary.num_workers === 0 && each.summary.status !== "KILLED");
   const mayLackCode = otherNimbus === null && !hasLeader(summary) && daemons.some(isServingClients);
   return {
     nowSecs: runtime.clock.nowMs() / 1000,
     isInside: source.isInside,
-    daemons: summary === null ? daemons : matchSupervisors(daemons, summary),
+    daemons,
     processes,
     summary,
     topologies,
     stateFiles: (isWaiting ? await source.queryState(listAllSqliteFiles) : null) ?? [],
     lostCode: (mayLackCode ? await source.findLostCode?.() : null) ?? [],
     otherNimbus,
+    survey: (isSurveyDue ? await source.surveyHosts?.() : outsideSurvey) ?? null,
   };
 }
 

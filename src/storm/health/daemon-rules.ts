@@ -55,8 +55,7 @@ function checkResponse(daemon: DaemonFacts, facts: HealthFacts): Problem[] {
   const logs = isManaged ? `logs ${id}` : undefined;
   if (role === "zookeeper" && mode === "looking")
     return [createProblem("error", "SL-DOCTOR-ZK-DOWN", subject, { server: id }, logs)];
-  if (process === "lost")
-    return [createProblem(isDown(daemon, facts) ? "error" : "unknown", "SL-DOCTOR-UNREACHED", subject, values)];
+  if (process === "lost" && responds !== true) return [createProblem("unknown", "SL-DOCTOR-SILENT", subject, values)];
   if (responds !== false) return [];
   const { title, externalAddress: address } = daemon;
   if (address !== undefined) return [createProblem("error", "SL-DOCTOR-OWN-SERVER", subject, { title, address })];

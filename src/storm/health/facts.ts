@@ -1,7 +1,10 @@
 /** The cluster facts that the diagnosis is based on. A fact that could not be read is null or "unknown". */
+import type { Hint } from "../../platform/base/index.ts";
+import type { Text } from "../../platform/i18n/index.ts";
 import type { ClusterSummary, TopologyInfo, TopologySummary } from "../../platform/wire/thrift/index.ts";
 import type { ServerMode } from "../../zookeeper/index.ts";
 import type { Conf, LastingRecords, SqliteFileRecord } from "../topology/states.ts";
+import type { HostSurvey } from "./host-survey.ts";
 
 /** A daemon that the cluster should have. */
 export interface ExpectedDaemon {
@@ -31,6 +34,8 @@ export interface ProcessFacts {
   /** The host name under which the process's node is registered with nimbus. */
   readonly host: string;
   readonly state: ProcessState;
+  /** Why the state is `lost`. */
+  readonly error?: { readonly what: Text; readonly why: Text; readonly hint: Hint } | undefined;
   /** Set only if the process is a worker. */
   readonly worker?: { readonly topologyId: string; readonly port: number; readonly isJava: boolean };
 }
@@ -79,6 +84,8 @@ export interface HealthFacts {
   readonly lostCode: readonly { readonly id: string; readonly name: string }[];
   /** The `host:port` at which another cluster's nimbus responds instead of this cluster's. */
   readonly otherNimbus: string | null;
+  /** Null if the cluster has no SSH hosts, or they were not surveyed. */
+  readonly survey: HostSurvey | null;
 }
 
 /** Returns true for a ZooKeeper server that serves clients. */

@@ -2,11 +2,14 @@
 export { acknowledgeProblems, type ClusterClient, fetchLastingProblems } from "./acknowledge.ts";
 export { collectFacts } from "./collect.ts";
 export { type ExpectedDaemon, type HealthFacts, isServingClients, type ProcessFacts } from "./facts.ts";
+export { findHostProblem } from "./host-rules.ts";
+export type { HostRoute, HostSurvey, MachineReport, SurveyedHost } from "./host-survey.ts";
 export { callNimbusAt, fetchMetricsResponse, type NimbusRequest } from "./probes.ts";
-export { describeProblem, type Problem, problemTexts } from "./problem.ts";
+export { describeProblem, type Problem, problemTexts, toProblemError } from "./problem.ts";
 export {
   compareSeverity,
   type DescribedProblem,
+  findRootCause,
   findSeverity,
   type HealthReport,
   isFailure,
@@ -16,5 +19,6 @@ export {
 } from "./report.ts";
 export { buildHealthReport, findProblems } from "./rules.ts";
 export { getRoleTitle, type HealthSource, listConfiguredDaemons, listForeignDaemons } from "./source.ts";
+export { findOwnReport, hasHostName } from "./stale-addresses.ts";
 export { awaitStateQuery, queryTransactional } from "./state-query.ts";
 export type { ProblemText } from "./texts/problem-text.ts";

@@ -1,11 +1,12 @@
 /** Defines a health problem and formats its message. This code is pure. */
-import { escapeControls, type Hint } from "../../platform/base/index.ts";
+import { type ExitCode, escapeControls, type Hint, StormLabError } from "../../platform/base/index.ts";
 import { fillStoredText, type Text, type TextValue, type TextValues } from "../../platform/i18n/index.ts";
 import { type DescribedProblem, needsAttention, type Severity, type Subject } from "./report.ts";
 import { daemonTexts } from "./texts/daemon-texts.ts";
+import { hostTexts } from "./texts/host-texts.ts";
 import { topologyTexts } from "./texts/topology-texts.ts";
 
-export const problemTexts = { ...daemonTexts, ...topologyTexts };
+export const problemTexts = { ...hostTexts, ...daemonTexts, ...topologyTexts };
 export type ProblemCode = keyof typeof problemTexts;
 
 export interface Problem {
@@ -16,9 +17,14 @@ export interface Problem {
   readonly values: Readonly<Record<string, TextValue>>;
   /** The suggested next step. Default: the hint for the problem's code. */
   readonly next?: NextStep | undefined;
+  /** See `DescribedProblem.symptoms`. */
+  readonly symptoms?: DescribedProblem["symptoms"];
 }
 
-export interface NextStep {
+/** `hint` is the finished hint of an error. */
+export type NextStep = SuggestedCommands | { readonly hint: Hint };
+
+interface SuggestedCommands {
   /** The arguments of each suggested storm-lab command, without the cluster option. */
   readonly commands: readonly string[];
   /** A template in which `{0}`, `{1}` and so on are replaced by the commands. Default: just the first command. */
@@ -40,13 +46,28 @@ export function createProblem<Code extends ProblemCode>(
 
 /** `clusterOption` is added to suggested commands, such as `--cluster classroom`. It may be empty. */
 export function describeProblem(problem: Problem, clusterOption: string): DescribedProblem {
-  const { code, severity, subject, values } = problem;
+  const { code, severity, subject, values, symptoms } = problem;
   const what = escapeText(fillStoredText(problemTexts[code].what, values));
-  return { code, severity, subject, what, next: needsAttention(severity) ? toNextHint(problem, clusterOption) : null };
+  const next = needsAttention(severity) ? toNextHint(problem, clusterOption) : null;
+  return { code, severity, subject, what, next, ...(symptoms && { symptoms }) };
+}
+
+/** Returns the error for a command that cannot work because of `problem`. For `clusterOption`, see `describeProblem`. */
+export function toProblemError(problem: Problem, clusterOption: string, exitCode: ExitCode): StormLabError {
+  const { code } = problem;
+  const { what } = describeProblem(problem, clusterOption);
+  return new StormLabError({
+    code,
+    what,
+    why: problemTexts[code].why,
+    hint: toNextHint(problem, clusterOption),
+    exitCode,
+  });
 }
 
 function toNextHint({ code, next }: Problem, clusterOption: string): Hint {
   if (next === undefined) return { ...problemTexts[code].hint, commands: [] };
+  if ("hint" in next) return { ...next.hint, ...escapeText(next.hint) };
   const commands = next.commands.map((args) => escapeControls(`storm-lab ${args} ${clusterOption}`.trimEnd()));
   const text = fillStoredText(next.text ?? { en: "{0}", zh: "{0}" }, Object.fromEntries(commands.entries()));
   return { ...escapeText(text), commands };

@@ -42,6 +42,8 @@ export interface DescribedProblem {
   readonly what: Text;
   /** The next step, with the commands that its text contains. Null means that nothing needs to be done. */
   readonly next: (Text & { readonly commands: readonly string[] }) | null;
+  /** Set only on a root cause, such as a stopped cluster: the problems that it explains, and that are not listed. */
+  readonly symptoms?: readonly Pick<DescribedProblem, "code" | "subject">[] | undefined;
 }
 
 export interface DescribedDaemon {
@@ -60,29 +62,42 @@ export interface DescribedDaemon {
 
 export interface HealthReport {
   readonly daemons: readonly DescribedDaemon[];
-  /** Most severe first. */
+  /** A root cause comes first. The others are sorted by severity. */
   readonly problems: readonly DescribedProblem[];
   /** The names of the topologies whose workers are still starting after a submit or a rebalance. */
   readonly starting: readonly string[];
 }
 
 type Selector = Readonly<Partial<Record<"role" | "daemon" | "node" | "topology" | "component", string | undefined>>>;
-type Rated = Pick<DescribedProblem, "subject" | "severity">;
+type Rated = Pick<DescribedProblem, "subject" | "severity" | "symptoms">;
 
 /**
- * Returns the problems whose subjects match every field of `selector`.
+ * Returns the problems whose subjects match every field of `selector`. A root cause also matches by its symptoms.
  *
  * @example
  * selectProblems(problems, { topology: "words" }); // those of the topology and of its components
  */
 export function selectProblems<Problem extends Rated>(problems: readonly Problem[], selector: Selector): Problem[] {
   const keys = Object.keys(selector) as (keyof Selector)[];
-  return problems.filter(({ subject }) => keys.every((key) => (subject as Selector)[key] === selector[key]));
+  const matches = ({ subject }: Pick<Rated, "subject">) =>
+    keys.every((key) => (subject as Selector)[key] === selector[key]);
+  return problems.filter((problem) => matches(problem) || problem.symptoms?.some(matches));
 }
 
-/** Sorts the most severe problem first. */
+/** Returns the problem of the whole cluster or its hosts that explains the failures of its daemons, if there is one. */
+export function findRootCause<Problem extends Rated>(problems: readonly Problem[]): Problem | undefined {
+  return problems.find(({ symptoms }) => symptoms !== undefined);
+}
+
+/** Returns true if a daemon or a host has failed, as opposed to a topology. */
+export function isDaemonFailure({ severity, subject }: Rated): boolean {
+  return isFailure(severity) && "role" in subject;
+}
+
+/** Sorts the most severe problem first. A root cause ranks as an error. */
 export function compareSeverity(a: Rated, b: Rated): number {
-  return severities.indexOf(a.severity) - severities.indexOf(b.severity);
+  const rank = ({ severity, symptoms }: Rated) => (symptoms === undefined ? severities.indexOf(severity) : 0);
+  return rank(a) - rank(b);
 }
 
 /** Returns the worst severity of the selected problems that need attention, or null if there is none. */

@@ -7,6 +7,7 @@ import { type HealthFacts, isHalted } from "./facts.ts";
 import { createProblem, describeProblem, type Problem } from "./problem.ts";
 import { compareSeverity, type HealthReport } from "./report.ts";
 import { findLastingProblems } from "./result-rules.ts";
+import { withRootCause } from "./root-cause.ts";
 import { findRouteProblems } from "./route-rules.ts";
 import { findTupleProblems } from "./tuple-rules.ts";
 import { findWorkerProblems, isStarting } from "./worker-rules.ts";
@@ -19,9 +20,8 @@ const callWaitSecsMax = 5;
 
 /** Returns the problems, most severe first, omitting those that are only a consequence of another problem. */
 export function findProblems(facts: HealthFacts): Problem[] {
-  return [...findDaemonProblems(facts), ...findTopologyProblems(facts), ...findWaitingCalls(facts)].sort(
-    compareSeverity,
-  );
+  const problems = [...findDaemonProblems(facts), ...findTopologyProblems(facts), ...findWaitingCalls(facts)];
+  return withRootCause(problems.sort(compareSeverity), facts);
 }
 
 /** Returns the daemons and the formatted problems. For `clusterOption`, see `describeProblem`. */

@@ -20,6 +20,7 @@ export interface HealthSource {
   probeServices?(): Promise<ReadonlyMap<string, boolean>>;
   findLostCode?(): Promise<HealthFacts["lostCode"]>;
   findOtherNimbus?(): Promise<string | null>;
+  surveyHosts?(): Promise<HealthFacts["survey"]>;
 }
 
 const titles = new Map(Object.entries({ zookeeper: "ZooKeeper", drpc: "DRPC", ui: "UI", prometheus: "Prometheus" }));

@@ -2,7 +2,7 @@
 
 import { isStormLabError, type StormLabError } from "../../platform/base/index.ts";
 import { localize, sharedPhases } from "../../platform/i18n/index.ts";
-import { type DescribedProblem, isFailure } from "../../storm/health/report.ts";
+import { type DescribedProblem, findRootCause, isDaemonFailure, isFailure } from "../../storm/health/report.ts";
 import type { CheckContext, ClusterLab, Evidence, Lab, LabStep } from "./lab.ts";
 import type { Diagnosis, LabCluster } from "./lab-cluster.ts";
 
@@ -40,7 +40,7 @@ export async function runAndExplain(
   const { problems, starting } = await diagnose(lab, step, cluster, evidence);
   if (problems.some(({ severity }) => isFailure(severity))) {
     const explained = { ...evidence, problems, where: "storm-lab status" };
-    return hasUiFailed && problems.some(isDaemonFailure)
+    return findRootCause(problems) !== undefined || (hasUiFailed && problems.some(isDaemonFailure))
       ? { ...explained, isUnfinished: true, seen: notQueried }
       : explained;
   }
@@ -79,17 +79,12 @@ async function diagnose(lab: ClusterLab, step: LabStep, cluster: LabCluster, { s
 }
 
 /** Returns false for a problem of another topology, and for a fault that the step asks for. */
-function concernsStep(
-  { topologies }: ClusterLab,
-  { faults = [] }: LabStep,
-  { code, severity, subject }: DescribedProblem,
-): boolean {
-  if (severity === "info" || faults.includes(code)) return false;
-  return "topology" in subject ? topologies.includes(subject.topology) : !faults.includes(subject.role);
-}
-
-function isDaemonFailure({ severity, subject }: DescribedProblem): boolean {
-  return isFailure(severity) && "role" in subject;
+function concernsStep({ topologies }: ClusterLab, { faults = [] }: LabStep, problem: DescribedProblem): boolean {
+  const concerns = ({ code, subject }: Pick<DescribedProblem, "code" | "subject">) =>
+    !faults.includes(code) &&
+    ("topology" in subject ? topologies.includes(subject.topology) : !faults.includes(subject.role));
+  const { severity, symptoms = [] } = problem;
+  return severity !== "info" && concerns(problem) && (symptoms.length === 0 || symptoms.some(concerns));
 }
 
 /** Returns the check result for a cluster that could not be queried. */

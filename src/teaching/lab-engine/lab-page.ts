@@ -2,6 +2,7 @@
  * Decides what a student sees of a lab. The command line and the dashboard only lay out this page. This code is pure.
  */
 import { createTranslator, type Language, type Translator } from "../../platform/i18n/index.ts";
+import { findRootCause } from "../../storm/health/report.ts";
 import type { Evidence } from "./lab.ts";
 import { describeChoice, type LabText } from "./lab-text.ts";
 import { hintsPerStep, type LabSession } from "./session.ts";
@@ -102,16 +103,19 @@ export function needsSubmit({ isCodeOutdated, compileError }: Evidence): boolean
 
 function toResult(evidence: Evidence, language: Language): PageResult {
   const { met, isUnfinished, expected, seen, where, problems = [], compileError } = evidence;
-  const fields: ResultField[] = [
+  const problemFields = problems.slice(0, problemsMax).flatMap(({ what, next }): ResultField[] => [
+    { name: "problem", text: what[language] },
+    { name: "advice", text: next?.[language] ?? "" },
+  ]);
+  const allFields: ResultField[] = [
     { name: "code", text: (needsSubmit(evidence) ? stepMessages.outdated : compileError)?.[language] ?? "" },
     { name: "expected", text: met ? "" : expected[language] },
     { name: "seen", text: seen[language] },
-    ...problems.slice(0, problemsMax).flatMap(({ what, next }): ResultField[] => [
-      { name: "problem", text: what[language] },
-      { name: "advice", text: next?.[language] ?? "" },
-    ]),
+    ...problemFields,
     { name: "look", text: met ? "" : where },
   ];
+  // While the cluster itself is broken, what the check has seen says nothing about the student's work.
+  const fields = findRootCause(problems) === undefined ? allFields : problemFields;
   const unmet = isUnfinished === true ? "unfinished" : "notYet";
   return {
     verdict: met ? "met" : unmet,

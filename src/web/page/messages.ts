@@ -117,8 +117,8 @@ const texts = {
   moreProblems: { en: "{count} more", zh: "还有 {count} 个" },
   nextStep: { en: "Next step:", zh: "下一步：" },
   noDiagnosis: {
-    en: "? The cluster could not be checked: {error}",
-    zh: "? 无法检查集群：{error}",
+    en: "? This page cannot check the cluster ({error}). To find the cause, run: storm-lab status",
+    zh: "? 本页面无法检查集群（{error}）。要查找原因，请运行：storm-lab status",
   },
   noErrors: { en: "None was reported.", zh: "没有报告过错误。" },
   host: { en: "Host", zh: "主机" },

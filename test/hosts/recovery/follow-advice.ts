@@ -1,7 +1,7 @@
 /** Plays a user who follows only what storm-lab prints, until the cluster works again. */
 import assert from "node:assert/strict";
 import { displayWidth } from "../../../src/platform/i18n/index.ts";
-import { eventually, type RunningProcess, timeouts } from "../../kit/index.ts";
+import { type RunningProcess, timeouts } from "../../kit/index.ts";
 
 /** Starts storm-lab without a terminal, on the machine where the user types. */
 export type StartCommand = (...args: string[]) => RunningProcess;
@@ -50,7 +50,8 @@ export async function recover(start: StartCommand, situation: Situation): Promis
     followed.push(advice);
     await applyByHand?.(advice);
     const result = await runPrintedCommand(start, advice);
-    output = result.isOk ? await findNextProblem(start) : result.output;
+    const next = result.isOk ? await runCommand(start, status) : result;
+    output = next.isOk ? null : next.output;
   }
 }
 
@@ -64,16 +65,6 @@ async function runPrintedCommand(start: StartCommand, advice: string) {
   const args = (printedCommand.exec(advice)?.[1] ?? assert.fail(`there is no command in:\n${advice}`)).split(" ");
   const result = await runCommand(start, args);
   return result.output.includes("SL-CONFIRM") ? runCommand(start, [...args, "--yes"]) : result;
-}
-
-/** Returns the output of a failed `status`, or null once it is healthy. Workers get time to start. */
-function findNextProblem(start: StartCommand): Promise<string | null> {
-  const look = async () => {
-    const { isOk, output } = await runCommand(start, status);
-    if (isOk) return null;
-    return /^✗ .*heartbeat/.test(findAdvice(output)) ? undefined : output;
-  };
-  return eventually(look, timeouts.cluster, "the workers to start");
 }
 
 /** The cause and the next action must still be on the screen when the command has ended. */

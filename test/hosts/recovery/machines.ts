@@ -1,11 +1,14 @@
 /** What happens to three virtual machines in a term, and the edits with which their user repairs them. */
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
-import { readFile, rm, writeFile } from "node:fs/promises";
+import { readFileSync } from "node:fs";
+import { chown, copyFile, readFile, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { must } from "../../../src/platform/base/index.ts";
 import { hostsHome, type NamedHosts } from "../control-machine.ts";
-import type { SshHostMachine } from "../ssh-hosts.ts";
+import { startAtHome } from "../home-override.ts";
+import { hostUser, type SshHostMachine } from "../ssh-hosts.ts";
+import type { StartCommand } from "./follow-advice.ts";
 
 export class Machines {
   readonly lab: NamedHosts;
@@ -26,6 +29,30 @@ export class Machines {
     await Promise.all(names.map((name) => this.get(name).powerOff()));
     await meanwhile();
     await Promise.all(names.map((name) => this.get(name).powerOn()));
+  }
+
+  /** Suspends or resumes everything on a machine, while its network stays up. */
+  signalAll(name: string, signal: "STOP" | "CONT"): void {
+    const first = readFileSync(`/proc/${this.get(name).pid}/task/${this.get(name).pid}/children`, "utf8").trim();
+    // In the machine's own pid namespace, -1 means its other processes.
+    execFileSync("nsenter", ["--pid", "--target", first, "sh", "-c", `kill -${signal} -1`]);
+    process.kill(Number(first), `SIG${signal}`);
+  }
+
+  /** Lets the student manage the cluster from inside node1 too. Returns the function that runs storm-lab there. */
+  async installInsideNode1(): Promise<StartCommand> {
+    const home = join(this.get("node1").disk, "home", hostUser.name);
+    for (const file of [".ssh/id_ed25519", ".ssh/known_hosts", "cluster.yaml"]) {
+      await copyFile(join(this.lab.localHome, file), join(home, file));
+      await chown(join(home, file), hostUser.id, hostUser.id);
+    }
+    const login = ["ssh", "-F", "none", "-q", "-o", "HostKeyAlias=node1"];
+    return (...args) =>
+      startAtHome(this.lab.localHome, [
+        ...login,
+        `${hostUser.name}@${this.get("node1").address}`,
+        [`${hostsHome}/bin/storm-lab`, ...args].join(" "),
+      ]);
   }
 
   /** Returns the folder of the cluster on a machine's disk. */
@@ -63,13 +90,13 @@ export class Machines {
     await writeFile(file, `${[...kept, ...lines].join("\n")}\n`);
   }
 
-  /** Applies the edit that `advice` describes, if any. `typedOn` is the machine that it calls "this machine". */
-  async applyHostsAdvice(advice: string, typedOn = "laptop"): Promise<void> {
+  /** Applies the edit that `advice` describes, if any. */
+  async applyHostsAdvice(advice: string): Promise<void> {
     const machines = /On (.+?), edit \/etc\/hosts/.exec(advice)?.[1];
     if (machines === undefined) return;
     const lines = [...advice.matchAll(/"([\d.]+ node\d)"/g)].map(([, line = ""]) => line);
     assert.ok(lines.length > 0, advice);
-    for (const [machine] of machines.replace("this machine", typedOn).matchAll(/laptop|node\d/g))
+    for (const [machine] of machines.replace(/(?<!\()this machine/, "laptop").matchAll(/laptop|node\d/g))
       await this.editHostsFile(machine, lines);
   }
 

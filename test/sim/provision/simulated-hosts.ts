@@ -111,6 +111,13 @@ export function createHosts(all: readonly SimulatedHost[]): Hosts {
       return host;
     },
     resolveAddress: async (spec, number) => find(spec, number).address,
+    describeRoute: async (spec, number) => ({
+      name: null,
+      address: find(spec, number).address,
+      file: null,
+      isDirect: true,
+    }),
+    openAt: () => Promise.reject(new Error("a simulated host keeps its address")),
     connect: async () => null,
     enter: async () => false,
     findMissing: async () => [],

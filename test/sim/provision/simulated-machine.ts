@@ -46,6 +46,8 @@ export class SimulatedMachine {
       connect: rejectHosts,
       enter: rejectHosts,
       findMissing: rejectHosts,
+      describeRoute: rejectHosts,
+      openAt: rejectHosts,
       wake: rejectHosts,
       make: rejectHosts,
       drop: rejectHosts,

@@ -14,6 +14,8 @@ describe("removing a cluster", () => {
       connect: rejectHosts,
       enter: rejectHosts,
       findMissing: rejectHosts,
+      describeRoute: rejectHosts,
+      openAt: rejectHosts,
       wake: rejectHosts,
       make: rejectHosts,
       drop: rejectHosts,

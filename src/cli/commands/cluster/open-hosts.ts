@@ -10,12 +10,15 @@ import type { CommandContext } from "../../command.ts";
 import { getCommandTranslator, warn } from "../shared/texts.ts";
 import { getAccessTranslator } from "./access-texts.ts";
 import { canPrompt, confirm, promptSecret } from "./confirm.ts";
+import type { ProvisionContextOptions } from "./provision-context.ts";
 
 /**
  * How long a read-only command waits before it treats a host as powered off. The kernel takes this long to report an
  * address in the local network as unreachable.
  */
 const offAfterMs = 3000;
+/** How long a read-only command does not try a failed host again. It covers the probes of one diagnosis. */
+const failureKeptMs = 5000;
 
 /** Caches the user's answers by login or key, so that later connections do not prompt again. */
 const answers = new Map<string, { readonly isPassword: boolean; readonly secret: string | null }>();
@@ -24,10 +27,14 @@ const answers = new Map<string, { readonly isPassword: boolean; readonly secret:
  * Opens the connections to the hosts. With `isReadOnly`, a host that does not respond quickly is treated as powered
  * off, and Ctrl-C cancels the wait.
  */
-export function openHostsFor(context: CommandContext, runtime: Runtime, isReadOnly: boolean): HostPool {
+export function openHostsFor(
+  context: CommandContext,
+  runtime: Runtime,
+  { isReadOnly = false, isQuiet = false }: ProvisionContextOptions,
+): HostPool {
   const t = getCommandTranslator(context);
-  const { STORM_LAB_SSH_PASSWORD: password } = process.env;
-  const mayAsk = canPrompt(context);
+  const { STORM_LAB_SSH_PASSWORD: password } = isQuiet ? getSshPasswordEnv() : process.env;
+  const mayAsk = !isQuiet && canPrompt(context);
   // Hosts are connected at the same time, but a terminal can ask only one question at a time.
   let promptQueue: Promise<unknown> = Promise.resolve();
   const enqueuePrompt = <T>(question: () => Promise<T>): Promise<T> => {
@@ -39,7 +46,7 @@ export function openHostsFor(context: CommandContext, runtime: Runtime, isReadOn
     runtime,
     environment: process.env,
     localUser: getLocalUser(),
-    ...(isReadOnly ? { offAfterMs, signal: context.interrupted } : {}),
+    ...(isReadOnly ? { offAfterMs, failureKeptMs, signal: context.interrupted } : {}),
     askSecret: async ({ kind, of, attempt }) => {
       if (kind === "password" && password !== undefined) return attempt === 1 ? password : null;
       const known = attempt === 1 ? answers.get(of)?.secret : undefined;
@@ -49,6 +56,7 @@ export function openHostsFor(context: CommandContext, runtime: Runtime, isReadOn
       return answer;
     },
     onDirect: ({ messages }) =>
+      isQuiet ||
       warn(
         context,
         getAccessTranslator(context)("connectsDirectly", { reason: localize(context.globals.language, messages.what) }),

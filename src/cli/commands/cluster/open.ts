@@ -42,7 +42,7 @@ async function run(context: CommandContext, input: CommandInput<typeof openComma
     const failure = print ? null : await openBrowser(provisionContext.runtime, address);
     if (failure !== null) context.stderr.write(`${getCommandTranslator(context)("noBrowser", { failure })}\n`);
   };
-  const { forwardPort, getTraits, listEndpoints } = await import("../../../../provision/index.ts");
+  const { forwardPort, getTraits, listEndpoints, refuseBrokenCluster } = await import("../../../../provision/index.ts");
   const login = findSshLogin(process.env);
   if (print) {
     if (login !== null) context.stderr.write(formatLoginHint(context, layout));
@@ -51,6 +51,7 @@ async function run(context: CommandContext, input: CommandInput<typeof openComma
   }
   const { runtime, hosts } = provisionContext;
   const usesSsh = await hosts.enter(layout.spec);
+  await refuseBrokenCluster(provisionContext, layout, "ui");
   const target = must(listEndpoints(layout, "ui")[0], "the address of the UI");
   if (login !== null)
     return showPageToLogin(context, runtime, { type: "open", path: "/", login, target, preferredPort: loginPort });

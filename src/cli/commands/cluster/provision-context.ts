@@ -96,19 +96,27 @@ export interface ProvisionContextOptions {
   readonly links?: Links;
   /** True if the command changes nothing on the hosts, and so uses a short timeout for unreachable hosts. */
   readonly isReadOnly?: boolean;
+  /** True if logins must neither prompt nor warn, because a full-screen view owns the terminal. */
+  readonly isQuiet?: boolean;
   /** True if other users may read the files that the command writes, such as a student's lab files. */
   readonly sharesFiles?: boolean;
 }
 
 /** Returns a host pool that imports the SSH code on first use, so that local clusters never load it. */
-function createLazyHosts(context: CommandContext, runtime: Runtime, isReadOnly: boolean): ProvisionContext["hosts"] {
+function createLazyHosts(
+  context: CommandContext,
+  runtime: Runtime,
+  options: ProvisionContextOptions,
+): ProvisionContext["hosts"] {
   let pool: Promise<ProvisionContext["hosts"]> | null = null;
   const getPool = () =>
-    (pool ??= import("./open-hosts.ts").then(({ openHostsFor }) => openHostsFor(context, runtime, isReadOnly)));
+    (pool ??= import("./open-hosts.ts").then(({ openHostsFor }) => openHostsFor(context, runtime, options)));
   return {
     getHost: async (spec, number) => (await getPool()).getHost(spec, number),
     resolveAddress: async (spec, number) => (await getPool()).resolveAddress(spec, number),
-    connect: async (options) => (await pool)?.connect(options) ?? null,
+    describeRoute: async (spec, number) => (await getPool()).describeRoute(spec, number),
+    openAt: async (spec, number, address) => (await getPool()).openAt(spec, number, address),
+    connect: async (target) => (await pool)?.connect(target) ?? null,
     enter: async (spec) => (await pool)?.enter(spec) ?? false,
     findMissing: async (layout) => (await getPool()).findMissing(layout),
     make: async (layout, onMade) => (await getPool()).make(layout, onMade),
@@ -125,7 +133,7 @@ function createLazyHosts(context: CommandContext, runtime: Runtime, isReadOnly: 
 export function createProvisionContext(
   context: CommandContext,
   own: Runtime,
-  { isReadOnly = false }: ProvisionContextOptions = {},
+  options: ProvisionContextOptions = {},
 ): ProvisionContext {
   const builds = new Map<string, Promise<string>>();
   const buildExecutable = (arch: string = process.arch) => {
@@ -135,10 +143,10 @@ export function createProvisionContext(
     builds.set(arch, build);
     return build;
   };
-  const hosts = createLazyHosts(context, own, isReadOnly);
+  const hosts = createLazyHosts(context, own, options);
   const net: Net = {
-    listen: (options, onConnection) => own.net.listen(options, onConnection),
-    connect: async (options) => (await hosts.connect(options)) ?? own.net.connect(options),
+    listen: (address, onConnection) => own.net.listen(address, onConnection),
+    connect: async (target) => (await hosts.connect(target)) ?? own.net.connect(target),
   };
   return {
     runtime: { ...own, net },

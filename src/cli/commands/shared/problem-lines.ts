@@ -2,7 +2,7 @@
 
 import type { ClusterStatus } from "../../../../provision/index.ts";
 import { rewriteCommands } from "../../../platform/base/index.ts";
-import { type DescribedProblem, type Severity, severityMarks } from "../../../storm/health/report.ts";
+import { type DescribedProblem, findRootCause, type Severity, severityMarks } from "../../../storm/health/report.ts";
 import type { CommandContext } from "../../command.ts";
 
 const colours = { error: "red", unknown: "yellow", warning: "yellow", resolved: "green", info: "dim" } as const;
@@ -27,7 +27,10 @@ export function formatProblems(context: CommandContext, problems: readonly Descr
   return lines.join("");
 }
 
-/** Returns a line for each role, for each topology that is starting, and for each problem. */
+/**
+ * Returns a line for each role, for each topology that is starting, and for each problem. The problems come first if
+ * one of them is a root cause.
+ */
 export function formatHealth(context: CommandContext, { parts, problems, topologies }: ClusterStatus): string {
   const starting = topologies
     .filter(({ isStarting }) => isStarting)
@@ -38,5 +41,6 @@ export function formatHealth(context: CommandContext, { parts, problems, topolog
   const lines = [...parts, ...starting].map(
     ({ severity, text }) => `${renderSeverityMark(context, severity)} ${text[context.globals.language]}\n`,
   );
-  return `${lines.join("")}${problems.length === 0 ? "" : "\n"}${formatProblems(context, problems)}`;
+  const sections = [lines.join(""), formatProblems(context, problems)].filter((text) => text !== "");
+  return (findRootCause(problems) === undefined ? sections : sections.toReversed()).join("\n");
 }

@@ -1,6 +1,7 @@
 /** Handles `--config` and `-c`, the options by which every Storm command finds its configuration. */
 
 import { existsSync, readdirSync, readFileSync } from "node:fs";
+import type { ProvisionContext } from "../../../../provision/index.ts";
 import { type StormLabError, wrongUsageError } from "../../../platform/base/index.ts";
 import { basename, dirname, join, resolve } from "../../../platform/base/paths.ts";
 import type { Text } from "../../../platform/i18n/index.ts";
@@ -117,6 +118,8 @@ export interface ClientContext {
   readonly file: string | null;
   /** The cluster's display name: its name, or its nimbus hosts. */
   readonly cluster: string;
+  /** Null if `up` did not create the cluster. */
+  readonly provisionContext: ProvisionContext | null;
   /** The problems that apply only on storm-lab's engine. `checkConfForEngine` queries the actual engine. */
   readonly ownEngineProblems: OwnEngineProblems;
 }
@@ -138,21 +141,28 @@ export async function openClientFrom(
   const client = await connectClient(context, source, name);
   const addressKeys = addressKeysByCommand[name] ?? nimbusAddressKeys;
   const isAddressGiven = source.overrides?.some((arg) => addressKeys.test(arg)) === true;
-  if (source.dryRun !== true && !isAddressGiven) await checkClusterId(context, client);
+  if (source.dryRun !== true && !isAddressGiven) await checkClusterId(context, client, name);
   return client;
 }
 
 /**
  * Throws SL-CLUSTER-OTHER if a different cluster responds. A manually started nimbus at Storm's default address is
- * accepted with a warning.
+ * accepted with a warning. If no nimbus responds because of a root cause, such as a stopped cluster, throws that.
  */
-async function checkClusterId(context: CommandContext, { runtime, conf, file }: ClientContext): Promise<void> {
+async function checkClusterId(context: CommandContext, client: ClientContext, command: string): Promise<void> {
+  const { runtime, conf, file, provisionContext } = client;
   const { clusterIdKey, fetchClusterId } = await import("../../../network/rpc/index.ts");
   const id = conf.get(clusterIdKey);
   if (file !== null && id === null) return;
   const { listNimbusSeeds } = await import("../../../storm/conf/index.ts");
   const nimbus = await fetchClusterId(runtime, listNimbusSeeds(conf));
-  if (nimbus === null) return;
+  if (nimbus === null) {
+    // Shell completion must not wait for a diagnosis.
+    if (provisionContext === null || command === "complete") return;
+    const { loadCluster, refuseBrokenCluster } = await import("../../../../provision/index.ts");
+    const layout = await loadCluster(provisionContext, client.cluster);
+    return refuseBrokenCluster(provisionContext, layout, rolesByCommand[command] ?? "nimbus");
+  }
   const { address } = nimbus;
   if (nimbus.clusterId === id) {
     if (file === null) warn(context, describeDefaultNimbus(address)[context.globals.language]);
@@ -175,11 +185,11 @@ async function connectClient(context: CommandContext, source: ConfSource, name: 
   const own = file === null ? null : findClusterByFile(file);
   if (own !== null) await requireFolderFormat(runtime, dirname(getClusterFilePath(own)));
   const cluster = own ?? conf.getStrings("nimbus.seeds").join(", ");
-  const clientContext = { runtime, isForwarded: false, conf, file, ownEngineProblems, cluster };
-  if (own === null || !mayUseSsh(own)) return clientContext;
+  const provisionContext = own === null ? null : createProvisionContext(context, runtime, { isReadOnly: true });
+  const clientContext = { runtime, isForwarded: false, conf, file, ownEngineProblems, cluster, provisionContext };
+  if (provisionContext === null || !mayUseSsh(cluster)) return clientContext;
   const { loadCluster } = await import("../../../../provision/index.ts");
-  const provisionContext = createProvisionContext(context, runtime, { isReadOnly: true });
-  const { spec } = await loadCluster(provisionContext, own);
+  const { spec } = await loadCluster(provisionContext, cluster);
   const isForwarded = await provisionContext.hosts.enter(spec);
   return { ...clientContext, runtime: provisionContext.runtime, isForwarded };
 }
@@ -275,6 +285,9 @@ const addressKeysByCommand: Readonly<Record<string, RegExp>> = {
   "drpc-call": drpcAddressKeys,
   "drpc-bench": drpcAddressKeys,
 };
+
+/** The role of the daemon that a command calls, unless it is nimbus. */
+const rolesByCommand: Readonly<Record<string, string>> = { zk: "zookeeper", "drpc-call": "drpc", "drpc-bench": "drpc" };
 
 function getClientYamlPath(cluster: string): string {
   return join(getLabHome(), "clusters", cluster, "conf", "storm.yaml");

@@ -5,7 +5,7 @@ import type { ProblemText } from "./problem-text.ts";
 export const daemonTexts = {
   "SL-DOCTOR-STOPPED": {
     what: { en: "{process} on {node} is not running", zh: "{node} 上的 {process} 没有运行" },
-    why: { en: "it was stopped or killed", zh: "它被停止或被杀掉了" },
+    why: { en: "it was stopped, was killed, or crashed", zh: "它被停止、被杀掉，或者崩溃了" },
     hint: { en: "storm-lab start", zh: "storm-lab start" },
   },
   "SL-DOCTOR-PAUSED": {
@@ -134,14 +134,6 @@ export const daemonTexts = {
       en: "start it; or correct its address, user or password in cluster.yaml, and run up again",
       zh: "启动它；或者改正 cluster.yaml 里它的地址、用户名或密码，再运行一次 up",
     },
-  },
-  "SL-DOCTOR-UNREACHED": {
-    what: { en: "the host of {process}, {node}, cannot be reached", zh: "连不上 {process} 所在的主机 {node}" },
-    why: {
-      en: "the machine is off, or the network or the login has failed",
-      zh: "这台机器已关机，或者网络不通、登录失败",
-    },
-    hint: { en: "start that machine, and check its network", zh: "启动这台机器，并检查它的网络" },
   },
   "SL-DOCTOR-OTHER-CLUSTER": {
     what: { en: "the nimbus at {address} belongs to another cluster", zh: "{address} 上的 nimbus 属于另一个集群" },

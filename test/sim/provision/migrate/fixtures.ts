@@ -12,6 +12,8 @@ export function createContext(world: SimulatedWorld): ProvisionContext {
     connect: rejectHosts,
     enter: rejectHosts,
     findMissing: rejectHosts,
+    describeRoute: rejectHosts,
+    openAt: rejectHosts,
     wake: rejectHosts,
     make: rejectHosts,
     drop: rejectHosts,

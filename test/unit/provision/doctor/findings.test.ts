@@ -103,7 +103,6 @@ const faults: Readonly<Record<Exclude<TopologyCode, Unasked | Talked | OfFiles |
   "SL-DOCTOR-HOST-KERNEL": () => onHost({ release: "2.6.32-754.el6.x86_64" }),
   "SL-DOCTOR-HOST-HOME": () => onHost({ home: "sh: 17: /export/.storm-lab-try-1: Permission denied" }),
   "SL-DOCTOR-HOST-MEMORY": () => onHost({ memory: "300000" }),
-  "SL-DOCTOR-HOST-UNKNOWN": () => onHost({ unknown: "nimbus" }),
   "SL-DOCTOR-HOST-LOOPBACK": () => onHost({ address: "127.0.1.1" }),
   "SL-DOCTOR-HOST-SHARED": () => {
     const hosts = ["node2", "node3"].map((node) => ({ ...good.createHostFacts(node), address: "127.0.0.1" }));

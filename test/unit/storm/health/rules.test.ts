@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import type { ErrorInfo, ExecutorSummary } from "../../../../src/platform/wire/thrift/index.ts";
 import { buildHealthReport, findProblems, type HealthFacts, problemTexts } from "../../../../src/storm/health/index.ts";
+import { hostTexts } from "../../../../src/storm/health/texts/host-texts.ts";
 import {
   createBolt,
   createSpout,
@@ -40,8 +41,6 @@ const daemonCases: readonly Case[] = [
     withDaemons(/drpc/, { responds: false, externalAddress: "node1:6379" }),
     "error OWN-SERVER drpc1",
   ],
-  ["a host is off", withDaemons(/zookeeper3/, lost), "error UNREACHED zookeeper3"],
-  ["only the login to a host fails", withDaemons(/zookeeper3/, { process: "lost" }), "unknown UNREACHED zookeeper3"],
   ["nimbus lacks a supervisor", withDaemons(/supervisor/, { responds: false }), "error SUPERVISOR supervisor1"],
   ["a disk is full", withTopology({}, {}, { problem: "the disk is full" }), "error NO-SLOTS supervisor1"],
   ["a server is cut off", withDaemons(/zookeeper3/, { mode: "looking" }), "error ZK-DOWN zookeeper3"],
@@ -71,6 +70,7 @@ const noWorkerProcess = { processes: [{ id: "supervisor1", host: "node2", state:
 const workerCases: readonly Case[] = [
   ["nimbus has not scheduled yet", withTopology({ executors: [], uptime_secs: 5 }), ""],
   ["a worker starts after the submit", withTopology({ ...silent, uptime_secs: 119 }), ""],
+  ["a worker starts after a reboot", withTopology(silent, {}, { uptime_secs: 20 }), ""],
   ["a worker starts after a rebalance", withTopology({ ...silent, rebalance_age_secs: 20 }), ""],
   [
     "a call waits for that",
@@ -347,11 +347,12 @@ for (const [group, list] of Object.entries(cases))
       });
   });
 
+// root-cause.test.ts has the cases for whole clusters and hosts.
 it("has a case for each code", () => {
   const tested = Object.values(cases).flatMap((list) =>
     list.flatMap(([, facts]) => findProblems(facts).map(({ code }) => code)),
   );
-  assert.deepEqual(new Set(tested), new Set(Object.keys(problemTexts)));
+  assert.deepEqual(new Set(tested), new Set(Object.keys(problemTexts).filter((code) => !(code in hostTexts))));
 });
 
 it("reports no error if this machine can reach no daemon and no host", () => {

@@ -40,6 +40,8 @@ function describeFix(fix: SafeFix, t: DoctorTranslator): string {
     case "start":
     case "resume":
       return t(fix.kind, { process: fix.process, cluster: fix.cluster });
+    case "start-all":
+      return t(fix.kind, { cluster: fix.cluster });
     case "restore-code":
       return t(fix.kind, { topology: fix.topology, node: fix.node });
     case "forget-topology":

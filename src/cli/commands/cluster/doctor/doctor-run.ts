@@ -32,8 +32,9 @@ export async function runDoctor(context: CommandContext, input: CommandInput<typ
     ...findings.map((finding) => doctor.localizeFinding(finding, globals.language)),
   ];
   if (globals.output === "text") {
-    for (const { inspections } of hosts.filter((one) => one.inspections.length > 0))
-      stdout.write(`${renderHosts(inspections, t).join("\n")}\n\n`);
+    // A root cause must be the first thing that the user reads.
+    const tables = findings[0]?.isRootCause ? [] : hosts.filter(({ inspections }) => inspections.length > 0);
+    for (const { inspections } of tables) stdout.write(`${renderHosts(inspections, t).join("\n")}\n\n`);
     showVerdicts(context, verdicts, t);
     showFindings(context, localized, t, input.options.firewall ? "noFirewall" : "well");
   } else showData(context, localized, examined);

@@ -35,6 +35,7 @@ export const doctorMessages = {
   "write-file": { en: "write {path}", zh: "写入 {path}" },
   "copy-file": { en: "copy {from} to {path}", zh: "把 {from} 复制成 {path}" },
   start: { en: "start {process} of {cluster}", zh: "启动 {cluster} 的 {process}" },
+  "start-all": { en: `start the stopped daemons of cluster "{cluster}"`, zh: "启动集群 {cluster} 中已停止的守护进程" },
   resume: { en: "resume {process} of {cluster}", zh: "让 {cluster} 的 {process} 继续运行" },
   "restore-code": {
     en: "copy the code of {topology} from the supervisor of {node} to nimbus",

@@ -1,0 +1,41 @@
+/** A POSIX shell script with which a machine reports its addresses and its node, and its parser. This code is pure. */
+import type { MachineReport } from "../../src/storm/health/index.ts";
+import { parseInstalledNode } from "../cluster/node-part.ts";
+
+/**
+ * $1: the node.json in the cluster's folder. The rest: the host names to resolve. /proc/net/fib_trie lists the
+ * addresses even where `ip` is not installed.
+ */
+export const addressScript = `export LC_ALL=C PATH="$PATH:/usr/sbin:/sbin"
+command -v getent >/dev/null || exit 1
+part=$1; shift
+grep -s -B 1 '/32 host LOCAL' /proc/net/fib_trie
+ip -o -4 address 2>/dev/null
+for name; do
+  { echo "name $name" $(getent ahosts "$name" | cut -d ' ' -f 1); } &
+done
+wait
+echo installed
+cat "$part" 2>/dev/null
+:`;
+
+/** The interfaces that libvirt, Docker and Podman create. A default installation of CentOS 7 has virbr0. */
+const bridgeLine = /^\d+: (?:virbr|docker|br-|podman|cni)\S* +inet ([\d.]+)/gm;
+
+export function parseMachineReport(output: string): MachineReport {
+  const [facts = "", part = ""] = output.split(/^installed$/m);
+  const listMatches = (pattern: RegExp) => [...facts.matchAll(pattern)].map(([, address = ""]) => address);
+  const bridges = listMatches(bridgeLine);
+  const all = [...listMatches(/ inet ([\d.]+)/g), ...listMatches(/-- ([\d.]+)\n +\/32 host LOCAL/g)];
+  const own = all.filter((address) => !address.startsWith("127.") && !bridges.includes(address));
+  const names = [...facts.matchAll(/^name (\S+) (.+)$/gm)].map(([, name = "", list = ""]) => {
+    const addresses = list.split(" ");
+    // Java and ZeroMQ use the first IPv4 address.
+    return [name, addresses.find((address) => !address.includes(":")) ?? addresses[0] ?? ""] as const;
+  });
+  return {
+    addresses: [...new Set([...own, ...bridges])],
+    names: Object.fromEntries(names),
+    installed: parseInstalledNode(part),
+  };
+}

@@ -1,0 +1,22 @@
+/** Describes where this machine connects to reach an SSH host, and which file decides that. */
+import { join } from "../../../src/platform/base/paths.ts";
+import { isLoopback, parseSubnet, type Runtime, systemFeatures } from "../../../src/runtime/index.ts";
+import { thisMachine } from "../../../src/runtime/real/machine.ts";
+import type { Hosts } from "../../site/host.ts";
+import { type LocalUser, resolveTarget, type SshEntry } from "./target.ts";
+
+/** The file in which this machine looks up host names first. */
+export const hostsFile = systemFeatures.hasDrives ? "C:\\Windows\\System32\\drivers\\etc\\hosts" : "/etc/hosts";
+
+export async function describeRoute(
+  { runtime, localUser }: { readonly runtime: Runtime; readonly localUser: LocalUser },
+  entry: SshEntry,
+): ReturnType<Hosts["describeRoute"]> {
+  const { name, host, through } = await resolveTarget(runtime.fs, localUser, entry);
+  const isDirect = through === null && !isLoopback(host);
+  if (parseSubnet(host) !== null)
+    return { name: null, address: host, file: host === name ? null : join(localUser.home, ".ssh", "config"), isDirect };
+  // A jump host resolves the name itself.
+  const address = through === null ? await thisMachine.resolveAddress(host) : null;
+  return { name: host, address, file: hostsFile, isDirect };
+}

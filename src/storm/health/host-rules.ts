@@ -1,0 +1,50 @@
+/** Finds the problem that keeps a cluster's hosts from being reached, or from reaching each other. This code is pure. */
+import { fillText, joinNames } from "../../platform/i18n/index.ts";
+import { findAddressProblem } from "./address-rules.ts";
+import type { HostSurvey, SurveyedHost } from "./host-survey.ts";
+import { createProblem, type Problem } from "./problem.ts";
+import type { Severity } from "./report.ts";
+import { addressPhrases, connectionFailures, thenUp } from "./texts/host-texts.ts";
+
+const failureKinds: Readonly<Record<string, keyof typeof connectionFailures>> = {
+  ETIMEDOUT: "silent",
+  EHOSTUNREACH: "silent",
+  EHOSTDOWN: "silent",
+  ENETUNREACH: "noRoute",
+  ECONNREFUSED: "refused",
+  LOGIN_TIMEOUT: "frozen",
+};
+
+/**
+ * Returns the first problem that the user must solve before `up` can work, or null. A wrong address comes first,
+ * because it also makes a running host look as if it were off. `workingNodes` have a daemon that responds.
+ */
+export function findHostProblem(survey: HostSurvey, workingNodes: readonly string[] = []): Problem | null {
+  const getKind = ({ node, failure }: SurveyedHost) => {
+    const kind = failureKinds[failure ?? ""];
+    return kind === "silent" && workingNodes.includes(node) ? "bypassed" : kind;
+  };
+  const [kind] = survey.hosts.flatMap((host) => getKind(host) ?? []);
+  const hosts = survey.hosts.filter((host) => getKind(host) === kind);
+  // If no host responds, this machine's own network may be down. A host whose daemons respond is not broken either.
+  const isBroken = hosts.length < survey.hosts.length && !hosts.some(({ node }) => workingNodes.includes(node));
+  const unreachable = kind && reportUnreachable(kind, hosts, isBroken ? "error" : "unknown");
+  return findAddressProblem(survey) ?? unreachable ?? null;
+}
+
+function reportUnreachable(
+  kind: keyof typeof connectionFailures,
+  hosts: readonly SurveyedHost[],
+  severity: Severity,
+): Problem {
+  const { reason, advice } = connectionFailures[kind];
+  const names = joinNames(hosts.map(({ title }) => title));
+  const addresses = hosts.map(({ title, route: { address, isDirect } }) =>
+    address === null || address === title || !isDirect ? title : fillText(addressPhrases.hostAt, { title, address }),
+  );
+  const codes = [...new Set(hosts.map(({ failure }) => failure))].join(", ");
+  const values = { hosts: joinNames(addresses), reason: fillText(reason, { codes }) };
+  const subject = { role: "host", node: hosts.length === 1 ? hosts[0]?.node : undefined };
+  const step = fillText(advice, { hosts: names, file: hosts[0]?.route.file ?? "" });
+  return createProblem(severity, "SL-DOCTOR-HOST-DOWN", subject, values, thenUp([step]));
+}

@@ -1,0 +1,171 @@
+/** The messages for root causes: problems of a whole cluster, or of its hosts. */
+import { type Catalogue, joinTexts, type Text } from "../../../platform/i18n/index.ts";
+import type { ProblemText } from "./problem-text.ts";
+
+export const hostTexts = {
+  "SL-DOCTOR-CLUSTER-STOPPED": {
+    what: { en: "the cluster is stopped", zh: "集群已停止" },
+    why: {
+      en: "none of its daemons is running, as is normal after a reboot or `storm-lab stop`",
+      zh: "它的守护进程都没有运行；重启机器或运行 storm-lab stop 之后就是这样",
+    },
+    hint: { en: "storm-lab up", zh: "storm-lab up" },
+  },
+  "SL-DOCTOR-NODE-STOPPED": {
+    what: { en: "no daemon is running on {nodes}", zh: "{nodes} 上的守护进程都没有运行" },
+    why: {
+      en: "this is normal after the machine was rebooted or the node was stopped",
+      zh: "机器重启过或节点被停止之后就是这样",
+    },
+    hint: { en: "storm-lab up", zh: "storm-lab up" },
+  },
+  "SL-DOCTOR-NODE-SILENT": {
+    what: {
+      en: "{nodes} can be reached, but no daemon responds there",
+      zh: "{nodes} 可以连通，但上面的守护进程都没有响应",
+    },
+    why: {
+      en: "the cause is unknown, because the processes of another host cannot be inspected from here",
+      zh: "原因不明：从这里无法查看其他主机上的进程",
+    },
+    hint: {
+      en: "storm-lab up   starts stopped daemons, or reports what prevents it",
+      zh: "storm-lab up   会启动已停止的守护进程，或者说明无法启动的原因",
+    },
+  },
+  "SL-DOCTOR-FILES-MISSING": {
+    what: { en: "the node's files are missing on {nodes}", zh: "{nodes} 上缺少该节点的文件" },
+    why: {
+      en: "this happens when a machine is reverted to an early snapshot or replaced by a clone, or its folder is deleted",
+      zh: "机器恢复到较早的快照、被克隆的机器替换，或者文件夹被删除之后，就会这样",
+    },
+    hint: { en: "storm-lab up   installs the node again", zh: "storm-lab up   会重新安装这个节点" },
+  },
+  "SL-DOCTOR-HOST-DOWN": {
+    what: { en: "cannot reach {hosts}: {reason}", zh: "无法连接 {hosts}：{reason}" },
+    why: {
+      en: "from here, a machine that is off, suspended, disconnected or at another address looks the same",
+      zh: "机器是关机、挂起、断网还是换了地址，从这里无法区分",
+    },
+    hint: {
+      en: "Power the machine on or resume it, check its address with `ip address`, and run `storm-lab up`.",
+      zh: "开机或恢复运行，用 ip address 核对它的地址，然后运行 storm-lab up。",
+    },
+  },
+  "SL-DOCTOR-UNREACHED": {
+    what: { en: "cannot check {nodes}: {error} ({reason})", zh: "无法检查 {nodes}：{error}（{reason}）" },
+    why: {
+      en: "this error prevents storm-lab from listing the processes there",
+      zh: "这个错误导致 storm-lab 无法列出那里的进程",
+    },
+    hint: { en: "Follow the advice that is printed with the error.", zh: "按照随错误一起显示的建议操作。" },
+  },
+  "SL-DOCTOR-HOSTS-FILE": {
+    what: { en: "{files} must be corrected: {details}", zh: "需要修改 {files}：{details}" },
+    why: {
+      en: "the daemons find each other by name, so each name must resolve to its host's current address on every machine",
+      zh: "守护进程通过主机名互相访问，所以每台机器都必须把主机名解析为该主机当前的地址",
+    },
+    hint: {
+      en: "Correct the hosts file on each machine that the message names, and run `storm-lab up`.",
+      zh: "在消息指出的每台机器上改正 hosts 文件，然后运行 storm-lab up。",
+    },
+  },
+  "SL-DOCTOR-HOST-MOVED": {
+    what: { en: "{file} is out of date: {details}", zh: "{file} 已过时：{details}" },
+    why: {
+      en: "the file identifies a host by its address, and that address has changed",
+      zh: "这个文件用 IP 地址指定主机，而主机的地址已经变了",
+    },
+    hint: {
+      en: "Put the host's current address into that file, and run `storm-lab up`.",
+      zh: "把主机当前的地址写进该文件，然后运行 storm-lab up。",
+    },
+  },
+} as const satisfies Readonly<Record<string, ProblemText>>;
+
+/** What was observed when a connection failed, and the advice for it. */
+export const connectionFailures = {
+  silent: {
+    reason: { en: "no response ({codes})", zh: "没有响应（{codes}）" },
+    advice: {
+      en: `Power on or resume {hosts}. If a machine is already running, check its connection with "ip address", and correct {file} here if its address has changed.`,
+      zh: `请给 {hosts} 开机或恢复运行。如果机器已经在运行，在上面用 ip address 检查网络；地址变了的话，请改正本机的 {file}。`,
+    },
+  },
+  bypassed: {
+    reason: {
+      en: "no response to SSH ({codes}), although daemons are running there",
+      zh: "SSH 没有响应（{codes}），但上面的守护进程在运行",
+    },
+    advice: {
+      en: `On {hosts}, check that "ip address" shows the address in {file}, and that the firewall allows SSH from here.`,
+      zh: "在 {hosts} 上确认 ip address 显示的地址与 {file} 里的一致，且防火墙允许本机的 SSH 连接。",
+    },
+  },
+  noRoute: {
+    reason: { en: "this machine has no route there ({codes})", zh: "本机没有通往那里的路由（{codes}）" },
+    advice: {
+      en: `Connect this machine to the network of {hosts}, and check that "ip address" there shows the address in {file}.`,
+      zh: "把本机连入 {hosts} 所在的网络，并确认那里 ip address 显示的地址与 {file} 里的一致。",
+    },
+  },
+  refused: {
+    reason: { en: "the SSH port refuses connections ({codes})", zh: "SSH 端口拒绝连接（{codes}）" },
+    advice: {
+      en: `On {hosts}, start the SSH server as root with "systemctl start sshd", and check that "ip address" shows the address in {file}.`,
+      zh: "在 {hosts} 上用 root 运行 systemctl start sshd，并确认 ip address 显示的地址与 {file} 里的一致。",
+    },
+  },
+  frozen: {
+    reason: {
+      en: "the connection is accepted, but SSH does not respond",
+      zh: "连接已建立，但 SSH 没有响应",
+    },
+    advice: {
+      en: "Resume {hosts} if suspended. Restart a machine that does not respond on its own console either.",
+      zh: "如果 {hosts} 处于挂起状态，请恢复运行；如果它的控制台也没有反应，请重启它。",
+    },
+  },
+} as const satisfies Readonly<Record<string, Readonly<Record<"reason" | "advice", Text>>>>;
+
+/** The parts from which messages about wrong addresses are built. */
+export const addressPhrases = {
+  thisMachine: { en: "this machine", zh: "本机" },
+  ownHost: { en: "{host} (this machine)", zh: "{host}（本机）" },
+  hostAt: { en: "{title} at {address}", zh: "{title}（{address}）" },
+  fileOn: { en: "{file} on {machines}", zh: "{machines} 上的 {file}" },
+  onlyOn: { en: "on {machines}, {detail}", zh: "在 {machines} 上，{detail}" },
+  semicolon: { en: "; ", zh: "；" },
+  more: { en: "and {count} more", zh: "另有 {count} 处" },
+  swapped: { en: "{first} and {second} have swapped addresses", zh: "{first} 和 {second} 互换了地址" },
+  missing: { en: "{host} has no entry", zh: "缺少 {host} 的记录" },
+  stale: { en: "{host} points to {stale}, but its address is {real}", zh: "{host} 指向 {stale}，但它的地址是 {real}" },
+  taken: { en: "{host} points to {stale}, which belongs to {owner}", zh: "{host} 指向 {stale}，但这是 {owner} 的地址" },
+  loopback: { en: "{host} points to the loopback address {stale}", zh: "{host} 指向回环地址 {stale}" },
+  edit: { en: "On {machines}, edit {file} as root.", zh: "在 {machines} 上用 root 编辑 {file}。" },
+  editOnWindows: {
+    en: "On {machines}, edit {file} as an administrator.",
+    zh: "在{machines}上以管理员身份编辑 {file}。",
+  },
+  replaceEntries: {
+    en: "Add {lines}, and remove any other entry for the same name.",
+    zh: "写入 {lines}，并删除同名的其他记录。",
+  },
+  change: { en: "{stale} to {real}", zh: "把 {stale} 改成 {real}" },
+  replaceAddresses: { en: "In {file}, change {changes}.", zh: "在 {file} 里{changes}。" },
+  swapKeys: {
+    en: "Swap the first field, the address, between {first} and {second}.",
+    zh: "互换 {first} 和 {second} 这两行的第一个字段（地址）。",
+  },
+  findAddress: {
+    en: `To find ADDRESS, type "ip address" on that host.`,
+    zh: "其中的 ADDRESS 可以在那台主机上用 ip address 查到。",
+  },
+} as const satisfies Catalogue;
+
+/** Returns advice that consists of these sentences, followed by `storm-lab up`. */
+export function thenUp(sentences: readonly Text[]) {
+  const text = joinTexts([...sentences, { en: "Then run:   {0}", zh: "然后运行：   {0}" }], { en: " ", zh: "" });
+  return { text, commands: ["up"] };
+}
