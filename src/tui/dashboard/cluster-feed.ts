@@ -13,6 +13,7 @@ import {
 } from "../../storm/client/index.ts";
 import { ComponentNames, computeEdgeRates } from "../../storm/client/ui-snapshot.ts";
 import { describeFailedRequest } from "./error-line.ts";
+import { HealthFeed, type HealthFeedOptions } from "./health-feed.ts";
 import { type ClusterModel, findPipeline, type TopologyLoad, topologiesShown } from "./model.ts";
 import { startPolling } from "./polling.ts";
 import { sortByUrgency } from "./problem-marks.ts";
@@ -44,10 +45,12 @@ export class ClusterFeed {
   readonly #resultsPoller;
   readonly #pipelinePoller;
   readonly #healthPoller;
+  readonly #health;
 
   constructor(options: {
     readonly runtime: Runtime;
     readonly client: UiClient;
+    readonly diagnose: HealthFeedOptions["diagnose"];
     readonly model: ClusterModel;
     readonly focus: () => Focus;
     readonly changed: () => void;
@@ -57,6 +60,12 @@ export class ClusterFeed {
     this.#model = options.model;
     this.#focus = options.focus;
     this.#changed = options.changed;
+    this.#health = new HealthFeed({
+      timers: options.runtime.timers,
+      fetchShared: () => options.client.get("storm-lab/health"),
+      diagnose: options.diagnose,
+      patch: (change) => this.patch(change),
+    });
     const poll = (intervalMs: number, work: (focus: Focus) => Promise<void>) =>
       startPolling(
         options.runtime.timers,
@@ -84,6 +93,7 @@ export class ClusterFeed {
     this.#resultsPoller.now();
     this.#pipelinePoller.now();
     this.#healthPoller.now();
+    this.#health.refresh();
   }
 
   /** Runs until `signal` is aborted. */
@@ -93,6 +103,7 @@ export class ClusterFeed {
       onConnected: () => this.#onStreamChange("live"),
       onDisconnected: () => this.#onStreamChange("disconnected"),
     });
+    this.#health.run(signal);
     await Promise.all([
       this.#poller.run(signal),
       this.#resultsPoller.run(signal),
@@ -150,12 +161,8 @@ export class ClusterFeed {
 
   /** Polled separately, because a paused daemon makes this request slow, and it also works while nimbus is down. */
   async #pollHealth({ view }: Focus): Promise<void> {
-    if (!graphViews.includes(view) && this.#model.failure === null) return;
-    try {
-      this.patch({ health: await this.#client.get("storm-lab/health"), healthFailure: null });
-    } catch (error) {
-      this.patch({ healthFailure: describeFailedRequest(error) });
-    }
+    const { failure, healthSource } = this.#model;
+    if (graphViews.includes(view) || failure !== null || healthSource !== "ui") await this.#health.poll();
   }
 
   /**

@@ -6,11 +6,18 @@ import { renderKeyHints, renderMenu } from "../keys.ts";
 import { buildCurrentView } from "./current-view.ts";
 import { createIntroPane } from "./lab/step-pane.ts";
 import { dashboardKeys } from "./messages.ts";
-import { type ClusterModel, describeRunState, hasFailed, isLabCommand, listErrorLines } from "./model.ts";
+import {
+  type ClusterModel,
+  type CommandRun,
+  describeRunState,
+  hasFailed,
+  isLabCommand,
+  listErrorLines,
+} from "./model.ts";
 import { arrangePanes } from "./panes/arrange.ts";
 import { createPane, measure, type Pane, wrapLine } from "./panes/pane.ts";
-import { findNimbusProblem } from "./problem-marks.ts";
-import { type Menu, resultsKey, type UiState, viewKeys } from "./state.ts";
+import { findNimbusProblem, findStartCommand, isOffline } from "./problem-marks.ts";
+import { type Menu, offlineViews, resultsKey, startKey, type UiState, viewKeys } from "./state.ts";
 import type { DashboardTranslator, View } from "./view.ts";
 
 export interface Frame {
@@ -79,6 +86,7 @@ function renderHeader(model: ClusterModel, state: UiState, view: View, width: nu
 function describeConnection({ connection, nowMs, lastReceivedMs }: ClusterModel, t: DashboardTranslator): string {
   const seconds = Math.max(0, Math.round((nowMs - lastReceivedMs) / 1000));
   if (connection === "connecting") return `◐ ${t("connecting")}`;
+  if (lastReceivedMs === 0) return connection === "live" ? `◐ ${t("connecting")}` : `✗ ${t("notConnected")}`;
   if (connection === "disconnected") return `✗ ${t("disconnected", { seconds })}`;
   return nowMs - lastReceivedMs > staleMs ? `◐ ${t("stale", { seconds })}` : `● ${t("live")}`;
 }
@@ -100,8 +108,12 @@ function renderTabs({ lab }: ClusterModel, state: UiState, width: number, t: Das
 /** Renders a failed request, or the last command with its result. An error expands to show its cause. */
 function renderStatus(model: ClusterModel, state: UiState, width: number, t: DashboardTranslator): Line[] {
   if (state.message !== "") return wrapLine([span(state.message, "warn")], width);
-  const failure = model.failure && (findNimbusProblem(model)?.what ?? model.failure);
-  if (failure !== null) return wrapLine([span(`✗ ${escapeControls(failure[t.language])}`, "bad")], width);
+  // A command that is repairing the cluster, or has just failed to, matters more than the failed requests.
+  const [newest] = model.commands;
+  const isCurrent =
+    newest !== undefined && (newest.exitCode === null || (hasFailed(newest) && isExpanded(newest, model)));
+  const failure = isCurrent && isOffline(model) ? null : describeFailure(model, state, t);
+  if (failure !== null) return wrapLine([span(escapeControls(failure), "bad")], width);
   const lab = state.view === "lab" ? model.lab : null;
   const sinceMs = lab?.activeLab?.stepStartedMs ?? lab?.lastFinishedMs ?? 0;
   const last = model.commands.find(
@@ -109,7 +121,7 @@ function renderStatus(model: ClusterModel, state: UiState, width: number, t: Das
   );
   if (last === undefined)
     return [lab?.activeLab == null ? [] : [span(` ${t("labFolder", { folder: lab.activeLab.folder })}`, "dim")]];
-  const { text, exitCode, output, endedMs = last.atMs } = last;
+  const { text, exitCode, output } = last;
   const end = `  ${describeRunState(last, model.nowMs, t)}`;
   const command = fit(`$ ${text}`, Math.min(displayWidth(text) + 2, Math.max(0, width - displayWidth(end))));
   const line = [span(command, "accent"), span(end, hasFailed(last) ? "bad" : "plain")];
@@ -117,8 +129,21 @@ function renderStatus(model: ClusterModel, state: UiState, width: number, t: Das
   if (lab !== null) return [line];
   if (!hasFailed(last))
     return [[...line, span(`  ${escapeControls(output.at(exitCode === null ? 0 : -1)?.text ?? "")}`)]];
-  const isOpen = state.view !== "events" && model.nowMs - endedMs < errorShownMs;
+  const isOpen = state.view !== "events" && isExpanded(last, model);
   return [line, ...(isOpen ? listErrorLines(last) : []).flatMap((each) => wrapLine([span(each, "bad")], width))];
+}
+
+function isExpanded({ atMs, endedMs = atMs }: CommandRun, { nowMs }: ClusterModel): boolean {
+  return nowMs - endedMs < errorShownMs;
+}
+
+/** Explains why the last request has failed. Returns null if it has not, or if the view itself says why. */
+function describeFailure(model: ClusterModel, { view }: UiState, t: DashboardTranslator): string | null {
+  if (!isOffline(model)) return model.failure && `✗ ${(findNimbusProblem(model)?.what ?? model.failure)[t.language]}`;
+  const [problem] = model.health.problems;
+  if (!offlineViews.includes(view) || model.healthSource === "none" || problem === undefined) return null;
+  const isOneKey = findStartCommand(model) !== null && problem.next?.en === problem.next?.commands[0];
+  return `✗ ${problem.what[t.language]}  ${t(isOneKey ? "pressToStart" : "pressForAdvice")}`;
 }
 
 /** Renders the class status line: who is signed in, and which work the teacher has not received yet. */
@@ -150,18 +175,17 @@ function renderPrompt(prompt: NonNullable<UiState["prompt"]>, t: DashboardTransl
 }
 
 /** Renders the view's key bar. If it does not fit, the least important keys are omitted; the help lists them all. */
-function renderKeyBar(
-  { lab, commands }: ClusterModel,
-  { filter, view }: UiState,
-  width: number,
-  t: DashboardTranslator,
-): Line {
+function renderKeyBar(model: ClusterModel, { filter, view }: UiState, width: number, t: DashboardTranslator): Line {
+  const { lab, commands } = model;
   const isOfTopology = view === "topologies" || view === "graph" || view === "component";
   const isInLab = view === "lab" && lab?.activeLab != null;
   const canReplace = lab?.activeLab?.submission != null;
   const isRunning = commands.some(({ exitCode }) => exitCode === null);
   const keys: (readonly [string, string, Span["style"]?])[] = [
     ...(isRunning ? ([["C-c", t("interrupt"), "warn"]] as const) : []),
+    ...(!isRunning && !isInLab && isOffline(model) && findStartCommand(model) !== null
+      ? ([[startKey, t("start"), "warn"]] as const)
+      : []),
     ...(view === "graph" ? ([[resultsKey, t("results")]] as const) : []),
     ...(view === "class"
       ? ([

@@ -19,8 +19,9 @@ import {
   openView,
   selectRow,
 } from "./navigation.ts";
+import { findStartCommand } from "./problem-marks.ts";
 import { handlePromptKey } from "./prompt.ts";
-import { type Menu, resultsKey, type UiState, viewKeys } from "./state.ts";
+import { type Menu, resultsKey, startKey, type UiState, viewKeys } from "./state.ts";
 
 const themes: readonly Theme[] = ["dark", "light", "plain"];
 
@@ -67,6 +68,11 @@ function handleViewKey(state: UiState, key: string, around: KeyContext): KeyResu
       const cells = getSelectedRow(state, around)?.cells.map((each) => ({ ...each, text: `${each.text}  ` })) ?? [];
       const text = toPlainText(cells).trim();
       return { state: { ...state, message: around.t("copied") }, effects: [{ kind: "copy", text }] };
+    }
+    case startKey: {
+      const args = findStartCommand(around.model);
+      if (args === null) return withoutEffects({ ...state, message: around.t("nothingToStart") });
+      return requestCommand(state, args, around);
     }
     case "J":
     case "L":

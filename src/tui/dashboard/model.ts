@@ -76,7 +76,7 @@ export interface ClusterModel {
   readonly url: string;
   readonly nodes: readonly { readonly name: string; readonly host: string }[];
   readonly connection: "connecting" | "live" | "disconnected";
-  /** When the daemon last sent something. */
+  /** When the daemon last sent something. 0 means never. */
   readonly lastReceivedMs: number;
   readonly nowMs: number;
   /** The daemon's error message for the last request, or null on success. */
@@ -86,7 +86,9 @@ export interface ClusterModel {
   readonly events: readonly UiClusterEvent[];
   readonly commands: readonly CommandRun[];
   readonly health: HealthReport;
-  /** The error of the last `health` request, or null on success. */
+  /** Who made `health`: the ui daemon or the dashboard. `none` means that it is outdated, and a new one is pending. */
+  readonly healthSource: "ui" | "own" | "none";
+  /** Why neither could diagnose the cluster, or null. */
   readonly healthFailure: Text | null;
   readonly supervisors: readonly UiSupervisor[];
   readonly topologies: readonly UiTopologySummary[] | null;
@@ -131,6 +133,7 @@ export function createEmptyModel(given: Pick<ClusterModel, "cluster" | "url" | "
     events: [],
     commands: [],
     health: { daemons: [], problems: [], starting: [] },
+    healthSource: "ui",
     healthFailure: null,
     supervisors: [],
     topologies: null,

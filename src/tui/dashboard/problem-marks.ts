@@ -1,4 +1,4 @@
-/** Shows the problems that the ui daemon has found, and marks their subjects. This code is pure. */
+/** Shows the problems that the diagnosis has found, and marks their subjects. This code is pure. */
 import { escapeControls } from "../../platform/base/index.ts";
 import type { UiSnapshotTopology } from "../../storm/client/index.ts";
 import {
@@ -12,6 +12,7 @@ import {
 } from "../../storm/health/report.ts";
 import { type Line, type Style, span } from "../cells.ts";
 import type { ClusterModel } from "./model.ts";
+import { startKey } from "./state.ts";
 import type { DashboardTranslator } from "./view.ts";
 
 export type Mark = readonly [mark: string, style: Style];
@@ -66,27 +67,40 @@ export function sortByUrgency(model: ClusterModel): UiSnapshotTopology[] {
 }
 
 /** Renders each problem with its suggested next step. If `topology` is omitted, includes all problems. */
-export function renderProblems(
-  { health, healthFailure }: ClusterModel,
-  t: DashboardTranslator,
-  topology?: string,
-): Line[] {
+export function renderProblems(model: ClusterModel, t: DashboardTranslator, topology?: string): Line[] {
+  const { health, healthFailure, healthSource } = model;
   if (healthFailure !== null) return [[span(escapeControls(t("noDiagnosis", { error: healthFailure })), "warn")]];
-  return selectProblems(health.problems, topology === undefined ? {} : { topology }).flatMap(
-    ({ severity, what, next }) => {
-      const [mark, style] = toMark(severity);
-      const sentence = [span(`${mark} ${escapeControls(what[t.language])}`, style)];
-      return next === null ? [sentence] : [sentence, [span(`→ ${escapeControls(next[t.language])}`, "accent")]];
-    },
+  if (healthSource === "none") return [[span(t("diagnosing"), "warn")]];
+  return selectProblems(health.problems, topology === undefined ? {} : { topology }).flatMap((problem) => {
+    const { severity, what, next } = problem;
+    const [mark, style] = toMark(severity);
+    const sentence = [span(`${mark} ${escapeControls(what[t.language])}`, style)];
+    if (next === null) return [sentence];
+    const hasKey = problem === health.problems[0] && findStartCommand(model) !== null;
+    const key = hasKey ? [{ ...span(`   ${t("pressToRun")}`, "key"), press: startKey }] : [];
+    return [sentence, [span(`→ ${escapeControls(next[t.language])}`, "accent"), ...key]];
+  });
+}
+
+/** Returns the arguments of the first problem's command if it starts daemons, and otherwise null. */
+export function findStartCommand({ health, healthSource }: ClusterModel): string[] | null {
+  const args = health.problems[0]?.next?.commands[0]?.split(" ").slice(1) ?? [];
+  return healthSource !== "none" && (args[0] === "up" || args[0] === "start") ? args : null;
+}
+
+/** Returns true if the ui daemon is down, so that the model has nothing current but the diagnosis. */
+export function isOffline({ connection, healthSource, health }: ClusterModel): boolean {
+  return (
+    connection === "disconnected" && (healthSource === "none" || health.problems.length > 0) && healthSource !== "ui"
   );
 }
 
 /** Returns the problem that keeps nimbus from responding, if the diagnosis has found one. */
 export function findNimbusProblem({
   health: { daemons, problems },
-  healthFailure,
+  healthSource,
 }: ClusterModel): DescribedProblem | undefined {
-  if (healthFailure !== null || daemons.some(({ role, mode }) => role === "nimbus" && mode === "leader"))
+  if (healthSource === "none" || daemons.some(({ role, mode }) => role === "nimbus" && mode === "leader"))
     return undefined;
   return [{ role: "zookeeper", daemon: undefined }, { role: "nimbus" }].flatMap((each) =>
     selectProblems(problems, each),

@@ -49,6 +49,8 @@ export interface DashboardOptions {
   readonly shell: string;
   /** An alias that defines `storm-lab` in the user's shell. Null if it is already on the PATH. */
   readonly alias: string | null;
+  /** Diagnoses the cluster without the ui daemon. It must not prompt. */
+  readonly diagnose: () => Promise<ClusterModel["health"]>;
   readonly openLabs: () => Promise<LabSource>;
   /** Reads the class that this machine serves or has joined. Null means that there is none. */
   readonly readClass: () => Promise<ClassSnapshot | null>;
@@ -107,6 +109,7 @@ class Dashboard implements Disposable {
     this.#feed = new ClusterFeed({
       runtime,
       client: new UiClient({ runtime, url }),
+      diagnose: options.diagnose,
       model: createEmptyModel({ cluster, url, nodes }),
       focus: () => getFocus(this.#feed.model, this.#state, this.#t),
       changed: () => this.#schedulePaint(),

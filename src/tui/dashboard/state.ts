@@ -111,3 +111,9 @@ export function createInitialState(given: Pick<UiState, "theme" | "isReadOnly">)
     message: "",
   };
 }
+
+/** The key that starts a stopped cluster, or its stopped daemons. */
+export const startKey = "S";
+
+/** The views that work without the ui daemon. */
+export const offlineViews: readonly ViewName[] = ["lab", "class", "events"];

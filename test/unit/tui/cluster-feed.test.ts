@@ -23,7 +23,7 @@ for (const view of ["graph", "component", "results"] as const) {
     ];
     const client = {
       ...Object.fromEntries(ofTopology.map((name) => [name, refuse])),
-      get: async () => ({ topologies: [] }),
+      get: async () => ({ topologies: [], problems: [] }),
       subscribe: () => ({ stop: async () => {} }),
     } as unknown as UiClient;
     const shown = { topology: { id: "gone" }, component: {}, results: {} } as unknown as Partial<ClusterModel>;
@@ -31,6 +31,7 @@ for (const view of ["graph", "component", "results"] as const) {
     const feed: ClusterFeed = new ClusterFeed({
       runtime,
       client,
+      diagnose: () => Promise.reject(new Error("there is no cluster")),
       model: { ...createEmptyModel({ cluster: "c", url: "", nodes: [] }), ...shown },
       focus: () => ({ ...createInitialState({ theme: "dark", isReadOnly: false }), view, topology: "gone" }),
       changed: () => {
@@ -47,7 +48,8 @@ it("is live again when requests succeed, if the event stream has stayed open", a
   const closed = new UiClient({ runtime, url: "http://127.0.0.1:1" });
   const states: string[] = [];
   const client = {
-    get: async () => (states.includes("disconnected") ? { topologies: [] } : closed.get("topology/summary")),
+    get: async () =>
+      states.includes("disconnected") ? { topologies: [], problems: [] } : closed.get("topology/summary"),
     subscribe: (_name: string, { onConnected }: { onConnected: () => void }) => {
       onConnected();
       return { stop: async () => {} };
@@ -57,6 +59,7 @@ it("is live again when requests succeed, if the event stream has stayed open", a
   const feed: ClusterFeed = new ClusterFeed({
     runtime,
     client,
+    diagnose: () => Promise.reject(new Error("there is no cluster")),
     model: createEmptyModel({ cluster: "c", url: "", nodes: [] }),
     focus: () => ({ ...createInitialState({ theme: "dark", isReadOnly: false }), view: "events" }),
     changed: () => {

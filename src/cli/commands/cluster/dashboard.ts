@@ -66,7 +66,9 @@ export async function showDashboard(
     readonly readOnly: boolean;
   },
 ): Promise<void> {
-  const { listClusterNames, toInternalLayout } = await import("../../../../provision/index.ts");
+  const { diagnoseCluster, listClusterNames, loadCluster, toInternalLayout } = await import(
+    "../../../../provision/index.ts"
+  );
   if (!canUseFullScreen(context)) return runPlainDashboard(context, provisionContext, layout);
   const url = await findUiUrl(provisionContext, layout);
   // Log in first, because the dashboard would overwrite the login prompts.
@@ -76,6 +78,7 @@ export async function showDashboard(
     import("../../command-table.ts"),
     import("../teachers/class/reader.ts"),
   ]);
+  const quiet = openProvisionContext(context, "dashboard", { isReadOnly: true, isQuiet: true });
   context.status.end();
   const exitMessage = await runDashboard({
     runtime: provisionContext.runtime,
@@ -95,6 +98,7 @@ export async function showDashboard(
     folder: resolve(),
     shell: buildShellArgv(null, process.env)[0],
     alias: buildAlias(getProgramFile()),
+    diagnose: async () => (await diagnoseCluster(quiet, await loadCluster(quiet, layout.spec.name))).report,
     openLabs: async () => (await import("../students/lab/lab-source.ts")).openLabSource(context, layout.spec.name),
     readClass: await createClassReader(provisionContext.runtime, context.globals.language),
     hasJoinedClass: () => hasJoinedClass(provisionContext.runtime),

@@ -1,11 +1,12 @@
 /** Selects and lays out the panes of each view. A small screen shows fewer panes. */
+import { emptyUiSnapshot } from "../../../storm/client/ui-snapshot.ts";
 import { fitLine, type Line, span } from "../../cells.ts";
 import { getTableSelection } from "../current-view.ts";
 import { arrangeLab } from "../lab/arrange-lab.ts";
 import { type ClusterModel, formatSlotUse } from "../model.ts";
-import { renderTopologies } from "../overview-view.ts";
-import { renderProblems } from "../problem-marks.ts";
-import type { UiState } from "../state.ts";
+import { buildOverviewView, renderTopologies } from "../overview-view.ts";
+import { isOffline, renderProblems } from "../problem-marks.ts";
+import { offlineViews, type UiState } from "../state.ts";
 import { computeNaturalWidth, renderView } from "../table.ts";
 import { summarizeTopology, type TopologySummary } from "../topology-summary.ts";
 import { renderThreads } from "../topology-views.ts";
@@ -50,6 +51,7 @@ export function arrangePanes(context: ArrangeContext): Line[] {
 
 function choosePanes(context: ArrangeContext): Pane {
   const { state, model, t } = context;
+  if (isOffline(model) && !offlineViews.includes(state.view)) return arrangeOffline(context);
   if (state.zoom !== "all" && state.view !== "lab") return createTable(context).pane;
   const topology = summarizeTopology(model, t);
   switch (state.view) {
@@ -72,6 +74,16 @@ function choosePanes(context: ArrangeContext): Pane {
     default:
       return createTable(context).pane;
   }
+}
+
+/** Shows only the diagnosis. The topologies and slots that the ui daemon last reported may be gone. */
+function arrangeOffline({ model: outdated, state, width, height, t }: ArrangeContext): Pane {
+  const model = { ...outdated, snapshot: emptyUiSnapshot, supervisors: [] };
+  const problems = createProblemsPane(renderProblems(model, t), width, t);
+  const room = { chosen: -1, width, rowsMax: height - (problems?.rows ?? 0) };
+  const nodes =
+    model.healthSource === "own" ? createNodePanes(model, buildOverviewView(model, state, t), room, t) : null;
+  return stack(problems, nodes, createEventsPane(model, t));
 }
 
 function createTable({ view, state, t }: ArrangeContext, options: Partial<PaneOptions> = {}): SizedPane {
