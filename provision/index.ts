@@ -24,6 +24,7 @@ export { type ClusterFile, formatClusterFileCopy, readCopy } from "./cluster/fil
 export { getFirewallScriptPath } from "./cluster/firewall-script.ts";
 export { commandsMb, estimateFootprints, type Footprint } from "./cluster/footprint.ts";
 export { buildGrafanaDashboards } from "./cluster/grafana.ts";
+export { formatHosts, parseHosts } from "./cluster/host-list.ts";
 export {
   type ClusterLayout,
   countNodes,

@@ -15,9 +15,11 @@ import {
   isShortZooKeeper,
   needsMoreMachines,
   portsInBlock,
+  type SshHostSpec,
   supervisorsMax,
 } from "./cluster-spec.ts";
 import { findServerMistake } from "./external-servers.ts";
+import { parseHost, splitHosts } from "./host-list.ts";
 import { countNodes } from "./layout.ts";
 import { getTraits } from "./target-traits.ts";
 
@@ -63,21 +65,26 @@ const serverAddress = encodeMessage({
   zh: "必须是服务器的列表，每个写成 主机:端口",
 });
 
-const sshHost = z.union([
-  hostName.transform((host) => ({ host })),
-  z.strictObject(
-    {
-      host: hostName.describe("The name or address of the host. All machines must know it by this name."),
-      user: safeArgument(encodeMessage({ en: "must be the name of a user", zh: "必须是用户名" })).optional(),
-      port: integer(1, 65_535).optional(),
-      identityFile: safeArgument(
-        encodeMessage({ en: "must be the path of a private key", zh: "必须是私钥文件的路径" }),
-      ).optional(),
-      proxyJump: hostName.optional(),
-    },
-    { error: formatObjectIssue },
-  ),
-]);
+const hostMessage = encodeMessage({
+  en: "must have the form [user@]host[:port], such as node1, root@node1 or root@192.168.1.13:2222",
+  zh: "必须写成 [用户@]主机[:端口]，例如 node1、root@node1 或 root@192.168.1.13:2222",
+});
+
+/** A host. A plain string is expanded to `{ host }` before validation, for the same reason as in `allowEntry`. */
+const sshHost = z.preprocess(
+  (entry) => (typeof entry === "object" ? entry : { host: entry }),
+  section({
+    host: z
+      .string(hostMessage)
+      .describe("[user@]host[:port]. All machines must know the host by this name or address."),
+    user: safeArgument(encodeMessage({ en: "must be the name of a user", zh: "必须是用户名" })).optional(),
+    port: integer(1, 65_535).optional(),
+    identityFile: safeArgument(
+      encodeMessage({ en: "must be the path of a private key", zh: "必须是私钥文件的路径" }),
+    ).optional(),
+    proxyJump: hostName.optional(),
+  }).transform(expandHost),
+);
 
 const allowSourceMessage = encodeMessage({ en: `must be ${allowSourceRule.en}`, zh: `必须是${allowSourceRule.zh}` });
 const allowSource = z.string(allowSourceMessage).refine(isAllowSource, allowSourceMessage);
@@ -135,9 +142,12 @@ const schema = z.strictObject(
       .default(defaultSpec.engine)
       .describe("Which nimbus, supervisors and workers run: storm-lab's own, or Apache Storm's."),
     hosts: z
-      .array(sshHost, encodeMessage({ en: "must be a list of hosts", zh: "必须是主机的列表" }))
+      .preprocess(
+        (hosts) => (typeof hosts === "string" ? splitHosts(hosts) : hosts),
+        z.array(sshHost, encodeMessage({ en: "must be a list of hosts", zh: "必须是主机的列表" })),
+      )
       .default([])
-      .describe("The names or addresses of node1, node2 …, for the target ssh."),
+      .describe("The hosts of node1, node2 …, each as [user@]host[:port], for the target ssh."),
     home: z
       .string(encodeMessage({ en: "must be a path", zh: "必须是路径" }))
       .regex(
@@ -285,6 +295,21 @@ function explainServiceIssue(issue: z.core.$ZodIssue): z.core.$ZodIssue[] {
   return ofKeys.length === 0 ? [issue] : ofKeys.map((each) => ({ ...each, path: [...issue.path, ...each.path] }));
 }
 
+/** Moves the user and the port from `host` into their own keys. It is an issue if such a key has another value. */
+function expandHost(entry: SshHostSpec, context: z.RefinementCtx): SshHostSpec {
+  const parsed = parseHost(entry.host);
+  if (parsed === null) context.addIssue({ code: "custom", message: hostMessage });
+  for (const key of ["user", "port"] as const) {
+    if (parsed?.[key] === undefined || entry[key] === undefined || parsed[key] === entry[key]) continue;
+    const message = encodeMessage({
+      en: `is ${entry[key]}, but "${entry.host}" specifies ${parsed[key]}: remove one of the two`,
+      zh: `是 ${entry[key]}，但“${entry.host}”里写的是 ${parsed[key]}：请删掉其中一个`,
+    });
+    context.addIssue({ code: "custom", path: [key], message });
+  }
+  return { ...entry, ...parsed };
+}
+
 function checkServices(spec: ClusterSpec): readonly SchemaIssue[] | null {
   const issues = listExternalServers(spec.services).flatMap((server) => {
     const message = findServerMistake(spec, server);
@@ -326,9 +351,13 @@ function checkHosts(spec: ClusterSpec): readonly SchemaIssue[] | null {
 export function buildClusterJsonSchema(): unknown {
   const { properties, ...rest } = z.toJSONSchema(schema, { io: "input" });
   const zookeeper = { anyOf: [{ const: "apache" }, properties?.zookeeper] };
-  const entries = properties?.allow as { readonly items: unknown };
-  const allow = { ...entries, items: { anyOf: [{ type: "string" }, entries.items] } };
-  return { ...rest, properties: { ...properties, zookeeper, allow } };
+  const orString = (other: unknown) => ({ anyOf: [{ type: "string" }, other] });
+  const withStringItems = (key: string) => {
+    const list = properties?.[key] as { readonly items: unknown };
+    return { ...list, items: orString(list.items) };
+  };
+  const hosts = { ...withStringItems("hosts"), type: ["array", "string"] };
+  return { ...rest, properties: { ...properties, hosts, zookeeper, allow: withStringItems("allow") } };
 }
 
 function softwareSource(byDefault: string) {

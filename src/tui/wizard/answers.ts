@@ -10,9 +10,9 @@ import {
   type Footprint,
   formatClusterFile,
   getTraits,
+  parseHosts,
 } from "../../../provision/index.ts";
 import { addressPattern, type ExternalServer, isService, type ServiceEntry } from "../../services/index.ts";
-import { parseHosts } from "./host-names.ts";
 import { nobody, withViewers } from "./viewers.ts";
 
 /**

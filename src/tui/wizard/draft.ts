@@ -6,9 +6,11 @@ import { isDeepStrictEqual } from "node:util";
 import {
   type ClusterSpec,
   editClusterFile,
+  formatHosts,
   getDefaultSupervisorCount,
   getTraits,
   parseClusterFile,
+  parseHosts,
   toAllowValue,
 } from "../../../provision/index.ts";
 import { listExternalServers, type ServiceEntry } from "../../services/index.ts";
@@ -24,7 +26,6 @@ import {
   toCommandLine,
   toFlags,
 } from "./answers.ts";
-import { formatHosts, parseHosts } from "./host-names.ts";
 import { formatViewers, nobody, withViewers } from "./viewers.ts";
 
 export interface Draft {

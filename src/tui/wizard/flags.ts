@@ -1,10 +1,9 @@
 /** Reads the wizard's answers from flags. */
 
-import { allowSourceRule, findFreePortBlock } from "../../../provision/index.ts";
+import { allowSourceRule, findFreePortBlock, formatHosts, parseHosts } from "../../../provision/index.ts";
 import { commandValueError, padLatinStart, type StormLabError, wrongUsageError } from "../../platform/base/index.ts";
 import type { Runtime } from "../../runtime/index.ts";
 import { type Answers, formatServices, noServices, parseServices } from "./answers.ts";
-import { formatHosts, parseHosts } from "./host-names.ts";
 import { parseViewers } from "./viewers.ts";
 
 /** The parsed flags, keyed by their long names in camel case. */

@@ -11,6 +11,7 @@ import {
   type MissingNames,
   openSshHost,
   type ProvisionContext,
+  parseHosts,
   type SshHostOptions,
   setUpKeys,
   toSshEntry,
@@ -20,7 +21,6 @@ import { compareText, isStormLabError, type StormLabError } from "../../platform
 import { type Language, localize } from "../../platform/i18n/index.ts";
 import type { Answers } from "./answers.ts";
 import { checkFirewalls } from "./firewall-check.ts";
-import { parseHosts } from "./host-names.ts";
 import type { SubPrompt, SubPromptQuestion } from "./sub-prompt.ts";
 import type { WizardTranslator } from "./texts.ts";
 

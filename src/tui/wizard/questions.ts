@@ -3,7 +3,7 @@
  * independent of the terminal.
  */
 
-import { countNodes, getTraits, needsMoreMachines } from "../../../provision/index.ts";
+import { countNodes, formatHosts, getTraits, needsMoreMachines, parseHosts } from "../../../provision/index.ts";
 import {
   hasService,
   isService,
@@ -19,7 +19,6 @@ import {
   parseServices,
   toClusterSpec,
 } from "./answers.ts";
-import { formatHosts, parseHosts } from "./host-names.ts";
 import type { WizardTranslator } from "./texts.ts";
 import { nobody, parseViewers } from "./viewers.ts";
 
