@@ -170,6 +170,46 @@ describe("login over SSH", { skip: hostsSkipped }, () => {
       assert.equal(readFileSync(knownHosts, "utf8"), "");
     });
 
+    const configure = (lines: string): void => {
+      writeFileSync(knownHosts, "");
+      writeFileSync(join(home, ".ssh", "config"), lines);
+    };
+    const unasked = { acceptHostKey: async () => assert.fail("nobody is asked") };
+    const logInUnasked = async () => (await open(unasked))[Symbol.asyncDispose]();
+
+    for (const mode of ["no", "accept-new"]) {
+      it(`saves the key without a prompt with StrictHostKeyChecking ${mode}, and refuses a changed key`, async () => {
+        configure(`StrictHostKeyChecking ${mode}\nHashKnownHosts no\n`);
+        await logInUnasked();
+        assert.ok(readFileSync(knownHosts, "utf8").startsWith(`${node1.address} ssh-ed25519 `));
+        writeFileSync(knownHosts, `${node1.address} ${readFileSync(`${generateOtherKey("ed25519")}.pub`, "utf8")}`);
+        await expectRefusal("SL-HOST-KEY-CHANGED", unasked);
+      });
+    }
+
+    it("works after the advised ssh command with StrictHostKeyChecking yes", async () => {
+      configure(`StrictHostKeyChecking yes\nUserKnownHostsFile ${knownHosts}\nIdentityFile ${home}/.ssh/id_ed25519\n`);
+      const text = await expectRefusal("SL-HOST-KEY-UNKNOWN", unasked);
+      const args = must(/: ssh (-o .*)/.exec(text)?.[1], text).split(" ");
+      const sayYes = join(home, "say-yes");
+      writeFileSync(sayYes, "#!/bin/sh\necho yes\n", { mode: 0o755 });
+      const env = { ...process.env, SSH_ASKPASS: sayYes, SSH_ASKPASS_REQUIRE: "force" };
+      execFileSync("ssh", ["-F", join(home, ".ssh", "config"), ...args], { env, stdio: "pipe" });
+      await logInUnasked();
+    });
+
+    for (const file of ["/dev/null", "none"]) {
+      it(`names UserKnownHostsFile ${file}, and works with the advised setting, as under Vagrant`, async () => {
+        configure(`UserKnownHostsFile ${file}\n`);
+        const text = await expectRefusal("SL-HOST-KEY-UNKNOWN", unasked);
+        assert.ok(text.includes(`remove "UserKnownHostsFile ${file}"`), text);
+        configure(`UserKnownHostsFile ${file}\n${must(/set "(Strict.*?)"/.exec(text)?.[1], text)}\n`);
+        await logInUnasked();
+        await logInUnasked();
+        assert.equal(readFileSync(knownHosts, "utf8"), "");
+      });
+    }
+
     for (const hashing of ["no", "yes"]) {
       it(`records the host key as OpenSSH does, with HashKnownHosts ${hashing}`, async () => {
         writeFileSync(knownHosts, "# no line end");

@@ -1,6 +1,7 @@
-/**
- * Reads a user's `~/.ssh/config` for one host, like ssh. Settings that would weaken the check of host keys are ignored.
- */
+/** Reads a user's `~/.ssh/config` for one host, like ssh. */
+
+/** What happens to an unknown host key: `yes` refuses it, `ask` prompts, and the other two accept it. */
+export type StrictHostKeyChecking = "yes" | "ask" | "accept-new" | "no";
 
 export interface SshConfig {
   readonly hostName?: string;
@@ -10,6 +11,7 @@ export interface SshConfig {
   readonly hostKeyAlias?: string;
   readonly identityAgent?: string;
   readonly hashKnownHosts?: boolean;
+  readonly strictHostKeyChecking?: StrictHostKeyChecking;
   /** Parsed only so that errors can say that it is unsupported. */
   readonly proxyCommand?: string;
   readonly userKnownHostsFiles?: readonly string[];
@@ -21,14 +23,26 @@ export type IncludedTexts = ReadonlyMap<string, readonly string[]>;
 
 /** The maximum `Include` depth, as in OpenSSH. */
 const includesDeep = 16;
+/** The values of StrictHostKeyChecking, with the synonyms that OpenSSH accepts. */
+const checkingModes = new Map<string, StrictHostKeyChecking>([
+  ["yes", "yes"],
+  ["true", "yes"],
+  ["ask", "ask"],
+  ["accept-new", "accept-new"],
+  ["no", "no"],
+  ["off", "no"],
+  ["false", "no"],
+]);
 
 /** Parses the settings for `host`. The first value of a key wins, except that identity files accumulate. */
 export function readSshConfig(text: string, host: string, included: IncludedTexts = new Map()): SshConfig {
   const values = new Map<string, readonly string[]>();
   const identityFiles: string[] = [];
   readLines(text, 0);
+  const strictHostKeyChecking = checkingModes.get(values.get("stricthostkeychecking")?.[0]?.toLowerCase() ?? "");
   return {
     identityFiles,
+    ...(strictHostKeyChecking === undefined ? {} : { strictHostKeyChecking }),
     ...pickSetting("hostName", "hostname"),
     ...pickSetting("user", "user"),
     ...pickSetting("proxyJump", "proxyjump"),

@@ -13,6 +13,7 @@ import { hostConnectionError } from "../errors.ts";
 import { computeFingerprint, formatKnownHostName, type HostKey, type KnownHost } from "./known-hosts.ts";
 import { hostsFile } from "./route.ts";
 import type { Target } from "./target.ts";
+import { explainUnknownKey } from "./unknown-key-advice.ts";
 
 /** Returns `user@host`, with the port when it is unusual. For an alias: `user@alias (address:port)`. */
 export function formatTarget({ user, name, host, port }: Target): string {
@@ -243,25 +244,13 @@ export const hostKeyUnknownError = defineError({
     zh: "在主机上运行 ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub，与显示的指纹核对。",
   },
   exitCode: exitCodes.access,
-  describe: (target: Target, shown: HostKey, hasAuthority: boolean) => {
-    const login = `ssh -p ${target.port} ${quoteTypedArg(`${target.user}@${target.name}`)}`;
-    return {
-      what: {
-        en: `you have not confirmed that ${target.name} is the machine with the host key ${computeFingerprint(shown)} (${shown.type})`,
-        zh: `还没有人确认 ${target.name} 就是主机密钥为 ${computeFingerprint(shown)}（${shown.type}）的那台机器`,
-      },
-      why: hasAuthority
-        ? {
-            en: "known_hosts has a certificate authority for it, which storm-lab does not support",
-            zh: "known_hosts 为它配置了证书颁发机构（@cert-authority），storm-lab 不支持",
-          }
-        : { en: "it is not in known_hosts", zh: "它不在 known_hosts 里" },
-      hint: {
-        en: `compare the fingerprint with the one on the machine itself, and log in once: ${login}`,
-        zh: `与那台机器上的指纹核对，再登录一次：${login}`,
-      },
-    };
-  },
+  describe: (target: Target, shown: HostKey, hasAuthority: boolean) => ({
+    what: {
+      en: `the host key of ${target.name} has not been confirmed: ${computeFingerprint(shown)} (${shown.type})`,
+      zh: `${target.name} 的主机密钥还没有经过确认：${computeFingerprint(shown)}（${shown.type}）`,
+    },
+    ...explainUnknownKey(target, shown, hasAuthority),
+  }),
 });
 
 export function hostLostError(name: string, cause?: unknown): StormLabError {

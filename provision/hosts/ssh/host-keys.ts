@@ -1,4 +1,4 @@
-/** Verifies host keys against known_hosts, and asks the user to confirm unknown keys. */
+/** Verifies host keys against known_hosts, and treats unknown keys as StrictHostKeyChecking says. */
 
 import { pushAll, type StormLabError } from "../../../src/platform/base/index.ts";
 import { dirname } from "../../../src/platform/base/paths.ts";
@@ -62,7 +62,8 @@ export async function openHostKeyCheck(runtime: Runtime, target: Target, accept:
       const owner = lines.find((line) => line.marker === null && line.key.base64 === key.base64);
       if (verdict.kind === "changed") return hostKeyChangedError(target, key, verdict.known, owner);
       if (verdict.kind === "revoked") return hostKeyRevokedError(target, key, verdict.known);
-      const isAccepted = await accept({ host: target.name, type: key.type, fingerprint: computeFingerprint(key) });
+      const ask = () => accept({ host: target.name, type: key.type, fingerprint: computeFingerprint(key) });
+      const isAccepted = await acceptsUnknownKey(target, verdict.hasAuthority, ask);
       if (!isAccepted) return hostKeyUnknownError(target, key, verdict.hasAuthority);
       await keep(runtime, target, key);
       return null;
@@ -93,6 +94,14 @@ export function createHostVerifier(check: HostKeyCheck, onRefused: (reason: Erro
   };
 }
 
+async function acceptsUnknownKey(target: Target, hasAuthority: boolean, ask: () => Promise<boolean>): Promise<boolean> {
+  const mode = target.strictHostKeyChecking;
+  // A host with a certificate authority is not new: ssh would verify its certificate.
+  if (mode === "no" || (mode === "accept-new" && !hasAuthority)) return true;
+  // If the answer cannot be saved, every connection of every command would ask again.
+  return mode !== "yes" && target.discardingFile === null && ask();
+}
+
 /** Parses a key blob, which starts with a four-byte length followed by the key type. */
 function parseHostKey(blob: Uint8Array): HostKey {
   const bytes = Buffer.from(blob);
@@ -101,7 +110,7 @@ function parseHostKey(blob: Uint8Array): HostKey {
 
 async function keep({ fs, random }: Runtime, target: Target, key: HostKey): Promise<void> {
   const [file] = target.knownHostsFiles;
-  if (file === undefined) return;
+  if (file === undefined || target.discardingFile !== null) return;
   const salt = target.hashKnownHosts ? random.bytes(saltBytes) : undefined;
   const line = formatKnownHostsLine(formatKnownHostName(target.keyName, target.keyPort), key, salt);
   await fs.makeDirectory(dirname(file));

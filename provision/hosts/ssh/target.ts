@@ -4,7 +4,7 @@
  */
 import { join } from "../../../src/platform/base/paths.ts";
 import type { FileSystem } from "../../../src/runtime/index.ts";
-import type { SshConfig } from "./config.ts";
+import type { SshConfig, StrictHostKeyChecking } from "./config.ts";
 import { expandHome, loadHostConfig } from "./config-files.ts";
 import { jumpLoopError } from "./errors.ts";
 
@@ -38,7 +38,10 @@ export interface Target {
   readonly keyName: string;
   readonly keyPort: number;
   readonly knownHostsFiles: readonly string[];
+  /** The value of UserKnownHostsFile if it discards new keys, such as `/dev/null`. Null if they are saved. */
+  readonly discardingFile: string | null;
   readonly hashKnownHosts: boolean;
+  readonly strictHostKeyChecking: StrictHostKeyChecking;
   readonly through: Target | null;
   /** Whether a ProxyCommand is configured. It is unsupported, which may explain why the host is unreachable. */
   readonly hasProxyCommand: boolean;
@@ -49,6 +52,8 @@ const jumpsMax = 8;
 const usualIdentities = ["id_ed25519", "id_ecdsa", "id_rsa"];
 const usualKnownHosts = ["~/.ssh/known_hosts", "~/.ssh/known_hosts2"];
 const systemKnownHosts = "/etc/ssh/ssh_known_hosts";
+/** The values of UserKnownHostsFile that stand for no file. `NUL` is the null device of Windows. */
+const noFile = /^(?:\/dev\/null|none|(?:\\\\\.\\)?nul)$/i;
 
 export async function resolveTarget(fs: FileSystem, me: LocalUser, entry: SshEntry, jumps = 0): Promise<Target> {
   if (jumps > jumpsMax) throw jumpLoopError(entry.address);
@@ -69,6 +74,8 @@ export async function resolveTarget(fs: FileSystem, me: LocalUser, entry: SshEnt
   };
   const named = [...(entry.identityFiles ?? []), ...config.identityFiles];
   const identityFiles = named.length > 0 ? named : usualIdentities.map((name) => join("~", ".ssh", name));
+  const userFiles = config.userKnownHostsFiles ?? usualKnownHosts;
+  const [firstFile = "none"] = userFiles;
   return {
     name: entry.address,
     host,
@@ -78,8 +85,10 @@ export async function resolveTarget(fs: FileSystem, me: LocalUser, entry: SshEnt
     agentSocket: findAgentSocket(config, me, expandPath),
     keyName: config.hostKeyAlias ?? host,
     keyPort: config.hostKeyAlias === undefined ? port : defaultPort,
-    knownHostsFiles: [...(config.userKnownHostsFiles ?? usualKnownHosts).map(expandPath), systemKnownHosts],
+    knownHostsFiles: [...userFiles.filter((file) => !noFile.test(file)).map(expandPath), systemKnownHosts],
+    discardingFile: noFile.test(firstFile) ? firstFile : null,
     hashKnownHosts: config.hashKnownHosts === true,
+    strictHostKeyChecking: config.strictHostKeyChecking ?? "ask",
     through: await resolveLastJump(fs, me, entry.jump ?? config.proxyJump, jumps),
     hasProxyCommand: config.proxyCommand !== undefined && config.proxyCommand !== "none",
   };

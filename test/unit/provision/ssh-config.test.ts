@@ -34,6 +34,7 @@ Host *
       identityFiles: ["~/.ssh/lab", "~/.ssh/second"],
       userKnownHostsFiles: ["~/.ssh/a", "~/.ssh/b"],
       hashKnownHosts: true,
+      strictHostKeyChecking: "no",
     });
     assert.equal(readSshConfig(text, "node2").proxyJump, "gate,student@inner:2200");
     assert.equal(readSshConfig(text, "node2").user, "student");
