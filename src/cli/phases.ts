@@ -15,6 +15,7 @@ export const phases = {
   logs: { en: "reading the logs", zh: "正在读取日志" },
   copying: { en: "copying files", zh: "正在复制文件" },
   lab: { en: "preparing the lab", zh: "正在准备实验" },
+  releasing: { en: "waiting for killed topologies to release their slots", zh: "正在等待已终止的 topology 释放 slot" },
   loading: { en: "loading the program", zh: "正在加载程序" },
   java: { en: "starting Java", zh: "正在启动 Java" },
   main: { en: "running main, which submits", zh: "正在运行 main 并提交" },

@@ -322,6 +322,7 @@ export type ErrorCode =
   | "SL-LAB-FOLDER"
   | "SL-LAB-NEEDS"
   | "SL-LAB-NONE"
+  | "SL-LAB-SLOTS"
   | "SL-LAB-SOLUTION"
   | "SL-LAB-STUDENT-COPY"
   | "SL-LAB-UNFINISHED"

@@ -60,6 +60,7 @@ export { formatLocalTime } from "./local-time.ts";
 export { LongMap } from "./long-map.ts";
 export type { MaybeAsync } from "./maybe-async.ts";
 export { findNearest } from "./nearest.ts";
+export { formatOfferLine, type Offer, parseOfferLine } from "./offer-line.ts";
 export { formatPayload, type Payload, readPayload, toBytes } from "./payload.ts";
 export { addClock, clockAfterMs, formatPhaseLine, parsePhaseLine, reportPhasesVariable } from "./phase-lines.ts";
 export { type Property, parseProperties } from "./properties.ts";

@@ -12,6 +12,7 @@ export {
   waitFor,
 } from "../../runtime/index.ts";
 export { runLinesMax } from "../../software/lab-folders.ts";
+export { buildKillArgs, type LabNeeds, type SlotShortage } from "./capacity.ts";
 export { findJavaLab, findLab, findLabLanguage, listLabLanguages } from "./catalog.ts";
 export type { Checkpoint, SaveCheckpoint } from "./checkpoint.ts";
 export { findCompileError } from "./compile-error.ts";
@@ -93,10 +94,11 @@ export {
 } from "./progress.ts";
 export { type NewLabEvent, ProgressFile } from "./progress-file.ts";
 export { answerFile, createAnswerAction, createQuestionStep, type Question } from "./question.ts";
+export { requireCapacity } from "./require-capacity.ts";
 export { healCluster, resetLab } from "./reset.ts";
 export { describeResubmit } from "./resubmit.ts";
 export { LabSession } from "./session.ts";
-export { getWorkFolderName, requireCapacity, startLab } from "./start.ts";
+export { getWorkFolderName, startLab } from "./start.ts";
 export { stepMessages } from "./step-messages.ts";
 export { getRecordPath, isReportPath, reportPaths, type StepRecord } from "./step-record.ts";
 export { isStudentCopy, requireTeacherCopy } from "./student-copy.ts";

@@ -1,14 +1,11 @@
 /** Starts or resumes a lab: checks the machine, prepares the cluster, and writes the starter files. */
 
 import type { ProvisionContext } from "../../../provision/index.ts";
-import { pluralize, type StormLabError, suggest } from "../../platform/base/index.ts";
 import { resolve } from "../../platform/base/paths.ts";
 import type { Runtime } from "../../runtime/index.ts";
 import { requireProgram } from "../../software/index.ts";
 import { registerLabFolder } from "../../software/lab-folders.ts";
-import { labNeedsError } from "./errors.ts";
-import type { ClusterLab, Lab } from "./lab.ts";
-import type { LabCluster } from "./lab-cluster.ts";
+import type { Lab } from "./lab.ts";
 import { hashLabContent, installFiles, installTypes, readLabFiles, requireEmpty } from "./lab-files.ts";
 import { findPortOffset } from "./lab-ports.ts";
 import { requirePrograms } from "./programs.ts";
@@ -78,39 +75,4 @@ async function isInProgress({ fs }: Runtime, { lab, progress }: LabSession): Pro
   if (!hasWorkLeft(lab, progress)) return false;
   if (progress.isJava !== (lab.in === "java")) return false;
   return (await fs.stat(progress.folder))?.kind === "directory";
-}
-
-/** Throws SL-LAB-NEEDS if the cluster has too few supervisors or free slots for the lab. */
-export async function requireCapacity(lab: Lab & ClusterLab, cluster: LabCluster): Promise<void> {
-  const { supervisors, slotsFree } = await cluster.ui.get("cluster/summary");
-  // Slots used by the lab's own topologies count as available.
-  const own = await Promise.all(lab.topologies.map((topology) => cluster.listWorkers(topology)));
-  const slots = slotsFree + own.flat().length;
-  if (supervisors < lab.needs.supervisors || slots < lab.needs.freeSlots)
-    throw clusterTooSmallError(lab, cluster.name, supervisors, slots);
-}
-
-function clusterTooSmallError(
-  { needs, number }: Lab & ClusterLab,
-  name: string,
-  supervisors: number,
-  slots: number,
-): StormLabError {
-  return labNeedsError({
-    what: {
-      en:
-        `lab ${number} needs ${pluralize(needs.supervisors, "supervisor")} and ${pluralize(needs.freeSlots, "free slot")}, ` +
-        `but the cluster ${name} has ${supervisors} and ${slots}`,
-      zh: `实验 ${number} 需要 ${needs.supervisors} 个 supervisor 和 ${needs.freeSlots} 个空闲 slot，但集群 ${name} 只有 ${supervisors} 个和 ${slots} 个`,
-    },
-    why: {
-      en: "other topologies are using the slots, or supervisors are down",
-      zh: "slot 被其他 topology 占用了，或者有 supervisor 停止了",
-    },
-    hint: suggest(
-      { en: "{0}   adds slots; or: {1}", zh: "{0}   增加 slot；或者：{1}" },
-      `storm-lab scale supervisor=+1 --cluster ${name}`,
-      `storm-lab lab start ${number} --cluster another`,
-    ),
-  });
 }

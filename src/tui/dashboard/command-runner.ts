@@ -1,5 +1,11 @@
 /** Runs storm-lab's commands for the dashboard, stores their output, and interrupts them. */
-import { getErrorMessage, parsePhaseLine, quoteTypedArg, reportPhasesVariable } from "../../platform/base/index.ts";
+import {
+  getErrorMessage,
+  parseOfferLine,
+  parsePhaseLine,
+  quoteTypedArg,
+  reportPhasesVariable,
+} from "../../platform/base/index.ts";
 import { type Child, type Runtime, withTimeout } from "../../runtime/index.ts";
 import type { CommandRun } from "./model.ts";
 
@@ -64,8 +70,10 @@ export class CommandRunner {
     const child = await starting;
     child?.onOutput((_, line) => {
       const phase = parsePhaseLine(line);
-      if (phase === null) addLine(line);
-      else this.#update(id, { phase });
+      const offer = parseOfferLine(line);
+      if (phase !== null) this.#update(id, { phase });
+      else if (offer !== null) this.#update(id, { offer });
+      else addLine(line);
     });
     const exitCode = (await child?.exited)?.code ?? 1;
     this.#children.delete(id);

@@ -159,12 +159,20 @@ const menuTitles = {
   language: "chooseLanguage",
   file: "chooseFile",
   interrupt: "chooseCommand",
+  offer: "cannotStartLab",
 } as const;
 
-function createMenuPane({ kind, items, chosen }: Menu, t: DashboardTranslator): Pane {
+function createMenuPane(menu: Menu, t: DashboardTranslator): Pane {
+  const { kind, items, chosen } = menu;
+  const reasons = menu.kind === "offer" ? [...menu.offer.reasons, ""] : [];
   const texts = items.map((item) => (kind === "fault" ? `storm-lab ${item}` : item));
   const [title = [], ...lines] = renderMenu(t(menuTitles[kind]), texts, chosen);
-  return createPane({ title: toPlainText(title).trim() }, (_, rows) => lines.slice(Math.max(0, chosen + 1 - rows)));
+  return createPane({ title: toPlainText(title).trim() }, (width, rows) => {
+    const above = reasons.flatMap((text) => wrapLine([span(escapeControls(text))], width - 2));
+    return [...above.map((line) => [span(" "), ...line]), ...lines].slice(
+      Math.max(0, above.length + chosen + 1 - rows),
+    );
+  });
 }
 
 function renderPrompt(prompt: NonNullable<UiState["prompt"]>, t: DashboardTranslator): Line {

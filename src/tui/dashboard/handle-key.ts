@@ -20,6 +20,7 @@ import {
   selectRow,
 } from "./navigation.ts";
 import { findStartCommand } from "./problem-marks.ts";
+import { answerOffer } from "./offer-menu.ts";
 import { handlePromptKey } from "./prompt.ts";
 import { type Menu, resultsKey, startKey, type UiState, viewKeys } from "./state.ts";
 
@@ -153,6 +154,7 @@ function applyMenuChoice(state: UiState, menu: Menu): KeyResult {
   const closed = { ...state, menu: null };
   if (menu.kind === "language") return requestLabStart(closed, menu.lab, labLanguages[index] ?? "java", true);
   if (menu.kind === "interrupt") return { state: closed, effects: [{ kind: "interrupt", id: menu.ids[index] ?? 0 }] };
+  if (menu.kind === "offer") return answerOffer(closed, menu);
   if (kind === "file") return { state: closed, effects: [{ kind: "edit", file: items[index] ?? "" }] };
   if (kind === "fault") return withoutEffects({ ...closed, prompt: { kind: "command", text: items[index] ?? "" } });
   if (index === 2) return { state: closed, effects: [{ kind: "record" }] };

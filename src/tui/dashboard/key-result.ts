@@ -20,6 +20,8 @@ export type Effect =
   | { readonly kind: "lab"; readonly action: LabAction }
   /** Ends the running command with this id. */
   | { readonly kind: "interrupt"; readonly id: number }
+  /** Runs `storm-lab` with `args`, and then with `retryArgs` if that has succeeded. */
+  | { readonly kind: "retry"; readonly args: readonly string[]; readonly retryArgs: readonly string[] }
   /** Runs `storm-lab` with these arguments. */
   | { readonly kind: "run"; readonly args: readonly string[] };
 

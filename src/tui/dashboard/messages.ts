@@ -167,6 +167,8 @@ export const dashboardMessages = {
     zh: "{hosts} 没有应答。storm-lab logs 可以读取那里的日志。",
   },
   chooseLab: { en: "Enter starts a lab, or continues it.", zh: "按 Enter 开始或继续一个实验。" },
+  cannotStartLab: { en: "The lab cannot start yet", zh: "实验还不能开始" },
+  declineOffer: { en: "Cancel", zh: "取消" },
   chooseLanguage: {
     en: "In which language do you write the labs' programs? Later labs follow your answer.",
     zh: "你用哪种语言写实验里的程序？后面的实验会沿用你的选择。",

@@ -1,5 +1,5 @@
 /** The dashboard's data model: the ui daemon's responses, and the commands run from the dashboard. */
-import { addClock, escapeControls } from "../../platform/base/index.ts";
+import { addClock, escapeControls, type Offer } from "../../platform/base/index.ts";
 import type { Text } from "../../platform/i18n/index.ts";
 import {
   emptyUiSnapshot,
@@ -35,6 +35,8 @@ export interface CommandRun {
   readonly exitCode: number | null;
   /** What the command waits for. Empty or absent if it has not said. */
   readonly phase?: string;
+  /** The remedy that the command has offered for its failure. */
+  readonly offer?: Offer;
   readonly endedMs?: number;
   /** True if the user interrupted the command with Ctrl-C. */
   readonly isInterrupted?: boolean;

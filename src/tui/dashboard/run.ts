@@ -26,6 +26,7 @@ import { TypeAhead } from "./lab/type-ahead.ts";
 import { dashboardMessages } from "./messages.ts";
 import { type ClusterModel, createEmptyModel } from "./model.ts";
 import { type KeyContext, releaseLabRow } from "./navigation.ts";
+import { openOfferMenu } from "./offer-menu.ts";
 import { dotStepMs } from "./panes/graph-pane.ts";
 import { startPolling } from "./polling.ts";
 import { createInitialState, type UiState, type ViewName } from "./state.ts";
@@ -263,6 +264,9 @@ class Dashboard implements Disposable {
       case "interrupt":
         void this.#commands.interrupt(effect.id);
         break;
+      case "retry":
+        this.#changeLab(this.#retryAfter(effect.args, effect.retryArgs));
+        break;
       case "run":
         if (this.#commands.isFull) this.#updateState({ message: this.#t("busy") });
         else if (effect.args[0] === "class" && askingCommands.includes(effect.args[1] ?? ""))
@@ -279,9 +283,17 @@ class Dashboard implements Disposable {
     const replaces = this.#feed.model.lab !== null && args[0] === "submit" && args.includes("--replace");
     const exitCode = await (replaces ? this.#labs.pauseDuring(running) : running);
     // Discard the buffered keys, because the lab failed to start.
-    if (args[0] === "lab" && args[1] === "start" && exitCode !== 0) this.#keys.clear();
+    if (args[0] === "lab" && args[1] === "start" && exitCode !== 0) {
+      this.#keys.clear();
+      this.#state = openOfferMenu(this.#state, this.#feed.model, args, this.#t);
+    }
     this.#feed.refresh();
     if (this.#feed.model.lab !== null) await this.#labs.refresh();
+  }
+
+  async #retryAfter(args: readonly string[], retryArgs: readonly string[]): Promise<void> {
+    if ((await this.#commands.run(args, this.#options.folder)) === 0) await this.#runCommand(retryArgs);
+    else this.#keys.clear();
   }
 
   #runClassCommand(args: readonly string[]): Promise<void> {

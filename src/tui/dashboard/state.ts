@@ -1,4 +1,5 @@
 /** The dashboard's UI state: the user's selections, without any cluster data. */
+import type { Offer } from "../../platform/base/index.ts";
 import type { Theme } from "../cells.ts";
 import type { ClusterModel } from "./model.ts";
 
@@ -47,11 +48,13 @@ export interface Focus {
   readonly student: string | null;
 }
 
-/** A menu of faults, exports, files, commands to interrupt, or a lab's programming languages. */
+/** A menu of faults, exports, files, commands to interrupt, programming languages, or a failed command's offer. */
 export type Menu = { readonly items: readonly string[]; readonly chosen: number } & (
   | { readonly kind: "fault" | "export" | "file" }
   | { readonly kind: "interrupt"; readonly ids: readonly number[] }
   | { readonly kind: "language"; readonly lab: number }
+  /** `retryArgs` are the arguments of the command that made the offer. */
+  | { readonly kind: "offer"; readonly offer: Offer; readonly retryArgs: readonly string[] }
 );
 
 /** Shows the whole view, only its rows, or only what is below them. */

@@ -7,18 +7,13 @@ import { defaultSpec, ensureUp, listClusterNames, loadCluster } from "../../../.
 import { exitCodes, suggestCommand } from "../../../../platform/base/index.ts";
 import { resolve } from "../../../../platform/base/paths.ts";
 import { readLimitedFile, unpackHandout } from "../../../../teaching/homework/index.ts";
-import {
-  type Lab,
-  LabCluster,
-  type LabLanguage,
-  requireCapacity,
-  startLab,
-} from "../../../../teaching/lab-engine/index.ts";
+import { type Lab, LabCluster, type LabLanguage, startLab } from "../../../../teaching/lab-engine/index.ts";
 import { resolveCluster } from "../../cluster/provision-context.ts";
 import { createUpCallbacks, printUpResult } from "../../cluster/up-output.ts";
 import { offerJdkToNodes } from "../../shared/node-jdk-offer.ts";
 import { chooseLanguage } from "./choose-language.ts";
 import { addMissingData, requireHandedInFolder } from "./class-folder.ts";
+import { freeSlots } from "./free-slots.ts";
 import {
   buildShellSetup,
   createSession,
@@ -110,7 +105,7 @@ async function prepareCluster(labContext: LabContext, lab: Lab, fetchJdk: boolea
     namedCluster ?? (names.length === 0 ? defaultSpec.name : await resolveCluster(provisionContext, null, null));
   printUpResult(context, await ensureUp(provisionContext, name, createUpCallbacks(context)));
   const layout = await loadCluster(provisionContext, name);
-  await requireCapacity(lab, new LabCluster(provisionContext, layout, context.interrupted));
+  await freeSlots(context, lab, new LabCluster(provisionContext, layout, context.interrupted));
   if (lab.in === "java") {
     const hint = suggestCommand(`storm-lab lab start ${lab.id} --in java --fetch-jdk`);
     await offerJdkToNodes(context, provisionContext, layout, { isAgreed: fetchJdk, hint });
