@@ -7,6 +7,7 @@ import { serviceNames } from "../../src/runtime/index.ts";
 import { addressPattern, allServices, listExternalServers } from "../../src/services/index.ts";
 import { versionPattern } from "../../src/software/index.ts";
 import { findSchedulerFile } from "../../src/storm/conf/index.ts";
+import { slotsPerSupervisorMax } from "../../src/storm/health/index.ts";
 import { allowSourceRule, isAllowSource } from "./allow-list.ts";
 import {
   type ClusterSpec,
@@ -230,7 +231,12 @@ const schema = z.strictObject(
         .describe(
           "The number of supervisors. Each has a node of its own. The default is one on each host except the first; without hosts, 2.",
         ),
-      slots: integerWithDefault(1, 50, defaultSpec.supervisors.slots, "How many workers each supervisor can run."),
+      slots: integerWithDefault(
+        1,
+        slotsPerSupervisorMax,
+        defaultSpec.supervisors.slots,
+        "How many workers each supervisor can run.",
+      ),
     }).default({ slots: defaultSpec.supervisors.slots }),
     drpc: section({
       count: integerWithDefault(

@@ -18,6 +18,7 @@ export {
   selectProblems,
 } from "./report.ts";
 export { buildHealthReport, findProblems } from "./rules.ts";
+export { slotsPerSupervisorMax } from "./slot-advice.ts";
 export { getRoleTitle, type HealthSource, listConfiguredDaemons, listForeignDaemons } from "./source.ts";
 export { findOwnReport, hasHostName } from "./stale-addresses.ts";
 export { awaitStateQuery, queryTransactional } from "./state-query.ts";

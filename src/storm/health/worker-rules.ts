@@ -5,6 +5,7 @@ import { javaStartSecs } from "../conf/index.ts";
 import { findAwaitedFiles, formatRecoveryOptions, formatSqliteFile, topologyHostKey } from "../topology/states.ts";
 import type { HealthFacts, TopologyFacts } from "./facts.ts";
 import { createProblem, type Problem } from "./problem.ts";
+import { adviseOnSlots } from "./slot-advice.ts";
 
 /** The time allowed for scheduling. Nimbus schedules every `nimbus.monitor.freq.secs`, which is 10 in Storm. */
 const schedulingSecsMax = 30;
@@ -112,8 +113,7 @@ function lacksSlots(topology: TopologyFacts, facts: HealthFacts): boolean {
 function reportSlots(topology: TopologyFacts, facts: HealthFacts): Problem {
   const { name, num_workers: workers } = topology.summary;
   const values = { topology: name, workers, wanted: countWantedWorkers(topology), free: countFreeSlots(facts) };
-  const text = { en: "kill a topology, or add slots:   {0}", zh: "终止一个 topology，或者增加 slot：   {0}" };
-  const next = isManaged(facts) ? { text, commands: ["scale supervisor=+1"] } : undefined;
+  const next = adviseOnSlots(name, values.wanted - workers - values.free, facts);
   return createProblem(workers === 0 ? "error" : "warning", "SL-DOCTOR-SLOTS", { topology: name }, values, next);
 }
 

@@ -282,6 +282,10 @@ const texts = {
     zh: "{program} 已结束，但没有提交任何 topology。它可能需要参数，例如一个名字",
   },
   noWorkers: { en: "it has no workers yet: {reason}", zh: "它还没有 worker：{reason}" },
+  waitsForSlots: {
+    en: "it will start as soon as a slot is free; {command}   shows the topologies that are using slots",
+    zh: "一有空闲的 slot，它就会启动；{command}   显示占用 slot 的 topology",
+  },
   notPlaced: { en: "nimbus has not scheduled it", zh: "nimbus 还没有分配它" },
   counted: { en: "counted in {seconds} s by a cluster of its own", zh: "在专用的集群上统计完毕，用时 {seconds} 秒" },
   staysForOthers: {

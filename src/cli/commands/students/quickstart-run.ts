@@ -191,7 +191,8 @@ async function count(
       { ...source, ...names, conf: { [runKey]: run }, executable: provisionContext.executable },
     );
     if (submitted?.info == null) throw notWatchableError(file);
-    if (submitted.info.executors.length === 0 && !context.interrupted.aborted) throw noSlotsError(submitted.name, name);
+    if (submitted.info.executors.length === 0 && !context.interrupted.aborted)
+      throw noSlotsError(submitted.name, name, others);
     await watch(context, provisionContext, layout, submitted, submitted.info.id);
   } finally {
     // This also runs after Ctrl-C, when the client above is no longer usable.
@@ -292,21 +293,28 @@ function notWatchableError(file: string): StormLabError {
   });
 }
 
-function noSlotsError(topology: string, cluster: string): StormLabError {
+/** `others` are the names of the cluster's other topologies. */
+function noSlotsError(topology: string, cluster: string, others: readonly string[]): StormLabError {
+  const names = others.map(quoteTypedArg).join(" ");
   return quickstartError({
     what: {
-      en: `${topology} gets no workers on the cluster ${cluster}`,
-      zh: `${topology} 在集群 ${cluster} 上得不到 worker`,
+      en: `topology "${topology}" got no workers on cluster "${cluster}"`,
+      zh: `topology“${topology}”在集群“${cluster}”上没有分到 worker`,
     },
-    why: {
-      en: "other topologies use all slots, and quickstart does not kill them",
-      zh: "其他 topology 占满了 slot，quickstart 不会终止它们",
-    },
-    hint: suggest(
-      { en: "{0}   shows them;   {1}   adds slots", zh: "{0}   查看它们；{1}   增加 slot" },
-      `storm-lab list --cluster ${cluster}`,
-      `storm-lab scale supervisor=+1 --cluster ${cluster}`,
-    ),
+    why:
+      others.length === 0
+        ? { en: "nimbus has not assigned it a slot", zh: "nimbus 没有给它分配 slot" }
+        : {
+            en: `other topologies are using the slots: ${others.join(", ")}`,
+            zh: `slot 被其他 topology 占用了：${others.join("、")}`,
+          },
+    hint:
+      others.length === 0
+        ? suggest({ en: "{0}   shows the cause", zh: "{0}   显示原因" }, `storm-lab status --cluster ${cluster}`)
+        : suggest(
+            { en: "{0}   frees the slots; then run quickstart again", zh: "{0}   腾出 slot，然后重新运行 quickstart" },
+            `storm-lab kill ${names} -w 0 --cluster ${cluster}`,
+          ),
     exitCode: exitCodes.conflict,
   });
 }

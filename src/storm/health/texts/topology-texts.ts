@@ -18,8 +18,8 @@ export const topologyTexts = {
       zh: "slot 不够所有 topology 用，或有 supervisor 没有心跳；Storm 会把 executor 挤在一起，或让 topology 等待",
     },
     hint: {
-      en: "storm-lab scale supervisor=+1, or kill a topology",
-      zh: "storm-lab scale supervisor=+1，或终止一个 topology",
+      en: "kill other topologies, start the supervisors that are down, or add slots",
+      zh: "终止其他 topology，启动已停止的 supervisor，或者增加 slot",
     },
   },
   "SL-DOCTOR-TOPOLOGY-HOST": {

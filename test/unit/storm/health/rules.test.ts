@@ -1,6 +1,7 @@
 /** Checks that each fault gives its problems and no others, with a complete text in both languages. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
+import { must } from "../../../../src/platform/base/index.ts";
 import type { ErrorInfo, ExecutorSummary } from "../../../../src/platform/wire/thrift/index.ts";
 import { buildHealthReport, findProblems, type HealthFacts, problemTexts } from "../../../../src/storm/health/index.ts";
 import { hostTexts } from "../../../../src/storm/health/texts/host-texts.ts";
@@ -63,6 +64,17 @@ const daemonCases: readonly Case[] = [
 const silent = { executors: [silentExecutor] };
 const lacking = { en: "Not enough slots", zh: "slot 不够", lacksSlots: true, isWithheld: false };
 const full = { num_used_workers: 4 };
+
+function withSlotHolders({ summary, topologies, ...facts }: HealthFacts): HealthFacts {
+  const hold = (name: string, num_workers: number, status = "ACTIVE") =>
+    withTopology({ id: `${name}-1`, name, status }).topologies.map((each) => ({
+      ...each,
+      summary: { ...each.summary, num_workers },
+    }));
+  const all = [...topologies, ...hold("small", 1), ...hold("large", 2), ...hold("killed", 1, "KILLED")];
+  const summaries = all.map((each) => each.summary);
+  return { ...facts, topologies: all, summary: { ...must(summary, "the summary"), topologies: summaries } };
+}
 const pinned = withTopology({ executors: [] }, { conf: { "storm-lab.topology.host": "gone" } });
 const file = { key: "~/wc", host: "gone", topologyId: "wc-1-1", isLost: false };
 const noWorkerProcess = { processes: [{ id: "supervisor1", host: "node2", state: "running" }] } as const;
@@ -91,7 +103,18 @@ const workerCases: readonly Case[] = [
     "warning SLOTS wc",
     /1 of the 3 /,
   ],
-  ["the same on Apache Storm", withTopology({}, { conf: { "topology.workers": 3 } }, full), "warning SLOTS wc"],
+  [
+    "the same on Apache Storm",
+    withTopology({}, { conf: { "topology.workers": 3 } }, full),
+    "warning SLOTS wc",
+    /^storm-lab scale slots=6 --cluster c {3}adds slots$/m,
+  ],
+  [
+    "other topologies hold the slots",
+    withSlotHolders(withTopology({ executors: [], sched_detail: lacking, wanted_workers: 2 }, {}, full)),
+    "error SLOTS wc",
+    /^storm-lab kill killed large -w 0 --cluster c {3}frees slots/m,
+  ],
   ["no free slot fits", withTopology({ executors: [], sched_status: "no Java" }), "error UNSCHEDULED wc", /no Java/],
   [
     "a scheduler fails",

@@ -143,6 +143,8 @@ function printSubmitted(
     stdout.write(`  ${t("noWorkers", { reason: scheduling || t("notPlaced") })}\n`);
   else if (detail?.isWithheld === true || detail?.failure !== undefined)
     stdout.write(`  ! ${escapeControls(scheduling)}\n`);
+  if (workers.length === 0 && detail?.lacksSlots === true)
+    stdout.write(`  ${t("waitsForSlots", { command: context.formatCommand("storm-lab list") })}\n`);
 }
 
 function groupByWorker(
