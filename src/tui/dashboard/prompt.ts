@@ -2,6 +2,7 @@
 import { applyTypedKey, splitWords } from "../keys.ts";
 import { requestCommand } from "./actions.ts";
 import { type KeyResult, withoutEffects } from "./key-result.ts";
+import { askForLabLanguage } from "./lab/lab-keys.ts";
 import { clearFilter, type KeyContext, openView, releaseLabRow } from "./navigation.ts";
 import { type Prompt, type UiState, viewKeys } from "./state.ts";
 
@@ -31,7 +32,8 @@ function submitCommand(state: UiState, args: readonly string[], around: KeyConte
   if (args.length === 0) return withoutEffects({ ...state, prompt: null });
   if (view !== undefined && args.length === 1) return withoutEffects(openView({ ...state, prompt: null }, view));
   if (args[0] === "quit" || args[0] === "q") return { state, effects: [{ kind: "quit" }] };
-  return requestCommand(releaseLabRow(state), args, around);
+  const released = releaseLabRow({ ...state, prompt: null });
+  return askForLabLanguage(released, args, around) ?? requestCommand(released, args, around);
 }
 
 /** Splits a typed command. Drops a leading `storm-lab`, because users paste commands from the labs and the help. */

@@ -111,6 +111,7 @@ describe("the lab view", () => {
       pressKeys(["enter"], state, model).effects,
       run("lab", "start", "2", "--manual", "--in", "java", "--fetch-jdk"),
     );
+    assert.deepEqual(pressKeys([...":lab start 2", "enter"], opened, model).state.menu, state.menu);
   });
 
   it("announces the JDK download for a Java lab, and starts the lab with --fetch-jdk", () => {

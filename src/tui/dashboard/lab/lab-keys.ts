@@ -54,6 +54,12 @@ export function requestLabStart(state: UiState, number: number, language: LabLan
   return { state, effects: [{ kind: "run", args: ["lab", "start", String(number), "--manual", ...options] }] };
 }
 
+/** Asks for the language if the typed `args` are `lab start NUMBER` and none is chosen yet. Otherwise returns null. */
+export function askForLabLanguage(state: UiState, args: readonly string[], around: KeyContext): KeyResult | null {
+  const lab = around.model.lab?.labs.find(({ number }) => args.join(" ") === `lab start ${number}`);
+  return lab?.language === null ? chooseLab(state, { to: "lab", number: lab.number, language: null }, around) : null;
+}
+
 function requestReplace(state: UiState, submission: Submission | null, around: KeyContext): KeyResult {
   const { model, t } = around;
   if (submission === null) return withoutEffects({ ...state, message: t("noSubmission") });
