@@ -1,14 +1,18 @@
 /** Asks a student for the values that joining needs. Without a terminal, they come from options and the environment. */
 
 import { type StormLabError, wrongUsageError } from "../../../../platform/base/index.ts";
+import type { Text } from "../../../../platform/i18n/index.ts";
 import { type ClassAddress, pinLengthMin, toJoinCode } from "../../../../teaching/classroom/index.ts";
 import type { CommandContext } from "../../../command.ts";
 import { confirm, needsYesError, notConfirmedError, promptLine, promptSecret } from "../../cluster/confirm.ts";
 import { canRunWizard } from "../../cluster/wizard.ts";
+import { confirmError } from "../../shared/errors.ts";
 import { printText } from "../../shared/texts.ts";
 import { getClassTranslator } from "./texts.ts";
 
 const pinTriesMax = 3;
+const unanswered = { en: "a question was left unanswered", zh: "有一个问题没有回答" };
+const answerAgain = { en: "run the command again, and answer its questions", zh: "再运行一次，并回答其中的问题" };
 
 /**
  * Prompts for a value, with `usual` as the default. If there is neither a terminal nor a default, the error tells the
@@ -17,7 +21,7 @@ const pinTriesMax = 3;
 export async function askFor(context: CommandContext, question: string, source: string, usual = ""): Promise<string> {
   const canAsk = canRunWizard(context);
   const answer = canAsk ? await promptLine(context, usual === "" ? `${question}:` : question, usual) : usual;
-  if (!answer) throw canAsk ? cancelledError() : missingValueError(source);
+  if (!answer) throw canAsk ? noAnswerError(unanswered) : missingValueError(source);
   return answer;
 }
 
@@ -43,12 +47,15 @@ export async function askForPin(context: CommandContext, isNew: boolean): Promis
   if (!canRunWizard(context)) throw missingValueError(t("pinVariable", { length: pinLengthMin }));
   for (let tries = 0; tries < pinTriesMax; tries++) {
     const pin = await promptSecret(context, isNew ? t("askNewPin", { length: pinLengthMin }) : t("askPin"));
-    if (pin === null) break;
+    if (pin === null) throw noAnswerError(unanswered);
     const isShort = pin.length < pinLengthMin;
     if (!isShort && (!isNew || pin === (await promptSecret(context, t("askPinAgain"))))) return pin;
     context.stdout.write(`${isShort ? t("pinTooShort", { length: pinLengthMin }) : t("pinsDiffer")}\n`);
   }
-  throw cancelledError();
+  throw noAnswerError({
+    en: `no valid PIN was entered in ${pinTriesMax} attempts`,
+    zh: `连续 ${pinTriesMax} 次都没有输入有效的 PIN`,
+  });
 }
 
 /** Asks whether to accept files from an unknown server. Throws unless the student agrees, or `--yes` is set. */
@@ -66,10 +73,11 @@ export async function confirmServer(
 }
 
 export function cancelledError(): StormLabError {
-  return notConfirmedError({
-    en: "run the command again, and answer its questions",
-    zh: "再运行一次，并回答其中的问题",
-  });
+  return notConfirmedError(answerAgain);
+}
+
+function noAnswerError(why: Text): StormLabError {
+  return confirmError({ what: { en: "nothing was changed", zh: "没有做任何改动" }, why, hint: answerAgain });
 }
 
 function missingValueError(source: string): StormLabError {
