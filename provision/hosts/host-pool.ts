@@ -83,7 +83,7 @@ export class HostPool implements Hosts, AsyncDisposable {
   }
 
   async openAt(spec: ClusterSpec, number: number, address: string): Promise<Host> {
-    return this.#open(spec, number, { ...this.#access, connectTo: address, acceptHostKey: async () => false });
+    return this.#open(spec, number, { ...this.#access, connectTo: address });
   }
 
   async connect(options: ConnectOptions): Promise<Socket | null> {

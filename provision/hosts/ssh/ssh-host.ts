@@ -23,14 +23,15 @@ export interface SshHostOptions extends SshEntry, Partial<ConnectContext> {
    */
   readonly home?: string;
   readonly localUser: LocalUser;
-  /** An address to connect to in place of the host's own. The host key is still looked up under the host's name. */
+  /** An address to connect to in place of the host's own. The machine there must have the host's known key. */
   readonly connectTo?: string;
 }
 
 export async function openSshHost(options: SshHostOptions): Promise<Host> {
   const { runtime, home = ".storm-lab", askSecret = async () => null, acceptHostKey = async () => false } = options;
   const usual = await resolveTarget(runtime.fs, options.localUser, options);
-  const target = { ...usual, host: options.connectTo ?? usual.host };
+  const { connectTo } = options;
+  const target = connectTo === undefined ? usual : { ...usual, host: connectTo, strictHostKeyChecking: "yes" as const };
   const connection = await connect({ ...options, askSecret, acceptHostKey }, target);
   try {
     return new SshHost(runtime, connection, target.host, await makeHome(runtime, connection, home));
