@@ -59,7 +59,8 @@ describe("following the advice repairs a cluster on hosts", { skip: hostsSkipped
       applyByHand: (advice) => machines.applyHostsAdvice(advice),
     },
     "only the laptop's hosts file is stale": {
-      cause: () => machines.keepHostsFiles(["laptop"], machines.get("node3").changeAddress),
+      cause: () =>
+        machines.reboot(["node3"], () => machines.keepHostsFiles(["laptop"], machines.get("node3").changeAddress)),
       firstCommand: ["doctor"],
       expected:
         /^✗ SL-DOCTOR-HOSTS-FILE \/etc\/hosts on this machine must be corrected: node3 points to .*(\n {2}.*){3}\n[^✗]*$/,
