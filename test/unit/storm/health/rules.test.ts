@@ -83,6 +83,11 @@ const workerCases: readonly Case[] = [
   ["nimbus has not scheduled yet", withTopology({ executors: [], uptime_secs: 5 }), ""],
   ["a worker starts after the submit", withTopology({ ...silent, uptime_secs: 119 }), ""],
   ["a worker starts after a reboot", withTopology(silent, {}, { uptime_secs: 20 }), ""],
+  [
+    "its last heartbeat is from before the reboot",
+    { ...withTopology({}, {}, { uptime_secs: 2 }), ...noWorkerProcess },
+    "",
+  ],
   ["a worker starts after a rebalance", withTopology({ ...silent, rebalance_age_secs: 20 }), ""],
   [
     "a call waits for that",
