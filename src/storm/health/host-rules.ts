@@ -28,13 +28,14 @@ export function findHostProblem(survey: HostSurvey, workingNodes: readonly strin
   const hosts = survey.hosts.filter((host) => getKind(host) === kind);
   // If no host responds, this machine's own network may be down. A host whose daemons respond is not broken either.
   const isBroken = hosts.length < survey.hosts.length && !hosts.some(({ node }) => workingNodes.includes(node));
-  const unreachable = kind && reportUnreachable(kind, hosts, isBroken ? "error" : "unknown");
+  const unreachable = kind && reportUnreachable(kind, hosts, survey, isBroken ? "error" : "unknown");
   return findAddressProblem(survey) ?? unreachable ?? null;
 }
 
 function reportUnreachable(
   kind: keyof typeof connectionFailures,
   hosts: readonly SurveyedHost[],
+  { hosts: all, ownNode }: HostSurvey,
   severity: Severity,
 ): Problem {
   const { reason, advice } = connectionFailures[kind];
@@ -45,6 +46,9 @@ function reportUnreachable(
   const codes = [...new Set(hosts.map(({ failure }) => failure))].join(", ");
   const values = { hosts: joinNames(addresses), reason: fillText(reason, { codes }) };
   const subject = { role: "host", node: hosts.length === 1 ? hosts[0]?.node : undefined };
-  const step = fillText(advice, { hosts: names, file: hosts[0]?.route.file ?? "" });
+  // The web page shows this advice on another machine than the one that has the file.
+  const machines = all.find(({ node }) => node === ownNode)?.title ?? addressPhrases.thisMachine;
+  const file = fillText(addressPhrases.fileOn, { file: hosts[0]?.route.file ?? "", machines });
+  const step = fillText(advice, { hosts: names, file });
   return createProblem(severity, "SL-DOCTOR-HOST-DOWN", subject, values, thenUp([step]));
 }

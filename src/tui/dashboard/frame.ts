@@ -143,7 +143,7 @@ function describeFailure(model: ClusterModel, { view }: UiState, t: DashboardTra
   const [problem] = model.health.problems;
   if (!offlineViews.includes(view) || model.healthSource === "none" || problem === undefined) return null;
   const isOneKey = findStartCommand(model) !== null && problem.next?.en === problem.next?.commands[0];
-  return `✗ ${problem.what[t.language]}  ${t(isOneKey ? "pressToStart" : "pressForAdvice")}`;
+  return t(isOneKey ? "pressToStart" : "pressForAdvice", { what: problem.what });
 }
 
 /** Renders the class status line: who is signed in, and which work the teacher has not received yet. */

@@ -82,17 +82,19 @@ export function renderProblems(model: ClusterModel, t: DashboardTranslator, topo
   });
 }
 
-/** Returns the arguments of the first problem's command if it starts daemons, and otherwise null. */
-export function findStartCommand({ health, healthSource }: ClusterModel): string[] | null {
-  const args = health.problems[0]?.next?.commands[0]?.split(" ").slice(1) ?? [];
-  return healthSource !== "none" && (args[0] === "up" || args[0] === "start") ? args : null;
+/** Returns the arguments of the first problem's command if it starts daemons and is not running yet, or else null. */
+export function findStartCommand({ health, healthSource, commands }: ClusterModel): string[] | null {
+  const [command = ""] = health.problems[0]?.next?.commands ?? [];
+  const isRunning = commands.some(({ text, exitCode }) => text === command && exitCode === null);
+  return healthSource !== "none" && !isRunning && /^storm-lab (up|start)\b/.test(command)
+    ? command.split(" ").slice(1)
+    : null;
 }
 
 /** Returns true if the ui daemon is down, so that the model has nothing current but the diagnosis. */
 export function isOffline({ connection, healthSource, health }: ClusterModel): boolean {
-  return (
-    connection === "disconnected" && (healthSource === "none" || health.problems.length > 0) && healthSource !== "ui"
-  );
+  if (connection !== "disconnected") return false;
+  return healthSource === "none" || (healthSource === "own" && health.problems.length > 0);
 }
 
 /** Returns the problem that keeps nimbus from responding, if the diagnosis has found one. */
