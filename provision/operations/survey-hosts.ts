@@ -40,9 +40,11 @@ export async function surveyHosts(
         pool.getHost(spec, index + 1).catch(keepLoginError),
       ]);
       const error = isStormLabError(login) ? login : null;
-      const { failure = null, expectedKey = null } = error?.details ?? {};
+      const { failure = null, knownKey, removal = "", ownerKey } = error?.details ?? {};
+      const changedKey =
+        knownKey === undefined ? null : { location: knownKey, removal, isOfOtherHost: ownerKey !== undefined };
       const report = isStormLabError(login) ? null : await fetchReport(runtime, async () => login, spec);
-      const host = { ...about, route: { ...route, file: file ?? clusterFile }, report, failure, expectedKey };
+      const host = { ...about, route: { ...route, file: file ?? clusterFile }, report, failure, changedKey };
       return { host: { ...host, found: null }, error };
     }),
   );
@@ -82,7 +84,7 @@ export async function surveyFromHost(runtime: Runtime, spec: ClusterSpec, ownNod
       : { name: null, address: name, file: "cluster.yaml", isDirect: true };
     const failure = node === ownNode ? null : await findFailure(name, spec.hosts[index]?.port ?? sshPort);
     const found = node === ownNode ? own : null;
-    return { ...about, route, report: null, failure: failure ?? null, expectedKey: null, found };
+    return { ...about, route, report: null, failure: failure ?? null, changedKey: null, found };
   });
   return { hosts: await Promise.all(hosts), ownNode };
 }
@@ -126,7 +128,7 @@ async function fetchReport(runtime: Runtime, target: ScriptTarget, spec: Cluster
 function listCandidates(host: SurveyedHost, hosts: readonly SurveyedHost[], local: MachineReport | null): string[] {
   if (!host.route.isDirect) return [];
   const expected = [local, ...hosts.map(({ report }) => report)].map((report) => report?.names[host.name]);
-  const unexpected = hosts.map(({ expectedKey, route }) => (expectedKey === null ? null : route.address));
+  const unexpected = hosts.map(({ changedKey, route }) => (changedKey === null ? null : route.address));
   return [...new Set([...expected, ...unexpected])].flatMap((address) =>
     address == null || address === host.route.address || address.startsWith("127.") ? [] : address,
   );

@@ -179,7 +179,8 @@ export function hostKeyChangedError(
   const before = computeFingerprint(known.key);
   const name = formatKnownHostName(target.keyName, target.keyPort);
   const file = known.location.slice(0, known.location.lastIndexOf(":"));
-  const details = { expectedKey: known.location };
+  const removal = `ssh-keygen -f ${quoteTypedArg(file)} -R ${quoteTypedArg(name)}`;
+  const details = { knownKey: known.location, removal, ...(owner && { ownerKey: owner.location }) };
   const what = {
     en: `the host key of ${host} has changed: it is now ${now} (${shown.type}), but ${known.location} has ${before}`,
     zh: `${host} 的主机密钥变了：现在是 ${now}（${shown.type}），而 ${known.location} 里是 ${before}`,
@@ -204,7 +205,6 @@ export function hostKeyChangedError(
       ),
       details,
     });
-  const remove = `ssh-keygen -f ${quoteTypedArg(file)} -R ${quoteTypedArg(name)}`;
   return wrongHostKeyError({
     what,
     why: {
@@ -212,8 +212,8 @@ export function hostKeyChangedError(
       zh: "这个地址现在属于另一台机器，或者主机重装过，也可能有人在冒充它",
     },
     hint: {
-      en: `${check.en} If the address is right and the host was reinstalled, remove its old key:   ${remove}`,
-      zh: `${check.zh}如果地址无误且主机重装过，请删除它的旧密钥：   ${remove}`,
+      en: `${check.en} If the address is right and the host was reinstalled, remove its old key:   ${removal}`,
+      zh: `${check.zh}如果地址无误且主机重装过，请删除它的旧密钥：   ${removal}`,
     },
     details,
   });

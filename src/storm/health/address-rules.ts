@@ -62,13 +62,13 @@ function reportLiteralAddresses(all: readonly StaleAddress[]): Problem {
  */
 function reportSwappedKeys(all: readonly StaleAddress[]): Problem | null {
   const [first, second] = findSwap(all) ?? [];
-  if (first?.expectedKey == null || second?.expectedKey == null || first.name !== first.route.address) return null;
+  if (first?.changedKey == null || second?.changedKey == null || first.name !== first.route.address) return null;
   const details = joinTexts(
     [...describeSwap(all), ...all.slice(0, detailsMax).map(describeAddress)],
     phrases.semicolon,
   );
-  const file = first.expectedKey.replace(/:\d+$/, "");
-  const step = fillText(phrases.swapKeys, { first: first.expectedKey, second: second.expectedKey });
+  const file = first.changedKey.location.replace(/:\d+$/, "");
+  const step = fillText(phrases.swapKeys, { first: first.changedKey.location, second: second.changedKey.location });
   return createProblem("error", "SL-DOCTOR-HOST-MOVED", subject, { file, details }, thenUp([step]));
 }
 

@@ -29,7 +29,16 @@ export function findHostProblem(survey: HostSurvey, workingNodes: readonly strin
   // If no host responds, this machine's own network may be down. A host whose daemons respond is not broken either.
   const isBroken = hosts.length < survey.hosts.length && !hosts.some(({ node }) => workingNodes.includes(node));
   const unreachable = kind && reportUnreachable(kind, hosts, survey, isBroken ? "error" : "unknown");
-  return findAddressProblem(survey) ?? unreachable ?? null;
+  return findAddressProblem(survey) ?? unreachable ?? findClone(survey);
+}
+
+/** If all other hosts are where they belong, a machine with one of their keys has not swapped addresses: it is a clone. */
+function findClone({ hosts }: HostSurvey): Problem | null {
+  const [host, ...others] = hosts.filter(({ report }) => report === null);
+  if (host?.changedKey?.isOfOtherHost !== true || others.length > 0) return null;
+  const values = { host: host.title, removal: host.changedKey.removal };
+  const next = thenUp([fillText(addressPhrases.removeOldKey, values)]);
+  return createProblem("error", "SL-DOCTOR-HOST-CLONED", { role: "host", node: host.node }, values, next);
 }
 
 function reportUnreachable(

@@ -22,6 +22,15 @@ export interface HostRoute {
   readonly isDirect: boolean;
 }
 
+export interface ChangedKey {
+  /** The `file:line` of the known key. */
+  readonly location: string;
+  /** The command that removes the known key. */
+  readonly removal: string;
+  /** True if the new key is known as that of another host. */
+  readonly isOfOtherHost: boolean;
+}
+
 export interface SurveyedHost {
   /** The node's name, such as `node2`. */
   readonly node: string;
@@ -34,8 +43,8 @@ export interface SurveyedHost {
   readonly report: MachineReport | null;
   /** The error code of a failed connection, such as `EHOSTUNREACH`, or `LOGIN_TIMEOUT` if SSH did not respond. */
   readonly failure: string | null;
-  /** Set if the machine at `route` has another host key: the `file:line` of the expected key. */
-  readonly expectedKey: string | null;
+  /** Set if the machine at `route` has another host key than the known one. */
+  readonly changedKey: ChangedKey | null;
   /** The report of the host itself, if it was found somewhere else than at `route`. */
   readonly found: MachineReport | null;
 }

@@ -44,12 +44,26 @@ export const hostTexts = {
   "SL-DOCTOR-HOST-DOWN": {
     what: { en: "cannot reach {hosts}: {reason}", zh: "无法连接 {hosts}：{reason}" },
     why: {
-      en: "from here, a machine that is off, suspended, disconnected or at another address looks the same",
-      zh: "机器是关机、挂起、断网还是换了地址，从这里无法区分",
+      en: "the cause cannot be seen from here: the machine may be off, suspended, disconnected, or at another address",
+      zh: "从这里无法确定原因：机器可能已关机、被挂起、断网，或者换了地址",
     },
     hint: {
       en: "Power the machine on or resume it, check its address with `ip address`, and run `storm-lab up`.",
       zh: "开机或恢复运行，用 ip address 核对它的地址，然后运行 storm-lab up。",
+    },
+  },
+  "SL-DOCTOR-HOST-CLONED": {
+    what: {
+      en: "{host} now has the same host key as another of your machines",
+      zh: "{host} 现在的主机密钥和你的另一台机器相同",
+    },
+    why: {
+      en: "a cloned virtual machine has the host key of its original",
+      zh: "克隆出来的虚拟机会沿用原机器的主机密钥",
+    },
+    hint: {
+      en: "If you replaced the host with a clone, remove its old key with the command that is shown, and run `storm-lab up`.",
+      zh: "如果你用克隆的机器替换了这台主机，请用显示的命令删除它的旧密钥，然后运行 storm-lab up。",
     },
   },
   "SL-DOCTOR-UNREACHED": {
@@ -157,6 +171,10 @@ export const addressPhrases = {
   swapKeys: {
     en: "Swap the first field, the address, between {first} and {second}.",
     zh: "互换 {first} 和 {second} 这两行的第一个字段（地址）。",
+  },
+  removeOldKey: {
+    en: "If you replaced {host} with a clone, remove its old key:   {removal}  ",
+    zh: "如果你用克隆的机器替换了 {host}，请删除它的旧密钥：   {removal}   ",
   },
   findAddress: {
     en: `To find ADDRESS, type "ip address" on that host.`,

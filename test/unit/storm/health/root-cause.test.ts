@@ -45,7 +45,7 @@ function survey(
     const route = { name, address, file: "/etc/hosts", isDirect: true };
     const login =
       there === undefined ? { report: null, failure: "EHOSTUNREACH" } : { report: getReport(there), failure: null };
-    return { node: name, title: name, name, route, ...login, expectedKey: null, found: null, ...changes[name] };
+    return { node: name, title: name, name, route, ...login, changedKey: null, found: null, ...changes[name] };
   });
   return { hosts, ownNode: null };
 }
@@ -62,6 +62,11 @@ const literal = (address: string, more: Partial<SurveyedHost>): Partial<Surveyed
   route: { name: null, address, file: "cluster.yaml", isDirect: true },
   report: null,
   ...more,
+});
+const knownAt = (line: number) => ({
+  location: `known_hosts:${line}`,
+  removal: "ssh-keygen -R it",
+  isOfOtherHost: true,
 });
 const foundAt = (address: string) => ({ found: { addresses: [address], names: usual, installed: null } });
 const engineError = {
@@ -129,6 +134,11 @@ const cases: Record<string, readonly [facts: HealthFacts, expected: string, text
     "error FILES-MISSING",
     /missing on node3\n/,
   ],
+  "that clone shows the key of its original": [
+    on(survey({}, { node3: { report: null, changedKey: knownAt(3) } })),
+    "error HOST-CLONED",
+    /ssh-keygen -R it {3}Then run/,
+  ],
   "a host resolves its own name to loopback": [
     on(survey({ files: { node2: { ...usual, node2: "127.0.1.1" } } })),
     "error HOSTS-FILE",
@@ -154,8 +164,8 @@ const cases: Record<string, readonly [facts: HealthFacts, expected: string, text
       survey(
         {},
         {
-          node2: literal("10.0.0.2", { ...foundAt("10.0.0.3"), expectedKey: "known_hosts:2" }),
-          node3: literal("10.0.0.3", { ...foundAt("10.0.0.2"), expectedKey: "known_hosts:3" }),
+          node2: literal("10.0.0.2", { ...foundAt("10.0.0.3"), changedKey: knownAt(2) }),
+          node3: literal("10.0.0.3", { ...foundAt("10.0.0.2"), changedKey: knownAt(3) }),
         },
       ),
     ),

@@ -21,7 +21,7 @@ import { showFindings, showVerdicts } from "./show-findings.ts";
 
 export async function runDoctor(context: CommandContext, input: CommandInput<typeof doctorCommand>): Promise<number> {
   const { globals, stdout } = context;
-  const provisionContext = openProvisionContext(context, "doctor", { isReadOnly: input.options.firewall });
+  const provisionContext = openProvisionContext(context, "doctor", { isReadOnly: !input.options.fix });
   const t = createTranslator(doctorMessages, globals.language);
   if (input.options.report !== undefined) await requireNewFile(input.options.report);
   const examined = await examine(provisionContext, input);
