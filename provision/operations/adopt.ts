@@ -69,7 +69,8 @@ export async function adoptCluster(
   await writeClientFiles(context, running, formatClusterFileCopy({ text: ownText, source }), first.clientYaml);
   await saveFormerSpecs(context, spec.name, [...former.filter((one) => !hasSameHosts(one, running)), running]);
   const used = hosts.slice(0, countNodes(running));
-  const isShuffled = members.some(({ entry, nodeNumber }) => spec.hosts[nodeNumber - 1] !== entry);
+  // A clone claims the node of its original, but changes nothing about the order.
+  const isShuffled = used.some((host, index) => spec.hosts[index] !== host);
   if (!isShuffled || !used.every((host) => spec.hosts.includes(host))) return null;
   return [...used, ...spec.hosts.filter((host) => !used.includes(host))];
 }
@@ -107,10 +108,16 @@ async function toOccupiedHost({ entry, nodeNumber, clusterFile, clientYaml }: Me
 function matchHosts(running: ClusterSpec, own: ClusterSpec, members: readonly Member[]): SshHostSpec[] {
   return running.hosts.map(
     (theirs, index) =>
-      members.find(({ nodeNumber }) => nodeNumber === index + 1)?.entry ??
+      findHolder(members, index + 1, theirs)?.entry ??
       own.hosts.find(({ host, port }) => host === theirs.host && port === theirs.port) ??
       theirs,
   );
+}
+
+/** Returns the host that holds a node. If a clone holds it too, the original is the one that is still called `name`. */
+function findHolder(members: readonly Member[], number: number, { host: name }: SshHostSpec): Member | undefined {
+  const holders = members.filter(({ nodeNumber }) => nodeNumber === number);
+  return holders.find(({ entry }) => entry.host === name) ?? holders[0];
 }
 
 function hasSameHosts(one: ClusterSpec, other: ClusterSpec): boolean {

@@ -86,7 +86,7 @@ export function planUp(
       (path): Action => ({
         kind: "remove",
         path,
-        what: { en: `${path}/, because the cluster has one node less`, zh: `${path}/，因为集群减少了一个节点` },
+        what: { en: `${path}/, because that node no longer belongs here`, zh: `${path}/，因为该节点已不属于这里` },
       }),
     ),
     ...(starts.length === 0 ? [] : [{ kind: "start" as const, daemons: starts }]),

@@ -47,8 +47,8 @@ function chooseRootCause(nodes: Nodes, facts: HealthFacts, problems: readonly Pr
   const workingNodes = working.map(({ node }) => node);
   return (
     (survey && findHostProblem(survey, workingNodes)) ??
-    findLostNodes(facts) ??
     findMissingFiles(facts) ??
+    findLostNodes(facts) ??
     findStoppedNodes(nodes, facts) ??
     findSilentNodes(nodes, facts)
   );

@@ -118,7 +118,7 @@ describe("the plan of `up`", () => {
     const { lines } = plan({ ...defaultSpec, supervisors: { count: 0, slots: 4 } }, observed);
     assert.ok(lines.includes("stop worker node2:6700 (process 201): the cluster does not need it any more"));
     assert.ok(
-      lines.indexOf(`remove ${folder}/node2/, because the cluster has one node less`) >
+      lines.indexOf(`remove ${folder}/node2/, because that node no longer belongs here`) >
         lines.findIndex((line) => line.includes("201")),
     );
   });
