@@ -4,7 +4,7 @@ import { execFileSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { chown, copyFile, readFile, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { must } from "../../../src/platform/base/index.ts";
+import { must, quoteShellArg } from "../../../src/platform/base/index.ts";
 import { hostsHome, type NamedHosts } from "../control-machine.ts";
 import { startAtHome } from "../home-override.ts";
 import { hostUser, type SshHostMachine } from "../ssh-hosts.ts";
@@ -51,7 +51,7 @@ export class Machines {
       startAtHome(this.lab.localHome, [
         ...login,
         `${hostUser.name}@${this.get("node1").address}`,
-        [`${hostsHome}/bin/storm-lab`, ...args].join(" "),
+        [`${hostsHome}/bin/storm-lab`, ...args].map(quoteShellArg).join(" "),
       ]);
   }
 
