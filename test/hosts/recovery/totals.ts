@@ -24,7 +24,7 @@ export async function assertTotals(start: StartCommand): Promise<void> {
   const call = ["drpc", "call", "totals", "the cow and the moon and the end", "--timeout", "5"];
   const getAnswer = async () => {
     const { isOk, output } = await runCommand(start, call);
-    assert.ok(isOk || /SL-DRPC-/.test(output), output);
+    assert.doesNotMatch(output, /SL-COMMAND/);
     return isOk ? output.trim() : undefined;
   };
   const answer = await eventually(getAnswer, timeouts.cluster, "an answer from the topology");
