@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { writeFile } from "node:fs/promises";
 import { after, before, describe, it } from "node:test";
+import { exitCodes } from "../../src/platform/base/index.ts";
 import { createRealRuntime } from "../../src/runtime/index.ts";
 import { Engine, killHard } from "../interop/engines/engine.ts";
 import { eventually, timeouts } from "../kit/index.ts";
@@ -28,7 +29,7 @@ describe("replacing a topology", { timeout: timeouts.job }, () => {
   const waitForResult = (pattern: RegExp) =>
     eventually(async () => pattern.exec(await engine.run(["results", "mine"]))?.[0], timeouts.cluster, `${pattern}`);
 
-  it("submit --replace keeps the old topology if the new one does not load, and kills it otherwise", async () => {
+  it("submit --replace keeps the old topology if the new one is rejected, and kills it otherwise", async () => {
     await saveTopology("mine");
     await saveText(writeText("first"));
     assert.doesNotMatch(await engine.run(["submit", "topology.mjs", "--replace"]), /Killed/);
@@ -36,8 +37,13 @@ describe("replacing a topology", { timeout: timeouts.job }, () => {
     assert.match(await engine.run(["submit", "topology.mjs"], { exitCode: 5 }), /add --replace to the same command/);
     await saveText("export const text = ;");
     assert.match(await engine.run(["submit", "topology.mjs", "--replace"], { exitCode: 2 }), /SL-TOPOLOGY-PARSE/);
-    assert.equal((await engine.list())[0]?.status, "ACTIVE");
     await saveText(writeText("second"));
+    const unknownBlob = ["-c", 'topology.blobstore.map={"words":{}}'];
+    const rejected = await engine.run(["submit", "topology.mjs", "--replace", ...unknownBlob], {
+      exitCode: exitCodes.refused,
+    });
+    assert.match(rejected, /"words" of topology\.blobstore\.map does not exist/);
+    assert.equal((await engine.list())[0]?.status, "ACTIVE");
     assert.match(await engine.run(["submit", "topology.mjs", "--replace"]), /^Killed the old mine\.$/m);
     await waitForResult(/second 2/);
   });

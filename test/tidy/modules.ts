@@ -207,7 +207,7 @@ export const modules: readonly Module[] = [
       "states first (`states/`); takes and restores savepoints (`savepoint/`)",
     mayImport: [
       "base", "runtime", "i18n", "topology", "conf", "wire", "client", "cluster-state", "savepoint", "user-code", "software", "stateful",
-      "health",
+      "health", "nimbus",
     ],
     entryPoints: ["index.ts", "apache.ts"],
   },

@@ -33,6 +33,7 @@ export {
   nameComponents,
 } from "./name-components.ts";
 export { type LeaderAddress, type NimbusCalls, NimbusClient, type NimbusClientOptions } from "./nimbus-client.ts";
+export { translateException } from "./nimbus-exceptions.ts";
 export { requireOnlyTopology } from "./only-topology.ts";
 export { formatShortNumber, getEdgeKey, Rates } from "./rates.ts";
 export {

@@ -2,4 +2,4 @@
 export { type RunningNimbus, startNimbus } from "./nimbus.ts";
 export type { SchedulerListener, SchedulerRequest, SchedulerThread } from "./scheduling/scheduler-file.ts";
 export { aggregateTopologyStats } from "./stats/topology-stats.ts";
-export { validateTopology } from "./validate-topology.ts";
+export { invalidTopologyError, validateSubmission, validateTopology } from "./validate-topology.ts";

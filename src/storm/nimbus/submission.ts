@@ -22,14 +22,7 @@ import { normalizeConf, normalizeTopology } from "./normalize.ts";
 import { assignStateGeneration } from "./state-generations.ts";
 import { startExecutors } from "./system-topology.ts";
 import { findTopology } from "./topology-names.ts";
-import {
-  invalidTopologyError,
-  validateBlobs,
-  validateConfText,
-  validateName,
-  validateStormVersion,
-  validateTopology,
-} from "./validate-topology.ts";
+import { validateName, validateSubmission } from "./validate-topology.ts";
 
 type SharedContext = Pick<
   NimbusContext,
@@ -99,18 +92,13 @@ export class Submissions {
   }
 
   async #submitInTerm(request: SubmitRequest, term: Term): Promise<void> {
-    const { conf } = this.#context;
+    const { conf, state, blobs, stormVersion } = this.#context;
     const { name } = request;
     validateName(name);
     await this.assertFree(name);
-    const isJava = isJavaTopology(request.topology);
-    const submittedConf = validateConfText(request.jsonConf, isJava);
-    validateTopology(request.topology, { ...conf.values, ...submittedConf }, conf);
-    validateBlobs(submittedConf, this.#context.blobs);
-    if (isJava) validateStormVersion(request.topology, this.#context.stormVersion);
-    const noJava = isJava ? explainNoJava(await this.#context.state.getSupervisorInfos()) : null;
-    if (noJava !== null)
-      throw invalidTopologyError(`Java topologies need a node with Java 17 or later, and there is none (${noJava})`);
+    const whyNoJava = isJavaTopology(request.topology) ? explainNoJava(await state.getSupervisorInfos()) : null;
+    const cluster = { isApache: false, conf, blobs, stormVersion, whyNoJava };
+    const submittedConf = validateSubmission(request.topology, request.jsonConf, cluster);
     if (this.#names.has(name)) throw alreadyAliveError(name, "it is being submitted at this moment");
     this.#names.add(name);
     try {

@@ -8,6 +8,7 @@ import {
   getComponentConf,
   InvalidTopologyException,
   isJavaTopology,
+  listDependencyKeys,
   type StormTopology,
 } from "../../platform/wire/thrift/index.ts";
 import { checkConf, checkForOwnEngine, listMappedBlobs, type StormConf } from "../conf/index.ts";
@@ -23,6 +24,20 @@ import {
   systemId,
 } from "./system-topology.ts";
 
+/** The properties of a cluster that decide whether it accepts a submission. */
+export interface TargetCluster {
+  /** Apache's nimbus accepts some topologies that storm-lab's workers cannot run. */
+  readonly isApache: boolean;
+  readonly conf: StormConf;
+  readonly blobs: StoredBlobs;
+  /** The Storm version of storm-lab's Java workers. */
+  readonly stormVersion: string;
+  /** Each node's Java version if no node can run Java topologies, and otherwise null. */
+  readonly whyNoJava: string | null;
+}
+
+type StoredBlobs = Pick<ReadonlySet<string>, "has">;
+
 /** The maximum number of tasks per topology. A classroom needs far fewer, and nimbus can handle far more. */
 const tasksMax = 100_000;
 /** These names are reserved, because the supervisor uses them in the code and worker folders. */
@@ -30,6 +45,26 @@ const reservedNames = [
   ...["stormjar.jar", "stormcode.ser", "stormconf.ser", "resources", "dependencies"],
   ...["pids", "heartbeats", "tmp", "port", "topology", "storm.yaml", "artifacts"],
 ];
+
+/**
+ * Runs every check of a submission except those of its name, and returns the parsed conf. A client runs the same checks
+ * before it kills the topology that is being replaced. Throws InvalidTopologyException.
+ */
+export function validateSubmission(topology: StormTopology, jsonConf: string, cluster: TargetCluster): ConfObject {
+  const { isApache, blobs, whyNoJava } = cluster;
+  const isJava = isJavaTopology(topology);
+  const conf = validateConfText(jsonConf, isJava, isApache);
+  validateTopology(topology, { ...cluster.conf.values, ...conf }, cluster.conf, isApache);
+  validateBlobs(conf, blobs, isApache);
+  const library = listDependencyKeys(topology).find((key) => !blobs.has(key));
+  if (library !== undefined)
+    throw invalidTopologyError(`The library jar "${library}" is not in the blob store: submit the program again`);
+  if (isApache || !isJava) return conf;
+  validateStormVersion(topology, cluster.stormVersion);
+  if (whyNoJava !== null)
+    throw invalidTopologyError(`Java topologies need a node with Java 17 or later, and there is none (${whyNoJava})`);
+  return conf;
+}
 
 /** Throws InvalidTopologyException. */
 export function validateName(name: string): void {
@@ -42,7 +77,7 @@ export function validateName(name: string): void {
 }
 
 /** Parses the conf's JSON and checks every value. Throws InvalidTopologyException. */
-export function validateConfText(jsonConf: string, isJava = false): ConfObject {
+function validateConfText(jsonConf: string, isJava: boolean, isApache: boolean): ConfObject {
   let conf: ConfObject;
   try {
     conf = parseJsonObject(jsonConf === "" ? "{}" : jsonConf);
@@ -50,10 +85,8 @@ export function validateConfText(jsonConf: string, isJava = false): ConfObject {
     throw invalidTopologyError(`The topology's conf is not a JSON object: ${getErrorMessage(error)}`);
   }
   try {
-    checkForOwnEngine(
-      checkConf(conf, () => "in the topology's conf,"),
-      { isJava },
-    );
+    const checked = checkConf(conf, () => "in the topology's conf,");
+    if (!isApache) checkForOwnEngine(checked, { isJava });
   } catch (error) {
     throw isStormLabError(error) ? invalidTopologyError(`${error.message}: ${error.why}; ${error.hint}`) : error;
   }
@@ -61,7 +94,12 @@ export function validateConfText(jsonConf: string, isJava = false): ConfObject {
 }
 
 /** Throws InvalidTopologyException. `conf` is the cluster's conf, overridden by the topology's. */
-export function validateTopology(topology: StormTopology, conf: ConfObject, cluster: StormConf): void {
+export function validateTopology(
+  topology: StormTopology,
+  conf: ConfObject,
+  cluster: StormConf,
+  isApache = false,
+): void {
   validateIds(topology);
   if (topology.spouts.size === 0) {
     throw invalidTopologyError("The topology has no spout, so it would never emit a tuple: add one with setSpout");
@@ -70,18 +108,19 @@ export function validateTopology(topology: StormTopology, conf: ConfObject, clus
     if (common.inputs.length > 0)
       throw invalidTopologyError(`May not declare inputs for a spout: "${id}" subscribes to something`);
   }
-  if (!isJavaTopology(topology)) refuseForeign(topology);
-  for (const [id, { common }] of topology.bolts) validateInputs(id, common, topology);
+  if (!isApache && !isJavaTopology(topology)) refuseForeign(topology);
+  for (const [id, { common }] of topology.bolts) validateInputs(id, common, topology, isApache);
   validateSize(topology, conf, cluster);
 }
 
 /** Checks `topology.blobstore.map`. Throws InvalidTopologyException. */
-export function validateBlobs(conf: ConfObject, stored: { has(key: string): boolean }): void {
+function validateBlobs(conf: ConfObject, stored: StoredBlobs, isApache: boolean): void {
   const taken = new Set(reservedNames);
   for (const { key, name } of listMappedBlobs(conf)) {
     const blob = `The blob "${formatName(key)}" of topology.blobstore.map`;
     if (!stored.has(key))
       throw invalidTopologyError(`${blob} does not exist: store it first, with storm-lab blobstore create KEY -f FILE`);
+    if (isApache) continue;
     if (!isBlobKey(name))
       throw invalidTopologyError(
         `${blob} cannot be named "${formatName(name)}": a localname has letters, digits, blanks, . _ and -`,
@@ -122,9 +161,11 @@ function refuseForeign(topology: StormTopology): void {
   }
 }
 
-function validateInputs(id: string, { inputs }: ComponentCommon, topology: StormTopology): void {
+function validateInputs(id: string, { inputs }: ComponentCommon, topology: StormTopology, isApache: boolean): void {
   const components = getAllComponents(topology);
   for (const [{ componentId, streamId }, grouping] of inputs) {
+    // Apache's nimbus adds its system components and streams before it checks the subscriptions.
+    if (isApache && (isSystemId(componentId) || isSystemId(streamId))) continue;
     const source = componentId === systemId ? createSystemBolt() : components.get(componentId);
     if (source === undefined) {
       const known = [...components.keys()].join(", ");
@@ -146,7 +187,7 @@ function validateInputs(id: string, { inputs }: ComponentCommon, topology: Storm
           `[${missing.join(", ")}]; its fields are: ${stream.output_fields.join(", ") || "none"}`,
       );
     }
-    if ((grouping.direct !== undefined) !== stream.direct) {
+    if (!isApache && (grouping.direct !== undefined) !== stream.direct) {
       throw invalidTopologyError(
         `Component: [${id}] and stream [${streamId}] of component [${componentId}]: a direct stream and a direct grouping must go together`,
       );
@@ -196,7 +237,7 @@ function formatName(name: string): string {
  * workers could not read it. A topology without a version is accepted. Source: Nimbus.submitTopologyWithOpts of Storm
  * 2.8.
  */
-export function validateStormVersion({ storm_version: submitted }: StormTopology, ofWorkers: string): void {
+function validateStormVersion({ storm_version: submitted }: StormTopology, ofWorkers: string): void {
   const [major, workersMajor] = [submitted ?? ofWorkers, ofWorkers].map((version) => Number.parseInt(version, 10));
   if (Number.isNaN(major) || Number.isNaN(workersMajor) || major === workersMajor) return;
   throw invalidTopologyError(

@@ -24,3 +24,4 @@ export { describeStateLoss } from "./states/errors.ts";
 export { probeState, requireSourceFiles } from "./states/probe-hosts.ts";
 export { type SubmittedFromFile, submitFile } from "./submit-file.ts";
 export { type TupleFlow, waitForTuples } from "./tuple-flow.ts";
+export { type Replacement, validateReplacement } from "./validate-replacement.ts";

@@ -81,7 +81,8 @@ async function matchesFilter({ calls }: Client, id: string, filter: ReplaceFilte
 
 /**
  * Kills the topology without waiting for its pending tuples, and waits until its name is free. Call it after the new
- * code is uploaded, so that a failed upload leaves the old topology running. Throws SL-TOPOLOGY-NAME-TAKEN.
+ * code is uploaded and `validateReplacement` has passed, so that a failure leaves the old topology running. Throws
+ * SL-TOPOLOGY-NAME-TAKEN.
  */
 export async function killForReplacement(context: SubmitContext<NameEvent>, name: string): Promise<void> {
   await killWithoutWait(context.client, name);

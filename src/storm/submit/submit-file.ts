@@ -41,6 +41,7 @@ import { fitSavepoint } from "./savepoint/fit-savepoint.ts";
 import { createFreshConf, reportState } from "./state-notice.ts";
 import { type Send, submitWithStates } from "./states/submit-states.ts";
 import { waitForTuples } from "./tuple-flow.ts";
+import { validateReplacement } from "./validate-replacement.ts";
 
 export interface SubmitFileOptions extends SubmissionArguments {
   /** Overrides the topology name that the file specifies. */
@@ -152,7 +153,8 @@ async function submitTopology(
   if (isApache) checkForApacheStorm(description);
   await reportForeignAddons(context, packed);
   const replaces = await canReplace(client, name, options.replace);
-  if (!replaces) await requireFreeName(context, name);
+  if (replaces) await validateReplacement(client, { name, topology: thrift, jsonConf: confToJson(conf, confTitle) });
+  else await requireFreeName(context, name);
   await options.provide?.(listKafkaSources(description.components));
   const isFresh = options.fresh === true;
   const isInactive = options.inactive === true;

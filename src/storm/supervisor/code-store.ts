@@ -5,7 +5,7 @@
 
 import { defineError, exitCodes, getErrorMessage, must } from "../../platform/base/index.ts";
 import type { Text } from "../../platform/i18n/index.ts";
-import { gzipThrift, StormTopology } from "../../platform/wire/thrift/index.ts";
+import { gzipThrift, listDependencyKeys, StormTopology } from "../../platform/wire/thrift/index.ts";
 import type { Runtime } from "../../runtime/index.ts";
 import { downloadBlob, type NimbusClient } from "../client/index.ts";
 import {
@@ -148,8 +148,7 @@ export class CodeStore {
   }
 
   async #fetchDependencies(code: Uint8Array, directory: string): Promise<void> {
-    const { dependency_jars: jars = [], dependency_artifacts: artifacts = [] } = gzipThrift(StormTopology).decode(code);
-    const keys = [...jars, ...artifacts];
+    const keys = listDependencyKeys(gzipThrift(StormTopology).decode(code));
     if (keys.length === 0) return;
     await this.#runtime.fs.makeDirectory(directory);
     for (const [index, key] of keys.entries()) await this.download(key, `${directory}/${index}.jar`);

@@ -11,7 +11,7 @@ export type { ThriftException } from "./exception.ts";
 export { type Bottleneck, findBottlenecks, listWorkerThreads, type WorkerThreadInfo } from "./executor-threads.ts";
 export { getGroupingName } from "./grouping-name.ts";
 export { decompress, detectCompression, gzipThrift } from "./gzip.ts";
-export { isJavaTopology } from "./java-topology.ts";
+export { isJavaTopology, listDependencyKeys } from "./java-topology.ts";
 export { type MessageHead, messageType, readMessageHead, writeMessageHead } from "./messages.ts";
 export { ThriftReader } from "./reader.ts";
 export type { ArgumentsOf, Method, Methods, ResultOf, Service } from "./service.ts";

@@ -12,3 +12,8 @@ export function isJavaTopology({ spouts, bolts }: StormTopology): boolean {
   ];
   return objects.some((object) => object.shell === undefined);
 }
+
+/** Returns the blob keys of a Java topology's library jars, in class path order. */
+export function listDependencyKeys({ dependency_jars = [], dependency_artifacts = [] }: StormTopology): string[] {
+  return [...dependency_jars, ...dependency_artifacts];
+}

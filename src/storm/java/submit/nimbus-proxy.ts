@@ -9,7 +9,13 @@ import { type Handlers, serveThrift } from "../../../network/rpc/index.ts";
 import { Nimbus } from "../../../platform/wire/thrift/index.ts";
 import { type Runtime, readTextIfExists } from "../../../runtime/index.ts";
 import type { NimbusClient } from "../../client/index.ts";
-import { canReplace, killForReplacement, type ReplaceFilter } from "../../submit/index.ts";
+import {
+  canReplace,
+  killForReplacement,
+  type ReplaceFilter,
+  type Replacement,
+  validateReplacement,
+} from "../../submit/index.ts";
 import type { JavaEvent } from "./events.ts";
 
 export interface ProxyContext extends JavaContext<JavaEvent> {
@@ -78,18 +84,20 @@ export async function openNimbusProxy(
 
 /**
  * StormSubmitter asks whether the name is free, uploads the jar, and submits.
- * The old topology is killed just before the last step.
+ * The old topology is killed just before the last step, once the new one has been validated.
  */
 function createReplaceHandlers(context: ProxyContext, filter?: ReplaceFilter): Handlers<typeof Nimbus.methods> {
   const { client } = context;
   const { calls } = client;
-  const freeName = async (name: string): Promise<void> => {
-    if (await canReplace(client, name, filter)) await killForReplacement(context, name);
+  const freeName = async (replacement: Replacement): Promise<void> => {
+    if (!(await canReplace(client, replacement.name, filter))) return;
+    await validateReplacement(client, replacement);
+    await killForReplacement(context, replacement.name);
   };
   return {
     isTopologyNameAllowed: async ({ name }) =>
       (await canReplace(client, name, filter)) || calls.isTopologyNameAllowed({ name }),
-    submitTopology: (args) => freeName(args.name).then(() => calls.submitTopology(args)),
-    submitTopologyWithOpts: (args) => freeName(args.name).then(() => calls.submitTopologyWithOpts(args)),
+    submitTopology: (args) => freeName(args).then(() => calls.submitTopology(args)),
+    submitTopologyWithOpts: (args) => freeName(args).then(() => calls.submitTopologyWithOpts(args)),
   };
 }

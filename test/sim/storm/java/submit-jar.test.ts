@@ -32,6 +32,7 @@ async function setUp(java: Java, compiledFor?: number) {
         num_executors: 1,
         num_workers: 1,
       })),
+    listBlobs: () => ({ keys: [], session: "1" }),
     isTopologyNameAllowed: ({ name }) => !topologies.has(name),
     killTopologyWithOpts: ({ name, options }) => void (options?.wait_secs === 0 && topologies.delete(name)),
     submitTopology: ({ name, jsonConf }) => {
@@ -126,16 +127,27 @@ describe("submitJar", { skip: posixOnly("sh to find Java") }, () => {
     assert.equal(world.processes.filter(({ name }) => name === "-cp").length, 0);
   });
 
-  it("kills the topology to replace only when the program submits, and only if the filter accepts it", async () => {
+  it("kills the topology to replace only for a valid submission, and only if the filter accepts it", async () => {
     const seen: unknown[] = [];
     const { submit, topologies, events } = await setUp(async (own, args) => {
       const yaml = (await readTextIfExists(own.fs, readProperty(args, "storm.conf.file"))) ?? "";
       const proxy = { "nimbus.seeds": ["127.0.0.1"], "nimbus.thrift.port": Number(/port: (\d+)/.exec(yaml)?.[1]) };
       const { calls } = new NimbusClient({ runtime: own, conf: new StormConf({ ...proxy, ...readOverrides(args) }) });
       for (const name of ["mine", "theirs"]) seen.push(await calls.isTopologyNameAllowed({ name }));
+      const spout = {
+        spout_object: { serialized_java: new Uint8Array(1) },
+        common: { inputs: [], streams: new Map() },
+      };
+      const topology = { spouts: new Map([["s", spout]]), bolts: new Map(), state_spouts: new Map() };
+      const valid = { name: "mine", uploadedJarLocation: "a.jar", jsonConf: '{"run":2}', topology };
+      for (const [change, message] of [
+        [{ topology: { ...topology, spouts: new Map() } }, /has no spout/],
+        [{ topology: { ...topology, dependency_jars: ["dep-a.jar"] } }, /"dep-a.jar" is not in the blob store/],
+        [{ jsonConf: '{"topology.workers":"two"}' }, /topology\.workers/],
+      ] satisfies [object, RegExp][])
+        await assert.rejects(calls.submitTopology({ ...valid, ...change }), { message });
       seen.push(topologies.get("mine"));
-      const topology = { spouts: new Map(), bolts: new Map(), state_spouts: new Map() };
-      await calls.submitTopology({ name: "mine", uploadedJarLocation: "a.jar", jsonConf: '{"run":2}', topology });
+      await calls.submitTopology(valid);
       return 0;
     });
     topologies.set("mine", { run: 1 }).set("theirs", {});

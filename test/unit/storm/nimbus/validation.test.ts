@@ -8,13 +8,7 @@ import {
   type StormTopology,
 } from "../../../../src/platform/wire/thrift/index.ts";
 import { StormConf } from "../../../../src/storm/conf/index.ts";
-import {
-  validateBlobs,
-  validateConfText,
-  validateName,
-  validateStormVersion,
-  validateTopology,
-} from "../../../../src/storm/nimbus/validate-topology.ts";
+import { validateName, validateSubmission, validateTopology } from "../../../../src/storm/nimbus/validate-topology.ts";
 
 const cluster = new StormConf({});
 const shell = (id: string) => ({ shell: { execution_command: "storm-lab", script: `component topology.ts#${id}` } });
@@ -56,6 +50,32 @@ const check = (overrides: Partial<StormTopology>, conf = {}) => validateTopology
 const createInputs = (componentId: string, streamId = "default", grouping: object = { shuffle: {} }) =>
   [[{ componentId, streamId }, grouping]] as never;
 
+const target = {
+  isApache: false,
+  conf: cluster,
+  blobs: new Set(["a", "b"]),
+  stormVersion: "2.8.8+storm-lab",
+  whyNoJava: null,
+};
+const inJava = { spouts: new Map([["s", { ...spout("s"), spout_object: { serialized_java: new Uint8Array(1) } }]]) };
+const checkConf = (json: string, isJava = false) => validateSubmission(topology(isJava ? inJava : {}), json, target);
+
+describe("a submission to Apache Storm", () => {
+  const validate = (inputs: never, isApache: boolean) =>
+    validateSubmission(topology({ bolts: new Map([["b", bolt("b", { inputs })]]) }), "{}", { ...target, isApache });
+
+  it("is rejected for a field that the stream does not declare", () => {
+    assertRejected(() => validate(createInputs("s", "default", { fields: ["words"] }), true), /non-existent fields/);
+  });
+
+  it("may use subscriptions that only storm-lab's nimbus rejects", () => {
+    for (const inputs of [createInputs("s", "default", { direct: {} }), createInputs("s", "__metrics")]) {
+      validate(inputs, true);
+      assertRejected(() => validate(inputs, false), /Component: \[b\]/);
+    }
+  });
+});
+
 describe("a topology's name", () => {
   it("may be plain text in any language, with spaces and hyphens", () => {
     for (const name of ["word-count", "wc 2", "词频统计", "a".repeat(150)]) validateName(name);
@@ -70,22 +90,21 @@ describe("a topology's name", () => {
 
 describe("a topology's conf", () => {
   it("must be a JSON object whose values are valid for their keys", () => {
-    assert.deepEqual(validateConfText('{"topology.workers": 3, "my.key": [1]}'), {
+    assert.deepEqual(checkConf('{"topology.workers": 3, "my.key": [1]}'), {
       "topology.workers": 3,
       "my.key": [1],
     });
-    assert.deepEqual(validateConfText(""), {});
-    assertRejected(() => validateConfText("{"), /not a JSON object/);
-    assertRejected(() => validateConfText("[]"), /not a JSON object/);
-    assertRejected(() => validateConfText("null"), /not a JSON object/);
-    assertRejected(() => validateConfText('{"topology.workers": "three"}'), /topology\.workers.*whole number/);
-    assertRejected(() => validateConfText('{"topology.blobstore.map": []}'), /topology\.blobstore\.map/);
-    assert.deepEqual(validateConfText('{"topology.blobstore.map": {}}'), { "topology.blobstore.map": {} });
+    assert.deepEqual(checkConf(""), {});
+    assertRejected(() => checkConf("{"), /not a JSON object/);
+    assertRejected(() => checkConf("[]"), /not a JSON object/);
+    assertRejected(() => checkConf("null"), /not a JSON object/);
+    assertRejected(() => checkConf('{"topology.workers": "three"}'), /topology\.workers.*whole number/);
+    assertRejected(() => checkConf('{"topology.blobstore.map": []}'), /topology\.blobstore\.map/);
+    assert.deepEqual(checkConf('{"topology.blobstore.map": {}}'), { "topology.blobstore.map": {} });
   });
 
   it("may name only existing blobs, each with an unused local name inside the worker's folder", () => {
-    const checkBlobs = (map: object) => () =>
-      validateBlobs(validateConfText(JSON.stringify({ "topology.blobstore.map": map }), true), new Set(["a", "b"]));
+    const checkBlobs = (map: object) => () => checkConf(JSON.stringify({ "topology.blobstore.map": map }), true);
     checkBlobs({ a: {}, b: { localname: "./words.txt", uncompress: true } })();
     assertRejected(checkBlobs({ c: {} }), /"c" .* does not exist/);
     for (const a of [null, { localname: 1 }, { uncompress: "yes" }])
@@ -97,12 +116,12 @@ describe("a topology's conf", () => {
 
   it("has metrics consumers only in Java, each with a class and a bounded number of tasks", () => {
     const conf = (consumer: unknown) => ({ "topology.metrics.consumer.register": [consumer] });
-    validateConfText(JSON.stringify(conf({ class: "A" })), true);
-    assertRejected(() => validateConfText(JSON.stringify(conf({ class: "A" }))), /only a Java topology/);
+    checkConf(JSON.stringify(conf({ class: "A" })), true);
+    assertRejected(() => checkConf(JSON.stringify(conf({ class: "A" }))), /only a Java topology/);
     for (const wrong of [null, "A", { class: "A", "parallelism.hint": 0 }])
-      assertRejected(() => validateConfText(JSON.stringify(conf(wrong)), true), /must be a list such as/);
+      assertRejected(() => checkConf(JSON.stringify(conf(wrong)), true), /must be a list such as/);
     assertRejected(() => check({}, conf({ class: "A", "parallelism.hint": 200_000 })), /\[__metrics_A\] has 200000/);
-    assertRejected(() => validateConfText('{"topology.groups": ["a"]}', true), /does not check users/);
+    assertRejected(() => checkConf('{"topology.groups": ["a"]}', true), /does not check users/);
   });
 });
 
@@ -181,7 +200,7 @@ describe("a topology's structure", () => {
 });
 
 it("a Java topology is refused if its client has another major version than the workers, as by Apache Storm 2.8.3", () => {
-  const validate = (version: object) => () => validateStormVersion(version as never, "2.8.8+storm-lab");
+  const validate = (version: object) => () => validateSubmission(topology({ ...inJava, ...version }), "{}", target);
   for (const storm_version of ["1.2.3", "3.0.0"])
     assert.throws(validate({ storm_version }), /submitted with storm version/);
   for (const version of [{}, { storm_version: "2.4.0" }, { storm_version: "Unknown" }])
