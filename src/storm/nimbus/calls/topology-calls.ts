@@ -73,18 +73,21 @@ async function rebalance(context: NimbusContext, name: string, options: Rebalanc
   const id = await resolveTopologyId(state, name);
   const { topology } = await requireStored(context, id);
   const components = [...topology.spouts.keys(), ...topology.bolts.keys()].sort();
+  const requireComponent = (component: string) => {
+    if (isSystemId(component) || components.includes(component)) return;
+    throw invalidTopologyError(
+      `Invalid component ${component} for topology ${name}, valid values are ${components.join(",")}`,
+    );
+  };
   for (const [component, count] of options.num_executors ?? []) {
-    if (!isSystemId(component) && !components.includes(component)) {
-      throw invalidTopologyError(
-        `Invalid component ${component} for topology ${name}, valid values are ${components.join(",")}`,
-      );
-    }
+    requireComponent(component);
     if (count <= 0)
       throw invalidTopologyError(`Number of executors must be greater than 0, and is ${count} for ${component}`);
   }
   if (options.num_workers !== undefined && options.num_workers <= 0) {
     throw invalidTopologyError(`Number of workers must be greater than 0, and is ${options.num_workers}`);
   }
+  for (const component of options.topology_resources_overrides?.keys() ?? []) requireComponent(component);
   const { principal: _, topology_conf_overrides: overrides, ...rest } = options;
   const cleaned = overrides === undefined ? {} : { topology_conf_overrides: cleanOverrides(overrides) };
   await actions.request(term, id, "REBALANCE", { rebalance: { ...rest, ...cleaned } });

@@ -198,6 +198,11 @@ describe("a topology", () => {
       fixture.call((calls) => calls.rebalance({ name: "wc", options: { num_executors: new Map([["nope", 1]]) } })),
       /Invalid component nope for topology wc, valid values are count,sentences,split/,
     );
+    const topology_resources_overrides = new Map([["typo", new Map()]]);
+    await assert.rejects(
+      fixture.call((calls) => calls.rebalance({ name: "wc", options: { topology_resources_overrides } })),
+      /Invalid component typo/,
+    );
     // A rebalance rejects the same configuration as a submit.
     const topology_conf_overrides = JSON.stringify({ "topology.blobstore.map": {} });
     await assert.rejects(
