@@ -43,6 +43,13 @@ export class BlobFiles {
     return keys.sort();
   }
 
+  /** Returns true if both files of the blob exist. */
+  async has(key: string): Promise<boolean> {
+    for (const name of [`data_${key}`, `meta_${key}`])
+      if ((await this.#runtime.fs.stat(`${this.#getFolder(name)}/data`)) === null) return false;
+    return true;
+  }
+
   /** Returns null when there is no such blob. */
   async readMeta(key: string): Promise<ReadableBlobMeta | null> {
     try {

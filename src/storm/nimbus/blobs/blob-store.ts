@@ -56,6 +56,11 @@ export class BlobStore {
     return this.#keys.has(key);
   }
 
+  /** Like `has`, but also checks the disk, where the files may have been deleted since they were loaded. */
+  async isOnDisk(key: string): Promise<boolean> {
+    return this.has(key) && (await this.#files.has(key));
+  }
+
   /** Loads a blob that was added to the disk after startup, as by `doctor --fix`. Returns true if the blob exists. */
   async loadIfPresent(key: string): Promise<boolean> {
     if (!this.has(key) && isBlobKey(key) && (await this.#files.readMeta(key)) !== null) this.#keys.add(key);
@@ -75,7 +80,7 @@ export class BlobStore {
   /** Begins a new blob; `publish` commits it. Throws KeyAlreadyExistsException. */
   async create(key: string, meta: SettableBlobMeta): Promise<BlobDraft> {
     checkBlobKey(key);
-    if (this.has(key)) throw KeyAlreadyExistsException.error({ msg: key });
+    if (await this.isOnDisk(key)) throw KeyAlreadyExistsException.error({ msg: key });
     await this.#files.setMeta(key, meta);
     return this.#files.write(key);
   }

@@ -1,6 +1,11 @@
 /** Implements the Thrift methods for blobs and uploads. Any nimbus serves reads, but only the leader modifies blobs. */
 
-import { applicationError, IllegalStateException, KeyNotFoundException } from "../../../platform/wire/thrift/index.ts";
+import {
+  applicationError,
+  IllegalStateException,
+  KeyNotFoundException,
+  listDependencyKeys,
+} from "../../../platform/wire/thrift/index.ts";
 import { listMappedBlobs } from "../../conf/index.ts";
 import type { BlobDraft, BlobReader } from "../blobs/blob-files.ts";
 import { findBlobTopologyId } from "../blobs/blob-keys.ts";
@@ -127,7 +132,7 @@ export class BlobService {
         return { keys, session: id };
       },
       getBlobReplication: ({ key }) => blobs.countReplicas(key),
-      isRemoteBlobExists: ({ blobKey }) => blobs.has(blobKey),
+      isRemoteBlobExists: ({ blobKey }) => blobs.isOnDisk(blobKey),
     } satisfies Partial<NimbusCalls>;
   }
 
@@ -165,8 +170,10 @@ export class BlobService {
     const term = await leader.require();
     if (!blobs.has(key)) throw KeyNotFoundException.error({ msg: key });
     for (const id of await state.listTopologyIds()) {
-      const mapped = listMappedBlobs((await store.read(id))?.conf ?? {});
-      if (id === findBlobTopologyId(key) || mapped.some((blob) => blob.key === key))
+      const stored = await store.read(id);
+      const isMapped = listMappedBlobs(stored?.conf ?? {}).some((blob) => blob.key === key);
+      const isLibrary = stored !== null && listDependencyKeys(stored.topology).includes(key);
+      if (id === findBlobTopologyId(key) || isMapped || isLibrary)
         throw IllegalStateException.error({
           msg: `Attempting to delete blob ${key} from under active topology ${id}; kill it first`,
         });

@@ -101,12 +101,14 @@ describe("a blob", () => {
 
   it("cannot be deleted while its topology exists", async () => {
     const fixture = await startWithLeader(3);
-    await fixture.submit("wc", buildWordCountThrift());
+    await fixture.call((calls) => create(calls, "dep-gson.jar", "classes"));
+    await fixture.submit("wc", { ...buildWordCountThrift(), dependency_artifacts: ["dep-gson.jar"] });
     const [id = ""] = await fixture.finish(fixture.state.listTopologyIds());
-    await assert.rejects(
-      fixture.call((calls) => calls.deleteBlob({ key: `${id}-stormcode.ser` })),
-      /Attempting to delete blob .* from under active topology/,
-    );
+    for (const key of [`${id}-stormcode.ser`, "dep-gson.jar"])
+      await assert.rejects(
+        fixture.call((calls) => calls.deleteBlob({ key })),
+        /Attempting to delete blob .* from under active topology/,
+      );
   });
 
   it("is listed with all other keys, 100 per response", async () => {
