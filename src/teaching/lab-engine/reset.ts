@@ -7,6 +7,7 @@ import {
   useDefaultScheduler,
 } from "../../../provision/index.ts";
 import { isStormLabError } from "../../platform/base/index.ts";
+import { NotAliveException } from "../../platform/wire/thrift/index.ts";
 import type { Runtime } from "../../runtime/index.ts";
 import { hasSchedulerIn } from "../../storm/conf/index.ts";
 import type { OpenCluster } from "./check-context.ts";
@@ -53,14 +54,16 @@ export async function resetLab(runtime: Runtime, session: LabSession, options: R
   return { healed, killed, schedulerRemoved, kept };
 }
 
-/** Kills the lab's topologies, and returns the names of those that were running. */
+/** Kills the lab's topologies, and returns the names of those that existed. Rejects if nimbus is unreachable. */
 export async function killTopologies({ topologies }: ClusterLab, cluster: LabCluster): Promise<string[]> {
   const killed: string[] = [];
   for (const name of topologies) {
-    const running = await cluster.findTopology(name);
-    if (running === null) continue;
-    await cluster.killTopology(name);
-    killed.push(name);
+    try {
+      await cluster.killTopology(name);
+      killed.push(name);
+    } catch (error) {
+      if (!NotAliveException.is(error)) throw error;
+    }
   }
   return killed;
 }
@@ -78,12 +81,7 @@ export function healCluster(lab: Lab, open: OpenCluster): Promise<string[]> {
 }
 
 function killOwn(lab: Lab, open: OpenCluster): Promise<string[]> {
-  return onCluster(lab, open, [], (cluster, lab) =>
-    killTopologies(lab, cluster).catch((error: unknown) => {
-      if (isStormLabError(error, "SL-UI-UNREACHABLE")) return [];
-      throw error;
-    }),
-  );
+  return onCluster(lab, open, [], (cluster, lab) => killTopologies(lab, cluster));
 }
 
 /** Restores Storm's default scheduler if the current one comes from the lab's folder. Other schedulers are kept. */
