@@ -74,7 +74,7 @@ export { releaseMemory } from "./real/v8-flags.ts";
 export { startCpuWatchdog, startLoopWatchdog, waitForInspector } from "./real/watchdogs.ts";
 export { hasOwnConsole } from "./real/windows/kernel.ts";
 export { makeDurableDirectory, replaceFile, replacePrivateFile } from "./replace-file.ts";
-export { RunningClock } from "./running-clock.ts";
+export { type Pause, RunningClock } from "./running-clock.ts";
 export {
   type Child,
   type Clock,

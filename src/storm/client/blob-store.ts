@@ -117,6 +117,13 @@ function formatAccessControl({ type, name = "", access }: AccessControl): string
   return `${type === "USER" ? "u" : "o"}:${name}:${letters.join("")}`;
 }
 
+/** Returns those of `keys` that nimbus does not have. */
+export async function listMissingBlobs(calls: NimbusCalls, keys: readonly string[]): Promise<string[]> {
+  const missing: string[] = [];
+  for (const blobKey of keys) if (!(await calls.isRemoteBlobExists({ blobKey }))) missing.push(blobKey);
+  return missing;
+}
+
 export async function listBlobKeys(client: NimbusClient): Promise<string[]> {
   return listKeys(await client.getPinnedCalls());
 }

@@ -5,6 +5,7 @@ export {
   hasLocalBlobStore,
   listBlobKeys,
   listBlobs,
+  listMissingBlobs,
   openBlobMeta,
   parseAcl,
   writeBlob,

@@ -20,6 +20,7 @@ export {
   savingFile,
   stormDistFiles,
 } from "./node-paths.ts";
+export { readPause, toPauseEntries } from "./node-pause.ts";
 export { readProblem, toProblemEntries } from "./node-problem.ts";
 export { listSystems, systemKey } from "./node-system.ts";
 export type { PersistentNode } from "./persistent-nodes.ts";

@@ -2,6 +2,7 @@
  * Defines Storm's directory layout on a node's local disk, which supervisors, workers and commands share. Source:
  * ConfigUtils and ServerConfigUtils of Storm 2.8.
  */
+import type { ErrorInfo } from "../../platform/wire/thrift/index.ts";
 import { urlEncode } from "../../runtime/index.ts";
 
 /** The maximum length of a file name, in bytes. */
@@ -116,6 +117,8 @@ export const savingFile = "saving-results";
 export interface ErrorReport {
   readonly componentId: string;
   readonly error: string;
+  /** Set only by the supervisor itself, for a failed download. */
+  readonly kind?: ErrorInfo["kind"];
 }
 
 /** A worker keeps its last warning about memory in this file of its folder, as JSON. */

@@ -14,7 +14,7 @@ import { type HealthFacts, isFromApacheNimbus, type TopologyFacts } from "./fact
 import { createProblem, type Problem } from "./problem.ts";
 import { isLasting } from "./result-rules.ts";
 import { hasOnlyFailures } from "./tuple-rules.ts";
-import { getRestartAgeSecs, isStarting, listSilentSlots } from "./worker-rules.ts";
+import { getRestartAgeSecs, isDownloadError, isStarting, listSilentSlots } from "./worker-rules.ts";
 
 interface RecentError extends Pick<ErrorInfo, "error" | "kind"> {
   /** Null for an error of the worker itself. */
@@ -65,7 +65,9 @@ function listRecentErrors(info: TopologyInfo, nowSecs: number): RecentError[] {
 
 /** Returns the problems for recoverable errors. */
 export function findErrorProblems(topology: TopologyFacts, facts: HealthFacts): Problem[] {
-  const errors = listRecentErrors(topology.info, facts.nowSecs).filter((error) => !isLasting(error));
+  const errors = listRecentErrors(topology.info, facts.nowSecs).filter(
+    (error) => !isLasting(error) && !isDownloadError(error),
+  );
   // Any thread may get Java's error for a full heap. The supervisor's report of it also has the heap's size.
   const hasMemoryReport = errors.some(({ error }) => parseMemoryError(error) !== null);
   return errors

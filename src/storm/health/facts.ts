@@ -60,7 +60,7 @@ export interface TopologyFacts {
   readonly names: ReadonlyMap<string, string>;
   /** The ids of the bolts that hold their tuples on purpose, until a window has passed. */
   readonly windowedBolts: readonly string[];
-  /** The keys of `topology.blobstore.map` that nimbus does not have. */
+  /** The blobs that the topology needs and nimbus does not have: code, library jars and `topology.blobstore.map`. */
   readonly missingBlobs: readonly string[];
   /** Null if ZooKeeper did not respond. */
   readonly lasting: LastingRecords | null;

@@ -1,6 +1,7 @@
 /**
  * Diagnoses a cluster. `status`, `doctor`, the dashboard and the web page all display this result. This code is pure.
  */
+import { findBlobProblems } from "./blob-rules.ts";
 import { findDaemonProblems } from "./daemon-rules.ts";
 import { findErrorProblems } from "./error-rules.ts";
 import { type HealthFacts, isHalted } from "./facts.ts";
@@ -48,14 +49,12 @@ function findTopologyProblems(facts: HealthFacts): Problem[] {
     if (topology === undefined)
       return [createProblem("unknown", "SL-DOCTOR-UNREAD", subject, { ...subject, daemon: "nimbus" })];
     return [
+      ...findBlobProblems(topology, facts),
       ...findErrorProblems(topology, facts),
       ...findWorkerProblems(topology, facts),
       ...findLastingProblems(topology),
-      ...findTupleProblems(topology),
+      ...findTupleProblems(topology, facts.summary?.supervisors),
       ...findRouteProblems(topology),
-      ...topology.missingBlobs.map((key) =>
-        createProblem("warning", "SL-DOCTOR-BLOB-LOST", subject, { ...subject, key }),
-      ),
     ];
   });
   if (reason === undefined) return problems;

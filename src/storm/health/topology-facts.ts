@@ -2,7 +2,12 @@
  * Fetches the health facts of one topology from nimbus and ZooKeeper. A healthy, stateless topology takes two requests.
  */
 import { isSubprocessEnd } from "../../platform/base/index.ts";
-import { findBottlenecks, getComponentConf, type TopologySummary } from "../../platform/wire/thrift/index.ts";
+import {
+  findBottlenecks,
+  getComponentConf,
+  listDependencyKeys,
+  type TopologySummary,
+} from "../../platform/wire/thrift/index.ts";
 import { mainRoutesKey } from "../../services/routes.ts";
 import type { NimbusCalls } from "../client/index.ts";
 import { listMappedBlobs } from "../conf/index.ts";
@@ -36,9 +41,7 @@ export async function fetchTopologyFacts(
   const info = await fetchInfo(calls, id);
   const wholeConf = JSON.parse(await calls.getTopologyConf({ id })) as Conf;
   const conf = Object.fromEntries(confKeys.map((key) => [key, wholeConf[key]]));
-  const missingBlobs: string[] = [];
-  for (const { key } of listMappedBlobs(wholeConf))
-    if (!(await calls.isRemoteBlobExists({ blobKey: key }))) missingBlobs.push(key);
+  const missingBlobs = await fetchMissingBlobs(calls, info, wholeConf);
   const hasErrors = info.losses !== undefined || [...info.errors.values()].some(({ length }) => length > 0);
   // storm-lab's nimbus assigns a generation to every stateful topology in TypeScript. Apache's does not.
   const mayKeepState = stateKeys.generation in wholeConf || isFromApacheNimbus(info) || info.is_java === true;
@@ -50,6 +53,19 @@ export async function fetchTopologyFacts(
   const needsNames =
     hasErrors || [findLastingProblems(facts), findTupleProblems(facts), findBottlenecks(info)].flat().length > 0;
   return needsNames ? { ...facts, ...(await fetchComponents(calls, id)) } : facts;
+}
+
+/** Checks the code and the library jars one by one only after a supervisor has missed a blob. */
+async function fetchMissingBlobs(calls: NimbusCalls, info: TopologyFacts["info"], conf: Conf): Promise<string[]> {
+  const { id, errors, missing_dependencies = [] } = info;
+  const own = errors.get("__system")?.[0]?.kind === "missing-blob" ? await fetchCodeKeys(calls, id) : [];
+  const keys = new Set([...own, ...missing_dependencies, ...listMappedBlobs(conf).map(({ key }) => key)]);
+  return keys.size === 0 ? [] : (await import("../client/index.ts")).listMissingBlobs(calls, [...keys]);
+}
+
+async function fetchCodeKeys(calls: NimbusCalls, id: string): Promise<string[]> {
+  const { getTopologyBlobKeys } = await import("../cluster-state/index.ts");
+  return [...Object.values(getTopologyBlobKeys(id)), ...listDependencyKeys(await calls.getUserTopology({ id }))];
 }
 
 /** Storm reports the end of a subprocess after the subprocess's own error, so the newest error is not enough then. */

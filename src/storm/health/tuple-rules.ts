@@ -1,7 +1,7 @@
 /** Finds tuples that fail or time out, with their share and the likely cause. This code is pure. */
 import { quoteTypedArg } from "../../platform/base/index.ts";
 import { fillText } from "../../platform/i18n/index.ts";
-import type { ExecutorSummary } from "../../platform/wire/thrift/index.ts";
+import type { ExecutorSummary, SupervisorSummary } from "../../platform/wire/thrift/index.ts";
 import { isBatchCoordinatorId } from "../topology/topology-id.ts";
 import type { TopologyFacts } from "./facts.ts";
 import { createProblem, type Problem } from "./problem.ts";
@@ -13,6 +13,9 @@ interface Cause {
   readonly kind: keyof typeof causeTexts;
   readonly bolt?: TupleCounts | undefined;
 }
+
+/** A pause of a host on which the topology runs. */
+type HostPause = NonNullable<SupervisorSummary["pause"]> & { readonly host: string };
 
 /** A spout is stuck if it has had only failures for this long. After a single worker loss, acks resume sooner. */
 const failingSecsMin = 4;
@@ -29,17 +32,22 @@ const sameStartSecs = 15;
  * report when a tuple last failed.
  */
 const restartShareMax = 0.25;
+/** Storm's ten-minute window moves in steps of 30 seconds, and a worker reports it up to a minute later. */
+const windowSlackSecs = 90;
 
-export function findTupleProblems(topology: TopologyFacts): Problem[] {
+/** `supervisors` report the pauses of their hosts. */
+export function findTupleProblems(topology: TopologyFacts, supervisors: readonly SupervisorSummary[] = []): Problem[] {
   if (topology.summary.status !== "ACTIVE") return [];
   const recent = countTuples(topology.info.executors, "600");
   const allTime = countTuples(topology.info.executors, ":all-time");
   const checkSpout = (spout: TupleCounts) => {
-    if (spout.failed > 0) return reportFailures(spout, recent, topology);
+    const pause = findPause(spout, topology, supervisors);
+    if (spout.failed > 0) return reportFailures(spout, recent, topology, pause);
     // Check the all-time counts too, because a spout may have finished its input long ago without a single ack.
     const total = allTime.find(({ id, acked, failed }) => id === spout.id && acked === 0 && failed > 0);
     if (total !== undefined) return reportFailures(total, allTime, topology);
-    return listDownstream(spout, recent).some((bolt) => isWindowed(bolt, topology))
+    // A pause inflates the mean latency for as long as it stays in the window.
+    return pause !== undefined || listDownstream(spout, recent).some((bolt) => isWindowed(bolt, topology))
       ? []
       : checkLatency(spout, topology);
   };
@@ -56,9 +64,30 @@ export function hasOnlyFailures(executor: ExecutorSummary): boolean {
   return isSpout && failed > 0 && (acked === 0 || (failingSecs >= failingSecsMin && ageSecs < idleSecs));
 }
 
-function reportFailures(spout: TupleCounts, counts: readonly TupleCounts[], topology: TopologyFacts): Problem {
+/** Returns a pause that is long enough to delay tuples, and that the spout's counters still cover. */
+function findPause(
+  spout: TupleCounts,
+  topology: TopologyFacts,
+  supervisors: readonly SupervisorSummary[],
+): HostPause | undefined {
+  const timeoutSecs = getTimeoutSecs(topology);
+  const uptimeSecs = Math.max(...spout.executors.map(({ uptime_secs }) => uptime_secs));
+  // Tuples that waited during the pause complete or time out within two timeouts of its end.
+  const coveredSecs = Math.min(uptimeSecs, spout.seconds + windowSlackSecs + 2 * timeoutSecs);
+  return supervisors
+    .filter(({ host }) => topology.info.executors.some((executor) => executor.host === host))
+    .flatMap(({ host, pause }) => (pause === undefined ? [] : { ...pause, host }))
+    .find(({ duration_secs, age_secs }) => duration_secs > timeoutSecs / 2 && age_secs < coveredSecs);
+}
+
+function reportFailures(
+  spout: TupleCounts,
+  counts: readonly TupleCounts[],
+  topology: TopologyFacts,
+  pause?: HostPause,
+): Problem {
   const { info, names } = topology;
-  const cause = findCause(spout, listDownstream(spout, counts), topology);
+  const cause = findCause(spout, listDownstream(spout, counts), topology, pause);
   const severity = rateFailures(spout, cause, topology);
   const percent = Math.floor(100 * getFailedShare(spout)) || "<1";
   const values = { topology: info.name, percent, failed: spout.failed, period: periodTexts[spout.window] };
@@ -71,7 +100,12 @@ function reportFailures(spout: TupleCounts, counts: readonly TupleCounts[], topo
     return createProblem(severity, "SL-DOCTOR-BATCHES-FAILED", { topology: info.name }, values, next);
   }
   const { id } = cause.bolt ?? spout;
-  const details = { bolt: names.get(id) ?? id, pending: suggestPending(spout, topology) };
+  const details = {
+    bolt: names.get(id) ?? id,
+    pending: suggestPending(spout, topology),
+    host: pause?.host ?? "",
+    seconds: pause?.duration_secs ?? 0,
+  };
   const texts = causeTexts[cause.kind];
   return createProblem(
     severity,
@@ -82,12 +116,18 @@ function reportFailures(spout: TupleCounts, counts: readonly TupleCounts[], topo
   );
 }
 
-function findCause(spout: TupleCounts, bolts: readonly TupleCounts[], topology: TopologyFacts): Cause {
+function findCause(
+  spout: TupleCounts,
+  bolts: readonly TupleCounts[],
+  topology: TopologyFacts,
+  pause?: HostPause,
+): Cause {
   const failing = bolts.find(({ failed }) => failed > 0 && 2 * failed >= spout.failed);
   if (failing !== undefined) return { kind: "failed", bolt: failing };
   const plain = bolts.filter((bolt) => !isWindowed(bolt, topology));
   const forgetful = plain.find((bolt) => lacksAcks(bolt, spout));
   if (forgetful !== undefined) return { kind: "unacked", bolt: forgetful };
+  if (pause !== undefined && followsPause(spout, pause, topology)) return { kind: "pause" };
   if (followsRestart(spout, topology)) return { kind: "restart" };
   const slow = plain.findLast((bolt) => bolt.capacity >= fullCapacity || isNearTimeout(bolt, topology));
   if (slow !== undefined) return { kind: "slow", bolt: slow };
@@ -121,6 +161,12 @@ function followsRestart(spout: TupleCounts, topology: TopologyFacts): boolean {
   return restartSecs - ageSecs <= 2 * getTimeoutSecs(topology);
 }
 
+/** Returns false if tuples are known to have failed long after the pause. Java workers do not report that. */
+function followsPause(spout: TupleCounts, { age_secs }: HostPause, topology: TopologyFacts): boolean {
+  const failureAgeSecs = getFailureAgeSecs(spout) ?? age_secs;
+  return spout.acked > 0 && age_secs - failureAgeSecs <= 2 * getTimeoutSecs(topology);
+}
+
 /**
  * Returns the severity of a spout's failures. Even failures that have stopped remain a warning, because replayed tuples
  * may have been counted twice. Failures caused by a restart were unavoidable, and count as resolved.
@@ -128,6 +174,7 @@ function followsRestart(spout: TupleCounts, topology: TopologyFacts): boolean {
 function rateFailures(spout: TupleCounts, { kind }: Cause, topology: TopologyFacts): Severity {
   if (spout.acked === 0 || spout.executors.some(hasOnlyFailures)) return "error";
   if (kind === "restart") return "resolved";
+  if (kind === "pause") return isBatchCoordinatorId(spout.id) ? "resolved" : "warning";
   const isOver = (getFailureAgeSecs(spout) ?? 0) > 2 * getTimeoutSecs(topology);
   // Trident counts a replayed batch only once.
   if (isOver) return isBatchCoordinatorId(spout.id) ? "resolved" : "warning";

@@ -1,6 +1,7 @@
 /** Finds out whether a topology has the workers that it needs. This code is pure. */
 import { quoteTypedArg } from "../../platform/base/index.ts";
 import { describeScheduling } from "../../platform/i18n/storm-texts.ts";
+import type { ErrorInfo } from "../../platform/wire/thrift/index.ts";
 import { javaStartSecs } from "../conf/index.ts";
 import { findAwaitedFiles, formatRecoveryOptions, formatSqliteFile, topologyHostKey } from "../topology/states.ts";
 import type { HealthFacts, TopologyFacts } from "./facts.ts";
@@ -9,6 +10,8 @@ import { adviseOnSlots } from "./slot-advice.ts";
 
 /** The time allowed for scheduling. Nimbus schedules every `nimbus.monitor.freq.secs`, which is 10 in Storm. */
 const schedulingSecsMax = 30;
+/** A supervisor retries a failed download at least every 30 seconds, and reports each failure. */
+const downloadReportSecs = 60;
 
 export function findWorkerProblems(topology: TopologyFacts, facts: HealthFacts): Problem[] {
   const { id, name, status, num_workers: workers } = topology.summary;
@@ -19,7 +22,7 @@ export function findWorkerProblems(topology: TopologyFacts, facts: HealthFacts):
     .filter(({ worker, state }) => worker?.topologyId === id && state === "paused")
     .map(({ id: process }) => createProblem("error", "SL-DOCTOR-PAUSED", subject, { process }, `resume "${process}"`));
   const slots = listSilentSlots(topology, facts).join(", ");
-  if (slots !== "" && !isStarting(topology, facts)) {
+  if (slots !== "" && !isStarting(topology, facts) && findFailedDownload(topology, facts) === undefined) {
     const next = isManaged(facts) ? `logs ${quoteTypedArg(name)}` : undefined;
     problems.push(createProblem("error", "SL-DOCTOR-WORKER-SILENT", subject, { ...subject, slots }, next));
   }
@@ -37,6 +40,22 @@ export function listSilentSlots({ info }: TopologyFacts, { processes }: HealthFa
     return stats === undefined || (here.length > 0 && (own === undefined || own.state === "stopped"));
   });
   return [...new Set(silent.map(({ host, port }) => `${host}:${port}`))].sort();
+}
+
+/** Returns a supervisor's recent report of a failed download, if its host still lacks a worker of the topology. */
+export function findFailedDownload(topology: TopologyFacts, facts: HealthFacts): ErrorInfo | undefined {
+  const { errors, executors, now_secs = facts.nowSecs } = topology.info;
+  const [newest] = errors.get("__system") ?? [];
+  if (newest === undefined || !isDownloadError(newest) || now_secs - newest.error_time_secs > downloadReportSecs)
+    return undefined;
+  const isWaiting =
+    executors.every(({ stats }) => stats === undefined) ||
+    listSilentSlots(topology, facts).some((slot) => slot.startsWith(`${newest.host}:`));
+  return isWaiting ? newest : undefined;
+}
+
+export function isDownloadError({ kind }: Pick<ErrorInfo, "kind">): boolean {
+  return kind === "missing-blob" || kind === "download";
 }
 
 /**
@@ -126,6 +145,6 @@ function countFreeSlots({ summary }: HealthFacts): number {
   return (summary?.supervisors ?? []).reduce((sum, each) => sum + each.num_workers - each.num_used_workers, 0);
 }
 
-function isManaged({ daemons }: HealthFacts): boolean {
+export function isManaged({ daemons }: HealthFacts): boolean {
   return daemons.some((daemon) => daemon.isManaged);
 }

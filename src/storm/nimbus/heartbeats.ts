@@ -52,6 +52,11 @@ export class HeartbeatCache {
     this.#sinceMs = this.#clock.monotonicMs();
   }
 
+  /** The seconds since this nimbus last became the leader. Undefined if it never has. */
+  get leaderAgeSecs(): number | undefined {
+    return Number.isFinite(this.#sinceMs) ? Math.floor((this.#clock.monotonicMs() - this.#sinceMs) / 1000) : undefined;
+  }
+
   /** `node` is the supervisor that forwarded the heartbeat, or null if the worker sent it directly. */
   record({ storm_id, executors }: SupervisorWorkerHeartbeat, node: string | null): void {
     const known = this.#lastHeartbeats.get(storm_id);

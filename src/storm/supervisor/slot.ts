@@ -1,7 +1,7 @@
 /** Runs one slot of a supervisor, reconciling the running worker with the slot's assignment. */
 
 import { assertNever, getErrorMessage } from "../../platform/base/index.ts";
-import type { LocalAssignment } from "../../platform/wire/thrift/index.ts";
+import { KeyNotFoundException, type LocalAssignment } from "../../platform/wire/thrift/index.ts";
 import { type Clock, type Runtime, type Scope, toShortageError } from "../../runtime/index.ts";
 import type { ErrorReport } from "../cluster-state/index.ts";
 import { breakpointSecsMax, hasDebugger, javaStartSecs } from "../conf/index.ts";
@@ -38,7 +38,7 @@ export interface SlotContext {
   readonly onError: (error: unknown) => void;
   /** Called when a worker of this slot has exited. */
   readonly ended: (topologyId: string, port: number) => void;
-  /** Reports the errors that a worker cannot report itself: a hang, a failed start or a full heap. */
+  /** Reports the errors that a worker cannot report itself: a hang, a failed download or start, or a full heap. */
   readonly reportError: (topologyId: string, port: number, report: ErrorReport) => void;
 }
 
@@ -329,11 +329,18 @@ export class Slot {
     const { runtime, code } = this.#context;
     try {
       await code.fetch(topologyId);
+      // Failed downloads must not delay the relaunch of a worker.
+      this.#failures = 0;
     } catch (error) {
       this.#context.scope.signal.throwIfAborted();
       this.#context.onError(error);
       this.#recordFailure(topologyId, code.getGeneration(topologyId));
       runtime.log.warn(downloadFailure(topologyId, error));
+      this.#context.reportError(topologyId, this.port, {
+        componentId: "__system",
+        error: `The supervisor could not download the topology: ${getErrorMessage(error)}`,
+        kind: KeyNotFoundException.is(error) ? "missing-blob" : "download",
+      });
     }
     await this.step();
   }

@@ -36,6 +36,7 @@ import {
   stormVersion,
   systemKey,
   TransactionalZnodes,
+  toPauseEntries,
   toProblemEntries,
   watchZnodes,
   type ZnodeWatcher,
@@ -111,6 +112,7 @@ class SupervisorDaemon {
   readonly #slots = new Map<number, Slot>();
   readonly #counts = new SlotCounts();
   readonly #startedMs: number;
+  readonly #clock: RunningClock;
   #results: WorkerResultsReader | null = null;
   #id = "";
   #server: ThriftServer | null = null;
@@ -129,7 +131,8 @@ class SupervisorDaemon {
     this.#options = options;
     this.#startedMs = runtime.clock.monotonicMs();
     this.#settings = readSupervisorSettings(conf, options.hostName);
-    const { localDir } = this.#settings;
+    const { localDir, monitorMs } = this.#settings;
+    this.#clock = new RunningClock(runtime.clock, monitorMs);
     this.#localState = new LocalState(runtime, `${localDir}/supervisor/localstate`);
     this.#state = scope.use(openClusterState(runtime, getZooKeeperSettings(conf)));
     this.#transactional = scope.use(new TransactionalZnodes(runtime, getTransactionalSettings(conf)));
@@ -179,7 +182,7 @@ class SupervisorDaemon {
     const context: SlotContext = {
       runtime: this.#runtime,
       scope: this.#scope,
-      clock: new RunningClock(this.#runtime.clock, this.#settings.monitorMs),
+      clock: this.#clock,
       code: this.#code,
       launcher,
       files: this.#files,
@@ -201,9 +204,9 @@ class SupervisorDaemon {
     for (const [workerId, port] of await launcher.open()) await this.#adopt(workerId, port, context);
   }
 
-  #reportError(topologyId: string, port: number, { componentId, error }: ErrorReport): void {
+  #reportError(topologyId: string, port: number, { componentId, error, kind }: ErrorReport): void {
     const error_time_secs = Math.floor(this.#runtime.clock.nowMs() / 1000);
-    const info = { error, error_time_secs, host: this.#settings.host, port };
+    const info = { error, error_time_secs, host: this.#settings.host, port, ...(kind && { kind }) };
     // Best effort, because the error is reported again as long as its cause persists.
     this.#spawnWrite(() => this.#state.reportError(topologyId, componentId, info));
   }
@@ -429,6 +432,7 @@ class SupervisorDaemon {
         ...this.#java,
         ...(system === undefined ? [] : [[systemKey, system] as const]),
         ...toProblemEntries(problem),
+        ...toPauseEntries(this.#clock.readLastPause()),
       ]),
       uptime_secs: Math.floor((this.#runtime.clock.monotonicMs() - this.#startedMs) / 1000),
       version: stormVersion,

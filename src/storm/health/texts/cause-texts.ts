@@ -40,6 +40,16 @@ export const causeTexts = {
     what: { en: "probably they were in a worker that was restarted", zh: "很可能是它们所在的 worker 重启了" },
     next: { en: "check again when all workers are running", zh: "等所有 worker 都运行后再看一次" },
   },
+  pause: {
+    what: {
+      en: "probably they timed out when {host} was suspended, or its clock jumped, for about {seconds} s",
+      zh: "很可能是 {host} 被挂起（或时钟跳变）了约 {seconds} 秒，导致它们超时",
+    },
+    next: {
+      en: "no setting needs to change for that; check your results, because replays may be counted twice",
+      zh: "不需要为此修改配置；请核对结果，因为重发的 tuple 可能已被重复计算",
+    },
+  },
   timeout: {
     what: { en: "probably they time out while they wait in a queue", zh: "很可能是它们在队列里等到了超时" },
     next: {

@@ -229,16 +229,30 @@ or submit with --replace --main-in-worker, if main may safely run again`,
   },
   "SL-DOCTOR-BLOB-LOST": {
     what: {
-      en: "{topology} needs the blob {key}, and nimbus does not have it",
-      zh: "{topology} 需要 blob {key}，而 nimbus 上没有它",
+      en: `nimbus is missing {count|blob} that topology "{topology}" needs to start workers, including {key}`,
+      zh: `nimbus 上缺少 topology "{topology}" 启动 worker 所需的 {count} 个 blob，包括 {key}`,
     },
     why: {
-      en: "nimbus has lost its disk; running workers continue, but a node without a copy cannot start one",
-      zh: "nimbus 的磁盘内容丢了；正在运行的 worker 不受影响，但没有副本的节点无法启动 worker",
+      en: "files are missing from nimbus's disk, as after restoring a snapshot; a node without its own copy cannot start a worker",
+      zh: "nimbus 的磁盘上少了文件，例如恢复快照之后；自己没有副本的节点无法启动 worker",
     },
     hint: {
-      en: "storm-lab blobstore create KEY   uploads your own blob again; for a blob of storm-lab, resubmit with --replace",
-      zh: "storm-lab blobstore create KEY   重新存入你自己的 blob；如果是我们的 blob，加上 --replace 重新提交 topology 即可",
+      en: "upload your own blobs again with storm-lab blobstore create KEY -f FILE; for any others, submit again with --replace",
+      zh: "你自己的 blob 请用 storm-lab blobstore create KEY -f FILE 重新上传；其他的 blob，请加上 --replace 重新提交",
+    },
+  },
+  "SL-DOCTOR-DOWNLOAD": {
+    what: {
+      en: `topology "{topology}" has no worker on {host}. {error}`,
+      zh: `topology "{topology}" 在 {host} 上没有 worker，因为 supervisor 下载它失败了（{error}）`,
+    },
+    why: {
+      en: "a supervisor downloads a topology's code, library jars and blobs from nimbus before it starts a worker",
+      zh: "supervisor 要先从 nimbus 下载 topology 的代码、依赖的 jar 和 blob，才能启动 worker",
+    },
+    hint: {
+      en: "the supervisor keeps retrying; if this persists, read its log",
+      zh: "supervisor 会继续重试；如果一直这样，请查看它的日志",
     },
   },
   "SL-DOCTOR-WORKER-SILENT": {

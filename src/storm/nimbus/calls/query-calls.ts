@@ -16,6 +16,7 @@ import {
   type ErrorInfo,
   getComponentConf,
   InvalidTopologyException,
+  listDependencyKeys,
   type NumErrorsChoice,
   type ProfileRequest,
   type StormTopology,
@@ -124,6 +125,7 @@ async function buildTopologyInfo(
   const heartbeatByExecutor = new Map(heartbeats.map((heartbeat) => [formatExecutor(heartbeat.executor), heartbeat]));
   const losses = choice === "NONE" ? [] : await context.state.listLosses(view.id);
   const routes = choice === "NONE" ? [] : await context.state.listRoutes(view.id);
+  const missing = listDependencyKeys(topology).filter((key) => !context.blobs.has(key));
   return {
     id: view.id,
     name: view.name,
@@ -144,9 +146,11 @@ async function buildTopologyInfo(
     ...(losses.length > 0 ? { losses } : {}),
     ...(routes.length > 0 ? { routes } : {}),
     ...(view.isJava ? { is_java: true } : {}),
+    ...(missing.length > 0 ? { missing_dependencies: missing } : {}),
     wanted_workers: base.num_workers,
     now_secs: nowSecs(context),
     ...optionalField("rebalance_age_secs", context.actions.getRebalanceAgeSecs(view.id)),
+    ...optionalField("leader_age_secs", context.heartbeats.leaderAgeSecs),
     replication_count: view.replication,
     ...optionalField("component_debug", base.component_debug),
     ...optionalField("storm_version", topology.storm_version),

@@ -9,7 +9,7 @@ import type {
   SupervisorSummary,
   TopologySummary,
 } from "../../../platform/wire/thrift/index.ts";
-import { readProblem } from "../../cluster-state/index.ts";
+import { readPause, readProblem } from "../../cluster-state/index.ts";
 import { type NimbusContext, nowSecs } from "../nimbus-context.ts";
 import { computeTopologyResources } from "../resources.ts";
 import { formatSlotName, getPort } from "../stats/executor-heartbeats.ts";
@@ -79,6 +79,7 @@ export function buildSupervisorSummary(
     blacklisted: scheduler.isBlacklisted(id),
     ...optionalField("problem", readProblem(info)?.en),
     ...optionalField("problem_zh", readProblem(info)?.zh),
+    ...optionalField("pause", readPause(info)),
     ...optionalField("total_resources", info.resources_map),
   };
 }

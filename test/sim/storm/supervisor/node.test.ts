@@ -68,6 +68,7 @@ describe("a topology's code", () => {
     await node.run(7500);
     // The delays are 0, 0.5, 1, 2 and 5 seconds.
     assert.equal(node.countLogs(/Could not download code .* its checksum is/), 5);
+    assert.match((await node.listErrors()).join(), /could not download the topology: .* its checksum is/);
     assert.deepEqual([node.listSpawns(), await node.list(tmp), await node.list(codeFolder)], [[], [], []]);
     assert.deepEqual((await node.readInfo()).meta, ports);
     node.fixture.damagesDownloads = false;

@@ -149,6 +149,7 @@ function withNull(field: string) {
 }
 const restarted = { executors: [createSpout(), { ...createBolt(), uptime_secs: 2 }] };
 
+const missedBlob = report("__system", 1, { kind: "missing-blob" });
 const stuck = { error: "execute has not returned for 30 s, and holds up 7 tuples\n\tat app//Sum.execute(Sum.java:9)" };
 const hang = { error: 'component "b-0" (task 2) has been in execute for 40 s' };
 const brokenPipe = report("b-0", 2, { error: "org.apache.storm.multilang.NoOutputException: Serializer Exception:" });
@@ -227,6 +228,25 @@ const errorCases: readonly Case[] = [
     withTopology({ ...report("__system", 2), ...silent, uptime_secs: 9 }),
     "error WORKER-START wc, error WORKER-SILENT wc",
   ],
+  [
+    "a supervisor misses a library jar",
+    withTopology({ ...missedBlob, ...silent, uptime_secs: 3 }, { missingBlobs: ["dep-a.jar", "dep-b.jar"] }),
+    "error BLOB-LOST wc",
+    /missing 2 blobs .*dep-a\.jar\nstorm-lab doctor --fix/,
+  ],
+  ["that jar is restored", withTopology({ ...missedBlob, ...silent }), "warning DOWNLOAD wc", /retries within/],
+  [
+    "a download failed while no nimbus was the leader",
+    withTopology({ ...report("__system", 9, { kind: "download" }), ...silent, leader_age_secs: 5 }),
+    "warning DOWNLOAD wc",
+  ],
+  ["a retry has succeeded", withTopology(missedBlob), ""],
+  [
+    "a download fails for another reason",
+    withTopology({ ...report("__system", 1, { kind: "download" }), ...silent, uptime_secs: 3 }),
+    "error DOWNLOAD wc",
+    /boom[\s\S]*storm-lab logs supervisor1/,
+  ],
   ["memory is low", withTopology(report("__system", 90, { error: "SL-MEMORY-LOW 80 %" })), "warning WORKER-MEMORY wc"],
   ["memory was full", withTopology(report("__system", 90, { error: "SL-MEMORY-FULL x" })), "error WORKER-MEMORY wc"],
 ];
@@ -273,6 +293,8 @@ const lastingCases: readonly Case[] = [
 ];
 
 const run = (...executors: ExecutorSummary[]) => withTopology({ executors });
+const afterPause = (age_secs: number, ...executors: ExecutorSummary[]) =>
+  withTopology({ executors }, {}, { pause: { duration_secs: 120, age_secs } });
 const tenth = { acked: 2700, failed: 300 };
 const newBolt = { ...createBolt(), uptime_secs: 50 };
 
@@ -344,6 +366,19 @@ const tupleCases: readonly Case[] = [
     /in a window of Split/,
   ],
   ["tuples come close to the timeout", run(createSpout({ latencyMs: 20_000 })), "warning TUPLES-LATE wc/lines"],
+  ["a pause has delayed them", afterPause(100, createSpout({ latencyMs: 20_000 })), ""],
+  ["that pause is too old", afterPause(400, createSpout({ latencyMs: 20_000 })), "warning TUPLES-LATE wc/lines"],
+  [
+    "tuples time out in a pause",
+    afterPause(100, createSpout(tenth), createBolt({ ms: 99 })),
+    "warning TUPLES-FAILED wc/lines",
+    /node2 was suspended.* 120 s\nno setting needs to change/,
+  ],
+  [
+    "failures outlast the pause",
+    afterPause(100, createSpout(tenth, { failure_age_secs: 1 }), createBolt({ ms: 99 })),
+    "error TUPLES-FAILED wc/b-0",
+  ],
   ["batches fail", run({ ...createSpout(tenth), component_id: "$mastercoord-bg0" }), "warning BATCHES-FAILED wc"],
 ];
 

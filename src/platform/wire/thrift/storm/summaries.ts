@@ -39,6 +39,8 @@ export const SupervisorSummary = struct("SupervisorSummary", {
   problem: optional(1000, string),
   /** storm-lab only: `problem` in Chinese. */
   problem_zh: optional(1001, string),
+  /** storm-lab only: the supervisor's latest long pause, and the seconds since it ended. */
+  pause: optional(1010, struct("Pause", { duration_secs: required(1, i32), age_secs: required(2, i32) })),
 });
 export type SupervisorSummary = TypeOf<typeof SupervisorSummary>;
 

@@ -10,8 +10,11 @@ export const ErrorInfo = struct("ErrorInfo", {
   error_time_secs: required(2, i32),
   host: optional(3, string),
   port: optional(4, i32),
-  /** storm-lab only. `batch`: the user's code has failed a batch of Trident. `lasting`: the error cannot heal. */
-  kind: optional(1000, enumeration({ batch: 1, lasting: 2 })),
+  /**
+   * storm-lab only. `batch`: the user's code has failed a batch of Trident. `lasting`: the error cannot heal.
+   * `missing-blob`: nimbus lacks a blob that a supervisor has asked for. `download`: any other failed download.
+   */
+  kind: optional(1000, enumeration({ batch: 1, lasting: 2, "missing-blob": 3, download: 4 })),
 });
 export type ErrorInfo = TypeOf<typeof ErrorInfo>;
 
@@ -68,6 +71,10 @@ export const TopologyInfo = struct("TopologyInfo", {
   routes: optional(1005, list(string)),
   /** storm-lab only: true if the topology runs in Java workers, and otherwise absent. */
   is_java: optional(1006, bool),
+  /** storm-lab only: the blob keys of the library jars that this nimbus does not have. Absent if it has them all. */
+  missing_dependencies: optional(1007, list(string)),
+  /** storm-lab only: the seconds since this nimbus last became the leader. Absent if it never has. */
+  leader_age_secs: optional(1008, i32),
 });
 export type TopologyInfo = TypeOf<typeof TopologyInfo>;
 
