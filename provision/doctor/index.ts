@@ -19,5 +19,6 @@ export { resolveCommand } from "./multilang/component-command.ts";
 export { examineComponent } from "./multilang/examine-component.ts";
 export { examinePart, examineParts } from "./part-report.ts";
 export { reportFiles } from "./report.ts";
+export { verifyRestore } from "./storm/lost-code.ts";
 export { runSystemTrials } from "./system-trials.ts";
 export { doctorTexts } from "./texts/index.ts";

@@ -3,7 +3,6 @@
 import { installStorm, resolveStorm } from "../../src/java/toolchain.ts";
 import { isJavaTopology } from "../../src/platform/wire/thrift/index.ts";
 import { keepBlob, type NimbusClient, uploadFile } from "../../src/storm/client/index.ts";
-import { uploadStorm } from "../../src/storm/java/index.ts";
 import { openSavepointFile } from "../../src/storm/savepoint/index.ts";
 import { createZooKeeperAuth, prepareForApacheStorm } from "../../src/storm/submit/apache.ts";
 import {
@@ -15,7 +14,7 @@ import {
   waitForTuples,
 } from "../../src/storm/submit/index.ts";
 import { confToJson, readArchive, topologyFromThrift, topologyToThrift } from "../../src/storm/user-code/index.ts";
-import { createSite, getWorkerStormVersion } from "../index.ts";
+import { getWorkerStormVersion, uploadWorkerStorm } from "../index.ts";
 import type { ClusterConnection, Migration } from "./migration.ts";
 import type { SavedTopology } from "./migration-store.ts";
 import { getMigratedConf, toSavepointContext } from "./states.ts";
@@ -96,8 +95,8 @@ async function prepareForTargetEngine(
       // The worker's Storm version may differ from that of Apache's daemons, and nodes have no Maven to download it.
       const version = getWorkerStormVersion(desiredLayout.spec);
       const java = { runtime, labHome: context.home, onEvent: progress.onJavaEvent };
-      const { home } = await installStorm(java, resolveStorm(context.home, version));
-      if (!createSite(context, desiredLayout).sharesDownloads) await uploadStorm(java, client, home, version);
+      await installStorm(java, resolveStorm(context.home, version));
+      await uploadWorkerStorm(context, desiredLayout, client, progress.onJavaEvent);
     }
     // Storm 3 rejects a topology marked as Storm 2. Without a version, each nimbus assumes its own.
     const { storm_version: _, ...anyVersion } = topology;

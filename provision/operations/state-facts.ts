@@ -2,10 +2,8 @@
  * Finds the states of a cluster's topologies. The topologies are listed by nimbus, or else by ZooKeeper, or else taken
  * from the workers in the plan. Their components are read from a supervisor's disk (docs/design/state.md).
  */
-import { gunzipSync } from "node:zlib";
 import type { Calls } from "../../src/network/rpc/index.ts";
-import { must } from "../../src/platform/base/index.ts";
-import { gzipThrift, type Nimbus, StormTopology, type TopologySummary } from "../../src/platform/wire/thrift/index.ts";
+import type { Nimbus, TopologySummary } from "../../src/platform/wire/thrift/index.ts";
 import { type Runtime, stretchTimeout, withTimeout } from "../../src/runtime/index.ts";
 import type { ClusterState } from "../../src/storm/cluster-state/index.ts";
 import { getZooKeeperSettings, readStormConf } from "../../src/storm/conf/index.ts";
@@ -17,7 +15,7 @@ import { listSteps, type Plan } from "../plan/actions.ts";
 import type { Loss } from "../plan/loss.ts";
 import { listKeptComponents, type StateFacts, type TopologyStates } from "../plan/losses.ts";
 import { callAnyNimbus } from "../processes/call-nimbus.ts";
-import { listCodeFiles } from "../processes/lost-code.ts";
+import { readCodeCopy } from "../processes/lost-code.ts";
 import type { WorkerProcess } from "../processes/workers.ts";
 import type { ProvisionContext } from "../site/provision-context.ts";
 import type { ProcessRow } from "../site/site.ts";
@@ -30,8 +28,6 @@ type Placement = Pick<TopologyStates, "id" | "name" | "slots">;
 
 /** The total timeout for the calls to nimbus, and separately for the calls to ZooKeeper. */
 const responseTimeoutMs = 3000;
-/** A generous limit, since a conf is normally a few kilobytes. */
-const confBytesMax = 64 * 1024 * 1024;
 
 export async function fetchStateFacts(
   context: ProvisionContext,
@@ -166,24 +162,7 @@ async function readStates(
   return { ...placement, inMemory: [], withPosition: [], isUnknown: placement.slots.length > 0 };
 }
 
-/** Rejects if the node's supervisor has no copy of the topology. */
-async function readCode(
-  context: ProvisionContext,
-  layout: ClusterLayout,
-  node: Node,
-  id: string,
-): Promise<{ readonly topology: StormTopology; readonly conf: Conf }> {
-  const { stormDistFiles } = await import("../../src/storm/cluster-state/index.ts");
-  const files = await createSite(context, layout).openFiles(node);
-  const copies = await listCodeFiles(node, id);
-  const read = (name: string) =>
-    files.read(
-      must(
-        copies.find(({ key }) => key.endsWith(name)),
-        name,
-      ).copy,
-    );
-  const topology = gzipThrift(StormTopology).decode(await read(stormDistFiles.code));
-  const conf = gunzipSync(await read(stormDistFiles.conf), { maxOutputLength: confBytesMax });
-  return { topology, conf: JSON.parse(conf.toString("utf8")) as Conf };
+/** Rejects if the node's supervisor has no copy of the topology. Returns null if the copy is damaged. */
+async function readCode(context: ProvisionContext, layout: ClusterLayout, node: Node, id: string) {
+  return readCodeCopy(await createSite(context, layout).openFiles(node), node, id);
 }

@@ -4,6 +4,7 @@
  * the disks instead of calling nimbus. Source: LeaderListenerCallback and AclEnforcement of Storm 2.8.
  */
 
+import { gunzipSync } from "node:zlib";
 import {
   escapeControls,
   exitCodes,
@@ -13,19 +14,27 @@ import {
   suggest,
 } from "../../src/platform/base/index.ts";
 import type { Text } from "../../src/platform/i18n/index.ts";
+import { gzipThrift, StormTopology } from "../../src/platform/wire/thrift/index.ts";
 import { type Runtime, withTimeout } from "../../src/runtime/index.ts";
 import { getZooKeeperSettings, readStormConf } from "../../src/storm/conf/index.ts";
+import type { Conf } from "../../src/storm/topology/index.ts";
 import { type ClusterLayout, listNodesWithRole, type Node } from "../cluster/layout.ts";
 import { getLocalStateFolder } from "../cluster/storm-yaml.ts";
-import type { Site } from "../site/site.ts";
+import type { NodeFiles, Site } from "../site/site.ts";
 
 export interface LostTopology {
   readonly id: string;
   readonly name: string;
 }
 
-export interface CodeFile {
+/** A blob of which supervisors keep a copy. */
+export interface LocalBlob {
   readonly key: string;
+  /** The copy's path, relative to the topology's folder on a supervisor. */
+  readonly name: string;
+}
+
+export interface CodeFile extends LocalBlob {
   /** The paths of the blob's two files in the store of a nimbus. */
   readonly data: string;
   readonly meta: string;
@@ -36,6 +45,8 @@ export interface CodeFile {
 export type Disks = Pick<Site, "openFiles">;
 
 const zooKeeperTimeoutMs = 3000;
+/** A generous limit, since a conf is normally a few kilobytes. */
+const confBytesMax = 64 * 1024 * 1024;
 
 /** Settings that move the blob store away from its default location. */
 const blobStoreKeys = ["blobstore.dir", "nimbus.blobstore.class", "storm.local.dir"];
@@ -80,19 +91,41 @@ export async function selectLostCode(
 /** Returns the paths of the topology's three blobs on a node, whether or not they exist. */
 export async function listCodeFiles(node: Node, topologyId: string): Promise<CodeFile[]> {
   // Imported lazily, because few commands need it.
-  const { getBlobFolder, getTopologyBlobKey, NodePaths, stormDistFiles } = await import(
-    "../../src/storm/cluster-state/index.ts"
-  );
+  const { getTopologyBlobKey, stormDistFiles } = await import("../../src/storm/cluster-state/index.ts");
+  const blobs = Object.values(stormDistFiles).map((name) => ({ key: getTopologyBlobKey(topologyId, name), name }));
+  return locateBlobs(node, topologyId, blobs);
+}
+
+/** Returns the paths of a topology's blobs on a node, whether or not they exist. */
+export async function locateBlobs(node: Node, topologyId: string, blobs: readonly LocalBlob[]): Promise<CodeFile[]> {
+  const { getBlobFolder, NodePaths } = await import("../../src/storm/cluster-state/index.ts");
   const paths = new NodePaths(getLocalStateFolder(node.folder), "");
-  return Object.values(stormDistFiles).map((file) => {
-    const key = getTopologyBlobKey(topologyId, file);
-    return {
-      key,
-      data: `${getBlobFolder(paths.blobs, `data_${key}`)}/data`,
-      meta: `${getBlobFolder(paths.blobs, `meta_${key}`)}/data`,
-      copy: `${paths.stormDist(topologyId)}/${file}`,
-    };
-  });
+  return blobs.map(({ key, name }) => ({
+    key,
+    name,
+    data: `${getBlobFolder(paths.blobs, `data_${key}`)}/data`,
+    meta: `${getBlobFolder(paths.blobs, `meta_${key}`)}/data`,
+    copy: `${paths.stormDist(topologyId)}/${name}`,
+  }));
+}
+
+/** Reads a supervisor's copy of a topology. Rejects if a file is missing, and returns null if one is damaged. */
+export async function readCodeCopy(
+  files: NodeFiles,
+  node: Node,
+  topologyId: string,
+): Promise<{ readonly topology: StormTopology; readonly conf: Conf } | null> {
+  const { NodePaths, stormDistFiles } = await import("../../src/storm/cluster-state/index.ts");
+  const folder = new NodePaths(getLocalStateFolder(node.folder), "").stormDist(topologyId);
+  const code = await files.read(`${folder}/${stormDistFiles.code}`);
+  const conf = await files.read(`${folder}/${stormDistFiles.conf}`);
+  try {
+    const text = gunzipSync(conf, { maxOutputLength: confBytesMax }).toString("utf8");
+    return { topology: gzipThrift(StormTopology).decode(code), conf: JSON.parse(text) as Conf };
+  } catch {
+    // Best effort: another supervisor may have an intact copy.
+    return null;
+  }
 }
 
 async function listTopologies(runtime: Runtime, clientYaml: string): Promise<LostTopology[]> {

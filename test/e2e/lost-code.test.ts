@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { rm } from "node:fs/promises";
 import { it } from "node:test";
+import { exitCodes } from "../../src/platform/base/index.ts";
 import { timeouts } from "../kit/index.ts";
 import { createClusterHome } from "./cluster-processes.ts";
 import { assertLostCodeIsRepaired } from "./lost-code.ts";
@@ -11,7 +12,7 @@ it("fetches lost code from a supervisor, and forgets the topology that has no co
 }, async () => {
   await using lab = await createClusterHome();
   await lab.up("--zookeeper", "1", "--supervisors", "1");
-  await assertLostCodeIsRepaired(lab);
+  assert.match(await assertLostCodeIsRepaired(lab, exitCodes.done), /topology "kept" from node2: done/);
 
   // A supervisor without a copy gets the restored code from nimbus, and its worker runs it.
   await lab.run(["stop"]);

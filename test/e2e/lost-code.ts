@@ -1,7 +1,7 @@
 /** Wipes nimbus's disk during a word count, and repairs the cluster by following the hints. Used for both engines. */
 
 import assert from "node:assert/strict";
-import { rm } from "node:fs/promises";
+import { readFile, rm } from "node:fs/promises";
 import { exitCodes } from "../../src/platform/base/index.ts";
 import { join } from "../../src/platform/base/paths.ts";
 import { repositoryRoot, timeouts } from "../kit/index.ts";
@@ -9,14 +9,19 @@ import type { ClusterHome } from "./cluster-processes.ts";
 
 export const wordCount = join(repositoryRoot, "labs", "five-minutes", "starter", "topology.ts");
 
-/** `lab` has a cluster with one nimbus, and one supervisor on node2. */
-export async function assertLostCodeIsRepaired(lab: ClusterHome): Promise<void> {
+/**
+ * `lab` has a cluster with one nimbus, and one supervisor on node2. `fixExitCode` is the expected exit code of
+ * `doctor --fix`, whose output is returned.
+ */
+export async function assertLostCodeIsRepaired(lab: ClusterHome, fixExitCode: number): Promise<string> {
   const runExpecting = async (exitCode: number, ...args: string[]) => {
     await using command = lab.start(args);
     await command.assertExit(exitCode, timeouts.largeCluster);
     return command.stdout + command.stderr;
   };
-  for (const name of ["kept", "gone"]) await lab.run(["submit", "--name", name, "-c", "topology.workers=1", wordCount]);
+  await lab.run(["blobstore", "create", "notes", "-f", wordCount]);
+  const conf = ["-c", "topology.workers=1", "-c", 'topology.blobstore.map={"notes":{"localname":"notes.txt"}}'];
+  for (const name of ["kept", "gone"]) await lab.run(["submit", "--name", name, ...conf, wordCount]);
   const status = await lab.runUntilMatch(["ps"], /(?:worker .* running[\s\S]*){2}/);
   const [goneId] = /gone-\d+-\d+/.exec(status) ?? [];
   await lab.run(["stop", "nimbus1"]);
@@ -31,9 +36,10 @@ export async function assertLostCodeIsRepaired(lab: ClusterHome): Promise<void> 
   assert.match(findings, /SL-DOCTOR-CODE-GONE.* gone/);
   assert.doesNotMatch(findings, /SL-DOCTOR-NIMBUS-LEADER/);
 
-  const fixed = await lab.run(["doctor", "--fix", "--yes"]);
-  assert.match(fixed, /copy the code of kept from the supervisor of node2 to nimbus: done/);
+  const fixed = await runExpecting(fixExitCode, "doctor", "--fix", "--yes");
+  assert.equal(await lab.run(["blobstore", "cat", "notes"]), await readFile(wordCount, "utf8"));
   assert.match(fixed, /forget the topology gone.*: done/);
   await runExpecting(exitCodes.done, "up");
   assert.deepEqual((await lab.run(["list"])).match(/^\w+(?= +ACTIVE)/gm), ["kept"]);
+  return fixed;
 }

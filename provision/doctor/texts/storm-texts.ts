@@ -202,6 +202,31 @@ without them calls wait until they time out`,
       zh: "storm-lab doctor --fix   询问是否放弃这个 topology；之后重新提交即可",
     },
   },
+  "SL-DOCTOR-BLOB-GONE": {
+    what: {
+      en: `topology "{topology}" needs the blob {key}, and no copy was found to restore it from`,
+      zh: `topology "{topology}" 需要 blob {key}，但没有找到可以用来恢复它的副本`,
+    },
+    why: {
+      en: "nimbus has lost the blob; supervisors keep only the topologies that they run, and keep archives only unpacked",
+      zh: "nimbus 丢了这个 blob；supervisor 只保留自己正在运行的 topology，压缩包也只保留解压后的内容",
+    },
+    hint: {
+      en: "upload your own blob again with storm-lab blobstore create KEY -f FILE; for any other, submit again with --replace",
+      zh: "你自己的 blob 请用 storm-lab blobstore create KEY -f FILE 重新上传；其他的 blob，请加上 --replace 重新提交",
+    },
+  },
+  "SL-DOCTOR-RESTORE-UNVERIFIED": {
+    what: {
+      en: `the restore of topology "{topology}" could not be completed: {error}`,
+      zh: `未能完成 topology "{topology}" 的恢复：{error}`,
+    },
+    why: {
+      en: "a restore is complete only when the nimbus leader has every blob that the topology needs",
+      zh: "只有 nimbus leader 有了 topology 需要的每个 blob，恢复才算完成",
+    },
+    hint: { en: "storm-lab doctor   shows what is still wrong", zh: "storm-lab doctor   显示还有什么问题" },
+  },
   "SL-DOCTOR-NIMBUS-NAME": {
     what: {
       en: "the nimbus leader {host}:{port} cannot be reached from this machine ({problem})",

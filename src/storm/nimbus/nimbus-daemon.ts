@@ -170,9 +170,11 @@ export class NimbusDaemon {
    * `nimbus.code.sync.freq.secs` (two minutes), which delays failover.
    */
   async #rejoinElection(): Promise<void> {
-    const { leader, blobs } = this.#context;
+    const { leader, blobs, state } = this.#context;
     if (!leader.hasWithdrawn) return;
     for (const key of await this.#listCodeKeys()) if (!(await blobs.loadIfPresent(key))) return;
+    // `doctor --fix` restores a topology's library jars and other blobs before its code.
+    for (const key of await state.listBlobKeys()) await blobs.loadIfPresent(key);
     leader.rejoinElection();
   }
 

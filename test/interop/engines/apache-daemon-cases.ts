@@ -1,20 +1,23 @@
 /** Checks the commands and scripts that manage Apache's daemons. Each case needs the one before it. */
 import assert from "node:assert/strict";
 import { join } from "node:path";
+import { exitCodes } from "../../../src/platform/base/index.ts";
 import { assertLostCodeIsRepaired, wordCount } from "../../e2e/lost-code.ts";
 import { assertEvery, eventually, startProcess, timeouts, waitForOutput } from "../../kit/index.ts";
 import type { Engine } from "./engine.ts";
 
 /** Apache's nimbus must read the blobs that `doctor --fix` writes, and lead again. A topology stays. */
 export async function checkLostCode({ lab }: Engine): Promise<void> {
-  await assertLostCodeIsRepaired(lab);
   // On Apache Storm, the storm-lab program is a blob too. No supervisor has a whole copy, so it needs a resubmit.
-  assert.match(await lab.run(["doctor"]), /SL-DOCTOR-BLOB-LOST kept needs the blob storm-lab-/);
+  assert.match(
+    await assertLostCodeIsRepaired(lab, exitCodes.preflight),
+    /"kept" from node2: incomplete\n.*SL-DOCTOR-BLOB-GONE .* needs the blob storm-lab-[\s\S]*with --replace/,
+  );
   assert.match(
     await lab.run(["submit", "--name", "kept", "--replace", "-c", "topology.workers=1", wordCount]),
     /tuples flow in kept/,
   );
-  assert.doesNotMatch(await lab.run(["doctor"]), /SL-DOCTOR-BLOB-LOST/);
+  assert.doesNotMatch(await lab.run(["doctor"]), /SL-DOCTOR-BLOB-/);
 }
 
 export async function checkScripts(engine: Engine): Promise<void> {

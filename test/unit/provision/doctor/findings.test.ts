@@ -32,7 +32,9 @@ type Unasked =
   | "SL-DOCTOR-HOST-REFUSED"
   | HostProblem["code"]
   | `SL-DOCTOR-${"NO" | "OLD"}-ALLOW-LIST`
-  | `SL-DOCTOR-CODE-${string}`;
+  | `SL-DOCTOR-CODE-${string}`
+  | "SL-DOCTOR-BLOB-GONE"
+  | "SL-DOCTOR-RESTORE-UNVERIFIED";
 /** Codes about files that the user names. Other tests check them. */
 type OfFiles = Extract<
   TopologyCode,

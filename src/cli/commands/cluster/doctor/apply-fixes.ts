@@ -1,6 +1,12 @@
 /** Lists the safe fixes, asks for confirmation, and applies them. */
 
-import { applyFix, type Finding, type SafeFix } from "../../../../../provision/doctor/index.ts";
+import {
+  applyFix,
+  type Finding,
+  localizeFinding,
+  type SafeFix,
+  verifyRestore,
+} from "../../../../../provision/doctor/index.ts";
 import type { ProvisionContext } from "../../../../../provision/index.ts";
 import type { StormLabError } from "../../../../platform/base/index.ts";
 import type { CommandContext } from "../../../command.ts";
@@ -8,6 +14,7 @@ import { confirmError } from "../../shared/errors.ts";
 import { printText } from "../../shared/texts.ts";
 import { confirm } from "../confirm.ts";
 import type { DoctorTranslator } from "./doctor-texts.ts";
+import { showFindings } from "./show-findings.ts";
 
 /** Returns the findings that were fixed. */
 export async function applyFixes(
@@ -25,9 +32,20 @@ export async function applyFixes(
   if (!yes && !(await confirm(context, t("ask")))) return new Set();
   for (const fix of fixes) {
     await applyFix(provisionContext, fix);
-    printText(context, `${describeFix(fix, t)}: ${t("done")}\n`);
+    if (fix.kind !== "restore-code") printText(context, `${describeFix(fix, t)}: ${t("done")}\n`);
+    if (fix.kind === "forget-topology") printText(context, `  ${t("submitAgain", { topology: fix.topology })}\n`);
   }
-  return new Set(findings.filter(({ safe }) => safe !== null));
+  const fixed = new Set(findings.filter(({ safe }) => safe !== null));
+  // Restores are verified last, because nimbus may need the other fixes before it can become the leader.
+  for (const finding of findings) {
+    if (finding.safe?.kind !== "restore-code") continue;
+    const left = await verifyRestore(provisionContext, finding.safe);
+    printText(context, `${describeFix(finding.safe, t)}: ${t(left === null ? "done" : "incomplete")}\n`);
+    if (left === null) continue;
+    fixed.delete(finding);
+    if (context.globals.output === "text") showFindings(context, [localizeFinding(left, t.language)], t);
+  }
+  return fixed;
 }
 
 function describeFix(fix: SafeFix, t: DoctorTranslator): string {

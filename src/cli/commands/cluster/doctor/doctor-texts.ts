@@ -38,8 +38,8 @@ export const doctorMessages = {
   "start-all": { en: `start the stopped daemons of cluster "{cluster}"`, zh: "启动集群 {cluster} 中已停止的守护进程" },
   resume: { en: "resume {process} of {cluster}", zh: "让 {cluster} 的 {process} 继续运行" },
   "restore-code": {
-    en: "copy the code of {topology} from the supervisor of {node} to nimbus",
-    zh: "把 {topology} 的代码从 {node} 的 supervisor 复制给 nimbus",
+    en: 'restore the code, library jars and blobs of topology "{topology}" from {node}',
+    zh: '从 {node} 恢复 topology "{topology}" 的代码、依赖的 jar 和 blob',
   },
   "forget-topology": {
     en: "forget the topology {topology}, so that you can submit it again; its states are kept",
@@ -47,6 +47,11 @@ export const doctorMessages = {
   },
   ask: { en: "Apply these fixes?", zh: "现在执行吗？" },
   done: { en: "done", zh: "完成" },
+  incomplete: { en: "incomplete", zh: "未完成" },
+  submitAgain: {
+    en: 'To run topology "{topology}" again, repeat the submit command that started it.',
+    zh: '要再次运行 topology "{topology}"，请重新执行当初提交它的 submit 命令。',
+  },
   nothingSafe: { en: "The doctor has no safe repair for this.", zh: "没有可以安全自动修复的项目。" },
   node: { en: "node", zh: "节点" },
   host: { en: "host", zh: "主机" },
