@@ -37,8 +37,9 @@ export async function executeMigration(
         await step(describeSoftwareStep(software), () => getSoftware(context.runtime, software));
     await migration.kept.open();
     if (from === to) return;
+    const lostBlobs = running === null ? [] : await saveBlobs(migration);
     if (running !== null) await saveAndKillTopologies(migration, running, step);
-    await step(getMigrateText("daemons"), () => switchEngine(migration));
+    await step(getMigrateText("daemons"), () => switchEngine(migration, lostBlobs));
   });
   await operations.converge(clusterFile, { yes: true, acceptStateLoss, isEmpty: from !== to });
   if (userFile !== null) await context.runtime.fs.writeFile(userFile.path, Buffer.from(userFile.text));
@@ -58,6 +59,12 @@ async function withSteps({ progress: { up } }: Migration, work: (step: StepRunne
   await work(step).finally(() => up.onStepsEnd());
 }
 
+/** Returns the keys of the blobs whose data was already lost. */
+async function saveBlobs({ kept, operations }: Migration): Promise<string[]> {
+  await using cluster = await operations.connect();
+  return await keepBlobs(kept, cluster);
+}
+
 async function saveAndKillTopologies(
   migration: Migration,
   running: readonly RunningTopology[],
@@ -67,7 +74,6 @@ async function saveAndKillTopologies(
   await using cluster = await migration.operations.connect();
   const { client, state } = cluster;
   const savepoints = toSavepointContext(migration, cluster);
-  await keepBlobs(kept, client);
   // Kill topologies left by an interrupted restore. The migration folder still has them and their savepoints.
   const complete: RunningTopology[] = [];
   for (const one of running)
@@ -116,7 +122,7 @@ async function waitUntilGone(
 }
 
 /** Deletes Storm's data in ZooKeeper, after the old engine has stopped and before the new engine starts. */
-async function switchEngine(migration: Migration): Promise<void> {
+async function switchEngine(migration: Migration, lostBlobs: readonly string[]): Promise<void> {
   const { to } = migration;
   const { site } = migration.operations;
   const rows = await site.list();
@@ -124,7 +130,7 @@ async function switchEngine(migration: Migration): Promise<void> {
     ({ role }) => !["zookeeper", "drpc", "prometheus", "proxy", ...allServices].includes(role),
   );
   await site.stop(ofStorm);
-  await requireNoLeftovers(migration);
+  await requireNoLeftovers(migration, lostBlobs);
   await using cluster = await migration.operations.connect();
   await cluster.state.forget();
   await site.changeEngine(to);
@@ -143,15 +149,15 @@ async function checkWithoutNimbus(migration: Migration): Promise<void> {
   }
 }
 
-/** Starts ZooKeeper if it is stopped. Throws SL-MIGRATE-LEFT. */
-async function requireNoLeftovers(migration: Migration): Promise<void> {
+/** Starts ZooKeeper if it is stopped. Throws SL-MIGRATE-LEFT, but not for `lostBlobs`, which have no data. */
+async function requireNoLeftovers(migration: Migration, lostBlobs: readonly string[] = []): Promise<void> {
   const { kept } = migration;
   const { site } = migration.operations;
   await site.start((await site.list()).filter(({ role }) => role === "zookeeper"));
   await using cluster = await migration.operations.connect();
   const ids = await cluster.state.listTopologyIds();
-  const keptBlobs = new Set(await kept.listBlobs());
-  const blobs = (await cluster.state.listBlobKeys()).filter((key) => isUserBlob(key) && !keptBlobs.has(key));
+  const handled = new Set([...(await kept.listBlobs()), ...lostBlobs]);
+  const blobs = (await cluster.state.listBlobKeys()).filter((key) => isUserBlob(key) && !handled.has(key));
   // Either nimbus did not run before, or somebody has just submitted something.
   if (ids.length + blobs.length > 0) throw leftoversError([...ids, ...blobs]);
 }

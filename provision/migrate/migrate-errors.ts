@@ -77,6 +77,30 @@ export function topologyUnreadableError(id: string): StormLabError {
   });
 }
 
+export const missingBlobError = defineError({
+  code: "SL-MIGRATE-BLOB",
+  meaning: {
+    en: "Nimbus has lost a blob that a topology needs, so the topology could not start on the new engine. Nothing was changed.",
+    zh: "nimbus 丢了某个 topology 需要的 blob，这个 topology 将无法在新引擎上启动。没有做任何改动。",
+  },
+  hint: suggest({ en: "{0}   then migrate again", zh: "{0}   然后再迁移一次" }, "storm-lab doctor --fix"),
+  exitCode: exitCodes.refused,
+  describe: (cluster: string, topology: string, key: string) => ({
+    what: {
+      en: `nimbus is missing the blob ${key}, which topology "${topology}" needs; nothing was changed`,
+      zh: `nimbus 上缺少 topology "${topology}" 需要的 blob ${key}；没有做任何改动`,
+    },
+    why: {
+      en: "without it, the topology could not start on the new engine",
+      zh: "没有它，topology 无法在新引擎上启动",
+    },
+    hint: suggest(
+      { en: "{0}   then migrate again", zh: "{0}   然后再迁移一次" },
+      `storm-lab doctor --fix --cluster ${cluster}`,
+    ),
+  }),
+});
+
 export const stillRunningError = defineError({
   code: "SL-MIGRATE-LATE",
   meaning: {

@@ -24,7 +24,7 @@ import { createOperations, type Engine, type Migration, type MigrationProgress }
 import { MigrationStore } from "./migration-store.ts";
 import { describeMigration, type MigrationPlan, requireRunnable, type UserClusterFile } from "./plan.ts";
 import { requireReachableData } from "./reachable-data.ts";
-import { fetchRunningTopologies, type RunningTopology } from "./running.ts";
+import { fetchRunningTopologies, type RunningTopology, requireBlobs } from "./running.ts";
 import { findMigrationLosses, requireMovableStates } from "./states.ts";
 import { getMigrateText } from "./texts.ts";
 
@@ -144,12 +144,15 @@ function withEngines(text: string, engine: Engine, zookeeper: string): string {
   return editClusterFile(editClusterFile(text, ["engine"], engine), ["zookeeper", "engine"], zookeeper);
 }
 
-/** Returns the running topologies, or null if nimbus is not running. */
-async function runningNow({ operations }: Migration): Promise<RunningTopology[] | null> {
+/** Returns the running topologies, or null if nimbus is not running. Throws SL-MIGRATE-BLOB. */
+async function runningNow(migration: Migration): Promise<RunningTopology[] | null> {
+  const { operations } = migration;
   const rows = await operations.site.list();
   if (!rows.some(({ role, state }) => role === "nimbus" && state === "running")) return null;
   await using cluster = await operations.connect();
-  return await fetchRunningTopologies(cluster);
+  const running = await fetchRunningTopologies(cluster);
+  await requireBlobs(migration, cluster.client, running);
+  return running;
 }
 
 /** Returns the updated text of the user's cluster file, or null if there is no such file. */

@@ -2,15 +2,16 @@
 
 import { buffer } from "node:stream/consumers";
 import { gunzipSync } from "node:zlib";
-import { pushAll, readJson } from "../../src/platform/base/index.ts";
-import { gzipThrift, type StormBase, StormTopology } from "../../src/platform/wire/thrift/index.ts";
-import { downloadBlob, type NimbusClient } from "../../src/storm/client/index.ts";
+import { readJson } from "../../src/platform/base/index.ts";
+import { gzipThrift, listDependencyKeys, type StormBase, StormTopology } from "../../src/platform/wire/thrift/index.ts";
+import { downloadBlob, listBlobKeys, listMissingBlobs, type NimbusClient } from "../../src/storm/client/index.ts";
+import { listMappedBlobs } from "../../src/storm/conf/index.ts";
 import { isSavepointBlob } from "../../src/storm/savepoint/index.ts";
 import { isProgramKey } from "../../src/storm/submit/apache.ts";
 import { type Conf, listSqliteFiles, type SqliteFile } from "../../src/storm/topology/index.ts";
 import { confFromJson } from "../../src/storm/user-code/index.ts";
 import { applyCurrentParallelism, restoreSubmittedConf } from "./as-submitted.ts";
-import { topologyUnreadableError } from "./migrate-errors.ts";
+import { missingBlobError, topologyUnreadableError } from "./migrate-errors.ts";
 import type { ClusterConnection, Migration } from "./migration.ts";
 import type { MigrationStore } from "./migration-store.ts";
 
@@ -55,6 +56,19 @@ export async function fetchRunningTopologies({
   return found;
 }
 
+/** Throws SL-MIGRATE-BLOB if nimbus lacks a library jar or a mapped blob of one of the topologies. */
+export async function requireBlobs(
+  { name }: Migration,
+  { calls }: NimbusClient,
+  running: readonly RunningTopology[],
+): Promise<void> {
+  for (const { base, topology, conf } of running) {
+    const keys = [...listDependencyKeys(topology), ...listMappedBlobs(conf).map(({ key }) => key)];
+    const [missing] = await listMissingBlobs(calls, keys.filter(isUserBlob));
+    if (missing !== undefined) throw missingBlobError(name, base.name, missing);
+  }
+}
+
 export async function keepTopology(
   { kept, to, stateDatabase }: Migration,
   client: NimbusClient,
@@ -71,17 +85,13 @@ export function getSubmitStatus(base: StormBase): "ACTIVE" | "INACTIVE" {
   return (base.status === "REBALANCING" ? base.prev_status : base.status) === "INACTIVE" ? "INACTIVE" : "ACTIVE";
 }
 
-/** Saves the blobs that users uploaded. */
-export async function keepBlobs(kept: MigrationStore, client: NimbusClient): Promise<void> {
-  const calls = await client.getPinnedCalls();
-  const keys: string[] = [];
-  for (let session = ""; ; ) {
-    const { keys: more, session: next } = await calls.listBlobs({ session });
-    if (more.length === 0) break;
-    pushAll(keys, more);
-    session = next;
-  }
-  for (const key of keys.filter(isUserBlob)) await kept.keepBlob(key, await readBlobContent(client, key));
+/** Saves the blobs that users uploaded. Returns the keys that ZooKeeper still lists, but whose data nimbus has lost. */
+export async function keepBlobs(kept: MigrationStore, { client, state }: ClusterConnection): Promise<string[]> {
+  const registered = (await state.listBlobKeys()).filter(isUserBlob);
+  const lost = await listMissingBlobs(client.calls, registered);
+  for (const key of await listBlobKeys(client))
+    if (isUserBlob(key) && !lost.includes(key)) await kept.keepBlob(key, await readBlobContent(client, key));
+  return lost;
 }
 
 /** Returns true for a user's blob: one that is not part of a topology, a savepoint or an uploaded storm-lab program. */
