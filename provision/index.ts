@@ -182,6 +182,7 @@ export { listListeners, listProxiedServices } from "./hosts/listeners.ts";
 export { javaFrame } from "./machine/exit-reason.ts";
 export { listPermissiveHosts } from "./operations/change-allow-list.ts";
 export { findMemoryShortages } from "./operations/memory-shortages.ts";
+export { restartProcesses } from "./operations/restart.ts";
 export { findCodeCopies, finishRestore, forgetTopology, restoreCode } from "./operations/restore-code.ts";
 export { listLocalClusterServices, openKafkaServices } from "./operations/services.ts";
 export { uploadWorkerStorm } from "./operations/worker-storm.ts";

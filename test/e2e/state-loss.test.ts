@@ -48,6 +48,9 @@ it("commands report each state loss, and lose a state only with --accept-state-l
   }
   await lab.run(["start"]);
   // This loses no state, because workers keep running while their supervisor restarts.
+  await lab.run(["stop", "supervisor"]);
+  const restart = await lab.run(["restart", "workers", "--accept-state-loss"], 11);
+  assert.match(restart, /SL-WORKER-RESTART .*nothing was stopped[\s\S]*storm-lab start supervisor\d/);
   await lab.run(["restart", "supervisor"]);
   assert.match(await lab.run(["stop", "workers", "--accept-state-loss"]), /^stopped worker \S+, worker /);
 

@@ -4,6 +4,7 @@
  */
 
 import type { ProcessRow, Site } from "../../../../provision/index.ts";
+import type { Runtime } from "../../../runtime/index.ts";
 import type { CommandSpec } from "../../command.ts";
 import { defineCommand } from "../../define-command.ts";
 import { type CommandTextKey, getCommandTranslator, printResult } from "../shared/texts.ts";
@@ -22,7 +23,7 @@ interface Lifecycle extends Required<Pick<CommandSpec, "name" | "summary" | "exa
   /** True if the action may terminate a worker, and so lose in-memory state. Default: false. */
   readonly endsProcesses?: boolean;
   /** Performs the action, and returns the ids of the affected processes. */
-  readonly action: (site: Site, rows: readonly ProcessRow[]) => Promise<string[]>;
+  readonly action: (site: Site, rows: readonly ProcessRow[], runtime: Runtime, cluster: string) => Promise<string[]>;
 }
 
 export const lifecycleCommands: readonly CommandSpec[] = [
@@ -59,11 +60,8 @@ export const lifecycleCommands: readonly CommandSpec[] = [
     examples: [["restart nimbus", { en: "it reads its configuration again", zh: "重新读取配置" }]],
     messageKeys: ["restarted", "nothingToRestart"],
     endsProcesses: true,
-    action: async (site, rows) => {
-      await site.stop(rows);
-      const ids = new Set(rows.map(({ id }) => id));
-      return site.start((await site.list()).filter(({ id }) => ids.has(id)));
-    },
+    action: async (site, rows, runtime, cluster) =>
+      (await import("../../../../provision/index.ts")).restartProcesses(runtime, site, rows, cluster),
   }),
   createLifecycleCommand({
     name: "resume",
@@ -117,7 +115,7 @@ function createLifecycleCommand({
         const rows = chooseProcesses(await site.list(), selector);
         if (endsProcesses && !input.options.acceptStateLoss)
           requireConsent(name, await fetchWorkerLosses(provisionContext, layout, rows), false);
-        const ids = await action(site, rows);
+        const ids = await action(site, rows, provisionContext.runtime, name);
         const message = getCommandTranslator(context)(ids.length === 0 ? nothing : done, { ids: ids.join(", ") });
         printResult(context, { [done]: ids }, `${message}\n`);
       });
