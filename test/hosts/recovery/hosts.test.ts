@@ -2,15 +2,16 @@
  * Breaks a cluster on three hosts in everyday ways, and follows only the printed advice. Each case must end with the
  * right totals from a Java topology. The cases share one cluster, as the lessons of a term do.
  */
-import { rm, symlink } from "node:fs/promises";
+import assert from "node:assert/strict";
+import { glob, readFile, rm, symlink, writeFile } from "node:fs/promises";
 import { userInfo } from "node:os";
 import { join } from "node:path";
 import { after, before, describe, it } from "node:test";
-import { timeouts, waitForOutput } from "../../kit/index.ts";
+import { eventually, timeouts, waitForOutput } from "../../kit/index.ts";
 import { preinstallProgram, startNamedHosts, startStormLab } from "../control-machine.ts";
 import { hostsSkipped } from "../hosts-skipped.ts";
 import { useQuickJava } from "../quick-java.ts";
-import { recover, type Situation, type StartCommand } from "./follow-advice.ts";
+import { recover, runCommand, type Situation, type StartCommand } from "./follow-advice.ts";
 import { Machines } from "./machines.ts";
 import { assertTotals, writeTotalsProject } from "./totals.ts";
 
@@ -34,6 +35,13 @@ describe("following the advice repairs a cluster on hosts", { skip: hostsSkipped
     await assertTotals(start);
   });
   after(() => machines?.lab[Symbol.asyncDispose]());
+
+  /** Makes a node's supervisor download the topology again. */
+  async function deleteTopologyCopies(node: string): Promise<void> {
+    await rm(join(machines.getClusterFolder(node), node, "storm-local/supervisor/stormdist"), { recursive: true });
+  }
+
+  const listWorkers = async (): Promise<string[]> => (await run("ps")).match(/^worker .* running .*$/gm) ?? [];
 
   const situations: Record<string, Situation> = {
     "all machines were rebooted": {
@@ -80,6 +88,30 @@ describe("following the advice repairs a cluster on hosts", { skip: hostsSkipped
       cause: () => machines.reboot(["node3"], () => rm(machines.getClusterFolder("node3"), { recursive: true })),
       expected: /^cluster three\n✗ the node's files are missing on node3\n {2}\S*storm-lab up --cluster three\n\n/,
     },
+    "node1 is reverted to a snapshot from before the last submit": {
+      cause: async () => {
+        const revert = machines.takeSnapshot("node1");
+        await run("submit", ...program, "--replace");
+        await assertTotals(start);
+        await revert();
+        await run("stop", "node3");
+        await deleteTopologyCopies("node3");
+      },
+      firstCommand: ["up", "--yes"],
+      expected: /SL-DOCTOR-CODE-LOST .* totals/,
+    },
+    "nimbus has lost a library jar that a supervisor must download": {
+      cause: async () => {
+        for (const what of ["nimbus1", "node3"]) await run("stop", what);
+        for await (const path of glob(`${machines.getClusterFolder("node1")}/**/blobs/*/data_dep-*`))
+          await rm(path, { recursive: true });
+        await deleteTopologyCopies("node3");
+        await run("up", "--yes");
+        const findError = async () => /could not download .* no blob/.exec(await run("get-errors", "totals"))?.[0];
+        await eventually(findError, timeouts.cluster, "the supervisor's report");
+      },
+      expected: /✗ nimbus is missing 1 blob that topology "totals" needs .* dep-/,
+    },
   };
 
   for (const [title, situation] of Object.entries(situations))
@@ -87,6 +119,27 @@ describe("following the advice repairs a cluster on hosts", { skip: hostsSkipped
       await recover(start, situation);
       await assertTotals(start);
     });
+
+  it("when a replacement is rejected, the old topology keeps running", async () => {
+    const source = join(program[0] ?? "", "Totals.java");
+    const valid = await readFile(source, "utf8");
+    const workers = await listWorkers();
+    await writeFile(source, valid.replace('Grouping(new Fields("word"))', 'Grouping(new Fields("words"))'));
+    const { isOk, output } = await runCommand(start, ["submit", ...program, "--replace"]);
+    await writeFile(source, valid);
+    assert.ok(!isOk, output);
+    assert.match(output, /Totals\.java:\d+: .* no field "words"/);
+    assert.deepEqual(await listWorkers(), workers);
+    await assertTotals(start);
+  });
+
+  it("when the workers are restarted, restart names them once they are running", async () => {
+    const before = await listWorkers();
+    assert.match(await run("restart", "workers"), /^restarted worker \S+, worker \S+$/m);
+    const added = (await listWorkers()).filter((line) => !before.includes(line));
+    assert.equal(added.length, 2);
+    await assertTotals(start);
+  });
 
   it("when all hosts have new addresses, and the student types inside node1", async () => {
     const startInside = await machines.installInsideNode1();
