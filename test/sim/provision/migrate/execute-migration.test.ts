@@ -8,10 +8,10 @@ import { defaultSpec, type ProcessRow, resolveClusterLayout } from "../../../../
 import { executeMigration } from "../../../../provision/migrate/execute-migration.ts";
 import type { ClusterOperations, Migration } from "../../../../provision/migrate/migration.ts";
 import { MigrationStore } from "../../../../provision/migrate/migration-store.ts";
-import { fetchRunningTopologies, readBlobContent } from "../../../../provision/migrate/running.ts";
+import { fetchRunningTopologies, readBlobContent, requireBlobs } from "../../../../provision/migrate/running.ts";
 import type { Runtime } from "../../../../src/runtime/index.ts";
 import { keepBlob, NimbusClient, uploadFile } from "../../../../src/storm/client/index.ts";
-import { openClusterState } from "../../../../src/storm/cluster-state/index.ts";
+import { getBlobFolder, NodePaths, openClusterState } from "../../../../src/storm/cluster-state/index.ts";
 import { getZooKeeperSettings } from "../../../../src/storm/conf/index.ts";
 import { MemoryTransactionalState, TopologyBuilder } from "../../../../src/storm/topology/index.ts";
 import { readArchive, topologyToThrift, zipFiles } from "../../../../src/storm/user-code/index.ts";
@@ -115,7 +115,12 @@ async function setUp() {
     assert.equal(Buffer.from(await finish(readBlobContent(client, "dictionary"))).toString(), "abc");
     assert.equal(await finish(runtime.fs.stat(migration.kept.folder)), null);
   };
-  return { finish, migration, before, steps, readTopologies, assertRestored };
+  const loseBlob = async (key: string) => {
+    await finish(keepBlob(client, key, () => Promise.resolve(Buffer.from("classes"))));
+    const { blobs } = new NodePaths(cluster.createConf("nimbus1").getString("storm.local.dir"), "");
+    await finish(world.start({ host: "nimbus1", name: "user" }).runtime.fs.remove(getBlobFolder(blobs, `data_${key}`)));
+  };
+  return { finish, migration, before, client, loseBlob, steps, readTopologies, assertRestored };
 }
 
 describe("a migration", () => {
@@ -169,6 +174,20 @@ describe("a migration", () => {
     const operations = { ...migration.operations, converge: () => Promise.reject(new Error("no Java")) };
     await assert.rejects(finish(executeMigration({ ...migration, operations, from: migration.to }, null)), /no Java/);
     assert.equal(await finish(migration.kept.isOpen()), true);
+  });
+
+  it("is not blocked by a blob that ZooKeeper lists, but whose data is lost", async () => {
+    const { finish, migration, before, loseBlob, assertRestored } = await setUp();
+    await loseBlob("dep-old.jar");
+    await finish(executeMigration(migration, before));
+    await assertRestored();
+  });
+
+  it("is refused if a topology needs a library jar that is lost", async () => {
+    const { finish, migration, before, client, loseBlob } = await setUp();
+    const running = before.map((one) => ({ ...one, topology: { ...one.topology, dependency_jars: ["dep-a.jar"] } }));
+    await loseBlob("dep-a.jar");
+    await assert.rejects(finish(requireBlobs(migration, client, running)), { code: "SL-MIGRATE-BLOB" });
   });
 
   it("neither stops nor deletes a topology that it has not saved", async () => {
