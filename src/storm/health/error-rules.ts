@@ -165,9 +165,11 @@ function isFreshWithoutWorker({ secondsAgo }: RecentError, { info }: TopologyFac
   return secondsAgo < restartSecs && isSinceRestart && info.executors.every(({ stats }) => stats === undefined);
 }
 
-function isOver({ secondsAgo, headline }: RecentError, { info: { executors } }: TopologyFacts): boolean {
+function isOver({ worker, secondsAgo, headline }: RecentError, { info: { executors } }: TopologyFacts): boolean {
   if (executors.length === 0 || executors.some(hasOnlyFailures)) return false;
-  const hasJustStarted = executors.some(({ uptime_secs }) => uptime_secs < recoveredSecs);
+  // A crash loop restarts the error's own worker, unless nimbus has moved its executors to another slot.
+  const own = executors.filter(({ host, port }) => `${host}:${port}` === worker);
+  const hasJustStarted = (own.length > 0 ? own : executors).some(({ uptime_secs }) => uptime_secs < recoveredSecs);
   // A call that blocks a Node worker is reported again when its time has doubled, or after a minute.
   const hangSecs = Number(/ has been in .* for (\d+) s\b/.exec(headline)?.[1] ?? 0);
   return secondsAgo - Math.min(hangSecs, 60) >= (hasJustStarted ? restartSecs : recoveredSecs);

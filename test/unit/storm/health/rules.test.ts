@@ -202,6 +202,11 @@ const errorCases: readonly Case[] = [
     withTopology({ ...report("b-0", 180), ...restarted }),
     "resolved RECOVERED wc/b-0",
   ],
+  [
+    "another worker has only just started",
+    withTopology({ ...report("b-0", 40), executors: [{ ...createSpout(), port: 6701, uptime_secs: 2 }, createBolt()] }),
+    "resolved RECOVERED wc/b-0",
+  ],
   ["it was yesterday", withTopology(report("b-0", 86_400)), ""],
   ["a static field is null", withNull("com.shop.App.prices"), "error STATIC-FIELD wc/b-0", /--main-in-worker/],
   ["a bolt's own field is null", withNull("this.prices"), "error COMPONENT-ERROR wc/b-0"],
