@@ -93,8 +93,8 @@ describe("following the advice repairs a cluster on hosts", { skip: hostsSkipped
         const revert = machines.takeSnapshot("node1");
         await run("submit", ...program, "--replace");
         await assertTotals(start);
+        await run("stop");
         await revert();
-        await run("stop", "node3");
         await deleteTopologyCopies("node3");
       },
       firstCommand: ["up", "--yes"],
