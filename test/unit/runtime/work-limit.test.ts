@@ -12,7 +12,11 @@ function runOut(getCpuMs: (nowMs: number) => number | null, { isPaused = false, 
     return { cancel: () => {} };
   };
   const processes = { getCpuMs: () => getCpuMs(nowMs), isPaused: () => isPaused };
-  const runtime = { clock: { monotonicMs: () => nowMs }, timers: { every }, processes } as unknown as Runtime;
+  const runtime = {
+    clock: { monotonicMs: () => nowMs, nowMs: () => nowMs },
+    timers: { every },
+    processes,
+  } as unknown as Runtime;
   startWorkLimit(
     runtime,
     100_000,

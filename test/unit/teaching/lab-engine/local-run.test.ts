@@ -44,7 +44,12 @@ function createCheck(folder: string, runs: PlannedRun[]) {
     return { cancel: () => clearImmediate(immediate) };
   };
   const processes = { spawn, getIdentity: (pid: number) => real.processes.getIdentity(pid) };
-  const runtime = { ...real, processes, timers: { after }, clock: { monotonicMs: () => nowMs } } as unknown as Runtime;
+  const runtime = {
+    ...real,
+    processes,
+    timers: { after },
+    clock: { monotonicMs: () => nowMs, nowMs: () => nowMs },
+  } as unknown as Runtime;
   const check = createLocalCheck(["."], blame, () => ({ met: false, seen: blame }));
   const ask = async () => {
     const { isUnfinished, seen } = await check({ runtime, folder, baselines: new Map() });

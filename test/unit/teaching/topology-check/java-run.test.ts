@@ -32,7 +32,7 @@ it("a status from before a timeout does not cause a second timeout, which would 
     queueMicrotask(callback);
     return { cancel: () => {} };
   };
-  const runtime = { timers: { after }, clock: { monotonicMs: () => nowMs } } as unknown as Runtime;
+  const runtime = { timers: { after }, clock: { monotonicMs: () => nowMs, nowMs: () => nowMs } } as unknown as Runtime;
   const commands: string[] = [];
   const run = new JavaRun(
     {
