@@ -19,8 +19,8 @@ import {
   openView,
   selectRow,
 } from "./navigation.ts";
-import { findStartCommand } from "./problem-marks.ts";
 import { answerOffer } from "./offer-menu.ts";
+import { findStartCommand } from "./problem-marks.ts";
 import { handlePromptKey } from "./prompt.ts";
 import { type Menu, resultsKey, startKey, type UiState, viewKeys } from "./state.ts";
 
