@@ -33,6 +33,8 @@ interface RecentError extends Pick<ErrorInfo, "error" | "kind"> {
 const recoveredSecs = 15;
 /** A worker in a crash loop reports its error at least this often. */
 const restartSecs = 60;
+/** The daemons of one node start within about this time of each other. */
+const daemonStartSecs = 5;
 /** The codes and classes by which Node, Java and Python report a missing file or program. */
 const missingFilePattern = /\b(ENOENT|FileNotFound(Exception|Error)|NoSuchFileException|error=2|Errno 2)\b/;
 /**
@@ -105,6 +107,7 @@ function judgeError(recent: RecentError, topology: TopologyFacts, facts: HealthF
       ...named,
       ...(stall !== null && { error: describeStall(stall) }),
     });
+  if (predatesRestart(recent, topology, facts)) return null;
   if (stall !== null) {
     const next = { text: adviseStall(stall).hint, commands: [] };
     return createProblem("error", "SL-DOCTOR-TUPLES-STUCK", subject, { ...named, call: describeStall(stall) }, next);
@@ -163,6 +166,16 @@ function findSubprocessCause(errors: readonly ErrorInfo[]): string | null {
 function isFreshWithoutWorker({ secondsAgo }: RecentError, { info }: TopologyFacts, facts: HealthFacts): boolean {
   const isSinceRestart = secondsAgo <= Math.min(info.rebalance_age_secs ?? secondsAgo, getRestartAgeSecs(facts));
   return secondsAgo < restartSecs && isSinceRestart && info.executors.every(({ stats }) => stats === undefined);
+}
+
+/**
+ * Returns true for an error from the outage that a daemon's restart has just ended, such as a refused connection to
+ * DRPC. If its cause remains, it is reported again within seconds.
+ */
+function predatesRestart({ secondsAgo }: RecentError, { info }: TopologyFacts, facts: HealthFacts): boolean {
+  const uptimes = (facts.summary?.nimbuses ?? []).map(({ uptime_secs }) => uptime_secs);
+  const ageSecs = Math.min(getRestartAgeSecs(facts), ...uptimes);
+  return ageSecs < Math.min(info.uptime_secs, restartSecs) && secondsAgo >= ageSecs - daemonStartSecs;
 }
 
 function isOver({ worker, secondsAgo, headline }: RecentError, { info: { executors } }: TopologyFacts): boolean {

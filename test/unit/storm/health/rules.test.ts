@@ -173,6 +173,8 @@ const errorCases: readonly Case[] = [
     /7 tuples; it is at Sum\.execute/,
   ],
   ["that call has returned", withTopology(report("b-0", 20, stuck)), "resolved RECOVERED wc/b-0", /it is at Sum/],
+  ["an error is from before a reboot", withTopology(report("b-0", 9), {}, { uptime_secs: 8 }), ""],
+  ["it has come back since", withTopology(report("b-0", 2), {}, { uptime_secs: 8 }), "error COMPONENT-ERROR wc/b-0"],
   ["the next report of a hang is not due yet", withTopology(report("b-0", 35, hang)), "error COMPONENT-ERROR wc/b-0"],
   ["a subprocess dies", withTopology(merge(brokenPipe, traceback)), "error SUBPROCESS wc/b-0", /ago: KeyError: 1$/m],
   ["it dies in silence", withTopology(brokenPipe), "error SUBPROCESS wc/b-0", /storm-lab logs wc/],
