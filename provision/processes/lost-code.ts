@@ -160,8 +160,8 @@ export function lostCodeError(cluster: string, lost: readonly LostTopology[]): S
     code: "SL-DOCTOR-CODE-LOST",
     what: describeLostCode(lost),
     why: {
-      en: "nimbus has lost its disk, and ZooKeeper still lists the topologies",
-      zh: "nimbus 的磁盘内容丢了，而 ZooKeeper 还记得这些 topology",
+      en: "ZooKeeper lists the topologies, but their code is not on nimbus's disk, as after a revert to a snapshot",
+      zh: "ZooKeeper 里还有这些 topology，但 nimbus 的磁盘上没有它们的代码，比如恢复过快照之后",
     },
     hint: suggestCodeRepair(cluster),
     exitCode: exitCodes.partlyDone,

@@ -180,8 +180,8 @@ without them calls wait until they time out`,
       zh: "没有 nimbus 能成为 leader，因为它们都没有 {topology} 的代码；只有 {nodes} 上可能还有",
     },
     why: {
-      en: "nimbus has lost its disk, and a host cannot be reached",
-      zh: "nimbus 的磁盘内容丢了，而且有主机连不上",
+      en: "the code is not on nimbus's disk, and a host that may have a copy cannot be reached",
+      zh: "nimbus 的磁盘上没有这份代码，而可能存有副本的主机又连不上",
     },
     hint: {
       en: "start that host, or replace it in cluster.yaml; then run the doctor again",
@@ -194,8 +194,8 @@ without them calls wait until they time out`,
       zh: "没有 nimbus 能成为 leader，因为 {topology} 的代码丢了，supervisor 上也没有副本",
     },
     why: {
-      en: "nimbus has lost its disk, and can become leader only if it has the code of every topology",
-      zh: "nimbus 的磁盘内容丢了，而它必须有每个 topology 的代码才能成为 leader",
+      en: "the code is not on nimbus's disk, and a leader needs that of every topology",
+      zh: "nimbus 的磁盘上没有这份代码，而它必须有每个 topology 的代码才能成为 leader",
     },
     hint: {
       en: "storm-lab doctor --fix   offers to forget the topology; then submit it again",

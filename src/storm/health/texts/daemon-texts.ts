@@ -33,8 +33,8 @@ export const daemonTexts = {
       zh: "没有 nimbus 能成为 leader，因为它们都没有 {topology} 的代码",
     },
     why: {
-      en: "nimbus has lost its disk, and a leader needs the code of every topology; supervisors keep copies",
-      zh: "nimbus 的磁盘内容丢了，而它必须有每个 topology 的代码才能成为 leader；supervisor 上有副本",
+      en: "the code is not on nimbus's disk, as after a revert to a snapshot, and a leader needs that of every topology",
+      zh: "nimbus 的磁盘上没有这份代码（比如恢复过快照），而它必须有每个 topology 的代码才能成为 leader",
     },
     hint: {
       en: "storm-lab doctor --fix   fetches the code from a supervisor",
