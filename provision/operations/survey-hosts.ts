@@ -15,7 +15,7 @@ import { getNodePartPath } from "../cluster/files.ts";
 import { countNodes } from "../cluster/layout.ts";
 import { getHostName } from "../cluster/node-part.ts";
 import { getTraits } from "../cluster/target-traits.ts";
-import { addressScript, parseMachineReport } from "../host-problems/address-script.ts";
+import { addressScript, parseMachineReport } from "../hosts/preflight/address-script.ts";
 import type { ProvisionContext } from "../site/provision-context.ts";
 import { runScript, type ScriptTarget } from "./run-script.ts";
 

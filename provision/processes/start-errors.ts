@@ -30,8 +30,8 @@ export async function requireNewPorts(
 }
 
 /**
- * Throws SL-PORT-BUSY if a port of these daemons is in use, and SL-DAEMON-LISTEN if it fails otherwise. The ports of the running `workers` are skipped, because a
- * restarted supervisor adopts its workers.
+ * Throws SL-PORT-BUSY if a port of these daemons is in use, and SL-DAEMON-LISTEN if it fails otherwise. The ports of
+ * the running `workers` are skipped, because a restarted supervisor adopts its workers.
  */
 export async function requireFreePorts(
   { runtime, portHolder }: Pick<ProvisionContext, "runtime" | "portHolder">,

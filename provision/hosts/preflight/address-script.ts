@@ -1,6 +1,6 @@
 /** A POSIX shell script with which a machine reports its addresses and its node, and its parser. This code is pure. */
-import type { MachineReport } from "../../src/storm/health/index.ts";
-import { parseInstalledNode } from "../cluster/node-part.ts";
+import type { MachineReport } from "../../../src/storm/health/index.ts";
+import { parseInstalledNode } from "../../cluster/node-part.ts";
 
 /**
  * $1: the node.json in the cluster's folder. The rest: the host names to resolve. /proc/net/fib_trie lists the

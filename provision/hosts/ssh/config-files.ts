@@ -1,6 +1,6 @@
 /** Reads ssh's configuration files for a host, with the files that they include. */
 import { basename, dirname, isAbsolute, join } from "../../../src/platform/base/paths.ts";
-import { type FileSystem, FsError } from "../../../src/runtime/index.ts";
+import { type FileSystem, FsError, systemFeatures } from "../../../src/runtime/index.ts";
 import { listIncludes, matchesPatterns, readSshConfig, type SshConfig } from "./config.ts";
 
 const systemFolder = "/etc/ssh";
@@ -48,3 +48,6 @@ async function readMatchingFiles(fs: FileSystem, pattern: string, folder: string
   const chosen = names.filter((name) => !name.startsWith(".") && matchesPatterns(name, [basename(path)]));
   return Promise.all(chosen.slice(0, includedFilesMax).map((name) => readText(fs, join(dirname(path), name))));
 }
+
+/** The file in which this machine looks up host names first. */
+export const hostsFile = systemFeatures.hasDrives ? "C:\\Windows\\System32\\drivers\\etc\\hosts" : "/etc/hosts";

@@ -10,8 +10,8 @@ import {
 import type { Text } from "../../../src/platform/i18n/index.ts";
 import { getNetErrorCode, NetError } from "../../../src/runtime/index.ts";
 import { hostConnectionError } from "../errors.ts";
+import { hostsFile } from "./config-files.ts";
 import { computeFingerprint, formatKnownHostName, type HostKey, type KnownHost } from "./known-hosts.ts";
-import { hostsFile } from "./route.ts";
 import type { Target } from "./target.ts";
 import { explainUnknownKey } from "./unknown-key-advice.ts";
 
@@ -198,7 +198,8 @@ export function hostKeyChangedError(
       },
       hint: suggest(
         {
-          en: `${check.en} If ${host} is a new clone, copy the key from ${owner.location} over the one in ${known.location}. Then run:   {0}`,
+          en: `${check.en} If ${host} is a new clone, copy the key from ${owner.location} over the one in \
+${known.location}. Then run:   {0}`,
           zh: `${check.zh}如果 ${host} 是新克隆的，请用 ${owner.location} 的密钥替换 ${known.location} 的密钥。然后运行：   {0}`,
         },
         "storm-lab up",

@@ -1,12 +1,10 @@
 /** Describes where this machine connects to reach an SSH host, and which file decides that. */
 import { join } from "../../../src/platform/base/paths.ts";
-import { isLoopback, parseSubnet, type Runtime, systemFeatures } from "../../../src/runtime/index.ts";
+import { isLoopback, parseSubnet, type Runtime } from "../../../src/runtime/index.ts";
 import { thisMachine } from "../../../src/runtime/real/machine.ts";
 import type { Hosts } from "../../site/host.ts";
+import { hostsFile } from "./config-files.ts";
 import { type LocalUser, resolveTarget, type SshEntry } from "./target.ts";
-
-/** The file in which this machine looks up host names first. */
-export const hostsFile = systemFeatures.hasDrives ? "C:\\Windows\\System32\\drivers\\etc\\hosts" : "/etc/hosts";
 
 export async function describeRoute(
   { runtime, localUser }: { readonly runtime: Runtime; readonly localUser: LocalUser },

@@ -1,4 +1,4 @@
-/** Finds the problem that keeps a cluster's hosts from being reached, or from reaching each other. This code is pure. */
+/** Finds what keeps a cluster's hosts from being reached, or from reaching each other. This code is pure. */
 import { fillText, joinNames } from "../../platform/i18n/index.ts";
 import { findAddressProblem } from "./address-rules.ts";
 import type { HostSurvey, SurveyedHost } from "./host-survey.ts";
@@ -32,7 +32,7 @@ export function findHostProblem(survey: HostSurvey, workingNodes: readonly strin
   return findAddressProblem(survey) ?? unreachable ?? findClone(survey);
 }
 
-/** If all other hosts are where they belong, a machine with one of their keys has not swapped addresses: it is a clone. */
+/** If all other hosts are where they belong, a machine with one of their keys cannot be one of them: it is a clone. */
 function findClone({ hosts }: HostSurvey): Problem | null {
   const [host, ...others] = hosts.filter(({ report }) => report === null);
   if (host?.changedKey?.isOfOtherHost !== true || others.length > 0) return null;

@@ -52,7 +52,7 @@ export function describeProblem(problem: Problem, clusterOption: string): Descri
   return { code, severity, subject, what, next, ...(symptoms && { symptoms }) };
 }
 
-/** Returns the error for a command that cannot work because of `problem`. For `clusterOption`, see `describeProblem`. */
+/** Returns the error for a command that `problem` keeps from working. For `clusterOption`, see `describeProblem`. */
 export function toProblemError(problem: Problem, clusterOption: string, exitCode: ExitCode): StormLabError {
   const { code } = problem;
   const { what } = describeProblem(problem, clusterOption);

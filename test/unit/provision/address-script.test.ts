@@ -1,7 +1,7 @@
 /** Tests the parser of a machine's report about its addresses. */
 import assert from "node:assert/strict";
 import { it } from "node:test";
-import { parseMachineReport } from "../../../provision/host-problems/address-script.ts";
+import { parseMachineReport } from "../../../provision/hosts/preflight/address-script.ts";
 
 it("puts the address of libvirt's bridge last, and takes a name's first IPv4 address", () => {
   const output = `           |-- 127.0.0.1

@@ -103,7 +103,8 @@ export const connectionFailures = {
   silent: {
     reason: { en: "no response ({codes})", zh: "没有响应（{codes}）" },
     advice: {
-      en: `Power on or resume {hosts}. If a machine is already running, check its connection with "ip address", and if its address has changed, correct {file}.`,
+      en: `Power on or resume {hosts}. If a machine is already running, check its connection with "ip address", \
+and if its address has changed, correct {file}.`,
       zh: `请给 {hosts} 开机或恢复运行。如果机器已经在运行，在上面用 ip address 检查网络；地址变了的话，请改正 {file}。`,
     },
   },
