@@ -124,6 +124,7 @@ export type { Host, Hosts, RunOptions, RunResult, UserTerminal } from "./site/ho
 export {
   getClusterFilePath,
   listClusterNames,
+  listDeletedClusters,
   loadCluster,
   type ProvisionContext,
   requireCluster,

@@ -79,7 +79,8 @@ ${lockFunction}
 ending=
 trap 'ending=1' TERM INT
 text=$(<keep-running.sh)
-while [ -z "$ending" ] && [ -e keep-running.sh ]; do
+# The script ends if its folder is deleted or moved.
+while [ -z "$ending" ] && [ keep-running.sh -ef "$here/keep-running.sh" ]; do
   # storm-lab up rewrites this file when the node's daemons change.
   [ "$text" = "$(<keep-running.sh)" ] || exec "$here/keep-running.sh"
   for_each_daemon keep

@@ -9,6 +9,7 @@ import { platform } from "../../src/runtime/index.ts";
 import { reportFunctions } from "../host-problems/resource-script.ts";
 import { workerFolderProperty } from "../machine/apache-workers.ts";
 import { buildLockLines } from "../machine/keep-script.ts";
+import { getLaunchFilePath, pidFileVariable } from "../machine/managed-process.ts";
 import { pidFileFunctions } from "../machine/pid-file-script.ts";
 import { getServersFilePath } from "./external-servers.ts";
 import type { ClusterLayout, Daemon } from "./layout.ts";
@@ -30,7 +31,10 @@ start() {
   fi
   report_oom_kill "$name" "$pid_file"
   mkdir -p "$(dirname "$pid_file")" "$folder" "$(dirname "$output")"
-  (cd "$folder" && exec nohup "\${storm_lab[@]}" "$@" --pid-file "$here/$pid_file") >>"$output" 2>&1 </dev/null &
+  true >"${getLaunchFilePath("$pid_file")}"
+  # The variable lets storm-lab recognize the daemon and its workers even if this folder is deleted.
+  local mark=${pidFileVariable}=$(pwd -P)/$pid_file
+  (cd "$folder" && export "$mark" && exec nohup "\${storm_lab[@]}" "$@" --pid-file "$here/$pid_file") >>"$output" 2>&1 </dev/null &
   # The daemon first writes its pid file. Wait for that, so that others can find the daemon.
   local begun=$! left=400
   until running "$pid_file" >/dev/null; do
@@ -91,7 +95,7 @@ export function stopAllScript(layout: ClusterLayout, program: readonly string[],
   const lines = [
     "# Nimbus stops first, so that every worker keeps its slot.",
     ...listLines(true),
-    'if [ "$1" = nimbus ]; then exit; fi',
+    'if [ "$1" = nimbus ]; then exit $failed; fi',
     ...listLines(false),
   ];
   return `#!/usr/bin/env bash
@@ -101,22 +105,23 @@ ${buildProgramLines(program)}
 ${pidFileFunctions}${isKept ? `\n${buildLockLines("run")}` : ""}
 # stop NAME PIDFILE: sends SIGTERM, and SIGKILL after ten seconds.
 stop() {
-  local pid left=100
+  local pid
   if ! pid=$(running "$2"); then
     echo "$1 is not running"
     return
   fi
-  kill "$pid"
-  while running "$2" >/dev/null && [ "$left" -gt 0 ]; do
-    sleep 0.1
-    left=$((left - 1))
-  done
-  if running "$2" >/dev/null; then kill -9 "$pid"; fi
+  if ! end_process "$pid" "$(identity "$pid")"; then
+    echo "$1 could not be stopped: process $pid is still running" >&2
+    failed=1
+    return
+  fi
   rm -f "$2" "$2.identity" "$2.oom"
   echo "$1 stopped"
 }
 
+failed=0
 ${lines.join("\n")}
+exit $failed
 `;
 }
 
@@ -151,7 +156,7 @@ function stopLines(layout: ClusterLayout, { id, role, node, pidFile, configFiles
   if (role !== "supervisor") return [stop];
   if (layout.spec.engine === "apache-storm") return [stop, buildApacheWorkersScript(`"$here/${node}/storm-local"`)];
   const config = configFiles.map((file) => `"$here"/${quoteShellArg(toRelativePath(layout, file))}`).join(" ");
-  return [stop, `"\${storm_lab[@]}" kill_workers --config ${config}`];
+  return [stop, `"\${storm_lab[@]}" kill_workers --config ${config} || failed=1`];
 }
 
 /**

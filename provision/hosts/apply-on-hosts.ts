@@ -7,6 +7,7 @@ import { type Action, describeAction, type HostPart, onHost, type PlanStep, trac
 import type { ProvisionContext } from "../site/provision-context.ts";
 import { callNode, endNodeProcess } from "./call-node.ts";
 import { openPartHost } from "./cluster-parts.ts";
+import { clearHost } from "./host-processes.ts";
 import { changeService } from "./host-service.ts";
 import { installProgram, requireNodeProgram } from "./program.ts";
 import type { SoftwarePacks } from "./software-on-hosts.ts";
@@ -74,7 +75,10 @@ async function applyPart(
   for (const action of part.actions) {
     const text = onHost(part, describeAction(action));
     if (action.kind === "left") steps.reportSkipped(text);
-    else if (action === own[0]) {
+    else if (action === own[0] && part.isBare === true) {
+      await clearHost(context, part, !own.some(({ kind }) => kind === "remove"));
+      for (const done of own) steps.reportDone(onHost(part, describeAction(done)));
+    } else if (action === own[0]) {
       const plan = { summary: { en: "", zh: "" }, actions: own };
       const onStep = (step: PlanStep) => steps.report({ ...step, text: onHost(part, step.text) });
       await callNode(

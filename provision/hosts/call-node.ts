@@ -66,6 +66,7 @@ set -- "$1"
 [ -x "$1" ] || for file in "$folder"/run/*.pid; do
   exe=/proc/$(cat "$file" 2>/dev/null)/exe
   path=$(readlink "$exe")
+  [ -e "$path" ] || continue
   case $path in
     "$1".d/*/${loader}*) set -- "$path" ${loaderOptions} "\${path%/lib/*}/${program}" "\${path%/lib/*}/${startScript}"; break ;;
     "$1".d/*) set -- "$exe" "\${path%/*}/${startScript}"; break ;;

@@ -7,13 +7,15 @@ import type { ClusterLayout } from "../cluster/layout.ts";
 import { type ClusterPart, getHostName, listClusterParts } from "../cluster/node-part.ts";
 import { getTraits } from "../cluster/target-traits.ts";
 import { describeAction, type HostPart, listSteps, type Plan } from "../plan/actions.ts";
-import { planDown } from "../plan/make-plan.ts";
+import { type Observed, planDown } from "../plan/make-plan.ts";
+import type { Host } from "../site/host.ts";
 import { getClusterFolder, type ProvisionContext } from "../site/provision-context.ts";
 import type { ApplyDownOptions } from "../site/site.ts";
 import { applyOnHosts, StepReporter } from "./apply-on-hosts.ts";
 import { callNode, endNodeProcess, hasProgram } from "./call-node.ts";
 import { findAbandonedParts, openPartHost } from "./cluster-parts.ts";
 import { hostLeftError } from "./errors.ts";
+import { clearHost, listHostProcesses } from "./host-processes.ts";
 import { planService } from "./host-service.ts";
 import { deserializeObserved } from "./node-messages.ts";
 import { removePackagesScript } from "./packages-on-hosts.ts";
@@ -39,7 +41,7 @@ export async function planDownOnHosts(
   return { ...own, actions: [{ kind: "hosts", operation: "down", parts }, ...own.actions] };
 }
 
-/** Returns null when the host cannot be reached. */
+/** Returns null when the host cannot be reached. Rejects with SL-DATA-FORMAT, because such data must not be deleted. */
 export async function planPartDown(
   context: ProvisionContext,
   part: ClusterPart,
@@ -48,14 +50,27 @@ export async function planPartDown(
   const { layout } = part;
   try {
     const host = await openPartHost(context, part);
-    if (!(await hasProgram(host, layout))) return { ...part, actions: [] };
-    const observed = deserializeObserved(
-      await callNode(host, { operation: "observe", layout, files: [], folders: [] }),
-    );
+    const known = await observeWithProgram(host, layout);
+    const observed = known ?? {
+      running: new Map(),
+      workers: new Map(),
+      orphans: await listHostProcesses(context, host, layout),
+    };
     const { actions } = planDown(layout.spec.name, layout.folder, observed, keepData);
-    return { ...part, actions: [...(await planService(host, layout, "gone")), ...actions] };
+    return { ...part, actions: [...(await planService(host, layout, "gone")), ...actions], isBare: known === null };
   } catch (error) {
-    if (!isStormLabError(error)) throw error;
+    if (!isStormLabError(error) || error.code === "SL-DATA-FORMAT") throw error;
+    return null;
+  }
+}
+
+/** Returns null if storm-lab is missing on the host, or does not work there. */
+async function observeWithProgram(host: Host, layout: ClusterLayout): Promise<Observed | null> {
+  if (!(await hasProgram(host, layout))) return null;
+  try {
+    return deserializeObserved(await callNode(host, { operation: "observe", layout, files: [], folders: [] }));
+  } catch (error) {
+    if (!isStormLabError(error, "SL-HOST-PROGRAM")) throw error;
     return null;
   }
 }
@@ -83,8 +98,8 @@ export async function applyDownOnHosts(
 }
 
 /**
- * Removes storm-lab from the hosts, unless another cluster needs it or data is kept. Returns the parts whose hosts
- * could not be reached.
+ * Confirms that the hosts are clear, even those that did not respond while the plan was made. Then removes storm-lab,
+ * unless another cluster needs it or data is kept. Returns the parts whose hosts could not be cleared.
  */
 export async function removePrograms(
   context: ProvisionContext,
@@ -98,7 +113,8 @@ export async function removePrograms(
       try {
         const host = await openPartHost(context, part);
         await endNodeProcess(host);
-        if (!keepData) await host.run(["sh", "-c", removeScript, "sh", part.spec.home, part.layout.folder]);
+        await clearHost(context, part, keepData);
+        if (!keepData) await host.run(["sh", "-c", removeScript, "sh", part.spec.home]);
       } catch (error) {
         if (!isStormLabError(error)) throw error;
         left.set(part, error);
@@ -108,9 +124,8 @@ export async function removePrograms(
   return left;
 }
 
-/** Removes the cluster's folder $2 and, if no other cluster remains, storm-lab's own files in $1. */
-const removeScript = `rm -rf "$2"
-rmdir "$1/clusters" 2>/dev/null
+/** Removes storm-lab's own files in $1, if no cluster remains. */
+const removeScript = `rmdir "$1/clusters" 2>/dev/null
 [ -d "$1/clusters" ] || {
   rm -rf "$1/bin/storm-lab" "$1/bin/storm-lab.d" "$1/apache" "$1/cache" "$1"/jdks/temurin-*
   rm -f "$1"/java/*-agent-*.jar "$1"/java/rewritten-*.jar
@@ -125,20 +140,23 @@ function partsLeftError({ spec, folder }: ClusterLayout, left: ReadonlyMap<Clust
   const again = `storm-lab down --cluster ${spec.name}`;
   return hostLeftError({
     what: {
-      en: `${names} could not be cleared: the files of ${spec.name} are still there, in ${folder}`,
-      zh: `无法清理 ${names}：集群 ${spec.name} 在那里的部分还在 ${folder}`,
+      en: `${names} could not be cleared: cluster "${spec.name}" may still have processes there, and files in ${folder}`,
+      zh: `无法清理 ${names}：集群“${spec.name}”在那里可能还有进程，${folder} 里也可能还有文件`,
     },
     why:
       problem === undefined
         ? verbatim("")
         : { en: `${problem.message}: ${problem.why}`, zh: `${problem.messages.what.zh}：${problem.messages.why.zh}` },
-    hint: suggest(
-      {
-        en: "when the host is back: {0}; if it never comes back: {1}",
-        zh: "等它恢复后再运行 {0}；如果它不会再回来：{1}",
-      },
-      again,
-      `${again} --forget`,
-    ),
+    hint:
+      isStormLabError(problem, "SL-PROCESS-SIGNAL") || isStormLabError(problem, "SL-HOST-FILE")
+        ? problem.messages.hint
+        : suggest(
+            {
+              en: "when the host is back: {0}; if it never comes back: {1}",
+              zh: "等它恢复后再运行 {0}；如果它不会再回来：{1}",
+            },
+            again,
+            `${again} --forget`,
+          ),
   });
 }

@@ -7,12 +7,14 @@ import type { ClusterLayout } from "../cluster/layout.ts";
 import type { Action } from "../plan/actions.ts";
 import type { Host } from "../site/host.ts";
 
+type ServiceAction = Extract<Action, { readonly kind: "service" }>;
+
 /** Plans changes to the unit. There are none without systemd or permission, or if the unit is up to date. */
 export async function planService(
   host: Host,
   { spec, folder }: ClusterLayout,
   is: "there" | "gone",
-): Promise<Action[]> {
+): Promise<ServiceAction[]> {
   const unit = `storm-lab-${spec.name}.service`;
   const { code, stdout } = await host.run(["sh", "-c", inspectScript, "sh", unit]);
   const text = is === "there" ? buildSystemdUnit(spec.name, folder) : "";
@@ -21,10 +23,7 @@ export async function planService(
 }
 
 /** Returns null on success, or else the reason for the failure, which does not stop the cluster. */
-export async function changeService(
-  host: Host,
-  { unit, text }: Extract<Action, { readonly kind: "service" }>,
-): Promise<string | null> {
+export async function changeService(host: Host, { unit, text }: ServiceAction): Promise<string | null> {
   const { code, stderr } = await host.run(["sh", "-c", text === "" ? removeScript : installScript, "sh", unit], {
     input: text,
   });

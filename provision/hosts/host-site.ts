@@ -14,6 +14,7 @@ import { type ClusterPart, getHostName, listClusterParts } from "../cluster/node
 import { getTraits } from "../cluster/target-traits.ts";
 import type { Plan } from "../plan/actions.ts";
 import { formatFaultFile, readNetworkFaults, writeFaults } from "../processes/fault-file.ts";
+import { findMarkedProcesses, refuseOrphans, withOrphans } from "../processes/orphans.ts";
 import type { Host } from "../site/host.ts";
 import { getClusterFolder, type ProvisionContext } from "../site/provision-context.ts";
 import type {
@@ -94,9 +95,9 @@ export class HostSite implements Site {
       } catch (error) {
         if (isStormLabError(error, "SL-HOST-INTERRUPTED")) throw error;
         const isOff = getTraits(part.spec).createsMachines && isStormLabError(error, "SL-HOST-LOST");
-        const state = isOff || (await isBare(host, part.layout)) ? "stopped" : "lost";
-        const rows = part.layout.daemons.map((daemon) => toProcessRow(daemon, state));
-        if (state !== "lost") return rows;
+        const orphans = isOff ? [] : await findOnBareHost(this.#context, host, part.layout);
+        const rows = part.layout.daemons.map((daemon) => toProcessRow(daemon, orphans === null ? "lost" : "stopped"));
+        if (orphans !== null) return withOrphans(rows, orphans);
         if (!isStormLabError(error)) throw error;
         return rows.map((row) => ({ ...row, error: { ...error.messages, hint: toHint(error.messages.hint) } }));
       }
@@ -221,6 +222,7 @@ export class HostSite implements Site {
     rows: readonly ProcessRow[],
     change: { readonly operation: "start" | "stop" } | { readonly operation: "signal"; readonly signal: Signal },
   ): Promise<string[]> {
+    refuseOrphans(this.#layout.spec.name, rows);
     const failures: { readonly host: string; readonly error: unknown }[] = [];
     const ids = await this.#onParts(async (part) => {
       const own = rows.filter(({ node }) => node === part.name);
@@ -247,9 +249,13 @@ export class HostSite implements Site {
   }
 }
 
-/** True when the host is reachable but has no storm-lab: `up` was interrupted, or somebody has removed the program. */
-function isBare(host: Promise<Host>, part: ClusterLayout): Promise<boolean> {
-  return host.then(async (one) => !(await hasProgram(one, part))).catch(() => false);
+/**
+ * Returns the cluster's processes on a host that has no storm-lab, because `up` was interrupted or somebody has removed
+ * the program. Returns null if the host has storm-lab, or is unreachable.
+ */
+async function findOnBareHost({ runtime }: ProvisionContext, host: Promise<Host>, part: ClusterLayout) {
+  const isBare = await host.then(async (one) => !(await hasProgram(one, part))).catch(() => false);
+  return isBare ? findMarkedProcesses(runtime, () => host, part.folder) : null;
 }
 
 function toProcessRow({ id, role, node, ports }: Daemon, state: "stopped" | "lost"): ProcessRow {

@@ -26,6 +26,7 @@ import { applyOnHosts, StepReporter } from "./apply-on-hosts.ts";
 import { buildProgramArgs, callNode, getProgramPath, hasProgram } from "./call-node.ts";
 import { findAbandonedParts, openPartHost, readFormerSpecs, saveFormerSpecs } from "./cluster-parts.ts";
 import { planPartDown, removePrograms } from "./down.ts";
+import { listHostProcesses } from "./host-processes.ts";
 import { planService } from "./host-service.ts";
 import { deserializeObserved } from "./node-messages.ts";
 import { withPackages } from "./plan-packages.ts";
@@ -167,13 +168,14 @@ async function planNode(
   const folders = listClusterFolders(layout);
   /** Observes the host, which may have a different version of storm-lab installed and running. */
   const observeHost = async (): Promise<Observed> => {
-    if (!(await hasProgram(host, layout))) return emptyObserved;
+    const observeBare = async () => ({ ...emptyObserved, orphans: await listHostProcesses(context, host, layout) });
+    if (!(await hasProgram(host, layout))) return observeBare();
     try {
       return deserializeObserved(await callNode(host, { operation: "observe", layout, files, folders }));
     } catch (error) {
       // A version that does not understand the request is replaced, unless the host has data of the cluster.
       const isOther = isStormLabError(error, "SL-HOST-PROGRAM") && !(await hasSameProgram(host, getProgram()));
-      if (isOther && (await readHostState(host, layout.spec)) === null) return emptyObserved;
+      if (isOther && (await readHostState(host, layout.spec)) === null) return observeBare();
       throw error;
     }
   };

@@ -2,7 +2,7 @@
 
 import { dirname } from "../../src/platform/base/paths.ts";
 import { type Child, type NetError, type Runtime, tryListen, waitFor } from "../../src/runtime/index.ts";
-import { type ManagedProcess, readPidFile } from "./managed-process.ts";
+import { getLaunchFilePath, type ManagedProcess, pidFileVariable, readPidFile } from "./managed-process.ts";
 
 export interface DaemonStart {
   readonly id: string;
@@ -32,12 +32,14 @@ export async function launchDaemon(
   detached = true,
 ): Promise<LaunchedDaemon> {
   await runtime.fs.makeDirectory(dirname(outputFile));
+  await runtime.fs.makeDirectory(dirname(pidFile));
+  await runtime.fs.writeFile(getLaunchFilePath(pidFile), new Uint8Array());
   const child = await runtime.processes.spawn({
     program: "storm-lab",
     args: [...args, "--pid-file", pidFile],
     cwd: folder,
     // The daemon's log is always text, regardless of the output format chosen for commands.
-    env: { ...env, STORM_LAB_OUTPUT: "text" },
+    env: { ...env, STORM_LAB_OUTPUT: "text", [pidFileVariable]: pidFile },
     detached,
     heap: role === "drpc" ? "normal" : "small",
     output: { stdout: outputFile, stderr: outputFile },

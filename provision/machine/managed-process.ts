@@ -82,6 +82,17 @@ export async function removeFiles(runtime: Runtime, pidFile: string): Promise<vo
   await runtime.fs.remove(getOomCountFilePath(pidFile));
 }
 
+/** The environment variable that marks a daemon and its descendants. Its value is the path of the daemon's pid file. */
+export const pidFileVariable = "STORM_LAB_PID_FILE";
+
+/**
+ * Returns the path of an empty file that is created before a daemon is launched, and never removed. A pid file may be
+ * missing because its daemon is starting or has exited; this file is missing only if somebody has deleted it.
+ */
+export function getLaunchFilePath(pidFile: string): string {
+  return `${pidFile}.launched`;
+}
+
 export function getOomCountFilePath(pidFile: string): string {
   return `${pidFile}.oom`;
 }

@@ -62,6 +62,7 @@ export async function adoptBeforeUp(
  * here, because `down` reports it later. The caller holds the lock.
  */
 export async function adoptBeforeDown(provisionContext: ProvisionContext, name: string): Promise<void> {
+  if (!(await listClusterNames(provisionContext)).includes(name)) return;
   try {
     const { text, source } = await readRunningFile(provisionContext, name);
     const spec = await parseClusterFile(text, "cluster.yaml");

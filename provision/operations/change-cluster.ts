@@ -13,6 +13,7 @@ import { formatClusterFile } from "../cluster/template.ts";
 import {
   getClusterFilePath,
   listClusterNames,
+  listDeletedClusters,
   type ProvisionContext,
   requireCluster,
 } from "../site/provision-context.ts";
@@ -201,5 +202,6 @@ async function findClusterFile(
   const names = await listClusterNames(context);
   const existing = named ?? (names.length === 1 ? (names[0] ?? null) : null);
   if (existing !== null && names.includes(existing)) return readEditableFile(context, existing);
-  return { text: formatClusterFile(named === null ? defaultSpec : { ...defaultSpec, name: named }), source: null };
+  const [deleted] = named === null && names.length === 0 ? await listDeletedClusters(context) : [];
+  return { text: formatClusterFile({ ...defaultSpec, name: named ?? deleted ?? defaultSpec.name }), source: null };
 }

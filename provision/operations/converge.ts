@@ -7,7 +7,7 @@ import { type ClusterFile, formatClusterFileCopy } from "../cluster/file-copy.ts
 import type { ClusterLayout } from "../cluster/layout.ts";
 import { parseClusterFile } from "../cluster/read-cluster-file.ts";
 import { getTraits } from "../cluster/target-traits.ts";
-import { listDestructiveSteps, listSteps, type Plan, type PlanStep } from "../plan/actions.ts";
+import { listDestructiveSteps, listSteps, type Plan, type PlanStep, stopsOrphan } from "../plan/actions.ts";
 import { requireConsent } from "../plan/loss.ts";
 import { verifyText } from "../plan/make-plan.ts";
 import { getClusterFilePath, type ProvisionContext } from "../site/provision-context.ts";
@@ -134,7 +134,8 @@ export async function converge(
   const { all, permanent } = listDestructiveSteps(plan);
   const opening = describeOpening(plan, layout);
   if (opening !== null) await callbacks.confirmOpening(opening, options.yes === true);
-  if (options.yes !== true && all.length > 0) {
+  // An orphan has already lost its files, so stopping it needs no confirmation.
+  if (options.yes !== true && all.some(({ action }) => !stopsOrphan(action))) {
     const critical = getTraits(spec).isShared && options.mayRestart !== true ? all : permanent;
     await callbacks.confirmStops(
       plan,

@@ -1,5 +1,5 @@
 /** Stops a cluster, or removes it with everything that belongs to it. */
-import { getErrorMessage } from "../../src/platform/base/index.ts";
+import { getErrorMessage, isStormLabError } from "../../src/platform/base/index.ts";
 import type { Text } from "../../src/platform/i18n/index.ts";
 import { getZooKeeperRoot } from "../cluster/storm-yaml.ts";
 import type { Plan, PlanStep } from "../plan/actions.ts";
@@ -52,7 +52,9 @@ export async function down(
   callbacks: DownCallbacks,
 ): Promise<Plan> {
   const { keepData = false, forget = false, dryRun = false, yes = false, acceptStateLoss = false } = options;
-  await requireCluster(context, name);
+  await requireCluster(context, name).catch((error: unknown) => {
+    if (!isStormLabError(error, "SL-CLUSTER-DELETED")) throw error;
+  });
   return withClusterLock(context, name, async () => {
     await adoptBeforeDown(context, name);
     const site = await loadSiteForRemoval(context, name);

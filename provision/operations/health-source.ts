@@ -113,12 +113,14 @@ function toProcessFacts(row: ProcessRow, host: string): ProcessFacts {
     topology,
     ports: [port = 0],
     isJava,
+    isOrphan,
   } = row;
   return {
     id,
     host,
     state,
     error,
+    ...(isOrphan && { isOrphan }),
     ...(topology !== null && { worker: { topologyId: topology, port, isJava: isJava === true } }),
   };
 }

@@ -32,6 +32,8 @@ export type Action =
       readonly process: ManagedProcess;
       readonly why: Text;
       readonly isPermanent?: boolean;
+      /** True if no pid file leads to the process. */
+      readonly isOrphan?: boolean;
       readonly workers?: readonly ManagedProcess[];
     }
   /** Starts the daemons in parallel. */
@@ -59,6 +61,8 @@ export type Action =
 /** The actions for one host, in order. */
 export interface HostPart extends ClusterPart {
   readonly actions: readonly Action[];
+  /** True if the host has no working storm-lab, so that `down` must use shell scripts. Default: false. */
+  readonly isBare?: boolean;
 }
 
 export interface Plan {
@@ -101,6 +105,11 @@ export function listSteps({ actions }: Plan): PlannedStep[] {
 /** Returns the daemons that these actions of one machine start. */
 export function listStartedDaemons(actions: readonly Action[]): Daemon[] {
   return actions.flatMap((action) => (action.kind === "start" ? action.daemons : []));
+}
+
+/** Returns true for an action that stops an orphan. */
+export function stopsOrphan(action: Action): action is Extract<Action, { readonly kind: "stop" }> {
+  return action.kind === "stop" && action.isOrphan === true;
 }
 
 /** Returns the steps that stop or delete something, and the subset whose effect is permanent. */

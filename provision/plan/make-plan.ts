@@ -12,6 +12,7 @@ import { extractNodeLayout } from "../cluster/node-part.ts";
 import { listServiceDaemons } from "../cluster/service-daemons.ts";
 import { getLocalStateFolder } from "../cluster/storm-yaml.ts";
 import type { ManagedProcess } from "../machine/managed-process.ts";
+import type { MarkedProcess } from "../machine/marked-processes.ts";
 import type { Action, Plan } from "./actions.ts";
 
 /** The running processes. */
@@ -20,6 +21,8 @@ export interface ObservedProcesses {
   readonly running: ReadonlyMap<string, ManagedProcess>;
   /** The workers by the daemon id of their supervisor. */
   readonly workers: ReadonlyMap<string, readonly ManagedProcess[]>;
+  /** The processes whose files were deleted. Default: none. */
+  readonly orphans?: readonly MarkedProcess[] | undefined;
 }
 
 /** The cluster's current state. */
@@ -74,6 +77,7 @@ export function planUp(
   const missing = layout.software.filter(({ home }) => !observed.software.has(home));
   const isOpen = observed.folders.has(layout.folder) && observed.isPrivate === false;
   const actions: Action[] = [
+    ...stopOrphans(observed.orphans),
     ...missing.map((software): Action => ({ kind: "software", software })),
     ...folders
       .filter((path) => !observed.folders.has(path))
@@ -134,7 +138,10 @@ export function planUpgrade(layout: ClusterLayout, observed: ObservedProcesses):
     const own: Observed = { running, workers: observed.workers, software, ...daemonsOnlyDefaults };
     return running.size === 0 ? [] : planUp({ ...part, daemons }, [], [], own, "other").actions;
   });
-  return { summary: describeUpgrade(layout), actions: [...planMissingDaemons(layout, observed), ...actions] };
+  return {
+    summary: describeUpgrade(layout),
+    actions: [...stopOrphans(observed.orphans), ...planMissingDaemons(layout, observed), ...actions],
+  };
 }
 
 /**
@@ -196,10 +203,12 @@ export function planDown(
   const stops = [...observed.running.values()]
     .sort((a, b) => getRank(a.id) - getRank(b.id))
     .flatMap((process) => stopWithWorkers(observed, process, keepData ? reasons.kept : reasons.removed));
-  const orphans = [...observed.workers].flatMap(([id, workers]) =>
+  const unsupervised = [...observed.workers].flatMap(([id, workers]) =>
     observed.running.has(id) ? [] : workers.map((worker) => stop(worker, reasons.orphan)),
   );
-  const actions: Action[] = [...stops, ...orphans];
+  const known = [...observed.workers.values()].flat().map(({ pid }) => pid);
+  const unknown = observed.orphans?.filter(({ pid }) => !known.includes(pid));
+  const actions: Action[] = [...stopOrphans(unknown), ...stops, ...unsupervised];
   if (!keepData)
     actions.push({
       kind: "remove",
@@ -221,7 +230,19 @@ const reasons = {
   kept: { en: "its data is kept", zh: "数据会保留" },
   removed: { en: "the cluster is removed", zh: "集群要删除" },
   orphan: { en: "its supervisor is not running", zh: "它的 supervisor 没有在运行" },
+  deleted: { en: "its files were deleted", zh: "它的文件已被删除" },
 } as const satisfies Catalogue;
+
+/** Subprocesses get a step only if no daemon or worker does. Otherwise they are ended with those. */
+function stopOrphans(orphans: readonly MarkedProcess[] = []): Action[] {
+  const main = orphans.filter(({ kind }) => kind !== "subprocess");
+  return (main.length > 0 ? main : orphans).map(({ id, pid, identity, pidFile }) => ({
+    kind: "stop",
+    process: { id, pid, identity, pidFile },
+    why: reasons.deleted,
+    isOrphan: true,
+  }));
+}
 
 function stopWithWorkers(observed: ObservedProcesses, process: ManagedProcess, why: Text): Action[] {
   const workers = observed.workers.get(process.id) ?? [];

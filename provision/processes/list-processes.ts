@@ -4,6 +4,7 @@ import type { ClusterLayout, Daemon } from "../cluster/layout.ts";
 import type { ManagedProcess } from "../machine/managed-process.ts";
 import type { ProcessRow } from "../site/site.ts";
 import { observeProcesses } from "./observe.ts";
+import { findOrphans, withOrphans } from "./orphans.ts";
 import type { WorkerProcess } from "./workers.ts";
 
 export async function listProcesses(runtime: Runtime, layout: ClusterLayout): Promise<ProcessRow[]> {
@@ -13,7 +14,8 @@ export async function listProcesses(runtime: Runtime, layout: ClusterLayout): Pr
     rows.push(await buildDaemonRow(runtime, daemon, running.get(daemon.id)));
     for (const worker of workers.get(daemon.id) ?? []) rows.push(buildWorkerRow(runtime, daemon, worker));
   }
-  return rows;
+  const isComplete = rows.every(({ state }) => state !== "stopped");
+  return isComplete ? rows : withOrphans(rows, await findOrphans(runtime, layout.folder));
 }
 
 async function buildDaemonRow(

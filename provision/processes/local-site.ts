@@ -14,10 +14,10 @@ import { buildClusterFiles, listClusterFolders } from "../cluster/files.ts";
 import { getKeepRunningPath } from "../cluster/keep-running-script.ts";
 import type { ClusterLayout, Node } from "../cluster/layout.ts";
 import { getLocalStateFolder, getLogFolder } from "../cluster/storm-yaml.ts";
-import { endProcess } from "../machine/end-process.ts";
+import { endProcess, signalProcess } from "../machine/end-process.ts";
 import { type LaunchedDaemon, launchDaemon } from "../machine/launch-daemon.ts";
 import type { ManagedProcess } from "../machine/managed-process.ts";
-import { listStartedDaemons, type Plan } from "../plan/actions.ts";
+import { listStartedDaemons, type Plan, stopsOrphan } from "../plan/actions.ts";
 import { deferNewServers } from "../plan/ensemble-growth.ts";
 import { planDown, planUp, planUpgrade, stopOrder } from "../plan/make-plan.ts";
 import type { ProvisionContext } from "../site/provision-context.ts";
@@ -37,6 +37,7 @@ import { KeptDaemons } from "./kept-daemons.ts";
 import { listProcesses } from "./list-processes.ts";
 import { createLocalFiles } from "./local-files.ts";
 import { observe, observeProcesses } from "./observe.ts";
+import { endMarkedProcesses, findOrphans, refuseOrphans } from "./orphans.ts";
 import { recordComputer, refuseOtherComputer, releaseComputer } from "./other-computer.ts";
 import { requireStartableServices, waitForProxy, waitForServices, withMissingServers } from "./service-checks.ts";
 import { requireFreePorts, requireNewPorts, requireSurvival } from "./start-errors.ts";
@@ -116,7 +117,18 @@ export class LocalSite implements Site {
   async #applyUp(plan: Plan, { onStep, interrupted, retain }: ApplyUpOptions): Promise<void> {
     const layout = this.#layout;
     const { runtime } = this.#context;
-    const stops = new Set(plan.actions.flatMap((action) => (action.kind === "stop" ? [action.process.id] : [])));
+    const orphans = plan.actions.filter(stopsOrphan).map(({ process }) => process.pid);
+    // Orphans end first, because they hold the ports.
+    if (orphans.length > 0)
+      await endMarkedProcesses(
+        runtime,
+        "local",
+        layout.folder,
+        ({ pid, isOrphan }) => isOrphan || orphans.includes(pid),
+      );
+    const stops = new Set(
+      plan.actions.flatMap((action) => (action.kind === "stop" && !action.isOrphan ? [action.process.id] : [])),
+    );
     const starts = listStartedDaemons(plan.actions);
     // A daemon that is to be restarted may use its own ports.
     const fresh = starts.filter(({ id }) => !stops.has(id));
@@ -154,7 +166,9 @@ export class LocalSite implements Site {
   async planDown(keepData: boolean): Promise<Plan> {
     const { spec, folder } = this.#layout;
     await refuseOtherComputer(this.#context, this.#layout);
-    return planDown(spec.name, folder, await observeProcesses(this.#context.runtime, folder), keepData);
+    const { runtime } = this.#context;
+    const observed = { ...(await observeProcesses(runtime, folder)), orphans: await findOrphans(runtime, folder) };
+    return planDown(spec.name, folder, observed, keepData);
   }
 
   async applyDown(plan: Plan, { onStep }: ApplyDownOptions): Promise<void> {
@@ -167,15 +181,16 @@ export class LocalSite implements Site {
       for (const one of (await observeProcesses(runtime, this.#layout.folder)).running.values())
         if (kept.includes(one.id) && !planned.includes(one.pid)) await endProcess(runtime, one);
     });
-    /** Supervisors may have launched workers while the plan was shown and carried out. */
-    const endLateWorkers = async (): Promise<void> => {
-      const { workers } = await observeProcesses(runtime, this.#layout.folder);
-      await Promise.all([...workers.values()].flat().map((worker) => endProcess(runtime, worker)));
+    /** Ends what the plan does not know, such as workers that were launched after it was made. */
+    const endRemaining = async (): Promise<void> => {
+      const { running, workers } = await observeProcesses(runtime, this.#layout.folder);
+      await Promise.all([...running.values(), ...[...workers.values()].flat()].map((one) => endProcess(runtime, one)));
+      await endMarkedProcesses(runtime, "local", this.#layout.folder);
     };
-    const checkpoint = (next: Plan["actions"][number]) => (next.kind === "remove" ? endLateWorkers() : undefined);
+    const checkpoint = (next: Plan["actions"][number]) => (next.kind === "remove" ? endRemaining() : undefined);
     if (plan.actions.some(({ kind }) => kind === "remove")) await updateFirewall(runtime, this.#layout, true);
     await applyPlan(runtime, plan, { onStep, checkpoint });
-    await endLateWorkers();
+    await endRemaining();
     await releaseComputer(this.#context, this.#layout);
   }
 
@@ -215,7 +230,8 @@ export class LocalSite implements Site {
     return Promise.resolve([]);
   }
 
-  start(rows: readonly ProcessRow[]): Promise<string[]> {
+  async start(rows: readonly ProcessRow[]): Promise<string[]> {
+    refuseOrphans(this.#layout.spec.name, rows);
     const { runtime } = this.#context;
     const selectedIds = new Set(rows.flatMap(({ id, state }) => (state === "stopped" ? [id] : [])));
     const daemons = this.#layout.daemons.filter(({ id }) => selectedIds.has(id));
@@ -240,6 +256,7 @@ export class LocalSite implements Site {
   }
 
   async stop(rows: readonly ProcessRow[]): Promise<string[]> {
+    refuseOrphans(this.#layout.spec.name, rows);
     await this.#stopKeeping(rows);
     const stopped: string[] = [];
     for (const role of stopOrder) {
@@ -252,9 +269,10 @@ export class LocalSite implements Site {
   }
 
   async signal(rows: readonly ProcessRow[], signal: Signal): Promise<string[]> {
+    refuseOrphans(this.#layout.spec.name, rows);
     if (signal === "SIGKILL") await this.#stopKeeping(rows);
     const processes = await this.#findRunning(rows);
-    for (const { pid } of processes) this.#context.runtime.processes.signal(pid, signal);
+    await Promise.all(processes.map((process) => signalProcess(this.#context.runtime, process, signal)));
     return processes.map(({ id }) => id);
   }
 

@@ -13,6 +13,7 @@ import type { ClusterLayout } from "../cluster/layout.ts";
 import { type ManagedProcess, readPidFile } from "../machine/managed-process.ts";
 import type { Observed } from "../plan/make-plan.ts";
 import { clusterFolder, getServerPaths, parseServerId } from "../zookeeper-ensemble/layout.ts";
+import { findOrphans } from "./orphans.ts";
 import { findStaleListeners } from "./stale-listeners.ts";
 import { findWorkers, type WorkerProcess } from "./workers.ts";
 
@@ -36,6 +37,7 @@ export async function observe(
   const desiredNames = new Set(layout.nodes.map(({ name }) => name));
   return {
     ...(await observeProcesses(runtime, layout.folder)),
+    orphans: await findOrphans(runtime, layout.folder),
     files: new Map(texts),
     folders: new Set(stats.flatMap(([path, stat]) => (stat?.kind === "directory" ? [path] : []))),
     software: new Set(software),

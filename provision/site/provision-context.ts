@@ -1,6 +1,7 @@
 /** Locates and loads this machine's clusters. Each cluster keeps all its files in its own folder under `clusters`. */
 
 import { defineError, exitCodes, readJson, type StormLabError, suggest } from "../../src/platform/base/index.ts";
+import { basename } from "../../src/platform/base/paths.ts";
 import { platform, type Runtime, readTextIfExists, requireFolderFormat } from "../../src/runtime/index.ts";
 import type { ClusterSpec } from "../cluster/cluster-spec.ts";
 import { getNodePartPath } from "../cluster/files.ts";
@@ -10,6 +11,7 @@ import { readClusterFile } from "../cluster/read-cluster-file.ts";
 import { withSecret } from "../cluster/secret.ts";
 import { getTraits } from "../cluster/target-traits.ts";
 import { findListenError } from "../machine/launch-daemon.ts";
+import { clusterDeletedError, findOrphans } from "../processes/orphans.ts";
 import type { Hosts } from "./host.ts";
 
 export interface ProvisionContext {
@@ -56,7 +58,14 @@ export async function listClusterNames(context: Pick<ProvisionContext, "runtime"
   return names.filter((_, index) => stats[index]?.kind === "file");
 }
 
-/** Throws SL-CLUSTER-NONE and SL-DATA-FORMAT. */
+/** Returns the names of the clusters that are still running on this machine, although their folders were deleted. */
+export async function listDeletedClusters(context: Pick<ProvisionContext, "runtime" | "home">): Promise<string[]> {
+  const known = await listClusterNames(context);
+  const orphans = await findOrphans(context.runtime, `${context.home}/clusters`);
+  return [...new Set(orphans.map(({ folder }) => basename(folder)))].filter((name) => !known.includes(name)).sort();
+}
+
+/** Throws SL-CLUSTER-NONE, SL-CLUSTER-DELETED and SL-DATA-FORMAT. */
 export async function requireCluster(context: ProvisionContext, name: string): Promise<void> {
   if ((await context.runtime.fs.stat(getClusterFilePath(context, name))) === null)
     throw await noClusterError(context, name);
@@ -102,9 +111,13 @@ export async function hasLoopbackAliases(runtime: Runtime): Promise<boolean> {
   return platform !== "darwin" && (await findListenError(runtime, "127.0.0.2", 0)) === null;
 }
 
-/** Returns the only cluster, for commands that name none. Throws SL-CLUSTER-NONE and SL-CLUSTER-WHICH. */
+/**
+ * Returns the only cluster, for commands that name none. If there is none, it returns a deleted cluster that is still
+ * running. Throws SL-CLUSTER-NONE and SL-CLUSTER-WHICH.
+ */
 export async function requireOnlyCluster(context: ProvisionContext): Promise<string> {
-  const names = await listClusterNames(context);
+  const known = await listClusterNames(context);
+  const names = known.length > 0 ? known : await listDeletedClusters(context);
   const [first] = names;
   if (first === undefined) throw await noClusterError(context, null);
   if (names.length === 1) return first;
@@ -113,7 +126,11 @@ export async function requireOnlyCluster(context: ProvisionContext): Promise<str
 
 async function noClusterError(context: ProvisionContext, name: string | null): Promise<StormLabError> {
   const names = await listClusterNames(context);
-  return clusterNoneError(name, names, context.home);
+  const orphans = name === null ? [] : await findOrphans(context.runtime, getClusterFolder(context, name));
+  if (name === null || orphans.length === 0) return clusterNoneError(name, names, context.home);
+  const ids = orphans.filter(({ kind }) => kind !== "subprocess").map(({ id }) => id);
+  // Without --cluster, `up` uses the user's cluster.yaml if there is one.
+  return clusterDeletedError(name, ids, names.length === 0 ? "storm-lab up" : `storm-lab up --cluster ${name}`);
 }
 
 const clusterNoneError = defineError({

@@ -133,6 +133,8 @@ export interface ProcessRow {
   readonly error?: ProcessFacts["error"];
   /** Set if the process exited without a graceful shutdown. */
   readonly hasDied?: true;
+  /** Set if the process is running although its files were deleted. */
+  readonly isOrphan?: true;
   /** Null means that the process is stopped. */
   readonly pid: number | null;
   readonly ports: readonly number[];

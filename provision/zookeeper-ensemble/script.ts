@@ -6,6 +6,7 @@
 import { formatBatchFile } from "../../src/platform/base/index.ts";
 import { relative } from "../../src/platform/base/paths.ts";
 import { buildLockLines } from "../machine/keep-script.ts";
+import { getLaunchFilePath, pidFileVariable } from "../machine/managed-process.ts";
 import { pidFileFunctions } from "../machine/pid-file-script.ts";
 import type { EnsembleServer } from "./layout.ts";
 
@@ -46,6 +47,7 @@ ${isKept ? keepLines : ""}case "$1" in
   start) start ;;
   start-foreground)
     refuse_second
+    mark_server
     exec "\${storm_lab[@]}" zookeeper --config "$PWD/$config" --pid-file "$pid_file"${apache}
     ;;
   stop) stop ;;
@@ -72,10 +74,17 @@ function buildFunctions(apache: string): string {
   fi
 }
 
+# Lets storm-lab recognize the server even if its pid file is deleted.
+mark_server() {
+  mkdir -p "$(dirname "$pid_file")" && true >"${getLaunchFilePath("$pid_file")}"
+  export ${pidFileVariable}=$pid_file
+}
+
 start() {
   echo "Using config: $PWD/$config"
   printf 'Starting zookeeper ... '
   refuse_second
+  mark_server
   mkdir -p logs
   nohup "\${storm_lab[@]}" zookeeper --config "$PWD/$config" --pid-file "$pid_file"${apache} >>logs/zookeeper.out 2>&1 </dev/null &
   local child=$! left=100
@@ -96,18 +105,16 @@ start() {
 
 stop() {
   printf 'Stopping zookeeper ... '
-  local pid left=100
+  local pid
   if ! pid="$(running "$pid_file")"; then
     echo "no zookeeper to stop (could not find file $pid_file)"
     rm -f "$pid_file" "$pid_file.identity" "$pid_file.oom"
     return
   fi
-  kill "$pid"
-  while running "$pid_file" >/dev/null && [ "$left" -gt 0 ]; do
-    sleep 0.1
-    left=$((left - 1))
-  done
-  if running "$pid_file" >/dev/null; then kill -9 "$pid"; fi
+  if ! end_process "$pid" "$(identity "$pid")"; then
+    echo "FAILED TO STOP process $pid"
+    exit 1
+  fi
   rm -f "$pid_file" "$pid_file.identity" "$pid_file.oom"
   echo STOPPED
 }

@@ -36,6 +36,8 @@ export interface ProcessFacts {
   readonly state: ProcessState;
   /** Why the state is `lost`. */
   readonly error?: { readonly what: Text; readonly why: Text; readonly hint: Hint } | undefined;
+  /** Set if the process is running although its files were deleted. */
+  readonly isOrphan?: true;
   /** Set only if the process is a worker. */
   readonly worker?: { readonly topologyId: string; readonly port: number; readonly isJava: boolean };
 }

@@ -33,8 +33,10 @@ export function withRootCause(problems: readonly Problem[], facts: HealthFacts):
   const cause = chooseRootCause(nodes, facts, problems);
   if (cause === null) return [...problems];
   const stoppedNodes = selectNodes(nodes, isStopped);
+  // Deleted files make daemons and workers fail in any number of ways.
+  const explainsAll = cause.code === "SL-DOCTOR-FILES-DELETED";
   const isSymptom = ({ code, values }: Problem) =>
-    code === "SL-DOCTOR-STOPPED" ? stoppedNodes.includes(String(values.node)) : symptomCodes.has(code);
+    explainsAll || (code === "SL-DOCTOR-STOPPED" ? stoppedNodes.includes(String(values.node)) : symptomCodes.has(code));
   const symptoms = problems.filter(isSymptom).map(({ code, subject }) => ({ code, subject }));
   return [{ ...cause, symptoms }, ...problems.filter((problem) => problem !== cause && !isSymptom(problem))];
 }
@@ -47,6 +49,7 @@ function chooseRootCause(nodes: Nodes, facts: HealthFacts, problems: readonly Pr
   const workingNodes = working.map(({ node }) => node);
   return (
     (survey && findHostProblem(survey, workingNodes)) ??
+    findOrphans(facts) ??
     findMissingFiles(facts) ??
     findLostNodes(facts) ??
     findStoppedNodes(nodes, facts) ??
@@ -62,6 +65,16 @@ function findLostNodes({ processes, daemons, survey }: HealthFacts): Problem | n
   const nodes = [...new Set(daemons.filter(({ id }) => ids.includes(id)).map(({ node }) => node))];
   const values = { nodes: nameNodes(nodes, survey), error: error.what, reason: error.why };
   return createProblem("unknown", "SL-DOCTOR-UNREACHED", toSubject(nodes), values, { hint: error.hint });
+}
+
+function findOrphans({ processes, daemons, survey }: HealthFacts): Problem | null {
+  const orphans = processes.filter(({ isOrphan }) => isOrphan);
+  if (orphans.length === 0) return null;
+  const hasOrphan = ({ id, role, host }: DaemonFacts) =>
+    orphans.some((orphan) => orphan.id === id || (role === "supervisor" && orphan.worker && orphan.host === host));
+  const nodes = [...new Set(daemons.filter(hasOrphan).map(({ node }) => node))];
+  const values = { nodes: nameNodes(nodes, survey), count: orphans.length };
+  return createProblem("error", "SL-DOCTOR-FILES-DELETED", toSubject(nodes), values, "up");
 }
 
 function findMissingFiles({ survey, isInside }: HealthFacts): Problem | null {

@@ -12,6 +12,7 @@ import {
   type RunResult,
   serveNode,
 } from "../../../provision/index.ts";
+import { pidFileVariable } from "../../../provision/machine/managed-process.ts";
 import { must } from "../../../src/platform/base/index.ts";
 import { type Runtime, readTextIfExists } from "../../../src/runtime/index.ts";
 import type { SimulatedMachine } from "./simulated-machine.ts";
@@ -78,6 +79,7 @@ export class SimulatedHost implements Host {
       keepAlive.cancel();
       return "";
     }
+    if (script.includes(pidFileVariable) || script.startsWith("rm -")) return "";
     if (script.includes("sha256sum")) return program && createHash("sha256").update(program).digest("hex");
     if (script.includes("is-enabled")) return this.unit;
     if (script.includes("java-missing")) return "java-missing\nsystem Linux x86_64\n";

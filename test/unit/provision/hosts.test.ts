@@ -66,7 +66,11 @@ describe("`down` on SSH hosts", () => {
       const { runtime } = world.start({ host: "laptop" });
       const scripts: string[] = [];
       const released: boolean[] = [];
-      const host = { run: async ([, , script = ""]: string[]) => void scripts.push(script) };
+      const run = async ([, , script = ""]: string[]) => {
+        scripts.push(script);
+        return { code: 0, stdout: "", stderr: "" };
+      };
+      const host = { run };
       const hosts = {
         getHost: async () => host,
         release: async (_: unknown, keep: boolean) => void released.push(keep),

@@ -56,12 +56,12 @@ export const downCommand = defineCommand({
 });
 
 async function run(context: CommandContext, input: CommandInput<typeof downCommand>): Promise<void> {
-  const { listClusterNames } = await import("../../../../provision/index.ts");
+  const { listClusterNames, listDeletedClusters } = await import("../../../../provision/index.ts");
   const { all, file, keepData, forget, dryRun, yes, acceptStateLoss } = input.options;
   const provisionContext = openProvisionContext(context, "down");
   const options = { keepData, forget, dryRun, yes, acceptStateLoss };
   const names = all
-    ? await listClusterNames(provisionContext)
+    ? [...(await listClusterNames(provisionContext)), ...(await listDeletedClusters(provisionContext))]
     : [await resolveTargetCluster(provisionContext, input, file)];
   for (const name of names) await takeDown(context, options, provisionContext, name);
 }

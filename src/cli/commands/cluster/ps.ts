@@ -39,10 +39,10 @@ async function runPs(context: CommandContext, input: ClusterInput): Promise<void
     const host = getNodeHostName(layout, name);
     return host === name ? name : `${name} (${host})`;
   };
-  const cells = rows.map(({ id, node, state, pid, ports, topology, isJava }) => [
+  const cells = rows.map(({ id, node, state, pid, ports, topology, isJava, isOrphan }) => [
     isJava ? `${id} (Java)` : id,
     formatNode(node),
-    states[state],
+    isOrphan ? t("isOrphan") : states[state],
     String(pid ?? "-"),
     toPortRanges(ports).join(" "),
     topology ?? "",
@@ -53,7 +53,7 @@ async function runPs(context: CommandContext, input: ClusterInput): Promise<void
 
 async function runClusters(context: CommandContext): Promise<void> {
   const t = getCommandTranslator(context);
-  const { listClusterNames, loadCluster, createSite, findOtherComputer } = await import(
+  const { listClusterNames, listDeletedClusters, loadCluster, createSite, findOtherComputer } = await import(
     "../../../../provision/index.ts"
   );
   const provisionContext = openProvisionContext(context, "clusters", { isReadOnly: true });
@@ -77,6 +77,8 @@ async function runClusters(context: CommandContext): Promise<void> {
       ...(computer === null ? {} : { computer }),
     });
   }
+  for (const name of await listDeletedClusters(provisionContext))
+    warn(context, escapeControls(t("deletedCluster", { name, command: `storm-lab down --cluster ${name}` })));
   const cells = rows.map(({ name, running, processes, ports, folder, computer }) => [
     name,
     computer === undefined

@@ -146,6 +146,11 @@ const texts = {
   running: { en: "running", zh: "运行中" },
   isPaused: { en: "paused", zh: "已暂停" },
   notRunning: { en: "stopped", zh: "已停止" },
+  isOrphan: { en: "running, files deleted", zh: "运行中，文件已删除" },
+  deletedCluster: {
+    en: 'cluster "{name}" is still running, but its folder was deleted. To stop it: {command}',
+    zh: "集群“{name}”仍在运行，但它的文件夹已被删除。要停止它：{command}",
+  },
   isLost: { en: "host unreachable", zh: "主机连不上" },
   logsLost: { en: "{node} is unreachable: its logs are missing here", zh: "连不上 {node}：这里没有它的日志" },
   password: { en: "password of {of}:", zh: "{of} 的密码：" },

@@ -1,0 +1,54 @@
+/** Deletes the folder of a running cluster, and checks that commands still know its processes, and only those. */
+import assert from "node:assert/strict";
+import { mkdir, rename, rm } from "node:fs/promises";
+import { describe, it } from "node:test";
+import { posixOnly, startProcess, timeouts } from "../kit/index.ts";
+import { createClusterHome } from "./cluster-processes.ts";
+import { solution } from "./local-runs.ts";
+
+const small = ["--zookeeper", "1", "--supervisors", "1"];
+
+describe("a cluster whose files were deleted", { skip: posixOnly("the environment of processes") }, () => {
+  it("is ended by down, which spares every other process", { timeout: timeouts.job }, async () => {
+    await using lab = await createClusterHome();
+    await using other = await createClusterHome();
+    await Promise.all([lab.up(...small), other.up(...small)]);
+    await lab.run(["submit", solution, "-c", "topology.workers=1"]);
+    await lab.runUntilMatch(["ps"], /^worker .* running/m);
+    // A paused worker cannot notice that its files are gone, and exit.
+    await lab.run(["fault", "pause", "node2"]);
+    await lab.listProcesses();
+    const pidFile = `${lab.getFolder()}/run/nimbus1.pid`;
+    const idle = ["-c", "echo ready; read -r _", "--pid-file", pidFile, `STORM_LAB_PID_FILE=${pidFile}`];
+    await using bystander = startProcess("sh", idle, { cwd: lab.getFolder(), isInteractive: true });
+    await bystander.waitForLine(/ready/, timeouts.command);
+    await rename(lab.getFolder(), lab.directory.join("trash"));
+
+    assert.match(await lab.run(["status"], 4), /SL-CLUSTER-DELETED .*still running: .*storm-lab up {3}/s);
+    assert.match(await lab.run(["down", "--yes"]), /stop worker node2:\d+ \(process \d+\): its files were deleted/);
+    await lab.assertNoneLeft();
+    assert.match(await lab.run(["status"], 4), /SL-CLUSTER-NONE/);
+    assert.ok(process.kill(bystander.pid, 0));
+    await other.run(["status", "--exit-code"]);
+  });
+
+  it("is reported as one problem, and repaired by up", { timeout: timeouts.job }, async () => {
+    await using lab = await createClusterHome();
+    await lab.up(...small);
+    const before = await lab.listProcesses();
+    await rm(`${lab.getFolder()}/run`, { recursive: true });
+    await mkdir(`${lab.getFolder()}/run`);
+
+    assert.match(await lab.run(["ps"]), /^nimbus1 +node1 +running, files deleted /m);
+    assert.match(await lab.run(["restart", "nimbus"], 4), /SL-CLUSTER-DELETED/);
+    const status = await lab.run(["status"]);
+    assert.equal(status.match(/storm-lab /g)?.length, 1, status);
+    await lab.runCommandsIn(status);
+    await lab.run(["status", "--exit-code"]);
+    const kept = (await lab.listProcesses()).filter(({ pid }) => before.some((row) => row.pid === pid));
+    assert.deepEqual(
+      kept.map(({ id }) => id),
+      ["zookeeper1"],
+    );
+  });
+});
