@@ -3,6 +3,7 @@
  */
 
 import type { Text } from "../../src/platform/i18n/index.ts";
+import type { LaunchRecord } from "../machine/launch-daemon.ts";
 import { type Action, describeAction, type HostPart, onHost, type PlanStep, trackPercent } from "../plan/actions.ts";
 import type { ProvisionContext } from "../site/provision-context.ts";
 import { callNode, endNodeProcess } from "./call-node.ts";
@@ -17,6 +18,8 @@ export interface ApplyOnHostsOptions {
   /** The software archives to upload. Set only by `up`. */
   readonly software?: SoftwarePacks;
   readonly signal?: AbortSignal;
+  /** Called with the processes that a host has launched. */
+  readonly onLaunched?: (launched: readonly LaunchRecord[]) => void;
 }
 
 /**
@@ -69,7 +72,7 @@ async function applyPart(
   context: ProvisionContext,
   what: "up" | "down",
   part: HostPart,
-  { steps, signal }: ApplyOnHostsOptions,
+  { steps, signal, onLaunched }: ApplyOnHostsOptions,
 ): Promise<void> {
   const own = part.actions.filter((action) => !isUpload(action) && action.kind !== "service" && action.kind !== "left");
   for (const action of part.actions) {
@@ -81,11 +84,12 @@ async function applyPart(
     } else if (action === own[0]) {
       const plan = { summary: { en: "", zh: "" }, actions: own };
       const onStep = (step: PlanStep) => steps.report({ ...step, text: onHost(part, step.text) });
-      await callNode(
+      const launched = await callNode(
         await openPartHost(context, part),
         { operation: what, layout: part.layout, plan },
         { onEvent: (event) => "step" in event && onStep(event.step), signal },
       );
+      if (launched !== null) onLaunched?.(launched);
     } else if (action.kind === "service") {
       const trouble = await changeService(await openPartHost(context, part), action);
       if (trouble === null) steps.reportDone(text);

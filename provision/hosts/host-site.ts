@@ -38,6 +38,7 @@ import { buildShellCommand } from "./shell.ts";
 import { listSoftwareToUpload } from "./software-on-hosts.ts";
 import { writeRefusedError } from "./ssh/errors.ts";
 import { applyUpOnHosts, planOwnFiles, planUpOnHosts } from "./up.ts";
+import { verifyOnHosts } from "./verify-on-hosts.ts";
 
 export class HostSite implements Site {
   readonly software: readonly ApacheSoftware[];
@@ -70,10 +71,8 @@ export class HostSite implements Site {
     return applyUpOnHosts(this.#context, prepared, options);
   }
 
-  /** Verifies the cluster from the first node, because this machine may be unable to reach the nodes' ports. */
-  async verify(interrupted: AbortSignal): Promise<void> {
-    const request = { operation: "verify", layout: toInternalLayout(this.#layout), isUnchanged: true } as const;
-    await callNode(await this.#context.hosts.getHost(this.#layout.spec, 1), request, { signal: interrupted });
+  verify(interrupted: AbortSignal): Promise<void> {
+    return verifyOnHosts(this.#context, this.#layout, { isUnchanged: true, signal: interrupted });
   }
 
   planDown(keepData: boolean): Promise<Plan> {

@@ -9,19 +9,22 @@ import type { ServiceCalls, TopicRecord } from "../../src/services/servers.ts";
 import type { DesiredFile } from "../../src/software/index.ts";
 import type { ProbeRequest, ProbeResponse } from "../../src/storm/topology/index.ts";
 import type { ClusterSpec } from "../cluster/cluster-spec.ts";
-import type { ClusterLayout, Daemon } from "../cluster/layout.ts";
+import type { ClusterLayout } from "../cluster/layout.ts";
+import type { LaunchRecord } from "../machine/launch-daemon.ts";
 import type { Plan, PlanStep } from "../plan/actions.ts";
 import type { Observed } from "../plan/make-plan.ts";
+import type { WatchedDaemon } from "../processes/daemon-watch.ts";
 import type { ArchiveSharing } from "../processes/prepare-node-java.ts";
 import type { LogSelection, NamedEntry } from "../processes/read-local-logs.ts";
+import type { Expectation } from "../processes/verify.ts";
 import type { ProcessRow, WorkerReport } from "../site/site.ts";
 
 /** A request to a node. `layout` is the node's part of the cluster or, for `verify`, the whole cluster. */
 export type NodeRequest = { readonly layout: ClusterLayout } & (
   | { readonly operation: "observe"; readonly files: readonly DesiredFile[]; readonly folders: readonly string[] }
   | { readonly operation: "up" | "down"; readonly plan: Plan }
-  | { readonly operation: "verify"; readonly isUnchanged?: boolean }
-  | { readonly operation: "requireRunning"; readonly daemons: readonly Daemon[] }
+  | { readonly operation: "verify"; readonly expectation: Expectation }
+  | { readonly operation: "checkDaemons"; readonly watched: readonly WatchedDaemon[] }
   | { readonly operation: "list" }
   | ({ readonly operation: "logs" } & LogSelection)
   | { readonly operation: "results"; readonly topologyId: string }
@@ -43,10 +46,10 @@ export type NodeRequest = { readonly layout: ClusterLayout } & (
 
 export interface NodeResponses {
   observe: SerializedObserved;
-  up: null;
+  up: readonly LaunchRecord[];
   down: null;
   verify: null;
-  requireRunning: null;
+  checkDaemons: readonly WatchedDaemon[];
   list: readonly ProcessRow[];
   logs: null;
   results: readonly WorkerReport[];

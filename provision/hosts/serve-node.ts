@@ -3,10 +3,10 @@ import { assertNever } from "../../src/platform/base/index.ts";
 import { createLineSplitter, type Timer, waitForAbort } from "../../src/runtime/index.ts";
 import type { ClusterLayout } from "../cluster/layout.ts";
 import type { PlanStep } from "../plan/actions.ts";
-import { LocalSite } from "../processes/local-site.ts";
+import { checkDaemons } from "../processes/daemon-watch.ts";
+import { createCheckpoint, LocalSite } from "../processes/local-site.ts";
 import { observe } from "../processes/observe.ts";
 import { readLocalLogs } from "../processes/read-local-logs.ts";
-import { requireRunning } from "../processes/start-errors.ts";
 import { verifyCluster } from "../processes/verify.ts";
 import type { ProvisionContext } from "../site/provision-context.ts";
 import {
@@ -82,17 +82,15 @@ async function handleRequest(
     case "observe":
       return serializeObserved(await observe(context.runtime, layout, request.files, request.folders));
     case "up":
-      await site.applyUp(request, { onStep, interrupted, retain: false });
-      return null;
+      return site.applyUpPlan(request.plan, { onStep, interrupted, retain: false });
     case "down":
       await site.applyDown(request.plan, { onStep });
       return null;
     case "verify":
-      await verifyCluster(context.runtime, layout, { isUnchanged: request.isUnchanged === true });
+      await verifyCluster(context, layout, { ...request.expectation, checkpoint: createCheckpoint(interrupted) });
       return null;
-    case "requireRunning":
-      await requireRunning(context.runtime, request.daemons);
-      return null;
+    case "checkDaemons":
+      return checkDaemons(context, request.watched, false);
     case "list":
       return site.list();
     case "logs":

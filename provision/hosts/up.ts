@@ -13,6 +13,7 @@ import { buildClientFiles, buildClusterFiles, listClusterFolders } from "../clus
 import { type ClusterLayout, toInternalLayout } from "../cluster/layout.ts";
 import { type ClusterPart, listClusterParts } from "../cluster/node-part.ts";
 import { getTraits } from "../cluster/target-traits.ts";
+import type { LaunchRecord } from "../machine/launch-daemon.ts";
 import { type Action, type HostPart, listStartedDaemons, listSteps, type Plan } from "../plan/actions.ts";
 import { listPackageSets, planDownloads } from "../plan/downloads.ts";
 import { deferNewServers } from "../plan/ensemble-growth.ts";
@@ -33,6 +34,7 @@ import { withPackages } from "./plan-packages.ts";
 import { hasSameProgram, readProgram } from "./program.ts";
 import { readHostState } from "./read-host-state.ts";
 import { listInstalledSoftware, planSoftwareHere, SoftwarePacks } from "./software-on-hosts.ts";
+import { verifyOnHosts } from "./verify-on-hosts.ts";
 
 interface PlannedPart extends HostPart {
   readonly summary: Text;
@@ -239,40 +241,40 @@ export async function applyUpOnHosts(
     applyPlan(context.runtime, { ...plan, actions }, { onStep: (step) => steps.report(step), signal: interrupted });
   await applyHere(own);
   await saveFormerSpecs(context, spec.name, [...(await readFormerSpecs(context, spec.name)), spec]);
+  const startedMs = context.runtime.clock.monotonicMs();
+  // A container starts its daemons by itself.
+  const machines = listSteps(plan).flatMap(({ node, action }) => (action.kind === "machine" ? [node] : []));
+  const booted = layout.daemons.filter(({ node }) => machines.includes(node)).map(({ id }) => id);
   const fullPlan = withMachines === undefined ? plan : await planWithMachines(plan, withMachines, steps);
   // The software missing from a stopped container or a custom image is known only once the container runs.
   if (fullPlan !== plan) await applyHere(fullPlan.actions.filter(({ kind }) => kind === "download"));
   await using software = new SoftwarePacks(context);
   let left: readonly ClusterPart[] = [];
+  const launched: LaunchRecord[] = [];
+  const onLaunched = (more: readonly LaunchRecord[]) => void launched.push(...more);
   for (const [index, action] of fullPlan.actions.entries()) {
-    if (action.kind === "hosts") await applyOnHosts(context, action, { steps, software, signal: interrupted });
+    if (action.kind === "hosts")
+      await applyOnHosts(context, action, { steps, software, signal: interrupted, onLaunched });
     if (action.kind === "hosts" && action.operation === "down") left = await cleanUpFormerHosts(context, action.parts);
     if (action.kind !== "verify") continue;
-    // Verify from a node, because this machine may be unable to reach the nodes' ports.
-    const request = { operation: "verify", layout: toInternalLayout(layout) } as const;
     steps.begin(action.what);
-    await callNode(await context.hosts.getHost(spec, 1), request, { signal: interrupted });
-    await requireStartedDaemons(context, fullPlan.actions.slice(0, index), interrupted);
+    await verifyOnHosts(context, layout, {
+      started: launched.map(({ id }) => id),
+      elapsedMs: context.runtime.clock.monotonicMs() - startedMs,
+      postponed: listStartedIds(fullPlan.actions.slice(index)),
+      launched,
+      booted,
+      signal: interrupted,
+    });
     steps.reportDone(action.what);
   }
   await saveFormerSpecs(context, spec.name, [...left.map((part) => part.spec), spec]);
 }
 
-/**
- * Rejects with SL-DAEMON-ENDED if a daemon that `actions` have started has exited. The cluster may look ready without
- * it: a majority of ZooKeeper servers is enough, and a killed supervisor stays registered until its session expires.
- */
-async function requireStartedDaemons(
-  context: ProvisionContext,
-  actions: readonly Action[],
-  signal: AbortSignal,
-): Promise<void> {
+/** Returns the ids of the daemons that these actions start on hosts. */
+function listStartedIds(actions: readonly Action[]): string[] {
   const parts = actions.flatMap((action) => (action.kind === "hosts" ? action.parts : []));
-  for (const part of parts) {
-    const daemons = listStartedDaemons(part.actions);
-    const request = { operation: "requireRunning", layout: part.layout, daemons } as const;
-    if (daemons.length > 0) await callNode(await openPartHost(context, part), request, { signal });
-  }
+  return parts.flatMap((part) => listStartedDaemons(part.actions).map(({ id }) => id));
 }
 
 async function planWithMachines(

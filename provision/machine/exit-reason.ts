@@ -2,25 +2,39 @@
 
 import { verbatim } from "../../src/platform/base/index.ts";
 import type { Text } from "../../src/platform/i18n/index.ts";
-import { type Runtime, readTextIfExists } from "../../src/runtime/index.ts";
+import type { Runtime } from "../../src/runtime/index.ts";
 
 /** Matches a Java stack frame, which is less informative than the exception line above it. */
 export const javaFrame = /^\s+(?:at |\.\.\. \d+ )/;
 
-/** Reads why a daemon exited. A storm-lab error is parsed; for other output, the last three lines are returned. */
+/** The three lines of a storm-lab error. */
+const ownError = /^\S+ (SL-.+)\n +\S+ +(.+)\n +\S+ +(.+)$/m;
+
+/**
+ * Reads why a daemon exited. A storm-lab error is parsed; for other output, the last three lines are returned. `offset`
+ * is where the output of the process begins, if that is known; a restarted daemon may have added to it.
+ */
 export async function readExitReason(
   { fs }: Runtime,
   outputFile: string,
+  offset?: number,
 ): Promise<{ what: string; why: Text; hint: string | null }> {
   // Best effort: an error here would hide that the daemon has exited.
-  const output = (await readTextIfExists(fs, outputFile).catch(() => null)) ?? "";
+  const bytes = await fs.readFile(outputFile).catch(() => new Uint8Array());
+  const output = Buffer.from(bytes.subarray(offset)).toString();
   const lines = output
     .trim()
     .split("\n")
     .filter((line) => !javaFrame.test(line))
     .slice(-3);
-  const [, what, why, hint] = /^\S+ (SL-.+)\n +\S+ +(.+)\n +\S+ +(.+)$/.exec(lines.join("\n")) ?? [];
+  const [, what, why, hint] = ownError.exec(offset === undefined ? lines.join("\n") : output) ?? [];
   if (what !== undefined && why !== undefined && hint !== undefined) return { what, why: verbatim(why), hint };
-  const guess = { en: "its configuration, its ports or its data are wrong", zh: "它的配置、端口或数据有问题" };
-  return { what: lines.join(" · "), why: guess, hint: null };
+  const unknown = {
+    en: `storm-lab does not know the cause; that is the end of ${outputFile}`,
+    zh: `storm-lab 不知道原因；以上是 ${outputFile} 的末尾`,
+  };
+  return { what: lines.map((line) => line.slice(0, lineLengthMax)).join(" · "), why: unknown, hint: null };
 }
+
+/** With three lines of this length, the error still fits a screen of 80 by 24. */
+const lineLengthMax = 320;

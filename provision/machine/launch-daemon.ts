@@ -16,8 +16,13 @@ export interface DaemonStart {
   readonly env?: Readonly<Record<string, string>>;
 }
 
+export interface LaunchRecord extends ManagedProcess {
+  /** Where this process's output begins in the daemon's output file, in bytes. Default: unknown. */
+  readonly outputOffset?: number | undefined;
+}
+
 /** A daemon started by this process, which is therefore notified when the daemon exits. */
-export interface LaunchedDaemon extends ManagedProcess {
+export interface LaunchedDaemon extends LaunchRecord {
   readonly outputFile: string;
   readonly child: Child;
 }
@@ -34,6 +39,7 @@ export async function launchDaemon(
   await runtime.fs.makeDirectory(dirname(outputFile));
   await runtime.fs.makeDirectory(dirname(pidFile));
   await runtime.fs.writeFile(getLaunchFilePath(pidFile), new Uint8Array());
+  const outputOffset = (await runtime.fs.stat(outputFile))?.size ?? 0;
   const child = await runtime.processes.spawn({
     program: "storm-lab",
     args: [...args, "--pid-file", pidFile],
@@ -49,7 +55,7 @@ export async function launchDaemon(
   void child.exited.then(() => (ended = true));
   const wait = { what: `the pid file of ${id}`, intervalMs: pidFilePollMs, timeoutMs: pidFileWaitMs };
   await waitFor(runtime, wait, async () => ended || (await readPidFile(runtime, id, pidFile))?.pid === child.pid);
-  return { id, pid: child.pid, identity, pidFile, outputFile, child };
+  return { id, pid: child.pid, identity, pidFile, outputFile, outputOffset, child };
 }
 
 const pidFilePollMs = 10;

@@ -15,7 +15,7 @@ import { getKeepRunningPath } from "../cluster/keep-running-script.ts";
 import type { ClusterLayout, Node } from "../cluster/layout.ts";
 import { getLocalStateFolder, getLogFolder } from "../cluster/storm-yaml.ts";
 import { endProcess, signalProcess } from "../machine/end-process.ts";
-import { type LaunchedDaemon, launchDaemon } from "../machine/launch-daemon.ts";
+import { type LaunchedDaemon, type LaunchRecord, launchDaemon } from "../machine/launch-daemon.ts";
 import type { ManagedProcess } from "../machine/managed-process.ts";
 import { listStartedDaemons, type Plan, stopsOrphan } from "../plan/actions.ts";
 import { deferNewServers } from "../plan/ensemble-growth.ts";
@@ -79,8 +79,12 @@ export class LocalSite implements Site {
     return keepFileActions((await this.planUp(clusterFile)).plan);
   }
 
-  /** Checks that the ports are free and applies the plan. Rolls back on failure. */
-  applyUp({ plan }: Pick<PreparedUp, "plan">, options: ApplyUpOptions): Promise<void> {
+  async applyUp({ plan }: Pick<PreparedUp, "plan">, options: ApplyUpOptions): Promise<void> {
+    await this.applyUpPlan(plan, options);
+  }
+
+  /** Checks that the ports are free, applies the plan, and returns the launched processes. Rolls back on failure. */
+  applyUpPlan(plan: Plan, options: ApplyUpOptions): Promise<LaunchRecord[]> {
     return this.#kept.withLock(async () => {
       const keptBefore = await this.#kept.list();
       const desired = this.#layout.daemons.map(({ id }) => id);
@@ -89,14 +93,13 @@ export class LocalSite implements Site {
       const changesDaemons = plan.actions.some((action) => action.kind === "file" && action.path === script);
       const dropped = changesDaemons ? keptBefore.filter((id) => !desired.includes(id)) : [];
       await this.#endRestarted(plan, keptBefore, dropped);
-      try {
-        await this.#applyUp(plan, options);
-      } catch (error) {
+      const started = await this.#applyUp(plan, options).catch(async (error: unknown) => {
         const { running } = await observeProcesses(this.#context.runtime, this.#layout.folder);
         await this.#kept.remove(desired.filter((id) => !keptBefore.includes(id) && !running.has(id)));
         throw error;
-      }
+      });
       await this.#kept.remove(dropped);
+      return started.map(({ child: _, ...record }) => record);
     });
   }
 
@@ -114,7 +117,7 @@ export class LocalSite implements Site {
     }
   }
 
-  async #applyUp(plan: Plan, { onStep, interrupted, retain }: ApplyUpOptions): Promise<void> {
+  async #applyUp(plan: Plan, { onStep, interrupted, retain }: ApplyUpOptions): Promise<LaunchedDaemon[]> {
     const layout = this.#layout;
     const { runtime } = this.#context;
     const orphans = plan.actions.filter(stopsOrphan).map(({ process }) => process.pid);
@@ -136,6 +139,7 @@ export class LocalSite implements Site {
     await requireFreePorts(this.#context, fresh, (await observeProcesses(runtime, layout.folder)).workers);
     const started: LaunchedDaemon[] = [];
     const checkpoint = createCheckpoint(interrupted);
+    const startedMs = runtime.clock.monotonicMs();
     let recording: Promise<void> | undefined;
     await applyPlan(runtime, plan, {
       onStep,
@@ -152,15 +156,33 @@ export class LocalSite implements Site {
         await this.#kept.add(daemon.id);
         return one;
       },
-      verify: () => verifyCluster(runtime, layout, { started, checkpoint }),
+      verify: () => {
+        const ids = started.map(({ id }) => id);
+        const watched = layout.daemons
+          .filter(({ id }) => ids.includes(id) || !fresh.some((later) => later.id === id))
+          .map((daemon) => {
+            const process = started.findLast(({ id }) => id === daemon.id);
+            return { daemon, process, isStarting: process !== undefined };
+          });
+        const elapsedMs = runtime.clock.monotonicMs() - startedMs;
+        return verifyCluster(this.#context, layout, {
+          started: ids,
+          elapsedMs,
+          watched,
+          checkpoint,
+          isUndone: !retain,
+        });
+      },
     });
     await waitForProxy(runtime, starts, started);
     await updateFirewall(runtime, layout, false);
+    return started;
   }
 
   verify(interrupted: AbortSignal): Promise<void> {
     const checkpoint = createCheckpoint(interrupted);
-    return verifyCluster(this.#context.runtime, this.#layout, { checkpoint, isUnchanged: true });
+    const watched = this.#layout.daemons.map((daemon) => ({ daemon, isStarting: false }));
+    return verifyCluster(this.#context, this.#layout, { watched, checkpoint, isUnchanged: true });
   }
 
   async planDown(keepData: boolean): Promise<Plan> {
@@ -327,7 +349,7 @@ function keepFileActions({ summary, actions }: Plan): Plan {
 }
 
 /** Returns a function that throws SL-UP-INTERRUPTED once the signal has aborted. */
-function createCheckpoint(interrupted: AbortSignal): () => void {
+export function createCheckpoint(interrupted: AbortSignal): () => void {
   return () => {
     if (interrupted.aborted) throw upInterruptedError();
   };

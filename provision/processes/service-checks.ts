@@ -8,11 +8,11 @@ import type { LaunchedDaemon } from "../machine/launch-daemon.ts";
 import { type Action, listStartedDaemons, type Plan } from "../plan/actions.ts";
 import { listPackageSets, planDownloads } from "../plan/downloads.ts";
 import type { ProvisionContext } from "../site/provision-context.ts";
+import { acceptsConnections } from "./daemon-watch.ts";
 import { daemonExitedError } from "./start-errors.ts";
 
 const loadServices = () => import("../../src/services/servers.ts");
 const startTimeoutMs = 60_000;
-const connectTimeoutMs = 2000;
 const pollMs = 100;
 
 /**
@@ -74,12 +74,7 @@ export async function waitForProxy(
 ): Promise<void> {
   const lastPort = daemons.find(({ role }) => role === "proxy")?.ports.at(-1);
   if (lastPort === undefined) return;
-  await waitUnlessEnded(runtime, launched, async () => {
-    const socket = await runtime.net.connect({ ...lastPort, timeoutMs: connectTimeoutMs }).catch(() => null);
-    socket?.handle({ data: () => {}, close: () => {} });
-    socket?.destroy();
-    return socket !== null;
-  });
+  await waitUnlessEnded(runtime, launched, () => acceptsConnections(runtime, lastPort));
 }
 
 async function waitUnlessEnded(

@@ -12,7 +12,7 @@ import {
 import type { ClusterLayout, Daemon, PlannedPort } from "../cluster/layout.ts";
 import { readExitReason } from "../machine/exit-reason.ts";
 import { findListenError, type LaunchedDaemon } from "../machine/launch-daemon.ts";
-import { type ManagedProcess, readPidFile } from "../machine/managed-process.ts";
+import type { ManagedProcess } from "../machine/managed-process.ts";
 import type { PortHolder, ProvisionContext } from "../site/provision-context.ts";
 
 /** Throws SL-PORT-BUSY if a port that a local cluster newly needs is in use. */
@@ -52,12 +52,13 @@ export async function requireFreePorts(
 /** Returns the error for a daemon that exited unexpectedly. `isUndone` means that a rollback may remove the log. */
 export async function daemonExitedError(
   runtime: Runtime,
-  { id, outputFile, child }: LaunchedDaemon,
+  { id, outputFile, outputOffset, child }: Pick<LaunchedDaemon, "id" | "outputFile"> & Partial<LaunchedDaemon>,
   isUndone = true,
 ): Promise<StormLabError> {
-  const { code, signal } = await child.exited;
-  const status = { en: signal ?? `code ${code}`, zh: signal ?? `退出码 ${code}` };
-  return daemonEndedError({ id, status, isUndone, ...(await readExitReason(runtime, outputFile)) });
+  const exit = await child?.exited;
+  const status =
+    exit === undefined ? null : { en: exit.signal ?? `code ${exit.code}`, zh: exit.signal ?? `退出码 ${exit.code}` };
+  return daemonEndedError({ id, status, isUndone, ...(await readExitReason(runtime, outputFile, outputOffset)) });
 }
 
 const portBusyError = defineError({
@@ -129,19 +130,11 @@ export async function requireSurvival(runtime: Runtime, launched: readonly Launc
   if (ended !== null) throw await daemonExitedError(runtime, ended, false);
 }
 
-/** Throws SL-DAEMON-ENDED if one of these daemons, which an earlier request has started, no longer runs. */
-export async function requireRunning(runtime: Runtime, daemons: readonly Daemon[]): Promise<void> {
-  for (const { id, pidFile, outputFile } of daemons) {
-    if ((await readPidFile(runtime, id, pidFile)) === null)
-      throw daemonEndedError({ id, status: null, isUndone: false, ...(await readExitReason(runtime, outputFile)) });
-  }
-}
-
 const daemonEndedError = defineError({
   code: "SL-DAEMON-ENDED",
   meaning: {
-    en: "A daemon exited during startup because of a problem with its configuration, its ports or its data.",
-    zh: "集群启动时有守护进程退出了：它的配置、端口或数据有问题。",
+    en: "A daemon exited while the cluster was starting. The error shows its last output.",
+    zh: "集群启动时有守护进程退出了。错误信息里附有它最后的输出。",
   },
   hint: { en: "Read the end of the log that is named.", zh: "查看错误信息里那份日志的末尾。" },
   exitCode: exitCodes.preflight,

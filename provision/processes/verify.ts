@@ -1,19 +1,20 @@
 /** Waits until a cluster works. If it does not, the error says what was missing. */
 
-import { defineError, exitCodes, pluralize, suggest } from "../../src/platform/base/index.ts";
+import { defineError, exitCodes, pluralize, type StormLabError, suggest } from "../../src/platform/base/index.ts";
 import type { Text } from "../../src/platform/i18n/index.ts";
 import { type Runtime, stretchTimeout, waitFor } from "../../src/runtime/index.ts";
 import { getServiceAddress, serviceTitles } from "../../src/services/index.ts";
-import { type ClusterLayout, getClientYamlPath } from "../cluster/layout.ts";
+import { type ClusterLayout, type Daemon, getClientYamlPath } from "../cluster/layout.ts";
 import { getTraits } from "../cluster/target-traits.ts";
-import type { LaunchedDaemon } from "../machine/launch-daemon.ts";
+import type { ProvisionContext } from "../site/provision-context.ts";
 import { fetchServerRole, type ServerRole } from "../zookeeper-ensemble/servers.ts";
 import { fetchClusterSummary } from "./call-nimbus.ts";
+import { checkDaemons, type WatchedDaemon } from "./daemon-watch.ts";
 import { createLocalFiles } from "./local-files.ts";
 import { type Disks, findLostCode, lostCodeError, selectLostCode } from "./lost-code.ts";
+import { findSilentNimbuses } from "./own-nimbuses.ts";
 import { findSilentServices, finishServiceStarts } from "./service-checks.ts";
 import { findSilentDaemons } from "./silent-daemons.ts";
-import { daemonExitedError } from "./start-errors.ts";
 
 const timeoutMs = 30_000;
 /** Java is slow to start, and Storm's supervisors are slow to register. */
@@ -23,40 +24,55 @@ const pollMs = 50;
 const lostCodeEveryMs = 4000;
 const leadingNimbus = { en: "a nimbus leader", zh: "一个成为 leader 的 nimbus" };
 
-export interface VerifyOptions {
-  /** The daemons that were just started. The wait fails if one of them exits. Default: none. */
-  readonly started?: readonly LaunchedDaemon[];
-  /** Throws when the user wants to stop. */
-  readonly checkpoint?: () => void;
+/** What a command has done to the daemons. */
+export interface Expectation {
+  /** The ids of the daemons that it has started. Each of them must join the cluster. Default: none. */
+  readonly started?: readonly string[];
+  /** The time since it began to start them, in ms. Default: 0. */
+  readonly elapsedMs?: number;
+  /** The ids of the daemons that it starts only later. Default: none. */
+  readonly postponed?: readonly string[];
   /**
    * True means that the command has changed nothing, so every ZooKeeper server of the cluster must serve.
-   * Default: a majority is enough.
+   * Default: a majority that includes the started servers is enough.
    */
   readonly isUnchanged?: boolean;
 }
 
-/** Rejects with SL-DAEMON-ENDED, SL-DOCTOR-CODE-LOST and SL-UP-DEADLINE. */
+export interface VerifyOptions extends Expectation {
+  /** The daemons to watch on this machine. The wait fails if one of them exits. Default: none. */
+  readonly watched?: readonly WatchedDaemon[];
+  /** Throws when the user wants to stop. */
+  readonly checkpoint?: () => void;
+  /** True if the caller rolls back after an error. Default: false. */
+  readonly isUndone?: boolean;
+}
+
+/** Rejects with SL-DAEMON-ENDED, SL-PORT-BUSY, SL-UP-OTHER-CLUSTER, SL-DOCTOR-CODE-LOST and SL-UP-DEADLINE. */
 export async function verifyCluster(
-  runtime: Runtime,
+  context: ProvisionContext,
   layout: ClusterLayout,
-  { started = [], checkpoint = () => {}, isUnchanged = false }: VerifyOptions = {},
+  options: VerifyOptions = {},
 ): Promise<void> {
-  const ended: LaunchedDaemon[] = [];
-  for (const one of started) void one.child.exited.then(() => ended.push(one));
-  const waitMs = layout.software.length === 0 ? timeoutMs : javaTimeoutMs;
-  const wait = { what: "the cluster", intervalMs: pollMs, timeoutMs: waitMs };
+  const { runtime } = context;
+  const { checkpoint = () => {}, isUnchanged = false, isUndone = false, elapsedMs = 0 } = options;
+  let { watched = [] } = options;
+  const wait = { what: "the cluster", intervalMs: pollMs, timeoutMs: getTimeoutMs(layout) };
   let missing = null as Text | null;
   let searchedMs = runtime.clock.monotonicMs();
+  const startedMs = searchedMs - elapsedMs;
   await waitFor(runtime, wait, async () => {
     checkpoint();
-    const [first] = ended;
-    if (first !== undefined) {
-      await refuseLostCode(runtime, layout);
-      throw await daemonExitedError(runtime, first);
-    }
-    missing = await findUnmetCondition(runtime, layout, isUnchanged);
+    missing = await findUnmetCondition(runtime, layout, options, startedMs);
     // Check for Ctrl-C again, because the call above may have taken a long time.
     checkpoint();
+    // This check comes last, so that no daemon has exited unnoticed when the wait ends.
+    watched = await checkDaemons(context, watched, isUndone).catch(async (error: unknown) => {
+      await refuseLostCode(runtime, layout);
+      throw error;
+    });
+    const starting = watched.find(({ isStarting }) => isStarting);
+    missing ??= starting === undefined ? null : describeListening(starting.daemon);
     if (missing === null) return true;
     if (missing === leadingNimbus && runtime.clock.monotonicMs() - searchedMs >= lostCodeEveryMs) {
       await refuseLostCode(runtime, layout);
@@ -64,8 +80,23 @@ export async function verifyCluster(
     }
     return false;
   });
-  if (missing !== null) throw startTimeoutError(missing, layout, stretchTimeout(runtime.timers, waitMs), isUnchanged);
+  if (missing !== null) throw startTimeoutError(runtime, missing, layout, isUndone);
   if (!isUnchanged) await finishServiceStarts(runtime, layout.daemons);
+}
+
+/** Returns how long a cluster may take to start. */
+export function getTimeoutMs({ software }: ClusterLayout): number {
+  return software.length === 0 ? timeoutMs : javaTimeoutMs;
+}
+
+/** Returns SL-UP-DEADLINE for a daemon that is running but has not opened its port. */
+export function notListeningError(runtime: Runtime, layout: ClusterLayout, daemon: Daemon): StormLabError {
+  return startTimeoutError(runtime, describeListening(daemon), layout, false);
+}
+
+function describeListening({ id, ports: [main] }: Daemon): Text {
+  const address = `${main?.host}:${main?.port}`;
+  return { en: `${id} to listen on ${address}`, zh: `${id} 开始监听 ${address}` };
 }
 
 /** Throws SL-DOCTOR-CODE-LOST. */
@@ -85,7 +116,8 @@ function findNimbusDisks(runtime: Runtime, { spec }: ClusterLayout): Disks | nul
 async function findUnmetCondition(
   runtime: Runtime,
   layout: ClusterLayout,
-  needsAllServers: boolean,
+  { started = [], isUnchanged = false }: Expectation,
+  startedMs: number,
 ): Promise<Text | null> {
   const roles = await Promise.all(layout.zooKeepers.map((server) => fetchServerRole(runtime, server)));
   if (!isServing(roles))
@@ -93,20 +125,31 @@ async function findUnmetCondition(
       en: `a majority of the ZooKeeper servers (their states: ${roles.join(", ")})`,
       zh: `过半的 ZooKeeper 服务器（它们的状态：${roles.join(", ")}）`,
     };
-  const idle = layout.ensemble.servers.find((_, index) => roles[index] === "stopped" || roles[index] === "looking");
-  if (needsAllServers && idle !== undefined)
+  const idle = layout.ensemble.servers.find(
+    ({ id }, index) =>
+      (isUnchanged || started.includes(`zookeeper${id}`)) && (roles[index] === "stopped" || roles[index] === "looking"),
+  );
+  if (idle !== undefined)
     return {
       en: `ZooKeeper server ${idle.id} at ${idle.host}:${idle.clientPort}`,
       zh: `${idle.host}:${idle.clientPort} 上的 ZooKeeper 服务器 ${idle.id}`,
     };
   const summary = await fetchClusterSummary(runtime, layout);
+  const silent = await findSilentNimbuses(runtime, layout);
   const leader = summary?.nimbuses.find(({ isLeader }) => isLeader);
   if (summary === null || leader === undefined) return leadingNimbus;
   // A nimbus is reported as the leader before it has checked that it has all topologies' code, so check that here.
   const disks = findNimbusDisks(runtime, layout);
   if (disks !== null && (await selectLostCode(layout, disks, summary.topologies)).length > 0) return leadingNimbus;
-  const expected = layout.daemons.filter(({ role }) => role === "supervisor").length;
-  const { length } = summary.supervisors;
+  const unconfirmed = silent.find(({ id }) => started.includes(id) || silent.length === layout.spec.nimbus.count);
+  if (unconfirmed !== undefined) return { en: `${unconfirmed.id} to respond`, zh: `${unconfirmed.id} 作出应答` };
+  const supervisors = layout.daemons.filter(({ role }) => role === "supervisor");
+  const expected = supervisors.length;
+  // A killed supervisor stays registered until its session expires, so a started one must have a short uptime.
+  const uptimeSecsMax = (runtime.clock.monotonicMs() - startedMs) / 1000 + 1;
+  const older = summary.supervisors.filter(({ uptime_secs }) => uptime_secs > uptimeSecsMax).length;
+  const untouched = supervisors.filter(({ id }) => !started.includes(id)).length;
+  const length = summary.supervisors.length - Math.max(0, older - untouched);
   if (length < expected)
     return {
       en: `${pluralize(expected, "supervisor")} at nimbus ${leader.host}:${leader.port}; it knows ${length}`,
@@ -136,34 +179,36 @@ function isServing(roles: readonly ServerRole[]): boolean {
 const startTimeoutError = defineError({
   code: "SL-UP-DEADLINE",
   meaning: {
-    en: "The processes of a cluster run, but the cluster was not ready within half a minute.",
-    zh: "集群的进程都在运行，但过了半分钟集群仍未就绪。",
+    en: "No daemon has exited, but the cluster was not ready in time.",
+    zh: "没有守护进程退出，但集群没有按时就绪。",
   },
   hint: {
     en: "Read the logs of its nodes; they say what each daemon waits for.",
     zh: "看各节点的日志，里面写着每个守护进程在等什么。",
   },
   exitCode: exitCodes.deadline,
-  describe: (missing: Text, layout: ClusterLayout, waitMs: number, isUnchanged: boolean) => {
-    const doctor = `storm-lab doctor --cluster ${layout.spec.name}`;
+  describe: ({ timers }: Runtime, missing: Text, layout: ClusterLayout, isUndone: boolean) => {
+    const { name } = layout.spec;
+    const seconds = stretchTimeout(timers, getTimeoutMs(layout)) / 1000;
     return {
       what: {
-        en: `after ${waitMs / 1000} s the cluster ${layout.spec.name} still waits for ${missing.en}`,
-        zh: `${waitMs / 1000} 秒后集群 ${layout.spec.name} 还在等：${missing.zh}`,
+        en: `after ${seconds} s, cluster "${name}" is still waiting for ${missing.en}`,
+        zh: `${seconds} 秒后，集群“${name}”仍在等待：${missing.zh}`,
       },
-      why: {
-        en: "its processes run, but cannot find each other, or refuse each other",
-        zh: "进程都在运行，但互相找不到或不接受对方",
-      },
-      hint: isUnchanged
-        ? suggest({ en: "{0}   finds the cause", zh: "{0}   查找原因" }, doctor)
-        : suggest(
+      why: { en: "the cause is unknown; no daemon has exited", zh: "原因不明；没有守护进程退出" },
+      hint: isUndone
+        ? suggest(
             {
-              en: "{0}   keeps everything after a failure; then {1}   finds the cause",
+              en: "{0}   keeps everything after a failure; then {1}   looks for the cause",
               zh: "{0}   失败后保留现场；再用 {1}   查找原因",
             },
             "storm-lab up --retain",
             "storm-lab doctor",
+          )
+        : suggest(
+            { en: "{0}   looks for the cause; {1}   shows the logs", zh: "{0}   查找原因；{1}   显示日志" },
+            `storm-lab doctor --cluster ${name}`,
+            `storm-lab logs --cluster ${name}`,
           ),
     };
   },

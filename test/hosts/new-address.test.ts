@@ -120,7 +120,7 @@ describe("a cluster whose hosts get new addresses", { skip: hostsSkipped }, () =
     await run("fault", "pause", "zookeeper2");
     await using up = startStormLab(lab, "up");
     await up.assertExit(6, timeouts.largeCluster);
-    assert.match(up.stderr, /still waits for ZooKeeper server 2 at node2:2181.+storm-lab doctor --cluster three/s);
+    assert.match(up.stderr, /is still waiting for ZooKeeper server 2 at node2:2181.+storm-lab doctor --cluster three/s);
     assert.doesNotMatch(up.stdout, /is up/);
   });
 });

@@ -500,6 +500,7 @@ export type ErrorCode =
   | "SL-UI-UNREACHABLE"
   | "SL-UP-DEADLINE"
   | "SL-UP-INTERRUPTED"
+  | "SL-UP-OTHER-CLUSTER"
   | "SL-USAGE"
   | "SL-WINDOW"
   | "SL-WINDOW-LATE"

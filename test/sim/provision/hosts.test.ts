@@ -144,9 +144,24 @@ describe("up on hosts", () => {
   it("fails if a started daemon has exited, although nimbus still lists it", async () => {
     const { machine, site, finish, runUp } = await setUp();
     await finish(site.stop((await finish(site.list())).slice(-1)));
-    machine.crashingRoles.add("supervisor");
+    machine.lateCrashMs.set("supervisor", 5000);
     machine.listsExitedSupervisors = true;
     await assert.rejects(runUp(), { code: "SL-DAEMON-ENDED", message: /supervisor2 exited during startup: / });
+  });
+
+  it("reports the exit of a daemon that the cluster needs at once, and not as a timeout", async () => {
+    const { machine, context, site, finish, runUp } = await setUp();
+    await finish(site.stop(await finish(site.list())));
+    machine.lateCrashMs.set("nimbus", 2000);
+    const startedMs = context.runtime.clock.monotonicMs();
+    await assert.rejects(runUp(), { code: "SL-DAEMON-ENDED", message: /^nimbus1 exited/ });
+    assert.ok(context.runtime.clock.monotonicMs() - startedMs < 4000);
+  });
+
+  it("fails if the nimbus that responds has another cluster id", async () => {
+    const { machine, runUp } = await setUp();
+    machine.otherClusterId = "theirs";
+    await assert.rejects(runUp(), { code: "SL-UP-OTHER-CLUSTER" });
   });
 });
 

@@ -8,11 +8,11 @@ import {
   writePidFile,
 } from "../../../provision/index.ts";
 import type { DownCallbacks } from "../../../provision/operations/down.ts";
-import { serveThrift } from "../../../src/network/rpc/index.ts";
+import { clusterIdKey, serveThrift } from "../../../src/network/rpc/index.ts";
 import { must } from "../../../src/platform/base/index.ts";
 import { localize } from "../../../src/platform/i18n/index.ts";
 import { Nimbus, type TopologyInfo } from "../../../src/platform/wire/thrift/index.ts";
-import { type Runtime, readTextIfExists } from "../../../src/runtime/index.ts";
+import { pause, type Runtime, readTextIfExists } from "../../../src/runtime/index.ts";
 import { SimulatedWorld } from "../../../src/runtime/simulated/index.ts";
 
 export class SimulatedMachine {
@@ -22,6 +22,10 @@ export class SimulatedMachine {
   readonly events: string[] = [];
   /** Daemons of these roles exit at once. */
   readonly crashingRoles = new Set<string>();
+  /** Daemons of these roles write their pid file, and exit after this many ms without having joined the cluster. */
+  readonly lateCrashMs = new Map<string, number>();
+  /** The cluster id that nimbus reports instead of its own. */
+  otherClusterId: string | null = null;
   readonly controller = new AbortController();
   /** The answer to every confirmation prompt. */
   agrees = true;
@@ -54,8 +58,12 @@ export class SimulatedMachine {
       release: rejectHosts,
     };
     const findPortHolder = () => Promise.resolve(null);
+    const net: Runtime["net"] = {
+      listen: (options, onConnection) => runtime.net.listen(options, onConnection),
+      connect: (options) => runtime.net.connect(separateSupervisors(options)),
+    };
     this.context = {
-      runtime,
+      runtime: { ...runtime, net },
       home: "/labs",
       program: ["storm-lab"],
       executable: null,
@@ -113,6 +121,12 @@ export class SimulatedMachine {
     const role = args[0] ?? "";
     const pidFile = args.at(-1) ?? "";
     if (this.crashingRoles.has(role)) return 1;
+    const crashMs = this.lateCrashMs.get(role);
+    if (crashMs !== undefined) {
+      await writePidFile(runtime, pidFile);
+      await pause(runtime.timers, crashMs);
+      return 1;
+    }
     const context = { ...this.context, runtime, home: pidFile.split("/clusters/")[0] ?? "" };
     const { daemons } = await loadCluster(context, "c");
     const [address] = daemons.find((daemon) => daemon.pidFile === pidFile)?.ports ?? [];
@@ -126,7 +140,10 @@ export class SimulatedMachine {
         };
         socket.handle({ data: respond, close: () => {} });
       });
-    if (address !== undefined && role === "supervisor") this.#supervisors.set(runtime.processes.pid, address.host);
+    if (address !== undefined && role === "supervisor") {
+      await runtime.net.listen(separateSupervisors(address), (socket) => socket.handle({ data: () => {}, close: () => {} }));
+      this.#supervisors.set(runtime.processes.pid, address.host);
+    }
     await writePidFile(runtime, pidFile);
     return new Promise(() => {});
   }
@@ -163,8 +180,20 @@ export class SimulatedMachine {
       handlers: {
         getClusterInfo: () => (this.missedRequests.nimbus-- > 0 ? new Promise<never>(() => {}) : getClusterInfo()),
         getTopologyInfoWithOpts,
+        getNimbusConf: async () => {
+          const yaml = await readTextIfExists(context.runtime.fs, `${context.home}/clusters/c/conf/storm.yaml`);
+          return JSON.stringify({
+            [clusterIdKey]: this.otherClusterId ?? /cluster\.id: "?(\w+)/.exec(yaml ?? "")?.[1],
+          });
+        },
         getTopologyConf: () => "{}",
       },
     });
   }
+}
+
+/** A simulated host has only one loopback address, so each of its supervisors needs another port. */
+function separateSupervisors<T extends { readonly host: string; readonly port: number }>(address: T): T {
+  const node = /^127\.0\.0\.(\d+)$/.exec(address.host)?.[1];
+  return node === undefined || address.port !== 6628 ? address : { ...address, port: 30_000 + Number(node) };
 }

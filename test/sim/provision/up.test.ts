@@ -80,6 +80,22 @@ describe("up", () => {
     assert.deepEqual(Object.keys(await machine.readPids()), daemons.toSpliced(1, 1));
   });
 
+  it("notices a daemon that exits after the rest of the cluster is ready", async () => {
+    const { machine, runUp } = await setUp();
+    await runUp();
+    machine.context.runtime.processes.signal((await machine.readPids()).supervisor2 ?? 0, "SIGKILL");
+    machine.listsExitedSupervisors = true;
+    machine.lateCrashMs.set("supervisor", 5000);
+    await assert.rejects(runUp(), { code: "SL-DAEMON-ENDED", message: /^supervisor2 exited/ });
+  });
+
+  it("fails if another process has taken the port of a daemon that it has started", async () => {
+    const { machine } = await setUp();
+    const context = { ...machine.context, portHolder: async () => ({ pid: 1, command: "java" }) };
+    const starting = up(context, { name: null, file }, {}, machine.callbacks);
+    await assert.rejects(machine.finish(starting), { code: "SL-PORT-BUSY", message: /process 1 \(java\)/ });
+  });
+
   it("leaves nothing behind when its signal aborts", async () => {
     const { machine, runUp, listClusters } = await setUp();
     machine.controller.abort();
