@@ -43,6 +43,8 @@ export interface DesiredContainer {
   readonly userImage?: ImageFacts | undefined;
   /** Folders of this machine, each as `SOURCE:TARGET` or `SOURCE:TARGET:ro`, with absolute paths. Default: none. */
   readonly mounts?: readonly string[] | undefined;
+  /** The id of the cluster's network, or null if the engine has none. */
+  readonly networkId: string | null;
 }
 
 /** Returns the labels that identify a cluster's containers, volumes and network. */
@@ -89,7 +91,7 @@ export function buildContainerConfig(desired: DesiredContainer, image: string): 
     Hostname: node.name,
     Image: image,
     Entrypoint: ["/bin/sh"],
-    Cmd: ["-c", initScript, "init", keepRunning, node.name],
+    Cmd: ["-c", initScript, "init", keepRunning, node.name, name],
     // Run as root even if the image specifies another user, because root owns the volume.
     User: "0",
     Env: [
@@ -169,9 +171,24 @@ export function listConfigDifferences(
     [{ en: "servers", zh: "服务器程序" }, listCopiedServers(desired).every((name) => servers.includes(name)), true],
     [{ en: "image", zh: "镜像" }, Config.Labels[userImageLabel] ?? "", desired.userImage?.id ?? ""],
     [{ en: "mounts", zh: "挂载" }, Config.Labels[mountsLabel] ?? "", (desired.mounts ?? []).join("\n")],
-    [{ en: "network", zh: "网络" }, getNetworkName(desired.cluster) in NetworkSettings.Networks, true],
+    [{ en: "network", zh: "网络" }, isOnNetwork(desired, { NetworkSettings }), true],
   ];
   return compared.flatMap(([what, is, shall]) => (is === shall ? [] : [what]));
+}
+
+/**
+ * Returns false if the container's network has been removed, as `docker network prune` does once all its containers are
+ * stopped. Docker cannot start such a container, even with a new network of the same name.
+ */
+export function isOnNetwork(
+  { cluster, networkId }: Pick<DesiredContainer, "cluster" | "networkId">,
+  { NetworkSettings }: Pick<ContainerFacts, "NetworkSettings">,
+): boolean {
+  const name = getNetworkName(cluster);
+  const endpoint = NetworkSettings.Networks[name];
+  if (endpoint === undefined || networkId === null) return false;
+  // Podman 4 reports the name as the id. Docker reports none until the container's first start.
+  return !endpoint.NetworkID || [networkId, name].includes(endpoint.NetworkID);
 }
 
 function formatPortBindings({ PortBindings }: HostConfig): string {

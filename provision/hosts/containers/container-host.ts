@@ -1,6 +1,6 @@
 /** Implements `Host` for a container. The engine starts each program, so the container needs no storm-lab agent. */
 import { Readable } from "node:stream";
-import { exitCodes } from "../../../src/platform/base/index.ts";
+import { exitCodes, getErrorMessage } from "../../../src/platform/base/index.ts";
 import { pause, type Runtime, waitFor, waitForAbort } from "../../../src/runtime/index.ts";
 import type { Host, Input, RunOptions, RunResult, UploadOptions, UserTerminal } from "../../site/host.ts";
 import { groupMark, ProgramOutput } from "../program-output.ts";
@@ -8,7 +8,7 @@ import { buildShellCommand } from "../shell.ts";
 import { hostInterruptedError } from "../ssh/errors.ts";
 import { uploadFile } from "../upload.ts";
 import type { Engine, Execution, OutputHandlers } from "./engine.ts";
-import { containerLostError, containerPausedError } from "./errors.ts";
+import { containerLostError, containerPausedError, engineRefusedError } from "./errors.ts";
 
 /** A wrapper that prints its process group id for signalling, because the engine cannot stop a single program. */
 const announced = ["/bin/sh", "-c", `echo "${groupMark}$$"; exec "$@"`, "sh"];
@@ -100,7 +100,12 @@ export class ContainerHost implements Host {
     try {
       return await this.#engine.execute(this.#container, argv, env, output, hasInput);
     } catch (error) {
-      throw containerLostError(this.name, error);
+      // Best effort: if the engine is gone, so is the container.
+      const container = await this.#engine.inspectContainer(this.#container).catch(() => null);
+      if (container?.State.Paused === true) throw containerPausedError(this.name);
+      // A container that is stopping may still be listed as running.
+      const isRunning = container?.State.Running === true && !/not running|restarting/.test(getErrorMessage(error));
+      throw isRunning ? engineRefusedError(getErrorMessage(error), error) : containerLostError(this.name, error);
     }
   }
 

@@ -23,6 +23,7 @@ import {
   getContainerName,
   getNetworkName,
   hasCopiedPrograms,
+  isOnNetwork,
   listConfigDifferences,
   stopSeconds,
 } from "./container-config.ts";
@@ -34,6 +35,7 @@ import {
   engineRefusedError,
   imageMissingError,
   imageUnsuitableError,
+  networkMissingError,
   portTakenError,
 } from "./errors.ts";
 import { neededTools } from "./node-image.ts";
@@ -119,12 +121,15 @@ export async function reachContainer(
 
 /**
  * Starts or resumes the container of a node. Rejects with SL-CONTAINER-ENGINE, SL-CONTAINER-PORT,
- * and SL-HOST-LOST if there is none.
+ * and SL-HOST-LOST if it or its network is missing.
  */
 export async function wakeContainer(access: EngineAccess, cluster: string, node: string): Promise<void> {
   const engine = await connectEngine(access);
   const container = await engine.inspectContainer(getContainerName(cluster, node));
   if (container === null) throw containerLostError(node);
+  const [networkId = null] = await engine.listNetworks(buildLabels(cluster));
+  if (!container.State.Running && !isOnNetwork({ cluster, networkId }, container))
+    throw networkMissingError(cluster, node);
   await startContainer(engine, container, node);
 }
 
@@ -168,11 +173,12 @@ export async function findMissingContainers(options: ContainersOptions): Promise
   const engine = await connectEngine(options);
   const userImage = await findUserImage(engine, options);
   const volumes = await engine.listVolumes(buildLabels(cluster));
+  const [networkId = null] = await engine.listNetworks(buildLabels(cluster));
   const found = await Promise.all(
     nodes.map(async (node): Promise<MissingMachine[]> => {
       const name = getContainerName(cluster, node.name);
       const container = await engine.inspectContainer(name);
-      const desired = buildDesiredContainer(options, node, userImage);
+      const desired = buildDesiredContainer(options, node, userImage, networkId);
       const what = describePendingAction(desired, container);
       if (what === null) return [];
       const isMade = container === null || listConfigDifferences(desired, container).length > 0;
@@ -206,6 +212,11 @@ async function needsPackages(
 /** Describes the action that brings the container up to date, or returns null if none is needed. */
 function describePendingAction(desired: DesiredContainer, container: ContainerFacts | null): Text | null {
   if (container === null) return { en: "create its container", zh: "创建它的容器" };
+  if (!isOnNetwork(desired, container))
+    return {
+      en: "recreate its container, which has lost its network; its data is kept",
+      zh: "重建它的容器（它的网络已丢失），数据保留",
+    };
   const changes = listConfigDifferences(desired, container);
   const names = { en: changes.map(({ en }) => en).join(", "), zh: changes.map(({ zh }) => zh).join("、") };
   if (changes.length > 0)
@@ -234,14 +245,14 @@ export async function makeContainers(
   const getImage = async (name: string) =>
     options.image ?? (options.copied === undefined ? await findKeptImage(engine, name) : null) ?? getOwnImage();
   const bridge = `sl-${createHash("sha256").update(cluster).digest("hex").slice(0, 12)}`;
-  await pollUntilFound(runtime, `the network of ${cluster}`, async () => {
+  const networkId = await pollUntilFound(runtime, `the network of ${cluster}`, async () => {
     const [found] = await engine.listNetworks(buildLabels(cluster));
     if (found === undefined) await engine.createNetwork(getNetworkName(cluster), bridge, buildLabels(cluster));
     return found ?? null;
   });
   await Promise.all(
     nodes.map(async (node) => {
-      await ensureContainer(runtime, engine, buildDesiredContainer(options, node, userImage), getImage);
+      await ensureContainer(runtime, engine, buildDesiredContainer(options, node, userImage, networkId), getImage);
       onMade(node.name);
     }),
   );
@@ -251,8 +262,9 @@ function buildDesiredContainer(
   { cluster, home, limits = {}, copied, mounts }: ContainersOptions,
   node: ContainerNode,
   userImage: ImageFacts | undefined,
+  networkId: string | null,
 ): DesiredContainer {
-  return { cluster, home, limits, copied, node, userImage, mounts };
+  return { cluster, home, limits, copied, node, userImage, mounts, networkId };
 }
 
 /** Creates, replaces or starts the container as needed. `image` is used only for a new container. */

@@ -183,8 +183,8 @@ export const engineRefusedError = defineError({
   describe: (answer: string, cause?: unknown) => ({
     what: { en: `the container engine answered: ${answer.trim()}`, zh: `容器引擎返回：${answer.trim()}` },
     why: {
-      en: "usually the disk is full, the engine cannot limit memory or CPU, or a container already has this name",
-      zh: "通常是磁盘已满、引擎无法限制内存或 CPU，或已有同名的容器",
+      en: "storm-lab does not know the cause; the message above is the engine's own",
+      zh: "storm-lab 不知道原因；上面是容器引擎的原始信息",
     },
     cause,
   }),
@@ -219,14 +219,27 @@ export function containerLostError(node: string, cause?: unknown): StormLabError
       zh: "它被停止或删除了，或者容器引擎已结束",
     },
     hint: suggest(
-      {
-        en: "{0}   starts a stopped container; {1}   also creates a missing one",
-        zh: "{0}   启动已停止的容器；{1}   还会创建缺少的容器",
-      },
-      "storm-lab start",
+      { en: "{0}   starts or recreates it, and keeps its data", zh: "{0}   会启动或重建它，数据保留" },
       "storm-lab up",
     ),
     cause,
+  });
+}
+
+export function networkMissingError(cluster: string, node: string): StormLabError {
+  return hostConnectionError({
+    what: { en: `the container of ${node} cannot start`, zh: `${node} 的容器无法启动` },
+    why: {
+      en: "its network has been removed or disconnected, for example by docker network prune",
+      zh: "它的网络已被删除或断开，例如运行过 docker network prune",
+    },
+    hint: suggest(
+      {
+        en: "{0}   recreates the network and the containers, and keeps their data",
+        zh: "{0}   会重建网络和容器，数据保留",
+      },
+      `storm-lab up --cluster ${cluster}`,
+    ),
   });
 }
 

@@ -1,11 +1,21 @@
 /** The script that is the first process of a container. */
 
 /**
- * Runs keep-running.sh (`$1`) as soon as `up` has written it. `$2` is the node's name. As PID 1, the shell adopts
- * orphaned processes. On stop, it signals all other processes and exits last, because the container stops with it. The
- * engine's `StopTimeout` limits this wait.
+ * Podman copies the machine's /etc/hosts, in which node1 may be a virtual machine. These lines remove all such names, so
+ * that the network's name server resolves them, and give the container's own line its node's name.
  */
-export const initScript = `end_all() {
+const removeForeignNames = String.raw`if [ -e /run/.containerenv ]; then
+  hosts=$(sed -E -e :next -e 's/[[:space:]]node[0-9]+([[:space:]]|$)/\1/' -e 't next' \
+    -e "s/[[:space:]]$3([[:space:]]|$)/ $2&/" /etc/hosts) && printf '%s\n' "$hosts" >/etc/hosts
+fi`;
+
+/**
+ * Runs keep-running.sh (`$1`) as soon as `up` has written it. `$2` is the node's name, and `$3` the container's. As
+ * PID 1, the shell adopts processes whose parent has exited. On stop, it signals all other processes and exits last,
+ * because the container stops with it. The engine's `StopTimeout` limits this wait.
+ */
+export const initScript = `${removeForeignNames}
+end_all() {
   trap '' TERM INT
   echo "$2 stops all its processes"
   kill $! 2>/dev/null && wait $!

@@ -126,7 +126,7 @@ describe("an existing container", () => {
     address: "127.0.0.2",
     ports: [2181, 6627].map((port) => ({ inner: port, outer: port })),
   };
-  const desired = { cluster: "c", node, home: "/home", limits: { memoryBytes: 1e9, cpus: 0.5 } };
+  const desired = { cluster: "c", node, home: "/home", limits: { memoryBytes: 1e9, cpus: 0.5 }, networkId: "1" };
   const { HostConfig, Cmd } = buildContainerConfig(desired, "i:1");
   const there = {
     Id: "1",
@@ -162,6 +162,13 @@ describe("an existing container", () => {
     assert.deepEqual(listDifferences({ limits: { memoryBytes: 1e9 } }), ["processors"]);
     assert.deepEqual(listDifferences({ limits: { cpus: 0.5 } }), ["memory"]);
     assert.deepEqual(listDifferences({}, { NetworkSettings: { Networks: {} } }), ["network"]);
+  });
+
+  it("differs from the spec if its network has been removed, even if there is a new one of that name", () => {
+    const NetworkSettings = { Networks: { "storm-lab-c": { NetworkID: "old" } } };
+    assert.deepEqual(listDifferences({ networkId: null }), ["network"]);
+    assert.deepEqual(listDifferences({ networkId: "new" }, { NetworkSettings }), ["network"]);
+    assert.deepEqual(listDifferences({ networkId: "old" }, { NetworkSettings }), []);
   });
 });
 
