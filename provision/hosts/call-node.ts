@@ -42,7 +42,7 @@ export async function endNodeProcess(host: Host): Promise<void> {
 }
 
 /** Returns the environment that makes storm-lab on the host use `home` for all its files. */
-function buildHostEnv({ home }: Pick<Host, "home">): Readonly<Record<string, string>> {
+export function buildHostEnv({ home }: Pick<Host, "home">): Readonly<Record<string, string>> {
   return { STORM_LAB_HOME: home, XDG_CACHE_HOME: `${home}/cache` };
 }
 

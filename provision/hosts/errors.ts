@@ -1,5 +1,5 @@
 /** The errors that several files of this folder throw. */
-import { defineError, exitCodes, type StormLabError, suggest } from "../../src/platform/base/index.ts";
+import { defineError, exitCodes, type StormLabError, suggest, verbatim } from "../../src/platform/base/index.ts";
 import type { Host } from "../site/host.ts";
 
 export const hostConnectionError = defineError({
@@ -48,6 +48,26 @@ export function noResponseError(host: Host, code: number | null, stderr: string)
       zh: "那里没有这个程序、版本不同，或者它不能在那台机器上运行",
     },
     hint: suggest({ en: "{0}   installs the right version there", zh: "{0}   会在那里安装正确的版本" }, "storm-lab up"),
+  });
+}
+
+/** `stderr` is the output of the new program. */
+export function upgradeFailedError(host: string, stderr: string): StormLabError {
+  const output = stderr
+    .trim()
+    .split(/\s*\n\s*/)
+    .slice(0, linesShown)
+    .join(" · ");
+  return hostProgramError({
+    what: {
+      en: `the new storm-lab does not run on ${host}, so the installed version was kept`,
+      zh: `新的 storm-lab 无法在 ${host} 上运行，所以保留了已安装的版本`,
+    },
+    why: output === "" ? { en: "it failed without a message", zh: "它失败了，但没有给出任何信息" } : verbatim(output),
+    hint: {
+      en: `fix that problem on ${host}, then run the command again`,
+      zh: `在 ${host} 上解决这个问题，再运行一次这条命令`,
+    },
   });
 }
 

@@ -5,7 +5,8 @@ import type { ClusterSpec } from "../cluster/cluster-spec.ts";
 import { getNodeArch } from "../cluster/image-system.ts";
 import type { Host, ProgramFile, UploadOptions } from "../site/host.ts";
 import type { ProvisionContext } from "../site/provision-context.ts";
-import { getProgramPath } from "./call-node.ts";
+import { buildHostEnv, getProgramPath } from "./call-node.ts";
+import { upgradeFailedError } from "./errors.ts";
 
 /** Returns the path of the executable for the nodes of this cluster. Throws SL-HOST-EXECUTABLE. */
 export function requireNodeProgram(context: ProvisionContext, spec: ClusterSpec): Promise<string> {
@@ -49,7 +50,10 @@ read -r sum known 2>/dev/null <"$2/program.sha256"
 sum=$(sha256sum "$1") && sum=\${sum%% *} && echo "$sum"
 ${cacheChecksum}`;
 
-/** Installs the local executable `path` on a host. Rejects with SL-HOST-FILE. */
+/**
+ * Installs the local executable `path` on a host. An existing program is replaced only after the new one has run there.
+ * Rejects with SL-HOST-FILE and SL-HOST-PROGRAM.
+ */
 export async function installProgram(
   context: ProvisionContext,
   host: Host,
@@ -61,11 +65,25 @@ export async function installProgram(
   const here = platform === "linux" ? await runTool(context.runtime, "sh", ["-c", machineIdScript]) : null;
   const copied =
     here?.code === 0 && (await host.run(["sh", "-c", copyScript, "sh", path, target, here.output])).code === 0;
-  if (!copied) await host.upload(path, target, { mode: 0o755, ...options });
+  const isUpgrade = !copied && (await host.run(["sh", "-c", '[ -x "$1" ]', "sh", target])).code === 0;
+  if (!copied) await host.upload(path, isUpgrade ? `${target}.new` : target, { mode: 0o755, ...options });
+  if (isUpgrade) {
+    const env = buildHostEnv(host);
+    const { code, stderr } = await host.run(["sh", "-c", replaceScript, "sh", target], { env, signal: options.signal });
+    if (code !== 0) throw upgradeFailedError(host.name, stderr);
+  }
   // Best effort: otherwise the host computes the checksum at the next `up`.
   const record = `sum=$3; ${identifyFile}; ${cacheChecksum}`;
   await host.run(["sh", "-c", record, "sh", target, `${host.home}/cache`, checksum]);
 }
+
+/** Runs `$1.new`, and then renames it to $1. Through the link, it unpacks itself where it will look after that. */
+const replaceScript = `rm -rf "$1.new.d"
+mkdir -p "$1.d" && ln -s "\${1##*/}.d" "$1.new.d"
+"$1.new" version >/dev/null && mv -fT "$1.new" "$1"
+code=$?
+rm -rf "$1.new" "$1.new.d"
+exit $code`;
 
 /** Prints what identifies a Linux machine. Cloned hosts may have the same name, and containers the same boot id. */
 export const machineIdScript = 'echo "$(uname -n) $(cat /proc/sys/kernel/random/boot_id)"';
@@ -75,6 +93,6 @@ export const machineIdScript = 'echo "$(uname -n) $(cat /proc/sys/kernel/random/
  * unpacked files never change, so they get hard links, and her commands share their memory with the daemons. The
  * executable unpacks any that are missing.
  */
-const copyScript = `[ "$(${machineIdScript})" = "$3" ] && [ -O "$1" ] && [ ! -e "$2.d" ] || exit
+const copyScript = `[ "$(${machineIdScript})" = "$3" ] && [ -O "$1" ] && [ ! -e "$2" ] && [ ! -e "$2.d" ] || exit
 mkdir -p "\${2%/*}" && cp "$1" "$2.part" && chmod 755 "$2.part" && mv -fT "$2.part" "$2" || exit
 [ ! -O "$1.d" ] || cp -al "$1.d" "$2.d" || rm -rf "$2.d"`;

@@ -187,6 +187,21 @@ describe("a cluster on three hosts", { skip: why ?? false }, () => {
     }
   });
 
+  it("keeps the installed program and its daemons if the new program does not run", async () => {
+    const { directory, context, up, down, rows } = await createThreeHosts();
+    const small = "zookeeper: { servers: 1 }\nsupervisors: { count: 0 }\n";
+    try {
+      await up(small);
+      const before = await rows();
+      await writeFile(must(context.executable, "the program"), "#!/bin/sh\necho no space >&2\nexit 3\n");
+      await assert.rejects(up(small), { code: "SL-HOST-PROGRAM", why: "no space" });
+      assert.deepEqual(await rows(), before);
+    } finally {
+      await down();
+      await directory[Symbol.asyncDispose]();
+    }
+  });
+
   it("can switch to Apache Storm's engine and back to storm-lab's", async () => {
     const { directory, hosts, context, up, down, rows } = await createThreeHosts();
     const small = "zookeeper: { servers: 1 }\nsupervisors: { count: 1 }\n";

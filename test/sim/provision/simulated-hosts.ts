@@ -30,6 +30,7 @@ export class SimulatedHost implements Host {
   unit = "";
   /** The hosts that this host's firewall blocks. */
   blocked: readonly string[] = [];
+  #newProgram: string | null = null;
   readonly #machine: SimulatedMachine;
 
   constructor(machine: SimulatedMachine, name: string) {
@@ -51,8 +52,10 @@ export class SimulatedHost implements Host {
     return { code: stdout === null ? 1 : 0, stdout: stdout ?? "", stderr: "" };
   }
 
-  async upload(local: string): Promise<void> {
-    this.program = await readTextIfExists(this.#machine.context.runtime.fs, local);
+  async upload(local: string, remote: string): Promise<void> {
+    const text = await readTextIfExists(this.#machine.context.runtime.fs, local);
+    if (remote.endsWith(".new")) this.#newProgram = text;
+    else this.program = text;
   }
 
   openShell(): Promise<never> {
@@ -77,6 +80,10 @@ export class SimulatedHost implements Host {
       const keepAlive = runtime.timers.every(1000, () => {});
       await serveNode({ context, interrupted, input, write: (line) => onLine?.(line), examine: async () => null });
       keepAlive.cancel();
+      return "";
+    }
+    if (script.includes('.new" version')) {
+      this.program = this.#newProgram;
       return "";
     }
     if (script.includes(pidFileVariable) || script.startsWith("rm -")) return "";
