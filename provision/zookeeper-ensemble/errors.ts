@@ -114,8 +114,8 @@ const zkEnsembleExistsError = defineError({
 const zkEnsembleStartError = defineError({
   code: "SL-ZK-ENSEMBLE-START",
   meaning: {
-    en: "A server exited during startup because of a problem with its configuration, its ports or its data.",
-    zh: "一台服务器启动时就退出了：它的配置、端口或数据有问题。",
+    en: "A server exited during startup. The error shows its last output.",
+    zh: "一台服务器启动时就退出了。错误信息里附有它最后的输出。",
   },
   hint: {
     en: "Read the end of zk-cluster/800N/logs/zookeeper.out.",

@@ -1,5 +1,6 @@
 /** Creates, starts, watches and stops a ZooKeeper ensemble on this machine, outside of any cluster. */
 import { pause, type Runtime, stretchTimeout, waitFor } from "../../src/runtime/index.ts";
+import { askServerMode } from "../../src/zookeeper/index.ts";
 import { noEnsembleError, noQuorumError, requireSame, startFailed } from "./errors.ts";
 import { writeEnsemble } from "./files.ts";
 import type { EnsembleLayout, EnsembleServer } from "./layout.ts";
@@ -49,8 +50,8 @@ export async function launchEnsemble(
   await requireFreePorts(runtime, idle);
   if (found === null) await writeEnsemble(runtime, layout, options.program);
   options.onFiles(found === null);
-  for (const server of idle) await startEnsembleServer(runtime, server, options.background);
   try {
+    for (const server of idle) await startEnsembleServer(runtime, server, options.background);
     await awaitQuorum(runtime, layout, layout.servers, options.signal);
     const states = await fetchEnsembleStatus(runtime, layout);
     options.onReady(layout, states);
@@ -119,8 +120,12 @@ async function awaitQuorum(
     const serving = states.filter(({ role }) => role !== "stopped" && role !== "looking");
     const leads = serving.some(({ role }) => role === "leader" || role === "standalone");
     if (leads && serving.length === running) return true;
-    // Less than a majority runs, so waiting cannot help. The user must start the other servers.
-    return running <= layout.servers.length / 2;
+    // Less than a majority runs, so the servers can only respond. The user must start the others.
+    if (running > layout.servers.length / 2) return false;
+    const modes = await Promise.all(
+      servers.map(({ host, clientPort: port }) => askServerMode(runtime, { host, port })),
+    );
+    return !modes.includes(null);
   });
   if (!isSettled && !signal.aborted) throw noQuorumError(states, stretchTimeout(runtime.timers, quorumTimeoutMs));
 }
