@@ -3,7 +3,7 @@
  * So its processes, networks, mounts and firewall rules always disappear with it.
  * It has no network to the outside, so nothing can come from a registry.
  */
-import { mkdir, writeFile } from "node:fs/promises";
+import { mkdir, readFile, writeFile } from "node:fs/promises";
 import {
   createTemporaryDirectory,
   type RunningProcess,
@@ -31,7 +31,7 @@ export interface ContainerEngine extends AsyncDisposable {
  * The shell is the first process of the namespace. It adopts processes that the engine leaves behind, and when it ends,
  * all of them end. Engines store addresses and names below /run.
  */
-const script = `ip link set lo up && mount -t tmpfs run /run || exit 1
+const script = `ip link set lo up && mount -t tmpfs run /run && mount --bind "$1" /etc/hosts && shift || exit 1
 while :; do
   "$@" &
   echo $! >/run/engine
@@ -44,8 +44,13 @@ until docker --host "$1" ps >/dev/null 2>&1; do sleep 0.1; done`;
 
 export type EngineKind = "Docker" | "Podman";
 
-export async function startContainerEngine(engine: EngineKind = "Docker"): Promise<ContainerEngine> {
+/** `hostsFile` is the text of the engine's /etc/hosts. Default: that of this machine. */
+export async function startContainerEngine(
+  engine: EngineKind = "Docker",
+  hostsFile?: string,
+): Promise<ContainerEngine> {
   const folder = await createTemporaryDirectory();
+  await writeFile(folder.join("hosts"), hostsFile ?? (await readFile("/etc/hosts")));
   // Podman's cgroup has a fixed name. Sharing it is safe, because a cgroup in use cannot be removed.
   const cgroup = engine === "Docker" ? getCgroupPath("docker") : "libpod_parent";
   const host = `unix://${folder.join("docker.sock")}`;
@@ -54,7 +59,7 @@ export async function startContainerEngine(engine: EngineKind = "Docker"): Promi
     [
       ...["--pdeathsig", "KILL"],
       ...["unshare", "--net", "--mount", "--pid", "--mount-proc", "--fork", "--kill-child"],
-      ...["sh", "-c", script, "sh"],
+      ...["sh", "-c", script, "sh", folder.join("hosts")],
       ...(engine === "Docker" ? buildDockerCommand(folder, host, cgroup) : buildPodmanCommand(folder, host)),
     ],
     { detached: true },

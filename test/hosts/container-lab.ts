@@ -11,7 +11,7 @@ import {
   type TemporaryDirectory,
   timeouts,
 } from "../kit/index.ts";
-import { type ContainerEngine, startContainerEngine } from "./container-engine.ts";
+import { type ContainerEngine, type EngineKind, startContainerEngine } from "./container-engine.ts";
 
 export interface ContainerLab extends AsyncDisposable {
   readonly engine: ContainerEngine;
@@ -30,9 +30,9 @@ const program = "/export/server/storm-lab/bin/storm-lab";
 // A running program's file cannot be overwritten.
 const changeScript = `cp ${program} ${program}.other && echo >>${program}.other && mv -fT ${program}.other ${program}`;
 
-/** Prepares a cluster named `three`, without starting it. */
-export async function startContainerLab(): Promise<ContainerLab> {
-  const engine = await startContainerEngine();
+/** Prepares a cluster named `three`, without starting it. The arguments are those of `startContainerEngine`. */
+export async function startContainerLab(kind?: EngineKind, hostsFile?: string): Promise<ContainerLab> {
+  const engine = await startContainerEngine(kind, hostsFile);
   const folder = await createTemporaryDirectory();
   await writeFile(folder.join("cluster.yaml"), "name: three\ntarget: containers\n");
   // This machine has no network, so Storm's jars come from Maven's folder.
@@ -41,14 +41,14 @@ export async function startContainerLab(): Promise<ContainerLab> {
   await symlink(join(userInfo().homedir, ".m2"), folder.join(".m2"));
   await provideMirror(["image", "jdk", "redis", "mysql"]);
   shareDownloads(folder.join(".storm-lab"));
-  const { DOCKER_HOST } = engine.environment;
+  const { DOCKER_HOST, PATH } = engine.environment;
   const docker: ContainerLab["docker"] = async (...args) => {
     await using command = engine.startInside("docker", ["--host", DOCKER_HOST, ...args]);
     await command.assertExit(0, timeouts.command);
     return command.stdout.split("\n").filter((line) => line !== "");
   };
   const start: ContainerLab["start"] = (argv) => {
-    const envArgs = [`HOME=${folder.path}`, `DOCKER_HOST=${DOCKER_HOST}`, "NO_COLOR=1"];
+    const envArgs = [`HOME=${folder.path}`, `DOCKER_HOST=${DOCKER_HOST}`, `PATH=${PATH}`, "NO_COLOR=1"];
     const clean = ["-u", "STORM_LAB_HOME", "-u", "STORM_LAB_CLUSTER", "-C", folder.path, ...envArgs];
     return engine.startInside("env", [...clean, ...argv]);
   };

@@ -6,6 +6,10 @@ import { describe } from "node:test";
 import { describeHostInContainer } from "./host-in-container.ts";
 import { hostsSkipped } from "./hosts-skipped.ts";
 import { describeNodesInContainers } from "./nodes-in-containers.ts";
+import { describeContainerRecovery } from "./recovery/containers.ts";
 
 describe("a host that is a Podman container", { skip: hostsSkipped }, () => describeHostInContainer("Podman"));
 describe("nodes that are Podman containers", { skip: hostsSkipped }, () => describeNodesInContainers("Podman"));
+describe("following the advice repairs a cluster in Podman", { skip: hostsSkipped }, () =>
+  describeContainerRecovery("Podman"),
+);

@@ -1,6 +1,6 @@
 /** Checks that hosts with systemd start their part of a cluster again when they are switched on. */
 import assert from "node:assert/strict";
-import { readdir, writeFile } from "node:fs/promises";
+import { readdir, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { after, before, describe, it } from "node:test";
 import { must } from "../../src/platform/base/index.ts";
@@ -57,6 +57,15 @@ describe("a cluster on hosts with systemd", { skip: hostsSkipped }, () => {
     assert.match(await run("ps"), /^supervisor2 +node3 +stopped /m);
     await run("ssh", "node3", `systemctl start ${unit}`);
     await waitForRow(/^supervisor2 +node3 +running /m);
+  });
+
+  it("is set up again by up after a host has lost storm-lab's folder", async () => {
+    await rm(join(must(lab.hosts[2], "node3").disk, hostsHome), { recursive: true, maxRetries: 5 });
+    assert.match(await run("up"), /✓ node3: stop zookeeper3 .*its files were deleted/);
+    assert.match(
+      await run("ssh", "node3", `systemctl is-active ${unit}; pgrep -fc 'keep-running[.]sh'`),
+      /^active\n1\n/,
+    );
   });
 
   it("removes its units on down", async () => {

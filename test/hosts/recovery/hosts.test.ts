@@ -3,12 +3,13 @@
  * right totals from a Java topology. The cases share one cluster, as the lessons of a term do.
  */
 import assert from "node:assert/strict";
-import { glob, readFile, rm, symlink, writeFile } from "node:fs/promises";
+import { globSync } from "node:fs";
+import { chmod, glob, readFile, rm, symlink, writeFile } from "node:fs/promises";
 import { userInfo } from "node:os";
 import { join } from "node:path";
 import { after, before, describe, it } from "node:test";
-import { eventually, timeouts, waitForOutput } from "../../kit/index.ts";
-import { preinstallProgram, startNamedHosts, startStormLab } from "../control-machine.ts";
+import { eventually, readTextOrEmpty, timeouts, waitForOutput } from "../../kit/index.ts";
+import { hostsHome, preinstallProgram, startNamedHosts, startStormLab } from "../control-machine.ts";
 import { hostsSkipped } from "../hosts-skipped.ts";
 import { useQuickJava } from "../quick-java.ts";
 import { recover, runCommand, type Situation, type StartCommand } from "./follow-advice.ts";
@@ -42,6 +43,7 @@ describe("following the advice repairs a cluster on hosts", { skip: hostsSkipped
   }
 
   const listWorkers = async (): Promise<string[]> => (await run("ps")).match(/^worker .* running .*$/gm) ?? [];
+  const getZooKeeperData = () => join(machines.getClusterFolder("node2"), "zk-data/8002/data/version-2");
 
   const situations: Record<string, Situation> = {
     "all machines were rebooted": {
@@ -112,6 +114,24 @@ describe("following the advice repairs a cluster on hosts", { skip: hostsSkipped
       },
       expected: /✗ nimbus is missing 1 blob that topology "totals" needs .* dep-/,
     },
+    "the cluster's folder is deleted on a running host": {
+      cause: () => rm(machines.getClusterFolder("node2"), { recursive: true, maxRetries: 5 }),
+      expected:
+        /^cluster three\n✗ the cluster's files on node2 were deleted.*\n {2}\S*storm-lab up --cluster three\n\n/,
+    },
+    "storm-lab's whole folder is deleted on a running host": {
+      cause: () => rm(join(machines.get("node3").disk, hostsHome), { recursive: true, maxRetries: 5 }),
+      expected: /✗ the cluster's files on node3 were deleted.*\n.*storm-lab up/,
+    },
+    "a daemon exits during up, because it cannot read its data": {
+      cause: async () => {
+        await run("stop", "zookeeper2");
+        await chmod(getZooKeeperData(), 0o000);
+      },
+      firstCommand: ["up"],
+      expected: /✗ SL-DAEMON-ENDED zookeeper2 exited during startup: .*version-2/,
+      applyByHand: () => chmod(getZooKeeperData(), 0o700),
+    },
   };
 
   for (const [title, situation] of Object.entries(situations))
@@ -159,5 +179,18 @@ describe("following the advice repairs a cluster on hosts", { skip: hostsSkipped
       },
     });
     await assertTotals(startInside);
+  });
+
+  // This case removes the cluster, so it comes last.
+  it("and down leaves no process on hosts that have lost storm-lab's folder", async () => {
+    const hosts = ["node2", "node3"].map((name) => machines.get(name));
+    const listCommands = () =>
+      globSync(hosts.map(({ pid }) => `/proc/${pid}/root/proc/[0-9]*/cmdline`))
+        .map(readTextOrEmpty)
+        .join("\n");
+    assert.match(listCommands(), /worker\.Worker/);
+    for (const { disk } of hosts) await rm(join(disk, hostsHome), { recursive: true, maxRetries: 5 });
+    assert.match(await run("down", "--yes"), /✓ node2: stop zookeeper2 .*its files were deleted/);
+    assert.doesNotMatch(listCommands(), /clusters\/three/);
   });
 });

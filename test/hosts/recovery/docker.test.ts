@@ -1,0 +1,8 @@
+/** Runs the cases of containers.ts with Docker. podman.test.ts runs them with Podman. */
+import { describe } from "node:test";
+import { hostsSkipped } from "../hosts-skipped.ts";
+import { describeContainerRecovery } from "./containers.ts";
+
+describe("following the advice repairs a cluster in Docker", { skip: hostsSkipped }, () =>
+  describeContainerRecovery("Docker"),
+);
