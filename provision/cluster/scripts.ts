@@ -58,15 +58,29 @@ export function startAllScript(layout: ClusterLayout, program: readonly string[]
     `start ${formatStartArgs(layout, daemon)}`,
     ...(isKept ? [`true >run/${daemon.id}.keep`] : []),
   ]);
+  const checks = layout.daemons.map(({ id, pidFile, outputFile }) =>
+    ["check", id, ...[pidFile, outputFile].map((path) => quoteShellArg(toRelativePath(layout, path)))].join(" "),
+  );
   return `#!/usr/bin/env bash
 # Starts the daemons of the cluster ${layout.spec.name}. storm-lab wrote this file. You can read and run it.
 cd "$(dirname "\${BASH_SOURCE[0]}")" || exit 1
 ${buildProgramLines(program)}
 ${pidFileFunctions}
 ${startFunction}${isKept ? `\n${buildLockLines("run")}` : ""}
+# check NAME PIDFILE OUTPUT
+check() {
+  running "$2" >/dev/null && return
+  echo "$1 has exited: see $here/$3" >&2
+  failed=1
+}
+
 failed=0
 
 ${lines.join("\n")}
+
+# A daemon with a wrong configuration or a busy port exits soon after it has started.
+sleep 1
+${checks.join("\n")}
 report_full_disk
 ${isKept && layout.spec.hosts.length > 0 ? `[ "$1" = daemons ] || ${formatFirewallCheck(layout)}\n` : ""}exit $failed
 `;

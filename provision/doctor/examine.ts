@@ -13,6 +13,7 @@ import {
   getClusterFilePath,
   getTraits,
   listClusterNames,
+  listDeletedClusters,
   listPermissiveHosts,
   loadCluster,
   type ProvisionContext,
@@ -110,7 +111,7 @@ async function examinePlan(
 
 /**
  * Examines this machine and the `named` cluster, or all clusters. `withFiles` also collects files for a report. Rejects
- * with SL-CLUSTER-NONE.
+ * with SL-CLUSTER-NONE and SL-CLUSTER-DELETED.
  */
 export async function examineAll(
   context: ProvisionContext,
@@ -118,7 +119,9 @@ export async function examineAll(
   named: string | null,
   withFiles: boolean,
 ): Promise<ExamineResult> {
-  if (named !== null) await requireCluster(context, named);
+  const [deleted] = (await listClusterNames(context)).length > 0 ? [] : await listDeletedClusters(context);
+  const required = named ?? deleted;
+  if (required !== undefined) await requireCluster(context, required);
   const broken: Finding[] = [];
   const loaded = await Promise.all(
     (await listClusterNames(context)).map((name) =>

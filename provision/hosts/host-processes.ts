@@ -2,9 +2,9 @@
 import { defineError, exitCodes } from "../../src/platform/base/index.ts";
 import type { ClusterLayout } from "../cluster/layout.ts";
 import type { ClusterPart } from "../cluster/node-part.ts";
-import type { MarkedProcess } from "../machine/marked-processes.ts";
-import { endMarkedProcesses, findMarkedProcesses } from "../processes/orphans.ts";
 import type { Host } from "../site/host.ts";
+import type { MarkedProcess } from "../site/marked-processes.ts";
+import { endMarkedProcesses, findMarkedProcesses } from "../site/orphans.ts";
 import type { ProvisionContext } from "../site/provision-context.ts";
 import { openPartHost } from "./cluster-parts.ts";
 import { changeService, planService } from "./host-service.ts";

@@ -14,8 +14,8 @@ import { type ClusterPart, getHostName, listClusterParts } from "../cluster/node
 import { getTraits } from "../cluster/target-traits.ts";
 import type { Plan } from "../plan/actions.ts";
 import { formatFaultFile, readNetworkFaults, writeFaults } from "../processes/fault-file.ts";
-import { findMarkedProcesses, refuseOrphans, withOrphans } from "../processes/orphans.ts";
 import type { Host } from "../site/host.ts";
+import { findMarkedProcesses, refuseOrphans, withOrphans } from "../site/orphans.ts";
 import { getClusterFolder, type ProvisionContext } from "../site/provision-context.ts";
 import type {
   ApplyDownOptions,
@@ -155,6 +155,12 @@ export class HostSite implements Site {
     return (await import("./host-services.ts")).createHostServices(this.#context, this.#layout);
   }
 
+  async requireRestartable(rows: readonly ProcessRow[]): Promise<void> {
+    // A stopped container cannot be asked, and has nothing to lose.
+    const alive = rows.filter(({ state }) => state !== "stopped");
+    await this.#change(alive, { operation: "requireRestartable" });
+  }
+
   async start(rows: readonly ProcessRow[]): Promise<string[]> {
     const parts = listClusterParts(this.#layout).filter(({ name }) => rows.some(({ node }) => node === name));
     if (getTraits(this.#layout.spec).createsMachines)
@@ -219,7 +225,9 @@ export class HostSite implements Site {
   /** Sends each host the request for its own processes. Rejects with SL-HOST-LEFT if only some hosts succeed. */
   async #change(
     rows: readonly ProcessRow[],
-    change: { readonly operation: "start" | "stop" } | { readonly operation: "signal"; readonly signal: Signal },
+    change:
+      | { readonly operation: "requireRestartable" | "start" | "stop" }
+      | { readonly operation: "signal"; readonly signal: Signal },
   ): Promise<string[]> {
     refuseOrphans(this.#layout.spec.name, rows);
     const failures: { readonly host: string; readonly error: unknown }[] = [];

@@ -40,7 +40,7 @@ export type NodeRequest = { readonly layout: ClusterLayout } & (
   | { readonly operation: "read"; readonly topic: string; readonly follow: boolean }
   | { readonly operation: "java"; readonly sharing: ArchiveSharing }
   | { readonly operation: "engine"; readonly engine: ClusterSpec["engine"] }
-  | { readonly operation: "start" | "stop"; readonly rows: readonly ProcessRow[] }
+  | { readonly operation: "requireRestartable" | "start" | "stop"; readonly rows: readonly ProcessRow[] }
   | { readonly operation: "signal"; readonly rows: readonly ProcessRow[]; readonly signal: Signal }
 );
 
@@ -62,6 +62,7 @@ export interface NodeResponses {
   read: null;
   java: null;
   engine: null;
+  requireRestartable: readonly never[];
   start: readonly string[];
   stop: readonly string[];
   signal: readonly string[];

@@ -119,6 +119,9 @@ async function handleRequest(
     case "engine":
       await site.changeEngine(request.engine);
       return null;
+    case "requireRestartable":
+      await site.requireRestartable(request.rows);
+      return [];
     case "start":
       return site.start(request.rows);
     case "stop":

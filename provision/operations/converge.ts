@@ -10,11 +10,11 @@ import { getTraits } from "../cluster/target-traits.ts";
 import { listDestructiveSteps, listSteps, type Plan, type PlanStep, stopsOrphan } from "../plan/actions.ts";
 import { requireConsent } from "../plan/loss.ts";
 import { verifyText } from "../plan/make-plan.ts";
-import { getClusterFilePath, type ProvisionContext } from "../site/provision-context.ts";
+import { getClusterFilePath, loadCluster, type ProvisionContext } from "../site/provision-context.ts";
 import type { PreparedUp } from "../site/site.ts";
 import { adoptBeforeUp } from "./adopt-from-file.ts";
 import { withSource } from "./cluster-file.ts";
-import { createSite } from "./create-site.ts";
+import { createSite, ignoreBrokenCluster } from "./create-site.ts";
 import { removeOldHeartbeats } from "./old-heartbeats.ts";
 import { recordLostFiles, withUpLosses } from "./plan-losses.ts";
 import { requireReachableHosts } from "./survey-hosts.ts";
@@ -123,6 +123,11 @@ export async function converge(
   const waits = new WaitReporter(context.runtime, callbacks.onWait);
   const diagnose = (error: unknown) => waits.watch(checkingText, preflight.diagnose(context, layout, fileName, error));
   await waits.watch(checkingText, preflight.check(context, prepared, fileName));
+  // A daemon that moves to other ports is stopped before it finds out that they are taken.
+  if (getTraits(spec).sharesMachine && listSteps(plan).some(({ action }) => action.kind === "stop")) {
+    const deployed = await loadCluster(context, name).catch(ignoreBrokenCluster);
+    if (deployed !== null) await createSite(context, deployed).requireNewPorts(layout);
+  }
   if (options.dryRun === true) return finish("planned");
   const steps = listSteps(plan);
   if (options.skipIfUnchanged === true && steps.length === 0) return finish("skipped");

@@ -7,7 +7,7 @@ import { getHostName, listClusterParts } from "../cluster/node-part.ts";
 import { getTraits } from "../cluster/target-traits.ts";
 import { machineIdScript } from "../hosts/program.ts";
 import type { ProvisionContext } from "../site/provision-context.ts";
-import { runScript, type ScriptTarget } from "./run-script.ts";
+import { runScript, type ScriptTarget } from "../site/run-script.ts";
 
 export type MemoryShortage = { readonly host: string; readonly neededMb: number; readonly availableMb: number };
 

@@ -9,7 +9,7 @@ import { networkScript, parseNetworkReport } from "../host-problems/network-scri
 import type { HostProblem } from "../host-problems/problem.ts";
 import { readNetworkFaults } from "../processes/fault-file.ts";
 import type { ProvisionContext } from "../site/provision-context.ts";
-import { runScript, type ScriptTarget } from "./run-script.ts";
+import { runScript, type ScriptTarget } from "../site/run-script.ts";
 import { readWholeLayout } from "./whole-layout.ts";
 
 export interface NetworkHost extends Omit<ProbedHost, "report"> {

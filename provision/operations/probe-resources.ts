@@ -6,7 +6,7 @@ import { getTraits } from "../cluster/target-traits.ts";
 import type { HostProblem } from "../host-problems/problem.ts";
 import { parseResourceProblems, resourceScript } from "../host-problems/resource-script.ts";
 import type { ProvisionContext } from "../site/provision-context.ts";
-import { runScript, type ScriptTarget } from "./run-script.ts";
+import { runScript, type ScriptTarget } from "../site/run-script.ts";
 
 /** Leaves out `skippedNodes`, and machines that do not respond. So an empty result may hide a problem. */
 export async function findResourceProblems(

@@ -17,7 +17,7 @@ import { getHostName } from "../cluster/node-part.ts";
 import { getTraits } from "../cluster/target-traits.ts";
 import { addressScript, parseMachineReport } from "../hosts/preflight/address-script.ts";
 import type { ProvisionContext } from "../site/provision-context.ts";
-import { runScript, type ScriptTarget } from "./run-script.ts";
+import { runScript, type ScriptTarget } from "../site/run-script.ts";
 
 /** The kernel takes three seconds to report that an address in the local network is unreachable. */
 const connectTimeoutMs = 3000;

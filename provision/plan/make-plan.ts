@@ -12,8 +12,11 @@ import { extractNodeLayout } from "../cluster/node-part.ts";
 import { listServiceDaemons } from "../cluster/service-daemons.ts";
 import { getLocalStateFolder } from "../cluster/storm-yaml.ts";
 import type { ManagedProcess } from "../machine/managed-process.ts";
-import type { MarkedProcess } from "../machine/marked-processes.ts";
 import type { Action, Plan } from "./actions.ts";
+
+interface Orphan extends ManagedProcess {
+  readonly kind: "daemon" | "worker" | "subprocess";
+}
 
 /** The running processes. */
 export interface ObservedProcesses {
@@ -22,7 +25,7 @@ export interface ObservedProcesses {
   /** The workers by the daemon id of their supervisor. */
   readonly workers: ReadonlyMap<string, readonly ManagedProcess[]>;
   /** The processes whose files were deleted. Default: none. */
-  readonly orphans?: readonly MarkedProcess[] | undefined;
+  readonly orphans?: readonly Orphan[] | undefined;
 }
 
 /** The cluster's current state. */
@@ -234,7 +237,7 @@ const reasons = {
 } as const satisfies Catalogue;
 
 /** Subprocesses get a step only if no daemon or worker does. Otherwise they are ended with those. */
-function stopOrphans(orphans: readonly MarkedProcess[] = []): Action[] {
+function stopOrphans(orphans: readonly Orphan[] = []): Action[] {
   const main = orphans.filter(({ kind }) => kind !== "subprocess");
   return (main.length > 0 ? main : orphans).map(({ id, pid, identity, pidFile }) => ({
     kind: "stop",

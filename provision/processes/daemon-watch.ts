@@ -30,10 +30,10 @@ export function checkDaemons(
   const { runtime } = context;
   const check = async ({ daemon, isStarting, process: expected }: WatchedDaemon): Promise<WatchedDaemon> => {
     const isWaiting = isStarting && !(await ownsPort(context, daemon));
-    const process = expected ?? (await readPidFile(runtime, daemon.id, daemon.pidFile));
-    if (process === null || runtime.processes.getIdentity(process.pid) !== process.identity)
-      throw await daemonExitedError(runtime, { ...daemon, ...process }, isUndone);
-    return { daemon, process, isStarting: isWaiting };
+    const known = expected ?? (await readPidFile(runtime, daemon.id, daemon.pidFile));
+    if (known === null || runtime.processes.getIdentity(known.pid) !== known.identity)
+      throw await daemonExitedError(runtime, { ...daemon, ...known }, isUndone);
+    return { daemon, process: known, isStarting: isWaiting };
   };
   return Promise.all(watched.map(check));
 }

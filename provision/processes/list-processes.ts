@@ -2,9 +2,9 @@
 import { type Runtime, readTextIfExists } from "../../src/runtime/index.ts";
 import type { ClusterLayout, Daemon } from "../cluster/layout.ts";
 import type { ManagedProcess } from "../machine/managed-process.ts";
+import { findOrphans, withOrphans } from "../site/orphans.ts";
 import type { ProcessRow } from "../site/site.ts";
 import { observeProcesses } from "./observe.ts";
-import { findOrphans, withOrphans } from "./orphans.ts";
 import type { WorkerProcess } from "./workers.ts";
 
 export async function listProcesses(runtime: Runtime, layout: ClusterLayout): Promise<ProcessRow[]> {

@@ -20,6 +20,7 @@ import type { ManagedProcess } from "../machine/managed-process.ts";
 import { listStartedDaemons, type Plan, stopsOrphan } from "../plan/actions.ts";
 import { deferNewServers } from "../plan/ensemble-growth.ts";
 import { planDown, planUp, planUpgrade, stopOrder } from "../plan/make-plan.ts";
+import { endMarkedProcesses, findOrphans, refuseOrphans } from "../site/orphans.ts";
 import type { ProvisionContext } from "../site/provision-context.ts";
 import type {
   ApplyDownOptions,
@@ -37,9 +38,9 @@ import { KeptDaemons } from "./kept-daemons.ts";
 import { listProcesses } from "./list-processes.ts";
 import { createLocalFiles } from "./local-files.ts";
 import { observe, observeProcesses } from "./observe.ts";
-import { endMarkedProcesses, findOrphans, refuseOrphans } from "./orphans.ts";
 import { recordComputer, refuseOtherComputer, releaseComputer } from "./other-computer.ts";
 import { requireStartableServices, waitForProxy, waitForServices, withMissingServers } from "./service-checks.ts";
+import { requireConfigFiles, requireValidConfigs, waitUntilListening } from "./start-checks.ts";
 import { requireFreePorts, requireNewPorts, requireSurvival } from "./start-errors.ts";
 import { verifyCluster } from "./verify.ts";
 
@@ -120,7 +121,7 @@ export class LocalSite implements Site {
   async #applyUp(plan: Plan, { onStep, interrupted, retain }: ApplyUpOptions): Promise<LaunchedDaemon[]> {
     const layout = this.#layout;
     const { runtime } = this.#context;
-    const orphans = plan.actions.filter(stopsOrphan).map(({ process }) => process.pid);
+    const orphans = plan.actions.filter(stopsOrphan).map((action) => action.process.pid);
     // Orphans end first, because they hold the ports.
     if (orphans.length > 0)
       await endMarkedProcesses(
@@ -252,6 +253,14 @@ export class LocalSite implements Site {
     return Promise.resolve([]);
   }
 
+  async requireRestartable(rows: readonly ProcessRow[]): Promise<void> {
+    const { spec, daemons } = this.#layout;
+    refuseOrphans(spec.name, rows);
+    const selected = daemons.filter(({ id }) => rows.some((row) => row.id === id));
+    await requireConfigFiles(this.#context.runtime, spec.name, selected);
+    await requireValidConfigs(this.#context.runtime, selected);
+  }
+
   async start(rows: readonly ProcessRow[]): Promise<string[]> {
     refuseOrphans(this.#layout.spec.name, rows);
     const { runtime } = this.#context;
@@ -261,12 +270,14 @@ export class LocalSite implements Site {
       const { running, workers } = await observeProcesses(runtime, this.#layout.folder);
       // keep-running.sh may already have started some of the daemons.
       const missing = daemons.filter(({ id }) => !running.has(id));
+      await requireConfigFiles(runtime, this.#layout.spec.name, missing);
       await requireStartableServices(runtime, missing);
       await requireFreePorts(this.#context, missing, workers);
       await recordComputer(this.#context, this.#layout);
       const launched = await Promise.all(missing.map((daemon) => launchDaemon(runtime, daemon)));
       for (const { id } of daemons) await this.#kept.add(id);
       await requireSurvival(runtime, launched);
+      await waitUntilListening(this.#context, this.#layout, launched);
       await waitForProxy(runtime, missing, launched);
       const servers = this.#layout.daemons.filter(({ role }) => role === "zookeeper");
       const stopped = servers.filter((server) => !running.has(server.id) && !missing.includes(server));

@@ -12,8 +12,8 @@ import { type DesiredFile, isSoftwareInstalled } from "../../src/software/index.
 import type { ClusterLayout } from "../cluster/layout.ts";
 import { type ManagedProcess, readPidFile } from "../machine/managed-process.ts";
 import type { Observed } from "../plan/make-plan.ts";
+import { findOrphans } from "../site/orphans.ts";
 import { clusterFolder, getServerPaths, parseServerId } from "../zookeeper-ensemble/layout.ts";
-import { findOrphans } from "./orphans.ts";
 import { findStaleListeners } from "./stale-listeners.ts";
 import { findWorkers, type WorkerProcess } from "./workers.ts";
 

@@ -11,8 +11,8 @@ import { readClusterFile } from "../cluster/read-cluster-file.ts";
 import { withSecret } from "../cluster/secret.ts";
 import { getTraits } from "../cluster/target-traits.ts";
 import { findListenError } from "../machine/launch-daemon.ts";
-import { clusterDeletedError, findOrphans } from "../processes/orphans.ts";
 import type { Hosts } from "./host.ts";
+import { clusterDeletedError, findOrphans } from "./orphans.ts";
 
 export interface ProvisionContext {
   readonly runtime: Runtime;

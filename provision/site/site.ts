@@ -68,6 +68,8 @@ export interface Site {
   readResults(topologyId: string): Promise<WorkerReport[]>;
   /** Gives access to Kafka, Redis and MySQL on node1. It connects only when they are used. */
   openServices(): Promise<ServiceClient>;
+  /** Rejects if a daemon among `rows` could not start again with its present files. Changes nothing. */
+  requireRestartable(rows: readonly ProcessRow[]): Promise<void>;
   /** Starts the stopped daemons among `rows`, and returns their ids. Supervisors start their workers themselves. */
   start(rows: readonly ProcessRow[]): Promise<string[]>;
   /** Stops processes gracefully, and returns their ids. Data is kept. */

@@ -201,6 +201,26 @@ describe("a cluster", () => {
     for (const id of ids) assert.match(again.stdout, new RegExp(`^${id} is already running$`, "m"));
   });
 
+  it("is not stopped for a restart that cannot succeed, and start-all.sh reports a daemon that exits", async () => {
+    await using lab = await createClusterHome();
+    await using other = await createClusterHome();
+    await lab.up("--supervisors", "1", "--zookeeper", "1");
+    await other.up("--supervisors", "1", "--zookeeper", "1");
+    const before = await lab.listProcesses();
+    const [{ ports }] = JSON.parse(await other.run(["clusters", "-o", "json"])) as [{ ports: number }];
+    assert.match(await lab.run(["up", "--yes", "--ports", `${ports}`], 5), /SL-PORT-BUSY/);
+    const yaml = `${lab.getFolder()}/node1/conf/storm.yaml`;
+    await writeFile(yaml, `${await readFile(yaml, "utf8")}[`);
+    await using restart = lab.start(["restart", "nimbus"]);
+    await restart.exit(timeouts.command);
+    assert.match(restart.stderr, /^✗ SL-CONF-FILE .*storm\.yaml/);
+    assert.deepEqual(await lab.listProcesses(), before);
+    await lab.run(["stop", "nimbus"]);
+    await using start = startProcess(`${lab.getFolder()}/start-all.sh`, []);
+    await start.assertExit(1, timeouts.cluster);
+    assert.match(start.stderr, /^nimbus1 has exited: see \/.*nimbus\.log$/m);
+  });
+
   it("runs alongside a second cluster, and stays healthy when that one is removed", async () => {
     await using lab = await createClusterHome();
     await lab.up("--cluster", "one", "--supervisors", "1", "--zookeeper", "1");

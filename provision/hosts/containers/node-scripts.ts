@@ -1,8 +1,8 @@
 /** The script that is the first process of a container. */
 
 /**
- * Podman copies the machine's /etc/hosts, in which node1 may be a virtual machine. These lines remove all such names, so
- * that the network's name server resolves them, and give the container's own line its node's name.
+ * Podman copies the machine's /etc/hosts, in which node1 may be a virtual machine. These lines remove all such names,
+ * so that the network's name server resolves them, and give the container's own line its node's name.
  */
 const removeForeignNames = String.raw`if [ -e /run/.containerenv ]; then
   hosts=$(sed -E -e :next -e 's/[[:space:]]node[0-9]+([[:space:]]|$)/\1/' -e 't next' \

@@ -141,7 +141,9 @@ export class SimulatedMachine {
         socket.handle({ data: respond, close: () => {} });
       });
     if (address !== undefined && role === "supervisor") {
-      await runtime.net.listen(separateSupervisors(address), (socket) => socket.handle({ data: () => {}, close: () => {} }));
+      await runtime.net.listen(separateSupervisors(address), (socket) =>
+        socket.handle({ data: () => {}, close: () => {} }),
+      );
       this.#supervisors.set(runtime.processes.pid, address.host);
     }
     await writePidFile(runtime, pidFile);

@@ -72,6 +72,11 @@ export const lifecycleCommands: readonly CommandSpec[] = [
   }),
 ];
 
+/** Returns the workers of the whole cluster, or of the node `selector`. */
+function selectWorkers(rows: readonly ProcessRow[], selector: string | undefined): ProcessRow[] {
+  return rows.filter(({ role, node }) => role === "worker" && (selector === undefined || node === selector));
+}
+
 function isPaused({ state }: ProcessRow): boolean {
   return state === "paused";
 }
@@ -113,9 +118,13 @@ function createLifecycleCommand({
         const { what } = input.args;
         const selector = what === undefined ? undefined : toNodeName(layout.spec, what);
         const rows = chooseProcesses(await site.list(), selector);
+        if (done === "restarted") await site.requireRestartable(rows);
         if (endsProcesses && !input.options.acceptStateLoss)
           requireConsent(name, await fetchWorkerLosses(provisionContext, layout, rows), false);
         const ids = await action(site, rows, provisionContext.runtime, name);
+        // A supervisor may have launched a worker just before it stopped.
+        if (done === "stopped" && rows.some(({ role }) => role === "supervisor"))
+          ids.push(...(await site.stop(selectWorkers(await site.list(), selector))));
         const message = getCommandTranslator(context)(ids.length === 0 ? nothing : done, { ids: ids.join(", ") });
         printResult(context, { [done]: ids }, `${message}\n`);
       });

@@ -2,7 +2,7 @@
 import { isStormLabError } from "../../src/platform/base/index.ts";
 import { type Runtime, stretchTimeout } from "../../src/runtime/index.ts";
 import { runTool } from "../../src/software/index.ts";
-import type { Host } from "../site/host.ts";
+import type { Host } from "./host.ts";
 
 /** A function that connects to a host, or `local` for this machine. */
 export type ScriptTarget = (() => Promise<Host>) | "local";

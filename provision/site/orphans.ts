@@ -2,14 +2,9 @@
 import { defineError, exitCodes, suggest } from "../../src/platform/base/index.ts";
 import { type Runtime, systemFeatures } from "../../src/runtime/index.ts";
 import { signalIgnoredError } from "../machine/end-process.ts";
-import {
-  endMarkedScript,
-  findMarkedScript,
-  type MarkedProcess,
-  parseMarkedProcesses,
-} from "../machine/marked-processes.ts";
-import { runScript, type ScriptTarget } from "../operations/run-script.ts";
-import type { ProcessRow } from "../site/site.ts";
+import { endMarkedScript, findMarkedScript, type MarkedProcess, parseMarkedProcesses } from "./marked-processes.ts";
+import { runScript, type ScriptTarget } from "./run-script.ts";
+import type { ProcessRow } from "./site.ts";
 
 /** A supervisor may launch a worker while it is being stopped, so one round is not always enough. */
 const roundsMax = 3;

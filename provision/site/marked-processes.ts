@@ -4,9 +4,10 @@
  * arguments, or as its working directory, never matches. The script needs only `sh`, so it also runs on a host that has
  * lost storm-lab. This code is pure.
  */
+
+import { getLaunchFilePath, type ManagedProcess, pidFileVariable } from "../machine/managed-process.ts";
+import { pidFileFunctions } from "../machine/pid-file-script.ts";
 import { getServerPaths, parseServerId } from "../zookeeper-ensemble/layout.ts";
-import { getLaunchFilePath, type ManagedProcess, pidFileVariable } from "./managed-process.ts";
-import { pidFileFunctions } from "./pid-file-script.ts";
 
 /** `pidFile` is that of the daemon from which the process descends. */
 export interface MarkedProcess extends ManagedProcess {
