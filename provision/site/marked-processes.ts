@@ -28,7 +28,7 @@ export interface MarkedProcess extends ManagedProcess {
  * its title, and is recognized by its log. Source: proc(5), and ps(1) of macOS.
  */
 export const findMarkedScript = `${pidFileFunctions}
-folder=$1 base=$1
+case $1 in /*) folder=$1 base=$1 ;; *) exit 1 ;; esac
 until [ -d "$base/" ]; do base=\${base%/*}; done
 real=$(cd "$base/" && pwd -P)
 real=\${real%/}\${folder#"$base"}

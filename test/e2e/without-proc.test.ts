@@ -3,7 +3,7 @@
  * `ps` takes the same options there.
  */
 import assert from "node:assert/strict";
-import { readFile } from "node:fs/promises";
+import { readFile, rename } from "node:fs/promises";
 import { describe, it } from "node:test";
 import { unzipSync } from "fflate";
 import {
@@ -16,7 +16,7 @@ import {
 } from "../kit/index.ts";
 
 describe("a cluster without /proc", { skip: posixOnly("ps and bash") }, () => {
-  it("is recognised from another time zone, can be paused, and works with its scripts", async () => {
+  it("is recognised from another time zone, can be paused, works with its scripts, and is found without its folder", async () => {
     await using folder = await createTemporaryDirectory();
     const getOptions = (TZ: string) => ({
       cwd: folder.path,
@@ -41,6 +41,8 @@ describe("a cluster without /proc", { skip: posixOnly("ps and bash") }, () => {
     assert.deepEqual(new Set(await listStates()), new Set(["stopped"]));
     assert.match(await runScript("start-all.sh"), /^nimbus1 started$/m);
     assert.deepEqual(new Set(await listStates()), new Set(["running"]));
+    await rename(folder.join("clusters/classroom"), folder.join("trash"));
+    assert.match(await run("down", "--yes"), /✓ stop nimbus1 .*its files were deleted/);
   });
 
   it("reports what works on this system", async () => {
