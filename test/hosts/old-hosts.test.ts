@@ -78,7 +78,7 @@ describe("a host like CentOS 7", { skip: hostsSkipped }, () => {
   it("reports an unknown name as such, although a module of its nsswitch.conf is missing", async () => {
     await using init = start("/opt/storm-lab init --yes --target ssh --hosts nobody.invalid --up 2>&1");
     await init.assertExit(9, timeouts.cluster);
-    assert.match(init.stdout, /no machine has this name/);
+    assert.match(init.stdout, /the name does not resolve \(ENOTFOUND\)/);
   });
 
   for (const [folder, why] of Object.entries({ small: "No space left on device", noexec: "program: noexec" }))

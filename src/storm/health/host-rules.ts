@@ -12,6 +12,8 @@ const failureKinds: Readonly<Record<string, keyof typeof connectionFailures>> = 
   EHOSTDOWN: "silent",
   ENETUNREACH: "noRoute",
   ECONNREFUSED: "refused",
+  ENOTFOUND: "unresolved",
+  EAI_AGAIN: "unresolved",
   LOGIN_TIMEOUT: "frozen",
 };
 
@@ -20,8 +22,9 @@ const failureKinds: Readonly<Record<string, keyof typeof connectionFailures>> = 
  * because it also makes a running host look as if it were off. `workingNodes` have a daemon that responds.
  */
 export function findHostProblem(survey: HostSurvey, workingNodes: readonly string[] = []): Problem | null {
-  const getKind = ({ node, failure }: SurveyedHost) => {
-    const kind = failureKinds[failure ?? ""];
+  const getKind = ({ node, failure, route }: SurveyedHost) => {
+    // Behind a jump host or a forwarded port, the failure may not be the host's. Its own error is shown then.
+    const kind = route.isDirect ? failureKinds[failure ?? ""] : undefined;
     return kind === "silent" && workingNodes.includes(node) ? "bypassed" : kind;
   };
   const [kind] = survey.hosts.flatMap((host) => getKind(host) ?? []);
@@ -49,8 +52,8 @@ function reportUnreachable(
 ): Problem {
   const { reason, advice } = connectionFailures[kind];
   const names = joinNames(hosts.map(({ title }) => title));
-  const addresses = hosts.map(({ title, route: { address, isDirect } }) =>
-    address === null || address === title || !isDirect ? title : fillText(addressPhrases.hostAt, { title, address }),
+  const addresses = hosts.map(({ title, route: { address } }) =>
+    address === null || address === title ? title : fillText(addressPhrases.hostAt, { title, address }),
   );
   const codes = [...new Set(hosts.map(({ failure }) => failure))].join(", ");
   const values = { hosts: joinNames(addresses), reason: fillText(reason, { codes }) };

@@ -30,7 +30,7 @@ export function findStaleAddresses({ hosts, ownNode }: HostSurvey): StaleAddress
     const own = listAddresses(host);
     if (stale !== null && (own.includes(stale) || !ipv4.test(stale))) return [];
     const owner = hosts.find((other) => stale !== null && listAddresses(other).includes(stale)) ?? null;
-    if (stale !== null && !isLoopback(stale) && own.length === 0 && owner === null) return [];
+    if (!isLoopback(stale ?? "") && own.length === 0 && owner === null) return [];
     const others = hosts.filter((other) => other !== host).flatMap(listAddresses);
     return [{ ...use, owner, real: chooseAddress(own, others, host.route.address) }];
   };

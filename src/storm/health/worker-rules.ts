@@ -71,10 +71,10 @@ export function isStarting(topology: TopologyFacts, facts: HealthFacts): boolean
   const hasFailed = [...info.errors.values()]
     .flat()
     .some(({ host, port, error_time_secs }) => slots.includes(`${host}:${port}`) && error_time_secs >= startSecs);
-  // After a submit, a worker whose heartbeats stopped has died. Otherwise it may just be about to be replaced.
+  // A worker whose heartbeats stopped has died, unless a rebalance or a new supervisor is about to replace it.
   const hasDied =
     info.rebalance_age_secs === undefined &&
-    ageSecs === info.uptime_secs &&
+    getRestartAgeSecs(facts) >= Math.min(info.uptime_secs, schedulingSecsMax) &&
     info.executors.some(({ host, port, stats }) => stats !== undefined && slots.includes(`${host}:${port}`));
   return slots.length > 0 && ageSecs < javaStartSecs && !hasFailed && !hasDied;
 }

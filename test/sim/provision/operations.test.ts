@@ -81,6 +81,7 @@ async function setUpTopology() {
     errors: new Map(),
   };
   machine.topologies = [info];
+  machine.supervisorUptimeSecs = info.uptime_secs + 1;
   return { ...cluster, info, executor };
 }
 

@@ -33,6 +33,8 @@ export class SimulatedMachine {
   readonly missedRequests = { zookeeper: 0, nimbus: 0 };
   /** Whether nimbus still lists supervisors that have exited, as it does until their sessions expire. */
   listsExitedSupervisors = false;
+  /** The uptime that nimbus reports for every supervisor. */
+  supervisorUptimeSecs = 1;
   /** The topologies that nimbus reports. */
   topologies: readonly TopologyInfo[] = [];
   /** The address of each supervisor by its pid. */
@@ -158,7 +160,7 @@ export class SimulatedMachine {
         .map(([, address]) => ({
           host: address,
           supervisor_id: address,
-          uptime_secs: 1,
+          uptime_secs: this.supervisorUptimeSecs,
           num_workers: 4,
           num_used_workers: 0,
           version: "2.8",

@@ -132,6 +132,14 @@ and if its address has changed, correct {file}.`,
       zh: "在 {hosts} 上用 root 运行 systemctl start sshd，并确认 ip address 显示的地址与 {file} 里的一致。",
     },
   },
+  unresolved: {
+    reason: { en: "the name does not resolve ({codes})", zh: "无法解析这个主机名（{codes}）" },
+    advice: {
+      en: `Check the spelling of {hosts} in cluster.yaml. If it is right, add a line "ADDRESS NAME" to {file}; \
+"ip address" on a host shows its address.`,
+      zh: "检查 cluster.yaml 里 {hosts} 的拼写。如果没有写错，请在 {file} 里加一行“地址 主机名”；地址可以在那台主机上用 ip address 查到。",
+    },
+  },
   frozen: {
     reason: {
       en: "the connection is accepted, but SSH does not respond",

@@ -96,6 +96,26 @@ const cases: Record<string, readonly [facts: HealthFacts, expected: string, text
     "error HOST-DOWN",
     /^cannot reach node2 at 10.0.0.2: no response \(EHOSTUNREACH\)\nPower on or resume node2\./,
   ],
+  "a name does not resolve, and may be mistyped": [
+    on(survey({ addresses: withoutNode2, files: { laptop: withoutNode2 } }, { node2: { failure: "ENOTFOUND" } })),
+    "error HOST-DOWN",
+    /does not resolve \(ENOTFOUND\)\nCheck the spelling of node2/,
+  ],
+  "a forwarded port refuses connections, which says nothing about sshd": [
+    on(
+      survey(
+        {},
+        {
+          node2: {
+            report: null,
+            failure: "ECONNREFUSED",
+            route: { name: null, address: "127.0.0.1", file: "config", isDirect: false },
+          },
+        },
+      ),
+    ),
+    "",
+  ],
   "no host can be reached": [on(survey({ addresses: {} }), withDaemons(/./, lost, noNimbus)), "unknown HOST-DOWN"],
   "only SSH fails": [
     on(

@@ -88,6 +88,11 @@ const workerCases: readonly Case[] = [
     { ...withTopology({}, {}, { uptime_secs: 2 }), ...noWorkerProcess },
     "",
   ],
+  [
+    "it dies a minute after the reboot",
+    { ...withTopology({}, {}, { uptime_secs: 60 }), ...noWorkerProcess },
+    "error WORKER-SILENT wc",
+  ],
   ["a worker starts after a rebalance", withTopology({ ...silent, rebalance_age_secs: 20 }), ""],
   [
     "a call waits for that",
