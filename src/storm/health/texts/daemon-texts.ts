@@ -8,20 +8,6 @@ export const daemonTexts = {
     why: { en: "it was stopped, was killed, or crashed", zh: "它被停止、被杀掉，或者崩溃了" },
     hint: { en: "storm-lab start", zh: "storm-lab start" },
   },
-  "SL-DOCTOR-FILES-DELETED": {
-    what: {
-      en: "the cluster's files on {nodes} were deleted or moved, leaving {count|process|processes} running without them",
-      zh: "集群在 {nodes} 上的文件被删除或移走了，但那里仍有 {count} 个进程在运行",
-    },
-    why: {
-      en: "deleting a folder does not stop the processes that use it",
-      zh: "删除文件夹并不会停止正在使用它的进程",
-    },
-    hint: {
-      en: "storm-lab up   stops those processes and sets the node up again",
-      zh: "storm-lab up   会停止这些进程并重建节点",
-    },
-  },
   "SL-DOCTOR-PAUSED": {
     what: { en: "{process} is paused", zh: "{process} 被暂停了" },
     why: {

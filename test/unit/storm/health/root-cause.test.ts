@@ -144,6 +144,14 @@ const cases: Record<string, readonly [facts: HealthFacts, expected: string, text
     ),
     "error FILES-MISSING",
   ],
+  "a running host's files were deleted": [
+    {
+      ...withDaemons(/supervisor1/, { responds: false }),
+      processes: [{ id: "supervisor1", host: "node2", state: "running", isOrphan: true }],
+    },
+    "error FILES-DELETED",
+    /files on node2 were deleted or moved, leaving 1 process running/,
+  ],
   "a host is a clone of another": [
     on(
       survey(
