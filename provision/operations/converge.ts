@@ -139,7 +139,7 @@ export async function converge(
   const { all, permanent } = listDestructiveSteps(plan);
   const opening = describeOpening(plan, layout);
   if (opening !== null) await callbacks.confirmOpening(opening, options.yes === true);
-  // An orphan has already lost its files, so stopping it needs no confirmation.
+  // An orphan has already lost its files. Only a state in its memory needs consent, which was checked above.
   if (options.yes !== true && all.some(({ action }) => !stopsOrphan(action))) {
     const critical = getTraits(spec).isShared && options.mayRestart !== true ? all : permanent;
     await callbacks.confirmStops(

@@ -11,7 +11,7 @@ import { type Conf, listAllSqliteFiles } from "../../src/storm/topology/states.t
 import { parseTopologyName } from "../../src/storm/topology/topology-id.ts";
 import { type ClusterLayout, type Node, toInternalLayout } from "../cluster/layout.ts";
 import { getTraits } from "../cluster/target-traits.ts";
-import { listSteps, type Plan } from "../plan/actions.ts";
+import { listSteps, type Plan, stopsOrphan } from "../plan/actions.ts";
 import type { Loss } from "../plan/loss.ts";
 import { listKeptComponents, type StateFacts, type TopologyStates } from "../plan/losses.ts";
 import { callAnyNimbus } from "../processes/call-nimbus.ts";
@@ -159,7 +159,9 @@ async function readStates(
     const code = await readCode(context, layout, node, placement.id).catch(() => null);
     if (code !== null) return { ...placement, ...listKeptComponents(code.topology, code.conf) };
   }
-  return { ...placement, inMemory: [], withPosition: [], isUnknown: placement.slots.length > 0 };
+  // Nothing can be read about a topology whose files were deleted, and refusing would leave no way to stop it.
+  const isOrphaned = listSteps(plan).some(({ action }) => stopsOrphan(action));
+  return { ...placement, inMemory: [], withPosition: [], isUnknown: placement.slots.length > 0 && !isOrphaned };
 }
 
 /** Rejects if the node's supervisor has no copy of the topology. Returns null if the copy is damaged. */

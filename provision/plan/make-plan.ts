@@ -15,6 +15,8 @@ import type { ManagedProcess } from "../machine/managed-process.ts";
 import type { Action, Plan } from "./actions.ts";
 
 interface Orphan extends ManagedProcess {
+  /** Set for a worker. */
+  readonly slot?: { readonly port: number; readonly topologyId: string };
   readonly kind: "daemon" | "worker" | "subprocess";
 }
 
@@ -239,9 +241,10 @@ const reasons = {
 /** Subprocesses get a step only if no daemon or worker does. Otherwise they are ended with those. */
 function stopOrphans(orphans: readonly Orphan[] = []): Action[] {
   const main = orphans.filter(({ kind }) => kind !== "subprocess");
-  return (main.length > 0 ? main : orphans).map(({ id, pid, identity, pidFile }) => ({
+  return (main.length > 0 ? main : orphans).map(({ id, pid, identity, pidFile, slot }) => ({
     kind: "stop",
-    process: { id, pid, identity, pidFile },
+    // The slot lets the plan find the state that the worker holds in memory.
+    process: { id, pid, identity, pidFile, ...slot },
     why: reasons.deleted,
     isOrphan: true,
   }));

@@ -1,8 +1,9 @@
 /** Deletes the folder of a running cluster, and checks that commands still know its processes, and only those. */
 import assert from "node:assert/strict";
 import { mkdir, rename, rm } from "node:fs/promises";
+import { join } from "node:path";
 import { describe, it } from "node:test";
-import { posixOnly, startProcess, timeouts } from "../kit/index.ts";
+import { posixOnly, repositoryRoot, startProcess, timeouts } from "../kit/index.ts";
 import { createClusterHome } from "./cluster-processes.ts";
 import { solution } from "./local-runs.ts";
 
@@ -30,6 +31,17 @@ describe("a cluster whose files were deleted", { skip: posixOnly("the environmen
     assert.match(await lab.run(["status"], 4), /SL-CLUSTER-NONE/);
     assert.ok(process.kill(bystander.pid, 0));
     await other.run(["status", "--exit-code"]);
+  });
+
+  it("is not restarted by up without consent while a worker has a state in memory", {
+    timeout: timeouts.job,
+  }, async () => {
+    await using lab = await createClusterHome();
+    await lab.up(...small);
+    await lab.run(["submit", join(repositoryRoot, "docs/book/programs/exact-count.ts")]);
+    await rm(`${lab.getFolder()}/run`, { recursive: true });
+    assert.match(await lab.run(["up"], 2), /SL-STATE-LOSS/);
+    assert.match(await lab.run(["up", "--accept-state-loss"]), /stop worker .*: its files were deleted/);
   });
 
   it("is reported as one problem, and repaired by up", { timeout: timeouts.job }, async () => {
