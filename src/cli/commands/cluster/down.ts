@@ -85,7 +85,7 @@ async function takeDown(
   listsLosses = true,
 ): Promise<void> {
   const { formatLosses } = await import("./loss-output.ts");
-  const { down } = await import("../../../../provision/index.ts");
+  const { down, listClusterNames } = await import("../../../../provision/index.ts");
   const { StepPrinter, showPlan } = await import("./steps.ts");
   const { keepData = false, dryRun = false } = options;
   const lines = new StepPrinter(context);
@@ -101,7 +101,8 @@ async function takeDown(
   });
   if (dryRun) return showPlan(context, plan, true);
   const t = getCommandTranslator(context);
-  const text = t(keepData ? "isStopped" : "isGone", { name });
+  // If the cluster's folder was deleted, there was no data to keep.
+  const text = t((await listClusterNames(provisionContext)).includes(name) ? "isStopped" : "isGone", { name });
   const stateFiles = keepData ? [] : await listKeptFiles(provisionContext, plan);
   const files = escapeControls(
     stateFiles.map(({ path, host }) => (host === null ? path : `${path} (${host})`)).join(", "),
