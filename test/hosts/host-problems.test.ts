@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { join } from "node:path";
 import { after, before, describe, it } from "node:test";
 import { must } from "../../src/platform/base/index.ts";
-import { eventually, timeouts, waitForOutput } from "../kit/index.ts";
+import { timeouts, waitForOutput } from "../kit/index.ts";
 import { TestTerminal } from "../tui/terminal.ts";
 import { killByOom } from "./cgroups.ts";
 import { hostsHome, preinstallProgram, program, startKnownHosts } from "./control-machine.ts";
@@ -131,14 +131,7 @@ describe("problems of hosts", { skip: hostsSkipped }, () => {
     const full = /the disk that holds \S+ is full/;
     assert.match(await startAll(1), full);
     assert.match(await run(4, program, "status", "--exit-code"), full);
-    // The killed supervisor stays registered until its session expires. Only after that does `up` have to wait.
-    const fetchSummary = () =>
-      runAsRoot(`curl -sS --noproxy '*' http://${lab.hosts[0]?.address}:8080/api/v1/cluster/summary`);
-    const isUnregistered = async () => (await fetchSummary()).includes('"supervisors":1') || undefined;
-    await eventually(isUnregistered, timeouts.cluster, "the session of supervisor1 to expire");
-    const failed = await run(3, program, "up");
-    assert.match(failed, /✗ SL-DOCTOR-HOST-FULL node2: /);
-    assert.match(failed, /^in progress for \d+ s: wait until/m, "a pipe shows progress");
+    assert.match(await run(3, program, "up"), /✗ SL-DOCTOR-HOST-FULL node2: /);
   });
 
   it("names a full disk if the cluster is ready without the daemon that cannot start", async () => {

@@ -95,6 +95,8 @@ describe("hosts that map their own names to 127.0.1.1", { skip: hostsSkipped }, 
     await run("stop");
     await mapOwnNames("loopback");
     await assertUpNamesHost();
+    // Unlike `up`, this starts the daemons on the loopback address.
+    await run("start");
     await mapOwnNames("network");
     assert.match(await run("up", "--yes"), /✓ node1: stop ui1 .+: its host has a new address\n/);
     assert.match(await run("up"), /nothing to do\n/);

@@ -122,5 +122,6 @@ describe("a cluster whose hosts get new addresses", { skip: hostsSkipped }, () =
     await up.assertExit(6, timeouts.largeCluster);
     assert.match(up.stderr, /is still waiting for ZooKeeper server 2 at node2:2181.+storm-lab doctor --cluster three/s);
     assert.doesNotMatch(up.stdout, /is up/);
+    assert.match(`${up.stdout}${up.stderr}`, /^in progress for \d+ s: wait until/m, "a pipe shows progress");
   });
 });
