@@ -18,5 +18,7 @@ const symptomCodes: ReadonlySet<Finding["code"]> = new Set([
 export function withoutSymptoms(findings: readonly Finding[]): readonly Finding[] {
   const cause = findings.find(({ isRootCause }) => isRootCause);
   if (cause === undefined) return findings;
+  // Without its files, a node fails nearly every check, and the advice to repair each file by hand would mislead.
+  if (cause.code === "SL-DOCTOR-FILES-MISSING" || cause.code === "SL-DOCTOR-FILES-DELETED") return [cause];
   return [cause, ...findings.filter((finding) => finding !== cause && !symptomCodes.has(finding.code))];
 }

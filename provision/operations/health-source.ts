@@ -78,7 +78,7 @@ async function survey(context: ProvisionContext, layout: ClusterLayout, whole: C
   }
   // From inside, a host that the user has cut off on purpose would seem to be off.
   if ((await readNetworkFaults(context, layout)).length > 0) return null;
-  return surveyFromHost(context.runtime, spec, layout.nodes[0]?.name ?? "");
+  return surveyFromHost(context.runtime, whole, layout.nodes[0]?.name ?? "");
 }
 
 function toExpectedDaemon(daemon: Daemon, host: string): ExpectedDaemon {

@@ -12,7 +12,7 @@ import {
 } from "../../src/storm/health/index.ts";
 import type { ClusterSpec } from "../cluster/cluster-spec.ts";
 import { getNodePartPath } from "../cluster/files.ts";
-import { countNodes } from "../cluster/layout.ts";
+import { type ClusterLayout, countNodes } from "../cluster/layout.ts";
 import { getHostName } from "../cluster/node-part.ts";
 import { getTraits } from "../cluster/target-traits.ts";
 import { addressScript, parseMachineReport } from "../hosts/preflight/address-script.ts";
@@ -53,7 +53,7 @@ export async function surveyHosts(
   const isInPlace = (host: SurveyedHost) => host.report !== null && findOwnReport(host, hosts) === host.report;
   if (hosts.every(isInPlace)) return { hosts, ownNode: null, errors };
   const local = platform === "linux" ? await fetchReport(runtime, "local", spec) : null;
-  const ownName = local === null ? null : (local.installed?.name ?? context.hostName);
+  const ownName = local === null ? null : findOwnName(local, hosts);
   const search = async (host: SurveyedHost, index: number): Promise<SurveyedHost> => {
     if (findOwnReport(host, hosts) !== null) return host;
     const candidates = listCandidates(host, hosts, local);
@@ -64,27 +64,37 @@ export async function surveyHosts(
 }
 
 /**
- * Surveys the hosts from `ownNode`, which cannot log in to the others. It only learns whether their SSH ports respond.
- * Returns null if this machine cannot report its addresses.
+ * Surveys the hosts from `ownNode`, which cannot log in to the others, and only learns whether they are up. Returns
+ * null if this machine cannot report its addresses.
  */
-export async function surveyFromHost(runtime: Runtime, spec: ClusterSpec, ownNode: string): Promise<HostSurvey | null> {
+export async function surveyFromHost(
+  runtime: Runtime,
+  { spec, daemons }: ClusterLayout,
+  ownNode: string,
+): Promise<HostSurvey | null> {
   const own = await fetchReport(runtime, "local", spec);
   if (own === null) return null;
   const timeoutMs = stretchTimeout(runtime.timers, connectTimeoutMs);
   const findFailure = (host: string, port: number) =>
     runtime.net.connect({ host, port, timeoutMs }).then(
-      (socket) => void socket.destroy(),
-      // A refusal shows that the machine is up. Its SSH server may use another port inside the hosts' network.
-      (error: unknown) => (error instanceof NetError && error.code !== "ECONNREFUSED" ? error.code : undefined),
+      (socket) => {
+        socket.destroy();
+        return null;
+      },
+      // A refusal shows that the machine is up.
+      (error: unknown) => (error instanceof NetError && error.code !== "ECONNREFUSED" ? error.code : null),
     );
   const hosts = listHosts(spec).map(async (about, index): Promise<SurveyedHost> => {
     const { name, node } = about;
+    const port = spec.hosts[index]?.port ?? sshPort;
     const route = hasHostName(about)
-      ? { name, address: own.names[name] ?? null, file: "/etc/hosts", isDirect: true }
-      : { name: null, address: name, file: "cluster.yaml", isDirect: true };
-    const failure = node === ownNode ? null : await findFailure(name, spec.hosts[index]?.port ?? sshPort);
-    const found = node === ownNode ? own : null;
-    return { ...about, route, report: null, failure: failure ?? null, changedKey: null, found };
+      ? { name, address: own.names[name] ?? null, port, file: "/etc/hosts", isDirect: true }
+      : { name: null, address: name, port, file: "cluster.yaml", isDirect: true };
+    const daemonPort = daemons.find((daemon) => daemon.node === node)?.ports[0]?.port ?? port;
+    // sshd logs, and may ban, a client that keeps connecting. So it is tried only to tell a firewall from a dead host.
+    const isSilent = node !== ownNode && (await findFailure(name, daemonPort)) !== null;
+    const failure = isSilent ? await findFailure(name, port) : null;
+    return { ...about, route, report: null, failure, changedKey: null, found: node === ownNode ? own : null };
   });
   return { hosts: await Promise.all(hosts), ownNode };
 }
@@ -105,6 +115,11 @@ export async function requireReachableHosts(
   if (problem !== null)
     throw toProblemError(problem, "", survey.errors.length > 0 ? exitCodes.access : exitCodes.preflight);
   if (survey.errors[0] !== undefined) throw survey.errors[0];
+}
+
+/** Returns the host that this machine is, if any. A clone holds another host's node, so its own name comes first. */
+function findOwnName({ hostName, installed }: MachineReport, hosts: readonly SurveyedHost[]): string | undefined {
+  return hosts.some(({ name }) => name === hostName) ? hostName : installed?.name;
 }
 
 function listHosts(spec: ClusterSpec): Pick<SurveyedHost, "node" | "title" | "name">[] {

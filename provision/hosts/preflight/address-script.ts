@@ -9,6 +9,7 @@ import { parseInstalledNode } from "../../cluster/node-part.ts";
 export const addressScript = `export LC_ALL=C PATH="$PATH:/usr/sbin:/sbin"
 command -v getent >/dev/null || exit 1
 part=$1; shift
+echo "host $(uname -n)"
 grep -s -B 1 '/32 host LOCAL' /proc/net/fib_trie
 ip -o -4 address 2>/dev/null
 for name; do
@@ -34,6 +35,7 @@ export function parseMachineReport(output: string): MachineReport {
     return [name, addresses.find((address) => !address.includes(":")) ?? addresses[0] ?? ""] as const;
   });
   return {
+    hostName: /^host ([^.\s]*)/m.exec(facts)?.[1] ?? "",
     addresses: [...new Set([...own, ...bridges])],
     names: Object.fromEntries(names),
     installed: parseInstalledNode(part),

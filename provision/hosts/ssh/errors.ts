@@ -77,8 +77,7 @@ export const hostUnreachableError = defineError({
             zh: "你的 ssh 配置为它写了 ProxyCommand，这里不支持：请改写成 ProxyJump",
           }
         : { en: `check whether this works: ${tryIt}`, zh: `看看这条命令能否成功：${tryIt}` },
-      // With a ProxyCommand, the failure says nothing about the host.
-      details: target.hasProxyCommand ? {} : { failure },
+      details: { failure },
       cause,
     };
   },

@@ -10,11 +10,17 @@ export async function describeRoute(
   { runtime, localUser }: { readonly runtime: Runtime; readonly localUser: LocalUser },
   entry: SshEntry,
 ): ReturnType<Hosts["describeRoute"]> {
-  const { name, host, through } = await resolveTarget(runtime.fs, localUser, entry);
-  const isDirect = through === null && !isLoopback(host);
+  const { name, host, port, through, hasProxyCommand } = await resolveTarget(runtime.fs, localUser, entry);
+  const isDirect = through === null && !hasProxyCommand && !isLoopback(host);
   if (parseSubnet(host) !== null)
-    return { name: null, address: host, file: host === name ? null : join(localUser.home, ".ssh", "config"), isDirect };
+    return {
+      name: null,
+      address: host,
+      port,
+      file: host === name ? null : join(localUser.home, ".ssh", "config"),
+      isDirect,
+    };
   // A jump host resolves the name itself.
   const address = through === null ? await thisMachine.resolveAddress(host) : null;
-  return { name: host, address, file: hostsFile, isDirect };
+  return { name: host, address, port, file: hostsFile, isDirect };
 }

@@ -3,7 +3,7 @@ import { fillText, joinNames, joinTexts, type Text } from "../../platform/i18n/i
 import type { HostSurvey, SurveyedHost } from "./host-survey.ts";
 import { createProblem, type Problem } from "./problem.ts";
 import { findStaleAddresses, type StaleAddress } from "./stale-addresses.ts";
-import { addressPhrases as phrases, thenUp } from "./texts/host-texts.ts";
+import { addressPhrases as phrases, thenUp, tighten } from "./texts/host-texts.ts";
 
 /** More details would push the advice off a small screen. The advice lists every entry. */
 const detailsMax = 3;
@@ -14,12 +14,12 @@ export function findAddressProblem(survey: HostSurvey): Problem | null {
   const all = findStaleAddresses(survey);
   const literal = all.filter(({ name }) => name === null);
   if (literal.length > 0) return reportSwappedKeys(literal) ?? reportLiteralAddresses(literal);
-  return all.length === 0 ? null : reportHostsFiles(all, survey);
+  return all.length === 0 ? null : reportHostsFiles(all);
 }
 
-function reportHostsFiles(all: readonly StaleAddress[], { ownNode }: HostSurvey): Problem {
+function reportHostsFiles(all: readonly StaleAddress[]): Problem {
   const nameMachines = (some: readonly StaleAddress[]) =>
-    joinNames([...new Set(some.map(({ machine }) => machine))].map((machine) => nameMachine(machine, ownNode)));
+    joinNames([...new Set(some.map(({ machine }) => machine))].map((machine) => machine?.title ?? phrases.thisMachine));
   const byFile = [...Map.groupBy(all, ({ file }) => file)].map(([file, some]) => ({
     file,
     machines: nameMachines(some),
@@ -28,12 +28,12 @@ function reportHostsFiles(all: readonly StaleAddress[], { ownNode }: HostSurvey)
     if (first === undefined) return [];
     const machines = nameMachines([first, ...rest]);
     const detail = describeAddress(first);
-    return [machines.en === nameMachines(all).en ? detail : fillText(phrases.onlyOn, { detail, machines })];
+    return [machines.en === nameMachines(all).en ? detail : tighten(fillText(phrases.onlyOn, { detail, machines }))];
   };
   const details = [...Map.groupBy(all, ({ name, stale }) => `${name} ${stale}`).values()].flatMap(describe);
   const more = details.length > detailsMax ? [fillText(phrases.more, { count: details.length - detailsMax })] : [];
   const values = {
-    files: joinNames(byFile.map((each) => fillText(phrases.fileOn, each))),
+    files: tighten(joinNames(byFile.map((each) => fillText(phrases.fileOn, each)))),
     details: joinTexts([...describeSwap(all), ...details.slice(0, detailsMax), ...more], phrases.semicolon),
   };
   const edits = byFile.map((each) => fillText(each.file === "/etc/hosts" ? phrases.edit : phrases.editOnWindows, each));
@@ -86,15 +86,10 @@ function findSwap(all: readonly StaleAddress[]): readonly [SurveyedHost, Surveye
 }
 
 function describeSwap(all: readonly StaleAddress[]): Text[] {
-  const [first, second] = findSwap(all) ?? [];
-  return first && second ? [fillText(phrases.swapped, { first: first.title, second: second.title })] : [];
+  const titles = findSwap(all)?.map(({ title }) => title);
+  return titles === undefined ? [] : [fillText(phrases.swapped, { hosts: joinNames(titles) })];
 }
 
 function explainUnknown(all: readonly StaleAddress[]): Text[] {
   return all.some(({ real }) => real === null) ? [phrases.findAddress] : [];
-}
-
-function nameMachine(machine: SurveyedHost | null, ownNode: string | null): Text | string {
-  if (machine === null) return phrases.thisMachine;
-  return machine.node === ownNode ? fillText(phrases.ownHost, { host: machine.title }) : machine.title;
 }

@@ -6,6 +6,7 @@ import { createProblem, type Problem } from "./problem.ts";
 import type { Severity } from "./report.ts";
 import { addressPhrases, connectionFailures, thenUp } from "./texts/host-texts.ts";
 
+const sshPort = 22;
 const failureKinds: Readonly<Record<string, keyof typeof connectionFailures>> = {
   ETIMEDOUT: "silent",
   EHOSTUNREACH: "silent",
@@ -52,9 +53,10 @@ function reportUnreachable(
 ): Problem {
   const { reason, advice } = connectionFailures[kind];
   const names = joinNames(hosts.map(({ title }) => title));
-  const addresses = hosts.map(({ title, route: { address } }) =>
-    address === null || address === title ? title : fillText(addressPhrases.hostAt, { title, address }),
-  );
+  const addresses = hosts.map(({ title, route: { address, port } }) => {
+    if (address === null || (address === title && port === sshPort)) return title;
+    return fillText(addressPhrases.hostAt, { title, address: port === sshPort ? address : `${address}:${port}` });
+  });
   const codes = [...new Set(hosts.map(({ failure }) => failure))].join(", ");
   const values = { hosts: joinNames(addresses), reason: fillText(reason, { codes }) };
   const subject = { role: "host", node: hosts.length === 1 ? hosts[0]?.node : undefined };

@@ -2,6 +2,8 @@
 
 /** What a machine reports about itself. */
 export interface MachineReport {
+  /** Its own name, without the domain. */
+  readonly hostName: string;
   /** Its IPv4 addresses except loopback. Those of bridges for containers and virtual machines come last. */
   readonly addresses: readonly string[];
   /** The address to which it resolves each host name of the cluster. A name that does not resolve is omitted. */
@@ -16,9 +18,10 @@ export interface HostRoute {
   readonly name: string | null;
   /** Null if the name does not resolve. */
   readonly address: string | null;
+  readonly port: number;
   /** The file that decides the address: the observer's hosts file, its SSH configuration, or cluster.yaml. */
   readonly file: string;
-  /** False behind a jump host or a forwarded port, where the host's own addresses do not apply. */
+  /** False behind a jump host, a ProxyCommand or a forwarded port, where the host's own addresses do not apply. */
   readonly isDirect: boolean;
 }
 

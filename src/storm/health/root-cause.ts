@@ -2,11 +2,12 @@
  * Diagnoses the cluster as a whole, before its daemons. A stopped cluster or an unreachable host makes many daemons and
  * workers fail at once, and advice for any one of them would mislead. This code is pure.
  */
-import { joinNames } from "../../platform/i18n/index.ts";
+import { fillText, joinNames } from "../../platform/i18n/index.ts";
 import type { DaemonFacts, HealthFacts } from "./facts.ts";
 import { findHostProblem } from "./host-rules.ts";
 import { createProblem, type Problem, type ProblemCode } from "./problem.ts";
 import { findOwnReport } from "./stale-addresses.ts";
+import { addressPhrases } from "./texts/host-texts.ts";
 
 /** The problems that follow from any root cause. They are reported again if they outlast it. */
 const symptomCodes: ReadonlySet<ProblemCode> = new Set([
@@ -85,6 +86,17 @@ function findMissingFiles({ survey, isInside }: HealthFacts): Problem | null {
   });
   if (lacking.length === 0) return null;
   const nodes = lacking.map(({ node }) => node);
+  // Hosts that are given by address are not recognized by their node. `up` sorts them out by itself.
+  if (nodes.every((node) => lacking.some(({ report }) => report?.installed?.node === node))) {
+    const details = fillText(addressPhrases.swapped, { hosts: nameNodes(nodes, survey) });
+    return createProblem(
+      "error",
+      "SL-DOCTOR-HOST-MOVED",
+      toSubject(nodes),
+      { file: lacking[0]?.route.file ?? "", details },
+      "up",
+    );
+  }
   return createProblem("error", "SL-DOCTOR-FILES-MISSING", toSubject(nodes), { nodes: nameNodes(nodes, survey) }, "up");
 }
 

@@ -60,13 +60,15 @@ export function hasHostName({ name }: Pick<SurveyedHost, "name">): boolean {
 
 /**
  * Returns the report of the machine that is `host`, wherever it responded. Cloned virtual machines share their host
- * keys, so a machine is recognized by the node that it holds. A clone of a node that is still there is not that node.
+ * keys, so a machine is recognized by the node that it holds. A clone is not that node: it has been renamed, or its
+ * original is still there.
  */
 export function findOwnReport(host: SurveyedHost, hosts: readonly SurveyedHost[]): MachineReport | null {
   const identify = (at: SurveyedHost) =>
     hosts.find((each) => hasHostName(each) && each.name === at.report?.installed?.name) ?? at;
   const isClone = (at: SurveyedHost) => {
     const original = identify(at);
+    if (at.report?.hostName === at.name) return true;
     if (original === at || original.report === null || identify(original) !== original) return false;
     return original.report.addresses.join() !== at.report?.addresses.join();
   };

@@ -170,7 +170,7 @@ describe("following the advice repairs a cluster on hosts", { skip: hostsSkipped
     await recover(startInside, {
       cause: () => machines.reboot(all, () => machines.keepHostsFiles(all, changeAll)),
       firstCommand: ["up"],
-      expected: /\/etc\/hosts on node1 \(this machine\) must be corrected: node1 points to [\d.]+, but its address is/,
+      expected: /\/etc\/hosts on node1 must be corrected: node1 points to [\d.]+, but its address is/,
       applyByHand: async (advice) => {
         await machines.applyHostsAdvice(advice);
         // The student looks the addresses up on the machines, and corrects only the file that the advice names.

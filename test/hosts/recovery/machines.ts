@@ -96,7 +96,7 @@ export class Machines {
     if (machines === undefined) return;
     const lines = [...advice.matchAll(/"([\d.]+ node\d)"/g)].map(([, line = ""]) => line);
     assert.ok(lines.length > 0, advice);
-    for (const [machine] of machines.replace(/(?<!\()this machine/, "laptop").matchAll(/laptop|node\d/g))
+    for (const [machine] of machines.replace("this machine", "laptop").matchAll(/laptop|node\d/g))
       await this.editHostsFile(machine, lines);
   }
 

@@ -123,6 +123,7 @@ export function createHosts(all: readonly SimulatedHost[]): Hosts {
     describeRoute: async (spec, number) => ({
       name: null,
       address: find(spec, number).address,
+      port: 22,
       file: null,
       isDirect: true,
     }),

@@ -4,7 +4,8 @@ import { it } from "node:test";
 import { parseMachineReport } from "../../../provision/hosts/preflight/address-script.ts";
 
 it("puts the address of libvirt's bridge last, and takes a name's first IPv4 address", () => {
-  const output = `           |-- 127.0.0.1
+  const output = `host node1.localdomain
+           |-- 127.0.0.1
               /32 host LOCAL
 --
            |-- 192.168.122.1
@@ -18,6 +19,7 @@ name node2
 installed
 { "nodes": [{ "name": "node1", "address": "master" }] }`;
   assert.deepEqual(parseMachineReport(output), {
+    hostName: "node1",
     addresses: ["192.168.200.7", "192.168.122.1"],
     names: { node1: "192.168.200.7" },
     installed: { node: "node1", name: "master" },

@@ -89,7 +89,7 @@ export const hostTexts = {
     hint: { en: "Follow the advice that is printed with the error.", zh: "按照随错误一起显示的建议操作。" },
   },
   "SL-DOCTOR-HOSTS-FILE": {
-    what: { en: "{files} must be corrected: {details}", zh: "需要修改 {files}：{details}" },
+    what: { en: "{files} must be corrected: {details}", zh: "{files} 需要修改：{details}" },
     why: {
       en: "the daemons find each other by name, so each name must resolve to its host's current address on every machine",
       zh: "守护进程通过主机名互相访问，所以每台机器都必须把主机名解析为该主机当前的地址",
@@ -142,8 +142,9 @@ and if its address has changed, correct {file}.`,
   refused: {
     reason: { en: "the SSH port refuses connections ({codes})", zh: "SSH 端口拒绝连接（{codes}）" },
     advice: {
-      en: `On {hosts}, start the SSH server as root with "systemctl start sshd", and check that "ip address" shows the address in {file}.`,
-      zh: "在 {hosts} 上用 root 运行 systemctl start sshd，并确认 ip address 显示的地址与 {file} 里的一致。",
+      en: `On {hosts}, start the SSH server as root with "systemctl start sshd". If it is running, check its port, \
+and that "ip address" shows the address in {file}.`,
+      zh: "在 {hosts} 上用 root 运行 systemctl start sshd。如果它已在运行，请核对它的端口，并确认 ip address 显示的地址与 {file} 里的一致。",
     },
   },
   unresolved: {
@@ -169,13 +170,12 @@ and if its address has changed, correct {file}.`,
 /** The parts from which messages about wrong addresses are built. */
 export const addressPhrases = {
   thisMachine: { en: "this machine", zh: "本机" },
-  ownHost: { en: "{host} (this machine)", zh: "{host}（本机）" },
   hostAt: { en: "{title} at {address}", zh: "{title}（{address}）" },
   fileOn: { en: "{file} on {machines}", zh: "{machines} 上的 {file}" },
   onlyOn: { en: "on {machines}, {detail}", zh: "在 {machines} 上，{detail}" },
   semicolon: { en: "; ", zh: "；" },
   more: { en: "and {count} more", zh: "另有 {count} 处" },
-  swapped: { en: "{first} and {second} have swapped addresses", zh: "{first} 和 {second} 互换了地址" },
+  swapped: { en: "{hosts} have swapped addresses", zh: "{hosts} 互换了地址" },
   missing: { en: "{host} has no entry", zh: "缺少 {host} 的记录" },
   stale: { en: "{host} points to {stale}, but its address is {real}", zh: "{host} 指向 {stale}，但它的地址是 {real}" },
   taken: { en: "{host} points to {stale}, which belongs to {owner}", zh: "{host} 指向 {stale}，但这是 {owner} 的地址" },
@@ -183,7 +183,7 @@ export const addressPhrases = {
   edit: { en: "On {machines}, edit {file} as root.", zh: "在 {machines} 上用 root 编辑 {file}。" },
   editOnWindows: {
     en: "On {machines}, edit {file} as an administrator.",
-    zh: "在{machines}上以管理员身份编辑 {file}。",
+    zh: "在 {machines} 上以管理员身份编辑 {file}。",
   },
   replaceEntries: {
     en: "Add {lines}, and remove any other entry for the same name.",
@@ -208,5 +208,10 @@ export const addressPhrases = {
 /** Returns advice that consists of these sentences, followed by `storm-lab up`. */
 export function thenUp(sentences: readonly Text[]) {
   const text = joinTexts([...sentences, { en: "Then run:   {0}", zh: "然后运行：   {0}" }], { en: " ", zh: "" });
-  return { text, commands: ["up"] };
+  return { text: tighten(text), commands: ["up"] };
+}
+
+/** Chinese has spaces around a host name, but not around 本机, which can stand in its place. */
+export function tighten({ en, zh }: Text): Text {
+  return { en, zh: zh.replaceAll(/ ?本机(?: (?=\p{Script=Han}))?/gu, "本机") };
 }

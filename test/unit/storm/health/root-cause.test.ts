@@ -35,6 +35,7 @@ function survey(
   changes: Record<string, Partial<SurveyedHost>> = {},
 ): HostSurvey {
   const getReport = (name: string): MachineReport => ({
+    hostName: "localhost",
     addresses: [addresses[name] ?? "", "10.0.2.15"],
     names: files[name] ?? usual,
     installed: { node: name, name },
@@ -42,7 +43,7 @@ function survey(
   const hosts = names.map((name): SurveyedHost => {
     const address = (files.laptop ?? usual)[name] ?? null;
     const there = names.find((each) => addresses[each] === address);
-    const route = { name, address, file: "/etc/hosts", isDirect: true };
+    const route = { name, address, port: 22, file: "/etc/hosts", isDirect: true };
     const login =
       there === undefined ? { report: null, failure: "EHOSTUNREACH" } : { report: getReport(there), failure: null };
     return { node: name, title: name, name, route, ...login, changedKey: null, found: null, ...changes[name] };
@@ -59,7 +60,7 @@ const withoutNode2 = { node1: "10.0.0.1", node3: "10.0.0.3" };
 const on = (found: HostSurvey, facts = withTopology()): HealthFacts => ({ ...facts, survey: found });
 const literal = (address: string, more: Partial<SurveyedHost>): Partial<SurveyedHost> => ({
   name: address,
-  route: { name: null, address, file: "cluster.yaml", isDirect: true },
+  route: { name: null, address, port: 22, file: "cluster.yaml", isDirect: true },
   report: null,
   ...more,
 });
@@ -68,7 +69,12 @@ const knownAt = (line: number) => ({
   removal: "ssh-keygen -R it",
   isOfOtherHost: true,
 });
-const foundAt = (address: string) => ({ found: { addresses: [address], names: usual, installed: null } });
+const holding = (node: string, address: string) => ({
+  report: { hostName: node, addresses: [address], names: usual, installed: { node, name: usual[node] ?? "" } },
+});
+const foundAt = (address: string) => ({
+  found: { hostName: "localhost", addresses: [address], names: usual, installed: null },
+});
 const engineError = {
   what: verbatim("no engine"),
   why: verbatim("ENOENT"),
@@ -109,7 +115,7 @@ const cases: Record<string, readonly [facts: HealthFacts, expected: string, text
           node2: {
             report: null,
             failure: "ECONNREFUSED",
-            route: { name: null, address: "127.0.0.1", file: "config", isDirect: false },
+            route: { name: null, address: "127.0.0.1", port: 22, file: "config", isDirect: false },
           },
         },
       ),
@@ -139,7 +145,10 @@ const cases: Record<string, readonly [facts: HealthFacts, expected: string, text
   ],
   "a host was reverted": [
     on(
-      survey({}, { node2: { report: { addresses: ["10.0.0.2"], names: usual, installed: null } } }),
+      survey(
+        {},
+        { node2: { report: { hostName: "localhost", addresses: ["10.0.0.2"], names: usual, installed: null } } },
+      ),
       withDaemons(onNode2, stopped),
     ),
     "error FILES-MISSING",
@@ -156,11 +165,52 @@ const cases: Record<string, readonly [facts: HealthFacts, expected: string, text
     on(
       survey(
         {},
-        { node3: { report: { addresses: ["10.0.0.3"], names: usual, installed: { node: "node2", name: "node2" } } } },
+        {
+          node3: {
+            report: {
+              hostName: "localhost",
+              addresses: ["10.0.0.3"],
+              names: usual,
+              installed: { node: "node2", name: "node2" },
+            },
+          },
+        },
       ),
     ),
     "error FILES-MISSING",
     /missing on node3\n/,
+  ],
+  "the original of a renamed clone is off": [
+    on(
+      survey(
+        { addresses: withoutNode2 },
+        {
+          node3: {
+            report: {
+              hostName: "node3",
+              addresses: ["10.0.0.3"],
+              names: usual,
+              installed: { node: "node2", name: "node2" },
+            },
+          },
+        },
+      ),
+    ),
+    "error HOST-DOWN",
+    /^cannot reach node2 /,
+  ],
+  "clones that are given by address have swapped them": [
+    on(
+      survey(
+        {},
+        {
+          node2: literal("10.0.0.2", holding("node3", "10.0.0.2")),
+          node3: literal("10.0.0.3", holding("node2", "10.0.0.3")),
+        },
+      ),
+    ),
+    "error HOST-MOVED",
+    /node2 and node3 have swapped addresses\nstorm-lab up/,
   ],
   "that clone shows the key of its original": [
     on(survey({}, { node3: { report: null, changedKey: knownAt(3) } })),
@@ -215,7 +265,7 @@ describe("the root cause", () => {
       if (text !== undefined) assert.match(`${first.what.en}\n${first.next?.en}`, text);
       for (const language of ["en", "zh"] as const) {
         const message = `${first.what[language]} ${first.next?.[language]}`;
-        assert.doesNotMatch(message, /\{\w+\}|undefined|null/);
+        assert.doesNotMatch(message, /\{\w+\}|undefined|null| 本机|本机 上/);
         assert.ok(wrapText(message, 76).length <= 10, message);
       }
     });
