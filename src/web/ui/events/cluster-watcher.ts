@@ -14,7 +14,8 @@ const pollIntervalMs = 1000;
 export class ClusterWatcher {
   readonly log: EventLog;
   #snapshot: ClusterSnapshot = emptySnapshot;
-  #isFirst = true;
+  /** The callbacks that wait for the first snapshot, or null once it has been taken. */
+  #waiting: Set<() => void> | null = new Set();
   readonly #watcher: ZnodeWatcher;
 
   /** Without `names`, events have only the ids of components. */
@@ -36,6 +37,16 @@ export class ClusterWatcher {
     return this.#snapshot;
   }
 
+  /**
+   * Calls `callback` as soon as the cluster has been read, which may be immediately. Until then, `snapshot` is empty.
+   * Returns a function that cancels the call.
+   */
+  whenLoaded(callback: () => void): () => void {
+    if (this.#waiting === null) callback();
+    else this.#waiting.add(callback);
+    return () => void this.#waiting?.delete(callback);
+  }
+
   stop(): void {
     this.#watcher.stop();
   }
@@ -43,8 +54,10 @@ export class ClusterWatcher {
   #onSnapshot(snapshot: ClusterSnapshot): void {
     const before = this.#snapshot;
     this.#snapshot = snapshot;
+    const waiting = this.#waiting;
+    this.#waiting = null;
     // The initial snapshot produces no events.
-    if (!this.#isFirst) this.log.add(diffSnapshots(before, snapshot));
-    this.#isFirst = false;
+    if (waiting === null) this.log.add(diffSnapshots(before, snapshot));
+    else for (const callback of waiting) callback();
   }
 }

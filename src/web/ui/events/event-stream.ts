@@ -28,10 +28,15 @@ export function createEventStream(
     status: 200,
     contentType: "text/event-stream;charset=utf-8",
     begin: (write) => {
-      write(streamStart(watch, runId, headers.get("last-event-id") ?? null).text);
-      const forget = watch.log.listen((event) => write(formatEvent(runId, event)));
+      let forget = (): void => {};
+      // A client may connect before ZooKeeper serves. An empty snapshot would tell it that nothing is running.
+      const stopWaiting = watch.whenLoaded(() => {
+        write(streamStart(watch, runId, headers.get("last-event-id") ?? null).text);
+        forget = watch.log.listen((event) => write(formatEvent(runId, event)));
+      });
       const timer = timers.every(keepAliveEveryMs, () => write(keepAliveText));
       return () => {
+        stopWaiting();
         forget();
         timer.cancel();
       };

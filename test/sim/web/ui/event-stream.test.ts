@@ -6,7 +6,7 @@ import { SimulatedWorld } from "../../../../src/runtime/simulated/index.ts";
 import { type ClusterState, type Leadership, openClusterState } from "../../../../src/storm/cluster-state/index.ts";
 import { SimulatedZooKeeper } from "../../../../src/teaching/simulation/index.ts";
 import { ClusterWatcher } from "../../../../src/web/ui/events/cluster-watcher.ts";
-import { formatEvent, streamStart } from "../../../../src/web/ui/events/event-stream.ts";
+import { createEventStream, formatEvent, streamStart } from "../../../../src/web/ui/events/event-stream.ts";
 
 const id = "wc-1-1";
 const base: StormBase = { name: "wc", status: "ACTIVE", num_workers: 1, component_executors: new Map([["split", 2]]) };
@@ -88,6 +88,17 @@ describe("the event stream", () => {
       (watch.log.listAfter(0) ?? []).slice(0, 3).map(({ event }) => event),
       ["nimbus-joined", "leader-elected", "supervisor-joined"],
     );
+  });
+
+  it("shows existing topologies to a client that connects before the cluster has been read", async () => {
+    const { world, daemon, finish, lead } = await createFixture();
+    await finish((await lead("nimbus1")).writes.createStorm(id, base));
+    const { process, state } = daemon("ui2");
+    const respond = createEventStream(process.runtime, new ClusterWatcher(process.runtime, state), "life");
+    const sent: string[] = [];
+    respond({ headers: new Map() }).begin((text) => void sent.push(text));
+    await world.until(() => sent.length > 0, { what: "a snapshot" });
+    assert.match(sent[0] ?? "", /event: snapshot\ndata: .*"id":"wc-1-1"/);
   });
 
   it("reports a lost leader and a lost supervisor when their sessions expire", async () => {
