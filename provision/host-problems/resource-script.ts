@@ -20,9 +20,11 @@ is_disk_full() {
 
 # find_oom_kill PIDFILE: prints "certain" or "likely" if the kernel has killed the daemon for lack of memory.
 find_oom_kill() {
-  local pid known log before
+  local pid known init log before
   read -r pid known <"${getIdentityFilePath("$1")}" && ! running "$1" >/dev/null || return 0
   [ "\${known%:*}" = "$(cat /proc/sys/kernel/random/boot_id)" ] || return 0
+  # A restarted container keeps the kernel's boot id, but its first process is younger than the daemon.
+  init=$(identity 1) && [ "\${init#*:}" -gt "\${known#*:}" ] && return 0
   if log="$(dmesg)"; then
     case $log in *"Killed process $pid ("*) echo certain ;; esac
   elif read -r before <"${getOomCountFilePath("$1")}" && [ "$(sed -n 's/^oom_kill //p' /proc/vmstat)" -gt "$before" ]; then
