@@ -35,7 +35,7 @@ import { checkMachine } from "./machine-checks.ts";
 import { gatherMachineFacts } from "./machine-facts.ts";
 import { type ExaminedParts, examineParts } from "./part-report.ts";
 import type { NamedText } from "./report.ts";
-import { withoutSymptoms } from "./root-cause.ts";
+import { sortCausesFirst, withoutSymptoms } from "./root-cause.ts";
 import { withLostCode } from "./storm/lost-code.ts";
 
 export interface ExamineResult {
@@ -161,7 +161,7 @@ export async function examineAll(
     clusters: [...clusters.map((one) => one.facts), ...hosts.flatMap((one) => one.facts)],
   };
   return {
-    findings: findings.toSorted((a, b) => Number(b.isRootCause === true) - Number(a.isRootCause === true)),
+    findings: sortCausesFirst(findings),
     layouts,
     hosts,
     configurations: [],
@@ -210,5 +210,10 @@ async function examineRemoteMachines(
     ...(await withLostCode(context, layout, parts.findings)),
   ]);
   const lost = [...machines.lost, ...parts.lost.filter(({ host }) => !isKnown(host))];
-  return { ...parts, inspections: machines.inspections, findings, lost: findings[0]?.isRootCause ? [] : lost };
+  return {
+    ...parts,
+    inspections: machines.inspections,
+    findings,
+    lost: findings.some(({ isRootCause }) => isRootCause) ? [] : lost,
+  };
 }

@@ -1,4 +1,4 @@
-/** Puts a cluster's root cause before the doctor's other findings, and drops those that follow from it. */
+/** Puts a cluster's root cause before the doctor's other findings, and drops its symptoms. This code is pure. */
 import type { Finding } from "./finding.ts";
 
 /** What the doctor's own checks find in a cluster that is stopped, or whose hosts cannot reach each other. */
@@ -14,11 +14,28 @@ const symptomCodes: ReadonlySet<Finding["code"]> = new Set([
   "SL-DOCTOR-DRPC",
 ]);
 
-/** `findings` are those of one cluster. This code is pure. */
+/** The other checks that a full disk fails. Their advice differs, such as to choose another folder. */
+const fullDiskSymptomCodes: ReadonlySet<Finding["code"]> = new Set(["SL-DOCTOR-DISK", "SL-DOCTOR-HOST-HOME"]);
+
+/** `findings` are those of one cluster. */
 export function withoutSymptoms(findings: readonly Finding[]): readonly Finding[] {
   const cause = findings.find(({ isRootCause }) => isRootCause);
-  if (cause === undefined) return findings;
+  const fullDisks = findings.filter(isFullDisk);
   // Without its files, a node fails nearly every check, and the advice to repair each file by hand would mislead.
-  if (cause.code === "SL-DOCTOR-FILES-MISSING" || cause.code === "SL-DOCTOR-FILES-DELETED") return [cause];
-  return [cause, ...findings.filter((finding) => finding !== cause && !symptomCodes.has(finding.code))];
+  if (cause?.code === "SL-DOCTOR-FILES-MISSING" || cause?.code === "SL-DOCTOR-FILES-DELETED")
+    return [...fullDisks, cause];
+  const isSymptom = ({ code, on }: Finding) =>
+    (cause !== undefined && symptomCodes.has(code)) ||
+    (fullDiskSymptomCodes.has(code) && fullDisks.some((disk) => disk.on === on));
+  return sortCausesFirst(findings.filter((finding) => !isSymptom(finding)));
+}
+
+/** A full disk comes even before a root cause, because no repair can work until there is room. */
+export function sortCausesFirst(findings: readonly Finding[]): Finding[] {
+  const getRank = (finding: Finding) => 2 * Number(isFullDisk(finding)) + Number(finding.isRootCause === true);
+  return findings.toSorted((a, b) => getRank(b) - getRank(a));
+}
+
+function isFullDisk({ code }: Finding): boolean {
+  return code === "SL-DOCTOR-HOST-FULL";
 }

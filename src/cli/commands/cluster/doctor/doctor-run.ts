@@ -33,7 +33,9 @@ export async function runDoctor(context: CommandContext, input: CommandInput<typ
   ];
   if (globals.output === "text") {
     // A root cause must be the first thing that the user reads.
-    const tables = findings[0]?.isRootCause ? [] : hosts.filter(({ inspections }) => inspections.length > 0);
+    const tables = findings.some(({ isRootCause }) => isRootCause)
+      ? []
+      : hosts.filter(({ inspections }) => inspections.length > 0);
     for (const { inspections } of tables) stdout.write(`${renderHosts(inspections, t).join("\n")}\n\n`);
     showVerdicts(context, verdicts, t);
     showFindings(context, localized, t, input.options.firewall ? "noFirewall" : "well");
