@@ -64,6 +64,7 @@ function checkHost(inspection: HostInspection, facts: HostFacts, program: Progra
     ...takenPorts.map((taken) => reportTakenPort({ ...taken, isAdminServer: false })),
     ...checkOwnAddress(inspection, facts),
     ...checkClock(facts),
+    ...checkSshPermissions(facts),
     ...checkJava(facts),
   ];
 }
@@ -85,4 +86,9 @@ function checkOwnAddress({ address: name }: HostInspection, { ownAddress: addres
 function checkClock({ aheadMs }: HostFacts): Finding[] {
   if (aheadMs === null || Math.abs(aheadMs) <= skewMaxMs) return [];
   return [warning("SL-DOCTOR-HOST-CLOCK", { seconds: Math.round(Math.abs(aheadMs) / 1000) }, "date")];
+}
+
+/** Source: StrictModes in sshd_config(5). */
+function checkSshPermissions({ writableSshPaths: paths }: HostFacts): Finding[] {
+  return paths === null ? [] : [warning("SL-DOCTOR-HOST-SSH-MODES", { paths }, "~/.ssh")];
 }

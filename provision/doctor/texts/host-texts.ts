@@ -135,6 +135,17 @@ export const hostTexts = {
       zh: "storm-lab allow 地址 --remove   让这台主机也拒绝它",
     },
   },
+  "SL-DOCTOR-HOST-SSH-MODES": {
+    what: { en: "other users can write to {paths}", zh: "其他用户可以写入 {paths}" },
+    why: {
+      en: "by default, the SSH server then ignores your keys and asks for a password",
+      zh: "默认情况下，SSH 服务会因此忽略你的密钥，转而要求输入密码",
+    },
+    hint: {
+      en: "run this on the host:   chmod go-w ~ && chmod -R go-rwx ~/.ssh",
+      zh: "在那台主机上运行：   chmod go-w ~ && chmod -R go-rwx ~/.ssh",
+    },
+  },
   "SL-DOCTOR-HOST-CLOCK": {
     what: { en: "the host's clock differs from this machine's by {seconds} s", zh: "它的时钟和本机差 {seconds} 秒" },
     why: {

@@ -12,6 +12,7 @@ part=$1; shift
 echo "host $(uname -n)"
 grep -s -B 1 '/32 host LOCAL' /proc/net/fib_trie
 ip -o -4 address 2>/dev/null
+ip -o link 2>/dev/null
 for name; do
   { echo "name $name" $(getent ahosts "$name" | cut -d ' ' -f 1); } &
 done
@@ -37,7 +38,23 @@ export function parseMachineReport(output: string): MachineReport {
   return {
     hostName: /^host ([^.\s]*)/m.exec(facts)?.[1] ?? "",
     addresses: [...new Set([...own, ...bridges])],
+    isOffline: isOffline(
+      facts,
+      own,
+      names.map(([, address]) => address),
+    ),
     names: Object.fromEntries(names),
     installed: parseInstalledNode(part),
   };
+}
+
+/** `own` excludes loopback and bridges. Without the output of `ip`, nothing is known. Source: netdevice(7). */
+function isOffline(facts: string, own: readonly string[], hostAddresses: readonly string[]): boolean {
+  const links = [...facts.matchAll(/^(\d+): \S+ <([^>]*)>/gm)];
+  const connected = links.filter(([, , flags]) => flags?.includes("LOWER_UP")).map(([, index]) => index);
+  const unplugged = [...facts.matchAll(/^(\d+): \S+ +inet ([\d.]+)/gm)].flatMap(([, index, address = ""]) =>
+    connected.includes(index) ? [] : address,
+  );
+  const isUnplugged = (address: string) => unplugged.includes(address);
+  return links.length > 0 && (own.every(isUnplugged) || hostAddresses.some(isUnplugged));
 }

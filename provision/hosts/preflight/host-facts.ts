@@ -50,6 +50,8 @@ export interface HostFacts extends HostSystem, JavaFacts {
   readonly openFilesMax: number | null;
   /** Why programs cannot be installed and run in storm-lab's home folder, or null if they can. */
   readonly homeProblem: string | null;
+  /** The paths to the user's authorized_keys that others can write, separated by spaces. Null if there are none. */
+  readonly writableSshPaths: string | null;
   /** The address to which the host resolves its own name, or null if the name does not resolve. */
   readonly ownAddress: string | null;
   /** True means that `ownAddress` belongs to another machine, such as a router. */
@@ -158,6 +160,7 @@ export function parseHostFacts(text: string, { ports, folder, nowMs }: ProbeCont
     freeBytes: kilobytesToBytes(getFirst("disk")),
     openFilesMax: parseNumber(getFirst("files")),
     homeProblem: getFirst("home")?.replace(/^.*: /, "") ?? null,
+    writableSshPaths: getFirst("writable"),
     ownAddress: getFirst("address"),
     isForeign: getFirst("foreign") !== null,
     takenPorts: ports.flatMap((planned) => {

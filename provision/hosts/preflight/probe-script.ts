@@ -31,6 +31,10 @@ echo "disk $(df -Pk "$home" | tail -n 1 | tr -s ' ' | cut -d ' ' -f 4)"
 try=$home/.storm-lab-try-$$
 said=$( { echo '#!/bin/sh' >"$try" && chmod 700 "$try" && "$try"; } 2>&1 ) || echo "home $(echo "$said" | tail -n 1)"
 rm -f "$try"
+# Debian's sshd accepts files that the user's own group can write.
+[ -e /etc/debian_version ] && writable=002 || writable=022
+[ ! -e ~/.ssh/authorized_keys ] ||
+  echo "writable" $(find -H ~ ~/.ssh ~/.ssh/authorized_keys -maxdepth 0 -perm /$writable 2>/dev/null)
 
 address=$(getent ahosts "$own" | { read -r first _; echo "$first"; })
 echo "address $address"

@@ -123,8 +123,8 @@ export const loginRefusedError = defineError({
   code: "SL-HOST-LOGIN",
   meaning: { en: "A host refused every key and password that was tried.", zh: "主机拒绝了试过的所有密钥和密码。" },
   hint: {
-    en: "Specify the right user and key, or put your public key there with ssh-copy-id.",
-    zh: "指定正确的用户名和密钥，或用 ssh-copy-id 把你的公钥复制到主机。",
+    en: "Specify the right user and key, or copy your key there with ssh-copy-id. Its ~/.ssh must not be writable by others.",
+    zh: "指定正确的用户名和密钥，或用 ssh-copy-id 把你的公钥复制到主机。主机上的 ~/.ssh 只能允许你本人写入。",
   },
   exitCode: exitCodes.access,
   describe: (target: Target, tried: readonly Text[], accepted: readonly string[]) => {
@@ -143,8 +143,8 @@ export const loginRefusedError = defineError({
               zh: `这些都不行：${tried.map(({ zh }) => zh).join("、")}；它接受：${methods}`,
             },
       hint: {
-        en: `specify the right user and key, or copy your key there: ${copy}`,
-        zh: `指定正确的用户名和密钥，或把你的公钥复制过去：${copy}`,
+        en: `check the user and key, and that only you can write to ~/.ssh on the host; or copy your key there: ${copy}`,
+        zh: `检查用户名和密钥，并确认主机上的 ~/.ssh 只有你本人可以写入；或把你的公钥复制过去：${copy}`,
       },
     };
   },

@@ -4,6 +4,7 @@ import { findAddressProblem } from "./address-rules.ts";
 import type { HostSurvey, SurveyedHost } from "./host-survey.ts";
 import { createProblem, type Problem } from "./problem.ts";
 import type { Severity } from "./report.ts";
+import { findOwnReport } from "./stale-addresses.ts";
 import { addressPhrases, connectionFailures, thenUp } from "./texts/host-texts.ts";
 
 const sshPort = 22;
@@ -33,7 +34,17 @@ export function findHostProblem(survey: HostSurvey, workingNodes: readonly strin
   // If no host responds, this machine's own network may be down. A host whose daemons respond is not broken either.
   const isBroken = hosts.length < survey.hosts.length && !hosts.some(({ node }) => workingNodes.includes(node));
   const unreachable = kind && reportUnreachable(kind, hosts, survey, isBroken ? "error" : "unknown");
-  return findAddressProblem(survey) ?? unreachable ?? findClone(survey);
+  return findOffline(survey) ?? findAddressProblem(survey) ?? unreachable ?? findClone(survey);
+}
+
+/** Reports that the observer's own host has no network, which makes all others look as if they were off. */
+function findOffline({ hosts, ownNode }: HostSurvey): Problem | null {
+  const own = hosts.find(({ node }) => node === ownNode);
+  if (own === undefined || findOwnReport(own, hosts)?.isOffline !== true) return null;
+  if (hosts.some((host) => host !== own && host.failure === null)) return null;
+  const values = { host: own.title };
+  const next = thenUp([fillText(addressPhrases.reconnect, values)]);
+  return createProblem("error", "SL-DOCTOR-HOST-OFFLINE", { role: "host", node: own.node }, values, next);
 }
 
 /** If all other hosts are where they belong, a machine with one of their keys cannot be one of them: it is a clone. */
@@ -64,5 +75,7 @@ function reportUnreachable(
   const machines = all.find(({ node }) => node === ownNode)?.title ?? addressPhrases.thisMachine;
   const file = fillText(addressPhrases.fileOn, { file: hosts[0]?.route.file ?? "", machines });
   const step = fillText(advice, { hosts: names, file });
-  return createProblem(severity, "SL-DOCTOR-HOST-DOWN", subject, values, thenUp([step]));
+  const isAlone = kind === "silent" && all.every((host) => host.node === ownNode || hosts.includes(host));
+  const steps = isAlone ? [fillText(addressPhrases.checkOwnNetwork, { machines }), step] : [step];
+  return createProblem(severity, "SL-DOCTOR-HOST-DOWN", subject, values, thenUp(steps));
 }

@@ -6,6 +6,8 @@ export interface MachineReport {
   readonly hostName: string;
   /** Its IPv4 addresses except loopback. Those of bridges for containers and virtual machines come last. */
   readonly addresses: readonly string[];
+  /** True if it has no network link, or none on the interface that a host name of the cluster points to. */
+  readonly isOffline: boolean;
   /** The address to which it resolves each host name of the cluster. A name that does not resolve is omitted. */
   readonly names: Readonly<Record<string, string>>;
   /** The node whose files it holds, with that node's host name in cluster.yaml. Null if it holds none. */

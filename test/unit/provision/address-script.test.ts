@@ -21,7 +21,20 @@ installed
   assert.deepEqual(parseMachineReport(output), {
     hostName: "node1",
     addresses: ["192.168.200.7", "192.168.122.1"],
+    isOffline: false,
     names: { node1: "192.168.200.7" },
     installed: { node: "node1", name: "master" },
   });
+});
+
+it("knows that a machine is offline from the links of its interfaces", () => {
+  const isOffline = (...lines: string[]) => parseMachineReport([...lines, "name node1 10.1.0.5"].join("\n")).isOffline;
+  const lab = "2: eth0    inet 10.1.0.5/24 scope global eth0";
+  const nat = ["3: eth1    inet 10.0.2.15/24 scope global eth1", "3: eth1: <BROADCAST,MULTICAST,UP,LOWER_UP> mtu 1500"];
+  const unplugged = "2: eth0@if14: <NO-CARRIER,BROADCAST,MULTICAST,UP> mtu 1500";
+  assert.equal(isOffline(lab, "2: eth0@if14: <BROADCAST,MULTICAST,UP,LOWER_UP> mtu 1500"), false);
+  assert.equal(isOffline(lab, unplugged, ...nat), true);
+  assert.equal(isOffline(unplugged, "4: virbr0    inet 192.168.122.1/24 scope global virbr0"), true);
+  assert.equal(isOffline(unplugged, ...nat), false, "an unused interface");
+  assert.equal(isOffline(), false, "ip is not installed");
 });

@@ -58,12 +58,26 @@ export const hostTexts = {
   "SL-DOCTOR-HOST-DOWN": {
     what: { en: "cannot reach {hosts}: {reason}", zh: "无法连接 {hosts}：{reason}" },
     why: {
-      en: "the cause cannot be seen from here: the machine may be off, suspended, disconnected, or at another address",
-      zh: "从这里无法确定原因：机器可能已关机、被挂起、断网，或者换了地址",
+      en: "the cause is unknown: the machine may be off, suspended, disconnected, or at another address",
+      zh: "原因不明：机器可能已关机、被挂起、断网，或者换了地址",
     },
     hint: {
       en: "Power the machine on or resume it, check its address with `ip address`, and run `storm-lab up`.",
       zh: "开机或恢复运行，用 ip address 核对它的地址，然后运行 storm-lab up。",
+    },
+  },
+  "SL-DOCTOR-HOST-OFFLINE": {
+    what: {
+      en: "{host} is disconnected from the network, so it cannot reach the other hosts",
+      zh: "{host} 没有连上网络，所以无法连接其他主机",
+    },
+    why: {
+      en: '"ip address" there shows that its network interface has no link or no address',
+      zh: "在它上面运行 ip address 可以看到，网卡没有连通或者没有地址",
+    },
+    hint: {
+      en: "Reconnect the machine to the network, and run `storm-lab up`.",
+      zh: "把这台机器重新连上网络，然后运行 storm-lab up。",
     },
   },
   "SL-DOCTOR-HOST-CLONED": {
@@ -198,6 +212,15 @@ export const addressPhrases = {
   removeOldKey: {
     en: "If you replaced {host} with a clone, remove its old key:   {removal}  ",
     zh: "如果你用克隆的机器替换了 {host}，请删除它的旧密钥：   {removal}   ",
+  },
+  reconnect: {
+    en: `Plug in the network cable of {host}, or connect its adapter in the virtual machine's settings. If "ip address" \
+still shows no address, run "ifup INTERFACE" as root.`,
+    zh: "插好 {host} 的网线，或在虚拟机设置里连接它的网络适配器。如果 ip address 仍然没有显示地址，请用 root 运行 ifup 网卡名。",
+  },
+  checkOwnNetwork: {
+    en: "Check that {machines} is on the hosts' network.",
+    zh: "确认 {machines} 已连入各主机所在的网络。",
   },
   findAddress: {
     en: `To find ADDRESS, type "ip address" on that host.`,

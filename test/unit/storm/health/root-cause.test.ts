@@ -36,6 +36,7 @@ function survey(
 ): HostSurvey {
   const getReport = (name: string): MachineReport => ({
     hostName: "localhost",
+    isOffline: false,
     addresses: [addresses[name] ?? "", "10.0.2.15"],
     names: files[name] ?? usual,
     installed: { node: name, name },
@@ -70,10 +71,16 @@ const knownAt = (line: number) => ({
   isOfOtherHost: true,
 });
 const holding = (node: string, address: string) => ({
-  report: { hostName: node, addresses: [address], names: usual, installed: { node, name: usual[node] ?? "" } },
+  report: {
+    hostName: node,
+    isOffline: false,
+    addresses: [address],
+    names: usual,
+    installed: { node, name: usual[node] ?? "" },
+  },
 });
 const foundAt = (address: string) => ({
-  found: { hostName: "localhost", addresses: [address], names: usual, installed: null },
+  found: { hostName: "localhost", isOffline: false, addresses: [address], names: usual, installed: null },
 });
 const engineError = {
   what: verbatim("no engine"),
@@ -143,11 +150,26 @@ const cases: Record<string, readonly [facts: HealthFacts, expected: string, text
     { ...on(survey({}), withDaemons(onNode2, { process: "unknown", responds: false })), isInside: true },
     "error NODE-SILENT",
   ],
+  "the observer's own cable is unplugged": [
+    on({
+      ...survey(
+        { addresses: { node1: "10.0.0.1" } },
+        { node1: { found: { ...foundAt("10.0.0.1").found, isOffline: true } } },
+      ),
+      ownNode: "node1",
+    }),
+    "error HOST-OFFLINE",
+    /^node1 is disconnected from the network.*\nPlug in the network cable of node1/,
+  ],
   "a host was reverted": [
     on(
       survey(
         {},
-        { node2: { report: { hostName: "localhost", addresses: ["10.0.0.2"], names: usual, installed: null } } },
+        {
+          node2: {
+            report: { hostName: "localhost", isOffline: false, addresses: ["10.0.0.2"], names: usual, installed: null },
+          },
+        },
       ),
       withDaemons(onNode2, stopped),
     ),
@@ -169,6 +191,7 @@ const cases: Record<string, readonly [facts: HealthFacts, expected: string, text
           node3: {
             report: {
               hostName: "localhost",
+              isOffline: false,
               addresses: ["10.0.0.3"],
               names: usual,
               installed: { node: "node2", name: "node2" },
@@ -188,6 +211,7 @@ const cases: Record<string, readonly [facts: HealthFacts, expected: string, text
           node3: {
             report: {
               hostName: "node3",
+              isOffline: false,
               addresses: ["10.0.0.3"],
               names: usual,
               installed: { node: "node2", name: "node2" },
