@@ -107,6 +107,15 @@ describe("login over SSH", { skip: hostsSkipped }, () => {
     assert.equal(attempts, 3);
   });
 
+  it("says how to authorize a refused key when it asks for the password", async () => {
+    cpSync(generateOtherKey("ed25519"), join(home, ".ssh", "id_ed25519"));
+    const advice: unknown[] = [];
+    await expectRefusal("SL-HOST-LOGIN", {
+      askSecret: async (secret) => `wrong ${advice.push(secret.keyCopyCommand)}`,
+    });
+    assert.deepEqual(advice, [`ssh-copy-id -p 22 ${user}@${node1.address}`, undefined, undefined]);
+  });
+
   it("unlocks a key that is protected by a passphrase", async () => {
     const locked = generateOtherKey("ecdsa", "open sesame");
     const keys = join(node1.disk, "home", user, ".ssh", "authorized_keys");

@@ -119,6 +119,11 @@ export const jumpLoopError = defineError({
   }),
 });
 
+/** Returns the command that authorizes the user's key on the host. */
+export function formatKeyCopy({ user, name, port }: Target): string {
+  return `ssh-copy-id -p ${port} ${quoteTypedArg(`${user}@${name}`)}`;
+}
+
 export const loginRefusedError = defineError({
   code: "SL-HOST-LOGIN",
   meaning: { en: "A host refused every key and password that was tried.", zh: "主机拒绝了试过的所有密钥和密码。" },
@@ -129,7 +134,7 @@ export const loginRefusedError = defineError({
   exitCode: exitCodes.access,
   describe: (target: Target, tried: readonly Text[], accepted: readonly string[]) => {
     const methods = accepted.join(", ");
-    const copy = `ssh-copy-id -p ${target.port} ${quoteTypedArg(`${target.user}@${target.name}`)}`;
+    const copy = formatKeyCopy(target);
     return {
       what: { en: `${formatTarget(target)} refuses the login`, zh: `${formatTarget(target)} 拒绝登录` },
       why:

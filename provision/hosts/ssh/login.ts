@@ -3,7 +3,7 @@ import type { StormLabError } from "../../../src/platform/base/index.ts";
 import type { Text } from "../../../src/platform/i18n/index.ts";
 import type { FileSystem } from "../../../src/runtime/index.ts";
 import { readText } from "./config-files.ts";
-import { formatTarget, loginRefusedError } from "./errors.ts";
+import { formatKeyCopy, formatTarget, loginRefusedError } from "./errors.ts";
 import type { LoginTry, ParsedKey, SshLibrary } from "./library.ts";
 import type { Target } from "./target.ts";
 
@@ -13,6 +13,8 @@ export interface Secret {
   readonly of: string;
   /** The attempt's number, starting at 1. A higher number means that the previous secret was wrong. */
   readonly attempt: number;
+  /** The command that authorizes the user's key. Set only for the first password after the host has refused a key. */
+  readonly keyCopyCommand?: string;
 }
 
 /** Prompts for a password or passphrase. Resolves to null if the user provides none. */
@@ -32,6 +34,7 @@ export function prepareLogin(library: SshLibrary, fs: FileSystem, target: Target
   const username = target.user;
   const tried: Text[] = [];
   let accepted: readonly string[] = [];
+  let hasTriedKey = false;
   const tries = generateAttempts();
   return {
     next: async (methods) => {
@@ -71,7 +74,8 @@ export function prepareLogin(library: SshLibrary, fs: FileSystem, target: Target
     for (let attempt = 1; attempt <= passwordsMax; attempt++) {
       const isPlain = accepted.includes("password");
       if (!isPlain && !accepted.includes("keyboard-interactive")) return;
-      const password = await ask({ kind: "password", of: formatTarget(target), attempt });
+      const advice = hasTriedKey && attempt === 1 ? { keyCopyCommand: formatKeyCopy(target) } : {};
+      const password = await ask({ kind: "password", of: formatTarget(target), attempt, ...advice });
       if (password === null) return;
       if (attempt === 1) tried.push({ en: "the password", zh: "密码" });
       if (isPlain) yield { type: "password", username, password };
@@ -85,6 +89,7 @@ export function prepareLogin(library: SshLibrary, fs: FileSystem, target: Target
   }
 
   function createKeyAttempt(file: string, key: ParsedKey): LoginTry {
+    hasTriedKey = true;
     tried.push(toUntranslatedText(file));
     return { type: "publickey", username, key };
   }

@@ -47,11 +47,14 @@ export function openHostsFor(
     environment: process.env,
     localUser: getLocalUser(),
     ...(isReadOnly ? { offAfterMs, failureKeptMs, signal: context.interrupted } : {}),
-    askSecret: async ({ kind, of, attempt }) => {
+    askSecret: async ({ kind, of, attempt, keyCopyCommand: command }) => {
       if (kind === "password" && password !== undefined) return attempt === 1 ? password : null;
       const known = attempt === 1 ? answers.get(of)?.secret : undefined;
       if (known !== undefined || !mayAsk) return known ?? null;
-      const answer = await enqueuePrompt(() => promptSecret(context, t(kind, { of })));
+      const answer = await enqueuePrompt(() => {
+        if (command !== undefined) warn(context, t("keyRefused", { of, command }));
+        return promptSecret(context, t(kind, { of }));
+      });
       answers.set(of, { isPassword: kind === "password", secret: answer });
       return answer;
     },

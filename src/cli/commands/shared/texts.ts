@@ -153,6 +153,10 @@ const texts = {
   },
   isLost: { en: "host unreachable", zh: "主机连不上" },
   logsLost: { en: "{node} is unreachable: its logs are missing here", zh: "连不上 {node}：这里没有它的日志" },
+  keyRefused: {
+    en: "{of} did not accept your SSH key. Make sure that only you can write to ~/.ssh there, and run: {command}",
+    zh: "{of} 没有接受你的 SSH 密钥。请确认那里的 ~/.ssh 只有你本人可以写入，然后运行：{command}",
+  },
   password: { en: "password of {of}:", zh: "{of} 的密码：" },
   passphrase: { en: "passphrase of {of}:", zh: "{of} 的口令：" },
   newHostKey: {
