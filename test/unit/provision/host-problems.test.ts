@@ -53,7 +53,14 @@ it("blames the memory only if the kernel's log names the daemon's pid in this bo
 }, async () => {
   await using folder = await createTemporaryDirectory();
   const boot = (await readFile("/proc/sys/kernel/random/boot_id", "utf8")).trim();
-  const identities = { nimbus1: `4711 ${boot}:0`, ui1: `471 ${boot}:0`, drpc1: "4711 another-boot:0" };
+  const initStart = Number((await readFile("/proc/1/stat", "utf8")).split(") ").at(-1)?.split(" ")[19]);
+  const identities = {
+    nimbus1: `4711 ${boot}:${initStart + 1}`,
+    ui1: `471 ${boot}:${initStart + 1}`,
+    drpc1: `4711 another-boot:${initStart + 1}`,
+    // This daemon ran before its container was restarted.
+    supervisor1: `4711 ${boot}:${initStart - 1}`,
+  };
   for (const [id, text] of Object.entries(identities)) await writeFile(folder.join(`${id}.identity`), `${text}\n`);
   const script = `dmesg() { echo '[ 812.3] Killed process 4711 (node), UID 1000, total-vm:90kB'; }\n${resourceScript}`;
   const daemons = Object.keys(identities).map((id) => `${id} ${folder.join(id)}`);
