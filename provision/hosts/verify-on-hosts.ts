@@ -4,7 +4,7 @@ import { type ClusterLayout, toInternalLayout } from "../cluster/layout.ts";
 import { listClusterParts } from "../cluster/node-part.ts";
 import type { LaunchRecord } from "../machine/launch-daemon.ts";
 import type { WatchedDaemon } from "../processes/daemon-watch.ts";
-import { type Expectation, getTimeoutMs, notListeningError } from "../processes/verify.ts";
+import { type Expectation, requireListening } from "../processes/verify.ts";
 import type { ProvisionContext } from "../site/provision-context.ts";
 import { callNode } from "./call-node.ts";
 import { openPartHost } from "./cluster-parts.ts";
@@ -37,12 +37,13 @@ export async function verifyOnHosts(
         isStarting: started.includes(daemon.id) || booted.includes(daemon.id),
       })),
   );
-  const check = async (): Promise<void> => {
+  const check = async (): Promise<WatchedDaemon[]> => {
     const requests = parts.map(async (part, index) => {
       const request = { operation: "checkDaemons", layout: part.layout, watched: watched[index] ?? [] } as const;
       return callNode(await openPartHost(context, part), request, { signal });
     });
     watched = await Promise.all(requests);
+    return watched.flat();
   };
   // This machine may be unable to reach the nodes' ports.
   const first = await context.hosts.getHost(layout.spec, 1);
@@ -59,11 +60,7 @@ export async function verifyOnHosts(
     await settled;
   }
   // An exit is the better explanation, even if the first node has timed out.
-  await check();
+  const daemons = await check();
   await verified;
-  const findStarting = () => watched.flat().find(({ isStarting }) => isStarting)?.daemon;
-  const wait = { what: "the daemons' ports", intervalMs: pollMs, timeoutMs: getTimeoutMs(layout) };
-  await waitFor(runtime, wait, async () => findStarting() === undefined || check().then(() => false));
-  const late = findStarting();
-  if (late !== undefined) throw notListeningError(runtime, layout, late);
+  if (daemons.some(({ isStarting }) => isStarting)) await requireListening(runtime, layout, pollMs, check);
 }

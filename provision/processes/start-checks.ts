@@ -1,6 +1,6 @@
 /** The checks before and after `start` and `restart`, which leave the daemons' files as they are. */
 import { defineError, exitCodes, suggest } from "../../src/platform/base/index.ts";
-import { type Runtime, waitFor } from "../../src/runtime/index.ts";
+import type { Runtime } from "../../src/runtime/index.ts";
 import { readStormConf } from "../../src/storm/conf/index.ts";
 import { loadZooKeeperServer } from "../../src/zookeeper/index.ts";
 import type { ClusterLayout, Daemon } from "../cluster/layout.ts";
@@ -8,7 +8,7 @@ import type { LaunchedDaemon } from "../machine/launch-daemon.ts";
 import type { ProvisionContext } from "../site/provision-context.ts";
 import { fetchServerRole } from "../zookeeper-ensemble/servers.ts";
 import { checkDaemons, type WatchedDaemon } from "./daemon-watch.ts";
-import { getTimeoutMs, notListeningError } from "./verify.ts";
+import { requireListening } from "./verify.ts";
 
 const pollMs = 50;
 
@@ -49,13 +49,10 @@ export async function waitUntilListening(
     process: launched.find(({ id }) => id === daemon.id),
     isStarting: !needsZooKeeper(daemon) || roles.some((role) => role !== "looking"),
   }));
-  const wait = { what: "the daemons' ports", intervalMs: pollMs, timeoutMs: getTimeoutMs(layout) };
-  await waitFor(runtime, wait, async () => {
+  await requireListening(runtime, layout, pollMs, async () => {
     watched = await checkDaemons(context, watched, false);
-    return !watched.some(({ isStarting }) => isStarting);
+    return watched;
   });
-  const late = watched.find(({ isStarting }) => isStarting);
-  if (late !== undefined) throw notListeningError(runtime, layout, late.daemon);
 }
 
 const fileMissingError = defineError({

@@ -1,6 +1,6 @@
 /** Waits until a cluster works. If it does not, the error says what was missing. */
 
-import { defineError, exitCodes, pluralize, type StormLabError, suggest } from "../../src/platform/base/index.ts";
+import { defineError, exitCodes, pluralize, suggest } from "../../src/platform/base/index.ts";
 import type { Text } from "../../src/platform/i18n/index.ts";
 import { type Runtime, stretchTimeout, waitFor } from "../../src/runtime/index.ts";
 import { getServiceAddress, serviceTitles } from "../../src/services/index.ts";
@@ -85,13 +85,23 @@ export async function verifyCluster(
 }
 
 /** Returns how long a cluster may take to start. */
-export function getTimeoutMs({ software }: ClusterLayout): number {
+function getTimeoutMs({ software }: ClusterLayout): number {
   return software.length === 0 ? timeoutMs : javaTimeoutMs;
 }
 
-/** Returns SL-UP-DEADLINE for a daemon that is running but has not opened its port. */
-export function notListeningError(runtime: Runtime, layout: ClusterLayout, daemon: Daemon): StormLabError {
-  return startTimeoutError(runtime, describeListening(daemon), layout, false);
+/** Repeats `check` until no daemon is starting. Throws SL-UP-DEADLINE for one that has not opened its port in time. */
+export async function requireListening(
+  runtime: Runtime,
+  layout: ClusterLayout,
+  intervalMs: number,
+  check: () => Promise<readonly WatchedDaemon[]>,
+): Promise<void> {
+  let late = undefined as WatchedDaemon | undefined;
+  await waitFor(runtime, { what: "the daemons' ports", intervalMs, timeoutMs: getTimeoutMs(layout) }, async () => {
+    late = (await check()).find(({ isStarting }) => isStarting);
+    return late === undefined;
+  });
+  if (late !== undefined) throw startTimeoutError(runtime, describeListening(late.daemon), layout, false);
 }
 
 function describeListening({ id, ports: [main] }: Daemon): Text {
