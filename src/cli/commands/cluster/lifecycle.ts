@@ -17,13 +17,25 @@ import {
 
 type MessageKey = CommandTextKey<"ids">;
 
+/** The processes that the user has chosen. */
+interface Selection {
+  readonly runtime: Runtime;
+  readonly cluster: string;
+  readonly site: Site;
+  /** A node, a role or a process. Undefined means the whole cluster. */
+  readonly selector: string | undefined;
+  readonly rows: readonly ProcessRow[];
+}
+
 interface Lifecycle extends Required<Pick<CommandSpec, "name" | "summary" | "examples">> {
   /** The success message, and the message for when no process matched. */
   readonly messageKeys: readonly [done: MessageKey, nothing: MessageKey];
   /** True if the action may terminate a worker, and so lose in-memory state. Default: false. */
   readonly endsProcesses?: boolean;
+  /** Rejects if the action cannot succeed. It runs before the user has to accept any loss. */
+  readonly validate?: (selection: Selection) => Promise<void>;
   /** Performs the action, and returns the ids of the affected processes. */
-  readonly action: (site: Site, rows: readonly ProcessRow[], runtime: Runtime, cluster: string) => Promise<string[]>;
+  readonly action: (selection: Selection) => Promise<string[]>;
 }
 
 export const lifecycleCommands: readonly CommandSpec[] = [
@@ -35,7 +47,7 @@ export const lifecycleCommands: readonly CommandSpec[] = [
       ["start supervisor1", { en: "one process", zh: "一个进程" }],
     ],
     messageKeys: ["started", "nothingToStart"],
-    action: (site, rows) => site.start(rows),
+    action: ({ site, rows }) => site.start(rows),
   }),
   createLifecycleCommand({
     name: "stop",
@@ -52,7 +64,7 @@ export const lifecycleCommands: readonly CommandSpec[] = [
     ],
     messageKeys: ["stopped", "nothingToStop"],
     endsProcesses: true,
-    action: (site, rows) => site.stop(rows),
+    action: stopProcesses,
   }),
   createLifecycleCommand({
     name: "restart",
@@ -60,7 +72,8 @@ export const lifecycleCommands: readonly CommandSpec[] = [
     examples: [["restart nimbus", { en: "it reads its configuration again", zh: "重新读取配置" }]],
     messageKeys: ["restarted", "nothingToRestart"],
     endsProcesses: true,
-    action: async (site, rows, runtime, cluster) =>
+    validate: ({ site, rows }) => site.requireRestartable(rows),
+    action: async ({ site, rows, runtime, cluster }) =>
       (await import("../../../../provision/index.ts")).restartProcesses(runtime, site, rows, cluster),
   }),
   createLifecycleCommand({
@@ -68,13 +81,18 @@ export const lifecycleCommands: readonly CommandSpec[] = [
     summary: { en: "resume processes after fault pause", zh: "让被 fault pause 暂停的进程继续运行" },
     examples: [["resume", { en: "all paused processes", zh: "所有被暂停的进程" }]],
     messageKeys: ["resumed", "nothingToResume"],
-    action: (site, rows) => site.signal(rows.filter(isPaused), "SIGCONT"),
+    action: ({ site, rows }) => site.signal(rows.filter(isPaused), "SIGCONT"),
   }),
 ];
 
-/** Returns the workers of the whole cluster, or of the node `selector`. */
-function selectWorkers(rows: readonly ProcessRow[], selector: string | undefined): ProcessRow[] {
-  return rows.filter(({ role, node }) => role === "worker" && (selector === undefined || node === selector));
+async function stopProcesses({ site, rows, selector }: Selection): Promise<string[]> {
+  const ids = await site.stop(rows);
+  if (!rows.some(({ role }) => role === "supervisor")) return ids;
+  // A supervisor may have launched a worker just before it stopped.
+  const late = (await site.list()).filter(
+    ({ role, node }) => role === "worker" && (selector === undefined || node === selector),
+  );
+  return [...ids, ...(await site.stop(late))];
 }
 
 function isPaused({ state }: ProcessRow): boolean {
@@ -84,6 +102,7 @@ function isPaused({ state }: ProcessRow): boolean {
 function createLifecycleCommand({
   messageKeys: [done, nothing],
   endsProcesses = false,
+  validate,
   action,
   ...spec
 }: Lifecycle): CommandSpec {
@@ -118,13 +137,11 @@ function createLifecycleCommand({
         const { what } = input.args;
         const selector = what === undefined ? undefined : toNodeName(layout.spec, what);
         const rows = chooseProcesses(await site.list(), selector);
-        if (done === "restarted") await site.requireRestartable(rows);
+        const selection = { runtime: provisionContext.runtime, cluster: name, site, selector, rows };
+        await validate?.(selection);
         if (endsProcesses && !input.options.acceptStateLoss)
           requireConsent(name, await fetchWorkerLosses(provisionContext, layout, rows), false);
-        const ids = await action(site, rows, provisionContext.runtime, name);
-        // A supervisor may have launched a worker just before it stopped.
-        if (done === "stopped" && rows.some(({ role }) => role === "supervisor"))
-          ids.push(...(await site.stop(selectWorkers(await site.list(), selector))));
+        const ids = await action(selection);
         const message = getCommandTranslator(context)(ids.length === 0 ? nothing : done, { ids: ids.join(", ") });
         printResult(context, { [done]: ids }, `${message}\n`);
       });
