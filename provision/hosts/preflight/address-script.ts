@@ -1,4 +1,5 @@
 /** A POSIX shell script with which a machine reports its addresses and its node, and its parser. This code is pure. */
+import { isLoopback } from "../../../src/runtime/index.ts";
 import type { MachineReport } from "../../../src/storm/health/index.ts";
 import { parseInstalledNode } from "../../cluster/node-part.ts";
 
@@ -29,7 +30,7 @@ export function parseMachineReport(output: string): MachineReport {
   const listMatches = (pattern: RegExp) => [...facts.matchAll(pattern)].map(([, address = ""]) => address);
   const bridges = listMatches(bridgeLine);
   const all = [...listMatches(/ inet ([\d.]+)/g), ...listMatches(/-- ([\d.]+)\n +\/32 host LOCAL/g)];
-  const own = all.filter((address) => !address.startsWith("127.") && !bridges.includes(address));
+  const own = all.filter((address) => !isLoopback(address) && !bridges.includes(address));
   const names = [...facts.matchAll(/^name (\S+) (.+)$/gm)].map(([, name = "", list = ""]) => {
     const addresses = list.split(" ");
     // Java and ZeroMQ use the first IPv4 address.

@@ -45,10 +45,7 @@ function reportHostsFiles(all: readonly StaleAddress[]): Problem {
 function reportLiteralAddresses(all: readonly StaleAddress[]): Problem {
   const file = all[0]?.file ?? "";
   const some = all.filter((each) => each.file === file);
-  const details = joinTexts(
-    [...describeSwap(some), ...some.slice(0, detailsMax).map(describeAddress)],
-    phrases.semicolon,
-  );
+  const details = describeAddresses(some);
   const changes = joinNames(
     some.map(({ stale, real }) => fillText(phrases.change, { stale: stale ?? "", real: real ?? "ADDRESS" })),
   );
@@ -63,13 +60,14 @@ function reportLiteralAddresses(all: readonly StaleAddress[]): Problem {
 function reportSwappedKeys(all: readonly StaleAddress[]): Problem | null {
   const [first, second] = findSwap(all) ?? [];
   if (first?.changedKey == null || second?.changedKey == null || first.name !== first.route.address) return null;
-  const details = joinTexts(
-    [...describeSwap(all), ...all.slice(0, detailsMax).map(describeAddress)],
-    phrases.semicolon,
-  );
+  const details = describeAddresses(all);
   const file = first.changedKey.location.replace(/:\d+$/, "");
   const step = fillText(phrases.swapKeys, { first: first.changedKey.location, second: second.changedKey.location });
   return createProblem("error", "SL-DOCTOR-HOST-MOVED", subject, { file, details }, thenUp([step]));
+}
+
+function describeAddresses(all: readonly StaleAddress[]): Text {
+  return joinTexts([...describeSwap(all), ...all.slice(0, detailsMax).map(describeAddress)], phrases.semicolon);
 }
 
 function describeAddress({ host, name, stale, real, owner }: StaleAddress): Text {
