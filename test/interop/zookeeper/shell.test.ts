@@ -119,10 +119,14 @@ const watching = [
   "sync /watched",
 ];
 
+/**
+ * Returns the events that the server sent. `Closed` is left out: the client creates that event itself, and zkCli may
+ * exit before its event thread has printed it.
+ */
 function parseEvents(transcript: string): string[] {
-  return [...transcript.matchAll(/WatchedEvent state:(\w+) type:(\w+) path:(\S+)/g)].map((match) =>
-    match.slice(1).join(" "),
-  );
+  return [...transcript.matchAll(/WatchedEvent state:(\w+) type:(\w+) path:(\S+)/g)]
+    .filter(([, state]) => state !== "Closed")
+    .map((match) => match.slice(1).join(" "));
 }
 
 test("zkCli prints the same output against our server as against Apache's", { skip: interopSkipped }, async () => {
@@ -190,8 +194,7 @@ function sortOutput({ stdout, stderr }: { stdout: string; stderr: string }, comm
     ),
     notices: [...results, ...errors].filter((line) => notice.test(line)),
     refusals: errors.filter((line) => refusal.test(line)),
-    // zkCli may end before it has printed that its session is closed.
-    events: parseEvents(stdout).filter((event) => !event.startsWith("Closed")),
+    events: parseEvents(stdout),
   };
 }
 
