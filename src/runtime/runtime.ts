@@ -95,6 +95,7 @@ export interface ListenOptions {
 }
 
 export interface ConnectOptions {
+  /** A name or an address. On the real Runtime it may be a Unix domain socket's absolute path; `port` is then unused. */
   readonly host: string;
   readonly port: number;
   readonly timeoutMs: number;

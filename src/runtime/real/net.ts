@@ -78,7 +78,8 @@ function closeServer(server: net.Server): Promise<void> {
 function connect(options: ConnectOptions): Promise<Socket> {
   const { host, port, timeoutMs } = options;
   return new Promise((resolve, reject) => {
-    const socket = net.connect({ host, port, allowHalfOpen: true, noDelay: true });
+    const target = host.startsWith("/") ? { path: host } : { host, port, noDelay: true };
+    const socket = net.connect({ ...target, allowHalfOpen: true });
     const timer = setTimeout(() => {
       socket.destroy();
       reject(new NetError("ETIMEDOUT", `connect ETIMEDOUT ${host}:${port}`));
