@@ -3,6 +3,7 @@ import type { Text } from "../../src/platform/i18n/index.ts";
 import {
   type AllowEntry,
   type AllowList,
+  allUsersSource,
   gatewayName,
   parseSubnet,
   type ServiceName,
@@ -11,20 +12,20 @@ import {
 import type { ClusterSpec } from "./cluster-spec.ts";
 import { getTraits } from "./target-traits.ts";
 
-/** Builds a cluster's allow list, expanding `all` to address ranges. `addresses` are the nodes' internal addresses. */
+/** Builds a cluster's allow list, expanding `all`. `addresses` are the nodes' internal addresses. */
 export function buildAllowList(spec: ClusterSpec, addresses: readonly string[]): AllowList {
   const { sharesMachine, createsMachines } = getTraits(spec);
   const hosts = sharesMachine ? [] : [...addresses, ...(createsMachines ? [gatewayName] : [])];
   const allow = spec.allow.flatMap((entry) =>
-    entry.from === "all" ? ["0.0.0.0/0", "::/0"].map((from) => ({ ...entry, from })) : [entry],
+    entry.from === "all" ? ["0.0.0.0/0", "::/0", allUsersSource].map((from) => ({ ...entry, from })) : [entry],
   );
   return { cluster: spec.name, hosts, allow };
 }
 
 /** Describes a valid source, for error messages. */
 export const allowSourceRule: Text = {
-  en: "a host name, an address, a range such as 192.168.1.0/24, or all",
-  zh: "主机名、地址、192.168.1.0/24 这样的网段，或 all",
+  en: "a host name, an address, a range such as 192.168.1.0/24, a local account such as user:bob, or all",
+  zh: "主机名、地址、192.168.1.0/24 这样的网段、user:bob 这样的本机账号，或 all",
 };
 
 /**
@@ -32,11 +33,11 @@ export const allowSourceRule: Text = {
  * a mistyped address such as `192.168.1` as a valid, different address.
  */
 export function isAllowSource(text: string): boolean {
-  return parseSubnet(text) !== null || /^(?:\w[\w-]*\.)*[a-z][\w-]*$/i.test(text);
+  return parseSubnet(text) !== null || /^(?:(?:\w[\w-]*\.)*[a-z][\w-]*|user:\w[\w.@-]*)$/i.test(text);
 }
 
 export interface AllowChange {
-  /** Host names, addresses, ranges, or `all`. */
+  /** Host names, addresses, ranges, accounts such as `user:bob`, or `all`. */
   readonly sources: readonly string[];
   /** Empty means every port. */
   readonly services: readonly ServiceName[];

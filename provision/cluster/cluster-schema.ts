@@ -187,9 +187,7 @@ const schema = z.strictObject(
     allow: z
       .array(allowEntry, encodeMessage({ en: "must be a list", zh: "必须是列表" }))
       .default([])
-      .describe(
-        "Who may connect besides the cluster's hosts: names, addresses, ranges or all. With services, only to these.",
-      ),
+      .describe("Who else may connect: host names, addresses, ranges, user:NAME or all. With services, only to these."),
     pace: z
       .enum(
         ["classroom", "storm"],

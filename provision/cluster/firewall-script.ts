@@ -4,7 +4,13 @@
  */
 import { createHash } from "node:crypto";
 import { quoteShellArg } from "../../src/platform/base/index.ts";
-import { type AllowList, listAllowedSources, type ServiceName, serviceNames } from "../../src/runtime/index.ts";
+import {
+  type AllowList,
+  isUserSource,
+  listAllowedSources,
+  type ServiceName,
+  serviceNames,
+} from "../../src/runtime/index.ts";
 import type { Daemon } from "./layout.ts";
 
 export function getFirewallScriptPath(folder: string): string {
@@ -23,7 +29,13 @@ export function buildFirewallScript(list: AllowList, daemons: readonly Daemon[])
     for (const [index, { port }] of ports.entries())
       services.set(port, index === 0 ? serviceNames.find((name) => name === role) : undefined);
   const lines = [...services].map(([port, service]) =>
-    ["close", port, ...listAllowedSources(list, service).map(quoteShellArg)].join(" "),
+    [
+      "close",
+      port,
+      ...listAllowedSources(list, service)
+        .filter((source) => !isUserSource(source))
+        .map(quoteShellArg),
+    ].join(" "),
   );
   // iptables limits chain names to 28 characters.
   const chain = `storm-lab-allow-${createHash("sha256").update(list.cluster).digest("hex").slice(0, 8)}`;

@@ -2,6 +2,7 @@
 
 import {
   getAllowListPath,
+  isUserSource,
   listAllowedSources,
   parseAllowList,
   parseSubnet,
@@ -38,7 +39,7 @@ export async function readRefusedConnections(
   const fresh = logs.flatMap((log) => parseRefusedConnections(log ?? "")).filter(({ atMs }) => atMs >= sinceMs);
   if (list === null || fresh.length === 0) return fresh;
   const sources = [...list.hosts, ...list.allow.map(({ from }) => from)];
-  const names = sources.filter((source) => parseSubnet(source) === null);
+  const names = sources.filter((source) => parseSubnet(source) === null && !isUserSource(source));
   const resolved = await Promise.all(names.map((name) => machine.resolveAddress(name)));
   const addresses = new Map(names.map((name, index) => [name, resolved[index]]));
   const isAllowed = ({ address, service }: RefusedConnection) =>

@@ -29,7 +29,8 @@ export async function buildForLinux(work: string, arch: Architecture, printsByte
   const node = await fetchPackage(work, nodePackages[`linux-${arch}`]);
   const licences = Buffer.concat([collectLicences([node]), Buffer.from(libraries.licences)]);
   const contents = await readPackageFiles(`linux-${arch}`);
-  const payload = await packParts({ ...contents, program: [...contents.program, ["LICENSES", licences]] });
+  const program: Files = [...contents.program, ...(await readKoffi(work, `linux-${arch}`)), ["LICENSES", licences]];
+  const payload = await packParts({ ...contents, program });
   const parts = shiftParts(payload.parts, executableFormat.scriptBytes);
   const files = new Map([
     [executableFormat.program, readFileSync(join(node, "bin", "node"))],
@@ -41,11 +42,7 @@ export async function buildForLinux(work: string, arch: Architecture, printsByte
 
 /** Node with the start script inside, followed by the executable for Linux, whose payload it shares, and two addons. */
 export async function buildForWindows(work: string, linux: Packed): Promise<Buffer> {
-  const addons = [
-    ...readZeromqAddon("win32-x64"),
-    ...(await readNpmFiles(work, "koffi", ["index.cjs", "src/koffi/{index,src/static}.cjs"])),
-    ...(await readNpmFiles(work, "@koromix/koffi-win32-x64", ["index.js", "*/koffi.node"])),
-  ];
+  const addons = [...readZeromqAddon("win32-x64"), ...(await readKoffi(work, "win32-x64"))];
   const { bytes, parts } = await packParts({ nodes: [[nodesPath, linux.bytes]], program: addons });
   writeFileSync(join(work, "start.cjs"), await buildStartScript(shiftParts([...linux.parts, ...parts], -bytes.length)));
   // `cli` enables --node-options, because NODE_OPTIONS does not allow the V8 flags that we need.
@@ -77,6 +74,14 @@ exec "$here/node_modules/${node}/bin/node" "$here/bin/storm-lab.mjs" "$@"
     encodeTarEntry({ path: `storm-lab/${path}`, isExecutable: /(storm-lab(\.mjs)?|bin\/node)$/.test(path), bytes }),
   );
   return gzipSync(Buffer.concat([...entries, tarEnd]));
+}
+
+/** Returns koffi with its addon for a system such as `linux-x64`. The addon for musl is left out. */
+async function readKoffi(work: string, system: string): Promise<Files> {
+  return [
+    ...(await readNpmFiles(work, "koffi", ["index.cjs", "src/koffi/{index,src/static}.cjs"])),
+    ...(await readNpmFiles(work, `@koromix/koffi-${system}`, ["index.js", `${system.replace("-", "_")}/koffi.node`])),
+  ];
 }
 
 /** Also removes Node's signature, which would be invalid now, and sets the name that the Task Manager shows. */

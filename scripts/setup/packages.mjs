@@ -10,7 +10,7 @@ export const packageRoles = {
     zod`.split(/\s+/),
   /** Imported by the sources, but replaced with a result that the build computes. */
   replaced: ["@conda-org/rattler"],
-  /** Installed for one system, as Node is. Only Windows loads them. */
+  /** Installed for one system, as Node is. Only Windows and Linux load them. */
   system: ["koffi"],
   /** Run or read by the build. */
   build: "@types/node @types/ssh2 @types/unbzip2-stream es-module-lexer esbuild resedit typescript-7".split(" "),

@@ -4,6 +4,7 @@
  * fail, all determined by one seed.
  */
 
+export { allUsersSource, formatUserSource, isUserSource } from "./access/accounts.ts";
 export {
   type AllowEntry,
   type AllowList,
@@ -86,6 +87,7 @@ export {
   FsError,
   type Links,
   type Listener,
+  type ListenerAccount,
   type ListenOptions,
   type Log,
   type LogLevel,

@@ -73,6 +73,18 @@ export interface Net {
    * absent, addresses never change.
    */
   readonly watchRoute?: ((host: string, onChange: (reason: string) => void) => Timer) | undefined;
+  /**
+   * Returns the account whose program listens at `host:port`, or null if nothing listens there or `host` is neither
+   * `localhost` nor one of this machine's addresses. It is absent on systems other than Linux.
+   */
+  readonly findListenerAccount?: ((host: string, port: number) => Promise<ListenerAccount | null>) | undefined;
+}
+
+export interface ListenerAccount {
+  /** The login name, or the uid as text if the account has no name. */
+  readonly name: string;
+  /** True if this process runs under the same account. */
+  readonly isOwn: boolean;
 }
 
 export interface ListenOptions {
@@ -85,7 +97,11 @@ export interface ListenOptions {
    * ports can connect.
    */
   readonly service?: ServiceName | undefined;
-  /** True if only the cluster's own hosts may connect, regardless of the allow list's entries. Default: false. */
+  /** True if every machine and account may connect. Default: false, so the port is private to this account on Linux. */
+  readonly isPublic?: boolean;
+  /** Called before a local connection is refused because its account is unknown, usually as it is already closed. */
+  readonly onUnknownAccount?: () => void;
+  /** True if no machine but the cluster's own hosts may connect, whatever the allow list says. Default: false. */
   readonly isForHostsOnly?: boolean;
   /**
    * Builds the response for a client that is not on the allow list from the first bytes of its request, or returns null

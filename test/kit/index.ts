@@ -1,4 +1,5 @@
 /** The code that tests share. Nearly every test process loads it, so it loads only two small files of src/. */
+export { accountsSkipped, asAccount } from "./accounts.ts";
 export { assertEvery } from "./assert-every.ts";
 export { findLeaks } from "./leaked-resources.ts";
 export { findListeningSockets, type ListeningSocket, readTextOrEmpty } from "./listening-sockets.ts";

@@ -68,7 +68,7 @@ function explainRefusal(_request: Buffer, refusal: Refusal): Buffer {
   const { en, zh } = describeRefusal(refusal);
   const open = `storm-lab open --cluster ${refusal.cluster}`;
   const forOwner =
-    refusal.service === "ui"
+    "address" in refusal && refusal.service === "ui"
       ? `\nIf you are the owner, use the address that this prints: ${open}\n如果你就是所有者，请使用这条命令打印的网址：${open}\n`
       : "";
   return encodeHttpResponse({

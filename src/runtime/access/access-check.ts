@@ -3,12 +3,13 @@
  */
 import { parseSubnet } from "../real/subnet.ts";
 import type { Runtime } from "../runtime.ts";
+import { isUserSource } from "./accounts.ts";
 import { type AllowList, listAllowedSources, type ServiceName } from "./allow-list.ts";
 
 export interface AllowListSource {
   /**
    * Returns the current list, as the same object while nothing changes. It is called for each connection from another
-   * machine.
+   * machine or account.
    */
   read(): AllowList;
   /**
@@ -52,6 +53,11 @@ export class AccessCheck {
     return this.#readList().cluster;
   }
 
+  /** Returns whether the list admits exactly this source, such as `user:bob`, to the service. */
+  isListed(source: string, service: ServiceName | undefined): boolean {
+    return listAllowedSources(this.#readList(), service).includes(source);
+  }
+
   /**
    * Returns a promise only if the result depends on a lookup. It settles within `lookupTimeoutMs`, and never rejects.
    */
@@ -88,7 +94,8 @@ export class AccessCheck {
     for (const source of [...list.hosts, ...list.allow.map(({ from }) => from)]) {
       const subnet = parseSubnet(source);
       if (subnet !== null) subnets.set(source, subnet);
-      else names.set(source, this.#names.get(source) ?? { matchers: [], startedMs: -Infinity, lookup: null });
+      else if (!isUserSource(source))
+        names.set(source, this.#names.get(source) ?? { matchers: [], startedMs: -Infinity, lookup: null });
     }
     this.#list = list;
     this.#subnets = subnets;

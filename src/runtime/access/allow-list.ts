@@ -8,7 +8,10 @@ export const serviceNames = ["ui", "logs", "drpc", "metrics", "zookeeper", "nimb
 export type ServiceName = (typeof serviceNames)[number];
 
 export interface AllowEntry {
-  /** A host name, an IP address, or a range such as `192.168.1.0/24`. Only cluster.yaml may also have `all`. */
+  /**
+   * A host name, an IP address, a range such as `192.168.1.0/24`, or a local account such as `user:bob`. Only
+   * cluster.yaml may also have `all`.
+   */
   readonly from: string;
   /** The default is every port. */
   readonly services?: readonly ServiceName[] | undefined;
@@ -54,8 +57,8 @@ export function parseAllowList(text: string): AllowList | null {
 }
 
 /**
- * Returns the names, addresses and ranges that may connect to a port. `service` is undefined for the cluster's internal
- * ports.
+ * Returns the names, addresses, ranges and accounts that may connect to a port. `service` is undefined for the
+ * cluster's internal ports.
  */
 export function listAllowedSources({ hosts, allow }: AllowList, service: ServiceName | undefined): string[] {
   const entries = allow.filter(({ services }) => services === undefined || services.some((one) => one === service));

@@ -2,9 +2,11 @@
 
 import { defineError, exitCodes, suggest } from "../../platform/base/index.ts";
 import type { Text } from "../../platform/i18n/index.ts";
+import { allUsersSource, formatUserSource } from "./accounts.ts";
 import { type ServiceName, serviceNames } from "./allow-list.ts";
 
-export interface Refusal {
+/** The refusal of another machine. */
+export interface AddressRefusal {
   readonly cluster: string;
   /** The client's address, as the cluster has seen it. */
   readonly address: string;
@@ -12,13 +14,34 @@ export interface Refusal {
   readonly service?: ServiceName | undefined;
 }
 
-/** Returns the command with which the cluster's owner can allow the refused address. */
-export function formatAllowCommand({ cluster, address, service }: Refusal): string {
-  return `storm-lab allow ${address}${service === undefined ? "" : ` --service ${service}`} --cluster ${cluster}`;
+/** The refusal of another account on the server's own machine. */
+export interface AccountRefusal {
+  /** Null for a server that belongs to no cluster, and so has no allow list. */
+  readonly cluster: string | null;
+  /** The login name of the account that runs the server. */
+  readonly owner: string;
+  /** The client's login name, or null if it could not be determined. */
+  readonly user: string | null;
+  /** Absent for the cluster's internal ports. */
+  readonly service?: ServiceName | undefined;
+}
+
+export type Refusal = AddressRefusal | AccountRefusal;
+
+/** Returns the command with which the cluster's owner can allow the refused address or account. */
+export function formatAllowCommand(refusal: Refusal): string {
+  const { cluster, service } = refusal;
+  return `storm-lab allow ${getSource(refusal)}${service === undefined ? "" : ` --service ${service}`} --cluster ${cluster}`;
+}
+
+function getSource(refusal: Refusal): string {
+  if ("address" in refusal) return refusal.address;
+  return refusal.user === null ? allUsersSource : formatUserSource(refusal.user);
 }
 
 /** Returns the message for the refused client. Machine-to-machine protocols send the English text. */
 export function describeRefusal(refusal: Refusal): Text {
+  if ("owner" in refusal) return describeAccountRefusal(refusal);
   const { cluster, address } = refusal;
   const command = formatAllowCommand(refusal);
   return {
@@ -27,52 +50,106 @@ export function describeRefusal(refusal: Refusal): Text {
   };
 }
 
-const refusalPattern =
-  /^The cluster \S+ does not allow .* storm-lab allow ([\da-f:.]+)(?: --service (\w+))? --cluster ([a-z\d-]+)\n?$/;
+function describeAccountRefusal(refusal: AccountRefusal): Text {
+  const { cluster, owner } = refusal;
+  const reason = describeAccountReason(refusal);
+  if (cluster === null)
+    return {
+      en: `This server belongs to user "${owner}", and ${reason.en}.`,
+      zh: `这个服务器属于用户“${owner}”，${reason.zh}。`,
+    };
+  const command = formatAllowCommand(refusal);
+  return {
+    en: `This cluster belongs to user "${owner}", and ${reason.en}. To let you in, ${owner} can run: ${command}`,
+    zh: `这个集群属于用户“${owner}”，${reason.zh}。如需访问，请 ${owner} 运行：${command}`,
+  };
+}
+
+function describeAccountReason({ user }: AccountRefusal): Text {
+  return user === null
+    ? { en: "it could not tell which user is connecting", zh: "而且它无法确定是哪个用户在连接" }
+    : { en: `it does not accept connections from user "${user}"`, zh: `它不接受用户“${user}”的连接` };
+}
+
+const allowOptions = String.raw`(?: --service (?<service>\w+))? --cluster (?<cluster>[a-z\d-]+)`;
+const addressPattern = new RegExp(
+  String.raw`^The cluster \S+ does not allow .* storm-lab allow (?<address>[\da-f:.]+)${allowOptions}\n?$`,
+);
+/** The names are printed as part of a suggested command, so they may contain only characters that a shell ignores. */
+const accountPattern = new RegExp(
+  String.raw`^This \w+ belongs to user "(?<owner>[\w.@-]+)", and it (?:could not tell [\w ]+|[\w ]+ "(?<user>[\w.@-]+)")\.` +
+    String.raw`(?: To let you in, .* storm-lab allow \S+${allowOptions})?\n?$`,
+);
 
 /** Reads what `describeRefusal` has written in English. Returns null if the text is something else. */
 export function parseRefusal(text: string): Refusal | null {
-  const [, address, named, cluster] = refusalPattern.exec(text) ?? [];
-  if (address === undefined || cluster === undefined) return null;
-  return { cluster, address, service: serviceNames.find((name) => name === named) };
+  const found = (addressPattern.exec(text) ?? accountPattern.exec(text))?.groups ?? {};
+  const { address, owner, user = null, cluster = null } = found;
+  const service = serviceNames.find((name) => name === found.service);
+  if (owner !== undefined) return { cluster, owner, user, service };
+  return address === undefined || cluster === null ? null : { cluster, address, service };
 }
 
 /** `where` names the server, such as `Nimbus at node1:6627`. */
 export const notAllowedError = defineError({
   code: "SL-NOT-ALLOWED",
   meaning: {
-    en: "A cluster refuses this machine's address. It accepts only its own hosts and its allow list.",
-    zh: "集群拒绝了本机的地址。它只接受自己的主机和允许列表里的地址。",
+    en: "A cluster refused the connection. It accepts only its owner, its own hosts, and the users and machines on its allow list.",
+    zh: "集群拒绝了连接。它只接受自己的所有者、自己的主机，以及允许列表里的用户和机器。",
   },
   hint: {
-    en: "Check that you mean this cluster. The owner can let you in with `storm-lab allow ADDRESS`.",
-    zh: "先确认你要连的是这个集群。它的所有者可以用 storm-lab allow 地址 允许你连接。",
+    en: "Check that you mean this cluster. Its owner can let you in with `storm-lab allow ADDRESS` or `storm-lab allow user:NAME`.",
+    zh: "先确认你要连的是这个集群。它的所有者可以用 storm-lab allow 地址 或 storm-lab allow user:用户名 允许你连接。",
   },
   exitCode: exitCodes.access,
-  describe: (where: string, refusal: Refusal) => {
-    const { cluster, address } = refusal;
-    const command = formatAllowCommand(refusal);
-    return {
-      what: { en: `${where} refuses the address ${address}`, zh: `${where} 拒绝了地址 ${address}` },
-      why: {
-        en: `the cluster ${cluster} accepts only its own hosts and the addresses on its allow list`,
-        zh: `集群 ${cluster} 只接受它自己的主机和允许列表里的地址`,
-      },
-      hint: suggest(
-        {
-          en: "check that you mean this cluster. To let you in, its owner types: {0}",
-          zh: "先确认你要连的是这个集群。要让你连接，请它的所有者输入：{0}",
-        },
-        command,
-      ),
-    };
-  },
+  describe: (where: string, refusal: Refusal) =>
+    "owner" in refusal ? explainAccountRefusal(where, refusal) : explainAddressRefusal(where, refusal),
 });
 
-/** Formats the log line for a refusal. Java workers write the same line, and the doctor parses it. */
+function explainAddressRefusal(where: string, refusal: AddressRefusal) {
+  const { cluster, address } = refusal;
+  return {
+    what: { en: `${where} refuses the address ${address}`, zh: `${where} 拒绝了地址 ${address}` },
+    why: {
+      en: `the cluster ${cluster} accepts only its own hosts and the addresses on its allow list`,
+      zh: `集群 ${cluster} 只接受它自己的主机和允许列表里的地址`,
+    },
+    hint: suggest(
+      {
+        en: "check that you mean this cluster. To let you in, its owner types: {0}",
+        zh: "先确认你要连的是这个集群。要让你连接，请它的所有者输入：{0}",
+      },
+      formatAllowCommand(refusal),
+    ),
+  };
+}
+
+function explainAccountRefusal(where: string, refusal: AccountRefusal) {
+  const { cluster, owner } = refusal;
+  const reason = describeAccountReason(refusal);
+  const ownServer: Text = {
+    en: "check the address, and connect to a server that you started yourself",
+    zh: "请检查地址，改为连接你自己启动的服务器",
+  };
+  const ownCluster: Text = {
+    en: `start your own cluster with {0}, or ask ${owner} to let you in with {1}`,
+    zh: `用 {0} 启动你自己的集群，或者请 ${owner} 运行 {1} 允许你访问`,
+  };
+  return {
+    what: { en: `${where} belongs to user "${owner}"`, zh: `${where} 属于用户“${owner}”` },
+    why: { en: `it is private, and ${reason.en}`, zh: `它是私有的，${reason.zh}` },
+    hint: cluster === null ? ownServer : suggest(ownCluster, "storm-lab up", formatAllowCommand(refusal)),
+  };
+}
+
+/** Formats the log line for a refused machine. Java workers write the same line, and the doctor parses it. */
 export function formatRefusalLine(address: string, port: number, service: ServiceName | undefined): string {
-  const target = service === undefined ? `port ${port}` : `port ${port} (${service})`;
-  return `Refused a connection from ${address} to ${target}: the address is not on the cluster's allow list`;
+  return `Refused a connection from ${address} to ${formatPort(port, service)}: the address is not on the cluster's allow list`;
+}
+
+/** Formats the log line for a refused account. */
+export function formatAccountLine(user: string, port: number, service: ServiceName | undefined): string {
+  return `Refused a connection from user "${user}" to ${formatPort(port, service)}: the port is private`;
 }
 
 /**
@@ -80,4 +157,8 @@ export function formatRefusalLine(address: string, port: number, service: Servic
  */
 export function formatHostsOnlyLine(address: string, port: number): string {
   return `Closed a connection from ${address} to port ${port}: only the cluster's own hosts may use it`;
+}
+
+function formatPort(port: number, service: ServiceName | undefined): string {
+  return service === undefined ? `port ${port}` : `port ${port} (${service})`;
 }

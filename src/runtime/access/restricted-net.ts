@@ -1,15 +1,23 @@
 /**
- * Enforces the allow list on all of a cluster's ports. Each connection is checked when it is accepted, before its
- * server sees it. See docs/design/security.md.
+ * Decides who may connect to this process's ports. Each connection is checked when it is accepted, before its server
+ * sees it: by account if it comes from this machine, and by address otherwise. See docs/design/security.md.
  */
-import { isLoopback, normalizeAddress } from "../addresses.ts";
+import { isLoopback } from "../addresses.ts";
 import type { ListenOptions, Net, Runtime, Socket } from "../runtime.ts";
 import { AccessCheck, type AllowListSource } from "./access-check.ts";
-import { formatHostsOnlyLine, formatRefusalLine } from "./refusal.ts";
+import { allUsersSource, formatUserSource, isOwnerOrRoot, type LocalAccounts, toPlainAddress } from "./accounts.ts";
+import { formatAccountLine, formatHostsOnlyLine, formatRefusalLine, type Refusal } from "./refusal.ts";
+
+export interface AccessRules {
+  /** The cluster's allow list. Null admits every other machine, and no other account of this one. */
+  readonly allowList: AllowListSource | null;
+  /** Null if the system cannot tell who owns a connection. Every account of this machine is then admitted. */
+  readonly accounts: LocalAccounts | null;
+}
 
 type RestrictedRuntime = Pick<Runtime, "clock" | "log" | "net" | "timers">;
 
-/** The limit on connections waiting for DNS, and on those waiting for a refusal message. Any more are closed. */
+/** The limit on connections waiting for a name, and on those waiting for a refusal message. Any more are closed. */
 const heldSocketsMax = 64;
 /** A refused client has this long to send its request and to read the response. */
 const explanationTimeoutMs = 2000;
@@ -19,12 +27,13 @@ const requestBytesMax = 1024;
 const logPeriodMs = 60_000;
 const linesMax = 20;
 
-/** Returns a `Net` whose listeners accept only this machine and the allow list. */
-export function createRestrictedNet(runtime: RestrictedRuntime, source: AllowListSource): Net {
-  const filter = new ConnectionFilter(runtime, source);
+/** Returns a `Net` whose listeners enforce the rules, unless they are opened with `isPublic`. */
+export function createRestrictedNet(runtime: RestrictedRuntime, rules: AccessRules): Net {
+  const filter = new ConnectionFilter(runtime, rules);
   return {
     ...runtime.net,
     listen: async (options, onConnection) => {
+      if (options.isPublic === true) return runtime.net.listen(options, onConnection);
       let isOpen = true;
       const accept = (socket: Socket) => (isOpen ? onConnection(socket) : drop(socket));
       const listener = await runtime.net.listen(options, (socket) => filter.check(socket, options, accept));
@@ -44,45 +53,90 @@ export function createRestrictedNet(runtime: RestrictedRuntime, source: AllowLis
 
 class ConnectionFilter {
   readonly #runtime: RestrictedRuntime;
-  readonly #access: AccessCheck;
+  readonly #access: AccessCheck | null;
+  readonly #accounts: LocalAccounts | null;
   #waitingCount = 0;
   #explainingCount = 0;
   readonly #logged = new Set<string>();
   #loggedSinceMs = -Infinity;
 
-  constructor(runtime: RestrictedRuntime, source: AllowListSource) {
+  constructor(runtime: RestrictedRuntime, { allowList, accounts }: AccessRules) {
     this.#runtime = runtime;
-    this.#access = new AccessCheck(runtime, source);
+    this.#access = allowList === null ? null : new AccessCheck(runtime, allowList);
+    this.#accounts = accounts;
   }
 
   check(socket: Socket, options: ListenOptions, accept: (socket: Socket) => void): void {
     const address = toPlainAddress(socket.remoteAddress);
-    // A connection whose source and destination addresses are equal comes from this machine.
-    const isOwn = isLoopback(address) || address === toPlainAddress(socket.localAddress);
     // A socket that was reset before it was accepted has no address.
-    const decision =
-      address === "" ? null : isOwn || this.#access.isAllowed(address, options.service, options.isForHostsOnly);
-    const finish = (isAllowed: boolean) => (isAllowed ? accept(socket) : this.#refuse(socket, address, options));
-    if (typeof decision === "boolean") finish(decision);
-    else if (decision === null || this.#waitingCount >= heldSocketsMax) drop(socket);
-    else {
-      this.#waitingCount++;
-      void decision.then((isAllowed) => {
-        this.#waitingCount--;
-        finish(isAllowed);
-      });
-    }
+    if (address === "") drop(socket);
+    else if (this.#isLocal(address, toPlainAddress(socket.localAddress))) this.#checkAccount(socket, options, accept);
+    else this.#checkAddress(socket, address, options, accept);
   }
 
-  #refuse(socket: Socket, address: string, { service, isForHostsOnly, explainRefusal }: ListenOptions): void {
-    const port = socket.localPort;
-    this.#log(isForHostsOnly === true ? formatHostsOnlyLine(address, port) : formatRefusalLine(address, port, service));
+  /** A local client can choose any of the machine's addresses as its source, including one on the allow list. */
+  #isLocal(from: string, to: string): boolean {
+    if (isLoopback(from) || from === to) return true;
+    return this.#accounts !== null && (isLoopback(to) || this.#accounts.isOwnAddress(from));
+  }
+
+  #checkAddress(socket: Socket, address: string, options: ListenOptions, accept: (socket: Socket) => void): void {
+    const access = this.#access;
+    const { service, isForHostsOnly = false } = options;
+    const finish = (isAllowed: boolean) => {
+      if (isAllowed || access === null) return accept(socket);
+      const port = socket.localPort;
+      this.#log(isForHostsOnly ? formatHostsOnlyLine(address, port) : formatRefusalLine(address, port, service));
+      this.#refuse(socket, options, { cluster: access.cluster, address, service });
+    };
+    const decision = access?.isAllowed(address, service, isForHostsOnly) ?? true;
+    if (typeof decision === "boolean") finish(decision);
+    else this.#hold(socket, decision, finish);
+  }
+
+  #checkAccount(socket: Socket, options: ListenOptions, accept: (socket: Socket) => void): void {
+    const accounts = this.#accounts;
+    if (accounts === null) {
+      accept(socket);
+      return;
+    }
+    const { service } = options;
+    const isListed = (source: string) => this.#access?.isListed(source, service) === true;
+    const decide = (uid: number | null) => {
+      if (isOwnerOrRoot(accounts, uid) || isListed(allUsersSource)) return accept(socket);
+      if (uid === null) options.onUnknownAccount?.();
+      const names = Promise.all([accounts.findName(accounts.ownUid), uid === null ? null : accounts.findName(uid)]);
+      this.#hold(socket, names, ([owner, user]) => {
+        if (user !== null && [user, `${uid}`].map(formatUserSource).some(isListed)) return accept(socket);
+        // A connection without an owner is usually a probe that has already disconnected, so it is not logged.
+        if (user !== null) this.#log(formatAccountLine(user, socket.localPort, service));
+        this.#refuse(socket, options, { cluster: this.#access?.cluster ?? null, owner, user, service });
+      });
+    };
+    const uid = accounts.findClientUid(socket);
+    if (uid instanceof Promise) void uid.then(decide);
+    else decide(uid);
+  }
+
+  /** Keeps a connection waiting for a lookup that never rejects, or closes it if too many are waiting already. */
+  #hold<Result>(socket: Socket, lookup: Promise<Result>, finish: (result: Result) => void): void {
+    if (this.#waitingCount >= heldSocketsMax) {
+      drop(socket);
+      return;
+    }
+    this.#waitingCount++;
+    void lookup.then((result) => {
+      this.#waitingCount--;
+      finish(result);
+    });
+  }
+
+  #refuse(socket: Socket, { explainRefusal }: ListenOptions, refusal: Refusal): void {
     if (explainRefusal === undefined || this.#explainingCount >= heldSocketsMax) {
       drop(socket);
       return;
     }
     this.#explainingCount++;
-    const refusal = { cluster: this.#access.cluster, address, service };
     const timer = this.#runtime.timers.after(explanationTimeoutMs, () => socket.destroy());
     let request: Buffer | null = Buffer.alloc(0);
     socket.handle({
@@ -114,11 +168,6 @@ class ConnectionFilter {
     this.#logged.add(line);
     this.#runtime.log.warn(line);
   }
-}
-
-/** Leaves out the zone of a link-local address, such as `%eth0`. */
-function toPlainAddress(address: string): string {
-  return normalizeAddress(address).replace(/%.*/, "");
 }
 
 function drop(socket: Socket): void {

@@ -7,8 +7,7 @@ import type { Gate, Gates } from "./gates.ts";
 
 export function createFaultyNet(net: Net, gates: Gates, timers: Timers, nowMs: () => number): Net {
   return {
-    listen: (options, onConnection) => net.listen(options, onConnection),
-    watchRoute: net.watchRoute,
+    ...net,
     connect: async (options) => {
       const gate = gates.to(options.host, options.port);
       const startMs = nowMs();

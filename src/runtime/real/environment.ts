@@ -21,7 +21,7 @@ export interface RuntimeEnvironment {
   readonly faults: { readonly file: string; readonly node: string } | null;
   /**
    * `STORM_LAB_ALLOW_LIST` is the file that says who may connect. A supervisor sets it for its workers.
-   * Null means that everybody may.
+   * Null means that this process belongs to no cluster.
    */
   readonly allowList: string | null;
   /**

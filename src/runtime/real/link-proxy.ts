@@ -1,18 +1,18 @@
 /**
- * A proxy in front of a ZeroMQ link. It forwards connections to loopback, and closes those that send oversized
- * messages.
+ * A proxy in front of a ZeroMQ link. It forwards connections to ZeroMQ's own socket, and closes those that send
+ * oversized messages.
  */
 
-import { loopbackAddress, normalizeAddress } from "../addresses.ts";
+import { normalizeAddress } from "../addresses.ts";
 import { ConnectionTable, TableConnection } from "../connection-table.ts";
-import type { Log, Net, Socket, Timer } from "../runtime.ts";
+import type { ConnectOptions, Log, Net, Socket, Timer } from "../runtime.ts";
 import { realTimers } from "./time.ts";
 import { ZeromqMeter } from "./zeromq-meter.ts";
 
 /** The destination for the connections from one client address. */
 export interface ProxyUpstream {
-  /** A port on loopback. */
-  readonly port: number;
+  /** ZeroMQ's address: a port on loopback, or the path of a Unix domain socket. */
+  readonly address: Pick<ConnectOptions, "host" | "port">;
   /** Called when a connection to this upstream closes. */
   onClose(): void;
 }
@@ -22,6 +22,8 @@ export interface LinkProxyOptions {
   readonly log: Log;
   /** The maximum size of a message, including all its parts. */
   readonly messageBytesMax: number;
+  /** See `ListenOptions.isPublic`. */
+  readonly isPublic: boolean;
   readonly enter: (from: string) => Promise<ProxyUpstream>;
 }
 
@@ -35,11 +37,11 @@ const lingerMs = 1000;
 
 /** Rejects with `NetError`. */
 export async function openLinkProxy(host: string, port: number, options: LinkProxyOptions): Promise<ConnectionTable> {
-  const { net, log, messageBytesMax } = options;
+  const { net, log, messageBytesMax, isPublic } = options;
   const unfinishedBytesMax = Math.max(heldBytesMax, messageBytesMax);
   const bounds = { name: `ZeroMQ, port ${port}`, connectionsMax, checkIntervalMs, unfinishedBytesMax };
   const table = new ConnectionTable({ net, log, timers: realTimers }, bounds);
-  await table.listen(host === "*" ? { port } : { host, port }, (outer) => {
+  await table.listen({ ...(host === "*" ? {} : { host }), port, isPublic }, (outer) => {
     table.admit(outer);
     table.add(new ProxyConnection(table, outer, options));
   });
@@ -102,12 +104,10 @@ class ProxyConnection extends TableConnection {
 
   async #connectUpstream({ net, enter }: LinkProxyOptions): Promise<void> {
     const upstream = await enter(normalizeAddress(this.remoteAddress));
-    const inner = await net
-      .connect({ host: loopbackAddress, port: upstream.port, timeoutMs: connectTimeoutMs })
-      .catch((error: unknown) => {
-        upstream.onClose();
-        throw error;
-      });
+    const inner = await net.connect({ ...upstream.address, timeoutMs: connectTimeoutMs }).catch((error: unknown) => {
+      upstream.onClose();
+      throw error;
+    });
     inner.handle({
       data: (bytes) => {
         if (!this.socket.write(bytes)) inner.pause();

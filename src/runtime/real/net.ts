@@ -12,10 +12,17 @@ import {
   type SocketHandlers,
 } from "../runtime.ts";
 import { watchAddresses, watchRoute } from "./address-watch.ts";
+import { findListenerAccount } from "./linux-accounts.ts";
 import { watchPeer } from "./peer-watch.ts";
+import { platform } from "./platform.ts";
 import { reportShortage } from "./shortages.ts";
 
-export const realNet: Net = { listen, connect, watchRoute };
+export const realNet: Net = {
+  listen,
+  connect,
+  watchRoute,
+  findListenerAccount: platform === "linux" ? findListenerAccount : undefined,
+};
 
 async function listen(options: ListenOptions, onConnection: (socket: Socket) => void): Promise<Listener> {
   let listener = await bind(options, onConnection);

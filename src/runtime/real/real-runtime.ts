@@ -12,9 +12,11 @@ import { realDatabases } from "./databases.ts";
 import { allowListVariable, type RuntimeEnvironment, readEnvironment } from "./environment.ts";
 import { privateFileSystem, realFileSystem } from "./file-system.ts";
 import { createGuardedLinks } from "./guarded-links.ts";
+import { createLinuxAccounts } from "./linux-accounts.ts";
 import { createOutputSink } from "./log-sinks.ts";
 import { realNet } from "./net.ts";
 import { openParentChannel, watchParent } from "./parent-channel.ts";
+import { platform } from "./platform.ts";
 import { createRealProcesses } from "./processes.ts";
 import { createRealRandom } from "./random.ts";
 import { setShortageLog } from "./shortages.ts";
@@ -44,7 +46,7 @@ export interface RealRuntimeOptions {
   readonly keepsFilesPrivate?: boolean;
   /**
    * The file that says who may connect to this process and to its children.
-   * Default: `STORM_LAB_ALLOW_LIST`, or else everybody may.
+   * Default: `STORM_LAB_ALLOW_LIST`, or else every machine may, but on Linux no other account of this one.
    */
   readonly allowList?: string | undefined;
   /** The log destination. Default: stderr, as plain text or, with `STORM_LAB_LOG_FORMAT=json`, as JSON. */
@@ -52,6 +54,8 @@ export interface RealRuntimeOptions {
   /** The minimum log level. Default: `STORM_LAB_LOG_LEVEL`, or `info`. */
   readonly level?: LogLevel;
 }
+
+const localAccounts = platform === "linux" ? createLinuxAccounts() : null;
 
 let isParentWatched = false;
 
@@ -105,8 +109,11 @@ function createNetwork(
   log: Log,
 ): Pick<Runtime, "net" | "links"> {
   const runtime = { net: realNet, clock: realClock, timers: realTimers, log };
-  const net = allowList === null ? realNet : createRestrictedNet(runtime, openAllowListFile(allowList, log));
-  const links = createGuardedLinks(zeromq, { net, log });
+  const net = createRestrictedNet(runtime, {
+    allowList: allowList === null ? null : openAllowListFile(allowList, log),
+    accounts: localAccounts,
+  });
+  const links = createGuardedLinks(zeromq, { net, log, hasPrivatePorts: localAccounts !== null });
   if (faults === null) return { net, links };
   const gates = new Gates(faults.node, faults.file, realFileSystem, realTimers, watchFile);
   const parts = [gates, realTimers, realClock.monotonicMs] as const;

@@ -7,23 +7,30 @@ export interface TcpTableRow {
   readonly localAddress: string;
   readonly localPort: number;
   readonly remoteAddress: string;
+  readonly remotePort: number;
   /** `other`: the connection is being opened or closed, or has ended within the last minute. */
   readonly state: "listening" | "established" | "other";
+  /** The socket's owner. It is meaningless if the inode is 0. */
+  readonly uid: number;
   /** The links in /proc/PID/fd name the socket as `socket:[INODE]`. */
   readonly inode: string;
 }
 
 const states: Readonly<Record<string, TcpTableRow["state"]>> = { "01": "established", "0A": "listening" };
+const row = /^ *\d+: (\w+):(\w{4}) (\w+):(\w{4}) (\w\w) (?:\S+ +){3}(\d+) +\S+ +(\d+)/gm;
 
 export function parseTcpTable(text: string): TcpTableRow[] {
-  const rows = text.matchAll(/^ *\d+: ([\dA-F]+):([\dA-F]{4}) ([\dA-F]+):[\dA-F]{4} (\w\w) (?:\S+ +){5}(\d+)/gm);
-  return [...rows].map(([, local = "", port = "", remote = "", state = "", inode = ""]) => ({
-    localAddress: decodeAddress(local),
-    localPort: Number.parseInt(port, 16),
-    remoteAddress: decodeAddress(remote),
-    state: states[state] ?? "other",
-    inode,
-  }));
+  return [...text.matchAll(row)].map(
+    ([, local = "", port = "", remote = "", peerPort = "", state = "", uid, inode = ""]) => ({
+      localAddress: decodeAddress(local),
+      localPort: Number.parseInt(port, 16),
+      remoteAddress: decodeAddress(remote),
+      remotePort: Number.parseInt(peerPort, 16),
+      state: states[state] ?? "other",
+      uid: Number(uid),
+      inode,
+    }),
+  );
 }
 
 /** Decodes an address, which the kernel prints as 32-bit words in host byte order. */

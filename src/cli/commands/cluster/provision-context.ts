@@ -146,6 +146,7 @@ export function createProvisionContext(
   const hosts = createLazyHosts(context, own, options);
   const net: Net = {
     listen: (address, onConnection) => own.net.listen(address, onConnection),
+    findListenerAccount: own.net.findListenerAccount,
     connect: async (target) => (await hosts.connect(target)) ?? own.net.connect(target),
   };
   return {

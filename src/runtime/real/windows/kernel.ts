@@ -130,7 +130,7 @@ function declareFunctions() {
   };
 }
 
-/** `getIdentity` is synchronous, so the package cannot be imported lazily. Other systems never load it. */
+/** `getIdentity` is synchronous, so the package cannot be imported lazily. */
 function loadKoffi(): typeof import("koffi") {
   try {
     return createRequire(import.meta.url)("koffi") as typeof import("koffi");

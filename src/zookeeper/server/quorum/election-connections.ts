@@ -61,7 +61,12 @@ export class ElectionConnections {
   async listen(): Promise<void> {
     const me = this.#ensemble.members.get(this.#ensemble.myId);
     if (me === undefined) return;
-    const where = { port: me.electionPort, ...(this.#ensemble.listenOnAllIps ? {} : { host: me.host }) };
+    const where = {
+      port: me.electionPort,
+      ...(this.#ensemble.listenOnAllIps ? {} : { host: me.host }),
+      // An Apache server with a smaller id asks to be called back, and disconnects before its account can be checked.
+      onUnknownAccount: () => this.connectAll(),
+    };
     for (let attempt = 1; ; attempt++) {
       try {
         this.#listener = await this.#runtime.net.listen(where, (socket) => this.#accept(socket));

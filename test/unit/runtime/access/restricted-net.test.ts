@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
+import type { LocalAccounts } from "../../../../src/runtime/access/accounts.ts";
 import { type AllowList, formatAllowList, parseAllowList } from "../../../../src/runtime/access/allow-list.ts";
 import { describeRefusal, parseRefusal } from "../../../../src/runtime/access/refusal.ts";
 import { createRestrictedNet } from "../../../../src/runtime/access/restricted-net.ts";
@@ -7,7 +8,11 @@ import { createLog } from "../../../../src/runtime/log.ts";
 import type { ListenOptions, Net, Socket, SocketHandlers, Timers } from "../../../../src/runtime/runtime.ts";
 
 /** A machine with the address 10.0.0.1, whose clock, resolver and connections the test controls. */
-async function createMachine(allow: AllowList["allow"], options: Omit<ListenOptions, "port"> = {}) {
+async function createMachine(
+  allow: AllowList["allow"],
+  options: Omit<ListenOptions, "port"> = {},
+  accounts: LocalAccounts | null = null,
+) {
   const state = {
     nowMs: 0,
     list: { cluster: "blue", hosts: ["node2"], allow } as AllowList,
@@ -38,7 +43,7 @@ async function createMachine(allow: AllowList["allow"], options: Omit<ListenOpti
     return found === "silent" ? new Promise<never>(() => {}) : Promise.resolve(found);
   };
   const accepted = new Set<Socket>();
-  const net = createRestrictedNet(runtime, { read: () => state.list, resolve });
+  const net = createRestrictedNet(runtime, { allowList: { read: () => state.list, resolve }, accounts });
   const listener = await net.listen({ port: 6627, ...options }, (socket) => accepted.add(socket));
   const open = (remoteAddress: string) => {
     const client = {

@@ -1,0 +1,104 @@
+/** Finds the accounts that own TCP sockets on Linux. It needs no privileges. */
+import { execFile } from "node:child_process";
+import { readFile } from "node:fs/promises";
+import { networkInterfaces, userInfo } from "node:os";
+import { promisify } from "node:util";
+import { type LocalAccounts, toPlainAddress } from "../access/accounts.ts";
+import { isWildcard, listenHost } from "../addresses.ts";
+import type { ListenerAccount } from "../runtime.ts";
+import { openSocketQuery, type SocketEnd, type SocketQuery } from "./sock-diag.ts";
+import { parseTcpTable, type TcpTableRow, tcpTableFiles } from "./tcp-table.ts";
+
+/** The kernel builds the tables page by page, so a read can miss a row while other sockets open and close. */
+const tableReadsMax = 3;
+/** Login names are cached, so that another account cannot make this process start programs at will. */
+const nameAgeMaxMs = 60_000;
+const nameTimeoutMs = 2000;
+
+/** `openQuery` is called once, for the first connection. If it returns null, every lookup reads /proc. */
+export function createLinuxAccounts(openQuery: () => SocketQuery | null = openSocketQuery): LocalAccounts {
+  let query: SocketQuery | null | undefined;
+  return {
+    ownUid: getOwnUid(),
+    isOwnAddress,
+    findName,
+    findClientUid: (socket) => {
+      const client = { address: toPlainAddress(socket.remoteAddress), port: socket.remotePort };
+      const server = { address: toPlainAddress(socket.localAddress), port: socket.localPort };
+      if (query === undefined) query = openQuery();
+      const uid = query?.(client, server);
+      return uid === undefined ? findUidInTables(client, server) : uid;
+    },
+  };
+}
+
+/** Implements `Net.findListenerAccount`. */
+export async function findListenerAccount(host: string, port: number): Promise<ListenerAccount | null> {
+  const address = listenHost(host) ?? host;
+  if (listenHost(host) === null && !isOwnAddress(address)) return null;
+  const listeners = (await readTables()).filter(({ state, localPort }) => state === "listening" && localPort === port);
+  const row =
+    listeners.find(({ localAddress }) => localAddress === address) ??
+    listeners.find(({ localAddress }) => isWildcard(localAddress));
+  return row === undefined ? null : { name: await findName(row.uid), isOwn: row.uid === getOwnUid() };
+}
+
+function getOwnUid(): number {
+  return process.geteuid?.() ?? -1;
+}
+
+function isOwnAddress(address: string): boolean {
+  try {
+    return Object.values(networkInterfaces()).some((entries) => entries?.some((entry) => entry.address === address));
+  } catch {
+    // Best effort: a doubtful connection gets the account check, which refuses it unless its owner is found.
+    return true;
+  }
+}
+
+async function findUidInTables(client: SocketEnd, server: SocketEnd): Promise<number | null> {
+  const isClient = (row: TcpTableRow) =>
+    row.localPort === client.port &&
+    row.remotePort === server.port &&
+    row.localAddress === client.address &&
+    row.remoteAddress === server.address;
+  for (let read = 0; read < tableReadsMax; read++) {
+    const row = (await readTables()).find(isClient);
+    // A socket that its process has closed has inode 0, and its uid column is meaningless.
+    if (row !== undefined) return row.inode === "0" ? null : row.uid;
+  }
+  return null;
+}
+
+let currentRead: Promise<unknown> = Promise.resolve();
+let nextRead: Promise<TcpTableRow[]> | null = null;
+
+/** Returns tables that were read after this call. All callers that arrive during one read share the next. */
+function readTables(): Promise<TcpTableRow[]> {
+  nextRead ??= currentRead.then(async () => {
+    currentRead = nextRead ?? currentRead;
+    nextRead = null;
+    // Best effort: tcp6 is missing without IPv6, and a socket that is not found has no known owner.
+    const texts = await Promise.all(tcpTableFiles.map((file) => readFile(file, "latin1").catch(() => "")));
+    return texts.flatMap(parseTcpTable);
+  });
+  return nextRead;
+}
+
+const names = new Map<number, { readonly name: Promise<string>; readonly foundMs: number }>();
+
+function findName(uid: number): Promise<string> {
+  const known = names.get(uid);
+  if (known !== undefined && performance.now() - known.foundMs < nameAgeMaxMs) return known.name;
+  // Best effort: the last known name survives an outage of the directory server, and a uid can stand in for a name.
+  const name = lookUpName(uid).catch(() => known?.name ?? `${uid}`);
+  names.set(uid, { name, foundMs: performance.now() });
+  return name;
+}
+
+/** Asks `getent` about other accounts, because a university's accounts are usually in LDAP and not in /etc/passwd. */
+async function lookUpName(uid: number): Promise<string> {
+  if (uid === getOwnUid()) return userInfo().username;
+  const { stdout } = await promisify(execFile)("getent", ["passwd", `${uid}`], { timeout: nameTimeoutMs });
+  return stdout.slice(0, stdout.indexOf(":"));
+}
