@@ -17,7 +17,10 @@ const tiers: readonly (readonly [Tier, readonly Pattern[]])[] = [
   ["quick", inFolder("e2e", "cli conf-value first-error local-conf run-program")],
   [
     "quick",
-    inFolder("contract/runtime", "databases file-system links lost-reader net old-redis processes requests timers"),
+    inFolder(
+      "contract/runtime",
+      "accounts databases file-system links lost-reader net old-redis processes requests timers",
+    ),
   ],
   ["quick", inFolder("contract/storm/transport", "inprocess rings simulated-links zeromq-tcp")],
   ["quick", ["contract/zookeeper/standalone"]],

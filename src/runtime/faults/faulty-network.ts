@@ -7,7 +7,9 @@ import type { Gate, Gates } from "./gates.ts";
 
 export function createFaultyNet(net: Net, gates: Gates, timers: Timers, nowMs: () => number): Net {
   return {
-    ...net,
+    listen: (options, onConnection) => net.listen(options, onConnection),
+    watchRoute: net.watchRoute,
+    findListenerAccount: net.findListenerAccount,
     connect: async (options) => {
       const gate = gates.to(options.host, options.port);
       const startMs = nowMs();

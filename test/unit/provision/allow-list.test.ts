@@ -11,17 +11,18 @@ import { refuseForeignHost } from "../../../provision/operations/foreign-host.ts
 import type { AllowEntry } from "../../../src/runtime/index.ts";
 
 describe("allow: in cluster.yaml", () => {
-  it("interprets 'all' as every IPv4 and IPv6 address", () => {
+  it("interprets 'all' as every IPv4 and IPv6 address, and every local account", () => {
     const { allow } = buildAllowList({ ...defaultSpec, allow: [{ from: "all", services: ["ui"] }] }, []);
     assert.deepEqual(allow, [
       { from: "0.0.0.0/0", services: ["ui"] },
       { from: "::/0", services: ["ui"] },
+      { from: "user:all", services: ["ui"] },
     ]);
   });
 
   it("takes names, addresses and ranges, with and without services, and is written back unchanged", async () => {
     const spec = await parseClusterFile(
-      'allow: [teacher.lan, "::1", all, { from: 10.0.0.0/8, services: [ui, drpc] }]',
+      'allow: [teacher.lan, "::1", all, user:bob, { from: 10.0.0.0/8, services: [ui, drpc] }]',
       null,
     );
     const services = ["ui", "drpc"];
@@ -29,6 +30,7 @@ describe("allow: in cluster.yaml", () => {
       { from: "teacher.lan" },
       { from: "::1" },
       { from: "all" },
+      { from: "user:bob" },
       { from: "10.0.0.0/8", services },
     ]);
     assert.deepEqual(await parseClusterFile(formatClusterFile(spec), null), spec);

@@ -172,3 +172,58 @@ describe("a listener with an allow list", () => {
     assert.deepEqual(state.lines.slice(20), [line]);
   });
 });
+
+describe("a listener on a machine with several accounts", () => {
+  const names: Record<number, string> = { 1000: "ann", 1001: "bob" };
+  const explainRefusal: ListenOptions["explainRefusal"] = (_, refusal) => Buffer.from(describeRefusal(refusal).en);
+
+  /** The listener belongs to ann. A client's uid is looked up by the client's address. */
+  function createServer(allow: AllowList["allow"], options: Omit<ListenOptions, "port"> = {}) {
+    const uids: Record<string, number> = { "127.0.0.1": 1000, "127.0.0.2": 0, "127.0.0.3": 1001, "127.0.0.4": 1002 };
+    return createMachine(allow, options, {
+      ownUid: 1000,
+      isOwnAddress: (address) => address === "10.0.0.2",
+      findClientUid: ({ remoteAddress }) => uids[remoteAddress] ?? null,
+      findName: async (uid) => names[uid] ?? `${uid}`,
+    });
+  }
+
+  /** Returns the results for ann, root, bob, an account without a name, and a connection without an owner. */
+  async function tryAccounts(allow: AllowList["allow"], options: Omit<ListenOptions, "port"> = {}) {
+    const { accepts } = await createServer(allow, options);
+    return Promise.all([1, 2, 3, 4, 5].map((number) => accepts(`127.0.0.${number}`)));
+  }
+
+  it("admits the owner, root, and the accounts that the list names for this service", async () => {
+    assert.deepEqual(await tryAccounts([{ from: "127.0.0.0/8" }]), [true, true, false, false, false]);
+    const allow = [{ from: "user:bob", services: ["ui"] }, { from: "user:1002" }] as const;
+    assert.deepEqual(await tryAccounts(allow, { service: "ui" }), [true, true, true, true, false]);
+    assert.deepEqual(await tryAccounts(allow, { service: "nimbus" }), [true, true, false, true, false]);
+    assert.deepEqual(await tryAccounts([{ from: "user:all" }]), [true, true, true, true, true]);
+    assert.deepEqual(await tryAccounts([], { isPublic: true }), [true, true, true, true, true]);
+  });
+
+  it("checks the account of a local client whose source address is on the list", async () => {
+    const { accepts } = await createServer([{ from: "10.0.0.0/24" }]);
+    assert.deepEqual([await accepts("10.0.0.2"), await accepts("10.0.0.3")], [false, true]);
+  });
+
+  it("tells a refused client whose cluster it is, and logs only known accounts", async () => {
+    const { open, advance, state } = await createServer([], { service: "nimbus", explainRefusal });
+    const clients = [open("127.0.0.3"), open("127.0.0.5")];
+    await advance(0);
+    for (const client of clients) client.handlers?.data(Buffer.from("hello"));
+    assert.deepEqual(
+      clients.map(({ sent }) => parseRefusal(sent)),
+      ["bob", null].map((user) => ({ cluster: "blue", owner: "ann", user, service: "nimbus" })),
+    );
+    assert.match(clients[0]?.sent ?? "", /ann can run: storm-lab allow user:bob --service nimbus --cluster blue$/);
+    assert.deepEqual(state.lines, ['Refused a connection from user "bob" to port 6627 (nimbus): the port is private']);
+  });
+
+  it("suggests no allow command for a server that belongs to no cluster", () => {
+    const refusal = { cluster: null, owner: "ann", user: "bob", service: undefined };
+    assert.doesNotMatch(describeRefusal(refusal).en, /storm-lab allow/);
+    assert.deepEqual(parseRefusal(describeRefusal(refusal).en), refusal);
+  });
+});

@@ -1,0 +1,65 @@
+/** Both ways of asking Linux who owns a connection must agree with the account that really opened it. */
+import assert from "node:assert/strict";
+import { once } from "node:events";
+import { connect } from "node:net";
+import { userInfo } from "node:os";
+import { describe, it } from "node:test";
+import { createLinuxAccounts, findListenerAccount } from "../../../src/runtime/real/linux-accounts.ts";
+import { realNet } from "../../../src/runtime/real/net.ts";
+import { openSocketQuery } from "../../../src/runtime/real/sock-diag.ts";
+import type { Socket } from "../../../src/runtime/runtime.ts";
+import { linuxOnly, timeouts, withDeadline } from "../../kit/index.ts";
+
+/** Opens a connection to a listener on all addresses, and returns both of its ends. */
+async function openConnection(host: string) {
+  const accepted = Promise.withResolvers<Socket>();
+  const listener = await realNet.listen({ port: 0 }, accepted.resolve);
+  const client = connect({ host, port: listener.port });
+  const server = await withDeadline(accepted.promise, timeouts.process, "the connection");
+  return {
+    client,
+    server,
+    [Symbol.asyncDispose]: () => {
+      client.destroy();
+      server.destroy();
+      return listener.close();
+    },
+  };
+}
+
+const skip = linuxOnly("the owners of sockets");
+
+for (const [name, openQuery] of [
+  ["sock_diag", openSocketQuery],
+  ["/proc", () => null],
+] as const)
+  describe(`the owner of a connection, from ${name}`, { skip }, () => {
+    const accounts = createLinuxAccounts(openQuery);
+
+    it("is found for each of several simultaneous clients, also after a half-close", async () => {
+      await using first = await openConnection("127.0.0.1");
+      await using second = await openConnection("127.0.0.2");
+      second.client.end();
+      await once(second.client, "finish");
+      const uids = await Promise.all([first, second].map(async ({ server }) => accounts.findClientUid(server)));
+      assert.deepEqual(uids, [accounts.ownUid, accounts.ownUid]);
+    });
+
+    it("is unknown, and not root, once the client has closed or reset it", async () => {
+      for (const method of ["destroy", "resetAndDestroy"] as const) {
+        await using connection = await openConnection("127.0.0.1");
+        if (connection.client.connecting) await once(connection.client, "connect");
+        connection.client[method]();
+        await once(connection.client, "close");
+        assert.equal(await accounts.findClientUid(connection.server), null);
+      }
+    });
+  });
+
+it("finds the account that listens on a port of this machine", { skip }, async () => {
+  await using connection = await openConnection("127.0.0.1");
+  const port = connection.server.localPort;
+  assert.deepEqual(await findListenerAccount("localhost", port), { name: userInfo().username, isOwn: true });
+  assert.equal(await findListenerAccount("192.0.2.1", port), null);
+  assert.equal(await findListenerAccount("127.0.0.1", connection.server.remotePort), null);
+});
