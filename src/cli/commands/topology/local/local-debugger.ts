@@ -2,7 +2,7 @@
 import { createTranslator } from "../../../../platform/i18n/index.ts";
 import { loopbackAddress, type Runtime, tryListen, waitForInspector } from "../../../../runtime/index.ts";
 import { debuggerPortError } from "../../../../storm/conf/index.ts";
-import { describeAttaching } from "../debugger-option.ts";
+import { describeAttaching, openDebuggerWarning } from "../debugger-option.ts";
 import { suspendSignalListeners } from "./blocked-loop.ts";
 import type { Screen } from "./screen.ts";
 
@@ -46,6 +46,7 @@ export async function waitForNodeDebugger(runtime: Runtime, screen: Screen, work
 
 function printPort(screen: Screen, port: number, isJava: boolean): void {
   const { language } = screen.t;
+  screen.printNote(openDebuggerWarning[language]);
   screen.printNote(createTranslator(texts, language)("waiting", { port: String(port) }));
   screen.printNote(`  ${describeAttaching(port, isJava)[language]}`);
 }

@@ -13,7 +13,7 @@ import type { SubmittedTopology } from "../../../../storm/submit/index.ts";
 import type { CommandContext } from "../../../command.ts";
 import { createProvisionContext } from "../../cluster/provision-context.ts";
 import type { ClientContext } from "../../shared/storm-conf.ts";
-import { describeAttaching } from "../debugger-option.ts";
+import { describeAttaching, openDebuggerWarning } from "../debugger-option.ts";
 
 export interface DebuggerSubmission {
   /** Additional `--conf` values. */
@@ -66,7 +66,7 @@ export async function prepareDebugger(
     overrides: [`${debuggerKey}=true`],
     printPorts: (topologies, isJava) => {
       const slots = topologies.flatMap(({ info }) => info?.executors ?? []);
-      for (const line of describeDebuggerPorts(slots, layout, isJava, language))
+      for (const line of [...describeDebuggerPorts(slots, layout, isJava, language), openDebuggerWarning[language]])
         (output === "text" ? context.stdout : context.stderr).write(`${escapeControls(line)}\n`);
     },
   };
