@@ -4,7 +4,7 @@
  * fail, all determined by one seed.
  */
 
-export { allUsersSource, formatUserSource, isUserSource } from "./access/accounts.ts";
+export { allUsersSource, formatUserSource, isUserSource, parseUserSource } from "./access/accounts.ts";
 export {
   type AllowEntry,
   type AllowList,

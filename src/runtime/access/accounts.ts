@@ -35,6 +35,11 @@ export function formatUserSource(name: string): string {
   return `${userPrefix}${name}`;
 }
 
+/** Returns the login name or uid in a source such as `user:bob`, or null if the source names machines. */
+export function parseUserSource(source: string): string | null {
+  return isUserSource(source) ? source.slice(userPrefix.length) : null;
+}
+
 /** Returns whether an allow list source names an account instead of a machine. */
 export function isUserSource(source: string): boolean {
   return source.startsWith(userPrefix);

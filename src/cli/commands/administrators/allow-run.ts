@@ -13,13 +13,14 @@ import {
   hostLeftError,
   isAllowSource,
   listUncheckedDaemons,
+  loadCluster,
   type ProvisionContext,
   readAllowList,
   toInternalLayout,
 } from "../../../../provision/index.ts";
 import { type StormLabError, suggest, suggestCommand, wrongUsageError } from "../../../platform/base/index.ts";
 import { formatLeftTable } from "../../../platform/i18n/index.ts";
-import { parseSubnet } from "../../../runtime/index.ts";
+import { allUsersSource, isUserSource, parseSubnet } from "../../../runtime/index.ts";
 import type { CommandContext } from "../../command.ts";
 import type { CommandInput } from "../../define-command.ts";
 import { getAccessTranslator } from "../cluster/access-texts.ts";
@@ -28,6 +29,7 @@ import { openProvisionContext, resolveTargetCluster } from "../cluster/provision
 import { badOptionError } from "../shared/option-values.ts";
 import { getCommandTranslator, printResult, printText, warn } from "../shared/texts.ts";
 import type { allowCommand } from "./allow.ts";
+import { checkUserSources, isPrivateToAccount, printUserAdvice } from "./allow-users.ts";
 
 export async function runAllow(context: CommandContext, input: CommandInput<typeof allowCommand>): Promise<void> {
   const { sources } = input.args;
@@ -39,17 +41,17 @@ export async function runAllow(context: CommandContext, input: CommandInput<type
   const name = await resolveTargetCluster(provisionContext, input);
   const t = getAccessTranslator(context);
   const change = { sources, services, isRemoval };
+  const isPrivate = isPrivateToAccount(provisionContext.runtime, await loadCluster(provisionContext, name));
+  if (isPrivate && !isRemoval) await checkUserSources(context, provisionContext.runtime, sources);
   const { layout, before, lostHosts, permissiveHosts } =
     sources.length === 0
       ? await readAllowList(provisionContext, name)
       : await changeAllowList(provisionContext, name, change, context.interrupted);
-  printAllowList(context, layout);
+  printAllowList(context, layout, isPrivate);
   const missing = sources.filter((source) => isRemoval && !before.some(({ from }) => from === source));
   for (const source of missing) warn(context, t("notListed", { source }));
   for (const source of isRemoval ? sources : []) {
-    const wider = layout.spec.allow.find(
-      ({ from }) => from !== source && (from === "all" || parseSubnet(from)?.(source) === true),
-    );
+    const wider = layout.spec.allow.find(({ from }) => from !== source && includesSource(from, source));
     if (wider !== undefined) warn(context, t("stillAllowed", { source, entry: wider.from }));
   }
   for (const host of permissiveHosts) warn(context, t("permissiveHost", { ...host }));
@@ -58,23 +60,29 @@ export async function runAllow(context: CommandContext, input: CommandInput<type
     warn(context, t("lostHosts", { hosts: lostHosts.join(", ") }));
     if (!firewall) return;
   }
-  if (sources.length > 0 && !isRemoval) {
+  if (!isRemoval) printUserAdvice(context, layout, change);
+  const machines = sources.filter((source) => !isUserSource(source));
+  if (machines.length > 0 && !isRemoval) {
     const { usesHostList, sharesMachine } = getTraits(layout.spec);
     const canRun = services.length === 0 || services.includes("nimbus");
     if (sharesMachine && layout.spec.storm["ui.host"] === undefined && !firewall) warn(context, t("onLoopback"));
-    if (usesHostList && canRun) warn(context, t("runsPrograms", { sources: sources.join(", ") }));
+    if (usesHostList && canRun) warn(context, t("runsPrograms", { sources: machines.join(", ") }));
   }
   if (!firewall) return warnOfUncheckedPorts(context, provisionContext, layout);
   await confirmAndApplyFirewall(context, provisionContext, layout, input.options.yes);
   printText(context, `${t("firewallDone")}\n`);
 }
 
-function printAllowList(context: CommandContext, layout: ClusterLayout): void {
+function includesSource(entry: string, source: string): boolean {
+  return entry === "all" || (isUserSource(source) ? entry === allUsersSource : parseSubnet(entry)?.(source) === true);
+}
+
+function printAllowList(context: CommandContext, layout: ClusterLayout, isPrivate: boolean): void {
   const t = getAccessTranslator(context);
   const { name, allow } = layout.spec;
   const hosts = getTraits(layout.spec).usesHostList ? toInternalLayout(layout).nodes.map(({ address }) => address) : [];
   const rows = [
-    [`  ${hosts.length === 0 ? t("thisMachine") : hosts.join(", ")}`, t("everyPort")],
+    [`  ${hosts.length === 0 ? t(isPrivate ? "ownAccount" : "thisMachine") : hosts.join(", ")}`, t("everyPort")],
     ...allow.map(({ from, services }) => [`  ${from}`, services?.join(", ") ?? t("everyPort")]),
   ];
   printResult(
@@ -136,10 +144,10 @@ function hostsLeftOpenError(
 
 function noSourceError(): StormLabError {
   return wrongUsageError({
-    what: { en: "no host or address was specified", zh: "命令没有说明针对谁" },
+    what: { en: "no host, address or user was specified", zh: "命令没有说明针对谁" },
     why: {
-      en: "--service and --remove need a host name, an address or a range",
-      zh: "--service 和 --remove 需要主机名、地址或网段",
+      en: "--service and --remove need a host name, an address, a range or user:NAME",
+      zh: "--service 和 --remove 需要主机名、地址、网段或 user:用户名",
     },
     hint: suggestCommand("storm-lab allow --help"),
   });

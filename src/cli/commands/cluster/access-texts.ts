@@ -8,6 +8,19 @@ import type { CommandContext } from "../../command.ts";
 const texts = {
   title: { en: "Who may connect to the cluster {name}:", zh: "可以连接集群 {name} 的有：" },
   thisMachine: { en: "this machine", zh: "本机" },
+  ownAccount: { en: "your account on this machine", zh: "你在本机的账号" },
+  runsAsYou: {
+    en: "{users} can now submit topologies, which run under your account and can read your files",
+    zh: "{users} 现在可以提交 topology；这些 topology 以你的账号运行，可以读取你的文件",
+  },
+  connectAsUser: {
+    en: "To use this cluster, they add these options to commands such as list and submit:",
+    zh: "对方在 list、submit 等命令后加上这些选项，就可以使用这个集群：",
+  },
+  hostOrUser: {
+    en: '"{source}" is treated as a host name. To admit the account with that name, write {user} instead',
+    zh: "“{source}”会被当作主机名。如果要允许同名的账号，请改写为 {user}",
+  },
   everyPort: { en: "every port", zh: "所有端口" },
   onLoopback: {
     en: "other machines cannot reach this cluster. To show them the UI, write ui.host: 0.0.0.0 below storm: in its cluster.yaml",
