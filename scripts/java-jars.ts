@@ -3,19 +3,21 @@
  * `npm run test:all` run it. It needs a JDK and Maven, so it is not part of the build.
  */
 import { mkdirSync, readdirSync, rmSync, writeFileSync } from "node:fs";
-import { compileSupportJar, findSupportSources, type SupportJar, supportJars } from "../src/java/toolchain.ts";
 import { join } from "../src/platform/base/paths.ts";
 import { createRealRuntime, getPackageFolder } from "../src/runtime/index.ts";
 import { findLocalJava, javaMin } from "../src/software/index.ts";
+import { compileSupportJar, findSupportSources, type SupportJar, supportJars } from "../src/software/javac/index.ts";
+import { fetchKafka } from "./interop/apache-kafka-jars.ts";
 import { fetchStormJars } from "./interop/apache-storm-jars.ts";
 
 const runtime = createRealRuntime({ name: "java-jars", self: { command: [] } });
 const java = await findLocalJava(runtime);
 if (typeof java === "string") throw new Error(`the jars need JDK ${javaMin} or later`);
-const storm = await fetchStormJars();
-const classPath = readdirSync(storm)
-  .filter((name) => name.endsWith(".jar"))
-  .map((name) => join(storm, name));
+const classPath = [await fetchStormJars(), join(await fetchKafka(), "lib")].flatMap((folder) =>
+  readdirSync(folder)
+    .filter((name) => name.endsWith(".jar"))
+    .map((name) => join(folder, name)),
+);
 const output = join(getPackageFolder(), "dist", "java");
 rmSync(output, { recursive: true, force: true });
 mkdirSync(output, { recursive: true });

@@ -3,7 +3,7 @@
 import type { Text } from "../platform/i18n/index.ts";
 import type { Runtime } from "../runtime/index.ts";
 import type { Artifact, ArtifactRepository, MissingArtifact, StormInstallEvent } from "../software/index.ts";
-import type { ResidentCompile } from "./run-javac.ts";
+import type { ResidentCompile } from "../software/javac/index.ts";
 
 export interface JavaContext<Event = ProgramEvent> {
   readonly runtime: Runtime;

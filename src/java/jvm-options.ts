@@ -8,11 +8,11 @@ import {
   hasCollectorOption,
   listGivenOptions,
   listUtf8Options,
-  omitConflictingOptions,
   readHeapMb,
   serialCollector,
   smallFirstHeap,
 } from "../software/index.ts";
+import { quickCompiler, shortLivedOptions } from "../software/javac/index.ts";
 
 /**
  * The purpose of a JVM. `local` runs `storm-lab local` or `dev`, `client` runs `main` for `submit` or `run`, `check`
@@ -20,8 +20,6 @@ import {
  */
 export type JvmRole = "local" | "client" | "check" | "worker";
 
-/** Disables Java's optimizing compiler, which does not pay off in a short run. */
-const quickCompiler = "-XX:TieredStopAtLevel=1";
 /** Raises the JIT thresholds, so that code that runs only during startup is not compiled. */
 const laterQuickCompiler = [
   "-XX:Tier3InvocationThreshold=1000",
@@ -31,8 +29,6 @@ const laterQuickCompiler = [
 export const noLogJmx = "-Dlog4j2.disableJmx=true";
 /** Stops Netty from initializing Java Flight Recorder at its first connection. */
 const noNettyEvents = "-Dorg.apache.storm.shade.io.netty.jfr.enabled=false";
-/** Options for a short-lived JVM, such as javac. PerfData is off, because a killed JVM leaves its file behind. */
-const shortLivedOptions = [quickCompiler, serialCollector, "-XX:-UsePerfData"];
 
 /** The options for each role. They may affect only speed and memory, not behaviour. */
 const tuning: Readonly<Record<JvmRole, readonly string[]>> = {
@@ -106,9 +102,4 @@ export function listWorkerTuning(childOptions: readonly string[], env: Environme
     ...(isSmall && !hasCollectorOption(env, childOptions) ? smallHeap : []),
     ...(given.some((option) => /^-XX:(Tier\d|CompileThreshold)/.test(option)) ? [] : laterCompilers),
   ];
-}
-
-/** The options of javac and the rewriter. */
-export function listShortLivedOptions(env: Environment): string[] {
-  return omitConflictingOptions([...shortLivedOptions, smallFirstHeap], env);
 }

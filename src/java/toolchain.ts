@@ -1,4 +1,6 @@
 /** Exports the parts that need no user program: Apache Storm, storm-lab's own classes, and class archives. */
+
+export { findSupportSources, type SupportJar, supportJars } from "../software/javac/index.ts";
 export { java8LocaleOption, listJava8Options } from "./java-8/locale-data.ts";
 export { parseJavaOptions } from "./jvm.ts";
 export { listJvmOptions, listWorkerTuning, noLogJmx } from "./jvm-options.ts";
@@ -8,6 +10,7 @@ export {
   type CallRedirects,
   findRewriter,
   formatCall,
+  type RewriteJob,
   type Rewriter,
   rewriteClasses,
 } from "./rewriter/rewrite-classes.ts";
@@ -15,7 +18,5 @@ export { planRewrites, writeRewrittenStorm } from "./rewriter/rewritten-storm.ts
 export { localAddress, stormRewrites } from "./rewriter/storm-rewrites.ts";
 export { findStormJars, installStorm, resolveStorm } from "./storm-home.ts";
 export { writeAgentJar } from "./support/agent-jar.ts";
-export { compileSupportJar } from "./support/compile-support.ts";
 export { loadWithStandIns, writeStandInJar, writeSupportJar } from "./support/stand-in-classes.ts";
 export { cacheClassesForChecks, loadSupportClasses, type Toolchain } from "./support/support-classes.ts";
-export { findSupportSources, type SupportJar, supportJars } from "./support/support-sources.ts";

@@ -26,6 +26,13 @@
       <version>${storm.version}</version>
       <scope>provided</scope>
     </dependency>
+    <!-- Only the package stormlab.kafka, which runs inside the broker, may use this. -->
+    <dependency>
+      <groupId>org.apache.kafka</groupId>
+      <artifactId>kafka-clients</artifactId>
+      <version>3.9.2</version>
+      <scope>provided</scope>
+    </dependency>
     <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter</artifactId>

@@ -1,6 +1,6 @@
 /** Turns a Java source file or a folder into a jar and its main class. docs/design/java.md has the rules. */
 
-export type { ResidentCompile } from "../run-javac.ts";
+export type { ResidentCompile } from "../../software/javac/index.ts";
 export { type BuildOptions, buildJavaSources } from "./build.ts";
 export { installCompilerLibraries } from "./compile-for-storm.ts";
 export { describeCompilerArchive } from "./javac.ts";

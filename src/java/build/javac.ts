@@ -3,9 +3,8 @@
 import { dirname, join, toSlashes } from "../../platform/base/paths.ts";
 import { createTemporaryFolder, getPackageFolder } from "../../runtime/index.ts";
 import { type ClassArchiveOptions, type Java, openClassArchive } from "../../software/index.ts";
+import { compilerClass, runJavac, supportSourceFolder } from "../../software/javac/index.ts";
 import type { JavaContext } from "../context.ts";
-import { compilerClass, runJavac } from "../run-javac.ts";
-import { supportSourceFolder } from "../support/support-sources.ts";
 import type { SourceFile } from "./source-file.ts";
 
 export interface CompileOptions {

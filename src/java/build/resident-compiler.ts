@@ -3,9 +3,9 @@ import { getErrorMessage } from "../../platform/base/index.ts";
 import { delimiter } from "../../platform/base/paths.ts";
 import { type Channel, Scope } from "../../runtime/index.ts";
 import { apacheStormVersion, listStormJars } from "../../software/index.ts";
+import type { JavacCall, JavacResult, ResidentCompile } from "../../software/javac/index.ts";
 import type { JavaContext } from "../context.ts";
 import { spawnJava } from "../java-channel.ts";
-import type { JavacCall, JavacResult, ResidentCompile } from "../run-javac.ts";
 import { resolveStorm } from "../storm-home.ts";
 import { writeSupportJar } from "../support/stand-in-classes.ts";
 

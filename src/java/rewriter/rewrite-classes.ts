@@ -7,9 +7,9 @@ import { exitCodes, type StormLabError, verbatim } from "../../platform/base/ind
 import { basename, delimiter, dirname } from "../../platform/base/paths.ts";
 import { createTemporaryFolder } from "../../runtime/index.ts";
 import { runTool } from "../../software/index.ts";
+import { listShortLivedOptions } from "../../software/javac/index.ts";
 import { ClassFile, type Reference } from "../bridge/class-file.ts";
 import { jarError } from "../jar-errors.ts";
-import { listShortLivedOptions } from "../jvm-options.ts";
 import { findStormJars } from "../storm-home.ts";
 import { loadSupportClasses, type Toolchain } from "../support/support-classes.ts";
 

@@ -3,11 +3,11 @@ import { createHash } from "node:crypto";
 import { basename, dirname } from "../../platform/base/paths.ts";
 import { type FileSystem, replaceFile, systemFeatures } from "../../runtime/index.ts";
 import { runTool } from "../../software/index.ts";
+import { findSupportSources } from "../../software/javac/index.ts";
 import { parseClass } from "../bridge/class-file.ts";
 import { JarFile } from "../bridge/jar-file.ts";
 import { findStormJars } from "../storm-home.ts";
 import { loadSupportClasses, type Toolchain } from "../support/support-classes.ts";
-import { findSupportSources } from "../support/support-sources.ts";
 import { findRewriter, type RewriteJob, rewriteClasses } from "./rewrite-classes.ts";
 import {
   missingTargetError,

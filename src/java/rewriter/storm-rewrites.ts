@@ -29,8 +29,14 @@ const queue = `${storm}/utils/JCQueue`;
 const timer = `${storm}/StormTimer`;
 const zooKeeperTls = "shade/org/apache/zookeeper/common/X509Util";
 const loopback = { "java/net/InetSocketAddress": "stormlab/localcluster/LoopbackAddress" };
+const serverChannel = "java/nio/channels/ServerSocketChannel";
+const channelType = "Ljava/nio/channels/SocketChannel;";
+const checkedAccept: readonly [Reference, Reference] = [
+  { owner: serverChannel, name: "accept", descriptor: `()${channelType}` },
+  { owner: "stormlab/accounts/Accounts", name: "accept", descriptor: `(L${serverChannel};)${channelType}` },
+];
 
-type RewriteGroup = "waits" | "quick-start" | "short-sleeps" | "shutdown" | "loopback";
+type RewriteGroup = "waits" | "quick-start" | "short-sleeps" | "shutdown" | "loopback" | "accounts";
 
 export const stormRewrites: Readonly<Record<RewriteGroup, readonly StormRewrite[]>> = {
   /** Makes a worker's threads block until they have work. */
@@ -117,6 +123,15 @@ export const stormRewrites: Readonly<Record<RewriteGroup, readonly StormRewrite[
     },
     // If `localhost` also resolves to ::1, ZooKeeper's clients would try that address, and wait up to a second.
     { jar: "storm-server", path: "LocalCluster", names: { localhost: localAddress } },
+  ],
+  /** Makes the ZooKeeper server and the nimbus of Storm's own LocalCluster refuse other accounts. */
+  accounts: [
+    {
+      jar: "storm-shaded-deps",
+      path: "shade/org/apache/zookeeper/server/NIOServerCnxnFactory$AcceptThread",
+      calls: [checkedAccept],
+    },
+    { jar: "storm-shaded-deps", path: "thrift/transport/TNonblockingServerSocket", calls: [checkedAccept] },
   ],
 };
 

@@ -1,8 +1,8 @@
 /** Writes the jars of the agents that workers and local runs start with. */
 import { dirname } from "../../platform/base/paths.ts";
 import { replaceFile } from "../../runtime/index.ts";
+import { findSupportSources } from "../../software/javac/index.ts";
 import { loadSupportClasses, type Toolchain } from "./support-classes.ts";
-import { findSupportSources } from "./support-sources.ts";
 
 const premainClasses = {
   "services-agent": "stormlab.services.ServicesAgent",

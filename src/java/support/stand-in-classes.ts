@@ -2,9 +2,9 @@
 import { must } from "../../platform/base/index.ts";
 import { dirname } from "../../platform/base/paths.ts";
 import { replaceFile } from "../../runtime/index.ts";
+import { findSupportSources, type SupportJar } from "../../software/javac/index.ts";
 import { accessFlags, ClassFile } from "../bridge/class-file.ts";
 import { loadSupportClasses, type Toolchain } from "./support-classes.ts";
-import { findSupportSources, type SupportJar } from "./support-sources.ts";
 
 /** Works like `loadSupportClasses`. The classes below `org/` replace Storm's, if they come first on the class path. */
 export async function loadWithStandIns(

@@ -9,11 +9,10 @@ import { listZipEntries } from "../../platform/base/zip-archive.ts";
 import { type Runtime, readBytesIfExists, replaceFile } from "../../runtime/index.ts";
 import type { StormInstallEvent } from "../../software/index.ts";
 import { type ApacheSoftware, apacheStormVersion, readLocalJavaFacts } from "../../software/index.ts";
+import { compileSupportJar, findSupportSources, type SupportJar } from "../../software/javac/index.ts";
 import { JarFile } from "../bridge/jar-file.ts";
 import type { JavaContext } from "../context.ts";
 import { findStormJars, installStorm, resolveStorm } from "../storm-home.ts";
-import { compileSupportJar } from "./compile-support.ts";
-import { findSupportSources, type SupportJar } from "./support-sources.ts";
 
 /** The Java and the Storm that will run the classes. */
 export interface Toolchain extends Pick<JavaContext, "runtime" | "labHome"> {

@@ -1,6 +1,6 @@
 /** Starts a Kafka broker, and checks whether it is ready. */
 import { must } from "../../platform/base/index.ts";
-import { dirname } from "../../platform/base/paths.ts";
+import { delimiter, dirname } from "../../platform/base/paths.ts";
 import { listFolderIfExists, type Runtime, stretchTimeout, withTimeout } from "../../runtime/index.ts";
 import {
   finishClassArchive,
@@ -15,6 +15,7 @@ import { openZooKeeper } from "../../zookeeper/index.ts";
 import { formatEndpoint } from "../endpoint.ts";
 import { isListening, responseTimeoutMs } from "../probe.ts";
 import type { Endpoint, ServerDriver, ServerOptions } from "../service-definition.ts";
+import { authorizerArgs, findAuthorizerJar } from "./authorizer.ts";
 import { loadKafkaAdmin } from "./client/index.ts";
 import { kafkaConfigName } from "./config.ts";
 import { listTopics } from "./topics.ts";
@@ -37,7 +38,8 @@ export const kafkaServer: ServerDriver = {
     if (options.isDurable) await removeStaleZnodes(runtime, options);
     const home = must(options.home, "Kafka's folder");
     const archive = await openClassArchive(runtime, describeArchive(program, home));
-    const args = [...archive.flags, ...omitConflictingOptions(listKafkaArgs(home), runtime.processes.environment)];
+    const ownArgs = listKafkaArgs(home, await findAuthorizerJar(runtime, program, home));
+    const args = [...archive.flags, ...omitConflictingOptions(ownArgs, runtime.processes.environment)];
     return { program, args: options.isDurable ? [...args, ...syncArgs] : args };
   },
   finishStart: async (runtime, home) => {
@@ -88,7 +90,7 @@ async function isServing(runtime: Runtime, endpoint: Endpoint, folder?: string):
   }
 }
 
-function listKafkaArgs(home: string): string[] {
+function listKafkaArgs(home: string, authorizerJar: string | null): string[] {
   const logging = {
     showDateTime: true,
     dateTimeFormat: "yyyy-MM-dd HH:mm:ss.SSS",
@@ -102,6 +104,8 @@ function listKafkaArgs(home: string): string[] {
     // Log in UTC, like all other daemons.
     "-Duser.timezone=UTC",
     ...Object.entries(logging).map(([key, value]) => `-Dorg.slf4j.simpleLogger.${key}=${value}`),
-    ...["-cp", `${home}/lib/*`, "kafka.Kafka", kafkaConfigName],
+    // The class archive remains valid only if Kafka's jars come first.
+    ...["-cp", [`${home}/lib/*`, ...(authorizerJar === null ? [] : [authorizerJar])].join(delimiter)],
+    ...["kafka.Kafka", kafkaConfigName, ...(authorizerJar === null ? [] : authorizerArgs)],
   ];
 }

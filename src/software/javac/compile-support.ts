@@ -3,8 +3,8 @@ import { defineError, exitCodes, verbatim } from "../../platform/base/index.ts";
 import { dirname } from "../../platform/base/paths.ts";
 import { encodeZip, packFile } from "../../platform/base/zip-archive.ts";
 import type { Runtime } from "../../runtime/index.ts";
-import { javaMin } from "../../software/index.ts";
-import { runJavac } from "../run-javac.ts";
+import { javaMin } from "../index.ts";
+import { runJavac } from "./run-javac.ts";
 
 /**
  * Returns the jar. `java`: the path of the `java` executable. Throws SL-APACHE-JAVA if it has no compiler, and

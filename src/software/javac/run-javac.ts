@@ -1,8 +1,8 @@
 /** Runs javac (JDK 8 or later) on a user's sources or on storm-lab's own. */
-import { delimiter, dirname } from "../platform/base/paths.ts";
-import { createTemporaryFolder, type FileSystem, listFiles, type Runtime } from "../runtime/index.ts";
-import { type Java, runTool } from "../software/index.ts";
-import { noCompilerError } from "./jvm.ts";
+import type { StormLabError } from "../../platform/base/index.ts";
+import { delimiter, dirname } from "../../platform/base/paths.ts";
+import { createTemporaryFolder, type FileSystem, listFiles, type Runtime } from "../../runtime/index.ts";
+import { apacheJavaError, describeJdkInstall, type Java, runTool } from "../index.ts";
 import { listShortLivedOptions } from "./jvm-options.ts";
 
 export interface JavacJob {
@@ -91,4 +91,16 @@ async function chooseCompiler(fs: FileSystem, home: string, release: number | nu
   const isModular = (await fs.stat(`${home}/lib/modules`)) !== null;
   const start = isModular ? ["-m", `jdk.compiler/${compilerClass}`] : ["-cp", `${home}/lib`, compilerClass];
   return { start, target: usesRelease ? ["--release", `${release}`] : target };
+}
+
+async function noCompilerError(runtime: Runtime, { home, version }: Java): Promise<StormLabError> {
+  const install = await describeJdkInstall(runtime, version);
+  return apacheJavaError({
+    what: { en: "this machine's Java cannot compile", zh: "本机的 Java 不能编译" },
+    why: { en: `${home} is a JRE, and only a JDK has a compiler`, zh: `${home} 是 JRE，而只有 JDK 才带编译器` },
+    hint: {
+      en: `set JAVA_HOME to a JDK, or: ${install.en}`,
+      zh: `把 JAVA_HOME 设为 JDK 的文件夹，或者：${install.zh}`,
+    },
+  });
 }

@@ -16,7 +16,8 @@ export const supportJars = {
   compiler: ["stormlab/compiler", "stormlab/channel", "stormlab/reflect"],
   bridge: ["stormlab/bridge", "stormlab/reflect"],
   rewriter: ["stormlab/rewriter", "stormlab/bytecode"],
-  extension: ["stormlab/listening", "stormlab/stalls", "stormlab/reflect"],
+  "kafka-authorizer": ["stormlab/kafka", "stormlab/accounts"],
+  extension: ["stormlab/listening", "stormlab/accounts", "stormlab/stalls", "stormlab/reflect"],
   "local-mode": ["stormlab/localcluster", ...local, "stormlab/standins", localCluster, ...launcher],
   submitter: [
     "stormlab/submit",

@@ -1,7 +1,8 @@
 /**
- * Builds a jar with rewritten Storm classes (listed in storm-rewrites.ts) that listen only on loopback. Without it, a
- * LocalCluster that the program creates opens ZooKeeper, and optionally nimbus and Netty, on all interfaces, and no
- * setting prevents that. The rewritten LocalCluster also calls DaemonCalls.java instead of nimbus and supervisors.
+ * Builds a jar with rewritten Storm classes (listed in storm-rewrites.ts) that listen only on loopback and refuse other
+ * accounts. Without it, a LocalCluster that the program creates opens ZooKeeper, and optionally nimbus and Netty, to
+ * everyone, and no setting prevents that. The rewritten LocalCluster also calls DaemonCalls.java instead of nimbus and
+ * supervisors.
  */
 import { createHash } from "node:crypto";
 import { ClassFile, type Reference } from "../../../java/index.ts";
@@ -11,6 +12,7 @@ import {
   formatCall,
   loadSupportClasses,
   planRewrites,
+  type RewriteJob,
   type Rewriter,
   rewriteClasses,
   stormRewrites,
@@ -40,7 +42,13 @@ export async function writeLoopbackJar(
   const jars = (await findStormJars(fs, home)).filter((path) => /^storm-(server|shaded-deps)-/.test(basename(path)));
   const stats = await Promise.all(jars.map((path) => fs.stat(path)));
   const sources = await Promise.all([findSupportSources(fs, "extension"), findSupportSources(fs, "local-mode")]);
-  const inputs = JSON.stringify([stormRewrites.loopback, sources.map(({ id }) => id), jars, stats]);
+  const inputs = JSON.stringify([
+    stormRewrites.loopback,
+    stormRewrites.accounts,
+    sources.map(({ id }) => id),
+    jars,
+    stats,
+  ]);
   const file = `${labHome}/java/local/loopback-${createHash("sha256").update(inputs).digest("hex").slice(0, 8)}.jar`;
   if ((await fs.stat(file)) !== null) return file;
   const { zipFiles } = await import("../../user-code/index.ts");
@@ -55,7 +63,8 @@ export async function writeLoopbackJar(
   const redirects = new Map(daemons.flatMap((owner) => listRedirects(localMode, owner)));
   const jobs = (await planRewrites(fs, jars, stormRewrites.loopback))
     .filter(({ classes }) => classes.every(fitsLoopback))
-    .map((job) => ({ ...job, redirects }));
+    .map((job): RewriteJob => ({ ...job, redirects }))
+    .concat(await planRewrites(fs, jars, stormRewrites.accounts));
   for (const { name, bytes } of (await rewriteClasses(rewriter, jobs)).flat()) files.set(`${name}.class`, bytes);
   if (!files.has(zooKeeperClass)) return null;
   await fs.makeDirectory(dirname(file));

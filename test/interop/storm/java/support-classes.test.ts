@@ -4,8 +4,8 @@ import { globSync } from "node:fs";
 import { it } from "node:test";
 import { fetchStormJars } from "../../../../scripts/interop/apache-storm-jars.ts";
 import { installJdk8 } from "../../../../scripts/windows/install.ts";
-import { compileSupportJar, findSupportSources } from "../../../../src/java/toolchain.ts";
 import { createRealRuntime } from "../../../../src/runtime/index.ts";
+import { compileSupportJar, findSupportSources } from "../../../../src/software/javac/index.ts";
 import { interopSkipped } from "../../interop.ts";
 
 for (const [jar, className] of [

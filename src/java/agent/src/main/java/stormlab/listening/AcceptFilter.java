@@ -7,10 +7,12 @@ import java.util.concurrent.TimeUnit;
 import org.apache.storm.shade.io.netty.channel.Channel;
 import org.apache.storm.shade.io.netty.channel.ChannelHandlerContext;
 import org.apache.storm.shade.io.netty.channel.ChannelInboundHandlerAdapter;
+import stormlab.accounts.Accounts;
 
 /**
- * Checks each accepted connection against the allow list. Netty reads from a connection only after this handler has
- * passed it on. It runs on the single acceptor thread, and never blocks on a name lookup.
+ * Checks each accepted connection: by account if it comes from this machine, and against the allow list otherwise.
+ * Netty reads from a connection only after this handler has passed it on. It runs on the single acceptor thread, and
+ * never blocks on a name lookup.
  */
 final class AcceptFilter extends ChannelInboundHandlerAdapter {
     /** How long an unknown client waits for pending name lookups. Later results apply to its next attempt. */
@@ -27,8 +29,9 @@ final class AcceptFilter extends ChannelInboundHandlerAdapter {
     private final AllowList list;
     private int waiting;
 
+    /** Takes the path of the allow list, or null to admit every other machine. */
     AcceptFilter(Path file) {
-        list = new AllowList(file);
+        list = file == null ? null : new AllowList(file);
     }
 
     @Override
@@ -42,7 +45,13 @@ final class AcceptFilter extends ChannelInboundHandlerAdapter {
             return;
         }
         InetAddress from = remote.getAddress();
-        if (from.isLoopbackAddress() || from.equals(local.getAddress())) {
+        boolean isLocal = Accounts.isLocal(from, local.getAddress());
+        if (isLocal && !Accounts.isOwnerOrRoot(remote, local)) {
+            RefusalLog.add(Accounts.describeRefusal(local.getPort()));
+            connection.unsafe().closeForcibly();
+            return;
+        }
+        if (isLocal || list == null) {
             context.fireChannelRead(connection);
             return;
         }
@@ -70,7 +79,7 @@ final class AcceptFilter extends ChannelInboundHandlerAdapter {
             };
             context.executor().schedule(again, POLL_MS, TimeUnit.MILLISECONDS);
         } else {
-            RefusalLog.add(from, port);
+            RefusalLog.addAddress(from, port);
             // The connection has no event loop yet, which `close` needs. Netty's own acceptor does the same.
             connection.unsafe().closeForcibly();
         }

@@ -20,9 +20,9 @@ public final class ListenerExtension extends ChannelInitializerExtension {
         String allowList = System.getenv("STORM_LAB_ALLOW_LIST");
         if (address != null) {
             channel.pipeline().addFirst(new BindTo(address));
-        } else if (allowList != null && !allowList.isEmpty()) {
-            channel.pipeline().addFirst(new AcceptFilter(Paths.get(allowList)));
         }
+        boolean hasAllowList = allowList != null && !allowList.isEmpty();
+        channel.pipeline().addFirst(new AcceptFilter(hasAllowList ? Paths.get(allowList) : null));
     }
 
     /** Overrides the bind address, because Storm always binds to the wildcard address and has no setting for it. */

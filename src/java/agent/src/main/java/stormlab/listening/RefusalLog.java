@@ -21,13 +21,16 @@ final class RefusalLog {
 
     private RefusalLog() {}
 
-    static synchronized void add(InetAddress from, int port) {
-        long now = System.nanoTime();
-        RECENT.values().removeIf(logged -> now - logged >= PERIOD_NANOS);
+    static void addAddress(InetAddress from, int port) {
         // Match the message of storm-lab's daemons, including their short IPv6 notation, which Netty produces and Java
         // does not.
-        String line = "Refused a connection from " + NetUtil.toAddressString(from) + " to port " + port
-                + ": the address is not on the cluster's allow list";
+        add("Refused a connection from " + NetUtil.toAddressString(from) + " to port " + port
+                + ": the address is not on the cluster's allow list");
+    }
+
+    static synchronized void add(String line) {
+        long now = System.nanoTime();
+        RECENT.values().removeIf(logged -> now - logged >= PERIOD_NANOS);
         if (RECENT.size() < LINES_PER_PERIOD_MAX && RECENT.putIfAbsent(line, now) == null) {
             LOG.warn(line);
         }
