@@ -1,29 +1,56 @@
-/**
- * Two users share a server, and one has a cluster at Storm's usual ports.
- * A network namespace keeps these ports free for the test.
- */
+/** Two accounts share a server, and log in over SSH. The first has a cluster at Storm's usual ports. */
 import assert from "node:assert/strict";
-import { it } from "node:test";
-import { solution } from "../e2e/local-runs.ts";
-import { createTemporaryDirectory, getStormLabCommand, startProcess, timeouts, waitForOutput } from "../kit/index.ts";
+import { copyFile } from "node:fs/promises";
+import { join } from "node:path";
+import { after, before, describe, it } from "node:test";
+import { exitCodes, must } from "../../src/platform/base/index.ts";
+import { timeouts } from "../kit/index.ts";
+import { program } from "./control-machine.ts";
 import { hostsSkipped } from "./hosts-skipped.ts";
+import { type Account, type SharedServer, startSharedServer } from "./shared-server/server.ts";
 
-/**
- * The test's script, whose arguments are the storm-lab command. The daemons die when the namespace's first process
- * exits.
- */
-const script = `ip link set lo up
-mkdir ann bob
-HOME=$PWD/ann "$@" up --zookeeper 1 --supervisors 1 >/dev/null
-HOME=$PWD/ann "$@" submit --name homework "$TOPOLOGY" >/dev/null
-HOME=$PWD/bob "$@" submit --name homework --replace "$TOPOLOGY" 2>&1 || echo "exit code $?"
-HOME=$PWD/ann "$@" list`;
+describe("two accounts on one server", { skip: hostsSkipped }, () => {
+  let server: SharedServer;
+  let owner: Account;
+  let guest: Account;
+  const nimbusOptions = `-c 'nimbus.seeds=["127.0.0.1"]' -c nimbus.thrift.port=6627`;
 
-it("a user without a cluster cannot replace another user's topology", { skip: hostsSkipped }, async () => {
-  await using folder = await createTemporaryDirectory();
-  const args = ["--net", "--pid", "--kill-child", "--mount-proc", "sh", "-ec", script, "sh", ...getStormLabCommand()];
-  const env = { TOPOLOGY: solution, STORM_LAB_HOME: undefined, STORM_LAB_CLUSTER: undefined, NO_COLOR: "1" };
-  const output = await waitForOutput(startProcess("unshare", args, { cwd: folder.path, env }), timeouts.cluster);
-  assert.match(output, /SL-CLUSTER-OTHER you have no cluster, and the nimbus at localhost:6627 belongs to another/);
-  assert.match(output, /storm-lab up --ports free[\s\S]*^exit code 4$[\s\S]*^homework +ACTIVE/m);
+  async function runFailing(script: string, exitCode: number): Promise<string> {
+    await using command = guest.start(script);
+    await command.assertExit(exitCode, timeouts.command);
+    return command.stderr;
+  }
+
+  before(async () => {
+    server = await startSharedServer(2);
+    owner = must(server.students[0], "the owner");
+    guest = must(server.students[1], "the guest");
+    await copyFile(program, join(server.shared, "storm-lab"));
+    await server.root.run(`install -D ${server.shared}/storm-lab /opt/storm-lab/storm-lab; storm-lab version`);
+    await owner.run(`storm-lab up --zookeeper 1 --supervisors 1
+      storm-lab submit --name homework ${server.wordCount} --input /etc/passwd`);
+  });
+  after(() => server?.[Symbol.asyncDispose]());
+
+  it("tells the other account whose cluster it is, whichever protocol it uses", async () => {
+    const submit = `submit --name homework --replace ${server.wordCount} --input /etc/passwd`;
+    for (const command of [submit, `kill homework ${nimbusOptions}`, "zk create /x", "drpc call exclamation hello"]) {
+      const error = await runFailing(`storm-lab ${command}`, exitCodes.access);
+      assert.match(error, /SL-NOT-ALLOWED .* belongs to user "student1"[\s\S]*storm-lab allow user:student2 /);
+    }
+    assert.match(await owner.run("storm-lab list"), /^homework +ACTIVE/m);
+  });
+
+  it("admits the other account on request, but only to a cluster that it names", async () => {
+    await assert.rejects(owner.run("storm-lab allow user:studnet2"), /user "studnet2" does not exist/);
+    assert.ok((await owner.run("storm-lab allow user:student2 --service nimbus")).includes(nimbusOptions));
+    assert.match(await guest.run(`storm-lab list ${nimbusOptions}`), /^homework +ACTIVE/m);
+    assert.match(await runFailing("storm-lab kill homework", exitCodes.noCluster), /SL-CLUSTER-OTHER you have no/);
+    assert.match(
+      await runFailing("storm-lab zk ls / --server 127.0.0.1:2181", exitCodes.access),
+      /belongs to user "student1"/,
+    );
+    await owner.run("storm-lab allow user:student2 --remove");
+    await runFailing(`storm-lab list ${nimbusOptions}`, exitCodes.access);
+  });
 });
