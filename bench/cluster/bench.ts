@@ -11,8 +11,8 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
 import { describeMachine, median, print, runForFigures } from "../kit.ts";
-import { countSentences } from "../word-count/cases.ts";
 import { BenchCluster, getFileSize, measureIdleCost, type Row, waitForGrowth } from "./lab.ts";
+import { measureWordCount } from "./throughput.ts";
 
 type Figures = Record<string, number>;
 
@@ -38,7 +38,6 @@ const goals: readonly (readonly [figure: string, goal: number, better: "less" | 
   ["two workers / two local processes, acked", 1, "more"],
 ];
 const recorded = fileURLToPath(new URL("../../test/kit/recorded-word-count/topology.ts", import.meta.url));
-const wordCount = fileURLToPath(new URL("../word-count/topology.ts", import.meta.url));
 const wordCountCase = new URL("../word-count/case.ts", import.meta.url);
 
 print(describeMachine());
@@ -124,16 +123,7 @@ async function measureThroughput(lab: BenchCluster, acked: boolean, figures: Fig
   const suffix = acked ? ", acked" : "";
   const processes = await runForFigures<Figures>(wordCountCase, `two processes${suffix}`, warmUpMs, measureMs);
   const local = processes.sentencesPerSecond ?? 0;
-  const text = await lab.run("submit", wordCount, "--workers", "2", ...args);
-  const id = /as (bench-word-count-\S+)/.exec(text)?.[1] ?? "";
-  await sleep(warmUpMs);
-  const before = await lab.readSnapshot(id, 2);
-  await sleep(measureMs);
-  const after = await lab.readSnapshot(id, 2);
-  await lab.run("kill", "bench-word-count", "-w", "0");
-  if (before === null || after === null) throw new Error("the workers have told nothing");
-  const done = countSentences(after.report, args) - countSentences(before.report, args);
-  const rate = done / ((after.atMs - before.atMs) / 1000);
+  const rate = await measureWordCount(lab, args, warmUpMs, measureMs);
   figures[`two workers${suffix}, sentences/s`] = rate;
   figures[`two local processes${suffix}, sentences/s`] = local;
   figures[`two workers / two local processes${suffix}`] = rate / local;
