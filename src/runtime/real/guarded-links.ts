@@ -59,7 +59,11 @@ async function pullOnLoopback(links: Links, onFrame: (frame: Uint8Array) => void
 }
 
 async function pullPrivately(links: Links, onFrame: (frame: Uint8Array) => void): Promise<InnerLink> {
-  const { server: link, path, release } = await bindPrivateSocket((file) => links.pull(`ipc://${file}`, onFrame));
+  const {
+    server: link,
+    path,
+    release,
+  } = await bindPrivateSocket((file) => links.pull(`ipc://${file}`, onFrame, { isBehindProxy: true }));
   let closed: Promise<void> | undefined;
   return { link, address: { host: path, port: 0 }, close: () => (closed ??= link.close().finally(release)) };
 }
@@ -69,8 +73,8 @@ async function openProxy(
   address: string,
   behind: { close(): Promise<void> },
 ): Promise<ReplyLink> {
-  const { host, port } = parseTcpAddress(address);
   try {
+    const { host, port } = parseTcpAddress(address);
     const proxy = await openLinkProxy(host, port, options);
     return {
       address: `tcp://${formatAddress(host, proxy.port)}`,
