@@ -17,6 +17,7 @@ export {
   defaultSpec,
   getDefaultSupervisorCount,
   getWorkerStormVersion,
+  isAutomaticPorts,
   needsMoreMachines,
 } from "./cluster/cluster-spec.ts";
 export { editClusterFile } from "./cluster/edit-cluster-file.ts";

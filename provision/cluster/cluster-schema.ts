@@ -197,15 +197,15 @@ const schema = z.strictObject(
       .describe("classroom: dead processes are replaced within seconds. storm: Storm's own timeouts."),
     ports: z
       .union(
-        [z.literal("classic"), integer(1024, highestPort)],
+        [z.enum(["auto", "classic", "free"]), integer(1024, highestPort)],
         encodeMessage({
-          en: `must be "classic", or a number from 1024 to ${highestPort}`,
-          zh: `必须是 classic，或 1024 到 ${highestPort} 之间的数字`,
+          en: `must be "auto", "classic", "free", or a number from 1024 to ${highestPort}`,
+          zh: `必须是 auto、classic、free，或 1024 到 ${highestPort} 之间的数字`,
         }),
       )
       .default(defaultSpec.ports)
       .describe(
-        `classic: 2181, 8001, 9001, 3772, 6627, 6700 …. A number: the first port of a block of ${portsInBlock}.`,
+        `classic: 2181, 6627, 6700 …. A number: the start of a block of ${portsInBlock}. free: any free block. auto: classic if possible.`,
       ),
     zookeeper: section({
       servers: integerWithDefault(1, 9, defaultSpec.zookeeper.servers, "ZooKeeper servers: 1, 3 or 5."),

@@ -50,8 +50,12 @@ export interface ClusterSpec {
   /** Who may connect, besides the cluster's own machines. */
   readonly allow: readonly AllowEntry[];
   readonly pace: Pace;
-  /** `classic`: the ports of Storm and the tutorial. A number: the first port of the cluster's own block. */
-  readonly ports: "classic" | number;
+  /**
+   * `classic`: the ports of Storm and the tutorial. A number: the first port of the cluster's own block. `auto`: the
+   * classic ports if they are free, or else a free block. `free`: a free block. The spec of a layout from
+   * `resolveClusterLayout` has the chosen ports instead of the last two.
+   */
+  readonly ports: "auto" | "free" | "classic" | number;
   readonly zookeeper: {
     readonly servers: number;
     /** `apache`: the servers run Apache ZooKeeper. */
@@ -93,7 +97,7 @@ export const defaultSpec: ClusterSpec = {
   containers: {},
   allow: [],
   pace: "classroom",
-  ports: "classic",
+  ports: "auto",
   zookeeper: { servers: 3, engine: "storm-lab", existing: [] },
   nimbus: { count: 1 },
   supervisors: { count: 2, slots: 4 },
@@ -131,6 +135,11 @@ export function needsMoreMachines({ target, engine, nimbus }: ClusterSpec): bool
 /** Returns true if the parsed file uses `zookeeper: apache`, the shorthand for three Apache ZooKeeper servers. */
 export function isShortZooKeeper(value: unknown): value is { readonly zookeeper: "apache" } {
   return typeof value === "object" && value !== null && "zookeeper" in value && value.zookeeper === "apache";
+}
+
+/** Returns true if the setting lets storm-lab choose the ports. */
+export function isAutomaticPorts(ports: unknown): ports is "auto" | "free" {
+  return ports === "auto" || ports === "free";
 }
 
 /** The number of ports in a block. */

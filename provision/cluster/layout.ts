@@ -132,7 +132,7 @@ export function layoutCluster(
   const addresses =
     storm !== null && ownAddresses && hosts.length === 0 ? numbers.map((number) => `127.0.0.${number}`) : hosts;
   const ensemble = layoutEnsemble(folder, countOwnServers(spec), {
-    portBase: spec.ports === "classic" ? null : spec.ports,
+    portBase: typeof spec.ports === "number" ? spec.ports : null,
     tickTimeMs: tickTimeMs[spec.pace],
     // Disable metrics for Apache ZooKeeper, whose Maven artifacts do not include the metrics server.
     metricsBase: zookeeper === null ? ports.zooKeeperMetrics : null,
@@ -220,7 +220,7 @@ export function countNodes(spec: ClusterSpec): number {
 
 /** Resolves the port numbers. With a block starting at P, ZooKeeper uses P+1 to P+29, as with `--port-base P`. */
 function resolvePorts(requested: ClusterSpec["ports"]): Ports {
-  return requested === "classic"
+  return typeof requested !== "number"
     ? {
         nimbus: 6627,
         supervisor: 6628,
@@ -332,7 +332,7 @@ export function getPrometheusYamlPath(folder: string): string {
  */
 export function getWorkerMetricsOffset({ target, ports, supervisors }: ClusterSpec): number {
   if (!getTraits({ target }).sharesMachine) return -1;
-  if (ports === "classic") return 1000;
+  if (typeof ports !== "number") return 1000;
   return supervisors.slots <= portsPerNode / 2 ? portsPerNode / 2 : -1;
 }
 

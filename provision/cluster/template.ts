@@ -22,7 +22,8 @@ ${formatHosts(spec)}${formatAllow(spec)}
 # classroom: dead processes are replaced within seconds. storm: Storm's own timeouts.
 pace: ${spec.pace}
 
-# classic: the default ports of Storm and ZooKeeper (2181, 6627, 6700 …). For a second cluster: the first port of a block of 200.
+# auto: the default ports of Storm and ZooKeeper (2181, 6627, 6700 …) if they are free, and otherwise a free block of 200.
+# classic: always the default ports. free: always a free block. A number: the block that starts at this port.
 ports: ${spec.ports}
 
 zookeeper:

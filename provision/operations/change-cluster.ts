@@ -19,7 +19,6 @@ import {
 } from "../site/provision-context.ts";
 import { findLocalClusterFile, readEditableFile, readRunningFile, resolveClusterFile } from "./cluster-file.ts";
 import { converge, type UpCallbacks, type UpOptions, type UpResult } from "./converge.ts";
-import { findFreePortBlock } from "./free-ports.ts";
 import { withClusterLock } from "./lock.ts";
 
 const schedulerKey = ["storm", "storm.scheduler"];
@@ -34,7 +33,7 @@ export interface ClusterRequest {
    */
   readonly file: string | null;
   readonly pace?: string | undefined;
-  /** The port setting. `free` selects any free block of ports. */
+  /** The port setting. `free` moves the cluster to a new block, even if it already has one. */
   readonly ports?: number | string | undefined;
   readonly supervisors?: number | string | undefined;
   readonly zooKeeperServers?: number | string | undefined;
@@ -55,7 +54,8 @@ export async function up(
 ): Promise<UpResult> {
   const { name, file } = await resolveRequest(context, request);
   const fileName = request.file ?? "cluster.yaml";
-  return withClusterLock(context, name, () => converge(context, name, file, { fileName, ...options }, callbacks));
+  const all = { fileName, isNewBlock: request.ports === "free", ...options };
+  return withClusterLock(context, name, () => converge(context, name, file, all, callbacks));
 }
 
 /**
@@ -66,10 +66,7 @@ export function ensureUp(context: ProvisionContext, name: string, callbacks: UpC
     const exists = (await listClusterNames(context)).includes(name);
     const file = exists
       ? await readRunningFile(context, name)
-      : {
-          text: formatClusterFile({ ...defaultSpec, name, ports: await findFreePortBlock(context.runtime) }),
-          source: null,
-        };
+      : { text: formatClusterFile({ ...defaultSpec, name, ports: "free" }), source: null };
     return converge(context, name, file, { yes: !exists, skipIfUnchanged: true }, callbacks);
   });
 }
@@ -166,7 +163,7 @@ async function resolveRequest(
   const edits: Array<[readonly string[], unknown]> = [];
   if (name !== spec.name) edits.push([["name"], name]);
   if (pace !== undefined) edits.push([["pace"], pace]);
-  if (ports !== undefined) edits.push([["ports"], ports === "free" ? await findFreePortBlock(context.runtime) : ports]);
+  if (ports !== undefined) edits.push([["ports"], ports]);
   if (supervisors !== undefined) edits.push([counts.supervisors.path, supervisors]);
   if (zooKeeperServers !== undefined) edits.push([counts.zookeeper.path, zooKeeperServers]);
   if (scheduler !== undefined)

@@ -3,6 +3,7 @@
 import type { Text } from "../../src/platform/i18n/index.ts";
 import { platform } from "../../src/runtime/index.ts";
 import { describeOpening } from "../access/opening.ts";
+import type { ClusterSpec } from "../cluster/cluster-spec.ts";
 import { type ClusterFile, formatClusterFileCopy } from "../cluster/file-copy.ts";
 import type { ClusterLayout } from "../cluster/layout.ts";
 import { parseClusterFile } from "../cluster/read-cluster-file.ts";
@@ -13,6 +14,7 @@ import { verifyText } from "../plan/make-plan.ts";
 import { getClusterFilePath, loadCluster, type ProvisionContext } from "../site/provision-context.ts";
 import type { PreparedUp } from "../site/site.ts";
 import { adoptBeforeUp } from "./adopt-from-file.ts";
+import { choosePorts, choosePortsAgain, type PortChoice, pinHostPorts, recordPorts } from "./choose-ports.ts";
 import { withSource } from "./cluster-file.ts";
 import { createSite, ignoreBrokenCluster } from "./create-site.ts";
 import { removeOldHeartbeats } from "./old-heartbeats.ts";
@@ -42,6 +44,8 @@ export interface UpOptions {
   readonly mayRestart?: boolean;
   /** True means that if the plan is empty, the cluster is not verified and no progress is reported. Default: false. */
   readonly skipIfUnchanged?: boolean;
+  /** True means that a cluster with automatic ports moves to another block. Default: false. */
+  readonly isNewBlock?: boolean;
   /** The cluster file's name in hints. Default: cluster.yaml. */
   readonly fileName?: string;
 }
@@ -68,6 +72,8 @@ export interface UpCallbacks {
    * `isAgreed`, the user has consented in advance and is only notified.
    */
   confirmOpening(action: Text, isAgreed: boolean): Promise<void>;
+  /** Called with one line that explains why the cluster gets a block instead of the default or its previous ports. */
+  onOtherPorts?(note: Text): void;
   /** Called before the first step. */
   onPlan(plan: Plan): void;
   onStep(step: PlanStep): void;
@@ -87,11 +93,13 @@ export interface UpResult {
 }
 
 const checkingText = { en: "check the machines", zh: "检查各台机器" };
+/** How many ranges of ports are tried. Only a program that ignores the claims can take a port during a start. */
+const portAttemptsMax = 3;
 
 /**
  * Changes only what differs from `desired`, and waits until the cluster works. The caller holds the cluster's lock.
  * Rejects with the errors of the file, of `preflight` and of hosts, and with SL-CLUSTER-MOVED, SL-STATE-LOSS,
- * SL-PORT-BUSY, SL-DAEMON-ENDED and SL-UP-DEADLINE.
+ * SL-PORT-BUSY, SL-PORTS-TAKEN, SL-DAEMON-ENDED and SL-UP-DEADLINE.
  */
 export async function converge(
   context: ProvisionContext,
@@ -100,17 +108,43 @@ export async function converge(
   options: UpOptions,
   callbacks: UpCallbacks,
 ): Promise<UpResult> {
-  const { upgrade = false, retain = false, fileName = "cluster.yaml" } = options;
-  const { signal, preflight, onWarning } = callbacks;
-  const { clock } = context.runtime;
-  const startedMs = clock.monotonicMs();
+  const { signal, onWarning } = callbacks;
+  const startedMs = context.runtime.clock.monotonicMs();
   // This comes first, because hosts that have swapped addresses would be adopted in the wrong order.
   const wanted = { ...(await parseClusterFile(desired.text, desired.source ?? "cluster.yaml")), name };
   await requireReachableHosts(context, wanted, desired.source ?? getClusterFilePath(context, name));
-  const file = await adoptBeforeUp(context, name, desired, onWarning);
-  const spec = await parseClusterFile(file.text, file.source ?? "cluster.yaml");
+  const file = await adoptBeforeUp(context, name, await pinHostPorts(context, desired, wanted), onWarning);
+  const spec = { ...(await parseClusterFile(file.text, file.source ?? "cluster.yaml")), name };
   requireSupportedSystem(spec, platform);
-  const planned = await prepareUp(context, { ...spec, name }, formatClusterFileCopy(file), { upgrade });
+  let next = await choosePorts(context, spec, options.isNewBlock, signal);
+  for (let attempt = 1; ; attempt++) {
+    await using choice: PortChoice = next;
+    const { ports, note } = choice;
+    if (note !== undefined) callbacks.onOtherPorts?.(note);
+    try {
+      const desiredState = { spec: { ...spec, ports }, file: recordPorts(file, spec, ports), startedMs };
+      return await convergeOnPorts(context, desiredState, options, callbacks);
+    } catch (error) {
+      if (signal.aborted || attempt === portAttemptsMax) throw error;
+      // Best effort: if no other ports can be found, the first error is the one to report.
+      const other = await choosePortsAgain(context, spec, ports).catch(() => null);
+      if (other === null) throw error;
+      next = other;
+    }
+  }
+}
+
+async function convergeOnPorts(
+  context: ProvisionContext,
+  { spec, file, startedMs }: { readonly spec: ClusterSpec; readonly file: ClusterFile; readonly startedMs: number },
+  options: UpOptions,
+  callbacks: UpCallbacks,
+): Promise<UpResult> {
+  const { upgrade = false, retain = false, fileName = "cluster.yaml" } = options;
+  const { signal, preflight, onWarning } = callbacks;
+  const { clock } = context.runtime;
+  const { name } = spec;
+  const planned = await prepareUp(context, spec, formatClusterFileCopy(file), { upgrade });
   const prepared = { ...planned, plan: await withSource(context, planned.plan, file) };
   const { layout } = prepared;
   const plan = options.isEmpty === true ? prepared.plan : await withUpLosses(context, prepared.plan, layout);

@@ -15,6 +15,7 @@ import { hasServicePassword } from "../cluster/external-servers.ts";
 import { type ClusterFile, formatClusterFileCopy } from "../cluster/file-copy.ts";
 import { parseClusterFile, readClusterFileText } from "../cluster/read-cluster-file.ts";
 import { getClusterFilePath, listClusterNames, type ProvisionContext } from "../site/provision-context.ts";
+import { choosePorts, pinHostPorts, recordPorts } from "./choose-ports.ts";
 import { findLocalClusterFile, readEditableFile, resolveClusterFile } from "./cluster-file.ts";
 import { converge, type UpCallbacks, type UpOptions, type UpResult } from "./converge.ts";
 import { withClusterLock } from "./lock.ts";
@@ -33,10 +34,17 @@ export interface InitRequest {
  * Unless the cluster `exists`, it also writes its folder with start-all.sh and stop-all.sh.
  */
 export async function saveCluster(context: ProvisionContext, request: InitRequest, exists: boolean): Promise<void> {
-  const spec = await parseClusterFile(request.text, "cluster.yaml");
-  const file = await writeClusterFile(context, request);
-  if (!exists)
-    await withClusterLock(context, request.name, () => writeClusterFolder(context, spec, formatClusterFileCopy(file)));
+  const written = await parseClusterFile(request.text, "cluster.yaml");
+  const { text } = await pinHostPorts(context, { text: request.text, source: null }, written);
+  const spec = await parseClusterFile(text, "cluster.yaml");
+  const file = await writeClusterFile(context, { ...request, text });
+  if (exists) return;
+  await withClusterLock(context, request.name, async () => {
+    // start-all.sh cannot choose ports, so it gets those that are free now.
+    await using choice = await choosePorts(context, spec);
+    const { ports } = choice;
+    await writeClusterFolder(context, { ...spec, ports }, formatClusterFileCopy(recordPorts(file, spec, ports)));
+  });
 }
 
 /** Writes the file, and brings the cluster up. See `converge` for the errors. */

@@ -3,7 +3,8 @@
 import { defineError, exitCodes, readJson, type StormLabError, suggest } from "../../src/platform/base/index.ts";
 import { basename } from "../../src/platform/base/paths.ts";
 import { platform, type Runtime, readTextIfExists, requireFolderFormat } from "../../src/runtime/index.ts";
-import type { ClusterSpec } from "../cluster/cluster-spec.ts";
+import { type ClusterSpec, isAutomaticPorts } from "../cluster/cluster-spec.ts";
+import { readCopy } from "../cluster/file-copy.ts";
 import { getNodePartPath } from "../cluster/files.ts";
 import { type ClusterLayout, countNodes, getClientYamlPath, layoutCluster } from "../cluster/layout.ts";
 import { separatePublishedPorts } from "../cluster/published-ports.ts";
@@ -83,8 +84,9 @@ export async function loadCluster(context: ProvisionContext, name: string): Prom
   return resolveClusterLayout(context, { ...spec, name });
 }
 
-/** Computes where the nodes and daemons are, and their ports. */
-export async function resolveClusterLayout(context: ProvisionContext, spec: ClusterSpec): Promise<ClusterLayout> {
+/** Computes where the nodes and daemons are, and their ports. Automatic ports are those that were last chosen. */
+export async function resolveClusterLayout(context: ProvisionContext, written: ClusterSpec): Promise<ClusterLayout> {
+  const spec = await withChosenPorts(context, written);
   const folder = getClusterFolder(context, spec.name);
   const { sharesMachine, usesHostList } = getTraits(spec);
   if (sharesMachine) return layoutCluster(spec, folder, await hasLoopbackAliases(context.runtime));
@@ -97,6 +99,12 @@ export async function resolveClusterLayout(context: ProvisionContext, spec: Clus
   );
   const layout = layoutCluster(spec, `${spec.home}/clusters/${spec.name}`, true, addresses);
   return { ...(hasOneAddress ? separatePublishedPorts(layout) : layout), clientYaml: getClientYamlPath(folder) };
+}
+
+async function withChosenPorts(context: ProvisionContext, spec: ClusterSpec): Promise<ClusterSpec> {
+  if (!isAutomaticPorts(spec.ports)) return spec;
+  const copy = await readTextIfExists(context.runtime.fs, getClusterFilePath(context, spec.name));
+  return { ...spec, ports: readCopy(copy ?? "").portBlock ?? "classic" };
 }
 
 /** Returns the layout with all data needed to write its files, including the existing or a newly generated secret. */

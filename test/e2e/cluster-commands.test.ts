@@ -161,7 +161,7 @@ describe("a cluster", () => {
     const file = lab.directory.join("cluster.yaml");
     await lab.run(["init", "--yes", "--zookeeper", "1", "--supervisors", "1", "--ui", "0", "--drpc", "0"]);
     await lab.up();
-    assert.match(await readFile(file, "utf8"), /^ports: \d+$/m);
+    assert.match(await readFile(file, "utf8"), /^ports: free$/m);
     await lab.run(["submit", join(repositoryRoot, "labs/word-count/solution/topology.ts"), "--inactive"]);
     // Scaling also restarts the first nimbus, so the second may be elected before it has the topology's code.
     await lab.run(["scale", "nimbus=2"]);

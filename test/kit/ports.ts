@@ -18,7 +18,7 @@ let given = 0;
 
 /** Returns `count` distinct free loopback ports, which no other test process will be given. */
 export async function findFreePorts(count: number): Promise<number[]> {
-  block ??= claimBlock(async () => true);
+  block ??= claimBlock((first) => isFree(first + blockPorts - 1));
   const first = await block;
   const ports: number[] = [];
   for (let tries = 0; ports.length < count && tries < blockPorts; tries++) {
@@ -45,9 +45,12 @@ export function findFreeBlock(): Promise<number> {
   });
 }
 
-/** Reserves the block that contains `port`, so that other tests cannot take a cluster's ports while it is stopped. */
+/**
+ * Reserves the block that contains `port`, so that other tests cannot take a cluster's ports while it is stopped. It
+ * occupies the last port, because the cluster's next `up` claims the first.
+ */
 export async function reserveBlock(port: number): Promise<Disposable> {
-  const claim = port < firstPort ? null : await listen(port - (port % blockPorts));
+  const claim = port < firstPort ? null : await listen(port - (port % blockPorts) + blockPorts - 1);
   claim?.unref();
   return { [Symbol.dispose]: () => void claim?.close() };
 }

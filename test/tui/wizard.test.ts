@@ -60,7 +60,7 @@ describe("storm-lab init on a terminal", { skip: tuiSkipped }, () => {
   it("goes back, shows help, rejects an invalid name, and previews the file in a wide terminal", async () => {
     await using directory = await createTemporaryDirectory();
     await using terminal = startWizard(directory, here, { columns: 120, rows: 40 });
-    await terminal.waitFor(/called[\s\S]*│ {3}ports: classic/);
+    await terminal.waitFor(/called[\s\S]*│ {3}ports: auto/);
     assert.equal(terminal.isAlternate, true);
     terminal.type(`No Name${enter}`);
     await terminal.waitFor(/✗ a name is 1 to 32 of a-z/);

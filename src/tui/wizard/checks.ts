@@ -4,6 +4,7 @@ import {
   getTraits,
   type Host,
   inspectHosts,
+  isAutomaticPorts,
   listClusterNames,
   type ProvisionContext,
   resolveClusterLayout,
@@ -63,6 +64,7 @@ export async function checkAnswer(
     return t("nameTaken", { name: answers.name });
   if (key !== "ports") return null;
   if (getTraits(answers).usesHostList) return checkHostPorts(context, hosts, answers, t);
+  if (isAutomaticPorts(answers.ports)) return null;
   const busy = await findBusyPort(context, toClusterSpec(answers));
   if (busy === null) return null;
   const { port, use, daemon, holder } = busy;

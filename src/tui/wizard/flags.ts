@@ -1,8 +1,7 @@
 /** Reads the wizard's answers from flags. */
 
-import { allowSourceRule, findFreePortBlock, formatHosts, parseHosts } from "../../../provision/index.ts";
+import { allowSourceRule, formatHosts, isAutomaticPorts, parseHosts } from "../../../provision/index.ts";
 import { commandValueError, padLatinStart, type StormLabError, wrongUsageError } from "../../platform/base/index.ts";
-import type { Runtime } from "../../runtime/index.ts";
 import { type Answers, formatServices, noServices, parseServices } from "./answers.ts";
 import { parseViewers } from "./viewers.ts";
 
@@ -10,7 +9,7 @@ import { parseViewers } from "./viewers.ts";
 export type Flags = Readonly<Record<string, string | boolean | readonly string[] | undefined>>;
 
 /** Returns only the answers whose flags were given. Throws SL-COMMAND-VALUE, or SL-USAGE for flags that conflict. */
-export async function parseAnswerFlags(runtime: Runtime, options: Flags): Promise<Partial<Answers>> {
+export function parseAnswerFlags(options: Flags): Partial<Answers> {
   if (options.nodes !== undefined && options.supervisors !== undefined)
     throw conflictingFlagsError("--nodes", "--supervisors");
   if (options.up === true && options.print === true) throw conflictingFlagsError("--up", "--print");
@@ -34,14 +33,13 @@ export async function parseAnswerFlags(runtime: Runtime, options: Flags): Promis
     ...(options.with === undefined ? {} : { with: parseWithFlag(String(options.with)) }),
     ...(options.name === undefined ? {} : { name: String(options.name) }),
     ...(options.pace === undefined ? {} : { pace: options.pace === "storm" ? "storm" : "classroom" }),
-    ...(options.ports === undefined ? {} : { ports: await parsePorts(runtime, String(options.ports)) }),
+    ...(options.ports === undefined ? {} : { ports: parsePorts(String(options.ports)) }),
     ...(options.up === true ? { ending: "up" } : printing),
   };
 }
 
-async function parsePorts(runtime: Runtime, text: string): Promise<Answers["ports"]> {
-  if (text === "free") return findFreePortBlock(runtime);
-  return text === "classic" ? text : parseInteger("--ports", text);
+function parsePorts(text: string): Answers["ports"] {
+  return text === "classic" || isAutomaticPorts(text) ? text : parseInteger("--ports", text);
 }
 
 function parseHostsFlag(text: string): string {
@@ -96,8 +94,8 @@ function parseInteger(flag: string, value: unknown): number {
     why:
       flag === "--ports"
         ? {
-            en: "it must be classic, free, or the first port of a block",
-            zh: "它必须是 classic、free，或端口段的起始端口",
+            en: "it must be auto, classic, free, or the first port of a block",
+            zh: "它必须是 auto、classic、free，或端口段的起始端口",
           }
         : { en: "it must be a whole number", zh: "它必须是整数" },
     hint: { en: `run the command again with a value such as ${example}`, zh: `换一个值再运行，例如 ${example}` },

@@ -3,7 +3,14 @@
  * independent of the terminal.
  */
 
-import { countNodes, formatHosts, getTraits, needsMoreMachines, parseHosts } from "../../../provision/index.ts";
+import {
+  countNodes,
+  formatHosts,
+  getTraits,
+  isAutomaticPorts,
+  needsMoreMachines,
+  parseHosts,
+} from "../../../provision/index.ts";
 import {
   hasService,
   isService,
@@ -65,7 +72,7 @@ export interface Question {
 
 /** The state of this machine, as far as choices depend on it. */
 export interface MachineState {
-  /** The first port of a free block. Null means that none was found. */
+  /** The first port of the block to offer. Null means that `up` chooses one. */
   readonly freeBlock: number | null;
   /** Why the default ports cannot be used. Null means that they are free. */
   readonly classicFault: string | null;
@@ -198,22 +205,25 @@ const portsQuestion: Question = {
   key: "ports",
   flags: ["ports"],
   yamlKeys: ["ports"],
-  choices: ({ freeBlock, classicFault }, _, t) => [
-    { text: "classic", label: t("portsClassic"), note: classicFault ?? t("portsClassicNote") },
-    ...(freeBlock === null
-      ? []
-      : [
-          {
+  choices: ({ freeBlock, classicFault }, answers, t) => {
+    const classic = { text: "classic", label: t("portsClassic"), note: classicFault ?? t("portsClassicNote") };
+    const block =
+      freeBlock === null
+        ? { text: "free", label: t("portsFree"), note: t("portsFreeNote") }
+        : {
             text: String(freeBlock),
             label: t("portsBlock", { from: freeBlock, to: freeBlock + 199 }),
             note: t("portsBlockNote"),
-          },
-        ]),
-  ],
+          };
+    // On hosts, `auto` always means the classic ports.
+    if (getTraits(answers).usesHostList)
+      return [answers.ports === "auto" ? { ...classic, text: "auto" } : classic, block];
+    return [{ text: "auto", label: t("portsAuto"), note: t("portsAutoNote") }, classic, block];
+  },
   open: true,
   getText: ({ ports }) => String(ports),
   read: (text, answers, t) => {
-    if (text === "classic") return { ...answers, ports: "classic" };
+    if (text === "classic" || isAutomaticPorts(text)) return { ...answers, ports: text };
     const first = /^\d{1,5}$/.test(text) ? Number(text) : 0;
     return isInRange(first, [portsFrom, portsTo])
       ? { ...answers, ports: first }

@@ -218,8 +218,9 @@ class Wizard implements AsyncDisposable {
     const freeBlock = this.#surroundings.freeBlock ?? (await this.#findDefaultPortBlock());
     this.#surroundings = { ...this.#surroundings, freeBlock, classicFault };
     const { ports } = this.#flow.answers;
-    if (ports === "classic" && classicFault !== null && freeBlock !== null)
-      this.#flow = { ...this.#flow, answers: { ...this.#flow.answers, ports: freeBlock } };
+    const needsClassic = ports === "classic" || (ports === "auto" && getTraits(classic).usesHostList);
+    if (needsClassic && classicFault !== null)
+      this.#flow = { ...this.#flow, answers: { ...this.#flow.answers, ports: freeBlock ?? "free" } };
   }
 
   async #findHomes(): Promise<void> {
@@ -231,12 +232,11 @@ class Wizard implements AsyncDisposable {
     this.#flow = { ...this.#flow, answers: { ...answers, home: first } };
   }
 
-  /** Returns the first port of the block to offer: the one already configured, else a free one, else null. */
+  /** Returns the first port of the block to offer: the one already configured, else a free one for hosts, else null. */
   async #findDefaultPortBlock(): Promise<number | null> {
     const { context, draft } = this.#options;
-    return typeof draft.start.ports === "number"
-      ? draft.start.ports
-      : findFreePortBlock(context.runtime).catch(() => null);
+    if (typeof draft.start.ports === "number") return draft.start.ports;
+    return getTraits(this.#flow.answers).usesHostList ? findFreePortBlock(context.runtime).catch(() => null) : null;
   }
 
   async #ask(question: Question): Promise<PromptResult> {

@@ -249,6 +249,16 @@ const texts = {
 
   portsAsk: { en: "Which ports?", zh: "使用哪些端口？" },
   portsShort: { en: "ports", zh: "端口" },
+  portsAuto: { en: "automatic: classic if they are free", zh: "自动：优先使用 classic 端口" },
+  portsAutoNote: {
+    en: "If another cluster or program uses them, this one gets a free block.",
+    zh: "如果已被其他集群或程序占用，就改用一段空闲端口。",
+  },
+  portsFree: { en: "a separate block of free ports", zh: "单独的一段空闲端口" },
+  portsFreeNote: {
+    en: "This leaves the classic ports for another cluster, or for Apache Storm.",
+    zh: "把 classic 端口留给其他集群或 Apache Storm。",
+  },
   portsClassic: { en: "classic: 2181, 6627, 6700, 8080 …", zh: "classic：2181、6627、6700、8080……" },
   portsClassicNote: {
     en: "These are the default ports of Storm and ZooKeeper.",
@@ -268,8 +278,8 @@ const texts = {
     zh: "classic 就是书上常见的端口。两个集群不能共用端口：给第二个集群单独一段。现在就会逐个检查端口。",
   },
   portsFault: {
-    en: "write classic, or a number from {from} to {to}",
-    zh: "请写 classic，或 {from} 到 {to} 之间的数字",
+    en: "write auto, classic, free, or a number from {from} to {to}",
+    zh: "请写 auto、classic、free，或 {from} 到 {to} 之间的数字",
   },
   portBusy: { en: "port {port} ({use}) is taken", zh: "{daemon} 的端口 {port} 已被占用" },
   portBusyByOther: {

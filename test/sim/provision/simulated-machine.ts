@@ -88,6 +88,7 @@ export class SimulatedMachine {
       confirmRemoval: () => ask("confirm removal"),
       openClientContext: () => this.context,
       onPlan: ({ summary }) => this.events.push(summary.en),
+      onOtherPorts: ({ en }) => this.events.push(en),
       onStep: () => {},
       onStepsEnd: (error?: unknown) => this.events.push(error === undefined ? "done" : "failed"),
       onWarning: (warning) => this.events.push(localize("en", warning)),

@@ -98,15 +98,15 @@ describe("the flow of the wizard", () => {
   });
 
   it("infers the ssh target and the number of nodes from --hosts", async () => {
-    const file = await buildFileFromFlags(["--hosts", overSsh.hosts, "--home", "/home/me"]);
+    const file = buildFileFromFlags(["--hosts", overSsh.hosts, "--home", "/home/me"]);
     assert.match(
       file,
       /^target: ssh$[\s\S]*^hosts:\n {2}- node1\n {2}- \{ host: 10\.0\.0\.2, user: student, port: 2222 \}\n {2}- node3$/m,
     );
     assert.match(file, /^home: \/home\/me$/m);
     assert.equal((await parseClusterFile(file, "cluster.yaml")).supervisors.count, 2);
-    await assert.rejects(buildFileFromFlags(["--hosts", "a", "--target", "containers"]), { code: "SL-USAGE" });
-    await assert.rejects(buildFileFromFlags(["--hosts", "a b@"]), { code: "SL-COMMAND-VALUE" });
+    assert.throws(() => buildFileFromFlags(["--hosts", "a", "--target", "containers"]), { code: "SL-USAGE" });
+    assert.throws(() => buildFileFromFlags(["--hosts", "a b@"]), { code: "SL-COMMAND-VALUE" });
   });
 
   it("gives a valid file, identical to the one from equivalent flags, after any answers and steps back", async () => {
@@ -173,11 +173,10 @@ function arbitraryText(): fc.Arbitrary<string> {
 }
 
 /** Reads these arguments like the command line. */
-async function buildFileFromFlags(args: readonly string[]): Promise<string> {
+function buildFileFromFlags(args: readonly string[]): string {
   const options: Record<string, string | boolean> = {};
   for (const [index, arg] of args.entries())
     if (arg.startsWith("--"))
       options[arg.slice(2)] = args[index + 1]?.startsWith("--") === false ? (args[index + 1] ?? "") : true;
-  const runtime = undefined as never; // only --ports free looks at the world
-  return toClusterFileText(mergeAnswers(defaultAnswers, await parseAnswerFlags(runtime, options)));
+  return toClusterFileText(mergeAnswers(defaultAnswers, parseAnswerFlags(options)));
 }

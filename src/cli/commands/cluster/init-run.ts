@@ -52,7 +52,7 @@ export async function runInit(context: CommandContext, input: CommandInput<typeo
     return exitCodes.done;
   }
   const provisionContext = openProvisionContext(context, "init");
-  const given = await parseAnswerFlags(provisionContext.runtime, input.options);
+  const given = parseAnswerFlags(input.options);
   const { sharesMachine } = getTraits({ target: given.target ?? defaultSpec.target });
   if (given.engine === "apache-storm" && sharesMachine) await warnIfJavaMissing(context, provisionContext);
   const isRetry =

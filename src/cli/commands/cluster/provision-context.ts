@@ -66,8 +66,8 @@ export const paceOption = {
 export const portsOption = {
   flags: "--ports <ports>",
   summary: {
-    en: "classic (Storm's usual ports), free (any free ports), or the first port of a block of 200",
-    zh: "classic（Storm 的常用端口）、free（任意空闲端口），或端口段（200 个端口）的起始端口",
+    en: "auto (the default: classic if free), classic (Storm's usual ports), free (a free block of 200), or a block's first port",
+    zh: "auto（默认：优先用 classic）、classic（Storm 的常用端口）、free（任意一段 200 个空闲端口），或端口段的起始端口",
   },
 } as const satisfies OptionSpec;
 

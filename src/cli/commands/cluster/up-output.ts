@@ -51,6 +51,7 @@ export function createUpCallbacks(context: CommandContext): UpCallbacks {
       if (!(await confirm(context, getCommandTranslator(context)("confirmContinue")))) throw notConfirmedError();
     },
     confirmOpening: (action, isAgreed) => confirmOpening(context, action, isAgreed),
+    onOtherPorts: (note) => printText(context, `${note[globals.language]}\n`),
     onPlan: (plan) => {
       const { summary, losses = [] } = plan;
       printText(context, `${summary[globals.language]}\n`);

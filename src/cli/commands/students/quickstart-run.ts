@@ -9,7 +9,6 @@ import {
   converge,
   createSite,
   defaultSpec,
-  findFreePortBlock,
   formatClusterFile,
   listClusterNames,
   loadCluster,
@@ -92,10 +91,9 @@ export async function runQuickstart(
 
 /** Returns the cluster to start, or an exit code if the user interrupts the wizard or declines. */
 async function runWizardFirst(context: CommandContext, provisionContext: ProvisionContext): Promise<Answers | number> {
-  const ports = await findFreePortBlock(provisionContext.runtime);
   const name = findFreeName(await listClusterNames(provisionContext), usualName);
   const answers = await promptForCluster(context, provisionContext, {
-    draft: { ...newDraft, start: { ...newDraft.start, name, ports, ending: "up" } },
+    draft: { ...newDraft, start: { ...newDraft.start, name, ports: "free", ending: "up" } },
     // A new user's first cluster runs on this machine.
     given: { target: "processes" },
     clusterExists: false,
@@ -129,21 +127,16 @@ async function ensureClusterUp(
   }
   const file = isThere
     ? await readRunningFile(provisionContext, name)
-    : { text: await buildClusterFileText(provisionContext, name, wizardAnswers), source: null };
+    : { text: buildClusterFileText(name, wizardAnswers), source: null };
   const options = { yes: !isThere, skipIfUnchanged: true };
   printUpResult(context, await converge(provisionContext, name, file, options, createUpCallbacks(context)));
   return !isThere;
 }
 
-async function buildClusterFileText(
-  provisionContext: ProvisionContext,
-  name: string,
-  wizardAnswers: Answers | null,
-): Promise<string> {
+function buildClusterFileText(name: string, wizardAnswers: Answers | null): string {
   if (wizardAnswers !== null) return toClusterFileText(wizardAnswers);
   // The word count needs neither DRPC nor the UI.
-  const spec = { ...defaultSpec, name, drpc: { count: 0 }, ui: { count: 0 } };
-  return formatClusterFile({ ...spec, ports: await findFreePortBlock(provisionContext.runtime) });
+  return formatClusterFile({ ...defaultSpec, name, ports: "free", drpc: { count: 0 }, ui: { count: 0 } });
 }
 
 /** Removes the cluster that this run created, unless another topology was submitted to it in the meantime. */

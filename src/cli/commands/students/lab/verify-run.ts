@@ -3,13 +3,7 @@
  * temporary one, unless the user names a cluster.
  */
 
-import {
-  converge,
-  defaultSpec,
-  findFreePortBlock,
-  formatClusterFile,
-  withClusterLock,
-} from "../../../../../provision/index.ts";
+import { converge, defaultSpec, formatClusterFile, withClusterLock } from "../../../../../provision/index.ts";
 import { exitCodes } from "../../../../platform/base/index.ts";
 import { type Lab, type LabLanguage, lintLabs, verifyLabs } from "../../../../teaching/lab-engine/index.ts";
 import { removeCluster } from "../../cluster/down.ts";
@@ -70,7 +64,7 @@ function formatTitle(lab: Lab): string {
 
 async function startCluster(labContext: LabContext, name: string): Promise<void> {
   const { provisionContext } = labContext;
-  const text = formatClusterFile({ ...defaultSpec, name, ports: await findFreePortBlock(provisionContext.runtime) });
+  const text = formatClusterFile({ ...defaultSpec, name, ports: "free" });
   const callbacks = createUpCallbacks(createQuietContext(labContext));
   const result = await withClusterLock(provisionContext, name, () =>
     converge(provisionContext, name, { text, source: null }, { yes: true, acceptStateLoss: true }, callbacks),

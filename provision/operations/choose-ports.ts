@@ -1,0 +1,161 @@
+/** Chooses the ports of a cluster on this machine, and keeps other commands from taking them until its daemons run. */
+
+import type { Text } from "../../src/platform/i18n/index.ts";
+import { waitFor } from "../../src/runtime/index.ts";
+import { isService } from "../../src/services/index.ts";
+import { type ClusterSpec, isAutomaticPorts, portsInBlock } from "../cluster/cluster-spec.ts";
+import { editClusterFile } from "../cluster/edit-cluster-file.ts";
+import type { ClusterFile } from "../cluster/file-copy.ts";
+import { getWorkerMetricsOffset } from "../cluster/layout.ts";
+import { getTraits } from "../cluster/target-traits.ts";
+import { observeProcesses } from "../processes/observe.ts";
+import { findOrphans } from "../site/orphans.ts";
+import {
+  getClusterFolder,
+  loadCluster,
+  type ProvisionContext,
+  resolveClusterLayout,
+} from "../site/provision-context.ts";
+import { ignoreBrokenCluster } from "./create-site.ts";
+import {
+  claimFreeBlock,
+  claimPorts,
+  findFreePortBlock,
+  findTakenPort,
+  type PortClaim,
+  type PortRange,
+} from "./free-ports.ts";
+
+/** The ports for one attempt to start a cluster. Disposing ends the claim. */
+export interface PortChoice extends PortClaim {
+  /** Tells the user why the cluster does not get the ports that they may expect. Default: nothing to tell. */
+  readonly note?: Text;
+}
+
+/** How long `ports: classic` waits for another command that is starting a cluster on these ports. */
+const claimWait = { what: "the classic ports", intervalMs: 200, timeoutMs: 30_000 };
+
+/**
+ * Chooses and claims the ports for `spec`. Explicit ports are returned even if they are taken, so that the start
+ * reports the conflict. With `auto` and `free`, a cluster keeps its ports unless it is stopped and they are taken.
+ * `isNewBlock` moves such a cluster in any case. Throws SL-PORTS-TAKEN.
+ */
+export async function choosePorts(
+  context: ProvisionContext,
+  spec: ClusterSpec,
+  isNewBlock = false,
+  signal?: AbortSignal,
+): Promise<PortChoice> {
+  const { runtime } = context;
+  const { name, ports: setting } = spec;
+  if (getTraits(spec).usesHostList) return withoutClaim(typeof setting === "number" ? setting : "classic");
+  const current = await readCurrentPorts(context, name);
+  const isRunning = await isClusterRunning(context, name);
+  if (!isAutomaticPorts(setting)) {
+    if (isRunning && current === setting) return withoutClaim(setting);
+    const claim = () => claimPorts(runtime, setting).then((claimed) => claimed ?? undefined);
+    // Do not wait for a block, because the caller may have reserved it with `findFreePortBlock`.
+    const claimed = setting === "classic" ? await waitFor(runtime, { ...claimWait, signal }, claim) : await claim();
+    return claimed ?? withoutClaim(setting);
+  }
+  const ports = current ?? "classic";
+  if (isNewBlock || (setting === "free" && ports === "classic")) return claimFreeBlock(runtime);
+  if (isRunning) return withoutClaim(ports);
+  const claim = await claimPorts(runtime, ports);
+  const conflict = claim === null ? describeRace(ports) : await findConflict(context, spec, ports);
+  if (claim !== null && conflict === null) return claim;
+  await claim?.[Symbol.asyncDispose]();
+  return moveToFreeBlock(context, conflict ?? describeRace(ports));
+}
+
+/**
+ * Returns other ports after a start on `ports` has failed and was rolled back, if another program has taken one of
+ * them in the meantime. Returns null if other ports would not help, or if the user has asked for these.
+ */
+export async function choosePortsAgain(
+  context: ProvisionContext,
+  spec: ClusterSpec,
+  ports: PortRange,
+): Promise<PortChoice | null> {
+  if (!isAutomaticPorts(spec.ports) || getTraits(spec).usesHostList) return null;
+  if (await isClusterRunning(context, spec.name)) return null;
+  const conflict = await findConflict(context, spec, ports);
+  return conflict === null ? null : moveToFreeBlock(context, conflict);
+}
+
+/** Records in the file's copy which ports were chosen for `spec`, unless the file itself names them. */
+export function recordPorts(file: ClusterFile, spec: ClusterSpec, ports: PortRange): ClusterFile {
+  return { ...file, portBlock: isAutomaticPorts(spec.ports) && ports !== "classic" ? ports : undefined };
+}
+
+/**
+ * Replaces `ports: free` with a number for a cluster on hosts, because other machines read its ports from the file.
+ * Throws SL-PORTS-TAKEN.
+ */
+export async function pinHostPorts({ runtime }: ProvisionContext, file: ClusterFile, spec: ClusterSpec) {
+  if (spec.ports !== "free" || !getTraits(spec).usesHostList) return file;
+  return { ...file, text: editClusterFile(file.text, ["ports"], await findFreePortBlock(runtime)), isEdited: true };
+}
+
+function withoutClaim(ports: PortRange): PortChoice {
+  return { ports, [Symbol.asyncDispose]: () => Promise.resolve() };
+}
+
+async function moveToFreeBlock({ runtime }: ProvisionContext, reason: Text): Promise<PortChoice> {
+  const claim = await claimFreeBlock(runtime);
+  const first = claim.ports;
+  const last = first + portsInBlock - 1;
+  const note = {
+    en: `${reason.en}, so this cluster uses ports ${first}-${last} instead`,
+    zh: `${reason.zh}，因此这个集群改用端口 ${first}-${last}`,
+  };
+  return { ...claim, note };
+}
+
+function describeRace(ports: PortRange): Text {
+  return ports === "classic"
+    ? { en: "another cluster is starting on the default ports", zh: "另一个集群正在默认端口上启动" }
+    : {
+        en: `another cluster is starting on the ports from ${ports}`,
+        zh: `另一个集群正在从 ${ports} 开始的端口上启动`,
+      };
+}
+
+/** Returns why a stopped cluster cannot start on `ports`, or null if it can. */
+async function findConflict(context: ProvisionContext, spec: ClusterSpec, ports: PortRange): Promise<Text | null> {
+  const taken = await findTakenPort(context.runtime, await listNeededPorts(context, { ...spec, ports }));
+  return taken === null ? null : { en: `port ${taken} is already in use`, zh: `端口 ${taken} 已被占用` };
+}
+
+/** Lists the ports that the cluster opens on this machine. Services are left out, because they choose their own. */
+async function listNeededPorts(context: ProvisionContext, spec: ClusterSpec): Promise<number[]> {
+  const { daemons, nodes } = await resolveClusterLayout(context, spec);
+  const { sharesMachine } = getTraits(spec);
+  const ofDaemons = daemons
+    .filter(({ role }) => role !== "proxy" && !isService(role))
+    .flatMap(({ ports }) => ports.flatMap(({ port, isInner }) => (isInner && !sharesMachine ? [] : [port])));
+  const offset = getWorkerMetricsOffset(spec);
+  const workerNodes = nodes.filter(({ name }) =>
+    daemons.some(({ role, node }) => role === "supervisor" && node === name),
+  );
+  const ofMetrics = offset < 0 ? [] : workerNodes.flatMap(({ slotPorts }) => slotPorts.map((port) => port + offset));
+  return [...new Set([...ofDaemons, ...ofMetrics])];
+}
+
+/** Returns the ports on which the cluster was last set up, or null if there is no such cluster. */
+async function readCurrentPorts(context: ProvisionContext, name: string): Promise<PortRange | null> {
+  const ports = (await loadCluster(context, name).catch(ignoreBrokenCluster))?.spec.ports;
+  return ports === undefined || isAutomaticPorts(ports) ? null : ports;
+}
+
+/** Returns true if any process or container of the cluster is running, and may therefore hold its ports. */
+async function isClusterRunning(context: ProvisionContext, name: string): Promise<boolean> {
+  const layout = await loadCluster(context, name).catch(ignoreBrokenCluster);
+  if (layout !== null && getTraits(layout.spec).createsMachines)
+    return (
+      (await context.hosts.findMissing(layout)).filter(({ isReplaced }) => !isReplaced).length < layout.nodes.length
+    );
+  const folder = getClusterFolder(context, name);
+  const { running, workers } = await observeProcesses(context.runtime, folder);
+  return running.size > 0 || workers.size > 0 || (await findOrphans(context.runtime, folder)).length > 0;
+}
