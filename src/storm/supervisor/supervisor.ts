@@ -220,6 +220,9 @@ class SupervisorDaemon {
   }
 
   async #adopt(workerId: string, port: number, context: SlotContext): Promise<void> {
+    // Do not restart a worker on a port that the node has given up, because it may now belong to another cluster.
+    if (!this.#settings.slotPorts.includes(port) && (await this.#files.listRunning(workerId)).length === 0)
+      return context.launcher.cleanUp(workerId);
     const heartbeat = await this.#files.readHeartbeat(workerId);
     // A worker must still be stopped if its port is no longer a configured slot.
     const slot = this.#slots.get(port) ?? new Slot(port, context);
