@@ -80,12 +80,13 @@ export {
 } from "./operations/change-cluster.ts";
 export { chooseProcesses, requireNode } from "./operations/choose.ts";
 export { chooseProcessesOrComponent } from "./operations/choose-component.ts";
+export { chooseEnsemblePorts } from "./operations/choose-ports.ts";
 export { readEditableFile, readRunningFile } from "./operations/cluster-file.ts";
 export { converge, type Preflight, type UpCallbacks, type UpOptions, type UpResult } from "./operations/converge.ts";
 export { createSite, loadSiteForRemoval } from "./operations/create-site.ts";
 export { type DownOptions, down } from "./operations/down.ts";
 export { addNetworkFault, healNetwork, healProcesses } from "./operations/faults.ts";
-export { findFreePortBlock } from "./operations/free-ports.ts";
+export { claimPorts, findFreePortBlock, findTakenPort } from "./operations/free-ports.ts";
 export { openHealthSource } from "./operations/health-source.ts";
 export {
   findFileToEdit,
@@ -94,6 +95,7 @@ export {
   saveAndStartCluster,
   saveCluster,
 } from "./operations/init.ts";
+export { readReservedOffsets, releaseOffset, reserveOffset } from "./operations/lab-reservations.ts";
 export { withClusterLock } from "./operations/lock.ts";
 export { findOtherNimbus, otherClusterError, unnamedClusterError } from "./operations/other-cluster.ts";
 export { findNetworkProblems, probeNetwork } from "./operations/probe-network.ts";
@@ -147,7 +149,7 @@ export {
   startServers,
   stopServers,
 } from "./zookeeper-ensemble/operations.ts";
-export type { ServerStatus } from "./zookeeper-ensemble/servers.ts";
+export { readEnsemble, type ServerStatus } from "./zookeeper-ensemble/servers.ts";
 
 /** Returns the JSON Schema of cluster.yaml, for editors. */
 export async function loadClusterJsonSchema(): Promise<unknown> {

@@ -14,6 +14,7 @@ export const zeromqPatterns: FolderLab = {
   minutes: 25,
   in: "typescript",
   needs: null,
+  ports: [5557, 5556, 5558, 5559, 5560, 5561, 5562, 5563],
   edits: [
     { edit: "places.ts", from: 'tasks = "tcp://127.0.0.1:5557"', to: `tasks = "${otherTransport.address}"` },
     { edit: "worker.ts", from: "= count % workers", to: "= word.length % workers" },

@@ -16,6 +16,10 @@ export function createSocketCheck({ addressName, expected, where, see }: SocketP
   return async (context) => {
     const address = await readAddress(context, addressName);
     if (address === null) return { expected, where: "places.ts", ...describeMissingAddress(addressName) };
+    // The lab engine cannot see ZeroMQ's connections, so the port's owner is looked up here.
+    const [, host = "", port] = /^(?:tcp|ws):\/\/([^:]+):(\d+)/.exec(address) ?? [];
+    const account = port === undefined ? null : await context.runtime.net.findListenerAccount?.(host, Number(port));
+    if (account?.isOwn === false) return { expected, where, ...describeSilence(address) };
     const found = see(await import("storm-lab/zeromq"), address, context);
     return { expected, where, ...(await found.catch((error: unknown) => describeSocketError(address, error))) };
   };

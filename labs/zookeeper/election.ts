@@ -2,15 +2,16 @@
 
 import { type Evidence, type FolderCheckContext, refuse } from "storm-lab/lab";
 import { openZooKeeper } from "../../src/zookeeper/index.ts";
+import { readClientPort } from "./one-server.ts";
 import { readValidConfigs } from "./server-configs.ts";
-import { fetchStatuses, isServing, usualPort } from "./servers.ts";
+import { fetchStatuses, isServing } from "./servers.ts";
 
 const folder = "/election";
 const timeoutMs = 2000;
 
 export async function checkTakeover(context: FolderCheckContext): Promise<Evidence> {
   const server = (await fetchStatuses(context.runtime, await readValidConfigs(context))).find(isServing);
-  const address = `127.0.0.1:${server?.port ?? usualPort}`;
+  const address = `127.0.0.1:${server?.port ?? (await readClientPort(context)).port}`;
   const found =
     server === undefined
       ? { met: false, seen: { en: "no server serves clients", zh: "没有服务器在提供服务" } }

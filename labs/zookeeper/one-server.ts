@@ -6,7 +6,7 @@ import { fetchMode, type Mode, queryServer, readNode } from "./servers.ts";
 const node = "/lab";
 
 /** Returns the client port from zoo.cfg, or from the sample if zoo.cfg does not exist yet. */
-async function readClientPort(
+export async function readClientPort(
   context: FolderCheckContext,
 ): Promise<{ readonly port: number; readonly mistake: Evidence["seen"] | null }> {
   const server = await readServerConfig(context, "zoo.cfg");

@@ -9,9 +9,6 @@ type Runtime = FolderCheckContext["runtime"];
 /** `waits`: the server is running, but has no quorum. `silent`: the server does not respond. */
 export type Mode = "leader" | "follower" | "standalone" | "waits" | "silent";
 
-/** The port used in printed commands while no server is serving. */
-export const usualPort = 2181;
-
 export interface ServerStatus {
   readonly id: number;
   readonly port: number;

@@ -2,8 +2,9 @@
 
 import type { Evidence, FolderCheckContext } from "storm-lab/lab";
 import { quoteTypedArg } from "storm-lab/lab";
+import { readClientPort } from "./one-server.ts";
 import { expectedServers, findMistake, readServerConfigs, readValidConfigs } from "./server-configs.ts";
-import { fetchMode, fetchStatuses, isServing, type Mode, readNode, type ServerStatus, usualPort } from "./servers.ts";
+import { fetchMode, fetchStatuses, isServing, type Mode, readNode, type ServerStatus } from "./servers.ts";
 
 const node = "/lab";
 
@@ -92,7 +93,7 @@ export async function checkNodeCopied(context: FolderCheckContext): Promise<Evid
           en: answers.map(({ id }, index) => `server ${id}: "${texts[index]}"`).join(", "),
           zh: answers.map(({ id }, index) => `服务器 ${id}："${texts[index]}"`).join("，"),
         },
-    where: `storm-lab zk get ${node} --server 127.0.0.1:${answers.at(-1)?.port ?? usualPort}`,
+    where: `storm-lab zk get ${node} --server 127.0.0.1:${answers.at(-1)?.port ?? (await readClientPort(context)).port}`,
   };
 }
 

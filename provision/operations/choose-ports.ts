@@ -16,6 +16,7 @@ import {
   type ProvisionContext,
   resolveClusterLayout,
 } from "../site/provision-context.ts";
+import type { EnsembleLayout } from "../zookeeper-ensemble/layout.ts";
 import { ignoreBrokenCluster } from "./create-site.ts";
 import {
   claimFreeBlock,
@@ -25,12 +26,18 @@ import {
   type PortClaim,
   type PortRange,
 } from "./free-ports.ts";
+import { readReservedOffsets, type Student } from "./lab-reservations.ts";
 
 /** The ports for one attempt to start a cluster. Disposing ends the claim. */
 export interface PortChoice extends PortClaim {
   /** Tells the user why the cluster does not get the ports that they may expect. Default: nothing to tell. */
   readonly note?: Text;
 }
+
+const reservedText = {
+  en: "another student has reserved the default ports for a lab",
+  zh: "默认端口已被另一位同学的实验预留",
+};
 
 /** How long `ports: classic` waits for another command that is starting a cluster on these ports. */
 const claimWait = { what: "the classic ports", intervalMs: 200, timeoutMs: 30_000 };
@@ -61,11 +68,27 @@ export async function choosePorts(
   const ports = current ?? "classic";
   if (isNewBlock || (setting === "free" && ports === "classic")) return claimFreeBlock(runtime);
   if (isRunning) return withoutClaim(ports);
-  const claim = await claimPorts(runtime, ports);
-  const conflict = claim === null ? describeRace(ports) : await findConflict(context, spec, ports);
-  if (claim !== null && conflict === null) return claim;
-  await claim?.[Symbol.asyncDispose]();
-  return moveToFreeBlock(context, conflict ?? describeRace(ports));
+  return claimOrMove(context, ports, await listNeededPorts(context, { ...spec, ports }));
+}
+
+/**
+ * Chooses and claims the ports of a new ZooKeeper ensemble outside a cluster: the classic ports of `classic`, or else a
+ * block. Throws SL-PORTS-TAKEN.
+ */
+export function chooseEnsemblePorts(context: Student, classic: EnsembleLayout): Promise<PortChoice> {
+  const needed = classic.servers.flatMap((server) => [server.clientPort, server.quorumPort, server.electionPort]);
+  return claimOrMove(context, "classic", needed);
+}
+
+/** Claims `ports` if the `needed` ones among them are available, and otherwise a free block. */
+async function claimOrMove(context: Student, ports: PortRange, needed: readonly number[]): Promise<PortChoice> {
+  const claim = await claimPorts(context.runtime, ports);
+  if (claim === null) return moveToFreeBlock(context, describeRace(ports));
+  const isReserved = ports === "classic" && (await readReservedOffsets(context)).others.includes(0);
+  const conflict = (await findConflict(context, needed)) ?? (isReserved ? reservedText : null);
+  if (conflict === null) return claim;
+  await claim[Symbol.asyncDispose]();
+  return moveToFreeBlock(context, conflict);
 }
 
 /**
@@ -79,7 +102,7 @@ export async function choosePortsAgain(
 ): Promise<PortChoice | null> {
   if (!isAutomaticPorts(spec.ports) || getTraits(spec).usesHostList) return null;
   if (await isClusterRunning(context, spec.name)) return null;
-  const conflict = await findConflict(context, spec, ports);
+  const conflict = await findConflict(context, await listNeededPorts(context, { ...spec, ports }));
   return conflict === null ? null : moveToFreeBlock(context, conflict);
 }
 
@@ -101,7 +124,7 @@ function withoutClaim(ports: PortRange): PortChoice {
   return { ports, [Symbol.asyncDispose]: () => Promise.resolve() };
 }
 
-async function moveToFreeBlock({ runtime }: ProvisionContext, reason: Text): Promise<PortChoice> {
+async function moveToFreeBlock({ runtime }: Student, reason: Text): Promise<PortChoice> {
   const claim = await claimFreeBlock(runtime);
   const first = claim.ports;
   const last = first + portsInBlock - 1;
@@ -121,9 +144,9 @@ function describeRace(ports: PortRange): Text {
       };
 }
 
-/** Returns why a stopped cluster cannot start on `ports`, or null if it can. */
-async function findConflict(context: ProvisionContext, spec: ClusterSpec, ports: PortRange): Promise<Text | null> {
-  const taken = await findTakenPort(context.runtime, await listNeededPorts(context, { ...spec, ports }));
+/** Describes the first of the `needed` ports that is taken, or returns null if all are free. */
+async function findConflict({ runtime }: Student, needed: readonly number[]): Promise<Text | null> {
+  const taken = await findTakenPort(runtime, needed);
   return taken === null ? null : { en: `port ${taken} is already in use`, zh: `端口 ${taken} 已被占用` };
 }
 

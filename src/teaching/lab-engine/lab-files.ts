@@ -82,7 +82,9 @@ export async function readLabFiles(
     for (const name of ["pom.xml", "src"]) await add(`${root}/java`, name);
   for (const edit of (which === "starter" ? lab.starterEdits : edits) ?? []) {
     const text = new TextDecoder().decode(files.get(edit.edit));
-    files.set(edit.edit, new TextEncoder().encode(applyEdit(text, edit)));
+    const from = movePorts(edit.from, lab, portOffset);
+    const to = movePorts(edit.to, lab, portOffset);
+    files.set(edit.edit, new TextEncoder().encode(applyEdit(text, { ...edit, from, to })));
   }
   return files;
 }

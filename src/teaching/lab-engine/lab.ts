@@ -47,7 +47,10 @@ interface LabParts<Given extends FolderCheckContext> {
   readonly edits?: readonly EditAction[];
   /** Additional files for the student, relative to `labs/`. */
   readonly files?: readonly string[];
-  /** The ports in the lab's texts and files. If one is in use, all of them are shifted by the same offset. */
+  /**
+   * The ports in the lab's texts and files. If one is in use or reserved by another student, all of them are shifted by
+   * the same offset. On Linux, the checks of a lab with ports fail if they connect to another account's server.
+   */
   readonly ports?: readonly number[];
   /**
    * The names of the student's own machines that the lab uses. STORM_LAB_EXECUTABLE specifies the executable to install

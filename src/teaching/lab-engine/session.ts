@@ -8,6 +8,7 @@ import type { Runtime } from "../../runtime/index.ts";
 import { createCheckContext, type OpenCluster } from "./check-context.ts";
 import type { Checkpoint, SaveCheckpoint } from "./checkpoint.ts";
 import { runAndExplain, toErrorEvidence } from "./explain-evidence.ts";
+import { withOwnServersOnly } from "./foreign-ports.ts";
 import type { CheckContext, Evidence, Lab, LabStep, RecordedRun, Submission } from "./lab.ts";
 import { findLastEditMs } from "./lab-files.ts";
 import { findSkippedExercise, type LabProgress, type StepProgress } from "./progress.ts";
@@ -242,7 +243,7 @@ export class LabSession {
           await this.#file.add({ lab: this.lab.id, event: "baseline-taken", step: id, baseline: late });
           given = await this.#createContext();
         }
-        return (check as NonNullable<LabStep["check"]>)({ ...given, onPhase });
+        return withOwnServersOnly(this.lab, { ...given, onPhase }, check as NonNullable<LabStep["check"]>);
       });
       const { submission, stepProgress } = this;
       if (submission === null) return evidence;

@@ -1,13 +1,13 @@
 /** Starts or resumes a lab: checks the machine, prepares the cluster, and writes the starter files. */
 
-import type { ProvisionContext } from "../../../provision/index.ts";
+import { type ProvisionContext, reserveOffset } from "../../../provision/index.ts";
 import { resolve } from "../../platform/base/paths.ts";
 import type { Runtime } from "../../runtime/index.ts";
 import { requireProgram } from "../../software/index.ts";
 import { registerLabFolder } from "../../software/lab-folders.ts";
 import type { Lab } from "./lab.ts";
 import { hashLabContent, installFiles, installTypes, readLabFiles, requireEmpty } from "./lab-files.ts";
-import { findPortOffset } from "./lab-ports.ts";
+import { reservePortOffset } from "./lab-ports.ts";
 import { requirePrograms } from "./programs.ts";
 import { hasWorkLeft } from "./progress.ts";
 import type { LabSession } from "./session.ts";
@@ -51,7 +51,8 @@ export async function startLab(
   if (!resumed) await requireEmpty(runtime, folder, lab);
   const cluster = await options.prepareCluster();
   // Keep the offset when resuming, because the lab's own processes may be using the ports.
-  const portOffset = resumed ? (session.progress?.portOffset ?? 0) : await findPortOffset(runtime, lab);
+  const portOffset = resumed ? (session.progress?.portOffset ?? 0) : await reservePortOffset(context, lab);
+  if (resumed && lab.ports !== undefined) await reserveOffset(context, portOffset);
   if (!resumed) {
     await session.saveCheckpoint({ kind: "replaced" });
     const starter = await readLabFiles(runtime, root, lab, "starter", portOffset);

@@ -1,7 +1,7 @@
 /** Tests how `up` chooses ports on a machine that several students share. Each student has a separate home. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import { loadCluster, type UpCallbacks, up } from "../../../provision/index.ts";
+import { loadCluster, reserveOffset, type UpCallbacks, up } from "../../../provision/index.ts";
 // Preload this lazily imported module, because virtual time does not wait for imports.
 import "../../../provision/cluster/cluster-schema.ts";
 import "../../../src/storm/cluster-state/index.ts";
@@ -14,7 +14,12 @@ async function setUp(ports = "") {
   const machine = new SimulatedMachine();
   await machine.write(file, `${text}${ports}`);
   const start = async (home = "/labs", callbacks: Partial<UpCallbacks> = {}) => {
-    const result = await up({ ...machine.context, home }, { name: null, file }, {}, { ...machine.callbacks, ...callbacks });
+    const result = await up(
+      { ...machine.context, home },
+      { name: null, file },
+      {},
+      { ...machine.callbacks, ...callbacks },
+    );
     return result.layout.spec.ports;
   };
   const occupy = (port: number) => machine.context.runtime.net.listen({ port }, (socket) => socket.destroy());
@@ -30,7 +35,10 @@ describe("up without a choice of ports", () => {
     const chosen = await machine.finish(Promise.all(Array.from({ length: 16 }, (_, index) => start(`/home${index}`))));
     assert.equal(new Set(chosen).size, 16);
     assert.ok(chosen.includes("classic"));
-    assert.equal(machine.events.filter((event) => /so this cluster uses ports \d+-\d+ instead$/.test(event)).length, 15);
+    assert.equal(
+      machine.events.filter((event) => /so this cluster uses ports \d+-\d+ instead$/.test(event)).length,
+      15,
+    );
     assert.equal(await machine.read(file), text);
   });
 
@@ -50,10 +58,23 @@ describe("up without a choice of ports", () => {
     assert.equal((await machine.finish(loadCluster(machine.context, "c"))).spec.ports, moved);
   });
 
+  it("leaves the classic ports to another student who has reserved them for a lab", async () => {
+    const { machine, start } = await setUp();
+    const { runtime } = machine.context;
+    for (const folder of ["/var/tmp", runtime.fs.temporaryDirectory])
+      await machine.finish(runtime.fs.makeDirectory(folder));
+    await machine.finish(reserveOffset({ runtime, home: "/ann" }, 0));
+    assert.notEqual(await machine.finish(start("/bob")), "classic");
+    assert.equal(await machine.finish(start("/ann")), "classic");
+  });
+
   it("tries a block if a port is taken after the choice", async () => {
     const { machine, start, occupy } = await setUp();
     let blocker: Promise<unknown> | undefined;
-    const check = async () => void (await (blocker ??= occupy(6627)));
+    const check = async () => {
+      blocker ??= occupy(6627);
+      await blocker;
+    };
     const ports = await machine.finish(start("/labs", { preflight: { ...machine.callbacks.preflight, check } }));
     assert.equal(typeof ports, "number");
     assert.deepEqual(Object.keys(await machine.readPids()), ["zookeeper1", "nimbus1", "supervisor1"]);

@@ -1,11 +1,13 @@
 /** Runs `storm-lab zookeeper ensemble` and its subcommands, and prints the roles of the servers. */
 
 import {
+  chooseEnsemblePorts,
   connectString,
   type EnsembleLayout,
   fetchEnsembleStatus,
   launchEnsemble,
   layoutEnsemble,
+  readEnsemble,
   type ServerSelection,
   type ServerStatus,
   selectServers,
@@ -13,7 +15,7 @@ import {
   stopServers,
 } from "../../../../provision/index.ts";
 import { resolve as absolute } from "../../../platform/base/paths.ts";
-import { getSelfCommand, type Runtime } from "../../../runtime/index.ts";
+import { getLabHome, getSelfCommand, type Runtime } from "../../../runtime/index.ts";
 import type { CommandContext } from "../../command.ts";
 import type { CommandInput, SubcommandInput } from "../../define-command.ts";
 import { getCommandTranslator, printResult, printText } from "../shared/texts.ts";
@@ -26,10 +28,16 @@ export async function runEnsemble(
   const runtime = openRuntime(context);
   const dir = absolute(options.dir);
   const count = options.servers;
-  const portBase = options.portBase ?? null;
   const tickTimeMs = options.tickTime;
   const background = options.background;
-  await launchEnsemble(runtime, layoutEnsemble(dir, count, { portBase, tickTimeMs }), {
+  const layOut = (portBase: number | null) => layoutEnsemble(dir, count, { portBase, tickTimeMs });
+  const found = options.portBase === undefined ? await readEnsemble(runtime, dir) : null;
+  const isChosenHere = options.portBase === undefined && found === null;
+  await using choice = isChosenHere ? await chooseEnsemblePorts({ runtime, home: getLabHome() }, layOut(null)) : null;
+  if (choice?.note !== undefined) printLine(context, choice.note[context.globals.language]);
+  const portBase = options.portBase ?? (typeof choice?.ports === "number" ? choice.ports : null);
+  // Without --port-base, an existing ensemble keeps the ports that it has.
+  await launchEnsemble(runtime, found?.servers.length === count ? found : layOut(portBase), {
     program: getSelfCommand(),
     background,
     signal: context.interrupted,

@@ -52,8 +52,8 @@ export const ensembleCommand = defineCommand({
       flags: "--port-base <port>",
       type: integer(1023, 65_500),
       summary: {
-        en: "use P+1… for clients, P+11… for the quorum and P+21… for elections. Default: 2181…, 8001…, 9001…",
-        zh: "从这个端口 P 开始：P+1…… 客户端，P+11…… quorum，P+21…… 选举；默认为 2181……、8001……、9001……",
+        en: "use P+1… for clients, P+11… for the quorum and P+21… for elections. Default: 2181…, 8001…, 9001… if they are free",
+        zh: "从这个端口 P 开始：P+1…… 客户端，P+11…… quorum，P+21…… 选举；默认为 2181……、8001……、9001……，被占用时改用空闲端口",
       },
     },
     {

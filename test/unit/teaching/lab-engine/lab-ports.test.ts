@@ -1,9 +1,16 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { SimulatedWorld } from "../../../../src/runtime/simulated/index.ts";
-import { installFiles, type Lab, movePorts, readLabFiles } from "../../../../src/teaching/lab-engine/index.ts";
+import { withOwnServersOnly } from "../../../../src/teaching/lab-engine/foreign-ports.ts";
+import {
+  type FolderCheckContext,
+  installFiles,
+  type Lab,
+  movePorts,
+  readLabFiles,
+} from "../../../../src/teaching/lab-engine/index.ts";
 import { clearFolder } from "../../../../src/teaching/lab-engine/lab-files.ts";
-import { findPortOffset } from "../../../../src/teaching/lab-engine/lab-ports.ts";
+import { reservePortOffset } from "../../../../src/teaching/lab-engine/lab-ports.ts";
 
 const lab: Lab = {
   id: "doors",
@@ -24,21 +31,66 @@ function createFixture() {
   return { runtime, finish };
 }
 
+/** `reserve` starts the lab at the same moment for the students with these homes. */
+async function createServer() {
+  const { runtime, finish } = createFixture();
+  for (const folder of ["/var/tmp", runtime.fs.temporaryDirectory]) await finish(runtime.fs.makeDirectory(folder));
+  const reserve = (...homes: string[]) =>
+    finish(Promise.all(homes.map((home) => reservePortOffset({ runtime, home }, lab))));
+  return { runtime, finish, reserve };
+}
+
 describe("the ports of a lab", () => {
-  it("are unchanged while all of them are free", async () => {
-    const { runtime, finish } = createFixture();
-    assert.equal(await finish(findPortOffset(runtime, lab)), 0);
+  it("are unchanged for the only student, who can start the lab again", async () => {
+    const { reserve } = await createServer();
+    assert.deepEqual([await reserve("/ann"), await reserve("/ann")], [[0], [0]]);
   });
 
-  it("all shift by the same offset when one is taken", async () => {
+  it("shift when one is taken, and stay below the clusters' blocks", async () => {
+    const { runtime, finish, reserve } = await createServer();
+    const blocker = await finish(runtime.net.listen({ port: 8001 }, () => {}));
+    const [offset = 0] = await reserve("/ann");
+    assert.ok(offset > 0 && 9003 + offset < 10_000, `moved by ${offset}`);
+    assert.deepEqual(await reserve("/ann"), [offset]);
+    await finish(blocker.close());
+    assert.deepEqual(await reserve("/bob"), [0]);
+  });
+
+  it("differ for all students, even if they start at once and run no server", async () => {
+    const { reserve } = await createServer();
+    const offsets = await reserve(...Array.from({ length: 40 }, (_, index) => `/student${index}`));
+    assert.equal(new Set([...offsets, ...(await reserve("/late"))]).size, 41);
+  });
+
+  it("are free again when a student's home is deleted", async () => {
+    const { runtime, finish, reserve } = await createServer();
+    await reserve("/ann");
+    await finish(runtime.fs.remove("/ann"));
+    assert.deepEqual(await reserve("/bob"), [0]);
+  });
+
+  it("do not let a check pass against another account's server", async () => {
     const { runtime, finish } = createFixture();
-    await finish(runtime.net.listen({ port: 8001 }, () => {}));
-    assert.equal(await finish(findPortOffset(runtime, lab)), 10_000);
-    await finish(runtime.net.listen({ port: 12_181 }, () => {}));
-    assert.equal(await finish(findPortOffset(runtime, lab)), 20_000);
-    await finish(runtime.net.listen({ port: 22_181 }, () => {}));
-    const portOffset = await finish(findPortOffset(runtime, lab));
-    assert.ok(![0, 10_000, 20_000].includes(portOffset) && portOffset > 0, `moved by ${portOffset}`);
+    await finish(runtime.net.listen({ port: 2181 }, () => {}));
+    const text = { en: "a server", zh: "服务器" };
+    const check = async (given: FolderCheckContext) => {
+      (await given.runtime.net.connect({ host: "127.0.0.1", port: 2181, timeoutMs: 1000 })).destroy();
+      return { met: true, expected: text, seen: text, where: "" };
+    };
+    const runAs = (isOwn: boolean) => {
+      const net: typeof runtime.net = {
+        listen: (options, onConnection) => runtime.net.listen(options, onConnection),
+        connect: (options) => runtime.net.connect(options),
+        findListenerAccount: async () => ({ name: "ann", isOwn }),
+      };
+      return finish(
+        withOwnServersOnly(lab, { runtime: { ...runtime, net }, folder: "/", baselines: new Map() }, check),
+      );
+    };
+    assert.equal((await runAs(true)).met, true);
+    const { met, seen } = await runAs(false);
+    assert.equal(met, false);
+    assert.match(seen.en, /^port 2181 belongs to account "ann"/);
   });
 
   it("are replaced in texts only where they are a complete number", () => {

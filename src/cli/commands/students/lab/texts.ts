@@ -23,8 +23,8 @@ export const labMessages = {
     zh: "在输入命令的终端里，先输入：",
   },
   ports: {
-    en: "ports    {moved} instead of {port}, and so on, because the usual ports are in use",
-    zh: "端口     {port} 等端口在这台机器上已被占用，本实验改用 {moved} 等",
+    en: "ports    {moved} instead of {port}, and so on, because the usual ports are in use or reserved",
+    zh: "端口     {port} 等端口在这台机器上已被占用或预留，本实验改用 {moved} 等",
   },
   resumed: { en: "Continuing where you left off.", zh: "接着上次的地方继续。" },
   checking: { en: "checking …", zh: "正在检查……" },
