@@ -98,8 +98,11 @@ export function buildSnapshot(
   for (const topology of view.topologies) {
     const { id, assignment, executors } = topology;
     if (assignment === null || id === scratch) continue;
-    assignments.set(id, listWorkers(assignment));
+    const workers = listWorkers(assignment);
+    assignments.set(id, workers);
     const alive = new Set(heartbeats.findAlive(id, executors, assignment, rules(topology), launching).map(String));
+    for (const { slot, executors: placed } of workers)
+      if (isGivenUp(launching.get(slot.node), slot.port)) for (const executor of placed) alive.delete(String(executor));
     const dead = executors.filter((executor) => !alive.has(String(executor)));
     if (dead.length > 0) deadExecutors.set(id, dead);
   }
@@ -116,6 +119,11 @@ export function buildSnapshot(
     assignments,
     deadExecutors,
   };
+}
+
+/** Returns true if the supervisor no longer offers the port and has no worker on it, so that none will start there. */
+function isGivenUp(info: SupervisorInfo | undefined, port: number): boolean {
+  return info?.meta !== undefined && !info.meta.includes(port) && info.used_ports?.includes(port) !== true;
 }
 
 /** Returns the nodes that a topology cannot use, for lack of Java or because of `storm-lab.topology.host`. */

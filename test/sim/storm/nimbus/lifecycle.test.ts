@@ -53,6 +53,16 @@ describe("a topology", () => {
     assert.equal(summary?.owner, "student");
   });
 
+  it("moves at once to the new slots of a supervisor that restarts on other ports", async () => {
+    const fixture = await startCluster(1, 1);
+    await fixture.submit("wc", wordCount(), { "topology.workers": 1 });
+    const before = must(fixture.supervisors.get("s1"), "the supervisor");
+    await fixture.until(() => before.workers.size === 1, "it runs");
+    before.kill();
+    const after = fixture.startSupervisor("s1", [21_100]);
+    await fixture.until(() => [...after.workers.values()].join() === "21100", "it has moved", 10_000);
+  });
+
   it("is killed after its wait time, its supervisors are notified, and its znodes and blobs are removed", async () => {
     const fixture = await startCluster(2);
     await fixture.submit("wc", wordCount(), { "topology.workers": 2 });
