@@ -84,12 +84,42 @@ export const noSpaceError = defineError({
   },
 });
 
+const sharedFolderProblems = {
+  writable: (path: string) => ({
+    en: `other accounts can modify ${path}, and could replace the programs that students run`,
+    zh: `其他账户可以修改 ${path}，从而替换学生运行的程序`,
+  }),
+  closed: (path: string) => ({ en: `other accounts cannot access ${path}`, zh: `其他账户无法访问 ${path}` }),
+  occupied: (path: string) => ({
+    en: `it already contains other files, such as ${path}`,
+    zh: `其中已有其他文件，例如 ${path}`,
+  }),
+  system: () => ({ en: "a shared installation needs Linux or macOS", zh: "共享安装需要 Linux 或 macOS" }),
+};
+
+export const sharedFolderError = defineError({
+  code: "SL-BUNDLE-SHARED",
+  meaning: {
+    en: "The folder given to --into is not suitable for an installation that all accounts share.",
+    zh: "--into 指定的文件夹不适合存放供所有账户共用的安装。",
+  },
+  hint: {
+    en: "choose a new folder that everyone can read and only you can write, such as /opt/storm-lab with sudo",
+    zh: "请选择一个所有人可读、只有你可写的新文件夹，例如用 sudo 安装到 /opt/storm-lab",
+  },
+  exitCode: exitCodes.preflight,
+  describe: (folder: string, problem: keyof typeof sharedFolderProblems, path: string) => ({
+    what: { en: `cannot create a shared installation in ${folder}`, zh: `无法在 ${folder} 创建共享安装` },
+    why: sharedFolderProblems[problem](path),
+  }),
+});
+
 /** Throws SL-BUNDLE-WRITE for an error of the file system, and any other error unchanged. */
 export function rethrowWriteError(error: unknown): never {
   throw error instanceof FsError ? bundleWriteError(error) : error;
 }
 
-const bundleWriteError = defineError({
+export const bundleWriteError = defineError({
   code: "SL-BUNDLE-WRITE",
   meaning: {
     en: "The files of a bundle cannot be written: the disk is full, or the folder belongs to somebody else.",

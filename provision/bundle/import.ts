@@ -31,13 +31,36 @@ export function importBundle(context: BundleContext, file: string): Promise<Impo
 }
 
 async function install(context: BundleContext, file: string): Promise<ImportResult> {
+  const { result, needsJdk } = await unpackBundle(context, file, {
+    findRepository: () => findMavenRepository(context),
+    needsJdk: (packages) => needsBundledJdk(context, packages),
+  });
+  // The JDK is installed last, because the other parts are usable even if this step fails.
+  return { ...result, jdk: needsJdk ? await installBundledJdk(context) : null };
+}
+
+interface UnpackOptions {
+  /** Returns the folder for Maven's files. */
+  readonly findRepository: () => Promise<string>;
+  /** Returns true if space is needed for a JDK in the user's folder, given the paths of the bundle's packages. */
+  readonly needsJdk: (packages: readonly string[]) => Promise<boolean>;
+  /** The name of an executable to install too, if the bundle has it. Default: none. */
+  readonly executable?: string;
+}
+
+/** Verifies the bundle `file`, and moves its downloads to the context's home. Throws like `importBundle`. */
+export async function unpackBundle(
+  context: BundleContext,
+  file: string,
+  options: UnpackOptions,
+): Promise<{ readonly result: Omit<ImportResult, "jdk">; readonly needsJdk: boolean }> {
   const { runtime, home } = context;
   const { fs } = runtime;
   const files = await openBundle(context, file);
   const listBelow = (folder: string) => files.filter(({ path }) => path.startsWith(`${folder}/`));
   const packages = packagesInBundle.flatMap(listBelow).map(({ path }) => path);
-  const maven = listBelow(mavenInBundle).length === 0 ? null : await findMavenRepository(context);
-  const needsJdk = await needsBundledJdk(context, packages);
+  const maven = listBelow(mavenInBundle).length === 0 ? null : await options.findRepository();
+  const needsJdk = await options.needsJdk(packages);
   for (const abandoned of await listAbandonedPaths(runtime, `${home}/bundle`)) await fs.remove(abandoned);
   await requireSpace(context, [
     [home, sumSizes(files)],
@@ -56,10 +79,10 @@ async function install(context: BundleContext, file: string): Promise<ImportResu
   }
   const software = await installSoftware(context, staged);
   if (maven !== null) await installMavenFiles(context, staged, maven);
-  for (const path of packages) {
+  const executables = files.map(({ path }) => path).filter((path) => path === options.executable);
+  for (const path of [...packages, ...executables]) {
     await fs.makeDirectory(dirname(`${home}/${path}`));
     await fs.rename(`${staged}/${path}`, `${home}/${path}`);
   }
-  // The JDK is installed last, because the other parts are usable even if this step fails.
-  return { software, packages: packages.length, maven, jdk: needsJdk ? await installBundledJdk(context) : null };
+  return { result: { software, packages: packages.length, maven }, needsJdk };
 }

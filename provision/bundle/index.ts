@@ -2,3 +2,4 @@
 export type { BundleContext, BundleStep } from "./bundle-context.ts";
 export { exportBundle } from "./export.ts";
 export { importBundle } from "./import.ts";
+export { importSharedBundle } from "./import-shared.ts";

@@ -23,6 +23,7 @@ import { parseCommandLine, parseGlobalsForError } from "./program.ts";
 import { rejectRefusedOptions } from "./refused-options.ts";
 import { getExitCode, renderError } from "./render-error.ts";
 import { expandAliases, findMisplacedShortOptions } from "./reorder-args.ts";
+import { useSharedInstall } from "./shared-install.ts";
 import { getShellCommand } from "./shell.ts";
 import { StatusLine } from "./status-line.ts";
 import { openTerminal } from "./terminal.ts";
@@ -98,6 +99,9 @@ async function runOnce({ signal }: Interruption): Promise<number> {
     if (!argv.includes("--"))
       for (const [short = "", long = ""] of findMisplacedShortOptions(invocation))
         warn(context, getCommandTranslator(context)("shortOption", { short, long }));
+    // Daemons and helper processes use the links of the command that has started them.
+    const { pidFile, into } = invocation.input.options;
+    if (invocation.spec.hidden !== true && pidFile === undefined && into === undefined) await useSharedInstall(context);
     const phase = findFirstPhase(invocation.spec, commandTable);
     if (phase !== null) status.begin(phase);
     signal.addEventListener("abort", () => status.end());

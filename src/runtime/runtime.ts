@@ -277,6 +277,10 @@ export interface FileStat {
   readonly inode: string;
   /** The permission bits, such as 0o755. Absent where there are none: on Windows, and in the simulated world. */
   readonly mode?: number;
+  /** The numeric id of the owning account. Absent if `mode` is. */
+  readonly ownerId?: number;
+  /** True for a folder such as /tmp, in which only an entry's owner may rename or remove it. Absent if `mode` is. */
+  readonly isSticky?: boolean;
 }
 
 export interface FileHandle {

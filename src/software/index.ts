@@ -9,6 +9,7 @@ export {
   type ClassArchiveOptions,
   createClassArchive,
   finishClassArchive,
+  hasClassArchive,
   isClassArchiveDue,
   openClassArchive,
 } from "./apache/class-archive.ts";
@@ -18,6 +19,7 @@ export {
   getDownloadBytes,
   getSoftware,
   isSoftwareInstalled,
+  parseChecksums,
   softwareMissingError,
 } from "./apache/get-software.ts";
 export {

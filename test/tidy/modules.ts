@@ -72,7 +72,7 @@ export const modules: readonly Module[] = [
     mayImport: ["base", "runtime", "i18n"],
     entryPoints: [
       "index.ts", "apache/given-options.ts", "apache/log-files.ts", "conda/index.ts", "conda/package-archive.ts", "executable-format.ts", "javac/index.ts",
-      "lab-folders.ts", "local-runs.ts",
+      "lab-folders.ts", "local-runs.ts", "shared-install/index.ts", "shared-install/manifest.ts",
     ],
   },
   {
@@ -329,7 +329,7 @@ export const modules: readonly Module[] = [
   {
     path: "provision/bundle",
     job: "offline installation of storm-lab: writes, verifies and unpacks a single archive",
-    mayImport: ["base", "runtime", "i18n", "software", "provision", "services"],
+    mayImport: ["base", "runtime", "i18n", "software", "provision", "services", "java", "storm/java"],
     entryPoints: ["index.ts", "student-files.ts"],
   },
   {

@@ -156,8 +156,9 @@ async function stat(path: string): Promise<FileStat | null> {
     const found = await call<fs.BigIntStats>(path, (done) => fs.stat(path, { bigint: true }, done));
     const kind = getKind(found);
     const modifiedMs = Number(found.mtimeNs) / 1e6;
-    const mode = isWindows ? {} : { mode: Number(found.mode) & 0o777 };
-    return { kind, size: Number(found.size), modifiedMs, inode: String(found.ino), ...mode };
+    const bits = Number(found.mode);
+    const rights = isWindows ? {} : { mode: bits & 0o777, ownerId: Number(found.uid), isSticky: (bits & 0o1000) !== 0 };
+    return { kind, size: Number(found.size), modifiedMs, inode: String(found.ino), ...rights };
   } catch (error) {
     if (error instanceof FsError && noFileCodes.includes(error.code)) return null;
     throw error;

@@ -85,6 +85,12 @@ export async function openClassArchive(runtime: Runtime, options: ClassArchiveOp
   }
 }
 
+/** Returns true if the finished archive exists. */
+export async function hasClassArchive(runtime: Runtime, options: ClassArchiveOptions): Promise<boolean> {
+  const archive = await findArchivePath(runtime, options);
+  return archive !== null && (await runtime.fs.stat(archive)) !== null;
+}
+
 /** Returns true if the archive is missing, can be made now, and no other process is making it. */
 export async function isClassArchiveDue(runtime: Runtime, options: ClassArchiveOptions): Promise<boolean> {
   const archive = await findArchivePath(runtime, options);

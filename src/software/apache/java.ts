@@ -1,6 +1,7 @@
 /** Finds the Java of a machine, for Apache's daemons. */
 import { quoteShellArg } from "../../platform/base/index.ts";
 import { type Runtime, systemFeatures } from "../../runtime/index.ts";
+import { getSharedLinkPath } from "../shared-install/manifest.ts";
 import { runTool } from "../tool.ts";
 import { type ApacheSoftware, parseStormMajorFromName } from "./software.ts";
 import { probeWindowsJava } from "./windows-java.ts";
@@ -63,11 +64,13 @@ const javaFolders = [
   "/opt/homebrew/opt/openjdk*/libexec/openjdk.jdk/Contents/Home /usr/local/opt/openjdk*/libexec/openjdk.jdk/Contents/Home",
   "~/.sdkman/candidates/java/* ~/.jdks/* ~/.gradle/jdks/* ~/.asdf/installs/java/* ~/.local/share/mise/installs/java/* ~/*jdk*",
   '"$CONDA_PREFIX"/lib/jvm ~/*conda*/lib/jvm ~/*conda*/envs/*/lib/jvm ~/.conda/envs/*/lib/jvm ~/*forge*/lib/jvm ~/*forge*/envs/*/lib/jvm',
-  '~/micromamba/envs/*/lib/jvm ~/.jdks/*/Contents/Home "$STORM_LAB_HOME"/jdks/*',
+  '~/micromamba/envs/*/lib/jvm ~/.jdks/*/Contents/Home "$STORM_LAB_HOME"/jdks/* "$shared"/jdks/*',
 ].join(" ");
 
 /** Lists other installations, including the one on the PATH if JAVA_HOME is old. The loop uses only shell builtins. */
 const otherJavas = `hasNew= onPath=$(readlink -f "$(command -v java)" 2>/dev/null)
+shared=${getSharedLinkPath(`\${STORM_LAB_HOME:-$HOME/.storm-lab}`)}
+[ ! -L "$shared" ] || shared=$(cd -P "$shared" 2>/dev/null && pwd)
 for home in "\${onPath%/bin/java}" ${javaFolders}; do
   [ -x "$home/bin/java" ] && [ -r "$home/release" ] || continue
   [ -x "$home/bin/javac" ] && kind=other || kind=runtime

@@ -1,5 +1,7 @@
 /** Packs an Apache program into one archive, for uploading to hosts. */
+
 import { hostFileError, must, type StormLabError } from "../../platform/base/index.ts";
+import { dirname } from "../../platform/base/paths.ts";
 import { type TarContent, type TarEntry, writeTar } from "../../platform/base/tar.ts";
 import type { Text } from "../../platform/i18n/index.ts";
 import { listFiles, type Runtime, systemFeatures } from "../../runtime/index.ts";
@@ -16,9 +18,15 @@ export async function packSoftware(runtime: Runtime, home: string, file: string)
   if (!systemFeatures.hasPosixTools)
     return writeChunks(runtime, file, writeTar(await listSoftwareEntries(runtime, home)));
   const folders: string[] = [];
-  for (const name of neededFolders) if ((await runtime.fs.stat(`${home}/${name}`)) !== null) folders.push(name);
+  for (const name of neededFolders) {
+    const real = await runtime.fs.realPath(`${home}/${name}`);
+    if (real === null) continue;
+    // The folders may be links into a shared installation, and tar would store only the link.
+    const isBeside = real === (await runtime.fs.realPath(`${dirname(real)}/${name}`));
+    folders.push("-C", isBeside ? dirname(real) : home, name);
+  }
   // The jars are compressed already.
-  const run = await runTool(runtime, "tar", ["-cf", file, "-C", home, ...folders]);
+  const run = await runTool(runtime, "tar", ["-cf", file, ...folders]);
   if (run?.code === 0) return;
   await runtime.fs.remove(file);
   throw tarFailedError({ en: `${home} cannot be packed`, zh: `无法打包 ${home}` }, run?.output ?? "tar: not found");

@@ -26,10 +26,15 @@ export function getUserJdksFolder({ processes }: Runtime): string {
   return join(processes.environment.HOME ?? getHomeFolder(), ".jdks");
 }
 
-/** Installs the JDK atomically and returns its folder. Never replaces a folder. Throws SL-PACKAGE-INSTALL. */
-export async function installJdk(runtime: Runtime, { path, name }: JdkArchive): Promise<string> {
+/**
+ * Installs the JDK atomically in `parent`, and returns its folder. Never replaces a folder. Throws SL-PACKAGE-INSTALL.
+ */
+export async function installJdk(
+  runtime: Runtime,
+  { path, name }: JdkArchive,
+  parent = getUserJdksFolder(runtime),
+): Promise<string> {
   const { fs, processes } = runtime;
-  const parent = getUserJdksFolder(runtime);
   const folder = `${parent}/${name}`;
   if (!path.endsWith(".zip")) {
     const run = await runTool(runtime, "sh", ["-c", unpackJdkScript, "sh", path, folder]);

@@ -1,6 +1,12 @@
 /** Runs `storm-lab bundle export` and `storm-lab bundle import`, and prints their progress and results. */
 
-import { type BundleContext, type BundleStep, exportBundle, importBundle } from "../../../../provision/bundle/index.ts";
+import {
+  type BundleContext,
+  type BundleStep,
+  exportBundle,
+  importBundle,
+  importSharedBundle,
+} from "../../../../provision/bundle/index.ts";
 import { quoteShellArg } from "../../../platform/base/index.ts";
 import { basename, resolve } from "../../../platform/base/paths.ts";
 import { type Catalogue, createTranslator, type Text } from "../../../platform/i18n/index.ts";
@@ -26,6 +32,15 @@ const texts = {
     zh: "在每台机器上打开这个 zip，把 storm-lab.exe 复制到 zip 所在的文件夹，然后在那里运行：",
   },
   imported: { en: "imported {file}", zh: "已导入 {file}" },
+  importedShared: {
+    en: "installed {file} in {folder} for all accounts",
+    zh: "已把 {file} 安装到 {folder}，供所有账户使用",
+  },
+  missingArchives: {
+    en: "{count|class archive} could not be created, so each student will need more disk space. This step needs a HotSpot JDK and 400 MB of free memory",
+    zh: "有 {count} 个类归档未能生成，每位学生会多占用一些磁盘空间。这一步需要 HotSpot JDK 和 400 MB 空闲内存",
+  },
+  addToPath: { en: "put the command on every account's PATH:", zh: "把命令加入所有账户的 PATH：" },
   packagesImported: { en: "programs for nodes: {count|package}", zh: "供节点使用的程序：{count} 个软件包" },
   jdkInstalled: { en: "the JDK: {folder}", zh: "JDK：{folder}" },
   mavenInstalled: { en: "files for Maven: {folder}", zh: "Maven 需要的文件：{folder}" },
@@ -46,6 +61,8 @@ const stepTexts: Readonly<Record<BundleStep, Text>> = {
   write: { en: "write the bundle", zh: "写入离线包" },
   unpack: { en: "check and unpack the bundle", zh: "校验并解开离线包" },
   jdk: { en: "install the JDK; this can take a minute", zh: "安装 JDK，可能需要一分钟" },
+  server: { en: "install a database server", zh: "安装数据库服务器" },
+  java: { en: "prepare Java for quick starts; this can take a minute", zh: "预处理 Java 以加快启动，可能需要一分钟" },
 };
 
 export async function runExport(
@@ -82,8 +99,9 @@ function listImportCommands(name: string, executable: string): string[] {
 
 export async function runImport(
   context: CommandContext,
-  { args }: SubcommandInput<typeof bundleCommand, "import">,
+  { args, options }: SubcommandInput<typeof bundleCommand, "import">,
 ): Promise<void> {
+  if (options.into !== undefined) return runSharedImport(context, args.file, resolve(options.into));
   const t = createTranslator(texts, context.globals.language);
   using bundleContext = openBundleContext(context, thisSystem);
   const result = await importBundle(bundleContext, resolve(args.file));
@@ -99,6 +117,24 @@ export async function runImport(
     ...[...(isUserCommand() ? [] : ["path add"]), "init"].map((words) => `  ${getShellCommand()} ${words}`),
   ];
   printResult(context, { v: 1, type: "bundle", ...result }, `${lines.join("\n")}\n`);
+}
+
+async function runSharedImport(context: CommandContext, file: string, folder: string): Promise<void> {
+  const t = createTranslator(texts, context.globals.language);
+  using bundleContext = openBundleContext(context, thisSystem);
+  // Whatever the administrator's own umask is, students must be able to read the files, and never to write them.
+  process.umask(0o022);
+  const result = await importSharedBundle(bundleContext, resolve(file), folder, process.geteuid?.() ?? 0);
+  const { jdk, executable, missingArchives } = result;
+  if (missingArchives > 0) warn(context, t("missingArchives", { count: missingArchives }));
+  const lines = [t("importedShared", { file, folder }), ...(jdk === null ? [] : [t("jdkInstalled", { folder: jdk })])];
+  if (executable !== null)
+    lines.push(
+      "",
+      `${getCommandTranslator(context)("next")}  ${t("addToPath")}`,
+      `  sudo ln -sf ${quoteShellArg(executable)} /usr/local/bin/storm-lab`,
+    );
+  printResult(context, { v: 1, type: "bundle", folder, ...result }, `${lines.join("\n")}\n`);
 }
 
 /** Disposing finishes the line of an incomplete progress bar. */

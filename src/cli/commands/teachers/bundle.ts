@@ -85,11 +85,25 @@ export const bundleCommand = defineCommand({
       },
       examples: [
         ["bundle import storm-lab.tar", { en: "unpack it, and print the next steps", zh: "解包，并显示接下来怎么做" }],
+        [
+          "bundle import storm-lab.tar --into /opt/storm-lab",
+          { en: "once for all accounts of a shared server", zh: "为共用服务器上的所有账户安装一次" },
+        ],
       ],
       args: [
         {
           name: "<file>",
           summary: { en: "an archive from bundle export", zh: "export 写出的文件" },
+          completes: "file",
+        },
+      ],
+      options: [
+        {
+          flags: "--into <folder>",
+          summary: {
+            en: "install into this read-only folder, which all accounts use without copying it",
+            zh: "安装到这个只读文件夹，所有账户都直接使用，无需复制",
+          },
           completes: "file",
         },
       ],

@@ -19,6 +19,7 @@ import {
   systemFeatures,
 } from "../../../runtime/index.ts";
 import { executableFormat, findLocalJava } from "../../../software/index.ts";
+import { getSharedLinkPath } from "../../../software/shared-install/manifest.ts";
 import { runLimited } from "../limited-run.ts";
 import type { Launcher } from "../run-check.ts";
 
@@ -186,6 +187,8 @@ async function listMounts(
   const forJava = [
     javaHome ?? "",
     processes.environment.STORM_HOME ?? "",
+    // The folders `apache` and `packages` may contain links into a shared installation.
+    (await fs.realPath(getSharedLinkPath(labHome))) ?? "",
     ...javaSettings.map((name) => `/etc/${name}`),
   ];
   const paths = [...systemPaths, command[0] ?? "", ...listPackagePaths(), ...(takesJava ? forJava : [])];

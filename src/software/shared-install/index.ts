@@ -1,0 +1,3 @@
+/** The read-only installation for a whole class: its manifest, whether it can be trusted, and the students' links. */
+export { linkSharedInstall } from "./link.ts";
+export { findUntrustedPath } from "./trust.ts";
