@@ -10,6 +10,7 @@ import {
 import { basename, dirname } from "../../src/platform/base/paths.ts";
 import {
   type FileSystem,
+  getSharedManifestPath,
   listFiles,
   listFolderIfExists,
   replaceFile,
@@ -34,12 +35,7 @@ import {
   readLocalJavaFacts,
   runTool,
 } from "../../src/software/index.ts";
-import { findUntrustedPath } from "../../src/software/shared-install/index.ts";
-import {
-  getSharedManifestPath,
-  type SharedManifest,
-  sharedMavenFolder,
-} from "../../src/software/shared-install/manifest.ts";
+import { findUntrustedPath, type SharedManifest, sharedMavenFolder } from "../../src/software/shared-install/index.ts";
 import { describeWorkerArchive } from "../../src/storm/java/daemon/index.ts";
 import { prepareSharedArchive } from "../../src/storm/java/index.ts";
 import type { BundleContext } from "./bundle-context.ts";
@@ -183,7 +179,8 @@ async function prepareJava({ runtime, home, signal, onStep }: BundleContext, jav
   const toolchain = { runtime, labHome: home, java: `${javaHome}/bin/java`, stormHome: storm.home };
   for (const jar of Object.keys(supportJars) as SupportJar[]) {
     signal.throwIfAborted();
-    await loadSupportClasses(toolchain, jar);
+    // The authorizer is compiled against Kafka's jars, when Kafka first starts.
+    if (jar !== "kafka-authorizer") await loadSupportClasses(toolchain, jar);
   }
   const archives = [
     describeCompilerArchive(home, javaHome),

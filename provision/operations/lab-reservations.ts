@@ -1,7 +1,7 @@
 /**
  * Records which student uses which ports for hand-built servers. Such a server may be stopped for days, so a listening
- * socket cannot hold the reservation. Each is a file in a folder that all accounts share. Only its name and age are
- * trusted, and only to avoid ports, so a forged file does no harm.
+ * socket cannot hold the reservation. Each is a file in a folder that all accounts share. The files only influence
+ * which free ports are chosen, so a forged one does no harm.
  */
 import { type Runtime, readTextIfExists, systemFeatures } from "../../src/runtime/index.ts";
 import type { ProvisionContext } from "../site/provision-context.ts";
@@ -64,15 +64,17 @@ async function listReservations({ runtime, home }: Student): Promise<Reservation
   const { fs, clock } = runtime;
   const folder = getFolder(runtime);
   const found: Reservation[] = [];
-  // Best effort: the folder and the files of other accounts may be unreadable.
+  // Best effort: the folder may be missing or unreadable.
   for (const name of await fs.list(folder).catch(() => [])) {
     const offset = namePattern.exec(name)?.[1];
     const path = `${folder}/${name}`;
+    // Best effort: this may be a link that another account has created.
     const stat = offset === undefined ? null : await fs.stat(path).catch(() => null);
     if (stat?.kind !== "file" || stat.size > fileBytesMax) continue;
     // Best effort: an unreadable or still empty file counts as another student's.
     const owner = await readTextIfExists(fs, path).catch(() => "");
     if (owner === null) continue;
+    // Best effort: a home that this account cannot look into still exists.
     const isDeleted = owner !== "" && (await fs.stat(owner).catch(() => undefined)) === null;
     if (isDeleted || clock.nowMs() - stat.modifiedMs > lifetimeMs) await removeIfAllowed(runtime, path);
     else found.push({ path, offset: Number(offset), isOwn: owner === home });

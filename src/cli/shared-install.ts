@@ -2,8 +2,14 @@
 import { existsSync, statSync } from "node:fs";
 import { translateErrorMessage } from "../platform/base/index.ts";
 import { dirname } from "../platform/base/paths.ts";
-import { getLabHome, getSelfCommand, isSingleFile, systemFeatures } from "../runtime/index.ts";
-import { getLinkRecordPath, getSharedManifestPath } from "../software/shared-install/manifest.ts";
+import {
+  getLabHome,
+  getLinkRecordPath,
+  getSelfCommand,
+  getSharedManifestPath,
+  isSingleFile,
+  systemFeatures,
+} from "../runtime/index.ts";
 import type { CommandContext } from "./command.ts";
 import { warn } from "./commands/shared/texts.ts";
 
@@ -26,7 +32,9 @@ export async function useSharedInstall(context: CommandContext): Promise<void> {
     if (refused === null) return;
     const { folder, path } = refused;
     warn(context, {
-      en: `ignoring the shared installation in ${folder}, because other accounts can modify ${path}. Ask your administrator to make it writable only by root`,
+      en:
+        `ignoring the shared installation in ${folder}, because other accounts can modify ${path}. ` +
+        "Ask your administrator to make it writable only by root",
       zh: `已忽略 ${folder} 里的共享安装，因为其他账户可以修改 ${path}。请让管理员把它设为只有 root 可写`,
     });
   } catch (error) {

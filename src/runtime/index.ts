@@ -112,6 +112,7 @@ export {
 } from "./runtime.ts";
 export { type RunningDaemon, Scope } from "./scope.ts";
 export { findProgram, isOnPath, listPathFolders, listProgramFiles } from "./search-path.ts";
+export { getLinkRecordPath, getSharedLinkPath, getSharedManifestPath } from "./shared-install-paths.ts";
 export { describeFullDisk, toShortageError } from "./shortage.ts";
 export { findSshLogin, type SshLogin } from "./ssh-login.ts";
 export { type SystemFeatures, systemFeatures } from "./system-features.ts";

@@ -12,6 +12,7 @@ export type ErrorCode =
   | "SL-BUILD-FAILED"
   | "SL-BUNDLE-DAMAGED"
   | "SL-BUNDLE-EXISTS"
+  | "SL-BUNDLE-SHARED"
   | "SL-BUNDLE-SPACE"
   | "SL-BUNDLE-WRITE"
   | "SL-CHECK-CALLS"

@@ -1,7 +1,6 @@
 /** Finds the Java of a machine, for Apache's daemons. */
 import { quoteShellArg } from "../../platform/base/index.ts";
-import { type Runtime, systemFeatures } from "../../runtime/index.ts";
-import { getSharedLinkPath } from "../shared-install/manifest.ts";
+import { getSharedLinkPath, type Runtime, systemFeatures } from "../../runtime/index.ts";
 import { runTool } from "../tool.ts";
 import { type ApacheSoftware, parseStormMajorFromName } from "./software.ts";
 import { probeWindowsJava } from "./windows-java.ts";

@@ -4,16 +4,17 @@
  */
 import { isDeepStrictEqual } from "node:util";
 import { basename, dirname } from "../../platform/base/paths.ts";
-import { type FileSystem, FsError, type Runtime, replaceFile } from "../../runtime/index.ts";
-import { readMavenSettings } from "../apache/maven-settings.ts";
 import {
+  type FileSystem,
+  FsError,
   getLinkRecordPath,
   getSharedLinkPath,
   getSharedManifestPath,
-  readSharedManifest,
-  type SharedManifest,
-  sharedMavenFolder,
-} from "./manifest.ts";
+  type Runtime,
+  replaceFile,
+} from "../../runtime/index.ts";
+import { readMavenSettings } from "../apache/maven-settings.ts";
+import { readSharedManifest, type SharedManifest, sharedMavenFolder } from "./manifest.ts";
 import { findUntrustedPath } from "./trust.ts";
 
 export interface LinkOptions {
@@ -107,7 +108,12 @@ async function saveRecord({ fs, random }: Runtime, labHome: string, install: Ins
   if (install === null) return fs.remove(getLinkRecordPath(labHome));
   await fs.makeDirectory(labHome);
   await fs.link(install.folder, link).catch(ignoreExisting);
-  await replaceFile(fs, getLinkRecordPath(labHome), Buffer.from(JSON.stringify(install.manifest)), `.${random.uint32()}`);
+  await replaceFile(
+    fs,
+    getLinkRecordPath(labHome),
+    Buffer.from(JSON.stringify(install.manifest)),
+    `.${random.uint32()}`,
+  );
 }
 
 /** Another command of the same student may have created the link first. */

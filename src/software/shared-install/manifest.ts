@@ -13,21 +13,6 @@ export interface SharedManifest {
 /** The folder of an installation that has the layout of a Maven repository. */
 export const sharedMavenFolder = "maven";
 
-/** Returns the path of the manifest, which also marks `folder` as an installation. */
-export function getSharedManifestPath(folder: string): string {
-  return `${folder}/shared-install.json`;
-}
-
-/** Returns the path of the link from a student's STORM_LAB_HOME to the installation that it uses. */
-export function getSharedLinkPath(labHome: string): string {
-  return `${labHome}/shared`;
-}
-
-/** Returns the path of the student's copy of the manifest, which records the links that were made. */
-export function getLinkRecordPath(labHome: string): string {
-  return `${labHome}/shared.json`;
-}
-
 /** Returns null if the file is missing or is not a manifest. */
 export async function readSharedManifest(fs: FileSystem, path: string): Promise<SharedManifest | null> {
   const text = await readTextIfExists(fs, path);

@@ -40,7 +40,9 @@ function describeForeignPort({ id }: Lab, port: number, account: string): Eviden
     met: false,
     expected: { en: `your own program on port ${port}`, zh: `端口 ${port} 上是你自己的程序` },
     seen: {
-      en: `port ${port} belongs to account "${account}". Use the ports from the lab's text; if this is one of them, restart the lab in a new folder to get free ports`,
+      en:
+        `port ${port} belongs to account "${account}". Use the ports from the lab's text; ` +
+        "if this is one of them, restart the lab in a new folder to get free ports",
       zh: `端口 ${port} 属于账户“${account}”。请使用实验说明中的端口；如果它正是其中之一，请在新文件夹里重新开始实验，以获得空闲端口`,
     },
     where: `storm-lab lab start ${id} --folder ${id}-2`,

@@ -37,7 +37,7 @@ const texts = {
     zh: "已把 {file} 安装到 {folder}，供所有账户使用",
   },
   missingArchives: {
-    en: "{count|class archive} could not be created, so each student will need more disk space. This step needs a HotSpot JDK and 400 MB of free memory",
+    en: "{count|class archive} could not be built, so students will build their own. This needs a HotSpot JDK and 400 MB of free memory",
     zh: "有 {count} 个类归档未能生成，每位学生会多占用一些磁盘空间。这一步需要 HotSpot JDK 和 400 MB 空闲内存",
   },
   addToPath: { en: "put the command on every account's PATH:", zh: "把命令加入所有账户的 PATH：" },

@@ -12,6 +12,7 @@ import {
   getPackageFolder,
   getPayload,
   getSelfCommand,
+  getSharedLinkPath,
   isSingleFile,
   listFolderIfExists,
   platform,
@@ -19,7 +20,6 @@ import {
   systemFeatures,
 } from "../../../runtime/index.ts";
 import { executableFormat, findLocalJava } from "../../../software/index.ts";
-import { getSharedLinkPath } from "../../../software/shared-install/manifest.ts";
 import { runLimited } from "../limited-run.ts";
 import type { Launcher } from "../run-check.ts";
 

@@ -1,4 +1,4 @@
-/** Tests that the conf of a rebalance reaches a worker despite faults. */
+/** Tests how a changed conf affects a worker: that of a rebalance despite faults, and the supervisor's own. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { startNode } from "./single-node.ts";
@@ -22,5 +22,14 @@ describe("a worker", () => {
     node.fixture.topologyConf = { "topology.environment": { FIXED: "yes" } };
     await node.run(5000);
     assert.deepEqual(node.listSpawns().at(-1)?.env, { FIXED: "yes" });
+  });
+
+  it("that has died is not restarted on a port that is no longer one of its slots", async () => {
+    const node = await startNode();
+    const { worker } = await node.waitForWorker();
+    node.world.kill(worker.pid);
+    node.restart({ "supervisor.slots.ports": [21_100] });
+    await node.run(10_000);
+    assert.deepEqual([node.fixture.listWorkers(), await node.list("/storm-local/workers")], [[], []]);
   });
 });

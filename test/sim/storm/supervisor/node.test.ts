@@ -346,15 +346,6 @@ describe("a supervisor", () => {
     await node.run(1500);
     assert.equal(node.fixture.listWorkers().length, 1);
   });
-
-  it("does not restart a dead worker on a port that is no longer one of its slots", async () => {
-    const node = await startNode();
-    const { worker } = await node.waitForWorker();
-    node.world.kill(worker.pid);
-    node.restart({ "supervisor.slots.ports": [21_100] });
-    await node.run(10_000);
-    assert.deepEqual([node.fixture.listWorkers(), await node.list("/storm-local/workers")], [[], []]);
-  });
 });
 
 describe("kill_workers", () => {
