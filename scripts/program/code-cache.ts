@@ -4,6 +4,7 @@
  * each file. The cache is optional: a folder that cannot be written, or a file that V8 rejects, costs only time.
  */
 import type { Script } from "node:vm";
+import { getSharedManifestPath } from "../../src/runtime/shared-install-paths.ts";
 
 const fs = process.getBuiltinModule("node:fs");
 const { basename, dirname, join } = process.getBuiltinModule("node:path");
@@ -13,6 +14,21 @@ const vm = process.getBuiltinModule("node:vm");
 const saveAfterMs = 5000;
 /** The file begins with the length of its index, in four bytes. */
 const headerBytes = 4;
+
+/**
+ * Returns the cache's folder for the program in `dist`. Students cannot write to a shared installation, so they use
+ * their own home. Without a cache, each of their commands would take about three times the processor time.
+ */
+export function chooseCacheFolder(dist: string): string {
+  const usual = join(dist, "code-cache");
+  // The executable in INSTALLATION is unpacked into INSTALLATION/storm-lab.d/DIGEST.
+  if (!fs.existsSync(getSharedManifestPath(join(dist, "../../..")))) return usual;
+  const { HOME = "", XDG_CACHE_HOME } = process.env;
+  const isOwn = (path: string) => fs.existsSync(path) && fs.statSync(path).uid === process.geteuid?.();
+  // The cache is code, so it must not come from another account's home, as it could after `su`.
+  if (isOwn(dist) || !isOwn(XDG_CACHE_HOME || HOME)) return usual;
+  return join(XDG_CACHE_HOME || join(HOME, ".cache"), "storm-lab", "code-cache", basename(dirname(dist)));
+}
 
 export class CodeCache {
   readonly #file: string;

@@ -3,7 +3,7 @@
  * compiling its many files than most commands spend on their work; see docs/design/packaging.md.
  */
 import "./require-modern-node.ts";
-import { CodeCache } from "./code-cache.ts";
+import { CodeCache, chooseCacheFolder } from "./code-cache.ts";
 
 type Exports = Record<string, unknown>;
 type ChunkFunction = (loader: typeof chunkLoader, require: NodeJS.Require) => Exports;
@@ -13,7 +13,7 @@ const require = process.getBuiltinModule("node:module").createRequire(import.met
 
 const loaded = new Map<string, Exports>();
 // Only Node's own loader reads source maps.
-const cache = process.sourceMapsEnabled ? null : new CodeCache(join(import.meta.dirname, "code-cache"));
+const cache = process.sourceMapsEnabled ? null : new CodeCache(chooseCacheFolder(import.meta.dirname));
 
 // Node does not warn of `Buffer()` and `url.parse()` in node_modules, since a user cannot fix those calls. The same
 // holds for the packages in our chunks.
