@@ -36,7 +36,7 @@ export const modules: readonly Module[] = [
     mayImport: ["base", "i18n"],
     entryPoints: [
       "index.ts", "real/machine.ts", "real/foreign-code.ts", "real/conda-channel.ts", "real/launcher.ts", "real/payload.ts",
-      "simulated/index.ts",
+      "shared-install-paths.ts", "simulated/index.ts",
     ],
   },
   {
