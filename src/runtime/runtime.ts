@@ -111,7 +111,7 @@ export interface ListenOptions {
 }
 
 export interface ConnectOptions {
-  /** A name or an address. On the real Runtime it may be a Unix domain socket's absolute path; `port` is then unused. */
+  /** A name or an address. The real Runtime also takes a Unix socket's absolute path, and then ignores `port`. */
   readonly host: string;
   readonly port: number;
   readonly timeoutMs: number;

@@ -97,10 +97,14 @@ export const notAllowedError = defineError({
     en: "A cluster refused the connection. It accepts only its owner, its own hosts, and the users and machines on its allow list.",
     zh: "集群拒绝了连接。它只接受自己的所有者、自己的主机，以及允许列表里的用户和机器。",
   },
-  hint: {
-    en: "Check that you mean this cluster. Its owner can let you in with `storm-lab allow ADDRESS` or `storm-lab allow user:NAME`.",
-    zh: "先确认你要连的是这个集群。它的所有者可以用 storm-lab allow 地址 或 storm-lab allow user:用户名 允许你连接。",
-  },
+  hint: suggest(
+    {
+      en: "Check that you mean this cluster. Its owner can let you in with {0} or {1}",
+      zh: "先确认你要连的是这个集群。它的所有者可以用 {0} 或 {1} 允许你连接",
+    },
+    "storm-lab allow ADDRESS",
+    "storm-lab allow user:NAME",
+  ),
   exitCode: exitCodes.access,
   describe: (where: string, refusal: Refusal) =>
     "owner" in refusal ? explainAccountRefusal(where, refusal) : explainAddressRefusal(where, refusal),

@@ -3,7 +3,7 @@
  * has no netlink sockets, so the system calls go through koffi. Source: sock_diag(7) and netlink(7), on a little-endian
  * machine.
  */
-import { createRequire } from "node:module";
+import { requireKoffi } from "./koffi.ts";
 
 /** One end of a TCP connection. */
 export interface SocketEnd {
@@ -93,9 +93,8 @@ interface Libc {
 
 function loadLibc(): Libc | null {
   try {
-    const koffi = createRequire(import.meta.url)("koffi") as typeof import("koffi");
     // Null stands for the symbols that this process has already loaded, so this works with glibc and with musl.
-    const libc = koffi.load(null);
+    const libc = requireKoffi().load(null);
     return {
       socket: libc.func("int socket(int, int, int)"),
       send: libc.func("long send(int, const void *, size_t, int)"),

@@ -2,8 +2,8 @@
  * Calls the Windows process APIs through koffi. Source: Microsoft's reference of processthreadsapi.h, psapi.h and
  * winternl.h.
  */
-import { createRequire } from "node:module";
 import { defineError, exitCodes, getErrorMessage } from "../../../platform/base/index.ts";
+import { requireKoffi } from "../koffi.ts";
 
 export interface WindowsProcess {
   /**
@@ -130,10 +130,9 @@ function declareFunctions() {
   };
 }
 
-/** `getIdentity` is synchronous, so the package cannot be imported lazily. */
-function loadKoffi(): typeof import("koffi") {
+function loadKoffi() {
   try {
-    return createRequire(import.meta.url)("koffi") as typeof import("koffi");
+    return requireKoffi();
   } catch (error) {
     const [reason] = getErrorMessage(error).split("\n");
     throw installFailedError(reason);
