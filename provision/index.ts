@@ -9,7 +9,6 @@ import type { Host } from "./site/host.ts";
 
 export type { NetworkFault } from "../src/runtime/index.ts";
 export { applyFirewall, checkFirewall } from "./access/firewall.ts";
-export { forwardPort } from "./access/forward-port.ts";
 export { forwardToLogin, type LoginForwardOptions } from "./access/forward-to-login.ts";
 export { allowSourceRule, isAllowSource, toAllowValue } from "./cluster/allow-list.ts";
 export {
@@ -38,7 +37,13 @@ export {
 } from "./cluster/layout.ts";
 export { describeUncheckedPorts, listUncheckedDaemons, openPortLines, toPortRanges } from "./cluster/open-ports.ts";
 export { parseClusterFile, readClusterFile, readClusterFileText } from "./cluster/read-cluster-file.ts";
-export { describeServiceAddress, getClusterServices } from "./cluster/service-daemons.ts";
+export {
+  describeServiceAddress,
+  getClusterServices,
+  getServiceEndpoint,
+  listKnownServers,
+  type ServiceConfig,
+} from "./cluster/service-daemons.ts";
 export { getTraits } from "./cluster/target-traits.ts";
 export { formatClusterFile } from "./cluster/template.ts";
 export { describeHostFix, describeHostProblem, type HostProblem } from "./host-problems/problem.ts";

@@ -1,8 +1,15 @@
 /** Forwards a web page to the user of an SSH login, and to nobody else. See docs/design/security.md. */
 import { TokenSocket } from "../../src/network/http/index.ts";
 import { defineError, exitCodes, getErrorMessage } from "../../src/platform/base/index.ts";
-import { loopbackAddress, type Net, normalizeAddress, type Runtime, type SshLogin } from "../../src/runtime/index.ts";
-import { forwardPort, type PortForward } from "./forward-port.ts";
+import {
+  forwardPort,
+  loopbackAddress,
+  type Net,
+  normalizeAddress,
+  type PortForward,
+  type Runtime,
+  type SshLogin,
+} from "../../src/runtime/index.ts";
 
 export interface LoginForwardOptions {
   readonly login: SshLogin;

@@ -255,6 +255,10 @@ const schema = z.strictObject(
       .array(z.union([serviceName, externalServer], servicesMessage), servicesMessage)
       .optional()
       .describe("A name starts that server on node1; an address is a server of your own. Topologies use 127.0.0.1."),
+    servicePorts: z
+      .partialRecord(serviceName, integer(1024, 65_535), mapping)
+      .optional()
+      .describe("The port of a service, such as redis: 9379. up adds one if another account has the usual port."),
     apache: section({
       storm: softwareSource(defaultSpec.apache.storm).describe(
         "A version of Apache Storm, its archive, or its folder.",

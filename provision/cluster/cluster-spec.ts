@@ -1,7 +1,7 @@
 /** Defines the parsed contents of cluster.yaml, with defaults applied. */
 
 import type { AllowEntry } from "../../src/runtime/index.ts";
-import type { ServiceEntry } from "../../src/services/index.ts";
+import type { Service, ServiceEntry } from "../../src/services/index.ts";
 import { apacheStormVersion } from "../../src/software/index.ts";
 import { getTraits, type Target } from "./target-traits.ts";
 
@@ -80,6 +80,8 @@ export interface ClusterSpec {
   readonly prometheus?: "file" | "server" | undefined;
   /** The servers that storm-lab runs on node1, and the user's own. Default: none. */
   readonly services?: readonly ServiceEntry[] | undefined;
+  /** The ports of services that storm-lab runs, where they differ from those that `ports` implies. Default: none. */
+  readonly servicePorts?: Readonly<Partial<Record<Service, number>>> | undefined;
   /**
    * Where Apache's programs come from, if the cluster needs any: a version, the path or URL of an archive, or a folder.
    */

@@ -1,12 +1,12 @@
 /** Handles the user's own servers in a cluster's files (docs/design/services.md). This code is pure. */
 import { hiddenText } from "../../src/platform/base/index.ts";
 import type { Text } from "../../src/platform/i18n/index.ts";
-import { isLoopback } from "../../src/runtime/index.ts";
+import { isLoopback, serversFileName } from "../../src/runtime/index.ts";
 import {
   type ExternalServer,
   getEntryName,
   getService,
-  listExternalServers,
+  type KnownServers,
   toEndpoint,
 } from "../../src/services/index.ts";
 import type { DesiredFile } from "../../src/software/index.ts";
@@ -16,15 +16,12 @@ import { getTraits } from "./target-traits.ts";
 
 /** Returns the file in the cluster's `folder` whose path daemons and workers receive as STORM_LAB_SERVERS. */
 export function getServersFilePath(folder: string): string {
-  return `${folder}/conf/servers.json`;
+  return `${folder}/conf/${serversFileName}`;
 }
 
-/**
- * Builds the file that lists the external servers. Changing it restarts no daemon, because it is not in `configFiles`.
- */
-export function buildServersFile({ services }: ClusterSpec, folder: string): DesiredFile {
-  const endpoints = Object.fromEntries(listExternalServers(services).map((each) => [each.name, toEndpoint(each)]));
-  return { path: getServersFilePath(folder), text: `${JSON.stringify(endpoints, null, 2)}\n`, isPrivate: true };
+/** Builds the list of the cluster's servers. Changing it restarts no daemon, because it is not in `configFiles`. */
+export function buildServersFile(servers: KnownServers, folder: string): DesiredFile {
+  return { path: getServersFilePath(folder), text: `${JSON.stringify(servers, null, 2)}\n`, isPrivate: true };
 }
 
 /** Returns what is wrong with this entry of the cluster's services, or null. */

@@ -15,7 +15,7 @@ import type { ClusterLayout, Node } from "./layout.ts";
 import { listUncheckedDaemons } from "./open-ports.ts";
 import { buildMonitoringFiles } from "./prometheus.ts";
 import { startAllScript, stopAllScript } from "./scripts.ts";
-import { buildServiceFiles, listServiceDaemons } from "./service-daemons.ts";
+import { buildServiceFiles, listKnownServers, listServiceDaemons } from "./service-daemons.ts";
 import { buildClientStormYaml, buildNodeStormYaml, getLogFolder, hasNimbus } from "./storm-yaml.ts";
 import { getTraits } from "./target-traits.ts";
 
@@ -46,7 +46,7 @@ export function buildClusterFiles(
     ...buildAccessFiles(layout),
     ...buildEnsembleFiles(layout.ensemble, program, part.ensemble.servers, isKept),
     ...part.nodes.flatMap((each) => buildStormFiles(layout, each)),
-    buildServersFile(layout.spec, folder),
+    buildServersFile(listKnownServers(layout), folder),
     ...buildServiceFiles(layout, part.daemons),
     ...(part === layout ? buildMonitoringFiles(layout, folder) : []),
     { path: clientYaml, text: buildClientStormYaml({ ...layout, clientYaml }), isPrivate: true },

@@ -11,7 +11,7 @@
  */
 
 import type { Text } from "../../src/platform/i18n/index.ts";
-import { allServices, type Service } from "../../src/services/index.ts";
+import type { Service } from "../../src/services/index.ts";
 import { type ApacheSoftware, resolveKafka, resolveSoftware } from "../../src/software/index.ts";
 import {
   type EnsembleLayout,
@@ -22,7 +22,7 @@ import {
 import type { ClusterSpec } from "./cluster-spec.ts";
 import { getServersFilePath } from "./external-servers.ts";
 import { describeUse, type PortUse } from "./port-uses.ts";
-import { createProxyDaemon, createServiceDaemon } from "./service-daemons.ts";
+import { createProxyDaemon, createServiceDaemon, listServices } from "./service-daemons.ts";
 import { getTraits } from "./target-traits.ts";
 
 export type Role = "zookeeper" | "nimbus" | "supervisor" | "drpc" | "ui" | "prometheus" | "proxy" | Service;
@@ -34,6 +34,8 @@ export interface PlannedPort {
   readonly use: Text;
   /** Set if only the cluster's own nodes connect to this port. */
   readonly isInner?: true;
+  /** Set if the node's proxy listens on this port for the daemon. */
+  readonly isProxied?: true;
 }
 
 /** One process of the cluster. Workers belong to their supervisors. */
@@ -150,12 +152,11 @@ export function layoutCluster(
     return { id: index + 1, host, clientPort: Number(port) };
   });
   const zooKeepers = existing.length > 0 ? existing : ensemble.servers;
-  const services = allServices.filter((service) => spec.services?.includes(service));
-  const proxied = services.length > 0 && !getTraits(spec).sharesMachine ? nodes : [];
+  const services = listServices(spec);
   const daemons = [
     ...ensemble.servers.map((server) => createZooKeeperDaemon(folder, ensemble, server)),
-    ...services.map((service) => createServiceDaemon(folder, service, kafka.home, zooKeepers)),
-    ...proxied.map((node) => createProxyDaemon(folder, node, services, buildNodeEnv(folder, node.name))),
+    ...services.map((service) => createServiceDaemon({ spec, folder, zooKeepers }, service, kafka.home)),
+    ...nodes.flatMap((node) => createProxyDaemon({ spec, folder, nodes }, node, buildNodeEnv(folder, node.name)) ?? []),
     ...createDaemons(1, spec.nimbus.count, "nimbus", storm),
     ...createDaemons(firstSupervisorNode, spec.supervisors.count, "supervisor", storm),
     ...createDaemons(1, spec.drpc.count, "drpc"),
@@ -218,7 +219,10 @@ export function countNodes(spec: ClusterSpec): number {
   return Math.max(countOwnServers(spec), nimbus.count, drpc.count, ui.count, lastSupervisorNode);
 }
 
-/** Resolves the port numbers. With a block starting at P, ZooKeeper uses P+1 to P+29, as with `--port-base P`. */
+/**
+ * Resolves the port numbers. With a block starting at P, ZooKeeper uses P+1 to P+29, as with `--port-base P`. The
+ * services use P+30, P+98 and P+99.
+ */
 function resolvePorts(requested: ClusterSpec["ports"]): Ports {
   return typeof requested !== "number"
     ? {

@@ -1,21 +1,29 @@
 /**
  * Lays out Kafka, Redis and MySQL as daemons of a cluster. Each has its files and its data in `node1/NAME`. Nodes with
- * machines of their own reach them through proxies. This code is pure.
+ * machines of their own reach them through proxies. On Linux, node1's proxy also has the loopback ports of Redis and
+ * MySQL, so that it can refuse other accounts. This code is pure.
  */
 
 import { must, verbatim } from "../../src/platform/base/index.ts";
 import type { Text } from "../../src/platform/i18n/index.ts";
+import { platform } from "../../src/runtime/index.ts";
 import {
+  allServices,
+  canBeProxied,
+  type Endpoint,
+  formatEndpoint,
   getService,
-  getServiceAddress,
+  getSocketPath,
   isService,
+  type KnownServers,
   listExternalServers,
   type Service,
   serviceHost,
-  servicePorts,
   serviceTitles,
+  toEndpoint,
 } from "../../src/services/index.ts";
 import type { DesiredFile } from "../../src/software/index.ts";
+import type { ClusterSpec } from "./cluster-spec.ts";
 import type { ClusterLayout, Daemon, Node, PlannedPort } from "./layout.ts";
 import { getTraits } from "./target-traits.ts";
 
@@ -34,12 +42,42 @@ export function getClusterServices({ daemons, zooKeepers }: ClusterLayout): Clus
   return { services: listServiceDaemons(daemons).map(({ role }) => role), zooKeeper: formatServers(zooKeepers) };
 }
 
+/**
+ * Returns the loopback port of a service that storm-lab runs for the cluster. Containers have their own networks, so
+ * they keep the usual ports.
+ */
+export function getServiceEndpoint(spec: ClusterSpec, service: Service): Endpoint {
+  const { port: usual, blockOffset } = getService(service);
+  const block = getTraits(spec).createsMachines ? "classic" : spec.ports;
+  const implied = typeof block !== "number" || blockOffset === undefined ? usual : block + blockOffset;
+  return { host: serviceHost, port: spec.servicePorts?.[service] ?? implied };
+}
+
+/** Returns the cluster's servers, including the user's own, as its nodes reach them. */
+export function listKnownServers({ spec, zooKeepers }: ClusterLayout): KnownServers {
+  const zooKeeper = formatServers(zooKeepers.slice(0, 1));
+  const describe = (name: Service) => ({
+    ...getServiceEndpoint(spec, name),
+    isManaged: true,
+    ...(name === "kafka" && { zooKeeper }),
+  });
+  return Object.fromEntries([
+    ...listServices(spec).map((name) => [name, describe(name)]),
+    ...listExternalServers(spec.services).map((each) => [each.name, toEndpoint(each)]),
+  ]);
+}
+
+/** Returns the services that storm-lab runs for this cluster.yaml, each once. */
+export function listServices(spec: ClusterSpec): Service[] {
+  return allServices.filter((service) => spec.services?.includes(service));
+}
+
 /** Describes the address at which programs reach a service. */
 export function describeServiceAddress({ spec }: ClusterLayout, service: Service): Text {
   const external = listExternalServers(spec.services).find(({ name }) => name === service);
   if (external !== undefined)
     return { en: `${external.address} (your own server)`, zh: `${external.address}（你自己的服务器）` };
-  const address = getServiceAddress(service);
+  const address = formatEndpoint(getServiceEndpoint(spec, service));
   if (getTraits(spec).sharesMachine) return verbatim(address);
   return { en: `${address} on every node; it runs on node1`, zh: `每个节点上的 ${address}；它运行在 node1 上` };
 }
@@ -58,27 +96,34 @@ export function getServicePidFile(folder: string, service: Service): string {
   return `${folder}/run/${service}1.pid`;
 }
 
+/** The content of a service's file in `node1/conf`. See `ServerOptions`. */
+export interface ServiceConfig {
+  readonly port: number;
+  readonly isProxied: boolean;
+}
+
 /** `folder` is the cluster's folder, and `kafkaHome` contains Kafka's `lib`. */
 export function createServiceDaemon(
-  folder: string,
+  { spec, folder, zooKeepers }: Pick<ClusterLayout, "spec" | "folder" | "zooKeepers">,
   service: Service,
   kafkaHome: string,
-  zooKeepers: ZooKeepers,
 ): Daemon {
   const own = getServiceFolder(folder, service);
   const { configFile } = getService(service);
-  const isKafka = service === "kafka";
+  const config = `${folder}/node1/conf/${service}.json`;
+  const kafkaArgs = service === "kafka" ? ["--home", kafkaHome, "--zookeeper", formatServers(zooKeepers)] : [];
+  const port = planPort(service, getServiceEndpoint(spec, service));
   return {
     id: `${service}1`,
     role: service,
     node: "node1",
-    args: ["service", service, ...(isKafka ? ["--home", kafkaHome, "--zookeeper", formatServers(zooKeepers)] : [])],
+    args: ["service", service, "--config", config, ...kafkaArgs],
     folder: own,
     outputFile: `${folder}/node1/logs/${service}.log`,
     pidFile: getServicePidFile(folder, service),
-    configFiles: configFile === undefined ? [] : [`${own}/${configFile.name}`],
+    configFiles: [config, ...(configFile === undefined ? [] : [`${own}/${configFile.name}`])],
     env: {},
-    ports: [planPort(serviceHost, service)],
+    ports: [isProxied(spec, service) ? { ...port, isProxied: true } : port],
   };
 }
 
@@ -87,20 +132,23 @@ export function findServiceHome({ args }: Daemon): string | undefined {
   return args.find((_, index) => args[index - 1] === "--home");
 }
 
-/** The content of a node's proxy.json. The proxy listens on, and forwards to, each service's usual port. */
-export interface ProxyConfig {
+/** One port of a proxy. A node's proxy.json is a list of these. */
+export interface ProxyForward {
+  readonly service: Service;
+  readonly port: number;
   readonly listenHost: string;
-  readonly targetHost: string;
-  readonly services: readonly Service[];
+  /** The host that has the same port, or the server's Unix socket, relative to the node's folder. */
+  readonly target: { readonly host: string } | { readonly socket: string };
 }
 
-/** Creates a node's proxy. On node1 it accepts the other nodes; elsewhere it accepts local programs on loopback. */
+/** Creates a node's proxy, or returns null if the node needs none. */
 export function createProxyDaemon(
-  folder: string,
+  { spec, folder, nodes }: Pick<ClusterLayout, "spec" | "folder" | "nodes">,
   node: Node,
-  services: readonly Service[],
   env: Daemon["env"],
-): Daemon {
+): Daemon | null {
+  const forwards = listForwards({ spec, nodes }, node.name);
+  if (forwards.length === 0) return null;
   const id = node.name.replace("node", "proxy");
   const config = `${node.folder}/conf/proxy.json`;
   return {
@@ -113,28 +161,47 @@ export function createProxyDaemon(
     pidFile: `${folder}/run/${id}.pid`,
     configFiles: [config],
     env,
-    ports: services.map((service) => planPort(node.name === "node1" ? node.address : serviceHost, service)),
+    ports: forwards.map(({ service, listenHost, port }) => planPort(service, { host: listenHost, port })),
   };
 }
 
 /** Returns the files of the services and proxies among `daemons`. `layout`: the whole cluster, as its nodes see it. */
 export function buildServiceFiles(layout: ClusterLayout, daemons: readonly Daemon[]): DesiredFile[] {
+  const { spec, zooKeepers } = layout;
+  const toJson = (value: unknown) => `${JSON.stringify(value, null, 2)}\n`;
   return daemons.flatMap(({ role, node, configFiles }) => {
-    if (role === "proxy") return configFiles.map((path) => ({ path, text: formatProxyConfig(layout, node) }));
-    const text = isService(role) ? getService(role).configFile?.format(formatServers(layout.zooKeepers)) : undefined;
-    return text === undefined ? [] : configFiles.map((path) => ({ path, text }));
+    if (role === "proxy") return configFiles.map((path) => ({ path, text: toJson(listForwards(layout, node)) }));
+    if (!isService(role)) return [];
+    const { port } = getServiceEndpoint(spec, role);
+    const config: ServiceConfig = { port, isProxied: isProxied(spec, role) };
+    const texts = [toJson(config), getService(role).configFile?.format(port, formatServers(zooKeepers))];
+    return configFiles.map((path, index) => ({ path, text: must(texts[index], `the text of ${path}`) }));
   });
 }
 
-function formatProxyConfig(layout: ClusterLayout, node: string): string {
-  const { name, address } = must(layout.nodes[0], "node1");
-  const [listenHost, targetHost] = node === name ? [address, serviceHost] : [serviceHost, address];
-  const config: ProxyConfig = { listenHost, targetHost, services: getClusterServices(layout).services };
-  return `${JSON.stringify(config, null, 2)}\n`;
+/** A container has no other accounts, and only Linux reveals the account of a client. */
+function isProxied(spec: ClusterSpec, service: Service): boolean {
+  const { usesHostList, sharesMachine } = getTraits(spec);
+  return canBeProxied(service) && (usesHostList || (sharesMachine && platform === "linux"));
 }
 
-function planPort(host: string, service: Service): PlannedPort {
-  return { host, port: servicePorts[service], use: verbatim(serviceTitles[service]), isInner: true };
+/** node1's proxy accepts the other machines, and local clients of proxied servers. Other proxies forward to it. */
+function listForwards({ spec, nodes }: Pick<ClusterLayout, "spec" | "nodes">, node: string): ProxyForward[] {
+  const { name, address } = must(nodes[0], "node1");
+  const { sharesMachine } = getTraits(spec);
+  return listServices(spec).flatMap((service): ProxyForward[] => {
+    const { port } = getServiceEndpoint(spec, service);
+    if (node !== name)
+      return sharesMachine ? [] : [{ service, port, listenHost: serviceHost, target: { host: address } }];
+    const hasSocket = isProxied(spec, service);
+    const target = hasSocket ? { socket: getSocketPath(service) } : { host: serviceHost };
+    const listenHosts = [...(sharesMachine ? [] : [address]), ...(hasSocket ? [serviceHost] : [])];
+    return listenHosts.map((listenHost) => ({ service, port, listenHost, target }));
+  });
+}
+
+function planPort(service: Service, { host, port }: Endpoint): PlannedPort {
+  return { host, port, use: verbatim(serviceTitles[service]), isInner: true };
 }
 
 function formatServers(zooKeepers: ZooKeepers): string {

@@ -49,7 +49,8 @@ ui:
   # The number of UI servers. They run on the first nodes.
   count: ${spec.ui.count}
 
-${formatServices(spec)}${formatPrometheus(spec)}${formatApache(spec)}# Any keys of Storm, for the storm.yaml of all daemons.
+${formatServices(spec)}${formatServicePorts(spec)}\
+${formatPrometheus(spec)}${formatApache(spec)}# Any keys of Storm, for the storm.yaml of all daemons.
 storm:${own.length === 0 ? " {}" : `\n${own.map(([key, value]) => `  ${key}: ${writeJson(value)}`).join("\n")}`}
 `;
 }
@@ -74,6 +75,11 @@ function formatServices({ services }: ClusterSpec): string {
   if (listExternalServers(services).length === 0)
     return `${comment}\nservices: [${listManagedServices(services).join(", ")}]\n\n`;
   return `${comment} An entry with an address is your own server.\n${formatYaml({ services })}\n`;
+}
+
+function formatServicePorts({ servicePorts }: ClusterSpec): string {
+  if (servicePorts === undefined) return "";
+  return `# The ports of these services. Topologies can still use the usual ports.\n${formatYaml({ servicePorts })}\n`;
 }
 
 function formatPrometheus({ prometheus }: ClusterSpec): string {

@@ -2,8 +2,8 @@
 import { getErrorMessage } from "../../src/platform/base/index.ts";
 import { basename, dirname } from "../../src/platform/base/paths.ts";
 import { getComponentConf, type StormTopology } from "../../src/platform/wire/thrift/index.ts";
-import type { Runtime, Scope } from "../../src/runtime/index.ts";
-import { allServices, getLocalEndpoint, getService, type Service, serviceTitles } from "../../src/services/index.ts";
+import { type Runtime, readClusterServer, type Scope } from "../../src/runtime/index.ts";
+import { allServices, getService, type Service, serviceTitles } from "../../src/services/index.ts";
 import { parseRoute } from "../../src/services/routes.ts";
 import { TransactionalZnodes } from "../../src/storm/cluster-state/index.ts";
 import { agentOptionsKey, getTransactionalSettings, type StormConf } from "../../src/storm/conf/index.ts";
@@ -63,11 +63,13 @@ function usesService({ conf, topology: { spouts, bolts }, routes }: SubmittedTop
   // The agent's options name all services of the cluster, whether the program connects to them or not.
   const { [agentOptionsKey]: _agentOptions, ...ownConf } = conf;
   const components = [...spouts.values(), ...bolts.values()];
-  return listUsedServices(components.map((each) => ({ ...ownConf, ...getComponentConf(each) }))).includes(service);
+  const confs = components.map((each) => ({ ...ownConf, ...getComponentConf(each) }));
+  return listUsedServices(confs, { [service]: readClusterServer(service) }).includes(service);
 }
 
 /** Returns null if the server does not respond, which `status` reports. Its counts are compared once it does. */
 async function tryReadActivity(runtime: Runtime, service: Service) {
   const read = await getService(service).loadActivity?.();
-  return (await read?.(runtime, getLocalEndpoint(service)).catch(() => null)) ?? null;
+  const server = readClusterServer(service);
+  return server?.isManaged === true ? ((await read?.(runtime, server).catch(() => null)) ?? null) : null;
 }

@@ -3,6 +3,7 @@
 import { isPortTaken } from "../../src/runtime/index.ts";
 import type { ClusterSpec } from "../cluster/cluster-spec.ts";
 import { layoutCluster, type PlannedPort } from "../cluster/layout.ts";
+import { getServiceEndpoint, listServices } from "../cluster/service-daemons.ts";
 import { getTraits } from "../cluster/target-traits.ts";
 import { findListenError } from "../machine/launch-daemon.ts";
 import {
@@ -35,6 +36,9 @@ export async function findBusyPort(context: ProvisionContext, spec: ClusterSpec)
     // Containers use this machine's ports only for connections from outside.
     if (isInner && createsMachines) continue;
     if (!isPortTaken(await findListenError(runtime, host, port))) continue;
+    // `up` moves a service away from another account's port.
+    const isMovable = listServices(spec).some((service) => getServiceEndpoint(spec, service).port === port);
+    if (isMovable && (await runtime.net.findListenerAccount?.(host, port))?.isOwn === false) continue;
     const own = await findPortOwner(context, port);
     // A cluster may use its own ports.
     if (own?.cluster !== spec.name) return { ...planned, holder: own ?? (await context.portHolder(host, port)) };

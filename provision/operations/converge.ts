@@ -1,7 +1,7 @@
 /** Brings a cluster to the state that its cluster.yaml describes. `up`, `scale`, `upgrade` and `migrate` all use it. */
 
 import type { Text } from "../../src/platform/i18n/index.ts";
-import { platform } from "../../src/runtime/index.ts";
+import { platform, Scope } from "../../src/runtime/index.ts";
 import { describeOpening } from "../access/opening.ts";
 import type { ClusterSpec } from "../cluster/cluster-spec.ts";
 import { type ClusterFile, formatClusterFileCopy } from "../cluster/file-copy.ts";
@@ -19,6 +19,7 @@ import { withSource } from "./cluster-file.ts";
 import { createSite, ignoreBrokenCluster } from "./create-site.ts";
 import { removeOldHeartbeats } from "./old-heartbeats.ts";
 import { recordLostFiles, withUpLosses } from "./plan-losses.ts";
+import { reserveServicePorts } from "./service-ports.ts";
 import { requireReachableHosts } from "./survey-hosts.ts";
 import { requireSupportedSystem } from "./system-support.ts";
 import { prepareUp } from "./up.ts";
@@ -122,8 +123,10 @@ export async function converge(
     const { ports, note } = choice;
     if (note !== undefined) callbacks.onOtherPorts?.(note);
     try {
-      const desiredState = { spec: { ...spec, ports }, file: recordPorts(file, spec, ports), startedMs };
-      return await convergeOnPorts(context, desiredState, options, callbacks);
+      await using reservations = new Scope(context.runtime);
+      const chosen = { spec: { ...spec, ports }, file: recordPorts(file, spec, ports) };
+      const reserved = await reserveServicePorts(context.runtime, reservations, chosen);
+      return await convergeOnPorts(context, { ...reserved, startedMs }, options, callbacks);
     } catch (error) {
       if (signal.aborted || attempt === portAttemptsMax) throw error;
       // Best effort: if no other ports can be found, the first error is the one to report.

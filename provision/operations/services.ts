@@ -1,12 +1,6 @@
 /** Finds and queries the services of a cluster, wherever it runs. */
 import { isStormLabError } from "../../src/platform/base/index.ts";
-import {
-  getLocalEndpoint,
-  hasService,
-  isService,
-  listExternalServers,
-  type Service,
-} from "../../src/services/index.ts";
+import { hasService, isService, listExternalServers, type Service } from "../../src/services/index.ts";
 import type { ServiceClient } from "../../src/services/servers.ts";
 import type { ClusterLayout } from "../cluster/layout.ts";
 import { readClusterFile } from "../cluster/read-cluster-file.ts";
@@ -39,20 +33,23 @@ export async function fetchSilentServices(context: ProvisionContext, layout: Clu
 }
 
 /**
- * Opens the services for a Kafka command. Prefers the `named` cluster, then a Kafka that storm-lab runs on this
- * machine, then the only cluster with Kafka, then any Kafka on this machine. Throws
+ * Opens the services for a Kafka command. Prefers the `named` cluster, then a Kafka that storm-lab runs for this
+ * account on this machine, then the only cluster with Kafka, then the usual port on this machine. Throws
  * SL-CLUSTER-NONE and SL-CLUSTER-WHICH.
  */
 export async function openKafkaServices(context: ProvisionContext, named: string | null): Promise<ServiceClient> {
   if (named !== null) return createSite(context, await loadCluster(context, named)).openServices();
-  const { createServiceClient, isListening, isOwnKafka } = await import("../../src/services/servers.ts");
-  const local = getLocalEndpoint("kafka");
-  const isOwnHere = (await isListening(context.runtime, local)) && (await isOwnKafka(context.runtime, local));
+  const { createServiceClient, isOwnListening, isOwnKafka, locateService } = await import(
+    "../../src/services/servers.ts"
+  );
+  const { runtime } = context;
+  const local = await locateService("kafka");
+  const isOwnHere = (await isOwnListening(runtime, local)) && (await isOwnKafka(runtime, local));
   const names = isOwnHere ? [] : await listClusterNames(context);
   const layouts = await Promise.all(names.map((name) => loadCluster(context, name)));
   const [first, ...others] = layouts.filter(({ spec }) => hasService(spec.services, "kafka"));
   if (others.length > 0) await requireOnlyCluster(context);
-  return first === undefined ? createServiceClient(context.runtime) : createSite(context, first).openServices();
+  return first === undefined ? createServiceClient(runtime) : createSite(context, first).openServices();
 }
 
 /** Returns the services that any cluster runs now as processes of this machine. Skips clusters that cannot be read. */

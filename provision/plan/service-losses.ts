@@ -1,5 +1,5 @@
 /** Finds the services whose data a plan deletes or abandons, and the topologies that use them. This code is pure. */
-import { allServices, type Service, servicePorts } from "../../src/services/index.ts";
+import { allServices, type KnownServers, type Service, servicePorts } from "../../src/services/index.ts";
 import type { Conf } from "../../src/storm/topology/states.ts";
 import type { ClusterLayout } from "../cluster/layout.ts";
 import { getServiceFolder } from "../cluster/service-daemons.ts";
@@ -34,16 +34,16 @@ export function findAffectedServices(
 }
 
 /**
- * Returns the services that these component confs refer to: by a loopback address, by the Redis state provider's
- * default, or in the options of the Java agent that redirects connections.
+ * Returns the services that these component confs refer to: by a loopback address with the usual port or the one in
+ * `servers`, by the Redis state provider's default, or in the options of the Java agent that redirects connections.
  */
-export function listUsedServices(confs: readonly Conf[]): Service[] {
+export function listUsedServices(confs: readonly Conf[], servers: KnownServers = {}): Service[] {
   const text = JSON.stringify(confs);
   const loopback = String.raw`(?:localhost|127\.0\.0\.1)`;
   const hasDefaultRedis = new RegExp(`redis://(?:[^"]*@)?${loopback}[/"?]`).test(text) || confs.some(usesDefaultRedis);
   return allServices.filter(
     (service) =>
-      new RegExp(`${loopback}:${servicePorts[service]}\\b`).test(text) ||
+      new RegExp(`${loopback}:(?:${servicePorts[service]}|${servers[service]?.port})\\b`).test(text) ||
       text.includes(`-Dstorm-lab.service.${service}=`) ||
       (service === "redis" && hasDefaultRedis),
   );

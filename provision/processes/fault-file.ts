@@ -11,9 +11,8 @@ import {
   readTextIfExists,
   replaceFile,
 } from "../../src/runtime/index.ts";
-import { isService } from "../../src/services/index.ts";
+import { isService, serviceHost } from "../../src/services/index.ts";
 import { type ClusterLayout, getFaultFilePath, toInternalLayout } from "../cluster/layout.ts";
-import { getTraits } from "../cluster/target-traits.ts";
 import { getClusterFolder, type ProvisionContext } from "../site/provision-context.ts";
 
 /** Returns the active network faults. */
@@ -50,7 +49,7 @@ export async function writeFaults(
 }
 
 /** Lists the addresses that identify each node: its IP address if that is not shared, and its daemons' ports. */
-function listFaultNodes({ spec, nodes, daemons }: ClusterLayout): FaultPlan["nodes"] {
+function listFaultNodes({ nodes, daemons }: ClusterLayout): FaultPlan["nodes"] {
   const shared = new Set(
     daemons.flatMap(({ role, ports }) => (role === "zookeeper" ? ports.map(({ host }) => host) : [])),
   );
@@ -60,9 +59,11 @@ function listFaultNodes({ spec, nodes, daemons }: ClusterLayout): FaultPlan["nod
     name,
     hosts: isAlone(address) ? [address] : [],
     places: daemons
-      // Every node proxies the service ports on loopback, but other nodes connect only to node1's proxy.
-      .filter(({ node, role }) => node === name && (role !== "proxy" || node === "node1"))
-      .filter(({ role }) => getTraits(spec).sharesMachine || !isService(role))
-      .flatMap(({ ports }) => ports.map(({ host, port }) => `${host}:${port}`)),
+      .filter(({ node }) => node === name)
+      // Every node has the service ports on loopback. Other machines connect only to the address of node1's proxy.
+      .flatMap(({ role, ports }) =>
+        role === "proxy" || isService(role) ? ports.filter(({ host }) => host !== serviceHost) : ports,
+      )
+      .map(({ host, port }) => `${host}:${port}`),
   }));
 }

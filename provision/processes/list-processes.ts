@@ -24,7 +24,7 @@ async function buildDaemonRow(
   managed: ManagedProcess | undefined,
 ): Promise<ProcessRow> {
   const { id, role, node } = daemon;
-  const ports = daemon.ports.map(({ port }) => port);
+  const ports = [...new Set(daemon.ports.map(({ port }) => port))];
   const state = readProcessState(runtime, managed);
   // A graceful shutdown removes the pid file, so a leftover file means a crash.
   const hasDied = managed === undefined && (await readTextIfExists(runtime.fs, daemon.pidFile)) !== null;

@@ -4,7 +4,6 @@ import { buildShellArgv, defineError, exitCodes, isStormLabError } from "../../s
 import { delimiter } from "../../src/platform/base/paths.ts";
 import type { NetworkFault, Signal } from "../../src/runtime/index.ts";
 import { redirectRedis } from "../../src/runtime/index.ts";
-import { findExternalEndpoint } from "../../src/services/index.ts";
 import type { ServiceClient } from "../../src/services/servers.ts";
 import type { ApacheSoftware } from "../../src/software/index.ts";
 import type { ProbeRequest, ProbeResponse } from "../../src/storm/topology/index.ts";
@@ -13,6 +12,7 @@ import type { ClusterSpec } from "../cluster/cluster-spec.ts";
 import { buildClusterFiles, listClusterFolders } from "../cluster/files.ts";
 import { getKeepRunningPath } from "../cluster/keep-running-script.ts";
 import type { ClusterLayout, Node } from "../cluster/layout.ts";
+import { listKnownServers } from "../cluster/service-daemons.ts";
 import { getLocalStateFolder, getLogFolder } from "../cluster/storm-yaml.ts";
 import { endProcess, signalProcess } from "../machine/end-process.ts";
 import { type LaunchedDaemon, type LaunchRecord, launchDaemon } from "../machine/launch-daemon.ts";
@@ -136,7 +136,7 @@ export class LocalSite implements Site {
     const starts = listStartedDaemons(plan.actions);
     // A daemon that is to be restarted may use its own ports.
     const fresh = starts.filter(({ id }) => !stops.has(id));
-    await requireStartableServices(runtime, fresh, plan.actions);
+    await requireStartableServices(runtime, layout, fresh, plan.actions);
     await requireFreePorts(this.#context, fresh, (await observeProcesses(runtime, layout.folder)).workers);
     const started: LaunchedDaemon[] = [];
     const checkpoint = createCheckpoint(interrupted);
@@ -233,7 +233,7 @@ export class LocalSite implements Site {
 
   /** Ignores the address, because all nodes are on this machine. */
   async probeData(_address: string, request: ProbeRequest): Promise<ProbeResponse> {
-    const redis = findExternalEndpoint(this.#layout.spec.services, "redis");
+    const redis = listKnownServers(this.#layout).redis;
     const databases = request.databases.map((each) => ({ ...each, address: redirectRedis(each.address, redis) }));
     return (await import("./probe-data.ts")).probeData(this.#context.runtime, { ...request, databases });
   }
@@ -245,7 +245,7 @@ export class LocalSite implements Site {
   async openServices(): Promise<ServiceClient> {
     return (await import("../../src/services/servers.ts")).createServiceClient(
       this.#context.runtime,
-      this.#layout.spec.services,
+      listKnownServers(this.#layout),
     );
   }
 
@@ -265,13 +265,17 @@ export class LocalSite implements Site {
     refuseOrphans(this.#layout.spec.name, rows);
     const { runtime } = this.#context;
     const selectedIds = new Set(rows.flatMap(({ id, state }) => (state === "stopped" ? [id] : [])));
-    const daemons = this.#layout.daemons.filter(({ id }) => selectedIds.has(id));
+    const selected = this.#layout.daemons.filter(({ id }) => selectedIds.has(id));
+    const needsProxy = selected.some(({ ports }) => ports[0]?.isProxied);
     return this.#kept.withLock(async () => {
       const { running, workers } = await observeProcesses(runtime, this.#layout.folder);
+      const daemons = this.#layout.daemons.filter(
+        ({ id, role }) => selectedIds.has(id) || (needsProxy && role === "proxy" && !running.has(id)),
+      );
       // keep-running.sh may already have started some of the daemons.
       const missing = daemons.filter(({ id }) => !running.has(id));
       await requireConfigFiles(runtime, this.#layout.spec.name, missing);
-      await requireStartableServices(runtime, missing);
+      await requireStartableServices(runtime, this.#layout, missing);
       await requireFreePorts(this.#context, missing, workers);
       await recordComputer(this.#context, this.#layout);
       const launched = await Promise.all(missing.map((daemon) => launchDaemon(runtime, daemon)));

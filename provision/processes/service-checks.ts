@@ -1,10 +1,12 @@
 /** Checks the services of a cluster. Most clusters have none, so their code is loaded only when it is needed. */
 
-import { type Runtime, waitFor } from "../../src/runtime/index.ts";
+import { must } from "../../src/platform/base/index.ts";
+import { type Runtime, readTextIfExists, waitFor } from "../../src/runtime/index.ts";
 import type { Service } from "../../src/services/index.ts";
-import type { Daemon } from "../cluster/layout.ts";
-import { findServiceHome, listServiceDaemons } from "../cluster/service-daemons.ts";
+import type { ClusterLayout, Daemon } from "../cluster/layout.ts";
+import { findServiceHome, listServiceDaemons, type ProxyForward } from "../cluster/service-daemons.ts";
 import type { LaunchedDaemon } from "../machine/launch-daemon.ts";
+import { readPidFile } from "../machine/managed-process.ts";
 import { type Action, listStartedDaemons, type Plan } from "../plan/actions.ts";
 import { listPackageSets, planDownloads } from "../plan/downloads.ts";
 import type { ProvisionContext } from "../site/provision-context.ts";
@@ -16,17 +18,41 @@ const startTimeoutMs = 60_000;
 const pollMs = 100;
 
 /**
- * Throws SL-SERVICE-RUNS, SL-SERVICE-MISSING and SL-APACHE-JAVA for a service among these daemons.
- * A server that `actions` install counts as present.
+ * Throws SL-SERVICE-RUNS, SL-SERVICE-ACCOUNT, SL-SERVICE-MISSING and SL-APACHE-JAVA for a service or proxy among the
+ * `starting` daemons of `layout`. A server that `actions` install counts as present.
  */
 export async function requireStartableServices(
   runtime: Runtime,
-  daemons: readonly Daemon[],
+  layout: ClusterLayout,
+  starting: readonly Daemon[],
   actions: readonly Action[] = [],
 ): Promise<void> {
-  const services = listServiceDaemons(daemons).map(({ role }) => role);
-  const planned = listPackageSets([{ actions }]).map(({ name }) => name);
-  if (services.length > 0) await (await loadServices()).requireStartable(runtime, services, planned);
+  const proxy = layout.daemons.find(({ role }) => role === "proxy");
+  const isProxyStarting = proxy !== undefined && starting.includes(proxy);
+  const services = listServiceDaemons(layout.daemons).filter(
+    (daemon) => starting.includes(daemon) || (isProxyStarting && daemon.ports[0]?.isProxied),
+  );
+  if (services.length === 0) return;
+  const { requireFreePort, requireServers } = await loadServices();
+  const held = proxy === undefined ? [] : await listProxyPorts(runtime, proxy);
+  for (const { role, ports } of services)
+    for (const { port, isProxied } of ports)
+      if (!(isProxied && held.includes(port))) await requireFreePort(runtime, role, port);
+  const planned: string[] = listPackageSets([{ actions }]).map(({ name }) => name);
+  const unplanned = services.filter((daemon) => starting.includes(daemon) && !planned.includes(daemon.role));
+  await requireServers(
+    runtime,
+    unplanned.map(({ role }) => role),
+  );
+}
+
+/** Returns the ports that a running proxy has now. They may differ from those of the desired layout. */
+async function listProxyPorts(
+  runtime: Runtime,
+  { id, pidFile, configFiles: [config = ""] }: Daemon,
+): Promise<number[]> {
+  const text = (await readPidFile(runtime, id, pidFile)) === null ? null : await readTextIfExists(runtime.fs, config);
+  return (JSON.parse(text ?? "[]") as ProxyForward[]).map(({ port }) => port);
 }
 
 /** Returns a plan that first installs the servers which this machine lacks for the daemons that `plan` starts. */
@@ -42,8 +68,8 @@ export async function withMissingServers(context: ProvisionContext, plan: Plan):
 
 /** Returns the services among these daemons that do not respond. */
 export async function findSilentServices(runtime: Runtime, daemons: readonly Daemon[]): Promise<Service[]> {
-  const found = listServiceDaemons(daemons).map(async ({ role, folder }) =>
-    (await (await loadServices()).isDaemonServing(runtime, role, folder)) ? [] : [role],
+  const found = listServiceDaemons(daemons).map(async ({ role, folder, ports }) =>
+    (await (await loadServices()).isServing(runtime, role, must(ports[0], "a port"), folder)) ? [] : [role],
   );
   return (await Promise.all(found)).flat();
 }

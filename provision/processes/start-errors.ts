@@ -40,8 +40,8 @@ export async function requireFreePorts(
 ): Promise<void> {
   for (const { id, ports } of daemons) {
     const taken = new Set(workers.get(id)?.map((worker) => Number(worker.id.slice(worker.id.lastIndexOf(":") + 1))));
-    for (const { host, port, use } of ports) {
-      const problem = taken.has(port) ? null : await findListenError(runtime, host, port);
+    for (const { host, port, use, isProxied } of ports) {
+      const problem = isProxied || taken.has(port) ? null : await findListenError(runtime, host, port);
       if (problem === null) continue;
       if (!isPortTaken(problem)) throw cannotListenError(id, `${host}:${port}`, problem);
       throw portBusyError({ host, port, use, daemon: id }, await portHolder(host, port), problem);

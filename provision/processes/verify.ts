@@ -3,8 +3,9 @@
 import { defineError, exitCodes, pluralize, suggest } from "../../src/platform/base/index.ts";
 import type { Text } from "../../src/platform/i18n/index.ts";
 import { type Runtime, stretchTimeout, waitFor } from "../../src/runtime/index.ts";
-import { getServiceAddress, serviceTitles } from "../../src/services/index.ts";
+import { formatEndpoint, serviceTitles } from "../../src/services/index.ts";
 import { type ClusterLayout, type Daemon, getClientYamlPath } from "../cluster/layout.ts";
+import { getServiceEndpoint } from "../cluster/service-daemons.ts";
 import { getTraits } from "../cluster/target-traits.ts";
 import type { ProvisionContext } from "../site/provision-context.ts";
 import { fetchServerRole, type ServerRole } from "../zookeeper-ensemble/servers.ts";
@@ -174,7 +175,7 @@ async function findUnmetCondition(
   if (ui.length > 0) return { en: `the UI at ${ui.join(", ")}`, zh: `${ui.join(", ")} 上的 UI` };
   const [service] = await findSilentServices(runtime, layout.daemons);
   if (service !== undefined) {
-    const address = getServiceAddress(service);
+    const address = formatEndpoint(getServiceEndpoint(layout.spec, service));
     return { en: `${serviceTitles[service]} at ${address}`, zh: `${address} 上的 ${serviceTitles[service]}` };
   }
   const [prometheus] = await findSilentDaemons(runtime, layout, "prometheus");

@@ -6,6 +6,7 @@ export { parseJavaOptions } from "./jvm.ts";
 export { listJvmOptions, listWorkerTuning, noLogJmx } from "./jvm-options.ts";
 export { describeLocalArchive, openLocalArchive } from "./local-archive.ts";
 export { listAgentOptions } from "./needs/agent-options.ts";
+export { listAddressOptions } from "./needs/mapping.ts";
 export {
   type CallRedirects,
   findRewriter,

@@ -36,6 +36,7 @@ export { databaseRefusedError, findRefusedStatements } from "./databases/errors.
 export { type Endpoint, isAddressOf, redirectRedis } from "./databases/external-server.ts";
 export { computeGateState, type FaultPlan, type NetworkFault, parseFaultPlan } from "./faults/fault-plan.ts";
 export { copyFolder, createTemporaryFolder, listFiles, type TemporaryFolder } from "./folders.ts";
+export { forwardPort, type PortForward } from "./forward-port.ts";
 export { ForwardingSocket } from "./forwarding-socket.ts";
 export { checkAddressHint, describeListenFailure, isPortTaken } from "./listen-failure.ts";
 export type { LogLine, LogSink } from "./log.ts";
@@ -50,8 +51,14 @@ export { pause, waitForAbort, withTimeout } from "./pause.ts";
 export { SeededRandom } from "./random.ts";
 export { findAllowList } from "./real/allow-list-file.ts";
 export { listBsdProcesses } from "./real/bsd-machine.ts";
-export { readExternalServer } from "./real/external-servers.ts";
 export { realFileSystem } from "./real/file-system.ts";
+export {
+  findKnownServer,
+  type KnownServer,
+  readClusterServer,
+  selectServersFile,
+  serversFileName,
+} from "./real/known-servers.ts";
 export { asNodeVariable, getPayload } from "./real/launcher.ts";
 export { createOutputSink } from "./real/log-sinks.ts";
 export { getNetErrorCode } from "./real/net.ts";

@@ -108,6 +108,8 @@ export interface ListenOptions {
    * if more bytes are needed. It must not throw. Default: the connection is closed without a response.
    */
   readonly explainRefusal?: (request: Buffer, refusal: Refusal) => Uint8Array | null;
+  /** True means that `explainRefusal` is called at once, because clients wait for a greeting. Default: false. */
+  readonly speaksFirst?: boolean;
 }
 
 export interface ConnectOptions {
@@ -313,9 +315,10 @@ export class FsError extends Error {
 export interface Databases {
   /**
    * Opens `sqlite:/folder/file.db`, which is created if needed and is local to one machine, or
-   * `redis://[user:password@]host[:port][/0]`, which must be compatible with Redis 6.0 or newer.
+   * `redis://[user:password@]host[:port][/0]`, which must be compatible with Redis 6.0 or newer. Unless
+   * `isExact`, Redis's usual port on loopback stands for the server that `findKnownServer` returns.
    */
-  open(address: string): Promise<Database>;
+  open(address: string, options?: { readonly isExact?: boolean }): Promise<Database>;
 }
 
 /**

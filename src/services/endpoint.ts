@@ -13,6 +13,17 @@ export const zooKeeperPort = 2181;
  */
 export const serverMark = "storm-lab";
 
+/** The folder of a proxied server's Unix socket, in its working folder. Only the owner may enter it. */
+export const socketFolderName = "socket";
+
+/**
+ * Returns the path of the Unix socket of a proxied server with this working `folder`. Servers get it relative to their
+ * data folder, because a socket's path is limited to 107 bytes.
+ */
+export function getSocketPath(folder: string): string {
+  return `${folder}/${socketFolderName}/server.sock`;
+}
+
 /** Returns `host:port`, without the user and the password. */
 export function formatEndpoint({ host, port }: Endpoint): string {
   return `${host}:${port}`;

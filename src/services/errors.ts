@@ -1,5 +1,12 @@
 /** The errors of starting and using services. */
-import { defineError, exitCodes, listPortsCommand, suggest, verbatim } from "../platform/base/index.ts";
+import {
+  defineError,
+  exitCodes,
+  listPortsCommand,
+  type StormLabError,
+  suggest,
+  verbatim,
+} from "../platform/base/index.ts";
 import type { Text } from "../platform/i18n/index.ts";
 import { getService, type Service } from "./index.ts";
 
@@ -53,19 +60,32 @@ export const servicePortError = defineError({
   },
   hint: { en: "Stop that program, or repair that server.", zh: "结束那个程序，或修好那台服务器。" },
   exitCode: exitCodes.conflict,
-  describe: (title: string, address: string) => ({
+  /** `ownService` is set if storm-lab has this port for that service, whose server may be stopped. */
+  describe: (title: string, address: string, ownService?: Service) => ({
     what: {
       en: `a program listens at ${address}, but does not answer like a working ${title}`,
       zh: `有程序在监听 ${address}，但它的应答不像正常工作的 ${title}`,
     },
     why: {
-      en: `programs expect ${title} at this port, so storm-lab cannot use another`,
-      zh: `程序都到这个端口找 ${title}，所以 storm-lab 不会改用别的端口`,
+      en: `your programs expect ${title} at this port, so storm-lab does not start another one`,
+      zh: `你的程序会到这个端口找 ${title}，所以 storm-lab 不会再启动一个`,
     },
-    hint: suggest(
-      { en: "{0}   shows which program it is; stop it, or repair it", zh: "{0}   显示是哪个程序；结束它，或修好它" },
-      listPortsCommand,
-    ),
+    hint:
+      ownService === undefined
+        ? suggest(
+            {
+              en: "{0}   shows which program it is; stop it, or repair it",
+              zh: "{0}   显示是哪个程序；结束它，或修好它",
+            },
+            listPortsCommand,
+          )
+        : suggest(
+            {
+              en: `if your cluster's ${title} is stopped, {0}   starts it`,
+              zh: `如果你的集群的 ${title} 已停止，用 {0}   启动它`,
+            },
+            `storm-lab start ${ownService}`,
+          ),
   }),
 });
 
@@ -113,6 +133,84 @@ export const serviceRunsError = defineError({
       ),
     };
   },
+});
+
+const serviceAccountError = defineError({
+  code: "SL-SERVICE-ACCOUNT",
+  meaning: {
+    en: "The port of Kafka, Redis or MySQL is in use by another account on this machine, so storm-lab does not use that server.",
+    zh: "Kafka、Redis 或 MySQL 的端口正被本机的另一个账户使用，所以 storm-lab 不会使用那台服务器。",
+  },
+  hint: suggest(
+    {
+      en: "start your own server, which gets a free port. For example: {0}",
+      zh: "启动你自己的服务器，它会使用空闲的端口。例如：{0}",
+    },
+    "storm-lab up --with kafka",
+  ),
+  exitCode: exitCodes.conflict,
+});
+
+/** The error for a command that would have used the server of another `account`. */
+export function otherAccountError(service: Service, address: string, account: string): StormLabError {
+  const { title } = getService(service);
+  const entry = `services: [{ name: ${service}, address: "${address}" }]`;
+  return serviceAccountError({
+    what: {
+      en: `the ${title} port ${address} belongs to user "${account}", not to you`,
+      zh: `${title} 的端口 ${address} 属于用户“${account}”，不是你的`,
+    },
+    why: {
+      en: `your own ${title} is not running, and storm-lab uses another account's server only if you name it`,
+      zh: `你自己的 ${title} 没有运行；除非你明确指定，storm-lab 不会使用其他账户的服务器`,
+    },
+    hint: suggest(
+      {
+        en: `{0}   starts your own ${title}. To use that server on purpose, add this to cluster.yaml and run up: ${entry}`,
+        zh: `{0}   会启动你自己的 ${title}。如果确实要使用那台服务器，请在 cluster.yaml 里加上 ${entry}，然后运行 up`,
+      },
+      ["storm-lab up", `--with ${service}`].join(" "),
+    ),
+  });
+}
+
+/** The error for a cluster's service whose port another `account` has taken. */
+export function servicePortAccountError(service: Service, address: string, account: string): StormLabError {
+  const { title } = getService(service);
+  return serviceAccountError({
+    what: {
+      en: `${title} cannot start, because user "${account}" is using ${address}`,
+      zh: `${title} 无法启动，因为用户“${account}”正在使用 ${address}`,
+    },
+    why: { en: "two servers cannot listen on the same port", zh: "两台服务器不能监听同一个端口" },
+    hint: suggest(
+      {
+        en: `if cluster.yaml lists ${service} under servicePorts, delete that entry. Then {0}   chooses a free port`,
+        zh: `如果 cluster.yaml 的 servicePorts 里有 ${service}，请删除那一项。然后 {0}   会选择一个空闲端口`,
+      },
+      "storm-lab up",
+    ),
+  });
+}
+
+export const noServicePortError = defineError({
+  code: "SL-SERVICE-NO-PORT",
+  meaning: {
+    en: "Another account has a service's usual port, and no spare port was found.",
+    zh: "服务的默认端口被另一个账户占用，也没有找到空闲的备用端口。",
+  },
+  hint: suggest(
+    {
+      en: "run the service in a cluster with its own block of ports: {0}",
+      zh: "请在有独立端口段的集群里运行这个服务：{0}",
+    },
+    "storm-lab up --ports free",
+  ),
+  exitCode: exitCodes.conflict,
+  describe: (first: number, last: number) => ({
+    what: { en: "no free port was found for a service", zh: "没有为服务找到空闲端口" },
+    why: { en: `most ports from ${first} to ${last} are in use`, zh: `${first} 到 ${last} 的端口大多已被占用` },
+  }),
 });
 
 export const serviceStartError = defineError({
@@ -186,8 +284,8 @@ export const foreignZooKeeperError = defineError({
 export const sqlError = defineError({
   code: "SL-SERVICE-SQL",
   meaning: {
-    en: "A file of --sql cannot be loaded: it is missing, or the MySQL at port 3306 is not one that storm-lab has started.",
-    zh: "无法载入 --sql 的文件：文件不存在，或者 3306 端口上的 MySQL 不是 storm-lab 启动的。",
+    en: "A file of --sql cannot be loaded: it is missing, or the MySQL server is not one that storm-lab has started.",
+    zh: "无法载入 --sql 的文件：文件不存在，或者这台 MySQL 不是 storm-lab 启动的。",
   },
   hint: {
     en: "Correct the path. Load the file into a server of your own with that server's client.",

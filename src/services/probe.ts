@@ -19,6 +19,17 @@ export async function isListening(runtime: Runtime, endpoint: Endpoint): Promise
   return socket !== null;
 }
 
+/** Returns the name of the other account that listens at `endpoint`, or null. Only Linux reveals it. */
+export async function findOtherAccount({ net }: Runtime, { host, port }: Endpoint): Promise<string | null> {
+  const account = await net.findListenerAccount?.(host, port);
+  return account?.isOwn === false ? account.name : null;
+}
+
+/** Returns true if a program of this account, or of an unknown one, accepts connections at `endpoint`. */
+export async function isOwnListening(runtime: Runtime, endpoint: Endpoint): Promise<boolean> {
+  return (await findOtherAccount(runtime, endpoint)) === null && isListening(runtime, endpoint);
+}
+
 /** Returns true if the server at `endpoint` sends the response that `greeting` expects. */
 export async function isGreeting(runtime: Runtime, endpoint: Endpoint, greeting: Greeting): Promise<boolean> {
   const socket = await connect(runtime, endpoint);

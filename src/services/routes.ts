@@ -19,6 +19,8 @@ export interface Route {
 /** The topology conf key for the records of the routes that `main` has used before its submission. */
 export const mainRoutesKey = "storm-lab.main.routes";
 
+const privateServers: readonly Server[] = ["redis", "mysql"];
+
 /** Parses a record of RouteRecords.java, such as `redis cache:7001 mapped 127.0.0.1:6379`. Returns null if invalid. */
 export function parseRoute(record: string): Route | null {
   const [, server = "", address, outcome, service] = /^(\w+) (.+) (mapped|direct|bypassed) (\S+)$/.exec(record) ?? [];
@@ -30,13 +32,18 @@ export function isRedirected({ outcome, address, service }: Route): boolean {
   return outcome === "mapped" && normalize(address) !== normalize(service);
 }
 
-/** Returns a sentence, without a full stop, for each way in which the routes may change the program's result. */
-export function listRouteWarnings(routes: readonly Route[]): Text[] {
+/**
+ * Returns a sentence, without a full stop, for each way in which the routes may change the program's result. `isCheck`
+ * means that private servers replace the program's addresses on purpose.
+ */
+export function listRouteWarnings(routes: readonly Route[], isCheck = false): Text[] {
   const reaching = routes.filter(({ outcome }) => outcome !== "bypassed");
   return [
     ...[...Map.groupBy(reaching, ({ server }) => server).values()].flatMap((same) => describeSharing(same) ?? []),
     ...routes.filter(({ outcome }) => outcome === "bypassed").map(describeBypass),
-    ...routes.filter(mayReplaceLocalServer).map(describeReplacement),
+    ...routes
+      .filter((route) => mayReplaceLocalServer(route) && !(isCheck && privateServers.includes(route.server)))
+      .map(describeReplacement),
   ];
 }
 
@@ -44,8 +51,8 @@ export function listRouteWarnings(routes: readonly Route[]): Text[] {
 export class RouteWarnings {
   readonly #given = new Set<string>();
 
-  listNew(routes: readonly Route[]): Text[] {
-    const warnings = listRouteWarnings(routes).filter(({ en }) => !this.#given.has(en));
+  listNew(routes: readonly Route[], isCheck = false): Text[] {
+    const warnings = listRouteWarnings(routes, isCheck).filter(({ en }) => !this.#given.has(en));
     for (const { en } of warnings) this.#given.add(en);
     return warnings;
   }
@@ -67,11 +74,9 @@ function describeSharing(routes: readonly Route[]): Text | null {
 }
 
 /** Another port of this machine may belong to a server of the user's that has not started yet, as after a reboot. */
-function mayReplaceLocalServer({ server, address, outcome, service }: Route): boolean {
+function mayReplaceLocalServer({ server, address, outcome }: Route): boolean {
   const port = /^127\.0\.0\.1:(\d+)$/.exec(normalize(address))?.[1];
-  const usualPort = `${servicePorts[server]}`;
-  // A check's private server, which has another port, replaces each address on purpose.
-  return outcome === "mapped" && port !== undefined && port !== usualPort && service.endsWith(`:${usualPort}`);
+  return outcome === "mapped" && port !== undefined && port !== `${servicePorts[server]}`;
 }
 
 function describeReplacement({ server, address }: Route): Text {

@@ -1,15 +1,7 @@
 /** The operations that commands and labs perform on local or remote services. Arguments and results are JSON values. */
 
 import type { Runtime } from "../runtime/index.ts";
-import {
-  type Endpoint,
-  findExternalEndpoint,
-  getLocalEndpoint,
-  getService,
-  type Service,
-  type ServiceContents,
-  type ServiceEntry,
-} from "./index.ts";
+import { type Endpoint, getService, type KnownServers, type Service, type ServiceContents } from "./index.ts";
 import {
   type Lines,
   type ReadOptions,
@@ -25,6 +17,8 @@ import { createMysqlQuery } from "./mysql/query.ts";
 import { createDatabases, hasDatabase, hasTables, loadSql } from "./mysql/sql-files.ts";
 import type { SqlFile } from "./mysql/sql-text.ts";
 import type { MysqlQuery } from "./mysql/tables.ts";
+import { locateService, refuseOtherAccount } from "./own-servers.ts";
+import { findOtherAccount } from "./probe.ts";
 import { withRedis } from "./redis/connection.ts";
 import { type RedisEntries, readRedisKey } from "./redis/read-key.ts";
 import { isServing } from "./start/drivers.ts";
@@ -58,36 +52,47 @@ export interface ServiceClient extends ServiceCalls {
   readRecords(options: ReadOptions, onRecords: (records: readonly TopicRecord[]) => void): Promise<void>;
 }
 
-/** Returns a client that keeps no connection open. A service is on loopback, unless `entries` give it an address. */
-export function createServiceClient(runtime: Runtime, entries: readonly ServiceEntry[] = []): ServiceClient {
-  const locate = (service: Service) => findExternalEndpoint(entries, service) ?? getLocalEndpoint(service);
-  const isUsable = async (service: Service) => {
-    const external = findExternalEndpoint(entries, service);
-    return external === undefined
-      ? isServing(runtime, service, locate(service))
-      : isExternalUsable(runtime, service, external);
+/**
+ * Returns a client that keeps no connection open. `servers` are those of a cluster; any other service is found by
+ * `locateService`. Unless the user has named a server, the methods throw SL-SERVICE-ACCOUNT if it is another account's.
+ */
+export function createServiceClient(runtime: Runtime, servers: KnownServers = {}): ServiceClient {
+  const isExternal = (service: Service) => servers[service] !== undefined && servers[service].isManaged !== true;
+  const locate = async (service: Service) => servers[service] ?? (await locateService(service));
+  const reach = async (service: Service) => {
+    const endpoint = await locate(service);
+    if (!isExternal(service)) await refuseOtherAccount(runtime, service, endpoint);
+    return endpoint;
   };
-  const kafka = locate("kafka");
-  const mysql = locate("mysql");
+  const isUsable = async (service: Service) => {
+    const endpoint = await locate(service);
+    if (isExternal(service)) return isExternalUsable(runtime, service, endpoint);
+    return (await findOtherAccount(runtime, endpoint)) === null && isServing(runtime, service, endpoint);
+  };
   return {
     findSilent: async (services) => {
       const serving = await Promise.all(services.map(isUsable));
       return services.filter((_, index) => !serving[index]);
     },
-    listContents: (service) => listContents(runtime, service, locate(service)),
-    listTopics: () => listTopics(runtime, kafka),
-    requireTopic: (topic) => requireTopic(runtime, kafka, topic),
-    createTopics: (topics) => createTopics(runtime, kafka, topics),
-    provideTopics: (topics) => provideTopics(runtime, kafka, topics),
-    summarizeTopics: async () => summarizeTopics(kafka, await listTopics(runtime, kafka)),
-    createDatabases: (names) => createDatabases(runtime, mysql, names),
-    hasDatabase: (name) => hasDatabase(runtime, mysql, name),
-    hasTables: (database) => hasTables(runtime, mysql, database),
-    loadSql: (file, database) => loadSql(runtime, mysql, file, database),
-    queryMysql: (sql, timeoutMs) => createMysqlQuery(runtime, mysql, timeoutMs)(sql),
-    readRedis: (key) => withRedis(runtime, locate("redis"), (redis) => readRedisKey(redis, key)),
-    sendLines: (input, options) => sendLines(runtime, kafka, input, options),
-    readRecords: (options, onRecords) => readRecords(kafka, options, onRecords),
+    listContents: async (service) => listContents(runtime, service, await reach(service)),
+    listTopics: async () => listTopics(runtime, await reach("kafka")),
+    requireTopic: async (topic) => requireTopic(runtime, await reach("kafka"), topic),
+    createTopics: async (topics) => createTopics(runtime, await reach("kafka"), topics),
+    provideTopics: async (topics) => {
+      if (topics.length > 0) await provideTopics(runtime, await reach("kafka"), topics);
+    },
+    summarizeTopics: async () => {
+      const kafka = await reach("kafka");
+      return summarizeTopics(kafka, await listTopics(runtime, kafka));
+    },
+    createDatabases: async (names) => createDatabases(runtime, await reach("mysql"), names),
+    hasDatabase: async (name) => hasDatabase(runtime, await reach("mysql"), name),
+    hasTables: async (database) => hasTables(runtime, await reach("mysql"), database),
+    loadSql: async (file, database) => loadSql(runtime, await reach("mysql"), file, database),
+    queryMysql: async (sql, timeoutMs) => createMysqlQuery(runtime, await reach("mysql"), timeoutMs)(sql),
+    readRedis: async (key) => withRedis(runtime, await reach("redis"), (redis) => readRedisKey(redis, key)),
+    sendLines: async (input, options) => sendLines(runtime, await reach("kafka"), input, options),
+    readRecords: async (options, onRecords) => readRecords(await reach("kafka"), options, onRecords),
   };
 }
 

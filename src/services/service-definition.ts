@@ -9,8 +9,15 @@ import type { ReadLimits } from "./tables/table.ts";
 /** Describes a service. Almost every command imports the definitions, so they load their code only on demand. */
 export interface ServiceDefinition {
   readonly title: string;
-  /** The default port. Programs hard-code it, so only a check's private server uses a different port. */
+  /** The usual port. Programs hard-code it, so it stands for the account's server even if that has another port. */
   readonly port: number;
+  /** The port in a cluster's block, counted from the block's first port. Default: the usual port is kept. */
+  readonly blockOffset?: number;
+  /**
+   * Builds the protocol's error response for a refused client. A server that has this can listen on a Unix socket, so
+   * on Linux it runs behind storm-lab's port, which checks each client's account.
+   */
+  readonly formatRefusal?: (message: string) => Uint8Array;
   /** The proportional set size on Linux with little data, rounded up. */
   readonly memoryMb: number;
   /** The singular noun for the items that the server stores, such as "table". */
@@ -28,7 +35,7 @@ export interface ServiceDefinition {
   /** The native programs that the service needs. Default: none. */
   readonly programs?: ServicePrograms;
   /** The configuration file in the server's folder, if any. For `zooKeeper`, see `ServerOptions`. */
-  readonly configFile?: { readonly name: string; format(zooKeeper: string): string };
+  readonly configFile?: { readonly name: string; format(port: number, zooKeeper: string): string };
   loadServer(): Promise<ServerDriver>;
   /** Loads the reader for the `results` command. Without it, `results` shows nothing for this service. */
   loadResults?(): Promise<ReadResults>;
@@ -90,7 +97,10 @@ export interface ServerDriver {
 export interface ServerOptions {
   /** The absolute path of the working folder. The data belong in `data` below it. */
   readonly folder: string;
+  /** The port at which clients reach the server. */
   readonly port: number;
+  /** True means that the server listens only on the Unix socket of `getSocketPath`. Default: false. */
+  readonly isProxied?: boolean;
   /** False if the data is discarded when the server stops, so that writes need not be synced. */
   readonly isDurable: boolean;
   /** The folder with the `lib` of a server in Java. */
@@ -104,6 +114,8 @@ export interface ServerOptions {
 export interface ServerCommand {
   readonly program: string;
   readonly args: readonly string[];
+  /** Variables that replace the inherited ones. Default: none. */
+  readonly env?: Readonly<Record<string, string>>;
 }
 
 /** The topics, keys or tables of a server, without their values. */

@@ -38,12 +38,3 @@ export function toEndpoint({ address, user, password }: ExternalServer): Endpoin
   const [host = "", port] = address.split(":");
   return { host, port: Number(port), user, password };
 }
-
-/** Returns the endpoint of an external server that the user runs for this service, or undefined. */
-export function findExternalEndpoint(
-  entries: readonly ServiceEntry[] | undefined,
-  service: Service,
-): Endpoint | undefined {
-  const server = listExternalServers(entries).find(({ name }) => name === service);
-  return server && toEndpoint(server);
-}

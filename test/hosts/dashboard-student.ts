@@ -3,7 +3,12 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { must } from "../../src/platform/base/index.ts";
 import { createTranslator, type Language } from "../../src/platform/i18n/index.ts";
-import { type LabLanguage, parseLabText, selectLabText } from "../../src/teaching/lab-engine/index.ts";
+import {
+  defaultEnvironment,
+  type LabLanguage,
+  parseLabText,
+  selectLabText,
+} from "../../src/teaching/lab-engine/index.ts";
 import { dashboardMessages } from "../../src/tui/dashboard/index.ts";
 import { repositoryRoot, timeouts } from "../kit/index.ts";
 import { builtInLabs } from "../kit/labs.ts";
@@ -88,7 +93,7 @@ export function readLab(id: string, language: LabLanguage, target: Student["targ
   );
   const lab = language === "java" ? (listed.java ?? listed) : listed;
   const markdown = readFileSync(join(repositoryRoot, "labs", lab.id, "en.md"), "utf8");
-  const values = { "drpc.host": "node1", "drpc.port": 3772, "drpc.http.port": 3774 };
+  const values = { ...defaultEnvironment.values, "drpc.host": "node1", "drpc.port": 3772, "drpc.http.port": 3774 };
   const texts = parseLabText(selectLabText(markdown, "posix", lab.in, { screen: "dashboard", target, values })).steps;
   return { lab, texts, folder: `lab-${lab.number}-${lab.id}${lab.in === "java" ? "-java" : ""}` };
 }

@@ -1,9 +1,9 @@
 /** Checks, before anything changes, that the ports of the services are free on each node. */
-import { type Service, servicePorts } from "../../../src/services/index.ts";
+import type { Service } from "../../../src/services/index.ts";
 import { serviceRunsError } from "../../../src/services/servers.ts";
 import type { ClusterLayout } from "../../cluster/layout.ts";
 import { getHostName } from "../../cluster/node-part.ts";
-import { getClusterServices } from "../../cluster/service-daemons.ts";
+import { getClusterServices, getServiceEndpoint } from "../../cluster/service-daemons.ts";
 import type { HostPart } from "../../plan/actions.ts";
 import type { ProvisionContext } from "../../site/provision-context.ts";
 import { openPartHost } from "../cluster-parts.ts";
@@ -31,11 +31,12 @@ async function requireFreePorts(
   if (write === undefined) return;
   const listeners = await listListeners(await openPartHost(context, part));
   const taken = listeners.map(({ port }) => port);
-  const added = services.filter((service) => !write.before?.includes(`"${service}"`));
-  const blocked = added.find((service) => taken.includes(servicePorts[service]));
+  const getPort = (service: Service) => getServiceEndpoint(part.layout.spec, service).port;
+  const added = services.filter((service) => !write.before?.includes(`"port": ${getPort(service)},`));
+  const blocked = added.find((service) => taken.includes(getPort(service)));
   if (blocked === undefined) return;
   const host = getHostName(part);
-  const port = servicePorts[blocked];
+  const port = getPort(blocked);
   const isLoopback = listeners.every((each) => each.port !== port || each.isLoopback);
   throw serviceRunsError(blocked, `${host}:${port}`, host, isLoopback);
 }

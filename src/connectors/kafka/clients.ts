@@ -1,14 +1,24 @@
 /** Provides the Kafka clients of spouts and bolts. `storm-lab check` replaces them with fakes that need no broker. */
 import type { Runtime } from "../../runtime/index.ts";
 import type { KafkaReader, KafkaReaderOptions } from "../../services/kafka/client/index.ts";
-import { type KafkaWriter, loadKafkaReader, loadKafkaWriter } from "../../services/kafka/client/index.ts";
+import {
+  type KafkaWriter,
+  loadKafkaReader,
+  loadKafkaWriter,
+  redirectBrokers,
+} from "../../services/kafka/client/index.ts";
 
 export interface KafkaClients {
   openReader(options: KafkaReaderOptions): Promise<KafkaReader>;
   openWriter(bootstrapServers: string, clientId: string): Promise<KafkaWriter>;
 }
 
-const realClients: KafkaClients = { openReader: loadKafkaReader, openWriter: loadKafkaWriter };
+/** The clients for real brokers. The usual port on loopback stands for the cluster's or the account's broker. */
+export const realClients: KafkaClients = {
+  openReader: async (options) =>
+    loadKafkaReader({ ...options, bootstrapServers: await redirectBrokers(options.bootstrapServers) }),
+  openWriter: async (bootstrapServers, clientId) => loadKafkaWriter(await redirectBrokers(bootstrapServers), clientId),
+};
 const replaced = new WeakMap<Runtime, KafkaClients>();
 
 export function getKafkaClients(runtime: Runtime): KafkaClients {

@@ -7,9 +7,9 @@ import {
   formatPartition,
   type KafkaReader,
   type KafkaReaderOptions,
-  loadKafkaReader,
 } from "../../services/kafka/client/index.ts";
 import type { Conf, KafkaSource } from "../../storm/topology/index.ts";
+import { realClients } from "./clients.ts";
 import { missingTopicsError } from "./errors.ts";
 
 interface PartitionLag {
@@ -82,7 +82,7 @@ async function fetchLags(
   options: KafkaReaderOptions,
   readOffsets?: OffsetReader,
 ): Promise<Record<string, Record<number, PartitionLag>>> {
-  const reader = await loadKafkaReader(options);
+  const reader = await realClients.openReader(options);
   try {
     const partitions = await reader.listPartitions();
     if (partitions.length === 0) throw missingTopicsError(options.topics);

@@ -1,5 +1,5 @@
 /** Makes the system properties that ServicesAgent.java reads. This code is pure. */
-import { type ExternalServer, getServiceAddress, type Service } from "../../services/index.ts";
+import { type ExternalServer, getUsualAddress, type ServerAddresses, type Service } from "../../services/index.ts";
 
 /** Where a program's connections may go. */
 export interface Mapping {
@@ -13,6 +13,8 @@ export interface Mapping {
    * none.
    */
   readonly privatePorts?: Readonly<Partial<Record<Service, number>>>;
+  /** The servers that storm-lab runs for this account. The usual ports stand for them. Default: none. */
+  readonly addresses?: ServerAddresses;
   /** The user's own servers. Only their usual ports on loopback are redirected to them. Default: none. */
   readonly external?: readonly Pick<ExternalServer, "name" | "address">[];
   /** The `host:port` of the cluster's ZooKeeper, which Kafka uses. Default: the usual port of this machine. */
@@ -22,15 +24,22 @@ export interface Mapping {
 }
 
 export function listMappingOptions(mapping: Mapping): string[] {
-  const { services, privatePorts = {}, external = [], zooKeeper, allowedHosts } = mapping;
+  const { services, privatePorts = {}, addresses = {}, external = [], zooKeeper, allowedHosts } = mapping;
   return [
-    ...services.map((service) => `service.${service}=${getServiceAddress(service)}`),
+    ...services.map((service) => `service.${service}=${getUsualAddress(service)}`),
     ...Object.entries(privatePorts).map(([service, port]) => `private.${service}=${port}`),
-    ...(services.includes("kafka") ? [`service.zookeeper=${zooKeeper ?? getServiceAddress("zookeeper")}`] : []),
+    ...(services.includes("kafka") ? [`service.zookeeper=${zooKeeper ?? getUsualAddress("zookeeper")}`] : []),
     ...external.map(({ name, address }) => `external.${name}=${address}`),
     `allowed.hosts=${allowedHosts.join(",")}`,
     `cluster.zookeeper=${zooKeeper !== undefined}`,
-  ].map((property) => `-Dstorm-lab.${property}`);
+  ]
+    .map((property) => `-Dstorm-lab.${property}`)
+    .concat(listAddressOptions(addresses));
+}
+
+/** Returns the options for `Mapping.addresses` alone. */
+export function listAddressOptions(addresses: ServerAddresses): string[] {
+  return Object.entries(addresses).map(([server, address]) => `-Dstorm-lab.own.${server}=${address}`);
 }
 
 /** True if connections are redirected to any server, whether storm-lab or the user runs it. */

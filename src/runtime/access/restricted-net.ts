@@ -131,7 +131,7 @@ class ConnectionFilter {
     });
   }
 
-  #refuse(socket: Socket, { explainRefusal }: ListenOptions, refusal: Refusal): void {
+  #refuse(socket: Socket, { explainRefusal, speaksFirst }: ListenOptions, refusal: Refusal): void {
     if (explainRefusal === undefined || this.#explainingCount >= heldSocketsMax) {
       drop(socket);
       return;
@@ -139,23 +139,25 @@ class ConnectionFilter {
     this.#explainingCount++;
     const timer = this.#runtime.timers.after(explanationTimeoutMs, () => socket.destroy());
     let request: Buffer | null = Buffer.alloc(0);
+    // The rest of the request is read and dropped, since closing with unread bytes would reset the connection and
+    // lose the response.
+    const data = (bytes: Uint8Array) => {
+      if (request === null) return;
+      request = Buffer.concat([request, bytes.subarray(0, requestBytesMax - request.length)]);
+      const answer = explainRefusal(request, refusal);
+      if (answer === null && request.length < requestBytesMax) return;
+      request = null;
+      if (answer !== null) socket.write(answer);
+      socket.end();
+    };
     socket.handle({
-      // The rest of the request is read and dropped, since closing with unread bytes would reset the connection and
-      // lose the response.
-      data: (bytes) => {
-        if (request === null) return;
-        request = Buffer.concat([request, bytes.subarray(0, requestBytesMax - request.length)]);
-        const answer = explainRefusal(request, refusal);
-        if (answer === null && request.length < requestBytesMax) return;
-        request = null;
-        if (answer !== null) socket.write(answer);
-        socket.end();
-      },
+      data,
       close: () => {
         timer.cancel();
         this.#explainingCount--;
       },
     });
+    if (speaksFirst === true) data(new Uint8Array());
   }
 
   #log(line: string): void {

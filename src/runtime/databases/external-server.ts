@@ -1,4 +1,4 @@
-/** Redirects a topology to a server that the user runs (docs/design/services.md). This code is pure. */
+/** Redirects a topology to the server that a usual port stands for (docs/design/services.md). This code is pure. */
 import { hiddenText } from "../../platform/base/index.ts";
 import { redisPort } from "./errors.ts";
 

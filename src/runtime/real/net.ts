@@ -16,6 +16,7 @@ import { findListenerAccount } from "./linux-accounts.ts";
 import { watchPeer } from "./peer-watch.ts";
 import { platform } from "./platform.ts";
 import { reportShortage } from "./shortages.ts";
+import { withShortSocketPath } from "./socket-path.ts";
 
 export const realNet: Net = {
   listen,
@@ -83,6 +84,13 @@ function closeServer(server: net.Server): Promise<void> {
 }
 
 function connect(options: ConnectOptions): Promise<Socket> {
+  if (!options.host.startsWith("/")) return openSocket(options);
+  return withShortSocketPath(options.host, (host) => openSocket({ ...options, host })).catch((error: Error) => {
+    throw error instanceof NetError ? error : toNetError(error);
+  });
+}
+
+function openSocket(options: ConnectOptions): Promise<Socket> {
   const { host, port, timeoutMs } = options;
   return new Promise((resolve, reject) => {
     const target = host.startsWith("/") ? { path: host } : { host, port, noDelay: true };

@@ -1,17 +1,16 @@
 /** Generates the configuration files of Kafka and its ZooKeeper. This code is pure. */
-import { serverMark, serviceHost, zooKeeperPort } from "../endpoint.ts";
-import { kafkaPort } from "./port.ts";
+import { serverMark, serviceHost } from "../endpoint.ts";
 
 export const kafkaConfigName = "server.properties";
 
 /** Returns the broker's configuration. `zooKeeper` has the form `host:port,host:port`. */
-export function formatKafkaConfig(zooKeeper: string): string {
+export function formatKafkaConfig(port: number, zooKeeper: string): string {
   return `# storm-lab wrote this file.
 broker.id=0
 # storm-lab recognizes its own broker by the rack.
 broker.rack=${serverMark}
-listeners=PLAINTEXT://${serviceHost}:${kafkaPort}
-advertised.listeners=PLAINTEXT://${serviceHost}:${kafkaPort}
+listeners=PLAINTEXT://${serviceHost}:${port}
+advertised.listeners=PLAINTEXT://${serviceHost}:${port}
 # There is no chroot, because ZkHosts of storm-kafka looks at /brokers.
 zookeeper.connect=${zooKeeper}
 zookeeper.connection.timeout.ms=120000
@@ -37,11 +36,11 @@ background.threads=2
 }
 
 /** Returns the zoo.cfg of a server that only Kafka and its clients use. */
-export function formatZooKeeperConfig(): string {
+export function formatZooKeeperConfig(port: number): string {
   return `tickTime=2000
 dataDir=data
 clientPortAddress=${serviceHost}
-clientPort=${zooKeeperPort}
+clientPort=${port}
 maxClientCnxns=0
 admin.enableServer=false
 4lw.commands.whitelist=*

@@ -6,6 +6,7 @@ import { kafkaPort } from "./port.ts";
 export const kafka: ServiceDefinition = {
   title: "Kafka",
   port: kafkaPort,
+  blockOffset: 98,
   listenSetting: "server.properties: listeners",
   memoryMb: 210,
   contentUnit: { en: "topic", zh: " topic" },

@@ -25,7 +25,7 @@ import { removeAbandonedZnodes, removeDeadBroker } from "./znodes.ts";
 const kafkaJavaMin = 8;
 /** How long to wait for ZooKeeper, which starts at the same time as Kafka and may still be electing a leader. */
 const zooKeeperTimeoutMs = 120_000;
-/** The file in which the JVM lists its loaded classes. A fixed name is safe, as a machine runs only one broker. */
+/** The file in which the JVM lists its loaded classes. It has a fixed name, because another process finishes it. */
 const classListName = "classes.list";
 /** Syncs each write. By default Kafka relies on replicas, so a single broker would lose records at a power loss. */
 const syncArgs = ["--override", "log.flush.interval.messages=1"];
@@ -64,12 +64,12 @@ function describeArchive(java: string, home: string) {
   };
 }
 
-async function removeStaleZnodes(runtime: Runtime, { zooKeeper, signal }: ServerOptions): Promise<void> {
+async function removeStaleZnodes(runtime: Runtime, { port, zooKeeper, signal }: ServerOptions): Promise<void> {
   const connectionTimeoutMs = stretchTimeout(runtime.timers, zooKeeperTimeoutMs);
   await using client = openZooKeeper(runtime, { servers: must(zooKeeper, "Kafka's ZooKeeper"), connectionTimeoutMs });
   await client.session({ signal });
   await removeAbandonedZnodes(client, runtime);
-  await removeDeadBroker(client);
+  await removeDeadBroker(client, port);
 }
 
 /**

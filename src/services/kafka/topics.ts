@@ -1,13 +1,12 @@
 /** Lists and creates topics in Kafka. */
 
 import { commandValueError, isStormLabError, type StormLabError } from "../../platform/base/index.ts";
-import { isAddressOf, type Runtime, waitFor } from "../../runtime/index.ts";
+import { isLoopback, type Runtime, waitFor } from "../../runtime/index.ts";
 import { serverMark } from "../endpoint.ts";
 import { noKafkaError, unknownTopicError } from "../errors.ts";
 import { type Endpoint, formatEndpoint } from "../index.ts";
 import { isListening } from "../probe.ts";
 import { type KafkaAdmin, kafkaUnreachableError, loadKafkaAdmin } from "./client/index.ts";
-import { kafkaPort } from "./port.ts";
 
 const leaderTimeoutMs = 20_000;
 const readyTimeoutMs = 5000;
@@ -52,7 +51,7 @@ export function createTopics(runtime: Runtime, endpoint: Endpoint, topics: reado
 
 /** Like `createTopics`, for the topics that a topology reads. It changes no broker that storm-lab has not started. */
 export async function provideTopics(runtime: Runtime, endpoint: Endpoint, topics: readonly string[]): Promise<void> {
-  if (topics.length > 0 && (await isOwnKafka(runtime, endpoint))) await createTopics(runtime, endpoint, topics);
+  if (await isOwnKafka(runtime, endpoint)) await createTopics(runtime, endpoint, topics);
 }
 
 /** True if storm-lab has started this broker. Throws the errors of `listTopics`. */
@@ -64,7 +63,7 @@ export async function isOwnKafka(runtime: Runtime, endpoint: Endpoint): Promise<
 async function withAdmin<T>(runtime: Runtime, endpoint: Endpoint, use: (admin: KafkaAdmin) => Promise<T>): Promise<T> {
   const address = formatEndpoint(endpoint);
   if (!(await isListening(runtime, endpoint)))
-    throw isAddressOf(endpoint, kafkaPort) ? noKafkaError(address) : kafkaUnreachableError(address, "no connection");
+    throw isLoopback(endpoint.host) ? noKafkaError(address) : kafkaUnreachableError(address, "no connection");
   const admin = await loadKafkaAdmin(address);
   try {
     await waitFor(runtime, { what: "Kafka", intervalMs: pollMs, timeoutMs: readyTimeoutMs }, () => admin.isServing([]));

@@ -3,7 +3,7 @@ import { isStormLabError } from "../../platform/base/index.ts";
 import type { Runtime } from "../../runtime/index.ts";
 import { listSubtree, type ZooKeeperClient } from "../../zookeeper/index.ts";
 import { otherKafkaError } from "../errors.ts";
-import { getServiceAddress } from "../index.ts";
+import { getUsualAddress, serviceHost } from "../index.ts";
 
 /** The znode in which a run records its process as the owner. Kafka itself leaves it empty. */
 const markedPath = "/brokers";
@@ -23,7 +23,7 @@ export async function claimKafkaZnodes(client: ZooKeeperClient, runtime: Runtime
   const { processes } = runtime;
   await removeAbandonedZnodes(client, runtime);
   for (const path of kafkaPaths.toReversed())
-    if ((await client.exists(path)) !== null) throw otherKafkaError(getServiceAddress("zookeeper"), path);
+    if ((await client.exists(path)) !== null) throw otherKafkaError(getUsualAddress("zookeeper"), path);
   await client.create(markedPath, Buffer.from(`storm-lab ${processes.pid} ${processes.getIdentity(processes.pid)}`));
 }
 
@@ -46,12 +46,12 @@ export async function removeKafkaZnodes(client: ZooKeeperClient): Promise<void> 
 }
 
 /**
- * Removes the znodes of a dead broker at our address. After `kill -9` they remain until its session expires, and a new
+ * Removes the znodes of a dead broker at our `port`. After `kill -9` they remain until its session expires, and a new
  * broker exits if it finds them.
  */
-export async function removeDeadBroker(client: ZooKeeperClient): Promise<void> {
+export async function removeDeadBroker(client: ZooKeeperClient, port: number): Promise<void> {
   const read = async (path: string) => (await client.getData(path))?.data?.toString() ?? "";
-  if (!(await read(brokerPath)).includes(`//${getServiceAddress("kafka")}"`)) return;
+  if (!(await read(brokerPath)).includes(`//${serviceHost}:${port}"`)) return;
   if (/"brokerid":0\b/.test(await read("/controller"))) await client.delete("/controller");
   await client.delete(brokerPath);
 }

@@ -1,12 +1,13 @@
 /** Prepares the data folder of MariaDB or MySQL. Neither server can read the other's files. */
 
 import { type Runtime, stretchTimeout } from "../../runtime/index.ts";
+import { socketFolderName } from "../endpoint.ts";
 import { mysqlDataError, serviceStartError } from "../errors.ts";
 import { serviceTitles } from "../index.ts";
 import { findServiceProgram } from "../programs/programs.ts";
 import type { ServerOptions } from "../service-definition.ts";
 import { chooseLastError } from "../start/last-error.ts";
-import { isMariaDb, listMysqlArgs, mysqlSocketName } from "./server-args.ts";
+import { isMariaDb, listMysqlArgs } from "./server-args.ts";
 
 const bootstrapTimeoutMs = 60_000;
 
@@ -28,8 +29,6 @@ export async function findDataServer(runtime: Runtime, folder: string): Promise<
 export async function prepareMysqlData(runtime: Runtime, program: string, options: ServerOptions): Promise<void> {
   const { folder } = options;
   if ((await runtime.fs.stat(`${folder}/data`)) === null) await createData(runtime, program, options);
-  // A killed MySQL leaves its pid in this lock file, and refuses to start if another process has reused that pid.
-  await runtime.fs.remove(`${folder}/data/${mysqlSocketName}.lock`);
 }
 
 /**
@@ -44,6 +43,7 @@ async function createData(
   const work = `${folder}/new`;
   await fs.remove(work);
   await fs.makeDirectory(`${work}/data`);
+  await fs.makeDirectory(`${work}/${socketFolderName}`, 0o700);
   const child = await processes.spawn({
     program,
     args: [

@@ -1,12 +1,19 @@
 /** Defines the service MySQL. */
+import { platform } from "../../runtime/index.ts";
 import type { ServiceDefinition } from "../service-definition.ts";
 
 /** Debian's `-core` packages, which do not start a system service. */
 const debs = "mariadb-server-core mariadb-client-core";
 
+/** ER_HOST_NOT_PRIVILEGED, which a server sends in place of its greeting. */
+const hostRefusedCode = 1130;
+const errorMarker = 0xff;
+
 export const mysql: ServiceDefinition = {
   title: "MySQL",
   port: 3306,
+  blockOffset: 30,
+  formatRefusal: formatHandshakeError,
   listenSetting: "my.cnf: bind-address",
   memoryMb: 120,
   contentUnit: { en: "table", zh: "表" },
@@ -14,10 +21,16 @@ export const mysql: ServiceDefinition = {
   hasLogin: true,
   loadsSql: true,
   accessNotice: {
-    local: {
-      en: "This MySQL accepts any user and password, from everybody on this machine.",
-      zh: "这个 MySQL 接受任何用户名和密码，本机的所有人都能连接。",
-    },
+    local:
+      platform === "linux"
+        ? {
+            en: "This MySQL accepts any user name and password, but only from your own account on this machine.",
+            zh: "这个 MySQL 接受任何用户名和密码，但只接受你自己的账户从本机发起的连接。",
+          }
+        : {
+            en: "This MySQL accepts any user and password, from everybody on this machine.",
+            zh: "这个 MySQL 接受任何用户名和密码，本机的所有人都能连接。",
+          },
     hosts: {
       en: "This MySQL accepts any user and password, from everybody on the cluster's machines.",
       zh: "这个 MySQL 接受任何用户名和密码，集群各台机器上的所有人都能连接。",
@@ -38,3 +51,13 @@ export const mysql: ServiceDefinition = {
   loadServer: async () => (await import("./server.ts")).mysqlServer,
   loadResults: async () => (await import("./results.ts")).readMysqlResults,
 };
+
+/** Builds the ERR_Packet that refuses a new connection. Before the handshake, it has no SQL state. */
+function formatHandshakeError(message: string): Uint8Array {
+  const payload = Buffer.concat([Buffer.of(errorMarker, 0, 0), Buffer.from(message)]);
+  payload.writeUInt16LE(hostRefusedCode, 1);
+  // Three bytes of length, and the sequence number 0.
+  const header = Buffer.alloc(4);
+  header.writeUIntLE(payload.length, 0, 3);
+  return Buffer.concat([header, payload]);
+}

@@ -1,9 +1,10 @@
 /** Runs statements on MySQL or MariaDB, with the package mysql2: for storm-lab itself, and for topologies. */
 import type { Connection } from "mysql2/promise";
 import { defineError, getErrorMessage, requireKnownOptions, suggest, verbatim } from "../../platform/base/index.ts";
-import { type Runtime, stretchTimeout } from "../../runtime/index.ts";
+import { findKnownServer, isAddressOf, type Runtime, stretchTimeout } from "../../runtime/index.ts";
 import { formatEndpoint } from "../endpoint.ts";
 import type { Endpoint } from "../service-definition.ts";
+import { mysql as definition } from "./definition.ts";
 import type { MysqlQuery } from "./tables.ts";
 
 const queryTimeoutMs = 10_000;
@@ -68,7 +69,7 @@ export function createMysqlQuery(
 export interface MysqlOptions {
   /** Default: `127.0.0.1`. */
   readonly host?: string;
-  /** Default: 3306. */
+  /** Default: 3306. On loopback, that port stands for the MySQL that storm-lab has started for you. */
   readonly port?: number;
   /** Default: `root`. */
   readonly user?: string;
@@ -104,7 +105,8 @@ export class MysqlConnection {
   static async open(options: MysqlOptions = {}): Promise<MysqlConnection> {
     const known = { host: true, port: true, user: true, password: true, database: true } as const;
     requireKnownOptions("MysqlConnection.open", options, known);
-    const { host = "127.0.0.1", port = 3306, user = "root", password = "", database = "" } = options;
+    const { user = "root", password = "", database = "" } = options;
+    const { host, port } = await redirect({ host: options.host ?? "127.0.0.1", port: options.port ?? definition.port });
     const address = `${host}:${port}`;
     const { default: mysql } = await import("mysql2/promise");
     const settings = { connectTimeout: topologyTimeoutMs.connect, supportBigNumbers: true, flags: ["-LOCAL_FILES"] };
@@ -142,4 +144,9 @@ export class MysqlConnection {
       throw queryError(this.#address, error);
     }
   }
+}
+
+async function redirect(named: Endpoint): Promise<Endpoint> {
+  const known = isAddressOf(named, definition.port) ? await findKnownServer("mysql", definition.port) : undefined;
+  return known?.isManaged === true ? known : named;
 }

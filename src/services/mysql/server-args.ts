@@ -1,9 +1,7 @@
 /** Builds the command-line arguments of the MariaDB and MySQL servers. This code is pure. */
 import { basename, dirname } from "../../platform/base/paths.ts";
-import { serverMark, serviceHost } from "../endpoint.ts";
+import { getSocketPath, serverMark, serviceHost } from "../endpoint.ts";
 import type { ServerOptions } from "../service-definition.ts";
-
-export const mysqlSocketName = "mysql.sock";
 
 const sqlMode = "STRICT_TRANS_TABLES,ERROR_FOR_DIVISION_BY_ZERO,NO_ENGINE_SUBSTITUTION";
 
@@ -22,13 +20,15 @@ export function isMariaDb(program: string): boolean {
   return basename(program).startsWith("mariadb");
 }
 
-export function listMysqlArgs(program: string, { folder, port, isDurable }: ServerOptions, nowMs: number): string[] {
+export function listMysqlArgs(program: string, options: ServerOptions, nowMs: number): string[] {
+  const { folder, port, isProxied, isDurable } = options;
   const data = `${folder}/data`;
   return [
     "--no-defaults",
-    ...[`--datadir=${data}`, `--bind-address=${serviceHost}`, `--port=${port}`],
-    // The socket's path is relative to the data folder, because socket paths are limited to 107 bytes.
-    ...[`--socket=${mysqlSocketName}`, "--pid-file=mysql.pid", "--console", `--report-host=${serverMark}`],
+    `--datadir=${data}`,
+    ...(isProxied ? ["--skip-networking"] : [`--bind-address=${serviceHost}`, `--port=${port}`]),
+    // MySQL always has a socket, which is in /tmp by default.
+    ...[`--socket=${getSocketPath("..")}`, "--pid-file=mysql.pid", "--console", `--report-host=${serverMark}`],
     // Lets the server start on an empty folder and accept any login, but restricts file access to the data folder.
     ...["--skip-grant-tables", `--secure-file-priv=${data}`],
     // MariaDB refuses to run as root without this, and ignores it for other users.

@@ -10,7 +10,7 @@ export async function withRedis<T>(
   use: (redis: Database) => Promise<T>,
 ): Promise<T> {
   const login = [endpoint.user, endpoint.password].map((part) => encodeURIComponent(part ?? "")).join(":");
-  const redis = await databases.open(`redis://${login}@${formatEndpoint(endpoint)}`);
+  const redis = await databases.open(`redis://${login}@${formatEndpoint(endpoint)}`, { isExact: true });
   try {
     return await use(redis);
   } finally {

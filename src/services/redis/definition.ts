@@ -4,6 +4,8 @@ import type { ServiceDefinition } from "../service-definition.ts";
 export const redis: ServiceDefinition = {
   title: "Redis",
   port: 6379,
+  blockOffset: 99,
+  formatRefusal: (message) => Buffer.from(`-ERR ${message}\r\n`),
   listenSetting: "redis.conf: bind",
   memoryMb: 10,
   contentUnit: { en: "key", zh: " key" },

@@ -1,5 +1,5 @@
 /** Starts Redis, and checks whether it is ready. */
-import { serverMark, serviceHost } from "../endpoint.ts";
+import { getSocketPath, serverMark, serviceHost } from "../endpoint.ts";
 import { isGreeting } from "../probe.ts";
 import { requireServiceProgram } from "../programs/programs.ts";
 import type { ServerDriver } from "../service-definition.ts";
@@ -16,14 +16,18 @@ const greeting = { request: "PING\r\n", response: /^(?:\+PONG|-NOAUTH)/ };
 
 export const redisServer: ServerDriver = {
   requireProgram: (runtime) => requireServiceProgram(runtime, "redis", "servers"),
-  prepare: async (runtime, { port, isDurable }) => ({
+  prepare: async (runtime, { port, isProxied, isDurable }) => ({
     program: await redisServer.requireProgram(runtime),
     args: [
-      ...["--bind", serviceHost, "--port", `${port}`, ...anyPasswordArgs, "--dir", "data"],
-      ...["--syslog-ident", serverMark],
+      ...(isProxied
+        ? ["--port", "0", "--unixsocket", getSocketPath("..")]
+        : ["--bind", serviceHost, "--port", `${port}`]),
+      ...[...anyPasswordArgs, "--dir", "data", "--syslog-ident", serverMark],
       // Exactly-once states require each write to be on disk before it is acknowledged.
       ...(isDurable ? ["--appendonly", "yes", "--appendfsync", "always"] : ["--save", ""]),
     ],
+    // Redis exits if the locale is not installed, and SSH clients often send one that the server lacks.
+    env: { LC_ALL: "C" },
   }),
   isServing: (runtime, endpoint) => isGreeting(runtime, endpoint, greeting),
   // Opening the database tests the login. Probe the port first, because opening waits ten seconds for a dead server.

@@ -1,6 +1,7 @@
 /** Calls the driver of any service. */
 import type { Runtime } from "../../runtime/index.ts";
-import { getService, type Server, type Service } from "../index.ts";
+import { socketFolderName } from "../endpoint.ts";
+import { canBeProxied, getService, type Server, type Service } from "../index.ts";
 import { isGreeting } from "../probe.ts";
 import { requireServerPrograms } from "../programs/programs.ts";
 import type { Endpoint, ServerCommand, ServerOptions } from "../service-definition.ts";
@@ -20,6 +21,11 @@ export async function prepareServer(
   options: ServerOptions,
 ): Promise<ServerCommand> {
   await runtime.fs.makeDirectory(options.folder);
+  if (canBeProxied(service)) {
+    // A killed MySQL leaves its pid in a lock file there, and refuses to start if another process has reused that pid.
+    await runtime.fs.remove(`${options.folder}/${socketFolderName}`);
+    await runtime.fs.makeDirectory(`${options.folder}/${socketFolderName}`, 0o700);
+  }
   const command = await (await getService(service).loadServer()).prepare(runtime, options);
   await runtime.fs.makeDirectory(`${options.folder}/data`);
   return command;

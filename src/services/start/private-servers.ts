@@ -3,6 +3,7 @@
 import { type Runtime, type Scope, tryListen } from "../../runtime/index.ts";
 import { type Endpoint, type Service, serviceHost } from "../index.ts";
 import { prepareServer } from "./drivers.ts";
+import { forwardOwnService } from "./forward-service.ts";
 import { runServer } from "./run-server.ts";
 
 export interface PrivateServerOptions {
@@ -21,9 +22,19 @@ export async function startPrivateServer(
   scope: Scope,
   options: PrivateServerOptions,
 ): Promise<Endpoint> {
-  const port = await tryListen(runtime, { host: serviceHost, port: 0 });
+  const forwarded = await forwardOwnService(runtime, scope, {
+    service: options.server,
+    folder: options.folder,
+    port: 0,
+  });
+  const port = forwarded ?? (await tryListen(runtime, { host: serviceHost, port: 0 }));
   const endpoint = { host: serviceHost, port };
-  const command = await prepareServer(runtime, options.server, { ...options, port, isDurable: false });
+  const command = await prepareServer(runtime, options.server, {
+    ...options,
+    port,
+    isProxied: forwarded !== null,
+    isDurable: false,
+  });
   const args = [...command.args, ...(options.args ?? [])];
   // If the server exits early, the caller's next request fails.
   await runServer(runtime, scope, { ...options, ...command, args, endpoint, onEnd: () => {} });

@@ -34,7 +34,7 @@ export async function runServer(runtime: Runtime, scope: Scope, options: RunServ
       ? { program: "/bin/sh", args: ["-c", lifelineScript, "sh", program, ...args] }
       : { program, args }),
     cwd: folder,
-    env: { STORM_LAB_OUTPUT: "text" },
+    env: { ...options.env, STORM_LAB_OUTPUT: "text" },
     heap: "small",
     output: systemFeatures.hasPosixTools ? "talk" : "pipe",
   });

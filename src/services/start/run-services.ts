@@ -1,26 +1,49 @@
 /** Starts the services for one run of `local` or `dev`. They start empty, and are removed afterwards. */
 
 import { getErrorMessage } from "../../platform/base/index.ts";
-import { listFolderIfExists, type Runtime, type Scope, stretchTimeout, waitFor } from "../../runtime/index.ts";
+import {
+  type KnownServer,
+  listFolderIfExists,
+  type Runtime,
+  replaceFile,
+  type Scope,
+  serversFileName,
+  stretchTimeout,
+  waitFor,
+} from "../../runtime/index.ts";
 import type { StormInstallEvent } from "../../software/index.ts";
 import { installIfMissing, resolveKafka } from "../../software/index.ts";
 import { openZooKeeper, type ZooKeeperClient } from "../../zookeeper/index.ts";
 import { serverMark } from "../endpoint.ts";
 import { foreignZooKeeperError, servicePortError } from "../errors.ts";
-import { getLocalEndpoint, getService, getServiceAddress, type Server, type Service, serverTitles } from "../index.ts";
+import {
+  type Endpoint,
+  formatEndpoint,
+  getService,
+  getUsualEndpoint,
+  isService,
+  type Server,
+  type Service,
+  serverTitles,
+  serviceHost,
+  servicePorts,
+} from "../index.ts";
 import { formatZooKeeperConfig } from "../kafka/config.ts";
 import { claimKafkaZnodes, removeKafkaZnodes } from "../kafka/znodes.ts";
-import { isGreeting, isListening } from "../probe.ts";
+import { locateService } from "../own-servers.ts";
+import { isGreeting, isOwnListening } from "../probe.ts";
 import { installMissingServers } from "../programs/missing-servers.ts";
 import type { ServerCommand } from "../service-definition.ts";
 import { finishStart, isServing, prepareServer, requireServers } from "./drivers.ts";
+import { forwardOwnService } from "./forward-service.ts";
+import { reservePort, reserveSparePort } from "./reserve-port.ts";
 import { runServer } from "./run-server.ts";
 
 export type ServiceEvent =
   | StormInstallEvent
-  | { readonly type: "serviceStarting"; readonly service: Service }
-  /** A server of this kind had the port already. The run uses it, and leaves it running. */
-  | { readonly type: "serviceFound"; readonly service: Service }
+  | { readonly type: "serviceStarting"; readonly service: Service; readonly port: number }
+  /** This account already runs such a server. The run uses it, and leaves it running. */
+  | { readonly type: "serviceFound"; readonly service: Service; readonly port: number }
   /** A server exited unexpectedly during the run. */
   | { readonly type: "serviceEnded"; readonly title: string; readonly lastError: string };
 
@@ -47,7 +70,7 @@ const zooKeeperTimeoutMs = 5000;
 /**
  * Resolves when all services are ready. They stop with `scope`, which the caller must also close after a failure.
  * `signal` aborts only the startup. Throws SL-SERVICE-MISSING, SL-SERVICE-PORT, SL-SERVICE-START, SL-SERVICE-ZOOKEEPER,
- * SL-SERVICE-FOREIGN, SL-APACHE-JAVA, SL-DOWNLOAD and SL-PACKAGE-INSTALL.
+ * SL-SERVICE-FOREIGN, SL-SERVICE-NO-PORT, SL-APACHE-JAVA, SL-DOWNLOAD and SL-PACKAGE-INSTALL.
  */
 export async function startServices(
   context: ServicesContext,
@@ -61,7 +84,8 @@ export async function startServices(
   const run = { ...context, scope, folder, signal: AbortSignal.any([signal, failed.signal]) };
   const needed: Service[] = [];
   for (const service of services) {
-    if (await isFound(run, service)) onEvent({ type: "serviceFound", service });
+    const endpoint = await locateService(service);
+    if (await isFound(run, service, endpoint)) onEvent({ type: "serviceFound", service, port: endpoint.port });
     else needed.push(service);
   }
   await installMissingServers(context, needed, signal);
@@ -72,41 +96,60 @@ export async function startServices(
   await runtime.fs.makeDirectory(folder, 0o700);
   scope.defer(() => runtime.fs.remove(folder));
   // Wait for every start to settle, so that none is still running when the caller closes the scope.
-  await Promise.all(needed.map((service) => startService(run, service).catch((error: unknown) => failed.abort(error))));
+  const started = await Promise.all(
+    needed.map((service) => startService(run, service).catch((error: unknown) => failed.abort(error))),
+  );
   failed.signal.throwIfAborted();
+  // The topology's clients and commands in other terminals find the servers through this file.
+  const servers = Object.fromEntries(needed.map((service, index) => [service, started[index]]));
+  await replaceFile(runtime.fs, `${folder}/${serversFileName}`, Buffer.from(JSON.stringify(servers)));
 }
 
-async function startService(run: ServicesRun, service: Service): Promise<void> {
-  run.onEvent({ type: "serviceStarting", service });
-  if (service === "kafka") await provideZooKeeper(run);
-  const { port, configFile } = getService(service);
-  const zooKeeper = getServiceAddress("zookeeper");
+async function startService(run: ServicesRun, service: Service): Promise<KnownServer> {
+  const { runtime, scope, signal } = run;
+  await using reserved = await reservePort(runtime, servicePorts[service]);
+  const { port } = reserved;
+  run.onEvent({ type: "serviceStarting", service, port });
+  const kafkaParts = service === "kafka" ? { zooKeeper: await provideZooKeeper(run, port) } : null;
   const { home } = resolveKafka(run.labHome);
-  const command = await prepareServer(run.runtime, service, {
-    folder: `${run.folder}/${service}`,
-    port,
-    isDurable: false,
-    home,
-    zooKeeper,
-    signal: run.signal,
-  });
-  const files = configFile === undefined ? {} : { [configFile.name]: configFile.format(zooKeeper) };
-  await startServer(run, service, command, files);
-  await finishStart(run.runtime, service, home);
+  const folder = `${run.folder}/${service}`;
+  const isProxied = (await forwardOwnService(runtime, scope, { service, folder, port })) !== null;
+  const options = { folder, port, isProxied, isDurable: false, home, signal, ...kafkaParts };
+  const command = await prepareServer(runtime, service, options);
+  const { configFile } = getService(service);
+  const files =
+    configFile === undefined ? {} : { [configFile.name]: configFile.format(port, kafkaParts?.zooKeeper ?? "") };
+  await startServer(run, service, port, command, files);
+  await finishStart(runtime, service, home);
+  return { host: serviceHost, port, isManaged: true, ...kafkaParts };
 }
 
-/** Provides a ZooKeeper at port 2181, where old clients look for Kafka. A cluster's ZooKeeper there is shared. */
-async function provideZooKeeper(run: ServicesRun): Promise<void> {
-  const { runtime, scope } = run;
-  if (!(await isFound(run, "zookeeper"))) {
-    const command = { program: "storm-lab", args: ["zookeeper"] };
-    return startServer(run, "zookeeper", command, { "zoo.cfg": formatZooKeeperConfig() });
+/**
+ * Provides Kafka's ZooKeeper, and returns its address. Old clients look for it at port 2181, and a cluster's ZooKeeper
+ * there is shared. A broker at a spare port gets its own, because a cluster would not notice it when it adds Kafka.
+ */
+async function provideZooKeeper(run: ServicesRun, kafkaPort: number): Promise<string> {
+  const { runtime } = run;
+  const usual = getUsualEndpoint("zookeeper");
+  const isSpare = kafkaPort !== servicePorts.kafka;
+  if (!isSpare && (await isFound(run, "zookeeper", usual))) {
+    await shareZooKeeper(run, usual);
+    return formatEndpoint(usual);
   }
-  if (!(await isGreeting(runtime, getLocalEndpoint("zookeeper"), ownZooKeeperGreeting)))
-    throw foreignZooKeeperError(getServiceAddress("zookeeper"));
+  await using reserved = await (isSpare ? reserveSparePort(runtime) : reservePort(runtime, usual.port));
+  const { port } = reserved;
+  const command = { program: "storm-lab", args: ["zookeeper"] };
+  await startServer(run, "zookeeper", port, command, { "zoo.cfg": formatZooKeeperConfig(port) });
+  return formatEndpoint({ ...usual, port });
+}
+
+/** Reserves Kafka's znodes in a running ZooKeeper until the run ends. */
+async function shareZooKeeper({ runtime, scope }: ServicesRun, endpoint: Endpoint): Promise<void> {
+  const servers = formatEndpoint(endpoint);
+  if (!(await isGreeting(runtime, endpoint, ownZooKeeperGreeting))) throw foreignZooKeeperError(servers);
   const withClient = async (use: (client: ZooKeeperClient) => Promise<void>) => {
     const connectionTimeoutMs = stretchTimeout(runtime.timers, zooKeeperTimeoutMs);
-    await using client = openZooKeeper(runtime, { servers: getServiceAddress("zookeeper"), connectionTimeoutMs });
+    await using client = openZooKeeper(runtime, { servers, connectionTimeoutMs });
     await use(client);
   };
   await withClient((client) => claimKafkaZnodes(client, runtime));
@@ -118,6 +161,7 @@ async function provideZooKeeper(run: ServicesRun): Promise<void> {
 async function startServer(
   { runtime, scope, signal, onEvent, ...run }: ServicesRun,
   server: Server,
+  port: number,
   command: ServerCommand,
   files: Readonly<Record<string, string>>,
 ): Promise<void> {
@@ -125,17 +169,18 @@ async function startServer(
   await runtime.fs.makeDirectory(`${folder}/data`);
   for (const [name, text] of Object.entries(files)) await runtime.fs.writeFile(`${folder}/${name}`, Buffer.from(text));
   const onEnd = (lastError: string) => onEvent({ type: "serviceEnded", title: serverTitles[server], lastError });
-  await runServer(runtime, scope, { ...command, server, endpoint: getLocalEndpoint(server), folder, signal, onEnd });
+  await runServer(runtime, scope, { ...command, server, endpoint: { host: serviceHost, port }, folder, signal, onEnd });
 }
 
-/** Returns true if the server is already running. Throws SL-SERVICE-PORT if a different program uses its port. */
-async function isFound({ runtime, signal }: ServicesRun, server: Server): Promise<boolean> {
+/** Returns true if this account already runs the server. Throws SL-SERVICE-PORT if it runs another program there. */
+async function isFound({ runtime, signal }: ServicesRun, server: Server, endpoint: KnownServer): Promise<boolean> {
   const wait = { what: serverTitles[server], intervalMs: pollMs, timeoutMs: foundTimeoutMs, signal };
   const state = await waitFor(runtime, wait, async () => {
-    if (!(await isListening(runtime, getLocalEndpoint(server)))) return "free";
-    return (await isServing(runtime, server, getLocalEndpoint(server))) && "serving";
+    if (!(await isOwnListening(runtime, endpoint))) return "absent";
+    return (await isServing(runtime, server, endpoint)) && "serving";
   });
-  if (state === undefined) throw servicePortError(serverTitles[server], getServiceAddress(server));
+  const ownService = endpoint.isManaged === true && isService(server) ? server : undefined;
+  if (state === undefined) throw servicePortError(serverTitles[server], formatEndpoint(endpoint), ownService);
   return state === "serving";
 }
 

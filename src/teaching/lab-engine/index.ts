@@ -67,6 +67,7 @@ export {
 } from "./lab-page.ts";
 export { movePorts } from "./lab-ports.ts";
 export {
+  defaultEnvironment,
   describeChoice,
   findNamedFiles,
   type LabEnvironment,

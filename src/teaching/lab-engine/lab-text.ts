@@ -5,6 +5,7 @@
 
 import { type CodeToken, highlightCode } from "../../platform/base/highlight.ts";
 import { unwrapLines, wrapText } from "../../platform/i18n/index.ts";
+import type { Service } from "../../services/index.ts";
 import type { LabLanguage } from "./lab.ts";
 
 export interface LabText {
@@ -31,14 +32,21 @@ export interface LabEnvironment {
   /** The `target` of the cluster. `no-cluster` means that the student has none yet. */
   readonly target: "processes" | "containers" | "ssh" | "no-cluster";
   /** The values of placeholders such as `{{drpc.port}}`. */
-  readonly values: Readonly<Record<"drpc.host" | "drpc.port" | "drpc.http.port", string | number>>;
+  readonly values: Readonly<Record<"drpc.host" | "drpc.port" | "drpc.http.port" | `${Service}.port`, string | number>>;
 }
 
 /** A terminal, and the addresses that `storm-lab up` would give to a new cluster. */
 export const defaultEnvironment: LabEnvironment = {
   screen: "terminal",
   target: "no-cluster",
-  values: { "drpc.host": "127.0.0.1", "drpc.port": 3772, "drpc.http.port": 3774 },
+  values: {
+    "drpc.host": "127.0.0.1",
+    "drpc.port": 3772,
+    "drpc.http.port": 3774,
+    "kafka.port": 9092,
+    "redis.port": 6379,
+    "mysql.port": 3306,
+  },
 };
 
 const marks = "((?:(?:posix|windows|typescript|java|terminal|dashboard|processes|containers|ssh|no-cluster) )+)";

@@ -1,12 +1,13 @@
 /** Finds a Kafka, Redis or MySQL that already runs, and offers to use it in the cluster. */
-import { forwardPort, getTraits, type Host, listListeners } from "../../../provision/index.ts";
-import { loopbackAddress, type Runtime } from "../../runtime/index.ts";
+import { getTraits, type Host, listListeners } from "../../../provision/index.ts";
+import { forwardPort, loopbackAddress, type Runtime } from "../../runtime/index.ts";
 import {
   allServices,
   type ExternalServer,
   getEntryName,
   getService,
-  getServiceAddress,
+  getUsualAddress,
+  getUsualEndpoint,
   hasService,
   listExternalServers,
   type Service,
@@ -32,8 +33,8 @@ export async function findRunningServers(
   const wanted = allServices.filter((name) => !hasService([...managed, ...listExternalServers(spec.services)], name));
   if (getTraits(answers).createsMachines) return [];
   if (getTraits(answers).sharesMachine) {
-    const silent = await (await import("../../services/servers.ts")).createServiceClient(runtime).findSilent(wanted);
-    return wanted.filter((name) => !silent.includes(name)).map((name) => ({ name, address: getServiceAddress(name) }));
+    const serving = await Promise.all(wanted.map((name) => isOffered(runtime, name)));
+    return wanted.filter((_, index) => serving[index]).map((name) => ({ name, address: getUsualAddress(name) }));
   }
   const listeners = await Promise.all(hosts.map(listListeners));
   return wanted.flatMap((name) => {
@@ -41,6 +42,16 @@ export async function findRunningServers(
     const host = spec.hosts.find((_, at) => listeners[at]?.some((each) => each.port === port && !each.isLoopback));
     return host === undefined ? [] : [{ name, address: `${host.host}:${port}` }];
   });
+}
+
+/** A system service has its own account, so other accounts' servers count too, except those that storm-lab started. */
+async function isOffered(runtime: Runtime, service: Service): Promise<boolean> {
+  const { isOwnKafka, isOwnListening, isServing } = await import("../../services/servers.ts");
+  const endpoint = getUsualEndpoint(service);
+  if (!(await isServing(runtime, service, endpoint))) return false;
+  // A classmate's Redis or MySQL has already refused the probe, but Kafka answers it.
+  if (service !== "kafka" || (await isOwnListening(runtime, endpoint))) return true;
+  return !(await isOwnKafka(runtime, endpoint).catch(() => true));
 }
 
 /** Returns true if the server rejects the credentials when tested from node1. Returns false if no test is possible. */
@@ -52,7 +63,11 @@ export async function isLoginFailing(
 ): Promise<boolean> {
   const { createServiceClient } = await import("../../services/servers.ts");
   const failsAt = async (address: string) =>
-    (await createServiceClient(runtime, [{ ...server, address }]).findSilent([server.name])).length > 0;
+    (
+      await createServiceClient(runtime, { [server.name]: toEndpoint({ ...server, address }) }).findSilent([
+        server.name,
+      ])
+    ).length > 0;
   if (getTraits({ target }).sharesMachine) return failsAt(server.address);
   if (!getTraits({ target }).usesHostList || node1?.connect === undefined) return false;
   const net = { listen: runtime.net.listen.bind(runtime.net), connect: node1.connect.bind(node1) };

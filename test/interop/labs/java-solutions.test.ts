@@ -43,12 +43,13 @@ describe("the Java solution of the pipeline lab on Apache Storm", { skip: intero
     await writeFiles(await readSolution("pipeline"), lab.directory.join("lab"));
     await writeFile(lab.directory.join("plan.yaml"), plan);
     const run = (...args: string[]) => waitForOutput(lab.start(args), timeouts.job);
-    await run("up", "--file", "plan.yaml", "--ports", "free", "--with", "kafka,redis");
+    const output = await run("up", "--file", "plan.yaml", "--ports", "free", "--with", "kafka,redis");
+    const redisPort = /Redis +127\.0\.0\.1:(\d+)/.exec(output)?.[1] ?? "";
     await run("kafka", "send", "orders", "lab/monday.txt");
     for (const program of ["Sales", "Exact"]) await run("submit", "lab", program, "1");
     for (const key of ["sales-1", "exact-1"]) {
       const read = async () => {
-        const values = await lab.runProgram(["redis-cli", "hmget", key, ...Object.keys(mondayCups)]);
+        const values = await lab.runProgram(["redis-cli", "-p", redisPort, "hmget", key, ...Object.keys(mondayCups)]);
         // A value of Trident's state is `[txid,total,previous]`.
         return values
           .trim()

@@ -20,7 +20,9 @@ describe("the access-log lab", { skip: interopSkipped }, () => {
         lab.directory.join("plan.yaml"),
         `zookeeper: { servers: 1 }\nsupervisors: { count: 1 }\n${quickJava}`,
       );
-      await lab.run(["up", "--file", "plan.yaml"]);
+      // In a block, the services do not have the ports that the lab's programs name. The last step moves to Apache
+      // Storm, which does not redirect a Java program.
+      await lab.run(["up", "--file", "plan.yaml", "--ports", language === "java" ? "classic" : "free"]);
       await assertLabVerifies(lab, id, language);
     });
 });

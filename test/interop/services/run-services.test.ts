@@ -99,7 +99,7 @@ it("a machine without servers gets Redis and MySQL, and a cluster keeps the serv
   assert.deepEqual(steps.match(/(?<=✓ )(download|put) \w+/g), ["download Redis", "put Redis"]);
   await lab.run(["fault", "kill", "mysql"]);
   // After a reboot, another process may have the id of the killed server.
-  await writeFile(`${lab.home}/clusters/classroom/node1/mysql/data/mysql.sock.lock`, `${process.pid}\n`);
+  await writeFile(`${lab.home}/clusters/classroom/node1/mysql/socket/server.sock.lock`, `${process.pid}\n`);
   // This command can also find MariaDB, but must start the server that wrote the data.
   await lab.run(["start", "mysql"]);
   await using flush = lab.startProgram([...client, "-e", "FLUSH PRIVILEGES"]);

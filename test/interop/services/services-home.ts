@@ -1,4 +1,4 @@
-/** Services have fixed ports, so each test runs its commands in a network namespace of its own. That needs root. */
+/** Services take their usual ports, so each test runs its commands in its own network namespace. That needs root. */
 import { mkdir, symlink } from "node:fs/promises";
 import { fetchKafka } from "../../../scripts/interop/apache-kafka-jars.ts";
 import { resolveKafka } from "../../../src/software/index.ts";

@@ -109,7 +109,7 @@ describe("the user's own Redis and MySQL", { skip: interopSkipped }, () => {
     );
     assert.match(await lab.run(["status", "--exit-code"]), sharingWarning);
 
-    for (const service of ["redis", "mysql"]) await lab.run(["fault", "kill", service]);
+    for (const daemon of ["redis", "mysql", "proxy"]) await lab.run(["fault", "kill", daemon]);
     await using servers = new AsyncDisposableStack();
     await Promise.all([startRedis(servers), startMysql(servers)]);
     await lab.runUntilMatch(["logs", "writes", "--lines", "1000"], /foreignServer[\s\S]*foreignServer/);

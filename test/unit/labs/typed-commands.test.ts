@@ -4,7 +4,12 @@
 import assert from "node:assert/strict";
 import { readdirSync, readFileSync } from "node:fs";
 import { describe, it } from "node:test";
-import { parseLabText, type ShellFamily, selectLabText } from "../../../src/teaching/lab-engine/index.ts";
+import {
+  defaultEnvironment,
+  parseLabText,
+  type ShellFamily,
+  selectLabText,
+} from "../../../src/teaching/lab-engine/index.ts";
 import { assertEvery, repositoryRoot } from "../../kit/index.ts";
 import { builtInLabs } from "../../kit/labs.ts";
 
@@ -28,7 +33,7 @@ const ofZooKeeper = ["ls /lock", "ls -w /lock"];
 
 /** Returns a lab's text as the dashboard shows it on each kind of cluster: processes, containers and SSH hosts. */
 function selectForDashboards(text: string, family: ShellFamily): string[] {
-  const values = { "drpc.host": "node1", "drpc.port": 3772, "drpc.http.port": 3774 };
+  const values = { ...defaultEnvironment.values, "drpc.host": "node1", "drpc.port": 3772, "drpc.http.port": 3774 };
   return (["processes", "containers", "ssh"] as const).map((target) =>
     selectLabText(text, family, "typescript", { screen: "dashboard", target, values }),
   );

@@ -2,7 +2,7 @@
 
 import type { ClusterLayout, ProvisionContext } from "../../../../provision/index.ts";
 import { clusterTargetError, must, type StormLabError, suggestCommand } from "../../../platform/base/index.ts";
-import { findSshLogin, loopbackAddress, waitForAbort } from "../../../runtime/index.ts";
+import { findSshLogin, forwardPort, loopbackAddress, waitForAbort } from "../../../runtime/index.ts";
 import type { CommandContext } from "../../command.ts";
 import { type CommandInput, defineCommand } from "../../define-command.ts";
 import { createForwardWarner, showPageToLogin } from "../shared/login-page.ts";
@@ -42,7 +42,7 @@ async function run(context: CommandContext, input: CommandInput<typeof openComma
     const failure = print ? null : await openBrowser(provisionContext.runtime, address);
     if (failure !== null) context.stderr.write(`${getCommandTranslator(context)("noBrowser", { failure })}\n`);
   };
-  const { forwardPort, getTraits, listEndpoints, refuseBrokenCluster } = await import("../../../../provision/index.ts");
+  const { getTraits, listEndpoints, refuseBrokenCluster } = await import("../../../../provision/index.ts");
   const login = findSshLogin(process.env);
   if (print) {
     if (login !== null) context.stderr.write(formatLoginHint(context, layout));

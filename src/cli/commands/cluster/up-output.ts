@@ -10,6 +10,7 @@ import {
   getFirewallScriptPath,
   getTraits,
   listEndpoints,
+  listKnownServers,
   listSteps,
   listUiUrls,
   openPortLines,
@@ -21,7 +22,7 @@ import {
 } from "../../../../provision/index.ts";
 import { isStormLabError } from "../../../platform/base/index.ts";
 import { formatLeftTable, localize, type Text } from "../../../platform/i18n/index.ts";
-import { getService, getServiceAddress, listExternalServers, serviceTitles } from "../../../services/index.ts";
+import { allServices, formatEndpoint, getService, serviceTitles } from "../../../services/index.ts";
 import { adaptAdvice } from "../../advice.ts";
 import type { CommandContext } from "../../command.ts";
 import { getCommandTranslator, printResult, printText, warn } from "../shared/texts.ts";
@@ -126,9 +127,8 @@ function printClusterUp(context: CommandContext, layout: ClusterLayout, seconds:
   const prometheus = listUiUrls(layout, "prometheus");
   const zookeeper = ensemble.servers.map(({ host, clientPort }) => `${host}:${clientPort}`);
   const slots = spec.supervisors.count * spec.supervisors.slots;
-  const { services } = getClusterServices(layout);
-  const external = listExternalServers(spec.services);
-  const servers = [...services.map((name) => ({ name, address: getServiceAddress(name) })), ...external];
+  const known = listKnownServers(layout);
+  const servers = allServices.flatMap((name) => (known[name] ? { name, address: formatEndpoint(known[name]) } : []));
   const addresses = Object.fromEntries(servers.map(({ name, address }) => [name, [address]]));
   const event = {
     v: 1,
@@ -167,7 +167,7 @@ function printClusterUp(context: CommandContext, layout: ClusterLayout, seconds:
     `\n${t("isUp", { name: spec.name, seconds: seconds.toFixed(1) })}\n${lines.join("\n")}\n`,
   );
   printText(context, formatLoginHint(context, layout));
-  for (const service of services) {
+  for (const service of getClusterServices(layout).services) {
     const notice = getService(service).accessNotice?.[getTraits(spec).sharesMachine ? "local" : "hosts"];
     if (notice !== undefined) printText(context, `${notice[context.globals.language]}\n`);
   }

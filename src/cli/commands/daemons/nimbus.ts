@@ -30,7 +30,7 @@ export const nimbusCommand = defineCommand({
   run: async (context, input) => {
     if (input.options.apache !== undefined) return execApacheDaemon(context, input, "nimbus", input.options.apache);
     const { startNimbus } = await import("../../../storm/nimbus/index.ts");
-    const { openNodeServices } = await import("../shared/cluster-services.ts");
+    const { openServices } = await import("../shared/cluster-services.ts");
     const { watchServices } = await import("../../../../provision/data-loss/watch-services.ts");
     return runDaemon(context, input, "nimbus", (runtime, conf, signal) =>
       startNimbus({
@@ -39,7 +39,7 @@ export const nimbusCommand = defineCommand({
         signal,
         hostName: hostname(),
         user: getUserName(),
-        services: openNodeServices(runtime, conf),
+        services: openServices(runtime),
         onJoin: (scope, readTopologies) => watchServices(runtime, conf, scope, readTopologies),
       }),
     );

@@ -2,6 +2,7 @@
  * The internal command with which `up` starts Kafka, Redis, MySQL and their proxies. A server replaces this process, so
  * the pid file stays valid.
  */
+import type { ServiceConfig } from "../../../../provision/index.ts";
 import { exitCodes, must } from "../../../platform/base/index.ts";
 import { resolve } from "../../../platform/base/paths.ts";
 import { getAllowListPath, replaceProcess } from "../../../runtime/index.ts";
@@ -28,7 +29,7 @@ export const serviceCommand = defineCommand({
       summary: { en: "the folder of Kafka's jars", zh: "Kafka 的 jar 所在的文件夹" },
     },
     { flags: "--zookeeper <servers>", default: "", summary: { en: "Kafka's ZooKeeper", zh: "Kafka 使用的 ZooKeeper" } },
-    { flags: "--config <file>", default: "", summary: { en: "the proxy's settings", zh: "代理的设置" } },
+    { flags: "--config <file>", default: "", summary: { en: "the file with the ports", zh: "记录端口的文件" } },
     pidFileOption,
   ],
   run: async (context, input) => {
@@ -46,13 +47,15 @@ export const serviceCommand = defineCommand({
     const { writePidFile } = await import("../../../../provision/machine/managed-process.ts");
     if (options.pidFile !== undefined) await writePidFile(runtime, resolve(options.pidFile));
     const { prepareServiceDaemon } = await import("../../../services/servers.ts");
+    const config: ServiceConfig = JSON.parse(Buffer.from(await runtime.fs.readFile(options.config)).toString());
     const command = await prepareServiceDaemon(runtime, service, {
+      ...config,
       folder: resolve("."),
       home: options.home,
       zooKeeper: options.zookeeper,
       signal: context.interrupted,
     });
     context.interrupted.throwIfAborted();
-    return replaceProcess(command.program, command.args, process.env);
+    return replaceProcess(command.program, command.args, { ...process.env, ...command.env });
   },
 });

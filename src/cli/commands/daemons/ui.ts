@@ -31,7 +31,7 @@ export const uiCommand = defineCommand({
   options: [...confOptions, pidFileOption],
   run: async (context, input) => {
     const { startUi } = await import("../../../web/ui/index.ts");
-    const { openNodeServices } = await import("../shared/cluster-services.ts");
+    const { openServices } = await import("../shared/cluster-services.ts");
     const pageFolder = join(getPackageFolder(), "dist");
     return runDaemon(context, input, "ui", (runtime, conf, signal) =>
       startUi({
@@ -39,7 +39,7 @@ export const uiCommand = defineCommand({
         conf,
         signal,
         pageFolder,
-        services: openNodeServices(runtime, conf),
+        services: openServices(runtime),
         openHealthSource: () => openOwnCluster(context, runtime, conf),
       }),
     );

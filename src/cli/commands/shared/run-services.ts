@@ -3,7 +3,7 @@
 import { escapeControls } from "../../../platform/base/index.ts";
 import { type Catalogue, createTranslator } from "../../../platform/i18n/index.ts";
 import { getLabHome, type Runtime, Scope } from "../../../runtime/index.ts";
-import { canLoadSql, getService, getServiceAddress, serviceTitles } from "../../../services/index.ts";
+import { canLoadSql, getService, serviceHost, servicePorts, serviceTitles } from "../../../services/index.ts";
 import {
   chooseDatabase,
   createServiceClient,
@@ -29,6 +29,10 @@ const texts = {
   found: {
     en: "{title} already runs at {address}. A topology that connects to it uses its existing data, and it keeps running afterwards.",
     zh: "{title} 已经在 {address} 运行。连接它的 topology 会使用它已有的数据，之后它继续运行。",
+  },
+  redirected: {
+    en: "Your topology can still use localhost:{usualPort}, which is redirected to {address}.",
+    zh: "你的 topology 仍然可以使用 localhost:{usualPort}，它会被重定向到 {address}。",
   },
   ended: { en: "{title} has ended. Its last message: {lastError}", zh: "{title} 退出了。它最后的消息：{lastError}" },
   loaded: { en: "Loaded {file} into the database {names}.", zh: "已把 {file} 载入数据库 {names}。" },
@@ -95,9 +99,11 @@ function printServiceEvent(context: CommandContext, event: ServiceEvent): void {
   const t = createTranslator(texts, context.globals.language);
   if (event.type === "serviceEnded") warn(context, escapeControls(t("ended", event)));
   else if (event.type === "serviceStarting" || event.type === "serviceFound") {
-    const values = { title: serviceTitles[event.service], address: getServiceAddress(event.service) };
+    const values = { title: serviceTitles[event.service], address: `${serviceHost}:${event.port}` };
     const isNew = event.type === "serviceStarting";
     context.stderr.write(`${t(isNew ? "starting" : "found", values)}\n`);
+    const usualPort = servicePorts[event.service];
+    if (event.port !== usualPort) context.stderr.write(`${t("redirected", { ...values, usualPort })}\n`);
     const notice = getService(event.service).accessNotice?.local;
     if (isNew && notice !== undefined) context.stderr.write(`${notice[context.globals.language]}\n`);
   } else printBuildEvent(context, event);

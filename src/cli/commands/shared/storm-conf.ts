@@ -5,7 +5,14 @@ import type { ProvisionContext } from "../../../../provision/index.ts";
 import { type StormLabError, wrongUsageError } from "../../../platform/base/index.ts";
 import { basename, dirname, join, resolve } from "../../../platform/base/paths.ts";
 import type { Text } from "../../../platform/i18n/index.ts";
-import { getHomeFolder, getLabHome, type Runtime, requireFolderFormat } from "../../../runtime/index.ts";
+import {
+  getHomeFolder,
+  getLabHome,
+  type Runtime,
+  requireFolderFormat,
+  selectServersFile,
+  serversFileName,
+} from "../../../runtime/index.ts";
 import type { CheckedConf, ReadConf, StormConf } from "../../../storm/conf/index.ts";
 import type { CommandContext, OptionSpec } from "../../command.ts";
 import type { OptionValues } from "../../define-command.ts";
@@ -184,6 +191,7 @@ async function connectClient(context: CommandContext, source: ConfSource, name: 
   const { conf, file, ...ownEngineProblems } = await readConfFile(context, runtime, source, "client");
   const own = file === null ? null : findClusterByFile(file);
   if (own !== null) await requireFolderFormat(runtime, dirname(getClusterFilePath(own)));
+  if (own !== null) selectServersFile(join(dirname(getClientYamlPath(own)), serversFileName));
   const cluster = own ?? conf.getStrings("nimbus.seeds").join(", ");
   const provisionContext = own === null ? null : createProvisionContext(context, runtime, { isReadOnly: true });
   const clientContext = { runtime, isForwarded: false, conf, file, ownEngineProblems, cluster, provisionContext };

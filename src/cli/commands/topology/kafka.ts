@@ -18,10 +18,10 @@ export const kafkaCommand = defineCommand({
   },
   description: {
     en:
-      "These commands talk to Kafka at 127.0.0.1:9092, or else on node1 of your cluster. " +
+      "These commands talk to your Kafka on this machine, or else on node1 of your cluster. " +
       "local, dev and up start one with --with kafka (storm-lab docs services).",
     zh:
-      "这些命令连接 127.0.0.1:9092 上的 Kafka；如果没有，就连接集群 node1 上的。" +
+      "这些命令连接你在本机的 Kafka；如果没有，就连接集群 node1 上的。" +
       "local、dev 和 up 加上 --with kafka 就会启动它（storm-lab docs services）。",
   },
   subcommands: [

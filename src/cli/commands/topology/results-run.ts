@@ -81,7 +81,7 @@ export function createResultsClient(
     layout ??= loadLocalLayout();
     return layout;
   };
-  const services = openServices(runtime, async () => (await getLayout())?.spec.services ?? []);
+  const services = openServices(runtime);
   const findLogDir = async (host: string) => {
     const node = (await getLayout())?.nodes.find(({ address }) => address === host);
     return node === undefined ? null : `${node.folder}/logs`;

@@ -17,3 +17,4 @@ export {
   type RecordsResult,
 } from "./kafka-reader.ts";
 export { type KafkaWriter, loadKafkaWriter, type ProducerRecord } from "./kafka-writer.ts";
+export { redirectBrokers } from "./redirect.ts";

@@ -17,9 +17,6 @@ import {
   parseBroker,
 } from "@platformatic/kafka";
 import { getErrorMessage, type Payload, toBytes } from "../../../platform/base/index.ts";
-import { isAddressOf, readExternalServer } from "../../../runtime/index.ts";
-import { formatEndpoint } from "../../endpoint.ts";
-import { kafkaPort } from "../port.ts";
 import { groupInUse, oldBrokerError } from "./errors.ts";
 import { fetchApi, isolationLevels, readFetchResponse, sendFetch } from "./fetch-request.ts";
 import type { KafkaAdmin } from "./kafka-admin.ts";
@@ -240,13 +237,8 @@ function decompress(codec: number, bytes: Buffer): Buffer {
   return algorithm.decompressSync(bytes);
 }
 
-/** Splits the server list. If the cluster uses an external Kafka, it replaces the default loopback address. */
 function splitServers(bootstrapServers: string): string[] {
-  const external = readExternalServer("kafka");
-  return bootstrapServers.split(",").map((server) => {
-    const [host = "", port] = server.trim().split(":");
-    return external && isAddressOf({ host, port: Number(port) }, kafkaPort) ? formatEndpoint(external) : server.trim();
-  });
+  return bootstrapServers.split(",").map((server) => server.trim());
 }
 
 /** Keys the offsets by partition name, omitting unknown offsets (−1). */

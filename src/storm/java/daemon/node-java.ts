@@ -1,6 +1,7 @@
 /** Finds Java on a node of storm-lab's own engine, and gets Apache Storm for its Java topologies. */
 
 import {
+  listAddressOptions,
   listAgentOptions,
   listJvmOptions,
   listWorkerTuning,
@@ -10,7 +11,8 @@ import {
 } from "../../../java/toolchain.ts";
 import { getErrorMessage } from "../../../platform/base/index.ts";
 import { KeyNotFoundException } from "../../../platform/wire/thrift/index.ts";
-import { type Runtime, systemFeatures } from "../../../runtime/index.ts";
+import { type Runtime, readClusterServer, systemFeatures } from "../../../runtime/index.ts";
+import { allServices, toServerAddresses } from "../../../services/index.ts";
 import {
   type ApacheSoftware,
   addStormLabToPath,
@@ -91,8 +93,12 @@ export function createNodeJava(runtime: Runtime, base: string, stormVersion = ap
     readVersion: async () => (await find())?.version ?? null,
     fetchPrograms: resolvePrograms,
     install,
-    prepareServicesAgent: ({ java, storm: stormHome }: JavaPrograms, hosts: readonly string[]) =>
-      listAgentOptions({ runtime, labHome: base, java, stormHome }, hosts),
+    prepareServicesAgent: async ({ java, storm: stormHome }: JavaPrograms, hosts: readonly string[]) => [
+      ...(await listAgentOptions({ runtime, labHome: base, java, stormHome }, hosts)),
+      ...listAddressOptions(
+        toServerAddresses(Object.fromEntries(allServices.map((name) => [name, readClusterServer(name)]))),
+      ),
+    ],
     prepareProgressAgent: ({ java, storm: stormHome }: JavaPrograms) =>
       listProgressOptions({ runtime, labHome: base, java, stormHome }),
     preparePath: (folder: string, path?: string) => addStormLabToPath(runtime, folder, path),

@@ -9,7 +9,7 @@ import {
   type Program,
   startsSpring,
 } from "../../../java/index.ts";
-import { getServiceAddress } from "../../../services/index.ts";
+import { getUsualAddress } from "../../../services/index.ts";
 import { agentOptionsKey } from "../../conf/index.ts";
 
 /** The topology conf key that lists the databases that the code uses, from which its results are read. */
@@ -36,7 +36,8 @@ export async function mapServices(
   return {
     jvmOptions,
     overrides: [
-      `${agentOptionsKey}=${JSON.stringify([...mainOptions, ...listMappingOptions(mapping)])}`,
+      // The supervisor adds the addresses, because a service can move while the topology runs.
+      `${agentOptionsKey}=${JSON.stringify([...mainOptions, ...listMappingOptions({ ...mapping, addresses: {} })])}`,
       ...(mainOptions.length > 0 ? ["topology.workers=1"] : []),
       `${addressesKey}=${JSON.stringify(listAddresses(needs))}`,
     ],
@@ -46,7 +47,7 @@ export async function mapServices(
 function listAddresses({ servers, databases }: Needs): string[] {
   const names = databases.length === 0 ? [""] : databases;
   return [
-    ...(servers.includes("redis") ? [`redis://${getServiceAddress("redis")}`] : []),
-    ...(servers.includes("mysql") ? names.map((name) => `mysql://${getServiceAddress("mysql")}/${name}`) : []),
+    ...(servers.includes("redis") ? [`redis://${getUsualAddress("redis")}`] : []),
+    ...(servers.includes("mysql") ? names.map((name) => `mysql://${getUsualAddress("mysql")}/${name}`) : []),
   ];
 }

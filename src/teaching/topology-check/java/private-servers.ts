@@ -15,6 +15,7 @@ import type { Text } from "../../../platform/i18n/index.ts";
 import type { Runtime, Scope } from "../../../runtime/index.ts";
 import { allServices, type Service } from "../../../services/index.ts";
 import {
+  findOwnAddresses,
   installMissingServers,
   PrivateMysql,
   PrivateRedis,
@@ -121,20 +122,21 @@ export async function startPrivateServers(
     for (const { path, error } of server.loaded) servers.notes.push(noteSqlFile(path, error));
     if (code.listJdbcDrivers().every((name) => knownDrivers.test(name))) servers.replaced.push(jdbc);
   }
-  return { ...servers, mapping: mapServers(servers.byName, code, options) };
+  return { ...servers, mapping: await mapServers(servers.byName, code, options) };
 }
 
-function mapServers(
+async function mapServers(
   byName: PrivateServers["byName"],
   code: ProgramCode,
   { services = [], allowedHosts = [] }: ServerOptions,
-): Mapping {
+): Promise<Mapping> {
   const privatePorts = Object.fromEntries([...byName].map(([name, { port }]) => [name.toLowerCase(), port]));
   // Storm's Kafka spouts are replaced, so only the program's own clients need the broker.
   const needsBroker = services.includes("kafka") && listOutside(code.calls, {}).includes(kafka);
   return {
     services: allServices.filter((each) => each in privatePorts || (each === "kafka" && needsBroker)),
     privatePorts,
+    addresses: needsBroker ? await findOwnAddresses() : {},
     allowedHosts,
   };
 }

@@ -122,7 +122,10 @@ export class WorkerPool implements AsyncDisposable {
 
   /** Returns the warnings about the JVMs' routes that are new since the last call. */
   takeRouteWarnings(): Text[] {
-    return this.#routeWarnings.listNew(this.#needs.flatMap(({ routes }) => routes));
+    return this.#routeWarnings.listNew(
+      this.#needs.flatMap(({ routes }) => routes),
+      true,
+    );
   }
 
   /** Tells a JVM to stop its worker. The JVM is reused only if it confirms a complete clean-up. */

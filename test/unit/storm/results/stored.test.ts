@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { createRealRuntime, type Database, getSelfCommand } from "../../../../src/runtime/index.ts";
-import { getLocalEndpoint, type ResultsQuery } from "../../../../src/services/index.ts";
+import { getUsualEndpoint, type ResultsQuery } from "../../../../src/services/index.ts";
 import { EntryCollector, type ResultTable, type Scans } from "../../../../src/services/tables/index.ts";
 import { formatResults } from "../../../../src/storm/results/index.ts";
 import { chartTable } from "../../../../src/storm/results/stored/chart.ts";
@@ -180,7 +180,7 @@ describe("the reader of stored results", () => {
       asked.push(databases);
       return { tables: [createTable("name,password", "mei,tulip")], isTruncated: false };
     };
-    const services = { find: async () => ({ endpoint: getLocalEndpoint("mysql"), readResults }) };
+    const services = { find: async () => ({ endpoint: getUsualEndpoint("mysql"), readResults }) };
     const reader = new StoredReader({ runtime, services, loadTopology: async () => submitted });
     const answer = JSON.stringify(await reader.readServices("a-1-1", 10));
     assert.match(answer, /mei/);

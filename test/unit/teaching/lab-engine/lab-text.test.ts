@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import { parseLabText, selectLabText } from "../../../../src/teaching/lab-engine/lab-text.ts";
+import { defaultEnvironment, parseLabText, selectLabText } from "../../../../src/teaching/lab-engine/lab-text.ts";
 import { listForeignImports, validateLabs } from "../../../../src/teaching/lab-engine/verify.ts";
 import { builtInLabs } from "../../../kit/labs.ts";
 
@@ -75,7 +75,7 @@ describe("the text for a student's cluster", () => {
   it("has the lines of its target and screen, and its addresses", () => {
     const text =
       "up <!-- no-cluster -->\n{{drpc.host}}:{{drpc.port}} <!-- containers ssh -->\nEnter <!-- dashboard -->\n";
-    const values = { "drpc.host": "vm1", "drpc.port": 18091, "drpc.http.port": 18093 };
+    const values = { ...defaultEnvironment.values, "drpc.host": "vm1", "drpc.port": 18091, "drpc.http.port": 18093 };
     const environment = { screen: "dashboard", target: "ssh", values } as const;
     assert.equal(selectLabText(text, "posix", "java", environment), "vm1:18091\nEnter\n");
     assert.equal(selectLabText(text, "posix"), "up\n");

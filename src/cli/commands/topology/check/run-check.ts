@@ -3,7 +3,7 @@ import { escapeControls, exitCodes, formatProgramWords } from "../../../../platf
 import { join, resolve } from "../../../../platform/base/paths.ts";
 import { createTranslator, wrapText } from "../../../../platform/i18n/index.ts";
 import { getLabHome, type Runtime, readBytesIfExists } from "../../../../runtime/index.ts";
-import { canLoadSql, getServiceAddress } from "../../../../services/index.ts";
+import { canLoadSql, formatEndpoint } from "../../../../services/index.ts";
 import { parseOverrides } from "../../../../storm/conf/index.ts";
 import { diagramColumns } from "../../../../teaching/checker/index.ts";
 import {
@@ -100,7 +100,7 @@ async function check(
   const lines = options.calls === undefined ? [] : await readLines(runtime, "--calls", options.calls);
   const calls = parseCalls([...options.call, ...lines]);
   const topics = Object.fromEntries(await Promise.all(options.topic.map((each) => readTopicFile(runtime, each))));
-  const bootstrapServers = settings.request.services.includes("kafka") ? getServiceAddress("kafka") : undefined;
+  const bootstrapServers = settings.request.services.includes("kafka") ? await findOwnBroker(runtime) : undefined;
   const checkOptions = {
     expect,
     result,
@@ -204,4 +204,12 @@ class ProgressLine {
   clear(): void {
     this.#context.status.setDetail(null);
   }
+}
+
+/** Returns the address of this account's Kafka. Throws SL-SERVICE-ACCOUNT. */
+async function findOwnBroker(runtime: Runtime): Promise<string> {
+  const { locateService, refuseOtherAccount } = await import("../../../../services/servers.ts");
+  const broker = await locateService("kafka");
+  await refuseOtherAccount(runtime, "kafka", broker);
+  return formatEndpoint(broker);
 }

@@ -5,14 +5,7 @@ import { escapeControls, formatProgramWords, quoteTypedArg } from "../../../../p
 import { relative } from "../../../../platform/base/paths.ts";
 import { type Catalogue, createTranslator } from "../../../../platform/i18n/index.ts";
 import type { Runtime } from "../../../../runtime/index.ts";
-import {
-  allServices,
-  canLoadSql,
-  getLocalEndpoint,
-  isService,
-  type Service,
-  serviceTitles,
-} from "../../../../services/index.ts";
+import { allServices, canLoadSql, isService, type Service, serviceTitles } from "../../../../services/index.ts";
 import type { CommandContext } from "../../../command.ts";
 import { getShellCommand } from "../../../shell.ts";
 import { canPromptAtKeyboard, confirm } from "../../cluster/confirm.ts";
@@ -87,7 +80,8 @@ export class ProgramServices implements AsyncDisposable {
       await this.#start(runtime, request, needs.databases);
     }
     this.isKafkaHere = [...services, ...running].includes("kafka");
-    return request;
+    const usesServices = services.length + running.length > 0;
+    return usesServices ? { ...request, addresses: await (await loadServices()).findOwnAddresses() } : request;
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
@@ -130,10 +124,13 @@ function loadServices() {
   return import("../../../../services/servers.ts");
 }
 
-/** Returns the services that are listening on this machine. */
+/** Returns the services for which this account has a server on this machine. */
 async function listRunning(runtime: Runtime, services: readonly Service[]): Promise<Service[]> {
   const answers = await Promise.all(
-    services.map(async (each) => (await loadServices()).isListening(runtime, getLocalEndpoint(each))),
+    services.map(async (service) => {
+      const { isOwnListening, locateService } = await loadServices();
+      return isOwnListening(runtime, await locateService(service));
+    }),
   );
   return services.filter((_, index) => answers[index]);
 }

@@ -3,22 +3,30 @@ import {
   type ClusterLayout,
   createSite,
   getClusterServices,
+  listKnownServers,
   loadCluster,
   type Site,
 } from "../../../../../provision/index.ts";
 import type { Mapping, Needs } from "../../../../java/index.ts";
-import { escapeControls, quoteTypedArg, suggestCommand, wrongUsageError } from "../../../../platform/base/index.ts";
+import {
+  escapeControls,
+  must,
+  quoteTypedArg,
+  suggestCommand,
+  wrongUsageError,
+} from "../../../../platform/base/index.ts";
 import { relative } from "../../../../platform/base/paths.ts";
 import { type Catalogue, createTranslator } from "../../../../platform/i18n/index.ts";
 import type { Runtime } from "../../../../runtime/index.ts";
 import {
   allServices,
   canLoadSql,
-  getServiceAddress,
+  formatEndpoint,
   hasService,
   listExternalServers,
   type Service,
   serviceTitles,
+  toServerAddresses,
 } from "../../../../services/index.ts";
 import type { CommandContext } from "../../../command.ts";
 import { createProvisionContext } from "../../cluster/provision-context.ts";
@@ -74,6 +82,7 @@ export async function provideForJava(
   const own = getClusterServices(layout).services;
   const external = listExternalServers(layout.spec.services).map(({ name, address }) => ({ name, address }));
   const present = [...own, ...external.map(({ name }) => name)];
+  const servers = listKnownServers(layout);
   const { checkNeeds } = await import("../../../../java/index.ts");
   const { language } = context.globals;
   const t = createTranslator(texts, language);
@@ -102,13 +111,14 @@ export async function provideForJava(
     if (own.length > 0) print(t("mapped", { titles: formatTitles(own), command }));
     for (const { name, address } of external) print(t("external", { title: serviceTitles[name], address }));
   } else if (present.length > 0 && needs.servers.length > 0) {
-    const addresses = [...own.map(getServiceAddress), ...external.map(({ address }) => address)];
+    const addresses = present.map((service) => formatEndpoint(must(servers[service], "a server")));
     print(t("unmapped", { addresses: addresses.join(", ") }));
   }
   const [zooKeeper] = layout.zooKeepers.map(({ host, clientPort }) => `${host}:${clientPort}`);
   return {
     services: canMap ? own : [],
     external: canMap ? external : [],
+    addresses: canMap ? toServerAddresses(servers) : {},
     zooKeeper,
     allowedHosts,
   };

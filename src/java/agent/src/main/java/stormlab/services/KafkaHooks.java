@@ -122,7 +122,7 @@ public final class KafkaHooks {
     /** Makes storm-lab's broker auto-create a topic, because old spouts query only ZooKeeper, and fail without it. */
     private static void createTopic(String topic) {
         long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(CREATE_MS);
-        try (Socket socket = new Socket("127.0.0.1", Server.KAFKA.usualPort)) {
+        try (Socket socket = new Socket("127.0.0.1", Server.KAFKA.getAddress().getPort())) {
             socket.setSoTimeout(CREATE_MS);
             if (!ServerMark.isMarked(Server.KAFKA, socket)) {
                 return;

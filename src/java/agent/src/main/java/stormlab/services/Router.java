@@ -35,6 +35,11 @@ final class Router {
         if (hasExternal && server.isUsualAddress(address) && !HOSTS.isAllowed(address)) {
             return routeToExternal(address, server.getExternalAddress());
         }
+        // Whatever answers at the usual port is not the account's server, and may be a classmate's.
+        boolean isMoved = server != null && server.isMoved() && address.getPort() == server.usualPort;
+        if (isMoved && HOSTS.isInternal(address) && !HOSTS.isAllowed(address)) {
+            return redirectIfMarked(server);
+        }
         boolean isAllowed = !HAS_SERVICES || HOSTS.isAllowed(address);
         if (server != null && server.isProvided() && (!isAllowed || address.equals(server.getAddress()))) {
             return routeToProvided(server, address);
@@ -65,6 +70,11 @@ final class Router {
             // The service also answers at its host's name, and ZooKeeper on each node.
             return new Route("direct", address, address.getPort() == service.getPort() ? service : null);
         }
+        return redirectIfMarked(server);
+    }
+
+    private static Route redirectIfMarked(Server server) {
+        InetSocketAddress service = server.getAddress();
         ServerOwner owner = ServerOwner.find(server, service);
         if (owner == ServerOwner.STORM_LAB) {
             return Route.redirect(service);

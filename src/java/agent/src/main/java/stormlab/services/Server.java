@@ -44,9 +44,17 @@ enum Server {
         return getPrivatePort() != null;
     }
 
-    /** Returns the address of storm-lab's server. Call it only if the server is provided. */
+    /** Returns true if storm-lab runs this server for the account at another port than the usual one. */
+    boolean isMoved() {
+        return getOwnProperty() != null && !getOwnProperty().endsWith(":" + usualPort);
+    }
+
+    /** Returns the address of storm-lab's server. Call it only if the server is provided or moved. */
     InetSocketAddress getAddress() {
-        return isPrivate() ? new InetSocketAddress("127.0.0.1", getPrivatePort()) : parseAddress(getProperty());
+        if (isPrivate()) {
+            return new InetSocketAddress("127.0.0.1", getPrivatePort());
+        }
+        return parseAddress(getOwnProperty() == null ? getProperty() : getOwnProperty());
     }
 
     /** Returns the hosts of the user's own servers, each with a comma before it. */
@@ -78,6 +86,10 @@ enum Server {
 
     private Integer getPrivatePort() {
         return Integer.getInteger("storm-lab.private." + this);
+    }
+
+    private String getOwnProperty() {
+        return System.getProperty("storm-lab.own." + this);
     }
 
     private String getExternalProperty() {

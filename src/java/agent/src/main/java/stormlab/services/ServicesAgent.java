@@ -35,6 +35,7 @@ import stormlab.bytecode.Methods;
  *
  * <ul>
  *   <li>{@code storm-lab.service.NAME}: the address of a service that storm-lab provides.
+ *   <li>{@code storm-lab.own.NAME}: the address of the account's server, for which the usual port stands.
  *   <li>{@code storm-lab.private.NAME}: the loopback port that replaces this address in a check.
  *   <li>{@code storm-lab.external.NAME}: the address of the user's own server for a service.
  *   <li>{@code storm-lab.allowed.hosts}: the hosts that the user allows, with commas between them.

@@ -1,7 +1,9 @@
 /**
- * Forwards a local port to another port. With a `Net` that tunnels through SSH, this lets a browser reach a cluster.
+ * Forwards a local port to another port, or to a Unix socket. With a `Net` that tunnels through SSH, this lets a
+ * browser reach a cluster.
  */
-import { type ListenOptions, loopbackAddress, type Net, type Socket } from "../../src/runtime/index.ts";
+import { loopbackAddress } from "./addresses.ts";
+import type { ListenOptions, Net, Socket } from "./runtime.ts";
 
 export interface PortForward extends AsyncDisposable {
   /** The port on this machine. */

@@ -1,0 +1,71 @@
+/**
+ * Finds the server for which a service's usual port on loopback stands: one that cluster.yaml names, or one that
+ * storm-lab has started for this account at another port. See docs/design/services.md.
+ */
+import { existsSync, readdirSync, readFileSync } from "node:fs";
+import type { Endpoint } from "../databases/external-server.ts";
+import { findListenerAccount } from "./linux-accounts.ts";
+import { realNet } from "./net.ts";
+import { getLabHome, platform } from "./platform.ts";
+
+/** An entry of a servers file, which maps the names of services to their servers. */
+export interface KnownServer extends Endpoint {
+  /** True if storm-lab starts this server. Default: false, so the user runs it. */
+  readonly isManaged?: boolean;
+  /** For a Kafka that storm-lab starts, the `host:port` of its first ZooKeeper server. */
+  readonly zooKeeper?: string;
+}
+
+/** The name of the servers file, in a cluster's `conf` folder and in the folder of a local run's services. */
+export const serversFileName = "servers.json";
+
+const connectTimeoutMs = 3000;
+
+/** Makes this process use the services of the cluster with this servers file, as that cluster's workers do. */
+export function selectServersFile(path: string): void {
+  process.env.STORM_LAB_SERVERS = path;
+}
+
+/**
+ * Returns the server in the file that `STORM_LAB_SERVERS` names, whether it is running or not. The file is read at each
+ * call, because `up` changes it while the daemons run.
+ */
+export function readClusterServer(service: string): KnownServer | undefined {
+  const path = process.env.STORM_LAB_SERVERS;
+  return path === undefined ? undefined : readServer(path, service);
+}
+
+/**
+ * Returns the server that `usualPort` on loopback stands for. That is the server of this process's cluster, or else
+ * this account's server at that port, or else the first running server of its local runs and clusters. Returns
+ * undefined if storm-lab knows none, so that the address stays as it is.
+ */
+export async function findKnownServer(service: string, usualPort: number): Promise<KnownServer | undefined> {
+  const selected = readClusterServer(service);
+  if (selected !== undefined) return selected;
+  const servers = listServersFiles().flatMap((path) => readServer(path, service) ?? []);
+  const managed = servers.filter(({ isManaged }) => isManaged);
+  if (managed[0] === undefined) return undefined;
+  if (await isOwnListener({ ...managed[0], port: usualPort })) return managed.find(({ port }) => port === usualPort);
+  for (const server of managed) if (await isOwnListener(server)) return server;
+  return undefined;
+}
+
+async function isOwnListener({ host, port }: Endpoint): Promise<boolean> {
+  if (platform === "linux") return (await findListenerAccount(host, port))?.isOwn === true;
+  const socket = await realNet.connect({ host, port, timeoutMs: connectTimeoutMs }).catch(() => null);
+  socket?.destroy();
+  return socket !== null;
+}
+
+function listServersFiles(): string[] {
+  const list = (parent: string, path: string) =>
+    existsSync(parent) ? readdirSync(parent).map((name) => `${parent}/${name}/${path}`) : [];
+  const home = getLabHome();
+  return [...list(`${home}/services`, serversFileName), ...list(`${home}/clusters`, `conf/${serversFileName}`)];
+}
+
+function readServer(path: string, service: string): KnownServer | undefined {
+  if (!existsSync(path)) return undefined;
+  return (JSON.parse(readFileSync(path, "utf8")) as Readonly<Record<string, KnownServer>>)[service];
+}

@@ -1,0 +1,55 @@
+/** Opens the port in front of a service. The Runtime checks each client's address and account there. */
+import {
+  describeRefusal,
+  type Endpoint,
+  forwardPort,
+  type ListenOptions,
+  platform,
+  type Refusal,
+  type Runtime,
+  type Scope,
+} from "../../runtime/index.ts";
+import { canBeProxied, getService, getSocketPath, type Service, serviceHost } from "../index.ts";
+
+export interface ServiceForward {
+  readonly service: Service;
+  readonly from: ListenOptions;
+  /** The host may be the absolute path of a Unix socket. */
+  readonly target: Endpoint;
+  /** Called for each connection that cannot be forwarded. */
+  readonly onError: (error: unknown) => void;
+}
+
+/** Forwards connections until `scope` closes, and returns the port. Rejects if the port is taken. */
+export async function forwardService(
+  { net }: Runtime,
+  scope: Scope,
+  { service, from, target, onError }: ServiceForward,
+): Promise<number> {
+  const { formatRefusal } = getService(service);
+  // Another machine gets no response, because `storm-lab allow` would not admit it either.
+  const explainRefusal = (_request: Buffer, refusal: Refusal) =>
+    ("owner" in refusal ? formatRefusal?.(describeRefusal(refusal).en) : undefined) ?? new Uint8Array();
+  const forward = await forwardPort(net, target.host, target.port, onError, {
+    ...from,
+    explainRefusal,
+    speaksFirst: true,
+  });
+  scope.defer(async () => await forward[Symbol.asyncDispose]());
+  return forward.port;
+}
+
+/**
+ * Opens the port of a server that this process will start in `folder`, if that server is proxied on this system. Port 0
+ * requests a free one. Returns the port, or null if the server must open it itself.
+ */
+export async function forwardOwnService(
+  runtime: Runtime,
+  scope: Scope,
+  { service, folder, port }: { readonly service: Service; readonly folder: string; readonly port: number },
+): Promise<number | null> {
+  if (platform !== "linux" || !canBeProxied(service)) return null;
+  const target = { host: getSocketPath(folder), port };
+  // The server is unreachable while it starts, and its exit is reported elsewhere.
+  return forwardService(runtime, scope, { service, from: { host: serviceHost, port }, target, onError: () => {} });
+}
