@@ -13,6 +13,7 @@ import { allowListVariable, type RuntimeEnvironment, readEnvironment } from "./e
 import { privateFileSystem, realFileSystem } from "./file-system.ts";
 import { createGuardedLinks } from "./guarded-links.ts";
 import { createLinuxAccounts } from "./linux-accounts.ts";
+import { repairLocale } from "./locale.ts";
 import { createOutputSink } from "./log-sinks.ts";
 import { realNet } from "./net.ts";
 import { openParentChannel, watchParent } from "./parent-channel.ts";
@@ -65,10 +66,11 @@ let isParentWatched = false;
  */
 export function createRealRuntime(options: RealRuntimeOptions): Runtime {
   const { allowList } = options;
+  const isFirst = !isParentWatched;
+  if (isFirst) repairLocale();
   const environment = readEnvironment(
     allowList === undefined ? undefined : { ...process.env, [allowListVariable]: allowList },
   );
-  const isFirst = !isParentWatched;
   isParentWatched = true;
   if (isFirst && isMainThread) {
     watchParent(environment.lifeline);

@@ -44,9 +44,9 @@ export default () => {
 `;
 
 class StudentHome extends ServicesHome {
-  /** Too deep for the path of a Unix socket. */
+  /** Too long for the path of a Unix socket, and unreadable for Java in a locale that is not installed. */
   override get home(): string {
-    return this.directory.join("deep".repeat(25));
+    return this.directory.join("学生".repeat(17));
   }
 
   protected override get env() {
