@@ -227,6 +227,13 @@ export const soaks: Readonly<Record<string, Soak>> = {
     measure: process.env.STORM_LAB_CASES ?? "both languages",
     env: { STORM_LAB_CASES: process.env.STORM_LAB_CASES ?? "" },
   },
+  "shared-server": {
+    what: "a class on one server: up and lab 2 for everyone at once, labs 7 and 16 for four, and private ports",
+    kind: "hosts",
+    tests: "hosts/shared-server/class",
+    measure: "16 accounts",
+    env: { STORM_LAB_STUDENTS: "16" },
+  },
   "windows-tests": {
     what: "npm test under Wine, and the gate's files that need only Node",
     kind: "windows",
