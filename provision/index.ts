@@ -29,6 +29,8 @@ export {
   type ClusterLayout,
   countNodes,
   type Daemon,
+  formatClusterFolder,
+  getFolderOnNode,
   listEndpoints,
   listUiUrls,
   type Node,
@@ -188,7 +190,9 @@ export { hideServicePasswords } from "./cluster/external-servers.ts";
 export { getHostName, getNodeHostName, toNodeName } from "./cluster/node-part.ts";
 export { hostLeftError } from "./hosts/errors.ts";
 export { listListeners, listProxiedServices } from "./hosts/listeners.ts";
+export { fileSystemScript } from "./hosts/preflight/probe-script.ts";
 export { javaFrame } from "./machine/exit-reason.ts";
+export { getLaunchFilePath } from "./machine/managed-process.ts";
 export { listPermissiveHosts } from "./operations/change-allow-list.ts";
 export { findMemoryShortages } from "./operations/memory-shortages.ts";
 export { restartProcesses } from "./operations/restart.ts";
@@ -196,4 +200,5 @@ export { findCodeCopies, finishRestore, forgetTopology, restoreCode } from "./op
 export { listLocalClusterServices, openKafkaServices } from "./operations/services.ts";
 export { uploadWorkerStorm } from "./operations/worker-storm.ts";
 export { findLostCode, lostCodeError } from "./processes/lost-code.ts";
+export { runScript } from "./site/run-script.ts";
 export type { WorkerReport } from "./site/site.ts";

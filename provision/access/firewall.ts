@@ -3,7 +3,7 @@ import { defineError, exitCodes } from "../../src/platform/base/index.ts";
 import { platform, type Runtime } from "../../src/runtime/index.ts";
 import { runTool } from "../../src/software/index.ts";
 import { firewallAppliedCode, getFirewallMarkerPath, getFirewallScriptPath } from "../cluster/firewall-script.ts";
-import type { ClusterLayout } from "../cluster/layout.ts";
+import { type ClusterLayout, getFolderOnNode } from "../cluster/layout.ts";
 import { listUncheckedDaemons } from "../cluster/open-ports.ts";
 import { getTraits } from "../cluster/target-traits.ts";
 import type { ProvisionContext } from "../site/provision-context.ts";
@@ -16,6 +16,8 @@ export type FirewallState = "applied" | "available" | "none";
 
 interface ScriptRun {
   readonly node: string;
+  /** The path of firewall.sh on that node. */
+  readonly script: string;
   readonly code: number | null;
   readonly output: string;
 }
@@ -33,7 +35,7 @@ export async function checkFirewall(context: ProvisionContext, layout: ClusterLa
  */
 export async function applyFirewall(context: ProvisionContext, layout: ClusterLayout): Promise<void> {
   const failed = (await runEverywhere(context, layout, "apply")).find(({ code }) => code !== 0);
-  if (failed !== undefined) throw firewallError(layout, "apply", failed);
+  if (failed !== undefined) throw firewallError("apply", failed);
 }
 
 /**
@@ -44,7 +46,7 @@ export async function updateFirewall(runtime: Runtime, layout: ClusterLayout, is
   if ((await runtime.fs.stat(getFirewallMarkerPath(layout.folder))) === null) return;
   const command = isRemoved || !layout.daemons.some(({ args }) => args.includes("--apache")) ? "remove" : "apply";
   const run = await runHere(runtime, layout, command);
-  if (run.code !== 0) throw firewallError(layout, command, run);
+  if (run.code !== 0) throw firewallError(command, run);
 }
 
 async function runEverywhere(context: ProvisionContext, layout: ClusterLayout, command: string): Promise<ScriptRun[]> {
@@ -54,15 +56,17 @@ async function runEverywhere(context: ProvisionContext, layout: ClusterLayout, c
   const runs = layout.nodes.map(async ({ name: node }, index) => {
     if (!daemons.some((daemon) => daemon.node === node)) return [];
     const host = await context.hosts.getHost(layout.spec, index + 1);
-    const { code, stderr } = await host.run(["sh", getFirewallScriptPath(layout.folder), command]);
-    return [{ node, code, output: stderr }];
+    const script = getFirewallScriptPath(getFolderOnNode(layout, index + 1));
+    const { code, stderr } = await host.run(["sh", script, command]);
+    return [{ node, script, code, output: stderr }];
   });
   return (await Promise.all(runs)).flat();
 }
 
 async function runHere(runtime: Runtime, { folder, nodes }: ClusterLayout, command: string): Promise<ScriptRun> {
-  const run = platform === "linux" ? await runTool(runtime, "sh", [getFirewallScriptPath(folder), command]) : null;
-  return { node: nodes[0]?.name ?? "localhost", code: run?.code ?? null, output: run?.output ?? "no iptables" };
+  const script = getFirewallScriptPath(folder);
+  const run = platform === "linux" ? await runTool(runtime, "sh", [script, command]) : null;
+  return { node: nodes[0]?.name ?? "localhost", script, code: run?.code ?? null, output: run?.output ?? "no iptables" };
 }
 
 const firewallError = defineError({
@@ -76,9 +80,9 @@ const firewallError = defineError({
     zh: "这需要 iptables，以及 root 或免密码的 sudo。请用 sudo 运行集群文件夹里的 firewall.sh。",
   },
   exitCode: exitCodes.access,
-  describe: ({ folder }: ClusterLayout, command: string, { node, output }: ScriptRun) => {
+  describe: (command: string, { node, script, output }: ScriptRun) => {
     const [cause] = output.trim().split("\n");
-    const line = `sudo sh ${getFirewallScriptPath(folder)} ${command}`;
+    const line = `sudo sh ${script} ${command}`;
     return {
       what: { en: `the firewall of ${node} could not be changed: ${cause}`, zh: `无法修改 ${node} 的防火墙：${cause}` },
       why: {

@@ -4,15 +4,15 @@ import type { Text } from "../../src/platform/i18n/index.ts";
 import { getAllowListPath, parseAllowList } from "../../src/runtime/index.ts";
 import { formatAllowEntry, subtractAllowEntries } from "../cluster/allow-list.ts";
 import { getNodePartPath } from "../cluster/files.ts";
-import type { ClusterLayout } from "../cluster/layout.ts";
+import { type ClusterLayout, listFoldersOnNodes } from "../cluster/layout.ts";
 import { listSteps, type Plan } from "../plan/actions.ts";
 
 /**
  * Describes the new access that the user must confirm, such as `let in 192.168.1.50`, or returns null if there is none.
  * Confirmation is needed because an outdated cluster file could silently restore access that was revoked.
  */
-export function describeOpening(plan: Plan, { folder }: ClusterLayout): Text | null {
-  const added = listWrites(plan, getAllowListPath(folder)).flatMap(({ before, text }) => {
+export function describeOpening(plan: Plan, layout: ClusterLayout): Text | null {
+  const added = listWrites(plan, listFoldersOnNodes(layout).map(getAllowListPath)).flatMap(({ before, text }) => {
     const old = parseAllowList(before ?? "");
     return old === null ? [] : subtractAllowEntries(parseAllowList(text)?.allow ?? [], old.allow);
   });
@@ -22,15 +22,17 @@ export function describeOpening(plan: Plan, { folder }: ClusterLayout): Text | n
 }
 
 /** Returns true if the plan adds listening ports to a host, which the user may have to open in a firewall. */
-export function opensPorts(plan: Plan, { folder }: ClusterLayout): boolean {
-  return listWrites(plan, getNodePartPath(folder)).some(({ before, text }) => {
+export function opensPorts(plan: Plan, layout: ClusterLayout): boolean {
+  return listWrites(plan, listFoldersOnNodes(layout).map(getNodePartPath)).some(({ before, text }) => {
     const old = listPorts(before ?? "");
     return listPorts(text).some((port) => !old.includes(port));
   });
 }
 
-function listWrites(plan: Plan, path: string): { readonly before: string | null; readonly text: string }[] {
-  return listSteps(plan).flatMap(({ action }) => (action.kind === "file" && action.path === path ? [action] : []));
+function listWrites(plan: Plan, paths: readonly string[]): { readonly before: string | null; readonly text: string }[] {
+  return listSteps(plan).flatMap(({ action }) =>
+    action.kind === "file" && paths.includes(action.path) ? [action] : [],
+  );
 }
 
 /** Returns the ports in the text of a node.json, or none if the text is invalid. */

@@ -20,6 +20,11 @@ export interface SshHostSpec {
   readonly identityFile?: string | undefined;
   /** The SSH jump host. */
   readonly proxyJump?: string | undefined;
+  /**
+   * The host's own folder below `home`/hosts, if it shares `home` with other hosts. This is not a key of cluster.yaml:
+   * `up` detects the sharing, and records the name with the deployed spec.
+   */
+  readonly subfolder?: string | undefined;
 }
 
 /** `classroom`: short timeouts, which replace a dead worker within seconds. `storm`: Storm's own defaults. */

@@ -5,7 +5,7 @@
  */
 import { must, quoteShellArg } from "../../src/platform/base/index.ts";
 import type { SshHostSpec } from "./cluster-spec.ts";
-import type { ClusterLayout, Node } from "./layout.ts";
+import { type ClusterLayout, getFolderOnNode, type Node } from "./layout.ts";
 import { getNodeHostName } from "./node-part.ts";
 import { buildClientLines, formatFirewallCheck } from "./scripts.ts";
 import { hasNimbus } from "./storm-yaml.ts";
@@ -35,26 +35,22 @@ export function stopHostsScript(layout: ClusterLayout): string {
 function listLogins(layout: ClusterLayout, order: readonly Node[]): string {
   const { spec, nodes } = layout;
   const lines = order.map((node) => {
-    const host = must(spec.hosts[nodes.indexOf(node)], `the host of ${node.name}`);
-    return `on ${[getNodeHostName(layout, node.name), ...buildLoginArgs(host)].map(quoteShellArg).join(" ")}`;
+    const index = nodes.indexOf(node);
+    const login = buildLoginArgs(must(spec.hosts[index], `the host of ${node.name}`));
+    const args = [getNodeHostName(layout, node.name), getFolderOnNode(layout, index + 1), ...login];
+    return `on ${args.map(quoteShellArg).join(" ")}`;
   });
   return lines.join("\n");
 }
 
-function buildHostsScript(
-  { spec, folder }: ClusterLayout,
-  name: string,
-  does: string,
-  lines: readonly string[],
-): string {
+function buildHostsScript({ spec }: ClusterLayout, name: string, does: string, lines: readonly string[]): string {
   return `#!/usr/bin/env bash
 # ${does} the cluster ${spec.name}: it runs ${name} on each host. storm-lab wrote this file. You can read and run it.
-script=${quoteShellArg(`${folder}/${name}`)}
 
-# on NODE ARGS…: ARGS are the ssh arguments for logging in to the node.
+# on NODE FOLDER ARGS…: FOLDER is the cluster's folder on the node. ARGS are the ssh arguments for logging in to the node.
 on() {
-  local node=$1
-  shift
+  local node=$1 script=$2/${name}
+  shift 2
   echo "$node:"
   ssh -o ConnectTimeout=10 -o ServerAliveInterval=5 "$@" "$script" $only </dev/null
   case $? in

@@ -21,6 +21,7 @@ import {
 } from "../zookeeper-ensemble/layout.ts";
 import type { ClusterSpec } from "./cluster-spec.ts";
 import { getServersFilePath } from "./external-servers.ts";
+import { getHostClusterFolder, getSubfoldersPath, hasSubfolders } from "./host-home.ts";
 import { describeUse, type PortUse } from "./port-uses.ts";
 import { createProxyDaemon, createServiceDaemon, listServices } from "./service-daemons.ts";
 import { getTraits } from "./target-traits.ts";
@@ -195,8 +196,52 @@ function selectSoftware({ target, engine, zookeeper, apache }: ClusterSpec, fold
  * cluster of processes is unchanged.
  */
 export function toInternalLayout(layout: ClusterLayout): ClusterLayout {
-  const { spec, folder, clientYaml } = layout;
-  if (getTraits(spec).sharesMachine) return layout;
+  return getTraits(layout.spec).sharesMachine ? layout : withHostFolders(layoutInternally(layout, layout.folder));
+}
+
+/**
+ * Returns the whole internal layout from which the files of a node, numbered from 1, are generated. All its paths are
+ * in the cluster's folder on that node's machine.
+ */
+export function toHostLayout(layout: ClusterLayout, number: number): ClusterLayout {
+  return getTraits(layout.spec).sharesMachine ? layout : layoutInternally(layout, getFolderOnNode(layout, number));
+}
+
+/** Returns the cluster's folder on the machine of a node, numbered from 1. It may differ from `layout.folder`. */
+export function getFolderOnNode({ spec, folder }: ClusterLayout, number: number): string {
+  return getTraits(spec).usesHostList && hasSubfolders(spec) ? getHostClusterFolder(spec, number) : folder;
+}
+
+/** Returns the cluster's folder for display. If the hosts have subfolders, it is a shell pattern that matches them. */
+export function formatClusterFolder({ spec, folder }: ClusterLayout): string {
+  const isSpread = getTraits(spec).usesHostList && hasSubfolders(spec);
+  return isSpread ? `${getSubfoldersPath(spec.home)}/*/clusters/${spec.name}` : folder;
+}
+
+/** Returns the cluster's folder on each node's machine, in node order. */
+export function listFoldersOnNodes(layout: ClusterLayout): string[] {
+  return layout.nodes.map((_, index) => getFolderOnNode(layout, index + 1));
+}
+
+/** Moves the paths of each node and its daemons into their host's own folder, if the hosts share `home`. */
+export function withHostFolders(layout: ClusterLayout): ClusterLayout {
+  const { spec, nodes, daemons, ensemble } = layout;
+  if (!hasSubfolders(spec)) return layout;
+  const addresses = nodes.map(({ address }) => address);
+  const onHosts = new Map(
+    nodes.map(({ name }, index) => [name, layoutCluster(spec, getFolderOnNode(layout, index + 1), true, addresses)]),
+  );
+  const servers = ensemble.servers.map((each, index) => onHosts.get(`node${each.id}`)?.ensemble.servers[index] ?? each);
+  return {
+    ...layout,
+    nodes: nodes.map((each, index) => onHosts.get(each.name)?.nodes[index] ?? each),
+    daemons: daemons.map((each, index) => onHosts.get(each.node)?.daemons[index] ?? each),
+    ensemble: { ...ensemble, servers },
+  };
+}
+
+function layoutInternally(layout: ClusterLayout, folder: string): ClusterLayout {
+  const { spec, clientYaml } = layout;
   const names = getTraits(spec).usesHostList
     ? spec.hosts.map(({ host }) => host)
     : Array.from({ length: countNodes(spec) }, (_, index) => `node${index + 1}`);

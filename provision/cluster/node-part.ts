@@ -2,7 +2,7 @@
 import { readJson } from "../../src/platform/base/index.ts";
 import { parseSubnet } from "../../src/runtime/index.ts";
 import type { ClusterSpec } from "./cluster-spec.ts";
-import { type ClusterLayout, countNodes, getClientYamlPath, toInternalLayout } from "./layout.ts";
+import { type ClusterLayout, countNodes, getClientYamlPath, toHostLayout } from "./layout.ts";
 
 export interface ClusterPart {
   /** A node name such as `node2`, or the host's name or address if it was removed from the cluster. */
@@ -57,7 +57,7 @@ export function toNodeName(spec: ClusterSpec, typed: string): string {
 
 /** Reduces a cluster's layout to one node. */
 export function extractNodeLayout(fullLayout: ClusterLayout, nodeName: string): ClusterLayout {
-  const layout = toInternalLayout(fullLayout);
+  const layout = toHostLayout(fullLayout, fullLayout.nodes.findIndex(({ name }) => name === nodeName) + 1);
   const { spec, ensemble } = layout;
   const daemons = layout.daemons.filter(({ node }) => node === nodeName);
   const own = new Set(daemons.map(({ id }) => id));

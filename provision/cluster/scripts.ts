@@ -13,6 +13,7 @@ import { getLaunchFilePath, pidFileVariable } from "../machine/managed-process.t
 import { pidFileFunctions } from "../machine/pid-file-script.ts";
 import { getServersFilePath } from "./external-servers.ts";
 import type { ClusterLayout, Daemon } from "./layout.ts";
+import { otherComputerLines, recordComputerLine, releaseComputerLine } from "./machine-guard.ts";
 
 /** The shell function `start`. It depends on `pidFileFunctions` and `buildProgramLines`. */
 export const startFunction = `${reportFunctions}
@@ -66,7 +67,8 @@ export function startAllScript(layout: ClusterLayout, program: readonly string[]
 cd "$(dirname "\${BASH_SOURCE[0]}")" || exit 1
 ${buildProgramLines(program)}
 ${pidFileFunctions}
-${startFunction}${isKept ? `\n${buildLockLines("run")}` : ""}
+${startFunction}
+${isKept ? buildLockLines("run") : `${otherComputerLines}\n${recordComputerLine}\n`}
 # check NAME PIDFILE OUTPUT
 check() {
   running "$2" >/dev/null && return
@@ -111,12 +113,14 @@ export function stopAllScript(layout: ClusterLayout, program: readonly string[],
     ...listLines(true),
     'if [ "$1" = nimbus ]; then exit $failed; fi',
     ...listLines(false),
+    ...(isKept ? [] : [releaseComputerLine]),
   ];
   return `#!/usr/bin/env bash
 # Stops the daemons and workers of the cluster ${layout.spec.name}, and keeps the data. storm-lab wrote this file. You can read and run it.
 cd "$(dirname "\${BASH_SOURCE[0]}")" || exit 1
 ${buildProgramLines(program)}
-${pidFileFunctions}${isKept ? `\n${buildLockLines("run")}` : ""}
+${pidFileFunctions}
+${isKept ? buildLockLines("run") : `${otherComputerLines}\n`}
 # stop NAME PIDFILE: sends SIGTERM, and SIGKILL after ten seconds.
 stop() {
   local pid

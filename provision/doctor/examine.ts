@@ -33,6 +33,7 @@ import { error, type Finding, toErrorText, toFinding, toHostFinding, warning } f
 import type { LocalMachine } from "./machine.ts";
 import { checkMachine } from "./machine-checks.ts";
 import { gatherMachineFacts } from "./machine-facts.ts";
+import { checkLocalDisk } from "./network-disk.ts";
 import { type ExaminedParts, examineParts } from "./part-report.ts";
 import type { NamedText } from "./report.ts";
 import { sortCausesFirst, withoutSymptoms } from "./root-cause.ts";
@@ -92,10 +93,11 @@ export async function examineFiles(
 async function examinePlan(
   context: ProvisionContext,
   machine: LocalMachine,
-  spec: ClusterSpec,
+  wanted: ClusterSpec,
   file: string,
 ): Promise<Pick<ExamineResult, "findings" | "hosts">> {
-  const layout = await resolveClusterLayout(context, spec);
+  const layout = await resolveClusterLayout(context, wanted);
+  const { spec } = layout;
   const site = createSite(context, layout);
   if (getTraits(spec).usesHostList) {
     const [hosts, survey] = await Promise.all([examineHosts(context, layout), surveyHosts(context, spec, file)]);
@@ -106,7 +108,9 @@ async function examinePlan(
   }
   // Containers have their own ports, and are not created just for this check.
   const needed = site.localLayout === null ? [] : [site.localLayout];
-  return { findings: checkMachine(await gatherMachineFacts(context, machine, needed, [])), hosts: [] };
+  const existing = (await listClusterNames(context)).filter((name) => name === spec.name);
+  const ofDisk = needed.length > 0 ? await checkLocalDisk(context, existing) : [];
+  return { findings: [...checkMachine(await gatherMachineFacts(context, machine, needed, [])), ...ofDisk], hosts: [] };
 }
 
 /**
@@ -148,8 +152,10 @@ export async function examineAll(
       withLostCode(context, must(here[index], "a layout"), withoutSymptoms([...checkCluster(facts), ...missed])),
     ),
   );
+  const names = here.map(({ spec }) => spec.name);
   const findings = [
     ...checkMachine(local),
+    ...(needed.length > 0 ? await checkLocalDisk(context, names) : []),
     ...broken,
     ...hosts.flatMap((one) => one.findings),
     ...(await Promise.all(here.map((layout) => examineResources(context, layout)))).flat(),

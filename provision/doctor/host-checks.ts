@@ -5,6 +5,7 @@ import type { ProgramTarget } from "../../src/software/index.ts";
 import type { HostFacts, HostInspection, HostSystem } from "../index.ts";
 import { error, type Finding, mergeFindings, warning } from "./finding.ts";
 import { checkDisk, checkJava, checkOpenFiles, isOldLibc, reportTakenPort } from "./machine-checks.ts";
+import { checkHostDisk } from "./network-disk.ts";
 import { skewMaxMs } from "./storm/service-checks.ts";
 
 export interface LostHost {
@@ -59,6 +60,7 @@ function checkHost(inspection: HostInspection, facts: HostFacts, program: Progra
     ...(unusable === null ? [] : [unusable]),
     ...(homeProblem === null ? [] : [error("SL-DOCTOR-HOST-HOME", { home, problem: homeProblem }, home)]),
     ...(freeBytes === null ? [] : checkDisk({ path: home, freeBytes })),
+    ...checkHostDisk(home, facts.fileSystem, facts.user),
     ...checkMemory(inspection, facts),
     ...checkOpenFiles(openFilesMax, "ulimit -H -n"),
     ...takenPorts.map((taken) => reportTakenPort({ ...taken, isAdminServer: false })),

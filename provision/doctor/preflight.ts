@@ -16,6 +16,7 @@ import {
   findLostCode,
   findNetworkProblems,
   findResourceProblems,
+  getLaunchFilePath,
   getTraits,
   type HostProblem,
   listSteps,
@@ -39,6 +40,7 @@ export function createPreflight(onWarning: (code: string, what: Text) => void): 
   return {
     check: async (context, prepared, file) => {
       await warnOfResources(context, prepared, onWarning);
+      await warnOfLocalDisk(context, prepared, onWarning);
       await requireSuitableHosts(context, prepared, file, onWarning);
     },
     diagnose: throwWithCause,
@@ -55,6 +57,36 @@ async function warnOfResources(
   // A local cluster that has never run has no such traces. If its start fails, `diagnose` looks at the disk.
   if (getTraits(layout.spec).sharesMachine && (await context.runtime.fs.stat(`${layout.folder}/run`)) === null) return;
   warnOf(await findResourceProblems(context, layout), onWarning);
+}
+
+/** Warns before the first start of a local cluster. Afterwards, only the doctor repeats the warning. */
+async function warnOfLocalDisk(
+  context: ProvisionContext,
+  {
+    layout: {
+      spec,
+      daemons: [first],
+    },
+  }: PreparedUp,
+  onWarning: (code: string, what: Text) => void,
+): Promise<void> {
+  if (first === undefined || !getTraits(spec).sharesMachine) return;
+  if ((await context.runtime.fs.stat(getLaunchFilePath(first.pidFile))) !== null) return;
+  await warnOfFindings(await (await import("./network-disk.ts")).checkLocalDisk(context, [spec.name]), onWarning);
+}
+
+async function warnOfFindings(findings: readonly Finding[], onWarning: (code: string, what: Text) => void) {
+  for (const finding of findings) {
+    const { localizeFinding } = await loadChecks();
+    const en = localizeFinding(finding, "en");
+    const zh = localizeFinding(finding, "zh");
+    // The advice for a network disk is easiest to follow now, while the cluster has no data.
+    const hasAdvice = finding.code === "SL-DOCTOR-NETWORK-DISK";
+    onWarning(
+      finding.code,
+      hasAdvice ? { en: `${en.what}; ${en.fix}`, zh: `${zh.what}；${zh.fix}` } : { en: en.what, zh: zh.what },
+    );
+  }
 }
 
 function warnOf(problems: readonly HostProblem[], onWarning: (code: string, what: Text) => void): void {
@@ -94,7 +126,7 @@ async function requireSuitableHosts(
   if (!checksHosts && !needsJava) return;
   if (createSite(context, layout).javaSource !== "host") return requireLocalJava(context, layout, file);
   if (!checksHosts) return;
-  const { examineHosts, localizeFinding } = await loadChecks();
+  const { examineHosts } = await loadChecks();
   // In a Git checkout, the executable may have been built during planning, so look it up again.
   const executable = (await context.buildExecutable?.()) ?? context.executable;
   const { findings: all, lost } = await examineHosts({ ...context, executable }, layout);
@@ -107,8 +139,7 @@ async function requireSuitableHosts(
   const errors = findings.filter(({ severity }) => severity === "error");
   const [first] = errors;
   if (first !== undefined) throw await preflightError(first, errors.length - 1, file);
-  for (const finding of findings)
-    onWarning(finding.code, { en: localizeFinding(finding, "en").what, zh: localizeFinding(finding, "zh").what });
+  await warnOfFindings(findings, onWarning);
 }
 
 /** Requires Java on this machine. The error identifies the JDK that the command may offer to install. */

@@ -1,11 +1,10 @@
 /** Lists a cluster's parts: one on each node's host, and one on each former host that has not been cleaned up yet. */
-import { isStormLabError, readJson, writeJson } from "../../src/platform/base/index.ts";
-import { readTextIfExists, replaceFile } from "../../src/runtime/index.ts";
+import { isStormLabError } from "../../src/platform/base/index.ts";
 import type { ClusterSpec } from "../cluster/cluster-spec.ts";
-import { type ClusterLayout, countNodes } from "../cluster/layout.ts";
+import { type ClusterLayout, countNodes, getFolderOnNode } from "../cluster/layout.ts";
 import { type ClusterPart, extractNodeLayout, listClusterParts } from "../cluster/node-part.ts";
 import type { Host } from "../site/host.ts";
-import { getClusterFolder, type ProvisionContext } from "../site/provision-context.ts";
+import { type ProvisionContext, readFormerSpecs } from "../site/provision-context.ts";
 
 export function openPartHost({ hosts }: ProvisionContext, { spec, number }: ClusterPart): Promise<Host> {
   return hosts.getHost(spec, number);
@@ -44,7 +43,8 @@ function listPartsOnOtherHosts(layout: ClusterLayout, former: readonly ClusterSp
   return former.flatMap((spec) =>
     Array.from({ length: countNodes(spec) }, (_, index): ClusterPart => {
       const name = spec.hosts[index]?.host ?? `node${index + 1}`;
-      return { name, layout: extractNodeLayout(layout, ""), spec, number: index + 1 };
+      const folder = getFolderOnNode({ ...layout, spec }, index + 1);
+      return { name, layout: { ...extractNodeLayout(layout, ""), folder }, spec, number: index + 1 };
     }).filter((part) => !seen.has(getPartLocation(part)) && seen.add(getPartLocation(part))),
   );
 }
@@ -52,25 +52,6 @@ function listPartsOnOtherHosts(layout: ClusterLayout, former: readonly ClusterSp
 function getPartLocation({ spec: { hosts }, number }: ClusterPart): string {
   const host = hosts[number - 1];
   return host === undefined ? `${number}` : `${host.host}:${host.port}`;
-}
-
-/** Returns the specs with which the cluster was previously deployed, except those that are fully cleaned up. */
-export async function readFormerSpecs(context: ProvisionContext, name: string): Promise<ClusterSpec[]> {
-  const text = await readTextIfExists(context.runtime.fs, getFormerSpecsPath(context, name));
-  return text === null ? [] : (readJson(text) as ClusterSpec[]);
-}
-
-export async function saveFormerSpecs(
-  context: ProvisionContext,
-  name: string,
-  specs: readonly ClusterSpec[],
-): Promise<void> {
-  const different = [...new Map(specs.map((spec) => [writeJson(spec), spec])).values()];
-  await replaceFile(context.runtime.fs, getFormerSpecsPath(context, name), Buffer.from(`${writeJson(different, 2)}\n`));
-}
-
-function getFormerSpecsPath(context: ProvisionContext, name: string): string {
-  return `${getClusterFolder(context, name)}/hosts.json`;
 }
 
 export function runsWorkers({ layout }: ClusterPart): boolean {

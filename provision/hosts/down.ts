@@ -3,6 +3,7 @@
  */
 
 import { isStormLabError, type StormLabError, suggest, verbatim } from "../../src/platform/base/index.ts";
+import { getHostHome, getSubfoldersPath } from "../cluster/host-home.ts";
 import type { ClusterLayout } from "../cluster/layout.ts";
 import { type ClusterPart, getHostName, listClusterParts } from "../cluster/node-part.ts";
 import { getTraits } from "../cluster/target-traits.ts";
@@ -114,7 +115,7 @@ export async function removePrograms(
         const host = await openPartHost(context, part);
         await endNodeProcess(host);
         await clearHost(context, part, keepData);
-        if (!keepData) await host.run(["sh", "-c", removeScript, "sh", part.spec.home]);
+        if (!keepData) await removeProgram(host, part);
       } catch (error) {
         if (!isStormLabError(error)) throw error;
         left.set(part, error);
@@ -124,18 +125,25 @@ export async function removePrograms(
   return left;
 }
 
-/** Removes storm-lab's own files in $1, if no cluster remains. */
+async function removeProgram(host: Host, { spec, number }: ClusterPart): Promise<void> {
+  const home = getHostHome(spec, number);
+  const shared = home === spec.home ? [] : [getSubfoldersPath(spec.home), spec.home];
+  await host.run(["sh", "-c", removeScript, "sh", home, ...shared]);
+}
+
+/** Removes storm-lab's own files in $1, if no cluster remains. Then removes each argument that is an empty folder. */
 const removeScript = `rmdir "$1/clusters" 2>/dev/null
 [ -d "$1/clusters" ] || {
   rm -rf "$1/bin/storm-lab" "$1/bin/storm-lab.d" "$1"/bin/storm-lab.new* "$1/apache" "$1/cache" "$1"/jdks/temurin-*
   rm -f "$1"/java/*-agent-*.jar "$1"/java/rewritten-*.jar
   ${removePackagesScript}
-  rmdir "$1/bin" "$1/java" "$1/packages" "$1/jdks" "$1"
+  rmdir "$1/bin" "$1/java" "$1/packages" "$1/jdks" "$@"
 } 2>/dev/null
 :`;
 
-function partsLeftError({ spec, folder }: ClusterLayout, left: ReadonlyMap<ClusterPart, StormLabError>): StormLabError {
+function partsLeftError({ spec }: ClusterLayout, left: ReadonlyMap<ClusterPart, StormLabError>): StormLabError {
   const names = [...left.keys()].map(getHostName).join(", ");
+  const folder = [...new Set([...left.keys()].map(({ layout }) => layout.folder))].join(", ");
   const [problem] = left.values();
   const again = `storm-lab down --cluster ${spec.name}`;
   return hostLeftError({

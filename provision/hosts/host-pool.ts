@@ -6,6 +6,7 @@
 import { isStormLabError, must, type StormLabError } from "../../src/platform/base/index.ts";
 import { type ConnectOptions, getLabHome, NetError, type Socket } from "../../src/runtime/index.ts";
 import type { ClusterSpec, SshHostSpec } from "../cluster/cluster-spec.ts";
+import { getHostHome } from "../cluster/host-home.ts";
 import type { ClusterLayout } from "../cluster/layout.ts";
 import { getHostName } from "../cluster/node-part.ts";
 import { getTraits } from "../cluster/target-traits.ts";
@@ -207,7 +208,7 @@ function getHostKey({ name, target, hosts, home }: ClusterSpec, number: number):
 
 async function openHost(spec: ClusterSpec, number: number, access: HostAccess): Promise<Host> {
   const node = `node${number}`;
-  const { home } = spec;
+  const home = getHostHome(spec, number);
   if (getTraits(spec).createsMachines)
     return (await loadContainers()).reachContainer({ ...access, cluster: spec.name, home }, node);
   const name = getHostName({ name: node, spec, number });

@@ -16,7 +16,12 @@ import type { Plan } from "../plan/actions.ts";
 import { formatFaultFile, readNetworkFaults, writeFaults } from "../processes/fault-file.ts";
 import type { Host } from "../site/host.ts";
 import { findMarkedProcesses, refuseOrphans, withOrphans } from "../site/orphans.ts";
-import { getClusterFolder, type ProvisionContext } from "../site/provision-context.ts";
+import {
+  getClusterFolder,
+  type ProvisionContext,
+  readFormerSpecs,
+  saveFormerSpecs,
+} from "../site/provision-context.ts";
 import type {
   ApplyDownOptions,
   ApplyUpOptions,
@@ -29,7 +34,7 @@ import type {
   WorkOptions,
 } from "../site/site.ts";
 import { callNode, hasProgram } from "./call-node.ts";
-import { openPartHost, readFormerSpecs, runsWorkers, saveFormerSpecs } from "./cluster-parts.ts";
+import { openPartHost, runsWorkers } from "./cluster-parts.ts";
 import { applyDownOnHosts, planDownOnHosts } from "./down.ts";
 import { hostLeftError } from "./errors.ts";
 import { applyFirewallRules } from "./firewall.ts";
@@ -184,7 +189,7 @@ export class HostSite implements Site {
     const cut = isCut ? await applyFirewallRules(context, toInternalLayout(layout), faults) : new Set<string>();
     const text = formatFaultFile(layout, faults);
     await this.#onParts(async (part) => {
-      await writeRemoteFile(await openPartHost(context, part), getFaultFilePath(layout.folder), text);
+      await writeRemoteFile(await openPartHost(context, part), getFaultFilePath(part.layout.folder), text);
       return [];
     });
     await writeFaults(context, layout, faults);

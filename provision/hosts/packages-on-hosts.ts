@@ -2,6 +2,7 @@
  * Installs a missing JDK, Redis or MySQL on a node. They are stored in storm-lab's home folder there, and removed with
  * the last cluster. The node's own programs and its profile are not changed.
  */
+
 import { basename, dirname } from "../../src/platform/base/paths.ts";
 import { buildInventoryScript, type Inventory, parseInventory } from "../../src/services/programs/index.ts";
 import { findJdkSet, installMark, packageInstallError } from "../../src/software/conda/index.ts";
@@ -13,6 +14,7 @@ import {
   listJdkArchives,
   unpackJdkScript,
 } from "../../src/software/index.ts";
+import { getHostHome } from "../cluster/host-home.ts";
 import type { ClusterPart } from "../cluster/node-part.ts";
 import type { Action } from "../plan/actions.ts";
 import type { Host, UploadOptions } from "../site/host.ts";
@@ -32,11 +34,11 @@ export async function fetchInventory(context: ProvisionContext, part: ClusterPar
 /** Plans a JDK, preferring a bundled Temurin to the pinned JDK. The plan is empty if none is needed or available. */
 export async function planJdk(
   { runtime, home: labHome }: ProvisionContext,
-  { spec }: ClusterPart,
+  { spec, number }: ClusterPart,
   { system, java }: Inventory,
 ): Promise<Action[]> {
   if (hasNeededJava(java)) return [];
-  const folder = getJdksFolder(spec.home);
+  const folder = getJdksFolder(getHostHome(spec, number));
   const { javaNeeded = javaMin } = java;
   const archive = chooseJdkArchive(await listJdkArchives(runtime.fs, labHome), system, javaNeeded);
   if (archive !== undefined) return [{ kind: "jdk", archive: archive.path, path: `${folder}/${archive.name}` }];

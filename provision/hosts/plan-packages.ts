@@ -1,4 +1,5 @@
 /** Extends the plan of `up` with steps that install the JDK and the servers that each node lacks. */
+
 import { isService, type Service } from "../../src/services/index.ts";
 import type { Inventory } from "../../src/services/programs/index.ts";
 import {
@@ -8,6 +9,7 @@ import {
   missingOnHostError,
 } from "../../src/services/programs/index.ts";
 import { formatStormNames, getJdksFolder, hasNeededJava, parseJavaFacts } from "../../src/software/index.ts";
+import { getHostHome } from "../cluster/host-home.ts";
 import { getNodeArch } from "../cluster/image-system.ts";
 import { getHostName } from "../cluster/node-part.ts";
 import { getTraits } from "../cluster/target-traits.ts";
@@ -46,7 +48,11 @@ async function haveOwnJdk(context: ProvisionContext, parts: readonly HostPart[])
   for (const part of parts) {
     const { java } = (await fetchInventory(context, part)).java;
     if (typeof java === "string") continue;
-    if (getTraits(part.spec).createsMachines || java.home.startsWith(getJdksFolder(part.spec.home))) return true;
+    if (
+      getTraits(part.spec).createsMachines ||
+      java.home.startsWith(getJdksFolder(getHostHome(part.spec, part.number)))
+    )
+      return true;
   }
   return false;
 }
@@ -66,7 +72,13 @@ async function planPackages(context: ProvisionContext, part: HostPart, wantsJava
     if (hasSuitableServer(inventory.programs, service, inventory.system)) continue;
     const set = findServerSet(service, inventory.system);
     if (set === undefined) unavailable.push(service);
-    else actions.push({ kind: "packages", set, path: getServerFolder(part.spec.home, set), labHome: context.home });
+    else
+      actions.push({
+        kind: "packages",
+        set,
+        path: getServerFolder(getHostHome(part.spec, part.number), set),
+        labHome: context.home,
+      });
   }
   if (unavailable.length > 0) throw missingOnHostError(unavailable, getHostName(part), inventory.system);
   return actions;

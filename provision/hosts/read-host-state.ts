@@ -1,6 +1,6 @@
 /** Reads the cluster state stored on a host. It uses only `sh`, so it works with any installed version of storm-lab. */
 import { buildFormatFile, requireDataFormat } from "../../src/runtime/index.ts";
-import type { ClusterSpec, Engine } from "../cluster/cluster-spec.ts";
+import type { Engine } from "../cluster/cluster-spec.ts";
 import { getNodePartPath } from "../cluster/files.ts";
 import { getClientYamlPath } from "../cluster/layout.ts";
 import { parseInstalledNode } from "../cluster/node-part.ts";
@@ -28,11 +28,10 @@ cat "${buildFormatFile("$folder").path}" 2>/dev/null; printf '\\0'
 ls -d "$folder"/${getLogFolder("node*")} 2>/dev/null || :`;
 
 /**
- * Returns null if the host has no complete node of the cluster.
+ * Returns null if the host has no complete node in `folder`, the cluster's folder on that host.
  * Rejects with SL-DATA-FORMAT, and with the host's error if the connection is lost.
  */
-export async function readHostState(host: Host, { home, name }: ClusterSpec): Promise<HostState | null> {
-  const folder = `${home}/clusters/${name}`;
+export async function readHostState(host: Host, folder: string): Promise<HostState | null> {
   const files = [getNodePartPath(folder), `${folder}/cluster.yaml`, getClientYamlPath(folder)];
   const { code, stdout } = await host.run(["sh", "-c", script, "sh", folder, ...files]);
   if (code !== 0) return null;

@@ -42,7 +42,8 @@ export async function planSoftwareHere(context: ProvisionContext, parts: readonl
     const nodes = puts.filter(({ software }) => software.home === own.software.home).map(({ node }) => node);
     throw softwareMissingError(own.software, nodes);
   }
-  const required = new Map(puts.map(({ software }) => [software.home, toLocalSoftware(context, software)]));
+  const local = puts.map(({ software }) => toLocalSoftware(context, software));
+  const required = new Map(local.map((software) => [software.home, software]));
   const missing: ApacheSoftware[] = [];
   for (const software of required.values())
     if (!(await isSoftwareInstalled(context.runtime, software))) missing.push(software);

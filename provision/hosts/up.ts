@@ -10,7 +10,9 @@ import { getAllowListPath, parseAllowList } from "../../src/runtime/index.ts";
 import type { DesiredFile } from "../../src/software/index.ts";
 import { readCopy } from "../cluster/file-copy.ts";
 import { buildClientFiles, buildClusterFiles, listClusterFolders } from "../cluster/files.ts";
-import { type ClusterLayout, toInternalLayout } from "../cluster/layout.ts";
+import { getHostHome } from "../cluster/host-home.ts";
+import { type ClusterLayout, toHostLayout } from "../cluster/layout.ts";
+import { withHostGuard } from "../cluster/machine-guard.ts";
 import { type ClusterPart, listClusterParts } from "../cluster/node-part.ts";
 import { getTraits } from "../cluster/target-traits.ts";
 import type { LaunchRecord } from "../machine/launch-daemon.ts";
@@ -21,11 +23,16 @@ import { changeText, describeUpgrade, type Observed, planUp, verifyText } from "
 import { applyPlan } from "../processes/apply.ts";
 import { observe } from "../processes/observe.ts";
 import type { MissingMachine, ProgramFile } from "../site/host.ts";
-import { getClusterFolder, type ProvisionContext } from "../site/provision-context.ts";
+import {
+  getClusterFolder,
+  type ProvisionContext,
+  readFormerSpecs,
+  saveFormerSpecs,
+} from "../site/provision-context.ts";
 import type { ApplyUpOptions, PreparedUp } from "../site/site.ts";
 import { applyOnHosts, StepReporter } from "./apply-on-hosts.ts";
 import { buildProgramArgs, callNode, getProgramPath, hasProgram } from "./call-node.ts";
-import { findAbandonedParts, openPartHost, readFormerSpecs, saveFormerSpecs } from "./cluster-parts.ts";
+import { findAbandonedParts, openPartHost } from "./cluster-parts.ts";
 import { planPartDown, removePrograms } from "./down.ts";
 import { listHostProcesses } from "./host-processes.ts";
 import { planService } from "./host-service.ts";
@@ -62,16 +69,16 @@ export async function planUpOnHosts(
   const missing = await context.hosts.findMissing(layout);
   const files = await planOwnFiles(context, layout, clusterFile);
   const leaving = (await findAbandonedParts(context, layout)).map((part) => planLeaving(context, part));
-  const within = toInternalLayout(layout);
   const reached = listClusterParts(layout).filter(({ name }) => !lostNodes.includes(name));
   const planned = await Promise.all(
     reached.map(async (part) => {
-      const desiredFiles = buildClusterFiles(
-        within,
+      const built = buildClusterFiles(
+        toHostLayout(layout, part.number),
         readCopy(clusterFile).text,
-        buildProgramArgs(layout.spec),
+        buildProgramArgs({ home: getHostHome(part.spec, part.number) }),
         part.layout,
       );
+      const desiredFiles = withHostGuard(built, part.layout);
       const machine = missing.find(({ node }) => node === part.name);
       return machine === undefined
         ? planNode(context, part, desiredFiles, getProgram)
@@ -177,7 +184,7 @@ async function planNode(
     } catch (error) {
       // A version that does not understand the request is replaced, unless the host has data of the cluster.
       const isOther = isStormLabError(error, "SL-HOST-PROGRAM") && !(await hasSameProgram(host, getProgram()));
-      if (isOther && (await readHostState(host, layout.spec)) === null) return observeBare();
+      if (isOther && (await readHostState(host, layout.folder)) === null) return observeBare();
       throw error;
     }
   };

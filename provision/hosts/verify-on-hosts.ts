@@ -1,6 +1,6 @@
 /** Waits until a cluster on hosts works. The first node checks the cluster, while each host watches its own daemons. */
 import { waitFor } from "../../src/runtime/index.ts";
-import { type ClusterLayout, toInternalLayout } from "../cluster/layout.ts";
+import { type ClusterLayout, getFolderOnNode, toInternalLayout } from "../cluster/layout.ts";
 import { listClusterParts } from "../cluster/node-part.ts";
 import type { LaunchRecord } from "../machine/launch-daemon.ts";
 import type { WatchedDaemon } from "../processes/daemon-watch.ts";
@@ -48,7 +48,8 @@ export async function verifyOnHosts(
   // This machine may be unable to reach the nodes' ports.
   const first = await context.hosts.getHost(layout.spec, 1);
   const over = new AbortController();
-  const request = { operation: "verify", layout: toInternalLayout(layout), expectation } as const;
+  const folder = getFolderOnNode(layout, 1);
+  const request = { operation: "verify", layout: { ...toInternalLayout(layout), folder }, expectation } as const;
   const verified = callNode(first, request, { signal: AbortSignal.any([signal, over.signal]) });
   const settled = Promise.allSettled([verified]).then(() => over.abort());
   try {

@@ -3,8 +3,10 @@
 import { isStormLabError } from "../../src/platform/base/index.ts";
 import { resolve } from "../../src/platform/base/paths.ts";
 import type { Text } from "../../src/platform/i18n/index.ts";
+import type { ClusterSpec } from "../cluster/cluster-spec.ts";
 import { editClusterFile } from "../cluster/edit-cluster-file.ts";
 import type { ClusterFile } from "../cluster/file-copy.ts";
+import { withoutSubfolders } from "../cluster/host-home.ts";
 import { parseClusterFile, readClusterFileText } from "../cluster/read-cluster-file.ts";
 import { getTraits } from "../cluster/target-traits.ts";
 import { listClusterNames, type ProvisionContext } from "../site/provision-context.ts";
@@ -39,22 +41,24 @@ export async function adoptFromFile(
   return name;
 }
 
-/** Returns the file with its hosts in node order, and warns if they had to be reordered. The caller holds the lock. */
+/**
+ * Returns the file of `spec` with its hosts in node order, and warns if they had to be reordered. The caller holds the
+ * lock.
+ */
 export async function adoptBeforeUp(
   context: ProvisionContext,
-  name: string,
+  spec: ClusterSpec,
   file: ClusterFile,
   onWarning: (warning: Text) => void,
 ): Promise<ClusterFile> {
-  const spec = await parseClusterFile(file.text, file.source ?? "cluster.yaml");
-  const hosts = await adoptCluster(context, { ...spec, name }, { source: file.source, allowsLostHosts: false });
+  const hosts = await adoptCluster(context, spec, { source: file.source, allowsLostHosts: false });
   if (hosts === null) return file;
   const order = hosts.map(({ host }) => host).join(", ");
   onWarning({
     en: `the file lists the hosts in a different order than the running cluster. Each host keeps its node. The order is: ${order}`,
     zh: `文件里主机的顺序和运行中的集群不同。每台主机仍是原来的节点。实际顺序是：${order}`,
   });
-  return { ...file, text: editClusterFile(file.text, ["hosts"], hosts) };
+  return { ...file, text: editClusterFile(file.text, ["hosts"], withoutSubfolders(hosts)) };
 }
 
 /**

@@ -9,25 +9,29 @@ import { readTextIfExists } from "../../src/runtime/index.ts";
 import type { ClusterSpec, SshHostSpec } from "../cluster/cluster-spec.ts";
 import { editClusterFile } from "../cluster/edit-cluster-file.ts";
 import { type ClusterFile, formatClusterFileCopy, readCopy } from "../cluster/file-copy.ts";
+import { getHostClusterFolder, inheritSubfolders, withoutSubfolders, withSubfolder } from "../cluster/host-home.ts";
 import { countNodes, getClientYamlPath } from "../cluster/layout.ts";
 import { parseClusterFile } from "../cluster/read-cluster-file.ts";
 import { readSecret, withSecret } from "../cluster/secret.ts";
 import { getTraits } from "../cluster/target-traits.ts";
-import { readFormerSpecs, saveFormerSpecs } from "../hosts/cluster-parts.ts";
 import { type HostState, readHostState } from "../hosts/read-host-state.ts";
+import { findSubfolder } from "../hosts/shared-home.ts";
 import { planOwnFiles } from "../hosts/up.ts";
 import { applyPlan } from "../processes/apply.ts";
+import type { Host } from "../site/host.ts";
 import {
   getClusterFilePath,
   getClusterFolder,
   type ProvisionContext,
+  readFormerSpecs,
   resolveClusterLayout,
+  saveFormerSpecs,
 } from "../site/provision-context.ts";
 import { type OccupiedHost, refuseForeignHost } from "./foreign-host.ts";
 import { readDeployedEngine } from "./refuse-move.ts";
 
 export interface AdoptOptions {
-  /** The file that `spec` comes from. */
+  /** The file that the spec comes from. */
   readonly source: ClusterFile["source"];
   /** Whether one reachable host with the cluster is enough. Otherwise every host must respond. */
   readonly allowsLostHosts: boolean;
@@ -36,22 +40,25 @@ export interface AdoptOptions {
 interface Member extends HostState {
   /** The host's entry in this machine's file. */
   readonly entry: SshHostSpec;
+  /** The cluster's folder on the host. */
+  readonly folder: string;
 }
 
 /**
- * Saves the cluster found on the hosts of `spec`, including its password, in the local folder. An existing cluster.yaml
- * is kept. The caller holds the cluster's lock.
+ * Saves the cluster found on the hosts of `wanted`, including its password, in the local folder. An existing
+ * cluster.yaml is kept. The caller holds the cluster's lock.
  *
- * Returns the hosts in node order if `spec` lists them differently, and otherwise null. Rejects if a host is
+ * Returns the hosts in node order if `wanted` lists them differently, and otherwise null. Rejects if a host is
  * unreachable.
  */
 export async function adoptCluster(
   context: ProvisionContext,
-  spec: ClusterSpec,
+  wanted: ClusterSpec,
   { source, allowsLostHosts }: AdoptOptions,
 ): Promise<readonly SshHostSpec[] | null> {
-  if (!getTraits(spec).isShared) return null;
-  const former = await readFormerSpecs(context, spec.name);
+  if (!getTraits(wanted).isShared) return null;
+  const former = await readFormerSpecs(context, wanted.name);
+  const spec = inheritSubfolders(wanted, former);
   const last = former.at(-1);
   const knownEngine = await readDeployedEngine(context, spec.name);
   // A cluster with this name runs elsewhere, which `refuseMove` will report.
@@ -60,12 +67,13 @@ export async function adoptCluster(
   const [first] = members;
   if (first === undefined) return null;
   const { text } = readCopy(first.clusterFile);
-  const written = await parseClusterFile(text, `${first.entry.host}:${spec.home}/clusters/${spec.name}/cluster.yaml`);
+  const written = await parseClusterFile(text, `${first.entry.host}:${first.folder}/cluster.yaml`);
   const hosts = matchHosts(written, spec, members);
   // Hosts have different engines during an unfinished migration.
   const engine = members.every((one) => one.engine === first.engine) ? first.engine : (knownEngine ?? written.engine);
-  const running = { ...written, name: spec.name, hosts, engine };
-  const ownText = isDeepStrictEqual(hosts, written.hosts) ? text : editClusterFile(text, ["hosts"], hosts);
+  const running = inheritSubfolders({ ...written, name: spec.name, hosts, engine }, former);
+  const listed = withoutSubfolders(hosts);
+  const ownText = isDeepStrictEqual(listed, written.hosts) ? text : editClusterFile(text, ["hosts"], listed);
   await writeClientFiles(context, running, formatClusterFileCopy({ text: ownText, source }), first.clientYaml);
   await saveFormerSpecs(context, spec.name, [...former.filter((one) => !hasSameHosts(one, running)), running]);
   const used = hosts.slice(0, countNodes(running));
@@ -79,11 +87,11 @@ export async function adoptCluster(
 async function findMembers(context: ProvisionContext, spec: ClusterSpec, allowsLostHosts: boolean): Promise<Member[]> {
   // Logging in creates the `home` folder. Use "/" when only looking for the cluster, so that nothing is created.
   const isKnown = (await context.runtime.fs.stat(getClusterFilePath(context, spec.name))) !== null;
-  const login = allowsLostHosts && !isKnown ? { ...spec, home: "/" } : spec;
+  const login = allowsLostHosts && !isKnown ? { ...spec, home: "/", hosts: withoutSubfolders(spec.hosts) } : spec;
   const outcomes = await Promise.allSettled(
     spec.hosts.slice(0, countNodes(spec)).map(async (entry, index): Promise<Member[]> => {
-      const state = await readHostState(await context.hosts.getHost(login, index + 1), spec);
-      return state === null ? [] : [{ ...state, entry }];
+      const member = await readMember(await context.hosts.getHost(login, index + 1), spec, entry);
+      return member === null ? [] : [member];
     }),
   );
   const members = outcomes.flatMap((outcome) => (outcome.status === "fulfilled" ? outcome.value : []));
@@ -96,6 +104,15 @@ async function findMembers(context: ProvisionContext, spec: ClusterSpec, allowsL
   const knownSecret = readSecret(await readTextIfExists(context.runtime.fs, clientYaml));
   refuseForeignHost(spec, await Promise.all(members.map(toOccupiedHost)), answeredCount, knownSecret);
   return members.sort((a, b) => a.nodeNumber - b.nodeNumber);
+}
+
+/** Also looks for a subfolder that this machine does not know of, because another machine may have run `up`. */
+async function readMember(host: Host, spec: ClusterSpec, entry: SshHostSpec): Promise<Member | null> {
+  const folder = getHostClusterFolder({ ...spec, hosts: [entry] }, 1);
+  const state = await readHostState(host, folder);
+  if (state !== null) return { ...state, entry, folder };
+  const subfolder = entry.subfolder === undefined ? await findSubfolder(host, spec, entry) : undefined;
+  return subfolder === undefined ? null : readMember(host, spec, withSubfolder(entry, subfolder));
 }
 
 async function toOccupiedHost({ entry, nodeNumber, clusterFile, clientYaml }: Member): Promise<OccupiedHost> {

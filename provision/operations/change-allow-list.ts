@@ -16,6 +16,7 @@ import { editClusterFile } from "../cluster/edit-cluster-file.ts";
 import { type ClusterFile, formatClusterFileCopy } from "../cluster/file-copy.ts";
 import { getNodePartPath } from "../cluster/files.ts";
 import { getFirewallScriptPath } from "../cluster/firewall-script.ts";
+import { getHostClusterFolder } from "../cluster/host-home.ts";
 import { type ClusterLayout, countNodes } from "../cluster/layout.ts";
 import { parseClusterFile } from "../cluster/read-cluster-file.ts";
 import { getTraits } from "../cluster/target-traits.ts";
@@ -87,7 +88,7 @@ export async function changeAllowList(
   await requireCluster(context, name);
   return withClusterLock(context, name, async () => {
     const running = await readRunningFile(context, name);
-    const deployed = await readDeployedLists(context, { ...(await parseClusterFile(running.text, null)), name });
+    const deployed = await readDeployedLists(context, (await loadCluster(context, name)).spec);
     requireHosts(deployed, !change.isRemoval);
     const text = withEntries(running, changeAllowEntries(deployed.entries, change));
     const spec = { ...(await parseClusterFile(text, null)), name };
@@ -113,7 +114,8 @@ async function readDeployedLists(context: ProvisionContext, spec: ClusterSpec): 
   const answers = await Promise.all(
     used.map(async ({ host }, index) => {
       try {
-        const state = await readHostState(await context.hosts.getHost(spec, index + 1), spec);
+        const folder = getHostClusterFolder(spec, index + 1);
+        const state = await readHostState(await context.hosts.getHost(spec, index + 1), folder);
         return state === null ? [] : [{ host, entries: (await parseClusterFile(state.clusterFile, null)).allow }];
       } catch (error) {
         if (!isStormLabError(error) || error.code === "SL-HOST-INTERRUPTED") throw error;
@@ -159,7 +161,10 @@ function selectWrites(actions: readonly Action[], layout: ClusterLayout): Action
   return actions.flatMap((action): Action[] => {
     if (action.kind === "hosts" && action.operation === "up")
       return [
-        { ...action, parts: action.parts.map((part) => ({ ...part, actions: selectWrites(part.actions, layout) })) },
+        {
+          ...action,
+          parts: action.parts.map((part) => ({ ...part, actions: selectWrites(part.actions, part.layout) })),
+        },
       ];
     const isRewrite = action.kind === "file" && action.before !== null;
     return isRewrite && (paths.includes(action.path) || basename(action.path) === "cluster.yaml") ? [action] : [];

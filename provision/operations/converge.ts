@@ -5,13 +5,15 @@ import { platform, Scope } from "../../src/runtime/index.ts";
 import { describeOpening } from "../access/opening.ts";
 import type { ClusterSpec } from "../cluster/cluster-spec.ts";
 import { type ClusterFile, formatClusterFileCopy } from "../cluster/file-copy.ts";
+import { inheritSubfolders } from "../cluster/host-home.ts";
 import type { ClusterLayout } from "../cluster/layout.ts";
 import { parseClusterFile } from "../cluster/read-cluster-file.ts";
 import { getTraits } from "../cluster/target-traits.ts";
+import { describeSharing, detectSharedHome } from "../hosts/shared-home.ts";
 import { listDestructiveSteps, listSteps, type Plan, type PlanStep, stopsOrphan } from "../plan/actions.ts";
 import { requireConsent } from "../plan/loss.ts";
 import { verifyText } from "../plan/make-plan.ts";
-import { getClusterFilePath, loadCluster, type ProvisionContext } from "../site/provision-context.ts";
+import { getClusterFilePath, loadCluster, type ProvisionContext, readFormerSpecs } from "../site/provision-context.ts";
 import type { PreparedUp } from "../site/site.ts";
 import { adoptBeforeUp } from "./adopt-from-file.ts";
 import { choosePorts, choosePortsAgain, type PortChoice, pinHostPorts, recordPorts } from "./choose-ports.ts";
@@ -112,10 +114,15 @@ export async function converge(
   const { signal, onWarning } = callbacks;
   const startedMs = context.runtime.clock.monotonicMs();
   // This comes first, because hosts that have swapped addresses would be adopted in the wrong order.
-  const wanted = { ...(await parseClusterFile(desired.text, desired.source ?? "cluster.yaml")), name };
+  const parsed = await parseClusterFile(desired.text, desired.source ?? "cluster.yaml");
+  const wanted = inheritSubfolders({ ...parsed, name }, await readFormerSpecs(context, name));
   await requireReachableHosts(context, wanted, desired.source ?? getClusterFilePath(context, name));
-  const file = await adoptBeforeUp(context, name, await pinHostPorts(context, desired, wanted), onWarning);
-  const spec = { ...(await parseClusterFile(file.text, file.source ?? "cluster.yaml")), name };
+  const located = await detectSharedHome(context, wanted);
+  const sharing = describeSharing(wanted, located);
+  if (sharing !== null) onWarning(sharing);
+  const file = await adoptBeforeUp(context, located, await pinHostPorts(context, desired, wanted), onWarning);
+  const adopted = await parseClusterFile(file.text, file.source ?? "cluster.yaml");
+  const spec = inheritSubfolders({ ...adopted, name }, [located]);
   requireSupportedSystem(spec, platform);
   let next = await choosePorts(context, spec, options.isNewBlock, signal);
   for (let attempt = 1; ; attempt++) {

@@ -16,30 +16,54 @@ export async function withClusterLock<T>(context: ProvisionContext, name: string
     await requireFolderFormat(context.runtime, getClusterFolder(context, name));
     await take(context, name, path);
   });
+  let renewal = Promise.resolve();
+  const timer = context.runtime.timers.every(renewalMs, () => {
+    // Best effort: the renewal matters only to commands on other computers.
+    renewal = writeOwner(context, path, "read-write").catch(() => {});
+  });
   try {
     return await withFolderErrors(work);
   } finally {
+    timer.cancel();
+    await renewal;
     await fs.remove(path);
   }
 }
 
 async function take(context: ProvisionContext, name: string, path: string): Promise<void> {
-  const { fs, processes } = context.runtime;
+  const { fs, processes, clock } = context.runtime;
   for (let attempt = 0; attempt < attemptsMax; attempt++) {
     try {
-      const handle = await fs.open(path, "create-new");
-      await handle.write(Buffer.from(`${processes.pid} ${processes.getIdentity(processes.pid)}\n`), 0);
-      return await handle.close();
+      return await writeOwner(context, path, "create-new");
     } catch (error) {
       if (!(error instanceof FsError) || error.code !== "EEXIST") throw error;
     }
-    const [pid = "", identity = ""] = ((await readTextIfExists(context.runtime.fs, path)) ?? "").trim().split(" ");
+    const owner = (await readTextIfExists(fs, path)) ?? "";
+    const [pid = "", identity = "", computer = context.hostName, renewedMs] = owner.trim().split(" ");
     const held = identity !== "" && processes.getIdentity(Number(pid)) === identity;
     if (held) throw clusterBusyError(name, pid);
+    // A computer that shares this folder cannot look up the process, and relies on the renewals instead.
+    if (computer !== context.hostName && Math.abs(clock.nowMs() - Number(renewedMs)) < expiryMs)
+      throw clusterBusyError(name, `${pid} (${computer})`);
     await fs.remove(path);
   }
   throw clusterBusyError(name, "unknown");
 }
+
+async function writeOwner(
+  { runtime, hostName }: ProvisionContext,
+  path: string,
+  mode: "create-new" | "read-write",
+): Promise<void> {
+  const { fs, processes, clock } = runtime;
+  const owner = [processes.pid, processes.getIdentity(processes.pid), hostName, Math.round(clock.nowMs())];
+  const handle = await fs.open(path, mode);
+  await handle.write(Buffer.from(`${owner.join(" ")}\n`), 0).finally(() => handle.close());
+}
+
+const renewalMs = 10_000;
+/** How long after its last renewal another computer's lock is taken over. It allows for clocks that differ a little. */
+const expiryMs = 60_000;
 
 /** The maximum number of attempts to acquire the lock. A retry is needed only if the owner dies during an attempt. */
 const attemptsMax = 5;

@@ -6,11 +6,15 @@ import { isStormLabError } from "../../src/platform/base/index.ts";
 import { listAllSqliteFiles, markSqliteFileLost } from "../../src/storm/topology/states.ts";
 import type { ClusterLayout } from "../cluster/layout.ts";
 import { getTraits } from "../cluster/target-traits.ts";
-import { readFormerSpecs } from "../hosts/cluster-parts.ts";
 import { listDestructiveSteps, listSteps, type Plan } from "../plan/actions.ts";
 import { type Loss, needsConsent } from "../plan/loss.ts";
 import { type ClusterChange, findLosses } from "../plan/losses.ts";
-import { loadCluster, type ProvisionContext, resolveClusterLayout } from "../site/provision-context.ts";
+import {
+  loadCluster,
+  type ProvisionContext,
+  readFormerSpecs,
+  resolveClusterLayout,
+} from "../site/provision-context.ts";
 import { ignoreBrokenCluster, loadLayoutForRemoval } from "./create-site.ts";
 import { findRemovedDatabases } from "./removed-databases.ts";
 import { fetchServiceLosses } from "./service-facts.ts";

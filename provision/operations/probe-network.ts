@@ -1,7 +1,13 @@
 /** Has the hosts of a cluster connect to each other, to find firewalls. It needs neither root nor storm-lab there. */
 import { computeGateState, type Runtime } from "../../src/runtime/index.ts";
 import { getFirewallMarkerPath } from "../cluster/firewall-script.ts";
-import { type ClusterLayout, type Daemon, type PlannedPort, toInternalLayout } from "../cluster/layout.ts";
+import {
+  type ClusterLayout,
+  type Daemon,
+  getFolderOnNode,
+  type PlannedPort,
+  toInternalLayout,
+} from "../cluster/layout.ts";
 import { getNodeHostName } from "../cluster/node-part.ts";
 import { getTraits } from "../cluster/target-traits.ts";
 import { listBlockedLinks, type ProbedHost, reportBlockedLinks } from "../host-problems/network-rules.ts";
@@ -19,6 +25,8 @@ export interface NetworkHost extends Omit<ProbedHost, "report"> {
   readonly access: ScriptTarget | null;
   /** The addresses from which the user has cut the host off on purpose. Default: none. */
   readonly cutFrom?: readonly string[];
+  /** The marker file of the cluster's firewall.sh on the host. Default: none. */
+  readonly marker?: string;
 }
 
 /**
@@ -32,7 +40,7 @@ export async function findNetworkProblems(
 ): Promise<HostProblem[]> {
   const whole = await readWholeLayout(context.runtime, layout);
   if (!getTraits(whole.spec).usesHostList) return [];
-  const { spec, nodes, daemons, folder } = toInternalLayout(whole);
+  const { spec, nodes, daemons } = toInternalLayout(whole);
   const plan = { v: 1, nodes: [], faults: await readNetworkFaults(context, layout) } as const;
   const hosts = nodes.flatMap(({ name, address }, index): NetworkHost[] => {
     if (lostNodes.includes(name)) return [];
@@ -43,24 +51,20 @@ export async function findNetworkProblems(
         name: getNodeHostName(whole, name),
         address,
         ports: ports.map(({ port }) => port),
+        marker: getFirewallMarkerPath(getFolderOnNode(whole, index + 1)),
         access: whole === layout ? () => context.hosts.getHost(spec, index + 1) : local,
         cutFrom: nodes.filter((other) => computeGateState(plan, name, other.name).cut).map((other) => other.address),
       },
     ];
   });
-  return probeNetwork(context.runtime, hosts, getFirewallMarkerPath(folder));
+  return probeNetwork(context.runtime, hosts);
 }
 
 /**
- * A link counts as blocked only if it fails twice, because a machine may be busy or a daemon may be starting. `marker`
- * is that of the cluster's firewall.sh, if there is a cluster.
+ * A link counts as blocked only if it fails twice, because a machine may be busy or a daemon may be starting.
  */
-export async function probeNetwork(
-  runtime: Runtime,
-  hosts: readonly NetworkHost[],
-  marker = "",
-): Promise<HostProblem[]> {
-  const probe = async ({ name, address, access, cutFrom = [] }: NetworkHost): Promise<ProbedHost> => {
+export async function probeNetwork(runtime: Runtime, hosts: readonly NetworkHost[]): Promise<HostProblem[]> {
+  const probe = async ({ name, address, access, cutFrom = [], marker = "" }: NetworkHost): Promise<ProbedHost> => {
     const targets = hosts.filter((each) => each.ports.length > 0 && !cutFrom.includes(each.address));
     const args = [marker, ...targets.map((each) => [each.address, ...each.ports].join(" "))];
     const output = access === null ? null : await runScript(runtime, access, networkScript, args);

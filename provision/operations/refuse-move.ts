@@ -15,8 +15,7 @@ import type { ClusterSpec } from "../cluster/cluster-spec.ts";
 import { countNodes } from "../cluster/layout.ts";
 import { getLogFolder } from "../cluster/storm-yaml.ts";
 import { getTraits } from "../cluster/target-traits.ts";
-import { readFormerSpecs } from "../hosts/cluster-parts.ts";
-import { getClusterFolder, loadCluster, type ProvisionContext } from "../site/provision-context.ts";
+import { getClusterFolder, loadCluster, type ProvisionContext, readFormerSpecs } from "../site/provision-context.ts";
 
 /** Throws SL-CLUSTER-MOVED. */
 export async function refuseMove(context: ProvisionContext, spec: ClusterSpec): Promise<void> {

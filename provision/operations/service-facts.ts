@@ -1,5 +1,7 @@
 /** Queries the services' contents before a plan deletes or abandons their data (docs/design/connectors.md). */
+
 import { must } from "../../src/platform/base/index.ts";
+import { getFolderOnNode } from "../cluster/layout.ts";
 import { getServiceFolder } from "../cluster/service-daemons.ts";
 import type { ServiceLoss } from "../plan/loss.ts";
 import type { ClusterChange, StateFacts } from "../plan/losses.ts";
@@ -21,7 +23,9 @@ export async function fetchServiceLosses(
   const losses = findAffectedServices(plan, before, after).map(async ({ service, outcome, status }) => {
     const site = createSite(context, before);
     const hasData = async () =>
-      (await site.openFiles(must(before.nodes[0], "node1"))).has(`${getServiceFolder(before.folder, service)}/data`);
+      (await site.openFiles(must(before.nodes[0], "node1"))).has(
+        `${getServiceFolder(getFolderOnNode(before, 1), service)}/data`,
+      );
     if (status === "former" && (await ask(hasData())) === false) return [];
     const list = async () => (await site.openServices()).listContents(service);
     const contents = status === "running" ? await ask(list()) : null;

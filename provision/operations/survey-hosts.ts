@@ -1,4 +1,5 @@
 /** Finds out where a cluster's SSH hosts are, and where each machine expects them to be. */
+
 import { exitCodes, isStormLabError, type StormLabError } from "../../src/platform/base/index.ts";
 import { NetError, platform, type Runtime, stretchTimeout } from "../../src/runtime/index.ts";
 import {
@@ -12,6 +13,7 @@ import {
 } from "../../src/storm/health/index.ts";
 import type { ClusterSpec } from "../cluster/cluster-spec.ts";
 import { getNodePartPath } from "../cluster/files.ts";
+import { getHostClusterFolder } from "../cluster/host-home.ts";
 import { type ClusterLayout, countNodes } from "../cluster/layout.ts";
 import { getHostName } from "../cluster/node-part.ts";
 import { getTraits } from "../cluster/target-traits.ts";
@@ -43,7 +45,9 @@ export async function surveyHosts(
       const { failure = null, knownKey, removal = "", ownerKey } = error?.details ?? {};
       const changedKey =
         knownKey === undefined ? null : { location: knownKey, removal, isOfOtherHost: ownerKey !== undefined };
-      const report = isStormLabError(login) ? null : await fetchReport(runtime, async () => login, spec);
+      const report = isStormLabError(login)
+        ? null
+        : await fetchReport(runtime, async () => login, spec, getHostClusterFolder(spec, index + 1));
       const host = { ...about, route: { ...route, file: file ?? clusterFile }, report, failure, changedKey };
       return { host: { ...host, found: null }, error };
     }),
@@ -52,7 +56,9 @@ export async function surveyHosts(
   const errors = visits.flatMap(({ error }) => error ?? []);
   const isInPlace = (host: SurveyedHost) => host.report !== null && findOwnReport(host, hosts) === host.report;
   if (hosts.every(isInPlace)) return { hosts, ownNode: null, errors };
-  const local = platform === "linux" ? await fetchReport(runtime, "local", spec) : null;
+  // A host's subfolder is visible on other machines too, so it does not tell which machine this is.
+  const folder = `${spec.home}/clusters/${spec.name}`;
+  const local = platform === "linux" ? await fetchReport(runtime, "local", spec, folder) : null;
   const ownName = local === null ? null : findOwnName(local, hosts);
   const search = async (host: SurveyedHost, index: number): Promise<SurveyedHost> => {
     if (findOwnReport(host, hosts) !== null) return host;
@@ -69,10 +75,10 @@ export async function surveyHosts(
  */
 export async function surveyFromHost(
   runtime: Runtime,
-  { spec, daemons }: ClusterLayout,
+  { spec, daemons, folder }: ClusterLayout,
   ownNode: string,
 ): Promise<HostSurvey | null> {
-  const own = await fetchReport(runtime, "local", spec);
+  const own = await fetchReport(runtime, "local", spec, folder);
   if (own === null) return null;
   const timeoutMs = stretchTimeout(runtime.timers, connectTimeoutMs);
   const findFailure = (host: string, port: number) =>
@@ -129,10 +135,15 @@ function listHosts(spec: ClusterSpec): Pick<SurveyedHost, "node" | "title" | "na
   });
 }
 
-async function fetchReport(runtime: Runtime, target: ScriptTarget, spec: ClusterSpec): Promise<MachineReport | null> {
+/** `folder` is the cluster's folder on the `target` machine. */
+async function fetchReport(
+  runtime: Runtime,
+  target: ScriptTarget,
+  spec: ClusterSpec,
+  folder: string,
+): Promise<MachineReport | null> {
   const names = listHosts(spec).flatMap((host) => (hasHostName(host) ? host.name : []));
-  const part = getNodePartPath(`${spec.home}/clusters/${spec.name}`);
-  const output = await runScript(runtime, target, addressScript, [part, ...names]);
+  const output = await runScript(runtime, target, addressScript, [getNodePartPath(folder), ...names]);
   return output === null ? null : parseMachineReport(output);
 }
 
@@ -160,7 +171,7 @@ async function findHostAt(
     const login = await hosts.openAt(spec, number, address).catch(keepLoginError);
     if (isStormLabError(login)) return null;
     await using host = login;
-    return await fetchReport(runtime, async () => host, spec);
+    return await fetchReport(runtime, async () => host, spec, getHostClusterFolder(spec, number));
   };
   const reports = await Promise.all(addresses.map(visit));
   return reports.find((report) => report && (report.installed?.node ?? `node${number}`) === `node${number}`) ?? null;

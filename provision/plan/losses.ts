@@ -13,7 +13,7 @@ import {
   isInMemory,
   type SqliteFileRecord,
 } from "../../src/storm/topology/states.ts";
-import { type ClusterLayout, listNodesWithRole, toInternalLayout } from "../cluster/layout.ts";
+import { type ClusterLayout, getFolderOnNode, listNodesWithRole, toInternalLayout } from "../cluster/layout.ts";
 import { getTraits } from "../cluster/target-traits.ts";
 import { listSteps, type Plan } from "./actions.ts";
 import type { FileLoss, Loss } from "./loss.ts";
@@ -146,7 +146,7 @@ function findFileOutcome(file: SqliteFileRecord, change: ClusterChange): FileLos
     if (!hasHost(after, file.host)) return "deleted";
     // Files outside storm-lab's folder are not in the volume, so even `down --keep-data` deletes them.
     const isReplaced = listReplacedHosts(change).includes(file.host) || isTakenDown(file.host, plan);
-    if (isReplaced && !path.startsWith(`${getHome(before)}/`)) return "deleted";
+    if (isReplaced && !path.startsWith(`${getHome(before, file.host)}/`)) return "deleted";
   }
   if (after === null) return "kept";
   return isLeft(file.host, change) ? "left" : null;
@@ -189,10 +189,12 @@ function listReplacedHosts({ plan }: ClusterChange): (string | null)[] {
 }
 
 function getPath(file: SqliteFileRecord, layout: ClusterLayout): string {
-  return formatSqliteFile(file, getHome(layout));
+  return formatSqliteFile(file, getHome(layout, file.host));
 }
 
-/** Returns storm-lab's folder on the nodes. */
-function getHome({ folder }: ClusterLayout): string {
+/** Returns storm-lab's folder on the node that nimbus knows as `host`. */
+function getHome(layout: ClusterLayout, host: string): string {
+  const number = toInternalLayout(layout).nodes.findIndex(({ address }) => address === host) + 1;
+  const folder = getFolderOnNode(layout, number);
   return folder.slice(0, folder.lastIndexOf("/clusters/"));
 }

@@ -1,7 +1,7 @@
 /** Finds the services whose data a plan deletes or abandons, and the topologies that use them. This code is pure. */
 import { allServices, type KnownServers, type Service, servicePorts } from "../../src/services/index.ts";
 import type { Conf } from "../../src/storm/topology/states.ts";
-import type { ClusterLayout } from "../cluster/layout.ts";
+import { type ClusterLayout, getFolderOnNode } from "../cluster/layout.ts";
 import { getServiceFolder } from "../cluster/service-daemons.ts";
 import { getTraits } from "../cluster/target-traits.ts";
 import type { Action, Plan } from "./actions.ts";
@@ -21,7 +21,7 @@ export function findAffectedServices(
   const { sharesMachine, createsMachines } = getTraits(before.spec);
   const actions = sharesMachine ? plan.actions : listActionsOnNode1(plan);
   return allServices.flatMap((service): AffectedService[] => {
-    const folder = getServiceFolder(before.folder, service);
+    const folder = getServiceFolder(getFolderOnNode(before, 1), service);
     const isRemoved = actions.some((each) => each.kind === "remove" && folder.startsWith(`${each.path}/`));
     // Only a process that the plan stops is the cluster's own. Another server may have the same port.
     const isRunning = actions.some((each) => each.kind === "stop" && each.process.id === `${service}1`);

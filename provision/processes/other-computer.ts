@@ -2,9 +2,11 @@
  * Detects that a cluster of processes runs on another computer. In a classroom, all computers may share one home
  * folder, and a pid file means nothing on another computer.
  */
+
 import { defineError, exitCodes, formatRemoveCommand, suggest } from "../../src/platform/base/index.ts";
 import { readTextIfExists, replaceFile } from "../../src/runtime/index.ts";
 import type { ClusterLayout } from "../cluster/layout.ts";
+import { getComputerFilePath } from "../cluster/machine-guard.ts";
 import { getTraits } from "../cluster/target-traits.ts";
 import type { ProvisionContext } from "../site/provision-context.ts";
 import { observeProcesses } from "./observe.ts";
@@ -12,7 +14,7 @@ import { observeProcesses } from "./observe.ts";
 /** Records that the cluster runs on this computer. Call it before starting a daemon. */
 export async function recordComputer({ runtime, hostName }: ProvisionContext, layout: ClusterLayout): Promise<void> {
   if (!getTraits(layout.spec).sharesMachine) return;
-  const path = getComputerFilePath(layout);
+  const path = getComputerFilePath(layout.folder);
   if ((await readTextIfExists(runtime.fs, path))?.trim() === hostName) return;
   await runtime.fs.makeDirectory(`${layout.folder}/run`);
   await replaceFile(runtime.fs, path, Buffer.from(`${hostName}\n`));
@@ -21,7 +23,7 @@ export async function recordComputer({ runtime, hostName }: ProvisionContext, la
 /** Lets any computer start the cluster again, if no daemon runs any more. */
 export async function releaseComputer({ runtime }: ProvisionContext, layout: ClusterLayout): Promise<void> {
   if ((await observeProcesses(runtime, layout.folder)).running.size === 0)
-    await runtime.fs.remove(getComputerFilePath(layout));
+    await runtime.fs.remove(getComputerFilePath(layout.folder));
 }
 
 /** Returns the name of another computer on which the cluster was started and not stopped, or null. */
@@ -29,7 +31,7 @@ export async function findOtherComputer(
   { runtime, hostName }: ProvisionContext,
   layout: ClusterLayout,
 ): Promise<string | null> {
-  const recorded = (await readTextIfExists(runtime.fs, getComputerFilePath(layout)))?.trim() ?? hostName;
+  const recorded = (await readTextIfExists(runtime.fs, getComputerFilePath(layout.folder)))?.trim() ?? hostName;
   if (recorded === hostName) return null;
   // A laptop's host name can change with the network while its daemons keep running.
   return (await observeProcesses(runtime, layout.folder)).running.size > 0 ? null : recorded;
@@ -41,10 +43,6 @@ export async function refuseOtherComputer(context: ProvisionContext, layout: Clu
   if (computer === null) return;
   const { name } = layout.spec;
   throw clusterElsewhereError({ name, computer, hostName: context.hostName, home: context.home, layout });
-}
-
-function getComputerFilePath({ folder }: ClusterLayout): string {
-  return `${folder}/run/computer`;
 }
 
 const clusterElsewhereError = defineError({
@@ -85,7 +83,7 @@ const clusterElsewhereError = defineError({
         zh: `在 ${computer} 上输入   {0}   如果那台电脑已关机，或它就是改名之前的本机：{1}`,
       },
       `storm-lab stop --cluster ${name}`,
-      formatRemoveCommand(getComputerFilePath(layout)),
+      formatRemoveCommand(getComputerFilePath(layout.folder)),
     ),
   }),
 });

@@ -1,12 +1,26 @@
 /** Locates and loads this machine's clusters. Each cluster keeps all its files in its own folder under `clusters`. */
 
-import { defineError, exitCodes, readJson, type StormLabError, suggest } from "../../src/platform/base/index.ts";
+import {
+  defineError,
+  exitCodes,
+  readJson,
+  type StormLabError,
+  suggest,
+  writeJson,
+} from "../../src/platform/base/index.ts";
 import { basename } from "../../src/platform/base/paths.ts";
-import { platform, type Runtime, readTextIfExists, requireFolderFormat } from "../../src/runtime/index.ts";
+import { platform, type Runtime, readTextIfExists, replaceFile, requireFolderFormat } from "../../src/runtime/index.ts";
 import { type ClusterSpec, isAutomaticPorts } from "../cluster/cluster-spec.ts";
 import { readCopy } from "../cluster/file-copy.ts";
 import { getNodePartPath } from "../cluster/files.ts";
-import { type ClusterLayout, countNodes, getClientYamlPath, layoutCluster } from "../cluster/layout.ts";
+import { inheritSubfolders } from "../cluster/host-home.ts";
+import {
+  type ClusterLayout,
+  countNodes,
+  getClientYamlPath,
+  layoutCluster,
+  withHostFolders,
+} from "../cluster/layout.ts";
 import { separatePublishedPorts } from "../cluster/published-ports.ts";
 import { readClusterFile } from "../cluster/read-cluster-file.ts";
 import { withSecret } from "../cluster/secret.ts";
@@ -97,7 +111,8 @@ export async function resolveClusterLayout(context: ProvisionContext, written: C
       usesHostList ? context.hosts.resolveAddress(spec, index + 1) : `127.0.0.${hasOneAddress ? 1 : index + 1}`,
     ),
   );
-  const layout = layoutCluster(spec, `${spec.home}/clusters/${spec.name}`, true, addresses);
+  const located = inheritSubfolders(spec, await readFormerSpecs(context, spec.name));
+  const layout = withHostFolders(layoutCluster(located, `${spec.home}/clusters/${spec.name}`, true, addresses));
   return { ...(hasOneAddress ? separatePublishedPorts(layout) : layout), clientYaml: getClientYamlPath(folder) };
 }
 
@@ -105,6 +120,25 @@ async function withChosenPorts(context: ProvisionContext, spec: ClusterSpec): Pr
   if (!isAutomaticPorts(spec.ports)) return spec;
   const copy = await readTextIfExists(context.runtime.fs, getClusterFilePath(context, spec.name));
   return { ...spec, ports: readCopy(copy ?? "").portBlock ?? "classic" };
+}
+
+/** Returns the specs with which the cluster was previously deployed, except those that are fully cleaned up. */
+export async function readFormerSpecs(context: ProvisionContext, name: string): Promise<ClusterSpec[]> {
+  const text = await readTextIfExists(context.runtime.fs, getFormerSpecsPath(context, name));
+  return text === null ? [] : (readJson(text) as ClusterSpec[]);
+}
+
+export async function saveFormerSpecs(
+  context: ProvisionContext,
+  name: string,
+  specs: readonly ClusterSpec[],
+): Promise<void> {
+  const different = [...new Map(specs.map((spec) => [writeJson(spec), spec])).values()];
+  await replaceFile(context.runtime.fs, getFormerSpecsPath(context, name), Buffer.from(`${writeJson(different, 2)}\n`));
+}
+
+function getFormerSpecsPath(context: ProvisionContext, name: string): string {
+  return `${getClusterFolder(context, name)}/hosts.json`;
 }
 
 /** Returns the layout with all data needed to write its files, including the existing or a newly generated secret. */

@@ -49,6 +49,20 @@ export const hostTexts = {
     },
     hint: { en: "set home in cluster.yaml to another folder", zh: "在 cluster.yaml 的 home 里写另一个文件夹" },
   },
+  "SL-DOCTOR-NETWORK-DISK": {
+    what: {
+      en: "{home} is on a network file system ({type}), where ZooKeeper can time out and SQLite files can be corrupted",
+      zh: "{home} 位于网络文件系统（{type}）上，ZooKeeper 可能超时，SQLite 文件可能损坏",
+    },
+    why: {
+      en: "ZooKeeper waits for the file server on every write, and SQLite needs reliable file locks",
+      zh: "ZooKeeper 每次写入都要等待文件服务器，而 SQLite 需要可靠的文件锁",
+    },
+    hint: {
+      en: "use a folder on a local disk: set STORM_LAB_HOME for a local cluster, or home in cluster.yaml for hosts",
+      zh: "改用本地磁盘上的文件夹：本机集群设置 STORM_LAB_HOME，主机上的集群设置 cluster.yaml 里的 home",
+    },
+  },
   "SL-DOCTOR-HOST-MEMORY": {
     what: {
       en: "{available} MB of memory are free; this host's node needs {idle} MB, and {full} MB with a worker in every slot",

@@ -8,7 +8,13 @@ import type { Runtime } from "../../../src/runtime/index.ts";
 import { isService } from "../../../src/services/index.ts";
 import { buildJavaProbeScript, type JavaFacts, parseJavaFacts } from "../../../src/software/index.ts";
 import { estimateFootprints, type Footprint } from "../../cluster/footprint.ts";
-import { type ClusterLayout, type Daemon, type PlannedPort, toInternalLayout } from "../../cluster/layout.ts";
+import {
+  type ClusterLayout,
+  type Daemon,
+  type PlannedPort,
+  toHostLayout,
+  toInternalLayout,
+} from "../../cluster/layout.ts";
 import { getNodeHostName } from "../../cluster/node-part.ts";
 import type { Host } from "../../site/host.ts";
 import type { PortHolder, ProvisionContext } from "../../site/provision-context.ts";
@@ -50,6 +56,10 @@ export interface HostFacts extends HostSystem, JavaFacts {
   readonly openFilesMax: number | null;
   /** Why programs cannot be installed and run in storm-lab's home folder, or null if they can. */
   readonly homeProblem: string | null;
+  /** The type of the file system that has storm-lab's home folder, such as `ext4` or `nfs4`. */
+  readonly fileSystem: string | null;
+  /** The name of the user who logs in. */
+  readonly user: string | null;
   /** The paths to the user's authorized_keys that others can write, separated by spaces. Null if there are none. */
   readonly writableSshPaths: string | null;
   /** The address to which the host resolves its own name, or null if the name does not resolve. */
@@ -75,12 +85,13 @@ export function inspectHosts(
   const footprints = estimateFootprints(layout.spec);
   return Promise.all(
     layout.nodes.map(async ({ name, address }, index): Promise<HostInspection> => {
-      const daemons = layout.daemons.filter(({ node }) => node === name);
+      const onHost = toHostLayout(layout, index + 1);
+      const daemons = onHost.daemons.filter(({ node }) => node === name);
       const needs = must(footprints[index], `the footprint of ${name}`);
       const about = { node: name, host: getNodeHostName(layout, name), address, home: layout.spec.home, needs };
       try {
         const host = await context.hosts.getHost(layout.spec, index + 1);
-        return { ...about, found: await probeHost(context.runtime, host, layout, daemons, address) };
+        return { ...about, found: await probeHost(context.runtime, host, onHost, daemons, address) };
       } catch (error) {
         if (!isStormLabError(error)) throw error;
         return { ...about, found: error };
@@ -160,6 +171,8 @@ export function parseHostFacts(text: string, { ports, folder, nowMs }: ProbeCont
     freeBytes: kilobytesToBytes(getFirst("disk")),
     openFilesMax: parseNumber(getFirst("files")),
     homeProblem: getFirst("home")?.replace(/^.*: /, "") ?? null,
+    fileSystem: getFirst("filesystem"),
+    user: getFirst("user"),
     writableSshPaths: getFirst("writable"),
     ownAddress: getFirst("address"),
     isForeign: getFirst("foreign") !== null,

@@ -4,6 +4,11 @@
  */
 import { availableMemoryScript } from "../../../src/software/index.ts";
 
+/** Prints the type of the file system that has the folder $1, or else its nearest existing parent. Needs Linux. */
+export const fileSystemScript = `path=$1
+while [ -n "$path" ] && [ ! -e "$path" ]; do path=\${path%/*}; done
+df -PT "$path/" 2>/dev/null | sed -n '2s/^[^ ]* *\\([^ ]*\\).*/\\1/p'`;
+
 /** The read-only part of the probe, which shows whether storm-lab can run on the host. */
 export const systemScript = `echo "kernel $(uname -s)"
 echo "release $(uname -r)"
@@ -28,6 +33,12 @@ memory=$(${availableMemoryScript})
 echo "memory $memory"
 echo "files $(ulimit -H -n)"
 echo "disk $(df -Pk "$home" | tail -n 1 | tr -s ' ' | cut -d ' ' -f 4)"
+echo "filesystem $(
+${fileSystemScript}
+)"
+echo "user $(id -un)"
+# Anybody can create a folder there, and could then replace the programs in it.
+case $home in /var/tmp/storm-lab-*) [ -O "$home" ] || echo "home it belongs to another user" ;; esac
 try=$home/.storm-lab-try-$$
 said=$( { echo '#!/bin/sh' >"$try" && chmod 700 "$try" && "$try"; } 2>&1 ) || echo "home $(echo "$said" | tail -n 1)"
 rm -f "$try"

@@ -205,6 +205,21 @@ describe("a cluster", () => {
     assert.equal(await change(), "changed");
   });
 
+  it("is locked by another computer with the same home folder until that stops renewing the lock", async () => {
+    const machine = new SimulatedMachine();
+    const { runtime, pid } = machine.world.start({ host: "laptop" });
+    // The other computer's process cannot be looked up here.
+    const processes = { ...runtime.processes, pid, getIdentity: () => "elsewhere" };
+    const other = { ...machine.context, runtime: { ...runtime, processes }, hostName: "pc2" };
+    void withClusterLock(other, "c", () => new Promise(() => {}));
+    await machine.world.run({ forMs: 300_000 });
+    const change = () => machine.finish(withClusterLock(machine.context, "c", async () => "changed"));
+    await assert.rejects(change(), { code: "SL-CLUSTER-BUSY", message: /pc2/ });
+    machine.world.kill(pid);
+    await machine.world.run({ forMs: 60_000 });
+    assert.equal(await change(), "changed");
+  });
+
   it("numbers its network faults, and heals one by its number", async () => {
     const { context, layout, finish } = await setUp();
     const cut = (node: string) =>

@@ -9,6 +9,7 @@ import {
   checkFirewall,
   describeUncheckedPorts,
   getFirewallScriptPath,
+  getFolderOnNode,
   getTraits,
   hostLeftError,
   isAllowSource,
@@ -110,7 +111,7 @@ async function confirmAndApplyFirewall(
   isAgreed: boolean,
 ) {
   if (listUncheckedDaemons(layout).length === 0) throw noApacheError(layout.spec.name);
-  const path = getFirewallScriptPath(layout.folder);
+  const path = getFirewallScriptPath(getFolderOnNode(layout, 1));
   const action = { en: `add the iptables rules of ${path} as root`, zh: `以 root 身份添加 ${path} 里的 iptables 规则` };
   if (!isAgreed) {
     if (!canPrompt(context)) throw needsYesError([action]);

@@ -53,9 +53,8 @@ async function runPs(context: CommandContext, input: ClusterInput): Promise<void
 
 async function runClusters(context: CommandContext): Promise<void> {
   const t = getCommandTranslator(context);
-  const { listClusterNames, listDeletedClusters, loadCluster, createSite, findOtherComputer } = await import(
-    "../../../../provision/index.ts"
-  );
+  const { listClusterNames, listDeletedClusters, loadCluster, createSite, findOtherComputer, formatClusterFolder } =
+    await import("../../../../provision/index.ts");
   const provisionContext = openProvisionContext(context, "clusters", { isReadOnly: true });
   const rows = [];
   for (const name of await listClusterNames(provisionContext)) {
@@ -73,7 +72,7 @@ async function runClusters(context: CommandContext): Promise<void> {
       running,
       processes: processes.length,
       ports: layout.spec.ports,
-      folder: layout.folder,
+      folder: formatClusterFolder(layout),
       ...(computer === null ? {} : { computer }),
     });
   }

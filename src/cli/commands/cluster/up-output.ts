@@ -6,8 +6,10 @@ import {
   checkFirewall,
   describeServiceAddress,
   describeUncheckedPorts,
+  formatClusterFolder,
   getClusterServices,
   getFirewallScriptPath,
+  getFolderOnNode,
   getTraits,
   listEndpoints,
   listKnownServers,
@@ -95,7 +97,7 @@ export async function offerFirewall(
 ): Promise<void> {
   const state = await checkFirewall(provisionContext, layout);
   if (state === "none") return;
-  const values = { name: layout.spec.name, path: getFirewallScriptPath(layout.folder) };
+  const values = { name: layout.spec.name, path: getFirewallScriptPath(getFolderOnNode(layout, 1)) };
   printText(
     context,
     `${getAccessTranslator(context)(state === "applied" ? "firewallApplied" : "firewallOffer", values)}\n`,
@@ -120,7 +122,8 @@ function printInterrupted({ interrupted, globals, stderr }: CommandContext, erro
 }
 
 function printClusterUp(context: CommandContext, layout: ClusterLayout, seconds: number): void {
-  const { spec, folder, ensemble, nodes } = layout;
+  const { spec, ensemble, nodes } = layout;
+  const folder = formatClusterFolder(layout);
   const nimbus = nodes.slice(0, spec.nimbus.count).map(({ address, nimbusPort }) => `${address}:${nimbusPort}`);
   const drpc = listEndpoints(layout, "drpc").map(({ host, port }) => `${host}:${port}`);
   const ui = listUiUrls(layout);

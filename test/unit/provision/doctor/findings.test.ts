@@ -112,6 +112,7 @@ const faults: Readonly<Record<Exclude<TopologyCode, Unasked | Talked | OfFiles |
   },
   "SL-DOCTOR-HOST-FOREIGN": () => onHost({ foreign: "10.0.0.2" }),
   "SL-DOCTOR-HOST-SSH-MODES": () => onHost({ writable: "/export/.ssh" }),
+  "SL-DOCTOR-NETWORK-DISK": () => onHost({ filesystem: "nfs4", user: "student" }),
   "SL-DOCTOR-HOST-CLOCK": () => onHost({ time: "1767225000.000000000" }),
 
   "SL-DOCTOR-ZOO-SAMPLE": () =>
