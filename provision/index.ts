@@ -115,6 +115,7 @@ export {
   diagnoseCluster,
   fetchClusterStatus,
   refuseBrokenCluster,
+  refuseIdleCluster,
 } from "./operations/status.ts";
 export { prepareClient } from "./operations/stored-state.ts";
 export { requireReachableHosts, surveyHosts } from "./operations/survey-hosts.ts";
@@ -187,6 +188,7 @@ export async function setUpKeys(options: SshHostOptions): Promise<KeySetup> {
 export { opensPorts } from "./access/opening.ts";
 export type { AllowChange } from "./cluster/allow-list.ts";
 export { hideServicePasswords } from "./cluster/external-servers.ts";
+export { describeIdleLimit } from "./cluster/idle-limit.ts";
 export { getHostName, getNodeHostName, toNodeName } from "./cluster/node-part.ts";
 export { hostLeftError } from "./hosts/errors.ts";
 export { listListeners, listProxiedServices } from "./hosts/listeners.ts";
@@ -198,6 +200,7 @@ export { findMemoryShortages } from "./operations/memory-shortages.ts";
 export { restartProcesses } from "./operations/restart.ts";
 export { findCodeCopies, finishRestore, forgetTopology, restoreCode } from "./operations/restore-code.ts";
 export { listLocalClusterServices, openKafkaServices } from "./operations/services.ts";
+export { checkIdleKafka, stopIfIdle } from "./operations/stop-idle.ts";
 export { uploadWorkerStorm } from "./operations/worker-storm.ts";
 export { findLostCode, lostCodeError } from "./processes/lost-code.ts";
 export { runScript } from "./site/run-script.ts";

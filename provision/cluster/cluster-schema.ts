@@ -21,6 +21,7 @@ import {
 } from "./cluster-spec.ts";
 import { findServerMistake } from "./external-servers.ts";
 import { parseHost, splitHosts } from "./host-list.ts";
+import { canStopWhenIdle, idleLimitPattern, idleLimitRule } from "./idle-limit.ts";
 import { countNodes } from "./layout.ts";
 import { getTraits } from "./target-traits.ts";
 
@@ -65,6 +66,8 @@ const serverAddress = encodeMessage({
   en: "must be a list of servers, host:port each",
   zh: "必须是服务器的列表，每个写成 主机:端口",
 });
+
+const idleMessage = encodeMessage({ en: `must be ${idleLimitRule.en}`, zh: `必须是${idleLimitRule.zh}` });
 
 const hostMessage = encodeMessage({
   en: "must have the form [user@]host[:port], such as node1, root@node1 or root@192.168.1.13:2222",
@@ -195,6 +198,11 @@ const schema = z.strictObject(
       )
       .default(defaultSpec.pace)
       .describe("classroom: dead processes are replaced within seconds. storm: Storm's own timeouts."),
+    idleStop: z
+      .string(idleMessage)
+      .regex(idleLimitPattern, idleMessage)
+      .optional()
+      .describe("Stop a local cluster after this long without use, such as 2h, or off. Default: STORM_LAB_IDLE_STOP."),
     ports: z
       .union(
         [z.enum(["auto", "classic", "free"]), integer(1024, highestPort)],
@@ -288,7 +296,14 @@ export function checkClusterFile(value: unknown): ClusterSpec | readonly SchemaI
     const { target, hosts, supervisors } = result.data;
     const count = supervisors.count ?? getDefaultSupervisorCount({ target, hosts: hosts.length });
     const spec: ClusterSpec = { ...result.data, supervisors: { ...supervisors, count } };
-    return checkHosts(spec) ?? checkNimbus(spec) ?? checkScheduler(spec) ?? checkServices(spec) ?? spec;
+    return (
+      checkHosts(spec) ??
+      checkNimbus(spec) ??
+      checkScheduler(spec) ??
+      checkServices(spec) ??
+      checkIdleStop(spec) ??
+      spec
+    );
   }
   return result.error.issues.flatMap(explainServiceIssue).map((issue) => ({
     path: issue.path.filter((part): part is string | number => typeof part !== "symbol"),
@@ -324,6 +339,15 @@ function checkServices(spec: ClusterSpec): readonly SchemaIssue[] | null {
     return message === null ? [] : [{ path: ["services", spec.services?.indexOf(server) ?? 0], message }];
   });
   return issues.length === 0 ? null : issues;
+}
+
+function checkIdleStop(spec: ClusterSpec): readonly SchemaIssue[] | null {
+  if ((spec.idleStop ?? "off") === "off" || canStopWhenIdle(spec)) return null;
+  const message = {
+    en: "works only with target: processes, and needs one of storm-lab's own daemons, such as the UI",
+    zh: "只适用于 target: processes，并且需要至少一个 storm-lab 自带的守护进程，例如 UI",
+  };
+  return [{ path: ["idleStop"], message }];
 }
 
 function checkNimbus(spec: ClusterSpec): readonly SchemaIssue[] | null {

@@ -55,6 +55,8 @@ export interface ClusterSpec {
   /** Who may connect, besides the cluster's own machines. */
   readonly allow: readonly AllowEntry[];
   readonly pace: Pace;
+  /** How long a local cluster may go unused before it stops, such as `2h`, or `off`. Default: STORM_LAB_IDLE_STOP. */
+  readonly idleStop?: string | undefined;
   /**
    * `classic`: the ports of Storm and the tutorial. A number: the first port of the cluster's own block. `auto`: the
    * classic ports if they are free, or else a free block. `free`: a free block. The spec of a layout from

@@ -21,7 +21,7 @@ engine: ${spec.engine}
 ${formatHosts(spec)}${formatAllow(spec)}
 # classroom: dead processes are replaced within seconds. storm: Storm's own timeouts.
 pace: ${spec.pace}
-
+${formatIdleStop(spec)}
 # auto: the default ports of Storm and ZooKeeper (2181, 6627, 6700 …) if they are free, and otherwise a free block of 200.
 # classic: always the default ports. free: always a free block. A number: the block that starts at this port.
 ports: ${spec.ports}
@@ -53,6 +53,11 @@ ${formatServices(spec)}${formatServicePorts(spec)}\
 ${formatPrometheus(spec)}${formatApache(spec)}# Any keys of Storm, for the storm.yaml of all daemons.
 storm:${own.length === 0 ? " {}" : `\n${own.map(([key, value]) => `  ${key}: ${writeJson(value)}`).join("\n")}`}
 `;
+}
+
+function formatIdleStop({ idleStop }: ClusterSpec): string {
+  if (idleStop === undefined) return "";
+  return `\n# The cluster stops after this long without use, and keeps its data. off: never.\nidleStop: ${idleStop}\n`;
 }
 
 /** Formats the supervisor count. With hosts, the default count grows with the host list. */

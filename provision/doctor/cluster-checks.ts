@@ -100,7 +100,7 @@ function addDetails(problem: Problem, { name: cluster, processes }: ClusterFacts
   const finding = toFinding(problem, `--cluster ${cluster}`, `storm-lab status --cluster ${cluster}`);
   const process = String(problem.values.process);
   if (problem.code === "SL-DOCTOR-PAUSED") return { ...finding, safe: { kind: "resume", cluster, process } };
-  if (problem.code === "SL-DOCTOR-CLUSTER-STOPPED" || problem.code === "SL-DOCTOR-NODE-STOPPED")
+  if (["SL-DOCTOR-CLUSTER-STOPPED", "SL-DOCTOR-CLUSTER-IDLE", "SL-DOCTOR-NODE-STOPPED"].includes(problem.code))
     return { ...finding, safe: { kind: "start-all", cluster } };
   if (problem.code !== "SL-DOCTOR-STOPPED") return finding;
   const safe = { kind: "start", cluster, process } as const;

@@ -13,7 +13,13 @@ import { describeSharing, detectSharedHome } from "../hosts/shared-home.ts";
 import { listDestructiveSteps, listSteps, type Plan, type PlanStep, stopsOrphan } from "../plan/actions.ts";
 import { requireConsent } from "../plan/loss.ts";
 import { verifyText } from "../plan/make-plan.ts";
-import { getClusterFilePath, loadCluster, type ProvisionContext, readFormerSpecs } from "../site/provision-context.ts";
+import {
+  getClusterFilePath,
+  getClusterFolder,
+  loadCluster,
+  type ProvisionContext,
+  readFormerSpecs,
+} from "../site/provision-context.ts";
 import type { PreparedUp } from "../site/site.ts";
 import { adoptBeforeUp } from "./adopt-from-file.ts";
 import { choosePorts, choosePortsAgain, type PortChoice, pinHostPorts, recordPorts } from "./choose-ports.ts";
@@ -113,6 +119,7 @@ export async function converge(
 ): Promise<UpResult> {
   const { signal, onWarning } = callbacks;
   const startedMs = context.runtime.clock.monotonicMs();
+  await context.onUse?.(getClusterFolder(context, name));
   // This comes first, because hosts that have swapped addresses would be adopted in the wrong order.
   const parsed = await parseClusterFile(desired.text, desired.source ?? "cluster.yaml");
   const wanted = inheritSubfolders({ ...parsed, name }, await readFormerSpecs(context, name));

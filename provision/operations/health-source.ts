@@ -1,4 +1,5 @@
 /** Tells the diagnosis which daemons a cluster should have, and gives it access to their processes. */
+
 import {
   type ExternalServer,
   isService,
@@ -16,9 +17,10 @@ import {
 import { type ClusterLayout, type Daemon, listEndpoints } from "../cluster/layout.ts";
 import { getClusterServices } from "../cluster/service-daemons.ts";
 import { getTraits } from "../cluster/target-traits.ts";
+import { readIdleStop } from "../idle/idle-files.ts";
 import { readNetworkFaults } from "../processes/fault-file.ts";
 import { findLostCode } from "../processes/lost-code.ts";
-import { getClusterFilePath, type ProvisionContext } from "../site/provision-context.ts";
+import { getClusterFilePath, getClusterFolder, type ProvisionContext } from "../site/provision-context.ts";
 import type { ProcessRow } from "../site/site.ts";
 import { readRunningFile } from "./cluster-file.ts";
 import { createSite } from "./create-site.ts";
@@ -65,6 +67,7 @@ export async function openHealthSource(context: ProvisionContext, layout: Cluste
     ...(getTraits(whole.spec).usesHostList && { surveyHosts: () => survey(context, layout, whole) }),
     ...(!isPart && {
       findLostCode: () => findLostCode(runtime, layout, site),
+      readIdleStop: () => readIdleStop(runtime, getClusterFolder(context, layout.spec.name)),
       findOtherNimbus: () => findOtherNimbus(runtime, layout),
     }),
   };

@@ -10,10 +10,12 @@ import type { ProbeRequest, ProbeResponse } from "../../src/storm/topology/index
 import { updateFirewall } from "../access/firewall.ts";
 import type { ClusterSpec } from "../cluster/cluster-spec.ts";
 import { buildClusterFiles, listClusterFolders } from "../cluster/files.ts";
+import { resolveIdleLimit } from "../cluster/idle-limit.ts";
 import { getKeepRunningPath } from "../cluster/keep-running-script.ts";
 import type { ClusterLayout, Node } from "../cluster/layout.ts";
 import { listKnownServers } from "../cluster/service-daemons.ts";
 import { getLocalStateFolder, getLogFolder } from "../cluster/storm-yaml.ts";
+import { listIdleLimitFiles } from "../idle/idle-files.ts";
 import { endProcess, signalProcess } from "../machine/end-process.ts";
 import { type LaunchedDaemon, type LaunchRecord, launchDaemon } from "../machine/launch-daemon.ts";
 import type { ManagedProcess } from "../machine/managed-process.ts";
@@ -67,7 +69,11 @@ export class LocalSite implements Site {
     const layout = this.#layout;
     const { runtime, program } = this.#context;
     await refuseOtherComputer(this.#context, layout);
-    const files = buildClusterFiles(layout, clusterFile, program);
+    const idleLimit = resolveIdleLimit(layout.spec, runtime.processes.environment);
+    const files = [
+      ...buildClusterFiles(layout, clusterFile, program),
+      ...(await listIdleLimitFiles(runtime, layout.folder, idleLimit)),
+    ];
     const folders = listClusterFolders(layout);
     const observed = await observe(runtime, layout, files, folders);
     const plan = planUp(layout, files, folders, observed);

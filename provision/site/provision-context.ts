@@ -46,6 +46,8 @@ export interface ProvisionContext {
   readonly buildExecutable?: ((arch?: string) => Promise<string>) | undefined;
   /** The machines of clusters that run elsewhere. */
   readonly hosts: Hosts;
+  /** Called when a command works on the cluster in this local `folder`, so that it does not count as idle. */
+  readonly onUse?: ((folder: string) => Promise<void>) | undefined;
   /** Returns the program that listens on a port of this machine. Null means unknown. */
   readonly portHolder: (host: string, port: number) => Promise<PortHolder | null>;
 }
@@ -85,6 +87,7 @@ export async function requireCluster(context: ProvisionContext, name: string): P
   if ((await context.runtime.fs.stat(getClusterFilePath(context, name))) === null)
     throw await noClusterError(context, name);
   await requireFolderFormat(context.runtime, getClusterFolder(context, name));
+  await context.onUse?.(getClusterFolder(context, name));
 }
 
 /** Reads the cluster from its folder. Throws SL-CLUSTER-NONE and SL-DATA-FORMAT. */

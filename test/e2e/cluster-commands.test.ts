@@ -391,7 +391,8 @@ describe("down and init", () => {
     const schema = JSON.parse(await lab.run(["init", "--schema"])) as { properties: Record<string, unknown> };
     assert.equal(
       Object.keys(schema.properties).join(" "),
-      "name target engine hosts home containers allow pace ports zookeeper nimbus supervisors drpc ui prometheus services apache storm",
+      "name target engine hosts home containers allow pace idleStop ports " +
+        "zookeeper nimbus supervisors drpc ui prometheus services apache storm",
     );
   });
 });

@@ -350,7 +350,7 @@ export const modules: readonly Module[] = [
     ],
     entryPoints: [
       "index.ts", "access/service-proxy.ts", "operations/prepare-java.ts",
-      "data-loss/watch-services.ts", "machine/managed-process.ts", "processes/probe-data.ts",
+      "data-loss/watch-services.ts", "idle/track-use.ts", "machine/managed-process.ts", "processes/probe-data.ts",
     ],
   },
   {

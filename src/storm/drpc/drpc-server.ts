@@ -24,20 +24,27 @@ export interface RunningDRPC extends RunningDaemon {
 interface DRPCOptions {
   readonly runtime: Runtime;
   readonly conf: StormConf;
+  /** Called for each call of a client. Default: nothing. */
+  readonly onUse?: () => void;
   /** Stops the server, even during startup. */
   readonly signal?: AbortSignal;
 }
 
 /** Resolves when the server is listening on all its ports. Throws SL-RPC-LISTEN and SL-HTTP-LISTEN. */
-export async function startDRPC({ runtime, conf, signal }: DRPCOptions): Promise<RunningDRPC> {
+export async function startDRPC({ runtime, conf, signal, onUse }: DRPCOptions): Promise<RunningDRPC> {
   const scope = new Scope(runtime, signal);
-  const ports = await scope.start(() => openPorts(runtime, scope, readSettings(conf)));
+  const ports = await scope.start(() => openPorts(runtime, scope, readSettings(conf), onUse));
   return { ports, ended: scope.ended, stop: () => scope.close() };
 }
 
-async function openPorts(runtime: Runtime, scope: Scope, settings: DRPCSettings): Promise<DRPCPorts> {
+async function openPorts(
+  runtime: Runtime,
+  scope: Scope,
+  settings: DRPCSettings,
+  onUse?: () => void,
+): Promise<DRPCPorts> {
   const { requestTimeoutMs, functionWaitingMax } = settings;
-  const drpc = scope.use(new DRPC(runtime, { requestTimeoutMs, functionWaitingMax, heldCharactersMax }));
+  const drpc = scope.use(new DRPC(runtime, { requestTimeoutMs, functionWaitingMax, heldCharactersMax }, onUse));
   const address = settings.host === null ? {} : { host: settings.host };
   const limits: Partial<ServerLimits> = { maxFrameBytes: settings.maxFrameBytes, connectionsMax, heldBytesMax };
   const clients = await serveThrift({

@@ -51,6 +51,7 @@ export class DRPC {
   readonly counts = new CallCounts();
   readonly #runtime: Pick<Runtime, "clock" | "timers" | "random">;
   readonly #limits: DRPCLimits;
+  readonly #onCall: () => void;
   readonly #functions = new Map<string, FunctionCalls>();
   /** Pending calls in arrival order. They also expire in this order, because all have the same timeout. */
   readonly #requests = new Map<string, Request>();
@@ -59,7 +60,8 @@ export class DRPC {
   #timer: Timer | null = null;
   readonly #scope: Scope;
 
-  constructor(runtime: Pick<Runtime, "clock" | "timers" | "random">, limits: DRPCLimits) {
+  constructor(runtime: Pick<Runtime, "clock" | "timers" | "random">, limits: DRPCLimits, onCall = (): void => {}) {
+    this.#onCall = onCall;
     this.#runtime = runtime;
     this.#limits = limits;
     this.#scope = new Scope(runtime);
@@ -96,6 +98,7 @@ export class DRPC {
   execute(functionName: string, args: string, waiting: ResultListener, traceparent?: string): Request | null {
     const counts = this.counts.getCounts(functionName);
     counts.recordCall();
+    this.#onCall();
     const refusal = this.#checkLimits(functionName, args);
     if (refusal !== null) {
       counts.recordFailure(getFailureType(refusal));

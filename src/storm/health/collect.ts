@@ -49,6 +49,7 @@ export async function collectFacts(runtime: Runtime, source: HealthSource): Prom
     stateFiles: (isWaiting ? await source.queryState(listAllSqliteFiles) : null) ?? [],
     lostCode: (mayLackCode ? await source.findLostCode?.() : null) ?? [],
     otherNimbus,
+    idleStop: (await source.readIdleStop?.()) ?? null,
     survey: (isSurveyDue ? await source.surveyHosts?.() : outsideSurvey) ?? null,
   };
 }

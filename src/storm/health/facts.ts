@@ -68,6 +68,14 @@ export interface TopologyFacts {
   readonly lasting: LastingRecords | null;
 }
 
+/** Says that a cluster was stopped because nobody had used it. */
+export interface IdleStop {
+  /** How long it had been idle, such as `2h`. */
+  readonly limit: string;
+  /** The time of the stop, in milliseconds since the epoch. */
+  readonly atMs: number;
+}
+
 export interface HealthFacts {
   /** The observer's time, in seconds since the epoch. */
   readonly nowSecs: number;
@@ -88,6 +96,8 @@ export interface HealthFacts {
   readonly otherNimbus: string | null;
   /** Null if the cluster has no SSH hosts, or they were not surveyed. */
   readonly survey: HostSurvey | null;
+  /** Set if the cluster was stopped for being idle, and has not been started since. */
+  readonly idleStop?: IdleStop | null;
 }
 
 /** Returns true for a ZooKeeper server that serves clients. */

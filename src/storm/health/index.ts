@@ -1,6 +1,7 @@
 /** Diagnoses a cluster: collects facts from its daemons, and finds its problems with one pure function. */
 export { acknowledgeProblems, type ClusterClient, fetchLastingProblems } from "./acknowledge.ts";
 export { collectFacts } from "./collect.ts";
+export type { IdleStop } from "./facts.ts";
 export { type ExpectedDaemon, type HealthFacts, isServingClients, type ProcessFacts } from "./facts.ts";
 export { findHostProblem } from "./host-rules.ts";
 export type { HostRoute, HostSurvey, MachineReport, SurveyedHost } from "./host-survey.ts";

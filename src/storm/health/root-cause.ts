@@ -2,6 +2,7 @@
  * Diagnoses the cluster as a whole, before its daemons. A stopped cluster or an unreachable host makes many daemons and
  * workers fail at once, and advice for any one of them would mislead. This code is pure.
  */
+import { formatLocalTime } from "../../platform/base/index.ts";
 import { fillText, joinNames } from "../../platform/i18n/index.ts";
 import type { DaemonFacts, HealthFacts } from "./facts.ts";
 import { findHostProblem } from "./host-rules.ts";
@@ -34,8 +35,8 @@ export function withRootCause(problems: readonly Problem[], facts: HealthFacts):
   const cause = chooseRootCause(nodes, facts, problems);
   if (cause === null) return [...problems];
   const stoppedNodes = selectNodes(nodes, isStopped);
-  // Deleted files make daemons and workers fail in any number of ways.
-  const explainsAll = cause.code === "SL-DOCTOR-FILES-DELETED";
+  // Deleted files make daemons and workers fail in any number of ways. An idle cluster only needs to be started.
+  const explainsAll = cause.code === "SL-DOCTOR-FILES-DELETED" || cause.code === "SL-DOCTOR-CLUSTER-IDLE";
   const isSymptom = ({ code, values }: Problem) =>
     explainsAll || (code === "SL-DOCTOR-STOPPED" ? stoppedNodes.includes(String(values.node)) : symptomCodes.has(code));
   const symptoms = problems.filter(isSymptom).map(({ code, subject }) => ({ code, subject }));
@@ -43,7 +44,13 @@ export function withRootCause(problems: readonly Problem[], facts: HealthFacts):
 }
 
 function chooseRootCause(nodes: Nodes, facts: HealthFacts, problems: readonly Problem[]): Problem | null {
-  const { survey, otherNimbus } = facts;
+  const { survey, otherNimbus, idleStop } = facts;
+  // This comes first, because another student's cluster may have taken the ports since.
+  if (idleStop != null && selectNodes(nodes, isStopped).length === nodes.size) {
+    const values = { limit: idleStop.limit, time: formatLocalTime(idleStop.atMs) };
+    const text = { en: "{0}   starts it again, with its topologies", zh: "{0}   会重新启动它和它的 topology" };
+    return createProblem("error", "SL-DOCTOR-CLUSTER-IDLE", { role: "cluster" }, values, { commands: ["up"], text });
+  }
   if (otherNimbus !== null) return problems.find(({ code }) => code === "SL-DOCTOR-OTHER-CLUSTER") ?? null;
   // A supervisor is not probed, and stays registered for a while after its host has gone.
   const working = facts.daemons.filter(({ address, responds }) => address !== null && responds === true);

@@ -2,7 +2,7 @@
 import { parseConnectString } from "../../zookeeper/index.ts";
 import { getConnectString, listNimbusSeeds, type StormConf } from "../conf/index.ts";
 import type { TransactionalState } from "../topology/states.ts";
-import type { ExpectedDaemon, HealthFacts, ProcessFacts } from "./facts.ts";
+import type { ExpectedDaemon, HealthFacts, IdleStop, ProcessFacts } from "./facts.ts";
 
 /** Runs `query` on the state that topologies store in ZooKeeper. Returns null if ZooKeeper does not respond in time. */
 export type StateQuery = <T>(query: (state: TransactionalState) => Promise<T>) => Promise<T | null>;
@@ -20,6 +20,7 @@ export interface HealthSource {
   probeServices?(): Promise<ReadonlyMap<string, boolean>>;
   findLostCode?(): Promise<HealthFacts["lostCode"]>;
   findOtherNimbus?(): Promise<string | null>;
+  readIdleStop?(): Promise<IdleStop | null>;
   surveyHosts?(): Promise<HealthFacts["survey"]>;
 }
 

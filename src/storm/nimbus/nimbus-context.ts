@@ -31,6 +31,8 @@ export interface NimbusOptions {
    * topologies by id, except killed ones and those whose code this nimbus lacks.
    */
   readonly onJoin?: (scope: Scope, readTopologies: () => Promise<ReadonlyMap<string, RunningTopology>>) => void;
+  /** Called for each call that only a user's client makes. Default: nothing. */
+  readonly onUse?: () => void;
   /** Stops nimbus, even during startup. */
   readonly signal?: AbortSignal;
 }

@@ -38,7 +38,7 @@ async function openNimbus(scope: Scope, options: NimbusOptions): Promise<Running
   const own = conf.get("storm.local.hostname");
   const host = typeof own === "string" ? own : options.hostName;
   const listened = typeof own === "string" ? listenHost(own) : null;
-  const calls = countCalls(readiness.handlers());
+  const calls = countCalls(readiness.handlers(), options.onUse);
   const server = await serveThrift({
     runtime,
     ...(listened === null ? {} : { host: listened }),

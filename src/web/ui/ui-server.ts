@@ -51,6 +51,8 @@ export interface UiOptions {
   /** The cluster's services, from which results are read when nimbus is Apache's. Default: none. */
   readonly services?: ClusterServices;
   readonly openHealthSource?: HealthSourceOpener;
+  /** Called for each request, except those of Prometheus. Default: nothing. */
+  readonly onUse?: () => void;
   /** Stops the daemon, even during startup. */
   readonly signal?: AbortSignal;
 }
@@ -70,7 +72,7 @@ export async function startUi(options: UiOptions): Promise<RunningUi> {
 }
 
 async function openPorts(scope: Scope, options: UiOptions): Promise<RunningUi["ports"]> {
-  const { runtime, conf, pageFolder } = options;
+  const { runtime, conf, pageFolder, onUse } = options;
   const settings = readSettings(conf);
   const page: StaticFiles = pageFolder === null ? new Map() : await readStaticFiles(runtime, pageFolder);
   const served = openServices(scope, options, settings, page);
@@ -79,8 +81,12 @@ async function openPorts(scope: Scope, options: UiOptions): Promise<RunningUi["p
     name: string,
     portKey: "ui.port" | "logviewer.port",
     requestedPort: number,
-    handler: HttpHandler,
+    handle: HttpHandler,
   ): Promise<number> => {
+    const handler: HttpHandler = (request, ...rest) => {
+      if (request.target !== "/metrics") onUse?.();
+      return handle(request, ...rest);
+    };
     const options = { name, portKey, host, port: requestedPort, bodyBytesMax, connectionsMax, headers, handler, names };
     const server = await serveHttp(runtime, { ...options, service: portKey === "ui.port" ? "ui" : "logs" });
     return scope.use(server).port;

@@ -48,6 +48,13 @@ export const downCommand = defineCommand({
         zh: "即使有主机连不上也删除集群记录；那台主机上的文件会留下",
       },
     },
+    {
+      flags: "--if-idle",
+      summary: {
+        en: "like --keep-data, but only if the cluster has passed its idle limit. The daemons run this themselves",
+        zh: "同 --keep-data，但只在集群闲置超过时限时才停止。守护进程会自己运行它",
+      },
+    },
     dryRunOption,
     yesOption,
     acceptStateLossOption,
@@ -58,12 +65,31 @@ export const downCommand = defineCommand({
 async function run(context: CommandContext, input: CommandInput<typeof downCommand>): Promise<void> {
   const { listClusterNames, listDeletedClusters } = await import("../../../../provision/index.ts");
   const { all, file, keepData, forget, dryRun, yes, acceptStateLoss } = input.options;
-  const provisionContext = openProvisionContext(context, "down");
+  // Stopping a cluster is not use, and must not reset the time that `--if-idle` looks at.
+  const provisionContext = { ...openProvisionContext(context, "down"), onUse: undefined };
   const options = { keepData, forget, dryRun, yes, acceptStateLoss };
   const names = all
     ? [...(await listClusterNames(provisionContext)), ...(await listDeletedClusters(provisionContext))]
     : [await resolveTargetCluster(provisionContext, input, file)];
-  for (const name of names) await takeDown(context, options, provisionContext, name);
+  for (const name of names)
+    if (input.options.ifIdle) await takeDownIfIdle(context, provisionContext, name, dryRun);
+    else await takeDown(context, options, provisionContext, name);
+}
+
+async function takeDownIfIdle(
+  context: CommandContext,
+  provisionContext: ProvisionContext,
+  name: string,
+  dryRun: boolean,
+): Promise<void> {
+  const { stopIfIdle } = await import("../../../../provision/index.ts");
+  const stop = () => takeDown(context, { keepData: true, acceptStateLoss: true, dryRun }, provisionContext, name);
+  if (await stopIfIdle(provisionContext, name, stop, dryRun)) return;
+  const text = {
+    en: `Cluster "${name}" is not idle, so nothing was stopped.`,
+    zh: `集群“${name}”没有闲置，所以没有停止任何进程。`,
+  };
+  printResult(context, { v: 1, type: "not-idle", name }, `${text[context.globals.language]}\n`);
 }
 
 /** Removes a cluster without confirmation. For temporary clusters that the command created itself. */

@@ -102,6 +102,18 @@ export interface ProvisionContextOptions {
   readonly sharesFiles?: boolean;
 }
 
+/** The clusters that this command keeps from being idle, by folder. */
+const trackedClusters = new Map<string, Promise<void>>();
+
+/** Counts this command as use of the cluster in `folder` until the process exits. Never rejects. */
+export function trackUse(runtime: Runtime, folder: string): Promise<void> {
+  const tracking =
+    trackedClusters.get(folder) ??
+    import("../../../../provision/idle/track-use.ts").then(({ trackCommand }) => trackCommand(runtime, folder));
+  trackedClusters.set(folder, tracking);
+  return tracking;
+}
+
 /** Returns a host pool that imports the SSH code on first use, so that local clusters never load it. */
 function createLazyHosts(
   context: CommandContext,
@@ -159,6 +171,7 @@ export function createProvisionContext(
     },
     buildExecutable: isClone() && !process.env.STORM_LAB_EXECUTABLE ? buildExecutable : undefined,
     hosts,
+    onUse: (folder) => trackUse(own, folder),
     portHolder: async (host, port) => (await import("../../../runtime/real/machine.ts")).findPortHolder(host, port),
   };
 }

@@ -4,6 +4,7 @@ import { createPreflight } from "../../../../provision/doctor/preflight.ts";
 import {
   type ClusterLayout,
   checkFirewall,
+  describeIdleLimit,
   describeServiceAddress,
   describeUncheckedPorts,
   formatClusterFolder,
@@ -170,6 +171,8 @@ function printClusterUp(context: CommandContext, layout: ClusterLayout, seconds:
     `\n${t("isUp", { name: spec.name, seconds: seconds.toFixed(1) })}\n${lines.join("\n")}\n`,
   );
   printText(context, formatLoginHint(context, layout));
+  const idleLimit = describeIdleLimit(spec, process.env);
+  if (idleLimit !== null) printText(context, `${idleLimit[context.globals.language]}\n`);
   for (const service of getClusterServices(layout).services) {
     const notice = getService(service).accessNotice?.[getTraits(spec).sharesMachine ? "local" : "hosts"];
     if (notice !== undefined) printText(context, `${notice[context.globals.language]}\n`);

@@ -24,7 +24,7 @@ export async function runDaemon(
   context: CommandContext,
   input: ConfInput & PidFileInput & { readonly options: { readonly standalone?: boolean } },
   name: string,
-  start: (runtime: Runtime, conf: StormConf, signal: AbortSignal) => Promise<ListeningDaemon>,
+  start: (runtime: Runtime, conf: StormConf, signal: AbortSignal, onUse: () => void) => Promise<ListeningDaemon>,
   /** `key=value` settings that override storm.yaml. The user's `-c` overrides them in turn. */
   presets: readonly string[] = [],
 ): Promise<void> {
@@ -33,7 +33,7 @@ export async function runDaemon(
   const [allowList] = files.map(findAllowList);
   const runtime = context.openRuntime({ name, keepsFilesPrivate: true, allowList });
   const role = input.options.standalone ? "standalone" : "daemon";
-  return withPidFile(runtime, input, async () => {
+  return withPidFile(runtime, input, async (onUse) => {
     const source = parseConfSource(input);
     const overrides = [...presets, ...(source.overrides ?? [])];
     const conf = await readConf(
@@ -43,7 +43,7 @@ export async function runDaemon(
       role,
       apacheCompatibleDaemons.has(name) ? `${name}.` : "",
     );
-    const running = await unlessInterrupted(context, start(runtime, conf, context.interrupted));
+    const running = await unlessInterrupted(context, start(runtime, conf, context.interrupted, onUse));
     if (running === null) return;
     const data = { daemon: name, pid: runtime.processes.pid, ...running.ports };
     printResult(context, data, `${getCommandTranslator(context)("daemonRuns", { name })}\n`);

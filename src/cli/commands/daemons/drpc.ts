@@ -37,7 +37,13 @@ export const drpcCommand = defineCommand({
   run: async (context, input) => {
     const { startDRPC } = await import("../../../storm/drpc/index.ts");
     const presets = input.options.standalone ? [hereOnly] : [];
-    return runDaemon(context, input, "drpc", (runtime, conf, signal) => startDRPC({ runtime, conf, signal }), presets);
+    return runDaemon(
+      context,
+      input,
+      "drpc",
+      (runtime, conf, signal, onUse) => startDRPC({ runtime, conf, signal, onUse }),
+      presets,
+    );
   },
 });
 

@@ -32,11 +32,12 @@ export const nimbusCommand = defineCommand({
     const { startNimbus } = await import("../../../storm/nimbus/index.ts");
     const { openServices } = await import("../shared/cluster-services.ts");
     const { watchServices } = await import("../../../../provision/data-loss/watch-services.ts");
-    return runDaemon(context, input, "nimbus", (runtime, conf, signal) =>
+    return runDaemon(context, input, "nimbus", (runtime, conf, signal, onUse) =>
       startNimbus({
         runtime,
         conf,
         signal,
+        onUse,
         hostName: hostname(),
         user: getUserName(),
         services: openServices(runtime),

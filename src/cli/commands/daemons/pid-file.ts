@@ -13,14 +13,23 @@ export const pidFileOption = {
   },
 } as const satisfies OptionSpec;
 
-/** Runs a daemon with its pid file. The file is deleted when the daemon ends in an orderly way. */
-export async function withPidFile<T>(runtime: Runtime, { options }: PidFileInput, run: () => Promise<T>): Promise<T> {
-  if (options.pidFile === undefined) return run();
+/**
+ * Runs a daemon with its pid file, which is deleted when the daemon ends in an orderly way. Meanwhile, the daemon stops
+ * its cluster if that is idle, so `run` calls `onUse` for each request of a client.
+ */
+export async function withPidFile<T>(
+  runtime: Runtime,
+  { options }: PidFileInput,
+  run: (onUse: () => void) => Promise<T>,
+): Promise<T> {
+  if (options.pidFile === undefined) return run(() => {});
   const { writePidFile, removePidFile } = await import("../../../../provision/machine/managed-process.ts");
+  const { watchIdleCluster } = await import("../../../../provision/idle/track-use.ts");
   const file = resolve(options.pidFile);
   await writePidFile(runtime, file);
   try {
-    return await run();
+    await using watch = await watchIdleCluster(runtime, file);
+    return await run(watch.onUse);
   } finally {
     await removePidFile(runtime, file);
   }

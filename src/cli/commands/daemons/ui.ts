@@ -33,11 +33,12 @@ export const uiCommand = defineCommand({
     const { startUi } = await import("../../../web/ui/index.ts");
     const { openServices } = await import("../shared/cluster-services.ts");
     const pageFolder = join(getPackageFolder(), "dist");
-    return runDaemon(context, input, "ui", (runtime, conf, signal) =>
+    return runDaemon(context, input, "ui", (runtime, conf, signal, onUse) =>
       startUi({
         runtime,
         conf,
         signal,
+        onUse,
         pageFolder,
         services: openServices(runtime),
         openHealthSource: () => openOwnCluster(context, runtime, conf),

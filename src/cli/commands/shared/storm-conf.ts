@@ -16,7 +16,7 @@ import {
 import type { CheckedConf, ReadConf, StormConf } from "../../../storm/conf/index.ts";
 import type { CommandContext, OptionSpec } from "../../command.ts";
 import type { OptionValues } from "../../define-command.ts";
-import { createProvisionContext, resolveCluster, resolveClusterName } from "../cluster/provision-context.ts";
+import { createProvisionContext, resolveCluster, resolveClusterName, trackUse } from "../cluster/provision-context.ts";
 import { warn } from "./texts.ts";
 
 export const fileOption = {
@@ -148,8 +148,19 @@ export async function openClientFrom(
   const client = await connectClient(context, source, name);
   const addressKeys = addressKeysByCommand[name] ?? nimbusAddressKeys;
   const isAddressGiven = source.overrides?.some((arg) => addressKeys.test(arg)) === true;
-  if (source.dryRun !== true && !isAddressGiven) await checkClusterId(context, client, name);
+  if (source.dryRun === true || isAddressGiven) return client;
+  if (name !== "complete") await checkIdleStop(client);
+  await checkClusterId(context, client, name);
   return client;
+}
+
+/** Throws SL-DOCTOR-CLUSTER-IDLE. The diagnosis is loaded only after an idle stop. */
+async function checkIdleStop({ runtime, cluster, provisionContext }: ClientContext): Promise<void> {
+  if (provisionContext === null) return;
+  const { readIdleStop } = await import("../../../../provision/idle/track-use.ts");
+  if ((await readIdleStop(runtime, dirname(getClusterFilePath(cluster)))) === null) return;
+  const { loadCluster, refuseIdleCluster } = await import("../../../../provision/index.ts");
+  await refuseIdleCluster(provisionContext, await loadCluster(provisionContext, cluster));
 }
 
 /**
@@ -192,6 +203,7 @@ async function connectClient(context: CommandContext, source: ConfSource, name: 
   const own = file === null ? null : findClusterByFile(file);
   if (own !== null) await requireFolderFormat(runtime, dirname(getClusterFilePath(own)));
   if (own !== null) selectServersFile(join(dirname(getClientYamlPath(own)), serversFileName));
+  if (own !== null) await trackUse(runtime, dirname(getClusterFilePath(own)));
   const cluster = own ?? conf.getStrings("nimbus.seeds").join(", ");
   const provisionContext = own === null ? null : createProvisionContext(context, runtime, { isReadOnly: true });
   const clientContext = { runtime, isForwarded: false, conf, file, ownEngineProblems, cluster, provisionContext };

@@ -1,6 +1,6 @@
 /** Runs the subcommands of `storm-lab kafka`. Standard output has only records and results. */
 import { addAbortSignal } from "node:stream";
-import { openKafkaServices } from "../../../../provision/index.ts";
+import { checkIdleKafka, openKafkaServices } from "../../../../provision/index.ts";
 import { decodeText, escapeControls, splitLines } from "../../../platform/base/index.ts";
 import { type Catalogue, createTranslator } from "../../../platform/i18n/index.ts";
 import { type Runtime, readBytesIfExists } from "../../../runtime/index.ts";
@@ -78,7 +78,9 @@ export async function runTopics(context: CommandContext, { options }: KafkaInput
 
 async function open(context: CommandContext, cluster: string | undefined) {
   const provisionContext = openProvisionContext(context, "kafka");
-  const client = await openKafkaServices(provisionContext, resolveClusterName(cluster));
+  const named = resolveClusterName(cluster);
+  const client = await openKafkaServices(provisionContext, named);
+  await checkIdleKafka(provisionContext, named, client);
   return { runtime: provisionContext.runtime, client, t: createTranslator(texts, context.globals.language) };
 }
 

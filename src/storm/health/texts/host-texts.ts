@@ -11,6 +11,17 @@ export const hostTexts = {
     },
     hint: { en: "storm-lab up", zh: "storm-lab up" },
   },
+  "SL-DOCTOR-CLUSTER-IDLE": {
+    what: {
+      en: "the cluster was stopped at {time} because it had been idle for {limit}",
+      zh: "集群因闲置 {limit}，已于 {time} 自动停止",
+    },
+    why: {
+      en: "STORM_LAB_IDLE_STOP, or idleStop in cluster.yaml, sets this limit. Only state that was held in memory is lost",
+      zh: "这个时限由 STORM_LAB_IDLE_STOP 或 cluster.yaml 里的 idleStop 设置。只有内存中的状态会丢失",
+    },
+    hint: { en: "storm-lab up", zh: "storm-lab up" },
+  },
   "SL-DOCTOR-NODE-STOPPED": {
     what: { en: "no daemon is running on {nodes}", zh: "{nodes} 上的守护进程都没有运行" },
     why: {

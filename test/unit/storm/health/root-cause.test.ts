@@ -95,6 +95,11 @@ const cases: Record<string, readonly [facts: HealthFacts, expected: string, text
     "error CLUSTER-STOPPED",
     /\nstorm-lab up --cluster c$/,
   ],
+  "the cluster was stopped for being idle, and another one has taken its ports": [
+    { ...withDaemons(/./, stopped, noNimbus), idleStop: { limit: "2h", atMs: 0 }, otherNimbus: "127.0.0.1:6627" },
+    "error CLUSTER-IDLE",
+    /idle for 2h\nstorm-lab up --cluster c +starts it again/,
+  ],
   "one node is stopped": [
     withDaemons(onNode2, stopped, noWorker),
     "error NODE-STOPPED",
