@@ -179,9 +179,9 @@ export class NetError extends Error {
 export interface Links {
   /**
    * Receives frames at `tcp://host:port` (port `0` or `*` picks a free port) or `ipc://path`. Rejects with `NetError`
-   * when the address is taken. `isBehindProxy` promises a new ipc path whose senders only ever half-close.
+   * when the address is taken.
    */
-  pull(address: string, onFrame: (frame: Uint8Array) => void, options?: { isBehindProxy: boolean }): Promise<PullLink>;
+  pull(address: string, onFrame: (frame: Uint8Array) => void): Promise<PullLink>;
   /** Opens a sending link. If the peer is unreachable, it keeps reconnecting until it is closed. */
   push(address: string): PushLink;
   /**

@@ -1,12 +1,11 @@
 /**
- * Puts a proxy in front of each ZeroMQ link that other machines or accounts could reach. ZeroMQ accepts connections
- * itself, so it would bypass the Runtime's access check, and it does not limit the size of a whole message.
+ * Keeps ZeroMQ from accepting connections that other machines or accounts could make. It would bypass the Runtime's
+ * access check, and it does not limit the size of a whole message.
  */
-import { assert } from "../../platform/base/index.ts";
-import { formatAddress, isLoopback, loopbackAddress, parseAddress } from "../addresses.ts";
-import type { Links, PullLink, ReplyLink, RequestHandler } from "../runtime.ts";
+import { isLoopback, loopbackAddress, parseAddress } from "../addresses.ts";
+import type { Links, ReplyLink, RequestHandler } from "../runtime.ts";
 import { type LinkProxyOptions, openLinkProxy, type ProxyUpstream } from "./link-proxy.ts";
-import { bindPrivateSocket } from "./private-socket.ts";
+import { openPullServer } from "./pull-server.ts";
 import { openReroutedLink } from "./rerouted-link.ts";
 
 /**
@@ -18,54 +17,27 @@ const envelopeBytes = 1024;
 const behindAddress = `tcp://${loopbackAddress}:0`;
 
 export interface GuardOptions extends Pick<LinkProxyOptions, "net" | "log"> {
-  /** True if `net` keeps out this machine's other accounts. Links on loopback then need the proxy too. */
+  /** True if `net` keeps out this machine's other accounts, so that it must also accept the connections on loopback. */
   readonly hasPrivatePorts: boolean;
 }
 
-/** A link that receives frames is private. One that answers requests is public, as it serves a whole class. */
-export function createGuardedLinks(links: Links, options: GuardOptions): Links {
-  const { net, log, hasPrivatePorts } = options;
+/** A link that receives frames is private. One that answers requests is public, because it serves a whole class. */
+export function createGuardedLinks(links: Links, { hasPrivatePorts, ...options }: GuardOptions): Links {
   return {
-    push: (address) => openReroutedLink(links, address, net, log),
+    push: (address) => openReroutedLink(links, address, options.net, options.log),
     request: (address, maxBytes) => links.request(address, maxBytes),
     pull: async (address, onFrame) => {
-      const needsProxy = hasPrivatePorts ? address.startsWith("tcp://") : isExternal(address);
-      if (!needsProxy) return links.pull(address, onFrame);
-      const behind = await (hasPrivatePorts ? pullPrivately : pullOnLoopback)(links, onFrame);
-      const upstream: ProxyUpstream = { address: behind.address, onClose: () => {} };
-      const proxyOptions = { net, log, messageBytesMax: frameBytesMax, isPublic: false, enter: async () => upstream };
-      const opened = await openProxy(proxyOptions, address, behind);
-      return { ...opened, pause: () => behind.link.pause(), resume: () => behind.link.resume() } satisfies PullLink;
+      const parsed = address.startsWith("tcp://") ? parseAddress(address) : null;
+      if (parsed?.kind !== "tcp" || (isLoopback(parsed.host) && !hasPrivatePorts)) return links.pull(address, onFrame);
+      return openPullServer(parsed.host, parsed.port, { ...options, messageBytesMax: frameBytesMax }, onFrame);
     },
     reply: async (address, answer, maxBytes) => {
-      if (!isExternal(address)) return links.reply(address, answer, maxBytes);
+      if (openHost(address) === null) return links.reply(address, answer, maxBytes);
       const answerers = new ReplyLinkPool(links, answer, maxBytes);
       const enter = (from: string): Promise<ProxyUpstream> => answerers.enter(from);
-      const messageBytesMax = maxBytes + envelopeBytes;
-      return openProxy({ net, log, messageBytesMax, isPublic: true, enter }, address, answerers);
+      return openProxy({ ...options, messageBytesMax: maxBytes + envelopeBytes, enter }, address, answerers);
     },
   };
-}
-
-/** The link behind a proxy. */
-interface InnerLink extends Pick<ProxyUpstream, "address"> {
-  readonly link: PullLink;
-  close(): Promise<void>;
-}
-
-async function pullOnLoopback(links: Links, onFrame: (frame: Uint8Array) => void): Promise<InnerLink> {
-  const link = await links.pull(behindAddress, onFrame);
-  return { link, address: parseTcpAddress(link.address), close: () => link.close() };
-}
-
-async function pullPrivately(links: Links, onFrame: (frame: Uint8Array) => void): Promise<InnerLink> {
-  const {
-    server: link,
-    path,
-    release,
-  } = await bindPrivateSocket((file) => links.pull(`ipc://${file}`, onFrame, { isBehindProxy: true }));
-  let closed: Promise<void> | undefined;
-  return { link, address: { host: path, port: 0 }, close: () => (closed ??= link.close().finally(release)) };
 }
 
 async function openProxy(
@@ -73,11 +45,11 @@ async function openProxy(
   address: string,
   behind: { close(): Promise<void> },
 ): Promise<ReplyLink> {
+  const host = openHost(address) ?? "*";
   try {
-    const { host, port } = parseTcpAddress(address);
-    const proxy = await openLinkProxy(host, port, options);
+    const proxy = await openLinkProxy(host, getPort({ address }), options);
     return {
-      address: `tcp://${formatAddress(host, proxy.port)}`,
+      address: `tcp://${host}:${proxy.port}`,
       close: async () => {
         await proxy.close();
         await behind.close();
@@ -89,15 +61,15 @@ async function openProxy(
   }
 }
 
-/** Returns whether other machines can reach the address. */
-function isExternal(address: string): boolean {
-  return address.startsWith("tcp://") && !isLoopback(parseTcpAddress(address).host);
+/** Returns the host of an externally reachable address, or null for a local-only address. */
+function openHost(address: string): string | null {
+  if (!address.startsWith("tcp://")) return null;
+  const parsed = parseAddress(address);
+  return parsed.kind === "tcp" && !isLoopback(parsed.host) ? parsed.host : null;
 }
 
-function parseTcpAddress(address: string): { readonly host: string; readonly port: number } {
-  const parsed = parseAddress(address);
-  assert(parsed.kind === "tcp", `${address} is a TCP address`);
-  return { host: parsed.host, port: parsed.port };
+function getPort({ address }: { readonly address: string }): number {
+  return Number(address.slice(address.lastIndexOf(":") + 1).replace("*", "0"));
 }
 
 /**
@@ -128,7 +100,7 @@ class ReplyLinkPool {
     answerer.connections++;
     const link = await answerer.link;
     return {
-      address: parseTcpAddress(link.address),
+      port: getPort(link),
       onClose: () => {
         if (--answerer.connections > 0) return;
         this.#byAddress.delete(from);

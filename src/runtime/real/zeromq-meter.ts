@@ -1,7 +1,14 @@
 /**
- * Enforces a limit on the total size of a multipart ZeroMQ message. ZMQ_MAXMSGSIZE limits only each part. This code is
- * pure. Source: ZMTP 3.1 (rfc.zeromq.org/spec/37), "Framing".
+ * Follows the framing of a ZeroMQ connection, and limits the total size of a multipart message. ZMQ_MAXMSGSIZE limits
+ * only each part. This code is pure. Source: ZMTP 3.1 (rfc.zeromq.org/spec/37), "Framing".
  */
+
+/** Receives the messages of a connection. Commands are skipped. */
+export interface MessageSink {
+  /** Called with each piece of a message's first part, as a view of the bytes that were taken. */
+  onFirstPart(piece: Uint8Array): void;
+  onMessageEnd(): void;
+}
 
 const greetingBytes = 64;
 const signatureEnd = 9;
@@ -16,6 +23,7 @@ const partBytes = 64;
 
 export class ZeromqMeter {
   readonly #maxBytes: number;
+  readonly #sink: MessageSink | undefined;
   /** The size of the current incomplete message. */
   heldBytes = 0;
   #greeted = 0;
@@ -29,8 +37,9 @@ export class ZeromqMeter {
    */
   #heldBefore = 0;
 
-  constructor(maxBytes: number) {
+  constructor(maxBytes: number, sink?: MessageSink) {
     this.#maxBytes = maxBytes;
+    this.#sink = sink;
   }
 
   /** Consumes bytes. Returns null, or a description of the violation that completes a sentence starting with "it". */
@@ -41,6 +50,8 @@ export class ZeromqMeter {
     while (at < bytes.length) {
       if (this.#bodyLeft > 0) {
         const taken = Math.min(this.#bodyLeft, bytes.length - at);
+        if (this.#heldBefore === 0 && ((this.#head[0] ?? 0) & command) === 0)
+          this.#sink?.onFirstPart(bytes.subarray(at, at + taken));
         at += taken;
         this.#bodyLeft -= taken;
         this.heldBytes += taken;
@@ -69,7 +80,10 @@ export class ZeromqMeter {
     const flags = this.#head[0] ?? 0;
     this.#headBytes = 0;
     if ((flags & command) !== 0) this.heldBytes = this.#heldBefore;
-    else if ((flags & more) === 0) this.heldBytes = 0;
+    else if ((flags & more) === 0) {
+      this.heldBytes = 0;
+      this.#sink?.onMessageEnd();
+    }
   }
 }
 

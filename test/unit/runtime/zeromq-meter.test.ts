@@ -20,6 +20,18 @@ describe("the meter of incoming ZeroMQ traffic", () => {
     assert.equal(meter.heldBytes, 64 + 1 + 64 + 2);
   });
 
+  it("reports the first part of each message however the bytes are split, and skips commands", () => {
+    for (const step of [1, 2, 7, bytes.length]) {
+      let seen = "";
+      const meter = new ZeromqMeter(600, {
+        onFirstPart: (piece) => (seen += Buffer.from(piece).toString()),
+        onMessageEnd: () => (seen += ";"),
+      });
+      for (let at = 0; at < bytes.length; at += step) meter.take(bytes.subarray(at, at + step));
+      assert.equal(seen, "one;a;end;");
+    }
+  });
+
   it("rejects a multipart message whose parts together exceed the limit", () => {
     assert.match(new ZeromqMeter(400).take(bytes) ?? "", /sends a message of more than 400 bytes/);
   });

@@ -43,10 +43,10 @@ const maxMessageBytes = 512 * 1024 * 1024;
 
 export function createZeromqLinks(): Links {
   return {
-    pull: async (address, onFrame, options) => {
+    pull: async (address, onFrame) => {
       const zeromq = await loadLibrary();
       try {
-        return await listen(zeromq, address, onFrame, isIpc(address) && options?.isBehindProxy !== true);
+        return await listen(zeromq, address, onFrame);
       } catch (thrown) {
         throw bindError(thrown, address);
       }
@@ -67,20 +67,17 @@ export function createZeromqLinks(): Links {
   };
 }
 
-/** `isOpenIpc` is true for an ipc address that other processes use directly. */
-async function listen(
-  zeromq: Library,
-  address: string,
-  onFrame: (frame: Uint8Array) => void,
-  isOpenIpc: boolean,
-): Promise<PullLink> {
+async function listen(zeromq: Library, address: string, onFrame: (frame: Uint8Array) => void): Promise<PullLink> {
   // Without this check, ZeroMQ would silently take over an ipc path that another process is listening on.
-  if (isOpenIpc && (await hasListener(zeromq, address))) throw addressInUseError(address);
-  const receiveHighWaterMark = isOpenIpc ? ipcReceiveHighWaterMark : highWaterMark;
-  const socket = new zeromq.Pull({ receiveHighWaterMark, maxMessageSize: maxMessageBytes, linger: 0 });
-  const link = new ZeromqPullLink(socket, onFrame);
+  if (isIpc(address) && (await hasListener(zeromq, address))) throw addressInUseError(address);
+  const link = new ZeromqPullLink(new zeromq.Pull(getReceiveOptions(address)), onFrame);
   await link.bind(address);
   return link;
+}
+
+function getReceiveOptions(address: string) {
+  const receiveHighWaterMark = isIpc(address) ? ipcReceiveHighWaterMark : highWaterMark;
+  return { receiveHighWaterMark, maxMessageSize: maxMessageBytes, linger: 0 };
 }
 
 const sending = {
