@@ -67,6 +67,7 @@ const settings: Readonly<Record<string, readonly string[]>> = {
     "for the real cluster, --pace storm, and a slot for each topology",
   ],
   regression: [workers, acked, unacked, trident],
+  "shared-server": ["for the word count, topology.workers 2", acked, unacked],
   "word-count": [workers, acked, unacked, fixedRate],
   zookeeper: ensemble,
 };
