@@ -101,7 +101,7 @@ export interface ListenOptions {
   readonly isPublic?: boolean;
   /** Called before a local connection is refused because its account is unknown, usually as it is already closed. */
   readonly onUnknownAccount?: () => void;
-  /** True if no machine but the cluster's own hosts may connect, whatever the allow list says. Default: false. */
+  /** True if the allow list's entries do not apply, so only the owner and the hosts may connect. Default: false. */
   readonly isForHostsOnly?: boolean;
   /**
    * Builds the response for a client that is not on the allow list from the first bytes of its request, or returns null

@@ -166,8 +166,8 @@ export function otherAccountError(service: Service, address: string, account: st
     },
     hint: suggest(
       {
-        en: `{0}   starts your own ${title}. To use that server on purpose, add this to cluster.yaml and run up: ${entry}`,
-        zh: `{0}   会启动你自己的 ${title}。如果确实要使用那台服务器，请在 cluster.yaml 里加上 ${entry}，然后运行 up`,
+        en: `{0}   starts your own ${title}. If that is a server for everyone, and not a classmate's, add this to cluster.yaml and run up: ${entry}`,
+        zh: `{0}   会启动你自己的 ${title}。如果那是供大家共用的服务器，而不是同学的，请在 cluster.yaml 里加上 ${entry}，然后运行 up`,
       },
       ["storm-lab up", `--with ${service}`].join(" "),
     ),

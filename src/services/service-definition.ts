@@ -18,6 +18,8 @@ export interface ServiceDefinition {
    * on Linux it runs behind storm-lab's port, which checks each client's account.
    */
   readonly formatRefusal?: (message: string) => Uint8Array;
+  /** True if clients wait for the server's greeting before they send anything. Default: false. */
+  readonly speaksFirst?: boolean;
   /** The proportional set size on Linux with little data, rounded up. */
   readonly memoryMb: number;
   /** The singular noun for the items that the server stores, such as "table". */

@@ -16,7 +16,7 @@ export interface AddressRefusal {
 
 /** The refusal of another account on the server's own machine. */
 export interface AccountRefusal {
-  /** Null for a server that belongs to no cluster, and so has no allow list. */
+  /** Null if no allow list applies to the server, so that its owner cannot admit anyone. */
   readonly cluster: string | null;
   /** The login name of the account that runs the server. */
   readonly owner: string;

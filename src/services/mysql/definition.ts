@@ -14,6 +14,7 @@ export const mysql: ServiceDefinition = {
   port: 3306,
   blockOffset: 30,
   formatRefusal: formatHandshakeError,
+  speaksFirst: true,
   listenSetting: "my.cnf: bind-address",
   memoryMb: 120,
   contentUnit: { en: "table", zh: "表" },

@@ -26,14 +26,14 @@ export async function forwardService(
   scope: Scope,
   { service, from, target, onError }: ServiceForward,
 ): Promise<number> {
-  const { formatRefusal } = getService(service);
+  const { formatRefusal, speaksFirst = false } = getService(service);
   // Another machine gets no response, because `storm-lab allow` would not admit it either.
   const explainRefusal = (_request: Buffer, refusal: Refusal) =>
     ("owner" in refusal ? formatRefusal?.(describeRefusal(refusal).en) : undefined) ?? new Uint8Array();
   const forward = await forwardPort(net, target.host, target.port, onError, {
     ...from,
     explainRefusal,
-    speaksFirst: true,
+    speaksFirst,
   });
   scope.defer(async () => await forward[Symbol.asyncDispose]());
   return forward.port;

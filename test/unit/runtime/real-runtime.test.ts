@@ -13,7 +13,7 @@ describe("real runtime", () => {
 
   it("throws SL-LINKS-ABSENT when it was created without links", async () => {
     await assert.rejects(
-      runtime.links.pull("tcp://127.0.0.1:0", () => {}),
+      runtime.links.pull("ipc://tasks.ipc", () => {}),
       { code: "SL-LINKS-ABSENT" },
     );
     assert.throws(() => runtime.links.push("tcp://127.0.0.1:1"), { code: "SL-LINKS-ABSENT" });

@@ -20,7 +20,12 @@ export const kafkaUnreachableError = defineError({
       en: `Kafka at ${bootstrapServers} did not list its topics and offsets: ${findRootCause(cause)}`,
       zh: `位于 ${bootstrapServers} 的 Kafka 没有返回 topic 和 offset：${findRootCause(cause)}`,
     },
-    why: { en: "Kafka is not running, or cannot be reached.", zh: "Kafka 没有运行，或无法连接。" },
+    why: /authorization failed/i.test(findRootCause(cause))
+      ? {
+          en: "Kafka is running, but denies you access. A broker that storm-lab starts accepts only its owner's account.",
+          zh: "Kafka 正在运行，但拒绝了你的访问。storm-lab 启动的 broker 只接受其所有者的账号。",
+        }
+      : { en: "Kafka is not running, or cannot be reached.", zh: "Kafka 没有运行，或无法连接。" },
     ...suggestService("kafka", kafkaPort, bootstrapServers),
     cause,
   }),

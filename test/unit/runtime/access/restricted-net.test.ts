@@ -200,6 +200,7 @@ describe("a listener on a machine with several accounts", () => {
     assert.deepEqual(await tryAccounts(allow, { service: "ui" }), [true, true, true, true, false]);
     assert.deepEqual(await tryAccounts(allow, { service: "nimbus" }), [true, true, false, true, false]);
     assert.deepEqual(await tryAccounts([{ from: "user:all" }]), [true, true, true, true, true]);
+    assert.deepEqual(await tryAccounts(allow, { isForHostsOnly: true }), [true, true, false, false, false]);
     assert.deepEqual(await tryAccounts([], { isPublic: true }), [true, true, true, true, true]);
   });
 
