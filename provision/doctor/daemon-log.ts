@@ -12,13 +12,19 @@ const errorLine = /(?:^[✗x] |\[ERROR\] | - ERROR +\[[^\]]*\] - |^Error: |^# (?
 
 /** Returns the error at the end of the log. Null means that there is none. */
 export function findFinalError(log: string): string | null {
-  const lines = splitLines(log)
+  const lines = splitLines(log.slice(findLastRunStart(log)))
     .filter((line) => !javaFrame.test(line) && line !== "")
     .slice(-lastLines);
   // The last exception is the original cause.
   const thrown = lines.flatMap((line) => readJavaException(line)).at(-1);
   if (thrown !== undefined) return thrown.message === "" ? thrown.type : `${thrown.message} (${thrown.type})`;
   return lines.flatMap((line) => errorLine.exec(line)?.[1] ?? []).at(-1) ?? null;
+}
+
+/** A daemon exits after printing a storm-lab error, so a log line that follows one comes from a later run. */
+function findLastRunStart(log: string): number {
+  const restart = [...log.matchAll(/^[✗x] SL-.*\n(?:\s.*\n)*(?=\d{4}-\d\d-\d\d )/gm)].at(-1);
+  return restart === undefined ? 0 : restart.index + restart[0].length;
 }
 
 /** Matches a worker launch in the log of storm-lab's or Apache's supervisor. */

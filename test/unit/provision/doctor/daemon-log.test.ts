@@ -39,6 +39,11 @@ describe("the error at the end of a daemon's log", () => {
     assert.equal(findFinalError("Error: Could not find or load main class X\n"), "Could not find or load main class X");
   });
 
+  it("is not taken from an earlier run", () => {
+    const earlier = "✗ SL-RPC-LISTEN port 6628 is taken\n  why  …\n  try  …\n";
+    assert.equal(findFinalError(`${earlier}2026-12-22 03:31:00.124 service [INFO] Forwarding\n`), null);
+  });
+
   it("is null after a clean shutdown", () => {
     assert.equal(
       findFinalError("2026-12-22 03:31:00.124 o.a.s.d.n.Nimbus ShutdownHook [INFO] Shut down master\n"),
