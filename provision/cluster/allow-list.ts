@@ -33,7 +33,7 @@ export const allowSourceRule: Text = {
  * a mistyped address such as `192.168.1` as a valid, different address.
  */
 export function isAllowSource(text: string): boolean {
-  return parseSubnet(text) !== null || /^(?:(?:\w[\w-]*\.)*[a-z][\w-]*|user:\w[\w.@-]*)$/i.test(text);
+  return parseSubnet(text) !== null || /^(?:(?:\w[\w-]*\.)*[a-zA-Z][\w-]*|user:\w[\w.@-]*)$/.test(text);
 }
 
 export interface AllowChange {
