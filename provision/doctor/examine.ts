@@ -154,7 +154,12 @@ export async function examineAll(
   );
   const names = here.map(({ spec }) => spec.name);
   const findings = [
-    ...checkMachine(local),
+    // A new cluster avoids the ports of other accounts by itself.
+    ...checkMachine(
+      layouts.length > 0
+        ? local
+        : { ...local, takenPorts: local.takenPorts.filter(({ account }) => account === undefined) },
+    ),
     ...(needed.length > 0 ? await checkLocalDisk(context, names) : []),
     ...broken,
     ...hosts.flatMap((one) => one.findings),

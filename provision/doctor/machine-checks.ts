@@ -30,6 +30,8 @@ export interface TakenPort {
   readonly use: Text;
   /** The process that uses the port, or null if unknown. */
   readonly holder: { readonly pid: number; readonly command: string } | null;
+  /** The login name, if the port belongs to another account. */
+  readonly account?: string | undefined;
   /** True if the port responds like ZooKeeper's AdminServer. */
   readonly isAdminServer: boolean;
 }
@@ -115,7 +117,11 @@ function checkNames({ hostName, nowMs }: MachineFacts): Finding[] {
   return found;
 }
 
-export function reportTakenPort({ host, port, use, holder, isAdminServer }: TakenPort): Finding {
+export function reportTakenPort({ host, port, use, holder, account, isAdminServer }: TakenPort): Finding {
+  if (holder === null && account !== undefined) {
+    const user = { en: `user "${account}"`, zh: `用户“${account}”` };
+    return error("SL-DOCTOR-PORT", { host, port, use, holder: user }, `${host}:${port}`, "storm-lab up --ports free");
+  }
   if (isAdminServer) return error("SL-DOCTOR-ADMIN-PORT", { host, port, use }, `${host}:${port}`);
   const by = holder === null ? "?" : `${holder.pid} (${holder.command.slice(0, commandMax)})`;
   return error("SL-DOCTOR-PORT", { host, port, use, holder: by }, `${host}:${port}`);

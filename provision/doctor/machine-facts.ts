@@ -54,7 +54,12 @@ async function findTakenPorts(
   for (const { id, node, ports } of layout.daemons) {
     for (const { host, port, use } of stopped.has(id) ? ports : []) {
       if (own.has(`${node}:${port}`) || !isPortTaken(await findListenError(context.runtime, host, port))) continue;
+      const listener = await context.runtime.net.findListenerAccount?.(host, port);
+      const account = listener?.isOwn === false ? listener.name : undefined;
+      // One finding stands for all the ports of a classmate's cluster.
+      if (account !== undefined && found.some((other) => other.account === account)) continue;
       found.push({
+        account,
         host,
         port,
         use,

@@ -44,8 +44,8 @@ const claimWait = { what: "the classic ports", intervalMs: 200, timeoutMs: 30_00
 
 /**
  * Chooses and claims the ports for `spec`. Explicit ports are returned even if they are taken, so that the start
- * reports the conflict. With `auto` and `free`, a cluster keeps its ports unless it is stopped and they are taken.
- * `isNewBlock` moves such a cluster in any case. Throws SL-PORTS-TAKEN.
+ * reports the conflict. With `auto` and `free`, a cluster keeps its ports unless it is stopped and they are taken,
+ * or another account keeps one of its daemons from starting. `isNewBlock` moves such a cluster in any case. Throws SL-PORTS-TAKEN.
  */
 export async function choosePorts(
   context: ProvisionContext,
@@ -67,7 +67,7 @@ export async function choosePorts(
   }
   const ports = current ?? "classic";
   if (isNewBlock || (setting === "free" && ports === "classic")) return claimFreeBlock(runtime);
-  if (isRunning) return withoutClaim(ports);
+  if (isRunning && !(await isBlockedByOtherAccount(context, { ...spec, ports }))) return withoutClaim(ports);
   return claimOrMove(context, ports, await listNeededPorts(context, { ...spec, ports }));
 }
 
@@ -148,6 +148,16 @@ function describeRace(ports: PortRange): Text {
 async function findConflict({ runtime }: Student, needed: readonly number[]): Promise<Text | null> {
   const taken = await findTakenPort(runtime, needed);
   return taken === null ? null : { en: `port ${taken} is already in use`, zh: `端口 ${taken} 已被占用` };
+}
+
+/** Returns true if another account has the main port of a local daemon. Services are left out, as they move alone. */
+async function isBlockedByOtherAccount(context: ProvisionContext, spec: ClusterSpec): Promise<boolean> {
+  if (!getTraits(spec).sharesMachine) return false;
+  for (const { role, ports } of (await resolveClusterLayout(context, spec)).daemons) {
+    const [main] = role === "proxy" || isService(role) ? [] : ports;
+    if (main && (await context.runtime.net.findListenerAccount?.(main.host, main.port))?.isOwn === false) return true;
+  }
+  return false;
 }
 
 /** Lists the ports that the cluster opens on this machine. Services are left out, because they choose their own. */

@@ -7,6 +7,7 @@ import type { Runtime } from "../../src/runtime/index.ts";
 import { readStormConf } from "../../src/storm/conf/index.ts";
 import { problemTexts } from "../../src/storm/health/index.ts";
 import type { ClusterLayout } from "../cluster/layout.ts";
+import { getTraits } from "../cluster/target-traits.ts";
 
 /**
  * Returns the `host:port` at which a different cluster's nimbus responds. Returns null if the nimbus is this cluster's
@@ -22,6 +23,9 @@ export async function findOtherNimbus(
   const seeds = nodes
     .slice(0, spec.nimbus.count)
     .map(({ address, nimbusPort }) => ({ host: address, port: nimbusPort }));
+  // Another account's nimbus would refuse to tell its id.
+  for (const { host, port } of getTraits(spec).sharesMachine ? seeds : [])
+    if ((await runtime.net.findListenerAccount?.(host, port))?.isOwn === false) return `${host}:${port}`;
   const nimbus = await fetchClusterId(runtime, seeds);
   return nimbus === null || nimbus.clusterId === id ? null : nimbus.address;
 }

@@ -44,7 +44,9 @@ export async function requireFreePorts(
       const problem = isProxied || taken.has(port) ? null : await findListenError(runtime, host, port);
       if (problem === null) continue;
       if (!isPortTaken(problem)) throw cannotListenError(id, `${host}:${port}`, problem);
-      throw portBusyError({ host, port, use, daemon: id }, await portHolder(host, port), problem);
+      const account = await runtime.net.findListenerAccount?.(host, port);
+      if (account?.isOwn === false) throw otherAccountsPortError(id, port, account.name);
+      throw takenPortError({ host, port, use, daemon: id }, await portHolder(host, port), problem);
     }
   }
 }
@@ -61,6 +63,20 @@ export async function daemonExitedError(
   return daemonEndedError({ id, status, isUndone, ...(await readExitReason(runtime, outputFile, outputOffset)) });
 }
 
+function otherAccountsPortError(daemon: string, port: number, account: string): StormLabError {
+  return portBusyError({
+    what: {
+      en: `${daemon} cannot start, because user "${account}" is using port ${port}`,
+      zh: `${daemon} 无法启动，因为用户“${account}”正在使用端口 ${port}`,
+    },
+    why: { en: "two programs cannot listen on the same port", zh: "两个程序不能监听同一个端口" },
+    hint: suggest(
+      { en: "{0}   moves your cluster to free ports, with its data", zh: "{0}   把你的集群连同数据移到空闲端口" },
+      "storm-lab up --ports free",
+    ),
+  });
+}
+
 const portBusyError = defineError({
   code: "SL-PORT-BUSY",
   meaning: {
@@ -72,28 +88,29 @@ const portBusyError = defineError({
     "storm-lab up --ports free",
   ),
   exitCode: exitCodes.conflict,
-  describe: (
-    { host, port, use, daemon }: PlannedPort & { readonly daemon: string },
-    holder: PortHolder | null,
-    cause: NetError,
-  ) => {
-    const by = holder === null ? null : `${holder.pid} (${holder.command.slice(0, commandMax)})`;
-    return {
-      what:
-        by === null
-          ? {
-              en: `port ${port} on ${host} for ${use.en} cannot be used (${cause.code})`,
-              zh: `${daemon} 的端口 ${port}（${host}）无法监听（${cause.code}）`,
-            }
-          : {
-              en: `port ${port} on ${host} for ${use.en} is taken by process ${by}`,
-              zh: `${daemon} 的端口 ${port}（${host}）已被进程 ${by} 占用`,
-            },
-      why: describeListenFailure(cause),
-      cause,
-    };
-  },
 });
+
+function takenPortError(
+  { host, port, use, daemon }: PlannedPort & { readonly daemon: string },
+  holder: PortHolder | null,
+  cause: NetError,
+): StormLabError {
+  const by = holder === null ? null : `${holder.pid} (${holder.command.slice(0, commandMax)})`;
+  return portBusyError({
+    what:
+      by === null
+        ? {
+            en: `port ${port} on ${host} for ${use.en} cannot be used (${cause.code})`,
+            zh: `${daemon} 的端口 ${port}（${host}）无法监听（${cause.code}）`,
+          }
+        : {
+            en: `port ${port} on ${host} for ${use.en} is taken by process ${by}`,
+            zh: `${daemon} 的端口 ${port}（${host}）已被进程 ${by} 占用`,
+          },
+    why: describeListenFailure(cause),
+    cause,
+  });
+}
 
 const cannotListenError = defineError({
   code: "SL-DAEMON-LISTEN",
