@@ -41,6 +41,9 @@ describe("real runtime", () => {
   it("reports whether a process is alive", () => {
     assert.equal(runtime.processes.isAlive(process.pid), true);
     assert.equal(runtime.processes.isAlive(2 ** 22 + 1), false);
-    assert.equal(runtime.processes.parentChannel(), null);
+  });
+
+  it("leaves the channel to the parent to the first runtime of its process", () => {
+    assert.equal(createRealRuntime({ name: "second", self: { command: [] } }).processes.parentChannel(), null);
   });
 });
