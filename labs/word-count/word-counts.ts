@@ -7,21 +7,24 @@ export interface WordCounts {
   /** The word counts of each counting task. */
   readonly counts: readonly Readonly<Record<string, number>>[];
   readonly linesRead: number;
-  /** Whether all spout tasks have reported their counters. */
+  /** Whether every spout task has reported its counters, and has begun to read unless it has nothing to read. */
   readonly isComplete: boolean;
 }
 
-/** If a Java spout emits nothing for this long after activation, the check assumes that it has nothing to read. */
+/** If a spout emits nothing for this long after activation, the check assumes that it has nothing to read. */
 const silentSecs = 30;
 
 export async function readCounts(cluster: LabCluster, running: UiTopology): Promise<WordCounts> {
   if (await cluster.isJava(running.id)) return readJavaCounts(cluster, running);
   const published = await cluster.readPublished(running.id);
   const spouts = published.flatMap(({ tasks }) => tasks.filter(({ kind }) => kind === "spout"));
+  // On a busy machine, a task may report its counters before its file has opened.
+  const isSettled = running.workers.every(({ uptimeSeconds }) => uptimeSeconds > silentSecs);
+  const begun = spouts.filter(({ emitted }) => emitted > 0 || isSettled);
   return {
     counts: published.flatMap(({ results }) => (results.counts ?? []) as Record<string, number>[]),
     linesRead: spouts.reduce((sum, { emitted }) => sum + emitted, 0),
-    isComplete: spouts.length === running.spouts.reduce((sum, { tasks }) => sum + tasks, 0),
+    isComplete: begun.length === running.spouts.reduce((sum, { tasks }) => sum + tasks, 0),
   };
 }
 
