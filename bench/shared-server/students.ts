@@ -43,7 +43,13 @@ export async function measureStudents({ bundle, isShared }: Installation): Promi
   const homesMb = (await runAll("du -smx ~")).map((line) => Number.parseInt(line, 10));
   const withServices = "storm-lab kill wordcount2 -w 0; storm-lab up --with kafka,redis --yes";
   const services = await measureAfter("Kafka and Redis, no topology", isShared ? withServices : null);
-  return { "home after starting lab 2 in Java, MB": sum(homesMb) / studentCount, ...empty, ...typescript, ...java, ...services };
+  return {
+    "home after starting lab 2 in Java, MB": sum(homesMb) / studentCount,
+    ...empty,
+    ...typescript,
+    ...java,
+    ...services,
+  };
 }
 
 /** Lists all processes of these accounts. */

@@ -45,7 +45,8 @@ const claimWait = { what: "the classic ports", intervalMs: 200, timeoutMs: 30_00
 /**
  * Chooses and claims the ports for `spec`. Explicit ports are returned even if they are taken, so that the start
  * reports the conflict. With `auto` and `free`, a cluster keeps its ports unless it is stopped and they are taken,
- * or another account keeps one of its daemons from starting. `isNewBlock` moves such a cluster in any case. Throws SL-PORTS-TAKEN.
+ * or another account keeps one of its daemons from starting. `isNewBlock` moves such a cluster in any case.
+ * Throws SL-PORTS-TAKEN.
  */
 export async function choosePorts(
   context: ProvisionContext,

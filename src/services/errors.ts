@@ -166,8 +166,8 @@ export function otherAccountError(service: Service, address: string, account: st
     },
     hint: suggest(
       {
-        en: `{0}   starts your own ${title}. If that is a server for everyone, and not a classmate's, add this to cluster.yaml and run up: ${entry}`,
-        zh: `{0}   会启动你自己的 ${title}。如果那是供大家共用的服务器，而不是同学的，请在 cluster.yaml 里加上 ${entry}，然后运行 up`,
+        en: `{0}   starts your own ${title}. If that server is meant to be shared, add this to cluster.yaml and run up: ${entry}`,
+        zh: `{0}   会启动你自己的 ${title}。如果那台服务器本来就是供大家共用的，请在 cluster.yaml 里加上 ${entry}，然后运行 up`,
       },
       ["storm-lab up", `--with ${service}`].join(" "),
     ),

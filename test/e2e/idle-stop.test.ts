@@ -38,7 +38,7 @@ it("a cluster stops when only its topology is running, and up brings the topolog
     const check = async () => {
       assert.ok(!existsSync(`${folder}/run/idle-stopped`), `the cluster stopped despite ${what}`);
       await use();
-      return Number(await readTextOrEmpty(`${folder}/run/last-use`)) > endMs || undefined;
+      return Number(readTextOrEmpty(`${folder}/run/last-use`)) > endMs || undefined;
     };
     await eventually(check, timeouts.cluster, `${what} to be recorded`);
   };
@@ -56,7 +56,7 @@ it("a cluster stops when only its topology is running, and up brings the topolog
   await assertKeepsRunning("an open connection");
   await page.body?.cancel();
 
-  const isStopped = async () => /is stopped/.test(await readTextOrEmpty(`${folder}/node1/logs/idle-stop.log`));
+  const isStopped = async () => /is stopped/.test(readTextOrEmpty(`${folder}/node1/logs/idle-stop.log`));
   await eventually(async () => (await isStopped()) || undefined, timeouts.cluster, "the idle stop");
   assert.deepEqual(
     (await lab.listProcesses()).filter(({ pid }) => pid !== null),

@@ -3,7 +3,7 @@
  * server lacks. Java then falls back to ASCII, and finds no file below a home folder with a Chinese name.
  */
 import { spawnSync } from "node:child_process";
-import { detectLanguage } from "../../platform/i18n/index.ts";
+import { detectLanguage } from "../../platform/i18n/language.ts";
 import { getLabHome, platform } from "./platform.ts";
 
 const timeoutMs = 5000;

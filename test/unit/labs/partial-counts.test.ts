@@ -13,7 +13,7 @@ async function passes(labId: string, stepId: string, ...reports: object[]): Prom
   const { runtime } = world.start({ host: "desk" });
   const fs = { stat: async () => null, readFile: async () => Buffer.from("a b a") };
   const cluster = {
-    findTopology: async () => ({ id: "id", workersTotal: 1, spouts: [] }),
+    findTopology: async () => ({ id: "id", workersTotal: 1, workers: [], spouts: [] }),
     isJava: async () => false,
     readInputs: async () => [{ bolt: "bolt2", stream: "default", grouping: "shuffle" }],
     readPublished: async () => [{ results: {}, tasks: [], ...reports.shift() }],

@@ -117,7 +117,7 @@ describe("the flow of the wizard", () => {
           flow = step === null ? applyReply(flow, { kind: "back" }, t) : answer(flow, step.trim());
         const file = toClusterFileText(flow.answers);
         assert.deepEqual(await parseClusterFile(file, "cluster.yaml"), toClusterSpec(flow.answers));
-        assert.equal(await buildFileFromFlags(toCommandLine(flow.answers)), file);
+        assert.equal(buildFileFromFlags(toCommandLine(flow.answers)), file);
       }),
     );
   });
