@@ -50,7 +50,7 @@ async function setUpLinked() {
   return test;
 }
 
-describe("a shared installation", { skip: !systemFeatures.hasPosixTools }, () => {
+describe("a shared installation", { skip: !systemFeatures.hasPosixTools && "it needs POSIX file modes" }, () => {
   it("is linked, not copied, into folders that the student can still write to", async () => {
     await using test = await setUpLinked();
     assert.equal(await realpath(`${test.labHome}/${storm}/lib`), `${test.shared}/${storm}/lib`);
@@ -85,7 +85,9 @@ describe("a shared installation", { skip: !systemFeatures.hasPosixTools }, () =>
     "its jars belong to another account": (path: string) => chown(path, 4711, 4711),
   };
   for (const [cause, change] of Object.entries(changes))
-    it(`is unlinked when ${cause}`, { skip: cause.endsWith("account") && ownId !== 0 }, async () => {
+    it(`is unlinked when ${cause}`, {
+      skip: cause.endsWith("account") && ownId !== 0 && "changing a file's owner needs root",
+    }, async () => {
       await using test = await setUpLinked();
       const path = cause.includes("parent") ? test.root : `${test.shared}/${storm}/lib`;
       await change(path);
