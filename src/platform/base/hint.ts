@@ -17,7 +17,7 @@ type Commands<Template, Counted extends string[] = []> = [
  * Returns a hint whose text has `commands` in the places of `{0}`, `{1}` and so on.
  *
  * @example
- * suggest({ en: "{0}   shows the names", zh: "{0}   列出名字" }, "storm-lab ps");
+ * suggest({ en: "run `{0}` to list the daemons", zh: "运行 `{0}` 查看守护进程" }, "storm-lab ps");
  */
 export function suggest<const Template extends Text>(
   { en, zh }: Template,
