@@ -119,7 +119,7 @@ class LabRun {
   /** Saves the solution. A step that changes code is then submitted with the key `u`, any other with its commands. */
   async #doStep(step: LabStep, screen: TestTerminal): Promise<void> {
     await this.#save(step);
-    const actions = step.proof?.solution ?? [];
+    const actions = step.test?.solution ?? [];
     const commands = actions.filter((action): action is readonly string[] => Array.isArray(action));
     if (commands.length > 0 && commands.length < actions.length) return screen.type("u");
     for (const args of commands)

@@ -56,13 +56,13 @@ function createSteps(project: Project): LabStep[] {
       id: "services",
       kind: "do",
       check: checkServices,
-      proof: { fails: /^the cluster's services lack .*mysql/, solution: [["up", "--with", "kafka,mysql", "--yes"]] },
+      test: { fails: /^the cluster's services lack .*mysql/, solution: [["up", "--with", "kafka,mysql", "--yes"]] },
     },
     {
       id: "store",
       kind: "exercise",
       check: checkStore,
-      proof: { fails: /^topology "\S+" is not running/, timeoutMs, solution: solve("store") },
+      test: { fails: /^topology "\S+" is not running/, timeoutMs, solution: solve("store") },
     },
     {
       id: "crash",
@@ -70,7 +70,7 @@ function createSteps(project: Project): LabStep[] {
       faults: [...workerFaults, "SL-DOCTOR-TUPLES-STUCK"],
       baseline: findTopologyId,
       check: checkCrash,
-      proof: { fails: /^the test begins when/, timeoutMs, solution: solve("crash") },
+      test: { fails: /^the test begins when/, timeoutMs, solution: solve("crash") },
     },
     {
       id: "apache",
@@ -78,7 +78,7 @@ function createSteps(project: Project): LabStep[] {
       // The lock of the previous stage has held up the student's bolt.
       faults: ["SL-DOCTOR-RECOVERED"],
       check: checkApache,
-      proof: { fails: /is still storm-lab/, timeoutMs, solution: [migrate] },
+      test: { fails: /is still storm-lab/, timeoutMs, solution: [migrate] },
     },
   ];
 }
@@ -98,6 +98,6 @@ function createFileStep(project: Project, id: keyof typeof fileStages, program: 
       (await findLastChangeMs(context.runtime, context.folder, inAnyPackage)) === 0
         ? { met: false, expected, seen, where: context.folder }
         : check(context),
-    proof: { fails: /^there is no file/, solution: installStage(project, id) },
+    test: { fails: /^there is no file/, solution: installStage(project, id) },
   };
 }

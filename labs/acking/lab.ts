@@ -5,7 +5,7 @@ import {
   type ClusterLab,
   describeNotRunning,
   type EditAction,
-  type Evidence,
+  type StepResult,
   withJava,
 } from "storm-lab/lab";
 import { inJava } from "./checks/in-java.ts";
@@ -53,7 +53,7 @@ const inTypeScript: ClusterLab = {
         },
       ),
       reveals: "guess-fail",
-      proof: { fails: /^topology "acking" is not running/, solution: [submit] },
+      test: { fails: /^topology "acking" is not running/, solution: [submit] },
     },
     { id: "guess-again", kind: "predict", choices: ["1", "2", "3"] },
     {
@@ -73,7 +73,7 @@ const inTypeScript: ClusterLab = {
         },
       ),
       reveals: "guess-again",
-      proof: {
+      test: {
         fails: /^mails for 19 of 20 orders; booked once each; 19 acked, 1 failed, 0 waiting$/,
         solution: [sendAgain, again],
       },
@@ -89,7 +89,7 @@ const inTypeScript: ClusterLab = {
         },
         (stats) => ({ met: stats.failed > 0 && isClean(stats), seen: describeStats(stats) }),
       ),
-      proof: {
+      test: {
         fails: /^mails for 20 of 20 orders; booked twice: 7; 20 acked, 1 failed, 0 waiting$/,
         solution: [bookOnce, again],
       },
@@ -119,7 +119,7 @@ const inTypeScript: ClusterLab = {
         },
       ),
       reveals: "guess-timeout",
-      proof: {
+      test: {
         fails: /^mails for 20 of 20 orders; booked once each; 20 acked, 1 failed, 0 waiting; none timed out$/,
         solution: [
           { edit: "mail-bolt.ts", from: ackIt, to: forgetIt },
@@ -143,7 +143,7 @@ const inTypeScript: ClusterLab = {
         },
       ),
       reveals: "guess-pending",
-      proof: {
+      test: {
         fails: /^mails for 20 of 20 orders; .*, 1 waiting$/,
         solution: [{ edit: "topology.ts", from: confLine, to: `${confLine}  conf.setMaxSpoutPending(1);\n` }, again],
       },
@@ -154,7 +154,7 @@ const inTypeScript: ClusterLab = {
       // The topology of the step before may still run.
       faults: orderFaults,
       check: createParcelCheck("parcel-topology.ts"),
-      proof: { fails: /^SL-.*PackBolt is not written yet/, solution: [{ install: "exercise" }] },
+      test: { fails: /^SL-.*PackBolt is not written yet/, solution: [{ install: "exercise" }] },
     },
   ],
 };
@@ -176,7 +176,7 @@ function countOrders(byOrder: Readonly<Record<string, number>>): number {
   return Object.keys(byOrder).filter((order) => Number(order) >= 1 && Number(order) <= orders).length;
 }
 
-function describeUntracked(stats: OrderStats): Evidence["seen"] {
+function describeUntracked(stats: OrderStats): StepResult["seen"] {
   const { en, zh } = describeStats(stats);
   return {
     en: `${en}. An order was sent again without its message id, so it could be lost now`,
@@ -184,7 +184,7 @@ function describeUntracked(stats: OrderStats): Evidence["seen"] {
   };
 }
 
-function describeStats({ bookings, mails, acked, failed, waiting }: OrderStats): Evidence["seen"] {
+function describeStats({ bookings, mails, acked, failed, waiting }: OrderStats): StepResult["seen"] {
   const twice = Object.entries(bookings).flatMap(([order, count]) => (count > 1 ? [order] : []));
   const mailed = countOrders(mails);
   const often = twice.join(", ");
@@ -203,8 +203,8 @@ function describeStats({ bookings, mails, acked, failed, waiting }: OrderStats):
 }
 
 function createOrderCheck(
-  expected: Evidence["expected"],
-  judge: (stats: OrderStats) => Omit<Evidence, "expected" | "where">,
+  expected: StepResult["expected"],
+  judge: (stats: OrderStats) => Omit<StepResult, "expected" | "where">,
 ): Check {
   return async ({ cluster }) => {
     const running = await cluster.findTopology(topology);

@@ -33,7 +33,7 @@ export const lab: ClusterLab = {
       id: "count",
       kind: "do",
       check: checkCounting,
-      proof: { fails: /^topology "words" is not running/, solution: [["submit", "topology.ts", "--name", topology]] },
+      test: { fails: /^topology "words" is not running/, solution: [["submit", "topology.ts", "--name", topology]] },
     },
     { id: "guess-nimbus", kind: "predict", choices },
     {
@@ -43,7 +43,7 @@ export const lab: ClusterLab = {
       baseline: ({ cluster }) => listWorkerPids(cluster),
       check: checkRunsWithoutNimbus,
       reveals: "guess-nimbus",
-      proof: { fails: /^nimbus lives/, solution: [kill("nimbus")] },
+      test: { fails: /^nimbus lives/, solution: [kill("nimbus")] },
     },
     { id: "look", kind: "read" },
     { id: "guess-back", kind: "predict", choices },
@@ -54,7 +54,7 @@ export const lab: ClusterLab = {
       baseline: ({ cluster }) => listWorkerPids(cluster),
       check: checkKnownAgain,
       reveals: "guess-back",
-      proof: { fails: /^no nimbus/, solution: [["start", "nimbus"]] },
+      test: { fails: /^no nimbus/, solution: [["start", "nimbus"]] },
     },
     { id: "guess-supervisor", kind: "predict", choices },
     {
@@ -64,7 +64,7 @@ export const lab: ClusterLab = {
       baseline: ({ cluster }) => listWorkerPids(cluster),
       check: checkRunsWithoutSupervisor,
       reveals: "guess-supervisor",
-      proof: { fails: /^every supervisor lives/, solution: [kill("supervisor1")] },
+      test: { fails: /^every supervisor lives/, solution: [kill("supervisor1")] },
     },
     { id: "guess-moved", kind: "predict", choices },
     {
@@ -74,12 +74,12 @@ export const lab: ClusterLab = {
       baseline: ({ cluster }) => listWorkerAddresses(cluster),
       check: checkWorkersMoved,
       reveals: "guess-moved",
-      proof: { fails: /^no worker has moved/, solution: [kill("worker")] },
+      test: { fails: /^no worker has moved/, solution: [kill("worker")] },
     },
     {
       ...createQuestionStep(question),
       faults: ["supervisor", ...workerFaults],
-      proof: { fails: /has 0 values/, solution: [["start"], createWaitingAnswerAction()] },
+      test: { fails: /has 0 values/, solution: [["start"], createWaitingAnswerAction()] },
     },
   ],
 };

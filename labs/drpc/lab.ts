@@ -3,7 +3,7 @@
  * and while its workers die.
  */
 
-import { type ClusterLab, refuse, type Verdict, withJava, workerFaults } from "storm-lab/lab";
+import { type ClusterLab, refuse, type StepVerdict, withJava, workerFaults } from "storm-lab/lab";
 import { createClientCheck } from "./checks/client-check.ts";
 import { edits, submitReach, submitSlow, submitWinner } from "./checks/edits.ts";
 import { createFunctionCheck, noAnswer, type RunningFunction } from "./checks/function-check.ts";
@@ -42,7 +42,7 @@ const inTypeScript: ClusterLab = {
       id: "here",
       kind: "do",
       check: createHelloCheck("exclamation.ts"),
-      proof: { fails: /^Results for 'hello': hello$/, solution: edits.here },
+      test: { fails: /^Results for 'hello': hello$/, solution: edits.here },
     },
     { id: "guess-nobody", kind: "predict", choices: ["1", "2", "3"] },
     {
@@ -56,7 +56,7 @@ const inTypeScript: ClusterLab = {
         judge: judgeExclamation,
       }),
       reveals: "guess-nobody",
-      proof: {
+      test: {
         fails: /^topology "exclamation-drpc" is not running/,
         solution: [["submit", "exclamation.ts", exclamation]],
       },
@@ -65,13 +65,13 @@ const inTypeScript: ClusterLab = {
       id: "batch",
       kind: "do",
       check: checkBatch,
-      proof: { fails: /^topology "reach-drpc" is not running/, solution: [...edits.batch, submitReach] },
+      test: { fails: /^topology "reach-drpc" is not running/, solution: [...edits.batch, submitReach] },
     },
     {
       id: "client",
       kind: "do",
       check: createClientCheck("ask.ts"),
-      proof: { fails: /^the client prints \? .* no call of reach$/, solution: edits.client },
+      test: { fails: /^the client prints \? .* no call of reach$/, solution: edits.client },
     },
     { id: "guess-shared", kind: "predict", choices: ["1", "2", "3"] },
     {
@@ -79,19 +79,19 @@ const inTypeScript: ClusterLab = {
       kind: "break",
       check: checkShared,
       reveals: "guess-shared",
-      proof: { fails: /at the same time: 8340 and 7063$/, solution: [...edits.shared, submitSlow] },
+      test: { fails: /at the same time: 8340 and 7063$/, solution: [...edits.shared, submitSlow] },
     },
     {
       id: "parts",
       kind: "do",
       check: checkParts,
-      proof: { fails: /^only one task counts/, solution: [...edits.parts, submitSlow] },
+      test: { fails: /^only one task counts/, solution: [...edits.parts, submitSlow] },
     },
     {
       id: "once",
       kind: "do",
       check: checkOnce,
-      proof: { fails: /^reach says 8\d{3} .* not 8340; 4 tasks .* shuffle$/, solution: [...edits.once, submitReach] },
+      test: { fails: /^reach says 8\d{3} .* not 8340; 4 tasks .* shuffle$/, solution: [...edits.once, submitReach] },
     },
     {
       id: "kill",
@@ -99,7 +99,7 @@ const inTypeScript: ClusterLab = {
       faults: workerFaults,
       baseline: readKillBaseline,
       check: checkOutlivesWorkers,
-      proof: {
+      test: {
         fails: /^no worker of reach-drpc has ended/,
         solution: [{ start: bench, name: "bench", ready: /^reach / }, ["fault", "kill", "worker"]],
       },
@@ -108,14 +108,14 @@ const inTypeScript: ClusterLab = {
       id: "exercise",
       kind: "exercise",
       check: checkWinner,
-      proof: { fails: /^topology "winner-drpc" is not running/, solution: [{ install: "exercise" }, submitWinner] },
+      test: { fails: /^topology "winner-drpc" is not running/, solution: [{ install: "exercise" }, submitWinner] },
     },
   ],
 };
 
 export const lab = withJava(inTypeScript, inJava);
 
-async function judgeExclamation({ call }: RunningFunction): Promise<Verdict> {
+async function judgeExclamation({ call }: RunningFunction): Promise<StepVerdict> {
   const [answer, other] = await Promise.all([call("hello"), call("storm")]);
   if (answer === null || other === null) return noAnswer;
   const seen = { en: `exclamation("hello") is ${answer}`, zh: `exclamation("hello") 的结果是 ${answer}` };

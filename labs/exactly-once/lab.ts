@@ -7,8 +7,8 @@ import {
   type CheckContext,
   type ClusterLab,
   describeNotRunning,
-  type Evidence,
   pause,
+  type StepResult,
   type Text,
   withJava,
   workerFaults,
@@ -61,7 +61,7 @@ const inTypeScript: ClusterLab = {
       faults: workerFaults,
       check: (context) => isCounted(context, "most", (counted) => counted < words),
       reveals: "guess-most",
-      proof: { fails: /^topology "most" is not running/, solution: [submit("most", "1")] },
+      test: { fails: /^topology "most" is not running/, solution: [submit("most", "1")] },
     },
     { id: "guess-least", kind: "predict", choices: ["1", "2", "3"] },
     {
@@ -70,14 +70,14 @@ const inTypeScript: ClusterLab = {
       faults: workerFaults,
       check: (context) => isCounted(context, "least", (counted) => counted > words),
       reveals: "guess-least",
-      proof: { fails: /^topology "least" is not running/, solution: [submit("least", "1")] },
+      test: { fails: /^topology "least" is not running/, solution: [submit("least", "1")] },
     },
     {
       id: "trident",
       kind: "do",
       faults: workerFaults,
       check: (context) => isCounted(context, "once", (counted) => counted >= words, allCounted),
-      proof: {
+      test: {
         fails: /^topology "once" is not running/,
         solution: [writeSplit, writeStream, ["submit", "once.ts", "1", "--fresh"]],
       },
@@ -87,7 +87,7 @@ const inTypeScript: ClusterLab = {
       kind: "do",
       faults: workerFaults,
       check: (context) => isCounted(context, "once", (counted) => counted === words),
-      proof: {
+      test: {
         fails: /^once: all 2000 lines are sent; 8800 words counted, the text has 8000$/,
         solution: [makeOpaque, ["submit", "once.ts", "20", "--fresh", "--replace"]],
       },
@@ -97,7 +97,7 @@ const inTypeScript: ClusterLab = {
       kind: "exercise",
       faults: workerFaults,
       check: createPointsCheck(["points-driver.ts"], "points-topology.ts"),
-      proof: { fails: /^addBatch threw .*addBatch is not written yet/, solution: [{ install: "exercise" }] },
+      test: { fails: /^addBatch threw .*addBatch is not written yet/, solution: [{ install: "exercise" }] },
     },
   ],
 };
@@ -132,7 +132,7 @@ async function isCounted(
   guarantee: Guarantee,
   holds: (counted: number) => boolean,
   expected = expectedCounts[guarantee],
-): Promise<Evidence> {
+): Promise<StepResult> {
   const where = `storm-lab logs ${guarantee} --grep dies`;
   const count = await readCount(context, guarantee);
   if (count === null) return { met: false, expected, seen: describeNotRunning(guarantee), where };
@@ -156,7 +156,7 @@ function classifyCount(counted: number, words: number): string {
   return counted === words ? "2" : "3";
 }
 
-function describeCount(guarantee: Guarantee, { sent, counted }: Count): Evidence["seen"] {
+function describeCount(guarantee: Guarantee, { sent, counted }: Count): StepResult["seen"] {
   if (sent < lines)
     return {
       en: `${guarantee}: ${sent} of ${lines} lines are sent`,

@@ -5,9 +5,9 @@ import {
   createQuestionStep,
   describeNotRunning,
   describeResubmit,
-  type Evidence,
   type LabCluster,
   pluralize,
+  type StepResult,
   withJava,
   workerFaults,
 } from "storm-lab/lab";
@@ -32,13 +32,13 @@ const inTypeScript: ClusterLab = {
       id: "up",
       kind: "do",
       check: checkClusterUp,
-      proof: { starter: [["stop", "supervisor"]], fails: /^0 supervisors/, solution: [["start"]] },
+      test: { starter: [["stop", "supervisor"]], fails: /^0 supervisors/, solution: [["start"]] },
     },
     {
       id: "count",
       kind: "do",
       check: checkCounting,
-      proof: { fails: /^topology "five-minutes" is not running/, solution: [["submit", "topology.ts"]] },
+      test: { fails: /^topology "five-minutes" is not running/, solution: [["submit", "topology.ts"]] },
     },
     { id: "guess", kind: "predict", choices: ["1", "2", "3"] },
     {
@@ -47,7 +47,7 @@ const inTypeScript: ClusterLab = {
       faults: workerFaults,
       baseline: ({ cluster }) => recordWorkers(cluster),
       check: checkWorkersKilled,
-      proof: { fails: /^no worker has ended/, solution: [["fault", "kill", "worker"]] },
+      test: { fails: /^no worker has ended/, solution: [["fault", "kill", "worker"]] },
     },
     {
       id: "return",
@@ -55,7 +55,7 @@ const inTypeScript: ClusterLab = {
       faults: workerFaults,
       check: checkWorkersBack,
       reveals: "guess",
-      proof: {
+      test: {
         starter: [
           ["stop", "supervisor"],
           ["fault", "kill", "worker"],
@@ -70,7 +70,7 @@ const inTypeScript: ClusterLab = {
 
 export const lab = withJava(inTypeScript, inJava);
 
-async function checkClusterUp({ cluster }: CheckContext): Promise<Evidence> {
+async function checkClusterUp({ cluster }: CheckContext): Promise<StepResult> {
   const { ui } = cluster;
   const [{ members }, { nimbuses }, { supervisors }] = await Promise.all([
     ui.get("storm-lab/ensemble"),
@@ -95,7 +95,7 @@ async function checkClusterUp({ cluster }: CheckContext): Promise<Evidence> {
   };
 }
 
-async function checkCounting({ cluster }: CheckContext): Promise<Evidence> {
+async function checkCounting({ cluster }: CheckContext): Promise<StepResult> {
   const expected = {
     en: "five-minutes runs on 2 workers and counts",
     zh: "five-minutes 在 2 个 worker 上运行并在计数",
@@ -147,7 +147,7 @@ function getKilledWorkers(baselines: CheckContext["baselines"]): readonly Worker
   return (baselines.get("kill") ?? []) as readonly WorkerSlot[];
 }
 
-async function checkWorkersKilled({ cluster, baselines }: CheckContext): Promise<Evidence> {
+async function checkWorkersKilled({ cluster, baselines }: CheckContext): Promise<StepResult> {
   const before = getKilledWorkers(baselines).map(formatWorker);
   const now = (await listWorkerSlots(cluster)).map(formatWorker);
   const ended = before.filter((worker) => !now.includes(worker));
@@ -170,7 +170,7 @@ async function checkWorkersKilled({ cluster, baselines }: CheckContext): Promise
  * Checks that the killed workers were replaced. The correct prediction is choice 2 if they restarted in the same slots,
  * and choice 3 otherwise.
  */
-async function checkWorkersBack({ cluster, baselines }: CheckContext): Promise<Evidence> {
+async function checkWorkersBack({ cluster, baselines }: CheckContext): Promise<StepResult> {
   const before = getKilledWorkers(baselines);
   const now = await listWorkerSlots(cluster);
   const fresh = now.filter((worker) => !before.map(formatWorker).includes(formatWorker(worker)));

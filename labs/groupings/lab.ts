@@ -7,9 +7,9 @@ import {
   type Check,
   type ClusterLab,
   describeNotRunning,
-  type Evidence,
   type LabCluster,
-  type Verdict,
+  type StepResult,
+  type StepVerdict,
   withJava,
 } from "storm-lab/lab";
 import {
@@ -107,7 +107,7 @@ const inTypeScript: ClusterLab = {
         },
       ),
       reveals: "guess-shuffle",
-      proof: { fails: /^topology "groupings" is not running/, solution: [submit] },
+      test: { fails: /^topology "groupings" is not running/, solution: [submit] },
     },
     {
       id: "near",
@@ -128,7 +128,7 @@ const inTypeScript: ClusterLab = {
           return { met, seen: advise(describeSpread(shuffled, near), isLocal, advice.loadAware) };
         },
       ),
-      proof: { fails: /^no bolt reads by localOrShuffle/, solution: finished },
+      test: { fails: /^no bolt reads by localOrShuffle/, solution: finished },
     },
     { id: "guess-fields", kind: "predict", choices: ["1", "2", "3"] },
     {
@@ -153,7 +153,7 @@ const inTypeScript: ClusterLab = {
         },
       ),
       reveals: "guess-fields",
-      proof: { starter: again, fails: /^no bolt reads by fields/, solution: finished },
+      test: { starter: again, fails: /^no bolt reads by fields/, solution: finished },
     },
     {
       id: "all",
@@ -170,7 +170,7 @@ const inTypeScript: ClusterLab = {
           return { ...global, seen: global.met ? advise(all.seen, true, global.seen) : global.seen };
         },
       ),
-      proof: { starter: again, fails: /^no bolt reads by all/, solution: finished },
+      test: { starter: again, fails: /^no bolt reads by all/, solution: finished },
     },
     { id: "guess-stream", kind: "predict", choices: ["1", "2", "3"] },
     {
@@ -200,27 +200,27 @@ const inTypeScript: ClusterLab = {
         },
       ),
       reveals: "guess-stream",
-      proof: { starter: again, fails: /^fruits emits on default \(100\); bolts read only default/, solution: finished },
+      test: { starter: again, fails: /^fruits emits on default \(100\); bolts read only default/, solution: finished },
     },
     {
       id: "exercise",
       kind: "exercise",
       check: createRevenueCheck("revenue-topology.ts"),
-      proof: { fails: /^(SL-TOPOLOGY-EXPORT|no line such as)/, solution: [{ install: "exercise" }] },
+      test: { fails: /^(SL-TOPOLOGY-EXPORT|no line such as)/, solution: [{ install: "exercise" }] },
     },
   ],
 };
 
 export const lab = withJava(inTypeScript, inJava);
 
-function judgeAll({ readers, emitted }: Flow): Verdict {
+function judgeAll({ readers, emitted }: Flow): StepVerdict {
   const found = findReader(readers, "all");
   if (found === undefined) return { met: false, seen: describeNoReader("all") };
   const met = found.tasks.length > 1 && found.tasks.every(({ got }) => got > 0 && got === emitted[found.stream]);
   return { met, seen: advise(describeSpread(found), found.tasks.length === 1, advice.moreTasks) };
 }
 
-function judgeGlobal({ readers, emitted }: Flow): Verdict {
+function judgeGlobal({ readers, emitted }: Flow): StepVerdict {
   const found = readers.filter((reader) => isAllInOneTask(reader, emitted));
   const global = found.find(({ grouping }) => !grouping.endsWith("shuffle"));
   if (global !== undefined) return { met: true, seen: describeSpread(global) };
@@ -231,7 +231,7 @@ function judgeGlobal({ readers, emitted }: Flow): Verdict {
   return { met: false, seen };
 }
 
-function advise(seen: Evidence["seen"], applies: boolean, { en, zh }: Evidence["seen"]): Evidence["seen"] {
+function advise(seen: StepResult["seen"], applies: boolean, { en, zh }: StepResult["seen"]): StepResult["seen"] {
   return applies ? { en: `${seen.en}. ${en}`, zh: `${seen.zh}。${zh}` } : seen;
 }
 
@@ -240,14 +240,14 @@ function findReader(readers: readonly Reader[], grouping: string): Reader | unde
   return readers.find((reader) => reader.grouping === grouping && reader.stream === "default");
 }
 
-function describeNoReader(grouping: string): Evidence["seen"] {
+function describeNoReader(grouping: string): StepResult["seen"] {
   return { en: `no bolt reads by ${grouping} grouping`, zh: `没有 bolt 使用 ${grouping} grouping` };
 }
 
 /** Creates a check of the tuple flow. No flow exists until the topology's workers have started. */
 function createFlowCheck(
-  expected: Evidence["expected"],
-  judge: (flow: Flow, cluster: LabCluster) => Verdict | Promise<Verdict>,
+  expected: StepResult["expected"],
+  judge: (flow: Flow, cluster: LabCluster) => StepVerdict | Promise<StepVerdict>,
 ): Check {
   return async ({ cluster }) => {
     const flow = await readFlow(cluster, topology);

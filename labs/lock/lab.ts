@@ -1,5 +1,12 @@
 /** A distributed lock, first by hand and then with Curator. A waiter and the holder are killed. */
-import { type Check, type FolderCheckContext, type FolderLab, type Text, type Verdict, withJava } from "storm-lab/lab";
+import {
+  type Check,
+  type FolderCheckContext,
+  type FolderLab,
+  type StepVerdict,
+  type Text,
+  withJava,
+} from "storm-lab/lab";
 import { sortByNumber, startHolders, startServer, writeLock, writeUnlock } from "./checks/actions.ts";
 import { inJava } from "./checks/in-java.ts";
 import { judgeQueue, judgeRace, judgeSales, judgeTakeover, judgeWaiterGone, type LockKind } from "./checks/judge.ts";
@@ -29,13 +36,13 @@ const inTypeScript: FolderLab = {
         judgeRace,
       ),
       reveals: "guess-race",
-      proof: { fails: /^no server/, solution: [startServer, ["run", "shop.ts"]] },
+      test: { fails: /^no server/, solution: [startServer, ["run", "shop.ts"]] },
     },
     {
       id: "lock",
       kind: "do",
       check: createSalesCheck("hand"),
-      proof: { fails: /at the same time/, solution: [writeLock, writeUnlock, ["run", "shop.ts"]] },
+      test: { fails: /at the same time/, solution: [writeLock, writeUnlock, ["run", "shop.ts"]] },
     },
     {
       id: "queue",
@@ -48,7 +55,7 @@ const inTypeScript: FolderLab = {
         },
         judgeQueue,
       ),
-      proof: { fails: /^0 of 3 nodes/, solution: startHolders("hold.ts") },
+      test: { fails: /^0 of 3 nodes/, solution: startHolders("hold.ts") },
     },
     { id: "guess-waiter", kind: "predict", choices },
     {
@@ -63,7 +70,7 @@ const inTypeScript: FolderLab = {
         judgeWaiterGone,
       ),
       reveals: "guess-waiter",
-      proof: { fails: /^no node has left/, solution: [{ stop: "ben" }] },
+      test: { fails: /^no node has left/, solution: [{ stop: "ben" }] },
     },
     { id: "guess-holder", kind: "predict", choices },
     {
@@ -75,13 +82,13 @@ const inTypeScript: FolderLab = {
         judgeTakeover,
       ),
       reveals: "guess-holder",
-      proof: { fails: /^anna holds the lock, and has not waited/, solution: [{ stop: "anna" }] },
+      test: { fails: /^anna holds the lock, and has not waited/, solution: [{ stop: "anna" }] },
     },
     {
       id: "curator",
       kind: "do",
       check: createSalesCheck("curator"),
-      proof: {
+      test: {
         fails: /^0 of 20 tickets were sold under/,
         solution: [{ stop: "carla" }, ["run", "shop.ts", "curator"]],
       },
@@ -90,13 +97,13 @@ const inTypeScript: FolderLab = {
       id: "mixed",
       kind: "do",
       check: createSalesCheck("mixed"),
-      proof: { fails: /^20 of 20 tickets were sold under/, solution: [sortByNumber, ["run", "shop.ts", "mixed"]] },
+      test: { fails: /^20 of 20 tickets were sold under/, solution: [sortByNumber, ["run", "shop.ts", "mixed"]] },
     },
     {
       id: "exercise",
       kind: "exercise",
       check: createSemaphoreCheck(["semaphore-driver.ts"], "visit.ts"),
-      proof: { fails: /^your program has no node/, solution: [{ install: "exercise" }] },
+      test: { fails: /^your program has no node/, solution: [{ install: "exercise" }] },
     },
   ],
 };
@@ -115,7 +122,7 @@ function createSalesCheck(kind: LockKind): Check<FolderCheckContext> {
 function createCheck(
   turnsPath: string,
   expected: Text,
-  judge: (state: LockState) => Verdict,
+  judge: (state: LockState) => StepVerdict,
 ): Check<FolderCheckContext> {
   return async (context) => {
     const port = await readPort(context);

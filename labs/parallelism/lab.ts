@@ -10,11 +10,11 @@ import {
   type ClusterLab,
   describeNotRunning,
   describeScheduling,
-  type Evidence,
   formatProcess,
   type LabCluster,
   pluralize,
-  type Verdict,
+  type StepResult,
+  type StepVerdict,
   withJava,
 } from "storm-lab/lab";
 import { inJava } from "./checks/in-java.ts";
@@ -70,7 +70,7 @@ const inTypeScript: ClusterLab = {
         },
       ),
       reveals: "guess-tasks",
-      proof: { fails: /^topology "parallelism" is not running/, solution: [submit] },
+      test: { fails: /^topology "parallelism" is not running/, solution: [submit] },
     },
     { id: "guess-eight", kind: "predict", choices: ["1", "2", "3"] },
     {
@@ -78,7 +78,7 @@ const inTypeScript: ClusterLab = {
       kind: "do",
       check: checkEightRequested,
       reveals: "guess-eight",
-      proof: { fails: /^asked for 2 executors; work: 4 tasks in 2 executors/, solution: [rebalance("-e", "work=8")] },
+      test: { fails: /^asked for 2 executors; work: 4 tasks in 2 executors/, solution: [rebalance("-e", "work=8")] },
     },
     {
       id: "tasks",
@@ -88,7 +88,7 @@ const inTypeScript: ClusterLab = {
         const { executors, tasks } = getWorkBolt(running);
         return { met: executors === expectedTasks && tasks >= expectedTasks, seen: describeTasks(running) };
       }),
-      proof: {
+      test: {
         fails: /^work: 4 tasks in 4 executors/,
         solution: ["solution", [...submit, "--replace"], rebalance("-e", "work=8")],
       },
@@ -117,7 +117,7 @@ const inTypeScript: ClusterLab = {
         },
       ),
       reveals: "guess-memory",
-      proof: { fails: /^parallelism is ACTIVE on 2 workers/, solution: [rebalance("-n", "4")] },
+      test: { fails: /^parallelism is ACTIVE on 2 workers/, solution: [rebalance("-n", "4")] },
     },
     { id: "guess-second", kind: "predict", choices: ["1", "2", "3"] },
     {
@@ -126,7 +126,7 @@ const inTypeScript: ClusterLab = {
       faults: ["SL-DOCTOR-SLOTS"],
       check: checkNoSlot,
       reveals: "guess-second",
-      proof: {
+      test: {
         fails: /^topology "second" is not running; \d+ (slot is|slots are) free/,
         solution: [rebalance("-n", "20"), ["submit", "topology.ts", "--name", second]],
       },
@@ -136,7 +136,7 @@ const inTypeScript: ClusterLab = {
       kind: "do",
       faults: ["SL-DOCTOR-SLOTS"],
       check: checkThreads,
-      proof: {
+      test: {
         fails: /^topology "primes" is not running/,
         solution: [
           rebalance("-n", "1"),
@@ -150,7 +150,7 @@ const inTypeScript: ClusterLab = {
       kind: "exercise",
       baseline: provideLoad,
       check: checkShop,
-      proof: {
+      test: {
         starter: [["kill", topology, second, primes, "-w", "0"]],
         fails: /^topology "shop" is not running/,
         solution: [
@@ -171,7 +171,7 @@ export const lab = withJava(inTypeScript, inJava);
 /**
  * Checks that the student requested eight executors. Reads ZooKeeper, because nimbus reports only the actual number.
  */
-async function checkEightRequested(context: CheckContext): Promise<Evidence> {
+async function checkEightRequested(context: CheckContext): Promise<StepResult> {
   const expected = { en: "8 executors were asked for", zh: "要求过 8 个 executor" };
   const running = await context.cluster.findTopology(topology);
   if (running === null) return { met: false, expected, seen: notRunningText, where: whereToLook };
@@ -221,7 +221,7 @@ async function countDone(cluster: LabCluster, { id, workers }: RunningTopology):
   return counts.reduce((sum, [, done]) => sum + done, 0);
 }
 
-async function checkNoSlot({ cluster }: CheckContext): Promise<Evidence> {
+async function checkNoSlot({ cluster }: CheckContext): Promise<StepResult> {
   const expected = { en: "second is ACTIVE, without a worker", zh: "second 处于 ACTIVE，却没有 worker" };
   const running = await cluster.findTopology(second);
   const { slotsFree } = await cluster.ui.get("cluster/summary");
@@ -253,7 +253,7 @@ async function checkNoSlot({ cluster }: CheckContext): Promise<Evidence> {
 }
 
 /** The number of threads depends on the machine, so the check only reports it. */
-async function checkThreads({ cluster }: CheckContext): Promise<Evidence> {
+async function checkThreads({ cluster }: CheckContext): Promise<StepResult> {
   const expected = {
     en: "primes has a worker, and its work runs in several executors",
     zh: "primes 有 worker，它的 work 在多个 executor 里运行",
@@ -280,7 +280,7 @@ function getWorkBolt({ bolts }: RunningTopology): { readonly executors: number; 
   return bolts.find(({ boltId }) => boltId === "work") ?? { executors: 0, tasks: 0 };
 }
 
-function describeTasks(running: RunningTopology): Evidence["seen"] {
+function describeTasks(running: RunningTopology): StepResult["seen"] {
   const { executors, tasks } = getWorkBolt(running);
   return {
     en: `work: ${pluralize(tasks, "task")} in ${pluralize(executors, "executor")}`,
@@ -291,8 +291,8 @@ function describeTasks(running: RunningTopology): Evidence["seen"] {
 const notRunningText = describeNotRunning(topology);
 
 function createTopologyCheck(
-  expected: Evidence["expected"],
-  judge: (running: RunningTopology, context: CheckContext) => Verdict | Promise<Verdict>,
+  expected: StepResult["expected"],
+  judge: (running: RunningTopology, context: CheckContext) => StepVerdict | Promise<StepVerdict>,
 ): Check {
   return async (context) => {
     const running = await context.cluster.findTopology(topology);

@@ -49,13 +49,13 @@ const inTypeScript: ClusterLab = {
       id: "send",
       kind: "do",
       check: checkSent,
-      proof: { fails: /^the cluster's services lack kafka and redis/, solution: [addServices, sendMonday] },
+      test: { fails: /^the cluster's services lack kafka and redis/, solution: [addServices, sendMonday] },
     },
     {
       id: "count",
       kind: "do",
       check: checkCounted,
-      proof: { fails: /^topology "sales" is not running/, solution: [...writeSales, submit("sales.ts", "1")] },
+      test: { fails: /^topology "sales" is not running/, solution: [...writeSales, submit("sales.ts", "1")] },
     },
     { id: "guess", kind: "predict", choices: ["1", "2", "3"] },
     {
@@ -65,13 +65,13 @@ const inTypeScript: ClusterLab = {
       baseline: createBaseline("sales"),
       check: checkForgotten,
       reveals: "guess",
-      proof: { fails: /^no new worker/, solution: [killWorker, sendTuesday] },
+      test: { fails: /^no new worker/, solution: [killWorker, sendTuesday] },
     },
     {
       id: "exact",
       kind: "do",
       check: checkExact,
-      proof: {
+      test: {
         starter: [killSales],
         fails: /^topology "exact" is not running/,
         solution: [writeExact, submit("exact.ts", "1")],
@@ -83,14 +83,14 @@ const inTypeScript: ClusterLab = {
       faults: workerFaults,
       baseline: createBaseline("exact"),
       check: checkStillExact,
-      proof: { fails: /^no new worker/, solution: [sendMonday, killWorker, sendTuesday] },
+      test: { fails: /^no new worker/, solution: [sendMonday, killWorker, sendTuesday] },
     },
     {
       id: "chart",
       kind: "do",
       baseline: countCups,
       check: checkChart,
-      proof: { fails: /^no new orders/, solution: [sendMonday] },
+      test: { fails: /^no new orders/, solution: [sendMonday] },
     },
     {
       id: "exercise",
@@ -98,7 +98,7 @@ const inTypeScript: ClusterLab = {
       faults: workerFaults,
       baseline: createTopic,
       check: checkSlowest,
-      proof: {
+      test: {
         starter: [killExact],
         fails: /^topology "slowest" is not running/,
         timeoutMs: trialTimeoutMs,

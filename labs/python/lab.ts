@@ -4,10 +4,10 @@ import {
   type ClusterLab,
   describeNotRunning,
   describeResubmit,
-  type Evidence,
   formatProcess,
   type LabCluster,
   pythonProgram,
+  type StepResult,
   withJava,
   workerFaults,
 } from "storm-lab/lab";
@@ -40,13 +40,13 @@ const inTypeScript: ClusterLab = {
       kind: "do",
       check: checkSubprocess,
       reveals: "guess-place",
-      proof: { fails: /^topology "python" is not running/, solution: [submit] },
+      test: { fails: /^topology "python" is not running/, solution: [submit] },
     },
     {
       id: "split",
       kind: "do",
       check: checkWordsCounted,
-      proof: { fails: /^counted as one word: "[a-z]+ /, solution: ["solution", [...submit, "--replace"]] },
+      test: { fails: /^counted as one word: "[a-z]+ /, solution: ["solution", [...submit, "--replace"]] },
     },
     { id: "guess-death", kind: "predict", choices: ["1", "2", "3"] },
     {
@@ -56,7 +56,7 @@ const inTypeScript: ClusterLab = {
       baseline: ({ cluster }) => findSplitter(cluster),
       check: checkRestarted,
       reveals: "guess-death",
-      proof: {
+      test: {
         fails: /^process \d+ still splits/,
         solution: [{ kill: findSplitter }],
       },
@@ -101,7 +101,7 @@ async function readCounts(cluster: LabCluster): Promise<Readonly<Record<string, 
   return counts;
 }
 
-async function checkSubprocess({ cluster }: CheckContext): Promise<Evidence> {
+async function checkSubprocess({ cluster }: CheckContext): Promise<StepResult> {
   const expected = { en: "a Python process works for the bolt split", zh: "有一个 Python 进程在为 bolt split 工作" };
   if ((await cluster.findTopology(topology)) === null)
     return { met: false, expected, seen: notRunningText, where: log };
@@ -115,7 +115,7 @@ async function checkSubprocess({ cluster }: CheckContext): Promise<Evidence> {
   return { met: true, expected, seen, where: log, actual: "2" };
 }
 
-async function checkWordsCounted({ cluster }: CheckContext): Promise<Evidence> {
+async function checkWordsCounted({ cluster }: CheckContext): Promise<StepResult> {
   const expected = { en: "single words are counted", zh: "逐个单词计数" };
   const where = "storm-lab logs python   storm-lab open";
   const counts = await readCounts(cluster);
@@ -142,7 +142,7 @@ async function checkWordsCounted({ cluster }: CheckContext): Promise<Evidence> {
   return { met: words.length > 0, expected, seen, where };
 }
 
-async function checkRestarted({ cluster, baselines }: CheckContext): Promise<Evidence> {
+async function checkRestarted({ cluster, baselines }: CheckContext): Promise<StepResult> {
   const expected = { en: "another process splits, and words are counted", zh: "换了一个进程在拆分，单词继续计数" };
   const before = baselines.get("death") as Splitter | null | undefined;
   const running = await cluster.findTopology(topology);

@@ -8,7 +8,7 @@ import {
   createPartSteps,
   describeNotRunning,
   describeScheduling,
-  type Evidence,
+  type StepResult,
 } from "storm-lab/lab";
 import { mistakes } from "./checks/mistakes.ts";
 import { part } from "./checks/part.ts";
@@ -34,7 +34,7 @@ export const lab: ClusterLab = {
         en: "your scheduler has given placed its slots",
         zh: "你的调度器给 placed 分好了 slot",
       }),
-      proof: { fails: /^nimbus uses Storm's scheduler/, solution: [up, ["submit", "topology.ts", "--name", topology]] },
+      test: { fails: /^nimbus uses Storm's scheduler/, solution: [up, ["submit", "topology.ts", "--name", topology]] },
     },
     { id: "guess-broken", kind: "predict", choices: ["1", "2", "3"] },
     {
@@ -46,7 +46,7 @@ export const lab: ClusterLab = {
         zh: "nimbus 报告你的调度器出错了",
       }),
       reveals: "guess-broken",
-      proof: {
+      test: {
         fails: /^placed runs on .*; the scheduler works$/,
         solution: [{ edit: "scheduler.ts", from: body, to: `${body}  throw new Error("oops");\n` }, up],
       },
@@ -56,7 +56,7 @@ export const lab: ClusterLab = {
       kind: "do",
       faults: ["SL-DOCTOR-SCHEDULER"],
       check: checkGivenBack,
-      proof: {
+      test: {
         fails: /^nimbus uses .*scheduler\.ts$/,
         solution: [
           ["up", "--scheduler", "default", "--yes"],
@@ -69,7 +69,7 @@ export const lab: ClusterLab = {
 
 const stormsOwn = { en: "nimbus uses Storm's scheduler", zh: "nimbus 用的是 Storm 的调度器" };
 
-async function checkGivenBack({ cluster }: CheckContext): Promise<Evidence> {
+async function checkGivenBack({ cluster }: CheckContext): Promise<StepResult> {
   const expected = { en: `${stormsOwn.en}, and placed is gone`, zh: `${stormsOwn.zh}，placed 已经终止` };
   const file = cluster.schedulerFile;
   if (file !== null) {
@@ -81,9 +81,9 @@ async function checkGivenBack({ cluster }: CheckContext): Promise<Evidence> {
   return { met, expected, seen: met ? expected : running, where: "storm-lab list" };
 }
 
-function createPlacementCheck(shouldFail: boolean, expected: Evidence["expected"]): Check {
+function createPlacementCheck(shouldFail: boolean, expected: StepResult["expected"]): Check {
   return async ({ cluster }: CheckContext) => {
-    const fail = (seen: Evidence["seen"]) => ({ met: false, expected, seen, where: "storm-lab status" });
+    const fail = (seen: StepResult["seen"]) => ({ met: false, expected, seen, where: "storm-lab status" });
     if (cluster.schedulerFile === null) return fail(stormsOwn);
     const running = await cluster.findTopology(topology);
     if (running === null) return fail(describeNotRunning(topology));

@@ -19,13 +19,13 @@ export const lab: FolderLab = {
       kind: "do",
       check: checkElected,
       reveals: "candidates",
-      proof: { starter: [beginWalk("election", "election.steps")], fails: /^zk1 LOOKING/, solution: ["solution"] },
+      test: { starter: [beginWalk("election", "election.steps")], fails: /^zk1 LOOKING/, solution: ["solution"] },
     },
     {
       id: "upset",
       kind: "break",
       check: checkUpset,
-      proof: { starter: [beginWalk("election", "upset.steps")], fails: /^zk1 LOOKING/, solution: ["solution"] },
+      test: { starter: [beginWalk("election", "upset.steps")], fails: /^zk1 LOOKING/, solution: ["solution"] },
     },
     { id: "ledger", kind: "predict", choices: ["1", "2", "3"] },
     {
@@ -33,7 +33,7 @@ export const lab: FolderLab = {
       kind: "do",
       check: checkAcked,
       reveals: "ledger",
-      proof: { starter: [beginWalk("ack", "ack.steps")], fails: /^calls of ack\(\): 0/, solution: ["solution"] },
+      test: { starter: [beginWalk("ack", "ack.steps")], fails: /^calls of ack\(\): 0/, solution: ["solution"] },
     },
     { id: "twice", kind: "predict", choices: ["1", "2", "3"] },
     {
@@ -41,13 +41,13 @@ export const lab: FolderLab = {
       kind: "break",
       check: checkCountedTwice,
       reveals: "twice",
-      proof: { starter: [beginWalk("ack", "lost.steps")], fails: /fail\(\): 0;/, solution: ["solution"] },
+      test: { starter: [beginWalk("ack", "lost.steps")], fails: /fail\(\): 0;/, solution: ["solution"] },
     },
     {
       id: "search",
       kind: "do",
       check: checkTakeoverFound,
-      proof: {
+      test: {
         starter: [saveRun("1")],
         fails: /^with seed 1: nimbus\d$/,
         solution: [saveRun("9")],

@@ -5,7 +5,7 @@ import {
   type ClusterLab,
   createPartSteps,
   describeNotRunning,
-  type Evidence,
+  type StepResult,
   type Text,
   workerFaults,
 } from "storm-lab/lab";
@@ -34,7 +34,7 @@ export const lab: ClusterLab = {
       kind: "break",
       faults: workerFaults,
       check: checkCountsTrue,
-      proof: {
+      test: {
         starter: ["starter", submit],
         fails: /^the worker was killed 2 times; storm (?!80)\d+, /,
         solution: ["solution", [...submit, "--replace"]],
@@ -43,7 +43,7 @@ export const lab: ClusterLab = {
   ],
 };
 
-async function checkCountsTrue({ cluster }: CheckContext): Promise<Evidence> {
+async function checkCountsTrue({ cluster }: CheckContext): Promise<StepResult> {
   const expected = {
     en: `the worker is killed, and each word is counted ${truth} times`,
     zh: `worker 被杀掉过，而每个词正好数了 ${truth} 次`,

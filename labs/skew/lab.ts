@@ -5,7 +5,7 @@ import {
   type ClusterLab,
   createPartSteps,
   describeNotRunning,
-  type Evidence,
+  type StepResult,
   type Text,
 } from "storm-lab/lab";
 import { type BoltCounts, countTuples, readBoltCounts } from "./checks/bolt-counts.ts";
@@ -36,7 +36,7 @@ export const lab: ClusterLab = {
         actual: fields?.isEven === true ? "1" : "2",
       })),
       reveals: "guess-fields",
-      proof: { fails: /^topology "skew" is not running/, solution: [submit] },
+      test: { fails: /^topology "skew" is not running/, solution: [submit] },
     },
     ...createPartSteps(part),
     { id: "guess-partial", kind: "predict", choices: ["1", "2", "3"] },
@@ -55,7 +55,7 @@ export const lab: ClusterLab = {
         }),
       ),
       reveals: "guess-partial",
-      proof: { fails: /^yours: [\d /]+, [1-9] words in two places/, solution: [[...submit, "--replace"]] },
+      test: { fails: /^yours: [\d /]+, [1-9] words in two places/, solution: [[...submit, "--replace"]] },
     },
   ],
 };
@@ -81,8 +81,8 @@ function summarizeCounts({ bolt, tasks }: BoltCounts) {
 /** Creates a check of the named bolts, which applies once each has received the whole text. */
 function createBoltsCheck(
   names: readonly string[],
-  expected: Evidence["expected"],
-  judge: (bolts: readonly ReturnType<typeof summarizeCounts>[]) => Pick<Evidence, "met" | "actual">,
+  expected: StepResult["expected"],
+  judge: (bolts: readonly ReturnType<typeof summarizeCounts>[]) => Pick<StepResult, "met" | "actual">,
 ): Check {
   return async ({ cluster }) => {
     const where = "storm-lab open";

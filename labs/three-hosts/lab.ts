@@ -42,7 +42,7 @@ export const lab: FolderLab = {
       id: "names",
       kind: "do",
       check: checkHostsReachable,
-      proof: {
+      test: {
         fails: /^this machine knows no node[12]/,
         solution: [
           {
@@ -58,13 +58,13 @@ export const lab: FolderLab = {
       id: "keys",
       kind: "do",
       check: checkLogins,
-      proof: { fails: /^node1 asks for a password/, solution: [runOnEach("ssh-copy-id $node")] },
+      test: { fails: /^node1 asks for a password/, solution: [runOnEach("ssh-copy-id $node")] },
     },
     {
       id: "each-other",
       kind: "do",
       check: checkHostNames,
-      proof: {
+      test: {
         fails: /^node[12] does not know node1/,
         solution: [runOnEach("grep 'node[123]' /etc/hosts | ssh $node 'cat >>/etc/hosts'")],
       },
@@ -73,7 +73,7 @@ export const lab: FolderLab = {
       id: "program",
       kind: "do",
       check: checkProgram,
-      proof: {
+      test: {
         fails: /^node1: .*No such file/,
         solution: [
           runOnEach(`ssh $node mkdir -p ${home}/bin && scp "$STORM_LAB_EXECUTABLE" $node:${home}/bin/storm-lab`),
@@ -84,7 +84,7 @@ export const lab: FolderLab = {
       id: "files",
       kind: "do",
       check: checkConfigured,
-      proof: {
+      test: {
         starter: [runOnEach("ssh $node 'mkdir -p by-hand/zk-data; echo 1 >by-hand/zk-data/myid'"), copy],
         fails: /^zoo.cfg on node1 has no server node2/,
         solution: [
@@ -99,13 +99,13 @@ export const lab: FolderLab = {
       id: "start",
       kind: "do",
       check: checkStarted,
-      proof: { fails: /^zookeeper does not run on node1/, solution: [{ shell: "bash start-all.sh" }] },
+      test: { fails: /^zookeeper does not run on node1/, solution: [{ shell: "bash start-all.sh" }] },
     },
     {
       id: "firewall",
       kind: "do",
       check: checkFirewallOpen,
-      proof: {
+      test: {
         // Linux limits the rate of its rejections, and the daemons use it up.
         fails: /^node1 cannot reach port 2181 of node2: (No route to host|no answer)$/,
         solution: [trustAddresses, reloadFirewalls, { shell: "bash start-all.sh" }],
@@ -117,7 +117,7 @@ export const lab: FolderLab = {
       kind: "do",
       check: checkFileMissing,
       reveals: "guess-file",
-      proof: {
+      test: {
         fails: /^topology "wordcount2" is not running/,
         solution: [{ shell: `scp sample.txt node2:${textFile}` }, submit(textFile, "--config", "storm.yaml")],
       },
@@ -126,13 +126,13 @@ export const lab: FolderLab = {
       id: "found",
       kind: "do",
       check: checkManualCluster,
-      proof: { fails: /^1 of 2 machines count/, solution: [{ shell: `scp sample.txt node3:${textFile}` }] },
+      test: { fails: /^1 of 2 machines count/, solution: [{ shell: `scp sample.txt node3:${textFile}` }] },
     },
     {
       id: "up",
       kind: "do",
       check: checkUpCluster,
-      proof: {
+      test: {
         starter: [kill("--config", "storm.yaml"), { shell: "bash stop-all.sh" }],
         fails: /^there is no cluster three/,
         solution: [["up", "--yes"], submit(textFile, "--cluster", "three")],
@@ -144,7 +144,7 @@ export const lab: FolderLab = {
       kind: "break",
       check: checkFailover,
       reveals: "guess-off",
-      proof: {
+      test: {
         fails: /^node3 is on; workers on node2, node3/,
         solution: [{ manual: { en: "switch node3 off", zh: "关掉 node3 的电源" } }],
       },
@@ -153,7 +153,7 @@ export const lab: FolderLab = {
       id: "back",
       kind: "do",
       check: checkDaemonsRun,
-      proof: {
+      test: {
         fails: /^2 ZooKeeper servers, nimbus, 1 supervisor\b/,
         solution: [
           { manual: { en: "switch node3 on", zh: "打开 node3 的电源" } },
@@ -167,7 +167,7 @@ export const lab: FolderLab = {
       id: "gone",
       kind: "do",
       check: checkHostsClean,
-      proof: {
+      test: {
         fails: /^node1: \/opt\/storm-lab by-hand/,
         solution: [
           { shell: "bash stop-all.sh" },

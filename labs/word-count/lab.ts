@@ -4,9 +4,9 @@ import {
   type CheckContext,
   type ClusterLab,
   describeNotRunning,
-  type Evidence,
   fetchSpoutError,
   type LabCluster,
+  type StepResult,
   type UiTopology,
   withJava,
 } from "storm-lab/lab";
@@ -43,7 +43,7 @@ const inTypeScript: ClusterLab = {
       id: "first",
       kind: "do",
       check: createFirstCheck("first-topology.ts"),
-      proof: { fails: /^PrintBolt has got nothing$/, solution: firstEdits },
+      test: { fails: /^PrintBolt has got nothing$/, solution: firstEdits },
     },
     { id: "guess-file", kind: "predict", choices: ["1", "2", "3"] },
     {
@@ -52,7 +52,7 @@ const inTypeScript: ClusterLab = {
       faults: missingFileFaults,
       check: checkFileMissing,
       reveals: "guess-file",
-      proof: {
+      test: {
         fails: /^topology "wordcount2" is not running/,
         solution: [[...submit, "--input", "/stormdata/wordcount.txt"]],
       },
@@ -62,7 +62,7 @@ const inTypeScript: ClusterLab = {
       kind: "do",
       faults: missingFileFaults,
       check: checkCounting,
-      proof: { fails: /^0 different words/, solution: [kill, submit] },
+      test: { fails: /^0 different words/, solution: [kill, submit] },
     },
     { id: "guess-twice", kind: "predict", choices: ["1", "2", "3"] },
     {
@@ -70,13 +70,13 @@ const inTypeScript: ClusterLab = {
       kind: "do",
       check: checkReadsOnce,
       reveals: "guess-twice",
-      proof: { fails: /^118 words counted, the text has 59/, solution: [...repairs.once, replace] },
+      test: { fails: /^118 words counted, the text has 59/, solution: [...repairs.once, replace] },
     },
     {
       id: "together",
       kind: "do",
       check: checkFieldsGrouping,
-      proof: {
+      test: {
         fails: /^\d+ of 47 words are counted in two places.*; grouping SHUFFLE/,
         solution: [...repairs.together, replace],
       },
@@ -85,31 +85,31 @@ const inTypeScript: ClusterLab = {
       id: "lost",
       kind: "break",
       check: createFaultCheck("lost", faulty),
-      proof: { fails: /^FaultyBolt has dropped nothing/, solution: repairs.lost },
+      test: { fails: /^FaultyBolt has dropped nothing/, solution: repairs.lost },
     },
     {
       id: "acked",
       kind: "do",
       check: createFaultCheck("acked", faulty),
-      proof: { fails: /^53 of 59 .* 0 ack, 0 fail/, solution: repairs.acked },
+      test: { fails: /^53 of 59 .* 0 ack, 0 fail/, solution: repairs.acked },
     },
     {
       id: "replay",
       kind: "do",
       check: createFaultCheck("replay", faulty),
-      proof: { fails: /^53 of 59 .* 7 ack, 1 fail/, solution: repairs.replay },
+      test: { fails: /^53 of 59 .* 7 ack, 1 fail/, solution: repairs.replay },
     },
     {
       id: "anchored",
       kind: "do",
       check: createFaultCheck("anchored", faulty, "word"),
-      proof: { fails: /^58 of 59 .* missing: moon\. .* 8 ack, 0 fail/, solution: repairs.anchored },
+      test: { fails: /^58 of 59 .* missing: moon\. .* 8 ack, 0 fail/, solution: repairs.anchored },
     },
     {
       id: "exercise",
       kind: "exercise",
       check: createSalesCheck("sales-topology.ts"),
-      proof: { fails: /^(SL-TOPOLOGY-EXPORT|no line such as)/, solution: [{ install: "exercise" }] },
+      test: { fails: /^(SL-TOPOLOGY-EXPORT|no line such as)/, solution: [{ install: "exercise" }] },
     },
   ],
 };
@@ -122,7 +122,7 @@ async function readRunning({ cluster }: CheckContext): Promise<(WordCounts & { r
   return running === null ? null : { page: running, ...(await readCounts(cluster, running)) };
 }
 
-async function checkFileMissing({ cluster }: CheckContext): Promise<Evidence> {
+async function checkFileMissing({ cluster }: CheckContext): Promise<StepResult> {
   const expected = {
     en: "the spout's error on the cluster: no such file",
     zh: "集群上 spout 报错：没有这个文件（no such file）",
@@ -145,7 +145,7 @@ async function checkFileMissing({ cluster }: CheckContext): Promise<Evidence> {
   return { met, expected, seen, where, ...(met ? { actual: "2" } : {}) };
 }
 
-async function checkCounting(context: CheckContext): Promise<Evidence> {
+async function checkCounting(context: CheckContext): Promise<StepResult> {
   const expected = { en: `all words of ${text} are counted`, zh: `${text} 里的所有单词都有了计数` };
   const running = await readRunning(context);
   if (running === null) return { met: false, expected, seen: notRunningText, where: whereToLook };
@@ -164,7 +164,7 @@ async function checkCounting(context: CheckContext): Promise<Evidence> {
   };
 }
 
-async function checkReadsOnce(context: CheckContext): Promise<Evidence> {
+async function checkReadsOnce(context: CheckContext): Promise<StepResult> {
   const { lines, words } = await countText(context);
   const expected = {
     en: `${words} words counted: each word of ${text} once`,
@@ -198,7 +198,7 @@ async function checkReadsOnce(context: CheckContext): Promise<Evidence> {
   };
 }
 
-async function checkFieldsGrouping(context: CheckContext): Promise<Evidence> {
+async function checkFieldsGrouping(context: CheckContext): Promise<StepResult> {
   const expected = {
     en: "every word counted by one task only, by fields grouping",
     zh: "每个单词只由一个 task 计数，使用 fields grouping",

@@ -28,7 +28,7 @@ export const lab: FolderLab = {
       kind: "do",
       check: pushWaits,
       reveals: "guess-alone",
-      proof: { fails: /^nothing came from tcp:/, solution: [push] },
+      test: { fails: /^nothing came from tcp:/, solution: [push] },
     },
     { id: "guess-share", kind: "predict", choices: ["1", "2", "3"] },
     {
@@ -36,7 +36,7 @@ export const lab: FolderLab = {
       kind: "do",
       check: sharesTasks,
       reveals: "guess-share",
-      proof: {
+      test: {
         starter: [startProgram("pull.ts", "pull 1")],
         fails: /^1 other program pulls/,
         solution: [startProgram("pull.ts", "pull 2")],
@@ -48,7 +48,7 @@ export const lab: FolderLab = {
       kind: "do",
       check: checkFullQueue,
       reveals: "guess-full",
-      proof: { fails: /^nothing came from tcp:/, solution: [startProgram("flood.ts", "flood")] },
+      test: { fails: /^nothing came from tcp:/, solution: [startProgram("flood.ts", "flood")] },
     },
     { id: "guess-late", kind: "predict", choices: ["1", "2", "3"] },
     {
@@ -56,7 +56,7 @@ export const lab: FolderLab = {
       kind: "do",
       check: checkPubSub,
       reveals: "guess-late",
-      proof: { fails: /^nothing came from tcp:/, solution: [startProgram("publish.ts", "publish")] },
+      test: { fails: /^nothing came from tcp:/, solution: [startProgram("publish.ts", "publish")] },
     },
     { id: "guess-ask", kind: "predict", choices: ["1", "2", "3"] },
     {
@@ -64,7 +64,7 @@ export const lab: FolderLab = {
       kind: "do",
       check: checkRequestReply,
       reveals: "guess-ask",
-      proof: { fails: /^no answer came from tcp:/, solution: [startProgram("answer.ts", "answer")] },
+      test: { fails: /^no answer came from tcp:/, solution: [startProgram("answer.ts", "answer")] },
     },
     { id: "guess-ways", kind: "predict", choices: ["1", "2", "3"] },
     {
@@ -72,13 +72,13 @@ export const lab: FolderLab = {
       kind: "do",
       check: usesOtherTransport,
       reveals: "guess-ways",
-      proof: { fails: /^places\.ts has tasks at tcp:/, solution: [{ stop: "push" }, "solution", push] },
+      test: { fails: /^places\.ts has tasks at tcp:/, solution: [{ stop: "push" }, "solution", push] },
     },
     {
       id: "workers",
       kind: "do",
       check: checkWordRouting,
-      proof: {
+      test: {
         starter: ["starter", ...workers],
         fails: /^all 8 words come to worker 3/,
         solution: [...stopWorkers, "solution", ...workers],

@@ -3,7 +3,7 @@
  * own programs.
  */
 import { type Check, type FolderCheckContext, type FolderLab, withJava } from "storm-lab/lab";
-import { all, alone, createElectionProof, createNode, sample, startServer } from "./checks/actions.ts";
+import { all, alone, createElectionTest, createNode, sample, startServer } from "./checks/actions.ts";
 import { checkTakeover } from "./checks/election.ts";
 import { inJava } from "./checks/in-java.ts";
 import { mistakes } from "./checks/mistakes.ts";
@@ -55,7 +55,7 @@ const inTypeScript: FolderLab = {
       baseline: isRefused,
       check: combineChecks(checkStandalone, checkNode),
       reveals: "guess-refused",
-      proof: {
+      test: {
         // The student begins with a server that exits immediately, because it has no zoo.cfg.
         starter: [{ start: ["zookeeper"], name: "one" }],
         fails: /^zoo.cfg does not exist/,
@@ -67,7 +67,7 @@ const inTypeScript: FolderLab = {
       kind: "do",
       baseline: readNodeBaseline,
       check: checkImok,
-      proof: {
+      test: {
         fails: /^ruok is not executed because it is not in the whitelist/,
         solution: [{ stop: "one" }, "solution", alone],
       },
@@ -76,7 +76,7 @@ const inTypeScript: FolderLab = {
       id: "files",
       kind: "do",
       check: checkConfigsWritten,
-      proof: {
+      test: {
         starter: [{ stop: "one" }, { write: "8003/zoo.cfg", text: "dataDirr=./zk-data/8003/data\n" }],
         fails: /^\d+\/zoo.cfg, line 1: "dataDirr" is not a key of ZooKeeper/,
         solution: ["solution"],
@@ -88,7 +88,7 @@ const inTypeScript: FolderLab = {
       kind: "do",
       check: checkWaitsAlone,
       reveals: "guess-alone",
-      proof: { fails: /^server 1 is silent/, solution: [startServer(1)] },
+      test: { fails: /^server 1 is silent/, solution: [startServer(1)] },
     },
     { id: "guess-leader", kind: "predict", choices },
     {
@@ -96,7 +96,7 @@ const inTypeScript: FolderLab = {
       kind: "do",
       check: checkLeader,
       reveals: "guess-leader",
-      proof: { fails: /^server 1 waits for others/, solution: [startServer(2)] },
+      test: { fails: /^server 1 waits for others/, solution: [startServer(2)] },
     },
     { id: "guess-third", kind: "predict", choices: ["1", "2"] },
     {
@@ -104,7 +104,7 @@ const inTypeScript: FolderLab = {
       kind: "do",
       check: combineChecks(checkFollower, checkNodeCopied),
       reveals: "guess-third",
-      proof: {
+      test: {
         fails: /^server 1 follows, 2 leads, 3 is silent/,
         solution: [startServer(3), createNode("/lab", "three servers")],
       },
@@ -115,7 +115,7 @@ const inTypeScript: FolderLab = {
       kind: "break",
       baseline: readEnsemble,
       check: checkStillWrites,
-      proof: {
+      test: {
         fails: /^server 1 follows, 2 leads, 3 follows/,
         solution: [{ stop: "8002" }, ["zk", "set", "/lab", "two are enough", "--server", all]],
       },
@@ -126,25 +126,25 @@ const inTypeScript: FolderLab = {
       baseline: readEnsembleNode,
       check: checkMajorityLost,
       reveals: "guess-lost",
-      proof: { fails: /^server 1 follows, 2 is silent, 3 leads/, solution: [{ stop: "8003" }] },
+      test: { fails: /^server 1 follows, 2 is silent, 3 leads/, solution: [{ stop: "8003" }] },
     },
     {
       id: "back",
       kind: "do",
       check: checkMajorityBack,
-      proof: { fails: /^server 1 waits for others/, solution: [startServer(2)] },
+      test: { fails: /^server 1 waits for others/, solution: [startServer(2)] },
     },
     {
       id: "election",
       kind: "do",
       check: checkTakeover,
-      proof: createElectionProof("leader.ts"),
+      test: createElectionTest("leader.ts"),
     },
     {
       id: "exercise",
       kind: "exercise",
       check: createMembersCheck("members.ts"),
-      proof: { fails: /^the program exited too early/, solution: [{ install: "exercise" }] },
+      test: { fails: /^the program exited too early/, solution: [{ install: "exercise" }] },
     },
   ],
 };

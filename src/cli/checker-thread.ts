@@ -8,7 +8,7 @@ import {
   type CheckerRequest,
   type CheckerThread,
   type Part,
-  Trial,
+  PartChecker,
   withVariable,
 } from "../teaching/lab-engine/parts/index.ts";
 import { connectToFirstThread, findErrorLocations, guardThread } from "./user-code-thread.ts";
@@ -21,7 +21,7 @@ const { part } = (await import(pathToFileURL(partPath).href)) as { readonly part
 // Resolve symbolic links, because stack traces contain the real path.
 const url = import.meta.resolve(pathToFileURL(path).href);
 const findErrorLines = (thrown: unknown) => findErrorLocations(thrown, url).map(({ line }) => line);
-const checkRun = new Trial(part, basename(path), findErrorLines, () => renewTime());
+const checkRun = new PartChecker(part, basename(path), findErrorLines, () => renewTime());
 const { runtime, renewTime } = guardThread({
   // The limit is generous, because one run of the student's code normally takes milliseconds.
   cpuSecsMax: 0.8,

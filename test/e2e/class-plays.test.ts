@@ -68,7 +68,7 @@ async function playStep(players: readonly Player[], step: (typeof wordCount.step
   const [first] = players as [Player, ...Player[]];
   assert.equal((await first.run(["lab", "next"])).code, 8);
   for (const { folder } of players) await saveSolution(folder, wordCount.id, step);
-  for (const action of step.proof?.solution ?? []) if (Array.isArray(action)) await first.run(action, first.folder);
+  for (const action of step.test?.solution ?? []) if (Array.isArray(action)) await first.run(action, first.folder);
   await Promise.all(
     players.map((player) => {
       const tryNextStep = async () => ((await player.run(["lab", "next"])).code === 0 ? true : undefined);

@@ -86,12 +86,12 @@ describe("a cluster on hosts with the user's own Kafka and Redis", { skip: hosts
       "lab 16",
     );
     for (const step of steps) {
-      const { id, proof } = step;
+      const { id, test } = step;
       await saveSolution(folder, "pipeline", step);
-      for (const action of [...(proof?.starter ?? []), ...(proof?.solution ?? [["lab", "predict", "3"]])])
+      for (const action of [...(test?.starter ?? []), ...(test?.solution ?? [["lab", "predict", "3"]])])
         if (Array.isArray(action))
           await run(...action.map((word: string) => (/\.(ts|txt)$/.test(word) ? join(folder, word) : word)));
-      const isDone = async () => proof === undefined || (await attempt("lab", "check")).code === 0 || undefined;
+      const isDone = async () => test === undefined || (await attempt("lab", "check")).code === 0 || undefined;
       await eventually(isDone, timeouts.largeCluster, `the step ${id}`);
       if (id === "chart") assert.match(await run("results", "exact"), /^exact-1 \(Redis\)[\s\S]*Wuhan +\d+/m);
       await run("lab", "next");

@@ -19,7 +19,7 @@ const isOnLaptop = process.env.STORM_LAB_CASES === "laptop";
 
 describe("the lab of three machines", { skip: hostsSkipped }, () => {
   let lab: SshHosts;
-  let proof: RunningProcess;
+  let verification: RunningProcess;
   const getNode1 = () => must(lab.hosts[0], "node1");
   before(async () => {
     lab = await startSshHosts(3, { system: "centos7", setUp: startFirewalld, knowEachOther: false, sftp: true });
@@ -32,11 +32,11 @@ describe("the lab of three machines", { skip: hostsSkipped }, () => {
     await writeFile(typist, `#!/bin/sh\necho ${hostUser.password}\n`, { mode: 0o755 });
     const askpass = [`SSH_ASKPASS=${typist}`, "SSH_ASKPASS_REQUIRE=force"];
     const verify = ["lab", "verify", "three-hosts"];
-    if (isOnLaptop) proof = startAtHome(localHome, ["env", ...askpass, program, ...verify]);
-    else proof = await startOnNode1([...askpass, "storm-lab", ...verify]);
+    if (isOnLaptop) verification = startAtHome(localHome, ["env", ...askpass, program, ...verify]);
+    else verification = await startOnNode1([...askpass, "storm-lab", ...verify]);
   });
   after(async () => {
-    await proof?.[Symbol.asyncDispose]();
+    await verification?.[Symbol.asyncDispose]();
     await lab?.[Symbol.asyncDispose]();
   });
 
@@ -55,26 +55,26 @@ describe("the lab of three machines", { skip: hostsSkipped }, () => {
   }
 
   it("guides through the manual setup, from bare machines through their firewalls to a word count", async () => {
-    await proof.waitForLine(/^→ write node1, node2 and node3 /, timeouts.cluster);
+    await verification.waitForLine(/^→ write node1, node2 and node3 /, timeouts.cluster);
     const names = lab.hosts.map(({ address, name }) => `${address} ${name}\n`).join("");
     await appendFile(isOnLaptop ? join(lab.localHome, "hosts") : join(getNode1().disk, "..", "etc", "hosts"), names);
     for (const step of ["files", "firewall", "found"])
-      await proof.waitForLine(new RegExp(`^✓ three-hosts ${step} solution: `), timeouts.cluster);
+      await verification.waitForLine(new RegExp(`^✓ three-hosts ${step} solution: `), timeouts.cluster);
   });
 
   it("repeats the setup with one up, and recovers from a machine that is switched off and on", async () => {
     const node3 = must(lab.hosts[2], "node3");
-    await proof.waitForLine(/^✓ three-hosts up solution: /, timeouts.cluster);
-    await proof.waitForLine(/^→ switch node3 off/, timeouts.cluster);
+    await verification.waitForLine(/^✓ three-hosts up solution: /, timeouts.cluster);
+    await verification.waitForLine(/^→ switch node3 off/, timeouts.cluster);
     await node3.powerOff();
-    await proof.waitForLine(/^→ switch node3 on/, timeouts.cluster);
+    await verification.waitForLine(/^→ switch node3 on/, timeouts.cluster);
     await node3.powerOn();
-    await proof.waitForLine(/^✓ three-hosts back solution: /, timeouts.cluster);
+    await verification.waitForLine(/^✓ three-hosts back solution: /, timeouts.cluster);
   });
 
   it("has a classmate's cluster repaired, and leaves nothing", async () => {
-    await proof.waitForLine(/^✓ three-hosts exercise solution: /, timeouts.cluster);
-    await proof.assertExit(0, timeouts.cluster);
-    assert.match(proof.stdout, /^44 stages came out as intended$/m);
+    await verification.waitForLine(/^✓ three-hosts exercise solution: /, timeouts.cluster);
+    await verification.assertExit(0, timeouts.cluster);
+    assert.match(verification.stdout, /^44 stages came out as intended$/m);
   });
 });

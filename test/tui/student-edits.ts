@@ -8,15 +8,15 @@ import { repositoryRoot } from "../kit/index.ts";
 /** A text that appears once in a file of the lab's folder, and the student's new text. */
 export type Edit = readonly [file: string, from: string, to: string];
 
-export function listEdits({ proof }: LabStep): Edit[] {
-  return (proof?.solution ?? []).flatMap((action): Edit[] =>
+export function listEdits({ test }: LabStep): Edit[] {
+  return (test?.solution ?? []).flatMap((action): Edit[] =>
     typeof action === "object" && "edit" in action ? [[action.edit, action.from, action.to]] : [],
   );
 }
 
 /** Installs, writes and edits the files of the step's solution. It runs no commands. */
-export async function saveSolution(folder: string, labId: string, { proof }: LabStep): Promise<void> {
-  for (const action of proof?.solution ?? []) {
+export async function saveSolution(folder: string, labId: string, { test }: LabStep): Promise<void> {
+  for (const action of test?.solution ?? []) {
     if (typeof action === "string") continue;
     if ("install" in action) await cp(join(repositoryRoot, "labs", labId, action.install), folder, { recursive: true });
     if ("write" in action) await writeFile(join(folder, action.write), action.text);

@@ -7,18 +7,18 @@ import {
   refuse,
   replaceFile,
   reportBehind,
+  type StepVerdict,
   type Text,
   type UiTopology,
-  type Verdict,
 } from "storm-lab/lab";
 import { killInFlight, lockMs } from "./kill-in-flight.ts";
 import { findTableFault, prepareServices, readRows, sendLog, table, topology } from "./services.ts";
-import { compareAfterKill, compareBeforeKill, generateTrialLog } from "./trial-log.ts";
+import { compareAfterKill, compareBeforeKill, generateCrashTestLog } from "./trial-log.ts";
 
 type Stage = "store" | "crash" | "apache";
 
 /** This is saved in the student's folder, because each `lab check` is a process of its own. */
-interface Trial {
+interface CrashTestState {
   readonly stage: Stage;
   readonly topologyId: string;
   readonly seed: number;
@@ -56,7 +56,7 @@ function createCheck(stage: Stage, expected: Text): Check {
   });
 }
 
-async function judgeStage(context: CheckContext, stage: Stage): Promise<Verdict> {
+async function judgeStage(context: CheckContext, stage: Stage): Promise<StepVerdict> {
   const { cluster, baselines } = context;
   if (stage === "apache" && cluster.layout.spec.engine !== "apache-storm")
     return refuse({ en: "the cluster's engine is still storm-lab", zh: "集群的引擎还是 storm-lab" });
@@ -67,14 +67,14 @@ async function judgeStage(context: CheckContext, stage: Stage): Promise<Verdict>
       en: "the test begins when you submit the topology again",
       zh: "重新提交 topology 之后，测试才会开始",
     });
-  const trial = await readTrial(context);
+  const trial = await readCrashTest(context);
   if (trial?.stage !== stage || trial.topologyId !== running.id || trial.phase === "abandoned")
     return startTrial(context, stage, running);
   if (trial.phase === "killing")
     return reportBehind({ en: "another check is killing the workers", zh: "另一个检查正在杀掉 worker" });
   const fault = await findTableFault(cluster);
   if (fault !== null) return refuse(fault);
-  const log = generateTrialLog(trial.seed);
+  const log = generateCrashTestLog(trial.seed);
   const rows = await readRows(cluster, log.tag);
   const difference = (trial.phase === "killed" ? compareAfterKill : compareBeforeKill)(log, rows);
   if (difference !== null) return (difference.isBehind ? reportBehind : refuse)(difference.seen);
@@ -88,7 +88,7 @@ async function judgeStage(context: CheckContext, stage: Stage): Promise<Verdict>
   };
 }
 
-async function startTrial(context: CheckContext, stage: Stage, { id }: UiTopology): Promise<Verdict> {
+async function startTrial(context: CheckContext, stage: Stage, { id }: UiTopology): Promise<StepVerdict> {
   const { cluster, runtime } = context;
   // A worker of the replaced topology would process the new lines, too.
   const isOld = (other: string | null) => other !== id && other?.replace(/-\d+-\d+$/, "") === topology;
@@ -100,20 +100,20 @@ async function startTrial(context: CheckContext, stage: Stage, { id }: UiTopolog
   const missing = await prepareServices(cluster);
   if (missing !== null) return refuse(missing);
   const seed = runtime.random.uint32();
-  await sendLog(cluster, generateTrialLog(seed).before);
-  await saveTrial(context, { stage, topologyId: id, seed, phase: "sent" });
+  await sendLog(cluster, generateCrashTestLog(seed).before);
+  await saveCrashTest(context, { stage, topologyId: id, seed, phase: "sent" });
   return reportBehind({
     en: "new lines are sent to Kafka; the next check reads the table",
     zh: "已向 Kafka 发送新的日志，下次检查会读取表里的结果",
   });
 }
 
-async function crashWorkers(context: CheckContext, trial: Trial, running: UiTopology): Promise<Verdict> {
-  const log = generateTrialLog(trial.seed);
-  let phase: Trial["phase"] = "abandoned";
+async function crashWorkers(context: CheckContext, trial: CrashTestState, running: UiTopology): Promise<StepVerdict> {
+  const log = generateCrashTestLog(trial.seed);
+  let phase: CrashTestState["phase"] = "abandoned";
   // Another check may have come first while this one read the table.
-  if ((await readTrial(context))?.savedMs !== trial.savedMs) return judgeStage(context, trial.stage);
-  await saveTrial(context, { ...trial, phase: "killing" });
+  if ((await readCrashTest(context))?.savedMs !== trial.savedMs) return judgeStage(context, trial.stage);
+  await saveCrashTest(context, { ...trial, phase: "killing" });
   try {
     if (!(await killInFlight(context, running, log)))
       return reportBehind({ en: "the test was interrupted, and begins again", zh: "测试被打断了，将重新开始" });
@@ -124,24 +124,24 @@ async function crashWorkers(context: CheckContext, trial: Trial, running: UiTopo
       zh: "已杀掉 worker，下次检查会读取表里的结果",
     });
   } finally {
-    await saveTrial(context, { ...trial, phase });
+    await saveCrashTest(context, { ...trial, phase });
   }
 }
 
 /** Returns null also for a trial whose check has died during the kill. */
-async function readTrial({ runtime, folder }: CheckContext): Promise<Trial | null> {
+async function readCrashTest({ runtime, folder }: CheckContext): Promise<CrashTestState | null> {
   const trial = JSON.parse(
     (await readTextIfExists(runtime.fs, `${folder}/out/${trialFile}`)) || "null",
-  ) as Trial | null;
+  ) as CrashTestState | null;
   return trial?.phase === "killing" && Math.abs(runtime.clock.nowMs() - trial.savedMs) > lockMs ? null : trial;
 }
 
 /** Also writes the lines that were sent, for the student. */
-async function saveTrial({ runtime, folder }: CheckContext, trial: Omit<Trial, "savedMs">): Promise<void> {
+async function saveCrashTest({ runtime, folder }: CheckContext, trial: Omit<CrashTestState, "savedMs">): Promise<void> {
   const { fs, clock, processes } = runtime;
   const write = (name: string, text: string) =>
     replaceFile(fs, `${folder}/out/${name}`, Buffer.from(text), `.${processes.pid}`);
-  const { before, during, after } = generateTrialLog(trial.seed);
+  const { before, during, after } = generateCrashTestLog(trial.seed);
   const sent = trial.phase === "killed" ? [...before, ...during, ...after] : before;
   await fs.makeDirectory(`${folder}/out`);
   await write(trialFile, JSON.stringify({ ...trial, savedMs: clock.nowMs() }));

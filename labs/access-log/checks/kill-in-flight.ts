@@ -12,7 +12,7 @@ import {
 } from "storm-lab/lab";
 import { database, query, sendLog, table, topology } from "./services.ts";
 import { waitForCommit } from "./spout-commit.ts";
-import type { TrialLog } from "./trial-log.ts";
+import type { CrashTestLog } from "./trial-log.ts";
 
 const waitMs = 60_000;
 /** MySQL itself ends the lock after this time. */
@@ -25,7 +25,7 @@ const blockedWrite = `state LIKE 'Waiting for table%lock' AND (db = '${database}
 export async function killInFlight(
   context: CheckContext,
   running: UiTopology,
-  { tag, during }: TrialLog,
+  { tag, during }: CrashTestLog,
 ): Promise<boolean> {
   const { cluster } = context;
   const isGone = async () => (await cluster.findTopology(topology))?.id !== running.id;

@@ -1,5 +1,5 @@
 /** The project's topic in Kafka, and its table in MySQL. */
-import { type CheckContext, type Evidence, type LabCluster, labUnfinishedError, type Text } from "storm-lab/lab";
+import { type CheckContext, type LabCluster, labUnfinishedError, type StepResult, type Text } from "storm-lab/lab";
 import type { Request } from "./log.ts";
 import type { Row } from "./trial-log.ts";
 
@@ -11,7 +11,7 @@ const columns = ["page", "pv", "uv"];
 const callTimeoutMs = 60_000;
 const rowsMax = 1000;
 
-export async function checkServices({ cluster }: CheckContext): Promise<Evidence> {
+export async function checkServices({ cluster }: CheckContext): Promise<StepResult> {
   const expected = {
     en: `Kafka has the topic ${topic}, and MySQL the database ${database}`,
     zh: `Kafka 里有 topic ${topic}，MySQL 里有数据库 ${database}`,

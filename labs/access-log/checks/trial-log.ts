@@ -6,7 +6,7 @@ import { createInputRandom, type Text } from "storm-lab/lab";
 import { addRemark, compareTotal, compareTotals } from "./compare-totals.ts";
 import { countPages, countViews, generateLog, LogWriter, type Request, type Total } from "./log.ts";
 
-export interface TrialLog {
+export interface CrashTestLog {
   /** Each page begins with `/TAG/`. */
   readonly tag: string;
   /** The lines before the kill. A trial without a kill sends only these. */
@@ -26,7 +26,7 @@ export interface Difference {
   readonly isBehind: boolean;
 }
 
-export function generateTrialLog(seed: number): TrialLog {
+export function generateCrashTestLog(seed: number): CrashTestLog {
   const random = createInputRandom(seed);
   // MySQL's usual collations ignore case, so the tag has no capitals.
   const tag = seed.toString(36);
@@ -46,12 +46,12 @@ export function generateTrialLog(seed: number): TrialLog {
 }
 
 /** Returns null if the rows are right for the lines before the kill. */
-export function compareBeforeKill({ before }: TrialLog, rows: readonly Row[]): Difference | null {
+export function compareBeforeKill({ before }: CrashTestLog, rows: readonly Row[]): Difference | null {
   return compareRows(before, rows, () => compareTotals(before, new Map(rows.map((row) => [row.page, row]))));
 }
 
 /** Returns null if the rows are right for all lines. */
-export function compareAfterKill(log: TrialLog, rows: readonly Row[]): Difference | null {
+export function compareAfterKill(log: CrashTestLog, rows: readonly Row[]): Difference | null {
   const all = [...log.before, ...log.during, ...log.after];
   return compareRows(all, rows, () => {
     // The home page comes first, because a forgotten total also spoils the page with the repeated lines.
@@ -88,7 +88,12 @@ function compareRows(sent: readonly Request[], rows: readonly Row[], compare: ()
   return { isBehind: true, seen };
 }
 
-function explainKill({ before, during, after }: TrialLog, page: string, right: Total, { pv, uv }: Total): Text | false {
+function explainKill(
+  { before, during, after }: CrashTestLog,
+  page: string,
+  right: Total,
+  { pv, uv }: Total,
+): Text | false {
   const select = (log: readonly Request[]) => log.filter((each) => each.page === page);
   if (pv > right.pv)
     return select(after).some((each) => before.includes(each))

@@ -16,7 +16,7 @@ export const part: Part<Scenario, Acker> = {
     overtaking: { ...world, starter: /^You ack|^A bolt has failed|^The fail/ },
     losses: { ...world, starter: /^You ack|^A bolt has failed|^The fail/ },
   },
-  promises: {
+  invariants: {
     processed: { en: "acked means fully processed", zh: "ack 就表示处理完了" },
     answered: { en: "no sentence is forgotten", zh: "不漏掉任何句子" },
     once: { en: "one true answer, to the right spout", zh: "如实回答一次，给对的 spout" },

@@ -48,17 +48,17 @@ export class AckerRun {
       this.#truths.set(sentence.root, { sentence, done: new Set(), received: [], ...nothing });
       this.#inFlight.push(...createEnvelopes(sentence).map((post) => ({ ...post, sent: 0 })));
     }
-    let broken: Violation | null = null;
+    let violated: Violation | null = null;
     for (const step of steps) {
       const index = step === "tick" ? -1 : this.#inFlight.findIndex(({ name }) => name === step.name);
-      if (step === "tick") broken ??= this.#tick();
-      else if (index >= 0) broken ??= this.#deliver(index, step.isLost);
+      if (step === "tick") violated ??= this.#tick();
+      else if (index >= 0) violated ??= this.#deliver(index, step.isLost);
     }
-    while (broken === null && this.#inFlight.length > 0) broken = this.#deliver(0, false);
-    if (!hasTicks) return broken;
-    for (let tick = 0; tick < ticksMax && this.#ledger.size > 0; tick++) broken ??= this.#tick();
+    while (violated === null && this.#inFlight.length > 0) violated = this.#deliver(0, false);
+    if (!hasTicks) return violated;
+    for (let tick = 0; tick < ticksMax && this.#ledger.size > 0; tick++) violated ??= this.#tick();
     const [root] = this.#ledger.keys();
-    if (broken !== null || root === undefined) return broken;
+    if (violated !== null || root === undefined) return violated;
     return this.#truths.get(root)?.received.some(({ kind }) => kind === "init") === false
       ? createViolation("empty", {
           en: `${root} never got its init, and is still in the ledger after three ticks.`,

@@ -2,11 +2,11 @@
 import {
   type CheckContext,
   describeNotRunning,
-  type Evidence,
   formatProcess,
   type LabCluster,
   pause,
   pluralize,
+  type StepResult,
 } from "storm-lab/lab";
 
 export const topology = "words";
@@ -53,7 +53,7 @@ async function measureGrowth(cluster: LabCluster, [worker]: readonly Row[]): Pro
   return Math.max(0, more);
 }
 
-export async function checkCounting({ cluster }: CheckContext): Promise<Evidence> {
+export async function checkCounting({ cluster }: CheckContext): Promise<StepResult> {
   const workers = filterWorkers(await cluster.listProcesses());
   const more = await measureGrowth(cluster, workers);
   return {
@@ -64,7 +64,7 @@ export async function checkCounting({ cluster }: CheckContext): Promise<Evidence
   };
 }
 
-export async function checkRunsWithoutNimbus(context: CheckContext): Promise<Evidence> {
+export async function checkRunsWithoutNimbus(context: CheckContext): Promise<StepResult> {
   const rows = await context.cluster.listProcesses();
   const states = rows.filter(({ role }) => role === "nimbus").map(({ state }) => state);
   const isDead = !states.includes("running") && !states.includes("paused");
@@ -77,7 +77,7 @@ export async function checkRunsWithoutNimbus(context: CheckContext): Promise<Evi
 }
 
 /** Checks that the topology keeps counting while a supervisor is dead, and nimbus no longer lists that supervisor. */
-export async function checkRunsWithoutSupervisor(context: CheckContext): Promise<Evidence> {
+export async function checkRunsWithoutSupervisor(context: CheckContext): Promise<StepResult> {
   const rows = await context.cluster.listProcesses();
   const dead = listDeadSupervisors(rows).map(({ id }) => id);
   const { supervisors } = await context.cluster.ui.get("supervisor/summary");
@@ -110,8 +110,8 @@ async function checkStillCounting(
   step: string,
   rows: readonly Row[],
   isBroken: boolean,
-  life: Evidence["seen"],
-): Promise<Omit<Evidence, "expected">> {
+  life: StepResult["seen"],
+): Promise<Omit<StepResult, "expected">> {
   const workers = filterWorkers(rows);
   const more = isBroken ? await measureGrowth(cluster, workers) : 0;
   const before = (baselines.get(step) ?? []) as readonly string[];
@@ -126,7 +126,7 @@ async function checkStillCounting(
   };
 }
 
-export async function checkKnownAgain({ cluster, baselines }: CheckContext): Promise<Evidence> {
+export async function checkKnownAgain({ cluster, baselines }: CheckContext): Promise<StepResult> {
   const rows = await cluster.listProcesses();
   const expected = { en: "nimbus leads again, and knows words", zh: "nimbus 重新当选 leader，并且认得 words" };
   const where = "storm-lab list";
@@ -154,7 +154,7 @@ export async function checkKnownAgain({ cluster, baselines }: CheckContext): Pro
 }
 
 /** Checks that all workers have moved to nodes with a running supervisor. */
-export async function checkWorkersMoved({ cluster, baselines }: CheckContext): Promise<Evidence> {
+export async function checkWorkersMoved({ cluster, baselines }: CheckContext): Promise<StepResult> {
   const rows = await cluster.listProcesses();
   const orphaned = listDeadSupervisors(rows).map(({ node }) => node);
   const workers = filterWorkers(rows);
@@ -188,7 +188,7 @@ function listDeadSupervisors(rows: readonly Row[]): Row[] {
   return rows.filter(({ role, state }) => role === "supervisor" && state === "stopped");
 }
 
-function describeProgress(workers: readonly Row[], more: number): Evidence["seen"] {
+function describeProgress(workers: readonly Row[], more: number): StepResult["seen"] {
   return {
     en: `${pluralize(workers.length, "worker")}, ${more} more words counted just now`,
     zh: `${workers.length} 个 worker，刚才又数了 ${more} 个单词`,

@@ -7,7 +7,7 @@ import {
   findProgramError,
   refuse,
   runStudentProgram,
-  type Verdict,
+  type StepVerdict,
 } from "storm-lab/lab";
 import { reachOf } from "../solution/follower-graph.ts";
 import { noAnswer } from "./function-check.ts";
@@ -21,7 +21,7 @@ export function createClientCheck(...program: readonly string[]): Check {
     en: "your client prints the cluster's answer for any page",
     zh: "对任意网页，你的客户端都能打印出集群给出的结果",
   };
-  let last: { readonly key: string; readonly untilMs: number; readonly verdict: Verdict } | null = null;
+  let last: { readonly key: string; readonly untilMs: number; readonly verdict: StepVerdict } | null = null;
   return async (context) => {
     const { clock } = context.runtime;
     const page = `http://example.org/${await deriveSeed(context)}`;
@@ -41,7 +41,7 @@ async function runClient(
   context: CheckContext,
   program: readonly string[],
   page: string,
-): Promise<{ verdict: Verdict; isFinal: boolean }> {
+): Promise<{ verdict: StepVerdict; isFinal: boolean }> {
   const countCalls = async () => (await context.cluster.fetchDrpcCounts("reach")).executed;
   const before = await countCalls();
   const { lines, compileError, isFinished } = await runStudentProgram(context, [...program, page]);

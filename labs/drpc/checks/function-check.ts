@@ -3,11 +3,11 @@ import {
   type Check,
   type CheckContext,
   describeNotRunning,
-  type Evidence,
   refuse,
+  type StepResult,
+  type StepVerdict,
   type Text,
   type UiTopology,
-  type Verdict,
 } from "storm-lab/lab";
 
 /** One of the student's bolts, and how it reads from the previous one. */
@@ -25,10 +25,10 @@ export interface RunningFunction {
   readonly call: (argument: string) => Promise<string | null>;
 }
 
-interface FunctionCheck extends Pick<Evidence, "expected" | "where"> {
+interface FunctionCheck extends Pick<StepResult, "expected" | "where"> {
   /** The function's name. Its topology is `NAME-drpc`. */
   readonly name: string;
-  readonly judge: (running: RunningFunction, context: CheckContext) => Promise<Verdict>;
+  readonly judge: (running: RunningFunction, context: CheckContext) => Promise<StepVerdict>;
 }
 
 /** How long the verdict on a running topology is reused, so that polling does not keep the cluster busy. */
@@ -37,7 +37,7 @@ const reuseMs = 15_000;
 const addedBolts = 2;
 
 /** A call without a response does not show whether the function is correct. */
-export const noAnswer: Verdict = {
+export const noAnswer: StepVerdict = {
   met: false,
   isUnfinished: true,
   seen: {
@@ -50,7 +50,7 @@ export const noAnswer: Verdict = {
 
 /** Creates a check that lets `judge` call the function on the cluster. */
 export function createFunctionCheck({ name, judge, ...texts }: FunctionCheck): Check {
-  let last: { readonly id: string; readonly atMs: number; readonly verdict: Verdict } | null = null;
+  let last: { readonly id: string; readonly atMs: number; readonly verdict: StepVerdict } | null = null;
   return async (context) => {
     const { cluster, runtime } = context;
     const topology = await cluster.findTopology(`${name}-drpc`);
@@ -98,7 +98,7 @@ async function readChain({ cluster }: CheckContext, { id, bolts }: UiTopology): 
   });
 }
 
-function findChainFault(chain: readonly ChainBolt[]): Verdict | null {
+function findChainFault(chain: readonly ChainBolt[]): StepVerdict | null {
   if (chain.some(({ tasks }) => tasks === 0))
     return {
       ...refuse("the topology's tasks have not started yet", "topology 的 task 还没有启动"),

@@ -1,5 +1,5 @@
 /** Checks that the function `reach` survives the death of its workers. */
-import { type CheckContext, describeNotRunning, type Evidence, formatProcess, pluralize } from "storm-lab/lab";
+import { type CheckContext, describeNotRunning, formatProcess, pluralize, type StepResult } from "storm-lab/lab";
 import { url } from "./reach-checks.ts";
 
 const reach = "reach-drpc";
@@ -27,7 +27,7 @@ export async function readKillBaseline({ cluster }: CheckContext): Promise<KillB
 export async function checkOutlivesWorkers(
   context: CheckContext,
   bad: "failed" | "lost" = "failed",
-): Promise<Evidence> {
+): Promise<StepResult> {
   const before = context.baselines.get("kill") as KillBaseline | undefined;
   const now = await readKillBaseline(context);
   const ended = (before?.pids ?? []).filter((pid) => !now.pids.includes(pid));

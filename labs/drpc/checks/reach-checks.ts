@@ -1,5 +1,5 @@
 /** Checks the student's function `reach` by its answers, as it grows from one counting task to several. */
-import { type Check, refuse, type Text, type Verdict } from "storm-lab/lab";
+import { type Check, refuse, type StepVerdict, type Text } from "storm-lab/lab";
 import { followersOf, reachOf, tweetersOf } from "../solution/follower-graph.ts";
 import {
   createFunctionCheck,
@@ -63,11 +63,11 @@ export const checkOnce = createReachCheck(
   },
 );
 
-function createReachCheck(expected: Text, judge: (running: RunningFunction) => Promise<Verdict>): Check {
+function createReachCheck(expected: Text, judge: (running: RunningFunction) => Promise<StepVerdict>): Check {
   return createFunctionCheck({ name: "reach", expected, where: `storm-lab drpc call reach ${url}`, judge });
 }
 
-async function judgeInTurn({ call, chain }: RunningFunction): Promise<Verdict> {
+async function judgeInTurn({ call, chain }: RunningFunction): Promise<StepVerdict> {
   for (const page of urls) {
     const answer = await call(page);
     if (answer === null) return noAnswer;
@@ -81,7 +81,7 @@ async function judgeInTurn({ call, chain }: RunningFunction): Promise<Verdict> {
 }
 
 /** Makes concurrent calls. `findMax` returns the highest acceptable answer for a page. */
-async function judgeParts({ call, chain }: RunningFunction, findMax: (page: string) => number): Promise<Verdict> {
+async function judgeParts({ call, chain }: RunningFunction, findMax: (page: string) => number): Promise<StepVerdict> {
   const counter = chain[counterIndex];
   if (counter === undefined || counter.tasks < 2) return refuse("only one task counts", "只有一个 task 在计数");
   if (counter === chain.at(-1))

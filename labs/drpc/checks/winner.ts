@@ -1,5 +1,5 @@
 /** The exercise of the DRPC lab: the student's own function finds the winners of generated votes. */
-import { createInputRandom, deriveSeed, type InputRandom, refuse, type Text, type Verdict } from "storm-lab/lab";
+import { createInputRandom, deriveSeed, type InputRandom, refuse, type StepVerdict, type Text } from "storm-lab/lab";
 import {
   type ChainBolt,
   createFunctionCheck,
@@ -25,7 +25,7 @@ export const checkWinner = createFunctionCheck({
   judge: async (running, context) => judgeWinner(running, createInputRandom(await deriveSeed(context))),
 });
 
-export async function judgeWinner({ chain, call }: RunningFunction, random: InputRandom): Promise<Verdict> {
+export async function judgeWinner({ chain, call }: RunningFunction, random: InputRandom): Promise<StepVerdict> {
   if (!chain.slice(1).some(({ tasks }) => tasks > 1))
     return refuse("no bolt after the first one has several tasks", "第一个 bolt 之后，没有哪个 bolt 有多个 task");
   let calls = 0;
@@ -67,7 +67,7 @@ export async function judgeWinner({ chain, call }: RunningFunction, random: Inpu
   return { met: true, seen: { en: `all ${calls} answers are right`, zh: `${calls} 次调用的结果全部正确` } };
 }
 
-function reportLateSilence(calls: number): Verdict {
+function reportLateSilence(calls: number): StepVerdict {
   const which =
     calls > 1
       ? { en: "one of several concurrent calls", zh: "同时发出的调用中有的" }

@@ -17,7 +17,7 @@ export const part: Part<Scenario, OnVote> = {
   file: "election.ts",
   exported: "onVote",
   worlds: { better: world, majority: world, late: hard, epochs: hard },
-  promises: {
+  invariants: {
     single: { en: "one leader in an epoch", zh: "一个 epoch 只有一个 leader" },
     newest: { en: "no confirmed write is lost", zh: "已确认的写入不会丢" },
     elected: { en: "a majority gets a leader", zh: "过半数就能选出 leader" },

@@ -32,7 +32,7 @@ export class ElectionRun {
   #inFlight: { readonly to: number; readonly vote: Vote; readonly sent: number }[] = [];
   #eventCount = 0;
   #worseChoice: Text | null = null;
-  #broken: Violation | null = null;
+  #violated: Violation | null = null;
 
   constructor(
     onVote: OnVote,
@@ -66,13 +66,13 @@ export class ElectionRun {
       else this.#addNote("death", id, { en: `zxid ${zxid}, dead`, zh: `zxid ${zxid}，已宕机` });
     }
     for (const member of this.#members) if (member.isUp) this.#begin(member, 1);
-    for (const step of steps) if (this.#broken === null) this.#take(step);
-    if (this.#scenario.isCut === true) return this.#broken;
+    for (const step of steps) if (this.#violated === null) this.#take(step);
+    if (this.#scenario.isCut === true) return this.#violated;
     this.#drain();
     const up = this.#members.filter(({ isUp }) => isUp);
     const sides = [true, false].map((side) => up.filter(({ id }) => isolated.includes(id) === side));
     const majority = sides.find(({ length }) => length > this.#members.length / 2);
-    if (this.#broken !== null || majority === undefined) return this.#broken;
+    if (this.#violated !== null || majority === undefined) return this.#violated;
     // Without epochs, late votes can deadlock more than three servers, so a missing leader is no mistake.
     if (!hasEpochs && steps.length > 0 && majority.length > 3) return null;
     const getNewestEpoch = () => Math.max(...majority.map(({ me }) => me.epoch));
@@ -82,7 +82,7 @@ export class ElectionRun {
       this.#handleTimeout(findBest(majority), getNewestEpoch() + 1);
       this.#drain();
     }
-    return this.#broken ?? (isLed() ? null : explainNoLeader(majority, this.#members.length));
+    return this.#violated ?? (isLed() ? null : explainNoLeader(majority, this.#members.length));
   }
 
   #take(step: Step): void {
@@ -104,7 +104,7 @@ export class ElectionRun {
   }
 
   #drain(): void {
-    while (this.#broken === null && this.#inFlight.length > 0) this.#deliver(0, "message");
+    while (this.#violated === null && this.#inFlight.length > 0) this.#deliver(0, "message");
   }
 
   #handleTimeout(member: Member, epoch: number): void {
@@ -116,7 +116,7 @@ export class ElectionRun {
     const { id, zxid, me } = member;
     Object.assign(me, { epoch, choice: { id, zxid }, isFinal: false }).votes.clear();
     member.changes = 0;
-    if (this.#broken === null) this.#handle(member, getVote(member), true);
+    if (this.#violated === null) this.#handle(member, getVote(member), true);
   }
 
   #deliver(index: number, kind: "message" | "lost"): void {
@@ -141,8 +141,8 @@ export class ElectionRun {
     for (let vote = first, before = getVote(member); ; before = vote) {
       member.received.push(vote);
       leads = this.#onVote(me, { ...vote, choice: { ...vote.choice } }) === true || leads;
-      this.#broken = this.#checkMisuse(member, before);
-      if (this.#broken !== null) return;
+      this.#violated = this.#checkMisuse(member, before);
+      if (this.#violated !== null) return;
       vote = getVote(member);
       this.#worseChoice ??= describeWorseChoice(before, vote);
       if (vote.epoch === before.epoch && vote.choice.id === before.choice.id && vote.isFinal === before.isFinal) break;
@@ -167,7 +167,7 @@ export class ElectionRun {
       zh: `成为 epoch ${vote.epoch} 的 LEADER（得票：${voters}）`,
     });
     this.#reigns.set(vote.epoch, reign);
-    this.#broken =
+    this.#violated =
       other === undefined
         ? checkStaleLeader(reign, this.#scenario.zxids)
         : explainTwoLeaders(other, reign, me.servers, this.#worseChoice);

@@ -1,5 +1,5 @@
 /** Searches for database failures that make the student's `addBatch` miscount, fewest failures first. */
-import { type InputRandom, refuse, type Text, type Verdict, withEvents } from "storm-lab/lab";
+import { type InputRandom, refuse, type StepVerdict, type Text, withEvents } from "storm-lab/lab";
 
 type Batch = readonly (readonly [customer: string, points: number])[];
 /** The key is URL-encoded, and the numbers are separated by commas. */
@@ -25,7 +25,7 @@ type Failure = Pick<Attempt, "txid" | "failsAt">;
 type Forgets = "never" | "afterFailure" | "always";
 
 interface Run {
-  readonly verdict: Verdict | null;
+  readonly verdict: StepVerdict | null;
   /** True if the student's code threw, exited or hung, so that another run would tell nothing more. */
   readonly isAborted?: boolean;
   /** The failures that could follow the run's last one, each with the state of the database that it would leave. */
@@ -46,7 +46,7 @@ export function generateBatches(random: InputRandom): Batch[] {
 }
 
 /** Tries a crash before and after each write, then further crashes during the replays, until no new state appears. */
-export async function searchFailures(batches: readonly Batch[], addBatch: AddBatch): Promise<Verdict> {
+export async function searchFailures(batches: readonly Batch[], addBatch: AddBatch): Promise<StepVerdict> {
   const play = (failures: readonly Failure[], forgets: Forgets) => playRun(batches, addBatch, failures, forgets);
   const plans: (readonly Failure[])[] = [[]];
   const states = new Set<string>();
@@ -166,7 +166,7 @@ function explainBatch(name: string, purchases: Batch, growth: number): Text {
   };
 }
 
-function addReason(verdict: Verdict, { en, zh }: Text): Verdict {
+function addReason(verdict: StepVerdict, { en, zh }: Text): StepVerdict {
   return { ...verdict, seen: { en: `${verdict.seen.en}. ${en}`, zh: `${verdict.seen.zh}。${zh}` } };
 }
 

@@ -1,6 +1,6 @@
 /** Finds out how many tuples each task has received, from the cluster's graph and the tasks' own counters. */
 
-import type { Evidence, LabCluster, UiTopology } from "storm-lab/lab";
+import type { LabCluster, StepResult, UiTopology } from "storm-lab/lab";
 
 export interface Flow {
   readonly topologyId: string;
@@ -106,12 +106,12 @@ export function isAllInOneTask({ tasks, stream }: Reader, emitted: Flow["emitted
   return tasks.length > 1 && busy.length === 1 && busy[0]?.got === emitted[stream];
 }
 
-export function describeSpread(...readers: readonly Reader[]): Evidence["seen"] {
+export function describeSpread(...readers: readonly Reader[]): StepResult["seen"] {
   return toText(readers.map((reader) => formatReader(reader, ({ got }) => String(got))).join("; "));
 }
 
 /** Works like `describeSpread`, and shows the kinds of fruit. */
-export function describeBaskets(reader: Reader): Evidence["seen"] {
+export function describeBaskets(reader: Reader): StepResult["seen"] {
   const listKinds = ({ basket }: ReaderTask) => Object.entries(basket).map(([kind, count]) => `${count} ${kind}`);
   return toText(formatReader(reader, (task) => listKinds(task).join(" + ") || "0"));
 }
@@ -121,6 +121,6 @@ function formatReader({ bolt, tasks }: Reader, what: (task: ReaderTask) => strin
 }
 
 /** Wraps text that needs no translation, such as names and numbers. */
-function toText(text: string): Evidence["seen"] {
+function toText(text: string): StepResult["seen"] {
   return { en: text, zh: text };
 }

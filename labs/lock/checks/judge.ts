@@ -1,5 +1,5 @@
 /** Judges a lock by what ZooKeeper has recorded. This code is pure. */
-import { refuse, type Text, type Verdict } from "storm-lab/lab";
+import { refuse, type StepVerdict, type Text } from "storm-lab/lab";
 import type { LockState, Place, Turn } from "./lock-state.ts";
 
 /** The lock implementation that the sellers use, passed as the shop's argument. */
@@ -13,14 +13,14 @@ const expiryMinMs = 5000;
 const signOfLifeMs = 1000;
 const contenders = 3;
 
-export function judgeRace(state: LockState): Verdict {
+export function judgeRace(state: LockState): StepVerdict {
   const unfinished = describeUnfinished(state);
   if (unfinished !== null) return refuse(unfinished);
   const seen = describeStock(state);
   return Number(state.stock) > 0 ? { met: true, seen, actual: "2" } : refuse(seen);
 }
 
-export function judgeSales(state: LockState, kind: LockKind): Verdict {
+export function judgeSales(state: LockState, kind: LockKind): StepVerdict {
   const { queue, turns } = state;
   const fault =
     describeStuck(queue) ??
@@ -31,7 +31,7 @@ export function judgeSales(state: LockState, kind: LockKind): Verdict {
   return fault === null ? { met: state.stock === "0", seen: describeStock(state) } : refuse(fault);
 }
 
-export function judgeQueue(state: LockState): Verdict {
+export function judgeQueue(state: LockState): StepVerdict {
   const { length } = state.queue;
   const tooShort = {
     en: `${length} of ${contenders} nodes in /lock`,
@@ -42,7 +42,7 @@ export function judgeQueue(state: LockState): Verdict {
 }
 
 /** Detects that a waiter left: the first two znodes have a sequence gap, and the queue changed after both joined. */
-export function judgeWaiterGone(state: LockState): Verdict {
+export function judgeWaiterGone(state: LockState): StepVerdict {
   const [first, second] = state.queue;
   if (first === undefined || second === undefined)
     return refuse({
@@ -59,7 +59,7 @@ export function judgeWaiterGone(state: LockState): Verdict {
   });
 }
 
-export function judgeTakeover({ queue, turns }: LockState): Verdict {
+export function judgeTakeover({ queue, turns }: LockState): StepVerdict {
   const last = turns.at(-1);
   const before = turns.at(-2);
   const place = queue.find(({ owner }) => owner === last?.session);

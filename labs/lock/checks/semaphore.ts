@@ -5,8 +5,8 @@ import {
   type FolderCheckContext,
   queryZooKeeper,
   refuse,
+  type StepVerdict,
   startDriver,
-  type Verdict,
   ZooKeeperTrial,
 } from "storm-lab/lab";
 import { readPort } from "./lock-state.ts";
@@ -39,7 +39,7 @@ export function createSemaphoreCheck(driver: readonly string[], visit: string): 
 }
 
 /** Plays each schedule with all moves made while the program waits, then with one move between two of its calls. */
-async function searchSchedules(createVisit: (schedule: Schedule) => Visit): Promise<Verdict> {
+async function searchSchedules(createVisit: (schedule: Schedule) => Visit): Promise<StepVerdict> {
   const schedules = listSchedules();
   for (const schedule of schedules) {
     const visit = createVisit(schedule);

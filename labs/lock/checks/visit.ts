@@ -3,8 +3,8 @@ import {
   type Driver,
   pluralize,
   refuse,
+  type StepVerdict,
   type Text,
-  type Verdict,
   withEvents,
   type ZooKeeperTrial,
 } from "storm-lab/lab";
@@ -64,7 +64,7 @@ export class Visit {
   }
 
   /** Returns null if the semaphore has behaved correctly. */
-  async judge(): Promise<Verdict | null> {
+  async judge(): Promise<StepVerdict | null> {
     await this.#trial.renew();
     let verdict = (await this.#judgeLock()) ?? (await this.#judgeUnlock());
     if (verdict === null && this.#schedule.isRepeated) {
@@ -78,7 +78,7 @@ export class Visit {
     return verdict && withEvents(verdict, this.#trial.events);
   }
 
-  async #judgeLock(): Promise<Verdict | null> {
+  async #judgeLock(): Promise<StepVerdict | null> {
     const { permits, ahead, moves, isWatchedLong } = this.#schedule;
     const trial = this.#trial;
     this.#own = undefined;
@@ -134,7 +134,7 @@ export class Visit {
     await trial.remove(name);
   }
 
-  async #judgeNode(): Promise<Verdict | null> {
+  async #judgeNode(): Promise<StepVerdict | null> {
     const [node, second] = await this.#listOwn();
     if (node === undefined)
       return refuse(
@@ -161,7 +161,7 @@ export class Visit {
     );
   }
 
-  #judgeEntry(): Verdict | null {
+  #judgeEntry(): StepVerdict | null {
     const { permits } = this.#schedule;
     const ahead = this.#countAhead();
     if (ahead < permits) return null;
@@ -207,7 +207,7 @@ export class Visit {
       : { en: `, although it was woken when ${name} left`, zh: `，尽管 ${name} 离开时它被唤醒过` };
   }
 
-  async #judgeUnlock(): Promise<Verdict | null> {
+  async #judgeUnlock(): Promise<StepVerdict | null> {
     this.#trial.events.push({ en: "unlock is called.", zh: "调用 unlock。" });
     const reply = await this.#ask("unlock", reactionMs);
     if (reply !== "") return this.#reportError("unlock", reply);
@@ -223,7 +223,7 @@ export class Visit {
     return refuse(`${this.#own} is still there after unlock`, `unlock 之后 ${this.#own} 还在`);
   }
 
-  #reportError(method: string, reply: string | null): Verdict {
+  #reportError(method: string, reply: string | null): StepVerdict {
     if (reply !== null) return refuse(`${method} threw ${reply}`, `${method} 抛出了 ${reply}`);
     if (this.#program.hasEnded()) return this.#program.reportExit();
     return refuse(`${method} does not return`, `${method} 一直没有返回`);

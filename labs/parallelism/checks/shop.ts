@@ -2,12 +2,12 @@
 import {
   type CheckContext,
   describeNotRunning,
-  type Evidence,
   type FolderCheckContext,
   pluralize,
   readTextIfExists,
+  type StepResult,
+  type StepVerdict,
   type Text,
-  type Verdict,
 } from "storm-lab/lab";
 
 export const shop = "shop";
@@ -28,7 +28,7 @@ const neededMin = 3;
 /** The number of different answers for each bolt. */
 const choices = 10;
 
-export async function checkShop(context: CheckContext): Promise<Evidence> {
+export async function checkShop(context: CheckContext): Promise<StepResult> {
   const expected = {
     en: `stock and pay keep up with the load in ${loadFile}, each with as few executors as possible`,
     zh: `stock 和 pay 都跟得上 ${loadFile} 里的负载，并且 executor 尽可能少`,
@@ -68,7 +68,7 @@ export function drawLoad(seed: number): Load {
 }
 
 /** Judges by arithmetic, because a measured rate would depend on how busy the machine is. */
-export function judgeSizes(load: Load, bolts: readonly BoltSize[]): Verdict {
+export function judgeSizes(load: Load, bolts: readonly BoltSize[]): StepVerdict {
   const seen = { en: "", zh: "" };
   for (const id of boltIds) {
     const bolt = bolts.find(({ boltId }) => boltId === id);

@@ -4,11 +4,11 @@ import {
   type CheckContext,
   describeNotRunning,
   describeResubmit,
-  type Evidence,
   refuse,
+  type StepResult,
+  type StepVerdict,
   type Text,
   type UiTopology,
-  type Verdict,
 } from "storm-lab/lab";
 import { listSilentServices, readStored, readTopic } from "./services.ts";
 import { countForgotten, describeDifference, type Stored, sumOrders, type Totals } from "./totals.ts";
@@ -32,7 +32,7 @@ interface Baseline {
 const topic = "orders";
 const noOrders = { en: `the topic ${topic} has no orders`, zh: `topic ${topic} 里没有订单` };
 
-async function checkServices({ cluster }: CheckContext): Promise<Evidence> {
+async function checkServices({ cluster }: CheckContext): Promise<StepResult> {
   const expected = { en: "Kafka and Redis answer", zh: "Kafka 和 Redis 都有响应" };
   const silent = await listSilentServices(cluster);
   const absent = silent.filter((service) => !cluster.hasService(service));
@@ -48,7 +48,7 @@ async function checkServices({ cluster }: CheckContext): Promise<Evidence> {
   };
 }
 
-export async function checkSent(context: CheckContext): Promise<Evidence> {
+export async function checkSent(context: CheckContext): Promise<StepResult> {
   const services = await checkServices(context);
   if (!services.met) return services;
   const cups = await countCups(context);
@@ -146,7 +146,7 @@ export function createBaseline(name: string): (context: CheckContext) => Promise
 function createCheck(
   name: string,
   expected: Text,
-  judge: (context: CheckContext, pipeline: Pipeline) => Promise<Verdict>,
+  judge: (context: CheckContext, pipeline: Pipeline) => Promise<StepVerdict>,
 ): Check {
   return async (context) => {
     const { cluster } = context;
@@ -167,7 +167,7 @@ function createCheck(
   };
 }
 
-function judgeTotals({ difference, right, key }: Pipeline): Verdict {
+function judgeTotals({ difference, right, key }: Pipeline): StepVerdict {
   if (difference !== null) return refuse(difference);
   const cups = sum(right);
   return {
@@ -180,7 +180,7 @@ function judgeTotals({ difference, right, key }: Pipeline): Verdict {
  * Requires an opaque state. The stored format is checked, because other states miscount only after a precisely timed
  * crash.
  */
-function judgeState(pipeline: Pipeline): Verdict {
+function judgeState(pipeline: Pipeline): StepVerdict {
   if (pipeline.totals.size === 0 || pipeline.isOpaque) return judgeTotals(pipeline);
   return refuse({
     en: "the state is not opaque, so a replayed batch can be counted wrongly. Change it, and press u",

@@ -7,7 +7,7 @@ export interface Delivery {
   readonly minutes: number;
 }
 
-export interface Trial {
+export interface DeliveryPlan {
   /** The deliveries before the workers are killed. */
   readonly before: readonly Delivery[];
   /** The deliveries that Redis has not saved yet when the workers are killed. */
@@ -34,7 +34,7 @@ const bursts: Readonly<Record<string, readonly number[]>> = {
 };
 
 /** The shops' names end with a tag from the seed, so the values of earlier attempts cannot change the verdict. */
-export function generateTrial(seed: number): Trial {
+export function generateDeliveryPlan(seed: number): DeliveryPlan {
   const random = createInputRandom(seed);
   // The lab's own parser accepts only letters.
   const tag = String.fromCharCode(...Array.from({ length: 6 }, () => random.drawInteger(65, 90)));
@@ -58,7 +58,7 @@ export function formatDelivery({ shop, minutes }: Delivery): string {
 }
 
 /** Returns null if `found` is right for the deliveries before the kill. */
-export function compareBeforeKill({ before }: Trial, found: Totals): Difference | null {
+export function compareBeforeKill({ before }: DeliveryPlan, found: Totals): Difference | null {
   return compare(before, found, (shop, value, all) => {
     if (value === all.reduce((sum, minutes) => sum + minutes))
       return { en: "That is the sum of its deliveries", zh: "这是它各次配送时间的总和" };
@@ -81,7 +81,7 @@ export function compareBeforeKill({ before }: Trial, found: Totals): Difference 
 }
 
 /** Returns null if `found` is right for all deliveries. */
-export function compareAfterKill({ before, inFlight, after }: Trial, found: Totals): Difference | null {
+export function compareAfterKill({ before, inFlight, after }: DeliveryPlan, found: Totals): Difference | null {
   const difference = compare([...before, ...inFlight, ...after], found, (shop, value) => {
     if (after.some((each) => each.shop === shop && each.minutes === value))
       return {

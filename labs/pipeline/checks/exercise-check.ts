@@ -5,12 +5,12 @@
 import {
   type CheckContext,
   describeNotRunning,
-  type Evidence,
   pause,
   refuse,
   reportBehind,
+  type StepResult,
+  type StepVerdict,
   type UiTopology,
-  type Verdict,
 } from "storm-lab/lab";
 import {
   compareAfterKill,
@@ -18,7 +18,7 @@ import {
   type Delivery,
   type Difference,
   formatDelivery,
-  generateTrial,
+  generateDeliveryPlan,
 } from "./deliveries.ts";
 import { readStored, readTopic, sendLines } from "./services.ts";
 import { waitForCommit } from "./spout-commit.ts";
@@ -37,7 +37,7 @@ export async function createTopic({ cluster }: CheckContext): Promise<void> {
   await (await cluster.openServices()).createTopics([topic]);
 }
 
-export async function checkSlowest(context: CheckContext): Promise<Evidence> {
+export async function checkSlowest(context: CheckContext): Promise<StepResult> {
   const expected = {
     en: "Redis has the slowest delivery of each shop, also after a killed worker",
     zh: "Redis 里有每家店最慢的一次配送时间，worker 被杀之后也正确",
@@ -49,13 +49,13 @@ export async function checkSlowest(context: CheckContext): Promise<Evidence> {
   };
 }
 
-async function runTrial(context: CheckContext): Promise<Verdict> {
+async function runTrial(context: CheckContext): Promise<StepVerdict> {
   const { cluster } = context;
   const running = await cluster.findTopology(topology);
   if (running === null) return refuse(describeNotRunning(topology));
   // The id ends with a counter and the time of the submission, so each submission gets an input of its own.
   const [counter = 0, seconds = 0] = running.id.split("-").slice(-2).map(Number);
-  const trial = generateTrial(seconds + counter);
+  const trial = generateDeliveryPlan(seconds + counter);
   const lines = new Set(await readTopic(cluster, topic));
   const isSent = (deliveries: readonly Delivery[]) => deliveries.every((each) => lines.has(formatDelivery(each)));
   const send = (deliveries: readonly Delivery[]) => sendLines(cluster, topic, deliveries.map(formatDelivery));

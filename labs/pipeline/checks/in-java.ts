@@ -101,7 +101,7 @@ export const inJava: JavaParts = {
   },
   steps: {
     exercise: {
-      proof: {
+      test: {
         starter: [killExact],
         fails: /^topology "slowest" is not running/,
         timeoutMs: trialTimeoutMs,

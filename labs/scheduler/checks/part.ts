@@ -17,7 +17,7 @@ export const part: Part<Scenario, Schedule> = {
     share: { seeds, starter: /is given twice, to t1 and to t2/ },
     stay: { seeds, starter: /is given twice|^You fill|^You stop/ },
   },
-  promises: {
+  invariants: {
     possible: { en: "nimbus can do what you say", zh: "nimbus 能执行你的分配" },
     even: { en: "new workers are spread evenly", zh: "新的 worker 分布均匀" },
     enough: { en: "no slot is free while one is wanted", zh: "有人需要时 slot 不闲着" },

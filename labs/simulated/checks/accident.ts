@@ -42,7 +42,7 @@ export const accidentStep: LabStep<FolderCheckContext> = {
       where: `storm-lab simulate --step ack --steps ${file}`,
     };
   },
-  proof: { fails: /^there is no accident.steps/, solution: [createAccidentAction()] },
+  test: { fails: /^there is no accident.steps/, solution: [createAccidentAction()] },
 };
 
 /** The two counts differ, so a lost ack alone never explains them. */

@@ -1,11 +1,11 @@
 /** Checks what has happened to the sentence that the student has stepped through a topology. */
-import type { Evidence, FolderCheckContext } from "storm-lab/lab";
+import type { FolderCheckContext, StepResult } from "storm-lab/lab";
 import { createMissingFileEvidence, walkIn } from "./replay.ts";
 
 /** The correct prediction, choice 3: the acker's value becomes 0 when it receives an ack. */
 const zeroOnAckChoice = "3";
 
-export async function checkAcked(context: FolderCheckContext): Promise<Evidence> {
+export async function checkAcked(context: FolderCheckContext): Promise<StepResult> {
   const file = "ack.steps";
   const where = "storm-lab simulate --step ack --steps ack.steps";
   const expected = { en: "the spout's ack() is called, its fail() is not", zh: "spout 的 ack() 被调用，fail() 没有" };
@@ -24,7 +24,7 @@ export async function checkAcked(context: FolderCheckContext): Promise<Evidence>
 }
 
 /** Checks the run in which an ack is lost: the spout replays the sentence, so every word is counted twice. */
-export async function checkCountedTwice(context: FolderCheckContext): Promise<Evidence> {
+export async function checkCountedTwice(context: FolderCheckContext): Promise<StepResult> {
   const file = "lost.steps";
   const where = "storm-lab simulate --step ack --steps lost.steps";
   const expected = {
@@ -51,7 +51,7 @@ export async function checkCountedTwice(context: FolderCheckContext): Promise<Ev
   return { met, expected, seen, where, ...(met ? { actual: "2" } : {}) };
 }
 
-function describeCalls(acked: number, failed: number): Evidence["seen"] {
+function describeCalls(acked: number, failed: number): StepResult["seen"] {
   return {
     en: `calls of ack(): ${acked}, of fail(): ${failed}`,
     zh: `ack() 调用 ${acked} 次，fail() 调用 ${failed} 次`,

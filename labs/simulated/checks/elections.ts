@@ -1,15 +1,15 @@
 /** Checks which server leads after the elections that the student has stepped through. */
-import type { Evidence, FolderCheckContext } from "storm-lab/lab";
+import type { FolderCheckContext, StepResult } from "storm-lab/lab";
 import { createMissingFileEvidence, walkIn } from "./replay.ts";
 
 const all = 3;
 const majority = 2;
 
-export function checkElected(context: FolderCheckContext): Promise<Evidence> {
+export function checkElected(context: FolderCheckContext): Promise<StepResult> {
   return checkLeader(context, "election.steps", all, null);
 }
 
-export function checkUpset(context: FolderCheckContext): Promise<Evidence> {
+export function checkUpset(context: FolderCheckContext): Promise<StepResult> {
   return checkLeader(context, "upset.steps", majority, "zk1");
 }
 
@@ -19,7 +19,7 @@ async function checkLeader(
   file: string,
   serverCount: number,
   leader: string | null,
-): Promise<Evidence> {
+): Promise<StepResult> {
   const where = `storm-lab simulate --step election --steps ${file}`;
   const expected = {
     en: `${leader ?? "one server"} is LEADING, ${serverCount} servers serve clients`,

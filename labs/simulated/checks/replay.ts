@@ -1,6 +1,6 @@
 /** Replays the student's saved steps in the simulator, so that checks judge the result instead of the file's text. */
 
-import { type Evidence, type FolderCheckContext, replayWalk, type Scene, type WalkResult } from "storm-lab/lab";
+import { type FolderCheckContext, replayWalk, type Scene, type StepResult, type WalkResult } from "storm-lab/lab";
 
 /** Caches results by file, because checks run every two seconds and replays are deterministic. */
 const last = new Map<string, { readonly text: string; readonly answer: Promise<unknown> }>();
@@ -31,7 +31,7 @@ export async function walkIn(
 }
 
 /** Reports that the student has not saved the file yet. */
-export function createMissingFileEvidence(name: string, expected: Evidence["expected"], where: string): Evidence {
+export function createMissingFileEvidence(name: string, expected: StepResult["expected"], where: string): StepResult {
   const seen = { en: `there is no ${name} in the lab's folder`, zh: `实验文件夹里还没有 ${name}` };
   return { met: false, expected, seen, where };
 }

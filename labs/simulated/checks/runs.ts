@@ -1,11 +1,11 @@
 /** Checks that a saved run matches its seed, and inspects its events. */
 
-import { type Evidence, type FolderCheckContext, replayRun, textPrograms } from "storm-lab/lab";
+import { type FolderCheckContext, replayRun, type StepResult, textPrograms } from "storm-lab/lab";
 import { createMissingFileEvidence, memoize, readText } from "./replay.ts";
 
 const expectedLeaders = 2;
 
-export async function checkTakeoverFound(context: FolderCheckContext): Promise<Evidence> {
+export async function checkTakeoverFound(context: FolderCheckContext): Promise<StepResult> {
   const where = `${textPrograms.search} leader found.txt`;
   const expected = { en: "two nimbuses gain leadership, one after the other", zh: "先后有两个 nimbus 成为 leader" };
   const text = await readText(context, "found.txt");

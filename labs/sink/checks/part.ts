@@ -15,7 +15,7 @@ export const part: Part<readonly Batch[], Sink> = {
   file: "sink.ts",
   exported: "sink",
   worlds: { replays: world, crashes: world, opaque: world },
-  promises: {
+  invariants: {
     acks: { en: "each batch is acked", zh: "每个批次都会 ack" },
     counts: { en: "after an ack, the counts are true", zh: "ack 之后计数是对的" },
   },

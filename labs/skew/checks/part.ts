@@ -10,7 +10,7 @@ export const part: Part<Scenario, Grouping> = {
   file: "grouping.ts",
   exported: "grouping",
   worlds: { rare: world, frequent: world },
-  promises: {
+  invariants: {
     task: { en: "each word gets a task", zh: "每个词都有 task" },
     place: { en: "a word is counted in one place", zh: "一个词只在一处计数" },
     even: { en: "no task is the bottleneck", zh: "没有 task 成为瓶颈" },

@@ -4,16 +4,16 @@ import {
   connectToUi,
   describeError,
   describeNotRunning,
-  type Evidence,
   type FolderCheckContext,
   fetchSpoutError,
   pluralize,
+  type StepResult,
   type UiTopology,
 } from "storm-lab/lab";
 import { findSshProblem, getLastLine, home, machines, runOnAll, runRemote } from "./machines.ts";
 
 type Runtime = FolderCheckContext["runtime"];
-type Text = Evidence["seen"];
+type Text = StepResult["seen"];
 
 export const topology = "wordcount2";
 export const textFile = "/tmp/wordcount.txt";
@@ -26,7 +26,7 @@ const expectedSupervisors = 2;
 const expectedWorkers = 2;
 const notRunningText = describeNotRunning(topology);
 
-export async function checkDaemonsRun({ runtime }: FolderCheckContext): Promise<Evidence> {
+export async function checkDaemonsRun({ runtime }: FolderCheckContext): Promise<StepResult> {
   const expected = {
     en: "3 ZooKeeper servers, nimbus, 2 supervisors",
     zh: "3 个 ZooKeeper 服务器、nimbus、2 个 supervisor",
@@ -51,7 +51,7 @@ export async function checkDaemonsRun({ runtime }: FolderCheckContext): Promise<
 }
 
 /** Finds the spout's error on the machine that lacks the file. */
-export async function checkFileMissing({ runtime }: FolderCheckContext): Promise<Evidence> {
+export async function checkFileMissing({ runtime }: FolderCheckContext): Promise<StepResult> {
   const running = await fetchTopology(runtime);
   const error = running === null ? "" : await fetchSpoutError(connectToUi(runtime, page), running);
   const met = error.includes("ENOENT");
@@ -66,12 +66,12 @@ export async function checkFileMissing({ runtime }: FolderCheckContext): Promise
   };
 }
 
-export function checkManualCluster({ runtime }: FolderCheckContext): Promise<Evidence> {
+export function checkManualCluster({ runtime }: FolderCheckContext): Promise<StepResult> {
   return checkCounting(runtime, byHand);
 }
 
 /** Checks that `storm-lab up` has made the cluster, and that the word count runs on it. */
-export async function checkUpCluster(context: FolderCheckContext): Promise<Evidence> {
+export async function checkUpCluster(context: FolderCheckContext): Promise<StepResult> {
   const { code } = await runRemote(context.runtime, "node1", `test -d ${cluster}`);
   const evidence = { ...(await checkDaemonsRun(context)), where: "storm-lab ps --cluster three" };
   if (code === 0) return evidence.met ? checkCounting(context.runtime, byUp) : evidence;
@@ -80,7 +80,7 @@ export async function checkUpCluster(context: FolderCheckContext): Promise<Evide
 }
 
 /** Checks that the latest worker log line on each machine is a count, not a fatal error. */
-async function checkCounting(runtime: Runtime, folder: string): Promise<Evidence> {
+async function checkCounting(runtime: Runtime, folder: string): Promise<StepResult> {
   const running = await fetchTopology(runtime);
   const hosts = [...new Set(running?.workers.map(({ host }) => host))].sort();
   const log = `${folder}/logs/workers-artifacts/${running?.id}/*/worker.log`;
@@ -104,7 +104,7 @@ async function checkCounting(runtime: Runtime, folder: string): Promise<Evidence
 }
 
 /** Checks that the workers have moved to the other machine. */
-export async function checkFailover({ runtime }: FolderCheckContext): Promise<Evidence> {
+export async function checkFailover({ runtime }: FolderCheckContext): Promise<StepResult> {
   const { trouble } = await runRemote(runtime, "node3", "true");
   const workers = (await fetchTopology(runtime))?.workers ?? [];
   const hosts = workers.map(({ host }) => host).sort();
@@ -122,7 +122,7 @@ export async function checkFailover({ runtime }: FolderCheckContext): Promise<Ev
   };
 }
 
-export async function checkHostsClean({ runtime }: FolderCheckContext): Promise<Evidence> {
+export async function checkHostsClean({ runtime }: FolderCheckContext): Promise<StepResult> {
   const answers = await runOnAll(runtime, `ls -d ${byHand} ${home} ${textFile} 2>/dev/null`);
   const left = answers.filter(({ stdout }) => stdout !== "");
   const locations = left.map(({ name, stdout }) => `${name}: ${stdout.trim().split("\n").join(" ")}`).join("; ");

@@ -5,11 +5,11 @@ import {
   createAnswerAction,
   createInputRandom,
   createQuestionStep,
-  type Evidence,
   type FolderCheckContext,
   type LabStep,
   labUnfinishedError,
   type Question,
+  type StepResult,
 } from "storm-lab/lab";
 import { buildFiles, clientPort, drawFault, type Fault } from "./classmate.ts";
 import { byHand, checkDaemonsRun } from "./cluster.ts";
@@ -57,7 +57,7 @@ export const exercise: LabStep<FolderCheckContext> = {
     const answer = await questionStep.check?.(context as CheckContext);
     return answer?.met === false ? answer : checkRepaired(context);
   },
-  proof: {
+  test: {
     starter: [["stop", "--cluster", "three"]],
     fails: /has 0 values/,
     solution: [createAnswerAction(question), repair, { shell: "bash stop-all.sh" }, startAll],
@@ -78,7 +78,7 @@ async function plantFault({ runtime }: FolderCheckContext): Promise<Fault> {
 }
 
 /** Also reads the file, because the cluster of `up` is complete without any repair. */
-async function checkRepaired(context: FolderCheckContext): Promise<Evidence> {
+async function checkRepaired(context: FolderCheckContext): Promise<StepResult> {
   const { port, machine, file } = getFault(context);
   const daemon = file === "zoo.cfg" ? "zookeeper" : "supervisor";
   const script = `cd ${byHand}; grep -q '^[^#]*${port}' ${file} && echo wrong; kill -0 $(cat ${daemon}.pid) && echo runs`;

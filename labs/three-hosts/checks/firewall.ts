@@ -1,5 +1,5 @@
 /** Checks that no firewall separates the three machines from each other, or from the student's computer. */
-import type { Evidence, FolderCheckContext, Text } from "storm-lab/lab";
+import type { FolderCheckContext, StepResult, Text } from "storm-lab/lab";
 import { checkDaemonsRun } from "./cluster.ts";
 import { findSshProblem, machines, runOnAll } from "./machines.ts";
 
@@ -18,7 +18,7 @@ const script = `for node in ${machines.join(" ")}; do for port in ${ports.join("
   case $said in *refused*) ;; *) echo "blocked $node $port \${said##*: }"; exit ;; esac
 done; done`;
 
-export async function checkFirewallOpen(context: FolderCheckContext): Promise<Evidence> {
+export async function checkFirewallOpen(context: FolderCheckContext): Promise<StepResult> {
   const seen = (await findBlockedMachine(context)) ?? (await findBlockedClient(context));
   if (seen === null) return checkDaemonsRun(context);
   const expected = {

@@ -1,8 +1,8 @@
 /** Runs commands on the student's three machines with the same `ssh` that the student types. */
-import type { Evidence, FolderCheckContext } from "storm-lab/lab";
+import type { FolderCheckContext, StepResult } from "storm-lab/lab";
 
 type Runtime = FolderCheckContext["runtime"];
-type Text = Evidence["seen"];
+type Text = StepResult["seen"];
 
 export const machines = ["node1", "node2", "node3"] as const;
 /** The folder of storm-lab on the machines, as cluster.yaml and the scripts name it. */

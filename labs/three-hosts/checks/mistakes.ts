@@ -7,7 +7,7 @@ import { home } from "./machines.ts";
 
 export const mistakes: Mistakes = {
   names: {
-    none: "each one is an edit of /etc/hosts of the machine that runs the proof, which a proof must not change",
+    none: "each one is an edit of /etc/hosts of the machine that runs the test, which a test must not change",
   },
   keys: [
     {

@@ -1,12 +1,12 @@
 /** The checks of the lab's first half, in which the student sets up three machines by hand. */
-import type { Evidence, FolderCheckContext } from "storm-lab/lab";
+import type { FolderCheckContext, StepResult } from "storm-lab/lab";
 import { findSshProblem, getLastLine, home, machines, runOnAll, type SshResult } from "./machines.ts";
 
-type Text = Evidence["seen"];
+type Text = StepResult["seen"];
 
 const all = { en: machines.join(", "), zh: machines.join("、") };
 
-export async function checkHostsReachable({ runtime }: FolderCheckContext): Promise<Evidence> {
+export async function checkHostsReachable({ runtime }: FolderCheckContext): Promise<StepResult> {
   const answers = await runOnAll(runtime, "true");
   // A password prompt or a host key prompt also shows that the machine is reachable.
   const missing = findSshProblem(answers.filter(({ trouble }) => trouble !== "password" && trouble !== "unseen"));
@@ -18,13 +18,13 @@ export async function checkHostsReachable({ runtime }: FolderCheckContext): Prom
   };
 }
 
-export function checkLogins({ runtime }: FolderCheckContext): Promise<Evidence> {
+export function checkLogins({ runtime }: FolderCheckContext): Promise<StepResult> {
   const expected = { en: "a login to each machine, without a password", zh: "登录每台机器都不用密码" };
   return checkEachMachine(runtime, "true", expected, "ssh node1", () => null);
 }
 
 /** Checks the host names. A loopback address is wrong, because the other machines cannot reach it. */
-export function checkHostNames({ runtime }: FolderCheckContext): Promise<Evidence> {
+export function checkHostNames({ runtime }: FolderCheckContext): Promise<StepResult> {
   const expected = { en: "each machine knows the three names", zh: "每台机器都认识这三个名字" };
   // On CentOS 7, `getent hosts` may return an IPv6 address of the machine itself, although /etc/hosts has the name.
   const script = `uname -n; for name in ${machines.join(" ")}; do getent ahosts $name | sed "s/^/$name /"; done`;
@@ -45,13 +45,13 @@ export function checkHostNames({ runtime }: FolderCheckContext): Promise<Evidenc
   });
 }
 
-export function checkProgram({ runtime }: FolderCheckContext): Promise<Evidence> {
+export function checkProgram({ runtime }: FolderCheckContext): Promise<StepResult> {
   const program = `${home}/bin/storm-lab`;
   const expected = { en: `${program} runs on each machine`, zh: `${program} 能在每台机器上运行` };
   return checkEachMachine(runtime, `${program} version`, expected, `ssh node1 ${program} version`, describeFailure);
 }
 
-export function checkConfigured({ runtime }: FolderCheckContext): Promise<Evidence> {
+export function checkConfigured({ runtime }: FolderCheckContext): Promise<StepResult> {
   const expected = {
     en: "zoo.cfg with three servers and storm.yaml on each machine, and a myid of its own",
     zh: "每台机器都有写着三个服务器的 zoo.cfg 和 storm.yaml，以及自己的 myid",
@@ -79,7 +79,7 @@ export function checkConfigured({ runtime }: FolderCheckContext): Promise<Eviden
 }
 
 /** Checks only the processes, because a firewall may still keep them from forming a cluster. */
-export function checkStarted({ runtime }: FolderCheckContext): Promise<Evidence> {
+export function checkStarted({ runtime }: FolderCheckContext): Promise<StepResult> {
   const expected = {
     en: "zookeeper on each machine, nimbus and ui on node1, a supervisor on node2 and on node3",
     zh: "每台机器上有 zookeeper，node1 上有 nimbus 和 ui，node2 和 node3 上各有一个 supervisor",
@@ -100,7 +100,7 @@ async function checkEachMachine(
   expected: Text,
   where: string,
   findMistake: (answer: SshResult) => Text | null,
-): Promise<Evidence> {
+): Promise<StepResult> {
   const answers = await runOnAll(runtime, script);
   let mistake = findSshProblem(answers);
   for (const answer of answers) mistake ??= findMistake(answer);

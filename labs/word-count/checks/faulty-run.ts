@@ -1,5 +1,5 @@
 /** Checks the steps in which a bolt fails one tuple, by what the student's spout and counter print. */
-import { type Check, createLocalCheck, type FolderCheckContext, type Text, type Verdict } from "storm-lab/lab";
+import { type Check, createLocalCheck, type FolderCheckContext, type StepVerdict, type Text } from "storm-lab/lab";
 import { isWaitingForAcks } from "./missing-acks.ts";
 import { readSampleText, type SampleText } from "./sample-text.ts";
 
@@ -82,7 +82,7 @@ export function judgeFaultyRun(
   step: keyof typeof goals,
   { lines, words }: SampleText,
   printed: readonly string[],
-): Verdict {
+): StepVerdict {
   const countPrints = (label: string) => printed.filter((line) => line.startsWith(`${label}: `)).length;
   if (countPrints("dropped") === 0) return { met: false, seen: faults.noDrop };
   const map = printed.flatMap((line) => /\{(\S+=\d+.*)\}$/.exec(line)?.[1] ?? []).at(-1) ?? "";

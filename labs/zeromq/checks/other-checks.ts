@@ -1,6 +1,6 @@
 /** The checks of the other patterns, of transports, and of workers that push to each other. */
 
-import { pause, type Verdict } from "storm-lab/lab";
+import { pause, type StepVerdict } from "storm-lab/lab";
 import { parseNumbers, pullTasks } from "./pipeline-checks.ts";
 import { createSocketCheck, describeSilence, next, withSocket } from "./socket-check.ts";
 import { otherTransport } from "./transport.ts";
@@ -37,7 +37,7 @@ export const checkRequestReply = createSocketCheck({
   expected: { en: "an answer, and a second question that waits for it", zh: "收到答案，而第二个问题要等这个答案" },
   where: "storm-lab run answer.ts   storm-lab run ask.ts",
   see: (zeromq, address, { runtime }) =>
-    withSocket(new zeromq.Request({ linger: 0 }), async (socket): Promise<Verdict> => {
+    withSocket(new zeromq.Request({ linger: 0 }), async (socket): Promise<StepVerdict> => {
       socket.connect(address);
       await socket.send("apple");
       let isSecondSent = false;
@@ -109,7 +109,7 @@ export const checkWordRouting = createSocketCheck({
     }),
 });
 
-function describeTooFew(sent: ReadonlyMap<string, readonly string[]>): Verdict {
+function describeTooFew(sent: ReadonlyMap<string, readonly string[]>): StepVerdict {
   const senders = [...sent.keys()].sort().join(", ");
   return {
     met: false,
@@ -121,7 +121,7 @@ function describeTooFew(sent: ReadonlyMap<string, readonly string[]>): Verdict {
 }
 
 /** Checks that routing depends only on the word. If so, every sender repeats the same subset of the words. */
-function judgeWords(bySender: readonly (readonly string[])[]): Verdict {
+function judgeWords(bySender: readonly (readonly string[])[]): StepVerdict {
   const words = new Set(bySender.flat());
   const met = words.size < wordsTotal;
   const isRepeating = (sent: readonly string[]) =>

@@ -1,6 +1,6 @@
 /** The checks of PUSH and PULL. */
 
-import { type FolderCheckContext, pause, type Verdict } from "storm-lab/lab";
+import { type FolderCheckContext, pause, type StepVerdict } from "storm-lab/lab";
 import { createSocketCheck, describeSilence, type Library, next, withSocket } from "./socket-check.ts";
 
 /** How long to wait for the first task, which a pusher sends at once. */
@@ -69,7 +69,7 @@ export const checkFullQueue = createSocketCheck({
   },
 });
 
-function observeStall(zeromq: Library, address: string, { runtime }: FolderCheckContext): Promise<Verdict> {
+function observeStall(zeromq: Library, address: string, { runtime }: FolderCheckContext): Promise<StepVerdict> {
   return withSocket(new zeromq.Pull({ receiveHighWaterMark: 1 }), async (socket) => {
     socket.connect(address);
     let before = parseNumbers(await next(socket, firstMs));
@@ -89,7 +89,7 @@ function observeStall(zeromq: Library, address: string, { runtime }: FolderCheck
 }
 
 /** Closes a socket that has tasks in its queue, and reports where a new socket continues. */
-async function observeLoss(zeromq: Library, address: string, { runtime }: FolderCheckContext): Promise<Verdict> {
+async function observeLoss(zeromq: Library, address: string, { runtime }: FolderCheckContext): Promise<StepVerdict> {
   const last = await withSocket(new zeromq.Pull({ receiveHighWaterMark: 1 }), async (socket) => {
     socket.connect(address);
     const [number] = parseNumbers(await next(socket, nextMs));
@@ -106,7 +106,7 @@ async function observeLoss(zeromq: Library, address: string, { runtime }: Folder
 }
 
 /** Detects that the pusher was blocked between two tasks. Each task is given as its number and creation time. */
-function findStall([number = 0, madeMs = 0]: readonly number[], next: readonly number[]): Verdict | null {
+function findStall([number = 0, madeMs = 0]: readonly number[], next: readonly number[]): StepVerdict | null {
   const [nextNumber = 0, nextMadeMs = 0] = next;
   const stillMs = nextMadeMs - madeMs;
   if (stillMs < idleMs / 2 || nextNumber - number > strayTasks) return null;

@@ -1,15 +1,15 @@
 /** The checks of this lab connect to the student's programs with their own socket, at the address in `places.ts`. */
 import { relative, resolve } from "node:path";
-import type { Check, Evidence, FolderCheckContext, Verdict } from "storm-lab/lab";
+import type { Check, FolderCheckContext, StepResult, StepVerdict } from "storm-lab/lab";
 
 export type Library = typeof import("storm-lab/zeromq");
 
 interface SocketProbe {
   /** The address's name in `places.ts`. */
   readonly addressName: "tasks" | "flood" | "news" | "questions" | "workers";
-  readonly expected: Evidence["expected"];
+  readonly expected: StepResult["expected"];
   readonly where: string;
-  readonly see: (zeromq: Library, address: string, context: FolderCheckContext) => Promise<Verdict>;
+  readonly see: (zeromq: Library, address: string, context: FolderCheckContext) => Promise<StepVerdict>;
 }
 
 export function createSocketCheck({ addressName, expected, where, see }: SocketProbe): Check<FolderCheckContext> {
@@ -53,7 +53,7 @@ export async function next(socket: Receiver, withinMs: number): Promise<readonly
   }
 }
 
-export function describeSilence(address: string): Verdict {
+export function describeSilence(address: string): StepVerdict {
   return { met: false, seen: { en: `nothing came from ${address}`, zh: `从 ${address} 没有收到任何东西` } };
 }
 
@@ -68,13 +68,13 @@ async function readAddress({ runtime, folder }: FolderCheckContext, addressName:
   return path === undefined ? address : `ipc://${relative("", resolve(folder, path))}`;
 }
 
-function describeMissingAddress(addressName: string): Verdict {
+function describeMissingAddress(addressName: string): StepVerdict {
   const line = `export const ${addressName} = "…"`;
   return { met: false, seen: { en: `places.ts has no line ${line}`, zh: `places.ts 里没有这一行：${line}` } };
 }
 
 /** Describes a ZeroMQ error, based on its operating system error code. */
-function describeSocketError(address: string, error: unknown): Verdict {
+function describeSocketError(address: string, error: unknown): StepVerdict {
   if (getErrorCode(error) === "") throw error;
   const { message } = error as Error;
   return {

@@ -19,8 +19,8 @@ export function startCandidate(name: string, ready: RegExp, program: readonly st
   return { start: ["run", ...program, name], name, ready };
 }
 
-/** Creates the election step's proof, which is the same for both languages. */
-export function createElectionProof(...program: readonly string[]): NonNullable<LabStep["proof"]> {
+/** Creates the election step's test, which is the same for both languages. */
+export function createElectionTest(...program: readonly string[]): NonNullable<LabStep["test"]> {
   return {
     starter: ["starter", startCandidate("anna", /^anna leads/, program)],
     fails: /^candidate-0+ stays when its program ends/,

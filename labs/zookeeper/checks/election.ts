@@ -1,6 +1,6 @@
 /** Checks the student's leader election by inspecting the znodes that it creates. */
 
-import { connectToZooKeeper, type Evidence, type FolderCheckContext, refuse } from "storm-lab/lab";
+import { connectToZooKeeper, type FolderCheckContext, refuse, type StepResult } from "storm-lab/lab";
 import { readClientPort } from "./one-server.ts";
 import { readValidConfigs } from "./server-configs.ts";
 import { fetchStatuses, isServing } from "./servers.ts";
@@ -8,7 +8,7 @@ import { fetchStatuses, isServing } from "./servers.ts";
 const folder = "/election";
 const timeoutMs = 2000;
 
-export async function checkTakeover(context: FolderCheckContext): Promise<Evidence> {
+export async function checkTakeover(context: FolderCheckContext): Promise<StepResult> {
   const server = (await fetchStatuses(context.runtime, await readValidConfigs(context))).find(isServing);
   const address = `127.0.0.1:${server?.port ?? (await readClientPort(context)).port}`;
   const found =
@@ -25,7 +25,7 @@ export async function checkTakeover(context: FolderCheckContext): Promise<Eviden
 async function inspectElection(
   runtime: FolderCheckContext["runtime"],
   servers: string,
-): Promise<Pick<Evidence, "met" | "seen">> {
+): Promise<Pick<StepResult, "met" | "seen">> {
   await using client = connectToZooKeeper(runtime, servers, timeoutMs);
   const election = await client.getChildren(folder);
   const names = [...(election?.children ?? [])].sort();

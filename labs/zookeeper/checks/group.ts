@@ -1,5 +1,5 @@
 /** A group whose other members the check plays, and the judge of the student's program in it. */
-import { refuse, type StudentProgram, type Text, type Verdict, type ZooKeeperTrial } from "storm-lab/lab";
+import { refuse, type StepVerdict, type StudentProgram, type Text, type ZooKeeperTrial } from "storm-lab/lab";
 
 /** The oldest of the other members leaves, or one joins: if possible, the last one that has left. */
 export type Change = "join" | "leave";
@@ -76,7 +76,7 @@ export class Group implements AsyncDisposable {
     ];
   }
 
-  async judgeJoin(): Promise<Verdict | null> {
+  async judgeJoin(): Promise<StepVerdict | null> {
     const { own, trial } = this;
     if (await this.waitUntil(() => this.hasJoined(), rejoinMs)) return this.#judgeNode();
     const children = (await trial.list()).join(" ");
@@ -87,7 +87,7 @@ export class Group implements AsyncDisposable {
   }
 
   /** `isRace` means that the program has already passed with the expiry at a quiet moment. */
-  async judgeRejoin(oldOwner: bigint | null, isRace: boolean): Promise<Verdict | null> {
+  async judgeRejoin(oldOwner: bigint | null, isRace: boolean): Promise<StepVerdict | null> {
     const { own, trial } = this;
     const hasOwnNode = async () => ![null, oldOwner].includes(await trial.findOwner(own));
     if (await this.waitUntil(hasOwnNode, rejoinMs)) return this.#judgeNode();
@@ -106,7 +106,7 @@ export class Group implements AsyncDisposable {
   }
 
   /** `isRace` means that the program has already followed changes that came one at a time. */
-  async judgeList(isRace = false): Promise<Verdict | null> {
+  async judgeList(isRace = false): Promise<StepVerdict | null> {
     const right = [this.own, ...this.#others].sort().join(" ");
     if (await this.waitUntil(() => this.#readList() === right, reactionMs)) return this.#findExit();
     const printed = this.#readList();
@@ -138,7 +138,7 @@ export class Group implements AsyncDisposable {
       : { en: "", zh: "" };
   }
 
-  async #judgeNode(): Promise<Verdict | null> {
+  async #judgeNode(): Promise<StepVerdict | null> {
     const { own } = this;
     if ((await this.trial.findOwner(own)) !== 0n) return null;
     return refuse(
@@ -148,11 +148,11 @@ export class Group implements AsyncDisposable {
   }
 
   /** An exit explains more than its consequences do. */
-  #refuse(en: string, zh: string): Verdict {
+  #refuse(en: string, zh: string): StepVerdict {
     return this.#findExit() ?? refuse(en, zh);
   }
 
-  #findExit(): Verdict | null {
+  #findExit(): StepVerdict | null {
     return this.#program?.hasEnded() ? this.#program.reportExit() : null;
   }
 

@@ -1,6 +1,6 @@
 /** The Java variant of this lab. Only the last two steps involve a program. */
 import { type JavaParts, javaEdit } from "storm-lab/lab";
-import { createElectionProof } from "./actions.ts";
+import { createElectionTest } from "./actions.ts";
 import { createMembersCheck } from "./registry.ts";
 
 export const inJava: JavaParts = {
@@ -22,7 +22,7 @@ export const inJava: JavaParts = {
   solutions: { exercise: [{ install: "java/exercise" }] },
   steps: {
     election: {
-      proof: createElectionProof(".", "Leader"),
+      test: createElectionTest(".", "Leader"),
     },
     exercise: { check: createMembersCheck(".", "Members") },
   },

@@ -1,5 +1,5 @@
 /** The checks of the lab's first half: one server with the folder's own zoo.cfg. */
-import type { Evidence, FolderCheckContext } from "storm-lab/lab";
+import type { FolderCheckContext, StepResult } from "storm-lab/lab";
 import { readServerConfig } from "./server-configs.ts";
 import { fetchMode, type Mode, queryServer, readNode } from "./servers.ts";
 
@@ -8,7 +8,7 @@ const node = "/lab";
 /** Returns the client port from zoo.cfg, or from the sample if zoo.cfg does not exist yet. */
 export async function readClientPort(
   context: FolderCheckContext,
-): Promise<{ readonly port: number; readonly mistake: Evidence["seen"] | null }> {
+): Promise<{ readonly port: number; readonly mistake: StepResult["seen"] | null }> {
   const server = await readServerConfig(context, "zoo.cfg");
   if ("id" in server) return { port: server.clientPort, mistake: null };
   const sample = await readServerConfig(context, "zoo_sample.cfg");
@@ -23,12 +23,12 @@ export async function isRefused(
   return { refused: (await fetchMode(context.runtime, port)) === "silent", noFile: mistake !== null };
 }
 
-export async function checkStandalone(context: FolderCheckContext): Promise<Evidence> {
+export async function checkStandalone(context: FolderCheckContext): Promise<StepResult> {
   const { port, mistake } = await readClientPort(context);
   const mode = await fetchMode(context.runtime, port);
   const before = context.baselines.get("one") as Awaited<ReturnType<typeof isRefused>> | undefined;
   const silent = { en: `nothing answers on port ${port}`, zh: `端口 ${port} 没有应答` };
-  const modeTexts: Readonly<Record<Mode, Evidence["seen"]>> = {
+  const modeTexts: Readonly<Record<Mode, StepResult["seen"]>> = {
     standalone: { en: `a server serves on port ${port}`, zh: `服务器正在端口 ${port} 提供服务` },
     silent,
     waits: { en: `the server on port ${port} waits for others`, zh: `端口 ${port} 的服务器在等待其他服务器` },
@@ -45,7 +45,7 @@ export async function checkStandalone(context: FolderCheckContext): Promise<Evid
   };
 }
 
-export async function checkNode(context: FolderCheckContext): Promise<Evidence> {
+export async function checkNode(context: FolderCheckContext): Promise<StepResult> {
   const { port } = await readClientPort(context);
   const text = await readNodeIfServing(context, port);
   return {
@@ -63,7 +63,7 @@ export async function readNodeBaseline(context: FolderCheckContext): Promise<str
   return readNodeIfServing(context, (await readClientPort(context)).port);
 }
 
-export async function checkImok(context: FolderCheckContext): Promise<Evidence> {
+export async function checkImok(context: FolderCheckContext): Promise<StepResult> {
   const { port } = await readClientPort(context);
   const answer = (await queryServer(context.runtime, port, "ruok"))?.trim() ?? null;
   const text = answer === "imok" ? await readNodeIfServing(context, port) : null;

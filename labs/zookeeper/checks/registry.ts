@@ -8,8 +8,8 @@ import {
   type FolderCheckContext,
   type InputRandom,
   refuse,
+  type StepVerdict,
   startStudentProgram,
-  type Verdict,
   withEvents,
   ZooKeeperTrial,
 } from "storm-lab/lab";
@@ -18,7 +18,7 @@ import { readValidConfigs } from "./server-configs.ts";
 import { fetchStatuses, isServing } from "./servers.ts";
 
 /** Plays a scenario in a new group, with a new process. */
-type Play = (scenario: (group: Group) => Promise<Verdict | null>) => Promise<Verdict | null>;
+type Play = (scenario: (group: Group) => Promise<StepVerdict | null>) => Promise<StepVerdict | null>;
 
 const surnames = ["li", "wang", "zhang", "liu", "chen", "yang", "zhao", "wu"];
 /** A program with more calls than this in a row is polling, and its further calls repeat the first ones. */
@@ -64,9 +64,9 @@ function drawNames(random: InputRandom): string[] {
   return [own, `${own}b`, ...others];
 }
 
-async function searchScenarios(play: Play): Promise<Verdict> {
+async function searchScenarios(play: Play): Promise<StepVerdict> {
   let usesProxy: boolean | undefined;
-  const races: Promise<Verdict | null>[] = [];
+  const races: Promise<StepVerdict | null>[] = [];
   const tryRace = (race: Restart) => {
     const run = play((group) => restart(group, race));
     // Its error is thrown below, once all programs have stopped.
@@ -98,7 +98,7 @@ const ignoresServers = refuse(
 );
 
 /** Another member creates the group's node just before the program does, and joins just before its first watch. */
-async function joinNewGroup(group: Group): Promise<Verdict | null> {
+async function joinNewGroup(group: Group): Promise<StepVerdict | null> {
   const { trial } = group;
   await trial.setExists(false);
   trial.events.push({ en: "The group's node does not exist yet.", zh: "组的节点还不存在。" });
@@ -128,7 +128,7 @@ async function joinNewGroup(group: Group): Promise<Verdict | null> {
 }
 
 /** Makes single changes, then pairs whose second change comes before each call with which the program reacts. */
-async function followChanges(group: Group): Promise<Verdict | null> {
+async function followChanges(group: Group): Promise<StepVerdict | null> {
   const { trial } = group;
   /** The most calls with which the program has reacted to one change. */
   let calls = 0;
@@ -170,7 +170,7 @@ interface Restart {
 }
 
 /** Starts the program while the node of its previous session still exists. */
-async function restart(group: Group, options: Restart): Promise<Verdict | null> {
+async function restart(group: Group, options: Restart): Promise<StepVerdict | null> {
   const { beforeCall, isDisturbed, tryRace, isUnobservable } = options;
   const { trial, own } = group;
   const ownPath = `${trial.path}/${own}`;

@@ -1,6 +1,6 @@
 /** Reads the student's files like a ZooKeeper server, and returns the servers that they describe. */
 
-import { describeError, type Evidence, type FolderCheckContext, readZooKeeperConfig, type Text } from "storm-lab/lab";
+import { describeError, type FolderCheckContext, readZooKeeperConfig, type StepResult, type Text } from "storm-lab/lab";
 
 type Config = Awaited<ReturnType<typeof readZooKeeperConfig>>["config"];
 
@@ -17,7 +17,7 @@ export interface ServerConfig {
 /** A configuration error, with the message that the server itself would print. */
 export interface ConfigMistake {
   readonly file: string;
-  readonly mistake: Evidence["seen"];
+  readonly mistake: StepResult["seen"];
 }
 
 export const expectedServers = 3;

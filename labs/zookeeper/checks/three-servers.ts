@@ -1,6 +1,6 @@
 /** The checks of the lab's second half: three servers with a zoo.cfg in three folders. */
 
-import type { Evidence, FolderCheckContext } from "storm-lab/lab";
+import type { FolderCheckContext, StepResult } from "storm-lab/lab";
 import { quoteTypedArg } from "storm-lab/lab";
 import { readClientPort } from "./one-server.ts";
 import { expectedServers, findMistake, readServerConfigs, readValidConfigs } from "./server-configs.ts";
@@ -8,14 +8,14 @@ import { fetchMode, fetchStatuses, isServing, type Mode, readNode, type ServerSt
 
 const node = "/lab";
 
-export async function checkConfigsWritten(context: FolderCheckContext): Promise<Evidence> {
+export async function checkConfigsWritten(context: FolderCheckContext): Promise<StepResult> {
   const found = await readServerConfigs(context);
   const wrong = findMistake(found);
   const ports = found.flatMap((server) => ("id" in server ? [server.clientPort] : []));
   const modes = await Promise.all(ports.map((port) => fetchMode(context.runtime, port)));
   const old = ports[modes.indexOf("standalone")];
   const count = `${found.length} of ${expectedServers}`;
-  let seen: Evidence["seen"] = {
+  let seen: StepResult["seen"] = {
     en: `${count} configurations are right`,
     zh: `${expectedServers} 份配置中有 ${found.length} 份正确`,
   };
@@ -36,26 +36,26 @@ export async function checkConfigsWritten(context: FolderCheckContext): Promise<
   };
 }
 
-export function checkWaitsAlone(context: FolderCheckContext): Promise<Evidence> {
+export function checkWaitsAlone(context: FolderCheckContext): Promise<StepResult> {
   return checkAlone(context, {
     en: "one server that runs, the others not yet",
     zh: "只有一个服务器在运行，其他的还没启动",
   });
 }
 
-export function checkMajorityLost(context: FolderCheckContext): Promise<Evidence> {
+export function checkMajorityLost(context: FolderCheckContext): Promise<StepResult> {
   return checkAlone(context, { en: "one server is left, and serves nobody", zh: "只剩一个服务器，而且不再提供服务" });
 }
 
 /** Checks that one server is running, but is not serving clients. */
-async function checkAlone(context: FolderCheckContext, expected: Evidence["expected"]): Promise<Evidence> {
+async function checkAlone(context: FolderCheckContext, expected: StepResult["expected"]): Promise<StepResult> {
   const { statuses, ...observation } = await observeEnsemble(context);
   const running = statuses.filter(({ mode }) => mode !== "silent");
   const met = running.length === 1 && running[0]?.mode === "waits";
   return { ...observation, met, expected, ...(met ? { actual: "2" } : {}) };
 }
 
-export async function checkLeader(context: FolderCheckContext): Promise<Evidence> {
+export async function checkLeader(context: FolderCheckContext): Promise<StepResult> {
   const { statuses, ...observation } = await observeEnsemble(context);
   const leader = statuses.find(({ mode }) => mode === "leader");
   return {
@@ -67,7 +67,7 @@ export async function checkLeader(context: FolderCheckContext): Promise<Evidence
 }
 
 /** Checks that the last server joins as a follower, although its id is the highest. */
-export async function checkFollower(context: FolderCheckContext): Promise<Evidence> {
+export async function checkFollower(context: FolderCheckContext): Promise<StepResult> {
   const { statuses, ...observation } = await observeEnsemble(context);
   const met = statuses.length === expectedServers && statuses.every(isServing);
   return {
@@ -78,7 +78,7 @@ export async function checkFollower(context: FolderCheckContext): Promise<Eviden
   };
 }
 
-export async function checkNodeCopied(context: FolderCheckContext): Promise<Evidence> {
+export async function checkNodeCopied(context: FolderCheckContext): Promise<StepResult> {
   const { runtime } = context;
   const answers = (await fetchStatuses(runtime, await readValidConfigs(context))).filter(isServing);
   const texts = await Promise.all(answers.map(({ port }) => readNode(runtime, port, node)));
@@ -111,7 +111,7 @@ export async function readEnsemble(
   return { text: await readEnsembleNode(context), leader: statuses.find(({ mode }) => mode === "leader")?.id };
 }
 
-export async function checkStillWrites(context: FolderCheckContext): Promise<Evidence> {
+export async function checkStillWrites(context: FolderCheckContext): Promise<StepResult> {
   const { statuses, ...observation } = await observeEnsemble(context);
   const text = await readEnsembleNode(context);
   const before = context.baselines.get("lose-one") as Awaited<ReturnType<typeof readEnsemble>> | null | undefined;
@@ -135,7 +135,7 @@ export async function checkStillWrites(context: FolderCheckContext): Promise<Evi
   };
 }
 
-export async function checkMajorityBack(context: FolderCheckContext): Promise<Evidence> {
+export async function checkMajorityBack(context: FolderCheckContext): Promise<StepResult> {
   const { statuses, ...observation } = await observeEnsemble(context);
   const text = await readEnsembleNode(context);
   const before = context.baselines.get("lose-two") ?? null;
@@ -155,7 +155,7 @@ export async function checkMajorityBack(context: FolderCheckContext): Promise<Ev
 
 async function observeEnsemble(
   context: FolderCheckContext,
-): Promise<{ readonly statuses: readonly ServerStatus[] } & Pick<Evidence, "seen" | "where">> {
+): Promise<{ readonly statuses: readonly ServerStatus[] } & Pick<StepResult, "seen" | "where">> {
   const statuses = await fetchStatuses(context.runtime, await readValidConfigs(context));
   const hosts = statuses.map(({ port }) => `127.0.0.1:${port}`).join(",");
   return {
@@ -168,7 +168,7 @@ async function observeEnsemble(
   };
 }
 
-const modes: Readonly<Record<Mode, Evidence["seen"]>> = {
+const modes: Readonly<Record<Mode, StepResult["seen"]>> = {
   leader: { en: "leads", zh: "是 leader" },
   follower: { en: "follows", zh: "是 follower" },
   standalone: { en: "serves alone", zh: "单独服务" },

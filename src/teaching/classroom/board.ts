@@ -18,7 +18,7 @@ export interface BoardLab {
     readonly title: string;
     /** Default: false. */
     readonly isExercise?: boolean;
-    readonly promises?: ReadonlyMap<string, string>;
+    readonly invariants?: ReadonlyMap<string, string>;
   }[];
 }
 
@@ -154,7 +154,7 @@ function buildRow(student: Student, lab: BoardLab, { nowMs, stuckMs }: BoardOpti
     hints: steps.reduce((sum, step) => sum + (step?.hints ?? 0), 0),
     seen: current?.seen ?? "",
     seenZh: current?.seenZh ?? "",
-    broken: isAtIt ? (lab.steps[index]?.promises?.get(current.broken ?? "") ?? null) : null,
+    broken: isAtIt ? (lab.steps[index]?.invariants?.get(current.broken ?? "") ?? null) : null,
     concern: findConcern(student, isAtIt, nowMs),
     lockSources: listLockSources(student.wrongPins, nowMs),
   };

@@ -86,11 +86,11 @@ export function readBoardLabs(runtime: Runtime, labs: readonly Lab[], language: 
   return Promise.all(
     labs.map(async (lab) => {
       const text = (await readLabTexts(runtime, lab))[language];
-      const steps = lab.steps.map(({ id, kind, promises = {} }) => ({
+      const steps = lab.steps.map(({ id, kind, invariants = {} }) => ({
         id,
         title: text.steps.get(id)?.title ?? id,
         isExercise: kind === "exercise",
-        promises: new Map(Object.entries(promises).map(([name, message]) => [name, message[language]])),
+        invariants: new Map(Object.entries(invariants).map(([name, message]) => [name, message[language]])),
       }));
       return { id: lab.id, number: lab.number, title: text.title, steps };
     }),

@@ -71,10 +71,10 @@ export async function loadYamlLab({ fs }: Runtime, folder: string): Promise<Fold
     (step): LabStep<FolderCheckContext> => {
       const index = checks.findIndex(({ name }) => name === step);
       if (index < 0) return { id: step, kind: "read" };
-      const proof = { starter: ["starter"], fails: studentsFault, once: true, solution: ["solution"] } as const;
+      const test = { starter: ["starter"], fails: studentsFault, once: true, solution: ["solution"] } as const;
       const check = createStepCheck(homework, index, judges);
-      if (index < checks.length - 1) return { id: step, kind: "do", check, proof };
-      return { id: step, kind: judges.generated === null ? "do" : "exercise", check, proof: { ...proof, ...thorough } };
+      if (index < checks.length - 1) return { id: step, kind: "do", check, test };
+      return { id: step, kind: judges.generated === null ? "do" : "exercise", check, test: { ...test, ...thorough } };
     },
   );
   const lab: FolderLab = {

@@ -1,5 +1,5 @@
 /** Decides when an open step is checked again. This code is pure. */
-import type { Evidence } from "./lab.ts";
+import type { StepResult } from "./lab.ts";
 
 /** The pause while no result is about to arrive. */
 const usualPauseMs = 2000;
@@ -24,7 +24,7 @@ export class CheckPace {
   }
 
   /** Records a check, with its times on any one clock. */
-  record(evidence: Pick<Evidence, "isUnfinished" | "waitsFor"> | null, startedMs: number, endedMs: number): void {
+  record(evidence: Pick<StepResult, "isUnfinished" | "waitsFor"> | null, startedMs: number, endedMs: number): void {
     const isWaiting = evidence?.isUnfinished === true || evidence?.waitsFor !== undefined;
     this.#waitingSinceMs = isWaiting ? (this.#waitingSinceMs ?? endedMs) : null;
     const waitedMs = endedMs - (this.#waitingSinceMs ?? Number.NEGATIVE_INFINITY);

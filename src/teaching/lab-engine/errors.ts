@@ -59,12 +59,12 @@ export const labUnfinishedError: (what: Text) => StormLabError = defineError({
 export const actionFailedError = defineError({
   code: "SL-LAB-VERIFY",
   meaning: {
-    en: "A command in a lab's proof has failed during lab verify.",
-    zh: "运行 lab verify 时，实验的 proof 里有一条命令失败了。",
+    en: "A command in a step's test failed during `lab verify`.",
+    zh: "运行 lab verify 时，步骤的测试里有一条命令失败了。",
   },
   hint: {
-    en: "correct this action in the lab's definition (the step's proof), or the files that it uses",
-    zh: "改正实验定义里的这个操作（这一步的 proof），或它用到的文件",
+    en: "correct this action in the lab's definition (the step's test), or the files that it uses",
+    zh: "改正实验定义里的这个操作（这一步的 test），或它用到的文件",
   },
   exitCode: exitCodes.labNotMet,
   describe: (command: readonly string[], lines: readonly string[]) => ({
@@ -79,8 +79,8 @@ export const actionFailedError = defineError({
 export const actionTimeoutError = defineError({
   code: "SL-LAB-VERIFY-TIMEOUT",
   meaning: {
-    en: "A background command in a lab's proof did not become ready in time during lab verify.",
-    zh: "运行 lab verify 时，实验的 proof 里有一条后台命令没有及时就绪。",
+    en: "A background command in a step's test did not become ready in time during `lab verify`.",
+    zh: "运行 lab verify 时，步骤的测试里有一条后台命令没有及时就绪。",
   },
   hint: {
     en: "on a slow machine, set STORM_LAB_TIMEOUT_FACTOR to 3; otherwise compare the action's ready pattern with the output",

@@ -3,7 +3,7 @@
 import { isStormLabError, type StormLabError } from "../../platform/base/index.ts";
 import { localize, sharedPhases } from "../../platform/i18n/index.ts";
 import { type DescribedProblem, findRootCause, isDaemonFailure, isFailure } from "../../storm/health/report.ts";
-import type { CheckContext, ClusterLab, Evidence, Lab, LabStep } from "./lab.ts";
+import type { CheckContext, ClusterLab, Lab, LabStep, StepResult } from "./lab.ts";
 import { type Diagnosis, isCrash, type LabCluster } from "./lab-cluster.ts";
 
 /** How long a diagnosis is reused at most while nothing else has changed. A step is checked far more often. */
@@ -34,8 +34,8 @@ export async function runAndExplain(
   lab: Lab,
   step: LabStep,
   { cluster }: CheckContext,
-  check: () => Promise<Evidence>,
-): Promise<Evidence> {
+  check: () => Promise<StepResult>,
+): Promise<StepResult> {
   let hasUiFailed = false;
   const evidence = await check().catch((error: unknown) => {
     if (!isStormLabError(error)) throw error;
@@ -71,7 +71,7 @@ async function diagnose(
   lab: ClusterLab,
   step: LabStep,
   cluster: LabCluster,
-  { seen, isProvisional, isUnfinished }: Evidence,
+  { seen, isProvisional, isUnfinished }: StepResult,
 ): Promise<Diagnosis> {
   const { clock } = cluster.context.runtime;
   const last = recentDiagnoses.get(cluster.context);
@@ -114,7 +114,10 @@ function concernsStep({ topologies }: ClusterLab, { faults = [] }: LabStep, prob
 }
 
 /** Returns the check result for a cluster that could not be queried. */
-export function toErrorEvidence({ needs }: Lab, { code, message, messages, hint, retriable }: StormLabError): Evidence {
+export function toErrorEvidence(
+  { needs }: Lab,
+  { code, message, messages, hint, retriable }: StormLabError,
+): StepResult {
   const expected =
     needs === null ? { en: "an answer", zh: "有应答" } : { en: "a cluster that answers", zh: "一个有应答的集群" };
   const seen =

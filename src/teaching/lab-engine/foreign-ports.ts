@@ -1,6 +1,6 @@
 /** Keeps a check from passing against a server that another account runs on the lab's port. */
 import { NetError, type Runtime } from "../../runtime/index.ts";
-import type { Evidence, FolderCheckContext, Lab } from "./lab.ts";
+import type { FolderCheckContext, Lab, StepResult } from "./lab.ts";
 
 /**
  * Runs the check of a lab with `ports` on a runtime that connects only to this account's servers. If the check has
@@ -9,12 +9,12 @@ import type { Evidence, FolderCheckContext, Lab } from "./lab.ts";
 export async function withOwnServersOnly<Given extends FolderCheckContext>(
   lab: Lab,
   given: Given,
-  check: (given: Given) => Promise<Evidence>,
-): Promise<Evidence> {
+  check: (given: Given) => Promise<StepResult>,
+): Promise<StepResult> {
   const { net } = given.runtime;
   const findAccount = net.findListenerAccount;
   if (lab.ports === undefined || findAccount === undefined) return check(given);
-  let foreign = null as Evidence | null;
+  let foreign = null as StepResult | null;
   const findListenerAccount: typeof findAccount = async (host, port) => {
     const account = await findAccount(host, port);
     if (account?.isOwn === false) foreign ??= describeForeignPort(lab, port, account.name);
@@ -35,7 +35,7 @@ export async function withOwnServersOnly<Given extends FolderCheckContext>(
   return foreign ?? evidence;
 }
 
-function describeForeignPort({ id }: Lab, port: number, account: string): Evidence {
+function describeForeignPort({ id }: Lab, port: number, account: string): StepResult {
   return {
     met: false,
     expected: { en: `your own program on port ${port}`, zh: `端口 ${port} 上是你自己的程序` },

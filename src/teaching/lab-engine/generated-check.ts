@@ -3,14 +3,14 @@ import type { Text } from "../../platform/i18n/index.ts";
 import { listFolderIfExists, readTextIfExists, replaceFile } from "../../runtime/index.ts";
 import { digestLabSources } from "../../software/lab-folders.ts";
 import { createInputRandom } from "./input-random.ts";
-import type { Check, Evidence, FolderCheckContext, InputRandom } from "./lab.ts";
+import type { Check, FolderCheckContext, InputRandom, StepResult } from "./lab.ts";
 import { createLocalCheck } from "./local-run.ts";
 
 /** An input for the student's program, and the judge of what the program prints for it. */
 export interface GeneratedCase {
   /** The lines of the input file. */
   readonly input: readonly string[];
-  readonly judge: (printed: readonly string[]) => Pick<Evidence, "met" | "seen" | "diagram">;
+  readonly judge: (printed: readonly string[]) => Pick<StepResult, "met" | "seen" | "diagram">;
   /** Returns true if the output so far is enough to judge a run that may never end. Default: wait for its end. */
   readonly isDecided?: (printed: readonly string[]) => boolean;
 }

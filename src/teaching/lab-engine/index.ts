@@ -30,7 +30,6 @@ export type {
   CheckContext,
   ClusterLab,
   EditAction,
-  Evidence,
   FolderCheckContext,
   FolderLab,
   InputRandom,
@@ -41,6 +40,7 @@ export type {
   Mistake,
   Mistakes,
   RecordedRun,
+  StepResult,
   Submission,
 } from "./lab.ts";
 export { labLanguageNames, listVariants, placeLab, workerFaults } from "./lab.ts";
@@ -119,7 +119,7 @@ export {
   type ZooKeeperReader,
 } from "./student-servers.ts";
 export { buildReplaceArgs } from "./submissions.ts";
-export { describeNotRunning, refuse, reportBehind, type Verdict } from "./verdict.ts";
+export { describeNotRunning, refuse, reportBehind, type StepVerdict } from "./verdict.ts";
 export { type StageReport, verifyLab } from "./verify.ts";
 export { lintLabs, verifyLabs } from "./verify-labs.ts";
 export { ZooKeeperTrial } from "./zookeeper-trial.ts";

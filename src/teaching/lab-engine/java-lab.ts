@@ -9,7 +9,7 @@ export interface JavaParts
   /** The Java solution of each step, by step id. Verification then continues from the previous step's state. */
   readonly solutions?: Readonly<Record<string, readonly Action[]>>;
   /** Other overrides, by step id. */
-  readonly steps?: Readonly<Record<string, Pick<LabStep, "check" | "proof">>>;
+  readonly steps?: Readonly<Record<string, Pick<LabStep, "check" | "test">>>;
   /** The typical mistakes in Java. Java is slow to start, so list them only for steps whose check differs in Java. */
   readonly mistakes: Mistakes;
 }
@@ -49,8 +49,8 @@ export function withJava<Form extends LabDefinition>(lab: Form, parts: JavaParts
 
 function toJavaStep(step: LabStep, { solutions = {}, steps = {} }: JavaParts): LabStep {
   const solution = solutions[step.id];
-  const proof = solution && step.proof && { proof: { fails: step.proof.fails, solution } };
-  return { ...step, ...proof, ...steps[step.id] };
+  const test = solution && step.test && { test: { fails: step.test.fails, solution } };
+  return { ...step, ...test, ...steps[step.id] };
 }
 
 /** Replaces `from`, which must occur exactly once, in a class of the package `org.example`. */

@@ -3,7 +3,7 @@
  */
 import { createTranslator, type Language, type Translator } from "../../platform/i18n/index.ts";
 import { findRootCause } from "../../storm/health/report.ts";
-import type { Evidence } from "./lab.ts";
+import type { StepResult } from "./lab.ts";
 import { describeChoice, type LabText } from "./lab-text.ts";
 import { hintsPerStep, type LabSession } from "./session.ts";
 import { stepMessages } from "./step-messages.ts";
@@ -55,7 +55,7 @@ type StepTranslator = Translator<typeof stepMessages>;
 export function buildLabPage(
   session: LabSession,
   text: LabText,
-  evidence: Evidence | null,
+  evidence: StepResult | null,
   language: Language,
 ): LabPage {
   const t = createTranslator(stepMessages, language);
@@ -97,11 +97,11 @@ function describePrediction(
 }
 
 /** Returns true if the saved code compiles, and only has to be submitted. */
-export function needsSubmit({ isCodeOutdated, compileError }: Evidence): boolean {
+export function needsSubmit({ isCodeOutdated, compileError }: StepResult): boolean {
   return isCodeOutdated === true && compileError === undefined;
 }
 
-function toResult(evidence: Evidence, language: Language): PageResult {
+function toResult(evidence: StepResult, language: Language): PageResult {
   const { met, isUnfinished, expected, seen, where, problems = [], compileError } = evidence;
   const problemFields = problems.slice(0, problemsMax).flatMap(({ what, next }): ResultField[] => [
     { name: "problem", text: what[language] },

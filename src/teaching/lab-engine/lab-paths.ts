@@ -10,10 +10,10 @@ export function listStudentPaths({ starter, files = [] }: Lab): string[] {
   return starter === undefined ? [...files] : [starter, ...files];
 }
 
-/** Returns the paths of the solution, of the proofs and of the mistakes. The students' copy may lack them. */
+/** Returns the paths of the solution, of the tests and of the mistakes. The students' copy may lack them. */
 export function listSolutionPaths({ solution, steps, mistakes }: Lab): string[] {
   const actions = [
-    ...steps.flatMap(({ proof }) => [...(proof?.starter ?? []), ...(proof?.solution ?? [])]),
+    ...steps.flatMap(({ test }) => [...(test?.starter ?? []), ...(test?.solution ?? [])]),
     ...Object.values(mistakes)
       .flatMap((entry) => ("none" in entry ? [] : entry))
       .flatMap(({ actions, undo = [] }) => [...actions, ...undo]),

@@ -145,7 +145,7 @@ export interface LabStep<Given extends FolderCheckContext = CheckContext> {
   /** The step's check. Required for the kinds `do`, `break`, `observe` and `exercise`. */
   readonly check?: Check<Given>;
   /** Short descriptions of the invariants for the student's code in this step, by name. */
-  readonly promises?: Readonly<Record<string, Text>>;
+  readonly invariants?: Readonly<Record<string, Text>>;
   /**
    * The faults that the student has been asked to cause, which the check does not report as problems. Each is a role,
    * such as `nimbus`, or the code of a problem, such as `SL-DOCTOR-WORKER-SILENT`. Default: none.
@@ -154,7 +154,7 @@ export interface LabStep<Given extends FolderCheckContext = CheckContext> {
   /** The predict step whose answer this step shows. */
   readonly reveals?: string;
   /** The test of the check itself, which `storm-lab lab verify` runs. */
-  readonly proof?: Proof;
+  readonly test?: StepTest;
 }
 
 /** The `faults` of a step in which workers are killed. */
@@ -167,7 +167,7 @@ export const workerFaults: readonly string[] = [
 ];
 
 /** Checks a step by inspecting the actual files or cluster, never by trusting the student. */
-export type Check<Given extends FolderCheckContext = CheckContext> = (context: Given) => Promise<Evidence>;
+export type Check<Given extends FolderCheckContext = CheckContext> = (context: Given) => Promise<StepResult>;
 
 /** What every check can use. */
 export interface FolderCheckContext {
@@ -189,7 +189,7 @@ export interface CheckContext extends FolderCheckContext {
 }
 
 /** The result of a check: whether the step is done, and what the student is told about it. */
-export interface Evidence {
+export interface StepResult {
   /** True means that the step is done. */
   readonly met: boolean;
   /** The expected result, in English and Chinese. */
@@ -219,8 +219,8 @@ export interface Evidence {
   readonly compileError?: Text;
   /** The right answer of the predict step. */
   readonly actual?: string;
-  /** The violated invariant, as a key of the step's `promises`. */
-  readonly broken?: string;
+  /** The violated invariant, as a key of the step's `invariants`. */
+  readonly violated?: string;
   /** The checker's diagram of the failing run. */
   readonly diagram?: Text;
   /** The cluster's problems, most severe first. storm-lab adds them if the step is not done. */
@@ -229,7 +229,7 @@ export interface Evidence {
   readonly warning?: Text;
 }
 
-export interface Proof {
+export interface StepTest {
   /** Brings the cluster to the state of a student who has not done the step. */
   readonly starter?: readonly Action[];
   /** Must match the check's English message after `starter`. Ports in that message include the lab's offset. */

@@ -14,7 +14,7 @@ import {
 } from "../../software/lab-folders.ts";
 import { labRunVariable, listLocalRuns } from "../../software/local-runs.ts";
 import { findCompileError, isScriptProgram } from "./compile-error.ts";
-import type { Check, Evidence, FolderCheckContext } from "./lab.ts";
+import type { Check, FolderCheckContext, StepResult } from "./lab.ts";
 import { findLastEditMs } from "./lab-files.ts";
 import { withRunProblem } from "./verdict.ts";
 
@@ -66,17 +66,17 @@ interface Run {
 export function createLocalCheck(
   args: readonly string[],
   expected: Text,
-  judge: (lines: readonly string[]) => Pick<Evidence, "met" | "seen" | "diagram">,
+  judge: (lines: readonly string[]) => Pick<StepResult, "met" | "seen" | "diagram">,
   isDecided: (lines: readonly string[]) => boolean = () => false,
 ): Check<FolderCheckContext> {
   const where = `storm-lab local ${args.join(" ")}`;
-  const toEvidence = (printed: readonly string[]): Evidence => {
+  const toEvidence = (printed: readonly string[]): StepResult => {
     const { lines, problem } = splitRunOutput(printed.map((line) => stripVTControlCharacters(line)));
     const runs = [{ name: where, components: [], output: verbatim(lines.join("\n")) }];
     return { ...withRunProblem(judge(lines), problem), expected, where, runs };
   };
-  const toUnfinished = (seen: Text): Evidence => ({ met: false, isUnfinished: true, expected, seen, where });
-  let last: { readonly folder: string; readonly digest: string; readonly evidence: Evidence } | null = null;
+  const toUnfinished = (seen: Text): StepResult => ({ met: false, isUnfinished: true, expected, seen, where });
+  let last: { readonly folder: string; readonly digest: string; readonly evidence: StepResult } | null = null;
   let limitMs: number = timeoutMs.first;
   return async (context) => {
     const { runtime, folder } = context;

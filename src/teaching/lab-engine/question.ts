@@ -1,7 +1,7 @@
 /** An exercise without code: a question about the student's own cluster, which the student answers in a file. */
 import { decodeText, pluralize } from "../../platform/base/index.ts";
 import type { Text } from "../../platform/i18n/index.ts";
-import type { CheckContext, DeriveAction, Evidence, LabStep } from "./lab.ts";
+import type { CheckContext, DeriveAction, LabStep, StepResult } from "./lab.ts";
 
 /** A question whose answer is a few values, such as a slot and a process id. */
 export interface Question {
@@ -18,7 +18,7 @@ export interface Question {
 export const answerFile = "answer.txt";
 
 /**
- * Returns the step `exercise`, with its check and its proof. It begins with an empty `answer.txt`. Name that file in
+ * Returns the step `exercise`, with its check and its test. It begins with an empty `answer.txt`. Name that file in
  * the step's text, so that the dashboard opens it. The check names the first wrong value, but never the right one.
  */
 export function createQuestionStep(question: Question): LabStep {
@@ -35,7 +35,7 @@ export function createQuestionStep(question: Question): LabStep {
       if ((await fs.stat(path)) === null) await fs.writeFile(path, new Uint8Array());
     },
     check: async (context) => ({ ...(await judgeAnswer(question, context)), expected, where: answerFile }),
-    proof: { fails: /has 0 values/, solution: [createAnswerAction(question)] },
+    test: { fails: /has 0 values/, solution: [createAnswerAction(question)] },
   };
 }
 
@@ -59,7 +59,7 @@ export function createAnswerAction(
 async function judgeAnswer(
   { asks, findAnswer, normalize = (value) => value }: Question,
   context: CheckContext,
-): Promise<Pick<Evidence, "met" | "seen">> {
+): Promise<Pick<StepResult, "met" | "seen">> {
   const fail = (seen: Text) => ({ met: false, seen });
   const given = await readAnswer(context);
   if (given.length !== asks.length)

@@ -5,7 +5,7 @@ import { deriveSeed } from "./generated-check.ts";
 import { createInputRandom } from "./input-random.ts";
 import type { Check, FolderCheckContext, InputRandom } from "./lab.ts";
 import { pageColumns } from "./lab-page.ts";
-import type { Verdict } from "./verdict.ts";
+import type { StepVerdict } from "./verdict.ts";
 
 /** Describes a check for `createSearchCheck`. */
 export interface SearchOptions {
@@ -15,7 +15,7 @@ export interface SearchOptions {
   /** A command with which the student can try the program. */
   readonly where: string;
   /** Tries the schedules, shortest first. `random` depends only on the student's code. */
-  readonly search: (context: FolderCheckContext, random: InputRandom) => Promise<Verdict>;
+  readonly search: (context: FolderCheckContext, random: InputRandom) => Promise<StepVerdict>;
 }
 
 /** How long a failed search of the same code is not repeated. A busy machine may have caused the failure. */
@@ -28,7 +28,7 @@ const eventsMax = 14;
  * cached until the code changes, a failing one for 30 seconds, and an unfinished one not at all.
  */
 export function createSearchCheck({ program, expected, where, search }: SearchOptions): Check<FolderCheckContext> {
-  let last: { readonly key: string; readonly untilMs: number; readonly verdict: Verdict } | null = null;
+  let last: { readonly key: string; readonly untilMs: number; readonly verdict: StepVerdict } | null = null;
   return async (context) => {
     const { clock } = context.runtime;
     const compileError = await findCompileError(context, program);
@@ -43,7 +43,7 @@ export function createSearchCheck({ program, expected, where, search }: SearchOp
 }
 
 /** Adds the events that led to a failing verdict, as a numbered list. Of a long sequence it shows the last 14. */
-export function withEvents(verdict: Verdict, events: readonly Text[]): Verdict {
+export function withEvents(verdict: StepVerdict, events: readonly Text[]): StepVerdict {
   if (verdict.met || events.length === 0) return verdict;
   const format = (language: keyof Text, title: string) => {
     const items = events.map((event, index) =>

@@ -9,7 +9,7 @@ import { createCheckContext, type OpenCluster } from "./check-context.ts";
 import type { Checkpoint, SaveCheckpoint } from "./checkpoint.ts";
 import { runAndExplain, toErrorEvidence } from "./explain-evidence.ts";
 import { withOwnServersOnly } from "./foreign-ports.ts";
-import type { CheckContext, Evidence, Lab, LabStep, RecordedRun, Submission } from "./lab.ts";
+import type { CheckContext, Lab, LabStep, RecordedRun, StepResult, Submission } from "./lab.ts";
 import { findLastEditMs } from "./lab-files.ts";
 import { findSkippedExercise, type LabProgress, type StepProgress } from "./progress.ts";
 import type { ProgressFile } from "./progress-file.ts";
@@ -66,7 +66,7 @@ export class LabSession {
 
   /** True if the UI should keep checking this step. Steps with invariants are rechecked even after they pass. */
   get isWatched(): boolean {
-    return this.step.check !== undefined && (!this.isDone || this.step.promises !== undefined);
+    return this.step.check !== undefined && (!this.isDone || this.step.invariants !== undefined);
   }
 
   /** True if the teacher allows the student to skip this step. */
@@ -107,18 +107,18 @@ export class LabSession {
   }
 
   /** Runs the current step's check. Returns null if the step has none. */
-  async check(onPhase: PhaseListener = () => {}): Promise<Evidence | null> {
+  async check(onPhase: PhaseListener = () => {}): Promise<StepResult | null> {
     const { step } = this;
     if (step.check === undefined) return null;
     const { program, ...evidence } = await this.#checkNewestFiles(step, onPhase);
-    const { met, actual, broken } = evidence;
+    const { met, actual, violated } = evidence;
     const { en: seen, zh: seenZh } = evidence.seen;
     const before = this.stepProgress;
     // Checks run at least every two seconds, so an unchanged result is not recorded again.
     if (before?.seen === seen && (before.doneMs !== null || !met)) return evidence;
     const optionalFields = {
       ...(actual === undefined ? {} : { actual }),
-      ...(broken === undefined ? {} : { broken }),
+      ...(violated === undefined ? {} : { broken: violated }),
     };
     // Save the record first, so that Ctrl-C cannot leave a finished step without one.
     if (before?.doneMs == null && (met || evidence.runs !== undefined)) await this.#saveRecord(step, evidence);
@@ -128,7 +128,7 @@ export class LabSession {
   }
 
   /** Keeps a copy of `program`, or else of the student's files. Does nothing before the lab has started. */
-  async saveCheckpoint(checkpoint: Checkpoint, program?: Evidence["program"]): Promise<void> {
+  async saveCheckpoint(checkpoint: Checkpoint, program?: StepResult["program"]): Promise<void> {
     if (this.progress !== null)
       await this.#save?.({ lab: this.lab.id, folder: this.progress.folder }, checkpoint, program);
   }
@@ -188,7 +188,7 @@ export class LabSession {
     return answer === null || actual === null ? null : { answer, actual };
   }
 
-  async #saveRecord({ id }: LabStep, { met, seen, runs }: Evidence): Promise<void> {
+  async #saveRecord({ id }: LabStep, { met, seen, runs }: StepResult): Promise<void> {
     const { fs, clock, log } = this.#runtime;
     try {
       const record = { atMs: clock.nowMs(), met, seen, runs: runs ?? (await this.#readClusterRuns()) };
@@ -222,7 +222,7 @@ export class LabSession {
   }
 
   /** Repeats a failed check if the student saved a program while it ran, because the result is then stale. */
-  async #checkNewestFiles(step: LabStep, onPhase: PhaseListener): Promise<Evidence> {
+  async #checkNewestFiles(step: LabStep, onPhase: PhaseListener): Promise<StepResult> {
     const findEditMs = () => findLastEditMs(this.#runtime, this.progress?.folder ?? "");
     for (let tries = 1; ; tries++) {
       const editMs = await findEditMs();
@@ -233,7 +233,7 @@ export class LabSession {
     }
   }
 
-  async #runCheck(step: LabStep, onPhase: PhaseListener): Promise<Evidence> {
+  async #runCheck(step: LabStep, onPhase: PhaseListener): Promise<StepResult> {
     const { id, baseline, check } = step;
     try {
       let given = await this.#createContext();

@@ -5,7 +5,7 @@
 import { truncateText } from "../../platform/base/index.ts";
 import { dirname } from "../../platform/base/paths.ts";
 import { dataFormats, type FileSystem } from "../../runtime/index.ts";
-import type { Evidence } from "./lab.ts";
+import type { StepResult } from "./lab.ts";
 
 /** The report's files, relative to the student's folder. */
 export const reportPaths = { page: "report/report.html", summary: "report/summary.md", steps: "report/steps" } as const;
@@ -14,7 +14,7 @@ export const reportPaths = { page: "report/report.html", summary: "report/summar
 const linesMax = 30;
 const lineLengthMax = 400;
 
-export interface StepRecord extends Required<Pick<Evidence, "met" | "seen" | "runs">> {
+export interface StepRecord extends Required<Pick<StepResult, "met" | "seen" | "runs">> {
   readonly atMs: number;
 }
 

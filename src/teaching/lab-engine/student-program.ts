@@ -7,7 +7,7 @@ import { runLinesMax, splitRunOutput } from "../../software/lab-folders.ts";
 import { labRunVariable } from "../../software/local-runs.ts";
 import { findCompileError } from "./compile-error.ts";
 import type { CheckContext, FolderCheckContext } from "./lab.ts";
-import { refuse, type Verdict } from "./verdict.ts";
+import { refuse, type StepVerdict } from "./verdict.ts";
 
 interface ProgramRun {
   /** The first compile error. The program has run only if this is null. */
@@ -25,7 +25,7 @@ export interface StudentProgram extends AsyncDisposable {
   readonly ended: Promise<unknown>;
   hasEnded(): boolean;
   /** Returns the verdict on a program that has exited too early, with its error if it has printed one. */
-  reportExit(): Verdict;
+  reportExit(): StepVerdict;
   /** Waits until `isDone` returns true. Returns false if the time is up first, or if the program exits. */
   waitUntil(isDone: () => boolean | Promise<boolean>, limitMs: number): Promise<boolean>;
   /** Returns false if the program still runs after this time. */

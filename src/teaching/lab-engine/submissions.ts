@@ -2,7 +2,7 @@
 import { isStormLabError } from "../../platform/base/index.ts";
 import { digestLabSources, labSourcesKey } from "../../software/lab-folders.ts";
 import { findCompileError } from "./compile-error.ts";
-import type { CheckContext, Evidence, Submission } from "./lab.ts";
+import type { CheckContext, StepResult, Submission } from "./lab.ts";
 import { findLastEditMs } from "./lab-files.ts";
 
 /** A run number is the time in seconds, cut to six digits. */
@@ -22,7 +22,7 @@ export async function inspectSavedCode(
   context: CheckContext,
   { topology, args }: Submission,
   stepStartedMs: number,
-): Promise<Pick<Evidence, "isCodeOutdated" | "compileError">> {
+): Promise<Pick<StepResult, "isCodeOutdated" | "compileError">> {
   const { runtime, folder, cluster } = context;
   const running = await cluster.findTopology(topology).catch((error: unknown) => {
     // The step's own check reports an unreachable cluster.

@@ -8,7 +8,7 @@ import { languages } from "../../platform/i18n/index.ts";
 import { stretchTimeout, waitFor } from "../../runtime/index.ts";
 import { type ActionContext, ActionRunner } from "./action-runner.ts";
 import { createCheckContext } from "./check-context.ts";
-import type { Action, CheckContext, Evidence, Lab, LabStep, Mistake } from "./lab.ts";
+import type { Action, CheckContext, Lab, LabStep, Mistake, StepResult } from "./lab.ts";
 import type { LabCluster } from "./lab-cluster.ts";
 import type { LabTexts } from "./lab-files.ts";
 import { hintsPerStep } from "./session.ts";
@@ -23,7 +23,7 @@ export interface StageReport {
   /** True means that the check cannot tell whether this answer is right. */
   readonly isUndecided: boolean;
   /** A weakness of the lab that does not fail the stage. */
-  readonly warning?: Evidence["warning"];
+  readonly warning?: StepResult["warning"];
 }
 
 export interface VerifyContext extends ActionContext {
@@ -91,13 +91,13 @@ export async function verifyLab(context: VerifyContext): Promise<boolean> {
   };
   await acts.run("starter");
   for (const step of lab.steps) {
-    const { proof } = step;
-    for (const each of proof?.starter ?? []) await runAction(each);
+    const { test } = step;
+    for (const each of test?.starter ?? []) await runAction(each);
     // Take the baseline before running any of the step's actions.
     baselines.set(step.id, await step.baseline?.(await getContext()));
-    if (proof === undefined) continue;
-    const isIntended = (evidence: Evidence) => isRefusal(evidence, proof.fails);
-    const limitMs = proof.once === true ? 0 : (proof.timeoutMs ?? stageTimeoutMs);
+    if (test === undefined) continue;
+    const isIntended = (evidence: StepResult) => isRefusal(evidence, test.fails);
+    const limitMs = test.once === true ? 0 : (test.timeoutMs ?? stageTimeoutMs);
     if (!(await runStage(context, step, getContext, "starter", isIntended, limitMs))) return false;
     const mistakes = lab.mistakes[step.id] ?? [];
     for (const mistake of "none" in mistakes ? [] : mistakes) {
@@ -108,10 +108,10 @@ export async function verifyLab(context: VerifyContext): Promise<boolean> {
       for (const each of mistake.undo ?? []) await runAction(each);
       if (mistake.resetsStep === true) baselines.set(step.id, await step.baseline?.(await getContext()));
     }
-    for (const each of proof.solution) await runAction(each);
+    for (const each of test.solution) await runAction(each);
     if (!(await runStage(context, step, getContext, "solution", ({ met }) => met, limitMs))) return false;
-    if (proof.thorough === undefined) continue;
-    const ok = await runStage(context, { ...step, check: proof.thorough }, getContext, "solution", ({ met }) => met, 0);
+    if (test.thorough === undefined) continue;
+    const ok = await runStage(context, { ...step, check: test.thorough }, getContext, "solution", ({ met }) => met, 0);
     if (!ok || context.interrupted.aborted) return false;
   }
   return true;
@@ -146,12 +146,12 @@ async function runStage(
   step: LabStep,
   given: () => Promise<CheckContext>,
   name: StageReport["stage"],
-  isExpected: (evidence: Evidence) => boolean,
+  isExpected: (evidence: StepResult) => boolean,
   limitMs: number,
 ): Promise<boolean> {
   const wait = { what: `step ${step.id}`, intervalMs, timeoutMs: limitMs, signal: interrupted };
   let metPolls = 0;
-  let evidence!: Evidence;
+  let evidence!: StepResult;
   await waitFor(runtime, wait, async () => {
     evidence = await runCheck(step, given);
     metPolls = evidence.met ? metPolls + 1 : 0;
@@ -173,7 +173,7 @@ async function verifyMistake(
   given: () => Promise<CheckContext>,
   { name, fails, check, holdMs = defaultHoldMs }: Mistake,
 ): Promise<boolean> {
-  const timeoutMs = holdMs === 0 ? 0 : stretchTimeout(runtime.timers, step.proof?.timeoutMs ?? stageTimeoutMs);
+  const timeoutMs = holdMs === 0 ? 0 : stretchTimeout(runtime.timers, step.test?.timeoutMs ?? stageTimeoutMs);
   // The polling function applies the timeout itself, so that a last-moment failure still gets its full `holdMs`.
   const wait = {
     what: `the report of "${name}"`,
@@ -182,7 +182,7 @@ async function verifyMistake(
     signal: interrupted,
   };
   let sinceMs: number | null = null;
-  let evidence!: Evidence;
+  let evidence!: StepResult;
   let ok = false;
   await waitFor(runtime, wait, async (waitedMs) => {
     evidence = await runCheck(check === undefined ? step : { ...step, check }, given);
@@ -197,11 +197,11 @@ async function verifyMistake(
 }
 
 /** Returns true if the check finished, and failed with a message that matches `words`. */
-function isRefusal({ met, isUnfinished = false, seen }: Evidence, words: RegExp): boolean {
+function isRefusal({ met, isUnfinished = false, seen }: StepResult, words: RegExp): boolean {
   return !met && !isUnfinished && words.test(seen.en);
 }
 
-async function runCheck(step: LabStep, given: () => Promise<CheckContext>): Promise<Evidence> {
+async function runCheck(step: LabStep, given: () => Promise<CheckContext>): Promise<StepResult> {
   try {
     return await (step.check as NonNullable<LabStep["check"]>)(await given());
   } catch (error) {
@@ -218,8 +218,8 @@ function stepFaults({ steps }: Lab): string[] {
       ...(needsCheck(step) === (step.check !== undefined)
         ? []
         : [`${step.id}: a ${step.kind} step ${needsCheck(step) ? "needs" : "has"} a check`]),
-      ...(needsCheck(step) && step.proof === undefined
-        ? [`${step.id}: its check cannot be verified without a proof field`]
+      ...(needsCheck(step) && step.test === undefined
+        ? [`${step.id}: its check cannot be verified without a test field`]
         : []),
       ...((step.kind === "predict") === (step.choices?.length ?? 0) > 1
         ? []
@@ -242,7 +242,7 @@ function findMistakeFaults({ steps, mistakes }: Lab): string[] {
     const entry = mistakes[id] ?? [];
     return "none" in entry ? 0 : entry.length;
   };
-  const worlds = checked.filter(({ promises }) => promises !== undefined);
+  const worlds = checked.filter(({ invariants }) => invariants !== undefined);
   const ofPart = worlds.reduce((sum, { id }) => sum + count(id), 0);
   return [
     ...(worlds.length > 0 && ofPart < mistakesMin

@@ -10,12 +10,12 @@ import { createRealRuntime } from "../../../src/runtime/index.ts";
 import {
   type Check,
   type ClusterLab,
-  type Evidence,
   type Lab,
   LabCluster,
   type LabStep,
   runAndExplain,
   type StageReport,
+  type StepResult,
   verifyLab,
 } from "../../../src/teaching/lab-engine/index.ts";
 import { createClusterHome } from "../../e2e/cluster-processes.ts";
@@ -60,7 +60,7 @@ describe("a lab on a quarter of a core", { skip }, () => {
       const runtime = withFactor(1);
       // A cluster on this machine has no hosts to log in to.
       const context = { runtime, home, program, hosts: { enter: async () => false } } as unknown as ProvisionContext;
-      const results: Evidence[] = [];
+      const results: StepResult[] = [];
       const record =
         (step: LabStep, check: Check): Check =>
         async (given) => {
@@ -73,7 +73,7 @@ describe("a lab on a quarter of a core", { skip }, () => {
       const onStage = ({ step, stage, ok, seen }: StageReport) => {
         const all = results.splice(0);
         const verdicts = all.filter(({ isUnfinished }) => isUnfinished !== true);
-        const isWrong = ({ met, seen: { en } }: Evidence) =>
+        const isWrong = ({ met, seen: { en } }: StepResult) =>
           stage === "solution" ? !met && !progress.some((words) => words.test(en)) : met;
         const texts = new Set([...verdicts.filter(isWrong).map((each) => each.seen.en), ...(ok ? [] : [seen])]);
         wrong.push(...[...texts].map((text) => `${step} ${stage}: ${text}`));

@@ -13,12 +13,12 @@ import { createTranslator } from "../../../src/platform/i18n/index.ts";
 import type { Runtime } from "../../../src/runtime/index.ts";
 import { SimulatedWorld } from "../../../src/runtime/simulated/index.ts";
 import {
-  type Evidence,
   type Lab,
   LabSession,
   ProgressFile,
   pageColumns,
   parseLabText,
+  type StepResult,
 } from "../../../src/teaching/lab-engine/index.ts";
 import { openLabView } from "../tui/lab-driver.ts";
 import { createRecordedTerminal } from "./recorded-terminal.ts";
@@ -38,10 +38,10 @@ The hint.
 The reason.`);
 const toText = (en: string) => ({ en, zh: en });
 const diagram = "1 `a`  ".padEnd(pageColumns, "─");
-const unmet: Evidence = { met: false, expected: toText("an answer"), seen: toText("silence"), where: "storm-lab ps" };
+const unmet: StepResult = { met: false, expected: toText("an answer"), seen: toText("silence"), where: "storm-lab ps" };
 
 /** Starts a lab whose second step has `check`, with a dashboard that follows it. */
-async function openLab(runtime: Runtime, check: () => Promise<Evidence>) {
+async function openLab(runtime: Runtime, check: () => Promise<StepResult>) {
   const steps = [
     { id: "guess", kind: "predict", choices: ["1", "2"] },
     { id: "call", kind: "do", reveals: "guess", check },
@@ -61,7 +61,7 @@ function runInWorld(work: (runtime: Runtime) => Promise<void>): Promise<void> {
 
 it("both front ends show each part of a lab's page", () =>
   runInWorld(async (runtime) => {
-    let evidence: Evidence = { ...unmet, diagram: toText(diagram) };
+    let evidence: StepResult = { ...unmet, diagram: toText(diagram) };
     const { session, readScreen } = await openLab(runtime, async () => evidence);
     const context = { stdout: createRecordedTerminal(), globals: { language: "en" } } as unknown as CommandContext;
     const page = { context, t: createTranslator(labMessages, "en"), text };

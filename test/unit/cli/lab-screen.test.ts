@@ -7,23 +7,23 @@ import { watchLab } from "../../../src/cli/commands/students/lab/watch.ts";
 import { createTranslator } from "../../../src/platform/i18n/index.ts";
 import { pause, type Runtime, readTextIfExists } from "../../../src/runtime/index.ts";
 import { SimulatedWorld } from "../../../src/runtime/simulated/index.ts";
-import { type Evidence, type Lab, LabSession, ProgressFile } from "../../../src/teaching/lab-engine/index.ts";
+import { type Lab, LabSession, ProgressFile, type StepResult } from "../../../src/teaching/lab-engine/index.ts";
 import { builtInLabs } from "../../kit/labs.ts";
 import { createRecordedTerminal } from "./recorded-terminal.ts";
 
 const toText = (text: string) => ({ en: text, zh: text });
-const verdicts: Record<string, Evidence> = Object.fromEntries(
+const verdicts: Record<string, StepResult> = Object.fromEntries(
   ["right", "wrong", "right again"].map((code) => [
     code,
     { met: code !== "wrong", expected: toText("kept"), seen: toText(`it is ${code}`), where: "" },
   ]),
 );
 
-/** Returns the screen output after each save of the student's code. `promises` is merged into the step's definition. */
-async function collectScreens(runtime: Runtime, promises: object, saves: readonly string[]): Promise<string[]> {
+/** Returns the screen output after each save of the student's code. `invariants` is merged into the step's definition. */
+async function collectScreens(runtime: Runtime, invariants: object, saves: readonly string[]): Promise<string[]> {
   const { fs, timers } = runtime;
-  const check = async () => verdicts[(await readTextIfExists(fs, "/lab/code.ts")) ?? "wrong"] as Evidence;
-  const steps = [{ id: "code", kind: "do", check, ...promises } as const];
+  const check = async () => verdicts[(await readTextIfExists(fs, "/lab/code.ts")) ?? "wrong"] as StepResult;
+  const steps = [{ id: "code", kind: "do", check, ...invariants } as const];
   const lab: Lab = { id: "part", number: 1, folder: "/lab", minutes: 1, needs: null, steps, mistakes: {} };
   const file = await ProgressFile.open(runtime, "/progress");
   const session = new LabSession(runtime, lab, file, () => assert.fail("no cluster"));
@@ -60,7 +60,7 @@ describe("the screen of a lab, after its step is done", () => {
   it("prints one check result for each save of the student's code", async () => {
     const saves = ["right", "wrong", "right again"];
     const [done = "", wrong = "", again = ""] = await runInWorld((runtime) =>
-      collectScreens(runtime, { promises: {} }, saves),
+      collectScreens(runtime, { invariants: {} }, saves),
     );
     assert.equal(done.split("✓ done").length, 2, done);
     assert.match(wrong, /^[^✗]*✗ not yet\n.*kept\n +seen +it is wrong\nEnter next · q quit\n$/);

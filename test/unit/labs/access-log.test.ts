@@ -6,7 +6,7 @@ import { createCase, fileStages } from "../../../labs/access-log/checks/file-sta
 import {
   compareAfterKill,
   compareBeforeKill,
-  generateTrialLog,
+  generateCrashTestLog,
   type Row,
 } from "../../../labs/access-log/checks/trial-log.ts";
 import { createInputRandom } from "../../../src/teaching/lab-engine/index.ts";
@@ -122,7 +122,7 @@ describe("the project's stages with a file", () => {
 });
 
 describe("the project's trial with a kill", () => {
-  const logs = seeds.map(generateTrialLog);
+  const logs = seeds.map(generateCrashTestLog);
   const toViews = (log: readonly { line: string }[]) => parse(log.map(({ line }) => line));
   const overwrite = (rows: Row[]) => [...new Map(rows.map((row) => [row.page, row])).values()];
   const asStranger = (view: View) => ({ ...view, visitor: `new ${view.visitor}` });

@@ -37,7 +37,7 @@ describe("the labs in Java", () => {
       const files = [...(await readLabFiles(runtime, lab, "starter")).keys()];
       assert.ok(files.includes("pom.xml"));
       // The student creates the classes of an exercise.
-      for (const action of lab.steps.flatMap(({ proof }) => proof?.solution ?? []))
+      for (const action of lab.steps.flatMap(({ test }) => test?.solution ?? []))
         if (typeof action !== "string" && "install" in action)
           files.push(...(await readInstalledFiles(runtime, lab, action)).keys());
       for (const { about, steps } of Object.values(await readLabTexts(runtime, lab))) {

@@ -6,11 +6,11 @@ import {
   compareBeforeKill,
   type Delivery,
   formatDelivery,
-  generateTrial,
+  generateDeliveryPlan,
 } from "../../../labs/pipeline/checks/deliveries.ts";
 import { sumOrders } from "../../../labs/pipeline/checks/totals.ts";
 
-const trials = Array.from({ length: 20 }, (_, seed) => generateTrial(seed));
+const trials = Array.from({ length: 20 }, (_, seed) => generateDeliveryPlan(seed));
 
 function aggregate(deliveries: readonly Delivery[], combine: (old: number, minutes: number) => number = Math.max) {
   const values = new Map<string, number>();

@@ -17,7 +17,7 @@ export const lab: LabDefinition = {
         await cluster.findTopology("good");
         return { met: false, expected: seen, seen, where: "" };
       },
-      proof: { fails: /responds/, solution: [] },
+      test: { fails: /responds/, solution: [] },
     },
   ],
 };

@@ -12,4 +12,4 @@ export {
 } from "./part-steps.ts";
 export { shrinkList } from "./shrink-list.ts";
 export { renderSvg, svgColours } from "./svg-diagram.ts";
-export { type Row, type Run, Trial, withVariable } from "./trial.ts";
+export { PartChecker, type Row, type Run, withVariable } from "./trial.ts";

@@ -12,16 +12,16 @@ import {
 } from "../../../runtime/index.ts";
 import {
   definitionError,
-  type Evidence,
   type FolderCheckContext,
   type LabStep,
   type Mistakes,
   pageColumns,
+  type StepResult,
 } from "../index.ts";
 import { renderDiagram } from "./diagram.ts";
 import type { Part } from "./part.ts";
 import { renderSvg } from "./svg-diagram.ts";
-import { codePromises, type Run, type Verdict } from "./trial.ts";
+import { codeInvariants, type PartVerdict, type Run } from "./trial.ts";
 
 /** The request to the checker thread. */
 export interface CheckerRequest {
@@ -39,7 +39,7 @@ export interface CheckerThread {
 
 export interface CheckerListener {
   /** Receives the verdict. It is not a return value, because the thread must also report code that loops forever. */
-  onVerdict(verdict: Verdict): void;
+  onVerdict(verdict: PartVerdict): void;
 }
 
 /** The file in the student's folder that stores the failing `run` and the text of the violated `promise`. */
@@ -58,9 +58,9 @@ export function createPartSteps(part: Part): LabStep<FolderCheckContext>[] {
   return Object.entries(part.worlds).map(([world, { seeds, provenSeeds = 10_000, starter }]) => ({
     id: world,
     kind: "do",
-    promises: { ...codePromises, ...part.promises },
+    invariants: { ...codeInvariants, ...part.invariants },
     check: createCheck(part, world, seeds),
-    proof: {
+    test: {
       starter: ["starter"],
       fails: starter,
       solution: ["solution"],
@@ -84,8 +84,8 @@ export function listPartMistakes({ worlds, mistakes, file }: Part): Mistakes {
 }
 
 /** Creates a step's check. It caches the verdict until the files change, because checks run every two seconds. */
-function createCheck(part: Part, world: string, seeds: number): (context: FolderCheckContext) => Promise<Evidence> {
-  let last: { readonly sources: string; readonly evidence: Promise<Evidence> } | null = null;
+function createCheck(part: Part, world: string, seeds: number): (context: FolderCheckContext) => Promise<StepResult> {
+  let last: { readonly sources: string; readonly evidence: Promise<StepResult> } | null = null;
   return async ({ runtime, folder, labFolder }) => {
     const names = (await listFolderIfExists(runtime.fs, folder)).filter((name) => /^[^.].*\.m?[jt]s$/.test(name));
     const texts = await Promise.all(names.map((name) => readTextIfExists(runtime.fs, `${folder}/${name}`)));
@@ -96,7 +96,7 @@ function createCheck(part: Part, world: string, seeds: number): (context: Folder
       await requirePart(runtime, partPath);
       const verdict = await runInThread(runtime, { partPath, path: `${folder}/${file}`, world, seeds });
       if (verdict === null) last = null;
-      return toEvidence({ runtime, folder }, part, verdict, file, seeds);
+      return toStepResult({ runtime, folder }, part, verdict, file, seeds);
     };
     if (last?.sources !== sources) last = { sources, evidence: judge() };
     return last.evidence;
@@ -113,12 +113,12 @@ async function requirePart({ fs }: Runtime, path: string): Promise<void> {
 }
 
 /** Tests the student's code in a new thread. Returns null on timeout. */
-async function runInThread(runtime: Runtime, order: CheckerRequest): Promise<Verdict | null> {
+async function runInThread(runtime: Runtime, order: CheckerRequest): Promise<PartVerdict | null> {
   await using scope = new Scope(runtime);
-  const { promise: answered, resolve: onVerdict } = Promise.withResolvers<Verdict>();
+  const { promise: answered, resolve: onVerdict } = Promise.withResolvers<PartVerdict>();
   const options = { name: "checker", heapMbMax, handlers: { onVerdict } };
   const { thread, channel } = startThread<CheckerThread, CheckerListener>(runtime, scope, options);
-  const createHangVerdict = (sentence: Text): Verdict => ({
+  const createHangVerdict = (sentence: Text): PartVerdict => ({
     broken: { promise: "hangs", at: "", sentence },
     run: null,
     failed: 0,
@@ -138,13 +138,13 @@ async function runInThread(runtime: Runtime, order: CheckerRequest): Promise<Ver
   return await withTimeout(runtime.timers, waitMs(order.seeds), Promise.race([answered, ended]), () => null);
 }
 
-async function toEvidence(
+async function toStepResult(
   context: Pick<FolderCheckContext, "runtime" | "folder">,
   part: Part,
-  verdict: Verdict | null,
+  verdict: PartVerdict | null,
   file: string,
   seeds: number,
-): Promise<Evidence> {
+): Promise<StepResult> {
   const expected = {
     en: `${file} keeps every promise in ${pluralize(seeds, "run")}`,
     zh: `${file} 在 ${seeds} 次运行中满足所有保证`,
@@ -155,8 +155,8 @@ async function toEvidence(
     return { met: false, isUnfinished: true, expected, seen, where: file };
   }
   const { broken, run, failed } = verdict;
-  const promises: Part["promises"] = { ...codePromises, ...part.promises };
-  const promise = promises[broken?.promise ?? ""] ?? expected;
+  const invariants: Part["invariants"] = { ...codeInvariants, ...part.invariants };
+  const promise = invariants[broken?.promise ?? ""] ?? expected;
   await keep(context, run, promise);
   if (broken === null) {
     const seen = {
@@ -165,7 +165,7 @@ async function toEvidence(
     };
     return { met: true, expected, seen, where: file };
   }
-  const evidence = { met: false, expected, seen: broken.sentence, broken: broken.promise };
+  const evidence = { met: false, expected, seen: broken.sentence, violated: broken.promise };
   if (run === null) return { ...evidence, where: file };
   const heads =
     failed === 0

@@ -16,7 +16,7 @@ export interface Part<Scenario = unknown, Code = unknown> {
   /** The simulated environments that test the code, from easy to hard. Each becomes a lab step with the same name. */
   readonly worlds: Readonly<Record<string, World>>;
   /** The invariants for the student's code, such as `{ leaders: { en: "one leader in an epoch", zh: … } }`. */
-  readonly promises: Readonly<Record<string, Text>>;
+  readonly invariants: Readonly<Record<string, Text>>;
   /** Typical student mistakes; at least six. */
   readonly mistakes: readonly Mistake[];
   createScenario(random: SeededRandom, world: string): Scenario;
@@ -65,7 +65,7 @@ export function mistake(name: string, world: string, from: string, to: string, e
 
 /** A broken promise of the student's code. */
 export interface Violation {
-  /** A key of `promises`. */
+  /** A key of `invariants`. */
   readonly promise: string;
   /** One sentence that names the mistake, with the values of this run. */
   readonly sentence: Text;

@@ -14,7 +14,7 @@ export interface Run {
 /** An event, with the output of the student's code and the state of the processes after it. */
 export type Row = RunEvent & { readonly printed?: readonly string[]; readonly state?: readonly Label[] };
 
-export interface Verdict {
+export interface PartVerdict {
   /** The violation, or null if all invariants held. */
   readonly broken: Violation | null;
   /** The failing run. Null if there is none, or if the code failed before any run. */
@@ -24,7 +24,7 @@ export interface Verdict {
 }
 
 /** The invariants that apply to every part. */
-export const codePromises = {
+export const codeInvariants = {
   loads: { en: "the file loads", zh: "文件能加载" },
   throws: { en: "no exception", zh: "不抛出异常" },
   hangs: { en: "every call returns", zh: "每次调用都会返回" },
@@ -37,7 +37,7 @@ export const codePromises = {
  * processes would share that variable, and it would survive their crashes. A verdict that the code failed to load,
  * threw or hung is kept.
  */
-export function withVariable(verdict: Verdict, variable: string | null): Verdict {
+export function withVariable(verdict: PartVerdict, variable: string | null): PartVerdict {
   if (variable === null || ["loads", "throws", "hangs"].includes(verdict.broken?.promise ?? "")) return verdict;
   const sentence = {
     en: `The variable ${variable} is outside your function: in a cluster, each process has its own, and loses it when it dies.`,
@@ -65,7 +65,7 @@ const printedMax = 3;
 const printedLengthMax = 200;
 const stackLinesMax = 3;
 
-export class Trial {
+export class PartChecker {
   readonly #part: Part;
   readonly #file: string;
   readonly #findStackLines: StackLineFinder;
@@ -90,7 +90,7 @@ export class Trial {
     again: () => Promise<Exports>,
     world: string,
     seeds: number,
-  ): Promise<Verdict> {
+  ): Promise<PartVerdict> {
     const { exported } = this.#part;
     const code = await load().then(
       (module) => (typeof module[exported] === "function" ? module[exported] : this.#createExportViolation()),
@@ -113,7 +113,7 @@ export class Trial {
   }
 
   /** Returns the verdict for a run that cannot finish. `thrown` provides the stack trace. */
-  abort(promise: "throws" | "hangs", thrown: unknown): Verdict {
+  abort(promise: "throws" | "hangs", thrown: unknown): PartVerdict {
     const broken = this.#toViolation(promise, thrown);
     return { broken, run: this.#rows.length === 0 ? null : this.#runWith(broken), failed: 0 };
   }

@@ -7,7 +7,6 @@ import type { DeliveryStatus } from "../../../teaching/classroom/index.ts";
 import {
   answerFile,
   buildLabPage,
-  type Evidence,
   findLabLanguage,
   findLastEditMs,
   findNamedFiles,
@@ -18,6 +17,7 @@ import {
   type LabText,
   listStudentFiles,
   type Progress,
+  type StepResult,
   type Submission,
 } from "../../../teaching/lab-engine/index.ts";
 import { findNewFile } from "./step-files.ts";
@@ -101,7 +101,7 @@ export interface ActiveLab {
 }
 
 export interface FinishedCheck {
-  readonly evidence: Evidence | null;
+  readonly evidence: StepResult | null;
   readonly endedMs: number;
 }
 

@@ -13,7 +13,7 @@ import {
 import { TaskTuple } from "../../../../src/storm/executor/tuple.ts";
 import type { OutputCollector, TopologyContext } from "../../../../src/storm/topology/index.ts";
 import type { Part } from "../../../../src/teaching/lab-engine/parts/index.ts";
-import { Trial } from "../../../../src/teaching/lab-engine/parts/index.ts";
+import { PartChecker } from "../../../../src/teaching/lab-engine/parts/index.ts";
 
 const spoutTask = 7;
 
@@ -209,6 +209,6 @@ describe("the real acker, run in place of the student's acker in the acker lab",
   for (const world of Object.keys(part.worlds))
     it(`keeps every invariant in the scenario "${world}"`, async () => {
       const load = () => Promise.resolve({ acker: runAcker });
-      assert.equal((await new Trial(part).judge(load, load, world, 500)).broken, null);
+      assert.equal((await new PartChecker(part).judge(load, load, world, 500)).broken, null);
     });
 });

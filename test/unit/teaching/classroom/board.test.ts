@@ -135,8 +135,8 @@ describe("the class board", () => {
   });
 
   it("names the invariant that a student's code violates, until a check finds no violation", () => {
-    const promises = new Map([["single", "one leader in an epoch"]]);
-    const lab = { ...threeSteps, steps: threeSteps.steps.map((step) => ({ ...step, promises })) };
+    const invariants = new Map([["single", "one leader in an epoch"]]);
+    const lab = { ...threeSteps, steps: threeSteps.steps.map((step) => ({ ...step, invariants })) };
     const breaks = { v: 2, atMs: 0, lab: lab.id, ...createCheckedEvent("up", false), broken: "single" };
     const events = [createBegunEvent("up"), sharedEvent.parse(breaks), createCheckedEvent("up", false)];
     const findBrokenAfter = (count: number) => {

@@ -1,4 +1,4 @@
-/** Checks, without a cluster, that the edits in each lab's solution and proof still apply to its starter files. */
+/** Checks, without a cluster, that the edits in each lab's solution and test still apply to its starter files. */
 import { it } from "node:test";
 import { createRealRuntime } from "../../../../src/runtime/index.ts";
 import { applyEdit } from "../../../../src/teaching/lab-engine/apply-edit.ts";
@@ -28,13 +28,13 @@ for (const lab of builtInLabs.flatMap((each) => (each.java === undefined ? [each
     const files = new Map<string, string>();
     await applyActions(lab, new Map(), ["solution"]);
     await applyActions(lab, files, ["starter"]);
-    for (const { id, proof } of lab.steps) {
-      await applyActions(lab, files, proof?.starter);
+    for (const { id, test } of lab.steps) {
+      await applyActions(lab, files, test?.starter);
       const mistakes = lab.mistakes[id] ?? [];
       for (const { actions, undo } of "none" in mistakes ? [] : mistakes) {
         await applyActions(lab, new Map(files), actions);
         await applyActions(lab, files, undo);
       }
-      await applyActions(lab, files, proof?.solution);
+      await applyActions(lab, files, test?.solution);
     }
   });

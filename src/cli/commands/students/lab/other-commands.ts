@@ -134,7 +134,7 @@ export async function runSolution(
   const session = getCurrentSession(labContext);
   const { lab, step, progress, isDone, isUnlocked } = session;
   const files = new Map(await readLabFiles(runtime, lab, "solution", progress?.portOffset));
-  for (const action of step.proof?.solution ?? [])
+  for (const action of step.test?.solution ?? [])
     if (typeof action !== "string" && "install" in action)
       for (const [name, bytes] of await readInstalledFiles(runtime, lab, action, progress?.portOffset))
         files.set(name, bytes);
@@ -143,13 +143,13 @@ export async function runSolution(
   // A graded lab has one solution for all its steps.
   const laterSteps = lab.steps.slice(lab.steps.findIndex(({ id }) => id === step.id) + 1);
   const revealsExercise = laterSteps.some(
-    ({ kind, proof }) => kind === "exercise" && proof?.solution.includes("solution"),
+    ({ kind, test }) => kind === "exercise" && test?.solution.includes("solution"),
   );
   if (revealsExercise && !input.options.anyway) throw exerciseAheadError();
   const folder = `${progress?.folder}/solution`;
   await installFiles(runtime, files, folder);
   await session.showSolution();
-  const commands = (step.proof?.solution ?? []).flatMap((action) =>
+  const commands = (step.test?.solution ?? []).flatMap((action) =>
     renderAction(action, t, context.globals.language).map((line) => movePorts(line, lab, progress?.portOffset ?? 0)),
   );
   const lines = [

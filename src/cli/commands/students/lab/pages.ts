@@ -3,12 +3,12 @@
 import { padEnd, wrapText } from "../../../../platform/i18n/index.ts";
 import {
   buildLabPage,
-  type Evidence,
   type LabPage,
   type LabSession,
   type LabText,
   type PageBlock,
   type PageResult,
+  type StepResult,
   setText,
   type TextLine,
 } from "../../../../teaching/lab-engine/index.ts";
@@ -37,7 +37,7 @@ export interface Page {
 export function renderParts(
   page: Page,
   session: LabSession,
-  evidence: Evidence | null = null,
+  evidence: StepResult | null = null,
 ): Record<keyof LabPage, string> {
   const { context, text } = page;
   const parts = buildLabPage(session, text, evidence, context.globals.language);
@@ -86,7 +86,7 @@ export function renderIntroPage(page: Page, session: LabSession, shell: readonly
 }
 
 /** Formats all that a check reveals: the diagram, the result, the prediction, and the explanation if it has passed. */
-export function renderEvidence(page: Page, session: LabSession, evidence: Evidence): string {
+export function renderEvidence(page: Page, session: LabSession, evidence: StepResult): string {
   const { diagram, result, prediction, explanation } = renderParts(page, session, evidence);
   return `${diagram}${result}${prediction === "" ? "" : `\n${prediction}`}${evidence.met ? explanation : ""}`;
 }

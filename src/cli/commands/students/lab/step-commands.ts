@@ -5,9 +5,9 @@ import type { Text } from "../../../../platform/i18n/index.ts";
 import { toProblemJson } from "../../../../storm/health/report.ts";
 import {
   buildReplaceArgs,
-  type Evidence,
   type LabSession,
   needsSubmit,
+  type StepResult,
 } from "../../../../teaching/lab-engine/index.ts";
 import {
   buildShellSetup,
@@ -133,15 +133,17 @@ export function stepData(page: Page, session: LabSession) {
   };
 }
 
-function printEvidence(labContext: LabContext, page: Page, session: LabSession, evidence: Evidence): number {
-  const { met } = evidence;
+function printEvidence(labContext: LabContext, page: Page, session: LabSession, evidence: StepResult): number {
+  const { violated, ...result } = evidence;
+  const { met } = result;
   const advice = needsSubmit(evidence) ? describeReplace(page.t, session) : "";
   const after = met ? `\n${page.t("nextStepHint")}\n` : advice;
   const { prediction } = session;
   printLabResult(labContext, `${renderEvidence(page, session, evidence)}${after}`, {
     ...stepData(page, session),
     type: "lab-check",
-    ...evidence,
+    ...result,
+    ...(violated !== undefined && { broken: violated }),
     problems: (evidence.problems ?? []).map(toProblemJson),
     ...(prediction === null ? {} : { prediction: prediction.answer }),
   });

@@ -4,13 +4,13 @@ import { isDeepStrictEqual } from "node:util";
 import { pause } from "../../../../runtime/index.ts";
 import {
   CheckPace,
-  type Evidence,
   findLastChangeMs,
   findLastEditMs,
   type LabSession,
   needsSubmit,
   pageColumns,
   SaveWatcher,
+  type StepResult,
 } from "../../../../teaching/lab-engine/index.ts";
 import { KeyReader } from "../../../key-reader.ts";
 import { phases } from "../../../phases.ts";
@@ -74,8 +74,8 @@ async function watchStep({
   let changeMs = 0;
   let editMs: number | null = null;
   /** The check result that completed the step, and the result after a later save. */
-  let first: Evidence | null = null;
-  let later: Evidence | null = null;
+  let first: StepResult | null = null;
+  let later: StepResult | null = null;
   const { status, print, show } = createFooter(page, session);
   const asksToWait = session.step.check !== undefined && !session.isDone;
   const keysWait = [
@@ -148,7 +148,7 @@ function createTimedChecks({ context: { status }, runtime }: LabContext, session
     isWaiting = false;
     status.end();
   };
-  const run = async (): Promise<Evidence | null> => {
+  const run = async (): Promise<StepResult | null> => {
     if (!isWaiting) status.begin(phases.checking);
     isWaiting = true;
     await saves.follow(session.progress?.folder);
@@ -191,7 +191,7 @@ function createFooter(page: Page, session: LabSession) {
     stdout.write(`${eraseLines(shown)}${text}`);
     shown = "";
   };
-  const show = (evidence: Evidence, foot = "") => {
+  const show = (evidence: StepResult, foot = "") => {
     const { diagram: drawn, result, prediction } = renderParts(page, session, evidence);
     const key = needsSubmit(evidence) ? page.t("pressToReplace") : "";
     const sentence = `${result}${prediction}${key}`.trimEnd() + foot;

@@ -3,7 +3,7 @@ import { describe, it } from "node:test";
 import { pause, type Runtime, waitForAbort } from "../../../../src/runtime/index.ts";
 import { SimulatedWorld } from "../../../../src/runtime/simulated/index.ts";
 import type { FolderCheckContext, Lab } from "../../../../src/teaching/lab-engine/index.ts";
-import type { Mistake, Proof } from "../../../../src/teaching/lab-engine/lab.ts";
+import type { Mistake, StepTest } from "../../../../src/teaching/lab-engine/lab.ts";
 import { type StageReport, verifyLab } from "../../../../src/teaching/lab-engine/verify.ts";
 
 const folder = "/student";
@@ -28,7 +28,7 @@ async function runStormLab(runtime: Runtime, [command]: readonly string[]): Prom
   return 0;
 }
 
-async function verify(proof: Proof, mistakes: readonly Mistake[] = []) {
+async function verify(test: StepTest, mistakes: readonly Mistake[] = []) {
   const world = new SimulatedWorld({ seed: 1 });
   world.registerProgram("storm-lab", runStormLab);
   const { runtime } = world.start({ host: "desk" });
@@ -39,7 +39,7 @@ async function verify(proof: Proof, mistakes: readonly Mistake[] = []) {
     minutes: 1,
     needs: null,
     mistakes: { light: mistakes },
-    steps: [{ id: "light", kind: "do", baseline: async () => "night", check: isLit, proof }],
+    steps: [{ id: "light", kind: "do", baseline: async () => "night", check: isLit, test }],
   };
   const stages: StageReport[] = [];
   const context = {
@@ -54,7 +54,7 @@ async function verify(proof: Proof, mistakes: readonly Mistake[] = []) {
     onStage: (stage: StageReport) => stages.push(stage),
   };
   const verified = runtime.fs.makeDirectory(`${lab.folder}/starter`).then(() => verifyLab(context));
-  const isVerified = await world.finish(verified, { what: "the proof", deadlineMs: 300_000 });
+  const isVerified = await world.finish(verified, { what: "the test", deadlineMs: 300_000 });
   const hasBulb =
     (await world.finish(runtime.fs.stat(`${folder}/bulb`), { what: "the file", deadlineMs: 1000 })) !== null;
   return {
@@ -100,10 +100,10 @@ describe("the verification of a lab without a cluster", () => {
   });
 
   it("fails when a partly correct answer passes, or fails with an unexpected message", async () => {
-    const proof = { fails: /^dark/, solution: [lamp] };
-    const passes = await verify(proof, [{ name: "it", actions: [lamp], fails: /./ }]);
+    const test = { fails: /^dark/, solution: [lamp] };
+    const passes = await verify(test, [{ name: "it", actions: [lamp], fails: /./ }]);
     assert.deepEqual([passes.isVerified, passes.stages.at(-1)], [false, 'mistake "it" false lit, before: night']);
-    const other = await verify(proof, [{ name: "it", actions: [], fails: /^dim/ }]);
+    const other = await verify(test, [{ name: "it", actions: [], fails: /^dim/ }]);
     assert.deepEqual([other.isVerified, other.stages.at(-1)], [false, 'mistake "it" false dark, before: night']);
   });
 
