@@ -17,7 +17,7 @@ if (node === undefined) {
     renderError(
       "SL-NOT-BUILT",
       { en: "dist/cli.js is missing", zh: "缺少 dist/cli.js" },
-      { en: "this is a checkout that was not built", zh: "这份源码还没有构建" },
+      { en: "this checkout has not been built yet", zh: "源码尚未构建" },
       "npm run build",
     ),
     3,

@@ -53,13 +53,18 @@ export function renderNodeTooOld() {
     "SL-NODE-TOO-OLD",
     {
       en: `Node ${process.versions.node} is too old, and no newer version is installed with storm-lab`,
-      zh: `Node ${process.versions.node} 太旧，storm-lab 旁边也没有足够新的 Node`,
+      zh: `Node ${process.versions.node} 版本过低，storm-lab 也未附带更新的版本`,
     },
     {
-      en: `Node ${oldestMajor} or newer is needed; npm has it for Linux, macOS and Windows as an optional dependency, which was left out`,
+      en:
+        `Node ${oldestMajor} or newer is required; on Linux, macOS and Windows, npm installs it as an optional ` +
+        "dependency, but it was omitted",
       zh: `需要 Node ${oldestMajor} 或更新的版本；在 Linux、macOS 和 Windows 上，npm 把它作为可选依赖安装，但这次没有安装`,
     },
-    { en: "npm ci --include=optional   or install Node 24", zh: "npm ci --include=optional   或者安装 Node 24" },
+    {
+      en: "run `npm ci --include=optional`, or install Node 24",
+      zh: "运行 `npm ci --include=optional`，或安装 Node 24",
+    },
   );
 }
 

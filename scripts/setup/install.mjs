@@ -47,7 +47,10 @@ export function install(root, needed) {
   const added = Object.entries(devDependencies).filter(([name]) => absent.includes(name) && needed.includes(name));
   const what = isFirst ? { en: "packages", zh: "依赖包" } : { en: "development tools", zh: "开发工具" };
   process.stderr.write(
-    localize({ en: `storm-lab: installing ${what.en} (once)\n`, zh: `storm-lab：正在安装${what.zh}（只需一次）\n` }),
+    localize({
+      en: `storm-lab: installing ${what.en} (first run only)\n`,
+      zh: `storm-lab：正在安装${what.zh}（只需一次）\n`,
+    }),
   );
   const digest = computeLockDigest(root);
   // Use a new folder, because an npm process from an interrupted install may still be writing to the old one.
@@ -111,9 +114,7 @@ function runNpm(root, folder, manifest) {
     ? spawnSync(process.execPath, [npm, ...words.split(" ")], options)
     : spawnSync(`npm ${words}`, { ...options, shell: true });
   if (run.status !== 0)
-    throw new Error(
-      localize({ en: "npm ci did not succeed; its own message is above", zh: "npm ci 没有成功；它的输出在上面" }),
-    );
+    throw new Error(localize({ en: "npm ci failed; see its output above", zh: "npm ci 执行失败，详见上方输出" }));
 }
 
 /** Reads the lockfile, and adds download URLs. Without them, npm would first fetch each package's version list. */

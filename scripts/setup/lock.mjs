@@ -14,8 +14,8 @@ export function withLock(path, work) {
     if (tries === silentTries)
       process.stderr.write(
         localize({
-          en: "storm-lab: waiting for another npm command in this checkout\n",
-          zh: "storm-lab：正在等待这个文件夹里的另一条 npm 命令\n",
+          en: "storm-lab: waiting for another npm command in this checkout to finish\n",
+          zh: "storm-lab：正在等待此文件夹中的另一条 npm 命令结束\n",
         }),
       );
     breakAbandoned(path);

@@ -34,7 +34,7 @@ function installOrFail(root, needed) {
     fail(
       renderError(
         "SL-INSTALL-FAILED",
-        { en: "the packages were not installed", zh: "依赖包没有安装成功" },
+        { en: "failed to install the packages", zh: "依赖包安装失败" },
         error.message,
         "npm ci --ignore-scripts",
       ),
@@ -59,8 +59,8 @@ function build(root, node) {
     fail(
       renderError(
         "SL-BUILD-FAILED",
-        { en: "the build did not succeed", zh: "构建没有成功" },
-        { en: "its own message is above", zh: "构建的输出在上面" },
+        { en: "the build failed", zh: "构建失败" },
+        { en: "see the build output above", zh: "详见上方的构建输出" },
         "npm run build",
       ),
       1,

@@ -10,7 +10,7 @@ export interface GlobalOptionSpec extends OptionSpec {
 export const globalOptionSpecs: readonly GlobalOptionSpec[] = [
   {
     flags: "-o, --output <format>",
-    summary: { en: "the format of standard output", zh: "标准输出的格式" },
+    summary: { en: "output format", zh: "输出格式" },
     choices: ["text", "json", "ndjson"],
     default: "text",
     env: "STORM_LAB_OUTPUT",
@@ -18,21 +18,24 @@ export const globalOptionSpecs: readonly GlobalOptionSpec[] = [
   {
     flags: "-v, --verbose",
     summary: {
-      en: "show stack traces with errors (env: STORM_LAB_VERBOSE)",
+      en: "show stack traces for errors (env: STORM_LAB_VERBOSE)",
       zh: "出错时显示调用栈（环境变量 STORM_LAB_VERBOSE）",
     },
   },
-  { flags: "--no-color", summary: { en: "no colours (env: NO_COLOR)", zh: "不用颜色（环境变量 NO_COLOR）" } },
+  { flags: "--no-color", summary: { en: "disable colours (env: NO_COLOR)", zh: "禁用颜色（环境变量 NO_COLOR）" } },
   {
     flags: "--lang <language>",
     summary: {
-      en: "language of texts (env: STORM_LAB_LANG; else the locale)",
-      zh: "显示文本的语言（环境变量 STORM_LAB_LANG；否则按系统语言）",
+      en: "display language (env: STORM_LAB_LANG; default: system locale)",
+      zh: "显示语言（环境变量 STORM_LAB_LANG；默认跟随系统）",
     },
     choices: languages,
   },
   {
     flags: "--ascii",
-    summary: { en: "plain characters only (env: STORM_LAB_ASCII)", zh: "只用 ASCII 字符（环境变量 STORM_LAB_ASCII）" },
+    summary: {
+      en: "use ASCII characters only (env: STORM_LAB_ASCII)",
+      zh: "只用 ASCII 字符（环境变量 STORM_LAB_ASCII）",
+    },
   },
 ];

@@ -2,11 +2,11 @@
 import type { Catalogue } from "../platform/i18n/index.ts";
 
 export const helpTexts = {
-  about: { en: "A Storm cluster for a classroom, on this machine.", zh: "在本机运行一个课堂用的 Storm 集群。" },
+  about: { en: "Run a classroom Storm cluster on this machine.", zh: "在本机运行一个课堂用的 Storm 集群。" },
   versionOption: { en: "print the version", zh: "打印版本" },
-  helpCommand: { en: "show the help of a command", zh: "显示一个命令的作用和用法" },
+  helpCommand: { en: "show help for a command", zh: "显示命令的帮助信息" },
   allOption: { en: "list all commands and options", zh: "列出所有命令和选项" },
-  helpOption: { en: "show this help", zh: "显示作用和用法" },
+  helpOption: { en: "show this help", zh: "显示此帮助信息" },
   usage: { en: "Usage:", zh: "用法：" },
   arguments: { en: "Arguments:", zh: "参数：" },
   options: { en: "Options:", zh: "选项：" },
@@ -25,6 +25,6 @@ export const helpGroups = {
   cluster: { en: "Your cluster:", zh: "你的集群：" },
   teachers: { en: "Teachers:", zh: "教师：" },
   administrators: { en: "Administrators:", zh: "管理员：" },
-  storm: { en: "More commands of Storm:", zh: "Storm 的其他命令：" },
-  daemons: { en: "Daemons, which storm-lab up starts for you:", zh: "守护进程（storm-lab up 会替你启动）：" },
+  storm: { en: "Other Storm commands:", zh: "Storm 的其他命令：" },
+  daemons: { en: "Daemons (started for you by storm-lab up):", zh: "守护进程（由 storm-lab up 自动启动）：" },
 } as const satisfies Catalogue;

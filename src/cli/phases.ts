@@ -10,15 +10,15 @@ export const phases = {
   stopping: { en: "stopping the processes", zh: "正在停止进程" },
   inspecting: { en: "checking the machines", zh: "正在检查机器" },
   nimbus: { en: "waiting for nimbus", zh: "正在等待 nimbus" },
-  answer: { en: "waiting for the answer", zh: "正在等待结果" },
-  kafka: { en: "talking to Kafka", zh: "正在与 Kafka 通信" },
+  answer: { en: "waiting for a response", zh: "正在等待响应" },
+  kafka: { en: "communicating with Kafka", zh: "正在与 Kafka 通信" },
   logs: { en: "reading the logs", zh: "正在读取日志" },
   copying: { en: "copying files", zh: "正在复制文件" },
   lab: { en: "preparing the lab", zh: "正在准备实验" },
   releasing: { en: "waiting for killed topologies to release their slots", zh: "正在等待已终止的 topology 释放 slot" },
   loading: { en: "loading the program", zh: "正在加载程序" },
   java: { en: "starting Java", zh: "正在启动 Java" },
-  main: { en: "running main, which submits", zh: "正在运行 main 并提交" },
+  main: { en: "running main to submit the topology", zh: "正在运行 main 并提交" },
 } as const satisfies Catalogue;
 
 /** The commands that begin with each phase. Daemons, shells and commands with a live display have no status line. */

@@ -13,11 +13,11 @@ export function rejectRefusedOptions({ name, refuses = {} }: CommandSpec, argv: 
 /** Creates the error for a `flag` that does not work with `subject`, which is a command, an option or a file. */
 export function refusedOptionError(subject: string, flag: string, { why, hint }: Refusal): StormLabError {
   return commandValueError({
-    what: { en: `${flag} does not work with ${subject}`, zh: `${flag} 不能用于 ${subject}` },
+    what: { en: `${flag} cannot be used with ${subject}`, zh: `${flag} 不能用于 ${subject}` },
     why,
     hint: hint ?? {
-      en: `leave it out; if it is an option of your program, write it at the end, after two dashes: ${quoteTypedArg("--")} ${flag}`,
-      zh: `去掉它；如果它是你的程序自己的选项，把它写在最后、两个短横线之后：${quoteTypedArg("--")} ${flag}`,
+      en: `omit it; if it is meant for your program, put it at the end, after two dashes: ${quoteTypedArg("--")} ${flag}`,
+      zh: `请去掉该选项；如需传给你的程序，请放在命令末尾的两个短横线之后：${quoteTypedArg("--")} ${flag}`,
     },
   });
 }
@@ -26,17 +26,17 @@ export function refusedOptionError(subject: string, flag: string, { why, hint }:
 export function needsOwnClusterError(command: string): StormLabError {
   return commandValueError({
     what: {
-      en: `${command} only works with a cluster that storm-lab has created`,
+      en: `${command} only works with clusters created by storm-lab`,
       zh: `${command} 只能用于 storm-lab 创建的集群`,
     },
     why: {
-      en: "it needs the cluster's machines, and the storm.yaml of --config does not give access to them",
-      zh: "它需要操作集群的机器，而 --config 指定的 storm.yaml 提供不了这种访问",
+      en: "it needs access to the cluster's machines, which the storm.yaml passed with --config does not provide",
+      zh: "此命令需要访问集群的机器，而 --config 指定的 storm.yaml 无法提供这种访问",
     },
     hint: suggest(
       {
-        en: "{0}   starts such a cluster, which --cluster lab then selects. {1}   lists the commands that work with --config",
-        zh: "{0}   启动这样的集群，之后用 --cluster lab 选择它。{1}   列出可以使用 --config 的命令",
+        en: "run `{0}` to start such a cluster, then select it with --cluster lab. Run `{1}` to see which commands work with --config",
+        zh: "运行 `{0}` 启动这类集群，再用 --cluster lab 选择。运行 `{1}` 查看支持 --config 的命令",
       },
       "storm-lab up --cluster lab --ports free",
       "storm-lab docs hand-built",

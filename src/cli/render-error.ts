@@ -86,7 +86,10 @@ function toBugError(error: unknown): StormLabError {
   const message = getErrorMessage(error);
   return bugError({
     what: { en: message, zh: message },
-    why: { en: "this is a bug in storm-lab, not a mistake of yours", zh: "这是 storm-lab 的 bug，不是你的操作有误" },
+    why: {
+      en: "this is a bug in storm-lab, not something you did wrong",
+      zh: "这是 storm-lab 的 bug，不是你的操作有误",
+    },
   });
 }
 

@@ -11,18 +11,18 @@ import {
 
 /** Patterns for commander's error messages, with their Chinese translations. */
 const commanderMessages: readonly (readonly [RegExp, string])[] = [
-  [/^unknown command '(.*)'$/, "没有命令 $1"],
-  [/^unknown option '(.*)'$/, "没有选项 $1"],
+  [/^unknown command '(.*)'$/, "未知命令 $1"],
+  [/^unknown option '(.*)'$/, "未知选项 $1"],
   [/^missing required argument '(.*)'$/, "缺少参数 $1"],
   [/^option '(.*)' argument missing$/, "选项 $1 缺少值"],
-  [/^option '(.*)' argument '(.*)' is invalid\. Allowed choices are (.*)\.$/, "选项 $1 不能是 $2，可以是 $3"],
+  [/^option '(.*)' argument '(.*)' is invalid\. Allowed choices are (.*)\.$/, "选项 $1 的值 $2 无效，可选值：$3"],
   [
     /^option '(.*)' value '(.*)' from env '(.*)' is invalid\. Allowed choices are (.*)\.$/,
-    "环境变量 $3（选项 $1）不能是 $2，可以是 $4",
+    "环境变量 $3（选项 $1）的值 $2 无效，可选值：$4",
   ],
   [
     /^too many arguments(?: for '(.*)')?\. Expected (\d+) arguments? but got (\d+): (.*)\.$/,
-    "参数太多：要 $2 个，给了 $3 个（$4）",
+    "参数过多：需要 $2 个，实际为 $3 个（$4）",
   ],
 ];
 
@@ -55,11 +55,11 @@ export function usageError(message: string, commanderCode: string, names: readon
   const create = commanderCode === "commander.invalidArgument" ? commandValueError : wrongUsageError;
   return create({
     what: isHelp
-      ? { en: `${program} needs a subcommand`, zh: `缺少 ${program} 的子命令` }
+      ? { en: `${program} requires a subcommand`, zh: `缺少 ${program} 的子命令` }
       : { en: sentence, zh: translateToChinese(sentence) },
     why: {
-      en: "an argument of the command is misspelt, missing or not needed",
-      zh: "命令里有词写错了、漏掉了，或是多余的",
+      en: "an argument is misspelt, missing or unexpected",
+      zh: "参数拼写错误、缺失或多余",
     },
     hint: suggestNearest(program, nearest, help),
     exitCode: exitCodes.usage,
@@ -69,8 +69,9 @@ export function usageError(message: string, commanderCode: string, names: readon
 /** Returns a hint that suggests `nearest`, the subcommand or option that the user probably meant. */
 function suggestNearest(program: string, nearest: string | undefined, help: string): Hint {
   if (nearest === undefined) return suggestCommand(help);
-  if (nearest.startsWith("-")) return suggest({ en: `${nearest}   or   {0}`, zh: `${nearest}   或   {0}` }, help);
-  return suggest({ en: "{0}   or   {1}", zh: "{0}   或   {1}" }, `${program} ${nearest}`, help);
+  if (nearest.startsWith("-"))
+    return suggest({ en: `run \`${nearest}\` or \`{0}\``, zh: `运行 \`${nearest}\` 或 \`{0}\`` }, help);
+  return suggest({ en: "run `{0}` or `{1}`", zh: "运行 `{0}` 或 `{1}`" }, `${program} ${nearest}`, help);
 }
 
 function translateToChinese(sentence: string): string {

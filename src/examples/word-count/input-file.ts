@@ -23,37 +23,37 @@ export function unreadable(path: string, cause: unknown): StormLabError {
   const message = cause instanceof Error ? cause.message : String(cause);
   const why = { en: message, zh: message };
   const hint = {
-    en: "check the file's permissions and that it is whole, then run again",
-    zh: "检查文件的权限以及它是否完整，再运行一次",
+    en: "check that the file is readable and not truncated, then try again",
+    zh: "请检查文件的权限和完整性，然后重试",
   };
-  return refusal("SL-FILE-UNREADABLE", { en: `${path} cannot be read`, zh: `无法读取 ${path}` }, why, hint, cause);
+  return refusal("SL-FILE-UNREADABLE", { en: `cannot read ${path}`, zh: `无法读取 ${path}` }, why, hint, cause);
 }
 
 /** Makes SL-INPUT-UTF8, which is reported, not thrown. */
 export function notUtf8(path: string, lineNumber: number): StormLabError {
   const why = {
-    en: "bytes that are not UTF-8 became U+FFFD; the result invalidUtf8Lines counts the lines that have such bytes",
-    zh: "不是 UTF-8 的字节变成了 U+FFFD；结果 invalidUtf8Lines 统计含有这种字节的行",
+    en: "invalid bytes were replaced with U+FFFD; the invalidUtf8Lines result counts the affected lines",
+    zh: "无效字节已替换为 U+FFFD；结果中的 invalidUtf8Lines 为受影响的行数",
   };
   return refusal(
     "SL-INPUT-UTF8",
     { en: `line ${lineNumber} of ${path} is not valid UTF-8`, zh: `${path} 的第 ${lineNumber} 行不是合法的 UTF-8` },
     why,
-    { en: "save the file as UTF-8; iconv can convert it", zh: "把文件保存为 UTF-8；iconv 可以转换它" },
+    { en: "save the file as UTF-8; iconv can convert it", zh: "请将文件保存为 UTF-8 编码，可用 iconv 转换" },
   );
 }
 
 function inputArgument(args: readonly string[]): string | undefined {
   const usage = (why: Text, cause?: unknown) => {
     const what = {
-      en: `the word count does not understand: ${args.join(" ")}`,
-      zh: `词频统计不认识这些参数：${args.join(" ")}`,
+      en: `unknown argument: ${args.join(" ")}`,
+      zh: `未知参数：${args.join(" ")}`,
     };
     return refusal(
       "SL-TOPOLOGY-ARGUMENT",
       what,
       why,
-      { en: "its only argument is --input FILE", zh: "它唯一的参数是 --input FILE" },
+      { en: "the word count only accepts --input FILE", zh: "词频统计只接受参数 --input FILE" },
       cause,
     );
   };
@@ -64,7 +64,7 @@ function inputArgument(args: readonly string[]): string | undefined {
     const message = error instanceof Error ? (error.message.split(". ")[0] as string) : String(error);
     throw usage({ en: message, zh: message }, error);
   }
-  if (input === "") throw usage({ en: "the name of the file is empty", zh: "文件名是空的" });
+  if (input === "") throw usage({ en: "the file name is empty", zh: "文件名为空" });
   return input;
 }
 
@@ -94,31 +94,31 @@ function checkReadable(path: string): void {
 
 function missing(path: string): StormLabError {
   const why = {
-    en: "no file has this name on this machine; on a cluster it must be on every machine that runs the spout",
-    zh: "本机上没有这个文件；在集群上，每台运行 spout 的机器上都必须有它",
+    en: "the file was not found on this machine; on a cluster, it must exist on every machine that runs the spout",
+    zh: "本机上未找到该文件；在集群上，每台运行 spout 的机器都必须有该文件",
   };
   return refusal("SL-FILE-MISSING", { en: `${path} does not exist`, zh: `${path} 不存在` }, why, {
-    en: "correct the path after --input",
-    zh: "改正 --input 后面的路径",
+    en: "check the path passed to --input",
+    zh: "请检查 --input 指定的路径",
   });
 }
 
 function directory(path: string): StormLabError {
-  const why = { en: "a word count reads one file", zh: "词频统计只读一个文件" };
+  const why = { en: "the word count reads a single file", zh: "词频统计只读一个文件" };
   return refusal("SL-FILE-DIRECTORY", { en: `${path} is a directory`, zh: `${path} 是一个文件夹` }, why, {
-    en: "give --input the path of a file in it",
-    zh: "把其中一个文件的路径交给 --input",
+    en: "pass the path of a file in that directory to --input",
+    zh: "请用 --input 指定该文件夹中的某个文件",
   });
 }
 
 function pipe(path: string): StormLabError {
   const why = {
-    en: "every task of the spout opens the file, and a pipe gives each byte to one of them only",
-    zh: "spout 的每个 task 都会打开这个文件，而管道里的每个字节只会给其中一个",
+    en: "every spout task opens the file, but a pipe delivers each byte to only one of them",
+    zh: "spout 的每个 task 都会打开该文件，而管道中的每个字节只能被其中一个 task 读到",
   };
   return refusal("SL-FILE-PIPE", { en: `${path} is a pipe`, zh: `${path} 是一个管道` }, why, {
-    en: "save the text as a file first, and give --input its path",
-    zh: "先把文本存成文件，再把它的路径交给 --input",
+    en: "save the text to a file first, then pass its path to --input",
+    zh: "请先将文本保存为文件，再用 --input 指定其路径",
   });
 }
 

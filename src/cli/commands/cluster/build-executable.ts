@@ -11,7 +11,7 @@ import { warn } from "../shared/texts.ts";
 import { findOwnExecutable, getBuiltPath, isClone } from "./provision-context.ts";
 
 const announcement = {
-  en: "build storm-lab as one file; this takes up to a minute",
+  en: "build storm-lab as a single executable (takes up to a minute)",
   zh: "正在构建单文件版的 storm-lab，最多需要一分钟",
 };
 const linesShown = 3;
@@ -32,13 +32,16 @@ export async function requireExecutable(context: CommandContext, runtime: Runtim
   if (path !== process.execPath && (await runtime.fs.stat(path))?.kind === "file") return path;
   throw hostExecutableError({
     what: {
-      en: `this storm-lab has no executable for ${system}`,
-      zh: `这个 storm-lab 没有适用于 ${system} 的可执行文件`,
+      en: `this installation of storm-lab has no executable for ${system}`,
+      zh: `当前安装的 storm-lab 没有适用于 ${system} 的可执行文件`,
     },
-    why: { en: "only a clone of storm-lab can build one", zh: "只有 storm-lab 的源码才能构建它" },
+    why: {
+      en: "executables can only be built from a clone of the storm-lab repository",
+      zh: "可执行文件只能从 storm-lab 源码构建",
+    },
     hint: {
-      en: `run this command in a clone, or copy the file for that system to ${path}`,
-      zh: `在源码目录中运行这条命令，或者把那个系统的可执行文件复制到 ${path}`,
+      en: `run this command in a clone, or copy the executable for that system to ${path}`,
+      zh: `在源码目录中运行此命令，或将该系统的可执行文件复制到 ${path}`,
     },
   });
 }
@@ -73,13 +76,13 @@ export async function buildExecutable(context: CommandContext, runtime: Runtime,
     .slice(-linesShown)
     .join(" · ");
   throw hostExecutableError({
-    what: { en: `${path} could not be built: ${output}`, zh: `无法构建 ${path}：${output}` },
+    what: { en: `failed to build ${path}: ${output}`, zh: `无法构建 ${path}：${output}` },
     why: {
-      en: "the first build fetches packages from npm, and needs 500 MB on the disk",
+      en: "the first build downloads packages from npm and needs 500 MB of disk space",
       zh: "第一次构建需要从 npm 下载软件包，并需要 500 MB 磁盘空间",
     },
     hint: suggest(
-      { en: `{0}   in ${root} shows all its output`, zh: `在 ${root} 里运行   {0}   可以看到全部输出` },
+      { en: `run \`{0}\` in ${root} to see the full output`, zh: `在 ${root} 中运行 \`{0}\` 查看完整输出` },
       `npm run build:binary -- --for ${system}`,
     ),
   });

@@ -67,12 +67,12 @@ async function readAnswer(
 export function notConfirmedError(
   hint: Text = {
     en: "run the command again and answer y, or add --yes",
-    zh: "再运行一次并回答 y，或加上 --yes",
+    zh: "重新运行命令并输入 y，或加上 --yes",
   },
 ): StormLabError {
   return confirmError({
-    what: { en: "nothing was changed", zh: "没有做任何改动" },
-    why: { en: "the question was not answered with yes", zh: "你没有回答 y" },
+    what: { en: "nothing was changed", zh: "未做任何更改" },
+    why: { en: "the operation was not confirmed", zh: "操作未经确认" },
     hint,
   });
 }
@@ -85,9 +85,9 @@ export function needsYesError(actions: readonly Text[]): StormLabError {
   return confirmError({
     what: {
       en: `nothing was changed: without a terminal, storm-lab cannot ask whether to ${actions.map(({ en }) => en).join(", ")}`,
-      zh: `没有做任何改动：这里没有终端可以询问是否${actions.map(({ zh }) => zh).join("，")}`,
+      zh: `未做任何更改：当前没有终端，无法确认是否${actions.map(({ zh }) => zh).join("，")}`,
     },
-    why: { en: "storm-lab does this only when you agree", zh: "只有你同意，storm-lab 才会这样做" },
-    hint: { en: "add --yes to the same command", zh: "在同一条命令后加上 --yes" },
+    why: { en: "this operation requires confirmation", zh: "此操作需要确认" },
+    hint: { en: "run the command again with --yes", zh: "加上 --yes 重新运行此命令" },
   });
 }

@@ -14,31 +14,31 @@ import { handBuiltOption, openWatchedCluster, type WatchedCluster } from "./watc
 
 export const dashboardCommand = defineCommand({
   name: "dashboard",
-  summary: { en: "monitor and control a cluster in this terminal", zh: "在这个终端里观察集群，并可以操作它" },
+  summary: { en: "monitor and control a cluster in this terminal", zh: "在终端中监控和管理集群" },
   description: {
-    en: "Press ? to see the keys. Without a terminal, or with TERM=dumb, it prints the cluster's status after each change.",
-    zh: "按 ? 显示按键。输出不是终端，或 TERM 为 dumb 时，集群状态每次变化都会打印出来。",
+    en: "Press ? for keyboard shortcuts. Without a terminal, or with TERM=dumb, the cluster status is printed whenever it changes.",
+    zh: "按 ? 查看快捷键。输出不是终端或 TERM 为 dumb 时，会在集群状态每次变化时打印状态。",
   },
   examples: [
     [
       "dashboard",
       {
-        en: "open the dashboard; q quits it and leaves the cluster running",
-        zh: "占满这个终端；按 q 退出，集群继续运行",
+        en: "open the dashboard; q quits and leaves the cluster running",
+        zh: "打开仪表盘；按 q 退出，集群继续运行",
       },
     ],
-    ["dashboard --read-only", { en: "view the cluster without changing it", zh: "只查看，不操作" }],
+    ["dashboard --read-only", { en: "view the cluster without changing it", zh: "以只读方式查看集群" }],
   ],
   options: [
     clusterOption,
     handBuiltOption,
     {
       flags: "--read-only",
-      summary: { en: "refuse commands that change the cluster", zh: "拒绝任何会改变集群的操作" },
+      summary: { en: "disable commands that change the cluster", zh: "禁止修改集群的操作" },
     },
     {
       flags: "--theme <theme>",
-      summary: { en: "colours (env: NO_COLOR for plain)", zh: "颜色（环境变量 NO_COLOR：不用颜色）" },
+      summary: { en: "colour theme (env: NO_COLOR disables colour)", zh: "配色主题（环境变量 NO_COLOR 可禁用颜色）" },
       choices: ["dark", "light", "plain"],
       default: "dark",
     },
@@ -139,12 +139,12 @@ async function runPlainDashboard(
 
 function unsupportedFormatError(format: string): StormLabError {
   return wrongUsageError({
-    what: { en: `the dashboard has no ${format} form`, zh: `仪表盘没有 ${format} 形式的输出` },
-    why: { en: "it is a full-screen view for a person at a terminal", zh: "它是给人在终端上看的全屏视图" },
+    what: { en: `the dashboard does not support ${format} output`, zh: `仪表盘不支持 ${format} 格式的输出` },
+    why: { en: "the dashboard is an interactive, full-screen view", zh: "仪表盘是交互式的全屏界面" },
     hint: suggest(
       {
-        en: "{0}   or   the event stream at /api/v1/events; {1}   describes it",
-        zh: "{0}   或者用 /api/v1/events 的事件流；{1}   有它的说明",
+        en: "use `{0}`, or the event stream at /api/v1/events (see `{1}`)",
+        zh: "请使用 `{0}`，或 /api/v1/events 事件流（参见 `{1}`）",
       },
       "storm-lab status -o json",
       'storm-lab docs "ui#events"',

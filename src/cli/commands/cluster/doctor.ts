@@ -6,45 +6,43 @@ import { clusterOption } from "./provision-context.ts";
 export const doctorCommand = defineCommand({
   name: "doctor",
   summary: {
-    en: "find out what is wrong with this machine or a cluster on it, and how to repair it",
-    zh: "找出本机或集群有什么问题，以及怎么解决",
+    en: "diagnose problems with this machine or its clusters and suggest fixes",
+    zh: "诊断本机或集群的问题，并给出解决办法",
   },
   description: {
     en:
-      "Checks the machine (Node, memory, disk, ports, names) and each cluster: ZooKeeper, daemons, workers, topologies. " +
-      "If there is no cluster, it checks an Apache Storm and ZooKeeper that were installed here by hand. " +
-      "With files or folders: each zoo.cfg and storm.yaml there, and the servers that they name, Apache's too; " +
-      "with a cluster.yaml, whether its machines meet the requirements. " +
-      "The exit code is 3 if something keeps a cluster from working, and 0 if there are at most warnings.",
+      "Checks the machine (Node, memory, disk, ports, host names) and each cluster (ZooKeeper, daemons, workers, " +
+      "topologies). If there is no cluster, checks any manual installation of Apache Storm and ZooKeeper on this " +
+      "machine. Given files or folders, checks each zoo.cfg and storm.yaml in them and the servers they refer to, " +
+      "including Apache's. Given a cluster.yaml, checks that its machines meet the requirements. Exits with code 3 if " +
+      "a problem prevents a cluster from working, or 0 if there are only warnings or no problems.",
     zh:
-      "检查本机（Node、内存、磁盘、端口、主机名）和每个集群：ZooKeeper、nimbus、supervisor、worker、topology。" +
-      "没有集群时，检查本机手工安装的 Apache Storm 和 ZooKeeper。" +
-      "给出文件或文件夹时，检查其中的每个 zoo.cfg 和 storm.yaml，以及它们写到的服务器，Apache ZooKeeper 和 Storm 的也可以；" +
-      "给出 cluster.yaml 时，检查其中的机器能否承担这个集群。" +
-      "一切正常或只有警告时退出码为 0，有问题使集群无法工作时为 3。",
+      "检查本机（Node、内存、磁盘、端口、主机名）和每个集群（ZooKeeper、守护进程、worker、topology）。没有集群时，检查本机手动安装的 Apache Storm 和 ZooKeeper。指定文件或文件夹时，" +
+      "检查其中的每个 zoo.cfg 和 storm.yaml 及其引用的服务器（包括 Apache 的服务器）；指定 cluster.yaml 时，检查其中的机器是否满足要求。一切正常或只有警告时退出码为 0，" +
+      "存在导致集群无法工作的问题时为 3。",
   },
   examples: [
-    ["doctor", { en: "everything", zh: "全部检查" }],
+    ["doctor", { en: "check everything", zh: "全部检查" }],
     [
       "doctor conf/zoo.cfg",
       {
-        en: "a ZooKeeper of your own: its file, its myid, its server",
-        zh: "你自己的 ZooKeeper：配置文件、myid 和服务器",
+        en: "check your own ZooKeeper: configuration, myid and server",
+        zh: "检查自建的 ZooKeeper：配置文件、myid 和服务器",
       },
     ],
     [
       "doctor zk-cluster",
-      { en: "every zoo.cfg and storm.yaml in a folder", zh: "一个文件夹里的所有 zoo.cfg 和 storm.yaml" },
+      { en: "check every zoo.cfg and storm.yaml in a folder", zh: "检查文件夹中的所有 zoo.cfg 和 storm.yaml" },
     ],
     [
       "doctor cluster.yaml",
-      { en: "before up: the machines that the file names", zh: "在 up 之前检查文件里列出的机器" },
+      { en: "check the machines listed in the file before running up", zh: "在 up 之前检查文件里列出的机器" },
     ],
-    ["doctor --fix", { en: "also show safe fixes, and apply them", zh: "同时列出并执行安全的修复" }],
+    ["doctor --fix", { en: "also show and apply safe fixes", zh: "同时列出并执行安全的修复" }],
     [
       "doctor --report report.zip",
       {
-        en: "pack configurations, logs and findings for a support request, without secrets",
+        en: "archive configuration, logs and findings for a support request, without secrets",
         zh: "打包配置、日志和检查结果，方便求助；不含密码",
       },
     ],
@@ -63,30 +61,33 @@ export const doctorCommand = defineCommand({
     {
       ...clusterOption,
       summary: {
-        en: "the cluster's name. Default: all clusters of this machine (env: STORM_LAB_CLUSTER)",
-        zh: "哪个集群；省略时检查本机的所有集群（环境变量 STORM_LAB_CLUSTER）",
+        en: "cluster name (default: all clusters on this machine; env: STORM_LAB_CLUSTER)",
+        zh: "集群名称（默认：本机的所有集群；环境变量 STORM_LAB_CLUSTER）",
       },
     },
     {
       flags: "--firewall",
       summary: {
-        en: "check only whether a firewall separates the hosts of one cluster",
+        en: "only check whether a firewall blocks traffic between a cluster's hosts",
         zh: "只检查一个集群的主机之间是否有防火墙阻隔",
       },
     },
     {
       flags: "--fix",
       summary: {
-        en: "show and apply safe fixes: start stopped processes, write missing files, and restore lost code. No process is ended",
+        en: "show and apply safe fixes: start stopped processes, create missing files and restore lost code (never stops a process)",
         zh: "列出并执行安全的修复：启动已停止的进程，写入缺少的文件，恢复丢失的代码；不会结束任何进程",
       },
     },
-    { flags: "-y, --yes", summary: { en: "with --fix: do not ask", zh: "与 --fix 一起用：不再询问" } },
+    {
+      flags: "-y, --yes",
+      summary: { en: "with --fix, skip the confirmation prompt", zh: "与 --fix 一起使用时跳过确认" },
+    },
     {
       flags: "--report <file>",
       summary: {
-        en: "write a zip archive with configurations, log tails, versions and findings",
-        zh: "写出一个 zip 文件，包含配置、日志末尾、版本和检查结果",
+        en: "create a zip archive of configuration files, recent logs, versions and findings",
+        zh: "生成 zip 文件，包含配置、最近的日志、版本和检查结果",
       },
     },
   ],

@@ -21,38 +21,38 @@ import {
 export const downCommand = defineCommand({
   name: "down",
   examples: [
-    ["down", { en: "remove the only cluster; this asks first", zh: "删除本机唯一的集群；会先询问" }],
-    ["down --keep-data", { en: "only stop its processes", zh: "只结束它的进程" }],
-    ["down --all --yes", { en: "remove every cluster without asking", zh: "所有集群，不再询问" }],
+    ["down", { en: "remove the only cluster, after confirmation", zh: "确认后删除本机唯一的集群" }],
+    ["down --keep-data", { en: "stop the processes but keep the data", zh: "只停止进程，保留数据" }],
+    ["down --all --yes", { en: "remove all clusters without confirmation", zh: "删除所有集群，跳过确认" }],
   ],
-  summary: { en: "stop a cluster and remove its folder", zh: "停止集群并删除它的文件夹" },
+  summary: { en: "stop a cluster and remove its folder", zh: "停止集群并删除其文件夹" },
   description: {
     en: "Stops the cluster's processes, including workers, and removes its folder with all data and logs.",
-    zh: "结束它的所有进程（包括 worker），并删除它的文件夹以及其中的数据和日志。",
+    zh: "停止集群的所有进程（包括 worker），并删除集群文件夹及其中的全部数据和日志。",
   },
   options: [
     clusterOption,
     fileOption,
-    { flags: "--all", summary: { en: "every cluster of this machine", zh: "本机的所有集群" } },
+    { flags: "--all", summary: { en: "all clusters on this machine", zh: "本机的所有集群" } },
     {
       flags: "--keep-data",
       summary: {
-        en: "stop the processes and keep the data; storm-lab up starts them again",
-        zh: "只结束进程，保留数据；storm-lab up 可以重新启动",
+        en: "stop the processes but keep the data; `storm-lab up` starts them again",
+        zh: "只停止进程，保留数据；可用 `storm-lab up` 重新启动",
       },
     },
     {
       flags: "--forget",
       summary: {
         en: "remove the cluster even if a host is unreachable; the files on that host remain",
-        zh: "即使有主机连不上也删除集群记录；那台主机上的文件会留下",
+        zh: "即使有主机无法连接也删除集群；该主机上的文件会保留",
       },
     },
     {
       flags: "--if-idle",
       summary: {
-        en: "like --keep-data, but only if the cluster has passed its idle limit. The daemons run this themselves",
-        zh: "同 --keep-data，但只在集群闲置超过时限时才停止。守护进程会自己运行它",
+        en: "like --keep-data, but only if the cluster has exceeded its idle limit (used by the daemons)",
+        zh: "同 --keep-data，但仅在集群闲置超过时限时生效（供守护进程使用）",
       },
     },
     dryRunOption,
@@ -157,12 +157,12 @@ async function listKeptFiles(
 
 async function confirmRemoval(context: CommandContext, plan: Plan, name: string): Promise<void> {
   if (!canPrompt(context))
-    throw needsYesError([{ en: `remove the cluster ${name} with its data`, zh: `删除集群 ${name} 和它的数据` }]);
+    throw needsYesError([{ en: `remove cluster "${name}" and its data`, zh: `删除集群“${name}”及其数据` }]);
   (await import("./steps.ts")).showPlan(context, plan);
   if (await confirm(context, getCommandTranslator(context)("remove"))) return;
   throw notConfirmedError(
     suggest(
-      { en: "{0}   ends the processes and keeps the data", zh: "{0}   只结束进程，保留数据" },
+      { en: "run `{0}` to stop the processes but keep the data", zh: "运行 `{0}` 可只停止进程并保留数据" },
       "storm-lab down --keep-data",
     ),
   );

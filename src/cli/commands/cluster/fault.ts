@@ -28,12 +28,12 @@ const target = {
 } as const satisfies ArgumentSpec;
 const one = {
   name: "<node>",
-  summary: { en: "the node to cut off, such as node2", zh: "要隔离的节点，例如 node2" },
+  summary: { en: "the node to isolate, such as node2", zh: "要隔离的节点，例如 node2" },
 } as const satisfies ArgumentSpec;
 const others = {
   name: "[others...]",
   summary: {
-    en: "cut it off from these nodes only. Default: all other nodes",
+    en: "isolate it from these nodes only (default: all other nodes)",
     zh: "只断开与这些节点的连接；省略时断开与其他所有节点的连接",
   },
 } as const satisfies ArgumentSpec;
@@ -46,23 +46,20 @@ const milliseconds: ValueType<number> = {
 export const faultCommand = defineCommand({
   name: "fault",
   summary: {
-    en: "break something on purpose: kill, pause, partition, delay; heal undoes it",
-    zh: "故意制造故障：kill、pause、partition、delay；heal 恢复一切",
+    en: "inject faults (kill, pause, partition, delay) and heal them",
+    zh: "注入故障（kill、pause、partition、delay），或用 heal 恢复",
   },
   subcommands: [
     createSubcommand(kill, {
       name: "kill",
-      summary: { en: "kill processes immediately, like kill -9", zh: "立即结束进程，和 kill -9 一样" },
+      summary: { en: "kill processes immediately, like kill -9", zh: "立即杀掉进程，相当于 kill -9" },
       examples: [
         [
           "fault kill worker",
           { en: "kill all workers; their supervisors restart them", zh: "杀掉所有 worker；supervisor 会重新启动它们" },
         ],
-        ["fault kill nimbus", { en: "kill nimbus, and print how to undo it", zh: "杀掉 nimbus，并显示如何恢复" }],
-        [
-          "fault kill count",
-          { en: "kill the workers that run the component count", zh: "杀掉运行组件 count 的 worker" },
-        ],
+        ["fault kill nimbus", { en: "kill nimbus and show how to undo it", zh: "杀掉 nimbus，并显示如何恢复" }],
+        ["fault kill count", { en: 'kill the workers that run component "count"', zh: "杀掉运行组件 count 的 worker" }],
       ],
       args: [
         { ...target, summary: { en: `${target.summary.en}, or a component`, zh: `${target.summary.zh}或一个组件` } },
@@ -72,30 +69,37 @@ export const faultCommand = defineCommand({
       name: "pause",
       summary: {
         en: "freeze processes: their connections stay open, but they do not respond",
-        zh: "冻结进程：连接还在，但不再应答",
+        zh: "冻结进程：连接保持打开，但不再响应",
       },
-      examples: [["fault pause supervisor1", { en: "it stops sending heartbeats", zh: "它不再发心跳" }]],
+      examples: [
+        [
+          "fault pause supervisor1",
+          { en: "pause a supervisor so that it stops sending heartbeats", zh: "暂停 supervisor，使其停止发送心跳" },
+        ],
+      ],
       args: [target],
     }),
     createSubcommand(createNetworkAction("partition"), {
       name: "partition",
-      summary: { en: "cut the network between nodes", zh: "切断节点之间的网络" },
+      summary: { en: "create a network partition between nodes", zh: "在节点之间制造网络分区" },
       examples: [
-        ["fault partition node2", { en: "from all others", zh: "断开与其他所有节点的连接" }],
-        ["fault partition node2 node3", { en: "from node3 only", zh: "只断开与 node3 的连接" }],
+        ["fault partition node2", { en: "isolate node2 from all other nodes", zh: "断开 node2 与其他所有节点的连接" }],
+        ["fault partition node2 node3", { en: "isolate node2 from node3 only", zh: "只断开 node2 与 node3 的连接" }],
       ],
       args: [one, others],
     }),
     createSubcommand(createNetworkAction("delay"), {
       name: "delay",
-      summary: { en: "slow the network between nodes", zh: "让节点之间的网络变慢" },
-      examples: [["fault delay node2 200", { en: "200 milliseconds each way", zh: "单程 200 毫秒" }]],
+      summary: { en: "add network latency between nodes", zh: "增加节点之间的网络延迟" },
+      examples: [
+        ["fault delay node2 200", { en: "add 200 milliseconds in each direction", zh: "每个方向增加 200 毫秒延迟" }],
+      ],
       args: [
         one,
         {
           name: "<milliseconds>",
           type: milliseconds,
-          summary: { en: "the delay in each direction", zh: "单程的毫秒数" },
+          summary: { en: "the delay in each direction", zh: "单向延迟" },
         },
         others,
       ],
@@ -104,7 +108,7 @@ export const faultCommand = defineCommand({
       name: "list",
       summary: {
         en: "list the active faults: partitions, delays, and paused or killed processes",
-        zh: "列出现有的故障：断网、延迟、暂停或杀掉的进程",
+        zh: "列出当前的故障：网络分区、延迟、被暂停或杀掉的进程",
       },
       examples: [["fault list", { en: "list the faults with their numbers", zh: "列出故障及其编号" }]],
     }),
@@ -116,15 +120,15 @@ export const faultCommand = defineCommand({
       },
       examples: [
         ["fault heal", { en: "heal all faults", zh: "全部恢复" }],
-        ["fault heal 1", { en: "heal number 1 of fault list", zh: "恢复 fault list 里的 1 号故障" }],
+        ["fault heal 1", { en: "heal fault 1, as numbered by `fault list`", zh: "恢复 `fault list` 中的 1 号故障" }],
       ],
       args: [
         {
           name: "[id]",
           type: integer(1),
           summary: {
-            en: "a number that fault list shows. Default: all faults",
-            zh: "fault list 里的编号；省略时全部恢复",
+            en: "a fault number from `fault list` (default: all faults)",
+            zh: "`fault list` 中的故障编号（默认：全部故障）",
           },
         },
       ],

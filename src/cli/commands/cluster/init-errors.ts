@@ -4,22 +4,22 @@ import { defineError, exitCodes, quoteTypedArg, suggest } from "../../../platfor
 export const cannotEditError = defineError({
   code: "SL-INIT-EDIT",
   meaning: {
-    en: "init --edit cannot change a file that uses YAML anchors (& and *): one change would affect several lines.",
-    zh: "文件里有几行共用同一个值（YAML 的 & 和 *），init --edit 修改它会丢失内容。",
+    en: "`init --edit` cannot change a file that uses YAML anchors (& and *), because one change would affect several lines.",
+    zh: "`init --edit` 无法修改使用了 YAML 锚点（& 和 *）的文件，因为一处修改会影响多行。",
   },
   hint: {
-    en: "Change it in an editor, then storm-lab up --file FILE.",
-    zh: "用编辑器修改它，然后运行 storm-lab up --file FILE。",
+    en: "Edit the file in a text editor, then run `storm-lab up --file FILE`.",
+    zh: "请用编辑器修改文件，然后运行 `storm-lab up --file FILE`。",
   },
   exitCode: exitCodes.unsupported,
   describe: (file: string) => ({
-    what: { en: `${file} cannot be edited with the wizard`, zh: `${file} 无法用提问的方式修改` },
+    what: { en: `${file} cannot be edited with the wizard`, zh: `无法使用向导编辑 ${file}` },
     why: {
       en: "it uses YAML anchors (& and *), so one change would affect several lines",
-      zh: "有些行共用同一个值（YAML 的 & 和 *）：改一处会改变或丢失另一处",
+      zh: "文件使用了 YAML 锚点（& 和 *），一处修改会影响多行",
     },
     hint: suggest(
-      { en: "change it in an editor, then   {0}", zh: "用编辑器修改它，然后   {0}" },
+      { en: "edit the file in a text editor, then run `{0}`", zh: "请用编辑器修改文件，然后运行 `{0}`" },
       `storm-lab up --file ${quoteTypedArg(file)}`,
     ),
   }),
@@ -28,21 +28,21 @@ export const cannotEditError = defineError({
 export const nameTakenError = defineError({
   code: "SL-CLUSTER-EXISTS",
   meaning: {
-    en: "Another cluster already has the name that you gave to init.",
-    zh: "init 要规划的集群与已有的集群同名。",
+    en: "A cluster with the name passed to `init` already exists.",
+    zh: "`init` 指定的集群名称已存在。",
   },
   hint: {
-    en: "Choose another --name. `storm-lab clusters` lists the names that are taken.",
-    zh: "用 --name 换一个名字；storm-lab clusters 列出已有的集群。",
+    en: "Choose a different name with --name. Run `storm-lab clusters` to list the names in use.",
+    zh: "请用 --name 指定其他名称。运行 `storm-lab clusters` 可查看已有的集群。",
   },
   exitCode: exitCodes.conflict,
   describe: (name: string) => ({
-    what: { en: `a cluster named ${name} already exists`, zh: `已经有名为 ${name} 的集群` },
+    what: { en: `cluster "${name}" already exists`, zh: `集群“${name}”已存在` },
     why: { en: "two clusters cannot have the same name", zh: "两个集群不能同名" },
     hint: suggest(
       {
-        en: "choose another --name; {0}   uses the existing cluster",
-        zh: "用 --name 换一个名字；{0}   使用已有的那个",
+        en: "choose a different name with --name, or run `{0}` to use the existing cluster",
+        zh: "请用 --name 指定其他名称，或运行 `{0}` 使用已有的集群",
       },
       `storm-lab up --cluster ${name}`,
     ),
@@ -52,17 +52,17 @@ export const nameTakenError = defineError({
 export const nameMissingError = defineError({
   code: "SL-INIT-ANSWER",
   meaning: {
-    en: "init needs an answer that has no default here, and cannot ask for it without a terminal.",
+    en: "`init` needs a setting that has no default value, and cannot prompt for it without a terminal.",
     zh: "init 缺少一项没有默认值的设置，而当前没有终端可以提问。",
   },
-  hint: { en: "Add the option that the error names.", zh: "加上错误信息里指出的选项。" },
+  hint: { en: "Add the option shown in the error message.", zh: "加上错误信息里指出的选项。" },
   exitCode: exitCodes.usage,
   describe: (name: string) => ({
-    what: { en: "the new cluster needs a name", zh: "新集群需要一个名字" },
+    what: { en: "the new cluster needs a name", zh: "需要为新集群指定名称" },
     why: {
-      en: `the default name ${name} is taken, and storm-lab cannot ask for another without a terminal`,
-      zh: `已经有默认名字 ${name} 的集群，而这里没有终端可以问另一个名字`,
+      en: `the default name "${name}" is taken, and storm-lab cannot prompt for another without a terminal`,
+      zh: `默认名称“${name}”已被占用，且当前没有终端，无法询问新名称`,
     },
-    hint: { en: `add --name ${name}-2 to the same command`, zh: `在同一条命令后加上 --name ${name}-2` },
+    hint: { en: `run the command again with --name ${name}-2`, zh: `加上 --name ${name}-2 重新运行此命令` },
   }),
 });

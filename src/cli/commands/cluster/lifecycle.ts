@@ -41,26 +41,26 @@ interface Lifecycle extends Required<Pick<CommandSpec, "name" | "summary" | "exa
 export const lifecycleCommands: readonly CommandSpec[] = [
   createLifecycleCommand({
     name: "start",
-    summary: { en: "start stopped processes with their existing data", zh: "启动没有在运行的进程；数据保持不变" },
+    summary: { en: "start stopped processes with their existing data", zh: "启动已停止的进程，保留原有数据" },
     examples: [
-      ["start", { en: "all stopped processes", zh: "所有没有在运行的进程" }],
-      ["start supervisor1", { en: "one process", zh: "一个进程" }],
+      ["start", { en: "start all stopped processes", zh: "启动所有已停止的进程" }],
+      ["start supervisor1", { en: "start one process", zh: "启动一个进程" }],
     ],
     messageKeys: ["started", "nothingToStart"],
     action: ({ site, rows }) => site.start(rows),
   }),
   createLifecycleCommand({
     name: "stop",
-    summary: { en: "stop processes and keep their files", zh: "结束进程，保留文件" },
+    summary: { en: "stop processes and keep their files", zh: "停止进程，保留文件" },
     examples: [
       [
         "stop",
         {
-          en: "stop the whole cluster; storm-lab start starts it again",
+          en: "stop the whole cluster; `storm-lab start` starts it again",
           zh: "停止整个集群；storm-lab start 可以重新启动",
         },
       ],
-      ["stop node2", { en: "all processes of one node", zh: "一个节点上运行的所有进程" }],
+      ["stop node2", { en: "stop all processes on one node", zh: "停止一个节点上的所有进程" }],
     ],
     messageKeys: ["stopped", "nothingToStop"],
     endsProcesses: true,
@@ -68,8 +68,8 @@ export const lifecycleCommands: readonly CommandSpec[] = [
   }),
   createLifecycleCommand({
     name: "restart",
-    summary: { en: "stop processes and start them again", zh: "结束进程，再重新启动" },
-    examples: [["restart nimbus", { en: "it reads its configuration again", zh: "重新读取配置" }]],
+    summary: { en: "stop processes and start them again", zh: "重启进程" },
+    examples: [["restart nimbus", { en: "restart to reload the configuration", zh: "重启以重新加载配置" }]],
     messageKeys: ["restarted", "nothingToRestart"],
     endsProcesses: true,
     validate: ({ site, rows }) => site.requireRestartable(rows),
@@ -78,8 +78,8 @@ export const lifecycleCommands: readonly CommandSpec[] = [
   }),
   createLifecycleCommand({
     name: "resume",
-    summary: { en: "resume processes after fault pause", zh: "让被 fault pause 暂停的进程继续运行" },
-    examples: [["resume", { en: "all paused processes", zh: "所有被暂停的进程" }]],
+    summary: { en: "resume processes paused by `fault pause`", zh: "恢复被 `fault pause` 暂停的进程" },
+    examples: [["resume", { en: "resume all paused processes", zh: "恢复所有被暂停的进程" }]],
     messageKeys: ["resumed", "nothingToResume"],
     action: ({ site, rows }) => site.signal(rows.filter(isPaused), "SIGCONT"),
   }),
@@ -112,7 +112,7 @@ function createLifecycleCommand({
       {
         name: "[what]",
         summary: {
-          en: "node2, supervisor, nimbus1 … Default: the whole cluster",
+          en: "node2, supervisor, nimbus1 … (default: the whole cluster)",
           zh: "node2、supervisor、nimbus1……；省略时表示全部",
         },
         completes: "process",

@@ -7,22 +7,22 @@ import { clusterOption } from "./provision-context.ts";
 export const logsCommand = defineCommand({
   name: "logs",
   examples: [
-    ["logs", { en: "the last lines of all logs", zh: "所有日志的最后几行" }],
-    ["logs word-count -f", { en: "follow a topology's output", zh: "实时显示一个 topology 写的日志" }],
+    ["logs", { en: "show the last lines of all logs", zh: "显示所有日志的最后几行" }],
+    ["logs word-count -f", { en: "follow a topology's output", zh: "实时显示 topology 的输出" }],
     [
       "logs nimbus --level warn -n 20",
-      { en: "the last 20 warnings and errors of nimbus", zh: "nimbus 最近的 20 条警告和错误" },
+      { en: "show the last 20 warnings and errors from nimbus", zh: "nimbus 最近的 20 条警告和错误" },
     ],
   ],
   summary: {
-    en: "show the logs of a cluster, a topology, a node, a role or one process",
-    zh: "查看集群的日志：全部，或某个 topology、节点、角色、进程的",
+    en: "show logs for a cluster, topology, node, role or process",
+    zh: "查看集群、topology、节点、角色或进程的日志",
   },
   description: {
     en:
-      "A worker's log holds its own lines and what the topology's code prints. Lines from several logs are merged by time, each " +
-      "with the name of its log in front.",
-    zh: "worker 的日志里既有它自己的记录，也有 topology 代码打印的内容。多个日志的行按时间排列，每行前面是日志的名字。",
+      "A worker log contains the worker's own messages and anything printed by the topology code. Lines from several " +
+      "logs are merged in time order and prefixed with the log name.",
+    zh: "worker 日志包含 worker 自身的记录和 topology 代码的输出。多个日志的内容按时间合并，每行以日志名称开头。",
   },
   args: [
     {
@@ -43,16 +43,16 @@ export const logsCommand = defineCommand({
     {
       flags: "-n, --lines <count>",
       type: integer(0),
-      summary: { en: "the number of recent entries to show", zh: "显示最后多少条" },
+      summary: { en: "number of recent entries to show", zh: "显示的最近条目数" },
       default: 50,
     },
     {
       flags: "--grep <pattern>",
-      summary: { en: "only entries that match this regular expression", zh: "只显示匹配这个正则表达式的条目" },
+      summary: { en: "only show entries that match this regular expression", zh: "只显示匹配这个正则表达式的条目" },
     },
     {
       flags: "--level <level>",
-      summary: { en: "only entries of this level and those above", zh: "只显示这个级别及以上的条目" },
+      summary: { en: "only show entries at this level or above", zh: "只显示这个级别及以上的条目" },
       choices: ["debug", "info", "warn", "error"],
     },
   ],

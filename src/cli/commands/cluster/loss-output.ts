@@ -5,14 +5,14 @@ import type { Catalogue, Language } from "../../../platform/i18n/index.ts";
 import { createAdviceTranslator } from "../../advice.ts";
 
 const texts = {
-  heading: { en: "What is lost or left behind:", zh: "会丢失或留下的内容：" },
+  heading: { en: "What will be lost or left behind:", zh: "会丢失或留下的内容：" },
   unknown: {
-    en: "The cluster is stopped or unreachable, so its topologies are not listed. storm-lab has found no state that would be lost.",
+    en: "The cluster is stopped or unreachable, so its topologies are not listed. storm-lab found no state that would be lost.",
     zh: "集群已停止或没有应答，所以没有列出它的 topology。storm-lab 没有发现会丢失的状态。",
   },
   consent: {
-    en: "The lines with ! need --accept-state-loss. Save those states first with storm-lab savepoint NAME.",
-    zh: "带 ! 的行需要 --accept-state-loss。请先用 storm-lab savepoint NAME 保存这些状态。",
+    en: "Lines marked with ! require --accept-state-loss. Save their state first with `storm-lab savepoint NAME`.",
+    zh: "标有 ! 的行需要 --accept-state-loss。请先用 `storm-lab savepoint NAME` 保存这些状态。",
   },
 } as const satisfies Catalogue;
 

@@ -14,17 +14,17 @@ import { clusterOption, openProvisionContext, resolveLayout } from "./provision-
 export const openCommand = defineCommand({
   name: "open",
   examples: [
-    ["open", { en: "the page in a browser", zh: "在浏览器里打开网页" }],
-    ["open --print", { en: "only its address", zh: "只要网址" }],
+    ["open", { en: "open the web UI", zh: "打开 Web UI" }],
+    ["open --print", { en: "only print the URL", zh: "只打印网址" }],
   ],
-  summary: { en: "open the cluster's web page in a browser", zh: "在浏览器里打开集群的网页" },
+  summary: { en: "open the cluster's web UI in a browser", zh: "在浏览器中打开集群的 Web UI" },
   description: {
     en:
-      "For a cluster on hosts, it forwards the page through SSH until Ctrl-C. " +
-      "In an SSH login, it prints an address that only your own computer can open.",
-    zh: "如果集群在其他主机上，它会通过 SSH 转发网页，直到你按 Ctrl-C。通过 SSH 登录时，它会打印一个只有你自己的电脑能打开的网址。",
+      "For a cluster on remote hosts, forwards the web UI over SSH until you press Ctrl-C. In an SSH session, prints a " +
+      "URL that only your own computer can open.",
+    zh: "集群位于其他主机时，会通过 SSH 转发 Web UI，按 Ctrl-C 停止。在 SSH 会话中，会打印一个只能在你的电脑上打开的网址。",
   },
-  options: [clusterOption, { flags: "--print", summary: { en: "only print its address", zh: "只打印网址" } }],
+  options: [clusterOption, { flags: "--print", summary: { en: "only print the URL", zh: "只打印网址" } }],
   run: (context, input): Promise<void> => run(context, input),
 });
 
@@ -77,8 +77,8 @@ export async function findUiUrl(context: ProvisionContext, layout: ClusterLayout
 
 function noUiError(name: string): StormLabError {
   return clusterTargetError({
-    what: { en: `the cluster ${name} has no UI`, zh: `集群 ${name} 没有 UI` },
-    why: { en: "its cluster.yaml says ui: {count: 0}", zh: "它的 cluster.yaml 里写着 ui: {count: 0}" },
+    what: { en: `cluster "${name}" has no UI`, zh: `集群“${name}”没有 UI` },
+    why: { en: "its cluster.yaml sets ui: {count: 0}", zh: "其 cluster.yaml 中设置了 ui: {count: 0}" },
     hint: suggestCommand("storm-lab scale ui=1"),
   });
 }

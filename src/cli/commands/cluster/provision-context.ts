@@ -21,8 +21,8 @@ import type { OptionsInput } from "../../define-command.ts";
 export const clusterOption = {
   flags: "--cluster <name>",
   summary: {
-    en: "the cluster's name. Default: the only cluster (env: STORM_LAB_CLUSTER)",
-    zh: "哪个集群；只有一个时可以省略（环境变量 STORM_LAB_CLUSTER）",
+    en: "cluster name, optional if there is only one (env: STORM_LAB_CLUSTER)",
+    zh: "集群名称；只有一个集群时可省略（环境变量 STORM_LAB_CLUSTER）",
   },
   completes: "cluster",
 } as const satisfies OptionSpec;
@@ -30,27 +30,30 @@ export const clusterOption = {
 export const fileOption = {
   flags: "-f, --file <file>",
   summary: {
-    en: "the cluster file. For a cluster on hosts, this also works if another machine created it",
-    zh: "集群文件；即使主机上的集群是别的机器创建的，有这个文件就够了",
+    en: "the cluster file; also works for a cluster on hosts that was created from another machine",
+    zh: "集群文件；也适用于由其他机器在主机上创建的集群",
   },
 } as const satisfies OptionSpec;
 
 export const yesOption = {
   flags: "-y, --yes",
-  summary: { en: "do not ask", zh: "不再询问" },
+  summary: { en: "skip the confirmation prompt", zh: "跳过确认" },
 } as const satisfies OptionSpec;
 export const acceptStateLossOption = {
   flags: "--accept-state-loss",
-  summary: { en: "continue even if a running topology loses its state", zh: "即使运行中的 topology 会丢失状态也继续" },
+  summary: {
+    en: "continue even if a running topology would lose its state",
+    zh: "即使运行中的 topology 会丢失状态也继续",
+  },
 } as const satisfies OptionSpec;
 export const dryRunOption = {
   flags: "--dry-run",
-  summary: { en: "show the plan and change nothing", zh: "只显示计划，不做任何改动" },
+  summary: { en: "show the plan without changing anything", zh: "只显示计划，不做任何改动" },
 } as const satisfies OptionSpec;
 export const retainOption = {
   flags: "--retain",
   summary: {
-    en: "keep processes and files after a failure, so that you can examine them",
+    en: "keep processes and files after a failure, for debugging",
     zh: "失败后保留现场，便于查看",
   },
 } as const satisfies OptionSpec;
@@ -58,7 +61,7 @@ export const retainOption = {
 export const paceOption = {
   flags: "--pace <pace>",
   summary: {
-    en: "the timeouts: short ones for a classroom, or Storm's defaults",
+    en: "timeout profile: short timeouts for a classroom, or Storm's defaults",
     zh: "超时：classroom 较短，storm 为 Storm 的默认值",
   },
   choices: ["classroom", "storm"],
@@ -66,7 +69,7 @@ export const paceOption = {
 export const portsOption = {
   flags: "--ports <ports>",
   summary: {
-    en: "auto (the default: classic if free), classic (Storm's usual ports), free (a free block of 200), or a block's first port",
+    en: "auto (default: classic if available), classic (Storm's usual ports), free (any free block of 200), or the first port of a block",
     zh: "auto（默认：优先用 classic）、classic（Storm 的常用端口）、free（任意一段 200 个空闲端口），或端口段的起始端口",
   },
 } as const satisfies OptionSpec;

@@ -10,11 +10,11 @@ import { clusterOption, openProvisionContext, resolveLayout } from "./provision-
 export const psCommand = defineCommand({
   name: "ps",
   examples: [
-    ["ps", { en: "every process of the cluster", zh: "集群的每个进程" }],
-    ["ps -o json", { en: "as JSON, for scripts", zh: "供程序使用" }],
+    ["ps", { en: "list all processes in the cluster", zh: "列出集群的所有进程" }],
+    ["ps -o json", { en: "print JSON, for scripts", zh: "输出 JSON，供脚本使用" }],
   ],
   summary: {
-    en: "list every process of a cluster: role, node, process id, ports, topology",
+    en: "list a cluster's processes: role, node, process ID, ports, topology",
     zh: "列出集群的每个进程：角色、节点、进程号、端口、topology",
   },
   options: [clusterOption],
@@ -23,8 +23,8 @@ export const psCommand = defineCommand({
 
 export const clustersCommand = defineCommand({
   name: "clusters",
-  examples: [["clusters", { en: "what runs on this machine", zh: "本机在运行什么" }]],
-  summary: { en: "list the clusters of this machine", zh: "列出本机的集群" },
+  examples: [["clusters", { en: "see what is running on this machine", zh: "查看本机正在运行的集群" }]],
+  summary: { en: "list the clusters on this machine", zh: "列出本机的集群" },
   run: runClusters,
 });
 

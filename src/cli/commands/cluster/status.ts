@@ -15,11 +15,11 @@ import { handBuiltOption, openWatchedCluster } from "./watched-cluster.ts";
 export const statusCommand = defineCommand({
   name: "status",
   examples: [
-    ["status", { en: "is the cluster healthy?", zh: "一切正常吗？" }],
-    ["status --config storm.yaml", { en: "a cluster that you have built by hand", zh: "你自己手工搭建的集群" }],
+    ["status", { en: "check whether the cluster is healthy", zh: "检查集群是否正常" }],
+    ["status --config storm.yaml", { en: "check a manually installed cluster", zh: "检查手动搭建的集群" }],
     [
       "status --exit-code",
-      { en: "for scripts: the exit code is 4 if something is wrong", zh: "用于脚本：有问题时退出码为 4" },
+      { en: "for scripts: exit with code 4 if there is a problem", zh: "用于脚本：有问题时退出码为 4" },
     ],
   ],
   summary: {
@@ -30,7 +30,7 @@ export const statusCommand = defineCommand({
     clusterOption,
     fileOption,
     handBuiltOption,
-    { flags: "--exit-code", summary: { en: "exit with code 4 if something is wrong", zh: "有问题时退出码为 4" } },
+    { flags: "--exit-code", summary: { en: "exit with code 4 if there is a problem", zh: "有问题时退出码为 4" } },
   ],
   run: (context, input): Promise<number> => run(context, input),
 });

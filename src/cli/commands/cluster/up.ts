@@ -24,29 +24,30 @@ export const upCommand = defineCommand({
   name: "up",
   offersJdk: true,
   examples: [
-    ["up", { en: "a cluster of the default size", zh: "默认规模的集群" }],
-    ["up --dry-run", { en: "only show what would be done", zh: "只显示会做什么" }],
+    ["up", { en: "start a cluster of the default size", zh: "启动默认规模的集群" }],
+    ["up --dry-run", { en: "only show what would be done", zh: "只显示将要执行的操作" }],
     [
       "up --file cluster.yaml --ports free",
-      { en: "as described in the file, on free ports", zh: "按文件所写，用空闲端口" },
+      { en: "start the cluster described in the file, on free ports", zh: "按文件启动集群，使用空闲端口" },
     ],
-    ["up --cluster two --supervisors 4", { en: "a second cluster", zh: "再启动一个集群" }],
-    ["up --with kafka,redis", { en: "with Kafka and Redis", zh: "同时启动 Kafka 和 Redis" }],
-    ["up --with prometheus", { en: "monitored by Prometheus", zh: "并由 Prometheus 监控" }],
+    ["up --cluster two --supervisors 4", { en: "start a second cluster", zh: "再启动一个集群" }],
+    ["up --with kafka,redis", { en: "also start Kafka and Redis", zh: "同时启动 Kafka 和 Redis" }],
+    ["up --with prometheus", { en: "monitor the cluster with Prometheus", zh: "使用 Prometheus 监控集群" }],
   ],
   summary: {
     en: "start a cluster, or update it to match its cluster.yaml",
-    zh: "启动集群，或按集群文件修改它",
+    zh: "启动集群，或按 cluster.yaml 更新集群",
   },
   description: {
     en:
-      "Reads the file of --file, else cluster.yaml here, else the file of the only cluster. Without a file it takes the default size. It " +
-      "changes only the folders, configurations and processes that differ from the file. A second run changes nothing. " +
-      "Other options are written into the file. On a terminal it asks before it stops or removes anything; elsewhere it removes " +
-      "nothing without --yes. The cluster stays up afterwards; storm-lab down removes it.",
+      "Reads the file given by --file, or cluster.yaml in the current folder, or the file of the only existing " +
+      "cluster, in that order. If there is no file, uses the default size. Only the folders, configuration and " +
+      "processes that differ from the file are changed, so running it again changes nothing. Other options are saved " +
+      "to the file. In a terminal, asks before stopping or removing anything; otherwise, nothing is removed without " +
+      "--yes. The cluster keeps running after the command exits; use `storm-lab down` to remove it.",
     zh:
-      "依次查找 --file 指定的文件、当前文件夹的 cluster.yaml、本机唯一集群的文件；都没有就使用默认规模。然后与正在运行的集群比较，只修改有差异的文件夹、配置和进程。重复运行不会再有改动。" +
-      "其他选项的值会写进这个文件。在终端上，停止或删除任何东西之前都会先问；不在终端上时，没有 --yes 就不删除任何东西。命令结束后集群继续运行；storm-lab down 会删除它。",
+      "依次查找 --file 指定的文件、当前文件夹的 cluster.yaml、本机唯一集群的文件；均不存在时使用默认规模。只修改与文件不一致的文件夹、配置和进程，因此重复运行不会产生改动。其他选项的值会保存到该文件。在终端中，" +
+      "停止或删除前会请求确认；否则，未指定 --yes 时不会删除任何内容。命令结束后集群继续运行，可用 `storm-lab down` 删除。",
   },
   options: [
     { flags: "-f, --file <file>", summary: { en: "the cluster file", zh: "集群文件" } },
@@ -57,17 +58,17 @@ export const upCommand = defineCommand({
     retainOption,
     paceOption,
     portsOption,
-    { flags: "--supervisors <count>", type: integer(0), summary: { en: "how many supervisors", zh: "supervisor 数" } },
+    { flags: "--supervisors <count>", type: integer(0), summary: { en: "number of supervisors", zh: "supervisor 数" } },
     {
       flags: "--zookeeper <count>",
       type: integer(0),
-      summary: { en: "how many ZooKeeper servers", zh: "ZooKeeper 服务器数" },
+      summary: { en: "number of ZooKeeper servers", zh: "ZooKeeper 服务器数" },
     },
     {
       flags: "--scheduler <file>",
       summary: {
-        en: "a .ts or .js file with a scheduler of your own; the value default restores Storm's",
-        zh: "你自己写的调度器（.ts 或 .js 文件）；写 default 则换回 Storm 的",
+        en: 'a .ts or .js file with a custom scheduler, or "default" to restore Storm\'s scheduler',
+        zh: "自定义调度器（.ts 或 .js 文件）；指定 default 可恢复 Storm 的默认调度器",
       },
     },
     {
@@ -75,8 +76,8 @@ export const upCommand = defineCommand({
       type: choiceList([...allServices, "prometheus"]),
       repeatable: true,
       summary: {
-        en: "add kafka, redis or mysql; prometheus writes files for it and Grafana, and starts it if it is installed",
-        zh: "加上 kafka、redis 或 mysql；prometheus 会写出它和 Grafana 的文件，如果已安装就启动它",
+        en: "add kafka, redis, mysql or prometheus; the last generates Prometheus and Grafana files, and starts Prometheus if installed",
+        zh: "添加 kafka、redis、mysql 或 prometheus；prometheus 会生成 Prometheus 和 Grafana 的配置文件，并在已安装时启动 Prometheus",
       },
     },
     sqlOption,

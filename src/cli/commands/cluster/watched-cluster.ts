@@ -15,7 +15,7 @@ import { type ClusterInput, getClusterOption, resolveTargetCluster } from "./pro
 
 export const handBuiltOption = {
   flags: "--config <file>",
-  summary: { en: "the storm.yaml of a cluster that you have built by hand", zh: "你手工搭建的集群的 storm.yaml" },
+  summary: { en: "the storm.yaml of a manually installed cluster", zh: "手动搭建的集群的 storm.yaml" },
 } as const satisfies OptionSpec;
 
 export type WatchedCluster = { readonly fetchStatus: () => Promise<ClusterStatus> } & (

@@ -7,12 +7,12 @@ import { zkSubcommands } from "./zk/zk-subcommands.ts";
 export const zkCommand = defineCommand({
   name: "zk",
   summary: {
-    en: "open a zkCli-compatible ZooKeeper shell, or run one of its commands",
-    zh: "ZooKeeper 的 shell，命令与 zkCli 相同；也可以只运行一条命令",
+    en: "open a zkCli-compatible ZooKeeper shell, or run a single command",
+    zh: "打开与 zkCli 兼容的 ZooKeeper shell，或执行单条命令",
   },
   examples: [
-    ["zk", { en: "a shell on your cluster's ZooKeeper", zh: "连接你的集群的 ZooKeeper，进入 shell" }],
-    ["zk -server 127.0.0.1:2181", { en: "a shell on any server", zh: "连接指定的服务器，进入 shell" }],
+    ["zk", { en: "connect to your cluster's ZooKeeper", zh: "连接你的集群的 ZooKeeper，进入 shell" }],
+    ["zk -server 127.0.0.1:2181", { en: "connect to a specific server", zh: "连接指定的服务器，进入 shell" }],
   ],
   options: connectionOptions,
   subcommands: zkSubcommands,

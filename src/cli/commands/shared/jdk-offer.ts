@@ -12,15 +12,15 @@ import { renderDownload } from "./java-output.ts";
 
 const texts = {
   question: {
-    en: "Install JDK {version} in {folder}? The download is {megabytes} MB. Other Java installations are not changed.",
+    en: "Install JDK {version} in {folder}? The download is {megabytes} MB. Other Java installations are not affected.",
     zh: "要把 JDK {version} 安装到 {folder} 吗？需要下载 {megabytes} MB。原有的 Java 保持不变。",
   },
   started: {
-    en: "get the JDK. If this is slow, name a mirror in {variable}: storm-lab docs install",
-    zh: "获取 JDK。如果太慢，可以用 {variable} 指定镜像站：storm-lab docs install",
+    en: "download the JDK. If this is slow, set {variable} to a mirror (see `storm-lab docs install`)",
+    zh: "下载 JDK。如果速度太慢，可用 {variable} 指定镜像站（参见 `storm-lab docs install`）",
   },
   installed: {
-    en: "JDK {version} is in {folder}. Choose this folder in your IDE, too.",
+    en: "JDK {version} is installed in {folder}. Select this folder in your IDE as well.",
     zh: "JDK {version} 已安装到 {folder}。在 IDE 里也请选择这个文件夹。",
   },
 } as const satisfies Catalogue;

@@ -15,36 +15,36 @@ interface LoginPage extends Pick<LoginForwardOptions, "login" | "target" | "pref
 
 const texts = {
   direct: {
-    en: "Open it in the browser of your computer. Only {client} is let in:",
-    zh: "请在你的电脑的浏览器里打开它。只有 {client} 可以连接：",
+    en: "Open this URL in a browser on your computer. Only {client} can connect:",
+    zh: "请在你的电脑上用浏览器打开以下网址，仅允许 {client} 连接：",
   },
   throughTunnel: {
-    en: "With that tunnel, open it in the browser of your computer:",
-    zh: "添加上面的隧道之后，在你的电脑的浏览器里打开它：",
+    en: "Once the tunnel is set up, open this URL in a browser on your computer:",
+    zh: "建立上述隧道后，在你的电脑上用浏览器打开以下网址：",
   },
   keepRunning: {
-    en: "This address works until you press Ctrl-C. Open another terminal for other commands.",
-    zh: "在你按 Ctrl-C 之前，这个网址一直有效。其他命令请另开一个终端输入。",
+    en: "This URL is available until you press Ctrl-C. Use another terminal to run other commands.",
+    zh: "按 Ctrl-C 之前，此网址一直有效。如需运行其他命令，请另开一个终端。",
   },
   firewall: {
-    en: "If firewalld blocks it, type this on this machine:\n  {command}",
-    zh: "如果 firewalld 拦住了它，请在这台机器上输入：\n  {command}",
+    en: "If firewalld blocks the connection, run this on this machine:\n  {command}",
+    zh: "如果连接被 firewalld 拦截，请在本机运行：\n  {command}",
   },
   mayNeedTunnel: {
-    en: "If your browser cannot connect, add a tunnel to your SSH login, and open {url}",
-    zh: "如果浏览器连不上，请给 SSH 登录添加一条隧道，再打开 {url}",
+    en: "If your browser cannot connect, add a tunnel to your SSH session and open {url}",
+    zh: "如果浏览器无法连接，请为 SSH 会话添加隧道，再打开 {url}",
   },
   needsTunnel: {
-    en: "To open this address on your computer, first add a tunnel to your SSH login.",
-    zh: "要在你的电脑上打开这个网址，请先给 SSH 登录添加一条隧道。",
+    en: "To open this URL on your computer, first add a tunnel to your SSH session.",
+    zh: "如需在你的电脑上打开此网址，请先为 SSH 会话添加隧道。",
   },
   tunnel: {
     en: "  Xshell or PuTTY: local port {port}, destination {destination}\n  ssh: -L {port}:{destination}",
     zh: "  Xshell 或 PuTTY：本地端口 {port}，目标 {destination}\n  ssh：-L {port}:{destination}",
   },
   refused: {
-    en: "refused {address}, because your login comes from {client}. If that was your browser, use the tunnel",
-    zh: "已拒绝 {address}，因为你是从 {client} 登录的。如果那是你的浏览器，请使用隧道",
+    en: "refused a connection from {address} because you logged in from {client}. If that was your browser, use the tunnel",
+    zh: "已拒绝来自 {address} 的连接，因为你是从 {client} 登录的。如果该连接来自你的浏览器，请使用隧道",
   },
 } as const satisfies Catalogue;
 

@@ -22,28 +22,28 @@ import { warn } from "./texts.ts";
 
 const texts = {
   question: {
-    en: "Continue? Other Java installations on the nodes are not changed.",
-    zh: "继续吗？节点上原有的 Java 保持不变。",
+    en: "Continue? Other Java installations on the nodes are not affected.",
+    zh: "是否继续？节点上原有的 Java 不受影响。",
   },
   skipped: {
-    en: "Java topologies will not run on {hosts}, for lack of Java {version}. The option --fetch-jdk installs it there.",
-    zh: "{hosts} 上没有 Java {version}，所以 Java topology 不会在那里运行。加上 --fetch-jdk 可以安装它。",
+    en: "Java topologies will not run on {hosts} because Java {version} is not installed there. Use --fetch-jdk to install it.",
+    zh: "{hosts} 上未安装 Java {version}，无法运行 Java topology。可加上 --fetch-jdk 进行安装。",
   },
 } as const satisfies Catalogue;
 
 const nodeJdkError = defineError({
   code: "SL-NODE-JDK",
   meaning: {
-    en: "The nodes need a newer JDK for Java topologies, and storm-lab installs one only if you agree.",
+    en: "The nodes need a newer JDK to run Java topologies, and storm-lab does not install one without confirmation.",
     zh: "节点需要更新的 JDK 才能运行 Java topology，而 storm-lab 只有经你同意才会安装。",
   },
-  hint: { en: "Add --fetch-jdk to the same command.", zh: "在同一条命令后加上 --fetch-jdk。" },
+  hint: { en: "Run the command again with --fetch-jdk.", zh: "请加上 --fetch-jdk 重新运行此命令。" },
   exitCode: exitCodes.preflight,
   describe: (hosts: string, hint?: Hint) => ({
-    what: { en: `there is no Java ${javaMin} on ${hosts}`, zh: `${hosts} 上没有 Java ${javaMin}` },
+    what: { en: `Java ${javaMin} is not installed on ${hosts}`, zh: `${hosts} 上未安装 Java ${javaMin}` },
     why: {
-      en: "Java topologies need it. If you agree, storm-lab puts a JDK into its own folder there",
-      zh: "Java topology 需要它。经你同意，storm-lab 会把 JDK 放到那里它自己的文件夹中",
+      en: "Java topologies require it. With your confirmation, storm-lab can install a JDK in the storm-lab folder there",
+      zh: "运行 Java topology 需要该版本。经你确认后，storm-lab 可将 JDK 安装到主机上的 storm-lab 文件夹中",
     },
     ...(hint === undefined ? {} : { hint }),
   }),

@@ -15,7 +15,7 @@ export async function openBrowser(runtime: Runtime, url: string): Promise<Text |
   try {
     const child = await runtime.processes.spawn({ program, args: [...args, url], detached: true, output: "pipe" });
     const { code } = await child.exited;
-    return code === 0 ? null : { en: `${program} exited with ${code}`, zh: `${program} 的退出码是 ${code}` };
+    return code === 0 ? null : { en: `${program} exited with code ${code}`, zh: `${program} 的退出码是 ${code}` };
   } catch (error) {
     return verbatim(getErrorMessage(error));
   }

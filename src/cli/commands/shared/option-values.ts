@@ -17,7 +17,7 @@ export function requireInRange(name: string, value: number, min: number, max: nu
 export const positiveNumber: ValueType<number> = {
   parse(text, name) {
     if (Number(text) > 0) return Number(text);
-    throw badOptionError(name, text, { en: "a number above 0", zh: "大于 0 的数" });
+    throw badOptionError(name, text, { en: "a number greater than 0", zh: "大于 0 的数" });
   },
 };
 
@@ -34,8 +34,8 @@ function parseInteger(option: string, value: string, min: number, max?: number):
     option,
     value,
     max === undefined
-      ? { en: `a whole number, ${min} or more`, zh: `不小于 ${min} 的整数` }
-      : { en: `a whole number, ${min} to ${max}`, zh: `${min} 到 ${max} 的整数` },
+      ? { en: `an integer of at least ${min}`, zh: `不小于 ${min} 的整数` }
+      : { en: `an integer from ${min} to ${max}`, zh: `${min} 到 ${max} 的整数` },
   );
 }
 
@@ -45,11 +45,14 @@ function parseInteger(option: string, value: string, min: number, max?: number):
  */
 export function badOptionError(option: string, value: string, wants: Text): StormLabError {
   return commandValueError({
-    what: { en: `${option} is ${JSON.stringify(value)}`, zh: `${option} 的值是 ${JSON.stringify(value)}` },
+    what: {
+      en: `invalid value ${JSON.stringify(value)} for ${option}`,
+      zh: `${option} 的值 ${JSON.stringify(value)} 无效`,
+    },
     why: { en: `${option} must be ${wants.en}`, zh: `${option} 必须是${padLatinStart(wants.zh)}` },
     hint: {
-      en: "correct this value, and run the command again; add --help to see examples",
-      zh: "改正这个值后再运行；加上 --help 可以看到示例",
+      en: "correct the value and try again; use --help to see examples",
+      zh: "请修改后重试；加上 --help 可查看示例",
     },
   });
 }

@@ -36,7 +36,7 @@ export function formatHealth(context: CommandContext, { parts, problems, topolog
     .filter(({ isStarting }) => isStarting)
     .map(({ name }) => ({
       severity: null,
-      text: { en: `${name}: its workers are starting`, zh: `${name}：worker 正在启动` },
+      text: { en: `${name}: workers are starting`, zh: `${name}：worker 正在启动` },
     }));
   const lines = [...parts, ...starting].map(
     ({ severity, text }) => `${renderSeverityMark(context, severity)} ${text[context.globals.language]}\n`,

@@ -23,19 +23,19 @@ import { warn } from "./texts.ts";
 
 const texts = {
   starting: {
-    en: "Starting {title} at {address}. It ends with this command, and its data are not kept.",
-    zh: "正在 {address} 启动 {title}。它随这条命令一起结束，数据不会保留。",
+    en: "Starting {title} at {address}. It stops when this command exits, and its data is not kept.",
+    zh: "正在 {address} 启动 {title}。该服务会在此命令退出时停止，数据不会保留。",
   },
   found: {
-    en: "{title} already runs at {address}. A topology that connects to it uses its existing data, and it keeps running afterwards.",
-    zh: "{title} 已经在 {address} 运行。连接它的 topology 会使用它已有的数据，之后它继续运行。",
+    en: "{title} is already running at {address} and will be left running. Topologies that connect to it will use its existing data.",
+    zh: "{title} 已在 {address} 运行，命令结束后不会停止。连接该服务的 topology 将使用其中已有的数据。",
   },
   redirected: {
     en: "Your topology can still use localhost:{usualPort}, which is redirected to {address}.",
     zh: "你的 topology 仍然可以使用 localhost:{usualPort}，它会被重定向到 {address}。",
   },
-  ended: { en: "{title} has ended. Its last message: {lastError}", zh: "{title} 退出了。它最后的消息：{lastError}" },
-  loaded: { en: "Loaded {file} into the database {names}.", zh: "已把 {file} 载入数据库 {names}。" },
+  ended: { en: "{title} exited. Last message: {lastError}", zh: "{title} 已退出。最后一条消息：{lastError}" },
+  loaded: { en: "Loaded {file} into database {names}.", zh: "已把 {file} 载入数据库 {names}。" },
 } as const satisfies Catalogue;
 
 /** Resolves when the services are ready. Disposing stops them. For `databases`, see `prepareDatabases`. */

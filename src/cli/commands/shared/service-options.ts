@@ -21,7 +21,7 @@ export function choiceList<const Choice extends string>(choices: readonly Choice
 export const sqlOption = {
   flags: "--sql <file>",
   repeatable: true,
-  summary: { en: "start mysql, and load this .sql file into it", zh: "启动 mysql，并载入这个 .sql 文件" },
+  summary: { en: "start mysql and load this .sql file into it", zh: "启动 mysql，并载入这个 .sql 文件" },
 } as const satisfies OptionSpec;
 
 export const allowHostOption = {
@@ -30,7 +30,7 @@ export const allowHostOption = {
     parse: (text: string, name: string) => {
       if (/^([\w.-]+|[\da-f]*:[\da-f]*:[\da-f:.]*)$/i.test(text)) return text;
       throw badOptionError(name, text, {
-        en: "a host's name or address, without a port",
+        en: "a host name or address, without a port",
         zh: "主机名或地址，不带端口",
       });
     },
@@ -38,7 +38,7 @@ export const allowHostOption = {
   repeatable: true,
   summary: {
     en: "allow a Java program that uses storm-lab's kafka, redis or mysql to also connect to this host",
-    zh: "允许使用 storm-lab 的 kafka、redis 或 mysql 的 Java 程序连接这台别的机器",
+    zh: "允许使用 storm-lab 的 kafka、redis 或 mysql 的 Java 程序同时连接此主机",
   },
 } as const satisfies OptionSpec;
 
@@ -48,8 +48,8 @@ export const serviceOptions = [
     type: choiceList(allServices),
     repeatable: true,
     summary: {
-      en: "start kafka, redis or mysql until this command ends; put commas between several",
-      zh: "启动 kafka、redis 或 mysql，直到这条命令结束；多个之间用逗号分隔",
+      en: "run kafka, redis or mysql (comma-separated) until this command exits",
+      zh: "在此命令运行期间启动 kafka、redis 或 mysql（用逗号分隔）",
     },
   },
   sqlOption,
@@ -68,8 +68,8 @@ export const untilOption = {
   flags: "--until <end>",
   choices: ["idle", "ctrl-c"],
   summary: {
-    en: "when a run without a cluster ends; by default, one that reads Kafka continues until ctrl-c, and others end when idle",
-    zh: "不使用集群的运行何时结束；默认情况下，读取 Kafka 的运行持续到 ctrl-c，其他运行在空闲（idle）时结束",
+    en: "when to stop a local run (default: on Ctrl-C if it reads from Kafka, otherwise when idle)",
+    zh: "本地运行的结束时机（默认：读取 Kafka 时持续到按下 Ctrl-C，否则在空闲时结束）",
   },
 } as const satisfies OptionSpec;
 

@@ -22,8 +22,8 @@ import { warn } from "./texts.ts";
 export const fileOption = {
   flags: "--config <file>",
   summary: {
-    en: "the storm.yaml to read. Default: the one in $STORM_CONF_DIR, or in conf/",
-    zh: "要读取的 storm.yaml；默认用 $STORM_CONF_DIR 或当前文件夹 conf/ 里的",
+    en: "the storm.yaml to read (default: the one in $STORM_CONF_DIR or conf/)",
+    zh: "要读取的 storm.yaml（默认：$STORM_CONF_DIR 或 conf/ 中的文件）",
   },
 } as const satisfies OptionSpec;
 
@@ -41,7 +41,7 @@ export const confOptions = [
   {
     flags: "-c, --conf <key=value>",
     summary: {
-      en: "override a key of storm.yaml with JSON or a string; repeat it for several keys",
+      en: "override a storm.yaml setting with a JSON or string value (repeatable)",
       zh: "覆盖 storm.yaml 的一个配置项，值可以是 JSON 或字符串；可以多次使用",
     },
     repeatable: true,
@@ -192,8 +192,8 @@ async function checkClusterId(context: CommandContext, client: ClientContext, co
 
 function describeDefaultNimbus(address: string): Text {
   return {
-    en: `you have no cluster and no storm.yaml, so this command uses the nimbus at ${address}`,
-    zh: `你没有集群，也没有 storm.yaml，所以这个命令使用 ${address} 上的 nimbus`,
+    en: `no cluster or storm.yaml found; using nimbus at ${address}`,
+    zh: `未找到集群或 storm.yaml，将使用 ${address} 上的 nimbus`,
   };
 }
 
@@ -300,11 +300,11 @@ export function findDefaultConfFile(): string | null {
 export function conflictingOptionsError(cluster: string, config: string): StormLabError {
   return wrongUsageError({
     what: {
-      en: `--cluster ${cluster} and --config ${config} may name two clusters`,
-      zh: `--cluster ${cluster} 和 --config ${config} 可能指两个集群`,
+      en: `--cluster ${cluster} and --config ${config} may refer to different clusters`,
+      zh: `--cluster ${cluster} 和 --config ${config} 可能指向不同的集群`,
     },
-    why: { en: "a command works on one cluster", zh: "一个命令只针对一个集群" },
-    hint: { en: "leave one of the two options out", zh: "去掉其中一个选项" },
+    why: { en: "a command can only operate on one cluster", zh: "一条命令只能操作一个集群" },
+    hint: { en: "omit one of the two options", zh: "去掉其中一个选项" },
   });
 }
 

@@ -11,20 +11,20 @@ import { getCommandTranslator, printResult } from "../shared/texts.ts";
 export const docsCommand = defineCommand({
   name: "docs",
   examples: [
-    ["docs", { en: "the book, the contents and a search", zh: "书、目录和搜索" }],
-    ["docs book/03-acking", { en: "one page", zh: "打开某一页" }],
-    ["docs fields grouping", { en: "searches for these words", zh: "搜索这些词" }],
+    ["docs", { en: "open the book, with contents and search", zh: "打开文档首页（含目录和搜索）" }],
+    ["docs book/03-acking", { en: "open a specific page", zh: "打开指定页面" }],
+    ["docs fields grouping", { en: "search for these words", zh: "搜索关键词" }],
     [
       "docs --no-open --port 8000",
-      { en: "serve on this port without opening a browser", zh: "只在这个端口上提供网页" },
+      { en: "serve on this port without opening a browser", zh: "在指定端口提供服务，不打开浏览器" },
     ],
   ],
-  summary: { en: "read the book and all documents in a browser", zh: "在浏览器里阅读书和全部文档" },
+  summary: { en: "read the book and documentation in a browser", zh: "在浏览器中阅读教材和全部文档" },
   description: {
     en:
-      "It serves the documents until Ctrl-C: to this machine, or in an SSH login to your own computer. " +
-      "It needs neither a network nor a cluster.",
-    zh: "它向本机提供文档（通过 SSH 登录时，则向你自己的电脑提供），直到你按 Ctrl-C。不需要网络，也不需要集群。",
+      "Serves the documentation until you press Ctrl-C. It is accessible from this machine or, in an SSH session, from " +
+      "your own computer. No internet connection or cluster is required.",
+    zh: "启动文档服务，按 Ctrl-C 停止。文档可从本机访问；通过 SSH 登录时，可从你的电脑访问。无需联网，也无需集群。",
   },
   args: [
     {
@@ -38,11 +38,11 @@ export const docsCommand = defineCommand({
   options: [
     {
       flags: "--port <port>",
-      summary: { en: "the port; 0 is any free one", zh: "端口；0 表示任意空闲端口" },
+      summary: { en: "port to listen on (0 picks a free port)", zh: "端口；0 表示任意空闲端口" },
       type: integer(0, 65535),
       default: 0,
     },
-    { flags: "--no-open", summary: { en: "print the address, and start no browser", zh: "只打印网址，不启动浏览器" } },
+    { flags: "--no-open", summary: { en: "print the URL without opening a browser", zh: "只打印网址，不启动浏览器" } },
   ],
   run: (context, input): Promise<void> => run(context, input),
 });
@@ -51,8 +51,8 @@ export const docsCommand = defineCommand({
 const loginPort = 7881;
 
 const servingText = {
-  en: "The documents are at this address until you press Ctrl-C. Open another terminal for other commands.",
-  zh: "在你按 Ctrl-C 之前，文档一直在这个网址上。其他命令请另开一个终端输入。",
+  en: "The documentation is available at this URL until you press Ctrl-C. Use another terminal to run other commands.",
+  zh: "按 Ctrl-C 之前，可通过此网址访问文档。如需运行其他命令，请另开一个终端。",
 };
 
 async function run(context: CommandContext, { args, options }: CommandInput<typeof docsCommand>): Promise<void> {

@@ -10,8 +10,8 @@ import { printResult } from "../shared/texts.ts";
 export const explainCommand = defineCommand({
   name: "explain",
   examples: [
-    ["explain SL-PORT-BUSY", { en: "what the error means, and how to fix it", zh: "它的意思和解决办法" }],
-    ["explain", { en: "every code", zh: "所有错误码" }],
+    ["explain SL-PORT-BUSY", { en: "show what the error means and how to fix it", zh: "查看错误的含义和解决办法" }],
+    ["explain", { en: "list all error codes", zh: "列出所有错误码" }],
   ],
   summary: {
     en: "explain an error code, such as SL-USAGE, or list them all",
@@ -20,7 +20,7 @@ export const explainCommand = defineCommand({
   args: [
     {
       name: "[code]",
-      summary: { en: "the code of an error; you may leave out SL-", zh: "错误信息里显示的错误码；SL- 可以省略" },
+      summary: { en: "an error code; the SL- prefix is optional", zh: "错误信息里显示的错误码；SL- 可以省略" },
       completes: "error-code",
     },
   ],
@@ -50,14 +50,14 @@ function explainCode(context: CommandContext, entries: Explanations, query: stri
 
 const explainUnknownError = defineError({
   code: "SL-EXPLAIN-UNKNOWN",
-  meaning: { en: "No error has the code that you gave to explain.", zh: "没有这个错误码。" },
-  hint: suggest({ en: "{0}   lists them all", zh: "{0}   会列出全部" }, "storm-lab explain"),
+  meaning: { en: "The error code passed to `explain` does not exist.", zh: "传给 `explain` 的错误码不存在。" },
+  hint: suggest({ en: "run `{0}` to list all error codes", zh: "运行 `{0}` 查看所有错误码" }, "storm-lab explain"),
   exitCode: exitCodes.usage,
   describe: (query: string) => ({
-    what: { en: `no error has the code "${query}"`, zh: `没有错误码 “${query}”` },
+    what: { en: `unknown error code "${query}"`, zh: `未知的错误码“${query}”` },
     why: {
-      en: "it is misspelt; a code looks like SL-PORT-BUSY",
-      zh: "可能写错了；错误码形如 SL-PORT-BUSY",
+      en: "it may be misspelt; error codes look like SL-PORT-BUSY",
+      zh: "可能存在拼写错误；错误码形如 SL-PORT-BUSY",
     },
   }),
 });

@@ -13,57 +13,59 @@ type Run<I> = (labContext: LabContext, input: I) => Promise<number> | Promise<vo
 const lab = {
   name: "[lab]",
   summary: {
-    en: "its number or name; or a teacher's lab, as a folder or a zip",
-    zh: "实验的编号或名字；或老师的实验的文件夹或 zip",
+    en: "lab number or name, or the folder or zip file of a lab from your teacher",
+    zh: "实验编号或名称，或老师提供的实验文件夹或 zip 文件",
   },
 } as const satisfies ArgumentSpec;
 
 const examples = {
-  list: [["lab list", { en: "list all labs", zh: "有哪些实验" }]],
+  list: [["lab list", { en: "list all labs", zh: "列出所有实验" }]],
   start: [
-    ["lab start 1", { en: "begin lab 1; it takes five minutes", zh: "开始实验 1，需要五分钟" }],
-    ["lab start 2 --in java", { en: "this lab and the later ones in Java", zh: "这个实验和后面的实验都用 Java" }],
-    ["lab start my-lab.zip", { en: "a lab from your teacher", zh: "老师给的实验" }],
+    ["lab start 1", { en: "start lab 1 (takes five minutes)", zh: "开始实验 1，需要五分钟" }],
+    ["lab start 2 --in java", { en: "use Java for this lab and later ones", zh: "这个实验和后面的实验都用 Java" }],
+    ["lab start my-lab.zip", { en: "start a lab from your teacher", zh: "开始老师提供的实验" }],
     ["lab start", { en: "continue where you left off", zh: "从上次停下的地方继续" }],
-    ["lab start 1 --lang zh --manual", { en: "in Chinese, one command at a time", zh: "用中文，一次一条命令" }],
+    ["lab start 1 --lang zh --manual", { en: "use Chinese, one command at a time", zh: "使用中文，逐条输入命令" }],
   ],
-  show: [["lab show", { en: "show the current step again", zh: "再看一遍步骤" }]],
-  check: [["lab check", { en: "the exit code is 8 until the step is done", zh: "没有完成时退出码为 8" }]],
-  next: [["lab next", { en: "check the step, and advance", zh: "检查，然后继续" }]],
-  predict: [["lab predict 2", { en: "record your prediction", zh: "你的猜测，留到后面对照" }]],
-  hint: [["lab hint", { en: "each step has three hints", zh: "每一步三条" }]],
-  solution: [["lab solution --anyway", { en: "even before the step is done", zh: "没有完成也看答案" }]],
-  undo: [["lab undo", { en: "heal the faults, and start stopped daemons", zh: "恢复故障，启动守护进程" }]],
+  show: [["lab show", { en: "show the current step again", zh: "再次显示当前步骤" }]],
+  check: [["lab check", { en: "exits with code 8 until the step is done", zh: "没有完成时退出码为 8" }]],
+  next: [["lab next", { en: "check the step and move on", zh: "检查，然后继续" }]],
+  predict: [["lab predict 2", { en: "record your prediction", zh: "记录你的预测" }]],
+  hint: [["lab hint", { en: "each step has three hints", zh: "每一步有三条提示" }]],
+  solution: [
+    ["lab solution --anyway", { en: "show the solution before the step is done", zh: "未完成步骤时也显示答案" }],
+  ],
+  undo: [["lab undo", { en: "heal faults and start stopped daemons", zh: "恢复故障，启动守护进程" }]],
   reset: [
-    ["lab reset", { en: "begin the step again", zh: "重新开始这一步" }],
-    ["lab reset lab", { en: "begin the whole lab again", zh: "整个实验重新来" }],
+    ["lab reset", { en: "restart the step", zh: "重新开始这一步" }],
+    ["lab reset lab", { en: "restart the whole lab", zh: "重新开始整个实验" }],
   ],
   report: [
-    ["lab report", { en: "write report/report.html in the lab's folder", zh: "在实验文件夹里生成 report/report.html" }],
+    ["lab report", { en: "create report/report.html in the lab folder", zh: "在实验文件夹里生成 report/report.html" }],
     [
       'lab report 2 --name "Li Wei" --number 2024001',
-      { en: "for lab 2, outside a class", zh: "实验 2 的报告，没有加入课堂时" },
+      { en: "create the report for lab 2 without joining a class", zh: "未加入课堂时生成实验 2 的报告" },
     ],
   ],
-  export: [["lab export my-lab", { en: "writes a zip for your students", zh: "生成给学生的 zip" }]],
+  export: [["lab export my-lab", { en: "create a zip file for your students", zh: "生成发给学生的 zip 文件" }]],
   verify: [
     ["lab verify my-lab", { en: "verify the lab in this folder", zh: "验证这个文件夹里的实验" }],
     ["lab verify", { en: "verify all labs on a temporary cluster", zh: "在临时集群上验证所有实验" }],
-    ["lab verify --static", { en: "check only the texts, without a cluster", zh: "只做静态检查，不启动集群" }],
+    ["lab verify --static", { en: "only check the text, without a cluster", zh: "只做静态检查，不启动集群" }],
   ],
 } as const satisfies Readonly<Record<string, readonly ExampleSpec[]>>;
 
 export const labCommand = defineCommand({
   name: "lab",
   summary: {
-    en: "go through a lab: steps, predictions, faults, checked by the live cluster",
-    zh: "做实验：有步骤、预测和故障，由真实的集群来检查",
+    en: "work through guided labs with steps, predictions and faults, checked on a live cluster",
+    zh: "完成实验：包含步骤、预测和故障，在真实集群上检查",
   },
   description: {
     en:
-      "Begin with storm-lab lab start 1. Checks inspect the real cluster; the exit code is 8 until the step is done. " +
-      "Your progress is saved: lab start continues from there.",
-    zh: "用 storm-lab lab start 1 开始。检查以集群的实际状态为准；步骤没有完成时退出码为 8。进度会保留：start 会从那里继续。",
+      "Get started with `storm-lab lab start 1`. Checks inspect the real cluster and exit with code 8 until the step " +
+      "is done. Your progress is saved, so `lab start` resumes where you left off.",
+    zh: "运行 `storm-lab lab start 1` 开始实验。检查以集群的实际状态为准，步骤未完成时退出码为 8。进度会自动保存，`lab start` 会从上次的位置继续。",
   },
   subcommands: [
     createLabSubcommand(
@@ -74,7 +76,7 @@ export const labCommand = defineCommand({
     createLabSubcommand(
       "start",
       {
-        en: "start or resume a lab; on a terminal it keeps running and checks automatically",
+        en: "start or resume a lab; in a terminal, keep running and check automatically",
         zh: "开始或继续一个实验；在终端上会持续运行并自动检查",
       },
       async () => (await import("./lab/start.ts")).runStart,
@@ -83,16 +85,16 @@ export const labCommand = defineCommand({
         {
           flags: "--folder <folder>",
           summary: {
-            en: "where its files go; default: lab-NUMBER-NAME here, or beside the lab folder that you are in",
-            zh: "它的文件放在哪里；默认为当前文件夹的 lab-编号-名字；如果你在另一个实验的文件夹里，则放在它旁边",
+            en: "folder for the lab's files (default: lab-NUMBER-NAME in the current folder, or next to it if it is a lab folder)",
+            zh: "存放实验文件的文件夹（默认：当前文件夹下的 lab-编号-名称；当前已在实验文件夹中时，则与其同级）",
           },
         },
         {
           flags: "--in <language>",
           choices: ["java", "typescript"],
           summary: {
-            en: "the language of your programs, also in later labs; the first lab with code asks for it",
-            zh: "你写程序用的语言，后面的实验也沿用；第一个要写代码的实验会询问",
+            en: "programming language for this and later labs; the first lab with code prompts for it",
+            zh: "本实验及后续实验使用的编程语言；第一个需要写代码的实验会询问",
           },
         },
         { flags: "--manual", summary: { en: "show the step and exit", zh: "显示步骤后立即返回" } },
@@ -106,7 +108,7 @@ export const labCommand = defineCommand({
     ),
     createLabSubcommand(
       "check",
-      { en: "ask the cluster whether the step is done", zh: "在集群上检查这一步是否完成" },
+      { en: "check on the cluster whether the step is done", zh: "在集群上检查这一步是否完成" },
       async () => (await import("./lab/step-commands.ts")).runCheck,
     ),
     createLabSubcommand(
@@ -117,13 +119,13 @@ export const labCommand = defineCommand({
       [
         {
           flags: "--skip",
-          summary: { en: "leave an exercise unsolved; you can return to it", zh: "跳过独立练习，以后可以回来再做" },
+          summary: { en: "skip an exercise; you can return to it later", zh: "跳过独立练习，以后可以回来再做" },
         },
       ],
     ),
     createLabSubcommand(
       "predict",
-      { en: "say what you think will happen", zh: "说出你认为会发生什么" },
+      { en: "predict what will happen", zh: "预测将会发生什么" },
       async () => (await import("./lab/step-commands.ts")).runPredict,
       [{ name: "<answer>", summary: { en: "one of the step's choices", zh: "步骤给出的选项之一" } }],
     ),
@@ -141,17 +143,17 @@ export const labCommand = defineCommand({
     ),
     createLabSubcommand(
       "undo",
-      { en: "undo the faults that were made on purpose", zh: "恢复人为制造的故障" },
+      { en: "undo injected faults", zh: "恢复人为制造的故障" },
       async () => (await import("./lab/other-commands.ts")).runUndo,
     ),
     createLabSubcommand(
       "reset",
       {
         en: "reset the files and the cluster to the start of the step or the lab",
-        zh: "重新开始这一步或整个实验：文件和集群",
+        zh: "将文件和集群重置到当前步骤或整个实验开始时的状态",
       },
       async () => (await import("./lab/other-commands.ts")).runReset,
-      [{ name: "[what]", summary: { en: "step or lab; default: step", zh: "step 或 lab；默认为 step" } }],
+      [{ name: "[what]", summary: { en: "step or lab (default: step)", zh: "step 或 lab；默认为 step" } }],
     ),
     createLabSubcommand(
       "report",
@@ -160,27 +162,38 @@ export const labCommand = defineCommand({
         zh: "生成可打印的实验报告：代码修改、运行结果和 topology 结构图",
       },
       async () => (await import("./lab/report.ts")).runReport,
-      [{ name: "[lab]", summary: { en: "the lab's number or name", zh: "实验的编号或名字" } }],
+      [{ name: "[lab]", summary: { en: "lab number or name", zh: "实验的编号或名字" } }],
       [
         {
           flags: "--name <name>",
-          summary: { en: "your name. Default: the one in your class", zh: "你的姓名。默认使用课堂里的姓名" },
+          summary: {
+            en: "your name (default: the name you joined the class with)",
+            zh: "你的姓名。默认使用课堂里的姓名",
+          },
         },
         {
           flags: "--number <number>",
-          summary: { en: "your student number. Default: the one in your class", zh: "你的学号。默认使用课堂里的学号" },
+          summary: {
+            en: "your student number (default: the number you joined the class with)",
+            zh: "你的学号。默认使用课堂里的学号",
+          },
         },
       ],
     ),
     createLabSubcommand(
       "export",
       {
-        en: "for teachers: pack a lab without its solution and hidden inputs",
+        en: "for teachers: package a lab without its solution and hidden inputs",
         zh: "供老师使用：打包实验，不含答案和隐藏输入",
       },
       async () => (await import("./lab/export.ts")).runExport,
-      [{ name: "<folder>", summary: { en: "the lab's folder", zh: "实验的文件夹" }, completes: "file" }],
-      [{ flags: "--to <file>", summary: { en: "the zip to write; default: ID.zip", zh: "要写的 zip；默认为 ID.zip" } }],
+      [{ name: "<folder>", summary: { en: "the lab folder", zh: "实验的文件夹" }, completes: "file" }],
+      [
+        {
+          flags: "--to <file>",
+          summary: { en: "the zip file to create (default: ID.zip)", zh: "输出的 zip 文件（默认：ID.zip）" },
+        },
+      ],
     ),
     createLabSubcommand(
       "verify",
@@ -190,7 +203,7 @@ export const labCommand = defineCommand({
         {
           name: "[labs...]",
           summary: {
-            en: "numbers, names or folders; default: all of storm-lab's",
+            en: "lab numbers, names or folders (default: all built-in labs)",
             zh: "编号、名字或文件夹；默认为自带的全部实验",
           },
         },
@@ -200,7 +213,7 @@ export const labCommand = defineCommand({
           flags: "--in <language>",
           choices: ["java", "typescript"],
           summary: {
-            en: "only in typescript, or only in java; default: both",
+            en: "only verify typescript or java (default: both)",
             zh: "只验证 typescript 或 java；默认两种都验证",
           },
         },

@@ -11,20 +11,19 @@ import { requireNewFile } from "../topology/new-file.ts";
 export const playgroundCommand = defineCommand({
   name: "playground",
   examples: [
-    ["playground", { en: "writes playground.html into this folder", zh: "在当前文件夹写出 playground.html" }],
-    ["playground --to storm.html", { en: "under another name", zh: "使用另一个文件名" }],
+    ["playground", { en: "create playground.html in this folder", zh: "在当前文件夹生成 playground.html" }],
+    ["playground --to storm.html", { en: "use a different file name", zh: "使用另一个文件名" }],
   ],
   summary: {
-    en: "write a web page with a whole simulated cluster inside; it needs only a browser",
-    zh: "写出一个网页，里面有一个完整的模拟集群；只需要浏览器",
+    en: "create a web page that simulates a whole cluster in the browser",
+    zh: "生成一个在浏览器中模拟完整集群的网页",
   },
   description: {
-    en: "The page runs the same daemons as storm-lab simulate. Open the file, or put it on any web server. It uses no network.",
-    zh: "这个网页运行的守护进程与 storm-lab simulate 相同。可以直接打开文件、复制给别人，或者放到任何网站上。它不使用网络。",
+    en: `The page runs the same daemons as \`storm-lab simulate\`. Open the file directly or host it on any web server. \
+It needs no network access.`,
+    zh: "此网页运行的守护进程与 `storm-lab simulate` 相同。可以直接打开文件，也可以部署到任意 Web 服务器，无需联网。",
   },
-  options: [
-    { flags: "--to <file>", summary: { en: "the file to write", zh: "要写的文件" }, default: "playground.html" },
-  ],
+  options: [{ flags: "--to <file>", summary: { en: "the output file", zh: "输出文件" }, default: "playground.html" }],
   run: (context, input): Promise<void> => run(context, input),
 });
 

@@ -266,24 +266,24 @@ async function nextCommands(
 const quickstartError = defineError({
   code: "SL-QUICKSTART",
   meaning: {
-    en: "The file of quickstart has no topology, or its topology did not finish.",
+    en: "The file run by `quickstart` contains no topology, or its topology did not finish.",
     zh: "quickstart 使用的文件里没有 topology，或这个 topology 没有运行结束。",
   },
   hint: {
-    en: "Bring a cluster up with storm-lab up, submit the topology, and read the logs of its workers.",
-    zh: "用 storm-lab up 启动集群，提交这个 topology，再看 worker 的日志。",
+    en: "Start a cluster with `storm-lab up`, submit the topology and check its worker logs.",
+    zh: "请用 `storm-lab up` 启动集群，提交该 topology，然后查看 worker 日志。",
   },
 });
 
 function notWatchableError(file: string): StormLabError {
   return quickstartError({
-    what: { en: `${file} submitted no topology that can be watched`, zh: `${file} 没有提交可以观察的 topology` },
+    what: { en: `${file} did not submit a topology that can be monitored`, zh: `${file} 没有提交可以观察的 topology` },
     why: {
       en: "quickstart shows the results of one topology until its spouts are exhausted",
       zh: "quickstart 显示一个 topology 的结果，直到它的 spout 没有更多数据",
     },
     hint: suggest(
-      { en: "{0}   then   {1}", zh: "先 {0}   再 {1}" },
+      { en: "run `{0}`, then `{1}`", zh: "先运行 `{0}`，再运行 `{1}`" },
       "storm-lab up",
       `storm-lab submit ${quoteTypedArg(file)}`,
     ),
@@ -296,21 +296,27 @@ function noSlotsError(topology: string, cluster: string, others: readonly string
   const names = others.map(quoteTypedArg).join(" ");
   return quickstartError({
     what: {
-      en: `topology "${topology}" got no workers on cluster "${cluster}"`,
+      en: `topology "${topology}" was not assigned any workers on cluster "${cluster}"`,
       zh: `topology“${topology}”在集群“${cluster}”上没有分到 worker`,
     },
     why:
       others.length === 0
-        ? { en: "nimbus has not assigned it a slot", zh: "nimbus 没有给它分配 slot" }
+        ? { en: "nimbus has not assigned it a slot", zh: "nimbus 未为其分配 slot" }
         : {
             en: `other topologies are using the slots: ${others.join(", ")}`,
             zh: `slot 被其他 topology 占用了：${others.join("、")}`,
           },
     hint:
       others.length === 0
-        ? suggest({ en: "{0}   shows the cause", zh: "{0}   显示原因" }, `storm-lab status --cluster ${cluster}`)
+        ? suggest(
+            { en: "run `{0}` to see the cause", zh: "运行 `{0}` 查看原因" },
+            `storm-lab status --cluster ${cluster}`,
+          )
         : suggest(
-            { en: "{0}   frees the slots; then run quickstart again", zh: "{0}   腾出 slot，然后重新运行 quickstart" },
+            {
+              en: "run `{0}` to free the slots, then run quickstart again",
+              zh: "运行 `{0}` 释放 slot，然后重新运行 quickstart",
+            },
             `storm-lab kill ${names} -w 0 --cluster ${cluster}`,
           ),
     exitCode: exitCodes.conflict,
@@ -320,17 +326,17 @@ function noSlotsError(topology: string, cluster: string, others: readonly string
 function timeoutError(topology: string, { folder }: ClusterLayout): StormLabError {
   return quickstartError({
     what: {
-      en: `${topology} did not finish within ${timeoutMs / 1000} s`,
-      zh: `${topology} 在 ${timeoutMs / 1000} 秒内没有运行结束`,
+      en: `topology "${topology}" did not finish within ${timeoutMs / 1000} s`,
+      zh: `topology“${topology}”未在 ${timeoutMs / 1000} 秒内运行结束`,
     },
     why: {
-      en: "its workers do not start, or its spouts never report that they are exhausted",
-      zh: "它的 worker 没有启动，或它的 spout 一直没有报告数据已发完",
+      en: "either its workers did not start, or its spouts never reported that they were exhausted",
+      zh: "worker 未能启动，或 spout 一直未报告数据已发完",
     },
     hint: suggest(
       {
-        en: `read the logs under ${folder}/node*/logs ({0} leaves them)`,
-        zh: `查看 ${folder}/node*/logs 下的日志（{0} 会保留它们）`,
+        en: `check the logs in ${folder}/node*/logs (\`{0}\` keeps them)`,
+        zh: `查看 ${folder}/node*/logs 下的日志（\`{0}\` 会保留日志）`,
       },
       "storm-lab quickstart --keep",
     ),

@@ -19,10 +19,10 @@ const durationSecsMax = 3600;
 export const simulateCommand = defineCommand({
   name: "simulate",
   examples: [
-    ["simulate", { en: "three nodes, half a minute of faults", zh: "三个节点，半分钟的故障" }],
+    ["simulate", { en: "simulate three nodes with 30 seconds of faults", zh: "模拟三个节点，注入 30 秒故障" }],
     [
       "simulate --nodes 8 --seed 42 --faults partition,crash",
-      { en: "a different, reproducible run", zh: "另一次运行，每次都相同" },
+      { en: "a different, reproducible run", zh: "换一个种子运行，结果可重现" },
     ],
     [
       "simulate --no-faults --duration 10",
@@ -30,85 +30,84 @@ export const simulateCommand = defineCommand({
     ],
     [
       'simulate --no-faults --topologies 0 --do "5 submit, 12 kill nimbus1, 20 heal nimbus1"',
-      { en: "only your own actions, at the given seconds", zh: "只做你指定的事，数字是秒" },
+      { en: "run only your own actions, at the given times in seconds", zh: "只在指定的时间（秒）执行你的操作" },
     ],
     [
       "simulate --scenario zab",
-      { en: "a write survives its leader, message by message", zh: "leader 宕机，写入还在：逐条消息地看" },
+      { en: "see a write survive a leader crash, message by message", zh: "逐条消息查看写入如何在 leader 宕机后保留" },
     ],
-    ["simulate --step election", { en: "elect a leader by hand, vote by vote", zh: "手动选举 leader，一票一票地来" }],
+    ["simulate --step election", { en: "elect a leader by hand, vote by vote", zh: "逐票手动选举 leader" }],
     [
       "simulate --step ack --steps mine.steps",
-      { en: "one tuple and its acks; your steps are kept", zh: "一个 tuple 和它的 ack；保存你的步骤" },
+      { en: "follow one tuple and its acks, and save your steps", zh: "跟踪一个 tuple 及其 ack，并保存操作步骤" },
     ],
   ],
   summary: {
-    en: "simulate a whole cluster with faults in virtual time, and print a timeline that the seed reproduces",
-    zh: "在虚拟时间里运行一个有故障的完整集群：输出时间线，同样的种子结果相同",
+    en: "simulate a cluster with faults in virtual time and print a reproducible timeline",
+    zh: "在虚拟时间中模拟带故障的集群，并输出可重现的时间线",
   },
   description: {
     en:
-      "Nothing is started on this machine: ZooKeeper servers, nimbuses, supervisors and workers are the real ones, but time, network, " +
-      "disks and processes are simulated, so that an hour takes a minute and any run can be reproduced from its seed. " +
-      "Topologies are word counts. Finally the cluster's guarantees are checked; if one is violated, the exit code is 1. " +
-      "With --step the simulation pauses and you choose what happens next: by keys on a terminal, else by lines of " +
-      "standard input such as next.",
+      "No processes are started on this machine. The ZooKeeper servers, nimbuses, supervisors and workers run their " +
+      "real code, but time, network, disks and processes are simulated, so an hour takes about a minute and any run " +
+      "can be reproduced from its seed. All topologies are word counts. At the end, the cluster's guarantees are " +
+      "checked, and the exit code is 1 if any was violated. With --step, the simulation pauses and you choose what " +
+      'happens next, using keys in a terminal or otherwise commands such as "next" on standard input.',
     zh:
-      "本机上什么都不会启动：ZooKeeper、nimbus、supervisor 和 worker 都是真的，但时间、网络、磁盘和进程是模拟的，所以一小时只需一分钟，而且用种子可以重现任何一次运行。运行的 topology " +
-      "是 word count。最后检查集群是否守住了它的保证；没有的话退出码为 1。" +
-      "加上 --step 可以单步执行，下一步由你选择：在终端里按键；没有终端时从标准输入逐行读取，例如 next。",
+      "不会在本机启动任何进程：ZooKeeper、nimbus、supervisor 和 worker 运行的是真实代码，但时间、网络、磁盘和进程均为模拟，因此模拟一小时只需约一分钟，且任何一次运行都可通过种子重现。运行的 " +
+      "topology 均为词频统计。最后会检查集群的各项保证，如有违反则退出码为 1。加上 --step 可单步执行：在终端中通过按键选择下一步；没有终端时从标准输入逐行读取命令，例如 next。",
   },
   options: [
     {
       flags: "-n, --nodes <count>",
       type: integer(1, nodesMax),
-      summary: { en: "supervisors, 1 to 1000", zh: "supervisor 数，1 到 1000" },
+      summary: { en: "number of supervisors, from 1 to 1000", zh: "supervisor 数，1 到 1000" },
       default: 3,
     },
     {
       flags: "--seed <number>",
       type: integer(0, Number.MAX_SAFE_INTEGER),
-      summary: { en: "the random seed; the same seed gives the same run", zh: "随机种子；种子相同，运行就相同" },
+      summary: { en: "the random seed; the same seed gives the same run", zh: "随机种子；种子相同则运行过程相同" },
       default: 1,
     },
     {
       flags: "--topologies <count>",
       type: integer(0, topologiesMax),
-      summary: { en: "how many topologies are submitted", zh: "提交几个 topology" },
+      summary: { en: "number of topologies to submit", zh: "提交的 topology 数" },
       default: 2,
     },
     {
       flags: "--duration <seconds>",
       type: integer(1, durationSecsMax),
-      summary: { en: "how long faults happen, in virtual time", zh: "故障持续多久（虚拟时间）" },
+      summary: { en: "how long to inject faults, in virtual time", zh: "注入故障的时长（虚拟时间）" },
       default: 30,
     },
     {
       flags: "--faults <kinds>",
       summary: {
-        en: "some of crash,pause,partition,session-expiry,clock-skew (default: all)",
+        en: "any of crash,pause,partition,session-expiry,clock-skew (default: all)",
         zh: "crash,pause,partition,session-expiry,clock-skew 中的几个（默认全部）",
       },
     },
     {
       flags: "--no-faults",
-      summary: { en: "no faults; only a user's commands happen", zh: "不制造故障，只执行用户的命令" },
+      summary: { en: "inject no faults; only run user commands", zh: "不制造故障，只执行用户的命令" },
     },
     {
       flags: "--do <acts>",
       summary: {
         en: "your actions, each with its time in seconds: submit; kill or pause HOST[:PORT]; partition HOST [HOST]; heal HOST",
-        zh: "你在第几秒做什么：submit；kill 或 pause HOST[:PORT]；partition HOST [HOST]；heal HOST",
+        zh: "要执行的操作及其时间（秒）：submit；kill 或 pause HOST[:PORT]；partition HOST [HOST]；heal HOST",
       },
     },
     {
       flags: "--save <file>",
-      summary: { en: "save the timeline, with the command that reproduces it", zh: "保存时间线，以及能重现它的命令" },
+      summary: { en: "save the timeline, with the command that reproduces it", zh: "保存时间线及用于重现的命令" },
     },
     {
       flags: "--step <what>",
       summary: {
-        en: "step by hand: three ZooKeeper servers electing a leader, one tuple and its acks, or your lab's failing run",
+        en: "step through a ZooKeeper leader election with three servers, one tuple and its acks, or your lab's failing run",
         zh: "手动单步：三个 ZooKeeper 服务器选举 leader，一个 tuple 和它的 ack，或实验里失败的那次运行",
       },
       choices: ["election", "ack", "failure"],
@@ -116,15 +115,15 @@ export const simulateCommand = defineCommand({
     {
       flags: "--scenario <name>",
       summary: {
-        en: 'run a short scenario from the book "How Storm works"; only --seed changes it',
-        zh: "播放《Storm 是怎样工作的》里的一段短运行；只有 --seed 会改变它",
+        en: 'run a short scenario from the book "How Storm works"; only --seed affects it',
+        zh: "运行《Storm 是怎样工作的》中的一个简短场景；仅 --seed 对其有效",
       },
       choices: ["word-count", "groupings", "exactly-once", "drpc", "zab"],
     },
     {
       flags: "--steps <file>",
       summary: {
-        en: "with --step: save your steps in this file. Saved steps are replayed first",
+        en: "with --step, save your steps to this file; previously saved steps are replayed first",
         zh: "与 --step 一起用：把步骤保存到这个文件；已保存的步骤会先重放",
       },
     },
@@ -215,7 +214,7 @@ function parseFaultKinds(value: string | boolean | undefined, kinds: readonly Fa
   const unknown = names.find((name) => !kinds.some((kind) => kind === name));
   if (unknown !== undefined)
     throw badOptionError("--faults", unknown, {
-      en: `some of ${kinds.join(",")}`,
+      en: `one or more of ${kinds.join(",")}`,
       zh: `${kinds.join(",")} 中的若干项`,
     });
   return kinds.filter((kind) => names.includes(kind));

@@ -69,8 +69,8 @@ function describeFix(fix: SafeFix, t: DoctorTranslator): string {
 
 function needsYesError(): StormLabError {
   return confirmError({
-    what: { en: "doctor --fix needs a terminal for its questions", zh: "doctor --fix 需要一个终端来提问" },
-    why: { en: "storm-lab changes things only when you agree", zh: "只有你同意，storm-lab 才会做改动" },
-    hint: { en: "add --yes to the same command", zh: "在同一条命令后面加上 --yes" },
+    what: { en: "`doctor --fix` needs a terminal to ask for confirmation", zh: "`doctor --fix` 需要在终端中确认" },
+    why: { en: "fixes are not applied without confirmation", zh: "未经确认不会执行修复" },
+    hint: { en: "run the command again with --yes", zh: "加上 --yes 重新运行此命令" },
   });
 }

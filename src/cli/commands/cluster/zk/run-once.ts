@@ -86,15 +86,15 @@ function createEventPrinter(context: CommandContext, count: number, onLast: () =
 async function confirmDelete(context: CommandContext, path: string, count: number): Promise<void> {
   const { canPrompt, confirm, needsYesError, notConfirmedError } = await import("../confirm.ts");
   const action = {
-    en: `delete ${path} with ${pluralize(count - 1, "node")} below it`,
-    zh: `删除 ${path} 和它下面的 ${count - 1} 个节点`,
+    en: `delete ${path} and ${pluralize(count - 1, "node")} below it`,
+    zh: `删除 ${path} 及其下的 ${count - 1} 个节点`,
   };
   if (!canPrompt(context)) throw needsYesError([action]);
   const text = action[context.globals.language];
   if (!(await confirm(context, `${text.slice(0, 1).toUpperCase()}${text.slice(1)}?`)))
     throw notConfirmedError(
       suggest(
-        { en: "{0}   shows what would be deleted", zh: "{0}   会列出将被删除的节点" },
+        { en: "run `{0}` to see what would be deleted", zh: "运行 `{0}` 查看将被删除的节点" },
         `storm-lab zk ls -R ${quoteTypedArg(path)}`,
       ),
     );
@@ -102,23 +102,25 @@ async function confirmDelete(context: CommandContext, path: string, count: numbe
 
 function describeEphemeral(shell: string) {
   return {
-    en: `the session ends with this command, and the ephemeral node with it. It stays if you create it in the shell: ${shell}`,
-    zh: `会话随这条命令结束，临时节点也随之消失。在 shell 里创建，它就会一直存在，直到你退出：${shell}`,
+    en:
+      "the ephemeral node is deleted when this command exits and closes its session. To keep the node, create it in " +
+      `the shell: ${shell}`,
+    zh: `此命令退出时会话随即关闭，临时节点也会被删除。如需保留，请在 shell 中创建：${shell}`,
   };
 }
 
 function shellOnlyError(name: string): Error {
   const option = name === "addauth";
   return wrongUsageError({
-    what: { en: `${name} works only in the shell`, zh: `${name} 只能在 shell 里使用` },
+    what: { en: `\`${name}\` is only available in the shell`, zh: `${name} 只能在 shell 里使用` },
     why: {
-      en: "a single command has a session of its own, which ends with it",
-      zh: "单条命令有自己的会话，命令结束，会话也就结束",
+      en: "a single command uses its own session, which closes when the command exits",
+      zh: "单条命令使用独立的会话，命令退出时会话随即关闭",
     },
     hint: suggest(
       {
-        en: `{0}   opens the shell${option ? "; a single command takes --auth digest:user:password" : ""}`,
-        zh: `{0}   进入 shell${option ? "；单条命令可以加上 --auth digest:user:password" : ""}`,
+        en: `run \`{0}\` to open the shell${option ? "; for a single command, use --auth digest:user:password" : ""}`,
+        zh: `运行 \`{0}\` 进入 shell${option ? "；单条命令可使用 --auth digest:user:password" : ""}`,
       },
       "storm-lab zk",
     ),

@@ -11,8 +11,8 @@ import { type ConnectionInput, findServers } from "./zk-servers.ts";
 import { historyMax, ZkShell } from "./zk-shell.ts";
 
 const welcome = {
-  en: "This shell takes zkCli's commands. help lists them, Tab completes a path, and quit ends the session.\n",
-  zh: "这个 shell 的命令与 zkCli 相同。help 列出命令，Tab 补全路径，quit 结束会话。\n",
+  en: "This shell accepts zkCli commands. Type `help` to list them, press Tab to complete a path, and type `quit` to exit.\n",
+  zh: "此 shell 兼容 zkCli 命令。输入 `help` 查看命令列表，按 Tab 补全路径，输入 `quit` 退出。\n",
 };
 
 /** Returns 0 on a terminal. With piped input, returns the exit code of the last command, as zkCli does. */

@@ -22,10 +22,10 @@ export function splitLine(line: string): string[] {
     if (!/^["']/.test(word)) return word;
     if (word.length > 1 && word.at(-1) === word[0]) return word.slice(1, -1);
     throw wrongUsageError({
-      what: { en: `the quote before ${word.slice(1)} is not closed`, zh: `${word.slice(1)} 前面的引号没有闭合` },
+      what: { en: `unclosed quote before ${word.slice(1)}`, zh: `${word.slice(1)} 前面的引号没有闭合` },
       why: {
-        en: "a word that begins with a quote must end with the same quote",
-        zh: "以引号开始的词，要以同样的引号结束",
+        en: "an argument that starts with a quote must end with the same quote",
+        zh: "以引号开头的参数必须以相同的引号结尾",
       },
       hint: { en: `add ${word[0]} after the data`, zh: `在数据后面加上 ${word[0]}` },
     });
@@ -44,7 +44,10 @@ export function formatShellHelp(commands: readonly CommandSpec[], language: Lang
       ? `${usage.padEnd(usageColumns)}${summary}`
       : `${usage}\n${" ".repeat(usageColumns)}${summary}`,
   );
-  const footer = { en: "help COMMAND explains the options of a command.", zh: "help 命令名 说明一个命令的选项。" };
+  const footer = {
+    en: "Run `help COMMAND` to see the options for a command.",
+    zh: "运行 `help 命令名` 查看该命令的选项。",
+  };
   return `${lines.join("\n")}\n\n${footer[language]}\n`;
 }
 
@@ -73,16 +76,22 @@ const shellHints: ReadonlyMap<ErrorCode, Text> = new Map([
   [
     "SL-ZK-NO-AUTH",
     {
-      en: "getAcl PATH   shows who may do what; addauth digest USER:PASSWORD   logs you in",
-      zh: "getAcl 路径   显示谁可以做什么；addauth digest 用户名:密码   用于认证",
+      en: "run `getAcl PATH` to see the permissions, or `addauth digest USER:PASSWORD` to authenticate",
+      zh: "运行 `getAcl 路径` 查看权限，或运行 `addauth digest 用户名:密码` 进行认证",
     },
   ],
-  ["SL-ZK-NOT-EMPTY", { en: "deleteall PATH   also deletes the children", zh: "deleteall 路径   连同子节点一起删除" }],
+  [
+    "SL-ZK-NOT-EMPTY",
+    {
+      en: "use `deleteall PATH` to delete the node and its children",
+      zh: "使用 `deleteall 路径` 可连同子节点一起删除",
+    },
+  ],
   [
     "SL-ZK-AUTH-FAILED",
     {
-      en: "connect   opens a new session; the usual scheme is digest",
-      zh: "connect   打开新的会话；常用的 scheme 是 digest",
+      en: "run `connect` to open a new session; the usual scheme is digest",
+      zh: "运行 `connect` 建立新会话；常用的 scheme 是 digest",
     },
   ],
 ]);

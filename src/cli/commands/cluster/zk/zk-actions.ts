@@ -181,7 +181,7 @@ async function create({ zk, print }: ZkCall, { args, options }: ZkInputs["create
 function chooseMode({ sequential, ephemeral, container, ttl }: ZkInputs["create"]["options"]): CreateMode {
   if (container && (sequential || ephemeral || ttl !== undefined))
     throw badOptionError("--container", "true", {
-      en: "used without -s, -e and -t",
+      en: "used without -s, -e or -t",
       zh: "单独使用的，不能和 -s、-e 或 -t 一起",
     });
   if (ephemeral && ttl !== undefined)
@@ -214,7 +214,7 @@ function toAcl(text: string): Acl[] {
   const acl = parseAcl(text);
   if (acl !== null) return acl;
   throw badOptionError("acl", text, {
-    en: 'scheme:id:permissions, such as world:anyone:cdrwa; data with spaces need quotes, as in "two words"',
+    en: 'scheme:id:permissions, such as world:anyone:cdrwa; quote data that contains spaces, as in "two words"',
     zh: 'scheme:id:权限，例如 world:anyone:cdrwa；含空格的数据要加引号，例如 "two words"',
   });
 }
@@ -229,10 +229,10 @@ function formatLines(lines: readonly string[]): string {
 
 function noLimitError(): Error {
   return wrongUsageError({
-    what: { en: "setquota needs a limit", zh: "setquota 缺少限制" },
-    why: { en: "a quota limits the nodes or the bytes", zh: "配额限制的是节点数或字节数" },
+    what: { en: "setquota requires a limit", zh: "setquota 需要指定配额上限" },
+    why: { en: "a quota limits the number of nodes or bytes", zh: "配额限制的是节点数或字节数" },
     hint: {
-      en: "add -n 10 for ten nodes, or -b 1000 for 1000 bytes",
+      en: "add -n 10 for a limit of 10 nodes, or -b 1000 for 1000 bytes",
       zh: "加上 -n 10 表示 10 个节点，或 -b 1000 表示 1000 字节",
     },
   });

@@ -63,8 +63,8 @@ export async function explainSilence({ runtime, servers, clusterAuth }: ZkServer
   // The default hint to start a cluster does not apply, because the user specified the servers.
   const hint = suggest(
     {
-      en: "check the address, and start the server, or a majority of its ensemble; {0}   checks a server's file",
-      zh: "检查地址，并启动这个服务器，或它的 ensemble 中过半的服务器；{0}   可以检查服务器的配置文件",
+      en: "check the address, and start the server or a majority of its ensemble; run `{0}` to check a server's configuration",
+      zh: "请检查地址，并启动该服务器或其 ensemble 中过半的服务器；运行 `{0}` 可检查服务器的配置文件",
     },
     "storm-lab doctor zoo.cfg",
   );

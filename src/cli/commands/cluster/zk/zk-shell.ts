@@ -232,7 +232,7 @@ export class ZkShell implements AsyncDisposable {
     throw zkClosedError({
       what: { en: "Not connected", zh: "Not connected" },
       why: { en: "the session was closed", zh: "会话已经关闭" },
-      hint: { en: "connect   opens a new session", zh: "connect   打开新的会话" },
+      hint: { en: "run `connect` to open a new session", zh: "运行 `connect` 建立新会话" },
     });
   }
 
@@ -245,11 +245,11 @@ export class ZkShell implements AsyncDisposable {
     if (isSameServer && auth.length === 0 && (timeout ?? config ?? cluster) === undefined) return;
     const connect = `connect ${server ?? "HOST:PORT"}`;
     throw wrongUsageError({
-      what: { en: "this line asks for another session", zh: "这一行要求使用另一个会话" },
-      why: { en: "all commands of the shell use its one session", zh: "shell 里的命令都使用同一个会话" },
+      what: { en: "this command requires a different session", zh: "此命令需要使用另一个会话" },
+      why: { en: "all commands in the shell share one session", zh: "shell 里的命令都使用同一个会话" },
       hint: {
-        en: `leave the option out; ${connect}   changes the servers, and addauth logs you in`,
-        zh: `去掉这个选项；${connect}   可以更换服务器，addauth 用于认证`,
+        en: `omit the option; use \`${connect}\` to switch servers, or \`addauth\` to authenticate`,
+        zh: `请去掉此选项；可用 \`${connect}\` 切换服务器，用 \`addauth\` 进行认证`,
       },
     });
   }
@@ -272,8 +272,8 @@ export class ZkShell implements AsyncDisposable {
     const { output, language } = this.#context.globals;
     this.#changeState("CONNECTING", "Expired");
     const text = {
-      en: "The session has expired, and its watches and ephemeral nodes end with it. The shell opens a new session.\n",
-      zh: "会话已过期，它的监听和临时节点随之失效。shell 会打开一个新的会话。\n",
+      en: "The session expired, so its watches and ephemeral nodes were removed. Opening a new session.\n",
+      zh: "会话已过期，其监听和临时节点均已失效。正在建立新会话。\n",
     };
     if (output === "text") this.#options.notify(text[language]);
   }

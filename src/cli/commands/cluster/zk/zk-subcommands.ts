@@ -29,8 +29,8 @@ const readCommands = [
   define("ls", {
     summary: { en: "list the children of a node", zh: "列出一个节点的子节点" },
     examples: [
-      ["zk ls /storm", { en: "what Storm keeps there", zh: "Storm 在那里存了什么" }],
-      ["zk ls -R /", { en: "everything", zh: "列出所有节点" }],
+      ["zk ls /storm", { en: "see what Storm stores in ZooKeeper", zh: "查看 Storm 存储的内容" }],
+      ["zk ls -R /", { en: "list all nodes", zh: "列出所有节点" }],
     ],
     args: [optionalPathArg, watchArg],
     options: [
@@ -38,41 +38,41 @@ const readCommands = [
       watchOption,
       {
         flags: "-R, --recursive",
-        summary: { en: "list all descendants, one path per line", zh: "下面的所有节点，每行一个路径" },
+        summary: { en: "list all descendants, one path per line", zh: "列出所有后代节点，每行一个路径" },
       },
     ],
   }),
   define("ls2", {
-    summary: { en: "ls -s, as ZooKeeper 3.4 calls it", zh: "即 ls -s，这是 ZooKeeper 3.4 的写法" },
-    examples: [["zk ls2 /storm", { en: "the children and the stat", zh: "子节点和 stat 信息" }]],
+    summary: { en: "ZooKeeper 3.4 name for ls -s", zh: "即 ls -s，这是 ZooKeeper 3.4 的写法" },
+    examples: [["zk ls2 /storm", { en: "show the children and the stat", zh: "显示子节点和 stat 信息" }]],
     args: [pathArg, watchArg],
   }),
   define("get", {
-    summary: { en: "print the data of a node", zh: "打印节点的数据" },
-    examples: [["zk get -s /storm/supervisors", { en: "the data and the stat", zh: "连同它的 stat 信息" }]],
+    summary: { en: "print a node's data", zh: "打印节点的数据" },
+    examples: [["zk get -s /storm/supervisors", { en: "show the data and the stat", zh: "显示数据和 stat 信息" }]],
     args: [pathArg, watchArg],
     options: [
       statOption,
       watchOption,
-      { flags: "-b, --base64", summary: { en: "print the bytes in Base64", zh: "以 Base64 打印" } },
-      { flags: "-x, --hex", summary: { en: "print the bytes in hexadecimal", zh: "以十六进制打印" } },
-      { flags: "--raw", summary: { en: "without unpacking and decoding", zh: "不解压，不解码" } },
+      { flags: "-b, --base64", summary: { en: "print the data in Base64", zh: "以 Base64 打印" } },
+      { flags: "-x, --hex", summary: { en: "print the data in hexadecimal", zh: "以十六进制打印" } },
+      { flags: "--raw", summary: { en: "do not decompress or decode the data", zh: "不解压，不解码" } },
     ],
   }),
   define("stat", {
-    summary: { en: "print the stat of a node", zh: "打印节点的 stat 信息" },
-    examples: [["zk stat /storm", { en: "versions, times, children", zh: "版本、时间、子节点" }]],
+    summary: { en: "print a node's stat", zh: "打印节点的 stat 信息" },
+    examples: [["zk stat /storm", { en: "show versions, timestamps and child count", zh: "显示版本、时间和子节点数" }]],
     args: [pathArg, watchArg],
     options: [watchOption],
   }),
   define("getAllChildrenNumber", {
-    summary: { en: "count all nodes below a node", zh: "统计一个节点下面的所有节点" },
-    examples: [["zk getAllChildrenNumber /storm", { en: "how many nodes Storm has", zh: "Storm 有多少个节点" }]],
+    summary: { en: "count the descendants of a node", zh: "统计节点的后代数量" },
+    examples: [["zk getAllChildrenNumber /storm", { en: "count Storm's nodes", zh: "统计 Storm 的节点数" }]],
     args: [pathArg],
   }),
   define("sync", {
     summary: { en: "wait until the server has caught up with the leader", zh: "等待所连的服务器与 leader 同步" },
-    examples: [["zk sync /", { en: "before a read that must be up to date", zh: "在必须读到最新数据之前" }]],
+    examples: [["zk sync /", { en: "sync before a read that must be up to date", zh: "在读取最新数据前先同步" }]],
     args: [pathArg],
   }),
 ] as const;
@@ -82,7 +82,7 @@ const deleteAllOptions = [
   {
     flags: "-b, --batch <size>",
     type: integer(0),
-    summary: { en: "accepted as in zkCli; it has no effect", zh: "为兼容 zkCli 而接受，没有作用" },
+    summary: { en: "accepted for zkCli compatibility; has no effect", zh: "仅为兼容 zkCli，没有实际作用" },
   },
 ] as const;
 
@@ -92,67 +92,71 @@ const writeCommands = [
     examples: [
       [
         "zk create -s -p /lab/task- hello",
-        { en: "a sequential node and its missing parents", zh: "创建顺序节点，以及缺少的父节点" },
+        { en: "create a sequential node and any missing parents", zh: "创建顺序节点，以及缺少的父节点" },
       ],
-      ["zk create /notice hello world:anyone:r", { en: "a node that nobody can change", zh: "创建谁都不能修改的节点" }],
+      ["zk create /notice hello world:anyone:r", { en: "create a read-only node", zh: "创建只读节点" }],
     ],
     args: [pathArg, dataArg, { ...aclArg, name: "[acl]" }],
     options: [
       {
         flags: "-s, --sequential",
-        summary: { en: "ZooKeeper appends a number to the name", zh: "ZooKeeper 会在名字后面加上序号" },
+        summary: { en: "sequential node: append a sequence number to the name", zh: "顺序节点：在名称后追加序号" },
       },
       {
         flags: "-e, --ephemeral",
-        summary: { en: "the node is deleted when the session ends", zh: "临时节点：会话结束时自动删除" },
+        summary: { en: "ephemeral node: delete it when the session ends", zh: "临时节点：会话结束时自动删除" },
       },
       {
         flags: "-c, --container",
         summary: {
-          en: "ZooKeeper deletes the node some time after its last child is deleted",
-          zh: "最后一个子节点消失一段时间后自动删除",
+          en: "container node: delete it some time after its last child is deleted",
+          zh: "容器节点：最后一个子节点删除一段时间后自动删除",
         },
       },
       {
         flags: "-t, --ttl <ms>",
         type: integer(1),
         summary: {
-          en: "ZooKeeper deletes the node when it has had no child and no change for this long",
-          zh: "节点没有子节点，且在这段时间内没有被修改，就自动删除",
+          en: "TTL node: delete it after this long with no children and no changes",
+          zh: "TTL 节点：没有子节点且在此时间内未被修改时自动删除",
         },
       },
       { flags: "-p, --parents", summary: { en: "create missing parent nodes", zh: "同时创建缺少的父节点" } },
     ],
   }),
   define("set", {
-    summary: { en: "replace the data of a node", zh: "替换节点的数据" },
-    examples: [["zk set -v 0 /lab hello", { en: "only if nobody changed it", zh: "仅当没有别人改过它" }]],
+    summary: { en: "set a node's data", zh: "设置节点的数据" },
+    examples: [
+      ["zk set -v 0 /lab hello", { en: "update only if the node has not changed", zh: "仅当节点未被修改时更新" }],
+    ],
     args: [pathArg, dataArg, versionArg],
     options: [
       statOption,
       versionOption,
-      { flags: "-b, --base64", summary: { en: "the data are given in Base64", zh: "数据以 Base64 给出" } },
+      { flags: "-b, --base64", summary: { en: "the data is Base64-encoded", zh: "数据采用 Base64 编码" } },
     ],
   }),
   define("delete", {
     summary: { en: "delete a node", zh: "删除节点" },
-    examples: [["zk delete /lab", { en: "a node without children", zh: "删除没有子节点的节点" }]],
+    examples: [["zk delete /lab", { en: "delete a node that has no children", zh: "删除没有子节点的节点" }]],
     args: [pathArg, versionArg],
     options: [
       versionOption,
-      { flags: "-r, --recursive", summary: { en: "and everything below it", zh: "连同它下面的所有节点" } },
+      { flags: "-r, --recursive", summary: { en: "also delete all descendants", zh: "同时删除所有后代节点" } },
       yesOption,
     ],
   }),
   define("deleteall", {
-    summary: { en: "delete a node and everything below it", zh: "删除节点和它下面的所有节点" },
-    examples: [["zk deleteall /lab", { en: "outside the shell, it asks first", zh: "在 shell 之外，它会先询问" }]],
+    summary: { en: "delete a node and all its descendants", zh: "删除节点及其所有后代节点" },
+    examples: [
+      ["zk deleteall /lab", { en: "asks for confirmation outside the shell", zh: "在 shell 之外会先请求确认" }],
+    ],
     args: [pathArg],
     options: deleteAllOptions,
   }),
   define("rmr", {
-    summary: { en: "deleteall, as ZooKeeper 3.4 calls it", zh: "即 deleteall，这是 ZooKeeper 3.4 的写法" },
-    examples: [["zk rmr /lab --yes", { en: "without confirmation", zh: "不询问，直接删除" }]],
+    summary: { en: "ZooKeeper 3.4 name for deleteall", zh: "即 deleteall，这是 ZooKeeper 3.4 的写法" },
+    examples: [["zk rmr /lab --yes", { en: "delete without confirmation", zh: "不询问，直接删除" }]],
     args: [pathArg],
     options: deleteAllOptions,
   }),
@@ -161,35 +165,44 @@ const writeCommands = [
 const watchCommands = [
   define("addWatch", {
     summary: {
-      en: "report every change; outside the shell, until Ctrl-C",
-      zh: "持续监听变化；在 shell 之外，直到 Ctrl-C",
+      en: "watch for changes continuously (until Ctrl-C outside the shell)",
+      zh: "持续监听变化（在 shell 之外按 Ctrl-C 停止）",
     },
-    examples: [["zk addWatch /lab", { en: "the node and everything below it", zh: "监听节点和它下面的所有节点" }]],
+    examples: [["zk addWatch /lab", { en: "watch the node and all its descendants", zh: "监听节点及其所有后代节点" }]],
     args: [pathArg],
     options: [
       {
         flags: "-m, --mode <mode>",
         type: { parse: parseWatchMode },
         default: "PERSISTENT_RECURSIVE",
-        summary: { en: "PERSISTENT leaves out the nodes below", zh: "PERSISTENT 表示不监听下面的节点" },
+        summary: { en: "watch mode; PERSISTENT excludes descendants", zh: "监听模式；PERSISTENT 不监听后代节点" },
       },
     ],
   }),
   define("watch", {
-    summary: { en: "addWatch for the node alone", zh: "即 addWatch，默认只监听节点自己" },
+    summary: {
+      en: "like addWatch, but only watches the node itself by default",
+      zh: "同 addWatch，但默认只监听节点本身",
+    },
     examples: [
-      ["zk watch /storm/supervisors -R", { en: "supervisors that come and go", zh: "supervisor 的出现和消失" }],
+      [
+        "zk watch /storm/supervisors -R",
+        { en: "watch supervisors join and leave", zh: "监听 supervisor 的加入和退出" },
+      ],
     ],
     args: [pathArg],
     options: [
       {
         flags: "-R, --recursive",
-        summary: { en: "also report changes of all nodes below", zh: "同时监听它下面的所有节点" },
+        summary: { en: "also watch all descendants", zh: "同时监听所有后代节点" },
       },
       {
         flags: "-n, --count <number>",
         type: integer(1),
-        summary: { en: "outside the shell: stop after this many changes", zh: "在 shell 之外：收到这么多次变化后退出" },
+        summary: {
+          en: "outside the shell, exit after this many changes",
+          zh: "在 shell 之外，收到指定次数的变化后退出",
+        },
       },
     ],
   }),
@@ -197,36 +210,36 @@ const watchCommands = [
 
 const aclCommands = [
   define("getAcl", {
-    summary: { en: "print who may do what with a node", zh: "打印节点的 ACL：谁可以做什么" },
-    examples: [["zk getAcl /storm", { en: "who may change Storm's nodes", zh: "谁可以修改 Storm 的节点" }]],
+    summary: { en: "print a node's ACL", zh: "打印节点的 ACL" },
+    examples: [["zk getAcl /storm", { en: "see who can change Storm's nodes", zh: "查看谁可以修改 Storm 的节点" }]],
     args: [pathArg],
     options: [statOption],
   }),
   define("setAcl", {
-    summary: { en: "replace the ACL of a node", zh: "替换节点的 ACL" },
+    summary: { en: "set a node's ACL", zh: "设置节点的 ACL" },
     examples: [
       [
         "zk setAcl /lab world:anyone:ra",
-        { en: "all may read it, and change its ACL", zh: "所有人都可以读它、修改它的 ACL" },
+        { en: "let anyone read the node and change its ACL", zh: "允许所有人读取节点和修改其 ACL" },
       ],
     ],
     args: [pathArg, aclArg, versionArg],
     options: [
       statOption,
-      { ...versionOption, summary: { en: "only if the ACL still has this version", zh: "仅当 ACL 还是这个版本时" } },
-      { flags: "-R, --recursive", summary: { en: "and of everything below it", zh: "连同它下面的所有节点" } },
+      { ...versionOption, summary: { en: "only if the ACL version matches", zh: "仅当 ACL 版本匹配时执行" } },
+      { flags: "-R, --recursive", summary: { en: "also apply to all descendants", zh: "同时应用于所有后代节点" } },
     ],
   }),
   define("whoami", {
-    summary: { en: "print the identities of the session", zh: "打印会话的身份" },
-    examples: [["zk whoami", { en: "the address and the users", zh: "地址和用户" }]],
+    summary: { en: "print the session's identities", zh: "打印会话的身份" },
+    examples: [["zk whoami", { en: "show the address and the users", zh: "显示地址和用户" }]],
   }),
 ] as const;
 
 const quotaCommands = [
   define("setquota", {
-    summary: { en: "limit the nodes or the bytes of a subtree", zh: "限制一棵子树的节点数或字节数" },
-    examples: [["zk setquota -n 10 /lab", { en: "a soft limit of ten nodes", zh: "软限制为 10 个节点" }]],
+    summary: { en: "limit the number of nodes or bytes in a subtree", zh: "限制一棵子树的节点数或字节数" },
+    examples: [["zk setquota -n 10 /lab", { en: "set a soft limit of 10 nodes", zh: "将软限制设为 10 个节点" }]],
     args: [pathArg],
     options: [
       {
@@ -243,39 +256,45 @@ const quotaCommands = [
         flags: "-N, --count-hard-limit <n>",
         type: integer(1),
         summary: {
-          en: "refuse more nodes, if zoo.cfg has enforceQuota=true",
-          zh: "节点数超过它就拒绝；需要 zoo.cfg 里有 enforceQuota=true",
+          en: "a hard limit on the number of nodes; requires enforceQuota=true in zoo.cfg",
+          zh: "节点数的硬限制；需要在 zoo.cfg 中设置 enforceQuota=true",
         },
       },
       {
         flags: "-B, --byte-hard-limit <n>",
         type: integer(0),
         summary: {
-          en: "refuse more bytes, if zoo.cfg has enforceQuota=true",
-          zh: "字节数超过它就拒绝；需要 zoo.cfg 里有 enforceQuota=true",
+          en: "a hard limit on the number of bytes; requires enforceQuota=true in zoo.cfg",
+          zh: "字节数的硬限制；需要在 zoo.cfg 中设置 enforceQuota=true",
         },
       },
     ],
   }),
   define("listquota", {
-    summary: { en: "print a quota, and how much of it is used", zh: "打印配额和已用的数量" },
+    summary: { en: "print a quota and its current usage", zh: "打印配额及当前用量" },
     examples: [["zk listquota /lab", { en: "-1 means no limit", zh: "-1 表示没有限制" }]],
     args: [pathArg],
   }),
   define("delquota", {
     summary: { en: "delete a quota, or some of its limits", zh: "删除配额，或其中的几项限制" },
-    examples: [["zk delquota /lab", { en: "the whole quota", zh: "删除整个配额" }]],
+    examples: [["zk delquota /lab", { en: "delete the whole quota", zh: "删除整个配额" }]],
     args: [pathArg],
     options: [
-      { flags: "-n, --count", summary: { en: "only the limit of setquota -n", zh: "只删除 setquota -n 的限制" } },
-      { flags: "-b, --bytes", summary: { en: "only the limit of setquota -b", zh: "只删除 setquota -b 的限制" } },
+      {
+        flags: "-n, --count",
+        summary: { en: "only delete the limit set by setquota -n", zh: "只删除 setquota -n 的限制" },
+      },
+      {
+        flags: "-b, --bytes",
+        summary: { en: "only delete the limit set by setquota -b", zh: "只删除 setquota -b 的限制" },
+      },
       {
         flags: "-N, --count-hard-limit",
-        summary: { en: "only the limit of setquota -N", zh: "只删除 setquota -N 的限制" },
+        summary: { en: "only delete the limit set by setquota -N", zh: "只删除 setquota -N 的限制" },
       },
       {
         flags: "-B, --byte-hard-limit",
-        summary: { en: "only the limit of setquota -B", zh: "只删除 setquota -B 的限制" },
+        summary: { en: "only delete the limit set by setquota -B", zh: "只删除 setquota -B 的限制" },
       },
     ],
   }),
@@ -283,8 +302,8 @@ const quotaCommands = [
 
 const serverCommands = [
   define("config", {
-    summary: { en: "print the servers of the ensemble", zh: "打印 ensemble 的服务器" },
-    examples: [["zk config", { en: "one line for each server", zh: "每个服务器一行" }]],
+    summary: { en: "list the servers in the ensemble", zh: "列出 ensemble 中的服务器" },
+    examples: [["zk config", { en: "print one line per server", zh: "每个服务器一行" }]],
     options: [statOption, watchOption],
   }),
   define("four-letter", {
@@ -293,14 +312,17 @@ const serverCommands = [
       zh: "向服务器发送 ZooKeeper 的四字命令",
     },
     examples: [
-      ["zk four-letter srvr", { en: "is it leader or follower?", zh: "它是 leader 还是 follower？" }],
-      ["zk four-letter mntr --server 127.0.0.1:2182", { en: "the server's metrics", zh: "它的监控指标" }],
+      [
+        "zk four-letter srvr",
+        { en: "check whether the server is a leader or a follower", zh: "查看服务器是 leader 还是 follower" },
+      ],
+      ["zk four-letter mntr --server 127.0.0.1:2182", { en: "show server metrics", zh: "查看服务器的监控指标" }],
     ],
     args: [
       {
         name: "<word>",
         type: { parse: parseWord },
-        summary: { en: "such as srvr, mntr, ruok", zh: "例如 srvr、mntr、ruok" },
+        summary: { en: "the command, such as srvr, mntr or ruok", zh: "四字命令，例如 srvr、mntr、ruok" },
       },
     ],
   }),
@@ -310,33 +332,33 @@ const shellOnlyCommands = [
   define("addauth", {
     summary: { en: "add an identity to the session", zh: "给会话添加一个身份" },
     args: [
-      { name: "<scheme>", summary: { en: "such as digest", zh: "例如 digest" } },
-      { name: "<auth>", summary: { en: "such as user:password", zh: "例如 user:password" } },
+      { name: "<scheme>", summary: { en: "authentication scheme, such as digest", zh: "认证方式，例如 digest" } },
+      { name: "<auth>", summary: { en: "credentials, such as user:password", zh: "认证信息，例如 user:password" } },
     ],
   }),
   define("getEphemerals", {
-    summary: { en: "list the ephemeral nodes of the session", zh: "列出本会话的临时节点" },
+    summary: { en: "list the session's ephemeral nodes", zh: "列出本会话的临时节点" },
     args: [optionalPathArg],
   }),
   define("removewatches", {
     summary: { en: "remove the session's watches on a node", zh: "移除本会话在节点上的监听" },
     args: [pathArg],
     options: [
-      { flags: "-c, --children", summary: { en: "only the watch set by ls -w", zh: "只移除 ls -w 的" } },
+      { flags: "-c, --children", summary: { en: "only remove the watch set by ls -w", zh: "只移除 ls -w 设置的监听" } },
       {
         flags: "-d, --data",
-        summary: { en: "only the watch set by get -w or stat -w", zh: "只移除 get -w 和 stat -w 的" },
+        summary: { en: "only remove the watch set by get -w or stat -w", zh: "只移除 get -w 或 stat -w 设置的监听" },
       },
-      { flags: "-a, --any", summary: { en: "all of them, which is the default", zh: "全部移除，这是默认做法" } },
+      { flags: "-a, --any", summary: { en: "remove all watches (default)", zh: "移除所有监听（默认）" } },
     ],
   }),
   define("printwatches", {
-    summary: { en: "switch the printing of events on or off", zh: "打开或关闭事件的打印" },
+    summary: { en: "turn printing of watch events on or off", zh: "开启或关闭监听事件的输出" },
     args: [{ name: "[state]", type: { parse: parseSwitch }, summary: { en: "on or off", zh: "on 或 off" } }],
   }),
-  define("history", { summary: { en: "list the last commands with their numbers", zh: "列出最近的命令和它们的编号" } }),
+  define("history", { summary: { en: "list recent commands with their numbers", zh: "列出最近的命令及其编号" } }),
   define("redo", {
-    summary: { en: "run a command of the history again", zh: "再次运行历史中的一条命令" },
+    summary: { en: "rerun a command from the history", zh: "再次运行历史中的一条命令" },
     args: [
       {
         name: "<number>",
@@ -346,17 +368,20 @@ const shellOnlyCommands = [
     ],
   }),
   define("connect", {
-    summary: { en: "close the session, and open a new one", zh: "关闭当前会话，打开新的会话" },
+    summary: { en: "close the session and open a new one", zh: "关闭当前会话，打开新的会话" },
     args: [
-      { name: "[servers]", summary: { en: "host:port. Default: the current servers", zh: "host:port；默认不变" } },
+      {
+        name: "[servers]",
+        summary: { en: "host:port (default: the current servers)", zh: "host:port（默认：当前的服务器）" },
+      },
     ],
   }),
   define("close", {
-    summary: { en: "close the session, which deletes its ephemeral nodes", zh: "关闭会话，它的临时节点随即被删除" },
+    summary: { en: "close the session, which deletes its ephemeral nodes", zh: "关闭会话，并删除其临时节点" },
   }),
-  define("version", { summary: { en: "print the version of this shell", zh: "打印这个 shell 的版本" } }),
-  define("quit", { summary: { en: "close the session, and leave the shell", zh: "关闭会话并退出 shell" } }),
-  define("exit", { summary: { en: "the same as quit", zh: "与 quit 相同" } }),
+  define("version", { summary: { en: "print the shell version", zh: "打印这个 shell 的版本" } }),
+  define("quit", { summary: { en: "close the session and exit the shell", zh: "关闭会话并退出 shell" } }),
+  define("exit", { summary: { en: "same as quit", zh: "与 quit 相同" } }),
 ] as const;
 
 export const zkSubcommands = [

@@ -36,8 +36,8 @@ const lostFolderError = defineError({
     zh: "已提交的实验的文件夹被移动或删除了。",
   },
   hint: {
-    en: "Move it back, or restore it with storm-lab class join.",
-    zh: "把它移回原处，或用 storm-lab class join 恢复。",
+    en: "Move the folder back, or restore it with `storm-lab class join`.",
+    zh: "请将文件夹移回原处，或用 `storm-lab class join` 恢复。",
   },
   exitCode: exitCodes.conflict,
   describe: (folder: string, lab: string) => ({
@@ -47,7 +47,7 @@ const lostFolderError = defineError({
       zh: "重新开始会替换你已提交的步骤和文件",
     },
     hint: suggest(
-      { en: "{0}   restores it; to start over: {1}", zh: "{0}   可以恢复它；要重新开始：{1}" },
+      { en: "run `{0}` to restore it, or `{1}` to start over", zh: "运行 `{0}` 恢复，或运行 `{1}` 重新开始" },
       "storm-lab class join",
       `storm-lab lab start ${lab} --folder lab-${lab}-again`,
     ),

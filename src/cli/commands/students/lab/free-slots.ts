@@ -16,7 +16,7 @@ import { canPromptAtKeyboard, confirm } from "../../cluster/confirm.ts";
 
 const texts = {
   loss: {
-    en: "killing a topology discards the results in its memory, but not your files",
+    en: "killing a topology discards its in-memory results, but your files are not affected",
     zh: "终止 topology 会丢弃它内存中的结果，但不影响你的文件",
   },
   question: { en: "Kill {names} and start lab {number}?", zh: "终止 {names} 并开始实验 {number}？" },

@@ -78,7 +78,7 @@ export function getCurrentSession(labContext: LabContext): LabSession {
   if (current !== null) return createSession(labContext, labContext.catalog.require(current));
   throw labNoneError({
     what: { en: "no lab is in progress", zh: "没有正在进行的实验" },
-    why: { en: "you have not started a lab here yet", zh: "这里还没有开始过实验" },
+    why: { en: "you have not started a lab here yet", zh: "尚未在此处开始任何实验" },
     hint: suggestCommand("storm-lab lab start 1"),
   });
 }

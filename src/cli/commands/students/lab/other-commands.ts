@@ -174,19 +174,19 @@ const labSolutionError = defineError({
   code: "SL-LAB-SOLUTION",
   meaning: {
     en: "You asked for the solution, but the step is not done yet, or your teacher has withheld the solution.",
-    zh: "这一步还没有完成，或者答案在老师那里，所以不显示答案。",
+    zh: "当前步骤尚未完成，或老师未公开答案，因此不显示答案。",
   },
   hint: {
-    en: "Try `storm-lab lab hint` first. `storm-lab lab solution --anyway` shows the solution now.",
-    zh: "先试试 storm-lab lab hint；storm-lab lab solution --anyway 可以直接看答案。",
+    en: "Try `storm-lab lab hint` first, or run `storm-lab lab solution --anyway` to see the solution now.",
+    zh: "请先尝试 `storm-lab lab hint`，或运行 `storm-lab lab solution --anyway` 直接查看答案。",
   },
   exitCode: exitCodes.usage,
 });
 
 function noSolutionError(): StormLabError {
   return labSolutionError({
-    what: { en: "this lab comes without a solution", zh: "这个实验不附带答案" },
-    why: { en: "only your teacher has the solution", zh: "答案在老师那里" },
+    what: { en: "this lab does not include a solution", zh: "这个实验不附带答案" },
+    why: { en: "only your teacher has the solution", zh: "只有老师持有答案" },
     hint: suggestCommand("storm-lab lab hint"),
   });
 }
@@ -199,7 +199,7 @@ function exerciseAheadError(): StormLabError {
       zh: "这个实验只有一份答案，其中也包含独立练习的答案",
     },
     hint: suggest(
-      { en: "{0}   or   {1}", zh: "{0}   或   {1}" },
+      { en: "run `{0}` or `{1}`", zh: "运行 `{0}` 或 `{1}`" },
       "storm-lab lab next",
       "storm-lab lab solution --anyway",
     ),
@@ -210,11 +210,11 @@ function tooEarlyError(): StormLabError {
   return labSolutionError({
     what: { en: "this step is not done yet", zh: "这一步还没有完成" },
     why: {
-      en: "you learn more if you try first; each step has three hints",
-      zh: "先试一试，答案才更有用；可以看三条提示",
+      en: "you will learn more if you try it yourself first; each step has three hints",
+      zh: "先自己尝试收获更大；每一步都有三条提示",
     },
     hint: suggest(
-      { en: "{0}   or   {1}", zh: "{0}   或   {1}" },
+      { en: "run `{0}` or `{1}`", zh: "运行 `{0}` 或 `{1}`" },
       "storm-lab lab hint",
       "storm-lab lab solution --anyway",
     ),

@@ -8,12 +8,13 @@ import type { LabContext } from "./lab-context.ts";
 
 const texts = {
   memory: {
-    en: "this lab needs about {neededMb} MB of free memory on {host}, which has {availableMb} MB. Kill other topologies, or add memory.",
-    zh: "这个实验在 {host} 上需要约 {neededMb} MB 可用内存，而那里只有 {availableMb} MB。请 kill 其他 topology，或增加内存。",
+    en: `this lab needs about {neededMb} MB of free memory on {host}, but only {availableMb} MB is available. Kill other \
+topologies or add memory.`,
+    zh: "此实验在 {host} 上需要约 {neededMb} MB 可用内存，但目前只有 {availableMb} MB。请终止其他 topology 或增加内存。",
   },
   unprepared: {
     en: "Java could not be prepared in advance, so the first runs will take longer: {reason}",
-    zh: "未能提前准备好 Java，所以头几次运行会慢一些：{reason}",
+    zh: "未能预先准备 Java 环境，前几次运行会较慢：{reason}",
   },
 } as const satisfies Catalogue;
 

@@ -19,8 +19,8 @@ import {
 
 const texts = {
   print: {
-    en: "Open it in a browser to print it or to save it as a PDF.",
-    zh: "用浏览器打开它，就可以打印或另存为 PDF。",
+    en: "Open it in a browser to print it or save it as a PDF.",
+    zh: "用浏览器打开后即可打印或另存为 PDF。",
   },
   addName: {
     en: "To fill in your name and student number, add --name and --number.",
@@ -67,7 +67,7 @@ export async function runReport(labContext: LabContext, { args, options }: Repor
 
 function notStartedError(number: number): StormLabError {
   return labNoneError({
-    what: { en: `this computer has no progress for lab ${number}`, zh: `这台电脑上没有实验 ${number} 的进度` },
+    what: { en: `no progress found for lab ${number} on this computer`, zh: `这台电脑上没有实验 ${number} 的进度` },
     why: {
       en: "you have not started the lab, or you did it on another computer; joining your class restores your work",
       zh: "你还没有开始这个实验，或者是在另一台电脑上做的；加入课堂后，你的进度会恢复",

@@ -153,12 +153,12 @@ function printEvidence(labContext: LabContext, page: Page, session: LabSession, 
 const invalidAnswerError = defineError({
   code: "SL-LAB-ANSWER",
   meaning: {
-    en: "Your prediction is not one of the choices, or this step asks for none.",
+    en: "Your prediction is not one of the choices, or this step does not ask for a prediction.",
     zh: "给出的预测不是可选项之一，或这一步不需要预测。",
   },
   hint: {
-    en: "`storm-lab lab show` prints the step and its choices.",
-    zh: "storm-lab lab show 显示这一步和它的选项。",
+    en: "Run `storm-lab lab show` to see the step and its choices.",
+    zh: "运行 `storm-lab lab show` 查看当前步骤及其选项。",
   },
   exitCode: exitCodes.usage,
   describe: (answer: string, { step }: LabSession) => {
@@ -167,16 +167,16 @@ const invalidAnswerError = defineError({
       what: describeInvalidAnswer(answer, choices),
       why:
         choices === ""
-          ? { en: "only some steps of a lab ask for one", zh: "实验里只有部分步骤需要预测" }
+          ? { en: "only some lab steps ask for a prediction", zh: "实验里只有部分步骤需要预测" }
           : {
-              en: "you first say what you expect, then the lab shows what happens; a wrong guess costs nothing",
-              zh: "你先说出预期，实验再展示结果；猜错了也没关系",
+              en: "you make a prediction first, and then the lab shows what happens; there is no penalty for a wrong guess",
+              zh: "先做出预测，实验再展示结果；猜错也没有关系",
             },
       hint:
         choices === ""
           ? suggestCommand("storm-lab lab show")
           : suggest(
-              { en: `{0}   or another of ${choices}`, zh: `{0}   或 ${choices} 中的另一个` },
+              { en: `run \`{0}\`, or pick another of ${choices}`, zh: `运行 \`{0}\`，或选择 ${choices} 中的其他选项` },
               `storm-lab lab predict ${step.choices?.[0]}`,
             ),
     };
@@ -184,7 +184,7 @@ const invalidAnswerError = defineError({
 });
 
 function describeInvalidAnswer(answer: string, choices: string): Text {
-  if (choices === "") return { en: "this step asks for no prediction", zh: "这一步不需要预测" };
-  if (answer === "") return { en: "this step asks for your prediction", zh: "这一步需要你的预测" };
-  return { en: `"${answer}" is not one of the answers ${choices}`, zh: `“${answer}”不是可选的答案 ${choices} 之一` };
+  if (choices === "") return { en: "this step does not ask for a prediction", zh: "这一步不需要预测" };
+  if (answer === "") return { en: "this step requires a prediction", zh: "这一步需要你的预测" };
+  return { en: `"${answer}" is not one of the choices (${choices})`, zh: `“${answer}”不是可选的答案 ${choices} 之一` };
 }

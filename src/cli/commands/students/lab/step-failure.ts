@@ -69,7 +69,7 @@ export async function stepFailure(context: CommandContext): Promise<undefined> {
 function noSavedRunError(path: string): StormLabError {
   return stepRecordError({
     what: {
-      en: `there is no failed run to step through: ${path} is missing`,
+      en: `no failed run to step through: ${path} does not exist`,
       zh: `没有可以单步查看的失败运行：缺少 ${path}`,
     },
     why: {

@@ -19,8 +19,8 @@ export const labMessages = {
   folder: { en: "folder   {folder}", zh: "文件夹   {folder}" },
   cluster: { en: "cluster  {cluster}", zh: "集群     {cluster}" },
   terminal: {
-    en: "First run this in the terminal that you will use for the lab:",
-    zh: "在输入命令的终端里，先输入：",
+    en: "First, run this in the terminal you will use for the lab:",
+    zh: "请先在用于实验的终端中运行：",
   },
   ports: {
     en: "ports    {moved} instead of {port}, and so on, because the usual ports are in use or reserved",
@@ -39,15 +39,16 @@ export const labMessages = {
     zh: "在这个实验里，你将自己启动一个 storm-lab 集群。",
   },
   notHandBuilt: {
-    en: "The lab does not use the cluster of {file}.",
+    en: "The lab does not use the cluster described in {file}.",
     zh: "实验不会使用 {file} 所指的集群。",
   },
-  resumed: { en: "Continuing where you left off.", zh: "接着上次的地方继续。" },
+  resumed: { en: "Continuing where you left off.", zh: "从上次的进度继续。" },
   checking: { en: "checking …", zh: "正在检查……" },
   languages: {
-    en: `You can write the labs' programs in two languages. Later labs follow your answer; lab start --in changes it.
-  1  Java         Storm's own API; needs JDK 17 or later, and no Maven
-  2  TypeScript   needs nothing else, and starts faster`,
+    en: `You can write the lab programs in either of two languages. Later labs use the same choice; change it with \`lab \
+start --in\`.
+  1  Java         Storm's own API; needs JDK 17 or later, but not Maven
+  2  TypeScript   nothing else to install, and starts faster`,
     zh: `实验里的程序可以用两种语言来写。后面的实验会沿用你的选择；用 lab start --in 可以更改。
   1  Java         使用 Storm 自己的 API；需要 JDK 17 或更高版本，不需要 Maven
   2  TypeScript   不需要别的软件，启动更快`,
@@ -55,8 +56,8 @@ export const labMessages = {
   whichLanguage: { en: "Which language?", zh: "用哪种语言？" },
   language: { en: "the language", zh: "语言" },
   alsoInJava: {
-    en: "This lab begins in TypeScript. For Java, here and in later labs: storm-lab lab start {number} --in java",
-    zh: "这个实验以 TypeScript 开始。要在这个实验和后面的实验里用 Java：storm-lab lab start {number} --in java",
+    en: "This lab starts in TypeScript. To use Java in this and later labs, run: storm-lab lab start {number} --in java",
+    zh: "此实验默认使用 TypeScript。如需在本实验及后续实验中使用 Java，请运行：storm-lab lab start {number} --in java",
   },
   sources: {
     en: "sources  src/main/java/org/example   (in IntelliJ IDEA, open the folder above, with JDK 17)",
@@ -67,7 +68,7 @@ export const labMessages = {
     en: "{step} of {steps}   Enter: next   b: back   e: end   q: quit",
     zh: "第 {step} 步，共 {steps} 步   回车：下一步   b：后退   e：末尾   q：退出",
   },
-  finished: { en: "Lab {number} is finished.", zh: "实验 {number} 完成了。" },
+  finished: { en: "Lab {number} is complete.", zh: "实验 {number} 已完成。" },
   reading: {
     en: "read     storm-lab docs book/{chapter}\nsource   storm-lab docs {source}   (storm-lab's own implementation)",
     zh: "阅读     storm-lab docs book/{chapter}\n源码     storm-lab docs {source}   （storm-lab 自己的实现）",
@@ -90,29 +91,29 @@ export const labMessages = {
   keysWait: { en: "h hint · q quit · checked automatically", zh: "h 提示 · q 退出 · 自动检查" },
   keySkip: { en: "s skip", zh: "s 跳过" },
   skipByCommand: { en: "skip     storm-lab lab next --skip", zh: "跳过     storm-lab lab next --skip" },
-  onlyExercises: { en: "Only an exercise can be skipped.", zh: "只有独立练习可以跳过。" },
+  onlyExercises: { en: "Only exercises can be skipped.", zh: "只有独立练习可以跳过。" },
   returnLater: {
     en: "later    storm-lab lab start {number}   returns to the skipped exercise",
     zh: "稍后     storm-lab lab start {number}   回到跳过的练习",
   },
   keyReplace: { en: "u submit and check", zh: "u 提交并检查" },
   replaceByCommand: {
-    en: "submit   storm-lab {args}   (in place of u)",
+    en: "submit   storm-lab {args}   (same as pressing u)",
     zh: "提交     storm-lab {args}   （相当于按 u）",
   },
   keysPredict: { en: "{choices} your prediction · h hint · q quit", zh: "{choices} 你的预测 · h 提示 · q 退出" },
   left: {
-    en: "Your progress is saved; storm-lab lab start resumes here. Nothing was stopped.",
-    zh: "进度已保存，storm-lab lab start 从这里继续。集群仍在运行。",
+    en: "Your progress is saved; run `storm-lab lab start` to resume. Nothing was stopped.",
+    zh: "进度已保存，运行 `storm-lab lab start` 可继续。未停止任何进程。",
   },
-  kept: { en: "your own files are kept: {files}", zh: "你自己的文件已保留：{files}" },
-  resetStep: { en: "The step begins again.", zh: "这一步重新开始。" },
-  resetLab: { en: "The lab begins again.", zh: "实验重新开始。" },
-  killedTopology: { en: "killed {name}", zh: "已终止 {name}" },
-  schedulerRemoved: { en: "nimbus uses Storm's scheduler again", zh: "nimbus 已换回 Storm 的调度器" },
+  kept: { en: "your own files were kept: {files}", zh: "你自己的文件已保留：{files}" },
+  resetStep: { en: "The step was reset.", zh: "已重置当前步骤。" },
+  resetLab: { en: "The lab was reset.", zh: "已重置实验。" },
+  killedTopology: { en: 'killed topology "{name}"', zh: "已终止 topology“{name}”" },
+  schedulerRemoved: { en: "nimbus is using Storm's scheduler again", zh: "nimbus 已换回 Storm 的调度器" },
   healed: { en: "healed: {what}", zh: "已修复：{what}" },
-  nothingToHeal: { en: "nothing is broken", zh: "没有需要修复的" },
-  solutionLaid: { en: "The solution is in {folder}", zh: "答案在 {folder}" },
+  nothingToHeal: { en: "nothing to heal", zh: "没有需要修复的故障" },
+  solutionLaid: { en: "The solution is in {folder}", zh: "答案位于 {folder}" },
   solutionActs: { en: "and then", zh: "然后" },
   goesOn: { en: "(keeps running in terminal “{name}”)", zh: "（一直运行：终端“{name}”）" },
   stops: { en: "Ctrl-C in terminal “{name}”", zh: "在终端“{name}”里按 Ctrl-C" },
@@ -121,45 +122,45 @@ export const labMessages = {
   byHand: { en: "by hand: {what}", zh: "动手：{what}" },
   wrote: { en: "wrote {file}", zh: "已写入 {file}" },
   exported: {
-    en: "wrote {file}. It has only: {paths}\nStudents type: {command}",
-    zh: "已写入 {file}。里面只有：{paths}\n学生输入：{command}",
+    en: "wrote {file}, which contains only: {paths}\nStudents should run: {command}",
+    zh: "已生成 {file}，仅包含：{paths}\n请学生运行：{command}",
   },
-  verified: { en: "{count} stages came out as intended", zh: "{count} 个阶段的结果都符合预期" },
+  verified: { en: "{count} stages produced the expected result", zh: "{count} 个阶段的结果都符合预期" },
   undecidedSolution: {
-    en: `check cannot tell whether your own solution is right. So no student could finish this step, and grade refuses the lab. \
-Remove the reason above from the solution or the task, or leave this check out of lab.yaml.`,
-    zh: `check 无法判断你自己的答案是否正确。所以没有学生能完成这一步，grade 也会拒绝这个实验。\
-请修改答案或题目，消除上面的原因；或者从 lab.yaml 里去掉这项检查。`,
+    en: `\`check\` cannot determine whether your solution is correct, so no student could finish this step, and \
+\`grade\` will reject the lab. Change the solution or the task to fix the cause above, or remove this check \
+from lab.yaml.`,
+    zh: "`check` 无法判断你的答案是否正确，因此学生无法完成这一步，`grade` 也会拒绝此实验。请修改答案或题目以消除上述原因，或从 lab.yaml 中删除这项检查。",
   },
   undecidedAnswer: {
-    en: "check cannot tell that this answer is wrong. grade would leave it to you, with the status review.",
-    zh: "check 无法判断这份答案是错的。grade 会把它标为 review，交给你决定。",
+    en: '`check` cannot determine that this answer is wrong. `grade` would give it the status "review" and leave the decision to you.',
+    zh: "`check` 无法判定这份答案有误。`grade` 会将其标为 review，由你决定。",
   },
   unverified: {
-    en: "{lab} was not verified: it needs {needs}, so it is verified only if you name it",
-    zh: "没有验证 {lab}：它需要 {needs}，指明它的名字才会验证",
+    en: "skipped {lab}: it requires {needs}, so it is only verified when specified explicitly",
+    zh: "已跳过 {lab}：该实验需要 {needs}，仅在明确指定时才会验证",
   },
   teacherNow: { en: "Your teacher: {text}", zh: "老师：{text}" },
   teacherAgo: { en: "Your teacher, {minutes} min ago: {text}", zh: "老师（{minutes} 分钟前）：{text}" },
   unlocked: {
-    en: "you may skip step {step}, {title}: Enter, or storm-lab lab next",
+    en: "you may skip step {step} ({title}): press Enter or run `storm-lab lab next`",
     zh: "第 {step} 步“{title}”可以直接跳过：按回车，或输入 storm-lab lab next",
   },
   faultBrought: {
-    en: "{command} was just run on your cluster. What do you see? storm-lab lab undo heals it.",
-    zh: "刚刚在你的集群上执行了 {command}。你看到了什么？storm-lab lab undo 可以修复。",
+    en: "`{command}` was just run on your cluster. What do you see? Run `storm-lab lab undo` to heal it.",
+    zh: "刚刚在你的集群上执行了 `{command}`。你观察到了什么？运行 `storm-lab lab undo` 可以恢复。",
   },
   faultFailed: {
-    en: "{command} could not run on your cluster: {reason}",
-    zh: "本想在你的集群上执行 {command}，但没有成功：{reason}",
+    en: "`{command}` could not be run on your cluster: {reason}",
+    zh: "未能在你的集群上执行 `{command}`：{reason}",
   },
   faultNowhere: {
-    en: "{command} was for everyone; you have no cluster now.",
-    zh: "{command} 面向全班；你现在没有集群。",
+    en: "`{command}` was sent to the whole class, but you have no cluster at the moment.",
+    zh: "`{command}` 已发给全班，但你当前没有集群。",
   },
   course: { en: "The course", zh: "课程" },
   electives: { en: "Electives and other labs", zh: "选做及其他实验" },
-  stateNew: { en: "not begun", zh: "未开始" },
+  stateNew: { en: "not started", zh: "未开始" },
   stateWorking: { en: "step {step} of {steps}", zh: "第 {step}/{steps} 步" },
   stateDone: { en: "finished", zh: "已完成" },
   start: { en: "start    storm-lab lab start 1", zh: "开始     storm-lab lab start 1" },
