@@ -79,7 +79,7 @@ export class AckedRanges {
   findRefusal(firstUnacked: string): SavedContent | null {
     if (this.findGaps().gaps.length <= gapsMax) return null;
     const why = {
-      en: `more than ${gapsMax} records have failed and wait for their replay; the first is ${firstUnacked}`,
+      en: `more than ${gapsMax} records have failed and are waiting to be replayed; the first is ${firstUnacked}`,
       zh: `超过 ${gapsMax} 条记录失败后在等待重发；第一条是 ${firstUnacked}`,
     };
     return { kind: "refused", why };

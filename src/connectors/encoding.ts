@@ -30,17 +30,17 @@ function openTextDecoder(encoding: string) {
 
 export const unknownEncodingError = defineError({
   code: "SL-ENCODING-NAME",
-  meaning: { en: "A spout does not support the encoding that it was given.", zh: "spout 不支持指定的编码。" },
+  meaning: { en: "A spout does not support the specified encoding.", zh: "spout 不支持指定的编码。" },
   hint: {
-    en: 'Write an encoding such as "utf-8" or "gbk", or "bytes".',
-    zh: '请写 "utf-8"、"gbk" 这样的编码，或者 "bytes"。',
+    en: 'Use an encoding such as "utf-8" or "gbk", or use "bytes".',
+    zh: '请使用 "utf-8"、"gbk" 等编码，或使用 "bytes"。',
   },
   exitCode: exitCodes.usage,
   describe: (encoding: string) => ({
-    what: { en: `the spout cannot read the encoding "${encoding}"`, zh: `spout 无法读取编码“${encoding}”` },
+    what: { en: `the spout does not support encoding "${encoding}"`, zh: `spout 不支持编码“${encoding}”` },
     why: {
-      en: "it supports the encodings of TextDecoder, except UTF-16 for files",
-      zh: "它支持 TextDecoder 的各种编码，但文件不能是 UTF-16",
+      en: "the spout supports all TextDecoder encodings, except UTF-16 for files",
+      zh: "spout 支持 TextDecoder 的所有编码，但文件不能使用 UTF-16",
     },
   }),
 });

@@ -105,7 +105,7 @@ export class FileTailer {
     try {
       await work();
     } catch (error) {
-      this.options.runtime.log.info(`the positions in the files could not be saved: ${getErrorMessage(error)}`);
+      this.options.runtime.log.info(`could not save the file positions: ${getErrorMessage(error)}`);
     }
   }
 

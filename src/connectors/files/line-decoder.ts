@@ -44,20 +44,20 @@ const undecodableLineError = defineError({
   code: "SL-FILE-ENCODING",
   canHeal: false,
   meaning: {
-    en: "A line of a file is not valid in the spout's encoding. The spout has replaced the invalid bytes with U+FFFD, and continues.",
-    zh: "文件里有一行不是 spout 所用编码的文本。spout 已把无效的字节替换为 U+FFFD，并继续读取。",
+    en: "A line in a file is not valid in the spout's encoding. The spout replaced the invalid bytes with U+FFFD and continued.",
+    zh: "文件中有一行不符合 spout 使用的编码。spout 已将无效字节替换为 U+FFFD，并继续读取。",
   },
   hint: {
-    en: 'Give the spout a second argument, such as { encoding: "gbk" } or { encoding: "bytes" }.',
+    en: 'Pass a second argument to the spout, such as { encoding: "gbk" } or { encoding: "bytes" }.',
     zh: '请给 spout 加上第二个参数，例如 { encoding: "gbk" } 或 { encoding: "bytes" }。',
   },
   describe: (path: string, position: number, encoding: string) => ({
     what: {
-      en: `the line at byte ${position} of ${path} is not valid ${encoding}, so some of its bytes became U+FFFD`,
-      zh: `${path} 第 ${position} 字节处的那一行不是有效的 ${encoding}，其中一些字节变成了 U+FFFD`,
+      en: `the line at byte ${position} of ${path} is not valid ${encoding}, so some bytes were replaced with U+FFFD`,
+      zh: `${path} 第 ${position} 字节处的行不是有效的 ${encoding}，部分字节已替换为 U+FFFD`,
     },
     why: {
-      en: "the line is damaged, or the spout's option encoding does not fit the file",
+      en: "the line is corrupted, or the spout's encoding option does not match the file",
       zh: "这一行已损坏，或者 spout 的选项 encoding 和文件不符",
     },
   }),

@@ -4,15 +4,18 @@ import { defineError, exitCodes } from "../../platform/base/index.ts";
 export const invalidOptionError = defineError({
   code: "SL-KAFKA-CONFIG",
   meaning: {
-    en: "An option of a KafkaSpout has an unsupported value.",
+    en: "A KafkaSpout option has an unsupported value.",
     zh: "KafkaSpout 的某个选项的值无效。",
   },
-  hint: { en: "Write one of the values that the error names.", zh: "请使用错误信息里列出的值。" },
+  hint: { en: "Use one of the values listed in the error message.", zh: "请使用错误信息里列出的值。" },
   exitCode: exitCodes.usage,
   describe: (name: string, value: unknown, allowed: readonly string[]) => ({
-    what: { en: `The ${name} of a KafkaSpout is ${String(value)}`, zh: `KafkaSpout 的 ${name} 是 ${String(value)}` },
-    why: { en: "The spout does not support this value.", zh: "spout 不认识这个值。" },
-    hint: { en: `Write ${allowed.join(" or ")}.`, zh: `请写 ${allowed.join(" 或 ")}。` },
+    what: {
+      en: `KafkaSpout option ${name} is set to ${String(value)}`,
+      zh: `KafkaSpout 选项 ${name} 的值为 ${String(value)}`,
+    },
+    why: { en: "The spout does not support this value.", zh: "spout 不支持该值。" },
+    hint: { en: `Use ${allowed.join(" or ")}.`, zh: `请使用 ${allowed.join(" 或 ")}。` },
   }),
 });
 
@@ -20,19 +23,20 @@ export const missingTopicsError = defineError({
   code: "SL-KAFKA-TOPIC",
   canHeal: true,
   meaning: {
-    en: "A topic of a KafkaSpout does not exist. The spout reads its other topics; without any, it does not start.",
+    en: `A topic that a KafkaSpout subscribes to does not exist. The spout reads the remaining topics, and does not \
+start if none of them exists.`,
     zh: "KafkaSpout 的某个 topic 不存在。spout 会读取其余的 topic；一个都没有时，它不会启动。",
   },
   hint: {
-    en: "Correct the name, or create the topic. A running spout finds it within seconds.",
-    zh: "改正名字，或者创建这个 topic。正在运行的 spout 几秒内就会发现它。",
+    en: "Correct the name or create the topic. A running spout detects it within seconds.",
+    zh: "请更正名称或创建该 topic。正在运行的 spout 会在几秒内检测到。",
   },
   retriable: true,
   describe: (topics: readonly string[]) => ({
-    what: { en: `Kafka has no topic ${topics.join(", ")}`, zh: `Kafka 里没有 topic ${topics.join("、")}` },
+    what: { en: `Kafka topic not found: ${topics.join(", ")}`, zh: `Kafka 中不存在 topic ${topics.join("、")}` },
     why: {
-      en: "The name is misspelt, or nobody has created the topic yet. The spout needs at least one of its topics.",
-      zh: "名字拼错了，或者还没有人创建这个 topic。spout 至少需要它的一个 topic 存在。",
+      en: "The name is misspelt, or the topic has not been created yet. At least one of the spout's topics must exist.",
+      zh: "名称拼写有误，或该 topic 尚未创建。spout 订阅的 topic 中至少要有一个存在。",
     },
   }),
 });
@@ -41,7 +45,7 @@ export const failingRecordError = defineError({
   code: "SL-KAFKA-RECORD-FAILS",
   canHeal: true,
   meaning: {
-    en: "A record of a KafkaSpout fails again and again. The spout replays it, and commits no offset beyond it.",
+    en: "A record from a KafkaSpout keeps failing. The spout replays it and does not commit any offset beyond it.",
     zh: "KafkaSpout 的一条记录一再失败。spout 会继续重发它，并且不会提交它之后的 offset。",
   },
   hint: {
@@ -51,9 +55,12 @@ export const failingRecordError = defineError({
   describe: (topic: string, partition: number, offset: number) => ({
     what: {
       en: `a record keeps failing (topic ${topic}, partition ${partition}, offset ${offset})`,
-      zh: `一条记录一再失败（topic ${topic}，分区 ${partition}，offset ${offset}）`,
+      zh: `某条记录反复处理失败（topic ${topic}，分区 ${partition}，offset ${offset}）`,
     },
-    why: { en: "a bolt fails it, or does not ack it in time", zh: "有 bolt 让它失败，或者没有及时 ack" },
+    why: {
+      en: "a bolt fails the record or does not ack it in time",
+      zh: "某个 bolt 对该记录调用了 fail，或未及时 ack",
+    },
   }),
 });
 
@@ -62,7 +69,7 @@ export const offsetOutOfRangeError = defineError({
   code: "SL-KAFKA-OFFSET",
   canHeal: false,
   meaning: {
-    en: "Kafka no longer has the offset that a KafkaSpout wanted to read. The spout continues at the earliest record.",
+    en: "The offset that a KafkaSpout requested no longer exists in Kafka. The spout resumes from the earliest record.",
     zh: "Kafka 里已经没有 KafkaSpout 要读取的 offset。spout 会从最早的记录继续。",
   },
   hint: {
@@ -73,12 +80,12 @@ export const offsetOutOfRangeError = defineError({
     if (earliest > offset)
       return {
         what: {
-          en: `Kafka has deleted the offsets ${offset} to ${earliest - 1} of ${partition} before the spout read them`,
+          en: `Kafka deleted offsets ${offset} to ${earliest - 1} of ${partition} before the spout read them`,
           zh: `${partition} 的 offset ${offset} 到 ${earliest - 1} 还没有被 spout 读取，就被 Kafka 删除了`,
         },
         why: {
-          en: "The topic's retention has run out, or somebody has deleted records. The spout continues after them.",
-          zh: "超过了 topic 的保留期限，或者有人删除了记录。spout 会从它们之后继续。",
+          en: "The records exceeded the topic's retention limit or were deleted manually. The spout resumes after them.",
+          zh: "记录已超过 topic 的保留期限，或被手动删除。spout 将从这些记录之后继续读取。",
         },
         hint: {
           en: "Raise the topic's retention.ms and retention.bytes, or make the topology faster.",
@@ -87,12 +94,12 @@ export const offsetOutOfRangeError = defineError({
       };
     return {
       what: {
-        en: `The partition ${partition} ends before offset ${offset}, so the spout starts again at ${earliest}`,
+        en: `Partition ${partition} ends before offset ${offset}, so the spout is restarting from ${earliest}`,
         zh: `分区 ${partition} 在 offset ${offset} 之前就结束了，所以 spout 从 ${earliest} 重新开始`,
       },
       why: {
-        en: "The topic was recreated, or Kafka has lost its last records.",
-        zh: "这个 topic 被重新创建了，或者 Kafka 丢失了最后的记录。",
+        en: "The topic was recreated, or Kafka lost its most recent records.",
+        zh: "该 topic 已被重建，或 Kafka 丢失了最近的记录。",
       },
       hint: {
         en: "Check your results: the spout may emit records a second time.",
@@ -106,19 +113,19 @@ export const topicRecreatedError = defineError({
   code: "SL-KAFKA-NEW-TOPIC",
   canHeal: false,
   meaning: {
-    en: "A spout's position belongs to an earlier topic of the same name. The spout reads the new topic from its start.",
+    en: "A spout's saved position belongs to an earlier topic with the same name. The spout reads the new topic from the beginning.",
     zh: "spout 的位置属于之前的同名 topic。spout 会从头读取新的 topic。",
   },
   hint: {
-    en: "Check your results. They lack the old topic's unread records, and count a record twice if both topics have it.",
+    en: "Check your results. Unread records from the old topic are missing, and records that appear in both topics are counted twice.",
     zh: "请检查结果。结果里没有旧 topic 中未读的记录；两个 topic 里都有的记录会被统计两次。",
   },
   describe: (partition: string) => ({
     what: {
-      en: `The topic of the partition ${partition} was recreated, so the spout reads it from its start`,
-      zh: `分区 ${partition} 的 topic 被重新创建了，所以 spout 从头读取它`,
+      en: `The topic of partition ${partition} was recreated, so the spout is reading it from the beginning`,
+      zh: `分区 ${partition} 所属的 topic 已被重建，spout 将从头读取`,
     },
-    why: { en: "The topic's id has changed.", zh: "这个 topic 的 id 变了。" },
+    why: { en: "The topic id has changed.", zh: "topic id 已改变。" },
   }),
 });
 
@@ -127,10 +134,10 @@ export const undecodableRecordError = defineError({
   canHeal: true,
   meaning: {
     en: "The key or value of a record is not valid in the spout's encoding. The spout stops there, so nothing is changed or lost.",
-    zh: "一条记录的 key 或 value 不是 spout 所用编码的文本。spout 停在这里，所以数据不会被改动或丢失。",
+    zh: "某条记录的 key 或 value 不符合 spout 使用的编码。spout 会停在该记录处，因此数据不会被改动或丢失。",
   },
   hint: {
-    en: 'Set the option encoding or keyEncoding of the spout to "bytes", or to an encoding such as "gbk".',
+    en: 'Set the spout\'s encoding or keyEncoding option to "bytes", or to an encoding such as "gbk".',
     zh: '请把 spout 的选项 encoding 或 keyEncoding 设为 "bytes"，或者 "gbk" 这样的编码。',
   },
   describe: (part: "key" | "value", partition: string, offset: number, encoding: string) => {
@@ -141,8 +148,8 @@ export const undecodableRecordError = defineError({
         zh: `${partition} 的 offset ${offset} 的 ${part} 不是有效的 ${encoding}`,
       },
       why: {
-        en: `it is binary, or in another encoding; with ${option}: "bytes", the spout emits it unchanged`,
-        zh: `它是二进制数据，或者用了别的编码；设置 ${option}: "bytes" 后，spout 会原样发出它`,
+        en: `the data is binary or uses another encoding; with ${option}: "bytes", the spout emits it unchanged`,
+        zh: `数据是二进制格式或使用了其他编码；设置 ${option}: "bytes" 后，spout 会原样发出`,
       },
     };
   },

@@ -74,7 +74,7 @@ export async function fetchKafkaLag(
     (error: unknown) => toErrorInfo(findRootCause(error)),
   );
   return withTimeout(timers, timeoutMs, request, () =>
-    toErrorInfo(`${bootstrapServers} did not answer within ${timeoutMs} ms`),
+    toErrorInfo(`${bootstrapServers} did not respond within ${timeoutMs} ms`),
   );
 }
 

@@ -181,7 +181,7 @@ export class RangePlanner {
       const name = formatPartition(partition);
       const start = starts.get(name);
       const end = this.#ends.get(name);
-      if (leader === null || start === undefined || end === undefined) throw new Error(`no broker leads ${name}`);
+      if (leader === null || start === undefined || end === undefined) throw new Error(`${name} has no leader`);
       const position = ranges.get(name) ?? this.#firstPositions.get(name);
       const present = { ...partition, from: skipsOld ? end : start, to: end };
       if (position === undefined) this.#firstPositions.set(name, { ...present, to: present.from });

@@ -95,7 +95,7 @@ export class RangeReader {
     if (oldFormatError.is(error)) throw error;
     this.#partitions = new Map();
     const cause = findRootCause(error);
-    throw new ReportedFailedException(`the Kafka partition ${formatPartition(range)} was not read: ${cause}`);
+    throw new ReportedFailedException(`could not read Kafka partition ${formatPartition(range)}: ${cause}`);
   }
 
   async #advance(range: OffsetRange, cursor: Cursor, readsAhead: boolean): Promise<void> {
@@ -115,8 +115,8 @@ export class RangeReader {
       return;
     }
     if (fetched?.kind === "old format") throw oldFormatError(formatPartition(range), from);
-    if (fetched?.kind === "refused") throw new Error(`Kafka returned the error code ${fetched.errorCode}`);
-    if (fetched?.kind !== "out of range") throw new Error("Kafka has sent no records");
+    if (fetched?.kind === "refused") throw new Error(`Kafka returned error code ${fetched.errorCode}`);
+    if (fetched?.kind !== "out of range") throw new Error("Kafka returned no records");
     const name = formatPartition(range);
     const start = (await this.#reader.listOffsets("earliest", [range])).get(name) ?? from;
     if (start > from) await this.#deleted.add({ ...range, from, to: start });

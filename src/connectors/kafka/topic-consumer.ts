@@ -193,7 +193,7 @@ export class TopicConsumer {
             source.leader = null;
             if (fetched.kind === "old format")
               this.requestError.report(oldFormatError(formatPartition(source), source.next));
-            else this.setStall(source, `Kafka returned the error code ${fetched.errorCode}`);
+            else this.setStall(source, `Kafka returned error code ${fetched.errorCode}`);
           }
         }
         if (this.ready.length > 0) this.options.onRecords();
@@ -318,7 +318,9 @@ export class TopicConsumer {
     for (const [name, { stall, next }] of this.partitions) {
       if (stall === null || stall.isLogged || clock.monotonicMs() - stall.sinceMs < stalledMs) continue;
       stall.isLogged = true;
-      log.warn(`The Kafka partition ${name} has waited at offset ${next} for ${stalledMs / 1000} s: ${stall.reason}.`);
+      log.warn(
+        `Kafka partition ${name} has been stalled at offset ${next} for ${stalledMs / 1000} s: ${stall.reason}.`,
+      );
     }
   }
 
@@ -347,7 +349,7 @@ export class TopicConsumer {
       const code = isStormLabError(error) ? error.code : "";
       if (!this.closed.signal.aborted && this.failing.get(what) !== code) {
         if (isStormLabError(error)) this.requestError.reset();
-        else this.options.runtime.log.warn(`Kafka does not answer (${what}), trying again: ${findRootCause(error)}`);
+        else this.options.runtime.log.warn(`Kafka is not responding (${what}), retrying: ${findRootCause(error)}`);
       }
       if (!this.closed.signal.aborted && isStormLabError(error)) this.requestError.report(markRetried(error));
       this.failing.set(what, code);

@@ -55,13 +55,13 @@ export function readMemoryLimitMb(topologyConf: Conf, nodeConf: Conf = {}): numb
   if (value === null || (typeof value === "number" && value > 0)) return value;
   throw confValueError({
     what: {
-      en: `${key} is ${JSON.stringify(value)} in the topology's conf`,
-      zh: `topology 的配置里 ${key} 是 ${JSON.stringify(value)}`,
+      en: `${key} is set to ${JSON.stringify(value)} in the topology configuration`,
+      zh: `topology 配置中 ${key} 的值为 ${JSON.stringify(value)}`,
     },
-    why: { en: `${key} must be a number above 0`, zh: `${key} 必须是大于 0 的数` },
+    why: { en: `${key} must be a number greater than 0`, zh: `${key} 必须是大于 0 的数` },
     hint: {
-      en: "set it to the MB that a worker may use, such as 2048",
-      zh: "把它设为一个 worker 可以使用的 MB 数，比如 2048",
+      en: "set it to the memory limit per worker in MB, such as 2048",
+      zh: "请将其设为每个 worker 的内存上限（MB），例如 2048",
     },
   });
 }
@@ -78,20 +78,21 @@ export function toHeapOption(limitMb: number | null): { readonly heapMbMax?: num
 export const memoryLowError = defineError({
   code: "SL-MEMORY-LOW",
   meaning: {
-    en: "A worker uses 80 % of its memory: of worker.heap.memory.mb, of V8's heap, or of the machine. The warning names its largest state.",
-    zh: "worker 已用了 80% 的内存：worker.heap.memory.mb、V8 的堆或机器的内存。警告里有它最大的状态。",
+    en: `A worker has used 80% of its memory limit, which is set by worker.heap.memory.mb, the V8 heap or the machine's \
+memory. The warning identifies the largest state.`,
+    zh: "worker 的内存用量已达上限（worker.heap.memory.mb、V8 堆或机器内存）的 80%。警告中会指出最大的状态。",
   },
   hint: {
     en: "Keep fewer keys, use more workers, or raise worker.heap.memory.mb.",
-    zh: "少保存一些 key，使用更多 worker，或调高 worker.heap.memory.mb。",
+    zh: "请减少保存的 key、增加 worker，或调高 worker.heap.memory.mb。",
   },
   describe: (problem: MemoryProblem, topologyName: string | null) => {
     const { usedMb, limitMb, limit } = problem;
     const source = describeLimit(limit);
     return {
       what: {
-        en: `the worker uses ${usedMb} of its ${limitMb} MB (${source.en})`,
-        zh: `worker 已用了 ${limitMb} MB 中的 ${usedMb} MB（${source.zh}）`,
+        en: `the worker is using ${usedMb} of ${limitMb} MB (${source.en})`,
+        zh: `worker 已使用 ${usedMb} MB 内存，上限为 ${limitMb} MB（${source.zh}）`,
       },
       ...explain(problem, topologyName),
     };
@@ -102,11 +103,11 @@ const outOfMemoryError = defineError({
   code: "SL-MEMORY-FULL",
   meaning: {
     en: "A worker ran out of memory and exited. On a cluster it is restarted, and its in-memory states are lost.",
-    zh: "worker 用完了内存，已经退出。在集群上它会重新启动，内存里的状态从空开始。",
+    zh: "worker 因内存耗尽而退出。在集群上，worker 会自动重启，但内存中的状态会丢失。",
   },
   hint: {
     en: "Keep fewer keys, use more workers, or raise worker.heap.memory.mb.",
-    zh: "少保存一些 key，使用更多 worker，或调高 worker.heap.memory.mb。",
+    zh: "请减少保存的 key、增加 worker，或调高 worker.heap.memory.mb。",
   },
 });
 
@@ -115,7 +116,7 @@ export function memoryFullError(problem: Omit<MemoryProblem, "usedMb">, topology
   return outOfMemoryError({
     what: {
       en: `the worker ran out of memory at ${problem.limitMb} MB (${source.en})`,
-      zh: `worker 用完了 ${problem.limitMb} MB 内存（${source.zh}）`,
+      zh: `worker 内存耗尽，上限为 ${problem.limitMb} MB（${source.zh}）`,
     },
     ...explain(problem, topologyName),
   });
@@ -131,7 +132,7 @@ export function heapFullError(
   if (limitMb !== null) return memoryFullError({ limit: "conf", limitMb, state }, topologyName);
   if (warned?.limit === "heap") return memoryFullError(warned, topologyName);
   return outOfMemoryError({
-    what: { en: "the worker ran out of memory (V8's heap limit)", zh: "worker 用完了内存（V8 的堆上限）" },
+    what: { en: "the worker ran out of memory (V8 heap limit)", zh: "worker 内存耗尽（V8 堆上限）" },
     ...explain({ limit: "heap", limitMb: v8HeapMb, state }, topologyName),
   });
 }
@@ -160,14 +161,14 @@ export function isJavaHeapFull(text: string): boolean {
 export function javaHeapError(heapMb: number, component: string | null, topologyName: string | null): StormLabError {
   return outOfMemoryError({
     what: {
-      en: `Java's heap of ${heapMb} MB is full${component === null ? "" : ` in component "${component}"`}`,
-      zh: `${component === null ? "" : `运行组件“${component}”时，`}Java 的 ${heapMb} MB 堆内存用完了`,
+      en: `the ${heapMb} MB Java heap is full${component === null ? "" : ` in component "${component}"`}`,
+      zh: `${component === null ? "" : `运行组件“${component}”时，`}Java 堆内存（${heapMb} MB）已耗尽`,
     },
     why: {
-      en: "all components of a process share its heap; look for a large array, or a list or map that only grows",
-      zh: "同一个进程里的组件共用一个堆；请找一找很大的数组，或者只增不减的列表或 map",
+      en: "all components in a process share one heap; look for a large array, or a list or map that keeps growing",
+      zh: "同一进程中的组件共用一个堆；请检查是否有过大的数组，或只增不减的列表或 map",
     },
-    hint: suggestLimit({ en: "keep less data", zh: "少保存一些数据" }, 2 * heapMb, topologyName),
+    hint: suggestLimit({ en: "keep less data in memory", zh: "请减少内存中保存的数据" }, 2 * heapMb, topologyName),
     exitCode: exitCodes.refused,
   });
 }
@@ -197,8 +198,8 @@ export function formatRaiseArgs(topologyName: string, limitMb: number): string {
 
 function describeLimit(limit: MemoryProblem["limit"]) {
   if (limit === "conf") return { en: key, zh: key };
-  if (limit === "heap") return { en: "V8's heap limit", zh: "V8 的堆上限" };
-  return { en: "all memory of the machine", zh: "这台机器的全部内存" };
+  if (limit === "heap") return { en: "V8 heap limit", zh: "V8 堆上限" };
+  return { en: "total system memory", zh: "本机内存总量" };
 }
 
 function explain(problem: Omit<MemoryProblem, "usedMb">, topologyName: string | null) {
@@ -208,15 +209,15 @@ function explain(problem: Omit<MemoryProblem, "usedMb">, topologyName: string | 
 function describeState(state: LargestState | null) {
   if (state === null)
     return {
-      en: "no state is known to be large, so look for a list or map that only grows",
-      zh: "没有发现很大的状态，请找一找只增不减的列表或 map",
+      en: "no large state was found, so look for a list or map that keeps growing",
+      zh: "未发现过大的状态，请检查是否有只增不减的列表或 map",
     };
   const { componentId, name } = state;
   const keys = state.keys.toLocaleString("en-US");
   const quoted = name === null ? null : JSON.stringify(name);
   return {
     en: `its largest state is ${quoted ?? "that"} of component "${componentId}", with ${keys} keys`,
-    zh: `它最大的状态是组件 "${componentId}" 的${quoted === null ? "状态" : ` ${quoted}`}，有 ${keys} 个 key`,
+    zh: `最大的状态是组件“${componentId}”的${quoted === null ? "状态" : ` ${quoted}`}，共 ${keys} 个 key`,
   };
 }
 
@@ -224,12 +225,12 @@ function chooseHint({ limit, limitMb }: Omit<MemoryProblem, "usedMb">, topologyN
   if (limit === "machine")
     return {
       en: "keep fewer keys, keep them in a database, or spread them over more machines",
-      zh: "少保存一些 key，把它们放进数据库，或分散到更多机器上",
+      zh: "请减少保存的 key，或将其存入数据库，或分散到更多机器上",
     };
   const raisedMb = Math.ceil(2 * limitMb);
   // The heap limit of a running process cannot be raised, so a local run needs worker processes.
   const workers = raisedMb > v8HeapMb || limit === "heap" ? "--workers 2 " : "";
-  const saving = { en: "keep fewer keys, use more workers", zh: "少保存一些 key，使用更多 worker" };
+  const saving = { en: "keep fewer keys, use more workers", zh: "请减少保存的 key、增加 worker" };
   return suggestLimit(saving, raisedMb, topologyName, workers);
 }
 

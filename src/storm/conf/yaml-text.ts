@@ -125,8 +125,8 @@ export function listRepeatedKeyWarnings(
   toFileLine = (line: number): number => line,
 ): Text[] {
   return yaml.repeated.map(({ key, line, earlierLine }) => ({
-    en: `${file}:${toFileLine(line)} ${key} is in line ${toFileLine(earlierLine)}, too; the last one counts, as in Storm`,
-    zh: `${file}:${toFileLine(line)} ${key} 在第 ${toFileLine(earlierLine)} 行也出现了；和 Storm 一样，以最后一个为准`,
+    en: `${file}:${toFileLine(line)} ${key} is also set on line ${toFileLine(earlierLine)}; as in Storm, the last value is used`,
+    zh: `${file}:${toFileLine(line)} ${key} 与第 ${toFileLine(earlierLine)} 行重复；与 Storm 一样，以最后一个值为准`,
   }));
 }
 

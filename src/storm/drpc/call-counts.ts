@@ -36,17 +36,17 @@ export class CallCounts {
     return [
       counter(
         "storm_drpc_execute_calls_total",
-        "Calls that clients made.",
+        "Calls received from clients.",
         mapCounts(({ executed }) => executed),
       ),
       counter(
         "storm_drpc_answered_calls_total",
-        "Calls that got a result.",
+        "Calls that returned a result.",
         mapCounts(({ succeeded }) => succeeded),
       ),
       counter(
         "storm_drpc_failed_calls_total",
-        "Calls that failed, by the type of the DRPCExecutionException.",
+        "Failed calls, by DRPCExecutionException type.",
         all.flatMap(({ labels, failed }) => [...failed].map(([type, count]) => [{ ...labels, type }, count] as const)),
       ),
       counter(
@@ -61,12 +61,12 @@ export class CallCounts {
       ),
       gauge(
         "storm_drpc_unfetched_seconds",
-        "The time that the oldest call has waited for a topology.",
+        "How long the oldest call has been waiting for a topology.",
         [...oldestMs].map(([{ labels }, ms]) => [labels, ms / 1000] as const),
       ),
       histogram(
         "storm_drpc_answer_seconds",
-        "The time from a call to its result.",
+        "Time from receiving a call to returning its result.",
         all.map(({ labels, responseSeconds }) => [labels, responseSeconds] as const),
       ),
     ];

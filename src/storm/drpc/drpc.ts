@@ -234,7 +234,7 @@ export class DRPC {
     const { functionWaitingMax, heldCharactersMax } = this.#limits;
     if (this.#scope.signal.aborted) return shutdownError();
     const waiting = this.#functions.get(functionName)?.waiting ?? 0;
-    if (waiting >= functionWaitingMax) return queueFullError(functionName, `${waiting} of this function`);
+    if (waiting >= functionWaitingMax) return queueFullError(functionName, `${waiting} for this function`);
     if (this.#heldCharacters + args.length <= heldCharactersMax || this.#requests.size === 0) return null;
     return queueFullError(functionName, `${this.#requests.size} with ${this.#heldCharacters} characters of arguments`);
   }

@@ -14,15 +14,18 @@ export function timeoutError(functionName: string, wasFetched: boolean): Failure
     wasFetched
       ? {
           why: {
-            en: `A topology fetched the call of ${functionName}, but sent no result within drpc.request.timeout.secs.`,
-            zh: `有 topology 取走了 ${functionName} 的调用，但没有在 drpc.request.timeout.secs 内发回结果`,
+            en: `A topology fetched the call to ${functionName} but did not return a result within drpc.request.timeout.secs.`,
+            zh: `topology 已获取对 ${functionName} 的调用，但未在 drpc.request.timeout.secs 内返回结果`,
           },
         }
       : {
-          why: { en: `No topology fetches calls of ${functionName}.`, zh: `没有 topology 来取 ${functionName} 的调用` },
+          why: {
+            en: `No topology is fetching calls to ${functionName}.`,
+            zh: `没有 topology 在处理对 ${functionName} 的调用`,
+          },
           hint: {
-            en: "Check that the topology runs, and that its function has this name.",
-            zh: "检查 topology 是否在运行，它的函数是不是这个名字",
+            en: "Check that the topology is running and that the function name is correct.",
+            zh: "请检查 topology 是否正在运行，以及函数名是否正确",
           },
         },
   );
@@ -32,8 +35,8 @@ export function shutdownError(): Failure {
   return DRPCExecutionException.error(
     { msg: "Server Shutting Down", type: "SERVER_SHUTDOWN" },
     {
-      why: { en: "The DRPC server was stopped while the call waited.", zh: "调用还在等待时，DRPC 服务器被停止了" },
-      hint: { en: "Call another server in drpc.servers.", zh: "调用 drpc.servers 里的另一台服务器" },
+      why: { en: "The DRPC server was stopped while the call was pending.", zh: "DRPC 服务器在调用完成前已停止" },
+      hint: { en: "Call another server in drpc.servers.", zh: "请改为调用 drpc.servers 中的其他服务器" },
     },
   );
 }
@@ -49,25 +52,28 @@ export function toFailure({ msg, type = "FAILED_REQUEST" }: DRPCExecutionExcepti
 
 export function tooManyDeliveriesError(deliveries: number): Failure {
   return DRPCExecutionException.error(
-    { msg: `Request failed: ${deliveries} spouts fetched it and died, one after the other`, type: "FAILED_REQUEST" },
+    { msg: `Request failed: ${deliveries} spouts in a row crashed after fetching it`, type: "FAILED_REQUEST" },
     {
       why: {
-        en: "The workers of the topology die while they compute this call.",
-        zh: "topology 的 worker 在计算这次调用时崩溃了",
+        en: "The topology's workers crash while processing this call.",
+        zh: "topology 的 worker 在处理此调用时崩溃",
       },
-      hint: { en: "Read their logs.", zh: "查看它们的日志" },
+      hint: { en: "Check the worker logs.", zh: "请查看 worker 日志" },
     },
   );
 }
 
 export function queueFullError(functionName: string, what: string): Failure {
   return DRPCExecutionException.error(
-    { msg: `Too many calls wait: ${what}; the call of ${functionName} is refused`, type: "INTERNAL_ERROR" },
+    { msg: `Too many pending calls: ${what}; the call to ${functionName} was rejected`, type: "INTERNAL_ERROR" },
     {
-      why: { en: "Calls come faster than topologies answer them.", zh: "调用来得比 topology 回答得快" },
+      why: {
+        en: "Calls are arriving faster than the topologies can process them.",
+        zh: "调用的到达速度超过了 topology 的处理速度",
+      },
       hint: {
-        en: "Make fewer calls at once, or give the topology more executors.",
-        zh: "减少同时进行的调用，或给 topology 更多 executor",
+        en: "Make fewer concurrent calls, or give the topology more executors.",
+        zh: "请减少并发调用，或为 topology 增加 executor",
       },
     },
   );

@@ -42,7 +42,7 @@ function parseCall({ method, target, body }: HttpRequest): Call | HttpResponse {
   if (root !== "" || drpc !== "drpc" || !functionName || parts.length > 4)
     return errorResponse(
       404,
-      "a call is GET /drpc/FUNCTION/ARGUMENTS or POST /drpc/FUNCTION; a / in arguments is %2F",
+      "use GET /drpc/FUNCTION/ARGUMENTS or POST /drpc/FUNCTION; encode a / in the arguments as %2F",
       "Not found",
     );
   if (method === "GET") return { functionName, args: args ?? "" };

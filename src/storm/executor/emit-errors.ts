@@ -15,14 +15,14 @@ export function wrongValuesError(stream: StreamInfo, values: unknown): StormLabE
     what,
     why:
       fields.length === 0
-        ? { en: "the stream declares no fields", zh: "这个 stream 没有声明字段" }
-        : { en: `the stream declares: ${fields.join(", ")}`, zh: `这个 stream 声明的字段：${fields.join(", ")}` },
+        ? { en: "the stream declares no fields", zh: "该 stream 未声明任何字段" }
+        : { en: `the stream declares: ${fields.join(", ")}`, zh: `该 stream 声明的字段：${fields.join(", ")}` },
     hint: Array.isArray(values)
       ? {
-          en: "emit one value for each declared field; null is a value, undefined is not",
-          zh: "为每个声明的字段发出一个值；null 算一个值，undefined 不算",
+          en: "emit one value for each declared field; null is allowed, but undefined is not",
+          zh: "请为每个已声明的字段提供一个值；可以是 null，但不能是 undefined",
         }
-      : { en: "put the values into one list: emit([a, b])", zh: "把值放进一个列表：emit([a, b])" },
+      : { en: "pass the values as a single list: emit([a, b])", zh: "请将所有值放在一个列表中：emit([a, b])" },
   });
 }
 
@@ -46,7 +46,7 @@ export const unknownStreamError = defineError({
     en: "A component emitted on a stream that it does not declare.",
     zh: "组件向未声明的 stream 发出了 tuple。",
   },
-  hint: { en: "Declare the stream in declareOutputFields.", zh: "在 declareOutputFields 里声明它。" },
+  hint: { en: "Declare the stream in declareOutputFields.", zh: "请在 declareOutputFields 中声明该 stream。" },
   exitCode: exitCodes.refused,
   describe: (streamId: string, known: readonly string[]) => {
     const declared = known.filter((id) => !isSystemId(id)).join(", ");
@@ -55,11 +55,11 @@ export const unknownStreamError = defineError({
         en: `a tuple was emitted on stream "${streamId}", which the component does not declare`,
         zh: `在 stream“${streamId}”上发出了 tuple，但组件没有声明这个 stream`,
       },
-      why: { en: `it declares: ${declared || "none"}`, zh: `它声明的 stream：${declared || "无"}` },
+      why: { en: `declared streams: ${declared || "none"}`, zh: `已声明的 stream：${declared || "无"}` },
       hint: {
         en:
-          `if "${streamId}" is a value, put all values into one list: emit(["${streamId}", …]); else declare the stream, ` +
-          `or correct its id`,
+          `if "${streamId}" is a value, pass all values as a single list: emit(["${streamId}", …]); otherwise declare the ` +
+          "stream or correct its id",
         zh: `如果“${streamId}”是一个值，把所有值放进一个列表：emit(["${streamId}", …])；否则声明这个 stream，或改正它的 id`,
       },
     };
@@ -69,11 +69,12 @@ export const unknownStreamError = defineError({
 const emitDirectError = defineError({
   code: "SL-EMIT-DIRECT",
   meaning: {
-    en: "A direct stream got a plain emit, or emitDirect named a task that does not subscribe to the stream by direct grouping.",
+    en: `\`emit\` was called on a direct stream, or \`emitDirect\` was called with a task that does not subscribe to the \
+stream with a direct grouping.`,
     zh: "对 direct stream 调用了普通的 emit，或者 emitDirect 指定的 task 没有用 direct grouping 订阅这个 stream。",
   },
   hint: {
-    en: "Declare the stream direct, subscribe with directGrouping, and call emitDirect with a task id from context.getComponentTasks.",
+    en: "Declare the stream as direct, subscribe with directGrouping, and call emitDirect with a task id from context.getComponentTasks.",
     zh: "把 stream 声明为 direct，用 directGrouping 订阅，再调用 emitDirect；task id 从 context.getComponentTasks 得到。",
   },
   exitCode: exitCodes.refused,
@@ -83,10 +84,10 @@ export function directEmitError(info: StreamInfo, targets: Iterable<number>, tas
   const tasks = [...targets].join(", ");
   const why = info.direct
     ? {
-        en: `the tasks that subscribe to it by direct grouping are: ${tasks || "none"}`,
-        zh: `用 direct grouping 订阅它的 task：${tasks || "无"}`,
+        en: `tasks subscribed with a direct grouping: ${tasks || "none"}`,
+        zh: `通过 direct grouping 订阅该 stream 的 task：${tasks || "无"}`,
       }
-    : { en: "the stream is not declared direct", zh: "这个 stream 没有声明为 direct" };
+    : { en: "the stream is not declared as direct", zh: "该 stream 未声明为 direct" };
   return emitDirectError({
     what: {
       en: `emitDirect on stream "${info.streamId}" of "${info.componentId}" cannot send to task ${taskId}`,
@@ -94,7 +95,7 @@ export function directEmitError(info: StreamInfo, targets: Iterable<number>, tas
     },
     why,
     hint: {
-      en: "declare the stream direct, subscribe with directGrouping, and take task ids from context.getComponentTasks",
+      en: "declare the stream as direct, subscribe with directGrouping, and get the task ids from context.getComponentTasks",
       zh: "把 stream 声明为 direct，用 directGrouping 订阅，并从 context.getComponentTasks 获取 task id",
     },
   });
@@ -103,16 +104,16 @@ export function directEmitError(info: StreamInfo, targets: Iterable<number>, tas
 export function plainEmitError({ streamId, componentId }: StreamInfo): StormLabError {
   return emitDirectError({
     what: {
-      en: `"${componentId}" called emit on its direct stream "${streamId}"`,
-      zh: `“${componentId}”在它的 direct stream“${streamId}”上调用了 emit`,
+      en: `component "${componentId}" called emit on direct stream "${streamId}"`,
+      zh: `组件“${componentId}”对 direct stream“${streamId}”调用了 emit`,
     },
     why: {
-      en: "the tuple of a direct stream must name its task, and only emitDirect does that",
-      zh: "direct stream 的 tuple 必须指明 task，只有 emitDirect 能做到",
+      en: "a tuple on a direct stream needs a target task, which only emitDirect can specify",
+      zh: "direct stream 上的 tuple 必须通过 emitDirect 指定目标 task",
     },
     hint: {
-      en: "call emitDirect with a task id from context.getComponentTasks, or subscribe by another grouping to a stream that is not direct",
-      zh: "用 context.getComponentTasks 给出的 task id 调用 emitDirect，或用别的 grouping 订阅一个非 direct 的 stream",
+      en: "call emitDirect with a task id from context.getComponentTasks, or use a non-direct stream with a different grouping",
+      zh: "请使用 context.getComponentTasks 返回的 task id 调用 emitDirect，或改用非 direct 的 stream 和其他 grouping",
     },
   });
 }
@@ -120,7 +121,7 @@ export function plainEmitError({ streamId, componentId }: StreamInfo): StormLabE
 export const emitClosedError = defineError({
   code: "SL-EMIT-CLOSED",
   meaning: {
-    en: "A component emitted after its cleanup or close: something it started outlived it.",
+    en: "A component emitted a tuple after cleanup or close, because an asynchronous operation that it started was still running.",
     zh: "组件在 cleanup 或 close 之后仍在发出 tuple：它启动的异步任务没有停止。",
   },
   hint: {
@@ -129,9 +130,9 @@ export const emitClosedError = defineError({
   },
   exitCode: exitCodes.refused,
   describe: (taskId: number) => ({
-    what: { en: `task ${taskId} emitted after it was closed`, zh: `task ${taskId} 在关闭之后发出了 tuple` },
+    what: { en: `task ${taskId} emitted a tuple after it was closed`, zh: `task ${taskId} 在关闭之后发出了 tuple` },
     why: {
-      en: "a timer, a promise or a thread of the component still ran after cleanup or close",
+      en: "one of the component's timers, promises or threads was still running after cleanup or close",
       zh: "cleanup 或 close 之后，组件的定时器、promise 或线程还在运行",
     },
     hint: { en: "stop them in cleanup (bolt) or close (spout)", zh: "在 cleanup（bolt）或 close（spout）里停止它们" },

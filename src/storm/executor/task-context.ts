@@ -234,12 +234,12 @@ export class TaskContext implements SystemContext {
     if (component !== undefined) return component;
     throw componentUnknownError({
       what: {
-        en: `component "${this.thisComponentId}" asked for "${componentId}", which does not exist`,
-        zh: `组件“${this.thisComponentId}”查询了“${componentId}”，但它不存在`,
+        en: `component "${this.thisComponentId}" looked up component "${componentId}", which does not exist`,
+        zh: `组件“${this.thisComponentId}”查询的组件“${componentId}”不存在`,
       },
       why: {
-        en: `the topology has: ${this.getComponentIds().join(", ")}`,
-        zh: `这个 topology 的组件：${this.getComponentIds().join(", ")}`,
+        en: `available components: ${this.getComponentIds().join(", ")}`,
+        zh: `现有组件：${this.getComponentIds().join(", ")}`,
       },
       exitCode: exitCodes.refused,
     });

@@ -136,7 +136,7 @@ export class TaskTuple implements Tuple {
   }
 
   protected describe(): Text {
-    return { en: `a tuple of ${this.stream.componentId}`, zh: `${this.stream.componentId} 的一个 tuple` };
+    return { en: `a tuple from ${this.stream.componentId}`, zh: `来自 ${this.stream.componentId} 的 tuple` };
   }
 }
 Object.setPrototypeOf(TaskTuple.prototype, NamedValues.prototype);

@@ -180,7 +180,7 @@ export class Wiring {
       case "shuffle":
         return this.#createShuffleRoute(targets, context);
       case "direct":
-        throw new AssertionFailure("a direct grouping has no route, since the emit names the task");
+        throw new AssertionFailure("a direct grouping has no route, because the caller specifies the task");
     }
   }
 

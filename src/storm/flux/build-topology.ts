@@ -69,8 +69,8 @@ function assembleDefinition(definition: TopologyDef, maker: ObjectFactory, locat
     return withWarnings(
       topology,
       leftOut.map(({ def }) => ({
-        en: `${locations.get(def)} no stream leads to ${def.id}; it is left out, as in Flux`,
-        zh: `${locations.get(def)} 没有 stream 通向 ${def.id}；和 Flux 一样，它被略去了`,
+        en: `${locations.get(def)} "${def.id}" has no input stream, so it is ignored, as in Flux`,
+        zh: `${locations.get(def)} “${def.id}”没有输入 stream；与 Flux 一样，已将其忽略`,
       })),
     );
   } catch (error) {
@@ -84,8 +84,8 @@ function resolveName(definition: TopologyDef, otherwise: string | undefined, loc
   const name = definition.name ?? otherwise;
   const location = locations.get(definition, "name");
   if (name === undefined) {
-    const what = { en: "the topology has no name", zh: "topology 没有名字" };
-    const why = { en: "a cluster tells its topologies apart by their names", zh: "集群用名字来区分 topology" };
+    const what = { en: "the topology has no name", zh: "未指定 topology 名称" };
+    const why = { en: "a cluster identifies topologies by name", zh: "集群通过名称区分 topology" };
     throw fluxFileError([{ location, what, why }], verbatim("name: word-count"));
   }
   try {
@@ -107,36 +107,36 @@ function checkEnds(stream: StreamDef, parts: readonly Part[], locations: SourceL
   if (!has(bolts, to))
     refuse(
       "to",
-      { en: `a stream leads to ${to}, which is not a bolt`, zh: `stream 通向 ${to}，它不是 bolt` },
+      { en: `stream target ${to} is not a bolt`, zh: `stream 的目标 ${to} 不是 bolt` },
       {
-        en: `the bolts are ${formatIds(bolts)}`,
-        zh: `bolt 有 ${formatIds(bolts)}`,
+        en: `available bolts: ${formatIds(bolts)}`,
+        zh: `现有 bolt：${formatIds(bolts)}`,
       },
     );
   if (!has(parts, from) && from !== Constants.SYSTEM_COMPONENT_ID)
     refuse(
       "from",
-      { en: `a stream comes from ${from}, which does not exist`, zh: `stream 来自 ${from}，它不存在` },
+      { en: `stream source ${from} does not exist`, zh: `stream 的来源 ${from} 不存在` },
       {
-        en: `there are ${formatIds(parts)}; a bolt without an input stream does not count`,
-        zh: `有 ${formatIds(parts)}；没有 stream 通向的 bolt 不算`,
+        en: `available components: ${formatIds(parts)} (bolts without an input stream are ignored)`,
+        zh: `现有组件：${formatIds(parts)}（不含没有输入 stream 的 bolt）`,
       },
     );
   if (grouping.type === "FIELDS" && grouping.args === undefined)
     refuse(
       "grouping",
-      { en: "a FIELDS grouping has no args", zh: "FIELDS grouping 没有 args" },
+      { en: "a FIELDS grouping is missing args", zh: "FIELDS grouping 缺少 args" },
       {
-        en: "args lists the fields, such as args: [word]",
-        zh: "args 写出字段名，例如 args: [word]",
+        en: "args must list the fields to group by, such as args: [word]",
+        zh: "args 用于列出分组字段，例如 args: [word]",
       },
     );
   if (grouping.type === "CUSTOM" && grouping.customClass === undefined)
     refuse(
       "grouping",
-      { en: "a CUSTOM grouping has no customClass", zh: "CUSTOM grouping 没有 customClass" },
+      { en: "a CUSTOM grouping is missing customClass", zh: "CUSTOM grouping 缺少 customClass" },
       {
-        en: "customClass is the class that chooses the tasks",
+        en: "customClass specifies the class that selects the target tasks",
         zh: "customClass 指定由哪个类来选择 task",
       },
     );
@@ -147,12 +147,12 @@ function refuseHooks({ workerHooks = [] }: TopologyDef, locations: SourceLocatio
   const hook = workerHooks.find(({ className }) => className !== "org.apache.storm.hooks.BaseWorkerHook");
   if (hook === undefined) return;
   const what = { en: `the worker hook ${hook.id} would never be called`, zh: `worker hook ${hook.id} 不会被调用` };
-  const why = { en: "workers of storm-lab have no hooks", zh: "storm-lab 的 worker 没有 hook" };
+  const why = { en: "storm-lab does not support worker hooks", zh: "storm-lab 不支持 worker hook" };
   throw fluxClassError(
     { location: locations.get(hook), what, why },
     {
-      en: "move the hook's code into open or prepare of a component, and remove the hook",
-      zh: "在组件的 open 或 prepare 里做这件事，并删去 hook",
+      en: "move the hook's code into a component's open or prepare method, and remove the hook",
+      zh: "请将 hook 的代码移到组件的 open 或 prepare 中，并删除该 hook",
     },
   );
 }
@@ -165,11 +165,11 @@ function refuseBoth(
   if ([spouts, bolts, streams].every((list) => list === undefined || list.length === 0)) return;
   const what = {
     en: "the file has both a topologySource and spouts, bolts or streams",
-    zh: "同时有 topologySource 和 spouts、bolts 或 streams",
+    zh: "文件同时定义了 topologySource 和 spouts、bolts 或 streams",
   };
   const why = {
-    en: "a topology is defined either by code or by this file",
-    zh: "要么由代码生成 topology，要么由这个文件描述",
+    en: "a topology can be defined in code or in this file, but not both",
+    zh: "topology 只能由代码或此文件之一定义",
   };
   throw fluxFileError([{ location: locations.get(source), what, why }]);
 }

@@ -51,32 +51,32 @@ const unknownArgError = defineError({
     zh: "topology 文件导出的函数不支持某个参数。",
   },
   hint: {
-    en: "Look up the arguments in the topology's file, or in its lab.",
-    zh: "查看 topology 的文件，或它所属的实验。",
+    en: "Check the topology file or its lab for the supported arguments.",
+    zh: "请在 topology 文件或对应的实验中查看支持的参数。",
   },
   exitCode: exitCodes.usage,
   describe: (arg: string) => ({
     what: /^(-f|--filter)$/.test(arg)
-      ? { en: `${arg} has no file after it`, zh: `${arg} 后面没有文件` }
-      : { en: `a YAML topology does not know "${arg}"`, zh: `YAML topology 不认识 "${arg}"` },
+      ? { en: `${arg} requires a file name`, zh: `${arg} 需要指定文件` }
+      : { en: `unknown argument "${arg}" for a YAML topology`, zh: `YAML topology 不支持参数“${arg}”` },
     why: {
-      en: "a YAML file takes no arguments; Flux's options are --filter FILE and --env-filter",
-      zh: "YAML 文件不接受参数；Flux 的选项是 --filter FILE 和 --env-filter",
+      en: "a YAML topology accepts only the Flux options --filter FILE and --env-filter",
+      zh: "YAML topology 只接受 Flux 选项 --filter FILE 和 --env-filter",
     },
     hint: {
-      en: `leave "${arg}" out, or write an option as shown above`,
-      zh: `去掉 "${arg}"，或按上面的写法给出选项`,
+      en: `remove "${arg}", or use one of the options above`,
+      zh: `请去掉“${arg}”，或使用上述选项`,
     },
   }),
 });
 
 function noFilterError(path: string): StormLabError {
   return fluxVariableError({
-    what: { en: `there is no file ${path} to filter with`, zh: `--filter 指定的文件 ${path} 不存在` },
-    why: { en: "the path is wrong, or relative to another folder", zh: "路径写错了，或相对路径的起点不对" },
+    what: { en: `filter file ${path} does not exist`, zh: `--filter 指定的文件 ${path} 不存在` },
+    why: { en: "the path is incorrect or relative to a different folder", zh: "路径有误，或相对路径的起点不正确" },
     hint: {
-      en: "correct the path after --filter, or create this file, with lines such as   kafka.topic=words",
-      zh: "改正 --filter 后面的路径，或创建这个文件，每行形如   kafka.topic=words",
+      en: "correct the path after --filter, or create the file with lines such as kafka.topic=words",
+      zh: "请更正 --filter 后的路径，或创建该文件，每行形如 kafka.topic=words",
     },
   });
 }

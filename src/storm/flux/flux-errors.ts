@@ -11,7 +11,7 @@ export interface Problem {
 
 const othersShown = 8;
 
-const correctIt: Text = { en: "correct the line", zh: "改正这一行" };
+const correctIt: Text = { en: "correct the line", zh: "请更正该行" };
 
 /** The first problem becomes the error's message, and the others are listed below it. */
 export const fluxFileError = defineError({
@@ -23,8 +23,8 @@ export const fluxFileError = defineError({
     zh: "YAML topology 不是合法的 YAML，或不符合 Storm Flux 的格式：有未知的键、类型不对的值，或不存在的 id。",
   },
   hint: {
-    en: "Correct the reported line. `storm-lab docs topologies/12-yaml` has an example.",
-    zh: "改正错误指出的那一行。storm-lab docs topologies/12-yaml 有一个例子。",
+    en: "Correct the reported line. For an example, run `storm-lab docs topologies/12-yaml`.",
+    zh: "请更正报错的行。运行 `storm-lab docs topologies/12-yaml` 可查看示例。",
   },
   exitCode: exitCodes.usage,
   describe: ([first, ...others]: readonly [Problem, ...Problem[]], hint: Text = correctIt) => ({
@@ -40,15 +40,16 @@ export const fluxClassError = defineError({
   code: "SL-FLUX-CLASS",
   meaning: {
     en:
-      "A YAML topology names a class that does not exist here. You can use FluxShellSpout and FluxShellBolt for programs in any " +
-      "language, TypeScript classes as ./file.ts#Name, and a few of Storm's own classes. Other Java classes need Apache Storm.",
+      "A YAML topology refers to a class that is not available. You can use FluxShellSpout and FluxShellBolt for " +
+      "programs in any language, TypeScript classes in the form ./file.ts#Name, and a few of Storm's built-in classes. " +
+      "Other Java classes require Apache Storm.",
     zh:
-      "YAML topology 指定的类在这里不存在，或调用方式不对。可以用 FluxShellSpout 和 FluxShellBolt 运行任何语言的程序，" +
-      "用 ./file.ts#Name 写 TypeScript 的类，还有几个 Storm 自带的类；其他 Java 类需要 Apache Storm。",
+      "YAML topology 指定的类不可用。可以使用 FluxShellSpout 和 FluxShellBolt 运行任意语言的程序，以 ./file.ts#Name 的形式引用 TypeScript 类，或使用部分 " +
+      "Storm 内置类；其他 Java 类需要 Apache Storm。",
   },
   hint: {
     en: "Use one of the supported classes, or submit the file to Apache Storm.",
-    zh: "改用这些类，或把文件提交给 Apache Storm。",
+    zh: "请改用受支持的类，或将文件提交到 Apache Storm。",
   },
   exitCode: exitCodes.usage,
   describe: ({ location, what, why }: Problem, hint: Text) => ({
@@ -73,11 +74,11 @@ function withLocation(location: string, what: Text): Text {
 export const fluxVariableError = defineError({
   code: "SL-FLUX-VARIABLE",
   meaning: {
-    en: `A YAML topology has a variable such as \${kafka.topic}, but no value for it.`,
+    en: "A YAML topology uses a variable, such as ${kafka.topic}, that has no value.",
     zh: `YAML topology 里有 \${kafka.topic} 这样的变量，却没有为它提供值。`,
   },
   hint: {
-    en: `Add --filter FILE.properties after the file, or --env-filter for variables such as \${ENV-USER}.`,
+    en: "Add --filter FILE.properties after the file name, or --env-filter for variables such as ${ENV-USER}.",
     zh: `在文件后面加上 --filter FILE.properties；\${ENV-USER} 这样的变量用 --env-filter。`,
   },
   exitCode: exitCodes.usage,

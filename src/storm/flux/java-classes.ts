@@ -108,10 +108,10 @@ export function checkCall(className: string, name: string, args: readonly unknow
       location,
       what,
       why: {
-        en: `it takes ${signatures || "nothing: there is no such method"}`,
-        zh: `它的参数是 ${signatures || "……没有这个方法"}`,
+        en: `expected arguments: ${signatures || "none (the method does not exist)"}`,
+        zh: `应传入的参数：${signatures || "无（该方法不存在）"}`,
       },
     },
-    { en: "correct the arguments", zh: "改正参数" },
+    { en: "correct the arguments", zh: "请更正参数" },
   );
 }

@@ -25,10 +25,10 @@ export async function resolveModules(runtime: Runtime, flux: FluxTopology): Prom
 }
 
 function noModuleError(location: string, path: string): Error {
-  const what = { en: `there is no file ${path}`, zh: `没有文件 ${path}` };
+  const what = { en: `file ${path} does not exist`, zh: `文件 ${path} 不存在` };
   const why = {
-    en: "the path of a class is relative to the folder of the YAML file",
-    zh: "类的路径从 YAML 文件所在的文件夹算起",
+    en: "class paths are relative to the folder that contains the YAML file",
+    zh: "类的路径相对于 YAML 文件所在的文件夹",
   };
-  return fluxClassError({ location, what, why }, { en: "correct the path", zh: "改正路径" });
+  return fluxClassError({ location, what, why }, { en: "correct the path", zh: "请更正路径" });
 }

@@ -112,19 +112,19 @@ export class ObjectFactory {
     if (later !== undefined) throw createdLaterError(this.#locations.get(part, key), id, this.#locations.get(later));
     const known = [...this.#components.keys()].join(", ");
     const what = {
-      en: `there is no component "${id}" above this reference`,
-      zh: `这个引用的上面没有 component "${id}"`,
+      en: `component "${id}" is not defined before this reference`,
+      zh: `component“${id}”在此引用之前未定义`,
     };
     const why =
       known === ""
         ? {
-            en: "a reference names an entry under components:, and there is none yet",
-            zh: "引用的是文件里的 component，但还没有声明任何一个",
+            en: 'a reference must point to an entry under "components:", but none has been defined yet',
+            zh: "引用必须指向 components: 下的条目，但目前尚未定义任何条目",
           }
-        : { en: `the components so far are: ${known}`, zh: `到这里为止的 component 有：${known}` };
+        : { en: `components defined so far: ${known}`, zh: `已定义的 component：${known}` };
     const hint = {
-      en: `correct the name, or declare "- id: ${id}" with its className under components:`,
-      zh: `改正名字，或在 components: 下声明 "- id: ${id}" 和它的 className`,
+      en: `correct the name, or declare "- id: ${id}" with its className under "components:"`,
+      zh: `请更正名称，或在 components: 下声明“- id: ${id}”及其 className`,
     };
     throw fluxFileError([{ location: this.#locations.get(part, key), what, why }], hint);
   }
@@ -132,16 +132,16 @@ export class ObjectFactory {
 
 function createdLaterError(location: string, id: string, declaredAt: string): Error {
   const what = {
-    en: `the component "${id}" of ${declaredAt} is created only after this reference`,
-    zh: `${declaredAt} 的 component "${id}" 要到这个引用之后才创建`,
+    en: `component "${id}" at ${declaredAt} is not created until after this reference`,
+    zh: `${declaredAt} 处的 component“${id}”在此引用之后才创建`,
   };
   const why = {
-    en: "as in Flux, components are created from top to bottom, and those of included files last",
+    en: "as in Flux, components are created from top to bottom, and those from included files are created last",
     zh: "和 Flux 一样，component 从上到下创建，被包含文件里的排在最后",
   };
   return fluxFileError([{ location, what, why }], {
-    en: `move "${id}" above the component that refers to it, into the same file`,
-    zh: `把 "${id}" 移到引用它的 component 上面，放在同一个文件里`,
+    en: `move "${id}" into the same file as the component that refers to it, and place it above that component`,
+    zh: `请将“${id}”移到引用它的 component 之前，并放在同一个文件中`,
   });
 }
 
@@ -154,25 +154,25 @@ function getOnlyEntry(value: unknown): readonly [string, unknown] | readonly [] 
 
 const otherClass: Text = {
   en:
-    "className: ./bolts.ts#MyBolt   for a TypeScript class; for Java classes, pack them and flux-core into a jar: " +
-    "storm-lab submit APP.jar org.apache.storm.flux.Flux FILE.yaml",
+    "for a TypeScript class, use `className: ./bolts.ts#MyBolt`; for Java classes, package them in a jar with " +
+    "flux-core and run: storm-lab submit APP.jar org.apache.storm.flux.Flux FILE.yaml",
   zh:
-    "className: ./bolts.ts#MyBolt   使用 TypeScript 的类；Java 的类要和 flux-core 一起打进 jar：" +
-    "storm-lab submit APP.jar org.apache.storm.flux.Flux FILE.yaml",
+    "TypeScript 类请写成 `className: ./bolts.ts#MyBolt`；Java 类请与 flux-core 一起打包成 jar，然后运行：storm-lab submit APP.jar " +
+    "org.apache.storm.flux.Flux FILE.yaml",
 };
 
 function unknownJavaClassError(location: string, className: string): Error {
   const near = findNearest(className, javaClassNames, 3);
   const shortNames = javaClassNames.map((name) => name.slice(name.lastIndexOf(".") + 1)).join(", ");
-  const what = { en: `there is no class ${className} here`, zh: `这里没有类 ${className}` };
+  const what = { en: `class ${className} not found`, zh: `未找到类 ${className}` };
   if (near !== null)
     return fluxClassError(
-      { location, what, why: { en: "it is probably misspelt", zh: "可能是写错了" } },
+      { location, what, why: { en: "the name is probably misspelt", zh: "类名可能有拼写错误" } },
       verbatim(`className: ${near}`),
     );
   const why = {
-    en: `storm-lab runs no Java classes for a YAML topology; of Storm's own classes it has ${shortNames}`,
-    zh: `YAML topology 在这里不能使用 Java 类；可用的 Storm 自带类有 ${shortNames}`,
+    en: `storm-lab does not run Java classes in a YAML topology; the supported built-in Storm classes are ${shortNames}`,
+    zh: `storm-lab 的 YAML topology 不支持 Java 类；可用的 Storm 内置类有 ${shortNames}`,
   };
   return fluxClassError({ location, what, why }, otherClass);
 }
@@ -187,7 +187,7 @@ function noSuchExportError(location: string, className: string, exports: Readonl
       what: { en: `${className} is not a class`, zh: `${className} 不是类` },
       why: {
         en: `${file} exports ${classes.join(", ") || "no class"}`,
-        zh: `${file} 导出的类：${classes.join("、") || "没有"}`,
+        zh: `${file} 导出的类：${classes.join("、") || "无"}`,
       },
     },
     verbatim(`className: ${file}#${example}`),
@@ -201,9 +201,9 @@ function noSuchMemberError(location: string, className: string, member: Text): E
       what: { en: `${className} has no ${member.en}`, zh: `${className} 没有${member.zh}` },
       why: {
         en: "a property needs a setter (set…) or a member that the constructor creates; a config method must be a method of the class",
-        zh: "property 要有对应的 set… 方法，或在构造之后就存在的成员；config method 是一个方法",
+        zh: "property 必须有对应的 set… 方法或由构造函数创建的成员；config method 必须是该类的方法",
       },
     },
-    { en: "correct the name, or add it to the class", zh: "改正名字，或在类里加上它" },
+    { en: "correct the name, or add the member to the class", zh: "请更正名称，或在类中添加该成员" },
   );
 }

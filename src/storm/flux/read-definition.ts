@@ -75,10 +75,10 @@ export function readDefinition(
 }
 
 function invalidYamlError(location: string, message: string): StormLabError {
-  const what = { en: `is not YAML: ${message}`, zh: `不是合法的 YAML：${message}` };
+  const what = { en: `invalid YAML: ${message}`, zh: `不是合法的 YAML：${message}` };
   const why = {
     en: "this line or the previous one is invalid: check for tabs, wrong indentation, or a missing space after a colon or dash",
-    zh: "这一行或上一行不符合 YAML：用了制表符、冒号或短横后缺少空格，或缩进不对",
+    zh: "本行或上一行有语法错误：请检查是否使用了制表符、缩进是否正确、冒号或短横线后是否缺少空格",
   };
   return fluxFileError([{ location, what, why }]);
 }
@@ -175,8 +175,11 @@ function withIds<T extends BeanDef>(element: Shape<T>): Shape<readonly T[]> {
 function describeDuplicateId(location: string, id: string): Problem {
   return {
     location,
-    what: { en: `the id ${id} is used twice`, zh: `id ${id} 出现了两次` },
-    why: { en: "ids must be unique, because streams and references use them", zh: "stream 和引用都靠 id 来查找对象" },
+    what: { en: `duplicate id ${id}`, zh: `id ${id} 重复` },
+    why: {
+      en: "ids must be unique, because streams and references use them",
+      zh: "stream 和引用都通过 id 查找对象，因此 id 必须唯一",
+    },
   };
 }
 
@@ -195,8 +198,8 @@ function listConfWarnings({ config = {}, spouts = [], bolts = [] }: TopologyDef,
         ? []
         : [
             {
-              en: `${location} ${key} is not a Storm key; did you mean ${guess}?`,
-              zh: `${location} ${key} 不是 Storm 的配置项；你是想写 ${guess} 吗？`,
+              en: `${location} ${key} is not a Storm configuration key; did you mean ${guess}?`,
+              zh: `${location} ${key} 不是 Storm 配置项；是否应为 ${guess}？`,
             },
           ];
     }),

@@ -104,15 +104,15 @@ function listAncestors(folder: string): string[] {
 }
 
 function includeNotFoundError(location: string, { file, resource = false }: IncludeDef): Error {
-  const what = { en: `there is no file ${file} to include`, zh: `没有可以包含的文件 ${file}` };
+  const what = { en: `included file ${file} does not exist`, zh: `要包含的文件 ${file} 不存在` };
   const why = resource
     ? {
-        en: "a resource is looked for in the folder of the topology's file and those above it",
+        en: "resources are looked up in the topology file's folder and its parent folders",
         zh: "resource 会在 topology 文件所在的文件夹及其上层文件夹里查找",
       }
     : {
-        en: "a file is looked for beside the topology's file, then in the working folder",
-        zh: "文件先在 topology 文件旁边查找，再在当前工作文件夹里查找",
+        en: "files are looked up in the topology file's folder, then in the working folder",
+        zh: "查找顺序为 topology 文件所在的文件夹、当前工作文件夹",
       };
   return fluxFileError([{ location, what, why }]);
 }
@@ -158,8 +158,8 @@ as in Flux, override does not apply to streams`,
   };
   return [
     ...ignored.map((key) => ({
-      en: `${locations.get(included, key)} the key ${key} of an included file is not read, as in Flux`,
-      zh: `${locations.get(included, key)} 和 Flux 一样，不读取被包含文件里的 ${key}`,
+      en: `${locations.get(included, key)} key ${key} is ignored in an included file, as in Flux`,
+      zh: `${locations.get(included, key)} 与 Flux 一样，被包含文件中的 ${key} 会被忽略`,
     })),
     ...(into.streams ?? []).flatMap(describeReplaced),
   ];

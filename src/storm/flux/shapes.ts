@@ -26,13 +26,13 @@ export type Shape<T> = (value: unknown, context: ValueContext) => T;
 export const string: Shape<string> = (value, context) =>
   typeof value === "string" || typeof value !== "object" || value instanceof Date
     ? (context.getRawText(context.path) ?? String(value))
-    : wrong(context, value, { en: "a string", zh: "文本" });
+    : wrong(context, value, { en: "a string", zh: "字符串" });
 
 export const className: Shape<string> = (value, context) => context.classNameHere(string(value, context));
 
 export const integer: Shape<number> = (value, context) => {
   const number = typeof value === "string" && value.trim() !== "" ? Number(value) : value;
-  return Number.isInteger(number) ? (number as number) : wrong(context, value, { en: "a whole number", zh: "整数" });
+  return Number.isInteger(number) ? (number as number) : wrong(context, value, { en: "an integer", zh: "整数" });
 };
 
 export const boolean: Shape<boolean> = (value, context) => {
@@ -45,7 +45,7 @@ export const boolean: Shape<boolean> = (value, context) => {
 export const anything: Shape<NonNullable<unknown>> = (value) => value as NonNullable<unknown>;
 
 export const map: Shape<Readonly<Record<string, unknown>>> = (value, context) => {
-  if (!isRecord(value)) return wrong(context, value, { en: "keys with values", zh: "键值对" });
+  if (!isRecord(value)) return wrong(context, value, { en: "a mapping", zh: "键值对" });
   context.locations.record(value, context.locate, context.path);
   return value;
 };
@@ -56,7 +56,7 @@ export function oneOf<T extends string>(choices: readonly T[]): Shape<T> {
     if (known !== undefined) return known;
     const near = findNearest(String(value), choices, 2);
     const list = choices.join(", ");
-    const meant = near === null ? { en: "", zh: "" } : { en: `; did you mean ${near}?`, zh: `；是不是 ${near}？` };
+    const meant = near === null ? { en: "", zh: "" } : { en: `; did you mean ${near}?`, zh: `；是否应为 ${near}？` };
     return wrong(context, value, { en: `one of ${list}${meant.en}`, zh: `${list} 之一${meant.zh}` });
   };
 }
@@ -79,8 +79,7 @@ export function record<T extends object>(
   const known = Object.keys(shapes);
   return (value, context) => {
     const { path, locations, locate, faults } = context;
-    if (!isRecord(value))
-      return wrong(context, value, { en: `${name.en}: keys with values`, zh: `${name.zh}：键值对` });
+    if (!isRecord(value)) return wrong(context, value, { en: `${name.en} (a mapping)`, zh: `${name.zh}（键值对）` });
     const made: Record<string, unknown> = {};
     locations.record(made, locate, path);
     for (const [key, each] of Object.entries(value)) {
@@ -94,9 +93,9 @@ export function record<T extends object>(
     if (missing !== undefined)
       faults.push({
         location: locate(path),
-        what: { en: `${name.en} has no ${missing}`, zh: `${name.zh} 没有 ${missing}` },
+        what: { en: `${name.en} is missing ${missing}`, zh: `${name.zh} 缺少 ${missing}` },
         why: {
-          en: `${name.en} needs ${required.join(", ")}`,
+          en: `${name.en} requires ${required.join(", ")}`,
           zh: `${name.zh} 必须有 ${required.join("、")}`,
         },
       });
@@ -111,7 +110,7 @@ function wrong(context: ValueContext, value: unknown, wants: Text): never {
   faults.push({
     location: locate(path),
     what: { en: `${key === "" ? "the file" : key} is ${is}`, zh: `${key === "" ? "文件" : `${key} `}是 ${is}` },
-    why: { en: `it must be ${wants.en}`, zh: `它应该是${padLatinStart(wants.zh)}` },
+    why: { en: `expected ${wants.en}`, zh: `应为${padLatinStart(wants.zh)}` },
   });
   return undefined as never;
 }
@@ -121,11 +120,11 @@ function unknownKey({ path, locate }: ValueContext, key: string, name: Text, kno
   const list = known.join(", ");
   return {
     location: locate(path),
-    what: { en: `${name.en} has no key ${shown(key)}`, zh: `${name.zh} 没有 ${shown(key)} 这个键` },
+    what: { en: `unknown key ${shown(key)} in ${name.en}`, zh: `${name.zh} 不支持键 ${shown(key)}` },
     why:
       near === null
-        ? { en: `its keys are ${list}`, zh: `它的键有 ${list}` }
-        : { en: `you probably meant ${near}`, zh: `可能是想写 ${near}` },
+        ? { en: `valid keys: ${list}`, zh: `可用的键：${list}` }
+        : { en: `you probably meant ${near}`, zh: `可能应为 ${near}` },
   };
 }
 

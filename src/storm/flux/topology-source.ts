@@ -47,13 +47,13 @@ function noMethodError(location: string, className: string, name: string): Error
   const what = { en: `${className} has no method ${name}`, zh: `${className} 没有方法 ${name}` };
   const why = {
     en: "a topology source needs a method that takes the config and returns the topology",
-    zh: "topologySource 用一个接收 config 的方法来生成 topology",
+    zh: "topologySource 必须提供一个接收 config 并返回 topology 的方法",
   };
   return fluxClassError({ location, what, why }, verbatim(`${name}(config) { …; return builder.createTopology(); }`));
 }
 
 function noTopologyError(location: string, className: string): Error {
-  const what = { en: `${className} returned no topology`, zh: `${className} 没有返回 topology` };
+  const what = { en: `${className} did not return a topology`, zh: `${className} 没有返回 topology` };
   const why = {
     en: "a method must return the result of createTopology; a function must return { name, conf, topology }",
     zh: "方法应返回 createTopology 的结果；函数应返回 { name, conf, topology }",

@@ -28,7 +28,7 @@ export function checkUnresolvedVariables(
         const location = locate(path);
         if (!isFilterEnabled(name, sources)) throw unresolvedVariableError(location, name);
         return {
-          en: `${location} \${${name}} has no value and stays as it is`,
+          en: `${location} \${${name}} has no value and was left unchanged`,
           zh: `${location} \${${name}} 没有值，保持原样`,
         };
       }),
@@ -43,10 +43,10 @@ export function unresolvedVariableError(location: string, name: string): StormLa
     what: { en: `${location} \${${name}} has no value`, zh: `${location} \${${name}} 没有值` },
     why: inEnvironment
       ? { en: "environment variables are substituted only with --env-filter", zh: "加上 --env-filter 才会填入环境变量" }
-      : { en: "its value comes from the file that --filter names", zh: "它的值来自 --filter 指定的文件" },
+      : { en: "the value is read from the file specified by --filter", zh: "该值从 --filter 指定的文件中读取" },
     hint: {
-      en: `add ${option} after the YAML file, and ${inEnvironment ? "first type" : "write into FILE.properties"}: ${line}`,
-      zh: `在 YAML 文件后面加上 ${option}，并${inEnvironment ? "先输入" : "在 FILE.properties 里写上"}：${line}`,
+      en: `add ${option} after the YAML file name, and ${inEnvironment ? "first run" : "add this line to FILE.properties"}: ${line}`,
+      zh: `请在 YAML 文件名后加上 ${option}，并${inEnvironment ? "先运行" : "在 FILE.properties 中添加"}：${line}`,
     },
   });
 }

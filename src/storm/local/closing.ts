@@ -16,19 +16,19 @@ export function closeInTime(runtime: Runtime, closed: Promise<void>, late: () =>
 export const closeTimeoutError = defineError({
   code: "SL-CLOSE-LATE",
   meaning: {
-    en: "Some components did not close in time after a run, so the run ended without them.",
-    zh: "运行已经结束，但有组件没有及时关闭；程序没有等它们。",
+    en: "Some components did not close in time after a run, so storm-lab stopped waiting for them.",
+    zh: "运行结束后，部分组件未能及时关闭，storm-lab 已不再等待。",
   },
   hint: { en: "make close and cleanup return quickly", zh: "让 close 和 cleanup 尽快返回" },
   exitCode: exitCodes.deadline,
   describe: (who: Text, waitedMs: number = closeMsMax) => ({
     what: {
-      en: `${who.en} did not close within ${waitedMs / 1000} s after the end of the run, so the run ended without it`,
-      zh: `运行结束 ${waitedMs / 1000} 秒后，${who.zh}仍未关闭，运行没有再等它`,
+      en: `${who.en} did not close within ${waitedMs / 1000} s of the end of the run, so storm-lab stopped waiting`,
+      zh: `运行结束 ${waitedMs / 1000} 秒后，${who.zh}仍未关闭，已不再等待`,
     },
     why: {
-      en: "its close, cleanup or execute does not return; on a cluster, the supervisor kills such a worker",
-      zh: "它的 close、cleanup 或 execute 不返回；在集群上，supervisor 会杀掉这样的 worker",
+      en: "a call to close, cleanup or execute did not return; on a cluster, the supervisor would kill the worker",
+      zh: "close、cleanup 或 execute 一直未返回；在集群上，supervisor 会杀掉这样的 worker",
     },
   }),
 });

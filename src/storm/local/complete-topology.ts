@@ -85,7 +85,7 @@ export async function completeTopology(
   const runtime = options.runtime ?? createRealRuntime({ name: "complete-topology", self: { command: [] } });
   const recorder = new Recorder();
   const conf = toConf(options.conf);
-  validateConf(conf, { en: "the topology's conf", zh: "topology 的配置" });
+  validateConf(conf, { en: "the topology configuration", zh: "topology 配置" });
   const running = await InProcessTopology.start({
     runtime,
     topologyId: "complete-topology",
@@ -181,13 +181,13 @@ function mockSpouts(topology: StormTopology, mockSources: CompleteTopologyOption
 const noSuchSpoutError = defineError({
   code: "SL-MOCK-SOURCE",
   meaning: { en: "A mocked source is not a spout of the topology.", zh: "mock 的数据源不是这个 topology 的 spout。" },
-  hint: { en: "correct the id", zh: "改正 id" },
+  hint: { en: "correct the id", zh: "请更正 id" },
   exitCode: exitCodes.usage,
   describe: (id: string, spouts: readonly string[]) => ({
     what: {
-      en: `mockSources names "${id}", but the topology has no such spout`,
-      zh: `mockSources 里有“${id}”，但 topology 没有这个 spout`,
+      en: `mockSources refers to "${id}", but the topology has no such spout`,
+      zh: `mockSources 指定了“${id}”，但 topology 中不存在该 spout`,
     },
-    why: { en: `its spouts are: ${spouts.join(", ")}`, zh: `它的 spout：${spouts.join(", ")}` },
+    why: { en: `available spouts: ${spouts.join(", ")}`, zh: `现有 spout：${spouts.join(", ")}` },
   }),
 });

@@ -16,19 +16,19 @@ export function completeWithin(
 
 const deadlineError = defineError({
   code: "SL-DEADLINE",
-  meaning: { en: "A wait has timed out.", zh: "等待超时。" },
+  meaning: { en: "The operation timed out.", zh: "等待超时。" },
   hint: {
-    en: "check that every bolt acks or fails every tuple, or give a larger deadlineMs to waitForCompletion or completeTopology",
-    zh: "检查每个 bolt 是否对每个 tuple 都 ack 或 fail，或给 waitForCompletion 或 completeTopology 更大的 deadlineMs",
+    en: "check that every bolt acks or fails every tuple, or pass a larger deadlineMs to waitForCompletion or completeTopology",
+    zh: "请检查每个 bolt 是否对所有 tuple 调用了 ack 或 fail，或调大 waitForCompletion 或 completeTopology 的 deadlineMs",
   },
   exitCode: exitCodes.deadline,
   describe: (name: string, deadlineMs: number) => ({
     what: {
-      en: `topology "${name}" was not complete after ${deadlineMs} ms`,
+      en: `topology "${name}" did not complete within ${deadlineMs} ms`,
       zh: `topology“${name}”在 ${deadlineMs} ms 后仍未完成`,
     },
     why: {
-      en: "a spout has not called exhausted(), or a tracked tuple is neither acked nor failed",
+      en: "a spout has not called exhausted(), or a tracked tuple was never acked or failed",
       zh: "有 spout 没有调用 exhausted()，或者有被跟踪的 tuple 既没 ack 也没 fail",
     },
   }),

@@ -71,7 +71,7 @@ export class LocalCluster implements AsyncDisposable {
   async submitTopology(name: string, conf: ConfLike | null, topology: StormTopology): Promise<LocalTopology> {
     validateTopologyName(name);
     const plain = toConf(conf);
-    validateConf(plain, { en: "the topology's conf", zh: "topology 的配置" });
+    validateConf(plain, { en: "the topology configuration", zh: "topology 配置" });
     const receive = getLocalSubmissionReceiver();
     if (receive !== null) await receive({ name, conf, topology, progressBar: false });
     if (this.#running.has(name)) throw topologyExistsError(name);
@@ -147,34 +147,34 @@ export class LocalCluster implements AsyncDisposable {
 const topologyExistsError = defineError({
   code: "SL-TOPOLOGY-EXISTS",
   meaning: { en: "A topology with this name is already running.", zh: "已经有同名的 topology 在运行。" },
-  hint: { en: "Kill it first, or choose another name.", zh: "先终止它，或换一个名字。" },
+  hint: { en: "Kill it first, or choose another name.", zh: "请先终止该 topology，或改用其他名称。" },
   exitCode: exitCodes.conflict,
   describe: (name: string) => ({
     what: {
-      en: `this LocalCluster already runs a topology "${name}"`,
-      zh: `这个 LocalCluster 已经在运行 topology“${name}”`,
+      en: `topology "${name}" is already running in this LocalCluster`,
+      zh: `topology“${name}”已在此 LocalCluster 中运行`,
     },
-    why: { en: "names are unique in a cluster", zh: "一个集群里的名字不能重复" },
+    why: { en: "topology names must be unique within a cluster", zh: "同一集群中的 topology 不能重名" },
     hint: {
-      en: `await cluster.killTopology("${name}") first, or choose another name`,
-      zh: `先 await cluster.killTopology("${name}")，或换一个名字`,
+      en: `call \`await cluster.killTopology("${name}")\` first, or choose another name`,
+      zh: `请先调用 \`await cluster.killTopology("${name}")\`，或改用其他名称`,
     },
   }),
 });
 
 const topologyUnknownError = defineError({
   code: "SL-TOPOLOGY-UNKNOWN",
-  meaning: { en: "No topology with this name is running.", zh: "没有这个名字的 topology 在运行。" },
-  hint: { en: "submit it first, or correct the name", zh: "先提交它，或改正名字" },
+  meaning: { en: "No topology with this name is running.", zh: "指定名称的 topology 未在运行。" },
+  hint: { en: "submit it first, or correct the name", zh: "请先提交该 topology，或更正名称" },
   exitCode: exitCodes.noCluster,
   describe: (name: string, running: Map<string, InProcessTopology>) => ({
-    what: { en: `this local cluster has no topology "${name}"`, zh: `这个本地集群里没有 topology“${name}”` },
+    what: { en: `topology "${name}" is not running in this local cluster`, zh: `本地集群中不存在 topology“${name}”` },
     why:
       running.size === 0
-        ? { en: "it has no topologies", zh: "它没有任何 topology" }
+        ? { en: "no topologies are running", zh: "当前没有正在运行的 topology" }
         : {
-            en: `running: ${[...running.keys()].join(", ")}`,
-            zh: `正在运行的：${[...running.keys()].join(", ")}`,
+            en: `running topologies: ${[...running.keys()].join(", ")}`,
+            zh: `正在运行的 topology：${[...running.keys()].join(", ")}`,
           },
   }),
 });

@@ -193,20 +193,20 @@ export class ProcessesTopology {
 function workerExitError(worker: number, workers: number, { code, signal }: ExitStatus): StormLabError {
   const how =
     signal === null
-      ? { en: `with exit code ${code}`, zh: `退出码 ${code}` }
-      : { en: `by ${signal}`, zh: `收到 ${signal}` };
+      ? { en: `with code ${code}`, zh: `退出码 ${code}` }
+      : { en: `on signal ${signal}`, zh: `收到 ${signal}` };
   return workerDiedError({
     what: {
-      en: `worker process ${worker + 1} of ${workers} ended ${how.en}`,
-      zh: `第 ${worker + 1} 个 worker 进程（共 ${workers} 个）结束了：${how.zh}`,
+      en: `worker process ${worker + 1} of ${workers} exited ${how.en}`,
+      zh: `第 ${worker + 1} 个 worker 进程（共 ${workers} 个）已退出：${how.zh}`,
     },
     why: {
-      en: "it was killed, ran out of memory, or the topology's code called process.exit",
-      zh: "它被杀掉了、内存不够了，或者 topology 的代码调用了 process.exit",
+      en: "the process was killed or ran out of memory, or the topology code called process.exit",
+      zh: "进程被杀掉、内存耗尽，或 topology 代码调用了 process.exit",
     },
     hint: {
-      en: "read its output above; on a cluster, the supervisor starts it again",
-      zh: "查看上面它的输出；在集群上，supervisor 会重新启动它",
+      en: "check the output above; on a cluster, the supervisor would restart the worker",
+      zh: "请查看上方的输出；在集群上，supervisor 会重启该 worker",
     },
   });
 }
@@ -214,22 +214,22 @@ function workerExitError(worker: number, workers: number, { code, signal }: Exit
 const workersTimeoutError = defineError({
   code: "SL-WORKER-SILENT",
   meaning: {
-    en: "A worker process of a local run did not report its counters in time: an execute or nextTuple does not return.",
+    en: "A worker process in a local run did not report its counters in time, because a call to execute or nextTuple has not returned.",
     zh: "本地运行的 worker 进程没有及时报告计数：某个 execute 或 nextTuple 一直没有返回。",
   },
   hint: {
-    en: "split long computations, or await between their parts",
+    en: "split long computations into steps, or await between the steps",
     zh: "把长时间的计算拆开，或在各部分之间 await",
   },
   exitCode: exitCodes.refused,
   describe: (workers: readonly number[], afterMs: number) => ({
     what: {
-      en: `worker process ${workers.join(", ")} has not answered for ${afterMs / 1000} s, so its counts are missing here`,
-      zh: `worker 进程 ${workers.join(", ")} 已有 ${afterMs / 1000} 秒没有应答，所以这里缺少它的计数`,
+      en: `worker process ${workers.join(", ")} has not responded for ${afterMs / 1000} s, so its counts are not included`,
+      zh: `worker 进程 ${workers.join(", ")} 已有 ${afterMs / 1000} 秒无响应，因此结果中不含其计数`,
     },
     why: {
-      en: "an execute or nextTuple does not return, and blocks its whole worker",
-      zh: "有一个 execute 或 nextTuple 不返回，阻塞了整个 worker",
+      en: "a call to execute or nextTuple has not returned and is blocking the whole worker",
+      zh: "某次 execute 或 nextTuple 调用一直未返回，阻塞了整个 worker",
     },
   }),
 });

@@ -142,8 +142,8 @@ export class ShellBolt extends BaseRichBolt {
     return (
       this.inputs.get(id) ??
       this.refuse({
-        en: `anchored a tuple to ${id}, which is acked, failed or unknown`,
-        zh: `把 tuple 锚定到了 ${id}，而它已经 ack、已经 fail 或不存在`,
+        en: `anchored a tuple to ${id}, which is unknown or was already acked or failed`,
+        zh: `将 tuple 锚定到了 ${id}，但该 tuple 不存在或已被 ack 或 fail`,
       })
     );
   }
@@ -153,8 +153,8 @@ export class ShellBolt extends BaseRichBolt {
     const tuple =
       this.inputs.get(key) ??
       this.refuse({
-        en: `sent ${command} for the tuple ${key}, which is acked, failed or unknown`,
-        zh: `对 tuple ${key} 发送了 ${command}，而它已经 ack、已经 fail 或不存在`,
+        en: `sent ${command} for tuple ${key}, which is unknown or was already acked or failed`,
+        zh: `对 tuple ${key} 发送了 ${command}，但该 tuple 不存在或已被 ack 或 fail`,
       });
     this.inputs.delete(key);
     this.hasMoved = true;

@@ -192,7 +192,7 @@ export class ShellProcess {
     const { startTimeoutMs } = this.#settings;
     await fs.makeDirectory(this.#pids);
     const timer = timers.after(startTimeoutMs, () =>
-      this.#end(noHandshakeError(this.name, `nothing came for ${startTimeoutMs / 1000} s`)),
+      this.#end(noHandshakeError(this.name, `no response for ${startTimeoutMs / 1000} s`)),
     );
     // Use an absolute path, because the process has a different working directory.
     const pidDir = (await fs.realPath(this.#pids)) ?? this.#pids;

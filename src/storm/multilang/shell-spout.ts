@@ -169,6 +169,6 @@ export class ShellSpout extends BaseRichSpout {
       this.endProbe(false);
     }
     this.isProbeOld = this.probe !== null;
-    return this.unanswered === 0 ? null : "the answer to a command";
+    return this.unanswered === 0 ? null : "its response to a command";
   }
 }

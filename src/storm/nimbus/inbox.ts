@@ -122,7 +122,8 @@ export class Inbox {
   }
 
   #requireInboxFile(location: string): string {
-    if (!this.#isOwn(location)) throw applicationError("INTERNAL_ERROR", `${location} is not a file in nimbus' inbox`);
+    if (!this.#isOwn(location))
+      throw applicationError("INTERNAL_ERROR", `${location} is not a file in the nimbus inbox`);
     return location;
   }
 

@@ -226,22 +226,22 @@ export class NimbusDaemon {
 const zooKeeperRefusedError = defineError({
   code: "SL-NIMBUS-LOST-AUTH",
   meaning: {
-    en: "ZooKeeper refuses the credentials of nimbus, which then can neither read nor write anything.",
-    zh: "ZooKeeper 不接受 nimbus 的认证信息，nimbus 因此什么都不能读写。",
+    en: "ZooKeeper rejected the nimbus credentials, so nimbus cannot read or write any data.",
+    zh: "ZooKeeper 拒绝了 nimbus 的凭据，nimbus 因此无法读写任何数据。",
   },
   hint: {
-    en: "check storm.zookeeper.auth.scheme and storm.zookeeper.auth.payload in nimbus' storm.yaml",
+    en: "check storm.zookeeper.auth.scheme and storm.zookeeper.auth.payload in the storm.yaml that nimbus uses",
     zh: "检查 nimbus 的 storm.yaml 里的 storm.zookeeper.auth.scheme 和 storm.zookeeper.auth.payload",
   },
   exitCode: exitCodes.access,
   describe: (servers: string) => ({
     what: {
-      en: `ZooKeeper at ${servers} refuses nimbus' credentials`,
+      en: `ZooKeeper at ${servers} rejected the nimbus credentials`,
       zh: `${servers} 上的 ZooKeeper 拒绝了 nimbus 的凭据`,
     },
     why: {
-      en: "the user or password is not the one that ZooKeeper accepts",
-      zh: "用户名或密码与 ZooKeeper 接受的不一致",
+      en: "the user name or password is incorrect",
+      zh: "用户名或密码不正确",
     },
   }),
 });

@@ -52,13 +52,13 @@ export class Readiness {
 const notReadyError = defineError({
   code: "SL-NIMBUS-NOT-READY",
   meaning: {
-    en: "Nimbus has started, but still waits for ZooKeeper, which keeps all its data.",
-    zh: "nimbus 已经启动，但还在等 ZooKeeper；它的全部状态都保存在那里。",
+    en: "Nimbus has started but is still waiting for ZooKeeper, which stores all of its data.",
+    zh: "nimbus 已启动，但仍在等待 ZooKeeper（nimbus 的所有数据都保存在其中）。",
   },
   hint: suggest(
     {
-      en: "{0}   shows whether a majority of the ZooKeeper servers runs; {1}   shows more",
-      zh: "{0}   显示是否有过半的 ZooKeeper 服务器在运行；{1}   显示更多信息",
+      en: "run `{0}` to check whether a majority of the ZooKeeper servers are running, or `{1}` for more details",
+      zh: "运行 `{0}` 检查是否有过半的 ZooKeeper 服务器在运行；运行 `{1}` 查看详情",
     },
     "storm-lab status",
     "storm-lab logs nimbus",
@@ -67,9 +67,12 @@ const notReadyError = defineError({
   retriable: true,
   describe: (timeoutMs: number) => ({
     what: {
-      en: `nimbus has been starting for more than ${timeoutMs} ms and cannot answer yet`,
-      zh: `nimbus 已经启动了 ${timeoutMs} ms 以上，还不能应答`,
+      en: `nimbus is still starting after ${timeoutMs} ms and cannot respond yet`,
+      zh: `nimbus 启动已超过 ${timeoutMs} ms，仍无法响应请求`,
     },
-    why: { en: "it waits for ZooKeeper, which keeps all its data", zh: "它在等 ZooKeeper，它的所有数据都保存在那里" },
+    why: {
+      en: "nimbus is waiting for ZooKeeper, which stores all of its data",
+      zh: "nimbus 正在等待 ZooKeeper，其所有数据都保存在 ZooKeeper 中",
+    },
   }),
 });

@@ -98,24 +98,24 @@ export class Sessions<T> {
 const tooManySessionsError = defineError({
   code: "SL-NIMBUS-SESSIONS",
   meaning: {
-    en: "Nimbus has reached its limit of open uploads, downloads or listings: clients started them and did not finish them.",
+    en: "Nimbus has reached its limit of open uploads, downloads or listings, because clients started them without finishing them.",
     zh: "未结束的上传、下载或列表会话数已达到 nimbus 的上限。",
   },
   hint: {
-    en: "Finish them, or wait: nimbus drops each one that stays idle.",
+    en: "Finish them, or wait for nimbus to close the idle ones.",
     zh: "结束这些会话；空闲一段时间的会话也会自动关闭。",
   },
   exitCode: exitCodes.refused,
   retriable: true,
   describe: (name: string, max: number, expiryMs: number) => ({
     what: {
-      en: `nimbus has ${max} open ${name}s and accepts no more`,
-      zh: `nimbus 已有 ${max} 个未完成的${name === "upload" ? "上传" : "下载"}，不再接受更多`,
+      en: `nimbus has reached its limit of ${max} open ${name}s`,
+      zh: `nimbus 未完成的${name === "upload" ? "上传" : "下载"}已达到 ${max} 个的上限`,
     },
-    why: { en: `clients start ${name}s and do not finish them`, zh: "客户端开始了传输，却没有完成" },
+    why: { en: `clients started ${name}s without finishing them`, zh: "客户端开始了传输，却没有完成" },
     hint: {
-      en: `try again later: nimbus closes an unfinished ${name} after ${expiryMs / 1000} s without data`,
-      zh: `稍后再试：未完成的传输 ${expiryMs / 1000} 秒没有数据，nimbus 就会关闭它`,
+      en: `try again later; nimbus closes an unfinished ${name} after ${expiryMs / 1000} s of inactivity`,
+      zh: `请稍后重试；未完成的传输空闲 ${expiryMs / 1000} 秒后会被 nimbus 关闭`,
     },
   }),
 });

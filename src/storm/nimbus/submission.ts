@@ -99,7 +99,7 @@ export class Submissions {
     const whyNoJava = isJavaTopology(request.topology) ? explainNoJava(await state.getSupervisorInfos()) : null;
     const cluster = { isApache: false, conf, blobs, stormVersion, whyNoJava };
     const submittedConf = validateSubmission(request.topology, request.jsonConf, cluster);
-    if (this.#names.has(name)) throw alreadyAliveError(name, "it is being submitted at this moment");
+    if (this.#names.has(name)) throw alreadyAliveError(name, "it is currently being submitted");
     this.#names.add(name);
     try {
       await this.#start(request, submittedConf, term);
@@ -115,8 +115,11 @@ export class Submissions {
     if (id === null) return;
     const base = await this.#context.state.getStormBase(id);
     const waitSecs = base?.topology_action_options?.kill_options?.wait_secs ?? 0;
-    const killed = `it is being killed and will be gone within ${waitSecs} s; submit it then`;
-    throw alreadyAliveError(name, base?.status === "KILLED" ? killed : "kill it first, or submit with another name");
+    const killed = `it is being killed and will be removed within ${waitSecs} s; submit it again after that`;
+    throw alreadyAliveError(
+      name,
+      base?.status === "KILLED" ? killed : "kill it first, or submit under a different name",
+    );
   }
 
   async #start(request: SubmitRequest, submittedConf: ConfObject, term: Term): Promise<void> {

@@ -196,7 +196,7 @@ export class TopologyActions {
 
 async function replaceStormBase(term: Term, id: string, base: StormBase, version: number): Promise<void> {
   if (await term.writes.replaceStorm(id, base, version)) return;
-  throw applicationError("INTERNAL_ERROR", `somebody else changed ${id} at the same time; try again`);
+  throw applicationError("INTERNAL_ERROR", `${id} was modified concurrently; try again`);
 }
 
 function describeNoTransition(event: TopologyEvent, status: StormBase["status"], id: string): string {
@@ -206,8 +206,8 @@ function describeNoTransition(event: TopologyEvent, status: StormBase["status"],
 const refusalReasons: Readonly<Record<StormBase["status"], string>> = {
   ACTIVE: "",
   INACTIVE: "",
-  REBALANCING: "it is being rebalanced; wait until that is done, or kill it",
-  KILLED: "it is being killed; wait until it is gone, then submit it again",
+  REBALANCING: "it is being rebalanced; wait for the rebalance to finish, or kill it",
+  KILLED: "it is being killed; wait until it has been removed, then submit it again",
 };
 
 function noTransitionError(event: TopologyEvent, status: StormBase["status"], id: string): Error {

@@ -62,7 +62,9 @@ export function validateSubmission(topology: StormTopology, jsonConf: string, cl
   if (isApache || !isJava) return conf;
   validateStormVersion(topology, cluster.stormVersion);
   if (whyNoJava !== null)
-    throw invalidTopologyError(`Java topologies need a node with Java 17 or later, and there is none (${whyNoJava})`);
+    throw invalidTopologyError(
+      `Java topologies require a node with Java 17 or later, but none is available (${whyNoJava})`,
+    );
   return conf;
 }
 
@@ -82,10 +84,10 @@ function validateConfText(jsonConf: string, isJava: boolean, isApache: boolean):
   try {
     conf = parseJsonObject(jsonConf === "" ? "{}" : jsonConf);
   } catch (error) {
-    throw invalidTopologyError(`The topology's conf is not a JSON object: ${getErrorMessage(error)}`);
+    throw invalidTopologyError(`The topology configuration is not a JSON object: ${getErrorMessage(error)}`);
   }
   try {
-    const checked = checkConf(conf, () => "in the topology's conf,");
+    const checked = checkConf(conf, () => "in the topology configuration,");
     if (!isApache) checkForOwnEngine(checked, { isJava });
   } catch (error) {
     throw isStormLabError(error) ? invalidTopologyError(`${error.message}: ${error.why}; ${error.hint}`) : error;
@@ -106,7 +108,7 @@ export function validateTopology(
   }
   for (const [id, { common }] of topology.spouts) {
     if (common.inputs.length > 0)
-      throw invalidTopologyError(`May not declare inputs for a spout: "${id}" subscribes to something`);
+      throw invalidTopologyError(`May not declare inputs for a spout: "${id}" subscribes to a stream`);
   }
   if (!isApache && !isJavaTopology(topology)) refuseForeign(topology);
   for (const [id, { common }] of topology.bolts) validateInputs(id, common, topology, isApache);
@@ -119,13 +121,15 @@ function validateBlobs(conf: ConfObject, stored: StoredBlobs, isApache: boolean)
   for (const { key, name } of listMappedBlobs(conf)) {
     const blob = `The blob "${formatName(key)}" of topology.blobstore.map`;
     if (!stored.has(key))
-      throw invalidTopologyError(`${blob} does not exist: store it first, with storm-lab blobstore create KEY -f FILE`);
+      throw invalidTopologyError(
+        `${blob} does not exist: create it first with \`storm-lab blobstore create KEY -f FILE\``,
+      );
     if (isApache) continue;
     if (!isBlobKey(name))
       throw invalidTopologyError(
-        `${blob} cannot be named "${formatName(name)}": a localname has letters, digits, blanks, . _ and -`,
+        `${blob} cannot be named "${formatName(name)}": a localname may contain only letters, digits, spaces, ".", "_" and "-"`,
       );
-    if (taken.has(name)) throw invalidTopologyError(`${blob} needs another localname: "${name}" is taken`);
+    if (taken.has(name)) throw invalidTopologyError(`${blob} needs a different localname: "${name}" is already in use`);
     taken.add(name);
   }
 }
@@ -133,12 +137,10 @@ function validateBlobs(conf: ConfObject, stored: StoredBlobs, isApache: boolean)
 function validateIds(topology: StormTopology): void {
   for (const [id, { common }] of getAllComponents(topology)) {
     if (isSystemId(id) || id === "") {
-      throw invalidTopologyError(
-        `"${id}" is not a valid component id: it must not be empty, and must not begin with __`,
-      );
+      throw invalidTopologyError(`"${id}" is not a valid component id: it must not be empty or start with __`);
     }
     if (topology.spouts.has(id) && topology.bolts.has(id)) {
-      throw invalidTopologyError(`Duplicate component ids: [${id}] is a spout and a bolt; rename one of them`);
+      throw invalidTopologyError(`Duplicate component ids: [${id}] is both a spout and a bolt; rename one of them`);
     }
     for (const streamId of common.streams.keys()) {
       if (isSystemId(streamId)) {
@@ -189,7 +191,8 @@ function validateInputs(id: string, { inputs }: ComponentCommon, topology: Storm
     }
     if (!isApache && (grouping.direct !== undefined) !== stream.direct) {
       throw invalidTopologyError(
-        `Component: [${id}] and stream [${streamId}] of component [${componentId}]: a direct stream and a direct grouping must go together`,
+        `Component: [${id}] and stream [${streamId}] of component [${componentId}]: a direct stream requires a direct ` +
+          "grouping, and vice versa",
       );
     }
   }
@@ -203,7 +206,7 @@ function validateSize(topology: StormTopology, conf: ConfObject, cluster: StormC
     const own = getConfNumber(getComponentConf(component), "topology.tasks", hint);
     if (!Number.isInteger(hint) || hint < 1 || hint > parallelismMax || !Number.isInteger(own) || own < 1) {
       throw invalidTopologyError(
-        `Component: [${id}] has ${hint} executors and ${own} tasks: both must be whole numbers from 1 to ${parallelismMax}`,
+        `Component: [${id}] has ${hint} executors and ${own} tasks: both must be integers from 1 to ${parallelismMax}`,
       );
     }
     tasks += own;

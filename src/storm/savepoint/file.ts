@@ -105,7 +105,7 @@ async function* readRange(handle: FileHandle, start: number, end: number): Async
   for (let position = start; position < end; ) {
     const bytes = new Uint8Array(Math.min(chunkBytes, end - position));
     const count = await handle.read(bytes, position);
-    if (count === 0) throw new Error("the savepoint's file became shorter while it was read");
+    if (count === 0) throw new Error("the savepoint file was truncated while it was being read");
     yield bytes.subarray(0, count);
     position += count;
   }
@@ -118,18 +118,18 @@ async function readText(handle: FileHandle, start: number, end: number): Promise
 }
 
 const reasons = {
-  missing: { en: "there is no such file", zh: "没有这个文件" },
-  other: { en: "it does not begin like a savepoint", zh: "它的开头不像 savepoint" },
-  damaged: { en: "it is truncated or damaged: its checksum does not match", zh: "它不完整或已损坏：校验和不符" },
+  missing: { en: "the file does not exist", zh: "文件不存在" },
+  other: { en: "the file does not start with a savepoint header", zh: "文件头不是 savepoint 格式" },
+  damaged: { en: "the file is truncated or damaged (checksum mismatch)", zh: "文件不完整或已损坏（校验和不匹配）" },
 } as const;
 
 function badFileError(path: string, why: (typeof reasons)[keyof typeof reasons]): StormLabError {
   return savepointFileError({
-    what: { en: `${path} cannot be restored`, zh: `无法恢复 ${path}` },
+    what: { en: `cannot restore ${path}`, zh: `无法恢复 ${path}` },
     why,
     hint: {
-      en: "nothing has changed; name the file of a savepoint, or copy it again",
-      zh: "没有做任何改动；请指定 savepoint 的文件，或者重新复制一次",
+      en: "no changes were made; specify a savepoint file, or copy the file again",
+      zh: "未做任何更改；请指定 savepoint 文件，或重新复制该文件",
     },
   });
 }

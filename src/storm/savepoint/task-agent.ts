@@ -107,7 +107,7 @@ export class TaskAgent implements TaskSavepoints {
   async #poll(): Promise<void> {
     const { transactional, topologyId, runtime } = this.#context;
     if (this.#session !== null && (await this.#hasExpired(this.#session))) {
-      runtime.log.warn("The savepoint command has stopped renewing its request. The topology resumes.");
+      runtime.log.warn("The savepoint command stopped renewing its request. Resuming the topology.");
       await this.#endSession();
       return transactional.remove(getTopologyPath(topologyId));
     }

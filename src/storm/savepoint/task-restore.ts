@@ -104,10 +104,10 @@ const submitAgain = {
 
 function unfinishedRestoreError(): StormLabError {
   return savepointRestoreError({
-    what: { en: "the savepoint of this topology is not restored", zh: "这个 topology 的 savepoint 还没有恢复" },
+    what: { en: "the savepoint for this topology has not been restored", zh: "该 topology 的 savepoint 尚未恢复" },
     why: {
-      en: "the submit command exited before it wrote the positions of the sources",
-      zh: "提交在写入数据源的位置之前就结束了",
+      en: "the submit command exited before writing the source positions",
+      zh: "submit 命令在写入数据源位置之前已退出",
     },
     hint: submitAgain,
   });
@@ -118,12 +118,12 @@ function unclaimedStateError({ component, name }: StoredSection): StormLabError 
   return savepointRestoreError({
     what: {
       en: `the savepoint has a state${state} for "${component}", but this component has no such state`,
-      zh: `savepoint 里有 "${component}" 的状态${state}，但这个组件没有这样的状态`,
+      zh: `savepoint 中包含“${component}”的状态${state}，但该组件没有此状态`,
     },
-    why: { en: "the state would be lost", zh: "这个状态会丢失" },
+    why: { en: "the state would be lost", zh: "该状态将会丢失" },
     hint: {
-      en: `give the state its earlier name and kind, and ${submitAgain.en}`,
-      zh: `请恢复状态原来的名字和种类，然后${submitAgain.zh}`,
+      en: `restore the state's original name and kind, then ${submitAgain.en}`,
+      zh: `状态的名称和类型须与原来一致；改回后，${submitAgain.zh}`,
     },
   });
 }

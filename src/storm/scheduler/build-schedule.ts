@@ -58,21 +58,21 @@ function describeSlotNeed(
   if (waiting > 0)
     return {
       en: `Not enough slots for ${waiting} of ${executors.length} executors`,
-      zh: `slot 不够，${waiting}/${executors.length} 个 executor 没有分配`,
+      zh: `slot 不足，${waiting}/${executors.length} 个 executor 未分配`,
     };
   return workers >= usefulWorkers
     ? null
     : {
         en: `Not enough slots for ${usefulWorkers} workers, so all executors run in ${workers}`,
-        zh: `slot 不够运行 ${usefulWorkers} 个 worker，所有 executor 都在 ${workers} 个 worker 里`,
+        zh: `slot 不足以运行 ${usefulWorkers} 个 worker，所有 executor 都在 ${workers} 个 worker 中运行`,
       };
 }
 
 function describeOnlyHost(cluster: Cluster, host: string): Text {
   const isThere = [...cluster.nodes].some(({ supervisor }) => supervisor?.host === host);
   return {
-    en: `${topologyHostKey} is ${host}, and ${isThere ? "it has no free slot" : "no supervisor runs there"}`,
-    zh: `${topologyHostKey} 是 ${host}，而${isThere ? "它没有空闲的 slot" : "那里没有 supervisor 在运行"}`,
+    en: `${topologyHostKey} is ${host}, but ${isThere ? "that host has no free slots" : "no supervisor is running on that host"}`,
+    zh: `${topologyHostKey} 为 ${host}，但${isThere ? "该主机没有空闲 slot" : "该主机上没有运行 supervisor"}`,
   };
 }
 
@@ -87,14 +87,21 @@ function explainNoSlots(cluster: Cluster): Text {
     if (open) dead += cluster.deadPorts.get(id)?.size ?? 0;
     else closed += slots;
   }
-  if (all === 0) return { en: "no supervisor offers a slot", zh: "没有 supervisor 提供 slot" };
+  if (all === 0) return { en: "no supervisor has any slots", zh: "没有 supervisor 提供 slot" };
   const parts = [
-    { en: `${all} in all`, zh: `共 ${all} 个 slot` },
+    { en: `${all} in total`, zh: `共 ${all} 个 slot` },
     { en: `${cluster.countFreeSlots()} free`, zh: `空闲 ${cluster.countFreeSlots()} 个` },
     ...(dead === 0
       ? []
-      : [{ en: `${dead} of dead workers, free in the next round`, zh: `${dead} 个属于已退出的 worker，下一轮释放` }]),
-    ...(closed === 0 ? [] : [{ en: `${closed} on hosts closed to it`, zh: `${closed} 个在它不能使用的主机上` }]),
+      : [{ en: `${dead} held by dead workers until the next round`, zh: `${dead} 个属于已退出的 worker，下一轮释放` }]),
+    ...(closed === 0
+      ? []
+      : [
+          {
+            en: `${closed} on hosts that this topology cannot use`,
+            zh: `${closed} 个位于该 topology 无法使用的主机上`,
+          },
+        ]),
   ];
   return { en: parts.map(({ en }) => en).join(", "), zh: parts.map(({ zh }) => zh).join("，") };
 }

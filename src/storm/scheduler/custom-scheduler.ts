@@ -53,8 +53,8 @@ export async function scheduleByFunction(
     const got = cluster.getWorkers(topology).length;
     const desired = topology.usefulWorkers;
     const text = {
-      en: `The scheduler gave it ${got} of ${desired} slots`,
-      zh: `它需要 ${desired} 个 slot，调度器给了 ${got} 个`,
+      en: `The scheduler assigned ${got} of ${desired} requested slots`,
+      zh: `需要 ${desired} 个 slot，调度器分配了 ${got} 个`,
     };
     return got < desired ? [[topology.id, { ...text, isWithheld: true }] as const] : [];
   });
@@ -76,28 +76,28 @@ export function findScheduleProblem({ supervisors, topologies }: SchedulerInput,
     if (!Array.isArray(slots))
       return {
         en: `the result has no list of slots for ${id}`,
-        zh: `答案里没有 ${id} 的 slot 列表`,
+        zh: `返回结果中缺少 ${id} 的 slot 列表`,
       };
     const offered = supervisors.flatMap((each) => (closedSupervisors.includes(each.id) ? [] : each.slots));
     for (const slot of slots) {
       if (!offered.includes(slot) && !now.includes(slot)) {
         const shown = inspect(slot, { breakLength: Number.POSITIVE_INFINITY }).slice(0, 60);
-        const en = `${id} gets ${shown}, but no supervisor offers it such a slot`;
-        return { en, zh: `${id} 得到了 ${shown}，可是没有 supervisor 向它提供这样的 slot` };
+        const en = `${id} was assigned ${shown}, but that slot is not available to it on any supervisor`;
+        return { en, zh: `${shown} 被分配给 ${id}，但没有 supervisor 为其提供该 slot` };
       }
       const owner = owners.get(slot);
       if (owner !== undefined) {
         const { en, zh } =
           owner === id
-            ? { en: `to ${id}`, zh: `两次都给了 ${id}` }
-            : { en: `to ${owner} and to ${id}`, zh: `给了 ${owner}，又给了 ${id}` };
-        return { en: `slot ${slot} is given twice, ${en}`, zh: `slot ${slot} 分了两次：${zh}` };
+            ? { en: `both times to ${id}`, zh: `两次都分配给 ${id}` }
+            : { en: `to ${owner} and to ${id}`, zh: `分别分配给 ${owner} 和 ${id}` };
+        return { en: `slot ${slot} was assigned twice, ${en}`, zh: `slot ${slot} 被重复分配：${zh}` };
       }
       owners.set(slot, id);
     }
     if (slots.length > Math.max(numWorkers, now.length)) {
-      const en = `${id} gets ${slots.length} slots, but its numWorkers is ${numWorkers}`;
-      return { en, zh: `${id} 得到了 ${slots.length} 个 slot，可它的 numWorkers 是 ${numWorkers}` };
+      const en = `${id} was assigned ${slots.length} slots, but its numWorkers is ${numWorkers}`;
+      return { en, zh: `为 ${id} 分配了 ${slots.length} 个 slot，但其 numWorkers 为 ${numWorkers}` };
     }
   }
   return null;

@@ -31,8 +31,8 @@ export function scheduleIsolated(cluster: Cluster, machines: Machines): Readonly
     for (const { slot } of nodes.filter(({ open }) => open).flatMap(listWorkers)) cluster.free(slot);
   const names = unmet.map(({ topology }) => topology.details.name).join(", ");
   const waiting = {
-    en: `Waits until isolated topologies have their machines: ${names}`,
-    zh: `正在等待这些隔离的 topology 得到机器：${names}`,
+    en: `Waiting for isolated topologies to be assigned machines: ${names}`,
+    zh: `正在等待为以下隔离的 topology 分配机器：${names}`,
   };
   return new Map([
     ...others.map(({ id }) => [id, waiting] as const),
@@ -127,7 +127,7 @@ function toSignature(executors: readonly PlannedExecutor[]): string {
 function describeUnmet(sizes: readonly number[], machines: number): Text {
   const have = Math.max(0, machines - sizes.length);
   return {
-    en: `Not enough machines: ${have} of ${machines} for this isolated topology; the next must have ${sizes[0]} slots`,
-    zh: `机器不够：这个隔离的 topology 需要 ${machines} 台，现有 ${have} 台；下一台必须有 ${sizes[0]} 个 slot`,
+    en: `Not enough machines: this isolated topology has ${have} of ${machines}; the next machine must have ${sizes[0]} slots`,
+    zh: `机器不足：该隔离的 topology 需要 ${machines} 台，现有 ${have} 台；下一台必须有 ${sizes[0]} 个 slot`,
   };
 }

@@ -59,21 +59,24 @@ function readNumber(conf: Conf, key: string, missing: number): number {
 const unknownSchedulerError = defineError({
   code: "SL-SCHEDULER",
   meaning: {
-    en: "The key storm.scheduler names a scheduler that storm-lab does not have.",
-    zh: "storm-lab 没有 storm.scheduler 指定的调度器。",
+    en: "storm.scheduler specifies a scheduler that storm-lab does not support.",
+    zh: "storm-lab 不支持 storm.scheduler 指定的调度器。",
   },
   hint: {
-    en: "Remove the key, or use one of the names in `storm-lab docs storm-yaml`.",
-    zh: "去掉这个配置项，或使用 storm-lab docs storm-yaml 里的一个名字。",
+    en: "Remove the key, or use one of the schedulers listed by `storm-lab docs storm-yaml`.",
+    zh: "请删除该配置项，或改用 `storm-lab docs storm-yaml` 中列出的调度器。",
   },
   exitCode: exitCodes.usage,
   describe: (name: string) => ({
-    what: { en: `storm.scheduler is ${JSON.stringify(name)}`, zh: `storm.scheduler 是 ${JSON.stringify(name)}` },
-    why: { en: "storm-lab has no scheduler with this name", zh: "storm-lab 没有叫这个名字的调度器" },
+    what: {
+      en: `storm.scheduler is set to ${JSON.stringify(name)}`,
+      zh: `storm.scheduler 的值为 ${JSON.stringify(name)}`,
+    },
+    why: { en: "storm-lab does not support this scheduler", zh: "storm-lab 不支持该调度器" },
     hint: suggest(
       {
-        en: `remove storm.scheduler, or name another, such as ${defaultName}; {0}   lists them`,
-        zh: `删掉 storm.scheduler，或另选一个，比如 ${defaultName}；{0}   列出所有调度器`,
+        en: `remove storm.scheduler or choose another scheduler, such as ${defaultName}; run \`{0}\` to list them`,
+        zh: `请删除 storm.scheduler，或改用其他调度器（如 ${defaultName}）；运行 \`{0}\` 查看调度器列表`,
       },
       "storm-lab docs storm-yaml",
     ),

@@ -31,22 +31,22 @@ export function createAnchoringCollector(collector: OutputCollector, ack: (tuple
 const unanchoredEmitError = defineError({
   code: "SL-STATEFUL-ANCHOR",
   meaning: {
-    en: "A bolt emitted a tuple without an anchor, in a topology with stateful bolts: if it is lost, it is not replayed.",
-    zh: "topology 里有带状态的 bolt，而某个 bolt 发出了没有锚定的 tuple：这样的 tuple 丢失后不会重发。",
+    en: "A bolt emitted an unanchored tuple in a topology with stateful bolts. If the tuple is lost, it will not be replayed.",
+    zh: "在含有状态 bolt 的 topology 中，某个 bolt 发出了未锚定的 tuple。此类 tuple 丢失后不会重发。",
   },
   hint: {
     en: "anchor it to its input tuple: collector.emit(tuple, [word])",
-    zh: "把它锚定到输入的 tuple：collector.emit(tuple, [word])",
+    zh: "请将其锚定到输入 tuple：collector.emit(tuple, [word])",
   },
   exitCode: exitCodes.refused,
   describe: () => ({
     what: {
-      en: "a bolt emitted a tuple without an anchor, in a topology with stateful bolts",
-      zh: "topology 里有带状态的 bolt，而某个 bolt 发出了没有锚定的 tuple",
+      en: "a bolt emitted an unanchored tuple in a topology with stateful bolts",
+      zh: "在含有状态 bolt 的 topology 中，某个 bolt 发出了未锚定的 tuple",
     },
     why: {
-      en: "if such a tuple is lost, it is not replayed, and the state never counts it",
-      zh: "这样的 tuple 丢失后没有人会重发，状态里就永远缺少它",
+      en: "an unanchored tuple is not replayed if it is lost, so it would never reach the state",
+      zh: "未锚定的 tuple 丢失后不会重发，也就不会计入状态",
     },
   }),
 });

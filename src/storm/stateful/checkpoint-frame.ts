@@ -22,10 +22,10 @@ export const checkpointFrame: TopologyFrame = {
 const onCycle = defineError({
   code: "SL-STATEFUL-CYCLE",
   meaning: {
-    en: "A topology with stateful bolts has a cycle: a bolt on it would wait for its own part of a checkpoint.",
+    en: "A topology with stateful bolts contains a cycle, so a bolt in the cycle would wait for itself during a checkpoint.",
     zh: "带状态的 topology 里有环：环上的 bolt 会一直等待自己的那一份 checkpoint。",
   },
-  hint: { en: "remove the cycle", zh: "去掉这个环" },
+  hint: { en: "remove the cycle", zh: "请消除 topology 中的环" },
   exitCode: exitCodes.usage,
   describe: (cycle: readonly string[]) => ({
     what: {
@@ -33,8 +33,8 @@ const onCycle = defineError({
       zh: `带有状态 bolt 的 topology 里有环：${cycle.join(" → ")}`,
     },
     why: {
-      en: "a bolt saves its state after all bolts before it; on a cycle it would wait for itself",
-      zh: "bolt 要等它前面的所有 bolt 保存完状态才保存；在环上它会等待自己",
+      en: "a bolt saves its state only after all upstream bolts have saved theirs, so in a cycle it would wait for itself",
+      zh: "bolt 须等所有上游 bolt 保存状态后才能保存，因此环上的 bolt 会一直等待自身",
     },
   }),
 });

@@ -177,14 +177,14 @@ const noAckersError = defineError({
     zh: "topology 里有带状态的 bolt，却没有 acker，因此无法判断 checkpoint 何时完成。",
   },
   hint: {
-    en: "remove topology.acker.executors from the topology's conf, or set it to 1 or more",
-    zh: "从 topology 的配置里删掉 topology.acker.executors，或把它设为 1 或更大",
+    en: "remove topology.acker.executors from the topology configuration, or set it to at least 1",
+    zh: "请从 topology 配置中删除 topology.acker.executors，或将其设为不小于 1 的值",
   },
   exitCode: exitCodes.usage,
   describe: () => ({
     what: { en: "a topology with stateful bolts has no ackers", zh: "带有状态 bolt 的 topology 没有 acker" },
     why: {
-      en: "a checkpoint is done when all bolts have acked it, and only ackers can tell that",
+      en: "a checkpoint is complete when all bolts have acked it, which only ackers can detect",
       zh: "所有 bolt 都 ack 之后 checkpoint 才算完成，而只有 acker 能判断这一点",
     },
   }),

@@ -8,12 +8,12 @@ export function invalidWindowError(what: Text): StormLabError {
   return windowError({
     what,
     why: {
-      en: "a windowed bolt needs a window; its length and slide are numbers of tuples or durations, and must be whole numbers above 0",
-      zh: "窗口 bolt 需要一个窗口；窗口的长度和滑动间隔是 tuple 个数或时长，必须是大于 0 的整数",
+      en: "a windowed bolt requires a window whose length and sliding interval are tuple counts or durations, given as positive integers",
+      zh: "窗口 bolt 必须配置窗口；窗口长度和滑动间隔为 tuple 个数或时长，且必须是正整数",
     },
     hint: {
-      en: "give the bolt a window such as .withWindow(Duration.seconds(10), Duration.seconds(5)), or .withTumblingWindow(Count.of(100))",
-      zh: "给 bolt 一个窗口，比如 .withWindow(Duration.seconds(10), Duration.seconds(5)) 或 .withTumblingWindow(Count.of(100))",
+      en: "configure a window, such as .withWindow(Duration.seconds(10), Duration.seconds(5)) or .withTumblingWindow(Count.of(100))",
+      zh: "请为 bolt 配置窗口，例如 .withWindow(Duration.seconds(10), Duration.seconds(5)) 或 .withTumblingWindow(Count.of(100))",
     },
   });
 }
@@ -22,26 +22,27 @@ export function invalidWindowError(what: Text): StormLabError {
 export const windowLimitError = defineError({
   code: "SL-WINDOW-LIMIT",
   meaning: {
-    en: "A window keeps its tuples longer than `topology.message.timeout.secs`, or more of them than `topology.max.spout.pending`.",
+    en: `A window holds its tuples for longer than \`topology.message.timeout.secs\`, or holds more tuples than \
+\`topology.max.spout.pending\`.`,
     zh: "窗口保留 tuple 的时间超过 `topology.message.timeout.secs`，或者数量超过 `topology.max.spout.pending`。",
   },
   hint: {
-    en: "Raise that key in the topology's conf, or make the window smaller.",
-    zh: "在 topology 的配置里调大这个配置项，或把窗口改小。",
+    en: "Increase that setting in the topology configuration, or make the window smaller.",
+    zh: "请在 topology 配置中调大该配置项，或缩小窗口。",
   },
   exitCode: exitCodes.usage,
   describe: (window: string, key: string, limit: string) => ({
     what: {
-      en: `the window's length and slide are ${window} together, and ${key} is ${limit}`,
+      en: `the window length plus the sliding interval is ${window}, but ${key} is ${limit}`,
       zh: `窗口的长度加滑动间隔是 ${window}，而 ${key} 是 ${limit}`,
     },
     why: {
-      en: "a tuple is acked when it leaves its last window; until then it would time out, or block its spout",
+      en: "a tuple is not acked until it leaves its last window, so it would time out or block its spout first",
       zh: "tuple 离开最后一个窗口时才会 ack：在那之前它就会超时，或者阻塞 spout",
     },
     hint: {
-      en: `raise ${key} in the topology's conf, or make the window smaller`,
-      zh: `在 topology 的配置里调大 ${key}，或把窗口改小`,
+      en: `increase ${key} in the topology configuration, or make the window smaller`,
+      zh: `请在 topology 配置中调大 ${key}，或缩小窗口`,
     },
   }),
 });
@@ -49,13 +50,13 @@ export const windowLimitError = defineError({
 export function lateWithoutTimeError(): StormLabError {
   return windowError({
     what: {
-      en: "a windowed bolt has a stream for late tuples, but its tuples have no time of their own",
-      zh: "窗口 bolt 设置了迟到 tuple 的 stream，但它的 tuple 没有自己的时间",
+      en: "a windowed bolt has a late tuple stream but does not use event time",
+      zh: "窗口 bolt 设置了迟到 tuple 的 stream，但未使用事件时间",
     },
-    why: { en: "without such a time no tuple can be late", zh: "没有这样的时间，tuple 就不可能迟到" },
+    why: { en: "without timestamps, a tuple can never be late", zh: "没有时间戳就无法判定 tuple 迟到" },
     hint: {
-      en: 'specify the field with the tuple\'s time: .withTimestampField("ts")',
-      zh: '指明哪个字段是 tuple 的时间：.withTimestampField("ts")',
+      en: 'specify the timestamp field: .withTimestampField("ts")',
+      zh: '请指定时间戳字段：.withTimestampField("ts")',
     },
   });
 }
@@ -63,22 +64,22 @@ export function lateWithoutTimeError(): StormLabError {
 export const invalidTimestampError = defineError({
   code: "SL-WINDOW-TIMESTAMP",
   meaning: {
-    en: "A tuple for a window by event time has no time, or its time is not a number.",
+    en: "An event-time window received a tuple whose timestamp is missing or is not a number.",
     zh: "事件时间窗口收到的 tuple 没有时间戳，或时间戳不是数字。",
   },
   hint: {
-    en: "name the right field in withTimestampField, or let withTimestampExtractor return a number",
-    zh: "在 withTimestampField 里写上正确的字段，或让 withTimestampExtractor 返回数字",
+    en: "pass the correct field to withTimestampField, or return a number from the withTimestampExtractor function",
+    zh: "请在 withTimestampField 中指定正确的字段，或让 withTimestampExtractor 返回数字",
   },
   exitCode: exitCodes.refused,
   describe: (component: string, got: unknown) => ({
     what: {
-      en: `the time of a tuple of "${component}" is ${String(got)}`,
-      zh: `“${component}”的一个 tuple 的时间是 ${String(got)}`,
+      en: `a tuple of component "${component}" has the timestamp ${String(got)}`,
+      zh: `组件“${component}”的某个 tuple 的时间戳为 ${String(got)}`,
     },
     why: {
-      en: "a window by event time needs the time of each tuple in milliseconds, as Date.now() returns it",
-      zh: "按事件时间划分的窗口需要每个 tuple 的时间，单位是毫秒，和 Date.now() 的返回值一样",
+      en: "an event-time window requires timestamps in milliseconds, as returned by Date.now()",
+      zh: "事件时间窗口要求每个 tuple 带有毫秒时间戳，格式与 Date.now() 的返回值相同",
     },
   }),
 });

@@ -50,21 +50,21 @@ function createFencedStore(store: StateStore, name: string, fence: ReadonlyMap<s
 export const fencedError = defineError({
   code: "SL-STATEFUL-FENCED",
   meaning: {
-    en: "Another task has opened the same state, so this task may no longer write it. The worker exits.",
-    zh: "另一个 task 打开了同一个状态，所以这个 task 不能再写它。它的 worker 会结束。",
+    en: "Another task has opened the same state, so this task can no longer write to it. The worker exits.",
+    zh: "另一个 task 已打开同一状态，当前 task 无法继续写入。worker 将退出。",
   },
   hint: {
-    en: "if the worker was replaced, nothing is lost; otherwise give each state a name of its own",
-    zh: "如果是 worker 被替换，数据不会丢失；否则请给每个状态起不同的名字",
+    en: "if the worker was replaced, no data is lost; otherwise give each state a unique name",
+    zh: "如果是 worker 被替换，数据不会丢失；否则请为每个状态指定不同的名称",
   },
   exitCode: exitCodes.refused,
   describe: (name: string) => ({
     what: {
-      en: `another task has opened the state "${name}", so this one stops writing it`,
-      zh: `另一个 task 打开了状态 "${name}"，所以这个 task 不再写它`,
+      en: `another task has opened state "${name}", so this task has stopped writing to it`,
+      zh: `另一个 task 已打开状态“${name}”，当前 task 已停止写入`,
     },
     why: {
-      en: "this worker was replaced, or two streams or topologies write a state of the same name",
+      en: "this worker was replaced, or two streams or topologies use the same state name",
       zh: "这个 worker 已被替换，或者有两个 stream 或 topology 在写同名的状态",
     },
   }),

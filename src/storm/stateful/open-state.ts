@@ -37,7 +37,7 @@ export async function openState(
 const otherFormatError = defineError({
   code: "SL-STATEFUL-FORMAT",
   meaning: {
-    en: "A bolt's state was saved as rows and the conf asks for a changelog, or the other way round.",
+    en: "A bolt's state was saved as rows but the configuration specifies a changelog, or vice versa.",
     zh: "bolt 的状态是按行保存的，而配置要求 changelog；或者正好相反。",
   },
   hint: {
@@ -46,17 +46,15 @@ const otherFormatError = defineError({
   },
   exitCode: exitCodes.usage,
   describe: ({ thisComponentId }: SystemContext, isChangelog: boolean) => {
-    const saved = isChangelog
-      ? { en: "a changelog", zh: "changelog" }
-      : { en: "a row for each key", zh: "每个 key 一行" };
+    const saved = isChangelog ? { en: "a changelog", zh: "changelog" } : { en: "one row per key", zh: "每个 key 一行" };
     return {
       what: {
         en: `the state of "${thisComponentId}" was saved as ${saved.en}, but ${changelogKey} is ${!isChangelog}`,
-        zh: `"${thisComponentId}" 的状态是按 ${saved.zh} 保存的，但 ${changelogKey} 是 ${!isChangelog}`,
+        zh: `“${thisComponentId}”的状态是按 ${saved.zh} 保存的，但 ${changelogKey} 为 ${!isChangelog}`,
       },
-      why: { en: "the bolt would begin with an empty state", zh: "bolt 会从空状态开始" },
+      why: { en: "the bolt would start with an empty state", zh: "bolt 会从空状态开始" },
       hint: {
-        en: `set ${changelogKey} to ${isChangelog} to keep the state; or submit with --fresh to start from scratch`,
+        en: `set ${changelogKey} to ${isChangelog} to keep the state, or submit with --fresh to start from scratch`,
         zh: `要继续使用这个状态，请把 ${changelogKey} 设为 ${isChangelog}；要从头开始，请在提交时加上 --fresh`,
       },
     };

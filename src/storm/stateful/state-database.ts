@@ -54,20 +54,20 @@ const fileGoneError = defineError({
   canHeal: false,
   meaning: {
     en:
-      "The SQLite file of a state was removed. A topology that has used the file cannot continue. One that was submitted later begins " +
-      "with an empty state.",
+      "A SQLite state file was deleted. A topology that was using the file cannot continue, and a topology submitted " +
+      "later starts with an empty state.",
     zh: "保存状态的 SQLite 文件被删除了。用过这个文件的 topology 不会继续运行；之后提交的 topology 从空状态开始。",
   },
   hint: {
-    en: "put the file back; or submit the topology with --replace --from FILE, or with --replace --fresh",
-    zh: "把文件放回去；或者用 --replace --from FILE 或 --replace --fresh 重新提交 topology",
+    en: "restore the file, or submit the topology with --replace --from FILE or --replace --fresh",
+    zh: "请恢复该文件，或使用 --replace --from FILE 或 --replace --fresh 重新提交 topology",
   },
   exitCode: exitCodes.refused,
   describe: (path: string, host: string) => ({
-    what: { en: `the state's file ${path} is gone from ${host}`, zh: `${host} 上保存状态的文件 ${path} 不见了` },
+    what: { en: `state file ${path} no longer exists on ${host}`, zh: `${host} 上的状态文件 ${path} 已不存在` },
     why: {
-      en: "a topology has used it before; without it, the state begins empty",
-      zh: "之前有 topology 用过它；没有它，状态就从空开始",
+      en: "a topology used this file before; without it, the state starts empty",
+      zh: "该文件曾被 topology 使用；缺少该文件时，状态将从空开始",
     },
   }),
 });

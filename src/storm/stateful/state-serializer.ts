@@ -75,8 +75,8 @@ function refuseValue(value: unknown, path: string): never {
 const statefulValueError = defineError({
   code: "SL-STATEFUL-VALUE",
   meaning: {
-    en: "A state has a value that cannot be saved: a function, a symbol, an instance of a class.",
-    zh: "状态里有无法保存的值：函数、symbol、类的实例。",
+    en: "A state contains a value that cannot be saved, such as a function, a symbol or a class instance.",
+    zh: "状态中含有无法保存的值，如函数、symbol 或类的实例。",
   },
   hint: {
     en: "use plain data: strings, numbers, lists, plain objects, Map, Set, Date or bytes",
@@ -86,14 +86,14 @@ const statefulValueError = defineError({
   describe: ({ path, kind, value, type }: { path: string; kind: string; value: unknown; type: string }) => ({
     what:
       path === ""
-        ? { en: `a value of a state ${kind}`, zh: `状态里的一个值是 ${value === undefined ? "undefined" : type}` }
+        ? { en: `a state value ${kind}`, zh: `状态中的某个值是 ${value === undefined ? "undefined" : type}` }
         : {
-            en: `a value of a state has something at ${path} that ${kind}`,
-            zh: `状态里的一个值在 ${path} 处是 ${value === undefined ? "undefined" : type}`,
+            en: `the member at ${path} of a state value ${kind}`,
+            zh: `状态中某个值的 ${path} 处是 ${value === undefined ? "undefined" : type}`,
           },
     why: {
-      en: "a state is saved as text, which cannot hold functions and instances of classes",
-      zh: "状态以文本形式保存，存不了函数和类的实例",
+      en: "state is saved as text, which cannot represent functions or class instances",
+      zh: "状态以文本形式保存，无法表示函数和类的实例",
     },
   }),
 });

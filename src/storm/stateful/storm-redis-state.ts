@@ -39,16 +39,18 @@ const createError = defineError({
     zh: "bolt 从空状态开始，但 Apache Storm 的 storm-redis 为同名的 bolt 保存过状态。",
   },
   hint: {
-    en: "To continue with that state, submit the Java topology that wrote it. If you want an empty state, nothing is wrong.",
+    en: "To resume from that state, submit the Java topology that wrote it. If you want an empty state, ignore this message.",
     zh: "要接着使用那个状态，请提交写入它的 Java topology。如果你本来就想从空状态开始，可以忽略这条消息。",
   },
   describe: (componentId: string) => ({
     what: {
-      en: `The bolt ${componentId} starts with an empty state, although Redis has a state of storm-redis under the keys ${componentId}-*.`,
+      en:
+        `Bolt "${componentId}" is starting with an empty state, although Redis contains storm-redis state under the keys ` +
+        `${componentId}-*.`,
       zh: `bolt ${componentId} 从空状态开始，但 Redis 的 ${componentId}-* 这些 key 里有 storm-redis 写入的状态。`,
     },
     why: {
-      en: "storm-redis saves Java objects with Kryo. storm-lab cannot read them, and leaves them as they are.",
+      en: "storm-redis serializes Java objects with Kryo. storm-lab cannot read them and leaves them unchanged.",
       zh: "storm-redis 用 Kryo 保存 Java 对象。storm-lab 无法读取它们，也不会改动它们。",
     },
   }),

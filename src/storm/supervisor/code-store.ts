@@ -194,8 +194,8 @@ export class CodeStore {
       for await (const chunk of chunks) {
         if (size + chunk.length > blobBytesMax)
           throw damagedError(key, {
-            en: `it has more than ${blobBytesMax} bytes`,
-            zh: `它超过了 ${blobBytesMax} 字节`,
+            en: `it is larger than ${blobBytesMax} bytes`,
+            zh: `大小超过 ${blobBytesMax} 字节`,
           });
         await file.write(chunk, size);
         size += chunk.length;
@@ -203,8 +203,8 @@ export class CodeStore {
       }
       if (checksum.value !== version)
         throw damagedError(key, {
-          en: `its checksum is ${checksum.value}, nimbus says ${version}`,
-          zh: `它的校验和是 ${checksum.value}，nimbus 说是 ${version}`,
+          en: `its checksum is ${checksum.value}, but nimbus reports ${version}`,
+          zh: `校验和为 ${checksum.value}，而 nimbus 记录的是 ${version}`,
         });
       await file.sync();
     } catch (error) {
@@ -219,21 +219,21 @@ export class CodeStore {
 const damagedError = defineError({
   code: "SL-BLOB-DAMAGED",
   meaning: {
-    en: "A downloaded file of a topology differs from the one on nimbus.",
-    zh: "topology 的某个文件传过来后与 nimbus 上的不一样。",
+    en: "A downloaded topology file differs from the copy on nimbus.",
+    zh: "下载的 topology 文件与 nimbus 上的不一致。",
   },
   hint: {
-    en: "the supervisor downloads it again; if that does not help, submit the topology again",
-    zh: "supervisor 会重新下载；如果没有用，重新提交 topology",
+    en: "the supervisor will download it again; if the problem persists, resubmit the topology",
+    zh: "supervisor 会重新下载；如果问题仍然存在，请重新提交 topology",
   },
   exitCode: exitCodes.refused,
   retriable: true,
   describe: (key: string, why: Text) => ({
     what: {
-      en: `the blob ${key} differs from the one on nimbus: ${why.en}`,
+      en: `blob ${key} differs from the copy on nimbus: ${why.en}`,
       zh: `blob ${key} 与 nimbus 上的不一致：${why.zh}`,
     },
-    why: { en: "the download or the file on nimbus' disk is damaged", zh: "下载的内容或 nimbus 磁盘上的文件损坏了" },
+    why: { en: "the download or the file stored on nimbus is corrupted", zh: "下载的内容或 nimbus 磁盘上的文件损坏了" },
   }),
 });
 

@@ -40,15 +40,15 @@ async function runScript(runtime: Runtime, script: string, options: HealthCheckO
       if (line.startsWith("ERROR")) why ??= line;
     });
     scope.after(timeoutMs, () => {
-      why ??= `it did not end within ${timeoutMs / 1000} s`;
+      why ??= `it timed out after ${timeoutMs / 1000} s`;
       child.signal("SIGKILL");
     });
     const { code, signal } = await child.exited;
-    if (code !== 0) why ??= `it ended with ${signal ?? `code ${code}`}`;
+    if (code !== 0) why ??= `it exited with ${signal ?? `code ${code}`}`;
   } catch (error) {
     // A resource shortage that prevents starting a script does not mean that the node is unhealthy.
     if (toShortageError(error) !== null) throw error;
-    why = `it cannot be run: ${error instanceof Error ? error.message : String(error)}`;
+    why = `it could not be started: ${error instanceof Error ? error.message : String(error)}`;
   }
   return why === null ? null : { script, why };
 }

@@ -12,20 +12,20 @@ const offsetResetError = defineError({
   canHeal: false,
   meaning: {
     en:
-      "Kafka no longer has the offset that a Java consumer wanted to read, so the consumer has moved to another one. " +
-      "Records have expired before they were read, or Kafka has lost data.",
+      "The offset that a Java consumer requested no longer exists in Kafka, so the consumer reset its offset. Either " +
+      "records expired before they were read, or Kafka lost data.",
     zh: "Kafka 里已经没有 Java 消费者要读取的 offset，所以消费者改从别的位置读取。原因是记录还没被读取就过期了，或者 Kafka 丢失了数据。",
   },
   hint: {
-    en: "The worker's log has the client's own message. If records have expired, raise the topic's retention.ms and retention.bytes.",
+    en: "See the worker log for the original client message. If records expired, increase the topic's retention.ms and retention.bytes.",
     zh: "worker 的日志里有客户端的原始信息。如果是记录过期了，请调大 topic 的 retention.ms 和 retention.bytes。",
   },
   describe: (partition: string | undefined) => ({
     what: {
-      en: `a consumer has reset its offset in ${partition ?? "a partition"}, so it has skipped or repeated records of Kafka`,
+      en: `a consumer reset its offset in ${partition ?? "a partition"}, so some Kafka records were skipped or repeated`,
       zh: `有消费者重置了${partition === undefined ? "某个分区" : ` ${partition} `}的 offset，所以跳过或重复读取了 Kafka 的记录`,
     },
-    why: { en: "Kafka no longer has the offset that it wanted to read", zh: "Kafka 里已经没有它要读取的 offset" },
+    why: { en: "the requested offset no longer exists in Kafka", zh: "请求的 offset 在 Kafka 中已不存在" },
   }),
 });
 

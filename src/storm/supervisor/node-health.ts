@@ -18,10 +18,10 @@ const probeBytes = 64 * 1024;
 const failedWriteMs = 10_000;
 const diskCodes = ["ENOSPC", "EDQUOT", "EROFS", "EIO"];
 const failedCheckText = {
-  en: "the health check {script} failed: {why}",
-  zh: "健康检查 {script} 没有通过：{why}",
+  en: "health check {script} failed: {why}",
+  zh: "健康检查 {script} 未通过：{why}",
 } as const;
-const unwritableText = { en: "{path} cannot be written: {code}", zh: "无法写入 {path}：{code}" } as const;
+const unwritableText = { en: "cannot write to {path}: {code}", zh: "无法写入 {path}：{code}" } as const;
 
 export class NodeHealth {
   readonly #runtime: Runtime;
@@ -58,7 +58,7 @@ export class NodeHealth {
     });
     if (faults === null || signal.aborted) return;
     for (const { script, why } of faults)
-      log.error(`The supervisor healthchecks failed: ${script}: ${why}; ending all workers`);
+      log.error(`The supervisor healthchecks failed: ${script}: ${why}; stopping all workers`);
     const problem = faults[0] === undefined ? null : fillText(failedCheckText, faults[0]);
     if (problem?.en === this.#scriptProblem?.en) return;
     this.#scriptProblem = problem;
@@ -105,8 +105,8 @@ export class NodeHealth {
   #setDiskProblem(problem: Text | null): void {
     if (problem?.en === this.#diskProblem?.en) return;
     this.#diskProblem = problem;
-    if (problem === null) this.#runtime.log.info("The disk is writable again: this supervisor offers its slots");
-    else this.#runtime.log.error(`This supervisor offers no slots: ${problem.en}`);
+    if (problem === null) this.#runtime.log.info("The disk is writable again; this supervisor's slots are available");
+    else this.#runtime.log.error(`This supervisor's slots are unavailable: ${problem.en}`);
     this.#onChange();
   }
 }

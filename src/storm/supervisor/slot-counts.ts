@@ -18,13 +18,13 @@ export class SlotCounts {
     return [
       gauge(
         "storm_supervisor_slots",
-        "Slots, by state.",
+        "Number of slots, by state.",
         stateNames.map((state) => [{ state }, states.filter((each) => each === state).length] as const),
       ),
       counter("storm_supervisor_workers_launched_total", "Worker processes started.", this.launched),
       counter(
         "storm_supervisor_workers_killed_total",
-        "Workers that ended, by reason. process-exit: the process ended by itself.",
+        "Workers that exited, by reason. process-exit means that the process exited on its own.",
         reasons.map((reason) => [{ reason }, this.killed.get(reason) ?? 0] as const),
       ),
       counter(
@@ -32,7 +32,11 @@ export class SlotCounts {
         "Workers that sent no heartbeat within supervisor.worker.start.timeout.secs.",
         this.startTimedOut,
       ),
-      counter("storm_supervisor_force_kill_total", "Workers that did not end in time after SIGTERM.", this.forceKilled),
+      counter(
+        "storm_supervisor_force_kill_total",
+        "Workers that did not exit in time after SIGTERM.",
+        this.forceKilled,
+      ),
     ];
   }
 }

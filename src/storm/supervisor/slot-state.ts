@@ -137,7 +137,7 @@ function handleStart(worker: SlotWorker, facts: SlotFacts, times: SlotTimes): Sl
   if (facts.heartbeatAgeMs !== null) return { state: { name: "RUNNING", worker }, actions: [] };
   if (facts.nowMs - worker.sinceMs <= times.startTimeoutMs)
     return { state: { name: "WAITING_FOR_WORKER_START", worker }, actions: [] };
-  const why = `it sent no heartbeat for ${times.startTimeoutMs / 1000} s after its start`;
+  const why = `it sent no heartbeat within ${times.startTimeoutMs / 1000} s of starting`;
   return startKill("KILL_AND_RELAUNCH", worker, facts, { reason: "hb-timeout", why });
 }
 
@@ -157,14 +157,14 @@ interface KillCause {
 }
 
 /** Storm's KILL_BLOB_UPDATE. */
-const stale: KillCause = { reason: "blob-changed", why: "the conf or the code of its topology has changed" };
+const stale: KillCause = { reason: "blob-changed", why: "the topology configuration or code changed" };
 
 /** Returns the step that kills a dead or unwanted worker, or null if the worker should keep running. */
 function findKillStep(worker: SlotWorker, facts: SlotFacts): SlotStep | null {
   const stays = facts.desired !== null && isEquivalent(facts.desired, worker.assignment);
   if (!facts.alive) return { state: empty, actions: [{ operation: "bury", worker, failed: stays }] };
   if (stays) return null;
-  const why = facts.desired === null ? "its slot must be empty" : "its slot has another assignment";
+  const why = facts.desired === null ? "its slot is no longer assigned" : "its slot has a new assignment";
   return startKill("KILL", worker, facts, { reason: "assignment-changed", why });
 }
 

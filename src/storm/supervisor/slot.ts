@@ -275,7 +275,7 @@ export class Slot {
         runtime.log.info(`SLOT ${this.port}: ending worker ${action.worker.workerId}: ${action.why}`);
         return launcher.terminate(action.worker.workerId);
       case "kill":
-        runtime.log.warn(`SLOT ${this.port}: worker ${action.worker.workerId} did not end in time, killing it`);
+        runtime.log.warn(`SLOT ${this.port}: worker ${action.worker.workerId} did not exit in time, killing it`);
         return launcher.kill(action.worker.workerId);
       case "bury":
         if (action.failed) this.#recordFailure(action.worker.assignment.topology_id, this.#generation);

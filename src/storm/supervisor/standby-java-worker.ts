@@ -99,7 +99,7 @@ export class StandbyJavaWorker {
       if (!processes.isAlive(child.pid)) throw new Error("it has exited");
       const assignment = planAssignment(waiting.command, this.#planCommand(worker, workerId), lateProperties);
       if (assignment === null || waiting.java !== worker.java)
-        throw new Error("the worker needs another heap or other options");
+        throw new Error("the worker needs a different heap size or different options");
       const logs = `${this.#folder}/${workerId}`;
       await fs.makeDirectory(worker.artifacts);
       for (const name of await fs.list(logs)) await fs.rename(`${logs}/${name}`, `${worker.artifacts}/${name}`);
@@ -107,7 +107,7 @@ export class StandbyJavaWorker {
       log.info(`SLOT ${worker.port}: the standby JVM ${child.pid} becomes worker ${workerId}`);
       return { workerId, child, assign: () => child.sendInput?.(assignment) };
     } catch (error) {
-      log.info(`SLOT ${worker.port}: the standby JVM is not used: ${getErrorMessage(error)}`);
+      log.info(`SLOT ${worker.port}: not using the standby JVM: ${getErrorMessage(error)}`);
       // Best effort: the worker must start even if the standby's files remain.
       await Promise.allSettled([waiting[Symbol.asyncDispose]()]);
       return null;

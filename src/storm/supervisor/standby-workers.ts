@@ -75,11 +75,11 @@ export class StandbyWorkers {
     const standby = await pending;
     if (standby === null) return null;
     try {
-      if (standby.hasExited) throw new Error("it has ended");
+      if (standby.hasExited) throw new Error("it has exited");
       for (const name of Object.values(outputFiles)) await fs.rename(this.#getPath(port, name), `${artifacts}/${name}`);
       return standby;
     } catch (error) {
-      this.#runtime.log.warn(`SLOT ${port}: the standby worker is not used: ${getErrorMessage(error)}`);
+      this.#runtime.log.warn(`SLOT ${port}: not using the standby worker: ${getErrorMessage(error)}`);
       await this.#end(port, standby);
       return null;
     }

@@ -59,7 +59,7 @@ export async function requireUniqueId(
 const supervisorIdError = defineError({
   code: "SL-SUPERVISOR-ID",
   meaning: {
-    en: "Two supervisors have one id: a local folder was copied, or is shared.",
+    en: "Two supervisors have the same id because a local folder was copied or is shared.",
     zh: "两个 supervisor 的 id 相同：本地文件夹被复制过，或被共用。",
   },
   hint: {
@@ -79,11 +79,11 @@ const supervisorIdError = defineError({
     localDir: string;
   }) => ({
     what: {
-      en: `this supervisor has the same id, ${id}, as the supervisor at ${hostname}:${server_port}`,
+      en: `this supervisor has the same id (${id}) as the supervisor at ${hostname}:${server_port}`,
       zh: `这个 supervisor 的 id ${id} 与 ${hostname}:${server_port} 上的 supervisor 相同`,
     },
     why: {
-      en: `the id is kept in ${localDir}, which was copied from that supervisor or is shared with it`,
+      en: `the id is stored in ${localDir}, which was copied from that supervisor or is shared with it`,
       zh: `id 保存在 ${localDir} 里，而这个文件夹是从那个 supervisor 复制来的，或与它共用`,
     },
   }),

@@ -16,7 +16,7 @@ export function copyComponent<T extends object>(component: T, owner: string): T 
 
 function copyValue(value: unknown, path: string, seen: Map<object, unknown>): unknown {
   if (typeof value === "function" || typeof value === "symbol")
-    throw createCopyError(path, { en: `it is a ${typeof value}`, zh: `它是 ${typeof value}` });
+    throw createCopyError(path, { en: `it is a ${typeof value}`, zh: `该成员是 ${typeof value}` });
   if (typeof value !== "object" || value === null) return value;
   const known = seen.get(value);
   if (known !== undefined) return known;
@@ -55,7 +55,7 @@ function copyObject(value: object, path: string, seen: Map<object, unknown>): un
     const property = Object.getOwnPropertyDescriptor(value, key) as PropertyDescriptor;
     const where = `${path}.${String(key)}`;
     if (property.get !== undefined || property.set !== undefined)
-      throw createCopyError(where, { en: "it is an accessor", zh: "它是访问器（getter 或 setter）" });
+      throw createCopyError(where, { en: "it is an accessor", zh: "该成员是访问器（getter 或 setter）" });
     Object.defineProperty(copy, key, { ...property, value: copyValue(property.value, where, seen) });
   }
   return copy;
@@ -74,7 +74,7 @@ function refuseHiddenState(value: object, path: string): void {
     if (member !== undefined)
       throw createCopyError(`${path}.${member}`, { en: "a private member cannot be copied", zh: "私有成员无法复制" });
     if (source.endsWith("{ [native code] }") && prototype !== Array.prototype) {
-      throw createCopyError(path, { en: `it is a ${maker.name}`, zh: `它是 ${maker.name}` });
+      throw createCopyError(path, { en: `it is a ${maker.name}`, zh: `该成员是 ${maker.name}` });
     }
     prototype = Object.getPrototypeOf(prototype);
   }
@@ -87,8 +87,8 @@ const createCopyError = defineError({
     zh: "组件有多个 task，每个都需要自己的副本，但组件的某个成员（函数、#private 成员、句柄）无法复制。",
   },
   hint: {
-    en: "Create the member in open or prepare, or give the builder a function that creates the component.",
-    zh: "在 open 或 prepare 里创建这个成员，或给 builder 一个生成组件的函数。",
+    en: "Create the member in open or prepare, or pass the builder a function that creates the component.",
+    zh: "请在 open 或 prepare 中创建该成员，或向 builder 传入用于创建组件的函数。",
   },
   exitCode: exitCodes.usage,
   describe: (path: string, reason: Text) => ({
@@ -97,12 +97,12 @@ const createCopyError = defineError({
       zh: `无法为每个 task 复制 ${path}：${reason.zh}`,
     },
     why: {
-      en: "a component with more than one task is copied, as Storm serialises it; only data can be copied",
-      zh: "有多个 task 的组件会被复制，就像 Storm 把它序列化一样；只有数据才能复制",
+      en: "a component with multiple tasks is copied for each task, just as Storm serializes it, and only data can be copied",
+      zh: "与 Storm 序列化组件类似，有多个 task 的组件会被复制，而只有数据可以复制",
     },
     hint: {
-      en: "create it in open or prepare, or give the builder a function: setBolt(id, () => new MyBolt(), 4)",
-      zh: "在 open 或 prepare 里创建它，或给 builder 一个函数：setBolt(id, () => new MyBolt(), 4)",
+      en: "create the member in open or prepare, or pass the builder a function: setBolt(id, () => new MyBolt(), 4)",
+      zh: "请在 open 或 prepare 中创建该成员，或向 builder 传入函数：setBolt(id, () => new MyBolt(), 4)",
     },
   }),
 });

@@ -202,26 +202,26 @@ export interface ConfRule {
 }
 
 const positiveInteger: ConfRule = {
-  wants: { en: "a whole number above 0", zh: "大于 0 的整数" },
+  wants: { en: "a positive integer", zh: "大于 0 的整数" },
   isValid: (v) => Number.isInteger(v) && (v as number) > 0,
 };
 const naturalNumber: ConfRule = {
-  wants: { en: "a whole number, 0 or more", zh: "不小于 0 的整数" },
+  wants: { en: "a non-negative integer", zh: "不小于 0 的整数" },
   isValid: (v) => Number.isInteger(v) && (v as number) >= 0,
 };
 const positive: ConfRule = {
-  wants: { en: "a number above 0", zh: "大于 0 的数" },
+  wants: { en: "a positive number", zh: "大于 0 的数" },
   isValid: (v) => Number.isFinite(v) && (v as number) > 0,
 };
 const fraction: ConfRule = {
-  wants: { en: "a number above 0 and up to 1", zh: "大于 0 且不超过 1 的数" },
+  wants: { en: "a number greater than 0 and at most 1", zh: "大于 0 且不超过 1 的数" },
   isValid: (v) => positive.isValid(v) && (v as number) <= 1,
 };
 const yesOrNo: ConfRule = {
   wants: { en: "true or false", zh: "布尔值 true 或 false" },
   isValid: (v) => typeof v === "boolean",
 };
-const className: ConfRule = { wants: { en: "the name of a class", zh: "类名" }, isValid: (v) => typeof v === "string" };
+const className: ConfRule = { wants: { en: "a class name", zh: "类名" }, isValid: (v) => typeof v === "string" };
 
 /** The permitted values of these keys. Null is permitted too if it is the default. */
 export const topologyRules: Readonly<Record<string, ConfRule>> = {
@@ -300,11 +300,11 @@ export function validateConf(conf: Conf, where: Text): void {
     if (rule === undefined || (value === null && topologyDefaults[key] === null)) continue;
     if (rule.isValid(value)) continue;
     throw confValueError({
-      what: { en: `${key} is ${describe(value)} in ${where.en}`, zh: `${where.zh}里 ${key} 是 ${describe(value)}` },
+      what: { en: `${key} is ${describe(value)} in ${where.en}`, zh: `${where.zh}中 ${key} 的值为 ${describe(value)}` },
       why: { en: `${key} must be ${rule.wants.en}`, zh: `${key} 必须是${padLatinStart(rule.wants.zh)}` },
       hint: {
         en: `set it to ${rule.wants.en}; Storm's default is ${describe(topologyDefaults[key])}`,
-        zh: `把它设为${padLatinStart(rule.wants.zh)}；Storm 的默认值是 ${describe(topologyDefaults[key])}`,
+        zh: `请将其设为${padLatinStart(rule.wants.zh)}；Storm 的默认值是 ${describe(topologyDefaults[key])}`,
       },
     });
   }

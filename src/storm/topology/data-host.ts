@@ -57,8 +57,8 @@ export function requireStateHost(task: Task, path: string, dataHost: string): vo
 
 function getCopyHint(host: string | null, dataHost: string): Hint {
   return {
-    en: `use Redis for states on several hosts; or copy the data from ${dataHost}, and submit again with --conf ${topologyHostKey}=${host}`,
-    zh: `多台主机上的状态请使用 Redis；或者从 ${dataHost} 复制数据，再加上 --conf ${topologyHostKey}=${host} 重新提交`,
+    en: `use Redis to keep state across hosts, or copy the data from ${dataHost} and resubmit with --conf ${topologyHostKey}=${host}`,
+    zh: `跨主机保存状态请使用 Redis；或从 ${dataHost} 复制数据，再加上 --conf ${topologyHostKey}=${host} 重新提交`,
   };
 }
 
@@ -66,12 +66,12 @@ export const dataOnOtherHostError = defineError({
   code: "SL-DATA-ELSEWHERE",
   meaning: {
     en:
-      "A task runs on one host, and its SQLite file, or the files that it reads, are on another. The worker asks nimbus to run the " +
-      "whole topology there. You see this error if that fails, and on Apache Storm.",
-    zh: "task 在一台主机上运行，而它的 SQLite 文件或它读取的文件在另一台上。worker 会请 nimbus 把整个 topology 移过去。这一步失败时，或在 Apache Storm 上，你会看到这个错误。",
+      "A task is running on one host, but its SQLite file or input files are on another. The worker asks nimbus to " +
+      "move the whole topology to that host. This error appears if the move fails, or on Apache Storm.",
+    zh: "task 所在的主机与其 SQLite 文件或输入文件所在的主机不同。worker 会请求 nimbus 将整个 topology 迁移到文件所在的主机。迁移失败或使用 Apache Storm 时会出现此错误。",
   },
   hint: {
-    en: "Follow the hint in the error. For states on several hosts, use Redis.",
+    en: "Follow the hint in the error message. To keep state across hosts, use Redis.",
     zh: "按错误信息的提示操作。要在多台主机上保存状态，请使用 Redis。",
   },
 });
@@ -79,10 +79,13 @@ export const dataOnOtherHostError = defineError({
 function dataElsewhereError(host: string | null, path: string, dataHost: string, hint: Hint): StormLabError {
   return dataOnOtherHostError({
     what: {
-      en: `${path} is on ${dataHost}, but this task runs on ${host}`,
+      en: `${path} is on ${dataHost}, but this task is running on ${host}`,
       zh: `${path} 在 ${dataHost} 上，而这个 task 在 ${host} 上`,
     },
-    why: { en: "here the task would continue with empty or old data", zh: "在这里继续，用到的会是空的或过时的数据" },
+    why: {
+      en: "on this host, the task would continue with empty or stale data",
+      zh: "如果在当前主机上继续运行，task 将使用空数据或过时的数据",
+    },
     hint,
     exitCode: exitCodes.conflict,
     details: { dataHost },
@@ -98,25 +101,26 @@ const dataLeftError = defineError({
   code: "SL-DATA-LEFT",
   canHeal: false,
   meaning: {
-    en: "storm-lab.topology.host is not the host that has a task's files. The task continues with the files on its new host.",
+    en: `storm-lab.topology.host specifies a different host from the one that holds a task's files. The task continues \
+with the files on its new host.`,
     zh: "storm-lab.topology.host 指定的主机不是 task 的文件所在的主机。task 会用新主机上现有的内容继续运行。",
   },
   hint: {
-    en: "If the results need the old data, copy the files before you name the new host.",
+    en: "If the results depend on the old data, copy the files before you switch to the new host.",
     zh: "如果结果需要旧数据，请先复制文件，再指定新主机。",
   },
   describe: (path: string, dataHost: string, host: string | null) => ({
     what: {
-      en: `${path} was last used on ${dataHost}; the task now uses what it finds on ${host}`,
+      en: `${path} was last used on ${dataHost}; the task is now using whatever data exists on ${host}`,
       zh: `${path} 上次是在 ${dataHost} 上使用的；task 现在改用 ${host} 上现有的内容`,
     },
     why: {
-      en: `the topology runs only on ${host}, by your choice or for another of its files (${topologyHostKey})`,
-      zh: `topology 只在 ${host} 上运行：这是你指定的，或因为它的另一个文件在这里（${topologyHostKey}）`,
+      en: `the topology is pinned to ${host} (${topologyHostKey}), either by you or because another of its files is there`,
+      zh: `topology 已固定在 ${host} 上运行（${topologyHostKey}）：由你手动指定，或因为它的另一个文件位于该主机`,
     },
     hint: {
-      en: `if you have not copied the data from ${dataHost}, the results lack it`,
-      zh: `如果你没有从 ${dataHost} 复制数据，结果里就缺少这部分`,
+      en: `unless you copied the data from ${dataHost}, it will be missing from the results`,
+      zh: `如果未从 ${dataHost} 复制数据，结果中将缺少这部分数据`,
     },
   }),
 });

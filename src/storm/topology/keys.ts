@@ -69,7 +69,10 @@ function encode(value: unknown, depth: number): string {
 
 function encodeObject(value: object, depth: number): string {
   if (depth > depthMax)
-    throw invalidKeyError({ en: `itself, or more than ${depthMax} levels`, zh: `它自己，或超过 ${depthMax} 层的嵌套` });
+    throw invalidKeyError({
+      en: `a circular reference or more than ${depthMax} levels of nesting`,
+      zh: `循环引用或超过 ${depthMax} 层的嵌套`,
+    });
   if (Array.isArray(value))
     return value.every(isJsonScalar) ? JSON.stringify(value) : `[${encodeEach(value, depth).join()}]`;
   if (value instanceof Set) return tag("set", `[${encodeEach(value, depth).sort().join()}]`);
@@ -117,9 +120,9 @@ const invalidKeyError = defineError({
   code: "SL-KEY-VALUE",
   meaning: {
     en:
-      "The key of a state, a group or a join holds a function or an instance of a class, or it contains itself. Keys are compared by " +
-      "value, and only plain data can be compared that way.",
-    zh: "状态、分组或 join 的 key 里含有函数或类的实例，或者含有它自己。key 按值比较，而只有普通数据才能这样比较。",
+      "A state, group or join key contains a function, a class instance or a circular reference. Keys are compared by " +
+      "value, which works only for plain data.",
+    zh: "状态、分组或 join 的 key 中含有函数、类的实例或循环引用。key 按值比较，因此只能使用普通数据。",
   },
   hint: {
     en: "build the key from strings, numbers, lists, plain objects, Map, Set, Date or bytes",
@@ -127,9 +130,9 @@ const invalidKeyError = defineError({
   },
   exitCode: exitCodes.refused,
   describe: (part: Text) => ({
-    what: { en: `a key holds ${part.en}`, zh: `key 里含有${part.zh}` },
+    what: { en: `a key contains ${part.en}`, zh: `key 里含有${part.zh}` },
     why: {
-      en: "keys are compared by value, and only plain data can be compared that way",
+      en: "keys are compared by value, which works only for plain data",
       zh: "key 按值比较，而只有普通数据才能这样比较",
     },
   }),

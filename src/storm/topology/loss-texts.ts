@@ -11,11 +11,11 @@ export function describeLoss({ kind, component, count }: Loss): Text {
   const who = component === undefined ? { en: "a window", zh: "有窗口" } : { en: `"${id}"`, zh: `“${id}”` };
   if (kind === "deleted-records")
     return {
-      en: `Kafka has deleted ${number} record${plural} that ${who.en} had not read, so the results are incomplete`,
+      en: `Kafka deleted ${number} record${plural} that ${who.en} had not read, so the results are incomplete`,
       zh: `Kafka 删除了${who.zh}还没读取的 ${number} 条记录，所以结果不完整`,
     };
   return {
-    en: `${who.en} has dropped ${number} late tuple${plural}, so its results are incomplete`,
+    en: `${who.en} dropped ${number} late tuple${plural}, so its results are incomplete`,
     zh: `${who.zh}丢弃了 ${number} 个迟到的 tuple，所以它的结果不完整`,
   };
 }
@@ -31,18 +31,19 @@ export const lateTuplesError = defineError({
   canHeal: false,
   meaning: {
     en:
-      "A window in event time has dropped tuples, because they came after the watermark had passed their time. A windowed bolt keeps one " +
-      "time for each input stream, as in Storm. So with several spout tasks, the faster task makes the tuples of the slower one late.",
+      "An event-time window dropped tuples because they arrived after the watermark had passed their timestamps. As in " +
+      "Storm, a windowed bolt tracks one timestamp per input stream, so with several spout tasks, a faster task can " +
+      "make a slower task's tuples late.",
     zh:
       "事件时间窗口丢弃了一些 tuple，因为它们到达时，水位线已经越过了它们的时间。" +
       "和 Storm 一样，窗口 bolt 为每个输入 stream 只记一个时间。所以 spout 有多个 task 时，快的 task 会让慢的 task 的 tuple 迟到。",
   },
   hint: {
     en:
-      "Give the window a longer lag (in Trident: allowedLateness), or read the stream of late tuples. " +
-      "Before a windowed bolt, one spout task also helps. " +
-      "Filter out times that are far in the future: one of them can make all later tuples late. " +
-      "In Trident, the option rewindTo then sets the watermark back; get-errors names the date.",
+      "Increase the window lag (allowedLateness in Trident), or consume the late tuple stream. For a windowed bolt, " +
+      "using a single spout task also helps. Filter out timestamps far in the future, because just one can make all " +
+      "later tuples late. If that happens in Trident, use the rewindTo option to move the watermark back; get-errors " +
+      "shows the date.",
     zh:
       "给窗口设置更长的 lag（Trident 里是 allowedLateness），或者读取迟到 tuple 的 stream。" +
       "对窗口 bolt 来说，只用一个 spout task 也有帮助。请过滤掉远在未来的时间：只要有一个，之后的 tuple 就可能全部迟到。" +
@@ -50,6 +51,9 @@ export const lateTuplesError = defineError({
   },
   describe: (loss: Loss) => ({
     what: describeLoss(loss),
-    why: { en: "the watermark had passed their time when they arrived", zh: "它们到达时，水位线已经越过了它们的时间" },
+    why: {
+      en: "they arrived after the watermark had passed their timestamps",
+      zh: "这些 tuple 到达时，水位线已越过其时间戳",
+    },
   }),
 });

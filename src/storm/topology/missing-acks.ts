@@ -22,7 +22,7 @@ function describeMissingAcks({ componentId, className, site, executed, settled }
   const id = className === undefined ? `"${componentId}"` : `("${componentId}")`;
   const acks =
     settled === 0
-      ? { en: "acked none", zh: "一个也没有 ack" }
+      ? { en: "acked none", zh: "但均未 ack" }
       : { en: `acked or failed only ${settled}`, zh: `只对其中 ${settled} 个调用了 ack 或 fail` };
   return prefixLocation(site, {
     en: `${kind} ${id} executed ${pluralize(executed, "tuple")} and ${acks.en}`,
@@ -39,8 +39,8 @@ export function formatAckWarning(missing: MissingAcks): Text {
 export const missingAcksError = defineError({
   code: "SL-TUPLES-UNACKED",
   meaning: {
-    en: "A local run has ended, and a bolt acked none of the tuples that a spout was tracking.",
-    zh: "本地运行已经结束，而有一个 bolt 对 spout 跟踪的 tuple 一个也没有 ack。",
+    en: "A local run finished, but a bolt did not ack any of the tuples that a spout was tracking.",
+    zh: "本地运行已结束，但某个 bolt 未 ack 任何被 spout 跟踪的 tuple。",
   },
   hint: {
     en: "call collector.ack(tuple) at the end of execute, or extend BaseBasicBolt, which acks for you",

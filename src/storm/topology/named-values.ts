@@ -146,8 +146,8 @@ export abstract class NamedValues {
         zh: `${this.describe().zh} 没有${padLatinStart(expected.zh)}`,
       },
       why: {
-        en: `it has these fields: ${this.getFields().names.join(", ") || "none"}`,
-        zh: `它的字段：${this.getFields().names.join(", ") || "无"}`,
+        en: `available fields: ${this.getFields().names.join(", ") || "none"}`,
+        zh: `可用字段：${this.getFields().names.join(", ") || "无"}`,
       },
     });
   }
@@ -169,15 +169,15 @@ function describeTickRead(): ErrorOccurrence {
   const skip = 'if (tuple.getSourceStreamId() === "__tick") return;';
   return {
     what: {
-      en: "the bolt has read a tick as if it were a tuple with data",
-      zh: "bolt 把 tick 当成带数据的 tuple 来读了",
+      en: "the bolt tried to read a tick tuple as a data tuple",
+      zh: "bolt 将 tick tuple 当作数据 tuple 读取",
     },
     why: {
-      en: "topology.tick.tuple.freq.secs sends ticks to execute; in the topology's conf, it does so for every bolt",
+      en: "topology.tick.tuple.freq.secs sends tick tuples to execute; when set in the topology configuration, it applies to every bolt",
       zh: "topology.tick.tuple.freq.secs 会把 tick 发给 execute；写在 topology 的配置里时，每个 bolt 都会收到",
     },
     hint: {
-      en: `set that key only for the bolts that need ticks, or begin execute with: ${skip}`,
+      en: `set that key only on the bolts that need ticks, or start execute with: ${skip}`,
       zh: `只给需要 tick 的 bolt 设置这个配置项，或者在 execute 的开头写上：${skip}`,
     },
     exitCode: exitCodes.refused,
@@ -211,6 +211,6 @@ const tupleFieldError = defineError({
     en: "A component read a field or index that the tuple's stream does not declare.",
     zh: "组件读取了 tuple 的 stream 没有声明的字段或下标。",
   },
-  hint: { en: "correct the field's name or index", zh: "改正字段的名字或下标" },
+  hint: { en: "correct the field's name or index", zh: "请更正字段名或下标" },
   exitCode: exitCodes.refused,
 });

@@ -97,11 +97,13 @@ export function describeMissingFile(name: string, file: SqliteFileRecord): Reado
   const path = formatSqliteFile(file);
   if (file.isLost)
     return {
-      en: `${name}: its state is lost, because ${path} was deleted with ${host}`,
+      en: `${name}: the state is lost because ${path} was deleted along with ${host}`,
       zh: `${name}：状态已丢失，因为 ${path} 已随 ${host} 一起删除`,
     };
   return {
-    en: `${name}: its state in ${path} is unreachable while no supervisor runs on ${host}. If that host never returns, the state is lost`,
-    zh: `${name}：${host} 上没有 supervisor 在运行，所以无法访问 ${path} 里的状态。如果这台主机不会再回来，状态就丢失了`,
+    en:
+      `${name}: the state in ${path} is unavailable while no supervisor is running on ${host}. If that host does not ` +
+      "come back, the state is lost",
+    zh: `${name}：${host} 上未运行 supervisor，因此无法访问 ${path} 中的状态。如果该主机无法恢复，状态将丢失`,
   };
 }

@@ -35,14 +35,14 @@ export function parseStall(error: string): Stall | null {
 
 /** Returns the clause that says where the call is, or an empty text. */
 export function describeStallPlace({ frame }: Stall): Text {
-  return frame === undefined ? { en: "", zh: "" } : { en: `; it is at ${frame}`, zh: `；它停在 ${frame}` };
+  return frame === undefined ? { en: "", zh: "" } : { en: `; it is currently at ${frame}`, zh: `；当前停在 ${frame}` };
 }
 
 export function describeStall(stall: Stall): Text {
   const { method, seconds, tuples } = stall;
   const place = describeStallPlace(stall);
   return {
-    en: `${method} has not returned for ${seconds} s, and holds up ${pluralize(tuples, "tuple")}${place.en}`,
+    en: `${method} has not returned for ${seconds} s and is blocking ${pluralize(tuples, "tuple")}${place.en}`,
     zh: `${method} 已有 ${seconds} 秒没有返回，${tuples} 个 tuple 因此得不到处理${place.zh}`,
   };
 }
@@ -52,21 +52,21 @@ export function adviseStall({ method }: Pick<Stall, "method">): { readonly why: 
   if (method === "execute" || method === "prepare")
     return {
       why: {
-        en: "a bolt's next tuples wait until the call returns",
-        zh: "这次调用返回之前，bolt 后面的 tuple 都要等待",
+        en: "the bolt cannot process further tuples until the call returns",
+        zh: "该调用返回之前，bolt 无法处理后续 tuple",
       },
       hint: {
-        en: `look in ${method} for an endless loop, or for a wait without a timeout`,
-        zh: `在 ${method} 里查找死循环，或者没有设置超时的等待`,
+        en: `check ${method} for an infinite loop or a wait without a timeout`,
+        zh: `请检查 ${method} 中是否有死循环或未设置超时的等待`,
       },
     };
   return {
     why: {
-      en: "once a bolt's queue has been full, Storm 2 sends a spout's further tuples only after the call returns",
+      en: "once a bolt's queue has filled up, Storm 2 does not send the spout's remaining tuples until the call returns",
       zh: "bolt 的队列满过之后，Storm 2 要等这次调用返回，才会发送 spout 后面的 tuple",
     },
     hint: {
-      en: `take the loop out of ${method}: Storm calls nextTuple again and again, so emit a few tuples there and return`,
+      en: `remove the loop from ${method}: Storm calls nextTuple repeatedly, so emit a few tuples per call and return`,
       zh: `去掉 ${method} 里的循环：Storm 会反复调用 nextTuple，每次发出少量 tuple 就返回即可`,
     },
   };
@@ -75,11 +75,11 @@ export function adviseStall({ method }: Pick<Stall, "method">): { readonly why: 
 export const stuckTuplesError = defineError({
   code: "SL-TUPLES-STUCK",
   meaning: {
-    en: "Tuples were emitted and are not being executed, usually because a call of a spout or bolt does not return.",
+    en: "Tuples were emitted but are not being executed, usually because a spout or bolt method has not returned.",
     zh: "tuple 已经发出，却没有得到处理，通常是因为 spout 或 bolt 的某次调用一直不返回。",
   },
   hint: {
-    en: "Let nextTuple and execute return soon. In a topology with a cycle, limit topology.max.spout.pending.",
+    en: "Make nextTuple and execute return quickly. In a topology with a cycle, limit topology.max.spout.pending.",
     zh: "让 nextTuple 和 execute 尽快返回。如果 topology 里有环，请限制 topology.max.spout.pending。",
   },
   exitCode: exitCodes.refused,

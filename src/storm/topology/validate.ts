@@ -67,14 +67,14 @@ export function describeTopology(drafts: readonly DraftComponent[]): TopologyDes
 function listWarnings({ id, conf }: ComponentSpec, replaced: ReadonlyMap<string, Text>): Text[] {
   return [
     ...[...replaced.values()].map((stream) => ({
-      en: `bolt "${id}" subscribes twice to ${stream.en}: the last grouping counts`,
+      en: `bolt "${id}" subscribes to ${stream.en} twice; only the last grouping is used`,
       zh: `bolt“${id}”两次订阅了${stream.zh}：以最后一个 grouping 为准`,
     })),
     ...Object.keys(conf)
       .filter((key) => !isComponentKey(key) && key !== "topology.tasks")
       .map((key) => ({
-        en: `${key} has no effect in the conf of component "${id}": it applies to the whole topology`,
-        zh: `${key} 写在组件“${id}”的配置里没有作用：它对整个 topology 生效`,
+        en: `${key} has no effect in the configuration of component "${id}", because it is a topology-wide setting`,
+        zh: `${key} 是 topology 级别的配置项，在组件“${id}”的配置中无效`,
       })),
   ];
 }
@@ -91,8 +91,8 @@ const nameBytesMax = 180;
 export function validateTopologyName(name: unknown): asserts name is string {
   if (typeof name === "string" && nameRule.test(name) && Buffer.byteLength(name) <= nameBytesMax) return;
   const what = {
-    en: `the topology's name is ${JSON.stringify(name)}`,
-    zh: `topology 的名字是 ${JSON.stringify(name)}`,
+    en: `invalid topology name ${JSON.stringify(name)}`,
+    zh: `topology 名称 ${JSON.stringify(name)} 无效`,
   };
   throw topologyNameError(what, nameBytesMax);
 }
@@ -101,7 +101,7 @@ function describeComponent(draft: DraftComponent): ComponentSpec {
   validateId(draft.id);
   validateKind(draft);
   const conf = mergeConf(toConf(draft.component.getComponentConfiguration?.()), draft.conf);
-  validateConf(conf, { en: `the conf of component "${draft.id}"`, zh: `组件“${draft.id}”的配置` });
+  validateConf(conf, { en: `the configuration of component "${draft.id}"`, zh: `组件“${draft.id}”的配置` });
   validateParallelism(draft.id, { en: "parallelism", zh: "并行度" }, draft.parallelismHint);
   const tasks = conf["topology.tasks"];
   if (tasks !== undefined && tasks !== null)
@@ -134,7 +134,7 @@ function validateKind(draft: DraftComponent): void {
   if (legal) return;
   const got =
     kind === undefined
-      ? { en: "something that is neither a spout nor a bolt", zh: "既不是 spout 也不是 bolt 的东西" }
+      ? { en: "a value that is neither a spout nor a bolt", zh: "既非 spout 也非 bolt 的值" }
       : { en: `a ${String(kind)}`, zh: `一个 ${String(kind)}` };
   const hint =
     draft.call === "setSpout"
@@ -149,7 +149,7 @@ export function classNotInstanceError(call: DraftComponent["call"], id: string, 
     call,
     id,
     { en: `the class ${name}`, zh: `类 ${name}` },
-    { en: `pass an object: new ${name}(…)`, zh: `传入一个对象：new ${name}(…)` },
+    { en: `pass an instance: new ${name}(…)`, zh: `请传入实例：new ${name}(…)` },
   );
 }
 
@@ -158,11 +158,14 @@ export function fieldsNotListError(id: string, type: "fields" | "partial-key", t
   const call = type === "fields" ? "fieldsGrouping" : "partialKeyGrouping";
   return fieldUnknownError({
     what: {
-      en: `${call} of bolt "${id}" was given the text "${text}" instead of a list of fields`,
-      zh: `bolt“${id}”的 ${call} 收到的是文本“${text}”，而不是字段列表`,
+      en: `${call} of bolt "${id}" was given the string "${text}" instead of a list of fields`,
+      zh: `bolt“${id}”的 ${call} 收到的是字符串“${text}”，而不是字段列表`,
     },
-    why: { en: "fields are a list, even when there is only one", zh: "字段要写成列表，只有一个时也是" },
-    hint: { en: `write the list: ${call}(…, ["${text}"])`, zh: `写成列表：${call}(…, ["${text}"])` },
+    why: {
+      en: "fields must be passed as a list, even if there is only one",
+      zh: "即使只有一个字段，也必须以列表形式传入",
+    },
+    hint: { en: `pass a list: ${call}(…, ["${text}"])`, zh: `请传入列表：${call}(…, ["${text}"])` },
   });
 }
 
@@ -187,7 +190,7 @@ function collectStreams(componentId: string, collector: StreamCollector): Readon
     if (!Array.isArray(fields)) {
       const hint =
         typeof fields === "string"
-          ? { en: `write a list: declare(["${fields}"])`, zh: `写成列表：declare(["${fields}"])` }
+          ? { en: `pass a list: declare(["${fields}"])`, zh: `请传入列表：declare(["${fields}"])` }
           : undefined;
       throw badStreamError(
         {
@@ -198,10 +201,10 @@ function collectStreams(componentId: string, collector: StreamCollector): Readon
       );
     }
     if (!fields.every((field) => typeof field === "string" && field !== ""))
-      throw badStreamError({ en: `${where.en} has a field without a name`, zh: `${where.zh}有一个没有名字的字段` });
+      throw badStreamError({ en: `${where.en} has an unnamed field`, zh: `${where.zh}含有未命名的字段` });
     if (new Set(fields).size !== fields.length)
       throw badStreamError({
-        en: `${where.en} names a field twice: ${fields.join(", ")}`,
+        en: `${where.en} has duplicate fields: ${fields.join(", ")}`,
         zh: `${where.zh}有重复的字段：${fields.join(", ")}`,
       });
     streams[id] = Object.freeze({ fields: Object.freeze([...fields]), direct });
@@ -224,11 +227,11 @@ function validateInput(id: string, input: InputSpec, byId: ReadonlyMap<string, C
     throw componentUnknownError({
       what: {
         en: `bolt "${id}" subscribes to "${input.componentId}", which does not exist`,
-        zh: `bolt“${id}”订阅了“${input.componentId}”，但它不存在`,
+        zh: `bolt“${id}”订阅的组件“${input.componentId}”不存在`,
       },
-      why: { en: `the topology has: ${known}`, zh: `这个 topology 的组件：${known}` },
+      why: { en: `available components: ${known}`, zh: `现有组件：${known}` },
       hint: {
-        en: "correct the id, or pass what setSpout or setBolt returned",
+        en: "correct the id, or pass the value returned by setSpout or setBolt",
         zh: "改正 id，或传入 setSpout 或 setBolt 的返回值",
       },
       exitCode: exitCodes.usage,
@@ -248,8 +251,8 @@ function validateInput(id: string, input: InputSpec, byId: ReadonlyMap<string, C
         zh: `bolt“${id}”按字段“${field}”分组，但“${source.id}”的 stream“${input.streamId}”没有这个字段`,
       },
       why: {
-        en: `its fields are: ${stream.fields.join(", ") || "none"}`,
-        zh: `它的字段：${stream.fields.join(", ") || "无"}`,
+        en: `available fields: ${stream.fields.join(", ") || "none"}`,
+        zh: `可用字段：${stream.fields.join(", ") || "无"}`,
       },
     });
   }

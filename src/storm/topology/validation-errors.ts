@@ -7,29 +7,29 @@ import type { InputSpec } from "./topology.ts";
 export const fieldUnknownError = defineError({
   code: "SL-FIELD-UNKNOWN",
   meaning: {
-    en: "A fields grouping names a field that the stream does not have.",
+    en: "A fields grouping refers to a field that the stream does not have.",
     zh: "fields grouping 引用了这个 stream 没有的字段。",
   },
-  hint: { en: "correct the field's name", zh: "改正字段名" },
+  hint: { en: "correct the field name", zh: "请更正字段名" },
   exitCode: exitCodes.usage,
 });
 
 export const wrongKindError = defineError({
   code: "SL-COMPONENT-KIND",
   meaning: {
-    en: "setSpout got no spout, or setBolt got no bolt.",
+    en: "The argument of setSpout is not a spout, or the argument of setBolt is not a bolt.",
     zh: "setSpout 的参数不是 spout，或 setBolt 的参数不是 bolt。",
   },
   hint: {
-    en: "A spout extends BaseRichSpout; a bolt extends BaseRichBolt or BaseBasicBolt.",
+    en: "A spout must extend BaseRichSpout, and a bolt must extend BaseRichBolt or BaseBasicBolt.",
     zh: "spout 要继承 BaseRichSpout；bolt 要继承 BaseRichBolt 或 BaseBasicBolt。",
   },
   exitCode: exitCodes.usage,
   describe: (call: string, id: string, got: Text, hint: Text) => ({
-    what: { en: `${call}("${id}", …) got ${got.en}`, zh: `${call}("${id}", …) 收到的是${got.zh}` },
+    what: { en: `${call}("${id}", …) was called with ${got.en}`, zh: `${call}("${id}", …) 收到的是${got.zh}` },
     why: {
-      en: "a spout extends BaseRichSpout; a bolt extends BaseRichBolt or BaseBasicBolt",
-      zh: "spout 继承 BaseRichSpout；bolt 继承 BaseRichBolt 或 BaseBasicBolt",
+      en: "a spout must extend BaseRichSpout, and a bolt must extend BaseRichBolt or BaseBasicBolt",
+      zh: "spout 必须继承 BaseRichSpout；bolt 必须继承 BaseRichBolt 或 BaseBasicBolt",
     },
     hint,
   }),
@@ -39,10 +39,10 @@ export const directMismatchError = defineError({
   code: "SL-GROUPING-DIRECT",
   meaning: {
     en: "A bolt subscribes to a direct stream without directGrouping, or uses directGrouping on a stream that is not direct.",
-    zh: "direct stream 用了别的 grouping 订阅，或者反过来。",
+    zh: "bolt 订阅 direct stream 时未使用 directGrouping，或对非 direct 的 stream 使用了 directGrouping。",
   },
   hint: {
-    en: "Use directGrouping on streams that are declared direct, and only there.",
+    en: "Use directGrouping for streams that are declared as direct, and only for those streams.",
     zh: "只对声明为 direct 的 stream 使用 directGrouping。",
   },
   exitCode: exitCodes.usage,
@@ -50,11 +50,11 @@ export const directMismatchError = defineError({
     const stream = describeStream(input);
     const what = direct
       ? {
-          en: `bolt "${id}" subscribes to the direct ${stream.en} by ${input.grouping.type} grouping`,
+          en: `bolt "${id}" subscribes to direct ${stream.en} with ${input.grouping.type} grouping`,
           zh: `bolt“${id}”用 ${input.grouping.type} grouping 订阅了${stream.zh}，但它是 direct stream`,
         }
       : {
-          en: `bolt "${id}" subscribes to ${stream.en} by direct grouping, but it is not direct`,
+          en: `bolt "${id}" uses a direct grouping on ${stream.en}, which is not a direct stream`,
           zh: `bolt“${id}”用 direct grouping 订阅了${stream.zh}，但它不是 direct stream`,
         };
     return {
@@ -66,7 +66,7 @@ export const directMismatchError = defineError({
       hint: direct
         ? { en: "use directGrouping", zh: "改用 directGrouping" }
         : {
-            en: "declare the stream direct, or choose another grouping",
+            en: "declare the stream as direct, or choose another grouping",
             zh: "把 stream 声明为 direct，或换一种 grouping",
           },
     };
@@ -76,7 +76,7 @@ export const directMismatchError = defineError({
 export const duplicateIdError = defineError({
   code: "SL-COMPONENT-DUPLICATE",
   meaning: { en: "Two spouts or bolts have the same id.", zh: "有两个 spout 或 bolt 的 id 相同。" },
-  hint: { en: "rename one of them", zh: "给其中一个改名" },
+  hint: { en: "rename one of them", zh: "请重命名其中一个" },
   exitCode: exitCodes.usage,
   describe: (id: string) => ({
     what: { en: `two components have the id "${id}"`, zh: `两个组件的 id 都是“${id}”` },
@@ -87,16 +87,16 @@ export const duplicateIdError = defineError({
 export const reservedIdError = defineError({
   code: "SL-ID-RESERVED",
   meaning: {
-    en: "Ids of components and streams that begin with __ belong to the system.",
+    en: "Component and stream ids that start with __ are reserved for the system.",
     zh: "以 __ 开头的组件和 stream 的 id 留给系统使用。",
   },
   hint: { en: "choose an id without the leading underscores", zh: "换一个不以下划线开头的 id" },
   exitCode: exitCodes.usage,
   describe: (what: Text) => ({
-    what: { en: `${what.en} begins with __`, zh: `${what.zh}以 __ 开头` },
+    what: { en: `${what.en} starts with __`, zh: `${what.zh}以 __ 开头` },
     why: {
-      en: "such ids belong to the system (__acker, __system, __tick …)",
-      zh: "这样的 id 属于系统（__acker、__system、__tick……）",
+      en: "these ids are reserved for the system (__acker, __system, __tick …)",
+      zh: "此类 id 由系统保留（__acker、__system、__tick 等）",
     },
   }),
 });
@@ -104,14 +104,17 @@ export const reservedIdError = defineError({
 export const badStreamError = defineError({
   code: "SL-STREAM-DECLARED",
   meaning: {
-    en: "A stream is declared twice, or has a field twice, or has a field without a name.",
-    zh: "stream 声明了两次，或有重复的字段，或有没有名字的字段。",
+    en: "A stream is declared twice, or has a duplicate or unnamed field.",
+    zh: "stream 被重复声明，或含有重复或未命名的字段。",
   },
   hint: { en: "Correct declareOutputFields.", zh: "改正 declareOutputFields。" },
   exitCode: exitCodes.usage,
   describe: (what: Text, hint: Text = { en: "correct declareOutputFields", zh: "改正 declareOutputFields" }) => ({
     what,
-    why: { en: "a stream is declared once, with distinct field names", zh: "一个 stream 只声明一次，字段名互不相同" },
+    why: {
+      en: "each stream must be declared once, with unique field names",
+      zh: "每个 stream 只能声明一次，且字段名不能重复",
+    },
     hint,
   }),
 });
@@ -120,17 +123,17 @@ export const topologyNameError = defineError({
   code: "SL-TOPOLOGY-NAME",
   meaning: {
     en:
-      "The topology's name is empty or too long, or it has other characters than letters, digits, spaces, _ and -. It becomes part of " +
-      "ids, paths and znodes.",
+      "The topology name is empty, is too long, or contains characters other than letters, digits, spaces, _ and -. " +
+      "The name is used in ids, paths and znodes.",
     zh: "topology 的名字为空、太长，或含有字母、数字、空格、_ 和 - 以外的字符。名字会成为 id、路径和 znode 的一部分。",
   },
-  hint: { en: "give it a plain name, such as word-count", zh: "起一个简单的名字，比如 word-count" },
+  hint: { en: "use a simple name, such as word-count", zh: "请使用简单的名称，例如 word-count" },
   exitCode: exitCodes.usage,
   describe: (what: Text, nameBytesMax: number) => ({
     what,
     why: {
-      en: `a name has letters, digits, spaces, _ and -, and at most ${nameBytesMax} bytes`,
-      zh: `名字由字母、数字、空格、_ 和 - 组成，最多 ${nameBytesMax} 字节`,
+      en: `a name can contain only letters, digits, spaces, _ and -, and can be at most ${nameBytesMax} bytes long`,
+      zh: `名称只能包含字母、数字、空格、_ 和 -，且不超过 ${nameBytesMax} 字节`,
     },
   }),
 });
@@ -138,10 +141,10 @@ export const topologyNameError = defineError({
 export const noSpoutError = defineError({
   code: "SL-NO-SPOUT",
   meaning: {
-    en: "A topology needs at least one spout: nothing else brings tuples in.",
-    zh: "topology 至少需要一个 spout：没有它就没有 tuple。",
+    en: "A topology needs at least one spout, because spouts are the only source of tuples.",
+    zh: "topology 至少需要一个 spout，因为 spout 是 tuple 的唯一来源。",
   },
-  hint: { en: "add one with setSpout", zh: "用 setSpout 添加一个" },
+  hint: { en: "add one with setSpout", zh: "请用 setSpout 添加 spout" },
   exitCode: exitCodes.usage,
   describe: () => ({
     what: { en: "the topology has no spout", zh: "topology 没有 spout" },
@@ -152,19 +155,19 @@ export const noSpoutError = defineError({
 export const noInputError = defineError({
   code: "SL-NO-INPUT",
   meaning: {
-    en: "A bolt subscribes to no stream, so it would never receive a tuple.",
+    en: "A bolt does not subscribe to any stream, so it would never receive a tuple.",
     zh: "这个 bolt 没有订阅任何 stream，永远收不到 tuple。",
   },
   hint: {
     en: "Add a grouping to it, such as .shuffleGrouping(source).",
-    zh: "给它加一个 grouping，例如 .shuffleGrouping(source)。",
+    zh: "请为其添加 grouping，例如 .shuffleGrouping(source)。",
   },
   exitCode: exitCodes.usage,
   describe: (id: string) => ({
-    what: { en: `bolt "${id}" subscribes to nothing`, zh: `bolt“${id}”没有订阅任何 stream` },
-    why: { en: "it would never receive a tuple", zh: "它永远收不到 tuple" },
+    what: { en: `bolt "${id}" does not subscribe to any stream`, zh: `bolt“${id}”没有订阅任何 stream` },
+    why: { en: "it would never receive a tuple", zh: "该 bolt 将永远收不到 tuple" },
     hint: {
-      en: `add a grouping, such as .shuffleGrouping(source), or ${Config.TOPOLOGY_TICK_TUPLE_FREQ_SECS} to its conf`,
+      en: `add a grouping, such as .shuffleGrouping(source), or set ${Config.TOPOLOGY_TICK_TUPLE_FREQ_SECS} in the bolt's configuration`,
       zh: `添加一个 grouping，比如 .shuffleGrouping(source)，或在它的配置里加上 ${Config.TOPOLOGY_TICK_TUPLE_FREQ_SECS}`,
     },
   }),
@@ -172,33 +175,33 @@ export const noInputError = defineError({
 
 export const componentIdError = defineError({
   code: "SL-COMPONENT-ID",
-  meaning: { en: "A component's id is not a string or is empty.", zh: "组件的 id 不是字符串，或为空。" },
-  hint: { en: "name it after what it does, such as split", zh: "按它做的事起名，比如 split" },
+  meaning: { en: "A component id is empty or is not a string.", zh: "组件的 id 不是字符串，或为空。" },
+  hint: { en: 'name the component after what it does, such as "split"', zh: "请按组件的功能命名，例如 split" },
   exitCode: exitCodes.usage,
   describe: (id: unknown) => ({
-    what: { en: `a component's id is ${JSON.stringify(id)}`, zh: `一个组件的 id 是 ${JSON.stringify(id)}` },
-    why: { en: "an id is a string with at least one character", zh: "id 是至少有一个字符的字符串" },
+    what: { en: `invalid component id ${JSON.stringify(id)}`, zh: `组件 id ${JSON.stringify(id)} 无效` },
+    why: { en: "an id must be a non-empty string", zh: "id 必须是非空字符串" },
   }),
 });
 
 export const streamUnknownError = defineError({
   code: "SL-STREAM-UNKNOWN",
   meaning: {
-    en: "A grouping names a stream that its source does not declare.",
+    en: "A grouping refers to a stream that the source component does not declare.",
     zh: "grouping 引用了上游组件没有声明的 stream。",
   },
   hint: {
-    en: "declare it in declareOutputFields, or correct the stream's id",
-    zh: "在 declareOutputFields 里声明它，或改正 stream 的 id",
+    en: "declare the stream in declareOutputFields, or correct the stream id",
+    zh: "请在 declareOutputFields 中声明该 stream，或更正 stream id",
   },
   exitCode: exitCodes.usage,
   describe: ({ id, streamId, sourceId, known }: { id: string; streamId: string; sourceId: string; known: string }) => ({
     what: {
-      en: `bolt "${id}" subscribes to stream "${streamId}" of "${sourceId}", which it does not declare`,
-      zh: `bolt“${id}”订阅了“${sourceId}”的 stream“${streamId}”，但后者没有声明它`,
+      en: `bolt "${id}" subscribes to stream "${streamId}", which "${sourceId}" does not declare`,
+      zh: `bolt“${id}”订阅了 stream“${streamId}”，但“${sourceId}”未声明该 stream`,
     },
     why: {
-      en: `"${sourceId}" declares: ${known || "no stream at all"}`,
+      en: `streams declared by "${sourceId}": ${known || "none"}`,
       zh: `“${sourceId}”声明的 stream：${known || "无"}`,
     },
   }),
@@ -207,17 +210,20 @@ export const streamUnknownError = defineError({
 export const parallelismError = defineError({
   code: "SL-PARALLELISM",
   meaning: {
-    en: "A parallelism or number of tasks is not a whole number from 1 to 10000.",
+    en: "The parallelism or number of tasks is not an integer from 1 to 10000.",
     zh: "并行度或 task 数不是 1 到 10000 的整数。",
   },
   hint: {
-    en: "start with 1 and raise it when the component's capacity comes near 1.0",
+    en: "start with 1 and increase it when the component's capacity approaches 1.0",
     zh: "从 1 开始，等组件的 capacity 接近 1.0 时再调大",
   },
   exitCode: exitCodes.usage,
   describe: (what: Text, id: string, value: unknown, parallelismMax: number) => ({
     what: { en: `the ${what.en} of "${id}" is ${String(value)}`, zh: `“${id}”的${what.zh}是 ${String(value)}` },
-    why: { en: `it must be a whole number from 1 to ${parallelismMax}`, zh: `它必须是 1 到 ${parallelismMax} 的整数` },
+    why: {
+      en: `the value must be an integer from 1 to ${parallelismMax}`,
+      zh: `该值必须是 1 到 ${parallelismMax} 之间的整数`,
+    },
   }),
 });
 

@@ -56,8 +56,8 @@ export const features = {
     },
     onApacheStorm: "no",
     why: {
-      en: "Storm's worker groups these tuples, and it runs only groupings written in Java",
-      zh: "这些 tuple 由 Storm 的 worker 分组，而它只能运行 Java 写的 grouping",
+      en: "these tuples are grouped by Storm's worker, which supports only groupings written in Java",
+      zh: "这些 tuple 由 Storm 的 worker 分组，而该 worker 只支持用 Java 编写的 grouping",
     },
     isUsed: (grouping, source, streamId) => {
       if (!isProgram(source)) return false;
@@ -68,7 +68,7 @@ export const features = {
   },
   direct: {
     name: {
-      en: "direct grouping, and emitDirect of spouts and bolts in TypeScript",
+      en: "direct grouping, and emitDirect in TypeScript spouts and bolts",
       zh: "direct grouping，以及 TypeScript 的 spout 和 bolt 的 emitDirect",
     },
     onApacheStorm: "yes",
@@ -81,7 +81,7 @@ export const features = {
     onApacheStorm: "no",
     why: {
       en: "Apache Storm 2.8's worker crashes when such a program specifies a target task",
-      zh: "这种程序一指定 task，Apache Storm 2.8 就会结束 worker",
+      zh: "此类程序指定目标 task 时，Apache Storm 2.8 的 worker 会崩溃",
     },
     isUsed: ({ type }, source) => type === "direct" && isProgram(source),
   },
@@ -125,8 +125,8 @@ export const features = {
     name: { en: "the task ids that emit returns", zh: "emit 返回的 task id" },
     onApacheStorm: "less",
     why: {
-      en: "set storm-lab.multilang.task.ids to true in the component's conf; otherwise reading them may fail (SL-CHILD-UNTOLD)",
-      zh: "请在组件的 conf 里把 storm-lab.multilang.task.ids 设为 true，否则读取它们可能出错（SL-CHILD-UNTOLD）",
+      en: "set storm-lab.multilang.task.ids to true in the component configuration; otherwise reading the ids may fail (SL-CHILD-UNTOLD)",
+      zh: "请在组件配置中将 storm-lab.multilang.task.ids 设为 true，否则读取 task id 可能失败（SL-CHILD-UNTOLD）",
     },
   },
   workerFacts: {
@@ -137,8 +137,8 @@ export const features = {
     name: { en: "resetTimeout", zh: "resetTimeout" },
     onApacheStorm: "less",
     why: {
-      en: "it does nothing; raise topology.message.timeout.secs",
-      zh: "它不起作用；请调大 topology.message.timeout.secs",
+      en: "it has no effect; increase topology.message.timeout.secs instead",
+      zh: "该方法无效；请改为调大 topology.message.timeout.secs",
     },
     pattern: /\.resetTimeout\(/,
   },
@@ -189,21 +189,21 @@ export function findLimitedFeatures(
 const unsupportedFeatureError = defineError({
   code: "SL-ENGINE-LACKS",
   meaning: {
-    en: "The topology uses something that Apache Storm cannot run.",
+    en: "The topology uses a feature that Apache Storm does not support.",
     zh: "这个 topology 用到了 Apache Storm 不支持的功能。",
   },
   hint: suggest(
     {
-      en: "avoid this feature, or submit the topology to a storm-lab cluster; {0}   lists what works where",
-      zh: "不用这个功能，或把 topology 提交到 storm-lab 自己的集群；{0}   列出各引擎支持的功能",
+      en: "avoid this feature, or submit the topology to a storm-lab cluster; run `{0}` to see what each engine supports",
+      zh: "请避免使用该功能，或将 topology 提交到 storm-lab 集群；运行 `{0}` 查看各引擎支持的功能",
     },
     "storm-lab docs engines",
   ),
   exitCode: exitCodes.unsupported,
   describe: (id: string, sourceId: string, name: Text, why: Text) => ({
     what: {
-      en: `this cluster is Apache Storm, which lacks what bolt "${id}" does with "${sourceId}": ${name.en}`,
-      zh: `这个集群是 Apache Storm，不支持 bolt "${id}" 对 "${sourceId}" 的用法：${name.zh}`,
+      en: `this cluster runs Apache Storm, which does not support how bolt "${id}" subscribes to "${sourceId}": ${name.en}`,
+      zh: `当前集群运行的是 Apache Storm，不支持 bolt“${id}”订阅“${sourceId}”的方式：${name.zh}`,
     },
     why,
   }),

@@ -31,8 +31,8 @@ export function componentError(
       ...describeFailure(where, kind, message, trace),
       hint: findMistakeHint(thrown) ??
         findBatchHint(thrown) ?? {
-          en: "correct the component; to fail only the tuple, throw FailedException in a basic bolt or call collector.fail",
-          zh: "改正这个组件；只想让 tuple 失败时，在 basic bolt 里抛出 FailedException，或调用 collector.fail",
+          en: "fix the component; to fail only the tuple, throw FailedException in a basic bolt or call collector.fail",
+          zh: "请修复该组件；如果只想让当前 tuple 失败，可在 basic bolt 中抛出 FailedException，或调用 collector.fail",
         },
     }),
   );
@@ -49,8 +49,8 @@ export function uncaughtError(thrown: unknown): StormLabError | null {
   return userCodeError(componentFailedError, scope ?? "module", thrown, (where, kind, message, trace) => ({
     ...describeFailure(where, kind, message, trace),
     hint: {
-      en: "catch the error where it is thrown: no other code waits for this callback or promise",
-      zh: "在抛出的地方捕获它：没有别的代码在等这个回调或 promise",
+      en: "catch the error where it is thrown, because no other code is waiting for this callback or promise",
+      zh: "请在抛出处捕获该错误，因为没有其他代码在等待此回调或 promise",
     },
   }));
 }
@@ -66,12 +66,12 @@ export function toWorkerError(thrown: unknown): StormLabError {
   return bugError({
     what: {
       en: `a worker process failed: ${getErrorMessage(thrown)}`,
-      zh: `一个 worker 进程失败了：${getErrorMessage(thrown)}`,
+      zh: `worker 进程出错：${getErrorMessage(thrown)}`,
     },
-    why: { en: "this is a mistake in storm-lab", zh: "这是 storm-lab 的 bug" },
+    why: { en: "this is a bug in storm-lab", zh: "这是 storm-lab 的 bug" },
     hint: {
-      en: "run the command again with --verbose, and report what it prints",
-      zh: "加上 --verbose 再运行一次，把输出报告给我们",
+      en: "run the command again with --verbose and include the output in a bug report",
+      zh: "请加上 --verbose 重新运行，并在报告 bug 时附上输出",
     },
     trace: frames.map((line) => line.trim()),
     cause: thrown,
@@ -90,12 +90,12 @@ export function reportedError(
     (where, kind, message, trace) => ({
       what: { en: `${where.en} reported ${kind}: ${message}`, zh: `${where.zh}报告了 ${kind}：${message}` },
       why: {
-        en: trace.length > 0 ? `it was made ${trace[0]}` : "the component called reportError",
-        zh: trace.length > 0 ? `产生的位置：${trace[0]}` : "组件调用了 reportError",
+        en: trace.length > 0 ? `the error was created ${trace[0]}` : "the component called reportError",
+        zh: trace.length > 0 ? `错误产生的位置：${trace[0]}` : "组件调用了 reportError",
       },
       hint: findBatchHint(thrown) ?? {
-        en: "the run continues; look for the cause in the component",
-        zh: "运行会继续；请到组件的代码里找原因",
+        en: "the run will continue; check the component's code for the cause",
+        zh: "运行将继续；请在组件代码中排查原因",
       },
     }),
   );
@@ -107,7 +107,7 @@ function describeFailure(where: Text, kind: string, message: string, trace: read
   return {
     what: { en: `${where.en} threw ${kind}: ${message}`, zh: `${where.zh}抛出了 ${kind}：${message}` },
     why: {
-      en: trace.length > 0 ? `it was thrown ${trace[0]}` : "its stack trace has no line of your code",
+      en: trace.length > 0 ? `the error was thrown ${trace[0]}` : "the stack trace does not include any of your code",
       zh: trace.length > 0 ? `抛出的位置：${trace[0]}` : "调用栈里没有你的代码",
     },
   };
@@ -152,7 +152,7 @@ function findBatchHint(thrown: unknown): Text | null {
 }
 
 export function describeScope(scope: UserCodeScope): Text {
-  if (scope === "module") return { en: "code of the topology", zh: "topology 的代码" };
+  if (scope === "module") return { en: "the topology code", zh: "topology 的代码" };
   const { componentId, taskIds } = scope;
   return {
     en: `component "${componentId}" (${taskIds.length === 1 ? "task" : "one of tasks"} ${taskIds.join(", ")})`,
@@ -163,16 +163,14 @@ export function describeScope(scope: UserCodeScope): Text {
 const componentFailedError = defineError({
   code: "SL-COMPONENT-FAILED",
   meaning: {
-    en: "A spout or bolt threw, or its promise was rejected. On a cluster its worker dies; in local mode the run stops.",
-    zh: "spout 或 bolt 抛出了错误，或它的 promise 被拒绝。在 Storm 里 worker 会因此退出；在本地模式下运行会停止。",
+    en: "A spout or bolt threw an error, or its promise was rejected. On a cluster, the worker exits; in local mode, the run stops.",
+    zh: "spout 或 bolt 抛出了错误，或其 promise 被拒绝。在集群上，worker 会退出；在本地模式下，运行会停止。",
   },
   hint: {
     en:
-      "Correct the component. To fail only the tuple, throw FailedException in a basic bolt or call collector.fail. " +
-      "To skip a record in Trident, catch the error and emit nothing.",
-    zh:
-      "修好这个组件；如果只想让 tuple 失败，在 basic bolt 里抛出 FailedException，或调用 collector.fail。" +
-      "要在 Trident 里跳过一条记录，请捕获错误，并且不发出任何 tuple。",
+      "Fix the component. To fail only the tuple, throw FailedException in a basic bolt or call collector.fail. To " +
+      "skip a record in Trident, catch the error and emit nothing.",
+    zh: "请修复该组件。如果只想让当前 tuple 失败，可在 basic bolt 中抛出 FailedException，或调用 collector.fail。要在 Trident 中跳过一条记录，请捕获错误且不发出任何 tuple。",
   },
 });
 

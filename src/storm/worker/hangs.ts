@@ -55,12 +55,12 @@ export function createHangDetector(
 export const hangError = defineError({
   code: "SL-EXECUTOR-HANGS",
   meaning: {
-    en: "A call of a spout or bolt has lasted longer than storm-lab.executor.hang.secs allows. The worker exits.",
+    en: "A call to a spout or bolt took longer than storm-lab.executor.hang.secs allows. The worker exits.",
     zh: "spout 或 bolt 的一次调用超过了 storm-lab.executor.hang.secs 允许的时间。它的 worker 会退出。",
   },
   hint: {
-    en: "Look for an endless loop at the line that is shown, or raise the limit in the topology's conf.",
-    zh: "在显示的那一行附近找死循环，或在 topology 的 conf 里调高这个上限。",
+    en: "Look for an infinite loop at the reported line, or raise the limit in the topology configuration.",
+    zh: "请检查所示代码行附近是否有死循环，或在 topology 配置中调高该上限。",
   },
   exitCode: exitCodes.refused,
   describe: ({ text }: Hang) => {
@@ -68,12 +68,12 @@ export const hangError = defineError({
     return {
       what: { en, zh: text.zh.split("\n")[0] ?? "" },
       why: {
-        en: "a call may not last longer than storm-lab.executor.hang.secs",
+        en: "a call must not take longer than storm-lab.executor.hang.secs",
         zh: "这次调用超过了 storm-lab.executor.hang.secs 的限制",
       },
       hint: {
-        en: "look for an endless loop at this line; if the call needs the time, raise the limit in the topology's conf",
-        zh: "在这一行附近找死循环；如果调用确实需要这么久，在 topology 的 conf 里调高这个上限",
+        en: "look for an infinite loop at this line; if the call really needs this long, raise the limit in the topology configuration",
+        zh: "请检查该行附近是否有死循环；如果调用确实需要这么长时间，请在 topology 配置中调高该上限",
       },
       trace,
     };

@@ -83,7 +83,7 @@ export function watchMemory(options: MemoryWatchOptions): Timer {
   scope.every(checkMs, async () => {
     if (isChecking || clock.monotonicMs() < checkDueMs || !isNearLimit(options)) return;
     isChecking = true;
-    await check().catch((error: unknown) => log.debug(`The memory was not checked: ${getErrorMessage(error)}`));
+    await check().catch((error: unknown) => log.debug(`Could not check memory usage: ${getErrorMessage(error)}`));
     isChecking = false;
   });
   return { cancel };
@@ -181,7 +181,7 @@ function findLargestState(states: readonly StateSize[]): LargestState | null {
 const mapFullError = defineError({
   code: "SL-MAP-FULL",
   meaning: {
-    en: "A Map, a Set or the state of one task has reached V8's limit of 16,777,216 keys. The worker exits.",
+    en: "A Map, Set or state in a single task has reached the V8 limit of 16,777,216 keys. The worker exits.",
     zh: "一个 task 的 Map、Set 或状态达到了 V8 的上限 16,777,216 个 key。worker 会退出。",
   },
   hint: {
@@ -192,7 +192,7 @@ const mapFullError = defineError({
   describe: (name: string, message: string) => ({
     what: verbatim(`${name}: ${message}`),
     why: {
-      en: "a Map or Set of one task cannot have more than 16,777,216 keys",
+      en: "a Map or Set in a single task cannot hold more than 16,777,216 keys",
       zh: "一个 task 的 Map 或 Set 最多只能有 16,777,216 个 key",
     },
   }),

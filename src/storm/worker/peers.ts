@@ -242,23 +242,21 @@ function sendAck(endpoint: Endpoint, peer: number, { targetTask, sourceTask, str
 const strayTuplesError = defineError({
   code: "SL-TUPLES-STRAY",
   meaning: {
-    en: "Tuples arrived for tasks that this worker does not run: another worker has not yet read a new assignment.",
-    zh: "这个 worker 收到了发给其他 task 的 tuple：发送方 worker 还不知道新的分配。",
+    en: "Tuples arrived for tasks that this worker does not run, because another worker has not received the new assignment yet.",
+    zh: "当前 worker 收到了发往其他 worker 上 task 的 tuple，因为发送方尚未收到新的分配。",
   },
   hint: {
-    en: "you need not do anything: tracked tuples time out, and their spout emits them again",
-    zh: "你什么都不用做：被跟踪的 tuple 会超时，spout 会重发它们",
+    en: "no action is needed: tracked tuples will time out and be replayed by their spout",
+    zh: "无需处理：被跟踪的 tuple 超时后会由 spout 重发",
   },
   describe: (taskId: number, count: number) => ({
     what: {
-      en:
-        `${pluralize(count, "tuple")} so far came for tasks that this worker does not run, ` +
-        `the last one for task ${taskId}; they are dropped`,
-      zh: `到目前为止有 ${count} 个 tuple 发给了不在这个 worker 上的 task，最后一个是给 task ${taskId} 的；它们被丢弃了`,
+      en: `dropped ${pluralize(count, "tuple")} so far for tasks that this worker does not run (most recently task ${taskId})`,
+      zh: `目前已丢弃 ${count} 个目标 task 不在当前 worker 上的 tuple（最近一个发往 task ${taskId}）`,
     },
     why: {
-      en: "the task has moved, but the sending worker does not know the new assignment yet",
-      zh: "task 已经移走，但发送方的 worker 还不知道新的分配",
+      en: "the task has moved, but the sending worker has not received the new assignment yet",
+      zh: "task 已迁移，但发送方 worker 尚未收到新的分配",
     },
   }),
 });
@@ -279,12 +277,12 @@ function unflatten(more: ExtraAnchors): ExtraAnchor[] {
 const framesLostError = defineError({
   code: "SL-FRAMES-LOST",
   meaning: {
-    en: "Frames of tuples that another worker sent did not arrive: it died, or the network between the workers failed.",
-    zh: "另一个 worker 发来的一些 tuple 没有到达：它崩溃了，或两个 worker 之间的网络断了。",
+    en: "Tuple frames sent by another worker did not arrive, because that worker crashed or the network between the workers failed.",
+    zh: "另一个 worker 发送的部分 tuple 未能送达：该 worker 已崩溃，或 worker 之间的网络中断。",
   },
   hint: {
-    en: "you need not do anything: tracked tuples time out, and their spout emits them again",
-    zh: "你什么都不用做：被跟踪的 tuple 会超时，spout 会重发它们",
+    en: "no action is needed: tracked tuples will time out and be replayed by their spout",
+    zh: "无需处理：被跟踪的 tuple 超时后会由 spout 重发",
   },
   describe: (frames: number, peer: number) => ({
     what: {
@@ -292,8 +290,8 @@ const framesLostError = defineError({
       zh: `来自 worker ${peer} 的 ${frames} 帧 tuple 丢失了`,
     },
     why: {
-      en: "the worker, or the network between the workers, failed before they arrived",
-      zh: "它们到达之前，那个 worker 或 worker 之间的网络出了故障",
+      en: "the sending worker or the network failed before the tuples arrived",
+      zh: "tuple 送达之前，发送方 worker 或网络发生了故障",
     },
   }),
 });

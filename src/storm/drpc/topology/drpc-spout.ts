@@ -123,7 +123,7 @@ export class DRPCSpout extends BaseRichSpout {
       .send({ request_id: id, failure: { msg: "Request failed", type: "FAILED_REQUEST" } })
       .catch((error: unknown) =>
         this.context.runtime.log.warn(
-          `The failure of call ${id} did not reach the DRPC server: ${getErrorMessage(error)}`,
+          `Could not report the failure of call ${id} to the DRPC server: ${getErrorMessage(error)}`,
         ),
       );
   }

@@ -34,15 +34,17 @@ export function listLastBoltWarnings(
     if (grouping.type === "fields" && grouping.fields.length === 1 && grouping.fields[0] === field) return [];
     const advice = `fieldsGrouping(${streamId === "default" ? "" : `"${streamId}", `}["${field}"])`;
     return {
-      en: `the last bolt of "${functionName}" has ${tasks} tasks, and the one that answers may miss tuples of the request: use ${advice}`,
-      zh: `“${functionName}”的最后一个 bolt 有 ${tasks} 个 task，给出答案的那个可能收不全请求的 tuple：请使用 ${advice}`,
+      en:
+        `the last bolt of "${functionName}" has ${tasks} tasks, so the task that returns the result may miss some of the ` +
+        `request's tuples; use ${advice}`,
+      zh: `“${functionName}”的最后一个 bolt 有 ${tasks} 个 task，返回结果的 task 可能收不到该请求的全部 tuple；请使用 ${advice}`,
     };
   });
 }
 
 export function describeMissingGrouping(functionName: string, boltName: string): Warning {
   return {
-    en: `${boltName} of "${functionName}" has no grouping, so in Java it would get no tuples: give it one, such as shuffleGrouping()`,
-    zh: `“${functionName}”的 ${boltName} 没有 grouping，在 Java 里它会收不到 tuple：请给它指定一个，例如 shuffleGrouping()`,
+    en: `${boltName} of "${functionName}" has no grouping, so in Java it would receive no tuples; add one, such as shuffleGrouping()`,
+    zh: `“${functionName}”的 ${boltName} 未指定 grouping，在 Java 中将收不到 tuple；请指定一个，例如 shuffleGrouping()`,
   };
 }

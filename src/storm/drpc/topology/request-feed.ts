@@ -78,14 +78,14 @@ export class RequestFeed {
           timeoutMs: waitMs + timeoutMarginMs,
           signal,
         });
-        if (lastLogged !== "") runtime.log.info(`The DRPC server at ${where} answers again`);
+        if (lastLogged !== "") runtime.log.info(`The DRPC server at ${where} is responding again`);
         retryMs = firstRetryMs;
         lastLogged = "";
         await this.#serve(connection, signal);
       } catch (error) {
         if (signal.aborted) return;
         const text = getErrorMessage(error);
-        if (text !== lastLogged) runtime.log.warn(`No calls from the DRPC server at ${where}: ${text}`);
+        if (text !== lastLogged) runtime.log.warn(`Cannot fetch calls from the DRPC server at ${where}: ${text}`);
         lastLogged = text;
       }
       await pause(runtime.timers, retryMs, signal);

@@ -151,7 +151,7 @@ export class RemoteSender implements ResultSender {
   #fitToFrame(result: DRPCResult): DRPCResult {
     const bytes = countBytes(result);
     if (bytes < this.#maxFrameBytes - frameRest) return result;
-    const msg = `The result has ${bytes} bytes; drpc.max_buffer_size is ${this.#maxFrameBytes}`;
+    const msg = `The result is ${bytes} bytes, but drpc.max_buffer_size is ${this.#maxFrameBytes}`;
     return { request_id: result.request_id, failure: { msg, type: "INTERNAL_ERROR" } };
   }
 }

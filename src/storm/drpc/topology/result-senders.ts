@@ -19,12 +19,12 @@ export class ResultSenders {
   /** Sends a result, using the `returnInfo` that the DRPCSpout emitted. Rejects if the server did not receive it. */
   async send(returnInfo: unknown, result: string): Promise<void> {
     const info = decodeReturnInfo(returnInfo);
-    if (info === null) throw new Error(`A result without return information: ${JSON.stringify(returnInfo)}`);
+    if (info === null) throw new Error(`Result has no return information: ${JSON.stringify(returnInfo)}`);
     try {
       await this.getSender(info).send({ request_id: info.id, result });
     } catch (error) {
       throw new Error(
-        `The result of call ${info.id} did not reach ${describeDestination(info)}: ${getErrorMessage(error)}`,
+        `Could not send the result of call ${info.id} to ${describeDestination(info)}: ${getErrorMessage(error)}`,
       );
     }
   }

@@ -34,7 +34,7 @@ const noBoltError = defineError({
   exitCode: exitCodes.usage,
   describe: (functionName: string) => ({
     what: { en: `the DRPC function "${functionName}" has no bolt`, zh: `DRPC 函数“${functionName}”没有 bolt` },
-    why: { en: "a function needs at least one bolt to compute its results", zh: "没有 bolt 就没人回答它的调用" },
+    why: { en: "a function needs at least one bolt to compute its results", zh: "函数至少需要一个 bolt 来计算结果" },
   }),
 });
 
@@ -45,8 +45,8 @@ const noResultError = defineError({
     zh: "DRPC 函数的最后一个 bolt 必须只声明一个 stream，并有两个字段：请求 id 和结果。",
   },
   hint: {
-    en: 'write in its declareOutputFields: declarer.declare(["id", "result"])',
-    zh: '在它的 declareOutputFields 里写：declarer.declare(["id", "result"])',
+    en: 'add this to its declareOutputFields method: declarer.declare(["id", "result"])',
+    zh: '请在该 bolt 的 declareOutputFields 中添加：declarer.declare(["id", "result"])',
   },
   exitCode: exitCodes.usage,
   describe: (functionName: string, declared: readonly DeclaredStream[]) => {
@@ -58,7 +58,7 @@ const noResultError = defineError({
       },
       why: {
         en: "it must declare exactly one stream with two fields: the request id, then the result",
-        zh: "它必须恰好声明一个 stream，有两个字段：先是请求 id，然后是结果",
+        zh: "该 bolt 必须只声明一个 stream，且包含两个字段：依次为请求 id 和结果",
       },
     };
   },
@@ -67,17 +67,17 @@ const noResultError = defineError({
 export const notABoltError = defineError({
   code: "SL-DRPC-TOPOLOGY-BOLT",
   meaning: {
-    en: "`addBolt` of a LinearDRPCTopologyBuilder got something that is not a bolt.",
+    en: "The argument passed to `addBolt` of a LinearDRPCTopologyBuilder is not a bolt.",
     zh: "LinearDRPCTopologyBuilder 的 addBolt 的参数不是 bolt。",
   },
   hint: {
-    en: "pass an object, new MyBolt(), or a function that makes one",
-    zh: "传入一个对象 new MyBolt()，或一个创建它的函数",
+    en: "pass an instance, such as new MyBolt(), or a function that creates one",
+    zh: "请传入 bolt 实例（如 new MyBolt()），或用于创建实例的函数",
   },
   exitCode: exitCodes.usage,
   describe: (functionName: string, given: string) => ({
     what: {
-      en: `addBolt of the DRPC function "${functionName}" got ${given}`,
+      en: `addBolt was called with ${given} for DRPC function "${functionName}"`,
       zh: `DRPC 函数“${functionName}”的 addBolt 收到的是 ${given}`,
     },
     why: {

@@ -13,24 +13,24 @@ export function readSettings(conf: Conf) {
 
 export const noServersError = defineError({
   code: "SL-DRPC-TOPOLOGY-SERVERS",
-  meaning: { en: "A DRPCSpout has no server to fetch calls from.", zh: "DRPCSpout 不知道从哪台服务器取调用。" },
+  meaning: { en: "A DRPCSpout has no server to fetch calls from.", zh: "未给 DRPCSpout 配置用于获取调用的服务器。" },
   hint: {
-    en: "Set `drpc.servers` in storm.yaml or in the topology's conf, or give it a LocalDRPC.",
-    zh: "在 storm.yaml 或 topology 的配置里设置 drpc.servers，或给它一个 LocalDRPC。",
+    en: "Set `drpc.servers` in storm.yaml or in the topology configuration, or pass a LocalDRPC to the spout.",
+    zh: "请在 storm.yaml 或 topology 配置中设置 drpc.servers，或向 spout 传入 LocalDRPC。",
   },
   exitCode: exitCodes.usage,
   describe: (functionName: string) => ({
     what: {
       en: `the spout of the DRPC function "${functionName}" has no server to fetch calls from`,
-      zh: `DRPC 函数“${functionName}”的 spout 没有可以取调用的服务器`,
+      zh: `DRPC 函数“${functionName}”的 spout 未配置 DRPC 服务器`,
     },
     why: {
-      en: "No DRPC servers configured for topology: drpc.servers is set neither in its conf nor in storm.yaml",
+      en: "No DRPC servers configured for topology: drpc.servers is not set in the topology configuration or in storm.yaml",
       zh: "No DRPC servers configured for topology：topology 的配置和 storm.yaml 里都没有设置 drpc.servers",
     },
     hint: {
-      en: 'list them in storm.yaml, or in the conf: conf.put("drpc.servers", ["127.0.0.1"]); without a cluster, use a LocalDRPC',
-      zh: '在 storm.yaml 或配置里列出它们：conf.put("drpc.servers", ["127.0.0.1"])；没有集群时用 LocalDRPC',
+      en: 'list the servers in storm.yaml, or call conf.put("drpc.servers", ["127.0.0.1"]); without a cluster, use a LocalDRPC',
+      zh: '请在 storm.yaml 中列出服务器，或调用 conf.put("drpc.servers", ["127.0.0.1"])；没有集群时请使用 LocalDRPC',
     },
   }),
 });

@@ -88,7 +88,7 @@ export function createNodeJava(runtime: Runtime, base: string, stormVersion = ap
   };
   const untar = async (file: string, directory: string): Promise<void> => {
     const run = await runTool(runtime, "tar", ["-xof", file, "-C", directory]);
-    if (run?.code !== 0) throw new Error(`tar has failed: ${run?.output ?? "this node does not have it"}`);
+    if (run?.code !== 0) throw new Error(`tar failed: ${run?.output ?? "not installed on this node"}`);
   };
   return {
     readVersion: async () => (await find())?.version ?? null,

@@ -127,7 +127,7 @@ export class EndDetector {
         en: `${pluralize(startingTasks, "task")} did not finish open or prepare`,
         zh: `${startingTasks} 个 task 的 open 或 prepare 没有返回`,
       };
-    if (this.#hasOpenBatch(activity)) return { en: "a batch is not committed", zh: "有一个 batch 还没有提交" };
+    if (this.#hasOpenBatch(activity)) return { en: "a batch has not been committed", zh: "有一个 batch 还没有提交" };
     if (inFlight > 0 && batches.length === 0)
       return {
         en: `the bolts have yet to execute ${pluralize(inFlight, "tuple")}`,
@@ -136,7 +136,7 @@ export class EndDetector {
     if (isTicking) return { en: "a bolt has not finished its last tick", zh: "有一个 bolt 还没有处理完最后一个 tick" };
     if (pending > 0)
       return {
-        en: `nobody has acked or failed ${pluralize(pending, "tuple")}`,
+        en: `ack or fail has not been called for ${pluralize(pending, "tuple")}`,
         zh: `还有 ${pending} 个 tuple 没有被 ack 或 fail`,
       };
     return null;
@@ -152,8 +152,8 @@ const exhausted: Ending = {
   kind: "end",
   isComplete: true,
   reason: {
-    en: `the run ends: all tuples are processed, and ${emptyCallsMin} calls of nextTuple gave no more`,
-    zh: `运行结束：所有 tuple 都已处理完，再调用 ${emptyCallsMin} 次 nextTuple 也没有新的`,
+    en: `ending the run: all tuples have been processed, and ${emptyCallsMin} calls to nextTuple emitted nothing`,
+    zh: `运行结束：所有 tuple 均已处理完毕，且连续 ${emptyCallsMin} 次调用 nextTuple 均未发出新 tuple`,
   },
 };
 
@@ -161,7 +161,7 @@ const idle: Ending = {
   kind: "end",
   isComplete: true,
   reason: {
-    en: `the run ends: no data has moved for ${idleMs / 1000} s. For a longer run, let main sleep`,
+    en: `ending the run: no data has flowed for ${idleMs / 1000} s. To run for longer, sleep in main`,
     zh: `运行结束：已有 ${idleMs / 1000} 秒没有数据流动。要运行得更久，请在 main 里 sleep`,
   },
 };
@@ -169,7 +169,7 @@ const idle: Ending = {
 function giveUp(afterMs: number, { en, zh }: Text): Ending {
   const seconds = afterMs / 1000;
   const reason = {
-    en: `the run ends after ${seconds} s without movement, although ${en}`,
+    en: `ending the run after ${seconds} s of inactivity, although ${en}`,
     zh: `已有 ${seconds} 秒没有数据流动，运行结束，但是${zh}`,
   };
   return { kind: "end", isComplete: false, isTimeLimit: true, reason };

@@ -180,8 +180,8 @@ export class JavaProgram {
     if (exception === null) return foreseen;
     const place = firstSite === undefined ? "" : ` (${firstSite})`;
     const printed = {
-      en: `the run has printed an exception, so its results may be incomplete. The first one was ${exception}${place}`,
-      zh: `这次运行打印过异常，所以结果可能不完整。第一个异常是 ${exception}${place}`,
+      en: `an exception was printed during the run, so the results may be incomplete. The first exception was ${exception}${place}`,
+      zh: `运行期间出现过异常，结果可能不完整。第一个异常是 ${exception}${place}`,
     };
     return appendSentence(printed, foreseen);
   }

@@ -13,8 +13,9 @@ import type { TopologyCode } from "./run-status.ts";
 export const noTuplesError = defineError({
   code: "SL-JAR-NO-TUPLES",
   meaning: {
-    en: "No spout of a local run in Java emitted a tuple. The error names the first missing server or file, or else the first warning.",
-    zh: "Java topology 在本地模式下运行了，但没有任何 spout 发出 tuple。错误里会写出第一个连不上的服务器或找不到的文件，否则写出日志中的第一条警告。",
+    en: `No spout emitted a tuple during a local Java run. The error shows the first missing server or file, or \
+otherwise the first warning.`,
+    zh: "Java topology 在本地模式下运行时，没有任何 spout 发出 tuple。错误信息会指出第一个无法连接的服务器或未找到的文件；如果没有，则显示日志中的第一条警告。",
   },
   hint: {
     en: "check that the spout's source, such as a file or Kafka, exists and has data, and that nextTuple calls emit",
@@ -22,10 +23,10 @@ export const noTuplesError = defineError({
   },
   exitCode: exitCodes.refused,
   describe: (warning: string | null, need: UnmetNeed | null, foreseen: Text | null = null) => ({
-    what: { en: "no spout has emitted a tuple", zh: "没有任何 spout 发出过 tuple" },
+    what: { en: "no spout emitted any tuples", zh: "没有任何 spout 发出过 tuple" },
     why: appendSentence(
       warning === null
-        ? { en: "the log has no warning, so the source may be empty", zh: "日志里没有警告，数据源可能是空的" }
+        ? { en: "the log contains no warnings, so the source may be empty", zh: "日志里没有警告，数据源可能是空的" }
         : { en: `the first warning was: ${warning}`, zh: `第一条警告是：${warning}` },
       foreseen,
     ),
@@ -36,8 +37,8 @@ export const noTuplesError = defineError({
 /** Says that no topology was submitted. That is not an error, because a `main` may only generate data. */
 export function describeNoTopology(mainClass: string): Text {
   return {
-    en: `${mainClass} has submitted no topology. It may need an argument, such as a name. A client runs with storm-lab run`,
-    zh: `${mainClass} 没有提交任何 topology。它可能需要参数，例如一个名字。客户端程序请用 storm-lab run 运行`,
+    en: `${mainClass} did not submit a topology. It may need an argument, such as a name. To run a client program, use \`storm-lab run\``,
+    zh: `${mainClass} 未提交任何 topology，可能是缺少参数（例如名称）。客户端程序请使用 \`storm-lab run\` 运行`,
   };
 }
 

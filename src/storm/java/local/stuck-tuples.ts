@@ -55,7 +55,7 @@ export function findStuckError(calls: readonly StalledCall[], endings: readonly 
   );
   if (call !== undefined) return call.error;
   if (ending === undefined) return null;
-  const what = { en: "the run has not processed all of its tuples", zh: "这次运行没有处理完所有的 tuple" };
+  const what = { en: "some tuples were not processed during the run", zh: "本次运行有 tuple 未处理完" };
   return stuckTuplesError({ what, why: ending.reason });
 }
 

@@ -74,8 +74,8 @@ export class SubprocessLog {
     const command = diedLine.exec(text)?.[1]?.replaceAll(", ", " ");
     const suffix = command === undefined ? "" : ` (${command})`;
     const what = {
-      en: `the subprocess of component "${component}" has failed${suffix}`,
-      zh: `组件“${component}”的子进程出错了${suffix}`,
+      en: `the subprocess of component "${component}" failed${suffix}`,
+      zh: `组件“${component}”的子进程运行失败${suffix}`,
     };
     const cause = readJavaException(text).at(-1);
     const change = cause && adviseStorm2Change(cause);
@@ -87,9 +87,9 @@ export class SubprocessLog {
     return jarFailedError({
       what,
       why: last
-        ? { en: `its last error: ${last}`, zh: `它的最后一个错误：${last}` }
-        : { en: "the log has no error of its own", zh: "日志里没有它自己的错误" },
-      hint: { en: "correct the component's script, and run the command again", zh: "改正这个组件的脚本，再运行一次" },
+        ? { en: `last error: ${last}`, zh: `最后一条错误：${last}` }
+        : { en: "the log contains no error from the subprocess", zh: "日志中没有该子进程输出的错误" },
+      hint: { en: "fix the component's script and run the command again", zh: "请修复该组件的脚本，然后重新运行命令" },
     });
   }
 

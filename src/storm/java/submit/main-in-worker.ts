@@ -9,15 +9,17 @@ const initializeInComponents = {
   zh: "在 open 和 prepare 里启动 Spring、设置静态字段",
 };
 const runsAgain = {
-  en: "the topology gets one worker by default, in which main runs again at each start, with all its writes",
-  zh: "topology 默认只用一个 worker，它每次启动都会再运行一次 main，main 里的写入也会重做",
+  en: "the topology uses one worker by default; main runs again each time that worker starts and repeats any writes",
+  zh: "topology 默认只使用一个 worker；worker 每次启动都会重新运行 main，其中的写入操作也会重复执行",
 };
 const springAdvice = {
-  en: `workers do not have a Spring context that only main starts. If the components need one, ${initializeInComponents.en}`,
-  zh: `只在 main 里启动的 Spring 容器，worker 里是没有的。如果组件需要它，请${initializeInComponents.zh}`,
+  en:
+    "a Spring context that is started only in main is not available in workers. If the components need one, " +
+    `${initializeInComponents.en}`,
+  zh: `仅在 main 中启动的 Spring 容器在 worker 中不可用。如果组件需要使用，请${initializeInComponents.zh}`,
 };
 const optionAdvice = {
-  en: `${springAdvice.en}; or add --main-in-worker, if main may safely run again`,
+  en: `${springAdvice.en}, or add --main-in-worker if it is safe to run main again`,
   zh: `${springAdvice.zh}；如果 main 可以安全地重复运行，也可以加上 --main-in-worker`,
 };
 
@@ -39,8 +41,11 @@ export function listMainOptions(
   }
   if (!isOwnEngine)
     throw wrongUsageError({
-      what: { en: "--main-in-worker does not work on Apache Storm", zh: "--main-in-worker 不能用于 Apache Storm" },
-      why: { en: "its supervisors do not load storm-lab's agent", zh: "它的 supervisor 不会加载 storm-lab 的 agent" },
+      what: { en: "--main-in-worker is not supported on Apache Storm", zh: "--main-in-worker 不能用于 Apache Storm" },
+      why: {
+        en: "Apache Storm supervisors do not load the storm-lab agent",
+        zh: "Apache Storm 的 supervisor 不会加载 storm-lab 的 agent",
+      },
       hint: initializeInComponents,
     });
   onEvent({ type: "jarWarning", text: runsAgain });

@@ -51,8 +51,8 @@ export type SubmitJarResult =
   | { readonly status: "finished"; readonly mainClass: string; readonly topologies: readonly SubmittedTopology[] };
 
 const longTimeouts = {
-  en: "the workers have a debugger's port, so they and their tuples time out only after a day",
-  zh: "worker 打开了调试端口，所以 worker 和 tuple 要过一天才会超时",
+  en: "the workers have a debug port open, so the worker and tuple timeouts are extended to one day",
+  zh: "worker 已开启调试端口，因此 worker 和 tuple 的超时时间延长为一天",
 };
 
 /** Matches Java's stack trace when the connection breaks during the submit call. */

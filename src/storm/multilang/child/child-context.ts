@@ -43,9 +43,9 @@ export class ChildContext extends TaskContext {
     );
     this.#handshakeContext = handshakeContext;
     if (worker.port === undefined)
-      this.#refuse("thisWorkerPort", { en: "the port of its worker", zh: "它的 worker 的端口" });
+      this.#refuse("thisWorkerPort", { en: "its worker's port", zh: "所在 worker 的端口" });
     if (worker.tasks === undefined)
-      this.#refuse("thisWorkerTasks", { en: "the other tasks of its worker", zh: "它的 worker 的其他 task" });
+      this.#refuse("thisWorkerTasks", { en: "the other tasks in its worker", zh: "所在 worker 中的其他 task" });
   }
 
   override getComponentStreams(componentId: string): readonly string[] {
@@ -101,13 +101,13 @@ export class ChildContext extends TaskContext {
 export const notInHandshakeError = defineError({
   code: "SL-CHILD-UNTOLD",
   meaning: {
-    en: "A component runs as a multilang subprocess, and asked for information that Storm does not give to subprocesses.",
+    en: "A component running as a multilang subprocess requested information that Storm does not provide to subprocesses.",
     zh: "组件通过 multilang 协议在单独的进程里运行，它读取了 Storm 不向这种进程提供的信息。",
   },
   hint: suggest(
     {
       en: "avoid this call, or run the topology on storm-lab, which provides the information: {0}",
-      zh: "在这里不要用它，或在 storm-lab 上运行 topology，那里组件可以得到它：{0}",
+      zh: "请避免此调用，或改在提供该信息的 storm-lab 上运行 topology：{0}",
     },
     "storm-lab submit FILE",
   ),
@@ -115,8 +115,8 @@ export const notInHandshakeError = defineError({
   describe: (what: Text) => ({
     what,
     why: {
-      en: "it runs as a separate process, and Storm's multilang protocol does not give such processes this information",
-      zh: "它作为单独的进程运行，而 Storm 的 multilang 协议不向这种进程提供这项信息",
+      en: "the component runs as a subprocess, and Storm's multilang protocol does not provide this information",
+      zh: "该组件以子进程方式运行，而 Storm 的 multilang 协议不提供此信息",
     },
   }),
 });

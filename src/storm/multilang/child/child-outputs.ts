@@ -20,7 +20,7 @@ export class ChildTuple extends TaskTuple {
 
   override getMessageId(): never {
     throw notInHandshakeError({
-      en: "a bolt asked for the ids of a tuple's trees",
+      en: "a bolt requested the ids of the tuple trees that a tuple belongs to",
       zh: "一个 bolt 查询了 tuple 所属的树的 id",
     });
   }
@@ -221,7 +221,7 @@ function createUnknownTaskList(componentId: string): readonly number[] {
       // Allow the properties that are read when the list is awaited or printed.
       if (key === "then" || (typeof key === "symbol" && key !== Symbol.iterator)) return undefined;
       throw notInHandshakeError({
-        en: `component "${componentId}" asked to which tasks its tuple went`,
+        en: `component "${componentId}" asked which tasks its tuple was sent to`,
         zh: `组件“${componentId}”查询了它的 tuple 发给了哪些 task`,
       });
     },

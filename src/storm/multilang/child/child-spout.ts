@@ -170,11 +170,11 @@ function unknownCommandError(command: unknown): StormLabError {
       zh: `spout 收到了命令 ${JSON.stringify(command)}`,
     },
     why: {
-      en: "Storm's multilang protocol has next, ack, fail, activate and deactivate for spouts",
+      en: "Storm's multilang protocol defines only next, ack, fail, activate and deactivate for spouts",
       zh: "Storm 的 multilang 协议里，spout 的命令只有 next、ack、fail、activate 和 deactivate",
     },
     hint: {
-      en: "start a spout by ShellSpout, and a bolt by ShellBolt",
+      en: "use ShellSpout to start a spout and ShellBolt to start a bolt",
       zh: "用 ShellSpout 启动 spout，用 ShellBolt 启动 bolt",
     },
   });

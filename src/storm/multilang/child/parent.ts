@@ -171,8 +171,8 @@ const shownMax = 200;
 
 function notAMessageError({ message, text }: MalformedMessageError): StormLabError {
   return protocolError({
-    en: `standard input had text that is not a message (${message}): ${text.slice(0, shownMax)}`,
-    zh: `标准输入里有不是消息的文本（${message}）：${text.slice(0, shownMax)}`,
+    en: `invalid message on standard input (${message}): ${text.slice(0, shownMax)}`,
+    zh: `标准输入中的消息无效（${message}）：${text.slice(0, shownMax)}`,
   });
 }
 
@@ -180,13 +180,13 @@ function protocolError(what: Text): StormLabError {
   return childTalkError({
     what,
     why: {
-      en: "standard input must have messages of Storm's multilang protocol: JSON, then a line with the word end",
-      zh: "标准输入必须是 Storm multilang 协议的消息：先是 JSON，再是只有 end 的一行",
+      en: 'standard input must follow Storm\'s multilang protocol: JSON, followed by a line containing only "end"',
+      zh: "标准输入必须符合 Storm 的 multilang 协议：一段 JSON，后跟仅含 end 的一行",
     },
     hint: suggest(
       {
-        en: "let Storm's ShellBolt or ShellSpout start it; to run a topology: {0}",
-        zh: "让 Storm 的 ShellBolt 或 ShellSpout 来启动它；要运行 topology：{0}",
+        en: "this command is meant to be started by Storm's ShellBolt or ShellSpout; to run a topology, use `{0}`",
+        zh: "此命令应由 Storm 的 ShellBolt 或 ShellSpout 启动；如需运行 topology，请使用 `{0}`",
       },
       "storm-lab local FILE",
     ),

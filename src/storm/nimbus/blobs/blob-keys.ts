@@ -20,7 +20,7 @@ export function checkBlobKey(key: string): void {
   if (isBlobKey(key)) return;
   throw AuthorizationException.error({
     msg:
-      `"${key.slice(0, keyBytesMax)}" does not appear to be a valid blob key: ` +
-      `letters, digits, blanks, . _ and -, at most ${keyBytesMax} bytes`,
+      `"${key.slice(0, keyBytesMax)}" does not appear to be a valid blob key: use only letters, digits, spaces, ".", ` +
+      `"_" and "-", up to ${keyBytesMax} bytes`,
   });
 }

@@ -28,8 +28,8 @@ export async function withPeerBlob<T>(
   const peer = parseNimbusInfo(nimbusId);
   if (peer === null)
     throw damagedError({
-      en: `a blob cannot be copied from "${nimbusId}": this is not the address of a nimbus`,
-      zh: `无法从“${nimbusId}”复制 blob：这不是 nimbus 的地址`,
+      en: `cannot copy a blob from "${nimbusId}": not a valid nimbus address`,
+      zh: `无法从“${nimbusId}”复制 blob：不是有效的 nimbus 地址`,
     });
   const { host, port } = peer;
   await using client = await connectThrift({
@@ -52,7 +52,7 @@ export async function withPeerBlob<T>(
     }
     if (checksum.value !== version)
       throw damagedError({
-        en: `the blob ${key} from ${nimbusId} came with checksum ${checksum.value}, not ${version}`,
+        en: `blob ${key} from ${nimbusId} has checksum ${checksum.value}, expected ${version}`,
         zh: `来自 ${nimbusId} 的 blob ${key} 的校验和是 ${checksum.value}，而不是 ${version}`,
       });
   }
@@ -66,14 +66,14 @@ const damagedError = defineError({
     en: "A blob that was copied from another nimbus does not match its checksum.",
     zh: "从另一个 nimbus 复制来的 blob 与校验和不符。",
   },
-  hint: { en: "Nothing needs to be done: it is copied again.", zh: "什么都不用做：它会被重新复制" },
+  hint: { en: "No action is needed: the blob will be copied again.", zh: "无需处理，该 blob 会重新复制" },
   exitCode: exitCodes.refused,
   retriable: true,
   describe: (what: Text) => ({
     what,
     why: {
-      en: "The data was corrupted in transit, or the blob was replaced while it was copied.",
-      zh: "字节在传输中变了，或者 blob 在复制期间被替换了",
+      en: "The data was corrupted in transit, or the blob was replaced while it was being copied.",
+      zh: "数据在传输中损坏，或 blob 在复制期间被替换",
     },
   }),
 });

@@ -184,7 +184,7 @@ async function buildComponentPage(
   if (!isSpout && !topology.bolts.has(componentId)) {
     const known = [...topology.spouts.keys(), ...topology.bolts.keys()].filter((each) => !isSystemId(each));
     throw NotAliveException.error({
-      msg: `${componentId} is not a component of ${id}, which has: ${known.join(", ")}`,
+      msg: `${componentId} is not a component of ${id}; available components: ${known.join(", ")}`,
     });
   }
   const kind = isSpout ? "SPOUT" : "BOLT";

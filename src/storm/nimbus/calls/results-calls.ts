@@ -50,7 +50,9 @@ async function askSupervisor({ runtime, state }: NimbusContext, args: ResultsArg
     await using client = await connectThrift({ runtime, host, port, service: Supervisor, connectTimeoutMs, timeoutMs });
     return [{ host, json: await client.calls.getWorkerResults(args) }];
   } catch (error) {
-    runtime.log.debug(`No results of ${args.id} from the supervisor at ${host}:${port}: ${getErrorMessage(error)}`);
+    runtime.log.debug(
+      `Could not get the results of ${args.id} from the supervisor at ${host}:${port}: ${getErrorMessage(error)}`,
+    );
     return [];
   }
 }

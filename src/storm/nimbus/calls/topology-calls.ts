@@ -98,11 +98,11 @@ function cleanOverrides(text: string): string {
   try {
     const overrides: Record<string, unknown> = { ...parseJsonObject(text) };
     for (const key of notOverridden) delete overrides[key];
-    checkForOwnEngine(checkConf(overrides, () => "in the conf of the rebalance,"));
+    checkForOwnEngine(checkConf(overrides, () => "in the rebalance configuration,"));
     return rewriteJson(overrides, text);
   } catch (error) {
     const why = isStormLabError(error) ? `${error.message}: ${error.why}; ${error.hint}` : getErrorMessage(error);
-    throw invalidTopologyError(`The conf of the rebalance is invalid: ${why}`);
+    throw invalidTopologyError(`The rebalance configuration is invalid: ${why}`);
   }
 }
 

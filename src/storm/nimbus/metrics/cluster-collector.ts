@@ -85,7 +85,7 @@ function buildSlotsFamily(supervisors: readonly SupervisorInfo[]): MetricFamily 
   const sum = (of: (info: SupervisorInfo) => number) => supervisors.reduce((total, info) => total + of(info), 0);
   const used = sum(({ used_ports }) => used_ports?.length ?? 0);
   const free = sum(({ meta, used_ports }) => Math.max(0, (meta?.length ?? 0) - (used_ports?.length ?? 0)));
-  return gauge("storm_cluster_slots", "Slots of all supervisors.", [
+  return gauge("storm_cluster_slots", "Number of slots across all supervisors.", [
     [{ state: "used" }, used],
     [{ state: "free" }, free],
   ]);
@@ -95,7 +95,7 @@ function buildStatusFamily(bases: readonly StormBase[]): MetricFamily {
   const each: readonly TopologyStatus[] = ["ACTIVE", "INACTIVE", "REBALANCING", "KILLED"];
   return gauge(
     "storm_cluster_topologies",
-    "Topologies, by status.",
+    "Number of topologies, by status.",
     each.map((status) => [{ status }, bases.filter((base) => base.status === status).length] as const),
   );
 }

@@ -33,10 +33,10 @@ export function buildTopologyFamilies(topologies: readonly MeasuredTopology[]): 
   const toTopologySamples = (number: (topology: MeasuredTopology) => number) =>
     topologies.map((each) => [{ topology: each.name }, number(each)] as const);
   return [
-    gauge("storm_topology_workers", "Workers that are assigned to the topology.", toTopologySamples(countWorkers)),
+    gauge("storm_topology_workers", "Number of workers assigned to the topology.", toTopologySamples(countWorkers)),
     gauge(
       "storm_topology_executors",
-      "Executors that are assigned.",
+      "Number of assigned executors.",
       toTopologySamples(({ locations }) => locations.length),
     ),
     counter(
@@ -46,42 +46,42 @@ export function buildTopologyFamilies(topologies: readonly MeasuredTopology[]): 
     ),
     counter(
       "storm_topology_transferred_total",
-      "Tuples sent, counted for each task that they go to.",
+      "Tuples transferred, counted once per receiving task.",
       toSamples(measured, ({ allTime }) => allTime.transferred),
     ),
     counter(
       "storm_topology_acked_total",
-      "Tuples that a bolt acked, or trees of a spout that were acked.",
+      "Tuples acked by a bolt, or tuple trees acked for a spout.",
       toSamples(measured, ({ allTime }) => allTime.acked),
     ),
     counter(
       "storm_topology_failed_total",
-      "Tuples or trees that failed.",
+      "Failed tuples or tuple trees.",
       toSamples(measured, ({ allTime }) => allTime.failed),
     ),
     counter(
       "storm_topology_executed_total",
-      "Tuples that a bolt executed.",
+      "Tuples executed by a bolt.",
       toSamples(bolts, ({ allTime }) => allTime.executed),
     ),
     gauge(
       "storm_topology_capacity",
-      "How busy the busiest executor was in the last ten minutes. If it is near 1, the component needs more executors.",
+      "Utilization of the busiest executor over the last ten minutes. A value near 1 means that the component needs more executors.",
       toSamples(bolts, ({ lately }) => lately.capacity),
     ),
     gauge(
       "storm_topology_execute_latency_seconds",
-      "Mean time of execute in the last ten minutes.",
+      "Mean execute latency over the last ten minutes.",
       toSamples(bolts, ({ lately }) => toAverageSecs(lately.executeMs, lately.executed)),
     ),
     gauge(
       "storm_topology_process_latency_seconds",
-      "Mean time from execute to ack in the last ten minutes.",
+      "Mean time from execute to ack over the last ten minutes.",
       toSamples(bolts, ({ lately }) => toAverageSecs(lately.processMs, lately.executed)),
     ),
     gauge(
       "storm_topology_complete_latency_seconds",
-      "Mean time from emit until the whole tree was acked in the last ten minutes.",
+      "Mean time from emit until the whole tuple tree was acked, over the last ten minutes.",
       toSamples(spouts, ({ lately }) => toAverageSecs(lately.completeMs, lately.acked)),
     ),
   ];

@@ -68,10 +68,11 @@ export async function readView({ runtime, conf, state, store }: ViewSources) {
 async function readStored(runtime: Runtime, store: TopologyStore, id: string): Promise<StoredTopology | null> {
   try {
     const stored = await store.read(id);
-    if (stored === null) runtime.log.warn(`The code of ${id} is missing here: its assignment does not change`);
+    if (stored === null)
+      runtime.log.warn(`The code of ${id} is missing on this nimbus; keeping its current assignment`);
     return stored;
   } catch (error) {
-    runtime.log.error(`The code of ${id} cannot be read, its assignment does not change: ${getErrorMessage(error)}`);
+    runtime.log.error(`The code of ${id} cannot be read; keeping its current assignment: ${getErrorMessage(error)}`);
     return null;
   }
 }

@@ -114,7 +114,7 @@ export class SchedulerFile implements Scheduler<Promise<Schedule>> {
     );
     channel.notify.schedule({ path: this.name, input });
     const onTimeout = (): SchedulerResponse => ({
-      fault: `${file} returns no result within ${responseTimeoutMs / 1000} s`,
+      fault: `${file} did not return a result within ${responseTimeoutMs / 1000} s`,
     });
     return await withTimeout(timers, responseTimeoutMs, response.promise, onTimeout);
   }

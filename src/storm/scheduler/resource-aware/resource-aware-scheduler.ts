@@ -80,7 +80,7 @@ function placeTopology(
       cluster.rollBackTo(before);
       const lead = {
         en: "Not enough resources to schedule after evicting lower priority topologies.",
-        zh: "驱逐了优先级更低的 topology，资源仍然不够。",
+        zh: "驱逐低优先级的 topology 后，资源仍然不足。",
       };
       const shortage = demand.describeShortage();
       return { en: `${lead.en} ${shortage.en}${failure.en}`, zh: `${lead.zh}${shortage.zh}${failure.zh}` };
@@ -116,8 +116,8 @@ function refuse(cluster: Cluster, neighbourhood: LiveNodes, topology: PlannedTop
   const strategy = details.conf["topology.scheduler.strategy"];
   if (typeof strategy === "string" && !strategies.has(strategy.replace(/^.*\./, ""))) {
     return {
-      en: `Unsuccessful in scheduling - there is no topology strategy ${strategy} here; leave topology.scheduler.strategy out`,
-      zh: `调度失败：这里没有策略 ${strategy}，请去掉 topology.scheduler.strategy`,
+      en: `Unsuccessful in scheduling - topology strategy ${strategy} is not supported; remove topology.scheduler.strategy`,
+      zh: `调度失败：不支持策略 ${strategy}，请删除 topology.scheduler.strategy`,
     };
   }
   if (neighbourhood.nodes.length === 0)

@@ -76,23 +76,23 @@ export function listRecordKeys(prefix: string, from: number, to: number): string
 const missingRecordError = defineError({
   code: "SL-STATEFUL-CHANGELOG",
   meaning: {
-    en: "A record of a state's changelog is not in the database, so the state cannot be loaded.",
-    zh: "状态的 changelog 里有一条记录不在数据库中，所以无法加载状态。",
+    en: "A changelog record is missing from the database, so the state cannot be loaded.",
+    zh: "数据库中缺少一条 changelog 记录，因此无法加载状态。",
   },
   hint: {
     en: "Restore a backup of the database, or give the state a new name to start from scratch.",
-    zh: "恢复数据库的副本。或者给状态换个名字，从头开始。",
+    zh: "请从备份恢复数据库，或为状态改用新名称以从头开始。",
   },
   exitCode: exitCodes.refused,
   describe: (key: string) => ({
-    what: { en: `the record ${key} of a state's changelog is missing`, zh: `状态的 changelog 缺少记录 ${key}` },
+    what: { en: `record ${key} is missing from the state changelog`, zh: `状态的 changelog 缺少记录 ${key}` },
     why: {
-      en: "another program has removed it from the database, or a newer worker has taken the state over",
-      zh: "别的程序把它从数据库里删除了，或者更新的 worker 已经接管了这个状态",
+      en: "another program deleted it from the database, or a newer worker has taken over the state",
+      zh: "该记录已被其他程序从数据库中删除，或状态已被新的 worker 接管",
     },
     hint: {
       en: "if the error recurs, restore a backup of the database, or give the state a new name",
-      zh: "如果错误再次出现，请恢复数据库的副本，或给状态换个名字",
+      zh: "如果错误再次出现，请从备份恢复数据库，或为状态改用新名称",
     },
   }),
 });

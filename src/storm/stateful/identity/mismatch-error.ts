@@ -14,13 +14,13 @@ import type { StateSpec } from "./state-spec.ts";
 const forms = { rows: { en: "rows", zh: "每个 key 一行" }, changelog: { en: "a changelog", zh: "changelog" } } as const;
 
 const useMemory: Text = {
-  en: `to begin with an empty state, add --conf ${providerKey}=memory`,
+  en: `to start with an empty state, add --conf ${providerKey}=memory`,
   zh: `要从空状态开始，请加上 --conf ${providerKey}=memory`,
 };
 
 const useOtherDatabase: Text = {
-  en: "give the local run another database, or give its state another name",
-  zh: "请让本地运行使用另一个数据库，或者给它的状态换一个名字",
+  en: "use a different database or state name for the local run",
+  zh: "请为本地运行改用其他数据库或其他状态名称",
 };
 
 /** `tasks` is the component's current number of tasks. */
@@ -43,8 +43,8 @@ export function stateMismatchError(
   return incompatibleStateError({
     // Include the reason here, because `status` shows only the first line of a task's error.
     what: {
-      en: `${topologyName} cannot continue with its state "${name}": ${why.en}`,
-      zh: `${topologyName} 无法接着使用状态 "${name}"：${why.zh}`,
+      en: `topology "${topologyName}" cannot resume from state "${name}": ${why.en}`,
+      zh: `topology“${topologyName}”无法继续使用状态“${name}”：${why.zh}`,
     },
     why: {
       en: "a state must match the position of its sources; otherwise tuples are lost or counted twice",
@@ -52,8 +52,8 @@ export function stateMismatchError(
     },
     hint: {
       en:
-        `${undo.en}to restore a savepoint, submit with --replace --from FILE; ` +
-        `to empty the state and start from scratch, with --replace ${fresh}`,
+        `${undo.en}to restore a savepoint, submit with --replace --from FILE; to clear the state and start from scratch, ` +
+        `submit with --replace ${fresh}`,
       zh: `${undo.zh}要恢复 savepoint，请在提交时加上 --replace --from FILE；要清空状态并从头开始，请加上 --replace ${fresh}`,
     },
     exitCode: exitCodes.refused,
@@ -74,41 +74,41 @@ function explainMismatch(state: StateSpec, tasks: number, { reason, identity }: 
   const before = formatDatabase(identity.database);
   const isSamePlace = hidePassword(state.database) === identity.database;
   const elsewhere = {
-    en: `its last run kept it in ${before.en}, but now it names ${now.en}`,
-    zh: `上次运行把它保存在 ${before.zh}，而现在指定的是 ${now.zh}`,
+    en: `the previous run stored it in ${before.en}, but the topology now specifies ${now.en}`,
+    zh: `上次运行时保存在 ${before.zh}，而现在指定的是 ${now.zh}`,
   };
   switch (reason) {
     case "missing":
-      return isSamePlace ? { en: `it is gone from ${now.en}`, zh: `它已经不在 ${now.zh} 里了` } : elsewhere;
+      return isSamePlace ? { en: `it no longer exists in ${now.en}`, zh: `${now.zh} 中已不存在该状态` } : elsewhere;
     case "other":
       if (!isSamePlace) return elsewhere;
       return {
-        en: `${now.en} is an older copy, or another topology has written it since`,
-        zh: `${now.zh} 是较早的副本，或者后来被别的 topology 写过`,
+        en: `${now.en} is an older copy, or another topology has since written to it`,
+        zh: `${now.zh} 是较早的副本，或此后被其他 topology 写入过`,
       };
     case "no-position": {
       const run = identity.isLocal
         ? { en: "a local run", zh: "一次本地运行" }
         : { en: "an earlier run", zh: "以前的一次运行" };
       return {
-        en: `${now.en} has the state of ${run.en}, but this cluster does not know how far that run has read`,
-        zh: `${now.zh} 里有${run.zh}留下的状态，但这个集群不知道那次运行读到了哪里`,
+        en: `${now.en} contains the state of ${run.en}, but this cluster has no record of how far that run had read`,
+        zh: `${now.zh} 中有${run.zh}留下的状态，但本集群没有该次运行的读取位置`,
       };
     }
     case "form":
       return {
-        en: `it was saved as ${forms[identity.form].en}, but now it asks for ${forms[state.form].en}`,
-        zh: `它保存的形式是“${forms[identity.form].zh}”，而现在要求的是“${forms[state.form].zh}”`,
+        en: `it was saved as ${forms[identity.form].en}, but the topology now requires ${forms[state.form].en}`,
+        zh: `原保存形式为“${forms[identity.form].zh}”，而现在要求“${forms[state.form].zh}”`,
       };
     case "tasks":
       return {
-        en: `its number of tasks was ${identity.tasks} and is ${tasks} now, so keys would go to other tasks`,
-        zh: `它原来有 ${identity.tasks} 个 task，现在有 ${tasks} 个，key 会分到别的 task`,
+        en: `the number of tasks changed from ${identity.tasks} to ${tasks}, so keys would be routed to different tasks`,
+        zh: `task 数已从 ${identity.tasks} 变为 ${tasks}，key 会被分配到不同的 task`,
       };
     case "sources":
       return {
-        en: "one of its sources has another id now, and would read from the beginning",
-        zh: "它的一个数据源换了 id，会从头读取",
+        en: "one of its sources has a new id and would be read from the beginning",
+        zh: "某个数据源的 id 已更改，将会从头读取",
       };
   }
 }
@@ -121,11 +121,11 @@ export function clusterStateError({
   const place = formatDatabase(database);
   return incompatibleStateError({
     what: {
-      en: `the state "${name}" in ${place.en} belongs to a topology on a cluster`,
-      zh: `${place.zh} 里的状态 "${name}" 属于集群上的一个 topology`,
+      en: `state "${name}" in ${place.en} belongs to a topology on a cluster`,
+      zh: `${place.zh} 中的状态“${name}”属于集群上的 topology`,
     },
     why: {
-      en: "a local run would empty that state, or count the same tuples in it again",
+      en: "a local run would clear that state or count the same tuples again",
       zh: "本地运行会清空那个状态，或者把同样的 tuple 再统计一次",
     },
     hint: kind === "bolt" ? useMemory : useOtherDatabase,
@@ -137,8 +137,8 @@ export function countedAgainError({ name, database }: StateSpec): ReportableErro
   const place = formatDatabase(database);
   return incompatibleStateError({
     what: {
-      en: `"${name}" continues with the state of an earlier local run in ${place.en}, so lines that both runs read count twice`,
-      zh: `"${name}" 接着使用以前的本地运行留在 ${place.zh} 里的状态，所以两次都读到的行会被重复统计`,
+      en: `"${name}" is resuming from the state of an earlier local run in ${place.en}, so lines read by both runs are counted twice`,
+      zh: `“${name}”沿用了之前本地运行留在 ${place.zh} 中的状态，因此两次都读取的行会被重复统计`,
     },
     why: { en: "a local run always reads from the beginning", zh: "本地运行总是从头读取" },
     hint: useMemory,

@@ -93,12 +93,12 @@ function parseConfig(config: string): unknown {
     throw statefulProviderError({
       what: { en: `${configKey} is not valid JSON`, zh: `${configKey} 不是合法的 JSON` },
       why: {
-        en: "it begins with {, so it is read as the JSON of Storm's provider for Redis",
-        zh: "它以 { 开头，所以被当作 Storm 的 Redis provider 的 JSON 来读取",
+        en: "the value starts with {, so it is parsed as the JSON configuration of Storm's Redis provider",
+        zh: "该值以 { 开头，因此按 Storm Redis provider 的 JSON 配置解析",
       },
       hint: {
-        en: "correct the JSON, or write an address instead, such as redis://localhost:6379/0",
-        zh: "改正这段 JSON，或改写成地址，比如 redis://localhost:6379/0",
+        en: "correct the JSON, or use an address such as redis://localhost:6379/0",
+        zh: "请更正 JSON，或改用地址，例如 redis://localhost:6379/0",
       },
     });
   }
@@ -107,16 +107,16 @@ function parseConfig(config: string): unknown {
 function oneServerOnlyError(key: string): StormLabError {
   return statefulProviderError({
     what: {
-      en: `${configKey} has ${key}, which storm-lab does not support`,
-      zh: `${configKey} 里有 ${key}，storm-lab 不支持它`,
+      en: `${configKey} contains ${key}, which storm-lab does not support`,
+      zh: `storm-lab 不支持 ${configKey} 中的 ${key}`,
     },
     why: {
-      en: "storm-lab keeps states on one Redis server, where one transaction can change all keys of a task",
+      en: "storm-lab stores state on a single Redis server, so that one transaction can update all of a task's keys",
       zh: "storm-lab 把状态保存在一台 Redis 服务器上，这样一个事务就能修改一个 task 的所有 key",
     },
     hint: {
-      en: "name one server with jedisPoolConfig, or write an address such as redis://localhost:6379/0",
-      zh: "用 jedisPoolConfig 指定一台服务器，或写一个地址，比如 redis://localhost:6379/0",
+      en: "specify a single server with jedisPoolConfig, or use an address such as redis://localhost:6379/0",
+      zh: "请用 jedisPoolConfig 指定单台服务器，或改用地址，例如 redis://localhost:6379/0",
     },
   });
 }
@@ -124,11 +124,11 @@ function oneServerOnlyError(key: string): StormLabError {
 function unknownProviderError(named: string): StormLabError {
   return statefulProviderError({
     what: {
-      en: `${providerKey} is ${named}, but storm-lab does not know this provider`,
-      zh: `${providerKey} 是 ${named}，但 storm-lab 不认识这个 provider`,
+      en: `${providerKey} is set to ${named}, which storm-lab does not support`,
+      zh: `storm-lab 不支持 ${providerKey} 指定的 provider ${named}`,
     },
     why: {
-      en: "storm-lab can keep states in memory, in SQLite or in Redis",
+      en: "storm-lab can store state in memory, SQLite or Redis",
       zh: "storm-lab 可以把状态保存在内存、SQLite 或 Redis 里",
     },
     hint: { en: `set ${providerKey} to memory, sqlite or redis`, zh: `把 ${providerKey} 设为 memory、sqlite 或 redis` },
@@ -138,9 +138,9 @@ function unknownProviderError(named: string): StormLabError {
 const statefulProviderError = defineError({
   code: "SL-STATEFUL-PROVIDER",
   meaning: {
-    en: "`topology.state.provider` or its config does not name a valid state store.",
+    en: "`topology.state.provider` or its configuration does not specify a valid state store.",
     zh: "`topology.state.provider` 或它的配置没有指定有效的状态存储。",
   },
-  hint: { en: "Set it to memory, sqlite or redis.", zh: "设为 memory、sqlite 或 redis。" },
+  hint: { en: "Set the provider to memory, sqlite or redis.", zh: "请将其设为 memory、sqlite 或 redis。" },
   exitCode: exitCodes.usage,
 });

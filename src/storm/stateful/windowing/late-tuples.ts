@@ -49,7 +49,7 @@ export class LateTuples {
       this.#stored = dropped;
     } catch (error) {
       // Ack anyway: the topology must keep running without ZooKeeper, and timed-out tuples would be counted twice.
-      this.#context.runtime.log.warn(`The count of late tuples is not stored yet: ${getErrorMessage(error)}`);
+      this.#context.runtime.log.warn(`Could not store the late tuple count yet: ${getErrorMessage(error)}`);
     }
     this.#storing = null;
     for (const tuple of tuples) this.#ack(tuple);

@@ -28,7 +28,8 @@ const msPerSecond = 1000;
 /** Throws SL-WINDOW and SL-WINDOW-LIMIT. */
 export function readWindowShape(conf: Conf): WindowShape {
   const length = countOrDuration(conf[windowKeys.lengthCount], conf[windowKeys.lengthMs]);
-  if (length === null) throw invalidWindowError({ en: "a windowed bolt has no window", zh: "窗口 bolt 没有窗口" });
+  if (length === null)
+    throw invalidWindowError({ en: "no window is configured for a windowed bolt", zh: "窗口 bolt 未配置窗口" });
   const slide = countOrDuration(conf[windowKeys.slideCount], conf[windowKeys.slideMs]) ?? Count.of(1);
   const sum = (kind: typeof Count | typeof Duration) =>
     [length, slide].reduce((total, part) => total + (part instanceof kind ? part.value : 0), 0);
@@ -54,6 +55,9 @@ function countOrDuration(count: unknown, ms: unknown): Count | Duration | null {
   if (count !== null && count !== undefined) return Count.of(count as number);
   if (ms === null || ms === undefined) return null;
   if (ms === 0)
-    throw invalidWindowError({ en: "a window's length or slide is 0 ms", zh: "窗口的长度或滑动间隔是 0 ms" });
+    throw invalidWindowError({
+      en: "the window length or sliding interval is 0 ms",
+      zh: "窗口的长度或滑动间隔是 0 ms",
+    });
   return Duration.of(ms as number);
 }

@@ -17,8 +17,8 @@ export class Count {
   constructor(tuples: number) {
     if (!Number.isInteger(tuples) || tuples < 1)
       throw invalidWindowError({
-        en: `a window cannot have ${String(tuples)} tuples`,
-        zh: `窗口不能有 ${String(tuples)} 个 tuple`,
+        en: `invalid window size: ${String(tuples)} tuples`,
+        zh: `窗口大小无效：${String(tuples)} 个 tuple`,
       });
     this.value = tuples;
   }
@@ -50,8 +50,8 @@ export class Duration {
   constructor(milliseconds: number) {
     if (!Number.isSafeInteger(milliseconds) || milliseconds < 0)
       throw invalidWindowError({
-        en: `a window cannot last ${String(milliseconds)} ms`,
-        zh: `窗口不能持续 ${String(milliseconds)} ms`,
+        en: `invalid window duration: ${String(milliseconds)} ms`,
+        zh: `窗口时长无效：${String(milliseconds)} ms`,
       });
     this.value = milliseconds;
   }

@@ -336,7 +336,7 @@ function isIpc(address: string): boolean {
 /** Throws `NetError` (`EINVAL`) unless the address is a tcp address. */
 function requireTcp(address: string): string {
   if (/^tcp:\/\/.+:(\d+|\*)$/.test(address)) return address;
-  throw new NetError("EINVAL", `not the address of a host and its port: ${address}`);
+  throw new NetError("EINVAL", `not a host:port address: ${address}`);
 }
 
 function addressInUseError(address: string): NetError {

@@ -61,18 +61,18 @@ export function readManifest(text: string): Manifest {
     value = JSON.parse(text) as typeof value;
   } catch (error) {
     throw invalidArchiveError({
-      en: `its ${manifestFile} is not JSON: ${getErrorMessage(error)}`,
-      zh: `它的 ${manifestFile} 不是 JSON：${getErrorMessage(error)}`,
+      en: `${manifestFile} is not valid JSON: ${getErrorMessage(error)}`,
+      zh: `${manifestFile} 不是合法的 JSON：${getErrorMessage(error)}`,
     });
   }
   if (typeof value !== "object" || value === null)
-    throw invalidArchiveError({ en: `its ${manifestFile} is not an object`, zh: `它的 ${manifestFile} 不是对象` });
+    throw invalidArchiveError({ en: `${manifestFile} is not a JSON object`, zh: `${manifestFile} 不是 JSON 对象` });
   requireDataFormat("topologyArchive", value.version, `${resourcesFolder}/${manifestFile}`);
   const wrong = Object.entries(shape).find(([key, holds]) => !holds(value[key as keyof Manifest]));
   if (wrong !== undefined)
     throw invalidArchiveError({
-      en: `its ${manifestFile} has a wrong "${wrong[0]}"`,
-      zh: `它的 ${manifestFile} 里“${wrong[0]}”不正确`,
+      en: `${manifestFile} has an invalid "${wrong[0]}" field`,
+      zh: `${manifestFile} 中的“${wrong[0]}”字段无效`,
     });
   return value as unknown as Manifest;
 }

@@ -32,7 +32,7 @@ export async function unpackCode(fs: FileSystem, archive: Uint8Array, directory:
 export async function unpackZip(fs: FileSystem, file: string, directory: string): Promise<void> {
   const { unzip } = await import("./zip.ts");
   const files = unzip(await fs.readFile(file), () => true, bounds);
-  if (files.size === 0) throw invalidArchiveError({ en: "it has no files", zh: "它里面没有文件" });
+  if (files.size === 0) throw invalidArchiveError({ en: "it contains no files", zh: "其中没有任何文件" });
   for (const path of files.keys()) checkPath(path);
   await writeFiles(fs, files, directory);
 }
@@ -81,8 +81,8 @@ function checkPath(path: string): string {
   const leadsOut = parts.some((part) => part === "" || part === "." || part === "..");
   if (leadsOut || /[\\\0]|^[A-Za-z]:/.test(path))
     throw invalidArchiveError({
-      en: `it has a file named ${JSON.stringify(path)}`,
-      zh: `它里面有一个名为 ${JSON.stringify(path)} 的文件`,
+      en: `it contains a file named ${JSON.stringify(path)}`,
+      zh: `其中含有名为 ${JSON.stringify(path)} 的文件`,
     });
   return path;
 }
@@ -92,11 +92,14 @@ function checkFiles(files: ReadonlyMap<string, Uint8Array>, expected: Readonly<R
     const bytes = files.get(prefix + path);
     if (bytes === undefined) throw invalidArchiveError({ en: `${path} is missing`, zh: `缺少 ${path}` });
     if (computeChecksum(bytes) !== sum)
-      throw invalidArchiveError({ en: `${path} is not what was packed`, zh: `${path} 与打包时的内容不同` });
+      throw invalidArchiveError({
+        en: `${path} differs from the file that was packed`,
+        zh: `${path} 与打包时的内容不同`,
+      });
   }
   for (const path of files.keys()) {
     const name = path.slice(prefix.length);
     if (name !== manifestFile && !Object.hasOwn(expected, name))
-      throw invalidArchiveError({ en: `${name} was not packed`, zh: `${name} 没有被打包` });
+      throw invalidArchiveError({ en: `${name} was not packed`, zh: `${name} 未被打包` });
   }
 }

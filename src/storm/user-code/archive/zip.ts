@@ -22,20 +22,20 @@ export function unzip(
 ): Map<string, Uint8Array> {
   const entries = listZipEntries(archive);
   if (entries === null && beginsAsZip(archive))
-    throw invalidArchiveError({ en: "it is broken: its list of files is missing", zh: "它损坏了：缺少文件列表" });
+    throw invalidArchiveError({ en: "it is corrupted: the file list is missing", zh: "文件已损坏：缺少文件列表" });
   const files = new Map<string, Uint8Array>();
   let bytesLeft = bytesMax;
   for (const entry of entries ?? []) {
     if (entry.name.endsWith("/") || !shouldExtract(entry.name)) continue;
     if (files.size >= filesMax)
-      throw invalidArchiveError({ en: `it has more than ${filesMax} files`, zh: `它的文件超过了 ${filesMax} 个` });
+      throw invalidArchiveError({ en: `it contains more than ${filesMax} files`, zh: `文件数超过 ${filesMax} 个` });
     if (files.has(entry.name))
-      throw invalidArchiveError({ en: `${entry.name} is in it twice`, zh: `${entry.name} 出现了两次` });
+      throw invalidArchiveError({ en: `it contains ${entry.name} twice`, zh: `${entry.name} 出现了两次` });
     const content = extract(archive, entry, bytesLeft);
     if (content === null)
       throw invalidArchiveError({
         en: `it unpacks to more than ${bytesMax} bytes`,
-        zh: `它解压后超过 ${bytesMax} 字节`,
+        zh: `解压后超过 ${bytesMax} 字节`,
       });
     bytesLeft -= content.length;
     files.set(entry.name, content);
@@ -48,8 +48,8 @@ function extract(archive: Uint8Array, entry: ZipEntry, bytesMax: number): Uint8A
     return readZipEntry(archive, entry, bytesMax);
   } catch (error) {
     throw invalidArchiveError({
-      en: `it is broken: ${getErrorMessage(error)}`,
-      zh: `它损坏了：${getErrorMessage(error)}`,
+      en: `it is corrupted: ${getErrorMessage(error)}`,
+      zh: `文件已损坏：${getErrorMessage(error)}`,
     });
   }
 }

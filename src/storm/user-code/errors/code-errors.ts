@@ -18,7 +18,8 @@ export function foreignGroupingError(componentId: string, whatItIs: Text): Storm
 const foreignTopologyError = defineError({
   code: "SL-TOPOLOGY-FOREIGN",
   meaning: {
-    en: "A topology without Java components uses a grouping written in Java, or a command that cannot read Java topologies got one.",
+    en: `A topology without Java components uses a grouping written in Java, or a Java topology was passed to a command \
+that cannot read it.`,
     zh: "没有 Java 组件的 topology 使用了 Java 对象作为 grouping；或者把 Java topology 交给了需要读取组件的命令。",
   },
   hint: suggest(
@@ -33,7 +34,7 @@ const foreignTopologyError = defineError({
     what,
     why: {
       en: "only a Java worker can read it, and this topology runs without Java workers",
-      zh: "只有 Java worker 能读取它，而这个 topology 不用 Java worker 运行",
+      zh: "只有 Java worker 能读取这部分内容，而该 topology 不使用 Java worker",
     },
   }),
 });
@@ -45,12 +46,12 @@ const largestShown = 3;
 export const codeTooLargeError = defineError({
   code: "SL-CODE-TOO-LARGE",
   meaning: {
-    en: "A topology's module and what it imports are larger than an archive may be.",
+    en: "The topology module and its imports exceed the archive size limit.",
     zh: "topology 模块连同它 import 的文件超过了代码包的大小上限。",
   },
   hint: {
-    en: "import less of a large package, or keep data on the nodes and read it by its path",
-    zh: "少导入一些大的包，或把数据放在节点上，按路径读取",
+    en: "import only the parts of a large package that you need, or keep the data on the nodes and read it by path",
+    zh: "请只导入大型包中需要的部分，或将数据放在节点上按路径读取",
   },
   exitCode: exitCodes.usage,
   describe: (entry: string, files: ReadonlyMap<string, Uint8Array>) => {
@@ -58,11 +59,11 @@ export const codeTooLargeError = defineError({
     const sizes = largest.map(([path, { length }]) => `${path} (${(length / mebibyte).toFixed(1)} MiB)`);
     return {
       what: {
-        en: `${entry} and what it imports are more than ${codeBytesMax / mebibyte} MiB or ${codeFilesMax} files`,
+        en: `${entry} and its imports exceed ${codeBytesMax / mebibyte} MiB or ${codeFilesMax} files`,
         zh: `${entry} 和它导入的内容超过了 ${codeBytesMax / mebibyte} MiB 或 ${codeFilesMax} 个文件`,
       },
       why: {
-        en: `all of it goes to every node that runs the topology; the largest are ${sizes.join(", ")}`,
+        en: `these files are sent to every node that runs the topology; the largest are ${sizes.join(", ")}`,
         zh: `这些内容都要发到每个运行 topology 的节点；最大的是 ${sizes.join(", ")}`,
       },
     };
@@ -73,16 +74,16 @@ export const codeTooLargeError = defineError({
 export const reservedFileError = defineError({
   code: "SL-CODE-RESERVED",
   meaning: {
-    en: "A file of the topology has a name that is reserved in its archive.",
+    en: "A topology file has a name that is reserved in the archive.",
     zh: "topology 的某个文件使用了代码包保留的文件名。",
   },
-  hint: { en: "rename it", zh: "给它改个名字" },
+  hint: { en: "rename the file", zh: "请重命名该文件" },
   exitCode: exitCodes.usage,
   describe: (path: string) => ({
     what: { en: `${path} cannot be packed`, zh: `无法打包 ${path}` },
     why: {
-      en: "storm-lab needs this name for a file of its own in the archive",
-      zh: "storm-lab 在压缩包里要用这个名字存放自己的文件",
+      en: "this name is reserved for a storm-lab file in the archive",
+      zh: "该文件名在代码包中由 storm-lab 保留",
     },
   }),
 });
@@ -96,10 +97,10 @@ export const invalidArchiveError = defineError({
   hint: { en: "submit the topology again", zh: "重新提交 topology" },
   exitCode: exitCodes.refused,
   describe: (reason: Text) => ({
-    what: { en: `the topology's archive is not used: ${reason.en}`, zh: `无法使用 topology 的压缩包：${reason.zh}` },
+    what: { en: `cannot use the topology archive: ${reason.en}`, zh: `无法使用 topology 的代码包：${reason.zh}` },
     why: {
-      en: "it was damaged in transit, or another program created it",
-      zh: "它在传输中损坏了，或者它是别的程序生成的",
+      en: "the archive was damaged in transit or was created by another program",
+      zh: "代码包在传输中损坏，或由其他程序生成",
     },
   }),
 });
@@ -109,18 +110,18 @@ export const codeDiffersError = defineError({
   code: "SL-CODE-DIFFERS",
   meaning: {
     en:
-      "A module made a different topology when it was loaded again. Each worker rebuilds the submitted topology " +
-      "from the same code and arguments.",
+      "A module built a different topology when it was reloaded. Each worker rebuilds the submitted topology from the " +
+      "same code and arguments.",
     zh: "同一个模块重新加载后生成的 topology 与提交的不同。worker 会用同样的代码和参数重新生成它。",
   },
   hint: {
-    en: "make it depend only on its arguments: not on the time, random numbers, the environment or files that may change",
-    zh: "让它只取决于参数：不要依赖时间、随机数、环境或可能变化的文件",
+    en: "make the topology depend only on its arguments, not on the time, random numbers, the environment or files that may change",
+    zh: "请确保 topology 只取决于参数，不依赖时间、随机数、环境或可能变化的文件",
   },
   exitCode: exitCodes.refused,
   describe: (path: string, difference: Text) => ({
     what: {
-      en: `${path} does not make the topology that was submitted: ${difference.en}`,
+      en: `${path} builds a different topology from the one that was submitted: ${difference.en}`,
       zh: `${path} 生成的 topology 与提交的不同：${difference.zh}`,
     },
     why: {
@@ -133,9 +134,9 @@ export const codeDiffersError = defineError({
 export const topologyLoadError = defineError({
   code: "SL-TOPOLOGY-LOAD",
   meaning: {
-    en: "The topology's file threw while it was loaded or while its function made the topology, or an import is missing.",
+    en: "The topology file threw an error while it was being loaded or while building the topology, or an import is missing.",
     zh: "加载 topology 文件或由它生成 topology 时抛出了错误，或缺少某个 import。",
   },
-  hint: { en: "Correct the file, or what it imports.", zh: "改正这个文件，或它 import 的文件。" },
+  hint: { en: "Fix the file or its imports.", zh: "请修复该文件或其导入的文件。" },
   exitCode: exitCodes.usage,
 });

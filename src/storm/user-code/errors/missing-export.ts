@@ -16,19 +16,19 @@ export function missingExportError({ location, from, name, stripped }: MissingEx
   const mayBeType = stripped !== null && !isUsedAsValue(stripped, name);
   return topologyLoadError({
     what: {
-      en: `${location} imports ${name}, but "${from}" has no ${name}`,
-      zh: `${location} import 了 ${name}，但 "${from}" 里没有 ${name}`,
+      en: `${location} imports ${name}, but "${from}" does not export ${name}`,
+      zh: `${location} 导入了 ${name}，但“${from}”未导出 ${name}`,
     },
     why: {
-      en: "the name is wrong, or it is a type: types do not exist at run time",
-      zh: "名字写错了，或它是一个类型：程序运行时没有类型",
+      en: "the name is incorrect, or it refers to a type, which does not exist at run time",
+      zh: "名称有误，或该名称是类型（类型在运行时不存在）",
     },
     hint: mayBeType
       ? {
-          en: `correct the name; a type is imported by   import { type ${name} } from "${from}"`,
-          zh: `改正这个名字；类型要写成   import { type ${name} } from "${from}"`,
+          en: `correct the name; to import a type, use: import { type ${name} } from "${from}"`,
+          zh: `请更正名称；导入类型请使用：import { type ${name} } from "${from}"`,
         }
-      : { en: "correct the name, or leave it out", zh: "改正或去掉这个名字" },
+      : { en: "correct the name or remove it", zh: "请更正或删除该名称" },
     cause,
   });
 }

@@ -54,14 +54,16 @@ export function findMistakeHint(thrown: unknown): Hint | null {
   const message = thrown instanceof Error ? thrown.message : "";
   if (needsMainThread(thrown))
     return {
-      en: "this works only in a worker's main thread; set storm-lab.worker.threads to 1 in the topology's conf",
-      zh: "这只能在 worker 的主线程里使用；请在 topology 的 conf 里把 storm-lab.worker.threads 设为 1",
+      en: "this works only in a worker's main thread; set storm-lab.worker.threads to 1 in the topology configuration",
+      zh: "该功能只能在 worker 的主线程中使用；请在 topology 配置中将 storm-lab.worker.threads 设为 1",
     };
   if (message.includes("was compiled against a different Node.js version")) {
     const major = Number.parseInt(process.versions.node, 10);
     return {
-      en: `storm-lab runs Node ${major}, and npm has built this addon for another. Install Node ${major}, then type: npm rebuild`,
-      zh: `storm-lab 使用 Node ${major}，而 npm 是为另一个版本编译这个扩展的。请安装 Node ${major}，再输入：npm rebuild`,
+      en:
+        `storm-lab uses Node ${major}, but npm built this addon for a different version. Install Node ${major}, then run ` +
+        "`npm rebuild`",
+      zh: `storm-lab 使用 Node ${major}，而该扩展是 npm 为其他版本编译的。请安装 Node ${major}，然后运行 \`npm rebuild\``,
     };
   }
   const importHint = findImportHint(message);
@@ -70,17 +72,17 @@ export function findMistakeHint(thrown: unknown): Hint | null {
   if (missing !== "" && listOwnExports().includes(missing))
     return {
       en: `import it: import { ${missing} } from "storm-lab"`,
-      zh: `先 import：import { ${missing} } from "storm-lab"`,
+      zh: `请先导入：import { ${missing} } from "storm-lab"`,
     };
   const [, called = ""] = /(\w+) is not a function$/.exec(message) ?? [];
   const ours = stormsMethods.get(called);
   if (ours !== undefined)
-    return { en: `write ${ours} for Storm's ${called}()`, zh: `Storm 的 ${called}() 在这里写作 ${ours}` };
+    return { en: `use ${ours} instead of Storm's ${called}()`, zh: `请用 ${ours} 代替 Storm 的 ${called}()` };
   const calls = [TopologyBuilder, BoltDeclarer, Object.getPrototypeOf(BoltDeclarer) as typeof BoltDeclarer].flatMap(
     ({ prototype }) => Object.getOwnPropertyNames(prototype),
   );
   const near = findNearest(called, [...calls, ...members], Math.floor(called.length / 4));
-  return near === null || near === called ? null : { en: `did you mean ${near}?`, zh: `是不是想写 ${near}？` };
+  return near === null || near === called ? null : { en: `did you mean ${near}?`, zh: `是否应为 ${near}？` };
 }
 
 /** Matches the error messages of Node 24. */
@@ -89,13 +91,13 @@ function findImportHint(message: string): Hint | null {
   // Never suggest installing `storm-lab`, because the npm package of that name is unrelated.
   if (name !== undefined && name !== "storm-lab")
     return {
-      en: `check the package's name; if it is right, type in the project's folder: npm install ${name}`,
-      zh: `检查包名；如果没写错，请在项目文件夹里输入：npm install ${name}`,
+      en: `check the package name; if it is correct, run \`npm install ${name}\` in the project folder`,
+      zh: `请检查包名；如果无误，请在项目文件夹中运行 \`npm install ${name}\``,
     };
   const [, file] = /^Cannot find module '[^']*\/([^'/.]+)' imported from /.exec(message) ?? [];
   if (file === undefined) return null;
   return {
-    en: `write the file's extension in the import, such as ${file}.ts or ${file}.js`,
+    en: `include the file extension in the import, such as ${file}.ts or ${file}.js`,
     zh: `在 import 里写上文件的扩展名，例如 ${file}.ts 或 ${file}.js`,
   };
 }

@@ -15,7 +15,8 @@ export function findDifference(submitted: TopologyDescription, made: TopologyDes
     const expected = before.get(id);
     if (expected === undefined) return { en: `component "${id}" is new`, zh: `多了组件“${id}”` };
     const changed = compareComponents(expected, spec);
-    if (changed !== null) return { en: `component "${id}" has other ${changed.en}`, zh: `组件“${id}”的${changed.zh}` };
+    if (changed !== null)
+      return { en: `component "${id}" has different ${changed.en}`, zh: `组件“${id}”的${changed.zh}` };
   }
   return null;
 }
@@ -27,10 +28,13 @@ function indexById({ components }: TopologyDescription): Map<string, ComponentSp
 
 function compareComponents(a: ComponentSpec, b: ComponentSpec): Text | null {
   if ((a.kind === "spout") !== (b.kind === "spout"))
-    return { en: "work: one is a spout, one a bolt", zh: "种类变了：一个是 spout，一个是 bolt" };
-  if (formatStreams(a) !== formatStreams(b)) return { en: "streams", zh: "输出 stream 变了" };
-  if (a.shell?.join(" ") !== b.shell?.join(" ")) return { en: "command-line arguments", zh: "进程的启动命令变了" };
-  return formatInputs(a) === formatInputs(b) ? null : { en: "groupings", zh: "输入 grouping 变了" };
+    return {
+      en: "types: one version is a spout and the other is a bolt",
+      zh: "类型已改变：一个是 spout，另一个是 bolt",
+    };
+  if (formatStreams(a) !== formatStreams(b)) return { en: "streams", zh: "输出 stream 已改变" };
+  if (a.shell?.join(" ") !== b.shell?.join(" ")) return { en: "command-line arguments", zh: "进程启动命令已改变" };
+  return formatInputs(a) === formatInputs(b) ? null : { en: "groupings", zh: "输入 grouping 已改变" };
 }
 
 function formatStreams({ streams }: ComponentSpec): string {

@@ -79,8 +79,8 @@ function createShellTopology(description: TopologyDescription): StormTopology {
   for (const [id, { shell }] of commands)
     if (shell === undefined)
       throw invalidArchiveError({
-        en: `it has no ${manifestFile}, which says what component "${id}" is made from`,
-        zh: `它没有 ${manifestFile}，而这个文件说明组件“${id}”从何而来`,
+        en: `it does not contain ${manifestFile}, which describes how to build component "${id}"`,
+        zh: `缺少 ${manifestFile}，该文件描述如何构建组件“${id}”`,
       });
   return {
     description,
@@ -90,8 +90,8 @@ function createShellTopology(description: TopologyDescription): StormTopology {
     },
     makeGrouping: (id) => {
       throw invalidArchiveError({
-        en: `it has no ${manifestFile}, which says what a grouping of component "${id}" is made from`,
-        zh: `它没有 ${manifestFile}，而这个文件说明组件“${id}”的 grouping 从何而来`,
+        en: `it does not contain ${manifestFile}, which describes how to build a grouping of component "${id}"`,
+        zh: `缺少 ${manifestFile}，该文件描述如何构建组件“${id}”的 grouping`,
       });
     },
   };

@@ -64,10 +64,10 @@ function unknownComponentError(file: string, id: string, components: readonly Co
   const near = findNearest(id, ids, Math.max(2, Math.floor(id.length / 3))) ?? ids[0] ?? "";
   return componentUnknownError({
     what: {
-      en: `the topology of ${file} has no component "${id}"`,
-      zh: `${file} 的 topology 里没有组件 "${id}"`,
+      en: `the topology in ${file} has no component "${id}"`,
+      zh: `${file} 的 topology 中不存在组件“${id}”`,
     },
-    why: { en: `it has: ${ids.join(", ")}`, zh: `它有：${ids.join("、")}` },
+    why: { en: `available components: ${ids.join(", ")}`, zh: `现有组件：${ids.join("、")}` },
     hint: suggestCommand(`storm-lab component ${quoteTypedArg(`${file}#${near}`)}`),
     exitCode: exitCodes.usage,
   });

@@ -36,7 +36,7 @@ export async function loadCheckedTopology(runtime: Runtime, path: string, args: 
   const { name, conf, topology, files } = await createTopology(runtime, given);
   const plain = toConf(conf);
   validateTopologyName(name);
-  validateConf(plain, { en: "the topology's conf", zh: "topology 的配置" });
+  validateConf(plain, { en: "the topology configuration", zh: "topology 配置" });
   return {
     name,
     conf: plain,

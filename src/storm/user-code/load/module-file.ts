@@ -30,7 +30,7 @@ export type ModuleExports = Readonly<Record<string, unknown>>;
 async function suggestExtension({ fs }: Runtime, path: string): Promise<Text | null> {
   for (const file of [".ts", ".js", ".java"].map((extension) => `${path}${extension}`))
     if ((await fs.stat(file))?.kind === "file")
-      return { en: `give the name with its extension: ${file}`, zh: `请写上扩展名：${file}` };
+      return { en: `include the file extension: ${file}`, zh: `请写上扩展名：${file}` };
   return null;
 }
 
@@ -40,19 +40,19 @@ export async function checkModuleFile(runtime: Runtime, path: string): Promise<v
     throw unreadableModuleError(path, error);
   });
   const hint = {
-    en: "give the path of a .ts or .js file",
+    en: "specify the path to a .ts or .js file",
     zh: "指定一个 .ts 或 .js 文件的路径",
   };
   if (stat === null)
     throw fileMissingError({
-      what: { en: `there is no file ${path}`, zh: `没有文件 ${path}` },
-      why: { en: "the path is wrong, or relative to another folder", zh: "路径写错了，或相对路径的起点不对" },
+      what: { en: `file ${path} does not exist`, zh: `文件 ${path} 不存在` },
+      why: { en: "the path is incorrect or relative to a different folder", zh: "路径有误，或相对路径的起点不正确" },
       hint: (await suggestExtension(runtime, path)) ?? hint,
     });
   if (stat.kind === "directory")
     throw fileDirectoryError({
       what: { en: `${path} is a folder`, zh: `${path} 是文件夹` },
-      why: { en: "a program is one file", zh: "程序必须是一个文件" },
+      why: { en: "a program must be a single file", zh: "程序必须是一个文件" },
       hint,
     });
   await runtime.fs.readFile(path).catch((error: unknown) => {
@@ -66,11 +66,11 @@ const topologyParseError = defineError({
   code: "SL-TOPOLOGY-PARSE",
   meaning: {
     en:
-      "The topology's file, or one that it imports, is not valid TypeScript or JavaScript. Types are only removed: " +
-      "enums, parameter properties, namespaces and decorators cannot be used.",
+      "The topology file or one of its imports is not valid TypeScript or JavaScript. Types are stripped rather than " +
+      "compiled, so enums, parameter properties, namespaces and decorators are not supported.",
     zh: "topology 的文件，或它 import 的文件，不是合法的 TypeScript 或 JavaScript。运行时只擦除类型、不做编译，所以不能使用 enum、参数属性、namespace 和装饰器。",
   },
-  hint: { en: "Correct the reported line, or the one before it.", zh: "改正出错的那一行，或它的上一行。" },
+  hint: { en: "Correct the reported line or the line before it.", zh: "请更正报错的行或其上一行。" },
   exitCode: exitCodes.usage,
 });
 
@@ -78,22 +78,25 @@ function otherLanguageError(path: string, language: string): StormLabError {
   const hint =
     language === "Java"
       ? suggest(
-          { en: "{0}   compiles and runs it; {1} takes it, too", zh: "{0}   会编译并运行它；{1} 也接受它" },
+          {
+            en: "use `{0}` to compile and run it; `{1}` also accepts it",
+            zh: "请使用 `{0}` 编译并运行该文件；`{1}` 也支持该文件",
+          },
           `storm-lab local ${quoteTypedArg(path)}`,
           `storm-lab submit ${quoteTypedArg(path)}`,
         )
       : suggest(
           {
-            en: "write the topology in TypeScript or YAML; its components may be programs in Python; {0}   shows how",
-            zh: "用 TypeScript 或 YAML 写 topology；组件可以是 Python 程序；{0}   说明写法",
+            en: "write the topology in TypeScript or YAML; its components can still be Python programs. Run `{0}` for details",
+            zh: "请用 TypeScript 或 YAML 编写 topology，组件仍可以是 Python 程序；运行 `{0}` 查看写法",
           },
           "storm-lab docs multilang",
         );
   return topologyParseError({
     what: { en: `${path} is written in ${language}`, zh: `${path} 是用 ${language} 写的` },
     why: {
-      en: "a topology file is TypeScript, JavaScript or YAML",
-      zh: "topology 文件是 TypeScript、JavaScript 或 YAML",
+      en: "a topology file must be written in TypeScript, JavaScript or YAML",
+      zh: "topology 文件必须使用 TypeScript、JavaScript 或 YAML 编写",
     },
     hint,
   });
@@ -126,14 +129,14 @@ export function loadError(path: string, thrown: unknown, what: string): StormLab
     },
     why:
       trace.length > 0
-        ? { en: `it was thrown ${trace[0]}`, zh: `抛出的位置：${trace[0]}` }
+        ? { en: `the error was thrown ${trace[0]}`, zh: `抛出的位置：${trace[0]}` }
         : {
-            en: "an import is missing, or code at the top of the file threw an error",
+            en: "an import is missing, or top-level code in the file threw an error",
             zh: "缺少某个 import，或文件顶层的代码抛出了错误",
           },
     hint: findMistakeHint(thrown) ?? {
-      en: "correct the file, or what it imports",
-      zh: "改正这个文件，或它 import 的文件",
+      en: "fix the file or its imports",
+      zh: "请修复该文件或其导入的文件",
     },
     trace,
     cause: thrown,
@@ -142,23 +145,23 @@ export function loadError(path: string, thrown: unknown, what: string): StormLab
 
 const unreadableModuleError = defineError({
   code: "SL-FILE-UNREADABLE",
-  meaning: { en: "The file exists but cannot be read.", zh: "文件存在，但读不了。" },
+  meaning: { en: "The file exists but cannot be read.", zh: "文件存在，但无法读取。" },
   hint: {
-    en: "Check its permissions with ls -l, or with icacls on Windows.",
-    zh: "用 ls -l 检查它的权限；Windows 上用 icacls。",
+    en: "Check its permissions with `ls -l`, or with `icacls` on Windows.",
+    zh: "请用 `ls -l` 检查文件权限；Windows 上请用 `icacls`。",
   },
   exitCode: exitCodes.usage,
   describe: (path: string, error: unknown) => {
     const why =
       error instanceof FsError
-        ? { en: `the system says ${error.code}`, zh: `系统报告 ${error.code}` }
+        ? { en: `the operating system reported ${error.code}`, zh: `系统报告 ${error.code}` }
         : verbatim(getErrorMessage(error));
     return {
       what: { en: `${path} cannot be read`, zh: `无法读取 ${path}` },
       why,
       hint: {
         en: `check its permissions: ${formatPermissionsCommand(path)}`,
-        zh: `检查它的权限：${formatPermissionsCommand(path)}`,
+        zh: `请检查文件权限：${formatPermissionsCommand(path)}`,
       },
     };
   },
@@ -249,16 +252,16 @@ function stripTypes(text: string): string {
 function streamsApiError(location: string, cause: Error): StormLabError {
   return topologyLoadError({
     what: {
-      en: `${location} imports StreamBuilder, but storm-lab has no StreamBuilder`,
-      zh: `${location} import 了 StreamBuilder，但 storm-lab 里没有 StreamBuilder`,
+      en: `${location} imports StreamBuilder, which storm-lab does not provide`,
+      zh: `${location} 导入了 StreamBuilder，但 storm-lab 未提供该类`,
     },
     why: {
       en: "Storm's Streams API exists only in Java",
       zh: "Storm 的 Streams API 只能在 Java 中使用",
     },
     hint: {
-      en: 'use Trident, which has map, filter, groupBy, joins and windows:   import { TridentTopology } from "storm-lab/trident"',
-      zh: '请使用 Trident，它有 map、filter、groupBy、join 和窗口：   import { TridentTopology } from "storm-lab/trident"',
+      en: 'use Trident, which has map, filter, groupBy, joins and windows: import { TridentTopology } from "storm-lab/trident"',
+      zh: '请改用支持 map、filter、groupBy、join 和窗口的 Trident：import { TridentTopology } from "storm-lab/trident"',
     },
     cause,
   });
@@ -268,16 +271,16 @@ function parseError(location: string, error: Error): StormLabError {
   const unsupported = "code" in error && String(error.code).includes("UNSUPPORTED");
   return topologyParseError({
     what: {
-      en: `${location} does not parse: ${error.message.split("\n")[0]}`,
+      en: `${location} has a syntax error: ${error.message.split("\n")[0]}`,
       zh: `${location} 有语法错误：${error.message.split("\n")[0]}`,
     },
     why: unsupported
       ? {
-          en: "types are only removed, so enums, parameter properties, namespaces and decorators cannot be used",
+          en: "types are stripped rather than compiled, so enums, parameter properties, namespaces and decorators are not supported",
           zh: "运行时只擦除类型、不做编译，所以不能使用 enum、参数属性、namespace 和装饰器",
         }
       : { en: "this line is not valid TypeScript or JavaScript", zh: "这一行不是合法的 TypeScript 或 JavaScript" },
-    hint: { en: "correct this line, or the one before it", zh: "改正这一行，或它的上一行" },
+    hint: { en: "correct this line or the line before it", zh: "请更正本行或上一行" },
     cause: error,
   });
 }

@@ -94,7 +94,7 @@ export function defineTopology(
 ): TopologyDefinition | Promise<TopologyDefinition> {
   const rethrow = (thrown: unknown): never => {
     if (isStormLabError(thrown)) throw thrown;
-    throw loadError(given.path, thrown, "threw while building its topology");
+    throw loadError(given.path, thrown, "threw an error while building its topology");
   };
   let definition: TopologyDefinition | Promise<TopologyDefinition>;
   try {
@@ -114,7 +114,7 @@ function checkDefinition(path: string, definition: TopologyDefinition): Topology
   }
   throw noTopologyError(
     { en: `the default export of ${path} did not return a topology`, zh: `${path} 的默认导出没有返回 topology` },
-    { en: "it must return { name, conf, topology }", zh: "它必须返回 { name, conf, topology }" },
+    { en: "it must return { name, conf, topology }", zh: "默认导出的函数必须返回 { name, conf, topology }" },
   );
 }
 
@@ -124,17 +124,20 @@ function getTopologyFunction(path: string, module: ModuleExports): TopologyFunct
   const isEmpty = isObject(module.default) && Object.keys(module.default).length === 0;
   const exported = Object.keys(module).filter((name) => name !== "default" && name !== "module.exports");
   const what = {
-    en: `${path} has no default export that makes a topology`,
+    en: `${path} has no default export that builds a topology`,
     zh: `${path} 没有生成 topology 的默认导出`,
   };
   if (module.default === undefined || isEmpty) {
     const names = exported.join(", ");
-    throw noTopologyError(what, { en: `it exports ${names || "nothing"}`, zh: `它导出的内容：${names || "无"}` });
+    throw noTopologyError(what, {
+      en: `the file exports ${names || "nothing"}`,
+      zh: `该文件导出的内容：${names || "无"}`,
+    });
   }
   const kind = isObject(module.default) ? "an object" : `of type ${typeof module.default}`;
   throw noTopologyError(what, {
     en: `its default export is ${kind}, not a function`,
-    zh: `它的默认导出是 ${typeof module.default}，不是函数`,
+    zh: `默认导出是 ${typeof module.default}，而不是函数`,
   });
 }
 
@@ -155,23 +158,23 @@ const nothingSubmittedError = defineError({
   code: "SL-PROGRAM-SILENT",
   meaning: {
     en:
-      "A program names StormSubmitter but submitted nothing when it was loaded. A worker loads it again, and takes the " +
-      "topology that it gives to StormSubmitter.submitTopology.",
-    zh: "程序用到了 StormSubmitter，但加载时没有提交任何东西。worker 会重新加载它，使用它交给 StormSubmitter.submitTopology 的 topology。",
+      "A program uses StormSubmitter but did not submit a topology when it was loaded. Workers reload the program and " +
+      "use the topology that it passes to StormSubmitter.submitTopology.",
+    zh: "程序使用了 StormSubmitter，但加载时未提交 topology。worker 会重新加载该程序，并使用其传给 StormSubmitter.submitTopology 的 topology。",
   },
   hint: {
     en: "call submitTopology whenever the file is loaded, not only under import.meta.main; do not wait for input first",
-    zh: "每次运行文件都要调用它，不要只在 import.meta.main 时调用，也不要等人输入",
+    zh: "每次加载文件时都应调用 submitTopology，不要只在 import.meta.main 下调用，也不要先等待输入",
   },
   exitCode: exitCodes.deadline,
   describe: (path: string) => ({
     what: {
-      en: `${path} submitted no topology within ${submissionMs / 1000} s`,
+      en: `${path} did not submit a topology within ${submissionMs / 1000} s`,
       zh: `${path} 在 ${submissionMs / 1000} 秒内没有提交 topology`,
     },
     why: {
-      en: "a worker loads the program again and takes the topology that it gives to StormSubmitter.submitTopology",
-      zh: "worker 会重新加载这个程序，使用它交给 StormSubmitter.submitTopology 的 topology",
+      en: "workers reload the program and use the topology that it passes to StormSubmitter.submitTopology",
+      zh: "worker 会重新加载该程序，并使用其传给 StormSubmitter.submitTopology 的 topology",
     },
   }),
 });
@@ -179,27 +182,27 @@ const nothingSubmittedError = defineError({
 const ranItselfError = defineError({
   code: "SL-PROGRAM-RAN-ITSELF",
   meaning: {
-    en: "A program ran its topologies in a LocalCluster of its own and submitted none to the cluster.",
-    zh: "程序在自己的 LocalCluster 里运行了 topology，没有向集群提交。",
+    en: "A program ran its topologies in a LocalCluster and did not submit any to the cluster.",
+    zh: "程序在 LocalCluster 中运行了 topology，未向集群提交。",
   },
   hint: {
-    en: "Give it the arguments that make it submit, or run it with `storm-lab local FILE`.",
-    zh: "加上让它提交的参数，或用 storm-lab local FILE 运行它。",
+    en: "Pass the arguments that make the program submit a topology, or run it with `storm-lab local FILE`.",
+    zh: "请传入使程序提交 topology 的参数，或用 `storm-lab local FILE` 运行。",
   },
   exitCode: exitCodes.usage,
   describe: (path: string) => ({
     what: {
-      en: `${path} ran its topologies in a LocalCluster of its own, and submitted none`,
-      zh: `${path} 在自己的 LocalCluster 里运行了 topology，没有提交`,
+      en: `${path} ran its topologies in a LocalCluster and did not submit any`,
+      zh: `${path} 在 LocalCluster 中运行了 topology，未向集群提交`,
     },
     why: {
-      en: "with these arguments it does not call StormSubmitter.submitTopology",
-      zh: "用这些参数时，它不会调用 StormSubmitter.submitTopology",
+      en: "with these arguments, the program does not call StormSubmitter.submitTopology",
+      zh: "使用当前参数时，程序不会调用 StormSubmitter.submitTopology",
     },
     hint: suggest(
       {
-        en: "give it the arguments that make it submit; to run it here: {0}",
-        zh: "加上让它提交的参数；要在这里运行：{0}",
+        en: "pass the arguments that make the program submit a topology, or run it locally with `{0}`",
+        zh: "请传入使程序提交 topology 的参数，或用 `{0}` 在本地运行",
       },
       `storm-lab local ${quoteTypedArg(path)}`,
     ),
@@ -220,8 +223,8 @@ const noTopologyError = defineError({
   describe: (what: Text, why: Text) => {
     const example = 'export default () => ({ name: "mine", conf: {}, topology: builder.createTopology() })';
     const hint = {
-      en: `give the file one default export, such as: ${example}`,
-      zh: `给文件一个默认导出，比如：${example}`,
+      en: `add a default export to the file, such as: ${example}`,
+      zh: `请为文件添加默认导出，例如：${example}`,
     };
     return {
       what,

@@ -38,7 +38,7 @@ async function submit(
   progressBar: boolean,
 ): Promise<void> {
   validateTopologyName(name);
-  validateConf(toConf(conf), { en: "the topology's conf", zh: "topology 的配置" });
+  validateConf(toConf(conf), { en: "the topology configuration", zh: "topology 配置" });
   const receive = getSubmissionReceiver();
   if (receive === null) await submitAlone(name);
   else await receive({ name, conf, topology, progressBar });

@@ -32,15 +32,21 @@ const notInFileError = defineError({
     zh: "调用 StormSubmitter 的代码不在文件里（例如来自 node -e），worker 无法重新加载它。",
   },
   hint: suggest(
-    { en: "write it into a file: node driver.ts, or {0}", zh: "把它写进文件：node driver.ts，或 {0}" },
+    {
+      en: "save the code to a file, then run `node driver.ts` or `{0}`",
+      zh: "请将代码保存为文件，然后运行 `node driver.ts` 或 `{0}`",
+    },
     "storm-lab submit driver.ts",
   ),
   exitCode: exitCodes.usage,
   describe: (name: string) => ({
-    what: { en: `"${name}" is not submitted: the program is not in a file`, zh: `没有提交“${name}”：程序不在文件里` },
+    what: {
+      en: `topology "${name}" was not submitted: the program is not in a file`,
+      zh: `未提交 topology“${name}”：程序未保存为文件`,
+    },
     why: {
-      en: "its code must be packed for the workers, which load it again",
-      zh: "它的代码必须打包发给 worker，由 worker 重新加载",
+      en: "the code must be packaged so that the workers can load it again",
+      zh: "代码必须打包发送给 worker，由 worker 重新加载",
     },
   }),
 });
@@ -52,23 +58,26 @@ const submitFailedError = defineError({
     zh: "直接运行的程序调用了 storm-lab submit，但提交失败，原因见它的输出。",
   },
   hint: {
-    en: "Fix the reported error. To run without a cluster: `storm-lab local FILE`.",
-    zh: "解决它指出的问题；没有集群时：storm-lab local FILE。",
+    en: "Fix the reported error. To run without a cluster, use `storm-lab local FILE`.",
+    zh: "请修复所报告的错误。如需在没有集群时运行，请使用 `storm-lab local FILE`。",
   },
   exitCode: exitCodes.refused,
   describe: (name: string, file: string, code: number | null) => ({
-    what: { en: `"${name}" is not submitted`, zh: `没有提交“${name}”` },
+    what: { en: `topology "${name}" was not submitted`, zh: `未提交 topology“${name}”` },
     why:
       code === null
-        ? { en: `a signal ended storm-lab submit ${file}`, zh: `storm-lab submit ${file} 被信号终止了` }
+        ? {
+            en: `\`storm-lab submit ${file}\` was terminated by a signal`,
+            zh: `\`storm-lab submit ${file}\` 被信号终止`,
+          }
         : {
-            en: `storm-lab submit ${file} failed; its error is above`,
-            zh: `storm-lab submit ${file} 失败了；错误见上`,
+            en: `\`storm-lab submit ${file}\` failed; see the error above`,
+            zh: `\`storm-lab submit ${file}\` 执行失败，详见上方的错误信息`,
           },
     hint: suggest(
       {
-        en: "fix the reported error; to run without a cluster: {0}",
-        zh: "改正消息里指出的问题；不用集群运行：{0}",
+        en: "fix the reported error; to run without a cluster, use `{0}`",
+        zh: "请修复所报告的错误；如需在没有集群时运行，请使用 `{0}`",
       },
       `storm-lab local ${quoteTypedArg(file)}`,
     ),

@@ -77,13 +77,13 @@ function toComponentSpec(
 function parseConf(id: string, { json_conf }: ComponentCommon): Conf {
   return json_conf === undefined || json_conf === ""
     ? {}
-    : confFromJson(json_conf, { en: `the conf of component "${id}"`, zh: `组件“${id}”的配置` });
+    : confFromJson(json_conf, { en: `the configuration of component "${id}"`, zh: `组件“${id}”的配置` });
 }
 
 /** Returns undefined for a component that the archive's module creates. */
 function toShellSpec(id: string, object: ComponentObject): ComponentSpec["shell"] {
   if (object.serialized_java !== undefined)
-    throw foreignComponentError(id, { en: "a serialised Java object", zh: "序列化的 Java 对象" });
+    throw foreignComponentError(id, { en: "a serialized Java object", zh: "序列化的 Java 对象" });
   if (object.java_object !== undefined)
     throw foreignComponentError(id, {
       en: `the Java class ${object.java_object.full_class_name}`,

@@ -60,7 +60,7 @@ export function groupingFromThrift(
   if (grouping.direct !== undefined) return { type: "direct" };
   if (grouping.local_or_shuffle !== undefined) return { type: "local-or-shuffle" };
   if (grouping.custom_serialized !== undefined)
-    throw foreignGroupingError(componentId, { en: "a serialised Java object", zh: "序列化的 Java 对象" });
+    throw foreignGroupingError(componentId, { en: "a serialized Java object", zh: "序列化的 Java 对象" });
   return fromJavaObject(grouping.custom_object, sourceFields, componentId);
 }
 

@@ -34,7 +34,7 @@ export function confFromJson(text: string, where: Text): Conf {
     throw confJsonError(where, verbatim(getErrorMessage(error)));
   }
   if (typeof value !== "object" || value === null || Array.isArray(value))
-    throw confJsonError(where, { en: "it is not an object", zh: "它不是对象" });
+    throw confJsonError(where, { en: "it is not an object", zh: "该值不是对象" });
   return Object.freeze(value as Conf);
 }
 
@@ -48,7 +48,7 @@ function check(value: unknown, path: string, where: Text, above: readonly unknow
   }
   if (typeof value !== "object")
     throw confJsonError(where, { en: `${path} is of type ${typeof value}`, zh: `${path} 的类型是 ${typeof value}` });
-  if (above.includes(value)) throw confJsonError(where, { en: `${path} contains itself`, zh: `${path} 包含它自己` });
+  if (above.includes(value)) throw confJsonError(where, { en: `${path} contains itself`, zh: `${path} 存在循环引用` });
   const prototype: unknown = Object.getPrototypeOf(value);
   if (!Array.isArray(value) && prototype !== Object.prototype && prototype !== null)
     throw confJsonError(where, {
@@ -61,22 +61,26 @@ function check(value: unknown, path: string, where: Text, above: readonly unknow
 const confJsonError = defineError({
   code: "SL-CONF-JSON",
   meaning: {
-    en: "A conf has a value that JSON cannot carry: a function, a number that is not finite, an object of a class.",
+    en: "The configuration contains a value that JSON cannot represent, such as a function, a non-finite number or a class instance.",
     zh: "配置里有 JSON 无法表示的值：函数、NaN 或 Infinity、类的实例。",
   },
   hint: {
-    en: "Use strings, finite numbers, true, false, null, lists and plain objects; make the rest in open or prepare.",
+    en: "Use strings, finite numbers, true, false, null, lists and plain objects. Create anything else in open or prepare.",
     zh: "只用字符串、有限的数字、true、false、null、列表和普通对象；其余的在 open 或 prepare 里创建。",
   },
   exitCode: exitCodes.usage,
   describe: (where: Text, reason: Text) => ({
-    what: { en: `${where.en} cannot be written as JSON: ${reason.en}`, zh: `${where.zh}无法写成 JSON：${reason.zh}` },
+    what: {
+      en: `${where.en} cannot be serialized as JSON: ${reason.en}`,
+      zh: `${where.zh}无法序列化为 JSON：${reason.zh}`,
+    },
     why: {
-      en: "a conf reaches the workers as JSON: strings, finite numbers, true, false, null, lists and plain objects",
-      zh: "配置以 JSON 形式传给 worker：字符串、有限的数、true、false、null、列表和普通对象",
+      en: `the configuration is sent to workers as JSON, which supports only strings, finite numbers, true, false, null, \
+lists and plain objects`,
+      zh: "配置以 JSON 形式传给 worker，只支持字符串、有限数值、true、false、null、列表和普通对象",
     },
     hint: {
-      en: "give a value of these kinds, or make the object in open or prepare",
+      en: "use a value of one of these types, or create the object in open or prepare",
       zh: "改用这些类型的值，或在 open 或 prepare 里创建这个对象",
     },
   }),

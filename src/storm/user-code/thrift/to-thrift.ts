@@ -78,7 +78,7 @@ function toComponentCommon(spec: ComponentSpec, byId: ReadonlyMap<string, Compon
     streams: new Map(streams),
     parallelism_hint: spec.parallelismHint,
     json_conf: confToJson(hideStatePasswords(spec.conf), {
-      en: `the conf of component "${spec.id}"`,
+      en: `the configuration of component "${spec.id}"`,
       zh: `组件“${spec.id}”的配置`,
     }),
   };

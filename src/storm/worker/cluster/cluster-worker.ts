@@ -287,7 +287,7 @@ export class ClusterWorker {
     if (isNew) delayMs = unassignedMsMax;
     else if (this.#heartbeats.isSupervisorUp) delayMs = leavingMsMax;
     this.#leaving = this.#scope.after(delayMs, () => {
-      this.#runtime.log.info(`The slot is not assigned to this worker: ${this.#name} ends`);
+      this.#runtime.log.info(`The slot is not assigned to this worker; stopping ${this.#name}`);
       this.#end.resolve();
     });
   }
@@ -384,7 +384,7 @@ export class ClusterWorker {
       runtime.log.warn(`A part of the worker failed while closing: ${getErrorMessage(error)}`);
     });
     if (!(await this.#shutdown.wait(closed, limitMs)))
-      runtime.log.warn(`Forcing the end of worker ${this.#name}: its parts were not closed in time`);
+      runtime.log.warn(`Forcing worker ${this.#name} to exit: it did not shut down in time`);
     runtime.log.info(`Shut down worker ${this.#name}`);
   }
 }
@@ -392,12 +392,12 @@ export class ClusterWorker {
 const workerPortError = defineError({
   code: "SL-WORKER-PORT",
   meaning: {
-    en: "A worker cannot listen on the port of its slot: another program is using it.",
-    zh: "worker 无法在它的 slot 端口上监听：端口被别的程序占用了。",
+    en: "A worker cannot listen on its slot's port because another program is using it.",
+    zh: "worker 无法监听其 slot 的端口，因为该端口已被其他程序占用。",
   },
   hint: {
-    en: "Stop that program; the supervisor then restarts the worker.",
-    zh: "结束那个程序；supervisor 会重新启动这个 worker。",
+    en: "Stop that program. The supervisor will then restart the worker.",
+    zh: "请停止占用端口的程序，之后 supervisor 会重启该 worker。",
   },
   retriable: true,
   describe: ({
@@ -413,21 +413,21 @@ const workerPortError = defineError({
   }) => ({
     what: isTaken
       ? {
-          en: `port ${port} is taken by ${holder ?? "another program"}`,
-          zh: `端口 ${port} 被${holder === null ? "另一个程序" : ` ${holder} `}占用了`,
+          en: `port ${port} is already in use by ${holder ?? "another program"}`,
+          zh: `端口 ${port} 已被${holder === null ? "其他程序" : ` ${holder} `}占用`,
         }
       : {
           en: `the worker cannot listen on port ${port}: ${error.code}`,
           zh: `worker 无法监听端口 ${port}：${error.code}`,
         },
-    why: { en: "a worker listens on the port of its slot", zh: "worker 监听它的 slot 的端口" },
+    why: { en: "a worker must listen on its slot's port", zh: "worker 必须监听其 slot 对应的端口" },
     hint: isTaken
       ? {
-          en: "stop that program; the supervisor then restarts the worker",
-          zh: "结束那个程序；之后 supervisor 会重新启动 worker",
+          en: "stop that program; the supervisor will then restart the worker",
+          zh: "请停止占用端口的程序，之后 supervisor 会重启该 worker",
         }
       : {
-          en: "in storm.yaml, storm.local.hostname must name this machine, and supervisor.slots.ports must be above 1023",
+          en: "in storm.yaml, storm.local.hostname must refer to this machine, and supervisor.slots.ports must be above 1023",
           zh: "storm.yaml 里的 storm.local.hostname 必须是本机，supervisor.slots.ports 必须大于 1023",
         },
     cause: error,

@@ -44,7 +44,7 @@ export class LogLevels {
       messages.push(
         isKnown
           ? `Setting ${logger} log level to: ${level}`
-          : `There is no logger ${logger} in this worker; it has ${loggers.join(", ")}`,
+          : `Logger ${logger} does not exist in this worker; available loggers: ${loggers.join(", ")}`,
       );
     }
     for (const [logger, { resetLevel }] of this.#settings) {

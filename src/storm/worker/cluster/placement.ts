@@ -80,7 +80,7 @@ const peerNumberClashError = defineError({
   },
   hint: {
     en: "change a slot port of one of the two supervisors, or rebalance the topology",
-    zh: "改掉其中一个 supervisor 的一个 slot 端口，或对 topology 做 rebalance",
+    zh: "请修改其中一个 supervisor 的 slot 端口，或对 topology 执行 rebalance",
   },
   exitCode: exitCodes.conflict,
   describe: (slot: string, other: string) => ({
@@ -89,8 +89,8 @@ const peerNumberClashError = defineError({
       zh: `${slot} 和 ${other} 上的 worker 编号相同`,
     },
     why: {
-      en: "the number of a worker is a hash of its node and port, and these two hashes are equal",
-      zh: "worker 的编号是它的节点和端口的哈希值，而这两个哈希值相等",
+      en: "a worker's number is a hash of its node and port, and these two hashes collide",
+      zh: "worker 的编号是其节点和端口的哈希值，而这两个哈希值发生了冲突",
     },
   }),
 });

@@ -56,22 +56,22 @@ function formatWorkerYaml({ topologyId, node, port, workerId }: WorkerSlot): str
 export const unwantedWorkerError = defineError({
   code: "SL-WORKER-UNWANTED",
   meaning: {
-    en: "A worker's folder under storm.local.dir is gone: its supervisor no longer wants this worker.",
+    en: "A worker's folder under storm.local.dir no longer exists, which means that the supervisor no longer needs this worker.",
     zh: "worker 在 storm.local.dir 下的文件夹已被删除：supervisor 不再需要这个 worker。",
   },
   hint: {
-    en: "you need not do anything: the supervisor starts all assigned workers",
-    zh: "你什么都不用做：supervisor 会启动所有已分配的 worker",
+    en: "no action is needed: the supervisor starts all assigned workers",
+    zh: "无需处理：supervisor 会启动所有已分配的 worker",
   },
   exitCode: exitCodes.conflict,
   describe: ({ workerId, topologyId, port }: WorkerSlot) => ({
     what: {
-      en: `worker ${workerId} of ${topologyId} on port ${port} has no folder below storm.local.dir`,
+      en: `worker ${workerId} of ${topologyId} on port ${port} has no folder under storm.local.dir`,
       zh: `${topologyId} 在端口 ${port} 上的 worker ${workerId} 在 storm.local.dir 下没有文件夹`,
     },
     why: {
-      en: "its supervisor has removed it, or somebody started it by hand",
-      zh: "它的 supervisor 删除了这个文件夹，或者它是被人手动启动的",
+      en: "the supervisor removed the folder, or the worker was started manually",
+      zh: "supervisor 已删除该文件夹，或该 worker 是手动启动的",
     },
   }),
 });

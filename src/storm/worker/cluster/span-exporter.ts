@@ -36,7 +36,7 @@ export class SpanExporter {
       // A character takes at most three bytes.
       if (this.#waitingBytes + 3 * span.length < waitingBytesMax)
         this.#waitingBytes += this.#waiting.write(`,${span}`, this.#waitingBytes);
-      else this.#warn("there are too many; lower OTEL_TRACES_SAMPLER_ARG");
+      else this.#warn("there are too many spans; lower OTEL_TRACES_SAMPLER_ARG");
     };
     this.#spans = new Spans({ ...of, ended: onSpanEnd });
     const timeoutMs = Number(of.plan.conf["topology.message.timeout.secs"]) * 1000;
@@ -73,7 +73,7 @@ export class SpanExporter {
     this.#waitingBytes = 0;
     try {
       const { protocol, hostname, port, pathname, search } = new URL(this.#tracing.endpoint);
-      if (protocol !== "http:") throw new Error("the endpoint must begin with http:");
+      if (protocol !== "http:") throw new Error("the endpoint must start with http:");
       await exchangeHttp(this.#runtime, {
         host: hostname.replace(/^\[(.*)\]$/, "$1"),
         port: Number(port || 80),
@@ -84,7 +84,7 @@ export class SpanExporter {
         connectTimeoutMs: requestTimeoutMs,
         silenceMs: requestTimeoutMs,
         onHead: ({ status }) => {
-          if (status >= 300) throw new Error(`the collector answers ${status}`);
+          if (status >= 300) throw new Error(`the collector responded with ${status}`);
         },
         onBody: () => {},
       });
@@ -97,6 +97,6 @@ export class SpanExporter {
     const { clock, log } = this.#runtime;
     if (clock.monotonicMs() - this.#warnedMs < warnEveryMs) return;
     this.#warnedMs = clock.monotonicMs();
-    log.warn(`Spans of traced tuples are lost: ${why}`);
+    log.warn(`Dropping trace spans: ${why}`);
   }
 }

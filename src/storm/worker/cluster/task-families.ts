@@ -19,17 +19,17 @@ export interface Measurements {
 
 const helps = {
   storm_emit_count_total: "Tuples emitted.",
-  storm_transfer_count_total: "Tuples sent, counted for each task that they go to.",
-  storm_execute_count_total: "Tuples that a bolt executed.",
-  storm_ack_count_total: "Tuples that a bolt acked, or trees of a spout that were acked.",
-  storm_fail_count_total: "Tuples or trees that failed.",
+  storm_transfer_count_total: "Tuples transferred, counted once per receiving task.",
+  storm_execute_count_total: "Tuples executed by a bolt.",
+  storm_ack_count_total: "Tuples acked by a bolt, or tuple trees acked for a spout.",
+  storm_fail_count_total: "Failed tuples or tuple trees.",
   storm_complete_latency: "Recent mean time from emit until the whole tree was acked, in milliseconds.",
-  storm_execute_latency: "Recent mean time of execute, in milliseconds.",
+  storm_execute_latency: "Recent mean execute latency, in milliseconds.",
   storm_process_latency: "Recent mean time from execute to ack, in milliseconds.",
-  storm_capacity: "The recent share of time that the task spent in execute.",
-  storm_watermark_seconds: "The watermark of an operation in event time, in seconds since 1970.",
-  storm_watermark_held_by: "Always 1. The label names the partition that holds the watermark back.",
-  storm_open_windows: "The windows in event time that wait for the watermark.",
+  storm_capacity: "Recent fraction of time that the task spent in execute.",
+  storm_watermark_seconds: "Watermark of an event-time operation, in seconds since the Unix epoch.",
+  storm_watermark_held_by: "Always 1. The label identifies the partition that is holding back the watermark.",
+  storm_open_windows: "Number of event-time windows waiting for the watermark.",
 } as const;
 
 type Point = readonly [name: string, labels: Labels, value: number];
@@ -48,7 +48,7 @@ export function buildTaskFamilies({ worker, now, before, elapsedMs, registered }
   ];
   return [...Map.groupBy(series, ({ name }) => name)].map(([name, all]) => ({
     name,
-    help: Object.hasOwn(helps, name) ? helps[name as keyof typeof helps] : "A metric that a component has registered.",
+    help: Object.hasOwn(helps, name) ? helps[name as keyof typeof helps] : "A metric registered by a component.",
     type: name.endsWith("_total") ? "counter" : "gauge",
     series: all,
   }));

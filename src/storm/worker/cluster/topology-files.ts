@@ -36,26 +36,26 @@ export async function readTopologyFiles(runtime: Runtime, directory: string): Pr
 const workerCodeError = defineError({
   code: "SL-WORKER-CODE",
   meaning: {
-    en: "A worker cannot read the topology's files that its supervisor has downloaded.",
-    zh: "worker 读不了 supervisor 下载的 topology 文件。",
+    en: "A worker cannot read the topology files that its supervisor downloaded.",
+    zh: "worker 无法读取 supervisor 下载的 topology 文件。",
   },
   hint: {
-    en: "Stop the supervisor, remove supervisor/stormdist below storm.local.dir, and start it again.",
-    zh: "停止 supervisor，删除 storm.local.dir 下的 supervisor/stormdist，再启动它。",
+    en: "Stop the supervisor, delete supervisor/stormdist under storm.local.dir, and start the supervisor again.",
+    zh: "请停止 supervisor，删除 storm.local.dir 下的 supervisor/stormdist，然后重新启动 supervisor。",
   },
   exitCode: exitCodes.refused,
   describe: (directory: string, error: unknown) => ({
     what: {
-      en: `the topology's files in ${directory} cannot be read: ${getErrorMessage(error)}`,
+      en: `cannot read the topology files in ${directory}: ${getErrorMessage(error)}`,
       zh: `无法读取 ${directory} 里的 topology 文件：${getErrorMessage(error)}`,
     },
     why: {
-      en: "the supervisor has not downloaded them, or somebody has changed them",
-      zh: "supervisor 还没有下载它们，或者有人改动了它们",
+      en: "the supervisor has not downloaded the files, or they have been modified",
+      zh: "supervisor 尚未下载这些文件，或文件已被修改",
     },
     hint: {
-      en: `stop the supervisor, remove the folder ${directory}, and start the supervisor: it downloads the files again`,
-      zh: `停止 supervisor，删除文件夹 ${directory}，再启动 supervisor：它会重新下载这些文件`,
+      en: `stop the supervisor, delete the folder ${directory}, and start the supervisor so that it downloads the files again`,
+      zh: `请停止 supervisor，删除文件夹 ${directory}，然后启动 supervisor 以重新下载这些文件`,
     },
     cause: error,
   }),

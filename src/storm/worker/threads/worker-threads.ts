@@ -210,8 +210,8 @@ export class WorkerThreads {
     const plans = this.#createPlans(executorsByThread);
     const { memory, assignment } = (plans[0] as ThreadPlan).order;
     let problem = {
-      en: `a thread has not loaded the topology within ${loadMsMax / 1000} s`,
-      zh: `一个线程在 ${loadMsMax / 1000} 秒内没有加载完 topology`,
+      en: `a thread did not load the topology within ${loadMsMax / 1000} s`,
+      zh: `某个线程未能在 ${loadMsMax / 1000} 秒内加载 topology`,
     };
     const pool: ThreadPool = new ThreadPool(
       {
