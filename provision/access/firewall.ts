@@ -76,20 +76,20 @@ const firewallError = defineError({
     zh: "无法修改 Apache 守护进程的防火墙规则。",
   },
   hint: {
-    en: "This needs iptables, and root or sudo without a password. Run firewall.sh in the cluster's folder with sudo.",
-    zh: "这需要 iptables，以及 root 或免密码的 sudo。请用 sudo 运行集群文件夹里的 firewall.sh。",
+    en: "This requires iptables and either root or passwordless sudo. Run firewall.sh in the cluster folder with sudo.",
+    zh: "此操作需要 iptables，以及 root 或免密 sudo 权限。请用 sudo 运行集群文件夹中的 firewall.sh。",
   },
   exitCode: exitCodes.access,
   describe: (command: string, { node, script, output }: ScriptRun) => {
     const [cause] = output.trim().split("\n");
     const line = `sudo sh ${script} ${command}`;
     return {
-      what: { en: `the firewall of ${node} could not be changed: ${cause}`, zh: `无法修改 ${node} 的防火墙：${cause}` },
+      what: { en: `could not change the firewall on ${node}: ${cause}`, zh: `无法修改 ${node} 的防火墙：${cause}` },
       why: {
-        en: "this needs iptables, and root or sudo without a password",
-        zh: "这需要 iptables，以及 root 或免密码的 sudo",
+        en: "this requires iptables and either root or passwordless sudo",
+        zh: "此操作需要 iptables，以及 root 或免密 sudo 权限",
       },
-      hint: { en: `type on that machine: ${line}`, zh: `在那台机器上输入：${line}` },
+      hint: { en: `run this on that machine: ${line}`, zh: `请在该机器上运行：${line}` },
     };
   },
 });

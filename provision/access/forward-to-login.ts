@@ -66,22 +66,22 @@ export async function forwardToLogin(
 const loginAddressError = defineError({
   code: "SL-LOGIN-ADDRESS",
   meaning: {
-    en: "storm-lab cannot serve a page at the address of your SSH login.",
+    en: "storm-lab cannot serve the page on the address that your SSH session connected to.",
     zh: "storm-lab 无法在你的 SSH 登录所用的地址上提供网页。",
   },
   hint: {
-    en: "Log in again, and run the command outside tmux or screen.",
+    en: "Log in again and run the command outside tmux or screen.",
     zh: "请重新登录，并在 tmux 或 screen 之外运行这条命令。",
   },
   exitCode: exitCodes.preflight,
   describe: (host: string, cause: unknown) => ({
     what: {
-      en: `cannot listen on ${host}, the address of your SSH login: ${getErrorMessage(cause)}`,
+      en: `cannot listen on ${host}, the address that your SSH session connected to: ${getErrorMessage(cause)}`,
       zh: `无法在 SSH 登录所用的地址 ${host} 上监听：${getErrorMessage(cause)}`,
     },
     why: {
       en: "this machine's address has probably changed since the shell was started",
-      zh: "这个 shell 启动之后，本机的地址很可能变了",
+      zh: "本机地址可能在此 shell 启动后发生了变化",
     },
     cause,
   }),

@@ -18,7 +18,7 @@ export function describeOpening(plan: Plan, layout: ClusterLayout): Text | null 
   });
   const entries = [...new Set(added.map(formatAllowEntry))];
   if (entries.length === 0) return null;
-  return { en: `let in ${entries.join(", ")}`, zh: `允许 ${entries.join("、")} 连接` };
+  return { en: `allow connections from ${entries.join(", ")}`, zh: `允许 ${entries.join("、")} 连接` };
 }
 
 /** Returns true if the plan adds listening ports to a host, which the user may have to open in a firewall. */

@@ -44,13 +44,17 @@ export async function openBundle(context: BundleContext, file: string): Promise<
   const damaged = (en: string, zh: string) => bundleDamagedError(file, { en, zh });
   const stored = await listStoredFiles(context.runtime, file).catch((error: unknown) => {
     if (error instanceof FsError) throw bundleUnreadableError(file, error);
-    throw damaged("it is not a complete archive of plain files", "它不是只含普通文件的完整归档");
+    throw damaged(
+      "the archive is incomplete or contains entries that are not regular files",
+      "压缩包不完整，或含有非普通文件",
+    );
   });
   const files = new Map<string, BundledFile>();
   for (const { path, size, offset } of stored) {
     const quoted = JSON.stringify(path);
-    if (!isSafePath(path)) throw damaged(`${quoted} would be outside the folder`, `${quoted} 会落在文件夹之外`);
-    if (files.has(path)) throw damaged("it contains a file twice", "有一个文件出现了两次");
+    if (!isSafePath(path))
+      throw damaged(`${quoted} would be extracted outside the target folder`, `${quoted} 会被解压到目标文件夹之外`);
+    if (files.has(path)) throw damaged("the archive contains a duplicate file", "压缩包中有重复的文件");
     files.set(path, {
       path,
       size,
@@ -58,13 +62,14 @@ export async function openBundle(context: BundleContext, file: string): Promise<
     });
   }
   const sums = stored.at(-1);
-  if (sums?.path !== checksumsFile) throw damaged("it has no SHA256SUMS", "它没有 SHA256SUMS");
+  if (sums?.path !== checksumsFile) throw damaged("SHA256SUMS is missing", "缺少 SHA256SUMS");
   files.delete(checksumsFile);
   const lines = await text(readFrom(context.runtime, file, sums.offset, sums.offset + sums.size));
   const expected = new Map([...lines.matchAll(/^(\w+) {2}(.+)$/gm)].map(([, sum, path = ""]) => [path, sum]));
   for (const path of expected.keys()) if (!files.has(path)) throw damaged(`${path} is missing`, `缺少 ${path}`);
   return hashFiles(context, [...files.values()], (path, sum) => {
-    if (expected.get(path) !== sum) throw damaged(`${path} is not what was exported`, `${path} 与导出时的内容不同`);
+    if (expected.get(path) !== sum)
+      throw damaged(`${path} differs from the exported file`, `${path} 与导出时的内容不同`);
   });
 }
 

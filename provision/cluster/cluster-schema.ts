@@ -37,11 +37,11 @@ const highestPort = 65_535 - portsInBlock;
 
 /** The cluster name is used as a folder name and in titles. */
 const name = z
-  .string(encodeMessage({ en: "must be a string", zh: "必须是文本" }))
+  .string(encodeMessage({ en: "must be a string", zh: "必须是字符串" }))
   .regex(
     /^[a-z0-9][a-z0-9-]{0,31}$/,
     encodeMessage({
-      en: "must be 1 to 32 of a-z, 0-9 and -, and begin with a letter or digit",
+      en: "must be 1 to 32 characters from a-z, 0-9 and -, starting with a letter or digit",
       zh: "必须是 1 到 32 个字符，只用 a-z、0-9 和 -，并以字母或数字开头",
     }),
   )
@@ -49,9 +49,9 @@ const name = z
 
 /** A string that is safe as a command argument: it cannot be mistaken for an option or for two words. */
 const safeArgument = (message: string) => z.string(message).regex(/^[\w.:~/@%+][\w.:~/@%+-]*$/, message);
-const hostName = safeArgument(encodeMessage({ en: "must be the name or address of a host", zh: "必须是主机名或地址" }));
+const hostName = safeArgument(encodeMessage({ en: "must be a host name or address", zh: "必须是主机名或地址" }));
 
-const memorySize = encodeMessage({ en: "must be a size such as 512m or 2g", zh: "必须是大小，例如 512m 或 2g" });
+const memorySize = encodeMessage({ en: "must be a size such as 512m or 2g", zh: "必须是内存大小，例如 512m 或 2g" });
 const processors = encodeMessage({ en: "must be a number of at least 0.1", zh: "必须是不小于 0.1 的数字" });
 const mountList = encodeMessage({
   en: "must be a list of folders such as ./data:/data or /srv/texts:/texts:ro, without ~",
@@ -63,15 +63,15 @@ const servicesMessage = encodeMessage({
   zh: "必须是由 kafka、redis、mysql 组成的列表，例如 [kafka, redis]",
 });
 const serverAddress = encodeMessage({
-  en: "must be a list of servers, host:port each",
-  zh: "必须是服务器的列表，每个写成 主机:端口",
+  en: "must be a list of servers in the form host:port",
+  zh: "必须是服务器列表，每项格式为 主机:端口",
 });
 
 const idleMessage = encodeMessage({ en: `must be ${idleLimitRule.en}`, zh: `必须是${idleLimitRule.zh}` });
 
 const hostMessage = encodeMessage({
   en: "must have the form [user@]host[:port], such as node1, root@node1 or root@192.168.1.13:2222",
-  zh: "必须写成 [用户@]主机[:端口]，例如 node1、root@node1 或 root@192.168.1.13:2222",
+  zh: "格式必须为 [用户@]主机[:端口]，例如 node1、root@node1 或 root@192.168.1.13:2222",
 });
 
 /** A host. A plain string is expanded to `{ host }` before validation, for the same reason as in `allowEntry`. */
@@ -80,8 +80,8 @@ const sshHost = z.preprocess(
   section({
     host: z
       .string(hostMessage)
-      .describe("[user@]host[:port]. All machines must know the host by this name or address."),
-    user: safeArgument(encodeMessage({ en: "must be the name of a user", zh: "必须是用户名" })).optional(),
+      .describe("[user@]host[:port]. All machines must be able to reach the host by this name or address."),
+    user: safeArgument(encodeMessage({ en: "must be a user name", zh: "必须是用户名" })).optional(),
     port: integer(1, 65_535).optional(),
     identityFile: safeArgument(
       encodeMessage({ en: "must be the path of a private key", zh: "必须是私钥文件的路径" }),
@@ -94,7 +94,7 @@ const allowSourceMessage = encodeMessage({ en: `must be ${allowSourceRule.en}`, 
 const allowSource = z.string(allowSourceMessage).refine(isAllowSource, allowSourceMessage);
 const serviceList = encodeMessage({
   en: `must be a list of: ${serviceNames.join(", ")}`,
-  zh: `必须是列表，可以写：${serviceNames.join("、")}`,
+  zh: `必须是列表，可选值：${serviceNames.join("、")}`,
 });
 
 /**
@@ -111,10 +111,10 @@ const allowEntry = z.preprocess(
 
 const addressMessage = encodeMessage({
   en: "must be host:port, such as node1:6379",
-  zh: "必须写成 主机:端口，例如 node1:6379",
+  zh: "格式必须为 主机:端口，例如 node1:6379",
 });
 const loginText = z.string(
-  encodeMessage({ en: "must be a string; put a number in quotes", zh: "必须是文本；数字请加上引号" }),
+  encodeMessage({ en: "must be a string; put numbers in quotes", zh: "必须是字符串；数字请加上引号" }),
 );
 const serviceName = z.enum(allServices, servicesMessage);
 const externalServer = z.strictObject(
@@ -144,14 +144,14 @@ const schema = z.strictObject(
         error: encodeMessage({ en: 'must be "storm-lab" or "apache-storm"', zh: "必须是 storm-lab 或 apache-storm" }),
       })
       .default(defaultSpec.engine)
-      .describe("Which nimbus, supervisors and workers run: storm-lab's own, or Apache Storm's."),
+      .describe("Which implementation of nimbus, supervisors and workers to run: storm-lab's or Apache Storm's."),
     hosts: z
       .preprocess(
         (hosts) => (typeof hosts === "string" ? splitHosts(hosts) : hosts),
         z.array(sshHost, encodeMessage({ en: "must be a list of hosts", zh: "必须是主机的列表" })),
       )
       .default([])
-      .describe("The hosts of node1, node2 …, each as [user@]host[:port], for the target ssh."),
+      .describe("The hosts for node1, node2 …, each as [user@]host[:port]. Used with target: ssh."),
     home: z
       .string(encodeMessage({ en: "must be a path", zh: "必须是路径" }))
       .regex(
@@ -168,29 +168,31 @@ const schema = z.strictObject(
         .string(memorySize)
         .regex(/^[1-9]\d*[mg]$/, memorySize)
         .optional()
-        .describe("The memory of each node, such as 512m or 2g."),
+        .describe("The memory limit for each node, such as 512m or 2g."),
       cpus: z
         .number(processors)
         .min(0.1, processors)
         .optional()
-        .describe("The processors of each node. 0.5 is half of one."),
-      image: safeArgument(encodeMessage({ en: "must be the name of an image", zh: "必须是镜像的名字" }))
+        .describe("The number of CPUs for each node. 0.5 is half a CPU."),
+      image: safeArgument(encodeMessage({ en: "must be an image name", zh: "必须是镜像名称" }))
         .optional()
-        .describe("An image that the engine has, with bash and glibc. Without it, storm-lab makes one."),
+        .describe("A locally available image that includes bash and glibc. If omitted, storm-lab builds one."),
       mounts: z
         .array(
           z.string(mountList).regex(/^(?:[A-Za-z]:(?=[\\/]))?[^:~\n][^:\n]*:\/[^:\n]+(?::r[ow])?$/, mountList),
           mountList,
         )
         .optional()
-        .describe("Folders of this machine that every node sees, such as ./data:/data or ./data:/data:ro."),
+        .describe("Local folders to mount on every node, such as ./data:/data or ./data:/data:ro."),
     })
       .default({})
-      .describe("The container of each node, for the target containers."),
+      .describe("Container settings for each node. Used with target: containers."),
     allow: z
       .array(allowEntry, encodeMessage({ en: "must be a list", zh: "必须是列表" }))
       .default([])
-      .describe("Who else may connect: host names, addresses, ranges, user:NAME or all. With services, only to these."),
+      .describe(
+        "Who else may connect: host names, addresses, ranges, user:NAME or all. Set services to limit access to those services.",
+      ),
     pace: z
       .enum(
         ["classroom", "storm"],
@@ -202,7 +204,9 @@ const schema = z.strictObject(
       .string(idleMessage)
       .regex(idleLimitPattern, idleMessage)
       .optional()
-      .describe("Stop a local cluster after this long without use, such as 2h, or off. Default: STORM_LAB_IDLE_STOP."),
+      .describe(
+        "Stop a local cluster after it has been idle for this long, such as 2h, or off. Default: STORM_LAB_IDLE_STOP.",
+      ),
     ports: z
       .union(
         [z.enum(["auto", "classic", "free"]), integer(1024, highestPort)],
@@ -222,26 +226,26 @@ const schema = z.strictObject(
           error: encodeMessage({ en: 'must be "storm-lab" or "apache"', zh: "必须是 storm-lab 或 apache" }),
         })
         .default(defaultSpec.zookeeper.engine)
-        .describe("Which ZooKeeper runs: storm-lab's own, or Apache ZooKeeper."),
+        .describe("Which ZooKeeper implementation to run: storm-lab's or Apache ZooKeeper."),
       existing: z
         .array(z.string(serverAddress).regex(/^[\w.-]+:\d{1,5}$/, serverAddress), serverAddress)
         .default([])
-        .describe("External ZooKeeper servers, as host:port. The cluster then starts none."),
+        .describe("External ZooKeeper servers, as host:port. If set, the cluster does not start its own."),
     }).default({ ...defaultSpec.zookeeper, existing: [] }),
     nimbus: section({
-      count: integerWithDefault(1, 5, defaultSpec.nimbus.count, "The number of nimbuses. One of them leads."),
+      count: integerWithDefault(1, 5, defaultSpec.nimbus.count, "The number of nimbuses. One is elected leader."),
     }).default(defaultSpec.nimbus),
     supervisors: section({
       count: integer(0, supervisorsMax)
         .optional()
         .describe(
-          "The number of supervisors. Each has a node of its own. The default is one on each host except the first; without hosts, 2.",
+          "The number of supervisors, each on its own node. Default: one per host except the first, or 2 without hosts.",
         ),
       slots: integerWithDefault(
         1,
         slotsPerSupervisorMax,
         defaultSpec.supervisors.slots,
-        "How many workers each supervisor can run.",
+        "The number of workers that each supervisor can run.",
       ),
     }).default({ slots: defaultSpec.supervisors.slots }),
     drpc: section({
@@ -258,15 +262,19 @@ const schema = z.strictObject(
     prometheus: z
       .enum(["file", "server"], encodeMessage({ en: 'must be "file" or "server"', zh: "必须是 file 或 server" }))
       .optional()
-      .describe("file: write files for Prometheus and Grafana. server: also run this machine's Prometheus."),
+      .describe(
+        "file: generate files for Prometheus and Grafana. server: also run the Prometheus installed on this machine.",
+      ),
     services: z
       .array(z.union([serviceName, externalServer], servicesMessage), servicesMessage)
       .optional()
-      .describe("A name starts that server on node1; an address is a server of your own. Topologies use 127.0.0.1."),
+      .describe(
+        "A name starts that service on node1; an address refers to an existing server. Topologies connect to 127.0.0.1.",
+      ),
     servicePorts: z
       .partialRecord(serviceName, integer(1024, 65_535), mapping)
       .optional()
-      .describe("The port of a service, such as redis: 9379. up adds one if another account has the usual port."),
+      .describe("The port of a service, such as redis: 9379. up adds one if another account is using the usual port."),
     apache: section({
       storm: softwareSource(defaultSpec.apache.storm).describe(
         "A version of Apache Storm, its archive, or its folder.",
@@ -274,15 +282,15 @@ const schema = z.strictObject(
       zookeeper: softwareSource(defaultSpec.apache.zookeeper)
         .refine((source) => !/(?:^|zookeeper-)3\.9\.3(?!\d)/.test(source), {
           error: encodeMessage({
-            en: "must not be 3.9.3, which can lose data: write 3.9.7",
-            zh: "不能是 3.9.3，它可能丢失数据：请写 3.9.7",
+            en: "must not be 3.9.3, which can lose data; use 3.9.7",
+            zh: "不能是 3.9.3，该版本可能丢失数据；请使用 3.9.7",
           }),
         })
         .describe("Apache ZooKeeper, likewise."),
     })
       .default(defaultSpec.apache)
       .describe("Where storm-lab gets Apache's programs."),
-    storm: z.record(z.string(), z.unknown(), mapping).default({}).describe("Keys of storm.yaml for all daemons."),
+    storm: z.record(z.string(), z.unknown(), mapping).default({}).describe("storm.yaml settings for all daemons."),
   },
   { error: formatObjectIssue },
 );
@@ -325,8 +333,8 @@ function expandHost(entry: SshHostSpec, context: z.RefinementCtx): SshHostSpec {
   for (const key of ["user", "port"] as const) {
     if (parsed?.[key] === undefined || entry[key] === undefined || parsed[key] === entry[key]) continue;
     const message = encodeMessage({
-      en: `is ${entry[key]}, but "${entry.host}" specifies ${parsed[key]}: remove one of the two`,
-      zh: `是 ${entry[key]}，但“${entry.host}”里写的是 ${parsed[key]}：请删掉其中一个`,
+      en: `is ${entry[key]}, but "${entry.host}" specifies ${parsed[key]}; remove one of them`,
+      zh: `为 ${entry[key]}，但“${entry.host}”指定的是 ${parsed[key]}；请删除其中一个`,
     });
     context.addIssue({ code: "custom", path: [key], message });
   }
@@ -344,7 +352,7 @@ function checkServices(spec: ClusterSpec): readonly SchemaIssue[] | null {
 function checkIdleStop(spec: ClusterSpec): readonly SchemaIssue[] | null {
   if ((spec.idleStop ?? "off") === "off" || canStopWhenIdle(spec)) return null;
   const message = {
-    en: "works only with target: processes, and needs one of storm-lab's own daemons, such as the UI",
+    en: "requires target: processes and at least one of storm-lab's own daemons, such as the UI",
     zh: "只适用于 target: processes，并且需要至少一个 storm-lab 自带的守护进程，例如 UI",
   };
   return [{ path: ["idleStop"], message }];
@@ -353,7 +361,7 @@ function checkIdleStop(spec: ClusterSpec): readonly SchemaIssue[] | null {
 function checkNimbus(spec: ClusterSpec): readonly SchemaIssue[] | null {
   if (!needsMoreMachines(spec)) return null;
   const message = {
-    en: "must be 1: two nimbuses of Apache Storm need two machines (target: ssh or containers)",
+    en: "must be 1, because two Apache Storm nimbuses need two machines (target: ssh or containers)",
     zh: "必须是 1：两个 Apache Storm 的 nimbus 需要两台机器（target: ssh 或 containers）",
   };
   return [{ path: ["nimbus", "count"], message }];
@@ -362,7 +370,7 @@ function checkNimbus(spec: ClusterSpec): readonly SchemaIssue[] | null {
 function checkScheduler({ engine, storm }: ClusterSpec): readonly SchemaIssue[] | null {
   if (engine === "storm-lab" || findSchedulerFile(storm) === null) return null;
   const message = {
-    en: "must name a Java class: Apache Storm's nimbus cannot run a scheduler in TypeScript or JavaScript",
+    en: "must be a Java class name, because Apache Storm's nimbus cannot run a TypeScript or JavaScript scheduler",
     zh: "必须是 Java 类名：Apache Storm 的 nimbus 不能运行 TypeScript 或 JavaScript 写的调度器",
   };
   return [{ path: ["storm", "storm.scheduler"], message }];
@@ -373,7 +381,7 @@ function checkHosts(spec: ClusterSpec): readonly SchemaIssue[] | null {
   const there = spec.hosts.length;
   if (!getTraits(spec).usesHostList || there >= needed) return null;
   const message = {
-    en: `has ${pluralize(there, "host")}, and the cluster needs ${needed}: one for nimbus, one for each supervisor`,
+    en: `has ${pluralize(there, "host")}, but the cluster needs ${needed}: one for nimbus and one for each supervisor`,
     zh: `有 ${there} 台主机，集群需要 ${needed} 台：一台给 nimbus，每个 supervisor 一台`,
   };
   return [{ path: ["hosts"], message }];
@@ -394,7 +402,7 @@ export function buildClusterJsonSchema(): unknown {
 
 function softwareSource(byDefault: string) {
   const error = encodeMessage({
-    en: "must be a version such as 2.8.3, the path or URL of a .tar.gz, or an absolute folder",
+    en: "must be a version such as 2.8.3, the path or URL of a .tar.gz file, or the absolute path of a folder",
     zh: "必须是版本号（例如 2.8.3）、.tar.gz 的路径或 URL，或文件夹的绝对路径",
   });
   return z
@@ -405,7 +413,7 @@ function softwareSource(byDefault: string) {
 
 function integer(min: number, max: number) {
   const error = encodeMessage({
-    en: `must be a whole number from ${min} to ${max}`,
+    en: `must be an integer from ${min} to ${max}`,
     zh: `必须是 ${min} 到 ${max} 的整数`,
   });
   return z.int({ error }).min(min, { error }).max(max, { error });
@@ -422,7 +430,7 @@ function section<T extends z.ZodRawShape>(shape: T) {
 function formatObjectIssue(issue: { readonly code?: string; readonly keys?: readonly string[] }): string {
   if (issue.code !== "unrecognized_keys") return mapping;
   const keys = (issue.keys ?? []).map((key) => `"${key}"`).join(", ");
-  return encodeMessage({ en: `has the unknown key ${keys}`, zh: `里有未知的键 ${keys}` });
+  return encodeMessage({ en: `contains unknown key ${keys}`, zh: `包含未知的键 ${keys}` });
 }
 
 /**
@@ -433,8 +441,8 @@ function formatServerIssue(issue: Parameters<typeof formatObjectIssue>[0] & { re
   if (!issue.keys?.some((key) => (issue.input as Record<string, unknown>)[key] === null))
     return formatObjectIssue(issue);
   return encodeMessage({
-    en: "has an unknown key without a value: put a space after each colon, and the password in quotes",
-    zh: "里有一个没有值的未知键：请在每个冒号后加空格，并给密码加上引号",
+    en: "contains an unknown key with no value; put a space after each colon and quote the password",
+    zh: "包含没有值的未知键；请在每个冒号后加空格，并给密码加上引号",
   });
 }
 

@@ -28,15 +28,15 @@ export function buildServersFile(servers: KnownServers, folder: string): Desired
 export function findServerMistake(spec: ClusterSpec, server: ExternalServer): Text | null {
   const { title, hasLogin = false } = getService(server.name);
   if (spec.services?.some((other) => other !== server && getEntryName(other) === server.name))
-    return { en: `names ${server.name}, which is already listed`, zh: `和另一项都写了 ${server.name}` };
+    return { en: `specifies ${server.name}, which is already listed`, zh: `重复指定了 ${server.name}` };
   if (!hasLogin && (server.user ?? server.password) !== undefined)
     return {
-      en: `must have no user or password: storm-lab cannot log in to ${title}`,
-      zh: `不能写用户名和密码：storm-lab 不支持登录 ${title}`,
+      en: `must not include a user or password, because storm-lab cannot log in to ${title}`,
+      zh: `不能包含用户名和密码：storm-lab 不支持登录 ${title}`,
     };
   if (getTraits(spec).sharesMachine || !isLoopback(toEndpoint(server).host)) return null;
   return {
-    en: "must have an address that all nodes reach, not a loopback address",
+    en: "must have an address that all nodes can reach, not a loopback address",
     zh: "的地址必须是所有节点都能访问的，不能是回环地址",
   };
 }

@@ -45,17 +45,17 @@ export function describeIdleLimit(spec: ClusterSpec, environment: Environment): 
   if (limit === "" || limit === "off") return null;
   if (!idleLimitPattern.test(limit))
     return {
-      en: `${idleStopVariable}=${limit} is ignored: it must be ${idleLimitRule.en}.`,
-      zh: `已忽略 ${idleStopVariable}=${limit}：它必须是${idleLimitRule.zh}。`,
+      en: `Ignoring ${idleStopVariable}=${limit}: the value must be ${idleLimitRule.en}.`,
+      zh: `已忽略 ${idleStopVariable}=${limit}：其值必须是${idleLimitRule.zh}。`,
     };
   if (!canStopWhenIdle(spec))
     return {
-      en: `${idleStopVariable} is ignored: only a local cluster that runs one of storm-lab's own daemons can stop.`,
+      en: `Ignoring ${idleStopVariable}: it only applies to local clusters that run at least one of storm-lab's own daemons.`,
       zh: `已忽略 ${idleStopVariable}：只有至少运行一个 storm-lab 自带守护进程的本机集群才会在闲置时停止。`,
     };
   const source = spec.idleStop === undefined ? idleStopVariable : "idleStop";
   return {
-    en: `The cluster will stop after ${limit} without use (${source}). Topologies and files are kept; in-memory state is lost.`,
+    en: `The cluster will stop after being idle for ${limit} (${source}). Topologies and files are kept, but in-memory state is lost.`,
     zh: `集群闲置 ${limit} 后会自动停止（${source}）。topology 和文件都会保留，但只存在于内存中的状态会丢失。`,
   };
 }

@@ -41,33 +41,33 @@ const containerMountError = defineError({
   code: "SL-CONTAINER-MOUNT",
   meaning: {
     en: "A folder that cluster.yaml mounts into the containers does not exist, or its mount point is already in use.",
-    zh: "cluster.yaml 要挂载到容器里的文件夹不存在，或它在容器里的位置已被占用。",
+    zh: "cluster.yaml 中要挂载到容器的文件夹不存在，或其挂载点已被占用。",
   },
   hint: {
-    en: "Create it, or correct its paths in containers.mounts.",
-    zh: "创建它，或改正 containers.mounts 里的路径。",
+    en: "Create the folder, or correct the paths in containers.mounts.",
+    zh: "请创建该文件夹，或修改 containers.mounts 中的路径。",
   },
   exitCode: exitCodes.usage,
 });
 
 function mountTargetError(target: string, home: string): StormLabError {
   return containerMountError({
-    what: { en: `nothing can be mounted at ${target} in the containers`, zh: `不能挂载到容器里的 ${target}` },
+    what: { en: `cannot mount at ${target} in the containers`, zh: `无法挂载到容器中的 ${target}` },
     why: {
-      en: `containers.mounts names that folder twice, or it would hide the data of a node, which is in ${home}`,
-      zh: `containers.mounts 里这个文件夹写了两次，或者它会遮住节点在 ${home} 里的数据`,
+      en: `containers.mounts lists that folder twice, or the mount would hide the node's data in ${home}`,
+      zh: `containers.mounts 重复指定了该文件夹，或该挂载会遮盖 ${home} 中的节点数据`,
     },
-    hint: { en: "give each mount a folder of its own, such as /data", zh: "给每个挂载一个单独的文件夹，例如 /data" },
+    hint: { en: "use a separate folder for each mount, such as /data", zh: "请为每个挂载指定单独的文件夹，例如 /data" },
   });
 }
 
 function mountMissingError(path: string): StormLabError {
   return containerMountError({
-    what: { en: `there is no folder ${path} to mount`, zh: `没有可以挂载的文件夹 ${path}` },
+    what: { en: `cannot mount ${path}: the folder does not exist`, zh: `要挂载的文件夹 ${path} 不存在` },
     why: {
-      en: "containers.mounts in cluster.yaml names it; a relative path starts at the folder of that file",
-      zh: "cluster.yaml 的 containers.mounts 指定了它；相对路径从该文件所在的文件夹算起",
+      en: "it is listed under containers.mounts in cluster.yaml; relative paths are resolved from that file's folder",
+      zh: "该文件夹由 cluster.yaml 的 containers.mounts 指定；相对路径基于该文件所在的文件夹解析",
     },
-    hint: { en: "create the folder, or correct the path", zh: "创建这个文件夹，或改正路径" },
+    hint: { en: "create the folder or correct the path", zh: "请创建该文件夹或修改路径" },
   });
 }

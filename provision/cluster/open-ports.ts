@@ -33,8 +33,10 @@ export function describeUncheckedPorts(layout: ClusterLayout): Text | null {
   if (unchecked.length === 0) return null;
   const ports = formatPorts(unchecked);
   return {
-    en: `Apache's programs ignore the allow list: anybody who can connect to port ${ports} can run programs there. Use a firewall.`,
-    zh: `Apache 的程序没有允许列表：能连上端口 ${ports} 的人都能在那里运行程序。请用防火墙挡住别人。`,
+    en:
+      `Apache's programs ignore the allow list, so anyone who can connect to port ${ports} can run programs on the ` +
+      "cluster. Use a firewall.",
+    zh: `Apache 的程序不受允许列表限制，任何能连接端口 ${ports} 的人都可以在集群上运行程序。请使用防火墙限制访问。`,
   };
 }
 
@@ -43,8 +45,8 @@ function describeFirewallPorts({ daemons }: ClusterLayout): Text {
   const all = formatPorts(ports);
   const users = formatPorts(ports.filter(({ isInner }) => isInner !== true));
   return {
-    en: `Firewall: open ports ${all} between the hosts, and ports ${users} for the users that you allow.`,
-    zh: `防火墙：各主机之间需要端口 ${all}；你允许的人需要 ${users}。`,
+    en: `Firewall: open ports ${all} between the hosts, and ports ${users} for allowed users.`,
+    zh: `防火墙：请在各主机之间开放端口 ${all}，并向允许的用户开放端口 ${users}。`,
   };
 }
 
@@ -54,11 +56,11 @@ function describeAllowed({ spec: { name, allow } }: ClusterLayout): Text {
   const more = `storm-lab allow ADDRESS --cluster ${name}`;
   return {
     en:
-      `storm-lab's ports accept only: ${["the cluster's hosts", ...entries].join(", ")}. Your commands use SSH.\n` +
-      `  ${open}   shows you the page\n  ${more}   lets others in`,
-    zh:
-      `storm-lab 的端口只接受：${["集群自己的主机", ...entries].join("、")}。你的命令通过 SSH 连接。\n` +
-      `  ${open}   打开网页\n  ${more}   允许别人连接`,
+      `storm-lab only accepts connections from: ${["the cluster's hosts", ...entries].join(", ")}. Your commands use ` +
+      "SSH.\n" +
+      `  ${open}   open the web UI\n` +
+      `  ${more}   allow others to connect`,
+    zh: `storm-lab 仅接受以下来源的连接：${["集群内的主机", ...entries].join("、")}。你的命令通过 SSH 连接。\n  ${open}   打开 Web UI\n  ${more}   允许其他人连接`,
   };
 }
 

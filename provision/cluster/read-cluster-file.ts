@@ -20,7 +20,7 @@ export async function parseClusterFile(text: string, file: string | null): Promi
     const location = `${file}:${fault.line}:${fault.column}`;
     const message = fault.message.replace(quotedSource, "");
     throw invalidFileError({
-      en: `${location} is not YAML: ${message}`,
+      en: `${location} is not valid YAML: ${message}`,
       zh: `${location} 不是合法的 YAML：${message}`,
     });
   }
@@ -54,12 +54,13 @@ export async function readClusterFileText(runtime: Runtime, file: string): Promi
 const clusterFileError = defineError({
   code: "SL-CLUSTER-FILE",
   meaning: {
-    en: "A cluster file is not valid YAML, has an unknown key, or has a wrong value for a key.",
+    en: "A cluster file is not valid YAML, or contains an unknown key or an invalid value.",
     zh: "集群文件不是合法的 YAML、含有未知的配置项，或某个配置项的值不合法。",
   },
   hint: {
-    en: "Correct the line that is named. `storm-lab init --non-interactive --file other.yaml` writes a file that explains every key.",
-    zh: "改正出错的那一行；storm-lab init --non-interactive --file other.yaml 会写出一份带注释的文件。",
+    en: `Correct the line shown in the error. \`storm-lab init --non-interactive --file other.yaml\` creates a file that \
+documents every key.`,
+    zh: "请修改出错的行。`storm-lab init --non-interactive --file other.yaml` 可生成带注释的示例文件。",
   },
   exitCode: exitCodes.usage,
 });
@@ -73,8 +74,8 @@ function invalidFileError(what: Text): StormLabError {
     },
     hint: suggest(
       {
-        en: "edit the file as the message above says; {0}   shows a file with every key explained",
-        zh: "按上面的说明修改文件；{0}   打印一份带注释的文件",
+        en: "correct the file as described above; run `{0}` to see a file with every key documented",
+        zh: "请按上述说明修改文件；运行 `{0}` 可查看带注释的示例文件",
       },
       "storm-lab init --yes --print",
     ),
@@ -85,10 +86,10 @@ function wrongOptionError(what: Text): StormLabError {
   return clusterFileError({
     what,
     why: {
-      en: "the command sets this key of the cluster file to an invalid value",
-      zh: "命令给集群文件的这个键设了不合要求的值",
+      en: "the command would set this key in the cluster file to an invalid value",
+      zh: "此命令为集群文件中的该键指定了无效的值",
     },
-    hint: { en: "run the command again with a value that is allowed above", zh: "换成上面允许的值，再运行这条命令" },
+    hint: { en: "run the command again with one of the values allowed above", zh: "请改用上述允许的值后重试" },
   });
 }
 
@@ -96,24 +97,24 @@ const missingFileError = defineError({
   code: "SL-CLUSTER-FILE-MISSING",
   meaning: { en: "The specified cluster file does not exist.", zh: "指定的集群文件不存在。" },
   hint: {
-    en: "Write one with storm-lab init, or leave --file out: up then makes a cluster of the default size.",
-    zh: "用 storm-lab init 写一份，或去掉 --file：up 会创建一个默认规模的集群。",
+    en: "Create one with `storm-lab init`, or omit --file to start a cluster of the default size.",
+    zh: "请用 `storm-lab init` 生成集群文件，或去掉 --file 以创建默认规模的集群。",
   },
   exitCode: exitCodes.usage,
   describe: (file: string, exists: boolean) => ({
-    what: { en: `there is no cluster file ${file}`, zh: `没有集群文件 ${file}` },
+    what: { en: `cluster file ${file} not found`, zh: `未找到集群文件 ${file}` },
     why: exists
-      ? { en: "it is a folder, or something else that is not a file", zh: "它是文件夹或别的东西，不是文件" }
-      : { en: "the path is wrong, or relative to another folder", zh: "路径写错了，或相对路径的起点不对" },
+      ? { en: "the path is a folder or is otherwise not a regular file", zh: "该路径是文件夹，或不是普通文件" }
+      : { en: "the path is wrong, or is relative to a different folder", zh: "路径有误，或相对路径的起点不正确" },
     hint: exists
       ? {
-          en: "give the path of the file itself, such as a cluster.yaml",
-          zh: "写出文件本身的路径，例如某个 cluster.yaml",
+          en: "specify the path of the file itself, such as cluster.yaml",
+          zh: "请指定文件本身的路径，例如 cluster.yaml",
         }
       : suggest(
           {
-            en: "{0}   writes one; without --file, up makes a cluster of the default size",
-            zh: "{0}   会写一份；不加 --file 时 up 会创建默认规模的集群",
+            en: "run `{0}` to create one, or omit --file to start a cluster of the default size",
+            zh: "运行 `{0}` 生成集群文件，或去掉 --file 以创建默认规模的集群",
           },
           "storm-lab init",
         ),

@@ -21,20 +21,20 @@ export async function withScheduler(
   const schedulerCode = (await fs.stat(path))?.kind === "file" ? await readTextIfExists(fs, path) : null;
   if (schedulerCode === null)
     throw schedulerCodeError(
-      { en: `the scheduler ${path} cannot be read`, zh: `读不到调度器 ${path}` },
-      { en: "the path in --scheduler or storm.scheduler is wrong", zh: "--scheduler 或 storm.scheduler 里的路径不对" },
-      { en: "give the path of your scheduler's .ts or .js file", zh: "写出你的调度器 .ts 或 .js 文件的路径" },
+      { en: `cannot read scheduler ${path}`, zh: `无法读取调度器 ${path}` },
+      { en: "the path in --scheduler or storm.scheduler is wrong", zh: "--scheduler 或 storm.scheduler 中的路径有误" },
+      { en: "specify the path of your scheduler's .ts or .js file", zh: "请指定调度器的 .ts 或 .js 文件路径" },
     );
   const imported = /^(?:import|export)\s+(?!type\s)(?:[^"';()]*?\sfrom\s+)?["'](\.[^"']+)["']/m.exec(
     schedulerCode,
   )?.[1];
   if (imported !== undefined)
     throw schedulerCodeError(
-      { en: `the scheduler ${path} imports ${imported}`, zh: `调度器 ${path} import 了 ${imported}` },
-      { en: "nimbus gets a copy of this one file, and of no other", zh: "nimbus 只得到这一个文件的副本" },
+      { en: `the scheduler ${path} imports ${imported}`, zh: `调度器 ${path} 导入了 ${imported}` },
+      { en: "only the scheduler file itself is copied to nimbus", zh: "只有调度器文件本身会被复制到 nimbus" },
       {
-        en: `copy the code of ${imported} into it and remove the import`,
-        zh: `把 ${imported} 的代码复制进来并去掉这个 import`,
+        en: `copy the code from ${imported} into the scheduler file and remove the import`,
+        zh: `请将 ${imported} 的代码复制到调度器文件中，并删除该 import`,
       },
     );
   return { ...layout, schedulerCode };
@@ -43,17 +43,20 @@ export async function withScheduler(
 const schedulerCodeError = defineError({
   code: "SL-CLUSTER-SCHEDULER",
   meaning: {
-    en: "The file that storm.scheduler names cannot be read, or it imports a file beside it.",
-    zh: "storm.scheduler 指定的文件读不到，或它 import 了旁边的文件。",
+    en: "The file specified by storm.scheduler cannot be read, or it imports another local file.",
+    zh: "无法读取 storm.scheduler 指定的文件，或该文件导入了其他本地文件。",
   },
   hint: {
-    en: "Correct the path, and keep the scheduler in one file. `storm-lab up --scheduler default` goes back to Storm's scheduler.",
-    zh: "改正路径，并把调度器写在一个文件里。storm-lab up --scheduler default 可以换回 Storm 的调度器。",
+    en: "Correct the path and keep the scheduler in a single file. Run `storm-lab up --scheduler default` to restore Storm's scheduler.",
+    zh: "请修改路径，并将调度器放在单个文件中。运行 `storm-lab up --scheduler default` 可恢复 Storm 的默认调度器。",
   },
   exitCode: exitCodes.usage,
   describe: (what: Text, why: Text, step: Text) => {
     const hint = suggest(
-      { en: `${step.en}, or go back to Storm's scheduler: {0}`, zh: `${step.zh}，或换回 Storm 的调度器：{0}` },
+      {
+        en: `${step.en}, or run \`{0}\` to restore Storm's scheduler`,
+        zh: `${step.zh}，或运行 \`{0}\` 恢复 Storm 的默认调度器`,
+      },
       "storm-lab up --scheduler default",
     );
     return {

@@ -76,10 +76,10 @@ export function listServices(spec: ClusterSpec): Service[] {
 export function describeServiceAddress({ spec }: ClusterLayout, service: Service): Text {
   const external = listExternalServers(spec.services).find(({ name }) => name === service);
   if (external !== undefined)
-    return { en: `${external.address} (your own server)`, zh: `${external.address}（你自己的服务器）` };
+    return { en: `${external.address} (your own server)`, zh: `${external.address}（外部服务器）` };
   const address = formatEndpoint(getServiceEndpoint(spec, service));
   if (getTraits(spec).sharesMachine) return verbatim(address);
-  return { en: `${address} on every node; it runs on node1`, zh: `每个节点上的 ${address}；它运行在 node1 上` };
+  return { en: `${address} on every node (runs on node1)`, zh: `每个节点上的 ${address}（实际运行在 node1 上）` };
 }
 
 export function listServiceDaemons(daemons: readonly Daemon[]): Array<Daemon & { readonly role: Service }> {

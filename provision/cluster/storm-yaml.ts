@@ -18,12 +18,12 @@ import { getTraits } from "./target-traits.ts";
 /** Returns the text for the daemons of a node. */
 export function buildNodeStormYaml(layout: ClusterLayout, node: Node): string {
   const parts = [
-    `# ${node.name} of the cluster ${layout.spec.name}. These are Storm's keys. All others have Storm's defaults.`,
+    `# Storm settings for ${node.name} of the cluster ${layout.spec.name}. All other keys use Storm's defaults.`,
     formatZooKeeperSection(layout),
     formatAuthSection(layout),
     formatIdSection(layout),
     formatSeedsSection(layout),
-    formatSection("The name of this node for other nodes, and the address where it listens.", {
+    formatSection("The name by which other nodes reach this node, and the address it listens on.", {
       "storm.local.hostname": node.address,
       "nimbus.thrift.port": node.nimbusPort,
       "supervisor.thrift.port": node.supervisorPort,
@@ -31,8 +31,8 @@ export function buildNodeStormYaml(layout: ClusterLayout, node: Node): string {
     formatDrpcSection(layout),
     formatUiSection(layout, node),
     layout.spec.engine === "apache-storm" ? formatApacheFoldersSection(node) : formatMetricsSection(layout.spec, node),
-    formatSection("A slot for each port: one worker can run there.", { "supervisor.slots.ports": node.slotPorts }),
-    formatSection("Folders for the state, the code and the logs of this node.", {
+    formatSection("Each port is a slot that can run one worker.", { "supervisor.slots.ports": node.slotPorts }),
+    formatSection("Folders for this node's state, code and logs.", {
       "storm.local.dir": getLocalStateFolder(node.folder),
       "storm.log.dir": `${node.folder}/logs`,
     }),
@@ -79,14 +79,14 @@ function formatZooKeeperSection({ spec, zooKeepers }: ClusterLayout): string {
 function formatAuthSection(layout: ClusterLayout): string {
   if (layout.secret === null) return "";
   return formatSection(
-    "With this password anybody can change Storm's data in ZooKeeper: keep it secret.",
+    "Keep this password secret: anyone who has it can change Storm's data in ZooKeeper.",
     buildAuthConf(layout),
   );
 }
 
 function formatIdSection({ secret }: ClusterLayout): string {
   if (secret === null) return "";
-  return formatSection("Commands check this id, so they never reach another cluster that has the same ports.", {
+  return formatSection("Commands check this id so that they never connect to another cluster on the same ports.", {
     [clusterIdKey]: computeClusterId(secret),
   });
 }
@@ -97,7 +97,7 @@ export function getZooKeeperRoot(name: string): string {
 }
 
 function formatMetricsSection(spec: ClusterSpec, { nimbusMetricsPort, supervisorMetricsPort }: Node): string {
-  return formatSection("The port where Prometheus reads /metrics. -1: none.", {
+  return formatSection("The port on which Prometheus scrapes /metrics, or -1 to disable it.", {
     "storm-lab.nimbus.metrics.port": nimbusMetricsPort,
     "storm-lab.supervisor.metrics.port": supervisorMetricsPort ?? -1,
     "storm-lab.worker.metrics.port.offset": getWorkerMetricsOffset(spec),
@@ -126,7 +126,7 @@ export function getLogFolder(folder: string): string {
 
 function formatSeedsSection(layout: ClusterLayout): string {
   const nimbuses = layout.nodes.slice(0, layout.spec.nimbus.count).map(({ address }) => address);
-  return formatSection("The hosts where clients ask for the leading nimbus.", {
+  return formatSection("The hosts that clients contact to find the leader nimbus.", {
     "nimbus.seeds": [...new Set(nimbuses)],
   });
 }
@@ -161,7 +161,7 @@ function formatDrpcSection({ spec, nodes, ports }: ClusterLayout): string {
 function formatUiSection({ spec, nodes, ports, folder }: ClusterLayout, node: Node): string {
   if (!nodes.slice(0, spec.ui.count).some(({ name }) => name === node.name)) {
     if (getTraits(spec).sharesMachine) return "";
-    return formatSection("The supervisor gives the logs in this folder to the UI.", {
+    return formatSection("The supervisor serves the logs in this folder to the UI.", {
       "storm-lab.logviewer.cluster.dir": folder,
     });
   }
@@ -216,11 +216,14 @@ function formatPaceSection({ pace: chosen, engine }: ClusterSpec): string {
  */
 function formatFailoverSection({ engine, nimbus: { count } }: ClusterSpec): string {
   if (engine !== "apache-storm" || count === 1) return "";
-  return formatSection("A submit waits until most nimbuses have the code. Without the code, none can take over.", {
-    "topology.min.replication.count": Math.floor(count / 2) + 1,
-    "topology.max.replication.wait.time.sec": 20,
-    "nimbus.code.sync.freq.secs": 5,
-  });
+  return formatSection(
+    "A submit waits until most nimbuses have the code, because a nimbus cannot take over without it.",
+    {
+      "topology.min.replication.count": Math.floor(count / 2) + 1,
+      "topology.max.replication.wait.time.sec": 20,
+      "nimbus.code.sync.freq.secs": 5,
+    },
+  );
 }
 
 /** Adds the settings from cluster.yaml. Each replaces the generated line, because YAML forbids duplicate keys. */

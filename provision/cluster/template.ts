@@ -57,7 +57,7 @@ storm:${own.length === 0 ? " {}" : `\n${own.map(([key, value]) => `  ${key}: ${w
 
 function formatIdleStop({ idleStop }: ClusterSpec): string {
   if (idleStop === undefined) return "";
-  return `\n# The cluster stops after this long without use, and keeps its data. off: never.\nidleStop: ${idleStop}\n`;
+  return `\n# Stop the cluster after it has been idle for this long, keeping its data. Use off to disable.\nidleStop: ${idleStop}\n`;
 }
 
 /** Formats the supervisor count. With hosts, the default count grows with the host list. */
@@ -65,18 +65,18 @@ function formatSupervisors({ target, hosts, supervisors: { count } }: ClusterSpe
   const follows =
     getTraits({ target }).usesHostList && getDefaultSupervisorCount({ target, hosts: hosts.length }) === count;
   return follows
-    ? "  # One runs on each host except the first. To choose the number, write count: 2."
-    : `  # The number of supervisors. Each has a node of its own.\n  count: ${count}`;
+    ? "  # One runs on each host except the first. To choose the number, set count: 2."
+    : `  # The number of supervisors, each on its own node.\n  count: ${count}`;
 }
 
 function formatExistingServers({ zookeeper: { existing } }: ClusterSpec): string {
   if (existing.length === 0) return "";
-  return `\n  # External servers that are already running. The cluster starts none of its own.\n  existing: ${JSON.stringify(existing)}`;
+  return `\n  # External servers that are already running. The cluster does not start its own.\n  existing: ${JSON.stringify(existing)}`;
 }
 
 function formatServices({ services }: ClusterSpec): string {
   if (services === undefined) return "";
-  const comment = `# Servers beside the cluster: ${allServices.join(", ")}.`;
+  const comment = `# Additional services: ${allServices.join(", ")}.`;
   if (listExternalServers(services).length === 0)
     return `${comment}\nservices: [${listManagedServices(services).join(", ")}]\n\n`;
   return `${comment} An entry with an address is your own server.\n${formatYaml({ services })}\n`;
@@ -108,12 +108,13 @@ function formatHosts({ target, hosts, home, containers }: ClusterSpec): string {
   if (sharesMachine) return "";
   const list = hosts.map((host) => `\n  - ${formatHost(host)}`).join("");
   const machines = `
-# The names or addresses of node1, node2 …. All hosts must know them. ~/.ssh/config can set user, port and key.
+# The names or addresses of node1, node2 …. They must resolve on every host. ~/.ssh/config can set user, port \
+and key.
 hosts:${list}
 `;
   const limits = `
-# The limits of each node, such as { memory: 2g, cpus: 1.5 }. {}: no limits.
-# Further keys: image: NAME for an image of your own, and mounts: ["./data:/data"] for folders of this machine.
+# Resource limits for each node, such as { memory: 2g, cpus: 1.5 }, or {} for no limits.
+# Other keys: image: NAME for a custom image, and mounts: ["./data:/data"] for local folders.
 containers: ${JSON.stringify(containers)}
 `;
   return `${usesHostList ? machines : limits}

@@ -3,9 +3,9 @@ import { defineError } from "../../src/platform/base/index.ts";
 import type { DataLoss } from "./service-record.ts";
 
 const events = {
-  reverted: { en: "has gone back to an earlier copy of its data", zh: "的数据回退到了较早的副本" },
+  reverted: { en: "has reverted to an earlier copy of its data", zh: "的数据回退到了较早的副本" },
   wiped: {
-    en: "has lost all data that was written while the topology ran",
+    en: "has lost all data written while the topology was running",
     zh: "丢失了这个 topology 运行期间写入的全部数据",
   },
   flushed: { en: "was emptied by FLUSHALL or FLUSHDB", zh: "被 FLUSHALL 或 FLUSHDB 清空了" },
@@ -16,14 +16,14 @@ export const dataLossError = defineError({
   canHeal: false,
   meaning: {
     en:
-      "The cluster's Kafka, Redis or MySQL has lost data, for example because node1 was reverted to a snapshot. " +
-      "A topology that uses it may miss records, or count them twice.",
+      "The cluster's Kafka, Redis or MySQL has lost data, for example because node1 was reverted to a snapshot. A " +
+      "topology that uses it may miss records or count them twice.",
     zh: "集群的 Kafka、Redis 或 MySQL 丢失了数据，比如因为 node1 恢复到了快照。使用它的 topology 可能漏掉记录，或者重复计算。",
   },
   hint: {
     en:
-      "Compute the results again: in TypeScript, submit with --replace --fresh; in Java, use a new consumer group or " +
-      "stream name, and an empty key or table. Then acknowledge the problem with the command that status shows.",
+      "Recompute the results: in TypeScript, submit with --replace --fresh; in Java, use a new consumer group or " +
+      "stream name and an empty key or table. Then acknowledge the problem with the command shown by `status`.",
     zh:
       "请重新计算结果：TypeScript 用 --replace --fresh 重新提交；Java 换用新的消费者组或 stream 名，以及空的 key 或表。" +
       "然后用 status 给出的命令确认这个问题。",

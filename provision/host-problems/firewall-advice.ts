@@ -28,12 +28,12 @@ export function buildFirewallAdvice(kind: string | null, addresses: readonly str
 }
 
 const knownFirewall = {
-  en: "run this there as root (after su - or sudo -i); it lets the cluster's hosts through, even after a reboot:",
-  zh: "在这些主机上用 root（先 su - 或 sudo -i）运行这条命令；它放行集群的各台主机，重启后仍然有效：",
+  en: "run this as root on those hosts (after `su -` or `sudo -i`) to allow traffic from the cluster's hosts, even after a reboot:",
+  zh: "请在这些主机上以 root 身份（先执行 `su -` 或 `sudo -i`）运行以下命令，放行集群各主机，重启后仍然有效：",
 };
 
 const unknownFirewall = {
-  en: `allow these addresses on all ports in the firewall or security group. With iptables, run this there as root, \
-and add it to the script that sets the rules at boot:`,
+  en: `allow these addresses on all ports in the firewall or security group. With iptables, run this as root on those \
+hosts and add it to the script that sets the rules at boot:`,
   zh: "在防火墙或安全组里对这些地址放行所有端口。如果用的是 iptables，请在这些主机上用 root 运行这条命令，并把它加到开机时设置规则的脚本里：",
 };

@@ -50,12 +50,12 @@ export function toFolderName(host: string): string {
 const installedInHomeError = defineError({
   code: "SL-HOST-HOME-SHARED",
   meaning: {
-    en: "Several hosts share the `home` folder, but the cluster was installed there as if one host had it to itself.",
+    en: "Several hosts share the `home` folder, but the cluster was installed there as if only one host used it.",
     zh: "多台主机共用 home 文件夹，但安装集群时，它被当作某一台主机独占的文件夹。",
   },
   hint: {
     en: "Remove the cluster with `storm-lab down`, which deletes its data. `storm-lab up` then gives each host its own subfolder.",
-    zh: "用 storm-lab down 删除集群（数据也会删除），再运行 storm-lab up，每台主机就会有自己的子文件夹。",
+    zh: "请用 `storm-lab down` 删除集群（数据也会删除），再运行 `storm-lab up`，为每台主机创建独立的子文件夹。",
   },
   exitCode: exitCodes.conflict,
   describe: ({ name, home }: ClusterSpec, hosts: readonly string[]) => ({
@@ -69,8 +69,8 @@ const installedInHomeError = defineError({
     },
     hint: suggest(
       {
-        en: "{0}   removes the cluster and its data; {1}   then gives each host its own subfolder",
-        zh: "{0}   删除集群及其数据；再运行 {1}   每台主机就会有自己的子文件夹",
+        en: "run `{0}` to remove the cluster and its data, then `{1}` to give each host its own subfolder",
+        zh: "运行 `{0}` 删除集群及其数据，再运行 `{1}` 为每台主机创建独立的子文件夹",
       },
       `storm-lab down --cluster ${name}`,
       "storm-lab up",

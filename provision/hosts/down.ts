@@ -148,8 +148,8 @@ function partsLeftError({ spec }: ClusterLayout, left: ReadonlyMap<ClusterPart, 
   const again = `storm-lab down --cluster ${spec.name}`;
   return hostLeftError({
     what: {
-      en: `${names} could not be cleared: cluster "${spec.name}" may still have processes there, and files in ${folder}`,
-      zh: `无法清理 ${names}：集群“${spec.name}”在那里可能还有进程，${folder} 里也可能还有文件`,
+      en: `could not clean up ${names}: cluster "${spec.name}" may still have processes there and files in ${folder}`,
+      zh: `无法清理 ${names}：其上可能仍有集群“${spec.name}”的进程，${folder} 中也可能留有文件`,
     },
     why:
       problem === undefined
@@ -160,8 +160,8 @@ function partsLeftError({ spec }: ClusterLayout, left: ReadonlyMap<ClusterPart, 
         ? problem.messages.hint
         : suggest(
             {
-              en: "when the host is back: {0}; if it never comes back: {1}",
-              zh: "等它恢复后再运行 {0}；如果它不会再回来：{1}",
+              en: "run `{0}` when the host is back, or `{1}` if it is gone for good",
+              zh: "主机恢复后请运行 `{0}`；如果主机不再使用，请运行 `{1}`",
             },
             again,
             `${again} --forget`,

@@ -28,8 +28,8 @@ export function createHostFiles(runtime: Runtime, host: Host, tempPath: string):
 
 function readRefusedError(node: string, path: string, reason: string): StormLabError {
   return hostFileError({
-    what: { en: `${path} on ${node} cannot be read`, zh: `无法读取 ${node} 上的 ${path}` },
-    why: { en: `the host reports: ${reason}`, zh: `主机返回：${reason}` },
-    hint: { en: "correct that on the host, and run the command again", zh: "在那台主机上改正后再运行一次" },
+    what: { en: `cannot read ${path} on ${node}`, zh: `无法读取 ${node} 上的 ${path}` },
+    why: { en: `the host reported: ${reason}`, zh: `主机返回：${reason}` },
+    hint: { en: "fix the problem on the host and try again", zh: "请在该主机上解决问题后重试" },
   });
 }

@@ -61,19 +61,19 @@ export function checkHostResults(source: string, results: readonly HostResult[])
   const failures = failed.map(({ host, error }) => hostLogsError(host, getErrorMessage(error)));
   if (results.some(({ error }) => error === undefined)) return { lostHosts: lost.map(({ host }) => host), failures };
   const why = {
-    en: "no host has a node, a role, a process or a topology of that name",
-    zh: "没有哪台主机上有叫这个名字的节点、角色、进程或 topology",
+    en: "no node, role, process or topology with that name was found on any host",
+    zh: "所有主机上均未找到该名称的节点、角色、进程或 topology",
   };
   throw lost[0]?.error ?? failures[0] ?? noLogError(source, why);
 }
 
 function hostLogsError(host: string, output: string): StormLabError {
   return hostProgramError({
-    what: { en: `the logs of ${host} could not be read: ${output}`, zh: `无法读取 ${host} 的日志：${output}` },
+    what: { en: `could not read the logs on ${host}: ${output}`, zh: `无法读取 ${host} 的日志：${output}` },
     why: {
-      en: "storm-lab is missing on that host, or has failed there",
-      zh: "那台主机上没有 storm-lab，或者它运行失败了",
+      en: "storm-lab is not installed on that host, or failed to run",
+      zh: "该主机未安装 storm-lab，或程序运行失败",
     },
-    hint: suggest({ en: "{0}   examines the hosts", zh: "{0}   会检查各台主机" }, "storm-lab doctor"),
+    hint: suggest({ en: "run `{0}` to check the hosts", zh: "运行 `{0}` 检查各主机" }, "storm-lab doctor"),
   });
 }

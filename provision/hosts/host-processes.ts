@@ -44,7 +44,7 @@ export async function clearHost(context: ProvisionContext, part: ClusterPart, ke
 const searchFailedError = defineError({
   code: "SL-HOST-PROCESSES",
   meaning: {
-    en: "storm-lab could not find out which of the cluster's processes are running on a host.",
+    en: "storm-lab could not determine which of the cluster's processes are running on a host.",
     zh: "storm-lab 无法查明集群在某台主机上有哪些进程在运行。",
   },
   hint: {

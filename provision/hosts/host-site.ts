@@ -286,7 +286,7 @@ function partlyChangedError(ids: readonly string[], hosts: readonly string[], ca
   const { what, hint } = cause.messages;
   return hostLeftError({
     what: {
-      en: `the command succeeded for ${ids.join(", ")}, but has failed on ${hosts.join(", ")}`,
+      en: `the command succeeded for ${ids.join(", ")}, but failed on ${hosts.join(", ")}`,
       zh: `命令已对 ${ids.join("、")} 生效，但在 ${hosts.join("、")} 上失败了`,
     },
     why: what,

@@ -49,7 +49,10 @@ export async function planJavaOnNodes(context: ProvisionContext, layout: Cluster
   const equipped = nodes.filter(({ inventory }) => hasNeededJava(inventory.java));
   const downloads = await planDownloads(context, listPackageSets(parts));
   const uploads = { kind: "hosts", operation: "up", parts } as const;
-  const summary = { en: "give the nodes a JDK for Java topologies", zh: "给节点安装 JDK，以便运行 Java topology" };
+  const summary = {
+    en: "install a JDK on the nodes for Java topologies",
+    zh: "给节点安装 JDK，以便运行 Java topology",
+  };
   const plan = { summary, actions: parts.length === 0 ? [] : [...downloads, uploads] };
   return {
     ...plan,

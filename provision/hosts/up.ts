@@ -146,7 +146,7 @@ function planMachine(
   const { name } = part.layout.spec;
   const make: Action = { kind: "machine", what, isReplaced };
   const later = isNew ? toHostPlan(planUp(part.layout, files, listClusterFolders(part.layout), emptyObserved)) : null;
-  const summary = isReplaced ? changeText(name) : { en: `start the cluster ${name}`, zh: `启动集群 ${name}` };
+  const summary = isReplaced ? changeText(name) : { en: `start cluster "${name}"`, zh: `启动集群“${name}”` };
   return {
     ...part,
     summary: later?.summary ?? summary,
@@ -160,7 +160,7 @@ function planMachine(
 /** Plans the cleanup of a host that was removed from the cluster. */
 async function planLeaving(context: ProvisionContext, part: ClusterPart): Promise<HostPart> {
   const planned = await planPartDown(context, part, false);
-  const why = { en: "the cluster leaves this machine", zh: "集群不再使用这台机器" };
+  const why = { en: "the cluster no longer uses this machine", zh: "集群不再使用这台机器" };
   if (planned !== null)
     return { ...planned, actions: planned.actions.map((one) => (one.kind === "stop" ? { ...one, why } : one)) };
   return { ...part, actions: getTraits(part.spec).createsMachines ? [] : [{ kind: "left", path: part.layout.folder }] };

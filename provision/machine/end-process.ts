@@ -57,17 +57,17 @@ export const signalIgnoredError = defineError({
     zh: "无法停止、暂停或恢复某个进程。",
   },
   hint: {
-    en: "If another user started the process, run the command as that user. Otherwise restart its machine.",
-    zh: "如果进程是别的用户启动的，请以那个用户的身份运行命令；否则请重启它所在的机器。",
+    en: "If another user started the process, run the command as that user. Otherwise, restart the machine.",
+    zh: "如果进程由其他用户启动，请以该用户的身份运行命令；否则请重启进程所在的机器。",
   },
   exitCode: exitCodes.partlyDone,
   describe: ({ id, pid }: ManagedProcess, signal: Signal) => ({
     what: {
       en: `${signal} had no effect on ${id} (process ${pid})`,
-      zh: `${signal} 对 ${id}（进程 ${pid}）没有效果`,
+      zh: `${signal} 对 ${id}（进程 ${pid}）未生效`,
     },
     why: {
-      en: "the cause is unknown; this can happen if the process belongs to another user, or is blocked in the kernel",
+      en: "the cause is unknown; this can happen if the process belongs to another user or is blocked in the kernel",
       zh: "原因不明；进程属于别的用户或阻塞在内核里时，都可能出现这种情况",
     },
   }),

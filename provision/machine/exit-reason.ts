@@ -30,8 +30,8 @@ export async function readExitReason(
   const [, what, why, hint] = ownError.exec(offset === undefined ? lines.join("\n") : output) ?? [];
   if (what !== undefined && why !== undefined && hint !== undefined) return { what, why: verbatim(why), hint };
   const unknown = {
-    en: `storm-lab does not know the cause; that is the end of ${outputFile}`,
-    zh: `storm-lab 不知道原因；以上是 ${outputFile} 的末尾`,
+    en: `the cause is unknown; the lines above are the end of ${outputFile}`,
+    zh: `原因未知；以上是 ${outputFile} 的末尾内容`,
   };
   return { what: lines.map((line) => line.slice(0, lineLengthMax)).join(" · "), why: unknown, hint: null };
 }

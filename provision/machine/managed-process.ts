@@ -45,22 +45,22 @@ async function recordOomCount({ fs }: Runtime, pidFile: string): Promise<void> {
 const daemonRunningError = defineError({
   code: "SL-DAEMON-RUNS",
   meaning: {
-    en: "The daemon's pid file names a process that still runs.",
+    en: "The daemon's pid file refers to a process that is still running.",
     zh: "守护进程的 pid 文件里记录的进程还在运行。",
   },
   hint: {
-    en: "Let that process run, or stop it first. To run two daemons side by side, give each its own pid file.",
-    zh: "不必重复启动；确实要重启，就先结束那个进程。同时运行的守护进程要使用不同的 pid 文件。",
+    en: "Leave that process running, or stop it first. To run two daemons side by side, give each its own pid file.",
+    zh: "无需重复启动；如需重启，请先停止该进程。同时运行的守护进程须使用不同的 pid 文件。",
   },
   exitCode: exitCodes.conflict,
   describe: (path: string, pid: number) => ({
-    what: { en: `${path} names process ${pid}, which still runs`, zh: `${path} 记录的进程 ${pid} 还在运行` },
+    what: { en: `${path} refers to process ${pid}, which is still running`, zh: `${path} 记录的进程 ${pid} 仍在运行` },
     why: {
-      en: "a daemon can run only once, and needs its own pid file",
-      zh: "一个守护进程只启动一次，并有自己的 pid 文件",
+      en: "only one instance of a daemon can run per pid file",
+      zh: "每个 pid 文件只能对应一个运行中的守护进程",
     },
     hint: suggest(
-      { en: "stop it with   {0}   or use another --pid-file", zh: "{0}   结束它；或者换一个 --pid-file" },
+      { en: "stop it with `{0}`, or use a different --pid-file", zh: "请运行 `{0}` 停止该进程，或改用其他 --pid-file" },
       formatKillCommand(pid),
     ),
   }),

@@ -185,19 +185,19 @@ async function writeAtomically(fs: FileSystem, file: string, bytes: Uint8Array, 
 const takenError = defineError({
   code: "SL-PATH-TAKEN",
   meaning: {
-    en: "Your ~/.local/bin or ~/bin has a file storm-lab that `storm-lab path add` has not written.",
-    zh: "你的 ~/.local/bin 或 ~/bin 里有一个 storm-lab 文件，它不是 storm-lab path add 写的。",
+    en: "~/.local/bin or ~/bin contains a file named storm-lab that was not created by `storm-lab path add`.",
+    zh: "~/.local/bin 或 ~/bin 中已有名为 storm-lab 的文件，且不是由 `storm-lab path add` 创建的。",
   },
   hint: {
-    en: "Keep that program, or move it away and run `storm-lab path add` again.",
-    zh: "保留那个程序，或者把它移走后再运行 storm-lab path add。",
+    en: "Keep that program, or move it elsewhere and run `storm-lab path add` again.",
+    zh: "请保留该程序，或将其移走后重新运行 `storm-lab path add`。",
   },
   exitCode: exitCodes.conflict,
   describe: (file: string) => ({
-    what: { en: `${file} already exists`, zh: `${file} 已经存在` },
-    why: { en: "storm-lab replaces only a file that it has written itself", zh: "storm-lab 只替换它自己写的文件" },
+    what: { en: `${file} already exists`, zh: `${file} 已存在` },
+    why: { en: "storm-lab only replaces files that it created", zh: "storm-lab 只会替换由它创建的文件" },
     hint: isBatchFile
-      ? suggest({ en: "rename that file; then: {0}", zh: "给那个文件改名，再运行：{0}" }, "storm-lab path add")
+      ? suggest({ en: "rename that file, then run `{0}`", zh: "请重命名该文件，然后运行 `{0}`" }, "storm-lab path add")
       : suggest(
           verbatim("{0} && {1}"),
           `mv ${quoteShellArg(file)} ${quoteShellArg(`${file}.old`)}`,
@@ -209,11 +209,11 @@ const takenError = defineError({
 function noFolderError(folder: string): StormLabError {
   return pathFileError({
     what: { en: `${folder} is not on your PATH`, zh: `${folder} 不在你的 PATH 里` },
-    why: { en: "storm-lab does not change the settings of Windows", zh: "storm-lab 不修改 Windows 的设置" },
+    why: { en: "storm-lab does not change Windows settings", zh: "storm-lab 不修改 Windows 的设置" },
     hint: suggest(
       {
-        en: 'search the start menu for "environment variables", and add that folder to Path; then, in a new terminal: {0}',
-        zh: "在开始菜单里搜索“环境变量”，把该文件夹加入 Path；然后在新的终端里运行：{0}",
+        en: 'search the Start menu for "environment variables" and add that folder to Path, then run `{0}` in a new terminal',
+        zh: "请在开始菜单中搜索“环境变量”，将该文件夹加入 Path，然后在新的终端中运行 `{0}`",
       },
       "storm-lab path add",
     ),

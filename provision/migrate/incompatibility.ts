@@ -42,9 +42,9 @@ export async function findIncompatibility(
     if (isStormLabError(error) && lacks.has(error.code)) return error;
     if (!InvalidTopologyException.is(error)) throw error;
     const messages = {
-      what: { en: "the new nimbus would refuse the topology", zh: "新的 nimbus 会拒绝这个 topology" },
+      what: { en: "the new nimbus would reject the topology", zh: "新的 nimbus 会拒绝这个 topology" },
       why: error.messages.what,
-      hint: { en: "change it, and submit it again", zh: "修改它，再重新提交" },
+      hint: { en: "change the topology and resubmit it", zh: "请修改该 topology 后重新提交" },
     };
     return migrateLacksError({ ...messages });
   }

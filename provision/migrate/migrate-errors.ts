@@ -18,8 +18,8 @@ export const migrateLacksError = defineError({
     zh: "目标引擎无法运行集群里的某个 topology。没有做任何改动。",
   },
   hint: {
-    en: "Change the topology, or kill it first; `storm-lab docs engines` lists what works where.",
-    zh: "修改这个 topology，或先终止它；各引擎支持的功能见 storm-lab docs engines。",
+    en: "Change the topology or kill it first. Run `storm-lab docs engines` to see what each engine supports.",
+    zh: "请修改或先终止该 topology；各引擎支持的功能见 `storm-lab docs engines`。",
   },
   exitCode: exitCodes.unsupported,
 });
@@ -32,7 +32,7 @@ export function cannotRunError(title: string, names: readonly string[], reasons:
     },
     why: reasons,
     hint: suggest(
-      { en: "change them and submit them again, or kill them: {0}", zh: "修改后重新提交，或终止它们：{0}" },
+      { en: "change and resubmit them, or kill them with `{0}`", zh: "请修改后重新提交，或用 `{0}` 将其终止" },
       `storm-lab kill ${names.map(quoteTypedArg).join(" ")}`,
     ),
   });
@@ -44,7 +44,7 @@ const migrateLeftError = defineError({
     en: "The cluster still has topologies or blobs that the migration has not saved.",
     zh: "集群里还有迁移时未保存的 topology 或 blob。",
   },
-  hint: { en: "Start the cluster, and run the same command again.", zh: "启动集群，再运行同一条命令。" },
+  hint: { en: "Start the cluster and run the command again.", zh: "请启动集群，然后重新运行此命令。" },
   exitCode: exitCodes.conflict,
 });
 
@@ -53,25 +53,25 @@ export function leftoversError(things: readonly string[]): StormLabError {
   return migrateLeftError({
     what: {
       en: `the cluster still has ${things.join(", ")}, which the migration has not saved`,
-      zh: `集群里还有 ${things.join(", ")}，它们没有被保存`,
+      zh: `集群中仍有迁移时未保存的 ${things.join(", ")}`,
     },
     why: {
-      en: "nimbus is not running, or something was submitted just now",
+      en: "nimbus is not running, or something was just submitted",
       zh: "nimbus 没有在运行，或刚刚有人提交了新的内容",
     },
-    hint: suggest({ en: "{0}   then run the same command again", zh: "{0}   然后再运行同一条命令" }, "storm-lab start"),
+    hint: suggest({ en: "run `{0}`, then try again", zh: "请运行 `{0}`，然后重试" }, "storm-lab start"),
   });
 }
 
 export function topologyUnreadableError(id: string): StormLabError {
   return migrateLeftError({
     what: {
-      en: `the topology ${id} cannot be read from ZooKeeper; nothing was changed`,
-      zh: `无法从 ZooKeeper 读取 topology ${id}；没有做任何改动`,
+      en: `cannot read topology "${id}" from ZooKeeper; nothing was changed`,
+      zh: `无法从 ZooKeeper 读取 topology“${id}”；未做任何更改`,
     },
     why: {
-      en: "somebody wrote its znode by hand, or a newer Storm did",
-      zh: "它的 znode 是手工写的，或是更新的 Storm 写的",
+      en: "its znode was written manually or by a newer version of Storm",
+      zh: "其 znode 是手动写入的，或由更新版本的 Storm 写入",
     },
     hint: suggestCommand("storm-lab doctor"),
   });
@@ -81,9 +81,9 @@ export const missingBlobError = defineError({
   code: "SL-MIGRATE-BLOB",
   meaning: {
     en: "Nimbus has lost a blob that a topology needs, so the topology could not start on the new engine. Nothing was changed.",
-    zh: "nimbus 丢了某个 topology 需要的 blob，这个 topology 将无法在新引擎上启动。没有做任何改动。",
+    zh: "nimbus 丢失了某个 topology 所需的 blob，该 topology 将无法在新引擎上启动。未做任何更改。",
   },
-  hint: suggest({ en: "{0}   then migrate again", zh: "{0}   然后再迁移一次" }, "storm-lab doctor --fix"),
+  hint: suggest({ en: "run `{0}`, then migrate again", zh: "请运行 `{0}`，然后重新迁移" }, "storm-lab doctor --fix"),
   exitCode: exitCodes.refused,
   describe: (cluster: string, topology: string, key: string) => ({
     what: {
@@ -92,10 +92,10 @@ export const missingBlobError = defineError({
     },
     why: {
       en: "without it, the topology could not start on the new engine",
-      zh: "没有它，topology 无法在新引擎上启动",
+      zh: "缺少该 blob，topology 无法在新引擎上启动",
     },
     hint: suggest(
-      { en: "{0}   then migrate again", zh: "{0}   然后再迁移一次" },
+      { en: "run `{0}`, then migrate again", zh: "请运行 `{0}`，然后重新迁移" },
       `storm-lab doctor --fix --cluster ${cluster}`,
     ),
   }),
@@ -104,19 +104,16 @@ export const missingBlobError = defineError({
 export const stillRunningError = defineError({
   code: "SL-MIGRATE-LATE",
   meaning: {
-    en: "A topology that was stopped for a migration did not end in time.",
-    zh: "为迁移而停止的 topology 没有按时结束。",
+    en: "A topology that was killed for a migration did not stop in time.",
+    zh: "为迁移而终止的 topology 未能按时停止。",
   },
-  hint: suggest(
-    { en: "{0}   then run the same command again", zh: "{0}   然后再运行同一条命令" },
-    "storm-lab logs nimbus",
-  ),
+  hint: suggest({ en: "run `{0}`, then try again", zh: "请运行 `{0}`，然后重试" }, "storm-lab logs nimbus"),
   exitCode: exitCodes.deadline,
   describe: (ids: readonly string[]) => ({
-    what: { en: `${ids.join(", ")} did not end in time`, zh: `${ids.join(", ")} 没有按时结束` },
+    what: { en: `${ids.join(", ")} did not stop in time`, zh: `${ids.join(", ")} 未能按时停止` },
     why: {
-      en: "nimbus should remove a killed topology after its wait time; it hangs, or is no longer the leader",
-      zh: "nimbus 应在等待时间后移除 topology；它没有这样做，或已不是 leader",
+      en: "nimbus should remove a killed topology after its wait time, but it is unresponsive or no longer the leader",
+      zh: "nimbus 应在等待时间结束后移除已终止的 topology，但它已无响应或不再是 leader",
     },
   }),
 });
@@ -124,30 +121,30 @@ export const stillRunningError = defineError({
 export const migrationInterruptedError = defineError({
   code: "SL-MIGRATE-INTERRUPTED",
   meaning: {
-    en: "storm-lab migrate was interrupted. What it has saved so far stays in the cluster's folder.",
-    zh: "storm-lab migrate 被中断。已经保存的内容还在集群的文件夹里。",
+    en: "`storm-lab migrate` was interrupted. Everything saved so far remains in the cluster folder.",
+    zh: "`storm-lab migrate` 被中断。已保存的内容仍在集群文件夹中。",
   },
   hint: {
-    en: "Run the same command again to continue, or name the old engine to go back.",
-    zh: "再运行同一条命令可以继续；改用原来引擎的名字则会迁回。",
+    en: "Run the command again to continue, or specify the old engine to revert.",
+    zh: "重新运行此命令可继续迁移；指定原来的引擎则可回退。",
   },
   exitCode: exitCodes.interrupted,
   describe: () => ({
     what: { en: "the migration was interrupted", zh: "迁移被中断" },
-    why: { en: "somebody pressed Ctrl-C, or sent SIGTERM", zh: "有人按了 Ctrl-C，或发送了 SIGTERM" },
-    hint: { en: "run the same command again", zh: "再运行同一条命令" },
+    why: { en: "the command received Ctrl-C or SIGTERM", zh: "收到了 Ctrl-C 或 SIGTERM" },
+    hint: { en: "run the command again", zh: "请重新运行此命令" },
   }),
 });
 
 const migrateStateError = defineError({
   code: "SL-MIGRATE-STATE",
   meaning: {
-    en: "A topology has a state in SQLite that the migration would leave behind, or cannot move. Nothing was changed.",
-    zh: "某个 topology 有保存在 SQLite 里的状态，迁移会把它落下，或者无法移动它。没有做任何改动。",
+    en: "A topology has state in SQLite that the migration cannot move or would leave behind. Nothing was changed.",
+    zh: "某个 topology 的状态保存在 SQLite 中，迁移时会被遗漏或无法移动。未做任何更改。",
   },
   hint: {
-    en: "On several hosts, name a Redis with --state. The topology must be active, and its states need names of their own.",
-    zh: "在多台主机上，请用 --state 指定一个 Redis。topology 必须是活动的，而且它的状态要有各自的名字。",
+    en: "With multiple hosts, specify a Redis server with --state. The topology must be active, and its states must have unique names.",
+    zh: "使用多台主机时，请用 --state 指定 Redis 服务器。topology 必须处于活动状态，且各状态的名称不能重复。",
   },
   exitCode: exitCodes.refused,
 });
@@ -161,28 +158,34 @@ export function needsRedisError(engine: string, topologies: readonly RunningTopo
   const command = `storm-lab migrate ${engine} --state redis://HOST:6379/0`;
   return migrateStateError({
     what: {
-      en: `${names} must move from SQLite to a Redis; nothing was changed`,
+      en: `${names} must be moved from SQLite to Redis; nothing was changed`,
       zh: `${names} 必须从 SQLite 移到 Redis；没有做任何改动`,
     },
     why: {
       en: `a task may start on any host, but its state is stored on only one (${files})`,
-      zh: `task 可能在任何主机上启动，而它的状态只在一台上（${files}）`,
+      zh: `task 可能在任意主机上启动，而其状态只保存在一台主机上（${files}）`,
     },
-    hint: suggest({ en: "name a Redis that all hosts reach: {0}", zh: "请指定所有主机都能访问的 Redis：{0}" }, command),
+    hint: suggest(
+      { en: "specify a Redis server that all hosts can reach: {0}", zh: "请指定所有主机都能访问的 Redis：{0}" },
+      command,
+    ),
   });
 }
 
 export function needsSavepointError(names: readonly string[]): StormLabError {
   return migrateStateError({
     what: {
-      en: `the state of ${names.join(", ")} cannot move; nothing was changed`,
-      zh: `${names.join(", ")} 的状态无法移动；没有做任何改动`,
+      en: `cannot move the state of ${names.join(", ")}; nothing was changed`,
+      zh: `无法移动 ${names.join(", ")} 的状态；未做任何更改`,
     },
     why: {
-      en: "a state moves with a savepoint, which only an active topology gets",
-      zh: "状态靠 savepoint 移动，而只有活动的 topology 才会做 savepoint",
+      en: "state is moved with a savepoint, which can only be taken of an active topology",
+      zh: "状态需通过 savepoint 迁移，而只有活动的 topology 才能创建 savepoint",
     },
-    hint: { en: "activate it or kill it, and leave out --no-savepoints", zh: "请激活或终止它，并去掉 --no-savepoints" },
+    hint: {
+      en: "activate or kill the topology, and omit --no-savepoints",
+      zh: "请激活或终止该 topology，并去掉 --no-savepoints",
+    },
   });
 }
 
@@ -191,12 +194,12 @@ export function sameStateNameError(state: string, owners: readonly string[]): St
   return migrateStateError({
     what: {
       en: `several Trident states are named "${state}" (${owners.join(", ")}); nothing was changed`,
-      zh: `有几个 Trident 状态都叫 "${state}"（${owners.join(", ")}）；没有做任何改动`,
+      zh: `多个 Trident 状态均名为“${state}”（${owners.join(", ")}）；未做任何更改`,
     },
-    why: { en: "in a shared Redis, they would overwrite each other", zh: "在同一个 Redis 里，它们会互相覆盖" },
+    why: { en: "they would overwrite each other in a shared Redis server", zh: "在同一个 Redis 里，它们会互相覆盖" },
     hint: {
-      en: "move one of them first: take its savepoint, and submit it with --from and another database",
-      zh: "请先移走其中一个：给它做 savepoint，再用 --from 和另一个数据库提交",
+      en: "move one of them first: take a savepoint, then submit it with --from and a different database",
+      zh: "请先迁移其中一个：创建 savepoint，再用 --from 和另一个数据库提交",
     },
   });
 }
@@ -209,8 +212,8 @@ export function explainNoRest(error: unknown): never {
     what: error.messages.what,
     why: error.messages.why,
     hint: {
-      en: "to leave its states where they are, add --no-savepoints to the same command",
-      zh: "要让它的状态留在原处，请在同一条命令后面加上 --no-savepoints",
+      en: "to leave its state where it is, run the command again with --no-savepoints",
+      zh: "如需将状态留在原处，请加上 --no-savepoints 重新运行此命令",
     },
     exitCode: error.exitCode,
   });

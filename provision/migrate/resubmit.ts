@@ -105,7 +105,7 @@ async function prepareForTargetEngine(
       topology: anyVersion,
       jsonConf: confToJson(
         { ...createZooKeeperAuth({ runtime, client }), ...conf },
-        { en: "the topology's conf", zh: "topology 的配置" },
+        { en: "the topology configuration", zh: "topology 的配置" },
       ),
     };
   }
@@ -114,7 +114,7 @@ async function prepareForTargetEngine(
   if (to === "storm-lab")
     return {
       topology: topologyToThrift(description, packed.entry),
-      jsonConf: confToJson(conf, { en: "the topology's conf", zh: "topology 的配置" }),
+      jsonConf: confToJson(conf, { en: "the topology configuration", zh: "topology 的配置" }),
     };
   const onEvent = progress.onSubmitEvent;
   return prepareForApacheStorm(

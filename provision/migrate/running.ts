@@ -45,7 +45,7 @@ export async function fetchRunningTopologies({
     const topology = gzipThrift(StormTopology).decode(await readBlobContent(client, `${id}-stormcode.ser`));
     const kept = gunzipSync(await readBlobContent(client, `${id}-stormconf.ser`), { maxOutputLength: confBytesMax });
     const conf = restoreSubmittedConf(
-      confFromJson(kept.toString("utf8"), { en: `the conf of ${id}`, zh: `${id} 的配置` }),
+      confFromJson(kept.toString("utf8"), { en: `the configuration of ${id}`, zh: `${id} 的配置` }),
       cluster,
       base,
     );

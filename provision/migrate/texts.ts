@@ -2,34 +2,34 @@
 import { type Catalogue, fillText, type Text, type ValueArgs } from "../../src/platform/i18n/index.ts";
 
 const texts = {
-  summary: { en: "migrate the cluster {name} to {engine}", zh: "把集群 {name} 迁移到 {engine}" },
+  summary: { en: 'migrate cluster "{name}" to {engine}', zh: "将集群“{name}”迁移到 {engine}" },
   goOnSummary: {
-    en: "continue the migration of the cluster {name} to {engine}",
-    zh: "继续把集群 {name} 迁移到 {engine}",
+    en: 'resume migrating cluster "{name}" to {engine}',
+    zh: "继续将集群“{name}”迁移到 {engine}",
   },
   keep: {
-    en: "keep {names}: code, configuration, number of executors",
+    en: "back up {names}: code, configuration and executor counts",
     zh: "保存 {names}：代码、配置、executor 数",
   },
   savepoint: {
-    en: "save the states and positions of {names} in a savepoint",
+    en: "save the state and source positions of {names} to a savepoint",
     zh: "把 {names} 的状态和位置保存到 savepoint",
   },
   noSavepoint: {
-    en: "take no savepoint of {names}: its states in memory are lost, and the others stay where they are",
-    zh: "不给 {names} 做 savepoint：它在内存里的状态会丢失，其他状态留在原处",
+    en: "skip the savepoint for {names}: in-memory state is lost, and other state stays where it is",
+    zh: "不为 {names} 创建 savepoint：内存中的状态会丢失，其他状态留在原处",
   },
   moveState: {
-    en: "move the state of {names} from {file} on {host} to {database}; the file stays",
+    en: "move the state of {names} from {file} on {host} to {database}; the file is kept",
     zh: "把 {names} 的状态从 {host} 上的 {file} 移到 {database}；文件会保留",
   },
   stop: {
-    en: "stop {names}: the spouts first, then wait for pending tuples",
+    en: "stop {names}: stop the spouts first, then wait for pending tuples",
     zh: "停止 {names}：先停 spout，再留时间处理完在途的 tuple",
   },
   daemons: {
     en: "stop nimbus and the supervisors, and remove their engine-specific data",
-    zh: "停止 nimbus 和 supervisor，删除只有它们能读的状态",
+    zh: "停止 nimbus 和 supervisor，并删除引擎专用的数据",
   },
   file: {
     en: "change {file}: engine {engine}, ZooKeeper {zookeeper}",
@@ -39,11 +39,11 @@ const texts = {
     en: "start {engine}; the ZooKeeper servers keep their data",
     zh: "启动 {engine}；ZooKeeper 服务器保留数据",
   },
-  submit: { en: "submit {names} again", zh: "重新提交 {names}" },
-  submitBlobs: { en: "store the blobs again", zh: "重新存入 blob" },
+  submit: { en: "resubmit {names}", zh: "重新提交 {names}" },
+  submitBlobs: { en: "upload the blobs again", zh: "重新上传 blob" },
   broken: {
-    en: "nothing is lost: storm-lab migrate {to} continues, storm-lab migrate {from} goes back",
-    zh: "没有丢失任何东西：storm-lab migrate {to} 会继续，storm-lab migrate {from} 会退回",
+    en: "nothing was lost: run `storm-lab migrate {to}` to continue, or `storm-lab migrate {from}` to revert",
+    zh: "数据没有丢失：运行 `storm-lab migrate {to}` 可继续，运行 `storm-lab migrate {from}` 可回退",
   },
 } as const satisfies Catalogue;
 

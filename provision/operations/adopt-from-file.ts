@@ -55,8 +55,10 @@ export async function adoptBeforeUp(
   if (hosts === null) return file;
   const order = hosts.map(({ host }) => host).join(", ");
   onWarning({
-    en: `the file lists the hosts in a different order than the running cluster. Each host keeps its node. The order is: ${order}`,
-    zh: `文件里主机的顺序和运行中的集群不同。每台主机仍是原来的节点。实际顺序是：${order}`,
+    en:
+      "the file lists the hosts in a different order from the running cluster. Each host keeps its node, so the order " +
+      `remains: ${order}`,
+    zh: `文件中的主机顺序与运行中的集群不同。各主机仍对应原来的节点，实际顺序为：${order}`,
   });
   return { ...file, text: editClusterFile(file.text, ["hosts"], withoutSubfolders(hosts)) };
 }

@@ -43,8 +43,8 @@ export async function chooseProcessesOrComponent(
       .join(", "),
   );
   throw unknownNameError(
-    { en: `several topologies have a component ${selector}`, zh: `多个 topology 都有组件 ${selector}` },
-    { en: `they are: ${names}`, zh: `它们是：${names}` },
+    { en: `several topologies have a component named "${selector}"`, zh: `多个 topology 都有名为“${selector}”的组件` },
+    { en: `the matches are: ${names}`, zh: `匹配项：${names}` },
     { en: "use one of these names", zh: "请使用其中一个名字" },
   );
 }

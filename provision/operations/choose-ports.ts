@@ -130,7 +130,7 @@ async function moveToFreeBlock({ runtime }: Student, reason: Text): Promise<Port
   const first = claim.ports;
   const last = first + portsInBlock - 1;
   const note = {
-    en: `${reason.en}, so this cluster uses ports ${first}-${last} instead`,
+    en: `${reason.en}, so this cluster will use ports ${first}-${last} instead`,
     zh: `${reason.zh}，因此这个集群改用端口 ${first}-${last}`,
   };
   return { ...claim, note };
@@ -140,7 +140,7 @@ function describeRace(ports: PortRange): Text {
   return ports === "classic"
     ? { en: "another cluster is starting on the default ports", zh: "另一个集群正在默认端口上启动" }
     : {
-        en: `another cluster is starting on the ports from ${ports}`,
+        en: `another cluster is starting on the port block that begins at ${ports}`,
         zh: `另一个集群正在从 ${ports} 开始的端口上启动`,
       };
 }

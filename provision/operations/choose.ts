@@ -27,9 +27,12 @@ export function chooseProcesses(
   if (chosen.length > 0) return chosen;
   const names = [...new Set([...rows.flatMap(({ id, node, role }) => [node, role, id]), ...otherNames])];
   throw unknownNameError(
-    { en: `the cluster has no process, node or role ${selector}`, zh: `集群里没有叫 ${selector} 的进程、节点或角色` },
-    { en: `it has: ${names.join(", ")}`, zh: `它有：${names.join(", ")}` },
-    suggest({ en: "{0}   shows the names of all processes", zh: "{0}   列出所有进程的名字" }, "storm-lab ps"),
+    {
+      en: `no process, node or role named "${selector}" in the cluster`,
+      zh: `集群中没有名为“${selector}”的进程、节点或角色`,
+    },
+    { en: `valid names are: ${names.join(", ")}`, zh: `可用的名称：${names.join(", ")}` },
+    suggest({ en: "run `{0}` to list all processes", zh: "运行 `{0}` 查看所有进程" }, "storm-lab ps"),
   );
 }
 
@@ -39,10 +42,10 @@ export function requireNode({ nodes, spec }: Pick<ClusterLayout, "nodes" | "spec
   if (node !== undefined) return node;
   const names = nodes.map((one) => one.name).join(", ");
   throw unknownNameError(
-    { en: `the cluster has no node ${name}`, zh: `集群没有节点 ${name}` },
-    { en: `its nodes are ${names}`, zh: `它的节点是 ${names}` },
+    { en: `node "${name}" not found in the cluster`, zh: `集群中不存在节点“${name}”` },
+    { en: `the cluster's nodes are ${names}`, zh: `现有的节点：${names}` },
     suggest(
-      { en: "{0}   shows which daemon is on which node", zh: "{0}   显示哪个守护进程在哪个节点上" },
+      { en: "run `{0}` to see which daemons run on each node", zh: "运行 `{0}` 查看各节点上的守护进程" },
       "storm-lab ps",
     ),
   );

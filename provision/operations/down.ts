@@ -91,8 +91,8 @@ async function prepareRootRemoval(
   if (root !== getZooKeeperRoot(name)) return null;
   const warn = (error: unknown) =>
     onWarning({
-      en: `what Storm keeps below ${root} in ZooKeeper is still there: ${getErrorMessage(error)}`,
-      zh: `Storm 在 ZooKeeper 的 ${root} 下的内容还在：${getErrorMessage(error)}`,
+      en: `could not remove Storm's data under ${root} in ZooKeeper: ${getErrorMessage(error)}`,
+      zh: `未能删除 ZooKeeper 中 ${root} 下的 Storm 数据：${getErrorMessage(error)}`,
     });
   return () => withClusterState(client, conf, zooKeeperTimeoutMs, (state) => state.forgetRoot().catch(warn));
 }

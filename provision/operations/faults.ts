@@ -75,27 +75,28 @@ export async function healProcesses(
 const faultApacheError = defineError({
   code: "SL-FAULT-APACHE",
   meaning: {
-    en: "storm-lab cannot cut or slow the connections between Apache's own programs in this cluster.",
+    en: "storm-lab cannot partition or delay connections between Apache's own programs in this cluster.",
     zh: "在这个集群里，storm-lab 无法切断或延迟 Apache 程序之间的连接。",
   },
   hint: {
-    en: "Freeze the node instead: storm-lab fault pause NODE; between hosts, fault partition works for all programs.",
-    zh: "改为冻结节点：storm-lab fault pause NODE；在多台主机之间，fault partition 对所有程序都有效。",
+    en: "Freeze the node instead with `storm-lab fault pause NODE`. Between separate hosts, `fault partition` works for all programs.",
+    zh: "请改用 `storm-lab fault pause NODE` 冻结节点。在多台主机之间，`fault partition` 对所有程序都有效。",
   },
   exitCode: exitCodes.unsupported,
   describe: () => ({
     what: {
-      en: "storm-lab cannot cut or slow the network of Apache's programs here",
+      en: "cannot partition or delay the network for Apache's programs in this cluster",
       zh: "在这个集群里，storm-lab 无法切断或延迟 Apache 程序之间的网络",
     },
     why: {
-      en: "these faults work inside storm-lab's own daemons. Apache's can only be partitioned, and only on separate hosts",
-      zh: "storm-lab 只能切断或减慢自己守护进程的连接；对其他程序只能用主机之间的防火墙（partition，target: ssh）",
+      en: `these faults are implemented inside storm-lab's own daemons; Apache's daemons can only be partitioned, and only \
+on separate hosts`,
+      zh: "这类故障由 storm-lab 自带的守护进程实现；Apache 的守护进程只支持网络分区，且必须位于不同的主机上",
     },
     hint: suggest(
       {
-        en: "{0}   freezes a node: the others get no answer from it, as in a partition",
-        zh: "{0}   冻结一个节点：其他节点得不到它的应答，就像网络被切断",
+        en: "run `{0}` to freeze a node; it stops responding to the others, as in a partition",
+        zh: "运行 `{0}` 可冻结节点，使其不再响应其他节点，效果类似网络分区",
       },
       "storm-lab fault pause node2",
     ),

@@ -9,21 +9,21 @@ interface Reason {
 }
 
 const forbidden: Reason = {
-  why: { en: "this user may not write there", zh: "这个用户没有那里的写权限" },
+  why: { en: "you do not have write permission for that location", zh: "当前用户没有该位置的写权限" },
   hint: {
-    en: "choose another folder with STORM_LAB_HOME, or correct its permissions",
-    zh: "用 STORM_LAB_HOME 换一个文件夹，或改正它的权限",
+    en: "set STORM_LAB_HOME to another folder, or fix the permissions",
+    zh: "请通过 STORM_LAB_HOME 指定其他文件夹，或修改权限",
   },
 };
 const moreSpace: Text = {
-  en: "free some space, or choose another folder with STORM_LAB_HOME",
-  zh: "腾出一些空间，或用 STORM_LAB_HOME 换一个文件夹",
+  en: "free up some space, or set STORM_LAB_HOME to another folder",
+  zh: "请释放磁盘空间，或通过 STORM_LAB_HOME 指定其他文件夹",
 };
 const blockedByFile: Reason = {
-  why: { en: "there is a file with the name of the folder", zh: "应该是文件夹的地方有一个文件" },
+  why: { en: "a file with the same name as the folder already exists", zh: "已存在与该文件夹同名的文件" },
   hint: {
-    en: "move the file away, or choose another folder with STORM_LAB_HOME",
-    zh: "移走那个文件，或用 STORM_LAB_HOME 换一个文件夹",
+    en: "move the file, or set STORM_LAB_HOME to another folder",
+    zh: "请移走该文件，或通过 STORM_LAB_HOME 指定其他文件夹",
   },
 };
 const reasons: Readonly<Record<string, Reason>> = {
@@ -31,10 +31,10 @@ const reasons: Readonly<Record<string, Reason>> = {
   EPERM: forbidden,
   EROFS: {
     why: { en: "the file system is mounted read-only", zh: "文件系统是只读的" },
-    hint: { en: "choose another folder with STORM_LAB_HOME", zh: "用 STORM_LAB_HOME 换一个文件夹" },
+    hint: { en: "set STORM_LAB_HOME to another folder", zh: "请通过 STORM_LAB_HOME 指定其他文件夹" },
   },
-  ENOSPC: { why: { en: "the disk is full", zh: "磁盘满了" }, hint: moreSpace },
-  EDQUOT: { why: { en: "this user's disk quota is exceeded", zh: "这个用户的磁盘配额用完了" }, hint: moreSpace },
+  ENOSPC: { why: { en: "the disk is full", zh: "磁盘已满" }, hint: moreSpace },
+  EDQUOT: { why: { en: "your disk quota has been exceeded", zh: "已超出当前用户的磁盘配额" }, hint: moreSpace },
   ENOTDIR: blockedByFile,
   EEXIST: blockedByFile,
 };
@@ -46,7 +46,7 @@ export async function withFolderErrors<T>(work: () => Promise<T>): Promise<T> {
   } catch (error) {
     if (!(error instanceof FsError)) throw error;
     const { why, hint } = reasons[error.code] ?? {
-      why: { en: `the system reports ${error.code}`, zh: `系统返回 ${error.code}` },
+      why: { en: `the system reported ${error.code}`, zh: `系统返回 ${error.code}` },
       hint: { en: "check the folder and the disk", zh: "检查这个文件夹和磁盘" },
     };
     throw clusterFolderError(error, why, hint);
@@ -56,16 +56,16 @@ export async function withFolderErrors<T>(work: () => Promise<T>): Promise<T> {
 const clusterFolderError = defineError({
   code: "SL-CLUSTER-FOLDER",
   meaning: {
-    en: "The folder of a cluster cannot be written: permissions, a full disk, or a file in its place.",
+    en: "The cluster folder cannot be written because of its permissions, a full disk, or a file with the same name.",
     zh: "集群的文件夹无法写入：没有权限、磁盘已满，或已有同名的文件。",
   },
   hint: {
-    en: "Choose another folder with STORM_LAB_HOME, or fix the reported problem.",
-    zh: "用 STORM_LAB_HOME 换一个文件夹，或解决错误信息里指出的问题。",
+    en: "Set STORM_LAB_HOME to another folder, or fix the reported problem.",
+    zh: "请通过 STORM_LAB_HOME 指定其他文件夹，或解决错误信息中指出的问题。",
   },
   exitCode: exitCodes.preflight,
   describe: (error: FsError, why: Text, hint: Text) => ({
-    what: { en: `${error.path} cannot be written (${error.code})`, zh: `${error.path} 无法写入（${error.code}）` },
+    what: { en: `cannot write ${error.path} (${error.code})`, zh: `无法写入 ${error.path}（${error.code}）` },
     why,
     hint,
     cause: error,

@@ -46,15 +46,15 @@ const clusterForeignError = defineError({
     zh: "cluster.yaml 里的一台主机属于另一个同名的集群。没有做任何改动。",
   },
   hint: {
-    en: "correct hosts: in cluster.yaml. If both clusters should use that host, give yours another name and other ports",
-    zh: "改正 cluster.yaml 里的 hosts:。如果两个集群确实要共用这台主机，请给你的集群换一个名字和一段端口",
+    en: "correct hosts: in cluster.yaml. If both clusters should use that host, give yours a different name and different ports",
+    zh: "请修改 cluster.yaml 中的 hosts:。如果两个集群确实要共用该主机，请为你的集群改用其他名称和端口",
   },
   exitCode: exitCodes.conflict,
   describe: (host: string, name: string, peers: readonly string[]) => ({
     what: {
-      en: `${host} belongs to another cluster named ${name}, with ${peers.join(", ")}. Nothing was changed`,
-      zh: `${host} 属于另一个也叫 ${name} 的集群，它还有 ${peers.join("、")}。没有做任何改动`,
+      en: `${host} belongs to another cluster named "${name}", which also includes ${peers.join(", ")}; nothing was changed`,
+      zh: `${host} 属于另一个同名的集群“${name}”，该集群还包含 ${peers.join("、")}；未做任何更改`,
     },
-    why: { en: "the address in cluster.yaml may be mistyped", zh: "cluster.yaml 里的地址可能写错了" },
+    why: { en: "the address in cluster.yaml may be mistyped", zh: "cluster.yaml 中的地址可能有误" },
   }),
 });

@@ -70,11 +70,11 @@ export async function findTakenPort(runtime: Runtime, ports: readonly number[]):
 
 const portsTakenError = defineError({
   code: "SL-PORTS-TAKEN",
-  meaning: { en: "No block of free ports was found.", zh: "找不到一整段空闲的端口。" },
+  meaning: { en: "No block of free ports was found.", zh: "未找到连续的空闲端口段。" },
   hint: suggest(
     {
-      en: "remove other clusters ({0}   lists them), or name the first port of a block: {1}",
-      zh: "结束其他集群（{0}），或自己指定一段：{1}",
+      en: "remove other clusters (`{0}` lists them), or specify the first port of a block: {1}",
+      zh: "请删除其他集群（可用 `{0}` 查看），或指定端口段的起始端口：{1}",
     },
     "storm-lab clusters",
     "storm-lab up --ports 40000",
@@ -85,6 +85,6 @@ const portsTakenError = defineError({
       en: `no block of ${portsInBlock} free ports was found`,
       zh: `没有找到连续 ${portsInBlock} 个空闲端口`,
     },
-    why: { en: `most ports from ${lowest} to ${highest} are taken`, zh: `${lowest} 到 ${highest} 的端口大多被占用` },
+    why: { en: `most ports from ${lowest} to ${highest} are in use`, zh: `${lowest} 到 ${highest} 的端口大多被占用` },
   }),
 });

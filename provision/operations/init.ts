@@ -76,11 +76,11 @@ export async function findFileToEdit(
   if (first === null || files.length === 1) return first;
   throw wrongUsageError({
     what: {
-      en: "this folder has no cluster.yaml, and there are several clusters",
-      zh: "当前文件夹里没有 cluster.yaml，而集群不止一个",
+      en: "no cluster.yaml found in this folder, and there are several clusters",
+      zh: "当前文件夹中没有 cluster.yaml，且存在多个集群",
     },
     why: {
-      en: `--file must name one of their files: ${files.join(", ")}`,
+      en: `--file must specify one of their files: ${files.join(", ")}`,
       zh: `需要用 --file 指定其中一个文件：${files.join("、")}`,
     },
     hint: suggestCommand(`storm-lab init --edit --file ${quoteTypedArg(first)}`),
@@ -120,35 +120,35 @@ function requireWritable({ runtime }: ProvisionContext, path: string): Promise<v
 const notWritableError = defineError({
   code: "SL-INIT-FOLDER",
   meaning: {
-    en: "init cannot write its file: the folder does not exist or is not writable.",
-    zh: "init 无法写出文件：文件夹不存在，或没有写权限。",
+    en: "`init` cannot write its file because the folder does not exist or is not writable.",
+    zh: "`init` 无法写入文件：文件夹不存在，或没有写权限。",
   },
   hint: {
-    en: "name another file with --file, or use --print and save the text yourself",
-    zh: "用 --file 换一个文件，或用 --print 打印出来，再放到想放的地方",
+    en: "specify a different file with --file, or use --print and save the output yourself",
+    zh: "请用 --file 指定其他文件，或用 --print 输出内容后自行保存",
   },
   exitCode: exitCodes.preflight,
   describe: (path: string, error: FsError) => ({
-    what: { en: `nothing can be written to ${path} (${error.code})`, zh: `${path} 无法写入（${error.code}）` },
-    why: { en: "it does not exist, or belongs to another user", zh: "它不存在，或属于别人" },
+    what: { en: `cannot write to ${path} (${error.code})`, zh: `无法写入 ${path}（${error.code}）` },
+    why: { en: "the folder does not exist or belongs to another user", zh: "该文件夹不存在，或属于其他用户" },
     cause: error,
   }),
 });
 
 const fileExistsError = defineError({
   code: "SL-CLUSTER-FILE-EXISTS",
-  meaning: { en: "The file that init should write already exists.", zh: "init 要写的文件已经存在。" },
+  meaning: { en: "The file that `init` would create already exists.", zh: "`init` 要生成的文件已存在。" },
   hint: suggest(
     {
-      en: "{0}   uses it, {1}   changes it; or name another file with --file",
-      zh: "{0}   使用它，{1}   修改它；或用 --file 换一个文件",
+      en: "run `{0}` to use the file or `{1}` to edit it, or specify a different file with --file",
+      zh: "运行 `{0}` 使用该文件，或运行 `{1}` 修改该文件；也可用 --file 指定其他文件",
     },
     "storm-lab up",
     "storm-lab init --edit",
   ),
   exitCode: exitCodes.conflict,
   describe: (file: string) => ({
-    what: { en: `${file} already exists`, zh: `${file} 已经存在` },
+    what: { en: `${file} already exists`, zh: `${file} 已存在` },
     why: { en: "init never overwrites a file", zh: "init 不会覆盖任何文件" },
   }),
 });

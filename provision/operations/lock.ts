@@ -72,17 +72,17 @@ const clusterBusyError = defineError({
   code: "SL-CLUSTER-BUSY",
   meaning: { en: "Another command is changing the cluster.", zh: "另一个命令正在修改这个集群。" },
   hint: {
-    en: "Wait until it has finished. A command that was killed leaves no lock behind: the next one takes it over.",
-    zh: "等它结束。被杀掉的命令不会留下锁：下一个命令会接管。",
+    en: "Wait for it to finish. A command that was killed does not block others, because the next command takes over its lock.",
+    zh: "请等待该命令结束。命令被杀掉后不会阻塞后续操作，下一条命令会接管它的锁。",
   },
   exitCode: exitCodes.conflict,
   retriable: true,
   describe: (name: string, pid: string) => ({
-    what: { en: `process ${pid} is changing the cluster ${name}`, zh: `进程 ${pid} 正在修改集群 ${name}` },
+    what: { en: `process ${pid} is changing cluster "${name}"`, zh: `进程 ${pid} 正在修改集群“${name}”` },
     why: {
-      en: "another up, down, start, stop or scale is running for it",
-      zh: "另一个 up、down、start、stop 或 scale 正在处理它",
+      en: "another up, down, start, stop or scale command is running on this cluster",
+      zh: "另一条 up、down、start、stop 或 scale 命令正在操作此集群",
     },
-    hint: { en: "wait until it has finished, then run the command again", zh: "等它结束，再运行这个命令" },
+    hint: { en: "wait for it to finish, then try again", zh: "请等待该命令结束后重试" },
   }),
 });

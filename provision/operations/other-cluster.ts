@@ -37,7 +37,7 @@ function describeOtherCluster(address: string): Text {
 
 function suggestFreePorts(cluster: string): Hint {
   return suggest(
-    { en: "{0}   starts yours on other ports", zh: "{0}   在别的端口上启动你的集群" },
+    { en: "run `{0}` to start your cluster on other ports", zh: "运行 `{0}` 在其他端口上启动你的集群" },
     `storm-lab up --cluster ${cluster} --ports free`,
   );
 }
@@ -45,12 +45,12 @@ function suggestFreePorts(cluster: string): Hint {
 const clusterOtherError = defineError({
   code: "SL-CLUSTER-OTHER",
   meaning: {
-    en: "The nimbus at this address belongs to another cluster. The command has changed nothing there.",
-    zh: "这个地址上的 nimbus 属于另一个集群。命令没有改动那里的任何东西。",
+    en: "The nimbus at this address belongs to another cluster. Nothing was changed on that cluster.",
+    zh: "此地址上的 nimbus 属于另一个集群。命令未对该集群做任何更改。",
   },
   hint: {
-    en: "Start your own cluster on other ports: `storm-lab up --ports free`.",
-    zh: "在别的端口上启动你自己的集群：storm-lab up --ports free。",
+    en: "Start your own cluster on other ports with `storm-lab up --ports free`.",
+    zh: "请用 `storm-lab up --ports free` 在其他端口上启动你的集群。",
   },
   exitCode: exitCodes.noCluster,
 });
@@ -61,11 +61,11 @@ export function otherClusterError(address: string, cluster: string | null): Stor
     what: describeOtherCluster(address),
     why: {
       en: "your cluster is not running, and the other cluster has taken its address",
-      zh: "你的集群没有在那里运行，另一个集群占用了它的地址",
+      zh: "你的集群未在运行，其地址已被另一个集群占用",
     },
     hint:
       cluster === null
-        ? { en: "get the cluster's current storm.yaml from its owner", zh: "请向集群的所有者要它现在的 storm.yaml" }
+        ? { en: "get the cluster's current storm.yaml from its owner", zh: "请向集群的所有者索取最新的 storm.yaml" }
         : suggestFreePorts(cluster),
   });
 }
@@ -78,13 +78,13 @@ export function unnamedClusterError(address: string): StormLabError {
       zh: `你没有集群，而 ${describeOtherCluster(address).zh}`,
     },
     why: {
-      en: "another user created it, or you did with a different STORM_LAB_HOME",
-      zh: "它是别的用户创建的，或是你用另一个 STORM_LAB_HOME 创建的",
+      en: "it was created by another user, or by you with a different STORM_LAB_HOME",
+      zh: "该集群由其他用户创建，或由你使用不同的 STORM_LAB_HOME 创建",
     },
     hint: suggest(
       {
-        en: "{0}   creates your own; if you may use the other one, name its storm.yaml with --config",
-        zh: "{0}   创建你自己的集群；如果你可以使用那个集群，请用 --config 指定它的 storm.yaml",
+        en: "run `{0}` to create your own cluster; if you are allowed to use the other one, pass its storm.yaml to --config",
+        zh: "运行 `{0}` 创建你的集群；如果你有权使用该集群，请用 --config 指定其 storm.yaml",
       },
       "storm-lab up --ports free",
     ),

@@ -45,14 +45,14 @@ async function refuseOlderStorm(
   if (isUnknown || !(await isStorm3(before)) || (await isStorm3(spec))) return;
   throw moveRefusedError(
     {
-      en: `the cluster ${spec.name} runs Apache Storm 3, and up cannot downgrade it to Storm 2`,
-      zh: `集群 ${spec.name} 运行的是 Apache Storm 3，up 不会把它退回 Storm 2`,
+      en: `cluster "${spec.name}" runs Apache Storm 3, and \`up\` cannot downgrade it to Storm 2`,
+      zh: `集群“${spec.name}”运行的是 Apache Storm 3，\`up\` 无法将其降级到 Storm 2`,
     },
-    { en: "Storm 2 cannot read what Storm 3 has stored", zh: "Storm 2 读不了 Storm 3 存的数据" },
+    { en: "Storm 2 cannot read data stored by Storm 3", zh: "Storm 2 无法读取 Storm 3 保存的数据" },
     suggest(
       {
-        en: "{0}   then change apache: in cluster.yaml, and: {1}   then: {2}",
-        zh: "{0}   然后修改 cluster.yaml 的 apache:，再运行：{1}   最后运行：{2}",
+        en: "run `{0}`, change apache: in cluster.yaml, and then run `{1}` followed by `{2}`",
+        zh: "请先运行 `{0}`，再修改 cluster.yaml 中的 apache:，然后依次运行 `{1}` 和 `{2}`",
       },
       "storm-lab migrate storm-lab",
       "storm-lab up",
@@ -64,12 +64,12 @@ async function refuseOlderStorm(
 const moveRefusedError = defineError({
   code: "SL-CLUSTER-MOVED",
   meaning: {
-    en: "The cluster file changes the cluster's target, home or engine, or the order of its hosts. The data would not move along.",
+    en: "The cluster file changes the cluster's target, home, engine or host order. The existing data would not be moved.",
     zh: "集群文件里的 target、home、engine 或主机顺序与现有集群不同，而数据不会随之迁移。",
   },
   hint: {
-    en: "Change the file back, or give the new cluster another name.",
-    zh: "改回原来的写法，或给新集群换一个名字。",
+    en: "Revert the change, or give the new cluster a different name.",
+    zh: "请撤销对文件的修改，或为新集群改用其他名称。",
   },
   exitCode: exitCodes.conflict,
   describe: (what: Text, why: Text, hint: Text) => ({
@@ -87,16 +87,16 @@ function refuseOrder(last: ClusterSpec, spec: ClusterSpec): void {
     if (before < 0 || before === index) continue;
     throw moveRefusedError(
       {
-        en: `${host} is node${before + 1} of the cluster ${spec.name}, and cannot become node${index + 1}`,
-        zh: `${host} 是集群 ${spec.name} 的 node${before + 1}，不能变成 node${index + 1}`,
+        en: `${host} is node${before + 1} of cluster "${spec.name}" and cannot become node${index + 1}`,
+        zh: `${host} 是集群“${spec.name}”的 node${before + 1}，不能改为 node${index + 1}`,
       },
       {
-        en: "the first host in cluster.yaml is node1, the second node2, and so on; each host has the data of its node",
-        zh: "cluster.yaml 里 hosts 的第一台是 node1，依此类推；每台都有自己节点的数据",
+        en: "the first host in cluster.yaml is node1, the second is node2, and so on; each host stores its node's data",
+        zh: "cluster.yaml 中的第一台主机是 node1，依此类推；每台主机都保存着对应节点的数据",
       },
       {
-        en: "keep the order: write a new host in place of the one that you remove, or remove the last hosts",
-        zh: "保持原来的顺序：把新主机写在要去掉的那台的位置，或者去掉最后几台",
+        en: "keep the order: put a new host in place of the one you remove, or remove hosts from the end of the list",
+        zh: "请保持原有顺序：将新主机放在被移除主机的位置，或从列表末尾移除主机",
       },
     );
   }
@@ -109,13 +109,13 @@ function targetChangedError(spec: ClusterSpec, before: Deployment): StormLabErro
   const here = describeDeployment(spec);
   return moveRefusedError(
     {
-      en: `the cluster ${spec.name} is at ${there}, and cannot move to ${here}`,
-      zh: `集群 ${spec.name} 在 ${there}，不能移到 ${here}`,
+      en: `cluster "${spec.name}" is at ${there} and cannot be moved to ${here}`,
+      zh: `集群“${spec.name}”位于 ${there}，无法移动到 ${here}`,
     },
-    { en: "its data and its processes are there", zh: "它的数据和进程都在那里" },
+    { en: "its data and processes are at the old location", zh: "集群的数据和进程都在原位置" },
     {
-      en: "give the new cluster another name in cluster.yaml; the old one stays unchanged",
-      zh: "给新集群换一个名字（cluster.yaml 里的 name）；旧集群保持不变",
+      en: "give the new cluster a different name in cluster.yaml; the old cluster is left unchanged",
+      zh: "请在 cluster.yaml 中为新集群改用其他名称（name）；原集群保持不变",
     },
   );
 }
@@ -123,12 +123,12 @@ function targetChangedError(spec: ClusterSpec, before: Deployment): StormLabErro
 function engineChangedError({ name, engine }: ClusterSpec, before: Deployment): StormLabError {
   return moveRefusedError(
     {
-      en: `the cluster ${name} runs ${before.engine}, and up does not change it to ${engine}`,
-      zh: `集群 ${name} 由 ${before.engine} 运行，up 不会把它变成 ${engine} 的集群`,
+      en: `cluster "${name}" runs ${before.engine}, and \`up\` cannot switch it to ${engine}`,
+      zh: `集群“${name}”使用 ${before.engine} 引擎，\`up\` 无法将其切换为 ${engine}`,
     },
-    { en: "its nodes hold data that only that engine can read", zh: "它的节点上有只有那个引擎能读的状态" },
+    { en: "its nodes hold data that only that engine can read", zh: "节点上的数据只有原引擎才能读取" },
     suggest(
-      { en: "{0}   changes it, and keeps its topologies", zh: "{0}   会把它的 topology 一起带过去" },
+      { en: "run `{0}` to switch engines and keep the topologies", zh: "运行 `{0}` 可切换引擎并保留 topology" },
       `storm-lab migrate ${engine}`,
     ),
   );

@@ -68,12 +68,12 @@ const workerRestartError = defineError({
 function noSupervisorError(worker: string, { id, state }: ProcessRow, cluster: string) {
   return workerRestartError({
     what: {
-      en: `cannot restart ${worker}, because ${id} is not running; nothing was stopped`,
+      en: `cannot restart ${worker} because ${id} is not running; nothing was stopped`,
       zh: `${id} 没有在运行，无法重启 ${worker}；没有停止任何进程`,
     },
-    why: { en: "only its supervisor can start a worker", zh: "只有 supervisor 才能启动 worker" },
+    why: { en: "a worker can only be started by its supervisor", zh: "只有 supervisor 才能启动 worker" },
     hint: suggest(
-      { en: "{0}   then run the same command again", zh: "{0}   然后再运行同一条命令" },
+      { en: "run `{0}`, then try again", zh: "请运行 `{0}`，然后重试" },
       `storm-lab ${state === "paused" ? "resume" : "start"} ${id} --cluster ${cluster}`,
     ),
   });
@@ -82,10 +82,10 @@ function noSupervisorError(worker: string, { id, state }: ProcessRow, cluster: s
 function notRelaunchedError(workers: readonly ProcessRow[], cluster: string) {
   const ids = workers.map(({ id }) => id).join(", ");
   return workerRestartError({
-    what: { en: `stopped, but not running again: ${ids}`, zh: `已停止，但没有重新运行：${ids}` },
+    what: { en: `stopped but not restarted: ${ids}`, zh: `已停止但未重新启动：${ids}` },
     why: {
       en: "no new worker appeared in time; it may be failing to start, or its topology may have been killed",
-      zh: "没有按时出现新的 worker；它可能启动失败，也可能它的 topology 已被终止",
+      zh: "新的 worker 未按时启动；可能是启动失败，或其 topology 已被终止",
     },
     hint: suggestCommand(`storm-lab status --cluster ${cluster}`),
   });

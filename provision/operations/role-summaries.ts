@@ -39,8 +39,8 @@ export function summarizeRoles(
   const describeAddress = (role: string, title: string, { en, zh }: Text) =>
     countUp(role) === 0 ? [] : [summarize(role, { en: `${title}: ${en}`, zh: `${title}：${zh}` })];
   const drpc = {
-    en: `DRPC: ${countUp("drpc")} of ${count("drpc")} accept calls`,
-    zh: `DRPC：${countUp("drpc")}/${count("drpc")} 可以调用`,
+    en: `DRPC: ${countUp("drpc")} of ${count("drpc")} up`,
+    zh: `DRPC：${countUp("drpc")}/${count("drpc")} 可用`,
   };
   const { processes, summary } = facts;
   const running = { en: `processes: ${processes.length} running`, zh: `进程：${processes.length} 个在运行` };
@@ -84,23 +84,23 @@ function describeEnsemble({ daemons }: HealthFacts): Text {
   const leader = servers.findIndex(({ mode }) => mode === "leader" || mode === "standalone") + 1;
   if (leader === 0)
     return {
-      en: `ZooKeeper: no leader found (${answering} of ${servers.length} servers answer this machine)`,
-      zh: `ZooKeeper：没有找到 leader（${servers.length} 台中有 ${answering} 台应答了本机）`,
+      en: `ZooKeeper: no leader found (${answering} of ${servers.length} servers reachable from this machine)`,
+      zh: `ZooKeeper：未找到 leader（本机可连接 ${answering}/${servers.length} 台服务器）`,
     };
   return {
-    en: `ZooKeeper: ${serving} of ${servers.length} serve, server ${leader} leads`,
-    zh: `ZooKeeper：${servers.length} 台中有 ${serving} 台可用，服务器 ${leader} 是 leader`,
+    en: `ZooKeeper: ${serving} of ${servers.length} up, leader: server ${leader}`,
+    zh: `ZooKeeper：${serving}/${servers.length} 可用，leader：服务器 ${leader}`,
   };
 }
 
 function describeLeader({ summary }: HealthFacts): Text {
   const nimbuses = summary?.nimbuses ?? [];
   const leader = nimbuses.find(({ isLeader }) => isLeader);
-  if (leader === undefined) return { en: "nimbus: no leader found", zh: "nimbus：没有找到 leader" };
+  if (leader === undefined) return { en: "nimbus: no leader found", zh: "nimbus：未找到 leader" };
   const others = nimbuses.length - 1;
   return {
-    en: `nimbus: ${leader.host}:${leader.port} leads${others === 0 ? "" : `, ${others} more can take over`}`,
-    zh: `nimbus：${leader.host}:${leader.port} 是 leader${others === 0 ? "" : `，另有 ${others} 个随时接替`}`,
+    en: `nimbus: ${leader.host}:${leader.port} is the leader${others === 0 ? "" : `, ${others} on standby`}`,
+    zh: `nimbus：${leader.host}:${leader.port} 是 leader${others === 0 ? "" : `，另有 ${others} 个备用`}`,
   };
 }
 
@@ -108,13 +108,13 @@ function describeLeader({ summary }: HealthFacts): Text {
 function describeSupervisors({ summary }: HealthFacts, up: number, all: number | null): Text {
   if (summary === null)
     return {
-      en: "supervisors: their slots are not known without nimbus",
-      zh: "supervisor：没有 nimbus，slot 的情况未知",
+      en: "supervisors: slot usage is unknown while nimbus is unavailable",
+      zh: "supervisor：nimbus 不可用，slot 使用情况未知",
     };
   const slots = summary.supervisors.reduce((sum, { num_workers }) => sum + num_workers, 0);
   const used = summary.supervisors.reduce((sum, { num_used_workers }) => sum + num_used_workers, 0);
   return {
     en: `supervisors: ${up} ${all === null ? "registered" : `of ${all}`}, ${used} of ${slots} slots used`,
-    zh: `supervisor：${up}${all === null ? " 个" : `/${all} `}在线，${slots} 个 slot 用了 ${used} 个`,
+    zh: `supervisor：${up}${all === null ? " 个" : `/${all} `}在线，已用 ${used}/${slots} 个 slot`,
   };
 }

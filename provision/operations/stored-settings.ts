@@ -130,8 +130,8 @@ const notUpdatedError = defineError({
   },
   hint: suggest(
     {
-      en: "{0}   shows whether it is running; submit it again to update its settings",
-      zh: "{0}   显示它是否在运行；重新提交它即可更新配置",
+      en: "run `{0}` to check whether it is running, and resubmit it to update its settings",
+      zh: "运行 `{0}` 查看该 topology 是否在运行；重新提交即可更新配置",
     },
     "storm-lab status",
   ),
@@ -139,7 +139,7 @@ const notUpdatedError = defineError({
   describe: (topologies: readonly string[], keys: readonly string[]) => ({
     what: {
       en: `the cluster was changed, but these topologies may not have the new ${keys.join(", ")}: ${topologies.join(", ") || "all"}`,
-      zh: `集群已经修改，但这些 topology 可能还没有用上新的 ${keys.join("、")}：${topologies.join("、") || "全部"}`,
+      zh: `集群已修改，但以下 topology 可能尚未应用新的 ${keys.join("、")}：${topologies.join("、") || "全部"}`,
     },
     why: {
       en: "their workers had not restarted when the wait timed out or was interrupted",

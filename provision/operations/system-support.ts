@@ -15,19 +15,19 @@ const systemError = defineError({
     zh: "这种集群不能在本系统上运行。Apache 的守护进程不能在 Windows 上运行。",
   },
   hint: {
-    en: "Use target: processes with engine: storm-lab, containers, or hosts over SSH. Or run storm-lab in WSL 2 or another Linux.",
+    en: "Use target: processes with engine: storm-lab, containers, or hosts over SSH. Alternatively, run storm-lab in WSL 2 or on Linux.",
     zh: "改用 target: processes 和 engine: storm-lab，或使用容器，或通过 SSH 使用主机；也可以在 WSL 2 或其他 Linux 里运行 storm-lab。",
   },
   exitCode: exitCodes.preflight,
   describe: () => ({
-    what: { en: "engine: apache-storm does not work on Windows", zh: "engine: apache-storm 不能在 Windows 上使用" },
+    what: { en: "engine: apache-storm is not supported on Windows", zh: "engine: apache-storm 不能在 Windows 上使用" },
     why: {
       en: "Apache's daemons need symbolic links, which only an administrator can create on Windows",
       zh: "Apache 的守护进程需要符号链接，而在 Windows 上只有管理员能创建",
     },
     hint: {
-      en: "write engine: storm-lab in cluster.yaml, or run storm-lab in WSL 2",
-      zh: "在 cluster.yaml 里改写成 engine: storm-lab，或在 WSL 2 里运行 storm-lab",
+      en: "set engine: storm-lab in cluster.yaml, or run storm-lab in WSL 2",
+      zh: "请在 cluster.yaml 中设置 engine: storm-lab，或在 WSL 2 中运行 storm-lab",
     },
   }),
 });

@@ -144,13 +144,13 @@ export interface PlanStep {
 export function describeAction(action: Action): Text {
   switch (action.kind) {
     case "folder":
-      return { en: `create ${action.path}/`, zh: `建立 ${action.path}/` };
+      return { en: `create ${action.path}/`, zh: `创建 ${action.path}/` };
     case "restrict":
-      return { en: `let only its owner read ${action.path}/`, zh: `只允许所有者读取 ${action.path}/` };
+      return { en: `make ${action.path}/ readable only by its owner`, zh: `只允许所有者读取 ${action.path}/` };
     case "file":
       return action.before === null
         ? { en: `write ${action.path}`, zh: `写入 ${action.path}` }
-        : { en: `rewrite ${action.path}`, zh: `改写 ${action.path}` };
+        : { en: `update ${action.path}`, zh: `更新 ${action.path}` };
     case "remove":
       return { en: `remove ${action.what.en}`, zh: `删除 ${action.what.zh}` };
     case "software":
@@ -170,10 +170,8 @@ export function describeAction(action: Action): Text {
     }
     case "workers":
       return {
-        en:
-          `wait until ${pluralize(action.count, "worker")} of ${action.node.name} ` +
-          `${action.count === 1 ? "runs" : "run"} again, or elsewhere`,
-        zh: `等待 ${action.node.name} 的 ${action.count} 个 worker 重新运行，或转到别处`,
+        en: `wait for ${pluralize(action.count, "worker")} from ${action.node.name} to restart there or on another node`,
+        zh: `等待 ${action.node.name} 的 ${action.count} 个 worker 重新运行或迁移到其他节点`,
       };
     case "rebalance":
       return describeRebalance(action);
@@ -181,13 +179,13 @@ export function describeAction(action: Action): Text {
     case "machine":
       return action.what;
     case "hosts":
-      return { en: "each host does its part", zh: "各主机完成自己的部分" };
+      return { en: "apply the changes on each host", zh: "在各主机上执行变更" };
     case "install":
       return describePut("storm-lab", action.path);
     case "packages":
       return describePut(action.set.title, action.path);
     case "jdk":
-      return { en: `put a JDK at ${action.path}`, zh: `把 JDK 放到 ${action.path}` };
+      return { en: `install a JDK in ${action.path}`, zh: `将 JDK 安装到 ${action.path}` };
     case "put":
       return describePut(formatSoftwareTitle(action.software), action.software.home);
     case "service":
@@ -199,8 +197,8 @@ export function describeAction(action: Action): Text {
           };
     case "left":
       return {
-        en: `cannot be reached; ${action.path}/ stays there until up or down can reach the host`,
-        zh: `无法连接；${action.path}/ 会留在那里，直到 up 或 down 能连上这台主机`,
+        en: `unreachable; ${action.path}/ will remain until \`up\` or \`down\` can reach the host`,
+        zh: `无法连接；${action.path}/ 将保留，直到 \`up\` 或 \`down\` 能够连接该主机`,
       };
   }
 }
@@ -225,12 +223,13 @@ function describeRebalance({ keys, topologies }: Extract<Action, { readonly kind
 }
 
 function describePut(title: string, path: string): Text {
-  return { en: `put ${title} at ${path}`, zh: `把 ${title} 放到 ${path}` };
+  return { en: `install ${title} in ${path}`, zh: `将 ${title} 安装到 ${path}` };
 }
 
 function describeDownload({ set, bytes }: Extract<Action, { readonly kind: "download" }>): Text {
   const size = `${Math.ceil(bytes / 1e6)} MB`;
-  const tools = set.name === "image" ? { en: "a shell, its tools and ", zh: "shell、常用工具和 " } : { en: "", zh: "" };
+  const tools =
+    set.name === "image" ? { en: "a shell, basic tools and ", zh: "shell、常用工具和 " } : { en: "", zh: "" };
   return {
     en: `download ${tools.en}${set.title} from conda-forge (${size})`,
     zh: `从 conda-forge 下载 ${tools.zh}${set.title}（${size}）`,

@@ -75,13 +75,17 @@ function describeOtherLoss(loss: Exclude<Loss, FileLoss>): Text {
   if (loss.kind === "unknown") return describeUnknownLoss(loss);
   if (loss.kind === "service") return describeServiceLoss(loss);
   const { topology } = loss;
-  if (loss.kind === "topology") return { en: `the topology ${topology} ends`, zh: `topology ${topology} 会终止` };
+  if (loss.kind === "topology")
+    return { en: `topology "${topology}" will be killed`, zh: `topology“${topology}”将被终止` };
   const names = loss.components.join(", ");
   return loss.kind === "memory"
-    ? { en: `${topology} loses its state in memory (${names})`, zh: `${topology} 会丢失内存里的状态（${names}）` }
+    ? {
+        en: `topology "${topology}" will lose its in-memory state (${names})`,
+        zh: `topology“${topology}”将丢失内存中的状态（${names}）`,
+      }
     : {
-        en: `${topology} loses its position (${names}), so a later submit cannot continue from there`,
-        zh: `${topology} 会丢失读取位置（${names}），以后再提交无法从那里继续`,
+        en: `topology "${topology}" will lose its source position (${names}), so it cannot resume from there when resubmitted`,
+        zh: `topology“${topology}”将丢失读取位置（${names}），重新提交后无法从该位置继续`,
       };
 }
 
@@ -89,8 +93,8 @@ function describeServiceLoss(loss: ServiceLoss): Text {
   const title = serviceTitles[loss.service];
   const verb =
     loss.outcome === "deleted"
-      ? { en: "loses", zh: "会丢失" }
-      : { en: "stops, and leaves behind", zh: "会终止，并留下" };
+      ? { en: "will lose", zh: "会丢失" }
+      : { en: "will stop and leave behind", zh: "会终止，并留下" };
   const contents = describeContents(loss);
   const users = describeUsers(loss);
   return { en: `${title} ${verb.en} ${contents.en}${users.en}`, zh: `${title} ${verb.zh}${contents.zh}${users.zh}` };
@@ -100,8 +104,8 @@ function describeContents({ service, contents }: ServiceLoss): Text {
   const unit = getService(service).contentUnit;
   if (contents === null)
     return {
-      en: `all its ${unit.en}s (they could not be listed, since it is stopped or does not answer)`,
-      zh: `所有${unit.zh}（它已停止或没有应答，所以无法列出）`,
+      en: `all its ${unit.en}s (not listed, because it is stopped or not responding)`,
+      zh: `所有${unit.zh}（服务已停止或无响应，无法列出）`,
     };
   const { count, names } = contents;
   const shown = (count > names.length ? [...names, "…"] : names).join(", ");
@@ -113,30 +117,30 @@ function describeContents({ service, contents }: ServiceLoss): Text {
 
 function describeUsers({ usedBy }: ServiceLoss): Text {
   if (usedBy === null)
-    return { en: "; the topologies that use it could not be looked up", zh: "；无法查到哪些 topology 在使用它" };
+    return { en: "; could not determine which topologies use it", zh: "；无法确定哪些 topology 在使用该服务" };
   if (usedBy.length === 0) return { en: "", zh: "" };
-  return { en: `; it is used by ${usedBy.join(", ")}`, zh: `；${usedBy.join("、")} 在使用它` };
+  return { en: `; it is used by ${usedBy.join(", ")}`, zh: `；${usedBy.join("、")} 正在使用该服务` };
 }
 
 function describeUnknownLoss({ location, name }: UnknownLoss): Text {
   switch (location) {
     case "workers":
       return {
-        en: `the workers of ${name} stop, and may have a state in memory`,
-        zh: `${name} 的 worker 会停止，它们的内存里可能有状态`,
+        en: `the workers of ${name} will stop, and may hold in-memory state`,
+        zh: `${name} 的 worker 将停止，其内存中可能有状态`,
       };
     case "container":
       return {
-        en: `files of the container ${name} are deleted, and may hold a state`,
+        en: `files in container ${name} will be deleted, and may contain state`,
         zh: `容器 ${name} 的文件会被删除，其中可能有状态`,
       };
     case "host":
       return {
-        en: `${name} no longer runs a worker, and may have a state`,
-        zh: `${name} 不再运行 worker，那里可能有状态`,
+        en: `${name} will no longer run workers, and may hold state`,
+        zh: `${name} 将不再运行 worker，其上可能保存有状态`,
       };
     case "path":
-      return { en: `${name} is deleted, and may hold a state`, zh: `${name} 会被删除，其中可能有状态` };
+      return { en: `${name} will be deleted, and may contain state`, zh: `${name} 会被删除，其中可能有状态` };
   }
 }
 
@@ -145,14 +149,14 @@ function describeFileLoss({ outcome, topology, path, host }: FileLoss): Text {
   const zh = `${topology ?? "以前的 topology"} 在 ${path} 里的状态`;
   switch (outcome) {
     case "deleted":
-      return { en: `${en} on ${host} is deleted`, zh: `${host} 上 ${zh}会被删除` };
+      return { en: `${en} on ${host} will be deleted`, zh: `${host} 上 ${zh}会被删除` };
     case "left":
       return {
-        en: `${en} is left behind on ${host}, where no worker runs any more`,
-        zh: `${zh}会留在 ${host} 上，而那里不再运行 worker`,
+        en: `${en} will be left on ${host}, which will no longer run workers`,
+        zh: `${zh}会留在 ${host} 上，而该主机将不再运行 worker`,
       };
     case "kept":
-      return { en: `${en} stays on ${host}`, zh: `${zh}会保留在 ${host} 上` };
+      return { en: `${en} will be kept on ${host}`, zh: `${zh}会保留在 ${host} 上` };
   }
 }
 
@@ -171,20 +175,23 @@ export function requireConsent(cluster: string, losses: readonly Loss[], isAccep
   const up = `storm-lab up --cluster ${cluster} --accept-state-loss`;
   const accept =
     isAccepted === undefined
-      ? { en: `then: ${up}`, zh: `然后运行：${up}` }
-      : { en: "then add --accept-state-loss to the same command", zh: "然后在原来的命令后加上 --accept-state-loss" };
+      ? { en: `then run: ${up}`, zh: `然后运行：${up}` }
+      : {
+          en: "then run the command again with --accept-state-loss",
+          zh: "然后加上 --accept-state-loss 重新运行此命令",
+        };
   throw wouldLoseStateError({
     what: {
-      en: `nothing was changed, because a state would be lost: ${texts.map(({ en }) => en).join("; ")}`,
+      en: `nothing was changed because state would be lost: ${texts.map(({ en }) => en).join("; ")}`,
       zh: `没有做任何改动，因为会丢失状态：${texts.map(({ zh }) => zh).join("；")}`,
     },
     why: {
-      en: "--yes alone does not accept the loss of a running topology's state",
-      zh: "只有 --yes 不表示同意丢失运行中的 topology 的状态",
+      en: "--yes alone is not enough to confirm losing the state of a running topology",
+      zh: "仅指定 --yes 不足以确认丢弃运行中 topology 的状态",
     },
     hint: {
-      en: `${savepoints.join("   ")}   saves the state in a file; ${accept.en}`,
-      zh: `${savepoints.join("   ")}   把状态保存到文件里；${accept.zh}`,
+      en: `save the state to a file with \`${savepoints.join("`, `")}\`, ${accept.en}`,
+      zh: `请先运行 \`${savepoints.join("`、`")}\` 将状态保存到文件，${accept.zh}`,
       commands: isAccepted === undefined ? [...savepoints, up] : savepoints,
     },
   });
@@ -197,16 +204,18 @@ function unknownLossError(cluster: string, losses: readonly Loss[], hasOption: b
   const accept = hasOption ? "--accept-state-loss" : `${up} --accept-state-loss`;
   return wouldLoseStateError({
     what: {
-      en: `nothing was changed, because a state may be lost: ${texts.map(({ en }) => en).join("; ")}`,
+      en: `nothing was changed because state may be lost: ${texts.map(({ en }) => en).join("; ")}`,
       zh: `没有做任何改动，因为可能会丢失状态：${texts.map(({ zh }) => zh).join("；")}`,
     },
     why: {
-      en: "the cluster is stopped or does not answer, so it cannot tell which states it has",
-      zh: "集群已停止或没有应答，所以无法得知它有哪些状态",
+      en: "the cluster is stopped or not responding, so its state cannot be listed",
+      zh: "集群已停止或无响应，无法列出其状态",
     },
     hint: {
-      en: `${start}   starts its daemons; ${up}   also creates missing containers; if you need no state, use ${accept}`,
-      zh: `${start}   启动它的守护进程；${up}   还会创建缺少的容器；如果不需要任何状态，请使用 ${accept}`,
+      en:
+        `run \`${start}\` to start its daemons, or \`${up}\` to also create missing containers; if you do not need the ` +
+        `state, use \`${accept}\``,
+      zh: `运行 \`${start}\` 启动守护进程，或运行 \`${up}\` 同时创建缺少的容器；如果不需要任何状态，请使用 \`${accept}\``,
       commands: hasOption ? [start, up] : [start, up, accept],
     },
   });

@@ -103,7 +103,7 @@ export function planUp(
       (path): Action => ({
         kind: "remove",
         path,
-        what: { en: `${path}/, because that node no longer belongs here`, zh: `${path}/，因为该节点已不属于这里` },
+        what: { en: `${path}/, because that node is no longer located here`, zh: `${path}/，因为该节点已不属于这里` },
       }),
     ),
     ...(starts.length === 0 ? [] : [{ kind: "start" as const, daemons: starts }]),
@@ -135,7 +135,7 @@ function planWorkerUpdates(daemons: readonly Daemon[], files: readonly DesiredFi
       stops.push(
         stop(worker, {
           en: `it must restart to read the new ${keys.join(", ")}`,
-          zh: `它需要重启才能读到新的 ${keys.join("、")}`,
+          zh: `需要重启才能读取新的 ${keys.join("、")}`,
         }),
       );
     if (outdated.length > 0) waits.push({ kind: "workers", node: { name: node, folder }, count: workers.length });
@@ -163,7 +163,7 @@ function hasOtherApache({ id, node, args }: Daemon, startAll: string | null | un
 
 function describeReplacement({ software }: ClusterLayout, { args }: Daemon): Text {
   const title = software.filter(({ home }) => args.includes(home)).map(formatSoftwareTitle);
-  return { en: `${title} replaces it`, zh: `由 ${title} 接替` };
+  return { en: `replaced by ${title}`, zh: `由 ${title} 接替` };
 }
 
 /** Plans to delete old worker folders, because a Storm 3 supervisor exits when it finds a Storm 2 worker's folder. */
@@ -171,8 +171,8 @@ function forgetWorkers(observed: ObservedProcesses, { id, folder }: Daemon): Act
   const orphans = observed.running.has(id) ? [] : (observed.workers.get(id) ?? []);
   const path = `${getLocalStateFolder(folder)}/workers`;
   const what = {
-    en: `${path}/ and the old heartbeats in ZooKeeper: another Storm may not read them; the workers start again`,
-    zh: `${path}/ 和 ZooKeeper 里的旧心跳：另一个 Storm 可能读不了它们；worker 会重新启动`,
+    en: `${path}/ and the old heartbeats in ZooKeeper, which a different Storm version may be unable to read; the workers will restart`,
+    zh: `${path}/ 和 ZooKeeper 中的旧心跳：其他版本的 Storm 可能无法读取；worker 将重新启动`,
   };
   return [...orphans.map((worker) => stop(worker, reasons.orphan)), { kind: "remove", path, what }];
 }
@@ -212,7 +212,7 @@ function planMissingDaemons(layout: ClusterLayout, observed: ObservedProcesses):
 }
 
 export function describeUpgrade({ spec: { name } }: ClusterLayout): Text {
-  return { en: `upgrade the cluster ${name}, node by node`, zh: `逐个节点升级集群 ${name}` };
+  return { en: `upgrade cluster "${name}", one node at a time`, zh: `逐个节点升级集群“${name}”` };
 }
 
 function planWorkerRecovery({ daemons, nodes }: ClusterLayout, observed: ObservedProcesses): Action[] {
@@ -266,22 +266,22 @@ export function planDown(
       path: folder,
       what: { en: `${folder}/ with all data and logs`, zh: `${folder}/，包括所有数据和日志` },
     });
-  const nothing = { en: `the cluster ${name} is stopped: nothing to do`, zh: `集群 ${name} 已经停止：无需操作` };
+  const nothing = { en: `cluster "${name}" is already stopped: nothing to do`, zh: `集群“${name}”已停止，无需操作` };
   const summary = keepData
-    ? { en: `stop the cluster ${name}`, zh: `停止集群 ${name}` }
-    : { en: `remove the cluster ${name}`, zh: `删除集群 ${name}` };
+    ? { en: `stop cluster "${name}"`, zh: `停止集群“${name}”` }
+    : { en: `remove cluster "${name}"`, zh: `删除集群“${name}”` };
   return { summary: actions.length === 0 && isIdle ? nothing : summary, actions };
 }
 
 const reasons = {
-  gone: { en: "the cluster does not need it any more", zh: "集群不再需要它" },
-  program: { en: "this version of storm-lab replaces it", zh: "由当前版本的 storm-lab 接替" },
-  changed: { en: "its configuration changes", zh: "它的配置有变化" },
-  address: { en: "its host has a new address", zh: "它的主机换了地址" },
+  gone: { en: "no longer needed by the cluster", zh: "集群不再需要该进程" },
+  program: { en: "replaced by this version of storm-lab", zh: "由当前版本的 storm-lab 接替" },
+  changed: { en: "its configuration has changed", zh: "配置已变更" },
+  address: { en: "its host has a new address", zh: "主机地址已变更" },
   kept: { en: "its data is kept", zh: "数据会保留" },
-  removed: { en: "the cluster is removed", zh: "集群要删除" },
-  orphan: { en: "its supervisor is not running", zh: "它的 supervisor 没有在运行" },
-  deleted: { en: "its files were deleted", zh: "它的文件已被删除" },
+  removed: { en: "the cluster is being removed", zh: "集群将被删除" },
+  orphan: { en: "its supervisor is not running", zh: "所属的 supervisor 未在运行" },
+  deleted: { en: "its files were deleted", zh: "相关文件已被删除" },
 } as const satisfies Catalogue;
 
 /** Subprocesses get a step only if no daemon or worker does. Otherwise they are ended with those. */
@@ -306,22 +306,21 @@ function stop(process: ManagedProcess, why: Text): Action {
 }
 
 export function verifyText({ spec, daemons }: ClusterLayout): Text {
-  const { zookeeper, supervisors, drpc, ui } = spec;
-  const servers =
-    zookeeper.servers === 1
-      ? { en: "the ZooKeeper server serves", zh: "ZooKeeper 服务器可用" }
-      : { en: "a majority of the ZooKeeper servers serves", zh: "多数 ZooKeeper 服务器可用" };
-  const registered = pluralize(supervisors.count, "supervisor is", "supervisors are");
-  const calls = drpc.count === 0 ? { en: "", zh: "" } : { en: ", DRPC accepts calls", zh: "，DRPC 可以调用" };
-  const shown = ui.count === 0 ? { en: "", zh: "" } : { en: ", the UI answers", zh: "，UI 有应答" };
-  const titles = listServiceDaemons(daemons).map(({ role }) => serviceTitles[role]);
-  const serving = {
-    en: titles.map((title) => `, ${title} serves`).join(""),
-    zh: titles.map((title) => `，${title} 可用`).join(""),
-  };
+  const { supervisors, drpc, ui } = spec;
+  const services = listServiceDaemons(daemons).map(({ role }) => serviceTitles[role]);
+  const listParts = (supervisorsName: string, uiName: string): string[] => [
+    "ZooKeeper",
+    "nimbus",
+    supervisorsName,
+    ...(drpc.count === 0 ? [] : ["DRPC"]),
+    ...(ui.count === 0 ? [] : [uiName]),
+    ...services,
+  ];
+  const en = listParts(pluralize(supervisors.count, "supervisor"), "the UI");
+  const zh = listParts(`${supervisors.count} 个 supervisor`, "UI");
   return {
-    en: `wait until ${servers.en}, nimbus leads, ${registered} there${calls.en}${shown.en}${serving.en}`,
-    zh: `等待：${servers.zh}，nimbus 选出 leader，${supervisors.count} 个 supervisor 就位${calls.zh}${shown.zh}${serving.zh}`,
+    en: `wait for ${en.slice(0, -1).join(", ")} and ${en.at(-1)} to be ready`,
+    zh: `等待 ${zh.slice(0, -1).join("、")} 和 ${zh.at(-1)} 就绪`,
   };
 }
 
@@ -333,14 +332,14 @@ function summarizePlan(
 ): Text {
   const { name } = spec;
   if (actions.length === 0)
-    return { en: `the cluster ${name} is up: nothing to do`, zh: `集群 ${name} 正在运行：无需操作` };
+    return { en: `cluster "${name}" is up: nothing to do`, zh: `集群“${name}”正在运行，无需操作` };
   const isNew = [...observed.files.values()].every((text) => text === null);
-  if (isNew) return { en: `create the cluster ${name}`, zh: `创建集群 ${name}` };
+  if (isNew) return { en: `create cluster "${name}"`, zh: `创建集群“${name}”` };
   return starts.length > 0 && actions.every(({ kind }) => kind === "start" || kind === "verify")
-    ? { en: `start the cluster ${name}`, zh: `启动集群 ${name}` }
+    ? { en: `start cluster "${name}"`, zh: `启动集群“${name}”` }
     : changeText(name);
 }
 
 export function changeText(cluster: string): Text {
-  return { en: `change the cluster ${cluster}`, zh: `修改集群 ${cluster}` };
+  return { en: `update cluster "${cluster}"`, zh: `更新集群“${cluster}”` };
 }

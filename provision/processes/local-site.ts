@@ -378,11 +378,14 @@ export function createCheckpoint(interrupted: AbortSignal): () => void {
 
 const upInterruptedError = defineError({
   code: "SL-UP-INTERRUPTED",
-  meaning: { en: "storm-lab up was interrupted, and has undone its changes.", zh: "up 被中断；已经做的都撤销了。" },
-  hint: { en: "run the command again", zh: "再运行一次" },
+  meaning: {
+    en: "`storm-lab up` was interrupted, and its changes were rolled back.",
+    zh: "`storm-lab up` 被中断，所做的更改已回滚。",
+  },
+  hint: { en: "run the command again", zh: "请重新运行此命令" },
   exitCode: exitCodes.interrupted,
   describe: () => ({
-    what: { en: "the command was interrupted, and its changes were undone", zh: "命令被中断；已经做的都撤销了" },
-    why: { en: "somebody pressed Ctrl-C, or sent SIGTERM", zh: "有人按了 Ctrl-C，或发送了 SIGTERM" },
+    what: { en: "the command was interrupted, and its changes were rolled back", zh: "命令被中断，所做的更改已回滚" },
+    why: { en: "the command received Ctrl-C or SIGTERM", zh: "收到了 Ctrl-C 或 SIGTERM" },
   }),
 });

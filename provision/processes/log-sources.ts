@@ -51,17 +51,17 @@ export async function logSources(
   if (meant.length > 0) return meant;
   const known = all.flatMap(({ selectors, topology }) => (topology ? [...selectors, topology.name] : selectors));
   const names = [...new Set(known)].join(", ");
-  throw noLogError(selector, { en: `it has logs of ${names}`, zh: `现有的日志：${names}` });
+  throw noLogError(selector, { en: `logs are available for ${names}`, zh: `现有的日志：${names}` });
 }
 
 export function noLogError(selector: string, why: Text): StormLabError {
   return clusterTargetError({
-    what: { en: `the cluster has no log of ${selector}`, zh: `集群里没有叫 ${selector} 的日志` },
+    what: { en: `no logs found for "${selector}"`, zh: `未找到“${selector}”的日志` },
     why,
     hint: suggest(
       {
-        en: "{0}   shows the topologies, {1}   the processes; without a name you get all logs",
-        zh: "{0}   列出 topology，{1}   列出进程；不写名字就显示所有日志",
+        en: "run `{0}` to list the topologies or `{1}` to list the processes, or omit the name to see all logs",
+        zh: "运行 `{0}` 查看 topology，运行 `{1}` 查看进程；省略名称则显示所有日志",
       },
       "storm-lab list",
       "storm-lab ps",

@@ -140,7 +140,7 @@ async function listTopologies(runtime: Runtime, clientYaml: string): Promise<Los
 function describeLostCode(lost: readonly LostTopology[]): Text {
   const names = lost.map(({ name }) => escapeControls(name)).sort();
   return {
-    en: `no nimbus can lead, because none has the code of ${names.join(", ")}`,
+    en: `no nimbus can become the leader, because none has the code for ${names.join(", ")}`,
     zh: `没有 nimbus 能成为 leader，因为它们都没有 ${names.join("、")} 的代码`,
   };
 }
@@ -148,8 +148,8 @@ function describeLostCode(lost: readonly LostTopology[]): Text {
 function suggestCodeRepair(cluster: string): Hint {
   return suggest(
     {
-      en: "{0}   fetches the code from a supervisor, or offers to forget the topology",
-      zh: "{0}   从 supervisor 取回代码；取不到就询问是否放弃这个 topology",
+      en: "run `{0}` to fetch the code from a supervisor or, failing that, discard the topology",
+      zh: "运行 `{0}` 从 supervisor 取回代码；无法取回时可选择丢弃该 topology",
     },
     `storm-lab doctor --fix --cluster ${cluster}`,
   );
@@ -160,8 +160,8 @@ export function lostCodeError(cluster: string, lost: readonly LostTopology[]): S
     code: "SL-DOCTOR-CODE-LOST",
     what: describeLostCode(lost),
     why: {
-      en: "ZooKeeper lists the topologies, but their code is not on nimbus's disk, as after a revert to a snapshot",
-      zh: "ZooKeeper 里还有这些 topology，但 nimbus 的磁盘上没有它们的代码，比如恢复过快照之后",
+      en: "ZooKeeper lists the topologies, but their code is not on the nimbus disk, which can happen after reverting to a snapshot",
+      zh: "ZooKeeper 中仍有这些 topology，但 nimbus 的磁盘上没有其代码，恢复快照后可能出现这种情况",
     },
     hint: suggestCodeRepair(cluster),
     exitCode: exitCodes.partlyDone,

@@ -48,11 +48,11 @@ export async function refuseOtherComputer(context: ProvisionContext, layout: Clu
 const clusterElsewhereError = defineError({
   code: "SL-CLUSTER-ELSEWHERE",
   meaning: {
-    en: "Two computers share the cluster's folder, and the cluster runs on the other one.",
+    en: "Two computers share the cluster folder, and the cluster is running on the other one.",
     zh: "两台电脑共用这个集群的文件夹，而集群运行在另一台上。",
   },
   hint: {
-    en: "Use the cluster on that computer. For a cluster on this one, set STORM_LAB_HOME to a folder of its own.",
+    en: "Use the cluster from that computer. To run a cluster on this one, set STORM_LAB_HOME to a separate folder.",
     zh: "请在那台电脑上使用这个集群。要在本机创建集群，请把 STORM_LAB_HOME 设为单独的文件夹。",
   },
   exitCode: exitCodes.conflict,
@@ -70,17 +70,17 @@ const clusterElsewhereError = defineError({
     layout: ClusterLayout;
   }) => ({
     what: {
-      en: `the cluster ${name} was started on the computer ${computer}, and this is ${hostName}`,
-      zh: `集群 ${name} 是在电脑 ${computer} 上启动的，而本机是 ${hostName}`,
+      en: `cluster "${name}" was started on computer ${computer}, but this computer is ${hostName}`,
+      zh: `集群“${name}”是在电脑 ${computer} 上启动的，而本机是 ${hostName}`,
     },
     why: {
-      en: `both computers use the folder ${home}, and the cluster was not stopped there`,
-      zh: `两台电脑都使用文件夹 ${home}，而那里的集群没有停止`,
+      en: `both computers use the folder ${home}, and the cluster was not stopped on the other one`,
+      zh: `两台电脑都使用文件夹 ${home}，且另一台电脑上的集群尚未停止`,
     },
     hint: suggest(
       {
-        en: `type   {0}   on ${computer}; if that computer is off, or is this computer under an old name: {1}`,
-        zh: `在 ${computer} 上输入   {0}   如果那台电脑已关机，或它就是改名之前的本机：{1}`,
+        en: `run \`{0}\` on ${computer}; if that computer is off, or is this computer under an old name, run: {1}`,
+        zh: `请在 ${computer} 上运行 \`{0}\`；如果该电脑已关机，或就是改名前的本机，请运行：{1}`,
       },
       `storm-lab stop --cluster ${name}`,
       formatRemoveCommand(getComputerFilePath(layout.folder)),

@@ -32,14 +32,14 @@ const otherNimbusError = defineError({
   exitCode: exitCodes.conflict,
   describe: (cluster: string, id: string, address: string) => ({
     what: {
-      en: `the nimbus that responds at ${address} is not ${id} of cluster "${cluster}"`,
+      en: `the nimbus at ${address} is not ${id} of cluster "${cluster}"`,
       zh: `在 ${address} 上应答的 nimbus 不是集群“${cluster}”的 ${id}`,
     },
-    why: { en: "it reports a different cluster id", zh: "它报告的集群 id 不同" },
+    why: { en: "it reports a different cluster id", zh: "该 nimbus 报告的集群 id 不一致" },
     hint: suggest(
       {
-        en: "{0}   uses other ports; if that address is not your machine's, correct /etc/hosts instead",
-        zh: "{0}   改用别的端口；如果这个地址不是你的机器，请改正 /etc/hosts",
+        en: "run `{0}` to use other ports; if that address does not belong to your machine, correct /etc/hosts instead",
+        zh: "运行 `{0}` 改用其他端口；如果该地址不属于你的机器，请修改 /etc/hosts",
       },
       `storm-lab up --cluster ${cluster} --ports free`,
     ),

@@ -58,16 +58,16 @@ export async function waitUntilListening(
 const fileMissingError = defineError({
   code: "SL-DAEMON-FILE-MISSING",
   meaning: {
-    en: "A daemon cannot start, because its configuration file is missing.",
+    en: "A daemon cannot start because its configuration file is missing.",
     zh: "守护进程的配置文件不存在，无法启动。",
   },
-  hint: { en: "`storm-lab up` writes the file again.", zh: "storm-lab up 会重新写入这个文件。" },
+  hint: { en: "Run `storm-lab up` to recreate the file.", zh: "运行 `storm-lab up` 可重新生成该文件。" },
   exitCode: exitCodes.preflight,
   describe: (cluster: string, id: string, file: string) => ({
     what: { en: `${id} cannot start: ${file} does not exist`, zh: `${id} 无法启动：${file} 不存在` },
-    why: { en: "the file was deleted, or has not been written yet", zh: "这个文件被删除了，或者还没有写入" },
+    why: { en: "the file was deleted or has not been created yet", zh: "该文件已被删除，或尚未生成" },
     hint: suggest(
-      { en: "{0}   writes the file and starts the daemon", zh: "{0}   会写入这个文件并启动守护进程" },
+      { en: "run `{0}` to create the file and start the daemon", zh: "运行 `{0}` 生成该文件并启动守护进程" },
       `storm-lab up --cluster ${cluster}`,
     ),
   }),

@@ -67,12 +67,15 @@ export async function daemonExitedError(
 function otherAccountsPortError(daemon: string, port: number, account: string): StormLabError {
   return portBusyError({
     what: {
-      en: `${daemon} cannot start, because user "${account}" is using port ${port}`,
+      en: `${daemon} cannot start because user "${account}" is using port ${port}`,
       zh: `${daemon} 无法启动，因为用户“${account}”正在使用端口 ${port}`,
     },
     why: { en: "two programs cannot listen on the same port", zh: "两个程序不能监听同一个端口" },
     hint: suggest(
-      { en: "{0}   moves your cluster to free ports, with its data", zh: "{0}   把你的集群连同数据移到空闲端口" },
+      {
+        en: "run `{0}` to move your cluster to free ports; its data is kept",
+        zh: "运行 `{0}` 将集群改到空闲端口，数据会保留",
+      },
       "storm-lab up --ports free",
     ),
   });
@@ -81,11 +84,14 @@ function otherAccountsPortError(daemon: string, port: number, account: string): 
 const portBusyError = defineError({
   code: "SL-PORT-BUSY",
   meaning: {
-    en: "A port that a daemon needs is taken by another program.",
-    zh: "守护进程需要的端口被别的程序占用了。",
+    en: "A port that a daemon needs is in use by another program.",
+    zh: "守护进程所需的端口已被其他程序占用。",
   },
   hint: suggest(
-    { en: "{0}   chooses other ports; or stop that program", zh: "{0}   改用别的端口；或结束那个程序" },
+    {
+      en: "run `{0}` to use other ports, or stop the program that is using the port",
+      zh: "运行 `{0}` 改用其他端口，或停止占用端口的程序",
+    },
     "storm-lab up --ports free",
   ),
   exitCode: exitCodes.conflict,
@@ -101,11 +107,11 @@ function takenPortError(
     what:
       by === null
         ? {
-            en: `port ${port} on ${host} for ${use.en} cannot be used (${cause.code})`,
+            en: `cannot use port ${port} on ${host} for ${use.en} (${cause.code})`,
             zh: `${daemon} 的端口 ${port}（${host}）无法监听（${cause.code}）`,
           }
         : {
-            en: `port ${port} on ${host} for ${use.en} is taken by process ${by}`,
+            en: `port ${port} on ${host}, needed for ${use.en}, is in use by process ${by}`,
             zh: `${daemon} 的端口 ${port}（${host}）已被进程 ${by} 占用`,
           },
     why: describeListenFailure(cause),
@@ -116,11 +122,11 @@ function takenPortError(
 const cannotListenError = defineError({
   code: "SL-DAEMON-LISTEN",
   meaning: {
-    en: "A daemon cannot listen on its address, although no other program uses the port.",
-    zh: "守护进程无法监听它的地址，但端口并没有被其他程序占用。",
+    en: "A daemon cannot listen on its address, although no other program is using the port.",
+    zh: "守护进程无法监听其地址，但端口并未被其他程序占用。",
   },
   hint: suggest(
-    { en: "{0}   checks the names and addresses of all machines", zh: "{0}   会检查所有机器的主机名和地址" },
+    { en: "run `{0}` to check the names and addresses of all machines", zh: "运行 `{0}` 检查所有机器的主机名和地址" },
     "storm-lab doctor",
   ),
   exitCode: exitCodes.preflight,
@@ -154,7 +160,7 @@ const daemonEndedError = defineError({
     en: "A daemon exited while the cluster was starting. The error shows its last output.",
     zh: "集群启动时有守护进程退出了。错误信息里附有它最后的输出。",
   },
-  hint: { en: "Read the end of the log that is named.", zh: "查看错误信息里那份日志的末尾。" },
+  hint: { en: "Check the end of the log file shown in the error.", zh: "请查看错误信息中所示日志的末尾。" },
   exitCode: exitCodes.preflight,
   describe: ({
     id,
@@ -173,23 +179,23 @@ const daemonEndedError = defineError({
     hint: string | null;
   }) => ({
     what: {
-      en: `${id} exited during startup${status === null ? "" : ` (${status.en})`}: ${what || "it printed nothing"}`,
-      zh: `${id} 启动时退出了${status === null ? "" : `（${status.zh}）`}：${what || "它什么都没有打印"}`,
+      en: `${id} exited during startup${status === null ? "" : ` (${status.en})`}: ${what || "no output"}`,
+      zh: `${id} 在启动时退出${status === null ? "" : `（${status.zh}）`}：${what || "没有任何输出"}`,
     },
     why,
     details: { daemon: id },
     hint: isUndone
       ? suggest(
           {
-            en: `${hint ?? "fix the reported problem"}; {0}   tries again, and keeps the logs if it fails`,
-            zh: `${hint ?? "解决它指出的问题"}；{0}   会再试一次，失败时保留日志`,
+            en: `${hint ?? "fix the reported problem"}; run \`{0}\` to try again and keep the logs if it fails`,
+            zh: `${hint ?? "请解决上述问题"}；运行 \`{0}\` 可重试，并在失败时保留日志`,
           },
           "storm-lab up --retain",
         )
       : suggest(
           {
-            en: `${hint ?? "fix the reported problem"}; then: {0}`,
-            zh: `${hint ?? "解决它指出的问题"}；然后运行：{0}`,
+            en: `${hint ?? "fix the reported problem"}, then run \`{0}\``,
+            zh: `${hint ?? "请解决上述问题"}，然后运行 \`{0}\``,
           },
           `storm-lab start ${id}`,
         ),

@@ -23,7 +23,7 @@ const javaTimeoutMs = 120_000;
 const pollMs = 50;
 /** The interval between checks for lost code while no nimbus is the leader. */
 const lostCodeEveryMs = 4000;
-const leadingNimbus = { en: "a nimbus leader", zh: "一个成为 leader 的 nimbus" };
+const leadingNimbus = { en: "a nimbus leader", zh: "nimbus 选出 leader" };
 
 /** What a command has done to the daemons. */
 export interface Expectation {
@@ -133,8 +133,8 @@ async function findUnmetCondition(
   const roles = await Promise.all(layout.zooKeepers.map((server) => fetchServerRole(runtime, server)));
   if (!isServing(roles))
     return {
-      en: `a majority of the ZooKeeper servers (their states: ${roles.join(", ")})`,
-      zh: `过半的 ZooKeeper 服务器（它们的状态：${roles.join(", ")}）`,
+      en: `a majority of the ZooKeeper servers (current states: ${roles.join(", ")})`,
+      zh: `过半的 ZooKeeper 服务器（当前状态：${roles.join(", ")}）`,
     };
   const idle = layout.ensemble.servers.find(
     ({ id }, index) =>
@@ -163,7 +163,7 @@ async function findUnmetCondition(
   const length = summary.supervisors.length - Math.max(0, older - untouched);
   if (length < expected)
     return {
-      en: `${pluralize(expected, "supervisor")} at nimbus ${leader.host}:${leader.port}; it knows ${length}`,
+      en: `${pluralize(expected, "supervisor")} to register with nimbus ${leader.host}:${leader.port} (${length} so far)`,
       zh: `${expected} 个 supervisor 向 nimbus ${leader.host}:${leader.port} 注册；现在有 ${length} 个`,
     };
   const [drpc, drpcHttp, ui] = await Promise.all([
@@ -196,12 +196,12 @@ function isServing(roles: readonly ServerRole[]): boolean {
 const startTimeoutError = defineError({
   code: "SL-UP-DEADLINE",
   meaning: {
-    en: "No daemon has exited, but the cluster was not ready in time.",
+    en: "No daemon exited, but the cluster did not become ready in time.",
     zh: "没有守护进程退出，但集群没有按时就绪。",
   },
   hint: {
-    en: "Read the logs of its nodes; they say what each daemon waits for.",
-    zh: "看各节点的日志，里面写着每个守护进程在等什么。",
+    en: "Check the node logs, which show what each daemon is waiting for.",
+    zh: "请查看各节点的日志，了解各守护进程在等待什么。",
   },
   exitCode: exitCodes.deadline,
   describe: ({ timers }: Runtime, missing: Text, layout: ClusterLayout, isUndone: boolean) => {
@@ -216,14 +216,17 @@ const startTimeoutError = defineError({
       hint: isUndone
         ? suggest(
             {
-              en: "{0}   keeps everything after a failure; then {1}   looks for the cause",
-              zh: "{0}   失败后保留现场；再用 {1}   查找原因",
+              en: "run `{0}` to keep everything after a failure, then `{1}` to look for the cause",
+              zh: "运行 `{0}` 可在失败后保留现场，再运行 `{1}` 查找原因",
             },
             "storm-lab up --retain",
             "storm-lab doctor",
           )
         : suggest(
-            { en: "{0}   looks for the cause; {1}   shows the logs", zh: "{0}   查找原因；{1}   显示日志" },
+            {
+              en: "run `{0}` to look for the cause, or `{1}` to see the logs",
+              zh: "运行 `{0}` 查找原因，或运行 `{1}` 查看日志",
+            },
             `storm-lab doctor --cluster ${name}`,
             `storm-lab logs --cluster ${name}`,
           ),

@@ -80,12 +80,12 @@ const namesMax = 4;
 export const clusterDeletedError = defineError({
   code: "SL-CLUSTER-DELETED",
   meaning: {
-    en: "Files of a cluster were deleted or moved while its processes were running.",
-    zh: "集群的进程还在运行，它的文件却被删除或移走了。",
+    en: "A cluster's files were deleted or moved while its processes were running.",
+    zh: "集群的文件在进程运行期间被删除或移动。",
   },
   hint: {
-    en: "`storm-lab up` stops those processes and sets the cluster up again. `storm-lab down` removes the cluster.",
-    zh: "storm-lab up 会停止这些进程并重建集群；storm-lab down 会删除集群。",
+    en: "Run `storm-lab up` to stop those processes and recreate the cluster, or `storm-lab down` to remove it.",
+    zh: "运行 `storm-lab up` 可停止这些进程并重建集群；运行 `storm-lab down` 可删除集群。",
   },
   exitCode: exitCodes.noCluster,
   describe: (cluster: string, ids: readonly string[], up: string) => {
@@ -97,12 +97,12 @@ export const clusterDeletedError = defineError({
       },
       why: {
         en: "their folder was deleted or moved after they started",
-        zh: "它们启动之后，所在的文件夹被删除或移走了",
+        zh: "进程启动后，其文件夹被删除或移动",
       },
       hint: suggest(
         {
-          en: "{0}   stops them and sets the cluster up again; to remove it instead: {1}",
-          zh: "{0}   会停止它们并重建集群；如果要删除集群：{1}",
+          en: "run `{0}` to stop them and recreate the cluster, or `{1}` to remove it",
+          zh: "运行 `{0}` 停止这些进程并重建集群，或运行 `{1}` 删除集群",
         },
         up,
         `storm-lab down --cluster ${cluster}`,

@@ -180,34 +180,35 @@ async function noClusterError(context: ProvisionContext, name: string | null): P
 
 const clusterNoneError = defineError({
   code: "SL-CLUSTER-NONE",
-  meaning: { en: "This machine does not have the cluster that you named.", zh: "本机没有指定的集群。" },
+  meaning: { en: "The specified cluster does not exist on this machine.", zh: "本机没有指定的集群。" },
   hint: {
-    en: "`storm-lab clusters` lists the clusters. `storm-lab up` creates one.",
-    zh: "storm-lab clusters 列出已有的集群；storm-lab up 创建一个。",
+    en: "Run `storm-lab clusters` to list the clusters, or `storm-lab up` to create one.",
+    zh: "运行 `storm-lab clusters` 查看已有的集群，或运行 `storm-lab up` 创建集群。",
   },
   exitCode: exitCodes.noCluster,
   describe: (name: string | null, names: readonly string[], home: string) => ({
     what: {
-      en: name === null ? "this machine has no cluster" : `this machine has no cluster ${name}`,
-      zh: name === null ? "本机没有集群" : `本机没有集群 ${name}`,
+      en: name === null ? "no cluster found on this machine" : `cluster "${name}" not found on this machine`,
+      zh: name === null ? "本机没有集群" : `本机不存在集群“${name}”`,
     },
     why: {
-      en: names.length === 0 ? `${home}/clusters is empty` : `its clusters are: ${names.join(", ")}`,
-      zh: names.length === 0 ? `${home}/clusters 是空的` : `现有的集群：${names.join(", ")}`,
+      en: names.length === 0 ? `${home}/clusters is empty` : `the existing clusters are: ${names.join(", ")}`,
+      zh: names.length === 0 ? `${home}/clusters 为空` : `现有的集群：${names.join(", ")}`,
     },
     hint:
       names.length === 0
         ? suggest(
             {
-              en: "{0}   creates one. If you built a cluster by hand, status and dashboard take its storm.yaml with --config FILE",
-              zh: "{0}   会创建一个。如果你手工搭建了集群，可以用 --config 文件 把它的 storm.yaml 交给 status 和 dashboard",
+              en: `run \`{0}\` to create one. For a manually installed cluster, pass its storm.yaml to \`status\` or \`dashboard\` \
+with --config FILE`,
+              zh: "运行 `{0}` 创建集群。如果是手动搭建的集群，可通过 --config FILE 将其 storm.yaml 传给 `status` 或 `dashboard`",
             },
             "storm-lab up",
           )
         : suggest(
             {
-              en: `name one of these, such as --cluster ${names[0]}; {0}   creates a new one`,
-              zh: `指定其中一个，例如 --cluster ${names[0]}；{0}   会新建一个`,
+              en: `specify one of these, such as --cluster ${names[0]}, or run \`{0}\` to create a new one`,
+              zh: `请指定其中一个，例如 --cluster ${names[0]}；或运行 \`{0}\` 新建集群`,
             },
             `storm-lab up --cluster ${name ?? "NAME"}`,
           ),
@@ -217,20 +218,20 @@ const clusterNoneError = defineError({
 const clusterWhichError = defineError({
   code: "SL-CLUSTER-WHICH",
   meaning: {
-    en: "There are several clusters on this machine, and the command does not say which one is meant.",
-    zh: "本机有多个集群，命令没有说明是哪一个。",
+    en: "There are several clusters on this machine, and the command does not specify which one to use.",
+    zh: "本机有多个集群，但命令未指定要使用哪一个。",
   },
   hint: {
-    en: "Name it with --cluster, or set STORM_LAB_CLUSTER.",
-    zh: "用 --cluster 指定名字，或设置 STORM_LAB_CLUSTER。",
+    en: "Specify the cluster with --cluster, or set STORM_LAB_CLUSTER.",
+    zh: "请用 --cluster 指定集群，或设置 STORM_LAB_CLUSTER。",
   },
   exitCode: exitCodes.usage,
   describe: (names: readonly string[], first: string) => ({
     what: {
-      en: `there are ${names.length} clusters here: ${names.join(", ")}`,
-      zh: `这里有 ${names.length} 个集群：${names.join(", ")}`,
+      en: `there are ${names.length} clusters on this machine: ${names.join(", ")}`,
+      zh: `本机有 ${names.length} 个集群：${names.join(", ")}`,
     },
-    why: { en: "the command does not say which one you mean", zh: "命令没有说明是哪一个" },
+    why: { en: "no cluster was specified", zh: "未指定要使用的集群" },
     hint: { en: `add --cluster ${first}`, zh: `加上 --cluster ${first}` },
   }),
 });

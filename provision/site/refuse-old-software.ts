@@ -56,7 +56,7 @@ const apacheVersionError = defineError({
     zh: "cluster.yaml 选用的 Apache Storm 或 Apache ZooKeeper 版本太旧。",
   },
   hint: {
-    en: "Remove the old version from cluster.yaml. Jars that were built for Storm 1 also run on the default versions.",
+    en: "Remove the old version from cluster.yaml. Jars built for Storm 1 also run on the default versions.",
     zh: "从 cluster.yaml 里删掉旧版本。为 Storm 1 构建的 jar 在默认版本上也能运行。",
   },
   exitCode: exitCodes.preflight,
@@ -68,15 +68,14 @@ function oldStormError(version: string) {
   return apacheVersionError({
     what: { en: `storm-lab cannot start Apache Storm ${version}`, zh: `storm-lab 无法启动 Apache Storm ${version}` },
     why: {
-      en: `apache.storm in cluster.yaml selects it, but storm-lab can only set up Storm ${first} or later`,
+      en: `apache.storm in cluster.yaml specifies this version, but storm-lab can only set up Storm ${first} or later`,
       zh: `cluster.yaml 的 apache.storm 选用了这个版本，但 storm-lab 只能部署 Storm ${first} 或更新的版本`,
     },
     hint: suggest(
       {
-        en: `remove apache: from cluster.yaml to get Storm ${storm} and ZooKeeper ${zookeeper}, which also run jars built for Storm 1. \
-{0}   explains how to use a cluster that you have built yourself`,
-        zh: `从 cluster.yaml 里删掉 apache:，改用 Storm ${storm} 和 ZooKeeper ${zookeeper}，它们也能运行为 Storm 1 构建的 jar。\
-{0}   说明如何使用你自己搭建的集群`,
+        en: `remove apache: from cluster.yaml to use Storm ${storm} and ZooKeeper ${zookeeper}, which also run jars built \
+for Storm 1. See \`{0}\` for how to use a manually installed cluster`,
+        zh: `请从 cluster.yaml 中删除 apache:，改用 Storm ${storm} 和 ZooKeeper ${zookeeper}，它们也能运行为 Storm 1 构建的 jar。手动搭建的集群的用法见 \`{0}\``,
       },
       "storm-lab docs hand-built",
     ),
@@ -92,13 +91,14 @@ function oldZooKeeperError(version: string, key: string) {
       zh: `Apache Storm 的守护进程和未经修改的 Java worker 无法使用 ZooKeeper ${version}`,
     },
     why: {
-      en: `${key} in cluster.yaml selects it, but the ZooKeeper client of Storm 2 needs version ${first} or later`,
-      zh: `cluster.yaml 的 ${key} 选用了它，但 Storm 2 的 ZooKeeper 客户端需要 ${first} 或更新的版本`,
+      en: `${key} in cluster.yaml specifies this version, but Storm 2's ZooKeeper client requires ${first} or later`,
+      zh: `cluster.yaml 的 ${key} 指定了该版本，但 Storm 2 的 ZooKeeper 客户端需要 ${first} 或更新的版本`,
     },
     hint: suggest(
       {
-        en: `remove ${key} from cluster.yaml, and run {0}. If the cluster already exists, first remove it and its topologies with {1}`,
-        zh: `从 cluster.yaml 里删掉 ${key}，再运行 {0}。如果集群已经存在，先用 {1} 删除它和它的 topology`,
+        en: `remove ${key} from cluster.yaml and run \`{0}\`. If the cluster already exists, first remove it and its \
+topologies with \`{1}\``,
+        zh: `请从 cluster.yaml 中删除 ${key}，再运行 \`{0}\`。如果集群已存在，请先用 \`{1}\` 删除集群及其 topology`,
       },
       "storm-lab up",
       "storm-lab down",

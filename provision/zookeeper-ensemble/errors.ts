@@ -30,8 +30,8 @@ export const noEnsembleError = defineError({
     zh: "文件夹里没有 ZooKeeper 集群（ensemble），或没有指定的那台服务器。",
   },
   hint: {
-    en: "Write one with storm-lab zookeeper ensemble --servers 3, or name the right folder with --dir.",
-    zh: "用 storm-lab zookeeper ensemble --servers 3 创建一个，或用 --dir 指定正确的文件夹。",
+    en: "Create one with `storm-lab zookeeper ensemble --servers 3`, or specify the correct folder with --dir.",
+    zh: "请用 `storm-lab zookeeper ensemble --servers 3` 创建，或用 --dir 指定正确的文件夹。",
   },
   exitCode: exitCodes.noCluster,
   describe: (dir: string, id?: number) => {
@@ -39,15 +39,21 @@ export const noEnsembleError = defineError({
     return {
       what:
         id === undefined
-          ? { en: `there is no ensemble under ${dir}`, zh: `${dir} 下没有 ZooKeeper 集群` }
-          : { en: `the ensemble under ${dir} has no server ${id}`, zh: `${dir} 下的 ZooKeeper 集群没有服务器 ${id}` },
+          ? { en: `no ensemble found in ${dir}`, zh: `${dir} 下没有 ZooKeeper 集群` }
+          : {
+              en: `server ${id} not found in the ensemble in ${dir}`,
+              zh: `${dir} 下的 ZooKeeper 集群没有服务器 ${id}`,
+            },
       why: {
-        en: "its folder zk-cluster has no zoo.cfg for it",
-        zh: "那里的 zk-cluster 文件夹里没有对应的 zoo.cfg",
+        en: "the zk-cluster folder has no matching zoo.cfg",
+        zh: "zk-cluster 文件夹中没有对应的 zoo.cfg",
       },
       hint:
         id === undefined
-          ? suggest({ en: "{0}   creates one", zh: "{0}   会创建一个" }, `storm-lab zookeeper ensemble --dir ${there}`)
+          ? suggest(
+              { en: "run `{0}` to create one", zh: "运行 `{0}` 进行创建" },
+              `storm-lab zookeeper ensemble --dir ${there}`,
+            )
           : suggestCommand(`storm-lab zookeeper ensemble status --dir ${there}`),
     };
   },
@@ -61,11 +67,11 @@ export async function startFailed(runtime: Runtime, { id, outputFile }: Ensemble
 export const noQuorumError = defineError({
   code: "SL-ZK-ENSEMBLE-QUORUM",
   meaning: {
-    en: "The servers run, but no majority of them agrees on a leader.",
+    en: "The servers are running, but no majority has agreed on a leader.",
     zh: "服务器都在运行，但没有选出得到过半数支持的 leader。",
   },
   hint: {
-    en: "read the end of each log in the ensemble's folder: zk-cluster/*/logs/zookeeper.out",
+    en: "check the end of each log in the ensemble folder: zk-cluster/*/logs/zookeeper.out",
     zh: "查看 ZooKeeper 集群文件夹里每份日志的末尾：zk-cluster/*/logs/zookeeper.out",
   },
   exitCode: exitCodes.deadline,
@@ -73,10 +79,13 @@ export const noQuorumError = defineError({
     const roles = states.map(({ id, role }) => `server ${id} ${role}`).join(", ");
     return {
       what: {
-        en: `no majority of the ZooKeeper servers works after ${timeoutMs / 1000} s: ${roles}`,
-        zh: `${timeoutMs / 1000} 秒后仍没有多数服务器可用：${roles}`,
+        en: `the ZooKeeper servers have no quorum after ${timeoutMs / 1000} s: ${roles}`,
+        zh: `${timeoutMs / 1000} 秒后可用的 ZooKeeper 服务器仍未过半：${roles}`,
       },
-      why: { en: "the servers run but do not agree on a leader", zh: "服务器在运行，但没有选出同一个 leader" },
+      why: {
+        en: "the servers are running but have not agreed on a leader",
+        zh: "服务器正在运行，但未能就 leader 达成一致",
+      },
     };
   },
 });
@@ -84,27 +93,27 @@ export const noQuorumError = defineError({
 const zkEnsembleExistsError = defineError({
   code: "SL-ZK-ENSEMBLE-EXISTS",
   meaning: {
-    en: "The folder holds an ensemble with other servers or other ports; it may hold data, so it is left as it is.",
+    en: "The folder contains an ensemble with different servers or ports. It may hold data, so it was left unchanged.",
     zh: "文件夹里已有一个服务器数或端口不同的 ZooKeeper 集群；其中可能有数据，所以没有改动。",
   },
   hint: {
-    en: "Start it with storm-lab zookeeper ensemble start, or choose another folder with --dir.",
-    zh: "用 storm-lab zookeeper ensemble start 启动它，或用 --dir 换一个文件夹。",
+    en: "Start it with `storm-lab zookeeper ensemble start`, or choose another folder with --dir.",
+    zh: "请用 `storm-lab zookeeper ensemble start` 启动，或用 --dir 指定其他文件夹。",
   },
   exitCode: exitCodes.conflict,
   describe: (dir: string, servers: readonly EnsembleServer[]) => ({
     what: {
-      en: `${dir}/zk-cluster holds another ensemble: ${pluralize(servers.length, "server")}, clients at ${connectString(servers)}`,
+      en: `${dir}/zk-cluster contains a different ensemble: ${pluralize(servers.length, "server")}, clients at ${connectString(servers)}`,
       zh: `${dir}/zk-cluster 里是另一个集群：${servers.length} 台服务器，客户端地址 ${connectString(servers)}`,
     },
     why: {
-      en: "its servers, ports or both differ from what was asked for, and it may hold data",
-      zh: "它的服务器数或端口与要求的不同，而且里面可能有数据",
+      en: "its servers or ports differ from those requested, and it may hold data",
+      zh: "其服务器数或端口与指定的不同，且其中可能有数据",
     },
     hint: suggest(
       {
-        en: "{0}   starts that one; or choose another folder with --dir",
-        zh: "{0}   会启动它；或用 --dir 换一个文件夹",
+        en: "run `{0}` to start the existing ensemble, or choose another folder with --dir",
+        zh: "运行 `{0}` 启动已有的集群，或用 --dir 指定其他文件夹",
       },
       `storm-lab zookeeper ensemble start --dir ${quoteTypedArg(dir)}`,
     ),
@@ -118,8 +127,8 @@ const zkEnsembleStartError = defineError({
     zh: "一台服务器启动时就退出了。错误信息里附有它最后的输出。",
   },
   hint: {
-    en: "Read the end of zk-cluster/800N/logs/zookeeper.out.",
-    zh: "看 zk-cluster/800N/logs/zookeeper.out 的末尾。",
+    en: "Check the end of zk-cluster/800N/logs/zookeeper.out.",
+    zh: "请查看 zk-cluster/800N/logs/zookeeper.out 的末尾。",
   },
   exitCode: exitCodes.preflight,
   describe: ({
@@ -135,8 +144,8 @@ const zkEnsembleStartError = defineError({
     hint: string | null;
     outputFile: string;
   }) => ({
-    what: { en: `server ${id} exited during startup: ${what}`, zh: `服务器 ${id} 启动时退出了：${what}` },
+    what: { en: `server ${id} exited during startup: ${what}`, zh: `服务器 ${id} 在启动时退出：${what}` },
     why,
-    hint: hint === null ? { en: `read ${outputFile}`, zh: `查看 ${outputFile}` } : verbatim(hint),
+    hint: hint === null ? { en: `see ${outputFile}`, zh: `查看 ${outputFile}` } : verbatim(hint),
   }),
 });

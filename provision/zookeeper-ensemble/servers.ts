@@ -116,15 +116,15 @@ export async function fetchServerRole(runtime: Runtime, server: ServerAddress): 
 function portBusyError(port: number, use: Text, cause: NetError): StormLabError {
   return zkPortBusyError({
     what: {
-      en: `port ${port} for ${use.en} cannot be used (${cause.code})`,
+      en: `cannot use port ${port} for ${use.en} (${cause.code})`,
       zh: `端口 ${port}（${use.zh}）无法监听（${cause.code}）`,
     },
     why: describeListenFailure(cause),
     hint: !isPortTaken(cause)
       ? checkAddressHint
       : {
-          en: "stop the other program; a new ensemble can use other ports: run the command again with --port-base 16000",
-          zh: "结束那个程序；新建的集群也可以换端口：加上 --port-base 16000 再运行",
+          en: "stop the program that is using the port or, for a new ensemble, run the command again with --port-base 16000",
+          zh: "请停止占用端口的程序；如果是新建集群，也可加上 --port-base 16000 改用其他端口",
         },
     exitCode: exitCodes.conflict,
     cause,

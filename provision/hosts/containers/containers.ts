@@ -211,21 +211,21 @@ async function needsPackages(
 
 /** Describes the action that brings the container up to date, or returns null if none is needed. */
 function describePendingAction(desired: DesiredContainer, container: ContainerFacts | null): Text | null {
-  if (container === null) return { en: "create its container", zh: "创建它的容器" };
+  if (container === null) return { en: "create its container", zh: "创建容器" };
   if (!isOnNetwork(desired, container))
     return {
       en: "recreate its container, which has lost its network; its data is kept",
-      zh: "重建它的容器（它的网络已丢失），数据保留",
+      zh: "重建容器（网络已丢失），保留数据",
     };
   const changes = listConfigDifferences(desired, container);
   const names = { en: changes.map(({ en }) => en).join(", "), zh: changes.map(({ zh }) => zh).join("、") };
   if (changes.length > 0)
     return {
       en: `recreate its container with different ${names.en}; its data is kept`,
-      zh: `重建它的容器（${names.zh}有变化），数据保留`,
+      zh: `重建容器（${names.zh}有变化），保留数据`,
     };
   const { Running, Paused } = container.State;
-  return Running && !Paused ? null : { en: "start its container", zh: "启动它的容器" };
+  return Running && !Paused ? null : { en: "start its container", zh: "启动容器" };
 }
 
 /**

@@ -24,20 +24,20 @@ export function formatTarget({ user, name, host, port }: Target): string {
 /** Explanations for the connection errors of Node and ssh2. */
 const causes: Readonly<Record<string, Text>> = {
   ECONNREFUSED: {
-    en: "the machine answers, but no SSH server listens on this port",
-    zh: "机器有应答，但这个端口上没有 SSH 服务器",
+    en: "the machine is reachable, but no SSH server is listening on this port",
+    zh: "机器可达，但该端口上没有 SSH 服务器在监听",
   },
-  ENOTFOUND: { en: "no machine has this name", zh: "没有叫这个名字的机器" },
+  ENOTFOUND: { en: "the host name was not found", zh: "未找到该主机名" },
   EAI_AGAIN: {
-    en: "the name could not be resolved: no name server answers",
-    zh: "查不到这个名字：域名服务器没有应答",
+    en: "the host name could not be resolved because no DNS server responded",
+    zh: "无法解析主机名：DNS 服务器无响应",
   },
   ETIMEDOUT: {
     en: "no response (ETIMEDOUT): the machine may be off, suspended, at another address, or behind a firewall",
     zh: "没有响应（ETIMEDOUT）：机器可能已关机、被挂起、换了地址，或被防火墙挡住",
   },
   LOGIN_TIMEOUT: {
-    en: "the port accepts the connection, but the login takes too long: the machine is paused or overloaded, or sshd waits for DNS",
+    en: "the connection was accepted, but the login timed out: the machine is paused or overloaded, or sshd is waiting for DNS",
     zh: "端口接受了连接，但登录超时：机器已暂停或负载过高，或者 sshd 在等待域名服务器（UseDNS）",
   },
   EHOSTUNREACH: {
@@ -45,19 +45,23 @@ const causes: Readonly<Record<string, Text>> = {
     zh: "没有响应（EHOSTUNREACH）：机器可能已关机、被挂起，或换了地址",
   },
   ECONNRESET: {
-    en: "its SSH server closes each connection at once: it blocks your address for a while after failed logins, or it has too many logins",
-    zh: "它的 SSH 服务器马上关闭了连接：登录失败几次后，它会暂时不让这个地址连接；或者同时登录的人太多",
+    en: `the SSH server closes every connection immediately: it has temporarily blocked your address after failed \
+logins, or is handling too many logins`,
+    zh: "SSH 服务器立即关闭了连接：可能因多次登录失败而暂时封禁了你的地址，或同时登录的连接过多",
   },
-  ENETUNREACH: { en: "this machine has no route to that network", zh: "本机没有到那个网络的路由" },
+  ENETUNREACH: { en: "this machine has no route to that network", zh: "本机没有通往该网络的路由" },
 };
 
 export const hostUnreachableError = defineError({
   code: "SL-HOST-UNREACHABLE",
   meaning: {
-    en: "A host cannot be reached by SSH: its name or address is wrong, its SSH server is down, or the network fails.",
+    en: "A host cannot be reached over SSH because its name or address is wrong, its SSH server is down, or there is a network problem.",
     zh: "无法与主机建立 SSH 连接：主机名、地址、SSH 服务器或网络有问题。",
   },
-  hint: { en: "Check whether ssh USER@HOST works from this machine.", zh: "看看从本机运行 ssh 用户名@主机 能否成功。" },
+  hint: {
+    en: "Check that `ssh USER@HOST` works from this machine.",
+    zh: "请检查在本机运行 `ssh 用户名@主机` 能否成功。",
+  },
   exitCode: exitCodes.access,
   retriable: true,
   describe: (target: Target, cause: Error & { code?: unknown }) => {
@@ -65,18 +69,21 @@ export const hostUnreachableError = defineError({
     const failure = isShutOut ? "ECONNRESET" : getNetErrorCode(cause);
     const why = causes[failure] ?? {
       en: `the connection failed: ${cause.message}`,
-      zh: `没能建立连接：${cause.message}`,
+      zh: `连接失败：${cause.message}`,
     };
     const tryIt = `ssh -p ${target.port} ${quoteTypedArg(`${target.user}@${target.name}`)} true`;
     return {
-      what: { en: `${formatTarget(target)} cannot be reached by SSH`, zh: `无法通过 SSH 连接 ${formatTarget(target)}` },
+      what: {
+        en: `cannot connect to ${formatTarget(target)} over SSH`,
+        zh: `无法通过 SSH 连接 ${formatTarget(target)}`,
+      },
       why,
       hint: target.hasProxyCommand
         ? {
-            en: "your ssh configuration has a ProxyCommand for it, which storm-lab does not support: use ProxyJump instead",
-            zh: "你的 ssh 配置为它写了 ProxyCommand，这里不支持：请改写成 ProxyJump",
+            en: "your SSH configuration uses ProxyCommand for this host, which storm-lab does not support; use ProxyJump instead",
+            zh: "你的 SSH 配置为该主机设置了 ProxyCommand，storm-lab 不支持此选项，请改用 ProxyJump",
           }
-        : { en: `check whether this works: ${tryIt}`, zh: `看看这条命令能否成功：${tryIt}` },
+        : { en: `check that this command works: ${tryIt}`, zh: `请检查以下命令能否成功：${tryIt}` },
       details: { failure },
       cause,
     };
@@ -109,8 +116,8 @@ export const jumpLoopError = defineError({
     zh: "跳板机的配置形成了循环，无法到达目标主机。",
   },
   hint: {
-    en: "in ~/.ssh/config, give the first jump host the line ProxyJump none, above any Host *",
-    zh: "在 ~/.ssh/config 里给第一台跳板机写上 ProxyJump none，放在 Host * 之前",
+    en: "in ~/.ssh/config, set ProxyJump none for the first jump host, above any Host * section",
+    zh: "请在 ~/.ssh/config 中为第一台跳板机设置 ProxyJump none，并放在 Host * 之前",
   },
   exitCode: exitCodes.access,
   describe: (address: string) => ({
@@ -126,9 +133,10 @@ export function formatKeyCopy({ user, name, port }: Target): string {
 
 export const loginRefusedError = defineError({
   code: "SL-HOST-LOGIN",
-  meaning: { en: "A host refused every key and password that was tried.", zh: "主机拒绝了试过的所有密钥和密码。" },
+  meaning: { en: "A host rejected every key and password that was tried.", zh: "主机拒绝了已尝试的所有密钥和密码。" },
   hint: {
-    en: "Specify the right user and key, or copy your key there with ssh-copy-id. Its ~/.ssh must not be writable by others.",
+    en: `Specify the correct user and key, or copy your key to the host with \`ssh-copy-id\`. On the host, ~/.ssh must \
+not be writable by others.`,
     zh: "指定正确的用户名和密钥，或用 ssh-copy-id 把你的公钥复制到主机。主机上的 ~/.ssh 只能允许你本人写入。",
   },
   exitCode: exitCodes.access,
@@ -136,20 +144,20 @@ export const loginRefusedError = defineError({
     const methods = accepted.join(", ");
     const copy = formatKeyCopy(target);
     return {
-      what: { en: `${formatTarget(target)} refuses the login`, zh: `${formatTarget(target)} 拒绝登录` },
+      what: { en: `${formatTarget(target)} rejected the login`, zh: `${formatTarget(target)} 拒绝登录` },
       why:
         tried.length === 0
           ? {
-              en: `you have no key and no password for it; it accepts: ${methods}`,
-              zh: `没有可用的密钥或密码；它接受：${methods}`,
+              en: `no key or password is available; the host accepts: ${methods}`,
+              zh: `没有可用的密钥或密码；主机支持的认证方式：${methods}`,
             }
           : {
-              en: `it refused all of these: ${tried.map(({ en }) => en).join(", ")}; it accepts: ${methods}`,
-              zh: `这些都不行：${tried.map(({ zh }) => zh).join("、")}；它接受：${methods}`,
+              en: `the host rejected ${tried.map(({ en }) => en).join(", ")}; it accepts: ${methods}`,
+              zh: `以下凭据均被拒绝：${tried.map(({ zh }) => zh).join("、")}；主机支持的认证方式：${methods}`,
             },
       hint: {
-        en: `check the user and key, and that only you can write to ~/.ssh on the host; or copy your key there: ${copy}`,
-        zh: `检查用户名和密钥，并确认主机上的 ~/.ssh 只有你本人可以写入；或把你的公钥复制过去：${copy}`,
+        en: `check the user and key, and make sure that only you can write to ~/.ssh on the host; or copy your key to the host: ${copy}`,
+        zh: `请检查用户名和密钥，并确认主机上的 ~/.ssh 仅你本人可写；或将公钥复制到主机：${copy}`,
       },
     };
   },
@@ -158,11 +166,11 @@ export const loginRefusedError = defineError({
 const wrongHostKeyError = defineError({
   code: "SL-HOST-KEY-CHANGED",
   meaning: {
-    en: "A host's key differs from the one in known_hosts, or was revoked. Nothing was sent to it.",
+    en: "A host's key differs from the one in known_hosts or has been revoked. Nothing was sent to the host.",
     zh: "主机密钥与已知的不一致，或已被吊销。storm-lab 没有向这台主机发送任何内容。",
   },
   hint: {
-    en: "Ask the host's administrator. If the new key is right, remove the old one with the ssh-keygen command that is shown.",
+    en: "Check with the host's administrator. If the new key is correct, remove the old one with the `ssh-keygen` command shown.",
     zh: "请向主机的管理员核实。如果新密钥无误，用显示的 ssh-keygen 命令从 known_hosts 删除旧密钥。",
   },
   exitCode: exitCodes.access,
@@ -186,25 +194,25 @@ export function hostKeyChangedError(
   const removal = `ssh-keygen -f ${quoteTypedArg(file)} -R ${quoteTypedArg(name)}`;
   const details = { knownKey: known.location, removal, ...(owner && { ownerKey: owner.location }) };
   const what = {
-    en: `the host key of ${host} has changed: it is now ${now} (${shown.type}), but ${known.location} has ${before}`,
-    zh: `${host} 的主机密钥变了：现在是 ${now}（${shown.type}），而 ${known.location} 里是 ${before}`,
+    en: `the host key for ${host} has changed: it is now ${now} (${shown.type}), but ${known.location} has ${before}`,
+    zh: `${host} 的主机密钥已改变：当前为 ${now}（${shown.type}），而 ${known.location} 中记录的是 ${before}`,
   };
   const check = {
-    en: `Check that you use the address which "ip address" shows on ${host}; if not, correct it in ${hostsFile}.`,
-    zh: `请确认你使用的地址就是 ${host} 上 ip address 显示的地址；如果不是，请在 ${hostsFile} 里改正。`,
+    en: `Check that you are using the address shown by \`ip address\` on ${host}; if not, correct it in ${hostsFile}.`,
+    zh: `请确认所用地址与 ${host} 上 \`ip address\` 显示的一致；如不一致，请在 ${hostsFile} 中修改。`,
   };
   if (owner !== undefined)
     return wrongHostKeyError({
       what,
       why: {
-        en: `${owner.location} has this key for another host, so that host has taken over the address, or was cloned`,
-        zh: `${owner.location} 里记录这个密钥属于另一台主机：它占用了这个地址，或者被克隆过`,
+        en: `${owner.location} lists this key for another host, so that host has taken over the address or was cloned`,
+        zh: `${owner.location} 中记录此密钥属于另一台主机，该主机占用了此地址或曾被克隆`,
       },
       hint: suggest(
         {
-          en: `${check.en} If ${host} is a new clone, copy the key from ${owner.location} over the one in \
-${known.location}. Then run:   {0}`,
-          zh: `${check.zh}如果 ${host} 是新克隆的，请用 ${owner.location} 的密钥替换 ${known.location} 的密钥。然后运行：   {0}`,
+          en: `${check.en} If ${host} is a new clone, replace the key in ${known.location} with the one from ${owner.location}\
+. Then run: {0}`,
+          zh: `${check.zh}如果 ${host} 是新克隆的，请用 ${owner.location} 的密钥替换 ${known.location} 的密钥。然后运行：{0}`,
         },
         "storm-lab up",
       ),
@@ -213,12 +221,12 @@ ${known.location}. Then run:   {0}`,
   return wrongHostKeyError({
     what,
     why: {
-      en: "the address now belongs to another machine, the host was reinstalled, or somebody is impersonating it",
-      zh: "这个地址现在属于另一台机器，或者主机重装过，也可能有人在冒充它",
+      en: "the address now belongs to another machine, the host was reinstalled, or someone is impersonating it",
+      zh: "该地址现已属于另一台机器、主机已重装，或有人正在冒充该主机",
     },
     hint: {
-      en: `${check.en} If the address is right and the host was reinstalled, remove its old key:   ${removal}`,
-      zh: `${check.zh}如果地址无误且主机重装过，请删除它的旧密钥：   ${removal}`,
+      en: `${check.en} If the address is correct and the host was reinstalled, remove its old key: ${removal}`,
+      zh: `${check.zh}如果地址无误且主机已重装，请删除旧密钥：${removal}`,
     },
     details,
   });
@@ -227,14 +235,14 @@ ${known.location}. Then run:   {0}`,
 export function hostKeyRevokedError(target: Target, shown: HostKey, known: KnownHost): StormLabError {
   return wrongHostKeyError({
     what: {
-      en: `${target.name} shows the host key ${computeFingerprint(shown)}, but ${known.location} says that it is revoked`,
+      en: `${target.name} presented host key ${computeFingerprint(shown)}, which is marked as revoked in ${known.location}`,
       zh: `${target.name} 出示的主机密钥 ${computeFingerprint(shown)} 已在 ${known.location} 里被吊销`,
     },
     why: {
-      en: "others know the key, so anybody can pretend to be this machine",
-      zh: "这个密钥已经泄露：谁都可能冒充这台机器",
+      en: "the key is compromised, so anyone could impersonate this machine",
+      zh: "该密钥已泄露，任何人都可能冒充这台机器",
     },
-    hint: { en: "ask its administrator for a new host key", zh: "请它的管理员换一个主机密钥" },
+    hint: { en: "ask the host's administrator for a new host key", zh: "请联系该主机的管理员更换主机密钥" },
   });
 }
 
@@ -242,17 +250,17 @@ export const hostKeyUnknownError = defineError({
   code: "SL-HOST-KEY-UNKNOWN",
   meaning: {
     en: "A host is not in known_hosts, and you have not confirmed its host key.",
-    zh: "首次连接这台主机，它的主机密钥还没有经过确认。",
+    zh: "首次连接该主机，其主机密钥尚未确认。",
   },
   hint: {
-    en: "Compare the fingerprint with what ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub says on the host itself.",
-    zh: "在主机上运行 ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub，与显示的指纹核对。",
+    en: "Compare the fingerprint with the output of `ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub` on the host itself.",
+    zh: "请在主机上运行 `ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub`，并与显示的指纹核对。",
   },
   exitCode: exitCodes.access,
   describe: (target: Target, shown: HostKey, hasAuthority: boolean) => ({
     what: {
       en: `the host key of ${target.name} has not been confirmed: ${computeFingerprint(shown)} (${shown.type})`,
-      zh: `${target.name} 的主机密钥还没有经过确认：${computeFingerprint(shown)}（${shown.type}）`,
+      zh: `${target.name} 的主机密钥尚未确认：${computeFingerprint(shown)}（${shown.type}）`,
     },
     ...explainUnknownKey(target, shown, hasAuthority),
   }),
@@ -260,11 +268,11 @@ export const hostKeyUnknownError = defineError({
 
 export function hostLostError(name: string, cause?: unknown): StormLabError {
   return hostConnectionError({
-    what: { en: `the connection to ${name} broke`, zh: `到 ${name} 的连接断了` },
-    why: { en: "the host or the network does not answer any more", zh: "那台主机或中间的网络不再应答" },
+    what: { en: `lost the connection to ${name}`, zh: `与 ${name} 的连接已断开` },
+    why: { en: "the host or the network stopped responding", zh: "主机或网络不再响应" },
     hint: {
-      en: "run the same command again when the host answers: it continues where it stopped",
-      zh: "等主机应答后再运行同一条命令：会从中断处继续",
+      en: "run the command again when the host is reachable; it will resume where it stopped",
+      zh: "请在主机恢复连接后重新运行此命令，操作会从中断处继续",
     },
     cause,
   });
@@ -273,20 +281,21 @@ export function hostLostError(name: string, cause?: unknown): StormLabError {
 export const hostBusyError = defineError({
   code: "SL-HOST-BUSY",
   meaning: {
-    en: "A host accepts the login but starts no program: its SSH server allows no more sessions at once, or no commands.",
-    zh: "可以登录主机，但无法运行程序：它的 SSH 服务器的会话数已达上限，或禁止运行命令。",
+    en: `A host accepts the login but cannot run commands, because its SSH server has reached its session limit or does \
+not allow commands.`,
+    zh: "可以登录主机，但无法运行命令：其 SSH 服务器的会话数已达上限，或禁止运行命令。",
   },
   hint: {
-    en: "raise MaxSessions in its /etc/ssh/sshd_config, then restart its SSH server",
-    zh: "调大它的 /etc/ssh/sshd_config 里的 MaxSessions，然后重启它的 SSH 服务器",
+    en: "increase MaxSessions in /etc/ssh/sshd_config on the host, then restart its SSH server",
+    zh: "请调大该主机 /etc/ssh/sshd_config 中的 MaxSessions，然后重启 SSH 服务器",
   },
   exitCode: exitCodes.access,
   retriable: true,
   describe: (name: string, reason: string) => ({
-    what: { en: `${name} accepts the login, but starts no program`, zh: `${name} 接受登录，但不启动程序` },
+    what: { en: `logged in to ${name}, but could not run a command`, zh: `已登录 ${name}，但无法运行命令` },
     why: {
-      en: `its SSH server allows no more sessions at once, or none at all (${reason})`,
-      zh: `它的 SSH 服务器的会话数已达上限，或禁止运行命令（${reason}）`,
+      en: `its SSH server has reached its session limit or does not allow sessions (${reason})`,
+      zh: `SSH 服务器的会话数已达上限，或禁止运行命令（${reason}）`,
     },
   }),
 });
@@ -294,14 +303,14 @@ export const hostBusyError = defineError({
 export const hostInterruptedError = defineError({
   code: "SL-HOST-INTERRUPTED",
   meaning: {
-    en: "Ctrl-C interrupted the work on a host. The remote commands were stopped.",
+    en: "An operation on a host was interrupted by Ctrl-C. The remote commands were stopped.",
     zh: "主机上的操作被 Ctrl-C 中断，相关的进程已经结束。",
   },
-  hint: { en: "run the same command again: it continues where it stopped", zh: "再运行同一条命令：会从中断处继续" },
+  hint: { en: "run the command again; it will resume where it stopped", zh: "重新运行此命令即可从中断处继续" },
   exitCode: exitCodes.interrupted,
   describe: (name: string) => ({
-    what: { en: `the work on ${name} was interrupted`, zh: `${name} 上的工作被中断了` },
-    why: { en: "somebody pressed Ctrl-C", zh: "有人按了 Ctrl-C" },
+    what: { en: `the operation on ${name} was interrupted`, zh: `${name} 上的操作已中断` },
+    why: { en: "Ctrl-C was pressed", zh: "按下了 Ctrl-C" },
   }),
 });
 
@@ -311,7 +320,7 @@ export function fileRefusedError(
   reason: { readonly why: Text; readonly hint: Text },
 ): StormLabError {
   return hostFileError({
-    what: { en: `${path} cannot be written on ${name}`, zh: `${name} 上无法写入 ${path}` },
+    what: { en: `cannot write ${path} on ${name}`, zh: `无法在 ${name} 上写入 ${path}` },
     ...reason,
   });
 }
@@ -320,18 +329,18 @@ export function fileRefusedError(
 export function writeRefusedError(name: string, path: string, reason: string): StormLabError {
   if (/permission denied/i.test(reason))
     return fileRefusedError(name, path, {
-      why: { en: "the user who logs in there may not write to this folder", zh: "登录的那个用户没有那里的写权限" },
+      why: { en: "the login user does not have write permission for this folder", zh: "登录用户没有该文件夹的写权限" },
       hint: {
-        en: "ask the host's administrator to give the folder to this user (chown), or log in as another user",
-        zh: "请那台主机的管理员把这个文件夹交给该用户（chown），或换一个用户登录",
+        en: "ask the host's administrator to make this user the folder's owner (chown), or log in as another user",
+        zh: "请联系主机管理员将该文件夹的所有者改为此用户（chown），或改用其他用户登录",
       },
     });
   return fileRefusedError(name, path, {
-    why: { en: `the host reports: ${reason}`, zh: `主机报错：${reason}` },
+    why: { en: `the host reported: ${reason}`, zh: `主机报错：${reason}` },
     hint: suggest(
       {
-        en: "on that host, {0}   shows whether the disk is full; then run the command again",
-        zh: "在那台主机上用 {0}   看磁盘是否已满，然后再运行这条命令",
+        en: "run `{0}` on that host to check whether the disk is full, then try again",
+        zh: "请在该主机上运行 `{0}` 检查磁盘是否已满，然后重试",
       },
       "df -h",
     ),
@@ -342,12 +351,12 @@ export function diskFullError(name: string, path: string, neededBytes: number, f
   const [needed, left] = [neededBytes, freeBytes].map((bytes) => `${Math.ceil(bytes / 1e6)} MB`);
   return fileRefusedError(name, path, {
     why: {
-      en: `the disk is full: the file needs ${needed}, but only ${left} are free`,
-      zh: `磁盘满了：需要 ${needed}，只剩 ${left}`,
+      en: `the disk is full: the file needs ${needed}, but only ${left} is free`,
+      zh: `磁盘已满：需要 ${needed}，仅剩 ${left}`,
     },
     hint: {
-      en: "free some space on that host, then run the command again",
-      zh: "在那台主机上腾出空间，然后再运行这条命令",
+      en: "free up some space on that host and try again",
+      zh: "请释放该主机的磁盘空间后重试",
     },
   });
 }
@@ -355,20 +364,20 @@ export function diskFullError(name: string, path: string, neededBytes: number, f
 const hostForwardError = defineError({
   code: "SL-HOST-FORWARD",
   meaning: {
-    en: "storm-lab reaches a cluster through SSH port forwarding, but a jump host or a host of the cluster does not allow it.",
-    zh: "连接集群要经过跳板机或集群里的某台主机，但它的 SSH 服务器不允许端口转发。",
+    en: "storm-lab connects to clusters through SSH port forwarding, but a jump host or cluster host does not allow it.",
+    zh: "storm-lab 通过 SSH 端口转发连接集群，但跳板机或集群中的某台主机不允许端口转发。",
   },
   hint: {
-    en: "Set AllowTcpForwarding yes in the sshd_config of the host that is named, and look at PermitOpen there.",
-    zh: "在错误信息里指出的那台主机的 sshd_config 里设置 AllowTcpForwarding yes，并看看 PermitOpen。",
+    en: "Set AllowTcpForwarding yes in sshd_config on the host shown in the error, and check its PermitOpen setting.",
+    zh: "请在错误信息所示主机的 sshd_config 中设置 AllowTcpForwarding yes，并检查 PermitOpen。",
   },
   exitCode: exitCodes.access,
   describe: (name: string, address: string, cause: Error & { reason?: unknown }) => ({
     what: { en: `${name} does not forward connections to ${address}`, zh: `${name} 不允许把连接转发到 ${address}` },
-    why: { en: "its SSH server does not allow this", zh: "它的 SSH 服务器禁止端口转发" },
+    why: { en: "its SSH server does not allow port forwarding", zh: "该主机的 SSH 服务器禁止端口转发" },
     hint: {
-      en: "in its /etc/ssh/sshd_config, set AllowTcpForwarding yes and remove PermitOpen; then restart its SSH server",
-      zh: "在它的 /etc/ssh/sshd_config 里设置 AllowTcpForwarding yes 并去掉 PermitOpen，然后重启它的 SSH 服务器",
+      en: "in /etc/ssh/sshd_config on that host, set AllowTcpForwarding yes and remove PermitOpen, then restart the SSH server",
+      zh: "请在该主机的 /etc/ssh/sshd_config 中设置 AllowTcpForwarding yes 并删除 PermitOpen，然后重启 SSH 服务器",
     },
     cause,
   }),

@@ -87,16 +87,22 @@ async function readPublicKey({ fs }: Runtime, file: string): Promise<string | nu
 const noUserKeyError = defineError({
   code: "SL-HOST-OWN-KEY",
   meaning: {
-    en: "Login without a password needs an SSH key of yours; there is none, and none could be generated.",
-    zh: "免密码登录需要你自己的 SSH 密钥；现在没有，也没能生成。",
+    en: "Passwordless login requires an SSH key, but none was found and none could be generated.",
+    zh: "免密登录需要 SSH 密钥，但未找到密钥，也无法自动生成。",
   },
-  hint: { en: "Generate one with ssh-keygen -t ed25519.", zh: "用 ssh-keygen -t ed25519 生成一个。" },
+  hint: { en: "Generate one with `ssh-keygen -t ed25519`.", zh: "请用 `ssh-keygen -t ed25519` 生成密钥。" },
   exitCode: exitCodes.access,
   describe: (file: string) => ({
-    what: { en: `${file} has no SSH key, and none could be generated`, zh: `${file} 里没有 SSH 密钥，也没能生成` },
-    why: { en: "ssh-keygen is not installed, or cannot write there", zh: "没有安装 ssh-keygen，或它没有那里的写权限" },
+    what: {
+      en: `no SSH key found at ${file}, and none could be generated`,
+      zh: `未在 ${file} 找到 SSH 密钥，也无法自动生成`,
+    },
+    why: {
+      en: "ssh-keygen is not installed or cannot write to that location",
+      zh: "未安装 ssh-keygen，或没有该位置的写权限",
+    },
     hint: {
-      en: `install the package openssh-client if it is missing, then: ssh-keygen -t ed25519 -f ${quoteTypedArg(file)}`,
+      en: `install the openssh-client package if it is missing, then run: ssh-keygen -t ed25519 -f ${quoteTypedArg(file)}`,
       zh: `如果没有 openssh-client 软件包，先安装它，然后运行：ssh-keygen -t ed25519 -f ${quoteTypedArg(file)}`,
     },
   }),

@@ -55,7 +55,7 @@ export function prepareLogin(library: SshLibrary, fs: FileSystem, target: Target
       const key = parsePrivateKey(library, text);
       if (key !== null) yield createKeyAttempt(file, key);
       else if (isLocked(library, text)) locked.push(file);
-      else tried.push({ en: `${file} (not a key that can be used here)`, zh: `${file}（这里用不了的密钥）` });
+      else tried.push({ en: `${file} (not a usable key)`, zh: `${file}（密钥不可用）` });
     }
     if (target.agentSocket !== null && accepted.includes("publickey") && (await fs.stat(target.agentSocket)) !== null) {
       tried.push(toUntranslatedText("ssh-agent"));
@@ -65,7 +65,7 @@ export function prepareLogin(library: SshLibrary, fs: FileSystem, target: Target
       const passphrase = await ask({ kind: "passphrase", of: file, attempt: 1 });
       const key = passphrase === null ? null : parsePrivateKey(library, await readText(fs, file), passphrase);
       if (key !== null) yield createKeyAttempt(file, key);
-      else tried.push({ en: `${file} (locked by a passphrase)`, zh: `${file}（有口令保护）` });
+      else tried.push({ en: `${file} (protected by a passphrase)`, zh: `${file}（有口令保护）` });
     }
     yield* generatePasswordAttempts();
   }

@@ -48,10 +48,10 @@ async function makeHome(runtime: Runtime, connection: Connection, home: string):
   if (code === 0) return stdout.trimEnd();
   const reason = (stderr.trim() || stdout.trim()).split("\n").at(-1) ?? "";
   throw fileRefusedError(connection.name, home, {
-    why: { en: `the host reports: ${reason}`, zh: `主机报错：${reason}` },
+    why: { en: `the host reported: ${reason}`, zh: `主机报错：${reason}` },
     hint: {
-      en: "set home: in cluster.yaml to a folder that this user may write to, or log in as another user",
-      zh: "把 cluster.yaml 的 home: 改成这个用户有写权限的文件夹，或换一个用户登录",
+      en: "set home: in cluster.yaml to a folder that this user can write to, or log in as another user",
+      zh: "请将 cluster.yaml 中的 home: 改为该用户可写的文件夹，或改用其他用户登录",
     },
   });
 }

@@ -15,7 +15,7 @@ export function explainUnknownKey(target: Target, key: HostKey, hasAuthority: bo
       },
       hint: {
         en: `remove "${setting}" from ~/.ssh/config; or, to trust this host without a check, set "StrictHostKeyChecking no" next to it`,
-        zh: `从 ~/.ssh/config 里删除“${setting}”；如果想不经校验就信任这台主机，则在它旁边设置“StrictHostKeyChecking no”`,
+        zh: `请从 ~/.ssh/config 中删除“${setting}”；如需不经校验直接信任该主机，可在同一位置设置“StrictHostKeyChecking no”`,
       },
     };
   }
@@ -23,8 +23,8 @@ export function explainUnknownKey(target: Target, key: HostKey, hasAuthority: bo
   return {
     why: describeCause(target, hasAuthority),
     hint: {
-      en: `compare the fingerprint with the one on the machine itself, and log in once: ${login}`,
-      zh: `与那台机器上的指纹核对，再登录一次：${login}`,
+      en: `compare the fingerprint with the one on the machine itself, then log in once: ${login}`,
+      zh: `请与该机器上的指纹核对，然后登录一次：${login}`,
     },
   };
 }
@@ -32,13 +32,13 @@ export function explainUnknownKey(target: Target, key: HostKey, hasAuthority: bo
 function describeCause({ strictHostKeyChecking }: Target, hasAuthority: boolean): Text {
   if (hasAuthority)
     return {
-      en: "known_hosts has a certificate authority for it, which storm-lab does not support",
-      zh: "known_hosts 为它配置了证书颁发机构（@cert-authority），storm-lab 不支持",
+      en: "known_hosts specifies a certificate authority for this host, which storm-lab does not support",
+      zh: "known_hosts 为该主机配置了证书颁发机构（@cert-authority），storm-lab 不支持此功能",
     };
-  if (strictHostKeyChecking !== "yes") return { en: "it is not in known_hosts", zh: "它不在 known_hosts 里" };
+  if (strictHostKeyChecking !== "yes") return { en: "the host is not in known_hosts", zh: "该主机不在 known_hosts 中" };
   return {
-    en: 'it is not in known_hosts, and your SSH configuration has "StrictHostKeyChecking yes"',
-    zh: "它不在 known_hosts 里，而你的 SSH 配置里有“StrictHostKeyChecking yes”",
+    en: 'the host is not in known_hosts, and your SSH configuration has "StrictHostKeyChecking yes"',
+    zh: "该主机不在 known_hosts 中，且你的 SSH 配置中设置了“StrictHostKeyChecking yes”",
   };
 }
 

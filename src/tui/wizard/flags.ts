@@ -46,14 +46,14 @@ function parseHostsFlag(text: string): string {
   const hosts = parseHosts(text);
   if (hosts !== null) return formatHosts(hosts);
   throw commandValueError({
-    what: { en: `--hosts cannot be ${text}`, zh: `--hosts 不能是 ${text}` },
+    what: { en: `invalid value for --hosts: ${text}`, zh: `--hosts 的值无效：${text}` },
     why: {
-      en: "it must be a list of names or addresses with commas, such as node1,student@node2,192.168.1.13:2222",
-      zh: "它必须是用逗号隔开的主机名或 IP 地址，例如 node1,student@node2,192.168.1.13:2222",
+      en: "it must be a comma-separated list of names or addresses, such as node1,student@node2,192.168.1.13:2222",
+      zh: "必须是用逗号分隔的主机名或 IP 地址，例如 node1,student@node2,192.168.1.13:2222",
     },
     hint: {
-      en: "run the command again with such a list after --hosts",
-      zh: "在 --hosts 后面写上这样的列表，再运行一次",
+      en: "pass a list in this form to --hosts",
+      zh: "请按此格式指定 --hosts 后重试",
     },
   });
 }
@@ -62,9 +62,9 @@ function parseAllowFlag(text: string): string {
   const viewers = parseViewers(text);
   if (viewers !== null) return viewers;
   throw commandValueError({
-    what: { en: `--allow cannot be ${text}`, zh: `--allow 不能是 ${text}` },
-    why: { en: `each part must be ${allowSourceRule.en}`, zh: `每一项都必须是${padLatinStart(allowSourceRule.zh)}` },
-    hint: { en: "run the command again with a value such as --allow all", zh: "换一个值再运行，例如 --allow all" },
+    what: { en: `invalid value for --allow: ${text}`, zh: `--allow 的值无效：${text}` },
+    why: { en: `each entry must be ${allowSourceRule.en}`, zh: `每一项都必须是${padLatinStart(allowSourceRule.zh)}` },
+    hint: { en: "run the command again with a value such as --allow all", zh: "请改用其他值后重试，例如 --allow all" },
   });
 }
 
@@ -74,14 +74,14 @@ function parseWithFlag(text: string): string {
   const entries = parseServices(names.join(","));
   if (text === noServices || entries.length === names.length) return formatServices(entries);
   throw commandValueError({
-    what: { en: `--with cannot be ${text}`, zh: `--with 不能是 ${text}` },
+    what: { en: `invalid value for --with: ${text}`, zh: `--with 的值无效：${text}` },
     why: {
-      en: "it must be none, or some of kafka, redis and mysql; your own server is written like redis=node1:6379",
-      zh: "它必须是 none，或者 kafka、redis、mysql 中的几个；你自己的服务器写成 redis=node1:6379",
+      en: "it must be none, or one or more of kafka, redis and mysql; specify your own server as redis=node1:6379",
+      zh: "必须是 none，或 kafka、redis、mysql 中的一个或多个；外部服务器的格式为 redis=node1:6379",
     },
     hint: {
       en: "run the command again with a value such as --with kafka,redis",
-      zh: "换一个值再运行，例如 --with kafka,redis",
+      zh: "请改用其他值后重试，例如 --with kafka,redis",
     },
   });
 }
@@ -90,22 +90,22 @@ function parseInteger(flag: string, value: unknown): number {
   if (/^\d{1,6}$/.test(String(value))) return Number(value);
   const example = `${flag} ${flag === "--ports" ? "free" : 3}`;
   throw commandValueError({
-    what: { en: `${flag} cannot be ${String(value)}`, zh: `${flag} 不能是 ${String(value)}` },
+    what: { en: `invalid value for ${flag}: ${String(value)}`, zh: `${flag} 的值无效：${String(value)}` },
     why:
       flag === "--ports"
         ? {
             en: "it must be auto, classic, free, or the first port of a block",
-            zh: "它必须是 auto、classic、free，或端口段的起始端口",
+            zh: "必须是 auto、classic、free，或端口段的起始端口",
           }
-        : { en: "it must be a whole number", zh: "它必须是整数" },
-    hint: { en: `run the command again with a value such as ${example}`, zh: `换一个值再运行，例如 ${example}` },
+        : { en: "it must be an integer", zh: "必须是整数" },
+    hint: { en: `run the command again with a value such as ${example}`, zh: `请改用其他值后重试，例如 ${example}` },
   });
 }
 
 function conflictingFlagsError(one: string, two: string): StormLabError {
   return wrongUsageError({
-    what: { en: `you cannot use ${one} and ${two} together`, zh: `${one} 和 ${two} 不能同时使用` },
-    why: { en: "both decide the same thing, so only one can apply", zh: "它们决定的是同一件事，只能有一个生效" },
+    what: { en: `${one} and ${two} cannot be used together`, zh: `${one} 和 ${two} 不能同时使用` },
+    why: { en: "both options control the same setting", zh: "这两个选项控制的是同一项设置" },
     hint: { en: "remove one of them", zh: "去掉其中一个" },
   });
 }
