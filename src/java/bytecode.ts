@@ -54,16 +54,16 @@ export function requireBytecode(
 const bytecodeTooNewError = defineError({
   code: "SL-JAR-JAVA",
   meaning: {
-    en: "A jar was compiled for a newer Java than this machine or a node has.",
+    en: "A jar was compiled for a newer Java version than the one on this machine or on a node.",
     zh: "编译 jar 所用的 Java 版本比本机或节点上的新。",
   },
   hint: {
-    en: "Set maven.compiler.release in pom.xml to the older Java and build the jar again, or install the newer Java.",
+    en: "Set maven.compiler.release in pom.xml to the older version and rebuild the jar, or install the newer Java version.",
     zh: "把 pom.xml 里的 maven.compiler.release 设为较旧的版本并重新构建 jar，或安装较新的 Java。",
   },
   exitCode: exitCodes.preflight,
   describe: (jar: string, part: string | null, needed: number, oldest: number, isOnNode: boolean) => {
-    const where = isOnNode ? { en: "a node of the cluster", zh: "集群的节点" } : { en: "this machine", zh: "本机" };
+    const where = isOnNode ? { en: "a cluster node", zh: "集群的节点" } : { en: "this machine", zh: "本机" };
     const release = `<maven.compiler.release>${oldest}</maven.compiler.release>`;
     return {
       what: {
@@ -77,12 +77,12 @@ const bytecodeTooNewError = defineError({
       hint:
         part === null
           ? {
-              en: `write ${release} among the properties in pom.xml, then: mvn clean package`,
-              zh: `在 pom.xml 的 properties 里写上 ${release}，再运行：mvn clean package`,
+              en: `add ${release} to the properties in pom.xml, then run \`mvn clean package\``,
+              zh: `请在 pom.xml 的 properties 中添加 ${release}，然后运行 \`mvn clean package\``,
             }
           : {
-              en: `name a version of its library for Java ${oldest} in pom.xml, then: mvn clean package`,
-              zh: `在 pom.xml 里改用这个库支持 Java ${oldest} 的版本，再运行：mvn clean package`,
+              en: `in pom.xml, use a version of that library that supports Java ${oldest}, then run \`mvn clean package\``,
+              zh: `请在 pom.xml 中改用该库支持 Java ${oldest} 的版本，然后运行 \`mvn clean package\``,
             },
     };
   },

@@ -73,7 +73,9 @@ async function openJar(fs: FileSystem, path: string): Promise<FileHandle> {
   if (stat?.kind !== "file")
     throw invalidJarError(
       path,
-      stat === null ? { en: "there is no such file", zh: "没有这个文件" } : { en: "it is a folder", zh: "它是文件夹" },
+      stat === null
+        ? { en: "the file does not exist", zh: "文件不存在" }
+        : { en: "it is a folder", zh: "该路径是文件夹" },
     );
   return fs.open(path, "read").catch((error: unknown) => {
     throw invalidJarError(path, { en: "it cannot be read", zh: "无法读取" }, error);
@@ -95,12 +97,12 @@ function readJavaVersion(bytes: Buffer, entry: ZipEntry): number {
 async function readDirectory(file: FileHandle, path: string): Promise<ZipEntry[]> {
   const size = await file.size();
   const places = locateZipDirectory(await read(file, Math.max(0, size - zipTailBytes), size), size);
-  if (places === null) throw invalidJarError(path, { en: "it is not a zip archive", zh: "它不是 zip 压缩包" });
+  if (places === null) throw invalidJarError(path, { en: "it is not a zip archive", zh: "该文件不是 zip 压缩包" });
   for (const { from, to, shift } of places) {
     const entries = parseZipDirectory(await read(file, from, to), shift);
     if (entries !== null) return entries;
   }
-  throw invalidJarError(path, { en: "its list of files is broken", zh: "它的文件列表已损坏" });
+  throw invalidJarError(path, { en: "its file list is corrupted", zh: "文件列表已损坏" });
 }
 
 async function read(file: FileHandle, from: number, to: number): Promise<Buffer> {

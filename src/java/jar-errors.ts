@@ -52,12 +52,12 @@ export function requireClass(
 export const jarClassError = defineError({
   code: "SL-JAR-CLASS",
   meaning: {
-    en: "The command names no class that submits the topology, or the jar does not have that class.",
+    en: "The class that submits the topology was not specified or is not in the jar.",
     zh: "没有指定提交 topology 的主类，或 jar 里没有这个类。",
   },
   hint: {
-    en: "Write the class's full name after the jar: storm-lab submit APP.jar org.example.WordCountTopology.",
-    zh: "在 jar 后面写出完整的类名：storm-lab submit APP.jar org.example.WordCountTopology。",
+    en: "Specify the fully qualified class name after the jar: `storm-lab submit APP.jar org.example.WordCountTopology`.",
+    zh: "请在 jar 之后指定完整的类名：`storm-lab submit APP.jar org.example.WordCountTopology`。",
   },
   exitCode: exitCodes.usage,
 });
@@ -66,16 +66,16 @@ function nestedClassesError(jar: string): StormLabError {
   const file = basename(jar);
   return jarClassError({
     what: {
-      en: `${file} is packed for Spring Boot or a web server, and not for Storm`,
+      en: `${file} is packaged for Spring Boot or a web server, not for Storm`,
       zh: `${file} 是为 Spring Boot 或 Web 服务器打包的，Storm 无法使用`,
     },
     why: {
-      en: "its classes and libraries are below BOOT-INF or WEB-INF, where Storm does not look for them",
-      zh: "它的类和库放在 BOOT-INF 或 WEB-INF 下面，而 Storm 不会到那里查找",
+      en: "its classes and libraries are under BOOT-INF or WEB-INF, where Storm does not look for them",
+      zh: "其中的类和库位于 BOOT-INF 或 WEB-INF 下，Storm 不会在这些位置查找",
     },
     hint: {
-      en: "name the project's folder instead of the jar; or pack it with maven-shade-plugin instead of spring-boot-maven-plugin",
-      zh: "把 jar 换成项目的文件夹；或者不用 spring-boot-maven-plugin，改用 maven-shade-plugin 打包",
+      en: "specify the project folder instead of the jar, or package it with maven-shade-plugin instead of spring-boot-maven-plugin",
+      zh: "请改为指定项目文件夹，或用 maven-shade-plugin 代替 spring-boot-maven-plugin 打包",
     },
   });
 }
@@ -88,10 +88,10 @@ function classNotFoundError(
 ): StormLabError {
   const file = basename(jar);
   return jarClassError({
-    what: { en: `the command does not say which class of ${file} to run`, zh: `没有写明运行 ${file} 的哪个类` },
+    what: { en: `no main class was specified for ${file}`, zh: `未指定 ${file} 的主类` },
     why: {
-      en: "a jar has many classes; the one that submits the topology must come after the jar, before its arguments",
-      zh: "jar 里有很多类；负责提交 topology 的那个类要写在 jar 之后、它的参数之前",
+      en: "a jar contains many classes, so the one that submits the topology must be specified after the jar and before its arguments",
+      zh: "jar 中包含多个类，必须在 jar 之后、程序参数之前指定提交 topology 的类",
     },
     hint: suggestCommand(formatCommand(command, [jar, guessMainClass(classes) ?? "CLASS"], args)),
   });
@@ -106,13 +106,13 @@ export function wrongClassError(
   const file = basename(jar);
   const meant = suggestClass(mainClass, classes) ?? guessMainClass(classes);
   return jarClassError({
-    what: { en: `${file} has no class ${mainClass}`, zh: `${file} 里没有类 ${mainClass}` },
-    why: { en: "its name is wrong, or its package is missing", zh: "类名写错了，或缺少包名" },
+    what: { en: `class ${mainClass} was not found in ${file}`, zh: `${file} 中未找到类 ${mainClass}` },
+    why: { en: "the class name is incorrect or is missing its package", zh: "类名有误，或缺少包名" },
     hint:
       meant === undefined
         ? {
-            en: `jar tf ${quoteTypedArg(jar)} lists what is in it`,
-            zh: `jar tf ${quoteTypedArg(jar)} 会列出其中的内容`,
+            en: `run \`jar tf ${quoteTypedArg(jar)}\` to list the contents of the jar`,
+            zh: `运行 \`jar tf ${quoteTypedArg(jar)}\` 查看 jar 的内容`,
           }
         : suggestCommand(formatCommand(command, [jar, meant], args)),
   });
@@ -121,11 +121,11 @@ export function wrongClassError(
 export const jarFailedError = defineError({
   code: "SL-JAR-FAILED",
   meaning: {
-    en: "A Java program ended with an error. Java's message shows why.",
+    en: "A Java program exited with an error. The Java output shows the cause.",
     zh: "Java 程序出错退出了，原因见 Java 的输出。",
   },
   hint: {
-    en: "Read the first exception in the output. If the program needs arguments, write them after its class.",
+    en: "Read the first exception in the output. If the program needs arguments, pass them after the class name.",
     zh: "查看输出里的第一个异常。如果程序需要参数，请写在类名后面。",
   },
   exitCode: exitCodes.refused,
@@ -143,13 +143,13 @@ export function submissionBrokenError(callBytesMax: number): StormLabError {
       zh: "nimbus 在接收 topology 时断开了连接",
     },
     why: {
-      en: `the topology is probably too large: its spouts, bolts and conf may take ${limit}`,
+      en: `the topology is probably too large: its spouts, bolts and configuration are limited to ${limit}`,
       zh: `topology 很可能太大：它的 spout、bolt 和配置最多只能占 ${limit}`,
     },
     hint: suggest(
       {
-        en: "load large data in open or prepare, not in a constructor; {0}   shows the size",
-        zh: "在 open 或 prepare 里加载大的数据，不要在构造函数里；{0}   会显示大小",
+        en: "load large data in open or prepare, not in a constructor; run `{0}` to see the size",
+        zh: "请在 open 或 prepare 中加载大量数据，不要在构造函数中加载；运行 `{0}` 查看大小",
       },
       "storm-lab logs nimbus",
     ),
@@ -164,26 +164,26 @@ export function noJavaOnNodesError(versions: string, source: JavaSource): StormL
   const hints = {
     local: suggest(
       {
-        en: "the supervisors do not find this terminal's Java; {0}   shows how to restart them",
-        zh: "supervisor 找不到这个终端里的 Java；{0}   会给出重启它们的命令",
+        en: "the supervisors cannot find the Java that this terminal uses; run `{0}` to see how to restart them",
+        zh: "supervisor 找不到当前终端使用的 Java；运行 `{0}` 查看重启 supervisor 的命令",
       },
       "storm-lab doctor",
     ),
     image: suggest(
       {
-        en: "install Java on this machine, such as the package openjdk-17-jre-headless; then run {0}",
-        zh: "在本机安装 Java，例如软件包 openjdk-17-jre-headless，再运行 {0}",
+        en: "install Java on this machine (for example, the openjdk-17-jre-headless package), then run `{0}`",
+        zh: "请在本机安装 Java（例如 openjdk-17-jre-headless 软件包），然后运行 `{0}`",
       },
       "storm-lab up",
     ),
     host: {
-      en: "unpack JDK 17 into ~/.jdks on the nodes, and wait a minute; or ask the cluster's owner to submit with --fetch-jdk",
+      en: "unpack JDK 17 into ~/.jdks on the nodes and wait a minute, or ask the cluster owner to submit with --fetch-jdk",
       zh: "把 JDK 17 解压到各节点的 ~/.jdks，集群一分钟内就会发现。也可以请集群的所有者用 --fetch-jdk 提交一次",
     },
   };
   return apacheJavaError({
-    what: { en: "no node of this cluster can run Java topologies", zh: "这个集群没有能运行 Java topology 的节点" },
-    why: { en: `they need Java 17 or later (${versions})`, zh: `需要 Java 17 或更新的版本（${versions}）` },
+    what: { en: "no node in this cluster can run Java topologies", zh: "这个集群没有能运行 Java topology 的节点" },
+    why: { en: `Java 17 or later is required (${versions})`, zh: `需要 Java 17 或更新的版本（${versions}）` },
     hint: hints[source],
   });
 }
@@ -206,13 +206,13 @@ export function stormTooOldError(
       zh: `Apache Storm ${version} 太旧，无法在这里运行 jar`,
     },
     why: {
-      en: `STORM_HOME or --storm-home names ${home}, but storm-lab needs Storm 2 or later`,
+      en: `STORM_HOME or --storm-home points to ${home}, but storm-lab requires Storm 2 or later`,
       zh: `STORM_HOME 或 --storm-home 指向 ${home}，而 storm-lab 需要 Storm 2 或更新的版本`,
     },
     hint: suggest(
       {
-        en: "{0}   and leave out --storm-home; then storm-lab gets the right Storm itself",
-        zh: "{0}   并去掉 --storm-home；storm-lab 会自己获取合适的 Storm",
+        en: "run `{0}` and omit --storm-home, so that storm-lab downloads the right Storm version",
+        zh: "请运行 `{0}` 并去掉 --storm-home，storm-lab 会自动获取合适版本的 Storm",
       },
       unset,
     ),
@@ -241,7 +241,7 @@ export const jarError = defineError({
   code: "SL-JAR",
   meaning: { en: "The file is not a jar, or it is damaged.", zh: "指定的文件不是 jar，或已经损坏。" },
   hint: {
-    en: "build it again, for example with mvn package, and give the path of the jar",
-    zh: "重新构建它（例如 mvn package），再指定 jar 的路径",
+    en: "rebuild the jar, for example with `mvn package`, and specify its path",
+    zh: "请重新构建（例如运行 `mvn package`），然后指定 jar 的路径",
   },
 });

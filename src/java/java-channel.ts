@@ -69,7 +69,7 @@ export async function spawnJava<Remote, Local extends object>(
     const cause = brokenLine;
     for (const each of [lines, streams.stdout, streams.stderr]) each.end();
     if (cause !== null) onOutput("stderr", cause);
-    channel.close(new Error(`Java has ended: ${signal ?? code}`));
+    channel.close(new Error(`Java exited: ${signal ?? code}`));
   });
   scope.defer(() => {
     child.signal("SIGKILL");

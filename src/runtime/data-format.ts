@@ -21,7 +21,8 @@ type DataKind = keyof typeof dataFormats;
 /** What a user can do who no longer has the version that wrote the data. */
 const alternatives: Readonly<Record<DataKind, Text>> = {
   clusterFolder: {
-    en: "delete this folder on each of the cluster's machines, remove any containers, and restart the machines to end its processes",
+    en: `delete this folder on each of the cluster's machines, remove any containers, and restart the machines to stop \
+the cluster's processes`,
     zh: "在集群的每台机器上删除这个文件夹，删除它的容器（如果有），再重启机器来结束它的进程",
   },
   state: { en: "give the topology and its states new names", zh: "给 topology 和它的状态换新的名字" },
@@ -60,20 +61,23 @@ export async function requireFolderFormat({ fs }: Runtime, folder: string): Prom
 const dataFormatError = defineError({
   code: "SL-DATA-FORMAT",
   meaning: {
-    en: "Stored data has a format number that this version of storm-lab does not know.",
-    zh: "保存的数据带有这个版本的 storm-lab 不认识的格式编号。",
+    en: "Stored data uses a format version that this version of storm-lab does not support.",
+    zh: "当前版本的 storm-lab 不支持所保存数据的格式版本。",
   },
-  hint: { en: "use the version that has written it, on all machines", zh: "在所有机器上使用写下这些数据的那个版本" },
+  hint: {
+    en: "on all machines, use the version of storm-lab that wrote the data",
+    zh: "请在所有机器上使用写入这些数据的 storm-lab 版本",
+  },
   exitCode: exitCodes.unsupported,
   describe: (kind: DataKind, place: string, format: string) => ({
     what: {
-      en: `${place} has format ${format}, but this storm-lab reads only format ${dataFormats[kind]}`,
-      zh: `${place} 的格式是 ${format}，但这个 storm-lab 只能读格式 ${dataFormats[kind]}`,
+      en: `${place} uses format ${format}, but this version of storm-lab reads only format ${dataFormats[kind]}`,
+      zh: `${place} 的格式版本为 ${format}，但当前 storm-lab 只支持格式版本 ${dataFormats[kind]}`,
     },
-    why: { en: "another version of storm-lab has written it", zh: "它是另一个版本的 storm-lab 写的" },
+    why: { en: "it was written by a different version of storm-lab", zh: "该数据由其他版本的 storm-lab 写入" },
     hint: {
-      en: `use the version that has written it. To start over without its data, ${alternatives[kind].en}`,
-      zh: `请使用写下它的那个版本。如果不要这些数据、想从头开始，请${alternatives[kind].zh}`,
+      en: `use the version that wrote it. To start over without this data, ${alternatives[kind].en}`,
+      zh: `请使用写入该数据的版本。如需放弃这些数据并从头开始，请${alternatives[kind].zh}`,
     },
   }),
 });

@@ -10,9 +10,12 @@ export function isPortTaken(error: unknown): boolean {
 const unresolved = { en: "the machine cannot resolve this host name", zh: "这台机器无法解析这个主机名" };
 const reasons: Readonly<Record<string, Text>> = {
   EADDRINUSE: { en: "another process is using the port", zh: "端口被另一个进程占用" },
-  EACCES: { en: "the port is reserved, or this user may not use it", zh: "端口已被保留，或者当前用户无权使用它" },
+  EACCES: {
+    en: "the port is reserved, or this user is not allowed to use it",
+    zh: "端口已被保留，或者当前用户无权使用它",
+  },
   EADDRNOTAVAIL: {
-    en: "the address, or the one that the name resolves to, does not belong to this machine",
+    en: "the address, or the address that the name resolves to, does not belong to this machine",
     zh: "这个地址（或这个名字解析出的地址）不属于这台机器",
   },
   ENOTFOUND: unresolved,
@@ -26,6 +29,6 @@ export function describeListenFailure(error: unknown): Text {
 
 /** The advice for a failure that another port would not cure. */
 export const checkAddressHint: Text = {
-  en: `compare the address in the configuration and in the hosts file with what "ip address" shows on this machine`,
-  zh: "把配置和 hosts 文件里的地址与这台机器上 ip address 显示的地址核对一下",
+  en: "compare the address in the configuration and the hosts file with the output of `ip address` on this machine",
+  zh: "请将配置和 hosts 文件中的地址与本机 `ip address` 的输出进行核对",
 };

@@ -45,7 +45,7 @@ export class Scope implements AsyncDisposable {
     this.#timers = timers;
     this.#ended.catch((error: unknown) => {
       if (!this.#isWatched && this.#taskErrors.length > 0)
-        log?.error(`A background task has failed: ${getErrorMessage(error)}`, { error });
+        log?.error(`A background task failed: ${getErrorMessage(error)}`, { error });
     });
     if (parent?.aborted === true) this.#beginClose();
     else parent?.addEventListener("abort", () => this.#beginClose(), { signal: this.signal });

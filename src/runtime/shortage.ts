@@ -22,23 +22,27 @@ export function toShortageError(error: unknown): StormLabError | null {
 const diskFullError = defineError({
   code: "SL-DISK-FULL",
   meaning: {
-    en: "A disk has no space left, or your quota on it is used up.",
-    zh: "磁盘没有空间了，或你的配额已用完。",
+    en: "A disk is full, or you have exceeded your quota on it.",
+    zh: "磁盘空间不足，或你的配额已用完。",
   },
   hint: {
-    en: "Delete what you do not need. On Linux and macOS, df -h shows the disks, and du -sh ~/.storm-lab shows storm-lab's share.",
-    zh: "删除不需要的文件。在 Linux 和 macOS 上，df -h 会列出各个磁盘，du -sh ~/.storm-lab 会显示 storm-lab 占用的空间。",
+    en: `Delete files that you don't need. On Linux and macOS, \`df -h\` shows disk usage, and \`du -sh ~/.storm-lab\` \
+shows how much space storm-lab uses.`,
+    zh: "请删除不需要的文件。在 Linux 和 macOS 上，可用 `df -h` 查看磁盘用量，用 `du -sh ~/.storm-lab` 查看 storm-lab 占用的空间。",
   },
   exitCode: exitCodes.preflight,
   describe: (path: string, cause: Error) => ({
     what: describeFullDisk(path),
-    why: { en: "there is no space left, or your quota is used up", zh: "没有剩余空间，或你的配额已用完" },
+    why: { en: "there is no space left, or you have exceeded your quota", zh: "没有剩余空间，或你的配额已用完" },
     hint: isWindows
       ? {
-          en: "delete what you do not need; Explorer shows the disks under This PC",
-          zh: "删除不需要的文件；资源管理器的“此电脑”里会列出各个磁盘",
+          en: "delete files that you don't need; File Explorer shows disk usage under This PC",
+          zh: "请删除不需要的文件；可在资源管理器的“此电脑”中查看磁盘用量",
         }
-      : { en: "delete what you do not need; df -h shows the disks", zh: "删除不需要的文件；df -h 会列出各个磁盘" },
+      : {
+          en: "delete files that you don't need; run `df -h` to see disk usage",
+          zh: "请删除不需要的文件；运行 `df -h` 查看磁盘用量",
+        },
     cause,
   }),
 });
@@ -50,7 +54,7 @@ const tooManyFilesError = defineError({
     zh: "一个进程或整台机器打开的文件和连接数已达上限。",
   },
   hint: {
-    en: "raise the limit (LimitNOFILE= of a systemd unit, nofile in /etc/security/limits.conf), then restart the process",
+    en: "raise the limit (LimitNOFILE= in a systemd unit, or nofile in /etc/security/limits.conf), then restart the process",
     zh: "提高上限（systemd 单元的 LimitNOFILE=，或 /etc/security/limits.conf 的 nofile），然后重新启动",
   },
   exitCode: exitCodes.preflight,
@@ -62,8 +66,8 @@ const tooManyFilesError = defineError({
           zh: "这个进程打开的文件和连接数已达上限",
         },
     why: {
-      en: "it has many connections, or its limit is low; ulimit -n shows the limit",
-      zh: "连接太多，或上限太低；ulimit -n 会显示上限",
+      en: "there are too many connections, or the limit is too low; run `ulimit -n` to see the limit",
+      zh: "连接过多或上限过低；运行 `ulimit -n` 查看上限",
     },
     cause,
   }),

@@ -8,7 +8,7 @@ export const selfProgram = "storm-lab";
 export const spawnError = defineError({
   code: "SL-PROCESS-SPAWN",
   meaning: {
-    en: "A child process could not be started: no such program, no permission, or no room for another process.",
+    en: "A child process could not be started: the program does not exist, permission was denied, or the process limit was reached.",
     zh: "无法启动子进程：没有这个程序、没有权限，或进程数已达上限。",
   },
   hint: {
@@ -16,11 +16,11 @@ export const spawnError = defineError({
     zh: "检查程序的路径、权限、工作目录和输出文件",
   },
   describe: (program: string, code: string, cause?: unknown) => ({
-    what: { en: `The process ${program} could not be started: ${code}.`, zh: `无法启动进程 ${program}：${code}` },
+    what: { en: `Could not start process ${program}: ${code}.`, zh: `无法启动进程 ${program}：${code}` },
     why:
       code === "ENOENT"
         ? { en: "The program or the folder does not exist.", zh: "程序或文件夹不存在" }
-        : { en: "The operating system refused it.", zh: "操作系统拒绝了" },
+        : { en: "The operating system refused to start the process.", zh: "操作系统拒绝启动该进程" },
     retriable: code === "EAGAIN",
     cause,
   }),

@@ -68,7 +68,7 @@ function describeSharing(routes: readonly Route[]): Text | null {
   if (addresses.length < 2) return null;
   const title = serverTitles[server];
   return {
-    en: `${addresses.join(" and ")} share one ${title} here; if the program expects separate servers, its results are wrong`,
+    en: `${addresses.join(" and ")} share one ${title} here; if the program expects separate servers, its results will be wrong`,
     zh: `${addresses.join(" 和 ")} 在这里共用一个 ${title}；如果程序需要的是各自独立的服务器，结果就会出错`,
   };
 }
@@ -82,7 +82,7 @@ function mayReplaceLocalServer({ server, address, outcome }: Route): boolean {
 function describeReplacement({ server, address }: Route): Text {
   const title = serverTitles[server];
   return {
-    en: `nothing answered at ${address}, so storm-lab's ${title} took its place; if that server is yours, add --allow-host localhost`,
+    en: `nothing responded at ${address}, so storm-lab's ${title} is used instead; if that server is yours, add --allow-host localhost`,
     zh: `${address} 没有应答，所以改用了 storm-lab 的 ${title}；如果那是你自己的服务器，请加上 --allow-host localhost`,
   };
 }
@@ -90,8 +90,8 @@ function describeReplacement({ server, address }: Route): Text {
 function describeBypass({ server, address, service }: Route): Text {
   const title = serverTitles[server];
   return {
-    en: `a server answers at ${address}, so the program uses it instead of the ${title} at ${service} in cluster.yaml`,
-    zh: `${address} 上有服务器应答，所以程序用的是它，而不是 cluster.yaml 里 ${service} 上的 ${title}`,
+    en: `a server is responding at ${address}, so the program uses it instead of the ${title} at ${service} from cluster.yaml`,
+    zh: `${address} 上有服务器响应，因此程序将使用该服务器，而不是 cluster.yaml 中位于 ${service} 的 ${title}`,
   };
 }
 

@@ -50,24 +50,24 @@ function notSingleFileError(path: string | null): StormLabError {
     what:
       path === null
         ? {
-            en: "this storm-lab is not a single file, so it cannot be copied to hosts",
-            zh: "这个 storm-lab 不是单文件版，无法复制到主机",
+            en: "this build of storm-lab is not a single executable, so it cannot be copied to hosts",
+            zh: "当前的 storm-lab 不是单文件版，无法复制到主机",
           }
-        : { en: `the executable ${path} does not exist`, zh: `没有可执行文件 ${path}` },
+        : { en: `the executable ${path} does not exist`, zh: `可执行文件 ${path} 不存在` },
     why:
       path !== null
         ? {
-            en: "STORM_LAB_EXECUTABLE names no file, or the file was removed",
+            en: "STORM_LAB_EXECUTABLE does not point to a file, or the file was removed",
             zh: "STORM_LAB_EXECUTABLE 指向的不是文件，或文件已被删除",
           }
         : {
-            en: "it was installed with npm, or runs from its sources. Hosts need a single file",
-            zh: "它是用 npm 安装的，或直接从源码运行；主机需要单文件版",
+            en: "storm-lab was installed with npm or is running from source, but hosts need a single executable",
+            zh: "storm-lab 是通过 npm 安装或直接从源码运行的，而主机需要单文件版",
           },
     hint: suggest(
       {
-        en: "{0}   in the sources builds dist/storm-lab; run that, or name it in STORM_LAB_EXECUTABLE",
-        zh: "在源码中运行 {0} 会生成 dist/storm-lab；直接运行它，或用 STORM_LAB_EXECUTABLE 指明",
+        en: "run `{0}` in the source tree to build dist/storm-lab, then run that file or set STORM_LAB_EXECUTABLE to its path",
+        zh: "请在源码目录中运行 `{0}` 生成 dist/storm-lab，然后直接运行该文件，或通过 STORM_LAB_EXECUTABLE 指定其路径",
       },
       "npm run build:binary -- --for linux-x64",
     ),

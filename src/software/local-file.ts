@@ -24,7 +24,7 @@ export async function* readFrom(
       const size = Math.min(reusesBuffer ? chunkBytes.reused : chunkBytes.fresh, end - position);
       chunk = reusesBuffer && chunk !== undefined ? chunk.subarray(0, size) : Buffer.allocUnsafe(size);
       const count = await handle.read(chunk, position);
-      if (count === 0) throw new FsError("EIO", path, `${path} became shorter while it was read`);
+      if (count === 0) throw new FsError("EIO", path, `${path} was truncated while it was being read`);
       yield chunk.subarray(0, count);
       position += count;
     }

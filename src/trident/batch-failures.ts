@@ -54,7 +54,7 @@ export class BatchFailures {
     const nowMs = runtime.clock.monotonicMs();
     if (isLocalRun(this.#context) ? failures > failuresMin : nowMs < this.#reportDueMs) return;
     this.#reportDueMs = nowMs + reportMs;
-    const batch = { en: `batch ${txid} keeps failing`, zh: `批次 ${txid} 一再失败` };
+    const batch = { en: `batch ${txid} keeps failing`, zh: `批次 ${txid} 反复失败` };
     reportError(markRetried(setFailedInput(thrown, await this.#describe(batch, txid, tuple))));
   }
 

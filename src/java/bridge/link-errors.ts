@@ -29,11 +29,12 @@ const primitives: Readonly<Record<string, string>> = {
 export const linkError = defineError({
   code: "SL-JAR-LINK",
   meaning: {
-    en: "A jar was built for another Storm, and uses something that the running Storm no longer has or calls.",
-    zh: "jar 是为另一个版本的 Storm 构建的，用到了当前 Storm 已删除或不再调用的东西。",
+    en: "A jar was built for a different Storm version and uses an API that the running version no longer provides or calls.",
+    zh: "jar 是为其他版本的 Storm 构建的，使用了当前 Storm 已删除或不再调用的 API。",
   },
   hint: {
-    en: "Make the suggested change, and build the jar for the running Storm. If that code never runs, set STORM_LAB_LINK_CHECK=warn.",
+    en: `Make the suggested change and rebuild the jar for the running Storm version. If that code never runs, set \
+STORM_LAB_LINK_CHECK=warn.`,
     zh: "按错误信息修改代码，再用当前的 Storm 重新构建 jar。如果那段代码不会运行，可设置 STORM_LAB_LINK_CHECK=warn。",
   },
   exitCode: exitCodes.preflight,
@@ -45,13 +46,13 @@ export const linkError = defineError({
     const steps = join(
       [
         ...pickExamples(problems).map(advise),
-        { en: `name Storm ${stormVersion} in pom.xml`, zh: `在 pom.xml 里改用 Storm ${stormVersion}` },
-        { en: "then: mvn clean package", zh: "再运行：mvn clean package" },
+        { en: `use Storm ${stormVersion} in pom.xml`, zh: `在 pom.xml 里改用 Storm ${stormVersion}` },
+        { en: "then run `mvn clean package`", zh: "然后运行 `mvn clean package`" },
       ].filter((step) => step !== null),
     );
     return {
       what: {
-        en: `${file} was built for ${built.en}, and does not work with Storm ${stormVersion}`,
+        en: `${file} was built for ${built.en} and does not work with Storm ${stormVersion}`,
         zh: `${file} 是为 ${built.zh} 构建的，无法在 Storm ${stormVersion} 上运行`,
       },
       why: list,
@@ -65,7 +66,7 @@ export function formatLinkWarning({ jar, stormVersion }: LinkFacts, problems: re
   const file = basename(jar);
   const list = formatProblems(problems);
   return {
-    en: `a part of ${file} may fail with Storm ${stormVersion}: ${list.en}. If it does, use its version for Storm ${stormVersion}`,
+    en: `part of ${file} may fail with Storm ${stormVersion}: ${list.en}. If it does, use a version built for Storm ${stormVersion}`,
     zh: `${file} 的一部分在 Storm ${stormVersion} 上可能出错：${list.zh}。如果出错，请改用这部分适用于 Storm ${stormVersion} 的版本`,
   };
 }
@@ -74,15 +75,15 @@ export function formatBundledStormWarning({ jar, stormVersion }: LinkFacts): Tex
   const file = basename(jar);
   const scope = "<scope>provided</scope>";
   return {
-    en: `${file} contains Apache Storm itself, and Storm ${stormVersion} runs in its place. Write ${scope} for Storm in pom.xml`,
-    zh: `${file} 里包含 Apache Storm 本身，实际运行的是 Storm ${stormVersion}。请在 pom.xml 里给 Storm 写上 ${scope}`,
+    en: `${file} bundles Apache Storm, but Storm ${stormVersion} is used instead. Add ${scope} to the Storm dependency in pom.xml`,
+    zh: `${file} 中打包了 Apache Storm，但实际使用的是 Storm ${stormVersion}。请在 pom.xml 中为 Storm 依赖添加 ${scope}`,
   };
 }
 
 function formatBuiltFor({ builtFor, stormVersion }: LinkFacts, problems: readonly LinkProblem[]): Text {
   if (builtFor !== null && builtFor !== stormVersion) return { en: `Storm ${builtFor}`, zh: `Storm ${builtFor}` };
   const [last] = problems.flatMap((problem) => findChange(problem)?.lastVersion ?? []).sort();
-  if (last === undefined) return { en: "another Storm", zh: "另一个版本的 Storm" };
+  if (last === undefined) return { en: "a different Storm version", zh: "另一个版本的 Storm" };
   return { en: `Storm ${last} or older`, zh: `Storm ${last} 或更早的版本` };
 }
 
@@ -104,11 +105,14 @@ function formatProblem({ kind, className, method, target }: LinkProblem): Text {
   const place = `${className.replaceAll("/", ".")}${method === null || method.name.startsWith("<") ? "" : `.${method.name}`}`;
   if (kind === "missing")
     return {
-      en: `${place} uses ${name}, which this version of Storm lacks`,
-      zh: `${place} 用到了 ${name}，而这个版本的 Storm 没有它`,
+      en: `${place} uses ${name}, which does not exist in this version of Storm`,
+      zh: `${place} 使用了 ${name}，但当前版本的 Storm 中不存在`,
     };
-  if (kind === "unimplemented") return { en: `${place} lacks ${name}`, zh: `${place} 没有实现 ${name}` };
-  return { en: `${place} has ${name}, which Storm never calls`, zh: `${place} 实现的 ${name} 不会被 Storm 调用` };
+  if (kind === "unimplemented") return { en: `${place} does not implement ${name}`, zh: `${place} 没有实现 ${name}` };
+  return {
+    en: `${place} implements ${name}, which Storm never calls`,
+    zh: `${place} 实现的 ${name} 不会被 Storm 调用`,
+  };
 }
 
 /** Returns advice for a problem, or null if recompiling would give a clearer message. */
@@ -118,7 +122,7 @@ function advise(problem: LinkProblem): Text | null {
   if (change !== undefined || library === undefined) return change?.advice ?? null;
   const name = library.replaceAll("/", ".");
   return {
-    en: `import ${name}, and add its library to pom.xml`,
+    en: `import ${name} and add its library to pom.xml`,
     zh: `改为 import ${name}，并在 pom.xml 里加上它所在的库`,
   };
 }

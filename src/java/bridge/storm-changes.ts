@@ -14,11 +14,11 @@ export interface StormChange {
 }
 
 const write = (now: string, before: string): Text => ({
-  en: `write ${now} for ${before}`,
+  en: `replace ${before} with ${now}`,
   zh: `把 ${before} 改成 ${now}`,
 });
 const useLibrary = (artifact: string, name: string): Text => ({
-  en: `add ${artifact} to pom.xml, and import ${name}`,
+  en: `add ${artifact} to pom.xml and import ${name}`,
   zh: `在 pom.xml 里加上 ${artifact}，并 import ${name}`,
 });
 

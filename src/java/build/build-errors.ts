@@ -20,12 +20,12 @@ import { describeTypingMistake } from "./typing-mistakes.ts";
 export function noSourceError(path: string): StormLabError {
   return fileMissingError({
     what: path.endsWith(".java")
-      ? { en: `there is no file ${path}`, zh: `没有文件 ${path}` }
-      : { en: `${path} has no Java source`, zh: `${path} 里没有 Java 源文件` },
-    why: { en: "the path is wrong, or relative to another folder", zh: "路径写错了，或相对路径的起点不对" },
+      ? { en: `file ${path} does not exist`, zh: `文件 ${path} 不存在` }
+      : { en: `${path} contains no Java source files`, zh: `${path} 里没有 Java 源文件` },
+    why: { en: "the path is incorrect or relative to a different folder", zh: "路径有误，或相对路径的起点不正确" },
     hint: {
-      en: "give the path of a .java file, or of a folder with such files",
-      zh: "指定一个 .java 文件，或含有这类文件的文件夹",
+      en: "specify a .java file or a folder that contains .java files",
+      zh: "请指定 .java 文件，或包含 .java 文件的文件夹",
     },
   });
 }
@@ -38,12 +38,12 @@ export function mainClassError(path: string, isAmbiguous: boolean, commands: rea
   return jarClassError({
     what: isAmbiguous
       ? {
-          en: `${path} has ${commands.length} programs`,
+          en: `${path} contains ${commands.length} programs`,
           zh: `${path} 里有 ${commands.length} 个程序`,
         }
       : { en: `${path} has no main method`, zh: `${path} 里没有 main 方法` },
     why: {
-      en: "storm-lab runs one class, whose main submits the topology",
+      en: "storm-lab runs a single class, whose main method submits the topology",
       zh: "storm-lab 只运行一个类，由它的 main 提交 topology",
     },
     hint: adviseCommands(commands),
@@ -52,10 +52,10 @@ export function mainClassError(path: string, isAmbiguous: boolean, commands: rea
 
 function adviseCommands(commands: readonly string[]): Text {
   if (commands.length > commandsInHintMax)
-    return { en: "type one of the commands above", zh: "输入上面的其中一条命令" };
+    return { en: "run one of the commands above", zh: "请运行上面的任意一条命令" };
   if (commands.length > 0) return verbatim(commands.join("\n"));
   return {
-    en: "add public static void main(String[] args), or name a file that has this method",
+    en: "add public static void main(String[] args), or specify a file that has this method",
     zh: "请添加 public static void main(String[] args)，或指定含有这个方法的文件",
   };
 }
@@ -82,12 +82,12 @@ function formatCompileError(folder: string, { source, line, message, details }: 
 const javaCompileError = defineError({
   code: "SL-JAVA-COMPILE",
   meaning: {
-    en: "Java sources do not compile. The error shows the first message of javac or Maven.",
-    zh: "Java 源文件无法编译。错误里有 javac 或 Maven 的第一条消息。",
+    en: "The Java sources failed to compile. The error shows the first message from javac or Maven.",
+    zh: "Java 源文件编译失败。错误信息中包含 javac 或 Maven 的第一条消息。",
   },
   hint: {
-    en: "Correct the line that the message names, and run the command again.",
-    zh: "改正消息指出的那一行，再运行一次。",
+    en: "Fix the reported line and run the command again.",
+    zh: "请修复报错的行，然后重新运行命令。",
   },
 });
 
@@ -107,10 +107,10 @@ export function compileFailedError(folder: string, errors: readonly CompileError
   return javaCompileError({
     what:
       mistake === undefined
-        ? { en: `${file} does not compile${count.en}`, zh: `${file} 无法编译${count.zh}` }
+        ? { en: `${file} failed to compile${count.en}`, zh: `${file} 编译失败${count.zh}` }
         : { en: `${site}: ${mistake.what.en}`, zh: `${site}：${mistake.what.zh}` },
     why: mistake?.isOfSyntax
-      ? { en: `the compiler stops at: ${code}`, zh: `编译器停在了这里：${code}` }
+      ? { en: `the compiler stopped at: ${code}`, zh: `出错的代码：${code}` }
       : verbatim(said.join("\n")),
     hint: mistake?.hint ?? advise(errors),
     exitCode: exitCodes.usage,
@@ -124,15 +124,15 @@ function advise(errors: readonly CompileError[]): Text {
   const [name] = missing;
   if (name !== undefined && errors[0]?.message.includes(name) === true)
     return {
-      en: `if ${name} is a library, name it among the dependencies of a pom.xml in this folder; if it is yours, put its sources here`,
+      en: `if ${name} is a library, add it as a dependency in a pom.xml in this folder; if it is your own code, put its sources here`,
       zh: `如果 ${name} 是第三方库，把它写进这个文件夹里 pom.xml 的 dependencies；如果是你自己的代码，把源文件放到这里`,
     };
   if (errors[0]?.details.some((line) => /symbol: +class /.test(line)) === true)
     return {
-      en: "import that class, or put its source into the same folder, with the same package line",
-      zh: "import 这个类；或把它的源文件放进同一个文件夹，并写上相同的 package 行",
+      en: "import the class, or put its source file in the same folder with the same package declaration",
+      zh: "请导入该类，或将其源文件放入同一文件夹并使用相同的 package 声明",
     };
-  return { en: "correct that line, and run the command again", zh: "改正这一行，再运行一次" };
+  return { en: "fix that line and run the command again", zh: "请修复该行，然后重新运行命令" };
 }
 
 /** Returns undefined unless the error concerns a package or class that code for Java 8 could use. */
@@ -151,18 +151,18 @@ function adviseJdk8({ message, details }: CompileError): Text | undefined {
 export function mavenBuildError(folder: string, run: ToolRun | null, firstError: string | undefined): StormLabError {
   const command = `mvn -f ${quoteTypedArg(folder)} package`;
   return javaCompileError({
-    what: { en: `Maven has built no jar in ${folder}`, zh: `Maven 没有在 ${folder} 里构建出 jar` },
+    what: { en: `Maven did not build a jar in ${folder}`, zh: `Maven 未在 ${folder} 中生成 jar` },
     why:
       run?.code === 0
-        ? { en: "its folder target has no jar with the main class", zh: "它的 target 文件夹里没有包含主类的 jar" }
+        ? { en: "the target folder contains no jar with the main class", zh: "target 文件夹中没有包含主类的 jar" }
         : describeMavenFailure(run === null ? null : { ...run, output: firstError ?? run.output }),
     hint:
       run === null
         ? {
-            en: "install Maven, such as the package maven; a plugin of this pom generates code",
-            zh: "安装 Maven，例如软件包 maven；这个 pom 里有插件要生成代码",
+            en: 'install Maven (for example, the "maven" package), because a plugin in this pom.xml generates code',
+            zh: "该 pom.xml 中有插件需要生成代码，请安装 Maven（例如 maven 软件包）",
           }
-        : suggest({ en: "{0}   shows all of Maven's messages", zh: "{0}   会显示 Maven 的全部输出" }, command),
+        : suggest({ en: "run `{0}` to see the full Maven output", zh: "运行 `{0}` 查看 Maven 的完整输出" }, command),
     exitCode: run === null ? exitCodes.preflight : exitCodes.usage,
   });
 }

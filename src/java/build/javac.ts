@@ -93,6 +93,6 @@ function parseErrors(lines: readonly string[], findSource: (copy: string) => Sou
     if (kind === "error") errors.push({ source: findSource(copy) ?? null, line: Number(line), message, details });
   }
   if (errors.length > 0) return errors;
-  const message = lines.find((line) => !line.startsWith("Picked up ")) ?? "javac has ended without a message";
+  const message = lines.find((line) => !line.startsWith("Picked up ")) ?? "javac exited without a message";
   return [{ source: null, line: 0, message, details: [] }];
 }

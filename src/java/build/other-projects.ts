@@ -29,17 +29,18 @@ export function explainOtherProject(command: JarCommand, path: string, files: re
   if (language === undefined || tool === undefined) return null;
   const { build, plugin, output } = tool;
   const need =
-    plugin === null ? { en: "", zh: "" } : { en: `; it needs the plugin ${plugin}`, zh: `；需要 ${plugin} 插件` };
+    plugin === null ? { en: "", zh: "" } : { en: ` (requires the ${plugin} plugin)`, zh: `（需要 ${plugin} 插件）` };
   return jarClassError({
-    what: { en: `${path} is a project in ${language}`, zh: `${path} 是一个 ${language} 项目` },
+    what: { en: `${path} is a ${language} project`, zh: `${path} 是一个 ${language} 项目` },
     why: {
       en: "storm-lab compiles only Java, but it runs a jar in any language",
       zh: "storm-lab 只编译 Java，但可以运行任何语言的 jar",
     },
     hint: suggest(
       {
-        en: `{0}   in that folder builds a jar with the library of ${language}, below ${output}${need.en}\n{1}   runs it`,
-        zh: `{0}   在那个文件夹里运行，会在 ${output} 下生成带有 ${language} 库的 jar${need.zh}\n{1}   运行这个 jar`,
+        en: `run \`{0}\` in that folder to build a jar under ${output} that includes the ${language} library${need.en}
+then run the jar with \`{1}\``,
+        zh: `请在该文件夹中运行 \`{0}\`，在 ${output} 下生成包含 ${language} 库的 jar${need.zh}\n然后用 \`{1}\` 运行该 jar`,
       },
       build,
       `storm-lab ${command} JAR CLASS`,
@@ -49,15 +50,15 @@ export function explainOtherProject(command: JarCommand, path: string, files: re
 
 function streamparseError(path: string): StormLabError {
   return jarClassError({
-    what: { en: `${path} is a project of streamparse`, zh: `${path} 是一个 streamparse 项目` },
+    what: { en: `${path} is a streamparse project`, zh: `${path} 是一个 streamparse 项目` },
     why: {
       en: "its topology is defined in Python, so streamparse itself must submit it to a cluster",
-      zh: "它的 topology 是用 Python 定义的，所以要由 streamparse 自己提交到集群",
+      zh: "该 topology 使用 Python 定义，必须通过 streamparse 提交到集群",
     },
     hint: suggest(
       {
-        en: "{0}   in that folder submits it to the nimbus that config.json names\n{1}   has the details",
-        zh: "{0}   在那个文件夹里运行，会提交到 config.json 里写的 nimbus\n{1}   有详细说明",
+        en: "run `{0}` in that folder to submit it to the nimbus specified in config.json\nsee `{1}` for details",
+        zh: "请在该文件夹中运行 `{0}`，提交到 config.json 指定的 nimbus\n运行 `{1}` 查看详细说明",
       },
       "sparse submit",
       "storm-lab docs multilang",

@@ -61,7 +61,7 @@ export function openResidentCompiler(
       return (await (await standby.peek())?.channel.call.compile(call.args)) ?? null;
     } catch (error) {
       // Best effort: the build falls back to a new javac process, which reports the error if it persists.
-      context.runtime.log.debug(`The resident compiler has failed: ${getErrorMessage(error)}`);
+      context.runtime.log.debug(`The resident compiler failed: ${getErrorMessage(error)}`);
       await standby.release();
       return null;
     }

@@ -31,8 +31,8 @@ interface Resolution {
 }
 
 const incomplete = {
-  en: "the program may lack a library: Maven is missing, has no network, or refuses pom.xml",
-  zh: "程序可能缺少某个库：本机没有 Maven，或者连不上网络，或者 Maven 不接受 pom.xml",
+  en: "the program may be missing a library: Maven is not installed, has no network access, or rejected pom.xml",
+  zh: "程序可能缺少某个库：本机未安装 Maven、无法连接网络，或 Maven 无法解析 pom.xml",
 };
 
 export const noLibraries: Libraries = { jars: [], failure: null, remember: async () => {} };

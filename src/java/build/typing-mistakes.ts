@@ -33,7 +33,7 @@ export function describeTypingMistake({ message, details }: CompileError): Typin
   const [, kind = "", name] = /^ +symbol: +(class|method|variable) ([^\s(]+)/m.exec(details.join("\n")) ?? [];
   if (name === undefined) return undefined;
   return {
-    what: { en: `Java cannot find the ${kind} ${name} here`, zh: `Java 在这里找不到${kinds[kind]} ${name}` },
+    what: { en: `cannot find ${kind} ${name}`, zh: `找不到${kinds[kind]} ${name}` },
     isOfSyntax: false,
   };
 }
@@ -44,24 +44,26 @@ function describeCharacter(typed: string): TypingMistake | undefined {
   const what =
     meant === " "
       ? {
-          en: "this line has a full-width or non-breaking space, and Java needs a plain one",
-          zh: "这一行有全角空格或不换行空格，Java 只认半角空格",
+          en: "this line contains a full-width or non-breaking space, but Java requires a regular space",
+          zh: "该行含有全角空格或不换行空格，Java 只接受半角空格",
         }
       : {
-          en: `this line has the full-width ${typed} in place of ${meant}`,
+          en: `this line contains a full-width ${typed} instead of ${meant}`,
           zh: `这一行的 ${typed} 是全角（中文）符号，应当写成半角的 ${meant}`,
         };
-  const hint = { en: "switch your input method to English, and type it again", zh: "把输入法切换到英文，再重新输入它" };
+  const hint = {
+    en: "switch your input method to English and retype the character",
+    zh: "请将输入法切换到英文，然后重新输入该字符",
+  };
   return { what, hint, isOfSyntax: true };
 }
 
 function describeSyntax(message: string): Text | undefined {
   const expected = /^'(.)'(?: or ',')? expected$/.exec(message)?.[1];
-  if (expected !== undefined)
-    return { en: `Java expects a ${expected} in this line`, zh: `Java 认为这一行少了一个 ${expected}` };
+  if (expected !== undefined) return { en: `Java expected ${expected} on this line`, zh: `该行缺少 ${expected}` };
   if (message === "unclosed string literal")
-    return { en: 'a string lacks its closing "', zh: '字符串少了结尾的半角引号 "' };
+    return { en: 'a string is missing its closing "', zh: '字符串缺少结尾的半角引号 "' };
   if (message.startsWith("reached end of file"))
-    return { en: "the file ends before each { has its }", zh: "文件已经结束，但还有 { 没有对应的 }" };
+    return { en: "reached the end of the file with an unclosed {", zh: "文件已经结束，但还有 { 没有对应的 }" };
   return undefined;
 }

@@ -15,7 +15,7 @@ export const exceptionRules: readonly Rule[] = [
       what: name("NullPointerException", "Map.get returned null", "Map.get 返回了 null"),
       why: { en: "the map has no value for this key", zh: "map 里没有这个 key 对应的值" },
       hint: {
-        en: "if the key may be new, use getOrDefault(key, …) or check for null; otherwise compare it with the key in put",
+        en: "if the key may be new, use getOrDefault(key, …) or check for null; otherwise compare it with the key that you pass to put",
         zh: "如果 key 可能是第一次出现，请用 getOrDefault(key, …) 或先判断 null；否则请和 put 里的 key 核对",
       },
     }),
@@ -31,10 +31,10 @@ export const exceptionRules: readonly Rule[] = [
   {
     pattern: /^NullPointerException: .* because "this\.([\w$]+)" is null/,
     describe: ([field]) => ({
-      what: name("NullPointerException", `the field "${field}" is null`, `成员变量“${field}”是 null`),
+      what: name("NullPointerException", `field "${field}" is null`, `成员变量“${field}”是 null`),
       why: {
         en: "it was never assigned, or it is transient and lost its value when Storm copied the component",
-        zh: "它从未被赋值；或者它是 transient 的，在 Storm 复制组件时丢掉了值",
+        zh: "该变量从未赋值，或被声明为 transient，在 Storm 复制组件时丢失了值",
       },
       hint: {
         en: `assign this.${field} in open or prepare, without declaring a local variable of the same name`,
@@ -72,7 +72,7 @@ export const exceptionRules: readonly Rule[] = [
     pattern: /^((?:Array)?IndexOutOfBoundsException): Index:? (-?\d+)(?: out of bounds for length|, Size:) (\d+)/,
     describe: ([type = "", index, length]) => ({
       what: name(type, `index ${index} is out of range for length ${length}`, `下标 ${index} 越界，长度只有 ${length}`),
-      why: { en: "indexes run from 0 to the length minus 1", zh: "下标的范围是 0 到长度减 1" },
+      why: { en: "valid indexes range from 0 to the length minus 1", zh: "下标的范围是 0 到长度减 1" },
       hint: {
         en: "check the length first. If the array comes from split, check the separator, which is a regular expression",
         zh: "先检查长度。如果数组来自 split，请检查分隔符，它是一个正则表达式",
@@ -85,7 +85,7 @@ export const exceptionRules: readonly Rule[] = [
       what: name("StringIndexOutOfBoundsException", `${detail}`, `字符串下标越界（${detail}）`),
       why: { en: "the position is outside the string", zh: "这个位置不在字符串的范围内" },
       hint: {
-        en: "check the string's length first; indexOf returns -1 if it finds nothing",
+        en: "check the string length first; indexOf returns -1 if there is no match",
         zh: "先检查字符串的长度；indexOf 找不到时会返回 -1",
       },
     }),
@@ -96,7 +96,7 @@ export const exceptionRules: readonly Rule[] = [
       what: name("ClassCastException", `cannot cast ${from} to ${to}`, `不能把 ${from} 强制转换成 ${to}`),
       why: { en: "a cast does not convert a value to another type", zh: "强制类型转换不会改变值本身的类型" },
       hint: {
-        en: `read the value as ${from}, and then convert it. For any number, use ((Number) value).intValue()`,
+        en: `read the value as ${from} and then convert it. For any numeric type, use ((Number) value).intValue()`,
         zh: `先按 ${from} 读取这个值，再做转换。任何数字都可以用 ((Number) value).intValue()`,
       },
     }),
@@ -112,7 +112,11 @@ export const exceptionRules: readonly Rule[] = [
   {
     pattern: /^ConcurrentModificationException: \n/,
     describe: () => ({
-      what: name("ConcurrentModificationException", "the collection changed during the loop", "遍历期间集合被修改了"),
+      what: name(
+        "ConcurrentModificationException",
+        "the collection was modified during iteration",
+        "遍历期间集合被修改了",
+      ),
       why: {
         en: "this loop adds or removes items, or another task shares the collection",
         zh: "这个循环增删了元素，或者另一个 task 也在使用这个集合",
@@ -126,8 +130,8 @@ export const exceptionRules: readonly Rule[] = [
   {
     pattern: /^NoSuchElementException: (?:No line found)?\n/,
     describe: () => ({
-      what: name("NoSuchElementException", "there is no next item", "已经没有下一个元素了"),
-      why: { en: "the input has ended, or the collection is empty", zh: "输入已经读完，或者集合是空的" },
+      what: name("NoSuchElementException", "there are no more elements", "已经没有下一个元素了"),
+      why: { en: "the end of the input was reached, or the collection is empty", zh: "输入已经读完，或者集合是空的" },
       hint: {
         en: "check hasNext() or isEmpty() first; Storm keeps calling nextTuple after the input has ended",
         zh: "先用 hasNext() 或 isEmpty() 判断；输入读完之后，Storm 仍然会调用 nextTuple",

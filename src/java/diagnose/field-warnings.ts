@@ -40,8 +40,9 @@ export function listStaticFieldWarnings(ownClasses: readonly ClassFile[], mainCl
     .filter((step) => read.has(getFieldKey(step)) && !filledElsewhere.has(getFieldKey(step)));
   return keepFirstOfEachField(lost).map(({ name, site }) =>
     prefixLocation(site, {
-      en: `the static field "${name}" is filled only in the process that submits the topology, so the workers \
-will not see its data. Fill it in open or prepare, or keep the data in a field that is not static`,
+      en:
+        `static field "${name}" is populated only in the process that submits the topology, so the workers will not see ` +
+        "its data. Populate it in open or prepare, or keep the data in a non-static field",
       zh: `静态字段“${name}”只在提交 topology 的进程里被写入，worker 看不到这些数据。请改在 open 或 prepare 里写入，或者把数据放在非静态的成员变量里`,
     }),
   );
@@ -60,8 +61,9 @@ export function listReusedValuesWarnings(ownClasses: readonly ClassFile[]): Text
   });
   return keepFirstOfEachField(reused).map(({ name, site }) =>
     prefixLocation(site, {
-      en: `the Values object "${name}" is changed and emitted again. Storm does not copy it, \
-so earlier tuples may change too. Emit a new Values(…) each time`,
+      en:
+        `Values object "${name}" is modified and emitted again. Storm does not copy it, so earlier tuples may change ` +
+        "too. Emit a new Values(…) each time",
       zh: `同一个 Values 对象“${name}”被修改后再次发出。Storm 不会复制它，所以先前发出的 tuple 也可能跟着改变。请每次都发出一个 new Values(…)`,
     }),
   );

@@ -42,25 +42,30 @@ export function adviseLibraryConflict(
   if (library !== undefined)
     return {
       why: {
-        en: `${caller} needs another version of ${library} than the one that Apache Storm brings`,
+        en: `${caller} needs a different version of ${library} from the one bundled with Apache Storm`,
         zh: `${caller} 需要的 ${library} 版本和 Apache Storm 自带的不同`,
       },
       hint: isOwn(frame)
-        ? { en: `write ${frame} for today's ${library}`, zh: `按现在的 ${library} 改写 ${frame}` }
+        ? {
+            en: `update ${frame} to work with the current ${library}`,
+            zh: `请修改 ${frame}，使其适配当前版本的 ${library}`,
+          }
         : {
-            en: `name a newer version of the library with ${caller} in pom.xml`,
+            en: `in pom.xml, use a newer version of the library that contains ${caller}`,
             zh: `在 pom.xml 里改用 ${caller} 所在的库的较新版本`,
           },
     };
   if (isOwn(frame) || (missingClass.test(type) && findLibrary(owner) === null)) return undefined;
   return {
     why: {
-      en: `two libraries are incompatible: ${caller} needs another version of ${owner}`,
+      en: `two libraries are incompatible: ${caller} needs a different version of ${owner}`,
       zh: `两个库不匹配：${caller} 需要另一个版本的 ${owner}`,
     },
     hint: {
-      en: `name a compatible version of the library with ${owner} in pom.xml; mvn dependency:tree shows the one that Maven has chosen`,
-      zh: `在 pom.xml 里写明 ${owner} 所在的库的匹配版本；mvn dependency:tree 会显示 Maven 现在选的版本`,
+      en:
+        `in pom.xml, specify a compatible version of the library that contains ${owner}; run \`mvn dependency:tree\` to ` +
+        "see which version Maven chose",
+      zh: `请在 pom.xml 中为 ${owner} 所在的库指定兼容的版本；运行 \`mvn dependency:tree\` 查看 Maven 当前选用的版本`,
     },
   };
 }
@@ -93,17 +98,20 @@ export function adviseLibraryFault(
   if (name === undefined) return undefined;
   const line = `${version.split(".", 2).join(".")}.`;
   const last = (name.startsWith("storm-") && lastReleases.find((each) => each.startsWith(line))) || `${line}x`;
-  const check = { en: "if the message names a setting of yours, check that", zh: "如果消息提到了你的配置，请检查它" };
+  const check = {
+    en: "if the message mentions one of your settings, check that setting",
+    zh: "如果错误信息提到了你的配置，请检查该配置",
+  };
   return {
     why: {
-      en: `it was thrown inside the library ${name} ${version}; its stack has no class of the program`,
-      zh: `它是在 ${name} ${version} 这个库内部抛出的，调用栈里没有程序自己的类`,
+      en: `the exception was thrown inside library ${name} ${version}, and the stack trace includes none of the program's classes`,
+      zh: `异常在库 ${name} ${version} 内部抛出，调用栈中没有程序自身的类`,
     },
     hint:
       last === version
         ? check
         : {
-            en: `${check.en}. Otherwise name the last release of its line in pom.xml: ${name} ${last}`,
+            en: `${check.en}. Otherwise use the latest release of that series in pom.xml: ${name} ${last}`,
             zh: `${check.zh}。否则请在 pom.xml 里改用这个系列的最后一个版本：${name} ${last}`,
           },
   };
@@ -112,11 +120,11 @@ export function adviseLibraryFault(
 function adviseJava(caller: string): Advice {
   return {
     why: {
-      en: `${caller} uses an internal API of Java 8, and Apache Storm needs Java 17 or later`,
+      en: `${caller} uses an internal Java 8 API, but Apache Storm requires Java 17 or later`,
       zh: `${caller} 用到了 Java 8 的内部实现，而 Apache Storm 需要 Java 17 或更新的版本`,
     },
     hint: {
-      en: "name a newer version of its library in pom.xml, or run the project in your IDE with JDK 8",
+      en: "use a newer version of that library in pom.xml, or run the project in your IDE with JDK 8",
       zh: "在 pom.xml 里改用它所在的库的较新版本，或者在 IDE 里用 JDK 8 运行这个项目",
     },
   };

@@ -19,8 +19,8 @@ export const javaMistakeError = defineError({
     zh: "Java topology 里有一个常见的错误，例如漏写了 declare，或写错了字段名。",
   },
   hint: {
-    en: "Correct the line that the message names. With --verbose, the command also shows Java's whole stack trace.",
-    zh: "改正消息指出的那一行。加上 --verbose，命令还会显示 Java 完整的调用栈。",
+    en: "Fix the reported line. Add --verbose to see the full Java stack trace.",
+    zh: "请修复报错的行。加上 --verbose 可查看完整的 Java 调用栈。",
   },
   exitCode: exitCodes.refused,
 });
@@ -82,7 +82,7 @@ function listNonJdkFrames({ frames }: JavaException): string[] {
 const fieldAdvice = {
   why: { en: "a tuple has only the fields that its sender declares", zh: "tuple 只有发送方声明过的字段" },
   hint: {
-    en: "write the same name here and in the sender's new Fields(…); upper and lower case differ",
+    en: "use the same name here and in the sender's new Fields(…); field names are case-sensitive",
     zh: "这里和发送方的 new Fields(…) 要写同一个名字，注意区分大小写",
   },
 };
@@ -102,10 +102,10 @@ const rules: readonly Rule[] = [
                 zh: `“${source}”没有调用 declare，而“${bolt}”要读取它的输出`,
               }
             : {
-                en: `"${bolt}" reads the stream "${stream}", which "${source}" does not declare`,
+                en: `"${bolt}" reads stream "${stream}", which "${source}" does not declare`,
                 zh: `“${bolt}”要读取 stream“${stream}”，而“${source}”没有声明它`,
               },
-        why: { en: "a bolt can read only a stream that is declared", zh: "bolt 只能读取声明过的 stream" },
+        why: { en: "a bolt can read only declared streams", zh: "bolt 只能读取声明过的 stream" },
         hint: adviseDeclare(stream),
       },
   },
@@ -116,15 +116,15 @@ const rules: readonly Rule[] = [
         what:
           stream === "default"
             ? {
-                en: "this component emits a tuple, but does not call declare",
+                en: "this component emits a tuple but does not call declare",
                 zh: "这个组件发出了 tuple，却没有调用 declare",
               }
             : {
-                en: `this component emits on the stream "${stream}", which it does not declare`,
+                en: `this component emits on stream "${stream}", which it does not declare`,
                 zh: `这个组件向 stream“${stream}”发出了 tuple，却没有声明它`,
               },
         why: {
-          en: "Storm 1 dropped such a tuple, and Storm 2 refuses it",
+          en: "Storm 1 dropped such tuples, but Storm 2 rejects them",
           zh: "Storm 1 会丢弃这样的 tuple，Storm 2 会报错",
         },
         hint: adviseDeclare(stream),
@@ -138,16 +138,16 @@ const rules: readonly Rule[] = [
       return {
         site: findGroupingSite(outline, bolt, source),
         what: {
-          en: `"${bolt}" reads from "${source}", but no component has this name${list && `; there are: ${list}`}`,
-          zh: `“${bolt}”要读取“${source}”，但没有这个名字的组件${list && `；现有的组件：${list}`}`,
+          en: `"${bolt}" reads from "${source}", but that component does not exist${list && `; available components: ${list}`}`,
+          zh: `“${bolt}”要读取“${source}”，但该组件不存在${list && `；现有组件：${list}`}`,
         },
         why: {
-          en: "a grouping names the component from which the bolt reads",
-          zh: "grouping 里写的是 bolt 要读取的组件",
+          en: "a grouping specifies the component that the bolt reads from",
+          zh: "grouping 用于指定 bolt 要读取的组件",
         },
         hint: {
-          en: "write the name that it has in setSpout or setBolt, or add that component",
-          zh: "写上它在 setSpout 或 setBolt 里的名字，或者加入这个组件",
+          en: "use the name that was passed to setSpout or setBolt, or add that component",
+          zh: "请使用 setSpout 或 setBolt 中指定的名称，或添加该组件",
         },
       };
     },
@@ -191,13 +191,13 @@ const rules: readonly Rule[] = [
       /^IllegalArgumentException: Tuple created with wrong number of fields\. Expected (\d+) fields but got (\d+)/,
     describe: ([declared, emitted]) => ({
       what: {
-        en: `this component emits ${pluralize(Number(emitted), "value")}, but declares ${pluralize(Number(declared), "field")}`,
+        en: `this component emits ${pluralize(Number(emitted), "value")} but declares ${pluralize(Number(declared), "field")}`,
         zh: `这个组件发出了 ${emitted} 个值，却声明了 ${declared} 个字段`,
       },
-      why: { en: "each value of a tuple has one name", zh: "tuple 里的每个值都对应一个字段名" },
+      why: { en: "each value in a tuple must have exactly one field name", zh: "tuple 里的每个值都对应一个字段名" },
       hint: {
-        en: "give new Values(…) and new Fields(…) the same number of arguments",
-        zh: "让 new Values(…) 和 new Fields(…) 的参数一样多",
+        en: "pass the same number of arguments to new Values(…) and new Fields(…)",
+        zh: "请确保 new Values(…) 和 new Fields(…) 的参数个数相同",
       },
     }),
   },
@@ -206,12 +206,12 @@ const rules: readonly Rule[] = [
       /^\w*IndexOutOfBoundsException: Index (\S+) out of bounds for length (\d+)\n\S+\.TupleImpl\.get\w+(?<!ByField)\(/,
     describe: ([index, length]) => ({
       what: {
-        en: `this line reads the position ${index}, but the tuple has ${pluralize(Number(length), "value")}`,
+        en: `this line reads index ${index}, but the tuple has ${pluralize(Number(length), "value")}`,
         zh: `这一行读取下标 ${index}，但 tuple 只有 ${length} 个值`,
       },
-      why: { en: "the first value has the position 0", zh: "第一个值的下标是 0" },
+      why: { en: "indexes start at 0", zh: "第一个值的下标是 0" },
       hint: addTickHint(
-        { en: "compare the position with the sender's new Values(…)", zh: "对照发送方的 new Values(…) 检查下标" },
+        { en: "check the index against the sender's new Values(…)", zh: "对照发送方的 new Values(…) 检查下标" },
         length === "1",
       ),
     }),
@@ -221,10 +221,10 @@ const rules: readonly Rule[] = [
     pattern:
       /^ClassCastException: (?!.*Integer cannot .*\.Long\b)class \S*?(\w+) cannot be cast .*\n\S+\.TupleImpl\.(get\w+)\(/,
     describe: ([type, method]) => ({
-      what: { en: `${method} reads a value of the type ${type}`, zh: `${method} 读到的值是 ${type} 类型` },
+      what: { en: `${method} was called on a value of type ${type}`, zh: `${method} 读到的值是 ${type} 类型` },
       why: { en: "a tuple does not convert its values", zh: "tuple 不会转换值的类型" },
       hint: addTickHint(
-        { en: "read the type that the sender emits", zh: "发送方发出什么类型，就按什么类型读取" },
+        { en: "read the value as the type that the sender emits", zh: "发送方发出什么类型，就按什么类型读取" },
         type === "Integer",
       ),
     }),
@@ -234,11 +234,14 @@ const rules: readonly Rule[] = [
       /^NullPointerException: Cannot invoke "[\w.]+\.storm\.[\w.]+OutputCollector\..* because "(this\.\w+)" is null/,
     describe: ([field]) => ({
       what: {
-        en: `${field} is null, since open or prepare has not set it`,
+        en: `${field} is null because it was not set in open or prepare`,
         zh: `${field} 是 null，因为 open 或 prepare 没有给它赋值`,
       },
-      why: { en: "Storm hands over the collector only once", zh: "Storm 只传入一次 collector" },
-      hint: { en: `write there: ${field} = collector;`, zh: `在那里写上：${field} = collector;` },
+      why: { en: "Storm passes in the collector only once", zh: "Storm 只传入一次 collector" },
+      hint: {
+        en: `add this line to open or prepare: ${field} = collector;`,
+        zh: `请在 open 或 prepare 中添加：${field} = collector;`,
+      },
     }),
   },
   {
@@ -248,21 +251,21 @@ const rules: readonly Rule[] = [
   {
     pattern: /^IllegalArgumentException: (?:Spout|Bolt) has already been declared for id (.+)/,
     describe: ([id]) => ({
-      what: { en: `another component is already named "${id}"`, zh: `已经有一个组件叫“${id}”了` },
-      why: { en: "groupings find a component by its name", zh: "grouping 靠名字找到组件" },
-      hint: { en: "give this component another name", zh: "给这个组件换一个名字" },
+      what: { en: `another component is already named "${id}"`, zh: `已存在名为“${id}”的组件` },
+      why: { en: "groupings refer to components by name", zh: "grouping 通过名称查找组件" },
+      hint: { en: "give this component a different name", zh: "请为该组件改用其他名称" },
     }),
   },
 ];
 
 const otherInputAdvice = {
   why: {
-    en: "this tuple is a tick, or comes from another input of the bolt",
+    en: "this tuple is a tick tuple or comes from another of the bolt's inputs",
     zh: "这个 tuple 是 tick，或来自这个 bolt 的另一个输入",
   },
   hint: {
-    en: "first check TupleUtils.isTick(tuple), or tuple.getSourceComponent()",
-    zh: "先用 TupleUtils.isTick(tuple) 或 tuple.getSourceComponent() 判断一下",
+    en: "check TupleUtils.isTick(tuple) or tuple.getSourceComponent() first",
+    zh: "请先用 TupleUtils.isTick(tuple) 或 tuple.getSourceComponent() 判断来源",
   },
 };
 
@@ -279,12 +282,12 @@ function explainOtherStream(
   return {
     site: findGroupingSite(outline, bolt, source),
     what: {
-      en: `"${bolt}" reads the stream "${stream}", but "${source}" declares only these streams: ${streams.join(", ")}`,
+      en: `"${bolt}" reads stream "${stream}", but "${source}" declares only these streams: ${streams.join(", ")}`,
       zh: `“${bolt}”要读取 stream“${stream}”，而“${source}”只声明了这些 stream：${streams.join(", ")}`,
     },
     why: defaultStreamRule,
     hint: {
-      en: `name a declared stream in the grouping, as in ${call}; or make "${source}" declare and emit on "${stream}"`,
+      en: `use a declared stream in the grouping, as in ${call}, or make "${source}" declare and emit on "${stream}"`,
       zh: `在 grouping 里写上已声明的 stream，例如 ${call}；或者让“${source}”声明 stream“${stream}”并向它发出 tuple`,
     },
   };
@@ -298,12 +301,12 @@ function explainEmitOnOtherStream(outline: ProgramOutline, className: string, st
   const declare = adviseDeclare(stream);
   return {
     what: {
-      en: `this component emits on the stream "${stream}", but declares only these streams: ${streams.join(", ")}`,
+      en: `this component emits on stream "${stream}" but declares only these streams: ${streams.join(", ")}`,
       zh: `这个组件向 stream“${stream}”发出了 tuple，却只声明了这些 stream：${streams.join(", ")}`,
     },
     why: defaultStreamRule,
     hint: {
-      en: `name a declared stream, as in ${call}; or ${declare.en}`,
+      en: `use a declared stream, as in ${call}, or ${declare.en}`,
       zh: `写上已声明的 stream，例如 ${call}；或者${declare.zh}`,
     },
   };
@@ -321,14 +324,14 @@ function explainUnserializable({ components, assignments }: ProgramOutline, id: 
   const why = { en: "Storm sends a copy of each component to the workers", zh: "Storm 要把每个组件的副本发给 worker" };
   const what = {
     en: `"${id}" holds a ${type}, which is not serializable`,
-    zh: `“${id}”里有一个 ${type}，它不能序列化`,
+    zh: `“${id}”持有一个无法序列化的 ${type}`,
   };
   // The compiler adds the fields `this$0` for the outer object, and `val$name` for a captured variable.
   if (assignment === undefined || assignment.field.includes("$")) {
     const isInner = assignment?.field.startsWith("this$") === true;
     const hint = isInner
       ? {
-          en: "an inner class holds its outer object, so make the component a static nested class",
+          en: "an inner class holds a reference to its outer object, so make the component a static nested class",
           zh: "内部类会持有外部类的对象，请把这个组件改成 static 的嵌套类",
         }
       : { en: "create that object in open or prepare", zh: "改为在 open 或 prepare 里创建这个对象" };
@@ -338,8 +341,8 @@ function explainUnserializable({ components, assignments }: ProgramOutline, id: 
   return {
     site,
     what: {
-      en: `the field "${field}" of "${id}" holds a ${type}, which is not serializable`,
-      zh: `“${id}”的成员变量“${field}”是一个 ${type}，它不能序列化`,
+      en: `field "${field}" of "${id}" holds a ${type}, which is not serializable`,
+      zh: `“${id}”的成员变量“${field}”是 ${type} 类型，无法序列化`,
     },
     why,
     hint: {

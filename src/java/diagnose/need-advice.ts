@@ -28,7 +28,7 @@ export function adviseNeed(need: UnmetNeed, command: JarCommand): Advice {
 /** Formats the advice for an unmet need as a warning, for a run that continues or has succeeded. */
 export function formatNeedWarning(need: UnmetNeed, command: JarCommand): Text {
   const { why, hint } = adviseNeed(need, command);
-  return { en: `${why.en}. To fix that, ${hint.en}`, zh: `${why.zh}。办法：${hint.zh}` };
+  return { en: `${why.en}. To fix this, ${hint.en}`, zh: `${why.zh}。解决方法：${hint.zh}` };
 }
 
 /** Appends `sentence`, if there is one, to the reason. */
@@ -45,11 +45,11 @@ export function adviseOtherService(name: string): Advice {
   return {
     why: {
       en: `the program uses ${name}, which storm-lab does not provide`,
-      zh: `程序用到了 ${name}，storm-lab 不提供它`,
+      zh: `程序使用了 ${name}，但 storm-lab 不提供该服务`,
     },
     hint: {
-      en: `run the program where ${name} can be reached, or take the part that uses it out of the topology`,
-      zh: `在能连上 ${name} 的地方运行程序，或者把用到它的部分从 topology 里去掉`,
+      en: `run the program where ${name} is reachable, or remove the part of the topology that uses it`,
+      zh: `请在能够连接 ${name} 的环境中运行程序，或从 topology 中删除相关部分`,
     },
   };
 }
@@ -63,7 +63,7 @@ function describeServer(need: MissingServer, reason: Text): Text {
       : { en: `. storm-lab does not provide ${server}`, zh: `。storm-lab 不提供 ${server}` };
   return {
     en: `the program could not connect to ${target.en}: ${reason.en}${other.en}`,
-    zh: `程序连不上 ${target.zh}：${reason.zh}${other.zh}`,
+    zh: `程序无法连接 ${target.zh}：${reason.zh}${other.zh}`,
   };
 }
 
@@ -71,15 +71,17 @@ function suggestServer({ kind, host, server }: MissingServer, command: JarComman
   const service = services[server ?? ""];
   if (service === undefined && kind === "blocked")
     return {
-      en: `add --allow-host ${host} to the same command, if that server is one that you may use`,
+      en: `if you are allowed to use that server, run the command again with --allow-host ${host}`,
       zh: `如果你可以使用这台服务器，请在同一条命令后加上 --allow-host ${host}`,
     };
   if (service === undefined) return kind === "refused" ? startServer : correctAddress;
   if (kind === "serviceDown")
-    return suggest({ en: "{0}   shows its state", zh: "{0}   会显示它的状态" }, "storm-lab status");
+    return suggest({ en: "run `{0}` to check its status", zh: "运行 `{0}` 查看其状态" }, "storm-lab status");
   if (kind === "foreignServer")
     return {
-      en: `stop your own ${server}, so that storm-lab can start one. To let the program change yours, write its address into the program`,
+      en:
+        `stop your own ${server} so that storm-lab can start one. To let the program modify your server instead, put its ` +
+        "address in the program",
       zh: `停止你自己的 ${server}，让 storm-lab 另外启动一个。如果允许程序改动你的服务器，请把它的地址写进程序`,
     };
   const option = `--with ${service}`;
@@ -88,21 +90,22 @@ function suggestServer({ kind, host, server }: MissingServer, command: JarComman
   if (kind === "blocked") {
     const starter = command === "local" || command === "check" ? command : "up";
     return {
-      en: `add --allow-host ${host} if that server is yours. For storm-lab's own ${server}, add ${option} to ${starter}`,
+      en: `add --allow-host ${host} if that server is yours. To use the ${server} that storm-lab provides, add ${option} to ${starter}`,
       zh: `如果那是你自己的服务器，请加上 --allow-host ${host}。要用 storm-lab 的 ${server}，请给 ${starter} 加上 ${option}`,
     };
   }
   if (startsIt)
     return {
-      en: `add ${option} to the same command; it starts ${server} on this machine`,
-      zh: `在同一条命令后加上 ${option}，它会在本机启动 ${server}`,
+      en: `run the command again with ${option} to start ${server} on this machine`,
+      zh: `请加上 ${option} 重新运行命令，以在本机启动 ${server}`,
     };
   const up = `storm-lab up ${option}`;
-  if (host === null || isLoopback(host)) return suggest({ en: "{0}   starts it", zh: "{0}   会启动它" }, up);
+  if (host === null || isLoopback(host))
+    return suggest({ en: "run `{0}` to start it", zh: "运行 `{0}` 启动该服务" }, up);
   return suggest(
     {
-      en: "{0}   starts it on this machine; the program reaches it at localhost",
-      zh: "{0}   会在本机启动它；程序用 localhost 就能连上",
+      en: "run `{0}` to start it on this machine; the program can then reach it at localhost",
+      zh: "运行 `{0}` 在本机启动该服务，之后程序即可通过 localhost 连接",
     },
     up,
   );
@@ -113,34 +116,34 @@ function adviseFile({ path, isWritten, sameNameFile }: MissingFile): Advice {
   if (isWritten)
     return {
       why: {
-        en: `the program could not write ${path}: its folder does not exist`,
-        zh: `程序无法写入 ${path}：它所在的文件夹不存在`,
+        en: `the program could not write ${path}: the parent folder does not exist`,
+        zh: `程序无法写入 ${path}：所在文件夹不存在`,
       },
       hint: {
-        en: "make that folder, or write a path of this machine into the program",
+        en: "create that folder, or change the program to use a path on this machine",
         zh: "创建这个文件夹，或者在程序里改用本机的路径",
       },
     };
   return {
-    why: { en: `the program could not read ${path}: there is no such file`, zh: `程序无法读取 ${path}：没有这个文件` },
+    why: { en: `the program could not read ${path}: the file does not exist`, zh: `程序无法读取 ${path}：文件不存在` },
     hint:
       sameNameFile === undefined
         ? {
-            en: "put the file there, or give the program its right path",
-            zh: "把文件放到那里，或者把正确的路径告诉程序",
+            en: "put the file at that path, or correct the path in the program",
+            zh: "请将文件放到该路径，或为程序指定正确的路径",
           }
         : {
-            en: `write ${sameNameFile} in place of that path; the project has this file`,
-            zh: `把这个路径改成 ${sameNameFile}；项目里有这个文件`,
+            en: `replace that path with ${sameNameFile}, which exists in the project`,
+            zh: `请将该路径改为项目中已有的 ${sameNameFile}`,
           },
   };
 }
 
 function adviseTable({ database, table }: MissingTable): Advice {
   return {
-    why: { en: `the database ${database} has no table ${table}`, zh: `数据库 ${database} 里没有表 ${table}` },
+    why: { en: `table ${table} does not exist in database ${database}`, zh: `数据库 ${database} 中不存在表 ${table}` },
     hint: {
-      en: `give --sql a file that creates it, and that begins with: CREATE DATABASE ${database}; USE ${database};`,
+      en: `use --sql with a file that creates the table and starts with: CREATE DATABASE ${database}; USE ${database};`,
       zh: `用 --sql 指定一个创建这张表的文件，并在文件开头写上：CREATE DATABASE ${database}; USE ${database};`,
     },
   };
@@ -149,7 +152,7 @@ function adviseTable({ database, table }: MissingTable): Advice {
 function resourceInJar(name: string): Advice {
   return {
     why: {
-      en: `the program opens the resource ${name} as a file, but it is inside the jar`,
+      en: `the program opens resource ${name} as a file, but the resource is inside the jar`,
       zh: `程序把资源 ${name} 当作文件打开，但它在 jar 里面`,
     },
     hint: {
@@ -165,17 +168,17 @@ const startServer: Text = {
 };
 
 const correctAddress: Text = {
-  en: "write the address of a server that you can reach into the program",
+  en: "change the program to use the address of a server that you can reach",
   zh: "在程序里改用你能访问的服务器地址",
 };
 
 const clientBug: Advice = {
   why: {
-    en: "the program's ZooKeeper client cannot resolve addresses; version 3.4.14 has that bug since Java 14",
-    zh: "程序的 ZooKeeper 客户端解析不了任何地址；3.4.14 版在 Java 14 及以后有这个缺陷",
+    en: "the program's ZooKeeper client cannot resolve addresses, which is a bug in version 3.4.14 on Java 14 and later",
+    zh: "程序的 ZooKeeper 客户端无法解析地址；这是 3.4.14 版在 Java 14 及更高版本上的缺陷",
   },
   hint: {
-    en: "name org.apache.zookeeper:zookeeper:3.4.6 as a dependency in pom.xml",
+    en: "add org.apache.zookeeper:zookeeper:3.4.6 as a dependency in pom.xml",
     zh: "在 pom.xml 里添加依赖 org.apache.zookeeper:zookeeper:3.4.6",
   },
 };

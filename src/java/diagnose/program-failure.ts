@@ -78,13 +78,13 @@ export function programFailedError(
   const frame = findOwnFrame(chain, run);
   const mistake = findStormMistake(chain, frame, run.ownClasses ?? []);
   if (mistake !== undefined) return javaMistakeError(mistake);
-  const program = { en: `${run.mainClass} of ${basename(run.jar)}`, zh: `${basename(run.jar)} 的 ${run.mainClass}` };
+  const program = { en: `${run.mainClass} in ${basename(run.jar)}`, zh: `${basename(run.jar)} 的 ${run.mainClass}` };
   const known = chain.map((exception) => ({ exception, advice: advise(exception, run) })).find(({ advice }) => advice);
   const exception = known?.exception ?? chain.at(-1);
   const ending =
     code === null
-      ? { en: "was ended by a signal", zh: "被信号结束" }
-      : { en: `ended with exit code ${code}`, zh: `以退出码 ${code} 结束` };
+      ? { en: "was terminated by a signal", zh: "被信号终止" }
+      : { en: `exited with code ${code}`, zh: `已退出，退出码为 ${code}` };
   const how =
     exception === undefined
       ? ending
@@ -136,15 +136,18 @@ function adviseUnknown(chain: readonly JavaException[], frame: string | undefine
   const ofForeseen = run.foreseen == null ? undefined : provideFirst;
   // Java reports an invalid class where the program first uses it, and that class may be one of Storm's.
   if (frame === undefined || chain.at(-1)?.type === "VerifyError")
-    return { why: { en: "Java's own message is above", zh: "原因见上面 Java 的输出" }, hint: ofForeseen ?? readOutput };
+    return { why: { en: "see the Java output above", zh: "原因见上面 Java 的输出" }, hint: ofForeseen ?? readOutput };
   const thrower = chain.at(-1)?.frames.find((each) => isOwnFrame(each, run.mainClass)) ?? frame;
   if (isProgramFrame(thrower, run))
     return {
-      why: { en: `it was thrown at ${thrower}`, zh: `抛出的位置：${thrower}` },
+      why: { en: `the exception was thrown at ${thrower}`, zh: `抛出的位置：${thrower}` },
       hint: ofForeseen ?? correctProgram,
     };
-  const inside = { en: `it was thrown inside a library, at ${thrower}`, zh: `它是在库的内部抛出的，位置是 ${thrower}` };
-  const call = { en: `The program called it at ${frame}`, zh: `程序调用它的位置：${frame}` };
+  const inside = {
+    en: `the exception was thrown inside a library, at ${thrower}`,
+    zh: `异常在库内部抛出，位置为 ${thrower}`,
+  };
+  const call = { en: `The program called the library at ${frame}`, zh: `程序调用该库的位置：${frame}` };
   return {
     why: appendSentence(inside, isProgramFrame(frame, run) ? call : null),
     hint: ofForeseen ?? checkLibraryCall,
@@ -252,11 +255,11 @@ function withFrame({ why, hint }: Advice, frame: string | undefined): Advice {
 function adviseKill(name: string): Advice {
   const kill = `storm-lab kill ${quoteTypedArg(name)} -w 0`;
   return {
-    why: { en: `a topology named ${name} runs on this cluster`, zh: `这个集群上已有名为 ${name} 的 topology` },
+    why: { en: `topology "${name}" is already running on this cluster`, zh: `topology“${name}”已在该集群上运行` },
     hint: suggest(
       {
-        en: "{0}   ends it; or add --replace to the same command",
-        zh: "{0}   会终止它；也可以在同一条命令后加上 --replace",
+        en: "run `{0}` to kill it, or run the command again with --replace",
+        zh: "运行 `{0}` 终止该 topology，或加上 --replace 重新运行命令",
       },
       kill,
     ),
@@ -266,20 +269,20 @@ function adviseKill(name: string): Advice {
 function adviseVersion(version: string): Advice {
   return {
     why: {
-      en: `the jar was built for another version of Storm, and runs on ${version} here`,
+      en: `the jar was built for a different version of Storm, but is running on ${version}`,
       zh: `这个 jar 是为另一个版本的 Storm 构建的，而这里运行的是 ${version}`,
     },
     hint: {
-      en: `name Storm ${version} in pom.xml; then: mvn clean package`,
-      zh: `在 pom.xml 里改用 Storm ${version}；再运行：mvn clean package`,
+      en: `use Storm ${version} in pom.xml, then run \`mvn clean package\``,
+      zh: `请在 pom.xml 中改用 Storm ${version}，然后运行 \`mvn clean package\``,
     },
   };
 }
 
 function adviseLocal({ command }: ProgramRun): Advice {
   const ofSubmit = {
-    en: "on a cluster, a LocalCluster can only submit and kill, and the program calls another method",
-    zh: "在集群上，LocalCluster 只能提交和终止 topology，而程序还要它做别的事",
+    en: "on a cluster, a LocalCluster can only submit and kill topologies, but the program calls another method",
+    zh: "在集群上，LocalCluster 只能提交和终止 topology，而程序调用了其他方法",
   };
   const ofRun = {
     en: "the program creates a LocalCluster, so it is not a client",
@@ -287,51 +290,56 @@ function adviseLocal({ command }: ProgramRun): Advice {
   };
   return {
     why: command === "run" ? ofRun : ofSubmit,
-    hint: { en: `write local for ${command} in the same command`, zh: `把同一条命令里的 ${command} 换成 local` },
+    hint: {
+      en: `run the same command with \`local\` instead of \`${command}\``,
+      zh: `请将命令中的 \`${command}\` 换成 \`local\` 后重新运行`,
+    },
   };
 }
 
 function adviseArguments({ args }: ProgramRun, frame: string): Advice {
   return {
     why: {
-      en: `the program got ${pluralize(args.length, "argument")}, and probably reads one more at ${frame}`,
-      zh: `程序得到 ${args.length} 个参数，而 ${frame} 很可能还要读更多`,
+      en: `the program received ${pluralize(args.length, "argument")} but probably expects another at ${frame}`,
+      zh: `程序收到 ${args.length} 个参数，但 ${frame} 处可能需要更多参数`,
     },
-    hint: { en: "write the program's arguments after the name of its class", zh: "把程序的参数写在类名之后" },
+    hint: { en: "pass the program's arguments after the class name", zh: "把程序的参数写在类名之后" },
   };
 }
 
 const correctProgram = { en: "correct the program or its arguments", zh: "改正程序或它的参数" };
 const readOutput = { en: "look for the first error in the program's output", zh: "在程序的输出里找到第一个错误" };
 const provideFirst = {
-  en: "first give the program what is missing, or take that part out",
-  zh: "先补上程序缺少的东西，或者去掉那一部分",
+  en: "provide what the program is missing first, or remove the part that needs it",
+  zh: "请先提供程序缺少的资源，或删除相关部分",
 };
 const checkLibraryCall = {
-  en: "if the message names a setting, statement or value of yours, check that. Otherwise try a newer version of the library in pom.xml",
-  zh: "如果消息提到了你的配置、语句或数据，请检查它。否则请在 pom.xml 里试试这个库的较新版本",
+  en: `if the message mentions one of your settings, statements or values, check it. Otherwise try a newer version of \
+the library in pom.xml`,
+  zh: "如果错误信息提到了你的配置、语句或数据，请先检查。否则请尝试在 pom.xml 中改用该库的较新版本",
 };
 
 const insideStorm: Advice = {
   why: {
-    en: "it was thrown inside Apache Storm; its stack has no class of the program",
-    zh: "它是在 Apache Storm 内部抛出的，调用栈里没有程序自己的类",
+    en: "the exception was thrown inside Apache Storm, and the stack trace includes none of the program's classes",
+    zh: "异常在 Apache Storm 内部抛出，调用栈中没有程序自身的类",
   },
   hint: {
-    en: "if the message names a key or a class of yours, check that. Otherwise the fault may be Storm's: run the command again",
-    zh: "如果消息提到了你的配置项或类，请检查它。否则可能是 Storm 自己的问题：请再运行一次",
+    en: `if the message mentions one of your keys or classes, check it. Otherwise the problem may be in Storm itself, so \
+try running the command again`,
+    zh: "如果错误信息提到了你的配置项或类，请先检查。否则可能是 Storm 本身的问题，请重试",
   },
 };
 
 const noDrpcServer: Advice = {
   why: {
-    en: "the topology waits for calls from a cluster's DRPC server, and a local run has none",
+    en: "the topology is waiting for calls from a cluster's DRPC server, but a local run does not have one",
     zh: "这个 topology 等待集群的 DRPC 服务器发来调用，而本地运行没有 DRPC 服务器",
   },
   hint: suggest(
     {
-      en: "submit it to a cluster, and call it with {0}. Without a cluster, give its spout a LocalDRPC, and call that in main",
-      zh: "把它提交到集群，再用 {0} 调用。不用集群时，给它的 spout 一个 LocalDRPC，并在 main 里调用",
+      en: "submit the topology to a cluster and call it with `{0}`. Without a cluster, pass a LocalDRPC to the spout and call it in main",
+      zh: "请将 topology 提交到集群，再用 `{0}` 调用。不使用集群时，请向 spout 传入 LocalDRPC，并在 main 中调用",
     },
     "storm-lab drpc call FUNCTION ARGUMENT",
   ),
@@ -339,41 +347,41 @@ const noDrpcServer: Advice = {
 
 const wrongTask: Advice = {
   why: {
-    en: "a tuple for a bolt reached a spout, so a custom grouping has returned a task that is not a target",
+    en: "a tuple meant for a bolt reached a spout, which means that a custom grouping returned a task that is not a target",
     zh: "发给 bolt 的 tuple 到了 spout 那里，说明自定义 grouping 返回的 task 不是它的目标",
   },
   hint: {
-    en: "chooseTasks must return elements of the list that prepare got, not positions in it: targetTasks.get(index)",
+    en: "chooseTasks must return elements of the list passed to prepare, not their indexes: targetTasks.get(index)",
     zh: "chooseTasks 必须返回 prepare 收到的列表里的元素，而不是下标：targetTasks.get(index)",
   },
 };
 
 const badName: Advice = {
-  why: { en: "a topology's name must not contain / . : or \\", zh: "topology 的名字不能含有 / . : 或 \\" },
+  why: { en: "a topology name must not contain / . : or \\", zh: "topology 的名字不能含有 / . : 或 \\" },
   hint: {
-    en: "give it another name in submitTopology; then build and run it again",
+    en: "use a different name in submitTopology, then rebuild and run the program",
     zh: "在 submitTopology 里换一个名字，再重新构建并运行",
   },
 };
 
 const fullHeap: Advice = {
-  why: { en: "the program needs more memory than Java's heap has", zh: "程序需要的内存超过了 Java 堆的大小" },
+  why: { en: "the program needs more memory than the Java heap allows", zh: "程序需要的内存超过了 Java 堆的大小" },
   hint: {
-    en: "keep less data, or name a larger heap in the environment variable STORM_JAR_JVM_OPTS, such as -Xmx4g",
-    zh: "少保存一些数据，或者在环境变量 STORM_JAR_JVM_OPTS 里指定更大的堆，例如 -Xmx4g",
+    en: "keep less data in memory, or set a larger heap in the STORM_JAR_JVM_OPTS environment variable, such as -Xmx4g",
+    zh: "请减少内存中的数据，或通过环境变量 STORM_JAR_JVM_OPTS 增大堆，例如 -Xmx4g",
   },
 };
 
 const noMain: Advice = {
-  why: { en: "this class has no method public static void main", zh: "这个类没有 public static void main 方法" },
-  hint: { en: "name the class that builds the topology", zh: "请写出构建 topology 的那个类" },
+  why: { en: "this class has no public static void main method", zh: "这个类没有 public static void main 方法" },
+  hint: { en: "specify the class that builds the topology", zh: "请指定构建 topology 的类" },
 };
 
 const invalidTopology: Advice = {
-  why: { en: "nimbus has refused the topology", zh: "nimbus 拒绝了这个 topology" },
+  why: { en: "nimbus rejected the topology", zh: "nimbus 拒绝了这个 topology" },
   hint: {
-    en: "correct what the message names; then build and run it again",
-    zh: "改正消息里指出的问题，再重新构建并运行",
+    en: "fix the reported problem, then rebuild and run the program",
+    zh: "请修复所报告的问题，然后重新构建并运行",
   },
 };
 
@@ -385,7 +393,7 @@ function adviseMissingClass({ command }: ProgramRun): Advice {
   return {
     why: { en: "this class is neither in the jar nor in Storm", zh: "jar 和 Storm 里都没有这个类" },
     hint: {
-      en: `name its library in pom.xml. For a finished jar, ${withOptions.en}pack it into the jar with maven-shade-plugin`,
+      en: `add its library to pom.xml. For a prebuilt jar, ${withOptions.en}package it into the jar with maven-shade-plugin`,
       zh: `在 pom.xml 里写上它所在的库。如果运行的是现成的 jar，请${withOptions.zh}用 maven-shade-plugin 把它打进 jar`,
     },
   };

@@ -19,11 +19,11 @@ export const setupRules: readonly Rule[] = [
         zh: `tuple 里有一个 ${type}，它没有注册序列化方式`,
       },
       why: {
-        en: "Storm 1 sent any Serializable value to another worker; Storm 2 sends only registered classes",
+        en: "Storm 1 could send any Serializable value to another worker, but Storm 2 sends only registered classes",
         zh: "Storm 1 能把任何 Serializable 的值发给别的 worker；Storm 2 只发送注册过的类",
       },
       hint: {
-        en: "write conf.registerSerialization(X.class) for that class, or emit strings, numbers, ArrayList and HashMap",
+        en: "call conf.registerSerialization(X.class) for that class, or emit only strings, numbers, ArrayList and HashMap",
         zh: "为这个类写上 conf.registerSerialization(X.class)，或者只发出字符串、数字、ArrayList 和 HashMap",
       },
     }),
@@ -31,10 +31,13 @@ export const setupRules: readonly Rule[] = [
   {
     pattern: /^IllegalArgumentException: Fields for (.+) already set/,
     describe: ([stream]) => ({
-      what: { en: `the stream "${stream}" is declared twice`, zh: `stream“${stream}”被声明了两次` },
-      why: { en: "one call declares all fields of a stream", zh: "一个 stream 的所有字段要在一次调用里声明" },
+      what: { en: `stream "${stream}" is declared twice`, zh: `stream“${stream}”被声明了两次` },
+      why: {
+        en: "all fields of a stream must be declared in a single call",
+        zh: "一个 stream 的所有字段要在一次调用里声明",
+      },
       hint: {
-        en: 'list all fields in one new Fields("a", "b"), or name a second stream with declareStream',
+        en: 'list all fields in one new Fields("a", "b"), or declare a second stream with declareStream',
         zh: '把所有字段写在一个 new Fields("a", "b") 里，或者用 declareStream 声明另一个 stream',
       },
     }),
@@ -42,18 +45,21 @@ export const setupRules: readonly Rule[] = [
   {
     pattern: /^IllegalArgumentException: duplicate field '(.*)'/,
     describe: ([field]) => ({
-      what: { en: `the field "${field}" is listed twice`, zh: `字段“${field}”写了两次` },
-      why: { en: "each value of a tuple needs its own name", zh: "tuple 里的每个值都要有自己的名字" },
-      hint: { en: "rename one of the two fields", zh: "给其中一个字段换个名字" },
+      what: { en: `field "${field}" is listed twice`, zh: `字段“${field}”重复` },
+      why: { en: "each value in a tuple needs a unique name", zh: "tuple 中每个值的字段名必须唯一" },
+      hint: { en: "rename one of the two fields", zh: "请重命名其中一个字段" },
     }),
   },
   {
     pattern: /^IllegalArgumentException: Cannot (do regular emit to direct stream|emitDirect to a task expecting)/,
     describe: ([kind = ""]) => ({
       what: kind.startsWith("do")
-        ? { en: "emit is used on a stream with a direct grouping", zh: "对使用 direct grouping 的 stream 调用了 emit" }
+        ? {
+            en: "emit was called on a stream with a direct grouping",
+            zh: "对使用 direct grouping 的 stream 调用了 emit",
+          }
         : {
-            en: "emitDirect is used on a stream without a direct grouping",
+            en: "emitDirect was called on a stream without a direct grouping",
             zh: "对没有使用 direct grouping 的 stream 调用了 emitDirect",
           },
       ...directAdvice,
@@ -62,13 +68,13 @@ export const setupRules: readonly Rule[] = [
   {
     pattern: /^IllegalArgumentException: (?:Topology|Storm) conf is not (?:json-serializable|valid)/,
     describe: () => ({
-      what: { en: "the conf contains a value that is not valid JSON", zh: "conf 里有不能写成 JSON 的值" },
+      what: { en: "the configuration contains a value that is not valid JSON", zh: "配置中含有无法表示为 JSON 的值" },
       why: {
-        en: "a conf holds only what JSON gives back unchanged; Storm 1 also accepted a long fraction such as 1.0 / 7",
-        zh: "conf 里只能放经过 JSON 之后不变的值；Storm 1 还接受 1.0 / 7 这样的长小数",
+        en: "configuration values must survive a JSON round trip unchanged; Storm 1 also accepted long fractions such as 1.0 / 7",
+        zh: "配置值经 JSON 序列化和反序列化后必须保持不变；Storm 1 还接受 1.0 / 7 这样的长小数",
       },
       hint: {
-        en: "put such a value into the conf as a string, or pass it to the constructor of the spout or bolt",
+        en: "store the value in the configuration as a string, or pass it to the spout or bolt constructor",
         zh: "把这样的值以字符串形式放进 conf，或者把它传给 spout 或 bolt 的构造方法",
       },
     }),
@@ -77,9 +83,15 @@ export const setupRules: readonly Rule[] = [
     pattern: /^IllegalArgumentException: Window .* is more than (topology\.[\w.]+) value/,
     describe: ([key], { components }) => ({
       site: findOnlyWindowSite(components),
-      what: { en: `a window's length plus its slide exceeds ${key}`, zh: `窗口长度加上滑动间隔超过了 ${key}` },
+      what: {
+        en: `the window length plus the sliding interval exceeds ${key}`,
+        zh: `窗口长度加上滑动间隔超过了 ${key}`,
+      },
       why: { en: "a tuple is acked only when it leaves the window", zh: "tuple 要等到离开窗口时才会被 ack" },
-      hint: { en: `raise ${key} in the conf, or shorten the window`, zh: `在 conf 里调大 ${key}，或者缩短窗口` },
+      hint: {
+        en: `increase ${key} in the configuration, or shorten the window`,
+        zh: `在 conf 里调大 ${key}，或者缩短窗口`,
+      },
     }),
   },
   {
@@ -99,7 +111,7 @@ export const setupRules: readonly Rule[] = [
       /^RuntimeException: .*(?:NullPointerException|convert null to int)\n\S+\.reconnect\(.*\n.*\n\S+\.(DRPCClient|NimbusClient)\.<init>/,
     describe: ([client]) => ({
       what: {
-        en: `the conf passed to ${client} lacks Storm's default settings`,
+        en: `the configuration passed to ${client} is missing Storm's default settings`,
         zh: `传给 ${client} 的 conf 里缺少 Storm 的默认配置`,
       },
       why: {
@@ -107,7 +119,7 @@ export const setupRules: readonly Rule[] = [
         zh: "new Config() 是空的，而客户端需要 storm.thrift.transport 等配置项",
       },
       hint: {
-        en: "start from org.apache.storm.utils.Utils.readStormConfig() instead of an empty conf",
+        en: "start from org.apache.storm.utils.Utils.readStormConfig() instead of an empty configuration",
         zh: "不要用空的 conf，改用 org.apache.storm.utils.Utils.readStormConfig() 的返回值",
       },
     }),

@@ -9,11 +9,11 @@ export const originRules: readonly Rule[] = [
     pattern: /^IllegalArgumentException: (.+) does not exist in a tick tuple\n/,
     describe: ([field]) => ({
       what: {
-        en: `this line reads the field "${field}" from a tick tuple, which carries no data`,
+        en: `this line reads field "${field}" from a tick tuple, which carries no data`,
         zh: `这一行从 tick tuple 里读取字段“${field}”，但 tick tuple 不带数据`,
       },
       why: {
-        en: "topology.tick.tuple.freq.secs makes Storm send tick tuples to execute, between the other tuples",
+        en: "topology.tick.tuple.freq.secs makes Storm send tick tuples to execute along with regular tuples",
         zh: "设置了 topology.tick.tuple.freq.secs 之后，execute 除了普通的 tuple，还会收到 tick tuple",
       },
       hint: {
@@ -48,7 +48,7 @@ With several inputs, check getSourceComponent() and getSourceStreamId() first`,
 export function addTickHint(hint: Text, mayBeTick: boolean): Text {
   if (!mayBeTick) return hint;
   return {
-    en: `${hint.en}. If the bolt receives tick tuples, begin execute with: ${skipTicks}`,
+    en: `${hint.en}. If the bolt receives tick tuples, start execute with: ${skipTicks}`,
     zh: `${hint.zh}。如果这个 bolt 会收到 tick tuple，请在 execute 的开头写上：${skipTicks}`,
   };
 }

@@ -62,8 +62,8 @@ export async function supplyJdkLibraries(
       // Much library code never runs, so it must not stop a program on a machine that is offline.
       if (own.some(isCall) || !isStormLabError(error, "SL-DOWNLOAD")) throw error;
       const text = {
-        en: `a library may need ${name}, which Java 8 included. It could not be downloaded, so the program runs without it`,
-        zh: `某个库可能需要 Java 8 自带的 ${name}。它下载失败了，所以程序将在没有它的情况下运行`,
+        en: `a library may need ${name}, which was included in Java 8. It could not be downloaded, so the program will run without it`,
+        zh: `某个库可能需要 Java 8 自带的 ${name}，但下载失败，程序将在缺少该库的情况下运行`,
       };
       context.onEvent({ type: "jarWarning", text });
     }

@@ -38,15 +38,15 @@ export function findLocaleWarning(
   const setting = `-c "topology.worker.childopts=${java8LocaleOption}"`;
   const fix = lacksData
     ? {
-        en: `Java ${javaVersion} lacks the old formats: set JAVA_HOME to JDK 17 or 21 on each machine that runs it`,
+        en: `Java ${javaVersion} no longer includes the old formats: set JAVA_HOME to JDK 17 or 21 on each machine that runs the program`,
         zh: `Java ${javaVersion} 已经没有旧格式：请在运行它的每台机器上把 JAVA_HOME 设为 JDK 17 或 21`,
       }
     : {
-        en: `On Java 9 to ${lastJavaWithData}, Apache Storm's workers get the old formats with ${setting}`,
+        en: `On Java 9 to ${lastJavaWithData}, ${setting} makes Apache Storm workers use the old formats`,
         zh: `在 Java 9 到 ${lastJavaWithData} 上，加上 ${setting} 可以让 Apache Storm 的 worker 使用旧格式`,
       };
   return {
-    en: `this code is for Java 8, which formats and parses dates and numbers differently, so its results may change. ${fix.en}`,
+    en: `this code was written for Java 8, which formats and parses dates and numbers differently, so its results may change. ${fix.en}`,
     zh: `这份代码是为 Java 8 写的，而 Java 8 格式化和解析日期、数字的方式不同，所以结果可能会变。${fix.zh}`,
   };
 }

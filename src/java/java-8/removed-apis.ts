@@ -2,7 +2,7 @@
 import type { Text } from "../../platform/i18n/index.ts";
 
 const advisePom = (artifact: string): Text => ({
-  en: `name ${artifact} among the dependencies in pom.xml`,
+  en: `add ${artifact} to the dependencies in pom.xml`,
   zh: `把 ${artifact} 写进 pom.xml 的 dependencies`,
 });
 const adviseUse = (name: string): Text => ({ en: `use ${name} instead`, zh: `请改用 ${name}` });
@@ -25,8 +25,8 @@ const removedApis: ReadonlyArray<readonly [names: RegExp, hint: Text]> = [
 export function adviseRemovedApi(name: string): { readonly why: Text; readonly hint: Text } | undefined {
   const [, hint] = removedApis.find(([names]) => names.test(name)) ?? [];
   const why = {
-    en: `Oracle's JDK 8 included ${name}, but the Java that runs Storm here does not`,
-    zh: `Oracle 的 JDK 8 自带 ${name}，但这里运行 Storm 的 Java 没有它`,
+    en: `Oracle JDK 8 included ${name}, but the Java version that Storm uses here does not`,
+    zh: `Oracle JDK 8 自带 ${name}，但当前用于运行 Storm 的 Java 不包含它`,
   };
   return hint && { why, hint };
 }

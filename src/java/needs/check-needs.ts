@@ -48,7 +48,7 @@ export async function listSqlFiles({ fs }: Runtime, folder: string): Promise<str
 function describeOther(name: string): Text {
   return {
     en: `The program uses ${name}, which storm-lab does not provide.`,
-    zh: `程序用到了 ${name}，storm-lab 不提供它。`,
+    zh: `程序使用了 ${name}，但 storm-lab 不提供该服务。`,
   };
 }
 
@@ -62,19 +62,19 @@ async function checkFile({ fs }: Runtime, { path, use, site }: FileNeed, folder:
   if (use === "writes" && !systemFeatures.hasDrives && !path.includes("/")) return null;
   if (use === "writes")
     return {
-      en: `${site} writes ${path}, but its folder is not there.`,
+      en: `${site} writes ${path}, but the parent folder does not exist.`,
       zh: `${site} 要写入 ${path}，但它所在的文件夹不存在。`,
     };
   const sameNameFile = folder === null ? undefined : await findSameNameFile(fs, folder, path);
   // Do not warn if the file's folder exists, because the program may be about to create the file.
   if (sameNameFile === undefined && use === "names" && (await exists(dirname(path.replaceAll("\\", "/"))))) return null;
   const missing = {
-    en: `${site} ${use} ${path}, which is not there.`,
+    en: `${site} ${use} ${path}, which does not exist.`,
     zh: `${site} ${use === "reads" ? "要读取" : "用到了"} ${path}，但它不存在。`,
   };
   if (sameNameFile === undefined) return missing;
   return {
-    en: `${missing.en} The project has ${sameNameFile}; write that path in its place.`,
+    en: `${missing.en} The project contains ${sameNameFile}; use that path instead.`,
     zh: `${missing.zh}项目里有 ${sameNameFile}，请改用这个路径。`,
   };
 }

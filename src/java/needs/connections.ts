@@ -72,16 +72,16 @@ function describeConnection(connection: Connection): Text {
 
 /** Why a connection has failed. */
 export const failureReasons = {
-  blocked: { en: "storm-lab has blocked it", zh: "这个连接被 storm-lab 拦下了" },
-  refused: { en: "nothing listens there", zh: "那里没有程序在监听" },
-  unreachable: { en: "that machine does not answer", zh: "那台机器没有响应" },
-  unknownHost: { en: "no machine has that name", zh: "没有叫这个名字的机器" },
+  blocked: { en: "storm-lab blocked the connection", zh: "该连接已被 storm-lab 拦截" },
+  refused: { en: "nothing is listening at that address", zh: "该地址上没有程序在监听" },
+  unreachable: { en: "the host is not responding", zh: "目标主机无响应" },
+  unknownHost: { en: "the host name cannot be resolved", zh: "无法解析主机名" },
   foreignServer: {
-    en: "it is not redirected, because storm-lab has not started the server on this machine",
-    zh: "本机的这种服务器不是 storm-lab 启动的，所以没有重定向",
+    en: "the connection is not redirected, because the server on this machine was not started by storm-lab",
+    zh: "本机上的该服务器不是由 storm-lab 启动的，因此未重定向",
   },
   serviceDown: {
-    en: "storm-lab's server, to which it is redirected, does not answer",
-    zh: "作为重定向目标的 storm-lab 服务器没有应答",
+    en: "the storm-lab server that it is redirected to is not responding",
+    zh: "作为重定向目标的 storm-lab 服务器无响应",
   },
 } as const;

@@ -15,7 +15,7 @@ export function describeMovedPort(line: string): Text | null {
   if (wanted === undefined) return null;
   const reason = describeTakenPort(wanted);
   return {
-    en: `The program's web server listens at port ${port}, since ${reason.en}.`,
+    en: `The program's web server is listening on port ${port}, because ${reason.en}.`,
     zh: `程序的 Web 服务器改用端口 ${port}，因为${reason.zh}。`,
   };
 }
@@ -29,18 +29,21 @@ export function adviseTakenPort({ type, message }: JavaException): Advice | unde
     en: "set server.port to a free port in application.properties or application.yml",
     zh: "在 application.properties 或 application.yml 里把 server.port 设为空闲的端口",
   };
-  const stopPage = { en: `{0}   stops that page; or ${change.en}`, zh: `{0}   会停止这个页面；也可以${change.zh}` };
+  const stopPage = {
+    en: `run \`{0}\` to stop the web UI, or ${change.en}`,
+    zh: `运行 \`{0}\` 停止该页面，或${change.zh}`,
+  };
   return {
-    why: { en: `Spring Boot cannot start, since ${reason.en}`, zh: `Spring Boot 无法启动，因为${reason.zh}` },
+    why: { en: `Spring Boot cannot start because ${reason.en}`, zh: `Spring Boot 无法启动，因为${reason.zh}` },
     hint: port === sharedPort ? suggest(stopPage, "storm-lab stop ui") : change,
   };
 }
 
 function describeTakenPort(port: string): Text {
-  const taken = { en: `port ${port} is taken`, zh: `端口 ${port} 已被占用` };
+  const taken = { en: `port ${port} is already in use`, zh: `端口 ${port} 已被占用` };
   if (port !== sharedPort) return taken;
   return {
-    en: `${taken.en}. The page of a storm-lab cluster has that port by default`,
+    en: `${taken.en}. The web UI of a storm-lab cluster uses that port by default`,
     zh: `${taken.zh}。storm-lab 集群的页面默认使用这个端口`,
   };
 }

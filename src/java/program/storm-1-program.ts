@@ -89,12 +89,12 @@ async function installClient(context: JavaContext<BuildEvent>, storm: ApacheSoft
     const { what, why } = cause.messages;
     throw apacheHomeError({
       what: {
-        en: `this machine needs Apache Storm ${storm.source} to submit to the cluster, and the download failed`,
+        en: `this machine needs Apache Storm ${storm.source} to submit to the cluster, but the download failed`,
         zh: `要向这个集群提交，本机需要 Apache Storm ${storm.source}，但下载失败了`,
       },
       why: { en: `${what.en}: ${why.en}`, zh: `${what.zh}：${why.zh}` },
       hint: {
-        en: "run this command on a node of the cluster, or copy Storm's folder from a node and name it with --storm-home",
+        en: "run this command on a cluster node, or copy the Storm folder from a node and specify it with --storm-home",
         zh: "在集群的节点上运行这条命令，或者从节点复制 Storm 的文件夹，并用 --storm-home 指定它",
       },
       cause,
@@ -115,7 +115,7 @@ async function listWarnings(
   // Programs that can do both usually choose the LocalCluster when they get no arguments.
   const mayRunLocally = uses("LocalCluster") && (argv.length === 1 || !uses("StormSubmitter"));
   const runsLocally = {
-    en: `${mainClass} can start a LocalCluster, which would run only on this machine. To reach Storm 1, it must call StormSubmitter`,
+    en: `${mainClass} can start a LocalCluster, which would run only on this machine. To submit to Storm 1, it must call StormSubmitter`,
     zh: `${mainClass} 可能启动 LocalCluster，那样它只在本机运行，不会提交到集群。在 Storm 1 上，程序必须调用 StormSubmitter`,
   };
   const isTooNew = {

@@ -86,7 +86,7 @@ export async function rewriteClasses(rewriter: Rewriter, jobs: readonly RewriteJ
     output,
   ];
   const run = await runTool(runtime, java, args);
-  if (run?.code !== 0) throw rewriteFailedError(run?.output ?? `${java} does not start`);
+  if (run?.code !== 0) throw rewriteFailedError(run?.output ?? `${java} failed to start`);
   const bytes = Buffer.from(await fs.readFile(output));
   let at = 0;
   const readClass = () => {
@@ -150,11 +150,11 @@ function encodeCount(count: number): Buffer {
 function rewriteFailedError(output: string): StormLabError {
   const lines = output.split("\n").filter((line) => !line.startsWith("Picked up "));
   return jarError({
-    what: { en: "storm-lab could not adapt the classes of a jar", zh: "storm-lab 无法改写 jar 里的类" },
+    what: { en: "storm-lab could not rewrite the classes in a jar", zh: "storm-lab 无法改写 jar 里的类" },
     why: verbatim(lines.find((line) => line.startsWith("Exception in thread")) ?? lines.join("\n")),
     hint: {
-      en: "build the jar again, or name the folder of its sources",
-      zh: "重新构建这个 jar，或指定它的源码文件夹",
+      en: "rebuild the jar, or specify its source folder",
+      zh: "请重新构建该 jar，或指定其源码文件夹",
     },
     exitCode: exitCodes.preflight,
   });

@@ -260,18 +260,18 @@ export function planRewrite(
 export const missingTargetError = defineError({
   code: "SL-JAVA-REWRITE",
   meaning: {
-    en: "storm-lab runs changed copies of a few classes of Apache Storm. A jar of Storm lacks the code that is to be changed.",
+    en: "storm-lab runs patched copies of a few Apache Storm classes, but a Storm jar does not contain the code to be patched.",
     zh: "storm-lab 会运行 Apache Storm 少数几个类的修改版。Storm 的某个 jar 里缺少要修改的代码。",
   },
   hint: {
-    en: "replace the jar with Apache's original; or, if storm-lab has downloaded this Storm, remove its folder",
+    en: "replace the jar with the original from Apache or, if storm-lab downloaded this copy of Storm, delete its folder",
     zh: "把这个 jar 换成 Apache 的原版；如果这个 Storm 是 storm-lab 下载的，也可以删除它的文件夹",
   },
   exitCode: exitCodes.preflight,
   describe: (jar: string, target: string) => ({
-    what: { en: `${jar} lacks ${target}`, zh: `${jar} 里缺少 ${target}` },
+    what: { en: `${jar} does not contain ${target}`, zh: `${jar} 里缺少 ${target}` },
     why: {
-      en: "the jar is damaged, or is not the one that Apache has released",
+      en: "the jar is damaged or is not the official Apache release",
       zh: "这个 jar 已损坏，或者不是 Apache 发布的原版",
     },
   }),

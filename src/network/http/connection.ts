@@ -100,7 +100,7 @@ export class HttpConnection extends TableConnection {
     this.#unsentBytes = unsentBytes;
     if (tick - this.#tick <= timeoutTicks) return;
     if (this.isOver || unsentBytes > 0) this.destroy();
-    else if (this.#reader.isInRequest) this.refuse({ status: 408, message: "the request did not end" });
+    else if (this.#reader.isInRequest) this.refuse({ status: 408, message: "the request is incomplete" });
     else this.end();
   }
 

@@ -24,16 +24,14 @@ export function checkRequest(
   // A request without a Host header is allowed, because it cannot come from a browser.
   if (host !== undefined && !isOwnName(host, names, isOpen))
     return forbiddenResponse(
-      `this daemon does not have the name ${JSON.stringify(host)}: use its address, or a name from its configuration`,
+      `unknown host name ${JSON.stringify(host)}: use this daemon's address or a name from its configuration`,
     );
   const origin = headers.get("origin");
   if (origin !== undefined && origin !== `http://${host}`)
-    return forbiddenResponse("the request comes from another web page");
+    return forbiddenResponse("cross-origin requests are not allowed");
   if ((method === "GET" || method === "HEAD") && !hasUnsafeGet) return null;
   const site = headers.get("sec-fetch-site") ?? "none";
-  return site === "same-origin" || site === "none"
-    ? null
-    : forbiddenResponse("the request comes from another web page");
+  return site === "same-origin" || site === "none" ? null : forbiddenResponse("cross-origin requests are not allowed");
 }
 
 export function forbiddenResponse(message: string): HttpResponse {

@@ -69,7 +69,7 @@ function explainRefusal(_request: Buffer, refusal: Refusal): Buffer {
   const open = `storm-lab open --cluster ${refusal.cluster}`;
   const forOwner =
     "address" in refusal && refusal.service === "ui"
-      ? `\nIf you are the owner, use the address that this prints: ${open}\n如果你就是所有者，请使用这条命令打印的网址：${open}\n`
+      ? `\nIf you are the owner, use the address printed by this command: ${open}\n如果你是所有者，请使用以下命令输出的网址：${open}\n`
       : "";
   return encodeHttpResponse({
     status: 403,
@@ -121,14 +121,15 @@ export class Server implements HttpServer {
 
 const listenFault = defineError({
   code: "SL-HTTP-LISTEN",
-  meaning: { en: "A daemon could not listen on its port for HTTP.", zh: "守护进程无法在它的 HTTP 端口上监听。" },
+  meaning: { en: "A daemon could not listen on its HTTP port.", zh: "守护进程无法监听其 HTTP 端口。" },
   hint: {
     en:
-      "See which process has the port, or set another one, with `-1` for none: `drpc.http.port`, `storm-lab.nimbus.metrics.port`, " +
-      "`storm-lab.supervisor.metrics.port`; or `ui.port`, and `metricsProvider.httpPort` of zoo.cfg.",
+      "Find out which process is using the port, or configure a different one. The keys are `drpc.http.port`, " +
+      "`storm-lab.nimbus.metrics.port` and `storm-lab.supervisor.metrics.port` (`-1` disables these), " +
+      "`ui.port`, and `metricsProvider.httpPort` in zoo.cfg.",
     zh:
-      "看哪个进程占用了端口，或换一个端口（-1 表示不用）：drpc.http.port、storm-lab.nimbus.metrics.port、" +
-      "storm-lab.supervisor.metrics.port、ui.port，或 zoo.cfg 里的 metricsProvider.httpPort。",
+      "请查明占用端口的进程，或改用其他端口。相关配置项有 drpc.http.port、storm-lab.nimbus.metrics.port、storm-lab.supervisor.metrics.port（设为 -1 " +
+      "表示禁用）、ui.port，以及 zoo.cfg 中的 metricsProvider.httpPort。",
   },
   exitCode: exitCodes.preflight,
   describe: ({ name, portKey }: HttpServerOptions, where: string, cause: unknown) => ({
@@ -139,8 +140,8 @@ const listenFault = defineError({
     why: describeListenFailure(cause),
     hint: isPortTaken(cause)
       ? {
-          en: `stop the process that has the port (${listPortsCommand} names it), or set another ${portKey}`,
-          zh: `结束占用端口的进程（${listPortsCommand} 可以找到它），或另设一个 ${portKey}`,
+          en: `stop the process that is using the port (run \`${listPortsCommand}\` to find it), or change ${portKey}`,
+          zh: `请停止占用端口的进程（可运行 \`${listPortsCommand}\` 查找），或修改 ${portKey}`,
         }
       : checkAddressHint,
     cause,

@@ -10,8 +10,8 @@ import { ForwardingSocket, type Socket, type SocketHandlers } from "../../runtim
 const headBytesMax = 16 * 1024;
 
 const refusalText =
-  "The token is missing or out of date. Open the whole address that storm-lab has printed, and allow cookies.\n" +
-  "令牌缺失或已过期。请打开 storm-lab 打印的完整网址，并允许 Cookie。\n";
+  "The token is missing or has expired. Open the full address that storm-lab printed, and allow cookies.\n" +
+  "令牌缺失或已过期。请打开 storm-lab 输出的完整网址，并允许 Cookie。\n";
 
 /** Wraps an accepted socket. No byte passes in either direction until the client has sent the token. */
 export class TokenSocket extends ForwardingSocket {

@@ -43,15 +43,15 @@ function processFamilies({ clock, processes }: Runtime, started: Moment): Metric
   return [
     gauge(
       "process_start_time_seconds",
-      "The time when the daemon started, in seconds since 1970-01-01 UTC.",
+      "Start time of the daemon, in seconds since the Unix epoch.",
       started.nowMs / 1000,
     ),
     gauge(
       "storm_lab_uptime_seconds",
-      "How long the daemon has run. Changes of the clock do not affect it.",
+      "Uptime of the daemon. Not affected by clock changes.",
       (clock.monotonicMs() - started.monotonicMs) / 1000,
     ),
-    counter("process_cpu_seconds_total", "CPU time that the daemon has used.", scaleIfKnown(cpuMs, 1000)),
+    counter("process_cpu_seconds_total", "CPU time used by the daemon.", scaleIfKnown(cpuMs, 1000)),
     gauge("process_resident_memory_bytes", "Memory held.", scaleIfKnown(residentBytes, 1)),
   ];
 }

@@ -125,7 +125,7 @@ export class ClientConnection {
     if (waiting >= this.#limits.callsMax)
       return busyError(this.#label, method, {
         en: `${waiting} calls are waiting for responses`,
-        zh: `${waiting} 个调用在等待回答`,
+        zh: `${waiting} 个调用在等待响应`,
       });
     const unsent = this.#socket.bufferedBytes;
     return unsent > unsentBytesMax
@@ -208,7 +208,7 @@ export class ClientConnection {
     if (refusal === null) return error;
     const notAllowed = notAllowedError(this.#label, refusal);
     for (const call of this.#calls.values()) call.reject(notAllowed);
-    this.#markEnded("the daemon has refused this address");
+    this.#markEnded("the daemon rejected this address");
     return notAllowed;
   }
 

@@ -58,7 +58,7 @@ export async function connectThrift<const M extends Methods>(options: ConnectOpt
   });
   if (signal !== undefined) closeOnAbort(connection, signal);
   const close = (): Promise<void> => {
-    connection.close("it was closed here");
+    connection.close("it was closed locally");
     return connection.closed;
   };
   return {

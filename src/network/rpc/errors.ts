@@ -7,12 +7,13 @@ import { checkAddressHint, describeListenFailure, isPortTaken } from "../../runt
 export const listenFault = defineError({
   code: "SL-RPC-LISTEN",
   meaning: {
-    en: "A daemon could not listen on the port of its Thrift service.",
-    zh: "守护进程无法在它的 Thrift 端口上监听。",
+    en: "A daemon could not listen on its Thrift port.",
+    zh: "守护进程无法监听其 Thrift 端口。",
   },
   hint: {
-    en: "Stop the process that has the port (`ss -ltnp` names it, or `netstat -ano` on Windows), or set another port in storm.yaml.",
-    zh: "结束占用端口的进程（ss -ltnp 会列出它，Windows 上用 netstat -ano），或在 storm.yaml 里换一个端口。",
+    en: `Stop the process that is using the port (find it with \`ss -ltnp\`, or \`netstat -ano\` on Windows), or set a \
+different port in storm.yaml.`,
+    zh: "请停止占用端口的进程（可用 `ss -ltnp` 查找，Windows 上用 `netstat -ano`），或在 storm.yaml 中改用其他端口。",
   },
   exitCode: exitCodes.preflight,
   describe: (service: string, where: string, cause: unknown) => ({
@@ -29,13 +30,13 @@ export const listenFault = defineError({
 export const unreachableError = defineError({
   code: "SL-RPC-UNREACHABLE",
   meaning: {
-    en: "A daemon's Thrift port cannot be reached: nothing listens there, or nothing answers.",
-    zh: "连不上守护进程的 Thrift 端口：那里没有程序监听，或没有应答。",
+    en: "A daemon's Thrift port is unreachable: nothing is listening on it, or there is no response.",
+    zh: "无法连接守护进程的 Thrift 端口：该端口上没有程序监听，或没有响应。",
   },
   hint: suggest(
     {
-      en: "Check host and port, and that the daemon runs: `{0}` shows it.",
-      zh: "检查主机和端口，并用 {0} 看守护进程是否在运行。",
+      en: "Check the host and port, and run `{0}` to check that the daemon is running.",
+      zh: "请检查主机和端口，并运行 `{0}` 确认守护进程正在运行。",
     },
     "storm-lab status",
   ),
@@ -43,12 +44,12 @@ export const unreachableError = defineError({
   retriable: true,
   describe: (service: string, where: string, cause: unknown) => ({
     what: {
-      en: `${service} at ${where} cannot be reached: ${getErrorMessage(cause)}.`,
+      en: `Cannot connect to ${service} at ${where}: ${getErrorMessage(cause)}.`,
       zh: `无法连接 ${where} 上的 ${service}：${getErrorMessage(cause)}`,
     },
     why: {
-      en: "No daemon listens there, or the network does not reach it.",
-      zh: "那里没有守护进程在监听，或者网络不通",
+      en: "No daemon is listening at that address, or the address is unreachable.",
+      zh: "该地址上没有守护进程在监听，或网络不通",
     },
     cause,
   }),
@@ -62,8 +63,8 @@ export const connectionLostError = defineError({
     zh: "收到应答之前连接断开了；调用可能已经执行，也可能没有。",
   },
   hint: {
-    en: "Check whether the call took effect before you repeat it. The daemon's log says why the connection ended.",
-    zh: "不能重复执行的操作，先看结果再重试；守护进程的日志里有它退出的原因。",
+    en: "Check whether the call took effect before you retry it. The daemon's log shows why the connection closed.",
+    zh: "重试之前，请先确认调用是否已生效。连接断开的原因见守护进程的日志。",
   },
   exitCode: exitCodes.noCluster,
   retriable: true,
@@ -72,14 +73,14 @@ export const connectionLostError = defineError({
       method === null
         ? { en: `The connection to ${where} is closed: ${detail}.`, zh: `到 ${where} 的连接已关闭：${detail}` }
         : {
-            en: `The connection to ${where} ended before ${method} was answered: ${detail}.`,
-            zh: `${method} 还没有得到回答，到 ${where} 的连接就断了：${detail}`,
+            en: `The connection to ${where} closed before ${method} returned: ${detail}.`,
+            zh: `${method} 尚未收到响应，与 ${where} 的连接已断开：${detail}`,
           };
     return {
       what,
       why:
         method === null
-          ? { en: "The daemon exited, or the network failed.", zh: "守护进程结束了，或者网络断了" }
+          ? { en: "The daemon exited, or the network failed.", zh: "守护进程已退出，或网络中断" }
           : { en: "The daemon may or may not have executed the call.", zh: "守护进程可能执行了这次调用，也可能没有" },
     };
   },
@@ -89,35 +90,35 @@ export const deadlineError = defineError({
   code: "SL-RPC-DEADLINE",
   meaning: { en: "A call timed out; it may still be executed.", zh: "调用超时，但它仍可能被执行。" },
   hint: {
-    en: "See whether the daemon is overloaded or cut off, or allow more time.",
-    zh: "看守护进程是否过载或断网，或调大超时时间。",
+    en: "Check whether the daemon is overloaded or unreachable, or increase the timeout.",
+    zh: "请检查守护进程是否过载或网络不通，或调大超时时间。",
   },
   exitCode: exitCodes.deadline,
   retriable: true,
   describe: (where: string, method: string, timeoutMs: number) => ({
     what: {
-      en: `${method} at ${where} was not answered within ${timeoutMs} ms.`,
-      zh: `${where} 上的 ${method} 在 ${timeoutMs} ms 内没有得到回答`,
+      en: `The call to ${method} at ${where} timed out after ${timeoutMs} ms.`,
+      zh: `对 ${where} 的 ${method} 调用在 ${timeoutMs} ms 内未收到响应`,
     },
     why: {
-      en: "The daemon is overloaded, hangs or cannot be reached. It may still execute the call.",
-      zh: "守护进程过载、卡住或连不上。它仍有可能执行这次调用",
+      en: "The daemon is overloaded, hung or unreachable. It may still execute the call.",
+      zh: "守护进程过载、卡住或无法连接。该调用仍有可能被执行",
     },
   }),
 });
 
 export const abortedError = defineError({
   code: "SL-RPC-ABORTED",
-  meaning: { en: "The caller cancelled a call before it was answered.", zh: "调用方在收到应答之前取消了调用。" },
+  meaning: { en: "The caller cancelled a call before the response arrived.", zh: "调用方在收到应答之前取消了调用。" },
   hint: {
-    en: "Nothing is wrong; repeat the call if you still need it.",
-    zh: "没有出错；还需要的话就再调用一次。",
+    en: "No action is needed. Retry the call if you still need it.",
+    zh: "无需处理；如有需要，请重新调用。",
   },
   exitCode: exitCodes.interrupted,
   describe: (where: string, what: Text, reason: unknown) => ({
     what: { en: `${what.en} at ${where} was cancelled.`, zh: `${where} 上的 ${what.zh} 被取消了` },
     why: {
-      en: `The caller has cancelled the call (${getErrorMessage(reason)}).`,
+      en: `The caller cancelled the call (${getErrorMessage(reason)}).`,
       zh: `调用方取消了这次调用（${getErrorMessage(reason)}）`,
     },
     cause: reason,
@@ -134,9 +135,9 @@ export const busyError = defineError({
   retriable: true,
   describe: (where: string, method: string, detail: Text) => ({
     what: {
-      en: `${method} at ${where} was not sent: ${detail.en} already.`,
+      en: `The call to ${method} at ${where} was not sent: ${detail.en}.`,
       zh: `没有向 ${where} 发送 ${method}：已经有 ${detail.zh}`,
     },
-    why: { en: "This is the limit for one connection.", zh: "一个连接不能同时容纳更多" },
+    why: { en: "The per-connection limit has been reached.", zh: "已达到单个连接的上限" },
   }),
 });

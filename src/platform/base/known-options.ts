@@ -19,14 +19,14 @@ const unknownOptionError = defineError({
     en: "A storm-lab class or function was given an unknown option.",
     zh: "传给 storm-lab 的类或函数的某个选项不存在。",
   },
-  hint: { en: "Correct the option's name, or remove it.", zh: "请改正选项的名字，或者删掉它。" },
+  hint: { en: "Correct the option name or remove the option.", zh: "请更正选项名称，或删除该选项。" },
   exitCode: exitCodes.usage,
   describe: (owner: string, key: string, known: readonly string[]) => {
     const near = findNearest(key, known, 2);
     return {
       what: { en: `${owner} has no option "${key}"`, zh: `${owner} 没有选项“${key}”` },
-      why: { en: `it takes only ${known.join(", ")}`, zh: `它只接受 ${known.join("、")}` },
-      ...(near !== null && { hint: { en: `Did you mean ${near}?`, zh: `你是想写 ${near} 吗？` } }),
+      why: { en: `valid options: ${known.join(", ")}`, zh: `可用选项：${known.join("、")}` },
+      ...(near !== null && { hint: { en: `Did you mean ${near}?`, zh: `是否应为 ${near}？` } }),
     };
   },
 });

@@ -7,8 +7,9 @@ export function suggestService(service: string, usualPort: number, address: stri
   if (own === null || Number(own[1] ?? usualPort) !== usualPort) return {};
   const hint = suggest(
     {
-      en: `if none runs here, add --with ${service} to local or dev; for other commands, {0}   starts it`,
-      zh: `如果本机没有运行它，请给 local 或 dev 加上 --with ${service}；对其他命令，用 {0}   启动它`,
+      en: `if it is not running on this machine, add --with ${service} to \`local\` or \`dev\`; for other commands, start \
+it with \`{0}\``,
+      zh: `如果本机未运行该服务，请为 \`local\` 或 \`dev\` 加上 --with ${service}；使用其他命令时，请运行 \`{0}\` 启动该服务`,
     },
     ["storm-lab up", `--with ${service}`].join(" "),
   );

@@ -2,5 +2,5 @@
 export const sharedPhases = {
   checking: { en: "checking", zh: "正在检查" },
   compiling: { en: "compiling", zh: "正在编译" },
-  workers: { en: "the workers are starting", zh: "worker 正在启动" },
+  workers: { en: "starting workers", zh: "正在启动 worker" },
 } as const;

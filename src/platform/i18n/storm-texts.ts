@@ -29,8 +29,8 @@ export function describeScheduling(status: string | null | undefined, detail: Sc
 }
 
 export const schedulerFailureText = {
-  en: "The scheduler failed, so DefaultScheduler decides: {reason}",
-  zh: "调度器出错，改由 DefaultScheduler 决定：{reason}",
+  en: "The scheduler failed; falling back to DefaultScheduler: {reason}",
+  zh: "调度器出错，已改用 DefaultScheduler：{reason}",
 } as const;
 
 /**

@@ -94,13 +94,14 @@ export function parseRefusal(text: string): Refusal | null {
 export const notAllowedError = defineError({
   code: "SL-NOT-ALLOWED",
   meaning: {
-    en: "A cluster refused the connection. It accepts only its owner, its own hosts, and the users and machines on its allow list.",
+    en: `A cluster refused the connection. It accepts connections only from its owner, its own hosts, and the users and \
+machines on its allow list.`,
     zh: "集群拒绝了连接。它只接受自己的所有者、自己的主机，以及允许列表里的用户和机器。",
   },
   hint: suggest(
     {
-      en: "Check that you mean this cluster. Its owner can let you in with {0} or {1}",
-      zh: "先确认你要连的是这个集群。它的所有者可以用 {0} 或 {1} 允许你连接",
+      en: "Check that this is the right cluster. Its owner can grant you access with `{0}` or `{1}`.",
+      zh: "请确认要连接的是该集群。集群所有者可运行 `{0}` 或 `{1}` 授予你访问权限。",
     },
     "storm-lab allow ADDRESS",
     "storm-lab allow user:NAME",
@@ -113,15 +114,15 @@ export const notAllowedError = defineError({
 function explainAddressRefusal(where: string, refusal: AddressRefusal) {
   const { cluster, address } = refusal;
   return {
-    what: { en: `${where} refuses the address ${address}`, zh: `${where} 拒绝了地址 ${address}` },
+    what: { en: `${where} refused the connection from ${address}`, zh: `${where} 拒绝了来自 ${address} 的连接` },
     why: {
-      en: `the cluster ${cluster} accepts only its own hosts and the addresses on its allow list`,
-      zh: `集群 ${cluster} 只接受它自己的主机和允许列表里的地址`,
+      en: `cluster "${cluster}" accepts connections only from its own hosts and the addresses on its allow list`,
+      zh: `集群“${cluster}”只接受来自集群主机和允许列表中地址的连接`,
     },
     hint: suggest(
       {
-        en: "check that you mean this cluster. To let you in, its owner types: {0}",
-        zh: "先确认你要连的是这个集群。要让你连接，请它的所有者输入：{0}",
+        en: "check that this is the right cluster. To get access, ask its owner to run `{0}`",
+        zh: "请确认要连接的是该集群。如需访问，请让集群所有者运行 `{0}`",
       },
       formatAllowCommand(refusal),
     ),
@@ -132,12 +133,12 @@ function explainAccountRefusal(where: string, refusal: AccountRefusal) {
   const { cluster, owner } = refusal;
   const reason = describeAccountReason(refusal);
   const ownServer: Text = {
-    en: "check the address, and connect to a server that you started yourself",
+    en: "check the address and connect to a server that you started yourself",
     zh: "请检查地址，改为连接你自己启动的服务器",
   };
   const ownCluster: Text = {
-    en: `start your own cluster with {0}, or ask ${owner} to let you in with {1}`,
-    zh: `用 {0} 启动你自己的集群，或者请 ${owner} 运行 {1} 允许你访问`,
+    en: `start your own cluster with \`{0}\`, or ask ${owner} to grant you access with \`{1}\``,
+    zh: `请用 \`{0}\` 启动你自己的集群，或请 ${owner} 运行 \`{1}\` 授予你访问权限`,
   };
   return {
     what: { en: `${where} belongs to user "${owner}"`, zh: `${where} 属于用户“${owner}”` },

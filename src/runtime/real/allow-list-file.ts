@@ -40,7 +40,7 @@ export function openAllowListFile(path: string, log: Log): AllowListSource {
     if (text === lastText) return list;
     lastText = text;
     const parsed = parseAllowList(text);
-    if (parsed === null) log.error(`Cannot read the allow list ${path}. storm-lab up writes it again.`);
+    if (parsed === null) log.error(`Cannot read the allow list ${path}. Run storm-lab up to recreate it.`);
     list = parsed ?? list;
     return list;
   };

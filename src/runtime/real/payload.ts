@@ -149,14 +149,14 @@ async function readPart(file: string, part: PayloadPart): Promise<Map<string, Bu
 const executableDamagedError = defineError({
   code: "SL-EXECUTABLE-DAMAGED",
   meaning: {
-    en: "The single executable was cut off or changed, usually by an interrupted copy.",
+    en: "The single executable was truncated or modified, usually by an interrupted copy.",
     zh: "单文件版的 storm-lab 被截断或改动了，通常是因为复制中断。",
   },
   hint: { en: "download or copy the file again, in binary mode", zh: "请以二进制方式重新下载或复制这个文件" },
   exitCode: exitCodes.preflight,
   describe: (file: string) => ({
     what: { en: `${file} is incomplete or damaged`, zh: `${file} 不完整或已损坏` },
-    why: { en: "its contents do not match their checksum", zh: "它的内容与校验和不符" },
+    why: { en: "its contents do not match their checksum", zh: "文件内容与校验和不匹配" },
   }),
 });
 
@@ -164,15 +164,16 @@ const executableUnpackError = defineError({
   code: "SL-EXECUTABLE-UNPACK",
   meaning: {
     en:
-      "The single executable unpacks itself: on Linux beside the file or into ~/.cache/storm-lab, and on Windows into " +
-      "%LOCALAPPDATA%/storm-lab. These places are full, read-only or mounted with noexec, or gzip is missing.",
+      "The single executable unpacks itself next to the file or into ~/.cache/storm-lab on Linux, and into " +
+      "%LOCALAPPDATA%/storm-lab on Windows. These locations are full, read-only or mounted with noexec, or gzip is " +
+      "missing.",
     zh:
       "单文件版的 storm-lab 需要先解压：在 Linux 上解压到文件旁边或 ~/.cache/storm-lab，在 Windows 上解压到 " +
       "%LOCALAPPDATA%/storm-lab。这些位置已满、只读或以 noexec 挂载，或者没有 gzip。",
   },
   hint: {
-    en: "free some space, or set the variable XDG_CACHE_HOME to a folder of your own",
-    zh: "腾出一些空间，或用环境变量 XDG_CACHE_HOME 指定一个你自己的文件夹",
+    en: "free up some space, or set XDG_CACHE_HOME to a folder that you own",
+    zh: "请释放磁盘空间，或将环境变量 XDG_CACHE_HOME 设为属于你的文件夹",
   },
   exitCode: exitCodes.preflight,
   describe: (folders: readonly string[], problems: readonly string[]) => ({

@@ -136,12 +136,12 @@ const absentLinks: Links = {
 const linksAbsentError = defineError({
   code: "SL-LINKS-ABSENT",
   meaning: {
-    en: "Some code needs links between workers, but its process was started without ZeroMQ.",
+    en: "Code tried to connect to other workers, but its process was started without ZeroMQ.",
     zh: "这个进程启动时没有加载 worker 之间的通信模块，但有代码要用到它。",
   },
   hint: {
-    en: "This is a bug in storm-lab: run the command again with --verbose, and report what it prints.",
-    zh: "这是 storm-lab 的 bug：加上 --verbose 再运行一次，把输出报告给我们",
+    en: "This is a bug in storm-lab. Run the command again with --verbose and include the output in a bug report.",
+    zh: "这是 storm-lab 的 bug。请加上 --verbose 重新运行，并在报告 bug 时附上输出",
   },
   describe: () => ({
     what: { en: "This process cannot exchange tuples with other workers.", zh: "这个进程无法与其他 worker 交换 tuple" },

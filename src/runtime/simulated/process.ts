@@ -201,10 +201,10 @@ const uncaughtError = defineError({
   code: "SL-SIM-UNCAUGHT",
   meaning: {
     en: "A simulated process crashed with an uncaught error.",
-    zh: "模拟世界的一个进程因为没有被捕获的错误而结束。",
+    zh: "某个模拟进程因未捕获的错误而崩溃。",
   },
   hint: {
-    en: 'Correct the code that threw. If the test expects this, make the simulated world with { uncaught: "end the process" }.',
+    en: 'Fix the code that threw the error. If the test expects it, create the simulated world with { uncaught: "end the process" }.',
     zh: '改正抛出错误的代码。如果这是测试的预期，创建模拟世界时加上 { uncaught: "end the process" }',
   },
   describe: (label: string, nowUs: number, cause: unknown) => {
@@ -212,10 +212,10 @@ const uncaughtError = defineError({
     return {
       what: {
         en: `${label} crashed at ${(nowUs / 1000).toFixed(3)} ms with an uncaught error: ${message}`,
-        zh: `${label} 在 ${(nowUs / 1000).toFixed(3)} ms 时因未捕获的错误而结束：${message}`,
+        zh: `${label} 在 ${(nowUs / 1000).toFixed(3)} ms 时因未捕获的错误而崩溃：${message}`,
       },
       why: {
-        en: "A callback threw, or the promise of the program's main was rejected.",
+        en: "A callback threw an error, or the promise returned by the program's main function was rejected.",
         zh: "一个回调抛出了错误，或者程序 main 的 promise 被拒绝",
       },
       cause,

@@ -96,13 +96,13 @@ const alreadyRunningError = defineError({
   code: "SL-SIM-RUNNING",
   meaning: {
     en: "The simulated world was started again while it was running.",
-    zh: "模拟世界正在运行时又被要求运行。",
+    zh: "模拟世界在运行期间被再次启动。",
   },
   hint: { en: "Await each call before the next one.", zh: "每次调用都先 await，再进行下一次" },
   describe: () => ({
     what: { en: "The simulated world is already running.", zh: "模拟世界已经在运行" },
     why: {
-      en: "run, until or finish was called before an earlier call had ended.",
+      en: "run, until or finish was called before an earlier call had completed.",
       zh: "上一次调用还没结束，就又调用了 run、until 或 finish",
     },
   }),
@@ -111,11 +111,11 @@ const alreadyRunningError = defineError({
 const runawayError = defineError({
   code: "SL-SIM-RUNAWAY",
   meaning: {
-    en: "Something in the simulated world repeats itself without letting time pass.",
+    en: "A process in the simulated world is looping without advancing virtual time.",
     zh: "模拟世界里有进程陷入循环，虚拟时间无法前进。",
   },
   hint: {
-    en: "Look at the timeline of the seed for the process that repeats itself.",
+    en: "Check the timeline for this seed to find the process that is looping.",
     zh: "在这个随机种子的时间线里找出不断重复的进程",
   },
   describe: (timeUs: number) => ({

@@ -293,13 +293,16 @@ export class SimulatedWorld {
 const hostIsDownError = defineError({
   code: "SL-SIM-HOST",
   meaning: {
-    en: "A process cannot start on a simulated host that is switched off.",
+    en: "A process cannot start on a simulated host that is powered off.",
     zh: "模拟主机已断电，无法在上面启动进程。",
   },
-  hint: { en: "Power it on first.", zh: "先给它通电。" },
+  hint: { en: "Power on the host first.", zh: "请先启动该主机。" },
   describe: (name: string) => ({
-    what: { en: `The simulated host ${name} is off.`, zh: `模拟主机 ${name} 已关机` },
-    why: { en: "powerOff was called for it and powerOn was not.", zh: "对它调用了 powerOff，之后没有调用 powerOn" },
+    what: { en: `Simulated host ${name} is powered off.`, zh: `模拟主机 ${name} 已关机` },
+    why: {
+      en: "powerOff was called for this host without a later powerOn.",
+      zh: "对该主机调用 powerOff 后未调用 powerOn",
+    },
     hint: { en: `Call world.powerOn("${name}") first.`, zh: `先调用 world.powerOn("${name}")` },
   }),
 });
@@ -307,13 +310,13 @@ const hostIsDownError = defineError({
 const noSuchProgramError = defineError({
   code: "SL-SIM-PROGRAM",
   meaning: {
-    en: "The simulated world was asked for a program that nobody registered.",
+    en: "The requested program is not registered in the simulated world.",
     zh: "模拟世界里没有注册这个程序。",
   },
-  hint: { en: "Register it before the first start.", zh: "在第一次启动之前注册它。" },
+  hint: { en: "Register the program before starting it.", zh: "请在首次启动前注册该程序。" },
   describe: (name: string) => ({
-    what: { en: `The simulated world has no program ${name}.`, zh: `模拟世界里没有程序 ${name}` },
-    why: { en: "registerProgram was not called for it.", zh: "没有为它调用 registerProgram" },
+    what: { en: `Program ${name} is not registered in the simulated world.`, zh: `模拟世界里没有程序 ${name}` },
+    why: { en: "registerProgram was not called for it.", zh: "未对该程序调用 registerProgram" },
     hint: {
       en: `Call world.registerProgram("${name}", main) first.`,
       zh: `先调用 world.registerProgram("${name}", main)`,
@@ -324,21 +327,21 @@ const noSuchProgramError = defineError({
 const missedDeadlineError = defineError({
   code: "SL-SIM-DEADLINE",
   meaning: {
-    en: "A simulation waited for something that did not happen within its virtual time.",
+    en: "A simulation waited for an event that did not occur within its virtual time limit.",
     zh: "模拟所等待的事件没有在规定的虚拟时间内发生。",
   },
   hint: {
     en: "Run the seed again with a timeline to see what happened instead.",
-    zh: "带上时间线再运行这个随机种子，看看实际发生了什么",
+    zh: "请开启时间线并用该随机种子重新运行，查看实际发生的事件",
   },
   describe: (what: string, nowMs: number, seed: number) => ({
     what: {
-      en: `At ${nowMs.toFixed(3)} ms of virtual time this had not happened: ${what} (seed ${seed}).`,
-      zh: `到虚拟时间 ${nowMs.toFixed(3)} ms 时，这件事还没有发生：${what}（随机种子 ${seed}）`,
+      en: `Gave up at ${nowMs.toFixed(3)} ms of virtual time while waiting for: ${what} (seed ${seed}).`,
+      zh: `截至虚拟时间 ${nowMs.toFixed(3)} ms，以下事件仍未发生：${what}（随机种子 ${seed}）`,
     },
     why: {
-      en: "The deadline passed, or nothing was left that could happen.",
-      zh: "期限已过，或者已经没有任何事情可以发生",
+      en: "The deadline passed, or no events were left to run.",
+      zh: "已超过期限，或没有待执行的事件",
     },
   }),
 });

@@ -45,7 +45,7 @@ export function createTopics(runtime: Runtime, endpoint: Endpoint, topics: reado
     }
     const wait = { what: "the leaders of the topics", intervalMs: pollMs, timeoutMs: leaderTimeoutMs };
     if (await waitFor(runtime, wait, () => admin.isServing(wanted))) return missing;
-    throw new Error(`no broker leads ${wanted.join(", ")}`);
+    throw new Error(`no leader for ${wanted.join(", ")}`);
   });
 }
 
@@ -79,13 +79,13 @@ async function withAdmin<T>(runtime: Runtime, endpoint: Endpoint, use: (admin: K
 function collisionError(topic: string, other: string): StormLabError {
   return commandValueError({
     what: {
-      en: `Kafka cannot have the topic ${topic} beside ${other}`,
-      zh: `Kafka 不能同时有 topic ${topic} 和 ${other}`,
+      en: `Kafka topic ${topic} conflicts with topic ${other}`,
+      zh: `Kafka topic ${topic} 与 ${other} 冲突`,
     },
     why: {
       en: "Kafka treats dots and underscores in topic names as the same character",
-      zh: "它认为名字里的点和下划线是相同的",
+      zh: "Kafka 将 topic 名称中的点和下划线视为相同字符",
     },
-    hint: { en: `write ${other}, or choose another name`, zh: `改用 ${other}，或者换一个名字` },
+    hint: { en: `use ${other}, or choose another name`, zh: `改用 ${other}，或者换一个名字` },
   });
 }

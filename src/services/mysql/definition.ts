@@ -29,11 +29,11 @@ export const mysql: ServiceDefinition = {
             zh: "这个 MySQL 接受任何用户名和密码，但只接受你自己的账户从本机发起的连接。",
           }
         : {
-            en: "This MySQL accepts any user and password, from everybody on this machine.",
+            en: "This MySQL accepts any user name and password from anyone on this machine.",
             zh: "这个 MySQL 接受任何用户名和密码，本机的所有人都能连接。",
           },
     hosts: {
-      en: "This MySQL accepts any user and password, from everybody on the cluster's machines.",
+      en: "This MySQL accepts any user name and password from anyone on the cluster's machines.",
       zh: "这个 MySQL 接受任何用户名和密码，集群各台机器上的所有人都能连接。",
     },
   },

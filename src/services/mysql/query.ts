@@ -13,10 +13,13 @@ const topologyTimeoutMs = { connect: 60_000, statement: 300_000 } as const;
 
 const queryError = defineError({
   code: "SL-SERVICE-QUERY",
-  meaning: { en: "MySQL has refused a query, or has not answered it.", zh: "MySQL 拒绝了一条查询，或者没有应答。" },
-  hint: suggest({ en: "{0}   shows whether MySQL is running", zh: "{0}   显示 MySQL 是否正常" }, "storm-lab status"),
+  meaning: { en: "MySQL rejected a query or did not respond.", zh: "MySQL 拒绝了一条查询，或者没有应答。" },
+  hint: suggest(
+    { en: "run `{0}` to check whether MySQL is running", zh: "运行 `{0}` 检查 MySQL 是否正在运行" },
+    "storm-lab status",
+  ),
   describe: (address: string, cause: unknown) => ({
-    what: { en: `a query to MySQL at ${address} has failed`, zh: `对 ${address} 上 MySQL 的查询失败了` },
+    what: { en: `a query to MySQL at ${address} failed`, zh: `查询 ${address} 上的 MySQL 失败` },
     why: verbatim(getErrorMessage(cause)),
     cause,
   }),

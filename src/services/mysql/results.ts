@@ -12,12 +12,14 @@ const statementMsMax = 4000;
 
 const example = "CREATE VIEW chart AS SELECT word, MAX(n) AS n FROM counts GROUP BY word;";
 const viewAdvice = {
-  en: `To chart a MySQL table, create a view with one key and one number, and a time column for curves. For example:\n${example}`,
-  zh: `要把 MySQL 的表画成图，请建一个只有一列 key 和一列数字的视图；再加一列时间就是曲线。例如：\n${example}`,
+  en: `To chart a MySQL table, create a view with one key column and one numeric column, plus a time column for a line \
+chart. For example:
+${example}`,
+  zh: `如需将 MySQL 表绘制成图表，请创建只含一列 key 和一列数值的视图；再加一列时间即可绘制曲线。例如：\n${example}`,
 };
 
 const noDatabaseNote = {
-  en: "Your own MySQL is read only if the topology's address names a database, as in mysql://localhost/shop.",
+  en: "Results are read from your own MySQL only if the topology's address includes a database, as in mysql://localhost/shop.",
   zh: "只有 topology 的地址里写了数据库（例如 mysql://localhost/shop），才会读取你自己的 MySQL。",
 };
 

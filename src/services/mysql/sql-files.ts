@@ -21,9 +21,9 @@ export function readSqlFiles({ fs }: Runtime, paths: readonly string[]): Promise
     const bytes = (await fs.stat(path))?.kind === "directory" ? null : await readBytesIfExists(fs, path);
     if (bytes !== null) return { path, text: decodeText(bytes) };
     throw sqlError({
-      what: { en: `the file ${path} cannot be read`, zh: `无法读取文件 ${path}` },
-      why: { en: "--sql needs a file with SQL statements", zh: "--sql 需要一个写有 SQL 语句的文件" },
-      hint: { en: "correct the path; it is relative to the current folder", zh: "改正路径；它从当前文件夹算起" },
+      what: { en: `cannot read file ${path}`, zh: `无法读取文件 ${path}` },
+      why: { en: "--sql requires a file that contains SQL statements", zh: "--sql 需要一个写有 SQL 语句的文件" },
+      hint: { en: "correct the path, which is relative to the current folder", zh: "请更正路径（相对于当前文件夹）" },
     });
   };
   return Promise.all(paths.map(read));
@@ -65,12 +65,12 @@ export async function loadSql(
     throw sqlError({
       what: { en: `${file.path} was not loaded`, zh: `没有载入 ${file.path}` },
       why: {
-        en: `storm-lab has not started the MySQL at ${formatEndpoint(endpoint)}, and the file could change your data there`,
+        en: `the MySQL at ${formatEndpoint(endpoint)} was not started by storm-lab, and the file could modify your data`,
         zh: `${formatEndpoint(endpoint)} 上的 MySQL 不是 storm-lab 启动的，而这个文件可能会改动你在那里的数据`,
       },
       hint: {
-        en: "load the file with that server's own client, and leave --sql out; or stop that server",
-        zh: "用那台服务器自己的客户端载入文件，并去掉 --sql；或者停止那台服务器",
+        en: "load the file with that server's client and omit --sql, or stop that server",
+        zh: "请使用该服务器的客户端载入文件并去掉 --sql，或停止该服务器",
       },
     });
   return runClient(runtime, endpoint, prepareSql(file, database));
@@ -114,7 +114,7 @@ async function runClient(runtime: Runtime, { host, port }: Endpoint, sql: string
   timer.cancel();
   if (signal === null) return errors;
   throw sqlError({
-    what: { en: "MySQL has not finished the statements in time", zh: "MySQL 没有及时执行完这些语句" },
+    what: { en: "MySQL did not finish executing the statements in time", zh: "MySQL 没有及时执行完这些语句" },
     why: verbatim(errors.at(-1) ?? signal),
     hint: { en: "load a smaller file", zh: "请载入小一些的文件" },
   });

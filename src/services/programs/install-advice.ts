@@ -37,8 +37,8 @@ export async function describeInstall(runtime: Runtime, servers: readonly Servic
   // Windows PowerShell has no `&&`.
   const joinSteps = (and: string) => steps.join(manager === "winget" ? `   ${and}   ` : " && ");
   return {
-    en: `${joinSteps("and")}   Or, without an administrator: ${own.en}`,
-    zh: `${joinSteps("以及")}   或者，不用管理员权限：${own.zh}`,
+    en: `${joinSteps("and")}\nor, without administrator rights: ${own.en}`,
+    zh: `${joinSteps("以及")}\n没有管理员权限时：${own.zh}`,
   };
 }
 
@@ -52,7 +52,7 @@ async function describeUserInstall(
   const folder = quoteTypedArg(`${getPackagesFolder()}/${packageSet}`);
   const command = `${conda ?? "conda"} create -y -p ${folder} --override-channels -c conda-forge ${packages.conda}`;
   if (conda !== null) return verbatim(command);
-  return { en: `install Miniforge, and then: ${command}`, zh: `安装 Miniforge，然后运行：${command}` };
+  return { en: `install Miniforge, then run: ${command}`, zh: `安装 Miniforge，然后运行：${command}` };
 }
 
 function describeUnpacking(page: string): Text {

@@ -91,7 +91,7 @@ export async function listUserProgramFolders(runtime: Runtime): Promise<string[]
 /** The error for a node whose `system` has no pinned packages for these services. */
 export function missingOnHostError(services: readonly Service[], host: string, system: string): StormLabError {
   const hint = {
-    en: `storm-lab has no download for ${system}. Use the package manager of ${host}; for containers, that of this machine`,
+    en: `storm-lab has no download for ${system}. Use the package manager on ${host} or, for containers, the one on this machine`,
     zh: `storm-lab 没有适用于 ${system} 的下载。请用 ${host} 的包管理器安装；如果节点是容器，请在本机安装`,
   };
   const products = services.map((each) => getService(each).programs?.product ?? `Java ${javaMin}`);
@@ -101,7 +101,7 @@ export function missingOnHostError(services: readonly Service[], host: string, s
 async function missingHereError(runtime: Runtime, services: readonly Service[]): Promise<StormLabError> {
   const hint = services.every((service) => findServerSet(service, thisSystem) !== undefined)
     ? suggest(
-        { en: "{0}   downloads what is missing", zh: "{0}   会下载缺少的程序" },
+        { en: "run `{0}` to download the missing programs", zh: "运行 `{0}` 下载缺少的程序" },
         ["storm-lab up", ...services.map((service) => `--with ${service}`)].join(" "),
       )
     : await describeInstall(runtime, services.map(getPrograms));

@@ -36,12 +36,12 @@ export async function unpackArchive(runtime: Runtime, software: ApacheSoftware, 
     }
   };
   const archive = await get(software.source, "archive.tar.gz");
-  if (archive === null) throw archiveError(software, { en: "the file does not exist", zh: "没有这个文件" });
+  if (archive === null) throw archiveError(software, { en: "the file does not exist", zh: "文件不存在" });
   const published = software.source.replace(...checksumServers);
   const checksum = await get(`${published}.sha512`, "sha512");
   if (checksum !== null) await checkSum(runtime, software, archive, checksum);
   else if (isRemote)
-    throw archiveError(software, { en: "its checksum file .sha512 is missing", zh: "旁边没有校验和文件 .sha512" });
+    throw archiveError(software, { en: "its .sha512 checksum file is missing", zh: "缺少 .sha512 校验和文件" });
   const signature = await get(`${published}.asc`, "asc");
   if (signature !== null) {
     // A project's keys are in the folder above its releases.
@@ -51,9 +51,9 @@ export async function unpackArchive(runtime: Runtime, software: ApacheSoftware, 
   }
   const run = await runTool(runtime, "tar", ["-xzf", archive, "-C", into, "--strip-components=1"]);
   if (run?.code !== 0)
-    throw archiveError(software, { en: `tar reports: ${run?.output}`, zh: `tar 报错：${run?.output}` });
+    throw archiveError(software, { en: `tar failed: ${run?.output}`, zh: `tar 报错：${run?.output}` });
   if ((await fs.stat(`${into}/lib`)) === null)
-    throw archiveError(software, { en: "it has no folder lib", zh: "里面没有 lib 文件夹" });
+    throw archiveError(software, { en: "it does not contain a lib folder", zh: "其中没有 lib 文件夹" });
   await fs.remove(beside);
 }
 
@@ -71,7 +71,10 @@ async function checkSum(runtime: Runtime, software: ApacheSoftware, archive: str
   const text = Buffer.from(await runtime.fs.readFile(file)).toString("latin1");
   const expected = /[0-9a-f]{128}/i.exec(text.replaceAll(/\s/g, ""))?.[0]?.toLowerCase();
   if (expected !== (await computeChecksum(runtime, archive, "sha512")))
-    throw archiveError(software, { en: "its checksum differs from .sha512", zh: "它的校验和与 .sha512 不符" });
+    throw archiveError(software, {
+      en: "its checksum does not match the .sha512 file",
+      zh: "校验和与 .sha512 文件不匹配",
+    });
 }
 
 interface SignedArchive {
@@ -88,8 +91,8 @@ async function checkSignature(
 ): Promise<void> {
   if (keys === null)
     throw archiveError(software, {
-      en: "it is signed, but the file KEYS is missing",
-      zh: "它有签名，但没有 KEYS 文件",
+      en: "it is signed, but the KEYS file is missing",
+      zh: "压缩包带有签名，但缺少 KEYS 文件",
     });
   const home = `${work}/keys`;
   await runTool(runtime, "mkdir", ["-m", "700", home]);
@@ -99,8 +102,8 @@ async function checkSignature(
     throw archiveError(
       software,
       {
-        en: "it is signed, but this machine has no gpg to check the signature",
-        zh: "它有签名，而本机没有 gpg 来验证",
+        en: "it is signed, but gpg is not installed to verify the signature",
+        zh: "压缩包带有签名，但本机未安装 gpg，无法验证",
       },
       verbatim("sudo apt install gnupg"),
     );
@@ -108,18 +111,18 @@ async function checkSignature(
   if (verified?.code !== 0)
     throw archiveError(software, {
       en: "no key in KEYS matches its signature",
-      zh: "它的签名不属于 KEYS 里的任何密钥",
+      zh: "签名与 KEYS 中的所有密钥均不匹配",
     });
 }
 
 const archiveError = defineError({
   code: "SL-APACHE-ARCHIVE",
   meaning: {
-    en: "The Apache archive that cluster.yaml names is missing, is incomplete, or does not match its checksum or signature.",
-    zh: "cluster.yaml 里写的 Apache 压缩包不存在、不完整，或校验和、签名不对。",
+    en: "The Apache archive specified in cluster.yaml is missing, is incomplete, or does not match its checksum or signature.",
+    zh: "cluster.yaml 指定的 Apache 压缩包不存在、不完整，或与校验和、签名不匹配。",
   },
   hint: {
-    en: "Get it again from Apache's download page, with its .sha512 and .asc.",
+    en: "Download it again from the Apache download page, along with its .sha512 and .asc files.",
     zh: "从 Apache 的下载页重新下载压缩包，以及它的 .sha512 和 .asc。",
   },
   exitCode: exitCodes.preflight,
@@ -129,8 +132,8 @@ const archiveError = defineError({
       what: { en: `${title} cannot be unpacked`, zh: `无法解压 ${title}` },
       why,
       hint: hint ?? {
-        en: "check its path or URL, or download the archive again from Apache, and put its .sha512, its .asc and KEYS beside it",
-        zh: "检查它的路径或 URL，或从 Apache 的下载页重新获取压缩包，并把它的 .sha512、.asc 和 KEYS 放在旁边",
+        en: "check the path or URL, or download the archive again from Apache and put its .sha512, .asc and KEYS files next to it",
+        zh: "请检查路径或 URL，或从 Apache 下载页重新获取压缩包，并将 .sha512、.asc 和 KEYS 文件放在同一文件夹中",
       },
     };
   },

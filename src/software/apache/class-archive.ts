@@ -317,7 +317,7 @@ function listDumpOptions({ classPath }: ClassArchiveOptions, work: string): stri
 }
 
 function logFailure({ log }: Runtime, error: unknown): void {
-  log.debug(`A step in making a class archive has failed: ${getErrorMessage(error)}`);
+  log.debug(`A step in creating the class archive failed: ${getErrorMessage(error)}`);
 }
 
 const dumpFailedError = defineError({
@@ -327,12 +327,12 @@ const dumpFailedError = defineError({
     zh: "Java 未能生成类归档。Java 程序仍能运行，只是启动慢一些。",
   },
   hint: {
-    en: "You do not need to do anything. After an hour, storm-lab tries again when it next starts Java.",
+    en: "No action is needed. After an hour, storm-lab will try again the next time it starts Java.",
     zh: "不需要处理。一小时后，storm-lab 会在下次启动 Java 时重试。",
   },
   exitCode: exitCodes.preflight,
   describe: (log: string) => ({
     what: { en: "Java could not create a class archive", zh: "Java 未能生成类归档" },
-    why: { en: `it failed or was killed; its output is in ${log}`, zh: `它出错了或被杀掉了；它的输出在 ${log} 里` },
+    why: { en: `Java failed or was killed; see ${log} for its output`, zh: `Java 进程出错或被杀掉，输出见 ${log}` },
   }),
 });

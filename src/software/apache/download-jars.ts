@@ -18,8 +18,8 @@ export interface PinnedJar {
 }
 
 const hint = {
-  en: "check the network, or name a mirror or a proxy in ~/.m2/settings.xml; then run the command again",
-  zh: "检查网络，或在 ~/.m2/settings.xml 里写上镜像或代理；然后再运行一次",
+  en: "check the network, or configure a mirror or proxy in ~/.m2/settings.xml, then run the command again",
+  zh: "请检查网络，或在 ~/.m2/settings.xml 中配置镜像或代理，然后重新运行命令",
 };
 
 /**

@@ -69,11 +69,11 @@ export function parseArtifactList(list: string): ArtifactFiles {
 const artifactsError = defineError({
   code: "SL-JAR-ARTIFACTS",
   meaning: {
-    en: "Maven could not get the artifacts that a jar needs beside its own classes.",
+    en: "Maven could not download the artifacts that a jar depends on.",
     zh: "Maven 无法下载这个 jar 依赖的 artifact。",
   },
   hint: {
-    en: "Check the names in --artifacts, and the network. Set mirrors, proxies and passwords in ~/.m2/settings.xml.",
+    en: "Check the network and the names passed to --artifacts. Configure mirrors, proxies and passwords in ~/.m2/settings.xml.",
     zh: "改正 --artifacts 的内容，并检查网络；镜像、代理和密码写在 ~/.m2/settings.xml。",
   },
   exitCode: exitCodes.preflight,
@@ -83,13 +83,13 @@ const artifactsError = defineError({
 export function missingArtifactsError(artifacts: readonly Artifact[]): StormLabError {
   const names = artifacts.map(formatArtifact).join(", ");
   return artifactsError({
-    what: { en: `Maven could not get ${names}`, zh: `Maven 无法获取 ${names}` },
+    what: { en: `Maven could not download ${names}`, zh: `Maven 无法获取 ${names}` },
     why: {
       en: "no reachable repository has that name and version, and the code needs a class that is missing",
-      zh: "能连上的仓库里都没有这个名称和版本，而代码需要一个缺少的类",
+      zh: "所有可访问的仓库中都没有该名称和版本，而代码需要的某个类缺失",
     },
     hint: {
-      en: "correct the name or version, or put the library's jar into the project's folder lib. Mirrors are set in ~/.m2/settings.xml",
+      en: "correct the name or version, or put the library's jar in the project's lib folder. Configure mirrors in ~/.m2/settings.xml",
       zh: "改正名称或版本，或者把这个库的 jar 放进项目的 lib 文件夹。镜像写在 ~/.m2/settings.xml",
     },
   });
@@ -99,18 +99,19 @@ export function missingArtifactsError(artifacts: readonly Artifact[]): StormLabE
 export function artifactDownloadError(run: ToolRun | null): StormLabError {
   return artifactsError({
     what: {
-      en: "the libraries of --artifacts or of pom.xml could not be downloaded",
+      en: "could not download the libraries listed in --artifacts or pom.xml",
       zh: "无法获取 --artifacts 或 pom.xml 写明的库",
     },
     why: describeMavenFailure(run),
     hint:
       run === null
         ? {
-            en: "install Maven, such as the package maven; or name the files with --jars of submit",
+            en: 'install Maven (for example, the "maven" package), or pass the files to `submit` with --jars',
             zh: "安装 Maven，例如软件包 maven；或用 submit 的 --jars 直接指定这些 jar",
           }
         : {
-            en: "correct the name or version; --artifactRepositories adds repositories; set mirrors and proxies in ~/.m2/settings.xml",
+            en: `correct the name or version; use --artifactRepositories to add repositories, and configure mirrors and proxies \
+in ~/.m2/settings.xml`,
             zh: "改正名称或版本；--artifactRepositories 可以指定其他仓库；镜像和代理写在 ~/.m2/settings.xml",
           },
   });

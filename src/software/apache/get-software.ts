@@ -96,7 +96,7 @@ export function describeSoftwareStep(software: ApacheSoftware): Text {
   if (getSoftwareKind(software.source) !== "version") return { en: `unpack ${title}`, zh: `解压 ${title}` };
   const megabytes = Math.ceil(getDownloadBytes(software) / 1e6);
   const size = megabytes === 0 ? { en: "", zh: "" } : { en: ` (${megabytes} MB)`, zh: `（${megabytes} MB）` };
-  return { en: `get ${title} from Maven Central${size.en}`, zh: `从 Maven Central 获取 ${title}${size.zh}` };
+  return { en: `download ${title} from Maven Central${size.en}`, zh: `从 Maven Central 获取 ${title}${size.zh}` };
 }
 
 /** Returns the size of the software's pinned jars, or 0 if it has none. */
@@ -137,7 +137,8 @@ export function softwareMissingError(software: ApacheSoftware, nodes: readonly s
     what: { en: `${title} is missing${on.en}`, zh: `${on.zh}没有 ${title}` },
     why: { en: `${software.home}/lib is not a folder`, zh: `${software.home}/lib 不是文件夹` },
     hint: {
-      en: "name a version, or Apache's archive or folder: for a cluster below apache: in cluster.yaml, for a jar with --storm-home",
+      en: `specify a version, or an Apache archive or folder: under \`apache:\` in cluster.yaml for a cluster, or with \
+--storm-home for a jar`,
       zh: "指定版本号、Apache 压缩包或解压后的文件夹：集群写在 cluster.yaml 的 apache: 下，运行 jar 时用 --storm-home",
     },
   });

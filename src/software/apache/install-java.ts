@@ -16,8 +16,8 @@ export async function describeJdkInstall(runtime: Runtime, version: number): Pro
         zh: `把 ${page} 上 ${system} 版的 JDK 解压到 ${folder}`,
       };
   const found = {
-    en: "storm-lab finds it there, and your other Java can stay",
-    zh: "storm-lab 会自己找到它，原有的 Java 可以保留",
+    en: "storm-lab will find it there, and you can keep your existing Java",
+    zh: "storm-lab 会自动找到该 JDK，原有的 Java 可以保留",
   };
   return { en: `${byHand.en}; ${found.en}`, zh: `${byHand.zh}；${found.zh}` };
 }

@@ -20,7 +20,7 @@ export async function readLoginJava(runtime: Runtime): Promise<LoginJavaRecord> 
   const { fs, processes, log } = runtime;
   const { HOME: home, PATH: path, JAVA_HOME: javaHome, STORM_LAB_HOME: labHome } = processes.environment;
   // Best effort: the record only saves time, and a sandbox may refuse any of these files.
-  const logFailure = (error: unknown) => log.debug(`Java's location is not remembered: ${getErrorMessage(error)}`);
+  const logFailure = (error: unknown) => log.debug(`Could not save the location of Java: ${getErrorMessage(error)}`);
   try {
     const folder = `${labHome || `${home}/.storm-lab`}/java`;
     // Create nothing on a machine that has never run a Java program.

@@ -93,7 +93,7 @@ function findRepeatedTags(parent: XmlElement, names: readonly string[]): XmlProb
     .flatMap((name) => findXml(parent, name).slice(1))
     .map(({ name, line }) => ({
       line,
-      why: { en: `<${parent.name}> has a second <${name}>`, zh: `<${parent.name}> 里出现了第二个 <${name}>` },
+      why: { en: `<${parent.name}> contains more than one <${name}>`, zh: `<${parent.name}> 里出现了第二个 <${name}>` },
     }));
 }
 
@@ -102,7 +102,7 @@ function findMissingTags(parent: XmlElement, names: readonly string[]): XmlProbl
     .filter((name) => !readXmlText(parent, name))
     .map((name) => ({
       line: parent.line,
-      why: { en: `<${parent.name}> has no <${name}>`, zh: `<${parent.name}> 里缺少 <${name}>` },
+      why: { en: `<${parent.name}> is missing <${name}>`, zh: `<${parent.name}> 里缺少 <${name}>` },
     }));
 }
 

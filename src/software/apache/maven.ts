@@ -109,12 +109,12 @@ export async function runMaven(
 
 /** Returns Maven's first error message, without its hints for Java developers. */
 export function describeMavenFailure(run: ToolRun | null): Text {
-  if (run === null) return { en: "this machine has no mvn", zh: "本机没有 mvn" };
+  if (run === null) return { en: "mvn is not installed on this machine", zh: "本机未安装 mvn" };
   const complaint = /\[ERROR\] (?:.*resolve dependencies for project \S+ )?(.*?)(?: -> \[Help \d+\])?$/m.exec(
     run.output,
   );
   const reason = complaint?.[1] ?? run.output;
-  return { en: `mvn reports: ${reason}`, zh: `mvn 报错：${reason}` };
+  return { en: `mvn failed: ${reason}`, zh: `mvn 报错：${reason}` };
 }
 
 function mavenFailedError(software: ApacheSoftware, run: ToolRun | null): StormLabError {
@@ -127,7 +127,9 @@ function mavenFailedError(software: ApacheSoftware, run: ToolRun | null): StormL
     what: { en: `${title} could not be downloaded from Maven Central`, zh: `无法从 Maven Central 获取 ${title}` },
     why: describeMavenFailure(run),
     hint: {
-      en: `${first.en}, or name Apache's archive or folder: for a cluster below apache: in cluster.yaml, for a jar with --storm-home`,
+      en:
+        `${first.en}, or specify an Apache archive or folder: under \`apache:\` in cluster.yaml for a cluster, or with ` +
+        "--storm-home for a jar",
       zh: `${first.zh}；或写出 Apache 压缩包或其文件夹的路径：集群写在 cluster.yaml 的 apache: 下，运行 jar 时用 --storm-home`,
     },
   });

@@ -87,10 +87,10 @@ export function unpackError(home: string, output: string, on?: string): StormLab
 function tarFailedError(what: Text, output: string): StormLabError {
   return hostFileError({
     what,
-    why: { en: `tar reports: ${output}`, zh: `tar 报错：${output}` },
+    why: { en: `tar failed: ${output}`, zh: `tar 报错：${output}` },
     hint: {
-      en: "free some space on that disk, or install tar; then run the command again",
-      zh: "腾出磁盘空间，或安装 tar，然后再运行一次",
+      en: "free up space on that disk or install tar, then run the command again",
+      zh: "请释放磁盘空间或安装 tar，然后重新运行命令",
     },
   });
 }

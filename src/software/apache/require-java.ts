@@ -7,11 +7,11 @@ import { type Java, type JavaFacts, javaMin } from "./java.ts";
 export const apacheJavaError = defineError({
   code: "SL-APACHE-JAVA",
   meaning: {
-    en: "Apache's servers and topologies in a jar need Java, but this machine or the cluster has no suitable Java.",
-    zh: "Apache 自己的服务器和 jar 里的程序需要 Java，而这台机器或集群上没有可用的 Java。",
+    en: "The Apache servers and jar topologies require Java, but no suitable version was found on this machine or the cluster.",
+    zh: "Apache 的服务器和 jar 中的程序需要 Java，但本机或集群上没有可用的 Java。",
   },
   hint: {
-    en: "Install JDK 17 with the command that the error shows, or set JAVA_HOME.",
+    en: "Install JDK 17 with the command shown in the error message, or set JAVA_HOME.",
     zh: "用错误里给出的命令安装 JDK 17，或设置 JAVA_HOME。",
   },
   exitCode: exitCodes.preflight,
@@ -33,7 +33,7 @@ export async function requireJava(
   throw apacheJavaError({
     ...(typeof java === "string"
       ? {
-          what: { en: "there is no Java on this machine", zh: "本机没有 Java" },
+          what: { en: "Java was not found on this machine", zh: "本机未找到 Java" },
           why: {
             en: "Java is required, but java is not in JAVA_HOME, on the PATH or in the usual folders",
             zh: "这里需要运行 Java 程序，而 JAVA_HOME、PATH 和常见的安装位置都找不到 java",
@@ -42,13 +42,13 @@ export async function requireJava(
       : {
           what: { en: `${storm} needs Java ${wanted}`, zh: `${storm} 需要 Java ${wanted}` },
           why: {
-            en: `this machine has Java ${java.version}, and the usual folders have no Java ${wanted} or later`,
+            en: `this machine has Java ${java.version}, and Java ${wanted} or later was not found in the usual folders`,
             zh: `本机只有 Java ${java.version}，常见的安装位置也没有 Java ${wanted} 或更新的版本`,
           },
         }),
     hint: {
-      en: `on a terminal, local and submit offer to download it. Or ${install.en}`,
-      zh: `在终端里，local 和 submit 会询问是否替你下载。或者${install.zh}`,
+      en: `when run in a terminal, \`local\` and \`submit\` offer to download it. Alternatively, ${install.en}`,
+      zh: `在终端中运行 \`local\` 或 \`submit\` 时会询问是否自动下载。也可以${install.zh}`,
     },
     details: { neededJdk: `${wanted}` },
   });

@@ -45,7 +45,7 @@ export async function parseXml(bytes: Uint8Array): Promise<XmlElement | XmlProbl
     const reason = getErrorMessage(error).replace(/ \(line \d+.*/s, "");
     return {
       line: error instanceof library.XmlError ? error.line : 1,
-      why: { en: `it is not well-formed XML: ${reason}`, zh: `它不是格式正确的 XML：${reason}` },
+      why: { en: `it is not well-formed XML: ${reason}`, zh: `XML 格式不正确：${reason}` },
     };
   }
 }
@@ -79,20 +79,20 @@ function createLineCounter(source: string): (offset: number) => number {
 export const mavenFileError = defineError({
   code: "SL-MAVEN-FILE",
   meaning: {
-    en: "A settings.xml or a pom.xml is invalid. Maven would reject it too.",
+    en: "A settings.xml or pom.xml file is invalid. Maven would reject it too.",
     zh: "settings.xml 或 pom.xml 有错误，Maven 也会因此拒绝它。",
   },
   hint: {
-    en: "Correct the line that the error names. Each tag needs its end tag, and & is written as &amp;.",
+    en: "Fix the reported line. Every tag must be closed, and & must be written as &amp;.",
     zh: "改正错误信息指出的那一行。每个标签都要有结束标签，& 要写成 &amp;。",
   },
   exitCode: exitCodes.usage,
   describe: (path: string, { line, why }: XmlProblem) => ({
-    what: { en: `${path} has a mistake in line ${line}`, zh: `${path} 的第 ${line} 行有错误` },
+    what: { en: `${path} has an error on line ${line}`, zh: `${path} 的第 ${line} 行有错误` },
     why,
     hint: {
-      en: "correct the file; Maven refuses it, too. An unclosed tag may be on an earlier line",
-      zh: "改正这个文件；Maven 也会拒绝它。没有闭合的标签可能在更前面的行",
+      en: "fix the file, which Maven would also reject. An unclosed tag may be on an earlier line",
+      zh: "请修复该文件，否则 Maven 也无法使用。未闭合的标签可能位于更靠前的行",
     },
   }),
 });

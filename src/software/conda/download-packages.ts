@@ -9,8 +9,8 @@ import { selectionVersion } from "./select-files.ts";
 
 const hint = suggest(
   {
-    en: "check the network, or name a mirror of conda-forge in STORM_LAB_CONDA_MIRROR. Without internet, import a bundle: {0}",
-    zh: "检查网络，或者用 STORM_LAB_CONDA_MIRROR 指定 conda-forge 的镜像站。没有网络时请导入离线包：{0}",
+    en: "check the network, or set STORM_LAB_CONDA_MIRROR to a conda-forge mirror. Without internet access, import a bundle with `{0}`",
+    zh: "请检查网络，或通过 STORM_LAB_CONDA_MIRROR 指定 conda-forge 镜像站。没有网络时，请用 `{0}` 导入离线包",
   },
   "storm-lab docs install",
 );

@@ -121,8 +121,8 @@ function toDownloadError({ url, path }: Download, failure: CurlFailure, hint: Te
   if (failure.kind === "noCurl")
     return downloadError(
       url,
-      { en: "this machine has no curl", zh: "本机没有 curl" },
-      { en: "install curl, or import a bundle that has this file", zh: "安装 curl，或者导入包含这个文件的离线包" },
+      { en: "curl is not installed on this machine", zh: "本机未安装 curl" },
+      { en: "install curl, or import a bundle that contains this file", zh: "安装 curl，或者导入包含这个文件的离线包" },
     );
   if (failure.kind !== "disk") return downloadError(url, verbatim(failure.output), hint, failure.httpStatus);
   const folder = dirname(path);
@@ -133,8 +133,8 @@ function toDownloadError({ url, path }: Download, failure: CurlFailure, hint: Te
       zh: `无法写入 ${folder}：磁盘已满，或者这个文件夹不可写`,
     },
     {
-      en: "free some space or check the folder's permissions, and run the command again",
-      zh: "腾出磁盘空间或检查文件夹的权限，然后再运行一次",
+      en: "free up some space or check the folder permissions, then run the command again",
+      zh: "请释放磁盘空间或检查文件夹权限，然后重新运行命令",
     },
   );
 }

@@ -9,7 +9,7 @@ export const downloadError = defineError({
     zh: "无法下载或保存某个文件，或者它的校验和与预期不符。",
   },
   hint: {
-    en: "Check the network, the proxy and the mirror, and run the command again. Without internet, import a bundle.",
+    en: "Check the network, proxy and mirror, then run the command again. Without internet access, import a bundle.",
     zh: "检查网络、代理和镜像站，然后再运行一次。没有网络时，请导入离线包。",
   },
   exitCode: exitCodes.preflight,

@@ -26,18 +26,18 @@ export async function compileSupportJar(
 const compileError = defineError({
   code: "SL-JAVA-SUPPORT",
   meaning: {
-    en: "A checkout of storm-lab compiles its own Java classes at their first use. The compiler has refused them.",
-    zh: "从源码运行的 storm-lab 会在第一次用到时编译自己的 Java 类。编译器拒绝了它们。",
+    en: "When run from a source checkout, storm-lab compiles its Java classes on first use. That compilation failed.",
+    zh: "从源码运行时，storm-lab 会在首次使用时编译自带的 Java 类，但此次编译失败。",
   },
   hint: {
-    en: "set JAVA_HOME to JDK 17 or later; or install a release of storm-lab, which has these classes",
+    en: "set JAVA_HOME to JDK 17 or later, or install a storm-lab release, which includes these classes",
     zh: "把 JAVA_HOME 设为 JDK 17 或更新的版本；或者安装 storm-lab 的发行版，它自带这些类",
   },
   exitCode: exitCodes.preflight,
   describe: (home: string, output: string) => ({
     what: {
       en: `the Java in ${home} cannot compile storm-lab's own classes`,
-      zh: `${home} 里的 Java 无法编译 storm-lab 自己的类`,
+      zh: `${home} 中的 Java 无法编译 storm-lab 自带的类`,
     },
     why: verbatim(output.split("\n").find((line) => line.includes("error: ")) ?? output),
   }),

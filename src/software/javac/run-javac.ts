@@ -96,11 +96,11 @@ async function chooseCompiler(fs: FileSystem, home: string, release: number | nu
 async function noCompilerError(runtime: Runtime, { home, version }: Java): Promise<StormLabError> {
   const install = await describeJdkInstall(runtime, version);
   return apacheJavaError({
-    what: { en: "this machine's Java cannot compile", zh: "本机的 Java 不能编译" },
+    what: { en: "the Java installation on this machine has no compiler", zh: "本机的 Java 不含编译器" },
     why: { en: `${home} is a JRE, and only a JDK has a compiler`, zh: `${home} 是 JRE，而只有 JDK 才带编译器` },
     hint: {
-      en: `set JAVA_HOME to a JDK, or: ${install.en}`,
-      zh: `把 JAVA_HOME 设为 JDK 的文件夹，或者：${install.zh}`,
+      en: `set JAVA_HOME to a JDK, or install one: ${install.en}`,
+      zh: `请将 JAVA_HOME 设为 JDK 所在的文件夹，或安装 JDK：${install.zh}`,
     },
   });
 }

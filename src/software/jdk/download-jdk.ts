@@ -23,12 +23,13 @@ export interface JdkRequest extends DownloadProgress {
 const adoptiumApi = "https://api.adoptium.net";
 
 const withoutApi = {
-  en: "check the network: the checksum comes from this address, also with a mirror. Or unpack a JDK into ~/.jdks yourself",
+  en: `check the network: the checksum is fetched from this address even when a mirror is used. Alternatively, unpack \
+a JDK into ~/.jdks yourself`,
   zh: "检查网络：即使用了镜像，校验和也来自这个地址。也可以自己把 JDK 解压到 ~/.jdks",
 };
 const changeMirror = {
-  en: "a mirror may lack a new release for a while: name another one in STORM_LAB_JDK_MIRROR, or remove that variable",
-  zh: "镜像站可能暂时还没有新版本：在 STORM_LAB_JDK_MIRROR 里换一个，或者去掉这个环境变量",
+  en: "a mirror may not have the latest release yet: set STORM_LAB_JDK_MIRROR to a different mirror, or unset it",
+  zh: "镜像站可能尚未同步新版本：请通过 STORM_LAB_JDK_MIRROR 更换镜像站，或删除该环境变量",
 };
 
 /** Downloads and verifies the archive, unless it already exists. Throws SL-DOWNLOAD, and the reason of `signal`. */

@@ -94,7 +94,7 @@ export class HttpRequestReader {
     while (this.#searched === 0 && this.#bytes.indexOf(lineEnd) === 0) this.#bytes.take(lineEnd.length);
     const end = this.#bytes.indexOf("\r\n\r\n", this.#searched);
     if (end < 0 ? this.#bytes.length > headBytesMax : end > headBytesMax)
-      return { status: 431, message: `the head of a request has more than ${headBytesMax} bytes` };
+      return { status: 431, message: `the request headers exceed ${headBytesMax} bytes` };
     if (end < 0) {
       this.#searched = Math.max(0, this.#bytes.length - 3);
       return null;
@@ -146,7 +146,7 @@ export class HttpRequestReader {
   }
 
   #tooLongError(size: string): HttpParseFailure {
-    return { status: 413, message: `the body has ${size} bytes, but the limit is ${this.#bodyBytesMax}` };
+    return { status: 413, message: `the body is ${size} bytes, but the limit is ${this.#bodyBytesMax}` };
   }
 }
 
@@ -154,7 +154,7 @@ function parseHead(text: string): Head | HttpParseFailure {
   const [first = "", ...lines] = text.split(lineEnd);
   const [, method = "", target = "", major, minor] = /^([A-Z]+) ([!-~]+) HTTP\/(\d)\.(\d)$/.exec(first) ?? [];
   if (major === undefined) return badRequestError("the first line is not an HTTP request");
-  if (major !== "1") return { status: 505, message: "only HTTP/1 is spoken here" };
+  if (major !== "1") return { status: 505, message: "only HTTP/1 is supported" };
   const headers = new Map<string, string>();
   for (const line of lines) {
     const [, name, value = ""] = /^([!#$%&'*+.^_`|~0-9A-Za-z-]+):[ \t]*(.*?)[ \t]*$/.exec(line) ?? [];
@@ -162,7 +162,7 @@ function parseHead(text: string): Head | HttpParseFailure {
     const key = name.toLowerCase();
     const before = headers.get(key);
     if (before !== undefined && key === "content-length" && before !== value)
-      return badRequestError("there are two lengths");
+      return badRequestError("the body length is specified twice");
     headers.set(key, before === undefined || key === "content-length" ? value : `${before}, ${value}`);
   }
   const length = parseBodyLength(headers);
@@ -180,7 +180,7 @@ function parseBodyLength(headers: ReadonlyMap<string, string>): number | null | 
     if (length === undefined) return 0;
     return /^\d{1,15}$/.test(length) ? Number(length) : badRequestError("the length is not a number");
   }
-  if (length !== undefined) return badRequestError("there are two lengths");
+  if (length !== undefined) return badRequestError("the body length is specified twice");
   return coding === "chunked" ? null : { status: 501, message: `${coding} is not a supported transfer coding` };
 }
 

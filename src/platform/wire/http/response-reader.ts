@@ -77,7 +77,8 @@ export class HttpResponseReader {
 
   #readHead(): boolean {
     const end = this.#bytes.indexOf("\r\n\r\n");
-    if (end > headBytesMax || (end < 0 && this.#bytes.length > headBytesMax)) return this.#fail("the head is too long");
+    if (end > headBytesMax || (end < 0 && this.#bytes.length > headBytesMax))
+      return this.#fail("the response headers are too long");
     if (end < 0) return false;
     const head = parseHead(this.#bytes.take(end + 4).toString("latin1", 0, end));
     if (head === null) return this.#fail("it is not an HTTP response");

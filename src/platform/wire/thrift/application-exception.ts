@@ -49,15 +49,15 @@ const body = struct("TApplicationException", { message: optional(1, string), typ
 /** Explanations for the kinds that have a more specific cause than a server failure. */
 const causes: Partial<Record<ApplicationExceptionKind, Text>> = {
   UNKNOWN_METHOD: {
-    en: "This server, or its version, does not have this call.",
-    zh: "这个服务器或它的这个版本没有这个调用",
+    en: "This server or server version does not support this call.",
+    zh: "该服务器或其当前版本不支持此调用",
   },
-  MISSING_RESULT: { en: "The server has no result for this call.", zh: "服务器没有给出这次调用的结果" },
+  MISSING_RESULT: { en: "The server returned no result for this call.", zh: "服务器未返回此调用的结果" },
   PROTOCOL_ERROR: { en: "The server could not read the arguments.", zh: "服务器无法读取参数" },
 };
 
 const otherVersion = {
-  en: "Check the version of the server, and that its port belongs to the right daemon.",
+  en: "Check the server version, and check that the port belongs to the right daemon.",
   zh: "检查服务器的版本，并确认这个端口属于正确的守护进程",
 };
 
@@ -67,17 +67,17 @@ const thriftApplicationError = defineError({
     en: "A Thrift server could not run a call (TApplicationException).",
     zh: "服务器无法执行调用，返回了 Thrift 异常（TApplicationException）。",
   },
-  hint: { en: "Check the server's log around the time of the error.", zh: "查看服务器在那段时间的日志。" },
+  hint: { en: "Check the server's log around the time of the error.", zh: "请查看出错时间前后的服务器日志。" },
   exitCode: exitCodes.refused,
   describe: (kind: ApplicationExceptionKind, message: string) => ({
     what: {
-      en: `The server answers ${kind}: ${message === "" ? "without a message" : message}.`,
-      zh: `服务器返回了 ${kind}：${message === "" ? "没有说明" : message}`,
+      en: `The server returned ${kind}: ${message === "" ? "(no message)" : message}.`,
+      zh: `服务器返回了 ${kind}：${message === "" ? "无详细信息" : message}`,
     },
     why: causes[kind] ?? { en: "The server failed with an unexpected error.", zh: "服务器遇到了意外的错误" },
     hint:
       kind === "UNKNOWN_METHOD"
         ? otherVersion
-        : { en: "Check the server's log around the time of the error.", zh: "查看服务器在这个时刻的日志" },
+        : { en: "Check the server's log around the time of the error.", zh: "请查看出错时间前后的服务器日志" },
   }),
 });

@@ -10,12 +10,12 @@ export const thriftBytesError = defineError({
   },
   hint: {
     en: "Check which program wrote it. It must be compatible with Storm 2.8.",
-    zh: "检查是哪个程序写的。它必须与 Storm 2.8 兼容",
+    zh: "请检查写入数据的程序，该程序必须与 Storm 2.8 兼容",
   },
   describe: (where: string, detail: string) => ({
     what: {
-      en: `Bytes cannot be read as Thrift: ${where === "" ? "" : `${where}: `}${detail}.`,
-      zh: `无法把这些字节读成 Thrift：${where === "" ? "" : `${where}: `}${detail}`,
+      en: `Cannot decode the data as Thrift: ${where === "" ? "" : `${where}: `}${detail}.`,
+      zh: `无法按 Thrift 格式解码数据：${where === "" ? "" : `${where}: `}${detail}`,
     },
     why: {
       en: "The data is not in Thrift's binary protocol, or is incomplete.",
@@ -27,21 +27,21 @@ export const thriftBytesError = defineError({
 export const thriftValueError = defineError({
   code: "SL-THRIFT-VALUE",
   meaning: {
-    en: "A value does not fit its Thrift field: it is missing, of another type, or out of range.",
-    zh: "要写成 Thrift 的值与字段不符：缺少、类型不对，或超出范围。",
+    en: "A value does not match its Thrift field: it is missing, has the wrong type, or is out of range.",
+    zh: "值与 Thrift 字段不匹配：值缺失、类型错误或超出范围。",
   },
   hint: {
-    en: "This is a bug in storm-lab. Report it with the command that led to it.",
+    en: "This is a bug in storm-lab. Please report it, including the command that caused it.",
     zh: "这是 storm-lab 的 bug。请连同引发它的命令一起报告给我们",
   },
   describe: (where: string, detail: string) => ({
     what: {
-      en: `A value cannot be written as Thrift: ${where === "" ? "" : `${where}: `}${detail}.`,
-      zh: `无法把一个值写成 Thrift：${where === "" ? "" : `${where}: `}${detail}`,
+      en: `Cannot encode a value as Thrift: ${where === "" ? "" : `${where}: `}${detail}.`,
+      zh: `无法将值编码为 Thrift：${where === "" ? "" : `${where}: `}${detail}`,
     },
     why: {
-      en: "The program made a value that its own description of Storm's structs does not allow.",
-      zh: "程序生成的值不符合它自己对 Storm 结构体的描述",
+      en: "The program produced a value that does not match its definition of Storm's structs.",
+      zh: "程序生成的值不符合其 Storm 结构体定义",
     },
   }),
 });

@@ -24,7 +24,7 @@ export function explainRefusal(values: readonly unknown[], refusal: UnsupportedV
       return tupleValueError(where, found.kind);
     }
   }
-  return tupleValueError({ en: "its list of values", zh: "它的全部值" }, verbatim(refusal.message));
+  return tupleValueError({ en: "its list of values", zh: "其值列表" }, verbatim(refusal.message));
 }
 
 interface UnsupportedPart {
@@ -52,8 +52,8 @@ function search(value: unknown, path: string, depth: number): UnsupportedPart | 
     return {
       path: shorten(path),
       kind: {
-        en: `nested more than ${maxDepth} deep, or contains itself`,
-        zh: `嵌套超过 ${maxDepth} 层或包含自己的值`,
+        en: `circular or nested more than ${maxDepth} levels deep`,
+        zh: `嵌套超过 ${maxDepth} 层或存在循环引用的值`,
       },
     };
   for (const [step, inner] of listEntries(value)) {

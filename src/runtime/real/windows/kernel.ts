@@ -142,19 +142,19 @@ function loadKoffi() {
 const installFailedError = defineError({
   code: "SL-INSTALL-FAILED",
   meaning: {
-    en: "npm could not install the packages; npm's own message comes first. Without a network it needs a filled cache.",
+    en: "npm could not install the packages; see the npm output above the error. An offline installation requires a populated npm cache.",
     zh: "npm 安装依赖失败，原因见上面 npm 的输出。离线安装需要事先准备好 npm 缓存。",
   },
   hint: {
-    en: "in the folder of storm-lab: npm ci --ignore-scripts --include=optional",
-    zh: "在 storm-lab 的文件夹里运行：npm ci --ignore-scripts --include=optional",
+    en: "run `npm ci --ignore-scripts --include=optional` in the storm-lab folder",
+    zh: "请在 storm-lab 文件夹中运行 `npm ci --ignore-scripts --include=optional`",
   },
   exitCode: exitCodes.preflight,
   describe: (reason: string | undefined) => ({
-    what: { en: `the package koffi cannot be loaded: ${reason}`, zh: `无法加载 koffi 包：${reason}` },
+    what: { en: `cannot load the koffi package: ${reason}`, zh: `无法加载 koffi 包：${reason}` },
     why: {
       en: "on Windows, storm-lab needs it to identify its own processes",
-      zh: "在 Windows 上，storm-lab 靠它区分自己的进程和其他进程",
+      zh: "在 Windows 上，storm-lab 需要通过该包识别自身的进程",
     },
   }),
 });

@@ -11,7 +11,7 @@ export const kafkaUnreachableError = defineError({
     zh: "spout 或命令无法读取 topic：Kafka 没有运行，或无法连接。",
   },
   hint: {
-    en: "Check that Kafka 2.1 or later runs. Check its advertised.listeners, too: clients connect to these addresses.",
+    en: "Check that Kafka 2.1 or later is running. Also check its advertised.listeners, because clients connect to those addresses.",
     zh: "检查 Kafka（2.1 或更新的版本）是否在运行，以及它的 advertised.listeners：客户端连接的就是这些地址。",
   },
   retriable: true,
@@ -22,7 +22,7 @@ export const kafkaUnreachableError = defineError({
     },
     why: /authorization failed/i.test(findRootCause(cause))
       ? {
-          en: "Kafka is running, but denies you access. A broker that storm-lab starts accepts only its owner's account.",
+          en: "Kafka is running but denied you access. A broker started by storm-lab accepts only its owner's account.",
           zh: "Kafka 正在运行，但拒绝了你的访问。storm-lab 启动的 broker 只接受其所有者的账号。",
         }
       : { en: "Kafka is not running, or cannot be reached.", zh: "Kafka 没有运行，或无法连接。" },
@@ -34,22 +34,23 @@ export const kafkaUnreachableError = defineError({
 export const groupInUse = defineError({
   code: "SL-KAFKA-GROUP",
   meaning: {
-    en: "Other consumers use the group of a KafkaSpout, so Kafka does not save the spout's progress.",
+    en: "Other consumers are using a KafkaSpout's consumer group, so Kafka does not save the spout's progress.",
     zh: "其他消费者正在使用 KafkaSpout 的消费者组，所以 Kafka 不保存这个 spout 的进度。",
   },
   hint: {
-    en: "Give the spout a groupId of its own, or stop the other consumers.",
+    en: "Give the spout a unique groupId, or stop the other consumers.",
     zh: "给 spout 一个单独的 groupId，或者停止其他消费者。",
   },
   retriable: true,
   describe: (groupId: string) => ({
     what: {
-      en: `Kafka refuses the spout's offsets, because other consumers use the group ${groupId}`,
+      en: `Kafka rejected the spout's offsets because other consumers are using group ${groupId}`,
       zh: `Kafka 拒绝了 spout 提交的 offset，因为其他消费者正在使用消费者组 ${groupId}`,
     },
     why: {
-      en: "While a group has members, only they can commit. The spout never joins, because it would take their partitions.",
-      zh: "消费者组有成员时，只有成员才能提交。spout 从不加入，否则会抢走它们的分区。",
+      en: `While a group has members, only they can commit offsets. The spout never joins the group, because it would take \
+over their partitions.`,
+      zh: "消费者组有成员时，只有成员才能提交 offset。spout 不会加入该组，以免占用其他成员的分区。",
     },
   }),
 });
@@ -57,20 +58,20 @@ export const groupInUse = defineError({
 export const notWrittenError = defineError({
   code: "SL-KAFKA-WRITE",
   meaning: {
-    en: "Kafka did not accept the records of a KafkaBolt or of kafka send. A bolt's tuples fail, so that a spout can replay them.",
+    en: "Kafka did not accept records from a KafkaBolt or from `kafka send`. The bolt fails its tuples so that a spout can replay them.",
     zh: "Kafka 没有接收 KafkaBolt 或 kafka send 的记录。bolt 的这些 tuple 会失败，spout 可以重发它们。",
   },
   hint: {
-    en: "Check that Kafka runs, that the topic exists, and that no record is larger than its max.message.bytes.",
+    en: "Check that Kafka is running, that the topic exists, and that no record exceeds the topic's max.message.bytes.",
     zh: "检查 Kafka 是否在运行、topic 是否存在，以及记录是否超过了它的 max.message.bytes。",
   },
   retriable: true,
   describe: (bootstrapServers: string, topic: string, cause: unknown) => ({
     what: {
-      en: `Kafka at ${bootstrapServers} did not accept records for the topic ${topic}: ${findRootCause(cause)}`,
+      en: `Kafka at ${bootstrapServers} did not accept records for topic ${topic}: ${findRootCause(cause)}`,
       zh: `位于 ${bootstrapServers} 的 Kafka 没有接收发往 topic ${topic} 的记录：${findRootCause(cause)}`,
     },
-    why: { en: "Kafka cannot be reached, or refuses the records.", zh: "无法连接 Kafka，或者 Kafka 拒绝了这些记录。" },
+    why: { en: "Kafka is unreachable or rejected the records.", zh: "无法连接 Kafka，或者 Kafka 拒绝了这些记录。" },
     cause,
   }),
 });
@@ -78,11 +79,11 @@ export const notWrittenError = defineError({
 export const oldBrokerError = defineError({
   code: "SL-KAFKA-VERSION",
   meaning: {
-    en: "The broker runs, but is too old for storm-lab's client. Kafka must be 2.1 or later.",
+    en: "The broker is running but is too old for the storm-lab client, which requires Kafka 2.1 or later.",
     zh: "broker 在运行，但对 storm-lab 的客户端来说太旧。Kafka 必须是 2.1 或更新的版本。",
   },
   hint: {
-    en: "Use a newer Kafka, such as that of --with kafka. A Java topology can bring an old client of its own.",
+    en: "Use a newer Kafka, such as the one that --with kafka starts. A Java topology can bundle its own older client.",
     zh: "请使用更新的 Kafka，例如 --with kafka 启动的那个。Java topology 可以自带旧版客户端。",
   },
   exitCode: exitCodes.unsupported,
@@ -92,8 +93,8 @@ export const oldBrokerError = defineError({
       zh: `位于 ${bootstrapServers} 的 broker 太旧：Kafka 必须是 2.1 或更新的版本`,
     },
     why: {
-      en: "It responds, but does not support the requests that storm-lab sends.",
-      zh: "它有响应，但不支持 storm-lab 发送的请求。",
+      en: "The broker responds but does not support the requests that storm-lab sends.",
+      zh: "broker 有响应，但不支持 storm-lab 发送的请求。",
     },
   }),
 });
@@ -111,11 +112,11 @@ export const oldFormatError = defineError({
   },
   describe: (partition: string, offset: number) => ({
     what: {
-      en: `the record format of ${partition} from offset ${offset} on is too old: it must be that of Kafka 0.11 or later`,
+      en: `the records in ${partition} from offset ${offset} onwards use an old format; the format of Kafka 0.11 or later is required`,
       zh: `${partition} 从 offset ${offset} 起的记录格式太旧：必须是 Kafka 0.11 或更新版本的格式`,
     },
     why: {
-      en: "An old broker has written the records, or the topic has an old message.format.version.",
+      en: "The records were written by an old broker, or the topic has an old message.format.version.",
       zh: "这些记录是旧版 broker 写入的，或者 topic 的 message.format.version 太旧。",
     },
   }),

@@ -74,7 +74,7 @@ export function readFetchResponse(
   const readOffset = () => Number(reader.readInt64());
   // The error code is between the throttle time and the session id.
   const errorCode = reader.skip(4).readInt16();
-  if (errorCode !== 0) throw new Error(`Kafka answers with the error code ${errorCode}`);
+  if (errorCode !== 0) throw new Error(`Kafka returned error code ${errorCode}`);
   reader.skip(4);
   const partitions = new Map<string, FetchedPartition>();
   readList(() => {

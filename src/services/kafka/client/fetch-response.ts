@@ -149,6 +149,6 @@ class RecordIterator implements Iterator<KafkaRecord> {
 
 /** Creates the error for a corrupt record batch. Its name makes the worker report it and replay, instead of exiting. */
 function damagedBatchError(offset: number): Error {
-  const error = new Error(`Kafka has sent a damaged record batch at offset ${offset}`);
+  const error = new Error(`Kafka returned a corrupted record batch at offset ${offset}`);
   return Object.assign(error, { name: "ReportedFailedException" });
 }

@@ -190,7 +190,7 @@ class PlatformaticReader implements KafkaReader {
   async fetch(leader: number, positions: readonly PartitionOffset[]): Promise<readonly Fetched[]> {
     try {
       const connection = (await this.#fetcher.connectToBrokers([leader])).get(leader);
-      if (connection === undefined) throw new Error(`Kafka knows no broker ${leader}`);
+      if (connection === undefined) throw new Error(`unknown Kafka broker ${leader}`);
       const send = (...fields: unknown[]) => requestRecords.async(connection, ...fields);
       return await sendFetch({ send, decompress }, positions, this.#options);
     } catch (error) {
@@ -233,7 +233,7 @@ function serialize(payload: Payload | undefined): Buffer | undefined {
 
 function decompress(codec: number, bytes: Buffer): Buffer {
   const algorithm = compressionsAlgorithmsByBitmask[codec];
-  if (algorithm === undefined) throw new Error(`a record batch of Kafka has the unknown compression ${codec}`);
+  if (algorithm === undefined) throw new Error(`a Kafka record batch uses unknown compression codec ${codec}`);
   return algorithm.decompressSync(bytes);
 }
 

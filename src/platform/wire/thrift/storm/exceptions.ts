@@ -12,12 +12,12 @@ export const AlreadyAliveException = exception(
   defineError({
     code: "SL-STORM-ALREADY-ALIVE",
     meaning: {
-      en: "Nimbus has a topology of this name already (AlreadyAliveException).",
+      en: "A topology with this name already exists on nimbus (AlreadyAliveException).",
       zh: "nimbus 上已经有同名的 topology（AlreadyAliveException）。",
     },
-    why: { en: "Two topologies of one cluster cannot have the same name.", zh: "同一个集群里的两个 topology 不能同名" },
+    why: { en: "Topology names must be unique within a cluster.", zh: "同一个集群里的两个 topology 不能同名" },
     hint: {
-      en: "Kill the running topology first, or submit with another name.",
+      en: "Kill the running topology first, or submit under a different name.",
       zh: "先终止正在运行的 topology，或换一个名字提交",
     },
     exitCode: exitCodes.conflict,
@@ -30,14 +30,14 @@ export const NotAliveException = exception(
   defineError({
     code: "SL-STORM-NOT-ALIVE",
     meaning: {
-      en: "Nimbus has no such topology (NotAliveException).",
+      en: "The topology does not exist on nimbus (NotAliveException).",
       zh: "nimbus 上没有这个 topology（NotAliveException）。",
     },
-    why: { en: "It was killed, or never submitted to this cluster.", zh: "它已被终止，或者从未提交到这个集群" },
-    hint: suggest(
-      { en: "{0}   shows the names of the topologies", zh: "{0}   列出 topology 的名字" },
-      "storm-lab list",
-    ),
+    why: {
+      en: "The topology was killed or was never submitted to this cluster.",
+      zh: "该 topology 已被终止，或从未提交到此集群",
+    },
+    hint: suggest({ en: "run `{0}` to list the topologies", zh: "运行 `{0}` 查看 topology 列表" }, "storm-lab list"),
     exitCode: exitCodes.refused,
   }),
 );
@@ -49,11 +49,11 @@ export const AuthorizationException = exception(
     code: "SL-STORM-AUTHORIZATION",
     meaning: {
       en: "This user is not authorized for the operation (AuthorizationException).",
-      zh: "集群不允许这个用户这样做（AuthorizationException）。",
+      zh: "当前用户无权执行此操作（AuthorizationException）。",
     },
-    why: { en: "This user does not have the permission.", zh: "这个用户没有权限" },
+    why: { en: "This user does not have the required permission.", zh: "当前用户没有所需的权限" },
     hint: {
-      en: "Log in as the owner of the topology, or as an administrator of the cluster.",
+      en: "Log in as the topology owner or as a cluster administrator.",
       zh: "以 topology 的所有者或集群管理员的身份登录",
     },
     exitCode: exitCodes.access,
@@ -66,16 +66,16 @@ export const InvalidTopologyException = exception(
   defineError({
     code: "SL-STORM-INVALID-TOPOLOGY",
     meaning: {
-      en: "Nimbus refused a topology or its configuration (InvalidTopologyException).",
+      en: "Nimbus rejected a topology or its configuration (InvalidTopologyException).",
       zh: "nimbus 拒绝了 topology 或它的配置（InvalidTopologyException）。",
     },
     why: {
-      en: "Nimbus checks each topology and its configuration, and found a mistake.",
-      zh: "nimbus 会检查每个 topology 和它的配置，这次发现了错误",
+      en: "The topology or its configuration failed validation on nimbus.",
+      zh: "topology 或其配置未通过 nimbus 的校验",
     },
     hint: {
-      en: "Fix the reported problem, and run the command again.",
-      zh: "改正消息里指出的问题，再运行一次命令",
+      en: "Fix the reported problem and run the command again.",
+      zh: "请修复所报告的问题，然后重新运行命令",
     },
     exitCode: exitCodes.refused,
   }),
@@ -87,11 +87,11 @@ export const KeyNotFoundException = exception(
   defineError({
     code: "SL-STORM-KEY-NOT-FOUND",
     meaning: {
-      en: "The blob store has no such key (KeyNotFoundException).",
+      en: "The key does not exist in the blob store (KeyNotFoundException).",
       zh: "blob store 里没有这个键（KeyNotFoundException）。",
     },
-    why: { en: "The blob store has no such key.", zh: "blob 存储里没有这个 key" },
-    hint: suggest({ en: "{0}   shows the keys", zh: "{0}   列出所有 key" }, "storm-lab blobstore list"),
+    why: { en: "The key does not exist in the blob store.", zh: "blob 存储中不存在该 key" },
+    hint: suggest({ en: "run `{0}` to list the keys", zh: "运行 `{0}` 查看 key 列表" }, "storm-lab blobstore list"),
     exitCode: exitCodes.refused,
   }),
 );
@@ -103,10 +103,10 @@ export const IllegalStateException = exception(
     code: "SL-STORM-ILLEGAL-STATE",
     meaning: {
       en: "The operation is not possible in the cluster's current state (IllegalStateException).",
-      zh: "集群目前的状态不允许这样做（IllegalStateException）。",
+      zh: "集群的当前状态不允许此操作（IllegalStateException）。",
     },
-    why: { en: "This is not possible in the cluster's current state.", zh: "集群当前的状态不允许这样做" },
-    hint: { en: "First do what the message says.", zh: "先按消息里说的做" },
+    why: { en: "This is not possible in the cluster's current state.", zh: "集群的当前状态不允许此操作" },
+    hint: { en: "Follow the instructions in the message first.", zh: "请先按错误信息中的说明操作" },
     exitCode: exitCodes.conflict,
   }),
 );
@@ -117,11 +117,11 @@ export const KeyAlreadyExistsException = exception(
   defineError({
     code: "SL-STORM-KEY-ALREADY-EXISTS",
     meaning: {
-      en: "The blob store already has this key (KeyAlreadyExistsException).",
+      en: "The key already exists in the blob store (KeyAlreadyExistsException).",
       zh: "blob store 里已经有这个键（KeyAlreadyExistsException）。",
     },
-    why: { en: "The blob store already has this key.", zh: "blob 存储里已经有这个 key" },
-    hint: { en: "Update the blob, delete it first, or use another key.", zh: "更新这个 blob，先删除它，或换一个 key" },
+    why: { en: "The key already exists in the blob store.", zh: "blob 存储中已存在该 key" },
+    hint: { en: "Update the blob, delete it first, or use another key.", zh: "请更新或先删除该 blob，或改用其他 key" },
     exitCode: exitCodes.conflict,
   }),
 );
@@ -140,17 +140,17 @@ export const DRPCExecutionException = exception(
   defineError({
     code: "SL-STORM-DRPC-EXECUTION",
     meaning: {
-      en: "A DRPC call ended without a result (DRPCExecutionException).",
+      en: "A DRPC call did not return a result (DRPCExecutionException).",
       zh: "DRPC 调用失败，没有得到结果（DRPCExecutionException）。",
     },
     why: {
-      en: "The topology failed the call, or did not answer in time.",
-      zh: "topology 让这次调用失败了，或者没有及时回答",
+      en: "The topology failed the call or did not respond in time.",
+      zh: "topology 将此调用标记为失败，或未及时响应",
     },
     hint: suggest(
       {
-        en: "{0}   shows whether the function's topology runs; {1}   shows what it threw",
-        zh: "{0}   显示这个函数的 topology 是否在运行；{1}   显示它抛出了什么",
+        en: "run `{0}` to check that the function's topology is running, and `{1}` to see its errors",
+        zh: "运行 `{0}` 检查该函数的 topology 是否在运行；运行 `{1}` 查看其抛出的错误",
       },
       "storm-lab list",
       "storm-lab logs --level error",
