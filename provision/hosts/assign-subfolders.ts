@@ -65,7 +65,7 @@ const installedInHomeError = defineError({
     },
     why: {
       en: "the hosts would overwrite each other's files, so nothing was changed",
-      zh: "这些主机会互相覆盖文件，所以没有做任何改动",
+      zh: "这些主机会互相覆盖文件，所以未做任何更改",
     },
     hint: suggest(
       {

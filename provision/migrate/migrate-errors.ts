@@ -15,7 +15,7 @@ export const migrateLacksError = defineError({
   code: "SL-MIGRATE-LACKS",
   meaning: {
     en: "The new engine cannot run one of the cluster's topologies. Nothing was changed.",
-    zh: "目标引擎无法运行集群里的某个 topology。没有做任何改动。",
+    zh: "目标引擎无法运行集群里的某个 topology。未做任何更改。",
   },
   hint: {
     en: "Change the topology or kill it first. Run `storm-lab docs engines` to see what each engine supports.",
@@ -28,7 +28,7 @@ export function cannotRunError(title: string, names: readonly string[], reasons:
   return migrateLacksError({
     what: {
       en: `${title} cannot run ${names.join(", ")}; nothing was changed`,
-      zh: `${title} 无法运行 ${names.join(", ")}；没有做任何改动`,
+      zh: `${title} 无法运行 ${names.join(", ")}；未做任何更改`,
     },
     why: reasons,
     hint: suggest(
@@ -88,7 +88,7 @@ export const missingBlobError = defineError({
   describe: (cluster: string, topology: string, key: string) => ({
     what: {
       en: `nimbus is missing the blob ${key}, which topology "${topology}" needs; nothing was changed`,
-      zh: `nimbus 上缺少 topology "${topology}" 需要的 blob ${key}；没有做任何改动`,
+      zh: `nimbus 上缺少 topology "${topology}" 需要的 blob ${key}；未做任何更改`,
     },
     why: {
       en: "without it, the topology could not start on the new engine",
@@ -159,7 +159,7 @@ export function needsRedisError(engine: string, topologies: readonly RunningTopo
   return migrateStateError({
     what: {
       en: `${names} must be moved from SQLite to Redis; nothing was changed`,
-      zh: `${names} 必须从 SQLite 移到 Redis；没有做任何改动`,
+      zh: `${names} 必须从 SQLite 移到 Redis；未做任何更改`,
     },
     why: {
       en: `a task may start on any host, but its state is stored on only one (${files})`,

@@ -43,7 +43,7 @@ const clusterForeignError = defineError({
   code: "SL-CLUSTER-FOREIGN",
   meaning: {
     en: "A host in cluster.yaml belongs to another cluster of the same name. Nothing was changed.",
-    zh: "cluster.yaml 里的一台主机属于另一个同名的集群。没有做任何改动。",
+    zh: "cluster.yaml 里的一台主机属于另一个同名的集群。未做任何更改。",
   },
   hint: {
     en: "correct hosts: in cluster.yaml. If both clusters should use that host, give yours a different name and different ports",

@@ -183,7 +183,7 @@ export function requireConsent(cluster: string, losses: readonly Loss[], isAccep
   throw wouldLoseStateError({
     what: {
       en: `nothing was changed because state would be lost: ${texts.map(({ en }) => en).join("; ")}`,
-      zh: `没有做任何改动，因为会丢失状态：${texts.map(({ zh }) => zh).join("；")}`,
+      zh: `未做任何更改，因为会丢失状态：${texts.map(({ zh }) => zh).join("；")}`,
     },
     why: {
       en: "--yes alone is not enough to confirm losing the state of a running topology",
@@ -205,7 +205,7 @@ function unknownLossError(cluster: string, losses: readonly Loss[], hasOption: b
   return wouldLoseStateError({
     what: {
       en: `nothing was changed because state may be lost: ${texts.map(({ en }) => en).join("; ")}`,
-      zh: `没有做任何改动，因为可能会丢失状态：${texts.map(({ zh }) => zh).join("；")}`,
+      zh: `未做任何更改，因为可能会丢失状态：${texts.map(({ zh }) => zh).join("；")}`,
     },
     why: {
       en: "the cluster is stopped or not responding, so its state cannot be listed",

@@ -170,17 +170,17 @@ function createBytesResponse(bytes: Uint8Array, contentType: string): HttpBytes 
 
 const unknownPageError = defineError({
   code: "SL-DOCS-PAGE",
-  meaning: { en: "The documents have no page with the name that you gave.", zh: "文档里没有你给出的这一页。" },
+  meaning: { en: "The specified documentation page does not exist.", zh: "指定的文档页面不存在。" },
   hint: {
-    en: "`storm-lab docs` opens the front page, which has the contents and a search.",
-    zh: "storm-lab docs 会打开首页，那里有目录和搜索。",
+    en: "Run `storm-lab docs` to open the home page, which has a table of contents and a search box.",
+    zh: "运行 `storm-lab docs` 打开首页，可查看目录或搜索。",
   },
   exitCode: exitCodes.usage,
   describe: (name: string) => ({
-    what: { en: `there is no page ${JSON.stringify(name)}`, zh: `没有 ${JSON.stringify(name)} 这一页` },
+    what: { en: `page ${JSON.stringify(name)} not found`, zh: `未找到页面 ${JSON.stringify(name)}` },
     why: {
-      en: "a page has the name of its file in docs/, such as install or book/03-acking",
-      zh: "页面的名字就是它在 docs/ 里的文件名，例如 install 或 book/03-acking",
+      en: "pages are named after their files in docs/, such as install or book/03-acking",
+      zh: "页面名称即 docs/ 中的文件名，例如 install 或 book/03-acking",
     },
     hint: suggestCommand("storm-lab docs"),
   }),

@@ -14,9 +14,9 @@ export const texts = {
   next: { en: "Next", zh: "下一页" },
   neighbours: { en: "Previous and next page", zh: "上一页和下一页" },
   otherLanguage: { en: "中文", zh: "English" },
-  untranslated: { en: "This page exists only in Chinese.", zh: "这一页只有英文版。" },
+  untranslated: { en: "This page is only available in Chinese.", zh: "这一页只有英文版。" },
   results: { en: "Results for “{query}”", zh: "“{query}”的搜索结果" },
-  noResults: { en: "No page has these words. Try other words.", zh: "没有页面包含这些词。请换几个词试试。" },
-  notFound: { en: "There is no such page", zh: "没有这一页" },
-  notFoundHint: { en: "Search for it, or browse the contents.", zh: "请搜索，或者查看目录。" },
+  noResults: { en: "No results found. Try different keywords.", zh: "未找到相关页面，请尝试其他关键词。" },
+  notFound: { en: "Page not found", zh: "页面不存在" },
+  notFoundHint: { en: "Try searching, or browse the contents.", zh: "请搜索，或者查看目录。" },
 } as const satisfies Catalogue;

@@ -34,10 +34,10 @@ export const texts = {
   seen: { en: "Observed: {seen}", zh: "检查结果：{seen}" },
   sameOutput: { en: "same output as in step {step}", zh: "输出与步骤 {step} 相同" },
   legend: {
-    en: "The current source files, compared with the starter: + marks an added line, and - a removed one.",
+    en: "The current source files compared with the starter code: + marks an added line and - a removed line.",
     zh: "当前源文件与起始代码的对比：+ 表示新增的行，- 表示删除的行。",
   },
-  noChanges: { en: "No source file differs from the starter.", zh: "源文件与起始代码相同，没有修改。" },
+  noChanges: { en: "No source files differ from the starter code.", zh: "源文件与起始代码相同，没有修改。" },
   added: { en: "new file", zh: "新文件" },
   changed: { en: "modified", zh: "已修改" },
   deleted: { en: "deleted", zh: "已删除" },
@@ -47,7 +47,7 @@ export const texts = {
     zh: "未显示：文件太大、不是普通文本，或者文件名在 Windows 上无效。",
   },
   noFolder: {
-    en: "The code changes are missing, because the lab's folder was moved or is not on this computer.",
+    en: "Code changes are not shown because the lab folder was moved or is not on this computer.",
     zh: "缺少代码修改：实验文件夹已被移动，或者不在这台电脑上。",
   },
   noRecords: {
@@ -55,7 +55,7 @@ export const texts = {
     zh: "步骤 {steps} 保存在 {folder} 里的结果已丢失或损坏，因此只显示最近一次检查的结果。",
   },
   otherVersion: {
-    en: "The work was done with another version of this lab, so some code changes may come from a different starter.",
+    en: "This work was done with a different version of the lab, so some code changes may come from differences in the starter code.",
     zh: "做实验时用的是另一个版本，所以部分代码差异可能来自起始代码的不同。",
   },
   origin: {

@@ -33,18 +33,18 @@ export interface FoundLog extends Pick<LogFile, "host" | "name" | "size"> {
 export const unreachableNodeError = defineError({
   code: "SL-LOGS-UNREACHABLE",
   meaning: {
-    en: "The UI cannot read a node's logs, because no storm-lab supervisor responds there.",
-    zh: "UI 读不到某个节点的日志，因为那里没有 storm-lab 的 supervisor 应答。",
+    en: "The UI cannot read a node's logs because no storm-lab supervisor is responding on that node.",
+    zh: "UI 无法读取某个节点的日志，因为该节点上的 storm-lab supervisor 无响应。",
   },
-  hint: { en: "Use `storm-lab logs` instead.", zh: "请改用 storm-lab logs。" },
+  hint: { en: "Use `storm-lab logs` instead.", zh: "请改用 `storm-lab logs`。" },
   exitCode: exitCodes.noCluster,
   describe: (host: string, cause?: unknown) => ({
-    what: { en: `no storm-lab supervisor responds on ${host}`, zh: `${host} 上没有 storm-lab 的 supervisor 应答` },
+    what: { en: `no storm-lab supervisor is responding on ${host}`, zh: `${host} 上的 storm-lab supervisor 无响应` },
     why:
       cause === undefined
-        ? { en: "it is stopped, or the host is unreachable", zh: "它已停止，或者连不上这台主机" }
+        ? { en: "the supervisor is stopped, or the host is unreachable", zh: "supervisor 已停止，或无法连接该主机" }
         : verbatim(getErrorMessage(cause)),
-    hint: suggest({ en: "Use {0} instead.", zh: "请改用 {0}。" }, "storm-lab logs"),
+    hint: suggest({ en: "use `{0}` instead", zh: "请改用 `{0}`" }, "storm-lab logs"),
     cause,
   }),
 });

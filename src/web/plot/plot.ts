@@ -38,19 +38,19 @@ function sliceRecent(curves: UiCurves, spanMs: number): UiCurves {
 const noCurvesError = defineError({
   code: "SL-PLOT-NOTHING",
   meaning: {
-    en: "The ui daemon has no curves of this topology. It keeps them for an hour, in its memory.",
-    zh: "UI 守护进程没有这个 topology 的曲线。它只在内存里保留一小时。",
+    en: "The UI daemon has no metrics history for this topology. It keeps one hour of history in memory.",
+    zh: "UI 守护进程没有该 topology 的历史指标。历史指标只在内存中保留一小时。",
   },
   hint: {
-    en: "Check the name with `storm-lab list`. A new topology needs some seconds until its workers report numbers.",
-    zh: "用 storm-lab list 核对名字。新的 topology 要过几秒，worker 才会报告数字。",
+    en: "Check the name with `storm-lab list`. It takes a few seconds for a new topology's workers to report metrics.",
+    zh: "请用 `storm-lab list` 核对名称。新提交的 topology 需要几秒钟，worker 才会上报指标。",
   },
   exitCode: exitCodes.refused,
   describe: (name: string) => ({
-    what: { en: `there are no curves of the topology "${name}"`, zh: `没有 topology “${name}” 的曲线` },
+    what: { en: `no metrics history for topology "${name}"`, zh: `没有 topology“${name}”的历史指标` },
     why: {
-      en: "no topology of that name has reported numbers in the last hour, or since the ui daemon started",
-      zh: "最近一小时内（或 UI 守护进程启动以来）没有这个名字的 topology 报告过数字",
+      en: "no topology with that name has reported metrics in the last hour, or since the UI daemon started",
+      zh: "最近一小时内（或 UI 守护进程启动以来）没有该名称的 topology 上报过指标",
     },
     hint: suggestCommand("storm-lab list"),
   }),

@@ -34,22 +34,25 @@ export function createDrpcCaller(runtime: Runtime, conf: StormConf) {
 const busyError = defineError({
   code: "SL-UI-BUSY",
   meaning: {
-    en: "The UI has too many DRPC calls waiting, and refuses another.",
-    zh: "UI 正在进行的函数调用太多，不再接受新的。",
+    en: "The UI has too many pending DRPC calls to accept another.",
+    zh: "UI 中等待响应的 DRPC 调用过多，无法接受新的调用。",
   },
   hint: suggest(
-    { en: "wait until they end, or call the DRPC server itself: {0}", zh: "等它们结束，或直接调用 DRPC 服务器：{0}" },
+    {
+      en: "wait for them to finish, or call the DRPC server directly: {0}",
+      zh: "请等待这些调用结束，或直接调用 DRPC 服务器：{0}",
+    },
     "storm-lab drpc call FUNCTION ARGUMENT",
   ),
   exitCode: exitCodes.conflict,
   describe: () => ({
     what: {
       en: `${waitingMax} DRPC calls from the UI are still waiting for a response`,
-      zh: `来自 UI 的 ${waitingMax} 个 DRPC 调用还在等待回答`,
+      zh: `来自 UI 的 ${waitingMax} 个 DRPC 调用仍在等待响应`,
     },
     why: {
       en: "the UI is meant for trying functions out, not for bulk calls",
-      zh: "UI 是用来试用函数的，不是用来成千上万次地调用的",
+      zh: "UI 仅用于试用函数，不适合批量调用",
     },
   }),
 });

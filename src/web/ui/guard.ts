@@ -25,7 +25,7 @@ export function checkRequest(request: HttpRequest, settings: GuardSettings): Htt
 function checkToken({ headers }: HttpRequest, token: string | null): HttpResponse | null {
   if (token === null)
     return forbiddenResponse(
-      "it listens on more than this machine: set storm-lab.ui.token, and send it as Authorization: Bearer",
+      "the UI is reachable from other machines: set storm-lab.ui.token and send it as Authorization: Bearer",
     );
   const [, sent = ""] = /^Bearer (.+)$/.exec(headers.get("authorization") ?? "") ?? [];
   return isSameSecret(sent, token)

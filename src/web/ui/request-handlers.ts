@@ -68,7 +68,7 @@ async function handleLogRequest({ method }: HttpRequest, { path, parts, query }:
   return method === "GET" && path.startsWith(apiRoot) ? logs.handle(parts, query) : null;
 }
 
-const notFound = errorResponse(404, "there is nothing here", "Not found");
+const notFound = errorResponse(404, "not found", "Not found");
 
 interface Target {
   /** The path as it was sent, without the query. */

@@ -22,7 +22,7 @@ export function watchTuples(
       const { component, root, messageId, tuples } = newest;
       watch.log.add([{ event: "tuple-sampled", id, component, root, messageId, values: tuples[0]?.values ?? "" }]);
     } catch (error) {
-      log.warn(`The followed tuples of ${id} cannot be read: ${getErrorMessage(error)}`);
+      log.warn(`Could not read the traced tuples of ${id}: ${getErrorMessage(error)}`);
     }
   };
   const poll = async (): Promise<void> => {

@@ -112,7 +112,7 @@ async function confirmAndApplyFirewall(
 ) {
   if (listUncheckedDaemons(layout).length === 0) throw noApacheError(layout.spec.name);
   const path = getFirewallScriptPath(getFolderOnNode(layout, 1));
-  const action = { en: `add the iptables rules of ${path} as root`, zh: `以 root 身份添加 ${path} 里的 iptables 规则` };
+  const action = { en: `add the iptables rules in ${path} as root`, zh: `以 root 身份添加 ${path} 里的 iptables 规则` };
   if (!isAgreed) {
     if (!canPrompt(context)) throw needsYesError([action]);
     printText(context, `${action[context.globals.language]}\n`);
@@ -129,15 +129,15 @@ function hostsLeftOpenError(
   const args = [...sources, ...services.map((service) => `--service ${service}`), "--remove"].join(" ");
   return hostLeftError({
     what: {
-      en: `${hosts.join(", ")} cannot be reached, and will still accept ${sources.join(", ")}`,
-      zh: `连不上 ${hosts.join("、")}，它仍会接受 ${sources.join("、")}`,
+      en: `${hosts.join(", ")} cannot be reached and will still accept ${sources.join(", ")}`,
+      zh: `无法连接 ${hosts.join("、")}，其仍会接受来自 ${sources.join("、")} 的连接`,
     },
     why: {
       en: "each host has its own copy of the list. The other hosts were updated",
-      zh: "每台主机都有自己的一份列表。其他主机已经生效",
+      zh: "每台主机各自保存一份列表，其他主机已更新",
     },
     hint: suggest(
-      { en: "when the host is reachable again: {0}", zh: "等它恢复后再运行：{0}" },
+      { en: "when the host is reachable again, run `{0}`", zh: "请在主机恢复连接后运行 `{0}`" },
       `storm-lab allow ${args} --cluster ${cluster}`,
     ),
   });
@@ -145,7 +145,7 @@ function hostsLeftOpenError(
 
 function noSourceError(): StormLabError {
   return wrongUsageError({
-    what: { en: "no host, address or user was specified", zh: "命令没有说明针对谁" },
+    what: { en: "no host, address or user was specified", zh: "未指定主机、地址或用户" },
     why: {
       en: "--service and --remove need a host name, an address, a range or user:NAME",
       zh: "--service 和 --remove 需要主机名、地址、网段或 user:用户名",
@@ -156,8 +156,11 @@ function noSourceError(): StormLabError {
 
 function noApacheError(name: string): StormLabError {
   return wrongUsageError({
-    what: { en: `the cluster ${name} needs no firewall`, zh: `集群 ${name} 不需要防火墙` },
-    why: { en: "none of Apache's daemons is reachable from other machines", zh: "别人连不到它的任何 Apache 守护进程" },
-    hint: { en: "leave --firewall out", zh: "去掉 --firewall" },
+    what: { en: `cluster "${name}" does not need a firewall`, zh: `集群“${name}”不需要防火墙` },
+    why: {
+      en: "none of Apache's daemons is reachable from other machines",
+      zh: "其他机器无法连接该集群的任何 Apache 守护进程",
+    },
+    hint: { en: "omit --firewall", zh: "去掉 --firewall" },
   });
 }

@@ -51,6 +51,6 @@ function unknownUserError(name: string) {
   return wrongUsageError({
     what: { en: `user "${name}" does not exist on this machine`, zh: `本机没有用户“${name}”` },
     why: { en: "user: must be followed by a login name or a uid", zh: "user: 后面必须是登录名或 uid" },
-    hint: { en: "ask them to run `whoami`, which prints their login name", zh: "请对方运行 whoami 查看自己的登录名" },
+    hint: { en: "ask them to run `whoami`, which prints their login name", zh: "请对方运行 `whoami` 查看登录名" },
   });
 }

@@ -7,17 +7,17 @@ import { clusterOption, yesOption } from "../cluster/provision-context.ts";
 export const allowCommand = defineCommand({
   name: "allow",
   examples: [
-    ["allow", { en: "who may connect now", zh: "现在谁可以连接" }],
+    ["allow", { en: "show who may connect", zh: "查看当前允许连接的来源" }],
     [
       "allow 192.168.1.0/24 --service ui --service drpc",
-      { en: "let the class view the cluster and call DRPC functions", zh: "全班可以看网页、调用函数" },
+      { en: "let the class view the cluster and call DRPC functions", zh: "允许全班查看集群和调用 DRPC 函数" },
     ],
     [
       "allow user:bob",
       { en: "let your lab partner on a shared server use the cluster", zh: "允许共用服务器上的同组同学使用集群" },
     ],
-    ["allow 192.168.1.50", { en: "give one machine full access", zh: "这台机器可以做任何事" }],
-    ["allow 192.168.1.50 --remove", { en: "revoke that access", zh: "收回它的权限" }],
+    ["allow 192.168.1.50", { en: "give one machine full access", zh: "授予一台机器完全访问权限" }],
+    ["allow 192.168.1.50 --remove", { en: "revoke that access", zh: "撤销该权限" }],
   ],
   summary: { en: "show or change who may connect to a cluster", zh: "查看或修改谁可以连接集群" },
   description: {
@@ -26,9 +26,8 @@ export const allowCommand = defineCommand({
       "On Linux, it also refuses the other accounts of its machines, unless they are listed as user:NAME. " +
       "Changes apply to new connections, without a restart. Anyone with access to nimbus or to all ports can run programs on the hosts.",
     zh:
-      "集群只接受它自己的主机和 cluster.yaml 里允许列表中的地址。你自己的命令不需要加入列表。" +
-      "在 Linux 上，它还会拒绝同一台机器上的其他账号，除非列表里有对应的 user:用户名。" +
-      "修改从下一次连接起生效，不会重启任何进程。能使用 nimbus 或所有端口的人，都能在主机上运行程序。",
+      "集群只接受集群内主机和 cluster.yaml 允许列表中地址的连接，你自己的命令无需加入列表。在 Linux 上，同一台机器上的其他账号也会被拒绝，除非以 user:用户名 的形式列入。修改对新连接生效，无需重启。" +
+      "能访问 nimbus 或所有端口的人都可以在主机上运行程序。",
   },
   args: [
     {
@@ -45,15 +44,15 @@ export const allowCommand = defineCommand({
       choices: serviceNames,
       repeatable: true,
       summary: {
-        en: "only this service; repeat it for several. Default: every port",
+        en: "limit access to this service (repeatable; default: all ports)",
         zh: "只针对这个服务；可以多次使用。默认是所有端口",
       },
     },
-    { flags: "--remove", summary: { en: "remove these entries from the list", zh: "把它们从列表里去掉" } },
+    { flags: "--remove", summary: { en: "remove these entries from the list", zh: "从列表中移除这些条目" } },
     {
       flags: "--firewall",
       summary: {
-        en: "apply the list to Apache's daemons too, with iptables; it needs root",
+        en: "also enforce the list for Apache's daemons, using iptables (requires root)",
         zh: "用 iptables 让列表对 Apache 的守护进程也生效；需要 root",
       },
     },

@@ -19,14 +19,14 @@ import { badOptionError } from "../shared/option-values.ts";
 export const scaleCommand = defineCommand({
   name: "scale",
   examples: [
-    ["scale supervisor=+1", { en: "one more supervisor", zh: "多一个 supervisor" }],
+    ["scale supervisor=+1", { en: "add one supervisor", zh: "增加一个 supervisor" }],
     [
       "scale zookeeper=5 --dry-run",
-      { en: "what five ZooKeeper servers would change", zh: "查看改为五台 ZooKeeper 会有哪些变化" },
+      { en: "preview a change to five ZooKeeper servers", zh: "查看改为五台 ZooKeeper 会有哪些变化" },
     ],
   ],
   summary: {
-    en: "change how many supervisors, ZooKeeper servers, nimbuses, DRPC or UI servers there are",
+    en: "change the number of supervisors, nimbuses, or ZooKeeper, DRPC or UI servers",
     zh: "改变 supervisor、ZooKeeper、nimbus、DRPC 或 UI 服务器的数量",
   },
   args: [
@@ -53,11 +53,12 @@ export const upgradeCommand = defineCommand({
   name: "upgrade",
   examples: [["upgrade --yes", { en: "topologies keep running during the upgrade", zh: "期间 topology 继续运行" }]],
   summary: {
-    en: "upgrade a running cluster to this version of storm-lab, node by node",
+    en: "upgrade a running cluster to this version of storm-lab, one node at a time",
     zh: "把运行中的集群逐个节点升级到当前版本的 storm-lab",
   },
   description: {
-    en: "The processes of one node restart. The next node follows when the cluster works again. Pending tuples are replayed.",
+    en: `Restarts the processes on one node at a time, waiting for the cluster to recover before moving on to the next. \
+Pending tuples are replayed.`,
     zh: "每次重启一个节点的进程，等集群恢复正常再处理下一个节点。正在处理的 tuple 会重发。",
   },
   options: [clusterOption, dryRunOption, yesOption, acceptStateLossOption],
@@ -90,7 +91,7 @@ function parseChange(arg: string): ScaleChange {
   const role = roles.find((each) => each === name);
   if (role === undefined)
     throw badOptionError("<changes...>", arg, {
-      en: `like supervisor=4, supervisor=+1 or supervisor=-1; the roles are ${roles.join(", ")}`,
+      en: `of the form supervisor=4, supervisor=+1 or supervisor=-1; the roles are ${roles.join(", ")}`,
       zh: ` supervisor=4、supervisor=+1 或 supervisor=-1 这样的形式；角色有 ${roles.join("、")}`,
     });
   return { role: role === "supervisor" ? "supervisors" : role, count: Number(sign + digits), isRelative: sign !== "" };

@@ -4,34 +4,33 @@ import type { CommandContext, CommandSpec } from "../../command.ts";
 import { defineCommand } from "../../define-command.ts";
 
 const scriptUses = {
-  bash: { en: "to be read with eval in ~/.bashrc", zh: "在 ~/.bashrc 里用 eval 读取" },
-  zsh: { en: "to be read with eval in ~/.zshrc", zh: "在 ~/.zshrc 里用 eval 读取" },
-  fish: { en: "into ~/.config/fish/completions", zh: "写到 ~/.config/fish/completions" },
-  powershell: { en: "to be read with Invoke-Expression in $PROFILE", zh: "在 $PROFILE 里用 Invoke-Expression 读取" },
+  bash: { en: "load with eval in ~/.bashrc", zh: "在 ~/.bashrc 里用 eval 读取" },
+  zsh: { en: "load with eval in ~/.zshrc", zh: "在 ~/.zshrc 里用 eval 读取" },
+  fish: { en: "save in ~/.config/fish/completions", zh: "写到 ~/.config/fish/completions" },
+  powershell: { en: "load with Invoke-Expression in $PROFILE", zh: "在 $PROFILE 里用 Invoke-Expression 读取" },
 };
 
 export const completionCommand = defineCommand({
   name: "completion",
   summary: {
-    en: "print a script that lets bash, zsh, fish or PowerShell complete commands, options and names",
-    zh: "打印补全脚本，让 bash、zsh、fish 或 PowerShell 能补全命令、选项和名字",
+    en: "print a completion script for bash, zsh, fish or PowerShell",
+    zh: "打印 bash、zsh、fish 或 PowerShell 的补全脚本",
   },
   description: {
     en:
-      "Besides commands and options it completes existing clusters, their nodes and processes, running topologies, and error " +
-      'codes. For this shell only: eval "$(storm-lab completion bash)"; for every shell, put the same line into ~/.bashrc or ~/.zshrc. ' +
-      "fish reads ~/.config/fish/completions/storm-lab.fish. " +
-      "For PowerShell: storm-lab completion powershell | Out-String | Invoke-Expression",
+      "Completes commands and options, as well as existing clusters, their nodes and processes, running topologies and " +
+      'error codes. To enable it in the current shell, run `eval "$(storm-lab completion bash)"`; to enable it ' +
+      "permanently, add the same line to ~/.bashrc or ~/.zshrc. fish reads ~/.config/fish/completions/storm-lab.fish. " +
+      "For PowerShell, run: storm-lab completion powershell | Out-String | Invoke-Expression",
     zh:
-      "除了命令和选项，还能补全现有的集群、它们的节点和进程、正在运行的 topology，以及错误码。" +
-      '只用于当前 shell：eval "$(storm-lab completion bash)"；想每次都有，' +
-      "就把这一行写进 ~/.bashrc 或 ~/.zshrc。fish 读取 ~/.config/fish/completions/storm-lab.fish。" +
-      "PowerShell 用：storm-lab completion powershell | Out-String | Invoke-Expression",
+      '可补全命令、选项，以及现有的集群及其节点和进程、运行中的 topology 和错误码。在当前 shell 中启用：`eval "$(storm-lab completion bash)"`；如需永久启用，请将该行加入 ' +
+      "~/.bashrc 或 ~/.zshrc。fish 会读取 ~/.config/fish/completions/storm-lab.fish。PowerShell 请运行：storm-lab completion " +
+      "powershell | Out-String | Invoke-Expression",
   },
   subcommands: (["bash", "zsh", "fish", "powershell"] as const).map(
     (shell): CommandSpec => ({
       name: shell,
-      summary: { en: `print it for ${shell}`, zh: `打印 ${shell} 的补全脚本` },
+      summary: { en: `print the completion script for ${shell}`, zh: `打印 ${shell} 的补全脚本` },
       examples: [[`completion ${shell}`, scriptUses[shell]]],
       run: async ({ stdout }) => {
         stdout.write((await import("../../completion/scripts.ts")).completionScripts[shell]);
@@ -43,7 +42,7 @@ export const completionCommand = defineCommand({
 export const completeCommand = defineCommand({
   name: "complete",
   summary: {
-    en: "print the completions of the last word; shells call this",
+    en: "print completions for the last word (called by the shell)",
     zh: "打印最后一个词的补全候选；由 shell 调用",
   },
   hidden: true,

@@ -25,14 +25,14 @@ import type { migrateCommand } from "./migrate.ts";
 
 const texts = {
   drpcStays: {
-    en: "DRPC stays at {places}: clients need no change. Calls that are made meanwhile may fail.",
-    zh: "DRPC 仍在 {places}：客户端不用改。迁移期间的调用可能会失败。",
+    en: "DRPC remains at {places}, so clients need no changes. Calls made during the migration may fail.",
+    zh: "DRPC 地址仍为 {places}，客户端无需修改。迁移期间的调用可能会失败。",
   },
   nothing: {
-    en: "the cluster {name} already runs on {engine}: nothing to do",
-    zh: "集群 {name} 已经由 {engine} 运行：无需操作",
+    en: 'cluster "{name}" already runs on {engine}: nothing to do',
+    zh: "集群“{name}”已在使用 {engine}，无需操作",
   },
-  done: { en: "The cluster {name} now runs on {engine}.", zh: "集群 {name} 现在由 {engine} 运行。" },
+  done: { en: 'Cluster "{name}" now runs on {engine}.', zh: "集群“{name}”已切换到 {engine}。" },
 } as const satisfies Catalogue;
 
 export async function runMigrate(context: CommandContext, input: CommandInput<typeof migrateCommand>): Promise<void> {

@@ -15,21 +15,21 @@ import { printResult, printText, warn } from "../shared/texts.ts";
 
 const messages = {
   writesScript: {
-    en: "storm-lab can be a command in every folder. That needs the script {file}.",
-    zh: "storm-lab 可以在每个文件夹里使用。为此需要写入脚本 {file}。",
+    en: "To make storm-lab available from any folder, the script {file} will be created.",
+    zh: "为了能在任意文件夹中运行 storm-lab，需要创建脚本 {file}。",
   },
-  writesLine: { en: "It also needs one more line in {file}.", zh: "还需要在 {file} 里加一行。" },
-  ask: { en: "Put storm-lab on your PATH?", zh: "把 storm-lab 加入 PATH 吗？" },
+  writesLine: { en: "One line will also be added to {file}.", zh: "还需要在 {file} 里加一行。" },
+  ask: { en: "Add storm-lab to your PATH?", zh: "是否将 storm-lab 加入 PATH？" },
   added: {
-    en: "storm-lab is on your PATH: {file}. To undo this, type: storm-lab path remove",
-    zh: "storm-lab 已加入 PATH：{file}。要撤销，请输入：storm-lab path remove",
+    en: "Added storm-lab to your PATH: {file}. To undo this, run: storm-lab path remove",
+    zh: "已将 storm-lab 加入 PATH：{file}。如需撤销，请运行：storm-lab path remove",
   },
   thisTerminal: {
-    en: "The command works in new terminals. In this one, type first:",
-    zh: "新打开的终端可以直接使用。在这个终端里，请先输入：",
+    en: "The command is available in new terminals. To use it in this one, run:",
+    zh: "新打开的终端可直接使用该命令。在当前终端中，请先运行：",
   },
   removed: { en: "✓ removed storm-lab from {file}", zh: "✓ 已从 {file} 移除 storm-lab" },
-  nothingAdded: { en: "storm-lab has added nothing to your PATH.", zh: "storm-lab 没有向你的 PATH 添加过任何东西。" },
+  nothingAdded: { en: "storm-lab has not added anything to your PATH.", zh: "storm-lab 未向 PATH 添加任何内容。" },
 } as const satisfies Catalogue;
 
 export async function runAdd(context: CommandContext, yes: boolean): Promise<void> {
@@ -99,11 +99,14 @@ async function withPathErrors<T>(work: () => Promise<T>): Promise<T> {
   } catch (error) {
     if (!(error instanceof FsError)) throw error;
     throw pathFileError({
-      what: { en: `${error.path} cannot be changed (${error.code})`, zh: `无法修改 ${error.path}（${error.code}）` },
-      why: { en: "it is not yours, it is read-only, or the disk is full", zh: "它不属于你、是只读的，或者磁盘满了" },
+      what: { en: `cannot modify ${error.path} (${error.code})`, zh: `无法修改 ${error.path}（${error.code}）` },
+      why: {
+        en: "the file belongs to another user or is read-only, or the disk is full",
+        zh: "文件属于其他用户或为只读，或磁盘已满",
+      },
       hint: {
         en: "check the file and its folder, then run the command again",
-        zh: "检查这个文件和它的文件夹，然后再运行一次",
+        zh: "请检查该文件及其所在的文件夹，然后重试",
       },
       cause: error,
     });

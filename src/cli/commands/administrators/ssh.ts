@@ -8,16 +8,23 @@ import { clusterOption, openProvisionContext, resolveLayout } from "../cluster/p
 
 export const sshCommand = defineCommand({
   name: "ssh",
-  summary: { en: "open a shell on a node, or run one command there", zh: "在某个节点上打开 shell，或运行一行命令" },
+  summary: {
+    en: "open a shell on a node, or run a single command on it",
+    zh: "在某个节点上打开 shell，或运行一行命令",
+  },
   description: {
-    en: "The shell opens on a host, in a container, or in the node's folder here. In it, storm-lab ps and logs show that node only.",
-    zh: "节点可以是 SSH 主机、容器，或本机上的文件夹。在那个 shell 里 storm-lab 只看到该节点自己的部分：storm-lab ps、storm-lab logs。",
+    en: `Opens a shell on the host, in the container, or in the node's local folder. In that shell, \`storm-lab ps\` and \
+\`storm-lab logs\` show only that node.`,
+    zh: "节点可以是 SSH 主机、容器或本机的文件夹。在该 shell 中，`storm-lab ps` 和 `storm-lab logs` 只显示该节点的内容。",
   },
   examples: [
-    ["ssh node2", { en: "open a shell; type exit to leave it", zh: "打开一个 shell，用 exit 离开" }],
-    ["ssh node2 df -h .", { en: "run one command there, and print its output here", zh: "一行命令，输出显示在这里" }],
+    ["ssh node2", { en: "open a shell; type exit to leave", zh: "打开一个 shell，用 exit 离开" }],
+    [
+      "ssh node2 df -h .",
+      { en: "run a command on the node and print its output", zh: "在节点上运行一条命令并显示输出" },
+    ],
   ],
-  args: [{ name: "<node>", summary: { en: "such as node2", zh: "例如 node2" } }],
+  args: [{ name: "<node>", summary: { en: "the node, such as node2", zh: "节点，例如 node2" } }],
   takesLine: true,
   options: [clusterOption],
   run: (context, input): Promise<number> => run(context, input),
@@ -65,10 +72,10 @@ function getLocalTerminal(): UserTerminal {
 
 function noTerminalError(node: string): StormLabError {
   return wrongUsageError({
-    what: { en: "a shell needs a terminal", zh: "shell 需要一个终端" },
+    what: { en: "an interactive shell requires a terminal", zh: "交互式 shell 需要终端" },
     why: { en: "standard input or output is a pipe or a file", zh: "输入或输出不是终端" },
     hint: suggest(
-      { en: "name one command to run there, such as: {0}", zh: "指定要在那里运行的命令，例如：{0}" },
+      { en: "specify a command to run, such as: {0}", zh: "请指定要运行的命令，例如：{0}" },
       `storm-lab ssh ${node} hostname`,
     ),
   });

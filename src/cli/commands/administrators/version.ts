@@ -9,8 +9,8 @@ export const version: string = packageFile.version;
 export const versionCommand = defineCommand({
   name: "version",
   examples: [
-    ["version", { en: "the versions of storm-lab and Node", zh: "storm-lab 和 Node 的版本" }],
-    ["version -o json", { en: "as JSON, for scripts", zh: "供程序使用" }],
+    ["version", { en: "show the storm-lab and Node versions", zh: "显示 storm-lab 和 Node 的版本" }],
+    ["version -o json", { en: "print JSON, for scripts", zh: "输出 JSON，供脚本使用" }],
   ],
   summary: { en: "print the versions of storm-lab and Node", zh: "打印 storm-lab 和所用 Node 的版本" },
   run: async (context) => {

@@ -12,8 +12,8 @@ import type { PidFileInput } from "./pid-file.ts";
 export const apacheOption = {
   flags: "--apache <folder>",
   summary: {
-    en: "run Apache's own Java server from this folder instead",
-    zh: "改为运行该文件夹里 Apache 自己的服务器（Java）",
+    en: "run Apache's Java server from this folder instead",
+    zh: "改为运行该文件夹中的 Apache Java 服务器",
   },
 } as const satisfies OptionSpec;
 

@@ -16,7 +16,7 @@ const texts = {
   seconds: { en: "{count} s ago", zh: "{count} 秒前" },
   minutes: { en: "{count} min ago", zh: "{count} 分钟前" },
   hours: { en: "{count} h ago", zh: "{count} 小时前" },
-  worker: { en: "{age}, in the worker {address}", zh: "{age}，在 worker {address}" },
+  worker: { en: "{age}, in worker {address}", zh: "{age}，在 worker {address}" },
 } as const;
 
 /**

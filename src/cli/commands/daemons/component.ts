@@ -10,7 +10,7 @@ export const componentCommand = defineCommand({
   examples: [
     [
       "component topology.ts#splitbolt",
-      { en: "the command that Storm's ShellBolt starts", zh: "Storm 的 ShellBolt 启动的就是这条命令" },
+      { en: "the command that Storm's ShellBolt runs", zh: "Storm 的 ShellBolt 所执行的命令" },
     ],
   ],
   summary: {
@@ -19,21 +19,21 @@ export const componentCommand = defineCommand({
   },
   description: {
     en:
-      "Speaks Storm's multilang protocol over standard input and output. So a topology of yours runs on Apache Storm, too:\n" +
-      "storm-lab submit writes this command into it, and sends storm-lab along.\n" +
-      "Such a process gets less information than a component in storm-lab's own worker: emit returns task ids only on request, " +
-      "resetTimeout does nothing, and counters and gauges go to the worker's log. " +
-      "What the component prints goes there, too.",
+      "Implements Storm's multilang protocol over standard input and output, which lets your topology run on Apache " +
+      "Storm:\n" +
+      "`storm-lab submit` adds this command to the topology and uploads storm-lab with it.\n" +
+      "A component that runs this way has fewer features than in a storm-lab worker: emit returns task ids only on " +
+      "request, resetTimeout does nothing, and counters, gauges and printed output go to the worker log.",
     zh:
-      "通过标准输入和输出使用 Storm 的 multilang 协议。所以你的 topology 也能在 Apache Storm 上运行：" +
-      "storm-lab submit 会把这条命令写进去，并把 storm-lab 一起发送过去。\n" +
-      "Storm 向这种进程提供的信息比 storm-lab 自己的 worker 少：emit 只在要求时才返回 task id，resetTimeout 不起作用，计数器和 gauge 写进 worker 的日志。组件打印的内容也在那里。",
+      "通过标准输入和输出实现 Storm 的 multilang 协议，使你的 topology 也能在 Apache Storm 上运行：`storm-lab submit` 会将此命令写入 topology，并一同上传 " +
+      "storm-lab。\n" +
+      "以这种方式运行的组件功能少于在 storm-lab worker 中运行时：emit 只在请求时返回 task id，resetTimeout 不起作用，计数器、gauge 和打印的内容都会写入 worker 日志。",
   },
   args: [
     {
       name: "<component>",
       summary: {
-        en: "the topology's file and the component's id, with # between them",
+        en: "the topology file and component id, separated by #",
         zh: "topology 的文件和组件的 id，中间用 # 隔开",
       },
       completes: "file",
@@ -46,7 +46,7 @@ export const componentCommand = defineCommand({
     if (at <= 0 || at === componentArg.length - 1)
       throw badOptionError("<component>", componentArg, {
         en: "FILE#ID: a topology file and a component id",
-        zh: "文件#ID：topology 的文件和其中一个 id",
+        zh: "文件#ID：topology 文件和组件 id",
       });
     if (process.stdin.isTTY) throw startedManuallyError(componentArg.slice(0, at));
     const { runComponent } = await import("./component/run-component.ts");
@@ -57,15 +57,15 @@ export const componentCommand = defineCommand({
 function startedManuallyError(file: string): StormLabError {
   return componentAloneError({
     what: {
-      en: "storm-lab component is run by a Storm worker, not by hand",
+      en: "`storm-lab component` is meant to be run by a Storm worker, not manually",
       zh: "storm-lab component 供 Storm 的 worker 调用，不能手动运行",
     },
     why: {
-      en: "standard input is a terminal; Storm's ShellSpout and ShellBolt start this command, and send it requests",
+      en: "standard input is a terminal, but this command expects requests from Storm's ShellSpout or ShellBolt",
       zh: "标准输入是终端；这条命令由 Storm 的 ShellSpout 和 ShellBolt 启动和控制",
     },
     hint: suggest(
-      { en: "to run the whole topology: {0}", zh: "运行整个 topology：{0}" },
+      { en: "to run the whole topology, use `{0}`", zh: "如需运行整个 topology，请使用 `{0}`" },
       `storm-lab local ${quoteTypedArg(file)}`,
     ),
   });

@@ -12,21 +12,21 @@ export const drpcBenchCommand = defineCommand({
   examples: [
     [
       "drpc bench --function exclamation --clients 8 --calls 1000",
-      { en: "eight clients, a thousand calls", zh: "八个客户端，一千次调用" },
+      { en: "make 1000 calls from eight clients", zh: "八个客户端，一千次调用" },
     ],
   ],
   summary: {
-    en: "benchmark a function: calls per second, and latency",
-    zh: "反复调用一个函数：每秒多少次，每次多长时间",
+    en: "measure the throughput and latency of a function",
+    zh: "测量函数的吞吐量和延迟",
   },
   description: {
-    en: "Each client has a connection of its own and makes one call at a time.",
-    zh: "每个客户端有自己的连接，一次只发一个调用。",
+    en: "Each client uses its own connection and makes one call at a time.",
+    zh: "每个客户端使用独立的连接，每次只发起一个调用。",
   },
   options: [
     {
       flags: "-f, --function <name>",
-      summary: { en: "the function to call", zh: "调用哪个函数" },
+      summary: { en: "the function to call", zh: "要调用的函数" },
       default: "exclamation",
     },
     { flags: "-a, --arguments <text>", summary: { en: "the function's argument", zh: "参数" }, default: "hello" },
@@ -39,13 +39,13 @@ export const drpcBenchCommand = defineCommand({
     {
       flags: "--calls <count>",
       type: integer(1),
-      summary: { en: "the total number of calls", zh: "所有客户端一共调用多少次" },
+      summary: { en: "the total number of calls", zh: "调用总次数" },
       default: 10000,
     },
     {
       flags: "--seconds <count>",
       type: integer(1),
-      summary: { en: "stop after this time, even if calls are left", zh: "到这个时间就结束，不管还剩多少次调用" },
+      summary: { en: "stop after this long, even if calls remain", zh: "到达此时间后停止，即使调用尚未完成" },
     },
     ...callOptions,
   ],

@@ -16,7 +16,7 @@ export const callOptions = [
   {
     flags: "--server <host:port>",
     summary: {
-      en: "a DRPC server; repeat it for several. Default: drpc.servers of storm.yaml, or this machine",
+      en: "a DRPC server (repeatable; default: drpc.servers in storm.yaml, or this machine)",
       zh: "DRPC 服务器；可以多次使用；默认用 storm.yaml 的 drpc.servers，没有则用本机",
     },
     repeatable: true,
@@ -24,7 +24,7 @@ export const callOptions = [
   {
     flags: "--timeout <seconds>",
     type: integer(1),
-    summary: { en: "how long to wait for the response. Default: 60", zh: "等待结果的秒数；默认 60" },
+    summary: { en: "how long to wait for the response (default: 60)", zh: "等待结果的秒数；默认 60" },
   },
   ...clientOptions,
 ] as const satisfies readonly OptionSpec[];
@@ -33,18 +33,19 @@ export const drpcCallCommand = defineCommand({
   name: "call",
   examples: [
     ["drpc call exclamation hello", { en: "prints hello!", zh: "打印 hello!" }],
-    ["drpc call reach http://baidu.com --timeout 10", { en: "wait ten seconds at most", zh: "最多等十秒" }],
+    ["drpc call reach http://baidu.com --timeout 10", { en: "wait at most 10 seconds", zh: "最多等十秒" }],
   ],
   summary: { en: "call a function and print its result", zh: "调用一个函数并打印结果" },
   description: {
-    en: "If no answer comes within seconds, the command says why. Without --timeout, it gives up when none can be expected.",
-    zh: "如果几秒内没有得到回答，命令会说明原因。没有 --timeout 时，只有还可能得到回答，它才会继续等待。",
+    en: `If there is no response within a few seconds, the command explains why. Without --timeout, it gives up when a \
+response is no longer expected.`,
+    zh: "如果几秒内没有响应，命令会说明原因。未指定 --timeout 时，会在预计无法得到响应时停止等待。",
   },
   args: [
-    { name: "<function>", summary: { en: "the function's name", zh: "函数名" } },
+    { name: "<function>", summary: { en: "function name", zh: "函数名" } },
     {
       name: "[arguments]",
-      summary: { en: "the function's argument. Default: an empty string", zh: "函数的参数；省略时为空字符串" },
+      summary: { en: "the function's argument (default: an empty string)", zh: "函数的参数；省略时为空字符串" },
     },
   ],
   options: callOptions,

@@ -9,17 +9,18 @@ import { pidFileOption } from "./pid-file.ts";
 export const drpcCommand = defineCommand({
   name: "drpc",
   examples: [
-    ["drpc --standalone", { en: "a server without a cluster", zh: "不属于集群的服务器" }],
-    ["drpc --config storm.yaml", { en: "a DRPC server for a cluster", zh: "属于集群的服务器" }],
+    ["drpc --standalone", { en: "run a standalone server", zh: "运行独立的服务器" }],
+    ["drpc --config storm.yaml", { en: "run a DRPC server for a cluster", zh: "为集群运行 DRPC 服务器" }],
   ],
   summary: {
-    en: "run a DRPC server until Ctrl-C: it forwards function calls to topologies",
-    zh: "在前台运行 DRPC 服务器，直到 Ctrl-C：它接收调用，由 topology 回答",
+    en: "run a DRPC server in the foreground to forward function calls to topologies",
+    zh: "在前台运行 DRPC 服务器，将函数调用转发给 topology",
   },
   description: {
     en:
-      "Clients call functions on port 3772, and over HTTP on 3774; topologies fetch the calls on 3773 and return the results. " +
-      "Speaks Storm's Thrift, so that stock clients and topologies work with it. Reads storm.yaml as Storm does.",
+      "Clients call functions on port 3772, or over HTTP on 3774; topologies fetch the calls on 3773 and return the " +
+      "results. The server uses Storm's Thrift protocol, so standard clients and topologies work with it. Reads " +
+      "storm.yaml the same way as Storm.",
     zh: "客户端通过 3772 端口（HTTP 为 3774）调用函数；topology 从 3773 端口取走调用并送回结果。使用 Storm 的 Thrift 协议，现有的客户端和 topology 都能用。和 Storm 一样读取 storm.yaml。",
   },
   options: [
@@ -28,8 +29,8 @@ export const drpcCommand = defineCommand({
     {
       flags: "--standalone",
       summary: {
-        en: "run without a cluster, and listen on this machine only. A storm.yaml is read only with --config",
-        zh: "不属于任何集群：除 --config 指定的以外不读 storm.yaml，只在本机监听",
+        en: "run without a cluster and listen on this machine only; storm.yaml is only read if --config is given",
+        zh: "脱离集群独立运行，只在本机监听；仅在指定 --config 时读取 storm.yaml",
       },
     },
   ],

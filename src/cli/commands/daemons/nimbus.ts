@@ -10,21 +10,23 @@ import { pidFileOption } from "./pid-file.ts";
 export const nimbusCommand = defineCommand({
   name: "nimbus",
   examples: [
-    ["nimbus", { en: "with conf/storm.yaml here", zh: "使用当前文件夹的 conf/storm.yaml" }],
+    ["nimbus", { en: "use conf/storm.yaml in the current folder", zh: "使用当前文件夹的 conf/storm.yaml" }],
     [
       "nimbus --config storm.yaml -c nimbus.thrift.port=6627",
-      { en: "override one key of the file", zh: "覆盖文件里的一个配置项" },
+      { en: "override one setting in the file", zh: "覆盖文件里的一个配置项" },
     ],
   ],
   summary: {
-    en: "run a nimbus until Ctrl-C: it accepts and schedules topologies",
-    zh: "在前台运行 nimbus，直到 Ctrl-C：它接收 topology 并分配到各个 worker",
+    en: "run nimbus in the foreground to accept and schedule topologies",
+    zh: "在前台运行 nimbus，接收并调度 topology",
   },
   description: {
     en:
-      "Assigns topologies to supervisors and stores their code; speaks Storm 2.8's Thrift, so that Storm's own commands work with it. " +
-      "Reads storm.yaml as Storm does. Several nimbuses of one cluster elect a leader.",
-    zh: "把 topology 分给 supervisor 并保管它们的代码；使用 Storm 2.8 的 Thrift 协议，Storm 自己的命令也能用。和 Storm 一样读取 storm.yaml。同一集群的多个 nimbus 会选出一个 leader。",
+      "Assigns topologies to supervisors and stores their code. Uses the Storm 2.8 Thrift protocol, so Storm's own " +
+      "commands work with it. Reads storm.yaml the same way as Storm. If a cluster has several nimbuses, they elect a " +
+      "leader.",
+    zh: `将 topology 分配给 supervisor 并保存其代码。使用 Storm 2.8 的 Thrift 协议，兼容 Storm 自带的命令。读取 storm.yaml 的方式与 Storm 相同。同一集群的多个 \
+nimbus 会选出一个 leader。`,
   },
   options: [...confOptions, pidFileOption, apacheOption],
   run: async (context, input) => {

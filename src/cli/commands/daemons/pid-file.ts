@@ -8,7 +8,7 @@ import type { OptionsInput } from "../../define-command.ts";
 export const pidFileOption = {
   flags: "--pid-file <file>",
   summary: {
-    en: "write the process id and its start time into this file",
+    en: "write the process ID and start time to this file",
     zh: "把进程号和进程的启动时间写入这个文件",
   },
 } as const satisfies OptionSpec;

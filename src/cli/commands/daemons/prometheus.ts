@@ -10,10 +10,13 @@ import { pidFileOption } from "./pid-file.ts";
 export const prometheusCommand = defineCommand({
   name: "prometheus",
   hidden: true,
-  summary: { en: "run this machine's Prometheus for a cluster", zh: "为集群运行本机的 Prometheus" },
+  summary: { en: "run the locally installed Prometheus for a cluster", zh: "为集群运行本机的 Prometheus" },
   options: [
-    { flags: "--config <file>", summary: { en: "its prometheus.yml", zh: "它的 prometheus.yml" } },
-    { flags: "--listen <address>", summary: { en: "host:port of its web UI", zh: "它的网页的 主机:端口" } },
+    { flags: "--config <file>", summary: { en: "the path of prometheus.yml", zh: "prometheus.yml 的路径" } },
+    {
+      flags: "--listen <address>",
+      summary: { en: "host:port for the Prometheus web UI", zh: "Prometheus Web UI 的 主机:端口" },
+    },
     pidFileOption,
   ],
   run: async (context, { options }) => {
@@ -34,16 +37,16 @@ export const prometheusCommand = defineCommand({
 const notInstalledError = defineError({
   code: "SL-PROMETHEUS-MISSING",
   meaning: {
-    en: "cluster.yaml asks for a Prometheus server, but Prometheus is not installed on this machine.",
-    zh: "集群要运行 Prometheus，但本机没有安装。",
+    en: "cluster.yaml enables a Prometheus server, but Prometheus is not installed on this machine.",
+    zh: "cluster.yaml 启用了 Prometheus 服务器，但本机未安装 Prometheus。",
   },
   hint: {
-    en: "install Prometheus, and add it to the PATH; on Debian and Ubuntu: sudo apt-get install prometheus",
+    en: "install Prometheus and add it to your PATH; on Debian and Ubuntu, run: sudo apt-get install prometheus",
     zh: "安装 Prometheus 并加入 PATH；在 Debian 和 Ubuntu 上：sudo apt-get install prometheus",
   },
   exitCode: exitCodes.usage,
   describe: () => ({
-    what: { en: "the program prometheus is not on the PATH", zh: "PATH 里没有 prometheus 这个程序" },
-    why: { en: "cluster.yaml says prometheus: server", zh: "cluster.yaml 里写着 prometheus: server" },
+    what: { en: "prometheus not found on the PATH", zh: "在 PATH 中未找到 prometheus" },
+    why: { en: "cluster.yaml sets prometheus: server", zh: "cluster.yaml 中设置了 prometheus: server" },
   }),
 });

@@ -8,7 +8,7 @@ export const serveNodeCommand = defineCommand({
   name: "serve-node",
   summary: {
     en: "handle requests on one host of a multi-host cluster; called by storm-lab up",
-    zh: "多主机集群中的一个节点；由 storm-lab up 在主机上调用",
+    zh: "在多主机集群的一台主机上处理请求；由 storm-lab up 调用",
   },
   hidden: true,
   run: async (context) => {

@@ -14,7 +14,7 @@ import { pidFileOption, withPidFile } from "./pid-file.ts";
 export const serviceCommand = defineCommand({
   name: "service",
   hidden: true,
-  summary: { en: "run a service of a cluster in the current folder", zh: "在当前文件夹运行集群的一个服务" },
+  summary: { en: "run a cluster service in the current folder", zh: "在当前文件夹运行集群的一个服务" },
   args: [
     {
       name: "<service>",
@@ -26,10 +26,14 @@ export const serviceCommand = defineCommand({
     {
       flags: "--home <folder>",
       default: "",
-      summary: { en: "the folder of Kafka's jars", zh: "Kafka 的 jar 所在的文件夹" },
+      summary: { en: "the folder containing Kafka's jars", zh: "Kafka 的 jar 所在的文件夹" },
     },
-    { flags: "--zookeeper <servers>", default: "", summary: { en: "Kafka's ZooKeeper", zh: "Kafka 使用的 ZooKeeper" } },
-    { flags: "--config <file>", default: "", summary: { en: "the file with the ports", zh: "记录端口的文件" } },
+    {
+      flags: "--zookeeper <servers>",
+      default: "",
+      summary: { en: "the ZooKeeper address for Kafka", zh: "Kafka 使用的 ZooKeeper" },
+    },
+    { flags: "--config <file>", default: "", summary: { en: "the file that lists the ports", zh: "记录端口的文件" } },
     pidFileOption,
   ],
   run: async (context, input) => {

@@ -15,10 +15,12 @@ import { pidFileOption } from "./pid-file.ts";
 
 export const supervisorCommand = defineCommand({
   name: "supervisor",
-  examples: [["supervisor", { en: "with conf/storm.yaml here", zh: "使用当前文件夹的 conf/storm.yaml" }]],
+  examples: [
+    ["supervisor", { en: "use conf/storm.yaml in the current folder", zh: "使用当前文件夹的 conf/storm.yaml" }],
+  ],
   summary: {
-    en: "run a supervisor until Ctrl-C: it starts and stops the workers of this node",
-    zh: "在前台运行 supervisor，直到 Ctrl-C：它启动和停止本节点的 worker",
+    en: "run a supervisor in the foreground to start and stop this node's workers",
+    zh: "在前台运行 supervisor，启动和停止本节点的 worker",
   },
   options: [...confOptions, pidFileOption, apacheOption],
   run: async (context, input) => {
@@ -53,10 +55,12 @@ export const supervisorCommand = defineCommand({
 
 export const killWorkersCommand = defineCommand({
   name: "kill_workers",
-  examples: [["kill_workers --config storm.yaml", { en: "all workers of this node", zh: "本节点的所有 worker" }]],
+  examples: [
+    ["kill_workers --config storm.yaml", { en: "kill all workers on this node", zh: "杀掉本节点的所有 worker" }],
+  ],
   summary: {
-    en: "kill all workers of this node; stop its supervisor first",
-    zh: "结束本节点的所有 worker；此时 supervisor 不应在运行",
+    en: "kill all workers on this node; stop the supervisor first",
+    zh: "杀掉本节点的所有 worker；请先停止 supervisor",
   },
   options: confOptions,
   run: async (context, input) => {
@@ -78,7 +82,7 @@ export const nodeHealthCheckCommand = defineCommand({
       { en: "run the scripts and print their results", zh: "运行脚本并打印结果" },
     ],
   ],
-  summary: { en: "run the health check scripts of this node once", zh: "运行一次本节点的健康检查脚本" },
+  summary: { en: "run this node's health check scripts once", zh: "运行一次本节点的健康检查脚本" },
   options: confOptions,
   run: runHealthCheck,
 });

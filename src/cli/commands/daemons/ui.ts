@@ -13,20 +13,20 @@ import { pidFileOption } from "./pid-file.ts";
 export const uiCommand = defineCommand({
   name: "ui",
   examples: [
-    ["ui", { en: "with conf/storm.yaml here", zh: "使用当前文件夹的 conf/storm.yaml" }],
-    ["ui -c ui.port=8081", { en: "on another port", zh: "使用另一个端口" }],
+    ["ui", { en: "use conf/storm.yaml in the current folder", zh: "使用当前文件夹的 conf/storm.yaml" }],
+    ["ui -c ui.port=8081", { en: "use a different port", zh: "使用另一个端口" }],
   ],
   summary: {
-    en: "run the UI until Ctrl-C: the web page, Storm's REST API, and a stream of events",
-    zh: "在前台运行 UI，直到 Ctrl-C：网页、Storm 的 REST API 和实时事件",
+    en: "run the web UI, Storm's REST API and the event stream in the foreground",
+    zh: "在前台运行 Web UI、Storm REST API 和事件流",
   },
   description: {
     en:
-      "Serves Storm's REST API at http://127.0.0.1:8080/api/v1/ (the list: /api/v1/openapi.json), and streams events at /api/v1/events. " +
-      "It listens on this machine alone unless ui.host says otherwise. Reads storm.yaml as Storm does.",
+      "Serves Storm's REST API at http://127.0.0.1:8080/api/v1/ (described in /api/v1/openapi.json) and streams events " +
+      "at /api/v1/events. Only listens on this machine unless ui.host is set. Reads storm.yaml the same way as Storm.",
     zh:
-      "在 http://127.0.0.1:8080/api/v1/ 下提供 Storm 的 REST 路径（列表见 /api/v1/openapi.json），在 /api/v1/events 推送事件。除非 ui.host " +
-      "另有设置，只在本机监听。和 Storm 一样读取 storm.yaml。",
+      "在 http://127.0.0.1:8080/api/v1/ 提供 Storm 的 REST API（说明见 /api/v1/openapi.json），并在 /api/v1/events 推送事件。未设置 " +
+      "ui.host 时只在本机监听。读取 storm.yaml 的方式与 Storm 相同。",
   },
   options: [...confOptions, pidFileOption],
   run: async (context, input) => {

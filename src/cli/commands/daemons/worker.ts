@@ -19,16 +19,19 @@ import { receiveTopologyId } from "./worker-standby.ts";
 
 export const workerCommand = defineCommand({
   name: "worker",
-  summary: { en: "a worker of a cluster; its supervisor starts it", zh: "集群的一个 worker；由它的 supervisor 启动" },
+  summary: { en: "run a cluster worker (started by its supervisor)", zh: "运行集群的 worker（由 supervisor 启动）" },
   hidden: true,
   args: [
     {
       name: "<storm_id>",
-      summary: { en: "the topology's id; - for a standby", zh: "topology 的 id；备用 worker 为 -" },
+      summary: { en: "topology id, or - for a standby worker", zh: "topology 的 id；备用 worker 为 -" },
     },
-    { name: "<node>", summary: { en: "the supervisor's id", zh: "supervisor 的 id" } },
-    { name: "<port>", type: integer(1, 65_535), summary: { en: "the slot's port", zh: "slot 的端口" } },
-    { name: "<worker_id>", summary: { en: "its folder below storm.local.dir", zh: "它在 storm.local.dir 下的文件夹" } },
+    { name: "<node>", summary: { en: "supervisor id", zh: "supervisor 的 id" } },
+    { name: "<port>", type: integer(1, 65_535), summary: { en: "slot port", zh: "slot 的端口" } },
+    {
+      name: "<worker_id>",
+      summary: { en: "the worker's folder under storm.local.dir", zh: "worker 在 storm.local.dir 下的文件夹" },
+    },
   ],
   options: confOptions,
   run: (context, input): Promise<number> => run(context, input),

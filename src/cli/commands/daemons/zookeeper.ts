@@ -14,18 +14,22 @@ import { ensembleCommand } from "./zookeeper-ensemble.ts";
 export const zookeeperCommand = defineCommand({
   name: "zookeeper",
   examples: [
-    ["zookeeper", { en: "with zoo.cfg here", zh: "使用当前文件夹的 zoo.cfg" }],
-    ["zookeeper --config zk-cluster/8001/conf/zoo.cfg", { en: "one server of an ensemble", zh: "集群中的一台" }],
+    ["zookeeper", { en: "use zoo.cfg in the current folder", zh: "使用当前文件夹的 zoo.cfg" }],
+    [
+      "zookeeper --config zk-cluster/8001/conf/zoo.cfg",
+      { en: "run one server of an ensemble", zh: "运行集群中的一台服务器" },
+    ],
   ],
-  summary: { en: "run a ZooKeeper server until Ctrl-C", zh: "在前台运行 ZooKeeper 服务器，直到 Ctrl-C" },
+  summary: { en: "run a ZooKeeper server in the foreground", zh: "在前台运行 ZooKeeper 服务器" },
   description: {
     en:
-      "Reads zoo.cfg as ZooKeeper does: one server, or a member of an ensemble when it lists several servers (then myid in " +
-      "dataDir says which). Clients, other servers and data folders of Apache ZooKeeper 3.8 work with it.",
-    zh: "和 ZooKeeper 一样读取 zoo.cfg：一台单独的服务器；列出多台时则是集群的一员（由 dataDir 里的 myid 说明是哪一台）。Apache ZooKeeper 3.8 的客户端、其他服务器和数据文件夹都能一起使用。",
+      "Reads zoo.cfg the same way as ZooKeeper. Runs a standalone server or, if the file lists several servers, the " +
+      "ensemble member identified by myid in dataDir. Compatible with Apache ZooKeeper 3.8 clients, servers and data " +
+      "folders.",
+    zh: "读取 zoo.cfg 的方式与 ZooKeeper 相同：默认以单机模式运行；文件列出多台服务器时，作为集群成员运行（由 dataDir 中的 myid 确定编号）。兼容 Apache ZooKeeper 3.8 的客户端、服务器和数据文件夹。",
   },
   options: [
-    { flags: "--config <file>", summary: { en: "the configuration to read", zh: "要读取的配置" }, default: "zoo.cfg" },
+    { flags: "--config <file>", summary: { en: "the configuration file", zh: "配置文件" }, default: "zoo.cfg" },
     pidFileOption,
     apacheOption,
   ],

@@ -35,13 +35,13 @@ const texts = {
   none: { en: "The cluster has no blobs.", zh: "集群里没有 blob。" },
   versionHead: { en: "version", zh: "版本" },
   aclHead: { en: "access", zh: "访问列表" },
-  created: { en: "Created the blob {key} ({bytes|byte}).", zh: "已创建 blob {key}（{bytes} 字节）。" },
-  updated: { en: "Updated the blob {key} ({bytes|byte}).", zh: "已更新 blob {key}（{bytes} 字节）。" },
-  deleted: { en: "Deleted the blob {key}.", zh: "已删除 blob {key}。" },
-  aclSet: { en: "The access list of {key} is {acl} now.", zh: "{key} 的访问列表现在是 {acl}。" },
+  created: { en: 'Created blob "{key}" ({bytes|byte}).', zh: "已创建 blob {key}（{bytes} 字节）。" },
+  updated: { en: 'Updated blob "{key}" ({bytes|byte}).', zh: "已更新 blob {key}（{bytes} 字节）。" },
+  deleted: { en: 'Deleted blob "{key}".', zh: "已删除 blob {key}。" },
+  aclSet: { en: 'The ACL for blob "{key}" is now {acl}.', zh: "已将 {key} 的 ACL 设为 {acl}。" },
   aclUnchecked: {
-    en: "storm-lab's nimbus stores the access list, but does not enforce it. Anyone who reaches nimbus can read and change the blob.",
-    zh: "storm-lab 的 nimbus 会保存访问列表，但不检查它。能连上 nimbus 的人都可以读取和修改这个 blob。",
+    en: "storm-lab's nimbus stores the ACL but does not enforce it. Anyone who can connect to nimbus can read and change the blob.",
+    zh: "storm-lab 的 nimbus 会保存 ACL，但不会据此校验权限。任何能连接 nimbus 的人都可以读取和修改该 blob。",
   },
   replication: { en: "The replication factor of {key} is {count}.", zh: "{key} 的副本数是 {count}。" },
 } as const;
@@ -113,7 +113,7 @@ export async function runReplication(context: CommandContext, input: Input<"repl
   const { read, update, replicationFactor: replication } = input.options;
   if (update !== (replication !== undefined) || (read && update))
     throw badOptionError("--replication-factor", String(replication ?? ""), {
-      en: "given together with --update, and without --read",
+      en: "used with --update and without --read",
       zh: "和 --update 一起给出的值，并且不能带 --read",
     });
   const count = await withClient(context, input, async ({ calls }) => {
@@ -134,7 +134,7 @@ async function upload(
   const path = input.options.file;
   if (path === undefined && process.stdin.isTTY)
     throw badOptionError("--file", "", {
-      en: "given, unless the content is piped in",
+      en: "specified unless the content is piped in",
       zh: "一个文件，除非内容来自管道",
     });
   await using file = path === undefined ? null : await openFile(path, "r");
@@ -164,8 +164,8 @@ function requireAcl(option: string, text: string): AccessControl[] {
   const acl = parseAcl(text);
   if (acl !== null) return acl;
   throw badOptionError(option, text, {
-    en: "an access list such as u:alice:rwa,o::r",
-    zh: "访问列表，例如 u:alice:rwa,o::r",
+    en: "an ACL such as u:alice:rwa,o::r",
+    zh: "ACL，例如 u:alice:rwa,o::r",
   });
 }
 
@@ -183,10 +183,10 @@ async function openFile(path: string, mode: "r" | "w"): Promise<FileHandle> {
     throw new Error("EISDIR: it is a folder");
   } catch (error) {
     throw commandValueError({
-      what: { en: `the file ${path} cannot be opened`, zh: `无法打开文件 ${path}` },
+      what: { en: `cannot open ${path}`, zh: `无法打开文件 ${path}` },
       why: verbatim(getErrorMessage(error)),
       hint: {
-        en: "name a file with -f; a folder must be packed first, as a .tar.gz or a .zip",
+        en: "specify a file with -f; to upload a folder, first pack it as a .tar.gz or .zip file",
         zh: "用 -f 指定一个文件；文件夹要先打包成 .tar.gz 或 .zip",
       },
     });
@@ -195,11 +195,11 @@ async function openFile(path: string, mode: "r" | "w"): Promise<FileHandle> {
 
 function fixedReplicationError(key: string): StormLabError {
   return commandValueError({
-    what: { en: "--update does not work on this cluster", zh: "--update 在这个集群上不起作用" },
+    what: { en: "--update is not supported on this cluster", zh: "此集群不支持 --update" },
     why: {
-      en: `each nimbus keeps one copy of ${key} on its disk; only a blob store in HDFS can change the number`,
-      zh: `每个 nimbus 在自己的磁盘上保存 ${key} 的一个副本；只有 HDFS 上的 blob store 才能修改副本数`,
+      en: `each nimbus keeps one copy of ${key} on its disk; the replication factor can only be changed with an HDFS blob store`,
+      zh: `每个 nimbus 在本地磁盘上保存 ${key} 的一个副本；只有基于 HDFS 的 blob store 才能修改副本数`,
     },
-    hint: { en: "for more copies, run more nimbuses", zh: "要更多副本，请运行更多的 nimbus" },
+    hint: { en: "to get more copies, run more nimbuses", zh: "如需更多副本，请增加 nimbus 的数量" },
   });
 }

@@ -93,7 +93,7 @@ async function rebalance(
 ) {
   const { numWorkers, executors } = body?.rebalanceOptions ?? {};
   const options: RebalanceOptions = {
-    wait_secs: parseInteger("the seconds to wait", wait),
+    wait_secs: parseInteger("the wait time in seconds", wait),
     num_workers: numWorkers,
     num_executors: executors === undefined ? undefined : new Map(Object.entries(executors)),
   };
@@ -102,7 +102,7 @@ async function rebalance(
 }
 
 async function kill({ nimbus }: ApiContext, { params: { id = "", wait = "" } }: ApiCall<unknown>) {
-  const options = { wait_secs: parseInteger("the seconds to wait", wait) };
+  const options = { wait_secs: parseInteger("the wait time in seconds", wait) };
   await nimbus.killTopologyWithOpts({ name: await fetchName(nimbus, id), options });
   return toSuccess("kill", id);
 }
@@ -112,13 +112,13 @@ async function setDebug({ nimbus }: ApiContext, { params }: ApiCall<unknown>) {
   if (action !== "enable" && action !== "disable")
     throw new BadPathError(`the debug action must be enable or disable, not ${action}`);
   const samplingPercentage = parseInteger("the percentage", pct);
-  if (samplingPercentage > 100) throw new BadPathError(`a percentage is at most 100, not ${pct}`);
+  if (samplingPercentage > 100) throw new BadPathError(`the percentage must be at most 100, not ${pct}`);
   await nimbus.debug({ name: await fetchName(nimbus, id), component, enable: action === "enable", samplingPercentage });
   return toSuccess(`debug/${action}`, id);
 }
 
 function parseInteger(what: string, part: string): number {
-  if (!/^\d{1,9}$/.test(part)) throw new BadPathError(`${what} must be a whole number, not ${part}`);
+  if (!/^\d{1,9}$/.test(part)) throw new BadPathError(`${what} must be an integer, not ${part}`);
   return Number(part);
 }
 

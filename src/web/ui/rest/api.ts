@@ -49,7 +49,7 @@ export class Api {
     if (Array.isArray(found))
       return found.length > 0
         ? createNotAllowedResponse(found)
-        : errorResponse(404, `there is no ${apiRoot}${parts.join("/")}`, "Not found");
+        : errorResponse(404, `no such endpoint: ${apiRoot}${parts.join("/")}`, "Not found");
     const { route, params } = found;
     const fault = validateQuery(route, query);
     if (fault !== null) return errorResponse(400, fault);
@@ -110,7 +110,7 @@ function parseBody({ body: shape }: Route, bytes: Uint8Array): unknown {
   try {
     value = bytes.length === 0 ? undefined : JSON.parse(Buffer.from(bytes).toString("utf8"));
   } catch (error) {
-    throw new BadPathError(`the body is not JSON: ${getErrorMessage(error)}`);
+    throw new BadPathError(`the request body is not valid JSON: ${getErrorMessage(error)}`);
   }
   const fault = findSchemaError(shape, value, "the body");
   if (fault !== null) throw new BadPathError(fault);

@@ -19,7 +19,7 @@ export function openApiDocument(routes: readonly Route[]): unknown {
     openapi: "3.1.0",
     info: {
       title: "Storm UI REST API",
-      description: "The paths of Storm's UI daemon, as storm-lab implements them.",
+      description: "The endpoints of Storm's UI daemon, as implemented by storm-lab.",
       version: stormVersion,
     },
     paths,

@@ -42,7 +42,7 @@ export const ownRoutes: readonly Route[] = [
   }),
   get(
     "storm-lab/znode",
-    "a node of ZooKeeper with its children",
+    "a ZooKeeper node and its children",
     znodeShape,
     async ({ readZnode }, { query }) => ({ znode: await readZnode(query.get("path") ?? "/") }),
     ["path"],
@@ -77,9 +77,7 @@ export const ownRoutes: readonly Route[] = [
     namesShape,
     async ({ names }, { params: { id = "" } }) => ({ components: (await names.fetch(id)).listLabels() }),
   ),
-  get("storm-lab/health", "every daemon, and the problems of the cluster", healthShape, ({ fetchHealth }) =>
-    fetchHealth(),
-  ),
+  get("storm-lab/health", "all daemons and any cluster problems", healthShape, ({ fetchHealth }) => fetchHealth()),
   post(
     "storm-lab/drpc",
     "call a DRPC function",

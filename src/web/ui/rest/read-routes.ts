@@ -49,7 +49,7 @@ export const readRoutes: readonly Route[] = [
   ),
   get(
     "supervisor",
-    "one supervisor by id, or those of a host, with their workers",
+    "a supervisor by id, or all supervisors on a host, with their workers",
     supervisorPageShape,
     getSupervisor,
     ["id", "host", "sys"],

@@ -32,8 +32,8 @@ export const queryShapes = {
   window: patternString(/^(?::all-time|\d{1,9})$/, "seconds, such as 600, 10800 and 86400, or :all-time"),
   sys: patternString(/^\w{0,8}$/, "true includes system components and streams; any other value, even 1, means false"),
   id: patternString(/^.{1,256}$/, "the id of a supervisor"),
-  host: patternString(/^.{1,256}$/, "the host of supervisors"),
-  path: patternString(/^\/.{0,4096}$/, "the path of a node, from /"),
+  host: patternString(/^.{1,256}$/, "the host whose supervisors to return"),
+  path: patternString(/^\/.{0,4096}$/, "the absolute path of a node"),
 } as const;
 
 export type QueryName = keyof typeof queryShapes;

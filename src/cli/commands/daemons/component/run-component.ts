@@ -130,15 +130,15 @@ function describeThrown(thrown: unknown): string {
 function noParentProcessError(file: string): StormLabError {
   return componentAloneError({
     what: {
-      en: "standard input ended before a worker had sent anything",
-      zh: "还没有收到 worker 的消息，标准输入就结束了",
+      en: "standard input was closed before any request arrived from a worker",
+      zh: "尚未收到 worker 的消息，标准输入即已关闭",
     },
     why: {
-      en: "Storm's ShellSpout and ShellBolt start this command, and send it requests over standard input",
+      en: "this command is started by Storm's ShellSpout or ShellBolt, which sends requests on standard input",
       zh: "这条命令由 Storm 的 ShellSpout 和 ShellBolt 启动，并从标准输入接收指令",
     },
     hint: suggest(
-      { en: "to run the whole topology: {0}", zh: "运行整个 topology：{0}" },
+      { en: "to run the whole topology, use `{0}`", zh: "如需运行整个 topology，请使用 `{0}`" },
       `storm-lab local ${quoteTypedArg(file)}`,
     ),
   });

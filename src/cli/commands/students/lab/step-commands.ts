@@ -135,7 +135,7 @@ export function stepData(page: Page, session: LabSession) {
 
 function printEvidence(labContext: LabContext, page: Page, session: LabSession, evidence: StepResult): number {
   const { violated, ...result } = evidence;
-  const { met } = result;
+  const { met, seen } = result;
   const advice = needsSubmit(evidence) ? describeReplace(page.t, session) : "";
   const after = met ? `\n${page.t("nextStepHint")}\n` : advice;
   const { prediction } = session;
@@ -143,6 +143,7 @@ function printEvidence(labContext: LabContext, page: Page, session: LabSession, 
     ...stepData(page, session),
     type: "lab-check",
     ...result,
+    seen: { en: seen.en, zh: seen.zh },
     ...(violated !== undefined && { broken: violated }),
     problems: (evidence.problems ?? []).map(toProblemJson),
     ...(prediction === null ? {} : { prediction: prediction.answer }),
