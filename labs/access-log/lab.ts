@@ -56,13 +56,16 @@ function createSteps(project: Project): LabStep[] {
       id: "services",
       kind: "do",
       check: checkServices,
-      test: { fails: /^the cluster's services lack .*mysql/, solution: [["up", "--with", "kafka,mysql", "--yes"]] },
+      test: {
+        fails: { reason: "missing-services", values: ["mysql"] },
+        solution: [["up", "--with", "kafka,mysql", "--yes"]],
+      },
     },
     {
       id: "store",
       kind: "exercise",
       check: checkStore,
-      test: { fails: /^topology "\S+" is not running/, timeoutMs, solution: solve("store") },
+      test: { fails: "not-running", timeoutMs, solution: solve("store") },
     },
     {
       id: "crash",
@@ -70,7 +73,7 @@ function createSteps(project: Project): LabStep[] {
       faults: [...workerFaults, "SL-DOCTOR-TUPLES-STUCK"],
       baseline: findTopologyId,
       check: checkCrash,
-      test: { fails: /^the test begins when/, timeoutMs, solution: solve("crash") },
+      test: { fails: "not-resubmitted", timeoutMs, solution: solve("crash") },
     },
     {
       id: "apache",
@@ -78,7 +81,7 @@ function createSteps(project: Project): LabStep[] {
       // The lock of the previous stage has held up the student's bolt.
       faults: ["SL-DOCTOR-RECOVERED"],
       check: checkApache,
-      test: { fails: /is still storm-lab/, timeoutMs, solution: [migrate] },
+      test: { fails: "wrong-engine", timeoutMs, solution: [migrate] },
     },
   ];
 }
@@ -88,7 +91,7 @@ function createFileStep(project: Project, id: keyof typeof fileStages, program: 
   const { expected } = stage;
   const check = createGeneratedCheck(project.toArgs(program), expected, (random) => createCase(stage, random));
   const file = project.toFile(program);
-  const seen = { en: `there is no file ${file} yet`, zh: `还没有文件 ${file}` };
+  const seen = { reason: "missing-file", en: `file ${file} does not exist yet`, zh: `还没有文件 ${file}` };
   const inAnyPackage = new RegExp(`(^|/)${file.split("/").at(-1)}$`);
   return {
     id,
@@ -98,6 +101,6 @@ function createFileStep(project: Project, id: keyof typeof fileStages, program: 
       (await findLastChangeMs(context.runtime, context.folder, inAnyPackage)) === 0
         ? { met: false, expected, seen, where: context.folder }
         : check(context),
-    test: { fails: /^there is no file/, solution: installStage(project, id) },
+    test: { fails: "missing-file", solution: installStage(project, id) },
   };
 }

@@ -5,6 +5,8 @@ import {
   type ClusterLab,
   describeNotRunning,
   type EditAction,
+  type Observation,
+  pluralize,
   type StepResult,
   withJava,
 } from "storm-lab/lab";
@@ -46,14 +48,14 @@ const inTypeScript: ClusterLab = {
       kind: "do",
       faults: orderFaults,
       check: createOrderCheck(
-        { en: "one order has failed, and its mail is missing", zh: "有一个订单失败了，它的邮件没有发出" },
+        { en: "one order has failed, and its email was not sent", zh: "有一个订单失败了，它的邮件没有发出" },
         (stats) => {
           const met = stats.failed === 1 && stats.acked === orders - 1 && countOrders(stats.mails) === orders - 1;
           return { met, seen: describeStats(stats), ...(met ? { actual: "3" } : {}) };
         },
       ),
       reveals: "guess-fail",
-      test: { fails: /^topology "acking" is not running/, solution: [submit] },
+      test: { fails: { reason: "not-running", values: ["acking"] }, solution: [submit] },
     },
     { id: "guess-again", kind: "predict", choices: ["1", "2", "3"] },
     {
@@ -62,7 +64,7 @@ const inTypeScript: ClusterLab = {
       faults: orderFaults,
       check: createOrderCheck(
         {
-          en: "an order has failed, and every customer has a mail",
+          en: "an order has failed, but every customer receives an email",
           zh: "有订单失败过，但每个顾客都收到了邮件",
         },
         (stats) => {
@@ -74,7 +76,7 @@ const inTypeScript: ClusterLab = {
       ),
       reveals: "guess-again",
       test: {
-        fails: /^mails for 19 of 20 orders; booked once each; 19 acked, 1 failed, 0 waiting$/,
+        fails: { reason: ["missing-emails", "booked-once"], values: [19, 20, 19, 1, 0] },
         solution: [sendAgain, again],
       },
     },
@@ -84,13 +86,13 @@ const inTypeScript: ClusterLab = {
       faults: orderFaults,
       check: createOrderCheck(
         {
-          en: "an order has failed, every customer has a mail, every order is booked once",
+          en: "an order has failed, but every customer receives an email and every order is booked exactly once",
           zh: "有订单失败过，每个顾客都收到了邮件，每个订单只扣款一次",
         },
         (stats) => ({ met: stats.failed > 0 && isClean(stats), seen: describeStats(stats) }),
       ),
       test: {
-        fails: /^mails for 20 of 20 orders; booked twice: 7; 20 acked, 1 failed, 0 waiting$/,
+        fails: { reason: ["all-emailed", "booked-twice"], values: [20, 20, 7, 20, 1, 0] },
         solution: [bookOnce, again],
       },
     },
@@ -100,18 +102,25 @@ const inTypeScript: ClusterLab = {
       kind: "break",
       faults: orderFaults,
       check: createOrderCheck(
-        { en: "an order has failed because nobody acked it", zh: "有一个订单因为没人 ack 而失败" },
+        { en: "an order has timed out because it was never acked", zh: "有一个订单因为没人 ack 而失败" },
         (stats) => {
           const { timeoutSecs, failures } = stats;
           const late = Object.entries(failures).find(([, seconds]) => seconds >= timeoutSecs * 0.9);
           const summary = describeStats(stats);
           if (late === undefined)
-            return { met: false, seen: { en: `${summary.en}; none timed out`, zh: `${summary.zh}；没有超时的` } };
+            return {
+              met: false,
+              seen: {
+                reason: [summary.reason, "no-timeout"],
+                en: `${summary.en}; no order timed out`,
+                zh: `${summary.zh}；没有超时的`,
+              },
+            };
           const [order, seconds] = late;
           return {
             met: true,
             seen: {
-              en: `order ${order} failed after ${seconds.toFixed(1)} s; the time-out is ${timeoutSecs} s`,
+              en: `order ${order} failed after ${seconds.toFixed(1)} s (the message timeout is ${timeoutSecs} s)`,
               zh: `订单 ${order} 在 ${seconds.toFixed(1)} 秒后失败；超时设为 ${timeoutSecs} 秒`,
             },
             actual: seconds > timeoutSecs * 1.1 ? "3" : "2",
@@ -120,7 +129,7 @@ const inTypeScript: ClusterLab = {
       ),
       reveals: "guess-timeout",
       test: {
-        fails: /^mails for 20 of 20 orders; booked once each; 20 acked, 1 failed, 0 waiting; none timed out$/,
+        fails: { reason: ["all-emailed", "booked-once", "no-timeout"], values: [20, 20, 20, 1, 0] },
         solution: [
           { edit: "mail-bolt.ts", from: ackIt, to: forgetIt },
           { edit: "topology.ts", from: confLine, to: `${confLine}  conf.setMessageTimeoutSecs(5);\n` },
@@ -135,7 +144,7 @@ const inTypeScript: ClusterLab = {
       faults: orderFaults,
       // Passes only if the first order has timed out and no later order has been emitted.
       check: createOrderCheck(
-        { en: "one order waits, and none behind it is sent", zh: "一个订单在等待，后面的都没有发出" },
+        { en: "one order is pending, and the spout emits no further orders", zh: "一个订单在等待，后面的都没有发出" },
         (stats) => {
           const hasTimedOut = Object.values(stats.failures).some((seconds) => seconds >= stats.timeoutSecs * 0.9);
           const met = hasTimedOut && stats.waiting === 1 && countOrders(stats.bookings) < orders;
@@ -144,7 +153,7 @@ const inTypeScript: ClusterLab = {
       ),
       reveals: "guess-pending",
       test: {
-        fails: /^mails for 20 of 20 orders; .*, 1 waiting$/,
+        fails: { reason: ["all-emailed", "one-pending"] },
         solution: [{ edit: "topology.ts", from: confLine, to: `${confLine}  conf.setMaxSpoutPending(1);\n` }, again],
       },
     },
@@ -154,7 +163,10 @@ const inTypeScript: ClusterLab = {
       // The topology of the step before may still run.
       faults: orderFaults,
       check: createParcelCheck("parcel-topology.ts"),
-      test: { fails: /^SL-.*PackBolt is not written yet/, solution: [{ install: "exercise" }] },
+      test: {
+        fails: { reason: "run-fatal", values: ["PackBolt is not written yet"] },
+        solution: [{ install: "exercise" }],
+      },
     },
   ],
 };
@@ -176,26 +188,36 @@ function countOrders(byOrder: Readonly<Record<string, number>>): number {
   return Object.keys(byOrder).filter((order) => Number(order) >= 1 && Number(order) <= orders).length;
 }
 
-function describeUntracked(stats: OrderStats): StepResult["seen"] {
+function describeUntracked(stats: OrderStats): Observation {
   const { en, zh } = describeStats(stats);
   return {
-    en: `${en}. An order was sent again without its message id, so it could be lost now`,
+    reason: "missing-message-id",
+    en: `${en}. An order was replayed without its message ID, so it could now be lost`,
     zh: `${zh}。有订单重发时没有带消息 id，再丢就不会有人发现`,
   };
 }
 
-function describeStats({ bookings, mails, acked, failed, waiting }: OrderStats): StepResult["seen"] {
+function describeStats({ bookings, mails, acked, failed, waiting }: OrderStats): Observation {
   const twice = Object.entries(bookings).flatMap(([order, count]) => (count > 1 ? [order] : []));
   const mailed = countOrders(mails);
   const often = twice.join(", ");
   const once =
     countOrders(bookings) < mailed
-      ? { en: `only ${countOrders(bookings)} booked`, zh: `只有 ${countOrders(bookings)} 个扣了款` }
-      : { en: "booked once each", zh: "各扣款一次" };
+      ? {
+          reason: "missing-bookings",
+          en: `only ${pluralize(countOrders(bookings), "order")} booked`,
+          zh: `只有 ${countOrders(bookings)} 个扣了款`,
+        }
+      : { reason: "booked-once", en: "no order was booked twice", zh: "各扣款一次" };
   return {
+    reason: [
+      mailed < orders ? "missing-emails" : "all-emailed",
+      often === "" ? once.reason : "booked-twice",
+      waiting === 1 ? "one-pending" : undefined,
+    ],
     en:
-      `mails for ${mailed} of ${orders} orders; ${often === "" ? once.en : `booked twice: ${often}`}; ` +
-      `${acked} acked, ${failed} failed, ${waiting} waiting`,
+      `emails sent for ${mailed} of ${orders} orders; ${often === "" ? once.en : `booked twice: order ${often}`}; ` +
+      `tuples: ${acked} acked, ${failed} failed, ${waiting} pending`,
     zh:
       `${orders} 个订单中发了 ${mailed} 个的邮件；${often === "" ? once.zh : `重复扣款：${often}`}；` +
       `ack ${acked} 个，失败 ${failed} 次，等待中 ${waiting} 个`,
@@ -213,7 +235,11 @@ function createOrderCheck(
       const seen =
         running === null
           ? describeNotRunning(topology)
-          : { en: "acking has not reported anything yet", zh: "acking 还没有报告任何结果" };
+          : {
+              reason: "no-report",
+              en: 'topology "acking" has not reported anything yet',
+              zh: "acking 还没有报告任何结果",
+            };
       return { met: false, expected, seen, where: whereToLook };
     }
     const stats: OrderStats = { ...events, timeoutSecs: running.msgTimeout };

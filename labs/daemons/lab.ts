@@ -33,7 +33,10 @@ export const lab: ClusterLab = {
       id: "count",
       kind: "do",
       check: checkCounting,
-      test: { fails: /^topology "words" is not running/, solution: [["submit", "topology.ts", "--name", topology]] },
+      test: {
+        fails: { reason: "not-running", values: ["words"] },
+        solution: [["submit", "topology.ts", "--name", topology]],
+      },
     },
     { id: "guess-nimbus", kind: "predict", choices },
     {
@@ -43,7 +46,7 @@ export const lab: ClusterLab = {
       baseline: ({ cluster }) => listWorkerPids(cluster),
       check: checkRunsWithoutNimbus,
       reveals: "guess-nimbus",
-      test: { fails: /^nimbus lives/, solution: [kill("nimbus")] },
+      test: { fails: "nimbus-running", solution: [kill("nimbus")] },
     },
     { id: "look", kind: "read" },
     { id: "guess-back", kind: "predict", choices },
@@ -54,7 +57,7 @@ export const lab: ClusterLab = {
       baseline: ({ cluster }) => listWorkerPids(cluster),
       check: checkKnownAgain,
       reveals: "guess-back",
-      test: { fails: /^no nimbus/, solution: [["start", "nimbus"]] },
+      test: { fails: "nimbus-down", solution: [["start", "nimbus"]] },
     },
     { id: "guess-supervisor", kind: "predict", choices },
     {
@@ -64,7 +67,7 @@ export const lab: ClusterLab = {
       baseline: ({ cluster }) => listWorkerPids(cluster),
       check: checkRunsWithoutSupervisor,
       reveals: "guess-supervisor",
-      test: { fails: /^every supervisor lives/, solution: [kill("supervisor1")] },
+      test: { fails: "supervisors-running", solution: [kill("supervisor1")] },
     },
     { id: "guess-moved", kind: "predict", choices },
     {
@@ -74,12 +77,12 @@ export const lab: ClusterLab = {
       baseline: ({ cluster }) => listWorkerAddresses(cluster),
       check: checkWorkersMoved,
       reveals: "guess-moved",
-      test: { fails: /^no worker has moved/, solution: [kill("worker")] },
+      test: { fails: "no-worker-moved", solution: [kill("worker")] },
     },
     {
       ...createQuestionStep(question),
       faults: ["supervisor", ...workerFaults],
-      test: { fails: /has 0 values/, solution: [["start"], createWaitingAnswerAction()] },
+      test: { fails: "no-answer", solution: [["start"], createWaitingAnswerAction()] },
     },
   ],
 };

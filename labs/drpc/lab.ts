@@ -51,13 +51,13 @@ const inTypeScript: ClusterLab = {
       faults: ["SL-DOCTOR-DRPC-FUNCTION"],
       check: createFunctionCheck({
         name: "exclamation",
-        expected: { en: 'exclamation("hello") is hello!', zh: 'exclamation("hello") 的结果是 hello!' },
+        expected: { en: 'exclamation("hello") returns "hello!"', zh: 'exclamation("hello") 的结果是 hello!' },
         where: "storm-lab list   storm-lab drpc call exclamation hello",
         judge: judgeExclamation,
       }),
       reveals: "guess-nobody",
       test: {
-        fails: /^topology "exclamation-drpc" is not running/,
+        fails: { reason: "not-running", values: ["exclamation-drpc"] },
         solution: [["submit", "exclamation.ts", exclamation]],
       },
     },
@@ -65,13 +65,13 @@ const inTypeScript: ClusterLab = {
       id: "batch",
       kind: "do",
       check: checkBatch,
-      test: { fails: /^topology "reach-drpc" is not running/, solution: [...edits.batch, submitReach] },
+      test: { fails: { reason: "not-running", values: ["reach-drpc"] }, solution: [...edits.batch, submitReach] },
     },
     {
       id: "client",
       kind: "do",
       check: createClientCheck("ask.ts"),
-      test: { fails: /^the client prints \? .* no call of reach$/, solution: edits.client },
+      test: { fails: { reason: ["wrong-result", "no-call"], values: [" ? "] }, solution: edits.client },
     },
     { id: "guess-shared", kind: "predict", choices: ["1", "2", "3"] },
     {
@@ -79,19 +79,25 @@ const inTypeScript: ClusterLab = {
       kind: "break",
       check: checkShared,
       reveals: "guess-shared",
-      test: { fails: /at the same time: 8340 and 7063$/, solution: [...edits.shared, submitSlow] },
+      test: {
+        fails: { reason: "concurrent-results", values: [8340, 7063, 8340, 7063] },
+        solution: [...edits.shared, submitSlow],
+      },
     },
     {
       id: "parts",
       kind: "do",
       check: checkParts,
-      test: { fails: /^only one task counts/, solution: [...edits.parts, submitSlow] },
+      test: { fails: "single-task", solution: [...edits.parts, submitSlow] },
     },
     {
       id: "once",
       kind: "do",
       check: checkOnce,
-      test: { fails: /^reach says 8\d{3} .* not 8340; 4 tasks .* shuffle$/, solution: [...edits.once, submitReach] },
+      test: {
+        fails: { reason: ["wrong-result", "counter-grouping"], values: [8340, 4, "shuffle"] },
+        solution: [...edits.once, submitReach],
+      },
     },
     {
       id: "kill",
@@ -100,15 +106,18 @@ const inTypeScript: ClusterLab = {
       baseline: readKillBaseline,
       check: checkOutlivesWorkers,
       test: {
-        fails: /^no worker of reach-drpc has ended/,
-        solution: [{ start: bench, name: "bench", ready: /^reach / }, ["fault", "kill", "worker"]],
+        fails: { reason: "no-worker-exited", values: ["reach-drpc"] },
+        solution: [{ start: bench, name: "bench", ready: /\breach\b/ }, ["fault", "kill", "worker"]],
       },
     },
     {
       id: "exercise",
       kind: "exercise",
       check: checkWinner,
-      test: { fails: /^topology "winner-drpc" is not running/, solution: [{ install: "exercise" }, submitWinner] },
+      test: {
+        fails: { reason: "not-running", values: ["winner-drpc"] },
+        solution: [{ install: "exercise" }, submitWinner],
+      },
     },
   ],
 };
@@ -118,11 +127,16 @@ export const lab = withJava(inTypeScript, inJava);
 async function judgeExclamation({ call }: RunningFunction): Promise<StepVerdict> {
   const [answer, other] = await Promise.all([call("hello"), call("storm")]);
   if (answer === null || other === null) return noAnswer;
-  const seen = { en: `exclamation("hello") is ${answer}`, zh: `exclamation("hello") 的结果是 ${answer}` };
+  const seen = {
+    reason: "wrong-result",
+    en: `exclamation("hello") returned "${answer}"`,
+    zh: `exclamation("hello") 的结果是 ${answer}`,
+  };
   if (answer !== "hello!") return { met: false, seen };
   if (other === "storm!") return { met: true, seen, actual: "2" };
   return refuse(
-    `${seen.en}, but exclamation("storm") is ${other}. The answer must come from the argument`,
+    "argument-ignored",
+    `${seen.en}, but exclamation("storm") returned "${other}". The result must be computed from the argument`,
     `${seen.zh}，但 exclamation("storm") 的结果是 ${other}。结果必须由参数得出`,
   );
 }

@@ -7,9 +7,9 @@ import {
   type CheckContext,
   type ClusterLab,
   describeNotRunning,
+  type Observation,
   pause,
   type StepResult,
-  type Text,
   withJava,
   workerFaults,
 } from "storm-lab/lab";
@@ -26,14 +26,24 @@ const settleMs = 1000;
 const guarantees = ["most", "least", "once"] as const;
 type Guarantee = (typeof guarantees)[number];
 
-const expectedCounts: Readonly<Record<Guarantee, Text>> = {
-  most: { en: "the whole text is sent, but words are missing", zh: "文本已经发完，但漏数了一些词" },
-  least: { en: "the whole text is sent, but words are counted twice", zh: "文本已经发完，但有些词数了两次" },
-  once: { en: `the whole text is sent, and ${words} words are counted`, zh: `文本已经发完，正好数了 ${words} 个词` },
+const expectedCounts: Readonly<Record<Guarantee, Observation>> = {
+  most: {
+    en: "the whole text is emitted, but some words are missing from the count",
+    zh: "文本已经发完，但漏数了一些词",
+  },
+  least: { en: "the whole text is emitted, but some words are counted twice", zh: "文本已经发完，但有些词数了两次" },
+  once: {
+    en: `the whole text is emitted, and exactly ${words} words are counted`,
+    zh: `文本已经发完，正好数了 ${words} 个词`,
+  },
 };
-const allCounted = { en: "the whole text is sent, and no word is missing", zh: "文本已经发完，没有漏数的词" };
+const allCounted = {
+  en: "the whole text is emitted, and no word is missing from the count",
+  zh: "文本已经发完，没有漏数的词",
+};
 const noDeath = {
-  en: "the count is right, but the worker has not died. BadLuck must kill it",
+  reason: "no-crash",
+  en: "the count is correct, but the worker never crashed. BadLuck must kill it",
   zh: "计数正确，但 worker 没有崩溃过。必须让 BadLuck 杀掉它",
 };
 
@@ -61,7 +71,7 @@ const inTypeScript: ClusterLab = {
       faults: workerFaults,
       check: (context) => isCounted(context, "most", (counted) => counted < words),
       reveals: "guess-most",
-      test: { fails: /^topology "most" is not running/, solution: [submit("most", "1")] },
+      test: { fails: { reason: "not-running", values: ["most"] }, solution: [submit("most", "1")] },
     },
     { id: "guess-least", kind: "predict", choices: ["1", "2", "3"] },
     {
@@ -70,7 +80,7 @@ const inTypeScript: ClusterLab = {
       faults: workerFaults,
       check: (context) => isCounted(context, "least", (counted) => counted > words),
       reveals: "guess-least",
-      test: { fails: /^topology "least" is not running/, solution: [submit("least", "1")] },
+      test: { fails: { reason: "not-running", values: ["least"] }, solution: [submit("least", "1")] },
     },
     {
       id: "trident",
@@ -78,7 +88,7 @@ const inTypeScript: ClusterLab = {
       faults: workerFaults,
       check: (context) => isCounted(context, "once", (counted) => counted >= words, allCounted),
       test: {
-        fails: /^topology "once" is not running/,
+        fails: { reason: "not-running", values: ["once"] },
         solution: [writeSplit, writeStream, ["submit", "once.ts", "1", "--fresh"]],
       },
     },
@@ -88,7 +98,7 @@ const inTypeScript: ClusterLab = {
       faults: workerFaults,
       check: (context) => isCounted(context, "once", (counted) => counted === words),
       test: {
-        fails: /^once: all 2000 lines are sent; 8800 words counted, the text has 8000$/,
+        fails: { reason: "wrong-count", values: ["once", 2000, 8800, 8000] },
         solution: [makeOpaque, ["submit", "once.ts", "20", "--fresh", "--replace"]],
       },
     },
@@ -97,7 +107,10 @@ const inTypeScript: ClusterLab = {
       kind: "exercise",
       faults: workerFaults,
       check: createPointsCheck(["points-driver.ts"], "points-topology.ts"),
-      test: { fails: /^addBatch threw .*addBatch is not written yet/, solution: [{ install: "exercise" }] },
+      test: {
+        fails: { reason: "throws", values: ["addBatch is not written yet"] },
+        solution: [{ install: "exercise" }],
+      },
     },
   ],
 };
@@ -156,14 +169,16 @@ function classifyCount(counted: number, words: number): string {
   return counted === words ? "2" : "3";
 }
 
-function describeCount(guarantee: Guarantee, { sent, counted }: Count): StepResult["seen"] {
+function describeCount(guarantee: Guarantee, { sent, counted }: Count): Observation {
   if (sent < lines)
     return {
-      en: `${guarantee}: ${sent} of ${lines} lines are sent`,
+      reason: "still-emitting",
+      en: `topology "${guarantee}" has emitted ${sent} of ${lines} lines`,
       zh: `${guarantee}：${lines} 行中发出了 ${sent} 行`,
     };
   return {
-    en: `${guarantee}: all ${lines} lines are sent; ${counted} words counted, the text has ${words}`,
+    reason: ["wrong-count", counted >= lines && counted < lines * 1.5 ? "one-word-per-line" : undefined],
+    en: `topology "${guarantee}" emitted all ${lines} lines and counted ${counted} words (the text has ${words})`,
     zh: `${guarantee}：${lines} 行全部发出；数了 ${counted} 个词，文本有 ${words} 个`,
   };
 }

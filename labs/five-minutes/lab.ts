@@ -32,13 +32,13 @@ const inTypeScript: ClusterLab = {
       id: "up",
       kind: "do",
       check: checkClusterUp,
-      test: { starter: [["stop", "supervisor"]], fails: /^0 supervisors/, solution: [["start"]] },
+      test: { starter: [["stop", "supervisor"]], fails: "no-supervisors", solution: [["start"]] },
     },
     {
       id: "count",
       kind: "do",
       check: checkCounting,
-      test: { fails: /^topology "five-minutes" is not running/, solution: [["submit", "topology.ts"]] },
+      test: { fails: { reason: "not-running", values: ["five-minutes"] }, solution: [["submit", "topology.ts"]] },
     },
     { id: "guess", kind: "predict", choices: ["1", "2", "3"] },
     {
@@ -47,7 +47,7 @@ const inTypeScript: ClusterLab = {
       faults: workerFaults,
       baseline: ({ cluster }) => recordWorkers(cluster),
       check: checkWorkersKilled,
-      test: { fails: /^no worker has ended/, solution: [["fault", "kill", "worker"]] },
+      test: { fails: "no-worker-exited", solution: [["fault", "kill", "worker"]] },
     },
     {
       id: "return",
@@ -60,7 +60,7 @@ const inTypeScript: ClusterLab = {
           ["stop", "supervisor"],
           ["fault", "kill", "worker"],
         ],
-        fails: /^0 of 2 workers run/,
+        fails: { reason: "workers-not-back", values: [0, 2] },
         solution: [["start"]],
       },
     },
@@ -82,13 +82,14 @@ async function checkClusterUp({ cluster }: CheckContext): Promise<StepResult> {
   return {
     met: leads && supervisors.length >= expectedSupervisors && serving * 2 > members.length,
     expected: {
-      en: "2 supervisors, a nimbus that leads, a majority of the ZooKeeper servers serving",
+      en: "2 supervisors are running, a nimbus is the leader, and ZooKeeper has a quorum",
       zh: "2 个 supervisor，一个当选 leader 的 nimbus，过半数的 ZooKeeper 服务器在服务",
     },
     seen: {
+      reason: ["no-supervisors", "one-supervisor"][supervisors.length] ?? "no-leader",
       en:
-        `${pluralize(supervisors.length, "supervisor")}, ${leads ? "a" : "no"} nimbus leads, ` +
-        `${serving} of ${members.length} ZooKeeper servers serve`,
+        `supervisors: ${supervisors.length}; nimbus: ${leads ? "leader elected" : "no leader"}; ` +
+        `ZooKeeper: ${serving} of ${members.length} up`,
       zh: `${supervisors.length} 个 supervisor，${leads ? "有" : "没有"} nimbus 当选 leader，${members.length} 个 ZooKeeper 服务器中有 ${serving} 个在服务`,
     },
     where: "storm-lab status",
@@ -97,7 +98,7 @@ async function checkClusterUp({ cluster }: CheckContext): Promise<StepResult> {
 
 async function checkCounting({ cluster }: CheckContext): Promise<StepResult> {
   const expected = {
-    en: "five-minutes runs on 2 workers and counts",
+    en: 'topology "five-minutes" is running on 2 workers and counting words',
     zh: "five-minutes 在 2 个 worker 上运行并在计数",
   };
   const where = "storm-lab list   storm-lab open";
@@ -110,7 +111,8 @@ async function checkCounting({ cluster }: CheckContext): Promise<StepResult> {
   const total = counts.length < running.workersTotal ? 0 : sum(counts.map(({ words }) => words));
   const workers = (await cluster.listWorkers(topology)).length;
   const seen = {
-    en: `${pluralize(workers, "worker")}, ${total} words counted`,
+    reason: total > 0 ? "too-few-workers" : "nothing-counted",
+    en: `the topology has ${pluralize(workers, "worker")} and has counted ${pluralize(total, "word")}`,
     zh: `${workers} 个 worker，已数出 ${total} 个单词`,
   };
   return { met: workers >= expectedWorkers && total > 0, expected, seen, where };
@@ -151,7 +153,7 @@ async function checkWorkersKilled({ cluster, baselines }: CheckContext): Promise
   const before = getKilledWorkers(baselines).map(formatWorker);
   const now = (await listWorkerSlots(cluster)).map(formatWorker);
   const ended = before.filter((worker) => !now.includes(worker));
-  const expected = { en: "a worker process has ended", zh: "有一个 worker 进程结束了" };
+  const expected = { en: "a worker process has exited", zh: "有一个 worker 进程结束了" };
   const [first] = getKilledWorkers(baselines);
   const resubmit = describeResubmit(topology, first?.topologyId, (await cluster.findTopology(topology))?.id);
   if (resubmit !== null) return { met: false, expected, seen: resubmit, where: "storm-lab list" };
@@ -160,8 +162,12 @@ async function checkWorkersKilled({ cluster, baselines }: CheckContext): Promise
     expected,
     seen:
       ended.length > 0
-        ? { en: `gone: ${ended.join(", ")}`, zh: `已经不在了：${ended.join("、")}` }
-        : { en: `no worker has ended: ${before.join(", ")}`, zh: `还没有 worker 结束：${before.join("、")}` },
+        ? { en: `workers that have exited: ${ended.join(", ")}`, zh: `已经不在了：${ended.join("、")}` }
+        : {
+            reason: "no-worker-exited",
+            en: `no worker has exited; still running: ${before.join(", ")}`,
+            zh: `还没有 worker 结束：${before.join("、")}`,
+          },
     where: "storm-lab ps",
   };
 }
@@ -188,11 +194,12 @@ async function checkWorkersBack({ cluster, baselines }: CheckContext): Promise<S
     isUnfinished: haveProcesses && !met,
     ...(haveProcesses && !met && { waitsFor: { en: "waiting for the first counts", zh: "正在等待第一批计数" } }),
     expected: {
-      en: "2 workers count, at least one of them a new process",
+      en: "2 workers are counting words, and at least one of them is a new process",
       zh: "2 个 worker 在计数，其中至少一个是新进程",
     },
     seen: {
-      en: `${now.length} of ${expectedWorkers} workers run${addresses === "" ? "" : `: ${addresses}`}`,
+      reason: "workers-not-back",
+      en: `${now.length} of ${expectedWorkers} workers running${addresses === "" ? "" : `: ${addresses}`}`,
       zh: `${expectedWorkers} 个 worker 中有 ${now.length} 个在运行${addresses === "" ? "" : `：${addresses}`}`,
     },
     where: "storm-lab ps",

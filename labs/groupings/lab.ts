@@ -8,6 +8,7 @@ import {
   type ClusterLab,
   describeNotRunning,
   type LabCluster,
+  type Observation,
   type StepResult,
   type StepVerdict,
   withJava,
@@ -37,23 +38,28 @@ const fruits = 100;
 
 const advice = {
   loadAware: {
-    en: "Shuffle stays in one worker: set topology.disable.loadaware.messaging",
+    reason: "load-aware",
+    en: "Shuffle grouping is keeping the tuples in one worker, so set topology.disable.loadaware.messaging",
     zh: "shuffle 只送到一个 worker：请设置 topology.disable.loadaware.messaging",
   },
   byKind: {
-    en: "Other fields may send a kind to several tasks: group by kind alone",
+    reason: "wrong-fields",
+    en: 'Grouping by other fields can send one kind to several tasks, so group by "kind" alone',
     zh: "按别的字段分组，同一种水果可能到多个 task：请只按 kind 分组",
   },
   moreTasks: {
-    en: "With one task, all groupings do the same: give the bolt 4 tasks",
+    reason: "single-task",
+    en: "All groupings behave the same with a single task, so give the bolt 4 tasks",
     zh: "只有一个 task 时，各种 grouping 没有区别：请给这个 bolt 4 个 task",
   },
   byChance: {
-    en: "This task gets all only because it is in the spout's worker: choose a grouping that promises it",
+    reason: "local-by-chance",
+    en: "This task receives every tuple only because it runs in the spout's worker. Choose a grouping that guarantees it",
     zh: "这个 task 收到全部水果，只是因为它和 spout 在同一个 worker 里：请选一种能保证这一点的 grouping",
   },
   bothStreams: {
-    en: "The spout emits fruits on both streams: is the else missing?",
+    reason: "both-streams",
+    en: "The spout emits some fruits on both streams. Is the else branch missing?",
     zh: "spout 把同一个水果发到了两个 stream：是不是漏了 else？",
   },
 } as const;
@@ -98,7 +104,7 @@ const inTypeScript: ClusterLab = {
       kind: "do",
       // In Storm 2, shuffle stays in the spout's worker as long as its tasks keep up.
       check: createFlowCheck(
-        { en: "all fruits have arrived at shuffled", zh: "水果都送到了 shuffled" },
+        { en: 'bolt "shuffled" receives all the fruits', zh: "水果都送到了 shuffled" },
         ({ emitted, readers }) => {
           const found = findReader(readers, "shuffle");
           if (found === undefined) return { met: false, seen: describeNoReader("shuffle") };
@@ -107,14 +113,14 @@ const inTypeScript: ClusterLab = {
         },
       ),
       reveals: "guess-shuffle",
-      test: { fails: /^topology "groupings" is not running/, solution: [submit] },
+      test: { fails: { reason: "not-running", values: ["groupings"] }, solution: [submit] },
     },
     {
       id: "near",
       kind: "do",
       check: createFlowCheck(
         {
-          en: "shuffle reaches every task, localOrShuffle only those in the worker of the spout",
+          en: "shuffle grouping reaches every task, while localOrShuffle reaches only the tasks in the spout's worker",
           zh: "shuffle 送到每个 task，localOrShuffle 只送到 spout 所在 worker 里的 task",
         },
         ({ readers }) => {
@@ -128,14 +134,14 @@ const inTypeScript: ClusterLab = {
           return { met, seen: advise(describeSpread(shuffled, near), isLocal, advice.loadAware) };
         },
       ),
-      test: { fails: /^no bolt reads by localOrShuffle/, solution: finished },
+      test: { fails: { reason: "missing-grouping", values: ["localOrShuffle"] }, solution: finished },
     },
     { id: "guess-fields", kind: "predict", choices: ["1", "2", "3"] },
     {
       id: "fields",
       kind: "do",
       check: createFlowCheck(
-        { en: "each kind of fruit in one task only", zh: "每种水果只在一个 task 里" },
+        { en: "each kind of fruit goes to only one task", zh: "每种水果只在一个 task 里" },
         async ({ topologyId, readers, emitted }, cluster) => {
           // Storm's protocol writes global grouping as fields grouping without fields.
           const found = readers.find((reader) => reader.grouping === "fields" && !isAllInOneTask(reader, emitted));
@@ -153,14 +159,14 @@ const inTypeScript: ClusterLab = {
         },
       ),
       reveals: "guess-fields",
-      test: { starter: again, fails: /^no bolt reads by fields/, solution: finished },
+      test: { starter: again, fails: { reason: "missing-grouping", values: ["fields"] }, solution: finished },
     },
     {
       id: "all",
       kind: "do",
       check: createFlowCheck(
         {
-          en: "two bolts with several tasks: in one, each task gets all fruits; in the other, only one task does",
+          en: "two bolts have several tasks: in one, every task receives all the fruits, and in the other, only one task does",
           zh: "两个有多个 task 的 bolt：一个的每个 task 都收到全部水果，另一个只有一个 task 收到",
         },
         (flow) => {
@@ -170,14 +176,14 @@ const inTypeScript: ClusterLab = {
           return { ...global, seen: global.met ? advise(all.seen, true, global.seen) : global.seen };
         },
       ),
-      test: { starter: again, fails: /^no bolt reads by all/, solution: finished },
+      test: { starter: again, fails: { reason: "missing-grouping", values: ["all"] }, solution: finished },
     },
     { id: "guess-stream", kind: "predict", choices: ["1", "2", "3"] },
     {
       id: "stream",
       kind: "do",
       check: createFlowCheck(
-        { en: "a bolt reads a stream that has a name of its own", zh: "有一个 bolt 读取自己命名的 stream" },
+        { en: "a bolt subscribes to a named stream", zh: "有一个 bolt 读取自己命名的 stream" },
         ({ readers, emitted }) => {
           const named = readers.find(({ stream }) => stream !== "default");
           if (named === undefined) {
@@ -185,7 +191,8 @@ const inTypeScript: ClusterLab = {
               .map(([stream, count]) => `${stream} (${count})`)
               .sort();
             const seen = {
-              en: `fruits emits on ${streams.join(", ")}; bolts read only default`,
+              reason: "default-stream-only",
+              en: `spout "fruits" emits on ${streams.join(", ")}, but the bolts subscribe only to the default stream`,
               zh: `fruits 发到 ${streams.join("、")}；各个 bolt 只读 default`,
             };
             return { met: false, seen };
@@ -200,13 +207,17 @@ const inTypeScript: ClusterLab = {
         },
       ),
       reveals: "guess-stream",
-      test: { starter: again, fails: /^fruits emits on default \(100\); bolts read only default/, solution: finished },
+      test: {
+        starter: again,
+        fails: { reason: "default-stream-only", values: ["default (100),"] },
+        solution: finished,
+      },
     },
     {
       id: "exercise",
       kind: "exercise",
       check: createRevenueCheck("revenue-topology.ts"),
-      test: { fails: /^(SL-TOPOLOGY-EXPORT|no line such as)/, solution: [{ install: "exercise" }] },
+      test: { fails: ["SL-TOPOLOGY-EXPORT", "no-totals"], solution: [{ install: "exercise" }] },
     },
   ],
 };
@@ -227,12 +238,16 @@ function judgeGlobal({ readers, emitted }: Flow): StepVerdict {
   if (found.length > 0) return { met: false, seen: advise(describeSpread(...found), true, advice.byChance) };
   const alone = readers.find(({ tasks }) => tasks.length === 1);
   if (alone !== undefined) return { met: false, seen: advise(describeSpread(alone), true, advice.moreTasks) };
-  const seen = { en: "no bolt gets all in a single task", zh: "没有哪个 bolt 把全部水果收在一个 task 里" };
+  const seen = {
+    reason: "missing-global-grouping",
+    en: "no bolt receives all the tuples in a single task",
+    zh: "没有哪个 bolt 把全部水果收在一个 task 里",
+  };
   return { met: false, seen };
 }
 
-function advise(seen: StepResult["seen"], applies: boolean, { en, zh }: StepResult["seen"]): StepResult["seen"] {
-  return applies ? { en: `${seen.en}. ${en}`, zh: `${seen.zh}。${zh}` } : seen;
+function advise(seen: Observation, applies: boolean, { reason, en, zh }: Observation): Observation {
+  return applies ? { reason: [seen.reason, reason], en: `${seen.en}. ${en}`, zh: `${seen.zh}。${zh}` } : seen;
 }
 
 /** Finds the bolt that reads the default stream with this grouping. */
@@ -240,8 +255,12 @@ function findReader(readers: readonly Reader[], grouping: string): Reader | unde
   return readers.find((reader) => reader.grouping === grouping && reader.stream === "default");
 }
 
-function describeNoReader(grouping: string): StepResult["seen"] {
-  return { en: `no bolt reads by ${grouping} grouping`, zh: `没有 bolt 使用 ${grouping} grouping` };
+function describeNoReader(grouping: string): Observation {
+  return {
+    reason: "missing-grouping",
+    en: `no bolt uses ${grouping} grouping`,
+    zh: `没有 bolt 使用 ${grouping} grouping`,
+  };
 }
 
 /** Creates a check of the tuple flow. No flow exists until the topology's workers have started. */
@@ -255,12 +274,16 @@ function createFlowCheck(
       const seen =
         flow === null
           ? describeNotRunning(topology)
-          : { en: "groupings has emitted nothing yet", zh: "groupings 还没有发出任何水果" };
+          : {
+              reason: "nothing-emitted",
+              en: 'topology "groupings" has not emitted any tuples yet',
+              zh: "groupings 还没有发出任何水果",
+            };
       return { met: false, isProvisional: flow?.isYoung === true, expected, seen, where: whereToLook };
     }
     const verdict = await judge(flow, cluster);
     if (hasArrived(flow)) return { expected, where: whereToLook, ...verdict };
-    const waiting = { en: "not all fruits have arrived yet", zh: "水果还没有全部到达" };
+    const waiting = { reason: "tuples-in-flight", en: "some fruits have not arrived yet", zh: "水果还没有全部到达" };
     return {
       met: false,
       isProvisional: flow.isYoung,

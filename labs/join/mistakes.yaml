@@ -4,7 +4,7 @@ result:
     edit: pair-bolt.ts
     from: "pair.cents !== undefined"
     to: "pair.cents"
-    fails: is missing, but 0 is right
+    fails: { reason: wrong-result, values: [0] }
 at-least-once:
   - name: joins in a window
     edit: topology.ts
@@ -17,7 +17,7 @@ at-least-once:
           this.join("fares", "ride", "rides").select("ride, driver, cents").withTumblingWindow(Duration.seconds(10));
         }
       }
-    fails: after its window has closed
+    fails: late-replay
   - name: keeps the halves in a Map
     edit: topology.ts
     from: 'import { PairBolt } from "./pair-bolt.ts";'
@@ -35,13 +35,13 @@ at-least-once:
           return declarer.declare(["ride", "driver", "cents"]);
         }
       }
-    fails: only in memory
+    fails: state-in-memory
 exactly-once:
   - name: remembers no rides
     edit: earnings-bolt.ts
     from: "this.state.put(ride, 1);"
     to: ""
-    fails: treats a replayed tuple as a new one
+    fails: replay-counted
   # This is right on inputs/morning.txt, so only the generated input exposes it.
   - name: takes an equal fare for a replay
     edit: earnings-bolt.ts

@@ -4,30 +4,30 @@ result:
     edit: parse-bolt.ts
     from: "-Number(cents)"
     to: "Number(cents)"
-    fails: is right
+    fails: wrong-result
   - name: accepts an extra field
     edit: parse-bolt.ts
     from: ")$/"
     to: ")(,|$)/"
-    fails: must not exist
+    fails: wrong-result
     hidden: true
 at-least-once:
   - name: replays nothing
     edit: payment-spout.ts
     from: "this.waiting.push(index);"
     to: ""
-    fails: does not replay a tuple
+    fails: no-replay
   - name: keeps the state in memory
     edit: topology.ts
     from: '"sqlite"'
     to: '"memory"'
-    fails: only in memory
+    fails: state-in-memory
 exactly-once:
   - name: remembers no ids
     edit: ledger-bolt.ts
     from: "this.state.put(payment, 1);"
     to: ""
-    fails: treats a replayed tuple as a new one
+    fails: replay-counted
   - name: remembers only the last hundred ids
     edit: ledger-bolt.ts
     from: "this.state.put(payment, 1);"
@@ -36,5 +36,5 @@ exactly-once:
       this.state.put("count", count);
       this.state.put(payment, count);
       for (const [key, at] of [...this.state]) if (key.startsWith("payment ") && at <= count - 100) this.state.delete(key);
-    fails: treats a replayed tuple as a new one
+    fails: replay-counted
     hidden: true

@@ -32,17 +32,17 @@ const inTypeScript: FolderLab = {
       kind: "do",
       check: createCheck(
         "/sales",
-        { en: "the shop has run without a lock", zh: "售票程序在没有锁的情况下运行了一次" },
+        { en: "the shop has sold its tickets without a lock", zh: "售票程序在没有锁的情况下运行了一次" },
         judgeRace,
       ),
       reveals: "guess-race",
-      test: { fails: /^no server/, solution: [startServer, ["run", "shop.ts"]] },
+      test: { fails: "server-not-running", solution: [startServer, ["run", "shop.ts"]] },
     },
     {
       id: "lock",
       kind: "do",
       check: createSalesCheck("hand"),
-      test: { fails: /at the same time/, solution: [writeLock, writeUnlock, ["run", "shop.ts"]] },
+      test: { fails: "two-holders", solution: [writeLock, writeUnlock, ["run", "shop.ts"]] },
     },
     {
       id: "queue",
@@ -50,12 +50,12 @@ const inTypeScript: FolderLab = {
       check: createCheck(
         "/holders",
         {
-          en: "one program holds the lock, and two watch the node before their own",
+          en: "one program holds the lock, and the other two each watch the znode before their own",
           zh: "一个程序持有锁，另外两个各自监听前一个节点",
         },
         judgeQueue,
       ),
-      test: { fails: /^0 of 3 nodes/, solution: startHolders("hold.ts") },
+      test: { fails: { reason: "queue-too-short", values: [0, 3] }, solution: startHolders("hold.ts") },
     },
     { id: "guess-waiter", kind: "predict", choices },
     {
@@ -64,13 +64,13 @@ const inTypeScript: FolderLab = {
       check: createCheck(
         "/holders",
         {
-          en: "the second in the queue is gone, and the lock still has one holder",
+          en: "the second program in the queue has been killed, and the lock still has exactly one holder",
           zh: "排在第二的程序已经离开，锁仍然只有一个持有者",
         },
         judgeWaiterGone,
       ),
       reveals: "guess-waiter",
-      test: { fails: /^no node has left/, solution: [{ stop: "ben" }] },
+      test: { fails: "no-waiter-left", solution: [{ stop: "ben" }] },
     },
     { id: "guess-holder", kind: "predict", choices },
     {
@@ -78,18 +78,21 @@ const inTypeScript: FolderLab = {
       kind: "break",
       check: createCheck(
         "/holders",
-        { en: "the holder is killed, and the next program has the lock", zh: "持有者被杀掉，下一个程序获得了锁" },
+        {
+          en: "the holder has been killed, and the next program holds the lock",
+          zh: "持有者被杀掉，下一个程序获得了锁",
+        },
         judgeTakeover,
       ),
       reveals: "guess-holder",
-      test: { fails: /^anna holds the lock, and has not waited/, solution: [{ stop: "anna" }] },
+      test: { fails: { reason: "no-takeover", values: ["anna"] }, solution: [{ stop: "anna" }] },
     },
     {
       id: "curator",
       kind: "do",
       check: createSalesCheck("curator"),
       test: {
-        fails: /^0 of 20 tickets were sold under/,
+        fails: { reason: "wrong-lock-kind", values: [0, 20] },
         solution: [{ stop: "carla" }, ["run", "shop.ts", "curator"]],
       },
     },
@@ -97,13 +100,16 @@ const inTypeScript: FolderLab = {
       id: "mixed",
       kind: "do",
       check: createSalesCheck("mixed"),
-      test: { fails: /^20 of 20 tickets were sold under/, solution: [sortByNumber, ["run", "shop.ts", "mixed"]] },
+      test: {
+        fails: { reason: "wrong-lock-kind", values: [20, 20] },
+        solution: [sortByNumber, ["run", "shop.ts", "mixed"]],
+      },
     },
     {
       id: "exercise",
       kind: "exercise",
       check: createSemaphoreCheck(["semaphore-driver.ts"], "visit.ts"),
-      test: { fails: /^your program has no node/, solution: [{ install: "exercise" }] },
+      test: { fails: "no-node", solution: [{ install: "exercise" }] },
     },
   ],
 };
@@ -112,7 +118,7 @@ export const lab = withJava(inTypeScript, inJava);
 
 function createSalesCheck(kind: LockKind): Check<FolderCheckContext> {
   const expected = {
-    en: "20 tickets are sold one after the other, in the order of the queue, and the stock is 0",
+    en: "20 tickets are sold one at a time in queue order, and the remaining stock is 0",
     zh: "20 张票按排队的顺序逐张卖出，库存是 0",
   };
   return createCheck("/sales", expected, (state) => judgeSales(state, kind));
@@ -129,7 +135,8 @@ function createCheck(
     const state = await readLockState(context, port, turnsPath);
     if (state !== null) return { ...judge(state), expected, where: `storm-lab zk ls /lock --server 127.0.0.1:${port}` };
     const seen = {
-      en: `no server with the lab's zoo.cfg answers at port ${port}`,
+      reason: "server-not-running",
+      en: `no server that uses the lab's zoo.cfg is responding on port ${port}`,
       zh: `端口 ${port} 上没有使用本实验 zoo.cfg 的服务器`,
     };
     return { met: false, expected, seen, where: "storm-lab zookeeper" };

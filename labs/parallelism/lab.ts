@@ -12,6 +12,7 @@ import {
   describeScheduling,
   formatProcess,
   type LabCluster,
+  type Observation,
   pluralize,
   type StepResult,
   type StepVerdict,
@@ -54,7 +55,7 @@ const inTypeScript: ClusterLab = {
       kind: "do",
       // Storm's own components have tasks, too: one acker for each worker by default.
       check: createTopologyCheck(
-        { en: "parallelism runs", zh: "parallelism 在运行" },
+        { en: 'topology "parallelism" is running', zh: "parallelism 在运行" },
         ({ tasksTotal, workersTotal, spouts, bolts }) => {
           const own = [
             ...spouts.map((each) => ({ ...each, id: each.spoutId })),
@@ -70,7 +71,7 @@ const inTypeScript: ClusterLab = {
         },
       ),
       reveals: "guess-tasks",
-      test: { fails: /^topology "parallelism" is not running/, solution: [submit] },
+      test: { fails: { reason: "not-running", values: ["parallelism"] }, solution: [submit] },
     },
     { id: "guess-eight", kind: "predict", choices: ["1", "2", "3"] },
     {
@@ -78,18 +79,21 @@ const inTypeScript: ClusterLab = {
       kind: "do",
       check: checkEightRequested,
       reveals: "guess-eight",
-      test: { fails: /^asked for 2 executors; work: 4 tasks in 2 executors/, solution: [rebalance("-e", "work=8")] },
+      test: { fails: { reason: "wrong-request", values: [2, 4, 2] }, solution: [rebalance("-e", "work=8")] },
     },
     {
       id: "tasks",
       kind: "do",
-      check: createTopologyCheck({ en: "work runs in 8 executors", zh: "work 在 8 个 executor 里运行" }, (running) => {
-        // Just after a submit, nimbus reports the requested executors, even if there are fewer tasks.
-        const { executors, tasks } = getWorkBolt(running);
-        return { met: executors === expectedTasks && tasks >= expectedTasks, seen: describeTasks(running) };
-      }),
+      check: createTopologyCheck(
+        { en: 'bolt "work" runs in 8 executors', zh: "work 在 8 个 executor 里运行" },
+        (running) => {
+          // Just after a submit, nimbus reports the requested executors, even if there are fewer tasks.
+          const { executors, tasks } = getWorkBolt(running);
+          return { met: executors === expectedTasks && tasks >= expectedTasks, seen: describeTasks(running) };
+        },
+      ),
       test: {
-        fails: /^work: 4 tasks in 4 executors/,
+        fails: { reason: "wrong-parallelism", values: [4, 4] },
         solution: ["solution", [...submit, "--replace"], rebalance("-e", "work=8")],
       },
     },
@@ -99,7 +103,7 @@ const inTypeScript: ClusterLab = {
       kind: "do",
       baseline: takeSnapshot,
       check: createTopologyCheck(
-        { en: "parallelism is ACTIVE on 4 workers", zh: "parallelism 处于 ACTIVE，有 4 个 worker" },
+        { en: 'topology "parallelism" is ACTIVE with 4 workers', zh: "parallelism 处于 ACTIVE，有 4 个 worker" },
         async ({ status, workersTotal }, context) => {
           const before = context.baselines.get("workers") as WorkSnapshot | null | undefined;
           const { pids, done } = await takeSnapshot(context);
@@ -107,9 +111,10 @@ const inTypeScript: ClusterLab = {
           return {
             met: status === "ACTIVE" && workersTotal === 4 && pids.length === 4 && done > 0,
             seen: {
+              reason: workersTotal < 4 ? "too-few-workers" : "workers-not-ready",
               en:
-                `parallelism is ${status} on ${pluralize(workersTotal, "worker")}; ` +
-                `work has done ${done}, ${before?.done ?? 0} when the step began`,
+                `topology "parallelism" is ${status} with ${pluralize(workersTotal, "worker")}; ` +
+                `bolt "work" has processed ${pluralize(done, "tuple")} (${before?.done ?? 0} at the start of this step)`,
               zh: `parallelism 处于 ${status}，有 ${workersTotal} 个 worker；work 做了 ${done} 个，这一步开始时是 ${before?.done ?? 0} 个`,
             },
             actual: kept === 0 ? "2" : "3",
@@ -117,7 +122,7 @@ const inTypeScript: ClusterLab = {
         },
       ),
       reveals: "guess-memory",
-      test: { fails: /^parallelism is ACTIVE on 2 workers/, solution: [rebalance("-n", "4")] },
+      test: { fails: { reason: "too-few-workers", values: ["ACTIVE", 2] }, solution: [rebalance("-n", "4")] },
     },
     { id: "guess-second", kind: "predict", choices: ["1", "2", "3"] },
     {
@@ -127,7 +132,7 @@ const inTypeScript: ClusterLab = {
       check: checkNoSlot,
       reveals: "guess-second",
       test: {
-        fails: /^topology "second" is not running; \d+ (slot is|slots are) free/,
+        fails: { reason: "not-running", values: ["second"] },
         solution: [rebalance("-n", "20"), ["submit", "topology.ts", "--name", second]],
       },
     },
@@ -137,7 +142,7 @@ const inTypeScript: ClusterLab = {
       faults: ["SL-DOCTOR-SLOTS"],
       check: checkThreads,
       test: {
-        fails: /^topology "primes" is not running/,
+        fails: { reason: "not-running", values: ["primes"] },
         solution: [
           rebalance("-n", "1"),
           ["submit", "primes-topology.ts"],
@@ -152,7 +157,7 @@ const inTypeScript: ClusterLab = {
       check: checkShop,
       test: {
         starter: [["kill", topology, second, primes, "-w", "0"]],
-        fails: /^topology "shop" is not running/,
+        fails: { reason: "not-running", values: ["shop"] },
         solution: [
           ...["stock", "pay"].map((id) => ({
             edit: "shop-topology.ts",
@@ -172,7 +177,7 @@ export const lab = withJava(inTypeScript, inJava);
  * Checks that the student requested eight executors. Reads ZooKeeper, because nimbus reports only the actual number.
  */
 async function checkEightRequested(context: CheckContext): Promise<StepResult> {
-  const expected = { en: "8 executors were asked for", zh: "要求过 8 个 executor" };
+  const expected = { en: '8 executors are requested for bolt "work"', zh: "要求过 8 个 executor" };
   const running = await context.cluster.findTopology(topology);
   if (running === null) return { met: false, expected, seen: notRunningText, where: whereToLook };
   const path = `/storm/storms/${running.id}`;
@@ -185,7 +190,8 @@ async function checkEightRequested(context: CheckContext): Promise<StepResult> {
     met: wanted === expectedTasks,
     expected,
     seen: {
-      en: `asked for ${pluralize(wanted ?? 0, "executor")}; ${now.en}`,
+      reason: "wrong-request",
+      en: `${pluralize(wanted ?? 0, "executor")} requested; ${now.en}`,
       zh: `要求 ${wanted ?? 0} 个 executor；${now.zh}`,
     },
     where: `storm-lab zk get ${path}`,
@@ -222,12 +228,13 @@ async function countDone(cluster: LabCluster, { id, workers }: RunningTopology):
 }
 
 async function checkNoSlot({ cluster }: CheckContext): Promise<StepResult> {
-  const expected = { en: "second is ACTIVE, without a worker", zh: "second 处于 ACTIVE，却没有 worker" };
+  const expected = { en: 'topology "second" is ACTIVE, with 0 workers', zh: "second 处于 ACTIVE，却没有 worker" };
   const running = await cluster.findTopology(second);
   const { slotsFree } = await cluster.ui.get("cluster/summary");
   if (running === null) {
-    const { en, zh } = describeNotRunning(second);
+    const { reason, en, zh } = describeNotRunning(second);
     const seen = {
+      reason: reason,
       en: `${en}; ${pluralize(slotsFree, "slot is", "slots are")} free`,
       zh: `${zh}；空闲 slot 有 ${slotsFree} 个`,
     };
@@ -244,7 +251,8 @@ async function checkNoSlot({ cluster }: CheckContext): Promise<StepResult> {
     met,
     expected,
     seen: {
-      en: `second is ${status} on ${pluralize(workersTotal, "worker")}: ${why.en}`,
+      reason: "slots-available",
+      en: `topology "second" is ${status} with ${pluralize(workersTotal, "worker")}: ${why.en}`,
       zh: `second 处于 ${status}，有 ${workersTotal} 个 worker：${why.zh}`,
     },
     where: whereToLook,
@@ -255,7 +263,7 @@ async function checkNoSlot({ cluster }: CheckContext): Promise<StepResult> {
 /** The number of threads depends on the machine, so the check only reports it. */
 async function checkThreads({ cluster }: CheckContext): Promise<StepResult> {
   const expected = {
-    en: "primes has a worker, and its work runs in several executors",
+    en: 'topology "primes" has a worker, and its bolt "work" runs in several executors',
     zh: "primes 有 worker，它的 work 在多个 executor 里运行",
   };
   const running = await cluster.findTopology(primes);
@@ -267,12 +275,19 @@ async function checkThreads({ cluster }: CheckContext): Promise<StepResult> {
       where: whereToLook,
     };
   if (running.workersTotal === 0)
-    return { met: false, expected, seen: { en: "primes has no worker", zh: "primes 没有 worker" }, where: whereToLook };
+    return {
+      met: false,
+      expected,
+      seen: { reason: "no-worker", en: 'topology "primes" has no workers', zh: "primes 没有 worker" },
+      where: whereToLook,
+    };
   const { threads } = await cluster.ui.getTopologyMetrics(running.id);
   const busy = threads.map(({ busyPercent }) => `${busyPercent}%`).join(", ");
-  const { en, zh } = describeTasks(running);
+  const { reason, en, zh } = describeTasks(running);
   const seen =
-    busy === "" ? { en, zh } : { en: `${en}; busy threads: ${busy}`, zh: `${zh}；各线程的忙碌程度：${busy}` };
+    busy === ""
+      ? { reason, en, zh }
+      : { reason: reason, en: `${en}; thread utilization: ${busy}`, zh: `${zh}；各线程的忙碌程度：${busy}` };
   return { met: getWorkBolt(running).executors > 1, expected, seen, where: whereToLook };
 }
 
@@ -280,10 +295,11 @@ function getWorkBolt({ bolts }: RunningTopology): { readonly executors: number; 
   return bolts.find(({ boltId }) => boltId === "work") ?? { executors: 0, tasks: 0 };
 }
 
-function describeTasks(running: RunningTopology): StepResult["seen"] {
+function describeTasks(running: RunningTopology): Observation {
   const { executors, tasks } = getWorkBolt(running);
   return {
-    en: `work: ${pluralize(tasks, "task")} in ${pluralize(executors, "executor")}`,
+    reason: "wrong-parallelism",
+    en: `bolt "work" has ${pluralize(tasks, "task")} in ${pluralize(executors, "executor")}`,
     zh: `work：${tasks} 个 task，在 ${executors} 个 executor 里`,
   };
 }

@@ -49,13 +49,13 @@ const inTypeScript: ClusterLab = {
       id: "send",
       kind: "do",
       check: checkSent,
-      test: { fails: /^the cluster's services lack kafka and redis/, solution: [addServices, sendMonday] },
+      test: { fails: { reason: "missing-services", values: ["kafka", "redis"] }, solution: [addServices, sendMonday] },
     },
     {
       id: "count",
       kind: "do",
       check: checkCounted,
-      test: { fails: /^topology "sales" is not running/, solution: [...writeSales, submit("sales.ts", "1")] },
+      test: { fails: { reason: "not-running", values: ["sales"] }, solution: [...writeSales, submit("sales.ts", "1")] },
     },
     { id: "guess", kind: "predict", choices: ["1", "2", "3"] },
     {
@@ -65,7 +65,7 @@ const inTypeScript: ClusterLab = {
       baseline: createBaseline("sales"),
       check: checkForgotten,
       reveals: "guess",
-      test: { fails: /^no new worker/, solution: [killWorker, sendTuesday] },
+      test: { fails: "no-new-worker", solution: [killWorker, sendTuesday] },
     },
     {
       id: "exact",
@@ -73,7 +73,7 @@ const inTypeScript: ClusterLab = {
       check: checkExact,
       test: {
         starter: [killSales],
-        fails: /^topology "exact" is not running/,
+        fails: { reason: "not-running", values: ["exact"] },
         solution: [writeExact, submit("exact.ts", "1")],
       },
     },
@@ -83,14 +83,14 @@ const inTypeScript: ClusterLab = {
       faults: workerFaults,
       baseline: createBaseline("exact"),
       check: checkStillExact,
-      test: { fails: /^no new worker/, solution: [sendMonday, killWorker, sendTuesday] },
+      test: { fails: "no-new-worker", solution: [sendMonday, killWorker, sendTuesday] },
     },
     {
       id: "chart",
       kind: "do",
       baseline: countCups,
       check: checkChart,
-      test: { fails: /^no new orders/, solution: [sendMonday] },
+      test: { fails: "no-new-orders", solution: [sendMonday] },
     },
     {
       id: "exercise",
@@ -100,7 +100,7 @@ const inTypeScript: ClusterLab = {
       check: checkSlowest,
       test: {
         starter: [killExact],
-        fails: /^topology "slowest" is not running/,
+        fails: { reason: "not-running", values: ["slowest"] },
         timeoutMs: trialTimeoutMs,
         solution: [{ install: "exercise" }, submit("slowest.ts", "1")],
       },

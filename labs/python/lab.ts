@@ -6,6 +6,7 @@ import {
   describeResubmit,
   formatProcess,
   type LabCluster,
+  pluralize,
   pythonProgram,
   type StepResult,
   withJava,
@@ -40,13 +41,13 @@ const inTypeScript: ClusterLab = {
       kind: "do",
       check: checkSubprocess,
       reveals: "guess-place",
-      test: { fails: /^topology "python" is not running/, solution: [submit] },
+      test: { fails: { reason: "not-running", values: ["python"] }, solution: [submit] },
     },
     {
       id: "split",
       kind: "do",
       check: checkWordsCounted,
-      test: { fails: /^counted as one word: "[a-z]+ /, solution: ["solution", [...submit, "--replace"]] },
+      test: { fails: "not-split", solution: ["solution", [...submit, "--replace"]] },
     },
     { id: "guess-death", kind: "predict", choices: ["1", "2", "3"] },
     {
@@ -57,7 +58,7 @@ const inTypeScript: ClusterLab = {
       check: checkRestarted,
       reveals: "guess-death",
       test: {
-        fails: /^process \d+ still splits/,
+        fails: "subprocess-running",
         solution: [{ kill: findSplitter }],
       },
     },
@@ -102,48 +103,59 @@ async function readCounts(cluster: LabCluster): Promise<Readonly<Record<string, 
 }
 
 async function checkSubprocess({ cluster }: CheckContext): Promise<StepResult> {
-  const expected = { en: "a Python process works for the bolt split", zh: "有一个 Python 进程在为 bolt split 工作" };
+  const expected = { en: 'bolt "split" is running in a Python process', zh: "有一个 Python 进程在为 bolt split 工作" };
   if ((await cluster.findTopology(topology)) === null)
     return { met: false, expected, seen: notRunningText, where: log };
   const splitter = await findSplitter(cluster);
   if (splitter === null) {
-    const seen = { en: "it has not started yet", zh: "它还没有启动" };
+    const seen = { reason: "subprocess-starting", en: "the Python process has not started yet", zh: "它还没有启动" };
     return { met: false, expected, seen, where: log };
   }
   const { worker, pid } = splitter;
-  const seen = { en: `worker ${worker}, and Python process ${pid}`, zh: `worker ${worker}，以及 Python 进程 ${pid}` };
+  const seen = {
+    en: `the worker has PID ${worker}, and its Python process has PID ${pid}`,
+    zh: `worker ${worker}，以及 Python 进程 ${pid}`,
+  };
   return { met: true, expected, seen, where: log, actual: "2" };
 }
 
 async function checkWordsCounted({ cluster }: CheckContext): Promise<StepResult> {
-  const expected = { en: "single words are counted", zh: "逐个单词计数" };
+  const expected = { en: "individual words are counted", zh: "逐个单词计数" };
   const where = "storm-lab logs python   storm-lab open";
   const counts = await readCounts(cluster);
   if (counts === null) return { met: false, expected, seen: notRunningText, where };
   const words = Object.keys(counts);
   const unsplit = words.find((word) => word.trim().includes(" "));
   if (unsplit !== undefined) {
-    const seen = { en: `counted as one word: "${unsplit}"`, zh: `被当成一个单词来计数："${unsplit}"` };
+    const seen = {
+      reason: "not-split",
+      en: `"${unsplit}" was counted as one word`,
+      zh: `被当成一个单词来计数："${unsplit}"`,
+    };
     return { met: false, expected, seen, where };
   }
   const missing = words.length === 0 ? undefined : allWords.find((word) => !words.includes(word));
   if (missing !== undefined) {
     const some = words.slice(0, 3).map((word) => `"${word}"`);
     const seen = {
-      en: `"${missing}" is not counted, only words such as ${some.join(", ")}`,
+      reason: "missing-word",
+      en: `"${missing}" was not counted; the counted words include ${some.join(", ")}`,
       zh: `没有数到 "${missing}"，只数到了 ${some.join("、")} 这样的词`,
     };
     return { met: false, expected, seen, where };
   }
   const seen = {
-    en: `${words.length} words, "the" ${counts.the ?? 0} times`,
+    en: `${pluralize(words.length, "distinct word")} counted; "the" was counted ${pluralize(counts.the ?? 0, "time")}`,
     zh: `${words.length} 个单词，"the" ${counts.the ?? 0} 次`,
   };
   return { met: words.length > 0, expected, seen, where };
 }
 
 async function checkRestarted({ cluster, baselines }: CheckContext): Promise<StepResult> {
-  const expected = { en: "another process splits, and words are counted", zh: "换了一个进程在拆分，单词继续计数" };
+  const expected = {
+    en: "a new Python process is splitting the sentences, and words are being counted",
+    zh: "换了一个进程在拆分，单词继续计数",
+  };
   const before = baselines.get("death") as Splitter | null | undefined;
   const running = await cluster.findTopology(topology);
   const now = await findSplitter(cluster);
@@ -151,17 +163,24 @@ async function checkRestarted({ cluster, baselines }: CheckContext): Promise<Ste
   const resubmit =
     running !== null && now === null ? null : describeResubmit(topology, before?.topologyId, running?.id);
   if (resubmit !== null) return { met: false, expected, seen: resubmit, where: log };
-  if (now === null) return { met: false, expected, seen: { en: "nobody splits", zh: "没有进程在拆分" }, where: log };
+  if (now === null)
+    return {
+      met: false,
+      expected,
+      seen: { reason: "no-subprocess", en: "no Python process is splitting the sentences", zh: "没有进程在拆分" },
+      where: log,
+    };
   if (before === null || before === undefined || formatProcess(now) === formatProcess(before)) {
     const seen = {
-      en: `process ${now.pid} still splits, on ${now.node}`,
+      reason: "subprocess-running",
+      en: `Python process ${now.pid} is still running on ${now.node}`,
       zh: `还是 ${now.node} 上的进程 ${now.pid} 在拆分`,
     };
     return { met: false, expected, seen, where: log };
   }
   const isCounting = Object.keys((await readCounts(cluster)) ?? {}).length > 0;
   const seen = {
-    en: `process ${before.pid} of worker ${before.worker} has died; now ${now.pid} splits, in worker ${now.worker}`,
+    en: `Python process ${before.pid} (worker ${before.worker}) exited and was replaced by process ${now.pid} (worker ${now.worker})`,
     zh: `worker ${before.worker} 的进程 ${before.pid} 崩溃了；现在是 worker ${now.worker} 的进程 ${now.pid} 在拆分`,
   };
   return { met: isCounting, expected, seen, where: log, actual: now.worker === before.worker ? "3" : "2" };

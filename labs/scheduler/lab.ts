@@ -8,6 +8,7 @@ import {
   createPartSteps,
   describeNotRunning,
   describeScheduling,
+  type Observation,
   type StepResult,
 } from "storm-lab/lab";
 import { mistakes } from "./checks/mistakes.ts";
@@ -31,10 +32,10 @@ export const lab: ClusterLab = {
       id: "real",
       kind: "do",
       check: createPlacementCheck(false, {
-        en: "your scheduler has given placed its slots",
+        en: 'your scheduler has assigned slots to topology "placed"',
         zh: "你的调度器给 placed 分好了 slot",
       }),
-      test: { fails: /^nimbus uses Storm's scheduler/, solution: [up, ["submit", "topology.ts", "--name", topology]] },
+      test: { fails: "default-scheduler", solution: [up, ["submit", "topology.ts", "--name", topology]] },
     },
     { id: "guess-broken", kind: "predict", choices: ["1", "2", "3"] },
     {
@@ -42,12 +43,12 @@ export const lab: ClusterLab = {
       kind: "break",
       faults: ["SL-DOCTOR-SCHEDULER"],
       check: createPlacementCheck(true, {
-        en: "nimbus says that your scheduler fails",
+        en: "nimbus reports that your scheduler failed",
         zh: "nimbus 报告你的调度器出错了",
       }),
       reveals: "guess-broken",
       test: {
-        fails: /^placed runs on .*; the scheduler works$/,
+        fails: "scheduler-works",
         solution: [{ edit: "scheduler.ts", from: body, to: `${body}  throw new Error("oops");\n` }, up],
       },
     },
@@ -57,7 +58,7 @@ export const lab: ClusterLab = {
       faults: ["SL-DOCTOR-SCHEDULER"],
       check: checkGivenBack,
       test: {
-        fails: /^nimbus uses .*scheduler\.ts$/,
+        fails: { reason: "custom-scheduler", values: ["scheduler.ts"] },
         solution: [
           ["up", "--scheduler", "default", "--yes"],
           ["kill", topology, "-w", "0"],
@@ -67,23 +68,38 @@ export const lab: ClusterLab = {
   ],
 };
 
-const stormsOwn = { en: "nimbus uses Storm's scheduler", zh: "nimbus 用的是 Storm 的调度器" };
+const stormsOwn = {
+  reason: "default-scheduler",
+  en: "nimbus is using Storm's default scheduler",
+  zh: "nimbus 用的是 Storm 的调度器",
+};
 
 async function checkGivenBack({ cluster }: CheckContext): Promise<StepResult> {
-  const expected = { en: `${stormsOwn.en}, and placed is gone`, zh: `${stormsOwn.zh}，placed 已经终止` };
+  const expected = {
+    en: `${stormsOwn.en}, and topology "placed" is no longer running`,
+    zh: `${stormsOwn.zh}，placed 已经终止`,
+  };
   const file = cluster.schedulerFile;
   if (file !== null) {
-    const seen = { en: `nimbus uses ${file}`, zh: `nimbus 用的是 ${file}` };
+    const seen = {
+      reason: "custom-scheduler",
+      en: `nimbus is using the scheduler in ${file}`,
+      zh: `nimbus 用的是 ${file}`,
+    };
     return { met: false, expected, seen, where: "storm-lab remoteconfvalue storm.scheduler" };
   }
   const met = (await cluster.findTopology(topology)) === null;
-  const running = { en: `${stormsOwn.en}, but placed still runs`, zh: `${stormsOwn.zh}，但 placed 还在运行` };
+  const running = {
+    reason: "still-running",
+    en: `${stormsOwn.en}, but topology "placed" is still running`,
+    zh: `${stormsOwn.zh}，但 placed 还在运行`,
+  };
   return { met, expected, seen: met ? expected : running, where: "storm-lab list" };
 }
 
 function createPlacementCheck(shouldFail: boolean, expected: StepResult["expected"]): Check {
   return async ({ cluster }: CheckContext) => {
-    const fail = (seen: StepResult["seen"]) => ({ met: false, expected, seen, where: "storm-lab status" });
+    const fail = (seen: Observation) => ({ met: false, expected, seen, where: "storm-lab status" });
     if (cluster.schedulerFile === null) return fail(stormsOwn);
     const running = await cluster.findTopology(topology);
     if (running === null) return fail(describeNotRunning(topology));
@@ -91,12 +107,14 @@ function createPlacementCheck(shouldFail: boolean, expected: StepResult["expecte
     const status = running.schedulerInfo ?? "";
     if (slots.length < 2 || status === "")
       return fail({
-        en: `${slots.length} of 2 workers run. ${status}`,
+        reason: "workers-missing",
+        en: `${slots.length} of 2 workers running. ${status}`,
         zh: `2 个 worker 中有 ${slots.length} 个在运行。${describeScheduling(status, running.schedulerDetail).zh}`,
       });
     const fault = running.schedulerDetail?.failure ?? null;
     const seen = {
-      en: `placed runs on ${slots.join(", ")}; the scheduler ${fault === null ? "works" : `fails: ${fault}`}`,
+      reason: fault === null ? "scheduler-works" : "scheduler-failed",
+      en: `topology "placed" is running on ${slots.join(", ")}; the scheduler ${fault === null ? "is working" : `failed: ${fault}`}`,
       zh: `placed 运行在 ${slots.join("、")}；调度器${fault === null ? "正常" : `出错：${fault}`}`,
     };
     return { ...fail(seen), met: (fault !== null) === shouldFail, ...(fault === null ? {} : { actual: "3" }) };

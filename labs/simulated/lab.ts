@@ -19,13 +19,21 @@ export const lab: FolderLab = {
       kind: "do",
       check: checkElected,
       reveals: "candidates",
-      test: { starter: [beginWalk("election", "election.steps")], fails: /^zk1 LOOKING/, solution: ["solution"] },
+      test: {
+        starter: [beginWalk("election", "election.steps")],
+        fails: { reason: "too-few-serving", values: ["zk1: LOOKING"] },
+        solution: ["solution"],
+      },
     },
     {
       id: "upset",
       kind: "break",
       check: checkUpset,
-      test: { starter: [beginWalk("election", "upset.steps")], fails: /^zk1 LOOKING/, solution: ["solution"] },
+      test: {
+        starter: [beginWalk("election", "upset.steps")],
+        fails: { reason: "too-few-serving", values: ["zk1: LOOKING"] },
+        solution: ["solution"],
+      },
     },
     { id: "ledger", kind: "predict", choices: ["1", "2", "3"] },
     {
@@ -33,7 +41,7 @@ export const lab: FolderLab = {
       kind: "do",
       check: checkAcked,
       reveals: "ledger",
-      test: { starter: [beginWalk("ack", "ack.steps")], fails: /^calls of ack\(\): 0/, solution: ["solution"] },
+      test: { starter: [beginWalk("ack", "ack.steps")], fails: "not-acked", solution: ["solution"] },
     },
     { id: "twice", kind: "predict", choices: ["1", "2", "3"] },
     {
@@ -41,7 +49,7 @@ export const lab: FolderLab = {
       kind: "break",
       check: checkCountedTwice,
       reveals: "twice",
-      test: { starter: [beginWalk("ack", "lost.steps")], fails: /fail\(\): 0;/, solution: ["solution"] },
+      test: { starter: [beginWalk("ack", "lost.steps")], fails: "not-failed", solution: ["solution"] },
     },
     {
       id: "search",
@@ -49,7 +57,10 @@ export const lab: FolderLab = {
       check: checkTakeoverFound,
       test: {
         starter: [saveRun("1")],
-        fails: /^with seed 1: nimbus\d$/,
+        fails: [
+          { reason: "too-few-leaders", values: [1, "nimbus1"] },
+          { reason: "too-few-leaders", values: [1, "nimbus2"] },
+        ],
         solution: [saveRun("9")],
       },
     },

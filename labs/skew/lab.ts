@@ -5,8 +5,9 @@ import {
   type ClusterLab,
   createPartSteps,
   describeNotRunning,
+  type Observation,
+  pluralize,
   type StepResult,
-  type Text,
 } from "storm-lab/lab";
 import { type BoltCounts, countTuples, readBoltCounts } from "./checks/bolt-counts.ts";
 import { overloadMax, textLength } from "./checks/grouping-run.ts";
@@ -36,7 +37,7 @@ export const lab: ClusterLab = {
         actual: fields?.isEven === true ? "1" : "2",
       })),
       reveals: "guess-fields",
-      test: { fails: /^topology "skew" is not running/, solution: [submit] },
+      test: { fails: { reason: "not-running", values: ["skew"] }, solution: [submit] },
     },
     ...createPartSteps(part),
     { id: "guess-partial", kind: "predict", choices: ["1", "2", "3"] },
@@ -46,7 +47,7 @@ export const lab: ClusterLab = {
       check: createBoltsCheck(
         ["yours", "partial", "fields"],
         {
-          en: "yours: no task has more than 600 words, and no word is in two places",
+          en: 'in bolt "yours", no task receives more than 600 words, and no word is split across tasks',
           zh: "yours：每个 task 最多 600 个词，没有词在两处计数",
         },
         ([yours, partial]) => ({
@@ -55,7 +56,7 @@ export const lab: ClusterLab = {
         }),
       ),
       reveals: "guess-partial",
-      test: { fails: /^yours: [\d /]+, [1-9] words in two places/, solution: [[...submit, "--replace"]] },
+      test: { fails: "split-words", solution: [[...submit, "--replace"]] },
     },
   ],
 };
@@ -73,7 +74,7 @@ function summarizeCounts({ bolt, tasks }: BoltCounts) {
   return {
     split,
     isEven: Math.max(...loads) <= (overloadMax * textLength) / tasks.length,
-    en: `${bolt}: ${numbers}, ${split} words in two places${named}`,
+    en: `bolt "${bolt}": ${numbers} tuples per task, ${pluralize(split, "word")} split across tasks${named}`,
     zh: `${bolt}：${numbers}，${split} 个词在两处计数${named}`,
   };
 }
@@ -86,13 +87,17 @@ function createBoltsCheck(
 ): Check {
   return async ({ cluster }) => {
     const where = "storm-lab open";
-    const fail = (seen: Text) => ({ met: false, expected, seen, where });
+    const fail = (seen: Observation) => ({ met: false, expected, seen, where });
     const running = await cluster.findTopology(topology);
     if (running === null) return fail(describeNotRunning(topology));
     const counts = await readBoltCounts(cluster, running, names);
     const got = Math.min(...counts.map(countTuples));
     if (got < textLength)
-      return fail({ en: `${got} of ${textLength} words are counted`, zh: `${textLength} 个词中数了 ${got} 个` });
+      return fail({
+        reason: "still-counting",
+        en: `${got} of ${textLength} words have been counted`,
+        zh: `${textLength} 个词中数了 ${got} 个`,
+      });
     const bolts = counts.map(summarizeCounts);
     const judged = judge(bolts);
     const en = bolts.map(({ en }) => en).join("; ");
@@ -100,7 +105,8 @@ function createBoltsCheck(
     if (judged.met) return { ...fail({ en, zh }), ...judged };
     const [first = ""] = names;
     const wrong = fail({
-      en: `${en}. ${first} is uneven or splits a word. Have you submitted your newest code?`,
+      reason: bolts[0]?.split === 0 ? "uneven" : "split-words",
+      en: `${en}. Bolt "${first}" is unbalanced or splits a word across tasks. Did you submit your latest code?`,
       zh: `${zh}。${first} 不均匀，或把一个词分到了两处。你提交最新的代码了吗？`,
     });
     return { ...wrong, ...judged };

@@ -33,7 +33,7 @@ export const lab: FolderLab = {
   needs: null,
   machines,
   posixOnly: {
-    en: "its steps need bash and ssh-copy-id on your own machine",
+    en: "its steps require bash and ssh-copy-id on your machine",
     zh: "它的步骤需要你自己的机器上有 bash 和 ssh-copy-id",
   },
   mistakes,
@@ -43,11 +43,14 @@ export const lab: FolderLab = {
       kind: "do",
       check: checkHostsReachable,
       test: {
-        fails: /^this machine knows no node[12]/,
+        fails: [
+          { reason: "ssh-unknown-host", values: ["node1"] },
+          { reason: "ssh-unknown-host", values: ["node2"] },
+        ],
         solution: [
           {
             manual: {
-              en: "write node1, node2 and node3 with their addresses into /etc/hosts",
+              en: "add node1, node2 and node3 with their addresses to /etc/hosts",
               zh: "把 node1、node2、node3 和它们的地址写进 /etc/hosts",
             },
           },
@@ -58,14 +61,17 @@ export const lab: FolderLab = {
       id: "keys",
       kind: "do",
       check: checkLogins,
-      test: { fails: /^node1 asks for a password/, solution: [runOnEach("ssh-copy-id $node")] },
+      test: { fails: { reason: "ssh-password", values: ["node1"] }, solution: [runOnEach("ssh-copy-id $node")] },
     },
     {
       id: "each-other",
       kind: "do",
       check: checkHostNames,
       test: {
-        fails: /^node[12] does not know node1/,
+        fails: [
+          { reason: "name-unresolved", values: ["node1", "node1"] },
+          { reason: "name-unresolved", values: ["node1", "node2"] },
+        ],
         solution: [runOnEach("grep 'node[123]' /etc/hosts | ssh $node 'cat >>/etc/hosts'")],
       },
     },
@@ -74,7 +80,7 @@ export const lab: FolderLab = {
       kind: "do",
       check: checkProgram,
       test: {
-        fails: /^node1: .*No such file/,
+        fails: { reason: "command-failed", values: ["node1:", "No such file"] },
         solution: [
           runOnEach(`ssh $node mkdir -p ${home}/bin && scp "$STORM_LAB_EXECUTABLE" $node:${home}/bin/storm-lab`),
         ],
@@ -86,7 +92,7 @@ export const lab: FolderLab = {
       check: checkConfigured,
       test: {
         starter: [runOnEach("ssh $node 'mkdir -p by-hand/zk-data; echo 1 >by-hand/zk-data/myid'"), copy],
-        fails: /^zoo.cfg on node1 has no server node2/,
+        fails: { reason: "missing-server-line", values: ["node2", "node1"] },
         solution: [
           "solution",
           copy,
@@ -99,7 +105,10 @@ export const lab: FolderLab = {
       id: "start",
       kind: "do",
       check: checkStarted,
-      test: { fails: /^zookeeper does not run on node1/, solution: [{ shell: "bash start-all.sh" }] },
+      test: {
+        fails: { reason: "daemon-not-running", values: ["zookeeper", "node1"] },
+        solution: [{ shell: "bash start-all.sh" }],
+      },
     },
     {
       id: "firewall",
@@ -107,7 +116,7 @@ export const lab: FolderLab = {
       check: checkFirewallOpen,
       test: {
         // Linux limits the rate of its rejections, and the daemons use it up.
-        fails: /^node1 cannot reach port 2181 of node2: (No route to host|no answer)$/,
+        fails: { reason: "port-blocked", values: ["node1", 2181, "node2"] },
         solution: [trustAddresses, reloadFirewalls, { shell: "bash start-all.sh" }],
       },
     },
@@ -118,7 +127,7 @@ export const lab: FolderLab = {
       check: checkFileMissing,
       reveals: "guess-file",
       test: {
-        fails: /^topology "wordcount2" is not running/,
+        fails: { reason: "not-running", values: ["wordcount2"] },
         solution: [{ shell: `scp sample.txt node2:${textFile}` }, submit(textFile, "--config", "storm.yaml")],
       },
     },
@@ -126,7 +135,10 @@ export const lab: FolderLab = {
       id: "found",
       kind: "do",
       check: checkManualCluster,
-      test: { fails: /^1 of 2 machines count/, solution: [{ shell: `scp sample.txt node3:${textFile}` }] },
+      test: {
+        fails: { reason: "not-counting", values: [1, 2] },
+        solution: [{ shell: `scp sample.txt node3:${textFile}` }],
+      },
     },
     {
       id: "up",
@@ -134,7 +146,7 @@ export const lab: FolderLab = {
       check: checkUpCluster,
       test: {
         starter: [kill("--config", "storm.yaml"), { shell: "bash stop-all.sh" }],
-        fails: /^there is no cluster three/,
+        fails: "missing-cluster",
         solution: [["up", "--yes"], submit(textFile, "--cluster", "three")],
       },
     },
@@ -145,7 +157,7 @@ export const lab: FolderLab = {
       check: checkFailover,
       reveals: "guess-off",
       test: {
-        fails: /^node3 is on; workers on node2, node3/,
+        fails: { reason: "node-on", values: ["node3", "node2", "node3"] },
         solution: [{ manual: { en: "switch node3 off", zh: "关掉 node3 的电源" } }],
       },
     },
@@ -154,7 +166,7 @@ export const lab: FolderLab = {
       kind: "do",
       check: checkDaemonsRun,
       test: {
-        fails: /^2 ZooKeeper servers, nimbus, 1 supervisor\b/,
+        fails: { reason: "daemons-missing", values: [2, 1] },
         solution: [
           { manual: { en: "switch node3 on", zh: "打开 node3 的电源" } },
           { shell: "until ssh -o ConnectTimeout=3 node3 true; do sleep 1; done" },
@@ -168,7 +180,7 @@ export const lab: FolderLab = {
       kind: "do",
       check: checkHostsClean,
       test: {
-        fails: /^node1: \/opt\/storm-lab by-hand/,
+        fails: { reason: "files-left", values: ["node1: /opt/storm-lab by-hand"] },
         solution: [
           { shell: "bash stop-all.sh" },
           ["down", "--cluster", "three", "--yes"],

@@ -4,12 +4,12 @@ result:
     edit: topology.ts
     from: "Duration.seconds(10)"
     to: "Duration.seconds(5)"
-    fails: is right
+    fails: wrong-result
   - name: compares ids by their numbers
     edit: window-bolt.ts
     from: 'post.getStringByField("id")'
     to: '`p${Number.parseInt(post.getStringByField("id").slice(1), 10)}`'
-    fails: is right
+    fails: wrong-result
     hidden: true
 at-least-once:
   - name: has no stream of late tuples
@@ -27,23 +27,23 @@ at-least-once:
         builder.setSpout("posts", new PostSpout(file));
         builder.setBolt("window", windowBolt, 2).fieldsGrouping("posts", ["tag"]);
         builder.setBolt("board", new BoardBolt(), 2).fieldsGrouping("window", ["tag"]);
-    fails: after its window has closed
+    fails: late-replay
   - name: keeps the state in memory
     edit: topology.ts
     from: '"sqlite"'
     to: '"memory"'
-    fails: only in memory
+    fails: state-in-memory
 exactly-once:
   - name: keeps an id twice
     edit: board-bolt.ts
     from: "[...new Set(ids)]"
     to: "ids"
-    fails: treats a replayed tuple as a new one
+    fails: replay-counted
   - name: forgets the ids of a window after an hour
     edit: board-bolt.ts
     from: "this.board.put(key, [...new Set(ids)]);"
     to: |-
       const isOld = [...this.board].some(([other]) => Number.parseInt(other, 10) > tuple.getNumber(0) + 3_600_000);
           this.board.put(key, isOld ? ids : [...new Set(ids)]);
-    fails: instead of
+    fails: replay-counted
     hidden: true

@@ -6,6 +6,8 @@ import {
   describeNotRunning,
   fetchSpoutError,
   type LabCluster,
+  type Observation,
+  pluralize,
   type StepResult,
   type UiTopology,
   withJava,
@@ -43,7 +45,7 @@ const inTypeScript: ClusterLab = {
       id: "first",
       kind: "do",
       check: createFirstCheck("first-topology.ts"),
-      test: { fails: /^PrintBolt has got nothing$/, solution: firstEdits },
+      test: { fails: "no-tuples", solution: firstEdits },
     },
     { id: "guess-file", kind: "predict", choices: ["1", "2", "3"] },
     {
@@ -53,7 +55,7 @@ const inTypeScript: ClusterLab = {
       check: checkFileMissing,
       reveals: "guess-file",
       test: {
-        fails: /^topology "wordcount2" is not running/,
+        fails: { reason: "not-running", values: ["wordcount2"] },
         solution: [[...submit, "--input", "/stormdata/wordcount.txt"]],
       },
     },
@@ -62,7 +64,7 @@ const inTypeScript: ClusterLab = {
       kind: "do",
       faults: missingFileFaults,
       check: checkCounting,
-      test: { fails: /^0 different words/, solution: [kill, submit] },
+      test: { fails: "nothing-counted", solution: [kill, submit] },
     },
     { id: "guess-twice", kind: "predict", choices: ["1", "2", "3"] },
     {
@@ -70,14 +72,14 @@ const inTypeScript: ClusterLab = {
       kind: "do",
       check: checkReadsOnce,
       reveals: "guess-twice",
-      test: { fails: /^118 words counted, the text has 59/, solution: [...repairs.once, replace] },
+      test: { fails: { reason: "wrong-count", values: [118, 59] }, solution: [...repairs.once, replace] },
     },
     {
       id: "together",
       kind: "do",
       check: checkFieldsGrouping,
       test: {
-        fails: /^\d+ of 47 words are counted in two places.*; grouping SHUFFLE/,
+        fails: { reason: "split-words", values: [47, "SHUFFLE"] },
         solution: [...repairs.together, replace],
       },
     },
@@ -85,31 +87,31 @@ const inTypeScript: ClusterLab = {
       id: "lost",
       kind: "break",
       check: createFaultCheck("lost", faulty),
-      test: { fails: /^FaultyBolt has dropped nothing/, solution: repairs.lost },
+      test: { fails: "nothing-dropped", solution: repairs.lost },
     },
     {
       id: "acked",
       kind: "do",
       check: createFaultCheck("acked", faulty),
-      test: { fails: /^53 of 59 .* 0 ack, 0 fail/, solution: repairs.acked },
+      test: { fails: { reason: "missing-message-id", values: [53, 59, 0, 0] }, solution: repairs.acked },
     },
     {
       id: "replay",
       kind: "do",
       check: createFaultCheck("replay", faulty),
-      test: { fails: /^53 of 59 .* 7 ack, 1 fail/, solution: repairs.replay },
+      test: { fails: { reason: "missing-replay", values: [53, 59, 7, 1] }, solution: repairs.replay },
     },
     {
       id: "anchored",
       kind: "do",
       check: createFaultCheck("anchored", faulty, "word"),
-      test: { fails: /^58 of 59 .* missing: moon\. .* 8 ack, 0 fail/, solution: repairs.anchored },
+      test: { fails: { reason: "missing-anchor", values: [58, 59, "moon", 8, 0] }, solution: repairs.anchored },
     },
     {
       id: "exercise",
       kind: "exercise",
       check: createSalesCheck("sales-topology.ts"),
-      test: { fails: /^(SL-TOPOLOGY-EXPORT|no line such as)/, solution: [{ install: "exercise" }] },
+      test: { fails: ["SL-TOPOLOGY-EXPORT", "no-totals"], solution: [{ install: "exercise" }] },
     },
   ],
 };
@@ -124,7 +126,7 @@ async function readRunning({ cluster }: CheckContext): Promise<(WordCounts & { r
 
 async function checkFileMissing({ cluster }: CheckContext): Promise<StepResult> {
   const expected = {
-    en: "the spout's error on the cluster: no such file",
+    en: 'the spout reports a "no such file" error on the cluster',
     zh: "集群上 spout 报错：没有这个文件（no such file）",
   };
   const where = "storm-lab get-errors wordcount2   storm-lab status";
@@ -133,10 +135,11 @@ async function checkFileMissing({ cluster }: CheckContext): Promise<StepResult> 
   const error = await fetchSpoutError(cluster.ui, running);
   const met = /ENOENT|NoSuchFileException|FileNotFoundException/.test(error);
   const seen = {
+    reason: error === "" ? "no-error" : "other-error",
     en:
       error === ""
-        ? `${topology} is ${running.status}, without an error`
-        : `${topology} is ${running.status}: ${error}`,
+        ? `topology "${topology}" is ${running.status} and has reported no errors`
+        : `topology "${topology}" is ${running.status} and reported an error: ${error}`,
     zh:
       error === ""
         ? `${topology} 的状态是 ${running.status}，没有错误`
@@ -146,7 +149,7 @@ async function checkFileMissing({ cluster }: CheckContext): Promise<StepResult> 
 }
 
 async function checkCounting(context: CheckContext): Promise<StepResult> {
-  const expected = { en: `all words of ${text} are counted`, zh: `${text} 里的所有单词都有了计数` };
+  const expected = { en: `all words in ${text} are counted`, zh: `${text} 里的所有单词都有了计数` };
   const running = await readRunning(context);
   if (running === null) return { met: false, expected, seen: notRunningText, where: whereToLook };
   // Show only the number of distinct words, because a later step asks the student for the total.
@@ -157,7 +160,8 @@ async function checkCounting(context: CheckContext): Promise<StepResult> {
     isProvisional: !running.isFinal && error === "",
     expected,
     seen: {
-      en: `${different} different words counted${error && `: ${error}`}`,
+      reason: different === 0 ? "nothing-counted" : "missing-words",
+      en: `${pluralize(different, "distinct word")} counted${error && `: ${error}`}`,
       zh: `数到了 ${different} 个不同的单词${error && `：${error}`}`,
     },
     where: whereToLook,
@@ -167,17 +171,18 @@ async function checkCounting(context: CheckContext): Promise<StepResult> {
 async function checkReadsOnce(context: CheckContext): Promise<StepResult> {
   const { lines, words } = await countText(context);
   const expected = {
-    en: `${words} words counted: each word of ${text} once`,
+    en: `each of the ${words} words in ${text} is counted exactly once`,
     zh: `数出 ${words} 个单词：${text} 里的每个词恰好数一次`,
   };
   const running = await readRunning(context);
   if (running === null) return { met: false, expected, seen: notRunningText, where: whereToLook };
   const total = sumCounts(running.counts);
   const read = running.linesRead;
-  const often =
+  const often: Observation =
     total === words && read !== lines && (read > lines || running.isFinal)
       ? {
-          en: `; but the spout has emitted ${read} ${read === 1 ? "tuple" : "tuples"} for its ${lines} lines`,
+          reason: "wrong-line-count",
+          en: `, but the spout emitted ${pluralize(read, "tuple")} for ${lines} lines`,
           zh: `；但文本有 ${lines} 行，spout 却发出了 ${read} 个 tuple`,
         }
       : { en: "", zh: "" };
@@ -190,7 +195,8 @@ async function checkReadsOnce(context: CheckContext): Promise<StepResult> {
       total !== words * 2 && (!running.isFinal || (total === words && read <= lines && !running.isComplete)),
     expected,
     seen: {
-      en: `${total} words counted, the text has ${words}${often.en}`,
+      reason: often.reason ?? "wrong-count",
+      en: `${pluralize(total, "word")} counted (the text has ${words})${often.en}`,
       zh: `数出 ${total} 个单词，文本里有 ${words} 个${often.zh}`,
     },
     where: whereToLook,
@@ -200,7 +206,7 @@ async function checkReadsOnce(context: CheckContext): Promise<StepResult> {
 
 async function checkFieldsGrouping(context: CheckContext): Promise<StepResult> {
   const expected = {
-    en: "every word counted by one task only, by fields grouping",
+    en: "a fields grouping ensures that each word is counted by only one task",
     zh: "每个单词只由一个 task 计数，使用 fields grouping",
   };
   const running = await readRunning(context);
@@ -214,10 +220,11 @@ async function checkFieldsGrouping(context: CheckContext): Promise<StepResult> {
   const isOneTask = tasks.filter((task) => Object.keys(task).length > 0).length === 1;
   // While the text is being read, a word may not have reached its second task yet.
   const isComplete = sumCounts(tasks) >= (await countText(context)).words;
-  const advice =
+  const advice: Observation =
     isOneTask && isComplete
       ? {
-          en: "; but one task counts all words. Keep 2 tasks, and group by the field word",
+          reason: "single-task",
+          en: '. However, a single task counts all the words. Keep 2 tasks and group by the "word" field',
           zh: "；但所有单词都由一个 task 计数。请保留 2 个 task，并按字段 word 分组",
         }
       : { en: "", zh: "" };
@@ -226,7 +233,8 @@ async function checkFieldsGrouping(context: CheckContext): Promise<StepResult> {
     isProvisional: !isComplete && !running.isFinal,
     expected,
     seen: {
-      en: `${torn.length} of ${words.size} words are counted in two places${example}; grouping ${grouping}${advice.en}`,
+      reason: advice.reason ?? "split-words",
+      en: `words counted by more than one task: ${torn.length} of ${words.size}${example}; grouping: ${grouping}${advice.en}`,
       zh: `${words.size} 个单词中有 ${torn.length} 个在两处计数${example}；grouping 是 ${grouping}${advice.zh}`,
     },
     where: whereToLook,

@@ -28,7 +28,7 @@ export const lab: FolderLab = {
       kind: "do",
       check: pushWaits,
       reveals: "guess-alone",
-      test: { fails: /^nothing came from tcp:/, solution: [push] },
+      test: { fails: { reason: "no-message", values: ["tcp:"] }, solution: [push] },
     },
     { id: "guess-share", kind: "predict", choices: ["1", "2", "3"] },
     {
@@ -38,7 +38,7 @@ export const lab: FolderLab = {
       reveals: "guess-share",
       test: {
         starter: [startProgram("pull.ts", "pull 1")],
-        fails: /^1 other program pulls/,
+        fails: { reason: "too-few-receivers", values: [1] },
         solution: [startProgram("pull.ts", "pull 2")],
       },
     },
@@ -48,7 +48,7 @@ export const lab: FolderLab = {
       kind: "do",
       check: checkFullQueue,
       reveals: "guess-full",
-      test: { fails: /^nothing came from tcp:/, solution: [startProgram("flood.ts", "flood")] },
+      test: { fails: { reason: "no-message", values: ["tcp:"] }, solution: [startProgram("flood.ts", "flood")] },
     },
     { id: "guess-late", kind: "predict", choices: ["1", "2", "3"] },
     {
@@ -56,7 +56,7 @@ export const lab: FolderLab = {
       kind: "do",
       check: checkPubSub,
       reveals: "guess-late",
-      test: { fails: /^nothing came from tcp:/, solution: [startProgram("publish.ts", "publish")] },
+      test: { fails: { reason: "no-message", values: ["tcp:"] }, solution: [startProgram("publish.ts", "publish")] },
     },
     { id: "guess-ask", kind: "predict", choices: ["1", "2", "3"] },
     {
@@ -64,7 +64,7 @@ export const lab: FolderLab = {
       kind: "do",
       check: checkRequestReply,
       reveals: "guess-ask",
-      test: { fails: /^no answer came from tcp:/, solution: [startProgram("answer.ts", "answer")] },
+      test: { fails: { reason: "no-reply", values: ["tcp:"] }, solution: [startProgram("answer.ts", "answer")] },
     },
     { id: "guess-ways", kind: "predict", choices: ["1", "2", "3"] },
     {
@@ -72,7 +72,7 @@ export const lab: FolderLab = {
       kind: "do",
       check: usesOtherTransport,
       reveals: "guess-ways",
-      test: { fails: /^places\.ts has tasks at tcp:/, solution: [{ stop: "push" }, "solution", push] },
+      test: { fails: { reason: "wrong-transport", values: ["tcp:"] }, solution: [{ stop: "push" }, "solution", push] },
     },
     {
       id: "workers",
@@ -80,7 +80,7 @@ export const lab: FolderLab = {
       check: checkWordRouting,
       test: {
         starter: ["starter", ...workers],
-        fails: /^all 8 words come to worker 3/,
+        fails: { reason: "all-words", values: [3, 8] },
         solution: [...stopWorkers, "solution", ...workers],
       },
     },

@@ -58,7 +58,7 @@ const inTypeScript: FolderLab = {
       test: {
         // The student begins with a server that exits immediately, because it has no zoo.cfg.
         starter: [{ start: ["zookeeper"], name: "one" }],
-        fails: /^zoo.cfg does not exist/,
+        fails: { reason: ["invalid-config", "SL-ZK-CONFIG-READ"], values: ["zoo.cfg"] },
         solution: [{ write: "zoo.cfg", text: sample }, alone, createNode("/lab", "hello")],
       },
     },
@@ -78,7 +78,7 @@ const inTypeScript: FolderLab = {
       check: checkConfigsWritten,
       test: {
         starter: [{ stop: "one" }, { write: "8003/zoo.cfg", text: "dataDirr=./zk-data/8003/data\n" }],
-        fails: /^\d+\/zoo.cfg, line 1: "dataDirr" is not a key of ZooKeeper/,
+        fails: { reason: "SL-ZK-CONFIG-UNKNOWN", values: ["zoo.cfg", "dataDirr"] },
         solution: ["solution"],
       },
     },
@@ -88,7 +88,7 @@ const inTypeScript: FolderLab = {
       kind: "do",
       check: checkWaitsAlone,
       reveals: "guess-alone",
-      test: { fails: /^server 1 is silent/, solution: [startServer(1)] },
+      test: { fails: "server-1-silent", solution: [startServer(1)] },
     },
     { id: "guess-leader", kind: "predict", choices },
     {
@@ -96,7 +96,7 @@ const inTypeScript: FolderLab = {
       kind: "do",
       check: checkLeader,
       reveals: "guess-leader",
-      test: { fails: /^server 1 waits for others/, solution: [startServer(2)] },
+      test: { fails: "server-1-waits", solution: [startServer(2)] },
     },
     { id: "guess-third", kind: "predict", choices: ["1", "2"] },
     {
@@ -105,7 +105,7 @@ const inTypeScript: FolderLab = {
       check: combineChecks(checkFollower, checkNodeCopied),
       reveals: "guess-third",
       test: {
-        fails: /^server 1 follows, 2 leads, 3 is silent/,
+        fails: { reason: ["server-1-follower", "server-2-leader", "server-3-silent"] },
         solution: [startServer(3), createNode("/lab", "three servers")],
       },
     },
@@ -116,7 +116,7 @@ const inTypeScript: FolderLab = {
       baseline: readEnsemble,
       check: checkStillWrites,
       test: {
-        fails: /^server 1 follows, 2 leads, 3 follows/,
+        fails: { reason: ["server-1-follower", "server-2-leader", "server-3-follower"] },
         solution: [{ stop: "8002" }, ["zk", "set", "/lab", "two are enough", "--server", all]],
       },
     },
@@ -126,13 +126,16 @@ const inTypeScript: FolderLab = {
       baseline: readEnsembleNode,
       check: checkMajorityLost,
       reveals: "guess-lost",
-      test: { fails: /^server 1 follows, 2 is silent, 3 leads/, solution: [{ stop: "8003" }] },
+      test: {
+        fails: { reason: ["server-1-follower", "server-2-silent", "server-3-leader"] },
+        solution: [{ stop: "8003" }],
+      },
     },
     {
       id: "back",
       kind: "do",
       check: checkMajorityBack,
-      test: { fails: /^server 1 waits for others/, solution: [startServer(2)] },
+      test: { fails: "server-1-waits", solution: [startServer(2)] },
     },
     {
       id: "election",
@@ -144,7 +147,7 @@ const inTypeScript: FolderLab = {
       id: "exercise",
       kind: "exercise",
       check: createMembersCheck("members.ts"),
-      test: { fails: /^the program exited too early/, solution: [{ install: "exercise" }] },
+      test: { fails: "exited-early", solution: [{ install: "exercise" }] },
     },
   ],
 };

@@ -55,7 +55,7 @@ describe("the lab of three machines", { skip: hostsSkipped }, () => {
   }
 
   it("guides through the manual setup, from bare machines through their firewalls to a word count", async () => {
-    await verification.waitForLine(/^→ write node1, node2 and node3 /, timeouts.cluster);
+    await verification.waitForLine(/^→ add node1, node2 and node3 /, timeouts.cluster);
     const names = lab.hosts.map(({ address, name }) => `${address} ${name}\n`).join("");
     await appendFile(isOnLaptop ? join(lab.localHome, "hosts") : join(getNode1().disk, "..", "etc", "hosts"), names);
     for (const step of ["files", "firewall", "found"])

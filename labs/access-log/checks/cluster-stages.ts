@@ -30,17 +30,17 @@ const trialFile = "trial.json";
 const sentFile = "sent.log";
 
 export const checkStore = createCheck("store", {
-  en: `${table} has the right PV and UV of each page`,
+  en: `table ${table} has the correct PV and UV for each page`,
   zh: `${table} 里每个页面的 PV 和 UV 都正确`,
 });
 
 export const checkCrash = createCheck("crash", {
-  en: `after a killed worker and repeated lines, ${table} is still right`,
+  en: `table ${table} is still correct after a worker is killed and some lines are sent twice`,
   zh: `worker 被杀、日志重复之后，${table} 仍然正确`,
 });
 
 export const checkApache = createCheck("apache", {
-  en: `on Apache Storm, your topology writes the right totals to ${table}`,
+  en: `your topology writes the correct totals to table ${table} on Apache Storm`,
   zh: `在 Apache Storm 上，你的 topology 向 ${table} 写入了正确的结果`,
 });
 
@@ -59,12 +59,17 @@ function createCheck(stage: Stage, expected: Text): Check {
 async function judgeStage(context: CheckContext, stage: Stage): Promise<StepVerdict> {
   const { cluster, baselines } = context;
   if (stage === "apache" && cluster.layout.spec.engine !== "apache-storm")
-    return refuse({ en: "the cluster's engine is still storm-lab", zh: "集群的引擎还是 storm-lab" });
+    return refuse({
+      reason: "wrong-engine",
+      en: "the cluster's engine is still storm-lab",
+      zh: "集群的引擎还是 storm-lab",
+    });
   const running = await cluster.findTopology(topology);
   if (running === null) return refuse(describeNotRunning(topology));
   if (running.id === baselines.get(stage))
     return refuse({
-      en: "the test begins when you submit the topology again",
+      reason: "not-resubmitted",
+      en: "the test will start when you resubmit the topology",
       zh: "重新提交 topology 之后，测试才会开始",
     });
   const trial = await readCrashTest(context);
@@ -82,7 +87,7 @@ async function judgeStage(context: CheckContext, stage: Stage): Promise<StepVerd
   return {
     met: true,
     seen: {
-      en: `all ${rows.length} pages below /${log.tag} are right`,
+      en: `the totals for all ${rows.length} pages under /${log.tag} are correct`,
       zh: `/${log.tag} 下的 ${rows.length} 个页面全部正确`,
     },
   };
@@ -94,7 +99,7 @@ async function startTrial(context: CheckContext, stage: Stage, { id }: UiTopolog
   const isOld = (other: string | null) => other !== id && other?.replace(/-\d+-\d+$/, "") === topology;
   if ((await cluster.listProcesses()).some((row) => isOld(row.topology) && row.state !== "stopped"))
     return reportBehind({
-      en: "a worker of the previous topology still runs",
+      en: "a worker of the previous topology is still running",
       zh: "上一个 topology 的 worker 还在运行",
     });
   const missing = await prepareServices(cluster);
@@ -103,7 +108,7 @@ async function startTrial(context: CheckContext, stage: Stage, { id }: UiTopolog
   await sendLog(cluster, generateCrashTestLog(seed).before);
   await saveCrashTest(context, { stage, topologyId: id, seed, phase: "sent" });
   return reportBehind({
-    en: "new lines are sent to Kafka; the next check reads the table",
+    en: "new lines were sent to Kafka; the next check will read the table",
     zh: "已向 Kafka 发送新的日志，下次检查会读取表里的结果",
   });
 }
@@ -116,11 +121,11 @@ async function crashWorkers(context: CheckContext, trial: CrashTestState, runnin
   await saveCrashTest(context, { ...trial, phase: "killing" });
   try {
     if (!(await killInFlight(context, running, log)))
-      return reportBehind({ en: "the test was interrupted, and begins again", zh: "测试被打断了，将重新开始" });
+      return reportBehind({ en: "the test was interrupted and will start again", zh: "测试被打断了，将重新开始" });
     await sendLog(context.cluster, log.after);
     phase = "killed";
     return reportBehind({
-      en: "the workers are killed; the next check reads the table",
+      en: "the workers were killed; the next check will read the table",
       zh: "已杀掉 worker，下次检查会读取表里的结果",
     });
   } finally {

@@ -1,5 +1,5 @@
 /** The inputs and judges of the stages that read a file and print their results. This code is pure. */
-import { type GeneratedCase, type InputRandom, runLinesMax, type Text } from "storm-lab/lab";
+import { type GeneratedCase, type InputRandom, type Observation, runLinesMax, type Text } from "storm-lab/lab";
 import { addRemark, compareTotal, compareTotals } from "./compare-totals.ts";
 import { countViews, generateLog, generateTraffic, type Request, rankPages, slideMs, windowMs } from "./log.ts";
 
@@ -14,7 +14,7 @@ export interface FileStage {
   readonly expected: Text;
   readonly generate: (random: InputRandom) => Request[];
   /** Returns the first difference from the right results, or null. */
-  readonly compare: (log: readonly Request[], results: Results) => Text | null;
+  readonly compare: (log: readonly Request[], results: Results) => Observation | null;
   /** Returns true if the run need not go on. Default: wait for its end. */
   readonly isComplete?: (log: readonly Request[], results: Results) => boolean;
 }
@@ -26,21 +26,27 @@ export const fileStages = {
   views: {
     form: "view ID PAGE",
     pattern: /(?:^|\s)view +(\S+ +\S+)\s*$/,
-    expected: { en: "one line for each page view", zh: "每次页面浏览打印一行" },
+    expected: { en: "the program prints one line for each page view", zh: "每次页面浏览打印一行" },
     generate: generateLog,
     compare: compareViews,
   },
   totals: {
     form: "total PAGE PV UV",
     pattern: /(?:^|\s)total +(\S+ +\d+ +\d+)\s*$/,
-    expected: { en: "the PV and UV of each page, and of the site", zh: "每个页面以及全站的 PV 和 UV" },
+    expected: {
+      en: "the program prints the PV and UV of each page and of the whole site",
+      zh: "每个页面以及全站的 PV 和 UV",
+    },
     generate: generateLog,
     compare: comparePrintedTotals,
   },
   top: {
     form: "top END PAGE=PV PAGE=PV PAGE=PV",
     pattern: /(?:^|\s)top +(-?\d+(?: +\S+=\d+)+)\s*$/,
-    expected: { en: "the three most viewed pages of each window", zh: "每个窗口里浏览最多的三个页面" },
+    expected: {
+      en: "the program prints the three most viewed pages in each window",
+      zh: "每个窗口里浏览最多的三个页面",
+    },
     generate: generateTraffic,
     compare: compareTop,
     isComplete: hasAllWindows,
@@ -49,7 +55,10 @@ export const fileStages = {
 
 export function createCase(stage: FileStage, random: InputRandom): GeneratedCase {
   const log = stage.generate(random);
-  const right = { en: `the results for ${log.length} new lines are right`, zh: `${log.length} 行新日志的结果都正确` };
+  const right = {
+    en: `the results for ${log.length} generated lines are correct`,
+    zh: `${log.length} 行新日志的结果都正确`,
+  };
   return {
     input: log.map(({ line }) => line),
     isDecided: (printed) =>
@@ -62,7 +71,7 @@ export function createCase(stage: FileStage, random: InputRandom): GeneratedCase
 }
 
 /** Returns why the run's results cannot count, or null. */
-function findFailure(printed: readonly string[]): Text | null {
+function findFailure(printed: readonly string[]): Observation | null {
   const at = printed.findIndex((line) => /^[✗x] SL-/.test(line));
   if (at >= 0) {
     const error = printed
@@ -70,13 +79,22 @@ function findFailure(printed: readonly string[]): Text | null {
       .join(";")
       .slice(2)
       .replaceAll(/\s+/g, " ");
-    return { en: `the run has failed: ${error}`, zh: `运行失败了：${error}` };
+    return {
+      reason: ["run-failed", /SL-[A-Z-]+/.exec(error)?.[0]],
+      en: `the run failed: ${error}`,
+      zh: `运行失败了：${error}`,
+    };
   }
   if (printed.some((line) => /has submitted no topology|没有提交.*topology/.test(line)))
-    return { en: "the program has submitted no topology", zh: "程序没有提交 topology" };
+    return {
+      reason: "no-topology",
+      en: "the program exited without submitting a topology",
+      zh: "程序没有提交 topology",
+    };
   if (printed.length < runLinesMax) return null;
   return {
-    en: `the program prints more than the ${runLinesMax} lines that a check reads`,
+    reason: "too-much-output",
+    en: `the program printed more than ${runLinesMax} lines, which is the most that a check reads`,
     zh: `程序打印得太多了，检查最多只读 ${runLinesMax} 行`,
   };
 }
@@ -85,13 +103,13 @@ function compareResults(
   { form, pattern, compare }: FileStage,
   log: readonly Request[],
   printed: readonly string[],
-): Text | null {
+): Observation | null {
   const results = parseResults(pattern, printed);
   if (results.length > 0) return compare(log, results);
   const near = printed.find((line) => /Exception|^(view|total|top)\b.*\//.test(line));
   return addRemark(
-    { en: `no printed line has the form "${form}"`, zh: `没有打印出“${form}”格式的行` },
-    near !== undefined && { en: `One line is "${near}"`, zh: `其中一行是“${near}”` },
+    { reason: "no-results", en: `none of the printed lines has the form "${form}"`, zh: `没有打印出“${form}”格式的行` },
+    near !== undefined && { en: `One of them is "${near}"`, zh: `其中一行是“${near}”` },
   );
 }
 
@@ -99,32 +117,39 @@ function parseResults(pattern: RegExp, printed: readonly string[]): Results {
   return printed.flatMap((line) => pattern.exec(line)?.[1] ?? []).map((text) => text.split(/ +/));
 }
 
-function compareViews(log: readonly Request[], results: Results): Text | null {
+function compareViews(log: readonly Request[], results: Results): Observation | null {
   const [unknown] = results.find(([id]) => !log.some((each) => each.id === id)) ?? [];
   if (unknown !== undefined)
     return {
-      en: `the id ${unknown} is printed, but the file in the first argument has no such id`,
+      reason: "unknown-id",
+      en: `the program printed ID ${unknown}, which does not occur in the file passed as its first argument`,
       zh: `打印了 id ${unknown}，但第一个参数指定的文件里没有这个 id`,
     };
   for (const { id, page, isView, line } of log) {
     const pages = results.filter(([own]) => own === id).map(([, own]) => own);
     if (!isView && pages.length > 0)
-      return { en: `"${line}" is not a page view, but is printed`, zh: `“${line}”不是页面浏览，却被打印了` };
+      return {
+        reason: "not-a-view",
+        en: `"${line}" is not a page view, but it was printed`,
+        zh: `“${line}”不是页面浏览，却被打印了`,
+      };
     if (isView && pages.length !== 1)
       return {
-        en: `"${line}" is one page view, but is printed ${pages.length} times`,
+        reason: "wrong-view-count",
+        en: `"${line}" is a single page view, but it was printed ${pages.length} times`,
         zh: `“${line}”是一次页面浏览，却打印了 ${pages.length} 次`,
       };
     if (isView && pages[0] !== page)
       return {
-        en: `the page of "${line}" is ${page}, and not ${pages[0]}`,
+        reason: "wrong-page",
+        en: `the page in "${line}" is ${page}, not ${pages[0]}`,
         zh: `“${line}”的页面是 ${page}，而不是 ${pages[0]}`,
       };
   }
   return null;
 }
 
-function comparePrintedTotals(log: readonly Request[], results: Results): Text | null {
+function comparePrintedTotals(log: readonly Request[], results: Results): Observation | null {
   const found = new Map(results.map(([page = "", pv, uv]) => [page, { pv: Number(pv), uv: Number(uv) }]));
   const site = found.get("site");
   found.delete("site");
@@ -134,13 +159,15 @@ function comparePrintedTotals(log: readonly Request[], results: Results): Text |
   if (ofPages !== null || ofSite === null) return ofPages;
   if (site !== undefined && site.pv < right.pv)
     return addRemark(ofSite, {
-      en: "Does one task see the views of all pages?",
+      reason: "partial-site-total",
+      en: "Does a single task receive the views of all pages?",
       zh: "有没有一个 task 能看到所有页面的浏览？",
     });
   return addRemark(
     ofSite,
     site?.uv === [...found.values()].reduce((sum, { uv }) => sum + uv, 0) && {
-      en: "That is the sum of the pages' UV, but a visitor of two pages is one visitor",
+      reason: "summed-visitors",
+      en: "That is the sum of the per-page UVs, but someone who visits two pages is still one visitor",
       zh: "这是各页面 UV 之和，但浏览了两个页面的访客仍然只是一个访客",
     },
   );
@@ -153,13 +180,14 @@ function hasAllWindows(log: readonly Request[], results: Results): boolean {
   return new Set(ends).size === ends.length && ends.some((endMs) => endMs > (log.at(-1)?.timeMs ?? 0) - openMs);
 }
 
-function compareTop(log: readonly Request[], results: Results): Text | null {
+function compareTop(log: readonly Request[], results: Results): Observation | null {
   const lastMs = log.at(-1)?.timeMs ?? 0;
   const found = new Map(results.map(([end, ...pages]) => [Number(end), pages.join(" ")]));
   const stray = [...found.keys()].find((endMs) => endMs <= 0 || endMs % slideMs !== 0 || endMs > lastMs + windowMs);
   if (stray !== undefined)
     return {
-      en: `no window ends at ${stray}: the ends are 5000, 10000 and so on, by the times in the log, which go up to ${lastMs}`,
+      reason: "wrong-window-end",
+      en: `no window should end at ${stray}. Windows end at 5000, 10000 and so on, based on the log's timestamps, which go up to ${lastMs}`,
       zh: `没有在 ${stray} 结束的窗口：窗口按日志里的时间划分，在 5000、10000 等时刻结束，而日志只到 ${lastMs}`,
     };
   const ends = Array.from({ length: Math.floor((lastMs - openMs) / slideMs) }, (_, index) => (index + 1) * slideMs);
@@ -168,12 +196,14 @@ function compareTop(log: readonly Request[], results: Results): Text | null {
   const right = rankPages(log, wrong);
   const own = found.get(wrong);
   const fact = {
-    en: `window ${wrong} should have "${right}", but has ${own === undefined ? "no line" : `"${own}"`}`,
+    reason: "wrong-ranking",
+    en: `the window ending at ${wrong} should have "${right}", but has ${own === undefined ? "no line" : `"${own}"`}`,
     zh: `窗口 ${wrong} 应该是“${right}”，实际${own === undefined ? "没有打印" : `是“${own}”`}`,
   };
   const lines = results.filter(([end]) => Number(end) === wrong).length;
   const several = lines > 1 && {
-    en: `This is the last of ${lines} lines for the window: does each task rank only its own part?`,
+    reason: "partial-ranking",
+    en: `This is the last of ${lines} lines for that window. Does each task rank only its own share of the pages?`,
     zh: `这个窗口打印了 ${lines} 行，以上是最后一行：是不是每个 task 只给自己那一部分排了名？`,
   };
   return addRemark(fact, explainRankings(log, ends, found) || several);
@@ -184,15 +214,21 @@ function explainRankings(
   log: readonly Request[],
   ends: readonly number[],
   found: ReadonlyMap<number, string>,
-): Text | false {
+): Observation | false {
   const hasLength = (lengthMs: number) => ends.every((endMs) => found.get(endMs) === rankPages(log, endMs, lengthMs));
-  if (hasLength(slideMs)) return { en: "That is the result for only 5 seconds", zh: "这只是最近 5 秒的结果" };
+  if (hasLength(slideMs))
+    return { reason: "window-too-short", en: "That result covers only 5 seconds", zh: "这只是最近 5 秒的结果" };
   if (hasLength(Infinity))
-    return { en: "That includes views which have left the window", zh: "这里面还包含已经滑出窗口的浏览" };
+    return {
+      reason: "expired-views",
+      en: "That result includes views that have already left the window",
+      zh: "这里面还包含已经滑出窗口的浏览",
+    };
   const toCounts = (ranking = "") => ranking.replaceAll(/\S+=/g, "");
   return (
     ends.every((endMs) => toCounts(found.get(endMs)) === toCounts(rankPages(log, endMs))) && {
-      en: "The counts are right. Pages with equal PV go in alphabetical order",
+      reason: "wrong-tie-order",
+      en: "The counts are correct, but pages with equal PV must be in alphabetical order",
       zh: "计数是对的。PV 相同的页面要按字典序排列",
     }
   );

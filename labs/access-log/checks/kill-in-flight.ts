@@ -42,11 +42,11 @@ export async function killInFlight(
   try {
     await Promise.race([
       lock,
-      waitForConnection(context, isLocked, { en: `locking ${table}`, zh: `锁住表 ${table} ` }),
+      waitForConnection(context, isLocked, { en: `locking table ${table}`, zh: `锁住表 ${table} ` }),
     ]);
     await sendLog(cluster, during);
     await waitForConnection(context, blockedWrite, {
-      en: `waiting for a write to ${table}`,
+      en: `waiting for a write to table ${table}`,
       zh: `等待程序写表 ${table} `,
     });
     if (await waitForCommit(context, isGone)) return false;

@@ -7,40 +7,40 @@ const submit = submitStats(typeScript);
 export const mistakes: Mistakes = {
   views: [
     {
-      name: "expects five fields in each line",
+      name: "assumes that every line has five fields",
       actions: change("views", "parse-bolt.ts", 'status === "200"', 'status.trim() === "200"'),
-      fails: /^SL-COMPONENT-FAILED .*trim/,
+      fails: { reason: "SL-COMPONENT-FAILED", values: ["trim"] },
     },
   ],
   totals: [
     {
       name: "shuffles the views",
       actions: change("totals", "totals.ts", 'fieldsGrouping("parse", ["page"])', 'shuffleGrouping("parse")'),
-      fails: /reach the same task/,
+      fails: "missing-views",
     },
   ],
   top: [
     {
-      name: "uses the machine's clock",
+      name: "uses processing time instead of event time",
       actions: change("top", "top.ts", '.withTimestampField("time")', ""),
-      fails: /^no window ends at/,
+      fails: "wrong-window-end",
     },
   ],
-  services: { none: "the step has one command, and its starter shows a missing service" },
-  store: { none: "the stage totals has the same judge, and each mistake of the stage crash runs this trial first" },
+  services: { none: "the step is a single command, and its starter already tests a missing service" },
+  store: { none: 'stage "totals" uses the same comparison, and every mistake in stage "crash" runs this test first' },
   crash: [
     {
-      name: "skips a known id, although its total was never written",
+      name: "skips a known ID even though its total was never written",
       actions: [...change("crash", "stats.ts", 'await this.mysql.update("BEGIN");', ""), submit],
-      fails: /order\/\d should have PV 1 .* in flight at the kill/,
+      fails: { reason: ["after-kill", "in-flight-lost"], values: ["order", "PV 1"] },
     },
   ],
-  apache: { none: "its trial is that of the stage store" },
+  apache: { none: 'it runs the same test as stage "store"' },
 };
 
 /** Only a run shows that Apache's spout commits its offsets before the kill. */
 export const javaMistakes: Mistakes = {
-  crash: [{ name: "keeps the totals in memory", actions: [submitStats(java)], fails: /the earlier total is lost/ }],
+  crash: [{ name: "keeps the totals in memory", actions: [submitStats(java)], fails: "state-lost" }],
 };
 
 function change(stage: string, edit: string, from: string, to: string): Action[] {

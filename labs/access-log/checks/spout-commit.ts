@@ -10,7 +10,7 @@ export async function waitForCommit(
   endsEarly: () => Promise<boolean>,
 ): Promise<boolean> {
   onPhase?.({
-    en: `giving the spout ${commitSecs} seconds to commit, before the kill`,
+    en: `waiting ${commitSecs} seconds for the spout to commit before killing the workers`,
     zh: `给 spout ${commitSecs} 秒提交 offset，然后杀掉 worker`,
   });
   const wait = { what: "the spout's commit", intervalMs: 1000, timeoutMs: commitSecs * 1000, isExact: true };

@@ -2,7 +2,7 @@
  * The input and the judge of a trial, which tests one submitted topology. Its ids and pages have a tag of their own, so
  * the rows, offsets and states of earlier attempts cannot change its verdict. This code is pure.
  */
-import { createInputRandom, type Text } from "storm-lab/lab";
+import { createInputRandom, type Observation } from "storm-lab/lab";
 import { addRemark, compareTotal, compareTotals } from "./compare-totals.ts";
 import { countPages, countViews, generateLog, LogWriter, type Request, type Total } from "./log.ts";
 
@@ -21,7 +21,7 @@ export interface Row extends Total {
 }
 
 export interface Difference {
-  readonly seen: Text;
+  readonly seen: Observation;
   /** True means that the last line has no row yet, so the topology may still be catching up. */
   readonly isBehind: boolean;
 }
@@ -61,7 +61,11 @@ export function compareAfterKill(log: CrashTestLog, rows: readonly Row[]): Diffe
       const fact = compareTotal(page, right, found);
       if (fact !== null)
         return addRemark(
-          { en: `after the kill, ${fact.en}`, zh: `杀掉 worker 之后，${fact.zh}` },
+          {
+            reason: ["after-kill", fact.reason],
+            en: `after the workers were killed, ${fact.en}`,
+            zh: `杀掉 worker 之后，${fact.zh}`,
+          },
           explainKill(log, page, right, found ?? { pv: 0, uv: 0 }),
         );
     }
@@ -69,12 +73,20 @@ export function compareAfterKill(log: CrashTestLog, rows: readonly Row[]): Diffe
   });
 }
 
-function compareRows(sent: readonly Request[], rows: readonly Row[], compare: () => Text | null): Difference | null {
+function compareRows(
+  sent: readonly Request[],
+  rows: readonly Row[],
+  compare: () => Observation | null,
+): Difference | null {
   for (const [page, { length }] of Map.groupBy(rows, (row) => row.page))
     if (length > 1)
       return {
         isBehind: false,
-        seen: { en: `${page} has ${length} rows instead of one`, zh: `${page} 应该只有一行，实际有 ${length} 行` },
+        seen: {
+          reason: "duplicate-rows",
+          en: `${page} has ${length} rows instead of one`,
+          zh: `${page} 应该只有一行，实际有 ${length} 行`,
+        },
       };
   const last = sent.at(-1)?.page;
   if (rows.some(({ page }) => page === last)) {
@@ -82,7 +94,8 @@ function compareRows(sent: readonly Request[], rows: readonly Row[], compare: ()
     return seen && { isBehind: false, seen };
   }
   const seen = {
-    en: `Kafka has got ${sent.length} lines, and the table has ${rows.length} rows for them, but none yet for the last page, ${last}`,
+    reason: "missing-rows",
+    en: `${sent.length} lines were sent to Kafka; the table has ${rows.length} of their pages so far, but not the last one, ${last}`,
     zh: `已向 Kafka 发送 ${sent.length} 行日志，表里有 ${rows.length} 行结果，但还没有最后一个页面 ${last} 的结果`,
   };
   return { isBehind: true, seen };
@@ -93,30 +106,40 @@ function explainKill(
   page: string,
   right: Total,
   { pv, uv }: Total,
-): Text | false {
+): Observation | false {
   const select = (log: readonly Request[]) => log.filter((each) => each.page === page);
   if (pv > right.pv)
     return select(after).some((each) => before.includes(each))
       ? {
-          en: "Its lines from before the kill came again, with the same ids",
+          reason: "duplicates-counted",
+          en: "Its earlier lines were sent again with the same IDs",
           zh: "这个页面之前的日志又来了一遍，id 和原来相同",
         }
-      : { en: "A line was counted more than once", zh: "有的行被算了不止一次" };
+      : { reason: "replay-counted", en: "A line was counted more than once", zh: "有的行被算了不止一次" };
   if (select(during).length > 0)
     return {
-      en: "Its line was in flight at the kill. If this stays so, the line was not replayed, or its replay was taken as already counted",
+      reason: "in-flight-lost",
+      en:
+        "Its line was in flight when the workers were killed. " +
+        "If this persists, either the line was not replayed or the replay was treated as already counted",
       zh: "worker 被杀时，这一行日志正在处理中。如果一直这样，说明它没有被重发，或者重发后被当成已经算过了",
     };
   if (pv === countViews(select(after)).pv)
     return {
-      en: "That is only what came after the kill: the earlier total is lost",
+      reason: "state-lost",
+      en: "That covers only the lines sent afterwards, so the earlier total was lost",
       zh: "这只是之后到来的浏览：之前的总数丢了",
     };
   if (pv !== right.pv) return false;
   return uv > right.uv
     ? {
-        en: "A visitor from before the kill has returned, and was counted again",
+        reason: "visitors-lost",
+        en: "An earlier visitor returned and was counted again",
         zh: "之前来过的访客又来了，被重复计算了",
       }
-    : { en: "Some visitors are missing, although all views are counted", zh: "浏览次数是对的，但少了一些访客" };
+    : {
+        reason: "missing-visitors",
+        en: "Some visitors are missing, although all views were counted",
+        zh: "浏览次数是对的，但少了一些访客",
+      };
 }

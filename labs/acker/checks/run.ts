@@ -1,6 +1,6 @@
 /** Feeds a word count's messages to the student's acker, and checks each result against the actual state. */
 import { inspect } from "node:util";
-import type { Label, RunEvent, Text, Violation } from "storm-lab/lab";
+import type { Label, Observation, RunEvent, Violation } from "storm-lab/lab";
 import type { Answer, Message } from "../solution/acker.ts";
 import { createEnvelopes, type Envelope, type Scenario, type Sentence } from "./word-count.ts";
 
@@ -61,11 +61,13 @@ export class AckerRun {
     if (violated !== null || root === undefined) return violated;
     return this.#truths.get(root)?.received.some(({ kind }) => kind === "init") === false
       ? createViolation("empty", {
-          en: `${root} never got its init, and is still in the ledger after three ticks.`,
+          reason: "uninitialized-not-expired",
+          en: `The init for ${root} never arrived, but its entry is still in the ledger after three ticks.`,
           zh: `${root} 一直没等到 init，三次 tick 之后还留在 ledger 里。`,
         })
       : createViolation("empty", {
-          en: `${root} is still in the ledger, though three ticks have passed since you made its entry.`,
+          reason: "not-expired",
+          en: `The entry for ${root} is still in the ledger, although it was created three ticks ago.`,
           zh: `${root} 的记录建立之后已经过了三次 tick，它还留在 ledger 里。`,
         });
   }
@@ -81,7 +83,8 @@ export class AckerRun {
     }
     if (answer === null) return null;
     return createViolation("once", {
-      en: "A tick names no sentence, so return null: the spout has a clock of its own.",
+      reason: "result-at-tick",
+      en: "A tick does not refer to any sentence, so return null. The spout handles timeouts itself.",
       zh: "tick 不针对任何句子，请返回 null：spout 有自己的时钟。",
     });
   }
@@ -112,20 +115,23 @@ export class AckerRun {
       const got = inspect(answer, { breakLength: Number.POSITIVE_INFINITY });
       const form = '{ spout, say: "ack" }';
       return createViolation("once", {
-        en: `You return ${got}, but an answer looks like ${form}.`,
+        reason: "invalid-result",
+        en: `Your acker returned ${got}, but a result must look like ${form}.`,
         zh: `你返回了 ${got}，但回答应该形如 ${form}。`,
       });
     }
     if (answer.spout !== spout) {
-      const en = `You answer spout ${inspect(answer.spout)} about ${root}`;
+      const en = `Your acker notified spout ${inspect(answer.spout)} about ${root}`;
       const zh = `你把 ${root} 的结果告诉了 spout ${inspect(answer.spout)}`;
       return truth.received.some(({ kind }) => kind === "init")
         ? createViolation("once", {
-            en: `${en}, but its init named spout ${spout}.`,
+            reason: "wrong-spout",
+            en: `${en}, but the init specified spout ${spout}.`,
             zh: `${zh}，但它的 init 里写的是 spout ${spout}。`,
           })
         : createViolation("once", {
-            en: `${en} before its init has said which spout waits.`,
+            reason: "before-init",
+            en: `${en} before the init had identified the spout.`,
             zh: `${zh}，可 init 还没到，你还不知道是哪个 spout 在等。`,
           });
     }
@@ -133,30 +139,39 @@ export class AckerRun {
     const open = tuples.find(({ id }) => !truth.done.has(id));
     if (say === "ack" && truth.hasFailed)
       return createViolation("processed", {
-        en: `You ack ${root}, but a bolt has failed one of its tuples.`,
+        reason: "failed-but-acked",
+        en: `Your acker acked ${root}, although a bolt failed one of its tuples.`,
         zh: `你 ack 了 ${root}，但 bolt 处理它的一个 tuple 时失败了。`,
       });
     if (say === "ack" && open?.text === "")
       return createViolation("processed", {
-        en: `You ack ${root} before split has got it.`,
+        reason: "not-split-yet",
+        en: `Your acker acked ${root} before bolt "split" received it.`,
         zh: `split 还没收到 ${root}，你就 ack 了它。`,
       });
     if (say === "ack" && open !== undefined)
       return createViolation("processed", {
-        en: `You ack ${root}, but its word "${open.text}" is not counted yet.`,
+        reason: "word-not-counted",
+        en: `Your acker acked ${root} before its word "${open.text}" was counted.`,
         zh: `你 ack 了 ${root}，但它的单词 “${open.text}” 还没有被计数。`,
       });
     if (say === "fail" && !truth.hasFailed)
       return createViolation("once", {
-        en: `You fail ${root}, but no bolt has failed a tuple of it.`,
+        reason: "needless-fail",
+        en: `Your acker failed ${root}, although no bolt failed any of its tuples.`,
         zh: `你 fail 了 ${root}，但没有 bolt fail 过它的 tuple。`,
       });
     if (truth.outcome !== null)
-      return createViolation("once", { en: `You answer about ${root} a second time.`, zh: `你第二次回答了 ${root}。` });
+      return createViolation("once", {
+        reason: "reported-twice",
+        en: `Your acker notified the spout about ${root} twice.`,
+        zh: `你第二次回答了 ${root}。`,
+      });
     truth.outcome = say;
     if (!this.#ledger.has(root)) return null;
     return createViolation("empty", {
-      en: `You have answered about ${root}, but it stays in the ledger.`,
+      reason: "entry-kept",
+      en: `Your acker notified the spout about ${root} but left its entry in the ledger.`,
       zh: `你已经回答了 ${root}，但它还留在 ledger 里。`,
     });
   }
@@ -174,35 +189,41 @@ function checkMissingAnswer({
   const hasFail = kinds.includes("fail");
   if (outcome !== null || ticks >= ticksMax || !kinds.includes("init") || !(hasFail || received.length > tuples.length))
     return null;
-  const createUnanswered = (sentence: Text) => createViolation("answered", sentence);
+  const createUnanswered = (sentence: Observation) => createViolation("answered", sentence);
   if (droppedAt !== null)
     return createUnanswered({
-      en: `You forgot ${root} at its tick number ${droppedAt}, but it has time until the third.`,
+      reason: "expired-early",
+      en: `Your acker removed ${root} at tick ${droppedAt}, but an entry must be kept until its third tick.`,
       zh: `你在第 ${droppedAt} 次 tick 时就忘掉了 ${root}，但它可以等到第三次。`,
     });
   if (hasFail)
     return kinds.at(-1) === "init"
       ? createUnanswered({
-          en: `The fail of ${root} came before its init, and the spout never hears of it.`,
+          reason: "early-fail-lost",
+          en: `The fail for ${root} arrived before its init, and the spout was never notified.`,
           zh: `${root} 的 fail 比 init 先到，spout 一直没有得到通知。`,
         })
       : createUnanswered({
-          en: `A bolt has failed a tuple of ${root}, and you do not tell the spout.`,
+          reason: "fail-not-reported",
+          en: `A bolt failed a tuple of ${root}, but your acker did not notify the spout.`,
           zh: `bolt 处理 ${root} 的一个 tuple 时失败了，你却没有告诉 spout。`,
         });
   const sum = `${received.map((message) => ("xor" in message ? message.xor : 0)).join(" ^ ")} = 0`;
   if (kinds.at(-1) === "init")
     return createUnanswered({
-      en: `The init of ${root} came last and completed it (${sum}), but you do not ack.`,
+      reason: "init-came-last",
+      en: `The init for ${root} arrived last and completed the tree (${sum}), but your acker did not ack it.`,
       zh: `${root} 的 init 最后才到，这时它已经完成（${sum}），你却没有 ack。`,
     });
   if (kinds[0] !== "init")
     return createUnanswered({
-      en: `An ack of ${root} came before its init and was not kept: ${sum}, but you do not ack.`,
+      reason: "early-ack-lost",
+      en: `An ack for ${root} arrived before its init and was discarded: ${sum}, but your acker did not ack it.`,
       zh: `${root} 的一个 ack 比 init 先到，没有被记住：${sum}，你却没有 ack。`,
     });
   return createUnanswered({
-    en: `${root} is complete, since ${sum}, but you do not ack.`,
+    reason: "ack-not-reported",
+    en: `The tree of ${root} is complete (${sum}), but your acker did not ack it.`,
     zh: `${root} 已经完成，因为 ${sum}，你却没有 ack。`,
   });
 }
@@ -214,6 +235,6 @@ function describeMessage({ root }: Sentence, carries: Envelope["carries"]): Labe
   return { en: `word "${text}" of ${root}, id ${id}`, zh: `${root} 的单词 “${text}”，id ${id}` };
 }
 
-function createViolation(promise: "processed" | "answered" | "once" | "empty", sentence: Text): Violation {
-  return { promise, sentence, at: "acker" };
+function createViolation(invariant: "processed" | "answered" | "once" | "empty", sentence: Observation): Violation {
+  return { promise: invariant, sentence, at: "acker" };
 }

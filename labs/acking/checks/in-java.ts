@@ -18,12 +18,12 @@ export const inJava: JavaParts = {
   mistakes: {
     again: [
       {
-        name: "sends it without its id",
+        name: "replays the order without its message ID",
         actions: [
           { ...sendAgain, to: sendAgain.to.replace("send(order)", "collector.emit(new Values(order))") },
           again,
         ],
-        fails: /without its message id/,
+        fails: "missing-message-id",
       },
     ],
   },

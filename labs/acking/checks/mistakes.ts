@@ -1,5 +1,5 @@
 /** The half-right answers that students give in this lab. `lab verify` checks that each one fails. */
-import type { Action, Mistake, Mistakes } from "storm-lab/lab";
+import type { Action, ExpectedFailure, Mistake, Mistakes } from "storm-lab/lab";
 
 const kill: Action = ["kill", "acking", "-w", "0"];
 const submit: Action = ["submit", "topology.ts"];
@@ -16,46 +16,60 @@ const editPack = (from: string, to: string): Action => ({ edit: "pack-bolt.ts", 
 export const mistakes: Mistakes = {
   fail: [
     {
-      name: "submits it under another name",
+      name: "submits the topology under another name",
       actions: [["submit", "topology.ts", "--name", "orders"]],
-      fails: /^topology "acking" is not running/,
+      fails: { reason: "not-running", values: ["acking"] },
       undo: [["kill", "orders", "-w", "0"]],
     },
   ],
   again: [
-    resubmitWith("sends it without its id", /without its message id/, editFail("this.collector.emit([order]);")),
     resubmitWith(
-      "sends the next order",
-      /^mails for 19 .* 20 acked, 1 failed, 0 waiting$/,
+      "replays the order without its message ID",
+      "missing-message-id",
+      editFail("this.collector.emit([order]);"),
+    ),
+    resubmitWith(
+      "sends the next order instead of the failed one",
+      { reason: "missing-emails", values: [19, 20, 20, 1, 0] },
       editFail("this.send(this.next);"),
     ),
   ],
   once: [
     resubmitWith(
-      "neither emits nor acks a known order",
-      /^mails for 19 .* 19 acked, 1 failed, 1 waiting$/,
+      "neither emits nor acks a duplicate order",
+      { reason: "missing-emails", values: [19, 20, 19, 1, 1] },
       editBooking("if (this.bookings.has(order)) return;\n    this.book(order);"),
     ),
     resubmitWith(
-      "only acks a known order",
-      /^mails for 19 .* 20 acked, 1 failed, 0 waiting$/,
+      "acks a duplicate order without emitting it",
+      { reason: "missing-emails", values: [19, 20, 20, 1, 0] },
       editBooking("if (this.bookings.has(order)) return this.collector.ack(tuple);\n    this.book(order);"),
     ),
     resubmitWith(
-      "forgets the not",
-      /^mails for 20 .* only 0 booked/,
+      "inverts the duplicate check",
+      { reason: ["all-emailed", "missing-bookings"], values: [20, 20, 0] },
       editBooking("if (this.bookings.has(order)) this.book(order);"),
     ),
   ],
   forgotten: [
-    resubmitWith("sets only the timeout", /20 acked, .* none timed out$/, configure("setMessageTimeoutSecs(5)")),
+    resubmitWith(
+      "sets only the timeout",
+      { reason: "no-timeout", values: [20, 20, 20] },
+      configure("setMessageTimeoutSecs(5)"),
+    ),
   ],
-  stuck: [resubmitWith("lets two orders wait", /^mails for 20 .* 1 waiting$/, configure("setMaxSpoutPending(2)"))],
+  stuck: [
+    resubmitWith(
+      "allows two pending orders",
+      { reason: ["all-emailed", "one-pending"] },
+      configure("setMaxSpoutPending(2)"),
+    ),
+  ],
   exercise: [
     {
       name: "anchors a parcel only to its last order",
       actions: [writePack, editPack("emit(this.waiting,", "emit(tuple,")],
-      fails: /was in a lost parcel, but the spout got an ack/,
+      fails: "early-ack",
       holdMs: 0,
     },
     {
@@ -66,12 +80,12 @@ export const mistakes: Mistakes = {
         // The short timeout only saves time.
         { edit: "parcel-topology.ts", from: "timeoutSecs = 10", to: "timeoutSecs = 3" },
       ],
-      fails: /is cancelled, and timed out/,
+      fails: "cancelled-timed-out",
       holdMs: 0,
     },
   ],
 };
 
-function resubmitWith(name: string, fails: RegExp, ...edits: readonly Action[]): Mistake {
+function resubmitWith(name: string, fails: ExpectedFailure, ...edits: readonly Action[]): Mistake {
   return { name, actions: [kill, ...edits, submit], fails };
 }

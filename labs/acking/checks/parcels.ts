@@ -5,6 +5,7 @@ import {
   type FolderCheckContext,
   type GeneratedCase,
   type InputRandom,
+  type Observation,
   refuse,
   type Text,
   withEvents,
@@ -25,17 +26,17 @@ interface Order {
 const parcelSize = 3;
 
 /** What the spout prints about an order. */
-const outcomes: Readonly<Record<string, Text>> = {
+const outcomes: Readonly<Record<string, Observation>> = {
   acked: { en: "The spout receives an ack for", zh: "spout 收到 ack" },
   failed: { en: "The spout receives a fail and replays", zh: "spout 收到 fail 并重发" },
-  "timed out": { en: "The timeout expires for", zh: "订单超时" },
+  "timed out": { en: "A timeout occurs for", zh: "订单超时" },
   "given up": { en: "The spout gives up on", zh: "spout 放弃重发" },
 };
 
 /** Creates the check, which runs `storm-lab local` with `args` and an input file. */
 export function createParcelCheck(...args: readonly string[]): Check<FolderCheckContext> {
   const expected = {
-    en: "parcels get lost, and still each paid order is shipped once; the spout gets an ack for every order",
+    en: "every paid order is shipped exactly once even though parcels get lost, and the spout receives an ack for every order",
     zh: "有包裹丢失，但每个已付款的订单仍然恰好寄出一次；spout 收到每个订单的 ack",
   };
   return createGeneratedCheck(args, expected, generateOrders);
@@ -47,7 +48,7 @@ export function generateOrders(random: InputRandom): GeneratedCase {
   const rounds = listPatterns(random).map((pattern) => [...pattern].map((kind) => ({ id: `A${number++}`, kind })));
   const format = ({ id, kind }: Order) => (kind === "c" ? `${id} cancelled` : `${id} paid ${kind}`);
   const right = {
-    en: `each paid order was shipped once, in all ${rounds.length} combinations of lost parcels and cancelled orders`,
+    en: `every paid order was shipped exactly once in all ${rounds.length} combinations of lost parcels and cancelled orders`,
     zh: `在包裹丢失和订单取消的全部 ${rounds.length} 种组合中，每个已付款的订单都恰好寄出一次`,
   };
   const allPaid = rounds.flat().flatMap(({ id, kind }) => (kind === "c" ? [] : [id]));
@@ -105,7 +106,7 @@ function describeRound(round: readonly Order[], printed: readonly string[]): Tex
     if (parcel !== undefined) {
       group = { outcome: "", ids: [] };
       events.push({
-        en: `The parcel "${parcel}" is ${fate}.`,
+        en: `Parcel "${parcel}" is ${fate}.`,
         zh: `包裹“${parcel}”${fate === "lost" ? "丢失" : "寄出"}。`,
       });
     } else if (text !== undefined) {
@@ -117,79 +118,94 @@ function describeRound(round: readonly Order[], printed: readonly string[]): Tex
   return events;
 }
 
-function findParcelFault(paid: readonly string[], printed: readonly string[]): Text | null {
+function findParcelFault(paid: readonly string[], printed: readonly string[]): Observation | null {
   for (const parcel of listParcels(printed, "shipped|lost")) {
     const text = parcel.join(" ");
     if (parcel.length !== parcelSize)
       return {
-        en: `the parcel "${text}" should be ${parcelSize} orders, with spaces between them`,
+        reason: "wrong-parcel-size",
+        en: `parcel "${text}" should contain ${parcelSize} orders separated by spaces`,
         zh: `包裹“${text}”应该是用空格隔开的 ${parcelSize} 个订单`,
       };
     const other = parcel.find((id) => !paid.includes(id));
     if (other !== undefined)
       return {
-        en: `the parcel "${text}" has ${other}, which is not a paid order`,
+        reason: "unpaid-order",
+        en: `parcel "${text}" contains ${other}, which is not a paid order`,
         zh: `包裹“${text}”里的 ${other} 不是已付款的订单`,
       };
   }
   return null;
 }
 
-function findOrderFault({ paid, cancelled, losesParcel }: Orders, printed: readonly string[]): Text | null {
+function findOrderFault({ paid, cancelled, losesParcel }: Orders, printed: readonly string[]): Observation | null {
   const shipped = listParcels(printed, "shipped").flat();
   const lost = listParcels(printed, "lost").flat();
   if (shipped.length + lost.length === 0)
     return {
-      en: `${paid.length} paid orders arrived, but your bolt emitted no parcel`,
+      reason: "no-parcel",
+      en: `${paid.length} paid orders arrived, but your bolt did not emit a parcel`,
       zh: `已经收到 ${paid.length} 个已付款的订单，你的 bolt 却没有发出包裹`,
     };
   const countEvents = (id: string, event: string) => count(printed, `order ${id}: ${event}`);
   const all = [...paid, ...cancelled];
   const missing = paid.filter((id) => !shipped.includes(id));
-  const faults: readonly (readonly [id: string | undefined, en: string, zh: string])[] = [
+  const faults: readonly (readonly [id: string | undefined, reason: string, en: string, zh: string])[] = [
     [
       findEarlyAck(printed),
-      "was in a lost parcel, but the spout got an ack for it. It was acked too early, or the parcel is not anchored to it",
+      "early-ack",
+      "was in a lost parcel, but the spout received an ack for it. Either it was acked too early, or the parcel is not anchored to it",
       "所在的包裹丢了，spout 却收到了它的 ack。要么 ack 得太早，要么包裹没有锚定到它",
     ],
     [
       cancelled.find((id) => countEvents(id, "given up") > 0),
-      "is cancelled, but your bolt fails it again and again. A fail asks for a replay",
+      "cancelled-failed",
+      "is cancelled, but your bolt keeps failing it. Failing a tuple makes the spout replay it",
       "已取消，你的 bolt 却一再对它调用 fail。fail 的意思是要求重发",
     ],
     [
       all.find((id) => countEvents(id, "given up") > 0),
-      "failed again and again. A fail asks for a replay",
+      "keeps-failing",
+      "failed repeatedly. Failing a tuple makes the spout replay it",
       "一再失败。fail 的意思是要求重发",
     ],
     [
       missing.find((id) => lost.includes(id) && countEvents(id, "failed") >= count(lost, id)),
+      "not-repacked",
       "was replayed after its parcel was lost, but was not packed again",
       "在包裹丢失后重发了，却没有再被打包",
     ],
     [
       missing.find((id) => lost.includes(id) && countEvents(id, "timed out") > 0),
-      "was in a lost parcel, but timed out instead of failing: the parcel is not anchored to it",
+      "missing-anchor",
+      "was in a lost parcel, but timed out instead of failing because the parcel is not anchored to it",
       "所在的包裹丢了，它却没有失败，而是超时了：包裹没有锚定到它",
     ],
-    [paid.find((id) => count(shipped, id) > 1), "was shipped more than once", "寄出了不止一次"],
+    [paid.find((id) => count(shipped, id) > 1), "shipped-twice", "was shipped more than once", "寄出了不止一次"],
     [
       cancelled.find((id) => countEvents(id, "timed out") > 0),
-      "is cancelled, and timed out: your bolt did not ack it right away, or acked it twice",
+      "cancelled-timed-out",
+      "is cancelled but timed out: your bolt either did not ack it immediately or acked it twice",
       "已取消，却超时了：你的 bolt 没有及时 ack 它，或者 ack 了两次",
     ],
     [
       all.find((id) => countEvents(id, "timed out") > 0),
-      "timed out: your bolt never acked it, or acked it twice",
+      "timed-out",
+      "timed out: your bolt either never acked it or acked it twice",
       "超时了：你的 bolt 没有 ack 它，或者 ack 了两次",
     ],
-    [missing[0], "was never shipped", "一直没有寄出"],
-    [all.find((id) => countEvents(id, "acked") === 0), "got no ack", "没有得到 ack"],
+    [missing[0], "never-shipped", "was never shipped", "一直没有寄出"],
+    [all.find((id) => countEvents(id, "acked") === 0), "missing-ack", "was never acked", "没有得到 ack"],
   ];
-  for (const [id, en, zh] of faults) if (id !== undefined) return { en: `order ${id} ${en}`, zh: `订单 ${id} ${zh}` };
+  for (const [id, reason, en, zh] of faults)
+    if (id !== undefined) return { reason: reason, en: `order ${id} ${en}`, zh: `订单 ${id} ${zh}` };
   return lost.length > 0 || !losesParcel
     ? null
-    : { en: "ShipBolt has lost no parcel. Restore it", zh: "ShipBolt 没有丢任何包裹，请把它恢复原样" };
+    : {
+        reason: "no-parcel-lost",
+        en: "ShipBolt did not lose any parcels. Restore its original code",
+        zh: "ShipBolt 没有丢任何包裹，请把它恢复原样",
+      };
 }
 
 /** Returns an order that the spout considers done, although its last parcel was lost. */

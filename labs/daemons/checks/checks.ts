@@ -4,6 +4,7 @@ import {
   describeNotRunning,
   formatProcess,
   type LabCluster,
+  type Observation,
   pause,
   pluralize,
   type StepResult,
@@ -15,7 +16,8 @@ const expectedWorkers = 2;
 const growthMs = 6000;
 const pollIntervalMs = 500;
 const workersEnded = {
-  en: "but a worker has ended, too. Type storm-lab lab reset step",
+  reason: "worker-exited",
+  en: "a worker has also exited. Run `storm-lab lab reset step`",
   zh: "但有 worker 也结束了。请输入 storm-lab lab reset step",
 };
 
@@ -58,7 +60,10 @@ export async function checkCounting({ cluster }: CheckContext): Promise<StepResu
   const more = await measureGrowth(cluster, workers);
   return {
     met: workers.length >= expectedWorkers && more > 0,
-    expected: { en: "words runs on 2 workers and counts", zh: "words 在 2 个 worker 上运行并在计数" },
+    expected: {
+      en: 'topology "words" is running on 2 workers and counting words',
+      zh: "words 在 2 个 worker 上运行并在计数",
+    },
     seen: workers.length === 0 ? describeNotRunning(topology) : describeProgress(workers, more),
     where: "storm-lab list   storm-lab ps",
   };
@@ -69,10 +74,10 @@ export async function checkRunsWithoutNimbus(context: CheckContext): Promise<Ste
   const states = rows.filter(({ role }) => role === "nimbus").map(({ state }) => state);
   const isDead = !states.includes("running") && !states.includes("paused");
   const alive = states.includes("paused")
-    ? { en: "nimbus is only paused: kill it", zh: "nimbus 只是暂停了：请杀掉它" }
-    : { en: "nimbus lives", zh: "nimbus 还活着" };
-  const life = isDead ? { en: "nimbus is dead", zh: "nimbus 已经崩溃了" } : alive;
-  const expected = { en: "nimbus is dead, and words are counted", zh: "nimbus 崩溃了，单词仍在计数" };
+    ? { reason: "nimbus-paused", en: "nimbus is only paused; kill it instead", zh: "nimbus 只是暂停了：请杀掉它" }
+    : { reason: "nimbus-running", en: "nimbus is still running", zh: "nimbus 还活着" };
+  const life = isDead ? { en: "nimbus is down", zh: "nimbus 已经崩溃了" } : alive;
+  const expected = { en: "nimbus is down, and the topology keeps counting words", zh: "nimbus 崩溃了，单词仍在计数" };
   return { ...(await checkStillCounting(context, "kill-nimbus", rows, isDead, life)), expected };
 }
 
@@ -84,19 +89,20 @@ export async function checkRunsWithoutSupervisor(context: CheckContext): Promise
   const all = rows.filter(({ role }) => role === "supervisor").length;
   const life =
     dead.length === 0
-      ? { en: "every supervisor lives", zh: "所有 supervisor 都活着" }
+      ? { reason: "supervisors-running", en: "all supervisors are still running", zh: "所有 supervisor 都活着" }
       : {
-          en: `dead: ${dead.join(", ")}; nimbus knows ${supervisors.length} of ${all}`,
+          en: `down: ${dead.join(", ")}; nimbus lists ${supervisors.length} of ${all} supervisors`,
           zh: `已经崩溃了：${dead.join("、")}；nimbus 知道 ${all} 个中的 ${supervisors.length} 个`,
         };
   const isNoticed = dead.length > 0 && supervisors.length === all - dead.length;
   const expected = {
-    en: "a dead supervisor, whose worker goes on",
+    en: "a supervisor is down, and its worker keeps running",
     zh: "一个 supervisor 崩溃了，它的 worker 继续运行",
   };
   if (dead.length === all) {
     const seen = {
-      en: "all supervisors are dead, but the next step needs one. Type storm-lab start supervisor2",
+      reason: "all-supervisors-down",
+      en: "all supervisors are down, but the next step needs one. Run `storm-lab start supervisor2`",
       zh: "所有 supervisor 都崩溃了，但下一步还需要一个。请输入 storm-lab start supervisor2",
     };
     return { met: false, expected, seen, where: "storm-lab ps" };
@@ -110,17 +116,17 @@ async function checkStillCounting(
   step: string,
   rows: readonly Row[],
   isBroken: boolean,
-  life: StepResult["seen"],
+  life: Observation,
 ): Promise<Omit<StepResult, "expected">> {
   const workers = filterWorkers(rows);
   const more = isBroken ? await measureGrowth(cluster, workers) : 0;
   const before = (baselines.get(step) ?? []) as readonly string[];
   const areSame = before.length > 0 && before.every((pid) => workers.map(formatProcess).includes(pid));
   const met = isBroken && areSame && more > 0;
-  const { en, zh } = areSame ? describeProgress(workers, more) : workersEnded;
+  const { reason, en, zh } = areSame ? describeProgress(workers, more) : workersEnded;
   return {
     met,
-    seen: isBroken ? { en: `${life.en}; ${en}`, zh: `${life.zh}；${zh}` } : life,
+    seen: isBroken ? { reason: reason, en: `${life.en}; ${en}`, zh: `${life.zh}；${zh}` } : life,
     where: "storm-lab ps   storm-lab logs words",
     ...(met ? { actual: "2" } : {}),
   };
@@ -128,13 +134,25 @@ async function checkStillCounting(
 
 export async function checkKnownAgain({ cluster, baselines }: CheckContext): Promise<StepResult> {
   const rows = await cluster.listProcesses();
-  const expected = { en: "nimbus leads again, and knows words", zh: "nimbus 重新当选 leader，并且认得 words" };
+  const expected = {
+    en: 'nimbus is the leader again and lists topology "words"',
+    zh: "nimbus 重新当选 leader，并且认得 words",
+  };
   const where = "storm-lab list";
   if (filterRunning(rows).every(({ role }) => role !== "nimbus"))
-    return { met: false, expected, seen: { en: "no nimbus runs", zh: "没有 nimbus 在运行" }, where };
+    return {
+      met: false,
+      expected,
+      seen: { reason: "nimbus-down", en: "nimbus is not running", zh: "没有 nimbus 在运行" },
+      where,
+    };
   const known = await cluster.findTopology(topology);
   if (known === null) {
-    const seen = { en: "nimbus runs, and knows no words", zh: "nimbus 在运行，但不认得 words" };
+    const seen = {
+      reason: "topology-unknown",
+      en: 'nimbus is running, but does not list topology "words"',
+      zh: "nimbus 在运行，但不认得 words",
+    };
     return { met: false, expected, seen, where };
   }
   const before = (baselines.get("back") ?? []) as readonly string[];
@@ -145,7 +163,7 @@ export async function checkKnownAgain({ cluster, baselines }: CheckContext): Pro
     met,
     expected,
     seen: {
-      en: `${known.id} is ${known.status}, ${same} of ${before.length} workers are the same processes`,
+      en: `topology "${known.id}" is ${known.status}; worker processes unchanged: ${same} of ${before.length}`,
       zh: `${known.id} 的状态是 ${known.status}，${before.length} 个 worker 中有 ${same} 个还是原来的进程`,
     },
     where,
@@ -165,18 +183,29 @@ export async function checkWorkersMoved({ cluster, baselines }: CheckContext): P
   const haveMoved = left.length > 0 && isElsewhere && workers.length >= before.length;
   // A worker's process exists long before it processes tuples.
   const met = haveMoved && (await cluster.readPublished(workers[0]?.topology ?? "")).length >= before.length;
-  const advice =
+  const advice: Observation =
     orphaned.length === 0
-      ? { en: ". Every supervisor lives: kill supervisor1 first", zh: "。所有 supervisor 都活着：请先杀掉 supervisor1" }
+      ? {
+          reason: "supervisors-running",
+          en: ". All supervisors are still running, so kill supervisor1 first",
+          zh: "。所有 supervisor 都活着：请先杀掉 supervisor1",
+        }
       : { en: "", zh: "" };
   return {
     met,
     isUnfinished: haveMoved && !met,
-    expected: { en: "all workers where a supervisor lives", zh: "所有 worker 都在有 supervisor 的节点上" },
+    expected: {
+      en: "all workers are on nodes that have a running supervisor",
+      zh: "所有 worker 都在有 supervisor 的节点上",
+    },
     seen: haveMoved
-      ? { en: `moved away from ${left.join(", ")}: ${addresses}`, zh: `已从 ${left.join("、")} 搬走：${addresses}` }
+      ? {
+          en: `the workers moved away from ${left.join(", ")} and are now running on ${addresses}`,
+          zh: `已从 ${left.join("、")} 搬走：${addresses}`,
+        }
       : {
-          en: `no worker has moved; running: ${addresses || "none"}${advice.en}`,
+          reason: ["no-worker-moved", advice.reason],
+          en: `no worker has moved; running workers: ${addresses || "none"}${advice.en}`,
           zh: `还没有 worker 搬走；正在运行：${addresses || "无"}${advice.zh}`,
         },
     where: "storm-lab ps",
@@ -188,9 +217,9 @@ function listDeadSupervisors(rows: readonly Row[]): Row[] {
   return rows.filter(({ role, state }) => role === "supervisor" && state === "stopped");
 }
 
-function describeProgress(workers: readonly Row[], more: number): StepResult["seen"] {
+function describeProgress(workers: readonly Row[], more: number): Observation {
   return {
-    en: `${pluralize(workers.length, "worker")}, ${more} more words counted just now`,
+    en: `${pluralize(workers.length, "worker")} counted ${pluralize(more, "more word")} during this check`,
     zh: `${workers.length} 个 worker，刚才又数了 ${more} 个单词`,
   };
 }

@@ -7,39 +7,43 @@ export const mistakes: Mistakes = {
     {
       name: "forgets --name",
       actions: [["submit", "topology.ts"]],
-      fails: /^topology "words" is not running/,
+      fails: { reason: "not-running", values: ["words"] },
       undo: [["kill", "five-minutes", "-w", "0"]],
     },
   ],
-  "kill-nimbus": [{ name: "pauses nimbus", actions: [["fault", "pause", "nimbus"]], fails: /^nimbus is only paused/ }],
-  back: [{ name: "starts the supervisors", actions: [["start", "supervisor"]], fails: /^no nimbus runs/ }],
+  "kill-nimbus": [
+    { name: "pauses nimbus instead of killing it", actions: [["fault", "pause", "nimbus"]], fails: "nimbus-paused" },
+  ],
+  back: [
+    { name: "starts the supervisors instead of nimbus", actions: [["start", "supervisor"]], fails: "nimbus-down" },
+  ],
   "kill-supervisor": [
     {
       name: "kills all supervisors",
       actions: [["fault", "kill", "supervisor"]],
-      fails: /^all supervisors are dead/,
+      fails: "all-supervisors-down",
       undo: [["start", "supervisor"]],
     },
   ],
   "kill-workers": [
     {
-      name: "starts the supervisor first",
+      name: "restarts the supervisor first",
       actions: [["start", "supervisor1"]],
-      fails: /Every supervisor lives/,
+      fails: { reason: ["no-worker-moved", "supervisors-running"] },
       undo: [["fault", "kill", "supervisor1"]],
     },
   ],
   exercise: [
     {
-      name: "does not start the supervisor",
+      name: "does not restart the supervisor",
       actions: [{ write: "answer.txt", text: "supervisor1 0x1 0x2\n" }],
-      fails: /^not running: supervisor1/,
+      fails: { reason: "daemons-down", values: ["supervisor1"] },
       holdMs: 0,
     },
     {
-      name: "takes the process's name for its id",
+      name: "uses the process name as the supervisor ID",
       actions: [["start"], createWaitingAnswerAction((values) => values.with(0, "supervisor1"))],
-      fails: /^supervisor1 is not the id of the supervisor/,
+      fails: { reason: "wrong-value-1", values: ["supervisor1"] },
       holdMs: 0,
     },
   ],

@@ -3,8 +3,8 @@ import {
   type Action,
   type CheckContext,
   createAnswerAction,
+  type Observation,
   type Question,
-  type Text,
   waitFor,
   type ZooKeeperReader,
 } from "storm-lab/lab";
@@ -15,17 +15,17 @@ const registration = { what: "the supervisor's registration", intervalMs: 500, t
 
 export const question: Question = {
   asks: [
-    { en: "the id of the supervisor that has registered last", zh: "最后登记的 supervisor 的 id" },
-    { en: "the session on which its entry depends", zh: "它的登记所依赖的会话" },
+    { en: "the ID of the supervisor that registered most recently", zh: "最后登记的 supervisor 的 id" },
+    { en: "the session that owns that supervisor's znode", zh: "它的登记所依赖的会话" },
     {
-      en: `the zxid of the write that last moved a worker of ${topology}`,
+      en: `the zxid of the last write that moved a worker of topology "${topology}"`,
       zh: `最近一次移动 ${topology} 的 worker 的那次写入的 zxid`,
     },
   ],
   method: {
     en:
-      "storm-lab zk stat shows each znode below /storm/supervisors. Take the name and the ephemeralOwner of the one with " +
-      "the highest cZxid, and then the mZxid of the topology's znode below /storm/assignments.",
+      "Run `storm-lab zk stat` on each znode under /storm/supervisors. Take the name and ephemeralOwner of the one with " +
+      "the highest cZxid, and then the mZxid of the topology's znode under /storm/assignments.",
     zh:
       "用 storm-lab zk stat 查看 /storm/supervisors 下的各个节点，取 cZxid 最大的那个的名字和 ephemeralOwner；" +
       "再取 /storm/assignments 下这个 topology 的节点的 mZxid。",
@@ -42,12 +42,13 @@ export function createWaitingAnswerAction(change?: (values: readonly string[]) =
   return createAnswerAction({ ...question, findAnswer: waitForAnswer }, change);
 }
 
-async function findAnswer({ cluster }: CheckContext): Promise<readonly string[] | Text> {
+async function findAnswer({ cluster }: CheckContext): Promise<readonly string[] | Observation> {
   const daemons = (await cluster.listProcesses()).filter(({ role }) => role !== "worker");
   const stopped = daemons.flatMap(({ id, state }) => (state === "running" ? [] : [id]));
   if (stopped.length > 0)
     return {
-      en: `not running: ${stopped.join(", ")}. Type storm-lab start`,
+      reason: "daemons-down",
+      en: `some daemons are not running: ${stopped.join(", ")}. Run \`storm-lab start\``,
       zh: `没有运行：${stopped.join("、")}。请输入 storm-lab start`,
     };
   const running = await cluster.findTopology(topology);
@@ -61,11 +62,12 @@ export async function readTraces(
   root: string,
   topologyId: string | undefined,
   supervisors: number,
-): Promise<readonly string[] | Text> {
+): Promise<readonly string[] | Observation> {
   const assignment = topologyId === undefined ? null : await client.exists(`${root}/assignments/${topologyId}`);
   if (assignment === null || assignment.mzxid === assignment.czxid)
     return {
-      en: `${topology} is gone, or none of its workers has moved. Submit it if necessary, and make a worker move as before`,
+      reason: "no-worker-moved",
+      en: `topology "${topology}" is not running, or none of its workers has moved. Resubmit it if necessary, then move a worker as before`,
       zh: `${topology} 已经不在了，或者它的 worker 还没有搬动过。如有必要请重新提交，再像刚才那样让一个 worker 搬走`,
     };
   const entries = [];
@@ -75,7 +77,11 @@ export async function readTraces(
   }
   const [newest] = entries.sort((a, b) => b.czxid - a.czxid);
   if (newest === undefined || entries.length < supervisors)
-    return { en: "a supervisor has not registered yet", zh: "有一个 supervisor 还没有登记" };
+    return {
+      reason: "supervisor-unregistered",
+      en: "a supervisor has not registered yet",
+      zh: "有一个 supervisor 还没有登记",
+    };
   return [newest.id, formatHex(newest.ephemeralOwner), formatHex(assignment.mzxid)];
 }
 

@@ -5,6 +5,7 @@ import {
   deriveSeed,
   describeNotRunning,
   findProgramError,
+  type Observation,
   refuse,
   runStudentProgram,
   type StepVerdict,
@@ -18,7 +19,7 @@ const retryMs = 30_000;
 /** Creates the check, which runs `storm-lab run` with `program` and a page. */
 export function createClientCheck(...program: readonly string[]): Check {
   const expected = {
-    en: "your client prints the cluster's answer for any page",
+    en: "your client prints the cluster's result for any URL",
     zh: "对任意网页，你的客户端都能打印出集群给出的结果",
   };
   let last: { readonly key: string; readonly untilMs: number; readonly verdict: StepVerdict } | null = null;
@@ -47,22 +48,34 @@ async function runClient(
   const { lines, compileError, isFinished } = await runStudentProgram(context, [...program, page]);
   if (compileError !== null) return { verdict: { met: false, seen: compileError }, isFinal: true };
   const hasCalled = (await countCalls()) > before;
-  const calls = hasCalled
+  const calls: Observation = hasCalled
     ? { en: "", zh: "" }
-    : { en: "; the server got no call of reach", zh: "；服务器没有收到对 reach 的调用" };
+    : { reason: "no-call", en: '; the DRPC server received no call to "reach"', zh: "；服务器没有收到对 reach 的调用" };
   const answer = lines.find((line) => line.startsWith(`${page} -> `))?.split(" -> ")[1];
   if (answer !== undefined) {
     const right = `${reachOf(page)}`;
     const seen = {
-      en: `the client prints ${answer} for ${page}, whose reach is ${right}${calls.en}`,
+      reason: ["wrong-result", calls.reason],
+      en: `the client printed ${answer} for ${page}, whose reach is ${right}${calls.en}`,
       zh: `${page} 的 reach 是 ${right}，客户端打印的是 ${answer}${calls.zh}`,
     };
     return { verdict: { met: hasCalled && answer === right, seen }, isFinal: true };
   }
   const last = lines.at(-1) ?? "";
-  const error = findProgramError(lines) ?? { en: last, zh: last };
+  const error: Observation = findProgramError(lines) ?? { en: last, zh: last };
   const verdict = isFinished
-    ? refuse(`the client has printed no answer: ${error.en}`, `客户端没有打印结果：${error.zh}`)
-    : { ...noAnswer, seen: { en: `the client has not ended${calls.en}`, zh: `客户端还没有结束${calls.zh}` } };
+    ? refuse(
+        ["no-result", error.reason],
+        `the client did not print a result: ${error.en}`,
+        `客户端没有打印结果：${error.zh}`,
+      )
+    : {
+        ...noAnswer,
+        seen: {
+          reason: "client-running",
+          en: `the client has not exited${calls.en}`,
+          zh: `客户端还没有结束${calls.zh}`,
+        },
+      };
   return { verdict, isFinal: false };
 }

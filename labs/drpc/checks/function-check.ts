@@ -3,10 +3,10 @@ import {
   type Check,
   type CheckContext,
   describeNotRunning,
+  type Observation,
   refuse,
   type StepResult,
   type StepVerdict,
-  type Text,
   type UiTopology,
 } from "storm-lab/lab";
 
@@ -41,9 +41,10 @@ export const noAnswer: StepVerdict = {
   met: false,
   isUnfinished: true,
   seen: {
+    reason: "no-response",
     en:
-      "the call has got no answer yet. If this lasts: is the function's name right, does each tuple begin with the request id, " +
-      "and does the last bolt emit a result?",
+      "the call has not returned yet. If this persists, check that the function name is correct, " +
+      "that every tuple starts with the request ID, and that the last bolt emits a result",
     zh: "调用还没有得到结果。如果一直这样，请检查：函数名对不对？每个 tuple 的第一个值是不是请求 id？最后一个 bolt 有没有发出结果？",
   },
 };
@@ -69,14 +70,17 @@ export function createFunctionCheck({ name, judge, ...texts }: FunctionCheck): C
 }
 
 /** Returns a sentence to append to a wrong answer, if the last bolt's grouping can explain it. */
-export function explainLastBolt(chain: readonly ChainBolt[]): Text | null {
+export function explainLastBolt(chain: readonly ChainBolt[]): Observation | null {
   const last = chain.at(-1);
   if (last === undefined || last.tasks === 1) return null;
   // The student chooses the name of the request id's field.
   if (last.fields.length === 1 && /id|req|call/i.test(last.fields.join())) return null;
   const grouping = formatGrouping(last);
   return {
-    en: `. The last bolt has ${last.tasks} tasks and the grouping ${grouping}. Only one of them answers, so group by the request id alone`,
+    reason: "last-bolt-grouping",
+    en:
+      `. The last bolt has ${last.tasks} tasks and uses ${grouping} grouping. ` +
+      "Only one task's result is returned, so group by the request ID alone",
     zh: `。最后一个 bolt 有 ${last.tasks} 个 task，grouping 是 ${grouping}。给出结果的只是其中一个，所以它只能按请求 id 分组`,
   };
 }
@@ -101,13 +105,14 @@ async function readChain({ cluster }: CheckContext, { id, bolts }: UiTopology): 
 function findChainFault(chain: readonly ChainBolt[]): StepVerdict | null {
   if (chain.some(({ tasks }) => tasks === 0))
     return {
-      ...refuse("the topology's tasks have not started yet", "topology 的 task 还没有启动"),
+      ...refuse("tasks-starting", "the topology's tasks have not started yet", "topology 的 task 还没有启动"),
       isUnfinished: true,
     };
   const number = 1 + chain.findIndex(({ grouping }, index) => index > 0 && grouping === null);
   if (number === 0) return null;
   return refuse(
-    `bolt number ${number} has no grouping, so it gets no tuples`,
+    "missing-grouping",
+    `bolt ${number} in the chain has no grouping, so it receives no tuples`,
     `第 ${number} 个 bolt 没有 grouping，所以收不到 tuple`,
   );
 }

@@ -64,9 +64,9 @@ export const inJava: JavaParts = {
   mistakes: {
     batch: [
       {
-        name: "sets no grouping",
+        name: "does not set a grouping",
         actions: [...batch, noGrouping, [...submit(reach), "--no-wait"]],
-        fails: /^bolt number 3 has no grouping/,
+        fails: { reason: "missing-grouping", values: [3] },
       },
     ],
     kill: mistakes.kill ?? [],

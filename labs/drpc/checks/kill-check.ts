@@ -35,22 +35,31 @@ export async function checkOutlivesWorkers(
   const late = bad === "lost" ? 0 : now.late - (before?.late ?? 0);
   const failed = now[bad] - (before?.[bad] ?? 0);
   const expected = {
-    en: "workers end while reach is called, and new ones answer",
+    en: 'workers are killed during calls to "reach", and new workers take over',
     zh: "reach 正在被调用时 worker 结束了，之后新的 worker 能回答调用",
   };
   const unmet = { met: false, expected, where: "storm-lab ps" };
   if ((await context.cluster.findTopology(reach)) === null) return { ...unmet, seen: describeNotRunning(reach) };
   if (ended.length === 0)
-    return { ...unmet, seen: { en: "no worker of reach-drpc has ended", zh: "reach-drpc 的 worker 都还在" } };
+    return {
+      ...unmet,
+      seen: {
+        reason: "no-worker-exited",
+        en: 'no worker of topology "reach-drpc" has exited',
+        zh: "reach-drpc 的 worker 都还在",
+      },
+    };
   const lateCalls =
-    late > 0 ? { en: `, that were answered late: ${late}`, zh: `，${late} 个晚了一些才得到结果` } : { en: "", zh: "" };
-  const describe = (en = "", zh = "") => ({
-    en: `${pluralize(ended.length, "worker")} ended; calls that failed: ${failed}${lateCalls.en}${en}`,
+    late > 0 ? { en: `; late responses: ${late}`, zh: `，${late} 个晚了一些才得到结果` } : { en: "", zh: "" };
+  const describe = (reason?: string, en = "", zh = "") => ({
+    reason: reason,
+    en: `${pluralize(ended.length, "worker")} exited; failed calls: ${failed}${lateCalls.en}${en}`,
     zh: `${ended.length} 个 worker 结束了；${failed} 个调用失败${lateCalls.zh}${zh}`,
   });
   if (late + failed <= 0) {
     const seen = describe(
-      ". A call that hangs counts only after its timeout. If none was running, repeat the step",
+      "no-call-affected",
+      ". A hanging call is counted only after it times out. If no call was in progress, repeat the step",
       "。卡住的调用要等到超时才会被计入。如果当时没有调用在进行，请重做这一步",
     );
     return { ...unmet, seen, waitsFor: { en: "waiting for a late or failed call", zh: "正在等待迟到或失败的调用" } };
@@ -61,7 +70,7 @@ export async function checkOutlivesWorkers(
       ...unmet,
       isUnfinished: true,
       waitsFor: { en: "waiting for a new worker", zh: "正在等待新的 worker" },
-      seen: describe(". No new worker has answered yet", "。新的 worker 还没有回答"),
+      seen: describe("no-new-worker", ". No new worker has responded yet", "。新的 worker 还没有回答"),
     };
   return { ...unmet, met: true, seen: describe() };
 }

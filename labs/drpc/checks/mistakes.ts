@@ -14,53 +14,53 @@ const editExercise = (from: string, to: string): Action[] => [
 export const mistakes: Mistakes = {
   here: [
     {
-      name: "puts the mark first",
+      name: "puts the exclamation mark first",
       actions: [...edits.here, answerWith('"!" + tuple.getString(1)')],
-      fails: /: !hello$/,
+      fails: { reason: "wrong-result", values: [": !hello"] },
     },
   ],
   answer: [
     {
-      name: "always answers hello!",
+      name: 'always returns "hello!"',
       actions: [answerWith('"hello!"'), ["submit", "exclamation.ts", "exclamation-drpc"]],
-      fails: /must come from the argument/,
+      fails: "argument-ignored",
       undo: [["kill", "exclamation-drpc", "-w", "0"]],
     },
   ],
   batch: [
     {
-      name: "counts tuples",
+      name: "counts tuples instead of people",
       actions: [...edits.batch, edit("partial-uniquer.ts", "tuple.getNumber(1)", "this.followers.size"), submitReach],
-      fails: /the number of tuples/,
+      fails: "counted-tuples",
     },
   ],
   client: [
     {
       name: "ignores the argument",
       actions: [...edits.client, edit("ask.ts", '"reach", url', '"reach", "http://baidu.com"')],
-      fails: /^the client prints 8340 /,
+      fails: { reason: "wrong-result", values: [8340] },
     },
   ],
   shared: [
     {
-      name: "never empties the set",
+      name: "never clears the set",
       actions: [...edits.shared.slice(0, -1), submitSlow],
-      fails: /people of another call/,
+      fails: "stale-set",
     },
   ],
-  parts: [{ name: "keeps the shared set", actions: [...divide, submitSlow], fails: /still share the set/ }],
+  parts: [{ name: "keeps the shared set", actions: [...divide, submitSlow], fails: "shared-set" }],
   once: [
     {
-      name: "groups by id alone",
+      name: "groups by the request ID alone",
       actions: [...edits.once, edit("reach-topology.ts", ', "follower"', ""), submitReach],
-      fails: /one task counts the whole call/,
+      fails: "single-task-per-call",
     },
   ],
   exercise: [
     {
       name: "shuffles the votes",
       actions: editExercise('fieldsGrouping(["id", "vote"])', "shuffleGrouping()"),
-      fails: /only a part of .* shuffle/,
+      fails: { reason: "partial-count", values: ["shuffle"] },
     },
     {
       name: "keeps the votes of all calls in one map",
@@ -68,14 +68,14 @@ export const mistakes: Mistakes = {
         "private readonly votes = new Map<string, number>();",
         "static all = new Map();\n  get votes() { return FindLeader.all; }",
       ),
-      fails: /remain from an earlier call/,
+      fails: "excess-votes",
     },
   ],
   kill: [
     {
-      name: "kills while nobody calls",
+      name: "kills the workers while no call is in progress",
       actions: [["fault", "kill", "worker"]],
-      fails: /If none was running/,
+      fails: "no-call-affected",
       // A successful call shows that the workers have restarted.
       undo: [callReach],
       resetsStep: true,

@@ -3,7 +3,7 @@
  * the new epoch that follows it: a final vote stands for a follower's promise.
  */
 import { inspect } from "node:util";
-import type { Label, RunEvent, Text, Violation } from "storm-lab/lab";
+import type { Label, Observation, RunEvent, Violation } from "storm-lab/lab";
 import type { Server, Vote } from "../solution/election.ts";
 import {
   checkStaleLeader,
@@ -31,7 +31,7 @@ export class ElectionRun {
   readonly #reigns = new Map<number, Leadership>();
   #inFlight: { readonly to: number; readonly vote: Vote; readonly sent: number }[] = [];
   #eventCount = 0;
-  #worseChoice: Text | null = null;
+  #worseChoice: Observation | null = null;
   #violated: Violation | null = null;
 
   constructor(
@@ -61,9 +61,9 @@ export class ElectionRun {
     const { steps, isolated, hasEpochs } = this.#scenario;
     for (const member of this.#members) {
       const { id, zxid, isUp } = member;
-      const { en, zh } = isolated.includes(id) ? { en: ", behind a cut", zh: "，在断网的另一侧" } : { en: "", zh: "" };
+      const { en, zh } = isolated.includes(id) ? { en: ", partitioned", zh: "，在断网的另一侧" } : { en: "", zh: "" };
       if (isUp) this.#addNote("start", id, { en: `zxid ${zxid}${en}`, zh: `zxid ${zxid}${zh}` });
-      else this.#addNote("death", id, { en: `zxid ${zxid}, dead`, zh: `zxid ${zxid}，已宕机` });
+      else this.#addNote("death", id, { en: `zxid ${zxid}, down`, zh: `zxid ${zxid}，已宕机` });
     }
     for (const member of this.#members) if (member.isUp) this.#begin(member, 1);
     for (const step of steps) if (this.#violated === null) this.#take(step);
@@ -94,12 +94,12 @@ export class ElectionRun {
       // The epoch is persistent, so a restarted server never votes again in the same epoch.
       const epoch = member.me.epoch + 1;
       member.isUp = true;
-      this.#addNote("start", member.id, { en: `starts again, in epoch ${epoch}`, zh: `重新启动，进入 epoch ${epoch}` });
+      this.#addNote("start", member.id, { en: `restarts in epoch ${epoch}`, zh: `重新启动，进入 epoch ${epoch}` });
       this.#begin(member, epoch);
     } else if (member?.isUp === true && step[0] === "death") {
       member.isUp = false;
       this.#inFlight = this.#inFlight.filter(({ to }) => to !== member.id);
-      this.#addNote("death", member.id, { en: "dies", zh: "宕机" });
+      this.#addNote("death", member.id, { en: "crashes", zh: "宕机" });
     } else if (member?.isUp === true && step[0] === "timeout") this.#handleTimeout(member, member.me.epoch + 1);
   }
 
@@ -108,7 +108,7 @@ export class ElectionRun {
   }
 
   #handleTimeout(member: Member, epoch: number): void {
-    this.#addNote("note", member.id, { en: `timeout: begins epoch ${epoch}`, zh: `超时：开始 epoch ${epoch}` });
+    this.#addNote("note", member.id, { en: `times out and starts epoch ${epoch}`, zh: `超时：开始 epoch ${epoch}` });
     this.#begin(member, epoch);
   }
 
@@ -128,7 +128,7 @@ export class ElectionRun {
       from: `zk${vote.from}`,
       to: `zk${to}`,
       sent,
-      text: this.#describeVote(vote, { en: "for ", zh: "投 " }),
+      text: this.#describeVote(vote, { en: "vote: ", zh: "投 " }),
     });
     if (kind === "message") this.#handle(this.#members[to - 1] as Member, vote, false);
   }
@@ -151,7 +151,11 @@ export class ElectionRun {
     }
     const vote = getVote(member);
     if (hasChanged)
-      this.#onEvent({ kind: "note", at: `zk${id}`, text: this.#describeVote(vote, { en: "now for ", zh: "现在投 " }) });
+      this.#onEvent({
+        kind: "note",
+        at: `zk${id}`,
+        text: this.#describeVote(vote, { en: "new vote: ", zh: "现在投 " }),
+      });
     const { isolated } = this.#scenario;
     for (const { id: to, isUp } of hasChanged || isNew ? this.#members : [])
       if (to !== id && isUp && isolated.includes(to) === isolated.includes(id))
@@ -163,7 +167,7 @@ export class ElectionRun {
       .map((voter) => `zk${voter}`)
       .join(" ");
     this.#addNote("note", id, {
-      en: `LEADS in epoch ${vote.epoch} (votes: ${voters})`,
+      en: `LEADER in epoch ${vote.epoch} (votes: ${voters})`,
       zh: `成为 epoch ${vote.epoch} 的 LEADER（得票：${voters}）`,
     });
     this.#reigns.set(vote.epoch, reign);
@@ -177,25 +181,31 @@ export class ElectionRun {
     const { choice, epoch } = me as Partial<Server>;
     if (choice?.zxid === undefined || this.#scenario.zxids[choice.id - 1] !== choice.zxid) {
       const got = inspect(choice, { breakLength: Number.POSITIVE_INFINITY });
-      const en = `zk${id} chooses ${got}, but a choice is the id and the zxid of one server.`;
+      const en = `zk${id} chose ${got}, but a choice must be the ID and zxid of the same server.`;
       return createViolation("honest", id, {
+        reason: "invalid-choice",
         en,
         zh: `zk${id} 选了 ${got}，但 choice 应该是同一个服务器的 id 和 zxid。`,
       });
     }
     if (epoch !== before.epoch && !(epoch === received.at(-1)?.epoch && me.epoch > before.epoch)) {
-      const en = `zk${id} goes from epoch ${before.epoch} to ${epoch}, but it may only take a newer epoch from a vote.`;
+      const en = `zk${id} moved from epoch ${before.epoch} to ${epoch}, but a server may only adopt a newer epoch from a vote.`;
       return createViolation("honest", id, {
+        reason: "invalid-epoch",
         en,
         zh: `zk${id} 从 epoch ${before.epoch} 变到了 ${epoch}，但它只能采用选票里更新的 epoch。`,
       });
     }
     if (changes <= changesMax) return null;
-    const en = `zk${id} changes its vote again and again: take a choice only if it is better.`;
-    return createViolation("elected", id, { en, zh: `zk${id} 不停地改票：只有更好的候选人才值得改投。` });
+    const en = `zk${id} keeps changing its vote. Adopt a choice only if it is better than the current one.`;
+    return createViolation("elected", id, {
+      reason: "endless-changes",
+      en,
+      zh: `zk${id} 不停地改票：只有更好的候选人才值得改投。`,
+    });
   }
 
-  #describeVote({ choice, isFinal, epoch }: Vote, { en, zh }: Text): Label {
+  #describeVote({ choice, isFinal, epoch }: Vote, { en, zh }: Observation): Label {
     const name = `zk${choice.id}`;
     const more = this.#scenario.hasEpochs ? `epoch ${epoch}` : `zxid ${choice.zxid}`;
     return {
@@ -204,7 +214,7 @@ export class ElectionRun {
     };
   }
 
-  #addNote(kind: "note" | "death" | "start", id: number, text: Text): void {
+  #addNote(kind: "note" | "death" | "start", id: number, text: Observation): void {
     this.#onEvent({ kind, at: `zk${id}`, text });
   }
 }

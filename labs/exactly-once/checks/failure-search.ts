@@ -1,5 +1,5 @@
 /** Searches for database failures that make the student's `addBatch` miscount, fewest failures first. */
-import { type InputRandom, refuse, type StepVerdict, type Text, withEvents } from "storm-lab/lab";
+import { type InputRandom, type Observation, refuse, type StepVerdict, type Text, withEvents } from "storm-lab/lab";
 
 type Batch = readonly (readonly [customer: string, points: number])[];
 /** The key is URL-encoded, and the numbers are separated by commas. */
@@ -16,7 +16,7 @@ interface Attempt {
 }
 
 /** Calls the student's code. Returns the writes that were saved, and an error that the database did not cause. */
-export type AddBatch = (attempt: Attempt) => Promise<{ writes: readonly Write[]; error: Text | null }>;
+export type AddBatch = (attempt: Attempt) => Promise<{ writes: readonly Write[]; error: Observation | null }>;
 
 /** A failed attempt. If `failsAt` is `never`, all its writes succeed, but the batch's ack is lost. */
 type Failure = Pick<Attempt, "txid" | "failsAt">;
@@ -55,8 +55,8 @@ export async function searchFailures(batches: readonly Batch[], addBatch: AddBat
     const { verdict, next, isAborted } = await play(plan, "afterFailure");
     if (verdict !== null) {
       if (isAborted) return verdict;
-      if ((await play(plan, "always")).verdict === null) return addReason(verdict, isMisledByMemory);
-      return (await play(plan, "never")).verdict === null ? addReason(verdict, reliesOnMemory) : verdict;
+      if ((await play(plan, "always")).verdict === null) return addExplanation(verdict, isMisledByMemory);
+      return (await play(plan, "never")).verdict === null ? addExplanation(verdict, reliesOnMemory) : verdict;
     }
     if (plan.length === 0) singleFailures = next;
     for (const { failure, state } of next) {
@@ -67,22 +67,24 @@ export async function searchFailures(batches: readonly Batch[], addBatch: AddBat
   // Trident also replays a batch without restarting the worker.
   for (const { failure } of singleFailures) {
     const { verdict } = await play([failure], "never");
-    if (verdict !== null) return addReason(verdict, isMisledByMemory);
+    if (verdict !== null) return addExplanation(verdict, isMisledByMemory);
   }
   const runs = plans.length + singleFailures.length;
   const seen = {
-    en: `the points were right in all ${runs} runs, with a failure before and after each write`,
+    en: `the points were correct in all ${runs} runs, with a failure injected before and after each write`,
     zh: `在每次写入的前后制造故障，共运行 ${runs} 次，积分全部正确`,
   };
   return { met: true, seen };
 }
 
 const reliesOnMemory = {
-  en: "Your code relies on a variable that the crash has erased",
+  reason: "relies-on-memory",
+  en: "Your code relies on a variable that was lost in the crash",
   zh: "你的代码依赖某个变量，而崩溃清空了它",
 };
 const isMisledByMemory = {
-  en: "A variable left over from an earlier call has misled your code",
+  reason: "stale-variable",
+  en: "Your code used a stale value left in a variable by an earlier call",
   zh: "之前的调用留下的变量误导了你的代码",
 };
 
@@ -122,14 +124,15 @@ async function playRun(
       const saved = Number(rows.get(name)?.split(",")[0] ?? 0);
       if (saved === total) continue;
       const verdict = refuse(
-        `after batch ${txid}, ${name} should have ${total} points, but has ${saved}`,
+        ["wrong-points", txid === 1 ? "in-first-batch" : undefined],
+        `after batch ${txid}, customer "${name}" should have ${total} points but has ${saved}`,
         `批次 ${txid} 之后，${name} 应该有 ${total} 分，实际是 ${saved} 分`,
       );
-      const reason =
+      const explanation =
         own.length > 0
           ? explainReplay(name, saved > total, written.has(name))
           : explainBatch(name, purchases, saved - (earlier.get(name) ?? 0));
-      return { verdict: withEvents(addReason(verdict, reason), events), next };
+      return { verdict: withEvents(addExplanation(verdict, explanation), events), next };
     }
   }
   return { verdict: null, next };
@@ -144,40 +147,50 @@ function listFailures(txid: number, rows: ReadonlyMap<string, string>, writes: r
   });
 }
 
-function explainReplay(name: string, isTooMany: boolean, wasWritten: boolean): Text {
+function explainReplay(name: string, isTooMany: boolean, wasWritten: boolean): Observation {
   if (isTooMany)
-    return { en: "The replay added points that were already saved", zh: "重发时，已经保存的积分又被加了一次" };
+    return {
+      reason: "replay-counted",
+      en: "The replay added points that had already been saved",
+      zh: "重发时，已经保存的积分又被加了一次",
+    };
   if (wasWritten)
     return {
-      en: `The failed attempt had written ${name}'s row, but the replay left it with too few points`,
+      reason: "replay-undercounted",
+      en: `The failed attempt wrote the row for "${name}", but the replay left it with too few points`,
       zh: `失败的那次尝试写过 ${name} 这一行，但重发之后积分少了`,
     };
   return {
-    en: `The failure came before ${name}'s row was written, and the replay did not make up for it`,
+    reason: "replay-skipped",
+    en: `The failure occurred before the row for "${name}" was written, and the replay did not add the missing points`,
     zh: `故障发生时 ${name} 这一行还没有写入，而重发时也没有补上`,
   };
 }
 
-function explainBatch(name: string, purchases: Batch, growth: number): Text {
+function explainBatch(name: string, purchases: Batch, growth: number): Observation {
   const sum = purchases.flatMap(([customer, points]) => (customer === name ? [points] : [])).join(" + ") || "0";
   return {
-    en: `This batch did not fail, but it changed ${name}'s points by ${growth} instead of ${sum}`,
+    reason: "wrong-sum",
+    en: `This batch did not fail, but it changed the points for "${name}" by ${growth} instead of ${sum}`,
     zh: `这个批次没有出故障，但 ${name} 的积分变化了 ${growth}，而不是 ${sum}`,
   };
 }
 
-function addReason(verdict: StepVerdict, { en, zh }: Text): StepVerdict {
-  return { ...verdict, seen: { en: `${verdict.seen.en}. ${en}`, zh: `${verdict.seen.zh}。${zh}` } };
+function addExplanation(verdict: StepVerdict, { reason, en, zh }: Observation): StepVerdict {
+  return {
+    ...verdict,
+    seen: { reason: [verdict.seen.reason, reason], en: `${verdict.seen.en}. ${en}`, zh: `${verdict.seen.zh}。${zh}` },
+  };
 }
 
-function describeEarlierBatches(last: number): Text {
+function describeEarlierBatches(last: number): Observation {
   return last === 1
     ? { en: "Batch 1 is counted correctly.", zh: "批次 1 的计算正确。" }
     : { en: `Batches 1 to ${last} are counted correctly.`, zh: `批次 1 到 ${last} 的计算都正确。` };
 }
 
 /** `purchases` is null for a replay. */
-function describeAttempt(txid: number, purchases: Batch | null, writes: readonly Write[]): Text {
+function describeAttempt(txid: number, purchases: Batch | null, writes: readonly Write[]): Observation {
   const bought = purchases?.map((purchase) => purchase.join(" ")).join(", ");
   const saved = writes.map(([key, numbers]) => `${decodeURIComponent(key)}=[${numbers}]`).join(", ");
   return {
@@ -186,12 +199,12 @@ function describeAttempt(txid: number, purchases: Batch | null, writes: readonly
   };
 }
 
-function describeFailure(failsAt: number, crashes: boolean): Text {
+function describeFailure(failsAt: number, crashes: boolean): Observation {
   const write = Math.ceil(failsAt / 2);
   const atWrite =
     failsAt % 2 === 0
       ? {
-          en: `The database saves write ${write}, but fails before confirming it.`,
+          en: `The database saves write ${write} but fails before acknowledging it.`,
           zh: `数据库保存了第 ${write} 次写入，但在确认之前出了故障。`,
         }
       : { en: `The database fails before saving write ${write}.`, zh: `数据库在保存第 ${write} 次写入之前出了故障。` };

@@ -44,12 +44,18 @@ export const inJava: JavaParts = {
   ],
   edits: [...writeCount, makeOpaque],
   mistakes: {
-    once: [{ name: "does not submit again", actions: [makeOpaque], fails: /8800 words counted/ }],
+    once: [
+      {
+        name: "does not resubmit the topology",
+        actions: [makeOpaque],
+        fails: { reason: "wrong-count", values: [8800] },
+      },
+    ],
     exercise: [
       {
-        name: "writes a log first, and marks the batch as done last",
+        name: "writes a log first and marks the batch as done last",
         actions: [writeAheadLog],
-        fails: /^after batch 1, .* added points that were already saved$/,
+        fails: { reason: ["wrong-points", "in-first-batch", "replay-counted"] },
         holdMs: 0,
       },
       {
@@ -64,7 +70,7 @@ export const inJava: JavaParts = {
           ),
           javaEdit("Points", " if (row[1] != txid)", ""),
         ],
-        fails: /relies on a variable that the crash has erased$/,
+        fails: "relies-on-memory",
         holdMs: 0,
       },
     ],

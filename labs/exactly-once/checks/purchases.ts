@@ -11,7 +11,7 @@ export function createPointsCheck(driver: readonly string[], topology: string): 
     program: driver,
     where: `storm-lab local ${topology} purchases.txt`,
     expected: {
-      en: "every customer has the right points after each batch, whichever write fails",
+      en: "every customer has the correct points after each batch, no matter which write fails",
       zh: "无论哪次写入出故障，每个批次之后每个顾客的积分都正确",
     },
     search: async (context, random) => {
@@ -21,11 +21,14 @@ export function createPointsCheck(driver: readonly string[], topology: string): 
         const reply = await program.ask(request.join("\t"), callMs);
         if (program.hasEnded()) return { writes: [], error: program.reportExit().seen };
         if (reply === null)
-          return { writes: [], error: { en: "addBatch does not return", zh: "addBatch 一直没有返回" } };
+          return { writes: [], error: { reason: "hangs", en: "addBatch did not return", zh: "addBatch 一直没有返回" } };
         const [saved = "", thrown = ""] = reply.split("\t");
         return {
           writes: [...saved.matchAll(/(\S*)=(\S*)/g)].map(([, key = "", row = ""]) => [key, row]),
-          error: thrown === "" ? null : { en: `addBatch threw ${thrown}`, zh: `addBatch 抛出了 ${thrown}` },
+          error:
+            thrown === ""
+              ? null
+              : { reason: "throws", en: `addBatch threw ${thrown}`, zh: `addBatch 抛出了 ${thrown}` },
         };
       };
       return await searchFailures(generateBatches(random), addBatch);

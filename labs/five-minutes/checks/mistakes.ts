@@ -6,23 +6,28 @@ const submit: Action = ["submit", "topology.ts"];
 const kill: Action = ["kill", "five-minutes", "-w", "0"];
 
 export const mistakes: Mistakes = {
-  up: [{ name: "starts one supervisor", actions: [["start", "supervisor1"]], fails: /^1 supervisor\b/ }],
+  up: [{ name: "starts only one supervisor", actions: [["start", "supervisor1"]], fails: "one-supervisor" }],
   count: [createOneWorkerMistake({ edit: "topology.ts", from: "setNumWorkers(2)", to: "setNumWorkers(1)" }, submit)],
   kill: [
-    { name: "kills the topology", actions: [kill], fails: /^the topology five-minutes is gone/ },
-    { name: "submits it again", actions: [submit], fails: /^five-minutes was submitted again/, resetsStep: true },
+    { name: "kills the topology", actions: [kill], fails: { reason: "topology-killed", values: ["five-minutes"] } },
+    {
+      name: "resubmits the topology",
+      actions: [submit],
+      fails: { reason: "resubmitted", values: ["five-minutes"] },
+      resetsStep: true,
+    },
   ],
   return: { none: "the student only watches" },
   exercise: [
     {
-      name: "thinks that a worker restarts itself",
+      name: "assumes that a worker restarts itself",
       actions: [createAnswerAction(question, ([slot = "", pid = ""]) => [slot, pid, pid])],
-      fails: /^\d+ is not the pid of the process that restarts it/,
+      fails: "wrong-value-3",
     },
   ],
 };
 
 /** `actions` submit the topology with a single worker. */
 export function createOneWorkerMistake(...actions: readonly Action[]) {
-  return { name: "runs on one worker", actions, fails: /^1 worker, [1-9]\d* words/, undo: [kill] };
+  return { name: "uses only one worker", actions, fails: { reason: "too-few-workers", values: [1] }, undo: [kill] };
 }

@@ -6,11 +6,11 @@ export const topology = "five-minutes";
 export const question: Question = {
   asks: [
     { en: "the slot of the spout's worker", zh: "运行 spout 的 slot" },
-    { en: "the pid of that worker", zh: "这个 worker 的 pid" },
-    { en: "the pid of the process that restarts it", zh: "负责重启它的进程的 pid" },
+    { en: "the PID of that worker", zh: "这个 worker 的 pid" },
+    { en: "the PID of the process that restarts that worker", zh: "负责重启它的进程的 pid" },
   ],
   method: {
-    en: "The spout's lines in the log begin with its slot. storm-lab ps has that worker, and the supervisor of its node.",
+    en: "The spout's log lines start with its slot. `storm-lab ps` lists the worker in that slot and the supervisor on the same node.",
     zh: "日志里 spout 打印的行以它的 slot 开头。storm-lab ps 里有这个 worker，以及同一节点上的 supervisor。",
   },
   // Storm's own logs and the JSON output name a slot by its address.
@@ -23,7 +23,8 @@ export const question: Question = {
     const assigned = running?.workers.find(({ componentNumTasks }) => "sentences" in componentNumTasks);
     if (assigned === undefined)
       return {
-        en: `${topology} has no worker. If you have killed the topology, submit it again`,
+        reason: "no-worker",
+        en: `topology "${topology}" has no workers. If you killed it, submit it again`,
         zh: `${topology} 没有 worker。如果你已经终止了它，请重新提交`,
       };
     const slot = cluster.formatSlot(assigned);
@@ -31,7 +32,11 @@ export const question: Question = {
     const worker = rows.find(({ id }) => id === `worker ${slot}`);
     const supervisor = rows.find(({ role, node }) => role === "supervisor" && node === worker?.node);
     if (worker === undefined || supervisor === undefined)
-      return { en: "one of the two processes is not running", zh: "这两个进程里有一个没在运行" };
+      return {
+        reason: "process-not-running",
+        en: "the worker or its supervisor is not running",
+        zh: "这两个进程里有一个没在运行",
+      };
     return [slot, String(worker.pid), String(supervisor.pid)];
   },
 };

@@ -38,7 +38,7 @@ export const inJava: JavaParts = {
       {
         name: "shuffles the prices",
         actions: [{ install: "java/exercise" }, javaEdit("RevenueTopology", "allGrouping", "shuffleGrouping")],
-        fails: /^SL-JAVA-MISTAKE RevenueTopology\.java:\d+: NullPointerException/,
+        fails: { reason: "SL-JAVA-MISTAKE", values: ["RevenueTopology.java", "NullPointerException"] },
         holdMs: 0,
       },
     ],

@@ -1,5 +1,5 @@
 /** The half-right answers that students give in this lab. `lab verify` checks that each one fails. */
-import type { Action, Mistake, Mistakes } from "storm-lab/lab";
+import type { Action, ExpectedFailure, Mistake, Mistakes } from "storm-lab/lab";
 
 const kill: Action = ["kill", "groupings", "-w", "0"];
 const submit: Action = ["submit", "topology.ts"];
@@ -9,62 +9,87 @@ const addEverybody = addBolt(4, 'allGrouping("fruits")', "everybody");
 export const mistakes: Mistakes = {
   shuffle: [
     {
-      name: "runs it without the cluster",
+      name: "runs the topology locally instead of on the cluster",
       actions: [["local", "topology.ts"]],
-      fails: /^topology "groupings" is not running/,
+      fails: { reason: "not-running", values: ["groupings"] },
     },
   ],
   near: [
     resubmitWith(
-      "forgets the line for conf",
-      /Shuffle stays in one worker/,
+      "forgets to disable load-aware messaging",
+      "load-aware",
       addBolt(4, 'localOrShuffleGrouping("fruits")'),
     ),
-    resubmitWith("changes the first bolt", /^no bolt reads by shuffle/, {
-      edit: "topology.ts",
-      from: "shuffleGrouping",
-      to: "localOrShuffleGrouping",
-    }),
+    resubmitWith(
+      "changes the first bolt instead of adding one",
+      { reason: "missing-grouping", values: ["shuffle"] },
+      {
+        edit: "topology.ts",
+        from: "shuffleGrouping",
+        to: "localOrShuffleGrouping",
+      },
+    ),
   ],
   fields: [
     resubmitWith(
-      "groups by number, too",
-      /group by kind alone/,
+      'also groups by the "number" field',
+      "wrong-fields",
       addBolt(4, 'fieldsGrouping("fruits", ["kind", "number"])'),
     ),
-    resubmitWith("has one task", /give the bolt 4 tasks/, addBolt(1, 'fieldsGrouping("fruits", ["kind"])')),
+    resubmitWith("gives the bolt only one task", "single-task", addBolt(1, 'fieldsGrouping("fruits", ["kind"])')),
   ],
   all: [
-    resubmitWith("takes global for all", /^no bolt reads by all/, addBolt(4, 'globalGrouping("fruits")')),
-    resubmitWith("has one task", /give the bolt 4 tasks/, addBolt(1, 'allGrouping("fruits")')),
     resubmitWith(
-      "gives the second bolt one task",
-      /give the bolt 4 tasks/,
+      "uses global grouping instead of all grouping",
+      { reason: "missing-grouping", values: ["all"] },
+      addBolt(4, 'globalGrouping("fruits")'),
+    ),
+    resubmitWith("gives the bolt only one task", "single-task", addBolt(1, 'allGrouping("fruits")')),
+    resubmitWith(
+      "gives the second bolt only one task",
+      "single-task",
       addEverybody,
       addBolt(1, 'shuffleGrouping("fruits")'),
     ),
     resubmitWith(
-      "stays in one worker",
-      /in the spout's worker/,
+      "relies on localOrShuffle staying in one worker",
+      "local-by-chance",
       addEverybody,
       addBolt(2, 'localOrShuffleGrouping("fruits")'),
     ),
   ],
   stream: [
-    resubmitWith("reads the default stream", /rotten \(10\); bolts read only default/, "solution", {
-      edit: "topology.ts",
-      from: '"fruits", "rotten"',
-      to: '"fruits"',
+    resubmitWith(
+      "subscribes to the default stream",
+      { reason: "default-stream-only", values: ["rotten (10)"] },
+      "solution",
+      {
+        edit: "topology.ts",
+        from: '"fruits", "rotten"',
+        to: '"fruits"',
+      },
+    ),
+    resubmitWith("forgets the else branch", "both-streams", "solution", {
+      edit: "fruit-spout.ts",
+      from: "else ",
+      to: "",
     }),
-    resubmitWith("forgets the else", /on both streams/, "solution", { edit: "fruit-spout.ts", from: "else ", to: "" }),
   ],
   exercise: [
-    editExercise("shuffles the prices", /which is too little/, "allGrouping", "shuffleGrouping"),
-    editExercise("groups the sales by kind", /its sales went to [23] tasks/, '["city"]', '["kind"]'),
+    editExercise("shuffles the prices", "total-too-low", "allGrouping", "shuffleGrouping"),
+    editExercise(
+      "groups the sales by kind",
+      [
+        { reason: "split-city", values: [2] },
+        { reason: "split-city", values: [3] },
+      ],
+      '["city"]',
+      '["kind"]',
+    ),
   ],
 };
 
-function editExercise(name: string, fails: RegExp, from: string, to: string): Mistake {
+function editExercise(name: string, fails: ExpectedFailure, from: string, to: string): Mistake {
   return { name, actions: [{ install: "exercise" }, { edit: "revenue-topology.ts", from, to }], fails, holdMs: 0 };
 }
 
@@ -76,6 +101,6 @@ function addBolt(tasks: number, grouping: string, name = "mine"): Action {
   };
 }
 
-function resubmitWith(name: string, fails: RegExp, ...edits: readonly Action[]): Mistake {
+function resubmitWith(name: string, fails: ExpectedFailure, ...edits: readonly Action[]): Mistake {
   return { name, actions: [kill, ...edits, submit], fails };
 }

@@ -5,7 +5,7 @@ import {
   type FolderCheckContext,
   type GeneratedCase,
   type InputRandom,
-  type Text,
+  type Observation,
 } from "storm-lab/lab";
 import { cities, findTotalsFault, rightTotals } from "./city-totals.ts";
 
@@ -13,24 +13,27 @@ const kinds = ["apple", "banana", "cherry", "grape"];
 
 const causes = {
   noNumber: {
-    en: ": a task had no price for a fruit, or read the wrong field",
+    reason: "not-a-number",
+    en: ": a task had no price for a fruit or read the wrong field",
     zh: "：有的 task 不知道水果的价格，或者读错了字段",
   },
-  firstPrices: { en: ", as if the prices had never changed", zh: "，就像价格从来没有变过一样" },
+  firstPrices: { reason: "stale-prices", en: ", as if the prices had never changed", zh: "，就像价格从来没有变过一样" },
   tooLittle: {
-    en: ", which is too little. Does each task get each price that it needs, and multiply it by the count?",
+    reason: "total-too-low",
+    en: ", which is too low. Does every task receive all the prices it needs and multiply them by the quantity?",
     zh: "，算少了。每个 task 都收到了它需要的每个价格，并乘上了数量吗？",
   },
   tooMuch: {
-    en: ", which is too much. Each sale counts once, at the price that came before it",
+    reason: "total-too-high",
+    en: ", which is too high. Count each sale once, at the most recent price before it",
     zh: "，算多了。每条记录只算一次，按它之前的那个价格计算",
   },
-} as const satisfies Record<string, Text>;
+} as const satisfies Record<string, Observation>;
 
 /** Creates the check, which runs `storm-lab local` with `args` and an input file. */
 export function createRevenueCheck(...args: readonly string[]): Check<FolderCheckContext> {
   const expected = {
-    en: "the right revenue of each city, from one task; several tasks share the cities",
+    en: "one task prints the correct revenue for each city, and the cities are spread over several tasks",
     zh: "每个城市的销售额正确，并且只由一个 task 给出；多个 task 分担这些城市",
   };
   return createGeneratedCheck(args, expected, generateMarket);
@@ -53,7 +56,7 @@ export function generateMarket(random: InputRandom): GeneratedCase {
       atFirstPrices.set(city, (atFirstPrices.get(city) ?? 0) + count * (prices[0] ?? 0));
     }
   }
-  const explain = (city: string, total: number): Text => {
+  const explain = (city: string, total: number): Observation => {
     if (Number.isNaN(total)) return causes.noNumber;
     if (total === atFirstPrices.get(city)) return causes.firstPrices;
     return total < (totals.get(city) ?? 0) ? causes.tooLittle : causes.tooMuch;

@@ -4,4 +4,4 @@ at-least-once:
     edit: src/main/java/org/example/PairBolt.java
     from: 'store.save();'
     to: ''
-    fails: only in memory
+    fails: state-in-memory

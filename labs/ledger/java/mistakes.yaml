@@ -4,10 +4,10 @@ at-least-once:
     edit: src/main/java/org/example/LedgerBolt.java
     from: 'store.save();'
     to: ''
-    fails: only in memory
+    fails: state-in-memory
 exactly-once:
   - name: remembers no ids
     edit: src/main/java/org/example/LedgerBolt.java
     from: 'payments.put(id, true);'
     to: ''
-    fails: treats a replayed tuple as a new one
+    fails: replay-counted

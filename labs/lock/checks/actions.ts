@@ -3,7 +3,7 @@ import type { Action, EditAction } from "storm-lab/lab";
 
 export const server = "127.0.0.1:2181";
 export const names = ["anna", "ben", "carla"];
-export const startServer: Action = { start: ["zookeeper"], name: "server", ready: /serves clients/ };
+export const startServer: Action = { start: ["zookeeper"], name: "server", ready: /Ctrl-C/ };
 
 /** Starts the lock holders. `program` contains the arguments of `storm-lab run`. */
 export function startHolders(...program: readonly string[]): Action[] {

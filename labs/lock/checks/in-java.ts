@@ -45,14 +45,14 @@ export const inJava: JavaParts = {
   mistakes: {
     curator: [
       {
-        name: "gives each seller a path of its own",
+        name: "gives each seller its own lock path",
         actions: [...writeCuratorLock, javaEdit("CuratorLock", '"/lock"', '"/lock" + hashCode()'), sell("curator")],
-        fails: /have held the lock at the same time/,
+        fails: "two-holders",
       },
     ],
     exercise: [
       {
-        name: "sets its watch with a second call",
+        name: "sets its watch in a separate call",
         actions: [
           { install: "java/exercise" },
           javaEdit("HandSemaphore", "event -> changed.countDown()", "false"),
@@ -62,7 +62,7 @@ export const inJava: JavaParts = {
             "client.getChildren(path, e -> changed.countDown());\nchanged.await();",
           ),
         ],
-        fails: /a lost wake-up/,
+        fails: "lost-wake-up",
         holdMs: 0,
       },
     ],

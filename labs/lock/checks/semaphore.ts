@@ -18,7 +18,7 @@ const callsMax = 5;
 /** Creates the check. `driver` contains the arguments of `storm-lab run`, and `visit` those for a run by hand. */
 export function createSemaphoreCheck(driver: readonly string[], visit: string): Check<FolderCheckContext> {
   const expected = {
-    en: "your semaphore waits for its turn and then enters, no matter when the others come and go",
+    en: "your semaphore waits for its turn and then enters, no matter when other clients join or leave",
     zh: "无论其他程序何时到来或离开，你的信号量都会排队等待，一轮到自己就进入",
   };
   const where = `storm-lab run ${visit} /room 2 30`;
@@ -35,7 +35,11 @@ export function createSemaphoreCheck(driver: readonly string[], visit: string): 
   return async (context) =>
     (await queryZooKeeper(context.runtime, await readPort(context), "srvr"))?.includes("Mode: standalone")
       ? search(context)
-      : { ...refuse("the ZooKeeper server is not running", "ZooKeeper 服务器没有在运行"), expected, where };
+      : {
+          ...refuse("server-not-running", "the ZooKeeper server is not running", "ZooKeeper 服务器没有在运行"),
+          expected,
+          where,
+        };
 }
 
 /** Plays each schedule with all moves made while the program waits, then with one move between two of its calls. */

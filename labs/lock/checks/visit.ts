@@ -1,10 +1,10 @@
 /** Plays one schedule against the student's semaphore: `lock`, the other programs' moves, and `unlock`. */
 import {
   type Driver,
+  type Observation,
   pluralize,
   refuse,
   type StepVerdict,
-  type Text,
   withEvents,
   type ZooKeeperTrial,
 } from "storm-lab/lab";
@@ -70,10 +70,19 @@ export class Visit {
     if (verdict === null && this.#schedule.isRepeated) {
       for (const name of this.#others) await this.#trial.remove(name);
       this.#trial.events = [
-        { en: "The semaphore was locked and unlocked once.", zh: "这个信号量已经 lock 和 unlock 过一次。" },
+        {
+          en: "The semaphore has already been locked and unlocked once.",
+          zh: "这个信号量已经 lock 和 unlock 过一次。",
+        },
       ];
       const second = (await this.#judgeLock()) ?? (await this.#judgeUnlock());
-      verdict = second && refuse(`on its second use, ${second.seen.en}`, `第二次使用时，${second.seen.zh}`);
+      verdict =
+        second &&
+        refuse(
+          ["second-use", second.seen.reason],
+          `on the semaphore's second use, ${second.seen.en}`,
+          `第二次使用时，${second.seen.zh}`,
+        );
     }
     return verdict && withEvents(verdict, this.#trial.events);
   }
@@ -86,7 +95,7 @@ export class Visit {
     this.#others = await Promise.all(Array.from({ length: ahead }, (_, place) => this.#addOther(place % 2 === 1)));
     const queue = this.#others.join(", ");
     trial.events.push({
-      en: `lock is called with ${pluralize(permits, "permit")}. The queue is ${queue || "empty"}.`,
+      en: `lock() is called with ${pluralize(permits, "permit")}. The queue is ${queue || "empty"}.`,
       zh: `调用 lock，名额有 ${permits} 个。队列${queue ? `是 ${queue}` : "是空的"}。`,
     });
     const hasReturned = () => this.#reply !== undefined;
@@ -108,12 +117,13 @@ export class Visit {
     const hadNoNode = isWatchedLong && this.#own === undefined && this.#others.length < ahead;
     if (hadNoNode)
       return refuse(
-        "lock waits without a node in the queue, so later programs can overtake it",
+        "waits-without-node",
+        "lock() waits without a znode in the queue, so programs that arrive later can overtake it",
         "lock 等待时在队列里没有节点，后来的程序会插到它前面",
       );
     await this.#program.waitUntil(hasReturned, reactionMs);
     if (this.#reply !== undefined && this.#reply !== "") return this.#reportError("lock", this.#reply);
-    if (hasReturned()) trial.events.push({ en: "lock returns.", zh: "lock 返回。" });
+    if (hasReturned()) trial.events.push({ en: "lock() returns.", zh: "lock 返回。" });
     return (await this.#judgeNode()) ?? (hasReturned() ? this.#judgeEntry() : refuse(await this.#explainWait()));
   }
 
@@ -130,7 +140,7 @@ export class Visit {
     if (leaves === undefined) return;
     const [name = ""] = this.#others.splice(leaves, 1);
     this.#lastLeft = { name, watchEvents: trial.watchEvents, calls: trial.calls.length };
-    trial.events.push({ en: `${name} leaves.`, zh: `${name} 离开。` });
+    trial.events.push({ en: `${name} leaves the queue.`, zh: `${name} 离开。` });
     await trial.remove(name);
   }
 
@@ -138,25 +148,33 @@ export class Visit {
     const [node, second] = await this.#listOwn();
     if (node === undefined)
       return refuse(
-        "your program has no node below path, so the others cannot count it",
+        "no-node",
+        "your program has no znode under the semaphore's path, so other clients cannot count it",
         "你的程序在 path 下没有节点，别的程序数不到它",
       );
     if (second !== undefined)
-      return refuse(`your program has two nodes: ${node} and ${second}`, `你的程序有两个节点：${node} 和 ${second}`);
+      return refuse(
+        "two-nodes",
+        `your program has two znodes: ${node} and ${second}`,
+        `你的程序有两个节点：${node} 和 ${second}`,
+      );
     if (!/\d{10}$/.test(node))
       return refuse(
-        `${node} is not sequential, so it has no place in the queue`,
+        "no-sequential-node",
+        `znode ${node} is not sequential, so it has no position in the queue`,
         `${node} 不是顺序节点，在队列里没有位置`,
       );
     if ((await this.#trial.findOwner(node)) === 0n)
       return refuse(
-        `${node} is persistent, so a crash would cost a permit`,
+        "persistent-node",
+        `znode ${node} is persistent, so a crash would leak a permit`,
         `${node} 是持久节点，程序一崩溃就会少一个名额`,
       );
     this.#own ??= node;
     if (node === this.#own) return null;
     return refuse(
-      `lock replaced ${this.#own} with ${node}, and so lost its place in the queue`,
+      "node-replaced",
+      `lock() replaced ${this.#own} with ${node} and lost its position in the queue`,
       `lock 把 ${this.#own} 换成了 ${node}，因此失去了在队列里的位置`,
     );
   }
@@ -167,33 +185,40 @@ export class Visit {
     if (ahead < permits) return null;
     const names = this.#others.slice(0, ahead).join(", ");
     return refuse(
-      `lock returned too early, with ${pluralize(ahead, "node")} ahead of yours (${names}) and only ${pluralize(permits, "permit")}`,
+      "entered-early",
+      `lock() returned too early, with ${pluralize(ahead, "znode")} ahead of yours (${names}) and only ${pluralize(permits, "permit")}`,
       `lock 返回得太早：你前面还有 ${ahead} 个节点（${names}），而名额只有 ${permits} 个`,
     );
   }
 
-  async #explainWait(): Promise<Text> {
+  async #explainWait(): Promise<Observation> {
     const { permits } = this.#schedule;
     const ahead = this.#countAhead();
-    const { en, zh } = await this.#findWaitCause();
+    const { reason, en, zh } = await this.#findWaitCause();
     return {
-      en: `lock keeps waiting with ${pluralize(ahead, "node")} ahead of yours and ${pluralize(permits, "permit")}${en}`,
+      reason: ["keeps-waiting", reason],
+      en: `lock() keeps waiting with ${pluralize(ahead, "znode")} ahead of yours and ${pluralize(permits, "permit")}${en}`,
       zh: `你前面有 ${ahead} 个节点，名额有 ${permits} 个，lock 却还在等${zh}`,
     };
   }
 
-  async #findWaitCause(): Promise<Text> {
+  async #findWaitCause(): Promise<Observation> {
     const trial = this.#trial;
     const { name, watchEvents, calls } = this.#lastLeft;
     if (name === "") return { en: "", zh: "" };
     // The same schedule has already passed without the race.
     if (this.#schedule.moves.some(({ beforeCall }) => beforeCall !== undefined))
       return {
-        en: ". It missed a change between two of its calls, and waits for a watch that will not fire (a lost wake-up)",
+        reason: "lost-wake-up",
+        en: ". It missed a change between two of its calls and is waiting for a watch that will never fire (a lost wake-up)",
         zh: "。它错过了发生在两次调用之间的变化，在等一个不会触发的监听（丢失唤醒）",
       };
     if (trial.watchEvents === watchEvents && trial.calls.length === calls)
-      return { en: `. It had no watch that fired when ${name} left`, zh: `。${name} 离开时，它没有任何监听被触发` };
+      return {
+        reason: "missing-watch",
+        en: `. None of its watches fired when ${name} left`,
+        zh: `。${name} 离开时，它没有任何监听被触发`,
+      };
     const events = [...trial.events];
     const behind = this.#others.slice(this.#countAhead());
     for (const other of behind) await trial.remove(other);
@@ -201,32 +226,42 @@ export class Visit {
     trial.events = events;
     return hasEntered
       ? {
-          en: ". It also counts nodes that arrived after yours. Only the number at the end of a name tells who came first",
+          reason: "counts-later-nodes",
+          en: ". It also counts znodes that were created after yours. Only the sequence number at the end of a name determines the order",
           zh: "。它把比你后来的节点也算进去了。先来后到只由名字末尾的编号决定",
         }
-      : { en: `, although it was woken when ${name} left`, zh: `，尽管 ${name} 离开时它被唤醒过` };
+      : {
+          reason: "wake-up-ignored",
+          en: `, although it was woken when ${name} left`,
+          zh: `，尽管 ${name} 离开时它被唤醒过`,
+        };
   }
 
   async #judgeUnlock(): Promise<StepVerdict | null> {
-    this.#trial.events.push({ en: "unlock is called.", zh: "调用 unlock。" });
+    this.#trial.events.push({ en: "unlock() is called.", zh: "调用 unlock。" });
     const reply = await this.#ask("unlock", reactionMs);
     if (reply !== "") return this.#reportError("unlock", reply);
     const names = await this.#trial.list();
     const deleted = this.#others.find((name) => !names.includes(name));
     if (deleted !== undefined)
       return refuse(
-        `your program deleted ${deleted}, another program's node`,
+        "foreign-node-deleted",
+        `your program deleted znode ${deleted}, which belongs to another program`,
         `你的程序删除了别的程序的节点 ${deleted}`,
       );
     // `unlock` need not wait for the server's reply.
     if (await this.#program.waitUntil(async () => (await this.#listOwn()).length === 0, reactionMs)) return null;
-    return refuse(`${this.#own} is still there after unlock`, `unlock 之后 ${this.#own} 还在`);
+    return refuse(
+      "node-not-deleted",
+      `znode ${this.#own} still exists after unlock()`,
+      `unlock 之后 ${this.#own} 还在`,
+    );
   }
 
   #reportError(method: string, reply: string | null): StepVerdict {
-    if (reply !== null) return refuse(`${method} threw ${reply}`, `${method} 抛出了 ${reply}`);
+    if (reply !== null) return refuse("throws", `${method}() threw ${reply}`, `${method} 抛出了 ${reply}`);
     if (this.#program.hasEnded()) return this.#program.reportExit();
-    return refuse(`${method} does not return`, `${method} 一直没有返回`);
+    return refuse("hangs", `${method}() did not return`, `${method} 一直没有返回`);
   }
 
   #ask(method: "lock" | "unlock", limitMs: number): Promise<string | null> {

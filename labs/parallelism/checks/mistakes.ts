@@ -9,58 +9,62 @@ const eightExecutors = rebalance("parallelism", "-e", "work=8");
 export const mistakes: Mistakes = {
   count: [
     {
-      name: "submits the other file",
+      name: "submits the wrong file",
       actions: [["submit", "primes-topology.ts"]],
-      fails: /^topology "parallelism" is not running/,
+      fails: { reason: "not-running", values: ["parallelism"] },
       undo: [kill("primes")],
     },
   ],
   eight: [
     {
-      name: "asks for the spout",
+      name: "requests the executors for the spout",
       actions: [rebalance("parallelism", "-e", "numbers=8")],
-      fails: /^asked for 2 executors/,
+      fails: { reason: "wrong-request", values: [2] },
     },
   ],
   tasks: [
-    { name: "does not submit again", actions: ["solution", eightExecutors], fails: /^work: 4 tasks in 4 executors/ },
+    {
+      name: "does not resubmit the topology",
+      actions: ["solution", eightExecutors],
+      fails: { reason: "wrong-parallelism", values: [4, 4] },
+    },
     {
       name: "does not rebalance",
       actions: [kill("parallelism"), "solution", submit],
-      fails: /^work: 8 tasks in 2 executors/,
+      fails: { reason: "wrong-parallelism", values: [8, 2] },
     },
     {
-      name: "raises the executors, not the tasks",
+      name: "increases the executors instead of the tasks",
       actions: [kill("parallelism"), { edit: "topology.ts", from: "WorkBolt(), 2)", to: "WorkBolt(), 8)" }, submit],
-      fails: /^work: 4 tasks in 4 executors/,
+      fails: { reason: "wrong-parallelism", values: [4, 4] },
     },
   ],
   workers: [
     {
-      name: "asks for executors",
+      name: "requests executors instead of workers",
       actions: [rebalance("parallelism", "-e", "work=4")],
-      fails: /^parallelism is ACTIVE on 2 workers/,
+      fails: { reason: "too-few-workers", values: ["ACTIVE", 2] },
       undo: [eightExecutors],
     },
   ],
   full: [
     {
-      name: "leaves slots free",
+      name: "leaves some slots free",
       actions: [[...submit, "--name", "second"]],
-      fails: /^second is ACTIVE on 2 workers/,
+      fails: { reason: "slots-available", values: ["second", "ACTIVE", 2] },
       undo: [kill("second")],
     },
   ],
   cores: [
     {
-      name: "lets second ask for less",
+      name: 'reduces the workers of topology "second" instead',
       actions: [rebalance("second", "-n", "1"), ["submit", "primes-topology.ts"]],
-      fails: /^primes has no worker/,
+      fails: { reason: "no-worker", values: ["primes"] },
     },
     {
-      name: "asks for workers",
+      name: "requests workers instead of executors",
       actions: [rebalance("parallelism", "-n", "1"), rebalance("primes", "-n", "2")],
-      fails: /^work: 4 tasks in 1 executor\b/,
+      fails: { reason: "wrong-parallelism", values: [4, 1] },
       undo: [kill("primes")],
     },
   ],
@@ -68,15 +72,15 @@ export const mistakes: Mistakes = {
     {
       name: "only rebalances",
       actions: [["submit", "shop-topology.ts"], rebalance("shop", "-e", "stock=12")],
-      fails: /^stock: 2 tasks in 2 executors.* more executors than tasks$/,
+      fails: { reason: "too-few-tasks", values: ["stock", 2, 2] },
     },
     {
-      name: "takes many executors",
+      name: "uses too many executors",
       actions: [
         { edit: "shop-topology.ts", from: 'read("stock")), 2)', to: 'read("stock")), 16)' },
         ["submit", "shop-topology.ts", "--replace"],
       ],
-      fails: /^stock: 16 tasks in 16 executors. Fewer/,
+      fails: { reason: "too-many-executors", values: ["stock", 16, 16] },
     },
   ],
 };

@@ -3,11 +3,11 @@ import {
   type CheckContext,
   describeNotRunning,
   type FolderCheckContext,
+  type Observation,
   pluralize,
   readTextIfExists,
   type StepResult,
   type StepVerdict,
-  type Text,
 } from "storm-lab/lab";
 
 export const shop = "shop";
@@ -30,18 +30,22 @@ const choices = 10;
 
 export async function checkShop(context: CheckContext): Promise<StepResult> {
   const expected = {
-    en: `stock and pay keep up with the load in ${loadFile}, each with as few executors as possible`,
+    en: `bolts "stock" and "pay" keep up with the load in ${loadFile}, each with as few executors as possible`,
     zh: `stock 和 pay 都跟得上 ${loadFile} 里的负载，并且 executor 尽可能少`,
   };
   const where = `storm-lab logs ${shop}   storm-lab status`;
   const load = await provideLoad(context);
   const running = await context.cluster.findTopology(shop);
-  const fail = (en: string, zh: string) => ({ met: false, expected, seen: { en, zh }, where });
+  const fail = (reason: string, en: string, zh: string) => ({ met: false, expected, seen: { reason, en, zh }, where });
   if (running === null) return { met: false, expected, seen: describeNotRunning(shop), where };
-  if (running.workersTotal === 0) return fail("shop has no worker yet", "shop 还没有 worker");
+  if (running.workersTotal === 0) return fail("no-worker", 'topology "shop" has no workers yet', "shop 还没有 worker");
   const uneven = (await context.cluster.readInputs(running.id)).find(({ grouping }) => !grouping.endsWith("shuffle"));
   if (uneven !== undefined)
-    return fail(`${uneven.bolt} must keep its shuffle grouping`, `${uneven.bolt} 必须保留 shuffle grouping`);
+    return fail(
+      "grouping-changed",
+      `bolt "${uneven.bolt}" must keep its shuffle grouping`,
+      `${uneven.bolt} 必须保留 shuffle grouping`,
+    );
   return { ...judgeSizes(load, running.bolts), expected, where };
 }
 
@@ -73,35 +77,46 @@ export function judgeSizes(load: Load, bolts: readonly BoltSize[]): StepVerdict 
   for (const id of boltIds) {
     const bolt = bolts.find(({ boltId }) => boltId === id);
     if (bolt === undefined)
-      return { met: false, seen: { en: `shop has no bolt ${id}`, zh: `shop 里没有 ${id} 这个 bolt` } };
+      return {
+        met: false,
+        seen: { reason: "missing-bolt", en: `topology "shop" has no bolt "${id}"`, zh: `shop 里没有 ${id} 这个 bolt` },
+      };
     const { tasks } = bolt;
     // Just after a submit, nimbus reports the requested executors, even if there are fewer tasks.
     const executors = Math.min(bolt.executors, tasks);
-    seen.en += `${id}: ${pluralize(tasks, "task")} in ${pluralize(executors, "executor")}. `;
+    seen.en += `Bolt "${id}" has ${pluralize(tasks, "task")} in ${pluralize(executors, "executor")}. `;
     seen.zh += `${id}：${tasks} 个 task，在 ${executors} 个 executor 里。`;
     const fault = findFault(load, id, executors, tasks);
-    if (fault !== null) return { met: false, seen: { en: seen.en + fault.en, zh: seen.zh + fault.zh } };
+    if (fault !== null)
+      return { met: false, seen: { reason: fault.reason, en: seen.en + fault.en, zh: seen.zh + fault.zh } };
   }
-  return { met: true, seen: { en: `${seen.en}Both keep up`, zh: `${seen.zh}两个都跟得上` } };
+  return { met: true, seen: { en: `${seen.en}Both bolts keep up with the load`, zh: `${seen.zh}两个都跟得上` } };
 }
 
-function findFault(load: Load, id: (typeof boltIds)[number], executors: number, tasks: number): Text | null {
+function findFault(load: Load, id: (typeof boltIds)[number], executors: number, tasks: number): Observation | null {
   const needed = countNeeded(load, id);
-  if (executors > needed) return { en: "Fewer executors would be enough", zh: "用更少的 executor 就够了" };
+  if (executors > needed)
+    return { reason: "too-many-executors", en: "Fewer executors would be enough", zh: "用更少的 executor 就够了" };
   if (executors < needed) {
     const limit =
       executors === tasks
         ? {
+            reason: "too-few-tasks",
             en: ", and a rebalance cannot give it more executors than tasks",
             zh: "，而 rebalance 无法让 executor 比 task 还多",
           }
         : { en: "", zh: "" };
-    return { en: `Orders come faster than it handles them${limit.en}`, zh: `订单来得比它处理得快${limit.zh}` };
+    return {
+      reason: ["too-few-executors", limit.reason],
+      en: `Orders arrive faster than it can process them${limit.en}`,
+      zh: `订单来得比它处理得快${limit.zh}`,
+    };
   }
   const most = Math.ceil(tasks / executors);
   if (most * load.orders * load[id] < tasks * 1000) return null;
   return {
-    en: `Shuffle gives each task the same share, so an executor with ${most} tasks falls behind`,
+    reason: "uneven-tasks",
+    en: `Shuffle grouping gives every task the same share, so an executor with ${most} tasks falls behind`,
     zh: `shuffle 给每个 task 的份额相同，所以有 ${most} 个 task 的 executor 跟不上`,
   };
 }

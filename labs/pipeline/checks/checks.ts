@@ -4,6 +4,7 @@ import {
   type CheckContext,
   describeNotRunning,
   describeResubmit,
+  type Observation,
   refuse,
   type StepResult,
   type StepVerdict,
@@ -20,7 +21,7 @@ interface Pipeline extends Stored {
   readonly lines: readonly string[];
   readonly right: Totals;
   /** How Redis differs from the expected totals, or null if they match. */
-  readonly difference: Text | null;
+  readonly difference: Observation | null;
 }
 
 interface Baseline {
@@ -30,16 +31,24 @@ interface Baseline {
 }
 
 const topic = "orders";
-const noOrders = { en: `the topic ${topic} has no orders`, zh: `topic ${topic} 里没有订单` };
+const noOrders = { reason: "no-orders", en: `topic "${topic}" contains no orders`, zh: `topic ${topic} 里没有订单` };
 
 async function checkServices({ cluster }: CheckContext): Promise<StepResult> {
-  const expected = { en: "Kafka and Redis answer", zh: "Kafka 和 Redis 都有响应" };
+  const expected = { en: "Kafka and Redis are responding", zh: "Kafka 和 Redis 都有响应" };
   const silent = await listSilentServices(cluster);
   const absent = silent.filter((service) => !cluster.hasService(service));
   const missing =
     absent.length > 0
-      ? { en: `the cluster's services lack ${absent.join(" and ")}`, zh: `集群的服务里还没有 ${absent.join(" 和 ")}` }
-      : { en: `no answer from ${silent.join(" and ")}`, zh: `${silent.join(" 和 ")} 没有响应` };
+      ? {
+          reason: absent.length === 1 ? "missing-service" : "missing-services",
+          en: `the cluster's services do not include ${absent.join(" and ")}`,
+          zh: `集群的服务里还没有 ${absent.join(" 和 ")}`,
+        }
+      : {
+          reason: "no-response",
+          en: `no response from ${silent.join(" and ")}`,
+          zh: `${silent.join(" 和 ")} 没有响应`,
+        };
   return {
     met: silent.length === 0,
     expected,
@@ -54,22 +63,22 @@ export async function checkSent(context: CheckContext): Promise<StepResult> {
   const cups = await countCups(context);
   return {
     met: cups > 0,
-    expected: { en: `orders in the topic ${topic}`, zh: `topic ${topic} 里有订单` },
-    seen: cups > 0 ? { en: `orders for ${cups} cups`, zh: `订单共 ${cups} 杯` } : noOrders,
+    expected: { en: `topic "${topic}" contains orders`, zh: `topic ${topic} 里有订单` },
+    seen: cups > 0 ? { en: `topic "${topic}" contains orders for ${cups} cups`, zh: `订单共 ${cups} 杯` } : noOrders,
     where: "storm-lab kafka topics",
   };
 }
 
 export const checkCounted = createCheck(
   "sales",
-  { en: "Redis has the right total of each city", zh: "Redis 里每个城市的总数都正确" },
+  { en: "Redis has the correct total for each city", zh: "Redis 里每个城市的总数都正确" },
   async (_context, pipeline) => judgeTotals(pipeline),
 );
 
 export const checkForgotten = createCheck(
   "sales",
   {
-    en: "a new worker has counted further orders, and the totals are wrong",
+    en: "a new worker has counted more orders, and the totals are now wrong",
     zh: "新的 worker 统计了新的订单，总数出错了",
   },
   async (context, pipeline) => {
@@ -78,12 +87,13 @@ export const checkForgotten = createCheck(
     const { totals, right, lines, difference, key } = pipeline;
     if (difference === null)
       return refuse({
-        en: "the totals are right, because no offset was committed yet. Wait a minute, kill the worker, and send the file again",
+        reason: "nothing-committed",
+        en: "the totals are still correct, because no offset had been committed. Wait a minute, kill the worker and resend the file",
         zh: "总数是对的，因为 offset 还没有提交。请等一分钟，再杀掉 worker，重新发送文件",
       });
     if (countForgotten(totals, lines) === null) return refuse(difference);
     const seen = {
-      en: `Kafka has orders for ${sum(right)} cups, and ${key} in Redis has only ${sum(totals)}`,
+      en: `Kafka has orders for ${sum(right)} cups, but Redis key "${key}" has only ${sum(totals)}`,
       zh: `Kafka 里的订单共 ${sum(right)} 杯，Redis 的 ${key} 里却只有 ${sum(totals)} 杯`,
     };
     return { met: true, seen, actual: "3" };
@@ -93,7 +103,7 @@ export const checkForgotten = createCheck(
 export const checkExact = createCheck(
   "exact",
   {
-    en: "an opaque state in Redis has the right total of each city",
+    en: "an opaque state in Redis has the correct total for each city",
     zh: "Redis 里的 opaque 状态中，每个城市的总数都正确",
   },
   async (_context, pipeline) => judgeState(pipeline),
@@ -102,7 +112,7 @@ export const checkExact = createCheck(
 export const checkStillExact = createCheck(
   "exact",
   {
-    en: "a new worker has counted further orders, and the totals are right",
+    en: "a new worker has counted more orders, and the totals are still correct",
     zh: "新的 worker 统计了新的订单，总数仍然正确",
   },
   async (context, pipeline) => {
@@ -111,19 +121,23 @@ export const checkStillExact = createCheck(
     const verdict = judgeState(pipeline);
     return verdict.met
       ? verdict
-      : { ...verdict, waitsFor: { en: "waiting for the right totals", zh: "正在等待正确的总数" } };
+      : { ...verdict, waitsFor: { en: "waiting for the correct totals", zh: "正在等待正确的总数" } };
   },
 );
 
 export const checkChart = createCheck(
   "exact",
   {
-    en: "after further orders, the chart shows the right total of each city",
+    en: "after more orders arrive, the chart shows the correct total for each city",
     zh: "发送新的订单之后，图上每个城市的总数都正确",
   },
   async (context, pipeline) => {
     if (sum(pipeline.right) === context.baselines.get("chart"))
-      return refuse({ en: "no new orders have come in this step", zh: "这一步里还没有新的订单" });
+      return refuse({
+        reason: "no-new-orders",
+        en: "no new orders have arrived during this step",
+        zh: "这一步里还没有新的订单",
+      });
     const shown = await readChart(context, pipeline.running);
     // Compare only the cities in the chart, which shows just the largest totals.
     const right = shown.size === 0 ? pipeline.right : new Map([...pipeline.right].filter(([city]) => shown.has(city)));
@@ -160,7 +174,7 @@ function createCheck(
     // Read Kafka after Redis, so that `lines` includes every order that Redis has counted.
     const lines = await readTopic(cluster, topic);
     const right = sumOrders(lines);
-    const inRedis = { en: `${key} in Redis`, zh: `Redis 的 ${key} 里` };
+    const inRedis = { en: `Redis key "${key}"`, zh: `Redis 的 ${key} 里` };
     const difference = right.size === 0 ? noOrders : describeDifference(stored.totals, right, inRedis);
     const verdict = await judge(context, { ...stored, running, key, lines, right, difference });
     return { ...verdict, expected, where: `storm-lab results ${name}` };
@@ -172,7 +186,10 @@ function judgeTotals({ difference, right, key }: Pipeline): StepVerdict {
   const cups = sum(right);
   return {
     met: true,
-    seen: { en: `all totals in ${key} are right: ${cups} cups`, zh: `${key} 里的所有总数都正确，共 ${cups} 杯` },
+    seen: {
+      en: `all totals in Redis key "${key}" are correct (${cups} cups)`,
+      zh: `${key} 里的所有总数都正确，共 ${cups} 杯`,
+    },
   };
 }
 
@@ -183,7 +200,8 @@ function judgeTotals({ difference, right, key }: Pipeline): StepVerdict {
 function judgeState(pipeline: Pipeline): StepVerdict {
   if (pipeline.totals.size === 0 || pipeline.isOpaque) return judgeTotals(pipeline);
   return refuse({
-    en: "the state is not opaque, so a replayed batch can be counted wrongly. Change it, and press u",
+    reason: "not-opaque",
+    en: "the state is not opaque, so a replayed batch may be counted incorrectly. Make it opaque and press u",
     zh: "状态不是 opaque 的，重发的批次可能被算错。请修改它，再按 u",
   });
 }
@@ -196,13 +214,14 @@ async function describeNoNewWorker(
   { cluster, baselines }: CheckContext,
   step: string,
   { running }: Pipeline,
-): Promise<Text | null> {
+): Promise<Observation | null> {
   const { topologyId, firstOrders } = baselines.get(step) as Baseline;
   const resubmit = describeResubmit(running.name, topologyId, running.id);
   if (resubmit !== null) return resubmit;
   if ((await readFirstOrders(cluster, running)).some((line) => !firstOrders.includes(line))) return null;
   return {
-    en: "no new worker has got an order yet. Orders must come after the kill",
+    reason: "no-new-worker",
+    en: "no new worker has received an order yet. Send the orders after you kill the worker",
     zh: "还没有新的 worker 收到订单。杀掉 worker 之后必须还有订单发来",
   };
 }

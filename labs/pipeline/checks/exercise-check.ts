@@ -39,7 +39,7 @@ export async function createTopic({ cluster }: CheckContext): Promise<void> {
 
 export async function checkSlowest(context: CheckContext): Promise<StepResult> {
   const expected = {
-    en: "Redis has the slowest delivery of each shop, also after a killed worker",
+    en: "Redis has the slowest delivery time for each shop, even after a worker is killed",
     zh: "Redis 里有每家店最慢的一次配送时间，worker 被杀之后也正确",
   };
   return {
@@ -62,14 +62,17 @@ async function runTrial(context: CheckContext): Promise<StepVerdict> {
   if (!isSent(trial.before)) {
     await send(trial.before);
     return reportBehind({
-      en: "new deliveries are sent; the next check reads Redis",
+      en: "new deliveries were sent; the next check will read Redis",
       zh: "已发送新的配送记录，下次检查会读取 Redis",
     });
   }
   const { totals } = await readStored(cluster, String(running.configuration["lab.redis.key"]));
   if (isSent(trial.after)) {
     const difference = compareAfterKill(trial, totals);
-    const seen = { en: "all shops are right, also after the kill", zh: "每家店的结果都正确，杀掉 worker 之后也是如此" };
+    const seen = {
+      en: "the values for all shops are correct, even after the worker was killed",
+      zh: "每家店的结果都正确，杀掉 worker 之后也是如此",
+    };
     return difference === null ? { met: true, seen } : report(difference);
   }
   const difference = compareBeforeKill(trial, totals);
@@ -78,10 +81,10 @@ async function runTrial(context: CheckContext): Promise<StepVerdict> {
   await waitForCommit(context, () => hasNoLag(context, running));
   const isSame = (await cluster.findTopology(topology))?.id === running.id;
   if (!isSame || (await killInFlight(context, () => send(trial.inFlight))) === 0)
-    return reportBehind({ en: "the topology has no worker to kill yet", zh: "topology 还没有可以杀掉的 worker" });
+    return reportBehind({ en: "the topology has no workers to kill yet", zh: "topology 还没有可以杀掉的 worker" });
   await send(trial.after);
   return reportBehind({
-    en: "the workers are killed; the next check reads Redis",
+    en: "the workers were killed; the next check will read Redis",
     zh: "已杀掉 worker，下次检查会读取 Redis",
   });
 }

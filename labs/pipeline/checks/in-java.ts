@@ -82,16 +82,16 @@ export const inJava: JavaParts = {
     kill: [sendsWithoutKill],
     exact: [
       {
-        name: "takes a transactional state",
+        name: "uses a transactional state",
         actions: [writeExact, javaEdit("Exact", "State.opaque", "State.transactional"), submit(".", "Exact", "11")],
-        fails: /^the state is not opaque/,
+        fails: "not-opaque",
       },
     ],
     exercise: [
       {
-        name: "commits a delivery before Redis has saved it",
+        name: "commits a delivery before it is saved in Redis",
         actions: [{ install: "java/exercise" }, ...commitEarly, submit(".", "Slowest", "12")],
-        fails: /^after the kill, .* killed before Redis had saved the slowest one/,
+        fails: { reason: ["after-kill", "in-flight-lost"] },
       },
     ],
   },
@@ -103,7 +103,7 @@ export const inJava: JavaParts = {
     exercise: {
       test: {
         starter: [killExact],
-        fails: /^topology "slowest" is not running/,
+        fails: { reason: "not-running", values: ["slowest"] },
         timeoutMs: trialTimeoutMs,
         solution: [{ install: "java/exercise" }, submit(".", "Slowest", "1")],
       },

@@ -15,9 +15,9 @@ import {
 } from "./actions.ts";
 
 export const sendsWithoutKill: Mistake = {
-  name: "sends orders, and kills nothing",
+  name: "sends orders without killing a worker",
   actions: [sendMonday],
-  fails: /^no new worker has got an order/,
+  fails: "no-new-worker",
 };
 
 export const mistakes: Mistakes = {
@@ -25,12 +25,12 @@ export const mistakes: Mistakes = {
     {
       name: "starts only Redis",
       actions: [["up", "--with", "redis", "--yes"]],
-      fails: /^the cluster's services lack kafka$/,
+      fails: { reason: "missing-service", values: ["kafka"] },
     },
     {
-      name: "names another topic",
+      name: "sends the orders to another topic",
       actions: [addServices, ["kafka", "send", "order", "monday.txt"]],
-      fails: /has no orders/,
+      fails: "no-orders",
     },
   ],
   count: [
@@ -41,29 +41,29 @@ export const mistakes: Mistakes = {
         editSales('fieldsGrouping("parse", ["city"])', 'shuffleGrouping("parse")'),
         submit("sales.ts", "11"),
       ],
-      fails: /sales-11 in Redis has \d/,
+      fails: { reason: "wrong-total", values: ["sales-11"] },
     },
     {
-      name: "counts orders, not cups",
+      name: "counts orders instead of cups",
       actions: [...writeSales, editSales('tuple.getNumberByField("cups")', "1"), submit("sales.ts", "12")],
-      fails: /sales-12 in Redis has \d/,
+      fails: { reason: "wrong-total", values: ["sales-12"] },
     },
   ],
   kill: [sendsWithoutKill],
   exact: [
     {
-      name: "keeps no transaction in the state",
+      name: "uses a non-transactional state",
       actions: [writeExact, editExact('"opaque"', '"none"'), submit("exact.ts", "11")],
-      fails: /^the state is not opaque/,
+      fails: "not-opaque",
     },
     {
-      name: "counts orders, not cups",
+      name: "counts orders instead of cups",
       actions: [writeExact, editExact("Sum()", "Count()"), submit("exact.ts", "12")],
-      fails: /exact-12 in Redis has \d/,
+      fails: { reason: "wrong-total", values: ["exact-12"] },
     },
   ],
-  "kill-again": [{ name: "kills, and sends nothing", actions: [killWorker], fails: /^no new worker has got an order/ }],
-  chart: [{ name: "looks, and sends nothing", actions: [["results", "exact"]], fails: /^no new orders/ }],
+  "kill-again": [{ name: "kills the worker without sending orders", actions: [killWorker], fails: "no-new-worker" }],
+  chart: [{ name: "opens the chart without sending orders", actions: [["results", "exact"]], fails: "no-new-orders" }],
   exercise: [
     {
       name: "keeps the maximum in memory",
@@ -76,7 +76,7 @@ export const mistakes: Mistakes = {
         ),
         submit("sales.ts", "13"),
       ],
-      fails: /^after the kill, .* the new worker did not know the earlier ones$/,
+      fails: { reason: ["after-kill", "state-lost"] },
     },
   ],
 };

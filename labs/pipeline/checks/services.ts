@@ -19,7 +19,7 @@ export async function readTopic(cluster: Cluster, topic: string): Promise<string
   await services.readRecords({ topic, follow: false, signal }, (records) => {
     for (const { value } of records) lines.push(value ?? "");
   });
-  if (signal.aborted) throw labUnfinishedError({ en: `reading the topic ${topic}`, zh: `读取 topic ${topic} ` });
+  if (signal.aborted) throw labUnfinishedError({ en: `reading topic "${topic}"`, zh: `读取 topic ${topic} ` });
   return lines;
 }
 
@@ -27,8 +27,7 @@ export async function readTopic(cluster: Cluster, topic: string): Promise<string
 export async function sendLines(cluster: Cluster, topic: string, lines: readonly string[]): Promise<void> {
   const options = { topic, rate: null, signal: AbortSignal.timeout(callTimeoutMs) };
   const sent = await (await cluster.openServices()).sendLines([lines], options);
-  if (sent < lines.length)
-    throw labUnfinishedError({ en: `writing to the topic ${topic}`, zh: `写入 topic ${topic} ` });
+  if (sent < lines.length) throw labUnfinishedError({ en: `writing to topic "${topic}"`, zh: `写入 topic ${topic} ` });
 }
 
 /** Reads the totals stored under `key` in Redis. Throws SL-DATABASE-UNREACHABLE. */

@@ -1,5 +1,5 @@
 /** Compares the totals in Redis with the orders in Kafka. This code is pure. */
-import type { Text } from "storm-lab/lab";
+import type { Observation } from "storm-lab/lab";
 
 /** The number of cups ordered in each city. */
 export type Totals = ReadonlyMap<string, number>;
@@ -21,11 +21,12 @@ export function sumOrders(lines: readonly string[]): Totals {
 }
 
 /** Returns the first city whose total is not the right one. Null means that all are right. */
-export function describeDifference(found: Totals, right: Totals, place: Text): Text | null {
+export function describeDifference(found: Totals, right: Totals, place: Observation): Observation | null {
   const [city, cups] = [...right].find(([name, total]) => found.get(name) !== total) ?? [];
   if (city === undefined) return null;
   return {
-    en: `${city} has ordered ${cups} cups, and ${place.en} has ${found.get(city) ?? "none"}`,
+    reason: found.has(city) ? "wrong-total" : "missing-total",
+    en: `${city} ordered ${cups} cups, but ${place.en} has ${found.get(city) ?? "none"}`,
     zh: `${city} 订了 ${cups} 杯，${place.zh}${found.has(city) ? `是 ${found.get(city)}` : "没有它"}`,
   };
 }

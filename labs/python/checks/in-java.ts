@@ -14,7 +14,7 @@ export const inJava: JavaParts = {
   solution: "solution",
   starterEdits: [namePython],
   edits: [namePython],
-  mistakes: { split: [{ name: "does not submit again", actions: [splitWords], fails: /^counted as one word/ }] },
+  mistakes: { split: [{ name: "does not resubmit the topology", actions: [splitWords], fails: "not-split" }] },
   solutions: {
     run: [["submit", "."]],
     split: [splitWords, ["submit", ".", "--replace"]],

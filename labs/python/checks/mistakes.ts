@@ -12,26 +12,31 @@ const splitWith = (to: string): readonly Action[] => [
 export const mistakes: Mistakes = {
   run: [
     {
-      name: "submits it under another name",
+      name: "submits the topology under another name",
       actions: [["submit", "topology.ts", "--name", "split"]],
-      fails: /^topology "python" is not running/,
+      fails: { reason: "not-running", values: ["python"] },
       undo: [["kill", "split", "-w", "0"]],
     },
   ],
   split: [
-    { name: "does not submit again", actions: ["solution"], fails: /^counted as one word/ },
+    { name: "does not resubmit the topology", actions: ["solution"], fails: "not-split" },
     {
       name: "emits only the first word",
       actions: splitWith('storm.emit([sentence.split(" ")[0]])'),
-      fails: /^"cow" is not counted/,
+      fails: { reason: "missing-word", values: ['"cow"'] },
     },
     {
       name: "emits each letter",
       actions: splitWith("for word in sentence:\n            storm.emit([word])"),
-      fails: /^"the" is not counted/,
+      fails: { reason: "missing-word", values: ['"the"'] },
     },
   ],
   death: [
-    { name: "kills the topology", actions: [kill, submit], fails: /^python was submitted again/, resetsStep: true },
+    {
+      name: "kills the topology instead of the process",
+      actions: [kill, submit],
+      fails: { reason: "resubmitted", values: ["python"] },
+      resetsStep: true,
+    },
   ],
 };

@@ -10,21 +10,25 @@ export const mistakes: Mistakes = {
   ...listPartMistakes(part),
   real: [
     {
-      name: "does not give the file to nimbus",
+      name: "does not install the scheduler on nimbus",
       actions: [["submit", "topology.ts", "--name", "placed"]],
-      fails: /^nimbus uses Storm's scheduler/,
+      fails: "default-scheduler",
       undo: [["kill", "placed", "-w", "0"]],
     },
   ],
   broken: [
     {
-      name: "does not give the changed file to nimbus",
+      name: "does not install the changed file on nimbus",
       actions: [{ edit: "scheduler.ts", from: body, to: `${body}  throw new Error("oops");\n` }],
-      fails: /the scheduler works$/,
+      fails: "scheduler-works",
     },
   ],
   back: [
-    { name: "only removes the throw", actions: ["solution"], fails: /^nimbus uses .*scheduler\.ts$/ },
-    { name: "leaves placed running", actions: [upWith("default")], fails: /but placed still runs/ },
+    {
+      name: "only removes the throw statement",
+      actions: ["solution"],
+      fails: { reason: "custom-scheduler", values: ["scheduler.ts"] },
+    },
+    { name: 'leaves topology "placed" running', actions: [upWith("default")], fails: "still-running" },
   ],
 };

@@ -3,7 +3,7 @@ import { mistake, type Part, type SeededRandom, shrinkList } from "storm-lab/lab
 import { type Change, getNodeName, runRounds, type Scenario, type Schedule } from "./rounds.ts";
 
 const seeds = 300;
-const uneven = /^You fill node\d up to \d workers, but/;
+const uneven = "even";
 const first = "  for (const topology of topologies) fill(topology, 1);\n";
 const kept = "[...topology.slots]";
 const taken = "new Set(topologies.flatMap((topology) => topology.slots))";
@@ -14,63 +14,51 @@ export const part: Part<Scenario, Schedule> = {
   exported: "schedule",
   worlds: {
     spread: { seeds, starter: uneven },
-    share: { seeds, starter: /is given twice, to t1 and to t2/ },
-    stay: { seeds, starter: /is given twice|^You fill|^You stop/ },
+    share: { seeds, starter: { reason: "slot-assigned-twice", values: ["t1", "t2"] } },
+    stay: { seeds, starter: ["slot-assigned-twice", "even", "stays"] },
   },
   invariants: {
-    possible: { en: "nimbus can do what you say", zh: "nimbus 能执行你的分配" },
+    possible: { en: "the assignment is valid", zh: "nimbus 能执行你的分配" },
     even: { en: "new workers are spread evenly", zh: "新的 worker 分布均匀" },
-    enough: { en: "no slot is free while one is wanted", zh: "有人需要时 slot 不闲着" },
-    everyone: { en: "no topology is forgotten", zh: "不漏掉任何 topology" },
-    stays: { en: "a living worker stays", zh: "活着的 worker 不挪动" },
+    enough: { en: "no slot stays free while a topology needs one", zh: "有人需要时 slot 不闲着" },
+    everyone: { en: "no topology is starved", zh: "不漏掉任何 topology" },
+    stays: { en: "running workers stay in place", zh: "活着的 worker 不挪动" },
   },
   mistakes: [
     mistake("fills one node first", "spread", "load(a) - load(b)", "load(b) - load(a)", uneven),
     mistake(
-      "counts free slots, not workers",
+      "counts free slots instead of workers",
       "spread",
       "load(a) - load(b)",
       "b.slots.length - load(b) - a.slots.length + load(a)",
       uneven,
     ),
+    mistake("stops at a full node", "spread", "load(supervisor) < supervisor.slots.length", "supervisor", "enough"),
+    mistake("assigns one slot too many", "spread", "mine.length < wanted", "mine.length <= wanted", {
+      reason: "too-many-slots",
+      values: [2, 1],
+    }),
+    mistake("runs out of slots", "spread", "      if (slot === undefined) break;\n", "", {
+      reason: "unknown-slot",
+      values: ["undefined"],
+    }),
+    mistake("gives all slots to the first topology", "share", first, "", "everyone"),
     mistake(
-      "stops at a full node",
-      "spread",
-      "load(supervisor) < supervisor.slots.length",
-      "supervisor",
-      /but node\d:\d+ is free/,
-    ),
-    mistake(
-      "one too many",
-      "spread",
-      "mine.length < wanted",
-      "mine.length <= wanted",
-      /gets 2 slots, but its numWorkers is 1/,
-    ),
-    mistake(
-      "runs out of slots",
-      "spread",
-      "      if (slot === undefined) break;\n",
-      "",
-      /gets undefined, but no supervisor offers/,
-    ),
-    mistake("the first takes all", "share", first, "", /^t\d gets no slot and cannot run/),
-    mistake(
-      "leaves out who gets nothing",
+      "omits topologies that get no slots",
       "share",
       "  return answer;",
       "  return Object.fromEntries(Object.entries(answer).filter(([, slots]) => slots.length));",
-      /no list of slots for t\d/,
+      "missing-slot-list",
     ),
-    mistake("overlooks what runs", "stay", taken, "new Set()", /is given twice/),
+    mistake("ignores the running workers", "stay", taken, "new Set()", "slot-assigned-twice"),
     {
-      ...mistake("starts over each time", "stay", kept, "[]", /but it could stay|only its supervisor/),
+      ...mistake("reassigns everything in each round", "stay", kept, "[]", "stays"),
       edits: [
         [kept, "[]"],
         [taken, "new Set()"],
       ],
     },
-    mistake("gives up a worker with its supervisor", "stay", kept, offered, /only its supervisor has died/),
+    mistake("moves a worker when its supervisor dies", "stay", kept, offered, { reason: ["stays", "supervisor-down"] }),
   ],
   createScenario,
   shrink,

@@ -2,10 +2,10 @@
 import { inspect } from "node:util";
 import {
   findScheduleProblem,
+  type Observation,
   type RunEvent,
   type SchedulerInput,
   type SchedulerOutput,
-  type Text,
   type Violation,
   violation,
 } from "storm-lab/lab";
@@ -61,9 +61,10 @@ export function runRounds(schedule: Schedule, { nodes, rounds }: Scenario, onEve
     const impossible = findScheduleProblem(question, returned);
     if (impossible !== null) {
       const shown = inspect(returned, { breakLength: Number.POSITIVE_INFINITY, depth: 1 }).slice(0, 200);
-      onEvent({ kind: "note", at: "nimbus", text: { en: `you return ${shown}`, zh: `你返回 ${shown}` } });
+      onEvent({ kind: "note", at: "nimbus", text: { en: `your scheduler returns ${shown}`, zh: `你返回 ${shown}` } });
       return violation("possible", "nimbus", {
-        en: `nimbus cannot do that: ${impossible.en}.`,
+        reason: impossible.reason,
+        en: `Nimbus cannot apply this assignment: ${impossible.en}.`,
         zh: `nimbus 做不到：${impossible.zh}。`,
       });
     }
@@ -92,29 +93,29 @@ function change(cluster: Cluster, [kind, number]: Change, onEvent: RunListener):
     onEvent({
       kind: "note",
       at: "nimbus",
-      text: { en: `new: ${id}, numWorkers ${number}`, zh: `提交 ${id}，numWorkers ${number}` },
+      text: { en: `${id} is submitted (numWorkers: ${number})`, zh: `提交 ${id}，numWorkers ${number}` },
     });
   } else if (kind === "kill") {
     for (const { id } of topologies.splice(number % Math.max(1, topologies.length), 1))
       onEvent({ kind: "note", at: "nimbus", text: { en: `${id} is killed`, zh: `${id} 被 kill` } });
   } else if (down.delete(at)) {
-    onEvent({ kind: "start", at, text: { en: "is back", zh: "回来了" } });
+    onEvent({ kind: "start", at, text: { en: "comes back up", zh: "回来了" } });
   } else if (kind === "power") {
     down.set(at, kind);
     for (const topology of topologies) topology.slots = topology.slots.filter((slot) => getNode(slot) !== at);
-    onEvent({ kind: "death", at, text: { en: "dies with its workers", zh: "连同 worker 一起崩溃了" } });
+    onEvent({ kind: "death", at, text: { en: "goes down with its workers", zh: "连同 worker 一起崩溃了" } });
   } else {
     down.set(at, kind);
     onEvent({
       kind: "note",
       at,
-      text: { en: "supervisor dies, workers live", zh: "supervisor 崩溃了，worker 还活着" },
+      text: { en: "supervisor dies, workers keep running", zh: "supervisor 崩溃了，worker 还活着" },
     });
   }
 }
 
 function applyAssignment(topology: Topology, slots: readonly string[], onEvent: RunListener): void {
-  const sendCommand = (slot: string, { en, zh }: Text) => {
+  const sendCommand = (slot: string, { en, zh }: Observation) => {
     const [to = "", port] = slot.split(":");
     const text = { en: `${en} ${topology.id} on ${port}`, zh: `在 ${port} ${zh} ${topology.id}` };
     onEvent({ kind: "message", from: "nimbus", to, text });
@@ -128,11 +129,12 @@ function checkNoMoves({ supervisors, topologies }: SchedulerInput, answer: Sched
   for (const { id, slots } of topologies) {
     const slot = slots.find((each) => !answer[id]?.includes(each));
     if (slot === undefined) continue;
-    const { en, zh } = supervisors.some((supervisor) => supervisor.slots.includes(slot))
-      ? { en: "it could stay", zh: "它本来可以留在原处" }
-      : { en: "only its supervisor has died", zh: "崩溃的只是它的 supervisor" };
+    const { reason, en, zh }: Observation = supervisors.some((supervisor) => supervisor.slots.includes(slot))
+      ? { en: "it could have kept running", zh: "它本来可以留在原处" }
+      : { reason: "supervisor-down", en: "only its supervisor is down", zh: "崩溃的只是它的 supervisor" };
     return violation("stays", getNode(slot), {
-      en: `You stop the worker of ${id} on ${slot}, but ${en}.`,
+      reason: reason,
+      en: `Your scheduler stops the worker of ${id} on ${slot}, although ${en}.`,
       zh: `你停掉了 ${id} 在 ${slot} 的 worker，可是${zh}。`,
     });
   }
@@ -147,12 +149,12 @@ function checkEnoughSlots({ supervisors, topologies }: SchedulerInput, answer: S
   for (const { id, numWorkers } of topologies) {
     if (countSlots(id) < numWorkers && free !== undefined)
       return violation("enough", getNode(free), {
-        en: `${id} gets ${countSlots(id)} of its ${numWorkers} slots, but ${free} is free.`,
+        en: `Topology ${id} gets only ${countSlots(id)} of the ${numWorkers} slots it requested, although ${free} is free.`,
         zh: `${id} 想要 ${numWorkers} 个 slot，只得到 ${countSlots(id)} 个，而 ${free} 还空着。`,
       });
     if (countSlots(id) === 0 && greedy !== undefined)
       return violation("everyone", "nimbus", {
-        en: `${id} gets no slot and cannot run, but ${greedy.id} gets ${countSlots(greedy.id)} and could run in one.`,
+        en: `Topology ${id} gets no slots and cannot run, while ${greedy.id} gets ${countSlots(greedy.id)} and could run with one.`,
         zh: `${id} 没有 slot，无法运行；${greedy.id} 却得到了 ${countSlots(greedy.id)} 个，其实一个就能运行。`,
       });
   }
@@ -176,7 +178,7 @@ function checkBalance({ supervisors, topologies }: SchedulerInput, answer: Sched
     const idle = loads.find(({ load, isFull }) => !isFull && load + 1 < busy.load);
     if (busy.hasNew && idle !== undefined)
       return violation("even", busy.id, {
-        en: `You fill ${busy.id} up to ${busy.load} workers, but ${idle.id} has ${idle.load}, and a free slot.`,
+        en: `Your scheduler puts ${busy.load} workers on ${busy.id}, although ${idle.id} has only ${idle.load} and a free slot.`,
         zh: `你让 ${busy.id} 有了 ${busy.load} 个 worker，而 ${idle.id} 只有 ${idle.load} 个，还有空闲的 slot。`,
       });
   }

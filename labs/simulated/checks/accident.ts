@@ -4,9 +4,10 @@ import {
   createInputRandom,
   type FolderCheckContext,
   type LabStep,
+  type Observation,
+  pluralize,
   recordWalk,
   type Scene,
-  type Text,
 } from "storm-lab/lab";
 import { walkIn } from "./replay.ts";
 
@@ -34,15 +35,22 @@ export const accidentStep: LabStep<FolderCheckContext> = {
     return {
       ...(scene?.name === "ack"
         ? judgeAccident(accident, scene.view)
-        : { met: false, seen: { en: `there is no ${file} in the lab's folder`, zh: `实验文件夹里还没有 ${file}` } }),
+        : {
+            met: false,
+            seen: {
+              reason: "missing-file",
+              en: `file ${file} does not exist in the lab folder`,
+              zh: `实验文件夹里还没有 ${file}`,
+            },
+          }),
       expected: {
-        en: `counts: hello=${hello}, storm=${storm}; calls of fail(): ${failed}, of ack(): 1`,
+        en: `the counts are hello=${hello} and storm=${storm}, after ${pluralize(failed, "call")} to fail() and 1 call to ack()`,
         zh: `计数：hello=${hello}，storm=${storm}；fail() 调用 ${failed} 次，ack() 调用 1 次`,
       },
       where: `storm-lab simulate --step ack --steps ${file}`,
     };
   },
-  test: { fails: /^there is no accident.steps/, solution: [createAccidentAction()] },
+  test: { fails: { reason: "missing-file", values: ["accident.steps"] }, solution: [createAccidentAction()] },
 };
 
 /** The two counts differ, so a lost ack alone never explains them. */
@@ -55,30 +63,38 @@ export function generateAccident(seed: number): Accident {
 export function judgeAccident(
   accident: Accident,
   { counts, failed, acked }: Pick<Extract<Scene, { name: "ack" }>["view"], "counts" | "failed" | "acked">,
-): { readonly met: boolean; readonly seen: Text } {
+): { readonly met: boolean; readonly seen: Observation } {
   const { hello = 0, storm = 0 } = counts;
-  const report = (met: boolean, en: string, zh: string) => ({
-    met,
+  const calls = `${pluralize(failed, "call")} to fail() and ${pluralize(acked, "call")} to ack()`;
+  const report = (reason: string | undefined, en = "", zh = "") => ({
+    met: reason === undefined,
     seen: {
-      en: `hello=${hello}, storm=${storm}; calls of fail(): ${failed}, of ack(): ${acked}${en}`,
+      reason: reason,
+      en: `the counts are hello=${hello} and storm=${storm}, after ${calls}${en}`,
       zh: `hello=${hello}，storm=${storm}；fail() 调用 ${failed} 次，ack() 调用 ${acked} 次${zh}`,
     },
   });
-  const fail = (en: string, zh: string) =>
-    report(false, `. ${en}. Go back with b, or delete ${file}`, `。${zh}。请按 b 退回，或者删除 ${file}`);
+  const fail = (reason: string, en: string, zh: string) =>
+    report(reason, `. ${en}. Press b to go back, or delete ${file}`, `。${zh}。请按 b 退回，或者删除 ${file}`);
   const extra = words.find((word) => (counts[word] ?? 0) > accident[word]);
-  if (extra !== undefined) return fail(`"${extra}" was counted too often`, `“${extra}”数多了`);
-  if (failed > accident.failed) return fail("The sentence has failed too often", "句子失败的次数太多了");
-  if (acked === 0) return report(false, "", "");
-  if (hello === accident.hello && storm === accident.storm && failed === accident.failed) return report(true, "", "");
-  return fail("The ack came too early, and nothing is replayed after it", "ack 来得太早，之后不会再重发");
+  if (extra !== undefined)
+    return fail("counted-too-often", `"${extra}" was counted too many times`, `“${extra}”数多了`);
+  if (failed > accident.failed)
+    return fail("failed-too-often", "The sentence failed too many times", "句子失败的次数太多了");
+  if (acked === 0) return report("not-acked");
+  if (hello === accident.hello && storm === accident.storm && failed === accident.failed) return report(undefined);
+  return fail(
+    "early-ack",
+    "The ack arrived too early, and nothing is replayed after an ack",
+    "ack 来得太早，之后不会再重发",
+  );
 }
 
 /** Returns an action that writes the steps of the student's accident. For a mistake, `change` turns it into another. */
 export function createAccidentAction(change = (accident: Accident) => accident): Action {
   return {
     method: {
-      en: "In each attempt but the last, drop the words that must not be counted again. If there is none, drop an ack.",
+      en: "In every attempt except the last, drop the words that must not be counted again. If there are none, drop an ack.",
       zh: "除了最后一遍，每一遍都丢掉不该再数的单词；如果两个都要数，就丢掉一个 ack。",
     },
     derive: async (context) => [{ write: file, text: await playAccident(change(getAccident(context))) }],

@@ -22,7 +22,7 @@ async function checkLeader(
 ): Promise<StepResult> {
   const where = `storm-lab simulate --step election --steps ${file}`;
   const expected = {
-    en: `${leader ?? "one server"} is LEADING, ${serverCount} servers serve clients`,
+    en: `${leader ?? "one server"} is LEADING, and ${serverCount} servers are serving clients`,
     zh: `${leader === null ? "有一个服务器" : `${leader} `}处于 LEADING，${serverCount} 个服务器在服务客户端`,
   };
   const walked = await walkIn(context, file, "election");
@@ -31,13 +31,14 @@ async function checkLeader(
   const serving = servers.filter(({ isServing }) => isServing);
   const leading = serving.find(({ status }) => status?.state === "LEADING");
   const describeStates = (down: string) =>
-    servers.map(({ name, status }) => `${name} ${status?.state ?? down}`).join(", ");
+    servers.map(({ name, status }) => `${name}: ${status?.state ?? down}`).join(", ");
   const met = leading !== undefined && serving.length >= serverCount && (leader === null || leading.name === leader);
   return {
     met,
     expected,
     seen: {
-      en: `${describeStates("down")}; ${serving.length} serve clients`,
+      reason: serving.length < serverCount ? "too-few-serving" : "wrong-leader",
+      en: `${describeStates("down")}; servers serving clients: ${serving.length}`,
       zh: `${describeStates("已停止")}；${serving.length} 个在服务客户端`,
     },
     where,

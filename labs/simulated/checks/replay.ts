@@ -32,6 +32,10 @@ export async function walkIn(
 
 /** Reports that the student has not saved the file yet. */
 export function createMissingFileEvidence(name: string, expected: StepResult["expected"], where: string): StepResult {
-  const seen = { en: `there is no ${name} in the lab's folder`, zh: `实验文件夹里还没有 ${name}` };
+  const seen = {
+    reason: "missing-file",
+    en: `file ${name} does not exist in the lab folder`,
+    zh: `实验文件夹里还没有 ${name}`,
+  };
   return { met: false, expected, seen, where };
 }

@@ -3,7 +3,7 @@
  * expected ones.
  */
 
-import { type RunEvent, type Text, type Violation, violation } from "storm-lab/lab";
+import { type Observation, type RunEvent, type Violation, violation } from "storm-lab/lab";
 
 interface Store {
   get(key: string): unknown;
@@ -67,7 +67,7 @@ export function runBatches(
       if (end === "acked") break;
       if (end === "silent")
         return violation("acks", "sink", {
-          en: `You return from batch ${txid} without ack(), so no further batch comes.`,
+          en: `Your sink returned from batch ${txid} without calling ack(), so no further batches arrive.`,
           zh: `处理批次 ${txid} 时你没有调用 ack() 就返回了，后面的批次不会再来。`,
         });
       history.hasGrown ||= mishap?.more.length !== 0;
@@ -132,12 +132,13 @@ function runAttempt(
     onEvent({ kind: now.isLost ? "lost" : "message", from: "sink", to: "spout", text: `ack ${txid}` });
   };
   const text = {
-    en: `batch ${txid}${history.tries++ > 0 ? " again" : ""}: ${words.join(" ")}`,
+    en: `batch ${txid}${history.tries++ > 0 ? " (replay)" : ""}: ${words.join(" ")}`,
     zh: `${history.tries > 1 ? "重发" : ""}批次 ${txid}：${words.join(" ")}`,
   };
   onEvent({ kind: "message", from: "spout", to: "sink", text });
   sink({ txid, words: [...words] }, store, ack);
-  if (now.entries !== stored) onEvent({ kind: "start", at: "sink", text: { en: "a new worker", zh: "新的 worker" } });
+  if (now.entries !== stored)
+    onEvent({ kind: "start", at: "sink", text: { en: "a new worker starts", zh: "新的 worker" } });
   if (now.isAcked) return "acked";
   return now.isLost || now.entries !== stored ? "again" : "silent";
 }
@@ -155,47 +156,70 @@ function explainWrongCount(wrong: Mismatch, story: BatchHistory): Violation {
   const { word, count, right } = wrong;
   if (typeof count !== "number")
     return violation("counts", "store", {
-      en: `The entry of "${word}" has no number in its field count.`,
+      reason: "not-a-number",
+      en: `The "count" field of the entry for "${word}" is not a number.`,
       zh: `"${word}" 这一项的 count 字段不是数字。`,
     });
-  const { en, zh } = describeReason(wrong, count > right, story);
+  const { reason, en, zh } = describeReason(wrong, count > right, story);
   return violation("counts", "store", {
-    en: `The store has ${count} for "${word}", but the truth is ${right}: ${en}.`,
+    reason: reason,
+    en: `The stored count for "${word}" is ${count} instead of ${right}: ${en}.`,
     zh: `存储里 "${word}" 是 ${count}，正确的是 ${right}：${zh}。`,
   });
 }
 
-function describeReason({ txid, isTwice }: Mismatch, isMore: boolean, story: BatchHistory): Text {
+function describeReason({ txid, isTwice }: Mismatch, isMore: boolean, story: BatchHistory): Observation {
   if (story.diedAfterAck)
-    return { en: `you acked batch ${txid} before it was stored`, zh: `批次 ${txid} 还没存好，你就 ack 了` };
+    return {
+      reason: "early-ack",
+      en: `you acked batch ${txid} before it was stored`,
+      zh: `批次 ${txid} 还没存好，你就 ack 了`,
+    };
   if (story.tries === 1)
     return isTwice && !isMore
-      ? { en: `the word comes more than once in batch ${txid}`, zh: `这个词在批次 ${txid} 里不止出现一次` }
-      : { en: `batch ${txid} came only once, and is added wrongly`, zh: `批次 ${txid} 只来了一次，却加错了` };
+      ? {
+          reason: "repeated-word",
+          en: `the word occurs more than once in batch ${txid}`,
+          zh: `这个词在批次 ${txid} 里不止出现一次`,
+        }
+      : {
+          reason: "wrong-sum",
+          en: `batch ${txid} was not replayed, but it was added incorrectly`,
+          zh: `批次 ${txid} 只来了一次，却加错了`,
+        };
   if (story.hasDied && story.hasMark)
     return {
-      en: "your mark and this count are two writes, and the worker died between them",
+      reason: "separate-writes",
+      en: "your marker and this count are separate writes, and the worker crashed between them",
       zh: "你的标记和这个计数是两次写入，worker 在两者之间崩溃了",
     };
   if (story.isReordered)
     return {
-      en: `batch ${txid} came again in another order, and you relied on the old one`,
+      reason: "relies-on-order",
+      en: `batch ${txid} was replayed in a different order, and you relied on the original order`,
       zh: `批次 ${txid} 重发时词的顺序变了，而你依赖了原来的顺序`,
     };
   if (isMore && story.tries > 2)
     return {
-      en: `batch ${txid} came ${story.tries} times, and an earlier replay has overwritten what you need to undo it`,
+      reason: "previous-overwritten",
+      en: `batch ${txid} was delivered ${story.tries} times, and an earlier replay overwrote the value you need to undo it`,
       zh: `批次 ${txid} 来了 ${story.tries} 次，前一次重发时你改掉了撤销它所需的旧值`,
     };
   if (isMore)
-    return { en: `batch ${txid} came again, and you added it again`, zh: `批次 ${txid} 重发了，你又加了一遍` };
+    return {
+      reason: "replay-counted",
+      en: `batch ${txid} was replayed, and you added it again`,
+      zh: `批次 ${txid} 重发了，你又加了一遍`,
+    };
   return story.hasGrown
     ? {
-        en: `batch ${txid} came again with more words, and you skipped them`,
+        reason: "new-words-skipped",
+        en: `batch ${txid} was replayed with additional words, and you skipped them`,
         zh: `批次 ${txid} 重发时多了几个词，你把它们跳过了`,
       }
     : {
-        en: `batch ${txid} came again, and you skipped what was not stored yet`,
+        reason: "replay-skipped",
+        en: `batch ${txid} was replayed, and you skipped words that had not been stored yet`,
         zh: `批次 ${txid} 重发了，你跳过了还没存下的部分`,
       };
 }

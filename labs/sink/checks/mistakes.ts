@@ -13,9 +13,9 @@ export const mistakes: Mistakes = {
   ...listPartMistakes(part),
   real: [
     {
-      name: "submits the code of the step crashes",
+      name: 'submits the code from step "crashes"',
       actions: [["kill", "sink", "-w", "0"], "solution", skipReplay, ["submit", "topology.ts"]],
-      fails: /^the worker was killed 2 times; .* Fix the sink/,
+      fails: { reason: "wrong-counts", values: [2] },
     },
   ],
 };

@@ -2,40 +2,28 @@
 import { mistake, type Part, type SeededRandom, shrinkList } from "storm-lab/lab";
 import { type Batch, runBatches, type Sink } from "./batches.ts";
 
-const again = /came again, and you added it again/;
+const again = "replay-counted";
 const world = { seeds: 500, starter: again };
 const loop = "  for (const word of new Set(batch.words)) {\n";
 const before = "    const before = old.txid === batch.txid ? old.before : old.count;\n";
 const skips = "    if (old.txid === batch.txid) continue;\n    const before = old.count;\n";
 const ifMarked = '  if (store.get("last")?.count === batch.txid) return ack();\n';
 const mark = '  store.set("last", { count: batch.txid });\n';
-const twoWrites = /are two writes, and the worker died between them/;
+const twoWrites = "separate-writes";
 
 export const part: Part<readonly Batch[], Sink> = {
   file: "sink.ts",
   exported: "sink",
   worlds: { replays: world, crashes: world, opaque: world },
   invariants: {
-    acks: { en: "each batch is acked", zh: "每个批次都会 ack" },
-    counts: { en: "after an ack, the counts are true", zh: "ack 之后计数是对的" },
+    acks: { en: "every batch is acked", zh: "每个批次都会 ack" },
+    counts: { en: "the counts are correct after each ack", zh: "ack 之后计数是对的" },
   },
   mistakes: [
     mistake("compares with the wrong batch", "replays", "old.txid === batch.txid", "old.txid > batch.txid", again),
-    mistake(
-      "does not ack a replay",
-      "replays",
-      before,
-      `    if (old.txid === batch.txid) return;\n${before}`,
-      /without ack\(\)/,
-    ),
-    mistake(
-      "takes a second word for a replay",
-      "replays",
-      "before + times",
-      "before + 1",
-      /comes more than once in batch/,
-    ),
-    mistake("acks first", "crashes", loop, `  ack();\n${loop}`, /you acked batch \d before it was stored/),
+    mistake("does not ack a replay", "replays", before, `    if (old.txid === batch.txid) return;\n${before}`, "acks"),
+    mistake("mistakes a repeated word for a replay", "replays", "before + times", "before + 1", "repeated-word"),
+    mistake("acks before storing", "crashes", loop, `  ack();\n${loop}`, "early-ack"),
     mistake("marks the batch first", "crashes", loop, `${ifMarked}${mark}${loop}`, twoWrites),
     {
       ...mistake("marks the batch last", "crashes", "", "", twoWrites),
@@ -46,22 +34,22 @@ export const part: Part<readonly Batch[], Sink> = {
       ],
     },
     mistake(
-      "one word stands for the batch",
+      "assumes that one stored word means the whole batch is stored",
       "crashes",
       before,
       `    if (old.txid === batch.txid) break;\n${before}`,
-      /skipped what was not stored/,
+      "replay-skipped",
     ),
-    mistake("skips a replay", "opaque", before, skips, /came again with more words, and you skipped/),
+    mistake("skips a replay", "opaque", before, skips, "new-words-skipped"),
     mistake(
-      "overwrites the count before",
+      "overwrites the previous count",
       "opaque",
       "batch.txid, before }",
       "batch.txid, before: old.count }",
-      /an earlier replay has overwritten/,
+      "previous-overwritten",
     ),
     {
-      ...mistake("remembers each word's position", "opaque", "", "", /came again in another order/),
+      ...mistake("remembers each word's position", "opaque", "", "", "relies-on-order"),
       edits: [
         [loop, "  for (const [at, word] of batch.words.entries()) {\n"],
         [before, "    if (old.txid === batch.txid && old.before >= at) continue;\n    const before = at;\n"],

@@ -3,7 +3,7 @@
  * give the shortest counterexamples.
  */
 import { inspect } from "node:util";
-import { type RunEvent, type Text, type Violation, violation } from "storm-lab/lab";
+import { type Observation, type RunEvent, type Violation, violation } from "storm-lab/lab";
 
 export type Grouping = (tasks: number, frequent: { word: string; share: number }[]) => unknown;
 
@@ -54,8 +54,12 @@ export class GroupingRun {
     for (const [sender, word] of first) {
       const at = `split${sender + 1}`;
       if (word === null) {
-        this.#onEvent({ kind: "death", at, text: { en: "its worker dies", zh: "它的 worker 崩溃了" } });
-        this.#onEvent({ kind: "start", at, text: { en: "calls grouping again", zh: "再次调用 grouping" } });
+        this.#onEvent({ kind: "death", at, text: { en: "worker crashes", zh: "它的 worker 崩溃了" } });
+        this.#onEvent({
+          kind: "start",
+          at,
+          text: { en: "restarts and calls grouping() again", zh: "再次调用 grouping" },
+        });
         this.#start(sender);
       }
       const task = word === null ? 0 : this.#send(sender, word, true);
@@ -64,7 +68,7 @@ export class GroupingRun {
     this.#onEvent({
       kind: "note",
       at: "split1",
-      text: { en: `both send ${textLength} words`, zh: `两边共发 ${textLength} 个词` },
+      text: { en: `both senders emit ${textLength} words in total`, zh: `两边共发 ${textLength} 个词` },
     });
     const repeated = frequent.flatMap(([word, count]) => new Array<string>(count).fill(word));
     const loads = new Array<number>(tasks).fill(0);
@@ -89,7 +93,8 @@ export class GroupingRun {
     const { tasks } = this.#scenario;
     if (typeof choose !== "function")
       return violation("task", "split1", {
-        en: "grouping must return a function: (word) => task.",
+        reason: "not-a-function",
+        en: "grouping() must return a function of the form (word) => task.",
         zh: "grouping 必须返回一个函数：(word) => task。",
       });
     const task: number = choose(word);
@@ -97,8 +102,9 @@ export class GroupingRun {
       const shown = inspect(task).slice(0, 40);
       const at = `split${sender + 1}`;
       this.#onEvent({ kind: "note", at, text: `"${word}": ${shown}` });
-      const en = `You return ${shown} for "${word}", but a task is a whole number from 0 to ${tasks - 1}.`;
+      const en = `Your grouping returned ${shown} for "${word}", but a task index must be an integer from 0 to ${tasks - 1}.`;
       return violation("task", at, {
+        reason: "invalid-task",
         en,
         zh: `你为 "${word}" 返回了 ${shown}，可是 task 必须是 0 到 ${tasks - 1} 的整数。`,
       });
@@ -125,46 +131,66 @@ export class GroupingRun {
         this.#reportMessage({ sender: 0, task, starts: 0 }, `"${word}": ${formatPercent(count)}`);
       const rare = formatPercent(load - sumOn(task));
       const all = formatPercent(load);
-      const text = { en: `rare words ${rare}, in all ${all}`, zh: `低频词 ${rare}，共 ${all}` };
+      const text = { en: `rare words: ${rare}, total: ${all}`, zh: `低频词 ${rare}，共 ${all}` };
       this.#onEvent({ kind: "note", at: `task${task}`, text });
     }
     const most = Math.max(...loads);
     const limit = (overloadMax * textLength) / tasks;
     const task = loads.indexOf(most);
     const words = on(task).map(([word]) => `"${word}"`);
-    const { en, zh } = explainOverload(words, sumOn(task) > limit);
+    const { reason, en, zh } = explainOverload(words, sumOn(task) > limit);
     return violation("even", `task${task}`, {
-      en: `task${task} is the bottleneck, with ${formatPercent(most)} of the text where ${formatPercent(limit)} is allowed: ${en}.`,
+      reason: reason,
+      en: `task${task} is a bottleneck, with ${formatPercent(most)} of the text (the limit is ${formatPercent(limit)}): ${en}.`,
       zh: `task${task} 是瓶颈，它分到了文本的 ${formatPercent(most)}，最多允许 ${formatPercent(limit)}：${zh}。`,
     });
   }
 }
 
 /** Explains a task's overload. `words` are its frequent words, and `areTooMany` means that they alone overload it. */
-function explainOverload(words: readonly string[], areTooMany: boolean): Text {
-  if (words.length === 0) return { en: "too many rare words go there", zh: "发到那里的低频词太多了" };
+function explainOverload(words: readonly string[], areTooMany: boolean): Observation {
+  if (words.length === 0)
+    return { reason: "too-many-rare", en: "it receives too many rare words", zh: "发到那里的低频词太多了" };
   if (areTooMany)
-    return { en: `the frequent words ${words.join(", ")} meet there`, zh: `高频词 ${words.join("、")} 挤在了一起` };
+    return {
+      reason: "frequent-together",
+      en: `it receives all of the frequent words ${words.join(", ")}`,
+      zh: `高频词 ${words.join("、")} 挤在了一起`,
+    };
   return {
-    en: `it has ${words.join(", ")}, so it needs fewer rare words`,
+    reason: "frequent-and-rare",
+    en: `it already receives ${words.join(", ")}, so it should get fewer rare words`,
     zh: `它已经有 ${words.join("、")}，低频词就该少分一些`,
   };
 }
 
 function explainSplitWord(word: string, before: Sent, now: Sent): Violation {
-  const { en, zh } = explainChange(before, now);
+  const { reason, en, zh } = explainChange(before, now);
   return violation("place", `task${now.task}`, {
-    en: `"${word}" is counted in task${before.task} and in task${now.task}: ${en}.`,
+    reason: reason,
+    en: `"${word}" is counted in both task${before.task} and task${now.task}: ${en}.`,
     zh: `"${word}" 在 task${before.task} 和 task${now.task} 两处计数：${zh}。`,
   });
 }
 
-function explainChange(before: Sent, now: Sent): Text {
+function explainChange(before: Sent, now: Sent): Observation {
   if (before.sender !== now.sender)
-    return { en: "the two senders disagree, and they share no memory", zh: "两个发送方选得不一样，而它们不共享内存" };
+    return {
+      reason: "senders-disagree",
+      en: "the two senders share no memory and chose different tasks",
+      zh: "两个发送方选得不一样，而它们不共享内存",
+    };
   if (before.starts !== now.starts)
-    return { en: "the sender has forgotten its choice in the restart", zh: "发送方重启后忘了原来的选择" };
-  return { en: "one sender has changed its mind", zh: "同一个发送方前后选得不一样" };
+    return {
+      reason: "choice-lost",
+      en: "the sender lost its earlier choice when it restarted",
+      zh: "发送方重启后忘了原来的选择",
+    };
+  return {
+    reason: "choice-changed",
+    en: "the same sender chose a different task the second time",
+    zh: "同一个发送方前后选得不一样",
+  };
 }
 
 function formatPercent(count: number): string {

@@ -12,17 +12,17 @@ const hashOnly: Action = {
 export const mistakes: Mistakes = {
   fields: [
     {
-      name: "runs it without the cluster",
+      name: "runs the topology locally instead of on the cluster",
       actions: [["local", "topology.ts"]],
-      fails: /^topology "skew" is not running/,
+      fails: { reason: "not-running", values: ["skew"] },
     },
   ],
   ...listPartMistakes(part),
   real: [
     {
-      name: "submits the code of the step rare",
+      name: 'submits the code from step "rare"',
       actions: [["kill", "skew", "-w", "0"], hashOnly, ["submit", "topology.ts"]],
-      fails: /^yours: [\d /]+, 0 words in two places.* yours is uneven/,
+      fails: "uneven",
     },
   ],
 };

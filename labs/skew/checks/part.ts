@@ -2,7 +2,7 @@
 import { mistake, type Part, type SeededRandom, shrinkList } from "storm-lab/lab";
 import { type Grouping, GroupingRun, rareWords, type Scenario, textLength } from "./grouping-run.ts";
 
-const world = { seeds: 200, starter: /^"\w+" is counted in task\d and in task\d/ };
+const world = { seeds: 200, starter: "place" };
 const chosen = "table.get(word) ?? buckets[hash(word) % 100] ?? 0";
 const frequentWords = "the of and to a in is it you that he was".split(" ");
 
@@ -11,43 +11,39 @@ export const part: Part<Scenario, Grouping> = {
   exported: "grouping",
   worlds: { rare: world, frequent: world },
   invariants: {
-    task: { en: "each word gets a task", zh: "每个词都有 task" },
-    place: { en: "a word is counted in one place", zh: "一个词只在一处计数" },
-    even: { en: "no task is the bottleneck", zh: "没有 task 成为瓶颈" },
+    task: { en: "every word is assigned to a valid task", zh: "每个词都有 task" },
+    place: { en: "each word is counted by only one task", zh: "一个词只在一处计数" },
+    even: { en: "no task is a bottleneck", zh: "没有 task 成为瓶颈" },
   },
   mistakes: [
-    mistake("chooses by chance", "rare", chosen, "Math.floor(Math.random() * tasks)", /is counted in task/),
+    mistake("chooses a task at random", "rare", chosen, "Math.floor(Math.random() * tasks)", "place"),
+    mistake("remembers its choices", "rare", chosen, "table.get(word) ?? table.set(word, place(1)).get(word)", [
+      "senders-disagree",
+      "choice-lost",
+    ]),
+    mistake("numbers the tasks from 1", "rare", chosen, "(hash(word) % tasks) + 1", {
+      reason: ["task", "invalid-task"],
+    }),
+    mistake("chooses the task by the first letter", "rare", chosen, "word.charCodeAt(0) % tasks", "too-many-rare"),
+    mistake("hashes every word", "frequent", chosen, "hash(word) % tasks", "even"),
     mistake(
-      "remembers its choices",
-      "rare",
-      chosen,
-      "table.get(word) ?? table.set(word, place(1)).get(word)",
-      /share no memory|forgotten its choice/,
-    ),
-    mistake("counts tasks from 1", "rare", chosen, "(hash(word) % tasks) + 1", /a whole number from 0 to/),
-    mistake("goes by the first letter", "rare", chosen, "word.charCodeAt(0) % tasks", /too many rare words/),
-    mistake("hashes every word", "frequent", chosen, "hash(word) % tasks", /is the bottleneck/),
-    mistake(
-      "keeps one task for frequent words",
+      "reserves one task for all frequent words",
       "frequent",
       chosen,
       "(table.has(word) ? 0 : 1 + (hash(word) % (tasks - 1)))",
-      /words .* meet there/,
+      "frequent-together",
     ),
     mistake(
       "spreads rare words evenly",
       "frequent",
       chosen,
       "table.get(word) ?? hash(word) % tasks",
-      /needs fewer rare words/,
+      "frequent-and-rare",
     ),
-    mistake(
-      "splits frequent words",
-      "frequent",
-      "table.get(word) ??",
-      "table.has(word) ? place(1) :",
-      /^"(the|of)" is counted in task/,
-    ),
+    mistake("splits frequent words", "frequent", "table.get(word) ??", "table.has(word) ? place(1) :", [
+      { reason: "place", values: ['"the"'] },
+      { reason: "place", values: ['"of"'] },
+    ]),
   ],
   createScenario,
   shrink: function* (scenario) {

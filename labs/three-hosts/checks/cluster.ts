@@ -6,6 +6,7 @@ import {
   describeNotRunning,
   type FolderCheckContext,
   fetchSpoutError,
+  type Observation,
   pluralize,
   type StepResult,
   type UiTopology,
@@ -13,7 +14,6 @@ import {
 import { findSshProblem, getLastLine, home, machines, runOnAll, runRemote } from "./machines.ts";
 
 type Runtime = FolderCheckContext["runtime"];
-type Text = StepResult["seen"];
 
 export const topology = "wordcount2";
 export const textFile = "/tmp/wordcount.txt";
@@ -28,7 +28,7 @@ const notRunningText = describeNotRunning(topology);
 
 export async function checkDaemonsRun({ runtime }: FolderCheckContext): Promise<StepResult> {
   const expected = {
-    en: "3 ZooKeeper servers, nimbus, 2 supervisors",
+    en: "3 ZooKeeper servers, nimbus and 2 supervisors are running",
     zh: "3 个 ZooKeeper 服务器、nimbus、2 个 supervisor",
   };
   const where = `${page}   ssh node2 'tail -n 3 ${byHand}/*.out'`;
@@ -40,7 +40,8 @@ export async function checkDaemonsRun({ runtime }: FolderCheckContext): Promise<
       met: supervisors === expectedSupervisors && serving === machines.length,
       expected,
       seen: {
-        en: `${pluralize(serving, "ZooKeeper server")}, nimbus, ${pluralize(supervisors, "supervisor")}`,
+        reason: "daemons-missing",
+        en: `running: ${pluralize(serving, "ZooKeeper server")}, nimbus and ${pluralize(supervisors, "supervisor")}`,
         zh: `${serving} 个 ZooKeeper 服务器、nimbus、${supervisors} 个 supervisor`,
       },
       where,
@@ -55,11 +56,15 @@ export async function checkFileMissing({ runtime }: FolderCheckContext): Promise
   const running = await fetchTopology(runtime);
   const error = running === null ? "" : await fetchSpoutError(connectToUi(runtime, page), running);
   const met = error.includes("ENOENT");
-  const state = { en: `${topology} runs, without an error yet`, zh: `${topology} 在运行，还没有错误` };
-  const seenWhileRunning = error === "" ? state : { en: error, zh: error };
+  const state = {
+    reason: "no-error",
+    en: `topology "${topology}" is running and has not reported an error yet`,
+    zh: `${topology} 在运行，还没有错误`,
+  };
+  const seenWhileRunning = error === "" ? state : { reason: "other-error", en: error, zh: error };
   return {
     met,
-    expected: { en: "the spout's error: no such file", zh: "spout 报错：没有这个文件（no such file）" },
+    expected: { en: 'the spout reports a "no such file" error', zh: "spout 报错：没有这个文件（no such file）" },
     seen: running === null ? notRunningText : seenWhileRunning,
     where: `storm-lab get-errors ${topology} --config storm.yaml`,
     ...(met ? { actual: "2" } : {}),
@@ -75,7 +80,11 @@ export async function checkUpCluster(context: FolderCheckContext): Promise<StepR
   const { code } = await runRemote(context.runtime, "node1", `test -d ${cluster}`);
   const evidence = { ...(await checkDaemonsRun(context)), where: "storm-lab ps --cluster three" };
   if (code === 0) return evidence.met ? checkCounting(context.runtime, byUp) : evidence;
-  const seen = { en: "there is no cluster three on node1", zh: "node1 上没有集群 three" };
+  const seen = {
+    reason: "missing-cluster",
+    en: 'cluster "three" does not exist on node1',
+    zh: "node1 上没有集群 three",
+  };
   return { ...evidence, met: false, seen };
 }
 
@@ -91,12 +100,13 @@ async function checkCounting(runtime: Runtime, folder: string): Promise<StepResu
   const counting = outputs.filter(({ stdout }) => /\{\S+=\d/.test(getLastLine(stdout))).length;
   return {
     met: hosts.length === expectedWorkers && counting === expectedWorkers,
-    expected: { en: "words counted on node2 and node3", zh: "node2 和 node3 上都在计数" },
+    expected: { en: "words are being counted on node2 and node3", zh: "node2 和 node3 上都在计数" },
     seen:
       hosts.length === 0
         ? notRunningText
         : {
-            en: `${counting} of ${hosts.length} machines count`,
+            reason: "not-counting",
+            en: `machines counting words: ${counting} of ${hosts.length}`,
             zh: `${hosts.length} 台机器中有 ${counting} 台在计数`,
           },
     where: `ssh node2 'tail -n 5 ${folder}/logs/workers-artifacts/*/*/worker.log'`,
@@ -111,12 +121,22 @@ export async function checkFailover({ runtime }: FolderCheckContext): Promise<St
   const isReassigned = trouble !== null && hosts.length === expectedWorkers && !hosts.includes("node3");
   // A worker is assigned a slot long before it starts.
   const met = isReassigned && workers.every(({ uptimeSeconds }) => uptimeSeconds > 0);
-  const life = trouble === null ? { en: "node3 is on", zh: "node3 开着" } : { en: "node3 is off", zh: "node3 已关机" };
+  const life =
+    trouble === null
+      ? { reason: "node-on", en: "node3 is still on", zh: "node3 开着" }
+      : { en: "node3 is off", zh: "node3 已关机" };
   return {
     met,
     isUnfinished: isReassigned && !met,
-    expected: { en: "node3 is off, both workers run on node2", zh: "node3 已关机，两个 worker 都在 node2 上" },
-    seen: { en: `${life.en}; workers on ${hosts.join(", ")}`, zh: `${life.zh}；worker 在 ${hosts.join("、")}` },
+    expected: {
+      en: "node3 is off, and both workers are running on node2",
+      zh: "node3 已关机，两个 worker 都在 node2 上",
+    },
+    seen: {
+      reason: life.reason,
+      en: `${life.en}; the workers are on ${hosts.join(", ")}`,
+      zh: `${life.zh}；worker 在 ${hosts.join("、")}`,
+    },
     where: "storm-lab ps --cluster three",
     ...(met ? { actual: "2" } : {}),
   };
@@ -126,11 +146,15 @@ export async function checkHostsClean({ runtime }: FolderCheckContext): Promise<
   const answers = await runOnAll(runtime, `ls -d ${byHand} ${home} ${textFile} 2>/dev/null`);
   const left = answers.filter(({ stdout }) => stdout !== "");
   const locations = left.map(({ name, stdout }) => `${name}: ${stdout.trim().split("\n").join(" ")}`).join("; ");
-  const trouble: Text | null = findSshProblem(answers);
+  const trouble: Observation | null = findSshProblem(answers);
   return {
     met: trouble === null && left.length === 0,
-    expected: { en: "nothing of this lab on the three machines", zh: "三台机器上没有留下本实验的东西" },
-    seen: trouble ?? (left.length === 0 ? { en: "nothing", zh: "没有" } : { en: locations, zh: locations }),
+    expected: { en: "no files from this lab are left on the three machines", zh: "三台机器上没有留下本实验的东西" },
+    seen:
+      trouble ??
+      (left.length === 0
+        ? { en: "no files are left", zh: "没有" }
+        : { reason: "files-left", en: `files left on ${locations}`, zh: locations }),
     where: "ssh node1 ls",
   };
 }

@@ -9,6 +9,7 @@ import {
   type LabStep,
   labUnfinishedError,
   type Question,
+  type Reason,
   type StepResult,
 } from "storm-lab/lab";
 import { buildFiles, clientPort, drawFault, type Fault } from "./classmate.ts";
@@ -17,12 +18,12 @@ import { findSshProblem, machines, runRemote } from "./machines.ts";
 
 export const question: Question = {
   asks: [
-    { en: "the wrong value", zh: "那个错误的值" },
-    { en: "the machine that has it", zh: "出错的机器" },
-    { en: "the name of its file", zh: "出错的文件名" },
+    { en: "the misconfigured value", zh: "那个错误的值" },
+    { en: "the machine with that value", zh: "出错的机器" },
+    { en: "the name of the file that contains it", zh: "出错的文件名" },
   ],
   method: {
-    en: "The page shows which daemon is missing. Its .out file, or a comparison with another machine's files, shows the wrong port.",
+    en: "The web UI shows which daemon is missing. To find the wrong port, read its .out file or compare its files with another machine's.",
     zh: "网页上能看出少了哪个守护进程。读它的 .out 文件，或者和另一台机器的配置文件比较，就能找到错误的端口。",
   },
   findAnswer: async (context) => {
@@ -35,7 +36,7 @@ const questionStep = createQuestionStep(question);
 const startAll = { shell: "bash start-all.sh" };
 
 const repair: Action = {
-  method: { en: `Write ${clientPort} in place of the wrong port.`, zh: `把错误的端口改成 ${clientPort}。` },
+  method: { en: `Replace the wrong port with ${clientPort}.`, zh: `把错误的端口改成 ${clientPort}。` },
   derive: async (context) => {
     const { port, machine, file } = getFault(context);
     return [{ shell: `ssh ${machine} sed -i s/${port}/${clientPort}/ ${byHand}/${file}` }];
@@ -59,7 +60,7 @@ export const exercise: LabStep<FolderCheckContext> = {
   },
   test: {
     starter: [["stop", "--cluster", "three"]],
-    fails: /has 0 values/,
+    fails: "no-answer",
     solution: [createAnswerAction(question), repair, { shell: "bash stop-all.sh" }, startAll],
   },
 };
@@ -83,16 +84,21 @@ async function checkRepaired(context: FolderCheckContext): Promise<StepResult> {
   const daemon = file === "zoo.cfg" ? "zookeeper" : "supervisor";
   const script = `cd ${byHand}; grep -q '^[^#]*${port}' ${file} && echo wrong; kill -0 $(cat ${daemon}.pid) && echo runs`;
   const [evidence, result] = await Promise.all([checkDaemonsRun(context), runRemote(context.runtime, machine, script)]);
-  const fail = (en: string, zh: string) => ({ ...evidence, met: false, seen: { en, zh } });
+  const fail = (reason: Reason, en: string, zh: string) => ({ ...evidence, met: false, seen: { reason, en, zh } });
   const trouble = findSshProblem([result]);
-  if (trouble !== null) return fail(trouble.en, trouble.zh);
+  if (trouble !== null) return fail(trouble.reason, trouble.en, trouble.zh);
   if (result.stdout.includes("wrong"))
     return fail(
-      `your answer is right, but ${file} on ${machine} still has ${port}; ${evidence.seen.en}`,
+      ["not-repaired", evidence.seen.reason],
+      `your answer is correct, but ${file} on ${machine} still contains ${port}; ${evidence.seen.en}`,
       `答案正确，但 ${machine} 的 ${file} 里仍然是 ${port}；${evidence.seen.zh}`,
     );
   if (result.stdout.includes("runs")) return evidence;
-  return fail(`no ${daemon} of start-all.sh runs on ${machine}`, `${machine} 上没有 start-all.sh 启动的 ${daemon}`);
+  return fail(
+    "daemon-not-running",
+    `the ${daemon} daemon from start-all.sh is not running on ${machine}`,
+    `${machine} 上没有 start-all.sh 启动的 ${daemon}`,
+  );
 }
 
 function getFault({ baselines }: FolderCheckContext): Fault {

@@ -1,5 +1,5 @@
 /** Checks that no firewall separates the three machines from each other, or from the student's computer. */
-import type { FolderCheckContext, StepResult, Text } from "storm-lab/lab";
+import type { FolderCheckContext, Observation, StepResult } from "storm-lab/lab";
 import { checkDaemonsRun } from "./cluster.ts";
 import { findSshProblem, machines, runOnAll } from "./machines.ts";
 
@@ -22,26 +22,27 @@ export async function checkFirewallOpen(context: FolderCheckContext): Promise<St
   const seen = (await findBlockedMachine(context)) ?? (await findBlockedClient(context));
   if (seen === null) return checkDaemonsRun(context);
   const expected = {
-    en: "the machines reach each other's ports, and your computer reaches node1",
+    en: "the machines can reach each other's ports, and your computer can reach node1",
     zh: "三台机器能连上彼此的端口，你的电脑能连上 node1",
   };
   return { met: false, expected, seen, where: "ssh node1 firewall-cmd --get-active-zones" };
 }
 
-async function findBlockedMachine({ runtime }: FolderCheckContext): Promise<Text | null> {
+async function findBlockedMachine({ runtime }: FolderCheckContext): Promise<Observation | null> {
   const answers = await runOnAll(runtime, script);
   for (const { name, stdout } of answers) {
     const [, target, port, reason] = /^blocked (\S+) (\d+) (.*)$/m.exec(stdout) ?? [];
     if (target !== undefined)
       return {
-        en: `${name} cannot reach port ${port} of ${target}: ${reason || "no answer"}`,
+        reason: /^(No route to host)?$/.test(reason ?? "") ? "port-blocked" : "port-unreachable",
+        en: `${name} cannot reach port ${port} on ${target}: ${reason || "no response"}`,
         zh: `${name} 连不上 ${target} 的端口 ${port}：${reason || "没有应答"}`,
       };
   }
   return findSshProblem(answers);
 }
 
-async function findBlockedClient({ runtime }: FolderCheckContext): Promise<Text | null> {
+async function findBlockedClient({ runtime }: FolderCheckContext): Promise<Observation | null> {
   for (const port of clientPorts)
     try {
       const socket = await runtime.net.connect({ host: "node1", port, timeoutMs: connectSeconds * 1000 });
@@ -50,7 +51,8 @@ async function findBlockedClient({ runtime }: FolderCheckContext): Promise<Text 
     } catch (error) {
       if ((error as { code?: string }).code === "ECONNREFUSED") continue;
       return {
-        en: `your computer cannot reach port ${port} of node1: allow its address, too`,
+        reason: "client-blocked",
+        en: `your computer cannot reach port ${port} on node1. Allow its address through the firewall as well`,
         zh: `你的电脑连不上 node1 的端口 ${port}：它的地址也要放行`,
       };
     }

@@ -1,8 +1,7 @@
 /** Runs commands on the student's three machines with the same `ssh` that the student types. */
-import type { FolderCheckContext, StepResult } from "storm-lab/lab";
+import type { FolderCheckContext, Observation } from "storm-lab/lab";
 
 type Runtime = FolderCheckContext["runtime"];
-type Text = StepResult["seen"];
 
 export const machines = ["node1", "node2", "node3"] as const;
 /** The folder of storm-lab on the machines, as cluster.yaml and the scripts name it. */
@@ -59,11 +58,15 @@ export function runOnAll(runtime: Runtime, script: string): Promise<SshResult[]>
 }
 
 /** Describes the SSH problem of the first unreachable machine, or returns null if all are reachable. */
-export function findSshProblem(answers: readonly SshResult[]): Text | null {
+export function findSshProblem(answers: readonly SshResult[]): Observation | null {
   for (const answer of answers) {
     const { name, trouble } = answer;
     if (trouble === "other")
-      return { en: `${name}: ${getLastLine(answer.stderr)}`, zh: `${name}：${getLastLine(answer.stderr)}` };
+      return {
+        reason: "ssh-failed",
+        en: `${name}: ${getLastLine(answer.stderr)}`,
+        zh: `${name}：${getLastLine(answer.stderr)}`,
+      };
     if (trouble !== null) return problemTexts[trouble](name);
   }
   return null;
@@ -73,14 +76,27 @@ export function getLastLine(text: string): string {
   return text.trimEnd().split("\n").at(-1) ?? "";
 }
 
-const problemTexts: Readonly<Record<Exclude<SshProblem, "other">, (name: string) => Text>> = {
-  unnamed: (name) => ({ en: `this machine knows no ${name}`, zh: `这台机器不认识 ${name}` }),
-  refused: (name) => ({ en: `${name} has no SSH server that answers`, zh: `${name} 上没有 SSH 服务器应答` }),
-  silent: (name) => ({ en: `${name} does not answer`, zh: `${name} 没有应答` }),
+const problemTexts: Readonly<Record<Exclude<SshProblem, "other">, (name: string) => Observation>> = {
+  unnamed: (name) => ({
+    reason: "ssh-unknown-host",
+    en: `host name ${name} does not resolve on this machine`,
+    zh: `这台机器不认识 ${name}`,
+  }),
+  refused: (name) => ({
+    reason: "ssh-refused",
+    en: `no SSH server is accepting connections on ${name}`,
+    zh: `${name} 上没有 SSH 服务器应答`,
+  }),
+  silent: (name) => ({ reason: "ssh-no-response", en: `${name} is not responding`, zh: `${name} 没有应答` }),
   changed: (name) => ({
-    en: `${name} is another machine than ssh remembers: ssh-keygen -R ${name}`,
+    reason: "ssh-key-changed",
+    en: `the host key of ${name} has changed. Run \`ssh-keygen -R ${name}\``,
     zh: `${name} 不是 ssh 记得的那台机器：ssh-keygen -R ${name}`,
   }),
-  unseen: (name) => ({ en: `ssh does not know ${name} yet`, zh: `ssh 还没有见过 ${name}` }),
-  password: (name) => ({ en: `${name} asks for a password`, zh: `${name} 要求输入密码` }),
+  unseen: (name) => ({
+    reason: "ssh-key-unknown",
+    en: `the host key of ${name} is not in known_hosts yet`,
+    zh: `ssh 还没有见过 ${name}`,
+  }),
+  password: (name) => ({ reason: "ssh-password", en: `${name} still asks for a password`, zh: `${name} 要求输入密码` }),
 };

@@ -1,8 +1,6 @@
 /** The checks of the lab's first half, in which the student sets up three machines by hand. */
-import type { FolderCheckContext, StepResult } from "storm-lab/lab";
+import type { FolderCheckContext, Observation, StepResult, Text } from "storm-lab/lab";
 import { findSshProblem, getLastLine, home, machines, runOnAll, type SshResult } from "./machines.ts";
-
-type Text = StepResult["seen"];
 
 const all = { en: machines.join(", "), zh: machines.join("、") };
 
@@ -12,32 +10,39 @@ export async function checkHostsReachable({ runtime }: FolderCheckContext): Prom
   const missing = findSshProblem(answers.filter(({ trouble }) => trouble !== "password" && trouble !== "unseen"));
   return {
     met: missing === null,
-    expected: { en: `an SSH server at ${all.en}`, zh: `${all.zh} 上都有 SSH 服务器应答` },
-    seen: missing ?? { en: `${all.en} answer`, zh: `${all.zh} 都有应答` },
+    expected: { en: `an SSH server is running on each of ${all.en}`, zh: `${all.zh} 上都有 SSH 服务器应答` },
+    seen: missing ?? { en: `${all.en} are responding`, zh: `${all.zh} 都有应答` },
     where: "ssh node1   cat /etc/hosts",
   };
 }
 
 export function checkLogins({ runtime }: FolderCheckContext): Promise<StepResult> {
-  const expected = { en: "a login to each machine, without a password", zh: "登录每台机器都不用密码" };
+  const expected = { en: "you can log in to every machine without a password", zh: "登录每台机器都不用密码" };
   return checkEachMachine(runtime, "true", expected, "ssh node1", () => null);
 }
 
 /** Checks the host names. A loopback address is wrong, because the other machines cannot reach it. */
 export function checkHostNames({ runtime }: FolderCheckContext): Promise<StepResult> {
-  const expected = { en: "each machine knows the three names", zh: "每台机器都认识这三个名字" };
+  const expected = { en: "all three host names resolve on every machine", zh: "每台机器都认识这三个名字" };
   // On CentOS 7, `getent hosts` may return an IPv6 address of the machine itself, although /etc/hosts has the name.
   const script = `uname -n; for name in ${machines.join(" ")}; do getent ahosts $name | sed "s/^/$name /"; done`;
   return checkEachMachine(runtime, script, expected, "ssh node1 cat /etc/hosts", ({ name, stdout }) => {
     const [own = "", ...lines] = stdout.trimEnd().split("\n");
-    if (own !== name) return { en: `${name} calls itself ${own}`, zh: `${name} 自称 ${own}` };
+    if (own !== name)
+      return {
+        reason: "wrong-host-name",
+        en: `the host name of ${name} is set to "${own}"`,
+        zh: `${name} 自称 ${own}`,
+      };
     for (const other of machines) {
       const addresses = lines.filter((line) => line.startsWith(`${other} `)).map((line) => line.split(/\s+/)[1] ?? "");
-      if (addresses.length === 0) return { en: `${name} does not know ${other}`, zh: `${name} 不认识 ${other}` };
+      if (addresses.length === 0)
+        return { reason: "name-unresolved", en: `${other} does not resolve on ${name}`, zh: `${name} 不认识 ${other}` };
       const address = addresses.find((each) => /^(127\.|::1$)/.test(each));
       if (address !== undefined)
         return {
-          en: `${name} takes ${other} for ${address}: delete that line there`,
+          reason: "loopback-name",
+          en: `${other} resolves to ${address} on ${name}. Delete that line from /etc/hosts on ${name}`,
           zh: `${name} 把 ${other} 当作 ${address}：请在那里删掉这一行`,
         };
     }
@@ -47,13 +52,13 @@ export function checkHostNames({ runtime }: FolderCheckContext): Promise<StepRes
 
 export function checkProgram({ runtime }: FolderCheckContext): Promise<StepResult> {
   const program = `${home}/bin/storm-lab`;
-  const expected = { en: `${program} runs on each machine`, zh: `${program} 能在每台机器上运行` };
+  const expected = { en: `${program} runs on every machine`, zh: `${program} 能在每台机器上运行` };
   return checkEachMachine(runtime, `${program} version`, expected, `ssh node1 ${program} version`, describeFailure);
 }
 
 export function checkConfigured({ runtime }: FolderCheckContext): Promise<StepResult> {
   const expected = {
-    en: "zoo.cfg with three servers and storm.yaml on each machine, and a myid of its own",
+    en: "every machine has storm.yaml, a zoo.cfg that lists all three servers, and a unique myid",
     zh: "每台机器都有写着三个服务器的 zoo.cfg 和 storm.yaml，以及自己的 myid",
   };
   const script = "cd by-hand && cat storm.yaml >/dev/null && cat zk-data/myid zoo.cfg";
@@ -71,9 +76,17 @@ export function checkConfigured({ runtime }: FolderCheckContext): Promise<StepRe
       const unnamed = machines.find((other) => ![...servers.values()].includes(other));
       const myid = stdout.split("\n")[0]?.trim() ?? "";
       if (unnamed !== undefined)
-        return { en: `zoo.cfg on ${name} has no server ${unnamed}`, zh: `${name} 的 zoo.cfg 里没有服务器 ${unnamed}` };
+        return {
+          reason: "missing-server-line",
+          en: `there is no server line for ${unnamed} in zoo.cfg on ${name}`,
+          zh: `${name} 的 zoo.cfg 里没有服务器 ${unnamed}`,
+        };
       if (servers.get(myid) === name) return null;
-      return { en: `myid on ${name} says ${myid || "nothing"}`, zh: `${name} 的 myid 是 ${myid || "空的"}` };
+      return {
+        reason: "wrong-myid",
+        en: `the myid file on ${name} ${myid === "" ? "is empty" : `contains ${myid}`}`,
+        zh: `${name} 的 myid 是 ${myid || "空的"}`,
+      };
     },
   );
 }
@@ -81,7 +94,7 @@ export function checkConfigured({ runtime }: FolderCheckContext): Promise<StepRe
 /** Checks only the processes, because a firewall may still keep them from forming a cluster. */
 export function checkStarted({ runtime }: FolderCheckContext): Promise<StepResult> {
   const expected = {
-    en: "zookeeper on each machine, nimbus and ui on node1, a supervisor on node2 and on node3",
+    en: "ZooKeeper is running on every machine, nimbus and the UI on node1, and a supervisor on node2 and node3",
     zh: "每台机器上有 zookeeper，node1 上有 nimbus 和 ui，node2 和 node3 上各有一个 supervisor",
   };
   const script = 'cd by-hand && for file in *.pid; do kill -0 "$(cat $file)" && echo $file; done';
@@ -89,7 +102,11 @@ export function checkStarted({ runtime }: FolderCheckContext): Promise<StepResul
     const daemons = name === "node1" ? ["zookeeper", "nimbus", "ui"] : ["zookeeper", "supervisor"];
     const missing = daemons.find((daemon) => !stdout.split("\n").includes(`${daemon}.pid`));
     if (missing === undefined) return null;
-    return { en: `${missing} does not run on ${name}`, zh: `${name} 上没有运行 ${missing}` };
+    return {
+      reason: "daemon-not-running",
+      en: `the ${missing} daemon is not running on ${name}`,
+      zh: `${name} 上没有运行 ${missing}`,
+    };
   });
 }
 
@@ -99,15 +116,17 @@ async function checkEachMachine(
   script: string,
   expected: Text,
   where: string,
-  findMistake: (answer: SshResult) => Text | null,
+  findMistake: (answer: SshResult) => Observation | null,
 ): Promise<StepResult> {
   const answers = await runOnAll(runtime, script);
   let mistake = findSshProblem(answers);
   for (const answer of answers) mistake ??= findMistake(answer);
-  const right = { en: `right on ${all.en}`, zh: `${all.zh} 上都对` };
+  const right = { en: `correct on ${all.en}`, zh: `${all.zh} 上都对` };
   return { met: mistake === null, expected, seen: mistake ?? right, where };
 }
 
-function describeFailure({ name, code, stderr }: SshResult): Text | null {
-  return code === 0 ? null : { en: `${name}: ${getLastLine(stderr)}`, zh: `${name}：${getLastLine(stderr)}` };
+function describeFailure({ name, code, stderr }: SshResult): Observation | null {
+  return code === 0
+    ? null
+    : { reason: "command-failed", en: `${name}: ${getLastLine(stderr)}`, zh: `${name}：${getLastLine(stderr)}` };
 }

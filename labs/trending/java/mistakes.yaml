@@ -4,4 +4,4 @@ exactly-once:
     edit: src/main/java/org/example/BoardBolt.java
     from: 'ids.add((String) id);'
     to: 'ids.add(id + " " + ids.size());'
-    fails: treats a replayed tuple as a new one
+    fails: replay-counted

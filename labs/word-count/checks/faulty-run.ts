@@ -1,5 +1,13 @@
 /** Checks the steps in which a bolt fails one tuple, by what the student's spout and counter print. */
-import { type Check, createLocalCheck, type FolderCheckContext, type StepVerdict, type Text } from "storm-lab/lab";
+import {
+  type Check,
+  createLocalCheck,
+  type FolderCheckContext,
+  type Observation,
+  pluralize,
+  type StepVerdict,
+  type Text,
+} from "storm-lab/lab";
 import { isWaitingForAcks } from "./missing-acks.ts";
 import { readSampleText, type SampleText } from "./sample-text.ts";
 
@@ -18,47 +26,68 @@ interface FaultyRun {
 interface Goal {
   readonly expected: Text;
   /** Returns why the step is not done, or null. */
-  readonly findFault: (run: FaultyRun) => Text | null;
+  readonly findFault: (run: FaultyRun) => Observation | null;
 }
 
 const wordsShownMax = 10;
 
 const faults = {
   noDrop: {
-    en: "FaultyBolt has dropped nothing: no tuple had the victim word",
+    reason: "nothing-dropped",
+    en: "FaultyBolt did not drop anything, because no tuple contained the victim word",
     zh: "FaultyBolt 没有丢掉任何 tuple：没有哪个 tuple 含有选定的单词",
   },
-  noId: { en: "Storm tracks only tuples that have a message id", zh: "Storm 只跟踪带消息 id 的 tuple" },
-  waiting: { en: "It is still waiting for acks", zh: "它还在等待 ack" },
-  noAck: { en: "A line is done only when the bolts have acked it", zh: "bolt 都 ack 之后，一行才算处理完" },
-  noReplay: { en: "The failed line did not come again", zh: "失败的那一行没有再来" },
+  noId: {
+    reason: "missing-message-id",
+    en: "Storm tracks only tuples that have a message ID",
+    zh: "Storm 只跟踪带消息 id 的 tuple",
+  },
+  waiting: { reason: "awaiting-acks", en: "It is still waiting for acks", zh: "它还在等待 ack" },
+  noAck: {
+    reason: "missing-ack",
+    en: "A line is fully processed only when the bolts have acked it",
+    zh: "bolt 都 ack 之后，一行才算处理完",
+  },
+  noReplay: { reason: "missing-replay", en: "The failed line was not replayed", zh: "失败的那一行没有再来" },
   noReplayId: {
-    en: "Each line must end with one ack, so a replay needs a message id, too",
+    reason: "missing-replay-id",
+    en: "Every line must eventually be acked once, so a replay also needs a message ID",
     zh: "每一行最终都应该得到一次 ack，所以重发时也要带消息 id",
   },
-  surplus: { en: "Only the failed line may come again, and only once", zh: "只应该重发失败的那一行，而且只发一次" },
+  surplus: {
+    reason: "extra-replay",
+    en: "Only the failed line should be replayed, and only once",
+    zh: "只应该重发失败的那一行，而且只发一次",
+  },
   noAnchor: {
-    en: "The spout did not learn of the loss: the word is not anchored, or its line was acked before the word was emitted",
+    reason: "missing-anchor",
+    en: "The spout was not notified of the loss: either the word is not anchored, or its line was acked before the word was emitted",
     zh: "spout 不知道丢了数据：这个单词没有锚定，或者发出它之前就 ack 了它所在的行",
   },
-} as const satisfies Record<string, Text>;
+} as const satisfies Record<string, Observation>;
 
 const goals = {
   // A student who has already repaired the spout loses no word, and may go on.
   lost: { expected: { en: "FaultyBolt drops a line", zh: "FaultyBolt 丢掉一行" }, findFault: () => null },
   acked: {
     expected: {
-      en: "the spout gets fail for one line, and ack for the others",
+      en: "the spout receives a fail for one line and an ack for each of the others",
       zh: "spout 收到一行的 fail，以及其余各行的 ack",
     },
     findFault: findTrackingFault,
   },
   replay: {
-    expected: { en: "a line fails, and still each word is counted once", zh: "有一行失败，但每个单词仍然恰好数了一次" },
+    expected: {
+      en: "a line fails, but every word is still counted exactly once",
+      zh: "有一行失败，但每个单词仍然恰好数了一次",
+    },
     findFault: (run) => findReplayFault(run) ?? (run.surplus.length > 0 ? faults.surplus : null),
   },
   anchored: {
-    expected: { en: "a word fails, and still no word is missing", zh: "有一个单词失败，但最终一个单词也不少" },
+    expected: {
+      en: "a word fails, but no word is missing from the counts",
+      zh: "有一个单词失败，但最终一个单词也不少",
+    },
     findFault: (run) => (run.failed === 0 && run.acked > 0 ? faults.noAnchor : findReplayFault(run)),
   },
 } as const satisfies Record<string, Goal>;
@@ -99,24 +128,26 @@ export function judgeFaultyRun(
     missing,
     surplus,
   };
-  const fault = goals[step].findFault(run);
+  const fault: Observation | null = goals[step].findFault(run);
+  const callbacks = `${pluralize(run.acked, "ack")} and ${pluralize(run.failed, "fail")}`;
   const en = `${counted.length} of ${words.length} words counted${formatWords("; missing: ", missing)}${formatWords("; extra: ", surplus)}`;
   const zh = `应有 ${words.length} 个单词，数出 ${counted.length} 个${formatWords("；少了：", missing)}${formatWords("；多了：", surplus)}`;
   return {
     met: fault === null,
     seen: {
-      en: `${en}. The spout got ${run.acked} ack, ${run.failed} fail${fault === null ? "" : `. ${fault.en}`}`,
+      reason: fault?.reason,
+      en: `${en}. The spout received ${callbacks}${fault === null ? "" : `. ${fault.en}`}`,
       zh: `${zh}。spout 收到 ${run.acked} 次 ack、${run.failed} 次 fail${fault === null ? "" : `。${fault.zh}`}`,
     },
   };
 }
 
-function findTrackingFault({ lines, acked, failed, isWaiting }: FaultyRun): Text | null {
+function findTrackingFault({ lines, acked, failed, isWaiting }: FaultyRun): Observation | null {
   if (failed === 0) return isWaiting ? faults.waiting : faults.noId;
   return acked < lines - 1 ? faults.noAck : null;
 }
 
-function findReplayFault(run: FaultyRun): Text | null {
+function findReplayFault(run: FaultyRun): Observation | null {
   const fault = findTrackingFault(run);
   if (fault !== null) return fault;
   if (run.missing.length > 0) return faults.noReplay;

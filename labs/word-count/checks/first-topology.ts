@@ -28,14 +28,14 @@ export function editFirst(from: string, to: string): EditAction {
 
 /** Creates the step's check, which runs `storm-lab local` with `args`. */
 export function createFirstCheck(...args: readonly string[]): Check {
-  const expected = { en: "PrintBolt gets the three sentences, in capital letters", zh: "PrintBolt 收到三个大写的句子" };
+  const expected = { en: "PrintBolt receives the three sentences in upper case", zh: "PrintBolt 收到三个大写的句子" };
   return createLocalCheck(args, expected, (lines) => {
     const printed = lines.flatMap((line) => /\bgot: (.*)$/.exec(line)?.[1] ?? []);
     const shown = printed.map((line) => `"${line}"`).join(", ");
     const seen =
       printed.length === 0
-        ? { en: "PrintBolt has got nothing", zh: "PrintBolt 什么也没有收到" }
-        : { en: `PrintBolt has got ${shown}`, zh: `PrintBolt 收到了 ${shown}` };
+        ? { reason: "no-tuples", en: "PrintBolt received no tuples", zh: "PrintBolt 什么也没有收到" }
+        : { reason: "wrong-tuples", en: `PrintBolt received ${shown}`, zh: `PrintBolt 收到了 ${shown}` };
     return { met: printed.toSorted().join() === expectedLines.toSorted().join(), seen };
   });
 }

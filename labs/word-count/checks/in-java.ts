@@ -44,12 +44,20 @@ export const inJava: JavaParts = {
       {
         name: "forgets the ack",
         actions: acked.slice(0, 1),
-        fails: /SplitBolt\.java:\d+: SplitBolt \("split"\) executed 7 tuples and acked none/,
+        fails: [
+          { reason: "run-exception", values: ["SplitBolt.java", "SplitBolt", "split", 7] },
+          { reason: "run-warning", values: ["SplitBolt.java", "SplitBolt", "split", 7] },
+          { reason: "run-fatal", values: ["SplitBolt.java", "SplitBolt", "split", 7] },
+        ],
         holdMs: 0,
       },
     ],
     together: [
-      { name: "groups by num", actions: [...groupingEdits, byNum, again], fails: /^0 of 47 .* one task counts all/ },
+      {
+        name: 'groups by the "num" field',
+        actions: [...groupingEdits, byNum, again],
+        fails: { reason: "single-task", values: [0, 47] },
+      },
     ],
   },
   solutions: {

@@ -1,5 +1,5 @@
 /** The half-right answers that students give in the word count. `lab verify` checks that each one fails. */
-import type { Action, Mistake, Mistakes } from "storm-lab/lab";
+import type { Action, ExpectedFailure, Mistake, Mistakes } from "storm-lab/lab";
 import { edit, kill, repairs, replace, submit } from "./edits.ts";
 import { editFirst, firstEdits } from "./first-topology.ts";
 
@@ -11,59 +11,63 @@ const loop = "    for (const word of";
 export const mistakes: Mistakes = {
   first: [
     {
-      name: "lets both bolts read the spout",
+      name: "subscribes both bolts to the spout",
       actions: [...firstEdits, editFirst('shuffleGrouping("upper")', 'shuffleGrouping("sentences")')],
-      fails: /^PrintBolt has got "hello storm"/,
+      fails: { reason: "wrong-tuples", values: ["hello storm"] },
     },
   ],
-  missing: [{ name: "names no file", actions: [submit], fails: /without an error$/, undo: [kill] }],
+  missing: [{ name: "does not specify a file", actions: [submit], fails: "no-error", undo: [kill] }],
   count: [
     {
-      name: "names another missing file",
+      name: "specifies another missing file",
       actions: [kill, [...submit, "--input", "sample"]],
-      fails: /^0 different words/,
+      fails: "nothing-counted",
     },
   ],
   once: [
     resubmitWith(
-      "gives the counter one task",
-      /^118 words/,
+      "gives the counting bolt only one task",
+      { reason: "wrong-count", values: [118] },
       editTopology("WordCountBolt(), 2)", "WordCountBolt(), 1)"),
     ),
-    resubmitWith("halves the counts", /^59 words .* the spout has emitted 16 tuples for its 8 lines/, {
-      edit: "word-count-bolt.ts",
-      from: "+ num)",
-      to: "+ num / 2)",
-    }),
+    resubmitWith(
+      "halves the counts",
+      { reason: "wrong-line-count", values: [59, 16, 8] },
+      {
+        edit: "word-count-bolt.ts",
+        from: "+ num)",
+        to: "+ num / 2)",
+      },
+    ),
   ],
   together: [
-    resubmitWith("groups by num", /one task counts all/, groupBy('fieldsGrouping("splitbolt", ["num"])')),
-    resubmitWith("groups globally", /one task counts all/, groupBy('globalGrouping("splitbolt")')),
+    resubmitWith('groups by the "num" field', "single-task", groupBy('fieldsGrouping("splitbolt", ["num"])')),
+    resubmitWith("uses global grouping", "single-task", groupBy('globalGrouping("splitbolt")')),
     resubmitWith(
-      "groups the lines",
-      /^\d+ of 47 words .* SHUFFLE$/,
+      "groups the lines instead of the words",
+      { reason: "split-words", values: [47, "SHUFFLE"] },
       editTopology('shuffleGrouping("readfilesspout")', 'fieldsGrouping("readfilesspout", ["line"])'),
     ),
   ],
   lost: [
-    runWith("chooses a word that the text lacks", /dropped nothing/, edit("faulty-topology.ts", '= ""', '= "sun"')),
+    runWith("chooses a word that is not in the text", "nothing-dropped", edit("faulty-topology.ts", '= ""', '= "sun"')),
   ],
   acked: [
-    runWith("acks, but gives no message id", /only tuples that have a message id/, repairs.acked[1]),
-    runWith("forgets the ack", /"split"\)? executed 7 tuples and acked none/, repairs.acked[0]),
+    runWith("acks but does not pass a message ID", "missing-message-id", repairs.acked[1]),
+    runWith("forgets the ack", { reason: "run-warning", values: ["split", 7] }, repairs.acked[0]),
   ],
   replay: [
     runWith(
-      "replays without a message id",
-      /^59 of 59 .* a replay needs a message id/,
+      "replays without a message ID",
+      { reason: "missing-replay-id", values: [59, 59] },
       ...repairs.replay,
       edit("read-file-spout.ts", "(id), id)", "(id))"),
     ),
   ],
   anchored: [
     runWith(
-      "acks the line before its words",
-      /^58 of 59 .* acked before/,
+      "acks the line before emitting its words",
+      { reason: "missing-anchor", values: [58, 59] },
       ...repairs.anchored,
       edit("split-bolt.ts", lineAck, ""),
       edit("split-bolt.ts", loop, lineAck + loop),
@@ -71,8 +75,8 @@ export const mistakes: Mistakes = {
   ],
   exercise: [
     runWith(
-      "acks nothing",
-      /^lines got no ack/,
+      "never acks",
+      "missing-ack",
       { install: "exercise" },
       edit("sales-topology.ts", "  BaseBasicBolt,", "  BaseBasicBolt, BaseRichBolt,"),
       edit("sales-topology.ts", "TotalBolt extends BaseBasicBolt", "TotalBolt extends BaseRichBolt"),
@@ -81,25 +85,33 @@ export const mistakes: Mistakes = {
     ),
     editExercise(
       "shuffles the sales",
-      /its sales went to [23] tasks/,
+      [
+        { reason: "split-city", values: [2] },
+        { reason: "split-city", values: [3] },
+      ],
       'fieldsGrouping("parse", ["city"])',
       'shuffleGrouping("parse")',
     ),
-    editExercise("reads the file twice", /each sale was added 2 times/, "Spout(file))", "Spout(file), 2)"),
-    editExercise("adds up in one task", /all come from task/, "TotalBolt(), 3)", "TotalBolt())"),
-    editExercise("counts the sales", /the number of its sales/, "tuple.getNumber(1)", "1"),
-    editExercise("always reads the example", /^no total was printed for/, "Spout(file)", 'Spout("sales.txt")'),
+    editExercise(
+      "reads the file twice",
+      { reason: "added-repeatedly", values: [2] },
+      "Spout(file))",
+      "Spout(file), 2)",
+    ),
+    editExercise("computes all totals in one task", "single-task", "TotalBolt(), 3)", "TotalBolt())"),
+    editExercise("counts the sales instead of summing them", "counted-sales", "tuple.getNumber(1)", "1"),
+    editExercise("always reads the example file", "missing-city", "Spout(file)", 'Spout("sales.txt")'),
   ],
 };
 
-function runWith(name: string, fails: RegExp, ...actions: readonly Action[]): Mistake {
+function runWith(name: string, fails: ExpectedFailure, ...actions: readonly Action[]): Mistake {
   return { name, actions, fails, holdMs: 0 };
 }
 
-function editExercise(name: string, fails: RegExp, from: string, to: string): Mistake {
+function editExercise(name: string, fails: ExpectedFailure, from: string, to: string): Mistake {
   return runWith(name, fails, { install: "exercise" }, edit("sales-topology.ts", from, to));
 }
 
-function resubmitWith(name: string, fails: RegExp, ...edits: readonly Action[]): Mistake {
+function resubmitWith(name: string, fails: ExpectedFailure, ...edits: readonly Action[]): Mistake {
   return { name, actions: [...edits, replace], fails };
 }

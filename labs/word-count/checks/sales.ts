@@ -5,20 +5,21 @@ import {
   type FolderCheckContext,
   type GeneratedCase,
   type InputRandom,
-  type Text,
+  type Observation,
 } from "storm-lab/lab";
 import { cities, findTotalsFault, rightTotals } from "./city-totals.ts";
 import { isWaitingForAcks } from "./missing-acks.ts";
 
 const noAcks = {
-  en: "lines got no ack, so they time out, and a replay adds them again. A BaseRichBolt must ack each tuple",
+  reason: "missing-ack",
+  en: "some lines were never acked, so they time out and are added again when they are replayed. A BaseRichBolt must ack every tuple",
   zh: "有的行没有得到 ack，它们会超时，重发之后又被累加一次。BaseRichBolt 必须 ack 每个 tuple",
 };
 
 /** Creates the check, which runs `storm-lab local` with `args` and an input file. */
 export function createSalesCheck(...args: readonly string[]): Check<FolderCheckContext> {
   const expected = {
-    en: "the right total of each city, from one task; several tasks share the cities",
+    en: "one task prints the correct total for each city, and the cities are spread over several tasks",
     zh: "每个城市的总额正确，并且只由一个 task 给出；多个 task 分担这些城市",
   };
   return createGeneratedCheck(args, expected, generateSales);
@@ -47,12 +48,18 @@ export function generateSales(random: InputRandom): GeneratedCase {
   };
 }
 
-function explainTotal(total: number, amounts: readonly number[]): Text {
+function explainTotal(total: number, amounts: readonly number[]): Observation {
   const times = total / sum(amounts);
   if (times > 1 && Number.isInteger(times))
-    return { en: `: each sale was added ${times} times`, zh: `：每条记录都加了 ${times} 次` };
-  if (total === amounts.length) return { en: ", which is the number of its sales", zh: "，这是它的记录条数" };
-  if (amounts.includes(total)) return { en: ", which is a single sale", zh: "，这只是其中一条记录的金额" };
+    return {
+      reason: "added-repeatedly",
+      en: `: each sale was added ${times} times`,
+      zh: `：每条记录都加了 ${times} 次`,
+    };
+  if (total === amounts.length)
+    return { reason: "counted-sales", en: ", which is the number of sales in that city", zh: "，这是它的记录条数" };
+  if (amounts.includes(total))
+    return { reason: "single-sale", en: ", which is the amount of a single sale", zh: "，这只是其中一条记录的金额" };
   return { en: "", zh: "" };
 }
 

@@ -1,5 +1,5 @@
 /** The half-right answers that students give in this lab. `lab verify` checks that each one fails. */
-import type { Action, Mistake, Mistakes } from "storm-lab/lab";
+import type { Action, ExpectedFailure, Mistake, Mistakes } from "storm-lab/lab";
 import { otherTransport } from "./transport.ts";
 
 const run = (file: string, name: string, ...args: readonly string[]): Action => ({
@@ -17,44 +17,44 @@ export const mistakes: Mistakes = {
     {
       name: "pulls before the check does",
       actions: [run("push.ts", "push"), { start: ["run", "pull.ts"], name: "pull", ready: /^pull: task/ }],
-      fails: /other programs took those before/,
+      fails: "tasks-taken",
       undo: [{ stop: "pull" }, { stop: "push" }],
     },
   ],
-  share: [startOnly("subscribe.ts", /^1 other program pulls/)],
-  full: [startOnly("slow.ts", /^nothing came from/)],
-  late: [startOnly("subscribe.ts", /^nothing came from/)],
-  ask: [startOnly("ask.ts", /^no answer came from/)],
+  share: [startOnly("subscribe.ts", { reason: "too-few-receivers", values: [1] })],
+  full: [startOnly("slow.ts", "no-message")],
+  late: [startOnly("subscribe.ts", "no-message")],
+  ask: [startOnly("ask.ts", "no-reply")],
   ways: [
     {
       name: "does not restart push.ts",
       actions: [moveTasks(otherTransport.address)],
-      fails: new RegExp(`^nothing came from ${otherTransport.name}:`),
+      fails: { reason: "no-message", values: [`${otherTransport.name}:`] },
     },
     {
-      name: "takes inproc",
+      name: "uses the inproc transport",
       actions: [moveTasks("inproc://tasks")],
-      fails: /^places\.ts has tasks at inproc:/,
+      fails: { reason: "wrong-transport", values: ["inproc:"] },
       holdMs: 0,
     },
   ],
   workers: [
-    { name: "restarts one worker", actions: ["solution", first], fails: /^all 8 words|only from one worker/ },
+    { name: "restarts only one worker", actions: ["solution", first], fails: ["all-words", "inconsistent-routing"] },
     {
-      name: "chooses by chance",
+      name: "chooses a worker at random",
       actions: [choose("Math.floor(Math.random() * workers.length)"), first, second],
-      fails: /^all 8 words|only sometimes/,
+      fails: ["all-words", "inconsistent-routing"],
     },
     {
-      name: "lets the sender count, too",
+      name: "lets the choice depend on the sender",
       actions: [choose("(word.length * self) % workers.length"), first, second],
-      fails: /only from one worker/,
+      fails: "inconsistent-routing",
     },
   ],
 };
 
 /** The student starts a program that waits for another one. */
-function startOnly(file: string, fails: RegExp): Mistake {
+function startOnly(file: string, fails: ExpectedFailure): Mistake {
   return {
     name: `starts only ${file}`,
     actions: [{ start: ["run", file], name: file }],

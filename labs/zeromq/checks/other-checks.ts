@@ -16,7 +16,10 @@ const wordsTotal = 8;
 
 export const checkPubSub = createSocketCheck({
   addressName: "news",
-  expected: { en: "news of publish.ts, but not the first ones", zh: "收到 publish.ts 的新闻，但不是从第一条开始" },
+  expected: {
+    en: "a late subscriber receives messages from publish.ts but misses the first ones",
+    zh: "收到 publish.ts 的新闻，但不是从第一条开始",
+  },
   where: "storm-lab run publish.ts   storm-lab run subscribe.ts",
   see: (zeromq, address) =>
     withSocket(new zeromq.Subscriber(), async (socket) => {
@@ -25,7 +28,8 @@ export const checkPubSub = createSocketCheck({
       const [number] = parseNumbers(await next(socket, timeoutMs));
       if (number === undefined) return describeSilence(address);
       const seen = {
-        en: `this check subscribed late: it first got news ${number}, and missed the ${number - 1} before`,
+        reason: "nothing-missed",
+        en: `the check subscribed late: the first message it received was news ${number}, so it missed ${number - 1}`,
         zh: `检查来晚了：收到的第一条是 news ${number}，之前的 ${number - 1} 条已经没有了`,
       };
       return { met: number > 1, seen, actual: "2" };
@@ -34,7 +38,10 @@ export const checkPubSub = createSocketCheck({
 
 export const checkRequestReply = createSocketCheck({
   addressName: "questions",
-  expected: { en: "an answer, and a second question that waits for it", zh: "收到答案，而第二个问题要等这个答案" },
+  expected: {
+    en: "the server replies, and the second request waits for the first reply",
+    zh: "收到答案，而第二个问题要等这个答案",
+  },
   where: "storm-lab run answer.ts   storm-lab run ask.ts",
   see: (zeromq, address, { runtime }) =>
     withSocket(new zeromq.Request({ linger: 0 }), async (socket): Promise<StepVerdict> => {
@@ -52,10 +59,13 @@ export const checkRequestReply = createSocketCheck({
       const leftAtOnce = isSecondSent;
       const answer = await next(socket, timeoutMs);
       if (answer === null)
-        return { met: false, seen: { en: `no answer came from ${address}`, zh: `${address} 没有回答` } };
+        return {
+          met: false,
+          seen: { reason: "no-reply", en: `no reply was received from ${address}`, zh: `${address} 没有回答` },
+        };
       await second;
       const seen = {
-        en: `apple? ${answer[0]} And pear? left ${leftAtOnce ? "at once" : "only when that answer was read"}`,
+        en: `the reply to "apple" was "${answer[0]}"; "pear" was sent ${leftAtOnce ? "immediately" : "only after that reply was read"}`,
         zh: `问 apple?，答 ${answer[0]}；第二个问题 pear? ${leftAtOnce ? "马上就发出去了" : "等读完这个答案才发出去"}`,
       };
       return { met: true, seen, actual: leftAtOnce ? "1" : "2" };
@@ -66,11 +76,15 @@ const transport = otherTransport.name;
 
 export const usesOtherTransport = createSocketCheck({
   addressName: "tasks",
-  expected: { en: `a task that comes by ${transport}`, zh: `通过 ${transport} 收到任务` },
+  expected: { en: `a task arrives over the ${transport} transport`, zh: `通过 ${transport} 收到任务` },
   where: "places.ts   storm-lab run push.ts",
   see: async (zeromq, address) => {
     if (!address.startsWith(`${transport}:`)) {
-      const seen = { en: `places.ts has tasks at ${address}`, zh: `places.ts 里 tasks 的地址是 ${address}` };
+      const seen = {
+        reason: "wrong-transport",
+        en: `the tasks address in places.ts is ${address}`,
+        zh: `places.ts 里 tasks 的地址是 ${address}`,
+      };
       return { met: false, seen };
     }
     const [task] = await pullTasks(zeromq, address, 1);
@@ -78,7 +92,7 @@ export const usesOtherTransport = createSocketCheck({
     const { capability, version } = zeromq;
     const hasMulticast = capability.pgm === true || capability.norm === true;
     const seen = {
-      en: `task ${task} came by ${transport}. ZeroMQ ${version} says that it was built ${hasMulticast ? "with" : "without"} multicast`,
+      en: `task ${task} arrived over ${transport}. ZeroMQ ${version} was built ${hasMulticast ? "with" : "without"} multicast`,
       zh: `通过 ${transport} 收到了 task ${task}。ZeroMQ ${version} 说自己编译时${hasMulticast ? "带有" : "不带"}多播`,
     };
     return { met: true, seen, actual: hasMulticast ? "3" : "2" };
@@ -88,7 +102,7 @@ export const usesOtherTransport = createSocketCheck({
 export const checkWordRouting = createSocketCheck({
   addressName: "workers",
   expected: {
-    en: "both workers push to worker 3, always the same words",
+    en: "both workers always push the same subset of the words to worker 3",
     zh: "两个 worker 都 push 给 worker 3，而且总是那几个单词",
   },
   where: "storm-lab run worker.ts 1   storm-lab run worker.ts 2",
@@ -114,7 +128,8 @@ function describeTooFew(sent: ReadonlyMap<string, readonly string[]>): StepVerdi
   return {
     met: false,
     seen: {
-      en: senders === "" ? "nothing comes to worker 3" : `too little comes to worker 3, from ${senders}`,
+      reason: "too-few-words",
+      en: senders === "" ? "worker 3 received no words" : `worker 3 received too few words (senders: ${senders})`,
       zh: senders === "" ? "worker 3 什么也没有收到" : `worker 3 收到的太少，只来自 ${senders}`,
     },
   };
@@ -128,7 +143,8 @@ function judgeWords(bySender: readonly (readonly string[])[]): StepVerdict {
     new Set(sent.slice(0, words.size)).size === words.size && sent.every((word, at) => word === sent[at % words.size]);
   if (met && !bySender.every(isRepeating)) {
     const seen = {
-      en: "a word comes to worker 3 only sometimes, or only from one worker. Compute the place from the word alone",
+      reason: "inconsistent-routing",
+      en: "a word reaches worker 3 only sometimes, or from only one worker. Compute the destination from the word alone",
       zh: "有的单词只是偶尔来到 worker 3，或者只来自一个 worker。请只根据单词来计算 place",
     };
     return { met: false, seen };
@@ -137,7 +153,10 @@ function judgeWords(bySender: readonly (readonly string[])[]): StepVerdict {
   return {
     met,
     seen: {
-      en: met ? `only ${list} come to worker 3, of ${wordsTotal} words` : `all ${wordsTotal} words come to worker 3`,
+      reason: met ? undefined : "all-words",
+      en: met
+        ? `worker 3 receives only ${list} out of the ${wordsTotal} words`
+        : `worker 3 receives all ${wordsTotal} words`,
       zh: met ? `${wordsTotal} 个单词中，只有 ${list} 来到 worker 3` : `全部 ${wordsTotal} 个单词都来到 worker 3`,
     },
   };

@@ -16,19 +16,20 @@ const strayTasks = 3;
 
 export const pushWaits = createSocketCheck({
   addressName: "tasks",
-  expected: { en: "task 1, which push.ts has kept", zh: "收到 push.ts 一直留着的 task 1" },
+  expected: { en: "the check receives task 1, which push.ts has been holding", zh: "收到 push.ts 一直留着的 task 1" },
   where: "storm-lab run push.ts",
   see: async (zeromq, address) => {
     const [task = null] = await pullTasks(zeromq, address, 1);
     if (task === null) return describeSilence(address);
     if (task > 1) {
       const seen = {
-        en: `task ${task} came, because other programs took those before. Stop them, and start push.ts again`,
+        reason: "tasks-taken",
+        en: `the check received task ${task}, because other programs had already taken the earlier ones. Stop them and restart push.ts`,
         zh: `收到的是 task ${task}，之前的已经被别的程序取走了。请停掉它们，再启动 push.ts`,
       };
       return { met: false, seen };
     }
-    const seen = { en: "task 1 came when this check pulled", zh: "检查一来 pull，task 1 就到了" };
+    const seen = { en: "the check connected and received task 1", zh: "检查一来 pull，task 1 就到了" };
     return { met: true, seen, actual: "2" };
   },
 });
@@ -36,7 +37,7 @@ export const pushWaits = createSocketCheck({
 export const sharesTasks = createSocketCheck({
   addressName: "tasks",
   expected: {
-    en: "2 other programs pull, and each task goes to one",
+    en: "2 other programs are pulling, and each task goes to only one receiver",
     zh: "另外有 2 个程序在 pull，每个任务只给其中一个",
   },
   where: "storm-lab run pull.ts",
@@ -46,7 +47,8 @@ export const sharesTasks = createSocketCheck({
     const others = second - first - 1;
     const met = others >= 2;
     const seen = {
-      en: `${others} other program${others === 1 ? " pulls" : "s pull"}: after task ${first} this check got task ${second}`,
+      reason: "too-few-receivers",
+      en: `${others} other program${others === 1 ? " is" : "s are"} pulling: the check received task ${first} and then task ${second}`,
       zh: `另外有 ${others} 个程序在 pull：检查收到 task ${first} 之后，下一个是 task ${second}`,
     };
     return { met, seen, ...(met ? { actual: "2" } : {}) };
@@ -56,7 +58,7 @@ export const sharesTasks = createSocketCheck({
 export const checkFullQueue = createSocketCheck({
   addressName: "flood",
   expected: {
-    en: "flood.ts stops while nobody takes tasks, and a receiver that ends loses its queue",
+    en: "flood.ts blocks while no tasks are being received, and a receiver that closes loses its queued tasks",
     zh: "没人取任务时，flood.ts 停下来；接收方结束时，它队列里的任务会丢失",
   },
   where: "storm-lab run flood.ts   storm-lab run slow.ts",
@@ -83,7 +85,11 @@ function observeStall(zeromq: Library, address: string, { runtime }: FolderCheck
     }
     return {
       met: false,
-      seen: { en: "it never stops, because other programs take its tasks", zh: "它没有停过：有别的程序在取任务" },
+      seen: {
+        reason: "never-blocked",
+        en: "flood.ts never blocked, because other programs are receiving its tasks",
+        zh: "它没有停过：有别的程序在取任务",
+      },
     };
   });
 }
@@ -99,7 +105,8 @@ async function observeLoss(zeromq: Library, address: string, { runtime }: Folder
   const [first] = await pullTasks(zeromq, address, 1);
   if (last === undefined || first === undefined) return describeSilence(address);
   const seen = {
-    en: `the check closed its socket after task ${last}, with more in its queue, and its next socket began with task ${first}`,
+    reason: "no-tasks-lost",
+    en: `the check closed its socket after task ${last} with more tasks still queued, and its next socket started at task ${first}`,
     zh: `检查取到 task ${last} 就关闭了 socket，当时队列里还有任务，而新的 socket 从 task ${first} 开始`,
   };
   return { met: first - last > strayTasks, seen };
@@ -111,7 +118,7 @@ function findStall([number = 0, madeMs = 0]: readonly number[], next: readonly n
   const stillMs = nextMadeMs - madeMs;
   if (stillMs < idleMs / 2 || nextNumber - number > strayTasks) return null;
   const seen = {
-    en: `it stopped for ${stillMs} ms after task ${number}, because this check took no tasks`,
+    en: `flood.ts blocked for ${stillMs} ms after task ${number}, because the check stopped receiving`,
     zh: `在 task ${number} 之后停了 ${stillMs} 毫秒，因为检查没有取任务`,
   };
   return { met: true, seen, actual: "2" };

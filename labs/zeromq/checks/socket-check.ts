@@ -54,7 +54,10 @@ export async function next(socket: Receiver, withinMs: number): Promise<readonly
 }
 
 export function describeSilence(address: string): StepVerdict {
-  return { met: false, seen: { en: `nothing came from ${address}`, zh: `从 ${address} 没有收到任何东西` } };
+  return {
+    met: false,
+    seen: { reason: "no-message", en: `no message was received from ${address}`, zh: `从 ${address} 没有收到任何东西` },
+  };
 }
 
 /** Reads an address from `places.ts`. In a list of addresses, the last is reserved for the check. */
@@ -70,7 +73,14 @@ async function readAddress({ runtime, folder }: FolderCheckContext, addressName:
 
 function describeMissingAddress(addressName: string): StepVerdict {
   const line = `export const ${addressName} = "…"`;
-  return { met: false, seen: { en: `places.ts has no line ${line}`, zh: `places.ts 里没有这一行：${line}` } };
+  return {
+    met: false,
+    seen: {
+      reason: "missing-address",
+      en: `places.ts does not contain a line like ${line}`,
+      zh: `places.ts 里没有这一行：${line}`,
+    },
+  };
 }
 
 /** Describes a ZeroMQ error, based on its operating system error code. */
@@ -79,7 +89,11 @@ function describeSocketError(address: string, error: unknown): StepVerdict {
   const { message } = error as Error;
   return {
     met: false,
-    seen: { en: `ZeroMQ refuses ${address}: ${message}`, zh: `ZeroMQ 不接受 ${address}：${message}` },
+    seen: {
+      reason: "socket-error",
+      en: `ZeroMQ rejected ${address}: ${message}`,
+      zh: `ZeroMQ 不接受 ${address}：${message}`,
+    },
   };
 }
 

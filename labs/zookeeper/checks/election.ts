@@ -13,11 +13,14 @@ export async function checkTakeover(context: FolderCheckContext): Promise<StepRe
   const address = `127.0.0.1:${server?.port ?? (await readClientPort(context)).port}`;
   const found =
     server === undefined
-      ? { met: false, seen: { en: "no server serves clients", zh: "没有服务器在提供服务" } }
+      ? { met: false, seen: { reason: "not-serving", en: "no server is serving clients", zh: "没有服务器在提供服务" } }
       : await inspectElection(context.runtime, address);
   return {
     ...found,
-    expected: { en: "a candidate that leads because another one has left", zh: "原来的 leader 离开，另一个候选者接替" },
+    expected: {
+      en: "a candidate has become the leader because the previous leader left",
+      zh: "原来的 leader 离开，另一个候选者接替",
+    },
     where: `storm-lab zk ls ${folder} --server ${address}`,
   };
 }
@@ -32,12 +35,21 @@ async function inspectElection(
   const nodes = await Promise.all(names.map((name) => client.getData(`${folder}/${name}`)));
   const stays = nodes.findIndex((node) => node?.stat.ephemeralOwner === 0n);
   if (stays >= 0)
-    return refuse({ en: `${names[stays]} stays when its program ends`, zh: `程序结束后，${names[stays]} 还会留着` });
+    return refuse({
+      reason: "persistent-node",
+      en: `znode ${names[stays]} is persistent, so it remains after its program exits`,
+      zh: `程序结束后，${names[stays]} 还会留着`,
+    });
   const [first] = nodes;
-  if (!election || !first) return refuse({ en: `there is no candidate in ${folder}`, zh: `${folder} 里没有候选者` });
+  if (!election || !first)
+    return refuse({ reason: "no-candidate", en: `there are no candidates in ${folder}`, zh: `${folder} 里没有候选者` });
   const text = (first.data ?? "").toString();
   if (!text.endsWith(" leads"))
-    return refuse({ en: `${text} is first, but does not lead`, zh: `${text} 排在第一，却没有当 leader` });
+    return refuse({
+      reason: "first-not-leading",
+      en: `candidate "${text}" is first in line but has not become the leader`,
+      zh: `${text} 排在第一，却没有当 leader`,
+    });
   // If the first candidate joined before the last membership change and became leader after it, another candidate has
   // left.
   const { czxid, mzxid } = first.stat;
@@ -45,7 +57,14 @@ async function inspectElection(
   return {
     met,
     seen: met
-      ? { en: `${text}, after another one has left`, zh: `原来的 leader 离开后，${text}` }
-      : { en: `${text}, and nobody had to leave for that`, zh: `${text}，但不是接替别人` },
+      ? {
+          en: `the first znode contains "${text}", written after the previous leader left`,
+          zh: `原来的 leader 离开后，${text}`,
+        }
+      : {
+          reason: "no-takeover",
+          en: `the first znode contains "${text}", but no previous leader has left`,
+          zh: `${text}，但不是接替别人`,
+        },
   };
 }

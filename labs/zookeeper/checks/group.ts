@@ -1,5 +1,12 @@
 /** A group whose other members the check plays, and the judge of the student's program in it. */
-import { refuse, type StepVerdict, type StudentProgram, type Text, type ZooKeeperTrial } from "storm-lab/lab";
+import {
+  type Observation,
+  type Reason,
+  refuse,
+  type StepVerdict,
+  type StudentProgram,
+  type ZooKeeperTrial,
+} from "storm-lab/lab";
 
 /** The oldest of the other members leaves, or one joins: if possible, the last one that has left. */
 export type Change = "join" | "leave";
@@ -19,7 +26,7 @@ export class Group implements AsyncDisposable {
   readonly #absent: string[];
   readonly #startProgram: (name: string) => Promise<StudentProgram>;
   #program: StudentProgram | undefined;
-  #lastChange: { readonly text: Text; readonly list: string | null; readonly watchEvents: number } | undefined;
+  #lastChange: { readonly text: Observation; readonly list: string | null; readonly watchEvents: number } | undefined;
 
   constructor(
     trial: ZooKeeperTrial,
@@ -34,7 +41,10 @@ export class Group implements AsyncDisposable {
 
   /** Starts the program, and waits until it makes its first call or `isStarted` returns true. */
   async start(isStarted: () => boolean | Promise<boolean>): Promise<void> {
-    this.trial.events.push({ en: `Your program starts as ${this.own}.`, zh: `你的程序以 ${this.own} 的名字启动。` });
+    this.trial.events.push({
+      en: `Your program starts as member "${this.own}".`,
+      zh: `你的程序以 ${this.own} 的名字启动。`,
+    });
     this.#program = await this.#startProgram(this.own);
     await this.waitUntil(() => this.trial.calls.length > 0 || isStarted(), startMs);
   }
@@ -60,7 +70,9 @@ export class Group implements AsyncDisposable {
     const joins = change === "join";
     const name = (joins ? this.#absent : this.#others).shift();
     if (name === undefined) return;
-    const text = joins ? { en: `${name} joined`, zh: `${name} 加入` } : { en: `${name} left`, zh: `${name} 离开` };
+    const text = joins
+      ? { reason: "after-join", en: `${name} joined`, zh: `${name} 加入` }
+      : { en: `${name} left`, zh: `${name} 离开` };
     this.#lastChange = { text, list: this.#readList(), watchEvents: this.trial.watchEvents };
     this.trial.events.push({ en: `${name} ${joins ? "joins" : "leaves"}.`, zh: `${text.zh}。` });
     if (joins) this.#others.push(name);
@@ -81,7 +93,8 @@ export class Group implements AsyncDisposable {
     if (await this.waitUntil(() => this.hasJoined(), rejoinMs)) return this.#judgeNode();
     const children = (await trial.list()).join(" ");
     return this.#refuse(
-      `the group's node has no child named ${own}${children && `, only ${children}`}`,
+      "not-joined",
+      `the group znode has no child named "${own}"${children && ` (children: ${children})`}`,
       `组的节点下没有名为 ${own} 的子节点${children && `，只有 ${children}`}`,
     );
   }
@@ -91,18 +104,24 @@ export class Group implements AsyncDisposable {
     const { own, trial } = this;
     const hasOwnNode = async () => ![null, oldOwner].includes(await trial.findOwner(own));
     if (await this.waitUntil(hasOwnNode, rejoinMs)) return this.#judgeNode();
-    const { en, zh } =
+    const { reason, en, zh } =
       this.#findExit()?.seen ??
       (isRace
         ? {
-            en: "the program missed the deletion of the old node between two of its calls, and runs without a node",
+            reason: "missed-deletion",
+            en: "the old znode was deleted between two of the program's calls, and the program is now running without a znode",
             zh: "旧节点在程序的两次调用之间被删除，程序没有察觉，于是在没有节点的情况下运行",
           }
         : {
-            en: `the program runs without a node: ${own} belonged to the old session, and was not created again when that expired`,
+            reason: "not-recreated",
+            en: `the program has no znode: "${own}" belonged to the old session and was not recreated when that session expired`,
             zh: `程序在没有节点的情况下运行：原有的 ${own} 属于旧的会话，会话过期后程序没有重新创建它`,
           });
-    return refuse(`after a restart under the same name, ${en}`, `以同一个名字重启之后，${zh}`);
+    return refuse(
+      ["after-restart", reason],
+      `after a restart under the same name, ${en}`,
+      `以同一个名字重启之后，${zh}`,
+    );
   }
 
   /** `isRace` means that the program has already followed changes that came one at a time. */
@@ -110,10 +129,16 @@ export class Group implements AsyncDisposable {
     const right = [this.own, ...this.#others].sort().join(" ");
     if (await this.waitUntil(() => this.#readList() === right, reactionMs)) return this.#findExit();
     const printed = this.#readList();
-    if (printed === null) return this.#refuse('no line begins with "members:"', "没有打印出以“members:”开头的行");
-    const { en, zh } = this.#explainList(printed, isRace);
+    if (printed === null)
+      return this.#refuse(
+        "no-list",
+        'the program did not print a line starting with "members:"',
+        "没有打印出以“members:”开头的行",
+      );
+    const { reason, en, zh } = this.#explainList(printed, isRace);
     return this.#refuse(
-      `the members are "${right}", but the last printed list is "${printed}"${en}`,
+      ["wrong-list", reason],
+      `the members are "${right}", but the program last printed "${printed}"${en}`,
       `成员应该是“${right}”，但最后打印的名单是“${printed}”${zh}`,
     );
   }
@@ -122,19 +147,24 @@ export class Group implements AsyncDisposable {
     await this.#program?.[Symbol.asyncDispose]();
   }
 
-  #explainList(printed: string, isRace: boolean): Text {
+  #explainList(printed: string, isRace: boolean): Observation {
     const change = this.#lastChange;
     if (change === undefined) return { en: "", zh: "" };
-    const { en, zh } = change.text;
+    const { reason, en, zh } = change.text;
     if (isRace)
       return {
-        en: `. ${en} while the program was handling the previous change, and it has not printed the result`,
+        reason: "missed-change",
+        en: `. ${en} while the program was handling the previous change, and the program did not print the new list`,
         zh: `。程序还在处理上一次变化时 ${zh}了，它没有打印出变化后的名单`,
       };
     if (this.trial.calls.length > 0 && this.trial.watchEvents === change.watchEvents)
-      return { en: `. It had no watch on the children when ${en}`, zh: `。${zh}时，它没有在监听子节点` };
+      return {
+        reason: ["missing-watch", reason],
+        en: `. The program had no watch on the children when ${en}`,
+        zh: `。${zh}时，它没有在监听子节点`,
+      };
     return printed === change.list
-      ? { en: `. It has not changed since ${en}`, zh: `。${zh}之后名单没有变` }
+      ? { reason: "list-unchanged", en: `. The printed list has not changed since ${en}`, zh: `。${zh}之后名单没有变` }
       : { en: "", zh: "" };
   }
 
@@ -142,14 +172,15 @@ export class Group implements AsyncDisposable {
     const { own } = this;
     if ((await this.trial.findOwner(own)) !== 0n) return null;
     return refuse(
-      `${own} is persistent, so it would stay a member after a crash`,
+      "persistent-node",
+      `znode "${own}" is persistent, so the program would remain a member after a crash`,
       `${own} 是持久节点，程序崩溃后它仍会留在名单里`,
     );
   }
 
   /** An exit explains more than its consequences do. */
-  #refuse(en: string, zh: string): StepVerdict {
-    return this.#findExit() ?? refuse(en, zh);
+  #refuse(reason: Reason, en: string, zh: string): StepVerdict {
+    return this.#findExit() ?? refuse(reason, en, zh);
   }
 
   #findExit(): StepVerdict | null {

@@ -13,9 +13,9 @@ export const inJava: JavaParts = {
   mistakes: {
     exercise: [
       {
-        name: "takes an existing node for its own",
+        name: "mistakes an existing znode for its own",
         actions: [{ install: "java/exercise" }, javaEdit("Members", "gone.await();", "return;")],
-        fails: /^after a restart .* belonged to the old session/,
+        fails: { reason: ["after-restart", "not-recreated"] },
       },
     ],
   },

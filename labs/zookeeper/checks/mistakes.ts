@@ -1,5 +1,5 @@
 /** The half-right answers that students give in this lab. `lab verify` checks that each one fails. */
-import type { Action, Mistake, Mistakes } from "storm-lab/lab";
+import type { Action, ExpectedFailure, Mistake, Mistakes } from "storm-lab/lab";
 import { all, alone, createNode, sample, startCandidate, startServer } from "./actions.ts";
 
 const whitelist = "4lw.commands.whitelist=srvr,ruok\n";
@@ -12,77 +12,100 @@ export const mistakes: Mistakes = {
     {
       name: "misnames the file",
       actions: [{ write: "zoo.conf", text: sample }],
-      fails: /^zoo.cfg does not exist/,
+      fails: { reason: ["invalid-config", "SL-ZK-CONFIG-READ"], values: ["zoo.cfg"] },
       holdMs: 0,
     },
-    { name: "starts no server", actions: [{ write: "zoo.cfg", text: sample }], fails: /^nothing answers/, holdMs: 0 },
     {
-      name: "writes a capital letter",
+      name: "does not start the server",
+      actions: [{ write: "zoo.cfg", text: sample }],
+      fails: "no-response",
+      holdMs: 0,
+    },
+    {
+      name: "capitalizes the znode name",
       actions: [{ write: "zoo.cfg", text: sample }, alone, createNode("/Lab", "hello")],
-      fails: /^there is no node \/lab/,
+      fails: { reason: "missing-znode", values: ["/lab"] },
     },
   ],
   ruok: [
     {
-      name: "does not restart",
+      name: "does not restart the server",
       actions: [{ write: "zoo.cfg", text: sample + whitelist }],
-      fails: /not in the whitelist/,
+      fails: /^ruok is not executed because it is not in the whitelist/,
     },
     {
-      name: "restarts with other data",
+      name: "restarts with a different data directory",
       actions: [{ stop: "one" }, { write: "zoo.cfg", text: sample.replaceAll("zk-data", "other") + whitelist }, alone],
-      fails: /^imok; but \/lab is gone/,
+      fails: { reason: "znode-lost", values: ["imok", "/lab"] },
     },
   ],
   files: [
-    misconfigure("keeps the clientPort", /both have clientPort/, "8002/zoo.cfg", "=2182", "=2181"),
-    misconfigure("keeps the dataDir", /the same dataDir/, "8002/zoo.cfg", "8002/data", "8001/data"),
-    misconfigure("keeps the dataLogDir", /the same dataLogDir/, "8002/zoo.cfg", "8002/log", "8001/log"),
-    misconfigure("keeps the myid", /both have 1 in their myid/, "zk-data/8002/data/myid", "2", "1"),
-    misconfigure("leaves a server out", /has 2 of 3 lines/, "8002/zoo.cfg", "server.3", "# server.3"),
+    misconfigure("reuses the clientPort", "same-client-port", "8002/zoo.cfg", "=2182", "=2181"),
+    misconfigure(
+      "reuses the dataDir",
+      { reason: "same-directory", values: ["dataDir"] },
+      "8002/zoo.cfg",
+      "8002/data",
+      "8001/data",
+    ),
+    misconfigure(
+      "reuses the dataLogDir",
+      { reason: "same-directory", values: ["dataLogDir"] },
+      "8002/zoo.cfg",
+      "8002/log",
+      "8001/log",
+    ),
+    misconfigure("reuses the myid", { reason: "same-myid", values: [1] }, "zk-data/8002/data/myid", "2", "1"),
+    misconfigure(
+      "omits a server",
+      { reason: "missing-server-lines", values: [2, 3] },
+      "8002/zoo.cfg",
+      "server.3",
+      "# server.3",
+    ),
     {
       name: "leaves the first server running",
       actions: ["solution", alone],
-      fails: /still runs/,
+      fails: "standalone-running",
       undo: [{ stop: "one" }],
     },
   ],
-  alone: [{ name: "forgets --config", actions: [alone], fails: /^server 1 serves alone/, undo: [{ stop: "one" }] }],
-  leader: [startTwice(1, /^server 1 waits for others, 2 is silent/)],
+  alone: [{ name: "forgets --config", actions: [alone], fails: "server-1-standalone", undo: [{ stop: "one" }] }],
+  leader: [startTwice(1, { reason: ["server-1-waits", "server-2-silent"] })],
   third: [
-    startTwice(2, /3 is silent/),
+    startTwice(2, "server-3-silent"),
     {
-      name: "misspells the node",
+      name: "misspells the znode name",
       actions: [startServer(3), createNode("/labs", "hello")],
-      fails: /^there is no node \/lab/,
+      fails: { reason: "missing-znode", values: ["/lab"] },
     },
   ],
   "lose-one": [
     {
-      name: "stops a follower",
+      name: "stops a follower instead of the leader",
       actions: [{ stop: "8001" }, ["zk", "set", "/lab", "a follower is gone", "--server", all]],
-      fails: /You have stopped a follower/,
+      fails: "follower-stopped",
       undo: [startServer(1)],
     },
   ],
   "lose-two": [
     {
-      name: "stops both",
+      name: "stops both remaining servers",
       actions: [{ stop: "8001" }, { stop: "8003" }],
-      fails: /^server 1 is silent, 2 is silent, 3 is silent/,
+      fails: { reason: ["server-1-silent", "server-2-silent", "server-3-silent"] },
       undo: [startServer(1), startServer(3)],
     },
   ],
-  back: [startTwice(1, /^server 1 waits for others, 2 is silent, 3 is silent/)],
+  back: [startTwice(1, { reason: ["server-1-waits", "server-2-silent", "server-3-silent"] })],
   election: [
     {
-      name: "keeps the old nodes",
+      name: "keeps the old znodes",
       actions: [{ stop: "anna" }, "solution", startCandidate("carla", /^carla waits/)],
-      fails: /stays when its program ends/,
+      fails: "persistent-node",
       undo: backToAnna,
     },
     {
-      name: "sets no watch",
+      name: "does not set a watch",
       actions: [
         { stop: "anna" },
         deleteElection,
@@ -90,44 +113,44 @@ export const mistakes: Mistakes = {
         ...benAndCarla,
         { stop: "ben" },
       ],
-      fails: /^carla is first, but does not lead/,
+      fails: { reason: "first-not-leading", values: ["carla"] },
       undo: backToAnna,
     },
     {
       name: "does not stop the leader",
       actions: [{ stop: "anna" }, deleteElection, "solution", ...benAndCarla],
-      fails: /^ben leads, and nobody had to leave/,
+      fails: { reason: "no-takeover", values: ["ben"] },
       undo: [{ stop: "ben" }, ...backToAnna],
     },
   ],
   exercise: [
-    editMembers("creates a persistent node", /would stay a member after a crash/, "EPHEMERAL", "PERSISTENT"),
-    editMembers("sets no watch", /had no watch on the children when \w+ joined$/, "group, printMembers,", "group,"),
+    editMembers("creates a persistent znode", "persistent-node", "EPHEMERAL", "PERSISTENT"),
+    editMembers("does not set a watch", { reason: ["missing-watch", "after-join"] }, "group, printMembers,", "group,"),
     editMembers(
-      "takes an existing node for its own",
-      /^after a restart .* belonged to the old session/,
+      "mistakes an existing znode for its own",
+      { reason: ["after-restart", "not-recreated"] },
       "NODE_EXISTS) waitForOldNode()",
       "NODE_EXISTS) printMembers()",
     ),
     editMembers(
-      "waits for an old node that is already gone",
-      /missed the deletion of the old node/,
+      "waits for an old znode that has already been deleted",
+      "missed-deletion",
       "if (!stat) onChange();",
       "",
     ),
   ],
 };
 
-function editMembers(name: string, fails: RegExp, from: string, to: string): Mistake {
+function editMembers(name: string, fails: ExpectedFailure, from: string, to: string): Mistake {
   return { name, actions: [{ install: "exercise" }, { edit: "members.ts", from, to }], fails };
 }
 
-function misconfigure(name: string, fails: RegExp, edit: string, from: string, to: string): Mistake {
+function misconfigure(name: string, fails: ExpectedFailure, edit: string, from: string, to: string): Mistake {
   return { name, actions: ["solution", { edit, from, to }], fails, holdMs: 0 };
 }
 
 /** Creates the mistake of starting a server twice. The second process exits, because its ports are in use. */
-function startTwice(id: number, fails: RegExp): Mistake {
+function startTwice(id: number, fails: ExpectedFailure): Mistake {
   const start = ["zookeeper", "--config", `800${id}/zoo.cfg`];
-  return { name: `starts server ${id} again`, actions: [{ start, name: "twice", ready: /SL-/ }], fails };
+  return { name: `starts server ${id} twice`, actions: [{ start, name: "twice", ready: /SL-/ }], fails };
 }

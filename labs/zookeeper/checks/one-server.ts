@@ -1,5 +1,5 @@
 /** The checks of the lab's first half: one server with the folder's own zoo.cfg. */
-import type { FolderCheckContext, StepResult } from "storm-lab/lab";
+import type { FolderCheckContext, Observation, StepResult } from "storm-lab/lab";
 import { readServerConfig } from "./server-configs.ts";
 import { fetchMode, type Mode, queryServer, readNode } from "./servers.ts";
 
@@ -8,7 +8,7 @@ const node = "/lab";
 /** Returns the client port from zoo.cfg, or from the sample if zoo.cfg does not exist yet. */
 export async function readClientPort(
   context: FolderCheckContext,
-): Promise<{ readonly port: number; readonly mistake: StepResult["seen"] | null }> {
+): Promise<{ readonly port: number; readonly mistake: Observation | null }> {
   const server = await readServerConfig(context, "zoo.cfg");
   if ("id" in server) return { port: server.clientPort, mistake: null };
   const sample = await readServerConfig(context, "zoo_sample.cfg");
@@ -27,19 +27,38 @@ export async function checkStandalone(context: FolderCheckContext): Promise<Step
   const { port, mistake } = await readClientPort(context);
   const mode = await fetchMode(context.runtime, port);
   const before = context.baselines.get("one") as Awaited<ReturnType<typeof isRefused>> | undefined;
-  const silent = { en: `nothing answers on port ${port}`, zh: `端口 ${port} 没有应答` };
-  const modeTexts: Readonly<Record<Mode, StepResult["seen"]>> = {
-    standalone: { en: `a server serves on port ${port}`, zh: `服务器正在端口 ${port} 提供服务` },
+  const silent = { reason: "no-response", en: `no server is responding on port ${port}`, zh: `端口 ${port} 没有应答` };
+  const modeTexts: Readonly<Record<Mode, Observation>> = {
+    standalone: {
+      reason: "standalone",
+      en: `a standalone server is serving clients on port ${port}`,
+      zh: `服务器正在端口 ${port} 提供服务`,
+    },
     silent,
-    waits: { en: `the server on port ${port} waits for others`, zh: `端口 ${port} 的服务器在等待其他服务器` },
-    leader: { en: `port ${port} belongs to an ensemble`, zh: `端口 ${port} 属于一个多服务器集群` },
-    follower: { en: `port ${port} belongs to an ensemble`, zh: `端口 ${port} 属于一个多服务器集群` },
+    waits: {
+      reason: "no-quorum",
+      en: `the server on port ${port} is running, but has no quorum`,
+      zh: `端口 ${port} 的服务器在等待其他服务器`,
+    },
+    leader: {
+      reason: "in-ensemble",
+      en: `the server on port ${port} is part of an ensemble`,
+      zh: `端口 ${port} 属于一个多服务器集群`,
+    },
+    follower: {
+      reason: "in-ensemble",
+      en: `the server on port ${port} is part of an ensemble`,
+      zh: `端口 ${port} 属于一个多服务器集群`,
+    },
   };
-  const { en, zh } = modeTexts[mode];
+  const { reason, en, zh } = modeTexts[mode];
   return {
     met: mode === "standalone" && mistake === null,
-    expected: { en: "a ZooKeeper server that serves clients", zh: "一个为客户端服务的 ZooKeeper 服务器" },
-    seen: mistake === null ? { en, zh } : { en: `${mistake.en}; ${en}`, zh: `${mistake.zh}；${zh}` },
+    expected: { en: "a ZooKeeper server is serving clients", zh: "一个为客户端服务的 ZooKeeper 服务器" },
+    seen:
+      mistake === null
+        ? modeTexts[mode]
+        : { reason: [mistake.reason, reason], en: `${mistake.en}; ${en}`, zh: `${mistake.zh}；${zh}` },
     where: formatFourLetterCommand("srvr", port),
     ...(before?.refused === true && before.noFile ? { actual: "2" } : {}),
   };
@@ -50,11 +69,11 @@ export async function checkNode(context: FolderCheckContext): Promise<StepResult
   const text = await readNodeIfServing(context, port);
   return {
     met: text !== null,
-    expected: { en: `a node ${node} on port ${port}`, zh: `端口 ${port} 上有节点 ${node}` },
+    expected: { en: `znode ${node} exists on the server at port ${port}`, zh: `端口 ${port} 上有节点 ${node}` },
     seen:
       text === null
-        ? { en: `there is no node ${node}`, zh: `没有节点 ${node}` }
-        : { en: `${node} holds "${text}"`, zh: `${node} 的内容是 "${text}"` },
+        ? { reason: "missing-znode", en: `znode ${node} does not exist`, zh: `没有节点 ${node}` }
+        : { en: `znode ${node} contains "${text}"`, zh: `${node} 的内容是 "${text}"` },
     where: `storm-lab zk ls / --server 127.0.0.1:${port}`,
   };
 }
@@ -71,18 +90,26 @@ export async function checkImok(context: FolderCheckContext): Promise<StepResult
   const rest =
     text === null
       ? {
-          en: `; but ${node} is gone. Is dataDir the same as before?`,
+          reason: "znode-lost",
+          en: `, but znode ${node} no longer exists. Is dataDir the same as before?`,
           zh: `；但 ${node} 不见了。dataDir 和原来一样吗？`,
         }
-      : { en: `; ${node} holds "${text}"`, zh: `；${node} 的内容是 "${text}"` };
-  const silent = { en: `nothing answers on port ${port}`, zh: `端口 ${port} 没有应答` };
+      : { en: `; znode ${node} contains "${text}"`, zh: `；${node} 的内容是 "${text}"` };
+  const silent = { reason: "no-response", en: `no server is responding on port ${port}`, zh: `端口 ${port} 没有应答` };
   return {
     met: answer === "imok" && text !== null && (kept === null || text === kept),
-    expected: { en: `imok, and ${node} as it was`, zh: `imok，并且 ${node} 和原来一样` },
+    expected: {
+      en: `the server responds with "imok", and znode ${node} is unchanged`,
+      zh: `imok，并且 ${node} 和原来一样`,
+    },
     seen:
       answer === null
         ? silent
-        : { en: answer + (answer === "imok" ? rest.en : ""), zh: answer + (answer === "imok" ? rest.zh : "") },
+        : {
+            reason: answer === "imok" ? rest.reason : "not-imok",
+            en: answer === "imok" ? `the server responded with "imok"${rest.en}` : answer,
+            zh: answer + (answer === "imok" ? rest.zh : ""),
+          },
     where: formatFourLetterCommand("ruok", port),
   };
 }

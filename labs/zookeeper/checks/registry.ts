@@ -29,7 +29,7 @@ const sessionMs = 4000;
 /** Creates the check. `program` contains the arguments of `storm-lab run`. */
 export function createMembersCheck(...program: readonly string[]): Check<FolderCheckContext> {
   const expected = {
-    en: "your program is a member as long as it runs, even after a restart, and prints the members after each change",
+    en: "your program remains a member while it is running, even after a restart, and prints the member list after each change",
     zh: "你的程序在运行期间一直是成员（重启之后也是），并且每次变化之后都打印成员名单",
   };
   const where = `storm-lab run ${program.join(" ")} /members anna`;
@@ -52,7 +52,7 @@ export function createMembersCheck(...program: readonly string[]): Check<FolderC
   return async (context) => {
     const server = (await fetchStatuses(context.runtime, await readValidConfigs(context))).find(isServing);
     if (server === undefined)
-      return { ...refuse("no server is serving clients", "没有服务器在提供服务"), expected, where };
+      return { ...refuse("not-serving", "no server is serving clients", "没有服务器在提供服务"), expected, where };
     port = server.port;
     return { ...(await search(context)), where: `${where} 127.0.0.1:${port}` };
   };
@@ -86,14 +86,15 @@ async function searchScenarios(play: Play): Promise<StepVerdict> {
   await Promise.allSettled(races);
   const verdict = (await Promise.all([...basics, ...races])).find(Boolean) ?? (usesProxy ? null : ignoresServers);
   const seen = {
-    en: "each list was right, and the program rejoined after a restart, wherever the changes fell between its calls",
+    en: "every list was correct and the program rejoined after a restart, regardless of when the changes occurred between its calls",
     zh: "无论变化发生在哪两次调用之间，每次的名单都正确，程序重启后也能重新加入",
   };
   return verdict ?? { met: true, seen };
 }
 
 const ignoresServers = refuse(
-  "the program does not connect to the servers in its third argument, which the check needs to follow its calls",
+  "servers-ignored",
+  "the program did not connect to the servers in its third argument, so the check cannot observe its calls",
   "程序没有连接第三个参数给出的服务器，而检查要靠它来跟踪程序的调用",
 );
 
@@ -101,7 +102,7 @@ const ignoresServers = refuse(
 async function joinNewGroup(group: Group): Promise<StepVerdict | null> {
   const { trial } = group;
   await trial.setExists(false);
-  trial.events.push({ en: "The group's node does not exist yet.", zh: "组的节点还不存在。" });
+  trial.events.push({ en: "The group znode does not exist yet.", zh: "组的节点还不存在。" });
   let isCreatingGroup = false;
   await trial.play(
     [
@@ -112,7 +113,7 @@ async function joinNewGroup(group: Group): Promise<StepVerdict | null> {
         },
         act: async () => {
           if (!isCreatingGroup) return;
-          trial.events.push({ en: "Another program creates the group's node.", zh: "另一个程序创建了组的节点。" });
+          trial.events.push({ en: "Another program creates the group znode.", zh: "另一个程序创建了组的节点。" });
           await trial.setExists(true);
         },
       },
@@ -178,7 +179,7 @@ async function restart(group: Group, options: Restart): Promise<StepVerdict | nu
   const expire = await trial.addInSession(own);
   const oldOwner = await trial.findOwner(own);
   trial.events.push({
-    en: `${own} crashes. Its session has not expired yet, so its node is still there.`,
+    en: `Member "${own}" crashes. Its session has not expired yet, so its znode still exists.`,
     zh: `${own} 崩溃了。它的会话还没有过期，所以节点还在。`,
   });
   const findDelete = () => trial.calls.findIndex(({ name, path }) => name === "delete" && path === ownPath);

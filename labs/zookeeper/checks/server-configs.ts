@@ -1,6 +1,6 @@
 /** Reads the student's files like a ZooKeeper server, and returns the servers that they describe. */
 
-import { describeError, type FolderCheckContext, readZooKeeperConfig, type StepResult, type Text } from "storm-lab/lab";
+import { describeError, type FolderCheckContext, type Observation, readZooKeeperConfig } from "storm-lab/lab";
 
 type Config = Awaited<ReturnType<typeof readZooKeeperConfig>>["config"];
 
@@ -17,7 +17,7 @@ export interface ServerConfig {
 /** A configuration error, with the message that the server itself would print. */
 export interface ConfigMistake {
   readonly file: string;
-  readonly mistake: StepResult["seen"];
+  readonly mistake: Observation;
 }
 
 export const expectedServers = 3;
@@ -30,8 +30,15 @@ export async function readServerConfig(
     const { id, config } = await readZooKeeperConfig(runtime, folder, file);
     return { file, clientPort: config.clientPort ?? 0, id, config };
   } catch (error) {
-    const { en, zh } = describeError(error);
-    return { file, mistake: { en: en.replaceAll(`${folder}/`, ""), zh: zh.replaceAll(`${folder}/`, "") } };
+    const { reason, en, zh } = describeError(error);
+    return {
+      file,
+      mistake: {
+        reason: ["invalid-config", reason],
+        en: en.replaceAll(`${folder}/`, ""),
+        zh: zh.replaceAll(`${folder}/`, ""),
+      },
+    };
   }
 }
 
@@ -54,28 +61,42 @@ export function findMistake(found: readonly (ServerConfig | ConfigMistake)[]): C
   for (const server of found) {
     if ("mistake" in server) return server;
     const { file, config, clientPort, id } = server;
-    const createMistake = (mistake: Text) => ({ file, mistake });
+    const createMistake = (mistake: Observation) => ({ file, mistake });
     const { size } = config.servers;
     if (size < expectedServers)
       return createMistake({
-        en: `${file} has ${size} of ${expectedServers} lines server.N=…`,
+        reason: "missing-server-lines",
+        en: `${file} has only ${size} of the ${expectedServers} required server.N lines`,
         zh: `${file} 里只有 ${size} 行 server.N=…，需要 ${expectedServers} 行`,
       });
     for (const other of servers) {
       const en = `${file} and ${other.file}`;
       const zh = `${file} 和 ${other.file}`;
       if (formatServers(other) !== formatServers(server))
-        return createMistake({ en: `${en} have other server.N lines`, zh: `${zh} 的 server.N 行不一样` });
+        return createMistake({
+          reason: "different-server-lines",
+          en: `${en} have different server.N lines`,
+          zh: `${zh} 的 server.N 行不一样`,
+        });
       if (other.clientPort === clientPort)
         return createMistake({
+          reason: "same-client-port",
           en: `${en} both have clientPort=${clientPort}`,
           zh: `${zh} 都写着 clientPort=${clientPort}`,
         });
       const shared = (["dataDir", "dataLogDir"] as const).find((key) => other.config[key] === config[key]);
       if (shared !== undefined)
-        return createMistake({ en: `${en} have the same ${shared}`, zh: `${zh} 的 ${shared} 相同` });
+        return createMistake({
+          reason: "same-directory",
+          en: `${en} have the same ${shared}`,
+          zh: `${zh} 的 ${shared} 相同`,
+        });
       if (other.id === id)
-        return createMistake({ en: `${en}: both have ${id} in their myid`, zh: `${zh} 的 myid 都是 ${id}` });
+        return createMistake({
+          reason: "same-myid",
+          en: `${en} both belong to a server with myid ${id}`,
+          zh: `${zh} 的 myid 都是 ${id}`,
+        });
     }
     servers.push(server);
   }

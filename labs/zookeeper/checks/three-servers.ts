@@ -1,6 +1,6 @@
 /** The checks of the lab's second half: three servers with a zoo.cfg in three folders. */
 
-import type { FolderCheckContext, StepResult } from "storm-lab/lab";
+import type { FolderCheckContext, Observation, StepResult } from "storm-lab/lab";
 import { quoteTypedArg } from "storm-lab/lab";
 import { readClientPort } from "./one-server.ts";
 import { expectedServers, findMistake, readServerConfigs, readValidConfigs } from "./server-configs.ts";
@@ -15,20 +15,22 @@ export async function checkConfigsWritten(context: FolderCheckContext): Promise<
   const modes = await Promise.all(ports.map((port) => fetchMode(context.runtime, port)));
   const old = ports[modes.indexOf("standalone")];
   const count = `${found.length} of ${expectedServers}`;
-  let seen: StepResult["seen"] = {
-    en: `${count} configurations are right`,
+  let seen: Observation = {
+    reason: "missing-configs",
+    en: `${count} configurations are correct`,
     zh: `${expectedServers} 份配置中有 ${found.length} 份正确`,
   };
   if (wrong !== null) seen = wrong.mistake;
   else if (old !== undefined)
     seen = {
-      en: `the first server still runs on port ${old}: Ctrl-C`,
+      reason: "standalone-running",
+      en: `the first server is still running on port ${old}. Stop it with Ctrl-C`,
       zh: `第一个服务器还占着端口 ${old}：请按 Ctrl-C`,
     };
   return {
     met: wrong === null && old === undefined && found.length === expectedServers,
     expected: {
-      en: "3 folders with a zoo.cfg, the same server lines in each, and 1, 2, 3 in their myid",
+      en: "3 folders each contain a zoo.cfg with the same server.N lines, and the myid files contain 1, 2 and 3",
       zh: "3 个文件夹各有一个 zoo.cfg，server 行完全相同，myid 分别是 1、2、3",
     },
     seen,
@@ -38,13 +40,16 @@ export async function checkConfigsWritten(context: FolderCheckContext): Promise<
 
 export function checkWaitsAlone(context: FolderCheckContext): Promise<StepResult> {
   return checkAlone(context, {
-    en: "one server that runs, the others not yet",
+    en: "one server is running, and the others have not been started yet",
     zh: "只有一个服务器在运行，其他的还没启动",
   });
 }
 
 export function checkMajorityLost(context: FolderCheckContext): Promise<StepResult> {
-  return checkAlone(context, { en: "one server is left, and serves nobody", zh: "只剩一个服务器，而且不再提供服务" });
+  return checkAlone(context, {
+    en: "only one server is still running, and it is not serving clients",
+    zh: "只剩一个服务器，而且不再提供服务",
+  });
 }
 
 /** Checks that one server is running, but is not serving clients. */
@@ -61,7 +66,7 @@ export async function checkLeader(context: FolderCheckContext): Promise<StepResu
   return {
     ...observation,
     met: leader !== undefined,
-    expected: { en: "a leader", zh: "选出一个 leader" },
+    expected: { en: "the ensemble has elected a leader", zh: "选出一个 leader" },
     ...(leader === undefined ? {} : { actual: String(leader.id) }),
   };
 }
@@ -73,7 +78,7 @@ export async function checkFollower(context: FolderCheckContext): Promise<StepRe
   return {
     ...observation,
     met,
-    expected: { en: "three servers, one of them leads", zh: "三个服务器，其中一个是 leader" },
+    expected: { en: "three servers are running, and one of them is the leader", zh: "三个服务器，其中一个是 leader" },
     ...(met ? { actual: statuses.at(-1)?.mode === "leader" ? "1" : "2" } : {}),
   };
 }
@@ -86,10 +91,11 @@ export async function checkNodeCopied(context: FolderCheckContext): Promise<Step
   const met = texts.length === expectedServers && first !== null && texts.every((text) => text === first);
   return {
     met,
-    expected: { en: `${node} on each of the three servers`, zh: `三个服务器上都有 ${node}` },
+    expected: { en: `znode ${node} exists on all three servers`, zh: `三个服务器上都有 ${node}` },
     seen: texts.every((text) => text === null)
-      ? { en: `there is no node ${node}`, zh: `没有节点 ${node}` }
+      ? { reason: "missing-znode", en: `znode ${node} does not exist`, zh: `没有节点 ${node}` }
       : {
+          reason: "not-replicated",
           en: answers.map(({ id }, index) => `server ${id}: "${texts[index]}"`).join(", "),
           zh: answers.map(({ id }, index) => `服务器 ${id}："${texts[index]}"`).join("，"),
         },
@@ -120,16 +126,21 @@ export async function checkStillWrites(context: FolderCheckContext): Promise<Ste
   const advice =
     isLess && kept !== undefined
       ? {
-          en: `. You have stopped a follower. Start it again, and stop server ${kept.id}`,
+          reason: "follower-stopped",
+          en: `. You stopped a follower. Restart it and stop server ${kept.id} instead`,
           zh: `。你停掉的是 follower。请重新启动它，再停掉服务器 ${kept.id}`,
         }
       : { en: "", zh: "" };
   return {
     ...observation,
     met: isLess && kept === undefined && text !== null && text !== before?.text,
-    expected: { en: `two servers, and another text in ${node}`, zh: `剩下两个服务器，并且 ${node} 有了新内容` },
+    expected: {
+      en: `two servers are running, and znode ${node} has new data`,
+      zh: `剩下两个服务器，并且 ${node} 有了新内容`,
+    },
     seen: {
-      en: `${observation.seen.en}; ${node} holds "${text}"${advice.en}`,
+      reason: [observation.seen.reason, advice.reason],
+      en: `${observation.seen.en}; znode ${node} contains "${text}"${advice.en}`,
       zh: `${observation.seen.zh}；${node} 的内容是 "${text}"${advice.zh}`,
     },
   };
@@ -141,15 +152,17 @@ export async function checkMajorityBack(context: FolderCheckContext): Promise<St
   const before = context.baselines.get("lose-two") ?? null;
   const isServed = statuses.filter(isServing).length >= expectedServers - 1;
   const rest =
-    text === null ? { en: "", zh: "" } : { en: `; ${node} holds "${text}"`, zh: `；${node} 的内容是 "${text}"` };
+    text === null
+      ? { en: "", zh: "" }
+      : { en: `; znode ${node} contains "${text}"`, zh: `；${node} 的内容是 "${text}"` };
   return {
     ...observation,
     met: isServed && text !== null && text === before,
     expected: {
-      en: `two servers that serve, and "${before}" still in ${node}`,
+      en: `two servers are serving clients, and znode ${node} still contains "${before}"`,
       zh: `两个服务器在服务，${node} 的内容仍是 "${before}"`,
     },
-    seen: { en: observation.seen.en + rest.en, zh: observation.seen.zh + rest.zh },
+    seen: { reason: observation.seen.reason, en: observation.seen.en + rest.en, zh: observation.seen.zh + rest.zh },
   };
 }
 
@@ -161,17 +174,18 @@ async function observeEnsemble(
   return {
     statuses,
     seen: {
-      en: `server ${statuses.map(({ id, mode }) => `${id} ${modes[mode].en}`).join(", ")}`,
+      reason: statuses.map(({ id, mode }) => `server-${id}-${mode}`),
+      en: statuses.map(({ id, mode }) => `server ${id}: ${modes[mode].en}`).join(", "),
       zh: `服务器 ${statuses.map(({ id, mode }) => `${id} ${modes[mode].zh}`).join("，")}`,
     },
     where: `storm-lab zk four-letter srvr --server ${quoteTypedArg(hosts)}`,
   };
 }
 
-const modes: Readonly<Record<Mode, StepResult["seen"]>> = {
-  leader: { en: "leads", zh: "是 leader" },
-  follower: { en: "follows", zh: "是 follower" },
-  standalone: { en: "serves alone", zh: "单独服务" },
-  waits: { en: "waits for others", zh: "在等待其他服务器" },
-  silent: { en: "is silent", zh: "没有应答" },
+const modes: Readonly<Record<Mode, Observation>> = {
+  leader: { en: "leader", zh: "是 leader" },
+  follower: { en: "follower", zh: "是 follower" },
+  standalone: { en: "standalone", zh: "单独服务" },
+  waits: { en: "no quorum (LOOKING)", zh: "在等待其他服务器" },
+  silent: { en: "not responding", zh: "没有应答" },
 };

@@ -62,10 +62,14 @@ export async function scheduleByFunction(
 }
 
 /** Returns why the output is invalid, or null if it is a `SchedulerOutput` that can be applied. */
-export function findScheduleProblem({ supervisors, topologies }: SchedulerInput, output: unknown): Text | null {
+export function findScheduleProblem(
+  { supervisors, topologies }: SchedulerInput,
+  output: unknown,
+): (Text & { readonly reason: string }) | null {
   if (typeof output !== "object" || output === null || Object.getPrototypeOf(output) !== Object.prototype) {
     const example = '{ "TOPOLOGY-ID": ["HOST:PORT"] }';
     return {
+      reason: "not-an-object",
       en: `schedule must return an object like ${example}`,
       zh: `schedule 必须返回 ${example} 这样的对象`,
     };
@@ -75,6 +79,7 @@ export function findScheduleProblem({ supervisors, topologies }: SchedulerInput,
     const slots: unknown = Object.hasOwn(output, id) ? (output as SchedulerOutput)[id] : undefined;
     if (!Array.isArray(slots))
       return {
+        reason: "missing-slot-list",
         en: `the result has no list of slots for ${id}`,
         zh: `返回结果中缺少 ${id} 的 slot 列表`,
       };
@@ -83,7 +88,7 @@ export function findScheduleProblem({ supervisors, topologies }: SchedulerInput,
       if (!offered.includes(slot) && !now.includes(slot)) {
         const shown = inspect(slot, { breakLength: Number.POSITIVE_INFINITY }).slice(0, 60);
         const en = `${id} was assigned ${shown}, but that slot is not available to it on any supervisor`;
-        return { en, zh: `${shown} 被分配给 ${id}，但没有 supervisor 为其提供该 slot` };
+        return { reason: "unknown-slot", en, zh: `${shown} 被分配给 ${id}，但没有 supervisor 为其提供该 slot` };
       }
       const owner = owners.get(slot);
       if (owner !== undefined) {
@@ -91,13 +96,21 @@ export function findScheduleProblem({ supervisors, topologies }: SchedulerInput,
           owner === id
             ? { en: `both times to ${id}`, zh: `两次都分配给 ${id}` }
             : { en: `to ${owner} and to ${id}`, zh: `分别分配给 ${owner} 和 ${id}` };
-        return { en: `slot ${slot} was assigned twice, ${en}`, zh: `slot ${slot} 被重复分配：${zh}` };
+        return {
+          reason: "slot-assigned-twice",
+          en: `slot ${slot} was assigned twice, ${en}`,
+          zh: `slot ${slot} 被重复分配：${zh}`,
+        };
       }
       owners.set(slot, id);
     }
     if (slots.length > Math.max(numWorkers, now.length)) {
       const en = `${id} was assigned ${slots.length} slots, but its numWorkers is ${numWorkers}`;
-      return { en, zh: `为 ${id} 分配了 ${slots.length} 个 slot，但其 numWorkers 为 ${numWorkers}` };
+      return {
+        reason: "too-many-slots",
+        en,
+        zh: `为 ${id} 分配了 ${slots.length} 个 slot，但其 numWorkers 为 ${numWorkers}`,
+      };
     }
   }
   return null;

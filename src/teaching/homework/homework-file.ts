@@ -99,7 +99,10 @@ const mistakesSchema = z.partialRecord(
       edit: z.string(),
       from: z.string(),
       to: z.string(),
-      fails: z.string(),
+      fails: z.union([
+        z.string(),
+        z.strictObject({ reason: z.string(), values: z.array(z.union([z.string(), z.number()])).default([]) }),
+      ]),
       hidden: z.boolean().default(false),
     }),
   ),

@@ -8,6 +8,8 @@ import type { ResultValue } from "../../storm/results/values.ts";
 import {
   type Check,
   definitionError,
+  type ExpectedFailure,
+  type ExpectedReason,
   type FolderCheckContext,
   type FolderLab,
   isReportPath,
@@ -46,8 +48,8 @@ import { findTopologyArgs } from "./topology-args.ts";
 
 /** storm-lab or Maven generates these folders, so they are not part of the student's work. */
 const generatedFolders = /^(solution|target|inputs|expected|out)$/;
-/** Matches any failure message that does not blame the lab itself. The starter must fail with such a message. */
-const studentsFault = /^(?!the lab)/;
+/** The reason of every failure that does not blame the lab itself. The starter must fail with it. */
+const studentsFault = "program-rejected";
 /** A generous limit for slow laptops. `check` detects an endless loop by itself. */
 const ownCode = { limits: { timeoutSecs: 900 } };
 /** Maximum rows of a diagram in the terminal. Only the end of a longer one is shown. */
@@ -95,7 +97,7 @@ async function loadMistakes(fs: FileSystem, homework: Homework, folder: string, 
     const index = homework.checks.findIndex(({ name }) => name === step);
     const suspect = (judge: Judge) => (context: FolderCheckContext) => judge(context, index);
     const mistakes = list.flatMap(({ name, fails, hidden, ...edit }): Mistake[] => {
-      const common = { name, actions: ["solution", edit], fails: toPattern(fails), holdMs: 0 } as const;
+      const common = { name, actions: ["solution", edit], fails: toFailure(fails), holdMs: 0 } as const;
       const visible = {
         ...common,
         check: createStepCheck(homework, index, { ...judges, visible: suspect(judges.visible) }),
@@ -103,7 +105,7 @@ async function loadMistakes(fs: FileSystem, homework: Homework, folder: string, 
       if (judges.hidden === null) return [visible];
       const check = createCheck(homework, index, suspect(judges.hidden));
       const graded = { ...common, name: `${name}, on the hidden inputs`, check };
-      // The words of `fails` may quote a value of the students' inputs.
+      // `fails` may quote a value of the students' inputs.
       return hidden ? [graded] : [visible, { ...graded, fails: studentsFault }];
     });
     return [step, mistakes];
@@ -241,7 +243,7 @@ function createCheck(homework: Homework, index: number, judge: Judge, prefix = "
         met: false,
         isUnfinished: judged.retriable,
         expected,
-        seen: describeErrorAndCause(judged),
+        seen: { ...describeErrorAndCause(judged), reason: judged.code },
         where: judged.hint,
       };
     const { judgement, runs, files, solved } = judged;
@@ -262,7 +264,10 @@ function createCheck(homework: Homework, index: number, judge: Judge, prefix = "
       met: verdict === "holds",
       isUndecided,
       expected,
-      seen: describeCheck(result),
+      seen: {
+        ...describeCheck(result),
+        ...(verdict !== "holds" && { reason: [studentsFault, result.cause ?? undefined] }),
+      },
       where,
       runs,
       program: files,
@@ -280,6 +285,11 @@ function selectResult({ checks }: Judgement, index: number): CheckResult {
 function draw(run: Run, check: CheckName, language: Language): string {
   const [names = [], ...rows] = renderDiagram(run, checkTitles[check][language], language, pageColumns);
   return [...names, ...(rows.length > rowsMax ? ["    ..."] : []), ...rows.slice(-rowsMax).flat()].join("\n");
+}
+
+/** A string in `mistakes.yaml` is either a cause, such as `no-replay`, or a part of the English message. */
+function toFailure(fails: string | ExpectedReason): ExpectedFailure {
+  return typeof fails === "string" ? [fails, toPattern(fails)] : fails;
 }
 
 function toPattern(text: string): RegExp {

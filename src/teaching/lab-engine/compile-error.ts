@@ -3,14 +3,15 @@
 import type { ResidentCompile } from "../../java/build/index.ts";
 import { isStormLabError } from "../../platform/base/index.ts";
 import { resolve } from "../../platform/base/paths.ts";
-import { sharedPhases, type Text } from "../../platform/i18n/index.ts";
+import { sharedPhases } from "../../platform/i18n/index.ts";
 import { getLabHome, readTextIfExists } from "../../runtime/index.ts";
 import { digestLabSources } from "../../software/lab-folders.ts";
+import type { Observation } from "./expected-failure.ts";
 import type { FolderCheckContext } from "./lab.ts";
 import { listStudentFiles } from "./lab-files.ts";
 
 /** The last result. It cannot belong to a session, because the dashboard creates one for each check. */
-let last: { readonly key: string; readonly error: Text | null } | null = null;
+let last: { readonly key: string; readonly error: Observation | null } | null = null;
 let residentCompile: ResidentCompile | undefined;
 
 /** Makes the checks of this process compile Java with `compile`, until the result is disposed of. */
@@ -28,7 +29,10 @@ export function useResidentCompiler(compile: ResidentCompile): Disposable {
  * `local` or `submit`, beginning with the program. Returns null also if something else prevents the build, such as a
  * missing JDK, which these commands report.
  */
-export async function findCompileError(context: FolderCheckContext, args: readonly string[]): Promise<Text | null> {
+export async function findCompileError(
+  context: FolderCheckContext,
+  args: readonly string[],
+): Promise<Observation | null> {
   const { runtime, folder } = context;
   const key = JSON.stringify([folder, args, await digestLabSources(runtime.fs, folder)]);
   if (last?.key !== key) {
@@ -65,10 +69,10 @@ async function buildJava(
   );
 }
 
-function describeCompileError(error: unknown): Text | null {
+function describeCompileError(error: unknown): Observation | null {
   if (!isStormLabError(error)) throw error;
   const { what, why } = error.messages;
-  if (error.code === "SL-TOPOLOGY-PARSE") return what;
+  if (error.code === "SL-TOPOLOGY-PARSE") return { ...what, reason: error.code };
   if (error.code !== "SL-JAVA-COMPILE") return null;
   // Omit the folders of the lab's one package, and javac's repetition of the location.
   const shorten = (text: string) =>
@@ -76,5 +80,5 @@ function describeCompileError(error: unknown): Text | null {
       .replaceAll(/src\/(\w+\/)+/g, "")
       .replace(/^((\w+\.java:\d+).*)\2: error: /, "$1")
       .replaceAll("\n", " · ");
-  return { en: shorten(`${what.en}; ${why.en}`), zh: shorten(`${what.zh}；${why.zh}`) };
+  return { reason: error.code, en: shorten(`${what.en}; ${why.en}`), zh: shorten(`${what.zh}；${why.zh}`) };
 }

@@ -11,8 +11,12 @@ const reuseMs = 10_000;
 /** How long a diagnosis without problems is reused during a wait, or just after the check has seen a change. */
 const waitingReuseMs = 2000;
 const finalCounts = { en: "waiting for the final counts", zh: "正在等待最终的计数" };
-const crashed = { en: "your topology threw an exception", zh: "你的 topology 抛出了异常" };
-const notQueried = { en: "the check could not query the cluster", zh: "检查无法查询集群" };
+const crashed = { reason: "topology-crashed", en: "your topology threw an exception", zh: "你的 topology 抛出了异常" };
+const notQueried = {
+  reason: "cluster-unreachable",
+  en: "the check could not query the cluster",
+  zh: "检查无法查询集群",
+};
 
 interface RecentDiagnosis {
   /** What was known without this diagnosis. */
@@ -58,8 +62,12 @@ export async function runAndExplain(
     const waiting = evidence.isProvisional === true && { isUnfinished: true, waitsFor: finalCounts };
     return { ...evidence, ...waiting, ...(problems.length > 0 && { problems }) };
   }
-  const { en, zh } = evidence.seen;
-  const seen = { en: `${en}; the workers are still starting`, zh: `${zh}；worker 还在启动` };
+  const { reason, en, zh } = evidence.seen;
+  const seen = {
+    reason: [reason, "workers-starting"],
+    en: `${en}; the workers are still starting`,
+    zh: `${zh}；worker 还在启动`,
+  };
   return { ...evidence, problems, isUnfinished: true, seen, waitsFor: sharedPhases.workers };
 }
 
@@ -119,13 +127,21 @@ export function toErrorEvidence(
   { code, message, messages, hint, retriable }: StormLabError,
 ): StepResult {
   const expected =
-    needs === null ? { en: "an answer", zh: "有应答" } : { en: "a cluster that answers", zh: "一个有应答的集群" };
+    needs === null
+      ? { en: "the server responds", zh: "服务器有响应" }
+      : { en: "the cluster responds", zh: "集群有响应" };
   const seen =
     code === "SL-UI-UNREACHABLE"
       ? {
           en: `${message}; is the cluster restarting?`,
-          zh: `集群没有应答，可能正在重启（${localize("zh", messages.what)}）`,
+          zh: `集群没有响应，可能正在重启（${localize("zh", messages.what)}）`,
         }
       : { en: message, zh: localize("zh", messages.what) };
-  return { met: false, expected, seen, where: hint, ...(retriable && { isUnfinished: true }) };
+  return {
+    met: false,
+    expected,
+    seen: { ...seen, reason: code },
+    where: hint,
+    ...(retriable && { isUnfinished: true }),
+  };
 }

@@ -38,10 +38,11 @@ export async function withOwnServersOnly<Given extends FolderCheckContext>(
 function describeForeignPort({ id }: Lab, port: number, account: string): StepResult {
   return {
     met: false,
-    expected: { en: `your own program on port ${port}`, zh: `端口 ${port} 上是你自己的程序` },
+    expected: { en: `your own program is listening on port ${port}`, zh: `端口 ${port} 上是你自己的程序` },
     seen: {
+      reason: "foreign-port",
       en:
-        `port ${port} belongs to account "${account}". Use the ports from the lab's text; ` +
+        `port ${port} belongs to account "${account}". Use the ports in the lab instructions; ` +
         "if this is one of them, restart the lab in a new folder to get free ports",
       zh: `端口 ${port} 属于账户“${account}”。请使用实验说明中的端口；如果它正是其中之一，请在新文件夹里重新开始实验，以获得空闲端口`,
     },

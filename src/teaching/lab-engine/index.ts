@@ -20,6 +20,14 @@ export { findCompileError, useResidentCompiler } from "./compile-error.ts";
 export { type Driver, startDriver } from "./driver.ts";
 export { describeError } from "./error-text.ts";
 export { definitionError, labUnfinishedError } from "./errors.ts";
+export {
+  type ExpectedFailure,
+  type ExpectedReason,
+  listReasons,
+  matchesFailure,
+  type Observation,
+  type Reason,
+} from "./expected-failure.ts";
 export { runAndExplain } from "./explain-evidence.ts";
 export { createGeneratedCheck, deriveSeed, type GeneratedCase, writeGeneratedInput } from "./generated-check.ts";
 export { createInputRandom } from "./input-random.ts";
@@ -41,6 +49,7 @@ export type {
   Mistakes,
   RecordedRun,
   StepResult,
+  StepTest,
   Submission,
 } from "./lab.ts";
 export { labLanguageNames, listVariants, placeLab, workerFaults } from "./lab.ts";

@@ -5,6 +5,7 @@ import type { Runtime } from "../../runtime/index.ts";
 import type { Service } from "../../services/index.ts";
 import type { DescribedProblem } from "../../storm/health/report.ts";
 import type { ReportedComponent } from "../../storm/topology/index.ts";
+import type { ExpectedFailure, Observation } from "./expected-failure.ts";
 import type { LabCluster } from "./lab-cluster.ts";
 
 /** A lab in the catalog. Users may type its `number`; code and saved progress use its `id`. */
@@ -103,11 +104,11 @@ export type Mistakes = Readonly<Record<string, readonly Mistake[] | { readonly n
  * `solution`. Files that `actions` write are restored afterwards; cluster changes remain unless `undo` reverts them.
  */
 export interface Mistake {
-  /** What the student does, such as "anchors no word". */
+  /** What the student does, such as "does not anchor the words". */
   readonly name: string;
   readonly actions: readonly Action[];
-  /** Must match the check's final English message. */
-  readonly fails: RegExp;
+  /** How the check must fail once its result has settled. */
+  readonly fails: ExpectedFailure;
   /** The check that must refuse the mistake. Default: the step's own. */
   readonly check?: Check<FolderCheckContext>;
   /** How long the check must keep failing this way. Default: 1000. Use 0 to run a file-only check just once. */
@@ -194,8 +195,8 @@ export interface StepResult {
   readonly met: boolean;
   /** The expected result, in English and Chinese. */
   readonly expected: Text;
-  /** The observed result. */
-  readonly seen: Text;
+  /** The observed result, with the `reason` why the step is not done. */
+  readonly seen: Observation;
   /** A command, path or URL with which the student can reproduce the observation. */
   readonly where: string;
   /** The runs that the check has made itself, for the lab report. Default: the lab's topologies on the cluster. */
@@ -229,11 +230,12 @@ export interface StepResult {
   readonly warning?: Text;
 }
 
+/** Tests a step's check, which must fail before the step is done and pass afterwards. */
 export interface StepTest {
   /** Brings the cluster to the state of a student who has not done the step. */
   readonly starter?: readonly Action[];
-  /** Must match the check's English message after `starter`. Ports in that message include the lab's offset. */
-  readonly fails: RegExp;
+  /** How the check must fail after `starter`. Ports in its message include the lab's offset. */
+  readonly fails: ExpectedFailure;
   /** Runs a file-only check just once. By default it is polled for up to two minutes until the expected result. */
   readonly once?: boolean;
   /** How long a slow check is polled, for the solution and for each mistake. Default: 120,000. */

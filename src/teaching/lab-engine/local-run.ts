@@ -27,28 +27,28 @@ const pollMs = 500;
 /** Why a run gives no verdict. */
 const interruptions = {
   late: {
-    en: "the run did not finish in time; this machine may be busy. The next check tries again. Run it yourself to see how far it gets",
-    zh: "这次运行没有按时结束，本机可能太忙。下次检查会重试。你也可以自己运行，看看它进行到了哪里",
+    en: "the run timed out, possibly because this machine is busy. The next check will retry it; run it yourself to see how far it gets",
+    zh: "运行超时，可能是本机负载过高。下次检查会重试；你也可以手动运行，查看执行到了哪一步",
   },
   /** `local` has reached a time limit of its own. */
   gaveUp: {
-    en: "the run did not finish: it made no progress for a long time. Run it yourself to see what it waits for",
+    en: "the run was stopped because it made no progress for a long time. Run it yourself to see what it is waiting for",
     zh: "这次运行没有完成：很长时间没有数据流动。请自己运行一次，它会说明在等什么",
   },
   killed: {
-    en: "the run was ended from outside. The next check runs it again",
+    en: "the run was killed by another process. The next check will retry it",
     zh: "这次运行被外部终止了。下次检查会重新运行",
   },
-  edited: { en: "a file was saved during the run", zh: "运行期间有文件被保存了" },
+  edited: { en: "a file was saved during the run", zh: "运行期间有文件发生了修改" },
   ownRun: {
-    en: "your own storm-lab local or check is still running. The verdict follows when it has ended",
-    zh: "你自己的 storm-lab local 或 check 还在运行。等它结束后给出结果",
+    en: "your `storm-lab local` or `storm-lab check` command is still running. The result will appear when it finishes",
+    zh: "你启动的 storm-lab local 或 check 仍在运行，结束后会显示结果",
   },
 } as const satisfies Record<string, Text>;
 
 const phases = {
   running: { en: "running your program", zh: "正在运行你的程序" },
-  ownRun: { en: "waiting for your run to end", zh: "正在等待你的运行结束" },
+  ownRun: { en: "waiting for your run to finish", zh: "正在等待你的运行结束" },
 } as const satisfies Record<string, Text>;
 
 interface Run {
@@ -75,7 +75,13 @@ export function createLocalCheck(
     const runs = [{ name: where, components: [], output: verbatim(lines.join("\n")) }];
     return { ...withRunProblem(judge(lines), problem), expected, where, runs };
   };
-  const toUnfinished = (seen: Text): StepResult => ({ met: false, isUnfinished: true, expected, seen, where });
+  const toUnfinished = (seen: Text): StepResult => ({
+    met: false,
+    isUnfinished: true,
+    expected,
+    seen: { ...seen, reason: "run-unfinished" },
+    where,
+  });
   let last: { readonly folder: string; readonly digest: string; readonly evidence: StepResult } | null = null;
   let limitMs: number = timeoutMs.first;
   return async (context) => {

@@ -1,6 +1,8 @@
 /** An exercise without code: a question about the student's own cluster, which the student answers in a file. */
+
 import { decodeText, pluralize } from "../../platform/base/index.ts";
 import type { Text } from "../../platform/i18n/index.ts";
+import type { Observation } from "./expected-failure.ts";
 import type { CheckContext, DeriveAction, LabStep, StepResult } from "./lab.ts";
 
 /** A question whose answer is a few values, such as a slot and a process id. */
@@ -8,7 +10,7 @@ export interface Question {
   /** What each value is, in their order, such as "the worker's slot". */
   readonly asks: readonly Text[];
   /** Returns the right values, which contain no spaces, or the reason why there is no answer at the moment. */
-  readonly findAnswer: (context: CheckContext) => Promise<readonly string[] | Text>;
+  readonly findAnswer: (context: CheckContext) => Promise<readonly string[] | Observation>;
   /** Rewrites a value of the student that has several correct spellings. Default: values are compared as written. */
   readonly normalize?: (value: string, context: CheckContext) => string;
   /** How a student finds the answer. Only `lab solution` shows it. */
@@ -20,11 +22,12 @@ export const answerFile = "answer.txt";
 /**
  * Returns the step `exercise`, with its check and its test. It begins with an empty `answer.txt`. Name that file in
  * the step's text, so that the dashboard opens it. The check names the first wrong value, but never the right one.
+ * Its reasons are `no-answer`, `wrong-value-count`, and `wrong-value-N` for the Nth value.
  */
 export function createQuestionStep(question: Question): LabStep {
   const list = (language: keyof Text) => question.asks.map((each) => each[language]);
   const expected = {
-    en: `in ${answerFile}: ${list("en").join("; ")}`,
+    en: `${answerFile} contains, in this order: ${list("en").join("; ")}`,
     zh: `${answerFile} 里依次是：${list("zh").join("；")}`,
   };
   return {
@@ -35,7 +38,7 @@ export function createQuestionStep(question: Question): LabStep {
       if ((await fs.stat(path)) === null) await fs.writeFile(path, new Uint8Array());
     },
     check: async (context) => ({ ...(await judgeAnswer(question, context)), expected, where: answerFile }),
-    test: { fails: /has 0 values/, solution: [createAnswerAction(question)] },
+    test: { fails: "no-answer", solution: [createAnswerAction(question)] },
   };
 }
 
@@ -60,19 +63,24 @@ async function judgeAnswer(
   { asks, findAnswer, normalize = (value) => value }: Question,
   context: CheckContext,
 ): Promise<Pick<StepResult, "met" | "seen">> {
-  const fail = (seen: Text) => ({ met: false, seen });
+  const fail = (seen: Observation) => ({ met: false, seen });
   const given = await readAnswer(context);
   if (given.length !== asks.length)
     return fail({
-      en: `${answerFile} has ${pluralize(given.length, "value")}, but needs ${asks.length}`,
+      reason: given.length === 0 ? "no-answer" : "wrong-value-count",
+      en: `${answerFile} contains ${pluralize(given.length, "value")} (expected ${asks.length})`,
       zh: `${answerFile} 里有 ${given.length} 个值，需要 ${asks.length} 个`,
     });
   const right = await findAnswer(context);
   if ("en" in right) return fail(right);
   for (const [index, { en, zh }] of asks.entries())
     if (normalize(given[index] ?? "", context).toLowerCase() !== right[index]?.toLowerCase())
-      return fail({ en: `${given[index]} is not ${en}`, zh: `${given[index]} 不是${zh}` });
-  return { met: true, seen: { en: `right: ${given.join(" ")}`, zh: `正确：${given.join(" ")}` } };
+      return fail({
+        reason: `wrong-value-${index + 1}`,
+        en: `"${given[index]}" is not ${en}`,
+        zh: `“${given[index]}”不是${zh}`,
+      });
+  return { met: true, seen: { en: `the answer is correct: ${given.join(" ")}`, zh: `回答正确：${given.join(" ")}` } };
 }
 
 /** Accepts the encodings of Notepad and PowerShell, the quotes that cmd's `echo` keeps, and full-width characters. */

@@ -52,8 +52,8 @@ export function withEvents(verdict: StepVerdict, events: readonly Text[]): StepV
     return [title, ...(items.length > eventsMax ? ["     ..."] : []), ...items.slice(-eventsMax).flat()].join("\n");
   };
   const diagram = {
-    en: format("en", "These events break your program:"),
-    zh: format("zh", "下面的事件会让你的程序出错："),
+    en: format("en", "Your program fails on this sequence of events:"),
+    zh: format("zh", "你的程序在以下事件序列中出错："),
   };
   return { ...verdict, diagram };
 }

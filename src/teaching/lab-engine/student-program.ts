@@ -1,17 +1,19 @@
 /** Runs a student's program that is not a topology, such as a client, for a check. */
+
 import { stripVTControlCharacters } from "node:util";
 import { verbatim } from "../../platform/base/index.ts";
-import type { Text } from "../../platform/i18n/index.ts";
 import { stretchTimeout, waitFor, withTimeout } from "../../runtime/index.ts";
 import { runLinesMax, splitRunOutput } from "../../software/lab-folders.ts";
 import { labRunVariable } from "../../software/local-runs.ts";
 import { findCompileError } from "./compile-error.ts";
+import { findErrorCode } from "./error-text.ts";
+import type { Observation } from "./expected-failure.ts";
 import type { CheckContext, FolderCheckContext } from "./lab.ts";
 import { refuse, type StepVerdict } from "./verdict.ts";
 
 interface ProgramRun {
   /** The first compile error. The program has run only if this is null. */
-  readonly compileError: Text | null;
+  readonly compileError: Observation | null;
   readonly lines: readonly string[];
   /** False means that the program was stopped after a minute, which is no verdict. */
   readonly isFinished: boolean;
@@ -50,9 +52,10 @@ export async function runStudentProgram(context: CheckContext, args: readonly st
 }
 
 /** Returns the error in the output of a student's program, or null. A Java error comes in both languages. */
-export function findProgramError(lines: readonly string[]): Text | null {
+export function findProgramError(lines: readonly string[]): Observation | null {
   const printed = lines.find((line) => /^(?!\s).*(SL-|Exception|Error:)/.test(line));
-  return splitRunOutput(lines).problem ?? (printed === undefined ? null : verbatim(printed));
+  const error = splitRunOutput(lines).problem ?? (printed === undefined ? null : verbatim(printed));
+  return error && { reason: findErrorCode(error.en), en: error.en, zh: error.zh };
 }
 
 /** Starts `storm-lab run` with `args` in the student's folder, for a check that acts while the program runs. */
@@ -90,8 +93,12 @@ export async function startStudentProgram(
     reportExit: () => {
       const error = findProgramError(lines);
       return error === null
-        ? refuse("the program exited too early", "程序过早地退出了")
-        : refuse(`the program exited: ${error.en}`, `程序退出了：${error.zh}`);
+        ? refuse("exited-early", "the program exited prematurely", "程序提前退出了")
+        : refuse(
+            ["exited-with-error", error.reason],
+            `the program exited with an error: ${error.en}`,
+            `程序出错退出：${error.zh}`,
+          );
     },
     waitUntil: async (isDone, timeoutMs) => {
       const wait = { what: "the student's program", intervalMs: pollMs, timeoutMs };

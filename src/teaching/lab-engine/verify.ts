@@ -1,13 +1,15 @@
 /**
- * Verifies labs, for authors and CI. Each step's check must fail with the intended message on the starter, reject each
+ * Verifies labs, for authors and CI. Each step's check must fail for the intended reason on the starter, reject each
  * listed mistake, and pass on the solution.
  */
-import { getErrorMessage } from "../../platform/base/index.ts";
+
 import { dirname, join } from "../../platform/base/paths.ts";
 import { languages } from "../../platform/i18n/index.ts";
 import { stretchTimeout, waitFor } from "../../runtime/index.ts";
 import { type ActionContext, ActionRunner } from "./action-runner.ts";
 import { createCheckContext } from "./check-context.ts";
+import { describeError } from "./error-text.ts";
+import { type ExpectedFailure, listReasons, matchesFailure } from "./expected-failure.ts";
 import type { Action, CheckContext, Lab, LabStep, Mistake, StepResult } from "./lab.ts";
 import type { LabCluster } from "./lab-cluster.ts";
 import type { LabTexts } from "./lab-files.ts";
@@ -20,6 +22,8 @@ export interface StageReport {
   readonly stage: string;
   readonly ok: boolean;
   readonly seen: string;
+  /** The reasons that the check gave. Present only if the stage failed. */
+  readonly reasons?: readonly string[];
   /** True means that the check cannot tell whether this answer is right. */
   readonly isUndecided: boolean;
   /** A weakness of the lab that does not fail the stage. */
@@ -159,7 +163,14 @@ async function runStage(
   });
   const ok = isExpected(evidence);
   const { seen, isUndecided = false, warning } = evidence;
-  onStage({ lab: lab.id, step: step.id, stage: name, ok, seen: seen.en, isUndecided, ...(warning && { warning }) });
+  onStage({
+    lab: lab.id,
+    step: step.id,
+    stage: name,
+    ...summarize(ok, seen),
+    isUndecided,
+    ...(warning && { warning }),
+  });
   return ok;
 }
 
@@ -192,21 +203,24 @@ async function verifyMistake(
     return ok || evidence.met || (sinceMs === null && waitedMs >= timeoutMs);
   });
   const { seen, isUndecided = false } = evidence;
-  onStage({ lab: lab.id, step: step.id, stage: `mistake "${name}"`, ok, seen: seen.en, isUndecided });
+  onStage({ lab: lab.id, step: step.id, stage: `mistake "${name}"`, ...summarize(ok, seen), isUndecided });
   return ok && !interrupted.aborted;
 }
 
-/** Returns true if the check finished, and failed with a message that matches `words`. */
-function isRefusal({ met, isUnfinished = false, seen }: StepResult, words: RegExp): boolean {
-  return !met && !isUnfinished && words.test(seen.en);
+function summarize(ok: boolean, seen: StepResult["seen"]): Pick<StageReport, "ok" | "seen" | "reasons"> {
+  return { ok, seen: seen.en, ...(!ok && { reasons: listReasons(seen) }) };
+}
+
+/** Returns true if the check finished, and failed in the expected way. */
+function isRefusal({ met, isUnfinished = false, seen }: StepResult, fails: ExpectedFailure): boolean {
+  return !met && !isUnfinished && matchesFailure(seen, fails);
 }
 
 async function runCheck(step: LabStep, given: () => Promise<CheckContext>): Promise<StepResult> {
   try {
     return await (step.check as NonNullable<LabStep["check"]>)(await given());
   } catch (error) {
-    const seen = getErrorMessage(error);
-    return { met: false, expected: { en: "", zh: "" }, seen: { en: seen, zh: seen }, where: "" };
+    return { met: false, expected: { en: "", zh: "" }, seen: describeError(error), where: "" };
   }
 }
 

@@ -179,8 +179,8 @@ export class ZooKeeperTrial implements AsyncDisposable {
     this.watched.delete(path);
     this.watchEvents++;
     this.#record({
-      en: `Its watch on ${this.#shorten(path)} fires.`,
-      zh: `它对 ${this.#shorten(path)} 的监听被触发。`,
+      en: `Your program's watch on ${this.#shorten(path)} fires.`,
+      zh: `你的程序对 ${this.#shorten(path)} 的监听被触发。`,
     });
   }
 

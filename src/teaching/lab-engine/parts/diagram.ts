@@ -14,7 +14,7 @@ const nameLinesMax = 3;
 export const diagramMessages = {
   lost: { en: "lost: ", zh: "丢失：" },
   printed: { en: "printed: ", zh: "打印：" },
-  broken: { en: "broken promise: ", zh: "违反了保证：" },
+  broken: { en: "violated: ", zh: "违反：" },
 } as const;
 
 /** Returns the header with the process names, the lines of each row, and finally the lines of the violation. */

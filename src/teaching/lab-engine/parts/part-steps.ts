@@ -126,11 +126,11 @@ async function runInThread(runtime: Runtime, order: CheckerRequest): Promise<Par
   const ended = thread.exited.then(({ isOutOfMemory, reason }) =>
     isOutOfMemory
       ? createHangVerdict({
-          en: "Your code ran out of memory: look for an infinite loop that keeps adding data.",
-          zh: "你的代码把内存用完了：找找哪个循环在不停地添加东西。",
+          en: "Your code ran out of memory. Look for an infinite loop that keeps adding data.",
+          zh: "你的代码耗尽了内存。请检查是否有不断添加数据的死循环。",
         })
       : createHangVerdict({
-          en: `The runs stopped (${reason}): does your code exit, or wait for a promise?`,
+          en: `The test runs stopped unexpectedly (${reason}). Does your code exit or wait for a Promise?`,
           zh: `运行中断了（${reason}）：你的代码是不是退出了，或者在等一个 Promise？`,
         }),
   );
@@ -146,12 +146,12 @@ async function toStepResult(
   seeds: number,
 ): Promise<StepResult> {
   const expected = {
-    en: `${file} keeps every promise in ${pluralize(seeds, "run")}`,
-    zh: `${file} 在 ${seeds} 次运行中满足所有保证`,
+    en: `${file} satisfies all invariants in ${pluralize(seeds, "run")}`,
+    zh: `${file} 在 ${seeds} 次运行中满足所有不变式`,
   };
   if (verdict === null) {
     const secs = waitMs(seeds) / 1000;
-    const seen = { en: `The runs did not end in ${secs} s.`, zh: `运行在 ${secs} 秒内没有结束。` };
+    const seen = { en: `The test runs did not finish within ${secs} s.`, zh: `运行在 ${secs} 秒内没有结束。` };
     return { met: false, isUnfinished: true, expected, seen, where: file };
   }
   const { broken, run, failed } = verdict;
@@ -160,22 +160,23 @@ async function toStepResult(
   await keep(context, run, promise);
   if (broken === null) {
     const seen = {
-      en: `${pluralize(seeds, "run")}, and no promise was broken`,
-      zh: `${seeds} 次运行，没有违反任何保证`,
+      en: `no invariant was violated in ${pluralize(seeds, "run")}`,
+      zh: `${seeds} 次运行均未违反不变式`,
     };
     return { met: true, expected, seen, where: file };
   }
-  const evidence = { met: false, expected, seen: broken.sentence, violated: broken.promise };
+  const seen = { ...broken.sentence, reason: [broken.promise, broken.sentence.reason] };
+  const evidence = { met: false, expected, seen, violated: broken.promise };
   if (run === null) return { ...evidence, where: file };
   const heads =
     failed === 0
       ? { en: "The run so far:", zh: "到目前为止的运行：" }
       : {
-          en: `Wrong in ${failed} of ${pluralize(seeds, "run")}. The shortest:`,
-          zh: `${seeds} 次运行中有 ${failed} 次出错。最短的一次：`,
+          en: `${failed} of ${pluralize(seeds, "run")} failed. Shortest failing run:`,
+          zh: `${seeds} 次运行中有 ${failed} 次失败。最短的失败过程：`,
         };
   const feet = {
-    en: `Diagram: ${diagramFiles.en}. Step by step: ${stepCommand}`,
+    en: `Diagram: ${diagramFiles.en}. To step through it: ${stepCommand}`,
     zh: `图片：${diagramFiles.zh}。单步查看：${stepCommand}`,
   };
   const render = (language: Language) => {

@@ -1,7 +1,9 @@
 /** Defines a part: a function that the student writes, and the simulated worlds that test it. See docs/labs.md. */
+
 import type { MaybeAsync } from "../../../platform/base/index.ts";
 import type { Text } from "../../../platform/i18n/index.ts";
 import type { SeededRandom } from "../../../runtime/index.ts";
+import type { ExpectedFailure, Observation } from "../expected-failure.ts";
 
 /**
  * An exercise for the checker, which a lab's `checks/part.ts` exports as `part`. `Scenario` is JSON-serializable data,
@@ -44,8 +46,8 @@ export interface World {
   readonly seeds: number;
   /** The number of seeds with which `lab verify` tests the solution. Default: 10,000. */
   readonly provenSeeds?: number;
-  /** Must match the English failure message for the starter code in this world. */
-  readonly starter: RegExp;
+  /** How the starter code must fail in this world. */
+  readonly starter: ExpectedFailure;
 }
 
 /** A typical mistake. `lab verify` applies it to the solution, and asserts that the checker reports it. */
@@ -54,28 +56,28 @@ export interface Mistake {
   readonly world: string;
   /** Each `from` must occur exactly once in the solution's file. */
   readonly edits: readonly (readonly [from: string, to: string])[];
-  /** Must match the English failure message. */
-  readonly expected: RegExp;
+  /** How the check must fail. Its reasons are the key of the violated invariant and the reason of the sentence. */
+  readonly expected: ExpectedFailure;
 }
 
 /** Creates a mistake that consists of a single edit. */
-export function mistake(name: string, world: string, from: string, to: string, expected: RegExp): Mistake {
+export function mistake(name: string, world: string, from: string, to: string, expected: ExpectedFailure): Mistake {
   return { name, world, edits: [[from, to]], expected };
 }
 
-/** A broken promise of the student's code. */
+/** A violation of an invariant by the student's code. */
 export interface Violation {
   /** A key of `invariants`. */
   readonly promise: string;
   /** One sentence that names the mistake, with the values of this run. */
-  readonly sentence: Text;
+  readonly sentence: Observation;
   /** The process in whose lane the diagram marks the violation, below the last event. */
   readonly at: string;
 }
 
-/** Creates a `Violation` of the promise with this key, in the lane of the process `at`. */
-export function violation(promise: string, at: string, sentence: Text): Violation {
-  return { promise, at, sentence };
+/** Creates a `Violation` of the invariant with this key, in the lane of the process `at`. */
+export function violation(invariant: string, at: string, sentence: Observation): Violation {
+  return { promise: invariant, at, sentence };
 }
 
 /** A plain string is the same in each language. */

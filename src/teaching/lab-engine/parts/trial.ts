@@ -26,10 +26,10 @@ export interface PartVerdict {
 /** The invariants that apply to every part. */
 export const codeInvariants = {
   loads: { en: "the file loads", zh: "文件能加载" },
-  throws: { en: "no exception", zh: "不抛出异常" },
+  throws: { en: "no exception is thrown", zh: "不抛出异常" },
   hangs: { en: "every call returns", zh: "每次调用都会返回" },
-  repeats: { en: "a run can be repeated", zh: "运行可以重现" },
-  apart: { en: "processes share no variable", zh: "进程之间不共用变量" },
+  repeats: { en: "runs are reproducible", zh: "运行可以重现" },
+  apart: { en: "processes share no variables", zh: "进程之间不共用变量" },
 } as const;
 
 /**
@@ -40,8 +40,8 @@ export const codeInvariants = {
 export function withVariable(verdict: PartVerdict, variable: string | null): PartVerdict {
   if (variable === null || ["loads", "throws", "hangs"].includes(verdict.broken?.promise ?? "")) return verdict;
   const sentence = {
-    en: `The variable ${variable} is outside your function: in a cluster, each process has its own, and loses it when it dies.`,
-    zh: `变量 ${variable} 在你的函数外面：在集群里，每个进程各有一份，进程一崩溃它就没了。`,
+    en: `Variable "${variable}" is declared outside your function. In a cluster, each process has its own copy and loses it in a crash.`,
+    zh: `变量 ${variable} 定义在函数之外。在集群中，每个进程各有一份副本，进程崩溃后就会丢失。`,
   };
   return { broken: { promise: "apart", at: "", sentence }, run: null, failed: 0 };
 }
@@ -187,7 +187,7 @@ export class PartChecker {
       return {
         promise,
         at,
-        sentence: { en: `Your code loops without end in ${en}.`, zh: `你的代码在 ${zh}陷入了死循环。` },
+        sentence: { en: `Your code is stuck in an infinite loop in ${en}.`, zh: `你的代码在 ${zh}陷入了死循环。` },
       };
     const what = escapeControls(
       thrown instanceof Error ? `${thrown.name}: ${thrown.message}` : getErrorMessage(thrown),
@@ -195,7 +195,7 @@ export class PartChecker {
     return {
       promise,
       at,
-      sentence: { en: `Your code throws in ${en}: ${what}`, zh: `你的代码在 ${zh}抛出了异常：${what}` },
+      sentence: { en: `Your code threw an exception in ${en}: ${what}`, zh: `你的代码在 ${zh}抛出了异常：${what}` },
     };
   }
 
@@ -231,8 +231,8 @@ export class PartChecker {
 
   #createRepeatViolation(): Violation {
     const sentence = {
-      en: "The same run ends differently the second time: use no clock, and no variable outside the function that changes.",
-      zh: "同一次运行，第二遍的结果不一样：不要用时钟，也不要用函数外面会变的变量。",
+      en: "The same run gave a different result the second time. Don't use the clock or mutable variables outside your function.",
+      zh: "重复同一次运行得到了不同的结果。请不要使用时钟或函数之外的可变变量。",
     };
     return { promise: "repeats", at: "", sentence };
   }

@@ -38,7 +38,8 @@ export async function runVerify(
       printLabResult(labContext, `· ${text}\n`, { type: "lab-skipped", lab: lab.id, in: lab.in, needs });
     },
     onStage: (lab, stage) => {
-      const text = `${stage.ok ? "✓" : "✗"} ${formatTitle(lab)} ${stage.step} ${stage.stage}: ${stage.seen}\n`;
+      const reasons = stage.reasons?.length ? ` [${stage.reasons.join(", ")}]` : "";
+      const text = `${stage.ok ? "✓" : "✗"} ${formatTitle(lab)} ${stage.step} ${stage.stage}: ${stage.seen}${reasons}\n`;
       printLabResult(labContext, text, { type: "lab-stage", ...stage, in: lab.in });
       if (!stage.isUndecided) return;
       warn(context, labContext.t(stage.stage === "solution" ? "undecidedSolution" : "undecidedAnswer"));
