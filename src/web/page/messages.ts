@@ -91,7 +91,7 @@ const texts = {
   overview: { en: "Overview", zh: "概览" },
   components: { en: "Components", zh: "组件" },
   charts: { en: "Charts", zh: "曲线" },
-  stormId: { en: "Storm ID:", zh: "在 Storm 里的 ID：" },
+  stormId: { en: "Storm ID:", zh: "Storm 中的 ID：" },
   systemStreamsToo: { en: "Show system and coordination streams", zh: "包括系统 stream 和协调 stream" },
   unobserved: { en: "unknown", zh: "未知" },
   systemToo: { en: "Show system components", zh: "包括系统组件" },

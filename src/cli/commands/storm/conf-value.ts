@@ -18,11 +18,13 @@ export const localConfValueCommand = defineCommand({
   examples: [
     [
       "localconfvalue nimbus.seeds",
-      { en: "the nimbus hosts that clients on this machine use", zh: "这里的客户端到哪里找 nimbus" },
+      { en: "show the nimbus hosts that local clients use", zh: "查看本机客户端使用的 nimbus 主机" },
     ],
   ],
   summary: { en: "print the local value of a storm.yaml key", zh: "打印 storm.yaml 某个配置项在本机的值" },
-  args: [{ name: "<key>", summary: { en: "such as nimbus.thrift.port", zh: "例如 nimbus.thrift.port" } }],
+  args: [
+    { name: "<key>", summary: { en: "the key, such as nimbus.thrift.port", zh: "配置项，例如 nimbus.thrift.port" } },
+  ],
   options: confOptions,
   run: async (context, input) => {
     const { knownKeys } = await import("../../../storm/conf/index.ts");
@@ -35,10 +37,13 @@ export const localConfValueCommand = defineCommand({
     const key = input.args.key;
     if (!Object.hasOwn(conf.values, key)) {
       throw unknownKeyError(key, Object.keys(knownKeys), "localconfvalue", {
-        what: { en: `"${key}" is not set, and Storm has no such key`, zh: `没有设置“${key}”，Storm 也没有这个配置项` },
+        what: {
+          en: `"${key}" is not set and is not a Storm configuration key`,
+          zh: `“${key}”未设置，也不是 Storm 的配置项`,
+        },
         why: {
-          en: "it is misspelt, or it is your own key and is set in another file",
-          zh: "它拼错了，或者它是你自己的配置项，写在另一个文件里",
+          en: "the key is misspelt, or is a custom key that is set in another file",
+          zh: "配置项拼写有误，或是在其他文件中设置的自定义配置项",
         },
       });
     }
@@ -59,12 +64,12 @@ export function printConfValue({ globals, stdout }: CommandContext, key: string,
 export const unknownKeyError = defineError({
   code: "SL-CONF-KEY",
   meaning: {
-    en: "A key is neither one of Storm's nor set in the configuration that was read.",
+    en: "The key is not a Storm configuration key, and is not set in the configuration that was read.",
     zh: "Storm 没有这个配置项，读取的配置文件里也没有设置它。",
   },
   hint: {
-    en: "`storm-lab docs storm-yaml` lists the keys; --config names another file.",
-    zh: "storm-lab docs storm-yaml 列出所有配置项；--config 可以指定别的文件。",
+    en: "Run `storm-lab docs storm-yaml` to list the keys, or use --config to read another file.",
+    zh: "运行 `storm-lab docs storm-yaml` 查看所有配置项，或用 --config 指定其他文件。",
   },
   exitCode: exitCodes.usage,
   describe: (
@@ -78,7 +83,7 @@ export const unknownKeyError = defineError({
       ...messages,
       hint:
         guess === null
-          ? suggest({ en: "{0}   lists the keys", zh: "{0}   列出所有配置项" }, "storm-lab docs storm-yaml")
+          ? suggest({ en: "run `{0}` to list the keys", zh: "运行 `{0}` 查看所有配置项" }, "storm-lab docs storm-yaml")
           : suggestCommand(`storm-lab ${command} ${guess}`),
     };
   },

@@ -11,14 +11,16 @@ export const remoteConfValueCommand = defineCommand({
   examples: [
     [
       "remoteconfvalue topology.message.timeout.secs",
-      { en: "the default message timeout on nimbus", zh: "nimbus 给 topology 的超时" },
+      { en: "show the default message timeout on nimbus", zh: "查看 nimbus 上默认的消息超时时间" },
     ],
   ],
   summary: {
-    en: "print nimbus's value of a storm.yaml key",
+    en: "print the value of a storm.yaml key on nimbus",
     zh: "打印 storm.yaml 某个配置项在 nimbus 上的值",
   },
-  args: [{ name: "<key>", summary: { en: "such as nimbus.thrift.port", zh: "例如 nimbus.thrift.port" } }],
+  args: [
+    { name: "<key>", summary: { en: "the key, such as nimbus.thrift.port", zh: "配置项，例如 nimbus.thrift.port" } },
+  ],
   options: clientOptions,
   run: async (context, input) => {
     const key = input.args.key;
@@ -26,10 +28,10 @@ export const remoteConfValueCommand = defineCommand({
     const conf = readJson(json) as Readonly<Record<string, unknown>>;
     if (!Object.hasOwn(conf, key)) {
       throw unknownKeyError(key, Object.keys(conf), "remoteconfvalue", {
-        what: { en: `nimbus has no ${key}`, zh: `nimbus 没有 ${key}` },
+        what: { en: `"${key}" is not set on nimbus`, zh: `nimbus 上未设置“${key}”` },
         why: {
-          en: "it is misspelt, or it is not a key of nimbus' configuration",
-          zh: "它拼错了，或者它不是 nimbus 的配置项",
+          en: "the key is misspelt, or is not part of the nimbus configuration",
+          zh: "配置项拼写有误，或不属于 nimbus 的配置",
         },
       });
     }

@@ -9,12 +9,12 @@ import { printResult } from "../shared/texts.ts";
 
 export const activateCommand = createActivationCommand(
   "activate",
-  { en: "let a topology's spouts emit again", zh: "让 topology 的 spout 恢复发出 tuple" },
+  { en: "activate a topology so that its spouts emit again", zh: "让 topology 的 spout 恢复发出 tuple" },
   { en: "Activated topology: ", zh: "已激活 topology：" },
 );
 export const deactivateCommand = createActivationCommand(
   "deactivate",
-  { en: "stop a topology's spouts from emitting", zh: "让 topology 的 spout 停止发出 tuple" },
+  { en: "deactivate a topology so that its spouts stop emitting", zh: "让 topology 的 spout 停止发出 tuple" },
   { en: "Deactivated topology: ", zh: "已停用 topology：" },
 );
 
@@ -23,7 +23,7 @@ function createActivationCommand(name: "activate" | "deactivate", summary: Text,
     name,
     summary,
     examples: [[`${name} word-count`, summary]],
-    args: [{ name: "<name>", summary: { en: "the topology's name", zh: "topology 的名字" }, completes: "topology" }],
+    args: [{ name: "<name>", summary: { en: "topology name", zh: "topology 名称" }, completes: "topology" }],
     options: clientOptions,
     run: async (context, input) => {
       const topology = input.args.name;

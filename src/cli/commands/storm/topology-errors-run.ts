@@ -17,10 +17,10 @@ import { getCommandTranslator, printResult } from "../shared/texts.ts";
 const texts = {
   acknowledged: { en: "Acknowledged: {what}", zh: "已确认：{what}" },
   unreported: {
-    en: "Not all workers have reported yet; they may still be starting. Ask again in a moment.",
-    zh: "还有 worker 没有报告，可能仍在启动。请稍后再查一次。",
+    en: "Not all workers have reported yet; they may still be starting. Try again in a moment.",
+    zh: "部分 worker 尚未上报，可能仍在启动。请稍后重试。",
   },
-  nothing: { en: "{name} has nothing to acknowledge.", zh: "{name} 没有需要确认的错误。" },
+  nothing: { en: 'Topology "{name}" has no errors to acknowledge.', zh: "topology“{name}”没有需要确认的错误。" },
 } as const;
 const options = { num_err_choice: "ONE" } as const;
 

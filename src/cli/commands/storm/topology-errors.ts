@@ -11,25 +11,25 @@ import { clientOptions } from "../shared/storm-conf.ts";
 export const getErrorsCommand = defineCommand({
   name: "get-errors",
   examples: [
-    ["get-errors word-count", { en: "the newest error of each component", zh: "每个组件最近的一个" }],
-    ["get-errors word-count --verbose", { en: "with the whole stack traces", zh: "包括完整的调用栈" }],
-    ["get-errors word-count -o json", { en: "as Storm's JSON", zh: "输出 Storm 的 JSON" }],
+    ["get-errors word-count", { en: "show the latest error of each component", zh: "显示每个组件最近的错误" }],
+    ["get-errors word-count --verbose", { en: "include full stack traces", zh: "包括完整的调用栈" }],
+    ["get-errors word-count -o json", { en: "print in Storm's JSON format", zh: "输出 Storm 的 JSON" }],
     [
       "get-errors word-count --acknowledge",
-      { en: "you have checked the results, so stop warning about them", zh: "你已核对过结果，不必再警告" },
+      { en: "stop warning about results that you have checked", zh: "核对结果后不再显示警告" },
     ],
   ],
   summary: {
-    en: "print the newest error of each component of a topology",
+    en: "print the latest error of each component in a topology",
     zh: "打印 topology 每个组件最近的错误",
   },
-  args: [{ name: "<name>", summary: { en: "the topology's name", zh: "topology 的名字" }, completes: "topology" }],
+  args: [{ name: "<name>", summary: { en: "topology name", zh: "topology 名称" }, completes: "topology" }],
   options: [
     {
       flags: "--acknowledge",
       summary: {
-        en: "acknowledge the errors that may have changed the results, so that no view shows them any longer",
-        zh: "确认那些可能改变了结果的错误，之后各个视图都不再显示它们",
+        en: "acknowledge errors that may have affected the results, so that they are no longer shown",
+        zh: "确认可能影响结果的错误，之后不再显示",
       },
     },
     ...clientOptions,

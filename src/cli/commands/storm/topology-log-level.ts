@@ -14,23 +14,26 @@ export const setLogLevelCommand = defineCommand({
   examples: [
     [
       "set_log_level word-count -l ROOT=DEBUG:30",
-      { en: "more detailed logs for 30 seconds", zh: "半分钟内记录更多日志" },
+      { en: "log in more detail for 30 seconds", zh: "在 30 秒内输出更详细的日志" },
     ],
     ["set_log_level word-count -r ROOT", { en: "restore the default level", zh: "恢复原来的级别" }],
   ],
-  summary: { en: "set the levels at which the workers of a topology log", zh: "设置 topology 的 worker 的日志级别" },
-  args: [{ name: "<name>", summary: { en: "the topology's name", zh: "topology 的名字" }, completes: "topology" }],
+  summary: { en: "set the log levels of a topology's workers", zh: "设置 topology 的 worker 的日志级别" },
+  args: [{ name: "<name>", summary: { en: "topology name", zh: "topology 名称" }, completes: "topology" }],
   options: [
     ...clientOptions,
     {
       flags: "-l, --log-setting <logger=LEVEL[:seconds]>",
       type: { parse: parseSetting },
-      summary: { en: "such as ROOT=DEBUG:30; can be repeated", zh: "例如 ROOT=DEBUG:30；可以多次使用" },
+      summary: {
+        en: "a log level, such as ROOT=DEBUG:30 (repeatable)",
+        zh: "日志级别，例如 ROOT=DEBUG:30（可多次指定）",
+      },
       repeatable: true,
     },
     {
       flags: "-r, --remove-log-setting <logger>",
-      summary: { en: "reset a logger to its default level; can be repeated", zh: "恢复原来的级别；可以多次使用" },
+      summary: { en: "reset a logger to its default level (repeatable)", zh: "将 logger 恢复为默认级别（可多次指定）" },
       repeatable: true,
     },
   ],
@@ -57,7 +60,7 @@ function parseSettings({ options }: CommandInput<typeof setLogLevelCommand>): Ma
   const removed = options.removeLogSetting.map((logger): [string, LogLevel] => [logger, { action: "REMOVE" }]);
   if (set.length + removed.length === 0)
     throw badOptionError("--log-setting", "", {
-      en: "given, such as ROOT=DEBUG:30, unless you give --remove-log-setting",
+      en: "specified (for example, ROOT=DEBUG:30) unless you use --remove-log-setting",
       zh: "非空的值，或者改用 --remove-log-setting",
     });
   return new Map([...set, ...removed]);

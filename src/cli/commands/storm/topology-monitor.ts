@@ -14,31 +14,31 @@ type WatchedMetric = "emitted" | "transferred" | "acked" | "failed";
 export const monitorCommand = defineCommand({
   name: "monitor",
   examples: [
-    ["monitor word-count", { en: "list the topology's components", zh: "它有哪些组件" }],
+    ["monitor word-count", { en: "list the topology's components", zh: "列出 topology 的组件" }],
     [
       "monitor word-count -m split -i 2",
-      { en: "what split emits, every two seconds", zh: "每两秒打印 split 发出的 tuple 数" },
+      { en: 'show how many tuples "split" emits, every two seconds', zh: "每两秒打印 split 发出的 tuple 数" },
     ],
   ],
   summary: {
-    en: "print what a component emits, every few seconds until Ctrl-C",
+    en: "print a component's throughput every few seconds until Ctrl-C",
     zh: "每隔几秒打印一个组件发出的 tuple 数，直到 Ctrl-C",
   },
-  description: { en: "Without --component it lists the components.", zh: "没有 --component 时列出所有组件。" },
-  args: [{ name: "<name>", summary: { en: "the topology's name", zh: "topology 的名字" }, completes: "topology" }],
+  description: { en: "Without --component, lists the components.", zh: "没有 --component 时列出所有组件。" },
+  args: [{ name: "<name>", summary: { en: "topology name", zh: "topology 名称" }, completes: "topology" }],
   options: [
     ...clientOptions,
     {
       flags: "-i, --interval <seconds>",
       type: integer(1),
-      summary: { en: "seconds between two lines of output", zh: "两行之间的秒数" },
+      summary: { en: "seconds between updates", zh: "输出间隔（秒）" },
       default: 4,
     },
-    { flags: "-m, --component <id>", summary: { en: "the component to monitor", zh: "哪个组件" } },
-    { flags: "-s, --stream <id>", summary: { en: "the stream to monitor", zh: "它的哪个 stream" }, default: "default" },
+    { flags: "-m, --component <id>", summary: { en: "the component to monitor", zh: "要监控的组件" } },
+    { flags: "-s, --stream <id>", summary: { en: "the stream to monitor", zh: "要监控的 stream" }, default: "default" },
     {
       flags: "-w, --watch <what>",
-      summary: { en: "the metric to show", zh: "统计哪一项" },
+      summary: { en: "the metric to show", zh: "要显示的指标" },
       default: "emitted",
       choices: ["emitted", "transferred", "acked", "failed"],
     },
@@ -135,16 +135,22 @@ function formatComponents(
 const unknownComponentError = defineError({
   code: "SL-MONITOR-COMPONENT",
   meaning: {
-    en: "The topology does not run the component that you want to monitor.",
-    zh: "要观察的组件不在这个 topology 里。",
+    en: "The component that you want to monitor is not running in the topology.",
+    zh: "要监控的组件不在该 topology 中。",
   },
-  hint: { en: "`storm-lab monitor NAME` lists the components.", zh: "storm-lab monitor NAME 会列出它的组件。" },
+  hint: {
+    en: "Run `storm-lab monitor NAME` to list the components.",
+    zh: "运行 `storm-lab monitor NAME` 查看组件列表。",
+  },
   exitCode: exitCodes.usage,
   describe: (name: string, component: string) => ({
-    what: { en: `component: ${component} not found`, zh: `没有组件 ${component}` },
-    why: { en: `no executor of ${name} runs it`, zh: `${name} 没有运行它的 executor` },
+    what: { en: `component: ${component} not found`, zh: `未找到组件 ${component}` },
+    why: {
+      en: `no executor in topology "${name}" runs this component`,
+      zh: `topology“${name}”中没有运行该组件的 executor`,
+    },
     hint: suggest(
-      { en: "{0}   lists the components", zh: "{0}   列出它的组件" },
+      { en: "run `{0}` to list the components", zh: "运行 `{0}` 查看组件列表" },
       `storm-lab monitor ${quoteTypedArg(name)}`,
     ),
   }),

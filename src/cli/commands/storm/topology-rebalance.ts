@@ -16,18 +16,19 @@ import { printResult, warn } from "../shared/texts.ts";
 export const rebalanceCommand = defineCommand({
   name: "rebalance",
   examples: [
-    ["rebalance word-count -n 3 -w 1", { en: "over three workers", zh: "分到三个 worker" }],
-    ["rebalance word-count -e split=4", { en: "four executors for split", zh: "split 用四个 executor" }],
+    ["rebalance word-count -n 3 -w 1", { en: "use three workers", zh: "使用三个 worker" }],
+    ["rebalance word-count -e split=4", { en: 'use four executors for "split"', zh: "split 用四个 executor" }],
   ],
   summary: {
-    en: "spread a topology over the cluster again, or change its numbers of workers and executors",
+    en: "redistribute a topology, or change its number of workers and executors",
     zh: "在集群上重新分配 topology，或改变它的 worker 数和 executor 数",
   },
   description: {
-    en: "The topology is deactivated, waits, and is rescheduled. -c sets keys of the topology's conf, as --topology-conf does.",
-    zh: "topology 先停用，等待，然后重新分配。-c 设置 topology 的配置项，与 --topology-conf 相同。",
+    en: `The topology is deactivated, then rescheduled after the wait time. Like --topology-conf, -c sets keys in the \
+topology configuration.`,
+    zh: "topology 会先被停用，等待一段时间后重新调度。-c 用于设置 topology 的配置项，与 --topology-conf 相同。",
   },
-  args: [{ name: "<name>", summary: { en: "the topology's name", zh: "topology 的名字" }, completes: "topology" }],
+  args: [{ name: "<name>", summary: { en: "topology name", zh: "topology 名称" }, completes: "topology" }],
   options: [
     ...clientOptions,
     {
@@ -44,7 +45,7 @@ export const rebalanceCommand = defineCommand({
       flags: "-e, --executor <component=count>",
       type: { parse: parseExecutorCount },
       summary: {
-        en: "the number of executors of a component; can be repeated",
+        en: "number of executors for a component (repeatable)",
         zh: "某个组件的 executor 数；可以多次使用",
       },
       repeatable: true,
@@ -52,12 +53,15 @@ export const rebalanceCommand = defineCommand({
     {
       flags: "-r, --resources <json>",
       type: { parse: parseResources },
-      summary: { en: 'such as {"split": {"cpu.pcore.percent": 50}}', zh: '例如 {"split": {"cpu.pcore.percent": 50}}' },
+      summary: {
+        en: 'component resources, such as {"split": {"cpu.pcore.percent": 50}}',
+        zh: '组件的资源，例如 {"split": {"cpu.pcore.percent": 50}}',
+      },
     },
     {
       flags: "-t, --topology-conf <json>",
       type: { parse: parseJsonOption },
-      summary: { en: "keys of the topology's conf", zh: "topology 的配置项" },
+      summary: { en: "topology configuration overrides", zh: "topology 的配置项" },
     },
     acceptStateLossOption,
   ],
@@ -82,9 +86,9 @@ export const rebalanceCommand = defineCommand({
 
 const changingSettings = {
   feature: "rebalanceOverrides",
-  purpose: { en: "change a running topology's conf or resources", zh: "修改运行中 topology 的配置或资源" },
+  purpose: { en: "change a running topology's configuration or resources", zh: "修改运行中 topology 的配置或资源" },
   hint: {
-    en: "kill the topology, and submit it again with the new settings",
+    en: "kill the topology and resubmit it with the new settings",
     zh: "终止这个 topology，再用新的设置重新提交",
   },
 } as const;
@@ -136,7 +140,7 @@ function parseResources(text: string): Map<string, Map<string, number>> {
       const entries = Object.entries((amounts ?? {}) as Record<string, unknown>);
       if (entries.some(([, amount]) => typeof amount !== "number"))
         throw badOptionError("--resources", text, {
-          en: 'such as {"split": {"cpu.pcore.percent": 50}}',
+          en: 'of the form {"split": {"cpu.pcore.percent": 50}}',
           zh: '这样的形式：{"split": {"cpu.pcore.percent": 50}}',
         });
       return [component, new Map(entries as [string, number][])];

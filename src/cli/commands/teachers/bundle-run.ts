@@ -26,9 +26,12 @@ const texts = {
     en: "wrote {file}: {count|file}, {megabytes} MB, for {system}",
     zh: "已写入 {file}：{count} 个文件，{megabytes} MB，适用于 {system}",
   },
-  onPosix: { en: "on each machine, in the folder with this file:", zh: "在每台机器上，进入这个文件所在的文件夹：" },
+  onPosix: {
+    en: "on each machine, run this in the folder that contains the file:",
+    zh: "在每台机器上，进入这个文件所在的文件夹：",
+  },
   onWindows: {
-    en: "on each machine, open the zip, and copy storm-lab.exe into the zip's folder. Then, in that folder:",
+    en: "on each machine, open the zip file and copy storm-lab.exe to the folder that contains it. Then run this in that folder:",
     zh: "在每台机器上打开这个 zip，把 storm-lab.exe 复制到 zip 所在的文件夹，然后在那里运行：",
   },
   imported: { en: "imported {file}", zh: "已导入 {file}" },
@@ -37,37 +40,40 @@ const texts = {
     zh: "已把 {file} 安装到 {folder}，供所有账户使用",
   },
   missingArchives: {
-    en: "{count|class archive} could not be built, so students will build their own. This needs a HotSpot JDK and 400 MB of free memory",
+    en: `{count|class archive} could not be built, so students will build their own. Building them requires a HotSpot \
+JDK and 400 MB of free memory`,
     zh: "有 {count} 个类归档未能生成，每位学生会多占用一些磁盘空间。这一步需要 HotSpot JDK 和 400 MB 空闲内存",
   },
-  addToPath: { en: "put the command on every account's PATH:", zh: "把命令加入所有账户的 PATH：" },
+  addToPath: { en: "add the command to every account's PATH:", zh: "把命令加入所有账户的 PATH：" },
   packagesImported: { en: "programs for nodes: {count|package}", zh: "供节点使用的程序：{count} 个软件包" },
-  jdkInstalled: { en: "the JDK: {folder}", zh: "JDK：{folder}" },
+  jdkInstalled: { en: "JDK: {folder}", zh: "JDK：{folder}" },
   mavenInstalled: { en: "files for Maven: {folder}", zh: "Maven 需要的文件：{folder}" },
   softwareInstalled: { en: "Apache's programs: {home}", zh: "Apache 的程序：{home}" },
 } as const satisfies Catalogue;
 
 const stepTexts: Readonly<Record<BundleStep, Text>> = {
-  packages: { en: "get the packages, such as the JDK", zh: "获取 JDK 等软件包" },
-  software: { en: "get Apache's programs", zh: "获取 Apache 的程序" },
+  packages: { en: "download packages such as the JDK", zh: "下载 JDK 等软件包" },
+  software: { en: "download Apache's programs", zh: "下载 Apache 的程序" },
   maven: {
-    en: "get Maven's plugins; the first time takes some minutes",
-    zh: "获取 Maven 的插件；第一次需要几分钟",
+    en: "download Maven plugins; this takes a few minutes the first time",
+    zh: "下载 Maven 插件；首次需要几分钟",
   },
   noMaven: {
-    en: "no Maven runs on JDK 17 here, so the bundle lacks Maven's plugins. The labs work, but mvn will need a network",
+    en: `Maven with JDK 17 was not found on this machine, so the bundle does not include Maven plugins. The labs will \
+work, but mvn will need network access`,
     zh: "本机没有运行在 JDK 17 上的 Maven，所以离线包不含 Maven 的插件。实验不受影响，但使用 mvn 时需要网络",
   },
-  classes: { en: "compile storm-lab's own Java classes", zh: "编译 storm-lab 自己的 Java 类" },
+  classes: { en: "compile storm-lab's Java classes", zh: "编译 storm-lab 自带的 Java 类" },
   noClasses: {
-    en: "this machine has no JDK 17, so the bundle lacks storm-lab's compiled Java classes. Each student's first run will compile them",
+    en: `JDK 17 was not found on this machine, so the bundle does not include storm-lab's compiled Java classes. They \
+will be compiled on each student's first run`,
     zh: "本机没有 JDK 17，所以离线包不含 storm-lab 编译好的 Java 类。每位学生第一次运行时会自动编译它们",
   },
   write: { en: "write the bundle", zh: "写入离线包" },
-  unpack: { en: "check and unpack the bundle", zh: "校验并解开离线包" },
+  unpack: { en: "verify and unpack the bundle", zh: "校验并解压离线包" },
   jdk: { en: "install the JDK; this can take a minute", zh: "安装 JDK，可能需要一分钟" },
   server: { en: "install a database server", zh: "安装数据库服务器" },
-  java: { en: "prepare Java for quick starts; this can take a minute", zh: "预处理 Java 以加快启动，可能需要一分钟" },
+  java: { en: "prepare Java for faster startup; this can take a minute", zh: "预处理 Java 以加快启动，可能需要一分钟" },
 };
 
 export async function runExport(

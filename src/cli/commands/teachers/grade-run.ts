@@ -37,29 +37,30 @@ const jobMb = 4096;
 
 const messages = {
   start: { en: "{all|submission}, {inputs} hidden {noun}.", zh: "共 {all} 份作业，{inputs} 份隐藏输入。" },
-  known: { en: " {known} have their grade from an earlier run.", zh: "其中 {known} 份沿用上次的成绩。" },
+  known: { en: " {known} already graded in an earlier run.", zh: "其中 {known} 份沿用上次的成绩。" },
   solution: { en: "running the reference solution on {input}", zh: "正在用 {input} 运行参考答案" },
   remaining: { en: "about {minutes|minute} left", zh: "大约还要 {minutes} 分钟" },
   kept: {
-    en: "You have edited grades.csv. Your version is now {file}",
-    zh: "你改过 grades.csv，你的版本现在是 {file}",
+    en: "grades.csv was edited, so your version was saved as {file}",
+    zh: "grades.csv 已被修改，你的版本已另存为 {file}",
   },
   unchecked: {
-    en: "Submissions with the status unfinished have no points yet. Close other programs, and run the same command again.",
+    en: 'Submissions with the status "unfinished" have no points yet. Close other programs and run the command again.',
     zh: "状态为 unfinished 的作业还没有得分。请关闭其他程序，再运行同一条命令。",
   },
   review: {
-    en: "You decide the points of submissions with the status review or unreadable. Unknown points are empty cells in the table.",
+    en: 'Submissions with the status "review" or "unreadable" need to be marked by hand. Unknown points are left blank in the table.',
     zh: "状态为 review 或 unreadable 的作业由你决定得分。无法确定的得分在表格里是空的。",
   },
-  causes: { en: "Why points are missing:", zh: "没有得满分的原因：" },
+  causes: { en: "Why points were lost:", zh: "没有得满分的原因：" },
   unlisted: {
-    en: "These submissions do not match exactly one student in the roster: {names}. Put the student's number and name into each file name.",
+    en: `These submissions do not match exactly one student in the roster: {names}. Include the student's number and \
+name in each file name.`,
     zh: "这些作业无法对应到名单里的某一个人：{names}。请在文件名里写上正确的学号和姓名。",
   },
   unfinished: {
-    en: "Run the same command again to grade the pending submissions.",
-    zh: "再运行同一条命令，会继续批改尚未评分（pending）的作业。",
+    en: "Run the command again to grade the pending submissions.",
+    zh: "重新运行此命令可继续批改尚未评分（pending）的作业。",
   },
   files: {
     en: "table     {csv}\npage      {html}\nstudents  {students}",

@@ -13,46 +13,51 @@ export const checkCommand = defineCommand({
   name: "check",
   offersJdk: true,
   examples: [
-    ["check topology.ts orders.csv", { en: "is anything lost when a worker dies?", zh: "worker 崩溃时会丢数据吗？" }],
+    [
+      "check topology.ts orders.csv",
+      { en: "check whether data is lost when a worker dies", zh: "检查 worker 崩溃时是否丢失数据" },
+    ],
     [
       "check topology.ts --expect exactly-once",
       { en: "also fail if anything is counted twice", zh: "有重复计算时也算不通过" },
     ],
     ["check topology.ts --result totals", { en: "compare only this published value", zh: "只比较这个发布的值" }],
+    ["check topology.ts --exhaustive", { en: "try every single fault at every step", zh: "在每一步穷举所有单个故障" }],
+    ['check reach.ts --call "reach foo.com/blog/1"', { en: "check a DRPC function", zh: "检查 DRPC 函数" }],
     [
-      "check topology.ts --exhaustive",
-      { en: "try every single fault at every step", zh: "在每一步试遍每一种单个故障" },
+      "check topology.ts --topic lines=lines.txt",
+      { en: "check a topology that reads from Kafka", zh: "检查读取 Kafka 的 topology" },
     ],
-    ['check reach.ts --call "reach foo.com/blog/1"', { en: "a DRPC function", zh: "DRPC 函数" }],
-    ["check topology.ts --topic lines=lines.txt", { en: "a topology that reads Kafka", zh: "读取 Kafka 的 topology" }],
-    ["check topology.ts --seed 12", { en: "replay the run that exposed a mistake", zh: "重现暴露出错误的那次运行" }],
+    ["check topology.ts --seed 12", { en: "replay the run that exposed a bug", zh: "重现暴露出错误的那次运行" }],
     [
       "check app.jar org.example.WordCountTopology",
-      { en: "a Java program, on real workers", zh: "Java 程序，运行在真实的 worker 上" },
+      { en: "check a Java program on real workers", zh: "在真实的 worker 上检查 Java 程序" },
     ],
   ],
   summary: {
-    en: "find out which guarantee a topology has: run it in parallel and with faults",
-    zh: "查明 topology 实际有哪种保证：并行运行它，并制造故障",
+    en: "test a topology's processing guarantee by running it in parallel and with faults",
+    zh: "通过并行运行和注入故障，检验 topology 的处理保证",
   },
   description: {
     en:
-      "Runs the topology once with one task for each component. Then it runs it with its own parallelism, kills workers, loses tuples, " +
-      "and compares the outcomes. It names the cause of each difference, and draws the run (storm-lab docs check).\n" +
-      "It needs no cluster, and changes no file or saved state. Arguments after the file go to the topology, as with storm-lab local.\n" +
-      "The exit code is 0 if the expected guarantee holds, 8 if it does not, and 7 if check cannot tell.",
+      "Runs the topology once with one task per component, then again with its configured parallelism while killing " +
+      "workers and dropping tuples, and compares the results. Reports the cause of each difference and draws a diagram " +
+      "of the run (see `storm-lab docs check`).\n" +
+      "No cluster is needed, and no files or saved state are changed. Arguments after the file are passed to the " +
+      "topology, as with `storm-lab local`.\n" +
+      "Exits with code 0 if the expected guarantee holds, 8 if it does not, and 7 if the result is inconclusive.",
     zh:
-      "先让每个组件只用一个 task 运行一次 topology，再按它自己的并行度运行，杀掉 worker、丢掉 tuple，然后比较结果。" +
-      "它会指出每个差别的原因，并画出那次运行（storm-lab docs check）。\n" +
-      "它不需要集群，也不会改动文件或已保存的状态。文件后面的参数交给 topology，和 storm-lab local 一样。\n" +
-      "期望的保证成立时退出码是 0，不成立是 8，无法判断是 7。",
+      "先以每个组件一个 task 运行一次 topology，再按其配置的并行度运行，同时杀掉 worker、丢弃 tuple，然后比较结果。命令会指出每处差异的原因，并绘制该次运行的示意图（参见 `storm-lab " +
+      "docs check`）。\n" +
+      "无需集群，也不会修改文件或已保存的状态。文件之后的参数会传给 topology，与 `storm-lab local` 相同。\n" +
+      "期望的保证成立时退出码为 0，不成立为 8，无法判断为 7。",
   },
   args: [
     {
       name: "<file>",
       summary: {
-        en: "a module, a YAML file, a jar or a folder, as for storm-lab local",
-        zh: "storm-lab local 能运行的都行：模块、YAML、jar 或文件夹",
+        en: "a module, YAML file, jar or folder, as for `storm-lab local`",
+        zh: "模块、YAML 文件、jar 或文件夹，与 `storm-lab local` 相同",
       },
     },
   ],
@@ -61,13 +66,13 @@ export const checkCommand = defineCommand({
       flags: "--expect <guarantee>",
       choices: ["at-most-once", "at-least-once", "exactly-once"],
       default: "at-least-once",
-      summary: { en: "the guarantee that decides the exit code", zh: "决定退出码的保证" },
+      summary: { en: "the expected guarantee, which determines the exit code", zh: "期望的保证，用于决定退出码" },
     },
     {
       flags: "--result <name>",
       summary: {
         en: "compare only this result: a published name, the id of a terminal bolt, bolt.field, or a file",
-        zh: "唯一算数的结果：发布的名字、末端 bolt 的 id、bolt.field，或一个文件",
+        zh: "只比较此结果：发布的名称、末端 bolt 的 id、bolt.field 或文件",
       },
     },
     {
@@ -81,7 +86,7 @@ export const checkCommand = defineCommand({
     {
       flags: "--no-kills",
       summary: {
-        en: "kill no worker; only lose, delay and fail tuples",
+        en: "do not kill workers; only drop, delay and fail tuples",
         zh: "不杀掉 worker，只让 tuple 丢失、迟到和失败",
       },
     },
@@ -97,7 +102,7 @@ export const checkCommand = defineCommand({
       flags: "--calls <file>",
       summary: {
         en: "a file with one DRPC call per line, in the format of --call",
-        zh: "一个文件，每行是一个这样的调用",
+        zh: "DRPC 调用文件，每行一个调用，格式同 --call",
       },
     },
     {
@@ -113,15 +118,15 @@ export const checkCommand = defineCommand({
       type: choiceList(allServices),
       repeatable: true,
       summary: {
-        en: "kafka: read the topics from this machine's Kafka, whichever address the code names; Redis and MySQL are always private ones",
-        zh: "kafka：从本机的 Kafka 读取 topic，不管代码里写的是哪个地址；Redis 和 MySQL 总是用私有的",
+        en: "kafka: read topics from the local Kafka, whatever address the code specifies; Redis and MySQL are always private instances",
+        zh: "kafka：从本机的 Kafka 读取 topic，忽略代码中指定的地址；Redis 和 MySQL 始终使用私有实例",
       },
     },
     {
       flags: "--sql <file>",
       repeatable: true,
       summary: {
-        en: "create the tables of the private MySQL with this file; by default, with the project's .sql files",
+        en: "create the private MySQL tables from this file (default: the project's .sql files)",
         zh: "用这个文件在私有的 MySQL 里建表；默认用项目里的 .sql 文件",
       },
     },
@@ -129,35 +134,35 @@ export const checkCommand = defineCommand({
       flags: "--seeds <count>",
       type: integer(0, 100_000),
       summary: {
-        en: "the number of runs with random faults, after the targeted ones. Default: 12 on the simulator, 2 on real workers",
-        zh: "在决定性的故障之外，带随机故障的运行次数；不写时，模拟器上 12 次，真实 worker 上 2 次",
+        en: "number of random-fault runs after the targeted ones (default: 12 on the simulator, 2 on real workers)",
+        zh: "针对性故障之后的随机故障运行次数（默认：模拟器上 12 次，真实 worker 上 2 次）",
       },
     },
     {
       flags: "--exhaustive",
       summary: {
         en: "try every single fault at every step, on the first 20 tuples",
-        zh: "在前 20 个 tuple 上，在每一步试遍每一种单个故障",
+        zh: "针对前 20 个 tuple，在每一步穷举所有单个故障",
       },
     },
     {
       flags: "--seed <number>",
       type: integer(0),
-      summary: { en: "replay only the fault run with this seed", zh: "有故障的运行只重现这一次" },
+      summary: { en: "replay only the fault run with this seed", zh: "只重现使用此种子的故障运行" },
     },
     {
       flags: "--tuples <count>",
       type: integer(1, 100_000),
       summary: {
-        en: "stop each spout after this many tuples. Default: 500",
-        zh: "每个 spout 发出这么多 tuple 后就停止；不写时是 500",
+        en: "stop each spout after this many tuples (default: 500)",
+        zh: "每个 spout 发出的 tuple 数上限（默认：500）",
       },
     },
     {
       flags: "--svg <folder>",
       summary: {
-        en: "write the diagrams to this folder instead of storm-lab's own",
-        zh: "把图片写到这里，而不是 storm-lab 自己的文件夹",
+        en: "write the diagrams to this folder instead of storm-lab's folder",
+        zh: "将示意图写入此文件夹，而不是 storm-lab 的文件夹",
       },
     },
     {
@@ -171,23 +176,23 @@ export const checkCommand = defineCommand({
   ],
   refuses: {
     "-w, --workers": {
-      why: { en: "check chooses the workers of each run itself", zh: "每次运行的 worker 由 check 自己决定" },
+      why: { en: "`check` chooses the number of workers for each run", zh: "每次运行的 worker 由 `check` 决定" },
     },
     "--main-in-worker": {
       why: {
-        en: "check runs workers as Apache Storm does, without main",
-        zh: "check 和 Apache Storm 一样，worker 里不运行 main",
+        en: "`check` runs workers without main, as Apache Storm does",
+        zh: "与 Apache Storm 相同，`check` 不会在 worker 中运行 main",
       },
     },
     "--until": {
       why: {
-        en: "check ends each run itself; --tuples limits its input",
-        zh: "每次运行由 check 自己结束；--tuples 可以限制输入",
+        en: "`check` stops each run automatically; use --tuples to limit the input",
+        zh: "`check` 会自动结束每次运行；可用 --tuples 限制输入",
       },
     },
     "--debugger": {
       why: {
-        en: "check starts and kills many workers; debug with local",
+        en: "`check` starts and kills many workers; use `local` for debugging",
         zh: "check 会启动并杀掉许多 worker；请用 local 调试",
       },
     },
@@ -200,7 +205,7 @@ export const checkCommand = defineCommand({
 /** The internal command for the process in which `check` runs the user's code. */
 export const checkWorkerCommand = defineCommand({
   name: "check-worker",
-  summary: { en: "a process of storm-lab check", zh: "storm-lab check 的一个进程" },
+  summary: { en: "a helper process for storm-lab check", zh: "storm-lab check 的辅助进程" },
   hidden: true,
   run: async (context) => {
     const [{ runCheckProcess }, { createZeromqLinks }] = await Promise.all([

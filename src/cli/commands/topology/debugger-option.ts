@@ -5,7 +5,7 @@ import type { OptionSpec } from "../../command.ts";
 export const debuggerOption = {
   flags: "--debugger",
   summary: {
-    en: "wait for a debugger on 127.0.0.1, and disable timeouts so that breakpoints work (storm-lab docs ide)",
+    en: "wait for a debugger on 127.0.0.1 and disable timeouts so that breakpoints work (see `storm-lab docs ide`)",
     zh: "在 127.0.0.1 的一个端口上等待调试器，停在断点时不会超时（storm-lab docs ide）",
   },
 } as const satisfies OptionSpec;
@@ -24,7 +24,7 @@ export function describeAttaching(port: number, isJava: boolean): Text {
     ? `jdb -connect "com.sun.jdi.SocketAttach:hostname=127.0.0.1,port=${port}"`
     : `node inspect 127.0.0.1:${port}`;
   return {
-    en: `attach from your IDE (${ide}), or with: ${command}`,
+    en: `attach from your IDE (${ide}), or run: ${command}`,
     zh: `请从 IDE 连接（${ide}），或运行：${command}`,
   };
 }

@@ -19,7 +19,7 @@ const options = [
   {
     flags: "--cluster [name]",
     summary: {
-      en: "run it on a cluster; the name is needed only if this machine has several",
+      en: "run on a cluster; the name is only needed if this machine has several",
       zh: "在集群上运行；只有本机有多个集群时才需要写名字",
     },
     completes: "cluster",
@@ -28,8 +28,8 @@ const options = [
   {
     flags: "--replace",
     summary: {
-      en: "on a cluster: also kill a topology of the same name that this command has not submitted",
-      zh: "用于集群：同名的 topology 即使不是这条命令提交的，也终止它",
+      en: "on a cluster, also kill a topology of the same name that was not submitted by this command",
+      zh: "在集群上运行时，即使同名 topology 不是由本命令提交的，也将其终止",
     },
   },
   ...serviceOptions,
@@ -43,34 +43,35 @@ export const devCommand = defineCommand({
   name: "dev",
   offersJdk: true,
   examples: [
-    ["dev topology.ts", { en: "on this machine, without a cluster", zh: "在本机运行，不需要集群" }],
-    ["dev topology.ts --cluster", { en: "on the cluster", zh: "在集群上运行" }],
-    ["dev WordCountTopology.java", { en: "Java, without Maven", zh: "Java，不需要 Maven" }],
+    ["dev topology.ts", { en: "run locally, without a cluster", zh: "在本机运行，不需要集群" }],
+    ["dev topology.ts --cluster", { en: "run on the cluster", zh: "在集群上运行" }],
+    ["dev WordCountTopology.java", { en: "run Java code without Maven", zh: "运行 Java 代码，无需 Maven" }],
   ],
   summary: {
-    en: "run a topology, show its results and errors, and run it again whenever you save",
+    en: "run a topology, show its results and errors, and rerun it whenever you save",
     zh: "运行 topology，显示结果和错误，每次保存后重新运行",
   },
   description: {
     en:
-      "Runs the topology as storm-lab local does. When you save the file, or one that it imports, the run ends and a new one begins. " +
-      "Each run starts from scratch: it removes the offsets and states that storm-lab keeps under the topology's name. " +
-      "Arguments after the file go to the topology.\n" +
-      "With --cluster or --config, each run is a submit --replace --fresh. Ctrl-C kills the topology, and so does closing the terminal.",
+      "Runs the topology like `storm-lab local`, and restarts it whenever you save the file or one that it imports. " +
+      "Each run starts from scratch: the offsets and state that storm-lab stores under the topology's name are " +
+      "deleted. Arguments after the file are passed to the topology.\n" +
+      "With --cluster or --config, each run is equivalent to `submit --replace --fresh`. Pressing Ctrl-C or closing " +
+      "the terminal kills the topology.",
     zh:
-      "像 storm-lab local 一样运行 topology。保存这个文件或它 import 的文件后，本次运行结束，新的一次开始。" +
-      "每次运行都从头开始：storm-lab 以这个 topology 的名字保存的 offset 和状态会被删除。写在文件后面的参数都交给 topology。\n" +
-      "加上 --cluster 或 --config 后，每次运行相当于 submit --replace --fresh。按 Ctrl-C 或关闭终端都会终止这个 topology。",
+      "像 `storm-lab local` 一样运行 topology，并在保存该文件或其导入的文件后重新运行。每次运行都从头开始：storm-lab 以该 topology 名称保存的 offset 和状态会被删除。" +
+      "文件之后的参数会传给 topology。\n" +
+      "指定 --cluster 或 --config 后，每次运行相当于 `submit --replace --fresh`。按 Ctrl-C 或关闭终端都会终止该 topology。",
   },
   args,
   options,
   refuses: {
     "--debugger": {
       why: {
-        en: "each save starts a new process, which the debugger would lose",
+        en: "each save starts a new process, which would disconnect the debugger",
         zh: "每次保存都会启动新进程，调试器会断开",
       },
-      hint: { en: "run the same command with local instead of dev", zh: "把同一条命令里的 dev 换成 local" },
+      hint: { en: "run the same command with `local` instead of `dev`", zh: "请将命令中的 `dev` 改为 `local`" },
     },
   },
   takesRest: true,

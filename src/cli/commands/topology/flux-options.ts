@@ -8,7 +8,7 @@ export const fluxOptions = [
   {
     flags: "-f, --filter <file>",
     summary: {
-      en: "a file with lines key=value: the values of the variables in a YAML topology",
+      en: "a file of key=value lines that sets the variables in a YAML topology",
       zh: "用于 YAML topology：变量的值，每行一个 key=value",
     },
     passedOn: true,
@@ -16,7 +16,7 @@ export const fluxOptions = [
   {
     flags: "-e, --env-filter",
     summary: {
-      en: `replace \${ENV-NAME} in a YAML topology by the environment variable NAME`,
+      en: "replace ${ENV-NAME} in a YAML topology with the environment variable NAME",
       zh: `用于 YAML topology：\${ENV-NAME} 代表环境变量 NAME`,
     },
     passedOn: true,

@@ -17,7 +17,7 @@ export const jarOptions = [
   {
     flags: "--storm-home <folder>",
     summary: {
-      en: "for Java: Apache Storm's folder, archive or version. Default: the cluster's version, from Maven Central (env: STORM_HOME)",
+      en: "for Java: Apache Storm folder, archive or version (default: the cluster's version, from Maven Central; env: STORM_HOME)",
       zh: "用于 Java：本机 Apache Storm 的文件夹、压缩包或版本号（环境变量 STORM_HOME）；默认从 Maven Central 获取与集群相同的版本",
     },
   },
@@ -25,7 +25,7 @@ export const jarOptions = [
     flags: "--jars <files>",
     type: commaList,
     summary: {
-      en: "for Java: other jars that the program needs, with commas between them",
+      en: "for Java: comma-separated list of other jars that the program needs",
       zh: "用于 Java：程序需要的其他 jar，用逗号分隔",
     },
   },
@@ -39,7 +39,7 @@ export const jarOptions = [
   {
     flags: "--artifactRepositories <places>",
     summary: {
-      en: "further Maven repositories for --artifacts, each NAME^URL",
+      en: "additional Maven repositories for --artifacts, each as NAME^URL",
       zh: "--artifacts 使用的其他 Maven 仓库，每个写成 名称^URL",
     },
   },

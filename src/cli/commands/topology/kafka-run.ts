@@ -15,16 +15,19 @@ import type { kafkaCommand } from "./kafka.ts";
 type KafkaInput<Name extends string> = SubcommandInput<typeof kafkaCommand, Name>;
 
 const texts = {
-  created: { en: "Created the topic {topic}.", zh: "已创建 topic {topic}。" },
-  others: { en: "Kafka also has: {topics}", zh: "Kafka 里还有：{topics}" },
+  created: { en: 'Created topic "{topic}".', zh: "已创建 topic {topic}。" },
+  others: { en: "Other Kafka topics: {topics}", zh: "Kafka 中的其他 topic：{topics}" },
   type: {
-    en: "Each line that you type goes to the topic {topic}. Ctrl-C ends this command.",
-    zh: "你输入的每一行都会发送到 topic {topic}。按 Ctrl-C 结束这条命令。",
+    en: 'Each line you type is sent to topic "{topic}". Press Ctrl-C to exit.',
+    zh: "输入的每一行都会发送到 topic {topic}。按 Ctrl-C 退出。",
   },
   sent: { en: "Sent {records|record} to {topic}.", zh: "已向 {topic} 发送 {records} 条记录。" },
-  empty: { en: "The topic {topic} has no records.", zh: "topic {topic} 里没有记录。" },
-  follows: { en: "Reading {topic} until Ctrl-C.", zh: "正在读取 {topic}，直到 Ctrl-C。" },
-  noTopics: { en: "Kafka has no topics. {command}   creates one", zh: "Kafka 里还没有 topic。用 {command}   创建一个" },
+  empty: { en: 'Topic "{topic}" has no records.', zh: "topic {topic} 里没有记录。" },
+  follows: { en: 'Reading topic "{topic}". Press Ctrl-C to stop.', zh: "正在读取 topic {topic}，按 Ctrl-C 停止。" },
+  noTopics: {
+    en: "Kafka has no topics. Run `{command}` to create one.",
+    zh: "Kafka 中还没有 topic。可运行 `{command}` 创建。",
+  },
   partitions: { en: "partitions", zh: "分区数" },
   records: { en: "records", zh: "记录数" },
 } as const satisfies Catalogue;
@@ -35,7 +38,7 @@ export async function runSend(context: CommandContext, { args, options }: KafkaI
   const { topic, file } = args;
   if (!isTopicName(topic))
     throw badOptionError("topic", topic, {
-      en: "made of English letters, digits, dots, hyphens and underscores",
+      en: "made up of ASCII letters, digits, dots, hyphens and underscores",
       zh: "由英文字母、数字、点、连字符和下划线组成的名字",
     });
   const input = file === undefined ? readInput(signal) : [await readFileLines(runtime, file)];
@@ -93,7 +96,7 @@ function formatRecord({ globals, stdout }: CommandContext, record: TopicRecord):
 
 async function readFileLines({ fs }: Runtime, file: string): Promise<string[]> {
   const bytes = (await fs.stat(file))?.kind === "directory" ? null : await readBytesIfExists(fs, file);
-  if (bytes === null) throw badOptionError("file", file, { en: "a file that can be read", zh: "一个能读取的文件" });
+  if (bytes === null) throw badOptionError("file", file, { en: "a readable file", zh: "可读的文件" });
   return splitLines(decodeText(bytes));
 }
 

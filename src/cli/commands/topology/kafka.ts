@@ -7,39 +7,40 @@ import { positiveNumber } from "../shared/option-values.ts";
 
 const topicArg = {
   name: "<topic>",
-  summary: { en: "the topic's name", zh: "topic 的名字" },
+  summary: { en: "topic name", zh: "topic 名称" },
 } as const satisfies ArgumentSpec;
 
 export const kafkaCommand = defineCommand({
   name: "kafka",
   summary: {
-    en: "send lines to the Kafka of --with kafka, and read its topics",
-    zh: "向 --with kafka 的 Kafka 发送数据，并读取它的 topic",
+    en: "send lines to Kafka (started by --with kafka) and read its topics",
+    zh: "向 --with kafka 启动的 Kafka 发送数据，或读取其 topic",
   },
   description: {
     en:
-      "These commands talk to your Kafka on this machine, or else on node1 of your cluster. " +
-      "local, dev and up start one with --with kafka (storm-lab docs services).",
-    zh:
-      "这些命令连接你在本机的 Kafka；如果没有，就连接集群 node1 上的。" +
-      "local、dev 和 up 加上 --with kafka 就会启动它（storm-lab docs services）。",
+      "These commands connect to your Kafka on this machine or, if there is none, on node1 of your cluster. To start " +
+      "Kafka, pass --with kafka to `local`, `dev` or `up` (see `storm-lab docs services`).",
+    zh: "这些命令会连接本机的 Kafka；如果没有，则连接集群 node1 上的 Kafka。为 `local`、`dev` 或 `up` 加上 --with kafka 即可启动 Kafka（参见 `storm-lab docs services`）。",
   },
   subcommands: [
     defineCommand({
       name: "send",
       examples: [
-        ["kafka send lines", { en: "each line that you type", zh: "发送你输入的每一行" }],
-        ["kafka send lines access.log --rate 10", { en: "a file, ten lines a second", zh: "发送一个文件，每秒十行" }],
+        ["kafka send lines", { en: "send each line that you type", zh: "发送你输入的每一行" }],
+        [
+          "kafka send lines access.log --rate 10",
+          { en: "send a file at ten lines per second", zh: "发送一个文件，每秒十行" },
+        ],
       ],
       summary: {
-        en: "send each line as a record; a missing topic is created",
-        zh: "把每一行作为一条记录发送；topic 不存在时会创建它",
+        en: "send each line as a record, creating the topic if needed",
+        zh: "将每一行作为一条记录发送；topic 不存在时自动创建",
       },
       args: [
         topicArg,
         {
           name: "[file]",
-          summary: { en: "a text file; without it, standard input", zh: "文本文件；不写则读标准输入" },
+          summary: { en: "a text file (default: standard input)", zh: "文本文件（默认：标准输入）" },
           completes: "file",
         },
       ],
@@ -56,18 +57,21 @@ export const kafkaCommand = defineCommand({
     defineCommand({
       name: "read",
       examples: [
-        ["kafka read lines", { en: "all records of the topic", zh: "这个 topic 的所有记录" }],
-        ["kafka read counts --follow", { en: "and new ones, until Ctrl-C", zh: "并继续显示新记录，直到 Ctrl-C" }],
+        ["kafka read lines", { en: "print all records in the topic", zh: "打印 topic 的所有记录" }],
+        [
+          "kafka read counts --follow",
+          { en: "keep printing new records until Ctrl-C", zh: "持续显示新记录，按 Ctrl-C 停止" },
+        ],
       ],
-      summary: { en: "print the records of a topic, from the beginning", zh: "从第一条开始，打印一个 topic 的记录" },
+      summary: { en: "print a topic's records from the beginning", zh: "从第一条开始，打印一个 topic 的记录" },
       args: [topicArg],
       options: [{ flags: "-f, --follow", summary: { en: "wait for new records", zh: "等待新的记录" } }, clusterOption],
       run: async (context, input): Promise<void> => (await import("./kafka-run.ts")).runRead(context, input),
     }),
     defineCommand({
       name: "topics",
-      examples: [["kafka topics", { en: "list all topics", zh: "有哪些 topic？" }]],
-      summary: { en: "list the topics, with their partitions and records", zh: "列出 topic，以及它们的分区数和记录数" },
+      examples: [["kafka topics", { en: "list all topics", zh: "列出所有 topic" }]],
+      summary: { en: "list the topics with their partition and record counts", zh: "列出 topic 及其分区数和记录数" },
       options: [clusterOption],
       run: async (context, input): Promise<void> => (await import("./kafka-run.ts")).runTopics(context, input),
     }),

@@ -17,48 +17,47 @@ export const localCommand = defineCommand({
     [
       "local topology.ts text.txt",
       {
-        en: "count the words of a text, in a project from storm-lab new",
+        en: "run the word count in a project created by `storm-lab new`",
         zh: "在 storm-lab new 生成的项目里统计一段文本的词频",
       },
     ],
-    ["local topology.ts --workers 2", { en: "the same in two processes", zh: "同上，使用两个进程" }],
-    [
-      "local WordCountTopology.java",
-      { en: "compile a Java source file, and run it", zh: "编译一个 Java 源文件并运行" },
-    ],
+    ["local topology.ts --workers 2", { en: "run it in two processes", zh: "同上，使用两个进程" }],
+    ["local WordCountTopology.java", { en: "compile and run a Java source file", zh: "编译一个 Java 源文件并运行" }],
     [
       "local app.jar org.example.WordCountTopology",
-      { en: "a Java program, in Apache Storm's own local mode", zh: "Java 程序，用 Apache Storm 自己的本地模式" },
+      { en: "run a Java program in Apache Storm's local mode", zh: "在 Apache Storm 的本地模式中运行 Java 程序" },
     ],
-    ["local my-project --with kafka,redis", { en: "with Kafka and Redis", zh: "同时启动 Kafka 和 Redis" }],
+    ["local my-project --with kafka,redis", { en: "also start Kafka and Redis", zh: "同时启动 Kafka 和 Redis" }],
     [
       "local topology.yaml --filter dev.properties",
-      { en: "a topology in YAML, with values for its variables", zh: "YAML 写的 topology，以及其中变量的值" },
+      { en: "run a YAML topology with values for its variables", zh: "运行 YAML topology，并指定变量的值" },
     ],
   ],
   summary: {
-    en: "run a topology file to its end, on this machine, without a cluster",
+    en: "run a topology to completion on this machine, without a cluster",
     zh: "在本机运行一个 topology 文件直到结束，不需要集群",
   },
   description: {
     en:
-      "Runs a topology file, TypeScript, JavaScript or YAML, until its spouts are exhausted and nothing is pending. " +
-      "A run that reads Kafka continues until Ctrl-C.\n" +
-      "Arguments after the file, such as --input FILE, go to the topology's own function, except local's own options in their long " +
-      "form. After --, all arguments go to the topology.\n" +
-      "A jar needs Java 17, and the class whose main submits the topology or makes a LocalCluster. The run ends when main has " +
-      "returned and no data moves any more. A Java source file or a folder is compiled first (storm-lab docs java-sources).",
+      "Runs a TypeScript, JavaScript or YAML topology until its spouts are exhausted and no tuples are pending. A " +
+      "topology that reads from Kafka runs until you press Ctrl-C.\n" +
+      "Arguments after the file, such as --input FILE, are passed to the topology's function, except for the long " +
+      "options of `local` itself. All arguments after -- are passed to the topology.\n" +
+      "A jar requires Java 17 and the name of the class whose main method submits the topology or creates a " +
+      "LocalCluster. The run ends when main has returned and data has stopped flowing. Java source files and folders " +
+      "are compiled first (see `storm-lab docs java-sources`).",
     zh:
-      "运行一个 TypeScript、JavaScript 或 YAML 的 topology 文件，直到 spout 没有更多数据，也没有在途的 tuple。读取 Kafka 的运行会持续到按 Ctrl-C。\n" +
-      "写在文件后面的参数（例如 --input FILE）都交给 topology 自己的函数，只有 local 自己的长选项除外；-- 后面的全部交给它。\n" +
-      "运行 jar 需要 Java 17，并写明类名：它的 main 提交 topology，或者创建 LocalCluster。main 返回后，一旦不再有数据流动，运行就结束。" +
-      "Java 源文件或文件夹会先被编译（storm-lab docs java-sources）。",
+      "运行 TypeScript、JavaScript 或 YAML 编写的 topology，直到 spout 没有更多数据且没有在途的 tuple。读取 Kafka 的 topology 会持续运行，直到按下 Ctrl-C。" +
+      "\n" +
+      "文件之后的参数（例如 --input FILE）会传给 topology 的函数，`local` 本身的长选项除外；-- 之后的参数全部传给 topology。\n" +
+      "运行 jar 需要 Java 17，并指定类名，该类的 main 方法负责提交 topology 或创建 LocalCluster。main 返回且不再有数据流动时，运行结束。Java 源文件或文件夹会先编译（参见 " +
+      "`storm-lab docs java-sources`）。",
   },
   args: [
     {
       name: "<file>",
       summary: {
-        en: "a module whose default export builds a topology; YAML, as for Storm's Flux; a jar; a Java source file; or a project's folder",
+        en: "a module whose default export builds a topology, a Flux YAML file, a jar, a Java source file, or a project folder",
         zh: "默认导出能生成 topology 的模块；Storm Flux 格式的 YAML；jar；Java 源文件；或项目的文件夹",
       },
     },
@@ -106,7 +105,7 @@ export const localCommand = defineCommand({
 /** The internal command for a worker process of `local --workers N`. */
 export const localWorkerCommand = defineCommand({
   name: "local-worker",
-  summary: { en: "a worker process of storm-lab local", zh: "storm-lab local 的一个 worker 进程" },
+  summary: { en: "a worker process for storm-lab local", zh: "storm-lab local 的一个 worker 进程" },
   hidden: true,
   run: async (context) => {
     const [{ runWorkerProcess }, { createZeromqLinks }] = await Promise.all([
@@ -119,7 +118,10 @@ export const localWorkerCommand = defineCommand({
       throw startedManuallyError(
         "local",
         suggest(
-          { en: "to run a topology in several workers: {0}", zh: "用多个 worker 运行 topology：{0}" },
+          {
+            en: "to run a topology with several workers, use `{0}`",
+            zh: "如需用多个 worker 运行 topology，请使用 `{0}`",
+          },
           "storm-lab local TOPOLOGY.ts --workers 2",
         ),
       );

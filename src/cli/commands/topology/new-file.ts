@@ -27,11 +27,11 @@ export async function requireNewFile(file: string, marker: RegExp | null = null)
 
 const fileExistsError = defineError({
   code: "SL-FILE-EXISTS",
-  meaning: { en: "The file that the command should write already exists.", zh: "命令要写入的文件已经存在。" },
-  hint: { en: "name another file", zh: "换一个文件名" },
+  meaning: { en: "The output file already exists.", zh: "输出文件已存在。" },
+  hint: { en: "specify a different file name", zh: "请改用其他文件名" },
   exitCode: exitCodes.conflict,
   describe: (file: string) => ({
-    what: { en: `${file} already exists`, zh: `${file} 已经存在` },
+    what: { en: `${file} already exists`, zh: `${file} 已存在` },
     why: { en: "storm-lab does not overwrite your files", zh: "storm-lab 不会覆盖你的文件" },
   }),
 });

@@ -25,32 +25,32 @@ export const newCommand = defineCommand({
   },
   subcommands: [
     createProjectCommand("java", {
-      en: "a Maven project; needs JDK 17 and Maven",
+      en: "a Maven project; requires JDK 17 and Maven",
       zh: "Maven 项目；需要 JDK 17 和 Maven",
     }),
     createProjectCommand("typescript", {
-      en: "a project in TypeScript; needs nothing else",
-      zh: "TypeScript 项目；不需要别的软件",
+      en: "a TypeScript project; nothing else to install",
+      zh: "TypeScript 项目；无需安装其他软件",
     }),
     defineCommand({
       name: "lab",
       summary: {
-        en: "for teachers: a small lab with text, starter, solution, inputs and checks",
-        zh: "供老师使用：一个小实验，有文本、起始代码、答案、输入和检查",
+        en: "for teachers: a small lab with instructions, starter code, solution, inputs and checks",
+        zh: "供老师使用：一个小实验，包含说明、起始代码、答案、输入和检查",
       },
       examples: [
-        ["new lab my-lab", { en: "in a new folder my-lab", zh: "放在新文件夹 my-lab 里" }],
+        ["new lab my-lab", { en: "create it in a new folder, my-lab", zh: "在新文件夹 my-lab 中创建" }],
         ["new lab my-lab --in java", { en: "the same task in Java", zh: "同一道题的 Java 版" }],
       ],
-      args: [{ name: "<folder>", summary: { en: "a new folder", zh: "一个新文件夹" } }],
+      args: [{ name: "<folder>", summary: { en: "the folder to create", zh: "要创建的文件夹" } }],
       options: [
         {
           flags: "--in <language>",
           choices: ["typescript", "java"],
           default: "typescript",
-          summary: { en: "the language in which students answer", zh: "学生用哪种语言作答" },
+          summary: { en: "the language that students will use", zh: "学生使用的编程语言" },
         },
-        { flags: "--ledger", summary: { en: "begin with a copy of lab 13", zh: "以实验 13 的副本为起点" } },
+        { flags: "--ledger", summary: { en: "start from a copy of lab 13", zh: "以实验 13 的副本为起点" } },
       ],
       run: (context, { args, options }) => writeLab(context, args.folder, listLabTemplates(options.in, options.ledger)),
     }),
@@ -79,7 +79,7 @@ async function writeLab(context: CommandContext, folder: string, templates: read
     builtIn.map((lab) => lab.id),
   );
   const message = localize(context.globals.language, {
-    en: `wrote the lab ${folder}. lab.yaml explains its files. Verify it after each change:`,
+    en: `created lab ${folder}. See lab.yaml for a description of its files. Verify it after each change:`,
     zh: `已生成实验 ${folder}。各个文件的作用见其中的 lab.yaml。每次修改后请验证：`,
   });
   printResult(
@@ -94,9 +94,12 @@ function createProjectCommand(language: "java" | "typescript", summary: CommandS
     name: language,
     summary,
     examples: [
-      [`new ${language} my-topology`, { en: "in a new folder my-topology", zh: "放在新文件夹 my-topology 里" }],
+      [
+        `new ${language} my-topology`,
+        { en: "create it in a new folder, my-topology", zh: "在新文件夹 my-topology 中创建" },
+      ],
     ],
-    args: [{ name: "<name>", summary: { en: "the project's name, and its folder", zh: "项目名，也是文件夹名" } }],
+    args: [{ name: "<name>", summary: { en: "the name of the project and its folder", zh: "项目名，也是文件夹名" } }],
     run: (context, input) => writeProject(context, input.args.name, language),
   });
 }
@@ -104,7 +107,7 @@ function createProjectCommand(language: "java" | "typescript", summary: CommandS
 async function writeProject(context: CommandContext, name: string, language: "java" | "typescript"): Promise<void> {
   if (!namePattern.test(name))
     throw badOptionError("<name>", name, {
-      en: "lowercase letters, digits, dots, - and _, with a letter or digit first",
+      en: "lowercase letters, digits, dots, - and _, starting with a letter or digit",
       zh: "小写字母、数字、点、- 和 _，并以字母或数字开头",
     });
   await requireNewFile(name);

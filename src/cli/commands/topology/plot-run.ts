@@ -35,11 +35,11 @@ export async function runPlot(context: CommandContext, input: CommandInput<typeo
 
 function wrongOptionError(option: string, value: string, example: string): StormLabError {
   return commandValueError({
-    what: { en: `${option} cannot be ${value}`, zh: `${option} 不能是 ${value}` },
+    what: { en: `invalid value for ${option}: ${value}`, zh: `${option} 的值无效：${value}` },
     why: {
       en: "the file must end in .png or .svg, and its folder must be writable",
       zh: "文件必须以 .png 或 .svg 结尾，所在的文件夹必须可写",
     },
-    hint: { en: `write it like this: ${option} ${example}`, zh: `这样写：${option} ${example}` },
+    hint: { en: `use a value such as ${option} ${example}`, zh: `请参考此格式：${option} ${example}` },
   });
 }

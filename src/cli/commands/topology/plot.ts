@@ -7,10 +7,10 @@ import { positiveNumber } from "../shared/option-values.ts";
 export const plotCommand = defineCommand({
   name: "plot",
   examples: [
-    ["plot word-count", { en: "writes word-count.png", zh: "写出 word-count.png" }],
+    ["plot word-count", { en: "create word-count.png", zh: "生成 word-count.png" }],
     [
       "plot word-count --file report.svg --minutes 5",
-      { en: "the last five minutes, as SVG", zh: "最近五分钟，SVG 格式" },
+      { en: "plot the last five minutes as SVG", zh: "最近五分钟，SVG 格式" },
     ],
   ],
   summary: {
@@ -19,25 +19,24 @@ export const plotCommand = defineCommand({
   },
   description: {
     en:
-      "Draws tuples per second, capacity and latencies of each component. Dashed lines mark ended workers, rebalances, kills and errors. " +
-      "The ui daemon keeps these curves for an hour, also after a kill. With -o json the command prints the numbers instead.",
-    zh:
-      "画出每个组件的每秒 tuple 数、负载和延迟。虚线标出 worker 结束、rebalance、kill 和错误。" +
-      "UI 守护进程把这些曲线保留一小时，kill 之后也保留。加上 -o json 时改为打印数字。",
+      "Plots tuples per second, capacity and latency for each component. Dashed lines mark worker exits, rebalances, " +
+      "kills and errors. The UI daemon keeps this data for an hour, even after the topology is killed. With -o json, " +
+      "prints the numbers instead.",
+    zh: "绘制每个组件的每秒 tuple 数、负载和延迟。虚线标出 worker 退出、rebalance、kill 和错误。UI 守护进程会将这些数据保留一小时，topology 终止后也不例外。指定 -o json 时改为输出数值。",
   },
-  args: [{ name: "<name>", summary: { en: "the topology's name", zh: "topology 的名字" }, completes: "topology" }],
+  args: [{ name: "<name>", summary: { en: "topology name", zh: "topology 名称" }, completes: "topology" }],
   options: [
     {
       flags: "-f, --file <file>",
       summary: {
-        en: "the file to write, ending in .png or .svg; default: NAME.png",
-        zh: "要写的文件，以 .png 或 .svg 结尾；默认：NAME.png",
+        en: "the output file, ending in .png or .svg (default: NAME.png)",
+        zh: "输出文件，以 .png 或 .svg 结尾（默认：NAME.png）",
       },
     },
     {
       flags: "--minutes <count>",
       type: positiveNumber,
-      summary: { en: "only the last minutes; default: 60", zh: "只画最后几分钟；默认：60" },
+      summary: { en: "number of recent minutes to plot (default: 60)", zh: "绘制最近多少分钟的数据（默认：60）" },
     },
     clusterOption,
   ],

@@ -25,7 +25,7 @@ export const workersOption = {
   flags: "-w, --workers <count>",
   type: integer(1, workersMax),
   summary: {
-    en: "the number of workers. Without a cluster, the default for TypeScript is 1, and Java workers share one process",
+    en: "number of workers; without a cluster, TypeScript defaults to 1, and Java workers share one process",
     zh: "worker 的数量；不使用集群时，TypeScript 默认是 1 个，Java 的 worker 都在一个进程里",
   },
 } as const satisfies OptionSpec;
@@ -33,7 +33,7 @@ export const workersOption = {
 export const mainInWorkerOption = {
   flags: "--main-in-worker",
   summary: {
-    en: "run a Java program's main again whenever its worker starts, for its Spring context and static fields; its writes are repeated",
+    en: "rerun a Java program's main in each worker at startup, to set up its Spring context and static fields; any writes are repeated",
     zh: "每次 worker 启动时都再运行一次 Java 程序的 main，以得到它的 Spring 容器和静态字段；main 里的写入也会重做",
   },
 } as const satisfies OptionSpec;
@@ -43,7 +43,7 @@ export const programOptions = [
   {
     flags: "-c, --conf <key=value>",
     summary: {
-      en: "override a key of the topology's conf or of storm.yaml with JSON or a string; repeat it for several keys",
+      en: "override a topology or storm.yaml setting with a JSON or string value (repeatable)",
       zh: "覆盖 topology 或 storm.yaml 的一个配置项，值可以是 JSON 或字符串；可以多次使用",
     },
     repeatable: true,
@@ -121,8 +121,8 @@ export function onlyForJavaError(flag: string, file: string): StormLabError {
   const name = basename(file);
   return refusedOptionError(name, flag, {
     why: {
-      en: `it is only for Java, and ${name} is not a Java topology`,
-      zh: `它只用于 Java，而 ${name} 不是 Java topology`,
+      en: `this option only applies to Java, and ${name} is not a Java topology`,
+      zh: `此选项仅适用于 Java，而 ${name} 不是 Java topology`,
     },
   });
 }

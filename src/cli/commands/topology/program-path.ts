@@ -24,8 +24,8 @@ export async function resolveProgramPath(given: string): Promise<string> {
 function severalTopologiesError(folder: string, files: readonly string[]): StormLabError {
   const names = files.map(quoteTypedArg).join("   ");
   return fileDirectoryError({
-    what: { en: `the folder ${folder} has several topology files`, zh: `文件夹 ${folder} 里有多个 topology 文件` },
+    what: { en: `folder ${folder} contains several topology files`, zh: `文件夹 ${folder} 里有多个 topology 文件` },
     why: { en: "the command needs exactly one", zh: "这条命令只接受其中一个" },
-    hint: { en: `write one of these in place of the folder: ${names}`, zh: `把文件夹换成其中一个：${names}` },
+    hint: { en: `specify one of these files instead of the folder: ${names}`, zh: `请改为指定其中一个文件：${names}` },
   });
 }

@@ -33,8 +33,8 @@ const linesPerTaskMax = 10;
 const jsonEntriesMax = 10_000;
 
 const readWorkerLog = {
-  en: "what the tasks print is on their nodes, in logs/workers-artifacts/TOPOLOGY-ID/PORT/worker.log under Storm's folder",
-  zh: "task 打印的内容在它所在的节点上，位于 Storm 文件夹下的 logs/workers-artifacts/TOPOLOGY-ID/端口/worker.log",
+  en: "task output is on each task's node, in logs/workers-artifacts/TOPOLOGY-ID/PORT/worker.log under the Storm folder",
+  zh: "task 的输出位于其所在节点的 Storm 文件夹下：logs/workers-artifacts/TOPOLOGY-ID/端口/worker.log",
 };
 
 export async function runResults(context: CommandContext, input: CommandInput<typeof resultsCommand>): Promise<void> {
@@ -60,10 +60,10 @@ export async function runResults(context: CommandContext, input: CommandInput<ty
 
 function watchAllError(names: readonly string[]): StormLabError {
   return commandValueError({
-    what: { en: "--all and --watch cannot be used together", zh: "--all 和 --watch 不能一起用" },
+    what: { en: "--all and --watch cannot be used together", zh: "--all 和 --watch 不能同时使用" },
     why: {
-      en: "the workers would copy all their entries again and again",
-      zh: "那样 worker 会一遍又一遍地复制所有条目",
+      en: "the workers would have to copy all their entries on every update",
+      zh: "同时使用会导致 worker 反复复制所有条目",
     },
     hint: suggestCommand(["storm-lab results", ...names.map(quoteTypedArg), "--all"].join(" ")),
   });

@@ -7,26 +7,25 @@ import { clientOptions } from "../shared/storm-conf.ts";
 export const resultsCommand = defineCommand({
   name: "results",
   examples: [
-    ["results word-count", { en: "the results so far", zh: "到目前为止的结果" }],
+    ["results word-count", { en: "show the results so far", zh: "显示当前的结果" }],
     ["results word-count --watch", { en: "update the results as they change", zh: "实时显示结果的变化" }],
-    ["results word-count --all -o json", { en: "every entry, as JSON", zh: "所有条目，供程序使用" }],
+    ["results word-count --all -o json", { en: "print every entry as JSON", zh: "以 JSON 输出所有条目" }],
   ],
   summary: { en: "show what a running topology publishes and prints", zh: "查看正在运行的 topology 发布和打印的内容" },
   description: {
     en:
-      "It shows the values of context.publish as tables or bars, and the last lines that each task has printed, also in Java. " +
-      "It draws what the topology has stored in its states, and in the cluster's Redis and MySQL. " +
-      "With engine: apache-storm it shows only the workers whose files are on this machine.",
+      "Shows the values passed to context.publish as tables or bars, and the last lines printed by each task, " +
+      "including Java tasks. Also shows what the topology has stored in its state and in the cluster's Redis and " +
+      "MySQL. With engine: apache-storm, only workers whose files are on this machine are shown.",
     zh:
-      "context.publish 的值显示为表格或条形图；同时显示每个 task 最近打印的几行，Java 也一样。" +
-      "它还会画出 topology 存在状态里以及集群的 Redis 和 MySQL 里的数据。" +
-      "使用 engine: apache-storm 时，只显示文件在本机上的 worker。",
+      "以表格或条形图显示 context.publish 的值，以及每个 task（包括 Java task）最近输出的几行；还会显示 topology 保存在状态中以及集群的 Redis 和 MySQL 中的数据。使用 " +
+      "engine: apache-storm 时，只显示文件位于本机的 worker。",
   },
   args: [
     {
       name: "[name]",
       summary: {
-        en: "the topology's name. Default: the only one that runs",
+        en: "topology name, optional if only one is running",
         zh: "topology 的名字；只有一个在运行时可以省略",
       },
       completes: "topology",
@@ -44,8 +43,8 @@ export const resultsCommand = defineCommand({
     {
       flags: "--all",
       summary: {
-        en: "every entry, also of large values; not with --watch",
-        zh: "所有条目，很大的值也不例外；不能和 --watch 一起用",
+        en: "show every entry, even for large values; cannot be used with --watch",
+        zh: "显示所有条目，包括很大的值；不能与 --watch 同时使用",
       },
     },
   ],

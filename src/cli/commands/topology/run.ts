@@ -21,28 +21,29 @@ export const runCommand = defineCommand({
     ],
     [
       "run exclamation.ts",
-      { en: "in the DRPC lab: a program that calls its own function", zh: "在 DRPC 实验里：一个调用自己的函数的程序" },
+      {
+        en: "in the DRPC lab: run a program that calls its own function",
+        zh: "在 DRPC 实验里：一个调用自己的函数的程序",
+      },
     ],
-    ["run Ask.java", { en: "a client in Java, such as one for DRPC", zh: "Java 写的客户端，例如 DRPC 的客户端" }],
+    ["run Ask.java", { en: "run a Java client, such as a DRPC client", zh: "运行 Java 客户端，例如 DRPC 客户端" }],
   ],
   summary: {
-    en: "run a program of your own, in TypeScript, JavaScript or Java",
-    zh: "运行你自己的程序，TypeScript、JavaScript 或 Java 都可以",
+    en: "run your own TypeScript, JavaScript or Java program",
+    zh: "运行你编写的 TypeScript、JavaScript 或 Java 程序",
   },
   description: {
     en:
-      "The program gets all arguments after the file, options too. " +
-      "The program may import storm-lab, ZeroMQ's own sockets from storm-lab/zeromq, and node-zookeeper-client from " +
-      "storm-lab/zookeeper, without installing them. " +
-      "A Java source file, folder or jar gets Storm's jars and your cluster's storm.yaml. " +
-      "A topology is run by storm-lab local or storm-lab submit.",
+      "All arguments after the file, including options, are passed to the program. Without installing anything, the " +
+      "program can import storm-lab, ZeroMQ sockets from storm-lab/zeromq, and node-zookeeper-client from " +
+      "storm-lab/zookeeper. A Java source file, folder or jar runs with Storm's jars and your cluster's storm.yaml. To " +
+      "run a topology, use `storm-lab local` or `storm-lab submit`.",
     zh:
-      "写在文件后面的参数都交给程序，选项也一样。" +
-      "程序不用安装就能 import storm-lab，storm-lab/zeromq 里 ZeroMQ 自己的 socket，" +
-      "以及 storm-lab/zookeeper 里的 node-zookeeper-client。" +
-      "Java 源文件、文件夹或 jar 会得到 Storm 的 jar 和你的集群的 storm.yaml。topology 请用 storm-lab local 或 storm-lab submit 运行。",
+      "文件之后的所有参数（包括选项）都会传给程序。程序无需安装依赖即可导入 storm-lab、storm-lab/zeromq 中的 ZeroMQ socket，以及 storm-lab/zookeeper 中的 " +
+      "node-zookeeper-client。Java 源文件、文件夹或 jar 运行时可使用 Storm 的 jar 和集群的 storm.yaml。如需运行 topology，请使用 `storm-lab " +
+      "local` 或 `storm-lab submit`。",
   },
-  args: [{ name: "<file>", summary: { en: "the program", zh: "要运行的程序" }, completes: "file" }],
+  args: [{ name: "<file>", summary: { en: "the program to run", zh: "要运行的程序" }, completes: "file" }],
   takesLine: true,
   run: async (context, { args, rest }) => {
     if (await isJavaProgram(args.file)) return (await import("./run-java.ts")).runJava(context, args.file, rest);

@@ -40,22 +40,22 @@ function describe(progress: SavepointProgress): { readonly step: Text; readonly 
     case "pausing": {
       const components = progress.components.join(", ");
       return {
-        step: { en: "Waiting until the topology is at rest…", zh: "等待 topology 静止…" },
+        step: { en: "Waiting for pending tuples to finish…", zh: "正在等待在途 tuple 处理完成…" },
         detail: { en: components, zh: components },
       };
     }
     case "saving":
       return {
-        step: { en: "The tasks are saving their states…", zh: "task 正在保存状态…" },
+        step: { en: "Saving task state…", zh: "task 正在保存状态…" },
         detail: formatEntries(progress.entries),
       };
     case "loading":
       return {
-        step: { en: "The tasks are loading their states…", zh: "task 正在加载状态…" },
+        step: { en: "Loading task state…", zh: "task 正在加载状态…" },
         detail: formatEntries(progress.entries),
       };
     case "downloading":
-      return { step: { en: "Writing the file…", zh: "正在写文件…" }, detail: formatBytes(progress) };
+      return { step: { en: "Writing the file…", zh: "正在写入文件…" }, detail: formatBytes(progress) };
     case "uploading":
       return { step: { en: "Uploading the savepoint…", zh: "正在上传 savepoint…" }, detail: formatBytes(progress) };
   }

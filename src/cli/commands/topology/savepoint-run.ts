@@ -16,7 +16,7 @@ const takingSavepoints = {
   feature: "typescript",
   purpose: { en: "take a savepoint", zh: "创建 savepoint" },
   hint: {
-    en: "on this cluster, back up the database in which the topology keeps its state",
+    en: "on this cluster, back up the database that holds the topology's state instead",
     zh: "在这个集群上，请自行备份 topology 保存状态所用的数据库",
   },
 } as const;
@@ -48,8 +48,10 @@ export async function runSavepoint(
   const foreign = taken.foreignComponents.join(", ");
   if (foreign !== "") {
     const text = {
-      en: `The savepoint lacks the states of ${foreign}, because they use your own classes. Back up their databases yourself.`,
-      zh: `savepoint 里没有 ${foreign} 的状态，因为它们是你自己的类。请自行备份它们的数据库。`,
+      en:
+        `The savepoint does not include the state of ${foreign}, because it is stored by your own classes. Back up those ` +
+        "databases separately.",
+      zh: `savepoint 不包含 ${foreign} 的状态，因为这些状态使用了自定义类。请自行备份对应的数据库。`,
     };
     warn(context, text[language]);
   }
@@ -65,16 +67,16 @@ function describe(name: string, file: string, { sections, bytes }: TakenSavepoin
   const parts = [...groups].map(([title, own]): Text => {
     const isPosition = own.every(({ kind }) => kind !== "bolt" && kind !== "trident");
     const keys = formatEntries(own.reduce((sum, { entries }) => sum + entries, 0));
-    const content = isPosition ? { en: "its position", zh: "它的位置" } : keys;
+    const content = isPosition ? { en: "source position", zh: "读取位置" } : keys;
     return { en: `  ${title}: ${content.en}`, zh: `  ${title}：${content.zh}` };
   });
   const option = `${isKilled ? "" : "--replace "}--from ${quoteTypedArg(file)}`;
   return [
-    { en: `Saved ${name} in ${file} (${size}).`, zh: `已把 ${name} 保存到 ${file}（${size}）。` },
+    { en: `Saved topology "${name}" to ${file} (${size}).`, zh: `已将 topology“${name}”保存到 ${file}（${size}）。` },
     ...parts,
     isKilled
-      ? { en: `${name} is killed.`, zh: `${name} 已终止。` }
-      : { en: `${name} keeps running.`, zh: `${name} 继续运行。` },
-    { en: `To restore it, add ${option} when you submit it.`, zh: `要恢复它，请在提交时加上 ${option}。` },
+      ? { en: `Topology "${name}" was killed.`, zh: `topology“${name}”已终止。` }
+      : { en: `Topology "${name}" is still running.`, zh: `topology“${name}”仍在运行。` },
+    { en: `To restore it, add ${option} when you submit it.`, zh: `如需恢复，请在提交时加上 ${option}。` },
   ];
 }

@@ -6,14 +6,17 @@ import type { Text } from "../../../platform/i18n/index.ts";
 export const startedManuallyError = defineError({
   code: "SL-WORKER-ALONE",
   meaning: {
-    en: "A worker was started by hand; only storm-lab local can start and control it.",
+    en: "A worker was started manually, but only `storm-lab local` can start and control it.",
     zh: "这个 worker 不能手动启动，只能由 storm-lab local 启动和控制。",
   },
   hint: { en: "storm-lab local FILE --workers 2", zh: "storm-lab local FILE --workers 2" },
   exitCode: exitCodes.usage,
   describe: (parent: string, hint: Text) => ({
-    what: { en: `${parent}-worker was started by hand`, zh: `${parent}-worker 是手工启动的` },
-    why: { en: `only storm-lab ${parent} can start and control it`, zh: `只有 storm-lab ${parent} 能启动和控制它` },
+    what: { en: `\`${parent}-worker\` cannot be started manually`, zh: `\`${parent}-worker\` 不能手动启动` },
+    why: {
+      en: `it can only be started and controlled by \`storm-lab ${parent}\``,
+      zh: `该命令只能由 \`storm-lab ${parent}\` 启动和控制`,
+    },
     hint,
   }),
 });

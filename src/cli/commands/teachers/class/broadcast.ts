@@ -51,9 +51,9 @@ function findStep(
 
 function emptyBroadcastError(): StormLabError {
   return wrongUsageError({
-    what: { en: "class broadcast has nothing to send", zh: "没有要发送的内容" },
+    what: { en: "nothing to broadcast", zh: "没有要发送的内容" },
     why: {
-      en: "it needs a message, --unlock, --fault or --dismiss",
+      en: "specify a message, --unlock, --fault or --dismiss",
       zh: "需要一条消息，或 --unlock、--fault、--dismiss 之一",
     },
     hint: suggestCommand('storm-lab class broadcast "Break until ten"'),

@@ -20,7 +20,10 @@ export async function enterMarks(
   { args, options }: CommandInput<typeof gradeCommand>,
 ): Promise<void> {
   if (args.submissions !== undefined)
-    throw badOptionError("SUBMISSIONS", args.submissions, { en: "omitted with --mark", zh: "省略的，因为用了 --mark" });
+    throw badOptionError("SUBMISSIONS", args.submissions, {
+      en: "omitted when --mark is used",
+      zh: "空（使用 --mark 时不能指定）",
+    });
   const store = await requireServedClass(runtime, options.class);
   const homework = await readHomework(runtime.fs, lab.folder);
   const labPoints = homework && getPoints(homework, { student: "", judgement: null }).max;
@@ -30,7 +33,7 @@ export async function enterMarks(
     const student = findByNumber(store.rows, number);
     if (student === undefined)
       throw badOptionError("--mark", text, {
-        en: `the mark of a student of ${store.name}`,
+        en: `the mark of a student in class "${store.name}"`,
         zh: `${store.name} 的学生的成绩`,
       });
     const version = findByNumber(before, number)?.version ?? getHistory(student, lab.id).versions[0]?.digest ?? null;
@@ -53,7 +56,7 @@ function parseMark(text: string, labPoints: number | null) {
   if (value === "auto") return { number, points: null, maxPoints: 0 };
   if (maxPoints > 0 && Number(value) <= maxPoints) return { number, points: Number(value), maxPoints };
   throw badOptionError("--mark", text, {
-    en: "like 2023001=8/10, with no more points than the maximum",
+    en: "of the form 2023001=8/10, with points no higher than the maximum",
     zh: "2023001=8/10 这样的形式，而且得分不超过满分",
   });
 }

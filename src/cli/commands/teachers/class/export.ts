@@ -30,8 +30,8 @@ export async function runExport(
   const { to, files, anonymous } = input.options;
   if (files !== undefined && anonymous)
     throw badOptionError("--files", files, {
-      en: "omitted with --anonymous, since the work has names in it",
-      zh: "省略的，因为作业里有姓名，无法匿名",
+      en: "omitted with --anonymous, because the students' work contains their names",
+      zh: "空（作业中含有姓名，不能与 --anonymous 同时使用）",
     });
   for (const path of [to, files]) if (path !== undefined) await requireNewFile(path);
   const store = await requireServedClass(runtime, input.options.class);

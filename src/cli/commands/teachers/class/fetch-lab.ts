@@ -30,7 +30,7 @@ export async function runFetch(
   if (offered === 0) throw noLabError();
   if (known === offered) printText(context, `${getClassTranslator(context.globals.language)("hasAllLabs")}\n`);
   if (declined === 0) return;
-  throw canRunWizard(context) ? notConfirmedError() : needsYesError([{ en: "take this lab", zh: "接收这个实验" }]);
+  throw canRunWizard(context) ? notConfirmedError() : needsYesError([{ en: "accept this lab", zh: "接收这个实验" }]);
 }
 
 /** Offers to download each of the teacher's labs that is missing or outdated here. Returns counts for the summary. */
@@ -73,8 +73,11 @@ async function fetchIfAgreed(
 
 function noLabError(): StormLabError {
   return classLabError({
-    what: { en: "the class hands out no lab", zh: "课堂没有分发实验" },
-    why: { en: "your teacher has not added one with class serve --lab", zh: "老师运行 class serve 时没有加 --lab" },
+    what: { en: "the class is not handing out any labs", zh: "课堂没有分发实验" },
+    why: {
+      en: "your teacher has not added one with `class serve --lab`",
+      zh: "老师尚未通过 `class serve --lab` 添加实验",
+    },
     hint: suggestCommand("storm-lab lab list"),
     exitCode: exitCodes.usage,
   });

@@ -29,7 +29,7 @@ export async function runForget(
     if (!(await confirm(context, t("askForget"))))
       throw notConfirmedError(
         suggest(
-          { en: "{0}   saves the results first", zh: "{0}   可以先保存结果" },
+          { en: "run `{0}` to save the results first", zh: "可先运行 `{0}` 保存结果" },
           "storm-lab class export --files term",
         ),
       );
@@ -48,6 +48,6 @@ async function describeClass(runtime: Runtime, folder: string): Promise<Text> {
     return describeStudents([...students, ...removals.map(({ student }) => student)]);
   } catch (error) {
     if (!isStormLabError(error)) throw error;
-    return { en: "its students cannot be read", zh: "无法读取其中的学生" };
+    return { en: "its student list cannot be read", zh: "无法读取学生名单" };
   }
 }

@@ -31,14 +31,14 @@ export async function findSubmissions(
   const folder = args.submissions === undefined ? null : resolve(args.submissions);
   if (folder !== null && options.until !== undefined)
     throw badOptionError("--until", options.until, {
-      en: "omitted for a folder, which has no receipts",
-      zh: "省略的，因为文件夹里没有回执",
+      en: "omitted when grading a folder, which has no receipts",
+      zh: "空（文件夹中没有回执，不能使用此选项）",
     });
   if (folder !== null && options.class === undefined) return { target: null, source: { submissions: folder } };
   if (options.roster !== undefined)
     throw badOptionError("--roster", options.roster, {
-      en: "omitted for a class, which has its own list",
-      zh: "省略的，因为课堂有自己的名单",
+      en: "omitted when grading a class, which has its own roster",
+      zh: "空（课堂已有名单，不能使用此选项）",
     });
   const deadlineMs = options.until === undefined ? undefined : parseDeadline(options.until);
   const store = await requireServedClass(runtime, options.class);
@@ -51,15 +51,15 @@ export async function findSubmissions(
     return { target, source: { submissions: store.folder, handIns } };
   throw wrongUsageError({
     what: {
-      en: `the class ${store.name} has no files to grade for ${lab}`,
-      zh: `课堂 ${store.name} 里没有 ${lab} 的待批改文件`,
+      en: `class "${store.name}" has no files to grade for ${lab}`,
+      zh: `课堂“${store.name}”中没有 ${lab} 的待批改文件`,
     },
     why: {
-      en: "no student has handed in this lab, or none did so in time",
+      en: "no student handed in this lab, or none did so before the deadline",
       zh: "没有学生提交过这个实验，或没有人按时提交",
     },
     hint: {
-      en: "choose another class with --class, or name a folder of submissions",
+      en: "choose another class with --class, or specify a folder of submissions",
       zh: "用 --class 选择另一个课堂，或指定作业所在的文件夹",
     },
   });
@@ -91,7 +91,7 @@ function parseDeadline(text: string): number {
   const untilMs = Date.parse(`${day}T${time}:59.999`);
   if (day !== undefined && !Number.isNaN(untilMs)) return untilMs;
   throw badOptionError("--until", text, {
-    en: "like 2026-03-09 or 2026-03-09T16:00",
+    en: "a date or time such as 2026-03-09 or 2026-03-09T16:00",
     zh: "2026-03-09 或 2026-03-09T16:00 这样的时间",
   });
 }

@@ -48,7 +48,7 @@ export async function runJoin(context: CommandContext, { args, options }: JoinIn
   // Normalize the number, because Chinese input methods may produce full-width digits.
   const number = (options.number ?? (await askFor(context, t("askNumber"), "--number", owner))).normalize("NFKC");
   if (!isStudentNumber(number))
-    throw badOptionError(t("askNumber"), number, { en: "up to 40 digits and letters", zh: "最多 40 个数字或英文字母" });
+    throw badOptionError(t("askNumber"), number, { en: "up to 40 letters and digits", zh: "最多 40 个数字或英文字母" });
   const lookup = await lookUpStudent(computer, address, number);
   const name = lookup.name || (options.name ?? (await askFor(context, t("askName"), "--name")));
   printText(context, `${t("youAre", { who: formatStudent({ ...lookup, name }), class: lookup.className })}\n`);

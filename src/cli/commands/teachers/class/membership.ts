@@ -75,7 +75,7 @@ async function restore(
   const version = matches.at(-1);
   if (version === undefined || matches.some(({ digest }) => digest !== version.digest))
     throw badOptionError("--restore", code, {
-      en: "the code of one receipt from storm-lab class data --versions",
+      en: "a receipt code from `storm-lab class data --versions`",
       zh: "storm-lab class data --versions 列出的一个回执编号",
     });
   const restored = await restoreVersion(member, version, {

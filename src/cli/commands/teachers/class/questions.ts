@@ -12,7 +12,7 @@ import { getClassTranslator } from "./texts.ts";
 
 const pinTriesMax = 3;
 const unanswered = { en: "a question was left unanswered", zh: "有一个问题没有回答" };
-const answerAgain = { en: "run the command again, and answer its questions", zh: "再运行一次，并回答其中的问题" };
+const answerAgain = { en: "run the command again and answer all questions", zh: "请重新运行命令并回答所有问题" };
 
 /**
  * Prompts for a value, with `usual` as the default. If there is neither a terminal nor a default, the error tells the
@@ -77,13 +77,13 @@ export function cancelledError(): StormLabError {
 }
 
 function noAnswerError(why: Text): StormLabError {
-  return confirmError({ what: { en: "nothing was changed", zh: "没有做任何改动" }, why, hint: answerAgain });
+  return confirmError({ what: { en: "nothing was changed", zh: "未做任何更改" }, why, hint: answerAgain });
 }
 
 function missingValueError(source: string): StormLabError {
   return wrongUsageError({
     what: { en: `${source} is missing`, zh: `缺少 ${source}` },
-    why: { en: "without a terminal, storm-lab cannot ask for it", zh: "这里没有终端，storm-lab 无法询问" },
+    why: { en: "storm-lab cannot prompt for it without a terminal", zh: "当前没有终端，无法询问" },
     hint: { en: `run the command in a terminal, or provide ${source}`, zh: `在终端里运行这条命令，或提供 ${source}` },
   });
 }

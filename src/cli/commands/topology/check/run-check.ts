@@ -93,8 +93,8 @@ async function check(
   const { expect, result, key, kills, seeds, exhaustive, seed, tuples } = options;
   if (key !== undefined && result === undefined)
     throw badOptionError("--key", String(key), {
-      en: "a number, together with --result BOLT",
-      zh: "一个数，并且同时给出 --result BOLT",
+      en: "a number, used together with --result BOLT",
+      zh: "数字，且需同时指定 --result BOLT",
     });
   const source = { file, args: rest };
   const lines = options.calls === undefined ? [] : await readLines(runtime, "--calls", options.calls);
@@ -141,7 +141,7 @@ async function readTopicFile(runtime: Runtime, value: string): Promise<[string, 
 /** Reads the non-empty lines of a file. */
 async function readLines({ fs }: Runtime, option: string, path: string): Promise<string[]> {
   const bytes = await readBytesIfExists(fs, resolve(path));
-  if (bytes === null) throw badOptionError(option, path, { en: "a file that exists", zh: "一个存在的文件" });
+  if (bytes === null) throw badOptionError(option, path, { en: "an existing file", zh: "已存在的文件" });
   // The decoder drops the byte order mark that Notepad writes.
   return new TextDecoder()
     .decode(bytes)

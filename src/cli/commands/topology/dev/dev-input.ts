@@ -22,7 +22,7 @@ export function parseCluster(input: DevInput): ConfSource | null {
     if (services.length === 0) return { file: config, cluster: cluster === "" ? undefined : cluster, overrides: conf };
     const command = `storm-lab up --with ${services.join(",")}`;
     throw wrongUsageError({
-      what: { en: "--with and --sql work only without a cluster", zh: "--with 和 --sql 只能在不使用集群时使用" },
+      what: { en: "--with and --sql cannot be used with a cluster", zh: "--with 和 --sql 不能用于集群" },
       why: clusterHasServices,
       hint: suggestCommand(command),
     });
@@ -30,8 +30,8 @@ export function parseCluster(input: DevInput): ConfSource | null {
   if (!replace && !mainInWorker) return null;
   const flag = replace ? "--replace" : "--main-in-worker";
   throw wrongUsageError({
-    what: { en: `${flag} works only on a cluster`, zh: `${flag} 只用于集群` },
-    why: { en: "dev runs the topology without a cluster by default", zh: "dev 默认不使用集群" },
-    hint: { en: `add --cluster, or leave ${flag} out`, zh: `加上 --cluster，或去掉 ${flag}` },
+    what: { en: `${flag} requires a cluster`, zh: `${flag} 只能用于集群` },
+    why: { en: "by default, `dev` runs the topology without a cluster", zh: "dev 默认不使用集群" },
+    hint: { en: `add --cluster, or omit ${flag}`, zh: `加上 --cluster，或去掉 ${flag}` },
   });
 }

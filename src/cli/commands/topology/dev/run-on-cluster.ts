@@ -52,8 +52,8 @@ function rethrowWithDevHint(error: unknown): never {
   throw new StormLabError({
     ...toErrorData(error),
     hint: {
-      en: "press Ctrl-C and add --replace to the same command, which kills the old one; or give the topology another name in its file",
-      zh: "按 Ctrl-C，再在同一条命令后加上 --replace，它会终止旧的；或在文件里给 topology 换个名字",
+      en: "press Ctrl-C and rerun the command with --replace to kill the old topology, or rename the topology in its file",
+      zh: "请按 Ctrl-C，再加上 --replace 重新运行以终止原有的 topology；或在文件中修改 topology 的名称",
     },
   });
 }

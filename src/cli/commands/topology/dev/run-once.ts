@@ -102,8 +102,11 @@ function describeRun(input: DevInput, file: string, isJava: boolean): LocalArgs 
 
 function startedManuallyError(): StormLabError {
   return wrongUsageError({
-    what: { en: "dev-run was started by hand", zh: "dev-run 是手工启动的" },
-    why: { en: "only storm-lab dev can start and control it", zh: "只有 storm-lab dev 能启动和控制它" },
+    what: { en: "`dev-run` cannot be started manually", zh: "`dev-run` 不能手动启动" },
+    why: {
+      en: "it can only be started and controlled by `storm-lab dev`",
+      zh: "该命令只能由 `storm-lab dev` 启动和控制",
+    },
     hint: suggestCommand("storm-lab dev TOPOLOGY.ts"),
   });
 }

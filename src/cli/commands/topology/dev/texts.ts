@@ -4,21 +4,21 @@ import type { CommandContext } from "../../../command.ts";
 
 const texts = {
   watches: {
-    en: "{file} runs again whenever you save. Ctrl-C ends this command.",
-    zh: "每次保存后，{file} 都会重新运行。按 Ctrl-C 结束这条命令。",
+    en: "{file} will run again whenever you save. Press Ctrl-C to exit.",
+    zh: "每次保存后都会重新运行 {file}。按 Ctrl-C 退出。",
   },
   changed: { en: "{files} changed", zh: "{files} 已修改" },
-  ended: { en: "The run has ended. Save a file to run it again.", zh: "本次运行已结束。保存文件即可重新运行。" },
-  failed: { en: "The run has failed. Save a file to run it again.", zh: "本次运行失败。保存文件即可重新运行。" },
+  ended: { en: "The run finished. Save a file to run it again.", zh: "本次运行已结束。保存文件即可重新运行。" },
+  failed: { en: "The run failed. Save a file to run it again.", zh: "本次运行失败。保存文件即可重新运行。" },
   signalled: {
-    en: "{signal} has ended the run. Save a file to run it again.",
+    en: "The run was terminated by {signal}. Save a file to run it again.",
     zh: "{signal} 终止了本次运行。保存文件即可重新运行。",
   },
-  killed: { en: "Killed {name}.", zh: "已终止 {name}。" },
-  noAnswer: { en: "nimbus did not respond within {seconds} s", zh: "nimbus 在 {seconds} 秒内没有应答" },
+  killed: { en: 'Killed topology "{name}".', zh: "已终止 topology“{name}”。" },
+  noAnswer: { en: "nimbus did not respond within {seconds} s", zh: "nimbus 在 {seconds} 秒内未响应" },
   notKilled: {
-    en: "The topology may still run: {reason}. {command}   shows it",
-    zh: "topology 可能还在运行：{reason}。用 {command}   查看",
+    en: "The topology may still be running: {reason}. Run `{command}` to check.",
+    zh: "topology 可能仍在运行：{reason}。可运行 `{command}` 查看。",
   },
 } as const satisfies Catalogue;
 

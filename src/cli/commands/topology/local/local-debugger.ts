@@ -12,7 +12,7 @@ const anyPort = { host: loopbackAddress, port: 0 } as const;
 
 const texts = {
   waiting: { en: "waiting for a debugger at 127.0.0.1:{port}", zh: "正在 127.0.0.1:{port} 等待调试器" },
-  taken: { en: "another program has just taken that port", zh: "那个端口刚刚被别的程序占用了" },
+  taken: { en: "that port was just taken by another program", zh: "该端口刚被其他程序占用" },
   stays: { en: "with a debugger, the run continues until Ctrl-C", zh: "使用调试器时，运行会持续到按 Ctrl-C" },
   oneProcess: { en: "with a debugger, all tasks run in one process", zh: "使用调试器时，所有 task 都在一个进程里运行" },
 } as const;

@@ -140,7 +140,7 @@ function requireSlots(localArgs: LocalArgs): void {
   const workers = countWorkers(localArgs);
   if (workers > localSlots)
     throw badOptionError("--workers", `${workers}`, {
-      en: `at most ${localSlots} for Java without a cluster`,
+      en: `at most ${localSlots} when running Java without a cluster`,
       zh: `不超过 ${localSlots} 的数（不使用集群的 Java）`,
     });
 }

@@ -17,14 +17,14 @@ import type { Screen } from "./screen.ts";
 const texts = {
   uses: { en: "The program uses {titles}.", zh: "程序用到了 {titles}。" },
   offer: {
-    en: "Start {titles} on this machine for this run? Answer no if the program has a server of its own.",
-    zh: "要为这次运行在本机启动 {titles} 吗？如果程序有自己的服务器，请回答否。",
+    en: "Start {titles} on this machine for this run? Answer no if the program uses its own server.",
+    zh: "是否为本次运行在本机启动 {titles}？如果程序使用独立的服务器，请回答否。",
   },
   command: {
-    en: "This command starts {titles} on this machine, and redirects the program's connections:",
-    zh: "下面的命令会在本机启动 {titles}，并把程序引到那里：",
+    en: "This command starts {titles} on this machine and redirects the program's connections:",
+    zh: "以下命令会在本机启动 {titles}，并重定向程序的连接：",
   },
-  nextTime: { en: "Next time, type:", zh: "下次可以直接输入：" },
+  nextTime: { en: "Next time, run:", zh: "下次可以直接输入：" },
 } as const satisfies Catalogue;
 
 export interface ProvisionJob {

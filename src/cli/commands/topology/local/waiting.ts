@@ -7,22 +7,22 @@ import type { Screen } from "./screen.ts";
 
 const texts = {
   waits: {
-    en: "The topology is ready, and waits for records of {topics}. It runs until Ctrl-C.",
-    zh: "topology 已就绪，正在等待 {topics} 里的记录。它会一直运行，直到你按 Ctrl-C。",
+    en: "The topology is ready and waiting for records from {topics}. Press Ctrl-C to stop.",
+    zh: "topology 已就绪，正在等待 {topics} 中的记录。按 Ctrl-C 停止。",
   },
   starting: {
-    en: "! The topology reads {topics}, but open or prepare has not returned in {count|task}. It runs until Ctrl-C.",
-    zh: "! topology 读取 {topics}，但有 {count} 个 task 的 open 或 prepare 还没有返回。它会一直运行，直到你按 Ctrl-C。",
+    en: "! The topology reads from {topics}, but open or prepare has not returned in {count|task}. Press Ctrl-C to stop.",
+    zh: "! topology 读取 {topics}，但有 {count} 个 task 的 open 或 prepare 尚未返回。按 Ctrl-C 停止。",
   },
-  topic: { en: "the topic {names}", zh: "topic {names}" },
-  topics: { en: "the topics {names}", zh: "topic {names}" },
+  topic: { en: "topic {names}", zh: "topic {names}" },
+  topics: { en: "topics {names}", zh: "topic {names}" },
   send: {
-    en: "In another terminal, run this, and type a record on each line:",
+    en: "In another terminal, run this command and type one record per line:",
     zh: "在另一个终端里运行下面的命令，然后每行输入一条记录：",
   },
   held: {
-    en: "The program wants to end its topology now. It waits until Ctrl-C instead; --until idle lets it continue.",
-    zh: "程序现在要结束它的 topology。storm-lab 让它等到你按 Ctrl-C 为止；加上 --until idle 就不再等。",
+    en: "The program tried to stop its topology, but is being held until you press Ctrl-C. Use --until idle to let it continue.",
+    zh: "程序请求停止 topology，但会保持运行直到你按下 Ctrl-C；加上 --until idle 可取消等待。",
   },
 } as const satisfies Catalogue;
 
