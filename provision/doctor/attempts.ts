@@ -17,7 +17,7 @@ export class Attempts {
   async to<T>(subject: string, otherwise: T, work: () => Promise<T>, limitMs = defaultLimitMs): Promise<T> {
     try {
       return await withTimeout(this.#runtime.timers, limitMs, work(), () => {
-        const problem = { en: `timed out after ${limitMs} ms`, zh: `${limitMs} ms 内没有结束` };
+        const problem = { en: `timed out after ${limitMs} ms`, zh: `超时（${limitMs} ms）` };
         this.#missed.push({ subject, problem });
         return otherwise;
       });

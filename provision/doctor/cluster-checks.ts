@@ -127,7 +127,7 @@ function describeLoop(
   const hasComponentFailed = own.some(({ subject }) => "component" in subject);
   const logged = (hasComponentFailed ? undefined : findError("SL-DOCTOR-WORKER-START")) ?? lastError;
   if (logged !== "") return report("SL-DOCTOR-WORKER-LOOP", { slot, count, error: logged }, logFile);
-  const reason = findError("SL-DOCTOR-WORKER-MEMORY") ?? { en: "its log has no error", zh: "它的日志里没有错误" };
+  const reason = findError("SL-DOCTOR-WORKER-MEMORY") ?? { en: "its log shows no error", zh: "日志中没有错误" };
   return report("SL-DOCTOR-WORKER-LOOP", { slot, count, error: reason }, `${logFile}.err`);
 }
 

@@ -85,7 +85,7 @@ export function warning<Code extends DoctorCode>(...parts: FindingArgs<Code>): F
  */
 export function toFinding(problem: Problem, clusterOption: string, where: string): Finding {
   const { code, severity, subject, values } = problem;
-  const fix = describeProblem(problem, clusterOption).next ?? { en: "nothing needs to be done", zh: "不需要处理" };
+  const fix = describeProblem(problem, clusterOption).next ?? { en: "no action is needed", zh: "无需处理" };
   const finding = { code, severity, subject, values, where, fix, safe: null, on: null };
   return problem.symptoms === undefined ? finding : { ...finding, isRootCause: true };
 }

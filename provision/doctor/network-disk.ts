@@ -36,8 +36,8 @@ export async function checkLocalDisk(
     ...clusters.map((name) => `storm-lab up --cluster ${name}`),
   ].join(" && ");
   const fix = {
-    en: `to move to this machine's own disk, run this command, and add its export to ~/.profile:   ${command}`,
-    zh: `要改用本机的本地磁盘，请运行这条命令，并把其中的 export 加到 ~/.profile：   ${command}`,
+    en: `to switch to this machine's local disk, run this command and add its export to ~/.profile: ${command}`,
+    zh: `要改用本机的本地磁盘，请运行以下命令，并将其中的 export 添加到 ~/.profile：${command}`,
   };
   return [warning("SL-DOCTOR-NETWORK-DISK", { home, type }, `df -T ${quoteShellArg(home)}`, fix)];
 }

@@ -202,7 +202,7 @@ const networkCodes = new Set([
  * Throws SL-CONF-REFUSED and SL-CONF-VALUE.
  */
 export function requireOwnKeys({ engine, storm }: ClusterSpec, file: string): void {
-  if (engine === "storm-lab") checkForOwnEngine(checkConf(storm, () => `below storm: in ${file},`));
+  if (engine === "storm-lab") checkForOwnEngine(checkConf(storm, () => `under storm: in ${file},`));
 }
 
 /** Checks the Java of this machine for Apache's programs. Throws SL-DOCTOR-JAVA and SL-DOCTOR-JAVA-OLD. */

@@ -24,12 +24,7 @@ export async function runSystemTrials(runtime: Runtime): Promise<SystemTrials> {
   await using work = await createTemporaryFolder(runtime, "storm-lab-");
   const outcomes: SystemTrials = {};
   const attempt: Attempt = async (name, trial) => {
-    const problem = await withTimeout(
-      runtime.timers,
-      trialMs,
-      trial().catch(getErrorMessage),
-      () => "it took too long",
-    );
+    const problem = await withTimeout(runtime.timers, trialMs, trial().catch(getErrorMessage), () => "timed out");
     outcomes[name] = problem ?? "works";
   };
   await attempt("replace an open file", () => replaceOpenFile(runtime, work.path));
@@ -76,12 +71,12 @@ async function tryDaemon(runtime: Runtime, folder: string, attempt: Attempt): Pr
       child.signal(signal);
       while (processes.isAlive(pid) && processes.isPaused(pid) !== (signal === "SIGSTOP")) await pause(timers, pollMs);
     }
-    return processes.isAlive(pid) ? null : "it has ended";
+    return processes.isAlive(pid) ? null : "it exited";
   });
-  await attempt("end a process in order", async () => {
+  await attempt("stop a process gracefully", async () => {
     child.signal("SIGTERM");
     await child.exited;
-    return (await fs.stat(files.pidFile)) === null ? null : "it has left its pid file";
+    return (await fs.stat(files.pidFile)) === null ? null : "it left its pid file behind";
   });
   child.signal("SIGKILL");
   await child.exited;

@@ -43,15 +43,15 @@ function getComparableType(value: unknown): string | null {
 function notComparableError(field: string): StormLabError {
   return tupleTypeError({
     what: {
-      en: `minBy or maxBy cannot compare two values of the field "${field}"`,
-      zh: `minBy 或 maxBy 无法比较字段 "${field}" 的两个值`,
+      en: `minBy or maxBy cannot compare two values of field "${field}"`,
+      zh: `minBy 或 maxBy 无法比较字段“${field}”的两个值`,
     },
     why: {
-      en: "the values must all be numbers, all strings, all booleans or all dates",
+      en: "the values must be all numbers, all strings, all booleans or all dates",
       zh: "这些值必须全是数字、全是文本、全是布尔值或全是日期",
     },
     hint: {
-      en: "add a field of one such type with each(…), and compare by that field",
+      en: "use each(…) to add a field of one of these types, and compare by that field",
       zh: "用 each(…) 添加一个这种类型的字段，再按它比较",
     },
   });

@@ -62,16 +62,16 @@ export function toInputNames(inputFields: FieldList): readonly string[] {
   if (Array.isArray(names)) return names;
   throw tridentFieldError({
     what: {
-      en: "an operation of a Trident stream has no list of input fields",
-      zh: "Trident stream 的一个操作缺少输入字段的列表",
+      en: "a Trident stream operation is missing its list of input fields",
+      zh: "Trident stream 的某个操作缺少输入字段列表",
     },
     why: {
-      en: "storm-lab always needs that list before the function or aggregator, even where Java may leave it out",
-      zh: "storm-lab 总是需要在函数或 aggregator 之前给出这个列表，即使 Java 里可以省略",
+      en: "storm-lab always requires this list before the function or aggregator, even where it is optional in Java",
+      zh: "storm-lab 要求在函数或 aggregator 之前传入该列表，即使在 Java 中可以省略",
     },
     hint: {
-      en: 'give a list such as ["word"], or [] for no fields: aggregate([], new Count(), ["count"])',
-      zh: '请给出 ["word"] 这样的列表，不需要字段时写 []：aggregate([], new Count(), ["count"])',
+      en: 'pass a list such as ["word"], or [] for no fields: aggregate([], new Count(), ["count"])',
+      zh: '请传入形如 ["word"] 的列表，不需要字段时传入 []：aggregate([], new Count(), ["count"])',
     },
   });
 }
@@ -83,17 +83,17 @@ export function select({ node }: Flow, selected: readonly string[]): Selection {
   const near = findNearest(unknown, [...node.fields], 2);
   throw fieldUnknownError({
     what: {
-      en: `an operation of a Trident stream asks for the field "${unknown}"`,
-      zh: `Trident stream 的一个操作要用字段“${unknown}”`,
+      en: `a Trident stream operation refers to unknown field "${unknown}"`,
+      zh: `Trident stream 的某个操作引用了不存在的字段“${unknown}”`,
     },
     why: {
-      en: `the stream has: ${node.fields.join(", ") || "no fields"}`,
-      zh: `这个 stream 的字段：${node.fields.join(", ") || "无"}`,
+      en: `available fields: ${node.fields.join(", ") || "none"}`,
+      zh: `可用字段：${node.fields.join(", ") || "无"}`,
     },
     hint:
       near === null
-        ? { en: "correct the name of the field", zh: "改正字段名" }
-        : { en: `did you mean ${near}?`, zh: `你是想写 ${near} 吗？` },
+        ? { en: "correct the field name", zh: "请更正字段名" }
+        : { en: `did you mean ${near}?`, zh: `是否应为 ${near}？` },
   });
 }
 
@@ -107,11 +107,11 @@ export function withFields({ node }: Flow, added: readonly string[]): readonly s
 function repeatedFieldError(field: string, fields: readonly string[]): StormLabError {
   return tridentFieldError({
     what: {
-      en: `an operation adds the field "${field}" to a Trident stream that already has it`,
-      zh: `一个操作给 Trident stream 添加字段“${field}”，但它已经有这个字段了`,
+      en: `an operation adds field "${field}" to a Trident stream that already has it`,
+      zh: `某个操作要为 Trident stream 添加字段“${field}”，但该字段已存在`,
     },
-    why: { en: `the stream has: ${fields.join(", ")}`, zh: `这个 stream 的字段：${fields.join(", ")}` },
-    hint: { en: "choose another name, or project the stream first", zh: "换一个名字，或先对 stream 做 project" },
+    why: { en: `existing fields: ${fields.join(", ")}`, zh: `现有字段：${fields.join(", ")}` },
+    hint: { en: "choose another name, or project the stream first", zh: "请改用其他名称，或先对 stream 执行 project" },
   });
 }
 

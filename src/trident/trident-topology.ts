@@ -93,7 +93,7 @@ export class TridentTopology {
     const other = flows.find(({ node }) => node.fields.length !== fields.length)?.node.fields;
     if (other !== undefined)
       throw fieldMismatchError({
-        en: `merge got streams with the fields (${fields.join(", ")}) and (${other.join(", ")})`,
+        en: `merge was given streams with the fields (${fields.join(", ")}) and (${other.join(", ")})`,
         zh: `merge 收到的 stream 的字段分别是（${fields.join(", ")}）和（${other.join(", ")}）`,
       });
     const inputs = flows.map((flow) => select(flow, flow.node.fields));
@@ -186,7 +186,7 @@ function readSides(sides: readonly Joined[], fields: readonly string[]): (JoinSi
   const given = parts.reduce((sum, { rest }) => sum + rest.indexes.length, keyLength);
   if (fields.length === given) return parts;
   throw fieldMismatchError({
-    en: `join makes ${pluralize(given, "field")}, but its output fields are (${fields.join(", ")})`,
+    en: `join produces ${pluralize(given, "field")}, but its output fields are (${fields.join(", ")})`,
     zh: `join 产生 ${given} 个字段，但它的输出字段是（${fields.join(", ")}）`,
   });
 }
@@ -201,21 +201,21 @@ function toBatchSpout<M>(spout: AnySource<M>): ITridentSpout<M> | ITridentSpout<
 const badStreamIdError = defineError({
   code: "SL-TRIDENT-STREAM",
   meaning: {
-    en: "A Trident stream has no valid, unique name. ZooKeeper saves the stream's position under that name.",
-    zh: "Trident stream 没有自己的名字，ZooKeeper 无法用它记住 stream 读到了哪里。",
+    en: "A Trident stream does not have a valid, unique name. The stream's position is saved in ZooKeeper under that name.",
+    zh: "Trident stream 的名称无效或不唯一。stream 的读取位置以该名称保存在 ZooKeeper 中。",
   },
   hint: {
-    en: "give each newStream a different name without / and +",
-    zh: "给每个 newStream 起一个不同的名字，不要含 / 和 +",
+    en: "give each newStream a unique name that does not contain / or +",
+    zh: "请为每个 newStream 指定唯一的名称，且不能包含 / 或 +",
   },
   exitCode: exitCodes.usage,
   describe: (streamId: string) => ({
     what: {
-      en: `the stream id ${JSON.stringify(streamId)} is empty, has a / or +, or is used twice`,
-      zh: `stream id ${JSON.stringify(streamId)} 是空的、含有 / 或 +，或者用了两次`,
+      en: `stream id ${JSON.stringify(streamId)} is empty, contains / or +, or is used twice`,
+      zh: `stream id ${JSON.stringify(streamId)} 为空、含有 / 或 +，或被重复使用`,
     },
     why: {
-      en: "ZooKeeper saves the position of the stream under this id",
+      en: "the stream's position is saved in ZooKeeper under this id",
       zh: "ZooKeeper 用这个 id 保存 stream 的位置",
     },
   }),
@@ -225,8 +225,8 @@ function fieldMismatchError(what: Text): StormLabError {
   return tridentFieldError({
     what,
     why: {
-      en: "merged streams must have the same number of fields; a join names its key once, then all other fields",
-      zh: "合并的 stream 必须有相同数量的字段；join 先把 key 命名一次，再命名其余所有字段",
+      en: "merged streams must have the same number of fields; a join lists its key once, followed by all other fields",
+      zh: "合并的 stream 必须具有相同的字段数；join 的输出字段先列出 key（仅一次），再列出其余所有字段",
     },
     hint: {
       en: "drop fields with project first, or give the join one output name for each field",
@@ -238,16 +238,19 @@ function fieldMismatchError(what: Text): StormLabError {
 const noResultStreamError = defineError({
   code: "SL-TRIDENT-ANSWER",
   meaning: {
-    en: "The stream of a DRPC function has several ends, or none: it is not known which is the answer.",
+    en: "The stream of a DRPC function has several end points or none, so its result is ambiguous.",
     zh: "DRPC 函数的 stream 有多个末端，或没有末端，无法确定哪个是结果。",
   },
-  hint: { en: "merge the ends, or remove those that nobody needs", zh: "合并这些终点，或删掉用不到的" },
+  hint: { en: "merge the end points, or remove the unused ones", zh: "合并这些终点，或删掉用不到的" },
   exitCode: exitCodes.usage,
   describe: (functionName: string, ends: number) => ({
     what: {
-      en: `the stream of the DRPC function "${functionName}" has ${ends} ends`,
+      en: `the stream of DRPC function "${functionName}" has ${ends} end points`,
       zh: `DRPC 函数“${functionName}”的 stream 有 ${ends} 个终点`,
     },
-    why: { en: "it must have one end, which gives the answer to a call", zh: "它必须只有一个终点，由它给出调用的结果" },
+    why: {
+      en: "it must have exactly one end point, which provides the result of the call",
+      zh: "该 stream 必须有且只有一个终点，用于给出调用结果",
+    },
   }),
 });

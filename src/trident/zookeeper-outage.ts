@@ -23,7 +23,7 @@ export async function retryDuringOutage<T>(
     } catch (error) {
       const isOutage = isStormLabError(error) && error.retriable && error.code.startsWith("SL-ZK-");
       if (!isOutage || clock.monotonicMs() >= endMs) throw error;
-      if (!isRetry) log.warn(`Trident begins no batch until ZooKeeper answers: ${error.message}`);
+      if (!isRetry) log.warn(`Trident will not start any batches until ZooKeeper responds: ${error.message}`);
     }
     await pause(timers, retryMs);
   }

@@ -102,10 +102,13 @@ function describeStart(installation: Installation, isSupported: boolean): string
   const { configFile } = installation;
   const apache = `zkServer.sh start ${quoteTypedArg(configFile)}`;
   const own = `storm-lab zookeeper --config ${quoteTypedArg(configFile)}`;
-  const en = `${apache}   starts Apache's server`;
-  const zh = `${apache}   启动 Apache 的服务器`;
+  const en = `run \`${apache}\` to start Apache's server`;
+  const zh = `运行 \`${apache}\` 启动 Apache 的服务器`;
   if (!isSupported) return { en, zh };
-  return { en: `${en}; ${own}   starts storm-lab's server instead`, zh: `${zh}；${own}   改用 storm-lab 的服务器` };
+  return {
+    en: `${en}, or \`${own}\` to start storm-lab's server instead`,
+    zh: `${zh}，或运行 \`${own}\` 改用 storm-lab 的服务器`,
+  };
 }
 
 /** Returns true if there is no sign that this ensemble member is meant to run on this machine. */

@@ -111,13 +111,13 @@ function isCommentedStormYaml(name: string, text: string): boolean {
 const noFileError = defineError({
   code: "SL-DOCTOR-NO-FILE",
   meaning: {
-    en: "The doctor was given a file or a folder, and found no zoo.cfg and no storm.yaml there.",
+    en: "No zoo.cfg or storm.yaml was found at the path passed to `storm-lab doctor`.",
     zh: "doctor 在指定的位置没有找到 zoo.cfg 或 storm.yaml。",
   },
   hint: suggest(
     {
-      en: "give the path of such a file or of its folder; {0}   alone checks this machine and its clusters",
-      zh: "给出这种文件或它所在文件夹的路径；只运行 {0}   则检查本机和它的集群",
+      en: "specify one of these files or its folder, or run `{0}` without arguments to check this machine and its clusters",
+      zh: "请指定此类文件或其所在的文件夹；不带参数运行 `{0}` 可检查本机及其集群",
     },
     "storm-lab doctor",
   ),
@@ -125,13 +125,13 @@ const noFileError = defineError({
   describe: (path: string, kind: string | null) => ({
     what:
       kind === "directory"
-        ? { en: `${path} has no zoo.cfg and no storm.yaml`, zh: `${path} 里没有 zoo.cfg，也没有 storm.yaml` }
+        ? { en: `${path} contains no zoo.cfg or storm.yaml`, zh: `${path} 中未找到 zoo.cfg 或 storm.yaml` }
         : { en: `${path} is not a zoo.cfg or storm.yaml`, zh: `${path} 不是 zoo.cfg 或 storm.yaml` },
     why:
       kind === null
-        ? { en: "there is no such file", zh: "没有这个文件" }
+        ? { en: "the file does not exist", zh: "文件不存在" }
         : {
-            en: "the doctor reads only files with the keys of ZooKeeper or Storm, and cluster.yaml",
+            en: "the doctor reads only cluster.yaml and files that contain ZooKeeper or Storm settings",
             zh: "doctor 只读含有 ZooKeeper 或 Storm 配置项的文件，以及 cluster.yaml",
           },
   }),

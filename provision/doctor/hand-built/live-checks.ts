@@ -33,8 +33,8 @@ export function checkLive(yaml: CheckedYaml, live: LiveFacts): Finding[] {
 /** Advises running the doctor on the machine whose files and logs have the answer. */
 export function suggestDoctorOn(host: string): Text {
   return {
-    en: `run storm-lab doctor on ${host}, where it can read the daemon's files and log`,
-    zh: `在 ${host} 上运行 storm-lab doctor，它会检查这个守护进程的文件和日志`,
+    en: `run \`storm-lab doctor\` on ${host}, where it can read the daemon's files and log`,
+    zh: `请在 ${host} 上运行 \`storm-lab doctor\`，以检查该守护进程的文件和日志`,
   };
 }
 
@@ -42,15 +42,15 @@ function describeSetting({ conf, keys }: CheckedYaml, key: string): Text {
   const value = writeJson(key === "nimbus.host" ? conf.getStrings("nimbus.seeds")[0] : conf.get(key));
   return keys.includes(key)
     ? { en: `${key} is ${value}`, zh: `${key} 是 ${value}` }
-    : { en: `${key} is not set and defaults to ${value}`, zh: `没有设置 ${key}，默认值是 ${value}` };
+    : { en: `${key} is not set and defaults to ${value}`, zh: `未设置 ${key}，默认值为 ${value}` };
 }
 
 function reportWrongServer(yaml: CheckedYaml, key: string, daemon: string, found: PortProbe, right: unknown): Finding {
   const line = `${key}: ${writeJson(right)}`;
   const values = { key, setting: describeSetting(yaml, key), daemon, place: formatHost(found) };
   return error("SL-DOCTOR-WRONG-SERVER", values, yaml.file, {
-    en: `write this line, then restart the daemons that read the file:   ${line}`,
-    zh: `写上这一行，然后重启读取这个文件的守护进程：   ${line}`,
+    en: `add this line, then restart the daemons that read the file: ${line}`,
+    zh: `请添加以下配置，然后重启读取该文件的守护进程：${line}`,
   });
 }
 
@@ -117,7 +117,7 @@ function checkZooKeepers(yaml: CheckedYaml, { zooKeepers, otherZooKeeper: other 
 /** Only one member of the ensemble is known, and a file that lists no other would make Storm depend on that one. */
 function suggestWholeEnsemble(host: string): Text {
   return {
-    en: `set storm.zookeeper.servers to all the hosts in the server.N lines of zoo.cfg on ${host}, then restart Storm's daemons`,
+    en: `set storm.zookeeper.servers to all the hosts in the server.N lines of zoo.cfg on ${host}, then restart the Storm daemons`,
     zh: `把 ${host} 上 zoo.cfg 的各个 server.N 行里的主机都写进 storm.zookeeper.servers，然后重启 Storm 的守护进程`,
   };
 }
@@ -168,8 +168,10 @@ export function reportLostCode({ id, paths }: RegisteredTopology, host: string, 
     .map((path) => `storm-lab zk delete ${quoteTypedArg(path)} --config ${quoteTypedArg(file)}`)
     .join("; ");
   return error("SL-DOCTOR-NIMBUS-FOLDER", { host, folder, topology: id }, paths[0] ?? id, {
-    en: `restore the folder and restart nimbus. If it is gone, run this, restart nimbus, and submit the topology again:   ${command}`,
-    zh: `恢复这个文件夹并重启 nimbus。如果找不回来，就运行下面的命令，重启 nimbus，再重新提交 topology：   ${command}`,
+    en:
+      "restore the folder and restart nimbus. If it cannot be restored, run this command, restart nimbus and resubmit " +
+      `the topology: ${command}`,
+    zh: `请恢复该文件夹并重启 nimbus。如果无法恢复，请运行以下命令，然后重启 nimbus 并重新提交 topology：${command}`,
   });
 }
 
@@ -201,7 +203,7 @@ function checkDrpc(yaml: CheckedYaml, { drpcPorts, otherDrpc, registrations, nim
 export function suggestDrpcServers(host: string): Text {
   const line = `drpc.servers: ${writeJson([host])}`;
   return {
-    en: `put this line into storm.yaml on every machine, restart nimbus, and kill and resubmit the DRPC topologies:   ${line}`,
-    zh: `在每台机器的 storm.yaml 里写上这一行，重启 nimbus，再终止并重新提交 DRPC topology：   ${line}`,
+    en: `add this line to storm.yaml on every machine, restart nimbus, then kill and resubmit the DRPC topologies: ${line}`,
+    zh: `请在每台机器的 storm.yaml 中添加以下配置，重启 nimbus，再终止并重新提交 DRPC topology：${line}`,
   };
 }

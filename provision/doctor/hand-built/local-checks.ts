@@ -47,7 +47,7 @@ export function checkOwnName({ host, isSet, address, isLocal }: OwnName, file: s
   return isLocal ? [] : [error("SL-DOCTOR-LOCAL-HOSTNAME", { source, host, address }, isSet ? file : "/etc/hosts")];
 }
 
-const noError = { en: "its log shows no error", zh: "它的日志里没有错误" };
+const noError = { en: "its log shows no error", zh: "日志中没有错误" };
 
 function describeHolder(holder: string | null): Text {
   if (holder === null) return { en: "another user's process", zh: "其他用户的进程" };
@@ -70,17 +70,20 @@ const knownErrors: readonly (readonly [RegExp, Text])[] = [
   [
     /^unreadable LocalState/,
     {
-      en: "delete the folders supervisor and workers in storm.local.dir, whose files are damaged",
+      en: "delete the damaged supervisor and workers folders in storm.local.dir",
       zh: "删除 storm.local.dir 里的 supervisor 和 workers 文件夹（其中的文件已损坏）",
     },
   ],
   [
     /UnknownHostException|UnresolvedAddress/,
-    { en: "add this name to /etc/hosts with its machine's address", zh: "把这个名字和对应机器的地址加到 /etc/hosts" },
+    { en: "add this name and its machine's address to /etc/hosts", zh: "把这个名字和对应机器的地址加到 /etc/hosts" },
   ],
   [
     /Address already in use|地址已在使用|Could not create ServerSocket/,
-    { en: "stop the program that uses the port, or choose another port", zh: "停止占用这个端口的程序，或者换一个端口" },
+    {
+      en: "stop the program that is using the port, or choose another port",
+      zh: "停止占用这个端口的程序，或者换一个端口",
+    },
   ],
   [
     /KeyNotFoundException/,
@@ -95,7 +98,7 @@ const knownErrors: readonly (readonly [RegExp, Text])[] = [
   ],
   [
     /Permission denied|权限不够|AccessDenied|Unable to create (?:data )?directory|Cannot write to/,
-    { en: "give your user write access to this path", zh: "让你的用户对这个路径有写权限" },
+    { en: "give your user write access to this path", zh: "为当前用户授予该路径的写权限" },
   ],
   [
     /failed to run command|无法运行命令|java: /,
@@ -112,8 +115,8 @@ function reportStopped(installation: Installation, { role, logFile, error: reaso
   if (reason === null) return warning("SL-DOCTOR-NOT-RUNNING", { process }, logFile, start);
   const { en, zh } = knownErrors.find(([pattern]) => pattern.test(reason))?.[1] ?? {
     en: "fix this error",
-    zh: "解决这个错误",
+    zh: "解决该错误",
   };
-  const fix = { en: `${en}, then start it again:   ${start}`, zh: `${zh}，然后重新启动：   ${start}` };
+  const fix = { en: `${en}, then start it again: ${start}`, zh: `${zh}，然后重新启动：${start}` };
   return error("SL-DOCTOR-FAILED", { process, error: reason }, logFile, fix);
 }

@@ -45,8 +45,8 @@ function checkId({ id, host, twinHost }: RegisteredSupervisor): Finding[] {
   const [name = host, other = host] = [host, twinHost].sort();
   return [
     error("SL-DOCTOR-SUPERVISOR-ID", { name, other }, id, {
-      en: "on the copied machine, stop the supervisor, delete the folder supervisor in storm.local.dir, and start it again",
-      zh: "在复制出来的那台机器上停止 supervisor，删除 storm.local.dir 里的 supervisor 文件夹，再重新启动",
+      en: "on the cloned machine, stop the supervisor, delete the supervisor folder in storm.local.dir, and start it again",
+      zh: "请在克隆出的机器上停止 supervisor，删除 storm.local.dir 中的 supervisor 文件夹，然后重新启动",
     }),
   ];
 }

@@ -62,32 +62,32 @@ function detectRole(text: string): ComponentToExamine["role"] {
 
 function noFileError(path: string): StormLabError {
   return fileMissingError({
-    what: { en: `there is no file ${path}`, zh: `没有文件 ${path}` },
-    why: { en: "the path is wrong, or relative to another folder", zh: "路径写错了，或相对路径的起点不对" },
-    hint: { en: "give the path of your spout's or bolt's script", zh: "指定你的 spout 或 bolt 脚本的路径" },
+    what: { en: `file ${path} does not exist`, zh: `文件 ${path} 不存在` },
+    why: { en: "the path is incorrect or relative to a different folder", zh: "路径有误，或相对路径的起点不正确" },
+    hint: { en: "specify the path to your spout or bolt script", zh: "指定你的 spout 或 bolt 脚本的路径" },
   });
 }
 
 const noProgramError = defineError({
   code: "SL-DOCTOR-NO-PROGRAM",
   meaning: {
-    en: "The doctor was given a component's script, and cannot tell which program runs it.",
+    en: "The doctor cannot determine which program runs the component's script.",
     zh: "doctor 无法判断该用哪个程序运行这个组件脚本。",
   },
   hint: {
-    en: "Name it: storm-lab doctor multilang split.py -- python3.",
-    zh: "指定程序：storm-lab doctor multilang split.py -- python3。",
+    en: "Specify the program, as in `storm-lab doctor multilang split.py -- python3`.",
+    zh: "请指定程序，例如 `storm-lab doctor multilang split.py -- python3`。",
   },
   exitCode: exitCodes.usage,
   describe: (file: string, isFolder: boolean) => ({
-    what: { en: `cannot tell which program runs ${file}`, zh: `看不出用哪个程序运行 ${file}` },
+    what: { en: `cannot determine which program runs ${file}`, zh: `无法确定用哪个程序运行 ${file}` },
     why: isFolder
       ? {
-          en: "it is a folder, so the command must name the program and the script in it",
-          zh: "它是文件夹，所以命令里必须写出程序和其中的脚本",
+          en: "it is a folder, so the command must specify both the program and a script in that folder",
+          zh: "该路径是文件夹，因此必须在命令中指定程序和其中的脚本",
         }
       : {
-          en: "its file extension is unknown, and it does not begin with a line such as #!/usr/bin/env python3",
+          en: "its file extension is not recognized, and it does not start with a shebang line such as #!/usr/bin/env python3",
           zh: "无法识别文件的扩展名，第一行也不是 #!/usr/bin/env python3 这样的写法",
         },
     hint: suggestCommand(

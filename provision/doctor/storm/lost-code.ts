@@ -68,12 +68,12 @@ function describeLostBlobs({ cluster, id, topology }: LostTopology, keys: readon
   if (own !== undefined) {
     const create = `storm-lab blobstore create ${quoteTypedArg(own)} -f FILE --cluster ${cluster}`;
     return error("SL-DOCTOR-BLOB-GONE", values, id, {
-      en: `upload your file again:   ${create}`,
-      zh: `请重新上传你的文件：   ${create}`,
+      en: `upload your file again: ${create}`,
+      zh: `请重新上传文件：${create}`,
     });
   }
   return error("SL-DOCTOR-BLOB-GONE", values, id, {
-    en: "submit the topology again: run the same submit command as before, with --replace",
-    zh: "必须重新提交这个 topology：请再运行一次原来的 submit 命令，并加上 --replace",
+    en: "resubmit the topology by running your original submit command with --replace",
+    zh: "请加上 --replace 重新运行原来的 submit 命令，以重新提交该 topology",
   });
 }

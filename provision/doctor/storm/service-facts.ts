@@ -85,7 +85,7 @@ async function gatherZooKeeperFacts(runtime: Runtime, conf: StormConf): Promise<
     hasSession = true;
     return { ...nothing, ...(await queryZooKeeper(runtime, client, root)) };
   };
-  const late = { en: `timed out after ${memoryMs} ms`, zh: `${memoryMs} ms 内没有结束` };
+  const late = { en: `timed out after ${memoryMs} ms`, zh: `超时（${memoryMs} ms）` };
   return withTimeout(runtime.timers, memoryMs, query(), () => fail(late)).catch((error: unknown) =>
     isStormLabError(error, "SL-ZK-NO-AUTH") ? { ...nothing, state: "refused" } : fail(toErrorText(error).what),
   );

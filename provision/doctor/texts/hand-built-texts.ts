@@ -4,7 +4,7 @@ import type { DoctorText } from "./doctor-text.ts";
 export const handBuiltTexts = {
   "SL-DOCTOR-PORT-BLOCKED": {
     what: {
-      en: "a firewall blocks connections from this machine to {host} (port {ports})",
+      en: "a firewall is blocking connections from this machine to {host} (port {ports})",
       zh: "防火墙拦截了本机到 {host} 的连接（端口 {ports}）",
     },
     why: {
@@ -12,66 +12,66 @@ export const handBuiltTexts = {
       zh: "那台机器的其他端口有响应，但这些连接既没有被接受，也没有被拒绝",
     },
     hint: {
-      en: "open each port on that machine; with firewalld:   firewall-cmd --permanent --add-port=PORT/tcp; firewall-cmd --reload",
-      zh: "在那台机器上逐个开放这些端口；firewalld 的命令：   firewall-cmd --permanent --add-port=PORT/tcp; firewall-cmd --reload",
+      en: "open each port on that machine; with firewalld, run: firewall-cmd --permanent --add-port=PORT/tcp; firewall-cmd --reload",
+      zh: "请在该机器上逐个开放这些端口；使用 firewalld 时运行：firewall-cmd --permanent --add-port=PORT/tcp; firewall-cmd --reload",
     },
   },
   "SL-DOCTOR-INBOUND": {
     what: {
-      en: "a firewall on this machine cannot be seen from here; to check for one, run the doctor on {host} too",
-      zh: "在本机上看不出本机的防火墙是否拦截了连接；请再到 {host} 上运行一次 doctor",
+      en: "a firewall on this machine cannot be detected locally; to check for one, also run the doctor on {host}",
+      zh: "无法在本机检测本机的防火墙；请再到 {host} 上运行一次 doctor",
     },
-    why: { en: "firewalls let a machine's connections to itself through", zh: "防火墙不拦截本机连向自己的连接" },
+    why: { en: "firewalls do not block a machine's connections to itself", zh: "防火墙不拦截本机连向自己的连接" },
     hint: {
-      en: "run this on another machine of the cluster:   storm-lab doctor",
-      zh: "在集群的另一台机器上运行：   storm-lab doctor",
+      en: "run `storm-lab doctor` on another machine in the cluster",
+      zh: "请在集群的另一台机器上运行 `storm-lab doctor`",
     },
   },
   "SL-DOCTOR-FIREWALLD": {
     what: {
-      en: "firewalld is running on this machine, and blocks port {ports} unless you have opened them",
-      zh: "本机正在运行 firewalld；除非你已经开放，否则它会拦截端口 {ports}",
+      en: "firewalld is running on this machine and blocks port {ports} unless you have allowed access",
+      zh: "本机正在运行 firewalld；如未手动开放，端口 {ports} 会被拦截",
     },
     why: {
-      en: "by default it lets only SSH in. Whether it blocks the cluster can only be seen from another machine",
-      zh: "它默认只放行 SSH。它是否真的拦截了集群的连接，只能从别的机器上看出来",
+      en: "by default, firewalld allows only SSH. Whether it blocks the cluster can be checked only from another machine",
+      zh: "firewalld 默认只放行 SSH。集群的连接是否被拦截，只能从其他机器上检测",
     },
     hint: {
-      en: "run this on another machine of the cluster:   storm-lab doctor",
-      zh: "在集群的另一台机器上运行：   storm-lab doctor",
+      en: "run `storm-lab doctor` on another machine in the cluster",
+      zh: "请在集群的另一台机器上运行 `storm-lab doctor`",
     },
   },
   "SL-DOCTOR-NO-RESPONSE": {
     what: {
-      en: "{host} does not respond on any port that was tried, including SSH",
+      en: "{host} is not responding on any port that was tried, including SSH",
       zh: "{host} 在尝试过的所有端口上都没有响应，包括 SSH",
     },
     why: {
-      en: "the machine is off, has another address now, or is behind a firewall that blocks everything",
-      zh: "那台机器没有开机、换了地址，或者防火墙拦截了所有连接",
+      en: "the machine is off, has a new address, or is behind a firewall that blocks everything",
+      zh: "该机器未开机、地址已变更，或防火墙拦截了所有连接",
     },
     hint: {
-      en: "run `ip address` on that machine, and compare its address with /etc/hosts and the configuration here",
-      zh: "在那台机器上运行 ip address，再和本机 /etc/hosts 及配置文件里的地址对照",
+      en: "run `ip address` on that machine and compare the result with /etc/hosts and the configuration on this machine",
+      zh: "请在该机器上运行 `ip address`，并与本机 /etc/hosts 及配置文件中的地址核对",
     },
   },
   "SL-DOCTOR-PORT-TAKEN": {
-    what: { en: "port {port} ({key}) is already used by {holder}", zh: "端口 {port}（{key}）已被{holder}占用" },
+    what: { en: "port {port} ({key}) is already in use by {holder}", zh: "端口 {port}（{key}）已被{holder}占用" },
     why: { en: "only one program can listen on a port", zh: "一个端口只能由一个程序监听" },
-    hint: { en: "stop that program, or set the key to another port", zh: "停止那个程序，或者把这个配置项改成别的端口" },
+    hint: { en: "stop that program, or set the key to a different port", zh: "请停止该程序，或将该配置项改为其他端口" },
   },
   "SL-DOCTOR-FOLDER-DENIED": {
     what: {
-      en: "your user cannot write to {blocker}, which {key} needs",
-      zh: "你的用户不能写入 {blocker}，而 {key} 要用到它",
+      en: "you do not have write access to {blocker}, which {key} requires",
+      zh: "当前用户无权写入 {blocker}，而 {key} 需要使用该位置",
     },
     why: {
       en: "the folder is read-only or belongs to another user, so a daemon that you start cannot store its files",
       zh: "这个文件夹是只读的或属于其他用户，你启动的守护进程无法在里面保存文件",
     },
     hint: {
-      en: "as root, give the configured folder to your user with chown -R, after creating it if necessary; or choose another folder",
-      zh: "用 root 执行 chown -R，把配置的文件夹交给你的用户（不存在就先创建）；或者换一个文件夹",
+      en: "as root, create the configured folder if necessary and make yourself its owner with `chown -R`, or choose another folder",
+      zh: "请以 root 身份用 `chown -R` 将配置的文件夹的所有者改为当前用户（不存在则先创建），或改用其他文件夹",
     },
   },
   "SL-DOCTOR-LAUNCHER": {
@@ -80,7 +80,7 @@ export const handBuiltTexts = {
       zh: "{folder} 里的脚本需要 {program}，但没有找到",
     },
     why: {
-      en: "the program is not installed, or PATH or JAVA_HOME does not lead to it",
+      en: "the program is not installed, or PATH or JAVA_HOME does not point to it",
       zh: "这个程序没有安装，或者 PATH、JAVA_HOME 没有指向它",
     },
     hint: {
@@ -89,44 +89,47 @@ export const handBuiltTexts = {
     },
   },
   "SL-DOCTOR-FAILED": {
-    what: { en: "{process} on this machine has failed: {error}", zh: "本机的 {process} 出错停止了：{error}" },
-    why: { en: "the log of its last run ends with this error", zh: "它最近一次运行的日志以这个错误结尾" },
+    what: { en: "{process} failed on this machine: {error}", zh: "本机的 {process} 因错误而退出：{error}" },
+    why: { en: "the log of its last run ends with this error", zh: "最近一次运行的日志以该错误结尾" },
     hint: { en: "fix the error, then start the daemon again", zh: "解决这个错误，然后重新启动守护进程" },
   },
   "SL-DOCTOR-NOT-RUNNING": {
     what: {
-      en: "{process} has run on this machine, but is not running now",
+      en: "{process} ran on this machine before but is not running now",
       zh: "{process} 曾在本机运行，但现在没有运行",
     },
     why: {
-      en: "its log does not end with an error, as after a kill, a closed terminal or a reboot",
-      zh: "它的日志结尾没有错误；被杀掉、终端被关闭或机器重启之后都是这样",
+      en: "its log does not end with an error, which suggests that it was killed, its terminal was closed or the machine was rebooted",
+      zh: "日志末尾没有错误，通常是进程被杀掉、终端被关闭或机器重启所致",
     },
-    hint: { en: "start it again, if it is meant to run here", zh: "如果它应该在本机运行，请重新启动它" },
+    hint: { en: "start it again if it should be running on this machine", zh: "如果它应该在本机运行，请重新启动它" },
   },
   "SL-DOCTOR-WORKER-EXITS": {
     what: {
-      en: "the worker of {topology} on port {port} has exited {count|time} recently: {error}",
-      zh: "{topology} 在端口 {port} 上的 worker 最近退出了 {count} 次：{error}",
+      en: 'the worker for topology "{topology}" on port {port} has exited {count|time} recently: {error}',
+      zh: "topology“{topology}”在端口 {port} 上的 worker 最近退出了 {count} 次：{error}",
     },
     why: {
-      en: "the supervisor's log shows these exits; it restarts the worker each time",
+      en: "the supervisor logged these exits and restarted the worker each time",
       zh: "supervisor 的日志里记录了这些退出；它每次都会重新启动 worker",
     },
     hint: {
-      en: "fix this error. If that changes storm.yaml, such as Java's options in worker.childopts, restart the supervisor",
+      en: "fix this error. If the fix changes storm.yaml, such as the Java options in worker.childopts, restart the supervisor",
       zh: "解决这个错误。如果为此修改了 storm.yaml（例如 worker.childopts 里的 Java 选项），还要重启 supervisor",
     },
   },
   "SL-DOCTOR-STARTING": {
-    what: { en: "not all workers of {topology} have started yet", zh: "{topology} 还有 worker 没有启动" },
+    what: {
+      en: 'some workers of topology "{topology}" have not started yet',
+      zh: "topology“{topology}”还有 worker 未启动",
+    },
     why: {
-      en: "workers take a few seconds to start; if one fails to start, nimbus needs two minutes to notice",
+      en: "workers take a few seconds to start; if one fails to start, nimbus takes two minutes to notice",
       zh: "启动需要几秒钟；如果 worker 启动失败，nimbus 要两分钟后才会发现",
     },
     hint: {
-      en: "if this lasts, run this on the supervisors' machines:   storm-lab doctor",
-      zh: "如果一直这样，请在各 supervisor 的机器上运行：   storm-lab doctor",
+      en: "if this persists, run `storm-lab doctor` on the supervisor machines",
+      zh: "如果问题持续存在，请在各 supervisor 所在的机器上运行 `storm-lab doctor`",
     },
   },
   "SL-DOCTOR-FILE-CHANGED": {
@@ -135,7 +138,7 @@ export const handBuiltTexts = {
       zh: "{file} 在这些守护进程启动之后被修改过：{daemons}",
     },
     why: {
-      en: "a daemon reads its configuration only when it starts, so it still uses the old one",
+      en: "daemons read their configuration only at startup, so they are still using the old one",
       zh: "守护进程只在启动时读取配置，所以它用的还是旧配置",
     },
     hint: { en: "restart these daemons once the file is correct", zh: "确认文件无误后，重启这些守护进程" },
@@ -157,23 +160,23 @@ export const handBuiltTexts = {
       zh: "这里的 {key} 是 {own}，但 {host} 上的 nimbus 用的是 {other}",
     },
     why: {
-      en: "daemons find each other only if they use the same ZooKeeper and the same root in it",
+      en: "daemons can find each other only if they use the same ZooKeeper and the same root path",
       zh: "守护进程必须使用同一个 ZooKeeper 和同一个根路径，才能找到彼此",
     },
     hint: {
-      en: "use the same value on every machine, then restart the daemons whose file has changed",
+      en: "use the same value on every machine, then restart the daemons whose file you changed",
       zh: "在每台机器上使用相同的值，然后重启改过文件的守护进程",
     },
   },
   "SL-DOCTOR-NIMBUS-ABSENT": {
-    what: { en: "no nimbus is running at the seed {place}", zh: "seed {place} 上没有运行 nimbus" },
+    what: { en: "nimbus is not running at seed {place}", zh: "seed {place} 上没有运行 nimbus" },
     why: {
-      en: "the connection is refused, and no nimbus with this address is registered in ZooKeeper",
+      en: "the connection was refused, and no nimbus with this address is registered in ZooKeeper",
       zh: "连接被拒绝，ZooKeeper 里也没有这个地址的 nimbus",
     },
     hint: {
-      en: "start it with storm nimbus; if nimbus belongs on another machine, correct nimbus.seeds",
-      zh: "用 storm nimbus 启动它；如果 nimbus 应该在别的机器上，请改正 nimbus.seeds",
+      en: "start it with `storm nimbus`; if nimbus should run on another machine, correct nimbus.seeds",
+      zh: "请运行 `storm nimbus` 启动；如果 nimbus 应在其他机器上运行，请更正 nimbus.seeds",
     },
   },
   "SL-DOCTOR-NIMBUS-REFUSES": {
@@ -182,46 +185,47 @@ export const handBuiltTexts = {
       zh: "nimbus 已在 ZooKeeper 里注册，但到 {place} 的连接被拒绝",
     },
     why: {
-      en: "nimbus has started or exited in the last few seconds, a firewall rejects the port, or the name leads to another machine",
+      en: `nimbus started or exited in the last few seconds, a firewall is rejecting the port, or the name resolves to a \
+different machine`,
       zh: "nimbus 几秒前刚启动或刚退出，或者防火墙拒绝了这个端口，或者这个名字指向了别的机器",
     },
     hint: {
-      en: "check again in 30 seconds; if nothing changes, check /etc/hosts here and the firewall there",
-      zh: "30 秒后再检查一次；如果还是这样，请检查本机的 /etc/hosts 和那台机器的防火墙",
+      en: "check again in 30 seconds; if nothing changes, check /etc/hosts on this machine and the firewall on that one",
+      zh: "请在 30 秒后重新检查；如果问题仍然存在，请检查本机的 /etc/hosts 和该机器的防火墙",
     },
   },
   "SL-DOCTOR-NIMBUS-FOLDER": {
     what: {
-      en: "nimbus on {host} cannot work, because the code of {topology} is missing from its storm.local.dir ({folder})",
-      zh: "{host} 上的 nimbus 无法工作，因为它的 storm.local.dir（{folder}）里没有 {topology} 的代码",
+      en: 'nimbus on {host} cannot operate because the code for topology "{topology}" is missing from its storm.local.dir ({folder})',
+      zh: "{host} 上的 nimbus 无法工作，因为其 storm.local.dir（{folder}）中缺少 topology“{topology}”的代码",
     },
     why: {
       en: "ZooKeeper still lists the topology, but the folder was emptied or changed, or nimbus has moved to another machine",
       zh: "ZooKeeper 里还有这个 topology，但这个文件夹被清空或更换了，或者 nimbus 换了机器",
     },
     hint: {
-      en: "restore the folder, or delete the topology's znodes; then restart nimbus",
+      en: "restore the folder or delete the topology's znodes, then restart nimbus",
       zh: "恢复这个文件夹，或者删除这个 topology 的 znode；然后重启 nimbus",
     },
   },
   "SL-DOCTOR-DRPC-UNSET": {
     what: { en: "drpc.servers is not set in {file}", zh: "{file} 里没有设置 drpc.servers" },
     why: {
-      en: "workers learn from this key where to fetch DRPC calls; unless the topology sets it, its DRPC spout fails",
-      zh: "worker 靠这个配置项知道到哪里获取 DRPC 调用；除非 topology 自己设置了它，否则 DRPC spout 会出错",
+      en: "workers use this key to find the DRPC servers; unless the topology sets it, its DRPC spout fails",
+      zh: "worker 通过该配置项查找 DRPC 服务器；除非 topology 自行设置，否则 DRPC spout 会出错",
     },
     hint: {
-      en: "list the DRPC servers in drpc.servers on every machine, restart nimbus, and kill and resubmit the DRPC topologies",
+      en: "list the DRPC servers in drpc.servers on every machine, restart nimbus, then kill and resubmit the DRPC topologies",
       zh: "在每台机器的 drpc.servers 里列出 DRPC 服务器，重启 nimbus，再终止并重新提交 DRPC topology",
     },
   },
   "SL-DOCTOR-REGISTERED-NAME": {
     what: {
-      en: "a {daemon} has registered under the name {host}, which this machine cannot resolve",
-      zh: "有一个 {daemon} 注册的名字是 {host}，但本机无法解析这个名字",
+      en: "a {daemon} is registered as {host}, which this machine cannot resolve",
+      zh: "某个 {daemon} 注册的主机名为 {host}，但本机无法解析",
     },
     why: {
-      en: "clients and workers connect to the name that a daemon has registered, even if storm.yaml has its address",
+      en: "clients and workers connect to the name that a daemon registered, even if storm.yaml contains its address",
       zh: "即使 storm.yaml 里写的是地址，客户端和 worker 连接的仍是守护进程注册的名字",
     },
     hint: {
@@ -231,15 +235,16 @@ export const handBuiltTexts = {
   },
   "SL-DOCTOR-REGISTERED-LOOPBACK": {
     what: {
-      en: "a {daemon} has registered under the name {host}, so other machines cannot reach it",
-      zh: "有一个 {daemon} 注册的名字是 {host}，其他机器因此连不上它",
+      en: "a {daemon} is registered as {host}, so other machines cannot reach it",
+      zh: "某个 {daemon} 注册的主机名为 {host}，其他机器因此无法连接",
     },
     why: {
-      en: "its machine has this host name, has its own name in the 127.0.0.1 line of /etc/hosts, or sets storm.local.hostname to it",
-      zh: "那台机器的主机名就是它，或者 /etc/hosts 把主机名写在了 127.0.0.1 那一行，或者 storm.local.hostname 设成了它",
+      en: `its machine uses this host name, lists its own name on the 127.0.0.1 line of /etc/hosts, or sets \
+storm.local.hostname to this name`,
+      zh: "该机器使用了此主机名，或 /etc/hosts 将其主机名写在了 127.0.0.1 所在的行，或 storm.local.hostname 设为了此名称",
     },
     hint: {
-      en: "on that machine, correct /etc/hosts or set storm.local.hostname to its network name; then restart the daemon",
+      en: "on that machine, correct /etc/hosts or set storm.local.hostname to its network name, then restart the daemon",
       zh: "在那台机器上改正 /etc/hosts，或把 storm.local.hostname 设为它在网络里的名字；然后重启守护进程",
     },
   },
@@ -253,8 +258,8 @@ export const handBuiltTexts = {
       zh: "复制出来的机器沿用了原来的主机名或 storm.local.hostname；或者某个 supervisor 在 30 秒内刚换了 id",
     },
     hint: {
-      en: "give each machine its own host name and storm.local.hostname, then restart its supervisor",
-      zh: "给每台机器设置自己的主机名和 storm.local.hostname，然后重启它的 supervisor",
+      en: "give each machine a unique host name and storm.local.hostname, then restart its supervisor",
+      zh: "请为每台机器设置唯一的主机名和 storm.local.hostname，然后重启其 supervisor",
     },
   },
   "SL-DOCTOR-LOCAL-HOSTNAME": {
@@ -267,7 +272,7 @@ export const handBuiltTexts = {
       zh: "本机的守护进程会用这个名字注册，客户端和 worker 就会连到那个地址去",
     },
     hint: {
-      en: "unless the address is forwarded here, correct the name or /etc/hosts; then restart the daemons",
+      en: "unless the address is forwarded to this machine, correct the name or /etc/hosts, then restart the daemons",
       zh: "除非这个地址会转发到本机，否则请改正这个名字或 /etc/hosts；然后重启守护进程",
     },
   },
@@ -278,8 +283,8 @@ export const handBuiltTexts = {
       zh: "没有 supervisor 就没有 slot，topology 也就分不到 worker",
     },
     hint: {
-      en: "run storm supervisor on the worker machines; if you already have, run storm-lab doctor there",
-      zh: "在工作节点上运行 storm supervisor；如果已经运行过，请在那里运行 storm-lab doctor",
+      en: "run `storm supervisor` on the worker machines; if you already have, run `storm-lab doctor` there",
+      zh: "请在工作节点上运行 `storm supervisor`；如果已经运行，请在这些节点上运行 `storm-lab doctor`",
     },
   },
   "SL-DOCTOR-VERSIONS": {
@@ -288,8 +293,8 @@ export const handBuiltTexts = {
       zh: "{host} 上的 supervisor 是 Storm {own}，而 nimbus 是 Storm {version}",
     },
     why: {
-      en: "different versions of Storm may not understand each other's data",
-      zh: "不同版本的 Storm 可能读不懂彼此的数据",
+      en: "different versions of Storm may use incompatible data formats",
+      zh: "不同版本的 Storm 的数据格式可能不兼容",
     },
     hint: { en: "install the same version on every machine", zh: "在每台机器上安装相同的版本" },
   },
@@ -299,26 +304,27 @@ export const handBuiltTexts = {
       zh: "{file} 里写的是 {found}，但 server.{found} 是另一台机器（{host}）；本机是 server.{id}",
     },
     why: {
-      en: "each machine needs the number of its own server.N line, and a cloned machine starts with its original's",
-      zh: "每台机器都要写自己那一行 server.N 的编号，而克隆出来的机器带着原机器的编号",
+      en: "each machine needs the number from its own server.N line, but a cloned machine inherits the original's number",
+      zh: "每台机器必须使用其对应的 server.N 行的编号，而克隆出的机器沿用了原机器的编号",
     },
     hint: {
-      en: "write this machine's number into the file, then restart ZooKeeper",
+      en: "write this machine's number to the file, then restart ZooKeeper",
       zh: "把本机的编号写进这个文件，然后重启 ZooKeeper",
     },
   },
   "SL-DOCTOR-ZK-ADDRESS": {
     what: {
-      en: "myid says that this is server.{id}, but {host} is not an address of this machine",
+      en: "myid identifies this machine as server.{id}, but {host} is not one of its addresses",
       zh: "myid 表明本机是 server.{id}，但 {host} 不是本机的地址",
     },
     why: {
-      en: "a server listens for the others at the address in its own line, and cannot do so at a foreign address",
-      zh: "服务器要在自己那一行的地址上等待其他服务器连接，而它无法监听不属于本机的地址",
+      en: "a server listens for its peers at the address in its own server.N line, and it cannot listen on another machine's address",
+      zh: "服务器在其 server.N 行指定的地址上等待其他服务器连接，但无法监听不属于本机的地址",
     },
     hint: {
-      en: "compare `ip address` with /etc/hosts and zoo.cfg; behind NAT, set quorumListenOnAllIPs=true. Then restart ZooKeeper",
-      zh: "用 ip address 对照 /etc/hosts 和 zoo.cfg；如果在 NAT 后面，请设置 quorumListenOnAllIPs=true。然后重启 ZooKeeper",
+      en: `compare the output of \`ip address\` with /etc/hosts and zoo.cfg; behind NAT, set quorumListenOnAllIPs=true. \
+Then restart ZooKeeper`,
+      zh: "请将 `ip address` 的输出与 /etc/hosts 和 zoo.cfg 核对；如果位于 NAT 之后，请设置 quorumListenOnAllIPs=true。然后重启 ZooKeeper",
     },
   },
   "SL-DOCTOR-ZK-STANDALONE": {
@@ -327,17 +333,17 @@ export const handBuiltTexts = {
       zh: "{host} 上的 ZooKeeper 以单机模式运行，没有加入集群",
     },
     why: {
-      en: "it was started without the server.N lines, so it keeps data of its own that the other servers never see",
-      zh: "它启动时没有读到 server.N 这些行，所以单独保存一份数据，其他服务器看不到",
+      en: "it was started without the server.N lines, so it keeps separate data that the other servers never see",
+      zh: "该服务器启动时没有 server.N 配置，因此单独保存数据，不与其他服务器同步",
     },
     hint: {
-      en: "put the same server.N lines into zoo.cfg on every machine, then restart that server",
+      en: "put the same server.N lines in zoo.cfg on every machine, then restart that server",
       zh: "在每台机器的 zoo.cfg 里写上相同的 server.N 行，然后重启那台服务器",
     },
   },
   "SL-DOCTOR-ZK-MISMATCH": {
     what: {
-      en: "this zoo.cfg has {listed}, but ZooKeeper on {host} is running as {running}",
+      en: "this zoo.cfg lists {listed}, but ZooKeeper on {host} is running as {running}",
       zh: "这个 zoo.cfg 写的是 {listed}，但 {host} 上的 ZooKeeper 实际是 {running}",
     },
     why: {
@@ -345,30 +351,33 @@ export const handBuiltTexts = {
       zh: "各台机器的 server.N 行不一致，或者那台机器的 myid 不对",
     },
     hint: {
-      en: "use the same server.N lines everywhere, check each myid, and restart the servers that you have changed",
+      en: "use the same server.N lines everywhere, check each myid, and restart the servers that you changed",
       zh: "让所有机器使用相同的 server.N 行，检查每个 myid，再重启改动过的服务器",
     },
   },
   "SL-DOCTOR-ZK-PID-FILE": {
-    what: { en: "{file} names process {pid}, which is not ZooKeeper", zh: "{file} 里记录的进程 {pid} 不是 ZooKeeper" },
+    what: {
+      en: "{file} refers to process {pid}, which is not ZooKeeper",
+      zh: "{file} 里记录的进程 {pid} 不是 ZooKeeper",
+    },
     why: {
-      en: 'the file is left over from a reboot or a clone, so zkServer.sh says "already running" and starts nothing',
+      en: 'the file is left over from a reboot or a clone, so zkServer.sh reports "already running" and does not start the server',
       zh: "这个文件是重启或克隆之前留下的，zkServer.sh 因此提示 already running，却不会启动服务器",
     },
     hint: { en: "delete the file, then start ZooKeeper", zh: "删除这个文件，然后启动 ZooKeeper" },
   },
   "SL-DOCTOR-ZK-ELECTION": {
     what: {
-      en: "ZooKeeper on {host} is running, but refuses connections to the election port {port} of server.{id}",
+      en: "ZooKeeper on {host} is running but refuses connections to election port {port} of server.{id}",
       zh: "{host} 上的 ZooKeeper 正在运行，但 server.{id} 的选举端口 {port} 拒绝连接",
     },
     why: {
-      en: "its myid or /etc/hosts makes it listen elsewhere, the server.N lines differ, or a firewall rejects the port",
-      zh: "它的 myid 或 /etc/hosts 使它监听在别处，或者各机器的 server.N 行不一致，或者防火墙拒绝了这个端口",
+      en: "its myid or /etc/hosts makes it listen on another address, the server.N lines differ, or a firewall is rejecting the port",
+      zh: "myid 或 /etc/hosts 导致其监听了其他地址，或各机器的 server.N 行不一致，或防火墙拒绝了该端口",
     },
     hint: {
-      en: "to tell these causes apart, run this on that machine:   storm-lab doctor",
-      zh: "要确定是哪一种原因，请在那台机器上运行：   storm-lab doctor",
+      en: "to find out which, run `storm-lab doctor` on that machine",
+      zh: "要确定具体原因，请在该机器上运行 `storm-lab doctor`",
     },
   },
 } as const satisfies Readonly<Record<string, DoctorText>>;

@@ -49,8 +49,8 @@ function checkMachineId({ config, myid, machineId = null }: ConfiguredServer): F
   const write = formatWriteCommand(String(machineId), file);
   return [
     error("SL-DOCTOR-MYID-CLONED", { file, found: claimed.id, host: claimed.host, id: machineId }, file, {
-      en: `run this, then restart ZooKeeper:   ${write}`,
-      zh: `运行这条命令，然后重启 ZooKeeper：   ${write}`,
+      en: `run this command, then restart ZooKeeper: ${write}`,
+      zh: `请运行以下命令，然后重启 ZooKeeper：${write}`,
     }),
   ];
 }

@@ -45,8 +45,8 @@ export function describeRefusal(refusal: Refusal): Text {
   const { cluster, address } = refusal;
   const command = formatAllowCommand(refusal);
   return {
-    en: `The cluster ${cluster} does not allow the address ${address}. To let you in, its owner types: ${command}`,
-    zh: `集群 ${cluster} 不允许地址 ${address} 连接。要让你连接，请它的所有者输入：${command}`,
+    en: `The cluster ${cluster} does not allow the address ${address}. To grant you access, its owner can run: ${command}`,
+    zh: `集群 ${cluster} 不允许来自 ${address} 的连接。如需访问，请让集群所有者运行：${command}`,
   };
 }
 
@@ -67,8 +67,8 @@ function describeAccountRefusal(refusal: AccountRefusal): Text {
 
 function describeAccountReason({ user }: AccountRefusal): Text {
   return user === null
-    ? { en: "it could not tell which user is connecting", zh: "而且它无法确定是哪个用户在连接" }
-    : { en: `it does not accept connections from user "${user}"`, zh: `它不接受用户“${user}”的连接` };
+    ? { en: "it could not tell which user is connecting", zh: "且无法识别发起连接的用户" }
+    : { en: `it does not accept connections from user "${user}"`, zh: `不接受用户“${user}”的连接` };
 }
 
 const allowOptions = String.raw`(?: --service (?<service>\w+))? --cluster (?<cluster>[a-z\d-]+)`;
@@ -142,7 +142,7 @@ function explainAccountRefusal(where: string, refusal: AccountRefusal) {
   };
   return {
     what: { en: `${where} belongs to user "${owner}"`, zh: `${where} 属于用户“${owner}”` },
-    why: { en: `it is private, and ${reason.en}`, zh: `它是私有的，${reason.zh}` },
+    why: { en: `it is private, and ${reason.en}`, zh: `该服务是私有的，${reason.zh}` },
     hint: cluster === null ? ownServer : suggest(ownCluster, "storm-lab up", formatAllowCommand(refusal)),
   };
 }

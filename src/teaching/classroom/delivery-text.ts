@@ -13,11 +13,14 @@ export interface DeliveryStatus {
 }
 
 const messages = {
-  complete: { en: "{who}: your teacher has all your work.", zh: "{who}：老师已收到你的全部实验内容。" },
-  sources: { en: "{who}: your teacher has your steps and code.", zh: "{who}：老师已收到你的步骤和代码。" },
-  omitted: { en: "Not sent, because of their type or size: {paths}.", zh: "因类型或大小而不发送的文件：{paths}。" },
-  more: { en: "… (all: storm-lab class data --versions)", zh: "…（查看全部：storm-lab class data --versions）" },
-  starter: { en: "the starter", zh: "起始代码" },
+  complete: { en: "{who}: your teacher has received all your work.", zh: "{who}：老师已收到你的全部实验内容。" },
+  sources: { en: "{who}: your teacher has received your steps and code.", zh: "{who}：老师已收到你的步骤和代码。" },
+  omitted: { en: "Not sent because of their type or size: {paths}.", zh: "以下文件因类型或大小未发送：{paths}。" },
+  more: {
+    en: "… (to see all, run `storm-lab class data --versions`)",
+    zh: "…（运行 `storm-lab class data --versions` 查看全部）",
+  },
+  starter: { en: "starter code", zh: "起始代码" },
   replaced: { en: "before a reset", zh: "重置之前" },
   passed: { en: "passed step {step}", zh: "通过了第 {step} 步" },
   latest: { en: "Receipt: {time}.", zh: "回执：{time}。" },
@@ -29,26 +32,29 @@ const messages = {
     zh: "文件 {paths}（太大、无法读取、是链接，或文件名在 Windows 上无效）",
   },
   lost: {
-    en: "The folder of {labs} was moved or deleted. To restore it: storm-lab class join",
-    zh: "{labs} 的文件夹被移动或删除了。恢复它：storm-lab class join",
+    en: "The folder for {labs} was moved or deleted. To restore it, run: storm-lab class join",
+    zh: "{labs} 的文件夹已被移动或删除。如需恢复，请运行：storm-lab class join",
   },
   and: { en: " and ", zh: "和" },
   unreachable: {
-    en: "The class does not answer. If the join code has changed: storm-lab class join",
-    zh: "课堂没有应答。如果口令变了：storm-lab class join",
+    en: "The class is not responding. If the join code has changed, run: storm-lab class join",
+    zh: "课堂无响应。如果口令已更改，请运行：storm-lab class join",
   },
   signedOut: {
-    en: "You are signed out. To sign in: storm-lab class join",
-    zh: "你已退出课堂。重新加入：storm-lab class join",
+    en: "You are signed out. To sign in, run: storm-lab class join",
+    zh: "你已退出课堂。如需重新加入，请运行：storm-lab class join",
   },
   refused: { en: "Reason: {reason}.", zh: "原因：{reason}。" },
-  leftBehind: { en: "{who} has unsent work here ({labs}). ", zh: "{who} 在这台电脑上有未提交的内容（{labs}）。" },
+  leftBehind: {
+    en: "{who} has unsent work on this computer ({labs}). ",
+    zh: "{who} 在这台电脑上有未提交的内容（{labs}）。",
+  },
   nobody: {
-    en: "Nobody is signed in, so nothing is handed in. Sign in: storm-lab class join",
-    zh: "现在没有人加入课堂，实验不会提交。取回你的实验：storm-lab class join",
+    en: "You are not signed in, so your work is not being handed in. To sign in, run: storm-lab class join",
+    zh: "当前未加入课堂，实验内容不会提交。如需加入，请运行：storm-lab class join",
   },
   receipt: {
-    en: "Receipt {code}: {lab}, {files|file}, teacher's time {time}",
+    en: "Receipt {code}: {lab}, {files|file}, received at {time} (teacher's clock)",
     zh: "回执 {code}：{lab}，{files} 个文件，老师于 {time} 收到",
   },
 } as const satisfies Catalogue;

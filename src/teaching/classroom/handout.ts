@@ -23,8 +23,8 @@ export function createOffer({ id, title, zip }: ServedLab): LabOffer {
   if (zip.length <= mbMax * 2 ** 20) return { id, title, size: zip.length, digest: hashZip(zip) };
   throw classLabError({
     what: { en: `the lab is larger than ${mbMax} MB`, zh: `实验超过了 ${mbMax} MB` },
-    why: { en: "a class hands out only small labs", zh: "课堂只能分发较小的实验" },
-    hint: { en: "make its starter or its inputs smaller", zh: "请缩小它的 starter 或 inputs" },
+    why: { en: "a class can hand out only small labs", zh: "课堂只能分发较小的实验" },
+    hint: { en: "reduce the size of its starter code or inputs", zh: "请减小起始代码或输入文件" },
     exitCode: exitCodes.refused,
   });
 }
@@ -41,10 +41,10 @@ export function formatFingerprint({ digest }: LabOffer): string {
 export function verifyOffer(offer: LabOffer, zip: Uint8Array): Uint8Array {
   if (hashZip(zip) === offer.digest) return zip;
   throw classLabError({
-    what: { en: "the lab that arrived is not the one that you agreed to", zh: "收到的实验不是你同意接收的那个" },
+    what: { en: "the lab that was received is not the one that you accepted", zh: "收到的实验不是你同意接收的那个" },
     why: {
-      en: "your teacher has changed it meanwhile, or somebody else has",
-      zh: "老师在此期间改了它，或者有别人改了它",
+      en: "your teacher or someone else changed it in the meantime",
+      zh: "在此期间，老师或其他人修改了该实验",
     },
     hint: suggestCommand("storm-lab class fetch"),
     exitCode: exitCodes.refused,
@@ -58,11 +58,11 @@ function hashZip(zip: Uint8Array): string {
 export const classLabError = defineError({
   code: "SL-CLASS-LAB",
   meaning: {
-    en: "The class hands out no lab, the lab is too large, or it was changed in transit.",
-    zh: "课堂没有分发实验、实验太大，或实验在传输中变了。",
+    en: "The class is not handing out a lab, the lab is too large, or it was changed in transit.",
+    zh: "课堂未分发实验、实验过大，或实验在传输过程中被修改。",
   },
   hint: {
-    en: "The teacher runs `storm-lab class serve --lab DIR`. Then the student runs `storm-lab class fetch` again.",
-    zh: "老师运行 storm-lab class serve --lab DIR，然后学生再运行一次 storm-lab class fetch。",
+    en: "The teacher must run `storm-lab class serve --lab DIR`, after which the student can run `storm-lab class fetch` again.",
+    zh: "请老师运行 `storm-lab class serve --lab DIR`，然后学生重新运行 `storm-lab class fetch`。",
   },
 });

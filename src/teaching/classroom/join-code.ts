@@ -104,19 +104,19 @@ function toBits(value: number, width: number): string {
 const invalidJoinCodeError = defineError({
   code: "SL-CLASS-JOIN-CODE",
   meaning: {
-    en: "You typed a wrong join code: a letter is wrong, missing or out of order.",
-    zh: "输入的不是课堂口令：有字母写错、漏掉或换了位置。",
+    en: "The join code is invalid: a character is wrong, missing or out of order.",
+    zh: "课堂口令无效：有字符输错、遗漏或顺序颠倒。",
   },
   hint: {
-    en: "look at the teacher's screen again; a join code has 6 to 13 letters and digits, such as 00H-8YY",
-    zh: "再看一遍老师的屏幕；口令由 6 到 13 个字母和数字组成，例如 00H-8YY",
+    en: "check the code on the teacher's screen; a join code has 6 to 13 letters and digits, such as 00H-8YY",
+    zh: "请核对老师屏幕上的口令；口令由 6 到 13 个字母和数字组成，例如 00H-8YY",
   },
   exitCode: exitCodes.usage,
   describe: (typed: string) => ({
-    what: { en: `"${typed}" is not the join code of a class`, zh: `“${typed}”不是课堂口令` },
+    what: { en: `"${typed}" is not a valid join code`, zh: `“${typed}”不是有效的课堂口令` },
     why: {
-      en: "a letter is wrong, missing or out of order",
-      zh: "有字母写错、漏掉或换了位置",
+      en: "a character is wrong, missing or out of order",
+      zh: "有字符输错、遗漏或顺序颠倒",
     },
   }),
 });

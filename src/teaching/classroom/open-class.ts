@@ -61,12 +61,12 @@ export async function openServedClass(runtime: Runtime, home: string, name?: str
 export function unknownClassError(classes: readonly ListedClass[], name: string | undefined): StormLabError {
   if (classes.length === 0)
     return noClassError(
-      { en: "no class has been served on this computer", zh: "本机没有开放过课堂" },
+      { en: "no class has been hosted on this computer", zh: "本机没有开放过课堂" },
       suggestCommand("storm-lab class serve"),
     );
   const names = classes.map((each) => each.name).join(", ");
   return noClassError(
-    { en: `this computer has no class named "${name}"`, zh: `本机没有名叫“${name}”的课堂` },
+    { en: `this computer has no class named "${name}"`, zh: `本机不存在名为“${name}”的课堂` },
     { en: `use one of these names: ${names}`, zh: `请使用这些名字之一：${names}` },
   );
 }
@@ -100,17 +100,17 @@ export function readBoardLabs(runtime: Runtime, labs: readonly Lab[], language: 
 const noClassError = defineError({
   code: "SL-CLASS-NONE",
   meaning: {
-    en: "The command needs a class, but this machine neither serves one nor has joined one.",
+    en: "The command requires a class, but this machine is not hosting one and has not joined one.",
     zh: "这条命令需要一个课堂，但本机既没有开放课堂，也没有加入课堂。",
   },
   hint: {
-    en: "Teachers: storm-lab class serve. Students: storm-lab class join CODE.",
-    zh: "老师：storm-lab class serve。学生：storm-lab class join CODE。",
+    en: "Teachers: run `storm-lab class serve`. Students: run `storm-lab class join CODE`.",
+    zh: "老师请运行 `storm-lab class serve`；学生请运行 `storm-lab class join CODE`。",
   },
   exitCode: exitCodes.noCluster,
   describe: (what: Text, hint: Text) => {
     const why = {
-      en: "the teacher's machine serves a class, the students' machines join it",
+      en: "the teacher's machine hosts a class, and the students' machines join it",
       zh: "老师的电脑开放课堂，学生的电脑加入课堂",
     };
     return {

@@ -47,14 +47,15 @@ export async function writeDurably(runtime: Runtime, path: string, bytes: Uint8A
 export const damagedError = defineError({
   code: "SL-CLASS-DAMAGED",
   meaning: {
-    en: "A file with a class's settings, marks or a student's record is damaged.",
+    en: "A file that contains class settings, marks or a student's record is damaged.",
     zh: "保存课堂设置、成绩或学生记录的文件已损坏。",
   },
   hint: {
     en:
-      "Restore the file from a backup, or delete it; the students' files stay. After deleting marks, run grade again. " +
-      "After deleting a student's record, let the student join again on their last computer. " +
-      "After deleting class.json, serve the class with its name, roster and labs, and reset each PIN.",
+      "Restore the file from a backup, or delete it; the students' files are not affected. After deleting marks, run " +
+      "`grade` again. After deleting a student's record, have the student join again from the computer that they " +
+      "last used. After deleting class.json, start the class again with the same name, roster and labs, and reset each " +
+      "PIN.",
     zh:
       "从备份恢复这个文件，或者删除它；学生的文件不受影响。删除成绩文件后，请重新运行 grade。" +
       "删除学生记录后，请让这名学生在上次用的电脑上重新加入。" +
@@ -64,15 +65,15 @@ export const damagedError = defineError({
   describe: (path: string, line?: number) => ({
     what: { en: `${path} is damaged`, zh: `${path} 已损坏` },
     why: {
-      en: "it was edited or copied incompletely, or the disk has failed",
-      zh: "它被改动过、没有复制完整，或者磁盘出了故障",
+      en: "the file was edited or only partly copied, or the disk failed",
+      zh: "文件被修改过、复制不完整，或磁盘发生故障",
     },
     ...(line !== undefined && {
       hint: {
         en:
-          `stop class serve, and delete line ${line} of the file, or restore it from a backup; ` +
-          "then let the student named in line 1 join again on their last computer",
-        zh: `停止 class serve，删除这个文件的第 ${line} 行，或从备份恢复；再让第 1 行里的学生在上次用的电脑上重新加入`,
+          `stop \`class serve\`, then delete line ${line} of the file or restore it from a backup; afterwards, have the ` +
+          "student named on line 1 join again from the computer that they last used",
+        zh: `请停止 \`class serve\`，删除该文件的第 ${line} 行或从备份恢复，再让第 1 行记录的学生在上次使用的电脑上重新加入`,
       },
     }),
   }),

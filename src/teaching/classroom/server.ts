@@ -174,14 +174,14 @@ function alreadyServedError({ port, server }: ClassInfo): StormLabError {
   const [pid = ""] = server.split(" ");
   return classPortError({
     what: {
-      en: `class serve is already running: process ${pid}, port ${port}`,
-      zh: `class serve 已经在运行：进程 ${pid}，端口 ${port}`,
+      en: `\`class serve\` is already running (process ${pid}, port ${port})`,
+      zh: `\`class serve\` 已在运行（进程 ${pid}，端口 ${port}）`,
     },
-    why: { en: "a machine serves one class at a time", zh: "一台机器同时只能开放一个课堂" },
+    why: { en: "a machine can host only one class at a time", zh: "一台机器同时只能开放一个课堂" },
     hint: suggest(
       {
-        en: "{0}   shows that class; Ctrl-C in its terminal closes it without losing data",
-        zh: "{0}   查看那个课堂；在它的终端按 Ctrl-C 结束，内容会保留",
+        en: "run `{0}` to see that class; press Ctrl-C in its terminal to close it without losing data",
+        zh: "运行 `{0}` 查看该课堂；在其终端中按 Ctrl-C 可关闭课堂，数据不会丢失",
       },
       "storm-lab class board",
     ),
@@ -192,21 +192,21 @@ function listenError(host: string, port: number, cause: NetError): StormLabError
   const isBusy = cause.code === "EADDRINUSE";
   return classPortError({
     what: isBusy
-      ? { en: `port ${port} is taken`, zh: `端口 ${port} 已被占用` }
+      ? { en: `port ${port} is already in use`, zh: `端口 ${port} 已被占用` }
       : {
-          en: `this machine cannot listen at ${host}:${port} (${cause.code})`,
+          en: `cannot listen on ${host}:${port} (${cause.code})`,
           zh: `本机无法在 ${host}:${port} 上监听（${cause.code}）`,
         },
     why: isBusy
-      ? { en: "another program listens there", zh: "另一个程序在那里监听" }
+      ? { en: "another program is listening on that port", zh: "其他程序正在监听该端口" }
       : {
-          en: "the address does not belong to this machine, or the port needs root",
+          en: "the address does not belong to this machine, or the port requires root",
           zh: "这个地址不属于本机，或者这个端口需要 root 权限",
         },
     hint: isBusy
       ? suggestCommand(`storm-lab class serve --port ${port === 65_535 ? port - 1 : port + 1}`)
       : suggest(
-          { en: "{0}   finds an address and a port itself", zh: "{0}   会自己找地址和端口" },
+          { en: "run `{0}` to choose an address and port automatically", zh: "运行 `{0}` 自动选择地址和端口" },
           "storm-lab class serve",
         ),
     cause,
@@ -216,12 +216,13 @@ function listenError(host: string, port: number, cause: NetError): StormLabError
 const classPortError = defineError({
   code: "SL-CLASS-PORT",
   meaning: {
-    en: "class serve cannot listen on the port that the students connect to.",
-    zh: "class serve 无法在学生连接的端口上监听。",
+    en: "`class serve` cannot listen on the port that students connect to.",
+    zh: "`class serve` 无法监听供学生连接的端口。",
   },
   hint: {
-    en: "End the other class serve or program, or give --port; students then join again with the new join code.",
-    zh: "结束另一个 class serve 或占用端口的程序，或用 --port 换一个端口，学生再用新口令加入。",
+    en: `Stop the other \`class serve\` or program, or choose another port with --port. Students must then join again \
+with the new join code.`,
+    zh: "请停止另一个 `class serve` 或占用端口的程序，或用 --port 改用其他端口，之后学生需用新口令重新加入。",
   },
   exitCode: exitCodes.conflict,
 });

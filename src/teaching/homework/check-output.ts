@@ -100,8 +100,8 @@ const reportSchema: z.ZodType<JudgedReport> = z.object({
 /** Matches an error about a missing file in `inputs/`. That folder exists for the student, but not during grading. */
 const missingInput = /(NoSuchFileException|FileNotFoundException|ENOENT)\b.*\binputs[/\\]/;
 const hardCodedInput: Text = {
-  en: "The program opens a hard-coded path in the folder inputs, but must read the file that its first argument names.",
-  zh: "程序打开的是 inputs 文件夹里写死的路径，但它必须读取第一个参数指定的文件。",
+  en: "The program opens a hard-coded path in the inputs folder, but it must read the file given as its first argument.",
+  zh: "程序打开了 inputs 文件夹中的硬编码路径，但应读取第一个参数指定的文件。",
 };
 
 export function parseCheckOutput({ exceeded, stdout, stderr }: LimitedRun, limits: Limits): JudgedReport | Failure {
@@ -111,7 +111,7 @@ export function parseCheckOutput({ exceeded, stdout, stderr }: LimitedRun, limit
   if (report !== null) return report;
   const error = findErrorJson(stderr);
   if (error === null) {
-    const sentence = { en: "The check ended without a report.", zh: "检查结束了，但没有给出报告。" };
+    const sentence = { en: "The check exited without producing a report.", zh: "检查已结束，但未生成报告。" };
     return { kind: "error", sentence, output: stderr.map(shorten) };
   }
   if (error.code === "SL-JAR-ARTIFACTS") return describeMissingLibrary(stderr);
@@ -129,7 +129,7 @@ function describeMissingLibrary(stderr: readonly string[]): Failure {
   const packages = new Set(output.flatMap((each) => /package (\S+) does not exist/.exec(each)?.[1] ?? []));
   const names = [...packages].join(", ") || (output[0] ?? "pom.xml");
   const sentence = {
-    en: `The code needs a library that cannot be downloaded here (${names}): put its jar into a folder lib beside pom.xml.`,
+    en: `The code needs a library that cannot be downloaded here (${names}). Put its jar in a lib folder next to pom.xml.`,
     zh: `代码需要一个在这里无法下载的库（${names}）：请把它的 jar 放进 pom.xml 旁边的 lib 文件夹。`,
   };
   return { kind: "files", sentence, output };
@@ -166,18 +166,18 @@ function parseReport(stdout: readonly string[]): JudgedReport | null {
 function describeLimit(limit: ExceededLimit, { timeoutSecs, memoryMb }: Limits): Text {
   return {
     time: {
-      en: `The check did not end in ${timeoutSecs} s of processor time. Look for an endless loop.`,
-      zh: `检查用了 ${timeoutSecs} 秒 CPU 时间仍没有结束。找找有没有死循环。`,
+      en: `The check did not finish within ${timeoutSecs} s of CPU time. Look for an infinite loop.`,
+      zh: `检查在 ${timeoutSecs} 秒 CPU 时间内未结束。请检查是否有死循环。`,
     },
     unfinished: {
       en: "The check did not finish in time. This machine may be too busy; this does not mean that the code is wrong.",
       zh: "检查没有按时完成。本机可能太忙；这不代表代码有错。",
     },
     memory: {
-      en: `The code took more than ${memoryMb} MB of memory. Look for an endless loop that stores or prints data.`,
-      zh: `代码用了超过 ${memoryMb} MB 内存。找找哪个循环在不停地添加或打印。`,
+      en: `The code used more than ${memoryMb} MB of memory. Look for an infinite loop that stores or prints data.`,
+      zh: `代码占用的内存超过 ${memoryMb} MB。请检查是否有不断保存或输出数据的死循环。`,
     },
-    output: { en: `The code printed more than ${outputMbMax} MB.`, zh: `代码打印了超过 ${outputMbMax} MB。` },
+    output: { en: `The code printed more than ${outputMbMax} MB.`, zh: `代码的输出超过 ${outputMbMax} MB。` },
     processes: {
       en: `The code started more than ${processesMax} processes.`,
       zh: `代码启动了超过 ${processesMax} 个进程。`,

@@ -61,8 +61,8 @@ export function isEmptyResult(value: ResultValue): boolean {
 export function describeMissingResult({ published, tuples, fields }: JudgedReport["outcome"], name: string): Text {
   const names = show([published, tuples, fields].flatMap(Object.keys));
   return {
-    en: `The topology does not publish "${name}", and has no last bolt with this id. It has ${names}.`,
-    zh: `topology 没有发布 "${name}"，也没有这个 id 的末端 bolt。它有 ${names}。`,
+    en: `The topology does not publish "${name}" and has no final bolt with that id. It has ${names}.`,
+    zh: `topology 未发布“${name}”，也没有使用该 id 的末端 bolt。现有：${names}。`,
   };
 }
 
@@ -88,8 +88,8 @@ function compareValues(path: string, expected: ResultValue, actual: ResultValue)
     return compareLists(path, expected, actual);
   }
   return {
-    en: `${path} is ${show(actual)}, but ${show(expected)} is right.`,
-    zh: `${path} 是 ${show(actual)}，正确的是 ${show(expected)}。`,
+    en: `${path} is ${show(actual)}, but should be ${show(expected)}.`,
+    zh: `${path} 为 ${show(actual)}，应为 ${show(expected)}。`,
   };
 }
 
@@ -97,14 +97,14 @@ function compareMaps(name: string, expected: ResultObject, actual: ResultObject)
   const getPath = (key: string) => `${name}[${show(key)}]`;
   const extra = Object.entries(actual).find(([key]) => !Object.hasOwn(expected, key));
   const surplus = extra && {
-    en: `${getPath(extra[0])} is ${show(extra[1])}, but must not exist.`,
-    zh: `${getPath(extra[0])} 是 ${show(extra[1])}，但它不该存在。`,
+    en: `${getPath(extra[0])} is ${show(extra[1])}, but should not exist.`,
+    zh: `${getPath(extra[0])} 为 ${show(extra[1])}，但该项不应存在。`,
   };
   for (const [key, value] of Object.entries(expected)) {
     if (!Object.hasOwn(actual, key))
       return {
-        en: `${getPath(key)} is missing, but ${show(value)} is right. ${surplus?.en ?? ""}`.trimEnd(),
-        zh: `缺少 ${getPath(key)}，正确的是 ${show(value)}。${surplus?.zh ?? ""}`,
+        en: `${getPath(key)} is missing; it should be ${show(value)}. ${surplus?.en ?? ""}`.trimEnd(),
+        zh: `缺少 ${getPath(key)}，其值应为 ${show(value)}。${surplus?.zh ?? ""}`,
       };
     const difference = compareValues(getPath(key), value, actual[key] ?? null);
     if (difference !== null) return difference;
@@ -117,8 +117,8 @@ function compareLists(name: string, expected: readonly ResultValue[], actual: re
   const inexact = expected.filter((item) => unmatched.get(JSON.stringify(item))?.pop() === undefined);
   const extra = [...unmatched.values()].flat();
   const sizes = {
-    en: `${name} has ${pluralize(actual.length, "entry", "entries")}, and the right result has ${expected.length}.`,
-    zh: `${name} 有 ${actual.length} 项，正确结果有 ${expected.length} 项。`,
+    en: `${name} has ${pluralize(actual.length, "entry", "entries")}, but should have ${expected.length}.`,
+    zh: `${name} 有 ${actual.length} 项，应为 ${expected.length} 项。`,
   };
   let missing: ResultValue | undefined;
   for (const item of inexact) {
@@ -129,9 +129,9 @@ function compareLists(name: string, expected: readonly ResultValue[], actual: re
   const wrong = missing === undefined ? extra[0] : findMostSimilar(missing, extra);
   if (missing !== undefined && wrong !== undefined) return describeWrongEntry(name, missing, wrong);
   if (missing !== undefined)
-    return { en: `${sizes.en} It lacks ${show(missing)}.`, zh: `${sizes.zh}缺少 ${show(missing)}。` };
+    return { en: `${sizes.en} ${show(missing)} is missing.`, zh: `${sizes.zh}缺少 ${show(missing)}。` };
   if (wrong === undefined) return null;
-  return { en: `${sizes.en} ${show(wrong)} is one too many.`, zh: `${sizes.zh}多了 ${show(wrong)}。` };
+  return { en: `${sizes.en} It has an extra ${show(wrong)}.`, zh: `${sizes.zh}多了 ${show(wrong)}。` };
 }
 
 /**
@@ -142,12 +142,12 @@ function describeWrongEntry(name: string, missing: ResultValue, wrong: ResultVal
   const getKey = (entry: ResultValue) => (Array.isArray(entry) && typeof entry[0] === "string" ? entry[0] : null);
   if (getKey(missing) !== getKey(wrong))
     return {
-      en: `${name} lacks ${show(missing)}, and should not contain ${show(wrong)}.`,
+      en: `${name} is missing ${show(missing)} and should not contain ${show(wrong)}.`,
       zh: `${name} 缺少 ${show(missing)}，而且不应包含 ${show(wrong)}。`,
     };
   return {
-    en: `${name} has ${show(wrong)}, but ${show(missing)} is right.`,
-    zh: `${name} 里有 ${show(wrong)}，正确的是 ${show(missing)}。`,
+    en: `${name} contains ${show(wrong)} instead of ${show(missing)}.`,
+    zh: `${name} 中的 ${show(wrong)} 应为 ${show(missing)}。`,
   };
 }
 

@@ -30,8 +30,9 @@ export async function generateExerciseInput(
   );
   if (data === undefined)
     throw definitionError(generator, {
-      en: "it must export a function generate that returns { lines, result }: a list of lines, and their result as plain JSON data",
-      zh: "它必须导出函数 generate，返回 { lines, result }：各行文本的列表，以及用普通 JSON 数据表示的正确结果",
+      en: `it must export a \`generate\` function that returns { lines, result }: a list of lines and their expected \
+result as plain JSON data`,
+      zh: "该文件必须导出 generate 函数并返回 { lines, result }：文本行列表，以及用普通 JSON 数据表示的正确结果",
     });
   const path = await writeGeneratedInput(context, seed, data.lines);
   const bytes = await context.runtime.fs.readFile(join(context.folder, path));

@@ -68,7 +68,10 @@ export function readZip(archive: Uint8Array, name: string, count = createCounter
     }
   } catch (error) {
     if (error instanceof StormLabError) throw error;
-    throw filesError(name, { en: "it is not a zip, is damaged, or has a password", zh: "它不是 zip、已损坏或有密码" });
+    throw filesError(name, {
+      en: "it is not a zip file, is damaged, or is password-protected",
+      zh: "不是 zip 文件、已损坏或有密码保护",
+    });
   }
   return files;
 }
@@ -89,8 +92,8 @@ export function readTarball(archive: Uint8Array, name: string, count: (size: num
   } catch (error) {
     if (error instanceof StormLabError) throw error;
     throw filesError(name, {
-      en: `it is not a tar archive, is damaged, or has more than ${mbMax} MB`,
-      zh: `它不是 tar 包、已损坏或超过了 ${mbMax} MB`,
+      en: `it is not a tar archive, is damaged, or is larger than ${mbMax} MB`,
+      zh: `不是 tar 包、已损坏或超过 ${mbMax} MB`,
     });
   }
   return files;
@@ -122,10 +125,10 @@ export function hashFiles(files: FileTree): string {
 export const filesError = defineError({
   code: "SL-LAB-FILES",
   meaning: {
-    en: "The files of a lab or a submission cannot be read: they are too many or too large, or their zip is damaged.",
+    en: "The files of a lab or submission cannot be read: there are too many, they are too large, or the zip file is damaged.",
     zh: "无法读取实验或作业的文件：文件太多、太大，或 zip 已损坏。",
   },
-  hint: { en: "pack only the files that are needed into a new zip", zh: "只把需要的文件打包成新的 zip" },
+  hint: { en: "create a new zip file that contains only the required files", zh: "只把需要的文件打包成新的 zip" },
   exitCode: exitCodes.refused,
   describe: (name: string, why: Text) => ({
     what: { en: `${name} cannot be used`, zh: `无法使用 ${name}` },
@@ -141,8 +144,8 @@ export function createCounter(name: string): (size: number) => void {
     bytes += size;
     if (++entries <= entriesMax && bytes <= bytesMax) return;
     throw filesError(name, {
-      en: `it has more than ${entriesMax} files or ${mbMax} MB`,
-      zh: `它超过了 ${entriesMax} 个文件或 ${mbMax} MB`,
+      en: `it exceeds ${entriesMax} files or ${mbMax} MB`,
+      zh: `超过了 ${entriesMax} 个文件或 ${mbMax} MB 的上限`,
     });
   };
 }
@@ -158,7 +161,7 @@ function toFilePath(archive: string, entry: string): string | null {
 function badPathError(name: string, path: string): StormLabError {
   const shown = escapeControls(path);
   return filesError(name, {
-    en: `its path ${shown} may lead out of its folder`,
-    zh: `它的路径 ${shown} 可能指向文件夹之外`,
+    en: `the path ${shown} may point outside its folder`,
+    zh: `其中的路径 ${shown} 可能指向文件夹之外`,
   });
 }

@@ -38,22 +38,27 @@ const watermarkAheadError = defineError({
   code: "SL-TRIDENT-WATERMARK",
   canHeal: false,
   meaning: {
-    en: "The watermark is far ahead of the new tuples, so they are late. A time was wrong, or an idle partition has old tuples.",
-    zh: "水位线跳到了远远超前于当前 tuple 的位置，所以这些 tuple 都迟到了。可能是某个时间错了，也可能是空闲的分区又带来了旧的 tuple。",
+    en: `The watermark is far ahead of incoming tuples, so they are treated as late. Either a timestamp was wrong, or an \
+idle partition delivered old tuples.`,
+    zh: "水位线远远超前于新到达的 tuple，因此这些 tuple 都被视为迟到。可能是某个时间戳有误，或空闲分区发来了旧的 tuple。",
   },
   hint: {
-    en: "Filter out wrong times. Give the window the option rewindTo with a date, and submit it with --replace.",
-    zh: "请过滤掉错误的时间。给窗口加上选项 rewindTo 和一个日期，再用 --replace 提交。",
+    en: "Filter out invalid timestamps. Set the window's rewindTo option to a date, and submit with --replace.",
+    zh: "请过滤掉错误的时间戳，为窗口的 rewindTo 选项指定一个日期，再用 --replace 提交。",
   },
   describe: (partition: string, watermark: string, tuples: string, rewindTo: string) => ({
     what: {
-      en: `${partition ? `partition ${partition}` : "a tuple"} has moved the watermark to ${watermark}, but tuples of ${tuples} still come`,
-      zh: `${partition && `分区 ${partition} 的`}一个时间把水位线推到了 ${watermark}，但 ${tuples} 的 tuple 还在到来`,
+      en:
+        `${partition ? `partition ${partition}` : "a tuple"} advanced the watermark to ${watermark}, but tuples from ` +
+        `${tuples} are still arriving`,
+      zh: `${partition && `分区 ${partition} 的`}某个时间戳将水位线推进到了 ${watermark}，但仍有时间为 ${tuples} 的 tuple 到达`,
     },
     // A cluster does not store the hint of a reported error, so the date goes into `why`.
     why: {
-      en: `if the watermark is wrong, the option rewindTo: "${rewindTo}" sets it back; see storm-lab explain SL-TRIDENT-WATERMARK`,
-      zh: `如果错的是水位线，选项 rewindTo: "${rewindTo}" 可以让它退回；见 storm-lab explain SL-TRIDENT-WATERMARK`,
+      en:
+        `if the watermark is wrong, use the option rewindTo: "${rewindTo}" to move it back; see \`storm-lab explain ` +
+        "SL-TRIDENT-WATERMARK`",
+      zh: `如果水位线有误，可用选项 rewindTo: "${rewindTo}" 将其回退；详见 \`storm-lab explain SL-TRIDENT-WATERMARK\``,
     },
   }),
 });

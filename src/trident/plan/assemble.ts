@@ -317,12 +317,12 @@ function refuseWeakSources({ state, isPersisting, name }: Node, group: readonly 
     if (source === undefined || source.spout.guarantee === "transactional") continue;
     throw tridentGuaranteeError({
       what: {
-        en: `a transactional state${name === undefined ? "" : ` (${name})`} is written from the stream "${source.streamId}"`,
-        zh: `stream“${source.streamId}”在写一个事务型状态${name === undefined ? "" : `（${name}）`}`,
+        en: `stream "${source.streamId}" writes to a transactional state${name === undefined ? "" : ` (${name})`}`,
+        zh: `stream“${source.streamId}”写入了事务型状态${name === undefined ? "" : `（${name}）`}`,
       },
       why: {
-        en: "its spout is opaque: it may repeat a batch with other tuples, but such a state would not count them",
-        zh: "它的 spout 是 opaque 的：重发的批次可能包含不同的 tuple，而这种状态不会统计它们",
+        en: "its spout is opaque and may replay a batch with different tuples, which a transactional state would not count",
+        zh: "该 stream 的 spout 是 opaque 的，重发的批次可能包含不同的 tuple，而事务型状态不会统计这些 tuple",
       },
       hint: { en: "use an opaque state, or a transactional spout", zh: "改用 opaque 状态，或改用事务型 spout" },
     });
@@ -332,16 +332,16 @@ function refuseWeakSources({ state, isPersisting, name }: Node, group: readonly 
 function drpcWritesStateError(functionName: string): StormLabError {
   return tridentGuaranteeError({
     what: {
-      en: `the stream of the DRPC function "${functionName}" writes a state`,
-      zh: `DRPC 函数“${functionName}”的 stream 在写状态`,
+      en: `the stream of DRPC function "${functionName}" writes to a state`,
+      zh: `DRPC 函数“${functionName}”的 stream 写入了状态`,
     },
     why: {
-      en: "calls have no order for the commits, and a failed call is not repeated",
+      en: "DRPC calls have no commit order, and a failed call is not replayed",
       zh: "调用之间没有提交顺序，失败的调用也不会重做",
     },
     hint: {
-      en: "write the state from a stream of newStream, and read it with stateQuery",
-      zh: "从 newStream 的 stream 写状态，再用 stateQuery 读它",
+      en: "write the state from a stream created with newStream, and read it with stateQuery",
+      zh: "请通过 newStream 创建的 stream 写入状态，再用 stateQuery 读取",
     },
   });
 }
@@ -349,12 +349,12 @@ function drpcWritesStateError(functionName: string): StormLabError {
 const tridentGuaranteeError = defineError({
   code: "SL-TRIDENT-GUARANTEE",
   meaning: {
-    en: "A state needs a stronger guarantee than its spout gives, so tuples would be counted wrongly.",
-    zh: "state 对 spout 的要求超过了 spout 的保证，tuple 会被数错。",
+    en: "A state requires a stronger guarantee than its spout provides, so tuples would be counted incorrectly.",
+    zh: "状态所需的保证强于 spout 提供的保证，会导致 tuple 统计错误。",
   },
   hint: {
-    en: "Use an opaque state, which allows a replayed batch to have other tuples.",
-    zh: "使用 opaque state，它允许重发的批次含有不同的 tuple。",
+    en: "Use an opaque state, which allows a replayed batch to contain different tuples.",
+    zh: "请使用 opaque 状态，它允许重发的批次包含不同的 tuple。",
   },
   exitCode: exitCodes.usage,
 });

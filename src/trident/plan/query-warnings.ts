@@ -18,8 +18,8 @@ export function listQueryWarnings(nodes: readonly Node[], parallelismByNode: Rea
     const queries = nodes.filter((node) => node.state === state && node !== writer);
     if (queries.flatMap(listLastRepartitions).every(mayReachKey)) return [];
     return {
-      en: `the state "${factory.name}" has ${tasks} tasks, and a stateQuery may ask the wrong one: call groupBy with the key before it`,
-      zh: `状态“${factory.name}”有 ${tasks} 个 task，而 stateQuery 可能问错 task：请在它之前按 key 调用 groupBy`,
+      en: `state "${factory.name}" has ${tasks} tasks, so a stateQuery may reach the wrong one; call groupBy on the key before the query`,
+      zh: `状态“${factory.name}”有 ${tasks} 个 task，stateQuery 可能查询到错误的 task；请在查询前按 key 调用 groupBy`,
     };
   });
 }

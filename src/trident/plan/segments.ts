@@ -66,11 +66,11 @@ function refuseCycles(segments: readonly Segment[]): void {
 const cycleError = defineError({
   code: "SL-TRIDENT-CYCLE",
   meaning: {
-    en: "A Trident stream comes back to a state that it has written or queried.",
-    zh: "Trident stream 又回到了它写过或查询过的 state。",
+    en: "A Trident stream loops back to a state that it has already written or queried.",
+    zh: "Trident stream 再次访问了之前写入或查询过的状态。",
   },
   hint: {
-    en: "repartition only before the first use of the state, or use a second state, such as one more newStaticState",
+    en: "repartition only before the state is first used, or use a second state, for example from another newStaticState call",
     zh: "只在第一次使用状态之前重新分区，或使用第二个状态，例如再调用一次 newStaticState",
   },
   exitCode: exitCodes.usage,
@@ -78,8 +78,8 @@ const cycleError = defineError({
     const names = nodes.flatMap(({ name }) => name ?? []).join(", ");
     return {
       what: {
-        en: `a stream comes back to a state that it has used${names === "" ? "" : ` (${names})`}`,
-        zh: `一个 stream 回到了它用过的状态${names === "" ? "" : `（${names}）`}`,
+        en: `a stream loops back to a state that it has already used${names === "" ? "" : ` (${names})`}`,
+        zh: `某个 stream 再次访问了已使用过的状态${names === "" ? "" : `（${names}）`}`,
       },
       why: {
         en: "all operations on a state run in the same tasks, so a batch would wait for itself",

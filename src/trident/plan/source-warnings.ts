@@ -13,8 +13,8 @@ export function listSourceWarnings(nodes: readonly Node[]): Text[] {
     .filter(({ spout }) => spout instanceof RichSpoutBatchExecutor)
     .map(({ streamId }) => ({
       en:
-        `the stream "${streamId}" has an ordinary spout, so its state may count a tuple twice after a failure: ` +
-        "use a Trident spout, such as KafkaTridentSpoutOpaque or FileBatchSpout",
+        `stream "${streamId}" uses a regular spout, so its state may count a tuple twice after a failure; use a Trident ` +
+        "spout, such as KafkaTridentSpoutOpaque or FileBatchSpout",
       zh: `stream“${streamId}”用的是普通 spout，故障之后状态可能重复计数：请改用 Trident 的 spout，例如 KafkaTridentSpoutOpaque 或 FileBatchSpout`,
     }));
 }

@@ -88,7 +88,9 @@ async function emitRange(
   const lines = await readRange(context.runtime.fs, range);
   if (lines === null) await requireFilesHost(context, new Map([[range.inode, { ...range, position: to }]]));
   if (lines === null)
-    throw new ReportedFailedException(`${path} is gone, and its lines from byte ${from} to ${to} were not counted yet`);
+    throw new ReportedFailedException(
+      `${path} no longer exists, and its lines from byte ${from} to ${to} have not been counted`,
+    );
   for (const line of lines) collector.emit([decoder.decode(line, path), path]);
 }
 

@@ -67,22 +67,22 @@ export class ChangelogMapStateFactory<T> implements StateFactory<MapState<T>> {
 const staticChangelogError = defineError({
   code: "SL-TRIDENT-STATIC",
   meaning: {
-    en: "newStaticState got a ChangelogMapStateFactory. Only the tasks that write a changelog have its values.",
-    zh: "newStaticState 得到的是 ChangelogMapStateFactory。只有写 changelog 的 task 才有它的值。",
+    en: "newStaticState was given a ChangelogMapStateFactory. A changelog's values are available only to the tasks that write it.",
+    zh: "向 newStaticState 传入了 ChangelogMapStateFactory。changelog 中的值只有写入它的 task 才能访问。",
   },
   hint: {
-    en: "query the state that persistentAggregate returns; or write and read it with DatabaseMapStateFactory",
+    en: "query the state that persistentAggregate returns, or use DatabaseMapStateFactory for both writing and reading",
     zh: "请查询 persistentAggregate 返回的状态；或者读写都使用 DatabaseMapStateFactory",
   },
   exitCode: exitCodes.usage,
   describe: (name: string) => ({
     what: {
-      en: `newStaticState cannot read the changelog "${name}"`,
-      zh: `newStaticState 不能读取 changelog "${name}"`,
+      en: `newStaticState cannot read changelog "${name}"`,
+      zh: `newStaticState 无法读取 changelog“${name}”`,
     },
     why: {
-      en: "only the tasks that write a changelog have its values",
-      zh: "只有写 changelog 的 task 才有它的值",
+      en: "a changelog's values are available only to the tasks that write it",
+      zh: "changelog 中的值只有写入它的 task 才能访问",
     },
   }),
 });

@@ -230,15 +230,15 @@ function notGroupedError(name: string, before: number, now: number): StormLabErr
   const tasks = before === 1 ? "1 task" : `${before} tasks`;
   return tridentPartitionsError({
     what: {
-      en: `the state "${name}" was written by ${tasks}, and cannot be divided among ${now}`,
-      zh: `状态 "${name}" 是由 ${before} 个 task 写的，不能分给 ${now} 个 task`,
+      en: `state "${name}" was written by ${tasks} and cannot be redistributed across ${now}`,
+      zh: `状态“${name}”由 ${before} 个 task 写入，无法重新分配给 ${now} 个 task`,
     },
     why: {
-      en: "its stream was not partitioned by the state's keys, so several tasks may have the same key",
-      zh: "它的 stream 没有按状态的 key 分区，所以几个 task 可能有同一个 key",
+      en: "the stream was not partitioned by the state's keys, so several tasks may hold the same key",
+      zh: "该 stream 未按状态的 key 分区，因此同一个 key 可能存在于多个 task 中",
     },
     hint: {
-      en: `run the state with ${tasks} again; nothing is lost`,
+      en: `go back to ${tasks} for this state; no data has been lost`,
       zh: `请重新用 ${before} 个 task 运行这个状态；数据没有丢失`,
     },
   });

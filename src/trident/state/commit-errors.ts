@@ -8,7 +8,7 @@ import { ReportedFailedException } from "../../storm/topology/index.ts";
  */
 export function toWriteFailure(name: string, error: unknown): Error {
   if (isStormLabError(error, "SL-STATEFUL-FENCED") || isStormLabError(error, "SL-STATEFUL-VALUE")) return error;
-  return new ReportedFailedException(`the state "${name}" was not written: ${getErrorMessage(error)}`);
+  return new ReportedFailedException(`could not write state "${name}": ${getErrorMessage(error)}`);
 }
 
 /**
@@ -17,8 +17,8 @@ export function toWriteFailure(name: string, error: unknown): Error {
  */
 export function stateAheadError(name: string, newest: number, txid: number): ReportedFailedException {
   return new ReportedFailedException(
-    `the state "${name}" has transaction ${newest}, and refuses the older transaction ${txid}. If the stream started from the beginning, ` +
-      "use a new state with another name",
+    `state "${name}" is at transaction ${newest} and rejects the older transaction ${txid}. If the stream restarted ` +
+      "from the beginning, use a new state with a different name",
   );
 }
 
@@ -26,8 +26,8 @@ export function stateAheadError(name: string, newest: number, txid: number): Rep
 export const earlierRunError = defineError({
   code: "SL-TRIDENT-EARLIER-RUN",
   meaning: {
-    en: "A state in a database has the batches of an earlier run. A local run always begins with the first batch.",
-    zh: "数据库里的状态有之前一次运行的批次。本地运行总是从第一个批次开始。",
+    en: "A state in a database contains batches from an earlier run, but a local run always starts from the first batch.",
+    zh: "数据库中的状态包含之前运行留下的批次，而本地运行总是从第一个批次开始。",
   },
   hint: {
     en: "give the state a new name or an empty database; only a cluster resumes a stream where it stopped",
@@ -36,11 +36,11 @@ export const earlierRunError = defineError({
   exitCode: exitCodes.refused,
   describe: (name: string, newest: number) => ({
     what: {
-      en: `the state "${name}" has ${pluralize(newest, "batch", "batches")} of an earlier run`,
-      zh: `状态 "${name}" 里有之前一次运行的 ${newest} 个批次`,
+      en: `state "${name}" contains ${pluralize(newest, "batch", "batches")} from an earlier run`,
+      zh: `状态“${name}”中包含之前运行留下的 ${newest} 个批次`,
     },
     why: {
-      en: "a local run always begins with the first batch, so it would count them twice",
+      en: "a local run always starts from the first batch, so these batches would be counted twice",
       zh: "本地运行总是从第一个批次开始，所以会把它们重复统计",
     },
   }),
@@ -50,17 +50,18 @@ export const missingBatchesError = defineError({
   code: "SL-TRIDENT-GAP",
   canHeal: false,
   meaning: {
-    en: "A state in a database lacks earlier batches of its stream. The topology continues, and its results lack these tuples.",
-    zh: "数据库里的状态缺少它的 stream 之前的 batch。topology 会继续运行，但结果里没有这些 tuple。",
+    en: `A state in a database is missing earlier batches of its stream. The topology continues, but its results do not \
+include those tuples.`,
+    zh: "数据库中的状态缺少其 stream 之前的批次。topology 会继续运行，但结果中不含这些 tuple。",
   },
   hint: {
-    en: "use the database that has counted them; to count from the beginning, give the stream and the state new names",
+    en: "use the database that contains these transactions; to count from the beginning, give the stream and the state new names",
     zh: "请使用统计过这些事务的数据库；要从头统计，请给 stream 和状态都换个名字",
   },
   describe: (name: string, first: number, last: number) => ({
     what: {
-      en: `the state "${name}" lacks the transactions ${first} to ${last} of its stream`,
-      zh: `状态 "${name}" 缺少它的 stream 的第 ${first} 到 ${last} 个事务`,
+      en: `state "${name}" is missing transactions ${first} to ${last} of its stream`,
+      zh: `状态“${name}”缺少其 stream 的第 ${first} 到 ${last} 个事务`,
     },
     why: {
       en: "the stream resumes where it stopped, but this database is new or out of date",

@@ -237,7 +237,7 @@ function divideCommits<T>(
 const notReplayedError = defineError({
   code: "SL-TRIDENT-REPLAY",
   meaning: {
-    en: "A batch was replayed with different tuples, although its spout promises identical replays.",
+    en: "A batch was replayed with different tuples, although its spout guarantees identical replays.",
     zh: "spout 保证原样重发批次，但重发的批次含有不同的 tuple。",
   },
   hint: {
@@ -247,12 +247,12 @@ const notReplayedError = defineError({
   exitCode: exitCodes.refused,
   describe: (name: string, txid: number) => ({
     what: {
-      en: `transaction ${txid} was replayed with different tuples, but the state "${name}" has counted the first ones`,
-      zh: `事务 ${txid} 重发时带着不同的 tuple，但状态“${name}”已经统计了第一次的那些`,
+      en: `transaction ${txid} was replayed with different tuples, but state "${name}" has already counted the original ones`,
+      zh: `事务 ${txid} 重发时包含的 tuple 与之前不同，但状态“${name}”已统计了原来的 tuple`,
     },
     why: {
-      en: "a transactional state needs a spout that repeats each batch with the same tuples",
-      zh: "事务型状态要求 spout 重发每个批次时带着相同的 tuple",
+      en: "a transactional state requires a spout that replays each batch with the same tuples",
+      zh: "事务型状态要求 spout 重发的批次包含完全相同的 tuple",
     },
   }),
 });
@@ -260,16 +260,16 @@ const notReplayedError = defineError({
 function halfCommittedError<T>(name: string, { txid, partitions }: CommitRecord<T>, now: number): StormLabError {
   return tridentPartitionsError({
     what: {
-      en: `the state "${name}" has transaction ${txid} in some of its ${partitions} partitions, and now there are ${now}`,
-      zh: `状态“${name}”的 ${partitions} 个分区里，有一部分已经有事务 ${txid}，而现在分区有 ${now} 个`,
+      en: `state "${name}" has transaction ${txid} in only some of its ${partitions} partitions, and the partition count is now ${now}`,
+      zh: `状态“${name}”的 ${partitions} 个分区中只有部分包含事务 ${txid}，而现在的分区数为 ${now}`,
     },
     why: {
-      en: "only the earlier partitions know which keys are not counted yet",
-      zh: "只有原来的分区知道哪些 key 还没有统计",
+      en: "only the original partitions record which keys have not been counted yet",
+      zh: "只有原来的分区记录了哪些 key 尚未统计",
     },
     hint: {
-      en: `run the topology once with ${pluralize(partitions, "task")} for this state, then change their number; or use an opaque state`,
-      zh: `先让这个状态用 ${partitions} 个 task 运行一次 topology，再改 task 的数量；或改用 opaque 状态`,
+      en: `run the topology once with ${pluralize(partitions, "task")} for this state before changing the number, or use an opaque state`,
+      zh: `请先以 ${partitions} 个 task 运行一次该状态，再修改 task 数量；或改用 opaque 状态`,
     },
   });
 }

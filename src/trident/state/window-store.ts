@@ -128,7 +128,7 @@ function advanceHead(
 
 function missingPartError(): ReportedFailedException {
   return new ReportedFailedException(
-    "the state of a window lacks the tuples of an earlier batch. If something has removed keys from its database, " +
-      "give the stream and the state new names",
+    "a window's state is missing the tuples of an earlier batch. If keys were deleted from its database, give the " +
+      "stream and the state new names",
   );
 }

@@ -52,16 +52,16 @@ export function checkWindow({ length, slide }: TridentWindow): void {
   const format = (size: number | Duration) => (typeof size === "number" ? String(size) : `${size.value} ms`);
   throw windowError({
     what: {
-      en: `a Trident window cannot have the length ${format(length)} and the slide ${format(slide)}`,
-      zh: `Trident 窗口的长度不能是 ${format(length)} 而滑动间隔是 ${format(slide)}`,
+      en: `invalid Trident window: length ${format(length)}, slide ${format(slide)}`,
+      zh: `Trident 窗口无效：长度为 ${format(length)}，滑动间隔为 ${format(slide)}`,
     },
     why: {
-      en: "both must be numbers of tuples above 0, or both durations; as in Storm, the slide must not exceed the length",
+      en: "both must be positive tuple counts or both must be durations; as in Storm, the slide must not exceed the length",
       zh: "两者必须都是大于 0 的 tuple 个数，或都是时长；和 Storm 一样，滑动间隔不能超过长度",
     },
     hint: {
-      en: "give the window a length and a slide such as { length: 10, slide: 5 }",
-      zh: "给窗口一个长度和滑动间隔，例如 { length: 10, slide: 5 }",
+      en: "specify a length and a slide, such as { length: 10, slide: 5 }",
+      zh: "请指定窗口长度和滑动间隔，例如 { length: 10, slide: 5 }",
     },
   });
 }

@@ -111,16 +111,16 @@ function concatValues(values: Values, more: Values): Values {
 export function wrongValuesError(fields: readonly string[], values: unknown): StormLabError {
   return emitValuesError({
     what: {
-      en: `an operation of a Trident stream emitted ${writeJson(values)}`,
-      zh: `Trident stream 的一个操作发出了 ${writeJson(values)}`,
+      en: `a Trident stream operation emitted ${writeJson(values)}`,
+      zh: `Trident stream 的某个操作发出了 ${writeJson(values)}`,
     },
     why: {
       en: `it must emit a list with one value for each of its fields: ${fields.join(", ") || "none"}`,
-      zh: `它必须发出一个列表，每个字段对应一个值。它的字段：${fields.join(", ") || "无"}`,
+      zh: `该操作必须发出一个列表，每个字段对应一个值。字段为：${fields.join(", ") || "无"}`,
     },
     hint: {
-      en: "correct the emit, or the list of output fields that follows the function, as in each(…)",
-      zh: "改正 emit，或改正函数后面的输出字段列表，比如 each(…) 里的那个",
+      en: "correct the emit call, or the list of output fields that follows the function, for example in each(…)",
+      zh: "请更正 emit 调用，或函数之后的输出字段列表（例如 each(…) 中的列表）",
     },
   });
 }

@@ -67,21 +67,22 @@ const openWindowsError = defineError({
   code: "SL-TRIDENT-OPEN-WINDOWS",
   canHeal: false,
   meaning: {
-    en: "A window has fewer tasks than before. The topology continues, and its results lack the open windows of the removed tasks.",
-    zh: "窗口的 task 比以前少了。topology 会继续运行，但结果里没有被去掉的 task 的未关闭窗口。",
+    en: `A window has fewer tasks than before. The topology continues, but its results do not include the open windows \
+of the removed tasks.`,
+    zh: "窗口的 task 数量已减少。topology 会继续运行，但结果中不含被移除的 task 上尚未关闭的窗口。",
   },
   hint: {
-    en: "give it the earlier number of tasks again; the state still has these tuples",
+    en: "restore the previous number of tasks; the state still contains these tuples",
     zh: "请恢复原来的 task 数量；状态里仍然有这些 tuple",
   },
   describe: (componentId: string, tasks: number, earlierTasks: number) => ({
     what: {
-      en: `"${componentId}" has open windows that no task completes`,
-      zh: `"${componentId}" 有未关闭的窗口，没有 task 会完成它们`,
+      en: `"${componentId}" has open windows that no task will complete`,
+      zh: `“${componentId}”存在未关闭的窗口，但已没有 task 负责处理`,
     },
     why: {
-      en: `a window stays with its task, and the number of tasks has fallen from at least ${earlierTasks} to ${tasks}`,
-      zh: `窗口属于它的 task，而 task 的数量从至少 ${earlierTasks} 个减少到了 ${tasks} 个`,
+      en: `each window belongs to one task, and the number of tasks dropped from at least ${earlierTasks} to ${tasks}`,
+      zh: `每个窗口固定属于一个 task，而 task 数量已从至少 ${earlierTasks} 个减少到 ${tasks} 个`,
     },
   }),
 });

@@ -7,7 +7,7 @@ import { type Attempt, type Grade, getPoints, getStatus, hasPassedInVain } from 
 type Scale = Pick<Homework, "checks">;
 
 const messages = {
-  last: { en: "the last answer ({code}, {time})", zh: "最后的答案（{code}，{time}）" },
+  last: { en: "the latest answer ({code}, {time})", zh: "最后的答案（{code}，{time}）" },
   passed: {
     en: "the version that passed step {step} ({code}, {time})",
     zh: "通过第 {step} 步的版本（{code}，{time}）",
@@ -15,10 +15,10 @@ const messages = {
   counts: { en: "Graded: {version}.", zh: "计分的是{version}。" },
   other: { en: "Points for {version}: {points}.", zh: "{version}的得分：{points}。" },
   inVain: {
-    en: "Steps passed on the student's computer, but the files earn no points here.",
+    en: "The steps passed on the student's computer, but the submitted files earned no points.",
     zh: "学生在自己的电脑上通过了检查，但交上来的文件没有得分。",
   },
-  late: { en: "A late answer arrived at {time}, and was not graded.", zh: "{time} 收到了迟交的答案，没有批改。" },
+  late: { en: "A late answer arrived at {time} and was not graded.", zh: "{time} 收到了迟交的答案，没有批改。" },
 } as const satisfies Catalogue;
 
 /**

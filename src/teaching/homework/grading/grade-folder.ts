@@ -83,11 +83,11 @@ function usedFolderError(path: string, labId: string): StormLabError {
   const option = `--to ${quoteTypedArg(`${path}-${labId}`)}`;
   return gradeFolderError({
     what: {
-      en: `${path} contains files other than the grades of ${labId}`,
+      en: `${path} contains files other than the grades for ${labId}`,
       zh: `${path} 里有 ${labId} 的成绩以外的文件`,
     },
     why: { en: "storm-lab does not overwrite your files", zh: "storm-lab 不会覆盖你的文件" },
-    hint: { en: `add to the same command: ${option}`, zh: `在同一条命令后加上：${option}` },
+    hint: { en: `run the command again with ${option}`, zh: `请加上 ${option} 重新运行命令` },
     exitCode: exitCodes.conflict,
   });
 }

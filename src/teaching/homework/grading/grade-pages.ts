@@ -24,7 +24,7 @@ export interface PageContext {
 }
 
 export const identicalHeading: Text = {
-  en: "These students made identical changes to the starter. This costs no points; in a short task it may be a coincidence:",
+  en: "These students made identical changes to the starter code. No points were deducted, and in a short task it may be a coincidence:",
   zh: "这些学生对起始文件做了完全相同的修改。这不扣分；题目很短时也可能是巧合：",
 };
 
@@ -38,13 +38,13 @@ const messages = {
   points: { en: "points", zh: "得分" },
   reason: { en: "reason", zh: "原因" },
   total: { en: "{total} of {max|point}", zh: "{total} 分，满分 {max}" },
-  undecided: { en: "your teacher decides; at most {max|point}", zh: "由老师决定，满分 {max}" },
+  undecided: { en: "to be decided by your teacher; at most {max|point}", zh: "由老师决定，满分 {max}" },
   count: {
-    en: "{count|submission}; {passed} with all {max|point}.",
+    en: "{count|submission}; {passed} earned the full {max|point}.",
     zh: "共 {count} 份作业，{passed} 份得到满分 {max}。",
   },
-  run: { en: "The shortest run that shows it:", zh: "能说明问题的最短运行：" },
-  output: { en: "The error:", zh: "错误信息：" },
+  run: { en: "The shortest run that reproduces the problem:", zh: "能复现问题的最短运行：" },
+  output: { en: "Error:", zh: "错误信息：" },
   passed: { en: "passed", zh: "通过" },
   partial: { en: "partial", zh: "部分通过" },
   failed: { en: "failed", zh: "未通过" },
