@@ -1,4 +1,4 @@
-# Wrong edits of the solution. `lab verify` checks that each fails with these words. Students do not get this file.
+# Wrong edits of the solution. `lab verify` checks that each fails for this reason. Students do not get this file.
 result:
   - name: adds a refund
     edit: parse-bolt.ts

@@ -195,7 +195,7 @@ async function checkReadsOnce(context: CheckContext): Promise<StepResult> {
       total !== words * 2 && (!running.isFinal || (total === words && read <= lines && !running.isComplete)),
     expected,
     seen: {
-      reason: often.reason ?? "wrong-count",
+      reason: often.reason ?? ["wrong-count", total <= words ? "counts-behind" : undefined],
       en: `${pluralize(total, "word")} counted (the text has ${words})${often.en}`,
       zh: `数出 ${total} 个单词，文本里有 ${words} 个${often.zh}`,
     },
@@ -233,7 +233,7 @@ async function checkFieldsGrouping(context: CheckContext): Promise<StepResult> {
     isProvisional: !isComplete && !running.isFinal,
     expected,
     seen: {
-      reason: advice.reason ?? "split-words",
+      reason: advice.reason ?? (torn.length === 0 && grouping === "FIELDS" ? "counts-behind" : "split-words"),
       en: `words counted by more than one task: ${torn.length} of ${words.size}${example}; grouping: ${grouping}${advice.en}`,
       zh: `${words.size} 个单词中有 ${torn.length} 个在两处计数${example}；grouping 是 ${grouping}${advice.zh}`,
     },

@@ -52,7 +52,7 @@ describe("storm-lab check", () => {
       /^No run has broken .* at-least-once\. check has compared what "print" prints/,
     );
     assert.match(stdout, /nothing is lost \(at least once\) +held for all \d\d single faults/);
-    assert.doesNotMatch(stdout, /broken promise/);
+    assert.doesNotMatch(stdout, /violated: /);
   });
 
   it("compares only the named result, and is inconclusive if that result does not exist", async () => {

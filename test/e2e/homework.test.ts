@@ -49,7 +49,7 @@ describe("homework", () => {
   it("fails verification if a known wrong program gets full marks, until the generator of docs/class.md is added", async () => {
     await cp(folder.join("orders"), folder.join("lenient"), { recursive: true });
     const mistake = { name: "caps", edit: "topology.ts", from: "+ amount", to: "+ Math.min(amount, 400)" };
-    const mistakes = { result: [{ ...mistake, fails: "is right", hidden: true }] };
+    const mistakes = { result: [{ ...mistake, fails: "wrong-result", hidden: true }] };
     await writeFile(folder.join("lenient/mistakes.yaml"), JSON.stringify(mistakes));
     assert.match(await runAs("teacher", ["lab", "verify", "lenient"], 8), /✗.*"caps, on the hidden inputs"/);
     const [, code = ""] = /```js\n(.*?)```/s.exec(await readFile(`${repositoryRoot}/docs/class.md`, "utf8")) ?? [];

@@ -17,10 +17,10 @@ describe("a lab in which the student implements a part of Storm", () => {
       return run.stdout;
     };
     const wrong = await check();
-    const [drawn = ""] = /^Wrong in .*^Diagram: .*?$/ms.exec(wrong) ?? assert.fail(wrong);
+    const [drawn = ""] = /^\d+ of \d+ runs failed.*^Diagram: .*?$/ms.exec(wrong) ?? assert.fail(wrong);
     assert.ok((await readFile(`${repositoryRoot}/docs/labs.md`, "utf8")).includes(drawn), drawn);
-    assert.match(await readFile(`${folder}/failing-run.zh.svg`, "utf8"), /违反了保证：ack 就表示处理完了/);
-    const [, command = ""] = /Step by step: storm-lab (.*)/.exec(drawn) ?? [];
+    assert.match(await readFile(`${folder}/failing-run.zh.svg`, "utf8"), /违反：ack 就表示处理完了/);
+    const [, command = ""] = /Step through it: storm-lab (.*)/.exec(drawn) ?? [];
     assert.match(await lab.run(command.split(" ")), /init s1, xor 23\n +ledger = \{ s1: \{ xor: 23, spout: 1 \} \}/);
 
     const checkWithLines = async (...lines: string[]) => {
@@ -30,11 +30,11 @@ describe("a lab in which the student implements a part of Storm", () => {
     const head = "export function acker(ledger, message) {";
     assert.match(
       await checkWithLines(head, "", "for (;;);", "}"),
-      /Your code loops without end in acker\.js, line 3\./,
+      /Your code is stuck in an infinite loop in acker\.js, line 3\./,
     );
     assert.match(
       await checkWithLines(head, "console.log(message.kind);", "message.no.such;", "}"),
-      /printed: init .* Your code throws in acker\.js, line 3: TypeError/,
+      /printed: init .* Your code threw an exception in acker\.js, line 3: TypeError/,
     );
     assert.match(await checkWithLines(head, "if (", "}"), /seen acker\.js:3 does not parse/);
     assert.equal(existsSync(`${folder}/failing-run.svg`), false);
@@ -46,12 +46,15 @@ describe("a lab in which the student implements a part of Storm", () => {
         "ledger.clear();",
         "}",
       ),
-      /ends differently/,
+      /different result the second time/,
     );
-    assert.match(await checkWithLines("const seen = [];", head, "}"), /The variable seen \(acker\.js:1\) is outside/);
+    assert.match(
+      await checkWithLines("const seen = [];", head, "}"),
+      /Variable seen \(acker\.js:1\) is declared outside/,
+    );
     assert.match(
       await checkWithLines(head, "globalThis.seen ??= [];", "}"),
-      /The variable globalThis\.seen is outside/,
+      /Variable globalThis\.seen is declared outside/,
     );
   });
 });

@@ -32,7 +32,7 @@ describe("a lab in the dashboard", { skip: tuiSkipped }, () => {
     await waitForEnd("submit");
     await terminal.waitFor(/ 7✓lab/);
     terminal.type("7");
-    await terminal.waitFor(/✓ Passed.*\n.*seen +2 workers, \d+ words counted/);
+    await terminal.waitFor(/✓ Passed.*\n.*seen +the topology has 2 workers/);
     await terminal.waitFor(/counts: \w+ \d+/);
     assert.doesNotMatch(terminal.text, /storm-lab results/, "submit gives no advice for a shell");
     terminal.type("nc");

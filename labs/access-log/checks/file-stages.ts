@@ -85,7 +85,8 @@ function findFailure(printed: readonly string[]): Observation | null {
       zh: `运行失败了：${error}`,
     };
   }
-  if (printed.some((line) => /has submitted no topology|没有提交.*topology/.test(line)))
+  // `local` suggests `storm-lab run` for a program that submits no topology.
+  if (printed.some((line) => /topology.*\bstorm-lab run\b/.test(line)))
     return {
       reason: "no-topology",
       en: "the program exited without submitting a topology",

@@ -92,7 +92,7 @@ function reportLateSilence(calls: number): StepVerdict {
         };
   return {
     ...refuse(
-      "no-response",
+      ["no-response", calls > 1 ? "concurrent-call" : "single-name"],
       `the first result was correct, but ${which.en} has not returned yet`,
       `第一次调用的结果正确，但${which.zh}还没有得到结果`,
     ),
@@ -131,14 +131,15 @@ function explainAnswer(answer: string, tally: Tally, chain: readonly ChainBolt[]
     };
   const groupings = chain.slice(1).map(formatGrouping).join(", ");
   // With these groupings, all votes of a name normally reach one task.
-  const shared = chain.slice(1).every(({ tasks, grouping }) => tasks === 1 || grouping === "fields")
+  const shared: Observation = chain.slice(1).every(({ tasks, grouping }) => tasks === 1 || grouping === "fields")
     ? {
+        reason: "shared-variable",
         en: ". If they are correct, check whether the tasks share a variable, such as a static field",
         zh: "。如果它们没错：各个 task 是否共用了一个变量，例如 static 字段？",
       }
     : { en: "", zh: "" };
   return {
-    reason: "partial-count",
+    reason: ["partial-count", shared.reason],
     en: `. That is only some of the ${votes} votes for "${name}"; the groupings are ${groupings}${shared.en}`,
     zh: `。${name} 共有 ${votes} 票，这只是其中一部分；各 bolt 的 grouping 是 ${groupings}${shared.zh}`,
   };

@@ -1,4 +1,4 @@
-# Wrong edits of the solution in Java. `lab verify` checks that each fails with these words. Students do not get this file.
+# Wrong edits of the solution in Java. `lab verify` checks that each fails for this reason. Students do not get this file.
 at-least-once:
   - name: saves nothing
     edit: src/main/java/org/example/LedgerBolt.java

@@ -107,7 +107,7 @@ function findFault(load: Load, id: (typeof boltIds)[number], executors: number, 
           }
         : { en: "", zh: "" };
     return {
-      reason: ["too-few-executors", limit.reason],
+      reason: limit.reason ?? "too-few-executors",
       en: `Orders arrive faster than it can process them${limit.en}`,
       zh: `订单来得比它处理得快${limit.zh}`,
     };

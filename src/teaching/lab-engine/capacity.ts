@@ -50,7 +50,7 @@ export function findSlotShortage(lab: LabNeeds, { slotsTotal, topologies }: Slot
     holders: others.map(({ name }) => name),
     isTemporary: countFree(others.filter(({ status }) => status !== "KILLED")) >= needed,
     what: {
-      en: `lab ${lab.number} needs ${pluralize(needed, "free slot")}, but the cluster has ${free} of ${slotsTotal} free`,
+      en: `lab ${lab.number} needs ${pluralize(needed, "free slot")}, but the cluster has only ${free} free (of ${slotsTotal})`,
       zh: `实验 ${lab.number} 需要 ${needed} 个空闲 slot，但集群的 ${slotsTotal} 个 slot 中只有 ${free} 个空闲`,
     },
     why: {
@@ -80,7 +80,7 @@ export const slotsInUseError = defineError({
     what: shortage.what,
     why: shortage.why,
     hint: suggest(
-      { en: "{0}   frees the slots; then start the lab again", zh: "{0}   腾出 slot，然后重新开始实验" },
+      { en: "run `{0}` to free the slots, then start the lab again", zh: "运行 `{0}` 释放 slot，然后重新开始实验" },
       `storm-lab ${buildKillArgs(shortage, cluster).map(quoteTypedArg).join(" ")}`,
     ),
     details: { topologies: shortage.holders.join(",") },
@@ -103,7 +103,7 @@ export function findSizeError({ number, needs }: LabNeeds, spec: ClusterSpec, us
   if (hint !== null)
     return labNeedsError({
       what,
-      why: { en: "the cluster is configured too small for this lab", zh: "集群配置的规模对这个实验来说太小" },
+      why: { en: "the configured cluster is too small for this lab", zh: "集群的配置规模不足以运行该实验" },
       hint,
     });
   return labNeedsError({
@@ -112,7 +112,10 @@ export function findSizeError({ number, needs }: LabNeeds, spec: ClusterSpec, us
       en: "the cluster is large enough, but not all of its supervisors are offering their slots",
       zh: "集群的规模足够，但有的 supervisor 没有提供 slot",
     },
-    hint: suggest({ en: "{0}   shows the cause", zh: "{0}   显示原因" }, `storm-lab status --cluster ${spec.name}`),
+    hint: suggest(
+      { en: "run `{0}` to see the cause", zh: "运行 `{0}` 查看原因" },
+      `storm-lab status --cluster ${spec.name}`,
+    ),
   });
 }
 
@@ -128,7 +131,7 @@ function adviseGrowth(needs: LabNeeds["needs"], spec: ClusterSpec): Hint | null 
   const command = `storm-lab scale ${changes.join(" ")} --cluster ${spec.name}`;
   const missing = countNodes({ ...spec, supervisors: { count, slots } }) - spec.hosts.length;
   if (!getTraits(spec).usesHostList || missing <= 0)
-    return suggest({ en: "{0}   then start the lab again", zh: "{0}   然后重新开始实验" }, command);
+    return suggest({ en: "run `{0}`, then start the lab again", zh: "运行 `{0}`，然后重新开始实验" }, command);
   return {
     en: `each supervisor needs its own machine: add ${pluralize(missing, "machine")} to "hosts" in cluster.yaml, then run ${command}`,
     zh: `每个 supervisor 需要一台单独的机器：先在 cluster.yaml 的 hosts 里添加 ${missing} 台机器，再运行 ${command}`,

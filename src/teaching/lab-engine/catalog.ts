@@ -8,10 +8,10 @@ export function findLab(labs: readonly Lab[], key: string): Lab {
   const found = labs.find(({ id, number }) => id === key || String(number) === key);
   if (found !== undefined) return found;
   throw labUnknownError({
-    what: { en: `there is no lab ${key}`, zh: `没有实验 ${key}` },
+    what: { en: `lab "${key}" does not exist`, zh: `实验“${key}”不存在` },
     why: {
-      en: `the labs are: ${labs.map(({ number, id }) => `${number} ${id}`).join(", ")}`,
-      zh: `有这些实验：${labs.map(({ number, id }) => `${number} ${id}`).join(", ")}`,
+      en: `available labs: ${labs.map(({ number, id }) => `${number} ${id}`).join(", ")}`,
+      zh: `可用的实验：${labs.map(({ number, id }) => `${number} ${id}`).join(", ")}`,
     },
     hint: suggestCommand("storm-lab lab list"),
   });
@@ -36,8 +36,8 @@ export function findJavaLab(labs: readonly Lab[], lab: Lab): Lab {
   if (lab.java !== undefined) return lab.java;
   const numbers = labs.filter(({ java }) => java !== undefined).map(({ number }) => number);
   throw labUnknownError({
-    what: { en: `there is no lab ${lab.number} in Java`, zh: `实验 ${lab.number} 没有 Java 版` },
-    why: { en: `the labs in Java are: ${numbers.join(", ")}`, zh: `有 Java 版的实验：${numbers.join("、")}` },
+    what: { en: `lab ${lab.number} is not available in Java`, zh: `实验 ${lab.number} 没有 Java 版` },
+    why: { en: `labs available in Java: ${numbers.join(", ")}`, zh: `有 Java 版的实验：${numbers.join("、")}` },
     hint: suggestCommand(`storm-lab lab start ${lab.number}`),
   });
 }
@@ -45,6 +45,6 @@ export function findJavaLab(labs: readonly Lab[], lab: Lab): Lab {
 const labUnknownError = defineError({
   code: "SL-LAB-UNKNOWN",
   meaning: { en: "There is no lab with this number or name.", zh: "没有这个编号或名字的实验。" },
-  hint: { en: "`storm-lab lab list` shows all labs.", zh: "storm-lab lab list 列出所有实验。" },
+  hint: { en: "Run `storm-lab lab list` to see all labs.", zh: "运行 `storm-lab lab list` 查看所有实验。" },
   exitCode: exitCodes.usage,
 });

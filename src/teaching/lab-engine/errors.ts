@@ -5,12 +5,12 @@ import type { Text } from "../../platform/i18n/index.ts";
 export const definitionError = defineError({
   code: "SL-LAB-DEFINITION",
   meaning: {
-    en: "A lab's folder lacks a file, or one of its files has a mistake.",
-    zh: "实验的文件夹缺少文件，或某个文件有错。",
+    en: "A file in the lab folder is missing or invalid.",
+    zh: "实验文件夹中有文件缺失或内容无效。",
   },
   hint: {
-    en: "Correct the file that the error names. `storm-lab new lab example` writes a lab to compare with.",
-    zh: "改正错误里提到的文件。storm-lab new lab example 会生成一个可以对照的实验。",
+    en: "Fix the file mentioned in the error. Run `storm-lab new lab example` to create a working lab for comparison.",
+    zh: "请修正错误信息中提到的文件。可运行 `storm-lab new lab example` 生成示例实验进行对照。",
   },
   exitCode: exitCodes.usage,
   describe: (path: string, why: Text, cause?: unknown) => ({
@@ -19,8 +19,8 @@ export const definitionError = defineError({
     cause,
     hint: suggest(
       {
-        en: "correct it; this writes a working lab to compare with: {0}",
-        zh: "请改正；这条命令会生成一个可以对照的实验：{0}",
+        en: "fix the problem; run `{0}` to create a working lab for comparison",
+        zh: "请修正该问题；可运行 `{0}` 生成示例实验进行对照",
       },
       "storm-lab new lab example",
     ),
@@ -30,12 +30,12 @@ export const definitionError = defineError({
 export const labNeedsError = defineError({
   code: "SL-LAB-NEEDS",
   meaning: {
-    en: "A lab's requirement is missing: supervisors, slots, a UI for its checks, a program, or another operating system.",
-    zh: "缺少实验需要的东西：supervisor、slot、能回答检查的 UI、某个程序，或合适的操作系统。",
+    en: "A lab's prerequisite is not met: supervisors, slots, a UI for its checks, a program or the operating system.",
+    zh: "不满足实验的前提条件：supervisor、slot、检查所需的 UI、某个程序或操作系统。",
   },
   hint: {
-    en: "Add what the message names, then start the lab again.",
-    zh: "按错误信息补上缺少的东西，再重新开始实验。",
+    en: "Provide the missing prerequisite, then start the lab again.",
+    zh: "请根据错误信息补齐前提条件，然后重新开始实验。",
   },
   exitCode: exitCodes.preflight,
 });
@@ -44,15 +44,15 @@ export const labNeedsError = defineError({
 export const labUnfinishedError: (what: Text) => StormLabError = defineError({
   code: "SL-LAB-UNFINISHED",
   meaning: {
-    en: "A lab's check has reached a time limit. That says nothing about your work.",
-    zh: "实验的检查达到了时间限制。这不代表你做错了。",
+    en: "A lab check timed out. This does not mean that your work is wrong.",
+    zh: "实验检查超时。这不代表你做错了。",
   },
-  hint: suggest({ en: "{0}   tries again", zh: "{0}   会再试一次" }, "storm-lab lab check"),
+  hint: suggest({ en: "run `{0}` to try again", zh: "运行 `{0}` 重试" }, "storm-lab lab check"),
   exitCode: exitCodes.deadline,
   retriable: true,
   describe: ({ en, zh }: Text) => ({
-    what: { en: `${en} took too long`, zh: `${zh}用时太长` },
-    why: { en: "this machine may be busy", zh: "本机可能太忙" },
+    what: { en: `${en} took too long`, zh: `${zh}超时` },
+    why: { en: "this machine may be busy", zh: "本机可能负载过高" },
   }),
 });
 
@@ -63,14 +63,14 @@ export const actionFailedError = defineError({
     zh: "运行 lab verify 时，步骤的测试里有一条命令失败了。",
   },
   hint: {
-    en: "correct this action in the lab's definition (the step's test), or the files that it uses",
-    zh: "改正实验定义里的这个操作（这一步的 test），或它用到的文件",
+    en: "fix this action in the step's test, or the files that it uses",
+    zh: "请修正该步骤 test 中的这个操作或它用到的文件",
   },
   exitCode: exitCodes.labNotMet,
   describe: (command: readonly string[], lines: readonly string[]) => ({
     what: {
-      en: `${command.join(" ")} did not do what the lab's author says it does`,
-      zh: `${command.join(" ")} 的结果与实验作者所写的不符`,
+      en: `${command.join(" ")} did not behave as the lab definition expects`,
+      zh: `${command.join(" ")} 的结果与实验定义的预期不符`,
     },
     why: describeOutput(lines),
   }),
@@ -97,5 +97,5 @@ export const actionTimeoutError = defineError({
 });
 
 function describeOutput(lines: readonly string[]): Text {
-  return { en: lines.join(" · ") || "it printed nothing", zh: lines.join(" · ") || "它什么都没有打印" };
+  return { en: lines.join(" · ") || "the command produced no output", zh: lines.join(" · ") || "该命令没有任何输出" };
 }

@@ -132,8 +132,8 @@ export class LabCatalog {
     const own = this.builtIn.find(({ id }) => id === lab.id);
     if (own !== undefined)
       throw definitionError(folder, {
-        en: `lab ${own.number} already has the id ${lab.id}; give your lab another one`,
-        zh: `实验 ${own.number} 已经使用了 id ${lab.id}；请给你的实验换一个`,
+        en: `lab ${own.number} already uses the id "${lab.id}"; choose a different id for your lab`,
+        zh: `实验 ${own.number} 已经使用了 id ${lab.id}；请为你的实验使用其他 id`,
       });
     const index = this.#entries.findIndex(({ id }) => id === lab.id);
     const number = firstNumber + (index < 0 ? this.#entries.length : index);

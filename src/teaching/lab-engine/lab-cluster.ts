@@ -339,25 +339,28 @@ export class LabCluster {
 const unreachableError = defineError({
   code: "SL-LAB-UNREACHABLE",
   meaning: {
-    en: "A lab's check could not reach a part of the cluster. So it cannot tell whether the step is done.",
-    zh: "实验的检查连不上集群的某个部分，所以无法判断这一步是否完成。",
+    en: "A lab check could not reach part of the cluster, so it cannot determine whether the step is done.",
+    zh: "实验检查无法连接集群的某个组件，因此无法判断该步骤是否完成。",
   },
-  hint: suggest({ en: "{0}   shows what is missing", zh: "{0}   显示缺少什么" }, "storm-lab status"),
+  hint: suggest(
+    { en: "run `{0}` to see what is not running", zh: "运行 `{0}` 查看哪些组件未运行" },
+    "storm-lab status",
+  ),
   exitCode: exitCodes.noCluster,
   retriable: true,
   describe: (part: string, cluster: string) => ({
-    what: { en: `the check could not reach ${part}`, zh: `检查连不上 ${part}` },
-    why: { en: "it is stopped, or unreachable over the network", zh: "它已经停止，或者网络不通" },
+    what: { en: `the check could not reach ${part}`, zh: `检查无法连接 ${part}` },
+    why: { en: "it is either stopped or unreachable over the network", zh: "该组件已停止或网络不通" },
     hint: suggestCommand(`storm-lab status --cluster ${cluster}`),
   }),
 });
 
 function noUiError(name: string): StormLabError {
   return labNeedsError({
-    what: { en: `the cluster ${name} has no UI`, zh: `集群 ${name} 没有 UI` },
+    what: { en: `cluster "${name}" has no UI`, zh: `集群 ${name} 没有 UI` },
     why: {
-      en: "the lab's checks need the UI to see what happens on the cluster",
-      zh: "实验的检查要通过 UI 来了解集群上发生了什么",
+      en: "the lab's checks use the UI to query the cluster's state",
+      zh: "实验检查需要通过 UI 查询集群状态",
     },
     hint: suggestCommand(`storm-lab scale ui=1 --cluster ${name}`),
   });

@@ -225,14 +225,14 @@ const labFolderError = defineError({
   code: "SL-LAB-FOLDER",
   meaning: { en: "The folder for a lab's files is not empty.", zh: "存放实验文件的文件夹不是空的。" },
   hint: {
-    en: "Name another folder with --folder, or move its contents elsewhere.",
-    zh: "用 --folder 换一个文件夹，或移走那里的东西。",
+    en: "Specify another folder with --folder, or move this folder's contents elsewhere.",
+    zh: "请用 --folder 指定其他文件夹，或移走该文件夹中的内容。",
   },
   exitCode: exitCodes.conflict,
   describe: (folder: string, number: number, language: string | undefined) => ({
-    what: { en: `${folder} already exists, and is not empty`, zh: `${folder} 已经存在，而且不是空的` },
+    what: { en: `${folder} already exists and is not empty`, zh: `${folder} 已存在且不为空` },
     why: {
-      en: "a new or finished lab begins at its first step, and needs an empty folder for its files",
+      en: "a new or finished lab starts from the first step and needs an empty folder for its files",
       zh: "新的实验和已完成的实验都从第一步开始，需要一个空文件夹来放文件",
     },
     hint: suggestCommand(

@@ -29,8 +29,8 @@ export async function loadLabFolder(
   const lab = await loadYamlLab(runtime, folder);
   if (lab !== null) return lab;
   throw definitionError(folder, {
-    en: "a lab's folder needs lab.yaml or lab.ts",
-    zh: "实验的文件夹里要有 lab.yaml 或 lab.ts",
+    en: "a lab folder must contain lab.yaml or lab.ts",
+    zh: "实验文件夹中必须包含 lab.yaml 或 lab.ts",
   });
 }
 
@@ -40,8 +40,8 @@ export async function readMainText(fs: FileSystem, folder: string) {
     (await readTextIfExists(fs, join(folder, "en.md"))) ?? (await readTextIfExists(fs, join(folder, "zh.md")));
   if (text !== null) return parseLabText(text);
   throw definitionError(folder, {
-    en: "a lab's folder needs its text, en.md or zh.md",
-    zh: "实验的文件夹里要有文本 en.md 或 zh.md",
+    en: "a lab folder must contain the lab text in en.md or zh.md",
+    zh: "实验文件夹中必须包含实验文本 en.md 或 zh.md",
   });
 }
 
@@ -69,7 +69,7 @@ function requireDefinition(lab: unknown, path: string): LabDefinition {
     isRecord(lab.mistakes);
   if (isComplete) return lab as unknown as LabDefinition;
   throw definitionError(path, {
-    en: "it must export a constant lab with id, minutes, needs, steps and mistakes; an id has lowercase letters, digits and -",
-    zh: "它必须导出常量 lab，其中有 id、minutes、needs、steps 和 mistakes；id 由小写字母、数字和 - 组成",
+    en: "the file must export `lab` with id, minutes, needs, steps and mistakes; the id may contain only a-z, 0-9 and -",
+    zh: "该文件必须导出常量 lab，其中有 id、minutes、needs、steps 和 mistakes；id 由小写字母、数字和 - 组成",
   });
 }

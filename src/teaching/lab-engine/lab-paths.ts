@@ -29,7 +29,7 @@ export async function requirePaths(fs: FileSystem, { folder }: Lab, paths: reado
   for (const path of paths) {
     if (/^([/\\]|[A-Za-z]:)/.test(path) || !join(folder, path).startsWith(`${folder}/`))
       throw definitionError(path, {
-        en: `a lab's paths must be relative, and lead to a file or folder inside ${folder}`,
+        en: `a lab's paths must be relative and point to a file or folder inside ${folder}`,
         zh: `实验里的路径必须是相对路径，并且指向 ${folder} 里面的文件或文件夹`,
       });
     if ((await fs.stat(join(folder, path))) === null)

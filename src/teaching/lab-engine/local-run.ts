@@ -14,6 +14,7 @@ import {
 } from "../../software/lab-folders.ts";
 import { labRunVariable, listLocalRuns } from "../../software/local-runs.ts";
 import { findCompileError, isScriptProgram } from "./compile-error.ts";
+import type { Observation } from "./expected-failure.ts";
 import type { Check, FolderCheckContext, StepResult } from "./lab.ts";
 import { findLastEditMs } from "./lab-files.ts";
 import { withRunProblem } from "./verdict.ts";
@@ -27,24 +28,28 @@ const pollMs = 500;
 /** Why a run gives no verdict. */
 const interruptions = {
   late: {
+    reason: "run-timed-out",
     en: "the run timed out, possibly because this machine is busy. The next check will retry it; run it yourself to see how far it gets",
     zh: "运行超时，可能是本机负载过高。下次检查会重试；你也可以手动运行，查看执行到了哪一步",
   },
   /** `local` has reached a time limit of its own. */
   gaveUp: {
+    reason: "run-stalled",
     en: "the run was stopped because it made no progress for a long time. Run it yourself to see what it is waiting for",
     zh: "这次运行没有完成：很长时间没有数据流动。请自己运行一次，它会说明在等什么",
   },
   killed: {
+    reason: "run-killed",
     en: "the run was killed by another process. The next check will retry it",
     zh: "这次运行被外部终止了。下次检查会重新运行",
   },
-  edited: { en: "a file was saved during the run", zh: "运行期间有文件发生了修改" },
+  edited: { reason: "file-saved", en: "a file was saved during the run", zh: "运行期间有文件发生了修改" },
   ownRun: {
+    reason: "own-run-active",
     en: "your `storm-lab local` or `storm-lab check` command is still running. The result will appear when it finishes",
     zh: "你启动的 storm-lab local 或 check 仍在运行，结束后会显示结果",
   },
-} as const satisfies Record<string, Text>;
+} as const satisfies Record<string, Observation>;
 
 const phases = {
   running: { en: "running your program", zh: "正在运行你的程序" },
@@ -75,11 +80,11 @@ export function createLocalCheck(
     const runs = [{ name: where, components: [], output: verbatim(lines.join("\n")) }];
     return { ...withRunProblem(judge(lines), problem), expected, where, runs };
   };
-  const toUnfinished = (seen: Text): StepResult => ({
+  const toUnfinished = (ending: keyof typeof interruptions): StepResult => ({
     met: false,
     isUnfinished: true,
     expected,
-    seen: { ...seen, reason: "run-unfinished" },
+    seen: interruptions[ending],
     where,
   });
   let last: { readonly folder: string; readonly digest: string; readonly evidence: StepResult } | null = null;
@@ -93,7 +98,7 @@ export function createLocalCheck(
     const own = await readRunOutput(runtime.fs, getLabHome(), { folder, args, digest });
     if (own !== null && !own.some((line) => line.includes("SL-JAVA-COMPILE"))) return toEvidence(own);
     if (last?.folder === folder && last.digest === digest) return last.evidence;
-    if (isBusy) return { ...toUnfinished(interruptions.ownRun), waitsFor: phases.ownRun };
+    if (isBusy) return { ...toUnfinished("ownRun"), waitsFor: phases.ownRun };
     // Only Java needs this first: its run is slow to start, and the first line of its error names no source line.
     const compileError = isScriptProgram(args) ? null : await findCompileError(context, args);
     if (compileError !== null) return { met: false, expected, seen: compileError, where };
@@ -107,7 +112,7 @@ export function createLocalCheck(
       return evidence;
     }
     if (ending === "late") limitMs = Math.min(2 * limitMs, timeoutMs.max);
-    const unfinished = toUnfinished(interruptions[ending]);
+    const unfinished = toUnfinished(ending);
     const isStuck = ending === "late" || ending === "gaveUp";
     return { ...unfinished, ...withRunProblem(unfinished, isStuck ? splitRunOutput(lines).problem : null) };
   };

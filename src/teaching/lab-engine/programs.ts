@@ -37,7 +37,7 @@ export async function requirePrograms(runtime: Runtime, lab: Lab): Promise<void>
   const packages = lab.programs?.includes("mvn") ? `openjdk-${javaMin}-jdk-headless maven` : absent.join(" ");
   throw labNeedsError({
     what: { en: `lab ${lab.number} needs ${absent.join(", ")}`, zh: `实验 ${lab.number} 需要 ${absent.join("、")}` },
-    why: { en: "it is not on the PATH of this machine", zh: "本机的 PATH 里没有它" },
+    why: { en: "it was not found on this machine's PATH", zh: "在本机的 PATH 中找不到该程序" },
     ...(absent.includes(neededJava)
       ? { hint: await describeJdkWays(runtime, lab), details: { neededJdk: `${javaMin}` } }
       : { hint: describeInstall(absent, packages) }),
@@ -47,7 +47,11 @@ export async function requirePrograms(runtime: Runtime, lab: Lab): Promise<void>
 async function describeJdkWays(runtime: Runtime, { id }: Lab): Promise<Hint> {
   const { en, zh } = await describeJdkInstall(runtime, javaMin);
   const command = `storm-lab lab start ${id} --in java --fetch-jdk`;
-  return { en: `${command}   downloads it. Or: ${en}`, zh: `${command}   会下载它。或者：${zh}`, commands: [command] };
+  return {
+    en: `run \`${command}\` to download a JDK. Alternatively: ${en}`,
+    zh: `运行 \`${command}\` 下载 JDK。或者：${zh}`,
+    commands: [command],
+  };
 }
 
 function posixOnlyError(number: number, why: Text): StormLabError {
@@ -55,7 +59,10 @@ function posixOnlyError(number: number, why: Text): StormLabError {
     what: { en: `lab ${number} does not work on Windows`, zh: `实验 ${number} 不能在 Windows 上做` },
     why,
     hint: suggest(
-      { en: "do this lab in WSL 2, or choose another one: {0}", zh: "在 WSL 2 里做这个实验，或者换一个实验：{0}" },
+      {
+        en: "do this lab in WSL 2, or run `{0}` to choose another one",
+        zh: "请在 WSL 2 中完成该实验，或运行 `{0}` 选择其他实验",
+      },
       "storm-lab lab list",
     ),
   });
@@ -65,11 +72,11 @@ function posixOnlyError(number: number, why: Text): StormLabError {
 function describeInstall(programs: readonly string[], packages: string): Text {
   if (platform !== "linux")
     return {
-      en: `install ${programs.join(", ")}, and add it to the PATH; then run the same command in a new terminal`,
+      en: `install ${programs.join(", ")} and add it to the PATH, then run this command again in a new terminal`,
       zh: `安装 ${programs.join("、")} 并加入 PATH；然后在新的终端里再运行同一条命令`,
     };
   return {
-    en: `sudo apt-get install ${packages}   then the same command again`,
-    zh: `sudo apt-get install ${packages}   然后再运行同一条命令`,
+    en: `install it with \`sudo apt-get install ${packages}\`, then run this command again`,
+    zh: `请用 \`sudo apt-get install ${packages}\` 安装，然后重新运行本命令`,
   };
 }

@@ -55,7 +55,7 @@ const defaultHoldMs = 1000;
 /** Returns the problems in the labs' definitions and texts. */
 export function validateLabs(labs: readonly Lab[], texts: ReadonlyMap<string, LabTexts>): string[] {
   return [
-    ...findDuplicates(labs.map(({ id }) => id)).map((id) => `two labs are called ${id}`),
+    ...findDuplicates(labs.map(({ id }) => id)).map((id) => `duplicate lab id "${id}"`),
     ...labs.flatMap((lab) =>
       [
         ...stepFaults(lab),
@@ -227,17 +227,17 @@ async function runCheck(step: LabStep, given: () => Promise<CheckContext>): Prom
 function stepFaults({ steps }: Lab): string[] {
   const needsCheck = ({ kind }: LabStep) => kind !== "read" && kind !== "predict";
   return [
-    ...findDuplicates(steps.map(({ id }) => id)).map((id) => `two steps are called ${id}`),
+    ...findDuplicates(steps.map(({ id }) => id)).map((id) => `duplicate step id "${id}"`),
     ...steps.flatMap((step, index) => [
       ...(needsCheck(step) === (step.check !== undefined)
         ? []
-        : [`${step.id}: a ${step.kind} step ${needsCheck(step) ? "needs" : "has"} a check`]),
+        : [`${step.id}: a ${step.kind} step ${needsCheck(step) ? "must" : "must not"} have a check`]),
       ...(needsCheck(step) && step.test === undefined
         ? [`${step.id}: its check cannot be verified without a test field`]
         : []),
       ...((step.kind === "predict") === (step.choices?.length ?? 0) > 1
         ? []
-        : [`${step.id}: predict steps have choices`]),
+        : [`${step.id}: a predict step needs at least two choices, and other steps must have none`]),
       ...(step.reveals === undefined ||
       steps.slice(0, index).some(({ id, kind }) => id === step.reveals && kind === "predict")
         ? []
@@ -264,17 +264,19 @@ function findMistakeFaults({ steps, mistakes }: Lab): string[] {
       : []),
     ...Object.keys(mistakes)
       .filter((id) => !checked.some((step) => step.id === id))
-      .map((id) => `mistakes names ${id}, which is not a step with a check`),
+      .map((id) => `mistakes refers to "${id}", which is not a step with a check`),
   ];
 }
 
 function findSubmissionFaults(lab: Lab): string[] {
   const topologies = lab.needs === null ? [] : lab.topologies;
   return (lab.submissions ?? []).flatMap(({ steps, topology }) => [
-    ...(topologies.includes(topology) ? [] : [`submissions names ${topology}, which is not one of its topologies`]),
+    ...(topologies.includes(topology)
+      ? []
+      : [`submissions refers to "${topology}", which is not one of its topologies`]),
     ...steps
       .filter((id) => !lab.steps.some((step) => step.id === id))
-      .map((id) => `submissions names ${id}, which is not a step`),
+      .map((id) => `submissions refers to "${id}", which is not a step`),
   ]);
 }
 

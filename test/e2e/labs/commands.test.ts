@@ -14,7 +14,7 @@ describe("storm-lab lab", () => {
     await lab.run(["lab", "check"], 8);
     await lab.up();
     await lab.waitUntilAllServe();
-    assert.match(await lab.run(["lab", "check"]), /2 supervisors, a nimbus leads, 3 of 3 ZooKeeper servers serve/);
+    assert.match(await lab.run(["lab", "check"]), /supervisors: 2; nimbus: leader elected; ZooKeeper: 3 of 3 up/);
     await lab.run(["lab", "next"]);
     const folder = `${lab.directory.path}/lab-1-five-minutes`;
     await appendFile(
@@ -60,7 +60,7 @@ describe("storm-lab lab", () => {
 
   it("rejects --in java for a lab without a Java version, and on a machine without Java", async () => {
     await using lab = await createClusterHome();
-    assert.match(await lab.run(["lab", "start", "acker", "--in", "java"], 2), /the labs in Java are: 1, 2, /);
+    assert.match(await lab.run(["lab", "start", "acker", "--in", "java"], 2), /labs available in Java: 1, 2, /);
     const spawnOptions = { cwd: lab.directory.path, env: { STORM_LAB_HOME: lab.home, PATH: lab.directory.path } };
     await using bare = startStormLab(["lab", "start", "word-count", "--in", "java"], spawnOptions);
     await bare.assertExit(3, timeouts.cluster);

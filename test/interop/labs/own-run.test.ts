@@ -40,7 +40,7 @@ it("a lab checks only after the student's own Java run or check has ended", { sk
     else await eventually(findRecord, timeouts.process, "the record of the check");
     await using check = lab.start(["lab", "check"]);
     await check.assertExit(exitCodes.labNotMet, timeouts.command);
-    assert.match(check.stdout, /no result yet.*your own storm-lab local/s);
+    assert.match(check.stdout, /no result yet.*storm-lab local/s);
     own.signal("SIGINT");
     await own.exit(timeouts.command);
   }

@@ -10,9 +10,11 @@ import { createRealRuntime } from "../../../src/runtime/index.ts";
 import {
   type Check,
   type ClusterLab,
+  type ExpectedFailure,
   type Lab,
   LabCluster,
   type LabStep,
+  matchesFailure,
   runAndExplain,
   type StageReport,
   type StepResult,
@@ -28,16 +30,20 @@ import { warmHome } from "../warm-home.ts";
 const wholeLabs = process.env.STORM_LAB_CASES?.split(",");
 const skip = interopSkipped || (process.getuid?.() !== 0 && "needs root, for a cgroup");
 
-/** The only messages, besides "did not finish", allowed for a correct step. They report progress, not mistakes. */
-const progress = [
-  /^\d supervisors?, /,
-  /^\d workers?, \d+ words counted$/,
-  /^[01] of 2 workers run/,
-  /^wordcount2 is ACTIVE, without an error$/,
-  /^\d+ different words counted$/,
-  /^[1-5]?\d words counted, the text has 59$/,
-  /^0 of \d+ words are counted in two places; grouping FIELDS$/,
-  /A call that hangs counts only after its timeout/,
+/** The only reasons, besides an unfinished check, allowed for a correct step. They report progress, not mistakes. */
+const progress: ExpectedFailure = [
+  ...[
+    "no-supervisors",
+    "one-supervisor",
+    "no-leader",
+    "nothing-counted",
+    "too-few-workers",
+    "missing-words",
+    "no-call-affected",
+  ],
+  ...[0, 1].map((running) => ({ reason: "workers-not-back", values: [running, 2] })),
+  { reason: "no-error", values: ["wordcount2", "ACTIVE"] },
+  "counts-behind",
 ];
 
 describe("a lab on a quarter of a core", { skip }, () => {
@@ -73,8 +79,8 @@ describe("a lab on a quarter of a core", { skip }, () => {
       const onStage = ({ step, stage, ok, seen }: StageReport) => {
         const all = results.splice(0);
         const verdicts = all.filter(({ isUnfinished }) => isUnfinished !== true);
-        const isWrong = ({ met, seen: { en } }: StepResult) =>
-          stage === "solution" ? !met && !progress.some((words) => words.test(en)) : met;
+        const isWrong = ({ met, seen }: StepResult) =>
+          stage === "solution" ? !met && !matchesFailure(seen, progress) : met;
         const texts = new Set([...verdicts.filter(isWrong).map((each) => each.seen.en), ...(ok ? [] : [seen])]);
         wrong.push(...[...texts].map((text) => `${step} ${stage}: ${text}`));
         t.diagnostic(`${step} ${stage}: ${all.length} checks, ${all.length - verdicts.length} did not finish; ${seen}`);

@@ -1,4 +1,5 @@
 /** Gives the judges of the course project the results of right and wrong programs, which see only the log's text. */
+
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { describe, it } from "node:test";
@@ -9,9 +10,12 @@ import {
   generateCrashTestLog,
   type Row,
 } from "../../../labs/access-log/checks/trial-log.ts";
+import { describeNoTopology } from "../../../src/storm/java/local/no-tuples.ts";
 import { createInputRandom } from "../../../src/teaching/lab-engine/index.ts";
 import { assertEvery, repositoryRoot } from "../../kit/index.ts";
+import { assertFailure } from "./assert-failure.ts";
 
+type Failure = [reason: string, ...values: (string | number)[]];
 type Lines = readonly string[];
 type View = ReturnType<typeof parse>[number];
 
@@ -52,53 +56,49 @@ function printTop(views: View[], { length = 15_000, breaksTies = true, shift = 0
 }
 
 describe("the project's stages with a file", () => {
-  const right = /are right$/;
-  const programs: [keyof typeof fileStages, string, (lines: Lines) => Lines, RegExp][] = [
+  const right = null;
+  const programs: [keyof typeof fileStages, string, (lines: Lines) => Lines, Failure | null][] = [
     ["views", "right, with a logger", (lines) => printViews(parse(lines)).map((line) => `[INFO] ${line}`), right],
-    ["views", "any status", (lines) => printViews(parseAnyStatus(lines)), /is not a page view/],
-    ["views", "keeps the query", (lines) => printViews(parseWithQuery(lines)), /and not \S+\?from/],
-    ["views", "two spouts", (lines) => printViews(parse([...lines, ...lines])), /printed 2 times/],
-    ["views", "reads the sample", () => ["view r1 /home"], /no such id/],
-    ["views", "another format", () => ["view: r1,/home"], /One line is "view: r1/],
-    [
-      "views",
-      "no topology",
-      (lines) => [...printViews(parse(lines)), "Views has submitted no topology."],
-      /no topology/,
-    ],
+    ["views", "any status", (lines) => printViews(parseAnyStatus(lines)), ["not-a-view"]],
+    ["views", "keeps the query", (lines) => printViews(parseWithQuery(lines)), ["wrong-page", "?from"]],
+    ["views", "two spouts", (lines) => printViews(parse([...lines, ...lines])), ["wrong-view-count", 2]],
+    ["views", "reads the sample", () => ["view r1 /home"], ["unknown-id"]],
+    ["views", "another format", () => ["view: r1,/home"], ["no-results", "view: r1"]],
+    ["views", "no topology", (lines) => [...printViews(parse(lines)), describeNoTopology("Views").en], ["no-topology"]],
     [
       "totals",
       "right, with running totals",
       (lines) => [lines.slice(0, 9), lines].flatMap((part) => printTotals(parse(part))),
       right,
     ],
-    ["totals", "any status", (lines) => printTotals(parseAnyStatus(lines)), /status is not 200/],
-    ["totals", "keeps the query", (lines) => printTotals(parseWithQuery(lines)), /ends before the \?/],
+    ["views", "no topology, in Chinese", () => [describeNoTopology("Views").zh], ["no-topology"]],
+    ["totals", "any status", (lines) => printTotals(parseAnyStatus(lines)), ["status-ignored"]],
+    ["totals", "keeps the query", (lines) => printTotals(parseWithQuery(lines)), ["query-string"]],
     [
       "totals",
       "no set",
       (lines) => printTotals(parse(lines).map((view) => ({ ...view, visitor: view.id }))),
-      /counts only once/,
+      ["visitors-not-distinct"],
     ],
     [
       "totals",
       "adds the UV",
       (lines) => printTotals(parse(lines), (view) => ({ ...view, visitor: view.visitor + view.page })),
-      /sum of the pages' UV/,
+      ["summed-visitors"],
     ],
     ["top", "right", (lines) => printTop(parse(lines)), right],
-    ["top", "tumbling", (lines) => printTop(parse(lines), { length: 5000 }), /only 5 seconds/],
-    ["top", "never forgets", (lines) => printTop(parse(lines), { length: Infinity }), /have left the window/],
-    ["top", "ignores ties", (lines) => printTop(parse(lines), { breaksTies: false }), /alphabetical/],
-    ["top", "prints the start", (lines) => printTop(parse(lines), { shift: -15_000 }), /no window ends at -10000/],
+    ["top", "tumbling", (lines) => printTop(parse(lines), { length: 5000 }), ["window-too-short"]],
+    ["top", "never forgets", (lines) => printTop(parse(lines), { length: Infinity }), ["expired-views"]],
+    ["top", "ignores ties", (lines) => printTop(parse(lines), { breaksTies: false }), ["wrong-tie-order"]],
+    ["top", "prints the start", (lines) => printTop(parse(lines), { shift: -15_000 }), ["wrong-window-end", -10_000]],
   ];
-  for (const [stage, name, run, message] of programs)
+  for (const [stage, name, run, failure] of programs)
     it(`${stage}: ${name}`, () => {
       for (const seed of seeds) {
         const { input, judge } = createCase(fileStages[stage], createInputRandom(seed));
         const { met, seen } = judge(run(input));
-        assert.match(seen.en, message);
-        assert.equal(met, message === right);
+        if (failure !== right) assertFailure(seen, ...failure);
+        assert.equal(met, failure === right);
       }
     });
 
@@ -126,26 +126,30 @@ describe("the project's trial with a kill", () => {
   const toViews = (log: readonly { line: string }[]) => parse(log.map(({ line }) => line));
   const overwrite = (rows: Row[]) => [...new Map(rows.map((row) => [row.page, row])).values()];
   const asStranger = (view: View) => ({ ...view, visitor: `new ${view.visitor}` });
-  const designs: [string, (before: View[], during: View[], after: View[]) => Row[], RegExp][] = [
+  const designs: [string, (before: View[], during: View[], after: View[]) => Row[], Failure][] = [
     [
       "counts in memory",
       (before, during, after) => overwrite([...count(before), ...count([...during, ...after])]),
-      /earlier total is lost/,
+      ["state-lost"],
     ],
-    ["adds in MySQL", (...parts) => count(parts.flat()), /came again, with the same ids/],
-    ["acks before it writes", (before, _during, after) => count(dropRepeats([...before, ...after])), /in flight/],
+    ["adds in MySQL", (...parts) => count(parts.flat()), ["duplicates-counted"]],
+    [
+      "acks before it writes",
+      (before, _during, after) => count(dropRepeats([...before, ...after])),
+      ["in-flight-lost"],
+    ],
     [
       "keeps its visitors in memory",
       (before, during, after) => count(dropRepeats([...after.map(asStranger), ...during, ...before])),
-      /has returned/,
+      ["visitors-lost"],
     ],
-    ["has no primary key", (...parts) => parts.flatMap(count), /2 rows instead of one/],
+    ["has no primary key", (...parts) => parts.flatMap(count), ["duplicate-rows", 2]],
   ];
-  for (const [name, run, message] of designs)
+  for (const [name, run, failure] of designs)
     it(`rejects a program that ${name}`, () => {
       for (const log of logs) {
         const rows = run(toViews(log.before), toViews(log.during), toViews(log.after));
-        assert.match(compareAfterKill(log, rows)?.seen.en ?? "right", message);
+        assertFailure(compareAfterKill(log, rows)?.seen, ...failure);
       }
     });
 

@@ -1,8 +1,10 @@
 /** Tests the exercise of the lab `simulated` on the real spout, bolts and acker. */
+
 import assert from "node:assert/strict";
 import { it } from "node:test";
 import { generateAccident, judgeAccident, playAccident } from "../../../labs/simulated/checks/accident.ts";
 import { readRecord, Walk } from "../../../src/teaching/simulation/index.ts";
+import { assertFailure } from "./assert-failure.ts";
 
 const accidents = Array.from({ length: 200 }, (_, seed) => generateAccident(seed));
 
@@ -26,9 +28,9 @@ it("the shortest and the longest accident can be played", async () => {
 
 it("a run that can no longer become the accident is told why", () => {
   const judge = (hello: number, storm: number, failed: number, acked: number) =>
-    judgeAccident({ hello: 3, storm: 1, failed: 3 }, { counts: { hello, storm }, failed, acked }).seen.en;
-  assert.match(judge(2, 2, 1, 0), /"storm" was counted too often/);
-  assert.match(judge(2, 0, 4, 0), /has failed too often/);
-  assert.match(judge(3, 1, 2, 1), /The ack came too early/);
-  assert.match(judge(3, 1, 3, 0), /of ack\(\): 0$/);
+    judgeAccident({ hello: 3, storm: 1, failed: 3 }, { counts: { hello, storm }, failed, acked }).seen;
+  assertFailure(judge(2, 2, 1, 0), "counted-too-often", '"storm"');
+  assertFailure(judge(2, 0, 4, 0), "failed-too-often");
+  assertFailure(judge(3, 1, 2, 1), "early-ack");
+  assertFailure(judge(3, 1, 3, 0), "not-acked", 3, 1, 3, 0);
 });

@@ -1,8 +1,10 @@
 /** Tests how the exercise of the lab `daemons` finds its answer in ZooKeeper. */
+
 import assert from "node:assert/strict";
 import { it } from "node:test";
 import { readTraces } from "../../../labs/daemons/checks/question.ts";
 import type { ZooKeeperClient } from "../../../src/zookeeper/index.ts";
+import { assertFailure } from "./assert-failure.ts";
 
 const stats: Readonly<Record<string, object>> = {
   "/storm/assignments/moved": { czxid: 0x10, mzxid: 0x2f },
@@ -20,9 +22,11 @@ it("the answer has the youngest supervisor, and the last change of the assignmen
 });
 
 it("there is no answer before a worker has moved and all supervisors have registered", async () => {
-  const explain = async (topologyId: string | undefined, supervisors: number) =>
-    JSON.stringify(await readTraces(client, "/storm", topologyId, supervisors));
-  assert.match(await explain(undefined, 2), /words is gone/);
-  assert.match(await explain("new", 2), /none of its workers has moved/);
-  assert.match(await explain("moved", 3), /has not registered yet/);
+  const explain = async (topologyId: string | undefined, supervisors: number) => {
+    const answer = await readTraces(client, "/storm", topologyId, supervisors);
+    return "en" in answer ? answer : undefined;
+  };
+  assertFailure(await explain(undefined, 2), "no-worker-moved", "words");
+  assertFailure(await explain("new", 2), "no-worker-moved");
+  assertFailure(await explain("moved", 3), "supervisor-unregistered");
 });

@@ -1,4 +1,5 @@
 /** Tests the judges of the word count and of the DRPC lab with models of right and wrong programs. */
+
 import assert from "node:assert/strict";
 import { it } from "node:test";
 import type { ChainBolt } from "../../../labs/drpc/checks/function-check.ts";
@@ -6,6 +7,7 @@ import { judgeWinner } from "../../../labs/drpc/checks/winner.ts";
 import { judgeFaultyRun } from "../../../labs/word-count/checks/faulty-run.ts";
 import { generateSales } from "../../../labs/word-count/checks/sales.ts";
 import { createInputRandom } from "../../../src/teaching/lab-engine/index.ts";
+import { assertFailure } from "./assert-failure.ts";
 
 const seeds = Array.from({ length: 20 }, (_, seed) => seed);
 
@@ -13,8 +15,8 @@ it("a run with a fault names a missing ack, and a line that came too often", () 
   const text = { lines: ["a b", "c"], words: ["a", "b", "c"] };
   const judge = (...printed: string[]) => judgeFaultyRun("replay", text, ["dropped: c", "failed: c", ...printed]);
   assert.equal(judge("acked: 1", "acked: 2", "task 2: {a=1, b=1, c=1}").met, true);
-  assert.match(judge("failed: a b", "{a=1, b=1}").seen.en, /when the bolts have acked it$/);
-  assert.match(judge("acked: 1", "acked: 2", "{a=1, b=1, c=2}").seen.en, /extra: c\. .* only once$/);
+  assertFailure(judge("failed: a b", "{a=1, b=1}").seen, "missing-ack");
+  assertFailure(judge("acked: 1", "acked: 2", "{a=1, b=1, c=2}").seen, "extra-replay", "c");
 });
 
 it("the sales expose each wrong grouping, and accept totals that are printed only at the end", () => {
@@ -29,10 +31,10 @@ it("the sales expose each wrong grouping, and accept totals that are printed onl
       return judge([...totals].map((entry) => entry.join("=")));
     };
     assert.equal(run(input, (city) => city.length).met, true);
-    assert.match(run(input, (_city, amount) => amount).seen.en, /went to [23] tasks/);
-    assert.match(judge(input.map((line) => `failed: ${line}`)).seen.en, /^lines got no ack/);
-    assert.match(run(input, () => 0).seen.en, /all come from task 0/);
-    assert.match(run([...new Set(input)], (city) => city.length).seen.en, /^expected \d+ for Wuhan/);
+    assertFailure(run(input, (_city, amount) => amount).seen, "split-city");
+    assertFailure(judge(input.map((line) => `failed: ${line}`)).seen, "missing-ack");
+    assertFailure(run(input, () => 0).seen, "single-task", 0);
+    assertFailure(run([...new Set(input)], (city) => city.length).seen, "wrong-total", "Wuhan");
   }
 });
 
@@ -53,20 +55,27 @@ it("the votes expose each typical mistake", async () => {
     const judge = async (answer: (votes: string[]) => string | null, last = byId) => {
       const call = async (argument: string) => answer(argument.split(" "));
       const { met, isUnfinished, seen } = await judgeWinner({ chain: [byId, last], call }, createInputRandom(seed));
-      return `${met ? "met: " : ""}${isUnfinished ? "unfinished: " : ""}${seen.en}`;
+      return { ...seen, met, reason: [seen.reason, isUnfinished ? "unfinished" : undefined] };
     };
     let all: string[] = [];
     const leadOfAll = (votes: string[]) => {
       all = all.concat(votes);
       return lead(all);
     };
-    assert.match(await judge(lead), /^met/);
-    assert.match(await judge(lead, { ...byId, tasks: 1 }), /^no bolt after the first/);
-    assert.match(await judge(leadOfAll), /^expected .* from another call/);
-    assert.match(await judge(leadAsText), /^expected .* not the highest/);
-    assert.match(await judge(leadOfThird), /^expected .* only a part.* share a variable/);
-    assert.match(await judge(leadOfThird, { ...byId, fields: ["id", "name"] }), /^expected .* request id alone/);
-    assert.match(await judge((votes) => lead(votes).replace("=", " ")), /^expected .* = and a number/);
-    assert.match(await judge((votes) => (new Set(votes).size > 1 ? lead(votes) : null)), /^unfinished.* one name/);
+    assert.ok((await judge(lead)).met);
+    assertFailure(await judge(lead, { ...byId, tasks: 1 }), "single-task");
+    assertFailure(await judge(leadOfAll), ["wrong-result", "shared-state"]);
+    assertFailure(await judge(leadAsText), ["wrong-result", "not-the-winner"]);
+    assertFailure(await judge(leadOfThird), ["wrong-result", "partial-count", "shared-variable"]);
+    assertFailure(await judge(leadOfThird, { ...byId, fields: ["id", "name"] }), [
+      "wrong-result",
+      "last-bolt-grouping",
+    ]);
+    assertFailure(await judge((votes) => lead(votes).replace("=", " ")), ["wrong-result", "wrong-format"]);
+    assertFailure(await judge((votes) => (new Set(votes).size > 1 ? lead(votes) : null)), [
+      "unfinished",
+      "no-response",
+      "single-name",
+    ]);
   }
 });

@@ -1,7 +1,9 @@
 /** Checks how lab 10 tells a takeover of the lock from a new start. */
+
 import assert from "node:assert/strict";
 import { it } from "node:test";
 import { judgeTakeover } from "../../../labs/lock/checks/judge.ts";
+import { assertFailure } from "./assert-failure.ts";
 
 /** Carla's last heartbeat is at 5 s. Anna joins the queue, and gets the lock. The times also serve as zxids. */
 function judge(joinedMs: number, lockedMs: number) {
@@ -24,11 +26,11 @@ function judge(joinedMs: number, lockedMs: number) {
 }
 
 it("a program that starts right after the holder's end has not waited for it", () => {
-  assert.match(judge(5900, 6000).seen.en, /has not waited/);
+  assertFailure(judge(5900, 6000).seen, "no-takeover");
 });
 
 it("a waiter that gets the lock at once has seen no session expire", () => {
-  assert.match(judge(4000, 6000).seen.en, /no session has expired/);
+  assertFailure(judge(4000, 6000).seen, "no-expiry");
 });
 
 it("a waiter takes over after the session timeout, even if it joined just after the last heartbeat", () => {

@@ -1,8 +1,10 @@
 /** Tests the judge of lab 5's exercise with a model of its topology. */
+
 import assert from "node:assert/strict";
 import { it } from "node:test";
 import { generateOrders } from "../../../labs/acking/checks/parcels.ts";
 import { createInputRandom } from "../../../src/teaching/lab-engine/index.ts";
+import { assertFailure } from "./assert-failure.ts";
 
 /** How a bolt differs from the right one. */
 interface Flaws {
@@ -51,16 +53,16 @@ function packRound(input: readonly string[], flaws: Flaws): string[] {
 it("the orders expose each typical mistake of a bolt that collects tuples", () => {
   for (let seed = 0; seed < 20; seed++) {
     const { input, judge } = generateOrders(createInputRandom(seed));
-    const explain = (flaws: Flaws) => judge(pack(input, flaws)).seen.en;
+    const explain = (flaws: Flaws) => judge(pack(input, flaws)).seen;
     assert.equal(judge(pack(input, {})).met, true);
-    for (const unanchored of [1, 2, 3]) assert.match(explain({ unanchored }), /but the spout got an ack/);
-    assert.match(explain({ skipsReplays: true }), /was not packed again/);
-    assert.match(explain({ size: 1 }), /should be 3 orders/);
-    assert.match(explain({ cancelled: null }), /not a paid order/);
-    assert.match(explain({ cancelled: "timed out" }), /is cancelled, and timed out/);
-    assert.match(explain({ cancelled: "given up" }), /fails it again and again/);
-    assert.match(explain({ shipped: "timed out" }), /never acked it/);
-    assert.match(explain({ losesNothing: true }), /has lost no parcel/);
-    assert.match(judge(pack([...input, "", ...input], {})).seen.en, /more than once/);
+    for (const unanchored of [1, 2, 3]) assertFailure(explain({ unanchored }), "early-ack");
+    assertFailure(explain({ skipsReplays: true }), "not-repacked");
+    assertFailure(explain({ size: 1 }), "wrong-parcel-size", 3);
+    assertFailure(explain({ cancelled: null }), "unpaid-order");
+    assertFailure(explain({ cancelled: "timed out" }), "cancelled-timed-out");
+    assertFailure(explain({ cancelled: "given up" }), "cancelled-failed");
+    assertFailure(explain({ shipped: "timed out" }), "timed-out");
+    assertFailure(explain({ losesNothing: true }), "no-parcel-lost");
+    assertFailure(judge(pack([...input, "", ...input], {})).seen, "shipped-twice");
   }
 });

@@ -1,4 +1,5 @@
 /** Tests the judge of the pipeline lab's exercise with models of right and wrong programs. */
+
 import assert from "node:assert/strict";
 import { it } from "node:test";
 import {
@@ -9,6 +10,7 @@ import {
   generateDeliveryPlan,
 } from "../../../labs/pipeline/checks/deliveries.ts";
 import { sumOrders } from "../../../labs/pipeline/checks/totals.ts";
+import { assertFailure } from "./assert-failure.ts";
 
 const trials = Array.from({ length: 20 }, (_, seed) => generateDeliveryPlan(seed));
 
@@ -39,14 +41,14 @@ it("the deliveries accept a lasting maximum, with or without a replay, and besid
 it("the deliveries name each wrong aggregate", () => {
   for (const trial of trials) {
     const judge = (combine: (old: number, minutes: number) => number) =>
-      compareBeforeKill(trial, aggregate(trial.before, combine))?.seen.en ?? "";
-    const wrong: readonly [(old: number, minutes: number) => number, RegExp][] = [
-      [(old, minutes) => old + minutes, /the sum of its deliveries$/],
-      [(_old, minutes) => minutes, /its latest delivery\./],
-      [Math.min, /first and quickest/],
-      [(old, minutes) => (`${old}` > `${minutes}` ? old : minutes), /As a text/],
+      compareBeforeKill(trial, aggregate(trial.before, combine))?.seen;
+    const wrong: readonly [(old: number, minutes: number) => number, string][] = [
+      [(old, minutes) => old + minutes, "summed"],
+      [(_old, minutes) => minutes, "latest-value"],
+      [Math.min, "first-value"],
+      [(old, minutes) => (`${old}` > `${minutes}` ? old : minutes), "first-value"],
     ];
-    for (const [combine, reason] of wrong) assert.match(judge(combine), reason);
+    for (const [combine, reason] of wrong) assertFailure(judge(combine), reason);
   }
 });
 
@@ -59,23 +61,27 @@ it("the deliveries expose a maximum in memory at every moment after the kill", (
         new Map([...aggregate(before), ...aggregate([...trial.inFlight, ...after.slice(0, count)])]),
       );
     for (const count of after.keys()) assert.equal(judge(count)?.isBehind, true);
-    assert.match(judge(after.length)?.seen.en ?? "", /^after the kill, .* did not know the earlier ones$/);
+    assertFailure(judge(after.length)?.seen, ["after-kill", "state-lost"]);
   }
 });
 
 it("the deliveries expose a value that is never replaced after the kill", () => {
   for (const trial of trials) {
     const found = new Map([...aggregate(trial.after), ...aggregate([...trial.before, ...trial.inFlight])]);
-    assert.match(compareAfterKill(trial, found)?.seen.en ?? "", /slowest delivery of Suzhou/);
+    assertFailure(
+      compareAfterKill(trial, found)?.seen,
+      "wrong-maximum",
+      trial.before.find(({ shop }) => shop.startsWith("Suzhou"))?.shop ?? "Suzhou",
+    );
   }
 });
 
 it("the deliveries expose a delivery that is lost in flight, and updates that overlap", () => {
   for (const trial of trials) {
     const { before, after } = trial;
-    assert.match(compareAfterKill(trial, aggregate([...before, ...after]))?.seen.en ?? "", /killed before Redis had/);
+    assertFailure(compareAfterKill(trial, aggregate([...before, ...after]))?.seen, "in-flight-lost");
     // An update that overlaps the previous one of its shop overwrites it.
     const kept = before.filter(({ shop }, index) => shop !== before[index + 1]?.shop || index < 18);
-    assert.match(compareBeforeKill(trial, aggregate(kept))?.seen.en ?? "", /back to back/);
+    assertFailure(compareBeforeKill(trial, aggregate(kept))?.seen, "lost-update");
   }
 });

@@ -1,8 +1,10 @@
 /** Tests the search of lab 12's exercise with right and wrong ways to add a batch. */
+
 import assert from "node:assert/strict";
 import { it } from "node:test";
 import { generateBatches, searchFailures } from "../../../labs/exactly-once/checks/failure-search.ts";
 import { createInputRandom } from "../../../src/teaching/lab-engine/index.ts";
+import { assertFailure } from "./assert-failure.ts";
 
 interface Database {
   get(key: string): readonly number[];
@@ -85,17 +87,17 @@ it("the search accepts three right designs", async () => {
 });
 
 it("the search exposes each typical mistake, with as few failures as possible", async () => {
-  const mistakes: readonly [AddBatch, reason: RegExp, failures: number][] = [
-    [addBlindly, /added points that were already saved$/, 1],
-    [skipByRow, /did not fail, .* instead of \d+ \+ \d+$/, 0],
-    [undoByRow, /did not fail, .* instead of \d+ \+ \d+$/, 0],
-    [markFirst, /the replay did not make up for it$/, 1],
-    [sumFirst(markEachApart), /added points that were already saved$/, 1],
-    [sumFirst(surviveOneFailure), /added points that were already saved$/, 2],
+  const mistakes: readonly [AddBatch, reason: string, failures: number][] = [
+    [addBlindly, "replay-counted", 1],
+    [skipByRow, "wrong-sum", 0],
+    [undoByRow, "wrong-sum", 0],
+    [markFirst, "replay-skipped", 1],
+    [sumFirst(markEachApart), "replay-counted", 1],
+    [sumFirst(surviveOneFailure), "replay-counted", 2],
   ];
   for (const [add, reason, failures] of mistakes) {
     const { seen, diagram } = await search(add);
-    assert.match(seen.en, reason);
+    assertFailure(seen, reason, ...(reason === "wrong-sum" ? [" + "] : []));
     assert.equal(diagram?.en.match(/is replayed/g)?.length ?? 0, failures);
   }
 });

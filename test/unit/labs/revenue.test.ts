@@ -1,8 +1,10 @@
 /** Tests the judge of lab 3's exercise with a model of a bolt that has three tasks. */
+
 import assert from "node:assert/strict";
 import { it } from "node:test";
 import { generateMarket } from "../../../labs/groupings/checks/revenue.ts";
 import { createInputRandom } from "../../../src/teaching/lab-engine/index.ts";
+import { assertFailure } from "./assert-failure.ts";
 
 /** Returns the tasks that get the line with these words and this index. */
 type Grouping = (words: readonly string[], index: number) => readonly number[];
@@ -35,16 +37,16 @@ function addUp(input: readonly string[], ofPrices: Grouping, ofSales: Grouping, 
 it("the market exposes each wrong grouping of either stream, and prices that never change", () => {
   for (let seed = 0; seed < 20; seed++) {
     const { input, judge } = generateMarket(createInputRandom(seed));
-    const explain = (...args: Parameters<typeof addUp>) => judge(addUp(...args)).seen.en;
+    const explain = (...args: Parameters<typeof addUp>) => judge(addUp(...args)).seen;
     assert.equal(judge(addUp(input, all, byCity)).met, true);
     for (const wrong of [shuffle, global, groupBy(1)]) {
-      assert.match(explain(input, wrong, byCity), /too little/);
-      assert.match(explain(input, wrong, byCity, Number.NaN), /had no price/);
+      assertFailure(explain(input, wrong, byCity), "total-too-low");
+      assertFailure(explain(input, wrong, byCity, Number.NaN), "not-a-number");
     }
-    for (const wrong of [shuffle, all, groupBy(2)]) assert.match(explain(input, all, wrong), /went to [23] tasks/);
-    assert.match(explain(input, global, global), /all come from task 0/);
+    for (const wrong of [shuffle, all, groupBy(2)]) assertFailure(explain(input, all, wrong), "split-city");
+    assertFailure(explain(input, global, global), "single-task", 0);
     const withFirstPrices = input.filter((line, index) => index < 4 || line.startsWith("sale"));
-    assert.match(explain(withFirstPrices, all, byCity), /never changed/);
-    assert.match(explain([...input, ...input], all, byCity), /too much/);
+    assertFailure(explain(withFirstPrices, all, byCity), "stale-prices");
+    assertFailure(explain([...input, ...input], all, byCity), "total-too-high");
   }
 });

@@ -1,7 +1,9 @@
 /** Tests the judge of lab 4's exercise with each load that the lab can draw. */
+
 import assert from "node:assert/strict";
 import { it } from "node:test";
 import { drawLoad, judgeSizes, type Load } from "../../../labs/parallelism/checks/shop.ts";
+import { assertFailure } from "./assert-failure.ts";
 
 const loads = Array.from({ length: 180 }, (_, seed) => drawLoad(seed));
 
@@ -22,13 +24,13 @@ it("only the fewest executors that keep up pass, with any number of tasks that s
         { boltId: "pay", executors, tasks },
       ];
       const { met, seen } = judgeSizes(load, bolts);
-      return met ? "met" : seen.en;
+      return met ? undefined : seen;
     };
-    for (const tasks of [pay, 3 * pay, 30 * pay + 1]) assert.equal(judge(pay, tasks), "met");
-    assert.match(judge(pay, 2), /pay: 2 tasks in 2 executors.* more executors than tasks$/);
-    assert.match(judge(pay - 1, pay), /faster than it handles them$/);
-    assert.match(judge(pay + 1, pay + 1), /Fewer executors/);
-    assert.match(judge(pay, pay + 1), /an executor with 2 tasks falls behind$/);
-    assert.match(judgeSizes(load, []).seen.en, /no bolt stock/);
+    for (const tasks of [pay, 3 * pay, 30 * pay + 1]) assert.equal(judge(pay, tasks), undefined);
+    assertFailure(judge(pay, 2), "too-few-tasks", "pay", 2, 2);
+    assertFailure(judge(pay - 1, pay), "too-few-executors");
+    assertFailure(judge(pay + 1, pay + 1), "too-many-executors");
+    assertFailure(judge(pay, pay + 1), "uneven-tasks", "pay", pay + 1, pay, 2);
+    assertFailure(judgeSizes(load, []).seen, "missing-bolt", "stock");
   }
 });

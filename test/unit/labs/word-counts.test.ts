@@ -4,6 +4,8 @@ import type { CheckContext, LabCluster } from "storm-lab/lab";
 import { readCounts } from "../../../labs/word-count/checks/word-counts.ts";
 import { lab as wordCountTraps } from "../../../labs/word-count/lab.ts";
 import type { UiTopology } from "../../../src/storm/client/index.ts";
+import type { Observation } from "../../../src/teaching/lab-engine/index.ts";
+import { assertFailure } from "./assert-failure.ts";
 
 /** Returns whether a TypeScript word count with these counters of its spout tasks counts as complete. */
 async function isComplete(emitted: readonly number[], uptimeSeconds: number): Promise<boolean> {
@@ -32,12 +34,12 @@ it("lab 2 never refuses the right number of words without a reason", async () =>
     const fs = { stat: async () => null, readFile: async () => Buffer.from("a a\na\n") };
     const context = { cluster, runtime: { fs } } as unknown as CheckContext;
     const evidence = await wordCountTraps.steps.find(({ id }) => id === "once")?.check?.(context);
-    return evidence?.met === true ? "met" : evidence?.isProvisional === true || evidence?.seen.en;
+    return evidence?.met === true ? "met" : evidence?.isProvisional === true || evidence?.seen;
   };
   assert.equal(await check(3, [2], 1), "met");
   // The counters lag, the counts lag, or a second task has yet to read.
   assert.deepEqual([await check(3, [1], 1), await check(1, [2], 1), await check(3, [2, 0], 10)], [true, true, true]);
-  assert.equal(await check(6, [2, 2], 1), "6 words counted, the text has 3");
-  assert.equal(await check(2, [2], 10), "2 words counted, the text has 3");
-  assert.match(String(await check(3, [1], 10)), /but the spout has emitted 1 tuple for its 2 lines/);
+  assertFailure((await check(6, [2, 2], 1)) as Observation, "wrong-count", 6, 3);
+  assertFailure((await check(2, [2], 10)) as Observation, "wrong-count", 2, 3);
+  assertFailure((await check(3, [1], 10)) as Observation, "wrong-line-count", 1, 2);
 });

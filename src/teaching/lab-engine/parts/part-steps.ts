@@ -176,7 +176,7 @@ async function toStepResult(
           zh: `${seeds} 次运行中有 ${failed} 次失败。最短的失败过程：`,
         };
   const feet = {
-    en: `Diagram: ${diagramFiles.en}. To step through it: ${stepCommand}`,
+    en: `Diagram: ${diagramFiles.en}. Step through it: ${stepCommand}`,
     zh: `图片：${diagramFiles.zh}。单步查看：${stepCommand}`,
   };
   const render = (language: Language) => {

@@ -40,7 +40,7 @@ export const codeInvariants = {
 export function withVariable(verdict: PartVerdict, variable: string | null): PartVerdict {
   if (variable === null || ["loads", "throws", "hangs"].includes(verdict.broken?.promise ?? "")) return verdict;
   const sentence = {
-    en: `Variable "${variable}" is declared outside your function. In a cluster, each process has its own copy and loses it in a crash.`,
+    en: `Variable ${variable} is declared outside your function. In a cluster, each process has its own copy and loses it in a crash.`,
     zh: `变量 ${variable} 定义在函数之外。在集群中，每个进程各有一份副本，进程崩溃后就会丢失。`,
   };
   return { broken: { promise: "apart", at: "", sentence }, run: null, failed: 0 };

@@ -16,7 +16,7 @@ describe("a lab's slots", () => {
   it("are held by the other topologies, including one that waits for a slot", () => {
     const shortage = findShortage(topology("own", 1), topology("waiting", 0), topology("large", 7));
     assert.deepEqual([shortage?.holders, shortage?.isTemporary], [["large", "waiting"], false]);
-    assert.equal(shortage?.what.en, "lab 6 needs 5 free slots, but the cluster has 1 of 8 free");
+    assert.equal(shortage?.what.en, "lab 6 needs 5 free slots, but the cluster has only 1 free (of 8)");
   });
 
   it("are worth waiting for only if the killed topologies hold enough of them", () => {
@@ -31,12 +31,12 @@ describe("the advice for a cluster that is too small for a lab", () => {
 
   it("adds slots to the existing hosts", async () => {
     const hint = await advise("target: ssh\nhosts: [a, b, c]\nsupervisors: { slots: 1 }", 2, 2);
-    assert.match(hint, /^storm-lab scale slots=3 --cluster classroom/);
+    assert.match(hint, /`storm-lab scale slots=3 --cluster classroom/);
   });
 
   it("adds a supervisor only where there is a machine for it", async () => {
-    assert.match(await advise("supervisors: { count: 1 }", 1, 4), /^storm-lab scale supervisor=2 --cluster/);
-    assert.match(await advise("target: ssh\nhosts: [a, b, c]\nsupervisors: { count: 1 }", 1, 4), /^storm-lab scale/);
+    assert.match(await advise("supervisors: { count: 1 }", 1, 4), /`storm-lab scale supervisor=2 --cluster/);
+    assert.match(await advise("target: ssh\nhosts: [a, b, c]\nsupervisors: { count: 1 }", 1, 4), /`storm-lab scale/);
     assert.match(
       await advise("target: ssh\nhosts: [a, b]\nzookeeper: { servers: 1 }", 1, 4),
       /add 1 machine to "hosts" in cluster\.yaml, then/,
@@ -44,6 +44,6 @@ describe("the advice for a cluster that is too small for a lab", () => {
   });
 
   it("does not scale a cluster whose supervisor is down", async () => {
-    assert.match(await advise("target: ssh\nhosts: [a, b, c]", 1, 4), /^storm-lab status/);
+    assert.match(await advise("target: ssh\nhosts: [a, b, c]", 1, 4), /`storm-lab status/);
   });
 });

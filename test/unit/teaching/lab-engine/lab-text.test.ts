@@ -52,7 +52,7 @@ describe("the validation of labs", () => {
     if (lab === undefined) throw new Error("no labs");
     const text = parseLabText(`# Lab\n\n## up: Up\n\nStart it.\n${"\n### hint\n\nTry again.\n".repeat(4)}`);
     const faults = validateLabs([lab, lab], new Map([[lab.id, { en: text, zh: text }]]));
-    assert.ok(faults.includes(`two labs are called ${lab.id}`));
+    assert.ok(faults.includes(`duplicate lab id "${lab.id}"`));
     assert.ok(faults.includes(`${lab.id}: en.md: step up has 4 hints, but at most 3 are shown`));
     assert.ok(faults.includes(`${lab.id}: zh.md does not describe step count`));
   });

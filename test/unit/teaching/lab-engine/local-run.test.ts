@@ -5,6 +5,7 @@ import { exitCodes } from "../../../../src/platform/base/index.ts";
 import { createRealRuntime, type Runtime } from "../../../../src/runtime/index.ts";
 import { formatProblemLine, runLinesMax } from "../../../../src/software/lab-folders.ts";
 import { recordLocalRun } from "../../../../src/software/local-runs.ts";
+import { listReasons } from "../../../../src/teaching/lab-engine/expected-failure.ts";
 import { createLocalCheck } from "../../../../src/teaching/lab-engine/index.ts";
 import { createTemporaryDirectory } from "../../../kit/index.ts";
 
@@ -59,7 +60,7 @@ function createCheck(folder: string, runs: PlannedRun[]) {
   const ask = async () => {
     const { isUnfinished, seen } = await check({ runtime, folder, labFolder: "/lab", baselines: new Map() });
     assert.equal(isUnfinished === true, seen !== blame);
-    return seen.en;
+    return listReasons(seen)[0] ?? seen.en;
   };
   return { ask, signals, check: () => check({ runtime, folder, labFolder: "/lab", baselines: new Map() }) };
 }
@@ -68,7 +69,7 @@ describe("a check that runs the student's program", () => {
   it("gives no verdict when it times out, retries with more time, and then caches the verdict", async () => {
     await using folder = await createTemporaryDirectory();
     const { ask } = createCheck(folder.path, [{ secs: 130 }, { secs: 130 }]);
-    assert.match(await ask(), /did not finish/);
+    assert.equal(await ask(), "run-timed-out");
     assert.deepEqual([await ask(), await ask()], [blame.en, blame.en]);
   });
 
@@ -80,7 +81,7 @@ describe("a check that runs the student's program", () => {
       formatProblemLine({ en: "A.java:3: null", zh: "A.java:3：空值", severity: "fatal" }),
     ];
     const { seen, runs } = await createCheck(folder.path, [{ secs: 1, output }]).check();
-    assert.deepEqual(seen, { en: "A.java:3: null", zh: "A.java:3：空值" });
+    assert.deepEqual([seen.en, seen.zh, listReasons(seen)], ["A.java:3: null", "A.java:3：空值", ["run-fatal"]]);
     assert.doesNotMatch(runs?.[0]?.output.en ?? "", /severity/);
   });
 
@@ -90,8 +91,8 @@ describe("a check that runs the student's program", () => {
       { secs: 1, code: exitCodes.deadline },
       { secs: 1, code: null },
     ]);
-    assert.match(await ask(), /did not finish/);
-    assert.match(await ask(), /ended from outside/);
+    assert.equal(await ask(), "run-stalled");
+    assert.equal(await ask(), "run-killed");
   });
 
   it("stops its run when the student starts a run, and waits for the student's run to end", async () => {
@@ -99,8 +100,8 @@ describe("a check that runs the student's program", () => {
     await using students = new AsyncDisposableStack();
     const onStart = async () => students.use(await recordLocalRun(real, folder.path, folder.path));
     const { ask, signals } = createCheck(folder.path, [{ secs: 60, onStart }, { secs: 1 }]);
-    assert.match(await ask(), /your own/);
-    assert.match(await ask(), /your own/);
+    assert.equal(await ask(), "own-run-active");
+    assert.equal(await ask(), "own-run-active");
     assert.deepEqual(signals, ["SIGINT"]);
     await students.disposeAsync();
     assert.equal(await ask(), blame.en);

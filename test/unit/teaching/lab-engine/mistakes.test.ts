@@ -35,6 +35,6 @@ describe("the mistakes of any lab", () => {
   it("must belong to a step with a check", () => {
     const lab = builtInLabs[0] ?? assert.fail("there is a lab");
     const faults = validateLabs([{ ...lab, mistakes: { ...lab.mistakes, guess: [] } }], new Map());
-    assert.ok(faults.includes("five-minutes: mistakes names guess, which is not a step with a check"));
+    assert.ok(faults.includes('five-minutes: mistakes refers to "guess", which is not a step with a check'));
   });
 });

@@ -37,8 +37,8 @@ describe("the answer to a question", () => {
   it("may use another correct spelling", async () => assert.equal(await answer("127.0.0.2:6700 0x1f"), true));
 
   it("is refused with its reason, but without the right value", async () => {
-    assert.equal(await answer("node2:6700 0x1"), "0x1 is not the session");
-    assert.equal(await answer("node2:6700 0x1f 0x20"), "answer.txt has 3 values, but needs 2");
+    assert.equal(await answer("node2:6700 0x1"), '"0x1" is not the session');
+    assert.equal(await answer("node2:6700 0x1f 0x20"), "answer.txt contains 3 values (expected 2)");
     assert.equal(await answer("node2:6700 0x1f", toText("nothing runs")), "nothing runs");
   });
 });

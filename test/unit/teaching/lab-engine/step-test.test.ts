@@ -12,7 +12,12 @@ const folder = "/student";
 async function isLit({ runtime, folder: where, baselines }: FolderCheckContext) {
   const lit = (await runtime.fs.stat(`${where}/lamp`)) !== null;
   const text = `${lit ? "lit" : "dark"}, before: ${baselines.get("light")}`;
-  return { met: lit, expected: { en: "lit", zh: "" }, seen: { en: text, zh: "" }, where: "" };
+  return {
+    met: lit,
+    expected: { en: "lit", zh: "" },
+    seen: { reason: lit ? undefined : "dark", en: text, zh: "" },
+    where: "",
+  };
 }
 
 /** `lamp` lights the lamp until Ctrl-C, `late-lamp` does so after a moment, and `fail` fails. */
@@ -61,6 +66,7 @@ async function verify(test: StepTest, mistakes: readonly Mistake[] = []) {
     isVerified,
     hasBulb,
     stages: stages.map(({ stage, ok, seen }) => `${stage} ${ok} ${seen}`),
+    reasons: stages.map(({ reasons }) => reasons),
     left: world.processes,
   };
 }
@@ -69,7 +75,7 @@ const lamp = { start: ["lamp"], name: "lamp", ready: /burns/ };
 
 describe("the verification of a lab without a cluster", () => {
   it("keeps a background command running for the check, and stops it at the end", async () => {
-    const { isVerified, stages, left } = await verify({ starter: [], fails: /^dark/, solution: [lamp] });
+    const { isVerified, stages, left } = await verify({ starter: [], fails: "dark", solution: [lamp] });
     assert.deepEqual(stages, ["starter true dark, before: night", "solution true lit, before: night"]);
     assert.ok(isVerified);
     assert.equal(left.length, 1);
@@ -103,7 +109,8 @@ describe("the verification of a lab without a cluster", () => {
     const test = { fails: /^dark/, solution: [lamp] };
     const passes = await verify(test, [{ name: "it", actions: [lamp], fails: /./ }]);
     assert.deepEqual([passes.isVerified, passes.stages.at(-1)], [false, 'mistake "it" false lit, before: night']);
-    const other = await verify(test, [{ name: "it", actions: [], fails: /^dim/ }]);
+    const other = await verify(test, [{ name: "it", actions: [], fails: "dim" }]);
+    assert.deepEqual(other.reasons, [undefined, ["dark"]]);
     assert.deepEqual([other.isVerified, other.stages.at(-1)], [false, 'mistake "it" false dark, before: night']);
   });
 

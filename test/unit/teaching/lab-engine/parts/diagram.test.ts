@@ -25,7 +25,7 @@ describe("the diagram of a run", () => {
       "  3  | X---------+    lost: two",
       "     |           |    printed: hi",
       "  4  |     o     |    starts",
-      " !!  |     |     !    broken promise: no loss",
+      " !!  |     |     !    violated: no loss",
     ]);
   });
 
