@@ -1,10 +1,10 @@
 # Wrong edits of the solution. `lab verify` checks that each fails for this reason. Students do not get this file.
 result:
-  - name: takes a fare of 0 for a missing one
+  - name: treats a fare of 0 as missing
     edit: pair-bolt.ts
     from: "pair.cents !== undefined"
     to: "pair.cents"
-    fails: { reason: wrong-result, values: [0] }
+    fails: { reason: wrong-result, values: [emil, 0] }
 at-least-once:
   - name: joins in a window
     edit: topology.ts
@@ -37,13 +37,13 @@ at-least-once:
       }
     fails: state-in-memory
 exactly-once:
-  - name: remembers no rides
+  - name: does not remember the rides
     edit: earnings-bolt.ts
     from: "this.state.put(ride, 1);"
     to: ""
     fails: replay-counted
   # This is right on inputs/morning.txt, so only the generated input exposes it.
-  - name: takes an equal fare for a replay
+  - name: mistakes an equal fare for a replay
     edit: earnings-bolt.ts
     from: '${tuple.getStringByField("ride")}'
     to: '${driver} ${tuple.getNumberByField("cents")}'

@@ -4,15 +4,15 @@ result:
     edit: parse-bolt.ts
     from: "-Number(cents)"
     to: "Number(cents)"
-    fails: wrong-result
+    fails: { reason: wrong-result, values: [bakery, 3350, 2450] }
   - name: accepts an extra field
     edit: parse-bolt.ts
     from: ")$/"
     to: ")(,|$)/"
-    fails: wrong-result
+    fails: { reason: wrong-result, values: [kiosk, 1149] }
     hidden: true
 at-least-once:
-  - name: replays nothing
+  - name: never replays
     edit: payment-spout.ts
     from: "this.waiting.push(index);"
     to: ""
@@ -23,7 +23,7 @@ at-least-once:
     to: '"memory"'
     fails: state-in-memory
 exactly-once:
-  - name: remembers no ids
+  - name: does not remember the IDs
     edit: ledger-bolt.ts
     from: "this.state.put(payment, 1);"
     to: ""

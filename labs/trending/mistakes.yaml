@@ -1,18 +1,18 @@
 # Wrong edits of the solution. `lab verify` checks that each fails for this reason. Students do not get this file.
 result:
-  - name: takes windows of five seconds
+  - name: uses five-second windows
     edit: topology.ts
     from: "Duration.seconds(10)"
     to: "Duration.seconds(5)"
-    fails: wrong-result
+    fails: { reason: wrong-result, values: [kickoff, 3, 5] }
   - name: compares ids by their numbers
     edit: window-bolt.ts
     from: 'post.getStringByField("id")'
     to: '`p${Number.parseInt(post.getStringByField("id").slice(1), 10)}`'
-    fails: wrong-result
+    fails: { reason: wrong-result, values: [tickets, 4] }
     hidden: true
 at-least-once:
-  - name: has no stream of late tuples
+  - name: has no late-tuple stream
     edit: topology.ts
     from: |-
       .withLateTupleStream("late");
@@ -45,5 +45,5 @@ exactly-once:
     to: |-
       const isOld = [...this.board].some(([other]) => Number.parseInt(other, 10) > tuple.getNumber(0) + 3_600_000);
           this.board.put(key, isOld ? ids : [...new Set(ids)]);
-    fails: replay-counted
+    fails: { reason: replay-counted, values: [tickets, 8, 4] }
     hidden: true

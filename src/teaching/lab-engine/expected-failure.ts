@@ -47,5 +47,5 @@ export function matchesFailure(seen: Observation, expected: ExpectedFailure): bo
 function toTokenPattern(value: string | number): string {
   const escaped = String(value).replaceAll(/[$()*+.?[\\\]^{|}]/g, "\\$&");
   if (typeof value === "number") return String.raw`(?<!\w|\d\.|(?<!\w)-)${escaped}(?!\w|\.\d)`;
-  return `${/^\w/.test(value) ? "\\b" : ""}${escaped}${/\w$/.test(value) ? "\\b" : ""}`;
+  return `${/^[a-z\d]/i.test(value) ? "\\b" : ""}${escaped}${/[a-z\d]$/i.test(value) ? "\\b" : ""}`;
 }
