@@ -41,23 +41,23 @@ async function* readChunks(
 const truncatedBlobError = defineError({
   code: "SL-BLOB-CUT",
   meaning: {
-    en: "The length of a downloaded blob differs from the length that nimbus reported.",
+    en: "The size of a downloaded blob differs from the size that nimbus reported.",
     zh: "收到的 blob 的长度与 nimbus 给出的不一致。",
   },
   hint: {
-    en: "Download it again. If the error persists, check nimbus' log and disk.",
-    zh: "重新获取；如果还是这样，查看 nimbus 的日志和磁盘。",
+    en: "Download it again. If the error persists, check the nimbus log and disk.",
+    zh: "请重新下载；如果问题仍然存在，请检查 nimbus 的日志和磁盘。",
   },
   exitCode: exitCodes.refused,
   retriable: true,
   describe: (key: string, size: number, received: number) => ({
     what: {
-      en: `the blob ${key} has ${pluralize(received, "byte")} instead of ${size}`,
-      zh: `blob ${key} 有 ${received} 字节，而不是 ${size} 字节`,
+      en: `blob "${key}" has ${pluralize(received, "byte")}, expected ${size}`,
+      zh: `blob ${key} 的大小为 ${received} 字节，应为 ${size} 字节`,
     },
     why: {
-      en: "it changed during the download, or the file on nimbus' disk is damaged",
-      zh: "它在下载期间变了，或者 nimbus 磁盘上的文件损坏了",
+      en: "the blob changed during the download, or the file on the nimbus disk is corrupted",
+      zh: "blob 在下载期间发生了变化，或 nimbus 磁盘上的文件已损坏",
     },
     hint: { en: "download it again", zh: "重新下载" },
   }),

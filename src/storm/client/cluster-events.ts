@@ -6,23 +6,23 @@ import type { UiClusterEvent } from "./ui-responses.ts";
 
 export const clusterEventTexts = {
   "nimbus-joined": { en: "nimbus {address} joined", zh: "nimbus {address} 加入" },
-  "nimbus-lost": { en: "nimbus {address} is gone", zh: "nimbus {address} 离线" },
+  "nimbus-lost": { en: "nimbus {address} went offline", zh: "nimbus {address} 离线" },
   "leader-elected": { en: "nimbus {address} is the leader", zh: "nimbus {address} 成为 leader" },
   "leader-lost": { en: "nimbus {address} is no longer the leader", zh: "nimbus {address} 不再是 leader" },
   "supervisor-joined": {
     en: "supervisor {address} joined with {slots|slot}",
     zh: "supervisor {address} 加入，有 {slots} 个 slot",
   },
-  "supervisor-lost": { en: "supervisor {address} is gone", zh: "supervisor {address} 离线" },
+  "supervisor-lost": { en: "supervisor {address} went offline", zh: "supervisor {address} 离线" },
   "topology-submitted": { en: "{name} was submitted", zh: "{name} 已提交" },
   "topology-status": { en: "{name}: {from} to {status}", zh: "{name}：{from} 变为 {status}" },
   "topology-removed": { en: "{name} was removed", zh: "{name} 已移除" },
   "topology-scheduled": {
-    en: "{name} was scheduled; slots given: {addedSlots}, taken: {removedSlots}",
-    zh: "{name} 已调度：得到 {addedSlots} 个 slot，收回 {removedSlots} 个",
+    en: "{name} was scheduled; slots added: {addedSlots}, removed: {removedSlots}",
+    zh: "{name} 已调度：新增 {addedSlots} 个 slot，收回 {removedSlots} 个",
   },
-  "worker-started": { en: "{name}: a worker started on {address}", zh: "{name}：{address} 上的 worker 启动" },
-  "worker-ended": { en: "{name}: the worker on {address} ended", zh: "{name}：{address} 上的 worker 结束" },
+  "worker-started": { en: "{name}: worker started on {address}", zh: "{name}：{address} 上的 worker 启动" },
+  "worker-ended": { en: "{name}: worker on {address} exited", zh: "{name}：{address} 上的 worker 退出" },
   "tuple-sampled": {
     en: "{name}: {component} emitted {values}, which is being traced",
     zh: "{name}：{component} 发出 {values}，正在跟踪",

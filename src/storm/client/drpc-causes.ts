@@ -75,8 +75,8 @@ function explainServed(facts: CallFacts, queued: number): StormLabError {
   const what =
     queued === 0
       ? {
-          en: `a topology took the call to "${name}", but has not answered`,
-          zh: `有 topology 取走了对“${name}”的调用，但还没有回答`,
+          en: `a topology picked up the call to "${name}" but has not responded`,
+          zh: `对“${name}”的调用已被 topology 接收，但尚未返回结果`,
         }
       : {
           en: `the topology that serves "${name}" is busy (calls in the queue: ${queued})`,
@@ -94,14 +94,14 @@ function explainServed(facts: CallFacts, queued: number): StormLabError {
 
 function explainOnApache(facts: CallFacts, owner: ServingTopology | undefined): StormLabError {
   const { functionName: name, blockedPort, topologies } = facts;
-  const what = { en: `the call to "${name}" has not been answered`, zh: `对“${name}”的调用还没有得到回答` };
+  const what = { en: `no response to the call to "${name}"`, zh: `对“${name}”的调用尚未得到响应` };
   if (owner?.status === "INACTIVE") return inactiveError(name, owner.name);
   if (owner?.status === "REBALANCING") return notReadyError(name, owner);
   if (owner === undefined && topologies !== null)
     return noFunctionError({
       what: withSuggestion(facts, {
-        en: `no topology of this cluster has a DRPCSpout for "${name}"`,
-        zh: `这个集群里没有哪个 topology 带有“${name}”的 DRPCSpout`,
+        en: `no topology in this cluster has a DRPCSpout for "${name}"`,
+        zh: `集群中没有任何 topology 包含“${name}”的 DRPCSpout`,
       }),
       why: describeFunctions(facts),
     });
@@ -109,8 +109,8 @@ function explainOnApache(facts: CallFacts, owner: ServingTopology | undefined): 
   return unansweredError({
     what,
     why: {
-      en: "Apache Storm's DRPC server does not report whether a topology has taken a call",
-      zh: "Apache Storm 的 DRPC 服务器不报告调用是否已被 topology 取走",
+      en: "Apache Storm's DRPC server does not report whether a topology has picked up a call",
+      zh: "Apache Storm 的 DRPC 服务器不会报告调用是否已被 topology 接收",
     },
   });
 }
@@ -119,7 +119,7 @@ function nobodyError(facts: CallFacts): StormLabError {
   const { functionName: name, server } = facts;
   return noFunctionError({
     what: withSuggestion(facts, {
-      en: `no topology serves the function "${name}" on ${server}`,
+      en: `no topology provides function "${name}" on ${server}`,
       zh: `${server} 上没有 topology 提供函数“${name}”`,
     }),
     why: describeFunctions(facts),
@@ -143,23 +143,26 @@ function describeFunctions(facts: CallFacts): Text {
   const names = listOtherFunctions(facts);
   const list = [...names.slice(0, listedMax), ...(names.length > listedMax ? ["…"] : [])].join(", ");
   return names.length === 0
-    ? { en: "no other function was found either", zh: "也没有找到其他函数" }
-    : { en: `the known functions are: ${list}`, zh: `已知的函数有：${list}` };
+    ? { en: "no other functions were found either", zh: "也没有找到其他函数" }
+    : { en: `the available functions are: ${list}`, zh: `可用的函数：${list}` };
 }
 
 function inactiveError(name: string, topology: string): StormLabError {
   return noFunctionError({
     what: {
-      en: `topology "${topology}", which serves "${name}", is deactivated`,
+      en: `topology "${topology}", which provides "${name}", is deactivated`,
       zh: `提供“${name}”的 topology“${topology}”已被停用`,
     },
-    why: { en: "an inactive topology takes no calls", zh: "停用的 topology 不会取走调用" },
-    hint: suggest({ en: "activate it: {0}", zh: "激活它：{0}" }, `storm-lab activate ${quoteTypedArg(topology)}`),
+    why: { en: "an inactive topology does not accept calls", zh: "已停用的 topology 不会接收调用" },
+    hint: suggest(
+      { en: "activate it with `{0}`", zh: "运行 `{0}` 激活该 topology" },
+      `storm-lab activate ${quoteTypedArg(topology)}`,
+    ),
   });
 }
 
 function notFetchedText({ functionName: name }: CallFacts): Text {
-  return { en: `no topology is taking calls to "${name}"`, zh: `没有 topology 来取对“${name}”的调用` };
+  return { en: `no topology is picking up calls to "${name}"`, zh: `没有 topology 接收对“${name}”的调用` };
 }
 
 function notReadyError(name: string, { name: topology, status }: ServingTopology): StormLabError {
@@ -169,12 +172,12 @@ function notReadyError(name: string, { name: topology, status }: ServingTopology
       : { en: "is still starting", zh: "还在启动" };
   return unansweredError({
     what: {
-      en: `topology "${topology}", which serves "${name}", ${state.en}`,
+      en: `topology "${topology}", which provides "${name}", ${state.en}`,
       zh: `提供“${name}”的 topology“${topology}”${state.zh}`,
     },
     why: {
-      en: "the server keeps the call until a worker asks for it",
-      zh: "服务器会保留这次调用，直到有 worker 来取",
+      en: "the server holds the call until a worker fetches it",
+      zh: "服务器会保留该调用，直到有 worker 获取",
     },
   });
 }
@@ -182,12 +185,12 @@ function notReadyError(name: string, { name: topology, status }: ServingTopology
 function notFetchingError({ functionName: name, server }: CallFacts, { name: topology }: ServingTopology) {
   return unansweredError({
     what: {
-      en: `topology "${topology}" serves "${name}", but is not taking calls from ${server}`,
-      zh: `topology“${topology}”提供“${name}”，但没有从 ${server} 取调用`,
+      en: `topology "${topology}" provides "${name}" but is not fetching calls from ${server}`,
+      zh: `topology“${topology}”提供“${name}”，但未从 ${server} 获取调用`,
     },
     why: {
-      en: "its workers may be busy or restarting, may not know this server, or may be unable to reach its invocations port",
-      zh: "它的 worker 可能正忙或正在重启，可能不知道这台服务器，也可能连不上它的 invocations 端口",
+      en: "its workers may be busy or restarting, may not be configured with this server, or may be unable to reach its invocations port",
+      zh: "worker 可能正忙或正在重启，可能未配置该服务器，也可能无法连接其 invocations 端口",
     },
   });
 }
@@ -196,11 +199,11 @@ function blockedError({ blockedPort }: CallFacts, { en, zh }: Text): StormLabErr
   return invocationsPortError({
     what: {
       en: `${en}, and the invocations port ${blockedPort} cannot be reached from this machine`,
-      zh: `${zh}，而且本机连不上 invocations 端口 ${blockedPort}`,
+      zh: `${zh}，且本机无法连接 invocations 端口 ${blockedPort}`,
     },
     why: {
-      en: "topologies need that port to take calls and return results; a firewall may block it for them too",
-      zh: "topology 要通过这个端口取调用、送回结果；防火墙可能也挡住了它们",
+      en: "topologies need that port to fetch calls and return results, and a firewall may be blocking it for them as well",
+      zh: "topology 需要通过该端口获取调用和返回结果，其连接也可能被防火墙拦截",
     },
   });
 }
@@ -208,12 +211,12 @@ function blockedError({ blockedPort }: CallFacts, { en, zh }: Text): StormLabErr
 const noFunctionError = defineError({
   code: "SL-DRPC-NO-FUNCTION",
   meaning: {
-    en: "No active topology serves the DRPC function that was called.",
+    en: "No active topology provides the DRPC function that was called.",
     zh: "没有正在运行的 topology 提供被调用的 DRPC 函数。",
   },
   hint: {
-    en: "Check the function's name, or submit its topology. To wait for a topology, call with --timeout SECONDS.",
-    zh: "检查函数名，或提交它的 topology。如果想等待 topology，调用时加上 --timeout 秒数。",
+    en: "Check the function name, or submit its topology. To wait for a topology, call with --timeout SECONDS.",
+    zh: "请检查函数名，或提交对应的 topology。如需等待 topology 就绪，请在调用时加上 --timeout 秒数。",
   },
   exitCode: exitCodes.deadline,
 });
@@ -221,13 +224,13 @@ const noFunctionError = defineError({
 const unansweredError = defineError({
   code: "SL-DRPC-UNANSWERED",
   meaning: {
-    en: "The DRPC server accepted a call, but no topology answered it in time.",
-    zh: "DRPC 服务器接受了调用，但没有 topology 按时回答。",
+    en: "The DRPC server accepted a call, but no topology responded in time.",
+    zh: "DRPC 服务器已接受调用，但没有 topology 按时响应。",
   },
   hint: suggest(
     {
-      en: "{0}   checks the topology; if it is just slow, raise --timeout",
-      zh: "{0}   检查 topology；如果它只是太慢，请调大 --timeout",
+      en: "run `{0}` to check the topology; if it is just slow, increase --timeout",
+      zh: "运行 `{0}` 检查 topology；如果只是处理较慢，请调大 --timeout",
     },
     "storm-lab status",
   ),
@@ -237,11 +240,11 @@ const unansweredError = defineError({
 const invocationsPortError = defineError({
   code: "SL-DRPC-INVOCATIONS-PORT",
   meaning: {
-    en: "A DRPC call was not answered, and the port that topologies use on that server cannot be reached.",
-    zh: "DRPC 调用没有得到回答，而且连不上那台服务器供 topology 使用的端口。",
+    en: "A DRPC call got no response, and the port that topologies use on that server is unreachable.",
+    zh: "DRPC 调用未得到响应，且无法连接该服务器供 topology 使用的端口。",
   },
   hint: {
-    en: "Open drpc.invocations.port in the firewall of the DRPC server, for every machine that runs a worker.",
+    en: "On the DRPC server, open drpc.invocations.port in the firewall for every machine that runs a worker.",
     zh: "在 DRPC 服务器的防火墙里，向所有运行 worker 的机器开放 drpc.invocations.port。",
   },
   exitCode: exitCodes.noCluster,
@@ -249,17 +252,20 @@ const invocationsPortError = defineError({
 
 export const silentServerError = defineError({
   code: "SL-DRPC-SILENT",
-  meaning: { en: "A DRPC server does not respond.", zh: "DRPC 服务器没有响应。" },
+  meaning: { en: "A DRPC server is not responding.", zh: "DRPC 服务器没有响应。" },
   hint: suggest(
-    { en: "check the server's address; {0}   checks the server", zh: "检查服务器的地址；{0}   检查这台服务器" },
+    {
+      en: "check the server address, and run `{0}` to check the server",
+      zh: "请检查服务器地址，并运行 `{0}` 检查该服务器",
+    },
     "storm-lab status",
   ),
   exitCode: exitCodes.noCluster,
   describe: (server: string) => ({
     what: { en: `the DRPC server at ${server} is not responding`, zh: `${server} 上的 DRPC 服务器没有响应` },
     why: {
-      en: "it may be paused, overloaded or cut off, or another program may be using the port",
-      zh: "它可能被暂停、过载或断网了，也可能是别的程序占用了这个端口",
+      en: "it may be paused, overloaded or disconnected, or another program may be using the port",
+      zh: "服务器可能已暂停、过载或断网，也可能是其他程序占用了该端口",
     },
   }),
 });
@@ -287,8 +293,8 @@ export const wrongPortError = defineError({
             zh: `${server} 上的 Thrift 服务不接受 DRPC 调用`,
           },
           why: {
-            en: "it is another service, such as nimbus or the invocations port that topologies use (3773 by default)",
-            zh: "它是别的服务，例如 nimbus，或供 topology 使用的 invocations 端口（默认 3773）",
+            en: "it is a different service, such as nimbus or the invocations port that topologies use (3773 by default)",
+            zh: "该端口属于其他服务，例如 nimbus，或供 topology 使用的 invocations 端口（默认 3773）",
           },
         },
 });

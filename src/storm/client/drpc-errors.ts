@@ -20,11 +20,11 @@ const drpcNoServerError = defineError({
   code: "SL-DRPC-NO-SERVER",
   meaning: {
     en: "No DRPC server responded to a call: no server is configured, or none is running at the configured addresses.",
-    zh: "没有 DRPC 服务器应答：没有指定服务器，或指定的服务器没有运行、已经退出。",
+    zh: "没有 DRPC 服务器响应调用：未配置服务器，或配置的地址上没有服务器在运行。",
   },
   hint: {
-    en: "Start a DRPC server (storm-lab drpc), and name it in drpc.servers or with --server HOST:PORT.",
-    zh: "启动一个 DRPC 服务器（storm-lab drpc），并写进 drpc.servers，或用 --server HOST:PORT 指定。",
+    en: "Start a DRPC server with `storm-lab drpc`, and specify it in drpc.servers or with --server HOST:PORT.",
+    zh: "请用 `storm-lab drpc` 启动 DRPC 服务器，并通过 drpc.servers 或 --server HOST:PORT 指定。",
   },
 });
 
@@ -34,16 +34,15 @@ export function noDRPCServerError(functionName: string, failures: readonly Serve
   );
   return drpcNoServerError({
     what: {
-      en: `no DRPC server answers the call of "${functionName}" (${[...reasons.keys()].join(", ")})`,
-      zh: `没有 DRPC 服务器回答对“${functionName}”的调用（${[...reasons.keys()].join(", ")}）`,
+      en: `no DRPC server responded to the call to "${functionName}" (${[...reasons.keys()].join(", ")})`,
+      zh: `没有 DRPC 服务器响应对“${functionName}”的调用（${[...reasons.keys()].join(", ")}）`,
     },
     why: verbatim([...reasons.values()].join("; ")),
     hint: suggest(
       {
-        en: `{0}   starts a stopped one; {1}   adds one to a cluster that has none; {2}   needs no cluster. \
-If you built the cluster by hand, run "storm drpc" on the server's machine`,
-        zh: `{0}   启动已停止的服务器；{1}   给没有服务器的集群添加一个；{2}   不需要集群。\
-如果集群是你手工搭建的，请在那台机器上运行“storm drpc”`,
+        en: `run \`{0}\` to start a stopped server, \`{1}\` to add one to the cluster, or \`{2}\` to run one without a \
+cluster. On a manually installed cluster, run \`storm drpc\` on the server machine`,
+        zh: "运行 `{0}` 启动已停止的服务器，运行 `{1}` 为集群添加服务器，或运行 `{2}` 启动独立的服务器。如果是手动搭建的集群，请在对应的机器上运行 `storm drpc`",
       },
       "storm-lab start",
       "storm-lab scale drpc=1",
@@ -57,14 +56,14 @@ If you built the cluster by hand, run "storm drpc" on the server's machine`,
 
 export function notConfiguredError(): StormLabError {
   return drpcNoServerError({
-    what: { en: "getConfiguredClient does not know your cluster", zh: "getConfiguredClient 不知道你的集群在哪里" },
+    what: { en: "getConfiguredClient cannot locate your cluster", zh: "getConfiguredClient 无法确定集群的位置" },
     why: {
-      en: "it works only in the file that storm-lab run has started",
-      zh: "它只能用在由 storm-lab run 启动的那个文件里",
+      en: "it only works in the file started by `storm-lab run`",
+      zh: "该函数只能在由 `storm-lab run` 启动的文件中使用",
     },
     hint: {
-      en: "call it there, or write new DRPCClient(host, port)",
-      zh: "在那个文件里调用它，或者改用 new DRPCClient(host, port)",
+      en: "call it in that file, or use `new DRPCClient(host, port)`",
+      zh: "请在该文件中调用，或改用 `new DRPCClient(host, port)`",
     },
     exitCode: exitCodes.usage,
   });
@@ -72,11 +71,11 @@ export function notConfiguredError(): StormLabError {
 
 export function noDRPCServersConfiguredError(): StormLabError {
   return drpcNoServerError({
-    what: { en: "the address of the DRPC server is missing", zh: "缺少 DRPC 服务器的地址" },
-    why: { en: "the configuration has no drpc.servers", zh: "配置里没有 drpc.servers" },
+    what: { en: "no DRPC server address specified", zh: "未指定 DRPC 服务器的地址" },
+    why: { en: "drpc.servers is not set in the configuration", zh: "配置中未设置 drpc.servers" },
     hint: {
-      en: "name one: --server HOST:3772, or drpc.servers in storm.yaml",
-      zh: "指定一个：--server HOST:3772，或在 storm.yaml 里写 drpc.servers",
+      en: "pass --server HOST:3772, or set drpc.servers in storm.yaml",
+      zh: "请指定 --server HOST:3772，或在 storm.yaml 中设置 drpc.servers",
     },
     exitCode: exitCodes.usage,
   });
@@ -89,17 +88,17 @@ export function withFunction(functionName: string, error: unknown): unknown {
   if (!DRPCExecutionException.is(error)) return error;
   const reasons: Readonly<Record<string, Text>> = {
     SERVER_TIMEOUT: {
-      en: `No topology answered the call of ${functionName} within drpc.request.timeout.secs.`,
-      zh: `在 drpc.request.timeout.secs 内没有 topology 回答 ${functionName} 的调用`,
+      en: `No topology responded to the call to ${functionName} within drpc.request.timeout.secs.`,
+      zh: `在 drpc.request.timeout.secs 内没有 topology 响应对 ${functionName} 的调用`,
     },
     FAILED_REQUEST: {
-      en: `A bolt failed the call of ${functionName}, or its tuples timed out.`,
-      zh: `有 bolt 让 ${functionName} 的调用失败了，或者它的 tuple 超时了`,
+      en: `A bolt failed the call to ${functionName}, or its tuples timed out.`,
+      zh: `某个 bolt 将对 ${functionName} 的调用标记为失败，或其 tuple 已超时`,
     },
   };
   const why = reasons[error.value.type ?? ""] ?? {
-    en: `The DRPC server or the topology gave this reason for failing the call of ${functionName}.`,
-    zh: `这是 DRPC 服务器或 topology 让 ${functionName} 的调用失败时给出的原因`,
+    en: `This is the reason that the DRPC server or the topology gave for failing the call to ${functionName}.`,
+    zh: `这是 DRPC 服务器或 topology 给出的 ${functionName} 调用失败的原因`,
   };
   return DRPCExecutionException.error(error.value, { why });
 }
@@ -112,20 +111,20 @@ export const drpcTimeoutError = defineError({
   },
   hint: suggest(
     {
-      en: "{0}   shows which functions are available; if the function is just slow, raise --timeout or timeoutMs",
-      zh: "{0}   显示哪些函数可用；如果只是函数太慢，请调大 --timeout 或 timeoutMs",
+      en: "run `{0}` to see which functions are available; if the function is just slow, increase --timeout or timeoutMs",
+      zh: "运行 `{0}` 查看可用的函数；如果只是函数较慢，请调大 --timeout 或 timeoutMs",
     },
     "storm-lab status",
   ),
   exitCode: exitCodes.deadline,
   describe: (functionName: string, timeoutMs: number, cause: unknown) => ({
     what: {
-      en: `the call of "${functionName}" was not answered within ${timeoutMs} ms`,
-      zh: `对“${functionName}”的调用在 ${timeoutMs} ms 内没有得到回答`,
+      en: `the call to "${functionName}" timed out after ${timeoutMs} ms`,
+      zh: `对“${functionName}”的调用在 ${timeoutMs} ms 内未得到响应`,
     },
     why: {
-      en: "the client does not know the cause; storm-lab drpc call looks for it when you make the same call",
-      zh: "客户端不知道原因；用 storm-lab drpc call 发起同样的调用，它会查找原因",
+      en: "the cause is unknown; make the same call with `storm-lab drpc call` to diagnose it",
+      zh: "原因未知；可用 `storm-lab drpc call` 发起同样的调用进行诊断",
     },
     cause,
   }),
@@ -147,7 +146,7 @@ export const callTooLargeError = defineError({
     zh: "DRPC 调用的参数超过了服务器的上限。",
   },
   hint: {
-    en: "Send a smaller argument, or raise drpc.max_buffer_size in the configuration of the DRPC servers.",
+    en: "Send a smaller argument, or increase drpc.max_buffer_size on the DRPC servers.",
     zh: "改用更小的参数，或在 DRPC 服务器的配置里调大 drpc.max_buffer_size。",
   },
   exitCode: exitCodes.usage,
@@ -155,7 +154,7 @@ export const callTooLargeError = defineError({
     isLimitKnown
       ? {
           what: {
-            en: `the argument of "${name}" is too large: ${argumentBytes} bytes, but drpc.max_buffer_size is ${limitBytes}`,
+            en: `the argument to "${name}" is too large: ${argumentBytes} bytes, but drpc.max_buffer_size is ${limitBytes}`,
             zh: `“${name}”的参数太大：有 ${argumentBytes} 字节，而 drpc.max_buffer_size 是 ${limitBytes}`,
           },
           why: {

@@ -17,17 +17,15 @@ export const leaderNotFoundError = defineError({
   code: "SL-NIMBUS-LEADER-NOT-FOUND",
   meaning: {
     en:
-      "No leader nimbus was found through nimbus.seeds: no nimbus runs, none is the leader yet, or this machine cannot reach the " +
-      "leader by the name that it registered.",
-    zh: "通过 nimbus.seeds 找不到连得上的 nimbus leader：没有 nimbus 在运行，还没有选出 leader，或本机连不上 leader 注册的主机名。",
+      "No leader nimbus was found through nimbus.seeds: no nimbus is running, none has been elected yet, or this " +
+      "machine cannot reach the leader by its registered name.",
+    zh: "无法通过 nimbus.seeds 找到可连接的 nimbus leader：没有 nimbus 在运行、尚未选出 leader，或本机无法连接 leader 注册的主机名。",
   },
   hint: {
     en:
-      "Start the cluster; or name its nimbus in nimbus.seeds and nimbus.thrift.port (-c, or --config FILE); on the leader, " +
-      "set storm.local.hostname to a name that all nodes know.",
-    zh:
-      "启动集群；或在 nimbus.seeds 和 nimbus.thrift.port 里写对地址（-c 或 --config FILE）；" +
-      "在 leader 上把 storm.local.hostname 设为所有节点都能解析的名字。",
+      "Start the cluster, or specify its nimbus in nimbus.seeds and nimbus.thrift.port (with -c or --config FILE). On " +
+      "the leader, set storm.local.hostname to a name that all nodes can resolve.",
+    zh: "请启动集群，或通过 nimbus.seeds 和 nimbus.thrift.port 指定正确的地址（使用 -c 或 --config FILE）；并在 leader 上将 storm.local.hostname 设为所有节点都能解析的名称。",
   },
   exitCode: exitCodes.noCluster,
   retriable: true,
@@ -37,8 +35,8 @@ export const leaderNotFoundError = defineError({
       lost === null
         ? { en: "", zh: "" }
         : {
-            en: `: the leader ${lost} does not answer, and there is no new one yet`,
-            zh: `：原来的 leader ${lost} 没有应答，新的 leader 还没有选出`,
+            en: `: the leader ${lost} is not responding, and no new leader has been elected yet`,
+            zh: `：原 leader ${lost} 无响应，新的 leader 尚未选出`,
           };
     return {
       what: {
@@ -64,25 +62,25 @@ function findLostLeader(failures: readonly SeedFailure[]): string | null {
 function buildHint(failures: readonly SeedFailure[], lost: string | null): Text {
   if (lost !== null)
     return {
-      en: "try again soon: a new one is elected after storm.zookeeper.session.timeout",
-      zh: "稍后再试：过了 storm.zookeeper.session.timeout，就会选出新的 leader",
+      en: "try again shortly; a new leader is elected after storm.zookeeper.session.timeout",
+      zh: "请稍后重试；经过 storm.zookeeper.session.timeout 后会选出新的 leader",
     };
   if (failures.some(({ leader }) => leader !== null))
     return {
-      en: "on that nimbus, set storm.local.hostname to a name by which this machine can reach it",
-      zh: "在那个 nimbus 上把 storm.local.hostname 设为从这里能连到它的名字",
+      en: "on that nimbus, set storm.local.hostname to a name that is reachable from this machine",
+      zh: "请在该 nimbus 上将 storm.local.hostname 设为本机可以访问的名称",
     };
   if (failures.some(({ error }) => !isStormLabError(error, "SL-RPC-UNREACHABLE")))
     return suggest(
-      { en: "{0}   finds out why no nimbus is the leader", zh: "{0}   查找没有 leader 的原因" },
+      { en: "run `{0}` to find out why there is no leader", zh: "运行 `{0}` 查找没有 leader 的原因" },
       "storm-lab doctor",
     );
   return suggest(
     {
-      en: `{0}   creates a cluster; {1}   starts a stopped one; --cluster NAME or --config FILE names another. \
-If you built the cluster by hand, check nimbus.seeds, and run {2} on nimbus's machine`,
-      zh: `{0}   创建集群；{1}   启动已停止的集群；--cluster 名字 或 --config 文件 指定另一个集群。\
-如果集群是你手工搭建的，请检查 nimbus.seeds，并在 nimbus 所在的机器上运行 {2}`,
+      en: `run \`{0}\` to create a cluster or \`{1}\` to start a stopped one, or select another with --cluster NAME or \
+--config FILE. For a manually installed cluster, check nimbus.seeds and run \`{2}\` on the nimbus machine`,
+      zh: `运行 \`{0}\` 创建集群，或运行 \`{1}\` 启动已停止的集群；也可用 --cluster NAME 或 --config FILE 指定其他集群。如果是手动搭建的集群，请检查 nimbus.seeds，并在 \
+nimbus 所在的机器上运行 \`{2}\``,
     },
     "storm-lab up",
     "storm-lab start",
@@ -94,17 +92,17 @@ function describeFailure({ seed, leader, error }: SeedFailure): Text {
   const detail = describeError(error);
   if (leader !== null)
     return {
-      en: `${seed} says that ${leader.name} is the leader, but this machine cannot reach it (${detail})`,
-      zh: `${seed} 说 leader 是 ${leader.name}，但从这里连不到它（${detail}）`,
+      en: `${seed} reports ${leader.name} as the leader, but this machine cannot reach it (${detail})`,
+      zh: `${seed} 报告 leader 为 ${leader.name}，但本机无法连接该地址（${detail}）`,
     };
   if (isStormLabError(error, "SL-RPC-UNREACHABLE"))
-    return { en: `nothing answers at ${seed} (${detail})`, zh: `${seed} 没有应答（${detail}）` };
+    return { en: `no response from ${seed} (${detail})`, zh: `${seed} 无响应（${detail}）` };
   if (isStormLabError(error, "SL-RPC-DEADLINE"))
     return {
-      en: `${seed} accepts calls, but does not answer: it hangs, is paused or is overloaded`,
-      zh: `${seed} 接受了调用却没有应答：它卡住了、被暂停了，或负载过重`,
+      en: `${seed} accepts calls but does not respond; it is hung, paused or overloaded`,
+      zh: `${seed} 接受了调用但未响应：进程已卡住、被暂停或负载过高`,
     };
-  return { en: `${seed} does not know the leader (${detail})`, zh: `${seed} 不知道谁是 leader（${detail}）` };
+  return { en: `${seed} did not report a leader (${detail})`, zh: `${seed} 未返回 leader 信息（${detail}）` };
 }
 
 /** Returns the operating system's error code, if there is one. */

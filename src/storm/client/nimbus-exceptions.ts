@@ -24,30 +24,30 @@ export function translateException(error: unknown, method: string, args: NamingA
   const { key } = args;
   if (key !== undefined && KeyNotFoundException.is(error))
     return KeyNotFoundException.error(error.value, {
-      what: { en: `there is no blob "${key}"`, zh: `没有 blob "${key}"` },
+      what: { en: `blob "${key}" does not exist`, zh: `blob“${key}”不存在` },
     });
   if (key !== undefined && KeyAlreadyExistsException.is(error))
     return KeyAlreadyExistsException.error(error.value, {
-      what: { en: `the blob "${key}" already exists`, zh: `blob "${key}" 已经存在` },
+      what: { en: `blob "${key}" already exists`, zh: `blob“${key}”已存在` },
     });
   // The `id` argument is a topology id, except in `getSupervisorPageInfo`, where it is a supervisor id.
   const topology = method === "getSupervisorPageInfo" ? undefined : (args.name ?? args.id);
   if (topology !== undefined && NotAliveException.is(error))
     return NotAliveException.error(error.value, {
-      what: { en: error.message, zh: `topology "${topology}" 没有在运行` },
+      what: { en: error.message, zh: `topology“${topology}”未在运行` },
     });
   // These exceptions carry details in their English text, so the Chinese message quotes that text.
   const sentences = [
-    [AlreadyAliveException, `已经有一个名叫 "${topology}" 的 topology`],
-    [InvalidTopologyException, `nimbus 不接受 topology "${topology}" 的这些设置`],
-    [AuthorizationException, "你没有权限这样做"],
-    [IllegalStateException, "现在不能这样做"],
-    [NotAliveException, "nimbus 找不到你要的东西"],
+    [AlreadyAliveException, `已存在名为“${topology}”的 topology`],
+    [InvalidTopologyException, `nimbus 拒绝了 topology“${topology}”的设置`],
+    [AuthorizationException, "没有执行此操作的权限"],
+    [IllegalStateException, "当前无法执行此操作"],
+    [NotAliveException, "nimbus 未找到请求的对象"],
   ] as const;
   for (const [type, sentence] of sentences)
     if (type.is(error))
       return type.error(error.value, {
-        what: { en: error.message, zh: `${sentence}（nimbus 的原话：${error.message}）` },
+        what: { en: error.message, zh: `${sentence}（nimbus 返回：${error.message}）` },
       });
   return error;
 }

@@ -27,7 +27,7 @@ export async function fetchLeader(calls: NimbusCalls, how?: CallOptions): Promis
   }
   const { nimbuses } = await calls.getClusterInfo({}, how).catch((error: unknown) => {
     // The summary of Storm 0 lacks the list of nimbuses.
-    const purpose = { en: "talk to its nimbus", zh: "与它的 nimbus 通信" };
+    const purpose = { en: "communicate with its nimbus", zh: "与它的 nimbus 通信" };
     if (isStormLabError(error, "SL-THRIFT-BYTES")) requireStormFeature(storm0Version, { feature: "client", purpose });
     throw error;
   });

@@ -18,22 +18,25 @@ export async function requireOnlyTopology(calls: NimbusCalls): Promise<string> {
 const topologyWhichError = defineError({
   code: "SL-TOPOLOGY-WHICH",
   meaning: {
-    en: "No topology name was given, and the cluster does not have exactly one topology.",
+    en: "No topology name was specified, and the cluster does not have exactly one topology.",
     zh: "命令没有指定 topology，而集群里没有 topology，或者有多个。",
   },
   hint: {
-    en: "Add the topology's name. `storm-lab list` shows the names.",
-    zh: "请加上 topology 的名字。storm-lab list 会列出名字。",
+    en: "Specify the topology name. Run `storm-lab list` to list the topologies.",
+    zh: "请指定 topology 名称。运行 `storm-lab list` 可查看 topology 列表。",
   },
   exitCode: exitCodes.usage,
   describe: (first: string | undefined, names: readonly string[], listed: string) => ({
     what:
       first === undefined
-        ? { en: "no topology runs", zh: "没有正在运行的 topology" }
-        : { en: `${names.length} topologies run: ${listed}`, zh: `有 ${names.length} 个 topology 在运行：${listed}` },
+        ? { en: "no topologies are running", zh: "没有正在运行的 topology" }
+        : {
+            en: `${names.length} topologies are running: ${listed}`,
+            zh: `有 ${names.length} 个 topology 在运行：${listed}`,
+          },
     why: {
       en: "the name can be omitted only if there is exactly one topology",
-      zh: "不写名字时，命令指的是唯一的 topology",
+      zh: "仅当集群中恰好有一个 topology 时才能省略名称",
     },
     hint:
       first === undefined

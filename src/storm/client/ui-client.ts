@@ -185,7 +185,7 @@ export class UiClient {
     if (given.signal?.aborted === true) throw requestAbortedError(target);
     const head = answered as HttpResponseHead | null;
     if (ended.signal.aborted || head === null)
-      throw uiUnreachableError(this.url, `no answer within ${this.#timeoutMs} ms`);
+      throw uiUnreachableError(this.url, `no response within ${this.#timeoutMs} ms`);
     const text = Buffer.concat(pieces).toString("utf8");
     if (head.status !== 200) throw uiRefusedError(head.status, target, text);
     return { head, text };
@@ -227,24 +227,30 @@ function buildTarget(path: string, query: Readonly<Record<string, string>>): str
 const unreachableError = defineError({
   code: "SL-UI-UNREACHABLE",
   meaning: {
-    en: "The ui daemon did not answer: none runs there, or it is busy or frozen.",
-    zh: "UI 守护进程没有应答：它没有运行、太忙，或被冻结了。",
+    en: "The UI daemon did not respond because it is not running, is busy or is frozen.",
+    zh: "UI 守护进程无响应：未运行、正忙或已被冻结。",
   },
   hint: {
-    en: "`storm-lab status` shows whether it runs, `storm-lab start ui1` starts it.",
-    zh: "storm-lab status 显示它是否在运行，storm-lab start ui1 启动它。",
+    en: "Run `storm-lab status` to check whether it is running, or `storm-lab start ui1` to start it.",
+    zh: "运行 `storm-lab status` 查看其是否在运行，或运行 `storm-lab start ui1` 启动。",
   },
 });
 
 function uiUnreachableError(url: string, reason: string, cause?: unknown): StormLabError {
   return unreachableError({
-    what: { en: `the ui daemon at ${url} does not answer: ${reason}`, zh: `${url} 的 ui 守护进程没有应答：${reason}` },
+    what: {
+      en: `the UI daemon at ${url} is not responding: ${reason}`,
+      zh: `${url} 上的 UI 守护进程无响应：${reason}`,
+    },
     why: {
-      en: "it is not running or is busy, or another program uses its port",
-      zh: "它没有运行、正忙，或者端口被另一个程序占用",
+      en: "it is not running or is busy, or another program is using its port",
+      zh: "UI 守护进程未运行、正忙，或端口被其他程序占用",
     },
     hint: suggest(
-      { en: "{0}   shows whether it runs; {1}   starts it", zh: "{0}   显示它是否在运行；{1}   启动它" },
+      {
+        en: "run `{0}` to check whether it is running, or `{1}` to start it",
+        zh: "运行 `{0}` 查看其是否在运行，或运行 `{1}` 启动",
+      },
       "storm-lab status",
       "storm-lab start ui1",
     ),
@@ -268,25 +274,28 @@ function parseErrorMessage(text: string): Text | null {
 const requestAbortedError = defineError({
   code: "SL-UI-ABORTED",
   meaning: {
-    en: "A command was stopped before the UI answered its request.",
-    zh: "UI 还没有回答请求，命令就被中止了。",
+    en: "A command was stopped before the UI responded to its request.",
+    zh: "命令在 UI 响应请求之前被中止。",
   },
-  hint: { en: "run the same command again", zh: "再运行一次同样的命令" },
+  hint: { en: "run the command again", zh: "请重新运行此命令" },
   exitCode: exitCodes.interrupted,
   describe: (target: string) => ({
     what: {
-      en: `the request ${target} was cancelled before the UI answered`,
-      zh: `UI 还没回答，请求 ${target} 就被取消了`,
+      en: `the request for ${target} was cancelled before the UI responded`,
+      zh: `请求 ${target} 在 UI 响应之前被取消`,
     },
-    why: { en: "somebody pressed Ctrl-C, or the command was ending", zh: "有人按了 Ctrl-C，或者命令正在结束" },
+    why: { en: "Ctrl-C was pressed, or the command was exiting", zh: "按下了 Ctrl-C，或命令正在退出" },
   }),
 });
 
 function notHttpError(url: string): StormLabError {
   return unreachableError({
-    what: { en: `${url} is not an address of a ui daemon`, zh: `${url} 不是 ui 守护进程的地址` },
-    why: { en: "the address must begin with http:", zh: "地址必须以 http: 开头" },
-    hint: suggest({ en: "{0}   shows the right address", zh: "{0}   显示正确的地址" }, "storm-lab open --print"),
+    what: { en: `${url} is not a valid UI daemon address`, zh: `${url} 不是有效的 UI 守护进程地址` },
+    why: { en: "the address must start with http:", zh: "地址必须以 http: 开头" },
+    hint: suggest(
+      { en: "run `{0}` to see the correct address", zh: "运行 `{0}` 查看正确的地址" },
+      "storm-lab open --print",
+    ),
     exitCode: exitCodes.usage,
   });
 }
@@ -294,23 +303,21 @@ function notHttpError(url: string): StormLabError {
 const uiRefusedError = defineError({
   code: "SL-UI-REFUSED",
   meaning: {
-    en:
-      "The ui daemon answered with an error: no nimbus is the leader, the thing you asked for does not exist, " +
-      "or you lack the permission.",
+    en: "The UI daemon returned an error: there is no leader nimbus, the requested resource does not exist, or you do not have permission.",
     zh: "UI 守护进程返回了错误：nimbus 没有 leader、请求的对象不存在，或没有权限。",
   },
   hint: {
-    en: "Read the reason in the response. `storm-lab docs ui` explains the permissions.",
-    zh: "请看返回的原因；权限规则见 storm-lab docs ui。",
+    en: "Check the reason in the response. See `storm-lab docs ui` for details on permissions.",
+    zh: "请查看响应中给出的原因；权限规则见 `storm-lab docs ui`。",
   },
   exitCode: exitCodes.refused,
   describe: (status: number, target: string, text: string) => ({
-    what: { en: `the ui daemon answers ${status} to ${target}`, zh: `ui 守护进程对 ${target} 的回答是 ${status}` },
-    why: parseErrorMessage(text) ?? { en: "the response contains no reason", zh: "它没有说明原因" },
+    what: { en: `the UI daemon returned ${status} for ${target}`, zh: `UI 守护进程对 ${target} 返回了 ${status}` },
+    why: parseErrorMessage(text) ?? { en: "the response did not include a reason", zh: "响应中未包含原因" },
     hint:
       status === 401 || status === 403
         ? suggest(
-            { en: "{0}   explains the permissions", zh: "{0}   说明谁可以访问" },
+            { en: "see `{0}` for details on permissions", zh: "权限规则见 `{0}`" },
             'storm-lab docs "ui#who-may-ask"',
           )
         : suggestCommand("storm-lab status"),

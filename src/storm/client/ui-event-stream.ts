@@ -68,7 +68,7 @@ async function streamEvents(
       headers: lastId === "" ? headers : { ...headers, "Last-Event-ID": lastId },
       signal,
       onHead: ({ status }) => {
-        if (status !== 200) throw new NetError("EPROTO", `the ui daemon answers ${status}`);
+        if (status !== 200) throw new NetError("EPROTO", `the UI daemon returned ${status}`);
         if (!signal.aborted) listener.onConnected?.();
       },
       onBody: (piece) => {
@@ -76,7 +76,7 @@ async function streamEvents(
         if (parser.heldLength > eventLengthMax) throw new NetError("EPROTO", "an event is too long");
       },
     }).then(
-      () => "the ui daemon ended the stream",
+      () => "the UI daemon closed the stream",
       (error: unknown) => getErrorMessage(error),
     );
     if (signal.aborted) return;

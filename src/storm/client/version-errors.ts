@@ -20,9 +20,9 @@ const stormVersionError = defineError({
   },
   hint: suggest(
     {
-      en: `{0}   starts a storm-lab cluster next to the old one; then repeat this command with --cluster lab instead of --config. \
-{1}   explains the alternatives`,
-      zh: "{0}   在旧集群旁边启动一个 storm-lab 集群；然后把 --config 换成 --cluster lab，重新运行这条命令。{1}   介绍了其他办法",
+      en: `run \`{0}\` to start a storm-lab cluster alongside the old one, then repeat this command with --cluster lab \
+instead of --config. See \`{1}\` for alternatives`,
+      zh: "运行 `{0}` 另行启动一个 storm-lab 集群，然后将 --config 改为 --cluster lab 重新运行此命令。其他方法见 `{1}`",
     },
     "storm-lab up --cluster lab --ports free",
     "storm-lab docs hand-built",

@@ -71,7 +71,7 @@ export class LeaderWrites {
     throw stateContendedError({
       what: {
         en: `other clients repeatedly created and deleted ${path}`,
-        zh: `${path} 被别人反复创建和删除`,
+        zh: `${path} 被其他客户端反复创建和删除`,
       },
     });
   }
@@ -118,8 +118,8 @@ export class LeaderWrites {
     }
     throw stateContendedError({
       what: {
-        en: `${base.path} could not be deleted: other clients keep writing to it`,
-        zh: `无法删除 ${base.path}：别人在那里写入`,
+        en: `could not delete ${base.path} because other clients keep writing to it`,
+        zh: `无法删除 ${base.path}：其他客户端持续写入`,
       },
     });
   }

@@ -137,7 +137,7 @@ async function putEphemeral(client: ZooKeeperClient, znodes: Znodes, path: strin
   throw stateContendedError({
     what: {
       en: `other clients repeatedly overwrote ${path}`,
-      zh: `${path} 被别人反复写入`,
+      zh: `${path} 被其他客户端反复覆盖`,
     },
   });
 }

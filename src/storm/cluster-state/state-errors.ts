@@ -5,11 +5,11 @@ export const stateNotLeaderError = defineError({
   code: "SL-STATE-NOT-LEADER",
   meaning: {
     en: "Only the leader nimbus may write the cluster state, and another nimbus is now the leader.",
-    zh: "只有作为 leader 的 nimbus 可以写集群状态，而现在 leader 是另一个。",
+    zh: "只有 leader nimbus 可以写入集群状态，而 leader 已变更为另一个 nimbus。",
   },
   hint: {
-    en: "Run the command again: it will find the new leader.",
-    zh: "再运行一次命令：它会找到现在的 leader。",
+    en: "Run the command again to connect to the new leader.",
+    zh: "请重新运行命令以连接新的 leader。",
   },
 });
 
@@ -20,28 +20,28 @@ export const stateValueError = defineError({
     zh: "znode 里的数据不是 Storm 预期的结构：它被其他程序写过，或被截断了。",
   },
   hint: {
-    en: "Look at the znode with zk get --raw. Then restart the daemon that writes it, or submit its topology again.",
-    zh: "用 zk get --raw 查看这个 znode。然后重启写入它的守护进程，或重新提交它的 topology。",
+    en: "Inspect the znode with `zk get --raw`. Then restart the daemon that writes it, or resubmit its topology.",
+    zh: "请用 `zk get --raw` 查看该 znode，然后重启写入该节点的守护进程，或重新提交对应的 topology。",
   },
 });
 
 export const stateContendedError = defineError({
   code: "SL-STATE-CONTENDED",
   meaning: {
-    en: "Every attempt to write failed, because other clients changed the same znodes concurrently.",
-    zh: "每次重试都有其他客户端抢先修改了同一批 znode，所以这次修改一直没有成功。",
+    en: "Every write attempt failed because other clients changed the same znodes concurrently.",
+    zh: "其他客户端同时修改了相同的 znode，导致每次写入均失败。",
   },
   hint: {
     en: "Check which other clients write these znodes: two clusters may share one storm.zookeeper.root.",
-    zh: "看还有谁在那里写：可能有两个集群用了同一个 storm.zookeeper.root。",
+    zh: "请检查还有哪些客户端在写入这些 znode：可能有两个集群使用了同一个 storm.zookeeper.root。",
   },
 });
 
 export const stateRefusedError = defineError({
   code: "SL-STATE-REFUSED",
-  meaning: { en: "ZooKeeper unexpectedly rejected a write.", zh: "ZooKeeper 拒绝了本应接受的写入。" },
+  meaning: { en: "ZooKeeper unexpectedly rejected a write.", zh: "ZooKeeper 意外拒绝了写入。" },
   hint: {
-    en: "Check the ACL of the znode, and read the logs of the ZooKeeper servers.",
-    zh: "检查这个节点的 ACL，并看 ZooKeeper 服务器的日志。",
+    en: "Check the znode's ACL and the ZooKeeper server logs.",
+    zh: "请检查该节点的 ACL，并查看 ZooKeeper 服务器的日志。",
   },
 });

@@ -79,6 +79,6 @@ export class StructNodes {
     this.#named.set(path, writtenBy);
     const [oldest] = this.#named.keys();
     if (this.#named.size > namedMax && oldest !== undefined) this.#named.delete(oldest);
-    this.#runtime.log.warn(`${why}: it is ignored, and storm-lab doctor says more`);
+    this.#runtime.log.warn(`${why}: ignoring it; run storm-lab doctor for details`);
   }
 }

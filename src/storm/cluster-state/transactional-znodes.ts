@@ -51,7 +51,7 @@ export class TransactionalZnodes {
       }
     }
     throw stateContendedError({
-      what: { en: `other clients repeatedly overwrote ${at}`, zh: `别人在反复写入 ${at}` },
+      what: { en: `other clients repeatedly overwrote ${at}`, zh: `${at} 被其他客户端反复覆盖` },
     });
   }
 

@@ -14,7 +14,7 @@ export function decodeValue<T>(type: StructType<T>, bytes: Uint8Array | null, pa
     return gzipThrift(type).decode(bytes ?? new Uint8Array());
   } catch (error) {
     throw stateValueError({
-      what: { en: `the znode ${path} holds no ${type.name}`, zh: `znode ${path} 的内容不是 ${type.name}` },
+      what: { en: `znode ${path} does not contain a valid ${type.name}`, zh: `znode ${path} 的内容不是 ${type.name}` },
       cause: error,
     });
   }
@@ -31,8 +31,8 @@ export function decodeVersion(bytes: Buffer | null, path: string): number {
   if (bytes?.length !== 4)
     throw stateValueError({
       what: {
-        en: `${path} holds ${pluralize(bytes?.length ?? 0, "byte")}, not a number`,
-        zh: `${path} 的内容是 ${bytes?.length ?? 0} 个字节，不是一个数`,
+        en: `${path} contains ${pluralize(bytes?.length ?? 0, "byte")} instead of a number`,
+        zh: `${path} 的内容为 ${bytes?.length ?? 0} 个字节，不是数字`,
       },
     });
   return bytes.readInt32BE();

@@ -73,7 +73,7 @@ export class Znodes {
     throw stateContendedError({
       what: {
         en: `other clients repeatedly created and deleted ${path}`,
-        zh: `${path} 被别人反复创建和删除`,
+        zh: `${path} 被其他客户端反复创建和删除`,
       },
     });
   }
@@ -94,7 +94,7 @@ export class Znodes {
     throw stateContendedError({
       what: {
         en: `other clients repeatedly deleted the parents of ${path}`,
-        zh: `${path} 的父节点被别人反复删除`,
+        zh: `${path} 的父节点被其他客户端反复删除`,
       },
     });
   }
@@ -144,7 +144,7 @@ export class Znodes {
     throw stateContendedError({
       what: {
         en: `other clients keep writing below ${path} while it is being deleted`,
-        zh: `删除 ${path} 时，别人在它下面写入`,
+        zh: `删除 ${path} 期间，其他客户端持续在其下写入`,
       },
     });
   }
@@ -208,8 +208,8 @@ function toWatchOptions(watch: (() => void) | undefined) {
 function notLeaderError(path: string): Error {
   return stateNotLeaderError({
     what: {
-      en: `${path} was not written: this nimbus does not hold the leader latch any more`,
-      zh: `没有写入 ${path}：这个 nimbus 已不再持有 leader 锁`,
+      en: `${path} was not written because this nimbus no longer holds the leader latch`,
+      zh: `未写入 ${path}：此 nimbus 已不再持有 leader 锁`,
     },
   });
 }
@@ -217,7 +217,7 @@ function notLeaderError(path: string): Error {
 function unexpectedError(error: string, path: string): Error {
   return stateRefusedError({
     what: {
-      en: `ZooKeeper refused a write to ${path}: ${error}`,
+      en: `ZooKeeper rejected a write to ${path}: ${error}`,
       zh: `ZooKeeper 拒绝写入 ${path}：${error}`,
     },
   });

@@ -45,8 +45,8 @@ export function formatJdwpOption(port: number): string {
 export const debuggerPortError = defineError({
   code: "SL-DEBUGGER-PORT",
   meaning: {
-    en: "A process cannot wait for a debugger: another program is using the port.",
-    zh: "进程无法等待调试器：端口被别的程序占用了。",
+    en: "A process cannot wait for a debugger because another program is using the port.",
+    zh: "进程无法等待调试器：端口已被其他程序占用。",
   },
   hint: {
     en: "stop the program that is using this port, or omit --debugger",
@@ -55,6 +55,6 @@ export const debuggerPortError = defineError({
   retriable: true,
   describe: (port: number) => ({
     what: { en: `cannot wait for a debugger at 127.0.0.1:${port}`, zh: `无法在 127.0.0.1:${port} 等待调试器` },
-    why: { en: "another program or the system is using this port", zh: "这个端口被别的程序或系统占用了" },
+    why: { en: "another program or the system is using this port", zh: "该端口已被其他程序或系统占用" },
   }),
 });

@@ -67,7 +67,7 @@ export const anything: Rule = { wants: { en: "a value", zh: "任意值" }, isVal
 export const text: Rule = { wants: { en: "a string", zh: "字符串" }, isValid: (value) => typeof value === "string" };
 /** A user and a password in the format of ZooKeeper's digest scheme. */
 export const userAndPassword: Rule = {
-  wants: { en: "a string, user:password", zh: "形如 user:password 的字符串" },
+  wants: { en: "a string of the form user:password", zh: "形如 user:password 的字符串" },
   isValid: (value) => typeof value === "string" && /^[^:\s]+:\S+$/.test(value),
 };
 export const boolean: Rule = {
@@ -75,35 +75,35 @@ export const boolean: Rule = {
   isValid: (value) => typeof value === "boolean",
 };
 export const positive: Rule = {
-  wants: { en: "a number above 0", zh: "大于 0 的数" },
+  wants: { en: "a number greater than 0", zh: "大于 0 的数" },
   isValid: (value) => typeof value === "number" && Number.isFinite(value) && value > 0,
 };
 export const notNegative: Rule = {
-  wants: { en: "a number, 0 or more", zh: "不小于 0 的数" },
+  wants: { en: "a non-negative number", zh: "不小于 0 的数" },
   isValid: (value) => typeof value === "number" && Number.isFinite(value) && value >= 0,
 };
 export const count: Rule = {
-  wants: { en: "a whole number, 0 or more", zh: "不小于 0 的整数" },
+  wants: { en: "a non-negative integer", zh: "不小于 0 的整数" },
   isValid: (value) => Number.isSafeInteger(value) && (value as number) >= 0,
 };
 export const atLeastOne: Rule = {
-  wants: { en: "a whole number, 1 or more", zh: "不小于 1 的整数" },
+  wants: { en: "a positive integer", zh: "不小于 1 的整数" },
   isValid: (value) => Number.isSafeInteger(value) && (value as number) >= 1,
 };
 const isPort = (value: unknown) => Number.isInteger(value) && (value as number) >= 0 && (value as number) <= 65_535;
 /** 0 chooses a free port. */
-export const port: Rule = { wants: { en: "a port, 0 to 65535", zh: "端口号（0 到 65535）" }, isValid: isPort };
+export const port: Rule = { wants: { en: "a port from 0 to 65535", zh: "端口号（0 到 65535）" }, isValid: isPort };
 export const portOrOff: Rule = {
   wants: { en: "a port, or -1 for none", zh: "端口号，或表示不使用的 -1" },
   isValid: (value) => value === -1 || isPort(value),
 };
 /** A port that clients must know in advance, so 0 (any free port) is not allowed. */
 export const fixedPortOrOff: Rule = {
-  wants: { en: "a port, 1 to 65535, or -1 for none", zh: "端口号（1 到 65535），或表示不使用的 -1" },
+  wants: { en: "a port from 1 to 65535, or -1 for none", zh: "端口号（1 到 65535），或表示不使用的 -1" },
   isValid: (value) => value !== 0 && portOrOff.isValid(value),
 };
 export const ports: Rule = {
-  wants: { en: "a list of different ports", zh: "由互不相同的端口号组成的列表" },
+  wants: { en: "a list of distinct ports", zh: "由互不相同的端口号组成的列表" },
   isValid: (value) => Array.isArray(value) && value.every(isPort) && new Set(value).size === value.length,
 };
 export const texts: Rule = {

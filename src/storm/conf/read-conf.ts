@@ -59,8 +59,8 @@ export function parseStormYaml(text: string, file: string): CheckedConf & { read
   if (fault !== undefined)
     throw invalidYamlError(
       {
-        en: `${file}:${fault.line}:${fault.column} is not YAML: ${fault.message}`,
-        zh: `${file}:${fault.line}:${fault.column} 不是 YAML：${fault.message}`,
+        en: `${file}:${fault.line}:${fault.column} is not valid YAML: ${fault.message}`,
+        zh: `${file}:${fault.line}:${fault.column} 不是合法的 YAML：${fault.message}`,
       },
       fault.message,
     );
@@ -69,7 +69,7 @@ export function parseStormYaml(text: string, file: string): CheckedConf & { read
   if (typeof value !== "object" || Array.isArray(value))
     throw invalidYamlError(
       {
-        en: `${file} holds ${Array.isArray(value) ? "a list" : "one text"} instead of keys with values`,
+        en: `${file} contains ${Array.isArray(value) ? "a list" : "plain text"} instead of key-value pairs`,
         zh: `${file} 的内容是${Array.isArray(value) ? "一个列表" : "一段文本"}，而不是配置项和值`,
       },
       "missing space after the colon",
@@ -123,15 +123,15 @@ async function readText(runtime: Runtime, file: string): Promise<string> {
     return Buffer.from(await runtime.fs.readFile(file)).toString("utf8");
   } catch (error) {
     throw confFileError({
-      what: { en: `the configuration ${file} cannot be read`, zh: `无法读取配置 ${file}` },
+      what: { en: `cannot read configuration file ${file}`, zh: `无法读取配置文件 ${file}` },
       why:
         error instanceof FsError
           ? {
               en: `it does not exist, is a folder, or belongs to another user (${error.code})`,
-              zh: `它不存在、是个文件夹，或者属于别的用户（${error.code}）`,
+              zh: `该路径不存在、是文件夹，或属于其他用户（${error.code}）`,
             }
           : verbatim(getErrorMessage(error)),
-      hint: { en: "give the path of a storm.yaml with --config", zh: "用 --config 给出 storm.yaml 的路径" },
+      hint: { en: "specify the path of a storm.yaml file with --config", zh: "请用 --config 指定 storm.yaml 的路径" },
       cause: error,
     });
   }
@@ -144,16 +144,16 @@ function invalidYamlError(what: Text, fault: string): StormLabError {
     what,
     why: explainInvalidYaml(tab, colon),
     hint: tab
-      ? { en: "replace the tabs in that line with spaces", zh: "把那一行的制表符换成空格" }
+      ? { en: "replace the tabs on that line with spaces", zh: "请将该行的制表符替换为空格" }
       : {
-          en: "write each key like this:   nimbus.thrift.port: 6627",
-          zh: "每个配置项都这样写：   nimbus.thrift.port: 6627",
+          en: "use this format for each key: `nimbus.thrift.port: 6627`",
+          zh: "每个配置项请使用此格式：`nimbus.thrift.port: 6627`",
         },
   });
 }
 
 function explainInvalidYaml(hasTab: boolean, lacksColon: boolean): Text {
-  if (hasTab) return { en: "YAML is indented by spaces only", zh: "YAML 只能用空格缩进" };
+  if (hasTab) return { en: "YAML must be indented with spaces only", zh: "YAML 只能用空格缩进" };
   if (lacksColon)
     return {
       en: "each key needs a colon, and the colon must be followed by a space",
@@ -161,30 +161,30 @@ function explainInvalidYaml(hasTab: boolean, lacksColon: boolean): Text {
     };
   return {
     en: "this line or the previous one is not valid YAML",
-    zh: "这一行或它的上一行不符合 YAML 的语法",
+    zh: "该行或上一行不符合 YAML 语法",
   };
 }
 
 const badOverrideError = defineError({
   code: "SL-CONF-OVERRIDE",
-  meaning: { en: "A -c option is not of the form key=value.", zh: "-c 选项的写法不是 键=值。" },
-  hint: { en: "write it like this: -c nimbus.thrift.port=6627", zh: "这样写：-c nimbus.thrift.port=6627" },
+  meaning: { en: "A -c option is not of the form key=value.", zh: "-c 选项的格式不是 键=值。" },
+  hint: { en: "use this format: -c nimbus.thrift.port=6627", zh: "请使用此格式：-c nimbus.thrift.port=6627" },
   exitCode: exitCodes.usage,
   describe: (arg: string) => ({
-    what: { en: `-c ${arg} has no key and value`, zh: `-c ${arg} 缺少配置项和值` },
-    why: { en: "it must look like key=value", zh: "它必须写成 key=value" },
+    what: { en: `-c ${arg} is not a key-value pair`, zh: `-c ${arg} 不是键值对` },
+    why: { en: "it must be of the form key=value", zh: "格式必须为 key=value" },
   }),
 });
 
 const confFileError = defineError({
   code: "SL-CONF-FILE",
   meaning: {
-    en: "A storm.yaml cannot be read, is not YAML, or holds no keys with values.",
+    en: "A storm.yaml file cannot be read, is not valid YAML, or contains no key-value pairs.",
     zh: "storm.yaml 无法读取、不是合法的 YAML，或内容不是键值对。",
   },
   hint: {
-    en: "Correct the reported line: spaces instead of tabs, a space after each colon and dash.",
-    zh: "改正出错的那一行：用空格不用制表符，冒号和短横后面要有空格。",
+    en: "Correct the reported line: use spaces instead of tabs, and put a space after each colon and dash.",
+    zh: "请修改出错的行：用空格代替制表符，并在冒号和短横线后加空格。",
   },
   exitCode: exitCodes.usage,
 });

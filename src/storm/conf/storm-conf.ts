@@ -149,7 +149,7 @@ export function checkConf(values: Conf, locate: LocateKey): CheckedConf {
       if (guess !== null)
         warnings.push({
           en: `${locate(key)} ${key} is not a Storm key; did you mean ${guess}?`,
-          zh: `${locate(key)} ${key} 不是 Storm 的配置项；你是想写 ${guess} 吗？`,
+          zh: `${locate(key)} ${key} 不是 Storm 的配置项；是否应为 ${guess}？`,
         });
       else if (families.has(getFamily(key))) ignored[key] = describeIgnored(locate(key), key, unused);
       continue;
@@ -189,7 +189,7 @@ function isSameValue(a: unknown, b: unknown): boolean {
   return writeJson(a ?? null) === writeJson(b ?? null);
 }
 
-const unused = { en: "storm-lab does not use it", zh: "storm-lab 不使用它" };
+const unused = { en: "storm-lab does not use it", zh: "storm-lab 不使用此配置" };
 
 function describeIgnored(location: string, key: string, why: Text): Text {
   return { en: `${location} ${key} is ignored: ${why.en}`, zh: `${location} ${key} 被忽略：${why.zh}` };
@@ -211,8 +211,8 @@ function badValueError(what: Text, key: string, wants: Text, byDefault: unknown)
     what,
     why: { en: `${key} must be ${wants.en}`, zh: `${key} 必须是${padLatinStart(wants.zh)}` },
     hint: {
-      en: `set it to ${wants.en}; ${byDefault === undefined ? "Storm does not set it" : `Storm's default is ${formatValue(byDefault)}`}`,
-      zh: `把它设为${padLatinStart(wants.zh)}；${byDefault === undefined ? "Storm 不设置它" : `Storm 的默认值是 ${formatValue(byDefault)}`}`,
+      en: `set it to ${wants.en}; ${byDefault === undefined ? "Storm has no default" : `Storm's default is ${formatValue(byDefault)}`}`,
+      zh: `请将其设为${padLatinStart(wants.zh)}；${byDefault === undefined ? "Storm 没有默认值" : `Storm 的默认值是 ${formatValue(byDefault)}`}`,
     },
   });
 }
@@ -220,12 +220,12 @@ function badValueError(what: Text, key: string, wants: Text, byDefault: unknown)
 const refusedValueError = defineError({
   code: "SL-CONF-REFUSED",
   meaning: {
-    en: "storm-lab does not support this value of a Storm key. It stops, so that you do not rely on the value.",
-    zh: "storm-lab 不支持某个 Storm 配置项的这个值。忽略它会让你误以为它已生效，所以直接报错。",
+    en: "storm-lab does not support this value for a Storm key. It stops with an error so that you do not rely on the setting.",
+    zh: "storm-lab 不支持某个 Storm 配置项的此取值。为避免误以为该值已生效，storm-lab 会直接报错。",
   },
   hint: {
-    en: "Leave the line out, or use Apache Storm for this feature. `storm-lab docs storm-yaml` describes each key.",
-    zh: "去掉这一行；确实需要这个功能就改用 Apache Storm。各配置项的说明见 storm-lab docs storm-yaml。",
+    en: "Remove the line, or use Apache Storm for this feature. See `storm-lab docs storm-yaml` for a description of each key.",
+    zh: "请删除该行；如需此功能，请改用 Apache Storm。各配置项的说明见 `storm-lab docs storm-yaml`。",
   },
   exitCode: exitCodes.unsupported,
   describe: (what: Text, why: Text, byDefault: unknown) => ({
@@ -233,7 +233,7 @@ const refusedValueError = defineError({
     why,
     hint: {
       en: `remove this setting${byDefault === undefined ? "" : `; storm-lab supports only ${formatValue(byDefault)}`}`,
-      zh: `删掉这项设置${byDefault === undefined ? "" : `；storm-lab 只支持 ${formatValue(byDefault)}`}`,
+      zh: `请删除此设置${byDefault === undefined ? "" : `；storm-lab 只支持 ${formatValue(byDefault)}`}`,
     },
   }),
 });

@@ -6,12 +6,12 @@ import { findFailedDownload, isManaged, listSilentSlots } from "./worker-rules.t
 /** A download that began before nimbus became the leader may report its failure this much later. */
 const reportDelaySecs = 2;
 const awaitRetry = {
-  en: "wait: nimbus has recovered since then, and the supervisor retries within 30 seconds",
+  en: "no action is needed: nimbus has since recovered, and the supervisor will retry within 30 seconds",
   zh: "请稍等：nimbus 此后已经恢复，supervisor 会在 30 秒内重试",
 };
 const readLog = {
-  en: "the supervisor keeps retrying; if this persists, read its log:   {0}",
-  zh: "supervisor 会继续重试；如果一直这样，请查看它的日志：   {0}",
+  en: "the supervisor keeps retrying; if this persists, check its log with `{0}`",
+  zh: "supervisor 会继续重试；如果问题持续存在，请用 `{0}` 查看其日志",
 };
 
 export function findBlobProblems(topology: TopologyFacts, facts: HealthFacts): Problem[] {

@@ -44,11 +44,11 @@ const missingFilePattern = /\b(ENOENT|FileNotFound(Exception|Error)|NoSuchFileEx
  */
 const unsetByMainPattern =
   /NullPointerException: (?:.* because "(?:[a-z]\w*\.)*[A-Z][\w$]*\.\w+" is null|Cannot invoke "org\.springframework\.)/;
-const unknownError = { en: "its output is in the worker's log", zh: "它的输出在 worker 的日志里" };
+const unknownError = { en: "its output is in the worker log", zh: "输出见 worker 日志" };
 /** The advice without a supervisor's report, as on Apache Storm. */
 const largerHeap = {
   en: "keep less data, or submit with a larger heap, such as -c topology.worker.childopts=-Xmx2g",
-  zh: "少保存一些数据，或者提交时指定更大的堆，例如 -c topology.worker.childopts=-Xmx2g",
+  zh: "请减少保存的数据，或在提交时指定更大的堆，例如 -c topology.worker.childopts=-Xmx2g",
 };
 
 /**

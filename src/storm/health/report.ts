@@ -81,7 +81,7 @@ export interface HealthReport {
 /** Says where a function is available. */
 export function describeFunctionServers({ servers }: DescribedFunction): Text {
   if (servers === null) return { en: "not reported by Apache Storm", zh: "Apache Storm 不提供此信息" };
-  return servers.length === 0 ? { en: "no server", zh: "无" } : { en: servers.join(", "), zh: servers.join(", ") };
+  return servers.length === 0 ? { en: "none", zh: "无" } : { en: servers.join(", "), zh: servers.join(", ") };
 }
 
 type Selector = Readonly<Partial<Record<"role" | "daemon" | "node" | "topology" | "component", string | undefined>>>;

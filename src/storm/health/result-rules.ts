@@ -82,8 +82,8 @@ function sumLosses({ info, names }: TopologyFacts, { stored, acknowledged }: Rec
 
 function reportDoubt(topology: string, { code, component, what }: Doubt): Problem {
   const text = {
-    en: `check the results, then   {0}   (storm-lab explain ${code} says more)`,
-    zh: `先核对结果，再运行   {0}   （storm-lab explain ${code} 有详细说明）`,
+    en: `check the results, then run \`{0}\` (see \`storm-lab explain ${code}\` for details)`,
+    zh: `请先核对结果，再运行 \`{0}\`（详见 \`storm-lab explain ${code}\`）`,
   };
   const commands = [`get-errors ${quoteTypedArg(topology)} --acknowledge`];
   const subject = component === undefined ? { topology } : { topology, component };

@@ -49,7 +49,7 @@ function chooseRootCause(nodes: Nodes, facts: HealthFacts, problems: readonly Pr
   // This comes first, because another student's cluster may have taken the ports since.
   if (idleStop != null && selectNodes(nodes, isStopped).length === nodes.size) {
     const values = { limit: idleStop.limit, time: formatLocalTime(idleStop.atMs) };
-    const text = { en: "{0}   starts it again, with its topologies", zh: "{0}   会重新启动它和它的 topology" };
+    const text = { en: "run `{0}` to start it again with its topologies", zh: "运行 `{0}` 重新启动集群及其 topology" };
     return createProblem("error", "SL-DOCTOR-CLUSTER-IDLE", { role: "cluster" }, values, { commands: ["up"], text });
   }
   if (otherNimbus !== null) return problems.find(({ code }) => code === "SL-DOCTOR-OTHER-CLUSTER") ?? null;

@@ -11,9 +11,14 @@ export function adviseOnSlots(topology: string, missing: number, facts: HealthFa
   const kill = findKillCommand(topology, Math.max(1, missing), facts);
   const scale = findScaleCommand(Math.max(1, missing), facts);
   if (kill === null)
-    return scale === null ? undefined : { text: { en: "{0}   adds slots", zh: "{0}   增加 slot" }, commands: [scale] };
-  if (scale === null) return { text: { en: "{0}   frees slots", zh: "{0}   腾出 slot" }, commands: [kill] };
-  const text = { en: "{0}   frees slots;   {1}   adds slots", zh: "{0}   腾出 slot；   {1}   增加 slot" };
+    return scale === null
+      ? undefined
+      : { text: { en: "run `{0}` to add slots", zh: "运行 `{0}` 增加 slot" }, commands: [scale] };
+  if (scale === null) return { text: { en: "run `{0}` to free slots", zh: "运行 `{0}` 释放 slot" }, commands: [kill] };
+  const text = {
+    en: "run `{0}` to free slots, or `{1}` to add more",
+    zh: "运行 `{0}` 释放 slot，或运行 `{1}` 增加 slot",
+  };
   return { text, commands: [kill, scale] };
 }
 

@@ -95,8 +95,8 @@ function reportFailures(
   const values = { topology: info.name, percent, failed: spout.failed, period: periodTexts[spout.window] };
   if (isBatchCoordinatorId(spout.id)) {
     const text = {
-      en: "{0}   shows the errors; if there are none, make the batches smaller or raise the timeout",
-      zh: "{0}   显示错误；如果没有错误，请减小批次或调大超时",
+      en: "run `{0}` to see the errors; if there are none, use smaller batches or increase the timeout",
+      zh: "运行 `{0}` 查看错误；如果没有错误，请减小批次或调大超时",
     };
     const next = { text, commands: [`get-errors ${quoteTypedArg(info.name)}`] };
     return createProblem(severity, "SL-DOCTOR-BATCHES-FAILED", { topology: info.name }, values, next);

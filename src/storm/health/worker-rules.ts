@@ -131,8 +131,8 @@ function findMissingStates({ summary: { id, name }, conf }: TopologyFacts, facts
   const hosts = (facts.summary?.supervisors ?? []).map(({ host }) => host);
   const submit = `submit TOPOLOGY.ts --name ${quoteTypedArg(name)}`;
   const text = {
-    en: "{0}   starts from scratch;   {1}   restores a savepoint",
-    zh: "{0}   从头开始；   {1}   恢复一个 savepoint",
+    en: "run `{0}` to start from scratch, or `{1}` to restore a savepoint",
+    zh: "运行 `{0}` 从头开始，或运行 `{1}` 从 savepoint 恢复",
   };
   return findAwaitedFiles(facts.stateFiles, { id, name, host: conf[topologyHostKey] }, hosts).map((file) => {
     const { fresh, restore } = formatRecoveryOptions(file, hosts);

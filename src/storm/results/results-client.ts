@@ -262,18 +262,18 @@ function nameOutput(output: TaskOutput, executors: Executors): TaskOutput[] {
 const resultsTooLargeError = defineError({
   code: "SL-RESULTS-TOO-LARGE",
   meaning: {
-    en: "storm-lab results --all lists at most 5 million entries, since each worker must copy its entries to list them.",
+    en: "`storm-lab results --all` lists at most 5 million entries, because each worker must copy its entries to list them.",
     zh: "storm-lab results --all 最多列出 500 万项，因为每个 worker 都要为此复制自己的条目。",
   },
   hint: {
-    en: "leave out --all to see the largest entries; keep a state of this size in a database, and query it there",
-    zh: "去掉 --all 可以查看最大的条目；这么大的状态请放进数据库，在那里查询",
+    en: "omit --all to see the largest entries; state of this size should be kept in a database and queried there",
+    zh: "去掉 --all 可查看最大的条目；这种规模的状态建议存入数据库并在数据库中查询",
   },
   exitCode: exitCodes.refused,
   describe: (name: string, limit: string) => ({
     what: { en: `the results of ${name} have more than ${limit} entries`, zh: `${name} 的结果超过了 ${limit} 项` },
     why: {
-      en: "a listing is a copy of all entries, in each worker and here",
+      en: "listing them requires a copy of all entries, both in each worker and on this machine",
       zh: "完整的列表要在每个 worker 里和本机上复制所有条目",
     },
   }),

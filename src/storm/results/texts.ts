@@ -2,96 +2,96 @@
 import type { Catalogue, TextValues } from "../../platform/i18n/index.ts";
 
 export const texts = {
-  inAll: { en: "{name}: {total} in all, {count} different", zh: "{name}：共 {total}，{count} 种" },
-  inAllCut: { en: "{name}: {total} in all, up to {count} different", zh: "{name}：共 {total}，最多 {count} 种" },
+  inAll: { en: "{name}: {total} total, {count} distinct", zh: "{name}：共 {total}，{count} 种" },
+  inAllCut: { en: "{name}: {total} total, up to {count} distinct", zh: "{name}：共 {total}，最多 {count} 种" },
   allRows: { en: "{name}:", zh: "{name}：" },
-  someRows: { en: "{name}: the first {shown} of {count}", zh: "{name}：{count} 项中的前 {shown} 项" },
-  someNewestRows: { en: "{name}: the newest {shown} of {count} rows", zh: "{name}：{count} 行中最新的 {shown} 行" },
-  newestRows: { en: "the newest {shown} of {count} rows:", zh: "{count} 行中最新的 {shown} 行：" },
-  someSeries: { en: "the highest {shown} of {count} curves", zh: "{count} 条曲线中最高的 {shown} 条" },
+  someRows: { en: "{name}: first {shown} of {count}", zh: "{name}：{count} 项中的前 {shown} 项" },
+  someNewestRows: { en: "{name}: latest {shown} of {count} rows", zh: "{name}：{count} 行中最新的 {shown} 行" },
+  newestRows: { en: "latest {shown} of {count} rows:", zh: "{count} 行中最新的 {shown} 行：" },
+  someSeries: { en: "top {shown} of {count} series", zh: "{count} 条曲线中最高的 {shown} 条" },
   storedInPart: {
     en: "{source} has more tables or keys than are shown.",
     zh: "{source} 里还有更多的表或 key 没有显示。",
   },
   storedScanning: {
-    en: "{source} is still being scanned. A large table appears when all of it has been read.\n{command}   waits for it",
-    zh: "还在扫描 {source}。大表要全部读完才会显示。\n{command}   等待扫描结果",
+    en: "{source} is still being scanned. Large tables appear once they have been read in full.\nRun `{command}` to wait for the scan.",
+    zh: "仍在扫描 {source}，大表在全部读取后才会显示。\n运行 `{command}` 可等待扫描结果。",
   },
   storedRescanning: {
-    en: "{source} is being scanned again. Its large tables are from the scan that began at {time}.",
+    en: "{source} is being scanned again. Its large tables are from the scan that started at {time}.",
     zh: "正在重新扫描 {source}。其中的大表来自 {time} 开始的那次扫描。",
   },
   storedUnread: {
-    en: "{source} cannot be read, so its results are missing or old: {problem}\n{command}   shows what runs",
-    zh: "无法读取 {source}，所以它的结果缺失或已过时：{problem}\n{command}   显示哪些进程在运行",
+    en: "{source} cannot be read, so its results are missing or out of date: {problem}\nRun `{command}` to see what is running.",
+    zh: "无法读取 {source}，其结果缺失或已过时：{problem}\n运行 `{command}` 查看正在运行的进程。",
   },
   nothingStored: {
-    en: "No results yet: nothing is stored in {sources}, and no task has printed a line.\n{command}   shows the log",
-    zh: "还没有结果：{sources} 里还没有数据，也没有 task 打印过内容。\n{command}   显示日志",
+    en: "No results yet: nothing is stored in {sources}, and no task has printed anything.\nRun `{command}` to see the log.",
+    zh: "暂无结果：{sources} 中没有数据，也没有 task 输出过内容。\n运行 `{command}` 查看日志。",
   },
-  printedBy: { en: "{task} printed:", zh: "{task} 打印的内容：" },
-  printedOutside: { en: "printed outside of the tasks:", zh: "在 task 之外打印的内容：" },
+  printedBy: { en: "{task} printed:", zh: "{task} 的输出：" },
+  printedOutside: { en: "printed outside tasks:", zh: "task 之外的输出：" },
   cut: {
-    en: "{names} is large, so each task sends only its largest or first entries. If several tasks have a key, its number may be too small.",
-    zh: "{names} 很大，所以每个 task 只发送最大的或最前面的条目。如果多个 task 有同一个 key，它的数字可能偏小。",
+    en: "{names} is large, so each task sends only its largest or first entries. If several tasks share a key, its value may be too low.",
+    zh: "{names} 数据量较大，每个 task 只发送最大或最靠前的条目。如果多个 task 含有同一个 key，其数值可能偏小。",
   },
   listAll: {
-    en: "{command}   lists every entry",
-    zh: "{command}   列出所有条目",
+    en: "Run `{command}` to list every entry.",
+    zh: "运行 `{command}` 查看所有条目。",
   },
   error: {
-    en: "{component} has reported an error ({age}): {error}\n{command}   shows all of it",
-    zh: "{component} 报告了错误（{age}）：{error}\n{command}   显示完整内容",
+    en: 'Component "{component}" reported an error ({age}): {error}\nRun `{command}` to see the full error.',
+    zh: "组件“{component}”报告了错误（{age}）：{error}\n运行 `{command}` 查看完整内容。",
   },
   justNow: { en: "just now", zh: "刚刚" },
   silent: {
-    en: "No answer from the worker at {workers}. These are its last saved values.\n{command}   shows its log",
-    zh: "{workers} 上的 worker 没有应答。显示的是它最后保存的值。\n{command}   显示它的日志",
+    en: "No response from the worker at {workers}. Showing its last saved values.\nRun `{command}` to see its log.",
+    zh: "{workers} 上的 worker 无响应，显示的是其最后保存的值。\n运行 `{command}` 查看其日志。",
   },
   unreachable: {
-    en: "The results of {workers} are missing: no answer from the supervisor there.\n{command}   shows what runs",
-    zh: "缺少 {workers} 的结果：那里的 supervisor 没有应答。\n{command}   显示哪些进程在运行",
+    en: "Results from {workers} are missing because the supervisor there is not responding.\nRun `{command}` to see what is running.",
+    zh: "缺少 {workers} 的结果：对应的 supervisor 无响应。\n运行 `{command}` 查看正在运行的进程。",
   },
   apacheElsewhere: {
-    en: `The results of {workers} cannot be shown. Apache Storm does not pass results on, and the files of its workers are on another \
-machine.
-{command}   shows what the tasks print`,
-    zh: `无法显示 {workers} 的结果。Apache Storm 不转发结果，而它的 worker 的文件在另一台机器上。
-{command}   显示各个 task 打印的内容`,
+    en: `Results from {workers} cannot be shown, because Apache Storm does not forward results and the worker files are \
+on another machine.
+Run \`{command}\` to see what the tasks print.`,
+    zh: "无法显示 {workers} 的结果：Apache Storm 不转发结果，且 worker 的文件位于另一台机器上。\n运行 `{command}` 查看各 task 的输出。",
   },
   someStarting: {
-    en: "The results of {workers} are missing: the worker there is starting.",
-    zh: "缺少 {workers} 的结果：那里的 worker 正在启动。",
+    en: "Results from {workers} are missing because the worker there is still starting.",
+    zh: "缺少 {workers} 的结果：对应的 worker 正在启动。",
   },
   noWorkers: {
-    en: "No results yet: the topology has no worker. {scheduling}\n{command}   shows the free slots",
-    zh: "还没有结果：这个 topology 没有 worker。{scheduling}\n{command}   显示空闲的 slot",
+    en: "No results yet: the topology has no workers. {scheduling}\nRun `{command}` to see the free slots.",
+    zh: "暂无结果：该 topology 没有 worker。{scheduling}\n运行 `{command}` 查看空闲的 slot。",
   },
   inactive: {
-    en: "No results yet: the topology is not active.\n{command}   starts its spouts",
-    zh: "还没有结果：这个 topology 没有激活。\n{command}   启动它的 spout",
+    en: "No results yet: the topology is not active.\nRun `{command}` to start its spouts.",
+    zh: "暂无结果：该 topology 未激活。\n运行 `{command}` 启动其 spout。",
   },
   starting: {
-    en: "No results yet: the workers are starting.\n{command}   shows the results when they arrive",
-    zh: "还没有结果：worker 正在启动。\n{command}   在有结果时立即显示",
+    en: "No results yet: the workers are starting.\nRun `{command}` to see the results as they arrive.",
+    zh: "暂无结果：worker 正在启动。\n运行 `{command}` 可实时查看结果。",
   },
   nothing: {
-    en: `No results yet: no task has published a value or printed a line.
+    en: `No results yet: no task has published a value or printed anything.
 Call context.publish("counts", this.counts) in prepare, or console.log in execute.`,
-    zh: '还没有结果：没有 task 发布过值，也没有打印过内容。\n在 prepare 里调用 context.publish("counts", this.counts)，或在 execute 里调用 console.log。',
+    zh: '暂无结果：没有 task 发布过值或输出过内容。\n请在 prepare 中调用 context.publish("counts", this.counts)，或在 execute 中调用 console.log。',
   },
   nothingOnApache: {
-    en: `No results yet: no task has published a value or printed a line. A worker of Apache Storm needs some seconds to start.
-{command}   shows its progress`,
-    zh: "还没有结果：没有 task 发布过值，也没有打印过内容。Apache Storm 的 worker 启动需要几秒钟。\n{command}   显示它的进度",
+    en: `No results yet: no task has published a value or printed anything. An Apache Storm worker takes a few seconds \
+to start.
+Run \`{command}\` to see its progress.`,
+    zh: "暂无结果：没有 task 发布过值或输出过内容。Apache Storm 的 worker 启动需要几秒钟。\n运行 `{command}` 查看进度。",
   },
   nothingInJava: {
-    en: `No results yet: no task has printed a line. A Java worker needs some seconds to start.
-Print in execute: cleanup runs only when the topology ends.
-{command}   shows what the program logs, and the lines of setDebug(true)`,
-    zh: `还没有结果：没有 task 打印过内容。Java worker 启动需要几秒钟。
-请在 execute 里打印：cleanup 只在 topology 结束时才运行。
-{command}   显示程序写的日志，以及 setDebug(true) 的输出`,
+    en: `No results yet: no task has printed anything. A Java worker takes a few seconds to start.
+Print from \`execute()\`, because \`cleanup()\` only runs when the topology stops.
+Run \`{command}\` to see the program's log and the output of setDebug(true).`,
+    zh: `暂无结果：没有 task 输出过内容。Java worker 启动需要几秒钟。
+请在 \`execute()\` 中打印，因为 \`cleanup()\` 只在 topology 停止时运行。
+运行 \`{command}\` 查看程序日志和 setDebug(true) 的输出。`,
   },
 } as const satisfies Catalogue;
 

@@ -102,7 +102,7 @@ async function readSavedReports({ fs }: Runtime, paths: readonly string[], bytes
     const text = size === 0 || size > bytesMax ? null : await readTextIfExists(fs, path);
     if (size > bytesMax)
       saved.push({
-        results: { [path]: [`${size} bytes are too many to show`] },
+        results: { [path]: [`too large to show (${size} bytes)`] },
         omitted: { [path]: { entries: 0, sum: 0 } },
       });
     if (text !== null) saved.push((JSON.parse(text) as { report: SavedReport }).report);

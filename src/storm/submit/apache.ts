@@ -54,14 +54,14 @@ export async function prepareForApacheStorm(
   const blob = { localname: bundledProgram.program, uncompress: true };
   const blobs = key === null ? {} : { [blobsKey]: { ...(conf[blobsKey] as Conf | undefined), [key]: blob } };
   const cluster = confFromJson(await context.client.calls.getNimbusConf({}), {
-    en: "nimbus' conf",
+    en: "the nimbus configuration",
     zh: "nimbus 的配置",
   });
   return {
     topology: topologyToThrift(toSubprocessDescription(description), packed.entry, { isBundled: key !== null }),
     jsonConf: confToJson(
       { ...createZooKeeperAuth(context), ...registerJsonClasses(description, conf, cluster), ...blobs },
-      { en: "the topology's conf", zh: "topology 的配置" },
+      { en: "the topology configuration", zh: "topology 的配置" },
     ),
   };
 }

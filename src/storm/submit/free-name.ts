@@ -36,11 +36,11 @@ export async function requireFreeName(
 const nameTakenError = defineError({
   code: "SL-TOPOLOGY-NAME-TAKEN",
   meaning: {
-    en: "A topology of this name runs on the cluster, or the name has characters that Storm does not allow.",
+    en: "A topology with this name is already running on the cluster, or the name contains characters that Storm does not allow.",
     zh: "集群上已经有同名的 topology 在运行，或名字里有 Storm 不允许的字符。",
   },
   hint: {
-    en: "Submit under another name with --name. If the old one is yours, --replace kills it.",
+    en: "Submit under a different name with --name. If the existing topology is yours, use --replace to kill it.",
     zh: "用 --name 换个名字提交；如果旧的 topology 是你的，也可以用 --replace 终止它。",
   },
   exitCode: exitCodes.conflict,
@@ -54,8 +54,8 @@ const nameTakenError = defineError({
       zh: "两个 topology 不能同名；旧的可能还在运行",
     },
     hint: {
-      en: `add --replace to the same command, which kills the old one; or add --name ${quoteTypedArg(`${name}-2`)} to run both`,
-      zh: `在同一条命令后加上 --replace，它会终止旧的；或加上 --name ${quoteTypedArg(`${name}-2`)}，让两个同时运行`,
+      en: `run the command again with --replace to kill the old topology, or with --name ${quoteTypedArg(`${name}-2`)} to run both`,
+      zh: `加上 --replace 重新运行可终止原有的 topology；加上 --name ${quoteTypedArg(`${name}-2`)} 可让两者同时运行`,
     },
   }),
 });

@@ -83,7 +83,7 @@ interface Submission {
   readonly topology: StormTopology;
 }
 
-const confTitle = { en: "the topology's conf", zh: "topology 的配置" };
+const confTitle = { en: "the topology configuration", zh: "topology 的配置" };
 
 /**
  * Submits every topology that the file builds. Each is reported as an event immediately, because the user's program may

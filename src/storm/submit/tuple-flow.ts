@@ -69,10 +69,10 @@ const topologyStartError = defineError({
   code: "SL-TOPOLOGY-START",
   meaning: {
     en: "Apache Storm accepted the topology, but one of its processes failed to start or exited immediately.",
-    zh: "Apache Storm 已接受这个 topology，但它的某个进程无法启动，或刚启动就结束了。",
+    zh: "Apache Storm 已接受该 topology，但其中某个进程无法启动或启动后立即退出。",
   },
   hint: {
-    en: "Fix the reported cause, and submit again with --replace. Storm restarts the worker until then.",
+    en: "Fix the reported cause and submit again with --replace. Until then, Storm keeps restarting the worker.",
     zh: "先解决消息里指出的原因，再用 --replace 重新提交。在此之前 Storm 会不断重启 worker。",
   },
   exitCode: exitCodes.refused,
@@ -88,8 +88,8 @@ const topologyStartError = defineError({
     lines: readonly string[];
   }) => ({
     what: {
-      en: `${name} is submitted, but its component "${id}" has failed on ${host}`,
-      zh: `${name} 已提交，但它的组件 "${id}" 在 ${host} 上失败了`,
+      en: `topology "${name}" was submitted, but component "${id}" failed on ${host}`,
+      zh: `topology“${name}”已提交，但组件“${id}”在 ${host} 上运行失败`,
     },
     why: verbatim(
       lines

@@ -10,33 +10,34 @@ import { printText } from "../shared/texts.ts";
 export const killCommand = defineCommand({
   name: "kill",
   examples: [
-    ["kill word-count", { en: "after the message timeout", zh: "等消息超时之后" }],
-    ["kill word-count -w 0", { en: "at once", zh: "立即" }],
+    ["kill word-count", { en: "kill after the message timeout", zh: "等待消息超时后终止" }],
+    ["kill word-count -w 0", { en: "kill immediately", zh: "立即终止" }],
   ],
   summary: {
-    en: "kill topologies: their spouts stop, pending tuples finish, then their workers end",
-    zh: "终止 topology：spout 先停，处理完在途的 tuple，再结束 worker",
+    en: "kill topologies: stop the spouts, wait for pending tuples, then stop the workers",
+    zh: "终止 topology：先停止 spout，等待在途的 tuple 处理完，再停止 worker",
   },
   description: {
-    en: "Without --wait-time-secs the wait is the topology's message timeout.",
+    en: "Without --wait-time-secs, waits for the topology's message timeout.",
     zh: "没有 --wait-time-secs 时，等待时间为 topology 的消息超时。",
   },
-  args: [
-    { name: "<names...>", summary: { en: "the topologies' names", zh: "topology 的名字" }, completes: "topology" },
-  ],
+  args: [{ name: "<names...>", summary: { en: "topology names", zh: "topology 名称" }, completes: "topology" }],
   options: [
     ...clientOptions,
     {
       flags: "-w, --wait-time-secs <seconds>",
       type: integer(0),
       summary: {
-        en: "how long the workers run after the spouts have stopped",
+        en: "how long the workers keep running after the spouts have stopped",
         zh: "从 spout 停止到 worker 结束的秒数",
       },
     },
     {
       flags: "-i, --ignore-errors",
-      summary: { en: "continue with the next topology if one cannot be killed", zh: "某一个无法终止时，继续下一个" },
+      summary: {
+        en: "continue with the next topology if one cannot be killed",
+        zh: "某个 topology 无法终止时，继续处理下一个",
+      },
     },
   ],
   run: async (context, input) => {

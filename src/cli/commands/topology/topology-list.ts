@@ -8,10 +8,10 @@ import { clientOptions } from "../shared/storm-conf.ts";
 export const listCommand = defineCommand({
   name: "list",
   examples: [
-    ["list", { en: "in the format of storm list", zh: "格式和 Storm 一样" }],
-    ["list -o json", { en: "as JSON, for scripts", zh: "供程序使用" }],
+    ["list", { en: "list in the same format as `storm list`", zh: "输出格式与 `storm list` 相同" }],
+    ["list -o json", { en: "print JSON, for scripts", zh: "输出 JSON，供脚本使用" }],
   ],
-  summary: { en: "list the topologies of the cluster", zh: "列出集群上的 topology" },
+  summary: { en: "list the topologies in the cluster", zh: "列出集群上的 topology" },
   options: clientOptions,
   run: async (context, input) => {
     const topologies = await withNimbus(context, input, "list", (calls) => calls.getTopologySummaries());

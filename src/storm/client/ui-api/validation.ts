@@ -44,7 +44,7 @@ export function findSchemaError(schema: z.ZodType, value: unknown, name: string)
   if (issue === undefined) return null;
   const path = name + issue.path.map((key) => (typeof key === "number" ? `[${key}]` : `.${String(key)}`)).join("");
   if (issue.code === "unrecognized_keys") return `${path} has no ${issue.keys[0]}`;
-  if (isMissingKey(issue)) return `${path} is not there`;
+  if (isMissingKey(issue)) return `${path} is missing`;
   return `${path} must be ${(issue.code === "invalid_union" ? issue.errors.at(-1)?.[0] : issue)?.message}`;
 }
 

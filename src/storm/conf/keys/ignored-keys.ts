@@ -12,7 +12,7 @@ type Defaults = Readonly<Record<string, unknown>>;
 export const ignoredKeys: Keys = {
   ...ignoredGroup(
     { en: "only workers of Java topologies are Java processes", zh: "只有 Java topology 的 worker 才是 Java 进程" },
-    { en: "settings for Java", zh: "Java 的设置" },
+    { en: "Java settings", zh: "Java 的设置" },
     {
       "storm.log4j2.conf.dir": "log4j2",
       "storm.cluster.state.store": "org.apache.storm.cluster.ZKStateStorageFactory",
@@ -47,7 +47,7 @@ export const ignoredKeys: Keys = {
   ),
   ...ignoredGroup(
     {
-      en: "storm-lab serves its sockets and queues without thread pools",
+      en: "storm-lab does not use thread pools for its sockets and queues",
       zh: "storm-lab 处理 socket 和队列时不用线程池",
     },
     { en: "threads and wait strategies", zh: "线程及其等待方式" },
@@ -86,7 +86,7 @@ export const ignoredKeys: Keys = {
     "topology.serialized.message.size.metrics": false,
   }),
   ...ignoredGroup(
-    { en: "storm-lab has no TLS and no credentials", zh: "storm-lab 没有 TLS 和凭据" },
+    { en: "storm-lab does not support TLS or credentials", zh: "storm-lab 不支持 TLS 和凭据" },
     { en: "TLS, groups and credentials", zh: "TLS、用户组和凭据" },
     {
       "storm.thrift.tls.socket.timeout.ms": 600_000,
@@ -114,8 +114,8 @@ export const ignoredKeys: Keys = {
     ignored(
       "",
       text,
-      { en: "password of the certificate", zh: "证书的密码" },
-      { en: "storm-lab has no HTTPS", zh: "storm-lab 没有 HTTPS" },
+      { en: "certificate password", zh: "证书的密码" },
+      { en: "storm-lab does not support HTTPS", zh: "storm-lab 不支持 HTTPS" },
     ),
   ),
   ...ignoredGroup(
@@ -139,7 +139,7 @@ export const ignoredKeys: Keys = {
   ),
   ...ignoredGroup(
     { en: "storm-lab does not use cgroups", zh: "storm-lab 不使用 cgroup" },
-    { en: "limits for workers through cgroups", zh: "用 cgroup 限制 worker" },
+    { en: "cgroup resource limits for workers", zh: "用 cgroup 限制 worker" },
     {
       "storm.resource.isolation.plugin": "org.apache.storm.container.cgroup.CgroupManager",
       "storm.cgroup.memory.enforcement.enable": false,
@@ -177,7 +177,7 @@ export const ignoredKeys: Keys = {
   ),
   ...ignoredGroup(
     {
-      en: "storm-lab sends no metrics: Prometheus reads /metrics, and the UI shows those of workers",
+      en: "storm-lab does not push metrics: Prometheus scrapes /metrics, and the UI shows worker metrics",
       zh: "storm-lab 不发送指标：Prometheus 读取 /metrics，UI 显示 worker 的指标",
     },
     { en: "metrics", zh: "指标" },
@@ -208,8 +208,8 @@ export const ignoredKeys: Keys = {
   ),
   ...ignoredGroup(
     {
-      en: "storm-lab has no Pacemaker; heartbeats go to ZooKeeper and nimbus",
-      zh: "storm-lab 没有 Pacemaker；心跳发给 ZooKeeper 和 nimbus",
+      en: "storm-lab does not use Pacemaker; heartbeats go to ZooKeeper and nimbus",
+      zh: "storm-lab 不使用 Pacemaker；心跳发送给 ZooKeeper 和 nimbus",
     },
     verbatim("Pacemaker"),
     {
@@ -232,7 +232,7 @@ export const ignoredKeys: Keys = {
     },
   ),
   ...ignoredGroup(
-    { en: "storm-lab's states and windows do not need it", zh: "storm-lab 的状态和窗口不需要它" },
+    { en: "storm-lab's states and windows do not need it", zh: "storm-lab 的状态和窗口不需要此配置" },
     { en: "state and Trident", zh: "状态和 Trident" },
     {
       "topology.state.synchronization.timeout.secs": 60,
@@ -241,7 +241,7 @@ export const ignoredKeys: Keys = {
     },
   ),
   ...ignoredGroup(
-    { en: "storm-lab does not use it", zh: "storm-lab 不使用它" },
+    { en: "storm-lab does not use it", zh: "storm-lab 不使用此配置" },
     { en: "other settings", zh: "其他设置" },
     {
       "supervisor.worker.heartbeats.max.timeout.secs": 600,

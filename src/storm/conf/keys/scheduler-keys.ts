@@ -19,11 +19,11 @@ import {
 import { findSchedulerFile } from "../scheduler-file.ts";
 
 const machines: Rule = {
-  wants: { en: "a mapping of names to whole numbers, 1 or more", zh: "从名字到不小于 1 的整数的映射" },
+  wants: { en: "a mapping of names to positive integers", zh: "从名字到不小于 1 的整数的映射" },
   isValid: (value) => mapping.isValid(value) && Object.values(value as object).every((one) => atLeastOne.isValid(one)),
 };
 const amounts: Rule = {
-  wants: { en: "a mapping of names to numbers, 0 or more", zh: "从名字到不小于 0 的数的映射" },
+  wants: { en: "a mapping of names to non-negative numbers", zh: "从名字到不小于 0 的数的映射" },
   isValid: (value) => mapping.isValid(value) && Object.values(value as object).every((one) => notNegative.isValid(one)),
 };
 const pools: Rule = {
@@ -56,49 +56,49 @@ export const schedulerKeys: Keys = {
     },
   ),
   "isolation.scheduler.machines": supported({}, machines, {
-    en: "isolation scheduler: topology name → how many machines are dedicated to it",
-    zh: "隔离调度器：topology 的名字 → 它独占多少台机器",
+    en: "isolation scheduler: topology name → number of machines dedicated to it",
+    zh: "隔离调度器：topology 名称 → 独占的机器数",
   }),
   "multitenant.scheduler.user.pools": unsupported(
     {},
     machines,
-    { en: "how many machines each user has", zh: "每个用户有多少台机器" },
+    { en: "number of machines for each user", zh: "每个用户的机器数" },
     { en: "storm-lab has no multitenant scheduler", zh: "storm-lab 没有多租户调度器" },
   ),
   "blacklist.scheduler.tolerance.time.secs": supported(300, positive, {
-    en: "time over which the blacklist counts a supervisor's failures",
+    en: "time window in which the blacklist counts a supervisor's failures",
     zh: "黑名单统计 supervisor 故障的时间范围",
   }),
   "blacklist.scheduler.tolerance.count": supported(3, atLeastOne, {
-    en: "a supervisor that failed in this many rounds of scheduling is blacklisted",
-    zh: "supervisor 在这么多轮调度中出故障，就被列入黑名单",
+    en: "number of scheduling rounds with a failure after which a supervisor is blacklisted",
+    zh: "supervisor 被列入黑名单前出现故障的调度轮数",
   }),
   "blacklist.scheduler.resume.time.secs": supported(1800, positive, {
     en: "how long a supervisor stays blacklisted, unless its slots are needed",
-    zh: "supervisor 在黑名单里待多久，除非需要它的 slot",
+    zh: "supervisor 在黑名单中的保留时间；需要其 slot 时会提前移出",
   }),
   "blacklist.scheduler.assume.supervisor.bad.based.on.bad.slot": supported(true, boolean, {
-    en: "a dead worker counts as a failure of its supervisor",
-    zh: "崩溃的 worker 算作它的 supervisor 的一次故障",
+    en: "whether a dead worker counts as a failure of its supervisor",
+    zh: "worker 崩溃是否计为其 supervisor 的一次故障",
   }),
   "blacklist.scheduler.strategy": unsupported(
     "org.apache.storm.scheduler.blacklist.strategies.DefaultBlacklistStrategy",
     text,
     { en: "class that decides which supervisors are blacklisted", zh: "决定哪些 supervisor 列入黑名单的类" },
-    { en: "storm-lab has only the default", zh: "storm-lab 只有默认的那个" },
+    { en: "storm-lab only supports the default", zh: "storm-lab 仅支持默认值" },
   ),
   "blacklist.scheduler.reporter": ignored(
     "org.apache.storm.scheduler.blacklist.reporters.LogReporter",
     text,
     { en: "class that reports blacklisted supervisors", zh: "报告黑名单里的 supervisor 的类" },
-    { en: "nimbus writes them to its log", zh: "nimbus 把它们写进自己的日志" },
+    { en: "nimbus writes them to its log", zh: "nimbus 会将其写入日志" },
   ),
   "blacklist.scheduler.enable.send.assignment.failures": ignored(
     undefined,
     boolean,
     {
-      en: "a failure to send assignments counts as a failure of the supervisor",
-      zh: "发送分配失败算作 supervisor 的一次故障",
+      en: "whether a failure to send assignments counts as a failure of the supervisor",
+      zh: "发送分配失败是否计为 supervisor 的一次故障",
     },
     { en: "storm-lab counts only missing znodes and heartbeats", zh: "storm-lab 只统计缺失的 znode 和心跳" },
   ),
@@ -113,7 +113,7 @@ export const schedulerKeys: Keys = {
       en: `${byResources.en}class that decides which topology is scheduled first`,
       zh: `${byResources.zh}决定哪个 topology 优先的类`,
     },
-    { en: "storm-lab has only the default", zh: "storm-lab 只有默认的那个" },
+    { en: "storm-lab only supports the default", zh: "storm-lab 仅支持默认值" },
   ),
   "resource.aware.scheduler.max.topology.scheduling.attempts": supported(undefined, atLeastOne, {
     en: `${byResources.en}maximum attempts to place a topology; each attempt evicts topologies of lower priority; default 5`,
@@ -121,38 +121,38 @@ export const schedulerKeys: Keys = {
   }),
   "resource.aware.scheduler.constraint.max.state.search": supported(100_000, atLeastOne, {
     en: `${byResources.en}cluster-wide limit on the number of placements tried per topology`,
-    zh: `${byResources.zh}为一个 topology 最多尝试多少种放置，对所有 topology 生效`,
+    zh: `${byResources.zh}每个 topology 尝试的放置方案数上限，对整个集群生效`,
   }),
   "topology.ras.constraint.max.state.search": supported(10_000, atLeastOne, {
     en: `${byResources.en}maximum number of placements tried for this topology`,
-    zh: `${byResources.zh}为这个 topology 最多尝试多少种放置`,
+    zh: `${byResources.zh}此 topology 尝试的放置方案数上限`,
   }),
   "scheduling.timeout.seconds.per.topology": ignored(
     undefined,
     positive,
-    { en: "how long the scheduler may search for one topology", zh: "调度器为一个 topology 可以搜索多久" },
+    { en: "maximum scheduling time per topology", zh: "每个 topology 的调度时间上限" },
     { en: "storm-lab limits the number of placements, not the time", zh: "storm-lab 限制的是放置的数量，而不是时间" },
   ),
   "topology.ras.constraint.max.time.secs": ignored(
     undefined,
     positive,
-    { en: "how long the scheduler may search for this topology", zh: "调度器为这个 topology 可以搜索多久" },
+    { en: "maximum scheduling time for this topology", zh: "此 topology 的调度时间上限" },
     { en: "storm-lab limits the number of placements, not the time", zh: "storm-lab 限制的是放置的数量，而不是时间" },
   ),
   "storm.worker.min.cpu.pcore.percent": supported(0, notNegative, {
-    en: "minimum CPU that is charged for a worker; 100 is one core",
-    zh: "一个 worker 至少按多少 CPU 计算；100 是一个核",
+    en: "minimum CPU charged per worker; 100 is one core",
+    zh: "每个 worker 计入的最小 CPU；100 表示一个核",
   }),
   "topology.ras.acker.executors.per.worker": supported(1, count, {
-    en: `${byResources.en}ackers for each worker`,
+    en: `${byResources.en}number of ackers per worker`,
     zh: `${byResources.zh}每个 worker 的 acker 数`,
   }),
   "topology.ras.one.executor.per.worker": supported(false, boolean, {
-    en: `${byResources.en}each executor gets a worker of its own`,
+    en: `${byResources.en}run each executor in its own worker`,
     zh: `${byResources.zh}每个 executor 独占一个 worker`,
   }),
   "topology.ras.one.component.per.worker": supported(false, boolean, {
-    en: `${byResources.en}a worker runs executors of one component only`,
+    en: `${byResources.en}run only one component's executors in each worker`,
     zh: `${byResources.zh}一个 worker 只运行一个组件的 executor`,
   }),
   "topology.ras.order.executors.by.proximity.needs": supported(undefined, boolean, {
@@ -182,7 +182,7 @@ export const schedulerKeys: Keys = {
   "topology.isolate.machines": ignored(
     undefined,
     atLeastOne,
-    { en: "how many machines are dedicated to the topology", zh: "这个 topology 独占多少台机器" },
+    { en: "number of machines dedicated to the topology", zh: "此 topology 独占的机器数" },
     { en: "set isolation.scheduler.machines instead", zh: "请改为设置 isolation.scheduler.machines" },
   ),
   "topology.component.resources.map": supported(undefined, amounts, {
@@ -194,7 +194,7 @@ export const schedulerKeys: Keys = {
     zh: `${byResources.zh}一个 executor 需要的堆内存，单位 MB`,
   }),
   "topology.component.resources.offheap.memory.mb": supported(0, notNegative, {
-    en: `${byResources.en}memory outside the heap that an executor needs, in MB`,
+    en: `${byResources.en}off-heap memory that an executor needs, in MB`,
     zh: `${byResources.zh}一个 executor 需要的堆外内存，单位 MB`,
   }),
   "topology.component.cpu.pcore.percent": supported(10, notNegative, {
@@ -202,35 +202,35 @@ export const schedulerKeys: Keys = {
     zh: `${byResources.zh}一个 executor 需要的 CPU；100 是一个核`,
   }),
   "topology.acker.resources.onheap.memory.mb": supported(undefined, notNegative, {
-    en: "heap memory of an acker, in MB",
+    en: "heap memory per acker, in MB",
     zh: "一个 acker 的堆内存，单位 MB",
   }),
   "topology.acker.resources.offheap.memory.mb": supported(undefined, notNegative, {
-    en: "memory of an acker outside the heap, in MB",
+    en: "off-heap memory per acker, in MB",
     zh: "一个 acker 的堆外内存，单位 MB",
   }),
   "topology.acker.cpu.pcore.percent": supported(undefined, notNegative, {
-    en: "CPU of an acker; 100 is one core",
+    en: "CPU per acker; 100 is one core",
     zh: "一个 acker 的 CPU；100 是一个核",
   }),
   "topology.metrics.consumer.resources.onheap.memory.mb": supported(undefined, notNegative, {
-    en: "heap memory of a metrics consumer, in MB",
+    en: "heap memory per metrics consumer, in MB",
     zh: "一个指标消费者的堆内存，单位 MB",
   }),
   "topology.metrics.consumer.resources.offheap.memory.mb": supported(undefined, notNegative, {
-    en: "memory of a metrics consumer outside the heap, in MB",
+    en: "off-heap memory per metrics consumer, in MB",
     zh: "一个指标消费者的堆外内存，单位 MB",
   }),
   "topology.metrics.consumer.cpu.pcore.percent": supported(undefined, notNegative, {
-    en: "CPU of a metrics consumer; 100 is one core",
+    en: "CPU per metrics consumer; 100 is one core",
     zh: "一个指标消费者的 CPU；100 是一个核",
   }),
   "topology.worker.max.heap.size.mb": supported(768, positive, {
     en: `${byResources.en}maximum memory for all executors of a worker, in MB`,
-    zh: `${byResources.zh}一个 worker 的所有 executor 最多用多少内存，单位 MB`,
+    zh: `${byResources.zh}单个 worker 中所有 executor 的内存上限，单位 MB`,
   }),
   "topology.priority": supported(29, count, {
-    en: `${byResources.en}priority among the topologies of a user; 0 is the highest`,
+    en: `${byResources.en}priority among a user's topologies; 0 is the highest`,
     zh: `${byResources.zh}在同一用户的 topology 中的优先级；0 最优先`,
   }),
   "topology.scheduler.strategy": supported(
@@ -245,7 +245,7 @@ export const schedulerKeys: Keys = {
     undefined,
     nullable(texts),
     { en: "scheduling strategies that a topology may choose", zh: "topology 可以选择的调度策略" },
-    { en: "storm-lab has only one", zh: "storm-lab 只有一种" },
+    { en: "storm-lab only has one strategy", zh: "storm-lab 只有一种策略" },
   ),
   "storm.network.topography.plugin": unsupported(
     "org.apache.storm.networktopography.DefaultRackDNSToSwitchMapping",
@@ -254,7 +254,7 @@ export const schedulerKeys: Keys = {
     { en: "storm-lab treats all hosts as one rack", zh: "storm-lab 把所有主机看作同一个机架" },
   ),
   "scheduler.display.resource": supported(false, boolean, {
-    en: "the UI shows resources even if the scheduler ignores them",
+    en: "whether the UI shows resources even if the scheduler ignores them",
     zh: "即使调度器不考虑资源，UI 也显示资源",
   }),
 };

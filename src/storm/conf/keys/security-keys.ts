@@ -6,12 +6,12 @@ import type { Text } from "../../../platform/i18n/index.ts";
 import { anything, ignored, type KeySpec, type Keys, secret, unsupported } from "../key.ts";
 
 const openCluster = {
-  en: "storm-lab does not check users and permissions; Apache Storm can",
+  en: "storm-lab does not check users or permissions; Apache Storm can",
   zh: "storm-lab 不检查用户和权限；Apache Storm 可以",
 };
 const ofWorkers = {
-  en: "storm-lab's workers log in to ZooKeeper as their supervisor does",
-  zh: "storm-lab 的 worker 用和它的 supervisor 相同的方式登录 ZooKeeper",
+  en: "storm-lab's workers log in to ZooKeeper the same way as their supervisor",
+  zh: "storm-lab 的 worker 登录 ZooKeeper 的方式与其 supervisor 相同",
 };
 const noTls = {
   en: "storm-lab does not encrypt connections; Apache Storm can",
@@ -19,7 +19,7 @@ const noTls = {
 };
 const noHttps = {
   en: "storm-lab does not support HTTPS; Apache Storm does",
-  zh: "storm-lab 没有 HTTPS；Apache Storm 有",
+  zh: "storm-lab 不支持 HTTPS；Apache Storm 支持",
 };
 
 const httpsKeys = (daemon: string) => ({
@@ -38,7 +38,7 @@ const httpsKeys = (daemon: string) => ({
   ),
   ...secretKeys(
     ["key.password", "keystore.password", "truststore.password"].map((end) => `${daemon}.https.${end}`),
-    { en: "passwords of the certificates", zh: "证书的密码" },
+    { en: "certificate passwords", zh: "证书的密码" },
     noHttps,
   ),
 });
@@ -62,7 +62,7 @@ const thriftTlsKeys = (daemon: string) => ({
       "server.keystore.password",
       "server.truststore.password",
     ].map((end) => `${daemon}.thrift.tls.${end}`),
-    { en: "passwords of the certificates", zh: "证书的密码" },
+    { en: "certificate passwords", zh: "证书的密码" },
     noTls,
   ),
 });
@@ -88,7 +88,7 @@ export const securityKeys: Keys = {
       "drpc.http.filter",
       "drpc.http.filter.params",
     ],
-    { en: "what users may do and see", zh: "用户可以做什么、看什么" },
+    { en: "user permissions", zh: "用户的操作和查看权限" },
     openCluster,
   ),
   ...unsetKeys(
@@ -102,7 +102,7 @@ export const securityKeys: Keys = {
       "drpc.invocations.thrift.transport",
       "supervisor.worker.launcher",
     ],
-    { en: "how daemons, workers and users log in", zh: "守护进程、worker 和用户如何登录" },
+    { en: "authentication of daemons, workers and users", zh: "守护进程、worker 和用户的认证方式" },
     openCluster,
   ),
   ...unsetKeys(
@@ -121,7 +121,7 @@ export const securityKeys: Keys = {
   ),
   ...secretKeys(
     ["storm.zookeeper.ssl.keystore.password", "storm.zookeeper.ssl.truststore.password"],
-    { en: "passwords of the certificates", zh: "证书的密码" },
+    { en: "certificate passwords", zh: "证书的密码" },
     noTls,
   ),
   "storm.zookeeper.superACL": secret(
@@ -142,7 +142,7 @@ export const securityKeys: Keys = {
     ignored(
       undefined,
       anything,
-      { en: "user:password of the workers in ZooKeeper", zh: "worker 在 ZooKeeper 里的 user:password" },
+      { en: "user:password that workers use for ZooKeeper", zh: "worker 在 ZooKeeper 里的 user:password" },
       ofWorkers,
     ),
   ),
@@ -163,14 +163,14 @@ export const securityKeys: Keys = {
     { en: "users who may see the UI and the logs", zh: "可以查看 UI 和日志的用户" },
     openCluster,
   ),
-  ...unsetKeys(["ui.https.port", "logviewer.https.port"], { en: "port for HTTPS", zh: "HTTPS 的端口" }, noHttps),
-  ...presetKeys({ "storm.zookeeper.auth.user": null }, { en: "ZooKeeper's user", zh: "ZooKeeper 的用户" }, openCluster),
+  ...unsetKeys(["ui.https.port", "logviewer.https.port"], { en: "HTTPS port", zh: "HTTPS 的端口" }, noHttps),
+  ...presetKeys({ "storm.zookeeper.auth.user": null }, { en: "ZooKeeper user", zh: "ZooKeeper 的用户" }, openCluster),
   "storm.zookeeper.auth.password": secret(
-    unsupported(null, anything, { en: "password of ZooKeeper's user", zh: "ZooKeeper 用户的密码" }, openCluster),
+    unsupported(null, anything, { en: "password for the ZooKeeper user", zh: "ZooKeeper 用户的密码" }, openCluster),
   ),
   ...presetKeys(
     { "storm.zookeeper.ssl.enable": false, "storm.zookeeper.ssl.hostnameVerification": false },
-    { en: "TLS to ZooKeeper", zh: "到 ZooKeeper 的 TLS" },
+    { en: "TLS for ZooKeeper connections", zh: "ZooKeeper 连接的 TLS 设置" },
     noTls,
   ),
   ...presetKeys(
@@ -179,7 +179,7 @@ export const securityKeys: Keys = {
       "topology.worker.nimbus.thrift.client.use.tls": false,
       "storm.messaging.netty.authentication": false,
     },
-    { en: "encryption and login between processes", zh: "进程之间的加密和登录" },
+    { en: "encryption and authentication between processes", zh: "进程之间的加密和认证" },
     noTls,
   ),
   ...presetKeys(

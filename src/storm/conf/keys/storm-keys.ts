@@ -17,15 +17,15 @@ import {
   userAndPassword,
 } from "../key.ts";
 
-const noJvm = { en: "storm-lab loads no Java classes", zh: "storm-lab 不加载 Java 类" };
+const noJvm = { en: "storm-lab does not load Java classes", zh: "storm-lab 不加载 Java 类" };
 const openCluster = {
-  en: "storm-lab does not check users and permissions; Apache Storm can",
+  en: "storm-lab does not check users or permissions; Apache Storm can",
   zh: "storm-lab 不检查用户和权限；Apache Storm 可以",
 };
 
 export const stormKeys: Keys = {
   "storm.zookeeper.servers": supported(["localhost"], texts, {
-    en: "hosts of the ZooKeeper servers; write `host:port` if the ports differ",
+    en: "ZooKeeper server hosts; use `host:port` if the ports differ",
     zh: "ZooKeeper 服务器的主机；端口不同时写成 `host:port`",
   }),
   "storm.zookeeper.port": supported(2181, port, {
@@ -33,21 +33,21 @@ export const stormKeys: Keys = {
     zh: "ZooKeeper 服务器的客户端端口",
   }),
   "storm.zookeeper.root": supported("/storm", text, {
-    en: "znode below which Storm keeps its data",
-    zh: "Storm 在这个 znode 下面保存数据",
+    en: "root znode for Storm's data",
+    zh: "Storm 保存数据的根 znode",
   }),
   "storm.zookeeper.session.timeout": supported(20_000, positive, {
-    en: "ZooKeeper ends the session of a daemon that is silent for this many ms",
-    zh: "守护进程沉默这么多毫秒，ZooKeeper 就结束它的会话",
+    en: "ZooKeeper session timeout for daemons, in ms",
+    zh: "守护进程的 ZooKeeper 会话超时时间，单位毫秒",
   }),
   "storm.zookeeper.connection.timeout": supported(15_000, positive, {
-    en: "how many ms a request waits for a connection to ZooKeeper",
+    en: "how long a request waits for a ZooKeeper connection, in ms",
     zh: "一个请求等待连接 ZooKeeper 的毫秒数",
   }),
   "storm.zookeeper.retry.times": ignored(
     5,
     count,
-    { en: "how many times a request to ZooKeeper is retried", zh: "对 ZooKeeper 的请求重试多少次" },
+    { en: "number of times a ZooKeeper request is retried", zh: "ZooKeeper 请求的重试次数" },
     {
       en: "requests wait for a connection instead, up to storm.zookeeper.connection.timeout",
       zh: "请求改为等待连接，最多等 storm.zookeeper.connection.timeout",
@@ -56,13 +56,13 @@ export const stormKeys: Keys = {
   "storm.zookeeper.retry.interval": ignored(
     1000,
     count,
-    { en: "delay before a retry, in ms", zh: "过多少毫秒重试请求" },
+    { en: "delay before a retry, in ms", zh: "重试前的等待时间，单位毫秒" },
     { en: "see storm.zookeeper.retry.times", zh: "见 storm.zookeeper.retry.times" },
   ),
   "storm.zookeeper.retry.intervalceiling.millis": ignored(
     30_000,
     count,
-    { en: "maximum delay before a retry, in ms", zh: "重试请求之前最长等多少毫秒" },
+    { en: "maximum delay before a retry, in ms", zh: "重试前的最长等待时间，单位毫秒" },
     { en: "see storm.zookeeper.retry.times", zh: "见 storm.zookeeper.retry.times" },
   ),
   "storm.zookeeper.auth.scheme": supported(null, nullable(oneOf("digest")), {
@@ -71,7 +71,7 @@ export const stormKeys: Keys = {
   }),
   "storm.zookeeper.auth.payload": secret(
     supported(null, nullable(userAndPassword), {
-      en: "user:password with which daemons log in to ZooKeeper",
+      en: "user:password that daemons use to log in to ZooKeeper",
       zh: "守护进程登录 ZooKeeper 用的 user:password",
     }),
   ),
@@ -103,40 +103,40 @@ export const stormKeys: Keys = {
     openCluster,
   ),
   "storm.thrift.socket.timeout.ms": supported(600_000, positive, {
-    en: "how many ms a client waits for a response from nimbus",
-    zh: "客户端等待 nimbus 回答的毫秒数",
+    en: "how long a client waits for a response from nimbus, in ms",
+    zh: "客户端等待 nimbus 响应的毫秒数",
   }),
   "storm.principal.tolocal": ignored(
     "org.apache.storm.security.auth.DefaultPrincipalToLocal",
     text,
-    { en: "class that finds the user of a principal", zh: "根据 principal 查找用户的类" },
+    { en: "class that maps a principal to a user", zh: "根据 principal 查找用户的类" },
     openCluster,
   ),
   "storm.group.mapping.service": ignored(
     "org.apache.storm.security.auth.ShellBasedGroupsMapping",
     text,
-    { en: "class that finds the groups of a user", zh: "查找用户所属组的类" },
+    { en: "class that maps a user to groups", zh: "查找用户所属组的类" },
     openCluster,
   ),
   "storm.nimbus.retry.times": supported(5, count, {
-    en: "how many times a client retries to reach nimbus",
+    en: "number of times a client retries connecting to nimbus",
     zh: "客户端重试连接 nimbus 的次数",
   }),
   "storm.nimbus.retry.interval.millis": supported(2000, count, {
-    en: "ms before the first retry; the delay grows with each retry",
-    zh: "过多少毫秒第一次重试；之后每次变长",
+    en: "delay before the first retry, in ms; it grows with each retry",
+    zh: "首次重试前的等待时间，单位毫秒；之后逐次增加",
   }),
   "storm.nimbus.retry.intervalceiling.millis": supported(60_000, count, {
     en: "maximum delay between retries, in ms",
-    zh: "两次尝试之间最长隔多少毫秒",
+    zh: "两次重试之间的最长间隔，单位毫秒",
   }),
   "storm.health.check.dir": supported("healthchecks", text, {
-    en: "folder with scripts that check the health of the node; relative to the working folder",
+    en: "folder of node health check scripts; relative to the working folder",
     zh: "存放节点健康检查脚本的文件夹；相对于工作目录",
   }),
   "storm.health.check.timeout.ms": supported(5000, positive, {
-    en: "how many ms a health check may take",
-    zh: "一次健康检查可以用多少毫秒",
+    en: "timeout for a health check, in ms",
+    zh: "健康检查的超时时间，单位毫秒",
   }),
   "storm.messaging.transport": ignored(
     "org.apache.storm.messaging.netty.Context",
@@ -153,30 +153,33 @@ export const stormKeys: Keys = {
   "storm.messaging.netty.transfer.batch.size": ignored(
     262_144,
     count,
-    { en: "bytes that Netty sends at once", zh: "Netty 一次发送的字节数" },
+    { en: "number of bytes that Netty sends in one batch", zh: "Netty 一次发送的字节数" },
     { en: "storm-lab's workers use ZeroMQ", zh: "storm-lab 的 worker 使用 ZeroMQ" },
   ),
   "storm.messaging.netty.buffer.high.watermark": ignored(
     16_777_216,
     count,
-    { en: "a worker stops sending when this many bytes are queued", zh: "有这么多字节在等待时，worker 停止发送" },
+    { en: "a worker stops sending when this many bytes are queued", zh: "排队的字节数达到此值时，worker 停止发送" },
     { en: "storm-lab's workers stop at 2 MiB", zh: "storm-lab 的 worker 在 2 MiB 时停止" },
   ),
   "storm.messaging.netty.buffer.low.watermark": ignored(
     8_388_608,
     count,
-    { en: "a worker resumes sending when only this many bytes are queued", zh: "只剩这么多字节在等待时，它恢复发送" },
+    {
+      en: "a worker resumes sending when only this many bytes are queued",
+      zh: "排队的字节数降至此值时，worker 恢复发送",
+    },
     { en: "storm-lab's workers resume at 1 MiB", zh: "storm-lab 的 worker 在 1 MiB 时恢复发送" },
   ),
   "storm.exhibitor.port": ignored(
     8080,
     port,
-    { en: "port of Exhibitor", zh: "Exhibitor 的端口" },
+    { en: "Exhibitor port", zh: "Exhibitor 的端口" },
     { en: "storm-lab connects to ZooKeeper directly", zh: "storm-lab 直接连接 ZooKeeper" },
   ),
   "transactional.zookeeper.root": supported("/transactional", text, {
-    en: "znode below which Trident keeps the state of its batches",
-    zh: "Trident 在这个 znode 下面保存批次的状态",
+    en: "root znode for the state of Trident batches",
+    zh: "Trident 保存批次状态的根 znode",
   }),
   "transactional.zookeeper.servers": supported(null, nullable(texts), {
     en: "ZooKeeper servers for Trident; null: storm.zookeeper.servers",
@@ -191,13 +194,13 @@ export const stormKeys: Keys = {
     text,
     { en: "data folder of storm dev-zookeeper", zh: "storm dev-zookeeper 的数据文件夹" },
     {
-      en: "name the folder with storm-lab zookeeper ensemble --dir",
+      en: "specify the folder with `storm-lab zookeeper ensemble --dir`",
       zh: "请用 storm-lab zookeeper ensemble --dir 指定文件夹",
     },
   ),
   "num.stat.buckets": supported(20, atLeastOne, {
     en: "number of buckets in each time window of the statistics",
-    zh: "统计的每个时间窗口分成多少份",
+    zh: "每个统计时间窗口的分桶数",
   }),
   "java.library.path": ignored(
     "/usr/local/lib:/opt/local/lib:/usr/lib:/usr/lib64",
@@ -228,7 +231,7 @@ export const stormKeys: Keys = {
     boolean,
     { en: "true: workers get no symbolic links to blobs", zh: "true：不给 worker 创建指向 blob 的符号链接" },
     {
-      en: "workers of Java topologies always get links, and the others need none",
+      en: "Java topology workers always get links, and other workers do not need them",
       zh: "Java topology 的 worker 总是有链接，其他 worker 不需要",
     },
   ),

@@ -23,55 +23,56 @@ export const supervisorKeys: Keys = {
     en: "worker ports; each port is a slot for one worker",
     zh: "每个端口是一个 slot：可以运行一个 worker",
   }),
-  "supervisor.thrift.port": supported(6628, port, { en: "port of the supervisor", zh: "supervisor 的端口" }),
+  "supervisor.thrift.port": supported(6628, port, { en: "supervisor port", zh: "supervisor 的端口" }),
   "storm-lab.supervisor.metrics.port": supported(-1, fixedPortOrOff, {
     en: "storm-lab only: port where the supervisor serves `/metrics` to Prometheus; -1: none",
     zh: "仅 storm-lab：supervisor 向 Prometheus 提供 `/metrics` 的端口；-1：不提供",
   }),
   "storm-lab.worker.metrics.port.offset": supported(-1, fixedPortOrOff, {
-    en: "storm-lab only: a worker that is not Java serves `/metrics` on the port of its slot plus this offset; -1: none",
-    zh: "仅 storm-lab：非 Java 的 worker 在它的 slot 端口加上这个数的端口上提供 `/metrics`；-1：不提供",
+    en: "storm-lab only: a non-Java worker serves `/metrics` on its slot port plus this offset; -1: none",
+    zh: "仅 storm-lab：非 Java 的 worker 在“slot 端口 + 此偏移量”上提供 `/metrics`；-1：不提供",
   }),
   "supervisor.thrift.threads": ignored(
     16,
     count,
-    { en: "number of threads that handle calls", zh: "回答调用的线程数" },
-    { en: "storm-lab handles calls without threads", zh: "storm-lab 回答调用时不用线程" },
+    { en: "number of threads that handle calls", zh: "处理调用的线程数" },
+    { en: "storm-lab handles calls without threads", zh: "storm-lab 不使用线程处理调用" },
   ),
   "supervisor.thrift.max_buffer_size": supported(1_048_576, positive, {
     en: "maximum message size, in bytes",
-    zh: "最大的消息，单位字节",
+    zh: "消息大小上限，单位字节",
   }),
   "supervisor.worker.timeout.secs": supported(30, positive, {
-    en: "after this time without a heartbeat, the supervisor restarts a worker",
-    zh: "这么久没有心跳，supervisor 就重启 worker",
+    en: "time without a heartbeat after which the supervisor restarts a worker",
+    zh: "worker 的心跳超时时间，超时后 supervisor 会将其重启",
   }),
   "supervisor.worker.start.timeout.secs": supported(120, positive, {
     en: "timeout for the first heartbeat of a new worker; at least 120 s for a Java worker",
-    zh: "新的 worker 发出第一次心跳之前可以用这么久；Java worker 至少有 120 秒",
+    zh: "新 worker 首次心跳的超时时间；Java worker 至少为 120 秒",
   }),
   "supervisor.worker.shutdown.sleep.secs": supported(3, count, {
-    en: "how long a worker may take to exit before it is killed, apart from saving large results; a Java worker gets 7 seconds more",
-    zh: "worker 可以用多久来结束，之后 supervisor 就杀掉它；保存大量结果的时间不计在内；Java worker 多 7 秒",
+    en: `how long a worker may take to exit before it is killed, excluding time spent saving large results; Java workers \
+get 7 more seconds`,
+    zh: "等待 worker 退出的时间，超时后 supervisor 会将其杀掉；不含保存大量结果的时间；Java worker 额外增加 7 秒",
   }),
   "supervisor.monitor.frequency.secs": supported(3, positive, {
     en: "how often the supervisor checks its workers",
-    zh: "supervisor 多久检查一次它的 worker",
+    zh: "supervisor 检查 worker 的间隔",
   }),
   "supervisor.heartbeat.frequency.secs": supported(5, positive, {
     en: "how often the supervisor sends a heartbeat",
-    zh: "supervisor 多久发送一次心跳",
+    zh: "supervisor 发送心跳的间隔",
   }),
   "supervisor.enable": supported(true, boolean, {
     en: "false: the supervisor starts no workers",
     zh: "false：supervisor 不启动 worker",
   }),
   "supervisor.memory.capacity.mb": supported(4096, positive, {
-    en: "memory of the node for the resource-aware scheduler, in MB",
+    en: "node memory available to the resource-aware scheduler, in MB",
     zh: "节点的内存，供资源感知调度器使用，单位 MB",
   }),
   "supervisor.cpu.capacity": supported(400, positive, {
-    en: "CPU of the node for the resource-aware scheduler; 100 is one core",
+    en: "node CPU available to the resource-aware scheduler; 100 is one core",
     zh: "节点的 CPU，供资源感知调度器使用；100 是一个核",
   }),
   "supervisor.resources.map": supported({}, mapping, {
@@ -85,7 +86,7 @@ export const supervisorKeys: Keys = {
   "supervisor.childopts": ignored(
     "-Xmx256m",
     text,
-    { en: "options of the Java process", zh: "Java 进程的选项" },
+    { en: "JVM options", zh: "JVM 选项" },
     { en: "storm-lab's daemons are not Java processes", zh: "storm-lab 的守护进程不是 Java 进程" },
   ),
   "supervisor.run.worker.as.user": unsupported(
@@ -102,17 +103,20 @@ export const supervisorKeys: Keys = {
   ),
   "supervisor.localizer.update.blob.interval.secs": supported(30, positive, {
     en: "how often the supervisor checks for updated blobs, code and configuration; new code or configuration restarts the workers",
-    zh: "supervisor 多久查找一次 topology 的新 blob、代码和配置；后两者会让 worker 重启",
+    zh: "supervisor 检查 topology 的 blob、代码和配置是否更新的间隔；代码或配置更新会导致 worker 重启",
   }),
   "supervisor.localizer.cache.target.size.mb": ignored(
     10_240,
     count,
-    { en: "MB for blobs of users", zh: "给用户的 blob 留多少 MB" },
-    { en: "a node removes a topology's blobs with its code", zh: "节点删除 topology 的代码时，一并删除它的 blob" },
+    { en: "cache size for user blobs, in MB", zh: "用户 blob 的缓存大小，单位 MB" },
+    {
+      en: "a node removes a topology's blobs together with its code",
+      zh: "节点删除 topology 的代码时，一并删除它的 blob",
+    },
   ),
   "worker.heartbeat.frequency.secs": supported(1, positive, {
     en: "how often a worker sends a heartbeat",
-    zh: "worker 多久发送一次心跳",
+    zh: "worker 发送心跳的间隔",
   }),
   "worker.max.timeout.secs": supported(600, positive, {
     en: "maximum value of topology.worker.timeout.secs",
@@ -125,17 +129,17 @@ export const supervisorKeys: Keys = {
       "-XX:+HeapDumpOnOutOfMemoryError -XX:HeapDumpPath=artifacts/heapdump",
     ].join(" "),
     textOrTexts,
-    { en: "JVM options for workers of Java topologies", zh: "Java 的选项，用于 Java topology 的 worker" },
+    { en: "JVM options for workers of Java topologies", zh: "Java topology 的 worker 使用的 JVM 选项" },
   ),
   "storm-lab.java.storm.version": supported(
     null,
     nullable({
-      wants: { en: 'a version of Storm 2.8, such as "2.8.2"', zh: '一个 Storm 2.8 的版本号，比如 "2.8.2"' },
+      wants: { en: 'a Storm 2.8 version, such as "2.8.2"', zh: '一个 Storm 2.8 的版本号，比如 "2.8.2"' },
       isValid: (value) => /^2\.8\.\d+$/.test(String(value)),
     }),
     {
       en: "storm-lab only: the Apache Storm version that runs Java topologies; null: the default, see `storm-lab docs engines`",
-      zh: "仅 storm-lab：用哪个 Apache Storm 的 worker 运行 Java topology；null：`storm-lab docs engines` 里写的那个",
+      zh: "仅 storm-lab：运行 Java topology 的 Apache Storm 版本；null：使用默认版本，见 `storm-lab docs engines`",
     },
   ),
   [javaTuningKey]: supported(true, boolean, {
@@ -143,13 +147,13 @@ export const supervisorKeys: Keys = {
     zh: "仅 storm-lab：集群的 Java worker 阻塞等待而不是轮询，并以较小的堆启动；false：与 Apache Storm 相同",
   }),
   "worker.heap.memory.mb": supported(768, positive, {
-    en: "memory of a worker in MB; applies only if you set it; otherwise a Java worker gets what nimbus has planned",
+    en: "worker memory in MB; only applies if set explicitly, otherwise a Java worker gets the amount that nimbus has scheduled",
     zh: "一个 worker 的内存，单位 MB；设置了才生效，否则 Java worker 使用 nimbus 规划的内存",
   }),
   "worker.profiler.enabled": unsupported(
     false,
     boolean,
-    { en: "Java's profiler", zh: "Java 的性能分析器" },
+    { en: "Java profiler", zh: "Java 的性能分析器" },
     {
       en: "storm-lab has no command for it",
       zh: "storm-lab 没有对应的命令",
@@ -157,45 +161,45 @@ export const supervisorKeys: Keys = {
   ),
   "worker.gc.childopts": supported("", text, {
     en: "additional JVM options for workers of Java topologies",
-    zh: "更多 Java 选项，用于 Java topology 的 worker",
+    zh: "Java topology 的 worker 使用的附加 JVM 选项",
   }),
   "worker.log.level.reset.poll.secs": supported(30, positive, {
     en: "how often a worker checks whether a changed log level has expired",
-    zh: "worker 多久检查一次修改过的日志级别是否到期",
+    zh: "worker 检查临时日志级别是否到期的间隔",
   }),
   "task.heartbeat.frequency.secs": ignored(
     3,
     positive,
-    { en: "how often a task sends a heartbeat", zh: "task 多久发送一次心跳" },
+    { en: "how often a task sends a heartbeat", zh: "task 发送心跳的间隔" },
     { en: "as in Storm 2, only workers send heartbeats", zh: "和 Storm 2 一样，只有 worker 发送心跳" },
   ),
   "task.refresh.poll.secs": supported(10, positive, {
-    en: "how often a worker reads its assignment again",
-    zh: "worker 多久重新读取一次它的分配",
+    en: "how often a worker rereads its assignment",
+    zh: "worker 重新读取分配的间隔",
   }),
   "task.credentials.poll.secs": ignored(
     30,
     positive,
-    { en: "how often a worker reads its credentials again", zh: "worker 多久重新读取一次它的凭据" },
+    { en: "how often a worker rereads its credentials", zh: "worker 重新读取凭据的间隔" },
     { en: "only workers of Java topologies have credentials", zh: "只有 Java topology 的 worker 有凭据" },
   ),
   "executor.metrics.frequency.secs": supported(60, positive, {
     en: "how often a worker reports its statistics",
-    zh: "worker 多久报告一次统计",
+    zh: "worker 上报统计数据的间隔",
   }),
   "storm.workers.artifacts.dir": ignored(
     "workers-artifacts",
     text,
     {
-      en: "folder for the logs of workers, below storm.log.dir",
+      en: "folder for worker logs, under storm.log.dir",
       zh: "存放 worker 日志的文件夹，在 storm.log.dir 下面",
     },
-    { en: "storm-lab always names it workers-artifacts", zh: "storm-lab 总是把它叫作 workers-artifacts" },
+    { en: "storm-lab always uses workers-artifacts", zh: "storm-lab 固定使用 workers-artifacts" },
   ),
   "storm.resource.isolation.plugin.enable": unsupported(
     false,
     boolean,
-    { en: "limits for workers through cgroups", zh: "用 cgroup 限制 worker" },
+    { en: "cgroup resource limits for workers", zh: "用 cgroup 限制 worker" },
     { en: "storm-lab does not use cgroups", zh: "storm-lab 不使用 cgroup" },
   ),
 };

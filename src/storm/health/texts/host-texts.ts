@@ -6,8 +6,8 @@ export const hostTexts = {
   "SL-DOCTOR-CLUSTER-STOPPED": {
     what: { en: "the cluster is stopped", zh: "集群已停止" },
     why: {
-      en: "none of its daemons is running, as is normal after a reboot or `storm-lab stop`",
-      zh: "它的守护进程都没有运行；重启机器或运行 storm-lab stop 之后就是这样",
+      en: "none of its daemons are running, which is normal after a reboot or `storm-lab stop`",
+      zh: "所有守护进程均未运行；重启机器或运行 `storm-lab stop` 后属于正常现象",
     },
     hint: { en: "storm-lab up", zh: "storm-lab up" },
   },
@@ -17,22 +17,22 @@ export const hostTexts = {
       zh: "集群因闲置 {limit}，已于 {time} 自动停止",
     },
     why: {
-      en: "STORM_LAB_IDLE_STOP, or idleStop in cluster.yaml, sets this limit. Only state that was held in memory is lost",
+      en: "this limit is set by STORM_LAB_IDLE_STOP or by idleStop in cluster.yaml. Only in-memory state was lost",
       zh: "这个时限由 STORM_LAB_IDLE_STOP 或 cluster.yaml 里的 idleStop 设置。只有内存中的状态会丢失",
     },
     hint: { en: "storm-lab up", zh: "storm-lab up" },
   },
   "SL-DOCTOR-NODE-STOPPED": {
-    what: { en: "no daemon is running on {nodes}", zh: "{nodes} 上的守护进程都没有运行" },
+    what: { en: "no daemons are running on {nodes}", zh: "{nodes} 上的守护进程都没有运行" },
     why: {
       en: "this is normal after the machine was rebooted or the node was stopped",
-      zh: "机器重启过或节点被停止之后就是这样",
+      zh: "机器重启或节点停止后属于正常现象",
     },
     hint: { en: "storm-lab up", zh: "storm-lab up" },
   },
   "SL-DOCTOR-NODE-SILENT": {
     what: {
-      en: "{nodes} can be reached, but no daemon responds there",
+      en: "{nodes} can be reached, but no daemons are responding there",
       zh: "{nodes} 可以连通，但上面的守护进程都没有响应",
     },
     why: {
@@ -40,17 +40,17 @@ export const hostTexts = {
       zh: "原因不明：从这里无法查看其他主机上的进程",
     },
     hint: {
-      en: "storm-lab up   starts stopped daemons, or reports what prevents it",
-      zh: "storm-lab up   会启动已停止的守护进程，或者说明无法启动的原因",
+      en: "run `storm-lab up` to start stopped daemons, or to see why they cannot start",
+      zh: "运行 `storm-lab up` 启动已停止的守护进程，或查看无法启动的原因",
     },
   },
   "SL-DOCTOR-FILES-MISSING": {
     what: { en: "the node's files are missing on {nodes}", zh: "{nodes} 上缺少该节点的文件" },
     why: {
-      en: "this happens when a machine is reverted to an early snapshot or replaced by a clone, or its folder is deleted",
-      zh: "机器恢复到较早的快照、被克隆的机器替换，或者文件夹被删除之后，就会这样",
+      en: "this happens when a machine is reverted to an earlier snapshot or replaced by a clone, or when its folder is deleted",
+      zh: "机器恢复到较早的快照、被克隆的机器替换或文件夹被删除后，会出现这种情况",
     },
-    hint: { en: "storm-lab up   installs the node again", zh: "storm-lab up   会重新安装这个节点" },
+    hint: { en: "run `storm-lab up` to reinstall the node", zh: "运行 `storm-lab up` 重新安装该节点" },
   },
   "SL-DOCTOR-FILES-DELETED": {
     what: {
@@ -62,8 +62,8 @@ export const hostTexts = {
       zh: "删除文件夹并不会停止正在使用它的进程",
     },
     hint: {
-      en: "storm-lab up   stops those processes and sets the node up again",
-      zh: "storm-lab up   会停止这些进程并重建节点",
+      en: "run `storm-lab up` to stop those processes and set up the node again",
+      zh: "运行 `storm-lab up` 停止这些进程并重建节点",
     },
   },
   "SL-DOCTOR-HOST-DOWN": {
@@ -73,22 +73,22 @@ export const hostTexts = {
       zh: "原因不明：机器可能已关机、被挂起、断网，或者换了地址",
     },
     hint: {
-      en: "Power the machine on or resume it, check its address with `ip address`, and run `storm-lab up`.",
-      zh: "开机或恢复运行，用 ip address 核对它的地址，然后运行 storm-lab up。",
+      en: "Power on or resume the machine, check its address with `ip address`, and run `storm-lab up`.",
+      zh: "请开机或恢复运行，用 `ip address` 核对地址，然后运行 `storm-lab up`。",
     },
   },
   "SL-DOCTOR-HOST-OFFLINE": {
     what: {
       en: "{host} is disconnected from the network, so it cannot reach the other hosts",
-      zh: "{host} 没有连上网络，所以无法连接其他主机",
+      zh: "{host} 未连接网络，无法访问其他主机",
     },
     why: {
-      en: '"ip address" there shows that its network interface has no link or no address',
-      zh: "在它上面运行 ip address 可以看到，网卡没有连通或者没有地址",
+      en: "`ip address` on that host shows that its network interface has no link or no address",
+      zh: "该主机上 `ip address` 的输出显示，网卡未连通或没有地址",
     },
     hint: {
-      en: "Reconnect the machine to the network, and run `storm-lab up`.",
-      zh: "把这台机器重新连上网络，然后运行 storm-lab up。",
+      en: "Reconnect the machine to the network and run `storm-lab up`.",
+      zh: "请将该机器重新接入网络，然后运行 `storm-lab up`。",
     },
   },
   "SL-DOCTOR-HOST-CLONED": {
@@ -97,11 +97,11 @@ export const hostTexts = {
       zh: "{host} 现在的主机密钥和你的另一台机器相同",
     },
     why: {
-      en: "a cloned virtual machine has the host key of its original",
+      en: "a cloned virtual machine has the same host key as the original",
       zh: "克隆出来的虚拟机会沿用原机器的主机密钥",
     },
     hint: {
-      en: "If you replaced the host with a clone, remove its old key with the command that is shown, and run `storm-lab up`.",
+      en: "If you replaced the host with a clone, remove its old key with the command shown, then run `storm-lab up`.",
       zh: "如果你用克隆的机器替换了这台主机，请用显示的命令删除它的旧密钥，然后运行 storm-lab up。",
     },
   },
@@ -111,7 +111,7 @@ export const hostTexts = {
       en: "this error prevents storm-lab from listing the processes there",
       zh: "这个错误导致 storm-lab 无法列出那里的进程",
     },
-    hint: { en: "Follow the advice that is printed with the error.", zh: "按照随错误一起显示的建议操作。" },
+    hint: { en: "Follow the advice shown with the error.", zh: "按照随错误一起显示的建议操作。" },
   },
   "SL-DOCTOR-HOSTS-FILE": {
     what: { en: "{files} must be corrected: {details}", zh: "{files} 需要修改：{details}" },
@@ -120,7 +120,7 @@ export const hostTexts = {
       zh: "守护进程通过主机名互相访问，所以每台机器都必须把主机名解析为该主机当前的地址",
     },
     hint: {
-      en: "Correct the hosts file on each machine that the message names, and run `storm-lab up`.",
+      en: "Correct the hosts file on each machine listed in the message, then run `storm-lab up`.",
       zh: "在消息指出的每台机器上改正 hosts 文件，然后运行 storm-lab up。",
     },
   },
@@ -131,7 +131,7 @@ export const hostTexts = {
       zh: "这个文件用 IP 地址指定主机，而主机的地址已经变了",
     },
     hint: {
-      en: "Put the host's current address into that file, and run `storm-lab up`.",
+      en: "Update the file with the host's current address, then run `storm-lab up`.",
       zh: "把主机当前的地址写进该文件，然后运行 storm-lab up。",
     },
   },
@@ -142,9 +142,9 @@ export const connectionFailures = {
   silent: {
     reason: { en: "no response ({codes})", zh: "没有响应（{codes}）" },
     advice: {
-      en: `Power on or resume {hosts}. If a machine is already running, check its connection with "ip address", \
-and if its address has changed, correct {file}.`,
-      zh: `请给 {hosts} 开机或恢复运行。如果机器已经在运行，在上面用 ip address 检查网络；地址变了的话，请改正 {file}。`,
+      en: `Power on or resume {hosts}. If a machine is already running, check its connection with \`ip address\`, and \
+correct {file} if its address has changed.`,
+      zh: "请启动或恢复 {hosts}。如果机器已在运行，请在其上用 `ip address` 检查网络；如果地址已变更，请修改 {file}。",
     },
   },
   bypassed: {
@@ -153,40 +153,40 @@ and if its address has changed, correct {file}.`,
       zh: "SSH 没有响应（{codes}），但上面的守护进程在运行",
     },
     advice: {
-      en: `On {hosts}, check that "ip address" shows the address in {file}, and that the firewall allows SSH from here.`,
+      en: "On {hosts}, check that `ip address` shows the address in {file}, and that the firewall allows SSH from this machine.",
       zh: "在 {hosts} 上确认 ip address 显示的地址与 {file} 里的一致，且防火墙允许本机的 SSH 连接。",
     },
   },
   noRoute: {
-    reason: { en: "this machine has no route there ({codes})", zh: "本机没有通往那里的路由（{codes}）" },
+    reason: { en: "no route from this machine ({codes})", zh: "本机没有通往该主机的路由（{codes}）" },
     advice: {
-      en: `Connect this machine to the network of {hosts}, and check that "ip address" there shows the address in {file}.`,
+      en: "Connect this machine to the same network as {hosts}, and check that `ip address` there shows the address in {file}.",
       zh: "把本机连入 {hosts} 所在的网络，并确认那里 ip address 显示的地址与 {file} 里的一致。",
     },
   },
   refused: {
-    reason: { en: "the SSH port refuses connections ({codes})", zh: "SSH 端口拒绝连接（{codes}）" },
+    reason: { en: "connection to the SSH port was refused ({codes})", zh: "SSH 端口拒绝连接（{codes}）" },
     advice: {
-      en: `On {hosts}, start the SSH server as root with "systemctl start sshd". If it is running, check its port, \
-and that "ip address" shows the address in {file}.`,
+      en: `On {hosts}, start the SSH server as root with \`systemctl start sshd\`. If it is already running, check its \
+port, and check that \`ip address\` shows the address in {file}.`,
       zh: "在 {hosts} 上用 root 运行 systemctl start sshd。如果它已在运行，请核对它的端口，并确认 ip address 显示的地址与 {file} 里的一致。",
     },
   },
   unresolved: {
-    reason: { en: "the name does not resolve ({codes})", zh: "无法解析这个主机名（{codes}）" },
+    reason: { en: "the host name cannot be resolved ({codes})", zh: "无法解析这个主机名（{codes}）" },
     advice: {
-      en: `Check the spelling of {hosts} in cluster.yaml. If it is right, add a line "ADDRESS NAME" to {file}; \
-"ip address" on a host shows its address.`,
+      en: `Check the spelling of {hosts} in cluster.yaml. If it is correct, add a line "ADDRESS NAME" to {file}; run \`ip \
+address\` on a host to see its address.`,
       zh: "检查 cluster.yaml 里 {hosts} 的拼写。如果没有写错，请在 {file} 里加一行“地址 主机名”；地址可以在那台主机上用 ip address 查到。",
     },
   },
   frozen: {
     reason: {
-      en: "the connection is accepted, but SSH does not respond",
+      en: "the connection was accepted, but SSH is not responding",
       zh: "连接已建立，但 SSH 没有响应",
     },
     advice: {
-      en: "Resume {hosts} if suspended. Restart a machine that does not respond on its own console either.",
+      en: "Resume {hosts} if suspended. If a machine does not respond on its own console either, restart it.",
       zh: "如果 {hosts} 处于挂起状态，请恢复运行；如果它的控制台也没有反应，请重启它。",
     },
   },
@@ -221,27 +221,27 @@ export const addressPhrases = {
     zh: "互换 {first} 和 {second} 这两行的第一个字段（地址）。",
   },
   removeOldKey: {
-    en: "If you replaced {host} with a clone, remove its old key:   {removal}  ",
-    zh: "如果你用克隆的机器替换了 {host}，请删除它的旧密钥：   {removal}   ",
+    en: "If you replaced {host} with a clone, remove its old key with `{removal}`.",
+    zh: "如果你用克隆的机器替换了 {host}，请用 `{removal}` 删除其旧密钥。",
   },
   reconnect: {
-    en: `Plug in the network cable of {host}, or connect its adapter in the virtual machine's settings. If "ip address" \
-still shows no address, run "ifup INTERFACE" as root.`,
+    en: `Plug in the network cable of {host}, or connect its adapter in the virtual machine's settings. If \`ip \
+address\` still shows no address, run \`ifup INTERFACE\` as root.`,
     zh: "插好 {host} 的网线，或在虚拟机设置里连接它的网络适配器。如果 ip address 仍然没有显示地址，请用 root 运行 ifup 网卡名。",
   },
   checkOwnNetwork: {
-    en: "Check that {machines} is on the hosts' network.",
+    en: "Check that {machines} is on the same network as the hosts.",
     zh: "确认 {machines} 已连入各主机所在的网络。",
   },
   findAddress: {
-    en: `To find ADDRESS, type "ip address" on that host.`,
+    en: "To find ADDRESS, run `ip address` on that host.",
     zh: "其中的 ADDRESS 可以在那台主机上用 ip address 查到。",
   },
 } as const satisfies Catalogue;
 
 /** Returns advice that consists of these sentences, followed by `storm-lab up`. */
 export function thenUp(sentences: readonly Text[]) {
-  const text = joinTexts([...sentences, { en: "Then run:   {0}", zh: "然后运行：   {0}" }], { en: " ", zh: "" });
+  const text = joinTexts([...sentences, { en: "Then run: {0}", zh: "然后运行：{0}" }], { en: " ", zh: "" });
   return { text: tighten(text), commands: ["up"] };
 }
 

@@ -16,7 +16,7 @@ const slowPause = { factor: 10, maxMs: 60_000 } as const;
 const scanMs = { min: timeShareMax * pauseMs.max, max: 1000 } as const;
 /** How long a caller waits for a read: half as long as nimbus waits for a supervisor. */
 const responseMsMax = 2000;
-const late = { en: "it has not answered yet", zh: "它还没有应答" };
+const late = { en: "no response yet", zh: "尚未响应" };
 
 export type Reading = Omit<StoredResult, "source" | "scan">;
 

@@ -55,7 +55,7 @@ const foreign: Reading = {
   tables: [],
   isPartial: false,
   problem: {
-    en: "this server is not among the services in cluster.yaml, or only the cluster's nodes reach it",
+    en: "this server is not listed under services in cluster.yaml, or is only reachable from the cluster's nodes",
     zh: "cluster.yaml 的 services 里没有这台服务器，或者只有集群的节点能访问它",
   },
 };

@@ -12,22 +12,25 @@ import { savepointFileError, savepointRestoreError } from "../../savepoint/index
 export const nothingToSaveError = defineError({
   code: "SL-SAVEPOINT-NOTHING",
   meaning: {
-    en: "The topology keeps nothing that a savepoint can hold. It has no state and no position, or it is written in Java.",
-    zh: "这个 topology 没有 savepoint 能保存的内容。它没有状态和位置，或者它是用 Java 写的。",
+    en: "The topology has nothing to save in a savepoint, because it has no state or source position, or is written in Java.",
+    zh: "该 topology 没有可保存到 savepoint 的内容：它没有状态和读取位置，或是用 Java 编写的。",
   },
-  hint: { en: "submit it again without a savepoint", zh: "不用 savepoint，直接重新提交" },
+  hint: { en: "resubmit it without a savepoint", zh: "请直接重新提交，无需 savepoint" },
   exitCode: exitCodes.refused,
   describe: (name: string, isJava: boolean) => {
     const java = {
-      en: "a topology in Java keeps its states in Storm's own way",
-      zh: "Java 写的 topology 用 Storm 自己的方式保存状态",
+      en: "Java topologies store their state using Storm's own mechanisms",
+      zh: "Java topology 使用 Storm 自带的机制保存状态",
     };
     const other = {
-      en: "it has no stateful bolt, no Trident stream, no FileSpout and no KafkaSpout",
-      zh: "它没有有状态的 bolt、Trident stream、FileSpout 或 KafkaSpout",
+      en: "it has no stateful bolts, Trident streams, FileSpout or KafkaSpout",
+      zh: "该 topology 不包含有状态的 bolt、Trident stream、FileSpout 或 KafkaSpout",
     };
     return {
-      what: { en: `${name} keeps nothing that a savepoint can hold`, zh: `${name} 没有 savepoint 能保存的内容` },
+      what: {
+        en: `topology "${name}" has nothing to save in a savepoint`,
+        zh: `topology“${name}”没有可保存到 savepoint 的内容`,
+      },
       why: isJava ? java : other,
     };
   },
@@ -35,21 +38,21 @@ export const nothingToSaveError = defineError({
 
 export function unwritableFileError(path: string, why: Text): StormLabError {
   return savepointFileError({
-    what: { en: `the savepoint cannot be written to ${path}`, zh: `无法把 savepoint 写到 ${path}` },
+    what: { en: `cannot write the savepoint to ${path}`, zh: `无法将 savepoint 写入 ${path}` },
     why,
-    hint: { en: "name a new file in a folder that you can write", zh: "请在可写的文件夹里指定一个新文件" },
+    hint: { en: "specify a new file in a writable folder", zh: "请在可写的文件夹里指定一个新文件" },
   });
 }
 
 const savepointNoRestError = defineError({
   code: "SL-SAVEPOINT-NO-REST",
   meaning: {
-    en: "The topology did not come to rest, so no savepoint was written. It keeps running.",
-    zh: "topology 没有静止下来，所以没有写 savepoint。它照常继续运行。",
+    en: "The topology did not finish its pending work, so no savepoint was written. It is still running.",
+    zh: "topology 未能处理完在途的工作，因此未写入 savepoint。topology 仍在正常运行。",
   },
   hint: {
-    en: "Check the reported components. A count-based window holds its tuples until it is full. --timeout allows more time.",
-    zh: "查看错误里提到的组件。按个数的窗口会一直持有 tuple，直到窗口装满。--timeout 可以给更多时间。",
+    en: "Check the reported components. A count-based window holds its tuples until it is full. Use --timeout to allow more time.",
+    zh: "请检查错误中提到的组件。计数窗口在装满之前会一直持有 tuple。可用 --timeout 延长等待时间。",
   },
   exitCode: exitCodes.refused,
 });
@@ -62,17 +65,17 @@ export function noRestError(
   busy: readonly string[],
 ): StormLabError {
   const noAnswer = {
-    en: `${silent.join(", ")} did not answer; a task answers only while it runs`,
-    zh: `${silent.join("、")} 没有应答；task 只有在运行时才会应答`,
+    en: `${silent.join(", ")} did not respond; tasks only respond while they are running`,
+    zh: `${silent.join("、")} 无响应；task 只有在运行时才会响应`,
   };
   const noRest = {
-    en: `${busy.join(", ")} still had work in progress; a bolt may hold tuples, or never ack them`,
+    en: `${busy.join(", ")} still had work in progress; a bolt may be holding tuples or never acking them`,
     zh: `${busy.join("、")} 仍有未完成的工作；可能有 bolt 持有 tuple，或者从不 ack`,
   };
   return savepointNoRestError({
     what: {
-      en: `${name} did not come to rest within ${seconds} s, and keeps running without a savepoint`,
-      zh: `${name} 在 ${seconds} 秒内没有静止下来，没有写 savepoint，它会继续运行`,
+      en: `topology "${name}" did not finish its pending work within ${seconds} s, so no savepoint was taken; it is still running`,
+      zh: `topology“${name}”未在 ${seconds} 秒内处理完在途的工作，未写入 savepoint；topology 仍在运行`,
     },
     why: silent.length > 0 ? noAnswer : noRest,
     hint: suggestCommand(`storm-lab get-errors ${quoteTypedArg(name)}`),
@@ -82,10 +85,10 @@ export function noRestError(
 /** For an inactive topology. `silent` lists the components with an unresponsive task. */
 export function unopenedTasksError(name: string, silent: readonly string[]): StormLabError {
   return savepointNoRestError({
-    what: { en: `no savepoint of ${name} was written`, zh: `没有写出 ${name} 的 savepoint` },
+    what: { en: `no savepoint was written for topology "${name}"`, zh: `未能为 topology“${name}”写入 savepoint` },
     why: {
-      en: `${silent.join(", ")} did not answer; a worker that starts in an inactive topology does not open its tasks`,
-      zh: `${silent.join("、")} 没有应答；在未激活的 topology 里启动的 worker 不会打开它的 task`,
+      en: `${silent.join(", ")} did not respond; a worker that starts in an inactive topology does not open its tasks`,
+      zh: `${silent.join("、")} 无响应；在未激活的 topology 中启动的 worker 不会打开其 task`,
     },
     hint: suggestCommand(`storm-lab activate ${quoteTypedArg(name)}`),
   });
@@ -94,13 +97,14 @@ export function unopenedTasksError(name: string, silent: readonly string[]): Sto
 export const savepointFailedError = defineError({
   code: "SL-SAVEPOINT-FAILED",
   meaning: {
-    en: "A savepoint was aborted. A task could not save its state or has changed it meanwhile, or another savepoint is being taken.",
-    zh: "savepoint 被放弃了。某个 task 无法保存状态或在此期间改变了状态，或者另一个 savepoint 正在进行。",
+    en: `A savepoint was aborted because a task could not save its state or changed it during the save, or because \
+another savepoint is in progress.`,
+    zh: "savepoint 已中止：某个 task 无法保存状态或在保存期间修改了状态，或另一个 savepoint 正在进行。",
   },
-  hint: { en: "the topology keeps running; try again", zh: "topology 照常继续运行；请再试一次" },
+  hint: { en: "the topology is still running; try again", zh: "topology 仍在正常运行，请重试" },
   exitCode: exitCodes.refused,
   describe: (name: string, why: Text) => ({
-    what: { en: `no savepoint of ${name} was written`, zh: `没有写出 ${name} 的 savepoint` },
+    what: { en: `no savepoint was written for topology "${name}"`, zh: `未能为 topology“${name}”写入 savepoint` },
     why,
   }),
 });
@@ -108,13 +112,13 @@ export const savepointFailedError = defineError({
 export function notRestoredError(name: string, why: Text): StormLabError {
   return savepointRestoreError({
     what: {
-      en: `${name} has not loaded its savepoint, and was killed`,
-      zh: `${name} 没有加载它的 savepoint，已被终止`,
+      en: `topology "${name}" failed to load its savepoint and was killed`,
+      zh: `topology“${name}”未能加载 savepoint，已被终止`,
     },
     why,
     hint: {
-      en: "the file is unchanged; fix the cause, and submit with --from again",
-      zh: "文件没有改变；请排除原因，再用 --from 提交一次",
+      en: "the file is unchanged; fix the cause and submit with --from again",
+      zh: "文件未被修改；请解决问题后用 --from 重新提交",
     },
   });
 }

@@ -88,8 +88,8 @@ export class Request {
     const text = JSON.stringify(request);
     if (!(await this.#context.transactional.replace(getRequestPath(this.#topology.id), before, text))) {
       throw savepointFailedError(this.#topology.name, {
-        en: "another command is taking a savepoint of it, or this command was paused or disconnected for too long",
-        zh: "另一个命令正在给它做 savepoint，或者这个命令离开得太久了",
+        en: "another command is taking a savepoint of this topology, or this command was paused or disconnected for too long",
+        zh: "另一条命令正在为该 topology 创建 savepoint，或本命令暂停或断开连接的时间过长",
       });
     }
     this.#request = request;

@@ -244,8 +244,8 @@ export class Restore {
       if ([...nodes.values()].every((text, index) => text === found[index])) return;
     }
     throw notRestoredError(this.#topology.name, {
-      en: "another topology writes the positions of its streams",
-      zh: "另一个 topology 正在写它的 stream 的位置",
+      en: "another topology is writing the positions of its streams",
+      zh: "另一个 topology 正在写入其 stream 的位置",
     });
   }
 

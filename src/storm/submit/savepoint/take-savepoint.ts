@@ -118,7 +118,8 @@ export async function takeSavepoint(context: SavepointContext, options: Savepoin
 }
 
 async function requireNewFile({ runtime: { fs } }: SavepointContext, path: string): Promise<void> {
-  if ((await fs.stat(path)) !== null) throw unwritableFileError(path, { en: "it already exists", zh: "它已经存在" });
+  if ((await fs.stat(path)) !== null)
+    throw unwritableFileError(path, { en: "the file already exists", zh: "文件已存在" });
   await fs.checkWritable(dirname(path)).catch((error: unknown) => {
     throw unwritableFileError(path, verbatim(getErrorMessage(error)));
   });
@@ -210,8 +211,8 @@ async function waitForSections(
   if (saved !== undefined) return saved;
   const secs = stretchTimeout(context.runtime.timers, stalledMs) / 1000;
   throw savepointFailedError(running.name, {
-    en: `its tasks have saved nothing for ${secs} s`,
-    zh: `它的 task 已经 ${secs} 秒没有保存任何内容`,
+    en: `its tasks have not saved anything for ${secs} s`,
+    zh: `其 task 已有 ${secs} 秒未保存任何内容`,
   });
 }
 
@@ -224,13 +225,13 @@ function requireStill({ name, components }: Running, reports: Reports, atRest: R
     const { error } = reports.get(task) ?? {};
     if (error !== undefined)
       throw savepointFailedError(name, {
-        en: `${component} could not save: ${error.en}`,
-        zh: `${component} 无法保存：${error.zh}`,
+        en: `${component} could not save its state: ${error.en}`,
+        zh: `${component} 无法保存状态：${error.zh}`,
       });
     if (isStill(reports.get(task), atRest.get(task))) continue;
     throw savepointFailedError(name, {
-      en: `${component} has changed or started again while the savepoint was written`,
-      zh: `写 savepoint 期间，${component} 发生了变化或重新启动了`,
+      en: `${component} changed or restarted while the savepoint was being written`,
+      zh: `${component} 在写入 savepoint 期间发生了变化或已重启`,
     });
   }
 }

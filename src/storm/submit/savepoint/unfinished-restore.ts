@@ -24,17 +24,17 @@ export function unfinishedRestoreError(name: string, carriedPath: string | null)
     carriedPath === null
       ? { en: "", zh: "" }
       : {
-          en: `; an earlier --replace has left the savepoint ${carriedPath}`,
+          en: `; an earlier --replace left a savepoint at ${carriedPath}`,
           zh: `；以前的一次 --replace 留下了 savepoint ${carriedPath}`,
         };
   return savepointRestoreError({
     what: {
-      en: `${name} cannot continue where it stopped, so nothing was submitted`,
-      zh: `${name} 无法从停下的地方继续，所以没有提交`,
+      en: `topology "${name}" cannot resume where it stopped, so nothing was submitted`,
+      zh: `topology“${name}”无法从上次停止的位置继续，因此未提交`,
     },
     why: {
-      en: "its last submit has not loaded its whole savepoint, so its states and positions may not fit each other",
-      zh: "上一次提交没有加载完 savepoint，所以它的状态和位置可能不一致",
+      en: "the last submit did not finish loading its savepoint, so the state and source positions may be inconsistent",
+      zh: "上一次提交未能完整加载 savepoint，状态与读取位置可能不一致",
     },
     hint: {
       en: `submit it with --replace --from FILE again, or with --replace --fresh to start from scratch${left.en}`,

@@ -59,13 +59,16 @@ function findFailure(info: TopologyInfo, waitedMs: number, pending: string): Tex
     errors.find((each) => countFailures(each) >= failuresMax) ?? (waitedMs > stalledMs ? errors.at(-1) : undefined);
   if (error !== undefined) {
     const { component, host, line } = error;
-    return { en: `"${component}" has failed on ${host}: ${line}`, zh: `"${component}" 在 ${host} 上失败了：${line}` };
+    return {
+      en: `component "${component}" failed on ${host}: ${line}`,
+      zh: `组件“${component}”在 ${host} 上运行失败：${line}`,
+    };
   }
   if (waitedMs <= (info.executors.length === 0 ? stalledMs : startingMs)) return null;
   const seconds = Math.round(waitedMs / 1000);
   const detail = (info.executors.length === 0 && info.sched_status) || pending;
   return {
-    en: `its tasks have not started within ${seconds} s: ${detail}`,
-    zh: `它的 task 在 ${seconds} 秒内没有启动：${detail}`,
+    en: `its tasks did not start within ${seconds} s: ${detail}`,
+    zh: `其 task 未在 ${seconds} 秒内启动：${detail}`,
   };
 }

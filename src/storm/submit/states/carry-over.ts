@@ -52,7 +52,7 @@ export async function carryOver(
     if ((await fs.stat(path)) !== null) throw notCarriedError(name, path, error);
     if (signal.aborted || !isStormLabError(error) || !error.code.startsWith("SL-SAVEPOINT-")) throw error;
     const { en, zh } = error.messages.why;
-    return { en: `no savepoint can carry it over: ${en}`, zh: `无法用 savepoint 把它带过去：${zh}` };
+    return { en: `it cannot be carried over with a savepoint: ${en}`, zh: `无法通过 savepoint 保留该状态：${zh}` };
   }
   await fs.remove(path);
   return prepared.promise;
@@ -75,10 +75,10 @@ function notCarriedError(name: string, path: string, cause: unknown): StormLabEr
   const options = `--replace --from ${quoteTypedArg(path)}`;
   return savepointRestoreError({
     what: {
-      en: `the new ${name} has not started; the state of the old one is safe in a savepoint`,
-      zh: `新的 ${name} 没有启动；旧的状态已安全地保存在 savepoint 里`,
+      en: `the new topology "${name}" did not start; the old topology's state is safe in a savepoint`,
+      zh: `新的 topology“${name}”未能启动；原有的状态已保存在 savepoint 中`,
     },
     why: isStormLabError(cause, "SL-SAVEPOINT-RESTORE") ? cause.messages.why : verbatim(getErrorMessage(cause)),
-    hint: { en: `fix the cause, and submit with ${options}`, zh: `请排除原因，再加上 ${options} 提交` },
+    hint: { en: `fix the cause and submit with ${options}`, zh: `请解决问题后加上 ${options} 重新提交` },
   });
 }

@@ -67,16 +67,16 @@ export interface StateDecision {
 
 const reasons = {
   sourcesGoOn: {
-    en: "its sources resume where they stopped, and do not read the earlier tuples again",
-    zh: "它的数据源会从停下的地方继续，不会重新读取以前的 tuple",
+    en: "its sources resume where they stopped and do not reread earlier tuples",
+    zh: "数据源会从上次停止的位置继续，不会重新读取之前的 tuple",
   },
   usersData: {
-    en: "other programs may read a Trident state in a database",
-    zh: "别的程序可能会读取数据库里的 Trident 状态",
+    en: "other programs may be reading the Trident state in the database",
+    zh: "其他程序可能会读取数据库中的 Trident 状态",
   },
   noZooKeeper: {
-    en: "ZooKeeper did not answer, so the location of each state is unknown",
-    zh: "ZooKeeper 没有应答，而状态的位置记录在它那里",
+    en: "ZooKeeper did not respond, so the location of each state is unknown",
+    zh: "ZooKeeper 无响应，无法确定各状态的存储位置",
   },
 } as const;
 

@@ -34,16 +34,16 @@ interface Slot {
 
 const texts = {
   waiting: {
-    en: "worker {slot} waits for a debugger at 127.0.0.1:{port}",
+    en: "worker {slot} is waiting for a debugger at 127.0.0.1:{port}",
     zh: "worker {slot} 正在 127.0.0.1:{port} 等待调试器",
   },
-  tunnel: { en: "first, in another terminal: {command}", zh: "先在另一个终端里运行：{command}" },
+  tunnel: { en: "first, run this in another terminal: {command}", zh: "先在另一个终端里运行：{command}" },
   all: {
-    en: "tuples flow once you have attached to each worker; with -c topology.workers=1 there is only one",
-    zh: "连接过每个 worker 之后，tuple 才会流动；加上 -c topology.workers=1 就只有一个 worker",
+    en: "tuples start flowing once you have attached to every worker; use -c topology.workers=1 to run only one",
+    zh: "调试器连接到所有 worker 后，tuple 才会开始流动；加上 -c topology.workers=1 可只运行一个 worker",
   },
   unplaced: {
-    en: "each worker will wait for a debugger at 127.0.0.1 of its node: slot 6700 at port {port}, and so on",
+    en: "each worker will wait for a debugger at 127.0.0.1 on its node: slot 6700 on port {port}, and so on",
     zh: "每个 worker 都会在所在节点的 127.0.0.1 上等待调试器：slot 6700 对应端口 {port}，依此类推",
   },
 } as const;
@@ -60,11 +60,11 @@ export async function prepareDebugger(
   if (layout !== null && getTraits(layout.spec).createsMachines)
     throw noDebuggerError({
       en: "an IDE cannot connect to a container's loopback address",
-      zh: "IDE 连不上容器里的 loopback",
+      zh: "IDE 无法连接容器的回环地址",
     });
   if ((await detectEngine(client.calls)) !== "storm-lab")
     throw noDebuggerError({
-      en: "Apache's supervisor kills a worker that waits for a debugger",
+      en: "Apache's supervisor kills workers that are waiting for a debugger",
       zh: "Apache 的 supervisor 会结束等待调试器的 worker",
     });
   const { language, output } = context.globals;
@@ -121,8 +121,11 @@ function findSshArgs(layout: ClusterLayout | null, host: string): string[] | nul
 
 function noDebuggerError(why: Text): StormLabError {
   return commandValueError({
-    what: { en: "--debugger does not work on this cluster", zh: "这个集群不能使用 --debugger" },
+    what: { en: "--debugger is not supported on this cluster", zh: "此集群不支持 --debugger" },
     why,
-    hint: { en: "debug the topology with local in place of submit", zh: "把 submit 换成 local 来调试这个 topology" },
+    hint: {
+      en: "debug the topology with `local` instead of `submit`",
+      zh: "请改用 `local` 而不是 `submit` 来调试此 topology",
+    },
   });
 }

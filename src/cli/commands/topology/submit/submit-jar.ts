@@ -37,8 +37,8 @@ import { waitAsStandby } from "./submit-standby.ts";
 const mavensOptions = ["--mavenLocalRepositoryDirectory", "--proxyUrl", "--proxyUsername", "--proxyPassword"];
 
 const submitsItself = {
-  en: "a Java program names its topology, and submits it by itself",
-  zh: "Java 程序自己给 topology 取名并提交",
+  en: "a Java program names and submits its own topology",
+  zh: "Java 程序会自行命名并提交 topology",
 };
 
 const compilingSources = {
@@ -46,8 +46,8 @@ const compilingSources = {
   purpose: { en: "compile Java sources for it", zh: "为它编译 Java 源码" },
   hint: suggest(
     {
-      en: "build a jar for this version of Storm with {0}, and submit the jar. {1}   shows other ways",
-      zh: "用 {0} 为这个版本的 Storm 构建 jar，再提交这个 jar。{1}   介绍了其他办法",
+      en: "build a jar for this version of Storm with `{0}` and submit the jar. See `{1}` for alternatives",
+      zh: "请用 `{0}` 为此版本的 Storm 构建 jar 后提交。其他方法见 `{1}`",
     },
     "mvn package",
     "storm-lab docs hand-built",

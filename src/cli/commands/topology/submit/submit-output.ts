@@ -19,29 +19,29 @@ const uploadBarColumns = 30;
 
 const flowTexts = {
   awaitsTuples: {
-    en: "waiting until Storm reports the first tuples of {name}; this can take a minute",
-    zh: "正在等待 Storm 报告 {name} 的第一批 tuple；这可能需要一分钟",
+    en: 'waiting for Storm to report the first tuples of topology "{name}"; this can take a minute',
+    zh: "正在等待 Storm 上报 topology“{name}”的第一批 tuple，可能需要一分钟",
   },
-  tuplesFlow: { en: "tuples flow in {name}", zh: "{name} 里已有 tuple 在流动" },
+  tuplesFlow: { en: 'topology "{name}" is processing tuples', zh: "topology“{name}”已开始处理 tuple" },
   tuplesIdle: {
-    en: "{name} runs without an error; Storm has counted no tuple yet",
-    zh: "{name} 正在运行，没有错误；Storm 还没有统计到 tuple",
+    en: 'topology "{name}" is running without errors, but Storm has not counted any tuples yet',
+    zh: "topology“{name}”正在运行且没有错误，但 Storm 尚未统计到 tuple",
   },
   tuplesUnknown: {
-    en: "not all workers of {name} have reported yet; look again with: storm-lab get-errors {name}",
-    zh: "{name} 还有 worker 没有报告；请稍后查看：storm-lab get-errors {name}",
+    en: 'not all workers of topology "{name}" have reported yet; check again with: storm-lab get-errors {name}',
+    zh: "topology“{name}”的部分 worker 尚未上报；请稍后运行：storm-lab get-errors {name}",
   },
 } as const;
 
 const firstBatchTexts = {
-  awaited: { en: "waiting for the first batch of {name}", zh: "正在等待 {name} 的第一个 batch" },
+  awaited: { en: 'waiting for the first batch of topology "{name}"', zh: "正在等待 topology“{name}”的第一个 batch" },
   committed: {
-    en: "{name} has committed its first batch, so DRPC calls can query it",
-    zh: "{name} 已提交第一个 batch，可以用 DRPC 查询了",
+    en: 'topology "{name}" has committed its first batch and can now be queried with DRPC',
+    zh: "topology“{name}”已提交第一个 batch，现在可以通过 DRPC 查询",
   },
   missing: {
-    en: "{name} has committed no batch yet, so a DRPC call may find nothing; see: storm-lab status",
-    zh: "{name} 还没有提交任何 batch，DRPC 调用可能查不到数据；请查看：storm-lab status",
+    en: 'topology "{name}" has not committed a batch yet, so DRPC calls may return no data; see `storm-lab status`',
+    zh: "topology“{name}”尚未提交任何 batch，DRPC 调用可能查不到数据；请查看 `storm-lab status`",
   },
 } as const;
 

@@ -93,13 +93,13 @@ export async function runSubmit(context: CommandContext, input: CommandInput<typ
 
 function inactiveRestoreError(): StormLabError {
   return commandValueError({
-    what: { en: "--inactive does not work with --from", zh: "--inactive 不能和 --from 一起使用" },
+    what: { en: "--inactive cannot be used with --from", zh: "--inactive 不能和 --from 一起使用" },
     why: {
-      en: "the tasks load a savepoint only when their topology is active",
+      en: "tasks only load a savepoint while their topology is active",
       zh: "只有 topology 处于活动状态时，task 才会加载 savepoint",
     },
     hint: {
-      en: "leave out --inactive, and deactivate the topology afterwards",
+      en: "omit --inactive and deactivate the topology afterwards",
       zh: "去掉 --inactive，之后再停用 topology",
     },
   });

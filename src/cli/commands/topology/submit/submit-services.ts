@@ -35,22 +35,22 @@ import { getCommandTranslator, warn } from "../../shared/texts.ts";
 
 const texts = {
   add: {
-    en: "To give the cluster what is missing, run {command}; then submit again with --replace.",
-    zh: "要给集群加上缺少的服务，请运行 {command}，再加上 --replace 重新提交。",
+    en: "To add the missing services to the cluster, run `{command}`, then submit again with --replace.",
+    zh: "如需为集群添加缺少的服务，请运行 `{command}`，再加上 --replace 重新提交。",
   },
   absent: {
-    en: "The program uses {titles}, which the cluster does not have. That is fine if the program has a server of its own.",
-    zh: "程序用到了 {titles}，而集群没有这些服务。如果程序有自己的服务器，这就没有问题。",
+    en: "The program uses {titles}, which the cluster does not have. You can ignore this if the program uses its own server.",
+    zh: "程序使用了 {titles}，但集群没有这些服务。如果程序使用独立的服务器，可忽略此提示。",
   },
   mapped: {
-    en: `The program's connections to {titles} are redirected to the cluster, unless another server answers on its machines. \
-Other hosts need --allow-host. Once the workers have connected, {command} shows each redirection.`,
-    zh: `程序到 {titles} 的连接会被重定向到集群的服务，除非集群的机器上有别的服务器在那个地址应答。\
-连接别的机器需要 --allow-host。worker 连接之后，{command} 会显示每一个重定向。`,
+    en: `The program's connections to {titles} are redirected to the cluster, unless another server responds on the \
+cluster's machines. Other hosts require --allow-host. Once the workers have connected, run \`{command}\` to see \
+each redirection.`,
+    zh: "程序到 {titles} 的连接会被重定向到集群的服务，除非集群的机器上有其他服务器在该地址响应。连接其他主机需要 --allow-host。worker 建立连接后，可运行 `{command}` 查看各项重定向。",
   },
   external: {
     en: "The program's connections to {title} on localhost are redirected to your own server at {address}.",
-    zh: "程序到 localhost 上 {title} 的连接会被引到你自己的服务器 {address}。",
+    zh: "程序到 localhost 上 {title} 的连接会被重定向到你的服务器 {address}。",
   },
   unmapped: {
     en: "On Apache Storm, the program's addresses are not redirected. The cluster's services are at {addresses}.",
@@ -147,18 +147,18 @@ export function requireMysql(layout: ClusterLayout | null, sqlFiles: readonly st
   const sqlServices = allServices.filter(canLoadSql);
   throw wrongUsageError({
     what: {
-      en: "--sql needs a cluster with MySQL, and storm-lab runs none for this one",
+      en: "--sql requires a cluster with MySQL, but storm-lab is not running MySQL for this cluster",
       zh: "--sql 需要带 MySQL 的集群，而 storm-lab 没有为这个集群运行 MySQL",
     },
     why: {
-      en: "storm-lab loads files only into a MySQL that up has started with --with",
-      zh: "storm-lab 只把文件载入由 up 的 --with 启动的 MySQL",
+      en: "storm-lab can only load files into a MySQL server started by `up --with`",
+      zh: "storm-lab 只能将文件载入由 `up --with` 启动的 MySQL",
     },
     hint:
       layout === null || sqlServices.some((each) => hasService(layout.spec.services, each))
         ? {
-            en: "load the file with your server's own client, and leave --sql out",
-            zh: "用你的服务器自己的客户端载入文件，并去掉 --sql",
+            en: "load the file with your own MySQL client and omit --sql",
+            zh: "请使用你的 MySQL 客户端载入文件，并去掉 --sql",
           }
         : suggestCommand(`storm-lab ${formatUp([...services, ...sqlServices])}`),
   });

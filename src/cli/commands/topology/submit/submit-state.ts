@@ -25,40 +25,44 @@ function describeEvent(event: Exclude<StateEvent, { type: "state" }>): Text {
         .map(([key, value]) => `${key}=${String(value)}`)
         .join(", ");
       return {
-        en: `${event.name} inherits the location of its state from its last run: ${keys}`,
-        zh: `${event.name} 沿用上次运行时状态的位置：${keys}`,
+        en: `topology "${event.name}" reuses the state location from its last run: ${keys}`,
+        zh: `topology“${event.name}”沿用上次运行的状态存储位置：${keys}`,
       };
     }
     case "statesUnchecked":
       return {
-        en: `ZooKeeper did not respond, so the states of ${event.name} were not checked. Tasks will report incompatible states.`,
-        zh: `ZooKeeper 没有应答，所以没有检查 ${event.name} 的状态。状态不匹配的 task 会报告错误。`,
+        en:
+          `ZooKeeper did not respond, so the state of topology "${event.name}" was not checked. Tasks will report any ` +
+          "incompatible state.",
+        zh: `ZooKeeper 无响应，未能检查 topology“${event.name}”的状态。状态不兼容时 task 会报告错误。`,
       };
     case "carryingOver":
       return {
-        en: `${event.name} has a state in memory. A savepoint carries it over: ${event.path}`,
-        zh: `${event.name} 有保存在内存里的状态。将用 savepoint 把它带过去：${event.path}`,
+        en: `Topology "${event.name}" has in-memory state, which will be carried over with a savepoint: ${event.path}`,
+        zh: `topology“${event.name}”有内存中的状态，将通过 savepoint 保留：${event.path}`,
       };
     case "positionUnknown": {
       const spouts = event.spouts.join(", ");
       return {
         en:
-          `The state is kept, but storm-lab has no position for ${spouts}. Tuples that such a spout emits again count twice. ` +
-          "To start over, submit with --replace --fresh.",
-        zh: `状态会接着使用，但 storm-lab 没有 ${spouts} 的位置。这样的 spout 再次发出的 tuple 会被统计两次。要从头开始，请在提交时加上 --replace --fresh。`,
+          `The state is kept, but storm-lab has no saved position for ${spouts}, so any tuples that are emitted again will ` +
+          "be counted twice. To start over, submit with --replace --fresh.",
+        zh: `状态会继续使用，但 storm-lab 未保存 ${spouts} 的读取位置，再次发出的 tuple 会被重复统计。如需从头开始，请在提交时加上 --replace --fresh。`,
       };
     }
     case "notInSavepoint": {
       const components = event.components.join(", ");
       return {
-        en: `The savepoint has no data for ${components}. Their stored data may not match the restored states and positions.`,
-        zh: `savepoint 里没有 ${components} 的内容。那里保存的东西可能与恢复的状态和位置不一致。`,
+        en: `The savepoint has no data for ${components}. Their stored data may not match the restored state and positions.`,
+        zh: `savepoint 中没有 ${components} 的数据，其已存储的数据可能与恢复的状态和位置不一致。`,
       };
     }
     case "stateDivided": {
       const components = event.components.join(", ");
       return {
-        en: `One task had all keys of ${components}. They are split correctly only if each key is the value of the grouping's fields.`,
+        en:
+          `All keys of ${components} were held by one task. They are only redistributed correctly if each key is the value ` +
+          "of the grouping fields.",
         zh: `${components} 的所有 key 原来都在一个 task 里。只有每个 key 都是 grouping 字段的值，它们才会被正确分配。`,
       };
     }
@@ -72,18 +76,20 @@ function printStateNotice(context: CommandContext, name: string, notice: StateNo
   };
   for (const state of notice.states) printLine(context, describeStart(notice.start, state));
   print(notice.resumed, (components) => ({
-    en: `${name} resumes where its last run stopped (${components}). To start over, submit it with --replace --fresh.`,
-    zh: `${name} 从上次运行停下的地方继续（${components}）。要从头开始，请在提交时加上 --replace --fresh。`,
+    en: `Topology "${name}" will resume where its last run stopped (${components}). To start over, submit it with --replace --fresh.`,
+    zh: `topology“${name}”将从上次停止的位置继续（${components}）。如需从头开始，请在提交时加上 --replace --fresh。`,
   }));
   print(notice.kafka, (components) => ({
-    en: `In ${name}, ${components} will resume from the offsets stored in Kafka. To start over, submit it with --replace --fresh.`,
-    zh: `${name} 的 ${components} 会从 Kafka 里保存的 offset 继续读。要从头开始，请在提交时加上 --replace --fresh。`,
+    en:
+      `In topology "${name}", ${components} will resume from the offsets stored in Kafka. To start over, submit it ` +
+      "with --replace --fresh.",
+    zh: `topology“${name}”的 ${components} 将从 Kafka 中保存的 offset 继续读取。如需从头开始，请在提交时加上 --replace --fresh。`,
   }));
   print(notice.database, (components) => ({
     en:
-      `${name} continues with the Trident state in your database, even with --fresh (${components}). ` +
-      "To empty it and start over, submit it with --replace --fresh --accept-state-loss.",
-    zh: `${name} 接着使用你的数据库里的 Trident 状态，加了 --fresh 也一样（${components}）。要清空它并从头开始，请在提交时加上 --replace --fresh --accept-state-loss。`,
+      `Topology "${name}" keeps using the Trident state in your database, even with --fresh (${components}). To clear ` +
+      "it and start over, submit with --replace --fresh --accept-state-loss.",
+    zh: `即使指定了 --fresh，topology“${name}”仍会沿用数据库中的 Trident 状态（${components}）。如需清空并从头开始，请在提交时加上 --replace --fresh --accept-state-loss。`,
   }));
   for (const missing of notice.missing) warn(context, escapeControls(describeMissingState(name, missing)[language]));
   for (const loss of notice.losses) warn(context, escapeControls(describeStateLoss(loss)[language]));
@@ -92,8 +98,8 @@ function printStateNotice(context: CommandContext, name: string, notice: StateNo
 function describeStart(start: StateNotice["start"], { name, database }: StateNotice["states"][number]): Text {
   const place = formatDatabase(database);
   if (start === "continued")
-    return { en: `The state "${name}" continues in ${place.en}.`, zh: `状态 "${name}" 接着使用：${place.zh}。` };
-  return { en: `The state "${name}" is restored into ${place.en}.`, zh: `状态 "${name}" 已恢复到 ${place.zh}。` };
+    return { en: `State "${name}" resumes from ${place.en}.`, zh: `沿用状态“${name}”：${place.zh}。` };
+  return { en: `State "${name}" is restored to ${place.en}.`, zh: `状态 "${name}" 已恢复到 ${place.zh}。` };
 }
 
 function describeMissingState(
@@ -105,8 +111,10 @@ function describeMissingState(
     chosenHost === null || file.isLost
       ? describeMissingFile(name, file)
       : {
-          en: `${name}: its state in ${path} is on ${file.host}. Unless you have copied that file, the state on ${chosenHost} begins empty`,
-          zh: `${name}：${path} 里的状态在 ${file.host} 上。除非你复制过这个文件，否则 ${chosenHost} 上的状态从空开始`,
+          en:
+            `${name}: its state in ${path} is on ${file.host}. Unless you have copied that file, the state on ${chosenHost} ` +
+            "starts out empty",
+          zh: `${name}：状态文件 ${path} 位于 ${file.host}。如未复制该文件，${chosenHost} 上的初始状态将为空`,
         };
   const { fresh, restore } = formatRecoveryOptions(file, chosenHost === null ? supervisorHosts : [chosenHost]);
   return {
