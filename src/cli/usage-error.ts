@@ -70,7 +70,13 @@ export function usageError(message: string, commanderCode: string, names: readon
 function suggestNearest(program: string, nearest: string | undefined, help: string): Hint {
   if (nearest === undefined) return suggestCommand(help);
   if (nearest.startsWith("-"))
-    return suggest({ en: `run \`${nearest}\` or \`{0}\``, zh: `运行 \`${nearest}\` 或 \`{0}\`` }, help);
+    return suggest(
+      {
+        en: `did you mean \`${nearest}\`? Run \`{0}\` for usage`,
+        zh: `是否应为 \`${nearest}\`？运行 \`{0}\` 查看用法`,
+      },
+      help,
+    );
   return suggest({ en: "run `{0}` or `{1}`", zh: "运行 `{0}` 或 `{1}`" }, `${program} ${nearest}`, help);
 }
 
