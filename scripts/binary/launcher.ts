@@ -145,7 +145,7 @@ function formatErrors({ processor, files }: ExecutableHeader): string {
           zh: `请使用 ${processor} 上的 Linux 3.2 或更新版本，例如 CentOS 7`,
         }
       : {
-          en: `use Linux on ${processor} with glibc 2.28 and libstdc++, or build the file again where its libraries can be downloaded`,
+          en: `use Linux on ${processor} with glibc 2.28 and libstdc++, or rebuild the file on a machine that can download its libraries`,
           zh: `请使用带 glibc 2.28 和 libstdc++ 的 ${processor} Linux，或在能下载这些库的机器上重新构建这个文件`,
         },
   );
@@ -153,7 +153,9 @@ function formatErrors({ processor, files }: ExecutableHeader): string {
     "SL-EXECUTABLE-UNPACK",
     { en: "storm-lab cannot unpack itself into $self.d or $cache", zh: "storm-lab 无法解压到 $self.d 或 $cache" },
     {
-      en: `it needs gzip, and ${unpackedMb} MB in a writable folder without noexec: free some space, or name a folder in XDG_CACHE_HOME`,
+      en:
+        `gzip and ${unpackedMb} MB in a writable folder without noexec are required: free up some space, or set ` +
+        "XDG_CACHE_HOME to a suitable folder",
       zh: `需要 gzip，以及一个可写、没有 noexec、有 ${unpackedMb} MB 空间的文件夹：请腾出空间，或用 XDG_CACHE_HOME 指定文件夹`,
     },
   );

@@ -56,7 +56,7 @@ export async function readLibraries(arch: Architecture, printsBytes: boolean): P
     if (!isStormLabError(error)) throw error;
     const { what, why, hint } = error.messages;
     report({
-      en: "this file will run only on systems with glibc 2.28 or newer, so not on CentOS 7",
+      en: "this file will run only on systems with glibc 2.28 or newer, which excludes CentOS 7",
       zh: "这个文件只能在 glibc 2.28 或更新的系统上运行，不能用于 CentOS 7",
     });
     for (const text of [what, why, hint]) report(text);

@@ -21,12 +21,29 @@ export function readExplanations(root: string): Explanation[] {
   const defined = globSync("{src,provision}/**/*.ts", { cwd: root }).flatMap((path) =>
     extractExplanations(path, readFileSync(join(root, path), "utf8")),
   );
-  const findings = Object.entries(doctorTexts).map(([code, { why, hint }]) => ({
+  const findings = Object.entries(doctorTexts).map(([code, { what, why, hint }]) => ({
     code,
-    meaning: { en: `The doctor has found this: ${why.en}.`, zh: `${why.zh}。` },
-    hint: { en: `${hint.en}.`, zh: `${hint.zh}。` },
+    meaning: explainFinding(what, why),
+    hint: toSentence(hint.en === hint.zh ? { en: `run \`${hint.en}\``, zh: `运行 \`${hint.zh}\`` } : hint),
   }));
   return [...defined, ...findings, ...externalErrors].sort((a, b) => compareText(a.code, b.code));
+}
+
+/** Joins a finding's message and its cause. A message that is only a placeholder adds nothing, so it is omitted. */
+function explainFinding(what: Text, why: Text): Text {
+  const cause = toSentence(why);
+  if (/^\{\w+\}$/.test(what.en)) return cause;
+  const message = toSentence({ en: showPlaceholders(what.en), zh: showPlaceholders(what.zh) });
+  return { en: `${message.en} ${cause.en}`, zh: `${message.zh}${cause.zh}` };
+}
+
+/** Replaces `{host}` with "HOST", and `{count|time}` with "N times". */
+function showPlaceholders(template: string): string {
+  return template.replaceAll(
+    /\{(\w+)(?:\|([^|}]+)(?:\|([^}]+))?)?\}/g,
+    (_, name: string, one?: string, many?: string) =>
+      one === undefined ? name.replaceAll(/(?=[A-Z])/g, "_").toUpperCase() : `N ${many ?? `${one}s`}`,
+  );
 }
 
 /** Returns the explanations of the errors that one source file defines. */
@@ -62,7 +79,9 @@ function readHint(node: ts.Node): Text {
 /** Most hints follow the label "try", and have no capital and no full stop. */
 function toSentence({ en, zh }: Text): Text {
   return {
-    en: en.endsWith(".") ? en : `${en.replace(/^[a-z](?=[a-z]*[ ,;])/, (letter) => letter.toUpperCase())}.`,
+    en: en.endsWith(".")
+      ? en
+      : `${en.replace(/^(?!myid|firewalld)[a-z](?=[a-z]*[ ,;])/, (letter) => letter.toUpperCase())}.`,
     zh: zh.endsWith("。") ? zh : `${zh}。`,
   };
 }

@@ -10,12 +10,12 @@ if (!isModern(process.versions.node)) {
       zh: `Node ${process.versions.node} 太旧，无法导入 storm-lab`,
     },
     {
-      en: `the package needs Node ${oldestMajor} or newer; only its command finds such a Node by itself`,
-      zh: `这个包需要 Node ${oldestMajor} 或更新的版本；只有 storm-lab 命令会自己找到这样的 Node`,
+      en: `the package requires Node ${oldestMajor} or newer; only the storm-lab command can locate a suitable Node automatically`,
+      zh: `该包需要 Node ${oldestMajor} 或更高版本；只有 storm-lab 命令能自动找到合适的 Node`,
     },
     {
-      en: `storm-lab run FILE   or install Node ${oldestMajor}`,
-      zh: `storm-lab run FILE   或者安装 Node ${oldestMajor}`,
+      en: `use \`storm-lab run FILE\`, or install Node ${oldestMajor}`,
+      zh: `请使用 \`storm-lab run FILE\`，或安装 Node ${oldestMajor}`,
     },
   );
   throw Object.assign(new Error(text), { code });

@@ -28,7 +28,7 @@ export class TridentTuple extends NamedValues {
   }
 
   protected describe(): Text {
-    return { en: "a Trident tuple", zh: "Trident stream 的一个 tuple" };
+    return { en: "a Trident tuple", zh: "一个 Trident tuple" };
   }
 }
 

@@ -128,7 +128,7 @@ is not on the search path`,
       zh: "{command} 收到 {message} 后以 {status} 退出了",
     },
     why: {
-      en: "the script had an uncaught error, which makes the worker exit until the supervisor restarts it",
+      en: "the script had an uncaught error, so the worker exits and the supervisor restarts it",
       zh: "脚本中有未捕获的错误；worker 会随之退出，然后由 supervisor 重启",
     },
     hint: {

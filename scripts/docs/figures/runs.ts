@@ -80,8 +80,8 @@ function drawPackets(selection: string, say: Say, language: Language): string {
     FOLLOWERINFO: say("my epoch", "我的 epoch"),
     LEADERINFO: say("the new epoch", "新的 epoch"),
     ACKEPOCH: say("my last write", "我的最后一次写入"),
-    DIFF: say("you lack writes", "你缺少写入"),
-    NEWLEADER: say("that was all", "发送完毕"),
+    DIFF: say("missing writes", "缺少的写入"),
+    NEWLEADER: say("sync complete", "同步完毕"),
     UPTODATE: say("serve clients", "开始服务"),
   };
   const rows = readRun("zab", selection).map(({ en }): Row => {

@@ -64,7 +64,7 @@ export const stormFigures: Readonly<Record<string, (say: Say) => string>> = {
         text(
           x + 57,
           135,
-          n === 0 ? say("3. this one fills, too", "3. 这个队列也满了") : say("1. the queue is full", "1. 队列满了"),
+          n === 0 ? say("3. this one fills too", "3. 这个队列也满了") : say("1. the queue is full", "1. 队列满了"),
         ),
       ]),
       [
@@ -88,7 +88,7 @@ export const stormFigures: Readonly<Record<string, (say: Say) => string>> = {
           [n === 0 ? "lines" : "split", 7 + n],
         ].flatMap(([name, ...tasks], row) => [
           box(x + 10, 42 + row * 60, 275, 52),
-          text(x + 20, 68 + row * 60, say(`executor of\n${name}`, `${name} 的\nexecutor`), "start"),
+          text(x + 20, 68 + row * 60, say(`executor for\n${name}`, `${name} 的\nexecutor`), "start"),
           ...tasks.map((task, place) => box(x + 115 + place * 82, 51 + row * 60, 76, 34, `task ${task}`, "green")),
         ]),
       ]),
@@ -260,15 +260,15 @@ export const stormFigures: Readonly<Record<string, (say: Say) => string>> = {
     figure(
       290,
       [box(40, 15, 170, 44, "nimbus"), box(430, 15, 170, 44, "ZooKeeper", "yellow")],
-      [arrow("M430 37H210"), text(320, 23, say("which supervisors live", "哪些 supervisor 在线"))],
+      [arrow("M430 37H210"), text(320, 23, say("which supervisors are up", "哪些 supervisor 在线"))],
       [
         box(20, 110, 400, 170, "", "grey"),
         text(410, 266, say("one machine", "一台机器"), "end"),
         box(40, 125, 170, 44, "supervisor"),
         box(40, 225, 170, 44, "worker", "green"),
       ],
-      [arrow("M125 125V59"), text(135, 85, say("passes heartbeats on", "转发心跳"), "start")],
-      [arrow("M125 225V169"), text(135, 197, say("heartbeat file, end of the process", "心跳文件、进程退出"), "start")],
+      [arrow("M125 125V59"), text(135, 85, say("forwards heartbeats", "转发心跳"), "start")],
+      [arrow("M125 225V169"), text(135, 197, say("heartbeat file, process exit", "心跳文件、进程退出"), "start")],
       [arrow("M210 147H515V59"), text(525, 100, say("session", "会话"), "start")],
     ),
 
@@ -288,13 +288,13 @@ export const stormFigures: Readonly<Record<string, (say: Say) => string>> = {
       {
         name: "Flink",
         again: [3, 4, 5, 6, 7, 8],
-        note: say("states and sources go back to the last checkpoint", "状态和数据源退回上一个 checkpoint"),
+        note: say("states and sources roll back to the last checkpoint", "状态和数据源退回上一个 checkpoint"),
         cuts: [2],
       },
       {
         name: "Kafka\nStreams",
         again: [4, 5, 6, 7, 8],
-        note: say("the task goes back to its last commit", "task 退回它上一次提交的位置"),
+        note: say("the task rolls back to its last commit", "task 退回它上一次提交的位置"),
         cuts: [3],
       },
     ];

@@ -70,8 +70,8 @@ export async function unpackHandout({ fs }: Runtime, zip: Uint8Array, name: stri
   const [id = ""] = ([...all.keys()].find((path) => /^[^/]+\/lab\.(yaml|ts)$/.test(path)) ?? "").split("/");
   if (!idPattern.test(id))
     throw filesError(name, {
-      en: "it was not created by storm-lab lab export",
-      zh: "它不是 storm-lab lab export 生成的",
+      en: "it was not created by `storm-lab lab export`",
+      zh: "该文件不是由 `storm-lab lab export` 生成的",
     });
   const folder = getHandoutFolder(home, id, createHash("sha256").update(zip).digest("hex"));
   await writeFolder(fs, selectSubtree(all, `${id}/`), folder);

@@ -72,19 +72,19 @@ const homeworkShape = {
 
 const expectedValues: Readonly<Record<string, Text>> = {
   id: { en: "lowercase letters, digits and -, starting with a letter", zh: "小写字母、数字和 -，以字母开头" },
-  minutes: { en: "a whole number above 0", zh: "大于 0 的整数" },
+  minutes: { en: "a positive integer", zh: "大于 0 的整数" },
   reading: {
     en: "a chapter of the book and a source file, as in labs 13 to 15",
     zh: "书中的一章（chapter）和一个源文件（source），参见实验 13 到 15",
   },
   topology: { en: "a file in the student's folder, such as topology.ts", zh: "学生文件夹里的文件，比如 topology.ts" },
   class: { en: "a Java class, such as org.example.Main", zh: "Java 类名，比如 org.example.Main" },
-  result: { en: "a published name, or the id of a last bolt", zh: "发布的名字，或最后一个 bolt 的 id" },
+  result: { en: "a published name, or the id of a final bolt", zh: "发布的名字，或最后一个 bolt 的 id" },
   key: {
     en: "the number of leading fields that form the key, such as 1, or none",
     zh: "构成 key 的前几个字段的个数（比如 1），或 none",
   },
-  seeds: { en: "a whole number, 0 to 100000", zh: "0 到 100000 的整数" },
+  seeds: { en: "an integer from 0 to 100000", zh: "0 到 100000 的整数" },
   checks: {
     en: `the points for one or more of ${checkNames.join(", ")}`,
     zh: `${checkNames.join("、")} 中一项或几项的分数`,
@@ -136,7 +136,7 @@ export async function readHomework(fs: FileSystem, folder: string): Promise<Home
   if (topology === null && mainClass === null) throw definitionError(path, describeKey("topology"));
   if (checks.replay !== undefined && (checks["at-least-once"] ?? checks["exactly-once"]) !== undefined)
     throw definitionError(`${path}:${yaml.locate(["checks", "replay"]).line}`, {
-      en: "at-least-once and exactly-once include the check replay, so a lab cannot have both; remove one",
+      en: "at-least-once and exactly-once already include the replay check, so a lab cannot have both; remove one",
       zh: "at-least-once 和 exactly-once 已经包含了 replay 这项检查，不能同时使用；请去掉一项",
     });
   const listed = checkNames.flatMap((name) => (checks[name] === undefined ? [] : [{ name, points: checks[name] }]));
@@ -151,7 +151,7 @@ export async function readMistakes(fs: FileSystem, folder: string): Promise<z.in
   if (parsed.success) return parsed.data;
   const line = yaml?.locate((parsed.error.issues[0]?.path ?? []).filter((part) => typeof part !== "symbol")).line;
   throw definitionError(`${path}:${line}`, {
-    en: "each key must be a check, with a list of mistakes; a mistake has name, edit, from, to and fails, and may have hidden",
+    en: "each key must be a check with a list of mistakes; each mistake requires name, edit, from, to and fails, and may have hidden",
     zh: "每个键必须是一项检查，值是错误做法的列表；每种做法有 name、edit、from、to 和 fails，还可以有 hidden",
   });
 }
@@ -166,8 +166,8 @@ export async function readInputs(fs: FileSystem, { folder }: Homework, kind: "in
   if (inputs.size > 0) return kind === "hidden" ? runGenerators(join(folder, kind), inputs) : inputs;
   if (kind === "hidden") await requireTeacherCopy(fs, folder);
   throw definitionError(join(folder, kind), {
-    en: "this folder needs at least one input file",
-    zh: "这个文件夹里至少要有一个输入文件",
+    en: "this folder must contain at least one input file",
+    zh: "该文件夹中至少要有一个输入文件",
   });
 }
 
@@ -176,8 +176,8 @@ export async function readSolution(fs: FileSystem, { folder }: Homework): Promis
   const solution = await readFolder(fs, join(folder, "solution"));
   if (solution.size > 0) return new Map([...(await readFolder(fs, join(folder, "starter"))), ...solution]);
   throw definitionError(join(folder, "solution"), {
-    en: "this folder needs your solution, which produces the expected results; the students' copy of a lab has none",
-    zh: "这个文件夹里要有你的答案，正确结果由它得出；学生拿到的实验里没有答案",
+    en: "this folder must contain your solution, which produces the expected results; the student copy of a lab does not include it",
+    zh: "该文件夹中必须有参考答案，用于生成预期结果；学生版实验不包含参考答案",
   });
 }
 
@@ -188,14 +188,14 @@ async function runGenerators(folder: string, files: FileTree): Promise<FileTree>
     const generated = await useLabModule(path, (exports) => generateInputs(name.slice(0, -".ts".length), exports));
     if (generated === null)
       throw definitionError(path, {
-        en: "it must export seeds, a list of whole numbers, and a function generate that returns a list of lines",
-        zh: "它必须导出整数列表 seeds，以及返回各行文本列表的函数 generate",
+        en: "it must export `seeds` (a list of integers) and a `generate` function that returns a list of lines",
+        zh: "该文件必须导出整数列表 seeds，以及返回文本行列表的 generate 函数",
       });
     for (const [input, text] of generated) {
       if (inputs.has(input))
         throw definitionError(path, {
-          en: `it generates ${input}, but a file already has this name`,
-          zh: `它会生成 ${input}，但已经有同名的文件`,
+          en: `it generates ${input}, but a file with that name already exists`,
+          zh: `该文件会生成 ${input}，但已存在同名文件`,
         });
       inputs.set(input, Buffer.from(text));
     }
@@ -215,5 +215,5 @@ function describeKey(key: string): Text {
   const value = Object.hasOwn(expectedValues, key) ? expectedValues[key] : undefined;
   if (value !== undefined) return { en: `${key} must be ${value.en}`, zh: `${key} 必须是：${value.zh}` };
   const known = findNearest(key, Object.keys(homeworkShape), 2) ?? Object.keys(homeworkShape).join(", ");
-  return { en: `there is no key ${key}; did you mean ${known}?`, zh: `没有 ${key} 这个键；是不是想写 ${known}？` };
+  return { en: `unknown key ${key}; did you mean ${known}?`, zh: `未知的键 ${key}；是否应为 ${known}？` };
 }

@@ -223,7 +223,7 @@ function createStepCheck(homework: Homework, index: number, { visible, generated
     const second = await checkGenerated(context);
     if (!second.met) return second;
     const seen = {
-      en: `${first.seen.en} The result is also right on a generated input.`,
+      en: `${first.seen.en} The result is also correct on a generated input.`,
       zh: `${first.seen.zh}在生成的输入上，结果也正确。`,
     };
     return { ...first, seen };

@@ -50,8 +50,9 @@ function isSame(a: ResultValue, b: ResultValue): boolean {
 
 function describeFixed(one: string, other: string): Text {
   return {
-    en: `The result does not depend on the input, so the guarantee earns no points: it is the same for ${one} and ${other}. \
-The program must compute its result from the file that its first argument names.`,
+    en:
+      `The result does not depend on the input, so the guarantee earns no points: it is the same for ${one} and ` +
+      `${other}. The program must compute its result from the file given as its first argument.`,
     zh: `结果与输入无关，所以这项保证不得分：${one} 和 ${other} 得到的结果相同。程序必须根据第一个参数指定的文件算出结果。`,
   };
 }

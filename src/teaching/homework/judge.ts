@@ -69,10 +69,10 @@ const neededProperties: Readonly<Record<CheckName, readonly PropertyName[]>> = {
 
 /** What each check asks for. */
 export const checkTitles: Readonly<Record<CheckName, Text>> = {
-  result: { en: "the right result, also in parallel", zh: "结果正确，并行时也一样" },
+  result: { en: "correct result, even in parallel", zh: "结果正确，并行时也一样" },
   replay: { en: "every lost tuple is replayed", zh: "丢失的 tuple 都会重发" },
-  "at-least-once": { en: "a fault loses nothing", zh: "出故障也不丢数据" },
-  "exactly-once": { en: "after a fault nothing is lost or counts twice", zh: "出故障后不丢数据，也不重复计算" },
+  "at-least-once": { en: "no data is lost after a fault", zh: "出故障也不丢数据" },
+  "exactly-once": { en: "no data is lost or counted twice after a fault", zh: "出故障后不丢数据，也不重复计算" },
 };
 
 /** Why a check does not hold on one input. */
@@ -209,8 +209,8 @@ function judgeInput({ result, key, checks }: Task, check: CheckName, { right, re
 function describeSlowInput({ compared }: JudgedReport, name: string): Text | null {
   if (!compared.some(({ dependsOn }) => dependsOn === "time")) return null;
   return {
-    en: `The final values at "${name}" depend on timing: they change when the same input arrives more slowly.`,
-    zh: `"${name}" 的最终值取决于时间：同样的输入来得慢一些，它们就变了。`,
+    en: `The final values of "${name}" depend on timing: they change when the same input arrives more slowly.`,
+    zh: `“${name}”的最终值与时序有关：同样的输入到达得较慢时，结果会发生变化。`,
   };
 }
 
@@ -242,19 +242,19 @@ function describeRuns(check: CheckName, inputs: readonly CheckedInput[]): Text {
   // Count at least the one run that produced the result, even if there were no parallel runs.
   const count = decisive.reduce((sum, { runs }) => sum + Math.max(1, runs), 0);
   const names = inputs.map(({ input }) => input).join(", ");
-  return { en: `It held in ${pluralize(count, "run")} on ${names}.`, zh: `在 ${names} 上的 ${count} 次运行中都成立。` };
+  return { en: `Passed in ${pluralize(count, "run")} on ${names}.`, zh: `在 ${names} 上的 ${count} 次运行中都成立。` };
 }
 
 function describePrecomputed(name: string): Text {
   return {
-    en: `"${name}" is complete before the first tuple arrives. A stream program computes its result from the tuples.`,
-    zh: `第一个 tuple 还没到，"${name}" 就已经完整了。流处理程序应该根据 tuple 算出结果。`,
+    en: `"${name}" is complete before the first tuple arrives. A streaming program must compute its result from the tuples.`,
+    zh: `第一个 tuple 到达之前，“${name}”就已完整。流处理程序应根据 tuple 计算结果。`,
   };
 }
 
 function findProblem({ properties }: JudgedReport, check: CheckName): Problem | null {
   const needed = neededProperties[check].map((name) => properties.find((property) => property.name === name));
-  const unexplained = { en: "The check gives no reason.", zh: "检查没有给出原因。" };
+  const unexplained = { en: "The check did not report a reason.", zh: "检查没有给出原因。" };
   const failed = needed.find((property) => property?.verdict === "fails");
   const [finding] = failed?.findings ?? [];
   if (failed !== undefined)

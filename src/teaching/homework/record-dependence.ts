@@ -27,7 +27,8 @@ export function explainBypassedStream(pairs: readonly ControlPair[]): Text | nul
     pairs.reduce((sum, pair) => sum + pair[side][what], 0);
   if (count("solution", "changedValues") > 0 && count("own", "changedValues") === 0)
     return {
-      en: "A lost record would change no value of this result, so the guarantee proves nothing. The bolts must compute it from the tuples.",
+      en: `Losing a record would not change any value in this result, so the guarantee proves nothing. The bolts must \
+compute the result from the tuples.`,
       zh: "丢失一条记录不会改变这个结果里的任何值，所以这项保证说明不了什么。结果必须由 bolt 根据 tuple 算出。",
     };
   const own = count("own", "messages");
@@ -45,8 +46,9 @@ export function explainUnrelatedResult(observations: readonly Observation[]): Te
   const near = entries.filter((isNear) => isNear).length;
   if (near >= nearShareMin * entries.length) return null;
   return {
-    en: `The result is not the one that the task asks for, so the guarantee earns no points. \
-Entries that are right or nearly right: ${near} of ${entries.length}.`,
+    en:
+      "The result is not what the task asks for, so the guarantee earns no points. Correct or nearly correct entries: " +
+      `${near} of ${entries.length}.`,
     zh: `这不是题目要求的结果，所以这项保证不得分：${entries.length} 项里只有 ${near} 项正确或接近正确。`,
   };
 }

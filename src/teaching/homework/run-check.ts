@@ -141,8 +141,8 @@ export async function runSolution(
     const report = await createChecker(homework)(input);
     if (isUnfinished(report))
       throw (await import("../topology-check/index.ts")).unfinishedError({
-        en: `the lab's own solution took too long on ${input}`,
-        zh: `实验自己的答案在 ${input} 上用时太长`,
+        en: `the lab's reference solution took too long on ${input}`,
+        zh: `实验的参考答案在 ${input} 上运行时间过长`,
       });
     if ("kind" in report) throw solutionError(homework, input, report.sentence);
     const key = report.compared[0]?.key;
@@ -159,19 +159,22 @@ export async function runSolution(
 export const solutionError = defineError({
   code: "SL-GRADE-SOLUTION",
   meaning: {
-    en: "The lab's own solution fails, so storm-lab does not know the right result.",
-    zh: "实验自己的答案没有通过，所以无法得知正确结果。",
+    en: "The lab's reference solution failed, so storm-lab cannot determine the expected result.",
+    zh: "实验的参考答案未通过，因此无法确定预期结果。",
   },
   hint: {
-    en: "`storm-lab lab verify DIR` shows what is wrong with it.",
-    zh: "storm-lab lab verify DIR 会显示问题所在。",
+    en: "Run `storm-lab lab verify DIR` to see what is wrong.",
+    zh: "运行 `storm-lab lab verify DIR` 查看问题所在。",
   },
   exitCode: exitCodes.labNotMet,
   describe: ({ folder }: Homework, input: string, why: Text) => ({
-    what: { en: `the lab's own solution fails on ${input}`, zh: `实验自己的答案在 ${input} 上没有通过` },
+    what: { en: `the lab's reference solution failed on ${input}`, zh: `实验的参考答案在 ${input} 上未通过` },
     why,
     hint: suggest(
-      { en: "correct the solution, the input or lab.yaml; then: {0}", zh: "改正答案、输入或 lab.yaml，然后运行：{0}" },
+      {
+        en: "fix the solution, the input or lab.yaml, then run `{0}`",
+        zh: "请修复参考答案、输入或 lab.yaml，然后运行 `{0}`",
+      },
       `storm-lab lab verify ${quoteTypedArg(folder)}`,
     ),
   }),
@@ -183,7 +186,7 @@ function describeMissingProgram({ topology, mainClass }: Homework): Text {
     ...(mainClass === null ? [] : [sources, jar]),
   ];
   return {
-    en: `The topology is missing. The lab takes ${list("Java sources", "one jar").join(" or ")}.`,
+    en: `No topology was found. The lab accepts ${list("Java sources", "one jar").join(" or ")}.`,
     zh: `没有找到 topology。这个实验接受：${list("Java 源文件", "一个 jar").join("，或 ")}。`,
   };
 }

@@ -20,8 +20,9 @@ For totals, set key in lab.yaml to the number of key fields. Otherwise, state th
     };
   if (key === written.key) return null;
   return {
-    en: `The tuples that reach "${result}" are running totals and depend on timing, so only the last one for each key is compared. \
-Confirm this with "key: ${key}" in lab.yaml, or write "key: none" to compare every tuple.`,
+    en:
+      `The tuples that reach "${result}" are running totals and depend on timing, so only the last one for each key is ` +
+      `compared. Confirm this with "key: ${key}" in lab.yaml, or set "key: none" to compare every tuple.`,
     zh: `到达 "${result}" 的 tuple 是累计值，取决于时间，所以每个 key 只比较最后一个。\
 请在 lab.yaml 里写上 "key: ${key}" 来确认；要比较每个 tuple，就写 "key: none"。`,
   };

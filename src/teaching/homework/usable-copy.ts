@@ -85,14 +85,15 @@ function findMissingModule(error: unknown): string | null {
 
 function moduleNotCopiedError(path: string): StormLabError {
   return definitionError(path, {
-    en: "the lab imports this file, but students would not get it; move it into checks/, and update the import",
+    en: "the lab imports this file, but students would not receive it; move it into checks/ and update the import",
     zh: "实验导入了这个文件，但学生拿不到它；请把它移到 checks/ 里，并修改 import",
   });
 }
 
 function fileNotCopiedError(path: string): StormLabError {
   return definitionError(path, {
-    en: "students would not get it: their copy omits hidden/, expected/, links, empty folders, and names that begin with a dot",
-    zh: "学生拿不到它：学生版不包含 hidden/、expected/、链接、空文件夹和名字以点开头的文件",
+    en: `students would not receive it, because their copy omits hidden/, expected/, links, empty folders and names that \
+start with a dot`,
+    zh: "学生不会收到该文件：学生版不包含 hidden/、expected/、链接、空文件夹和以点开头的文件",
   });
 }

@@ -77,7 +77,7 @@ class ZabScenario {
     const findWinner = () => ensemble.hosts.find((host) => ensemble.getElectionStatus(host)?.state === "LEADING");
     await world.until(() => findWinner() !== undefined, { what: "a new leader is elected" });
     this.#transcript.add(t("elected", { leader: must(findWinner(), "winner") }));
-    await world.until(() => ensemble.serving.size === 2, { what: "two servers serve" });
+    await world.until(() => ensemble.serving.size === 2, { what: "two servers are serving clients" });
     await world.run({ forMs: settleMs });
 
     this.#transcript.add(t("returns", { server: former }));

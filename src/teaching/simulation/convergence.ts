@@ -9,10 +9,10 @@ import type { Student } from "./student.ts";
 export function findDivergence(cluster: SimulatedCluster, observer: Observer, student: Student): string | null {
   const { tracker } = observer;
   const serving = cluster.zooKeeper.serving.size;
-  if (serving < cluster.zooKeeper.hosts.length) return `${serving} ZooKeeper servers serve`;
+  if (serving < cluster.zooKeeper.hosts.length) return `${serving} ZooKeeper servers are serving clients`;
   if (cluster.leaders.length !== 1) return `${cluster.leaders.length} nimbuses lead`;
   const away = cluster.supervisorHosts.length - tracker.supervisors.size;
-  if (away !== 0) return `${away} supervisors are not in ZooKeeper`;
+  if (away !== 0) return `${away} supervisors are not registered in ZooKeeper`;
   for (const [id, { status }] of tracker.topologies)
     if (status === "KILLED" || status === "REBALANCING") return `${id} is ${status}`;
   return (
@@ -43,7 +43,7 @@ function findUnassigned({ tracker }: Observer): string | null {
   for (const [id, base] of tracker.topologies) {
     const assignment = tracker.assignments.get(id);
     const slots = assignment === undefined ? 0 : listSlots(assignment).size;
-    if (slots !== base.num_workers) return `${id} has ${slots} slots and wants ${base.num_workers}`;
+    if (slots !== base.num_workers) return `${id} has ${slots} slots but requested ${base.num_workers}`;
     const executors = [...(base.component_executors ?? [])].reduce((sum, [, count]) => sum + count, 0);
     const placed = assignment?.executor_node_port.length ?? 0;
     if (placed < executors) return `${id} has ${placed} of its executors placed`;
@@ -60,8 +60,8 @@ function findWorkerMismatch(cluster: SimulatedCluster, { tracker, acked }: Obser
       expected.add(`${id} on ${tracker.getHost(slot.slice(0, at))}${slot.slice(at)}`);
     }
   const running = new Set(cluster.workers.map(({ topologyId, host, port }) => `${topologyId} on ${host}:${port}`));
-  for (const each of expected) if (!running.has(each)) return `no worker runs ${each}`;
-  for (const each of running) if (!expected.has(each)) return `a worker runs ${each} and is not assigned`;
+  for (const each of expected) if (!running.has(each)) return `no worker is running ${each}`;
+  for (const each of running) if (!expected.has(each)) return `a worker is running ${each} without an assignment`;
   for (const id of tracker.topologies.keys()) if (!acked.has(id)) return `no sentence of ${id} was acked`;
   return null;
 }

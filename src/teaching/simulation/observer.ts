@@ -120,7 +120,7 @@ export class Observer {
     const { world, zooKeeper } = this.#cluster;
     if (leaders.length < 2) this.#oneLeadsMs = world.nowMs;
     else if (world.nowMs - this.#oneLeadsMs > zooKeeper.followerTimeoutMs + pollIntervalMs)
-      this.reportViolation(`${leaders.join(" and ")} lead at once`, "one-writer");
+      this.reportViolation(`${leaders.join(" and ")} are leaders at the same time`, "one-writer");
   }
 
   #checkWorkers(): void {
@@ -130,14 +130,17 @@ export class Observer {
       const slot = `${host}:${port}`;
       const other = owners.get(slot);
       if (other !== undefined)
-        this.reportViolation(`two workers run on ${slot}, of ${other} and of ${topologyId}`, "one-owner-per-slot");
+        this.reportViolation(
+          `two workers are running on ${slot}, for ${other} and ${topologyId}`,
+          "one-owner-per-slot",
+        );
       owners.set(slot, topologyId);
       const removedMs = this.#removedMs.get(topologyId);
       if (removedMs === undefined) continue;
       const sinceMs = world.nowMs - Math.max(removedMs, this.#injector.getLastFaultMs(host));
       if (sinceMs > timing.goneMsMax)
         this.reportViolation(
-          `a worker on ${slot} runs ${topologyId}, which was killed ${Math.round(sinceMs / 1000)} s ago`,
+          `a worker on ${slot} is running ${topologyId}, which was killed ${Math.round(sinceMs / 1000)} s ago`,
           "killed-stays-killed",
         );
     }

@@ -114,10 +114,10 @@ export class Simulation {
       world.at(world.nowMs + index * startGapMs, () => this.cluster.start(host));
     const { tracker } = this.observer;
     const isUp = () => this.cluster.leaders.length === 1 && tracker.supervisors.size === nodes;
-    await this.#runUntil(isUp, "a nimbus leads and every supervisor is in ZooKeeper", upMsMax);
+    await this.#runUntil(isUp, "a nimbus is the leader and every supervisor is registered in ZooKeeper", upMsMax);
     this.observer.markSettled();
     await this.#finish(this.#student.begin(), "every topology is submitted", upMsMax);
-    await this.#runUntil(() => this.#findDivergence() === null, "every topology runs", upMsMax);
+    await this.#runUntil(() => this.#findDivergence() === null, "every topology is running", upMsMax);
   }
 
   /** Runs the fault phase, and returns the virtual time at which it ended. */
@@ -188,7 +188,7 @@ export class Simulation {
     }
     this.#convergedMs = rightMs - ceasedMs;
     this.#report("cluster", { event: "healed", tookMs: Math.round(this.#convergedMs) });
-    for (const path of this.#left) this.observer.reportViolation(`after ${within} this is left: ${path}`);
+    for (const path of this.#left) this.observer.reportViolation(`${path} still exists after ${within}`);
     if (this.#left.length === 0 && removed.size > 0)
       this.#report("nimbus", { event: "cleaned-up", topologies: removed.size });
   }

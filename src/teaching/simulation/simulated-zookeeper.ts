@@ -70,7 +70,7 @@ export class SimulatedZooKeeper {
   }
 
   waitUntilHealthy(): Promise<void> {
-    return this.world.until(() => this.isHealthy, { what: "every ZooKeeper server serves" });
+    return this.world.until(() => this.isHealthy, { what: "every ZooKeeper server is serving clients" });
   }
 
   start(host: string): void {

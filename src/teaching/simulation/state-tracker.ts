@@ -132,7 +132,7 @@ export class StateTracker {
     const getSequence = (node: string) => Number(/(\d{10})$/.exec(node)?.[1] ?? Number.POSITIVE_INFINITY);
     const [first] = [...this.#line].sort(([a], [b]) => getSequence(a) - getSequence(b));
     if (first !== undefined && first[1] === session) this.leaders.add(session);
-    else this.#listener.onViolation(`${path} was written by a nimbus that does not lead`, "one-writer");
+    else this.#listener.onViolation(`${path} was written by a nimbus that is not the leader`, "one-writer");
   }
 
   #updateSupervisor(id: string, data: Buffer | null): void {
@@ -164,7 +164,7 @@ export class StateTracker {
       for (const slot of listSlots(assignment)) {
         const other = owners.get(slot);
         if (other !== undefined)
-          this.#listener.onViolation(`${slot} is given to ${other} and to ${id}`, "one-owner-per-slot");
+          this.#listener.onViolation(`${slot} is assigned to both ${other} and ${id}`, "one-owner-per-slot");
         owners.set(slot, id);
       }
     }

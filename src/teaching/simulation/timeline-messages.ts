@@ -25,10 +25,10 @@ export function describeVerdict({ passed, checks, faults, nodes, seed, virtualMs
     zh: `${nodes} 个节点，虚拟时间 ${time.zh}，${count} 个故障（种子 ${seed}）`,
   };
   const held = checks.filter(({ holds }) => holds).length;
-  if (passed) return { en: `All ${held} promises held: ${run.en}`, zh: `${held} 条保证全部守住：${run.zh}` };
+  if (passed) return { en: `All ${held} invariants held: ${run.en}`, zh: `${held} 条不变式全部成立：${run.zh}` };
   return {
-    en: `${held} of ${checks.length} promises held: ${run.en}`,
-    zh: `${checks.length} 条保证守住了 ${held} 条：${run.zh}`,
+    en: `${held} of ${checks.length} invariants held: ${run.en}`,
+    zh: `${checks.length} 条不变式中有 ${held} 条成立：${run.zh}`,
   };
 }
 
@@ -50,47 +50,53 @@ const eventMessages: { readonly [E in EventBody["event"]]: (event: Variant<Event
     en: `${zooKeepers} ZooKeeper servers, ${nimbuses} nimbuses, ${pluralize(nodes, "supervisor")}; seed ${seed}`,
     zh: `${zooKeepers} 个 ZooKeeper 服务器，${nimbuses} 个 nimbus，${nodes} 个 supervisor；种子 ${seed}`,
   }),
-  "ensemble-leader": () => ({ en: "leads the ZooKeeper ensemble", zh: "成为 ZooKeeper 集群的 leader" }),
+  "ensemble-leader": () => ({ en: "becomes the ZooKeeper leader", zh: "成为 ZooKeeper 集群的 leader" }),
   "nimbus-leader": () => ({
-    en: "gained leadership: it is the nimbus that places topologies now",
+    en: "gains leadership and now schedules topologies",
     zh: "成为 leader：现在由这个 nimbus 调度 topology",
   }),
   "supervisors-joined": ({ count }) => ({
     en: `${pluralize(count, "supervisor")} registered in ZooKeeper`,
     zh: `${count} 个 supervisor 已在 ZooKeeper 注册`,
   }),
-  "supervisor-joined": () => ({ en: "supervisor is back in ZooKeeper", zh: "supervisor 又出现在 ZooKeeper 里" }),
+  "supervisor-joined": () => ({
+    en: "supervisor registers in ZooKeeper again",
+    zh: "supervisor 重新在 ZooKeeper 注册",
+  }),
   "supervisor-lost": () => ({
-    en: "supervisor is gone from ZooKeeper: its session ended",
-    zh: "supervisor 从 ZooKeeper 里消失：会话结束了",
+    en: "supervisor disappears from ZooKeeper: its session expired",
+    zh: "supervisor 已从 ZooKeeper 中消失：会话已过期",
   }),
   submit: ({ name, workers }) => ({
     en: `storm-lab submit: ${name}, ${pluralize(workers, "worker")}`,
     zh: `storm-lab submit：${name}，${workers} 个 worker`,
   }),
   "no-free-slots": () => ({
-    en: "submits nothing: another topology would not get all its slots",
-    zh: "没有提交：剩下的 slot 不够再运行一个 topology",
+    en: "skips a submit: not enough free slots for another topology",
+    zh: "未提交：剩余 slot 不足以再运行一个 topology",
   }),
   kill: ({ name, waitSecs }) => verbatim(`storm-lab kill ${name} -w ${waitSecs}`),
   rebalance: ({ name, workers }) => verbatim(`storm-lab rebalance ${name} -n ${workers}`),
-  "request-retried": ({ why }) => ({ en: `no response yet, retrying: ${why}`, zh: `还没有应答，再问一次：${why}` }),
+  "request-retried": ({ why }) => ({ en: `no response yet, retrying: ${why}`, zh: `尚无响应，正在重试：${why}` }),
   "topology-created": ({ id }) => ({ en: `activates ${id}`, zh: `激活 ${id}` }),
   "topology-status": ({ id, status }) => ({ en: `${id} is ${status}`, zh: `${id} 的状态是 ${status}` }),
-  "topology-removed": ({ id }) => ({ en: `killed ${id}: its slots are free again`, zh: `已结束 ${id}：收回它的 slot` }),
+  "topology-removed": ({ id }) => ({
+    en: `killed ${id}: its slots are free again`,
+    zh: `已终止 ${id}，其 slot 已释放`,
+  }),
   assigned: ({ id, slots }) => ({
     en: `assigns ${id} to ${describeSlots(slots).en}`,
     zh: `把 ${id} 分配到 ${describeSlots(slots).zh}`,
   }),
   reassigned: ({ id, addedSlots, removedSlots, workers }) => ({
-    en: `reassigns ${id}: ${describeMove(addedSlots, removedSlots).en}; ${pluralize(workers, "worker")} now`,
+    en: `reassigns ${id}: ${describeMove(addedSlots, removedSlots).en}; now ${pluralize(workers, "worker")}`,
     zh: `重新分配 ${id}：${describeMove(addedSlots, removedSlots).zh}；现在有 ${workers} 个 worker`,
   }),
   "workers-started": ({ id, slots }) => describeWorkers(id, slots, { en: "start", zh: "启动" }),
-  "workers-ended": ({ id, slots }) => describeWorkers(id, slots, { en: "end", zh: "结束" }),
+  "workers-ended": ({ id, slots }) => describeWorkers(id, slots, { en: "exit", zh: "退出" }),
   "tuples-flow": ({ id }) => ({
-    en: `a sentence of ${id} was acked: tuples flow`,
-    zh: `${id} 有一个句子被 ack：tuple 在流动`,
+    en: `tuples are flowing: a sentence was acked in ${id}`,
+    zh: `tuple 正在流动：${id} 中有句子被 ack`,
   }),
   fault: describeFault,
   "fault-ended": ({ fault, victim }) => {
@@ -98,23 +104,23 @@ const eventMessages: { readonly [E in EventBody["event"]]: (event: Variant<Event
     return { en: `  ${en}`, zh: `  ${zh}` };
   },
   "faults-stopped": () => ({
-    en: "the faults end: all machines are on, connected, and have the right time",
+    en: "all faults are cleared: every machine is on and connected, with the correct time",
     zh: "故障已全部解除：所有机器都已开机、联网，时间准确",
   }),
   healed: ({ tookMs }) => ({
-    en: `the cluster works again ${describeSeconds(tookMs).en} after the last fault, and keeps working`,
-    zh: `最后一个故障之后 ${describeSeconds(tookMs).zh}，一切恢复正常，并保持下去`,
+    en: `the cluster recovers ${describeSeconds(tookMs).en} after the last fault and stays healthy`,
+    zh: `最后一个故障之后 ${describeSeconds(tookMs).zh}，集群恢复正常并保持稳定`,
   }),
   "cleaned-up": ({ topologies }) => ({
-    en: `ZooKeeper has no data of ${pluralize(topologies, "killed topology", "killed topologies")} any more`,
-    zh: `${topologies} 个已结束的 topology 在 ZooKeeper 里没有留下任何东西`,
+    en: `the data of ${pluralize(topologies, "killed topology", "killed topologies")} has been removed from ZooKeeper`,
+    zh: `${topologies} 个已终止的 topology 的数据已从 ZooKeeper 中清除`,
   }),
-  violation: ({ what }) => ({ en: `WRONG: ${what}`, zh: `错误：${what}` }),
+  violation: ({ what }) => ({ en: `VIOLATION: ${what}`, zh: `错误：${what}` }),
 };
 
 const checkMessages: { readonly [C in Check["check"]]: (check: Variant<Check, "check", C>) => Text } = {
   converged: ({ tookMs, withinMs }) => ({
-    en: `the cluster works again within ${describeSeconds(withinMs).en} after the last fault (it took ${describeSeconds(tookMs).en})`,
+    en: `the cluster recovers within ${describeSeconds(withinMs).en} of the last fault (it took ${describeSeconds(tookMs).en})`,
     zh: `最后一个故障之后 ${describeSeconds(withinMs).zh}内集群恢复正常（用了 ${describeSeconds(tookMs).zh}）`,
   }),
   "one-owner-per-slot": ({ assignments }) => ({
@@ -122,24 +128,24 @@ const checkMessages: { readonly [C in Check["check"]]: (check: Variant<Check, "c
     zh: `每个 slot 只属于一个 topology，${assignments} 次分配都是如此`,
   }),
   "killed-stays-killed": ({ topologies }) => ({
-    en: `no worker runs a topology that was killed (${pluralize(topologies, "topology was", "topologies were")} killed)`,
-    zh: `没有 worker 还在运行已结束的 topology（结束了 ${topologies} 个）`,
+    en: `no worker is running a killed topology (${pluralize(topologies, "topology was", "topologies were")} killed)`,
+    zh: `没有 worker 仍在运行已终止的 topology（共终止 ${topologies} 个）`,
   }),
   "nothing-left": () => ({
-    en: "ZooKeeper has no data of killed topologies",
-    zh: "已结束的 topology 在 ZooKeeper 里没有留下任何东西",
+    en: "ZooKeeper holds no data for killed topologies",
+    zh: "ZooKeeper 中没有已终止 topology 的残留数据",
   }),
   "one-writer": ({ writes, leaders, transactions }) => ({
-    en: `only the nimbus that leads writes: ${writes} writes under ${pluralize(leaders, "leadership")}, of ${transactions} transactions`,
+    en: `only the leader nimbus writes: ${writes} writes in ${pluralize(leaders, "leader term")}, out of ${transactions} transactions`,
     zh: `只有当选 leader 的 nimbus 写入：${leaders} 任 leader 写了 ${writes} 次，共 ${transactions} 个事务`,
   }),
   "responses-match-state": ({ answers }) => ({
-    en: `nimbus gave only true answers: ${pluralize(answers, "answer")}`,
-    zh: `nimbus 的回答都属实：共 ${answers} 个`,
+    en: `every nimbus response matched the cluster state (${pluralize(answers, "response")})`,
+    zh: `nimbus 的响应均与集群状态一致（共 ${answers} 个）`,
   }),
   tuples: ({ acked }) => ({
-    en: `tuples flow again in every topology (${acked} sentences were acked in all)`,
-    zh: `每个 topology 的 tuple 又在流动（共有 ${acked} 个句子被 ack）`,
+    en: `tuples are flowing again in every topology (${acked} sentences acked in total)`,
+    zh: `所有 topology 的 tuple 均已恢复流动（共 ${acked} 个句子被 ack）`,
   }),
 };
 
@@ -163,18 +169,18 @@ const faultMessages: Readonly<Record<FaultKind, (victim: Victim) => Text>> = {
   }),
   partition: () => ({ en: "is cut off from the network", zh: "与网络断开" }),
   "session-expiry": (victim) => ({
-    en: `${victimLabels[victim].en} is cut off from ZooKeeper until its session ends`,
-    zh: `${victimLabels[victim].zh}连不上 ZooKeeper，直到会话过期`,
+    en: `${victimLabels[victim].en} is cut off from ZooKeeper until its session expires`,
+    zh: `${victimLabels[victim].zh}与 ZooKeeper 断开，直到会话过期`,
   }),
-  "clock-skew": () => ({ en: "clock is wrong", zh: "时钟不准" }),
+  "clock-skew": () => ({ en: "clock is off", zh: "时钟不准" }),
 };
 
 const recoveryMessages: Readonly<Record<FaultKind, (victim: Victim) => Text>> = {
-  crash: (victim) => ({ en: `${victimLabels[victim].en} is started again`, zh: `${victimLabels[victim].zh}重新启动` }),
+  crash: (victim) => ({ en: `${victimLabels[victim].en} is restarted`, zh: `${victimLabels[victim].zh}重新启动` }),
   pause: (victim) => ({ en: `${victimLabels[victim].en} resumes`, zh: `${victimLabels[victim].zh}继续运行` }),
-  partition: () => ({ en: "reaches the network again", zh: "重新连上网络" }),
-  "session-expiry": () => ({ en: "reaches ZooKeeper again", zh: "重新连上 ZooKeeper" }),
-  "clock-skew": () => ({ en: "clock is right again", zh: "时钟恢复准确" }),
+  partition: () => ({ en: "reconnects to the network", zh: "重新连上网络" }),
+  "session-expiry": () => ({ en: "reconnects to ZooKeeper", zh: "重新连上 ZooKeeper" }),
+  "clock-skew": () => ({ en: "clock is correct again", zh: "时钟恢复准确" }),
 };
 
 function describeFault({ fault, victim, forMs, skewMs, port, peer }: Variant<EventBody, "event", "fault">): Text {
@@ -202,7 +208,7 @@ function describeWorkers(id: string, slots: readonly SlotAddress[], verb: Text):
     };
   const where = describeSlots(slots);
   return {
-    en: `${slots.length} workers ${verb.en} of ${id}: ${where.en}`,
+    en: `${slots.length} workers of ${id} ${verb.en}: ${where.en}`,
     zh: `${id} 的 ${slots.length} 个 worker ${verb.zh}：${where.zh}`,
   };
 }
@@ -211,9 +217,9 @@ function describeMove(addedSlots: readonly SlotAddress[], removedSlots: readonly
   const from = describeSlots(removedSlots);
   const to = describeSlots(addedSlots);
   if (addedSlots.length === 0 && removedSlots.length === 0)
-    return { en: "the same slots, other executors", zh: "slot 不变，executor 换了" };
-  if (addedSlots.length === 0) return { en: `without ${from.en}`, zh: `去掉 ${from.zh}` };
-  if (removedSlots.length === 0) return { en: `also on ${to.en}`, zh: `增加 ${to.zh}` };
+    return { en: "same slots, different executors", zh: "slot 不变，executor 有调整" };
+  if (addedSlots.length === 0) return { en: `removed ${from.en}`, zh: `去掉 ${from.zh}` };
+  if (removedSlots.length === 0) return { en: `added ${to.en}`, zh: `增加 ${to.zh}` };
   return { en: `from ${from.en} to ${to.en}`, zh: `从 ${from.zh} 换到 ${to.zh}` };
 }
 

@@ -10,10 +10,10 @@ import { reasons } from "./reasons.ts";
 import type { Cause, CheckReport, Finding, Guarantee, PropertyName, PropertyResult, Verdict } from "./report.ts";
 
 export const propertyTitles: Readonly<Record<PropertyName, Text>> = {
-  "same-in-parallel": { en: "the same outcome in parallel", zh: "并行运行时结果相同" },
+  "same-in-parallel": { en: "same result in parallel", zh: "并行运行时结果相同" },
   "acked-or-failed": { en: "every tuple is acked or failed", zh: "每个 tuple 都被 ack 或 fail" },
   "nothing-lost": { en: "nothing is lost (at least once)", zh: "没有丢失（至少一次）" },
-  "nothing-twice": { en: "nothing counts twice (exactly once)", zh: "没有重复计算（恰好一次）" },
+  "nothing-twice": { en: "nothing is counted twice (exactly once)", zh: "没有重复计算（恰好一次）" },
 };
 
 /** The properties that each guarantee needs, the strongest guarantee first. */

@@ -22,7 +22,7 @@ export function parseConnectString(text: string): readonly Host[] {
     .split(",")
     .map((part) => part.trim())
     .filter((part) => part !== "");
-  if (parts.length === 0) throw connectStringError(text, { en: "it names no server", zh: "它没有写任何服务器" });
+  if (parts.length === 0) throw connectStringError(text, { en: "no server is specified", zh: "未指定任何服务器" });
   return parts.map((part) => parseHost(part, text));
 }
 
@@ -74,9 +74,13 @@ const backOffMaxMs = 1000;
 function parseHost(part: string, text: string): Host {
   const matched = /^(?:\[([0-9a-fA-F:.%]+)\]|([^:[\]\s]+))(?::(\d{1,5}))?$/.exec(part);
   if (matched === null)
-    throw connectStringError(text, { en: `"${part}" is not host:port`, zh: `“${part}”不是 host:port` });
+    throw connectStringError(text, {
+      en: `"${part}" is not in host:port format`,
+      zh: `“${part}”不符合 host:port 格式`,
+    });
   const port = matched[3] === undefined ? defaultClientPort : Number(matched[3]);
-  if (port < 1 || port > 65535) throw connectStringError(text, { en: `${port} is not a port`, zh: `${port} 不是端口` });
+  if (port < 1 || port > 65535)
+    throw connectStringError(text, { en: `${port} is not a valid port`, zh: `${port} 不是有效的端口号` });
   return { host: matched[1] ?? matched[2] ?? "", port };
 }
 
@@ -91,7 +95,7 @@ function connectStringError(text: string, why: Text): Error {
   return zkConnectStringError({
     what: {
       en: `"${text}" is not a valid ZooKeeper address: ${why.en}`,
-      zh: `“${text}”没有说明 ZooKeeper 在哪里：${why.zh}`,
+      zh: `“${text}”不是有效的 ZooKeeper 地址：${why.zh}`,
     },
   });
 }

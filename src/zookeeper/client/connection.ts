@@ -135,7 +135,7 @@ export class Connection {
       });
       if (!isValid) throw new Error(`it ${this.#frames.fault}`);
     } catch (error) {
-      this.#close(`${formatHost(this.#options.host)} does not speak ZooKeeper: ${getErrorMessage(error)}`);
+      this.#close(`${formatHost(this.#options.host)} is not a ZooKeeper server: ${getErrorMessage(error)}`);
     }
   }
 
@@ -162,7 +162,7 @@ export class Connection {
     }
     const waiting = this.#waiting[this.#waitingFrom];
     if (waiting === undefined || waiting.xid !== header.xid) {
-      this.#close(`reply to xid ${header.xid} where ${waiting?.xid ?? "none"} is due`);
+      this.#close(`received a reply to xid ${header.xid}, expected ${waiting?.xid ?? "none"}`);
       return;
     }
     const outcome: Outcome<ClientRequest> =
@@ -192,7 +192,7 @@ export class Connection {
   #checkSilence(timeoutMs: number): void {
     const nowMs = this.#runtime.clock.monotonicMs();
     if (this.outstandingCount > 0 && nowMs - this.#getSilentSinceMs() >= (timeoutMs * 2) / 3) {
-      this.#close(`nothing heard for ${Math.round(nowMs - this.#lastReceivedMs)} ms`);
+      this.#close(`no data received for ${Math.round(nowMs - this.#lastReceivedMs)} ms`);
       return;
     }
     if (nowMs - this.#sentAtMs >= timeoutMs / 6) this.send({ op: "ping" });

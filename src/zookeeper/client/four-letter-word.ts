@@ -22,8 +22,8 @@ export async function sendFourLetterWord(
   const unreachableError = (why: Text, cause?: unknown) =>
     zkUnreachableError({
       what: {
-        en: `ZooKeeper at ${formatHost(host)} did not answer "${word}": ${why.en}`,
-        zh: `${formatHost(host)} 上的 ZooKeeper 没有回答“${word}”：${why.zh}`,
+        en: `ZooKeeper at ${formatHost(host)} did not respond to "${word}": ${why.en}`,
+        zh: `${formatHost(host)} 上的 ZooKeeper 未响应“${word}”：${why.zh}`,
       },
       cause,
     });
@@ -43,14 +43,14 @@ export async function sendFourLetterWord(
       else resolve(answer);
     };
     const deadline: Timer = runtime.timers.after(deadlineMs, () =>
-      end({ en: `no complete response within ${deadlineMs} ms`, zh: `${deadlineMs} ms 内没有结束` }),
+      end({ en: `no complete response within ${deadlineMs} ms`, zh: `${deadlineMs} ms 内未收到完整的响应` }),
     );
     socket.handle({
       data(part) {
         chunks.push(part);
         bytes += part.length;
         if (bytes > responseBytesMax)
-          end({ en: `more than ${responseBytesMax} bytes`, zh: `超过了 ${responseBytesMax} 字节` });
+          end({ en: `the response exceeds ${responseBytesMax} bytes`, zh: `响应超过 ${responseBytesMax} 字节` });
       },
       close: (error) => end(error !== undefined && bytes === 0 ? verbatim(error.code) : null, error),
     });

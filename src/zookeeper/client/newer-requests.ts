@@ -16,7 +16,7 @@ const newerRequests: { readonly [Op in ClientOp]?: NewerRequest } = {
   createContainer: {
     feature: { en: "container nodes", zh: "容器节点" },
     since: "3.5",
-    hint: { en: "create a persistent node instead, without -c", zh: "去掉 -c，改为创建持久节点" },
+    hint: { en: "omit -c to create a persistent node instead", zh: "去掉 -c，改为创建持久节点" },
   },
   createTtl: {
     feature: { en: "TTL nodes", zh: "TTL 节点" },
@@ -29,22 +29,25 @@ const newerRequests: { readonly [Op in ClientOp]?: NewerRequest } = {
   removeWatches: {
     feature: { en: "removing watches", zh: "移除 watch" },
     since: "3.5",
-    hint: { en: "a watch ends when it fires, or with its session", zh: "watch 触发之后，或会话结束时，会自动消失" },
+    hint: {
+      en: "a watch is removed when it fires or when its session ends",
+      zh: "watch 触发之后，或会话结束时，会自动消失",
+    },
   },
   addWatch: {
     feature: { en: "persistent watches", zh: "持久 watch" },
     since: "3.6",
-    hint: { en: "set a one-time watch with get -w or ls -w", zh: "用 get -w 或 ls -w 设置一次性的 watch" },
+    hint: { en: "set a one-time watch with `get -w` or `ls -w`", zh: "请用 `get -w` 或 `ls -w` 设置一次性 watch" },
   },
   getAllChildrenNumber: {
     feature: { en: "getAllChildrenNumber", zh: "getAllChildrenNumber" },
     since: "3.6",
-    hint: { en: "list the nodes with ls -R", zh: "用 ls -R 列出这些节点" },
+    hint: { en: "list the nodes with `ls -R`", zh: "请用 `ls -R` 列出这些节点" },
   },
   getEphemerals: {
     feature: { en: "getEphemerals", zh: "getEphemerals" },
     since: "3.6",
-    hint: { en: "stat shows a node's ephemeralOwner", zh: "用 stat 查看节点的 ephemeralOwner" },
+    hint: { en: "use `stat` to see a node's ephemeralOwner", zh: "请用 `stat` 查看节点的 ephemeralOwner" },
   },
   multiRead: { feature: { en: "multiRead", zh: "multiRead" }, since: "3.6" },
   whoAmI: { feature: { en: "whoami", zh: "whoami" }, since: "3.7" },
@@ -62,8 +65,8 @@ export function newerRequestError(op: ClientOp): StormLabError | null {
       zh: `这台 ZooKeeper 服务器不支持 ${feature.zh}`,
     },
     why: {
-      en: `the feature was added in ZooKeeper ${since}${isOptional ? ", and is off by default" : ""}`,
-      zh: `ZooKeeper ${since} 才加入这个功能${isOptional ? "，而且默认是关闭的" : ""}`,
+      en: `the feature was added in ZooKeeper ${since}${isOptional ? " and is disabled by default" : ""}`,
+      zh: `该功能从 ZooKeeper ${since} 起才提供${isOptional ? "，且默认关闭" : ""}`,
     },
     hint: hint ?? { en: `use ZooKeeper ${since} or later`, zh: `换用 ZooKeeper ${since} 或更新的版本` },
   });

@@ -126,7 +126,7 @@ function multi(
     if (part.op === "setData") transaction.setData(part.path, toBuffer(part.data), part.version);
     else if (part.op === "delete") transaction.remove(part.path, part.version);
     else if (part.op === "check") transaction.check(part.path, part.version);
-    else throw new Error(`${part.op} is not of protocol 3.4`);
+    else throw new Error(`${part.op} is not part of protocol 3.4`);
     // Set the version directly, because the package would replace version 0 with "any version".
     const last = transaction.ops.at(-1);
     if (last !== undefined) last.version = part.version;

@@ -79,9 +79,9 @@ function formatLimits({ count, bytes, byteHardLimit, countHardLimit }: QuotaTrac
 
 function systemNodeError(path: string): StormLabError {
   return zkBadArgumentsError({
-    what: { en: `${path} cannot have a quota`, zh: `${path} 不能设置配额` },
-    why: { en: "/ and /zookeeper belong to ZooKeeper itself", zh: "/ 和 /zookeeper 属于 ZooKeeper 自己" },
-    hint: { en: "name a node of your own", zh: "请指定你自己的节点" },
+    what: { en: `cannot set a quota on ${path}`, zh: `无法为 ${path} 设置配额` },
+    why: { en: "/ and /zookeeper are reserved by ZooKeeper", zh: "/ 和 /zookeeper 由 ZooKeeper 保留" },
+    hint: { en: "specify one of your own nodes", zh: "请指定你自己的节点" },
   });
 }
 
@@ -94,7 +94,7 @@ function nestedQuotaError(path: string, other: string): StormLabError {
     },
     why: { en: "quotas cannot be nested", zh: "配额不能嵌套" },
     hint: suggest(
-      { en: "{0}   removes the other quota", zh: "{0}   删除已有的配额" },
+      { en: "run `{0}` to remove the other quota", zh: "运行 `{0}` 删除已有的配额" },
       `storm-lab zk delquota ${other}`,
     ),
   });

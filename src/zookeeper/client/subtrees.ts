@@ -70,19 +70,22 @@ export async function deleteNodes(
 
 export function noNodeError(path: string): StormLabError {
   return zkNoNodeError({
-    what: { en: `there is no node ${path}`, zh: `节点 ${path} 不存在` },
-    why: { en: "nobody has created it, or it was deleted", zh: "没有人创建过它，或者它已被删除" },
-    hint: suggest({ en: "{0}   lists all nodes", zh: "{0}   列出所有节点" }, "storm-lab zk ls / -R"),
+    what: { en: `node ${path} does not exist`, zh: `节点 ${path} 不存在` },
+    why: { en: "it was never created, or it was deleted", zh: "该节点从未创建，或已被删除" },
+    hint: suggest({ en: "run `{0}` to list all nodes", zh: "运行 `{0}` 列出所有节点" }, "storm-lab zk ls / -R"),
     details: { path },
   });
 }
 
 function undeletableError(path: string): StormLabError {
   return zkBadArgumentsError({
-    what: { en: `${path} cannot be deleted`, zh: `${path} 不能删除` },
-    why: { en: "/ and /zookeeper belong to ZooKeeper itself", zh: "/ 和 /zookeeper 属于 ZooKeeper 自己" },
+    what: { en: `cannot delete ${path}`, zh: `无法删除 ${path}` },
+    why: { en: "/ and /zookeeper are reserved by ZooKeeper", zh: "/ 和 /zookeeper 由 ZooKeeper 保留" },
     hint: suggest(
-      { en: "{0}   lists the nodes; name one of yours", zh: "{0}   列出节点；请指定你自己的节点" },
+      {
+        en: "run `{0}` to list the nodes, then specify one of your own",
+        zh: "运行 `{0}` 列出节点，然后指定你自己创建的节点",
+      },
       "storm-lab zk ls /",
     ),
   });

@@ -80,7 +80,7 @@ class SessionLoop {
   #outstanding = 0;
   #returned: QueuedRequest[] = [];
   #lastZxid = 0;
-  #lastFailure = "no server was tried yet";
+  #lastFailure = "no server has been tried yet";
   #ended: { readonly error: () => Error } | null = null;
   #closing: Promise<void> | null = null;
 
@@ -205,7 +205,7 @@ class SessionLoop {
   }
 
   #onHistoryLost(zxid: number): void {
-    this.#runtime.log.warn("The ZooKeeper servers have less data than before: somebody removed it", {
+    this.#runtime.log.warn("The ZooKeeper servers have less data than before: some of it was removed", {
       seen: this.#lastZxid,
       now: zxid,
     });
@@ -237,7 +237,7 @@ class SessionLoop {
     this.#end("failed", () =>
       zkAuthFailedError({
         what: {
-          en: `ZooKeeper refuses the credentials (${schemes})`,
+          en: `ZooKeeper rejected the credentials (${schemes})`,
           zh: `ZooKeeper 拒绝了凭据（${schemes}）`,
         },
       }),
@@ -290,7 +290,7 @@ class SessionLoop {
       ? zkTooLargeError({
           what: {
             en: `a ${request.op} request of ${bytes} bytes is too large for ZooKeeper`,
-            zh: `${bytes} 字节的 ${request.op} 请求对 ZooKeeper 来说太大了`,
+            zh: `${request.op} 请求的大小为 ${bytes} 字节，超过了 ZooKeeper 的上限`,
           },
         })
       : null;
@@ -324,8 +324,8 @@ class SessionLoop {
     if (this.#ended !== null) return this.#ended.error();
     return zkConnectionLossError({
       what: {
-        en: `the connection to ZooKeeper broke before ${request.op} was answered (session 0x${session.id.toString(16)})`,
-        zh: `${request.op} 还没有得到回答，到 ZooKeeper 的连接就断了（会话 0x${session.id.toString(16)}）`,
+        en: `the connection to ZooKeeper was lost before ${request.op} completed (session 0x${session.id.toString(16)})`,
+        zh: `${request.op} 尚未收到响应，与 ZooKeeper 的连接已断开（会话 0x${session.id.toString(16)}）`,
       },
     });
   }
@@ -369,8 +369,8 @@ class SessionLoop {
   #unreachableError(): Error {
     return zkUnreachableError({
       what: {
-        en: `no ZooKeeper server at ${this.#options.servers} served within ${this.#connectionTimeoutMs} ms (${this.#lastFailure})`,
-        zh: `${this.#options.servers} 上没有 ZooKeeper 服务器在 ${this.#connectionTimeoutMs} ms 内提供服务（${this.#lastFailure}）`,
+        en: `could not connect to ZooKeeper at ${this.#options.servers} within ${this.#connectionTimeoutMs} ms (${this.#lastFailure})`,
+        zh: `未能在 ${this.#connectionTimeoutMs} ms 内连接到 ${this.#options.servers} 上的 ZooKeeper（${this.#lastFailure}）`,
       },
     });
   }
@@ -394,7 +394,7 @@ function abortedError(what: string): Error {
   return zkAbortedError({
     what: {
       en: `a call to ZooKeeper was cancelled: ${what}`,
-      zh: `对 ZooKeeper 的一次调用被取消了：${what}`,
+      zh: `对 ZooKeeper 的调用已取消：${what}`,
     },
   });
 }

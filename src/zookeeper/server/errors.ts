@@ -16,11 +16,9 @@ import { FsError, NetError, toShortageError } from "../../runtime/index.ts";
 function restoreOr(files: Text): Text {
   return {
     en:
-      `nothing was changed: restore ${files.en} from a backup; or, while a majority of its ensemble works without this server, ` +
-      "move its version-2 folders away: the server then copies all data from the others",
-    zh:
-      `没有做任何改动：从备份恢复${files.zh}；或者，如果没有这个服务器时 ensemble 仍有过半在工作，` +
-      "把它的 version-2 文件夹移走：它会从其他服务器复制全部数据",
+      `no changes were made. Restore ${files.en} from a backup or, if the ensemble still has a quorum without this ` +
+      "server, move its version-2 folders elsewhere so that it copies all data from the other servers",
+    zh: `未做任何更改。请从备份恢复${files.zh}；如果除本服务器外仍有过半的服务器正常工作，也可以移走其 version-2 文件夹，让它从其他服务器同步全部数据`,
   };
 }
 
@@ -28,14 +26,14 @@ const zkLogDamagedError = defineError({
   code: "SL-ZK-LOG-DAMAGED",
   meaning: {
     en:
-      "A transaction log is damaged in its middle, or transactions are missing between files. A torn last write is repaired " +
-      "by itself, but this damage is not. Nothing on disk was changed.",
+      "A transaction log is damaged in the middle, or transactions are missing between files. Unlike a torn final " +
+      "write, this cannot be repaired automatically. Nothing on disk was changed.",
     zh: "事务日志的中间损坏了，或两个文件之间缺少事务。只有末尾没写完的记录才能自动修复。磁盘上的数据没有改动。",
   },
   hint: {
     en:
-      "Restore the file from a backup. Or, if a majority of the ensemble works without this server, move its version-2 folders " +
-      "aside: it then copies all data from the others.",
+      "Restore the file from a backup. Alternatively, if the ensemble still has a quorum without this server, move its " +
+      "version-2 folders elsewhere so that it copies all data from the other servers.",
     zh: "从备份恢复这个文件。如果除这一台外仍有过半数的服务器正常工作，也可以移走它的 version-2 文件夹，让它从其他服务器同步。",
   },
   exitCode: exitCodes.refused,
@@ -59,11 +57,11 @@ export function missingTransactionsError(path: string, after: string, next: stri
   return zkLogDamagedError({
     what: {
       en: `the transactions between ${after} and ${next} are missing; the log continues in ${path}`,
-      zh: `缺少 ${after} 和 ${next} 之间的事务；日志在 ${path} 里继续`,
+      zh: `缺少 ${after} 和 ${next} 之间的事务；后续日志位于 ${path}`,
     },
     why: {
-      en: "somebody removed or truncated a log file, or removed the snapshot that covered it",
-      zh: "有人删除或截断了日志文件，或删除了涵盖它的快照",
+      en: "a log file was deleted or truncated, or the snapshot that covered it was deleted",
+      zh: "日志文件被删除或截断，或涵盖这些事务的快照已被删除",
     },
     hint: restoreOr({ en: "the log.* and snapshot.* files", zh: "所有 log.* 和 snapshot.* 文件" }),
   });
@@ -73,12 +71,12 @@ export const misplacedFileError = defineError({
   code: "SL-ZK-FOLDERS",
   meaning: {
     en:
-      "There are logs in the folder of snapshots, or snapshots in that of logs: dataDir or dataLogDir was changed after the " +
-      "server had run, and it would start without part of its data.",
+      "The snapshot folder contains logs, or the log folder contains snapshots. dataDir or dataLogDir was changed " +
+      "after the server had run, so the server would start without part of its data.",
     zh: "快照的文件夹里有事务日志，或日志的文件夹里有快照：服务器运行过之后 dataDir 或 dataLogDir 被改过，这样启动会缺少一部分数据。",
   },
   hint: {
-    en: "Set the keys as they were, or move the files to where the keys point.",
+    en: "Restore the previous settings, or move the files to the folders that the settings now specify.",
     zh: "把这两个配置项改回原来的值，或把文件移到它们现在指定的文件夹。",
   },
   exitCode: exitCodes.preflight,
@@ -86,10 +84,10 @@ export const misplacedFileError = defineError({
     what: verbatim(`${message}: ${path}`),
     why: {
       en: "dataLogDir or dataDir was changed after the server had run; without the files in the old folder, data would be lost",
-      zh: "服务器运行过之后，dataLogDir 或 dataDir 被改了；没有旧文件夹里的文件，数据就会丢失",
+      zh: "服务器运行之后 dataLogDir 或 dataDir 被修改过；缺少旧文件夹中的文件会导致数据丢失",
     },
     hint: {
-      en: `set ${key} to where the files are, or move all files of this kind into ${key}/version-2`,
+      en: `set ${key} to the folder that contains the files, or move all files of this kind to ${key}/version-2`,
       zh: `把 ${key} 设为这些文件所在的位置，或把这类文件全部移到 ${key}/version-2`,
     },
   }),
@@ -101,11 +99,12 @@ export type LogStart = "first" | "epoch" | "later";
 const zkNoSnapshotError = defineError({
   code: "SL-ZK-NO-SNAPSHOT",
   meaning: {
-    en: "The data folder has transaction logs, but no readable snapshot. ZooKeeper 3.4 often leaves a folder in this state.",
+    en: "The data folder contains transaction logs but no readable snapshot. ZooKeeper 3.4 often leaves a folder in this state.",
     zh: "有事务日志，却没有可读的快照；ZooKeeper 3.4 留下的文件夹常常是这样。",
   },
   hint: {
-    en: "If ZooKeeper 3.4 wrote it, set snapshot.trust.empty=true for one start. Otherwise put the snapshot.* files back, or data is lost.",
+    en: `If ZooKeeper 3.4 wrote the folder, start once with snapshot.trust.empty=true. Otherwise restore the snapshot.* \
+files, or data will be lost.`,
     zh: "如果是 ZooKeeper 3.4 写的，设置 snapshot.trust.empty=true 启动一次；否则把 snapshot.* 文件放回原处，不然会丢失数据。",
   },
   exitCode: exitCodes.refused,
@@ -117,41 +116,41 @@ const zkNoSnapshotError = defineError({
  */
 export function noSnapshotError(dataDir: string, start: LogStart): StormLabError {
   const origin = {
-    en: "ZooKeeper 3.4 writes no snapshot at its start; with later versions, somebody has removed the snapshots",
-    zh: "ZooKeeper 3.4 启动时不写快照；如果是之后的版本，就是有人删掉了快照",
+    en: "ZooKeeper 3.4 does not write a snapshot at startup; with later versions, this means that the snapshots were deleted",
+    zh: "ZooKeeper 3.4 启动时不写快照；如果是更高版本，则说明快照已被删除",
   };
   const trust = {
-    en: "add the line snapshot.trust.empty=true to zoo.cfg for one start, to read only the logs",
+    en: "start once with snapshot.trust.empty=true in zoo.cfg to load only the logs",
     zh: "在 zoo.cfg 里加上 snapshot.trust.empty=true 启动一次，只读取日志",
   };
   const restore = {
-    en: `put the snapshot.* files back into ${dataDir}, for example from a backup`,
+    en: `restore the snapshot.* files to ${dataDir}, for example from a backup`,
     zh: `把 snapshot.* 文件放回 ${dataDir}，比如从备份恢复`,
   };
   const texts = {
     first: {
       why: {
-        en: `${origin.en}. The logs begin with the first transaction, so they hold all data`,
+        en: `${origin.en}. The logs start at the first transaction, so they contain all data`,
         zh: `${origin.zh}。日志从第一个事务开始，所以里面有全部数据`,
       },
       hint: trust,
     },
     epoch: {
       why: {
-        en: `${origin.en}. The logs begin with a later epoch, so older data may be missing`,
+        en: `${origin.en}. The logs start at a later epoch, so older data may be missing`,
         zh: `${origin.zh}。日志从较晚的 epoch 开始，更早的数据可能已经丢失`,
       },
       hint: {
-        en: `if ZooKeeper 3.4 wrote the folder and nobody removed files, ${trust.en}; else ${restore.en}`,
-        zh: `如果文件夹是 ZooKeeper 3.4 写的，也没有人删过文件，就${trust.zh}；否则${restore.zh}`,
+        en: `if ZooKeeper 3.4 wrote the folder and no files were deleted, ${trust.en}; otherwise ${restore.en}`,
+        zh: `如果该文件夹由 ZooKeeper 3.4 写入且没有文件被删除，请${trust.zh}；否则请${restore.zh}`,
       },
     },
     later: {
       why: {
-        en: "the logs do not begin with the first transaction. All snapshots are missing, and with them all older data",
-        zh: "日志不是从第一个事务开始的。所有快照都不见了，更早的数据也随之丢失",
+        en: "the logs do not start at the first transaction, and all snapshots are missing, so the older data is missing too",
+        zh: "日志不是从第一个事务开始的，且所有快照均已丢失，因此缺少更早的数据",
       },
-      hint: { en: `nothing was changed: ${restore.en}`, zh: `没有做任何改动：${restore.zh}` },
+      hint: { en: `no changes were made; ${restore.en}`, zh: `未做任何更改；请${restore.zh}` },
     },
   };
   return zkNoSnapshotError({
@@ -166,18 +165,18 @@ export function noSnapshotError(dataDir: string, start: LogStart): StormLabError
 export function unreadableSnapshotsError(dataDir: string, names: readonly string[]): StormLabError {
   return zkNoSnapshotError({
     what: {
-      en: `no snapshot in ${dataDir} can be read: ${names.slice(0, 3).join(", ")}${names.length > 3 ? " …" : ""}`,
+      en: `none of the snapshots in ${dataDir} can be read: ${names.slice(0, 3).join(", ")}${names.length > 3 ? " …" : ""}`,
       zh: `${dataDir} 里没有能读取的快照：${names.slice(0, 3).join(", ")}${names.length > 3 ? " …" : ""}`,
     },
     why: {
-      en: "they are damaged, or have a format that storm-lab does not know; without them data would be lost",
-      zh: "它们损坏了，或者 storm-lab 不认识它们的格式；没有它们，数据就会丢失",
+      en: "they are damaged or use a format that storm-lab does not support; starting without them would lose data",
+      zh: "快照已损坏，或使用了 storm-lab 不支持的格式；缺少这些快照会导致数据丢失",
     },
     hint: {
       en:
-        `nothing was changed. The log says what is wrong with each file. Put undamaged copies into ${dataDir}, ` +
-        "or start the ZooKeeper version that wrote them",
-      zh: `没有做任何改动。日志里写了每个文件的问题。把完好的副本放进 ${dataDir}，或启动写下它们的那个 ZooKeeper 版本`,
+        `no changes were made. The log shows what is wrong with each file. Put undamaged copies in ${dataDir}, or start ` +
+        "the ZooKeeper version that wrote them",
+      zh: `未做任何更改。各文件的具体问题见日志。请将完好的副本放入 ${dataDir}，或启动写入这些快照的 ZooKeeper 版本`,
     },
   });
 }
@@ -185,13 +184,13 @@ export function unreadableSnapshotsError(dataDir: string, names: readonly string
 export const epochError = defineError({
   code: "SL-ZK-EPOCH",
   meaning: {
-    en: "The number in the file acceptedEpoch is less than the one in currentEpoch. No server writes them that way.",
+    en: "The number in the acceptedEpoch file is less than the one in currentEpoch, which never happens in normal operation.",
     zh: "acceptedEpoch 文件里的值小于 currentEpoch，正常运行的服务器不会这样写。",
   },
   hint: {
     en:
-      "Restore both from one backup. Or, if a majority of the ensemble works without this server, move its version-2 folders " +
-      "aside.",
+      "Restore both files from the same backup. Alternatively, if the ensemble still has a quorum without this server, " +
+      "move its version-2 folders elsewhere.",
     zh: "从同一个备份恢复这两个文件。如果除这一台外仍有过半数的服务器正常工作，也可以移走它的 version-2 文件夹。",
   },
   exitCode: exitCodes.refused,
@@ -201,10 +200,10 @@ export const epochError = defineError({
       zh: `已接受的 epoch ${accepted} 小于当前的 epoch ${current}`,
     },
     why: {
-      en: "the files acceptedEpoch and currentEpoch come from different servers or were edited",
-      zh: "文件 acceptedEpoch 和 currentEpoch 来自不同的服务器，或者被人编辑过",
+      en: "the acceptedEpoch and currentEpoch files come from different servers or were edited",
+      zh: "acceptedEpoch 和 currentEpoch 文件来自不同的服务器，或被修改过",
     },
-    hint: restoreOr({ en: "both", zh: "这两个文件" }),
+    hint: restoreOr({ en: "both files", zh: "这两个文件" }),
   }),
 });
 
@@ -226,21 +225,24 @@ export function diskError(error: unknown, operation: Text): unknown {
 const zkPortError = defineError({
   code: "SL-ZK-PORT",
   meaning: {
-    en: "The server may not listen on a port: it needs privileges, or the address is not this machine's.",
-    zh: "服务器不能在这个端口上监听：需要特权，或这不是本机的地址。",
+    en: "The server cannot listen on a port because the port requires privileges or the address does not belong to this machine.",
+    zh: "服务器无法监听端口：该端口需要特权，或地址不属于本机。",
   },
-  hint: { en: "Choose a port from 1024 up and an address of this machine.", zh: "用 1024 以上的端口和本机的地址。" },
+  hint: {
+    en: "Choose a port of 1024 or above and an address that belongs to this machine.",
+    zh: "用 1024 以上的端口和本机的地址。",
+  },
 });
 
 export const zkPortBusyError = defineError({
   code: "SL-ZK-PORT-BUSY",
   meaning: {
-    en: "A port that the server must listen on is in use, often by an earlier server.",
+    en: "A port that the server must listen on is already in use, often by a previous server instance.",
     zh: "服务器要监听的端口已被占用，常常是先前的服务器还在运行。",
   },
   hint: {
     en: "Stop the other process, or choose another port in zoo.cfg.",
-    zh: "结束那个进程，或在 zoo.cfg 里换一个端口。",
+    zh: "请停止占用端口的进程，或在 zoo.cfg 中改用其他端口。",
   },
 });
 
@@ -254,12 +256,12 @@ export function portError(error: unknown, port: number, use: string, exitCode: E
         zh: `端口 ${port}（${use}）已被占用：Address already in use`,
       },
       why: {
-        en: "another server, perhaps an earlier ZooKeeper, listens there",
-        zh: "另一个服务器在那里监听，可能是先前的 ZooKeeper",
+        en: "another server, possibly an earlier ZooKeeper instance, is listening on that port",
+        zh: "其他服务器正在监听该端口，可能是之前启动的 ZooKeeper",
       },
       hint: {
-        en: `stop it, or set another ${use} in zoo.cfg; \`${listPortsCommand}\` names the process`,
-        zh: `停止它，或在 zoo.cfg 里另设一个 ${use}；${listPortsCommand} 可以找到那个进程`,
+        en: `stop that server, or change ${use} in zoo.cfg; run \`${listPortsCommand}\` to find the process`,
+        zh: `请停止该服务器，或在 zoo.cfg 中修改 ${use}；运行 \`${listPortsCommand}\` 可查找该进程`,
       },
       exitCode,
       cause: error,
@@ -272,11 +274,11 @@ export function portError(error: unknown, port: number, use: string, exitCode: E
     },
     why:
       code === "EACCES"
-        ? { en: "ports below 1024 need privileges", zh: "1024 以下的端口需要特权" }
+        ? { en: "ports below 1024 require privileges", zh: "1024 以下的端口需要特权" }
         : { en: "the address does not belong to this machine", zh: "这个地址不属于本机" },
     hint:
       code === "EACCES"
-        ? { en: `set ${use} in zoo.cfg to 1024 or more`, zh: `在 zoo.cfg 里把 ${use} 设为 1024 或更大` }
+        ? { en: `set ${use} in zoo.cfg to 1024 or above`, zh: `在 zoo.cfg 里把 ${use} 设为 1024 或更大` }
         : {
             en: `set ${addressKeys[use] ?? "the host of its server line"} in zoo.cfg to an address of this machine, such as 127.0.0.1`,
             zh: `在 zoo.cfg 里把 ${addressKeys[use] ?? "server 行的主机"} 设为本机的地址，比如 127.0.0.1`,
@@ -313,17 +315,17 @@ export function electionPortError(error: unknown, host: string, port: number, se
           zh: `这个服务器已经在运行，或者另一个服务器的 myid 也是 ${serverId}`,
         }
       : {
-          en: `myid says that this machine is server.${serverId}, but ${host} is not an address of this machine`,
-          zh: `myid 说本机是 server.${serverId}，但 ${host} 不是本机的地址`,
+          en: `myid identifies this machine as server.${serverId}, but ${host} is not one of its addresses`,
+          zh: `myid 表明本机是 server.${serverId}，但 ${host} 不是本机的地址`,
         },
     hint: busy
       ? {
-          en: "stop the other one, or give each server its own number in dataDir/myid",
-          zh: "停止另一个，或在 dataDir/myid 里给每个服务器不同的编号",
+          en: "stop the other server, or give each server a unique number in dataDir/myid",
+          zh: "请停止另一个服务器，或在 dataDir/myid 中为每个服务器设置不同的编号",
         }
       : {
-          en: "correct myid or the host; behind address translation set quorumListenOnAllIPs=true",
-          zh: "改正 myid 或主机名；在地址转换之后运行时，设置 quorumListenOnAllIPs=true",
+          en: "correct myid or the host; behind NAT, set quorumListenOnAllIPs=true",
+          zh: "请更正 myid 或主机名；如果位于 NAT 之后，请设置 quorumListenOnAllIPs=true",
         },
     exitCode: busy ? exitCodes.conflict : exitCodes.preflight,
     cause: error,
@@ -333,22 +335,22 @@ export function electionPortError(error: unknown, host: string, port: number, se
 const zkDiskFullError = defineError({
   code: "SL-ZK-DISK-FULL",
   meaning: {
-    en: "The disk of dataDir or dataLogDir is full. The server stopped; what it acknowledged is on disk.",
-    zh: "dataDir 或 dataLogDir 所在的磁盘满了。服务器已停止；它确认过的数据都在磁盘上。",
+    en: "The disk that holds dataDir or dataLogDir is full. The server has stopped, and all acknowledged writes are on disk.",
+    zh: "dataDir 或 dataLogDir 所在的磁盘已满。服务器已停止，已确认的写入均已保存到磁盘。",
   },
   hint: {
-    en: "free some space, set autopurge.purgeInterval=1, and start the server again; acknowledged writes are safe",
-    zh: "腾出一些空间，设置 autopurge.purgeInterval=1，再重新启动服务器；已确认的写入是安全的",
+    en: "free up some space, set autopurge.purgeInterval=1 and start the server again; acknowledged writes are safe",
+    zh: "请释放磁盘空间，设置 autopurge.purgeInterval=1，然后重新启动服务器；已确认的写入不会丢失",
   },
   exitCode: exitCodes.refused,
   describe: (path: string, operation: Text, error: FsError) => ({
     what: {
-      en: `no space left on the disk of ${path} while ${operation.en}`,
-      zh: `${operation.zh}时，${path} 所在的磁盘没有空间了`,
+      en: `no space left on the disk that holds ${path} while ${operation.en}`,
+      zh: `${operation.zh}时，${path} 所在的磁盘空间不足`,
     },
     why: {
-      en: "logs and snapshots are kept until they are purged, and something filled the disk",
-      zh: "日志和快照在被清理之前会一直保留，而有东西占满了磁盘",
+      en: "the disk has filled up; logs and snapshots are kept until they are purged",
+      zh: "磁盘已被占满；日志和快照在清理之前会一直保留",
     },
     cause: error,
   }),
@@ -356,7 +358,10 @@ const zkDiskFullError = defineError({
 
 const zkDiskAccessError = defineError({
   code: "SL-ZK-DISK-ACCESS",
-  meaning: { en: "The server may not write its data folders.", zh: "服务器没有权限写它的数据文件夹。" },
+  meaning: {
+    en: "The server does not have permission to write to its data folders.",
+    zh: "服务器没有数据文件夹的写权限。",
+  },
   hint: {
     en: "start the server as the owner of dataDir and dataLogDir, or change their owner",
     zh: "以 dataDir 和 dataLogDir 的所有者身份启动服务器，或修改它们的所有者",
@@ -364,7 +369,7 @@ const zkDiskAccessError = defineError({
   exitCode: exitCodes.preflight,
   describe: ({ path, operation, code, error }: { path: string; operation: Text; code: string; error: FsError }) => ({
     what: {
-      en: `cannot write ${path} while ${operation.en} (${code})`,
+      en: `cannot write to ${path} while ${operation.en} (${code})`,
       zh: `${operation.zh}时无法写入 ${path}（${code}）`,
     },
     why: { en: "the folder belongs to another user or is read-only", zh: "这个文件夹属于另一个用户，或者是只读的" },
@@ -375,17 +380,17 @@ const zkDiskAccessError = defineError({
 const zkDiskError = defineError({
   code: "SL-ZK-DISK",
   meaning: {
-    en: "The operating system refused to read or write the data folders; the message says why.",
+    en: "The operating system could not read or write the data folders. The error message shows why.",
     zh: "操作系统拒绝读写数据文件夹；原因写在错误信息里。",
   },
   hint: {
-    en: "check the disk and its file system; acknowledged writes are on it",
-    zh: "检查磁盘和它的文件系统；已确认的写入都在上面",
+    en: "check the disk and its file system, which hold the acknowledged writes",
+    zh: "请检查磁盘及其文件系统；已确认的写入都保存在该磁盘上",
   },
   exitCode: exitCodes.refused,
   describe: (path: string, operation: Text, error: FsError) => ({
     what: {
-      en: `the disk failed at ${path} while ${operation.en}: ${getErrorMessage(error)}`,
+      en: `disk error at ${path} while ${operation.en}: ${getErrorMessage(error)}`,
       zh: `${operation.zh}时，磁盘在 ${path} 处出错：${getErrorMessage(error)}`,
     },
     why: { en: "the operating system refused the operation", zh: "操作系统拒绝了这个操作" },

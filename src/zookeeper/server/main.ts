@@ -62,11 +62,11 @@ export async function readZooConfig(runtime: Runtime, path: string): Promise<Zoo
 const zkConfigReadError = defineError({
   code: "SL-ZK-CONFIG-READ",
   meaning: {
-    en: "The server's configuration file does not exist or cannot be read. ZooKeeper ships zoo_sample.cfg and reads zoo.cfg.",
-    zh: "服务器的配置文件不存在或读不了。ZooKeeper 自带的是 zoo_sample.cfg，读取的是 zoo.cfg。",
+    en: "The server's configuration file does not exist or cannot be read. ZooKeeper ships with zoo_sample.cfg but reads zoo.cfg.",
+    zh: "服务器的配置文件不存在或无法读取。ZooKeeper 自带的是 zoo_sample.cfg，而实际读取的是 zoo.cfg。",
   },
   hint: {
-    en: "Copy zoo_sample.cfg to zoo.cfg, or name another file with --config.",
+    en: "Copy zoo_sample.cfg to zoo.cfg, or specify another file with --config.",
     zh: "把 zoo_sample.cfg 复制为 zoo.cfg，或用 --config 指定别的文件。",
   },
   exitCode: exitCodes.preflight,
@@ -82,8 +82,11 @@ async function unreadableConfigError(runtime: Runtime, path: string, error: unkn
         en: `${path} cannot be read: ${getErrorMessage(error)}`,
         zh: `无法读取 ${path}：${getErrorMessage(error)}`,
       },
-      why: { en: "it is not a readable file", zh: "它不是可读的文件" },
-      hint: { en: "check that it is a file, and that you may read it", zh: "检查它是不是文件，以及你是否有权读它" },
+      why: { en: "it is not a readable file", zh: "该路径不是可读的文件" },
+      hint: {
+        en: "check that the path is a file and that you have permission to read it",
+        zh: "请确认该路径是文件，且你有读取权限",
+      },
     });
   }
   const hasSample = (await runtime.fs.stat(sample)) !== null;
@@ -91,7 +94,8 @@ async function unreadableConfigError(runtime: Runtime, path: string, error: unkn
     what: { en: `${path} does not exist`, zh: `${path} 不存在` },
     why: hasSample
       ? {
-          en: "the folder has only zoo_sample.cfg, but ZooKeeper reads zoo.cfg. So no server starts, and clients are refused",
+          en: `the folder contains only zoo_sample.cfg, but ZooKeeper reads zoo.cfg, so the server cannot start and client \
+connections are refused`,
           zh: "文件夹里只有 zoo_sample.cfg，而 ZooKeeper 读的是 zoo.cfg。所以服务器不会启动，客户端的连接会被拒绝",
         }
       : { en: "the server needs a configuration file", zh: "服务器需要一个配置文件" },
@@ -99,8 +103,8 @@ async function unreadableConfigError(runtime: Runtime, path: string, error: unkn
       ? suggestCommand(formatCopyCommand(sample, path))
       : suggest(
           {
-            en: "name yours with --config; or: {0}   writes one and starts the server",
-            zh: "用 --config 指定你的文件；或者：{0}   写一个并启动服务器",
+            en: "specify your file with --config, or run `{0}` to generate one and start the server",
+            zh: "请用 --config 指定配置文件，或运行 `{0}` 生成配置文件并启动服务器",
           },
           "storm-lab zookeeper ensemble --servers 1",
         ),

@@ -1,7 +1,7 @@
 /** How Storm's own worker differs when storm-lab starts it. These differences do not affect results. */
 import type { DifferenceGroup } from "./difference.ts";
 
-const polling = { en: "Polling keeps a laptop's processor busy.", zh: "轮询会让笔记本的处理器一直忙碌。" };
+const polling = { en: "Polling keeps a laptop's CPU busy.", zh: "轮询会让笔记本的处理器一直忙碌。" };
 
 export const javaWorkerDifferences: DifferenceGroup = {
   title: { en: "Java workers", zh: "Java worker" },
@@ -12,9 +12,9 @@ export const javaWorkerDifferences: DifferenceGroup = {
       storm: { en: "It polls 1,000 times, and then once a millisecond.", zh: "先轮询 1,000 次，之后每毫秒一次。" },
       stormLab: {
         en:
-          "It blocks until a tuple arrives; a changed `JCQueue` wakes it. A tuple that another thread of the bolt emits " +
-          "into a full queue may wait 100 ms longer. A topology's `topology.bolt.wait.strategy` wins, and so does a " +
-          "changed `topology.bolt.wait.progressive.*`.",
+          "It blocks until a tuple arrives and a patched `JCQueue` wakes it. A tuple that another thread of the bolt " +
+          "emits into a full queue may wait 100 ms longer. If the topology sets `topology.bolt.wait.strategy` or changes " +
+          "`topology.bolt.wait.progressive.*`, those settings take precedence.",
         zh:
           "阻塞到有 tuple 到来，由修改过的 `JCQueue` 唤醒。bolt 的其他线程向已满的队列发出的 tuple 可能多等 100 ms。" +
           "如果 topology 设置了 `topology.bolt.wait.strategy`，或改了 `topology.bolt.wait.progressive.*`，以你的设置为准。",
@@ -23,12 +23,12 @@ export const javaWorkerDifferences: DifferenceGroup = {
     },
     {
       id: "java-spout-wait",
-      when: { en: "`nextTuple` emits nothing for a while.", zh: "`nextTuple` 有一段时间没有发出任何东西。" },
+      when: { en: "`nextTuple` emits nothing for a while.", zh: "`nextTuple` 一段时间内未发出任何 tuple。" },
       storm: { en: "It pauses for 1 ms after each call.", zh: "每次调用后暂停 1 ms。" },
       stormLab: {
         en:
-          "It combines the pauses: up to 25 calls, and then 25 ms. An ack or a fail ends such a pause. " +
-          "Your `topology.spout.wait.*` wins, as for bolts.",
+          "It batches the pauses: up to 25 calls, followed by a 25 ms pause that an ack or fail cuts short. As with bolts, " +
+          "your `topology.spout.wait.*` settings take precedence.",
         zh: "把暂停合并：最多连续调用 25 次，再暂停 25 ms。ack 或 fail 会结束这种暂停。和 bolt 一样，以你的 `topology.spout.wait.*` 为准。",
       },
       reason: polling,
@@ -36,85 +36,93 @@ export const javaWorkerDifferences: DifferenceGroup = {
     {
       id: "java-system-wait",
       when: {
-        en: "The transfer thread or the bolt `__system` has no work.",
-        zh: "传输线程或 `__system` bolt 无事可做。",
+        en: "The transfer thread or the `__system` bolt is idle.",
+        zh: "传输线程或 `__system` bolt 空闲。",
       },
-      storm: { en: "They poll every 1 ms and every 5 ms.", zh: "分别每 1 ms 和每 5 ms 轮询一次。" },
+      storm: { en: "They poll every 1 ms and every 5 ms, respectively.", zh: "分别每 1 ms 和每 5 ms 轮询一次。" },
       stormLab: {
-        en: "They block, in changed copies of `WorkerTransfer` and `BoltExecutor`.",
+        en: "They block, using patched copies of `WorkerTransfer` and `BoltExecutor`.",
         zh: "阻塞等待，用的是 `WorkerTransfer` 和 `BoltExecutor` 的修改版。",
       },
-      reason: { en: "No setting of Storm affects them.", zh: "Storm 没有能改变它们的设置。" },
+      reason: { en: "Storm has no setting that controls them.", zh: "Storm 没有能改变它们的设置。" },
     },
     {
       id: "java-heap",
-      when: { en: "A worker's heap limit is from 256 MB to 1 GB.", zh: "worker 的堆上限在 256 MB 到 1 GB 之间。" },
-      storm: { en: "Java chooses the collector and the initial heap.", zh: "由 Java 选择垃圾收集器和初始堆大小。" },
+      when: { en: "A worker's heap limit is between 256 MB and 1 GB.", zh: "worker 的堆上限在 256 MB 到 1 GB 之间。" },
+      storm: {
+        en: "Java chooses the garbage collector and the initial heap size.",
+        zh: "由 Java 选择垃圾收集器和初始堆大小。",
+      },
       stormLab: {
         en:
-          "It has the serial collector, a small initial heap and a young generation of 64 MB, " +
-          "unless your options name a collector or such a size.",
+          "It uses the serial collector, a small initial heap and a 64 MB young generation, unless your options specify a " +
+          "collector or one of these sizes.",
         zh: "使用串行收集器、较小的初始堆和 64 MB 的新生代，除非你的选项指定了收集器或这类大小。",
       },
-      reason: { en: "A student's virtual machine has little memory.", zh: "学生的虚拟机内存很少。" },
+      reason: { en: "Students' virtual machines have little memory.", zh: "学生的虚拟机内存很少。" },
     },
     {
       id: "java-heap-key",
       when: { en: "You set `worker.heap.memory.mb`.", zh: "你设置了 `worker.heap.memory.mb`。" },
       storm: {
-        en: "The memory that nimbus has planned wins: by default 128 MB for each executor.",
+        en: "The memory that nimbus scheduled takes precedence (128 MB per executor by default).",
         zh: "以 nimbus 规划的内存为准：默认每个 executor 128 MB。",
       },
       stormLab: {
-        en: "Your value wins, with or without tuning. A topology's value also replaces a smaller `-Xmx`, and `local -c` takes it.",
+        en: `Your value takes precedence, with or without tuning. A value set on the topology also overrides a smaller \
+\`-Xmx\`, and \`local -c\` accepts it.`,
         zh: "以你的值为准，与是否调优无关。topology 的值还会取代更小的 `-Xmx`，`local -c` 也接受它。",
       },
-      reason: { en: "One setting cures a full heap in every language.", zh: "无论哪种语言，堆不够时都只需改这一项。" },
+      reason: {
+        en: "A single setting fixes a full heap in every language.",
+        zh: "无论哪种语言，堆不够时都只需改这一项。",
+      },
     },
     {
       id: "java-lab-heap",
-      when: { en: "You submit from a lab's folder.", zh: "你从实验的文件夹提交 topology。" },
+      when: { en: "You submit from a lab folder.", zh: "你从实验的文件夹提交 topology。" },
       storm: {
-        en: "A worker's heap limit is 128 MB for each of its executors.",
+        en: "A worker's heap limit is 128 MB per executor.",
         zh: "worker 的堆上限是每个 executor 128 MB。",
       },
       stormLab: {
-        en: "It is `worker.heap.memory.mb`, 768 MB by default, unless a component asks for more than 128 MB.",
+        en: "The limit is `worker.heap.memory.mb` (768 MB by default), unless a component requests more than 128 MB.",
         zh: "堆上限是 `worker.heap.memory.mb`（默认 768 MB），除非某个组件申请了超过 128 MB 的内存。",
       },
       reason: {
-        en: "A standby JVM then still fits after a student has changed the parallelism.",
+        en: "A standby JVM can then still be used after a student changes the parallelism.",
         zh: "这样，学生修改并行度之后，备用 JVM 仍然可用。",
       },
     },
     {
       id: "java-compilers",
       when: { en: "A worker starts.", zh: "worker 启动。" },
-      storm: { en: "Java has its default compiler thresholds.", zh: "Java 使用默认的编译阈值。" },
+      storm: { en: "Java uses its default compiler thresholds.", zh: "Java 使用默认的编译阈值。" },
       stormLab: {
-        en: "The thresholds are higher, unless your options name one. Log4j registers nothing with JMX.",
+        en: "The thresholds are higher unless your options set one. Log4j does not register with JMX.",
         zh: "阈值更高，除非你的选项指定了阈值。Log4j 不向 JMX 注册。",
       },
-      reason: { en: "The compilers take half of the startup time.", zh: "启动时一半的处理器时间花在编译器上。" },
+      reason: { en: "The compilers account for half of the startup time.", zh: "启动时一半的处理器时间花在编译器上。" },
     },
     {
       id: "java-quick-start",
       when: { en: "A worker creates its clients and executors.", zh: "worker 创建客户端和 executor。" },
       storm: {
-        en: "It parses its YAML files for each executor, and loads Java's TLS and Flight Recorder.",
+        en: "It parses its YAML files for each executor and loads Java's TLS and Flight Recorder classes.",
         zh: "每个 executor 都重新解析 YAML 文件，还会加载 Java 的 TLS 和 Flight Recorder。",
       },
       stormLab: {
-        en: "Changed copies of `LocalAssignmentsBackendFactory` and `X509Util` skip that work. Netty records no Flight Recorder events.",
+        en: `Patched copies of \`LocalAssignmentsBackendFactory\` and \`X509Util\` skip that work. Netty does not record \
+Flight Recorder events.`,
         zh: "`LocalAssignmentsBackendFactory` 和 `X509Util` 的修改版会跳过这些工作。Netty 不记录 Flight Recorder 事件。",
       },
-      reason: { en: "The worker starts with less processor time.", zh: "worker 启动时少占处理器时间。" },
+      reason: { en: "The worker needs less CPU time to start.", zh: "worker 启动时少占处理器时间。" },
     },
     {
       id: "java-prompt-activation",
-      when: { en: "A cluster's worker has loaded its executors.", zh: "集群上的 worker 加载完了 executor。" },
+      when: { en: "A worker on a cluster has loaded its executors.", zh: "集群上的 worker 加载完了 executor。" },
       storm: {
-        en: "Its timers notice new events once a second, and it checks its connections once a second.",
+        en: "Its timers check for new events once a second, and it checks its connections once a second.",
         zh: "定时器每秒才查看一次新事件，连接也是每秒检查一次。",
       },
       stormLab: {
@@ -130,25 +138,25 @@ export const javaWorkerDifferences: DifferenceGroup = {
     },
     {
       id: "java-prompt-shutdown",
-      when: { en: "A cluster's worker shuts down.", zh: "集群上的 worker 关闭。" },
+      when: { en: "A worker on a cluster shuts down.", zh: "集群上的 worker 关闭。" },
       storm: {
-        en: "Netty waits for two seconds or more. If a thread fails meanwhile, the worker may hang until it is halted.",
+        en: "Netty waits for two seconds or more. If a thread fails in the meantime, the worker may hang until it is halted.",
         zh: "Netty 要等两秒以上。如果这时有线程出错，worker 可能一直卡到被强制结束。",
       },
       stormLab: {
         en: "It exits as soon as its components and connections are closed.",
         zh: "组件和连接一关闭就退出。",
       },
-      reason: { en: "Old and new workers would compete for memory.", zh: "否则新旧 worker 会争抢内存。" },
+      reason: { en: "Old and new workers would otherwise compete for memory.", zh: "否则新旧 worker 会争抢内存。" },
     },
     {
       id: "java-local-sleeps",
       when: { en: "A topology runs in local mode.", zh: "topology 在本地模式下运行。" },
       storm: {
-        en: "Timers and daemons look for work once a second. A closed ZooKeeper client sleeps for 100 ms.",
+        en: "Timers and daemons poll for work once a second. A ZooKeeper client sleeps for 100 ms when it is closed.",
         zh: "定时器和守护进程每秒检查一次有没有工作。ZooKeeper 客户端关闭后休眠 100 ms。",
       },
-      stormLab: { en: "These times are 50 ms and 1 ms.", zh: "这两个时间分别是 50 ms 和 1 ms。" },
+      stormLab: { en: "These intervals are 50 ms and 1 ms, respectively.", zh: "这两个时间分别是 50 ms 和 1 ms。" },
       reason: { en: "The run starts seconds sooner.", zh: "运行可以早几秒开始。" },
     },
   ],

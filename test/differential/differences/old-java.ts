@@ -2,8 +2,8 @@
 import type { DifferenceGroup } from "./difference.ts";
 
 const asInStorm1 = (source: string) => ({
-  en: `Storm 1.1.1 does this; the source is \`${source}\` in both versions. Storm 2.6 changed its JSON library.`,
-  zh: `Storm 1.1.1 就是这样，依据是两个版本的 \`${source}\`。Storm 2.6 更换了 JSON 库。`,
+  en: `This matches Storm 1.1.1; compare \`${source}\` in both versions. Storm 2.6 changed its JSON library.`,
+  zh: `与 Storm 1.1.1 的行为一致，可对比两个版本的 \`${source}\`。Storm 2.6 更换了 JSON 库。`,
 });
 const mixedTypes = {
   en: "A small integer is an `Integer`, and a fraction of more than 18 characters is a `BigDecimal`.",
@@ -14,8 +14,8 @@ const oldTypes = {
   zh: "无论嵌套多深，整数都是 `Long`，小数都是 `Double`。",
 };
 const fromTupleImpl = {
-  en: "Storm 1.1.1 does this; the source is `TupleImpl` in both versions.",
-  zh: "Storm 1.1.1 就是这样，依据是两个版本的 `TupleImpl`。",
+  en: "This matches Storm 1.1.1; compare `TupleImpl` in both versions.",
+  zh: "与 Storm 1.1.1 的行为一致，可对比两个版本的 `TupleImpl`。",
 };
 
 export const oldJavaDifferences: DifferenceGroup = {
@@ -23,7 +23,7 @@ export const oldJavaDifferences: DifferenceGroup = {
   rows: [
     {
       id: "old-conf-numbers",
-      when: { en: "A component reads a number from the conf.", zh: "组件从配置里读取数字。" },
+      when: { en: "A component reads a number from the configuration.", zh: "组件从配置里读取数字。" },
       storm: mixedTypes,
       stormLab: oldTypes,
       reason: asInStorm1("Utils.fromCompressedJsonConf"),
@@ -49,17 +49,17 @@ export const oldJavaDifferences: DifferenceGroup = {
       id: "old-direct-subprocess-emit",
       when: { en: "A subprocess emits directly to a task.", zh: "子进程直接向某个 task 发出 tuple。" },
       storm: { en: "The worker fails with a ClassCastException.", zh: "worker 因 ClassCastException 而出错。" },
-      stormLab: { en: "The task gets the tuple.", zh: "该 task 收到这个 tuple。" },
+      stormLab: { en: "The task receives the tuple.", zh: "该 task 收到这个 tuple。" },
       reason: asInStorm1("JsonSerializer"),
     },
     {
       id: "old-drpc-answer",
       when: {
-        en: "A Trident DRPC answer contains a char or an object of your own class.",
+        en: "A Trident DRPC result contains a char or an instance of a custom class.",
         zh: "Trident 的 DRPC 结果里有 char 或自定义类的对象。",
       },
       storm: {
-        en: "It writes the object's getters, or `{}` if there are none.",
+        en: "It writes the values of the object's getters, or `{}` if there are none.",
         zh: "写出对象各个 getter 的值；没有 getter 时写出 `{}`。",
       },
       stormLab: { en: "It writes `toString()`, without quotes.", zh: "写出 `toString()` 的结果，不加引号。" },

@@ -7,16 +7,16 @@ export const tridentDifferences: DifferenceGroup = {
     {
       id: "trident-event-time",
       when: {
-        en: "A Trident stream needs windows or sessions in event time, or a join across batches.",
+        en: "A Trident stream needs event-time windows or sessions, or a join across batches.",
         zh: "Trident stream 需要按事件时间划分的窗口或会话，或者跨批次的 join。",
       },
       storm: {
-        en: "It has no such operations. Its Trident windows go by count or by the clock, and `join` sees one batch.",
+        en: "It has no such operations. Trident windows are based on count or processing time, and `join` works within a single batch.",
         zh: "没有这样的操作。它的 Trident 窗口按个数或时钟划分，`join` 只能看到一个批次。",
       },
       stormLab: {
-        en: "It adds `windowAggregate` and `persistentJoin`. They are storm-lab's own, and Java has neither.",
-        zh: "增加了 `windowAggregate` 和 `persistentJoin`。它们是 storm-lab 自己的操作，Java 里没有。",
+        en: "It adds `windowAggregate` and `persistentJoin`, which are specific to storm-lab and not available in Java.",
+        zh: "增加了 `windowAggregate` 和 `persistentJoin`。两者是 storm-lab 特有的操作，Java 中没有。",
       },
       reason: {
         en: "With Storm's windows, a replay can change the result.",
@@ -30,34 +30,34 @@ export const tridentDifferences: DifferenceGroup = {
         zh: "数据源已经没有数据。",
       },
       storm: {
-        en: "It continues with empty batches. `Count` finds 0 in each.",
+        en: "It keeps emitting empty batches, and `Count` returns 0 for each.",
         zh: "继续发出空的批次，`Count` 在每个批次里得到 0。",
       },
       stormLab: {
-        en: "It begins no more batches, unless a window by time is open.",
+        en: "It stops starting batches unless a time-based window is open.",
         zh: "不再开始新的批次，除非还有时间窗口没有结束。",
       },
       reason: {
-        en: "A local run needs an end.",
-        zh: "本地运行需要有结束的时候。",
+        en: "A local run has to finish.",
+        zh: "本地运行必须能够结束。",
       },
     },
     {
       id: "trident-opaque-replay",
       when: {
-        en: "An opaque spout replays a committed batch without one of its keys, and a later batch brings that key.",
+        en: "An opaque spout replays a committed batch without one of its keys, and a later batch contains that key.",
         zh: "opaque spout 重发一个已提交的批次，其中少了某个 key，而后面的批次又带来这个 key。",
       },
       storm: {
-        en: "It undoes only the keys of the replay, so it counts that tuple twice.",
-        zh: "只撤销重发中出现的 key，所以这个 tuple 被数了两次。",
+        en: "It rolls back only the keys in the replay, so it counts that tuple twice.",
+        zh: "只撤销重发中出现的 key，因此该 tuple 会被统计两次。",
       },
       stormLab: {
-        en: "It undoes the whole earlier attempt.",
+        en: "It rolls back the whole earlier attempt.",
         zh: "撤销上一次尝试的全部修改。",
       },
       reason: {
-        en: "Each tuple must count once.",
+        en: "Each tuple must be counted exactly once.",
         zh: "每个 tuple 只能算一次。",
       },
       isTrap: true,
@@ -65,39 +65,39 @@ export const tridentDifferences: DifferenceGroup = {
     {
       id: "trident-weak-state",
       when: {
-        en: "A transactional state is written from a spout that may replay other tuples.",
-        zh: "transactional 状态的数据来自重发时可能换成别的 tuple 的 spout。",
+        en: "A transactional state is written from a spout that may replay different tuples.",
+        zh: "事务型状态的数据来自重发时可能发出不同 tuple 的 spout。",
       },
       storm: {
-        en: "It runs the topology. After a replay the counts may be wrong.",
+        en: "It runs the topology. After a replay, the counts may be wrong.",
         zh: "照常运行。重发之后计数可能出错。",
       },
       stormLab: {
-        en: "It refuses the topology with SL-TRIDENT-GUARANTEE.",
+        en: "It rejects the topology with SL-TRIDENT-GUARANTEE.",
         zh: "以 SL-TRIDENT-GUARANTEE 拒绝这个 topology。",
       },
       reason: {
-        en: "No wrong result may be silent.",
-        zh: "错误的结果不能悄悄出现。",
+        en: "A wrong result should never go unnoticed.",
+        zh: "不应在没有任何提示的情况下产生错误结果。",
       },
       isTrap: true,
     },
     {
       id: "trident-window-replay",
       when: {
-        en: "A batch that has completed a window is replayed.",
+        en: "A batch that completed a window is replayed.",
         zh: "让窗口结束的那个批次被重发。",
       },
       storm: {
-        en: "The tuples enter the windows again, and the first result comes back inside a list.",
+        en: "The tuples enter the windows again, and the first result is emitted again inside a list.",
         zh: "它的 tuple 再次进入窗口，而且原来的结果被包在一个列表里发出。",
       },
       stormLab: {
-        en: "The replay gives the same windows.",
+        en: "The replay produces the same windows.",
         zh: "重发得到同样的窗口。",
       },
       reason: {
-        en: "Each tuple must count once.",
+        en: "Each tuple must be counted exactly once.",
         zh: "每个 tuple 只能算一次。",
       },
       isTrap: true,
@@ -109,7 +109,7 @@ export const tridentDifferences: DifferenceGroup = {
         zh: "`join` 的两边是同一个 stream。",
       },
       storm: {
-        en: "It gives all tuples to one side, so an inner join is empty.",
+        en: "It sends all tuples to one side, so an inner join is empty.",
         zh: "把所有 tuple 都交给一边，所以 inner join 的结果是空的。",
       },
       stormLab: {
@@ -117,22 +117,22 @@ export const tridentDifferences: DifferenceGroup = {
         zh: "把这个 stream 和它自己 join。",
       },
       reason: {
-        en: "No loss may be silent.",
-        zh: "数据不能悄悄丢失。",
+        en: "Data should never be lost silently.",
+        zh: "数据不应静默丢失。",
       },
       isTrap: true,
     },
     {
       id: "trident-self-merge",
-      when: { en: "A `merge` has the same stream twice.", zh: "`merge` 的参数里同一个 stream 出现两次。" },
+      when: { en: "The same stream is passed to `merge` twice.", zh: "`merge` 的参数里同一个 stream 出现两次。" },
       storm: { en: "It throws an IndexOutOfBoundsException.", zh: "抛出 IndexOutOfBoundsException。" },
-      stormLab: { en: "It gives each tuple twice.", zh: "每个 tuple 给出两次。" },
-      reason: { en: "A merge has all tuples of each input.", zh: "merge 的结果包含每个输入的全部 tuple。" },
+      stormLab: { en: "It emits each tuple twice.", zh: "每个 tuple 发出两次。" },
+      reason: { en: "A merge contains all tuples from each input.", zh: "merge 的结果包含每个输入的全部 tuple。" },
     },
     {
       id: "trident-two-groupings",
       when: {
-        en: "One stream reaches the same bolt with two different partitionings, as for an update and a query of one state.",
+        en: "One stream reaches the same bolt with two different partitionings, for example to update and query the same state.",
         zh: "同一个 stream 以两种不同的分区方式到达同一个 bolt，例如同一个状态的更新和查询。",
       },
       storm: {
@@ -144,7 +144,7 @@ export const tridentDifferences: DifferenceGroup = {
         zh: "照常运行。",
       },
       reason: {
-        en: "Storm's planner means to allow it, and has a bug there.",
+        en: "Storm's planner is meant to allow this, but has a bug.",
         zh: "Storm 的规划器本意是允许这样做，只是那里有 bug。",
       },
     },
@@ -182,7 +182,7 @@ export const tridentDifferences: DifferenceGroup = {
         zh: "整条链不发出任何 tuple。",
       },
       reason: {
-        en: "The chain emits each combination of the results, and there is none.",
+        en: "The chain emits every combination of the results, and there are none.",
         zh: "这条链发出各个结果的每一种组合，而这里一种也没有。",
       },
     },
@@ -197,11 +197,11 @@ export const tridentDifferences: DifferenceGroup = {
         zh: "可能把这个 null 作为第二个值传给 `combine`。",
       },
       stormLab: {
-        en: "It leaves the null out.",
+        en: "It skips the null.",
         zh: "跳过这个 null。",
       },
       reason: {
-        en: "JavaScript would treat the null as 0, without an error.",
+        en: "JavaScript would silently treat the null as 0.",
         zh: "JavaScript 会把 null 当作 0，而且不报错。",
       },
     },
@@ -220,52 +220,52 @@ export const tridentDifferences: DifferenceGroup = {
         zh: "task 跳过剩下的 tuple。",
       },
       reason: {
-        en: "The whole batch is replayed in both.",
+        en: "The whole batch is replayed in either case.",
         zh: "两边都会重发整个批次。",
       },
     },
     {
       id: "trident-ordinary-spout",
       when: {
-        en: "An ordinary spout begins a stream.",
-        zh: "用普通的 spout 开始一个 stream。",
+        en: "A regular spout is the source of a stream.",
+        zh: "用普通 spout 作为 stream 的数据源。",
       },
       storm: {
-        en: "It never calls `activate`. A batch may continue after a `nextTuple` without an emit.",
+        en: "It never calls `activate`. A batch may continue after a `nextTuple` call that emits nothing.",
         zh: "从不调用 `activate`。某次 `nextTuple` 没有发出 tuple 时，批次可能继续。",
       },
       stormLab: {
-        en: "It calls `activate`. The batch ends at such a `nextTuple`.",
+        en: "It calls `activate`. The batch ends at the first `nextTuple` call that emits nothing.",
         zh: "调用 `activate`。批次在这样的 `nextTuple` 处结束。",
       },
       reason: {
-        en: "A spout that starts to read in `activate` works in Trident, too.",
+        en: "A spout that starts reading in `activate` then also works in Trident.",
         zh: "在 `activate` 里才开始读取的 spout 在 Trident 里也能用。",
       },
     },
     {
       id: "trident-drpc-ends",
       when: {
-        en: "The stream of a DRPC function has several ends.",
+        en: "The stream of a DRPC function has several end points.",
         zh: "DRPC 函数的 stream 有多个末端。",
       },
       storm: {
-        en: "It answers with the end that was added last.",
+        en: "It returns the result of the end point that was added last.",
         zh: "用最后添加的末端作为结果。",
       },
       stormLab: {
-        en: "It refuses the topology with SL-TRIDENT-ANSWER.",
+        en: "It rejects the topology with SL-TRIDENT-ANSWER.",
         zh: "以 SL-TRIDENT-ANSWER 拒绝这个 topology。",
       },
       reason: {
-        en: "The answer should not depend on the order of the lines.",
+        en: "The result should not depend on the order of the lines of code.",
         zh: "结果不应该取决于代码行的顺序。",
       },
     },
     {
       id: "trident-drpc-state",
       when: {
-        en: "The stream of a DRPC function writes a state.",
+        en: "The stream of a DRPC function writes to a state.",
         zh: "DRPC 函数的 stream 写入状态。",
       },
       storm: {
@@ -273,7 +273,7 @@ export const tridentDifferences: DifferenceGroup = {
         zh: "写入时没有事务编号。",
       },
       stormLab: {
-        en: "It refuses the topology with SL-TRIDENT-GUARANTEE.",
+        en: "It rejects the topology with SL-TRIDENT-GUARANTEE.",
         zh: "以 SL-TRIDENT-GUARANTEE 拒绝这个 topology。",
       },
       reason: {
@@ -288,29 +288,29 @@ export const tridentDifferences: DifferenceGroup = {
         zh: "带 `FixedBatchSpout` 的 topology 再次提交，状态保留。",
       },
       storm: {
-        en: "The spout begins again, so its tuples count once more.",
+        en: "The spout starts over, so its tuples are counted again.",
         zh: "spout 从头开始，所以它的 tuple 会再计一次。",
       },
       stormLab: { en: "The spout resumes after its last batch.", zh: "spout 从上一个批次之后继续。" },
       reason: {
-        en: "The transaction id chooses the tuples, so a new worker replays the same batch.",
+        en: "The transaction id determines the tuples, so a new worker replays the same batch.",
         zh: "tuple 由事务 id 决定，所以新的 worker 会重发同样的批次。",
       },
     },
     {
       id: "renamed-stream",
       when: {
-        en: "A stream gets another name, and writes its old transactional state.",
+        en: "A stream is renamed but still writes to its old transactional state.",
         zh: "stream 换了名字，仍写原来的事务型状态。",
       },
       storm: {
-        en: "It keeps counting. It skips a batch for each key that has that transaction id already.",
+        en: "It keeps counting, but skips a batch for every key that already has that transaction id.",
         zh: "继续计数。如果某个 key 已有某个批次的事务 id，就对它跳过这个批次。",
       },
-      stormLab: { en: "It refuses the state.", zh: "拒绝这个状态。" },
+      stormLab: { en: "It rejects the state.", zh: "拒绝这个状态。" },
       reason: {
-        en: "The transaction ids begin again, so they no longer tell what is counted.",
-        zh: "事务 id 重新开始，无法再说明哪些已经计过。",
+        en: "The transaction ids start over, so they no longer show what has been counted.",
+        zh: "事务 id 会从头开始，无法再据此判断哪些数据已经统计。",
       },
       isTrap: true,
     },
@@ -319,22 +319,22 @@ export const tridentDifferences: DifferenceGroup = {
       when: { en: "A function emits more values than it has output fields.", zh: "函数发出的值比它的输出字段多。" },
       storm: { en: "It drops the extra values.", zh: "丢弃多余的值。" },
       stormLab: { en: "It throws SL-EMIT-VALUES.", zh: "抛出 SL-EMIT-VALUES。" },
-      reason: { en: "No loss may be silent.", zh: "数据不能悄悄丢失。" },
+      reason: { en: "Data should never be lost silently.", zh: "数据不应静默丢失。" },
       isTrap: true,
     },
     {
       id: "replay-metadata",
-      when: { en: "A batch of your own spout is replayed.", zh: "你自己的 spout 的一个批次被重发。" },
+      when: { en: "A batch from a custom spout is replayed.", zh: "自定义 spout 的某个批次被重发。" },
       storm: { en: "It calls `initializeTransaction` again.", zh: "再次调用 `initializeTransaction`。" },
-      stormLab: { en: "It uses the metadata of the first call.", zh: "使用第一次调用得到的元数据。" },
+      stormLab: { en: "It reuses the metadata from the first call.", zh: "使用第一次调用得到的元数据。" },
       reason: { en: "A replay should describe the same batch.", zh: "重发时描述的应当是同一个批次。" },
     },
     {
       id: "state-cycle",
-      when: { en: "A stream comes back to a state that it has used.", zh: "stream 回到了它用过的状态。" },
-      storm: { en: "`build` does not check that.", zh: "`build` 不检查这一点。" },
+      when: { en: "A stream loops back to a state that it has already used.", zh: "stream 回到了它用过的状态。" },
+      storm: { en: "`build` does not check for this.", zh: "`build` 不检查这一点。" },
       stormLab: {
-        en: "It refuses a cycle of components with SL-TRIDENT-CYCLE.",
+        en: "It rejects a cycle of components with SL-TRIDENT-CYCLE.",
         zh: "如果组件构成环，就以 SL-TRIDENT-CYCLE 拒绝。",
       },
       reason: {

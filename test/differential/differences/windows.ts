@@ -8,36 +8,39 @@ export const windowDifferences: DifferenceGroup = {
       id: "slower-input",
       when: {
         en:
-          "In a window by event time, a tuple comes after one that is further beyond the window's end than the lag. This " +
-          "happens when one input is ahead of another.",
+          "In an event-time window, a tuple arrives after another tuple whose timestamp is past the window's end by more " +
+          "than the lag. This happens when one input is ahead of another.",
         zh: "在事件时间窗口里，一个 tuple 排在另一个 tuple 之后到达，而后者超出窗口终点的时间大于 lag。一个输入领先于另一个时就会这样。",
       },
       storm: {
-        en: "The tuple is missing from that window. It is not late, and it is acked.",
+        en: "The tuple is missing from that window. It is not treated as late, and it is acked.",
         zh: "这个 tuple 不在那个窗口里。它不算迟到，而且会被 ack。",
       },
-      stormLab: { en: "The tuple is in its window.", zh: "这个 tuple 在它的窗口里。" },
-      reason: { en: "No loss may be silent.", zh: "数据不能悄悄丢失。" },
+      stormLab: { en: "The tuple is included in its window.", zh: "这个 tuple 在它的窗口里。" },
+      reason: { en: "Data should never be lost silently.", zh: "数据不应静默丢失。" },
       isTrap: true,
     },
     {
       id: "expired-after-pause",
-      when: { en: "Tuples leave as a window becomes empty.", zh: "一些 tuple 离开时，窗口变空了。" },
-      storm: { en: "They are never in `getExpired()`.", zh: "它们永远不会出现在 `getExpired()` 里。" },
-      stormLab: { en: "They are in the next window's `getExpired()`.", zh: "它们在下一个窗口的 `getExpired()` 里。" },
-      reason: { en: "A running sum would stay too high permanently.", zh: "否则累计的和会一直偏高。" },
+      when: { en: "Tuples expire and leave the window empty.", zh: "tuple 过期后窗口变为空。" },
+      storm: { en: "They never appear in `getExpired()`.", zh: "它们永远不会出现在 `getExpired()` 里。" },
+      stormLab: {
+        en: "They appear in the next window's `getExpired()`.",
+        zh: "它们在下一个窗口的 `getExpired()` 里。",
+      },
+      reason: { en: "A running sum would otherwise stay too high permanently.", zh: "否则累计的和会一直偏高。" },
       isTrap: true,
     },
     {
       id: "time-at-watermark",
       when: { en: "A window ends exactly at the watermark.", zh: "窗口恰好在 watermark 处结束。" },
       storm: {
-        en: "It evaluates the window at once. A further tuple of that time is not late, but misses the window.",
+        en: "It evaluates the window immediately. A later tuple with the same timestamp is not late but misses the window.",
         zh: "立即计算这个窗口。之后到达的同一时间的 tuple 不算迟到，却错过了这个窗口。",
       },
       stormLab: { en: "It waits until the watermark has passed that time.", zh: "等到 watermark 越过这个时间。" },
       reason: {
-        en: "A tuple that is as late as the lag allows belongs in its window.",
+        en: "A tuple that arrives within the allowed lag belongs in its window.",
         zh: "在 lag 允许范围内到达的 tuple 应该属于它的窗口。",
       },
       isTrap: true,
@@ -45,13 +48,13 @@ export const windowDifferences: DifferenceGroup = {
     {
       id: "slide-equal-times",
       when: {
-        en: "A window by event time slides by a count, and tuples have equal times.",
+        en: "An event-time window slides by count, and some tuples have equal timestamps.",
         zh: "事件时间窗口按个数滑动，而有些 tuple 的时间相同。",
       },
       storm: {
         en:
-          "It turns each slide into a time. So it may give the same window twice, or not count a tuple. Windows by count then " +
-          "stay behind.",
+          "It converts each slide to a timestamp, so it may emit the same window twice or fail to count a tuple. " +
+          "Count-based windows then lag behind.",
         zh: "把每次滑动换算成一个时间。所以同一个窗口可能出现两次，或者某个 tuple 没有被计数。按个数的窗口此后会一直落后。",
       },
       stormLab: {
@@ -59,34 +62,34 @@ export const windowDifferences: DifferenceGroup = {
         zh: "每个 tuple 计数一次，窗口在凑满滑动间隔的那个 tuple 处结束。",
       },
       reason: {
-        en: "A slide of N tuples should bring N new tuples.",
+        en: "A slide of N tuples should add N new tuples.",
         zh: "滑动 N 个 tuple，就应该有 N 个新的 tuple。",
       },
       isTrap: true,
     },
     {
       id: "window-order",
-      when: { en: "Tuples with their own time come out of order.", zh: "自带时间的 tuple 乱序到达。" },
+      when: { en: "Timestamped tuples arrive out of order.", zh: "自带时间的 tuple 乱序到达。" },
       storm: {
-        en: "A window has them in the order of their arrival. A length or slide by count also counts them in that order.",
+        en: "A window holds them in arrival order. A count-based length or slide also counts them in that order.",
         zh: "窗口按到达的顺序排列它们。按个数的长度和滑动间隔也按这个顺序计数。",
       },
-      stormLab: { en: "It sorts them by their time.", zh: "按它们的时间排序。" },
+      stormLab: { en: "It sorts them by timestamp.", zh: "按时间戳排序。" },
       reason: {
-        en: "The same tuples should make the same windows, in whatever order they come within the lag.",
+        en: "The same tuples should produce the same windows, regardless of their arrival order within the lag.",
         zh: "只要在 lag 之内，同样的 tuple 不论以什么顺序到达，都应该构成同样的窗口。",
       },
     },
     {
       id: "time-before-1970",
-      when: { en: "A tuple's own time is 0 or less.", zh: "tuple 自带的时间小于或等于 0。" },
+      when: { en: "A tuple's timestamp is 0 or negative.", zh: "tuple 自带的时间小于或等于 0。" },
       storm: {
-        en: "A time below 0 is late. A slide by count does not count a tuple with the time 0.",
+        en: "A negative timestamp is treated as late. A count-based slide does not count a tuple with timestamp 0.",
         zh: "小于 0 的时间算迟到。按个数滑动时，时间为 0 的 tuple 不被计数。",
       },
-      stormLab: { en: "It treats these times like all others.", zh: "这些时间和其他时间一样处理。" },
+      stormLab: { en: "It treats these timestamps like any others.", zh: "这些时间和其他时间一样处理。" },
       reason: {
-        en: "Small examples often begin at 0, and data may be older than 1970.",
+        en: "Small examples often start at 0, and data may predate 1970.",
         zh: "小例子常常从 0 开始，数据也可能早于 1970 年。",
       },
     },
@@ -94,7 +97,7 @@ export const windowDifferences: DifferenceGroup = {
       id: "watermark-interval",
       when: { en: "A bolt calls `withWatermarkInterval`.", zh: "bolt 调用 `withWatermarkInterval`。" },
       storm: {
-        en: "The call has no effect. Only the conf of the whole topology sets the interval.",
+        en: "The call has no effect. The interval can be set only in the topology configuration.",
         zh: "这个调用不起作用。只有整个 topology 的配置能设置这个间隔。",
       },
       stormLab: { en: "The call sets the interval.", zh: "这个调用会设置间隔。" },
@@ -103,61 +106,65 @@ export const windowDifferences: DifferenceGroup = {
     {
       id: "window-without-new-tuples",
       when: {
-        en: "A window by count slides by time, and no new tuple has come.",
+        en: "A count-based window slides by time, and no new tuple has arrived.",
         zh: "按个数的窗口按时间滑动，而没有新的 tuple 到达。",
       },
       storm: { en: "It evaluates the same tuples again at each slide.", zh: "每次滑动都把同样的 tuple 再计算一遍。" },
       stormLab: { en: "It waits for a new tuple.", zh: "等待新的 tuple。" },
-      reason: { en: "A local run would never end.", zh: "否则本地运行永远不会结束。" },
+      reason: { en: "A local run would otherwise never finish.", zh: "否则本地运行永远不会结束。" },
     },
     {
       id: "window-ack-time",
-      when: { en: "No further window can have a tuple.", zh: "某个 tuple 不会再属于任何窗口。" },
+      when: { en: "A tuple can no longer be part of any window.", zh: "某个 tuple 不会再属于任何窗口。" },
       storm: {
-        en: "It acks the tuple when the next window ends, or when it cleans up, every hundred tuples.",
+        en: "It acks the tuple when the next window ends, or during the cleanup that runs every hundred tuples.",
         zh: "在下一个窗口结束时，或每一百个 tuple 清理一次时，才 ack 这个 tuple。",
       },
-      stormLab: { en: "It acks the tuple at once.", zh: "立即 ack 这个 tuple。" },
+      stormLab: { en: "It acks the tuple immediately.", zh: "立即 ack 这个 tuple。" },
       reason: {
-        en: "In a quiet stream the tuple would time out, and count again.",
+        en: "In a quiet stream, the tuple would otherwise time out and be counted again.",
         zh: "否则在没有新数据的 stream 里，这个 tuple 会超时，并被再次计数。",
       },
     },
     {
       id: "late-tuple-form",
-      when: { en: "A tuple goes to the stream for late tuples.", zh: "一个 tuple 被发到迟到 tuple 的 stream 上。" },
+      when: { en: "A tuple is sent to the late tuple stream.", zh: "一个 tuple 被发到迟到 tuple 的 stream 上。" },
       storm: { en: "`late_tuple` holds the tuple itself.", zh: "`late_tuple` 里是这个 tuple 本身。" },
       stormLab: {
-        en: "`late_tuple` holds an object of its values by field name.",
+        en: "`late_tuple` holds an object that maps the tuple's field names to its values.",
         zh: "`late_tuple` 里是一个对象，按字段名保存它的值。",
       },
       reason: {
-        en: "A tuple in a tuple cannot travel to another worker.",
+        en: "A tuple nested in another tuple cannot be sent to another worker.",
         zh: "tuple 里的 tuple 无法发送到别的 worker。",
       },
     },
     {
       id: "window-timer",
-      when: { en: "A window uses the time at which tuples arrive.", zh: "窗口按 tuple 到达的时间划分。" },
+      when: { en: "A window uses processing time.", zh: "窗口按 tuple 到达的时间划分。" },
       storm: {
-        en: "It ends when a timer happens to fire. The first one has all tuples since the start, even if it is shorter than its slide.",
+        en: `The window ends whenever its timer happens to fire. The first window contains all tuples since startup, even if \
+the window is shorter than its slide.`,
         zh: "窗口在定时器实际触发时结束。第一个窗口包含启动以来的所有 tuple，即使它比滑动间隔短。",
       },
       stormLab: {
-        en: "It ends to the millisecond, and the first one is as long as the others.",
+        en: "The window ends at the exact millisecond, and the first window is as long as the others.",
         zh: "窗口精确到毫秒结束，第一个窗口和其他窗口一样长。",
       },
-      reason: { en: "Storm's window boundaries depend on timing.", zh: "Storm 的窗口边界取决于偶然因素。" },
+      reason: { en: "Storm's window boundaries depend on timing.", zh: "Storm 的窗口边界取决于时序。" },
     },
     {
       id: "window-local-end",
-      when: { en: "The spouts of a local run have nothing left.", zh: "本地运行的 spout 没有数据了。" },
-      storm: { en: "A run has no end, so open windows stay open.", zh: "运行没有终点，所以未关闭的窗口一直不关闭。" },
+      when: { en: "The spouts in a local run have no more data.", zh: "本地运行的 spout 没有数据了。" },
+      storm: {
+        en: "A run never finishes, so open windows stay open.",
+        zh: "运行没有终点，所以未关闭的窗口一直不关闭。",
+      },
       stormLab: {
-        en: "It evaluates all open windows. On a cluster they stay open.",
+        en: "It evaluates all open windows. On a cluster, they stay open.",
         zh: "计算所有未关闭的窗口。在集群上，它们不会关闭。",
       },
-      reason: { en: "A sum over a file would miss its last lines.", zh: "否则对文件求和会漏掉最后几行。" },
+      reason: { en: "A sum over a file would otherwise miss the last lines.", zh: "否则对文件求和会漏掉最后几行。" },
     },
     {
       id: "stateful-window-plain",
@@ -165,10 +172,10 @@ export const windowDifferences: DifferenceGroup = {
         en: "A stateful window has neither a message id field nor persistence.",
         zh: "有状态的窗口既没有 message id 字段，也没有持久化。",
       },
-      storm: { en: "It refuses the topology.", zh: "拒绝这个 topology。" },
+      storm: { en: "It rejects the topology.", zh: "拒绝这个 topology。" },
       stormLab: {
-        en: "It runs the topology, and offers neither of the two.",
-        zh: "运行这个 topology，这两项它都不提供。",
+        en: "It runs the topology; storm-lab supports neither option.",
+        zh: "照常运行；storm-lab 不提供这两项功能。",
       },
       reason: {
         en: "The spout replays the tuples of open windows, so no window is lost.",
@@ -183,7 +190,7 @@ export const windowDifferences: DifferenceGroup = {
       },
       storm: { en: "It calls them only if the window is persistent.", zh: "只有窗口是持久化的才调用它们。" },
       stormLab: { en: "It calls both.", zh: "两个都调用。" },
-      reason: { en: "Every other stateful bolt gets these calls.", zh: "其他有状态的 bolt 都会收到这些调用。" },
+      reason: { en: "All other stateful bolts receive these calls.", zh: "其他有状态的 bolt 都会收到这些调用。" },
     },
   ],
 };

@@ -286,7 +286,7 @@ function toUnreadable(homework: Homework, error: unknown): Judgement {
   if (isStormLabError(error, "SL-LAB-FILES")) return fail(describeErrorAndCause(error));
   if (!(error instanceof FsError) || toShortageError(error) !== null) throw error;
   const message = escapeControls(error.message);
-  return fail({ en: `A file cannot be copied: ${message}`, zh: `无法复制文件：${message}` });
+  return fail({ en: `Could not copy a file: ${message}`, zh: `无法复制文件：${message}` });
 }
 
 async function requireHomework({ fs }: Runtime, { folder, id }: Lab): Promise<Homework> {
@@ -317,13 +317,13 @@ async function requireSubmissions(
   const found = isFolder ? await listSubmissions(fs, submissions, [output, homework.folder, roster ?? ""]) : [];
   if (found.length > 0) return found;
   throw gradeFolderError({
-    what: { en: `there are no submissions in ${submissions}`, zh: `${submissions} 里没有作业` },
+    what: { en: `no submissions found in ${submissions}`, zh: `${submissions} 中未找到作业` },
     why: isFolder
-      ? { en: "the folder is empty", zh: "这个文件夹是空的" }
-      : { en: "it is not a folder", zh: "它不是文件夹" },
+      ? { en: "the folder is empty", zh: "该文件夹为空" }
+      : { en: "the path is not a folder", zh: "该路径不是文件夹" },
     hint: {
-      en: "name a folder that has one folder, zip or jar for each student; unpack a zip of all submissions first",
-      zh: "指定一个文件夹，每名学生在里面有一个文件夹、zip 或 jar；所有作业打成的一个 zip 要先解压",
+      en: "specify a folder that contains one folder, zip or jar per student; if all submissions are in a single zip, unpack it first",
+      zh: "请指定一个文件夹，其中每名学生对应一个文件夹、zip 或 jar；如果所有作业打包在一个 zip 中，请先解压",
     },
     exitCode: exitCodes.usage,
   });

@@ -35,7 +35,7 @@ const chineseName = /^\p{sc=Han}{2,3}(?<![班组级系])$/u;
  */
 export function parseRoster(path: string, bytes: Uint8Array, isNumber = (_text: string) => true): RosterEntry[] {
   const text = decodeText(bytes);
-  if (text.includes("\0")) throw rosterError(path, { en: "it is not a text file", zh: "它不是文本文件" });
+  if (text.includes("\0")) throw rosterError(path, { en: "it is not a text file", zh: "该文件不是文本文件" });
   const rows = parseCsv(text).map((row) => row.map(normalizeCell));
   const hasHeader = rows.some((row) => findColumns(row, numberHeads).length > 0);
   let blocks: readonly Block[] = hasHeader ? [] : [{ number: 0, names: [1], siteIds: [] }];
@@ -63,31 +63,31 @@ export function parseRoster(path: string, bytes: Uint8Array, isNumber = (_text: 
       const first = found.get(key)?.row;
       if (first !== undefined)
         throw fail({
-          en: `repeats the number ${entry.number} of row ${first}`,
+          en: `repeats student number ${entry.number} from row ${first}`,
           zh: `的学号 ${entry.number} 与第 ${first} 行重复`,
         });
       found.set(key, { entry, row, block });
     }
   }
-  if (found.size === 0) throw rosterError(path, { en: "it lists no student", zh: "里面没有学生" });
+  if (found.size === 0) throw rosterError(path, { en: "it lists no students", zh: "名单中没有学生" });
   return [...found.values()].sort((a, b) => a.block - b.block).map(({ entry }) => entry);
 }
 
 const correctRow: Text = {
-  en: "correct or delete that row, and run the command again",
-  zh: "改正或删除这一行，再运行一次",
+  en: "correct or delete that row and run the command again",
+  zh: "请更正或删除该行，然后重新运行命令",
 };
 const nameColumns: Text = {
-  en: 'give one column the header "number", and one the header "name"',
-  zh: "把一列的表头写成“学号”，另一列写成“姓名”",
+  en: 'use the column headers "number" and "name"',
+  zh: "请将两列的表头分别设为“学号”和“姓名”",
 };
 const noHeader: RowProblem = {
-  en: "is neither a known header nor a number with a name",
+  en: "is neither a recognized header nor a student number with a name",
   zh: "既不是可识别的表头，也不是学号加姓名",
   hint: nameColumns,
 };
 const unclearNames: RowProblem = {
-  en: "does not have one column of names for each column of numbers",
+  en: "does not have one name column for each number column",
   zh: "的姓名列和学号列不能一一对应",
   hint: nameColumns,
 };
@@ -148,20 +148,20 @@ function readEntry(cells: readonly string[], block: Block): RosterEntry | null {
 }
 
 function findProblem({ number, name }: RosterEntry, isNumber: (text: string) => boolean): RowProblem | null {
-  if (number === "") return { en: `has the name ${name}, but no number`, zh: `有姓名 ${name}，但没有学号` };
+  if (number === "") return { en: `has the name ${name} but no student number`, zh: `有姓名 ${name}，但没有学号` };
   if (/^\d([.,]\d+)?E\+\d+$|^\d[.,]\d+E\d+$|^\d+[.,]0+$/i.test(number))
     return {
-      en: `has the number ${number}, which a spreadsheet has reformatted`,
+      en: `has the student number ${number}, which was reformatted by a spreadsheet`,
       zh: `的学号 ${number} 被电子表格改变了格式`,
       hint: {
-        en: "in the original spreadsheet, set the column's cell format to Number with no decimals, and save it as CSV again",
+        en: "in the original spreadsheet, set the column's cell format to Number with no decimals, then save it as CSV again",
         zh: "在原始表格里把这一列的单元格格式设为“数值”、小数位数设为 0，再重新另存为 CSV",
       },
     };
   if (!isNumber(number))
     return {
-      en: `has the number ${number}, which is not just digits and letters`,
-      zh: `的学号 ${number} 不是由数字和字母组成的`,
+      en: `has the student number ${number}, which contains characters other than digits and letters`,
+      zh: `的学号 ${number} 含有数字和字母以外的字符`,
     };
-  return /^\d+$/.test(name) ? { en: `has ${name} in place of a name`, zh: `的姓名是数字 ${name}` } : null;
+  return /^\d+$/.test(name) ? { en: `has ${name} instead of a name`, zh: `的姓名是数字 ${name}` } : null;
 }

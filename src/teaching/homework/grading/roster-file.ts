@@ -11,6 +11,6 @@ export async function readRoster(
   isNumber?: (text: string) => boolean,
 ): Promise<RosterEntry[]> {
   if ((await fs.stat(path))?.kind !== "file")
-    throw rosterError(path, { en: "there is no such file", zh: "没有这个文件" });
+    throw rosterError(path, { en: "the file does not exist", zh: "文件不存在" });
   return parseRoster(path, await fs.readFile(path), isNumber);
 }

@@ -42,7 +42,7 @@ export const rosterError = defineError({
   code: "SL-GRADE-ROSTER",
   meaning: { en: "The class list cannot be read.", zh: "无法读取学生名单。" },
   hint: {
-    en: 'save the list as CSV, with the heads "number" and "name", and one line for each student',
+    en: 'save the list as CSV, with the column headers "number" and "name" and one row per student',
     zh: "把名单另存为 CSV：表头是“学号”和“姓名”，每名学生一行",
   },
   exitCode: exitCodes.usage,

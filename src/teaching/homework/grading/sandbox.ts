@@ -66,7 +66,10 @@ const probeLimits = { timeoutSecs: 60, memoryMb: 1024 };
 /** Tests that the sandbox works, and returns its launchers. Throws SL-GRADE-SANDBOX if it does not. */
 export async function openSandbox(runtime: Runtime, options: SandboxOptions, signal: AbortSignal): Promise<Launchers> {
   if (platform !== "linux")
-    throw noSandboxError({ en: "storm-lab has a sandbox only on Linux", zh: "storm-lab 只在 Linux 上有沙箱" });
+    throw noSandboxError({
+      en: "the storm-lab sandbox is available only on Linux",
+      zh: "storm-lab 的沙箱仅支持 Linux",
+    });
   const { command = getSelfCommand() } = options;
   const java = options.takesJava ? await findLocalJava(runtime) : "";
   const javaHome = typeof java === "string" ? null : java.home;
@@ -131,15 +134,15 @@ export function describeIsolation(isSandboxed: boolean): Text {
   if (isSandboxed)
     return {
       en:
-        "Each submission runs in a sandbox. It sees the system's programs and one input, but none of your files and no network. " +
-        "This does not prevent code that forges its own report, or that attacks the kernel.",
-      zh: "每份作业都在沙箱里运行。它能看到系统程序和一份输入，看不到你的文件，也没有网络。这挡不住伪造自己检查报告的代码，也挡不住攻击内核的代码。",
+        "Each submission runs in a sandbox, with access to the system's programs and one input but not to your files or " +
+        "the network. The sandbox does not protect against code that forges its own report or attacks the kernel.",
+      zh: "每份作业都在沙箱中运行，只能访问系统程序和一份输入，无法访问你的文件和网络。沙箱无法防范伪造检查报告或攻击内核的代码。",
     };
   return {
     en:
-      "There is no sandbox. Time, memory and output are limited. Nothing keeps a submission from reading or changing your files, " +
-      "the solution and the grades, from using the network, or from leaving a process behind.",
-    zh: "没有沙箱。时间、内存和输出有限制，但作业可以读写你的文件、答案和成绩，可以使用网络，也可以留下进程。",
+      "No sandbox is in use. Time, memory and output are limited, but a submission can read or change your files, the " +
+      "solution and the grades, use the network, or leave a process running.",
+    zh: "未使用沙箱。时间、内存和输出受到限制，但作业可以读写你的文件、参考答案和成绩，可以访问网络，也可能留下残留进程。",
   };
 }
 
@@ -278,7 +281,7 @@ async function probe(runtime: Runtime, launcher: Launcher, signal: AbortSignal):
   if (stdout.length > 0) return;
   const [error = "?"] = stderr;
   throw noSandboxError({
-    en: `the sandbox needs util-linux and user namespaces, which containers and Ubuntu 24.04 often forbid: ${error}`,
+    en: `the sandbox requires util-linux and user namespaces, which are often disabled in containers and on Ubuntu 24.04: ${error}`,
     zh: `沙箱需要 util-linux 和 user namespace，容器和 Ubuntu 24.04 常常禁止后者：${error}`,
   });
 }
@@ -286,18 +289,18 @@ async function probe(runtime: Runtime, launcher: Launcher, signal: AbortSignal):
 const noSandboxError = defineError({
   code: "SL-GRADE-SANDBOX",
   meaning: {
-    en: "This machine cannot keep submissions away from your files and from the network.",
-    zh: "本机无法把学生的作业同你的文件和网络隔开。",
+    en: "This machine cannot isolate submissions from your files and the network.",
+    zh: "本机无法将学生作业与你的文件和网络隔离。",
   },
   hint: {
-    en: "grade on a Linux with user namespaces, such as WSL 2; or use an account without private files, and add --no-sandbox",
-    zh: "换一个允许沙箱的 Linux（比如 WSL 2）来评分；或者使用没有私人文件的账户，并加上 --no-sandbox",
+    en: "grade on a Linux system with user namespaces, such as WSL 2, or use an account without private files and add --no-sandbox",
+    zh: "请改用支持 user namespace 的 Linux（如 WSL 2）评分；或使用没有私人文件的账户，并加上 --no-sandbox",
   },
   exitCode: exitCodes.preflight,
   describe: (why: Text) => ({
     what: {
-      en: "this machine cannot keep submissions away from your files and the network",
-      zh: "本机无法把学生的作业同你的文件和网络隔开",
+      en: "this machine cannot isolate submissions from your files and the network",
+      zh: "本机无法将学生作业与你的文件和网络隔离",
     },
     why,
   }),

@@ -145,18 +145,18 @@ function requireOneTopology(student: string, files: FileTree, { topology }: Home
 function twoVersionsError(student: string, ...paths: [string, string]): StormLabError {
   const [one, other] = paths.map(escapeControls);
   return filesError(student, {
-    en: `it has both ${one} and ${other}; remove the one that does not count`,
-    zh: `它同时有 ${one} 和 ${other}；请删掉不算数的那个`,
+    en: `it contains both ${one} and ${other}; remove the one that should not be graded`,
+    zh: `其中同时包含 ${one} 和 ${other}；请删除不参与评分的那一个`,
   });
 }
 
 function noCodeError(student: string, paths: readonly string[]): StormLabError {
   const packed = paths.find((path) => /\.(rar|7z|xz|bz2|gz)$/i.test(path) || archiveExtension.test(path));
   if (packed === undefined)
-    return filesError(student, { en: "it has no source file and no jar", zh: "里面没有源文件，也没有 jar" });
+    return filesError(student, { en: "it contains no source files or jar", zh: "其中没有源文件或 jar" });
   const shown = escapeControls(packed);
   return filesError(student, {
-    en: `storm-lab cannot unpack ${shown}; put a folder with its files in its place`,
-    zh: `storm-lab 无法解压 ${shown}；请用解压后的文件夹代替它`,
+    en: `storm-lab cannot unpack ${shown}; replace it with a folder that contains its files`,
+    zh: `storm-lab 无法解压 ${shown}；请将其替换为解压后的文件夹`,
   });
 }

@@ -158,12 +158,12 @@ function requireActions(text: string, nodes: number): Action[] {
 const simActError = defineError({
   code: "SL-SIM-ACT",
   meaning: {
-    en: "The playground's URL contains an action that is not possible in this cluster.",
-    zh: "playground 的网址里有一个这个集群做不了的操作。",
+    en: "The playground URL contains an action that is not possible in this cluster.",
+    zh: "playground 的网址中含有当前集群无法执行的操作。",
   },
-  hint: { en: "ask for the link again, or begin a new run", zh: "重新索取链接，或者开始新的一次运行" },
+  hint: { en: "ask for the link again, or start a new run", zh: "请重新索取链接，或开始新的运行" },
   describe: (actions: string) => ({
-    what: { en: `"${actions}" cannot be done in this cluster`, zh: `在这个集群里做不了 “${actions}”` },
-    why: { en: "the link was changed, or was cut off", zh: "链接被改动过，或者不完整" },
+    what: { en: `cannot perform "${actions}" in this cluster`, zh: `无法在当前集群中执行“${actions}”` },
+    why: { en: "the link was modified or truncated", zh: "链接被改动过，或者不完整" },
   }),
 });

@@ -166,5 +166,5 @@ export class AckScene implements Scene<AckView, AckEvent> {
 
 /** Rethrows a component's failure, which would be a bug in the scene. */
 function throwFailure(failure: unknown): never {
-  throw new Error("the topology of one sentence has failed", { cause: failure });
+  throw new Error("the single-sentence topology failed", { cause: failure });
 }

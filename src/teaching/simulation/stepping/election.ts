@@ -161,7 +161,7 @@ export class ElectionScene implements Scene<ElectionView, ElectionEvent> {
     const zooKeeper = this.#zooKeeper;
     const late = zooKeeper.hosts[size - 1] as string;
     zooKeeper.kill(late);
-    await world.until(() => zooKeeper.serving.size === size - 1, { what: "two ZooKeeper servers serve" });
+    await world.until(() => zooKeeper.serving.size === size - 1, { what: "two ZooKeeper servers are serving clients" });
     zooKeeper.start(late);
     await zooKeeper.waitUntilHealthy();
     const student = world.start({ host: "client", name: "client" });

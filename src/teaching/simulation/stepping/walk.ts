@@ -77,17 +77,17 @@ const command = "storm-lab simulate --step";
 const impossibleChoiceError = defineError({
   code: "SL-STEP-CHOICE",
   meaning: {
-    en: "You chose a step that is not possible in the simulated world now.",
+    en: "The step that you chose is not currently possible in the simulated world.",
     zh: "模拟世界当前无法执行你选的这一步。",
   },
-  hint: { en: "Choose one of the steps that the message names.", zh: "从错误信息列出的步骤中选一个。" },
+  hint: { en: "Choose one of the steps listed in the error message.", zh: "从错误信息列出的步骤中选一个。" },
   exitCode: exitCodes.usage,
   describe: (requested: string, availableChoices: readonly string[]) => ({
-    what: { en: `"${requested}" is not possible now`, zh: `现在做不了 “${requested}”` },
-    why: { en: `possible steps: ${availableChoices.join(", ")}`, zh: `现在能做的有：${availableChoices.join("、")}` },
+    what: { en: `step "${requested}" is not possible right now`, zh: `当前无法执行“${requested}”` },
+    why: { en: `possible steps: ${availableChoices.join(", ")}`, zh: `可执行的步骤：${availableChoices.join("、")}` },
     hint: {
-      en: "choose one of these, or next for the default step",
-      zh: "从中选一个，或用 next：执行本来会发生的那一步",
+      en: 'choose one of these, or "next" for the default step',
+      zh: "请从中选择一个，或用 next 执行默认步骤",
     },
   }),
 });
@@ -95,16 +95,16 @@ const impossibleChoiceError = defineError({
 function invalidRecordError(from: string, scene: SceneName, head: string): StormLabError {
   return stepRecordError({
     what: {
-      en: `${from} does not have steps of this kind: it begins with "${head.slice(0, headShownMax)}"`,
-      zh: `${from} 里不是这种步骤：它以 “${head.slice(0, headShownMax)}” 开头`,
+      en: `${from} does not contain steps for this scene: it starts with "${head.slice(0, headShownMax)}"`,
+      zh: `${from} 不是该场景的步骤文件：其开头为“${head.slice(0, headShownMax)}”`,
     },
     why: {
-      en: `such a file begins with its command: ${command} ${scene} --seed NUMBER`,
-      zh: `这种文件以它的命令开头：${command} ${scene} --seed 数字`,
+      en: `a steps file starts with the command that created it: ${command} ${scene} --seed NUMBER`,
+      zh: `步骤文件应以生成它的命令开头：${command} ${scene} --seed 数字`,
     },
     hint: {
-      en: "name a file that this command has written, or a new one",
-      zh: "换成这个命令写出的文件，或一个还不存在的文件名",
+      en: "specify a file written by this command, or a new file",
+      zh: "请指定由该命令生成的文件，或一个尚不存在的文件",
     },
   });
 }

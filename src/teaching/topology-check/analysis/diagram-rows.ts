@@ -135,7 +135,7 @@ class RowChooser {
       const { txid, attempt } = event.batch;
       return attempt === 0
         ? { en: `, batch ${txid}`, zh: `，批次 ${txid}` }
-        : { en: `, batch ${txid} again`, zh: `，重发的批次 ${txid}` };
+        : { en: `, batch ${txid} (replay)`, zh: `，重发的批次 ${txid}` };
     }
     if (run.nodes.find(({ id }) => id === component)?.kind !== "spout")
       return event.anchors.length > 0 ? { en: "", zh: "" } : { en: ", not anchored", zh: "，未锚定" };
@@ -165,16 +165,16 @@ function describeEvent(event: TaskEvent): RunEvent["text"] {
   const id = "messageId" in event ? shorten(event.messageId?.split("/").at(-1)) : "";
   const text = "text" in event ? shorten(event.text) : "";
   const texts: Partial<Record<TaskEvent["kind"], RunEvent["text"]>> = {
-    death: { en: "its worker dies", zh: "它的 worker 崩溃了" },
-    start: { en: "starts again", zh: "重新启动" },
+    death: { en: "its worker crashes", zh: "它的 worker 崩溃了" },
+    start: { en: "restarts", zh: "重新启动" },
     timeout: { en: "its tuples are late", zh: "发给它的 tuple 迟到了" },
-    "spout-ack": { en: `gets ack(${id})`, zh: `收到 ack(${id})` },
-    "spout-fail": { en: `gets fail(${id})`, zh: `收到 fail(${id})` },
+    "spout-ack": { en: `receives ack(${id})`, zh: `收到 ack(${id})` },
+    "spout-fail": { en: `receives fail(${id})`, zh: `收到 fail(${id})` },
     print: { en: `prints: ${text}`, zh: `打印：${text}` },
     write: { en: `writes to ${text}`, zh: `写入 ${text}` },
-    open: { en: `empties ${text}`, zh: `清空 ${text}` },
+    open: { en: `truncates ${text}`, zh: `清空 ${text}` },
     "commit-failure": {
-      en: `batch ${event.batch?.txid} is written, and then fails`,
+      en: `batch ${event.batch?.txid} is written and then fails`,
       zh: `批次 ${event.batch?.txid} 已写入，随后失败`,
     },
     error: { en: `throws: ${text}`, zh: `抛出异常：${text}` },

@@ -23,23 +23,23 @@ export function describeDifference(difference: ViewDifference): Text {
   const subject = nameEntry(difference);
   const was = shorten(expected);
   const is = shorten(actual);
-  if (actual === undefined) return { en: `${subject.en} is missing`, zh: `${subject.zh}不见了` };
+  if (actual === undefined) return { en: `${subject.en} is missing`, zh: `${subject.zh}缺失` };
   if (expected === undefined)
-    return { en: `${subject.en} is ${is}, but should not exist`, zh: `${subject.zh}是 ${is}，但它不该存在` };
+    return { en: `${subject.en} is ${is}, but should not exist`, zh: `${subject.zh}是 ${is}，但该项不应存在` };
   return { en: `${subject.en} is ${is} instead of ${was}`, zh: `${subject.zh}是 ${is}，而不是 ${was}` };
 }
 
 /** Adds a note that a number is the sum over a bolt's tasks. */
 export function mentionSum({ en, zh }: Text): Text {
-  return { en: `${en}, added up over the tasks`, zh: `${zh}（各个 task 相加）` };
+  return { en: `${en}, summed over all tasks`, zh: `${zh}（各个 task 相加）` };
 }
 
 export function describeParts(difference: ViewDifference, parts: readonly number[]): Text {
   const name = nameEntry(difference);
   const total = difference.expected;
   return {
-    en: `${name.en} is ${parts.join(" in one task and ")} in another, and no task knows the total ${total}`,
-    zh: `${name.zh}在各个 task 里分别是 ${parts.join("、")}，没有一个 task 知道总数 ${total}`,
+    en: `${name.en} is ${parts.join(" in one task and ")} in another, and no task has the total ${total}`,
+    zh: `${name.zh}在各个 task 中分别是 ${parts.join("、")}，没有任何 task 得到总数 ${total}`,
   };
 }
 
@@ -64,10 +64,10 @@ function describeCopies({ view, path, expected, actual }: ViewDifference, item: 
       ? { en: `${bolt} never prints ${item}`, zh: `${bolt} 没有打印 ${item}` }
       : { en: `${bolt} prints ${item} ${times}`, zh: `${bolt} 打印了 ${is} 次 ${item}，而不是 ${was} 次` };
   const list = shorten(path.join(".") || view.name);
-  if (was === 0) return { en: `${list} has the wrong entry ${item}`, zh: `${list} 里有错误的一项 ${item}` };
+  if (was === 0) return { en: `${list} contains the incorrect entry ${item}`, zh: `${list} 里有错误的一项 ${item}` };
   return is === 0
-    ? { en: `${list} lacks ${item}`, zh: `${list} 里缺少 ${item}` }
-    : { en: `${list} has ${item} ${times}`, zh: `${list} 里有 ${is} 个 ${item}，而不是 ${was} 个` };
+    ? { en: `${list} is missing ${item}`, zh: `${list} 里缺少 ${item}` }
+    : { en: `${list} contains ${item} ${times}`, zh: `${list} 里有 ${is} 个 ${item}，而不是 ${was} 个` };
 }
 
 function nameEntry({ view, path }: ViewDifference): Text {
@@ -82,7 +82,7 @@ function nameEntry({ view, path }: ViewDifference): Text {
   }
   if (kind === "answers") {
     const args = shorten(JSON.stringify(path.at(-1)));
-    return { en: `the answer for ${args}`, zh: `对 ${args} 的回答` };
+    return { en: `the result for ${args}`, zh: `${args} 的调用结果` };
   }
   if (kind === "last-lines") {
     const like = path.map((form) => shorten(JSON.stringify(form)))[0];
@@ -127,7 +127,7 @@ export function describeParallelMistake(
     return join(
       {
         en: `Tuples that belong together are spread over the ${tasks} partitions of ${bolt}`,
-        zh: `属于一起的 tuple 分散到了 ${bolt} 的 ${tasks} 个分区`,
+        zh: `本应一起处理的 tuple 被分散到了 ${bolt} 的 ${tasks} 个分区`,
       },
       effect,
     );
@@ -135,20 +135,23 @@ export function describeParallelMistake(
     return join(
       {
         en: `The ${grouping?.type} grouping${by} spreads tuples that belong together over the ${tasks} tasks of ${bolt}`,
-        zh: `${grouping?.type} grouping${by} 把属于一起的 tuple 分给了 ${bolt} 的 ${tasks} 个 task`,
+        zh: `${grouping?.type} grouping${by} 将本应一起处理的 tuple 分给了 ${bolt} 的 ${tasks} 个 task`,
       },
       effect,
     );
   if (cause === "order-changed")
     return join(
       {
-        en: `The tuples of one key overtake each other in the ${tasks} tasks of ${bolt}, and the result depends on their order`,
-        zh: `同一个 key 的 tuple 在 ${bolt} 的 ${tasks} 个 task 里互相超过，而结果取决于顺序`,
+        en: `Tuples with the same key are reordered across the ${tasks} tasks of ${bolt}, and the result depends on their order`,
+        zh: `同一个 key 的 tuple 在 ${bolt} 的 ${tasks} 个 task 之间发生乱序，而结果取决于顺序`,
       },
       effect,
     );
   if (cause !== "shared-variable")
-    return join({ en: `${bolt} gives a different outcome in parallel`, zh: `${bolt} 并行运行时结果不同` }, effect);
+    return join(
+      { en: `${bolt} produces a different result when run in parallel`, zh: `${bolt} 并行运行时结果不同` },
+      effect,
+    );
   return isOneWorker
     ? join(
         {
@@ -171,22 +174,22 @@ export function describeUntracked(emit: Emit, silent: readonly string[]): Text {
   const { component, event } = emit;
   const names = silent.map((id) => `"${id}"`);
   const also = {
-    en: silent.length === 0 ? "" : `; ${names.join(" and ")} never ${silent.length === 1 ? "acks" : "ack"}, either`,
+    en: silent.length === 0 ? "" : `; ${names.join(" and ")} never ${silent.length === 1 ? "acks" : "ack"} either`,
     zh: silent.length === 0 ? "" : `；${names.join("、")} 也从不 ack`,
   };
   if (event.messageId !== null)
     return {
-      en: `topology.acker.executors is 0, so nobody tracks the tuples of "${component}"${also.en}.`,
-      zh: `topology.acker.executors 是 0，所以没有人跟踪 "${component}" 的 tuple${also.zh}。`,
+      en: `topology.acker.executors is 0, so the tuples of "${component}" are not tracked${also.en}.`,
+      zh: `topology.acker.executors 为 0，因此“${component}”的 tuple 不会被跟踪${also.zh}。`,
     };
   if (isReplay(emit))
     return {
-      en: `"${component}" replays a tuple without a message id, so nobody tracks the replay.`,
-      zh: `"${component}" 重发 tuple 时没有给 message id，所以没有人跟踪这次重发。`,
+      en: `"${component}" replays a tuple without a message id, so the replay is not tracked.`,
+      zh: `“${component}”重发 tuple 时未指定 message id，因此这次重发不会被跟踪。`,
     };
   return {
-    en: `"${component}" emits without a message id, so its tuples get no acks, and no loss is noticed${also.en}.`,
-    zh: `"${component}" 发出 tuple 时没有给 message id，所以收不到 ack，丢了也没人知道${also.zh}。`,
+    en: `"${component}" emits without a message id, so its tuples are never acked and losses go unnoticed${also.en}.`,
+    zh: `“${component}”发出 tuple 时未指定 message id，因此收不到 ack，丢失也无法察觉${also.zh}。`,
   };
 }
 
@@ -194,28 +197,28 @@ export function describeMissingAck({ component, event }: Execution, isAfterFault
   const tuple = shorten(formatValue(event.values));
   if (isAfterFault)
     return {
-      en: `After a fault, "${component}" never acks ${tuple}: it may be waiting for a tuple that will not come again.`,
-      zh: `故障之后，"${component}" 每次收到重发的 ${tuple} 都留着不 ack：它可能在等一个不会再来的 tuple。`,
+      en: `After a fault, "${component}" never acks ${tuple}; it may be waiting for a tuple that will not be replayed.`,
+      zh: `故障之后，“${component}”始终未 ack ${tuple}，可能是在等待一个不会重发的 tuple。`,
     };
   return {
     en: `"${component}" neither acks nor fails ${tuple}, so its message times out.`,
-    zh: `"${component}" 对 ${tuple} 既不 ack 也不 fail，所以它的消息超时了。`,
+    zh: `“${component}”对 ${tuple} 既不 ack 也不 fail，导致消息超时。`,
   };
 }
 
 export function describeEmitAfterAck({ component, event }: Emit): Text {
   const tuple = shorten(formatValue(event.values));
   return {
-    en: `"${component}" acks its input before it emits ${tuple}, so the tree never becomes complete, and its message times out.`,
-    zh: `"${component}" 先 ack 了输入，才发出 ${tuple}，所以 tuple 树永远不会完成，它的消息超时了。`,
+    en: `"${component}" acks its input before emitting ${tuple}, so the tuple tree never completes and the message times out.`,
+    zh: `“${component}”先 ack 输入再发出 ${tuple}，因此 tuple 树永远无法完成，导致消息超时。`,
   };
 }
 
 export function describeSharedFile(component: string, file: string, effect: Text): Text {
   return join(
     {
-      en: `The tasks of "${component}" overwrite each other in ${file}`,
-      zh: `"${component}" 的各个 task 在 ${file} 里互相覆盖`,
+      en: `The tasks of "${component}" overwrite each other's data in ${file}`,
+      zh: `“${component}”的各个 task 在 ${file} 中互相覆盖数据`,
     },
     effect,
   );
@@ -227,15 +230,15 @@ export function explainLostTuple({ cause, component, isDiverted, file, database,
   if (cause === "no-message-id" && emit !== undefined && isReplay(emit))
     return join(
       {
-        en: `${name} replays a tuple without a message id, so a second loss is final`,
-        zh: `${name} 重发 tuple 时没有给 message id，再丢一次就找不回来了`,
+        en: `${name} replays a tuple without a message id, so a second loss cannot be recovered`,
+        zh: `${name} 重发 tuple 时未指定 message id，再次丢失将无法恢复`,
       },
       effect,
     );
   if (cause === "early-ack" && file !== undefined)
     return join(
       {
-        en: `${name} acks a tuple before its line is in the file`,
+        en: `${name} acks a tuple before its line is written to the file`,
         zh: `${name} 还没把这一行写进文件，就 ack 了 tuple`,
       },
       effect,
@@ -243,55 +246,55 @@ export function explainLostTuple({ cause, component, isDiverted, file, database,
   if (isDiverted === true)
     return join(
       {
-        en: `A replay reaches ${name} after its window has closed, and nothing adds the late tuple to that window's result`,
-        zh: `重发的 tuple 到达 ${name} 时，它的窗口已经关闭，也没有谁把这个迟到的 tuple 加进那个窗口的结果`,
+        en: `A replayed tuple reaches ${name} after its window has closed and is never added to that window's result`,
+        zh: `重发的 tuple 到达 ${name} 时窗口已关闭，且该迟到的 tuple 未被计入窗口结果`,
       },
       effect,
     );
   const causes: Partial<Record<Cause, Text>> = {
     "no-message-id": {
-      en: `The tuples of ${name} are not tracked, so it cannot replay a lost one`,
-      zh: `${name} 的 tuple 没有被跟踪，丢了就无法重发`,
+      en: `The tuples of ${name} are not tracked, so lost tuples cannot be replayed`,
+      zh: `${name} 的 tuple 未被跟踪，丢失后无法重发`,
     },
     "no-replay": {
       en: `${name} does not replay a tuple that failed or was never acked`,
       zh: `${name} 没有重发失败的或没收到 ack 的 tuple`,
     },
     "unanchored-emit": {
-      en: `${name} emits without an anchor to each of its inputs, so the spout is not notified of a loss`,
-      zh: `${name} 发出 tuple 时没有锚定它的每个输入，spout 不知道它丢了`,
+      en: `${name} emits without anchoring to all of its inputs, so the spout is not notified of a loss`,
+      zh: `${name} 发出 tuple 时未锚定所有输入，丢失时 spout 不会收到通知`,
     },
     "early-ack": {
-      en: `${name} acks a tuple before its work is done, so nobody replays it`,
-      zh: `${name} 还没做完就 ack 了 tuple，所以没有人重发它`,
+      en: `${name} acks a tuple before it finishes processing it, so the tuple is never replayed`,
+      zh: `${name} 在处理完成之前就 ack 了 tuple，因此该 tuple 不会被重发`,
     },
     "replay-ignored": {
       en: `${name} skips a replayed tuple, although its first attempt was lost`,
-      zh: `${name} 跳过了重发的 tuple，但它的第一次尝试已经丢了`,
+      zh: `${name} 跳过了重发的 tuple，但第一次的处理结果已经丢失`,
     },
     "replay-changed": {
       en: `${name} replays a failed tuple with different values`,
-      zh: `${name} 重发失败的 tuple 时，值已经变了`,
+      zh: `${name} 重发失败的 tuple 时使用了不同的值`,
     },
     "file-overwritten": {
-      en: `The file of ${name} is emptied at each start, and nobody replays the acked lines`,
-      zh: `${name} 的文件每次启动都被清空，而已经 ack 的行没有人重发`,
+      en: `The file that ${name} writes is truncated on every start, and acked lines are not replayed`,
+      zh: `${name} 的文件在每次启动时都会被清空，而已 ack 的行不会重发`,
     },
     "late-replay": {
-      en: `A replay reaches ${name} after its window has closed, and is dropped and acked`,
+      en: `A replayed tuple reaches ${name} after its window has closed, so it is dropped and acked`,
       zh: `重发的 tuple 到达 ${name} 时，它的窗口已经关闭，于是它被丢弃并 ack`,
     },
     "state-not-put": {
-      en: `${name} changes a value of its state and does not put it again, so no checkpoint saves the change`,
+      en: `${name} modifies a value in its state without calling put again, so no checkpoint saves the change`,
       zh: `${name} 修改了状态里的值，却没有再 put，所以没有 checkpoint 保存这次修改`,
     },
     "state-in-memory": {
-      en: `${name} keeps its state only in memory, and it dies with its worker`,
-      zh: `${name} 的状态只在内存里，worker 一崩溃就没了`,
+      en: `${name} keeps its state only in memory, so the state is lost when its worker crashes`,
+      zh: `${name} 的状态只保存在内存中，worker 崩溃后即丢失`,
     },
   };
   return join(
-    causes[cause] ?? { en: `A fault changes the outcome at ${name}`, zh: `故障改变了 ${name} 的结果` },
+    causes[cause] ?? { en: `A fault changes the result of ${name}`, zh: `故障改变了 ${name} 的结果` },
     effect,
   );
 }
@@ -299,28 +302,28 @@ export function explainLostTuple({ cause, component, isDiverted, file, database,
 function describeLostWrite(cause: Cause, bolt: string, database: string): Text {
   if (cause === "early-ack")
     return {
-      en: `${bolt} acks a tuple before it is in ${database}, so nobody replays it`,
-      zh: `${bolt} 还没把 tuple 写进 ${database} 就 ack 了，所以没有人重发它`,
+      en: `${bolt} acks a tuple before writing it to ${database}, so the tuple is never replayed`,
+      zh: `${bolt} 在写入 ${database} 之前就 ack 了 tuple，因此该 tuple 不会被重发`,
     };
   if (cause === "replay-ignored")
     return {
-      en: `${bolt} dies between two writes to ${database}, and then skips the replay as a duplicate`,
-      zh: `${bolt} 在对 ${database} 的两次写入之间崩溃，之后把重发的 tuple 当成见过的跳过了`,
+      en: `${bolt} crashes between two writes to ${database} and then skips the replay as a duplicate`,
+      zh: `${bolt} 在两次写入 ${database} 之间崩溃，之后将重发的 tuple 当作重复数据跳过`,
     };
   return {
-    en: `${bolt} removes its results from ${database} at each start, and nobody replays the acked tuples`,
-    zh: `${bolt} 每次启动都删掉它在 ${database} 里的结果，而已经 ack 的 tuple 没有人重发`,
+    en: `${bolt} deletes its results from ${database} on every start, and acked tuples are not replayed`,
+    zh: `${bolt} 每次启动都会删除 ${database} 中的结果，而已 ack 的 tuple 不会重发`,
   };
 }
 
 export function describeReplay(component: string, effect: Text, isBatch: boolean): Text {
   if (isBatch)
     return join(
-      { en: `"${component}" treats a replayed batch as a new one`, zh: `"${component}" 把重发的批次当成了新的` },
+      { en: `"${component}" treats a replayed batch as a new one`, zh: `“${component}”将重发的批次当作新批次处理` },
       effect,
     );
   return join(
-    { en: `"${component}" treats a replayed tuple as a new one`, zh: `"${component}" 把重发的 tuple 当成了新的` },
+    { en: `"${component}" treats a replayed tuple as a new one`, zh: `“${component}”将重发的 tuple 当作新 tuple 处理` },
     effect,
   );
 }
@@ -328,8 +331,8 @@ export function describeReplay(component: string, effect: Text, isBatch: boolean
 export function describeRepeat(component: string, effect: Text): Text {
   return join(
     {
-      en: `"${component}" tracks what it has seen only in memory, so it repeats that work after its worker dies`,
-      zh: `"${component}" 只在内存里记着它见过什么，所以 worker 崩溃后它会重复`,
+      en: `"${component}" tracks what it has seen only in memory, so it repeats that work after its worker crashes`,
+      zh: `“${component}”只在内存中记录已处理的数据，因此 worker 崩溃后会重复处理`,
     },
     effect,
   );

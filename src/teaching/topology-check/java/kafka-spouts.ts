@@ -48,7 +48,7 @@ async function findBrokers(runtime: Runtime, { servers, path }: Exclude<KafkaOut
   await using client = openZooKeeper(runtime, { servers, connectionTimeoutMs });
   const [id] = (await client.getChildren(`${path}/ids`))?.children ?? [];
   const data = id === undefined ? null : (await client.getData(`${path}/ids/${id}`))?.data;
-  if (!data) throw new Error(`ZooKeeper has no broker below ${path}/ids`);
+  if (!data) throw new Error(`no broker is registered in ZooKeeper under ${path}/ids`);
   const { host, port } = JSON.parse(data.toString()) as { readonly host: string; readonly port: number };
   return `${host}:${port}`;
 }

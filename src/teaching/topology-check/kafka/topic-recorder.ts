@@ -92,7 +92,7 @@ async function readPartitions(reader: KafkaReader, recordsMax: number): Promise<
   const recorded: RecordedPartition[] = [];
   for (const { topic, partition, leader } of partitions) {
     const name = formatPartition({ topic, partition });
-    if (leader === null) throw new Error(`no broker leads ${name}`);
+    if (leader === null) throw new Error(`${name} has no leader`);
     let records: KafkaRecord[] = [];
     for (let offset = starts.get(name) ?? 0; offset < (ends.get(name) ?? 0) && records.length < recordsMax; ) {
       const [fetched] = await reader.fetch(leader, [{ topic, partition, offset }]);

@@ -63,43 +63,43 @@ export const honouredKeys: readonly string[] = [
 /** These keys are accepted, but their values change nothing. */
 export const keysWithoutEffect: Readonly<Record<string, string>> = {
   "admin.httpVersion": "the admin server always uses HTTP/1.1",
-  "admin.rateLimiterIntervalInMS": "the admin server has no commands snapshot and restore",
+  "admin.rateLimiterIntervalInMS": "the admin server has no snapshot or restore command",
   "admin.idleTimeout": "the admin server has a fixed limit for idle connections",
-  advancedFlowControlEnabled: "the server always stops reading from a client that does not read",
+  advancedFlowControlEnabled: "the server always stops reading from a client that does not read its responses",
   bitHashCacheSize: "the server has only one watch manager",
-  clientPortListenBacklog: "the server uses the operating system's backlog",
-  clientTcpKeepAlive: "the server finds dead connections by their session timeout",
+  clientPortListenBacklog: "the server uses the operating system's default backlog",
+  clientTcpKeepAlive: "the server detects dead connections by their session timeout",
   "closeSessionTxn.enabled": "closing a session always lists its ephemeral nodes",
-  "datadir.autocreate": "the server always creates missing folders, as by default",
-  "digest.enabled": "the server writes no digests into its log; other servers can read such a log",
-  electionPortBindRetry: "the server always tries the election port three times, as by default",
-  enableEagerACLCheck: "the server checks the ACL when it makes the transaction, as by default",
+  "datadir.autocreate": "the server always creates missing folders, which is the default",
+  "digest.enabled": "the server does not write digests to its log; other servers can still read the log",
+  electionPortBindRetry: "the server always tries the election port three times, which is the default",
+  enableEagerACLCheck: "the server checks the ACL when it creates the transaction, which is the default",
   "fastleader.maxTimeout": "ZooKeeper 3.8 does not document this key",
   "fips-mode": "this server does not encrypt connections",
-  flushDelay: "the server writes waiting requests to disk at once",
+  flushDelay: "the server writes pending requests to disk immediately",
   "follower.skipLearnerRequestToNextProcessor": "this server has no such queue",
   forward_learner_requests_to_commit_processor_disabled: "this server has no such queue",
-  intBufferStartingSizeBytes: "buffers grow when needed",
-  "jute.maxbuffer.extrasize": "a field may always have twice jute.maxbuffer bytes",
-  largeRequestMaxBytes: "the server limits the waiting bytes of each connection instead",
-  largeRequestThreshold: "the server limits the waiting bytes of each connection instead",
-  "leader.ackLoggingFrequency": "the server does not log single acknowledgements",
+  intBufferStartingSizeBytes: "buffers grow as needed",
+  "jute.maxbuffer.extrasize": "a field can always be up to twice jute.maxbuffer bytes",
+  largeRequestMaxBytes: "the server limits the pending bytes per connection instead",
+  largeRequestThreshold: "the server limits the pending bytes per connection instead",
+  "leader.ackLoggingFrequency": "the server does not log individual acknowledgements",
   "leader.closeSocketAsync": "the server always closes connections without waiting",
-  "leader.maxConcurrentDiffSyncs": "the server does not limit how many learners it synchronizes at once",
-  "leader.maxConcurrentSnapSyncs": "the server does not limit how many learners it synchronizes at once",
-  "leader.maxTimeToWaitForEpoch": "initLimit limits the wait, as by default",
-  leaderConnectDelayDuringRetryMs: "a learner always tries again after 100 ms, as by default",
-  leaderServes: "the leader always serves clients, as by default",
+  "leader.maxConcurrentDiffSyncs": "the server does not limit how many learners it synchronizes concurrently",
+  "leader.maxConcurrentSnapSyncs": "the server does not limit how many learners it synchronizes concurrently",
+  "leader.maxTimeToWaitForEpoch": "initLimit limits the wait, which is the default",
+  leaderConnectDelayDuringRetryMs: "a learner always retries after 100 ms, which is the default",
+  leaderServes: "the leader always serves clients, which is the default",
   "learner.asyncSending": "the server always sends without waiting",
   "learner.closeSocketAsync": "the server always closes connections without waiting",
-  maxBatchSize: "the server writes all waiting requests together",
-  maxConcurrentDiffSyncs: "the server does not limit how many learners it synchronizes at once",
-  maxConcurrentSnapSyncs: "the server does not limit how many learners it synchronizes at once",
+  maxBatchSize: "the server writes all pending requests together",
+  maxConcurrentDiffSyncs: "the server does not limit how many learners it synchronizes concurrently",
+  maxConcurrentSnapSyncs: "the server does not limit how many learners it synchronizes concurrently",
   maxGetChildrenResponseCacheSize: "the server does not cache responses",
   maxInProcessingDeadWatchers: "the server has only one watch manager",
   maxResponseCacheSize: "the server does not cache responses",
-  maxTimeToWaitForEpoch: "initLimit limits the wait, as by default",
-  maxWriteQueuePollTime: "the server writes waiting requests to disk at once",
+  maxTimeToWaitForEpoch: "initLimit limits the wait, which is the default",
+  maxWriteQueuePollTime: "the server writes pending requests to disk immediately",
   "metricsProvider.exportJvmInfo": "the server has no JVM; it always reports the memory and CPU of its process",
   "metricsProvider.maxQueueSize": "the server has no queue for metrics",
   "metricsProvider.numWorkerThreads": "the server has no queue for metrics",
@@ -107,25 +107,26 @@ export const keysWithoutEffect: Readonly<Record<string, string>> = {
   "multiAddress.reachabilityCheckEnabled": "a server can have only one address",
   "multiAddress.reachabilityCheckTimeoutMs": "a server can have only one address",
   "outstandingHandshake.limit": "this server does not encrypt connections",
-  "observer.election.DelayMs": "an observer asks for the leader at once, without an election",
-  "observer.reconnectDelayMs": "an observer always looks for the leader again at once, as by default",
+  "observer.election.DelayMs": "an observer looks for the leader immediately, without an election",
+  "observer.reconnectDelayMs": "an observer always looks for the leader again immediately, which is the default",
   "observer.syncEnabled": "observers always write a log",
   "observerMaster.sizeLimit": "observers can follow only the leader",
-  preAllocSize: "log files grow while they are written",
+  preAllocSize: "log files grow as they are written",
   "quorum.cnxn.threads.size": "one thread serves all connections",
   quorumCnxnTimeoutMs: "election connections have no timeout",
   "readonlymode.enabled": "a server without a quorum never serves clients",
   serverCnxnFactory: "the server has only one kind of client connection",
   "serializeLastProcessedZxid.enabled": "the name of a snapshot always contains its last zxid",
-  "snapshot.compression.method": "the server writes snapshots without compression, but can read compressed ones",
+  "snapshot.compression.method": "the server writes uncompressed snapshots but can read compressed ones",
   syncEnabled: "observers always write a log",
-  tcpKeepAlive: "the server finds dead connections by their session timeout",
+  tcpKeepAlive: "the server detects dead connections by their session timeout",
   throttledOpWaitTime: "the server does not throttle requests by their age",
   throttled_op_wait_time: "the server does not throttle requests by their age",
-  txnLogSizeLimitInKb: "a new log file begins only at a snapshot",
+  txnLogSizeLimitInKb: "a new log file is started only at a snapshot",
   version: "the ensemble cannot be reconfigured at run time",
   watchManagerName: "the server has only one watch manager",
-  "znode.container.maxNeverUsedIntervalMs": "the server keeps a container that never had a child, as by default",
+  "znode.container.maxNeverUsedIntervalMs":
+    "the server keeps containers that have never had a child, which is the default",
 };
 
 /** Keys with these prefixes are accepted without effect. */
@@ -145,24 +146,24 @@ export const prefixesWithoutEffect: readonly (readonly [prefix: string, why: str
   ["requestStale", "only globalOutstandingLimit limits requests"],
   ["requestThrottle", "only globalOutstandingLimit limits requests"],
   ["request_", "only globalOutstandingLimit limits requests"],
-  ["watcherClean", "the server removes the watches of a closed connection at once"],
+  ["watcherClean", "the server removes the watches of a closed connection immediately"],
 ];
 
 const fewSchemes = {
-  en: "this server supports only the schemes world, auth, digest and ip",
-  zh: "这个服务器只支持 world、auth、digest 和 ip 这几种 scheme",
+  en: "this server supports only the world, auth, digest and ip schemes",
+  zh: "该服务器只支持 world、auth、digest 和 ip 这几种 scheme",
 };
-const noEncryption = { en: "this server does not encrypt connections", zh: "这个服务器不加密连接" };
-const noSasl = { en: "this server does not support SASL", zh: "这个服务器不支持 SASL" };
-const noAuditLog = { en: "this server writes no audit log", zh: "这个服务器不写审计日志" };
+const noEncryption = { en: "this server does not encrypt connections", zh: "该服务器不支持加密连接" };
+const noSasl = { en: "this server does not support SASL", zh: "该服务器不支持 SASL" };
+const noAuditLog = { en: "this server does not write an audit log", zh: "该服务器不记录审计日志" };
 const noReconfig = {
-  en: "zoo.cfg lists the servers; the ensemble cannot be reconfigured at run time",
+  en: "the servers are listed in zoo.cfg, and the ensemble cannot be reconfigured at run time",
   zh: "服务器都列在 zoo.cfg 里；ensemble 不能在运行时重新配置",
 };
-const globalSessions = { en: "this server has only global sessions", zh: "这个服务器只有全局会话" };
+const globalSessions = { en: "this server supports only global sessions", zh: "该服务器只支持全局会话" };
 const noQuorumAuth = { en: "servers cannot authenticate each other", zh: "服务器之间不能互相认证" };
-const noRequiredAuth = { en: "this server cannot require authentication", zh: "这个服务器不能强制要求认证" };
-const majorityOnly = { en: "this server supports only majority quorums", zh: "这个服务器只支持过半的 quorum" };
+const noRequiredAuth = { en: "this server cannot require authentication", zh: "该服务器不支持强制认证" };
+const majorityOnly = { en: "this server supports only majority quorums", zh: "该服务器只支持过半的 quorum" };
 
 /** These keys are refused unless they have the given value. */
 export const refusedKeys: Readonly<Record<string, { readonly unless: string | null; readonly reason: Text }>> = {
@@ -174,11 +175,11 @@ export const refusedKeys: Readonly<Record<string, { readonly unless: string | nu
   "admin.needClientAuth": { unless: "false", reason: noEncryption },
   "admin.restore.enabled": {
     unless: "false",
-    reason: { en: "the admin server has no command restore", zh: "管理服务器没有 restore 命令" },
+    reason: { en: "the admin server has no restore command", zh: "管理服务器没有 restore 命令" },
   },
   "admin.snapshot.enabled": {
     unless: "false",
-    reason: { en: "the admin server has no command snapshot", zh: "管理服务器没有 snapshot 命令" },
+    reason: { en: "the admin server has no snapshot command", zh: "管理服务器没有 snapshot 命令" },
   },
   "admin.portUnification": { unless: "false", reason: noEncryption },
   allowSaslFailedClients: { unless: "false", reason: noSasl },
@@ -191,7 +192,7 @@ export const refusedKeys: Readonly<Record<string, { readonly unless: string | nu
   },
   "IPAuthenticationProvider.usexforwardedfor": {
     unless: "false",
-    reason: { en: "the scheme ip always uses the address of the connection", zh: "ip 这种 scheme 总是使用连接的地址" },
+    reason: { en: "the ip scheme always uses the address of the connection", zh: "ip scheme 始终使用连接的来源地址" },
   },
   dynamicConfigFile: {
     unless: null,
@@ -201,7 +202,7 @@ export const refusedKeys: Readonly<Record<string, { readonly unless: string | nu
     unless: "false",
     reason: {
       en: "this server supports only the TTL nodes of ZooKeeper 3.5.4 and later",
-      zh: "这个服务器只支持 ZooKeeper 3.5.4 及以后的 TTL 节点",
+      zh: "该服务器只支持 ZooKeeper 3.5.4 及更高版本的 TTL 节点",
     },
   },
   ensembleAuthName: { unless: null, reason: fewSchemes },

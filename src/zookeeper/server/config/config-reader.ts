@@ -17,8 +17,8 @@ export class ConfigReader {
       const before = this.#byKey.get(key);
       if (before !== undefined && before.value !== property.value) {
         this.repeated.push(
-          `${source}: ${key} is set to "${before.value}" in line ${before.line} and to "${property.value}" in line ` +
-            `${property.line}; the last one counts`,
+          `${source}: ${key} is set to "${before.value}" on line ${before.line} and to "${property.value}" on line ` +
+            `${property.line}; the last value is used`,
         );
       }
       this.#byKey.set(key, property);
@@ -43,11 +43,11 @@ export class ConfigReader {
         zh: `${this.source} 第 ${property?.line ?? 0} 行：${key}=${property?.value ?? ""} 不是${padLatinStart(expected.zh)}`,
       },
       why: hasComment
-        ? { en: "a comment after a value is part of the value", zh: "值后面的注释会成为值的一部分" }
-        : { en: "this key needs another kind of value", zh: "这个配置项需要另一种值" },
+        ? { en: "a comment after a value is treated as part of the value", zh: "值后面的注释会成为值的一部分" }
+        : { en: "this key requires a different type of value", zh: "该配置项需要其他类型的值" },
       hint: hasComment
-        ? { en: "put the comment on a line of its own", zh: "把注释单独写成一行" }
-        : { en: `write ${key}= followed by ${expected.en}`, zh: `在 ${key}= 后面写上${padLatinStart(expected.zh)}` },
+        ? { en: "move the comment to a separate line", zh: "把注释单独写成一行" }
+        : { en: `set ${key} to ${expected.en}`, zh: `请将 ${key} 设为${padLatinStart(expected.zh)}` },
     });
   }
 
@@ -57,7 +57,7 @@ export class ConfigReader {
     const value = Number(text);
     if (!/^-?\d+$/.test(text) || value < min || value > max)
       throw this.badValueError(key, {
-        en: `a whole number from ${min} to ${max}`,
+        en: `an integer from ${min} to ${max}`,
         zh: `介于 ${min} 和 ${max} 之间的整数`,
       });
     return value;

@@ -99,12 +99,12 @@ export function parseZooConfig(text: string, source: string, windows = false): Z
   if (minSessionTimeoutMs > maxSessionTimeoutMs) {
     throw zkConfigValueError({
       what: {
-        en: `${source}: minSessionTimeout ${minSessionTimeoutMs} is above maxSessionTimeout ${maxSessionTimeoutMs}`,
+        en: `${source}: minSessionTimeout ${minSessionTimeoutMs} is greater than maxSessionTimeout ${maxSessionTimeoutMs}`,
         zh: `${source}：minSessionTimeout ${minSessionTimeoutMs} 大于 maxSessionTimeout ${maxSessionTimeoutMs}`,
       },
       why: {
-        en: "no session timeout fits between them (defaults: 2 and 20 times tickTime)",
-        zh: "没有会话超时能落在两者之间（默认分别是 tickTime 的 2 倍和 20 倍）",
+        en: "no session timeout can satisfy both limits (defaults: 2 and 20 times tickTime)",
+        zh: "不存在同时满足两个限制的会话超时（默认值分别是 tickTime 的 2 倍和 20 倍）",
       },
       hint: {
         en: "raise maxSessionTimeout or lower minSessionTimeout",
@@ -117,7 +117,7 @@ export function parseZooConfig(text: string, source: string, windows = false): Z
     throw missingKeyError(
       values,
       "dataDir",
-      { en: "the folder of snapshots and myid", zh: "存放快照和 myid 的文件夹" },
+      { en: "the folder for snapshots and myid", zh: "存放快照和 myid 的文件夹" },
       "dataDir=./zk-data",
     );
   const electionAlg = values.integer("electionAlg", 3, 0);
@@ -279,20 +279,20 @@ const unknownKeyError = defineError({
     en: "zoo.cfg has an unknown key, which ZooKeeper would silently ignore.",
     zh: "zoo.cfg 里有未知的配置项；ZooKeeper 会直接忽略它，不给任何提示。",
   },
-  hint: { en: "Correct its spelling or remove the line.", zh: "改正拼写，或去掉这一行。" },
+  hint: { en: "Correct the spelling or remove the line.", zh: "请更正拼写，或删除该行。" },
   exitCode: exitCodes.preflight,
   describe: (source: string, property: Property) => {
     const near = findNearestKey(stripPrefix(property.key));
     return {
       what: {
-        en: `${source}, line ${property.line}: "${property.key}" is not a key of ZooKeeper`,
+        en: `${source}, line ${property.line}: "${property.key}" is not a ZooKeeper configuration key`,
         zh: `${source} 第 ${property.line} 行：“${property.key}”不是 ZooKeeper 的配置项`,
       },
-      why: { en: "ZooKeeper would ignore it without a warning", zh: "ZooKeeper 会忽略它，而且不给任何警告" },
+      why: { en: "ZooKeeper would silently ignore it", zh: "ZooKeeper 会直接忽略该配置项，不给出任何警告" },
       hint:
         near === null
-          ? { en: "remove the line", zh: "删掉这一行" }
-          : { en: `did you mean ${near}? correct or remove the line`, zh: `你是想写 ${near} 吗？改正或删掉这一行` },
+          ? { en: "remove the line", zh: "请删除该行" }
+          : { en: `did you mean ${near}? Correct or remove the line`, zh: `是否应为 ${near}？请更正或删除该行` },
     };
   },
 });
@@ -303,12 +303,12 @@ const missingKeyError = defineError({
     en: "A required key is missing from zoo.cfg.",
     zh: "zoo.cfg 里缺少服务器必需的配置项。",
   },
-  hint: { en: "Add the line that the message shows.", zh: "加上错误信息里显示的那一行。" },
+  hint: { en: "Add the line shown in the error message.", zh: "加上错误信息里显示的那一行。" },
   exitCode: exitCodes.preflight,
   describe: (values: ConfigReader, key: string, what: Text, example: string) => ({
-    what: { en: `${values.source}: ${key} is not set`, zh: `${values.source}：没有设置 ${key}` },
-    why: { en: `it names ${what.en}`, zh: `它指定${what.zh}` },
-    hint: { en: `add a line such as ${example}`, zh: `添加一行，比如 ${example}` },
+    what: { en: `${values.source}: ${key} is not set`, zh: `${values.source}：未设置 ${key}` },
+    why: { en: `this key specifies ${what.en}`, zh: `该配置项用于指定${what.zh}` },
+    hint: { en: `add a line such as ${example}`, zh: `请添加一行配置，例如 ${example}` },
   }),
 });
 
@@ -358,14 +358,17 @@ function checkEnsemble(values: ConfigReader, config: ZooConfig): void {
     throw missingKeyError(
       values,
       "initLimit",
-      { en: "the ticks a follower has to connect and synchronise", zh: "允许 follower 用多少个 tick 来连接和同步" },
+      {
+        en: "the number of ticks allowed for a follower to connect and synchronize",
+        zh: "允许 follower 用多少个 tick 来连接和同步",
+      },
       "initLimit=10",
     );
   if (config.syncLimit === 0)
     throw missingKeyError(
       values,
       "syncLimit",
-      { en: "the ticks a follower may lag behind", zh: "允许 follower 落后多少个 tick" },
+      { en: "the number of ticks that a follower may lag behind", zh: "允许 follower 落后多少个 tick" },
       "syncLimit=5",
     );
   const voters = [...config.servers.values()].filter((server) => server.type === "participant");
@@ -387,12 +390,12 @@ function checkEnsemble(values: ConfigReader, config: ZooConfig): void {
 const zkConfigRefusedError = defineError({
   code: "SL-ZK-CONFIG-REFUSED",
   meaning: {
-    en: "A key of zoo.cfg asks for something that this server does not do, such as encryption.",
+    en: "A key in zoo.cfg enables a feature that this server does not support, such as encryption.",
     zh: "zoo.cfg 的某个配置项启用了这个服务器不支持的功能，例如加密。",
   },
   hint: {
-    en: "Remove the line, or run Apache ZooKeeper where it is needed.",
-    zh: "去掉这一行；确实需要这个功能就改用 Apache ZooKeeper。",
+    en: "Remove the line, or use Apache ZooKeeper if you need the feature.",
+    zh: "请删除该行；如果确实需要该功能，请改用 Apache ZooKeeper。",
   },
   exitCode: exitCodes.preflight,
   describe: ({
@@ -417,31 +420,34 @@ const zkConfigRefusedError = defineError({
     why: reason,
     hint:
       unless === null
-        ? { en: `remove the line, or use Apache ZooKeeper for it`, zh: "删掉这一行，或改用 Apache ZooKeeper" }
-        : { en: `set ${key}=${unless} or remove the line`, zh: `设置 ${key}=${unless}，或删掉这一行` },
+        ? {
+            en: "remove the line, or use Apache ZooKeeper if you need this feature",
+            zh: "请删除该行，或改用 Apache ZooKeeper",
+          }
+        : { en: `set ${key}=${unless} or remove the line`, zh: `请设置 ${key}=${unless}，或删除该行` },
   }),
 });
 
 const zkConfigWindowsPathError = defineError({
   code: "SL-ZK-CONFIG-WINDOWS-PATH",
   meaning: {
-    en: "A folder in zoo.cfg is a Windows path, and the server does not run on Windows.",
+    en: "A folder in zoo.cfg is a Windows path, but the server is not running on Windows.",
     zh: "zoo.cfg 里的文件夹是 Windows 路径，而服务器不在 Windows 上运行。",
   },
-  hint: { en: "Write a path of this machine.", zh: "写成本机的路径。" },
+  hint: { en: "Use a path that is valid on this machine.", zh: "请改用本机上有效的路径。" },
   exitCode: exitCodes.preflight,
   describe: (source: string, key: string, path: string) => ({
     what: {
-      en: `${source}: ${key}=${path} is a Windows path, and this machine is not Windows`,
+      en: `${source}: ${key}=${path} is a Windows path, but this machine is not running Windows`,
       zh: `${source}：${key}=${path} 是 Windows 路径，而本机不是 Windows`,
     },
     why: {
-      en: "the file was written for Windows, as in many tutorials; on this machine it would become a strange folder name",
-      zh: "这个文件是为 Windows 写的，很多教程都这样；在本机上它会变成一个奇怪的文件夹名",
+      en: "the file was written for Windows, as in many tutorials; on this machine the path would be treated as an ordinary folder name",
+      zh: "该文件是为 Windows 编写的（很多教程如此）；在本机上，该路径会被当作普通的文件夹名",
     },
     hint: {
-      en: `write a path for this machine, such as ${key}=./zk-data`,
-      zh: `写一个适合本机的路径，比如 ${key}=./zk-data`,
+      en: `use a path that is valid on this machine, such as ${key}=./zk-data`,
+      zh: `请改用本机上有效的路径，例如 ${key}=./zk-data`,
     },
   }),
 });

@@ -18,8 +18,8 @@ export async function readMyId(runtime: Runtime, config: ZooConfig): Promise<num
   const path = `${config.dataDir}/myid`;
   const known = [...config.servers.keys()].join(", ");
   const writeHint = {
-    en: `${formatWriteCommand("N", path)}   with this server's number out of ${known}`,
-    zh: `${formatWriteCommand("N", path)}   N 是这个服务器的编号，从 ${known} 中选`,
+    en: `run \`${formatWriteCommand("N", path)}\`, where N is this server's number (one of ${known})`,
+    zh: `请运行 \`${formatWriteCommand("N", path)}\`，其中 N 是本服务器的编号（${known} 之一）`,
   };
   if ((await runtime.fs.stat(path)) === null) {
     const misplaced =
@@ -28,12 +28,12 @@ export async function readMyId(runtime: Runtime, config: ZooConfig): Promise<num
       what: { en: `${path} file is missing`, zh: `缺少文件 ${path}` },
       why: misplaced
         ? {
-            en: `dataLogDir has one, but ZooKeeper looks in dataDir`,
-            zh: "dataLogDir 里有一个，但 ZooKeeper 只在 dataDir 里找",
+            en: "there is a myid file in dataLogDir, but ZooKeeper looks for it in dataDir",
+            zh: "dataLogDir 中有 myid 文件，但 ZooKeeper 只在 dataDir 中查找",
           }
         : {
-            en: `with ${config.servers.size} server lines each server must know which one it is`,
-            zh: `有 ${config.servers.size} 个 server 行时，每个服务器都必须知道自己是哪一个`,
+            en: `the configuration lists ${config.servers.size} servers, so each one needs this file to identify itself`,
+            zh: `配置中列出了 ${config.servers.size} 个服务器，每个服务器都需要通过该文件确定自己的编号`,
           },
       hint: misplaced ? verbatim(formatMoveCommand(`${config.dataLogDir}/myid`, path)) : writeHint,
     });
@@ -41,10 +41,10 @@ export async function readMyId(runtime: Runtime, config: ZooConfig): Promise<num
   const bytes = Buffer.from(await runtime.fs.readFile(path));
   if (bytes[0] === 0xff && bytes[1] === 0xfe)
     throw zkMyidError({
-      what: { en: `${path} is written in UTF-16`, zh: `${path} 是 UTF-16 编码的` },
+      what: { en: `${path} is encoded in UTF-16`, zh: `${path} 是 UTF-16 编码的` },
       why: {
-        en: "the > of Windows PowerShell writes that, and ZooKeeper cannot read it",
-        zh: "Windows PowerShell 的 > 会写出这种编码，而 ZooKeeper 读不了",
+        en: "Windows PowerShell's > operator writes UTF-16, which ZooKeeper cannot read",
+        zh: "Windows PowerShell 的 > 运算符会以 UTF-16 写入文件，而 ZooKeeper 无法读取该编码",
       },
       hint: writeHint,
     });
@@ -53,8 +53,8 @@ export async function readMyId(runtime: Runtime, config: ZooConfig): Promise<num
   if (!/^\d+$/.test(text) || !config.servers.has(id)) {
     throw zkMyidError({
       what: {
-        en: `${path} holds "${text.slice(0, 40)}", which no server line has`,
-        zh: `${path} 的内容是“${text.slice(0, 40)}”，没有哪个 server 行是这个编号`,
+        en: `${path} contains "${text.slice(0, 40)}", which does not match any server line`,
+        zh: `${path} 的内容为“${text.slice(0, 40)}”，与所有 server 行的编号都不匹配`,
       },
       why: {
         en: `${config.source} lists server ${known}; the number in myid must be one of them`,
@@ -72,9 +72,9 @@ export async function readMyId(runtime: Runtime, config: ZooConfig): Promise<num
 const zkMyidError = defineError({
   code: "SL-ZK-MYID",
   meaning: {
-    en: "The file myid in dataDir is missing, or its number is on no server line: the server cannot know which one it is.",
-    zh: "dataDir 里没有 myid 文件，或它的编号不在任何 server 行里：服务器不知道自己是哪一台。",
+    en: "The myid file in dataDir is missing, or its number does not match any server line, so the server cannot identify itself.",
+    zh: "dataDir 中没有 myid 文件，或其中的编号与所有 server 行都不匹配，因此服务器无法确定自己的编号。",
   },
-  hint: { en: "Write the server's number into dataDir/myid.", zh: "把这台服务器的编号写进 dataDir/myid。" },
+  hint: { en: "Write the server's number to dataDir/myid.", zh: "把这台服务器的编号写进 dataDir/myid。" },
   exitCode: exitCodes.preflight,
 });

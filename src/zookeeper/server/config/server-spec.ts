@@ -21,37 +21,40 @@ export function parseServer(source: string, property: Property, id: number): Ser
   const badSpecError = (why: Text): Error =>
     zkConfigServerError({
       what: {
-        en: `${source}, line ${property.line}: ${property.key}=${property.value} is not an address of a server: ${why.en}`,
-        zh: `${source} 第 ${property.line} 行：${property.key}=${property.value} 不是服务器的地址：${why.zh}`,
+        en: `${source}, line ${property.line}: ${property.key}=${property.value} is not a valid server address: ${why.en}`,
+        zh: `${source} 第 ${property.line} 行：${property.key}=${property.value} 不是有效的服务器地址：${why.zh}`,
       },
       why: {
-        en: "the form is server.N=host:quorumPort:electionPort, as in server.1=127.0.0.1:8001:9001",
+        en: "the format is server.N=host:quorumPort:electionPort, as in server.1=127.0.0.1:8001:9001",
         zh: "格式是 server.N=host:quorumPort:electionPort，比如 server.1=127.0.0.1:8001:9001",
       },
       hint: {
-        en: "write the host, the port for followers, and the port for elections, in this order",
-        zh: "依次写上主机、供 follower 连接的端口和选举端口",
+        en: "specify the host, the quorum port and the election port, in that order",
+        zh: "请依次指定主机、quorum 端口和选举端口",
       },
     });
   if (id < 0 || id > serverIdMax)
-    throw badSpecError({ en: `N must be 0 to ${serverIdMax}`, zh: `N 必须在 0 到 ${serverIdMax} 之间` });
+    throw badSpecError({ en: `N must be between 0 and ${serverIdMax}`, zh: `N 必须在 0 到 ${serverIdMax} 之间` });
   const [servers, clientText] = property.value.trim().split(";");
   if (servers === undefined || servers.includes("|"))
-    throw badSpecError({ en: "it may have only one address", zh: "它只能有一个地址" });
+    throw badSpecError({ en: "only one address is allowed", zh: "只能指定一个地址" });
   const parts = splitAddress(servers.trim());
   const [host, quorumText, electionText, typeText] = parts;
   if (host === undefined || host === "" || parts.length < 3 || parts.length > 4)
-    throw badSpecError({ en: "it needs a host and two ports", zh: "它需要一个主机和两个端口" });
+    throw badSpecError({ en: "a host and two ports are required", zh: "必须指定一个主机和两个端口" });
   const quorumPort = parsePort(quorumText);
   const electionPort = parsePort(electionText);
   if (quorumPort === null || electionPort === null)
-    throw badSpecError({ en: "a port is a number from 1 to 65535", zh: "端口是 1 到 65535 的数" });
+    throw badSpecError({ en: "a port must be a number from 1 to 65535", zh: "端口必须是 1 到 65535 之间的数字" });
   const type = (typeText ?? "participant").toLowerCase();
   if (type !== "participant" && type !== "observer")
-    throw badSpecError({ en: "the role must be participant or observer", zh: "它只能以 participant 或 observer 结尾" });
+    throw badSpecError({ en: "the role must be participant or observer", zh: "角色必须是 participant 或 observer" });
   const client = clientText === undefined ? null : parseClientAddress(clientText.trim());
   if (clientText !== undefined && client === null)
-    throw badSpecError({ en: "after ; comes the client port, or host:port", zh: "; 后面是客户端端口，或 host:port" });
+    throw badSpecError({
+      en: "the semicolon must be followed by the client port or host:port",
+      zh: "分号之后必须是客户端端口或 host:port",
+    });
   return { id, host, quorumPort, electionPort, type, client };
 }
 
@@ -101,8 +104,8 @@ export function requireDistinctServers(source: string, servers: readonly ServerS
             zh: "多个服务器在同一台机器上运行时，每个都需要自己的端口",
           },
           hint: {
-            en: "give every server line different ports; all zoo.cfg need the same list",
-            zh: "给每个 server 行不同的端口；所有 zoo.cfg 里的列表必须相同",
+            en: "use different ports on every server line, and keep the list the same in every zoo.cfg",
+            zh: "请为每个 server 行使用不同的端口，并确保所有 zoo.cfg 中的列表一致",
           },
         });
       }
@@ -114,12 +117,12 @@ export function requireDistinctServers(source: string, servers: readonly ServerS
 const zkConfigServerError = defineError({
   code: "SL-ZK-CONFIG-SERVER",
   meaning: {
-    en: "A server.N line is malformed, or two of them claim the same address and port.",
-    zh: "server.N 那一行写得不对，或有两行用了同一个地址和端口。",
+    en: "A server.N line is malformed, or two lines use the same address and port.",
+    zh: "server.N 行格式错误，或有两行使用了相同的地址和端口。",
   },
   hint: {
-    en: "Write server.N=host:quorumPort:electionPort, with ports of its own for every server on one machine.",
-    zh: "写成 server.N=主机:quorum端口:选举端口；同一台机器上的每台服务器都要有自己的端口。",
+    en: "Use server.N=host:quorumPort:electionPort, with different ports for each server on the same machine.",
+    zh: "格式应为 server.N=host:quorumPort:electionPort；同一台机器上的各个服务器必须使用不同的端口。",
   },
   exitCode: exitCodes.preflight,
 });

@@ -24,7 +24,7 @@ export async function decompressSnapshot(file: SnapshotBytes): Promise<SnapshotB
   const isGzip = head.subarray(0, gzipMagic.length).equals(gzipMagic);
   if (!isGzip && !head.equals(snappyMagic)) return file;
   const contents = Buffer.allocUnsafeSlow(await file.size());
-  if ((await file.read(contents, 0)) < contents.length) throw new Error("it ends early");
+  if ((await file.read(contents, 0)) < contents.length) throw new Error("it is truncated");
   const bytes = isGzip ? gunzipSync(contents, { maxOutputLength: constants.MAX_LENGTH }) : decompressSnappy(contents);
   return {
     read: async (into, position) => {
@@ -42,7 +42,7 @@ function decompressSnappy(bytes: Buffer): Buffer {
   for (let at = snappyHeaderBytes; at < bytes.length; ) {
     const length = at + 4 <= bytes.length ? bytes.readInt32BE(at) : -1;
     at += 4;
-    if (length < 0 || at + length > bytes.length) throw new Error("it ends early");
+    if (length < 0 || at + length > bytes.length) throw new Error("it is truncated");
     blocks.push(uncompress(bytes.subarray(at, at + length), snappyBlockBytesMax));
     at += length;
   }

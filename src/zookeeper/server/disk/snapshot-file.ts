@@ -120,7 +120,7 @@ async function decodeFile(handle: SnapshotBytes): Promise<SnapshotImage | string
   while (rest === null) {
     const piece = Buffer.allocUnsafeSlow(readBytes);
     const count = await handle.read(piece, position);
-    if (count === 0) return "it ends early";
+    if (count === 0) return "it is truncated";
     position += count;
     const bytes = piece.subarray(0, count);
     rest = decoder.push(bytes);

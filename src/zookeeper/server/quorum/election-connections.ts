@@ -114,7 +114,7 @@ export class ElectionConnections {
   reconnectSilent(sinceMs: number): void {
     for (const peer of this.#peers.values()) {
       if (peer.link === null || peer.lastReceivedMs >= sinceMs) continue;
-      this.#runtime.log.debug(`Connecting to ${peer.sid} again: it has not answered`);
+      this.#runtime.log.debug(`Reconnecting to ${peer.sid}: no response`);
       this.#drop(peer);
       this.#dial(peer);
     }

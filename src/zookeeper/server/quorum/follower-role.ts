@@ -163,7 +163,7 @@ export class FollowerRole implements Role {
         return;
       case packetType.commitAndActivate:
       case packetType.informAndActivate:
-        this.#connection.close("the leader changes the ensemble's members, which is not supported here");
+        this.#connection.close("the leader is changing the ensemble's membership, which is not supported");
         return;
       default:
         this.#options.runtime.log.warn(`Unknown packet type: ${getPacketName(packet.type)}`);

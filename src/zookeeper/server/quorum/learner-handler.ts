@@ -215,7 +215,7 @@ export class LearnerHandler {
       if (bytesInTurn < bytesInTurnMax) continue;
       bytesInTurn = 0;
       await new Promise<void>((resolve) => this.#master.runtime.timers.soon(resolve));
-      if (!this.connection.isOpen) throw new QuorumConnectionEnded("the connection ended during the synchronisation");
+      if (!this.connection.isOpen) throw new QuorumConnectionEnded("the connection closed during synchronization");
     }
     const backlog = this.#backlog ?? [];
     this.#backlog = null;

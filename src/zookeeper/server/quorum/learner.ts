@@ -113,7 +113,7 @@ async function discover(options: LearnerOptions, connection: QuorumConnection): 
   }
   const protocol = decodeInt(info.data);
   if (protocol < zabProtocolVersion)
-    throw new QuorumConnectionEnded(`the leader speaks protocol 0x${protocol.toString(16)}`);
+    throw new QuorumConnectionEnded(`the leader uses protocol 0x${protocol.toString(16)}`);
   const epoch = getZxidEpoch(info.zxid);
   const { accepted, current } = database.epochs;
   if (epoch < accepted) {
@@ -233,7 +233,7 @@ class Synchronisation {
         return;
       case packetType.commitAndActivate:
       case packetType.informAndActivate:
-        throw new QuorumConnectionEnded("the leader changes the ensemble's members, which is not supported here");
+        throw new QuorumConnectionEnded("the leader is changing the ensemble's membership, which is not supported");
       default:
         return;
     }

@@ -119,7 +119,7 @@ export class QuorumConnection {
     this.#outbox = [];
     const behindBytes = this.#socket.bufferedBytes;
     const isWritable = this.#socket.write(bytes);
-    if (behindBytes > unsentMaxBytes) this.close("the other side does not read");
+    if (behindBytes > unsentMaxBytes) this.close("the other side is not reading");
     return isWritable;
   }
 

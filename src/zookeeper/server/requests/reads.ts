@@ -240,8 +240,8 @@ function whoAmI(_context: ReadContext, reader: Reader, _body: JuteReader, into: 
  */
 function refuseSasl({ runtime }: ReadContext, _reader: Reader, _body: JuteReader, into: JuteWriter): number {
   runtime.log.error(
-    "A client asks for SASL, which this server does not support; " +
-      "remove the section Client from its JAAS file, or start it with -Dzookeeper.sasl.client=false",
+    "A client requested SASL, which this server does not support; remove the Client section from its JAAS file, or " +
+      "start it with -Dzookeeper.sasl.client=false",
   );
   into.buffer(null);
   return errorCode.ok;
