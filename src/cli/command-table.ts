@@ -2,20 +2,15 @@
 
 import type { Text } from "../platform/i18n/index.ts";
 import type { CommandSpec } from "./command.ts";
-import { allowCommand } from "./commands/administrators/allow.ts";
 import { scaleCommand, upgradeCommand } from "./commands/administrators/change.ts";
 import { completeCommand, completionCommand } from "./commands/administrators/completion.ts";
-import { migrateCommand } from "./commands/administrators/migrate.ts";
 import { pathCommand } from "./commands/administrators/path.ts";
 import { sshCommand } from "./commands/administrators/ssh.ts";
 import { versionCommand } from "./commands/administrators/version.ts";
 import { dashboardCommand } from "./commands/cluster/dashboard.ts";
-import { doctorCommand } from "./commands/cluster/doctor.ts";
 import { downCommand } from "./commands/cluster/down.ts";
 import { faultCommand } from "./commands/cluster/fault.ts";
-import { initCommand } from "./commands/cluster/init.ts";
 import { lifecycleCommands } from "./commands/cluster/lifecycle.ts";
-import { logsCommand } from "./commands/cluster/logs.ts";
 import { openCommand } from "./commands/cluster/open.ts";
 import { clustersCommand, psCommand } from "./commands/cluster/ps.ts";
 import { statusCommand } from "./commands/cluster/status.ts";
@@ -31,7 +26,6 @@ import { killWorkersCommand, nodeHealthCheckCommand, supervisorCommand } from ".
 import { uiCommand } from "./commands/daemons/ui.ts";
 import { workerCommand } from "./commands/daemons/worker.ts";
 import { zookeeperCommand } from "./commands/daemons/zookeeper.ts";
-import { blobstoreCommand } from "./commands/storm/blobstore.ts";
 import { localConfValueCommand } from "./commands/storm/conf-value.ts";
 import { remoteConfValueCommand } from "./commands/storm/remote-conf-value.ts";
 import { activateCommand, deactivateCommand } from "./commands/storm/topology-activation.ts";
@@ -44,28 +38,19 @@ import { explainCommand } from "./commands/students/explain.ts";
 import { labCommand } from "./commands/students/lab.ts";
 import { labPrepareCommand } from "./commands/students/lab-prepare.ts";
 import { playgroundCommand } from "./commands/students/playground.ts";
-import { quickstartCommand } from "./commands/students/quickstart.ts";
 import { simulateCommand } from "./commands/students/simulate.ts";
-import { bundleCommand } from "./commands/teachers/bundle.ts";
-import { classCommand } from "./commands/teachers/class.ts";
-import { gradeCommand } from "./commands/teachers/grade.ts";
-import { checkCommand, checkWorkerCommand } from "./commands/topology/check.ts";
-import { devCommand, devRunCommand } from "./commands/topology/dev.ts";
-import { kafkaCommand } from "./commands/topology/kafka.ts";
+import { checkWorkerCommand } from "./commands/topology/check.ts";
 import { localCommand, localWorkerCommand } from "./commands/topology/local.ts";
 import { newCommand } from "./commands/topology/new.ts";
-import { plotCommand } from "./commands/topology/plot.ts";
-import { resultsCommand } from "./commands/topology/results.ts";
 import { runCommand } from "./commands/topology/run.ts";
-import { savepointCommand } from "./commands/topology/savepoint.ts";
-import { submitCommand } from "./commands/topology/submit.ts";
 import { killCommand } from "./commands/topology/topology-kill.ts";
 import { listCommand } from "./commands/topology/topology-list.ts";
 import { helpGroups } from "./help-texts.ts";
+import { lazyCommands } from "./lazy-commands.ts";
 
 export const commandTable: readonly CommandSpec[] = [
   ...assignGroup(helpGroups.students, [
-    quickstartCommand,
+    lazyCommands.quickstart,
     labCommand,
     docsCommand,
     playgroundCommand,
@@ -74,43 +59,43 @@ export const commandTable: readonly CommandSpec[] = [
   ]),
   ...assignGroup(helpGroups.topology, [
     newCommand,
-    devCommand,
-    devRunCommand,
+    lazyCommands.dev,
+    lazyCommands.devRun,
     localCommand,
     localWorkerCommand,
-    checkCommand,
+    lazyCommands.check,
     checkWorkerCommand,
     runCommand,
-    submitCommand,
-    resultsCommand,
+    lazyCommands.submit,
+    lazyCommands.results,
     listCommand,
     killCommand,
-    savepointCommand,
-    plotCommand,
-    kafkaCommand,
+    lazyCommands.savepoint,
+    lazyCommands.plot,
+    lazyCommands.kafka,
   ]),
   ...assignGroup(helpGroups.cluster, [
-    initCommand,
+    lazyCommands.init,
     upCommand,
     downCommand,
     statusCommand,
     openCommand,
     dashboardCommand,
-    logsCommand,
+    lazyCommands.logs,
     faultCommand,
-    doctorCommand,
+    lazyCommands.doctor,
     psCommand,
     clustersCommand,
     ...lifecycleCommands,
     zkCommand,
   ]),
-  ...assignGroup(helpGroups.teachers, [classCommand, gradeCommand, bundleCommand]),
+  ...assignGroup(helpGroups.teachers, [lazyCommands.class, lazyCommands.grade, lazyCommands.bundle]),
   ...assignGroup(helpGroups.administrators, [
-    allowCommand,
+    lazyCommands.allow,
     sshCommand,
     scaleCommand,
     upgradeCommand,
-    migrateCommand,
+    lazyCommands.migrate,
     pathCommand,
     completionCommand,
     completeCommand,
@@ -123,7 +108,7 @@ export const commandTable: readonly CommandSpec[] = [
     getErrorsCommand,
     monitorCommand,
     setLogLevelCommand,
-    blobstoreCommand,
+    lazyCommands.blobstore,
     killWorkersCommand,
     nodeHealthCheckCommand,
     localConfValueCommand,

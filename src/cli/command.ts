@@ -135,6 +135,8 @@ export type Colour = "bold" | "dim" | "red" | "green" | "yellow" | "blue" | "cya
 
 export interface CommandContext {
   readonly globals: GlobalOptions;
+  /** All top-level commands, for shell completion and the dashboard's command line. */
+  readonly commandTable: readonly CommandSpec[];
   readonly stdout: Terminal;
   readonly stderr: Terminal;
   /** Shows the phase of a wait. `phases.ts` lists the commands for which its clock runs from the start. */

@@ -39,15 +39,16 @@ interface Declaration<Name, Arg, Option, Sub>
   readonly args?: readonly Arg[];
   readonly options?: readonly Option[];
   readonly subcommands?: readonly Sub[];
-  readonly run?: (
-    context: CommandContext,
-    input: NoInfer<Input<Arg, Option>>,
-  ) => Promise<number | undefined> | Promise<void>;
+  readonly run?: Run<NoInfer<Input<Arg, Option>>>;
 }
 
+type Run<I> = (context: CommandContext, input: I) => Promise<number | undefined> | Promise<void>;
+type LoadRun<I> = () => Promise<Run<I>>;
+type SubcommandName<C> = C extends Command<string, unknown, infer Sub extends CommandSpec> ? Sub["name"] : never;
+
 /**
- * Declares a command whose `run` gets typed values. If `run` calls a function that takes a `CommandInput` of this
- * command, write the return type of `run`. Otherwise the type of the command would depend on itself.
+ * Declares a command whose `run` gets typed values. If the implementation is in another file and takes a `CommandInput`
+ * of this command, omit `run` and connect the two in `lazy-commands.ts`.
  */
 export function defineCommand<
   const Name extends string,
@@ -57,6 +58,25 @@ export function defineCommand<
 >(declaration: Declaration<Name, Arg, Option, Sub>): NoInfer<Command<Name, Input<Arg, Option>, Sub>> {
   // The cast is safe because the parser builds the input from the same declaration.
   return declaration as unknown as CommandSpec & { readonly name: Name };
+}
+
+/** Returns the command with a `run` that loads its implementation and calls it. */
+export function withRun<C extends CommandSpec>(command: C, load: LoadRun<CommandInput<C>>): C {
+  const run: CommandSpec["run"] = async (context, input) =>
+    (await (await load())(context, input as CommandInput<C>)) ?? undefined;
+  return { ...command, run };
+}
+
+/** Applies `withRun` to each subcommand. A missing or unknown name is a type error. */
+export function withSubcommandRuns<C extends CommandSpec>(
+  command: C,
+  loaders: { readonly [Name in SubcommandName<C>]: LoadRun<SubcommandInput<C, Name>> },
+): C {
+  const byName = loaders as Readonly<Record<string, LoadRun<unknown>>>;
+  return {
+    ...command,
+    subcommands: command.subcommands?.map((sub) => withRun(sub, byName[sub.name] as LoadRun<unknown>)),
+  };
 }
 
 type Value<Spec> = Spec extends { readonly type: ValueType<infer T> }

@@ -85,6 +85,7 @@ async function runOnce({ signal }: Interruption): Promise<number> {
     const { claimErrors, claimExit } = lastResort;
     const context: CommandContext = {
       globals: invocation.globals,
+      commandTable,
       stdout,
       stderr,
       status,

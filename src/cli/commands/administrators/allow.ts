@@ -59,5 +59,4 @@ export const allowCommand = defineCommand({
     clusterOption,
     yesOption,
   ],
-  run: async (context, input): Promise<void> => (await import("./allow-run.ts")).runAllow(context, input),
 });

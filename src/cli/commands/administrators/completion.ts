@@ -51,14 +51,11 @@ export const completeCommand = defineCommand({
 });
 
 async function complete(context: CommandContext, given: readonly string[]): Promise<void> {
-  const [{ computeCompletion }, { commandTable }] = await Promise.all([
-    import("../../completion/candidates.ts"),
-    import("../../command-table.ts"),
-  ]);
+  const { computeCompletion } = await import("../../completion/candidates.ts");
   // PowerShell sends a space for an empty word.
   const typed = (given.at(-1) ?? "").trimStart();
   const rest = [...given.slice(0, -1), typed];
-  const { candidates, kind } = computeCompletion(rest, commandTable);
+  const { candidates, kind } = computeCompletion(rest, context.commandTable);
   for (const { value, summary } of candidates)
     context.stdout.write(summary === null ? `${value}\n` : `${value}\t${summary[context.globals.language]}\n`);
   if (kind === "file") context.stdout.write(":files\n");

@@ -70,5 +70,4 @@ export const migrateCommand = defineCommand({
     yesOption,
     acceptStateLossOption,
   ],
-  run: async (context, input): Promise<void> => (await import("./migrate-run.ts")).runMigrate(context, input),
 });

@@ -74,9 +74,8 @@ export async function showDashboard(
     cluster.layout === null
       ? await openHandBuiltSource(scope, cluster.client, cluster.confFile)
       : await openOwnSource(context, provisionContext, cluster.layout);
-  const [{ runDashboard }, { commandTable }, { createClassReader, hasJoinedClass }] = await Promise.all([
+  const [{ runDashboard }, { createClassReader, hasJoinedClass }] = await Promise.all([
     import("../../../tui/dashboard/index.ts"),
-    import("../../command-table.ts"),
     import("../teachers/class/reader.ts"),
   ]);
   const { LabStandbys } = await import("../students/lab/standbys.ts");
@@ -95,7 +94,7 @@ export async function showDashboard(
     readClass: await createClassReader(provisionContext.runtime, context.globals.language),
     hasJoinedClass: () => hasJoinedClass(provisionContext.runtime),
     waitForEnter: (text) => promptSecret(context, text),
-    commands: commandTable.filter(({ hidden }) => hidden !== true).map(({ name }) => name),
+    commands: context.commandTable.filter(({ hidden }) => hidden !== true).map(({ name }) => name),
     starter: scope.use(new LabStandbys(provisionContext.runtime)),
     environment: { ...dashboardEnvironment, ...(await import("./open-hosts.ts")).getSshPasswordEnv() },
     signal: context.interrupted,

@@ -92,5 +92,4 @@ export const doctorCommand = defineCommand({
     },
   ],
   subcommands: [doctorMultilangCommand],
-  run: async (context, input): Promise<number> => (await import("./doctor/doctor-run.ts")).runDoctor(context, input),
 });

@@ -138,5 +138,4 @@ export const initCommand = defineCommand({
       },
     },
   ],
-  run: async (context, input): Promise<number> => (await import("./init-run.ts")).runInit(context, input),
 });

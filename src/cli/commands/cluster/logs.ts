@@ -56,5 +56,4 @@ export const logsCommand = defineCommand({
       choices: ["debug", "info", "warn", "error"],
     },
   ],
-  run: async (context, input): Promise<number> => (await import("./logs-run.ts")).runLogs(context, input),
 });

@@ -1,5 +1,6 @@
 /** `storm-lab zk` reads and edits the data of any ZooKeeper server. Without a subcommand it opens a shell. */
 
+import type { CommandSpec } from "../../command.ts";
 import { defineCommand } from "../../define-command.ts";
 import { connectionOptions } from "./zk/zk-options.ts";
 import { zkSubcommands } from "./zk/zk-subcommands.ts";
@@ -15,7 +16,12 @@ export const zkCommand = defineCommand({
     ["zk -server 127.0.0.1:2181", { en: "connect to a specific server", zh: "连接指定的服务器，进入 shell" }],
   ],
   options: connectionOptions,
-  subcommands: zkSubcommands,
+  subcommands: zkSubcommands.map(
+    (spec): CommandSpec => ({
+      ...spec,
+      run: async (context, input) => (await import("./zk/run-once.ts")).runOnce(context, spec.name, input),
+    }),
+  ),
   run: async (context, input): Promise<number> =>
     (await import("./zk/run-shell.ts")).runShell(context, input, zkCommand),
 });

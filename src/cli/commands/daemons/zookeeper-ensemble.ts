@@ -67,8 +67,6 @@ export const ensembleCommand = defineCommand({
       summary: { en: "return as soon as a majority is serving clients", zh: "多数服务器开始服务后就返回" },
     },
   ],
-  run: async (context, input): Promise<void> =>
-    (await import("./zookeeper-ensemble-run.ts")).runEnsemble(context, input),
   subcommands: [
     defineCommand({
       name: "start",
@@ -76,8 +74,6 @@ export const ensembleCommand = defineCommand({
       summary: { en: "start one server or all stopped servers", zh: "启动指定的服务器，或所有已停止的服务器" },
       args: [one],
       options: [dir],
-      run: async (context, input): Promise<void> =>
-        (await import("./zookeeper-ensemble-run.ts")).runEnsembleStart(context, input),
     }),
     defineCommand({
       name: "stop",
@@ -88,8 +84,6 @@ export const ensembleCommand = defineCommand({
       summary: { en: "stop one server or all servers", zh: "停止指定的服务器，或所有服务器" },
       args: [one],
       options: [dir],
-      run: async (context, input): Promise<void> =>
-        (await import("./zookeeper-ensemble-run.ts")).runEnsembleStop(context, input),
     }),
     defineCommand({
       name: "status",
@@ -99,8 +93,6 @@ export const ensembleCommand = defineCommand({
         zh: "显示各服务器是 leader、follower 还是已停止",
       },
       options: [dir],
-      run: async (context, input): Promise<void> =>
-        (await import("./zookeeper-ensemble-run.ts")).runEnsembleStatus(context, input),
     }),
   ],
 });

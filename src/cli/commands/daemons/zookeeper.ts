@@ -4,12 +4,12 @@ import { findAllowList, type Runtime, releaseMemory, waitForAbort } from "../../
 import type { RunningServer } from "../../../zookeeper/index.ts";
 import type { CommandContext } from "../../command.ts";
 import { type CommandInput, defineCommand } from "../../define-command.ts";
+import { lazyCommands } from "../../lazy-commands.ts";
 import { getCommandTranslator, printResult } from "../shared/texts.ts";
 import { apacheOption, execApacheDaemon } from "./apache-daemon.ts";
 import { unlessInterrupted } from "./interrupted-start.ts";
 import { pidFileOption, withPidFile } from "./pid-file.ts";
 import { releaseMemoryWhenIdle } from "./release-memory.ts";
-import { ensembleCommand } from "./zookeeper-ensemble.ts";
 
 export const zookeeperCommand = defineCommand({
   name: "zookeeper",
@@ -34,7 +34,7 @@ export const zookeeperCommand = defineCommand({
     apacheOption,
   ],
   run: (context, input): Promise<void> => run(context, input),
-  subcommands: [ensembleCommand],
+  subcommands: [lazyCommands.ensemble],
 });
 
 async function run(context: CommandContext, input: CommandInput<typeof zookeeperCommand>): Promise<void> {

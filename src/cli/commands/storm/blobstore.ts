@@ -25,8 +25,6 @@ const aclSummary = {
   zh: "访问控制列表（读、写、管理），例如 u:alice:rwa,o::r",
 };
 
-const load = () => import("./blobstore-run.ts");
-
 export const blobstoreCommand = defineCommand({
   name: "blobstore",
   summary: {
@@ -51,7 +49,6 @@ export const blobstoreCommand = defineCommand({
       ],
       args: [{ name: "[keys...]", summary: { en: "only list these blobs", zh: "只显示这些 blob" } }],
       options: clientOptions,
-      run: async (context, input): Promise<void> => (await load()).runList(context, input),
     }),
     defineCommand({
       name: "cat",
@@ -67,7 +64,6 @@ export const blobstoreCommand = defineCommand({
           summary: { en: "write to this file, overwriting it", zh: "写入此文件，覆盖原有内容" },
         },
       ],
-      run: async (context, input): Promise<void> => (await load()).runCat(context, input),
     }),
     defineCommand({
       name: "create",
@@ -77,7 +73,6 @@ export const blobstoreCommand = defineCommand({
       ],
       args: [keyArg],
       options: [...clientOptions, contentOption, { flags: "-a, --acl <acl>", summary: aclSummary }, replicationOption],
-      run: async (context, input): Promise<void> => (await load()).runCreate(context, input),
     }),
     defineCommand({
       name: "update",
@@ -90,7 +85,6 @@ export const blobstoreCommand = defineCommand({
       ],
       args: [keyArg],
       options: [...clientOptions, contentOption],
-      run: async (context, input): Promise<void> => (await load()).runUpdate(context, input),
     }),
     defineCommand({
       name: "delete",
@@ -98,7 +92,6 @@ export const blobstoreCommand = defineCommand({
       examples: [["blobstore delete stop-words", { en: "delete one blob", zh: "删除一个 blob" }]],
       args: [{ name: "<keys...>", summary: { en: "blob keys", zh: "blob 的 key" } }],
       options: clientOptions,
-      run: async (context, input): Promise<void> => (await load()).runDelete(context, input),
     }),
     defineCommand({
       name: "set-acl",
@@ -111,7 +104,6 @@ export const blobstoreCommand = defineCommand({
       ],
       args: [keyArg],
       options: [...clientOptions, { flags: "-s, --set <acl>", summary: aclSummary }],
-      run: async (context, input): Promise<void> => (await load()).runSetAcl(context, input),
     }),
     defineCommand({
       name: "replication",
@@ -135,7 +127,6 @@ export const blobstoreCommand = defineCommand({
         },
         replicationOption,
       ],
-      run: async (context, input): Promise<void> => (await load()).runReplication(context, input),
     }),
   ],
 });

@@ -43,5 +43,4 @@ export const quickstartCommand = defineCommand({
     { flags: "-y, --yes", summary: { en: "do not prompt", zh: "不进行交互式询问" } },
   ],
   takesRest: true,
-  run: async (context, input): Promise<number> => (await import("./quickstart-run.ts")).runQuickstart(context, input),
 });

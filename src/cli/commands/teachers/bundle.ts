@@ -75,7 +75,6 @@ export const bundleCommand = defineCommand({
           completes: "file",
         },
       ],
-      run: async (context, input): Promise<void> => (await import("./bundle-run.ts")).runExport(context, input),
     }),
     defineCommand({
       name: "import",
@@ -110,7 +109,6 @@ export const bundleCommand = defineCommand({
           completes: "file",
         },
       ],
-      run: async (context, input): Promise<void> => (await import("./bundle-run.ts")).runImport(context, input),
     }),
   ],
 });

@@ -107,5 +107,4 @@ export const gradeCommand = defineCommand({
       },
     },
   ],
-  run: async (context, input): Promise<void> => (await import("./grade-run.ts")).runGrade(context, input),
 });

@@ -198,8 +198,6 @@ export const checkCommand = defineCommand({
     },
   },
   takesRest: true,
-  run: async (context, input): Promise<number> =>
-    (await import("./check/run-check.ts")).runCheckCommand(context, input),
 });
 
 /** The internal command for the process in which `check` runs the user's code. */

@@ -75,7 +75,6 @@ export const devCommand = defineCommand({
     },
   },
   takesRest: true,
-  run: async (context, input): Promise<void> => (await import("./dev/run-dev.ts")).runDev(context, input),
 });
 
 /** The internal command for a single run. `dev` starts it with the same arguments. */
@@ -86,5 +85,4 @@ export const devRunCommand = defineCommand({
   args,
   options,
   takesRest: true,
-  run: async (context, input): Promise<void> => (await import("./dev/run-once.ts")).runOnce(context, input),
 });

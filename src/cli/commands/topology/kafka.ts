@@ -52,7 +52,6 @@ export const kafkaCommand = defineCommand({
         },
         clusterOption,
       ],
-      run: async (context, input): Promise<void> => (await import("./kafka-run.ts")).runSend(context, input),
     }),
     defineCommand({
       name: "read",
@@ -66,14 +65,12 @@ export const kafkaCommand = defineCommand({
       summary: { en: "print a topic's records from the beginning", zh: "从第一条开始，打印一个 topic 的记录" },
       args: [topicArg],
       options: [{ flags: "-f, --follow", summary: { en: "wait for new records", zh: "等待新的记录" } }, clusterOption],
-      run: async (context, input): Promise<void> => (await import("./kafka-run.ts")).runRead(context, input),
     }),
     defineCommand({
       name: "topics",
       examples: [["kafka topics", { en: "list all topics", zh: "列出所有 topic" }]],
       summary: { en: "list the topics with their partition and record counts", zh: "列出 topic 及其分区数和记录数" },
       options: [clusterOption],
-      run: async (context, input): Promise<void> => (await import("./kafka-run.ts")).runTopics(context, input),
     }),
   ],
 });

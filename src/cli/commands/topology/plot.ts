@@ -40,5 +40,4 @@ export const plotCommand = defineCommand({
     },
     clusterOption,
   ],
-  run: async (context, input): Promise<void> => (await import("./plot-run.ts")).runPlot(context, input),
 });

@@ -48,5 +48,4 @@ export const resultsCommand = defineCommand({
       },
     },
   ],
-  run: async (context, input): Promise<void> => (await import("./results-run.ts")).runResults(context, input),
 });

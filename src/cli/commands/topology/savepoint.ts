@@ -42,5 +42,4 @@ export const savepointCommand = defineCommand({
       },
     },
   ],
-  run: async (context, input): Promise<void> => (await import("./savepoint-run.ts")).runSavepoint(context, input),
 });

@@ -106,5 +106,4 @@ sources, or a folder`,
     "--until": runsUntilKilled,
   },
   takesRest: true,
-  run: async (context, input): Promise<number> => (await import("./submit/submit-run.ts")).runSubmit(context, input),
 });

@@ -64,6 +64,4 @@ export const doctorMultilangCommand = defineCommand({
     },
   ],
   takesRest: true,
-  run: async (context, input): Promise<number> =>
-    (await import("./multilang-run.ts")).runDoctorMultilang(context, input),
 });

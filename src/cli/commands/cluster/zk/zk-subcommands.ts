@@ -415,7 +415,6 @@ function define<
     name,
     hidden: declaration.examples === undefined,
     options: [...(declaration.options ?? []), ...connectionOptions],
-    run: async (context, input): Promise<void> => (await import("./run-once.ts")).runOnce(context, name, input),
   };
 }
 
