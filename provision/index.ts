@@ -19,6 +19,7 @@ export {
   isAutomaticPorts,
   needsMoreMachines,
 } from "./cluster/cluster-spec.ts";
+export { listInternalNodes, toInternalLayout } from "./cluster/compute-layout.ts";
 export { editClusterFile } from "./cluster/edit-cluster-file.ts";
 export { type ClusterFile, formatClusterFileCopy, readCopy } from "./cluster/file-copy.ts";
 export { getFirewallScriptPath } from "./cluster/firewall-script.ts";
@@ -32,11 +33,9 @@ export {
   formatClusterFolder,
   getFolderOnNode,
   listEndpoints,
-  listInternalNodes,
   listUiUrls,
   type Node,
   type Role,
-  toInternalLayout,
 } from "./cluster/layout.ts";
 export { describeUncheckedPorts, listUncheckedDaemons, openPortLines, toPortRanges } from "./cluster/open-ports.ts";
 export { parseClusterFile, readClusterFile, readClusterFileText } from "./cluster/read-cluster-file.ts";

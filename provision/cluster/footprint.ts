@@ -2,7 +2,8 @@
 
 import { type Service, tabulateServices } from "../../src/services/index.ts";
 import type { ClusterSpec } from "./cluster-spec.ts";
-import { layoutCluster, type Role } from "./layout.ts";
+import { layoutCluster } from "./compute-layout.ts";
+import type { Role } from "./layout.ts";
 import { getTraits } from "./target-traits.ts";
 
 /**

@@ -2,7 +2,8 @@
 import { readJson } from "../../src/platform/base/index.ts";
 import { parseSubnet } from "../../src/runtime/index.ts";
 import type { ClusterSpec } from "./cluster-spec.ts";
-import { type ClusterLayout, countNodes, getClientYamlPath, toHostLayout } from "./layout.ts";
+import { toHostLayout } from "./compute-layout.ts";
+import { type ClusterLayout, countNodes, getClientYamlPath } from "./layout.ts";
 
 export interface ClusterPart {
   /** A node name such as `node2`, or the host's name or address if it was removed from the cluster. */

@@ -2,7 +2,8 @@
 
 import type { Text } from "../../src/platform/i18n/index.ts";
 import { formatAllowEntry } from "./allow-list.ts";
-import { type ClusterLayout, type Daemon, type PlannedPort, toInternalLayout } from "./layout.ts";
+import { toInternalLayout } from "./compute-layout.ts";
+import type { ClusterLayout, Daemon, PlannedPort } from "./layout.ts";
 import { getTraits } from "./target-traits.ts";
 
 /** Returns the notice about open ports that is shown at startup. It is empty if all ports are on loopback. */

@@ -11,7 +11,8 @@ import {
   shortBlacklist,
 } from "../../src/storm/conf/index.ts";
 import type { ClusterSpec } from "./cluster-spec.ts";
-import { type ClusterLayout, getWorkerMetricsOffset, type Node, toInternalLayout } from "./layout.ts";
+import { toInternalLayout } from "./compute-layout.ts";
+import { type ClusterLayout, getWorkerMetricsOffset, type Node } from "./layout.ts";
 import { buildAuthConf, computeClusterId } from "./secret.ts";
 import { getTraits } from "./target-traits.ts";
 

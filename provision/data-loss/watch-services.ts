@@ -3,7 +3,8 @@ import { getErrorMessage } from "../../src/platform/base/index.ts";
 import { basename, dirname } from "../../src/platform/base/paths.ts";
 import { getComponentConf, type StormTopology } from "../../src/platform/wire/thrift/index.ts";
 import { type Runtime, readClusterServer, type Scope } from "../../src/runtime/index.ts";
-import { allServices, getService, type Service, serviceTitles } from "../../src/services/index.ts";
+import { allServices, type Service, serviceTitles } from "../../src/services/index.ts";
+import { serviceLoaders } from "../../src/services/loaders.ts";
 import { parseRoute } from "../../src/services/routes.ts";
 import { TransactionalZnodes } from "../../src/storm/cluster-state/index.ts";
 import { agentOptionsKey, getTransactionalSettings, type StormConf } from "../../src/storm/conf/index.ts";
@@ -69,7 +70,7 @@ function usesService({ conf, topology: { spouts, bolts }, routes }: SubmittedTop
 
 /** Returns null if the server does not respond, which `status` reports. Its counts are compared once it does. */
 async function tryReadActivity(runtime: Runtime, service: Service) {
-  const read = await getService(service).loadActivity?.();
+  const read = await serviceLoaders[service].loadActivity?.();
   const server = readClusterServer(service);
   return server?.isManaged === true ? ((await read?.(runtime, server).catch(() => null)) ?? null) : null;
 }

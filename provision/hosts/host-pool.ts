@@ -12,7 +12,7 @@ import { getHostName } from "../cluster/node-part.ts";
 import { getTraits } from "../cluster/target-traits.ts";
 import type { Host, Hosts, MissingMachine } from "../site/host.ts";
 import { endNodeProcess } from "./call-node.ts";
-import type { EngineAccess } from "./containers/engine.ts";
+import type { EngineAccess } from "./containers/engine-access.ts";
 import type { ConnectContext } from "./ssh/connection.ts";
 import type { SshEntry } from "./ssh/target.ts";
 

@@ -1,6 +1,7 @@
 /** Waits until a cluster on hosts works. The first node checks the cluster, while each host watches its own daemons. */
 import { waitFor } from "../../src/runtime/index.ts";
-import { type ClusterLayout, getFolderOnNode, toInternalLayout } from "../cluster/layout.ts";
+import { toInternalLayout } from "../cluster/compute-layout.ts";
+import { type ClusterLayout, getFolderOnNode } from "../cluster/layout.ts";
 import { listClusterParts } from "../cluster/node-part.ts";
 import type { LaunchRecord } from "../machine/launch-daemon.ts";
 import type { WatchedDaemon } from "../processes/daemon-watch.ts";

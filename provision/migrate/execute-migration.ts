@@ -11,7 +11,8 @@ import { explainNoRest, leftoversError, migrationInterruptedError, stillRunningE
 import type { Migration } from "./migration.ts";
 import { listRequiredSoftware, planRequiredJdk, type UserClusterFile } from "./plan.ts";
 import { checkTupleFlow, storeAgain, submitAgain } from "./resubmit.ts";
-import { isUserBlob, keepBlobs, keepTopology, type RunningTopology } from "./running.ts";
+import { isUserBlob, keepBlobs, keepTopology } from "./running.ts";
+import type { RunningTopology } from "./running-topology.ts";
 import { toSavepointContext, usesSavepoint } from "./states.ts";
 import { getMigrateText } from "./texts.ts";
 

@@ -4,7 +4,7 @@
  */
 import { converge, type Loss, listKeptComponents } from "../index.ts";
 import type { Migration } from "./migration.ts";
-import type { RunningTopology } from "./running.ts";
+import type { RunningTopology } from "./running-topology.ts";
 import { findMigrationLosses } from "./states.ts";
 
 export function mayUpgradeHosts({ operations, from, to, layout }: Migration): boolean {

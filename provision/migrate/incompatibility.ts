@@ -10,7 +10,8 @@ import { checkForApacheStorm, topologyFromThrift, topologyToThrift } from "../..
 import { createSite, fetchJavaNodes } from "../index.ts";
 import { migrateLacksError } from "./migrate-errors.ts";
 import type { Migration } from "./migration.ts";
-import { type RunningTopology, readBlobContent } from "./running.ts";
+import { readBlobContent } from "./running.ts";
+import type { RunningTopology } from "./running-topology.ts";
 
 const lacks = new Set(["SL-TOPOLOGY-FOREIGN", "SL-ENGINE-LACKS", "SL-CONF-REFUSED", "SL-CONF-VALUE", "SL-JAR-JAVA"]);
 

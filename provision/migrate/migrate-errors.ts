@@ -9,7 +9,7 @@ import {
   suggestCommand,
 } from "../../src/platform/base/index.ts";
 import type { Text } from "../../src/platform/i18n/index.ts";
-import type { RunningTopology } from "./running.ts";
+import type { RunningTopology } from "./running-topology.ts";
 
 export const migrateLacksError = defineError({
   code: "SL-MIGRATE-LACKS",

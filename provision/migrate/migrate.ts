@@ -24,7 +24,8 @@ import { createOperations, type Engine, type Migration, type MigrationProgress }
 import { MigrationStore } from "./migration-store.ts";
 import { describeMigration, type MigrationPlan, requireRunnable, type UserClusterFile } from "./plan.ts";
 import { requireReachableData } from "./reachable-data.ts";
-import { fetchRunningTopologies, type RunningTopology, requireBlobs } from "./running.ts";
+import { fetchRunningTopologies, requireBlobs } from "./running.ts";
+import type { RunningTopology } from "./running-topology.ts";
 import { findMigrationLosses, requireMovableStates } from "./states.ts";
 import { getMigrateText } from "./texts.ts";
 

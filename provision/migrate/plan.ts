@@ -26,7 +26,7 @@ import { fetchAllLosses } from "./host-upgrade.ts";
 import { findIncompatibility } from "./incompatibility.ts";
 import { cannotRunError } from "./migrate-errors.ts";
 import { type Migration, titles } from "./migration.ts";
-import type { RunningTopology } from "./running.ts";
+import type { RunningTopology } from "./running-topology.ts";
 import { usesSavepoint } from "./states.ts";
 import { getMigrateText } from "./texts.ts";
 

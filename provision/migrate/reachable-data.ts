@@ -5,7 +5,7 @@ import { type DataProbe, stateKeys } from "../../src/storm/topology/index.ts";
 import { topologyFromThrift } from "../../src/storm/user-code/index.ts";
 import { createSite } from "../index.ts";
 import type { Migration } from "./migration.ts";
-import type { RunningTopology } from "./running.ts";
+import type { RunningTopology } from "./running-topology.ts";
 
 /** Throws SL-DATA-ELSEWHERE, and the errors of a database or a host that does not answer. */
 export async function requireReachableData(migration: Migration, running: readonly RunningTopology[]): Promise<void> {

@@ -8,23 +8,13 @@ import { downloadBlob, listBlobKeys, listMissingBlobs, type NimbusClient } from 
 import { listMappedBlobs } from "../../src/storm/conf/index.ts";
 import { isSavepointBlob } from "../../src/storm/savepoint/index.ts";
 import { isProgramKey } from "../../src/storm/submit/apache.ts";
-import { type Conf, listSqliteFiles, type SqliteFile } from "../../src/storm/topology/index.ts";
+import { type Conf, listSqliteFiles } from "../../src/storm/topology/index.ts";
 import { confFromJson } from "../../src/storm/user-code/index.ts";
 import { applyCurrentParallelism, restoreSubmittedConf } from "./as-submitted.ts";
 import { missingBlobError, topologyUnreadableError } from "./migrate-errors.ts";
 import type { ClusterConnection, Migration } from "./migration.ts";
 import type { MigrationStore } from "./migration-store.ts";
-
-export interface RunningTopology {
-  readonly id: string;
-  readonly base: StormBase;
-  /** The topology as it was submitted, but with its current number of executors. */
-  readonly topology: StormTopology;
-  readonly conf: Conf;
-  readonly credentials: Readonly<Record<string, string>>;
-  /** The SQLite files that store the topology's states. */
-  readonly sqliteFiles: readonly SqliteFile[];
-}
+import type { RunningTopology } from "./running-topology.ts";
 
 /** The maximum size of an unpacked conf. */
 const confBytesMax = 16 * 1024 * 1024;

@@ -7,7 +7,8 @@ import { createSite, type Loss, listKeptComponents } from "../index.ts";
 import { needsRedisError, needsSavepointError, sameStateNameError } from "./migrate-errors.ts";
 import type { ClusterConnection, Migration } from "./migration.ts";
 import type { SavedTopology } from "./migration-store.ts";
-import { getSubmitStatus, type RunningTopology } from "./running.ts";
+import { getSubmitStatus } from "./running.ts";
+import type { RunningTopology } from "./running-topology.ts";
 
 /**
  * Returns true if the topology is migrated with a savepoint. An inactive topology is not, because restoring the

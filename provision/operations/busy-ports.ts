@@ -2,7 +2,8 @@
 
 import { findOtherAccount, isPortTaken } from "../../src/runtime/index.ts";
 import type { ClusterSpec } from "../cluster/cluster-spec.ts";
-import { layoutCluster, type PlannedPort } from "../cluster/layout.ts";
+import { layoutCluster } from "../cluster/compute-layout.ts";
+import type { PlannedPort } from "../cluster/layout.ts";
 import { getServiceEndpoint, listServices } from "../cluster/service-daemons.ts";
 import { getTraits } from "../cluster/target-traits.ts";
 import { findListenError } from "../machine/launch-daemon.ts";

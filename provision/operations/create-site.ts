@@ -2,7 +2,8 @@
 
 import { FsError, ignoreMissing } from "../../src/runtime/index.ts";
 import { defaultSpec } from "../cluster/cluster-spec.ts";
-import { type ClusterLayout, layoutCluster } from "../cluster/layout.ts";
+import { layoutCluster } from "../cluster/compute-layout.ts";
+import type { ClusterLayout } from "../cluster/layout.ts";
 import { HostSite } from "../hosts/host-site.ts";
 import { LocalSite } from "../processes/local-site.ts";
 import { getClusterFolder, loadCluster, type ProvisionContext } from "../site/provision-context.ts";

@@ -1,13 +1,8 @@
 /** Has the hosts of a cluster connect to each other, to find firewalls. It needs neither root nor storm-lab there. */
 import { computeGateState, type Runtime } from "../../src/runtime/index.ts";
+import { toInternalLayout } from "../cluster/compute-layout.ts";
 import { getFirewallMarkerPath } from "../cluster/firewall-script.ts";
-import {
-  type ClusterLayout,
-  type Daemon,
-  getFolderOnNode,
-  type PlannedPort,
-  toInternalLayout,
-} from "../cluster/layout.ts";
+import { type ClusterLayout, type Daemon, getFolderOnNode, type PlannedPort } from "../cluster/layout.ts";
 import { getNodeHostName } from "../cluster/node-part.ts";
 import { getTraits } from "../cluster/target-traits.ts";
 import { listBlockedLinks, type ProbedHost, reportBlockedLinks } from "../host-problems/network-rules.ts";

@@ -1,5 +1,7 @@
 /** Matches the slots that nimbus names to the nodes and processes of a cluster. This code is pure. */
-import { type ClusterLayout, toInternalLayout } from "../cluster/layout.ts";
+
+import { toInternalLayout } from "../cluster/compute-layout.ts";
+import type { ClusterLayout } from "../cluster/layout.ts";
 import type { ProcessRow } from "../site/site.ts";
 
 interface Slot {

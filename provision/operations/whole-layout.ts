@@ -1,7 +1,8 @@
 /** Lets a command on one of a cluster's hosts see the other nodes. */
 import type { Runtime } from "../../src/runtime/index.ts";
+import { toInternalLayout } from "../cluster/compute-layout.ts";
 import { getNodePartPath } from "../cluster/files.ts";
-import { type ClusterLayout, toInternalLayout } from "../cluster/layout.ts";
+import type { ClusterLayout } from "../cluster/layout.ts";
 import { readClusterFile } from "../cluster/read-cluster-file.ts";
 import { getTraits } from "../cluster/target-traits.ts";
 

@@ -13,7 +13,8 @@ import {
   isInMemory,
   type SqliteFileRecord,
 } from "../../src/storm/topology/states.ts";
-import { type ClusterLayout, getFolderOnNode, listNodesWithRole, toInternalLayout } from "../cluster/layout.ts";
+import { toInternalLayout } from "../cluster/compute-layout.ts";
+import { type ClusterLayout, getFolderOnNode, listNodesWithRole } from "../cluster/layout.ts";
 import { getTraits } from "../cluster/target-traits.ts";
 import { isWorkerStop, listSteps, type Plan } from "./actions.ts";
 import type { FileLoss, Loss } from "./loss.ts";

@@ -12,7 +12,8 @@ import {
   replaceFile,
 } from "../../src/runtime/index.ts";
 import { isService, serviceHost } from "../../src/services/index.ts";
-import { type ClusterLayout, getFaultFilePath, toInternalLayout } from "../cluster/layout.ts";
+import { toInternalLayout } from "../cluster/compute-layout.ts";
+import { type ClusterLayout, getFaultFilePath } from "../cluster/layout.ts";
 import { getClusterFolder, type ProvisionContext } from "../site/provision-context.ts";
 
 /** Returns the active network faults. */

@@ -11,16 +11,11 @@ import {
 import { basename } from "../../src/platform/base/paths.ts";
 import { platform, type Runtime, readTextIfExists, replaceFile, requireFolderFormat } from "../../src/runtime/index.ts";
 import { type ClusterSpec, isAutomaticPorts } from "../cluster/cluster-spec.ts";
+import { layoutCluster, withHostFolders } from "../cluster/compute-layout.ts";
 import { readCopy } from "../cluster/file-copy.ts";
 import { getNodePartPath } from "../cluster/files.ts";
 import { inheritSubfolders } from "../cluster/host-home.ts";
-import {
-  type ClusterLayout,
-  countNodes,
-  getClientYamlPath,
-  layoutCluster,
-  withHostFolders,
-} from "../cluster/layout.ts";
+import { type ClusterLayout, countNodes, getClientYamlPath } from "../cluster/layout.ts";
 import { separatePublishedPorts } from "../cluster/published-ports.ts";
 import { readClusterFile } from "../cluster/read-cluster-file.ts";
 import { withSecret } from "../cluster/secret.ts";

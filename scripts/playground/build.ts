@@ -56,9 +56,9 @@ function browserShimsPlugin(root: string): Plugin {
     name: "without Node",
     setup: ({ onResolve, resolve }) => {
       onResolve({ filter: /\/real\/settle\.ts$/ }, () => ({ path: resolveShim("settle.ts") }));
-      // The playground has no services, so their definitions never load their code.
-      onResolve({ filter: /^\.\/(server|results)\.ts$/ }, ({ importer }) =>
-        importer.endsWith("definition.ts") ? { path: resolveShim("node-modules.cjs") } : undefined,
+      // The playground has no services, so it never loads their code.
+      onResolve({ filter: /\/(server|results|activity)\.ts$/ }, ({ importer }) =>
+        importer.endsWith("loaders.ts") ? { path: resolveShim("node-modules.cjs") } : undefined,
       );
       // This leaves out each file whose exports nobody uses, such as the real Runtime.
       onResolve({ filter: /^\.\.?\/.*\.ts$/ }, ({ path, resolveDir }) => ({

@@ -13,11 +13,12 @@ export {
   getAllowListPath,
   listAllowedSources,
   parseAllowList,
+  type Refusal,
   type ServiceName,
   serviceNames,
 } from "./access/allow-list.ts";
 export { findOtherAccount } from "./access/other-account.ts";
-export { describeRefusal, formatAllowCommand, notAllowedError, parseRefusal, type Refusal } from "./access/refusal.ts";
+export { describeRefusal, formatAllowCommand, notAllowedError, parseRefusal } from "./access/refusal.ts";
 export {
   formatAddress,
   isLoopback,

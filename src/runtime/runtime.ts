@@ -3,8 +3,7 @@
  * and the log. `real` is Node; `simulated` is virtual time and a seeded network, disk and process table. A daemon
  * cannot tell which it was given.
  */
-import type { ServiceName } from "./access/allow-list.ts";
-import type { Refusal } from "./access/refusal.ts";
+import type { Refusal, ServiceName } from "./access/allow-list.ts";
 import type { Threads } from "./threads.ts";
 
 export interface Runtime {

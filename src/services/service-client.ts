@@ -1,7 +1,7 @@
 /** The operations that commands and labs perform on local or remote services. Arguments and results are JSON values. */
 
 import { findOtherAccount, type Runtime } from "../runtime/index.ts";
-import { type Endpoint, getService, type KnownServers, type Service, type ServiceContents } from "./index.ts";
+import type { Endpoint, KnownServers, Service, ServiceContents } from "./index.ts";
 import {
   type Lines,
   type ReadOptions,
@@ -13,6 +13,7 @@ import {
   type TopicSummary,
 } from "./kafka/records.ts";
 import { createTopics, listTopics, provideTopics, requireTopic } from "./kafka/topics.ts";
+import { serviceLoaders } from "./loaders.ts";
 import { createMysqlQuery } from "./mysql/query.ts";
 import { createDatabases, hasDatabase, hasTables, loadSql } from "./mysql/sql-files.ts";
 import type { SqlFile } from "./mysql/sql-text.ts";
@@ -107,7 +108,7 @@ export function createServiceClient(runtime: Runtime, servers: KnownServers = {}
 
 /** Lists at most ten items, sorted, with long names truncated. Throws if the service does not respond. */
 async function listContents(runtime: Runtime, service: Service, endpoint: Endpoint): Promise<ServiceContents> {
-  const { count, names } = await (await getService(service).loadServer()).listContents(runtime, endpoint, namesMax);
+  const { count, names } = await (await serviceLoaders[service].loadServer()).listContents(runtime, endpoint, namesMax);
   return {
     count,
     names: names
@@ -121,6 +122,6 @@ async function listContents(runtime: Runtime, service: Service, endpoint: Endpoi
  * Probes an external server with a full login if possible, because MySQL blocks hosts that keep disconnecting early.
  */
 async function isExternalUsable(runtime: Runtime, service: Service, endpoint: Endpoint): Promise<boolean> {
-  const driver = await getService(service).loadServer();
+  const driver = await serviceLoaders[service].loadServer();
   return driver.canLogIn?.(runtime, endpoint) ?? driver.isServing(runtime, endpoint);
 }

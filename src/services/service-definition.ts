@@ -6,7 +6,7 @@ import type { ResultTable } from "./tables/result-table.ts";
 import type { Scans } from "./tables/scans.ts";
 import type { ReadLimits } from "./tables/table.ts";
 
-/** Describes a service. Almost every command imports the definitions, so they load their code only on demand. */
+/** Describes a service. Almost every command imports the definitions, so they must not import any heavy code. */
 export interface ServiceDefinition {
   readonly title: string;
   /** The usual port. Programs hard-code it, so it stands for the account's server even if that has another port. */
@@ -38,6 +38,10 @@ export interface ServiceDefinition {
   readonly programs?: ServicePrograms;
   /** The configuration file in the server's folder, if any. For `zooKeeper`, see `ServerOptions`. */
   readonly configFile?: { readonly name: string; format(port: number, zooKeeper: string): string };
+}
+
+/** Loads the code that starts and reads a service. */
+export interface ServiceLoader {
   loadServer(): Promise<ServerDriver>;
   /** Loads the reader for the `results` command. Without it, `results` shows nothing for this service. */
   loadResults?(): Promise<ReadResults>;

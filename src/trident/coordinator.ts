@@ -43,16 +43,12 @@ import { BatchSizer } from "./batch-sizer.ts";
 import { coordinatorReplacedError, smallerReplayError } from "./errors.ts";
 import { groupStreams } from "./group-streams.ts";
 import { OpenWindows, type PassedWindows } from "./open-windows.ts";
+import type { CoordinatedSource } from "./plan/segment-plan.ts";
 import { ProcessingTime } from "./processing-time.ts";
 import { FileBatches, type FileRange } from "./spout/file-batches.ts";
-import type { BatchCoordinator, ITridentSpout, TransactionAttempt } from "./spout/spout.ts";
+import type { BatchCoordinator, TransactionAttempt } from "./spout/spout.ts";
 import { type BatchMetadata, type StoredProgress, TransactionLog } from "./transaction-log.ts";
 import { retryDuringOutage } from "./zookeeper-outage.ts";
-
-export interface CoordinatedSource {
-  readonly streamId: string;
-  readonly spout: ITridentSpout<unknown>;
-}
 
 /** The capabilities of the states that the batches are written to. */
 export interface Sinks {

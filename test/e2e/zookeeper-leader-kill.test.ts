@@ -5,8 +5,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { openZooKeeper, sendFourLetterWord, type ZooKeeperClient } from "../../src/zookeeper/index.ts";
-import type { ContractEnsemble, ContractServer } from "../contract/zookeeper/contract.ts";
 import { startOurs } from "../contract/zookeeper/our-servers.ts";
+import type { ContractEnsemble, ContractServer } from "../contract/zookeeper/world.ts";
 import { runtime } from "../contract/zookeeper/world.ts";
 import { eventually, timeouts } from "../kit/index.ts";
 

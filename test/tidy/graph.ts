@@ -4,11 +4,10 @@ import { canImportInternals, findModule, isEntryPoint } from "./module-lookup.ts
 import type { SourceFile } from "./repository.ts";
 import { type Import, listImports, walk } from "./rule.ts";
 
-/**
- * Returns cycles of files that need each other to load, each as the list of its files. Imports of types do not count.
- */
+/** Returns the import cycles between files, each as the list of its files. Type-only and lazy imports count too. */
 export function findImportCycles(files: readonly SourceFile[]): string[][] {
-  return findCycles(new Map(files.map((file) => [file.path, listEagerImports(file)])));
+  const listTargets = (file: SourceFile) => listImports(file).flatMap(({ target }) => target ?? []);
+  return findCycles(new Map(files.map((file) => [file.path, listTargets(file)])));
 }
 
 /** Returns the import cycles between a module's folders. Type-only imports count too. */

@@ -7,8 +7,9 @@ import { groupMark, ProgramOutput } from "../program-output.ts";
 import { buildShellCommand } from "../shell.ts";
 import { hostInterruptedError } from "../ssh/errors.ts";
 import { uploadFile } from "../upload.ts";
-import type { Engine, Execution, OutputHandlers } from "./engine.ts";
+import type { Engine } from "./engine.ts";
 import { containerLostError, containerPausedError, engineRefusedError } from "./errors.ts";
+import type { Execution, OutputHandlers } from "./execution.ts";
 
 /** A wrapper that prints its process group id for signalling, because the engine cannot stop a single program. */
 const announced = ["/bin/sh", "-c", `echo "${groupMark}$$"; exec "$@"`, "sh"];

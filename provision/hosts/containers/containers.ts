@@ -10,8 +10,9 @@ import { type Runtime, waitFor } from "../../../src/runtime/index.ts";
 import { listManagedServices } from "../../../src/services/index.ts";
 import { findServerPrograms } from "../../../src/services/programs/index.ts";
 import { javaMin, readLocalJavaFacts } from "../../../src/software/index.ts";
+import { toInternalLayout } from "../../cluster/compute-layout.ts";
 import { copiesLocalPrograms } from "../../cluster/image-system.ts";
-import { type ClusterLayout, toInternalLayout } from "../../cluster/layout.ts";
+import type { ClusterLayout } from "../../cluster/layout.ts";
 import type { Host, MissingMachine } from "../../site/host.ts";
 import {
   buildContainerConfig,
@@ -28,7 +29,8 @@ import {
   stopSeconds,
 } from "./container-config.ts";
 import { ContainerHost } from "./container-host.ts";
-import { type ContainerFacts, connectEngine, type Engine, type EngineAccess, type ImageFacts } from "./engine.ts";
+import { type ContainerFacts, connectEngine, type Engine, type ImageFacts } from "./engine.ts";
+import type { EngineAccess } from "./engine-access.ts";
 import {
   containerLostError,
   containerPausedError,

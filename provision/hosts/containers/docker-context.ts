@@ -4,7 +4,7 @@
  */
 import { createHash } from "node:crypto";
 import { readTextIfExists } from "../../../src/runtime/index.ts";
-import type { EngineAccess } from "./engine.ts";
+import type { EngineAccess } from "./engine-access.ts";
 import type { DockerContext } from "./engine-address.ts";
 import { unknownContextError } from "./errors.ts";
 

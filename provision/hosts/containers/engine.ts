@@ -3,14 +3,16 @@
 import { type Duplex, Readable } from "node:stream";
 import type Docker from "dockerode";
 import { getErrorMessage } from "../../../src/platform/base/index.ts";
-import { platform, type Runtime } from "../../../src/runtime/index.ts";
+import { platform } from "../../../src/runtime/index.ts";
 import type { TerminalSize, UserTerminal } from "../../site/host.ts";
 import { joinTerminal } from "../shell.ts";
-import { type AcceptHostKey, createHostVerifier, openHostKeyCheck } from "../ssh/host-keys.ts";
-import { type LocalUser, resolveTarget } from "../ssh/target.ts";
+import { createHostVerifier, openHostKeyCheck } from "../ssh/host-keys.ts";
+import { resolveTarget } from "../ssh/target.ts";
 import { readDockerContext } from "./docker-context.ts";
-import { type EngineAddress, type EngineEnvironment, listEngineAddresses } from "./engine-address.ts";
+import type { EngineAccess } from "./engine-access.ts";
+import { type EngineAddress, listEngineAddresses } from "./engine-address.ts";
 import { engineRefusedError, noEngineError } from "./errors.ts";
+import type { Execution, OutputHandlers } from "./execution.ts";
 import { encodeFrame, lastFrame, withFramedInput } from "./framed-input.ts";
 import { findInstalledEngines } from "./installed-engines.ts";
 import type { NodeImage } from "./node-image.ts";
@@ -27,38 +29,7 @@ export interface ImageFacts {
   readonly path: string | undefined;
 }
 
-/** A program that runs in a container. */
-export interface Execution {
-  /** Writes to the program's stdin. Resolves when more can be written. */
-  write(bytes: Uint8Array): Promise<void>;
-  endInput(): void;
-  /** Disconnects from the program, which keeps running. */
-  close(): void;
-  /** Resolves when the program has closed its output, or the connection to the engine is lost. */
-  readonly outputEnded: Promise<void>;
-  /** Returns null if the program is still running, or is unknown to the engine. */
-  exitCode(): Promise<number | null>;
-}
-
-export interface OutputHandlers {
-  readonly stdout: (bytes: Uint8Array) => void;
-  readonly stderr: (bytes: Uint8Array) => void;
-}
-
 const imageLabel = "storm-lab.image";
-
-/** The information that is needed to reach an engine. */
-export interface EngineAccess {
-  readonly runtime: Runtime;
-  /**
-   * This process's variables: DOCKER_HOST, DOCKER_CONTEXT, DOCKER_CONFIG and XDG_RUNTIME_DIR say where the engine is.
-   */
-  readonly environment: EngineEnvironment;
-  /** The user whose known_hosts file is used to verify the host in `DOCKER_HOST=ssh://…`. */
-  readonly localUser: LocalUser;
-  /** Called when the SSH host in DOCKER_HOST has an unknown host key. */
-  readonly acceptHostKey: AcceptHostKey;
-}
 
 /** Returns the first engine that responds. Throws SL-CONTAINER-ENGINE, SL-HOST-KEY-CHANGED and SL-HOST-KEY-UNKNOWN. */
 export async function connectEngine(access: EngineAccess): Promise<Engine> {

@@ -1,5 +1,5 @@
 /** Finds out which engines are installed, so that a hint names the right one. */
-import type { EngineAccess } from "./engine.ts";
+import type { EngineAccess } from "./engine-access.ts";
 
 export interface InstalledEngines {
   readonly hasDocker: boolean;

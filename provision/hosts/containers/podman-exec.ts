@@ -4,7 +4,8 @@
  */
 import { must } from "../../../src/platform/base/index.ts";
 import { runTool } from "../../../src/software/index.ts";
-import type { EngineAccess, Execution, OutputHandlers } from "./engine.ts";
+import type { EngineAccess } from "./engine-access.ts";
+import type { Execution, OutputHandlers } from "./execution.ts";
 
 /** Returns false if `podman` is missing or cannot see the container, for example because another user owns it. */
 export async function isKnownToPodman(access: EngineAccess, container: string): Promise<boolean> {

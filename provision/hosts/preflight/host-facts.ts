@@ -7,14 +7,9 @@ import { isStormLabError, must, type StormLabError } from "../../../src/platform
 import type { Runtime } from "../../../src/runtime/index.ts";
 import { isService } from "../../../src/services/index.ts";
 import { buildJavaProbeScript, type JavaFacts, parseJavaFacts } from "../../../src/software/index.ts";
+import { toHostLayout, toInternalLayout } from "../../cluster/compute-layout.ts";
 import { estimateFootprints, type Footprint } from "../../cluster/footprint.ts";
-import {
-  type ClusterLayout,
-  type Daemon,
-  type PlannedPort,
-  toHostLayout,
-  toInternalLayout,
-} from "../../cluster/layout.ts";
+import type { ClusterLayout, Daemon, PlannedPort } from "../../cluster/layout.ts";
 import { getNodeHostName } from "../../cluster/node-part.ts";
 import type { Host } from "../../site/host.ts";
 import type { PortHolder, ProvisionContext } from "../../site/provision-context.ts";

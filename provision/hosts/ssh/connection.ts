@@ -11,8 +11,8 @@ import {
 import { type AcceptHostKey, createHostVerifier, openHostKeyCheck } from "./host-keys.ts";
 import { type Channel, type Client, type LoginTry, loadSshLibrary } from "./library.ts";
 import { type AskSecret, prepareLogin } from "./login.ts";
+import type { Target } from "./resolved-target.ts";
 import { Sessions } from "./sessions.ts";
-import type { Target } from "./target.ts";
 
 export interface Connection extends AsyncDisposable {
   /** The host's name in errors. */

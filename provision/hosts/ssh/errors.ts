@@ -12,7 +12,7 @@ import { getNetErrorCode, NetError } from "../../../src/runtime/index.ts";
 import { hostConnectionError } from "../errors.ts";
 import { hostsFile } from "./config-files.ts";
 import { computeFingerprint, formatKnownHostName, type HostKey, type KnownHost } from "./known-hosts.ts";
-import type { Target } from "./target.ts";
+import type { Target } from "./resolved-target.ts";
 import { explainUnknownKey } from "./unknown-key-advice.ts";
 
 /** Returns `user@host`, with the port when it is unusual. For an alias: `user@alias (address:port)`. */

@@ -16,7 +16,7 @@ import {
   verifyHostKey,
 } from "./known-hosts.ts";
 import type { ServerHostKeyAlgorithm } from "./library.ts";
-import type { Target } from "./target.ts";
+import type { Target } from "./resolved-target.ts";
 
 export interface UnknownHostKey {
   readonly host: string;

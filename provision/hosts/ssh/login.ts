@@ -5,7 +5,7 @@ import type { FileSystem } from "../../../src/runtime/index.ts";
 import { readText } from "./config-files.ts";
 import { formatKeyCopy, formatTarget, loginRefusedError } from "./errors.ts";
 import type { LoginTry, ParsedKey, SshLibrary } from "./library.ts";
-import type { Target } from "./target.ts";
+import type { Target } from "./resolved-target.ts";
 
 export interface Secret {
   readonly kind: "password" | "passphrase";

@@ -4,9 +4,10 @@
  */
 import { join } from "../../../src/platform/base/paths.ts";
 import type { FileSystem } from "../../../src/runtime/index.ts";
-import type { SshConfig, StrictHostKeyChecking } from "./config.ts";
+import type { SshConfig } from "./config.ts";
 import { expandHome, loadHostConfig } from "./config-files.ts";
 import { jumpLoopError } from "./errors.ts";
+import type { Target } from "./resolved-target.ts";
 
 export interface SshEntry {
   /** An address, a name, or a `Host` of the user's ~/.ssh/config, which fills in absent values. */
@@ -24,27 +25,6 @@ export interface LocalUser {
   readonly home: string;
   /** The value of SSH_AUTH_SOCK. */
   readonly agentSocket?: string | undefined;
-}
-
-export interface Target {
-  /** The host name that the user gave. It differs from `host` if ~/.ssh/config has a `HostName` for it. */
-  readonly name: string;
-  readonly host: string;
-  readonly port: number;
-  readonly user: string;
-  readonly identityFiles: readonly string[];
-  readonly agentSocket: string | null;
-  /** The host's name in the known_hosts files. New keys are added to the first of these files. */
-  readonly keyName: string;
-  readonly keyPort: number;
-  readonly knownHostsFiles: readonly string[];
-  /** The value of UserKnownHostsFile if it discards new keys, such as `/dev/null`. Null if they are saved. */
-  readonly discardingFile: string | null;
-  readonly hashKnownHosts: boolean;
-  readonly strictHostKeyChecking: StrictHostKeyChecking;
-  readonly through: Target | null;
-  /** Whether a ProxyCommand is configured. It is unsupported, which may explain why the host is unreachable. */
-  readonly hasProxyCommand: boolean;
 }
 
 const defaultPort = 22;

@@ -2,7 +2,7 @@
 import { quoteTypedArg } from "../../../src/platform/base/index.ts";
 import type { Text } from "../../../src/platform/i18n/index.ts";
 import type { HostKey } from "./known-hosts.ts";
-import type { Target } from "./target.ts";
+import type { Target } from "./resolved-target.ts";
 
 /** `hasAuthority` is true if known_hosts has a certificate authority for the host. */
 export function explainUnknownKey(target: Target, key: HostKey, hasAuthority: boolean): { why: Text; hint: Text } {

@@ -5,7 +5,7 @@ import { fluxMainClass } from "../bridge/flux.ts";
 import { formatCommand } from "../jar-errors.ts";
 import { commandsInHintMax, mainClassError } from "./build-errors.ts";
 import { hasTopology, type MainClass, type Programs } from "./main-class.ts";
-import type { ProgramName } from "./program.ts";
+import type { ProgramName } from "./program-name.ts";
 import { listClassNames, parseSourceFile } from "./source-file.ts";
 import type { SourceTree } from "./source-tree.ts";
 

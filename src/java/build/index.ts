@@ -5,6 +5,7 @@ export { type BuildOptions, buildJavaSources } from "./build.ts";
 export { installCompilerLibraries } from "./compile-for-storm.ts";
 export { describeCompilerArchive } from "./javac.ts";
 export { findImpliedLibraries } from "./libraries.ts";
-export { isJavaSource, listJavaSources, listProgramChoices, type ProgramName, predictLaunch } from "./program.ts";
+export { isJavaSource, listJavaSources, listProgramChoices, predictLaunch } from "./program.ts";
+export type { ProgramName } from "./program-name.ts";
 export { openResidentCompiler } from "./resident-compiler.ts";
 export { findStaleJar } from "./stale-jar.ts";

@@ -2,7 +2,7 @@
 import { basename, join, relative, resolve } from "../../platform/base/paths.ts";
 import { formatCommand } from "../jar-errors.ts";
 import { commandsInHintMax, mainClassError } from "./build-errors.ts";
-import type { ProgramName } from "./program.ts";
+import type { ProgramName } from "./program-name.ts";
 import type { SourceFile } from "./source-file.ts";
 
 /** The candidate programs at the path that the user gave. */

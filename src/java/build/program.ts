@@ -2,7 +2,6 @@
 
 import { dirname, join, relative, resolve } from "../../platform/base/paths.ts";
 import type { FileSystem } from "../../runtime/index.ts";
-import type { JarCommand } from "../jar-errors.ts";
 import { isBuiltForJava8 } from "../java-8/locale-data.ts";
 import { noSourceError } from "./build-errors.ts";
 import { findFluxProgram } from "./flux-project.ts";
@@ -10,21 +9,10 @@ import { chooseMainClass, listChoices, type MainClass, type ProgramChoice, type 
 import { collectNeeded } from "./needed-sources.ts";
 import { explainOtherProject, jvmBuildFiles } from "./other-projects.ts";
 import { readPomProperty } from "./pom.ts";
+import type { ProgramName } from "./program-name.ts";
 import { findProject, listOwnJars, listResources, type Project } from "./project.ts";
 import { hasStorm1Signatures, looksLikeStorm1, type SourceFile } from "./source-file.ts";
 import { isSourcePath, SourceTree } from "./source-tree.ts";
-
-/** A program as the user specified it on the command line. */
-export interface ProgramName {
-  /** The command to show in hints. */
-  readonly command: JarCommand;
-  /** A `.java` file or a folder, as the user typed it. */
-  readonly path: string;
-  /** The program's arguments. The first may name the main class. */
-  readonly argv: readonly string[];
-  /** Options to include in the commands shown in hints. Default: none. */
-  readonly options?: readonly string[];
-}
 
 /** The files that a program needs. All paths are absolute. */
 export interface ProgramFiles {

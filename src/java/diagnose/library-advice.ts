@@ -2,8 +2,9 @@
 
 import { adviseRemovedApi } from "../java-8/removed-apis.ts";
 import { findOtherService } from "../needs/clients.ts";
+import type { Advice } from "./advice.ts";
 import type { JavaException } from "./java-exception.ts";
-import { type Advice, adviseOtherService } from "./need-advice.ts";
+import { adviseOtherService } from "./need-advice.ts";
 
 /** Java 17 words the message as `'void a.B.m()'`, or as `a.B: method 'void <init>()' not found`. */
 const missingMethod = /^(?:'\S+ ([\w$.]+)\.[\w$<>]+\(|([\w$.]+): method )/;

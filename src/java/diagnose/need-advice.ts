@@ -5,12 +5,8 @@ import { isLoopback } from "../../runtime/index.ts";
 import { allServices, type Service, serviceTitles } from "../../services/index.ts";
 import type { JarCommand } from "../jar-errors.ts";
 import { describeTarget, failureReasons } from "../needs/connections.ts";
+import type { Advice } from "./advice.ts";
 import type { MissingFile, MissingServer, MissingTable, UnmetNeed } from "./unmet-need.ts";
-
-export interface Advice {
-  readonly why: Text;
-  readonly hint: Text;
-}
 
 /** The `--with` value that starts each server. */
 const services: Readonly<Record<string, Service>> = {

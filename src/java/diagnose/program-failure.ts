@@ -6,10 +6,11 @@ import type { Text } from "../../platform/i18n/index.ts";
 import type { ClassFile } from "../bridge/class-file.ts";
 import { type JarCommand, jarFailedError } from "../jar-errors.ts";
 import { adviseTakenPort } from "../needs/web-port.ts";
+import type { Advice } from "./advice.ts";
 import { formatJavaException, type JavaException, readJavaException } from "./java-exception.ts";
 import { adviseLibraryConflict, adviseLibraryFault, adviseOtherClient } from "./library-advice.ts";
 import { findJavaMistake, findStormMistake, javaMistakeError } from "./mistakes.ts";
-import { type Advice, adviseNeed, appendSentence } from "./need-advice.ts";
+import { adviseNeed, appendSentence } from "./need-advice.ts";
 import { adviseStorm2Change } from "./storm-2-changes.ts";
 import { findUnmetNeed, type UnmetNeed } from "./unmet-need.ts";
 

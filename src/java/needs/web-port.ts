@@ -1,8 +1,8 @@
 /** Explains that the port of a program's web server is taken. This code is pure. */
 import { suggest } from "../../platform/base/index.ts";
 import type { Text } from "../../platform/i18n/index.ts";
+import type { Advice } from "../diagnose/advice.ts";
 import type { JavaException } from "../diagnose/java-exception.ts";
-import type { Advice } from "../diagnose/need-advice.ts";
 
 /** The default port of both Spring Boot and a cluster's web page. */
 const sharedPort = "8080";

@@ -8,8 +8,17 @@ import {
   HttpRequestReader,
   httpContinue,
 } from "../../platform/wire/http/index.ts";
+import type { ConnectionTable } from "../../runtime/index.ts";
 import { type Socket, TableConnection } from "../../runtime/index.ts";
-import type { Server } from "./server.ts";
+
+/** What a connection needs from its server. */
+interface ConnectionOwner {
+  readonly connections: ConnectionTable;
+  readonly bodyBytesMax: number;
+  readonly handler: HttpHandler;
+  readonly headers: Readonly<Record<string, string>>;
+  checkRequest(request: HttpRequest): HttpResponse | null;
+}
 
 export interface HttpResponse {
   readonly status: number;
@@ -59,7 +68,7 @@ const chunkBytes = 64 * 1024;
 const unreadBytesMax = 4 * 1024 * 1024;
 
 export class HttpConnection extends TableConnection {
-  readonly #server: Server;
+  readonly #server: ConnectionOwner;
   #reader: HttpRequestReader;
   /** Called if the client disconnects during the current request. Null if no request is in progress. */
   #clientGone: (() => void) | null = null;
@@ -74,7 +83,7 @@ export class HttpConnection extends TableConnection {
   #tick: number;
   #unsentBytes = 0;
 
-  constructor(server: Server, socket: Socket) {
+  constructor(server: ConnectionOwner, socket: Socket) {
     super(server.connections, socket);
     this.#server = server;
     this.#reader = new HttpRequestReader(server.bodyBytesMax);

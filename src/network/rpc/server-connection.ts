@@ -5,6 +5,7 @@
  */
 
 import { FrameDecoder, getErrorMessage } from "../../platform/base/index.ts";
+import type { ThriftReader, ThriftWriter } from "../../platform/wire/thrift/index.ts";
 import {
   type ApplicationExceptionKind,
   type MessageHead,
@@ -14,9 +15,23 @@ import {
   writeApplicationException,
   writeMessageHead,
 } from "../../platform/wire/thrift/index.ts";
+import type { ConnectionTable } from "../../runtime/index.ts";
 import { type Socket, TableConnection } from "../../runtime/index.ts";
 import { type IncomingCall, ReceivedCall } from "./incoming-call.ts";
-import type { Server } from "./serve.ts";
+import type { ServerLimits } from "./server-limits.ts";
+
+/** What a connection needs from its server. */
+interface ConnectionOwner {
+  readonly connections: ConnectionTable;
+  readonly limits: ServerLimits;
+  readonly entries: ReadonlyMap<string, MethodEntry>;
+  readonly reader: ThriftReader;
+  readonly writer: ThriftWriter;
+  readonly isOverloaded: boolean;
+  addHeldBytes(bytes: number): void;
+  onHandlerError(method: string, error: unknown): void;
+  flushSoon(connection: ServerConnection): void;
+}
 
 export interface MethodEntry {
   readonly method: Method<unknown, unknown>;
@@ -33,7 +48,7 @@ const keptWriterBytes = 256 * 1024;
 
 export class ServerConnection extends TableConnection {
   isRefused = false;
-  readonly #server: Server;
+  readonly #server: ConnectionOwner;
   readonly #frames: FrameDecoder;
   readonly #calls = new Map<number, ReceivedCall>();
   #out: Buffer[] = [];
@@ -56,7 +71,7 @@ export class ServerConnection extends TableConnection {
   #overTick = 0;
   #goneListeners: (() => void)[] = [];
 
-  constructor(server: Server, socket: Socket) {
+  constructor(server: ConnectionOwner, socket: Socket) {
     super(server.connections, socket);
     this.#server = server;
     this.#frames = new FrameDecoder(server.limits.maxFrameBytes);

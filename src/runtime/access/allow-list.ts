@@ -3,6 +3,29 @@
  * and every process of the cluster reads it. This code is pure.
  */
 
+/** The refusal of another machine. */
+export interface AddressRefusal {
+  readonly cluster: string;
+  /** The client's address, as the cluster has seen it. */
+  readonly address: string;
+  /** Absent for the cluster's internal ports. */
+  readonly service?: ServiceName | undefined;
+}
+
+/** The refusal of another account on the server's own machine. */
+export interface AccountRefusal {
+  /** Null if no allow list applies to the server, so that its owner cannot admit anyone. */
+  readonly cluster: string | null;
+  /** The login name of the account that runs the server. */
+  readonly owner: string;
+  /** The client's login name, or null if it could not be determined. */
+  readonly user: string | null;
+  /** Absent for the cluster's internal ports. */
+  readonly service?: ServiceName | undefined;
+}
+
+export type Refusal = AddressRefusal | AccountRefusal;
+
 /** The services that can be allowed individually. The cluster's internal ports belong to none of them. */
 export const serviceNames = ["ui", "logs", "drpc", "metrics", "zookeeper", "nimbus", "supervisor"] as const;
 export type ServiceName = (typeof serviceNames)[number];

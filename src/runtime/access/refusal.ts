@@ -3,30 +3,8 @@
 import { defineError, exitCodes, suggest } from "../../platform/base/index.ts";
 import type { Text } from "../../platform/i18n/index.ts";
 import { allUsersSource, formatUserSource } from "./accounts.ts";
+import type { AccountRefusal, AddressRefusal, Refusal } from "./allow-list.ts";
 import { type ServiceName, serviceNames } from "./allow-list.ts";
-
-/** The refusal of another machine. */
-export interface AddressRefusal {
-  readonly cluster: string;
-  /** The client's address, as the cluster has seen it. */
-  readonly address: string;
-  /** Absent for the cluster's internal ports. */
-  readonly service?: ServiceName | undefined;
-}
-
-/** The refusal of another account on the server's own machine. */
-export interface AccountRefusal {
-  /** Null if no allow list applies to the server, so that its owner cannot admit anyone. */
-  readonly cluster: string | null;
-  /** The login name of the account that runs the server. */
-  readonly owner: string;
-  /** The client's login name, or null if it could not be determined. */
-  readonly user: string | null;
-  /** Absent for the cluster's internal ports. */
-  readonly service?: ServiceName | undefined;
-}
-
-export type Refusal = AddressRefusal | AccountRefusal;
 
 /** Returns the command with which the cluster's owner can allow the refused address or account. */
 export function formatAllowCommand(refusal: Refusal): string {

@@ -5,8 +5,10 @@
 import { isLoopback } from "../addresses.ts";
 import type { ListenOptions, Net, Runtime, Socket } from "../runtime.ts";
 import { AccessCheck, type AllowListSource } from "./access-check.ts";
-import { allUsersSource, formatUserSource, isOwnerOrRoot, type LocalAccounts, toPlainAddress } from "./accounts.ts";
-import { formatAccountLine, formatHostsOnlyLine, formatRefusalLine, type Refusal } from "./refusal.ts";
+import type { LocalAccounts } from "./accounts.ts";
+import { allUsersSource, formatUserSource, isOwnerOrRoot, toPlainAddress } from "./accounts.ts";
+import type { Refusal } from "./allow-list.ts";
+import { formatAccountLine, formatHostsOnlyLine, formatRefusalLine } from "./refusal.ts";
 
 export interface AccessRules {
   /** The cluster's allow list. Null admits every other machine, and no other account of this one. */

@@ -1,6 +1,6 @@
 /** Reads process information with `ps` on systems without /proc. Source: ps(1) of macOS. */
 import { spawnSync } from "node:child_process";
-import type { ProcessInfo } from "./process-info.ts";
+import type { ProcessInfo } from "./process-info-reader.ts";
 
 export interface PsRow {
   /** The start time with dashes for its spaces, such as `Sun-Dec-27-04:24:17-2026`. */

@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 import { uptime } from "node:os";
 import { FsError } from "../runtime.ts";
 import { toShortageError } from "../shortage.ts";
-import type { ProcessInfo } from "./process-info.ts";
+import type { ProcessInfo } from "./process-info-reader.ts";
 import { reportShortage } from "./shortages.ts";
 
 export const linuxProcessInfo: ProcessInfo = {

@@ -2,16 +2,8 @@
 import { bsdProcessInfo } from "./bsd-process-info.ts";
 import { linuxProcessInfo } from "./linux-process-info.ts";
 import { platform } from "./platform.ts";
+import type { ProcessInfo } from "./process-info-reader.ts";
 import { isSuspended, readProcess } from "./windows/kernel.ts";
-
-/** The members are documented in `Processes`. Here the pid is always a positive integer. */
-export interface ProcessInfo {
-  getIdentity(pid: number): string | null;
-  getStartMs(pid: number): number | null;
-  getCpuMs(pid: number): number | null;
-  getResidentBytes(pid: number): number | null;
-  isPaused(pid: number): boolean;
-}
 
 const windowsProcessInfo: ProcessInfo = {
   getIdentity: (pid) => readProcess(pid)?.createdAt.toString() ?? null,

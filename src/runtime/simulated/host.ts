@@ -3,12 +3,20 @@
 import { isLoopback } from "../addresses.ts";
 import type { SeededRandom } from "../random.ts";
 import { Disk } from "./disk.ts";
-import type { Kernel } from "./kernel.ts";
-import type { SimulatedProcess } from "./process.ts";
+import type { Profile } from "./profile.ts";
+import type { Scheduler } from "./scheduler.ts";
+
+/** What a new host needs from the kernel. */
+interface HostKernel {
+  readonly hosts: ReadonlyMap<string, SimulatedHost>;
+  readonly profile: Profile;
+  readonly scheduler: Scheduler;
+  readonly startMs: number;
+  createRandom(stream: string): SeededRandom;
+}
 
 /** The owner of a TCP port: a listener of sockets, or a link that pulls. */
 export interface PortOwner {
-  readonly process: SimulatedProcess;
   /** The bound address, or null for all of the host's addresses. */
   readonly boundAddress: string | null;
 }
@@ -34,7 +42,7 @@ export class SimulatedHost {
   readonly paths = new Map<string, PortOwner>();
   #nextPort: number;
 
-  constructor(kernel: Kernel, name: string) {
+  constructor(kernel: HostKernel, name: string) {
     this.name = name;
     this.index = kernel.hosts.size + 1;
     this.address = `10.0.${this.index >> 8}.${this.index & 255}`;

@@ -5,44 +5,13 @@
 
 import type { LogLine } from "../log.ts";
 import { SeededRandom } from "../random.ts";
-import type { LogLevel, ParentChannel } from "../runtime.ts";
+import type { LogLevel } from "../runtime.ts";
 import type { SimulatedHost } from "./host.ts";
 import { Network } from "./network.ts";
-import type { SimulatedProcess } from "./process.ts";
+import type { Program, SimulatedProcess, UncaughtPolicy } from "./process.ts";
 import type { Profile } from "./profile.ts";
 import { Scheduler } from "./scheduler.ts";
-import type { SimulatedSocket } from "./socket.ts";
 import { Trace } from "./trace.ts";
-
-/** A simulated program resolves with its exit code. */
-export type Program = (
-  runtime: SimulatedProcess["runtime"],
-  args: readonly string[],
-  env: Readonly<Record<string, string>>,
-) => Promise<number>;
-
-/** The parameters for starting a process. `program` is absent when a test drives the process by hand. */
-export interface ProcessPlan {
-  readonly name: string;
-  readonly host: SimulatedHost;
-  readonly cwd: string;
-  readonly parent: SimulatedProcess | null;
-  readonly detached: boolean;
-  readonly program: Program | null;
-  readonly args: readonly string[];
-  readonly env: Readonly<Record<string, string>>;
-  /** The process's end of the message channel to its parent. */
-  readonly channel: (process: SimulatedProcess) => ParentChannel | null;
-  /** The process's end of the pipe to its parent: its standard input and output. */
-  readonly pipe?: (process: SimulatedProcess) => SimulatedSocket | null;
-  /** Gets the process's log, line by line. */
-  readonly output: ((process: SimulatedProcess, line: string) => void) | null;
-}
-
-export type StartProcess = (plan: ProcessPlan) => SimulatedProcess;
-
-/** How an uncaught error in a simulated process is handled. */
-export type UncaughtPolicy = "fail the run" | "end the process";
 
 export interface KernelOptions {
   readonly seed: number;

@@ -6,10 +6,11 @@ import type { Clock, Log, ParentChannel, Random, Runtime, Timer, Timers } from "
 import { createSimulatedDatabases } from "./databases.ts";
 import type { SimulatedEvent } from "./event-heap.ts";
 import { SimulatedFileSystem } from "./file-system.ts";
-import type { Kernel, ProcessPlan } from "./kernel.ts";
+import type { Kernel } from "./kernel.ts";
 import { SimulatedLinks } from "./links.ts";
 import { SimulatedNet } from "./net.ts";
 import { SimulatedProcess } from "./process.ts";
+import type { ProcessPlan } from "./process-plan.ts";
 import { SimulatedProcesses } from "./processes.ts";
 import { createSimulatedThreads } from "./threads.ts";
 import { traced } from "./trace.ts";

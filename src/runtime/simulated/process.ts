@@ -8,8 +8,32 @@ import type { SeededRandom } from "../random.ts";
 import type { ExitStatus, Runtime, Signal } from "../runtime.ts";
 import { fsError } from "./disk.ts";
 import type { SimulatedHost } from "./host.ts";
-import type { Kernel } from "./kernel.ts";
+import type { Profile } from "./profile.ts";
+import type { Scheduler } from "./scheduler.ts";
+import type { Trace } from "./trace.ts";
 import { traced } from "./trace.ts";
+
+/** A simulated program resolves with its exit code. */
+export type Program = (
+  runtime: SimulatedProcess["runtime"],
+  args: readonly string[],
+  env: Readonly<Record<string, string>>,
+) => Promise<number>;
+
+/** What a process needs from the kernel. */
+interface ProcessKernel {
+  readonly processes: Map<number, SimulatedProcess>;
+  readonly scheduler: Scheduler;
+  readonly profile: Profile;
+  readonly trace: Trace;
+  readonly uncaught: UncaughtPolicy;
+  takePid(): number;
+  createRandom(stream: string): SeededRandom;
+  record(who: SimulatedProcess, what: number, detail: number, text: () => string): void;
+}
+
+/** How an uncaught error in a simulated process is handled. */
+export type UncaughtPolicy = "fail the run" | "end the process";
 
 export type EndKind = "exit" | "kill" | "power off";
 
@@ -44,7 +68,7 @@ export class SimulatedProcess {
   operations = 0;
   /** The exit status, or null while the process is running. */
   status: ExitStatus | null = null;
-  readonly #kernel: Kernel;
+  readonly #kernel: ProcessKernel;
   readonly #holdings = new Set<OwnedResource>();
   readonly #waiting = new BoundedQueue<() => void>(waitingTurns);
   readonly #turn = () => this.#takeTurn();
@@ -55,7 +79,7 @@ export class SimulatedProcess {
   #resolveExited: (status: ExitStatus) => void = () => {};
 
   constructor(
-    kernel: Kernel,
+    kernel: ProcessKernel,
     init: {
       readonly name: string;
       readonly host: SimulatedHost;

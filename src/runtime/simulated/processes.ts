@@ -3,8 +3,9 @@
 import { BoundedQueue, must } from "../../platform/base/index.ts";
 import type { Child, ExitStatus, ParentChannel, Pipe, Processes, Signal, SpawnOptions } from "../runtime.ts";
 import { spawnError } from "../spawn-error.ts";
-import type { Kernel, Program, StartProcess } from "./kernel.ts";
-import type { EndKind, OwnedResource, SimulatedProcess } from "./process.ts";
+import type { Kernel } from "./kernel.ts";
+import type { EndKind, OwnedResource, Program, SimulatedProcess } from "./process.ts";
+import type { StartProcess } from "./process-plan.ts";
 import { type Addresses, SimulatedSocket } from "./socket.ts";
 
 /** The latency of a message, output line or exit notification between parent and child, in µs. */

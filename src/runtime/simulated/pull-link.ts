@@ -6,8 +6,15 @@ import { NetError, type PullLink } from "../runtime.ts";
 import type { PortOwner } from "./host.ts";
 import type { Kernel } from "./kernel.ts";
 import type { EndKind, OwnedResource, SimulatedProcess } from "./process.ts";
-import type { SimulatedPushLink } from "./push-link.ts";
 import { hashBytes, traced } from "./trace.ts";
+
+/** The sending end of a link, as the receiving end sees it. */
+interface Pusher {
+  readonly process: SimulatedProcess;
+  probeIfStuck(): void;
+  onRead(puller: SimulatedPullLink, bytes: number): void;
+  onDisconnect(puller: SimulatedPullLink): void;
+}
 
 /** A limit on the total of queued frames. Each pusher is already limited by its own window. */
 const waitingFrames = 1 << 20;
@@ -19,8 +26,8 @@ export class SimulatedPullLink implements PullLink, PortOwner, OwnedResource {
   readonly #kernel: Kernel;
   readonly #unbind: () => void;
   readonly #onFrame: (frame: Uint8Array) => void;
-  readonly #inbox = new BoundedQueue<{ frame: Uint8Array; from: SimulatedPushLink }>(waitingFrames);
-  readonly #pushers = new Set<SimulatedPushLink>();
+  readonly #inbox = new BoundedQueue<{ frame: Uint8Array; from: Pusher }>(waitingFrames);
+  readonly #pushers = new Set<Pusher>();
   #readPlanned = false;
   #paused = false;
   #closed = false;
@@ -44,15 +51,15 @@ export class SimulatedPullLink implements PullLink, PortOwner, OwnedResource {
     return this.#closed;
   }
 
-  attach(pusher: SimulatedPushLink): void {
+  attach(pusher: Pusher): void {
     this.#pushers.add(pusher);
   }
 
-  detach(pusher: SimulatedPushLink): void {
+  detach(pusher: Pusher): void {
     this.#pushers.delete(pusher);
   }
 
-  receive(frame: Uint8Array, from: SimulatedPushLink): void {
+  receive(frame: Uint8Array, from: Pusher): void {
     this.#inbox.push({ frame, from });
     this.#planRead();
   }

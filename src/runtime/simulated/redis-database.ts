@@ -7,7 +7,7 @@
 import type { RedisAddress } from "../databases/address.ts";
 import { databaseRefusedError, databaseTimeoutMs, databaseUnreachableError } from "../databases/errors.ts";
 import type { Clock, Database, Links, RequestLink, ScanPage, Statement } from "../runtime.ts";
-import type { Program } from "./kernel.ts";
+import type { Program } from "./process.ts";
 
 /** Key-value pairs as sent in JSON, where null represents undefined. */
 type Entries = readonly (readonly [key: string, value: string | null])[];

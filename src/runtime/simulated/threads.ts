@@ -4,8 +4,9 @@
  */
 import { must } from "../../platform/base/index.ts";
 import type { Threads } from "../threads.ts";
-import type { Kernel, StartProcess } from "./kernel.ts";
+import type { Kernel } from "./kernel.ts";
 import type { SimulatedProcess } from "./process.ts";
+import type { StartProcess } from "./process-plan.ts";
 import { SimulatedChild } from "./processes.ts";
 
 /** How long a sleeping thread takes to wake, µs. */

@@ -12,5 +12,4 @@ export const kafka: ServiceDefinition = {
   contentUnit: { en: "topic", zh: " topic" },
   clientClasses: /^(kafka|org\.apache\.kafka|(org\.apache\.)?storm\.kafka|com\.alibaba\.jstorm\.kafka)\./,
   configFile: { name: kafkaConfigName, format: formatKafkaConfig },
-  loadServer: async () => (await import("./server.ts")).kafkaServer,
 };

@@ -49,8 +49,6 @@ export const mysql: ServiceDefinition = {
     packages: { winget: "MariaDB.Server", "apt-get": debs, dnf: "mariadb-server", brew: "mariadb", debs },
     downloadPage: "https://mariadb.org/download/",
   },
-  loadServer: async () => (await import("./server.ts")).mysqlServer,
-  loadResults: async () => (await import("./results.ts")).readMysqlResults,
 };
 
 /** Builds the ERR_Packet that refuses a new connection. Before the handshake, it has no SQL state. */

@@ -30,7 +30,4 @@ export const redis: ServiceDefinition = {
     },
     downloadPage: "https://github.com/redis-windows/redis-windows/releases",
   },
-  loadServer: async () => (await import("./server.ts")).redisServer,
-  loadActivity: async () => (await import("./activity.ts")).readRedisActivity,
-  loadResults: async () => (await import("./results.ts")).readRedisResults,
 };

@@ -1,7 +1,8 @@
 /** Calls the driver of any service. */
 import type { Runtime } from "../../runtime/index.ts";
 import { socketFolderName } from "../endpoint.ts";
-import { canBeProxied, getService, type Server, type Service } from "../index.ts";
+import { canBeProxied, type Server, type Service } from "../index.ts";
+import { serviceLoaders } from "../loaders.ts";
 import { isGreeting } from "../probe.ts";
 import { requireServerPrograms } from "../programs/programs.ts";
 import type { Endpoint, ServerCommand, ServerOptions } from "../service-definition.ts";
@@ -11,7 +12,7 @@ const zooKeeperGreeting = { request: "srvr", response: /^Zookeeper version/ };
 /** Throws SL-SERVICE-MISSING with all programs that this machine lacks, and SL-APACHE-JAVA. */
 export async function requireServers(runtime: Runtime, services: readonly Service[]): Promise<void> {
   await requireServerPrograms(runtime, services);
-  for (const service of services) await (await getService(service).loadServer()).requireProgram(runtime);
+  for (const service of services) await (await serviceLoaders[service].loadServer()).requireProgram(runtime);
 }
 
 /** Creates the server's folders, and returns the command that starts it there. */
@@ -26,14 +27,14 @@ export async function prepareServer(
     await runtime.fs.remove(`${options.folder}/${socketFolderName}`);
     await runtime.fs.makeDirectory(`${options.folder}/${socketFolderName}`, 0o700);
   }
-  const command = await (await getService(service).loadServer()).prepare(runtime, options);
+  const command = await (await serviceLoaders[service].loadServer()).prepare(runtime, options);
   await runtime.fs.makeDirectory(`${options.folder}/data`);
   return command;
 }
 
 /** See `ServerDriver.finishStart`. */
 export async function finishStart(runtime: Runtime, service: Service, home: string): Promise<void> {
-  await (await getService(service).loadServer()).finishStart?.(runtime, home);
+  await (await serviceLoaders[service].loadServer()).finishStart?.(runtime, home);
 }
 
 /** See `ServerDriver.isServing`. */
@@ -44,5 +45,5 @@ export async function isServing(
   folder?: string,
 ): Promise<boolean> {
   if (server === "zookeeper") return isGreeting(runtime, endpoint, zooKeeperGreeting);
-  return (await getService(server).loadServer()).isServing(runtime, endpoint, folder);
+  return (await serviceLoaders[server].loadServer()).isServing(runtime, endpoint, folder);
 }

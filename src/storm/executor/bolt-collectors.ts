@@ -1,16 +1,26 @@
 /** The collectors through which a bolt emits, acks and fails. */
 import type { Anchors, BasicOutputCollector, OutputCollector, Tuple } from "../topology/index.ts";
-import type { BoltTask } from "./bolt-task.ts";
 import type { TaskOutputs } from "./outputs.ts";
+import type { SharedAnchors } from "./shared-anchors.ts";
 import { TaskTuple } from "./tuple.ts";
+
+/** What a collector needs from its bolt's task. */
+interface CollectingTask {
+  readonly outputs: TaskOutputs;
+  readonly sharedAnchors: SharedAnchors | null;
+  ack(tuple: TaskTuple): void;
+  failTuple(tuple: TaskTuple): void;
+  resetTimeout(tuple: TaskTuple): void;
+  report(thrown: unknown): void;
+}
 
 const noAnchors: readonly TaskTuple[] = Object.freeze([]);
 
 export class BoltCollector implements OutputCollector {
-  readonly #task: BoltTask;
+  readonly #task: CollectingTask;
   readonly #outputs: TaskOutputs;
 
-  constructor(task: BoltTask) {
+  constructor(task: CollectingTask) {
     this.#task = task;
     this.#outputs = task.outputs;
   }
@@ -86,9 +96,9 @@ export class BoltCollector implements OutputCollector {
 /** The collector of a basic bolt. It anchors every tuple to `input`. */
 export class BasicCollector implements BasicOutputCollector {
   input: TaskTuple;
-  readonly #task: BoltTask;
+  readonly #task: CollectingTask;
 
-  constructor(task: BoltTask, input: TaskTuple) {
+  constructor(task: CollectingTask, input: TaskTuple) {
     this.#task = task;
     this.input = input;
   }

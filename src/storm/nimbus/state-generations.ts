@@ -3,7 +3,9 @@
  * (docs/design/state.md).
  */
 import { getComponentConf, type StormTopology } from "../../platform/wire/thrift/index.ts";
+import type { Runtime } from "../../runtime/index.ts";
 import { TransactionalZnodes } from "../cluster-state/index.ts";
+import type { StormConf } from "../conf/index.ts";
 import { getTransactionalSettings } from "../conf/index.ts";
 import {
   type GenerationRecord,
@@ -17,7 +19,6 @@ import {
   stateKeys,
 } from "../topology/index.ts";
 import type { ConfObject } from "./conf-values.ts";
-import type { NimbusContext } from "./nimbus-context.ts";
 import { getAllComponents } from "./system-topology.ts";
 
 /**
@@ -26,7 +27,7 @@ import { getAllComponents } from "./system-topology.ts";
  * normalized.
  */
 export async function assignStateGeneration(
-  { runtime, conf: cluster }: Pick<NimbusContext, "runtime" | "conf">,
+  { runtime, conf: cluster }: { readonly runtime: Runtime; readonly conf: StormConf },
   name: string,
   conf: ConfObject,
   topology: StormTopology,

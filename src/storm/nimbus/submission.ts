@@ -12,22 +12,34 @@ import {
   type StormTopology,
   type SubmitOptions,
 } from "../../platform/wire/thrift/index.ts";
+import type { Runtime } from "../../runtime/index.ts";
 import { waitFor } from "../../runtime/index.ts";
+import type { ClusterState } from "../cluster-state/index.ts";
 import { defaultBlobMeta, explainNoJava, getTopologyBlobKeys } from "../cluster-state/index.ts";
+import type { StormConf } from "../conf/index.ts";
 import { redactConf } from "../conf/index.ts";
+import type { BlobStore } from "./blobs/blob-store.ts";
 import { type ConfObject, getConfNumber } from "./conf-values.ts";
-import type { Term } from "./leader-role.ts";
-import type { NimbusContext } from "./nimbus-context.ts";
+import type { Inbox } from "./inbox.ts";
+import type { LeaderRole, Term } from "./leader-role.ts";
 import { normalizeConf, normalizeTopology } from "./normalize.ts";
 import { assignStateGeneration } from "./state-generations.ts";
 import { startExecutors } from "./system-topology.ts";
+import type { TopologyActions } from "./topology-actions.ts";
 import { findTopology } from "./topology-names.ts";
+import type { TopologyStore } from "./topology-store.ts";
 import { validateName, validateSubmission } from "./validate-topology.ts";
 
-type SharedContext = Pick<
-  NimbusContext,
-  "runtime" | "conf" | "state" | "blobs" | "store" | "inbox" | "leader" | "actions"
->;
+interface SharedContext {
+  readonly runtime: Runtime;
+  readonly conf: StormConf;
+  readonly state: ClusterState;
+  readonly blobs: BlobStore;
+  readonly store: TopologyStore;
+  readonly inbox: Inbox;
+  readonly leader: LeaderRole;
+  readonly actions: TopologyActions;
+}
 
 export interface SubmissionContext extends SharedContext {
   /** The Storm version for topologies that do not specify one. */

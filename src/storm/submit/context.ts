@@ -4,11 +4,38 @@ import type { Text } from "../../platform/i18n/index.ts";
 import type { TopologyInfo } from "../../platform/wire/thrift/index.ts";
 import type { Runtime } from "../../runtime/index.ts";
 import type { NimbusClient } from "../client/index.ts";
+import type { StateSpec } from "../stateful/identity/index.ts";
 import type { ComponentNames, Conf, DataProbe, TopologyDescription } from "../topology/index.ts";
 import type { ForeignAddon } from "../user-code/index.ts";
+import type { MissingState } from "./missing-state.ts";
 import type { SavepointContext } from "./savepoint/context.ts";
-import type { StateNotice } from "./state-notice.ts";
-import type { TupleFlow } from "./tuple-flow.ts";
+import type { StateLoss } from "./states/errors.ts";
+
+/** The string lists contain component ids or Trident stream names. */
+export interface StateNotice extends StateOutcome {
+  /** The components that resume from an earlier run under this name. */
+  readonly resumed: readonly string[];
+  /** The sources that resume from the offsets of their Kafka consumer group. */
+  readonly kafka: readonly string[];
+  /** The Trident streams that resume even after a fresh submit, because they write to the user's database. */
+  readonly database: readonly string[];
+  /** The files from the last run that the topology cannot use. If there are any, no component counts as resumed. */
+  readonly missing: readonly MissingState[];
+}
+
+/**
+ * `idle`: all executors run without an error, but no bolt has reported a tuple.
+ * `unknown`: the time ran out before they had reported.
+ */
+export type TupleFlow = "flowing" | "idle" | "unknown";
+
+export interface StateOutcome {
+  readonly start: "continued" | "restored" | "reset";
+  /** The states that this outcome applies to. `database` has no password, and is null for an in-memory state. */
+  readonly states: readonly Pick<StateSpec, "name" | "database">[];
+  /** The state losses that the user accepted. */
+  readonly losses: readonly StateLoss[];
+}
 
 export interface SubmitContext<Event = SubmitEvent> {
   readonly runtime: Runtime;

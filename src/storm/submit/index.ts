@@ -3,7 +3,7 @@
  * Apache Storm. Jars are submitted by `src/storm/java`.
  */
 export { waitForAssignment } from "./assignment.ts";
-export type { DryRun, StateEvent, SubmitEvent, SubmittedTopology } from "./context.ts";
+export type { DryRun, StateEvent, StateNotice, SubmitEvent, SubmittedTopology, TupleFlow } from "./context.ts";
 export { requireFreeName } from "./free-name.ts";
 export {
   canReplace,
@@ -16,12 +16,11 @@ export {
 export { openSavepointContext, type SavepointContext, type SavepointProgress } from "./savepoint/context.ts";
 export { abandonRestore, Restore } from "./savepoint/restore.ts";
 export { canSave, type TakenSavepoint, takeSavepoint } from "./savepoint/take-savepoint.ts";
-export type { StateNotice } from "./state-notice.ts";
 export { createFreshConf } from "./state-notice.ts";
 export { checkRebalance } from "./states/check-rebalance.ts";
 export { resolveComponents } from "./states/components.ts";
 export { describeStateLoss } from "./states/errors.ts";
 export { probeState, requireSourceFiles } from "./states/probe-hosts.ts";
 export { type SubmittedFromFile, submitFile } from "./submit-file.ts";
-export { type TupleFlow, waitForTuples } from "./tuple-flow.ts";
+export { waitForTuples } from "./tuple-flow.ts";
 export { type Replacement, validateReplacement } from "./validate-replacement.ts";

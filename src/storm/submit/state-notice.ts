@@ -4,21 +4,7 @@
 import type { NimbusCalls } from "../client/index.ts";
 import { getStreamName } from "../stateful/identity/index.ts";
 import { type Conf, getStateKind, nameComponentSpecs, stateKeys, type TopologyDescription } from "../topology/index.ts";
-import type { SubmitContext } from "./context.ts";
-import type { MissingState } from "./missing-state.ts";
-import type { StateOutcome } from "./states/submit-states.ts";
-
-/** The string lists contain component ids or Trident stream names. */
-export interface StateNotice extends StateOutcome {
-  /** The components that resume from an earlier run under this name. */
-  readonly resumed: readonly string[];
-  /** The sources that resume from the offsets of their Kafka consumer group. */
-  readonly kafka: readonly string[];
-  /** The Trident streams that resume even after a fresh submit, because they write to the user's database. */
-  readonly database: readonly string[];
-  /** The files from the last run that the topology cannot use. If there are any, no component counts as resumed. */
-  readonly missing: readonly MissingState[];
-}
+import type { StateNotice, StateOutcome, SubmitContext } from "./context.ts";
 
 /**
  * Returns the settings that request a fresh state. For `resetsOffsets`, see `stateKeys`. Apache's nimbus uses the given

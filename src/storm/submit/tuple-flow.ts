@@ -8,14 +8,8 @@ import type { ErrorInfo, ExecutorSummary, TopologyInfo } from "../../platform/wi
 import { waitFor } from "../../runtime/index.ts";
 import { ComponentNameCache, type NimbusCalls } from "../client/index.ts";
 import { isSystemId } from "../topology/index.ts";
-import type { SubmitContext } from "./context.ts";
+import type { SubmitContext, TupleFlow } from "./context.ts";
 import { reportedPrefix } from "./task-errors.ts";
-
-/**
- * `idle`: all executors run without an error, but no bolt has reported a tuple.
- * `unknown`: the time ran out before they had reported.
- */
-export type TupleFlow = "flowing" | "idle" | "unknown";
 
 /** Storm's workers have two minutes to start, and report once a minute by default. */
 const flowTimeoutMs = 180_000;

@@ -3,9 +3,27 @@ import type { MaybeAsync } from "../../platform/base/index.ts";
 import type { BasicOutputCollector, OutputCollector, SpoutOutputCollector } from "./collectors.ts";
 import type { Conf } from "./config.ts";
 import type { TopologyContext } from "./context.ts";
-import type { TopologyFrame } from "./frames.ts";
+import type { ComponentSpec } from "./description.ts";
 import type { OutputFieldsDeclarer } from "./streams.ts";
 import type { Tuple } from "./tuple.ts";
+
+/**
+ * A spout whose markers pass through the whole topology, from each bolt to those that read from it.
+ * In the description, this spout and its stream look like any other.
+ */
+export interface TopologyFrame {
+  readonly spoutId: string;
+  /**
+   * The stream of the markers. The spout and every bolt declare it.
+   * Each task of a bolt gets the markers of all tasks that it reads from.
+   */
+  readonly streamId: string;
+  /** Throws if the topology cannot have this frame. */
+  check(components: readonly ComponentSpec[]): void;
+  makeSpout(): IRichSpout;
+  /** Wraps a bolt so that it forwards markers. Not called for the components that require this frame. */
+  wrap(bolt: BoltComponent): IRichBolt;
+}
 
 interface Component {
   /**
@@ -119,7 +137,6 @@ export type SpoutComponent = IRichSpout;
 /** The kinds of component that `setBolt` accepts, other than windowed and stateful bolts. */
 export type BoltComponent = IRichBolt | IBasicBolt;
 export type AnyComponent = SpoutComponent | BoltComponent;
-export type ComponentKind = AnyComponent["componentKind"];
 
 /**
  * A spout that needs only `open` and `nextTuple`. See `IRichSpout` for the order of the calls.

@@ -2,7 +2,27 @@
 import type { Conf } from "./config.ts";
 import type { Fields } from "./fields.ts";
 import type { GroupingSpec } from "./groupings.ts";
-import type { TaskHook } from "./hooks.ts";
+import type { BoltAckInfo, BoltExecuteInfo, BoltFailInfo, EmitInfo, SpoutAckInfo, SpoutFailInfo } from "./hooks.ts";
+
+/** Callbacks that observe a task's events. Register the hook with `context.addTaskHook` in `open` or `prepare`. */
+export interface TaskHook {
+  /** Called once, when the task starts. Storm: `ITaskHook.prepare`. */
+  prepare?(conf: Conf, context: TopologyContext): void;
+  /** Called when the task stops. A killed worker never calls it. */
+  cleanup?(): void;
+  /** Called after the task has emitted a tuple. */
+  emit?(info: EmitInfo): void;
+  /** Called after the spout's `ack`. */
+  spoutAck?(info: SpoutAckInfo): void;
+  /** Called after the spout's `fail`. */
+  spoutFail?(info: SpoutFailInfo): void;
+  /** Called after the bolt's `execute`. */
+  boltExecute?(info: BoltExecuteInfo): void;
+  /** Called after the bolt has acked a tuple. */
+  boltAck?(info: BoltAckInfo): void;
+  /** Called after the bolt has failed a tuple. */
+  boltFail?(info: BoltFailInfo): void;
+}
 
 /** The data that all tasks of a worker share. */
 export interface WorkerTopologyContext {

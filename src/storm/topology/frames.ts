@@ -1,27 +1,9 @@
 /**
  * Adds the topology-wide infrastructure ("frames") that some components need, such as checkpoints for stateful bolts.
  */
-import type { AnyComponent, BoltComponent, IRichBolt, IRichSpout } from "./components.ts";
-import type { ComponentSpec, InputSpec } from "./topology.ts";
+import type { AnyComponent, BoltComponent, TopologyFrame } from "./components.ts";
+import type { ComponentSpec, InputSpec } from "./description.ts";
 import type { DraftComponent } from "./validate.ts";
-
-/**
- * A spout whose markers pass through the whole topology, from each bolt to those that read from it.
- * In the description, this spout and its stream look like any other.
- */
-export interface TopologyFrame {
-  readonly spoutId: string;
-  /**
-   * The stream of the markers. The spout and every bolt declare it.
-   * Each task of a bolt gets the markers of all tasks that it reads from.
-   */
-  readonly streamId: string;
-  /** Throws if the topology cannot have this frame. */
-  check(components: readonly ComponentSpec[]): void;
-  makeSpout(): IRichSpout;
-  /** Wraps a bolt so that it forwards markers. Not called for the components that require this frame. */
-  wrap(bolt: BoltComponent): IRichBolt;
-}
 
 export interface FramedDraft extends DraftComponent {
   readonly make: (() => AnyComponent) | undefined;

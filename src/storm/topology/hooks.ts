@@ -1,9 +1,3 @@
-/**
- * Task hooks, through which a user sees what a task does (Storm, Hooks).
- * Times are in milliseconds, and undefined if the tuple was not sampled.
- */
-import type { Conf } from "./config.ts";
-import type { TopologyContext } from "./context.ts";
 import type { Tuple } from "./tuple.ts";
 
 /** A tuple that a task has emitted, and the tasks that get it. */
@@ -66,24 +60,4 @@ export interface BoltFailInfo {
   readonly failingTaskId: number;
   /** The milliseconds from the start of `execute` to the failure. Undefined means that the tuple was not sampled. */
   readonly failLatencyMs: number | undefined;
-}
-
-/** Callbacks that observe a task's events. Register the hook with `context.addTaskHook` in `open` or `prepare`. */
-export interface TaskHook {
-  /** Called once, when the task starts. Storm: `ITaskHook.prepare`. */
-  prepare?(conf: Conf, context: TopologyContext): void;
-  /** Called when the task stops. A killed worker never calls it. */
-  cleanup?(): void;
-  /** Called after the task has emitted a tuple. */
-  emit?(info: EmitInfo): void;
-  /** Called after the spout's `ack`. */
-  spoutAck?(info: SpoutAckInfo): void;
-  /** Called after the spout's `fail`. */
-  spoutFail?(info: SpoutFailInfo): void;
-  /** Called after the bolt's `execute`. */
-  boltExecute?(info: BoltExecuteInfo): void;
-  /** Called after the bolt has acked a tuple. */
-  boltAck?(info: BoltAckInfo): void;
-  /** Called after the bolt has failed a tuple. */
-  boltFail?(info: BoltFailInfo): void;
 }

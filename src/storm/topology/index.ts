@@ -12,13 +12,13 @@ export {
   nameComponentSpecs,
   readComponentLabel,
 } from "./component-names.ts";
+export type { TopologyFrame } from "./components.ts";
 export {
   type AnyComponent,
   BaseBasicBolt,
   BaseRichBolt,
   BaseRichSpout,
   type BoltComponent,
-  type ComponentKind,
   FailedException,
   type HostedBolt,
   type IBasicBolt,
@@ -43,7 +43,15 @@ export {
   topologyRules,
   validateConf,
 } from "./config.ts";
-export type { Counter, Published, PublishedState, TopologyContext, WorkerTopologyContext } from "./context.ts";
+export type {
+  Counter,
+  Published,
+  PublishedState,
+  TaskHook,
+  TopologyContext,
+  WorkerTopologyContext,
+} from "./context.ts";
+export type { CustomStreamGrouping, LoadMapping } from "./custom-grouping.ts";
 export { findCycles } from "./cycles.ts";
 export {
   automaticHostKey,
@@ -56,33 +64,18 @@ export {
 } from "./data-host.ts";
 export type { DataProbe, ProbedDatabase, ProbeRequest, ProbeResponse } from "./data-probe.ts";
 export { addDeclaration, type Declaration, locateDeclaration, recordDeclarations } from "./declarations.ts";
+export type { ComponentKind, ComponentSpec, InputSpec, TopologyDescription } from "./description.ts";
 export { emitIntervalKey, isEmitIntervalSet, markEmitInterval, omitDefaultEmitInterval } from "./emit-interval.ts";
 export { type FieldList, Fields, toFieldNames, Values } from "./fields.ts";
-export type { TopologyFrame } from "./frames.ts";
-export type { CustomStreamGrouping, GroupingSpec, LoadMapping, StreamId } from "./groupings.ts";
+export type { GroupingSpec, StreamId } from "./groupings.ts";
 export { groupingProperties, isKeyedGrouping, listGroupingFields } from "./groupings.ts";
-export type {
-  BoltAckInfo,
-  BoltExecuteInfo,
-  BoltFailInfo,
-  EmitInfo,
-  SpoutAckInfo,
-  SpoutFailInfo,
-  TaskHook,
-} from "./hooks.ts";
+export type { BoltAckInfo, BoltExecuteInfo, BoltFailInfo, EmitInfo, SpoutAckInfo, SpoutFailInfo } from "./hooks.ts";
 export { chooseFieldsTask, hashString, javaHashCode } from "./java-hash.ts";
 export { createKafkaSourceConf, type KafkaSource, kafkaSourcesKey, listKafkaSources } from "./kafka-sources.ts";
 export { decodeKey, encodeKey, fromMapKey, type MapKey, toMapKey } from "./keys.ts";
 export { isLastingError, keepIfLasting, lastingProblemCode, withLastingLosses } from "./lasting-errors.ts";
-export {
-  countBatchLoss,
-  type Loss,
-  type LossCount,
-  LossCounter,
-  type LossStore,
-  lossKinds,
-  MemoryLossStore,
-} from "./loss-counter.ts";
+export { countBatchLoss, LossCounter } from "./loss-counter.ts";
+export { type Loss, type LossCount, type LossStore, lossKinds, MemoryLossStore } from "./loss-store.ts";
 export { describeLoss, lateTuplesError, lossCodes } from "./loss-texts.ts";
 export { ackWaitMs, formatAckWarning, type MissingAcks, missingAcksError } from "./missing-acks.ts";
 export { NamedValues } from "./named-values.ts";
@@ -148,12 +141,9 @@ export {
 } from "./system-context.ts";
 export { countTasks, partitionFixed } from "./tasks.ts";
 export {
-  type ComponentSpec,
-  type InputSpec,
   type ReportedComponent,
   type StormTopology,
   type TopologyDefinition,
-  type TopologyDescription,
   type TopologyFunction,
   withRebuildPerTask,
   withWarnings,

@@ -5,7 +5,7 @@
 import { getErrorMessage, isStormLabError, type StormLabError } from "../../platform/base/index.ts";
 import type { Text } from "../../platform/i18n/index.ts";
 import { type Runtime, waitFor } from "../../runtime/index.ts";
-import type { Loss, LossKind, LossStore } from "./loss-counter.ts";
+import type { Loss, LossKind, LossStore } from "./loss-store.ts";
 import { describeLoss, lossCodes } from "./loss-texts.ts";
 import { parseTopologyName } from "./topology-id.ts";
 import type { TransactionalState } from "./transactional-state.ts";

@@ -1,7 +1,7 @@
 /** Formats the messages about a topology's lost data. */
 import { defineError, escapeControls } from "../../platform/base/index.ts";
 import type { Text } from "../../platform/i18n/index.ts";
-import type { Loss, LossKind } from "./loss-counter.ts";
+import type { Loss, LossKind } from "./loss-store.ts";
 
 /** Describes a loss that makes the results incomplete. The text is sanitized for terminal output. */
 export function describeLoss({ kind, component, count }: Loss): Text {

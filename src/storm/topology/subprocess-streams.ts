@@ -4,8 +4,8 @@
  * a direct grouping (docs/design/multilang.md). This code is pure.
  */
 import type { Conf } from "./config.ts";
+import type { ComponentSpec, InputSpec, TopologyDescription } from "./description.ts";
 import { type GroupingSpec, groupingProperties, type StreamId } from "./groupings.ts";
-import type { ComponentSpec, InputSpec, TopologyDescription } from "./topology.ts";
 
 export const subprocessKeys = {
   /** In a component's conf: the `SubprocessStream`s that it emits or reads. `submit` sets it for Apache Storm. */

@@ -3,10 +3,10 @@
 import { must, type ReportableError } from "../../platform/base/index.ts";
 import type { Runtime } from "../../runtime/index.ts";
 import type { TopologyContext } from "./context.ts";
-import type { LossStore } from "./loss-counter.ts";
+import type { ComponentSpec } from "./description.ts";
+import type { LossStore } from "./loss-store.ts";
 import type { TaskSavepoints } from "./savepoint-parts.ts";
 import type { PublishedEntries, RegisteredState } from "./state-reports.ts";
-import type { ComponentSpec } from "./topology.ts";
 import type { TransactionalState } from "./transactional-state.ts";
 import type { Tuple } from "./tuple.ts";
 import type { TaskProgress } from "./watermark-status.ts";

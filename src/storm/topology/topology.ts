@@ -3,30 +3,10 @@
  * store it and Storm's Thrift can carry it. The components are recreated wherever their tasks run.
  */
 import type { Text } from "../../platform/i18n/index.ts";
-import type { AnyComponent, ComponentKind } from "./components.ts";
-import type { Conf, ConfLike } from "./config.ts";
-import type { CustomStreamGrouping, GroupingSpec, StreamId } from "./groupings.ts";
-import type { StreamSpec } from "./streams.ts";
-
-export interface InputSpec extends StreamId {
-  readonly grouping: GroupingSpec;
-}
-
-export interface ComponentSpec {
-  readonly id: string;
-  readonly kind: ComponentKind;
-  /** The number of executors. CPU-bound executors get their own threads. */
-  readonly parallelismHint: number;
-  /** The declared streams, in declaration order. */
-  readonly streams: Readonly<Record<string, StreamSpec>>;
-  readonly inputs: readonly InputSpec[];
-  /** The component's conf, which overrides the topology's. It may hold `topology.tasks`. */
-  readonly conf: Conf;
-  /**
-   * For a multilang component: the program and its argument. Such a component needs no code from the topology's module.
-   */
-  readonly shell?: readonly [executionCommand: string, script: string];
-}
+import type { AnyComponent } from "./components.ts";
+import type { ConfLike } from "./config.ts";
+import type { CustomStreamGrouping } from "./custom-grouping.ts";
+import type { TopologyDescription } from "./description.ts";
 
 /** A spout or bolt, as the report of a check or of a lab lists it. */
 export interface ReportedComponent {
@@ -40,13 +20,6 @@ export interface ReportedComponent {
   readonly executors?: number;
   /** The streams that it subscribes to. A grouping looks like `shuffle` or `fields(word)`. */
   readonly inputs: readonly { readonly source: string; readonly stream: string; readonly grouping: string }[];
-}
-
-export interface TopologyDescription {
-  /** Sorted by id. Task ids are given in this order. */
-  readonly components: readonly ComponentSpec[];
-  /** Warnings about constructs that are allowed but probably unintended, such as a cycle. */
-  readonly warnings: readonly Text[];
 }
 
 /** A checked topology, as `createTopology` returns it. */

@@ -5,10 +5,10 @@ import type { Text } from "../../platform/i18n/index.ts";
 import type { AnyComponent } from "./components.ts";
 import { type Conf, Config, isComponentKey, mergeConf, toConf, validateConf } from "./config.ts";
 import { findCycles } from "./cycles.ts";
+import type { ComponentSpec, InputSpec, TopologyDescription } from "./description.ts";
 import { listGroupingFields } from "./groupings.ts";
 import { StreamCollector, type StreamSpec } from "./streams.ts";
 import { subprocessKeys } from "./subprocess-streams.ts";
-import type { ComponentSpec, InputSpec, TopologyDescription } from "./topology.ts";
 import { isSystemId } from "./topology-id.ts";
 import {
   badStreamError,

@@ -2,7 +2,7 @@
 import { defineError, exitCodes } from "../../platform/base/index.ts";
 import type { Text } from "../../platform/i18n/index.ts";
 import { Config } from "./config.ts";
-import type { InputSpec } from "./topology.ts";
+import type { InputSpec } from "./description.ts";
 
 export const fieldUnknownError = defineError({
   code: "SL-FIELD-UNKNOWN",

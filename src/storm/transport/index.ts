@@ -4,7 +4,8 @@
  */
 export type { AddressedTuple } from "../../platform/wire/tuple/index.ts";
 export { createFrameTransport, type FrameRuntime, type FrameTransportOptions } from "./frames/endpoint.ts";
-export { InprocessHub, type InprocessRuntime, type InprocessTransportOptions } from "./inprocess/hub.ts";
+export type { InprocessRuntime } from "./inprocess/endpoint.ts";
+export { InprocessHub, type InprocessTransportOptions } from "./inprocess/hub.ts";
 export { createRingMemory, formatRingAddress, type RingMemory } from "./rings/links.ts";
 export { createRingTransport } from "./rings/transport.ts";
 export {

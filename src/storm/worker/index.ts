@@ -13,7 +13,10 @@ export { componentError, describeScope, reportedError, toWorkerError, uncaughtEr
 export { publishComponentResults } from "./component-results.ts";
 export { createHangDetector, type Hang, hangError } from "./hangs.ts";
 export { watchMemory } from "./memory-watch.ts";
+export type { LocalProgress } from "./progress.ts";
 export { mergeReports, type TopologyReport, type WorkerReport } from "./results.ts";
+export type { TasksByWorker } from "./tasks-by-worker.ts";
 export { ExecutorThread } from "./threads/executor-thread.ts";
 export { watchUntilFinished } from "./watch-results.ts";
-export { type LocalProgress, type TasksByWorker, type ThreadOptions, Worker } from "./worker.ts";
+export { Worker } from "./worker.ts";
+export type { ThreadOptions } from "./worker-options.ts";

@@ -15,7 +15,8 @@ import {
   type TopologyPlan,
 } from "../executor/index.ts";
 import type { AddressedTuple, Endpoint, TransportHandlers } from "../transport/index.ts";
-import type { TasksByWorker, WorkerListener } from "./worker.ts";
+import type { TasksByWorker } from "./tasks-by-worker.ts";
+import type { WorkerListener } from "./worker-options.ts";
 
 /** The root and edge ids of each additional tree: rootHi, rootLo, edgeHi, edgeLo … */
 type ExtraAnchors = NonNullable<AddressedTuple["more"]>;

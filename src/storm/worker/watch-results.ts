@@ -1,7 +1,7 @@
 /** Watches the results that the workers of a topology save, until the topology has nothing more to do. */
 import { type Runtime, waitFor } from "../../runtime/index.ts";
+import type { WorkerProgress } from "./progress.ts";
 import { mergeReports, type TopologyReport, type WorkerReport } from "./results.ts";
-import type { WorkerProgress } from "./worker.ts";
 
 export interface WatchOptions {
   /** Returns the saved results of each worker, as JSON. `isWhole`: large values have all their entries. */

@@ -2,110 +2,18 @@
  * One worker of a topology: its tasks, connected to those of the other workers.
  * A cluster gives each worker a process; LocalCluster runs several in one.
  */
-import { must, SerialQueue, type StormLabError } from "../../platform/base/index.ts";
-import type { Runtime } from "../../runtime/index.ts";
-import {
-  type DebugSink,
-  type RunnerListener,
-  type TaskCounters,
-  type TaskMetrics,
-  TaskRunner,
-  type TopologyPlan,
-} from "../executor/index.ts";
-import {
-  type Conf,
-  type LossStore,
-  MemoryLossStore,
-  MemoryTransactionalState,
-  type StormTopology,
-  type TaskHook,
-  type TransactionalState,
-} from "../topology/index.ts";
-import type { Endpoint, Transport } from "../transport/index.ts";
-import type { Hang } from "./hangs.ts";
+import { must, SerialQueue } from "../../platform/base/index.ts";
+import { type TaskCounters, type TaskMetrics, TaskRunner } from "../executor/index.ts";
+import { type Conf, MemoryLossStore, MemoryTransactionalState } from "../topology/index.ts";
+import type { Endpoint } from "../transport/index.ts";
 import { explainFullMap, type ThreadMemory } from "./memory-watch.ts";
 import { Peers } from "./peers.ts";
+import type { LocalProgress, WorkerProgress } from "./progress.ts";
 import { createWorkerReport, joinReports, type WorkerReport } from "./results.ts";
-import type { ThreadCode, ThreadInfo } from "./threads/messages.ts";
+import type { TasksByWorker } from "./tasks-by-worker.ts";
+import type { ThreadInfo } from "./threads/messages.ts";
 import { WorkerThreads } from "./threads/worker-threads.ts";
-
-/** The tasks of each worker, keyed by worker number (0 … 2³¹−1), which is the same in all workers. */
-export type TasksByWorker = ReadonlyMap<number, readonly number[]>;
-
-export interface WorkerOptions {
-  readonly runtime: Runtime;
-  readonly topologyId: string;
-  readonly topologyName: string;
-  readonly topology: StormTopology;
-  readonly plan: TopologyPlan;
-  readonly assignment: TasksByWorker;
-  /** This worker's number. */
-  readonly worker: number;
-  /** The worker's host name in the cluster. Absent outside a cluster. */
-  readonly host?: string | null;
-  /** The worker's slot port, or 0 if it has none. */
-  readonly port: number;
-  readonly codeDirectory: string;
-  /** The working folder of subprocess components. Default: `resources` in the folder of the code. */
-  readonly resourcesDirectory?: string;
-  /** The folder for subprocess pid files, which are used to kill them with the worker. Default: none. */
-  readonly pidDirectory?: string | null;
-  /** Trident's state. Default: in memory. */
-  readonly transactional?: TransactionalState;
-  /** The counts of lost data. Default: in memory. */
-  readonly losses?: LossStore;
-  readonly transport: Transport;
-  readonly listener: WorkerListener;
-  /** Hooks that every task gets. Default: none. */
-  readonly hooks?: readonly TaskHook[];
-  /** Receives debug events and trace steps. By default they are discarded. */
-  readonly debugSink?: DebugSink;
-  /** Enables additional threads. By default all executors run in the current thread. */
-  readonly threads?: ThreadOptions;
-  /** The tasks of the whole worker. Set only in an additional thread, which treats the other threads as workers. */
-  readonly workerTasks?: readonly number[];
-}
-
-export interface ThreadOptions {
-  /** Tells an additional thread how to load the topology. */
-  readonly code: ThreadCode;
-  /** The cores that the node has for this worker. */
-  readonly cores: number;
-  /** A call in a thread is reported as hanging after this long. */
-  readonly hangSecs: number;
-  onHang(hang: Hang): void;
-}
-
-export interface WorkerListener extends Omit<RunnerListener, "onPressure"> {
-  /** Reports a link that cannot send, frames that cannot be read, and lost frames. */
-  onProblem(error: StormLabError): void;
-  /** Called when another worker is up, and again after each of its restarts. */
-  onPeerUp?(worker: number): void;
-}
-
-/**
- * When all workers report the same progress twice in a row, and the sums of `sent` and `received` are equal, nothing is
- * left to do.
- */
-export interface WorkerProgress {
-  /** True if nothing is queued or pending, and the spouts are exhausted. */
-  readonly quiet: boolean;
-  /** Tuples sent to and received from other workers. */
-  readonly sent: number;
-  readonly received: number;
-}
-
-/** The progress of a local run, which ends when all workers are idle and no component is buffering tuples. */
-export interface LocalProgress extends WorkerProgress {
-  /** True if the worker is idle, except that components may be buffering tuples. */
-  readonly isAtRest: boolean;
-  /** The smallest depth of a component that holds tuples. Null means that none does. */
-  readonly keptAt: number | null;
-  /** The smallest depth of a bolt whose last tick is due, or null if there is none. */
-  readonly tickAt: number | null;
-  /** True if a bolt whose last tick is due has inputs that it has not acked. */
-  readonly waitsForTick: boolean;
-}
+import type { WorkerOptions } from "./worker-options.ts";
 
 export interface TimedReport {
   readonly report: WorkerReport;

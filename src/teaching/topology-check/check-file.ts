@@ -13,19 +13,17 @@ import {
   stretchTimeout,
   waitForAbort,
 } from "../../runtime/index.ts";
-import type { CheckContext, CheckOptions } from "./check.ts";
+import type { CheckContext, CheckOptions } from "./check-options.ts";
 import { outsideRefusedError, overrunError, silentProcess, workerEndedError } from "./errors.ts";
 import type { SimulationResult, Simulator, SimulatorListener } from "./node/messages.ts";
 import type { TopologyFile } from "./node/user-code-host.ts";
 import type { CheckReport } from "./report.ts";
+import { checkWorkerCommand } from "./worker-command.ts";
 
 export interface FileCheckContext extends CheckContext {
   /** Called before running code that accesses external systems. Returning false refuses the run. */
   confirmOutside(outside: readonly string[]): Promise<boolean>;
 }
-
-/** The hidden command of the processes that run the user's code. */
-export const checkWorkerCommand = "check-worker";
 /** The timeout for one simulated run. */
 const silenceMsMax = 120_000;
 

@@ -2,8 +2,8 @@
 
 import { requireKnownOptions } from "../../platform/base/index.ts";
 import { createRealRuntime, getLabHome, getSelfCommand } from "../../runtime/index.ts";
-import type { CheckOptions } from "./check.ts";
 import { checkFile } from "./check-file.ts";
+import type { CheckOptions } from "./check-options.ts";
 import type { CheckReport } from "./report.ts";
 
 /** The options of `checkTopology`. */

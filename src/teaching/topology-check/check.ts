@@ -1,78 +1,16 @@
-/** Runs the stages of a check on any runner: reference, control, parallel and fault runs. See docs/check.md. */
-import type { Text } from "../../platform/i18n/index.ts";
-import type { Conf } from "../../storm/topology/index.ts";
-
 import type { Baseline } from "./analysis/diagnosis.ts";
 import { findStateView } from "./analysis/named-state.ts";
 import { listCompared } from "./analysis/view.ts";
+import type { CheckContext, CheckOptions } from "./check-options.ts";
 import { describeComponents } from "./graph.ts";
 import { applyLabels } from "./labels.ts";
 import * as texts from "./reasons.ts";
-import type { CheckReport, Guarantee } from "./report.ts";
-import type { DrpcCall, Runner } from "./runner.ts";
+import type { CheckReport } from "./report.ts";
+import type { Runner } from "./runner.ts";
 import { tryFaults } from "./stages/faults.ts";
 import { tryParallel } from "./stages/parallel.ts";
 import { judgeReference, runReference } from "./stages/reference.ts";
 import { CheckSession } from "./stages/session.ts";
-
-/** The options of a check. */
-export interface CheckOptions {
-  /** The guarantee that decides the report's `verdict`. Default: `at-least-once`. */
-  readonly expect?: Guarantee | undefined;
-  /**
-   * The only result to compare: a published name, a terminal bolt's id, `bolt.field`, a file, a database or a
-   * Trident state. Default: inferred.
-   */
-  readonly result?: string | undefined;
-  /**
-   * For running totals: the number of leading fields that form the key of the tuples that reach the bolt `result`.
-   * Only the last tuple for each key is compared. Default: check infers how to compare the tuples.
-   */
-  readonly key?: number | undefined;
-  /** False means that no worker is killed: tuples are only lost, delayed or failed. Default: true. */
-  readonly kills?: boolean | undefined;
-  /** Overrides keys of the topology's conf. Default: none. */
-  readonly conf?: Conf | undefined;
-  /** The calls that a DRPC topology gets. Default: none. */
-  readonly calls?: readonly DrpcCall[] | undefined;
-  /**
-   * The number of runs with random faults, in addition to the targeted ones. Default: 12 on the simulator, and 2 on
-   * real processes.
-   */
-  readonly seeds?: number | undefined;
-  /** True means that every single fault is tried at every step, in place of the seeds. Default: false. */
-  readonly exhaustive?: boolean | undefined;
-  /** Replays only the fault run with this seed, taken from a finding. 0 means no fault run. Default: none. */
-  readonly seed?: number | undefined;
-  /**
-   * Each spout is stopped after this many tuples. Default: 500, or 20 with `exhaustive`. If a spout exceeds the 500,
-   * later runs stop it after 100.
-   */
-  readonly tuples?: number | undefined;
-  /** The Kafka brokers to read from, as `host:port`. Default: the brokers configured in each spout. */
-  readonly bootstrapServers?: string | undefined;
-  /** Record values by topic name, used instead of reading those topics from Kafka. Default: none. */
-  readonly topics?: Readonly<Record<string, readonly string[]>> | undefined;
-  /** Only for Java: the paths of the .sql files that create the tables in the check's MySQL. Default: the project's. */
-  readonly sqlFiles?: readonly string[] | undefined;
-}
-
-export interface CheckProgress {
-  readonly stage: "reference" | "parallel" | "faults";
-  /** The numbers of completed and planned fault runs. */
-  readonly done: number;
-  readonly total: number;
-  /** On real workers: the first finding that violates the expected guarantee. Later runs cannot retract it. */
-  readonly finding?: Text | undefined;
-  /** Only on real workers: why the verdict cannot be "holds". The further runs may still find a mistake. */
-  readonly doubt?: Text | undefined;
-}
-
-export interface CheckContext {
-  readonly signal: AbortSignal;
-  /** Called before each run. */
-  onProgress(progress: CheckProgress): void;
-}
 
 /**
  * Runs all stages, and returns the report. Rejects with the user's error if the topology fails without a fault, and

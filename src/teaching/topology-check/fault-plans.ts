@@ -1,7 +1,8 @@
 /** Plans which faults a check injects and when, based on the steps of the reference run. */
 import type { Baseline } from "./analysis/diagnosis.ts";
 import type { RunSummary } from "./analysis/run-summary.ts";
-import { type Execution, getTrace, listPath } from "./analysis/trace.ts";
+import { getTrace, listPath } from "./analysis/trace.ts";
+import type { Execution } from "./analysis/trace-records.ts";
 import { mayBeCache } from "./analysis/views.ts";
 import { listFileWrites, listSecondFiles, listWrites } from "./analysis/write-causes.ts";
 import { listLastBolts, listSpouts, listUpstream } from "./graph.ts";

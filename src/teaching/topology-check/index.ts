@@ -4,8 +4,8 @@
  */
 
 export { parseCalls } from "./calls.ts";
-export type { CheckProgress } from "./check.ts";
 export { checkFile, type FileCheckContext } from "./check-file.ts";
+export type { CheckProgress } from "./check-options.ts";
 export { writeDiagrams } from "./diagram-files.ts";
 export { unfinishedError } from "./errors.ts";
 export { isNeeded, propertyTitles } from "./findings.ts";

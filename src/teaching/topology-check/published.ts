@@ -1,5 +1,5 @@
 /** This module's exports in the `storm-lab` package. It imports little, because every worker loads it. */
-export type { CheckOptions } from "./check.ts";
+export type { CheckOptions } from "./check-options.ts";
 export { type CheckTopologyOptions, checkTopology } from "./check-topology.ts";
 export type {
   Cause,

@@ -1,6 +1,12 @@
 /** Describes a Trident topology that was cut into components. A `BatchBolt` is made from it. */
-import type { CoordinatedSource } from "../coordinator.ts";
+
+import type { ITridentSpout } from "../spout/spout.ts";
 import type { Step } from "../steps/step.ts";
+
+export interface CoordinatedSource {
+  readonly streamId: string;
+  readonly spout: ITridentSpout<unknown>;
+}
 
 export interface StepPlan {
   readonly make: () => Step;

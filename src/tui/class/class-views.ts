@@ -1,14 +1,7 @@
-/** Builds the dashboard's views of a class: the board, and each student's steps. This code is pure. */
-import type { View } from "../dashboard/view.ts";
+import type { ClassViews } from "../dashboard/view.ts";
 import { buildBoardView, buildStudentView } from "./board-view.ts";
 import type { BoardTranslator } from "./messages.ts";
 import { type ClassSnapshot, computeBoard, createBoardState, createNameFormatter } from "./state.ts";
-
-export interface ClassViews {
-  readonly board: View;
-  /** The students' views, by student id. */
-  readonly students: ReadonlyMap<string, View>;
-}
 
 /** Builds the views. `snapshot` is null if there is no class. */
 export function buildClassViews(snapshot: ClassSnapshot | null, t: BoardTranslator): ClassViews {

@@ -4,13 +4,14 @@ import { type Span, span, toPlainText } from "../cells.ts";
 import { buildEventsView } from "./events-view.ts";
 import { buildLabView } from "./lab/lab-view.ts";
 import { buildLogsView } from "./logs-view.ts";
+import type { DashboardTranslator } from "./messages.ts";
 import type { ClusterModel } from "./model.ts";
 import { buildOverviewView } from "./overview-view.ts";
 import { buildResultsView } from "./results-view.ts";
 import type { Focus, UiState } from "./state.ts";
 import { buildTopologiesView } from "./topologies-view.ts";
 import { buildComponentView, buildGraphView } from "./topology-views.ts";
-import type { DashboardTranslator, Row, View } from "./view.ts";
+import type { Row, View } from "./view.ts";
 import { buildZooKeeperView } from "./zookeeper-view.ts";
 
 export function buildCurrentView(model: ClusterModel, state: UiState, t: DashboardTranslator): View {

@@ -3,8 +3,9 @@ import { escapeControls, escapeOutputLine } from "../../platform/base/index.ts";
 import type { UiClusterEvent } from "../../storm/client/index.ts";
 import { formatClockTime, formatClusterEvent } from "../../storm/client/ui-snapshot.ts";
 import { type Span, span } from "../cells.ts";
+import type { DashboardTranslator } from "./messages.ts";
 import { type ClusterModel, describeRunState, formatAddress } from "./model.ts";
-import { cell, type DashboardTranslator, type Row, type View } from "./view.ts";
+import { cell, type Row, type View } from "./view.ts";
 
 /** The events and the commands, newest first. */
 export function buildEventsView(model: ClusterModel, t: DashboardTranslator): View {

@@ -1,10 +1,10 @@
 /** Writes the current view with all its rows, as text or as JSON. This code is pure. */
 import { type Line, toPlainText } from "../cells.ts";
 import { buildCurrentView, getTableSelection } from "./current-view.ts";
+import type { DashboardTranslator } from "./messages.ts";
 import type { ClusterModel } from "./model.ts";
 import type { UiState } from "./state.ts";
 import { computeNaturalWidth, renderView } from "./table.ts";
-import type { DashboardTranslator } from "./view.ts";
 
 export function exportViewAsText(model: ClusterModel, state: UiState, t: DashboardTranslator): string {
   const view = buildCurrentView(model, state, t);

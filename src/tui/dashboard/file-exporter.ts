@@ -3,9 +3,9 @@
 import type { Runtime } from "../../runtime/index.ts";
 import type { Screen } from "../screen.ts";
 import { formatFailure } from "./error-line.ts";
+import type { DashboardTranslator } from "./messages.ts";
 import { beginRecording } from "./recording.ts";
 import type { UiState } from "./state.ts";
-import type { DashboardTranslator } from "./view.ts";
 
 export function createFileExporter(
   runtime: Runtime,

@@ -6,6 +6,7 @@ import { type KeyHint, renderKeyHints, renderMenu } from "../keys.ts";
 import { buildCurrentView } from "./current-view.ts";
 import { renderLabKeyBar } from "./lab/lab-key-bar.ts";
 import { createIntroPane } from "./lab/step-pane.ts";
+import type { DashboardTranslator } from "./messages.ts";
 import { dashboardKeys } from "./messages.ts";
 import {
   type ClusterModel,
@@ -15,11 +16,12 @@ import {
   isLabCommand,
   listErrorLines,
 } from "./model.ts";
-import { type ArrangeContext, arrangePanes } from "./panes/arrange.ts";
+import { arrangePanes } from "./panes/arrange.ts";
+import type { ArrangeContext } from "./panes/arrange-context.ts";
 import { createPane, measure, type Pane, wrapLine } from "./panes/pane.ts";
 import { findNimbusProblem, findStartCommand, isOffline } from "./problem-marks.ts";
 import { type Menu, offlineViews, resultsKey, startKey, type UiState, viewKeys } from "./state.ts";
-import type { DashboardTranslator, ScreenSize, View } from "./view.ts";
+import type { ScreenSize, View } from "./view.ts";
 
 export interface Frame {
   readonly lines: readonly Line[];

@@ -1,9 +1,10 @@
 /** View 6 lists all logs, or shows the end of one. This code is pure. */
 import { escapeControls, escapeOutputLine, sanitizeOutputLine } from "../../platform/base/index.ts";
 import type { Style } from "../cells.ts";
+import type { DashboardTranslator } from "./messages.ts";
 import { type ClusterModel, formatAddress } from "./model.ts";
 import type { UiState } from "./state.ts";
-import { cell, type DashboardTranslator, type Row, type View } from "./view.ts";
+import { cell, type Row, type View } from "./view.ts";
 
 export function buildLogsView(model: ClusterModel, { log }: UiState, t: DashboardTranslator): View {
   const { logs, logLines, unreachable = [] } = model;

@@ -1,8 +1,10 @@
 /** All texts of the dashboard. */
 
-import type { Catalogue, TextKey } from "../../platform/i18n/index.ts";
+import type { Catalogue, TextKey, Translator } from "../../platform/i18n/index.ts";
 import { chartTexts, clusterEventTexts } from "../../storm/client/ui-snapshot.ts";
 import { stepMessages } from "../../teaching/lab-engine/index.ts";
+
+export type DashboardTranslator = Translator<typeof dashboardMessages>;
 
 export const dashboardMessages = {
   ...chartTexts,

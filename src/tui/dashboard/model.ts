@@ -22,9 +22,9 @@ import {
 } from "../../storm/client/index.ts";
 import { ComponentNames, isCoordinationId } from "../../storm/client/ui-snapshot.ts";
 import type { HealthReport } from "../../storm/health/report.ts";
-import type { ClassViews } from "../class/class-views.ts";
 import type { LabSnapshot } from "./lab/snapshot.ts";
-import type { DashboardTranslator } from "./view.ts";
+import type { DashboardTranslator } from "./messages.ts";
+import type { ClassViews } from "./view.ts";
 
 /** A command that was run from the dashboard. */
 export interface CommandRun {

@@ -1,9 +1,10 @@
 /** Dashboard navigation: selecting and opening rows, going back, sorting and filtering. */
 import { getScrollStep } from "../keys.ts";
 import { buildCurrentView, getSelectedRowIndex, matchesFilter } from "./current-view.ts";
+import type { DashboardTranslator } from "./messages.ts";
 import type { ClusterModel } from "./model.ts";
 import { type UiState, type ViewName, viewKeys, zooms } from "./state.ts";
-import type { DashboardTranslator, Row, ScreenSize, Target } from "./view.ts";
+import type { Row, ScreenSize, Target } from "./view.ts";
 
 /** The context that key handlers need in addition to the UI state. */
 export interface KeyContext {

@@ -1,9 +1,9 @@
 /** The menu in which the student answers the offer of a failed `lab start`. This code is pure. */
 import { escapeControls } from "../../platform/base/index.ts";
 import { type KeyResult, withoutEffects } from "./key-result.ts";
+import type { DashboardTranslator } from "./messages.ts";
 import type { ClusterModel } from "./model.ts";
 import type { Menu, UiState } from "./state.ts";
-import type { DashboardTranslator } from "./view.ts";
 
 /**
  * Opens the menu if the latest `lab start` has made an offer, unless the student is typing or choosing something else.

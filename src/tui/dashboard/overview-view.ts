@@ -12,6 +12,7 @@ import {
 } from "../../storm/health/report.ts";
 import { type Line, type Span, span } from "../cells.ts";
 import { renderEvent } from "./events-view.ts";
+import type { DashboardTranslator } from "./messages.ts";
 import { type ClusterModel, formatSlotUse, formatUptime, topologiesShown } from "./model.ts";
 import {
   describeTopologyStatus,
@@ -21,7 +22,7 @@ import {
   sortByUrgency,
 } from "./problem-marks.ts";
 import type { UiState } from "./state.ts";
-import { cell, type DashboardTranslator, type Row, renderNumbers, type View } from "./view.ts";
+import { cell, type Row, renderNumbers, type View } from "./view.ts";
 
 /** The roles that get their own column. All other daemons share one. */
 export const mainRoles = ["nimbus", "supervisor", "zookeeper"];

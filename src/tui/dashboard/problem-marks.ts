@@ -11,9 +11,9 @@ import {
   severityMarks,
 } from "../../storm/health/report.ts";
 import { type Line, type Style, span } from "../cells.ts";
+import type { DashboardTranslator } from "./messages.ts";
 import type { ClusterModel } from "./model.ts";
 import { startKey } from "./state.ts";
-import type { DashboardTranslator } from "./view.ts";
 
 export type Mark = readonly [mark: string, style: Style];
 

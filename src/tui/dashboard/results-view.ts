@@ -2,8 +2,9 @@
 import { escapeControls } from "../../platform/base/index.ts";
 import { wrapText } from "../../platform/i18n/index.ts";
 import { formatResultsView } from "../../storm/results/format.ts";
+import type { DashboardTranslator } from "./messages.ts";
 import type { ClusterModel } from "./model.ts";
-import { cell, type DashboardTranslator, type Row, type View } from "./view.ts";
+import { cell, type Row, type View } from "./view.ts";
 
 /** A fixed width that fits an 80-column terminal, because views do not know the actual width. */
 const width = 76;

@@ -2,6 +2,7 @@
 import type { Offer } from "../../platform/base/index.ts";
 import type { Theme } from "../cells.ts";
 import type { ClusterModel } from "./model.ts";
+import type { OpenLog } from "./view.ts";
 
 export type ViewName =
   | "overview"
@@ -30,12 +31,6 @@ export const viewKeys: Readonly<Record<string, ViewName>> = {
 
 /** The key for the results view. The tab bar has no room for it at 80 columns, so the graph view lists it instead. */
 export const resultsKey = "o";
-
-export interface OpenLog {
-  readonly host: string;
-  readonly name: string;
-  readonly isDaemon: boolean;
-}
 
 /** The items that the views display. Null selects the first item, or no log. */
 export interface Focus {

@@ -2,9 +2,10 @@
 
 import { escapeControls } from "../../platform/base/index.ts";
 import { describeScheduling } from "../../platform/i18n/storm-texts.ts";
+import type { DashboardTranslator } from "./messages.ts";
 import { type ClusterModel, formatUptime } from "./model.ts";
 import { describeTopologyStatus, getTopologyMark } from "./problem-marks.ts";
-import { cell, type DashboardTranslator, type Row, type View } from "./view.ts";
+import { cell, type Row, type View } from "./view.ts";
 
 export function buildTopologiesView(model: ClusterModel, t: DashboardTranslator): View {
   const { topologies, snapshot } = model;

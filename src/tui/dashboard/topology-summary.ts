@@ -12,6 +12,7 @@ import {
   toUserGraph,
 } from "../../storm/client/ui-snapshot.ts";
 import { type Line, type Style, span } from "../cells.ts";
+import type { DashboardTranslator } from "./messages.ts";
 import { type ClusterModel, findNames, findPipeline, formatUptime } from "./model.ts";
 import {
   describeTopologyStatus,
@@ -20,7 +21,7 @@ import {
   type Mark,
   renderProblems,
 } from "./problem-marks.ts";
-import { type DashboardTranslator, formatCountWithNoun } from "./view.ts";
+import { formatCountWithNoun } from "./view.ts";
 
 export interface ComponentSummary {
   readonly id: string;

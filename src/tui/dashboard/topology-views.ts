@@ -2,9 +2,10 @@
 import { escapeControls, getErrorHeadline } from "../../platform/base/index.ts";
 import type { UiComponent } from "../../storm/client/index.ts";
 import { type Line, span } from "../cells.ts";
+import type { DashboardTranslator } from "./messages.ts";
 import { type ClusterModel, countText, findNames, formatAddress, formatUptime } from "./model.ts";
 import { summarizeTopology } from "./topology-summary.ts";
-import { cell, type DashboardTranslator, formatCountWithNoun, type Row, renderNumbers, type View } from "./view.ts";
+import { cell, formatCountWithNoun, type Row, renderNumbers, type View } from "./view.ts";
 
 const errorsShown = 3;
 /** Storm's name for the window of all time. */

@@ -1,13 +1,22 @@
 /** Defines a view: a table, with optional lines above and below it. */
 import { findMax } from "../../platform/base/index.ts";
-import type { Translator } from "../../platform/i18n/index.ts";
 import { displayWidth } from "../../platform/i18n/index.ts";
 import type { LabLanguage } from "../../teaching/lab-engine/index.ts";
 import { fit, type Line, type Span, type Style, span } from "../cells.ts";
-import type { dashboardMessages } from "./messages.ts";
-import type { OpenLog } from "./state.ts";
 
-export type DashboardTranslator = Translator<typeof dashboardMessages>;
+import type { DashboardTranslator } from "./messages.ts";
+
+export interface ClassViews {
+  readonly board: View;
+  /** The students' views, by student id. */
+  readonly students: ReadonlyMap<string, View>;
+}
+
+export interface OpenLog {
+  readonly host: string;
+  readonly name: string;
+  readonly isDaemon: boolean;
+}
 
 export interface ScreenSize {
   readonly columns: number;

@@ -1,10 +1,11 @@
 /** View 5 shows the ensemble's leader, ZooKeeper's tree, and the sessions with their owners. This code is pure. */
 import { escapeControls } from "../../platform/base/index.ts";
 import { fit, type Line, span } from "../cells.ts";
+import type { DashboardTranslator } from "./messages.ts";
 import { type ClusterModel, formatAddress } from "./model.ts";
 import { getMemberMark } from "./overview-view.ts";
 import type { UiState } from "./state.ts";
-import { cell, type DashboardTranslator, type Row, renderNumbers, type View } from "./view.ts";
+import { cell, type Row, renderNumbers, type View } from "./view.ts";
 
 type Session = NonNullable<ClusterModel["sessions"]>[number];
 

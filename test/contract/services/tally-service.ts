@@ -6,7 +6,8 @@ import { registerHooks } from "node:module";
 import { connect } from "node:net";
 import { json } from "node:stream/consumers";
 import { definitions } from "../../../src/services/definitions.ts";
-import type { Endpoint, ServiceDefinition } from "../../../src/services/service-definition.ts";
+import { serviceLoaders } from "../../../src/services/loaders.ts";
+import type { Endpoint, ServiceDefinition, ServiceLoader } from "../../../src/services/service-definition.ts";
 import { EntryCollector } from "../../../src/services/tables/index.ts";
 
 const serverCode = `const counts = {};
@@ -28,6 +29,9 @@ const tally: ServiceDefinition = {
   memoryMb: 40,
   contentUnit: { en: "word", zh: "单词" },
   clientClasses: /^org\.example\.tally\./,
+};
+
+const loader: ServiceLoader = {
   loadServer: async () => ({
     requireProgram: async () => process.execPath,
     prepare: async (_runtime, { port }) => ({ program: process.execPath, args: ["-e", serverCode, `${port}`] }),
@@ -49,6 +53,7 @@ const tally: ServiceDefinition = {
 };
 
 Object.assign(definitions, { tally });
+Object.assign(serviceLoaders, { tally: loader });
 
 registerHooks({
   resolve: (specifier, context, next) => next(specifier.replace(/dist\/cli\.js$/, "src/cli/main.ts"), context),

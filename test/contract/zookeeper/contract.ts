@@ -6,22 +6,8 @@
 import { after, before, describe, test } from "node:test";
 import type { SessionAdapter } from "../../../src/zookeeper/client/session-adapter.ts";
 import { timeouts, withDeadline } from "../../kit/index.ts";
+import type { ContractEnsemble } from "./world.ts";
 import { World } from "./world.ts";
-
-export interface ContractServer {
-  readonly clientPort: number;
-  /** Kills the server with kill -9. */
-  kill(): Promise<void>;
-  start(): void;
-  /** Resolves when the server serves clients. */
-  waitUntilServing(): Promise<void>;
-}
-
-export interface ContractEnsemble {
-  readonly connectString: string;
-  readonly servers: readonly ContractServer[];
-  stop(): Promise<void>;
-}
 
 export interface Rule {
   readonly name: string;

@@ -5,7 +5,8 @@
 import assert from "node:assert/strict";
 import { sendFourLetterWord, type ZooKeeperClient } from "../../../src/zookeeper/index.ts";
 import { eventually, timeouts } from "../../kit/index.ts";
-import type { ContractServer, Rule } from "./contract.ts";
+import type { Rule } from "./contract.ts";
+import type { ContractServer } from "./world.ts";
 import { Events, runtime, type World } from "./world.ts";
 
 function getAddress(server: ContractServer | undefined): string {

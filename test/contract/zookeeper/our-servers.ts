@@ -14,8 +14,8 @@ import {
   startProcess,
   timeouts,
 } from "../../kit/index.ts";
-import { type ContractEnsemble, type ContractServer, tickTimeMs } from "./contract.ts";
-import { runtime } from "./world.ts";
+import { tickTimeMs } from "./contract.ts";
+import { type ContractEnsemble, type ContractServer, runtime } from "./world.ts";
 
 export interface OursOptions {
   /** The folder for `N/data` and `N/zoo.cfg`. Without it, a temporary folder is used and removed at the end. */

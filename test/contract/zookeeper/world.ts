@@ -4,9 +4,24 @@ import type { WatchEvent } from "../../../src/zookeeper/client/client.ts";
 import type { SessionAdapter } from "../../../src/zookeeper/client/session-adapter.ts";
 import { openZooKeeper, type ZooKeeperClient, type ZooKeeperClientOptions } from "../../../src/zookeeper/index.ts";
 import { timeouts, withDeadline } from "../../kit/index.ts";
-import type { ContractEnsemble } from "./contract.ts";
+
 import { type CuttableLink, openCuttableLink } from "./cuttable-link.ts";
 import { WireClient, type WireOptions } from "./wire-client.ts";
+
+export interface ContractServer {
+  readonly clientPort: number;
+  /** Kills the server with kill -9. */
+  kill(): Promise<void>;
+  start(): void;
+  /** Resolves when the server serves clients. */
+  waitUntilServing(): Promise<void>;
+}
+
+export interface ContractEnsemble {
+  readonly connectString: string;
+  readonly servers: readonly ContractServer[];
+  stop(): Promise<void>;
+}
 
 export const runtime = createRealRuntime({ name: "contract", self: { command: [process.execPath] }, level: "error" });
 

@@ -1,6 +1,6 @@
 /** Kills the leader of an ensemble whose servers listen on 127.0.0.1. */
 import { fetchServerMode } from "../../../scripts/interop/four-letter-word.ts";
-import type { ContractEnsemble } from "../../contract/zookeeper/contract.ts";
+import type { ContractEnsemble } from "../../contract/zookeeper/world.ts";
 import { eventually, timeouts } from "../../kit/index.ts";
 
 /** Sends SIGKILL to the leader, and resolves when another server leads. */

@@ -12,8 +12,8 @@ import { fetchServerMode } from "../../../scripts/interop/four-letter-word.ts";
 import { connectThrift } from "../../../src/network/rpc/index.ts";
 import { Nimbus } from "../../../src/platform/wire/thrift/index.ts";
 import { type ClusterState, openClusterState } from "../../../src/storm/cluster-state/index.ts";
-import type { ContractEnsemble } from "../../contract/zookeeper/contract.ts";
 import { startOurs } from "../../contract/zookeeper/our-servers.ts";
+import type { ContractEnsemble } from "../../contract/zookeeper/world.ts";
 import { runtime } from "../../contract/zookeeper/world.ts";
 import {
   createTemporaryDirectory,

@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import { layoutCluster } from "../../../provision/cluster/layout.ts";
+import { layoutCluster } from "../../../provision/cluster/compute-layout.ts";
 import { listClusterParts } from "../../../provision/cluster/node-part.ts";
 import { callNode } from "../../../provision/hosts/call-node.ts";
 import { applyDownOnHosts } from "../../../provision/hosts/down.ts";

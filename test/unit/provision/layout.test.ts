@@ -1,8 +1,9 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { defaultSpec } from "../../../provision/cluster/cluster-spec.ts";
+import { layoutCluster, toInternalLayout } from "../../../provision/cluster/compute-layout.ts";
 import { buildClusterFiles } from "../../../provision/cluster/files.ts";
-import { type ClusterLayout, layoutCluster, toInternalLayout } from "../../../provision/cluster/layout.ts";
+import type { ClusterLayout } from "../../../provision/cluster/layout.ts";
 import { extractNodeLayout, getHostName, toNodeName } from "../../../provision/cluster/node-part.ts";
 import { openPortLines } from "../../../provision/cluster/open-ports.ts";
 import { parseClusterFile } from "../../../provision/cluster/read-cluster-file.ts";

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { it } from "node:test";
-import { layoutCluster } from "../../../provision/cluster/layout.ts";
+import { layoutCluster } from "../../../provision/cluster/compute-layout.ts";
 import { defaultSpec, logSources, type ProvisionContext } from "../../../provision/index.ts";
 import { SimulatedWorld } from "../../../src/runtime/simulated/index.ts";
 

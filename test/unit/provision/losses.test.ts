@@ -2,7 +2,8 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { type ClusterSpec, defaultSpec } from "../../../provision/cluster/cluster-spec.ts";
-import { type ClusterLayout, layoutCluster } from "../../../provision/cluster/layout.ts";
+import { layoutCluster } from "../../../provision/cluster/compute-layout.ts";
+import type { ClusterLayout } from "../../../provision/cluster/layout.ts";
 import { listClusterParts } from "../../../provision/cluster/node-part.ts";
 import type { Action } from "../../../provision/plan/actions.ts";
 import { describePlannedLoss, type Loss, needsConsent, requireConsent } from "../../../provision/plan/loss.ts";

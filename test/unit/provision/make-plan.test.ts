@@ -1,8 +1,8 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { type ClusterSpec, defaultSpec } from "../../../provision/cluster/cluster-spec.ts";
+import { layoutCluster } from "../../../provision/cluster/compute-layout.ts";
 import { buildClusterFiles, listClusterFolders } from "../../../provision/cluster/files.ts";
-import { layoutCluster } from "../../../provision/cluster/layout.ts";
 import { formatClusterFile } from "../../../provision/cluster/template.ts";
 import type { ManagedProcess } from "../../../provision/machine/managed-process.ts";
 import { describeAction } from "../../../provision/plan/actions.ts";

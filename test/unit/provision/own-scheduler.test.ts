@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
+import { layoutCluster, toInternalLayout } from "../../../provision/cluster/compute-layout.ts";
 import { buildClusterFiles } from "../../../provision/cluster/files.ts";
-import { layoutCluster, toInternalLayout } from "../../../provision/cluster/layout.ts";
 import { listClusterParts } from "../../../provision/cluster/node-part.ts";
 import { parseClusterFile } from "../../../provision/cluster/read-cluster-file.ts";
 import { hasSchedulerIn } from "../../../src/storm/conf/index.ts";

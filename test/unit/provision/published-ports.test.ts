@@ -1,7 +1,8 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { type ClusterSpec, defaultSpec } from "../../../provision/cluster/cluster-spec.ts";
-import { countNodes, layoutCluster } from "../../../provision/cluster/layout.ts";
+import { layoutCluster } from "../../../provision/cluster/compute-layout.ts";
+import { countNodes } from "../../../provision/cluster/layout.ts";
 import { separatePublishedPorts } from "../../../provision/cluster/published-ports.ts";
 import { buildClientStormYaml } from "../../../provision/cluster/storm-yaml.ts";
 import { listNimbusSeeds, parseStormYaml, resolveNimbus, StormConf } from "../../../src/storm/conf/index.ts";

@@ -1,7 +1,7 @@
 /** Checks that the key `services` of cluster.yaml adds daemons to a cluster. */
 import assert from "node:assert/strict";
 import { it } from "node:test";
-import { layoutCluster } from "../../../provision/cluster/layout.ts";
+import { layoutCluster } from "../../../provision/cluster/compute-layout.ts";
 import { listServiceDaemons } from "../../../provision/cluster/service-daemons.ts";
 import { defaultSpec, formatClusterFile, getClusterServices, parseClusterFile } from "../../../provision/index.ts";
 

@@ -8,7 +8,7 @@ import { readProgramTarget, requireProgram } from "../../../software/index.ts";
 import type { CommandContext } from "../../command.ts";
 import { createDownloadProgress } from "../shared/jdk-offer.ts";
 import { warn } from "../shared/texts.ts";
-import { findOwnExecutable, getBuiltPath, isClone } from "./provision-context.ts";
+import { findOwnExecutable, getBuiltPath, isClone } from "./own-executable.ts";
 
 const announcement = {
   en: "build storm-lab as a single executable (takes up to a minute)",

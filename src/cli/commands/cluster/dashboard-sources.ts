@@ -12,8 +12,7 @@ import { loopbackAddress, type Scope } from "../../../runtime/index.ts";
 import { StormConf } from "../../../storm/conf/index.ts";
 import type { DashboardOptions } from "../../../tui/dashboard/index.ts";
 import { withConfigOption } from "../../cluster-options.ts";
-import type { CommandContext } from "../../command.ts";
-import { commandTable } from "../../command-table.ts";
+import type { CommandContext, CommandSpec } from "../../command.ts";
 import { needsOwnClusterError } from "../../refused-options.ts";
 import { type ClientContext, findDefaultConfFile } from "../shared/storm-conf.ts";
 import { findUiUrl } from "./open.ts";
@@ -59,6 +58,7 @@ export async function openHandBuiltSource(
   scope: Scope,
   client: ClientContext,
   confFile: string,
+  commands: readonly CommandSpec[],
 ): Promise<DashboardSource> {
   const { startUi } = await import("../../../web/ui/index.ts");
   const { runtime } = client;
@@ -71,6 +71,6 @@ export async function openHandBuiltSource(
     nodes: [],
     diagnose: async () => (await diagnoseHandBuiltCluster(client)).report,
     openLabs: () => Promise.reject(needsOwnClusterError("lab")),
-    withConfigOption: (args) => withConfigOption(args, confFile, commandTable),
+    withConfigOption: (args) => withConfigOption(args, confFile, commands),
   };
 }

@@ -72,7 +72,7 @@ export async function showDashboard(
   await using scope = new Scope(provisionContext.runtime);
   const source =
     cluster.layout === null
-      ? await openHandBuiltSource(scope, cluster.client, cluster.confFile)
+      ? await openHandBuiltSource(scope, cluster.client, cluster.confFile, context.commandTable)
       : await openOwnSource(context, provisionContext, cluster.layout);
   const [{ runDashboard }, { createClassReader, hasJoinedClass }] = await Promise.all([
     import("../../../tui/dashboard/index.ts"),

@@ -10,7 +10,6 @@ import type { CommandContext } from "../../command.ts";
 import { getCommandTranslator, warn } from "../shared/texts.ts";
 import { getAccessTranslator } from "./access-texts.ts";
 import { canPrompt, confirm, promptSecret } from "./confirm.ts";
-import type { ProvisionContextOptions } from "./provision-context.ts";
 
 /**
  * How long a read-only command waits before it treats a host as powered off. The kernel takes this long to report an
@@ -30,7 +29,7 @@ const answers = new Map<string, { readonly isPassword: boolean; readonly secret:
 export function openHostsFor(
   context: CommandContext,
   runtime: Runtime,
-  { isReadOnly = false, isQuiet = false }: ProvisionContextOptions,
+  { isReadOnly = false, isQuiet = false }: { readonly isReadOnly?: boolean; readonly isQuiet?: boolean },
 ): HostPool {
   const t = getCommandTranslator(context);
   const { STORM_LAB_SSH_PASSWORD: password } = isQuiet ? getSshPasswordEnv() : process.env;

@@ -1,22 +1,11 @@
 /** Determines which cluster a command applies to, and finds its folder. */
 
-import { existsSync } from "node:fs";
 import { hostname } from "node:os";
 import type { ClusterLayout, ProvisionContext } from "../../../../provision/index.ts";
-import { join, resolve } from "../../../platform/base/paths.ts";
-import {
-  executableNames,
-  getLabHome,
-  getPackageFolder,
-  getSelfCommand,
-  isSingleFile,
-  type Links,
-  type Net,
-  type Runtime,
-  thisSystem,
-} from "../../../runtime/index.ts";
+import { getLabHome, getSelfCommand, type Links, type Net, type Runtime } from "../../../runtime/index.ts";
 import type { CommandContext, OptionSpec } from "../../command.ts";
 import type { OptionsInput } from "../../define-command.ts";
+import { findOwnExecutable, isClone } from "./own-executable.ts";
 
 export const clusterOption = {
   flags: "--cluster <name>",
@@ -73,27 +62,6 @@ export const portsOption = {
     zh: "auto（默认：优先用 classic）、classic（Storm 的常用端口）、free（任意一段 200 个空闲端口），或端口段的起始端口",
   },
 } as const satisfies OptionSpec;
-
-/**
- * Returns the path of the executable for Linux nodes: the file that an environment variable specifies, this process, or
- * the file in dist/. Returns null if there is none. Call `requireProgram` before reading it.
- */
-export function findOwnExecutable(): string | null {
-  const { STORM_LAB_EXECUTABLE: named = "" } = process.env;
-  if (named !== "") return resolve(named);
-  if (isSingleFile()) return thisSystem.startsWith("linux") ? process.execPath : getBuiltPath("linux-x64");
-  return [`linux-${process.arch}`, "linux-x64"].map(getBuiltPath).find(existsSync) ?? null;
-}
-
-/** Returns where `npm run build:binary` writes the file for a system, such as `win32-x64`. */
-export function getBuiltPath(system: string): string {
-  return join(getPackageFolder(), "dist", executableNames[system] ?? system);
-}
-
-/** The build scripts exist only in a git clone. An executable may carry one of them, if a document links to it. */
-export function isClone(): boolean {
-  return !isSingleFile() && existsSync(join(getPackageFolder(), "scripts", "binary.ts"));
-}
 
 export interface ProvisionContextOptions {
   readonly links?: Links;

@@ -1,6 +1,6 @@
 /** Gives access to the results stored in a cluster's services, such as Redis, from one of the cluster's nodes. */
 import { type Runtime, readClusterServer } from "../../../runtime/index.ts";
-import { getService } from "../../../services/index.ts";
+import { serviceLoaders } from "../../../services/loaders.ts";
 import type { ClusterServices } from "../../../storm/results/open-stored.ts";
 
 /**
@@ -11,7 +11,7 @@ export function openServices(runtime: Runtime): ClusterServices {
   return {
     find: async (service) => {
       const endpoint = readClusterServer(service);
-      const read = await (endpoint && getService(service).loadResults?.());
+      const read = await (endpoint && serviceLoaders[service].loadResults?.());
       if (endpoint === undefined || read === undefined) return null;
       const isExternal = endpoint.isManaged !== true;
       return {

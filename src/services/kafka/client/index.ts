@@ -1,6 +1,6 @@
 /** Kafka's client, for connectors and commands. The library behind it is loaded at the first connection. */
 export { kafkaUnreachableError, notWrittenError, oldFormatError } from "./errors.ts";
-export { type KafkaAdmin, loadKafkaAdmin } from "./kafka-admin.ts";
+export type { KafkaAdmin } from "./kafka-admin.ts";
 export {
   type Fetched,
   findRootCause,
@@ -10,11 +10,11 @@ export {
   type KafkaReader,
   type KafkaReaderOptions,
   type KafkaRecord,
-  loadKafkaReader,
   type Partition,
   type PartitionInfo,
   type PartitionOffset,
   type RecordsResult,
 } from "./kafka-reader.ts";
-export { type KafkaWriter, loadKafkaWriter, type ProducerRecord } from "./kafka-writer.ts";
+export type { KafkaWriter, ProducerRecord } from "./kafka-writer.ts";
+export { loadKafkaAdmin, loadKafkaReader, loadKafkaWriter } from "./load-client.ts";
 export { redirectBrokers } from "./redirect.ts";

@@ -11,8 +11,3 @@ export interface KafkaAdmin {
   createTopic(topic: string): Promise<void>;
   close(): Promise<void>;
 }
-
-/** Opens an admin client. The Kafka library is large, so it is imported on demand. */
-export async function loadKafkaAdmin(bootstrapServers: string): Promise<KafkaAdmin> {
-  return (await import("./platformatic-client.ts")).openKafkaAdmin(bootstrapServers);
-}

@@ -100,9 +100,3 @@ export function findRootCause(error: unknown): string {
   const [first] = error instanceof AggregateError ? (error.errors as unknown[]) : [];
   return first === undefined ? getErrorMessage(error) : findRootCause(first);
 }
-
-/** Opens a reader. The Kafka library is large, so it is imported on demand. */
-export async function loadKafkaReader(options: KafkaReaderOptions): Promise<KafkaReader> {
-  const { openKafka } = await import("./platformatic-client.ts");
-  return openKafka(options);
-}

@@ -13,8 +13,3 @@ export interface KafkaWriter {
   send(records: readonly ProducerRecord[]): Promise<unknown>;
   close(): Promise<void>;
 }
-
-/** Opens a writer. The Kafka library is large, so it is imported on demand. */
-export async function loadKafkaWriter(bootstrapServers: string, clientId: string): Promise<KafkaWriter> {
-  return (await import("./platformatic-client.ts")).openKafkaWriter(bootstrapServers, clientId);
-}

@@ -1,13 +1,7 @@
 /** Plans the last ticks of a Java program's local run. LastTicks.java sends them. */
 import { type ComponentCommon, getComponentConf, type StormTopology } from "../../../platform/wire/thrift/index.ts";
+import type { LastTick } from "./run-status.ts";
 import type { BoltOutline } from "./tick-emits.ts";
-
-export interface LastTick {
-  /** The id of a bolt. */
-  readonly id: string;
-  /** The bolt's tick interval in seconds. 0 means that it gets no ticks, and only drains its queue. */
-  readonly tickSecs: number;
-}
 
 const tickKey = "topology.tick.tuple.freq.secs";
 

@@ -7,8 +7,15 @@ import {
 import { sortByFlow, type TopologyReport } from "../../local/index.ts";
 import { aggregateTopologyStats } from "../../nimbus/index.ts";
 import { attributeLateTuples, mergeWatermarks, type TaskProgress } from "../../topology/index.ts";
-import type { LastTick } from "./last-ticks.ts";
+
 import type { LocalProgram } from "./local-command.ts";
+
+export interface LastTick {
+  /** The id of a bolt. */
+  readonly id: string;
+  /** The bolt's tick interval in seconds. 0 means that it gets no ticks, and only drains its queue. */
+  readonly tickSecs: number;
+}
 
 /** The methods of LocalLauncher.java. */
 export interface LocalJvm {

@@ -1,7 +1,8 @@
 /** Finds where a topology stores its results: in which states, and in which services. This code is pure. */
 
 import { getComponentConf, type StormTopology } from "../../../platform/wire/thrift/index.ts";
-import { type Endpoint, getService, isService, type Service, servicePorts } from "../../../services/index.ts";
+import { type Endpoint, isService, type Service, servicePorts } from "../../../services/index.ts";
+import { serviceLoaders } from "../../../services/loaders.ts";
 import { listStates, type StateSpec } from "../../stateful/identity/index.ts";
 import { type Conf, isWindowed, listTridentStates } from "../../topology/index.ts";
 
@@ -66,7 +67,7 @@ export function findSources({ topology, conf }: SubmittedTopology): StoredSource
 
 function parseServiceUrl(text: string): ServiceAddress[] {
   const [, service = "", host = "", port, database = ""] = serviceUrl.exec(text.toLowerCase()) ?? [];
-  if (!isService(service) || getService(service).loadResults === undefined) return [];
+  if (!isService(service) || serviceLoaders[service].loadResults === undefined) return [];
   return [{ service, host, port: Number(port ?? servicePorts[service]), database }];
 }
 

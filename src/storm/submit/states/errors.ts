@@ -12,7 +12,7 @@ import type { Text } from "../../../platform/i18n/index.ts";
 import { savepointRestoreError } from "../../savepoint/index.ts";
 import { formatDatabase, type StateSpec } from "../../stateful/identity/index.ts";
 import { dataOnOtherHostError, topologyHostKey } from "../../topology/index.ts";
-import type { Placement } from "./probe-hosts.ts";
+import type { Placement } from "./placement.ts";
 
 export interface StateLoss {
   /**

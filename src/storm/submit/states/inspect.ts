@@ -8,7 +8,8 @@ import type { RestoredTopology } from "../savepoint/fit.ts";
 import { fetchClusterConf, fetchRunningStates, resolveComponents } from "./components.ts";
 import type { InspectedState, SubmitFacts } from "./decide.ts";
 import { passwordNeededError } from "./errors.ts";
-import { type Placement, type ProbedState, probeState } from "./probe-hosts.ts";
+import type { Placement } from "./placement.ts";
+import { type ProbedState, probeState } from "./probe-hosts.ts";
 import { readStateRecords, type StateRecords } from "./records.ts";
 
 export interface Inspection extends SubmitFacts {

@@ -7,16 +7,7 @@ import { isLoopback } from "../../../runtime/index.ts";
 import { parseIdentity, type StateIdentity, type StateSpec, toSqliteFileKey } from "../../stateful/identity/index.ts";
 import { type ComponentSpec, type DataProbe, isSameMachine, type SqliteFile, stateKeys } from "../../topology/index.ts";
 import { filesElsewhereError, unusableDatabaseError } from "./errors.ts";
-
-export interface Placement {
-  readonly topologyName: string;
-  /** The hosts that have a supervisor. */
-  readonly hosts: readonly string[];
-  /** The only host on which the topology may run. Null allows any. */
-  readonly chosenHost: string | null;
-  /** False if the engine is Apache Storm, which does not move a topology to the host of its files. */
-  readonly followsFiles: boolean;
-}
+import type { Placement } from "./placement.ts";
 
 export interface ProbedState {
   /** The identity in the state's database: null if there is none, undefined if no host could check. */

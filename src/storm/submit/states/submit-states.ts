@@ -13,7 +13,7 @@ import {
   type LastingRecords,
   readLastingRecords,
 } from "../../topology/states.ts";
-import type { StateAccess, SubmitContext } from "../context.ts";
+import type { StateAccess, StateOutcome, SubmitContext } from "../context.ts";
 import { findMissingStates, type MissingState } from "../missing-state.ts";
 import { createEmptySavepoint } from "../savepoint/empty-savepoint.ts";
 import type { RestoredTopology } from "../savepoint/fit.ts";
@@ -38,14 +38,6 @@ export interface StateSubmission {
 
 /** Submits the topology. If `restore` is given, submits it inactive and fresh, with the restore's conf. */
 export type Send = (restore: Restore | null) => Promise<void>;
-
-export interface StateOutcome {
-  readonly start: "continued" | "restored" | "reset";
-  /** The states that this outcome applies to. `database` has no password, and is null for an in-memory state. */
-  readonly states: readonly Pick<StateSpec, "name" | "database">[];
-  /** The state losses that the user accepted. */
-  readonly losses: readonly StateLoss[];
-}
 
 interface Submit extends StateSubmission {
   readonly context: SubmitContext;

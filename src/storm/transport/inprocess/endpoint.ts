@@ -1,11 +1,13 @@
 /** The in-process endpoint of one logical worker, with a tuple queue for each peer. */
 import { assert } from "../../../platform/base/index.ts";
 import type { AddressedTuple } from "../../../platform/wire/tuple/index.ts";
+import type { Runtime } from "../../../runtime/index.ts";
 import { CongestionGate } from "../congestion-gate.ts";
 import { Counters } from "../counters.ts";
 import { PressureTracker } from "../pressure-tracker.ts";
 import type { Endpoint, TransportHandlers, TransportStats, WaterMarks } from "../transport.ts";
-import type { InprocessRuntime } from "./hub.ts";
+
+export type InprocessRuntime = Pick<Runtime, "clock" | "timers">;
 
 /** Every tuple counts as this many bytes against the watermarks. */
 const inprocessTupleBytes = 64;

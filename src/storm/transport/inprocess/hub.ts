@@ -3,8 +3,9 @@
  * event loop, with the usual watermarks. As in Storm's local mode, nothing is encoded, so unserializable values are
  * accepted.
  */
-import { NetError, type Runtime } from "../../../runtime/index.ts";
+import { NetError } from "../../../runtime/index.ts";
 import { defaultMarks, type Endpoint, type Transport, type TransportHandlers, type WaterMarks } from "../transport.ts";
+import type { InprocessRuntime } from "./endpoint.ts";
 import { InprocessEndpoint } from "./endpoint.ts";
 
 export interface InprocessTransportOptions {
@@ -15,8 +16,6 @@ export interface InprocessTransportOptions {
   /** The watermarks, for which each tuple counts as 64 bytes. */
   readonly marks?: WaterMarks;
 }
-
-export type InprocessRuntime = Pick<Runtime, "clock" | "timers">;
 
 /** Connects its endpoints with each other; two hubs are separate networks. */
 export class InprocessHub {

@@ -7,8 +7,9 @@ import type { Conf, LossStore, TransactionalState, TupleStep } from "../../topol
 import type { RingMemory } from "../../transport/index.ts";
 import type { Hang } from "../hangs.ts";
 import type { ThreadMemory } from "../memory-watch.ts";
+import type { LocalProgress } from "../progress.ts";
 import type { WorkerReport } from "../results.ts";
-import type { LocalProgress, TasksByWorker } from "../worker.ts";
+import type { TasksByWorker } from "../tasks-by-worker.ts";
 
 /** A file with its arguments, or a folder in `stormdist`. `conf` overrides the topology's own. */
 export type ThreadCode = { readonly conf: Conf } & (

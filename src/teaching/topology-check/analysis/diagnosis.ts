@@ -4,7 +4,8 @@ import type { Cause, PropertyName } from "../report.ts";
 import { formatValue, type Place } from "./entries.ts";
 import { concernsTuple, keepClosest, splitKey } from "./guesses.ts";
 import type { RunSummary } from "./run-summary.ts";
-import type { Emit, Execution, Trace } from "./trace.ts";
+import type { Trace } from "./trace.ts";
+import type { Emit, Execution } from "./trace-records.ts";
 import type { ComparedView } from "./view.ts";
 
 export interface Diagnosis extends Evidence {

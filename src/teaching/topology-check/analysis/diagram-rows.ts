@@ -7,7 +7,8 @@ import type { TaskEvent } from "../runner.ts";
 import type { Diagnosis } from "./diagnosis.ts";
 import { formatValue } from "./entries.ts";
 import { shorten } from "./sentences.ts";
-import { type Emit, type Execution, getTrace } from "./trace.ts";
+import { getTrace } from "./trace.ts";
+import type { Emit, Execution } from "./trace-records.ts";
 
 /** The maximum number of printed lines and writes that a diagram shows per execution. */
 const outputsMax = 1;

@@ -3,9 +3,9 @@ import { isWindowed, listUpstream } from "../graph.ts";
 import type { Baseline, Evidence } from "./diagnosis.ts";
 import { compareEntries, countItems, type Difference, formatValue } from "./entries.ts";
 import { isKeyColumn, mayBePartOf } from "./guesses.ts";
-import type { Message } from "./messages.ts";
 import type { RunSummary } from "./run-summary.ts";
-import { type Emit, type Execution, getTrace, listPath, type Trace } from "./trace.ts";
+import { getTrace, listPath, type Trace } from "./trace.ts";
+import type { Emit, Execution, Message } from "./trace-records.ts";
 import { keepColumns } from "./tuple-views.ts";
 
 /** A tuple that was never processed, and whose spout did not replay its message. */

@@ -2,12 +2,7 @@
 import type { MessageRef } from "../runner.ts";
 import { formatValue, type Values } from "./entries.ts";
 import { isReplayWithNewId } from "./guesses.ts";
-import type { Emit } from "./trace.ts";
-
-export interface Message extends MessageRef {
-  /** The first emit, and then the replays. */
-  readonly emits: Emit[];
-}
+import type { Emit, Message } from "./trace-records.ts";
 
 /** The messages of one spout task, across restarts. */
 export class TaskMessages {

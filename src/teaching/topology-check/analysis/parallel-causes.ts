@@ -52,7 +52,8 @@ import {
   mentionSum,
 } from "./sentences.ts";
 import { compareTaskReports } from "./task-reports.ts";
-import { type Execution, getTrace, listPath } from "./trace.ts";
+import { getTrace, listPath } from "./trace.ts";
+import type { Execution } from "./trace-records.ts";
 import { keepColumns } from "./tuple-views.ts";
 import type { ComparedView, ViewDifference } from "./view.ts";
 import { hasTaskReports, isKeyedOverTasks, listDifferences } from "./views.ts";

@@ -7,7 +7,7 @@ import type { Cause } from "../report.ts";
 import type { ComponentNode } from "../runner.ts";
 import type { Evidence } from "./diagnosis.ts";
 import { formatValue } from "./entries.ts";
-import type { Emit, Execution } from "./trace.ts";
+import type { Emit, Execution } from "./trace-records.ts";
 import { readsTuples, type ViewDifference } from "./view.ts";
 
 const valueWidthMax = 60;

@@ -6,7 +6,8 @@ import { nameState } from "../runner.ts";
 import type { Evidence } from "./diagnosis.ts";
 import { formatValue } from "./entries.ts";
 import type { RunSummary } from "./run-summary.ts";
-import { type Execution, getTrace } from "./trace.ts";
+import { getTrace } from "./trace.ts";
+import type { Execution } from "./trace-records.ts";
 import { listFieldViews } from "./value-views.ts";
 import type { ComparedView, View } from "./view.ts";
 

@@ -1,7 +1,8 @@
 /** Checks the topology that the program in a jar submits. */
 import type { BuildEvent, JarOptions, JavaContext } from "../../../java/index.ts";
-import { type CheckOptions, runCheck } from "../check.ts";
+import { runCheck } from "../check.ts";
 import type { FileCheckContext } from "../check-file.ts";
+import type { CheckOptions } from "../check-options.ts";
 import { outsideRefusedError } from "../errors.ts";
 import type { CheckReport } from "../report.ts";
 import { type JavaRunnerOptions, openJavaRunner } from "./java-runner.ts";

@@ -9,7 +9,7 @@ import {
   type Partition,
 } from "../../../connectors/index.ts";
 import type { Runtime } from "../../../runtime/index.ts";
-import type { CheckOptions } from "../check.ts";
+import type { CheckOptions } from "../check-options.ts";
 import { limits } from "../limits.ts";
 import type { TopicSummary } from "../runner.ts";
 

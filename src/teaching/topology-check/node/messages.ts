@@ -2,7 +2,7 @@
 import type { ErrorData } from "../../../platform/base/index.ts";
 import type { ConnectableWorker } from "../../../storm/local/index.ts";
 import type { Conf } from "../../../storm/topology/index.ts";
-import type { CheckOptions, CheckProgress } from "../check.ts";
+import type { CheckOptions, CheckProgress } from "../check-options.ts";
 import type { CheckReport } from "../report.ts";
 import type { Scenario, TaskEvent } from "../runner.ts";
 import type { WorkerCommand, WorkerListener } from "./probed-worker.ts";

@@ -7,7 +7,6 @@ import { fromErrorData, must } from "../../../platform/base/index.ts";
 import { type Runtime, stretchTimeout, withTimeout } from "../../../runtime/index.ts";
 import { WorkerGroup } from "../../../storm/local/index.ts";
 import type { Conf } from "../../../storm/topology/index.ts";
-import { checkWorkerCommand } from "../check-file.ts";
 import { silentProcess, unfinishedError, workerEndedError } from "../errors.ts";
 import { RunFiles } from "../files/run-files.ts";
 import { RunKafka } from "../kafka/run-kafka.ts";
@@ -20,6 +19,7 @@ import {
   type TaskEvent,
   type TopologyGraph,
 } from "../runner.ts";
+import { checkWorkerCommand } from "../worker-command.ts";
 import type { CheckWorker, CheckWorkerListener } from "./messages.ts";
 import type { WorkerCommand, WorkerListener } from "./probed-worker.ts";
 import { RunDriver, type WorkerProcesses } from "./run-driver.ts";

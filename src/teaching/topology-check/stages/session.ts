@@ -5,7 +5,7 @@ import type { Baseline, Diagnosis } from "../analysis/diagnosis.ts";
 import { judgeFaultRun } from "../analysis/fault-judge.ts";
 import { judgeParallelRun } from "../analysis/parallel-causes.ts";
 import { RunSummary } from "../analysis/run-summary.ts";
-import type { CheckContext, CheckOptions, CheckProgress } from "../check.ts";
+import type { CheckContext, CheckOptions, CheckProgress } from "../check-options.ts";
 import { lateRunError } from "../errors.ts";
 import { Findings, isNeeded } from "../findings.ts";
 import { listUserComponents } from "../graph.ts";

@@ -6,7 +6,7 @@
 import { pageColumns } from "../../../teaching/lab-engine/index.ts";
 import { fitLine, type Line, span } from "../../cells.ts";
 import { hasFailed } from "../model.ts";
-import type { ArrangeContext } from "../panes/arrange.ts";
+import type { ArrangeContext } from "../panes/arrange-context.ts";
 import { frameSize, limitRows, type Pane, placeSideBySide, type SizedPane, stack } from "../panes/pane.ts";
 import { findLabResults } from "./lab-results.ts";
 import { showsIntro } from "./lab-view.ts";

@@ -10,9 +10,9 @@ import type { DeliveryStatus } from "../../../teaching/classroom/index.ts";
 import { CheckPace, findLastEditMs, type LabSession, SaveWatcher } from "../../../teaching/lab-engine/index.ts";
 import { formatFailure } from "../error-line.ts";
 import type { LabAction } from "../key-result.ts";
+import type { DashboardTranslator } from "../messages.ts";
 import { dashboardMessages } from "../messages.ts";
 import { startPolling } from "../polling.ts";
-import type { DashboardTranslator } from "../view.ts";
 import { type FinishedCheck, type LabSnapshot, type LabSource, type LabWait, readLabSnapshot } from "./snapshot.ts";
 
 export interface LabControllerOptions {

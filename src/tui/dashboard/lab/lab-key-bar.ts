@@ -1,7 +1,7 @@
 /** Lists the keys that apply to a lab's step now. This code is pure. */
 import type { Line } from "../../cells.ts";
 import { type KeyHint, renderKeyHints } from "../../keys.ts";
-import type { ArrangeContext } from "../panes/arrange.ts";
+import type { ArrangeContext } from "../panes/arrange-context.ts";
 import { measure } from "../panes/pane.ts";
 import type { ActiveLab } from "./snapshot.ts";
 import { findEditChoice } from "./step-files.ts";

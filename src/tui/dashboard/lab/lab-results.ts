@@ -4,9 +4,9 @@ import type { UiResults, UiResultTable } from "../../../storm/client/index.ts";
 import { formatResultsView, tabulate } from "../../../storm/results/format.ts";
 import { parsePrintedCounts } from "../../../teaching/lab-engine/index.ts";
 import { fitLine, type Line, type Span, span } from "../../cells.ts";
+import type { DashboardTranslator } from "../messages.ts";
 import { type ClusterModel, type CommandRun, describeRunState } from "../model.ts";
 import { renderResultLine } from "../panes/text-panes.ts";
-import type { DashboardTranslator } from "../view.ts";
 import type { ActiveLab } from "./snapshot.ts";
 
 export interface LabResults {

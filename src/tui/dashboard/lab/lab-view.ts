@@ -3,8 +3,9 @@
 import { escapeControls } from "../../../platform/base/index.ts";
 import { pageColumns } from "../../../teaching/lab-engine/index.ts";
 import { type Line, span } from "../../cells.ts";
+import type { DashboardTranslator } from "../messages.ts";
 import { type ClusterModel, type CommandRun, isLabCommand } from "../model.ts";
-import { cell, type DashboardTranslator, type Row, type View } from "../view.ts";
+import { cell, type Row, type View } from "../view.ts";
 import type { ActiveLab, LabSnapshot } from "./snapshot.ts";
 import { buildBlockRows, renderInlineCode } from "./text-rows.ts";
 import { renderVerdictLines, renderVerdictTitle } from "./verdict-pane.ts";

@@ -1,9 +1,9 @@
 /** Shows what commands have printed during a lab's step, as a terminal would. This code is pure. */
 import { escapeOutputLine } from "../../../platform/base/index.ts";
 import { type Line, span } from "../../cells.ts";
+import type { DashboardTranslator } from "../messages.ts";
 import { type ClusterModel, type CommandRun, hasFailed, isLabCommand, listErrorLines } from "../model.ts";
 import { createPane, frameSize, type Pane, type SizedPane, wrapLine } from "../panes/pane.ts";
-import type { DashboardTranslator } from "../view.ts";
 
 /** Enough lines to fill a tall screen. The limit avoids rewrapping old output on every repaint. */
 const linesMax = 80;

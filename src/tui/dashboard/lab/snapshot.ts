@@ -20,7 +20,7 @@ import {
   type StepResult,
   type Submission,
 } from "../../../teaching/lab-engine/index.ts";
-import { findNewFile } from "./step-files.ts";
+import { findNewFile } from "./new-file.ts";
 
 export interface LabSource {
   read(): Promise<StudentLabs>;

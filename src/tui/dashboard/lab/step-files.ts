@@ -1,6 +1,5 @@
 /** Decides which file the key `e` opens: one that the step asks for, or the one with an error. This code is pure. */
-import { basename, dirname } from "../../../platform/base/paths.ts";
-import { findNamedFiles } from "../../../teaching/lab-engine/index.ts";
+import { basename } from "../../../platform/base/paths.ts";
 import { type ClusterModel, hasFailed, listErrorLines } from "../model.ts";
 import type { ActiveLab } from "./snapshot.ts";
 
@@ -21,22 +20,6 @@ export function findEditChoice({ commands }: ClusterModel, lab: ActiveLab): Edit
   const fields = page.result?.verdict === "met" ? [] : (page.result?.fields ?? []);
   const error = findErrorLocation([...fields.map(({ text }) => text), ...failed.flatMap(listErrorLines)], files);
   return error ?? (stepFiles.length > 0 ? { kind: "named", files: stepFiles } : { kind: "any", files });
-}
-
-/**
- * Returns the path of the file that a step asks the student to create, or null. That is a missing file which the text
- * names, if one of the step's commands runs it.
- */
-export function findNewFile(body: string, files: readonly string[]): string | null {
-  const words = (body.match(/^ {4}storm-lab .*/gm) ?? []).flatMap((command) => command.split(" "));
-  const name = [...body.matchAll(/`(\w[\w-]*(?:\/[\w-]+)*\.(?:ts|java))`/g)]
-    .map(([, each = ""]) => each)
-    .filter((each) => findNamedFiles(`\`${each}\``, files).length === 0)
-    .find((each) => words.includes(basename(each, ".java")));
-  if (name === undefined) return null;
-  // A class that is named without its folder belongs to the package of the other classes.
-  const sibling = name.endsWith(".java") && !name.includes("/") && files.find((file) => file.endsWith(".java"));
-  return typeof sibling === "string" && sibling.includes("/") ? `${dirname(sibling)}/${name}` : name;
 }
 
 /** Returns the initial text of a new file. Only a Java class has one: its package and its empty declaration. */

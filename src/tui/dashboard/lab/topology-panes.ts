@@ -1,12 +1,12 @@
 /** Draws the lab's topology beside the step, or as a line below it on a narrow screen. This code is pure. */
 import { escapeControls } from "../../../platform/base/index.ts";
 import { fitLine, type Line, span } from "../../cells.ts";
+import type { DashboardTranslator } from "../messages.ts";
 import type { ClusterModel } from "../model.ts";
 import { createTextPane, frameSize, limitRows, measure, type Pane, stack } from "../panes/pane.ts";
 import { createEventsPane } from "../panes/text-panes.ts";
 import { createVerticalGraphPane, renderGraphInLines } from "../panes/vertical-graph-pane.ts";
 import { summarizeTopology, type TopologySummary } from "../topology-summary.ts";
-import type { DashboardTranslator } from "../view.ts";
 import type { LabResults } from "./lab-results.ts";
 import type { ActiveLab } from "./snapshot.ts";
 

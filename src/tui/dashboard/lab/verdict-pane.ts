@@ -5,9 +5,9 @@ import { displayWidth } from "../../../platform/i18n/index.ts";
 import { formatClockTime } from "../../../storm/client/ui-snapshot.ts";
 import type { ResultField } from "../../../teaching/lab-engine/index.ts";
 import { fit, fitLine, type Line, type Style, span } from "../../cells.ts";
+import type { DashboardTranslator } from "../messages.ts";
 import type { ClusterModel } from "../model.ts";
 import { createPane, frameSize, measure, type Pane, wrapLine } from "../panes/pane.ts";
-import type { DashboardTranslator } from "../view.ts";
 import type { ActiveLab } from "./snapshot.ts";
 import { renderInlineCode } from "./text-rows.ts";
 

@@ -3,14 +3,14 @@ import { emptyUiSnapshot } from "../../../storm/client/ui-snapshot.ts";
 import { fitLine, type Line, span } from "../../cells.ts";
 import { getTableSelection } from "../current-view.ts";
 import { arrangeLab } from "../lab/arrange-lab.ts";
-import { type ClusterModel, formatSlotUse } from "../model.ts";
+import { formatSlotUse } from "../model.ts";
 import { buildOverviewView, renderFunctions, renderTopologies } from "../overview-view.ts";
 import { isOffline, renderProblems } from "../problem-marks.ts";
-import { offlineViews, type UiState } from "../state.ts";
+import { offlineViews } from "../state.ts";
 import { computeNaturalWidth, renderView } from "../table.ts";
 import { summarizeTopology, type TopologySummary } from "../topology-summary.ts";
 import { renderThreads } from "../topology-views.ts";
-import type { DashboardTranslator, View } from "../view.ts";
+import type { ArrangeContext } from "./arrange-context.ts";
 import { createCurvePane, curveRowsMin, type Measure } from "./curve-pane.ts";
 import { createGraphPane } from "./graph-pane.ts";
 import { createNodePanes } from "./node-panes.ts";
@@ -26,15 +26,6 @@ import {
   stack,
 } from "./pane.ts";
 import { createEventsPane, createProblemsPane, createResultsPane, createTablePane } from "./text-panes.ts";
-
-export interface ArrangeContext {
-  readonly model: ClusterModel;
-  readonly state: UiState;
-  readonly view: View;
-  readonly width: number;
-  readonly height: number;
-  readonly t: DashboardTranslator;
-}
 
 /** The width that tables are designed for. */
 const tableWidth = 80;

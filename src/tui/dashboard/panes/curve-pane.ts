@@ -4,7 +4,7 @@ import { displayWidth } from "../../../platform/i18n/index.ts";
 import { formatShortNumber, type UiCurves } from "../../../storm/client/index.ts";
 import { roundUpForAxis } from "../../../storm/client/ui-snapshot.ts";
 import { type Line, type Style, span } from "../../cells.ts";
-import type { DashboardTranslator } from "../view.ts";
+import type { DashboardTranslator } from "../messages.ts";
 import { Canvas } from "./canvas.ts";
 import { createPane, type Pane } from "./pane.ts";
 

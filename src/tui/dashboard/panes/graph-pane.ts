@@ -2,8 +2,9 @@
 import { escapeControls } from "../../../platform/base/index.ts";
 import { displayWidth, wrapText } from "../../../platform/i18n/index.ts";
 import { fit, fitLine, type Line, span } from "../../cells.ts";
+import type { DashboardTranslator } from "../messages.ts";
 import type { ComponentSummary, StreamSummary, TopologySummary } from "../topology-summary.ts";
-import { type DashboardTranslator, formatCountWithNoun } from "../view.ts";
+import { formatCountWithNoun } from "../view.ts";
 import { Canvas } from "./canvas.ts";
 import { type Box, type GraphLayout, layoutGraph, type Wire } from "./graph-layout.ts";
 import { createPane, frameSize, measure, type SizedPane } from "./pane.ts";

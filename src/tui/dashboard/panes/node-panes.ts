@@ -2,10 +2,11 @@
 import { escapeControls } from "../../../platform/base/index.ts";
 import type { DescribedDaemon } from "../../../storm/health/report.ts";
 import { fit, type Line, type Span, span } from "../../cells.ts";
+import type { DashboardTranslator } from "../messages.ts";
 import type { ClusterModel } from "../model.ts";
 import { describeDaemon, listSlots, mainRoles, renderSlotsCell } from "../overview-view.ts";
 import { getDaemonMark } from "../problem-marks.ts";
-import type { DashboardTranslator, Row, View } from "../view.ts";
+import type { Row, View } from "../view.ts";
 import { createPane, frameSize, measure, type Pane, placeSideBySide, type SizedPane, stack } from "./pane.ts";
 
 /** Wide enough for `✗ ZooKeeper not serving`. */

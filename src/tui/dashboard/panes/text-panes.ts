@@ -2,10 +2,11 @@
 import { formatResultsView } from "../../../storm/results/format.ts";
 import { type Line, span } from "../../cells.ts";
 import { renderEvent } from "../events-view.ts";
+import type { DashboardTranslator } from "../messages.ts";
 import type { ClusterModel } from "../model.ts";
 import { resultsKey } from "../state.ts";
 import { renderView, type TableSelection } from "../table.ts";
-import type { DashboardTranslator, View } from "../view.ts";
+import type { View } from "../view.ts";
 import {
   createPane,
   createTextPane,

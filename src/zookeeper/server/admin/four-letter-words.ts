@@ -5,7 +5,6 @@
 
 import type { Connection } from "../requests/connection.ts";
 import { formatSessionHex } from "../requests/session-tracker.ts";
-import type { ZooKeeperServer } from "../server.ts";
 import { ConnectionCounters } from "./connection-counters.ts";
 import { collectMonitorValues } from "./monitor-values.ts";
 import {
@@ -21,14 +20,15 @@ import {
   watchSummary,
 } from "./server-report.ts";
 import { ServerStats } from "./server-stats.ts";
+import type { ServerView } from "./server-view.ts";
 import { versionText } from "./version.ts";
 
 const notServing = "This ZooKeeper instance is not currently serving requests\n";
 type WordResponse = string | Promise<string>;
 
-const words: ReadonlyMap<string, (server: ZooKeeperServer) => WordResponse> = new Map<
+const words: ReadonlyMap<string, (server: ServerView) => WordResponse> = new Map<
   string,
-  (server: ZooKeeperServer) => WordResponse
+  (server: ServerView) => WordResponse
 >([
   ["conf", (server) => runIfServing(server, () => renderConfiguration(server))],
   ["cons", (server) => runIfServing(server, () => `${renderConnections(server)}\n`)],
@@ -69,17 +69,17 @@ export function findFourLetterWord(number: number): string | null {
   return wordsByNumber.get(number) ?? null;
 }
 
-export function runFourLetterWord(server: ZooKeeperServer, word: string): WordResponse {
+export function runFourLetterWord(server: ServerView, word: string): WordResponse {
   const allowed = server.config.fourLetterWords;
   if (!allowed.has("*") && !allowed.has(word)) return `${word} is not executed because it is not in the whitelist.\n`;
   return words.get(word)?.(server) ?? "";
 }
 
-function runIfServing(server: ZooKeeperServer, answer: () => WordResponse): WordResponse {
+function runIfServing(server: ServerView, answer: () => WordResponse): WordResponse {
   return isServing(server) ? answer() : notServing;
 }
 
-function renderServer(server: ZooKeeperServer): string {
+function renderServer(server: ServerView): string {
   const { stats, role } = server;
   const { latency, proposals } = stats;
   const lines = [
@@ -98,7 +98,7 @@ function renderServer(server: ZooKeeperServer): string {
   return `${lines.join("\n")}\n`;
 }
 
-function renderStatistics(server: ZooKeeperServer): string {
+function renderStatistics(server: ServerView): string {
   const clients = [...server.connections].map((connection) => ` ${renderBriefLine(connection)}\n`).join("");
   return `Zookeeper version: ${versionText}\nClients:\n${clients}\n${renderServer(server)}`;
 }
@@ -109,7 +109,7 @@ function renderBriefLine(connection: Connection): string {
   return `/${address}:${socket.remotePort}[${state === "open" ? 1 : 0}](queued=${queuedCount},${packets})`;
 }
 
-function renderConnections(server: ZooKeeperServer): string {
+function renderConnections(server: ServerView): string {
   return [...server.connections].map((connection) => ` ${renderFullLine(connection)}\n`).join("");
 }
 
@@ -127,17 +127,17 @@ function renderFullLine(connection: Connection): string {
   );
 }
 
-function resetConnections(server: ZooKeeperServer): string {
+function resetConnections(server: ServerView): string {
   for (const connection of server.connections) connection.counters = new ConnectionCounters(-1);
   return "Connection stats reset.\n";
 }
 
-function resetStats(server: ZooKeeperServer): string {
+function resetStats(server: ServerView): string {
   server.stats = new ServerStats();
   return "Server stats reset.\n";
 }
 
-async function renderConfiguration(server: ZooKeeperServer): Promise<string> {
+async function renderConfiguration(server: ServerView): Promise<string> {
   const { snapshots, logs } = await measureDiskBytes(server);
   const lines = listConfigurationValues(server, server.serverId).flatMap(([key, value]) => {
     const line = `${key}=${value}`;
@@ -147,12 +147,12 @@ async function renderConfiguration(server: ZooKeeperServer): Promise<string> {
   return `${[...lines, ...server.ensembleLines].join("\n")}\n`;
 }
 
-async function renderDirectories(server: ZooKeeperServer): Promise<string> {
+async function renderDirectories(server: ServerView): Promise<string> {
   const { snapshots, logs } = await measureDiskBytes(server);
   return `datadir_size: ${snapshots}\nlogdir_size: ${logs}\n`;
 }
 
-function renderDump(server: ZooKeeperServer): string {
+function renderDump(server: ServerView): string {
   const sessions = [...(server.role?.listSessionDeadlines() ?? [])].map(
     ({ sessionId, inMs }) => [inMs, `0x${formatSessionHex(sessionId)}`] as const,
   );
@@ -172,10 +172,7 @@ function renderDump(server: ZooKeeperServer): string {
 }
 
 /** Sessions that expire together are listed together. Source: ExpiryQueue.dump of 3.8. */
-function renderExpirySets(
-  server: ZooKeeperServer,
-  entries: readonly (readonly [inMs: number, text: string])[],
-): string {
+function renderExpirySets(server: ServerView, entries: readonly (readonly [inMs: number, text: string])[]): string {
   const nowMs = server.runtime.clock.nowMs();
   const sets = new Map<number, string[]>();
   for (const [inMs, text] of entries) {
@@ -188,16 +185,16 @@ function renderExpirySets(
   return `Sets (${sets.size})/(${entries.length}):\n${lines.join("")}`;
 }
 
-async function renderMonitor(server: ZooKeeperServer): Promise<string> {
+async function renderMonitor(server: ServerView): Promise<string> {
   return (await collectMonitorValues(server)).map(([key, value]) => `zk_${key}\t${value}\n`).join("");
 }
 
-function watchCounts(server: ZooKeeperServer): string {
+function watchCounts(server: ServerView): string {
   const { connections, paths, watches } = watchSummary(server);
   return `${connections} connections watching ${paths} paths\nTotal watches:${watches}\n`;
 }
 
-function renderWatchesByPath(server: ZooKeeperServer): string {
+function renderWatchesByPath(server: ServerView): string {
   const lines = [...groupWatchesByPath(server)].flatMap(([path, ids]) => [
     path,
     ...ids.map((id) => `\t0x${formatSessionHex(id)}`),
@@ -205,7 +202,7 @@ function renderWatchesByPath(server: ZooKeeperServer): string {
   return `${lines.map((line) => `${line}\n`).join("")}\n`;
 }
 
-function renderWatchesBySession(server: ZooKeeperServer): string {
+function renderWatchesBySession(server: ServerView): string {
   const lines = [...groupWatchesBySession(server)].flatMap(([id, paths]) => [
     `0x${formatSessionHex(id)}`,
     ...paths.map((path) => `\t${path}`),

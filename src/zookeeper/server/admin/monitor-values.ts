@@ -3,8 +3,8 @@
  * ZooKeeper 3.8.
  */
 import type { FileSystem } from "../../../runtime/index.ts";
-import type { ZooKeeperServer } from "../server.ts";
 import { countNodes, formatJavaDouble } from "./server-report.ts";
+import type { ServerView } from "./server-view.ts";
 import type { Summary } from "./summary.ts";
 import { versionText } from "./version.ts";
 
@@ -13,13 +13,13 @@ type MonitorValue = readonly [key: string, value: string | number];
 export type Measurement = readonly [key: string, value: string | number | Summary];
 
 /** Returns the values of `mntr`, named without the prefix `zk_`. */
-export async function collectMonitorValues(server: ZooKeeperServer): Promise<MonitorValue[]> {
+export async function collectMonitorValues(server: ServerView): Promise<MonitorValue[]> {
   const measured = await collectMeasurements(server);
   return measured.flatMap(([key, value]) => (typeof value === "object" ? expandSummary(key, value) : [[key, value]]));
 }
 
 /** Like `collectMonitorValues`, but does not expand summaries. */
-export async function collectMeasurements(server: ZooKeeperServer): Promise<Measurement[]> {
+export async function collectMeasurements(server: ServerView): Promise<Measurement[]> {
   const { stats, role, database } = server;
   const files = await countFileDescriptors(server.runtime.fs);
   return [
@@ -60,7 +60,7 @@ export async function collectMeasurements(server: ZooKeeperServer): Promise<Meas
   ];
 }
 
-function listProposalSizes({ stats }: ZooKeeperServer): MonitorValue[] {
+function listProposalSizes({ stats }: ServerView): MonitorValue[] {
   const { last, min, max } = stats.proposals;
   return [
     ["last_proposal_size", last],

@@ -4,15 +4,15 @@ import { resolve } from "../../../platform/base/paths.ts";
 import type { SessionId } from "../../../platform/wire/zookeeper/index.ts";
 import { platform } from "../../../runtime/index.ts";
 import { versionFolder } from "../disk/file-database.ts";
-import type { ZooKeeperServer } from "../server.ts";
+import type { ServerView } from "./server-view.ts";
 import { versionText } from "./version.ts";
 
 /** Counts the nodes as ZooKeeper does, which includes the root twice. */
-export function countNodes(server: ZooKeeperServer): number {
+export function countNodes(server: ServerView): number {
   return server.tree.nodes.size + 1;
 }
 
-export function isServing(server: ZooKeeperServer): boolean {
+export function isServing(server: ServerView): boolean {
   return server.role !== null;
 }
 
@@ -29,7 +29,7 @@ export function formatJavaDate(timeMs: number): string {
 }
 
 /** The paths that each session watches for data. */
-export function groupWatchesBySession(server: ZooKeeperServer): Map<SessionId, readonly string[]> {
+export function groupWatchesBySession(server: ServerView): Map<SessionId, readonly string[]> {
   const watches = server.watches.dataWatches();
   return new Map(
     [...server.connections].flatMap((connection) => {
@@ -40,7 +40,7 @@ export function groupWatchesBySession(server: ZooKeeperServer): Map<SessionId, r
 }
 
 /** The sessions that watch each path for data. */
-export function groupWatchesByPath(server: ZooKeeperServer): Map<string, readonly SessionId[]> {
+export function groupWatchesByPath(server: ServerView): Map<string, readonly SessionId[]> {
   const byPath = new Map<string, SessionId[]>();
   for (const [sessionId, paths] of groupWatchesBySession(server)) {
     for (const path of paths) {
@@ -53,16 +53,13 @@ export function groupWatchesByPath(server: ZooKeeperServer): Map<string, readonl
 }
 
 /** The numbers of watching connections, watched paths and watches, for `wchs`. */
-export function watchSummary(server: ZooKeeperServer): Record<"connections" | "paths" | "watches", number> {
+export function watchSummary(server: ServerView): Record<"connections" | "paths" | "watches", number> {
   const bySession = [...groupWatchesBySession(server).values()];
   return { connections: bySession.length, paths: new Set(bySession.flat()).size, watches: bySession.flat().length };
 }
 
 /** The values of `conf` without sizes, in ZooKeeper's order. Only an ensemble has ensemble keys. */
-export function listConfigurationValues(
-  server: ZooKeeperServer,
-  serverId: number,
-): (readonly [string, string | number])[] {
+export function listConfigurationValues(server: ServerView, serverId: number): (readonly [string, string | number])[] {
   const { config } = server;
   return [
     ["clientPort", server.clientPort ?? -1],
@@ -79,10 +76,7 @@ export function listConfigurationValues(
 }
 
 /** The bytes of all snapshots and of all logs. */
-export async function measureDiskBytes({
-  runtime,
-  config,
-}: ZooKeeperServer): Promise<{ snapshots: number; logs: number }> {
+export async function measureDiskBytes({ runtime, config }: ServerView): Promise<{ snapshots: number; logs: number }> {
   const measureFolder = async (folder: string): Promise<number> => {
     let bytes = 0;
     for (const name of await runtime.fs.list(folder)) bytes += (await runtime.fs.stat(`${folder}/${name}`))?.size ?? 0;

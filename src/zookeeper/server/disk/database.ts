@@ -4,9 +4,9 @@
  *   proposal (encodeProposal or decodeProposal) → `append` → `sync` → [agreement] → `apply`
  * Only then is it visible to clients. `FileDatabase` implements the interface with `Runtime.fs`.
  */
-import type { Proposal, SessionId, Stat, Zxid } from "../../../platform/wire/zookeeper/index.ts";
+import type { Proposal, SessionId, Zxid } from "../../../platform/wire/zookeeper/index.ts";
 import type { Summary } from "../admin/summary.ts";
-import type { DataTree } from "../tree/data-tree.ts";
+import type { ApplyResult, DataTree } from "../tree/data-tree.ts";
 
 export interface Database {
   /** The znode tree, which only `apply` and `restore` change. `restore`, `truncate` and `load` keep the same object. */
@@ -105,18 +105,6 @@ export interface Epochs {
   readonly current: number;
   setAccepted(epoch: number): Promise<void>;
   setCurrent(epoch: number): Promise<void>;
-}
-
-/** The result of a transaction, which is enough to answer its request. */
-export interface ApplyResult {
-  readonly zxid: Zxid;
-  readonly type: number;
-  /** An `errorCode`; for a multi, that of the part that failed. */
-  readonly error: number;
-  readonly path: string | null;
-  readonly stat: Stat | null;
-  /** The result of each part of a multi. */
-  readonly parts: readonly ApplyResult[] | null;
 }
 
 /**

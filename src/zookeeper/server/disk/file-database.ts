@@ -7,9 +7,10 @@ import { opCode, type Proposal, type SessionId, type Zxid } from "../../../platf
 import { makeDurableDirectory, type Runtime } from "../../../runtime/index.ts";
 import { Summary } from "../admin/summary.ts";
 import { diskError } from "../errors.ts";
+import type { ApplyResult } from "../tree/data-tree.ts";
 import { DataTree } from "../tree/data-tree.ts";
 import { CommittedRing } from "./committed-ring.ts";
-import type { ApplyResult, Database, SnapshotImage } from "./database.ts";
+import type { Database, SnapshotImage } from "./database.ts";
 import { EpochFiles } from "./epoch-files.ts";
 import {
   listNumberedFiles,

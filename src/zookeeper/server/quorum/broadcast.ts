@@ -10,16 +10,23 @@ import type { Runtime } from "../../../runtime/index.ts";
 import type { Database } from "../disk/database.ts";
 import type { ServerRequest } from "../requests/request.ts";
 import type { Ensemble } from "./ensemble.ts";
-import type { LearnerHandler } from "./learner-handler.ts";
 import { type OutstandingProposal, ProposalTracker } from "./proposal-tracker.ts";
 import { getZxidEpoch } from "./zxid.ts";
+
+/** A follower or an observer to which the leader sends proposals and commits. */
+interface Recipient {
+  readonly forwarding: boolean;
+  readonly observer: boolean;
+  send(type: number, zxid: Zxid, data?: Buffer | null): void;
+  sendEncoded(bytes: Uint8Array): void;
+}
 
 export interface BroadcastOptions {
   readonly runtime: Runtime;
   readonly ensemble: Ensemble;
   readonly database: Database;
   /** The connected learners. */
-  readonly learners: ReadonlySet<LearnerHandler>;
+  readonly learners: ReadonlySet<Recipient>;
   /** Called for each committed proposal. */
   readonly committed: (proposal: Proposal, request: ServerRequest | null) => void;
   /** Called when the disk fails. */

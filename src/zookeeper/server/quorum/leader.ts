@@ -4,18 +4,27 @@
  * have lost its majority.
  */
 import { getErrorMessage } from "../../../platform/base/index.ts";
+import type { Proposal } from "../../../platform/wire/zookeeper/index.ts";
 import { packetType, type TouchedSession } from "../../../platform/wire/zookeeper/quorum/index.ts";
 import type { Listener, Runtime, Timer } from "../../../runtime/index.ts";
 import type { Database } from "../disk/database.ts";
 import type { ServerRequest } from "../requests/request.ts";
-import type { RoleHost } from "../role.ts";
+import type { Role, RoleHost } from "../role.ts";
 import { Broadcast } from "./broadcast.ts";
 import type { Ensemble } from "./ensemble.ts";
-import type { LeaderRole } from "./leader-role.ts";
 import { LearnerHandler } from "./learner-handler.ts";
 import { NewEpoch } from "./new-epoch.ts";
 import { QuorumConnection, QuorumConnectionEnded } from "./quorum-connection.ts";
 import { getEpochStartZxid, printZxid } from "./zxid.ts";
+
+/** The role that serves clients once a majority has joined the leader. `LeaderRole` implements it. */
+interface ServingRole extends Role {
+  onCommit(proposal: Proposal): void;
+  submitForwarded(request: ServerRequest, answered: () => void): void;
+  touchAll(sessions: readonly TouchedSession[]): void;
+  revalidateFor(owner: object, session: TouchedSession): boolean;
+  expireSessions(): void;
+}
 
 export interface LeaderOptions {
   readonly runtime: Runtime;
@@ -23,7 +32,7 @@ export interface LeaderOptions {
   readonly database: Database;
   readonly host: RoleHost;
   /** Creates the role that serves clients, once the epoch is established. */
-  readonly makeRole: (leader: Leader, epoch: number) => LeaderRole;
+  readonly makeRole: (leader: Leader, epoch: number) => ServingRole;
   /** Called when the new epoch is established and clients are served. */
   readonly onServing: (epoch: number) => void;
 }
@@ -41,7 +50,7 @@ export class Leader {
   readonly #learners = new Set<LearnerHandler>();
   readonly #end = Promise.withResolvers<string>();
   #listener: Listener | null = null;
-  #role: LeaderRole | null = null;
+  #role: ServingRole | null = null;
   #timer: Timer | null = null;
   #servingSinceMs: number | null = null;
   #ended: string | null = null;

@@ -17,12 +17,30 @@ import {
   type TouchedSession,
   zabProtocolVersion,
 } from "../../../platform/wire/zookeeper/quorum/index.ts";
+import type { Runtime } from "../../../runtime/index.ts";
 import type { Database } from "../disk/database.ts";
+import type { ServerRequest } from "../requests/request.ts";
 import { LearnerCounters } from "../role.ts";
-import type { Leader } from "./leader.ts";
+import type { Broadcast } from "./broadcast.ts";
+import type { Ensemble } from "./ensemble.ts";
+import type { NewEpoch } from "./new-epoch.ts";
 import { type QuorumConnection, QuorumConnectionEnded } from "./quorum-connection.ts";
 import { chooseSync, chooseSyncFromLog, type SyncChoice } from "./sync-choice.ts";
 import { getEpochStartZxid, getZxidCounter, getZxidEpoch, printZxid } from "./zxid.ts";
+
+/** What a handler needs from the leader. Source of the name: ZooKeeper's LearnerMaster. */
+interface LearnerMaster {
+  readonly runtime: Runtime;
+  readonly database: Database;
+  readonly ensemble: Ensemble;
+  readonly newEpoch: NewEpoch;
+  readonly broadcast: Broadcast;
+  addLearner(learner: LearnerHandler): void;
+  removeLearner(learner: LearnerHandler): void;
+  touch(sessions: readonly TouchedSession[]): void;
+  revalidate(learner: LearnerHandler, session: TouchedSession): boolean;
+  handleRequest(learner: LearnerHandler, request: ServerRequest): void;
+}
 
 const snapshotSignature = Buffer.from("\0\0\0\nBenWasHere", "latin1");
 /** The bytes sent per event loop turn, which take about a millisecond to encode. */
@@ -47,12 +65,12 @@ export class LearnerHandler {
   counters = new LearnerCounters();
   readonly establishedMs: number;
   readonly connection: QuorumConnection;
-  readonly #master: Leader;
+  readonly #master: LearnerMaster;
   readonly #database: Database;
   /** Packets held back while a snapshot or a long DIFF is being sent. Null means that packets are sent immediately. */
   #backlog: Uint8Array[] | null = null;
 
-  constructor(connection: QuorumConnection, master: Leader) {
+  constructor(connection: QuorumConnection, master: LearnerMaster) {
     this.connection = connection;
     this.establishedMs = master.runtime.clock.nowMs();
     this.#master = master;

@@ -5,6 +5,7 @@
  * until it has caught up. Source: NIOServerCnxn, CommitProcessor's ordering rule of ZooKeeper 3.8.
  */
 import { FrameDecoder } from "../../../platform/base/index.ts";
+import type { Zxid } from "../../../platform/wire/zookeeper/index.ts";
 import {
   type Acl,
   errorCode,
@@ -21,12 +22,33 @@ import {
 } from "../../../platform/wire/zookeeper/index.ts";
 import { normalizeAddress, type Socket } from "../../../runtime/index.ts";
 import { ConnectionCounters } from "../admin/connection-counters.ts";
-import type { ApplyResult } from "../disk/database.ts";
-import type { ZooKeeperServer } from "../server.ts";
+import type { ServerStats } from "../admin/server-stats.ts";
+import type { ApplyResult } from "../tree/data-tree.ts";
 import { checkAcl } from "./auth.ts";
+import type { ReadContext } from "./reads.ts";
 import { executeRead, hasHeaderOnlyReply, isRead, type Reader } from "./reads.ts";
 import { getHeaderError, writeResult } from "./replies.ts";
 import { clientWrites, localOwner, type PendingRequest, type RequestClient, type ServerRequest } from "./request.ts";
+
+/** What a client connection needs from its server. */
+interface ConnectionOwner extends ReadContext {
+  readonly maxBufferBytes: number;
+  readonly maxFieldBytes: number;
+  readonly skipAcl: boolean;
+  readonly stats: ServerStats;
+  readonly overloaded: boolean;
+  readonly lastZxid: Zxid;
+  connect(connection: Connection, body: Buffer): void;
+  authenticate(connection: Connection, scheme: string, data: Buffer): readonly Id[] | null;
+  handleFourLetterWord(connection: Connection, word: number): boolean;
+  submit(request: ServerRequest): void;
+  touchConnection(connection: Connection): void;
+  recordResponse(type: number, receivedMs: number): number;
+  flushSoon(connection: Connection): void;
+  onMalformed(connection: Connection, error: JuteError): void;
+  logClose(connection: Connection, reason: string): void;
+  forget(connection: Connection): void;
+}
 
 /** Reading from a connection is paused while it has more pending requests than this. */
 const pendingCountMax = 1000;
@@ -41,7 +63,7 @@ const keptWriterBytes = 16 * 1024;
 const requestHeaderBytes = 8;
 
 export class Connection implements RequestClient, Reader {
-  readonly host: ZooKeeperServer;
+  readonly host: ConnectionOwner;
   readonly socket: Socket;
   /** The client's address in its plain form. */
   readonly address: string;
@@ -68,7 +90,7 @@ export class Connection implements RequestClient, Reader {
   touchedTick = -1;
   counters = new ConnectionCounters();
 
-  constructor(host: ZooKeeperServer, socket: Socket, nowMs: number) {
+  constructor(host: ConnectionOwner, socket: Socket, nowMs: number) {
     this.host = host;
     this.socket = socket;
     this.#frames = new FrameDecoder(host.maxBufferBytes);

@@ -2,7 +2,7 @@
  * Writes what follows the reply header of a write. It depends only on the operation and the result of its transaction.
  */
 import { errorCode, type JuteWriter, opCode, type Stat, writeStat } from "../../../platform/wire/zookeeper/index.ts";
-import type { ApplyResult } from "../disk/database.ts";
+import type { ApplyResult } from "../tree/data-tree.ts";
 
 /** Returns the error for the reply header. A failed multi has its errors only in its parts. */
 export function getHeaderError(result: ApplyResult): number {

@@ -3,7 +3,7 @@
  * and closes sessions.
  */
 import { type Id, opCode, type SessionId } from "../../../platform/wire/zookeeper/index.ts";
-import type { ApplyResult } from "../disk/database.ts";
+import type { ApplyResult } from "../tree/data-tree.ts";
 
 export interface ServerRequest {
   readonly sessionId: SessionId;

@@ -4,6 +4,7 @@
  * transactions that a fuzzy snapshot may already contain. Source: DataTree of ZooKeeper 3.8.
  */
 import { must } from "../../../platform/base/index.ts";
+import type { Zxid } from "../../../platform/wire/zookeeper/index.ts";
 import {
   type Acl,
   errorCode,
@@ -15,7 +16,6 @@ import {
   type TxnHeader,
   type TxnOf,
 } from "../../../platform/wire/zookeeper/index.ts";
-import type { ApplyResult } from "../disk/database.ts";
 import { AclTable, openAclKey, unresolvedAclKey } from "./acl-table.ts";
 import {
   containerOwner,
@@ -37,6 +37,18 @@ import {
   statsName,
   toLimitedPath,
 } from "./quotas.ts";
+
+/** The result of a transaction, which is enough to answer its request. */
+export interface ApplyResult {
+  readonly zxid: Zxid;
+  readonly type: number;
+  /** An `errorCode`; for a multi, that of the part that failed. */
+  readonly error: number;
+  readonly path: string | null;
+  readonly stat: Stat | null;
+  /** The result of each part of a multi. */
+  readonly parts: readonly ApplyResult[] | null;
+}
 
 /**
  * Called after every change. `acl` is the changed node's ACL, because only clients that may read a node get its events.

@@ -3,7 +3,8 @@ import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import fc from "fast-check";
 import { type Database, type Runtime, Scope, type Statement } from "../../../../src/runtime/index.ts";
-import { getService, type ResultsQuery } from "../../../../src/services/index.ts";
+import type { ResultsQuery } from "../../../../src/services/index.ts";
+import { serviceLoaders } from "../../../../src/services/loaders.ts";
 import { createMysqlQuery, startPrivateServer } from "../../../../src/services/servers.ts";
 import type { UiResultTable } from "../../../../src/storm/client/index.ts";
 import { deferStoredReader } from "../../../../src/storm/results/open-stored.ts";
@@ -70,7 +71,7 @@ async function startServer(
   args: string[] = [],
 ) {
   const endpoint = await startPrivateServer(runtime, scope, { server, folder, args, signal: scope.signal });
-  const read = (await getService(server).loadResults?.()) ?? assert.fail("no reader");
+  const read = (await serviceLoaders[server].loadResults?.()) ?? assert.fail("no reader");
   const url = `${server}://127.0.0.1:${endpoint.port}`;
   const openReader = ({ isExternal = false, database = "shop" } = {}) => {
     const readResults = (query: ResultsQuery) => read(runtime, endpoint, { ...query, isExternal });

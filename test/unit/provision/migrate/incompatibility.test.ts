@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { it } from "node:test";
 import { findIncompatibility } from "../../../../provision/migrate/incompatibility.ts";
 import type { Migration } from "../../../../provision/migrate/migration.ts";
-import type { RunningTopology } from "../../../../provision/migrate/running.ts";
+import type { RunningTopology } from "../../../../provision/migrate/running-topology.ts";
 import { type Conf, TopologyBuilder, toSubprocessDescription } from "../../../../src/storm/topology/index.ts";
 import { topologyToThrift } from "../../../../src/storm/user-code/index.ts";
 import { basicBolt, spout } from "../../../kit/scripted-components.ts";

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import type { RunningTopology } from "../../../../provision/migrate/running.ts";
+import type { RunningTopology } from "../../../../provision/migrate/running-topology.ts";
 import { findMigrationLosses, getMigratedConf } from "../../../../provision/migrate/states.ts";
 import type { StormBase } from "../../../../src/platform/wire/thrift/index.ts";
 import { toConf } from "../../../../src/storm/topology/index.ts";

@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import { type Placement, requireSourceFiles } from "../../../../src/storm/submit/states/probe-hosts.ts";
+import type { Placement } from "../../../../src/storm/submit/states/placement.ts";
+import { requireSourceFiles } from "../../../../src/storm/submit/states/probe-hosts.ts";
 import savedCounts from "../../../kit/saved-counts/topology.ts";
 
 for (const kind of ["bolt", "memory", "file-spout"]) {

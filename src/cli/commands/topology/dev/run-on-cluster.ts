@@ -8,7 +8,7 @@ import { createSessionFilter, killSessionTopologies } from "../../../../storm/de
 import type { MainStandby } from "../../../../storm/java/index.ts";
 import { type SubmittedTopology, submitFile } from "../../../../storm/submit/index.ts";
 import type { CommandContext } from "../../../command.ts";
-import { findOwnExecutable } from "../../cluster/provision-context.ts";
+import { findOwnExecutable } from "../../cluster/own-executable.ts";
 import { createRetryReporter } from "../../shared/nimbus-call.ts";
 import { loadNamedNodes } from "../../shared/node-names.ts";
 import { type ClientContext, type ConfSource, openClientFrom } from "../../shared/storm-conf.ts";

@@ -17,7 +17,7 @@ import type { CommandContext } from "../../../command.ts";
 import type { CommandInput } from "../../../define-command.ts";
 import { exitAtHangup } from "../../../interruption.ts";
 import { phases } from "../../../phases.ts";
-import { findOwnExecutable } from "../../cluster/provision-context.ts";
+import { findOwnExecutable } from "../../cluster/own-executable.ts";
 import { checkConfForEngine, createRetryReporter } from "../../shared/nimbus-call.ts";
 import { loadNamedNodes } from "../../shared/node-names.ts";
 import { openClient } from "../../shared/storm-conf.ts";
