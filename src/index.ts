@@ -124,6 +124,7 @@ export {
   type CheckOptions,
   type CheckReport,
   type CheckTopologyOptions,
+  type CheckVerdict,
   type ComparedResult,
   checkTopology,
   type DrpcCall,
@@ -132,5 +133,4 @@ export {
   type Outcome,
   type PropertyName,
   type PropertyResult,
-  type Verdict,
 } from "./teaching/topology-check/published.ts";

@@ -5,7 +5,7 @@
 import { parseArgs } from "node:util";
 import { baselineOption, buildCommit } from "../baseline.ts";
 import { describeMachine, median, print } from "../kit.ts";
-import { judge, type Verdict } from "./judge.ts";
+import { judge, type SpeedComparison } from "./judge.ts";
 import { Rival } from "./rival.ts";
 
 interface Case {
@@ -42,7 +42,7 @@ const baselineScript = new URL("bench/regression/endless.ts", buildCommit(values
 let failed = 0;
 for (const name of names) {
   const ratios: number[] = [];
-  let verdict: Verdict | undefined;
+  let verdict: SpeedComparison | undefined;
   while (verdict === undefined) {
     ratios.push(await measurePair(cases[name]!));
     verdict = judge(name, ratios);

@@ -5,7 +5,7 @@ const ratioMin = 0.9;
 /** The number of paired runs, out of five, that must agree. One is not enough, because JIT output varies. */
 const majority = 3;
 
-export interface Verdict {
+export interface SpeedComparison {
   readonly passed: boolean;
   readonly line: string;
 }
@@ -14,7 +14,7 @@ export interface Verdict {
  * `ratios` has the present speed divided by the baseline's, for each pair so far.
  * Returns undefined while another pair is needed.
  */
-export function judge(name: string, ratios: readonly number[]): Verdict | undefined {
+export function judge(name: string, ratios: readonly number[]): SpeedComparison | undefined {
   const fast = ratios.filter((ratio) => Number.isFinite(ratio) && ratio >= ratioMin).length;
   if (fast < majority && ratios.length - fast < majority) return undefined;
   const passed = fast >= majority;

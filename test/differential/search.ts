@@ -19,7 +19,7 @@ export interface SearchResult {
   readonly errors: number;
 }
 
-export interface Verdict extends Comparison {
+export interface CaseResult extends Comparison {
   readonly isUndetermined: boolean;
   readonly isError: boolean;
 }
@@ -33,7 +33,7 @@ export function generateDescription(suite: AnySuite, seed: number): unknown {
   return fc.sample(suite.arbitrary, { seed, numRuns: 1, unbiased: true })[0];
 }
 
-async function compareWithStorm(oracle: StormSide, suite: AnySuite, description: unknown): Promise<Verdict> {
+async function compareWithStorm(oracle: StormSide, suite: AnySuite, description: unknown): Promise<CaseResult> {
   const storm = await oracle.run(suite, description);
   const stormLab = await runOnStormLab(suite, description);
   const isError = "error" in storm;
@@ -48,9 +48,9 @@ export async function searchDifferences(
   oracle: StormSide,
   suite: AnySuite,
   seeds: Iterator<number> & Iterable<number>,
-  onDifferent: (seed: number, verdict: Verdict) => void = () => {},
+  onDifferent: (seed: number, verdict: CaseResult) => void = () => {},
 ): Promise<SearchResult> {
-  const verdicts = new Map<number, Verdict>();
+  const verdicts = new Map<number, CaseResult>();
   const compareNextSeeds = async () => {
     for (const seed of seeds) {
       const verdict = await compareWithStorm(oracle, suite, generateDescription(suite, seed)).catch((cause) => {
@@ -70,7 +70,7 @@ export async function searchDifferences(
  * So each round asks fast-check which candidates come next, and runs them all at once.
  */
 export async function shrinkDifference(oracle: StormSide, suite: AnySuite, seed: number): Promise<string> {
-  const verdicts = new Map<string, Verdict | null>();
+  const verdicts = new Map<string, CaseResult | null>();
   for (let round = 0; ; round++) {
     const untried = new Map<string, unknown>();
     const isEqual = (description: unknown) => {
@@ -102,7 +102,7 @@ export function formatSearchResult({ compared, different, allowed, undetermined,
   ].join("; ");
 }
 
-function summarize(verdicts: ReadonlyMap<number, Verdict>): SearchResult {
+function summarize(verdicts: ReadonlyMap<number, CaseResult>): SearchResult {
   const all = [...verdicts.values()];
   const allowed: Record<string, number> = {};
   for (const id of all.flatMap((verdict) => verdict.allowed)) allowed[id] = (allowed[id] ?? 0) + 1;

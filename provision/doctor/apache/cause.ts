@@ -20,7 +20,7 @@ export interface Cause {
 }
 
 /** `starts-if` means that the program starts, provided that the machine has had the usual setup. */
-export type Verdict = Exclude<Effect, "mistake"> | "starts" | "starts-if";
+export type StartOutcome = Exclude<Effect, "mistake"> | "starts" | "starts-if";
 
 const conditionIds = ["folder", "myid", "zookeeper-hosts"] as const satisfies readonly CauseId[];
 
@@ -49,7 +49,7 @@ export function createCause<Id extends CauseId>(
 }
 
 /** Returns the verdict for the most severe effect among the causes. */
-export function decideVerdict(causes: readonly Cause[]): Verdict {
+export function decideStartOutcome(causes: readonly Cause[]): StartOutcome {
   const worstFirst = ["fails", "no-clients", "depends"] as const;
   const doubts = causes.filter((cause) => !isCondition(cause));
   const worst = worstFirst.find((effect) => doubts.some((cause) => cause.effect === effect));

@@ -12,7 +12,7 @@ import {
 import { zooKeeperSupports } from "../../../src/storm/client/index.ts";
 import { parseStormYaml } from "../../../src/storm/conf/index.ts";
 import { loadZooKeeperServer } from "../../../src/zookeeper/index.ts";
-import { type Cause, createCause, decideVerdict, type Verdict } from "../apache/cause.ts";
+import { type Cause, createCause, decideStartOutcome, type StartOutcome } from "../apache/cause.ts";
 import { judgeStormYaml } from "../apache/storm-yaml.ts";
 import { type JudgedZooCfg, judgeZooCfg } from "../apache/zoo-cfg.ts";
 import { isLong } from "../apache/zoo-servers.ts";
@@ -26,7 +26,7 @@ export interface FileVerdict {
   /** The version of Apache's program that is installed or running. Null means that the newest one is assumed. */
   readonly version: string | null;
   /** How Apache's ZooKeeper or nimbus would handle the file. */
-  readonly apache: Verdict;
+  readonly apache: StartOutcome;
   /** Whether storm-lab's own daemons accept the file. */
   readonly stormLab: "accepts" | "refuses";
   readonly causes: readonly Cause[];
@@ -156,7 +156,7 @@ function toJudgedFile(
   const isDisproved = ({ effect, id }: Cause) =>
     isRunning && (effect === "fails" || effect === "depends") && !id.startsWith("myid");
   const causes = predicted.filter((cause) => !isDisproved(cause));
-  const apache = decideVerdict(causes);
+  const apache = decideStartOutcome(causes);
   const findings = causes.map((cause) => toFinding(file, kind, cause));
   const isExplained = causes.some(
     ({ effect, id }) => effect === "fails" || effect === "no-clients" || id === "template-host",

@@ -34,7 +34,7 @@ export interface InProcessOptions extends CompletionSettings {
   /** Enables additional threads. Requires a single worker and a topology that was loaded from a file. */
   readonly threads?: ThreadOptions;
   /** True if the topology never completes, because more input may come. Default: false. */
-  readonly stays?: boolean;
+  readonly isUnbounded?: boolean;
   /** Called with non-fatal errors from components and the transport. A fatal error rejects `completed` instead. */
   readonly onError?: (error: StormLabError) => void;
 }
@@ -96,7 +96,7 @@ export class InProcessTopology {
     const completion = new Completion(options);
     this.#scope = new Scope(runtime);
     this.#scope.ended.catch(reject);
-    if (options.stays === true) return;
+    if (options.isUnbounded === true) return;
     this.#scope.every(completionPollMs, () => {
       const ending = completion.check(
         this.#workers.map((worker) => worker.localProgress),

@@ -21,7 +21,7 @@ export interface WorkerSpec {
 
 export interface LocalWorker extends ConnectableWorker {
   /** Returns the address on which the worker listens. */
-  load(order: WorkerSpec): Promise<string>;
+  load(spec: WorkerSpec): Promise<string>;
   /** Resolves with false if a component has failed, or if the worker was stopped meanwhile. */
   open(): Promise<boolean>;
   start(): void;

@@ -27,9 +27,9 @@ export interface ProcessesOptions extends Pick<CompletionSettings, "onAckWait"> 
   readonly runtime: Runtime;
   /** The storm-lab command that runs a worker. */
   readonly workerCommand: string;
-  readonly order: Omit<WorkerSpec, "worker">;
+  readonly spec: Omit<WorkerSpec, "worker">;
   /** True if the topology never completes, because more input may come. Default: false. */
-  readonly stays?: boolean;
+  readonly isUnbounded?: boolean;
   readonly onError: (error: StormLabError) => void;
   /** Called with each line that user code prints. */
   readonly onOutput: (stream: "stdout" | "stderr", line: string) => void;
@@ -59,15 +59,15 @@ export class ProcessesTopology {
   #startedMs = 0;
 
   constructor(options: ProcessesOptions) {
-    const { runtime, order, workerCommand, onError, onOutput } = options;
+    const { runtime, spec, workerCommand, onError, onOutput } = options;
     this.#options = options;
-    this.#workers = Array.from({ length: order.workers }, (_, worker) => worker);
+    this.#workers = Array.from({ length: spec.workers }, (_, worker) => worker);
     this.#running = new Scope(runtime);
     this.completed = this.#completion.promise;
     this.completed.catch(() => {});
     this.#group = new WorkerGroup<LocalWorker, LocalWorkerListener>({
       runtime,
-      command: { args: [workerCommand], ...toHeapOption(order.memoryLimitMb) },
+      command: { args: [workerCommand], ...toHeapOption(spec.memoryLimitMb) },
       createHandlers: (worker) => ({
         onFailure: (error) => this.#group.fail(worker, fromErrorData(error)),
         onError: (error) => onError(fromErrorData(error)),
@@ -82,8 +82,8 @@ export class ProcessesTopology {
       },
       toExitError: (worker, status) =>
         this.#heapFull.has(worker)
-          ? heapFullError(this.#warned.get(worker) ?? null, order.memoryLimitMb, null)
-          : workerExitError(worker, order.workers, status),
+          ? heapFullError(this.#warned.get(worker) ?? null, spec.memoryLimitMb, null)
+          : workerExitError(worker, spec.workers, status),
       onFailure: (_worker, error) => this.fail(error),
     });
   }
@@ -142,17 +142,15 @@ export class ProcessesTopology {
   }
 
   async #launch(): Promise<void> {
-    const { runtime, order } = this.#options;
+    const { runtime, spec } = this.#options;
     const { signal } = this.#running;
-    await this.#group.launch(this.#workers, (call, worker) =>
-      this.#markAbsent(worker, call.load({ ...order, worker })),
-    );
+    await this.#group.launch(this.#workers, (call, worker) => this.#markAbsent(worker, call.load({ ...spec, worker })));
     signal.throwIfAborted();
     const opened = await this.#group.callAll((call, worker) => this.#markAbsent(worker, call.open()));
     if (signal.aborted || opened.includes(false)) return;
     this.#startedMs = runtime.clock.monotonicMs();
     this.#group.notifyAll.start();
-    if (this.#options.stays !== true) void this.#failOnError(this.#watchCompletion());
+    if (this.#options.isUnbounded !== true) void this.#failOnError(this.#watchCompletion());
   }
 
   async #watchCompletion(): Promise<void> {

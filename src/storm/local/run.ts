@@ -62,7 +62,7 @@ export interface LocalRun {
   /** The Kafka sources that storm-lab's spouts read. Default: none. */
   readonly kafkaSources?: readonly KafkaSource[];
   /** True if `completed` never resolves. Default: false. */
-  readonly stays?: boolean;
+  readonly isUnbounded?: boolean;
   /** The component ids in data flow order. */
   readonly flow: readonly string[];
   /** The readable names of the components. Default: their ids. */
@@ -99,10 +99,10 @@ export async function loadLocalRun(options: LocalRunOptions): Promise<LocalRun> 
   const workers = assignTasks(plan, options.workers).size;
   const { warnings, components } = loaded.topology.description;
   const kafkaSources = listKafkaSources(components);
-  const stays = options.until === undefined ? kafkaSources.length > 0 : options.until === "ctrl-c";
+  const isUnbounded = options.until === undefined ? kafkaSources.length > 0 : options.until === "ctrl-c";
   const described = {
     kafkaSources,
-    stays,
+    isUnbounded,
     name: loaded.name,
     conf: { ...loaded.conf, ...options.conf },
     workers,
@@ -121,7 +121,7 @@ export async function loadLocalRun(options: LocalRunOptions): Promise<LocalRun> 
       () => {},
     );
   };
-  const settings = { stays, onAckWait };
+  const settings = { isUnbounded, onAckWait };
   const running =
     workers === 1
       ? runHere(options, loaded, { topologyId, conf: overrides, memoryLimitMb }, settings)
@@ -135,7 +135,7 @@ export async function loadLocalRun(options: LocalRunOptions): Promise<LocalRun> 
   return { ...described, ...running, completed };
 }
 
-type EndSettings = Pick<ProcessesOptions, "stays" | "onAckWait">;
+type EndSettings = Pick<ProcessesOptions, "isUnbounded" | "onAckWait">;
 
 type Running = Omit<LocalRun, "name" | "workers" | "warnings" | "flow">;
 
@@ -186,9 +186,9 @@ function runHere(
   };
 }
 
-function runInProcesses(options: LocalRunOptions, order: Omit<WorkerSpec, "worker">, settings: EndSettings): Running {
+function runInProcesses(options: LocalRunOptions, spec: Omit<WorkerSpec, "worker">, settings: EndSettings): Running {
   const { runtime, workerCommand, onError, onOutput } = options;
-  const running = new ProcessesTopology({ runtime, workerCommand, order, ...settings, onError, onOutput });
+  const running = new ProcessesTopology({ runtime, workerCommand, spec, ...settings, onError, onOutput });
   return {
     completed: running.completed,
     open: () => running.open(),

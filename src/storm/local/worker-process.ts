@@ -57,9 +57,9 @@ export async function runWorkerProcess(options: WorkerProcessOptions): Promise<v
   });
   const getWorker = () => must(worker, "a worker that has loaded its code");
   const handlers: LocalWorker = {
-    load: async (order) => {
-      worker = await loadWorker(runtime, order, listener, handleHang);
-      memoryWatch = reportMemory(runtime, worker, order, listener);
+    load: async (spec) => {
+      worker = await loadWorker(runtime, spec, listener, handleHang);
+      memoryWatch = reportMemory(runtime, worker, spec, listener);
       return worker.listen();
     },
     connect: (addresses) => getWorker().connect(addresses),
@@ -82,11 +82,11 @@ export async function runWorkerProcess(options: WorkerProcessOptions): Promise<v
   alive.cancel();
 }
 
-function reportMemory(runtime: Runtime, worker: Worker, order: WorkerSpec, listener: LocalWorkerListener): Timer {
+function reportMemory(runtime: Runtime, worker: Worker, spec: WorkerSpec, listener: LocalWorkerListener): Timer {
   return watchMemory({
     runtime,
     worker,
-    limitMb: order.memoryLimitMb,
+    limitMb: spec.memoryLimitMb,
     onWarning: (problem) => listener.onMemoryLow(problem),
     onFull: (problem) => {
       worker.abandon();
@@ -103,30 +103,30 @@ async function gatherReport(worker: Worker, results: boolean, entriesMax: number
 
 async function loadWorker(
   runtime: Runtime,
-  order: WorkerSpec,
+  spec: WorkerSpec,
   listener: LocalWorkerListener,
   onHang: (hang: Hang) => void,
 ): Promise<Worker> {
   const { name, conf, topology, codeDirectory } = await runInModuleScope(() =>
-    loadTopology(runtime, order.file, order.args),
+    loadTopology(runtime, spec.file, spec.args),
   );
-  const plan = planTopology(topology.description, mergeConf(conf, order.conf));
+  const plan = planTopology(topology.description, mergeConf(conf, spec.conf));
   const names = nameComponentSpecs(topology.description.components);
   const listen = "tcp://127.0.0.1:0";
   return new Worker({
     runtime,
-    topologyId: order.topologyId,
+    topologyId: spec.topologyId,
     topologyName: name,
     topology,
     plan,
-    assignment: assignTasks(plan, order.workers),
-    worker: order.worker,
+    assignment: assignTasks(plan, spec.workers),
+    worker: spec.worker,
     port: 0,
     codeDirectory,
-    transport: createFrameTransport(runtime, { worker: order.worker, topologyId: order.topologyId, listen }),
+    transport: createFrameTransport(runtime, { worker: spec.worker, topologyId: spec.topologyId, listen }),
     threads: {
-      code: { file: order.file, args: order.args, conf: order.conf },
-      cores: Math.floor(runtime.threads.cores / order.workers),
+      code: { file: spec.file, args: spec.args, conf: spec.conf },
+      cores: Math.floor(runtime.threads.cores / spec.workers),
       hangSecs,
       onHang,
     },

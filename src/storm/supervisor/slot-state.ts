@@ -61,7 +61,7 @@ export type SlotAction =
   | { readonly operation: "terminate"; readonly worker: SlotWorker; readonly reason: KillReason; readonly why: string }
   | { readonly operation: "kill"; readonly worker: SlotWorker }
   /** The worker's process has exited, so its files can be removed. */
-  | { readonly operation: "bury"; readonly worker: SlotWorker; readonly failed: boolean };
+  | { readonly operation: "cleanUp"; readonly worker: SlotWorker; readonly failed: boolean };
 
 export interface SlotStep {
   readonly state: SlotState;
@@ -161,9 +161,9 @@ const stale: KillCause = { reason: "blob-changed", why: "the topology configurat
 
 /** Returns the step that kills a dead or unwanted worker, or null if the worker should keep running. */
 function findKillStep(worker: SlotWorker, facts: SlotFacts): SlotStep | null {
-  const stays = facts.desired !== null && isEquivalent(facts.desired, worker.assignment);
-  if (!facts.alive) return { state: empty, actions: [{ operation: "bury", worker, failed: stays }] };
-  if (stays) return null;
+  const isStillAssigned = facts.desired !== null && isEquivalent(facts.desired, worker.assignment);
+  if (!facts.alive) return { state: empty, actions: [{ operation: "cleanUp", worker, failed: isStillAssigned }] };
+  if (isStillAssigned) return null;
   const why = facts.desired === null ? "its slot is no longer assigned" : "its slot has a new assignment";
   return startKill("KILL", worker, facts, { reason: "assignment-changed", why });
 }
@@ -187,7 +187,7 @@ function handleKill(
 ): SlotStep {
   const { worker } = state;
   if (!facts.alive)
-    return { state: empty, actions: [{ operation: "bury", worker, failed: state.name === "KILL_AND_RELAUNCH" }] };
+    return { state: empty, actions: [{ operation: "cleanUp", worker, failed: state.name === "KILL_AND_RELAUNCH" }] };
   if (state.forced || facts.nowMs - state.sinceMs < times.shutdownMs) return { state, actions: [] };
   return { state: { ...state, forced: true }, actions: [{ operation: "kill", worker }] };
 }

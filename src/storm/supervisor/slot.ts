@@ -196,7 +196,7 @@ export class Slot {
     const isKilled = name === "KILL" || name === "KILL_AND_RELAUNCH";
     if (action.operation === "terminate") counts.recordKill(action.reason);
     else if (action.operation === "kill") counts.forceKilled++;
-    else if (action.operation === "bury" && !isKilled) counts.recordKill("process-exit");
+    else if (action.operation === "cleanUp" && !isKilled) counts.recordKill("process-exit");
     const isHung = action.operation === "terminate" && action.reason === "hb-timeout";
     if (isHung && name === "WAITING_FOR_WORKER_START") counts.startTimedOut++;
   }
@@ -277,7 +277,7 @@ export class Slot {
       case "kill":
         runtime.log.warn(`SLOT ${this.port}: worker ${action.worker.workerId} did not exit in time, killing it`);
         return launcher.kill(action.worker.workerId);
-      case "bury":
+      case "cleanUp":
         if (action.failed) this.#recordFailure(action.worker.assignment.topology_id, this.#generation);
         this.#context.ended(action.worker.assignment.topology_id, this.port);
         // A worker that hangs for too long writes a report and exits.

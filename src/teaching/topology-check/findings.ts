@@ -7,7 +7,7 @@ import { toRun } from "./analysis/diagram-rows.ts";
 import type { RunSummary } from "./analysis/run-summary.ts";
 import { findSite } from "./analysis/sites.ts";
 import { reasons } from "./reasons.ts";
-import type { Cause, CheckReport, Finding, Guarantee, PropertyName, PropertyResult, Verdict } from "./report.ts";
+import type { Cause, CheckReport, CheckVerdict, Finding, Guarantee, PropertyName, PropertyResult } from "./report.ts";
 
 export const propertyTitles: Readonly<Record<PropertyName, Text>> = {
   "same-in-parallel": { en: "same result in parallel", zh: "并行运行时结果相同" },
@@ -96,7 +96,7 @@ export class Findings {
 
   judge(expected: Guarantee): Pick<CheckReport, "expected" | "verdict" | "guarantee" | "properties"> {
     const properties = (Object.keys(propertyTitles) as PropertyName[]).map((name) => this.#toResult(name));
-    const judge = (guarantee: Guarantee): Verdict => {
+    const judge = (guarantee: Guarantee): CheckVerdict => {
       const verdicts = properties.filter(({ name }) => isNeeded(name, guarantee)).map(({ verdict }) => verdict);
       if (verdicts.includes("fails")) return "fails";
       return verdicts.includes("unknown") ? "unknown" : "holds";

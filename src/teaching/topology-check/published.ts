@@ -4,12 +4,12 @@ export { type CheckTopologyOptions, checkTopology } from "./check-topology.ts";
 export type {
   Cause,
   CheckReport,
+  CheckVerdict,
   ComparedResult,
   Finding,
   Guarantee,
   Outcome,
   PropertyName,
   PropertyResult,
-  Verdict,
 } from "./report.ts";
 export type { DrpcCall } from "./runner.ts";

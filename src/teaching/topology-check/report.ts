@@ -45,7 +45,7 @@ export interface CheckReport {
   /** The guarantee that was asked for. */
   readonly expected: Guarantee;
   /** `holds` if all properties of the expected guarantee hold, and `fails` if any of them fails. */
-  readonly verdict: Verdict;
+  readonly verdict: CheckVerdict;
   /** The strongest guarantee whose properties all hold. Null means that none does. */
   readonly guarantee: Guarantee | null;
   /** All four properties. */
@@ -89,14 +89,14 @@ export interface ComparedResult {
 }
 
 /** The verdict on a property or guarantee. `unknown` means that the check was inconclusive. */
-export type Verdict = "holds" | "fails" | "unknown";
+export type CheckVerdict = "holds" | "fails" | "unknown";
 
 /** The result for one property. */
 export interface PropertyResult {
   /** Which property this is. */
   readonly name: PropertyName;
   /** Whether the property holds. */
-  readonly verdict: Verdict;
+  readonly verdict: CheckVerdict;
   /** The number of runs that tested the property. */
   readonly runs: number;
   /** The reason for an `unknown` verdict. Null for other verdicts. */

@@ -19,7 +19,7 @@ export interface Expectation {
   readonly loss: "accepted loss" | "memory lost by kill -9" | null;
 }
 
-export type Verdict = "exact" | "at least once" | NonNullable<Expectation["loss"]>;
+export type OracleResult = "exact" | "at least once" | NonNullable<Expectation["loss"]>;
 
 /** Expects that these rounds stay as they are, and that each later line counts once. */
 export function expectExact(checked: Counted = {}, checkedRounds = 0): Expectation {
@@ -27,7 +27,7 @@ export function expectExact(checked: Counted = {}, checkedRounds = 0): Expectati
 }
 
 /** Returns the strongest verdict that is true. Throws if the guarantee is broken. */
-export function judgeState(expected: Expectation, counted: Counted, rounds: number): Verdict {
+export function judgeState(expected: Expectation, counted: Counted, rounds: number): OracleResult {
   const missing: string[] = [];
   const replayed: string[] = [];
   const surplus: string[] = [];

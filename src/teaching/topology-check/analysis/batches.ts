@@ -1,6 +1,6 @@
 /** Finds the batches that a Trident run replayed, and components that omitted tuples from a replay. */
 import { listSpouts, listUpstream } from "../graph.ts";
-import type { Evidence } from "./diagnosis.ts";
+import type { FaultEvidence } from "./diagnosis.ts";
 import type { RunSummary } from "./run-summary.ts";
 import { getTrace } from "./trace.ts";
 
@@ -11,7 +11,7 @@ export function listReplayedBatches(reference: RunSummary, run: RunSummary): num
 }
 
 /** Finds the first component upstream of `last` whose final batch attempts emitted less than in the reference run. */
-export function findShortenedBatch(reference: RunSummary, run: RunSummary, last: string): Evidence | null {
+export function findShortenedBatch(reference: RunSummary, run: RunSummary, last: string): FaultEvidence | null {
   const [txid] = listReplayedBatches(reference, run);
   // Parallel runs are not comparable, because each task emits its own partial sums.
   if (txid === undefined || Object.values(run.scenario.placement).some((tasks) => tasks.length > 1)) return null;

@@ -1,6 +1,6 @@
 /** Looks for evidence that a killed component caused a loss. The kill alone is not evidence. */
 import { isWindowed, listSpouts, listUpstream } from "../graph.ts";
-import { type Baseline, type Evidence, findWitnesses } from "./diagnosis.ts";
+import { type Baseline, type FaultEvidence, findWitnesses } from "./diagnosis.ts";
 import { isMissing, isRepeated, type Place } from "./entries.ts";
 import { compareEmits } from "./loss-causes.ts";
 import type { RunSummary } from "./run-summary.ts";
@@ -17,7 +17,7 @@ export function mayHaveForgotten(baseline: Baseline, run: RunSummary, id: string
 }
 
 /** Blames an upstream component instead of the killed bolt if that component never emitted the missing tuples. */
-export function findEarlierLoss(baseline: Baseline, run: RunSummary, dead: string, place: Place): Evidence | null {
+export function findEarlierLoss(baseline: Baseline, run: RunSummary, dead: string, place: Place): FaultEvidence | null {
   if (run.killsOnlyAtRest || run.hasBatches) return null;
   const component = listUpstream(run.nodes, dead)
     .slice(1)

@@ -8,14 +8,14 @@ import type { Trace } from "./trace.ts";
 import type { Emit, Execution } from "./trace-records.ts";
 import type { ComparedView } from "./view.ts";
 
-export interface Diagnosis extends Evidence {
+export interface Diagnosis extends FaultEvidence {
   readonly property: PropertyName;
   readonly sentence: Text;
   readonly run: RunSummary;
 }
 
 /** The evidence for a mistake in a run's trace. */
-export interface Evidence {
+export interface FaultEvidence {
   readonly cause: Cause;
   readonly component: string;
   /** Only for `late-replay`. True means that the replay goes to the stream of late tuples. */

@@ -31,7 +31,7 @@ import type { PropertyName } from "../report.ts";
 import type { MessageRef, Scenario } from "../runner.ts";
 import { findRestartedSpout, findShortenedBatch, hasLongerBatches, listReplayedBatches } from "./batches.ts";
 import { acksBeforeItsWork, findEarlierLoss, mayHaveForgotten } from "./death-causes.ts";
-import { type Baseline, type Diagnosis, type Evidence, findWitnesses } from "./diagnosis.ts";
+import { type Baseline, type Diagnosis, type FaultEvidence, findWitnesses } from "./diagnosis.ts";
 import { areEqual, compareEntries, countItems, isMissing, isRepeated } from "./entries.ts";
 import { explainLostLines } from "./file-uses.ts";
 import {
@@ -59,7 +59,7 @@ export interface FaultVerdict {
   /** The properties for which this run is inconclusive, with the reasons. */
   readonly doubts: { readonly property: PropertyName; readonly reason: Text }[];
   /** A mistake in the trace that did not affect the result. The same fault on another tuple may expose it. */
-  suspicion: Evidence | null;
+  suspicion: FaultEvidence | null;
 }
 
 export interface JudgeContext {
@@ -281,7 +281,7 @@ class FaultJudge {
     this.#verdict.suspicion ??= dropped ?? findMissingAnchor(this.#run, last) ?? ignored;
   }
 
-  #explainLoss(difference: ViewDifference): Evidence {
+  #explainLoss(difference: ViewDifference): FaultEvidence {
     const { reference, isTransactional } = this.#baseline;
     const { view } = difference;
     const run = this.#run;
@@ -415,12 +415,12 @@ class FaultJudge {
       : dropped;
   }
 
-  #findMissingAnchor({ component }: View): Evidence | null {
+  #findMissingAnchor({ component }: View): FaultEvidence | null {
     return this.#baseline.isTransactional ? null : findMissingAnchor(this.#run, component);
   }
 
   /** Looks for a crash between two writes, unless the bolt is known to lose state, which already explains the loss. */
-  #findInterruptedWrites(view: ComparedView): Evidence | null {
+  #findInterruptedWrites(view: ComparedView): FaultEvidence | null {
     if (this.#context.forgetful.has(view.component)) return null;
     const { reference } = this.#baseline;
     return (
@@ -440,7 +440,7 @@ class FaultJudge {
     return differences.length > 0 && differences.every(isRepeated) && !getTrace(this.#run).deferring.has(component);
   }
 
-  #addLoss(evidence: Evidence, difference: ViewDifference): void {
+  #addLoss(evidence: FaultEvidence, difference: ViewDifference): void {
     this.#addDiagnosis("nothing-lost", evidence, explainLostTuple(evidence, describeDifference(difference)));
   }
 
@@ -456,7 +456,7 @@ class FaultJudge {
 
   #addDiagnosis(
     property: PropertyName,
-    { cause, component, listWitnesses, file, database, emit, site }: Evidence,
+    { cause, component, listWitnesses, file, database, emit, site }: FaultEvidence,
     sentence: Text,
   ): void {
     this.#verdict.diagnoses.push({

@@ -1,5 +1,5 @@
 /** Classifies how a component uses its files, and derives the cause of lost lines from that. */
-import type { Evidence } from "./diagnosis.ts";
+import type { FaultEvidence } from "./diagnosis.ts";
 import { maskFileName, splitRecords } from "./guesses.ts";
 import type { RunSummary } from "./run-summary.ts";
 import { listFieldViews } from "./value-views.ts";
@@ -69,7 +69,7 @@ export function explainLostLines(
   reference: RunSummary,
   run: RunSummary,
   view: View,
-): Omit<Evidence, "listWitnesses"> | null {
+): Omit<FaultEvidence, "listWitnesses"> | null {
   const { component, name: file } = view;
   if (view.kind !== "file" || !run.record.events.some(({ kind }) => kind === "death")) return null;
   const [atLoad] = listUsesOfView(reference, { ...view, component: "" });

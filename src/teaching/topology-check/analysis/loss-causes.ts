@@ -1,6 +1,6 @@
 /** Searches a run's trace for the cause of a data loss. */
 import { isWindowed, listUpstream } from "../graph.ts";
-import type { Baseline, Evidence } from "./diagnosis.ts";
+import type { Baseline, FaultEvidence } from "./diagnosis.ts";
 import { compareEntries, countItems, type Difference, formatValue } from "./entries.ts";
 import { isKeyColumn, mayBePartOf } from "./guesses.ts";
 import type { RunSummary } from "./run-summary.ts";
@@ -9,7 +9,7 @@ import type { Emit, Execution, Message } from "./trace-records.ts";
 import { keepColumns } from "./tuple-views.ts";
 
 /** A tuple that was never processed, and whose spout did not replay its message. */
-export interface DroppedTuple extends Evidence {
+export interface DroppedTuple extends FaultEvidence {
   readonly tuple: Emit | Execution;
   /** The spout message. Null if a timer or tick caused the tuple, in which case a later tuple may replace it. */
   readonly message: Message | null;
@@ -55,7 +55,7 @@ export function findDroppedTuple(reference: RunSummary, run: RunSummary, last: s
  * Finds a lost tuple upstream of `last` that was anchored to only some of its inputs. The sign is that the bolt acked
  * other buffered inputs right after the emit, without anchoring to them.
  */
-export function findMissingAnchor(run: RunSummary, last: string): Evidence | null {
+export function findMissingAnchor(run: RunSummary, last: string): FaultEvidence | null {
   const { emits, executions } = getTrace(run);
   const upstream = listUpstream(run.nodes, last);
   const lostEmits = emits.filter(
@@ -88,7 +88,7 @@ export function findMissingAnchor(run: RunSummary, last: string): Evidence | nul
 /**
  * Finds a replayed message for which a bolt upstream of `last` emits nothing, although it does in the reference run.
  */
-export function findIgnoredReplay(reference: RunSummary, run: RunSummary, last: string): Evidence | null {
+export function findIgnoredReplay(reference: RunSummary, run: RunSummary, last: string): FaultEvidence | null {
   const upstream = listUpstream(run.nodes, last);
   for (const message of listFailedAndReplayed(run)) {
     const original = getTrace(reference).findMessage(message)?.emits.at(-1);
@@ -109,7 +109,7 @@ export function findIgnoredReplay(reference: RunSummary, run: RunSummary, last: 
  * Finds the bolt to blame when a replay had no effect on the result of `last`. That is an upstream windowed bolt if
  * there is one, and otherwise the last bolt that received the replay.
  */
-export function blameIgnoredReplay(run: RunSummary, last: string): Evidence | null {
+export function blameIgnoredReplay(run: RunSummary, last: string): FaultEvidence | null {
   const upstream = listUpstream(run.nodes, last);
   const [message] = listFailedAndReplayed(run);
   if (message === undefined) return null;
@@ -120,7 +120,7 @@ export function blameIgnoredReplay(run: RunSummary, last: string): Evidence | nu
 }
 
 /** Finds a replay with the wrong contents: it has another message's values, or over half of its values changed. */
-export function findChangedReplay({ stableColumns }: Baseline, run: RunSummary): Evidence | null {
+export function findChangedReplay({ stableColumns }: Baseline, run: RunSummary): FaultEvidence | null {
   const trace = getTrace(run);
   for (const { component, emits } of listFailedAndReplayed(run)) {
     const read = (emit?: Emit) =>
@@ -180,7 +180,7 @@ function listFailedAndReplayed(run: RunSummary): Message[] {
 }
 
 /** Determines why a bolt ignored a replay. After a crash it may have lost state, such as the other half of a pair. */
-function explainIgnored(run: RunSummary, message: Message, ignored: Execution): Evidence {
+function explainIgnored(run: RunSummary, message: Message, ignored: Execution): FaultEvidence {
   const { component } = ignored;
   const listWitnesses = () => {
     const first = getTrace(run).follow(message.emits[0] as Emit);
@@ -201,7 +201,7 @@ function explainDrop(
   trace: Trace,
   tuple: Emit | Execution,
   path: readonly Emit[],
-): Omit<Evidence, "listWitnesses"> | null {
+): Omit<FaultEvidence, "listWitnesses"> | null {
   for (const emit of path) {
     const { component, event, parents, at, message } = emit;
     if (message !== null) {

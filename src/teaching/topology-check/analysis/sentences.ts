@@ -5,7 +5,7 @@ import { type Text, truncateLine } from "../../../platform/i18n/index.ts";
 import { isKeyedGrouping, listGroupingFields } from "../../../storm/topology/index.ts";
 import type { Cause } from "../report.ts";
 import type { ComponentNode } from "../runner.ts";
-import type { Evidence } from "./diagnosis.ts";
+import type { FaultEvidence } from "./diagnosis.ts";
 import { formatValue } from "./entries.ts";
 import type { Emit, Execution } from "./trace-records.ts";
 import { readsTuples, type ViewDifference } from "./view.ts";
@@ -224,7 +224,10 @@ export function describeSharedFile(component: string, file: string, effect: Text
   );
 }
 
-export function explainLostTuple({ cause, component, isDiverted, file, database, emit }: Evidence, effect: Text): Text {
+export function explainLostTuple(
+  { cause, component, isDiverted, file, database, emit }: FaultEvidence,
+  effect: Text,
+): Text {
   const name = `"${component}"`;
   if (database !== undefined) return join(describeLostWrite(cause, name, shorten(database)), effect);
   if (cause === "no-message-id" && emit !== undefined && isReplay(emit))

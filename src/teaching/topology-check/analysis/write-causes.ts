@@ -3,7 +3,7 @@
 import { findMax } from "../../../platform/base/index.ts";
 import { isWindowed } from "../graph.ts";
 import { nameState } from "../runner.ts";
-import type { Evidence } from "./diagnosis.ts";
+import type { FaultEvidence } from "./diagnosis.ts";
 import { formatValue } from "./entries.ts";
 import type { RunSummary } from "./run-summary.ts";
 import { getTrace } from "./trace.ts";
@@ -39,7 +39,7 @@ export function listSecondFiles(run: RunSummary, executions: readonly Execution[
 }
 
 /** Finds a tuple whose bolt crashed between two saves of its files, and saved nothing for the replay. */
-export function findInterruptedSaves(reference: RunSummary, run: RunSummary, component: string): Evidence | null {
+export function findInterruptedSaves(reference: RunSummary, run: RunSummary, component: string): FaultEvidence | null {
   const listOwn = (each: RunSummary) => getTrace(each).executions.filter((one) => one.component === component);
   for (const interrupted of listOwn(run).filter(({ diedAt, hasReturned }) => diedAt !== null && !hasReturned)) {
     const isSame = ({ event }: Execution) => formatValue(event.values) === formatValue(interrupted.event.values);
@@ -98,7 +98,7 @@ export function explainLostWrites(
   reference: RunSummary,
   run: RunSummary,
   view: ComparedView,
-): Omit<Evidence, "listWitnesses"> | null {
+): Omit<FaultEvidence, "listWitnesses"> | null {
   const { component, name: database } = view;
   if (run.get(component).died.size === 0 || listExecutions(reference, view).length === 0) return null;
   // A bolt with in-memory totals loses them in a crash, however it writes them.
@@ -114,7 +114,11 @@ export function explainLostWrites(
  * Finds a tuple whose bolt crashed between two writes, and skipped the replay because the first write marked it as
  * seen.
  */
-export function findInterruptedWrites(reference: RunSummary, run: RunSummary, view: ComparedView): Evidence | null {
+export function findInterruptedWrites(
+  reference: RunSummary,
+  run: RunSummary,
+  view: ComparedView,
+): FaultEvidence | null {
   // Skip bolts with in-memory totals: after a crash they write less, even if they handle every replay.
   if (listFieldViews(reference, view.component).length > 0) return null;
   const own = listExecutions(run, view);
@@ -141,7 +145,7 @@ export function findLostTotals(
   run: RunSummary,
   second: RunSummary,
   view: View,
-): Evidence | null {
+): FaultEvidence | null {
   const { component } = view;
   const hasDied = run.get(component).died.size > 0;
   if (!hasDied || !isWindowed(run.nodes, component) || listExecutions(reference, view).length === 0) return null;

@@ -1,6 +1,6 @@
 /** The third stage of a check: targeted faults, followed by random faults or by every possible single fault. */
 import { findMissingAcks, findUntracked } from "../analysis/ack-causes.ts";
-import type { Baseline, Diagnosis, Evidence } from "../analysis/diagnosis.ts";
+import type { Baseline, Diagnosis, FaultEvidence } from "../analysis/diagnosis.ts";
 import { areEqual } from "../analysis/entries.ts";
 import { judgeFaultRun, toThirdScenario } from "../analysis/fault-judge.ts";
 import { blameIgnoredReplay, findMissingAnchor } from "../analysis/loss-causes.ts";
@@ -198,7 +198,7 @@ class FaultStage {
   }
 
   /** Tries the same fault with other tuples, until one matters to the result. */
-  async #followUp({ faults: [fault], seed }: Scenario, suspicion: Evidence): Promise<void> {
+  async #followUp({ faults: [fault], seed }: Scenario, suspicion: FaultEvidence): Promise<void> {
     const { findings, engine, options } = this.#session;
     const key = JSON.stringify([fault?.kind, fault?.component, suspicion.cause, suspicion.component]);
     if (fault === undefined || this.#followed.has(key) || (options.exhaustive === true && options.seed === undefined))

@@ -87,7 +87,7 @@ class Client {
   }
 }
 
-interface Verdict {
+interface RunOutcome {
   readonly wrong: string[];
   readonly logs: readonly string[];
 }
@@ -96,7 +96,7 @@ async function runSeed(
   seed: number,
   hosts: readonly string[],
   fault: (fixture: NimbusFixture, random: SeededRandom) => Promise<void>,
-): Promise<Verdict> {
+): Promise<RunOutcome> {
   const random = new SeededRandom(seed);
   const fixture = new NimbusFixture(seed, { zooKeepers: hosts.length > 1 ? 3 : 1 });
   await fixture.zk.waitUntilHealthy();
@@ -174,7 +174,7 @@ async function waitForConvergence(
   }
 }
 
-function check(verdict: Verdict, seed: number): void {
+function check(verdict: RunOutcome, seed: number): void {
   assert.deepEqual(verdict.wrong, [], `seed ${seed}\n${verdict.logs.slice(-40).join("\n")}`);
 }
 

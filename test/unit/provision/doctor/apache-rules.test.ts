@@ -5,13 +5,15 @@
 
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import { type Cause, decideVerdict } from "../../../../provision/doctor/apache/cause.ts";
+import { type Cause, decideStartOutcome } from "../../../../provision/doctor/apache/cause.ts";
 import { hasStormKeys, judgeStormYaml } from "../../../../provision/doctor/apache/storm-yaml.ts";
 import { judgeZooCfg } from "../../../../provision/doctor/apache/zoo-cfg.ts";
 import { suggestKey } from "../../../../src/storm/conf/index.ts";
 
 function summarize(causes: readonly Cause[]): string {
-  return [decideVerdict(causes), ...causes.map(({ id, line }) => (line === null ? id : `${id}@${line}`))].join(" ");
+  return [decideStartOutcome(causes), ...causes.map(({ id, line }) => (line === null ? id : `${id}@${line}`))].join(
+    " ",
+  );
 }
 
 const alone = "dataDir=data\nclientPort=2181\n";

@@ -97,7 +97,7 @@ describe("a slot", () => {
       { desired: wc, alive: true, isStale: true },
       "KILL_AND_RELAUNCH, terminate",
     ],
-    ["cleans up a worker that died while it started", starting, { desired: wc }, "EMPTY, bury"],
+    ["cleans up a worker that died while it started", starting, { desired: wc }, "EMPTY, cleanUp"],
     [
       "stays RUNNING while the heartbeat is within its timeout",
       running,
@@ -122,7 +122,7 @@ describe("a slot", () => {
       { desired: wc, alive: true, heartbeatAgeMs: 0, isStale: true },
       "KILL_AND_RELAUNCH, terminate",
     ],
-    ["cleans up a running worker that died", running, { desired: wc }, "EMPTY, bury"],
+    ["cleans up a running worker that died", running, { desired: wc }, "EMPTY, cleanUp"],
     [
       "terminates a worker whose assignment was removed",
       running,
@@ -138,7 +138,7 @@ describe("a slot", () => {
     ["does not force-kill a worker during the grace period", killing, { alive: true, nowMs: 3999 }, "KILL"],
     ["force-kills a worker after the grace period", killing, { alive: true, nowMs: 4000 }, "KILL, kill"],
     ["force-kills a worker only once", { ...killing, forced: true }, { alive: true, nowMs: 9000 }, "KILL"],
-    ["becomes empty when the terminated worker has exited", killing, {}, "EMPTY, bury"],
+    ["becomes empty when the terminated worker has exited", killing, {}, "EMPTY, cleanUp"],
     [
       "force-kills a worker after the grace period before a relaunch, too",
       relaunching,
@@ -183,7 +183,7 @@ describe("for any sequence of events, a slot", () => {
           const next = nextStep(state, { ...facts, nowMs, alive: isAlive }, times);
           state = next.state;
           for (const action of next.actions) {
-            if (action.operation === "bury") assert.ok(!living.has(action.worker.workerId), "buried alive");
+            if (action.operation === "cleanUp") assert.ok(!living.has(action.worker.workerId), "buried alive");
             if (action.operation !== "launch") continue;
             assert.equal(living.size, 0, "a second worker beside the first");
             const workerId = `w${++launched}`;

@@ -210,9 +210,9 @@ async function runToItsEnd(context: CommandContext, runContext: LocalRunContext)
   }
 }
 
-function announceWaiting({ stays, kafkaSources = [] }: LocalRun, screen: Screen): void {
+function announceWaiting({ isUnbounded, kafkaSources = [] }: LocalRun, screen: Screen): void {
   const topics = [...new Set(kafkaSources.flatMap((source) => source.topics))];
-  if (stays !== true || topics.length === 0) return;
+  if (isUnbounded !== true || topics.length === 0) return;
   printStayEvent(screen, { type: "waiting", topics, startingTasks: 0 }, listOwnTopics(kafkaSources).length > 0);
 }
 
