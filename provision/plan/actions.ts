@@ -30,7 +30,8 @@ export type Action =
   | {
       readonly kind: "stop";
       readonly process: ManagedProcess;
-      readonly why: Text;
+      /** Omitted when the whole cluster stops, which the plan's summary already says. */
+      readonly why?: Text | undefined;
       readonly isPermanent?: boolean;
       /** True if no pid file leads to the process. */
       readonly isOrphan?: boolean;
@@ -160,8 +161,8 @@ export function describeAction(action: Action): Text {
     case "stop": {
       const { process: one, why } = action;
       return {
-        en: `stop ${one.id} (process ${one.pid}): ${why.en}`,
-        zh: `停止 ${one.id}（进程 ${one.pid}）：${why.zh}`,
+        en: `stop ${one.id} (process ${one.pid})${why === undefined ? "" : `: ${why.en}`}`,
+        zh: `停止 ${one.id}（进程 ${one.pid}）${why === undefined ? "" : `：${why.zh}`}`,
       };
     }
     case "start": {

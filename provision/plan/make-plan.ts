@@ -253,7 +253,7 @@ export function planDown(
 ): Plan {
   const stops = [...observed.running.values()]
     .sort((a, b) => getStopRank(a.id) - getStopRank(b.id))
-    .flatMap((process) => stopWithWorkers(observed, process, keepData ? reasons.kept : reasons.removed));
+    .flatMap((process) => stopWithWorkers(observed, process));
   const unsupervised = [...observed.workers].flatMap(([id, workers]) =>
     observed.running.has(id) ? [] : workers.map((worker) => stop(worker, reasons.orphan)),
   );
@@ -278,8 +278,6 @@ const reasons = {
   program: { en: "replaced by this version of storm-lab", zh: "由当前版本的 storm-lab 接替" },
   changed: { en: "its configuration has changed", zh: "配置已变更" },
   address: { en: "its host has a new address", zh: "主机地址已变更" },
-  kept: { en: "its data is kept", zh: "数据会保留" },
-  removed: { en: "the cluster is being removed", zh: "集群将被删除" },
   orphan: { en: "its supervisor is not running", zh: "所属的 supervisor 未在运行" },
   deleted: { en: "its files were deleted", zh: "相关文件已被删除" },
 } as const satisfies Catalogue;
@@ -296,12 +294,12 @@ function stopOrphans(orphans: readonly Orphan[] = []): Action[] {
   }));
 }
 
-function stopWithWorkers(observed: ObservedProcesses, process: ManagedProcess, why: Text): Action[] {
+function stopWithWorkers(observed: ObservedProcesses, process: ManagedProcess, why?: Text): Action[] {
   const workers = observed.workers.get(process.id) ?? [];
   return [stop(process, why), ...workers.map((worker) => stop(worker, why))];
 }
 
-function stop(process: ManagedProcess, why: Text): Action {
+function stop(process: ManagedProcess, why?: Text): Action {
   return { kind: "stop", process, why };
 }
 
