@@ -2,6 +2,7 @@
 import { fillStoredText } from "../../src/platform/i18n/index.ts";
 import { getIdentityFilePath, getOomCountFilePath } from "../machine/managed-process.ts";
 import { pidFileFunctions } from "../machine/pid-file-script.ts";
+import { formatSay } from "../machine/script-messages.ts";
 import type { HostProblem } from "./problem.ts";
 import { hostProblemTexts } from "./texts.ts";
 
@@ -58,19 +59,20 @@ export function parseResourceProblems(output: string, on: string | null, path: s
 export const reportFunctions = `${resourceFunctions}
 report_full_disk() {
   is_disk_full . || return 0
-  ${formatEcho("SL-DOCTOR-HOST-FULL", { path: "$PWD" })}
+  ${formatReport("SL-DOCTOR-HOST-FULL", { path: "$PWD" })}
   failed=1
 }
 
 report_oom_kill() {
   case $(find_oom_kill "$2") in
-    certain) ${formatEcho(oomCodes.certain, { process: "$1" })} ;;
-    likely) ${formatEcho(oomCodes.likely, { process: "$1" })} ;;
+    certain) ${formatReport(oomCodes.certain, { process: "$1" })} ;;
+    likely) ${formatReport(oomCodes.likely, { process: "$1" })} ;;
   esac
 }
 `;
 
-function formatEcho(code: HostProblem["code"], values: HostProblem["values"]): string {
+function formatReport(code: HostProblem["code"], values: HostProblem["values"]): string {
   const { what, hint } = hostProblemTexts[code];
-  return `echo "${fillStoredText(what, values).en}: ${hint.en}" >&2`;
+  const { en, zh } = fillStoredText(what, values);
+  return `${formatSay({ en: `${en}: ${hint.en}`, zh: `${zh}：${hint.zh}` })} >&2`;
 }

@@ -17,15 +17,15 @@ fi`;
 export const initScript = `${removeForeignNames}
 end_all() {
   trap '' TERM INT
-  echo "$2 stops all its processes"
+  echo "$2 is stopping all its processes"
   kill $! 2>/dev/null && wait $!
   kill -TERM -1 2>/dev/null
   while kill -0 -1 2>/dev/null; do sleep 0.05; done
-  echo "$2 has stopped"
+  echo "$2 stopped"
   exit 0
 }
 trap 'end_all "$@"' TERM INT
-echo "$2 is up; its logs: storm-lab logs $2"
+echo "$2 is up; to view its logs, run: storm-lab logs $2"
 while :; do
   if [ -x "$1" ]; then "$1" & wait $!; fi
   sleep 1 &
