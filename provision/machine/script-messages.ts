@@ -2,7 +2,10 @@
 import type { Text } from "../../src/platform/i18n/index.ts";
 
 /** Sets `$lang` by the rule of `detectLanguage`, and defines the shell function `say`. */
-export const sayFunction = `case \${STORM_LAB_LANG:-\${LC_ALL:-\${LC_MESSAGES:-$LANG}}} in [Zz][Hh] | [Zz][Hh][!A-Za-z]*) lang=zh ;; *) lang=en ;; esac
+export const sayFunction = `case \${STORM_LAB_LANG:-\${LC_ALL:-\${LC_MESSAGES:-$LANG}}} in
+  [Zz][Hh] | [Zz][Hh][!A-Za-z]*) lang=zh ;;
+  *) lang=en ;;
+esac
 # say ENGLISH CHINESE: prints a message in the user's language.
 say() { if [ $lang = zh ]; then echo "$2"; else echo "$1"; fi; }`;
 

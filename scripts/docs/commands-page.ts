@@ -21,6 +21,8 @@ help for one command, and
   everyCommand: { en: "Every command accepts these options:", zh: "所有命令都支持以下选项：" },
   argument: { en: "argument", zh: "参数" },
   option: { en: "option", zh: "选项" },
+  javaOnly: { en: " (Java only)", zh: "（仅适用于 Java）" },
+  notForJava: { en: " (not for Java)", zh: "（不适用于 Java）" },
   choices: { en: " ({choices})", zh: "（{choices}）" },
   preset: { en: "; default: {preset}", zh: "；默认 {preset}" },
 } as const satisfies Catalogue;
@@ -91,9 +93,11 @@ function renderOptionTable(options: readonly OptionSpec[], page: Page): string {
   );
 }
 
-function formatSummary({ summary, choices, default: preset }: OptionSpec, { language, t }: Page): string {
+function formatSummary(option: OptionSpec, { language, t }: Page): string {
+  const { summary, choices, default: preset, javaOnly, notForJava } = option;
+  const java = `${javaOnly === true ? t("javaOnly") : ""}${notForJava === undefined ? "" : t("notForJava")}`;
   const oneOf = choices === undefined ? "" : t("choices", { choices: choices.join(", ") });
-  return `${summary[language]}${oneOf}${preset === undefined ? "" : t("preset", { preset: String(preset) })}`;
+  return `${summary[language]}${java}${oneOf}${preset === undefined ? "" : t("preset", { preset: String(preset) })}`;
 }
 
 function renderTable(head: string, rows: readonly (readonly [string, string])[]): string {

@@ -80,6 +80,10 @@ export interface OptionSpec {
   readonly repeatable?: boolean;
   /** Leaves the option in `rest`, for the consumer of `rest` to parse. Help and completion still show it. */
   readonly passedOn?: boolean;
+  /** True if only a Java program can use the option. The help says so, and other programs get an error. */
+  readonly javaOnly?: boolean;
+  /** Why a Java program cannot use the option. The help marks it, and a Java program gets an error with this reason. */
+  readonly notForJava?: Text;
 }
 
 /** Why an option cannot be used. */

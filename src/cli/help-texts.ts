@@ -15,6 +15,8 @@ export const helpTexts = {
   examples: { en: "Examples:", zh: "示例：" },
   choices: { en: "one of {choices}", zh: "可选 {choices}" },
   preset: { en: "default: {preset}", zh: "默认 {preset}" },
+  javaOnly: { en: "Java only", zh: "仅适用于 Java" },
+  notForJava: { en: "not for Java", zh: "不适用于 Java" },
   variable: { en: "env: {variable}", zh: "环境变量 {variable}" },
 } as const satisfies Catalogue;
 

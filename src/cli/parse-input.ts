@@ -29,7 +29,7 @@ export function parseOptions(
 ): ParsedInput["options"] {
   const parsed: Record<string, unknown> = {};
   for (const spec of options) {
-    const [flag = ""] = /--[\w-]+/.exec(spec.flags) ?? [];
+    const flag = findLongFlag(spec.flags);
     // A negated flag such as `--no-faults` is just another value of `--faults <kinds>`.
     const isSecondForm = options.some(
       ({ flags }) => flags.includes(`${flag.replace("--no-", "--")} <`) && flags !== spec.flags,
@@ -50,6 +50,11 @@ function getOmittedValue({ flags, repeatable = false }: OptionSpec): RawValue {
 function parseValue({ type }: ArgumentSpec | OptionSpec, name: string, value: RawValue): unknown {
   if (type === undefined || value === undefined || typeof value === "boolean") return value;
   return typeof value === "object" ? value.map((text) => type.parse(text, name)) : type.parse(String(value), name);
+}
+
+/** Returns the long form in an option's syntax, such as `--workers` for `-w, --workers <count>`. */
+export function findLongFlag(flags: string): string {
+  return /--[\w-]+/.exec(flags)?.[0] ?? "";
 }
 
 /** Returns the key of an option's value, such as `dryRun` for `--dry-run`, and `wait` for `--no-wait`. */

@@ -228,6 +228,8 @@ function formatExamples(examples: readonly ExampleSpec[], { language, t }: HelpC
 function buildOption(spec: OptionSpec | GlobalOptionSpec, { language, t }: HelpContext): Option {
   const variable = "env" in spec ? spec.env : undefined;
   const notes = [
+    ...(spec.javaOnly === true ? [t("javaOnly")] : []),
+    ...(spec.notForJava === undefined ? [] : [t("notForJava")]),
     ...(spec.choices === undefined ? [] : [t("choices", { choices: spec.choices.join(", ") })]),
     ...(spec.default === undefined ? [] : [t("preset", { preset: String(spec.default) })]),
     ...(variable === undefined ? [] : [t("variable", { variable })]),

@@ -79,7 +79,7 @@ function explainRefusal(_request: Buffer, refusal: Refusal): Buffer {
   });
 }
 
-export class Server implements HttpServer {
+class Server implements HttpServer {
   readonly bodyBytesMax: number;
   readonly handler: HttpHandler;
   /** Headers added to every response. */

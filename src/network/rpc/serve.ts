@@ -69,7 +69,7 @@ export async function serveThrift<const M extends Methods>(options: ServeOptions
   return server;
 }
 
-export class Server implements ThriftServer {
+class Server implements ThriftServer {
   readonly limits: ServerLimits;
   /** All connections share the reader and the writer, so each use must finish before the next begins. */
   readonly reader = new ThriftReader();

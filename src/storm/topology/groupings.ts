@@ -1,3 +1,5 @@
+/** The groupings: how a stream is divided among a bolt's tasks. Source: Storm, Concepts, "Stream groupings". */
+
 export type GroupingSpec =
   | { readonly type: "shuffle" }
   | { readonly type: "fields"; readonly fields: readonly string[] }

@@ -1,3 +1,7 @@
+/**
+ * Task hooks, through which a user sees what a task does (Storm, Hooks).
+ * Times are in milliseconds, and undefined if the tuple was not sampled.
+ */
 import type { Tuple } from "./tuple.ts";
 
 /** A tuple that a task has emitted, and the tasks that get it. */

@@ -1,3 +1,4 @@
+/** Runs the stages of a check on any runner: reference, control, parallel and fault runs. See docs/check.md. */
 import type { Baseline } from "./analysis/diagnosis.ts";
 import { findStateView } from "./analysis/named-state.ts";
 import { listCompared } from "./analysis/view.ts";

@@ -1,3 +1,4 @@
+/** Builds the dashboard's views of a class: the board, and each student's steps. This code is pure. */
 import type { ClassViews } from "../dashboard/view.ts";
 import { buildBoardView, buildStudentView } from "./board-view.ts";
 import type { BoardTranslator } from "./messages.ts";

@@ -26,6 +26,7 @@ export const sqlOption = {
 
 export const allowHostOption = {
   flags: "--allow-host <host>",
+  javaOnly: true,
   type: {
     parse: (text: string, name: string) => {
       if (/^([\w.-]+|[\da-f]*:[\da-f]*:[\da-f:.]*)$/i.test(text)) return text;

@@ -16,6 +16,7 @@ export interface ArtifactsOptions {
 export const jarOptions = [
   {
     flags: "--storm-home <folder>",
+    javaOnly: true,
     summary: {
       en: "for Java: Apache Storm folder, archive or version (default: the cluster's version, from Maven Central; env: STORM_HOME)",
       zh: "用于 Java：本机 Apache Storm 的文件夹、压缩包或版本号（环境变量 STORM_HOME）；默认从 Maven Central 获取与集群相同的版本",
@@ -23,6 +24,7 @@ export const jarOptions = [
   },
   {
     flags: "--jars <files>",
+    javaOnly: true,
     type: commaList,
     summary: {
       en: "for Java: comma-separated list of other jars that the program needs",
@@ -31,6 +33,7 @@ export const jarOptions = [
   },
   {
     flags: "--artifacts <names>",
+    javaOnly: true,
     summary: {
       en: "for Java: Maven artifacts that the program needs, with their dependencies. Exclude one with ^: a.b:c:1.0^g.h:i",
       zh: "用于 Java：程序依赖的 Maven artifact（含传递依赖）。用 ^ 排除某一个：a.b:c:1.0^g.h:i",
@@ -38,6 +41,7 @@ export const jarOptions = [
   },
   {
     flags: "--artifactRepositories <places>",
+    javaOnly: true,
     summary: {
       en: "additional Maven repositories for --artifacts, each as NAME^URL",
       zh: "--artifacts 使用的其他 Maven 仓库，每个写成 名称^URL",

@@ -72,10 +72,10 @@ export const localCommand = defineCommand({
     },
   },
   takesRest: true,
-  run: async (context, input) => {
+  run: async (context, input): Promise<number | undefined> => {
     const file = await resolveProgramPath(input.args.file);
     const isJava = await isJavaProgram(file);
-    const settings = readProgramSettings(input, file, isJava);
+    const settings = readProgramSettings(localCommand, input, file, isJava);
     const { request } = settings;
     const { until, debugger: opensDebugger } = input.options;
     const { withLabRecord } = await import("./local/lab-record.ts");

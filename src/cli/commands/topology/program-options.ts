@@ -2,11 +2,9 @@
  * The options that `local`, `dev`, `submit` and `check` share. Each command supports or explicitly rejects every option
  * (docs/design/java.md).
  */
-import type { StormLabError } from "../../../platform/base/index.ts";
-import { basename, resolve } from "../../../platform/base/paths.ts";
-import type { OptionSpec } from "../../command.ts";
+import { resolve } from "../../../platform/base/paths.ts";
+import type { CommandSpec, OptionSpec } from "../../command.ts";
 import type { OptionValues } from "../../define-command.ts";
-import { refusedOptionError } from "../../refused-options.ts";
 import { fetchJdkOption } from "../shared/fetch-jdk-option.ts";
 import { integer } from "../shared/option-values.ts";
 import {
@@ -17,6 +15,7 @@ import {
 } from "../shared/service-options.ts";
 import { fluxOptions } from "./flux-options.ts";
 import { type ArtifactsOptions, jarOptions, parseArtifactsOptions } from "./jar-options.ts";
+import { rejectUnsupportedOptions } from "./language-options.ts";
 
 /** The maximum worker count. It is limited because a local TypeScript run starts a process for each worker. */
 export const workersMax = 64;
@@ -32,6 +31,7 @@ export const workersOption = {
 
 export const mainInWorkerOption = {
   flags: "--main-in-worker",
+  javaOnly: true,
   summary: {
     en: "rerun a Java program's main in each worker at startup, to set up its Spring context and static fields; any writes are repeated",
     zh: "每次 worker 启动时都再运行一次 Java 程序的 main，以得到它的 Spring 容器和静态字段；main 里的写入也会重做",
@@ -77,15 +77,17 @@ export interface ProgramSettings {
 }
 
 /**
- * Parses the shared options. Throws SL-COMMAND-VALUE for an invalid value, or for an option that does not apply to
- * `file`.
+ * Parses the shared options. Throws SL-COMMAND-VALUE for an invalid value, or for any option of `command` that does not
+ * apply to `file`.
  */
 export function readProgramSettings(
+  command: CommandSpec,
   input: { readonly options: ProgramValues },
   file: string,
   isJava: boolean,
 ): ProgramSettings {
   const { options } = input;
+  rejectUnsupportedOptions(command, options, file, isJava);
   const { conf, workers, jars = [], mainInWorker = false } = options;
   const libraryWords = listWords({
     "--jars": options.jars?.join(","),
@@ -93,12 +95,6 @@ export function readProgramSettings(
     "--artifactRepositories": options.artifactRepositories,
     "--storm-home": options.stormHome,
   });
-  const [onlyForJava] = [
-    ...libraryWords,
-    ...listWords({ "--allow-host": options.allowHost[0] }),
-    ...(mainInWorker ? [mainInWorkerOption.flags] : []),
-  ];
-  if (!isJava && onlyForJava !== undefined) throw onlyForJavaError(onlyForJava, file);
   return {
     overrides: [...conf, ...(workers === undefined ? [] : [`topology.workers=${workers}`])],
     request: parseServiceRequest(input),
@@ -115,16 +111,6 @@ export function readProgramSettings(
 /** Returns the arguments that reproduce these settings, for a command in a hint. */
 export function listSettingWords({ request, words }: Pick<ProgramSettings, "request" | "words">): string[] {
   return [...listRequestWords(request), ...words];
-}
-
-export function onlyForJavaError(flag: string, file: string): StormLabError {
-  const name = basename(file);
-  return refusedOptionError(name, flag, {
-    why: {
-      en: `this option only applies to Java, and ${name} is not a Java topology`,
-      zh: `此选项仅适用于 Java，而 ${name} 不是 Java topology`,
-    },
-  });
 }
 
 function listWords(values: Readonly<Record<string, string | number | undefined>>): string[] {

@@ -4,11 +4,16 @@
 
 import { suggest } from "../../../platform/base/index.ts";
 import { defineCommand } from "../../define-command.ts";
+import { acceptStateLossOption } from "../cluster/provision-context.ts";
 import { clusterHasServices, runsUntilKilled, sqlOption } from "../shared/service-options.ts";
 import { clusterSelectionOptions } from "../shared/storm-conf.ts";
 import { debuggerOption } from "./debugger-option.ts";
 import { mainInWorkerOption, programOptions, workersOption } from "./program-options.ts";
-import { optionsNotForJava } from "./submit/not-for-java.ts";
+
+const submitsItself = {
+  en: "a Java program names and submits its own topology",
+  zh: "Java 程序会自行命名并提交 topology",
+};
 
 export const submitCommand = defineCommand({
   name: "submit",
@@ -78,7 +83,44 @@ sources, or a folder`,
         zh: "终止正在运行的同名 topology，并沿用其状态",
       },
     },
-    ...optionsNotForJava,
+    {
+      flags: "--name <name>",
+      summary: { en: "submit the topology under a different name", zh: "以其他名称提交 topology" },
+      notForJava: submitsItself,
+    },
+    {
+      flags: "--inactive",
+      summary: {
+        en: "keep the spouts paused until you run `storm-lab activate`",
+        zh: "提交后暂不启动 spout，直到运行 `storm-lab activate`",
+      },
+      notForJava: submitsItself,
+    },
+    {
+      flags: "--fresh",
+      summary: {
+        en: "start over, discarding the spout positions and bolt state stored under this name",
+        zh: "从头开始，清除该名称下保存的 spout 读取进度和 bolt 状态",
+      },
+      notForJava: submitsItself,
+    },
+    {
+      flags: "--from <file>",
+      summary: {
+        en: "replace the current state and positions with those in a savepoint",
+        zh: "用 savepoint 中的状态和读取进度替换现有内容",
+      },
+      notForJava: submitsItself,
+    },
+    {
+      flags: "--dry-run",
+      summary: {
+        en: "build, validate and show the topology without submitting it",
+        zh: "仅构建、校验并显示 topology，不提交",
+      },
+      notForJava: submitsItself,
+    },
+    { ...acceptStateLossOption, notForJava: submitsItself },
     debuggerOption,
     {
       flags: "--no-wait",

@@ -19,9 +19,10 @@ import type { CommandInput } from "../../../define-command.ts";
 import { getShellCommand } from "../../../shell.ts";
 import { canPrompt, confirm } from "../../cluster/confirm.ts";
 import { badOptionError } from "../../shared/option-values.ts";
-import type { checkCommand } from "../check.ts";
+import { checkCommand } from "../check.ts";
 import { isJavaProgram } from "../java-program.ts";
-import { listSettingWords, onlyForJavaError, type ProgramSettings, readProgramSettings } from "../program-options.ts";
+import { onlyForJavaError } from "../language-options.ts";
+import { listSettingWords, type ProgramSettings, readProgramSettings } from "../program-options.ts";
 import { resolveProgramPath } from "../program-path.ts";
 import { renderReport } from "./report-text.ts";
 import { type CheckTranslator, checkMessages } from "./texts.ts";
@@ -39,7 +40,7 @@ export async function runCheckCommand(context: CommandContext, input: Input): Pr
   const startedMs = runtime.clock.monotonicMs();
   const file = await resolveProgramPath(input.args.file);
   const isJava = await isJavaProgram(file);
-  const settings = readProgramSettings(input, file, isJava);
+  const settings = readProgramSettings(checkCommand, input, file, isJava);
   const sqlService = settings.request.services.find(canLoadSql);
   if (!isJava && sqlService !== undefined)
     throw onlyForJavaError(input.options.sql.length > 0 ? "--sql" : `--with ${sqlService}`, file);

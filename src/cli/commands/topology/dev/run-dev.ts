@@ -12,6 +12,7 @@ import { createRetryReporter } from "../../shared/nimbus-call.ts";
 import type { NodeJdkOffer } from "../../shared/node-jdk-offer.ts";
 import { type ClientContext, findClusterByFile, openClientFrom } from "../../shared/storm-conf.ts";
 import { warn } from "../../shared/texts.ts";
+import { devCommand } from "../dev.ts";
 import { isJavaProgram } from "../java-program.ts";
 import { readProgramSettings } from "../program-options.ts";
 import { resolveProgramPath } from "../program-path.ts";
@@ -30,7 +31,7 @@ export async function runDev(context: CommandContext, input: DevInput): Promise<
   const runtime = opened?.runtime ?? context.openRuntime({ name: "dev", level: "error" });
   const file = await resolveProgramPath(input.args.file);
   const isJava = await isJavaProgram(file);
-  const settings = readProgramSettings(input, file, isJava);
+  const settings = readProgramSettings(devCommand, input, file, isJava);
   if (!isJava) await checkModuleFile(runtime, resolve(file));
   if (isJava && !file.endsWith(".jar")) await requireJdk(runtime);
   if (opened !== null) await prepareCluster(context, opened, isJava ? { isAgreed: input.options.fetchJdk } : null);

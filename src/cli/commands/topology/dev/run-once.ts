@@ -8,6 +8,7 @@ import type { MainStandby } from "../../../../storm/java/index.ts";
 import type { LocalStandby } from "../../../../storm/java/local/index.ts";
 import { observeSources, preloadTools } from "../../../../storm/user-code/index.ts";
 import type { CommandContext } from "../../../command.ts";
+import { devRunCommand } from "../dev.ts";
 import { isJavaProgram } from "../java-program.ts";
 import type { LocalArgs } from "../local/run-local.ts";
 import { readProgramSettings } from "../program-options.ts";
@@ -75,7 +76,7 @@ async function loadRun(input: DevInput, file: string, isJava: boolean, sessionId
       file,
       args: rest,
       replacesAny: options.replace,
-      settings: readProgramSettings(input, file, isJava),
+      settings: readProgramSettings(devRunCommand, input, file, isJava),
     };
     return (context: CommandContext, { main }: Standbys) => runOnCluster(context, { ...run, standby: main });
   }
@@ -91,7 +92,7 @@ async function loadRun(input: DevInput, file: string, isJava: boolean, sessionId
 function describeRun(input: DevInput, file: string, isJava: boolean): LocalArgs {
   const { options, rest } = input;
   return {
-    ...readProgramSettings(input, file, isJava),
+    ...readProgramSettings(devRunCommand, input, file, isJava),
     file,
     args: rest,
     until: options.until,

@@ -16,8 +16,6 @@ import { type SubmitJarOptions, submitJar, submitToStorm1 } from "../../../../st
 import type { SubmittedTopology } from "../../../../storm/submit/index.ts";
 import type { CommandContext } from "../../../command.ts";
 import type { CommandInput } from "../../../define-command.ts";
-import { toOptionName } from "../../../parse-input.ts";
-import { refusedOptionError } from "../../../refused-options.ts";
 import { createProvisionContext } from "../../cluster/provision-context.ts";
 import { createRetryReporter } from "../../shared/nimbus-call.ts";
 import { offerJdkIfMissing } from "../../shared/node-jdk-offer.ts";
@@ -26,8 +24,7 @@ import { getCommandTranslator, warn } from "../../shared/texts.ts";
 import { askForProgram, prepareJavaProgram } from "../java-build.ts";
 import { withJavaOutput } from "../java-traces.ts";
 import { readProgramSettings } from "../program-options.ts";
-import type { submitCommand } from "../submit.ts";
-import { optionsNotForJava } from "./not-for-java.ts";
+import { submitCommand } from "../submit.ts";
 import { prepareDebugger } from "./submit-debugger.ts";
 import { printNextCommands } from "./submit-output.ts";
 import { provideForJava, requireMysql } from "./submit-services.ts";
@@ -35,11 +32,6 @@ import { waitAsStandby } from "./submit-standby.ts";
 
 /** The Maven options of Storm's own `storm jar` command. */
 const mavensOptions = ["--mavenLocalRepositoryDirectory", "--proxyUrl", "--proxyUsername", "--proxyPassword"];
-
-const submitsItself = {
-  en: "a Java program names and submits its own topology",
-  zh: "Java 程序会自行命名并提交 topology",
-};
 
 const compilingSources = {
   feature: "javaTools",
@@ -63,15 +55,10 @@ export async function runSubmitJar(
   const { context, jvm } = await waitAsStandby(given, path, rest);
   await using standby = jvm;
   if (context.interrupted.aborted) return exitCodes.interrupted;
-  for (const { flags } of optionsNotForJava) {
-    const [flag = ""] = flags.split(" ");
-    const value = (options as Readonly<Record<string, unknown>>)[toOptionName(flag)];
-    if (value !== undefined && value !== false) throw refusedOptionError("Java", flag, { why: submitsItself });
-  }
+  const { overrides, libraries, runsMainInWorker } = readProgramSettings(submitCommand, input, path, true);
   for (const option of mavensOptions) {
     if (rest.includes(option)) warn(context, getCommandTranslator(context)("mavensOption", { option }));
   }
-  const { overrides, libraries, runsMainInWorker } = readProgramSettings(input, path, true);
   const program = await askForProgram(context, { command: "submit", path, argv: rest });
   const opened = await openClient(context, input, "submit");
   const { runtime, conf } = opened;

@@ -27,7 +27,7 @@ import { createProvider } from "../kafka-sources.ts";
 import { readProgramSettings } from "../program-options.ts";
 import { resolveProgramPath } from "../program-path.ts";
 import { SavepointProgressLine } from "../savepoint-output.ts";
-import type { submitCommand } from "../submit.ts";
+import { submitCommand } from "../submit.ts";
 import { printNextCommands, printSubmitEvent } from "./submit-output.ts";
 
 export async function runSubmit(context: CommandContext, input: CommandInput<typeof submitCommand>): Promise<number> {
@@ -35,7 +35,7 @@ export async function runSubmit(context: CommandContext, input: CommandInput<typ
   const file = await resolveProgramPath(input.args.file);
   const path = resolve(file);
   if (await isJavaProgram(path)) return (await import("./submit-jar.ts")).runSubmitJar(context, input, file);
-  const { overrides } = readProgramSettings(input, file, false);
+  const { overrides } = readProgramSettings(submitCommand, input, file, false);
   if (options.from !== undefined && options.inactive) throw inactiveRestoreError();
   exitAtHangup(process);
   const opened = await openClient(context, input, "submit");
