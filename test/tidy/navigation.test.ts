@@ -98,9 +98,18 @@ describe("the README", () => {
       assert.match(lines.slice(0, 20).join("\n"), /^npm start .*\nnpm test /m);
       assert.match(
         read(path),
-        /^storm-lab init .*^storm-lab dashboard .*start-all\.sh.*stop-all\.sh.*DRPC.*screenshots\/dashboard/ms,
+        /screenshots\/dashboard.*^npm start .*^storm-lab init .*^storm-lab dashboard .*tour.*start-all\.sh.*stop-all\.sh.*DRPC/ms,
       );
     });
+
+  it("quotes only the ratios of bench/RESULTS.md", () => {
+    const rows = read("bench/RESULTS.md").split("\n");
+    const ratios = ["word count, 1 worker, acked, 1000/s", "the same jar, 2 workers, acked, 1000/s"].map(
+      (name) => rows.find((row) => row.startsWith(`| ${name} |`))?.match(/([\d.]+) \|$/)?.[1],
+    );
+    assert.deepEqual(read("README.md").match(/[\d.]+(?= times)/g), ratios);
+    assert.deepEqual(read("README.zh.md").match(/[\d.]+(?= 倍)/g), ratios);
+  });
 
   it("states the number of labs", () => {
     const count = course.length;

@@ -12,12 +12,17 @@ interface TerminalOptions {
   readonly program?: readonly string[];
 }
 
-export function openDashboard(
+export function openDashboard(lab: ClusterHome, args: readonly string[] = [], options?: TerminalOptions): TestTerminal {
+  return openTerminal(lab, ["dashboard", ...args], options);
+}
+
+/** Runs any storm-lab command in the same way. */
+export function openTerminal(
   lab: ClusterHome,
-  args: readonly string[] = [],
+  args: readonly string[],
   { size = { columns: 80, rows: 24 }, env = {}, program = getStormLabCommand() }: TerminalOptions = {},
 ): TestTerminal {
-  const commandLine = [...program, "dashboard", ...args];
+  const commandLine = [...program, ...args];
   const own = {
     STORM_LAB_HOME: lab.home,
     HOME: lab.directory.path,

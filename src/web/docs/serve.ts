@@ -47,6 +47,7 @@ const policy =
 const contentTypes = new Map([
   [".css", "text/css;charset=utf-8"],
   [".png", "image/png"],
+  [".gif", "image/gif"],
   [".svg", "image/svg+xml"],
 ]);
 
