@@ -18,8 +18,8 @@ export const jarOptions = [
     flags: "--storm-home <folder>",
     javaOnly: true,
     summary: {
-      en: "for Java: Apache Storm folder, archive or version (default: the cluster's version, from Maven Central; env: STORM_HOME)",
-      zh: "用于 Java：本机 Apache Storm 的文件夹、压缩包或版本号（环境变量 STORM_HOME）；默认从 Maven Central 获取与集群相同的版本",
+      en: "Apache Storm folder, archive or version (default: the cluster's version, from Maven Central; env: STORM_HOME)",
+      zh: "本机 Apache Storm 的文件夹、压缩包或版本号（环境变量 STORM_HOME）；默认从 Maven Central 获取与集群相同的版本",
     },
   },
   {
@@ -27,16 +27,16 @@ export const jarOptions = [
     javaOnly: true,
     type: commaList,
     summary: {
-      en: "for Java: comma-separated list of other jars that the program needs",
-      zh: "用于 Java：程序需要的其他 jar，用逗号分隔",
+      en: "comma-separated list of other jars that the program needs",
+      zh: "程序需要的其他 jar，用逗号分隔",
     },
   },
   {
     flags: "--artifacts <names>",
     javaOnly: true,
     summary: {
-      en: "for Java: Maven artifacts that the program needs, with their dependencies. Exclude one with ^: a.b:c:1.0^g.h:i",
-      zh: "用于 Java：程序依赖的 Maven artifact（含传递依赖）。用 ^ 排除某一个：a.b:c:1.0^g.h:i",
+      en: "Maven artifacts that the program needs, with their dependencies. Exclude one with ^: a.b:c:1.0^g.h:i",
+      zh: "程序依赖的 Maven artifact（含传递依赖）。用 ^ 排除某一个：a.b:c:1.0^g.h:i",
     },
   },
   {
