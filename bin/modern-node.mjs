@@ -44,7 +44,7 @@ export function findInstalledNode(folder) {
 
 /** Formats an error in storm-lab's usual three lines. docs/errors.md explains the codes. */
 export function renderError(code, what, why, hint) {
-  const labels = localize({ en: ["why", "try"], zh: ["原因", "办法"] });
+  const labels = localize({ en: ["why", "fix"], zh: ["原因", "办法"] });
   return `✗ ${code} ${localize(what)}\n  ${labels[0]}  ${localize(why)}\n  ${labels[1]}  ${localize(hint)}\n`;
 }
 

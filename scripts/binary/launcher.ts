@@ -169,7 +169,7 @@ function formatErrors({ processor, files }: ExecutableHeader): string {
 }
 
 function formatError(code: string, what: Text, hint: Text): string {
-  const en = `✗ ${code} ${what.en}\n  why  $problem\n  try  ${hint.en}`;
+  const en = `✗ ${code} ${what.en}\n  why  $problem\n  fix  ${hint.en}`;
   const zh = `✗ ${code} ${what.zh}\n  原因  $problem\n  办法  ${hint.zh}`;
   return `say "${en}" "${zh}"`;
 }

@@ -76,7 +76,7 @@ function readHint(node: ts.Node): Text {
   return suggest({ en: toRunningText(en), zh: toRunningText(zh) }, ...commands.map(quote));
 }
 
-/** Most hints follow the label "try", and have no capital and no full stop. */
+/** Most hints follow the label "fix", and have no capital and no full stop. */
 function toSentence({ en, zh }: Text): Text {
   return {
     en: en.endsWith(".")

@@ -68,7 +68,7 @@ ${jsonExample}`,
   exitCodes: { en: "Exit codes", zh: "退出码" },
   code: { en: "code", zh: "退出码" },
   meaning: { en: "meaning", zh: "含义" },
-  try: { en: "Try:", zh: "办法：" },
+  fix: { en: "Fix:", zh: "办法：" },
 } as const satisfies Catalogue;
 
 export function renderErrorsPage(explanations: readonly Explanation[], language: Language): string {
@@ -91,7 +91,7 @@ ${Object.entries(exitCodes)
 }
 
 function renderSection({ code, meaning, hint }: Explanation, t: Translator<typeof texts>): string {
-  return `### ${code}\n\n${meaning[t.language]}\n\n*${t("try")}* ${hint[t.language]}\n`;
+  return `### ${code}\n\n${meaning[t.language]}\n\n*${t("fix")}* ${hint[t.language]}\n`;
 }
 
 /**

@@ -32,7 +32,7 @@ export function renderError(
   const { code, what, why, hint } = localizeError(error, globals.language, formatCommand);
   const sections = [
     ["why", why],
-    ["try", hint],
+    ["fix", hint],
   ] as const;
   const lines = [
     `${mark} ${terminal.style("bold", escapeControls(code))} ${toSingleLine(what)}`,
@@ -68,7 +68,7 @@ export function getExitCode(error: unknown): number {
 
 const texts = {
   why: { en: "why", zh: "原因" },
-  try: { en: "try", zh: "办法" },
+  fix: { en: "fix", zh: "办法" },
 } as const satisfies Catalogue;
 
 function localizeError(error: unknown, language: Language, formatCommand: FormatCommand) {

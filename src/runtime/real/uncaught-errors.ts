@@ -13,7 +13,7 @@ export function showUncaughtErrors(): void {
     const frames = (error.stack ?? "")
       .split("\n")
       .filter((line) => /^ +at /.test(line) && !/\/dist\/|node:/.test(line));
-    const lines = [`✗ ${error.code} ${error.message}`, `  why  ${error.why}`, `  try  ${error.hint}`, ...frames];
+    const lines = [`✗ ${error.code} ${error.message}`, `  why  ${error.why}`, `  fix  ${error.hint}`, ...frames];
     writeSync(process.stderr.fd, `${lines.join("\n")}\n`);
     process.exit(1);
   });

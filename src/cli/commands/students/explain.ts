@@ -44,7 +44,7 @@ function explainCode(context: CommandContext, entries: Explanations, query: stri
   if (known === undefined) {
     throw explainUnknownError(query);
   }
-  const hintLabel = { en: "try ", zh: "办法" }[context.globals.language];
+  const hintLabel = { en: "fix ", zh: "办法" }[context.globals.language];
   printResult(context, { code, ...known }, `${code}\n\n${known.meaning}\n\n${hintLabel} ${adaptAdvice(known.hint)}\n`);
 }
 
