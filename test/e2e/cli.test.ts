@@ -52,7 +52,7 @@ describe("the command in a shell", () => {
         env: { ...plain, npm_command, PATH: "/usr/bin:/bin" },
       });
       await child.assertExit(2, timeouts.process);
-      assert.match(child.stderr, /try {2}['"]?([A-Z]:)?\/.*\/storm-lab(\.mjs)?['"]? explain /);
+      assert.match(child.stderr, /fix {2}['"]?([A-Z]:)?\/.*\/storm-lab(\.mjs)?['"]? explain /);
     }
   });
 

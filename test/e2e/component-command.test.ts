@@ -146,7 +146,7 @@ describe("storm-lab component", () => {
     );
     assert.match(
       component.stderr,
-      /SL-COMPONENT-UNKNOWN[\s\S]*try {2}storm-lab component ['"]my code\/topology.ts#count['"]/,
+      /SL-COMPONENT-UNKNOWN[\s\S]*fix {2}storm-lab component ['"]my code\/topology.ts#count['"]/,
     );
   });
 

@@ -32,6 +32,6 @@ describe("storm-lab localconfvalue", () => {
     assert.match(broken.stderr, /SL-CONF-FILE .*storm\.yaml:2:1 /);
     await using misspelt = startStormLab(["localconfvalue", "nimbus.thrift.prot"], { cwd: directory.path });
     await misspelt.assertExit(2, timeouts.process);
-    assert.match(misspelt.stderr, /SL-CONF-KEY[\s\S]*try {2}storm-lab localconfvalue nimbus\.thrift\.port/);
+    assert.match(misspelt.stderr, /SL-CONF-KEY[\s\S]*fix {2}storm-lab localconfvalue nimbus\.thrift\.port/);
   });
 });

@@ -90,7 +90,7 @@ export function assertThreeLines(stderr: string, code: string): void {
   const first = lines.findIndex((line) => line.startsWith(`✗ ${code} `));
   assert.ok(first >= 0, `no ${code} in:\n${stderr}`);
   assert.match(lines[first + 1] ?? "", /^ {2}why {2}\S/);
-  assert.match(lines[first + 2] ?? "", /^ {2}try {2}\S/);
+  assert.match(lines[first + 2] ?? "", /^ {2}fix {2}\S/);
   for (const line of lines) {
     const isOurs = line.includes(`${repositoryRoot}/dist/`) || line.includes(`${repositoryRoot}/src/`);
     assert.ok(!isOurs && !line.includes("node:internal"), `a stack of ours: ${line}`);

@@ -75,6 +75,6 @@ describe("the lab of three machines", { skip: hostsSkipped }, () => {
   it("has a classmate's cluster repaired, and leaves nothing", async () => {
     await verification.waitForLine(/^✓ three-hosts exercise solution: /, timeouts.cluster);
     await verification.assertExit(0, timeouts.cluster);
-    assert.match(verification.stdout, /^44 stages came out as intended$/m);
+    assert.match(verification.stdout, /^44 stages produced the expected result$/m);
   });
 });

@@ -69,8 +69,8 @@ describe("`status`, `doctor`, `lab check`, the dashboard and the page", { skip: 
       "submit lab-1-five-minutes/topology.ts --no-wait",
     ])
       await runCommand(views, line);
-    await waitForCheck(/problem +supervisor1 .*\n +try +\S*storm-lab\s+start\s+supervisor1/);
+    await waitForCheck(/problem +supervisor1 .*\n +fix +\S*storm-lab\s+start\s+supervisor1/);
     await runCommand(views, "stop nimbus");
-    await waitForCheck(/could not query the cluster\n +problem +nimbus1 .*\n +try +\S*storm-lab\s+start\s+nimbus1/);
+    await waitForCheck(/could not query the cluster\n +problem +nimbus1 .*\n +fix +\S*storm-lab\s+start\s+nimbus1/);
   });
 });

@@ -148,5 +148,5 @@ describe("a student's Java program", { skip: interopSkipped }, () => {
 });
 
 function findHint(errors: string): string {
-  return /^ {2}try {2}(storm-lab .*)$/m.exec(errors)?.[1] ?? assert.fail(errors);
+  return /^ {2}fix {2}(storm-lab .*)$/m.exec(errors)?.[1] ?? assert.fail(errors);
 }

@@ -29,7 +29,7 @@ describe("a rendered error", () => {
   it("shows what happened, why, and what to try", () => {
     assert.equal(
       renderError(busy, quiet, createRecordedTerminal()),
-      "✗ SL-PORT-BUSY port 6627 is used\n  why  another nimbus runs here\n  try  storm-lab up --port-base 16000\n",
+      "✗ SL-PORT-BUSY port 6627 is used\n  why  another nimbus runs here\n  fix  storm-lab up --port-base 16000\n",
     );
     assert.equal(getExitCode(busy), 5);
   });
@@ -73,7 +73,7 @@ describe("a rendered error", () => {
       why: verbatim("c\nd"),
       hint: verbatim("e"),
     });
-    assert.equal(renderError(wordy, quiet, createRecordedTerminal()), "✗ SL-USAGE a · b\n  why  c · d\n  try  e\n");
+    assert.equal(renderError(wordy, quiet, createRecordedTerminal()), "✗ SL-USAGE a · b\n  why  c · d\n  fix  e\n");
   });
 
   it("shows stacks, causes too, only when verbose", () => {

@@ -176,7 +176,7 @@ describe("the error display", () => {
   });
 
   it("shows a command's error with its reason and its hint for a minute", () => {
-    const output = ["submitting", `✗ ${error}`, "  why  the file is not on node2", "  try  storm-lab logs"];
+    const output = ["submitting", `✗ ${error}`, "  why  the file is not on node2", "  fix  storm-lab logs"];
     const { nowMs } = recordedModel;
     const model = {
       ...recordedModel,

@@ -40,7 +40,7 @@ describe("the error at the end of a daemon's log", () => {
   });
 
   it("is not taken from an earlier run", () => {
-    const earlier = "✗ SL-RPC-LISTEN port 6628 is taken\n  why  …\n  try  …\n";
+    const earlier = "✗ SL-RPC-LISTEN port 6628 is taken\n  why  …\n  fix  …\n";
     assert.equal(findFinalError(`${earlier}2026-12-22 03:31:00.124 service [INFO] Forwarding\n`), null);
   });
 
