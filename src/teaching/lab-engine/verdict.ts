@@ -32,8 +32,8 @@ export function reportBehind(seen: Observation): StepVerdict {
 
 /**
  * Adds the error or warning of the student's run, unless the step is done. A fatal error replaces what the check has
- * seen, because the check would draw wrong conclusions from a run that was cut short. The added reasons are `run-fatal`,
- * `run-exception` or `run-warning`, and the error code if there is one.
+ * seen, because the check would draw wrong conclusions from a run that was cut short. The added reasons are
+ * `run-fatal`, `run-exception` or `run-warning`, and the error code if there is one.
  */
 export function withRunProblem(verdict: StepVerdict, problem: RunProblem | null): StepVerdict {
   const { met, seen } = verdict;

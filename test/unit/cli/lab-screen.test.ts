@@ -19,7 +19,7 @@ const verdicts: Record<string, StepResult> = Object.fromEntries(
   ]),
 );
 
-/** Returns the screen output after each save of the student's code. `invariants` is merged into the step's definition. */
+/** Returns the screen output after each save of the student's code. `invariants` is merged into the step. */
 async function collectScreens(runtime: Runtime, invariants: object, saves: readonly string[]): Promise<string[]> {
   const { fs, timers } = runtime;
   const check = async () => verdicts[(await readTextIfExists(fs, "/lab/code.ts")) ?? "wrong"] as StepResult;

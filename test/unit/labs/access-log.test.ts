@@ -10,7 +10,7 @@ import {
   generateCrashTestLog,
   type Row,
 } from "../../../labs/access-log/checks/trial-log.ts";
-import { describeNoTopology } from "../../../src/storm/java/local/no-tuples.ts";
+import { describeNoTopology } from "../../../src/storm/java/local/index.ts";
 import { createInputRandom } from "../../../src/teaching/lab-engine/index.ts";
 import { assertEvery, repositoryRoot } from "../../kit/index.ts";
 import { assertFailure } from "./assert-failure.ts";

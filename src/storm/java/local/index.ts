@@ -4,5 +4,6 @@ export { planDebugging } from "./debugging.ts";
 export { prepareLocalJar } from "./local-jar.ts";
 export { debugLimit } from "./local-log.ts";
 export type { JavaProgram } from "./local-run.ts";
+export { describeNoTopology } from "./no-tuples.ts";
 export { type LocalStandby, startLocalStandby } from "./standby.ts";
 export type { StayEvent } from "./staying.ts";
