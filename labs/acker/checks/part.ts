@@ -17,7 +17,7 @@ export const part: Part<Scenario, Acker> = {
     losses: { ...world, starter: ["processed", "fail-not-reported", "early-fail-lost"] },
   },
   invariants: {
-    processed: { en: "an acked sentence is fully processed", zh: "ack 就表示处理完了" },
+    processed: { en: "acked means fully processed", zh: "ack 就表示处理完了" },
     answered: { en: "every sentence gets an ack or a fail", zh: "不漏掉任何句子" },
     once: { en: "the right spout gets exactly one correct result", zh: "如实回答一次，给对的 spout" },
     empty: { en: "finished and expired entries leave the ledger", zh: "ledger 不会越来越大" },
