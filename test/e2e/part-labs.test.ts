@@ -36,7 +36,7 @@ describe("a lab in which the student implements a part of Storm", () => {
       await checkWithLines(head, "console.log(message.kind);", "message.no.such;", "}"),
       /printed: init .* Your code threw an exception in acker\.js, line 3: TypeError/,
     );
-    assert.match(await checkWithLines(head, "if (", "}"), /seen acker\.js:3 does not parse/);
+    assert.match(await checkWithLines(head, "if (", "}"), /seen acker\.js:3 has a syntax error/);
     assert.equal(existsSync(`${folder}/failing-run.svg`), false);
     await lab.run(command.split(" "), 2);
     assert.match(
