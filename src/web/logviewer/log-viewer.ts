@@ -49,7 +49,7 @@ export class LogViewer {
     } catch (error) {
       if (error instanceof BadQueryError) return errorResponse(400, error.message, "400 Bad Request");
       if (unreachableNodeError.is(error))
-        return errorResponse(503, `${error.message} (${error.why}). ${error.hint}`, "503 Service Unavailable");
+        return errorResponse(503, `${error.message} (${error.why}); ${error.hint}`, "503 Service Unavailable");
       return errorResponse(500, isStormLabError(error) ? error.message : getErrorMessage(error), "500 Server Error");
     }
   }
