@@ -35,10 +35,7 @@ describe("up without a choice of ports", () => {
     const chosen = await machine.finish(Promise.all(Array.from({ length: 16 }, (_, index) => start(`/home${index}`))));
     assert.equal(new Set(chosen).size, 16);
     assert.ok(chosen.includes("classic"));
-    assert.equal(
-      machine.events.filter((event) => /so this cluster uses ports \d+-\d+ instead$/.test(event)).length,
-      15,
-    );
+    assert.equal(machine.events.filter((event) => /ports \d+-\d+ instead$/.test(event)).length, 15);
     assert.equal(await machine.read(file), text);
   });
 

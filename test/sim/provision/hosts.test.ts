@@ -90,7 +90,7 @@ describe("requests to a host", () => {
 describe("up on hosts", () => {
   it("installs the program and a unit, starts the daemons, counts its steps, and has nothing to do afterwards", async () => {
     const { machine, third, steps, listRoles, runUp } = await setUp();
-    assert.deepEqual([listRoles(), machine.events], [allRoles, ["create the cluster c", "done"]]);
+    assert.deepEqual([listRoles(), machine.events], [allRoles, ['create cluster "c"', "done"]]);
     assert.equal(third.program, "version 1");
     assert.match(third.unit, /ExecStart=\/opt\/lab\/clusters\/c\/keep-running\.sh/);
     const done = steps.filter(({ state }) => state === "done");
@@ -127,10 +127,10 @@ describe("up on hosts", () => {
 
   it("never separates a node from its data", async () => {
     const { machine, listRoles, runUp } = await setUp();
-    await assert.rejects(runUp("h1, h3, h4"), /h3 is node3 of the cluster c, and cannot become node2/);
+    await assert.rejects(runUp("h1, h3, h4"), /h3 is node3 .*"c".* node2/);
     await assert.rejects(runUp("h1, h2, h3", { home: "/opt/other" }), { code: "SL-CLUSTER-MOVED" });
     await runUp("h3, h2, h1");
-    assert.match(machine.events.join("\n"), /The order is: h1, h2, h3/);
+    assert.match(machine.events.join("\n"), /order.*: h1, h2, h3/);
     assert.deepEqual(listRoles(), allRoles);
   });
 
@@ -183,7 +183,7 @@ describe("a cluster on hosts", () => {
     const rows = await finish(site.list());
     third.isLost = true;
     assert.deepEqual(await finish(site.signal(rows.slice(0, 1), "SIGSTOP")), ["zookeeper1"]);
-    await assert.rejects(finish(site.stop(rows.slice(2))), /succeeded for supervisor1, but has failed on h3/);
+    await assert.rejects(finish(site.stop(rows.slice(2))), /succeeded for supervisor1.* failed on h3/);
     await assert.rejects(finish(site.stop(rows.slice(3))), { code: "SL-HOST-LOST" });
     assert.deepEqual(
       (await finish(site.list())).map(({ state }) => state),

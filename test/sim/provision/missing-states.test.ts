@@ -71,7 +71,10 @@ describe("a state on an unreachable host", () => {
     const diagnose = async () =>
       buildHealthReport(await finish(collectFacts(runtime, source)), source.clusterOption).problems;
     const [away] = await diagnose();
-    assert.equal(away?.what.en, "the state of words in /a.db is unreachable while no supervisor runs on gone");
+    assert.equal(
+      away?.what.en,
+      'the state of topology "words" in /a.db is unavailable because no supervisor is running on gone',
+    );
     const submit = "storm-lab submit TOPOLOGY.ts --name words --replace";
     const onHost = `--conf storm-lab.topology.host=${cluster.supervisorHosts[0]} --cluster classroom`;
     assert.deepEqual(away?.next?.commands, [`${submit} --fresh ${onHost}`, `${submit} --from FILE ${onHost}`]);
@@ -79,6 +82,6 @@ describe("a state on an unreachable host", () => {
     const deleted: Loss = { kind: "file", outcome: "deleted", topology: "words", key, path: key, host: "gone" };
     await finish(recordLostFiles(context, layout, { summary: { en: "", zh: "" }, actions: [], losses: [deleted] }));
     const [lost] = await diagnose();
-    assert.equal(lost?.what.en, "the state of words is lost, because /a.db was deleted with gone");
+    assert.equal(lost?.what.en, 'the state of topology "words" was lost because /a.db was deleted along with gone');
   });
 });

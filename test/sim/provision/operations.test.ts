@@ -244,7 +244,7 @@ describe("a cluster", () => {
       );
     await assert.rejects(choose("split"), { code: "SL-CLUSTER-TARGET" });
     machine.topologies = [info, { ...info, id: "other-2-1", name: "other" }];
-    await assert.rejects(choose("words"), /several topologies have a component words/);
+    await assert.rejects(choose("words"), /several topologies have a component named "words"/);
   });
 });
 
@@ -256,8 +256,8 @@ describe("status", () => {
         ({ severity, text }) => `${severity ?? "ok"} ${text.en}`,
       );
     assert.deepEqual(await read(), [
-      "ok ZooKeeper: 1 of 1 serve, server 1 leads",
-      "ok nimbus: 127.0.0.1:6627 leads",
+      "ok ZooKeeper: 1 of 1 up, leader: server 1",
+      "ok nimbus: 127.0.0.1:6627 is the leader",
       "ok supervisors: 2 of 2, 0 of 8 slots used",
       "ok processes: 4 running",
     ]);
@@ -284,7 +284,7 @@ describe("status", () => {
     assert.equal((await finish(fetchClusterStatus(context, layout))).isHealthy, true);
     machine.topologies = [{ ...info, executors: [{ ...executor, port: 6701 }] }];
     const { isHealthy, problems } = await finish(fetchClusterStatus(context, layout));
-    assert.match(problems.map(({ what }) => what.en).join(), /^wc has no running worker on node2:6701$/);
+    assert.match(problems.map(({ what }) => what.en).join(), /"wc" has no running worker on node2:6701$/);
     assert.equal(isHealthy, false);
   });
 });

@@ -37,7 +37,7 @@ describe("up", () => {
     const { machine, runUp } = await setUp();
     assert.equal((await runUp()).outcome, "up");
     assert.deepEqual(Object.keys(await machine.readPids()), daemons);
-    assert.deepEqual(machine.events, ["create the cluster c", "done"]);
+    assert.deepEqual(machine.events, ['create cluster "c"', "done"]);
   });
 
   it("restarts nothing when it runs a second time", async () => {
@@ -170,7 +170,7 @@ describe("down", () => {
     );
     await assert.rejects(
       machine.finish(down(context, "c", { yes: true }, callbacks)),
-      /node1\/counts is deleted, and may hold a state/,
+      /node1\/counts will be deleted, and may contain state/,
     );
     await machine.finish(down(context, "c", { yes: true, acceptStateLoss: true }, callbacks));
   });

@@ -24,7 +24,7 @@ it("each component's newest error is shown in full with --verbose, and the compo
     "lines  5 min ago",
     "  Error: ENOENT",
     "",
-    "count  3 s ago, in the worker node1:6700",
+    "count  3 s ago, in worker node1:6700",
     "  java.lang.NullPointerException",
     "      at Count.execute(Count.java:7)",
     "",

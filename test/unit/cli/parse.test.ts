@@ -233,7 +233,7 @@ describe("help", () => {
     };
     assert.match(await parse("help lab start"), /^Usage: storm-lab lab start/);
     assert.match(await parse("help drpc nothing"), /^Usage: storm-lab drpc/);
-    assert.match(await parse("help sbmit"), /^unknown command 'sbmit'; storm-lab submit /);
+    assert.match(await parse("help sbmit"), /^unknown command 'sbmit'; .*`storm-lab submit`/);
     assert.equal(await parse("help sbmit"), await parse("sbmit"));
     assert.equal(await parse("blobstore help lst"), await parse("blobstore lst"));
   });
@@ -269,11 +269,11 @@ describe("help", () => {
 
 describe("a usage error", () => {
   const cases: [words: string[], what: RegExp, hint: RegExp, code?: ErrorCode][] = [
-    [["locl"], /unknown command 'locl'/, /^storm-lab local /],
-    [["jar", "app.jar", "Main"], /unknown command 'jar'/, /^storm-lab submit APP\.jar CLASS /],
+    [["locl"], /unknown command 'locl'/, /`storm-lab local`/],
+    [["jar", "app.jar", "Main"], /unknown command 'jar'/, /`storm-lab submit APP\.jar CLASS`/],
     [["local"], /missing required argument 'file'/, /^storm-lab local --help$/],
     [["zk", "get", "/a", "/b"], /too many arguments/, /^storm-lab zk get --help$/],
-    [["zk", "gte", "/a"], /unknown command 'gte'/, /^storm-lab zk get {3}or {3}storm-lab zk --help$/],
+    [["zk", "gte", "/a"], /unknown command 'gte'/, /`storm-lab zk get`.*`storm-lab zk --help`/],
     [["zk", "get", "/a", "--wach"], /unknown option '--wach'/, /storm-lab zk get --help$/],
     [["local", "t.ts", "--workers"], /argument missing/, /^storm-lab local --help$/],
     [
@@ -288,8 +288,8 @@ describe("a usage error", () => {
       /^storm-lab local --help$/,
       "SL-COMMAND-VALUE",
     ],
-    [["--verbos", "local", "t.ts"], /unknown option '--verbos'/, /^--verbose /],
-    [["zk"], /storm-lab zk needs a subcommand/, /^storm-lab zk --help$/],
+    [["--verbos", "local", "t.ts"], /unknown option '--verbos'/, /`--verbose`/],
+    [["zk"], /storm-lab zk requires a subcommand/, /^storm-lab zk --help$/],
   ];
   for (const [args, what, hint, code = "SL-USAGE"] of cases) {
     it(`is thrown with a hint for "storm-lab ${args.join(" ")}"`, async () => {

@@ -23,7 +23,7 @@ it("a plan counts one folder in the singular, and two in the plural", () => {
     const context = { globals: { language: "en", output: "text" }, stdout };
     const actions = paths.map((path) => ({ kind: "folder", path }) as const);
     showPlan(context as unknown as CommandContext, { summary: verbatim("new"), actions });
-    return /make .*/.exec(stdout.text)?.[0];
+    return /create .*/.exec(stdout.text)?.[0];
   });
-  assert.deepEqual(lines, ["make 1 folder", "make 2 folders"]);
+  assert.deepEqual(lines, ["create 1 folder", "create 2 folders"]);
 });

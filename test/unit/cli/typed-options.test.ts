@@ -61,10 +61,10 @@ describe("typed options and arguments", () => {
   });
 
   for (const [line, message] of [
-    ["100", /port is "100"/],
-    ["7 1 x", /ids is "x"/],
-    ["7 -w 1.5", /--worker-count is "1.5"/],
-    ["7 --rate 0", /--rate is "0"/],
+    ["100", /"100" for port$/],
+    ["7 1 x", /"x" for ids$/],
+    ["7 -w 1.5", /"1.5" for --worker-count$/],
+    ["7 --rate 0", /"0" for --rate$/],
     ["7 --theme red", /Allowed choices are dark, light/],
   ] as const) {
     it(`give SL-COMMAND-VALUE for "demo ${line}"`, async () => {

@@ -61,7 +61,7 @@ supervisors: { count: 1 }\nhosts:\n  - { host: 127.0.0.1, ${entry} }\n  - { host
     const opened = openSshHost({ runtime, name: "node1", address: "127.0.0.1", port: listener.port, localUser: me });
     await assert.rejects(opened, (error: { code?: string; why?: string }) => {
       assert.equal(error.code, "SL-HOST-UNREACHABLE");
-      assert.match(error.why ?? "", /blocks your address for a while after failed logins/);
+      assert.match(error.why ?? "", /blocked your address after failed logins/);
       return true;
     });
     await listener.close();

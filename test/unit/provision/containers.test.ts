@@ -68,12 +68,12 @@ describe("a container engine", () => {
     }
     await writeFile(folder.join(".docker", "config.json"), '{ "auths": {}, "currentContext": "desk" }');
     const explain = (environment: Record<string, string>) => explainFailure(folder.path, environment);
-    assert.match(await explain({}), /\([^;]*desk\.sock: \w+\).+context desk .+Docker Desktop/s);
+    assert.match(await explain({}), /\([^;]*desk\.sock: \w+\).+context "desk" .+Docker Desktop/s);
     assert.match(await explain({ DOCKER_CONTEXT: "other" }), /\(tcp:\/\/127\.0\.0\.1:1: ECONNREFUSED\)/);
     const DOCKER_HOST = `unix://${folder.join("named.sock")}`;
     assert.match(await explain({ DOCKER_CONTEXT: "other", DOCKER_HOST }), /\([^;]*named\.sock: \w+\)/);
-    assert.match(await explain({ DOCKER_CONTEXT: "nope" }), /there is no Docker context nope/);
-    assert.match(await explain({ DOCKER_CONTEXT: "desk", DOCKER_CONFIG: folder.path }), /no Docker context desk/);
+    assert.match(await explain({ DOCKER_CONTEXT: "nope" }), /context "nope" not found/);
+    assert.match(await explain({ DOCKER_CONTEXT: "desk", DOCKER_CONFIG: folder.path }), /context "desk" not found/);
   });
 
   it("gets a hint with its start command if it is installed but not running", {

@@ -36,7 +36,7 @@ describe("editing cluster.yaml", () => {
 it("cluster.yaml cannot name ZooKeeper 3.9.3, as a version, an archive or a folder", async () => {
   const read = (source: string) => parseClusterFile(`apache: { zookeeper: "${source}" }\n`, "/a/cluster.yaml");
   for (const source of ["3.9.3", "/a/apache-zookeeper-3.9.3-bin.tar.gz", "/a/apache-zookeeper-3.9.3-bin"])
-    await assert.rejects(read(source), /must not be 3\.9\.3, which can lose data: write 3\.9\.7/, source);
+    await assert.rejects(read(source), /must not be 3\.9\.3, which can lose data; use 3\.9\.7/, source);
   for (const source of ["3.9.7", "3.9.30"]) assert.equal((await read(source)).apache.zookeeper, source);
 });
 

@@ -46,7 +46,7 @@ describe("a call of storm-lab on a host", () => {
 describe("logs on hosts", () => {
   const unknown = { host: "node2", error: noLogError("wc", { en: "", zh: "" }) };
   const empty = { host: "node3", error: noResponseError({ name: "node3" } as Host, 127, "sh: storm-lab: not found\n") };
-  const message = /^the logs of node3 could not be read: .*sh: storm-lab: not found$/;
+  const message = /^could not read the logs on node3: .*sh: storm-lab: not found$/;
 
   it("are reported as unknown only if no host knows them", () => {
     assert.throws(() => checkHostResults("wc", [unknown]), { code: "SL-CLUSTER-TARGET" });

@@ -11,12 +11,12 @@ const onlyApache = "engine: apache-storm\nzookeeper: apache\nui: { count: 0 }\nd
 it("takes the idle limit from cluster.yaml, then from the variable, and says when the variable is ignored", async () => {
   const cases = [
     ["", undefined, "off", /^$/],
-    ["", "2h", "2h", /after 2h without use \(STORM_LAB_IDLE_STOP\)/],
-    ["idleStop: 1d", "2h", "1d", /after 1d without use \(idleStop\)/],
+    ["", "2h", "2h", /idle for 2h \(STORM_LAB_IDLE_STOP\)/],
+    ["idleStop: 1d", "2h", "1d", /idle for 1d \(idleStop\)/],
     ["idleStop: off", "2h", "off", /^$/],
-    ["", "120", "off", /=120 is ignored: it must be a duration/],
-    [onHosts, "2h", "off", /is ignored: only a local cluster/],
-    [onlyApache, "2h", "off", /is ignored: only a local cluster/],
+    ["", "120", "off", /^Ignoring \w+=120: .* a duration/],
+    [onHosts, "2h", "off", /^Ignoring .* local clusters/],
+    [onlyApache, "2h", "off", /^Ignoring .* local clusters/],
   ] as const;
   for (const [text, variable, limit, notice] of cases) {
     const spec = await parseClusterFile(text, "cluster.yaml");
@@ -36,5 +36,8 @@ it("takes the idle limit from cluster.yaml, then from the variable, and says whe
 it("refuses an idleStop that is invalid or would have no effect", async () => {
   await assert.rejects(parseClusterFile("idleStop: 120", "cluster.yaml"), /idleStop must be a duration/);
   for (const text of [onHosts, onlyApache, "target: containers\n"])
-    await assert.rejects(parseClusterFile(`${text}idleStop: 2h`, "cluster.yaml"), /idleStop works only with/);
+    await assert.rejects(
+      parseClusterFile(`${text}idleStop: 2h`, "cluster.yaml"),
+      /idleStop requires target: processes/,
+    );
 });

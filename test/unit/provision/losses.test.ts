@@ -57,10 +57,10 @@ function listLines(
 }
 
 const state = "the state of words in /lab/state/words.db";
-const memoryLost = "! words loses its state in memory (count)";
+const memoryLost = '! topology "words" will lose its in-memory state (count)';
 const ended = [
-  "the topology words ends",
-  "words loses its position (lines), so a later submit cannot continue from there",
+  'topology "words" will be killed',
+  'topology "words" will lose its source position (lines), so it cannot resume from there when resubmitted',
 ];
 
 describe("a plan for containers", () => {
@@ -68,23 +68,23 @@ describe("a plan for containers", () => {
   const one = createLayout("containers", 1);
 
   it("deletes only the states on the nodes that it removes", () => {
-    assert.deepEqual(listLines(withFile("node3"), two, one), [`! ${state} on node3 is deleted`]);
+    assert.deepEqual(listLines(withFile("node3"), two, one), [`! ${state} on node3 will be deleted`]);
     assert.deepEqual(listLines(withFile("node2"), two, one), []);
   });
 
   it("lists the file of an ended topology without asking for consent", () => {
     assert.deepEqual(listLines({ ...withFile("node3"), topologies: [] }, two, one), [
-      "the state of an earlier topology in /lab/state/words.db on node3 is deleted",
+      "the state of an earlier topology in /lab/state/words.db on node3 will be deleted",
     ]);
   });
 
   it("reports a state as left behind if its node keeps ZooKeeper but loses its supervisor", () => {
     const after = createLayout("containers", 1, { zookeeper: { ...defaultSpec.zookeeper, servers: 3 } });
-    assert.match(listLines(withFile("node3"), two, after).join(), /^! .* is left behind on node3/);
+    assert.match(listLines(withFile("node3"), two, after).join(), /^! .* will be left on node3/);
   });
 
   it("deletes all states on `down`, but does not list those that are already lost", () => {
-    assert.deepEqual(listLines(withFile("node2"), two, null), [...ended, `! ${state} on node2 is deleted`]);
+    assert.deepEqual(listLines(withFile("node2"), two, null), [...ended, `! ${state} on node2 will be deleted`]);
     assert.deepEqual(listLines(withFile("node2", { isLost: true }), two, null), ended);
   });
 
@@ -97,7 +97,7 @@ describe("a plan for containers", () => {
     assert.deepEqual(listLines(withFile("node2"), two, two, actions), []);
     assert.match(
       listLines(withFile("node2", { key: "/tmp/a.db" }), two, two, actions).join(),
-      /^! .*a\.db on node2 is deleted/,
+      /^! .*a\.db on node2 will be deleted/,
     );
   });
 });
@@ -108,13 +108,13 @@ describe("a plan for hosts", () => {
 
   it("leaves a state behind on a removed host, and reports that only once", () => {
     assert.deepEqual(listLines(withFile("gamma"), two, one), [
-      `! ${state} is left behind on gamma, where no worker runs any more`,
+      `! ${state} will be left on gamma, which will no longer run workers`,
     ]);
     assert.deepEqual(listLines(withFile("gamma"), one, one), []);
   });
 
   it("keeps the state files on `down`", () => {
-    assert.deepEqual(listLines(withFile("gamma"), two, null), [...ended, `${state} stays on gamma`]);
+    assert.deepEqual(listLines(withFile("gamma"), two, null), [...ended, `${state} will be kept on gamma`]);
   });
 
   it("loses a state in memory with its host or its slot, but not on a supervisor that was started by hand", () => {
@@ -161,9 +161,9 @@ describe("a plan for one machine", () => {
 
   it("deletes a file on `down` only if it is in the cluster's folder", () => {
     const { actions } = planDown("c", folder, observe(id), false);
-    assert.equal(listLines(withFile("127.0.0.2"), layout, null, actions).at(-1), `${state} stays on 127.0.0.2`);
+    assert.equal(listLines(withFile("127.0.0.2"), layout, null, actions).at(-1), `${state} will be kept on 127.0.0.2`);
     const inside = withFile("127.0.0.2", { key: `${folder}/a.db` });
-    assert.match(listLines(inside, layout, null, actions).at(-1) ?? "", /^! .* is deleted$/);
+    assert.match(listLines(inside, layout, null, actions).at(-1) ?? "", /^! .* will be deleted$/);
   });
 });
 
@@ -185,14 +185,14 @@ describe("the components that store data", () => {
 
 describe("a plan that cannot query the cluster", () => {
   const silent: StateFacts = { topologies: [], files: null };
-  const deleted = (node: string) => `! files of the container ${node} are deleted, and may hold a state`;
+  const deleted = (node: string) => `! files in container ${node} will be deleted, and may contain state`;
 
   it("needs consent for each container or host that it removes", () => {
     const two = createLayout("containers", 2);
     assert.deepEqual(listLines(silent, two, createLayout("containers", 1)), [deleted("node3")]);
     assert.deepEqual(listLines(silent, two, null), ["node1", "node2", "node3"].map(deleted));
     assert.deepEqual(listLines(silent, createLayout("ssh", 2), createLayout("ssh", 1)), [
-      "! gamma no longer runs a worker, and may have a state",
+      "! gamma will no longer run workers, and may hold state",
     ]);
   });
 
@@ -206,7 +206,7 @@ describe("a plan that cannot query the cluster", () => {
     const topologies = withMemory("gamma").topologies.map((each) => ({ ...each, inMemory: [], isUnknown: true }));
     const list = (count: number) =>
       listLines({ topologies, files: [] }, createLayout("ssh", 2), createLayout("ssh", count));
-    assert.deepEqual([list(1), list(2)], [["! the workers of words stop, and may have a state in memory"], []]);
+    assert.deepEqual([list(1), list(2)], [["! the workers of words will stop, and may hold in-memory state"], []]);
   });
 });
 
@@ -219,7 +219,7 @@ describe("down --keep-data in containers", () => {
     const list = (key: string) =>
       listLines(withFile("node3", { key }), layout, layout, [{ kind: "hosts", operation: "down", parts }]);
     assert.deepEqual(["~/words", "/data/a.db", "/tmp/a.db"].flatMap(list), [
-      "! the state of words in /tmp/a.db on node3 is deleted",
+      "! the state of words in /tmp/a.db on node3 will be deleted",
     ]);
   });
 });
@@ -230,7 +230,7 @@ describe("requireConsent", () => {
     error instanceof StormLabError && error.code === "SL-STATE-LOSS" && pattern.test(error.hint);
 
   it("suggests a savepoint, and --accept-state-loss on this command or on one that supports it", () => {
-    const savepoint = /^storm-lab savepoint words --cluster c {3}.*add --accept-state-loss to the same command$/;
+    const savepoint = /`storm-lab savepoint words --cluster c`.* --accept-state-loss$/;
     assert.throws(() => requireConsent("c", [memory], false), hasHint(savepoint));
     assert.throws(
       () => requireConsent("c", [memory], undefined),
@@ -294,8 +294,8 @@ describe("the services in a plan", () => {
     const loss = { kind: "service", service: "redis", outcome: "deleted", topology: null } as const;
     assert.equal(
       describePlannedLoss({ ...loss, contents: { count: 30, names: ["a", "b"] }, usedBy: ["words"] }).en,
-      "Redis loses 30 keys (a, b, …); it is used by words",
+      "Redis will lose 30 keys (a, b, …); it is used by words",
     );
-    assert.match(describePlannedLoss({ ...loss, contents: null, usedBy: null }).en, /not be listed.*not be looked up/);
+    assert.match(describePlannedLoss({ ...loss, contents: null, usedBy: null }).en, /not listed.*could not determine/);
   });
 });

@@ -61,10 +61,10 @@ describe("the plan of `up`", () => {
         .lines.filter((line) => /^(stop|remove) /.test(line))
         .map((line) => line.replace(/ \(process \d+\)|\/ and the old heartbeats.*/, ""));
     assert.deepEqual(listStopped({}), []);
-    assert.deepEqual(listStopped({ zookeeper: "3.10.0" }), ["stop zookeeper1: Apache ZooKeeper 3.10.0 replaces it"]);
+    assert.deepEqual(listStopped({ zookeeper: "3.10.0" }), ["stop zookeeper1: replaced by Apache ZooKeeper 3.10.0"]);
     assert.deepEqual(listStopped({ storm: "3.2.0" }), [
       ...["nimbus1", "supervisor1", "worker node2:6700", "supervisor2"].map(
-        (id) => `stop ${id}: Apache Storm 3.2.0 replaces it`,
+        (id) => `stop ${id}: replaced by Apache Storm 3.2.0`,
       ),
       ...[2, 3].map((node) => `remove ${folder}/node${node}/storm-local/workers`),
     ]);
@@ -75,7 +75,7 @@ describe("the plan of `up`", () => {
 
   it("makes folders, writes files, starts everything at once, and verifies", () => {
     const { summary, lines } = plan(defaultSpec, emptyObserved);
-    assert.equal(summary, "create the cluster classroom");
+    assert.equal(summary, 'create cluster "classroom"');
     assert.equal(lines[0], `create ${folder}/`);
     assert.ok(lines.includes(`write ${folder}/node2/conf/storm.yaml`));
     assert.ok(lines.includes(`write ${folder}/start-all.sh`));
@@ -83,12 +83,12 @@ describe("the plan of `up`", () => {
       lines.at(-2) ?? "",
       /^start zookeeper1 \(127\.0\.0\.1:2181\), .*nimbus1 .*supervisor2 .*drpc1 \(127\.0\.0\.1:3772\), ui1 \(127\.0\.0\.1:8080\)$/,
     );
-    assert.match(lines.at(-1) ?? "", /^wait until a majority of the ZooKeeper servers serves, nimbus leads, 2 superv/);
+    assert.match(lines.at(-1) ?? "", /^wait for ZooKeeper, nimbus, 2 supervisors, DRPC and the UI /);
   });
 
   it("has nothing to do for a cluster that is up", () => {
     assert.deepEqual(plan(defaultSpec, observeAllRunning(defaultSpec)), {
-      summary: "the cluster classroom is up: nothing to do",
+      summary: 'cluster "classroom" is up: nothing to do',
       lines: [],
     });
   });
@@ -97,7 +97,7 @@ describe("the plan of `up`", () => {
     const observed = observeAllRunning(defaultSpec);
     const running = new Map([...observed.running].filter(([id]) => id !== "nimbus1"));
     const { summary, lines } = plan(defaultSpec, { ...observed, running });
-    assert.equal(summary, "start the cluster classroom");
+    assert.equal(summary, 'start cluster "classroom"');
     assert.deepEqual(lines.slice(0, -1), ["start nimbus1 (127.0.0.1:6627)"]);
   });
 
@@ -106,20 +106,20 @@ describe("the plan of `up`", () => {
     const changed = { ...defaultSpec, storm: { "nimbus.task.timeout.secs": 9 } };
     const stops = plan(changed, observed).lines.filter((line) => line.startsWith("stop"));
     assert.deepEqual(stops, [
-      "stop nimbus1 (process 103): its configuration changes",
-      "stop supervisor1 (process 104): its configuration changes",
-      "stop supervisor2 (process 105): its configuration changes",
-      "stop drpc1 (process 106): its configuration changes",
-      "stop ui1 (process 107): its configuration changes",
+      "stop nimbus1 (process 103): its configuration has changed",
+      "stop supervisor1 (process 104): its configuration has changed",
+      "stop supervisor2 (process 105): its configuration has changed",
+      "stop drpc1 (process 106): its configuration has changed",
+      "stop ui1 (process 107): its configuration has changed",
     ]);
   });
 
   it("stops a supervisor that is no longer needed, with its workers, and removes its folder", () => {
     const observed = { ...observeAllRunning(defaultSpec), spareNodes: [`${folder}/node2`, `${folder}/node3`] };
     const { lines } = plan({ ...defaultSpec, supervisors: { count: 0, slots: 4 } }, observed);
-    assert.ok(lines.includes("stop worker node2:6700 (process 201): the cluster does not need it any more"));
+    assert.ok(lines.includes("stop worker node2:6700 (process 201): no longer needed by the cluster"));
     assert.ok(
-      lines.indexOf(`remove ${folder}/node2/, because that node no longer belongs here`) >
+      lines.indexOf(`remove ${folder}/node2/, because that node is no longer located here`) >
         lines.findIndex((line) => line.includes("201")),
     );
   });
@@ -159,14 +159,14 @@ describe("the plan of `upgrade`", () => {
     const running = new Map([...observed.running].filter(([id]) => id !== "supervisor1"));
     const { actions } = planUpgrade(buildDesired(defaultSpec).layout, { ...observed, running });
     const lines = actions.map((action) => describeAction(action).en);
-    assert.match(lines.join("\n"), /^stop worker node2:6700.*\nstart supervisor1.*\nwait until/);
+    assert.match(lines.join("\n"), /^stop worker node2:6700.*\nstart supervisor1.*\nwait for/);
     assert.equal(lines.filter((line) => line.includes("supervisor1")).length, 1);
   });
 
   it("stops and starts one node after the other, and waits until the cluster works in between", () => {
     const { layout } = buildDesired(defaultSpec);
     const { summary, actions } = planUpgrade(layout, observeAllRunning(defaultSpec));
-    assert.equal(summary.en, "upgrade the cluster classroom, node by node");
+    assert.equal(summary.en, 'upgrade cluster "classroom", one node at a time');
     const descriptions = actions.map((action) => {
       if (action.kind === "stop") return `stop ${action.process.id}`;
       return action.kind === "start" ? `start ${action.daemons.map(({ id }) => id).join(" ")}` : action.kind;
@@ -201,11 +201,11 @@ describe("the plan of `down`", () => {
   it("stops workers whose supervisor has died", () => {
     const observed = { ...emptyObserved, workers: new Map([["supervisor1", [process("worker node2:6700", 201)]]]) };
     const { summary, actions } = planDown("classroom", folder, observed, true);
-    assert.deepEqual(summary, { en: "stop the cluster classroom", zh: "停止集群 classroom" });
+    assert.deepEqual(summary, { en: 'stop cluster "classroom"', zh: "停止集群“classroom”" });
     assert.deepEqual(actions.map(describeAction), [
       {
         en: "stop worker node2:6700 (process 201): its supervisor is not running",
-        zh: "停止 worker node2:6700（进程 201）：它的 supervisor 没有在运行",
+        zh: "停止 worker node2:6700（进程 201）：所属的 supervisor 未在运行",
       },
     ]);
   });
@@ -218,7 +218,7 @@ describe("the plan of `down`", () => {
 describe("the plan for a folder that exists", () => {
   it("restricts a folder that others can read to its owner, and restarts nothing", () => {
     const { lines } = plan(defaultSpec, { ...observeAllRunning(defaultSpec), isPrivate: false });
-    assert.deepEqual(lines.slice(0, -1), [`let only its owner read ${folder}/`]);
+    assert.deepEqual(lines.slice(0, -1), [`make ${folder}/ readable only by its owner`]);
   });
 });
 
@@ -242,7 +242,7 @@ describe("the workers in a plan", () => {
 
   it("restart for new DRPC servers if they serve a function, while the first server keeps running", () => {
     assert.deepEqual(listStops(threeDrpc, { servesDrpc: true }), [
-      ...["nimbus1", "ui1", "supervisor1", "supervisor2"].map((id) => `stop ${id}: its configuration changes`),
+      ...["nimbus1", "ui1", "supervisor1", "supervisor2"].map((id) => `stop ${id}: its configuration has changed`),
       "stop worker node2:6700: it must restart to read the new drpc.servers",
     ]);
     assert.equal(listKeys(threeDrpc), "");

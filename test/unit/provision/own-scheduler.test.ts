@@ -35,7 +35,7 @@ describe("a scheduler in cluster.yaml", () => {
   it("is refused for Apache Storm, with its line", async () => {
     await assert.rejects(parseClusterFile(`engine: apache-storm\n${named}`, "cluster.yaml"), {
       code: "SL-CLUSTER-FILE",
-      message: /cluster\.yaml:3 storm\.storm\.scheduler must name a Java class/,
+      message: /cluster\.yaml:3 storm\.storm\.scheduler must be a Java class name/,
     });
   });
 });

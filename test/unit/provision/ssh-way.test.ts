@@ -42,7 +42,7 @@ describe("a slow login", { skip }, () => {
   });
 
   it("is abandoned after two minutes, and the host is not reported as switched off", async () => {
-    await assert.rejects(logIn(61), { code: "SL-HOST-UNREACHABLE", why: /the login takes too long/ });
+    await assert.rejects(logIn(61), { code: "SL-HOST-UNREACHABLE", why: /the login timed out/ });
   });
 });
 
@@ -70,7 +70,7 @@ describe("hosts behind forwarded ports of one address", { skip }, () => {
     assert.deepEqual(asked, ["master", "slave"]);
     await pool[Symbol.asyncDispose]();
     await slave[Symbol.asyncDispose]();
-    await assert.rejects(pool.getHost(spec, 2), { message: /^me@slave \(127\.0\.0\.1:\d+\) cannot be reached/ });
+    await assert.rejects(pool.getHost(spec, 2), { message: /^cannot connect to me@slave \(127\.0\.0\.1:\d+\)/ });
   });
 
   it("get different addresses in /etc/hosts", async () => {

@@ -69,7 +69,7 @@ describe("the dashboard's keys", () => {
     assert.match(renderScreen(recordedModel, filtered), /ERROR two/);
     assert.doesNotMatch(renderScreen(recordedModel, filtered), /INFO one/);
     assert.equal(pressKeys(["escape"], filtered).state.filter, "");
-    assert.match(renderScreen(recordedModel, pressKeys(["9", "/", ...toKeys("zzz")]).state), /No line contains “zzz”/);
+    assert.match(renderScreen(recordedModel, pressKeys(["9", "/", ...toKeys("zzz")]).state), /No lines match “zzz”/);
     const sorted = pressKeys(["5", "s"]).state;
     assert.match(renderScreen(recordedModel, sorted), /znode \/↓/);
     assert.match(JSON.stringify(pressKeys(["2", "y"]).effects), /word-count {2}● ACTIVE/);
@@ -108,7 +108,7 @@ describe("the dashboard's keys", () => {
     assert.deepEqual(pressKeys(["x", "down", "down", "enter"]).effects, [{ kind: "record" }]);
     assert.match(
       renderScreen(recordedModel, pressKeys(["x"], { ...first, isRecording: true }).state),
-      /end the recording/,
+      /stop recording/,
     );
   });
 });

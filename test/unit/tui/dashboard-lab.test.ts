@@ -99,7 +99,7 @@ describe("the lab view", () => {
 
   it("lists the labs when none is under way, and starts the chosen one", () => {
     const model = { ...recordedModel, lab: { ...recorded, activeLab: null } };
-    assert.match(renderScreen(model, opened), /▸ 1 {2}Five minutes +5 {2}◐ begun\n {2}2 {2}The word count/);
+    assert.match(renderScreen(model, opened), /▸ 1 {2}Five minutes +5 {2}◐ started\n {2}2 {2}The word count/);
     assert.deepEqual(pressKeys(["down", "enter"], opened, model).effects, run("lab", "start", "2", "--manual"));
   });
 
@@ -108,7 +108,7 @@ describe("the lab view", () => {
     const model = { ...recordedModel, lab: { ...recorded, labs, activeLab: null } };
     const { state, effects } = pressKeys(["down", "enter"], opened, model);
     assert.deepEqual(effects, []);
-    assert.match(renderScreen(model, state), /In which language.*Java.*TypeScript/s);
+    assert.match(renderScreen(model, state), /Which language.*Java.*TypeScript/s);
     assert.deepEqual(
       pressKeys(["enter"], state, model).effects,
       run("lab", "start", "2", "--manual", "--in", "java", "--fetch-jdk"),
@@ -119,7 +119,7 @@ describe("the lab view", () => {
   it("announces the JDK download for a Java lab, and starts the lab with --fetch-jdk", () => {
     const labs = recorded.labs.map((lab) => ({ ...lab, language: "java" as const }));
     const model = { ...recordedModel, lab: { ...recorded, labs, activeLab: null } };
-    assert.match(renderScreen(model, opened), /installs JDK 17/);
+    assert.match(renderScreen(model, opened), /install JDK 17/);
     assert.deepEqual(pressKeys(["enter"], opened, model).effects, run("lab", "start", "1", "--manual", "--fetch-jdk"));
   });
 });

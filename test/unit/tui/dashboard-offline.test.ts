@@ -28,7 +28,7 @@ describe("the dashboard of a stopped cluster", () => {
       const { state } = pressKeys([key]);
       const screen = renderScreen(stopped, state, smallest);
       assert.match(screen, /not connected[\s\S]*✗ the cluster is stopped[\s\S]*[Pp]ress S/);
-      assert.doesNotMatch(screen, /ECONNREFUSED|ACTIVE|No topology/);
+      assert.doesNotMatch(screen, /ECONNREFUSED|ACTIVE|No topolog/);
       assert.match(renderScreen(stopped, state, smallest, "zh"), /集群已停止[\s\S]*按 S/);
     }
   });

@@ -67,7 +67,7 @@ describe("the dashboard's screen", () => {
     assert.equal(state.topology, id);
     const screen = renderScreen(model, state);
     assert.match(screen, new RegExp(`› ${name} › results`));
-    assert.match(screen, /counts: 7 in all, 1 different\n +the +7 +▇{40}\n\n +count\[3\] printed:\n +hi\n/);
+    assert.match(screen, /counts: 7 total, 1 distinct\n +the +7 +▇{40}\n\n +count\[3\] printed:\n +hi\n/);
     assert.equal(pressKeys(["escape"], state).state.view, "graph");
   });
 
@@ -102,7 +102,7 @@ const changes: readonly (readonly [key: string, seen: RegExp, change: (model: Cl
     /2 of 4 slots used/,
     (model) => ({ ...model, snapshot: { ...model.snapshot, supervisors: model.snapshot.supervisors.slice(1) } }),
   ],
-  ["1", /✗ ZooKeeper no answer/, (model) => withProblem(withDaemons(model, { isUp: false }), { role: "zookeeper" })],
+  ["1", /✗ ZooKeeper no reply/, (model) => withProblem(withDaemons(model, { isUp: false }), { role: "zookeeper" })],
   [
     "1",
     /● supervisor up 9h/,
@@ -145,13 +145,13 @@ const changes: readonly (readonly [key: string, seen: RegExp, change: (model: Cl
   ],
   [
     "3",
-    /split is limited by one core[\s\S]*\n storm-lab rebalance/,
+    /"split" is limited to one core[\s\S]*\n storm-lab rebalance/,
     (model) => ({
       ...model,
       cores: { threads: [], bottlenecks: [{ component: "split", command: "storm-lab rebalance" }] },
     }),
   ],
-  ["3", /up for 9h 9m ╗/, (model) => withPage(model, { uptime: "9h 9m 9s" })],
+  ["3", /uptime 9h 9m ╗/, (model) => withPage(model, { uptime: "9h 9m 9s" })],
   ["3", /spout .* –\/s .* split/, (model) => ({ ...model, rates: new Map() })],
   [
     "3",
@@ -202,7 +202,7 @@ const changes: readonly (readonly [key: string, seen: RegExp, change: (model: Cl
   ["5", /supervisor node3 .* 1$/m, (model) => withSessions(model, { ephemerals: ["/storm/supervisors/s3"] })],
   ["5", /0 sessions/, (model) => ({ ...model, sessions: [] })],
   ["5", /do not list their sessions/, (model) => ({ ...model, sessions: null })],
-  ["5", /no such znode/, (model) => ({ ...model, znode: null })],
+  ["5", /znode does not exist/, (model) => ({ ...model, znode: null })],
   ["6", /node3 +77$/m, (model) => withLogs(model, { host: "127.0.0.3", size: 77 })],
   [
     "6",
@@ -211,7 +211,7 @@ const changes: readonly (readonly [key: string, seen: RegExp, change: (model: Cl
   ],
   [
     "9",
-    /supervisor 127\.0\.0\.9 is gone/,
+    /supervisor 127\.0\.0\.9 went offline/,
     (model) => ({ ...model, events: [{ seq: 9, atMs: 1, event: "supervisor-lost", host: "127.0.0.9" }] }),
   ],
   [
@@ -337,7 +337,7 @@ describe("each view", () => {
   it("shows how to submit a topology when there is none", () => {
     const empty = { ...recordedModel, topologies: [], topology: null, graph: null, component: null };
     for (const key of ["2", "3", "4"])
-      assert.match(renderScreen(empty, pressKeys([key]).state), /:submit FILE starts one/);
+      assert.match(renderScreen(empty, pressKeys([key]).state), /:submit FILE to start one/);
   });
 });
 

@@ -51,7 +51,7 @@ describe("the flow of the wizard", () => {
   it("repeats the question after an invalid answer, with the reason", () => {
     const flow = answer(answer(begin(), "processes"), "No Name");
     assert.equal(flow.at, 1);
-    assert.match(flow.fault ?? "", /1 to 32 of a-z/);
+    assert.match(flow.fault ?? "", /1 to 32 .*a-z/);
     assert.deepEqual(flow.answers, defaultAnswers);
     const sizes = answer(answer(answer(begin(), "processes"), "mine"), "3 1 2");
     assert.equal(getCurrentQuestion(sizes)?.key, "sizes");
@@ -91,9 +91,9 @@ describe("the flow of the wizard", () => {
     const { zookeeper, supervisors } = flow.answers;
     assert.deepEqual([flow.answers.hosts, zookeeper, supervisors], ["node1,me@node2:2222,node3,node4", 3, 3]);
     const home = answer(answer(flow, "/export/storm"), "mine");
-    assert.match(answer(home, "3 1 4x4").fault ?? "", /you have 4 hosts, but this needs 5/);
-    assert.match(answer(answer(begin(), "ssh"), "node1,node1").fault ?? "", /node1 is in the list twice/);
-    assert.match(answer(answer(begin(), "ssh"), "a b@").fault ?? "", /write names or addresses/);
+    assert.match(answer(home, "3 1 4x4").fault ?? "", /4 hosts, .* needs 5/);
+    assert.match(answer(answer(begin(), "ssh"), "node1,node1").fault ?? "", /node1 is listed twice/);
+    assert.match(answer(answer(begin(), "ssh"), "a b@").fault ?? "", /names or addresses/);
     assert.equal(answer(applyReply(flow, { kind: "back" }, t), "a,b,c,d").answers.supervisors, 3);
   });
 
@@ -137,7 +137,7 @@ describe("the estimate of memory", () => {
   it("is given for each host, with Java workers and the user's commands", () => {
     const answers = { ...defaultAnswers, target: "ssh", hosts: "a,b,c" } as const;
     const text = formatMemoryByMachine(answers, t);
-    assert.match(text, /Java workers: a 200 MB, b\/c 115-795 MB\. Your own commands add about 270 MB/);
+    assert.match(text, /Java workers\): a 200 MB, b\/c 115-795 MB\. Your own commands add about 270 MB/);
   });
 });
 

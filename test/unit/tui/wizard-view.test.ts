@@ -29,7 +29,7 @@ describe("the pane of the wizard", () => {
     assert.deepEqual(changeLines(newDraft, { ...defaultAnswers, slots: 2 }, getQuestion("sizes"), t, 80), [
       "zookeeper: {servers: 3, engine: storm-lab}   nimbus: {count: 1}   supervisors:",
       "{count: 2, slots: 2}",
-      "the same as  storm-lab init --yes --slots 2",
+      "same as  storm-lab init --yes --slots 2",
     ]);
     assert.equal(changeLines(newDraft, defaultAnswers, getQuestion("name"), t, 78)[0], "name: classroom");
   });

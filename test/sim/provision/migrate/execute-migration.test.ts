@@ -130,7 +130,7 @@ describe("a migration", () => {
     await assertRestored();
     assert.deepEqual(
       steps.map((text) => text.split(" ", 1)[0]),
-      ["keep", "stop", "stop", "store", "submit"],
+      ["back", "stop", "stop", "upload", "resubmit"],
     );
   });
 

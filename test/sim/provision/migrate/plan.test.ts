@@ -41,7 +41,7 @@ describe("migrateCluster", () => {
     const steps = result.plan.steps.map(({ en }) => en).join("\n");
     assert.match(
       steps,
-      /^get Apache Storm .*\nstop nimbus .*\nchange .*: engine apache-storm, ZooKeeper storm-lab\nstart Apache Storm/,
+      /^download Apache Storm .*\nstop nimbus .*\nchange .*: engine apache-storm, ZooKeeper storm-lab\nstart Apache Storm/,
     );
   });
 

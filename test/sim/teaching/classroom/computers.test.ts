@@ -121,7 +121,7 @@ describe("a student's view", () => {
         describeDelivery({ number: "1", name: "A" }, (await pc.sync()) ?? assert.fail(), "en").text;
       assert.match(await show(), /NOT received your latest steps \(sums\) and your latest files \(sums\).*class join/);
       await pc.join("1");
-      assert.match(await show(), /has all your work/);
+      assert.match(await show(), /has received all your work/);
     }));
 
   it("gets no receipt while the teacher's disk is full", () =>
@@ -138,7 +138,10 @@ describe("a student's view", () => {
       const omitted = { "big.csv": "x".repeat(70_000), "notes.docx": "", "lib/a.jar": "" };
       await pc.write({ ...omitted, "config.json": "{}", "tsconfig.json": "", "zk-data/myid": "" });
       const { text } = describeDelivery({ number: "1", name: "A" }, (await pc.sync()) ?? assert.fail(), "en");
-      assert.match(text, /has your steps and code.*Not sent.*: sums.big.csv, sums.notes.docx, sums.lib.a.jar\.$/);
+      assert.match(
+        text,
+        /has received your steps and code.*Not sent.*: sums.big.csv, sums.notes.docx, sums.lib.a.jar\.$/,
+      );
       assert.deepEqual(await (await joinAt(room, "other")).read(), { ...handedIn, "config.json": "{}" });
     }));
 

@@ -117,14 +117,17 @@ describe("the version that counts", () => {
       await lab.solve(pc, "right");
       await lab.save(pc, "right and tidy");
       lab.checked.length = 0;
-      assert.match(await handInAndGrade(room, pc, lab), /^10 Graded: the last answer/);
+      assert.match(await handInAndGrade(room, pc, lab), /^10 Graded: the latest answer/);
       assert.deepEqual(lab.checked, ["right solution", "right and tidy"]);
     }));
 
   it("is the one that was checked, even if the student typed on meanwhile, and is exported beside the last", () =>
     withLab(async (room, pc, lab) => {
       await lab.solve(pc, "lossy", () => lab.save(pc, "half-written"));
-      assert.match(await handInAndGrade(room, pc, lab), /^6 Graded: the version that passed step 1 .*last answer.*: 0/);
+      assert.match(
+        await handInAndGrade(room, pc, lab),
+        /^6 Graded: the version that passed step 1 .*latest answer.*: 0/,
+      );
       const { runtime, store } = await room.openClass();
       const [mark] = (await lab.grade(room)).marks;
       await exportWork(runtime, store, { student: store.rows[0] ?? assert.fail(), lab: gradedLabId, mark }, "/term");
@@ -166,7 +169,7 @@ describe("the version that counts", () => {
     withLab(async (room, pc, lab) => {
       assert.match(await handInAndGrade(room, pc, lab), /^0 /);
       await lab.solve(pc, "lucky");
-      assert.match(await handInAndGrade(room, pc, lab), /^review .*earn no points/);
+      assert.match(await handInAndGrade(room, pc, lab), /^review .*earned no points/);
     }));
 
   it("has arrived by the deadline, and a later answer is pointed out, unlike a later report", () =>

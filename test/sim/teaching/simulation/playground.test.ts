@@ -51,7 +51,7 @@ describe("the playground's simulation", () => {
         await run.action(acts[random.below(acts.length)] as string);
       }
       const { command, verdict } = await run.wait(Number.POSITIVE_INFINITY);
-      assert.match(verdict?.[0] ?? "", /^All 7 promises held/, `${command}\n${run.lines.slice(-8).join("\n")}`);
+      assert.match(verdict?.[0] ?? "", /^All 7 invariants held/, `${command}\n${run.lines.slice(-8).join("\n")}`);
       assert.equal((await replay(`${[command, ...run.lines].join("\n")}\n`))?.isSame, true, command);
     }
   });
@@ -61,15 +61,15 @@ describe("the playground's simulation", () => {
     const more =
       "8.83 pause node1, 9.575 partition zk3, 10.23 partition nimbus1, 11.9 heal zk3, 15.205 partition nimbus2";
     const run = await openPlayground({ seed: 48, isRandom: true, actions: `3.005 submit, ${cut}, ${more}` });
-    assert.match((await run.wait(Number.POSITIVE_INFINITY)).verdict?.[0] ?? "", /^All 7 promises held/);
+    assert.match((await run.wait(Number.POSITIVE_INFINITY)).verdict?.[0] ?? "", /^All 7 invariants held/);
   });
 
   it("recovers from a worker killed behind a partition, and reports each ZooKeeper leader once", async () => {
     const cut = "7.575 partition node1, 8.175 kill node1, 10.56 partition zk3, 12.32 pause node2";
     const more = "14.005 partition node1 node2, 15.305 kill node2, 16.555 heal node1";
     const run = await openPlayground({ seed: 69, isRandom: true, actions: `3.005 submit, ${cut}, ${more}` });
-    assert.match((await run.wait(Number.POSITIVE_INFINITY)).verdict?.[0] ?? "", /^All 7 promises held/);
-    assert.equal(run.lines.filter((line) => line.includes("leads the ZooKeeper ensemble")).length, 2);
+    assert.match((await run.wait(Number.POSITIVE_INFINITY)).verdict?.[0] ?? "", /^All 7 invariants held/);
+    assert.equal(run.lines.filter((line) => line.includes("becomes the ZooKeeper leader")).length, 2);
   });
 
   it("shows each fault until it is healed", async () => {
@@ -105,8 +105,8 @@ describe("the playground's simulation", () => {
 
   it("submits no more topologies than the cluster has slots for", async () => {
     const run = await openPlayground({ nodes: 1, durationSecs: 4, actions: "1 submit, 1 submit, 1 submit" });
-    assert.match((await run.wait(Number.POSITIVE_INFINITY)).verdict?.[0] ?? "", /^All 7 promises held/);
-    assert.equal(run.lines.filter((line) => line.includes("submits nothing")).length, 1);
+    assert.match((await run.wait(Number.POSITIVE_INFINITY)).verdict?.[0] ?? "", /^All 7 invariants held/);
+    assert.equal(run.lines.filter((line) => line.includes("skips a submit")).length, 1);
   });
 
   it("steps to the next event, and drops later scripted actions when the user acts", async () => {

@@ -28,38 +28,38 @@ describe("a bundle", () => {
   it("is refused when it is truncated at any point", async () => {
     const tar = createTar(contents);
     for (const length of [0, 10, 512, 1500, tar.length - 1536])
-      await assertRejected(tar.subarray(0, length), /not a complete/);
+      await assertRejected(tar.subarray(0, length), /incomplete/);
   });
 
   it("is refused when a file in it was changed, added, omitted or duplicated", async () => {
     const other = contents.map(([path, text]) => [path, path === "empty" ? "!" : text] as const);
-    await assertRejected(createTar(other, contents), /empty is not what was exported/);
-    await assertRejected(createTar([...contents, ["new", ""]], contents), /new is not what was exported/);
+    await assertRejected(createTar(other, contents), /empty differs from the exported file/);
+    await assertRejected(createTar([...contents, ["new", ""]], contents), /new differs from the exported file/);
     await assertRejected(createTar(contents.slice(1), contents), /storm-lab is missing/);
-    await assertRejected(createTar([...contents, ["empty", ""]], contents), /twice/);
+    await assertRejected(createTar([...contents, ["empty", ""]], contents), /duplicate/);
     await assertRejected(
       Buffer.concat([encodeTarEntry({ path: "a", isExecutable: false, bytes: Buffer.from("") }), tarEnd]),
-      /no SHA256SUMS/,
+      /SHA256SUMS is missing/,
     );
   });
 
   it("is refused when a path leaves the folder", async () => {
     for (const path of ["../evil", "/evil", "a/../../evil", "a//b", "./a", "a\\..\\b"])
-      await assertRejected(createTar([[path, "x"]]), /outside the folder/);
+      await assertRejected(createTar([[path, "x"]]), /outside the target folder/);
   });
 
   it("gets the same checks when it is a zip", async () => {
     const toZip = (tar: Buffer) => encodeZip(new Map(readTar(tar)?.map(({ path, bytes }) => [path, packFile(bytes)])));
     assert.deepEqual(await readFiles(toZip(createTar(contents))), contents);
-    await assertRejected(toZip(createTar(contents)).subarray(0, -30), /not a complete/);
-    await assertRejected(toZip(createTar([...contents, ["new", ""]], contents)), /new is not what was exported/);
+    await assertRejected(toZip(createTar(contents)).subarray(0, -30), /incomplete/);
+    await assertRejected(toZip(createTar([...contents, ["new", ""]], contents)), /new differs from the exported file/);
     await assertRejected(toZip(createTar(contents.slice(1), contents)), /storm-lab is missing/);
-    await assertRejected(toZip(createTar([["../up", ""]], [["../up", ""]])), /outside the folder/);
+    await assertRejected(toZip(createTar([["../up", ""]], [["../up", ""]])), /outside the target folder/);
   });
 
   it("is refused when it holds a link", async () => {
     const tar = await buffer(writeTar([{ path: "link", mode: 0o644, content: { kind: "link", to: "empty" } }]));
-    await assertRejected(tar, /of plain files/);
+    await assertRejected(tar, /not regular files/);
   });
 });
 

@@ -20,7 +20,7 @@ describe("a probe of the doctor", () => {
       [
         "SL-DOCTOR-UNCHECKED",
         "warning",
-        { subject: "three", problem: { en: "timed out after 5000 ms", zh: "5000 ms 内没有结束" } },
+        { subject: "three", problem: { en: "timed out after 5000 ms", zh: "超时（5000 ms）" } },
       ],
     ]);
   });

@@ -268,7 +268,7 @@ describe("the doctor", () => {
     assert.deepEqual(onHost({}, false), []);
     assert.deepEqual(
       onHost(centos, false).map((finding) => localizeFinding(finding, "en").what),
-      ["node2: the host lacks glibc 2.28, and this build of storm-lab does not include it"],
+      ["node2: glibc 2.28 is missing on the host, and this build of storm-lab does not include it"],
     );
   });
 
@@ -299,7 +299,7 @@ describe("the doctor", () => {
       findings.map((finding) => localizeFinding(finding, "en").what),
       [
         "node2, node3: the host runs Linux 2.6.32, but storm-lab needs 3.2 or newer",
-        "node2: port 6700 on node2 for a worker of node2 is taken by ?",
+        "node2: port 6700 on node2 (a worker of node2) is already in use by ?",
       ],
     );
     assert.deepEqual(

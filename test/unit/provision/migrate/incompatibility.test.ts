@@ -32,7 +32,7 @@ it("a topology that exceeds a limit of the new nimbus stops the migration", asyn
   const limit = { "nimbus.slots.perTopology": 2 };
   assert.match(
     `${await findLack({ "topology.workers": 3 }, limit)}`,
-    /^SL-MIGRATE-LACKS the new nimbus would refuse the topology/,
+    /^SL-MIGRATE-LACKS the new nimbus would reject the topology/,
   );
   assert.equal(await findLack({ "topology.workers": 2 }, limit), null);
 });

@@ -82,7 +82,7 @@ describe("a grade", () => {
   });
 
   it("judges a guarantee against the student's own result", async () => {
-    assert.equal(await getRow(printReport(8, "hhhf")), 'anna,partial,2,7,0,2,0,"0: sum is 8, but 7 is right."');
+    assert.equal(await getRow(printReport(8, "hhhf")), 'anna,partial,2,7,0,2,0,"0: sum is 8, but should be 7."');
     assert.match((await getRow(printReport(8, "uuuu"))) ?? "", /^anna,failed,0,/);
     assert.match((await getRow(printReport(8, "hhhh", "words", 8))) ?? "", /^anna,review,,7,0,,,/);
   });
@@ -109,7 +109,7 @@ describe("a grade", () => {
   });
 
   it("gives nothing for a guarantee with an empty result", async () => {
-    assert.equal(await getRow(printReport(0, "hhhh")), 'anna,failed,0,7,0,0,0,"0: sum is 0, but 7 is right."');
+    assert.equal(await getRow(printReport(0, "hhhh")), 'anna,failed,0,7,0,0,0,"0: sum is 0, but should be 7."');
   });
 
   it("leaves an inconclusive check to the teacher", async () => {
@@ -133,12 +133,12 @@ describe("a grade", () => {
     const table = renderTablePage(context, [review, partial], { en: "", zh: "" });
     assert.match(table, /"open">review<\/span><\/td><td>\?</);
     assert.match(table, /"partial">partial<\/span><\/td><td>3</);
-    assert.match(renderStudentPage(context, review), /<strong>your teacher decides; at most 7 points/);
+    assert.match(renderStudentPage(context, review), /<strong>to be decided by your teacher; at most 7 points/);
   });
 
   it("is an error when the output is not a complete report", async () => {
     for (const output of ["", "null", '{"topology":"t","properties":[]}'])
-      assert.equal(await getRow(output), "anna,error,0,7,0,0,0,0: The check ended without a report.");
+      assert.equal(await getRow(output), "anna,error,0,7,0,0,0,0: The check exited without producing a report.");
   });
 
   it("escapes student-supplied text in pages and in spreadsheets", async () => {
@@ -173,27 +173,27 @@ describe("two results", () => {
   });
 
   it("differ by a missing, extra or wrong entry, and the first difference is reported", () => {
-    assert.equal(compare([1, 1], [1]), "r has 1 entry, and the right result has 2. It lacks 1.");
-    assert.equal(compare([1], [1, 1]), "r has 2 entries, and the right result has 1. 1 is one too many.");
-    assert.equal(compare({ constructor: 1 }, {}), 'r["constructor"] is missing, but 1 is right.');
-    assert.equal(compare({}, { a: 0 }), 'r["a"] is 0, but must not exist.');
-    assert.equal(compare({ a: 1e12 }, { a: 1e12 + 1 }), 'r["a"] is 1000000000001, but 1000000000000 is right.');
-    assert.equal(compare(1, "1"), 'r is "1", but 1 is right.');
+    assert.equal(compare([1, 1], [1]), "r has 1 entry, but should have 2. 1 is missing.");
+    assert.equal(compare([1], [1, 1]), "r has 2 entries, but should have 1. It has an extra 1.");
+    assert.equal(compare({ constructor: 1 }, {}), 'r["constructor"] is missing; it should be 1.');
+    assert.equal(compare({}, { a: 0 }), 'r["a"] is 0, but should not exist.');
+    assert.equal(compare({ a: 1e12 }, { a: 1e12 + 1 }), 'r["a"] is 1000000000001, but should be 1000000000000.');
+    assert.equal(compare(1, "1"), 'r is "1", but should be 1.');
   });
 
   it("show a wrong value beside the right one", () => {
     const toRows = (counts: Record<string, number>) => Object.entries(counts);
-    assert.equal(compare([[1, 2]], [[2, 1]]), "r has [2,1], but [1,2] is right.");
-    assert.equal(compare(toRows({ a: 1, b: 2 }), toRows({ b: 1, a: 3 })), 'r has ["a",3], but ["a",1] is right.');
-    assert.equal(compare(toRows({ a: 1 }), toRows({ b: 2 })), 'r lacks ["a",1], and should not contain ["b",2].');
-    assert.equal(compare({ a: 1 }, { A: 1 }), 'r["a"] is missing, but 1 is right. r["A"] is 1, but must not exist.');
+    assert.equal(compare([[1, 2]], [[2, 1]]), "r contains [2,1] instead of [1,2].");
+    assert.equal(compare(toRows({ a: 1, b: 2 }), toRows({ b: 1, a: 3 })), 'r contains ["a",3] instead of ["a",1].');
+    assert.equal(compare(toRows({ a: 1 }), toRows({ b: 2 })), 'r is missing ["a",1] and should not contain ["b",2].');
+    assert.equal(compare({ a: 1 }, { A: 1 }), 'r["a"] is missing; it should be 1. r["A"] is 1, but should not exist.');
   });
 
   it("show a difference at the end of a long value", () => {
     const start = Array<number>(100).fill(0);
     const wrap = (...end: number[]) => ({ a: { b: [...start, ...end] } });
-    assert.equal(compare(wrap(1), wrap(2)), 'r["a"]["b"][100] is 2, but 1 is right.');
-    assert.match(compare(wrap(1), wrap()) ?? "", /It lacks 1\.$/);
+    assert.equal(compare(wrap(1), wrap(2)), 'r["a"]["b"][100] is 2, but should be 1.');
+    assert.match(compare(wrap(1), wrap()) ?? "", /1 is missing\.$/);
   });
 });
 

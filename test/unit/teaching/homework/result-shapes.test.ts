@@ -17,7 +17,11 @@ function compare(expected: string, actual: string): string | undefined {
 /** Asserts that `actual` is accepted, and is refused once its 7 is an 8. */
 function assertSameValues(expected: string, actual: string): void {
   assert.equal(compare(expected, actual), undefined, `${expected} and ${actual}`);
-  assert.match(compare(expected, actual.replace("7", "8")) ?? "", /8.* is right/, `${expected} and ${actual}`);
+  assert.match(
+    compare(expected, actual.replace("7", "8")) ?? "",
+    /8.* (should be|instead of) /,
+    `${expected} and ${actual}`,
+  );
 }
 
 describe("a result", () => {
@@ -37,7 +41,7 @@ describe("a result", () => {
   });
 
   it("is wrong if it has two rows for a key", () => {
-    assert.match(compare('{"a":7}', '[["a",1],["a",7]]') ?? "", /is right/);
+    assert.match(compare('{"a":7}', '[["a",1],["a",7]]') ?? "", /should be/);
   });
 
   it("is the state or the field of a bolt with its name, and not the tuples that reach the bolt", () => {

@@ -48,13 +48,13 @@ describe("a roster", () => {
   it("is refused with the row and the reason", () => {
     for (const [text, reason] of [
       ["学号,姓名\n2.02701E+11,甲一", /row 2 .*reformatted.*cell format/],
-      ["学号,姓名\n71,甲一\n,乙二", /row 3 has the name 乙二, but no number/],
-      ["7,anna\n\n07,ben", /row 3 repeats the number 07 of row 1/],
+      ["学号,姓名\n71,甲一\n,乙二", /row 3 has the name 乙二 but no student number/],
+      ["7,anna\n\n07,ben", /row 3 repeats student number 07 from row 1/],
       ["number,name\n7,Li, Bo", /row 2 has more cells/],
       ["学号,姓名,,\n2023001,甲一,重修,\n2023002,乙二,2023003,丙三", /row 3 has more cells/],
-      ["学号,姓名\n一班,\n71,甲一\n乙二,", /row 4 has the name 乙二, but no number/],
-      ["1,2023001", /row 1 has 2023001 in place of a name/],
-      ["学号,姓名,姓名\n71,甲一,乙二", /row 1 does not have one column of names/],
+      ["学号,姓名\n一班,\n71,甲一\n乙二,", /row 4 has the name 乙二 but no student number/],
+      ["1,2023001", /row 1 has 2023001 instead of a name/],
+      ["学号,姓名,姓名\n71,甲一,乙二", /row 1 does not have one name column/],
     ] as const)
       assert.throws(
         () => parse(text),

@@ -104,14 +104,14 @@ describe("the mark for a processing guarantee", () => {
 
   it("is zero for a result that depends on the input, but is not the task's", async () => {
     for (const tuples of ['["canteen",1], ["shop",1]', '["o1",94.8], ["o2",410.5]'])
-      assert.match(await mark(send(tuples)), /^0 review The result is not the one .* 0 of 2/);
+      assert.match(await mark(send(tuples)), /^0 review The result is not what the task asks .* 0 of 2/);
     assert.match(await mark(send('["canteen",95], ["shop",411]')), /^40 partial/);
   });
 
   it("is left to the teacher if the right result does not come from the records' tuples", async () => {
     const markControl = (messages: number, changedValues: number) =>
       mark(async () => ({ ...createReport(final), control: { messages, changedValues } }));
-    assert.match(await markControl(10, 0), /^null review A lost record would change no value/);
+    assert.match(await markControl(10, 0), /^null review Losing a record would not change any value/);
     assert.match(await markControl(5, 2), /^null review Only 5 of 10/);
     assert.equal(await markControl(8, 1), "100 passed");
   });

@@ -113,7 +113,7 @@ describe("lab report", () => {
       assert.match(text, /Name 李伟 Student number 2024001 .* 随机 线 开关 spout · 1 task 灯泡 bolt · 3 tasks/);
       assert.match(text, /1 min 5 s Observed: the lamp is lit 灯 · Figure 1 .* 亮度 42/);
       assert.match(text, /a\.ts modified - 关 1 \+ 开 5\. Conclusions 心得/);
-      assert.doesNotMatch(text, /missing|another version|no cluster|答案/);
+      assert.doesNotMatch(text, /missing|not shown|different version|no cluster|答案/);
     }),
   );
 
@@ -144,9 +144,9 @@ describe("lab report", () => {
       await check(passed);
       await fs.writeFile("/student/report/steps/light.json", Buffer.from("{"));
       await fs.writeFile("/lab/starter/a.ts", Buffer.from("新"));
-      assert.match((await write()).text, /missing or damaged for these steps: 1\..*another version.*the lamp is lit/);
+      assert.match((await write()).text, /missing or damaged for these steps: 1\..*different version.*the lamp is lit/);
       await fs.rename("/student", "/elsewhere");
-      assert.match((await write()).text, /4\. Code changes The code changes are missing/);
+      assert.match((await write()).text, /4\. Code changes Code changes are not shown/);
     }),
   );
 

@@ -277,7 +277,7 @@ describe("the logs of other machines", () => {
     for (const path of ["listLogs", `log?file=${name}&host=n0`, "daemonlog?file=supervisor.log"]) {
       const { status, body } = await request(viewer, path);
       assert.equal(status, 503, path);
-      assert.match(String(body), /responds on n0/);
+      assert.match(String(body), /responding on n0/);
     }
     const { logs, unreachable } = await viewer.listAll();
     assert.deepEqual([logs.map(({ host }) => host), unreachable], [["n1"], ["n0"]]);

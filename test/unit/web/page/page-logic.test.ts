@@ -158,7 +158,7 @@ describe("the graph of the page", () => {
 describe("the page's messages", () => {
   it("interpolate values in both languages", () => {
     const values = { name: "wc", address: "n1:6700" };
-    assert.equal(createPageTranslator("en")("worker-ended", values), "wc: the worker on n1:6700 ended");
-    assert.equal(createPageTranslator("zh")("worker-ended", values), "wc：n1:6700 上的 worker 结束");
+    assert.equal(createPageTranslator("en")("worker-ended", values), "wc: worker on n1:6700 exited");
+    assert.equal(createPageTranslator("zh")("worker-ended", values), "wc：n1:6700 上的 worker 退出");
   });
 });

@@ -25,7 +25,7 @@ describe("a JSON validator", () => {
     const fault = (value: unknown) => findSchemaError(shape, value, "it");
     assert.equal(fault({ name: "x", tags: ["a"], more: { k: null, l: 1.5 } }), null);
     assert.equal(fault({ name: "x", size: 2, tags: [], more: {} }), null);
-    assert.equal(fault({ tags: [], more: {} }), "it.name is not there");
+    assert.equal(fault({ tags: [], more: {} }), "it.name is missing");
     assert.equal(fault({ name: 1, tags: [], more: {} }), "it.name must be a string");
     assert.equal(fault({ name: "x", size: 1.5, tags: [], more: {} }), "it.size must be a whole number");
     assert.equal(fault({ name: "x", tags: ["c"], more: {} }), 'it.tags[0] must be "a" or "b"');
