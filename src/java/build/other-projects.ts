@@ -6,7 +6,7 @@ import { type JarCommand, jarClassError } from "../jar-errors.ts";
 const buildTools = [
   { file: "build.sbt", build: "sbt assembly", plugin: "sbt-assembly", output: "target" },
   { file: "project.clj", build: "lein uberjar", plugin: null, output: "target" },
-  { file: "pom.xml", build: "mvn package", plugin: "maven-shade-plugin", output: "target" },
+  { file: "pom.xml", build: "mvn package", plugin: "Maven Shade", output: "target" },
   { file: "build.gradle", build: "gradle shadowJar", plugin: "Shadow", output: "build/libs" },
   { file: "build.gradle.kts", build: "gradle shadowJar", plugin: "Shadow", output: "build/libs" },
 ] as const;

@@ -25,7 +25,7 @@ export function getStallSecs(conf: Conf): number {
 
 /** Reads the English text of `describeStall`, or the stack trace of Stall.java. Returns null for any other error. */
 export function parseStall(error: string): Stall | null {
-  const [, method, seconds, tuples] = /^(\w+) has not returned for (\d+) s, and holds up (\d+) /.exec(error) ?? [];
+  const [, method, seconds, tuples] = /^(\w+) has not returned for (\d+) s and is blocking (\d+) /.exec(error) ?? [];
   if (method === undefined) return null;
   const frame = [...error.matchAll(/^\tat (?:\S*\/)?(\S+\(.*\))/gm)]
     .map(([, each = ""]) => each)

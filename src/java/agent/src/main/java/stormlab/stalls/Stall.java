@@ -11,7 +11,7 @@ public final class Stall extends Exception {
     public final boolean isOverdue;
 
     Stall(String method, int seconds, int tuples, boolean isOverdue, StackTraceElement[] frames) {
-        super(method + " has not returned for " + seconds + " s, and holds up " + tuples
+        super(method + " has not returned for " + seconds + " s and is blocking " + tuples
                 + (tuples == 1 ? " tuple" : " tuples"));
         this.seconds = seconds;
         this.isOverdue = isOverdue;
