@@ -33,5 +33,5 @@ it("an old Redis gets the password without the user", () =>
     const open = (login: string) => runtime.databases.open(`redis://${login}@127.0.0.1:${port}`);
     for (const login of [":tulip", "default:tulip", "mei:tulip"]) await (await open(login)).close();
     await assert.rejects(open("mei:rose"), /invalid password/);
-    await assert.rejects(open(":*****"), /cluster\.yaml have none for this address/);
+    await assert.rejects(open(":*****"), { code: "SL-DATABASE-REFUSED", message: /password.*cluster\.yaml/ });
   }));

@@ -35,7 +35,7 @@ for (const [action, files, use] of cases)
       for (const [name, text] of Object.entries(files)) await fs.writeFile(`${folder}/${name}`, Buffer.from(text));
       await assert.rejects(use(context, folder), {
         code: "SL-DATA-FORMAT",
-        message: /has format 1, but this storm-lab reads only format \d+$/,
+        message: /format 1,.* format \d+$/,
       });
       assert.deepEqual(await fs.list(folder), Object.keys(files));
       for (const [name, text] of Object.entries(files))

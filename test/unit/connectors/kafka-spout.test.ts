@@ -70,7 +70,7 @@ describe("KafkaSpout, with a fake Kafka", () => {
     topic.isUnknown = true;
     await cluster.world.run({ forMs: 60_000 });
     assert.equal(cluster.errors.length, 1);
-    assert.match(cluster.errors[0]?.message ?? "", /Kafka has no topic t/);
+    assert.match(cluster.errors[0]?.message ?? "", /topic not found: t$/);
   });
 
   it("names a record that keeps failing", async () => {
@@ -95,7 +95,7 @@ describe("KafkaSpout, with a fake Kafka", () => {
     assert.deepEqual(values, ["a0", "a1", "a2", "a50", "a51"]);
     assert.deepEqual([...topic.committed], [["t-0", 52]]);
     assert.equal(cluster.errors.length, 1);
-    assert.match(cluster.errors[0]?.message ?? "", /deleted the offsets 3 to 49 of t-0/);
+    assert.match(cluster.errors[0]?.message ?? "", /deleted offsets 3 to 49 of t-0/);
   });
 
   it("commits its start offset at once with UNCOMMITTED_LATEST", async () => {
@@ -168,7 +168,7 @@ describe("KafkaSpout, with a fake Kafka", () => {
     await cluster.finish(pause(cluster.runtime.timers, 30_000), "a while");
     assert.deepEqual(values, ["a0", "a1"]);
     assert.equal(warnings.length, 1);
-    assert.match(warnings.join(), /t-0 has waited at offset 2 .* transaction is still open/);
+    assert.match(warnings.join(), /t-0 .* at offset 2 .* transaction is still open/);
     await cluster.finish(running.kill(), "the end");
   });
 

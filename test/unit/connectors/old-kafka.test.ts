@@ -62,6 +62,6 @@ it("both spouts report an old record format", async () => {
     replaceKafkaClients(cluster.runtime, { ...getKafkaClients(cluster.runtime), openReader: async () => reader });
     await cluster.submit(topology);
     await cluster.runUntil(() => cluster.errors.length > 0, "an error");
-    assert.match(cluster.errors[0]?.message ?? "", /format of t-0 from offset 0 on is too old/);
+    assert.match(cluster.errors[0]?.message ?? "", /t-0 from offset 0 .*old format/);
   }
 });

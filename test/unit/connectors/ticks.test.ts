@@ -137,7 +137,7 @@ describe("ticks for the whole topology", () => {
       const builder = new TopologyBuilder();
       builder.setSpout("words", createSlowSpout(cluster, [["a"]]));
       builder.setBolt("read", basicBolt({ execute: (tuple) => void read(tuple) })).shuffleGrouping("words");
-      const expected = { code, message: /has read a tick/, hint: /getSourceStreamId\(\) === "__tick"/ };
+      const expected = { code, message: /read a tick/, hint: /getSourceStreamId\(\) === "__tick"/ };
       await assert.rejects(cluster.complete(builder.createTopology(), ticks), expected);
     });
   }

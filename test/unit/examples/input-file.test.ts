@@ -99,9 +99,9 @@ test("unknown or malformed args are refused with SL-TOPOLOGY-ARGUMENT", () => {
     const error = catchError(...args);
     assert.equal(error.code, "SL-TOPOLOGY-ARGUMENT");
     assert.equal(error.exitCode, 2);
-    assert.equal(error.message, `the word count does not understand: ${args.join(" ")}`);
-    assert.equal(error.hint, "its only argument is --input FILE");
+    assert.equal(error.message, `unknown argument: ${args.join(" ")}`);
+    assert.equal(error.hint, "the word count only accepts --input FILE");
   }
-  assert.equal(catchError("--input", "").why, "the name of the file is empty");
+  assert.equal(catchError("--input", "").why, "the file name is empty");
   assert.equal(catchError("--inptu", "x").why, "Unknown option '--inptu'");
 });

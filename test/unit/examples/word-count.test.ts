@@ -122,7 +122,7 @@ test("FileSpout rejects a missing or corrupt file with its path and the cause", 
     await assert.rejects(drain(), (error) => {
       assert.ok(error instanceof StormLabError);
       assert.equal(error.code, "SL-FILE-UNREADABLE");
-      assert.equal(error.message, `${path} cannot be read`);
+      assert.equal(error.message, `cannot read ${path}`);
       return error.cause instanceof Error;
     });
   }

@@ -17,12 +17,12 @@ const cases: [exception: string, en: string][] = [
     `${nullPointer} the return value of "java.io.BufferedReader.readLine()" is null`,
     "BufferedReader.readLine returned null",
   ],
-  [`${nullPointer} "this.total" is null`, 'the field "total" is null'],
+  [`${nullPointer} "this.total" is null`, 'field "total" is null'],
   [`${nullPointer} "count" is null`, '"count" is null'],
   [`${nullPointer} "<local4>" is null`, "a value on this line is null"],
   ["java.lang.ArithmeticException: / by zero", "division by zero"],
-  ["java.util.ConcurrentModificationException", "the collection changed during the loop"],
-  ["java.util.NoSuchElementException: No line found", "there is no next item"],
+  ["java.util.ConcurrentModificationException", "the collection was modified during iteration"],
+  ["java.util.NoSuchElementException: No line found", "there are no more elements"],
 ];
 for (const [exception, en] of cases)
   it(`explains a reported exception: ${en}`, () => {
@@ -46,7 +46,7 @@ it("explains a client that was given a conf without Storm's defaults", () => {
   const explainCause = (cause: string) => explain(`java.lang.RuntimeException: ${cause}`, ...connecting)?.en;
   assert.equal(
     explainCause("java.lang.RuntimeException: java.lang.NullPointerException"),
-    "Total.java:30: the conf passed to DRPCClient lacks Storm's default settings",
+    "Total.java:30: the configuration passed to DRPCClient is missing Storm's default settings",
   );
   assert.equal(explainCause("java.net.ConnectException: Connection refused"), undefined);
 });

@@ -24,7 +24,7 @@ describe("code for Java 8", () => {
       [17, 22],
     );
     assert.equal(findLocaleWarning(calls, 22, false), null);
-    assert.match(findLocaleWarning(calls, 23, false)?.en ?? "", /for Java 8.* Java 23 lacks/);
+    assert.match(findLocaleWarning(calls, 23, false)?.en ?? "", /for Java 8.* Java 23 no longer includes/);
     assert.match(findLocaleWarning(calls, 17, true)?.en ?? "", /topology\.worker\.childopts/);
     assert.equal(findLocaleWarning(["java/lang/String.length:()I"], 23, true), null);
   });
@@ -32,7 +32,7 @@ describe("code for Java 8", () => {
   it("is told that a missing class belonged to JDK 8", () => {
     const advise = (message: string, ...details: string[]) =>
       compileFailedError("/app", [{ source: null, line: 1, message, details }]).hint ?? "";
-    assert.match(advise("package javafx.util does not exist"), /Oracle's JDK 8 .*javafx-base/);
+    assert.match(advise("package javafx.util does not exist"), /Oracle JDK 8 .*javafx-base/);
     assert.match(
       advise("cannot find symbol", "  symbol:   class BASE64Encoder", "  location: package sun.misc"),
       /JDK 8 .*java\.util\.Base64/,

@@ -29,12 +29,12 @@ describe("the error of a program that has failed", () => {
       "a name that is taken",
       "java.lang.RuntimeException: Topology name wc is either not allowed or it already exists on the cluster" +
         "\n\tat org.apache.storm.StormSubmitter.submitTopologyAs(StormSubmitter.java:1)",
-      /^storm-lab kill wc -w 0 /m,
+      /`storm-lab kill wc -w 0`/,
     ],
     [
       "a class that Kryo has moved",
       "java.lang.NoClassDefFoundError: com/esotericsoftware/kryo/pool/KryoFactory\n\tat b.Codec.open(Codec.java:3)",
-      /b\.Codec needs another version of Kryo/,
+      /b\.Codec needs a different version of Kryo/,
     ],
     [
       "a client of HBase that refuses this Java",
@@ -44,10 +44,10 @@ describe("the error of a program that has failed", () => {
     [
       "a statement that a reachable server refuses",
       "org.postgresql.util.PSQLException: syntax error\n\tat org.postgresql.jdbc.PgStatement.execute(PgStatement.java:1)",
-      /inside a library, at org\.postgresql.* called it at a\.Main\.main.*\nif the message names/,
+      /inside a library, at org\.postgresql.* called the library at a\.Main\.main.*\nif the message mentions/,
     ],
     ["a full heap", "java.lang.OutOfMemoryError: Java heap space", /STORM_JAR_JVM_OPTS/],
-    ["an invalid class", "java.lang.VerifyError: Bad type on operand stack", /own message is above\n(?!correct)/],
+    ["an invalid class", "java.lang.VerifyError: Bad type on operand stack", /Java output above\n(?!correct)/],
     [
       "a driver that fails by itself",
       "java.lang.NullPointerException\n\tat java.base/java.util.TreeMap.put(TreeMap.java:1)\n\tat com.mysql.jdbc.A.b(A.java:1)",
@@ -56,12 +56,12 @@ describe("the error of a program that has failed", () => {
     [
       "Spring Boot at the port of the page",
       "org.springframework.boot.web.server.PortInUseException: Port 8080 is already in use",
-      /page of a storm-lab cluster.*\nstorm-lab stop ui /,
+      /web UI of a storm-lab cluster.*\n.*`storm-lab stop ui`/,
     ],
     [
       "Spring Boot at another port that is taken",
       "org.springframework.boot.ConnectorStartFailedException: Connector configured to listen on port 81 failed to start",
-      /port 81 is taken\nset server\.port/,
+      /port 81 is already in use\nset server\.port/,
     ],
     [
       "a name with a dot",
@@ -73,7 +73,7 @@ describe("the error of a program that has failed", () => {
       "a class that Kryo does not know",
       "java.lang.IllegalArgumentException: Class is not registered: a.Order" +
         "\n\tat org.apache.storm.serialization.KryoValuesSerializer.serializeInto(KryoValuesSerializer.java:38)",
-      /Storm 1 sent.*\n.*registerSerialization/,
+      /Storm 1 could send.*\n.*registerSerialization/,
     ],
     [
       "a small number of the conf",
@@ -91,19 +91,19 @@ describe("the error of a program that has failed", () => {
       "java.lang.UnsupportedOperationException" +
         "\n\tat java.base/java.util.Collections$UnmodifiableCollection.add(Collections.java:1067)" +
         "\n\tat a.Count.execute(Count.java:8)",
-      /Storm 1 allowed.*\nchange a copy/,
+      /Storm 1 allowed.*\nmodify a copy/,
     ],
     [
       "getLong of an Integer",
       "java.lang.ClassCastException: class java.lang.Integer cannot be cast to class java.lang.Long" +
         "\n\tat org.apache.storm.tuple.TupleImpl.getLong(TupleImpl.java:1)",
-      /getLong reads.*\n.*longValue/,
+      /getLong .*Integer.*\n.*longValue/,
     ],
     [
       "a direct emit from a subprocess",
       "java.lang.ClassCastException: class java.lang.Integer cannot be cast to class java.lang.Long" +
         "\n\tat org.apache.storm.multilang.JsonSerializer.readShellMsg(JsonSerializer.java:118)",
-      /emitted directly.*\nemit to a stream that is not direct/,
+      /emitted directly.*\nemit to a non-direct stream/,
     ],
     [
       "a custom grouping that returns a spout's task",
@@ -111,41 +111,45 @@ describe("the error of a program that has failed", () => {
         "\n\tat org.apache.storm.executor.spout.SpoutExecutor.tupleActionFn(SpoutExecutor.java:325)",
       /custom grouping.*\nchooseTasks/,
     ],
-    ["a name that nimbus has", "AlreadyAliveException(msg:wc is already active)", /^storm-lab kill wc -w 0 /m],
+    ["a name that nimbus has", "AlreadyAliveException(msg:wc is already active)", /`storm-lab kill wc -w 0`/],
     [
       "a name that another client has just taken",
       "java.lang.RuntimeException: AlreadyAliveException(msg:wc is already alive: kill it first)" +
         "\n\tat org.apache.storm.StormSubmitter.submitTopologyAs(StormSubmitter.java:271)",
-      /^storm-lab kill wc -w 0 /m,
+      /`storm-lab kill wc -w 0`/,
     ],
     [
       "a call of Storm 1",
       "java.lang.NoSuchMethodError: 'int org.apache.storm.utils.Utils.getInt(java.lang.Object)'",
-      /another version of Storm.*\nname Storm 2\.8\.3 in pom\.xml/,
+      /different version of Storm.*\n.*Storm 2\.8\.3 in pom\.xml/,
     ],
     [
       "a LocalCluster that does more than submit",
       "java.lang.NoSuchMethodError: 'void org.apache.storm.LocalCluster.activate(java.lang.String)'",
-      /can only submit and kill.*\nwrite local for submit/,
+      /can only submit and kill.*\n.*`local` instead of `submit`/,
     ],
     [
       "a library that lacks a method which another one calls",
       "java.lang.NoSuchMethodError: 'void b.clients.Send.<init>(java.lang.String)'\n\tat c.core.Request.<init>(Request.scala:41)",
-      /two libraries are incompatible: c\.core\.Request needs another version of b\.clients\.Send\n.*pom\.xml/,
+      /two libraries are incompatible: c\.core\.Request needs a different version of b\.clients\.Send\n.*pom\.xml/,
     ],
     [
       "a library that needs an older SnakeYAML than Storm's",
       "java.lang.NoSuchMethodError: org.yaml.snakeyaml.constructor.Constructor: method 'void <init>()' not found" +
         "\n\tat c.env.Loader$Own.<init>(Loader.java:9)",
-      /c\.env\.Loader\$Own needs another version of SnakeYAML than the one that Apache Storm brings/,
+      /c\.env\.Loader\$Own needs a different version of SnakeYAML .*Apache Storm/,
     ],
     ["a missing library", "java.lang.NoClassDefFoundError: com/google/gson/Gson", /gson\/Gson\n.*\n.*--jars/],
     [
       "a missing argument",
       "java.lang.ArrayIndexOutOfBoundsException: Index 1 out of bounds for length 1",
-      /got 1 argument/,
+      /received 1 argument/,
     ],
-    ["a class without main", "java.lang.NoSuchMethodException: a.Main.main([Ljava.lang.String;)", /has no method/],
+    [
+      "a class without main",
+      "java.lang.NoSuchMethodException: a.Main.main([Ljava.lang.String;)",
+      /has no public static void main/,
+    ],
   ];
   for (const [cause, exception, expected] of cases)
     it(`has a hint for ${cause}`, () => assert.match(explain(exception), expected));
@@ -165,7 +169,10 @@ describe("the error of a program that has failed", () => {
     "java.lang.UnsupportedOperationException\n\tat java.base/java.util.Collections$UnmodifiableCollection.add(Collections.java:1067)",
   ])
     it(`guesses no cause from the message alone: ${exception.split("\n")[0]}`, () =>
-      assert.match(explain(exception), /\nit was thrown at a\.Main\.main\(Main\.java:9\)\ncorrect the program/));
+      assert.match(
+        explain(exception),
+        /\nthe exception was thrown at a\.Main\.main\(Main\.java:9\)\ncorrect the program/,
+      ));
 
   it("reports a file that the program failed to find earlier, and the line that failed", () => {
     const printed = [
@@ -192,7 +199,7 @@ describe("the error of a program that has failed", () => {
     ];
     assert.equal(
       programFailedError(run, 20, printed.join("\n")).why,
-      "it was thrown at a.Source.close(Source.java:15)",
+      "the exception was thrown at a.Source.close(Source.java:15)",
     );
   });
 
@@ -204,8 +211,8 @@ describe("the error of a program that has failed", () => {
       "\tat a.Words.<init>(Words.java:4)",
     ];
     assert.deepEqual(explain(exception.join("\n")).split("\n"), [
-      "a.Main of app.jar threw FileNotFoundException: words.txt (Permission denied)",
-      "it was thrown at a.Words.<init>(Words.java:4)",
+      "a.Main in app.jar threw FileNotFoundException: words.txt (Permission denied)",
+      "the exception was thrown at a.Words.<init>(Words.java:4)",
       "correct the program or its arguments",
     ]);
   });
@@ -224,7 +231,7 @@ describe("the error of a program that has failed", () => {
   it("does not blame the use of LocalCluster when its `submitTopology` throws", () => {
     const exception =
       "java.lang.IllegalArgumentException: no\n\tat org.apache.storm.LocalCluster.submitTopology(LocalCluster.java:26)";
-    assert.doesNotMatch(explain(exception), /write local/);
+    assert.doesNotMatch(explain(exception), /`local`/);
   });
 
   it("names the exception and the line of a bolt that has ended the local mode", () => {
@@ -240,8 +247,8 @@ describe("the error of a program that has failed", () => {
       "java.lang.RuntimeException: Halting process: Worker died",
     ];
     const { message, why } = programFailedError({ ...run, command: "local" }, 1, printed.join("\n"));
-    assert.equal(message, "a.Main of app.jar threw IllegalArgumentException: no such city");
-    assert.equal(why, "it was thrown at a.Main$Count.execute(Main.java:23)");
+    assert.equal(message, "a.Main in app.jar threw IllegalArgumentException: no such city");
+    assert.equal(why, "the exception was thrown at a.Main$Count.execute(Main.java:23)");
   });
 
   it("does not suggest --jars for storm-lab run", () => {
@@ -249,7 +256,7 @@ describe("the error of a program that has failed", () => {
   });
 
   it("does not blame an exception that was only logged", () => {
-    assert.match(programFailedError(run, 3, "java.io.IOException: only logged\n").message, /ended with exit code 3$/);
+    assert.match(programFailedError(run, 3, "java.io.IOException: only logged\n").message, /exited with code 3$/);
   });
 });
 
@@ -259,7 +266,7 @@ it("a class that the jar lacks is reported as missing, with the nearest class or
   for (const command of ["submit", "local", "check"] as const)
     for (const [typed, meant] of Object.entries(suggestions))
       assert.throws(() => requireClass(command, "app.jar", [typed, "x"], classes), {
-        message: `app.jar has no class ${typed}`,
+        message: `class ${typed} was not found in app.jar`,
         hint: `storm-lab ${command} app.jar ${meant} x`,
       });
 });
@@ -278,13 +285,13 @@ it("names the library in which an exception was thrown, and the latest release o
   const errors = `[ERROR] Async loop died!\njava.lang.NullPointerException
 \tat org.apache.storm.kafka.spout.trident.KafkaTridentSpoutEmitter.seek(KafkaTridentSpoutEmitter.java:1)\n`;
   const { why, hint } = programFailedError({ ...run, findLibrary: () => "storm-kafka-client-1.2.1.jar" }, 1, errors);
-  assert.match(`${why} ${hint}`, /library storm-kafka-client 1\.2\.1;.* storm-kafka-client 1\.2\.4$/);
+  assert.match(`${why} ${hint}`, /library storm-kafka-client 1\.2\.1,.* storm-kafka-client 1\.2\.4$/);
 });
 
 it("distinguishes a wrong library version from a missing library, and repeats what was missing at startup", () => {
   const exception = "java.lang.NoClassDefFoundError: c/errors/Newer\n\tat b.Fetch.read(Fetch.java:1)";
   const changes = { findLibrary: () => "c-1.jar", foreseen: { en: "It uses Hive.", zh: "" } };
-  assert.match(explain(exception, changes), /b\.Fetch needs another version of c\.errors\.Newer\. It uses Hive\./);
+  assert.match(explain(exception, changes), /b\.Fetch needs a different version of c\.errors\.Newer\. It uses Hive\./);
   assert.match(explain(exception), /neither in the jar nor in Storm/);
 });
 

@@ -191,7 +191,7 @@ describe("a folder", () => {
           printed = commands;
         },
       );
-      await assert.rejects(found, { hint: "type one of the commands above" });
+      await assert.rejects(found, { hint: "run one of the commands above" });
       assert.deepEqual(
         printed.map((command) => /(\w)(\.yaml)?\W?$/.exec(command)?.[1]),
         names,
@@ -290,12 +290,12 @@ describe("a folder", () => {
   });
 
   for (const [files, message, hint] of [
-    [["build.sbt", "src/main/scala/A.scala"], /in Scala$/, /^sbt assembly/],
-    [["pom.xml", "core/src/main/scala/A.scala"], /in Scala$/, /^mvn package/],
-    [["pom.xml", "src/main/kotlin/A.kt"], /in Kotlin$/, /^mvn package/],
-    [["build.gradle.kts", "src/main/kotlin/A.kt"], /in Kotlin$/, /^gradle shadowJar/],
-    [["project.clj", "src/a.clj", "multilang/resources/split.py"], /in Clojure$/, /^lein uberjar/],
-    [["project.clj", "config.json", "topologies/wordcount.py"], /of streamparse$/, /^sparse submit/],
+    [["build.sbt", "src/main/scala/A.scala"], /Scala project$/, /`sbt assembly`/],
+    [["pom.xml", "core/src/main/scala/A.scala"], /Scala project$/, /`mvn package`/],
+    [["pom.xml", "src/main/kotlin/A.kt"], /Kotlin project$/, /`mvn package`/],
+    [["build.gradle.kts", "src/main/kotlin/A.kt"], /Kotlin project$/, /`gradle shadowJar`/],
+    [["project.clj", "src/a.clj", "multilang/resources/split.py"], /Clojure project$/, /`lein uberjar`/],
+    [["project.clj", "config.json", "topologies/wordcount.py"], /streamparse project$/, /`sparse submit`/],
   ] as const)
     it(`gets a hint on how to run it if it has ${files.join(" and ")}`, async () => {
       await using directory = await createFolder(Object.fromEntries(files.map((file) => [file, "<project/>"])));

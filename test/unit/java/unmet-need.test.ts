@@ -14,7 +14,7 @@ const refused = "java.net.ConnectException: Connection refused";
 
 describe("the first server or file that a program failed to reach", () => {
   const cases: [source: string, output: string, expected: RegExp][] = [
-    ["a socket", `${refused}: /127.0.0.1:7777`, /to 127\.0\.0\.1:7777: nothing listens there \| start that server/],
+    ["a socket", `${refused}: /127.0.0.1:7777`, /to 127\.0\.0\.1:7777: nothing is listening .*\| start that server/],
     [
       "Windows",
       `${refused}: no further information: localhost/127.0.0.1:9092`,
@@ -31,21 +31,21 @@ describe("the first server or file that a program failed to reach", () => {
       `storm-lab: connection to localhost:8081 (other) by a.B: direct\n${refused}`,
       /to localhost:8081: nothing/,
     ],
-    ["a client that hides the address", refused, /connect to a server: nothing listens/],
+    ["a client that hides the address", refused, /connect to a server: nothing is listening/],
     [
       "a timeout",
       "java.net.SocketTimeoutException: Connect timed out: /192.168.1.5:6379",
-      /Redis at 192\.168\.1\.5:6379: that machine/,
+      /Redis at 192\.168\.1\.5:6379: the host is not responding/,
     ],
     [
       "no network",
       "java.net.SocketException: Network is unreachable: 10.0.0.5/10.0.0.5:2181",
-      /at 10\.0\.0\.5:2181: that machine/,
+      /at 10\.0\.0\.5:2181: the host is not responding/,
     ],
     [
       "Jedis 2",
       "redis.clients.jedis.exceptions.JedisConnectionException: java.net.UnknownHostException: node1",
-      /Redis at node1: no machine has that name.*--with redis/,
+      /Redis at node1: .*cannot be resolved.*--with redis/,
     ],
     [
       "Jedis 5",
@@ -55,37 +55,37 @@ describe("the first server or file that a program failed to reach", () => {
     [
       "Connector/J",
       "Caused by: java.net.UnknownHostException: db: Name or service not known\n\tat com.mysql.jdbc.MysqlIO.<init>(MysqlIO.java:297)",
-      /MySQL at db: no machine/,
+      /MySQL at db: .*cannot be resolved/,
     ],
     [
       "a lookup on Windows",
       "java.net.UnknownHostException: 不知道这样的主机。 (node1)",
-      /to node1: no machine.*\| write the address/,
+      /to node1: .*cannot be resolved.*\| .*use the address/,
     ],
     [
       "Kafka 0.9",
       "Caused by: org.apache.kafka.common.config.ConfigException: DNS resolution failed for url in bootstrap.servers: node1:6667",
-      /Kafka at node1:6667: no machine/,
+      /Kafka at node1:6667: .*cannot be resolved/,
     ],
     [
       "Kafka 2",
       "10:00:00 ClientUtils [WARN] Couldn't resolve server node1:9092 from bootstrap.servers as DNS resolution failed for node1",
-      /Kafka at node1:9092: no machine/,
+      /Kafka at node1:9092: .*cannot be resolved/,
     ],
     [
       "ZooKeeper 3.4.14",
       "java.lang.IllegalArgumentException: Unable to canonicalize address localhost/<unresolved>:2181 because it's not resolvable",
-      /version 3\.4\.14 has that bug/,
+      /version 3\.4\.14 on Java 14/,
     ],
     [
       "a reader",
       "java.io.FileNotFoundException: D:\\a (1)\\b.txt (系统找不到指定的路径。)",
-      /read D:\\a \(1\)\\b\.txt: there is no/,
+      /read D:\\a \(1\)\\b\.txt: the file does not exist/,
     ],
     [
       "a writer",
       "java.io.FileNotFoundException: /a/b.txt (No such file or directory)\n\tat java.base/java.io.FileOutputStream.open0(Native Method)",
-      /write \/a\/b\.txt: its folder does not exist/,
+      /write \/a\/b\.txt: the parent folder does not exist/,
     ],
     ["Files", "java.nio.file.NoSuchFileException: in/b.txt", /read in\/b\.txt:/],
     ["Commons IO", "java.io.FileNotFoundException: File 'b.txt' does not exist", /read b\.txt:/],
@@ -113,14 +113,14 @@ describe("the first server or file that a program failed to reach", () => {
     const blocked = "storm-lab: connection to node1:9000 (other) by org.apache.hadoop.net.SocketIOWithTimeout: blocked";
     assert.match(
       `${explain(`${refused}: /127.83.0.1:9000\n${blocked}`)}`,
-      /HDFS at node1:9000.*does not provide HDFS.*--allow-host node1 /,
+      /HDFS at node1:9000.*does not provide HDFS.*--allow-host node1$/,
     );
   });
 
   it("is not a broker if the client has reached another one", () => {
     const report = (host: string, outcome: string) =>
       `storm-lab: connection to ${host}:9092 (kafka) by a.B: ${outcome}\n`;
-    assert.match(`${explain(report("a", "refused"))}`, /Kafka at a:9092: nothing listens.*--with kafka/);
+    assert.match(`${explain(report("a", "refused"))}`, /Kafka at a:9092: nothing is listening.*--with kafka/);
     assert.equal(explain(report("a", "refused") + report("b", "direct")), null);
   });
 
@@ -133,9 +133,9 @@ describe("the first server or file that a program failed to reach", () => {
   it("may be a missing database table", () =>
     assert.match(
       `${explain("java.sql.SQLSyntaxErrorException: Table 'shop.sales' doesn't exist")}`,
-      /shop has no table sales.*--sql/,
+      /table sales .*database shop.*--sql/,
     ));
 
   it("gets the hint `up --with` if the program submits to a cluster", () =>
-    assert.match(`${explain(`${refused}: /127.0.0.1:6379`, "submit")}`, /\| storm-lab up --with redis /));
+    assert.match(`${explain(`${refused}: /127.0.0.1:6379`, "submit")}`, /\| .*`storm-lab up --with redis`/));
 });

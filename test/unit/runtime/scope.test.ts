@@ -32,7 +32,7 @@ describe("a scope", () => {
     new Scope({ timers, log }).after(1, () => assert.fail("unseen"));
     await world.run({ forMs: 10 });
     await ended;
-    assert.deepEqual(events, ["A background task has failed: unseen"]);
+    assert.deepEqual(events, ["A background task failed: unseen"]);
   });
 
   it("cancels its timers, and starts nothing once it is closed", async () => {

@@ -14,10 +14,10 @@ for (const [server, port, routes, expected] of [
   ["mysql", 3306, "localhost:3306 direct, db:3306 mapped", /^db:3306 and localhost:3306 share one MySQL/],
   ["kafka", 9092, "hadoop102:9092 mapped, 127.0.0.1:9092 direct", /^$/],
   ["kafka", 9092, "in:9092 mapped, 127.0.0.1:9092 direct, localhost:9092 direct", /^in:9092 and localhost:9092 /],
-  ["redis", 6379, "localhost:6380 mapped", /^nothing answered at localhost:6380.*--allow-host localhost$/],
+  ["redis", 6379, "localhost:6380 mapped", /^nothing responded at localhost:6380.*--allow-host localhost$/],
   ["redis", 9417, "localhost:6379 mapped", /^$/],
-  ["redis", 9417, "localhost:6380 mapped", /^nothing answered at localhost:6380/],
-  ["redis", 7000, "localhost:6379 bypassed", /answers at localhost:6379.*instead of the Redis at 127.0.0.1:7000/],
+  ["redis", 9417, "localhost:6380 mapped", /^nothing responded at localhost:6380/],
+  ["redis", 7000, "localhost:6379 bypassed", /is responding at localhost:6379.*instead of the Redis at 127.0.0.1:7000/],
 ] as const)
   it(`${server}: ${routes}`, () => {
     const warnings = listRouteWarnings(parse(server, port, routes));

@@ -49,14 +49,14 @@ describe("a settings.xml", () => {
     ["a comment in a comment", wrap("<!-- <!-- a --> -->"), 2, /inside a comment$/],
     ["a bare &", wrap("<localRepository>a&b</localRepository>"), 2, /must end with `;`\)$/],
     ["a mirror behind its end", wrap("") + mirrors, 4, /Extra content/],
-    ["two lists of mirrors", wrap(`${mirrors}\n${mirrors}`), 3, /<settings> has a second <mirrors>/],
-    ["two addresses of a mirror", wrap(mirrors.replace("<id>", "<url>x</url><id>")), 2, /second <url>/],
-    ["a mirror without an address", wrap(mirrors.replace("<url>http://h/r</url>", "")), 2, /<mirror> has no <url>/],
-    ["a proxy without a host", wrap("<proxies><proxy><id>p</id></proxy></proxies>"), 2, /<proxy> has no <host>/],
+    ["two lists of mirrors", wrap(`${mirrors}\n${mirrors}`), 3, /<settings> .*more than one <mirrors>/],
+    ["two addresses of a mirror", wrap(mirrors.replace("<id>", "<url>x</url><id>")), 2, /more than one <url>/],
+    ["a mirror without an address", wrap(mirrors.replace("<url>http://h/r</url>", "")), 2, /<mirror> is missing <url>/],
+    ["a proxy without a host", wrap("<proxies><proxy><id>p</id></proxy></proxies>"), 2, /<proxy> is missing <host>/],
   ];
   for (const [name, content, line, why] of refused)
     it(`is refused with ${name}`, async () => {
-      const message = new RegExp(`^/user/.m2/settings.xml has a mistake in line ${line}\\b`);
+      const message = new RegExp(`^/user/.m2/settings.xml .* line ${line}\\b`);
       await assert.rejects(read(content), { code: "SL-MAVEN-FILE", message, why });
     });
 });

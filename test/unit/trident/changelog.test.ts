@@ -171,7 +171,7 @@ describe("a Trident state in changelogs", () => {
     // The second start reuses the imported state. Before the third, the task count changes, which forces a new import.
     for (const start of [1, 2, 3]) {
       if (start === 3) await openTask(store, 0, 3);
-      const refusal = { code: "SL-TRIDENT-PARTITIONS", message: /written by 1 task,/ };
+      const refusal = { code: "SL-TRIDENT-PARTITIONS", message: /written by 1 task\b/ };
       await assert.rejects(commit(await openTask(store, other, 2), 2, [["storm"]]), refusal);
     }
     const single = await openTask(store);
@@ -191,7 +191,7 @@ describe("a Trident state in changelogs", () => {
     const state = await openTask(createStore(), 0, 1, (error) => void gaps.push((error as { code: string }).code));
     await commit(state, 5, [["storm"]]);
     assert.deepEqual(gaps, ["SL-TRIDENT-GAP"]);
-    await assert.rejects(state.beginCommit(4), /refuses the older transaction 4/);
+    await assert.rejects(state.beginCommit(4), /older transaction 4/);
   });
 
   it("keeps the last batch if the write of its replay fails, and a newer batch follows", async () => {

@@ -107,7 +107,7 @@ describe("a journal", () => {
     const entries = [...(await tasks.database.scan("open:")).keys()].filter((key) => !key.includes("head"));
     await tasks.database.write(new Map(entries.map((key) => [key, undefined])));
     await tasks.start();
-    await assert.rejects(tasks.run(2, []), { code: "SL-TRIDENT-JOURNAL", message: /lacks a part/ });
+    await assert.rejects(tasks.run(2, []), { code: "SL-TRIDENT-JOURNAL", message: /missing part/ });
   });
 });
 

@@ -193,7 +193,7 @@ describe("a local run in event time", () => {
     it(`ends with a clear error for the time ${String(time)}`, () =>
       assert.rejects(
         collectOutput((topology) => count(addTimes(topology, 1, time))),
-        { code: "SL-TRIDENT-TIME", message: /the field "time"/ },
+        { code: "SL-TRIDENT-TIME", message: /field "time"/ },
       ));
   }
 });
@@ -206,7 +206,7 @@ describe("windows over a Kafka source", () => {
 
   it("are rejected without the partition fields, unless the user asks for a single event time", () => {
     const times = addRecords(new TridentTopology()).project(["time"]);
-    assert.throws(() => count(times), { code: "SL-TRIDENT-WINDOW", message: /"records" has partitions/ });
+    assert.throws(() => count(times), { code: "SL-TRIDENT-WINDOW", message: /"records" is partitioned/ });
     count(count(times, { ...tens, partitionFields: [] }), { ...tens, timeField: "start" });
   });
 });

@@ -61,7 +61,7 @@ describe("a FileBatchSpout", () => {
     topology.newStream<"line" | "file">("logs", new FileBatchSpout("/logs/a.log")).each(["line"], fail, []);
     const running = await cluster.submit(topology.build(), quick);
     await cluster.runUntil(() => cluster.errors.length > 0, "it is missed");
-    assert.match(cluster.errors[0]?.message ?? "", /a\.log is gone/);
+    assert.match(cluster.errors[0]?.message ?? "", /a\.log no longer exists/);
     await cluster.finish(fs.rename("/a.log", "/logs/a.log"), "it is back");
     await cluster.finish(running.waitForCompletion(), "the end");
     await cluster.finish(running.kill(), "its end");

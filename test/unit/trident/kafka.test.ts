@@ -91,7 +91,7 @@ describe("KafkaTridentSpoutOpaque, with a fake Kafka", () => {
     });
     await wait();
     assert.deepEqual(counts, { a2: 1 });
-    assert.match(listErrors(), /deleted the offsets 0 to 1 of t-0/);
+    assert.match(listErrors(), /deleted offsets 0 to 1 of t-0/);
     assert.match(JSON.stringify(running.report()), /"deleted-records":2\b/);
   });
 
@@ -171,7 +171,7 @@ it("a warning is given only when a non-Trident spout feeds a state that promises
         "count",
       ]);
   assert.deepEqual(
-    topology.build().description.warnings.map(({ en }) => /^the stream "(\w+)" has an ordinary spout/.exec(en)?.[1]),
+    topology.build().description.warnings.map(({ en }) => /^stream "(\w+)" uses a regular spout/.exec(en)?.[1]),
     ["wrong"],
   );
 });

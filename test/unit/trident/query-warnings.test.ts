@@ -29,7 +29,7 @@ describe("a query of a state with several tasks", () => {
       (calls) => calls.global(),
       (calls) => calls.partitionBy(["args"]).shuffle(),
     ];
-    for (const route of routes) assert.match(listWarnings(3, route).join(), /^the state "visits" has 3 tasks.*groupBy/);
+    for (const route of routes) assert.match(listWarnings(3, route).join(), /^state "visits" has 3 tasks.*groupBy/);
   });
 
   it("gets no warning if it is routed to the task that owns its key", () => {

@@ -26,8 +26,8 @@ async function listGaps(lastTxid: number | null, txid: number): Promise<string[]
 
 describe("a Trident state in a database", () => {
   it("reports missing transactions if it is empty or behind its stream", async () => {
-    assert.deepEqual(await listGaps(null, 3), ['the state "counts" lacks the transactions 1 to 2 of its stream']);
-    assert.deepEqual(await listGaps(2, 4), ['the state "counts" lacks the transactions 3 to 3 of its stream']);
+    assert.deepEqual(await listGaps(null, 3), ['state "counts" is missing transactions 1 to 2 of its stream']);
+    assert.deepEqual(await listGaps(2, 4), ['state "counts" is missing transactions 3 to 3 of its stream']);
     assert.deepEqual([await listGaps(null, 1), await listGaps(2, 2), await listGaps(2, 3)], [[], [], []]);
   });
 

@@ -119,7 +119,7 @@ describe("a Kafka partition", () => {
     assert.deepEqual(await send(70, [], [dayMs, dayMs]), ["0: 2"]);
     assert.deepEqual(await send(2, [3]), ["late 3"]);
     const [error] = cluster.errors;
-    const date = /partition t-1 has moved the watermark to (\S+),/.exec(error?.message ?? "")?.[1] ?? "";
+    const date = /partition t-1 .* the watermark to (\S+),/.exec(error?.message ?? "")?.[1] ?? "";
     assert.equal(Date.parse(date), dayMs);
     assert.equal(date.slice(11, 19), new Date(dayMs).toTimeString().slice(0, 8));
     assert.equal(Date.parse(/rewindTo: "(.+?)"/.exec(error?.why ?? "")?.[1] ?? ""), 10);

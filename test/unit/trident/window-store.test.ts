@@ -158,7 +158,7 @@ describe("the windows of a Trident stream", () => {
     const window = { length: 2, slide: 2 };
     await commitBatch(await shelf.open(), window, { txid: 1, numbers: [1] });
     assert.ok(shelf.texts.delete([...shelf.texts.keys()].find((key) => key.startsWith("[0,")) ?? ""));
-    await assert.rejects(commitBatch(await shelf.open(), window, { txid: 2, numbers: [2] }), /lacks the tuples/);
+    await assert.rejects(commitBatch(await shelf.open(), window, { txid: 2, numbers: [2] }), /missing the tuples/);
   });
 });
 

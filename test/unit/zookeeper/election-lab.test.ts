@@ -47,7 +47,8 @@ describe("the election of the election lab", () => {
       await part.run(
         onVote,
         scenario,
-        (event) => void ("at" in event && JSON.stringify(event.text).includes("LEADS") && leaders.push(event.at)),
+        (event) =>
+          void ("at" in event && JSON.stringify(event.text).includes("LEADER in epoch") && leaders.push(event.at)),
         () => {},
       );
       assert.deepEqual(leaders, electRealLeaders(scenario as Scenario), JSON.stringify(scenario));

@@ -78,13 +78,13 @@ describe("a bolt that is a real process", () => {
   }, async () => {
     const killed = isError(
       "SL-MULTILANG-ENDED",
-      /^component "split" \(task \d+\): .*node.* \(pid \d+\) ended: SIGKILL$/s,
+      /^component "split" \(task \d+\): .*node.* \(pid \d+\) exited: SIGKILL$/s,
     );
     await assert.rejects(count(["the cow", "die"]), killed);
   });
 
   it("fails with SL-MULTILANG-MEMORY when it exceeds its memory limit", async () => {
-    const large = isError("SL-MULTILANG-MEMORY", /holds \d+ MB of memory$/);
+    const large = isError("SL-MULTILANG-MEMORY", / \d+ MB of memory$/);
     await assert.rejects(count(["leak"], { "storm-lab.subprocess.memory.max.mb": 200 }), large);
   });
 });

@@ -32,7 +32,7 @@ test("an invalid peer address is reported once as an endpoint problem, and the e
     seen.problems.map(({ code }) => code),
     ["SL-TRANSPORT-LINK"],
   );
-  assert.match(seen.problems[0]?.message ?? "", /worker 2 at carrier-pigeon:\/\/coop cannot send/);
+  assert.match(seen.problems[0]?.message ?? "", /send to worker 2 at carrier-pigeon:\/\/coop/);
 });
 
 test("listening on an unusable address rejects with the matching error code", async () => {

@@ -44,9 +44,9 @@ test("without the zeromq package, pull and push both reject with SL-ZEROMQ-LOAD,
   for (const line of lines) {
     assert.deepEqual(JSON.parse(line), [
       "SL-ZEROMQ-LOAD",
-      "ZeroMQ's native part cannot be loaded: no build for this platform.",
-      "It is not built for this platform, the file is missing, or it needs a newer C library.",
-      "Run on Linux with glibc 2.25 or newer (or macOS), or set topology.workers to 1: one worker needs no ZeroMQ.",
+      "Cannot load the ZeroMQ native module: no build for this platform.",
+      "The module is missing, was not built for this platform, or requires a newer C library.",
+      "Run on macOS or on Linux with glibc 2.25 or later, or set topology.workers to 1, because a single worker does not need ZeroMQ.",
       10,
     ]);
   }

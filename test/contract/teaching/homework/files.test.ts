@@ -115,7 +115,7 @@ describe("a folder of submissions", () => {
     for (const other of ["final/topology.ts", "topology (2).ts"])
       assert.match(
         (await read({ "anna/topology.ts": "", [`anna/${other}`]: "createTopology" })).anna ?? "",
-        /^it has both/,
+        /^it contains both/,
       );
   });
 
@@ -133,11 +133,11 @@ describe("a folder of submissions", () => {
       "chen.zip": zip(toTree({ "../topology.ts": "" })),
     });
     assert.deepEqual(found, {
-      "anna.rar": "storm-lab cannot unpack anna.rar; put a folder with its files in its place",
-      Ben: "it has both a/topology.ts and b/topology.ts; remove the one that does not count",
-      "ben.zip": "it is not a zip, is damaged, or has a password",
-      chen: "its path ../topology.ts may lead out of its folder",
-      dora: "it has more than 10000 files or 64 MB",
+      "anna.rar": "storm-lab cannot unpack anna.rar; replace it with a folder that contains its files",
+      Ben: "it contains both a/topology.ts and b/topology.ts; remove the one that should not be graded",
+      "ben.zip": "it is not a zip file, is damaged, or is password-protected",
+      chen: "the path ../topology.ts may point outside its folder",
+      dora: "it exceeds 10000 files or 64 MB",
     });
   });
 
@@ -227,7 +227,7 @@ describe("a lab with code", () => {
       await assert.rejects(packHandout(runtime, importing), { message, why: /move it into checks\// });
     }
     const listing = await load({ files: ["hidden/a.txt"] }, { "hidden/a.txt": "" });
-    await assert.rejects(packHandout(runtime, listing), { message: /hidden\/a\.txt$/, why: /would not get it/ });
+    await assert.rejects(packHandout(runtime, listing), { message: /hidden\/a\.txt$/, why: /would not receive it/ });
   });
 
   it("is not handed out if a step has no text in one of its languages", async () => {

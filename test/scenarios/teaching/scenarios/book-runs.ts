@@ -15,7 +15,7 @@ import {
 export const programsFolder = join(repositoryRoot, "docs/book/programs");
 const rewrites = process.env.STORM_LAB_REWRITE === "1";
 /** Matches the status lines of `local`: start, progress and reason for stopping. */
-const commandLine = /Ctrl-C stops it$| local mode$|^ +\d+ s {2}|^the run ends/;
+const commandLine = /press Ctrl-C to stop$| local mode$|^ +\d+ s {2}|^ending the run/;
 const env = { STORM_LAB_LANG: "en", NO_COLOR: "1" };
 
 /**

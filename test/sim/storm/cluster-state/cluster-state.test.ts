@@ -215,7 +215,7 @@ describe("the cluster state in ZooKeeper", () => {
     }
     await fixture.finish(fixture.raw.create("/storm/supervisors/bomb", gzipSync(Buffer.alloc(40 * 1024 * 1024))));
     const listWarnings = () =>
-      fixture.warnings.filter((line) => line.includes("/storm/supervisors/junk holds no SupervisorInfo"));
+      fixture.warnings.filter((line) => /\/storm\/supervisors\/junk .*SupervisorInfo/.test(line));
     for (const times of [1, 2]) {
       for (let round = 0; round < 3; round++)
         assert.deepEqual([...(await fixture.finish(state.getSupervisorInfos()))], [["s1", createSupervisorInfo(1)]]);

@@ -85,10 +85,7 @@ for (const kind of ["ours", "stock"] as const) {
       const finish = (call: Promise<string>) => world.finish(call, { what: "it ends", deadlineMs: 60_000 });
       await assert.rejects(finish(client.execute("exclamation", "fail")), { message: "Request failed" });
       const long = "x".repeat(1_048_576 - 200);
-      await assert.rejects(
-        finish(client.execute("exclamation", long)),
-        /The result has \d+ bytes; drpc.max_buffer_size/,
-      );
+      await assert.rejects(finish(client.execute("exclamation", long)), /result is \d+ bytes.* drpc\.max_buffer_size/);
       const fitting = "x".repeat(1_000_000);
       assert.equal(await finish(client.execute("exclamation", fitting)), `${fitting}!`);
     });

@@ -41,5 +41,5 @@ it("a healthy cluster shows no problem during a submit, two rebalances and a qui
   assert.deepEqual(await watch(3600, 10_000), []);
   await running.waitForAcks();
   cluster.zooKeeper.kill("zk1");
-  assert.match((await watch(2, 1000)).join(), /zookeeper1 on \S+ does not answer/);
+  assert.match((await watch(2, 1000)).join(), /zookeeper1 on \S+ is not responding/);
 });

@@ -105,8 +105,8 @@ describe("submitJar", { skip: posixOnly("sh to find Java") }, () => {
     const { submit, events } = await setUp(failingJava);
     await assert.rejects(submit(), {
       code: "SL-JAR-FAILED",
-      message: /a\.Main of app\.jar threw IllegalStateException: no input/,
-      why: "it was thrown at a.Main.main(Main.java:7)",
+      message: /a\.Main in app\.jar threw IllegalStateException: no input/,
+      why: / at a\.Main\.main\(Main\.java:7\)$/,
     });
     assert.deepEqual(
       events.map(({ type }) => type),

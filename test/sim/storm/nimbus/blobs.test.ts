@@ -162,7 +162,7 @@ describe("upload and download sessions", () => {
     const fixture = await startWithLeader(6);
     await fixture.call(async (calls) => {
       for (let each = 0; each < 100; each++) await calls.beginFileUpload();
-      await assert.rejects(calls.beginFileUpload(), /nimbus has 100 open uploads and accepts no more/);
+      await assert.rejects(calls.beginFileUpload(), /limit of 100 open uploads/);
     });
     await fixture.world.run({ forMs: 900_000 });
     await fixture.call((calls) => calls.beginFileUpload());

@@ -61,7 +61,7 @@ describe("a submit", () => {
       [{ ...wordCount(), spouts: new Map() }, {}, /has no spout/],
       [wordCount(), { "topology.blobstore.map": { words: {} } }, /"words" of topology.blobstore.map does not exist/],
       [{ ...java, storm_version: "1.2.3" }, {}, /storm version 1\.2\.3/],
-      [java, {}, /need a node with Java 17 or later.*s1: none/],
+      [java, {}, /a node with Java 17 or later.*s1: none/],
     ] as const)
       await assert.rejects(submit("wc", conf, topology), reason);
     const request = { name: "wc", uploadedJarLocation: "/elsewhere.jar", jsonConf: "{}", topology: wordCount() };

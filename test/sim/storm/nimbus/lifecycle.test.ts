@@ -217,7 +217,7 @@ describe("a topology", () => {
     const topology_conf_overrides = JSON.stringify({ "topology.blobstore.map": {} });
     await assert.rejects(
       fixture.call((calls) => calls.rebalance({ name: "wc", options: { topology_conf_overrides } })),
-      /The conf of the rebalance is invalid: .*topology\.blobstore\.map/,
+      /rebalance configuration is invalid: .*topology\.blobstore\.map/,
     );
     await fixture.call((calls) => calls.rebalance({ name: "wc", options }));
     assert.equal((await fixture.finish(fixture.state.getStormBase(id)))?.status, "REBALANCING");
@@ -259,7 +259,7 @@ describe("a topology", () => {
     const [summary] = await fixture.call((calls) => calls.getTopologySummaries());
     assert.match(summary?.sched_status ?? "", /slot/i);
     assert.equal(summary?.sched_detail?.lacksSlots, true);
-    assert.match(summary.sched_detail.zh, /^slot 不够/);
+    assert.match(summary.sched_detail.zh, /^slot 不足/);
     assert.ok(
       fixture.logs.some((line) => line.includes("n1 warn") && line.includes(id)),
       fixture.logs.slice(-5).join("\n"),

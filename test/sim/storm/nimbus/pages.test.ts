@@ -165,7 +165,7 @@ describe("nimbus's page and settings calls", () => {
       fixture.call((calls) =>
         calls.getComponentPageInfo({ topology_id: id, component_id: "nope", window: "600", is_include_sys: false }),
       ),
-      /nope is not a component of wc-.*which has: sentences, count, split/,
+      /nope is not a component of wc-.*: sentences, count, split/,
     );
 
     const supervisor = await fixture.call((calls) => calls.getSupervisorPageInfo({ id: "s1", is_include_sys: true }));

@@ -123,27 +123,27 @@ describe("the state of a stateful bolt", () => {
     const conf = inRedis("redis://:sesame@db/0");
     const cluster = await startWith(bolt, conf);
     assert.doesNotMatch((await cluster.transactional.get("__states/words/count")) ?? "sesame", /sesame/);
-    await assert.rejects(cluster.decide(bolt), /needs a password/);
+    await assert.rejects(cluster.decide(bolt), { code: "SL-STATE-MISMATCH", message: /a password/ });
     assert.equal((await cluster.decide(bolt, conf)).outcome, "submit, continues count");
   });
 
   it("is refused with a different location, format, task count or source, and remains usable afterwards", async () => {
     const cluster = await startWith(bolt, inSqlite);
-    await cluster.assertRefused(bolt, inRedis("redis://db/0"), /now it names redis/);
-    await cluster.assertRefused(bolt, { "topology.state.provider": "memory" }, /now it names memory/);
+    await cluster.assertRefused(bolt, inRedis("redis://db/0"), /now specifies redis/);
+    await cluster.assertRefused(bolt, { "topology.state.provider": "memory" }, /now specifies memory/);
     await cluster.assertRefused(bolt, { ...inSqlite, "storm-lab.state.changelog": true }, /saved as rows/);
-    await cluster.assertRefused(describeCount("bolt", "", "3"), inSqlite, /was 2 and is 3/);
-    await cluster.assertRefused(rename(bolt, "lines", "text"), inSqlite, /another id/);
+    await cluster.assertRefused(describeCount("bolt", "", "3"), inSqlite, /tasks .* 2 to 3/);
+    await cluster.assertRefused(rename(bolt, "lines", "text"), inSqlite, /a new id/);
     assert.equal((await cluster.decide(bolt)).outcome, "submit, continues count");
   });
 
   it("is refused if either the state or its source's position is missing, unless the submit is fresh", async () => {
     const down = await startWith(bolt, inSqlite);
     down.transactional = new MemoryTransactionalState();
-    await down.assertRefused(bolt, inSqlite, /does not know how far/);
+    await down.assertRefused(bolt, inSqlite, /no record of how far/);
     const emptied = await startWith(bolt, inSqlite);
     emptied.databases.clear();
-    await emptied.assertRefused(bolt, inSqlite, /it is gone from/);
+    await emptied.assertRefused(bolt, inSqlite, /no longer exists in/);
     for (const cluster of [down, emptied])
       assert.equal((await cluster.decide(bolt, inSqlite, { isFresh: true })).outcome, "submit");
   });
@@ -152,7 +152,7 @@ describe("the state of a stateful bolt", () => {
     const cluster = await startWith(bolt, inRedis("redis://old/0"));
     await cluster.getDatabase("redis://new/0").write(await cluster.getDatabase("redis://old/0").scan(""));
     await cluster.run(bolt, inRedis("redis://new/0"));
-    await cluster.assertRefused(bolt, inRedis("redis://old/0"), /kept it in redis:\/\/new/);
+    await cluster.assertRefused(bolt, inRedis("redis://old/0"), /stored it in redis:\/\/new/);
   });
 
   it("is resumed after a task dies between writing its identity to the database and to ZooKeeper", async (t) => {
@@ -208,14 +208,14 @@ describe("a Trident state in a database", () => {
       (await cluster.decide(describeCount("rows", "sqlite:/a.db", "3"))).outcome,
       "submit, continues counts",
     );
-    await cluster.assertRefused(rename(rows, "lines", "text"), {}, /does not know how far/);
+    await cluster.assertRefused(rename(rows, "lines", "text"), {}, /no record of how far/);
     await cluster.assertRefused(describeCount("changelog", "sqlite:/a.db"), {}, /saved as rows/);
   });
 
   it("is refused by the command and by its tasks if it has an unknown format", async () => {
     const cluster = await startWith(rows);
     await cluster.getDatabase("sqlite:/a.db").write(new Map([["counts/identity", '{"format":99,"name":"counts"}']]));
-    const refusal = { code: "SL-DATA-FORMAT", message: /"counts" has format 99/ };
+    const refusal = { code: "SL-DATA-FORMAT", message: /"counts" .*format 99/ };
     await assert.rejects(cluster.decide(rows), refusal);
     await assert.rejects(cluster.run(rows), refusal);
   });

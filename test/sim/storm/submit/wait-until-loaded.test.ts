@@ -29,7 +29,7 @@ async function wait(loadsAfterMs: number, errors: readonly (readonly [number, st
 describe("the tasks of a restore", () => {
   it("may take minutes to start, but not forever", async () => {
     assert.equal(await wait(300_000), "loaded");
-    assert.equal(await wait(900_000), "its tasks have not started within 600 s: count#0");
+    assert.equal(await wait(900_000), "its tasks did not start within 600 s: count#0");
   });
 
   it("may all report the same error once", async () => {
@@ -47,6 +47,6 @@ describe("the tasks of a restore", () => {
       [second, "java.lang.RuntimeException: Pipe to subprocess seems to be broken!"] as const,
       [second, "java.lang.Exception: Shell Process Exception: no such table\n\tat ShellBolt"] as const,
     ]);
-    assert.equal(await wait(60_000, errors), '"count" has failed on node3: no such table');
+    assert.equal(await wait(60_000, errors), 'component "count" failed on node3: no such table');
   });
 });

@@ -58,7 +58,7 @@ describe("a topology's code", () => {
     assert.notDeepEqual(await node.list(codeFolder), []);
     await node.run(4000);
     assert.deepEqual(await node.list(codeFolder), []);
-    assert.equal(node.countLogs(/warn SLOT 6700: .* did not end in time/), 1);
+    assert.equal(node.countLogs(/warn SLOT 6700: .* did not exit in time/), 1);
     await node.assign(topologyId);
     await node.waitForWorker();
     assert.equal(node.countLogs(/Finished downloading code/), 2);
@@ -384,9 +384,9 @@ describe("a node's health", () => {
     assert.deepEqual(
       faults.map(({ script, why }) => `${script}: ${why.split(":")[0]}`),
       [
-        "/checks/fails: it ended with code 2",
-        "/checks/hangs: it did not end within 1 s",
-        "/checks/text: it cannot be run",
+        "/checks/fails: it exited with code 2",
+        "/checks/hangs: it timed out after 1 s",
+        "/checks/text: it could not be started",
       ],
     );
   });
@@ -412,7 +412,7 @@ describe("a node's health", () => {
     node.world.setDisk("s1", { full: true });
     await node.run(11_000);
     assert.deepEqual((await node.readInfo()).meta, []);
-    assert.equal(node.countLogs(/offers no slots: the disk is full: \/storm-local$/), 1);
+    assert.equal(node.countLogs(/slots are unavailable: the disk is full: \/storm-local$/), 1);
     node.world.setDisk("s1", { full: false });
     await node.run(5000);
     assert.deepEqual([(await node.readInfo()).meta, node.countLogs(/is writable again/)], [ports, 1]);
@@ -420,7 +420,7 @@ describe("a node's health", () => {
   });
 
   for (const [code, expected] of [
-    ["EROFS", "/logs cannot be written: EROFS"],
+    ["EROFS", "cannot write to /logs: EROFS"],
     ["ENOENT", undefined],
   ] as const)
     it(`is ${expected ? "bad for ten seconds" : "good"} after a launch has failed with ${code}`, async (context) => {

@@ -102,7 +102,7 @@ describe("a supervisor", () => {
       await fixture.finish(fixture.assign("wc-1-1", wc.get("wc-1-1") ?? []), "assigned");
       const findEnd = () => fixture.logs.find((line) => line.includes("ending worker"));
       await fixture.world.until(() => findEnd() !== undefined, { what: "the worker's end", deadlineMs: 200_000 });
-      assert.match(findEnd() ?? "", new RegExp(`no heartbeat for ${isJava ? 120 : 10} s after its start$`));
+      assert.match(findEnd() ?? "", new RegExp(`no heartbeat within ${isJava ? 120 : 10} s of starting$`));
     }
   });
 

@@ -195,7 +195,7 @@ describe("a worker of a cluster", () => {
     await fixture.until(() => second.outcome !== null, "it ends");
     const readErrors = async () =>
       (await fixture.finish(fixture.nimbus.state.listErrors(topologyId, "__system"))).map((one) => one.error);
-    assert.match((await readErrors()).join(), /^port 6700 is taken by the holder of 0\.0\.0\.0:6700: /);
+    assert.match((await readErrors()).join(), /^port 6700 .* by the holder of 0\.0\.0\.0:6700: /);
     first.running.handleUncaught(new ReferenceError("dictionary is not defined"));
     await fixture.until(() => first.outcome !== null, "it ends, too");
     assert.ok((await readErrors()).some((text) => text.startsWith("ReferenceError: dictionary is not defined")));

@@ -254,7 +254,7 @@ describe("worker threads whose number is configured", () => {
         }
         fixture.world.kill(thread.pid);
         await fixture.until(() => worker.outcome !== null, `the worker's end with seed ${seed}`);
-        assert.match(String(worker.outcome), /the thread that runs .* ended: SIGKILL/);
+        assert.match(String(worker.outcome), /thread running "work" .*: SIGKILL/);
         fixture.world.kill(worker.process.pid);
         worker = await fixture.start(1, 6700);
         await fixture.until(() => worker.process.threads.length === 2, "the new worker's threads");

@@ -216,7 +216,7 @@ describe("a call without a response", () => {
     const error = (await harness.catchError(call, "lost")) as StormLabError;
     assert.equal(error.code, "SL-RPC-LOST");
     assert.ok(!DRPCExecutionException.is(error));
-    assert.match(error.message, /before execute was answered/);
+    assert.match(error.message, /before execute returned/);
     await harness.finish(client.closed, "the client knows");
     assert.equal(client.isOpen, false);
     const next = (await harness.catchError(client.calls.execute({ functionName: "f" }), "the next")) as StormLabError;

@@ -1,6 +1,12 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import { describeScheduling, describeUptime, describeWindow } from "../../../../src/platform/i18n/storm-texts.ts";
+import { fillText } from "../../../../src/platform/i18n/index.ts";
+import {
+  describeScheduling,
+  describeUptime,
+  describeWindow,
+  schedulerFailureText,
+} from "../../../../src/platform/i18n/storm-texts.ts";
 
 describe("the texts for Storm's responses", () => {
   const detail = { en: "Placed", zh: "已放好", lacksSlots: false, isWithheld: false };
@@ -11,8 +17,8 @@ describe("the texts for Storm's responses", () => {
 
   it("add the error of a user's own scheduler", () => {
     assert.deepEqual(describeScheduling(null, { ...detail, failure: "oops" }), {
-      en: "Placed. The scheduler failed, so DefaultScheduler decides: oops",
-      zh: "已放好。调度器出错，改由 DefaultScheduler 决定：oops",
+      en: `Placed. ${fillText(schedulerFailureText, { reason: "oops" }).en}`,
+      zh: `已放好。${fillText(schedulerFailureText, { reason: "oops" }).zh}`,
     });
   });
 

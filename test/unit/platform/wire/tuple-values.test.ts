@@ -122,7 +122,7 @@ test("a value that cannot be serialized is rejected, with its type and path", ()
     [[new Set([new Error("no")])], /value 0 at \.member is an instance of Error/],
     [[new Int32Array(3)], /value 0 is an instance of Int32Array/],
     [[Promise.resolve(1)], /value 0 is an instance of Promise/],
-    [[circle], /value 0 at .* is nested more than 64 deep, or contains itself/],
+    [[circle], /value 0 at .* is circular or nested more than 64 levels/],
     [[2n ** 600_000n], /value 0 is a bigint of more than 65536 bytes/],
     [new Array<number>(65_536).fill(1), /65536 values, more than 65535/],
   ];

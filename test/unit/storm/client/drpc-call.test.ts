@@ -53,7 +53,7 @@ describe("an unanswered call", () => {
   it("says soon that a topology has taken it, and keeps waiting", async () => {
     assert.match(
       await trace(await startWork(), "work"),
-      /^1 s: waiting, SL-DRPC-UNANSWERED\n20 s: SL-DRPC-UNANSWERED a topology took/,
+      /^1 s: waiting, SL-DRPC-UNANSWERED\n20 s: SL-DRPC-UNANSWERED a topology picked up/,
     );
   });
 
@@ -86,14 +86,14 @@ describe("the cause of an unanswered call", () => {
       { topologies: [{ ...owner, uptimeSecs: 3 }] },
       /^waits SL-DRPC-UNANSWERED .*still starting/,
     ],
-    ["a topology that skips the server", {}, /^waits SL-DRPC-UNANSWERED .*not taking calls from server:3772/],
+    ["a topology that skips the server", {}, /^waits SL-DRPC-UNANSWERED .*not fetching calls from server:3772/],
     [
       "an inactive topology",
       { topologies: [{ ...owner, status: "INACTIVE" }] },
       /^ends SL-DRPC-NO-FUNCTION .*deactivated/,
     ],
     ["a busy topology", { status: justAsked(1) }, /^waits SL-DRPC-UNANSWERED .*is busy/],
-    ["a worker that has just died", { status: justAsked(0) }, /^waits SL-DRPC-UNANSWERED .*not taking calls/],
+    ["a worker that has just died", { status: justAsked(0) }, /^waits SL-DRPC-UNANSWERED .*not fetching calls/],
     [
       "a topology that was just deactivated",
       { status: justAsked(1), topologies: [{ ...owner, status: "INACTIVE" }] },
@@ -106,11 +106,7 @@ describe("the cause of an unanswered call", () => {
     ],
     ["a blocked port", { blockedPort }, /^ends SL-DRPC-INVOCATIONS-PORT .*server:3773/],
     ["a typo, behind a blocked port", { blockedPort, functionName: "wrok" }, /^ends SL-DRPC-NO-FUNCTION .*"work"/],
-    [
-      "unknown on Apache's server",
-      { status: null },
-      /^waits SL-DRPC-UNANSWERED the call to "work" has not been answered$/,
-    ],
+    ["unknown on Apache's server", { status: null }, /^waits SL-DRPC-UNANSWERED no response to the call to "work"$/],
     ["a typo on Apache's server", { status: null, functionName: "wrok" }, /^waits SL-DRPC-NO-FUNCTION .*"work"/],
   ];
   for (const [title, changes, expected] of cases)

@@ -73,7 +73,7 @@ describe("a nimbus client", () => {
     }));
     const error = await catchFailure(world, world.open(["n1"]).calls.killTopology({ name: "wc" }));
     assert.ok(NotAliveException.is(error));
-    assert.deepEqual(error.messages.what, { en: "wc is not alive", zh: 'topology "wc" 没有在运行' });
+    assert.deepEqual(error.messages.what, { en: "wc is not alive", zh: "topology“wc”未在运行" });
     assert.equal(world.called.filter((call) => call.endsWith("getLeader")).length, 1, "it was not asked again");
   });
 });
@@ -87,7 +87,7 @@ describe("a nimbus client that finds no leader", () => {
     const error = await catchFailure(world, client.calls.getTopologySummaries());
     assert.ok(isStormLabError(error, "SL-NIMBUS-LEADER-NOT-FOUND"));
     assert.equal(error.message, "Could not find leader nimbus from seed hosts [n1, down]");
-    assert.match(error.why, /^n1:6627 does not know the leader .*; nothing answers at down:6627 \(E/);
+    assert.match(error.why, /^n1:6627 did not report a leader .*; no response from down:6627 \(E/);
     assert.equal(error.exitCode, 4);
     assert.equal(delays.length, 5, "storm.nimbus.retry.times");
     assertEvery(delays, (delay, index) => delay >= 2000 + 2 ** index && delay < 2000 + 2 ** (index + 1), `${delays}`);
@@ -110,7 +110,7 @@ describe("a nimbus client that finds no leader", () => {
     await world.start("n1");
     const error = await catchFailure(world, world.open(["n1"], noRetry).calls.getTopologySummaries());
     assert.ok(isStormLabError(error, "SL-NIMBUS-LEADER-NOT-FOUND"));
-    assert.match(error.why, /^n1:6627 says that elsewhere:6627 is the leader, but this machine cannot reach it/);
+    assert.match(error.why, /^n1:6627 reports elsewhere:6627 as the leader, but this machine cannot reach it/);
     assert.match(error.hint, /storm\.local\.hostname/);
   });
 
@@ -120,9 +120,9 @@ describe("a nimbus client that finds no leader", () => {
     world.kill("n1");
     const error = await catchFailure(world, world.open(["n1", "n2"], noRetry).calls.getTopologySummaries());
     assert.ok(isStormLabError(error, "SL-NIMBUS-LEADER-NOT-FOUND"));
-    assert.match(error.message, /: the leader n1:6627 does not answer, and there is no new one yet$/);
-    assert.match(error.why, /^nothing answers at n1:6627 .*; n2:6627 says that n1:6627 is the leader/);
-    assert.match(error.hint, /^try again soon/);
+    assert.match(error.message, /: the leader n1:6627 is not responding, and no new leader/);
+    assert.match(error.why, /^no response from n1:6627 .*; n2:6627 reports n1:6627 as the leader/);
+    assert.match(error.hint, /^try again shortly/);
   });
 
   it("shares one search among concurrent calls, and searches again on the next call", async () => {

@@ -7,7 +7,7 @@ import { translateException } from "../../../../src/storm/client/nimbus-exceptio
 it("reports a missing blob in a full sentence, and keeps the wire value", () => {
   const error = translateException(KeyNotFoundException.error({ msg: "nope" }), "beginBlobDownload", { key: "nope" });
   assert.ok(KeyNotFoundException.is(error));
-  assert.deepEqual(error.messages.what, { en: 'there is no blob "nope"', zh: '没有 blob "nope"' });
+  assert.deepEqual(error.messages.what, { en: 'blob "nope" does not exist', zh: "blob“nope”不存在" });
   assert.deepEqual(KeyNotFoundException.toValue(error), { msg: "nope" });
 });
 
@@ -18,6 +18,6 @@ it("quotes nimbus's reason after a Chinese sentence", () => {
   assert.ok(InvalidTopologyException.is(error));
   assert.deepEqual(error.messages.what, {
     en: "no such bolt",
-    zh: 'nimbus 不接受 topology "wc" 的这些设置（nimbus 的原话：no such bolt）',
+    zh: "nimbus 拒绝了 topology“wc”的设置（nimbus 返回：no such bolt）",
   });
 });

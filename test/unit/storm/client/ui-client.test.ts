@@ -104,13 +104,16 @@ describe("the client of the ui daemon", () => {
     await harness.assertRejects(
       ui.get("nimbus/summary"),
       "SL-UI-UNREACHABLE",
-      /no answer within 10000 ms|nothing came for 10000 ms/,
+      /no response within 10000 ms|nothing came for 10000 ms/,
     );
     const abort = new AbortController();
     const given = ui.get("nimbus/summary", { signal: abort.signal });
     abort.abort();
     await harness.assertRejects(given, "SL-UI-ABORTED", /was cancelled/);
-    assert.throws(() => new UiClient({ runtime: harness.client, url: "https://x" }), /not an address/);
+    assert.throws(() => new UiClient({ runtime: harness.client, url: "https://x" }), {
+      code: "SL-UI-UNREACHABLE",
+      message: /^https:\/\/x .*address/,
+    });
   });
 
   it("follows an event stream, and resumes with the last event id when the daemon restarts", async () => {

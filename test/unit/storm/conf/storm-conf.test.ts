@@ -124,9 +124,9 @@ describe("storm.yaml", () => {
     assert.deepEqual(
       warnings.map(({ en }) => en),
       [
-        "storm.yaml:2 c is in line 2, too; the last one counts, as in Storm",
-        "storm.yaml:3 a is in line 1, too; the last one counts, as in Storm",
-        "storm.yaml:5 a is in line 3, too; the last one counts, as in Storm",
+        "storm.yaml:2 c is also set on line 2; as in Storm, the last value is used",
+        "storm.yaml:3 a is also set on line 1; as in Storm, the last value is used",
+        "storm.yaml:5 a is also set on line 3; as in Storm, the last value is used",
       ],
     );
     const wrong = "ui.port: 8080\nui.port: all\n";
@@ -142,12 +142,17 @@ describe("storm.yaml", () => {
 
   for (const [text, code, what, why] of [
     ["a: 1\nnimbus.thrift.port: yes\n", "SL-CONF-VALUE", "storm.yaml:2 nimbus.thrift.port is true", /0 to 65535/],
-    ["nimbus.seeds:\n\t- a\n", "SL-CONF-FILE", "storm.yaml:2:1 is not YAML", /spaces only/],
-    ["nimbus.thrift.port:6627\nui.port: 8080\n", "SL-CONF-FILE", "storm.yaml:1:1 is not YAML", /followed by a space/],
-    ["nimbus.thrift.port:6627\n", "SL-CONF-FILE", "storm.yaml holds one text", /followed by a space/],
-    ["- a\n- b\n", "SL-CONF-FILE", "storm.yaml holds a list", /followed by a space/],
+    ["nimbus.seeds:\n\t- a\n", "SL-CONF-FILE", "storm.yaml:2:1 is not valid YAML", /spaces only/],
+    [
+      "nimbus.thrift.port:6627\nui.port: 8080\n",
+      "SL-CONF-FILE",
+      "storm.yaml:1:1 is not valid YAML",
+      /followed by a space/,
+    ],
+    ["nimbus.thrift.port:6627\n", "SL-CONF-FILE", "storm.yaml contains plain text", /followed by a space/],
+    ["- a\n- b\n", "SL-CONF-FILE", "storm.yaml contains a list", /followed by a space/],
     ["ui.port: 12345678901234567890\n", "SL-CONF-VALUE", "storm.yaml:1 ui.port is 12345678901234567890", /0 to 65535/],
-    ["supervisor.slots.ports: [6700, 6700]\n", "SL-CONF-VALUE", "storm.yaml:1 supervisor.slots.ports", /different/],
+    ["supervisor.slots.ports: [6700, 6700]\n", "SL-CONF-VALUE", "storm.yaml:1 supervisor.slots.ports", /distinct/],
     ["nimbus.authorizer: mine\n", "SL-CONF-REFUSED", "storm.yaml:1 nimbus.authorizer", /does not check users/],
     ["storm.zookeeper.auth.scheme: sasl\n", "SL-CONF-VALUE", "storm.yaml:1 storm.zookeeper.auth.scheme", /digest/],
     ["storm.zookeeper.auth.payload: word\n", "SL-CONF-VALUE", "storm.yaml:1 storm.zookeeper.auth.payload", /user:pass/],
@@ -174,7 +179,7 @@ describe("storm.yaml", () => {
       },
       "storm.quantum.leaps": {
         en: "storm.yaml:4 storm.quantum.leaps is ignored: storm-lab does not use it",
-        zh: "storm.yaml:4 storm.quantum.leaps 被忽略：storm-lab 不使用它",
+        zh: "storm.yaml:4 storm.quantum.leaps 被忽略：storm-lab 不使用此配置",
       },
     });
   });

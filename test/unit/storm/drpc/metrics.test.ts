@@ -82,7 +82,7 @@ describe("a DRPC server's metrics", () => {
     const gone = getOutcome(client.calls.execute({ functionName: "f", funcArgs: "" })).catch(() => {});
     await harness.settle();
     const { body } = await sendRequest(harness, "GET /drpc/f/x");
-    assert.match(body, /Too many calls wait/);
+    assert.match(body, /Too many pending calls/);
     await harness.finish(client.close(), "the client's end");
     await harness.finish(gone, "its call's end");
     await harness.settle();

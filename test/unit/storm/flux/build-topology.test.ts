@@ -226,7 +226,7 @@ streams:
     );
     assert.deepEqual(
       warnings.map(({ en }) => en),
-      ["topology.yaml:7 no stream leads to alone; it is left out, as in Flux"],
+      ['topology.yaml:7 "alone" has no input stream, so it is ignored, as in Flux'],
     );
   });
 });
@@ -290,7 +290,7 @@ describe("an invalid Flux definition", () => {
     [
       "a Java class",
       buildBoltYaml("className: org.apache.storm.kafka.bolt.KafkaBolt"),
-      /SL-FLUX-CLASS topology\.yaml:8 .*KafkaBolt here,storm-lab runs no Java/,
+      /SL-FLUX-CLASS topology\.yaml:8 .*KafkaBolt not found,storm-lab does not run Java/,
     ],
     [
       "a misspelt class of Storm's",
@@ -305,7 +305,7 @@ describe("an invalid Flux definition", () => {
     [
       "arguments that Storm's class does not take",
       buildBoltYaml(`className: ${log}\nconstructorArgs: [1]`),
-      /topology\.yaml:9 new LogInfoBolt cannot be called with \[1\],it takes \(\)/,
+      /topology\.yaml:9 new LogInfoBolt cannot be called with \[1\],.*arguments: \(\)/,
     ],
     [
       "too many arguments for a method of Storm's class",
@@ -315,7 +315,7 @@ constructorArgs: [[a, b]]
 configMethods:
   - { name: addComponentConfig, args: [a, b, c] }`,
       ),
-      /SL-FLUX-CLASS topology\.yaml:11 FluxShellBolt\.addComponentConfig cannot .*it takes \(String, Object\)/,
+      /SL-FLUX-CLASS topology\.yaml:11 FluxShellBolt\.addComponentConfig cannot .*arguments: \(String, Object\)/,
     ],
     [
       "a method that is not there",
@@ -330,17 +330,17 @@ configMethods:
     [
       "a reference to nothing",
       buildBoltYaml("className: ./b.ts#Bolt\nconstructorArgs:\n  - ref: two"),
-      /SL-FLUX-FILE topology\.yaml:10 there is no component "two" .*so far are: one/,
+      /SL-FLUX-FILE topology\.yaml:10 component "two" is not defined .*: one/,
     ],
     [
       "a stream to a spout",
       buildBoltYaml(`className: ${log}`, "{ from: s, to: s, grouping: { type: ALL } }"),
-      /SL-FLUX-FILE topology\.yaml:10 .*the bolts are –/,
+      /SL-FLUX-FILE topology\.yaml:10 .*bolts: –/,
     ],
     [
       "a stream from nowhere",
       buildBoltYaml(`className: ${log}`, "{ from: x, to: b, grouping: { type: ALL } }"),
-      /SL-FLUX-FILE topology\.yaml:10 a stream comes from x/,
+      /SL-FLUX-FILE topology\.yaml:10 stream source x /,
     ],
     [
       "fields without names",
@@ -387,7 +387,7 @@ configMethods:
     [
       "a source that gives nothing",
       "name: a\ntopologySource: { className: ./b.ts#Source, methodName: getNothing }",
-      /SL-FLUX-CLASS topology\.yaml:2 .*returned no topology/,
+      /SL-FLUX-CLASS topology\.yaml:2 .*did not return a topology/,
     ],
     [
       "a worker hook",
@@ -408,7 +408,7 @@ describe("Flux's rules for included files", () => {
 
   it("are named for a reference to a component that is created later", async () => {
     const built = include("components: [{ id: two, className: ./b.ts#Bolt }]", main.replace("[1]", "[{ ref: two }]"));
-    assert.match((await catchErrorLines(built)).join("\n"), /"two" of more\.yaml:1 .*\n.*included files last/);
+    assert.match((await catchErrorLines(built)).join("\n"), /"two" at more\.yaml:1 .*\n.*included files .*last/);
   });
 
   it("give one warning for an ignored hook, and one with both places of a replaced stream", async () => {

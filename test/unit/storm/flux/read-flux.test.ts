@@ -42,11 +42,11 @@ streams:
       type: SHUFLE
 `;
     assert.deepEqual(await catchErrorLines(readFiles({ "topology.yaml": text })), [
-      'SL-FLUX-FILE topology.yaml:5 a bolt has no key "paralelism"',
+      'SL-FLUX-FILE topology.yaml:5 unknown key "paralelism" in a bolt',
       "you probably meant parallelism",
       'topology.yaml:8 parallelism is "two"',
-      "topology.yaml:9 a bolt has no id",
-      "topology.yaml:6 the id split is used twice",
+      "topology.yaml:9 a bolt is missing id",
+      "topology.yaml:6 duplicate id split",
       'topology.yaml:14 type is "SHUFLE"',
     ]);
   });
@@ -54,7 +54,7 @@ streams:
   it("gets one error for a misspelt key, and no second one for the missing key", async () => {
     const text = "name: a\nbolts:\n  - id: b\n    clasName: x.Bolt\n";
     assert.deepEqual(await catchErrorLines(readFiles({ "topology.yaml": text })), [
-      'SL-FLUX-FILE topology.yaml:4 a bolt has no key "clasName"',
+      'SL-FLUX-FILE topology.yaml:4 unknown key "clasName" in a bolt',
       "you probably meant className",
     ]);
   });
@@ -67,8 +67,8 @@ streams:
     assert.deepEqual(
       warnings.map(({ en }) => en),
       [
-        "topology.yaml:6 parallelism is in line 5, too; the last one counts, as in Storm",
-        "topology.yaml:7 name is in line 1, too; the last one counts, as in Storm",
+        "topology.yaml:6 parallelism is also set on line 5; as in Storm, the last value is used",
+        "topology.yaml:7 name is also set on line 1; as in Storm, the last value is used",
       ],
     );
   });
@@ -88,7 +88,7 @@ streams:
     const text = "name: a\nconfig:\n  topology.wokers: 2\n  my.own: 1\n";
     assert.deepEqual(
       (await readFiles({ "topology.yaml": text })).warnings.map(({ en }) => en),
-      ["topology.yaml:3 topology.wokers is not a Storm key; did you mean topology.workers?"],
+      ["topology.yaml:3 topology.wokers is not a Storm configuration key; did you mean topology.workers?"],
     );
     const wrong = "name: a\nspouts:\n  - id: s\n    className: a.S\n    config:\n      topology.debug: 3\n";
     assert.match(
@@ -125,8 +125,8 @@ includes: [{ file: never.yaml }]
     assert.deepEqual(
       warnings.map(({ en }) => en),
       [
-        "parts/more.yaml:6 the key includes of an included file is not read, as in Flux",
-        "parts/more.yaml:5 the key workerHooks of an included file is not read, as in Flux",
+        "parts/more.yaml:6 key includes is ignored in an included file, as in Flux",
+        "parts/more.yaml:5 key workerHooks is ignored in an included file, as in Flux",
       ],
     );
   });
@@ -153,7 +153,7 @@ includes: [{ file: never.yaml }]
       assert.deepEqual((await readFiles(files, { file })).definition.config, { found: true });
     assert.match(
       (await catchErrorLines(readFiles(files, { file: "configs/away.yaml" }))).join(),
-      /SL-FLUX-FILE configs\/away\.yaml:3 there is no file b\.yaml/,
+      /SL-FLUX-FILE configs\/away\.yaml:3 .*b\.yaml does not exist/,
     );
   });
 });

@@ -50,7 +50,7 @@ describe("variables of a Flux file", () => {
     const yaml = { "topology.yaml": `name: a\nconfig:\n  a: [\${b}]\n`, "f.properties": "b=1" };
     assert.deepEqual(await catchErrorLines(readFiles(yaml)), [
       `SL-FLUX-VARIABLE topology.yaml:3 \${b} has no value`,
-      "its value comes from the file that --filter names",
+      "the value is read from the file specified by --filter",
     ]);
     assert.deepEqual((await readFiles(yaml, { args: ["-f", "f.properties"] })).definition.config, { a: [1] });
     assert.match((await catchErrorLines(readFiles({ "topology.yaml": `name: \${ENV-USER}` }))).join(), /--env-filter/);
@@ -62,7 +62,7 @@ describe("variables of a Flux file", () => {
     assert.deepEqual(definition.config, { b: `echo \${HOME}` });
     assert.deepEqual(
       warnings.map(({ en }) => en),
-      [`topology.yaml:3 \${HOME} has no value and stays as it is`],
+      [`topology.yaml:3 \${HOME} has no value and was left unchanged`],
     );
   });
 

@@ -1,12 +1,16 @@
 import assert from "node:assert/strict";
 import { it } from "node:test";
 import { must } from "../../../../src/platform/base/index.ts";
+import { fillText } from "../../../../src/platform/i18n/index.ts";
 import type { ExecutorSummary } from "../../../../src/platform/wire/thrift/index.ts";
-import { buildHealthReport, type HealthFacts } from "../../../../src/storm/health/index.ts";
+import { buildHealthReport, type HealthFacts, problemTexts } from "../../../../src/storm/health/index.ts";
 import { createBolt, createSpout, withTopology } from "../../../kit/health-facts.ts";
+import { textPattern } from "../../../kit/index.ts";
 
 const waiting = createSpout({ acked: 0 }, { pending: 7 });
 const silent = createBolt({ executed: 7, acked: 0 });
+const unacked = problemTexts["SL-DOCTOR-TUPLES-UNACKED"].what;
+const reported = { bolt: "Split", topology: "wc", executed: 7, sampling: "", spout: "lines" };
 
 function diagnose(executors: ExecutorSummary[], more: Partial<HealthFacts["topologies"][number]> = {}): string {
   return buildHealthReport(withTopology({ executors }, more), "")
@@ -23,16 +27,13 @@ function diagnoseSampled(tracked: number, executed: number): string {
 }
 
 it("a bolt that has acked nothing is reported before any tuple has failed", () => {
-  assert.equal(
-    diagnose([waiting, silent]),
-    "Split in wc has executed 7 tuples and acked none; lines has received no ack",
-  );
+  assert.equal(diagnose([waiting, silent]), fillText(unacked, reported).en);
 });
 
 it("a bolt is reported even if another bolt has failed a tuple", () => {
   const failing = createBolt({ id: "mail", input: "b-0", executed: 7, acked: 6, failed: 1 });
   const spout = createSpout({ acked: 0, failed: 1 }, { pending: 6 });
-  assert.match(diagnose([spout, silent, failing]), /^Split in wc has executed 7 tuples and acked none/m);
+  assert.match(diagnose([spout, silent, failing]), textPattern(unacked, reported));
 });
 
 it("a bolt is not reported if no tuple is tracked, or if it has only just started", () => {
@@ -47,7 +48,7 @@ it("a bolt is not reported if it may be waiting for a window, a tick or a checkp
 });
 
 it("sampled counts are reported as such, and only when chance cannot explain them", () => {
-  assert.match(diagnoseSampled(60, 60), /60 tuples and acked none \(according to Storm's sampled counts\)/);
+  assert.match(diagnoseSampled(60, 60), textPattern(unacked, { executed: 60, sampling: / \(.*sampled.*\)/ }));
   assert.equal(diagnoseSampled(60, 40), "");
   assert.equal(diagnoseSampled(40, 400), "");
 });

@@ -12,11 +12,13 @@ import {
   type HealthFacts,
   type HostSurvey,
   type MachineReport,
+  problemTexts,
   type SurveyedHost,
 } from "../../../../src/storm/health/index.ts";
 import { findDaemonSeverity } from "../../../../src/storm/health/report.ts";
 import { hostTexts } from "../../../../src/storm/health/texts/host-texts.ts";
 import { silentExecutor, withDaemons, withTopology } from "../../../kit/health-facts.ts";
+import { inOrder, textPattern } from "../../../kit/index.ts";
 
 type HostsFile = Record<string, string>;
 const names = ["node1", "node2", "node3"];
@@ -98,12 +100,12 @@ const cases: Record<string, readonly [facts: HealthFacts, expected: string, text
   "the cluster was stopped for being idle, and another one has taken its ports": [
     { ...withDaemons(/./, stopped, noNimbus), idleStop: { limit: "2h", atMs: 0 }, otherNimbus: "127.0.0.1:6627" },
     "error CLUSTER-IDLE",
-    /idle for 2h\nstorm-lab up --cluster c +starts it again/,
+    inOrder(textPattern(problemTexts["SL-DOCTOR-CLUSTER-IDLE"].what, { limit: "2h" }), "`storm-lab up --cluster c`"),
   ],
   "one node is stopped": [
     withDaemons(onNode2, stopped, noWorker),
     "error NODE-STOPPED",
-    /^no daemon is running on node2\n/,
+    textPattern(problemTexts["SL-DOCTOR-NODE-STOPPED"].what, { nodes: /node2\n/ }),
   ],
   "a node and another daemon are stopped": [
     withDaemons(/zookeeper2|supervisor1|drpc/, stopped),
@@ -117,7 +119,7 @@ const cases: Record<string, readonly [facts: HealthFacts, expected: string, text
   "a name does not resolve, and may be mistyped": [
     on(survey({ addresses: withoutNode2, files: { laptop: withoutNode2 } }, { node2: { failure: "ENOTFOUND" } })),
     "error HOST-DOWN",
-    /does not resolve \(ENOTFOUND\)\nCheck the spelling of node2/,
+    /cannot be resolved \(ENOTFOUND\)\nCheck the spelling of node2/,
   ],
   "a forwarded port refuses connections, which says nothing about sshd": [
     on(
@@ -244,7 +246,7 @@ const cases: Record<string, readonly [facts: HealthFacts, expected: string, text
   "that clone shows the key of its original": [
     on(survey({}, { node3: { report: null, changedKey: knownAt(3) } })),
     "error HOST-CLONED",
-    /ssh-keygen -R it {3}Then run/,
+    /`ssh-keygen -R it`\. Then run/,
   ],
   "a host resolves its own name to loopback": [
     on(survey({ files: { node2: { ...usual, node2: "127.0.1.1" } } })),

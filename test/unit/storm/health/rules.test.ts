@@ -4,6 +4,7 @@ import { describe, it } from "node:test";
 import { must } from "../../../../src/platform/base/index.ts";
 import type { ErrorInfo, ExecutorSummary } from "../../../../src/platform/wire/thrift/index.ts";
 import { buildHealthReport, findProblems, type HealthFacts, problemTexts } from "../../../../src/storm/health/index.ts";
+import { causeTexts } from "../../../../src/storm/health/texts/cause-texts.ts";
 import { hostTexts } from "../../../../src/storm/health/texts/host-texts.ts";
 import {
   createBolt,
@@ -17,6 +18,7 @@ import {
   withDaemons,
   withTopology,
 } from "../../../kit/health-facts.ts";
+import { inOrder, textPattern } from "../../../kit/index.ts";
 
 /**
  * A test case. `problems` lists each expected problem's severity, code and subject. `text` must match their messages
@@ -121,19 +123,19 @@ const workerCases: readonly Case[] = [
     "too few slots are free",
     withTopology({ sched_detail: lacking, wanted_workers: 3 }),
     "warning SLOTS wc",
-    /1 of the 3 /,
+    textPattern(problemTexts["SL-DOCTOR-SLOTS"].what, { workers: 1, wanted: 3 }),
   ],
   [
     "the same on Apache Storm",
     withTopology({}, { conf: { "topology.workers": 3 } }, full),
     "warning SLOTS wc",
-    /^storm-lab scale slots=6 --cluster c {3}adds slots$/m,
+    /^[^`]*`storm-lab scale slots=6 --cluster c`[^`]*$/,
   ],
   [
     "other topologies hold the slots",
     withSlotHolders(withTopology({ executors: [], sched_detail: lacking, wanted_workers: 2 }, {}, full)),
     "error SLOTS wc",
-    /^storm-lab kill killed large -w 0 --cluster c {3}frees slots/m,
+    /^[^`]*`storm-lab kill killed large -w 0 --cluster c`/,
   ],
   ["no free slot fits", withTopology({ executors: [], sched_status: "no Java" }), "error UNSCHEDULED wc", /no Java/],
   [
@@ -165,7 +167,7 @@ function withNull(field: string) {
 const restarted = { executors: [createSpout(), { ...createBolt(), uptime_secs: 2 }] };
 
 const missedBlob = report("__system", 1, { kind: "missing-blob" });
-const stuck = { error: "execute has not returned for 30 s, and holds up 7 tuples\n\tat app//Sum.execute(Sum.java:9)" };
+const stuck = { error: "execute has not returned for 30 s and is blocking 7 tuples\n\tat app//Sum.execute(S.java:9)" };
 const hang = { error: 'component "b-0" (task 2) has been in execute for 40 s' };
 const brokenPipe = report("b-0", 2, { error: "org.apache.storm.multilang.NoOutputException: Serializer Exception:" });
 const traceback = report("b-0", 3, { error: "Shell Process Exception: Traceback\n  File x\nKeyError: 1\n\tat a.b(C)" });
@@ -177,10 +179,10 @@ const errorCases: readonly Case[] = [
     "a call holds up tuples",
     withTopology(report("b-0", 4, stuck)),
     "error TUPLES-STUCK wc/b-0",
-    /7 tuples; it is at Sum\.execute/,
+    /7 tuples; .* at Sum\.execute/,
   ],
   ["its worker has restarted since", withTopology({ ...report("b-0", 4, stuck), ...restarted }), ""],
-  ["that call has returned", withTopology(report("b-0", 20, stuck)), "resolved RECOVERED wc/b-0", /it is at Sum/],
+  ["that call has returned", withTopology(report("b-0", 20, stuck)), "resolved RECOVERED wc/b-0", /; .* at Sum/],
   ["an error is from before a reboot", withTopology(report("b-0", 9), {}, { uptime_secs: 8 }), ""],
   ["it has come back since", withTopology(report("b-0", 2), {}, { uptime_secs: 8 }), "error COMPONENT-ERROR wc/b-0"],
   ["the next report of a hang is not due yet", withTopology(report("b-0", 35, hang)), "error COMPONENT-ERROR wc/b-0"],
@@ -194,7 +196,7 @@ const errorCases: readonly Case[] = [
     "an error recurs",
     withTopology(report("b-0", 8)),
     "error COMPONENT-ERROR wc/b-0",
-    /^Split of wc .* 8 s ago: boom$/m,
+    /"Split" .*"wc" .* 8 s ago: boom$/m,
   ],
   [
     "the laptop's clock is ahead",
@@ -259,7 +261,7 @@ const errorCases: readonly Case[] = [
     "error BLOB-LOST wc",
     /missing 2 blobs .*dep-a\.jar\nstorm-lab doctor --fix/,
   ],
-  ["that jar is restored", withTopology({ ...missedBlob, ...silent }), "warning DOWNLOAD wc", /retries within/],
+  ["that jar is restored", withTopology({ ...missedBlob, ...silent }), "warning DOWNLOAD wc", /retry within/],
   [
     "a download failed while no nimbus was the leader",
     withTopology({ ...report("__system", 9, { kind: "download" }), ...silent, leader_age_secs: 5 }),
@@ -285,6 +287,7 @@ const acknowledged = {
   lasting: { errors: {}, acknowledged: { topologyId: "wc-1-1", losses: late(5), errorTimeSecs: nowSecs - 2 } },
 };
 
+const lateInJava = withTopology({ losses: [{ kind: "late-tuples", count: 3 }] });
 const lastingCases: readonly Case[] = [
   ["an error is permanent", withTopology({}, store({})), "error RESULTS wc/lines", /get-errors wc --acknowledge/],
   [
@@ -298,13 +301,8 @@ const lastingCases: readonly Case[] = [
     withTopology(report("lines", 900, { kind: "lasting" })),
     "error RESULTS wc/lines",
   ],
-  ["tuples came late", withTopology({ losses: late(5390) }), "error RESULTS wc/b-0", /"Split" has dropped 5,390 late/],
-  [
-    "the same in Java",
-    withTopology({ losses: [{ kind: "late-tuples", count: 3 }] }),
-    "error RESULTS wc",
-    /a window has dropped 3/,
-  ],
+  ["tuples came late", withTopology({ losses: late(5390) }), "error RESULTS wc/b-0", /"Split" dropped 5,390 late/],
+  ["the same in Java", lateInJava, "error RESULTS wc", /a window dropped 3/],
   ["the loss is acknowledged", withTopology({ losses: late(5) }, acknowledged), ""],
   ["more were lost since", withTopology({ losses: late(8) }, acknowledged), "error RESULTS wc/b-0", /dropped 3 late/],
   [
@@ -323,12 +321,13 @@ const afterPause = (age_secs: number, ...executors: ExecutorSummary[]) =>
 const tenth = { acked: 2700, failed: 300 };
 const newBolt = { ...createBolt(), uptime_secs: 50 };
 
+const splitFails = textPattern(causeTexts.failed.what, { bolt: "Split" });
 const tupleCases: readonly Case[] = [
   [
     "the second bolt never acks",
     run(createSpout({ acked: 0, failed: 2800 }), createBolt(), createBolt({ id: "sink", input: "b-0", acked: 0 })),
     "error TUPLES-FAILED wc/sink, warning TUPLES-UNACKED wc/sink",
-    /^100% of the tuples of lines .*sink does not ack/,
+    inOrder(/^100% .*"lines"/, textPattern(causeTexts.unacked.what, { bolt: "sink" })),
   ],
   [
     "a bolt forgets some acks",
@@ -336,7 +335,7 @@ const tupleCases: readonly Case[] = [
     "warning TUPLES-FAILED wc/b-0",
     /^10% .*not ack/,
   ],
-  ["a bolt fails some", run(createSpout(tenth), createBolt(tenth)), "warning TUPLES-FAILED wc/b-0", /Split fails them/],
+  ["a bolt fails some", run(createSpout(tenth), createBolt(tenth)), "warning TUPLES-FAILED wc/b-0", splitFails],
   [
     "that bolt reads another spout",
     run(createSpout(tenth), createBolt({ ...tenth, input: "other" })),
@@ -388,7 +387,7 @@ const tupleCases: readonly Case[] = [
     "a window holds tuples too long",
     withTopology({ executors: [createSpout(tenth), createBolt({ acked: 2690 })] }, { windowedBolts: ["b-0"] }),
     "warning TUPLES-FAILED wc/b-0",
-    /in a window of Split/,
+    textPattern(causeTexts.window.what, { bolt: "Split" }),
   ],
   ["tuples come close to the timeout", run(createSpout({ latencyMs: 20_000 })), "warning TUPLES-LATE wc/lines"],
   ["a pause has delayed them", afterPause(100, createSpout({ latencyMs: 20_000 })), ""],
@@ -397,7 +396,7 @@ const tupleCases: readonly Case[] = [
     "tuples time out in a pause",
     afterPause(100, createSpout(tenth), createBolt({ ms: 99 })),
     "warning TUPLES-FAILED wc/lines",
-    /node2 was suspended.* 120 s\nno setting needs to change/,
+    inOrder(textPattern(causeTexts.pause.what, { host: "node2", seconds: 120 }), textPattern(causeTexts.pause.next)),
   ],
   [
     "failures outlast the pause",

@@ -68,18 +68,18 @@ describe("the local run of a Java topology", () => {
   it("waits for a slow call as long as the message timeout allows", () => {
     assert.match(
       watch(() => ({ inFlight: 1 }), { callMsMax: 90_000 }),
-      /^the run ends after 90 s/,
+      /^ending the run after 90 s/,
     );
   });
 
   it("says which work is left when it gives up", () => {
     assert.match(
       watch(() => ({ inFlight: 2 }), { isSelfContained }),
-      /^the run ends after 40 s .* execute 2 tuples$/,
+      /^ending the run after 40 s .* execute 2 tuples$/,
     );
     assert.match(
       watch(() => ({ pending: 1 })),
-      /acked or failed 1 tuple$/,
+      /ack or fail .* 1 tuple$/,
     );
     assert.match(
       watch(() => ({ startingTasks: 1 })),

@@ -23,7 +23,7 @@ it("nimbus reads an archive only from an upload location in its inbox", async ()
   assert.equal(await readAll(inbox, location), "code");
   for (const other of ["notes.txt", "nimbus/notes.txt", "nimbus/inbox/notes.txt"].map((name) => directory.join(name))) {
     await writeFile(other, "notes");
-    await assert.rejects(readAll(inbox, other), /is not a file in nimbus' inbox/);
+    await assert.rejects(readAll(inbox, other), /is not a file in the nimbus inbox/);
     assert.equal(await inbox.has(other), false);
     assert.equal(await readFile(other, "utf8"), "notes");
   }

@@ -98,7 +98,7 @@ describe("a topology's conf", () => {
     assertRejected(() => checkConf("{"), /not a JSON object/);
     assertRejected(() => checkConf("[]"), /not a JSON object/);
     assertRejected(() => checkConf("null"), /not a JSON object/);
-    assertRejected(() => checkConf('{"topology.workers": "three"}'), /topology\.workers.*whole number/);
+    assertRejected(() => checkConf('{"topology.workers": "three"}'), /topology\.workers.*positive integer/);
     assertRejected(() => checkConf('{"topology.blobstore.map": []}'), /topology\.blobstore\.map/);
     assert.deepEqual(checkConf('{"topology.blobstore.map": {}}'), { "topology.blobstore.map": {} });
   });
@@ -111,7 +111,8 @@ describe("a topology's conf", () => {
       assertRejected(checkBlobs({ a }), /must be a mapping such as/);
     for (const localname of ["", "..", "../x", "/x"])
       assertRejected(checkBlobs({ a: { localname } }), /cannot be named/);
-    for (const localname of ["a", "storm.yaml"]) assertRejected(checkBlobs({ a: {}, b: { localname } }), /is taken/);
+    for (const localname of ["a", "storm.yaml"])
+      assertRejected(checkBlobs({ a: {}, b: { localname } }), /localname: .* is already in use/);
   });
 
   it("has metrics consumers only in Java, each with a class and a bounded number of tasks", () => {
@@ -158,10 +159,7 @@ describe("a topology's structure", () => {
       with_(createInputs("s", "default", { fields: ["line"] })),
       /non-existent fields: \[line\]; its fields are: word/,
     );
-    assertRejected(
-      with_(createInputs("s", "default", { direct: {} })),
-      /a direct stream and a direct grouping must go together/,
-    );
+    assertRejected(with_(createInputs("s", "default", { direct: {} })), /a direct stream requires a direct grouping/);
     with_(createInputs("s", "default", { fields: ["word"] }))();
     with_(createInputs("s", "default", { fields: [] }))();
     with_(createInputs("__system", "__tick"))();

@@ -4,8 +4,10 @@ import { describe, it } from "node:test";
 import { formatValues } from "../../../../src/storm/results/format.ts";
 import { formatResults, type TopologyResults } from "../../../../src/storm/results/index.ts";
 import { PrintedLines } from "../../../../src/storm/results/printed-lines.ts";
+import { texts } from "../../../../src/storm/results/texts.ts";
 import { throttle } from "../../../../src/storm/results/throttle.ts";
 import { limitValues } from "../../../../src/storm/results/values.ts";
+import { inOrder, textPattern } from "../../../kit/index.ts";
 
 const worker = { host: "node2", port: 6700, state: "running" } as const;
 const empty: TopologyResults = {
@@ -29,8 +31,8 @@ describe("published values", () => {
       sum: 12_345,
     };
     assert.deepEqual(formatValues(values, { language: "en", columns: 23, ascii: true, rowsMax: 3 }), [
-      ...["counts: 7 in all, 3 different", "  中文     4  ########", "  \\x1b[2J  2  ####", "  b        1  ##"],
-      ...["top: the first 3 of 4", "  url   hits", "  /a   1,000", "  /b", "  /c"],
+      ...["counts: 7 total, 3 distinct", "  中文     4  ########", "  \\x1b[2J  2  ####", "  b        1  ##"],
+      ...["top: first 3 of 4", "  url   hits", "  /a   1,000", "  /b", "  /c"],
       ...["pairs:", "  x  2  ##############", "  y  0", "names:", "  a  b", 'list: [1,"two"]', "sum: 12,345"],
     ]);
   });
@@ -44,8 +46,14 @@ describe("published values", () => {
     assert.ok(JSON.stringify(limited).length < 270_000);
     assert.deepEqual(Object.keys(limited.omitted).sort(), ["counts", "nested", "text"]);
     const text = format(limited);
-    assert.match(text, /^counts: 799,980,000 in all, up to 40,000 different\n {2}word-39999 +39,999\n/m);
-    assert.match(text, /^.*counts.* is large, so each task .*\nstorm-lab results wc --all /);
+    assert.match(text, /^counts: 799,980,000 total, up to 40,000 distinct\n {2}word-39999 +39,999\n/m);
+    assert.match(
+      text,
+      inOrder(
+        textPattern(texts.cut, { names: /.*counts.*/ }),
+        textPattern(texts.listAll, { command: "storm-lab results wc --all" }),
+      ),
+    );
     assert.match(text, /^small: \[1,2\]$/m);
   });
 
@@ -108,15 +116,29 @@ describe("printed lines", () => {
 });
 
 describe("missing results", () => {
+  const matchError = (age: string, error: string) =>
+    textPattern(texts.error, { component: "b", age, error, command: "storm-lab get-errors wc --verbose" });
   const cases: readonly (readonly [string, Partial<TopologyResults>, RegExp])[] = [
     ["no task publishes", {}, /no task has published.*\nCall context\.publish/],
-    ["no Java task prints", { isJava: true }, /no task has printed.*\n.*cleanup runs only.*\nstorm-lab logs /],
-    ["an error is new", { errors: [{ component: "b", error: "no", secondsAgo: 180 }] }, /^b .* \(3m ago\): no\n/],
+    ["no Java task prints", { isJava: true }, textPattern(texts.nothingInJava, { command: "storm-lab logs wc" })],
+    ["an error is new", { errors: [{ component: "b", error: "no", secondsAgo: 180 }] }, matchError("3m ago", "no")],
     ["an error is old", { errors: [{ component: "b", error: "no", secondsAgo: 1800 }] }, /^No results yet(?!.*error)/s],
-    ["there is no slot", { workers: [] }, /has no worker.*\nstorm-lab status /],
-    ["the topology is inactive", { status: "INACTIVE" }, /\nstorm-lab activate wc /],
-    ["the workers start", { workers: [{ ...worker, state: "starting" }] }, /\nstorm-lab results wc --watch /],
-    ["one worker starts", { values: { a: 1 }, workers: [{ ...worker, state: "starting" }] }, /node2:6700 are missing/],
+    ["there is no slot", { workers: [] }, textPattern(texts.noWorkers, { command: "storm-lab status" })],
+    [
+      "the topology is inactive",
+      { status: "INACTIVE" },
+      textPattern(texts.inactive, { command: "storm-lab activate wc" }),
+    ],
+    [
+      "the workers start",
+      { workers: [{ ...worker, state: "starting" }] },
+      textPattern(texts.starting, { command: "storm-lab results wc --watch" }),
+    ],
+    [
+      "one worker starts",
+      { values: { a: 1 }, workers: [{ ...worker, state: "starting" }] },
+      textPattern(texts.someStarting, { workers: "node2:6700" }),
+    ],
     [
       "a bolt has failed",
       {
@@ -129,7 +151,7 @@ describe("missing results", () => {
           },
         ],
       },
-      /^b .*: Error: no \(topology\.ts:7\)\nstorm-lab get-errors wc /,
+      matchError(texts.justNow.en, "Error: no (topology.ts:7)"),
     ],
     [
       "a Java bolt has failed",
@@ -148,17 +170,17 @@ describe("missing results", () => {
           },
         ],
       },
-      /^b .*NumberFormatException: x \(B\.java:12\)\n/,
+      matchError(texts.justNow.en, "java.lang.NumberFormatException: x (B.java:12)"),
     ],
     [
       "a supervisor is down",
       { workers: [{ ...worker, state: "unreachable" }] },
-      /^The results of node2:6700 are missing/,
+      textPattern(texts.unreachable, { workers: "node2:6700" }),
     ],
     [
       "Apache Storm runs on hosts",
       { engine: "apache-storm", workers: [{ ...worker, state: "unreachable" }] },
-      /^.*cannot be shown.*\nstorm-lab logs wc /,
+      textPattern(texts.apacheElsewhere, { workers: "node2:6700", command: "storm-lab logs wc" }),
     ],
   ];
   for (const [reason, change, pattern] of cases)

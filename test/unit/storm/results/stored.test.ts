@@ -9,7 +9,9 @@ import { chartTable } from "../../../../src/storm/results/stored/chart.ts";
 import { hideSecrets } from "../../../../src/storm/results/stored/hide-secrets.ts";
 import { type Reading, shareRead } from "../../../../src/storm/results/stored/shared-read.ts";
 import { StoredReader } from "../../../../src/storm/results/stored/stored-reader.ts";
+import { texts } from "../../../../src/storm/results/texts.ts";
 import type { StoredResult } from "../../../../src/storm/results/types.ts";
+import { textPattern } from "../../../kit/index.ts";
 
 /** Creates a table from lines of comma-separated cells. */
 function createTable(head: string, ...lines: string[]): ResultTable {
@@ -44,7 +46,7 @@ describe("a stored table", () => {
       { cells: ["b", "6"], share: 1 },
       { cells: ["a", "1.50"], share: 0.25 },
     ]);
-    assert.equal(format({ tables: [chartTable(collect({ ...entries, g: "tea" }, 1))] }), "t: the first 1 of 7\n  b  6");
+    assert.equal(format({ tables: [chartTable(collect({ ...entries, g: "tea" }, 1))] }), "t: first 1 of 7\n  b  6");
   });
 
   it("has a curve for each key of rows with a time", () => {
@@ -59,7 +61,7 @@ describe("a stored table", () => {
       ...createTimeline("k,t,n", "a,10:02,1", "a,10:02,2", "a,10:01,3", "a,10:00,4"),
       size: 9,
     });
-    assert.match(format({ tables: [table] }), /^t: the newest 4 of 9 rows\n {2}k/);
+    assert.match(format({ tables: [table] }), /^t: latest 4 of 9 rows\n {2}k/);
   });
 
   it("hides secrets by column, key and name, in both languages", () => {
@@ -88,9 +90,12 @@ describe("a stored table", () => {
     assert.match(format({ isPartial: true }), /^Redis has more tables/);
     assert.match(
       format({ scan: { shownFromMs: null } }),
-      /^Redis is still being scanned.*\nstorm-lab results a --watch/,
+      textPattern(texts.storedScanning, { source: "Redis", command: "storm-lab results a --watch" }),
     );
-    assert.match(format({ scan: { shownFromMs: 0 } }), /^Redis is being scanned again.* began at \d\d:/);
+    assert.match(
+      format({ scan: { shownFromMs: 0 } }),
+      textPattern(texts.storedRescanning, { source: "Redis", time: /\d\d:\d\d:\d\d/ }),
+    );
     assert.match(format({ problem: { en: "away", zh: "away" } }), /^Redis cannot be read.*: away/);
   });
 });
@@ -160,7 +165,7 @@ describe("a read that viewers share", () => {
     nowMs = 5100;
     const late = read();
     expire();
-    assert.deepEqual([(await late).problem?.en, (await read()).tables], ["it has not answered yet", tables]);
+    assert.deepEqual([(await late).problem?.en, (await read()).tables], ["no response yet", tables]);
     calls[1]?.reject(new Error("away"));
     await new Promise(setImmediate);
     assert.deepEqual([(await read()).problem?.en, (await read()).tables, calls.length], ["away", tables, 2]);

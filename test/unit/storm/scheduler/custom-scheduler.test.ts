@@ -21,7 +21,10 @@ describe("a user's scheduler", () => {
   it("chooses the slots, and nimbus distributes the executors over them", async () => {
     const placed = await scheduleWith(fresh, two);
     const u = "u: Fully Scheduled\n  b:6700 1\n";
-    assert.equal(formatSchedule(placed), `t: The scheduler gave it 2 of 3 slots\n  a:6700 2 4 6\n  b:6701 1 3 5\n${u}`);
+    assert.equal(
+      formatSchedule(placed),
+      `t: The scheduler assigned 2 of 3 requested slots\n  a:6700 2 4 6\n  b:6701 1 3 5\n${u}`,
+    );
     const running = applySchedule(fresh, placed);
     assert.equal(
       formatSchedule(await scheduleWith(running, { ...two, t: two.t.toReversed() })),
@@ -61,11 +64,11 @@ describe("a user's scheduler", () => {
       [undefined, /^schedule must return an object/],
       [new Map(), /^schedule must return an object/],
       [{ t: [] }, /^the result has no list of slots for u$/],
-      [{ t: [6700], u: [] }, /^t gets 6700, but no supervisor offers/],
-      [{ t: [1n], u: [] }, /^t gets 1n, but no supervisor offers/],
-      [two, /^u gets 'host-b:6700', but no supervisor offers/],
-      [{ t: ["host-a:6700"], u: ["host-a:6700"] }, /^slot host-a:6700 is given twice, to t and to u$/],
-      [{ t: [], u: ["host-a:6700", "host-a:6701"] }, /^u gets 2 slots, but its numWorkers is 1$/],
+      [{ t: [6700], u: [] }, /^t was assigned 6700, but that slot is not available/],
+      [{ t: [1n], u: [] }, /^t was assigned 1n, but that slot is not available/],
+      [two, /^u was assigned 'host-b:6700', but that slot is not available/],
+      [{ t: ["host-a:6700"], u: ["host-a:6700"] }, /^slot host-a:6700 was assigned twice, to t and to u$/],
+      [{ t: [], u: ["host-a:6700", "host-a:6701"] }, /^u was assigned 2 slots, but its numWorkers is 1$/],
     ] as const) {
       const schedule = await scheduleWith(java, output);
       assert.match(schedule.fault ?? "", expected);

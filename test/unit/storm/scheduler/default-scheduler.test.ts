@@ -31,15 +31,15 @@ describe("the default scheduler", () => {
         topologies: [topology("a", 3, [4]), topology("b", 1, [2])],
         assignments: noAssignments,
       }),
-      `a: Not enough slots for 3 workers, so all executors run in 2: 2 in all, 0 free
+      `a: Not enough slots for 3 workers, so all executors run in 2: 2 in total, 0 free
   s1:6700 1 3
   s1:6701 2 4
-b: Not enough slots for 2 of 2 executors: 2 in all, 0 free
+b: Not enough slots for 2 of 2 executors: 2 in total, 0 free
 `,
     );
     assert.equal(
       runScheduler({ supervisors: [], topologies: [topology("a", 1, [1])], assignments: noAssignments }),
-      "a: Not enough slots for 1 of 1 executors: no supervisor offers a slot\n",
+      "a: Not enough slots for 1 of 1 executors: no supervisor has any slots\n",
     );
   });
 
@@ -60,7 +60,7 @@ b: Not enough slots for 2 of 2 executors: 2 in all, 0 free
     const topologies = [topology("java", 2, [2], { closedNodes: new Set(["s2"]) }), topology("other", 1, [1])];
     assert.equal(
       runScheduler({ supervisors, topologies, assignments: noAssignments }),
-      `java: Not enough slots for 2 workers, so all executors run in 1: 4 in all, 2 free
+      `java: Not enough slots for 2 workers, so all executors run in 1: 4 in total, 2 free
   s1:6700 1 2
 other: Fully Scheduled
   s2:6700 1
@@ -75,7 +75,7 @@ other: Fully Scheduled
       runScheduler({ supervisors: [supervisor("s1", 1)], topologies: [young, old], assignments: noAssignments }),
       `z: Fully Scheduled
   s1:6700 1
-a: Not enough slots for 1 of 1 executors: 1 in all, 0 free
+a: Not enough slots for 1 of 1 executors: 1 in total, 0 free
 `,
     );
   });
@@ -110,7 +110,7 @@ a: Not enough slots for 1 of 1 executors: 1 in all, 0 free
     const bare = scheduler.schedule({ supervisors, topologies, assignments, deadExecutors });
     assert.equal(
       formatSchedule(bare),
-      "wc: Not enough slots for 1 of 1 executors: 1 in all, 0 free, 1 of dead workers, free in the next round\n",
+      "wc: Not enough slots for 1 of 1 executors: 1 in total, 0 free, 1 held by dead workers until the next round\n",
     );
     assert.equal(
       runScheduler({ supervisors, topologies, assignments: bare.assignments }),
@@ -124,7 +124,7 @@ a: Not enough slots for 1 of 1 executors: 1 in all, 0 free
     const first = scheduler.schedule(small);
     assert.equal(
       formatSchedule(first),
-      `wc: Not enough slots for 4 workers, so all executors run in 3: 3 in all, 0 free
+      `wc: Not enough slots for 4 workers, so all executors run in 3: 3 in total, 0 free
   s1:6700 1 4 7 10
   s1:6701 2 5 8
   s1:6702 3 6 9
@@ -156,7 +156,7 @@ a: Not enough slots for 1 of 1 executors: 1 in all, 0 free
       `a: Fully Scheduled
   s1:6700 1
   s2:6700 2
-b: Not enough slots for 2 workers, so all executors run in 1: 4 in all, 0 free, 2 on hosts closed to it
+b: Not enough slots for 2 workers, so all executors run in 1: 4 in total, 0 free, 2 on hosts that this topology cannot use
   s2:6701 1 2
 `,
     );

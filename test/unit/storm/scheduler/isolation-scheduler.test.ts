@@ -41,7 +41,7 @@ prod: Fully Scheduled
       formatSchedule(
         createIsolationScheduler({ prod: 2 }).schedule({ supervisors: three, topologies: [free, prod], assignments }),
       ),
-      `free: Not enough slots for 4 workers, so all executors run in 2: 6 in all, 0 free, 4 on hosts closed to it
+      `free: Not enough slots for 4 workers, so all executors run in 2: 6 in total, 0 free, 4 on hosts that this topology cannot use
   s3:6700 1 3
   s3:6701 2 4
 prod: Fully Scheduled
@@ -54,8 +54,8 @@ prod: Fully Scheduled
       formatSchedule(
         createIsolationScheduler({ prod: 2 }).schedule({ supervisors: three, topologies: [free, large], assignments }),
       ),
-      `free: Waits until isolated topologies have their machines: prod
-prod: Not enough machines: 0 of 2 for this isolated topology; the next must have 3 slots
+      `free: Waiting for isolated topologies to be assigned machines: prod
+prod: Not enough machines: this isolated topology has 0 of 2; the next machine must have 3 slots
 `,
     );
   });

@@ -67,7 +67,7 @@ describe("the resource-aware scheduler", () => {
     );
     assert.match(
       scheduleWithStrategy("my.own.Strategy"),
-      /^a: Unsuccessful in scheduling - there is no topology strategy my.own.Strat/,
+      /^a: Unsuccessful in scheduling - topology strategy my.own.Strat/,
     );
   });
 

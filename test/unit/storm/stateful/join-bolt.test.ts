@@ -178,13 +178,13 @@ describe("a JoinBolt", () => {
     const inputs = { a: [[1, "a0"]], b: [[1, "b0"]] } as const;
     const mistakes: readonly (readonly [JoinBolt, RegExp])[] = [
       [joinAb(), /has no output fields/],
-      [joinAb().join("c", "key", "a").select("a"), /names the component "c", but its bolt does not subscribe/],
-      [new JoinBolt("STREAM", "a", "key").select("a"), /names the stream "a"/],
+      [joinAb().join("c", "key", "a").select("a"), /component "c", but the bolt does not subscribe/],
+      [new JoinBolt("STREAM", "a", "key").select("a"), /stream "a", but the bolt does not subscribe/],
       [new JoinBolt("a", "key").select("a"), /subscribes to "b", which is not part of its join/],
-      [new JoinBolt("a", "b").join("b", "key", "a").select("a"), /no field "a:b"/],
-      [joinAb().select("name"), /no field "name"/],
-      [joinAb().select("c:key"), /no field "c:key"/],
-      [joinAb().select("a.city"), /looks for "city" in a string/],
+      [new JoinBolt("a", "b").join("b", "key", "a").select("a"), /field "a:b" does not exist/],
+      [joinAb().select("name"), /field "name" does not exist/],
+      [joinAb().select("c:key"), /field "c:key" does not exist/],
+      [joinAb().select("a.city"), /key "city" in a string/],
     ];
     for (const [join, message] of mistakes) await assert.rejects(runJoin(join, inputs), message);
   });

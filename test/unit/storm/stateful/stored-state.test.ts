@@ -161,7 +161,7 @@ describe("a state value encoded as text", () => {
   it("is rejected if it cannot be decoded again, with the path of the offending part", () => {
     const wrong = [() => 1, Symbol("s"), new (class Car {})(), undefined];
     for (const value of wrong) assert.throws(() => serializeValue(value), { code: "SL-STATEFUL-VALUE" });
-    const within = { code: "SL-STATEFUL-VALUE", message: "a value of a state has something at .cars[1] that is a Car" };
+    const within = { code: "SL-STATEFUL-VALUE", message: / \.cars\[1\] .* a Car$/ };
     assert.throws(() => serializeValue({ cars: [1, new (class Car {})()] }), within);
   });
 });

@@ -54,12 +54,12 @@ describe("the sections of a savepoint", () => {
   });
 
   it("do not fit a renamed stream, which would count its files again", () => {
-    assert.throws(() => listIds(countInto("other", inMemory("counts"))), refusal(/no stream of that name/));
+    assert.throws(() => listIds(countInto("other", inMemory("counts"))), refusal(/stream "lines".* no stream/));
   });
 
   it("do not fit a renamed state", () => {
     for (const factory of [inMemory("other"), inDatabase("other")])
-      assert.throws(() => listIds(countInto("lines", factory)), refusal(/no state of that name/));
+      assert.throws(() => listIds(countInto("lines", factory)), refusal(/state "counts".* no state/));
   });
 
   it("are not joined when two components have a state of the same name", () => {
@@ -95,7 +95,7 @@ describe("a restore while other topologies exist", () => {
       const others = [toOther(countInto("lines", factory))];
       assert.throws(() => requireOwnStreams(restored, others), {
         code: "SL-STATE-MISMATCH",
-        message: /other runs with a stream "lines"/,
+        message: /"other" .*stream .*"lines"/,
       });
     }
   });
@@ -138,6 +138,6 @@ describe("the state of a bolt with a different number of tasks", () => {
   it("cannot be restored without a fields grouping", async () => {
     const inputs = [{ componentId: "split", streamId: "default", grouping: { type: "shuffle" } }] as const;
     const shuffled = description.components.map((each) => (each.id === "count" ? { ...each, inputs } : each));
-    await assert.rejects(fit(["a", "b"], shuffled), refusal(/had 2 tasks and has 3/));
+    await assert.rejects(fit(["a", "b"], shuffled), refusal(/had 2 tasks and now has 3/));
   });
 });

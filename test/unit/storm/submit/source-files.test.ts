@@ -7,7 +7,7 @@ import savedCounts from "../../../kit/saved-counts/topology.ts";
 for (const kind of ["bolt", "memory", "file-spout"]) {
   describe(`the source files of a restored topology (${kind})`, () => {
     const { components } = savedCounts(["/data/in.txt", kind]).topology.description;
-    const refusal = { code: "SL-DATA-ELSEWHERE", message: /in\.txt, which is on node2 but not on node3/ };
+    const refusal = { code: "SL-DATA-ELSEWHERE", message: /in\.txt, .* on node2 but not on node3/ };
 
     /** When the savepoint was taken, the topology was reading the file on node2. */
     const check = (hostsWithFiles: readonly string[], placement: Partial<Placement> = {}) =>

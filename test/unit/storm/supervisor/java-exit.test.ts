@@ -56,7 +56,7 @@ ${logLine("ERROR", "Halting process: Worker died")}java.lang.RuntimeException: H
 
 it("a heap that was too full for logging is found in what Java has printed", async () => {
   const printed = "Halting due to Out Of Memory Error...Thread-14-word-count-executor[2, 2]\n";
-  assert.match((await readAfter("", printed)) ?? "", /384 MB is full in component "word-count".*\.mb=768$/s);
+  assert.match((await readAfter("", printed)) ?? "", /384 MB .*is full in component "word-count".*\.mb=768$/s);
 });
 
 it("the error of a dead subprocess is found in the log, unless the worker itself has ended that process", async () => {

@@ -25,7 +25,7 @@ it("a node replaces a blob atomically, and keeps the old one when the new one is
     assert.deepEqual(updates, ["first"]);
   }
   await writeFile(node.join(blob.key), "no archive");
-  await assert.rejects(localizeBlob(context, blob, 3), /tar has failed/);
+  await assert.rejects(localizeBlob(context, blob, 3), /tar failed/);
   assert.equal(await readFile(node.join("code/words/text"), "utf8"), "text 2");
   assert.deepEqual((await readdir(context.directory)).sort(), ["words", "words.2"]);
 

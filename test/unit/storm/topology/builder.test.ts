@@ -115,7 +115,7 @@ test("the last grouping of a stream wins, as in Storm, with a warning", () => {
   assert.deepEqual(getComponent(description, "sink").inputs.map(formatInput), ["default global", "errors shuffle"]);
   assert.deepEqual(
     description.warnings.map(({ en }) => en),
-    ['bolt "sink" subscribes twice to stream "default" of "spout": the last grouping counts'],
+    ['bolt "sink" subscribes to stream "default" of "spout" twice; only the last grouping is used'],
   );
 });
 
@@ -168,7 +168,9 @@ test("a topology-wide key in a component's conf gets a warning that it has no ef
   });
   assert.deepEqual(
     warnings.map(({ en }) => en),
-    ['topology.message.timeout.secs has no effect in the conf of component "spout": it applies to the whole topology'],
+    [
+      'topology.message.timeout.secs has no effect in the configuration of component "spout", because it is a topology-wide setting',
+    ],
   );
 });
 

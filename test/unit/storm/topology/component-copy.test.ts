@@ -42,8 +42,8 @@ function assertNotCopied(held: unknown, what: RegExp): void {
   assertRefused(() => copyMember(held), {
     code: "SL-COMPONENT-COPY",
     what,
-    why: "a component with more than one task is copied, as Storm serialises it; only data can be copied",
-    hint: "create it in open or prepare, or give the builder a function: setBolt(id, () => new MyBolt(), 4)",
+    why: "a component with multiple tasks is copied for each task, just as Storm serializes it, and only data can be copied",
+    hint: "create the member in open or prepare, or pass the builder a function: setBolt(id, () => new MyBolt(), 4)",
   });
 }
 

@@ -12,13 +12,13 @@ import {
 import { assertRefused } from "./assert-refused.ts";
 
 const wants = {
-  positiveInteger: "a whole number above 0",
-  naturalNumber: "a whole number, 0 or more",
-  naturalOrNull: "a whole number, 0 or more, or null",
-  positive: "a number above 0",
-  fraction: "a number above 0 and up to 1",
+  positiveInteger: "a positive integer",
+  naturalNumber: "a non-negative integer",
+  naturalOrNull: "a non-negative integer, or null",
+  positive: "a positive number",
+  fraction: "a number greater than 0 and at most 1",
   yesOrNo: "true or false",
-  className: "the name of a class",
+  className: "a class name",
   text: "a string",
 };
 

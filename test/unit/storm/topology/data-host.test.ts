@@ -16,7 +16,7 @@ function openOnOtherHost(conf: Conf, defersTaskIds = false): unknown[] {
 }
 
 it("only the user can abandon a state that is on another host", () => {
-  const refusal = { code: "SL-DATA-ELSEWHERE", message: /is on node1, but this task runs on node2/ };
+  const refusal = { code: "SL-DATA-ELSEWHERE", message: /on node1, but .* on node2/ };
   assert.throws(() => openOnOtherHost({}), { ...refusal, hint: /^storm-lab rebalance / });
   assert.throws(() => openOnOtherHost({}, true), { ...refusal, hint: /^use Redis/ });
   assert.throws(() => openOnOtherHost({ [topologyHostKey]: "node2", [automaticHostKey]: "node2" }), refusal);

@@ -47,7 +47,7 @@ test("a key that is not plain data is refused", () => {
   circle.push(circle);
   assert.throws(() => toMapKey([new URL("http://localhost")]), { code: "SL-KEY-VALUE", message: /instance of URL/ });
   assert.throws(() => toMapKey({ run: () => 1 }), { code: "SL-KEY-VALUE", message: /a function/ });
-  assert.throws(() => toMapKey(circle), { code: "SL-KEY-VALUE", message: /itself/ });
+  assert.throws(() => toMapKey(circle), { code: "SL-KEY-VALUE", message: /circular/ });
 });
 
 function hasEqualMembers(value: unknown): boolean {

@@ -48,9 +48,9 @@ test("a bolt without inputs throws SL-NO-INPUT", () => {
   });
   assertRefused(action, {
     code: "SL-NO-INPUT",
-    what: 'bolt "sink" subscribes to nothing',
+    what: 'bolt "sink" does not subscribe to any stream',
     why: "it would never receive a tuple",
-    hint: "add a grouping, such as .shuffleGrouping(source), or topology.tick.tuple.freq.secs to its conf",
+    hint: "add a grouping, such as .shuffleGrouping(source), or set topology.tick.tuple.freq.secs in the bolt's configuration",
   });
 });
 
@@ -68,8 +68,8 @@ test("ticks count as a bolt's input, by subscription or by conf", () => {
     {
       code: "SL-COMPONENT-UNKNOWN",
       what: 'bolt "sink" subscribes to "__system", which does not exist',
-      why: "the topology has: sink, spout",
-      hint: "correct the id, or pass what setSpout or setBolt returned",
+      why: "available components: sink, spout",
+      hint: "correct the id, or pass the value returned by setSpout or setBolt",
     },
   );
 });
@@ -85,9 +85,9 @@ test("an empty or non-string component id throws SL-COMPONENT-ID", () => {
       deferBuild((builder) => builder.setSpout(id as string, new LineSpout())),
       {
         code: "SL-COMPONENT-ID",
-        what: `a component's id is ${shown}`,
-        why: "an id is a string with at least one character",
-        hint: "name it after what it does, such as split",
+        what: `invalid component id ${shown}`,
+        why: "an id must be a non-empty string",
+        hint: 'name the component after what it does, such as "split"',
       },
     );
   }
@@ -110,38 +110,48 @@ test("a duplicate id, also between a spout and a bolt, throws SL-COMPONENT-DUPLI
 test("a component or stream id that begins with __ throws SL-ID-RESERVED", () => {
   const rest = {
     code: "SL-ID-RESERVED",
-    why: "such ids belong to the system (__acker, __system, __tick …)",
+    why: "these ids are reserved for the system (__acker, __system, __tick …)",
     hint: "choose an id without the leading underscores",
   };
   assertRefused(
     deferBuild((builder) => builder.setSpout("__acker", new LineSpout())),
-    { ...rest, what: 'component id "__acker" begins with __' },
+    { ...rest, what: 'component id "__acker" starts with __' },
   );
   assertRefused(
     deferDeclare((declarer) => declarer.declareStream("__tick", ["a"])),
-    { ...rest, what: 'stream "__tick" of component "spout" begins with __' },
+    { ...rest, what: 'stream "__tick" of component "spout" starts with __' },
   );
   deferBuild((builder) => builder.setSpout("_spout", new LineSpout()))();
 });
 
 test("the wrong kind of object in setSpout or setBolt throws SL-COMPONENT-KIND", () => {
-  const why = "a spout extends BaseRichSpout; a bolt extends BaseRichBolt or BaseBasicBolt";
+  const why = "a spout must extend BaseRichSpout, and a bolt must extend BaseRichBolt or BaseBasicBolt";
   for (const [spout, got] of [
     [new SplitBolt(), "a rich-bolt"],
     [new SinkBolt(), "a basic-bolt"],
-    [{}, "something that is neither a spout nor a bolt"],
-    [undefined, "something that is neither a spout nor a bolt"],
-    [null, "something that is neither a spout nor a bolt"],
-    [() => 7, "something that is neither a spout nor a bolt"],
+    [{}, "a value that is neither a spout nor a bolt"],
+    [undefined, "a value that is neither a spout nor a bolt"],
+    [null, "a value that is neither a spout nor a bolt"],
+    [() => 7, "a value that is neither a spout nor a bolt"],
   ] as const) {
     assertRefused(
       deferBuild((builder) => builder.setSpout("a", spout as unknown as SpoutComponent)),
-      { code: "SL-COMPONENT-KIND", what: `setSpout("a", …) got ${got}`, why, hint: "pass a spout, or call setBolt" },
+      {
+        code: "SL-COMPONENT-KIND",
+        what: `setSpout("a", …) was called with ${got}`,
+        why,
+        hint: "pass a spout, or call setBolt",
+      },
     );
   }
   assertRefused(
     deferBuild((builder) => builder.setBolt("a", new LineSpout() as unknown as BoltComponent)),
-    { code: "SL-COMPONENT-KIND", what: 'setBolt("a", …) got a spout', why, hint: "pass a bolt, or call setSpout" },
+    {
+      code: "SL-COMPONENT-KIND",
+      what: 'setBolt("a", …) was called with a spout',
+      why,
+      hint: "pass a bolt, or call setSpout",
+    },
   );
 });
 
@@ -149,9 +159,9 @@ test("a class instead of an instance throws SL-COMPONENT-KIND", () => {
   const action = deferBuild((builder) => builder.setSpout("a", LineSpout as unknown as () => LineSpout));
   assertRefused(action, {
     code: "SL-COMPONENT-KIND",
-    what: 'setSpout("a", …) got the class LineSpout',
-    why: "a spout extends BaseRichSpout; a bolt extends BaseRichBolt or BaseBasicBolt",
-    hint: "pass an object: new LineSpout(…)",
+    what: 'setSpout("a", …) was called with the class LineSpout',
+    why: "a spout must extend BaseRichSpout, and a bolt must extend BaseRichBolt or BaseBasicBolt",
+    hint: "pass an instance: new LineSpout(…)",
   });
 });
 
@@ -163,13 +173,13 @@ test("subscribing to an unknown component throws SL-COMPONENT-UNKNOWN", () => {
   assertRefused(action, {
     code: "SL-COMPONENT-UNKNOWN",
     what: 'bolt "sink" subscribes to "spuot", which does not exist',
-    why: "the topology has: sink, spout",
-    hint: "correct the id, or pass what setSpout or setBolt returned",
+    why: "available components: sink, spout",
+    hint: "correct the id, or pass the value returned by setSpout or setBolt",
   });
 });
 
 test("subscribing to an undeclared stream throws SL-STREAM-UNKNOWN", () => {
-  const hint = "declare it in declareOutputFields, or correct the stream's id";
+  const hint = "declare the stream in declareOutputFields, or correct the stream id";
   const to = (source: SpoutComponent, streamId?: string) =>
     deferBuild((builder) => {
       builder.setSpout("spout", source);
@@ -177,14 +187,14 @@ test("subscribing to an undeclared stream throws SL-STREAM-UNKNOWN", () => {
     });
   assertRefused(to(new LineSpout(), "error"), {
     code: "SL-STREAM-UNKNOWN",
-    what: 'bolt "sink" subscribes to stream "error" of "spout", which it does not declare',
-    why: '"spout" declares: default, errors, orders',
+    what: 'bolt "sink" subscribes to stream "error", which "spout" does not declare',
+    why: 'streams declared by "spout": default, errors, orders',
     hint,
   });
   assertRefused(to(new DeclaringSpout(() => undefined)), {
     code: "SL-STREAM-UNKNOWN",
-    what: 'bolt "sink" subscribes to stream "default" of "spout", which it does not declare',
-    why: '"spout" declares: no stream at all',
+    what: 'bolt "sink" subscribes to stream "default", which "spout" does not declare',
+    why: 'streams declared by "spout": none',
     hint,
   });
 });
@@ -195,7 +205,12 @@ test("a stream named like a member of Object.prototype is treated like any other
       builder.setSpout("spout", new LineSpout());
       builder.setBolt("sink", new SinkBolt()).shuffleGrouping("spout", name);
     });
-    assertRefused(action, { code: "SL-STREAM-UNKNOWN", what: /does not declare$/, why: /declares/, hint: /declare/ });
+    assertRefused(action, {
+      code: "SL-STREAM-UNKNOWN",
+      what: /does not declare$/,
+      why: /streams declared by/,
+      hint: /declare/,
+    });
   }
   const declared = deferBuild((builder) => {
     builder.setSpout("spout", new DeclaringSpout((declarer) => declarer.declareStream("constructor", ["a"])));
@@ -214,8 +229,8 @@ test("a fields or partial key grouping on an unknown field throws SL-FIELD-UNKNO
     assertRefused(action, {
       code: "SL-FIELD-UNKNOWN",
       what: 'bolt "count" groups by field "wrod", which stream "default" of "split" does not have',
-      why: "its fields are: word, num",
-      hint: "correct the field's name",
+      why: "available fields: word, num",
+      hint: "correct the field name",
     });
     // Java programmers write this and forget `new Fields`.
     const asText = deferBuild((builder) => {
@@ -224,9 +239,9 @@ test("a fields or partial key grouping on an unknown field throws SL-FIELD-UNKNO
     });
     assertRefused(asText, {
       code: "SL-FIELD-UNKNOWN",
-      what: `${grouping} of bolt "count" was given the text "word" instead of a list of fields`,
-      why: "fields are a list, even when there is only one",
-      hint: `write the list: ${grouping}(…, ["word"])`,
+      what: `${grouping} of bolt "count" was given the string "word" instead of a list of fields`,
+      why: "fields must be passed as a list, even if there is only one",
+      hint: `pass a list: ${grouping}(…, ["word"])`,
     });
   }
 });
@@ -234,7 +249,7 @@ test("a fields or partial key grouping on an unknown field throws SL-FIELD-UNKNO
 test("a duplicate or malformed stream declaration throws SL-STREAM-DECLARED", () => {
   const rest = {
     code: "SL-STREAM-DECLARED",
-    why: "a stream is declared once, with distinct field names",
+    why: "each stream must be declared once, with unique field names",
     hint: "correct declareOutputFields",
   };
   assertRefused(
@@ -243,12 +258,12 @@ test("a duplicate or malformed stream declaration throws SL-STREAM-DECLARED", ()
   );
   assertRefused(
     deferDeclare((declarer) => declarer.declareStream("s", ["a", "b", "a"])),
-    { ...rest, what: 'stream "s" of component "spout" names a field twice: a, b, a' },
+    { ...rest, what: 'stream "s" of component "spout" has duplicate fields: a, b, a' },
   );
   for (const field of ["", undefined, 7]) {
     assertRefused(
       deferDeclare((declarer) => declarer.declare(["a", field as string])),
-      { ...rest, what: 'stream "default" of component "spout" has a field without a name' },
+      { ...rest, what: 'stream "default" of component "spout" has an unnamed field' },
     );
   }
   for (const id of ["", undefined, 7]) {
@@ -263,7 +278,7 @@ test("a duplicate or malformed stream declaration throws SL-STREAM-DECLARED", ()
       {
         ...rest,
         what: /^stream "default" of component "spout" is declared with .*, which is not a list of field names$/,
-        hint: fields === "word" ? 'write a list: declare(["word"])' : rest.hint,
+        hint: fields === "word" ? 'pass a list: declare(["word"])' : rest.hint,
       },
     );
   }
@@ -278,7 +293,7 @@ test("a direct stream without a direct grouping, or the reverse, throws SL-GROUP
     }),
     {
       code: "SL-GROUPING-DIRECT",
-      what: 'bolt "sink" subscribes to the direct stream "orders" of "spout" by all grouping',
+      what: 'bolt "sink" subscribes to direct stream "orders" of "spout" with all grouping',
       why,
       hint: "use directGrouping",
     },
@@ -290,9 +305,9 @@ test("a direct stream without a direct grouping, or the reverse, throws SL-GROUP
     }),
     {
       code: "SL-GROUPING-DIRECT",
-      what: 'bolt "sink" subscribes to stream "errors" of "spout" by direct grouping, but it is not direct',
+      what: 'bolt "sink" uses a direct grouping on stream "errors" of "spout", which is not a direct stream',
       why,
-      hint: "declare the stream direct, or choose another grouping",
+      hint: "declare the stream as direct, or choose another grouping",
     },
   );
 });
@@ -300,8 +315,8 @@ test("a direct stream without a direct grouping, or the reverse, throws SL-GROUP
 test("an invalid number of executors or tasks throws SL-PARALLELISM", () => {
   const rest = {
     code: "SL-PARALLELISM",
-    why: `it must be a whole number from 1 to ${parallelismMax}`,
-    hint: "start with 1 and raise it when the component's capacity comes near 1.0",
+    why: `the value must be an integer from 1 to ${parallelismMax}`,
+    hint: "start with 1 and increase it when the component's capacity approaches 1.0",
   };
   for (const hint of [0, -1, 1.5, Number.NaN, 1e9, Number.POSITIVE_INFINITY, "2", null]) {
     assertRefused(
@@ -323,8 +338,8 @@ test("an invalid value in a component's conf throws SL-CONF-VALUE", () => {
       deferBuild((builder) => builder.setSpout("spout", new LineSpout()).setNumTasks(tasks)),
       {
         ...rest,
-        what: `topology.tasks is ${tasks} in the conf of component "spout"`,
-        why: "topology.tasks must be a whole number above 0",
+        what: `topology.tasks is ${tasks} in the configuration of component "spout"`,
+        why: "topology.tasks must be a positive integer",
       },
     );
   }
@@ -337,8 +352,8 @@ test("an invalid value in a component's conf throws SL-CONF-VALUE", () => {
     deferBuild((builder) => builder.setSpout("spout", new PendingSpout())),
     {
       ...rest,
-      what: 'topology.max.spout.pending is "1000" in the conf of component "spout"',
-      why: "topology.max.spout.pending must be a whole number above 0",
+      what: 'topology.max.spout.pending is "1000" in the configuration of component "spout"',
+      why: "topology.max.spout.pending must be a positive integer",
     },
   );
 });
@@ -360,9 +375,9 @@ test("an invalid topology name throws SL-TOPOLOGY-NAME", () => {
   for (const name of ["", " ", "a/b", "a.b", "a:b", "a\\b", "a+b", "a\nb", "<b>", "é".repeat(91), 7, undefined]) {
     assertRefused(() => validateTopologyName(name), {
       code: "SL-TOPOLOGY-NAME",
-      what: `the topology's name is ${JSON.stringify(name)}`,
-      why: "a name has letters, digits, spaces, _ and -, and at most 180 bytes",
-      hint: "give it a plain name, such as word-count",
+      what: `invalid topology name ${JSON.stringify(name)}`,
+      why: "a name can contain only letters, digits, spaces, _ and -, and can be at most 180 bytes long",
+      hint: "use a simple name, such as word-count",
     });
   }
   for (const name of ["word-count", "词频 统计", "__x"]) validateTopologyName(name);

@@ -322,9 +322,9 @@ describe("user code on a worker", () => {
   it("is refused when it builds a different topology from the submitted one", async () => {
     await using userDir = await createTemporaryDirectory();
     const changes: Readonly<Record<string, string>> = {
-      'component "spout" has other streams': "declarer.declare([globalThis.changed ? 'other' : 'word']);",
+      'component "spout" has different streams': "declarer.declare([globalThis.changed ? 'other' : 'word']);",
       'component "more" is new': "declarer.declare(['word']);",
-      'component "spout" has other command-line arguments':
+      'component "spout" has different command-line arguments':
         "this.shellCommand = ['python3', globalThis.changed ? 'a.py' : 'b.py']; declarer.declare(['word']);",
     };
     for (const [index, [expression, declares]] of Object.entries(changes).entries()) {
@@ -343,7 +343,7 @@ describe("user code on a worker", () => {
       flags.changed = true;
       await assert.rejects(onAWorker(userDir, worker, packed), {
         code: "SL-CODE-DIFFERS",
-        message: `${userDir.join(`${index}.ts`)} does not make the topology that was submitted: ${expression}`,
+        message: `${userDir.join(`${index}.ts`)} builds a different topology from the one that was submitted: ${expression}`,
       });
       flags.changed = false;
     }

@@ -132,7 +132,7 @@ describe("a shell component", () => {
 
 describe("a component in Java", () => {
   const objects: ReadonlyArray<readonly [what: string, object: ComponentObject]> = [
-    ["a serialised Java object", { serialized_java: new Uint8Array(1) }],
+    ["a serialized Java object", { serialized_java: new Uint8Array(1) }],
     ["the Java class x.Y", { java_object: { full_class_name: "x.Y", args_list: [] } }],
   ];
   for (const [what, bolt_object] of objects) {

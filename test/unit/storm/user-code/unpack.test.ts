@@ -60,7 +60,7 @@ describe("an archive", () => {
           [path, toBytes("x")],
         ]),
       );
-      await assertRefused(archive, /it has a file named/);
+      await assertRefused(archive, /a file named/);
     });
   }
 
@@ -69,12 +69,12 @@ describe("an archive", () => {
     const topology = "resources/storm-lab/topology.mjs";
     const other = Uint8Array.from(files.get(topology) ?? []);
     other[0] = 32;
-    await assertRefused(zip(new Map([...files, [topology, other]])), /topology\.mjs is not what was packed/);
+    await assertRefused(zip(new Map([...files, [topology, other]])), /topology\.mjs differs from/);
     await assertRefused(zip(new Map([...files].filter(([path]) => path !== topology))), /topology\.mjs is missing/);
     await assertRefused(zip(new Map([...files, ["resources/b.mjs", other]])), /b\.mjs was not packed/);
     const manifest = "resources/storm-lab.json";
-    await assertRefused(zip(new Map([...files, [manifest, toBytes("{")]])), /is not JSON/);
-    await assertRefused(zip(new Map([...files, [manifest, toBytes('{ "version": 2 }')]])), /has a wrong "entry"/);
+    await assertRefused(zip(new Map([...files, [manifest, toBytes("{")]])), /is not valid JSON/);
+    await assertRefused(zip(new Map([...files, [manifest, toBytes('{ "version": 2 }')]])), /invalid "entry"/);
     const newer = zip(new Map([...files, [manifest, toBytes('{ "version": 3 }')]]));
     await assert.rejects(listUnpacked(newer), { code: "SL-DATA-FORMAT" });
   });

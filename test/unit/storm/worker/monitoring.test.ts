@@ -116,7 +116,7 @@ describe("tracing", () => {
     }
     await finish(exporter.close());
     assert.deepEqual(
-      warnings.map((line) => /^Spans of traced tuples are lost: .*OTEL_EXPORTER/.test(line)),
+      warnings.map((line) => /^Dropping trace spans: .*OTEL_EXPORTER/.test(line)),
       [true, true],
     );
   });

@@ -95,7 +95,7 @@ describe("a worker whose peers change", () => {
     arrive(1, 99);
     for (let more = 0; more < 5; more++) arrive(3, 1);
     assert.deepEqual(
-      bench.problems.map(({ code, message }) => [code, /^\d+/.exec(message)?.[0]]),
+      bench.problems.map(({ code, message }) => [code, /(\d+) tuple/.exec(message)?.[1]]),
       [
         ["SL-TUPLES-STRAY", "1"],
         ["SL-TUPLES-STRAY", "2"],

@@ -83,6 +83,6 @@ describe("the log levels of a worker", () => {
 
   it("report a setting for an unknown logger", () => {
     const [messages] = new LogLevels().apply(config(["org.apache.storm", "DEBUG"]), 0);
-    assert.match(messages ?? "", /There is no logger org\.apache\.storm in this worker; it has ROOT, worker, STDIO/);
+    assert.match(messages ?? "", /org\.apache\.storm does not exist.*: ROOT, worker, STDIO/);
   });
 });

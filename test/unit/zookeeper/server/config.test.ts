@@ -159,7 +159,7 @@ it("the last of two zoo.cfg lines with the same key wins, with a warning", () =>
   const { clientPort, warnings } = parseZooConfig(`${minimal}clientPort=2182`, "zoo.cfg");
   assert.equal(clientPort, 2182);
   assert.deepEqual(warnings, [
-    'zoo.cfg: clientPort is set to "2181" in line 2 and to "2182" in line 3; the last one counts',
+    'zoo.cfg: clientPort is set to "2181" on line 2 and to "2182" on line 3; the last value is used',
   ]);
 });
 
@@ -177,7 +177,7 @@ describe("the validation of zoo.cfg", () => {
     [`${minimal}reconfigEnabled=true`, "SL-ZK-CONFIG-REFUSED", /reconfigEnabled/],
     ["dataDir=D:\\\\zk\\\\data\nclientPort=1", "SL-ZK-CONFIG-WINDOWS-PATH", /D:\\zk\\data is a Windows path/],
     ["dataDir=D:/zk/data\nclientPort=1", "SL-ZK-CONFIG-WINDOWS-PATH", /D:\/zk\/data/],
-    [`${minimal}minSessionTimeout=9000\nmaxSessionTimeout=5000`, "SL-ZK-CONFIG-VALUE", /9000 is above/],
+    [`${minimal}minSessionTimeout=9000\nmaxSessionTimeout=5000`, "SL-ZK-CONFIG-VALUE", /9000 is greater than/],
     [`${ensemble}server.1=a:1:2:observer\nserver.2=b:1:2:observer`, "SL-ZK-CONFIG-VALUE", /observer/],
   ] as const) {
     it(`reports the error in ${JSON.stringify(text.slice(-40))}`, () => {

@@ -188,7 +188,7 @@ describe("a server with damaged files", () => {
     await assert.rejects(disk.open(), {
       code: "SL-ZK-NO-SNAPSHOT",
       why: /ZooKeeper 3\.4/,
-      hint: /^add .*trust\.empty=true/,
+      hint: /^start once .*trust\.empty=true/,
     });
     assert.equal((await disk.open({ trustEmptySnapshot: true })).lastProcessedZxid, 10);
   });

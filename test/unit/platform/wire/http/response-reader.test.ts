@@ -67,7 +67,7 @@ describe("an HTTP response", () => {
   });
 
   it("is rejected if its head or a chunk-size line is too long", () => {
-    assert.equal(readAll(`${ok}Y: ${"y".repeat(100_000)}`), "[] fault: the head is too long");
+    assert.equal(readAll(`${ok}Y: ${"y".repeat(100_000)}`), "[] fault: the response headers are too long");
     const chunk = `${ok}Transfer-Encoding: chunked\r\n\r\n${"1".repeat(2000)}`;
     assert.equal(readAll(chunk), "200 y [] fault: a line between chunks is too long");
   });

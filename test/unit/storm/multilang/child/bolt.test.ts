@@ -220,14 +220,14 @@ describe("the context of a component in its own process", () => {
     side.send(createSentence("1", "a"));
     const [, warning, ack] = await side.waitForMessages(3);
     assert.deepEqual(responses, [
-      'component "split" asked to which tasks its tuple went',
-      'component "split" asked to which tasks its tuple went',
-      'component "split" asked for the other tasks of its worker',
-      'component "split" asked for the port of its worker',
+      'component "split" asked which tasks its tuple was sent to',
+      'component "split" asked which tasks its tuple was sent to',
+      'component "split" asked for the other tasks in its worker',
+      `component "split" asked for its worker's port`,
       'component "split" asked for the streams of "count"',
       'component "split" asked for the sources of "count"',
-      "a bolt asked for the ids of a tuple's trees",
-      'component "split" asked for "nobody", which does not exist',
+      "a bolt requested the ids of the tuple trees that a tuple belongs to",
+      'component "split" looked up component "nobody", which does not exist',
     ]);
     assert.equal(warning?.level, 3);
     assert.match(String(warning?.msg), /topology\.message\.timeout\.secs/);
