@@ -22,8 +22,8 @@ const writeCount = [
 ];
 const makeOpaque = javaEdit(
   "WordCount",
-  "NonTransactionalMap.build(NotebookMap.ofCounts(file))",
-  "OpaqueMap.build(NotebookMap.ofOpaqueValues(file))",
+  "NonTransactionalMap.build(CheckpointMap.ofCounts(file))",
+  "OpaqueMap.build(CheckpointMap.ofOpaqueValues(file))",
 );
 const writeAheadLog = javaEdit(
   "Points",

@@ -2,25 +2,25 @@
  * Twice in a run the worker dies, as by kill -9. The run's number says where.
  * 每次运行 worker 崩溃两次，位置由编号决定。
  */
-import type { Notebook } from "./notebook.ts";
+import type { Checkpoint } from "./checkpoint.ts";
 import { lines } from "./text.ts";
 
 const deaths = 2;
 
 export class BadLuck {
-  private readonly notebook: Notebook;
+  private readonly checkpoint: Checkpoint;
   private readonly run: number;
 
-  constructor(notebook: Notebook, run: number) {
-    this.notebook = notebook;
+  constructor(checkpoint: Checkpoint, run: number) {
+    this.checkpoint = checkpoint;
     this.run = run;
   }
 
   /** `counted` is the number of lines counted so far. 已经数了这么多行。 */
   strikes(counted: number): void {
-    const before = this.notebook.read("deaths");
+    const before = this.checkpoint.read("deaths");
     if (before >= deaths || counted < this.lineOf(before)) return;
-    this.notebook.write("deaths", before + 1);
+    this.checkpoint.write("deaths", before + 1);
     console.log(`the worker dies after ${counted} lines`);
     process.kill(process.pid, "SIGKILL");
   }

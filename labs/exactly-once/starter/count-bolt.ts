@@ -1,12 +1,12 @@
-/** Counts words in the notebook, where they outlive the worker. 把词数记在 notebook 里，worker 崩溃了也还在。 */
+/** Counts words in the checkpoint, where they outlive the worker. 把词数记在 checkpoint 里，worker 崩溃了也还在。 */
 import { BaseRichBolt, type Conf, type OutputCollector, type TopologyContext, type Tuple } from "storm-lab";
 import { BadLuck } from "./bad-luck.ts";
-import { Notebook } from "./notebook.ts";
+import { Checkpoint } from "./checkpoint.ts";
 
 export class CountBolt extends BaseRichBolt {
   private readonly run: number;
   private collector!: OutputCollector;
-  private notebook!: Notebook;
+  private checkpoint!: Checkpoint;
   private badLuck!: BadLuck;
 
   constructor(run: number) {
@@ -16,14 +16,14 @@ export class CountBolt extends BaseRichBolt {
 
   override prepare(_conf: Conf, context: TopologyContext, collector: OutputCollector): void {
     this.collector = collector;
-    this.notebook = new Notebook(context);
-    this.badLuck = new BadLuck(this.notebook, this.run);
-    context.publish("counted", () => this.notebook.read("counted"));
+    this.checkpoint = new Checkpoint(context);
+    this.badLuck = new BadLuck(this.checkpoint, this.run);
+    context.publish("counted", () => this.checkpoint.read("counted"));
   }
 
   override execute(tuple: Tuple): void {
     const words = tuple.getString(1).split(" ").length;
-    this.notebook.write("counted", this.notebook.read("counted") + words);
+    this.checkpoint.write("counted", this.checkpoint.read("counted") + words);
     this.badLuck.strikes(tuple.getNumber(0));
     this.collector.ack(tuple);
   }

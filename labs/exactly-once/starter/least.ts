@@ -11,8 +11,8 @@ import {
   type TopologyContext,
   type TopologyDefinition,
 } from "storm-lab";
+import { Checkpoint } from "./checkpoint.ts";
 import { CountBolt } from "./count-bolt.ts";
-import { Notebook } from "./notebook.ts";
 import { lineAt, lines, linesAtOnce, pauseMs } from "./text.ts";
 
 export default function least([run = "1"]: readonly string[]): TopologyDefinition {
@@ -24,19 +24,19 @@ export default function least([run = "1"]: readonly string[]): TopologyDefinitio
 
 class LeastSpout extends BaseRichSpout {
   private collector!: SpoutOutputCollector;
-  private notebook!: Notebook;
+  private checkpoint!: Checkpoint;
   /** Sent, and not acked. 已发送，还没有 ack。 */
   private readonly waiting = new Set<number>();
   private dueMs = 0;
 
   override open(_conf: Conf, context: TopologyContext, collector: SpoutOutputCollector): void {
     this.collector = collector;
-    this.notebook = new Notebook(context);
-    context.publish("sent", () => this.notebook.read("sent"));
+    this.checkpoint = new Checkpoint(context);
+    context.publish("sent", () => this.checkpoint.read("sent"));
   }
 
   override nextTuple(): void {
-    const sent = this.notebook.read("sent");
+    const sent = this.checkpoint.read("sent");
     if (sent === lines || this.waiting.size > 0 || performance.now() < this.dueMs) return;
     this.dueMs = performance.now() + pauseMs;
     for (let line = sent + 1; line <= sent + linesAtOnce; line++) this.send(line);
@@ -44,7 +44,7 @@ class LeastSpout extends BaseRichSpout {
 
   override ack(line: number): void {
     this.waiting.delete(line);
-    if (this.waiting.size === 0) this.notebook.write("sent", this.notebook.read("sent") + linesAtOnce);
+    if (this.waiting.size === 0) this.checkpoint.write("sent", this.checkpoint.read("sent") + linesAtOnce);
   }
 
   override fail(line: number): void {

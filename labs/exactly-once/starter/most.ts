@@ -11,8 +11,8 @@ import {
   type TopologyContext,
   type TopologyDefinition,
 } from "storm-lab";
+import { Checkpoint } from "./checkpoint.ts";
 import { CountBolt } from "./count-bolt.ts";
-import { Notebook } from "./notebook.ts";
 import { lineAt, lines, linesAtOnce, pauseMs } from "./text.ts";
 
 export default function most([run = "1"]: readonly string[]): TopologyDefinition {
@@ -24,20 +24,20 @@ export default function most([run = "1"]: readonly string[]): TopologyDefinition
 
 class MostSpout extends BaseRichSpout {
   private collector!: SpoutOutputCollector;
-  private notebook!: Notebook;
+  private checkpoint!: Checkpoint;
   private dueMs = 0;
 
   override open(_conf: Conf, context: TopologyContext, collector: SpoutOutputCollector): void {
     this.collector = collector;
-    this.notebook = new Notebook(context);
-    context.publish("sent", () => this.notebook.read("sent"));
+    this.checkpoint = new Checkpoint(context);
+    context.publish("sent", () => this.checkpoint.read("sent"));
   }
 
   override nextTuple(): void {
-    const sent = this.notebook.read("sent");
+    const sent = this.checkpoint.read("sent");
     if (sent === lines || performance.now() < this.dueMs) return;
     this.dueMs = performance.now() + pauseMs;
-    this.notebook.write("sent", sent + linesAtOnce);
+    this.checkpoint.write("sent", sent + linesAtOnce);
     for (let line = sent + 1; line <= sent + linesAtOnce; line++) this.collector.emit([line, lineAt(line)]);
   }
 

@@ -12,14 +12,14 @@ import {
   type TridentTuple,
 } from "storm-lab/trident";
 import { BadLuck } from "./bad-luck.ts";
-import { Notebook, notebookFile } from "./notebook.ts";
+import { Checkpoint, checkpointFile } from "./checkpoint.ts";
 import { lineAt, lines, linesAtOnce, pauseMs, wordsPerLine } from "./text.ts";
 import { countWords, createState } from "./word-count.ts";
 
-/** Only the worker knows where its notebook is. 只有 worker 知道它的 notebook 在哪里。 */
+/** Only the worker knows where its checkpoint is. 只有 worker 知道它的 checkpoint 在哪里。 */
 const state = {
   guarantee: createState("").guarantee,
-  makeState: (conf: Conf, context: TopologyContext) => createState(notebookFile(context)).makeState(conf, context),
+  makeState: (conf: Conf, context: TopologyContext) => createState(checkpointFile(context)).makeState(conf, context),
 };
 
 export default function once([run = "1"]: readonly string[]): TopologyDefinition {
@@ -33,11 +33,11 @@ export default function once([run = "1"]: readonly string[]): TopologyDefinition
 /** A batch is a hundred lines, the same in every replay. 每批一百行，重发时内容相同。 */
 class BatchSpout implements IPartitionedTridentSpout<number> {
   readonly componentKind = "partitioned-trident-spout";
-  private notebook!: Notebook;
+  private checkpoint!: Checkpoint;
   private sent = 0;
 
   open(_conf: Conf, context: TopologyContext): void {
-    this.notebook = new Notebook(context);
+    this.checkpoint = new Checkpoint(context);
     context.publish("sent", () => this.sent);
   }
 
@@ -55,9 +55,9 @@ class BatchSpout implements IPartitionedTridentSpout<number> {
   }
 
   emitPartitionBatch({ txid }: TransactionAttempt, collector: TridentCollector): void {
-    // On another node the notebook is new, and the text begins again. 换了节点，notebook 是新的，文本从头开始。
-    if (this.notebook.read("first batch") === 0) this.notebook.write("first batch", txid);
-    const from = (txid - this.notebook.read("first batch")) * linesAtOnce;
+    // On another node the checkpoint is new, and the text begins again. 换了节点，checkpoint 是新的，文本从头开始。
+    if (this.checkpoint.read("first batch") === 0) this.checkpoint.write("first batch", txid);
+    const from = (txid - this.checkpoint.read("first batch")) * linesAtOnce;
     this.sent = Math.min(from + linesAtOnce, lines);
     for (let line = from + 1; line <= from + linesAtOnce && line <= lines; line++) collector.emit([lineAt(line)]);
   }
@@ -74,9 +74,9 @@ class Tell implements TridentFunction {
   }
 
   prepare(_conf: Conf, context: TopologyContext): void {
-    const notebook = new Notebook(context);
-    this.badLuck = new BadLuck(notebook, this.run);
-    context.publish("deaths", () => notebook.read("deaths"));
+    const checkpoint = new Checkpoint(context);
+    this.badLuck = new BadLuck(checkpoint, this.run);
+    context.publish("deaths", () => checkpoint.read("deaths"));
     context.publish("counted", () => this.sum());
   }
 

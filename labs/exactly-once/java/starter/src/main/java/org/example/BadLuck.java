@@ -8,10 +8,10 @@ public class BadLuck {
     private static final int DEATHS = 2;
 
     /** `counted` is the number of lines counted so far. 已经数了这么多行。 */
-    public static void strike(Notebook notebook, int run, long counted) {
-        long before = notebook.read("deaths");
+    public static void strike(Checkpoint checkpoint, int run, long counted) {
+        long before = checkpoint.read("deaths");
         if (before < DEATHS && counted >= lineOf(run, before)) {
-            notebook.write("deaths", before + 1);
+            checkpoint.write("deaths", before + 1);
             System.out.println("the worker dies after " + counted + " lines");
             Runtime.getRuntime().halt(1);
         }

@@ -7,7 +7,7 @@ import org.apache.storm.topology.OutputFieldsDeclarer;
 import org.apache.storm.topology.base.BaseRichBolt;
 import org.apache.storm.tuple.Tuple;
 
-/** Counts words in the notebook, where they outlive the worker. 把词数记在 notebook 里，worker 崩溃后也还在。 */
+/** Counts words in the checkpoint, where they outlive the worker. 把词数记在 checkpoint 里，worker 崩溃后也还在。 */
 public class CountBolt extends BaseRichBolt {
     private final String file;
     private final int run;
@@ -25,13 +25,13 @@ public class CountBolt extends BaseRichBolt {
 
     @Override
     public void execute(Tuple tuple) {
-        Notebook notebook = Notebook.open(file);
-        long counted = notebook.read("counted") + tuple.getString(1).split(" ").length;
-        notebook.write("counted", counted);
+        Checkpoint checkpoint = Checkpoint.open(file);
+        long counted = checkpoint.read("counted") + tuple.getString(1).split(" ").length;
+        checkpoint.write("counted", counted);
         if (tuple.getLong(0) % Text.LINES_AT_ONCE == 0) {
             System.out.println("words counted: " + counted);
         }
-        BadLuck.strike(notebook, run, tuple.getLong(0));
+        BadLuck.strike(checkpoint, run, tuple.getLong(0));
         collector.ack(tuple);
     }
 

@@ -27,7 +27,7 @@ public class Least extends BaseRichSpout {
 
     public static void main(String[] args) throws Exception {
         int run = args.length > 0 ? Integer.parseInt(args[0]) : 1;
-        String file = Notebook.getFile("least", run);
+        String file = Checkpoint.getFile("least", run);
         TopologyBuilder builder = new TopologyBuilder();
         builder.setSpout("lines", new Least(file));
         builder.setBolt("count", new CountBolt(file, run)).shuffleGrouping("lines");
@@ -55,7 +55,7 @@ public class Least extends BaseRichSpout {
 
     @Override
     public void nextTuple() {
-        long sent = Notebook.open(file).read("sent");
+        long sent = Checkpoint.open(file).read("sent");
         if (sent == Text.LINES || !waiting.isEmpty() || System.currentTimeMillis() < dueMs) {
             return;
         }
@@ -69,8 +69,8 @@ public class Least extends BaseRichSpout {
     public void ack(Object line) {
         waiting.remove(line);
         if (waiting.isEmpty()) {
-            long sent = Notebook.open(file).read("sent") + Text.LINES_AT_ONCE;
-            Notebook.open(file).write("sent", sent);
+            long sent = Checkpoint.open(file).read("sent") + Text.LINES_AT_ONCE;
+            Checkpoint.open(file).write("sent", sent);
             System.out.println("lines sent: " + sent);
         }
     }

@@ -23,7 +23,7 @@ public class Most extends BaseRichSpout {
 
     public static void main(String[] args) throws Exception {
         int run = args.length > 0 ? Integer.parseInt(args[0]) : 1;
-        String file = Notebook.getFile("most", run);
+        String file = Checkpoint.getFile("most", run);
         TopologyBuilder builder = new TopologyBuilder();
         builder.setSpout("lines", new Most(file));
         builder.setBolt("count", new CountBolt(file, run)).shuffleGrouping("lines");
@@ -53,12 +53,12 @@ public class Most extends BaseRichSpout {
 
     @Override
     public void nextTuple() {
-        long sent = Notebook.open(file).read("sent");
+        long sent = Checkpoint.open(file).read("sent");
         if (sent == Text.LINES || System.currentTimeMillis() < dueMs) {
             return;
         }
         dueMs = System.currentTimeMillis() + Text.PAUSE_MS;
-        Notebook.open(file).write("sent", sent + Text.LINES_AT_ONCE);
+        Checkpoint.open(file).write("sent", sent + Text.LINES_AT_ONCE);
         System.out.println("lines sent: " + (sent + Text.LINES_AT_ONCE));
         for (long line = sent + 1; line <= sent + Text.LINES_AT_ONCE; line++) {
             collector.emit(new Values(line, Text.lineAt(line)));

@@ -24,7 +24,7 @@ public class Once {
 
     public static void main(String[] args) throws Exception {
         int run = args.length > 0 ? Integer.parseInt(args[0]) : 1;
-        String file = Notebook.getFile("once", run);
+        String file = Checkpoint.getFile("once", run);
         TridentTopology topology = new TridentTopology();
         Stream lines = topology.newStream("lines-" + System.currentTimeMillis(), new BatchSpout(file));
         WordCount.countWords(lines, WordCount.createState(file)).each(new Fields("word", "count"), new Tell(file, run), new Fields());
@@ -52,12 +52,12 @@ public class Once {
 
         @Override
         public void emitBatch(long batchId, TridentCollector collector) {
-            // On another node the notebook is new, and the text begins again. 换了节点，notebook 是新的，文本从头开始。
-            Notebook notebook = Notebook.open(file);
-            if (notebook.read("first batch") == 0) {
-                notebook.write("first batch", batchId);
+            // On another node the checkpoint is new, and the text begins again. 换了节点，checkpoint 是新的，文本从头开始。
+            Checkpoint checkpoint = Checkpoint.open(file);
+            if (checkpoint.read("first batch") == 0) {
+                checkpoint.write("first batch", batchId);
             }
-            long last = (batchId - notebook.read("first batch") + 1) * Text.LINES_AT_ONCE;
+            long last = (batchId - checkpoint.read("first batch") + 1) * Text.LINES_AT_ONCE;
             if (last > Text.LINES) {
                 return;
             }
@@ -103,7 +103,7 @@ public class Once {
 
         @Override
         public void prepare(Map<String, Object> conf, TridentOperationContext context) {
-            System.out.println("earlier deaths: " + Notebook.open(file).read("deaths"));
+            System.out.println("earlier deaths: " + Checkpoint.open(file).read("deaths"));
         }
 
         @Override
@@ -111,7 +111,7 @@ public class Once {
             counts.put(tuple.getString(0), tuple.getLong(1));
             long counted = counts.values().stream().mapToLong(Long::longValue).sum();
             System.out.println("words counted: " + counted);
-            BadLuck.strike(Notebook.open(file), run, counted / Text.WORDS_PER_LINE);
+            BadLuck.strike(Checkpoint.open(file), run, counted / Text.WORDS_PER_LINE);
         }
     }
 }

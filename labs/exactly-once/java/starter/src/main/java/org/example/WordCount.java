@@ -33,6 +33,6 @@ public class WordCount {
 
     /** The counts are in a file, so they outlive the worker. 计数保存在文件里，worker 崩溃后仍然存在。 */
     public static StateFactory createState(String file) {
-        return (conf, metrics, partition, partitions) -> NonTransactionalMap.build(NotebookMap.ofCounts(file));
+        return (conf, metrics, partition, partitions) -> NonTransactionalMap.build(CheckpointMap.ofCounts(file));
     }
 }

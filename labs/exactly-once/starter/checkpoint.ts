@@ -6,11 +6,11 @@ import { resolve } from "node:path";
 import { DatabaseSync } from "node:sqlite";
 import type { TopologyContext } from "storm-lab";
 
-export class Notebook {
+export class Checkpoint {
   private readonly database: DatabaseSync;
 
   constructor(context: TopologyContext) {
-    this.database = new DatabaseSync(notebookFile(context), { timeout: 5000 });
+    this.database = new DatabaseSync(checkpointFile(context), { timeout: 5000 });
     this.database.exec("PRAGMA journal_mode = WAL; CREATE TABLE IF NOT EXISTS notes (name PRIMARY KEY, number)");
   }
 
@@ -25,6 +25,6 @@ export class Notebook {
 }
 
 /** On the worker's node, beside the code. Each submit has a new one. 在 worker 所在的节点上，每次提交都是新的。 */
-export function notebookFile(context: TopologyContext): string {
+export function checkpointFile(context: TopologyContext): string {
   return resolve(context.codeDirectory, `${context.topologyId}.db`);
 }

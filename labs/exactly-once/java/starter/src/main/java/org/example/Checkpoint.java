@@ -18,9 +18,9 @@ import java.util.Properties;
  * A file that outlives the worker: it holds a run's progress and its counts.
  * worker 崩溃后仍在的文件：读到哪里，数了多少。
  */
-public class Notebook {
-    /** All tasks of the one worker share a notebook. 只有一个 worker，它的所有 task 共用一个 notebook。 */
-    private static final Map<String, Notebook> OPEN = new HashMap<>();
+public class Checkpoint {
+    /** All tasks of the one worker share a checkpoint. 只有一个 worker，它的所有 task 共用一个 checkpoint。 */
+    private static final Map<String, Checkpoint> OPEN = new HashMap<>();
 
     private final Path file;
     private final Properties notes = new Properties();
@@ -30,13 +30,13 @@ public class Notebook {
         return way + "-" + run + "-" + System.currentTimeMillis() + ".properties";
     }
 
-    public static synchronized Notebook open(String file) {
-        return OPEN.computeIfAbsent(file, Notebook::new);
+    public static synchronized Checkpoint open(String file) {
+        return OPEN.computeIfAbsent(file, Checkpoint::new);
     }
 
     /** The file is on the worker's node, beside the jar. 文件在 worker 所在的节点上，和 jar 放在一起。 */
-    private Notebook(String name) {
-        URI jar = URI.create(Notebook.class.getProtectionDomain().getCodeSource().getLocation().toString());
+    private Checkpoint(String name) {
+        URI jar = URI.create(Checkpoint.class.getProtectionDomain().getCodeSource().getLocation().toString());
         file = Paths.get(jar).resolveSibling(name);
         if (!Files.exists(file)) {
             return;
