@@ -50,8 +50,8 @@ const expectedScreens: Readonly<Record<string, RegExp>> = {
 /** Long-running commands, each with the output after which the next command may start. */
 const lastingCommands: readonly (readonly [string, RegExp])[] = [
   ["drpc call exclamation", /\$ storm-lab drpc call exclamation hello/],
-  ["drpc bench", /reach (answers|有应答)/],
-  ["kafka send orders tuesday.txt --rate", /--rate 2 {2}talking to Kafka/],
+  ["drpc bench", /reach (is responding|已响应)/],
+  ["kafka send orders tuesday.txt --rate", /--rate 2 {2}\S.* Kafka/],
   ["results exact --watch", /--watch {2}running/],
 ];
 

@@ -32,7 +32,7 @@ export const texts = {
   printedBy: { en: "{task} printed:", zh: "{task} 的输出：" },
   printedOutside: { en: "printed outside tasks:", zh: "task 之外的输出：" },
   cut: {
-    en: "{names} is large, so each task sends only its largest or first entries. If several tasks share a key, its value may be too low.",
+    en: "Each task sends only the largest or first entries of {names}. If several tasks share a key, its value may be too low.",
     zh: "{names} 数据量较大，每个 task 只发送最大或最靠前的条目。如果多个 task 含有同一个 key，其数值可能偏小。",
   },
   listAll: {
