@@ -141,7 +141,7 @@ function describeRace(ports: PortRange): Text {
     ? { en: "another cluster is starting on the default ports", zh: "另一个集群正在默认端口上启动" }
     : {
         en: `another cluster is starting on the port block that begins at ${ports}`,
-        zh: `另一个集群正在从 ${ports} 开始的端口上启动`,
+        zh: `另一个集群正在启动，使用的是从 ${ports} 开始的端口段`,
       };
 }
 

@@ -218,7 +218,7 @@ function checkMissingAnswer({
   if (kinds[0] !== "init")
     return createUnanswered({
       reason: "early-ack-lost",
-      en: `An ack for ${root} arrived before its init and was discarded: ${sum}, but your acker did not ack it.`,
+      en: `An ack for ${root} arrived before its init and was discarded. The tree is complete (${sum}), but your acker did not ack it.`,
       zh: `${root} 的一个 ack 比 init 先到，没有被记住：${sum}，你却没有 ack。`,
     });
   return createUnanswered({

@@ -122,7 +122,7 @@ export function explainNoLeader(members: readonly Member[], servers: number): Vi
     if (!members.some(({ id }) => id === choice.id))
       return createNoLeader(member, {
         reason: "stale-choice",
-        en: `${name} votes in epoch ${epoch} for zk${choice.id}, which is gone, so a server kept me.choice from an earlier epoch`,
+        en: `in epoch ${epoch}, ${name} votes for zk${choice.id}, which is down. A server must have kept me.choice from an earlier epoch`,
         zh: `到了 epoch ${epoch}，${name} 的 me.choice 还是已经不在的 zk${choice.id}：有服务器进入新的 epoch 时没有重置 me.choice`,
       });
     if (

@@ -54,7 +54,7 @@ async function searchSchedules(createVisit: (schedule: Schedule) => Visit): Prom
     else if (schedule.hasRaces) for (const race of listRaces(schedule, visit.callCounts)) schedules.push(race);
   }
   const seen = {
-    en: `your semaphore entered exactly when it was its turn in all ${schedules.length} schedules`,
+    en: `in all ${schedules.length} schedules, your program acquired the semaphore exactly when its turn came`,
     zh: `在全部 ${schedules.length} 种时序下，你的信号量都恰好在轮到自己时进入`,
   };
   return { met: true, seen };

@@ -178,7 +178,7 @@ function checkBalance({ supervisors, topologies }: SchedulerInput, answer: Sched
     const idle = loads.find(({ load, isFull }) => !isFull && load + 1 < busy.load);
     if (busy.hasNew && idle !== undefined)
       return violation("even", busy.id, {
-        en: `Your scheduler puts ${busy.load} workers on ${busy.id}, although ${idle.id} has only ${idle.load} and a free slot.`,
+        en: `Your scheduler puts ${busy.load} workers on ${busy.id}, although ${idle.id} has a free slot and runs only ${idle.load}.`,
         zh: `你让 ${busy.id} 有了 ${busy.load} 个 worker，而 ${idle.id} 只有 ${idle.load} 个，还有空闲的 slot。`,
       });
   }

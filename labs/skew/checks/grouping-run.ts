@@ -68,7 +68,7 @@ export class GroupingRun {
     this.#onEvent({
       kind: "note",
       at: "split1",
-      text: { en: `both senders emit ${textLength} words in total`, zh: `两边共发 ${textLength} 个词` },
+      text: { en: `the two senders emit ${textLength} words in total`, zh: `两边共发 ${textLength} 个词` },
     });
     const repeated = frequent.flatMap(([word, count]) => new Array<string>(count).fill(word));
     const loads = new Array<number>(tasks).fill(0);

@@ -155,7 +155,7 @@ function judgeWords(bySender: readonly (readonly string[])[]): StepVerdict {
     seen: {
       reason: met ? undefined : "all-words",
       en: met
-        ? `worker 3 receives only ${list} out of the ${wordsTotal} words`
+        ? `worker 3 receives only some of the ${wordsTotal} words: ${list}`
         : `worker 3 receives all ${wordsTotal} words`,
       zh: met ? `${wordsTotal} 个单词中，只有 ${list} 来到 worker 3` : `全部 ${wordsTotal} 个单词都来到 worker 3`,
     },

@@ -215,7 +215,7 @@ wait until they time out`,
     },
     why: {
       en: "nimbus lost the blob, and supervisors keep only the topologies that they run, with archives in unpacked form only",
-      zh: "nimbus 上的 blob 已丢失；supervisor 只保留正在运行的 topology，且压缩包只保留解压后的内容",
+      zh: "nimbus 上的 blob 已丢失；supervisor 只保存正在运行的 topology 的文件，且解压后不保留原压缩包",
     },
     hint: {
       en: "if it is your own blob, upload it again with `storm-lab blobstore create KEY -f FILE`; otherwise resubmit with --replace",

@@ -100,7 +100,7 @@ export function otherKeysError(left: readonly string[], right: readonly string[]
 
 export function noSuchInputError(input: unknown): StormLabError {
   return tridentWindowError({
-    what: { en: `lateStream has no input ${String(input)}`, zh: `lateStream 没有输入 ${String(input)}` },
+    what: { en: `lateStream has no input ${String(input)}`, zh: `lateStream 没有编号为 ${String(input)} 的输入` },
     why: {
       en: "windowAggregate has one input, and persistentJoin has two",
       zh: "windowAggregate 有一个输入，persistentJoin 有两个",

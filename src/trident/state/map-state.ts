@@ -269,7 +269,7 @@ function halfCommittedError<T>(name: string, { txid, partitions }: CommitRecord<
     },
     hint: {
       en: `run the topology once with ${pluralize(partitions, "task")} for this state before changing the number, or use an opaque state`,
-      zh: `请先以 ${partitions} 个 task 运行一次该状态，再修改 task 数量；或改用 opaque 状态`,
+      zh: `请先将该状态的 task 数量设为 ${partitions} 并运行一次 topology，再修改数量；或改用 opaque 状态`,
     },
   });
 }

@@ -97,7 +97,7 @@ export const dashboardMessages = {
   },
   backEdge: { en: "cycle: {stream}", zh: "回路：{stream}" },
   allResults: { en: "shows all", zh: "显示全部" },
-  resultNotes: { en: "shows all, and a warning", zh: "显示全部和一条警告" },
+  resultNotes: { en: "shows all (with a warning)", zh: "显示全部（有警告）" },
   threads: { en: "threads of {place}: {busy}", zh: "{place} 的线程：{busy}" },
   bottleneckHint: {
     en: 'Bolt "{component}" is limited to one core. To restart its workers with more cores, run:',

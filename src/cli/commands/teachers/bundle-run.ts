@@ -31,7 +31,7 @@ const texts = {
     zh: "在每台机器上，进入这个文件所在的文件夹：",
   },
   onWindows: {
-    en: "on each machine, open the zip file and copy storm-lab.exe to the folder that contains it. Then run this in that folder:",
+    en: "on each machine, extract storm-lab.exe into the same folder as the zip file, then run this command there:",
     zh: "在每台机器上打开这个 zip，把 storm-lab.exe 复制到 zip 所在的文件夹，然后在那里运行：",
   },
   imported: { en: "imported {file}", zh: "已导入 {file}" },

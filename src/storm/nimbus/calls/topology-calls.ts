@@ -102,7 +102,7 @@ function cleanOverrides(text: string): string {
     return rewriteJson(overrides, text);
   } catch (error) {
     const why = isStormLabError(error) ? `${error.message}: ${error.why}; ${error.hint}` : getErrorMessage(error);
-    throw invalidTopologyError(`The rebalance configuration is invalid: ${why}`);
+    throw invalidTopologyError(`Cannot rebalance the topology: ${why}`);
   }
 }
 

@@ -223,7 +223,7 @@ export class PartChecker {
   #createExportViolation(): Violation {
     const { exported } = this.#part;
     const sentence = {
-      en: `${this.#file} must export "${exported}": keep the starter's line that begins with "export".`,
+      en: `${this.#file} must export "${exported}". Keep the line in the starter code that begins with "export".`,
       zh: `${this.#file} 必须导出 “${exported}”：请保留初始文件里以 “export” 开头的那一行。`,
     };
     return { promise: "loads", at: "", sentence };
