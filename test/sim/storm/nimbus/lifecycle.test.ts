@@ -217,7 +217,7 @@ describe("a topology", () => {
     const topology_conf_overrides = JSON.stringify({ "topology.blobstore.map": {} });
     await assert.rejects(
       fixture.call((calls) => calls.rebalance({ name: "wc", options: { topology_conf_overrides } })),
-      /rebalance configuration is invalid: .*topology\.blobstore\.map/,
+      /Cannot rebalance the topology: .*topology\.blobstore\.map/,
     );
     await fixture.call((calls) => calls.rebalance({ name: "wc", options }));
     assert.equal((await fixture.finish(fixture.state.getStormBase(id)))?.status, "REBALANCING");
