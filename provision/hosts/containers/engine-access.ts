@@ -4,7 +4,6 @@ import type { AcceptHostKey } from "../ssh/host-keys.ts";
 import type { LocalUser } from "../ssh/target.ts";
 import type { EngineEnvironment } from "./engine-address.ts";
 
-/** The information that is needed to reach an engine. */
 export interface EngineAccess {
   readonly runtime: Runtime;
   /**

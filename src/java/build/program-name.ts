@@ -1,7 +1,6 @@
 /** Identifies a Java program the way the user named it on the command line. */
 import type { JarCommand } from "../jar-errors.ts";
 
-/** A program as the user specified it on the command line. */
 export interface ProgramName {
   /** The command to show in hints. */
   readonly command: JarCommand;

@@ -1,5 +1,5 @@
 /**
- * Task hooks, through which a user sees what a task does (Storm, Hooks).
+ * The events that a `TaskHook` receives (Storm, Hooks).
  * Times are in milliseconds, and undefined if the tuple was not sampled.
  */
 import type { Tuple } from "./tuple.ts";
