@@ -1,5 +1,7 @@
 /** The entry point for scripts and tests. No other module imports this one. */
 export type { CommandSpec, OptionSpec, Terminal } from "./command.ts";
 export { commandTable } from "./command-table.ts";
+export { commandTexts } from "./commands/shared/texts.ts";
+export { labMessages } from "./commands/students/lab/texts.ts";
 export { globalOptionSpecs } from "./global-options.ts";
 export { parseCommandLine } from "./program.ts";

@@ -4,7 +4,7 @@ export { canEditInPlace, createDraft, type Draft, newDraft } from "./draft.ts";
 export { parseAnswerFlags } from "./flags.ts";
 export { findFreeName } from "./questions.ts";
 export type { WizardOptions } from "./run-wizard.ts";
-export { getWizardTranslator } from "./texts.ts";
+export { getWizardTranslator, wizardTexts } from "./texts.ts";
 
 /** Lazily loads and runs the wizard. If it is interrupted, saves the answers and returns null. */
 export async function runWizard(

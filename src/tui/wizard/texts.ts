@@ -8,19 +8,19 @@ import {
   type ValueArgs,
 } from "../../platform/i18n/index.ts";
 
-export type WizardTranslator = Translator<typeof texts>;
+export type WizardTranslator = Translator<typeof wizardTexts>;
 
 export function getWizardTranslator(language: Language, ascii: boolean): WizardTranslator {
-  const t = createTranslator(texts, language);
+  const t = createTranslator(wizardTexts, language);
   if (!ascii) return t;
-  const translate = <Key extends keyof typeof texts>(key: Key, ...values: ValueArgs<(typeof texts)[Key]>) =>
+  const translate = <Key extends keyof typeof wizardTexts>(key: Key, ...values: ValueArgs<(typeof wizardTexts)[Key]>) =>
     t(key, ...values)
       .replaceAll("…", "...")
       .replaceAll("×", "x");
   return Object.assign(translate, { language });
 }
 
-const texts = {
+export const wizardTexts = {
   title: { en: "Create a Storm cluster", zh: "新建 Storm 集群" },
   titleEdit: { en: "Edit the cluster in {file}", zh: "编辑 {file} 中的集群" },
   progress: { en: "question {number} of {total}", zh: "第 {number} 题，共 {total} 题" },

@@ -16,15 +16,15 @@ import { adaptAdvice, createAdviceTranslator } from "../../advice.ts";
 import type { CommandContext, GlobalOptions } from "../../command.ts";
 import { daemonTexts } from "./daemon-texts.ts";
 
-export type CommandTranslator = Translator<typeof texts>;
-export type CommandTextKey<Names extends string = never> = TextKey<typeof texts, Names>;
+export type CommandTranslator = Translator<typeof commandTexts>;
+export type CommandTextKey<Names extends string = never> = TextKey<typeof commandTexts, Names>;
 
 export function getCommandTranslator({
   globals,
 }: {
   readonly globals: Pick<GlobalOptions, "language">;
 }): CommandTranslator {
-  return createAdviceTranslator(texts, globals.language);
+  return createAdviceTranslator(commandTexts, globals.language);
 }
 
 /** Prints a warning to standard error. */
@@ -63,10 +63,10 @@ export function renderStatusMark({ globals: { ascii }, stdout }: CommandContext,
 
 /** Returns a translator for messages that also appear in JSON output, where they are always in English. */
 export function getResultTranslator({ globals }: Pick<CommandContext, "globals">): CommandTranslator {
-  return createAdviceTranslator(texts, globals.output === "text" ? globals.language : "en");
+  return createAdviceTranslator(commandTexts, globals.output === "text" ? globals.language : "en");
 }
 
-const texts = {
+export const commandTexts = {
   ...daemonTexts,
   // up, down, plans
   next: { en: "next", zh: "下一步" },
