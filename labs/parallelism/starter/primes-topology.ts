@@ -1,4 +1,4 @@
-/** A bolt that computes: 1 worker, 1 executor, 4 tasks. 一个做计算的 bolt：1 个 worker，1 个 executor，4 个 task。 */
+/** A CPU-bound bolt: 1 worker, 1 executor, 4 tasks. 一个做计算的 bolt：1 个 worker，1 个 executor，4 个 task。 */
 import { BaseBasicBolt, Config, TopologyBuilder, type TopologyDefinition, type Tuple } from "storm-lab";
 import { NumberSpout } from "./number-spout.ts";
 

@@ -9,7 +9,7 @@ import org.apache.storm.topology.TopologyBuilder;
 import org.apache.storm.topology.base.BaseBasicBolt;
 import org.apache.storm.tuple.Tuple;
 
-/** A bolt that computes: 1 worker, 1 executor, 4 tasks. 一个做计算的 bolt：1 个 worker，1 个 executor，4 个 task。 */
+/** A CPU-bound bolt: 1 worker, 1 executor, 4 tasks. 一个做计算的 bolt：1 个 worker，1 个 executor，4 个 task。 */
 public class PrimesTopology {
 
     public static void main(String[] args) throws Exception {
