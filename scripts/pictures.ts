@@ -40,7 +40,7 @@ async function recordScreens(): Promise<Record<string, string[]>> {
   ]);
   await using english = openDashboard(lab, [], { size });
   await using chinese = openDashboard(lab, [], { size, env: { STORM_LAB_LANG: "zh" } });
-  await english.waitFor(/in all/);
+  await english.waitFor(/\d total, /);
   await sleep(beforeFaultMs);
   await takePagePictures((await lab.run(["open", "--print"])).trim());
   await lab.run(["fault", "kill", "worker"]);

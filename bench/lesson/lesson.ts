@@ -13,8 +13,13 @@ import { importBundle, type Student, startOnHosts, startStudent } from "./studen
 const folder = "lab-2-word-count";
 const submit = `cd ${folder}; storm-lab submit --replace . WordCountTopology`;
 const { steps } = must(findLab(builtInLabs, "word-count").java, "the lab in Java");
-/** Steps are found by their titles, because the baseline's lab may have others between them. */
-const titles = { missing: /submit it/i, count: /count a file/i, once: /read it once/i, together: /in one place/i };
+/** Steps are found by their titles, because the baseline's lab may have others between them, and its own wording. */
+const titles = {
+  missing: /submit (it|with a missing file)/i,
+  count: /count a file|ship the file/i,
+  once: /read (it|the file only) once/i,
+  together: /in one place|group by word/i,
+};
 /** The edit for a step whose solution has none. */
 const smallEdit: Edit = ["src/main/java/org/example/SplitBolt.java", "public class", "public final class"];
 

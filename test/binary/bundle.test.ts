@@ -21,10 +21,10 @@ describe("a bundle for a classroom without a network", { skip: binarySkipped }, 
     const exported = await type(`'${executable}' bundle export 'the lab.tar'`);
     const imported = await follow(exported, /^ {2}(tar .*)/ms);
     for (const output of [exported, imported]) assert.ok(output.split(/\d+ of \d+ MB/).length > 10, output);
-    assert.match(await follow(await type("! ./storm-lab explain nothing"), /fix {2}(.+) {3}/), /SL-BUNDLE-SPACE/);
-    assert.match(await type("./storm-lab clusters"), /course\/storm-lab' up creates/);
+    assert.match(await follow(await type("! ./storm-lab explain nothing"), /fix {2}[^`\n]*`(.+?)`/), /SL-BUNDLE-SPACE/);
+    assert.match(await type("./storm-lab clusters"), /course\/storm-lab' up`/);
     await follow(imported, /^ {2}(.* path add)$/m);
-    assert.match(await type("storm-lab clusters"), /; storm-lab up creates/);
+    assert.match(await type("storm-lab clusters"), /`storm-lab up`/);
 
     await using docs = startProcess(`${cwd}/storm-lab`, docsArgs, options);
     await assertServesDocs(docs);

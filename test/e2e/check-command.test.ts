@@ -49,7 +49,7 @@ describe("storm-lab check", () => {
     const { stdout } = await folder.run(0, "--exhaustive", "--tuples", "2", join(corpusFolder, "pipeline.ts"));
     assert.match(
       stdout.replaceAll(/\s+/g, " "),
-      /^No run has broken .* at-least-once\. check has compared what "print" prints/,
+      /^No run violated .* at-least-once\. Compared the output of "print"/,
     );
     assert.match(stdout, /nothing is lost \(at least once\) +held for all \d\d single faults/);
     assert.doesNotMatch(stdout, /violated: /);
@@ -58,8 +58,8 @@ describe("storm-lab check", () => {
   it("compares only the named result, and is inconclusive if that result does not exist", async () => {
     await using folder = await createCheckFolder();
     const args = ["--seeds", "0", "--expect", "exactly-once", join(corpusFolder, "two-sinks.ts")];
-    assert.match((await folder.run(0, "--result", "totals", ...args)).stdout, /value "totals" that "totals" publishes/);
-    assert.match((await folder.run(7, "--result", "total", ...args)).stdout, /no result "total"\. It has "totals"/);
+    assert.match((await folder.run(0, "--result", "totals", ...args)).stdout, /value "totals" published by "totals"/);
+    assert.match((await folder.run(7, "--result", "total", ...args)).stdout, /no result named "total"\. Available results: "totals"/);
   });
 
   it("takes the calls of a DRPC function from the command line and from a file", async () => {
@@ -74,7 +74,7 @@ describe("storm-lab check", () => {
     const { stdout } = await folder.run(8, "--seeds", "0", "--calls", "calls.txt", file, "shuffle");
     assert.match(
       stdout.replaceAll(/\s+/g, " "),
-      /The shuffle grouping spreads .* "[A-Z]\w+": the answer for "[ab]" is "\d" instead of "\d"/,
+      /The shuffle grouping spreads .* "[A-Z]\w+": the result for "[ab]" is "\d" instead of "\d"/,
     );
   });
 
@@ -119,7 +119,7 @@ describe("storm-lab check", () => {
     );
     assert.match(
       stdout.replaceAll(/\s+/g, " "),
-      /4 partitions of "total": the answer for "ann bo cy di" .* where \S*spent\.ts:\d+ change Put groupBy/,
+      /4 partitions of "total": the result for "ann bo cy di" .* where \S*spent\.ts:\d+ change Add groupBy/,
     );
   });
 

@@ -41,7 +41,7 @@ describe("check of a topology that reads Kafka", () => {
         [null, "b"],
       ],
     });
-    assert.match(report.notes[0]?.en ?? "", /the first 2 records of the topic "lines"/);
+    assert.match(report.notes[0]?.en ?? "", /the first 2 records of topic "lines"/);
   });
 
   for (const kind of ["state", "trident-opaque"])

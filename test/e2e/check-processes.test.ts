@@ -21,7 +21,7 @@ describe("storm-lab check on real workers", () => {
     const { engine, properties } = JSON.parse(stdout) as CheckReport;
     assert.match(stderr, /uses external systems: process echo/);
     assert.equal(engine, "processes");
-    assert.match(properties[2]?.reason?.en ?? "", /does not see the result of "work"/);
+    assert.match(properties[2]?.reason?.en ?? "", /cannot see the result of "work"/);
   });
 
   it("kills a bolt between its ack and its write", async () => {
@@ -32,7 +32,7 @@ describe("storm-lab check on real workers", () => {
     const { stdout } = await folder.run(8, "--yes", "--seed", "14", "topology.mjs");
     assert.match(
       stdout.replaceAll(/\s+/g, " "),
-      /"work" acks a tuple before its work is done, .* sent\.log lacks "\d+"/,
+      /"work" acks a tuple before it finishes processing it, .* sent\.log is missing "\d+"/,
     );
   });
 
@@ -64,7 +64,7 @@ export default defineTopology((builder) => {
     const { stdout } = await folder.run(8, "--yes", "--seed", "10", "--tuples", "4", "topology.mjs");
     assert.match(
       stdout.replaceAll(/\s+/g, " "),
-      /The file of "save" is emptied at each start, .* resources\/ids\.txt lacks "1"/,
+      /The file that "save" writes is truncated on every start, .* resources\/ids\.txt is missing "1"/,
     );
     assert.deepEqual((await readdir(directory.join("resources"))).sort(), ["save.py", "storm.py"]);
   });

@@ -126,12 +126,12 @@ describe("a class that works through a lab", () => {
     await lab.run(["class", "broadcast", "Watch", "the", "workers", "--fault", "kill-worker"]);
     await players[1]?.waitForNote(/Your teacher: Watch the workers/);
     assert.deepEqual(await listWorkerPids(), before, "who did not agree keeps the cluster as it is");
-    await players[0]?.waitForNote(/storm-lab fault kill worker was just run/);
+    await players[0]?.waitForNote(/storm-lab fault kill worker` was just run/);
     assert.notDeepEqual(await listWorkerPids(), before);
     assert.doesNotMatch((await players[0]?.runOk("lab", "show")) ?? "", /Your teacher/);
 
     await lab.run(["stop"]);
     await lab.run(["class", "broadcast", "--fault", "kill-worker"]);
-    await players[0]?.waitForNote(/could not run on your cluster: SL-CLUSTER-TARGET .* worker/);
+    await players[0]?.waitForNote(/could not be run on your cluster: SL-CLUSTER-TARGET .* worker/);
   });
 });

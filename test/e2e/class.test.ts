@@ -63,11 +63,11 @@ describe("a class", () => {
     await using server = await serveAt(teacher);
     assert.match(
       await runAt(teacher, "class serve second", { exitCode: 5 }),
-      /SL-CLASS-PORT class serve is already running/,
+      /SL-CLASS-PORT `class serve` is already running/,
     );
     await runAt(anna, "lab start 1 --manual");
     const join = `class join ${server.code} --number 7 --name Anna`;
-    assert.match(await runAt(anna, join, { exitCode: 2 }), /source and small data files.*--yes/s);
+    assert.match(await runAt(anna, join, { exitCode: 2 }), /source files and small data files.*--yes/s);
     assert.deepEqual(await readBoard(teacher), []);
     await runAt(anna, `${join} --yes --bring-work`);
     await using hint = anna.start(["lab", "hint"]);
@@ -76,7 +76,7 @@ describe("a class", () => {
     await runAt(anna, "class leave");
     assert.partialDeepStrictEqual(await readBoard(teacher), [{ step: "up", hints: 1 }]);
     const pin = "another";
-    assert.match(await runAt(anna, join, { pin, exitCode: exitCodes.refused }), /the PIN is wrong/);
+    assert.match(await runAt(anna, join, { pin, exitCode: exitCodes.refused }), /incorrect PIN/);
     const code = /Reset code (\S+)/.exec(await runAt(teacher, "class board --reset-pin 7"))?.[1];
     await runAt(anna, `${join} --reset-code ${code}`, { pin });
     assert.match(await runAt(anna, "class data"), /"line":"left"/);

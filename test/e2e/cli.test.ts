@@ -1,9 +1,10 @@
 /** Tests what a shell sees of the command: output, exit codes, pipes and colours. */
 
+import { commandTexts } from "../../src/cli/index.ts";
 import assert from "node:assert/strict";
 import { writeFileSync } from "node:fs";
 import { describe, it } from "node:test";
-import {
+import { textPattern,
   createTemporaryDirectory,
   getStormLabCommand,
   posixOnly,
@@ -88,7 +89,7 @@ describe("a command that runs until it is stopped", () => {
       await using dir = await createTemporaryDirectory();
       writeFileSync(dir.join("zoo.cfg"), `tickTime=500\ndataDir=${dir.join("data")}\nclientPort=0\n`);
       await using child = startStormLab(["zookeeper", "--config", dir.join("zoo.cfg")], { env: plain });
-      await child.waitForLine(/serves clients on port \d+/, timeouts.process);
+      await child.waitForLine(textPattern(commandTexts.serves, { port: /\d+/ }), timeouts.process);
       child.signal(signal);
       // npm and a launcher may forward the same signal again. The duplicate must not force an immediate exit.
       child.signal(signal);

@@ -2,13 +2,14 @@
  * Tests the commands that create, inspect, stop, start, change and remove a cluster, and inject faults, on real
  * processes.
  */
+import { commandTexts } from "../../src/cli/index.ts";
 import assert from "node:assert/strict";
 import { existsSync } from "node:fs";
 import { mkdir, readFile, rm, stat, writeFile } from "node:fs/promises";
 import { createServer } from "node:net";
 import { join } from "node:path";
 import { describe, it } from "node:test";
-import {
+import { textPattern,
   assertEvery,
   findFreeBlock,
   findListeningSockets,
@@ -24,8 +25,8 @@ describe("a cluster", () => {
   it("starts healthy, is unchanged by a second up, and is fully removed by down", async () => {
     await using lab = await createClusterHome();
     const text = await lab.up();
-    assert.match(text, /^create the cluster classroom\n/);
-    assert.match(text, /The cluster classroom is up \(\d+\.\d s\)\./);
+    assert.match(text, /^create cluster "classroom"\n/);
+    assert.match(text, textPattern(commandTexts.isUp, { name: "classroom", seconds: /\d+\.\d/ }));
     const rows = await lab.listProcesses();
     assert.deepEqual(
       rows.map(({ id, node, state }) => `${id} ${node} ${state}`),
@@ -47,18 +48,18 @@ describe("a cluster", () => {
     }
     await lab.waitUntilAllServe();
     const status = await lab.run(["status", "--exit-code"]);
-    assert.match(status, /✓ ZooKeeper: 3 of 3 serve/);
+    assert.match(status, /✓ ZooKeeper: 3 of 3 up/);
     assert.match(status, /✓ supervisors: 2 of 2, 0 of 8 slots used/);
-    assert.match(status, /✓ DRPC: 1 of 1 accept calls/);
+    assert.match(status, /✓ DRPC: 1 of 1 up/);
     assert.match(status, /✓ UI: http:\/\/127\.0\.0\.1:\d+/);
     const [row] = JSON.parse(await lab.run(["clusters", "-o", "json"])) as { name: string; running: number }[];
     assert.deepEqual([row?.name, row?.running], ["classroom", 8]);
-    assert.match(await lab.run(["up"]), /^the cluster classroom is up: nothing to do\n/);
+    assert.match(await lab.run(["up"]), /^cluster "classroom" is up: nothing to do\n/);
     assert.deepEqual(await lab.listProcesses(), rows);
-    assert.match(await lab.run(["down", "--yes"]), /The cluster classroom is gone\.\n$/);
+    assert.match(await lab.run(["down", "--yes"]), new RegExp(`${textPattern(commandTexts.isGone, { name: "classroom" }).source}\\n$`));
     await lab.assertNoneLeft();
     assert.equal(existsSync(lab.getFolder()), false);
-    assert.equal(await lab.run(["clusters"]), "no clusters; storm-lab up creates one\n");
+    assert.equal(await lab.run(["clusters"]), `${commandTexts.noClusters.en}\n`);
   });
 
   it("keeps its data over a stop, and starts again after everything was killed", async () => {
@@ -80,7 +81,7 @@ describe("a cluster", () => {
     assert.match(await lab.run(["zk", "get", "/kept", "--cluster", "classroom"]), /yes/);
     await lab.run(["zk", "ls", "--cluster", "other"], 4);
     await lab.killAll();
-    assert.match(await lab.run(["up"]), /^start the cluster classroom\n/);
+    assert.match(await lab.run(["up"]), /^start cluster "classroom"\n/);
     assert.match(await lab.run(["zk", "get", "/kept", "--server", server]), /yes/);
   });
 
@@ -98,7 +99,7 @@ describe("a cluster", () => {
       rows.map(({ id }) => id),
       ["nimbus1", "supervisor1", "drpc1", "ui1"],
     );
-    assert.match(await lab.run(["status", "--cluster", "guest", "--exit-code"]), /✓ ZooKeeper: 1 of 1 serve/);
+    assert.match(await lab.run(["status", "--cluster", "guest", "--exit-code"]), /✓ ZooKeeper: 1 of 1 up/);
     assert.match(await lab.run(["zk", "ls", "/storm-guest", "--server", server]), /nimbuses/);
     await assertCommandsNeedClusterName(lab);
     await lab.run(["down", "--cluster", "guest", "--yes"]);
@@ -125,7 +126,7 @@ describe("a cluster", () => {
     await using lab = await createClusterHome();
     await lab.up();
     assert.match(await lab.run(["ssh", "node2", "pwd"]), /\/classroom\/node2\n$/);
-    assert.match(await lab.run(["ssh", "node2"], 2), /SL-USAGE a shell needs a terminal/);
+    assert.match(await lab.run(["ssh", "node2"], 2), /SL-USAGE an interactive shell requires a terminal/);
     await lab.run(["fault", "pause", "node2"]);
     const states = (await lab.listProcesses()).map(({ id, state }) => `${id} ${state}`);
     assert.ok(states.includes("supervisor1 paused") && states.includes("zookeeper2 paused"));
@@ -166,7 +167,7 @@ describe("a cluster", () => {
     // Scaling also restarts the first nimbus, so the second may be elected before it has the topology's code.
     await lab.run(["scale", "nimbus=2"]);
     assert.match(await readFile(file, "utf8"), /^nimbus:\n {2}# One nimbus leads.*\n {2}count: 2$/m);
-    assert.match(await lab.run(["up"]), /^the cluster classroom is up: nothing to do\n/);
+    assert.match(await lab.run(["up"]), /^cluster "classroom" is up: nothing to do\n/);
     assert.match(await lab.run(["up", "--dry-run"]), /nothing to do\n$/);
     const own = await readFile(`${lab.getFolder()}/cluster.yaml`, "utf8");
     assert.match(own, /^# A copy: it says what runs\. The file to change is ".*\/cluster\.yaml"\.\n/);
@@ -218,7 +219,7 @@ describe("a cluster", () => {
     await lab.run(["stop", "nimbus"]);
     await using start = startProcess(`${lab.getFolder()}/start-all.sh`, []);
     await start.assertExit(1, timeouts.cluster);
-    assert.match(start.stderr, /^nimbus1 has exited: see \/.*nimbus\.log$/m);
+    assert.match(start.stderr, /^nimbus1 exited; see \/.*nimbus\.log$/m);
   });
 
   it("runs alongside a second cluster, and stays healthy when that one is removed", async () => {
@@ -239,11 +240,11 @@ describe("faults of a cluster", () => {
     await lab.up();
     assert.match(
       await lab.run(["fault", "partition", "node2"]),
-      /^no network between node2 and node1, node3, in the network proxies of these nodes only\nundo {2}storm-lab fault heal 1\n$/,
+      /^network partition between node2 and node1, node3, in the network proxies of these nodes only\nundo {2}storm-lab fault heal 1\n$/,
     );
     await lab.run(["fault", "delay", "node3", "200ms", "node1"]);
     const list = await lab.run(["fault", "list"]);
-    assert.match(list, /^1 {2}no network.*\n2 {2}200 ms each way between node3 and node1\nundo {2}.* fault heal\n$/);
+    assert.match(list, /^1 {2}network partition.*\n2 {2}200 ms delay each way between node3 and node1\nundo {2}.* fault heal\n$/);
     await lab.run(["fault", "heal", "2"]);
     assert.match(await lab.run(["fault", "list"]), /^1 {2}[^\n]*\nundo/);
     await lab.runUntilMatch(["status"], /supervisors: 1 of 2/);
@@ -252,7 +253,7 @@ describe("faults of a cluster", () => {
     assert.match(await lab.run(["fault", "kill", "nimbus"]), /killed nimbus1\nundo {2}storm-lab start nimbus/);
     assert.match(await lab.run(["fault", "pause", "supervisor1"]), /undo {2}storm-lab resume supervisor1/);
     await lab.run(["stop", "ui"]);
-    assert.match(await lab.run(["fault", "list"]), /^nimbus1 was killed, or died\nsupervisor1 is paused\nundo/);
+    assert.match(await lab.run(["fault", "list"]), /^nimbus1 was killed or crashed\nsupervisor1 is paused\nundo/);
     assert.equal(await lab.run(["fault", "heal"]), "healed: supervisor1; nimbus1\n");
     assert.equal(await lab.run(["fault", "list"]), "no faults\n", "what was stopped in order is none");
     assert.match(await lab.run(["fault", "partition", "node7"], 2), /SL-CLUSTER-TARGET .*node7/);
@@ -274,11 +275,11 @@ describe("a failing up", () => {
     for (const [text, expected] of [
       [
         "name: wc\nsupervisors:\n  count: tw",
-        /SL-CLUSTER-FILE .*cluster\.yaml:3 supervisors\.count must be a whole number/,
+        /SL-CLUSTER-FILE .*cluster\.yaml:3 supervisors\.count must be an integer/,
       ],
       ["name: wc\nsuperv", /SL-CLUSTER-FILE .*cluster\.yaml:2/],
       ["name: [", /SL-CLUSTER-FILE .*cluster\.yaml:\d+/],
-      ["nodes: 3\n", /SL-CLUSTER-FILE .*has the unknown key "nodes"/],
+      ["nodes: 3\n", /SL-CLUSTER-FILE .*contains unknown key "nodes"/],
     ] as const) {
       await writeFile(lab.directory.join("cluster.yaml"), text);
       assert.match(await lab.run(["up"], 2), expected);
@@ -292,7 +293,7 @@ describe("a failing up", () => {
     await writeFile(`${lab.home}/clusters`, "a file");
     assert.match(
       await lab.run(["up", "--ports", "free"], 3),
-      /SL-CLUSTER-FOLDER .*clusters.*\n.*there is a file with the name of the folder/,
+      /SL-CLUSTER-FOLDER .*clusters.*\n.*a file with the same name as the folder already exists/,
     );
     await rm(`${lab.home}/clusters`);
   });
@@ -300,7 +301,7 @@ describe("a failing up", () => {
   it("reports SL-CLUSTER-BUSY while another up is working on the cluster", async () => {
     await using lab = await createClusterHome();
     await using first = lab.start(["up", "--ports", "free"]);
-    await first.waitForLine(/create the cluster/, timeouts.command);
+    await first.waitForLine(/create cluster "/, timeouts.command);
     first.signal("SIGSTOP");
     const stderr = await lab.run(["up"], 5);
     first.signal("SIGCONT");
@@ -355,9 +356,9 @@ describe("down and init", () => {
     const before = await lab.listProcesses();
     const refused = await lab.onTerminal(["up", "--pace", "storm"], "n\n");
     assert.match(refused, /stop nimbus1 .*\n[\s\S]*Continue\? \[y\/N\][\s\S]*SL-CONFIRM nothing was changed/);
-    assert.match(await lab.onTerminal(["down"], "\n"), /Remove it, with its data\? \[y\/N\][\s\S]*SL-CONFIRM/);
+    assert.match(await lab.onTerminal(["down"], "\n"), /Remove it and all its data\? \[y\/N\][\s\S]*SL-CONFIRM/);
     assert.deepEqual(await lab.listProcesses(), before);
-    assert.match(await lab.onTerminal(["down"], "y\n"), /The cluster classroom is gone/);
+    assert.match(await lab.onTerminal(["down"], "y\n"), textPattern(commandTexts.isGone, { name: "classroom" }));
     await lab.assertNoneLeft();
   });
 
@@ -367,7 +368,7 @@ describe("down and init", () => {
     assert.match(await readFile(lab.directory.join("cluster.yaml"), "utf8"), /^name: mine$/m);
     assert.match(await lab.run(["init", "--non-interactive"], 5), /SL-CLUSTER-FILE-EXISTS/);
     assert.equal(existsSync(join(lab.getFolder("mine"), "stop-all.sh")), true);
-    assert.match(await lab.run(["up", "--dry-run"]), /start the cluster mine\n[\s\S]*supervisor1/);
+    assert.match(await lab.run(["up", "--dry-run"]), /start cluster "mine"\n[\s\S]*supervisor1/);
     assert.match(await lab.run(["init", "--file", "two.yaml", "--name", "mine"], 5), /SL-CLUSTER-EXISTS/);
     assert.match(await lab.run(["init", "--file", "no/two.yaml"], 3), /SL-INIT-FOLDER/);
     assert.equal(
@@ -379,7 +380,7 @@ describe("down and init", () => {
       await lab.run(["init", "--print", "--drpc", "0", "--slots", "7"]),
       /^ {2}slots: 7$[\s\S]*^ {2}count: 0$/m,
     );
-    assert.match(await lab.run(["init", "--print", "--slots", "many"], 2), /SL-COMMAND-VALUE --slots cannot be many/);
+    assert.match(await lab.run(["init", "--print", "--slots", "many"], 2), /SL-COMMAND-VALUE invalid value for --slots: many/);
     const hosts = ["--hosts", "node1,student@10.0.0.2:2222"];
     assert.match(
       await lab.run(["init", "--print", "--target", "ssh", ...hosts, "--home", "/srv/storm"]),
@@ -418,7 +419,7 @@ it("commands refuse a cluster of an older format, and leave it as it is", async 
   await mkdir(join(folder, "conf"), { recursive: true });
   for (const [name, text] of files) await writeFile(join(folder, name), text);
   for (const command of ["list", "up --yes", "down --yes"])
-    assert.match(await lab.run(command.split(" "), 10), /SL-DATA-FORMAT .* has format 1/);
+    assert.match(await lab.run(command.split(" "), 10), /SL-DATA-FORMAT .* uses format 1/);
   for (const [name, text] of files) assert.equal(await readFile(join(folder, name), "utf8"), text);
   await rm(folder, { recursive: true });
 });

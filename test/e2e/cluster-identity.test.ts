@@ -38,7 +38,7 @@ it("a command refuses a cluster that has taken over the ports of a stopped clust
   assert.doesNotMatch(await bob.run(["down", "--dry-run"]), /homework/);
   const status = await bob.run(["status"]);
   assert.match(status, /belongs to another cluster/);
-  assert.doesNotMatch(status, /homework|leads/);
+  assert.doesNotMatch(status, /homework|is the leader|leader: server/);
 
   await bob.runCommandsIn(status);
   assert.doesNotMatch(await bob.run(["list"]), /homework/);
@@ -57,7 +57,7 @@ it("a command reports which computer started a cluster, and changes nothing", { 
   // Imitate a cluster that runs on another computer: its pid files name processes that do not exist here.
   await lab.killAll();
   for (const args of [["up"], ["start"], ["stop"], ["status"], ["down", "--yes"]])
-    assert.match(await lab.run(args, 5), /SL-CLUSTER-ELSEWHERE .* started on the computer pc2/);
+    assert.match(await lab.run(args, 5), /SL-CLUSTER-ELSEWHERE .* started on computer pc2/);
   assert.match(await lab.run(["clusters"]), /^classroom +on pc2 /m);
 
   await writeFile(file, own);

@@ -8,7 +8,7 @@ export async function assertCommandsNeedClusterName(lab: ClusterHome): Promise<v
   for (const command of ["status", "list", "submit"])
     assert.match(await lab.run([command, ...(command === "submit" ? [solution] : [])], 2), /SL-CLUSTER-WHICH/);
   const submitted = await lab.run(["submit", solution, "--name", "on guest", "--cluster", "guest"]);
-  assert.match(submitted, /^submitted on guest \(\d+ kB of code\) to guest as /);
+  assert.match(submitted, /^submitted "on guest" \(\d+ kB of code\) to guest as /);
   // The last hinted command runs until Ctrl-C, and needs a running topology.
   const [before = "", hint = ""] = submitted.split(/(?=storm-lab results )/);
   const [results = ""] = await lab.runCommandsIn(hint.replace(" --watch", " -o json"));

@@ -24,10 +24,10 @@ test("a cluster is upgraded node by node, under a tracked word count", { timeout
   await chmod(clusterFolder, 0o755);
 
   const plan = await lab.run(["upgrade", "--dry-run"]);
-  assert.match(plan, /^upgrade the cluster classroom, node by node\n/);
+  assert.match(plan, /^upgrade cluster "classroom", one node at a time\n/);
   assert.equal(plan.match(/wait until a majority/g)?.length, 3, plan);
   const text = await lab.run(["upgrade", "--yes"]);
-  assert.match(text, /✓ stop worker node2:\d+ \(process \d+\): this version of storm-lab replaces it/);
+  assert.match(text, /✓ stop worker node2:\d+ \(process \d+\)/);
 
   assert.equal((await stat(clusterFolder)).mode & 0o777, 0o700);
 

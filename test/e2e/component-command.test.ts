@@ -99,7 +99,7 @@ describe("storm-lab component", () => {
       "SL-COMPONENT-FAILED",
       /component "count" \(task 2\) threw Error: too late\n {4}at .*topology\.ts:20:\d+/,
     ],
-    ["exit", "SL-WORKER-DIED", /ended the process with exit code 0.*\n {4}at Count\.execute .*topology\.ts:21:\d+/],
+    ["exit", "SL-WORKER-DIED", /exited the process with code 0.*\n {4}at Count\.execute .*topology\.ts:21:\d+/],
   ] as const) {
     it(`reports an error with its line in user code to the worker and on stderr: ${arg}`, async () => {
       await using component = await start("component", "my code/topology.ts#count");
@@ -142,7 +142,7 @@ describe("storm-lab component", () => {
     assert.equal(await component.exitCode(), 2);
     assert.match(
       String((await component.waitForMessages(1))[0]?.msg),
-      /has no component "cuont"\nit has: count, foreign, words/,
+      /has no component "cuont"\navailable components: count, foreign, words/,
     );
     assert.match(
       component.stderr,
@@ -171,6 +171,6 @@ describe("storm-lab component", () => {
     // Run the command in a pseudo-terminal.
     await using shell = startProcess("script", ["-qec", command, "/dev/null"], { cwd: folder.path });
     await shell.assertExit(2, timeouts.process);
-    assert.match(shell.stdout, /SL-COMPONENT-ALONE.*not by hand[\s\S]*storm-lab local 'my code\/topology\.ts'/);
+    assert.match(shell.stdout, /SL-COMPONENT-ALONE.*not manually[\s\S]*storm-lab local 'my code\/topology\.ts'/);
   });
 });

@@ -1,11 +1,12 @@
 /** Replaces topologies on a cluster of real processes: by `submit --replace`, and by `dev --cluster`. */
+import { commandTexts } from "../../src/cli/index.ts";
 import assert from "node:assert/strict";
 import { writeFile } from "node:fs/promises";
 import { after, before, describe, it } from "node:test";
 import { exitCodes } from "../../src/platform/base/index.ts";
 import { createRealRuntime } from "../../src/runtime/index.ts";
 import { Engine, killHard } from "../interop/engines/engine.ts";
-import { eventually, timeouts } from "../kit/index.ts";
+import { textPattern, eventually, timeouts } from "../kit/index.ts";
 import { writeText, writeTopology } from "./dev-project.ts";
 
 const supervisorLog = "node2/logs/supervisor.log";
@@ -34,7 +35,7 @@ describe("replacing a topology", { timeout: timeouts.job }, () => {
     await saveText(writeText("first"));
     assert.doesNotMatch(await engine.run(["submit", "topology.mjs", "--replace"]), /Killed/);
     await waitForResult(/acked first/);
-    assert.match(await engine.run(["submit", "topology.mjs"], { exitCode: 5 }), /add --replace to the same command/);
+    assert.match(await engine.run(["submit", "topology.mjs"], { exitCode: 5 }), /run the command again with --replace/);
     await saveText("export const text = ;");
     assert.match(await engine.run(["submit", "topology.mjs", "--replace"], { exitCode: 2 }), /SL-TOPOLOGY-PARSE/);
     await saveText(writeText("second"));
@@ -44,14 +45,14 @@ describe("replacing a topology", { timeout: timeouts.job }, () => {
     });
     assert.match(rejected, /"words" of topology\.blobstore\.map does not exist/);
     assert.equal((await engine.list())[0]?.status, "ACTIVE");
-    assert.match(await engine.run(["submit", "topology.mjs", "--replace"]), /^Killed the old mine\.$/m);
+    assert.match(await engine.run(["submit", "topology.mjs", "--replace"]), textPattern(commandTexts.killedOld, { name: "mine" }));
     await waitForResult(/second 2/);
   });
 
   it("dev --cluster replaces and kills only its own topologies, and starts each afresh", async () => {
     await using dev = engine.lab.start(["dev", "topology.mjs", "--cluster"]);
     await dev.waitForLine(/SL-TOPOLOGY-NAME-TAKEN/, timeouts.cluster);
-    await dev.waitForLine(/another name in its file/, timeouts.cluster);
+    await dev.waitForLine(/rename the topology in its file/, timeouts.cluster);
     await saveTopology("other");
     await dev.waitForLine(/acked second/, timeouts.cluster);
     await saveText(writeText("third"));
@@ -60,7 +61,7 @@ describe("replacing a topology", { timeout: timeouts.job }, () => {
     await waitForNames("mine", "renamed");
     dev.signal("SIGINT");
     await dev.assertExit(130, timeouts.cluster);
-    assert.match(dev.stdout, /^Killed renamed\.$/m);
+    assert.match(dev.stdout, /^Killed topology "renamed"\.$/m);
     await waitForNames("mine");
   });
 
@@ -103,6 +104,6 @@ describe("replacing a topology", { timeout: timeouts.job }, () => {
     await dev.waitForLine(/SL-CLUSTER-NONE/, timeouts.cluster);
     dev.signal("SIGINT");
     await dev.assertExit(130, timeouts.cluster);
-    assert.doesNotMatch(dev.stderr, /may still run/);
+    assert.doesNotMatch(dev.stderr, /may still be running/);
   });
 });

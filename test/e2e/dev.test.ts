@@ -14,9 +14,9 @@ describe("storm-lab dev", () => {
     await writeFile(directory.join("topology.mjs"), writeTopology("mine", directory.join("state.db")));
     await using dev = startStormLab(["dev", "topology.mjs"], { cwd: directory.path });
     await dev.waitForLine(/SL-TOPOLOGY-LOAD .*text\.mjs/, timeouts.command);
-    await dev.waitForLine(/^The run has failed/, timeouts.command);
+    await dev.waitForLine(/^The run failed/, timeouts.command);
     await save(writeText("first"));
-    await dev.waitForLine(/^The run has ended/, timeouts.command);
+    await dev.waitForLine(/^The run finished/, timeouts.command);
     await save(
       'import { writeSync } from "node:fs"; export let text; writeSync(1, "blocked " + process.pid + "\\n"); for (;;);',
     );
@@ -35,7 +35,7 @@ describe("storm-lab dev", () => {
     await writeFile(directory.join("topology.yaml"), "name: mine\nincludes:\n  - file: part.yaml\n");
     await writeFile(directory.join("part.yaml"), "spouts: 1\n");
     await using dev = startStormLab(["dev", "topology.yaml"], { cwd: directory.path });
-    await dev.waitForLine(/^The run has failed/, timeouts.command);
+    await dev.waitForLine(/^The run failed/, timeouts.command);
     await writeFile(directory.join("part.yaml"), "bolts: 1\n");
     await eventually(() => /part\.yaml.*bolts/.test(dev.stderr) || undefined, timeouts.command, "the second error");
     // dev is starting its next process. Under Wine, a kill now would orphan that process before any of our code runs in
@@ -48,7 +48,7 @@ describe("storm-lab dev", () => {
   it("rejects a missing file, and cluster options without a cluster", async () => {
     for (const [args, error] of [
       [["missing.ts"], /SL-FILE-MISSING/],
-      [["missing.ts", "--replace"], /--replace works only on a cluster/],
+      [["missing.ts", "--replace"], /--replace requires a cluster/],
     ] as const) {
       await using dev = startStormLab(["dev", ...args]);
       await dev.assertExit(2, timeouts.process);

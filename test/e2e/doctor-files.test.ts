@@ -170,9 +170,9 @@ describe("the doctor's checks of configuration files", () => {
     await writeFile(directory.join("storm.yaml"), 'nimbus.host: a\nstorm.zookeeper.servers: ["%zk%"]');
     await using child = startStormLab(["doctor", directory.path], { env: { NO_COLOR: "1" } });
     await child.assertExit(3, timeouts.command);
-    assert.match(child.stdout, /zoo\.cfg: .* starts with this file, provided that it may create \/no\/such\/folder\./);
-    assert.match(child.stdout, /storm\.yaml: .* does not start with this file as it stands/);
-    assert.equal(child.stdout.match(/why +this does not keep/g)?.length, 2, child.stdout);
+    assert.match(child.stdout, /zoo\.cfg: .* will start with this file, provided that it has permission to create \/no\/such\/folder\./);
+    assert.match(child.stdout, /storm\.yaml: this file is a template, and .* will not start/);
+    assert.equal(child.stdout.match(/why +this does not prevent/g)?.length, 2, child.stdout);
   });
 
   it("report an unreadable cluster.yaml, and continue with the other checks", async () => {
@@ -187,7 +187,7 @@ describe("the doctor's checks of configuration files", () => {
     };
     const found = await readFindings(startStormLab(["doctor", "-o", "json"], { env }), 3);
     const getMessage = (code: string) => found.find((one) => one.code === `SL-DOCTOR-${code}`)?.what;
-    assert.match(getMessage("CLUSTER-FILE") ?? "", /the cluster bad cannot be read: .*supervisors/);
+    assert.match(getMessage("CLUSTER-FILE") ?? "", /cannot read cluster "bad": .*supervisors/);
     assert.match(getMessage("TEMP") ?? "", /\/no\/such\/folder/);
   });
 

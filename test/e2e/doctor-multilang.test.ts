@@ -39,11 +39,11 @@ describe("storm-lab doctor multilang", () => {
   after(() => folder[Symbol.asyncDispose]());
 
   for (const [args, exitCode, expected] of [
-    [["good"], 0, /It is a bolt\. Tuples emitted: 1, \[28\]\n✓ Nothing is wrong\.\n$/],
+    [["good"], 0, /Component type: bolt\. Tuples emitted: 1, \[28\]\n✓ No problems found\.\n$/],
     [["good", "--tuple", '["ab"]', "--", process.execPath], 0, /Tuples emitted: 1, \[2\]/],
     [["prints"], 3, /✗ SL-DOCTOR-SHELL-NOISE \S+ prints printed got it to standard output\n {2}why/],
     [["prints", "--lang", "zh"], 3, /SL-DOCTOR-SHELL-NOISE \S+ prints 向标准输出打印了 got it\n {2}原因/],
-    [["forgets", "--timeout-secs", "1"], 0, /⚠ SL-DOCTOR-SHELL-ACK .* neither acked nor failed/],
+    [["forgets", "--timeout-secs", "1"], 0, /⚠ SL-DOCTOR-SHELL-ACK .* did not ack or fail/],
     [["throws"], 3, /SL-DOCTOR-SHELL-ENDED[\s\S]*seen {2}TypeError: tuple\.missing is not a function \(.*throws:17/],
     [["good", "--", "no-such-program"], 3, /SL-DOCTOR-SHELL-PROGRAM no-such-program cannot be started/],
     [["nothing.txt"], 2, /SL-DOCTOR-NO-PROGRAM/],

@@ -42,7 +42,7 @@ async function breakFiles(lab: ClusterHome): Promise<void> {
   assert.deepEqual(listCodes(found), ["DRPC-SERVERS", "MYID", "STORM-YAML", "SUPERVISOR-ID", "YAML-KEY"]);
   const myid = found.find(({ code }) => code === "SL-DOCTOR-MYID");
   assert.equal(myid?.where, `${folder}/zk-data/8002/data/myid`);
-  assert.match(myid?.what ?? "", /myid holds 7 instead of 2/);
+  assert.match(myid?.what ?? "", /myid contains 7 instead of 2/);
   await rm(`${folder}/node3/${state}`, { recursive: true });
   await rename(`${folder}/node3/${state}.own`, `${folder}/node3/${state}`);
 }
@@ -70,14 +70,14 @@ async function breakDaemons(lab: ClusterHome): Promise<void> {
     assert.match(port?.what ?? "", new RegExp(`port ${drpcPort} on 127\\.0\\.0\\.1 .* ${process.pid} \\(`));
     assert.match(
       found.find(({ code }) => code === "SL-DOCTOR-ENDED")?.what ?? "",
-      /supervisor1 has ended: SL-CONF-FILE/,
+      /supervisor1 exited: SL-CONF-FILE/,
     );
     assert.ok(found.some(({ fix }) => fix === "storm-lab start supervisor1 --cluster classroom"));
   }
   assert.match(await lab.run(["doctor", "--fix"], 2), /SL-CONFIRM/);
   const repaired = await lab.run(["doctor", "--fix", "--yes", "--lang", "zh"]);
-  assert.match(repaired, /drpc1 没有运行/);
-  assert.match(repaired, /启动 classroom 的 zookeeper3: 完成/);
+  assert.match(repaired, /drpc1 未在运行/);
+  assert.match(repaired, /启动集群“classroom”的 zookeeper3: 完成/);
   await waitForFinding(lab, "");
 }
 

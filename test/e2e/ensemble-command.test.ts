@@ -2,11 +2,12 @@
  * Runs `storm-lab zookeeper ensemble` from a shell, and checks the tutorial's folders, the real processes,
  * and that nothing is left behind.
  */
+import { commandTexts } from "../../src/cli/index.ts";
 import assert from "node:assert/strict";
 import { readdir, readFile, stat } from "node:fs/promises";
 import { createServer } from "node:net";
 import { describe, it } from "node:test";
-import {
+import { textPattern,
   createTemporaryDirectory,
   eventually,
   findFreeBlock,
@@ -122,8 +123,8 @@ describe("storm-lab zookeeper ensemble", () => {
     await using directory = await createTemporaryDirectory();
     const args = ["--servers", "3", "--port-base", base, ...small];
     await using front = startEnsemble(directory, ...args);
-    await front.waitForLine(/^server \d leads/, timeouts.command);
-    await front.waitForLine(/^Ctrl-C stops the servers$/, timeouts.command);
+    await front.waitForLine(textPattern(commandTexts.leader, { id: /\d/ }), timeouts.command);
+    await front.waitForLine(textPattern(commandTexts.ctrlCStops), timeouts.command);
     const running = await runForServers(directory, "status");
     const leader = running.find(({ role }) => role === "leader");
     await runForServers(directory, "stop", String(leader?.id));
@@ -133,7 +134,7 @@ describe("storm-lab zookeeper ensemble", () => {
       timeouts.command,
       "another leader",
     );
-    await front.waitForLine(new RegExp(`^server ${next.id} leads`), timeouts.command);
+    await front.waitForLine(textPattern(commandTexts.leader, { id: next.id }), timeouts.command);
     front.signal("SIGINT");
     await front.assertExit(130, timeouts.command);
     await waitUntilGone(running);
@@ -170,7 +171,7 @@ describe("storm-lab zookeeper ensemble", () => {
       assert.match(await runForOutput("start-foreground", 1), /already running as process \d+/);
       assert.match(await runForOutput("stop", 0), /Stopping zookeeper \.\.\. STOPPED/);
       await using front = startProcess(script, ["start-foreground"], { cwd: "/" });
-      await front.waitForLine(/^zookeeper serves clients/, timeouts.command);
+      await front.waitForLine(textPattern(commandTexts.serves), timeouts.command);
       assert.deepEqual(listRoles(await runForServers(directory, "status")), ["standalone"]);
       await runForServers(directory, "stop");
       await front.assertExit(143, timeouts.command);
@@ -210,7 +211,7 @@ describe("storm-lab zookeeper ensemble", () => {
     await runForServers(directory, "--servers", "1", "--port-base", base, "--background", ...small);
     try {
       await expectRefused(5, /SL-ZK-ENSEMBLE-EXISTS/, "--servers", "3", "--port-base", base);
-      await expectRefused(4, /SL-ZK-ENSEMBLE-NONE.*no server 2/, "stop", "2");
+      await expectRefused(4, /SL-ZK-ENSEMBLE-NONE.*server 2 not found/, "stop", "2");
     } finally {
       await runForServers(directory, "stop");
     }

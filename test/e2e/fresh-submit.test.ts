@@ -64,11 +64,11 @@ describe("a second submit under the same name", { timeout: timeouts.job }, () =>
       ["submit", topology, "bolt", engine.getPath(""), "resized", "2"],
       exitCodes.refused,
     );
-    assert.match(resized, /its number of tasks was 1 and is 2 now/);
+    assert.match(resized, /the number of tasks changed from 1 to 2/);
     const said = await submit("bolt", "again");
     assert.match(
       said,
-      /^bolt resumes where its last run stopped \(count, lines\)\. To start over, submit it with --replace --fresh\.$/m,
+      /^Topology "bolt" will resume where its last run stopped \(count, lines\)\. To start over, submit it with --replace --fresh\.$/m,
     );
     assert.deepEqual(await waitForTotal("bolt", "again", 3), ["again 3"]);
     await engine.killTopologies("bolt");
@@ -87,11 +87,11 @@ describe("a second submit under the same name", { timeout: timeouts.job }, () =>
     await engine.killTopologies("memory", "database");
     await appendFile(engine.getPath("input.txt"), "c\n");
     assert.doesNotMatch(await submit("memory", "fresh", "--fresh"), /--fresh/);
-    assert.match(await submit("database", "fresh", "--fresh"), /continues with the Trident state in your database/);
+    assert.match(await submit("database", "fresh", "--fresh"), /keeps using the Trident state in your database/);
     for (const kind of ["memory", "database"]) await waitForTotal(kind, "fresh", 3);
     assert.match(
       await submit("database", "emptied", "--replace", "--fresh", "--accept-state-loss"),
-      /"total" in \S+own\.db is emptied/,
+      /"total" in \S+own\.db would be cleared/,
     );
     assert.deepEqual(await waitForTotal("database", "emptied", 3), ["emptied 3"]);
   });

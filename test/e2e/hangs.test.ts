@@ -54,7 +54,7 @@ describe("an infinite loop in a bolt", () => {
     assert.match(JSON.parse(await lab.run(["get-errors", "limited", "-o", "json"]))["Comp-Errors"].b, line);
     assert.match(
       await lab.onTerminal(["get-errors", "limited", "--no-color"], ""),
-      /^b {2}\d+ (s|min) ago, in the worker \S+\n {2}\S/m,
+      /^b {2}\d+ (s|min) ago, in worker \S+\n {2}\S/m,
     );
   });
 });

@@ -43,7 +43,7 @@ describe("homework", () => {
       folder.join("chance/solution/topology.ts"),
       (await read("orders/solution/topology.ts")).replace("+ amount", "+ amount * Math.random()"),
     );
-    assert.match(await runAs("teacher", ["lab", "verify", "chance"], 8), /cannot tell whether your own solution/);
+    assert.match(await runAs("teacher", ["lab", "verify", "chance"], 8), /cannot determine whether your solution/);
   });
 
   it("fails verification if a known wrong program gets full marks, until the generator of docs/class.md is added", async () => {
@@ -101,7 +101,7 @@ describe("homework", () => {
     assert.match(await read("anna/tsconfig.json"), /\.types/);
     assert.doesNotMatch(await runAs("anna", ["lab", "reset", "lab"]), /before-reset/);
     assert.match(await runAs("anna", ["lab", "check"], 8), /but\s+\["emil",319\]\s+is\s+right/);
-    assert.match(await runAs("anna", ["lab", "solution", "--anyway"], 2), /without a solution/);
+    assert.match(await runAs("anna", ["lab", "solution", "--anyway"], 2), /does not include a solution/);
     await cp(folder.join("orders/solution/topology.ts"), folder.join("anna/topology.ts"));
     await runAs("anna", ["lab", "next"]);
     await runAs("anna", ["class", "leave"]);
@@ -176,7 +176,7 @@ describe("homework", () => {
     await writeFile(folder.join("class.csv"), "number,name\n07,Zoe\n08,A Right\n");
     assert.match(
       await runAs("teacher", [...grade, "--roster", "class.csv"]),
-      /4 have their grade.*d-syntax +10\/10.*1 +no-replay +c-no-replay/s,
+      /4 already graded.*d-syntax +10\/10.*1 +no-replay +c-no-replay/s,
     );
     assert.match(
       await read("grades/grades.csv"),

@@ -145,7 +145,7 @@ describe("a cluster on three hosts", { skip: why ?? false }, () => {
       assert.deepEqual(lost, ["zookeeper3", "supervisor2"]);
       await assert.rejects(down(), {
         code: "SL-HOST-LEFT",
-        message: /^node3 could not be cleared/,
+        message: /^could not clean up node3:/,
         why: /is off: the test says so$/,
       });
       last.isOff = false;
@@ -238,7 +238,7 @@ describe("a cluster on three hosts", { skip: why ?? false }, () => {
       await up(`${small}2\n`);
       third.isOff = true;
       const left = await up(`${small}1\n`);
-      assert.match(left[0] ?? "", /^127\.0\.0\.13: cannot be reached; .+\/clusters\/three\/ stays there/);
+      assert.match(left[0] ?? "", /^127\.0\.0\.13: unreachable; .+\/clusters\/three\/ will remain/);
       assert.deepEqual(
         (await rows()).map(({ id }) => id),
         ["zookeeper1", "nimbus1", "drpc1", "ui1", "supervisor1"],
@@ -252,7 +252,7 @@ describe("a cluster on three hosts", { skip: why ?? false }, () => {
       await assert.rejects(up(`${small}1\n`, { at: "/elsewhere" }), { code: "SL-CLUSTER-MOVED" });
       await assert.rejects(up(`${small}1\n`, { order: [second, third] }), {
         code: "SL-CLUSTER-MOVED",
-        message: "127.0.0.12 is node2 of the cluster three, and cannot become node1",
+        message: '127.0.0.12 is node2 of cluster "three" and cannot become node1',
       });
 
       second.isOff = true;

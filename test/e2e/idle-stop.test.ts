@@ -27,7 +27,7 @@ it("a cluster stops when only its topology is running, and up brings the topolog
   await lab.up("--zookeeper", "1", "--supervisors", "1");
   await using follower = lab.start(["logs", "--follow"]);
   await lab.run(["submit", `${repositoryRoot}/test/kit/shout-topology.ts`, "--name", "shout"]);
-  assert.match(await lab.run(["up"]), /will stop after 4s without use \(STORM_LAB_IDLE_STOP\)/);
+  assert.match(await lab.run(["up"]), /will stop after being idle for 4s \(STORM_LAB_IDLE_STOP\)/);
   const rows = await lab.listProcesses();
   const getPorts = (role: string) => rows.find((row) => row.role === role)?.ports ?? [];
   const ui = `http://127.0.0.1:${getPorts("ui")[0]}`;
@@ -67,7 +67,7 @@ it("a cluster stops when only its topology is running, and up brings the topolog
   assert.match(await lab.run(["list"], 4), reason);
 
   await appendFile(`${folder}/cluster.yaml`, "idleStop: off\n");
-  assert.doesNotMatch(await lab.run(["up"]), /without use/);
+  assert.doesNotMatch(await lab.run(["up"]), /after being idle/);
   assert.equal(await lab.run(["drpc", "call", "shout", "a"]), "A!\n");
   assert.match(await lab.run(["down", "--if-idle"]), /is not idle/);
   await lab.run(["stop"]);

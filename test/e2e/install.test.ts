@@ -50,7 +50,7 @@ describe("a fresh clone", { skip }, () => {
     const installs = (build.stderr + start.stderr + tests.stderr).match(/installing packages/g) ?? [];
     assert.equal(installs.length, 1, "one of them installs, the others wait");
     assert.equal(existsSync(dir.join("clone", ".prepare.lock")), false);
-    assert.match(start.stdout, /counts: 1,131,840 in all, 57,406 different/);
+    assert.match(start.stdout, /counts: 1,131,840 total, 57,406 distinct/);
     assert.equal(start.stdout.includes("\u001b"), false, "plain lines where there is no terminal");
     assert.match(tests.stdout, /\n\d+ passed, 0 failed\n$/);
 

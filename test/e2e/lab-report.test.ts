@@ -44,7 +44,7 @@ describe("storm-lab lab report", () => {
     const file = /^wrote (.*second.*)$/m.exec(await runAt(second, "lab report"))?.[1] ?? "";
     const html = await readFile(file, "utf8");
     assert.match(html, /<title>101-Chen-Lab 13.*<td>monday/s);
-    assert.match(html, /<svg .*>ledger<.*not done.*market\.txt · Figure 1.*<pre>balances.*No source file differs/s);
+    assert.match(html, /<svg .*>ledger<.*not done.*market\.txt · Figure 1.*<pre>balances.*No source files differ/s);
     assert.doesNotMatch(html, /class="gap"/);
   });
 });

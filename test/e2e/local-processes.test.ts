@@ -1,8 +1,9 @@
 /** Checks that no process of a local run is left, however the run ends. */
+import { commandTexts } from "../../src/cli/index.ts";
 import assert from "node:assert/strict";
 import { mkdir, readdir, writeFile } from "node:fs/promises";
 import { describe, it } from "node:test";
-import {
+import { textPattern,
   createTemporaryDirectory,
   eventually,
   getStormLabCommand,
@@ -131,7 +132,7 @@ describe("a run of two workers", () => {
     await using run = startLocal([file, "--workers", "2"]);
     await run.assertExit(11, timeouts.command);
     assertThreeLines(run.stderr, "SL-WORKER-DIED");
-    assert.match(run.stderr, /ended with exit code 7/);
+    assert.match(run.stderr, /exited with code 7/);
   });
 
   it("exits on Ctrl-C with SL-WORKER-SILENT when a worker never returns from execute", async () => {
@@ -228,7 +229,7 @@ describe("one Ctrl-C", () => {
     const file = directory.join("topology.mjs");
     await writeFile(file, "await new Promise(() => {});\nexport default () => ({});\n");
     await using run = startLocal([file]);
-    await run.waitForLine(/^still waiting, after 5 s, for .*topology\.mjs to be loaded/, timeouts.command);
+    await run.waitForLine(textPattern(commandTexts.stillWaiting, { seconds: 5, what: textPattern(commandTexts.toBeLoaded, { file: /.*topology\.mjs/ }) }), timeouts.command);
     run.signal("SIGINT");
     await run.assertExit(130, timeouts.command);
     assert.equal(run.stderr, "");

@@ -77,7 +77,7 @@ describe("the live table on a terminal of 80 by 24", () => {
       assertFits(text);
       assertStaysOnScreen(text);
       assertCursorIsBack(text);
-      assert.match(text, /counts: 1,131,840 in all/);
+      assert.match(text, /counts: 1,131,840 total/);
     });
   }
 
@@ -146,7 +146,7 @@ describe("the live table on a terminal of 80 by 24", () => {
     const text = await recordTerminal([await writeTopologyFile(directory, { bolt })]);
     assert.match(text, /exit=11/);
     assert.match(text, /last words/);
-    assert.match(text, /the topology's code ended the process with exit code 0/);
+    assert.match(text, /the topology code exited the process with code 0/);
     assertCursorIsBack(text);
   });
 

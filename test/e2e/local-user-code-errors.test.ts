@@ -62,7 +62,7 @@ describe("an uncaught error", () => {
       for (const workers of everyWorkers) {
         const stderr = await runExpectingFailure(file, workers, "SL-COMPONENT-FAILED", refused);
         assert.match(stderr, /component "b" \(task [234]\) threw RangeError: odd/);
-        assert.match(stderr, /^ {2}why {2}it was thrown at .*topology\.ts:12:\d+/m);
+        assert.match(stderr, /^ {2}why {2}the exception was thrown at .*topology\.ts:12:\d+/m);
       }
     });
   }
@@ -122,7 +122,7 @@ describe("an uncaught error", () => {
       for (const workers of everyWorkers)
         assert.match(
           await runExpectingFailure(module, workers, "SL-COMPONENT-FAILED", refused),
-          /code of the topology threw/,
+          /the topology code threw/,
         );
     }
   });
@@ -149,7 +149,7 @@ describe("process.exit in user code", () => {
     const file = await writeTopologyFile(directory, { bolt: "execute() { process.exit(0); }" });
     await using run = startLocal([file, "--output", "json"]);
     await run.assertExit(refused, timeouts.command);
-    assert.match(findErrorJson(run.stderr.split("\n"))?.message ?? "", /ended the process with exit code 0/);
+    assert.match(findErrorJson(run.stderr.split("\n"))?.message ?? "", /exited the process with code 0/);
   });
 
   const locations: ReadonlyArray<readonly [where: string, bolt: string]> = [
@@ -166,7 +166,7 @@ describe("process.exit in user code", () => {
         "SL-WORKER-DIED",
         refused,
       );
-      assert.match(stderr, /the topology's code ended the process with exit code 0/);
+      assert.match(stderr, /the topology code exited the process with code 0/);
       assert.match(stderr, /process\.exit was called at .*topology\.mjs:\d+/);
     });
   }

@@ -73,7 +73,7 @@ describe("a local run with windows", () => {
     const { stderr } = await runLocalJson([path]);
     assert.match(
       stderr,
-      /"close" has dropped 2 late tuples, so its results are incomplete\..* explain SL-WINDOW-LATE$/m,
+      /"close" dropped 2 late tuples, so its results are incomplete\..* explain SL-WINDOW-LATE$/m,
     );
   });
 

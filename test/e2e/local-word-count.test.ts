@@ -1,10 +1,11 @@
 /** Compares the repaired word count, run by the command, with an independent count. */
+import { commandTexts } from "../../src/cli/index.ts";
 import assert from "node:assert/strict";
 import { once } from "node:events";
 import { createWriteStream } from "node:fs";
 import { writeFile } from "node:fs/promises";
 import { describe, it } from "node:test";
-import { createTemporaryDirectory, eventually, timeouts } from "../kit/index.ts";
+import { textPattern, createTemporaryDirectory, eventually, timeouts } from "../kit/index.ts";
 import { bundledTextTotals, bundledTextUrl, computeDigest, countWords, countWordsOfFile } from "../kit/word-count.ts";
 import {
   type JsonResult,
@@ -139,7 +140,7 @@ describe("the tutorial's word count", () => {
       await run.assertExit(0, timeouts.command);
       const maps = run.stdout.match(/^\{\S+=\d+.*\}$/gm) ?? [];
       assert.equal(maps.length, 2 * 59);
-      assert.match(run.stdout, /^counts: 118 in all, /m);
+      assert.match(run.stdout, /^counts: 118 total, /m);
       const { stderr } = await runLocalJson([starter, "--workers", workers]);
       assert.equal(stderr.match(/^\{\S+=\d+.*\}$/gm)?.length, 2 * 59);
     }
@@ -198,16 +199,16 @@ describe("the output of a run", () => {
     await writeFile(path, "");
     await using run = startLocal([solution, "--input", path]);
     await run.assertExit(0, timeouts.command);
-    assert.match(run.stdout, /^counts: 0 in all, 0 different$/m);
+    assert.match(run.stdout, /^counts: 0 total, 0 distinct$/m);
   });
 
   it("is plain lines when piped: components, totals, and the next commands to try", async () => {
     await using run = startLocal([solution]);
     await run.assertExit(0, timeouts.command);
     assert.equal(run.stdout.includes("\u001b"), false);
-    assert.match(run.stdout, /^word-count runs here/);
+    assert.match(run.stdout, textPattern(commandTexts.runsHere, { name: "word-count" }));
     assert.match(run.stdout, /\nspout +2 +95,319 +95,319 +0 /);
-    assert.match(run.stdout, /counts: 1,131,840 in all, 57,406 different/);
+    assert.match(run.stdout, /counts: 1,131,840 total, 57,406 distinct/);
     assert.match(run.stdout, /\nnext:\n/);
     assert.equal(run.stderr, "");
   });

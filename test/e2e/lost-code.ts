@@ -28,9 +28,9 @@ export async function assertLostCodeIsRepaired(lab: ClusterHome, fixExitCode: nu
   await rm(`${lab.getFolder()}/node1/storm-local`, { recursive: true });
   await rm(`${lab.getFolder()}/node2/storm-local/supervisor/stormdist/${goneId}/stormjar.jar`);
 
-  const names = /no nimbus can lead, because none has the code of gone, kept/;
+  const names = /no nimbus can become the leader, because none has the code for gone, kept/;
   assert.match(await runExpecting(exitCodes.partlyDone, "up"), names);
-  await lab.runUntilMatch(["status"], /^(?=.*none has the code of gone)(?=.*none has the code of kept)/s);
+  await lab.runUntilMatch(["status"], /^(?=.*none has the code for topology "gone")(?=.*none has the code for topology "kept")/s);
   const findings = await runExpecting(exitCodes.preflight, "doctor");
   assert.match(findings, /SL-DOCTOR-CODE-LOST.* kept/);
   assert.match(findings, /SL-DOCTOR-CODE-GONE.* gone/);
@@ -38,7 +38,7 @@ export async function assertLostCodeIsRepaired(lab: ClusterHome, fixExitCode: nu
 
   const fixed = await runExpecting(fixExitCode, "doctor", "--fix", "--yes");
   assert.equal(await lab.run(["blobstore", "cat", "notes"]), await readFile(wordCount, "utf8"));
-  assert.match(fixed, /forget the topology gone.*: done/);
+  assert.match(fixed, /discard topology "gone".*: done/);
   await runExpecting(exitCodes.done, "up");
   assert.deepEqual((await lab.run(["list"])).match(/^\w+(?= +ACTIVE)/gm), ["kept"]);
   return fixed;

@@ -21,16 +21,16 @@ describe("storm-lab migrate", () => {
     await lab.up();
     assert.match(
       await lab.run(["migrate", "storm-lab"]),
-      /^the cluster classroom already runs on storm-lab: nothing to do\n/,
+      /^cluster "classroom" already runs on storm-lab: nothing to do\n/,
     );
     assert.match(await lab.run(["migrate", "java"], 2), /SL-COMMAND-VALUE/);
 
     await lab.run(["submit", join(repositoryRoot, "src/examples/word-count/topology.ts")]);
     const before = await lab.listProcesses();
     const plan = await lab.run(["migrate", "apache-storm", "--dry-run"]);
-    assert.match(plan, /^migrate the cluster classroom to Apache Storm\n/);
-    assert.match(plan, /get Apache Storm [\d.]+ from Maven Central \(\d+ MB\)\n[\s\S]*keep word-count/);
-    assert.match(plan, /cluster\.yaml: engine apache-storm, ZooKeeper apache\n[\s\S]*submit word-count again/);
+    assert.match(plan, /^migrate cluster "classroom" to Apache Storm\n/);
+    assert.match(plan, /get Apache Storm [\d.]+ from Maven Central \(\d+ MB\)\n[\s\S]*back up word-count/);
+    assert.match(plan, /cluster\.yaml: engine apache-storm, ZooKeeper apache\n[\s\S]*resubmit word-count/);
 
     await lab.run(["submit", shout, "own-grouping"]);
     const refusal = await lab.run(["migrate", "apache-storm", "--yes"], 10);
@@ -39,7 +39,7 @@ describe("storm-lab migrate", () => {
     const listDaemons = async () => (await lab.listProcesses()).filter(({ role }) => role !== "worker");
     // A configuration key that the daemons would reject must not cause any of them to be stopped.
     await writeFile(file, `${small}storm: { storm.meta.serialization.delegate: other }\n`);
-    assert.match(await lab.run(["up", "--ports", "free"], 10), /SL-CONF-REFUSED below storm: in cluster\.yaml/);
+    assert.match(await lab.run(["up", "--ports", "free"], 10), /SL-CONF-REFUSED under storm: in cluster\.yaml/);
     assert.deepEqual(
       await listDaemons(),
       before.filter(({ role }) => role !== "worker"),

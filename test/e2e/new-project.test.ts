@@ -1,11 +1,12 @@
 /** Tests the project of `storm-lab new typescript` with the real compiler and the real npm. */
+import { commandTexts } from "../../src/cli/index.ts";
 import assert from "node:assert/strict";
 import { existsSync } from "node:fs";
 import { mkdir, readFile, writeFile } from "node:fs/promises";
 import { after, before, describe, it } from "node:test";
 import { isWindows, must } from "../../src/platform/base/index.ts";
 import { delimiter, dirname, join } from "../../src/platform/base/paths.ts";
-import {
+import { textPattern,
   createTemporaryDirectory,
   repositoryRoot,
   startProcess,
@@ -75,7 +76,7 @@ describe("a new TypeScript project", () => {
     const { result } = await runLocalJson([join(cwd, "topology.ts")]);
     assert.match(
       await waitForOutput(startStormLab(["local", "topology.ts"], { cwd }), timeouts.process),
-      /^top-urls runs here/,
+      textPattern(commandTexts.runsHere, { name: "top-urls" }),
     );
     assert.equal(result.counts.the, 4);
   });

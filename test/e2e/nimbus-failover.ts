@@ -4,7 +4,7 @@ import { eventually, timeouts } from "../kit/index.ts";
 import type { ClusterHome } from "./cluster-processes.ts";
 
 export async function assertNimbusFailover(lab: ClusterHome): Promise<void> {
-  const fetchLeader = async () => /nimbus: (\S+) leads/.exec(await lab.run(["status"]))?.[1];
+  const fetchLeader = async () => /nimbus: (\S+) is the leader/.exec(await lab.run(["status"]))?.[1];
   const first = await eventually(fetchLeader, timeouts.command, "a nimbus that leads");
   process.kill(await lab.getPid(first.startsWith("127.0.0.1:") ? "nimbus1" : "nimbus2"), "SIGKILL");
   await eventually(

@@ -50,13 +50,13 @@ test("a scheduler file cannot crash nimbus, is reported with its error's line, a
   await using running = await nimbus.waitUntilLeader();
   await nimbus.submit("wc", buildWordCountThrift(), { "storm.scheduler": folder.join("theirs.ts") });
   for (const [body, expected] of [
-    [none, /^The scheduler gave it 0 of 1 slots$/],
-    ["return all[7].id;", /^Not enough slots .* DefaultScheduler decides: mine\.ts:2 throws: Cannot read/],
-    ["for (;;) all.reverse();", /decides: mine\.ts:2 does not return$/],
-    ["return {;", /decides: mine\.ts:2 does not parse/],
-    ["process.exit(1);", /decides: mine\.ts ends without a result$/],
-    ["return {};", /decides: the result has no list of slots for wc-1-/],
-    [`console.log("it is me"); ${none}`, /^The scheduler gave it 0 of 1 slots$/],
+    [none, /^The scheduler assigned 0 of 1 requested slots$/],
+    ["return all[7].id;", /^Not enough slots .* falling back to DefaultScheduler: mine\.ts:2 throws: Cannot read/],
+    ["for (;;) all.reverse();", /DefaultScheduler: mine\.ts:2 does not return$/],
+    ["return {;", /DefaultScheduler: mine\.ts:2 has a syntax error/],
+    ["process.exit(1);", /DefaultScheduler: mine\.ts ends without a result$/],
+    ["return {};", /DefaultScheduler: the result has no list of slots for wc-1-/],
+    [`console.log("it is me"); ${none}`, /^The scheduler assigned 0 of 1 requested slots$/],
   ] as const) {
     await write(body);
     const fetchStatus = async () => (await nimbus.call((calls) => calls.getTopologySummaries()))[0]?.sched_status ?? "";
@@ -145,7 +145,7 @@ async function sendHostileRequests(nimbus: NimbusProcess, child: RunningProcess)
     `${own.slice(0, own.lastIndexOf("/"))}/../../nimbus.yaml`,
     "",
   ]) {
-    await assert.rejects(submit(location), /is not a file in nimbus' inbox/, location);
+    await assert.rejects(submit(location), /is not a file in the nimbus inbox/, location);
   }
   for (const key of ["../../../etc/passwd", "a/b", ".", "..", "", "x".repeat(300), "a\0b"]) {
     const meta = { acl: [] };

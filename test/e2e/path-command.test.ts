@@ -38,7 +38,7 @@ describe("storm-lab path", { skip }, () => {
     assert.equal(existsSync(`${user.home}/.bashrc`), false);
     await user.run(0, "remove");
     assert.match(await user.runInShell(127, "storm-lab version"), /not found/);
-    assert.match(await user.run(0, "remove"), /has added nothing/);
+    assert.match(await user.run(0, "remove"), /has not added anything/);
   });
 
   it("adds one line to .bashrc only after confirmation, and restores the file's bytes, mode and link", async () => {
@@ -52,7 +52,7 @@ describe("storm-lab path", { skip }, () => {
     assert.match(await user.run(2, "add"), /SL-CONFIRM .*add a line to .*\.bashrc/);
     assert.equal(existsSync(`${user.home}/.local`), false);
 
-    const [, line = ""] = /type first:\n +(.*)\n/.exec(await user.run(0, "add", "--yes")) ?? [];
+    const [, line = ""] = /in this one, run:\n +(.*)\n/.exec(await user.run(0, "add", "--yes")) ?? [];
     assert.match(await user.runInShell(0, `${line}; storm-lab version`), /^storm-lab \d/);
     await user.run(0, "add", "--yes");
     assert.equal((await readFile(file, "latin1")).match(/export PATH/g)?.length, 1);

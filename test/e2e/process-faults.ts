@@ -28,7 +28,7 @@ export async function chooseVictims(lab: ClusterHome, kind: Kind, random: Random
     case "all zookeepers":
       return filterByRole("zookeeper");
     case "leader of the ensemble": {
-      const leader = /server (\d+) leads/.exec(await lab.run(["status"]))?.[1];
+      const leader = /leader: server (\d+)/.exec(await lab.run(["status"]))?.[1];
       return filterByRole("zookeeper").filter(({ id }) => id === `zookeeper${leader}`);
     }
     case "node": {

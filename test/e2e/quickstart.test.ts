@@ -1,11 +1,12 @@
 /**
  * Runs `npm start` without a terminal, and submits a topology by hand. A cluster must count the same words for both.
  */
+import { commandTexts } from "../../src/cli/index.ts";
 import assert from "node:assert/strict";
 import { existsSync } from "node:fs";
 import { writeFile } from "node:fs/promises";
 import { describe, it } from "node:test";
-import { eventually, timeouts } from "../kit/index.ts";
+import { textPattern, eventually, timeouts } from "../kit/index.ts";
 import { createClusterHome } from "./cluster-processes.ts";
 import { shortInput, solution } from "./local-runs.ts";
 
@@ -13,11 +14,11 @@ describe("storm-lab quickstart", () => {
   it("counts the bundled text on a cluster of its own, prints the totals, and leaves nothing", async () => {
     await using lab = await createClusterHome();
     await using run = lab.start(["quickstart"]);
-    await run.waitForLine(/^submitted word-count /m, timeouts.cluster);
+    await run.waitForLine(/^submitted "word-count" /m, timeouts.cluster);
     await lab.listProcesses();
     await run.assertExit(0, timeouts.cluster);
-    assert.match(run.stdout, /^counts: 1,131,840 in all, 57,406 different\n {2}the +96,301\n/m);
-    assert.match(run.stdout, /The cluster quickstart is gone\.\n$/);
+    assert.match(run.stdout, /^counts: 1,131,840 total, 57,406 distinct\n {2}the +96,301\n/m);
+    assert.match(run.stdout, new RegExp(`${textPattern(commandTexts.isGone, { name: "quickstart" }).source}\\n$`));
     assert.equal(existsSync(lab.getFolder("quickstart")), false);
     await lab.assertNoneLeft();
   });
@@ -30,8 +31,8 @@ describe("storm-lab quickstart", () => {
     const before = await lab.listProcesses();
     await using run = lab.start(["quickstart"]);
     await run.assertExit(0, timeouts.cluster);
-    assert.match(run.stdout, /^submitted word-count-2 [\s\S]*^counts: 1,131,840 in all/m);
-    assert.doesNotMatch(run.stdout, /is gone|removed|stop /);
+    assert.match(run.stdout, /^submitted "word-count-2" [\s\S]*^counts: 1,131,840 total/m);
+    assert.doesNotMatch(run.stdout, /removed|stop /);
     assert.match(await lab.run(["status"]), /word-count +INACTIVE/);
     await waitForWorkers(lab, 2);
     assert.deepEqual(await lab.listProcesses(), before);
@@ -117,7 +118,7 @@ describe("storm-lab submit", () => {
     await using lab = await createClusterHome();
     await lab.up("--zookeeper", "1");
     const text = await lab.run(["submit", solution, ...shortInput]);
-    assert.match(text, /^submitted word-count \(\d+ kB of code\) to classroom as word-count-1-\d+\n/);
+    assert.match(text, /^submitted "word-count" \(\d+ kB of code\) to classroom as word-count-1-\d+\n/);
     assert.match(text, /^ {2}node2:\d+ {2}.*spout\[\d+-\d+\]/m);
     assert.match(text, /^ {2}node3:\d+ {2}.*spout\[\d+-\d+\]/m);
     assert.match(await lab.run(["submit", solution], 5), /SL-TOPOLOGY-NAME-TAKEN/);
@@ -150,19 +151,19 @@ describe("storm-lab submit", () => {
     await lab.run(["submit", "bad.mjs"]);
     const fetchStatus = () => lab.run(["status"]);
     const errorPattern =
-      /broken of bad failed on \S+ \d+ s ago: Error: no database here \(\S+:\d+\)\n[\s\S]*^ {2}\S*storm-lab get-errors bad/m;
+      /"broken" of topology "bad" failed on \S+ \d+ s ago: Error: no database here \(\S+:\d+\)\n[\s\S]*^ {2}\S*storm-lab get-errors bad/m;
     await lab.runUntilMatch(["status"], errorPattern);
     assert.match(await lab.run(["get-errors", "bad"]), /no database here/);
     await lab.runUntilMatch(["logs", "bad", "--level", "error"], /Halting process: Worker died[\s\S]*no database here/);
     assert.match(
       await lab.run(["submit", solution, "--conf", "topology.workers=9", ...shortInput]),
-      /submitted word-count[\s\S]*node2:/,
+      /submitted "word-count"[\s\S]*node2:/,
     );
     assert.match(
       await fetchStatus(),
       /word-count +ACTIVE +3 .*Not enough slots for 9 workers, so all executors run in 3/,
     );
-    assert.match(await lab.run(["submit", solution, "--name", "late"]), /it has no workers yet: Not enough slots/);
+    assert.match(await lab.run(["submit", solution, "--name", "late"]), /the topology has no workers yet: Not enough slots/);
     assert.match(await fetchStatus(), /late +ACTIVE +0 .*Not enough slots for \d+ of \d+ executors/);
   });
 

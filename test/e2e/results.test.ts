@@ -51,7 +51,7 @@ describe("storm-lab results", () => {
     await lab.up();
     writeFileSync(lab.directory.join("kept.mjs"), stateful);
     await lab.run(["submit", lab.directory.join("kept.mjs"), "--fresh"]);
-    await lab.runUntilMatch(["results", "kept"], /^count \(SQLite\): 3 in all, 2 different\n +tea +2\n +milk +1$/m);
+    await lab.runUntilMatch(["results", "kept"], /^count \(SQLite\): 3 total, 2 distinct\n +tea +2\n +milk +1$/m);
   });
 
   it("merges the workers' values, shows task output, reports a blocked worker, and follows a resubmit", async () => {
@@ -67,8 +67,8 @@ describe("storm-lab results", () => {
         "--name",
         "numbers",
       ]);
-    assert.match(await submit(1), /\nstorm-lab results numbers --watch {3}shows .*\n$/);
-    const counts = /^counts: 5 in all, 2 different\n {2}even {2}3\n {2}odd {3}2\n/m;
+    assert.match(await submit(1), /\nrun `storm-lab results numbers --watch` .*\n$/);
+    const counts = /^counts: 5 total, 2 distinct\n {2}even {2}3\n {2}odd {3}2\n/m;
     await lab.runUntilMatch(["results", "numbers"], new RegExp(`${counts.source}(?:[\\s\\S]*? {2}got \\d){5}`, "m"));
     const first = JSON.parse(await lab.run(["results", "numbers", "-o", "json"])) as TopologyResults;
     assert.deepEqual(first.values, { counts: { even: 3, odd: 2 }, version: "v1" });
@@ -94,7 +94,7 @@ describe("storm-lab results", () => {
     process.kill(pid ?? assert.fail("no worker"), "SIGSTOP");
     assert.match(
       await lab.run(["results", "numbers"]),
-      new RegExp(`^No answer from the worker at \\S+:${ports?.[0]}\\.`),
+      new RegExp(`^No response from the worker at \\S+:${ports?.[0]}\\.`),
     );
   });
 
@@ -109,7 +109,7 @@ describe("storm-lab results", () => {
     context.publish("counts", counts);
   }`;
     await lab.run(["submit", await writeTopologyFile(lab.directory, { bolt, conf }), "--name", "many"]);
-    const table = /^counts: 499,999,500,000 in all, up to 1,000,000 different\n {2}词999999 +999,999\n {2}词999998 /m;
+    const table = /^counts: 499,999,500,000 total, up to 1,000,000 distinct\n {2}词999999 +999,999\n {2}词999998 /m;
     assert.match(await lab.runUntilMatch(["results", "many"], table), /^storm-lab results many --all /m);
     const all = JSON.parse(await lab.run(["results", "many", "--all", "-o", "json"])) as TopologyResults;
     assert.deepEqual(all.omitted, {});
@@ -124,7 +124,7 @@ describe("storm-lab results", () => {
     for (const file of findFiles("results.json")) assert.ok(statSync(file).size < 20_000);
     const pid = workers[0]?.pid ?? assert.fail("no worker");
     process.kill(pid, "SIGSTOP");
-    assert.match(await lab.run(["results", "many"]), new RegExp(`^No answer from the worker[^]*${table.source}`, "m"));
+    assert.match(await lab.run(["results", "many"]), new RegExp(`^No response from the worker[^]*${table.source}`, "m"));
     process.kill(pid, "SIGCONT");
 
     await lab.run(["kill", "many", "-w", "0"]);

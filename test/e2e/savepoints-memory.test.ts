@@ -53,13 +53,13 @@ async function saveAndRestore(lab: ClusterHome, count: number) {
   const file = `${count}.savepoint`;
   const isLarge = count >= 1_000_000;
   const written = await measure(lab, ["savepoint", name, "--to", file, "--kill"]);
-  assertProgress(written.lines, /^The tasks are saving their states… [\d,]+ keys?$/, isLarge);
+  assertProgress(written.lines, /^Saving task state… [\d,]+ keys?$/, isLarge);
   assertProgress(written.lines, /^Writing the file… [\d.]+ \/ [\d.]+ MB$/, isLarge);
   // Empty the input file, so that the restored counts can only come from the savepoint.
   await writeFile(text.path, "");
   const restored = await measure(lab, ["submit", "--from", file, ...topology]);
   assertProgress(restored.lines, /^Uploading the savepoint… [\d.]+ \/ [\d.]+ MB$/, isLarge);
-  assertProgress(restored.lines, /^The tasks are loading their states… [\d,]+ keys?$/, isLarge);
+  assertProgress(restored.lines, /^Loading task state… [\d,]+ keys?$/, isLarge);
   assert.ok(await hasAllKeys());
   const fileMib = Math.round((await stat(lab.directory.join(file))).size / mib);
   return { count, fileMib, writeMib: written.peakMib, restoreMib: restored.peakMib };

@@ -112,7 +112,7 @@ describe("a savepoint", { timeout: timeouts.test }, () => {
         ["submit", "--replace", "--from", "bolt.savepoint", savedCounts, text.path, "memory"],
         exitCodes.refused,
       ),
-      /does not fit this topology/,
+      /does not match this topology/,
     );
     assert.match(await lab.run(["savepoint", name, "--to", "bolt.savepoint"], exitCodes.refused), /already exists/);
     assert.match(await lab.run(["list", "--output", "json"]), new RegExp(`"${before}"`));
@@ -156,7 +156,7 @@ describe("a savepoint", { timeout: timeouts.test }, () => {
       // Change only the start of the file, so that the text just before the saved position still matches.
       await writeFile(original.path, (await readFile(original.path, "utf8")).replace("word0", "other"));
       await submit(original, "--from", `${kind}-original.savepoint`);
-      await lab.runUntilMatch(["get-errors", name], /The savepoint has read \S+original\.txt \(690 B\), but no file/);
+      await lab.runUntilMatch(["get-errors", name], /The savepoint includes data read from \S+original\.txt \(690 B\), but no file/);
     });
   }
 
@@ -194,9 +194,9 @@ describe("a savepoint", { timeout: timeouts.test }, () => {
 
     assert.match(
       await lab.run([...restore, ...good, "--conf", "saved-counts.fails=true"], exitCodes.refused),
-      /has not loaded its savepoint.*"count" has failed on .*a mistake in prepare/s,
+      /failed to load its savepoint.*"count" failed on .*a mistake in prepare/s,
     );
-    assert.match(await lab.run(["submit", ...good], exitCodes.refused), /cannot continue where it stopped/);
+    assert.match(await lab.run(["submit", ...good], exitCodes.refused), /cannot resume where it stopped/);
     await leaveBlob("restore");
     await lab.run(["submit", "--from", "half.savepoint", ...good]);
     await assertNoBlobsLeft(lab);

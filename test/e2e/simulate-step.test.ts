@@ -19,12 +19,12 @@ describe("storm-lab simulate --step", () => {
     const first = await runStepping(args, "next\n# a remark\nkill zk2\n", directory.path);
     assert.match(first, /^Three ZooKeeper servers elect a leader · seed 3 · step 0$/m);
     assert.match(first, /^ +zk3 +LOOKING +zk3 +1 +0x100000002 +1$/m);
-    assert.match(first, /^kill zk2\n {2}zk2 is dead \(kill -9\)\.$/m);
+    assert.match(first, /^kill zk2\n {2}zk2 was killed \(kill -9\)\.$/m);
     const file = await readFile(directory.join("mine.steps"), "utf8");
     assert.match(file, /^storm-lab simulate --step election --seed 3\ndeliver zk\d zk\d\nkill zk2\n$/);
     const rest = "next\n".repeat(16);
     const second = await runStepping(args, rest, directory.path);
-    assert.match(second, /zk1 is LEADING\.[\s\S]*zk1 +LEADING +zk1 .* serves clients$/m);
+    assert.match(second, /zk1 is LEADING\.[\s\S]*zk1 +LEADING +zk1 .* serving clients$/m);
     assert.equal(await runStepping(args, "", directory.path), second);
   });
 
@@ -62,8 +62,8 @@ describe("storm-lab simulate --step", () => {
     await using directory = await createTemporaryDirectory();
     await writeFile(directory.join("notes.txt"), "buy milk\n");
     for (const [args, input, code, expected] of [
-      [["ack", "--steps", "a.steps"], "next\nkill acker\n", "SL-STEP-CHOICE", '"kill acker" is not possible now'],
-      [["ack", "--steps", "notes.txt"], "", "SL-STEP-RECORD", 'it begins with "buy milk"'],
+      [["ack", "--steps", "a.steps"], "next\nkill acker\n", "SL-STEP-CHOICE", '"kill acker" is not possible right now'],
+      [["ack", "--steps", "notes.txt"], "", "SL-STEP-RECORD", 'it starts with "buy milk"'],
       [["election", "--steps", "a.steps"], "", "SL-STEP-RECORD", "ack"],
     ] as const) {
       await using child = startStormLab(["simulate", "--step", ...args], { input, cwd: directory.path });

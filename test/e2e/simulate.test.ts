@@ -19,14 +19,14 @@ describe("storm-lab simulate", () => {
     const text = await runSimulate(args);
     assert.match(text, /^ {4}0\.0 s {2}cluster {3}3 ZooKeeper servers, 2 nimbuses, 3 supervisors; seed 3\n/);
     for (const line of [
-      /^ +\d+\.\d s {2}nimbus[12] {3}gained leadership/m,
+      /^ +\d+\.\d s {2}nimbus[12] {3}gains leadership/m,
       /^ +\d+\.\d s {2}student {3}storm-lab submit: word-count-1, 3 workers$/m,
       /^ +\d+\.\d s {2}nimbus {4}assigns word-count-1-1-\d+ to node1:6700 node2:6700 node3:6700$/m,
       /^ +\d+\.\d s {2}node1 {5}worker starts on port 6700: word-count-1-1-\d+$/m,
       /^ +\d+\.\d s {2}\S+ +! .*, for \d+\.\d s$/m,
-      /^ +\d+\.\d s {2}cluster {3}the faults end/m,
+      /^ +\d+\.\d s {2}cluster {3}all faults are cleared/m,
       /^ +\d+\.\d s {2}nimbus {4}killed word-count-/m,
-      /^All 7 promises held: \d+ faults on 3 nodes in \d+\.\d s of virtual time \(seed 3\)$/m,
+      /^All 7 invariants held: \d+ faults on 3 nodes in \d+\.\d s of virtual time \(seed 3\)$/m,
     ])
       assert.match(text, line);
     assert.doesNotMatch(text, /undefined|NaN|\[object/);
@@ -65,7 +65,7 @@ describe("storm-lab simulate", () => {
     const file = directory.join("run.txt");
     const text = await runSimulate([...args, "--save", file]);
     assert.match(text, /^ +0\.0 秒 {2}集群 +3 个 ZooKeeper 服务器，2 个 nimbus，3 个 supervisor；种子 6\n/);
-    assert.match(text, /^7 条保证全部守住/m);
+    assert.match(text, /^7 条不变式全部成立/m);
     const saved = await readFile(file, "utf8");
     await writeFile(directory.join("notes.txt"), "mine\n");
     await using refused = startStormLab(["simulate", "--duration", "1", "--save", directory.join("notes.txt")]);

@@ -45,19 +45,19 @@ describe("a state and its source's position", { timeout: timeouts.test }, () => 
       const { submit, assertCountsMore } = await begin(`moved-${kind}.txt`, kind, toAddress(`${kind}-first.db`));
       await save(lab, `${kind}.savepoint`);
       const moved = ["-c", `storm-lab.state.database=${toAddress(`${kind}-second.db`)}`];
-      assert.match(await submit(moved, exitCodes.refused), /kept it in \S+first\.db, but now it names \S+second\.db/);
-      assert.match(await submit(["--from", `${kind}.savepoint`, ...moved]), /is restored into \S+second\.db/);
-      assert.match(await submit([]), /inherits the location .*second\.db.*continues in \S+second\.db/s);
+      assert.match(await submit(moved, exitCodes.refused), /stored it in \S+first\.db, but the topology now specifies \S+second\.db/);
+      assert.match(await submit(["--from", `${kind}.savepoint`, ...moved]), /is restored to \S+second\.db/);
+      assert.match(await submit([]), /reuses the state location .*second\.db.*resumes from \S+second\.db/s);
       await assertCountsMore();
       const back = ["-c", "storm-lab.state.database=null"];
-      assert.match(await submit(back, exitCodes.refused), /kept it in \S+second\.db, but now it names \S+first\.db/);
-      assert.match(await lab.run(["rebalance", name, ...back], exitCodes.refused), /a rebalance does not move a state/);
+      assert.match(await submit(back, exitCodes.refused), /stored it in \S+second\.db, but the topology now specifies \S+first\.db/);
+      assert.match(await lab.run(["rebalance", name, ...back], exitCodes.refused), /a rebalance does not move state/);
       await assertCountsMore();
 
       await lab.run(["down", "--yes"]);
       await lab.up("-f", "cluster.yaml");
       const refusal = await submit([], exitCodes.refused);
-      assert.match(refusal, /SL-STATE-MISMATCH.*does not know how far.*--from FILE/s);
+      assert.match(refusal, /SL-STATE-MISMATCH.*has no record of how far.*--from FILE/s);
       await submit(/--fresh.*/.exec(refusal)?.[0].split(" ") ?? []);
       await assertCountsMore();
     });
@@ -66,15 +66,15 @@ describe("a state and its source's position", { timeout: timeouts.test }, () => 
   for (const kind of ["bolt", "memory"]) {
     it(`are carried over by --replace for an in-memory state, and are not separated without consent (${kind})`, async () => {
       const { submit, assertCountsMore } = await begin(`carried-${kind}.txt`, kind, "memory");
-      const [, path = ""] = /A savepoint carries it over: (.*)/.exec(await submit(["3"])) ?? [];
+      const [, path = ""] = /carried over with a savepoint: (.*)/.exec(await submit(["3"])) ?? [];
       assert.deepEqual(await readdir(dirname(path)), []);
-      const loss = /SL-STATE-LOSS.*"counts?" in memory begins empty.*--accept-state-loss/s;
+      const loss = /SL-STATE-LOSS.*"counts?" in memory would start out empty.*--accept-state-loss/s;
       assert.match(await submit(["--inactive"], exitCodes.usage), loss);
       assert.match(await lab.run(["rebalance", name, "-n", "1"], exitCodes.usage), loss);
       await assertCountsMore();
       await lab.run(["kill", name, "-w", "0"]);
       assert.match(await submit([], exitCodes.usage), loss);
-      assert.match(await submit(["--accept-state-loss"]), /"counts?" in memory begins empty/);
+      assert.match(await submit(["--accept-state-loss"]), /"counts?" in memory would start out empty/);
     });
   }
 
@@ -90,7 +90,7 @@ describe("a state and its source's position", { timeout: timeouts.test }, () => 
 
   it("are not shared with a second topology that has the same Trident stream", async () => {
     const { submit, assertCountsMore } = await begin("shared.txt", "changelog", toAddress("shared.db"));
-    assert.match(await submit(["--name", "second"], exitCodes.refused), /runs with a stream "lines", too/);
+    assert.match(await submit(["--name", "second"], exitCodes.refused), /also has a stream named "lines"/);
     assert.match(await submit([]), /even with --fresh \(lines\)/);
     await assertCountsMore();
   });

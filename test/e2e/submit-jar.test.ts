@@ -58,15 +58,15 @@ describe("submit of a jar", () => {
 
   it("rejects a missing or invalid jar, a missing class name, and options that do not apply", async () => {
     assert.match(await expectRefused(["none.jar", "Main"], 2), /SL-JAR.*none\.jar is not a jar/);
-    assert.match(await expectRefused(["away.jar", "Main"], 2), /SL-JAR .*away\.jar[\s\S]*there is no such file/);
+    assert.match(await expectRefused(["away.jar", "Main"], 2), /SL-JAR .*away\.jar[\s\S]*the file does not exist/);
     const unnamed = await expectRefused(["app.jar"], 2);
     assert.match(unnamed, /SL-JAR-CLASS[\s\S]*storm-lab submit --conf .*app\.jar["']? org\.example\.WordCountTopology/);
     const onlyName = await expectRefused(["app.jar", "word-count"], 2);
-    assert.match(onlyName, /does not say which class[\s\S]*app\.jar["']? org\.example\.WordCountTopology word-count$/m);
+    assert.match(onlyName, /no main class was specified[\s\S]*app\.jar["']? org\.example\.WordCountTopology word-count$/m);
     assert.match(await expectRefused(["app.jar", "Main", "--name", "a"], 2), /SL-COMMAND-VALUE.*--name/);
     assert.match(
       await expectRefused(["topology.ts", "--jars", "a.jar"], 2),
-      /SL-COMMAND-VALUE --jars does not work with topology\.ts/,
+      /SL-COMMAND-VALUE --jars cannot be used with topology\.ts/,
     );
   });
 
@@ -78,7 +78,7 @@ describe("submit of a jar", () => {
   it("is refused when no node has a recent Java", async () => {
     conf = { [ownNimbusKey]: "0.1.0", [noJavaReasonKey]: "node2: Java 11" };
     const lacking = await expectRefused(["app.jar", "org.example.WordCountTopology"], 3);
-    assert.match(lacking, /SL-APACHE-JAVA[\s\S]*Java 17 or later \(node2: Java 11\)/);
+    assert.match(lacking, /SL-APACHE-JAVA[\s\S]*Java 17 or later is required \(node2: Java 11\)/);
     conf = {};
   });
 
@@ -87,11 +87,11 @@ describe("submit of a jar", () => {
     const startOfClass = Buffer.from("cafebabe00000041", "hex");
     await writeFile(directory.join("new.jar"), await zipFiles(new Map([["a/Main.class", startOfClass]])));
     const output = await expectRefused(["new.jar", "a.Main"], 3, { PATH: "" });
-    assert.match(output, /SL-JAR-JAVA new\.jar was compiled for Java 21\n.*a node of the cluster has Java 17/);
+    assert.match(output, /SL-JAR-JAVA new\.jar was compiled for Java 21\n.*a cluster node has Java 17/);
     const beside = await expectRefused(["app.jar", "org.example.WordCountTopology", "--jars", "new.jar"], 3, {
       PATH: "",
     });
-    assert.match(beside, /SL-JAR-JAVA a\.Main in new\.jar was compiled for Java 21[\s\S]*its library for Java 17/);
+    assert.match(beside, /SL-JAR-JAVA a\.Main in new\.jar was compiled for Java 21[\s\S]*that library that supports Java 17/);
     conf = {};
   });
 

@@ -141,7 +141,7 @@ describe("a submit to Apache Storm", () => {
     skip: posixOnly("a program of Linux as storm-lab's executable"),
   }, async () => {
     const first = await submit(await writeExecutable());
-    assert.match(first.stdout, /^storm-lab itself is now in the cluster's blob store, as storm-lab-[\w.-]+\.tgz: /);
+    assert.match(first.stdout, /^uploaded storm-lab to the cluster's blob store as storm-lab-[\w.-]+\.tgz; /);
     assert.match(
       first.stderr,
       /^warning on Apache Storm, counters and gauges: they are written to the worker's log once a minute\n$/,
@@ -178,7 +178,7 @@ describe("a submit to Apache Storm", () => {
     skip: posixOnly("a script for sh"),
   }, async () => {
     const { stderr } = await submit(directory.join("topology.ts"));
-    assert.match(stderr, /warning workers on other machines need storm-lab on their PATH: /);
+    assert.match(stderr, /warning workers on other machines need storm-lab on their PATH, /);
     await using spout = await startSpout({ PATH: "/usr/bin:/bin" });
     await spout.exit(timeouts.process);
     // The folder has no topology, so storm-lab reports that error.

@@ -80,7 +80,7 @@ describe("a program that calls StormSubmitter", () => {
     const file = await writeProgram(lab.directory, `${driver}${second}`);
     await using run = lab.startNode([file, "named"]);
     await run.assertExit(0, timeouts.command);
-    assert.match(run.stdout, /submitted named .*\n[\s\S]*submitted second .*\n[\s\S]*after both\n$/);
+    assert.match(run.stdout, /submitted "named" .*\n[\s\S]*submitted "second" .*\n[\s\S]*after both\n$/);
     assert.equal(run.stdout.split("after both").length, 2, run.stdout);
     const listed = JSON.parse(await lab.run(["list", "-o", "json"])) as { readonly name: string }[];
     assert.deepEqual(listed.map(({ name }) => name).sort(), ["named", "second"]);
@@ -95,7 +95,7 @@ describe("a program that calls StormSubmitter", () => {
     const local = await lab.run(["local", file]);
     assert.match(local, /\{.*=\d+/, local.slice(0, 200));
     await lab.up("--zookeeper", "1", "--supervisors", "1");
-    assert.match(await lab.run(["submit", file, "cluster"]), /^submitted wordcount2 /);
+    assert.match(await lab.run(["submit", file, "cluster"]), /^submitted "wordcount2" /);
   });
 
   it("fails with a clear error when Node runs it without a cluster, or not from a file", async () => {

@@ -39,7 +39,7 @@ describe("threads of a local run", () => {
     const shared = await runLocalJson([file]);
     assert.deepEqual(shared.result.counts, { 0: 5 });
     assert.equal(
-      /SL-THREADS-UNUSED "b" needs much processor time.*\n.*variable seen \(topology\.mjs:\d+\)/.test(
+      /SL-THREADS-UNUSED "b" is CPU-bound.*\n.*variable seen \(topology\.mjs:\d+\)/.test(
         formatErrors(shared.stderr),
       ),
       hasCores,

@@ -166,7 +166,7 @@ describe("on a cluster, the examples of docs/topologies.md", () => {
 
     const [, call = "", args = "", answer] = /storm-lab (.+) "(.+)" answers (\S+)\./.exec(tridentBody ?? "") ?? [];
     await lab.run(["submit", "trident.ts"]);
-    await lab.runUntilMatch(["results", "word-count"], /^counts: 8 in all/m);
+    await lab.runUntilMatch(["results", "word-count"], /^counts: 8 total/m);
     assert.equal(await lab.run([...call.split(" "), args]), `${answer}\n`);
     await lab.run(["kill", "word-count", "-w", "0"]);
 

@@ -149,6 +149,6 @@ describe("the topology commands", () => {
     const there = ["-c", 'nimbus.seeds=["127.0.0.1"]', "-c", `nimbus.thrift.port=${port}`];
     const stderr = await run(["list", ...there, "-c", "storm.nimbus.retry.times=0"], 4);
     assertThreeLines(stderr, "SL-NIMBUS-LEADER-NOT-FOUND");
-    assert.match(stderr, new RegExp(`127.0.0.1:${port} accepts calls, but does not answer`));
+    assert.match(stderr, new RegExp(`127.0.0.1:${port} accepts calls but does not respond`));
   });
 });

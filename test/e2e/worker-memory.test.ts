@@ -48,7 +48,7 @@ describe("the memory limit of a local run", () => {
       await run.assertExit(11, timeouts.cluster);
       assert.match(
         run.stderr,
-        new RegExp(`SL-MEMORY-LOW .* of its 200 MB.*\n.*${named}[^]*SL-MEMORY-FULL .*\n.*${named}`),
+        new RegExp(`SL-MEMORY-LOW .* of 200 MB.*\n.*${named}[^]*SL-MEMORY-FULL .*\n.*${named}`),
       );
       assert.match(run.stderr, /run it with --conf worker\.heap\.memory\.mb=400\n/);
       assertThreeLines(run.stderr, "SL-MEMORY-FULL");
@@ -58,7 +58,7 @@ describe("the memory limit of a local run", () => {
     await using directory = await createTemporaryDirectory();
     await using run = startLocal([await writeGrowing(directory, values.objects, 5000), "--workers", "2"], smallHeap);
     await run.assertExit(11, timeouts.cluster);
-    assert.match(run.stderr, new RegExp(`SL-MEMORY-FULL .* 150 MB \\(V8's heap limit\\)\n.*${named}`));
+    assert.match(run.stderr, new RegExp(`SL-MEMORY-FULL .* 150 MB \\(V8 heap limit\\)\n.*${named}`));
   });
 
   it("is reported when a single call fills the heap of a worker process", async () => {
@@ -66,7 +66,7 @@ describe("the memory limit of a local run", () => {
     const file = await writeTopologyFile(directory, { bolt: fillAtOnce });
     await using run = startLocal([file, "--workers", "2", "--conf", "worker.heap.memory.mb=100"]);
     await run.assertExit(11, timeouts.cluster);
-    assert.match(run.stderr, /SL-MEMORY-FULL .* 100 MB \(worker\.heap\.memory\.mb\)\n.*no state is known to be large/);
+    assert.match(run.stderr, /SL-MEMORY-FULL .* 100 MB \(worker\.heap\.memory\.mb\)\n.*no large state was found/);
   });
 });
 
@@ -82,7 +82,7 @@ describe("on a cluster", () => {
     await submit("near", await writeGrowing(lab.directory, values.buffers, 3300), 400);
     await lab.runUntilMatch(
       ["status"],
-      new RegExp(`⚠ a worker of near on \\S+ was short of memory \\d+ s ago: SL-MEMORY-LOW .*${named}`),
+      new RegExp(`⚠ a worker of topology "near" on \\S+ ran low on memory \\d+ s ago: SL-MEMORY-LOW .*${named}`),
     );
     assert.match(await lab.run(["logs", "near"]), new RegExp(`SL-MEMORY-LOW .*${named}`));
     await lab.run(["kill", "near", "-w", "0"]);
@@ -96,13 +96,13 @@ describe("on a cluster", () => {
       timeouts.cluster,
     );
     await lab.run(advice[0].split(" ").slice(1));
-    await lab.runUntilMatch(["results", "over"], /^seen: [\d,]+ in all, 1,300 different/m);
+    await lab.runUntilMatch(["results", "over"], /^seen: [\d,]+ total, 1,300 distinct/m);
     await lab.run(["kill", "over", "-w", "0"]);
 
     await submit("sudden", await writeTopologyFile(lab.directory, { bolt: fillAtOnce }), 100);
     await lab.runUntilMatch(
       ["status"],
-      /✗ a worker of sudden on \S+ was short of memory \d+ s ago: SL-MEMORY-FULL .* 100 MB/,
+      /✗ a worker of topology "sudden" on \S+ ran low on memory \d+ s ago: SL-MEMORY-FULL .* 100 MB/,
     );
   });
 });

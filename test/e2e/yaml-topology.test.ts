@@ -121,7 +121,7 @@ describe("a topology in YAML", () => {
     await lab.up("--zookeeper", "1");
     await writeFiles(lab.directory, { ...files, "dev.properties": `${files["dev.properties"]}ENV-TIMES = 10\n` });
     const submitted = await lab.run(["submit", "--filter", "dev.properties", "topology.yaml"]);
-    assert.match(submitted, /^submitted counted .*\n(.*count\[\d-\d\].*\n)+/);
+    assert.match(submitted, /^submitted "counted" .*\n(.*count\[\d-\d\].*\n)+/);
     const line = await eventually(
       async () => /.*\[a, 20\].*/.exec(await lab.run(["logs", "counted", "--grep", "a, 20"]))?.[0],
       timeouts.command,

@@ -145,7 +145,7 @@ describe("storm-lab zk", () => {
     assert.deepEqual(errors, [
       "SL-ZK-BAD-VERSION version No is not valid : /old",
       "SL-ZK-BAD-VERSION version No is not valid : /old/child",
-      "SL-ZK-BAD-ARGUMENTS / cannot be deleted",
+      "SL-ZK-BAD-ARGUMENTS cannot delete /",
       "SL-ZK-BAD-VERSION version No is not valid : /old",
     ]);
   });

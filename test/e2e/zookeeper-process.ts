@@ -1,8 +1,9 @@
 /** Runs `storm-lab zookeeper` as a process of its own, in a folder of the test. */
+import { commandTexts } from "../../src/cli/index.ts";
 import { mkdir, writeFile } from "node:fs/promises";
 import { createRealRuntime } from "../../src/runtime/index.ts";
 import { openZooKeeper, ownSessionAdapter, type ZooKeeperClient } from "../../src/zookeeper/index.ts";
-import { findFreePort, type RunningProcess, startStormLab, type TemporaryDirectory, timeouts } from "../kit/index.ts";
+import { textPattern, findFreePort, type RunningProcess, startStormLab, type TemporaryDirectory, timeouts } from "../kit/index.ts";
 
 export const runtime = createRealRuntime({ name: "test", self: { command: [process.execPath] }, level: "error" });
 
@@ -41,7 +42,7 @@ export class ZooKeeperProcess {
   /** Starts the server, and waits until it serves clients. */
   async waitUntilServing(): Promise<RunningProcess> {
     const child = this.start();
-    await child.waitForLine(/^zookeeper serves clients/, timeouts.process);
+    await child.waitForLine(textPattern(commandTexts.serves), timeouts.process);
     return child;
   }
 

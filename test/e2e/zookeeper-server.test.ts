@@ -2,12 +2,13 @@
  * Tests one server as a real process: it serves clients, shuts down cleanly, and keeps acknowledged writes after
  * SIGKILL.
  */
+import { commandTexts } from "../../src/cli/index.ts";
 import assert from "node:assert/strict";
 import { readdir, readFile } from "node:fs/promises";
 import { get } from "node:http";
 import { describe, it } from "node:test";
 import { sendFourLetterWord } from "../../src/zookeeper/index.ts";
-import { createTemporaryDirectory, findFreePort, startStormLab, timeouts, withDeadline } from "../kit/index.ts";
+import { textPattern, createTemporaryDirectory, findFreePort, startStormLab, timeouts, withDeadline } from "../kit/index.ts";
 import { assertRefusesOtherPages } from "./cross-site-requests.ts";
 import { runtime, ZooKeeperProcess } from "./zookeeper-process.ts";
 
@@ -156,14 +157,14 @@ describe("storm-lab zookeeper", () => {
     await ZooKeeperProcess.prepare(directory);
     const args = ["zookeeper", "--config", "zoo.cfg", "--pid-file", "zookeeper.pid"];
     await using child = startStormLab(args, { cwd: directory.path });
-    await child.waitForLine(/^zookeeper serves clients/, timeouts.process);
+    await child.waitForLine(textPattern(commandTexts.serves), timeouts.process);
     assert.equal(await readFile(directory.join("zookeeper.pid"), "utf8"), `${child.pid}\n`);
     const left = (await readdir(directory.path)).sort();
     const oomCount = process.platform === "linux" ? ["zookeeper.pid.oom"] : [];
     assert.deepEqual(left, ["data", "zoo.cfg", "zookeeper.pid", "zookeeper.pid.identity", ...oomCount]);
     await using second = startStormLab(args, { cwd: directory.path });
     await second.assertExit(5, timeouts.process);
-    assert.match(second.stderr, new RegExp(`SL-DAEMON-RUNS .*zookeeper.pid names process ${child.pid}, `));
+    assert.match(second.stderr, new RegExp(`SL-DAEMON-RUNS .*zookeeper.pid refers to process ${child.pid}, `));
     assert.equal(await readFile(directory.join("zookeeper.pid"), "utf8"), `${child.pid}\n`);
     await child.kill();
   });

@@ -30,7 +30,7 @@ describe("storm-lab zookeeper refuses to start", () => {
     await using child = zookeeper.start();
     const output = await readRefusal(child, preflight);
     assert.match(output, /SL-ZK-CONFIG-READ .*zoo\.cfg does not exist/);
-    assert.match(output, /the folder has only zoo_sample\.cfg/);
+    assert.match(output, /the folder contains only zoo_sample\.cfg/);
     assert.match(output, /try\s+cp .*zoo_sample\.cfg .*zoo\.cfg/);
   });
 
@@ -82,14 +82,14 @@ describe("storm-lab zookeeper refuses to start", () => {
     await using without = zookeeper.start();
     assert.match(
       await readRefusal(without, preflight),
-      /SL-ZK-MYID .*myid file is missing[\s\S]*echo N > .*out of 1, 2/,
+      /SL-ZK-MYID .*myid file is missing[\s\S]*echo N > .*one of 1, 2/,
     );
     await writeFile(directory.join("data", "myid"), "3\n");
     await using wrong = zookeeper.start();
-    assert.match(await readRefusal(wrong, preflight), /SL-ZK-MYID .*holds "3", which no server line has/);
+    assert.match(await readRefusal(wrong, preflight), /SL-ZK-MYID .*contains "3", which does not match any server line/);
     await writeFile(directory.join("data", "myid"), "\ufeff1\r\n", "utf16le");
     await using byPowerShell = zookeeper.start();
-    assert.match(await readRefusal(byPowerShell, preflight), /SL-ZK-MYID .*myid is written in UTF-16/);
+    assert.match(await readRefusal(byPowerShell, preflight), /SL-ZK-MYID .*myid is encoded in UTF-16/);
   });
 
   it("as a member whose election port is in use, or whose server line names another machine", async () => {

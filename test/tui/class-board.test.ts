@@ -17,7 +17,7 @@ describe("the class board", { skip: tuiSkipped }, () => {
     const [, joinCode = ""] = await server.waitForLine(/"class-open","joinCode":"([^"]+)"/, timeouts.command);
     const commandLine = [...getStormLabCommand(), "class", "board"];
     await using terminal = new TestTerminal(commandLine, { STORM_LAB_HOME: lab.home, STORM_LAB_LANG: "en" });
-    await terminal.waitFor(new RegExp(`Nobody has joined yet: storm-lab class join ${joinCode}`));
+    await terminal.waitFor(new RegExp(`No students have joined yet: storm-lab class join ${joinCode}`));
     const env = { STORM_LAB_HOME: lab.directory.join("anna"), STORM_LAB_PIN: "246810", STORM_LAB_LANG: "en" };
     const runCommand = async (...typed: string[]): Promise<string> => {
       await using command = startStormLab(typed, { env, cwd: lab.directory.path });
@@ -75,11 +75,11 @@ describe("the class board", { skip: tuiSkipped }, () => {
       assert.doesNotMatch(dashboard.text, /246810/);
       dashboard.type(`${answer}\r`);
     }
-    await dashboard.waitFor(/✓ 7 Anna: your teacher has all your work/);
-    await board.waitFor(/Anna .*✗ node1 上的 drpc1 没有运行/);
+    await dashboard.waitFor(/✓ 7 Anna: your teacher has received all your work/);
+    await board.waitFor(/Anna .*✗ node1 上的 drpc1 未在运行/);
     await anna.run(["start"]);
     await board.waitFor(/Anna [^✗\n]*\n/);
     await teacher.run(["class", "broadcast", "--dismiss"]);
-    await dashboard.waitFor(/Nobody is signed in/);
+    await dashboard.waitFor(/You are not signed in/);
   });
 });

@@ -42,7 +42,7 @@ describe("the dashboard, while the cluster changes", { skip: tuiSkipped }, () =>
     await using lab = await createClusterHome();
     await lab.up();
     await using terminal = openDashboard(lab, [], { size: large });
-    await terminal.waitFor(/0 of 8 slots used[\s\S]*No topology is running/);
+    await terminal.waitFor(/0 of 8 slots used[\s\S]*No topologies are running/);
     await lab.run(["submit", steady, "--folder", lab.directory.path, "--sentences", "1000000", "--rate", "200"]);
     await terminal.waitFor(
       /■\d+ recorded-word[\s\S]*recorded-word-count +● ACTIVE +3\/3 workers .* 3 of 8 slots used[\s\S]*tuples\/s[\s\S]*███/,
@@ -58,16 +58,16 @@ describe("the dashboard, while the cluster changes", { skip: tuiSkipped }, () =>
     await terminal.waitFor(/faulty +✗ ACTIVE +1\/1[\s\S]*recorded-word-count +● ACTIVE +1\/1/);
     terminal.type("/faulty\r\r");
     await terminal.waitFor(
-      /✗ faulty of faulty failed on \S+ \d+ s ago: .*no such number[\s\S]*✗ faulty +1 +0 +[\d.]+ +[\d.]+ +[1-9]\d* /,
+      /✗ component "faulty" of topology "faulty" failed on \S+ \d+ s ago: .*no such number[\s\S]*✗ faulty +1 +0 +[\d.]+ +[\d.]+ +[1-9]\d* /,
     );
     terminal.type("j\r");
     await terminal.waitFor(/faulty bolt[\s\S]*✗ \d+ s ago at node\d:\d+: .*no such number/);
     terminal.type("5");
     await terminal.waitFor(/● .* leader[\s\S]*supervisor node2 +0x[0-9a-f]+/);
     process.kill(await lab.getPid("zookeeper1"), "SIGKILL");
-    await terminal.waitFor(/✗ \S+ +no answer/);
+    await terminal.waitFor(/✗ \S+ +no reply/);
     terminal.type("1");
-    await terminal.waitFor(/node1 .*\n.*\n║ ✗ ZooKeeper no answer/);
+    await terminal.waitFor(/node1 .*\n.*\n║ ✗ ZooKeeper no reply/);
     await lab.run(["kill", "faulty", "-w", "0"]);
     await terminal.waitFor(/1 of 8 slots used[\s\S]*● faulty was removed/);
   });

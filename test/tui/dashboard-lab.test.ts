@@ -19,7 +19,7 @@ describe("a lab in the dashboard", { skip: tuiSkipped }, () => {
     const waitForEnd = (command: string) => terminal.waitFor(new RegExp(`\\$ storm-lab ${command}.* exit code 0`));
     await terminal.waitFor(/● live/);
     terminal.type("7");
-    await terminal.waitFor(/▸ 1 {2}Five minutes +5 {2}○ not begun/);
+    await terminal.waitFor(/▸ 1 {2}Five minutes +5 {2}○ not started/);
     terminal.type("\r");
     await terminal.waitFor(/▸ Java/);
     terminal.type(`${down}\r`);
@@ -42,7 +42,7 @@ describe("a lab in the dashboard", { skip: tuiSkipped }, () => {
     terminal.type(ctrlC);
     await terminal.waitFor(/--watch {2}stopped by Ctrl-C/);
     terminal.type("!");
-    await terminal.waitFor(/What will happen.*Type exit to return/s);
+    await terminal.waitFor(/What do you think will happen.*Type exit to return/s);
     assert.deepEqual([terminal.isAlternate, terminal.hasMouse], [false, false]);
     terminal.type("storm='a shell'; echo in $storm; ls\r");
     await terminal.waitFor(/in a shell[\s\S]*topology\.ts/);

@@ -57,7 +57,7 @@ describe("the dashboard", { skip: tuiSkipped }, () => {
     await terminal.waitFor(/recorded-word-count was submitted/);
     const worker = (await lab.listProcesses()).find(({ role }) => role === "worker");
     process.kill(worker?.pid ?? 0, "SIGKILL");
-    await terminal.waitFor(/✗ recorded-word-count: the worker on \S+ ended/);
+    await terminal.waitFor(/✗ recorded-word-count: worker on \S+ exited/);
     terminal.type(":deactivate rec\t\r");
     await terminal.waitFor(/type recorded-word-count to run/);
     terminal.type("recorded-word-count\r");
@@ -73,7 +73,7 @@ describe("the dashboard", { skip: tuiSkipped }, () => {
     terminal.type("q");
     assert.equal(await terminal.exit(), 0);
     assert.equal(terminal.isAlternate, false);
-    assert.match(terminal.raw, /The cluster classroom still runs/);
+    assert.match(terminal.raw, /Cluster "classroom" is still running/);
     assert.ok(terminal.raw.includes("\u001b[?25h\u001b[?1049l"), "the cursor and the screen are as they were");
   });
 });
@@ -90,7 +90,7 @@ describe("the dashboard of an idle cluster", { skip: tuiSkipped }, () => {
     await using ended = openDashboard(lab, ["--read-only"], { size: large });
     await ended.waitFor(/read-only {2}● live/);
     ended.type("f\r\r");
-    await ended.waitFor(/read-only: fault changes the cluster/);
+    await ended.waitFor(/read-only: fault would change the cluster/);
     process.kill(ended.pid, "SIGTERM");
     assert.equal(await ended.exit(), 143);
     assert.equal(ended.isAlternate, false);
@@ -104,7 +104,7 @@ describe("the dashboard of an idle cluster", { skip: tuiSkipped }, () => {
       timeouts.process,
       "the dashboard's processes to be gone",
     );
-    assert.match(await lab.run(["dashboard", "-o", "json"], 2), /the dashboard has no json form/);
+    assert.match(await lab.run(["dashboard", "-o", "json"], 2), /the dashboard does not support json output/);
     await using plain = lab.start(["dashboard"]);
     await plain.waitForLine(/ZooKeeper/, timeouts.process);
     plain.signal("SIGTERM");
@@ -124,9 +124,9 @@ describe("the dashboard of an idle cluster", { skip: tuiSkipped }, () => {
     terminal.click("nimbus.log");
     await terminal.waitFor(/gained leadership/);
     terminal.type("x\r");
-    await terminal.waitFor(/written: \S+\.txt/);
+    await terminal.waitFor(/saved to \S+\.txt/);
     terminal.type("x\u001b[B\u001b[B\r");
-    await terminal.waitFor(/The recording has ended/);
+    await terminal.waitFor(/Recording stopped/);
     const read = (ending: string): string => {
       const name = readdirSync(lab.directory.path).find((each) => each.endsWith(ending)) ?? "";
       return readFileSync(join(lab.directory.path, name), "utf8");
@@ -140,7 +140,7 @@ describe("the dashboard of an idle cluster", { skip: tuiSkipped }, () => {
     await terminal.waitFor(/The mouse now selects text/);
     assert.equal(terminal.hasMouse, false);
     terminal.type("M");
-    await terminal.waitFor(/The mouse now clicks/);
+    await terminal.waitFor(/You can now click/);
     assert.equal(terminal.hasMouse, true);
     process.kill(terminal.pid, "SIGUSR2");
     assert.equal(await terminal.exit(), 1);

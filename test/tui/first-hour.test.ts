@@ -4,6 +4,7 @@
  * in Chinese, and writes docs/first-hour.md and its translation again. Then run `npm run translated --
  * docs/first-hour.zh.md`.
  */
+import { wizardTexts } from "../../src/tui/wizard/index.ts";
 import assert from "node:assert/strict";
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
@@ -17,7 +18,7 @@ import {
 } from "../../src/platform/i18n/index.ts";
 import { findLab } from "../../src/teaching/lab-engine/index.ts";
 import { createClusterHome } from "../e2e/cluster-processes.ts";
-import { repositoryRoot } from "../kit/index.ts";
+import { textPattern, repositoryRoot } from "../kit/index.ts";
 import { builtInLabs } from "../kit/labs.ts";
 import { listEdits, saveSolution } from "./student-edits.ts";
 import { TestTerminal, tuiSkipped } from "./terminal.ts";
@@ -31,19 +32,15 @@ const enter = "\r";
 
 /** Patterns for what the screen says. */
 const screenTexts = {
-  questions: {
-    en: "called;How large;How soon;Which ports;What else;This is the plan",
-    zh: "叫什么名字;集群多大;多久补上;哪些端口;还要运行什么;方案如下",
-  },
-  path: { en: "on your PATH\\? \\[Y/n\\]", zh: "加入 PATH 吗？ ?\\[Y/n\\]" },
+  path: { en: "to your PATH\\? \\[Y/n\\]", zh: "加入 PATH？ ?\\[Y/n\\]" },
   language: { en: "Which language\\?", zh: "用哪种语言？" },
   step: { en: "step {step} of 12", zh: "第 {step} 步，共 12 步" },
   predicted: { en: "Your prediction: [^✓]*Enter next", zh: "你的预测：[^✓]*回车 下一步" },
   done: { en: "✓ done[^\\0]*Enter next", zh: "✓ 完成[^\\0]*回车 下一步" },
   quit: { en: "q quit", zh: "q 退出" },
   right: { en: "Your prediction was right: ", zh: "你的预测正确：" },
-  outdated: { en: "older code[^✓]*Press u to", zh: "旧代码[^✓]*按 u 提交" },
-  finished: { en: "Lab 2 is finished", zh: "实验 2 完成了" },
+  outdated: { en: "older version of your code[^✓]*Press u to", zh: "旧代码[^✓]*按 u 提交" },
+  finished: { en: "Lab 2 is complete", zh: "实验 2 已完成" },
 } as const satisfies Catalogue;
 
 const pageTexts = {
@@ -81,8 +78,8 @@ async function playFirstHour(language: Language): Promise<void> {
   const first = await openShell(home.directory.path, home.home, language);
   await using left = first;
   left.type(`cd ${repositoryRoot}${enter}npm start${enter}`);
-  for (const question of t("questions").split(";")) {
-    await left.waitFor(new RegExp(question));
+  for (const question of ["nameAsk", "sizesAsk", "paceAsk", "portsAsk", "extrasAsk", "endingAsk"] as const) {
+    await left.waitFor(textPattern(wizardTexts[question], {}, language));
     left.type(enter);
   }
   await left.waitFor(new RegExp(t("path")));

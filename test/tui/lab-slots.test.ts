@@ -55,7 +55,7 @@ describe("a lab without enough free slots", { skip: tuiSkipped }, () => {
   it("is no dead end for a new topology either", async () => {
     await submit("first", "-c", "topology.workers=6");
     assert.match(await submit("third"), /it will start as soon as a slot is free/);
-    const status = await lab.runUntilMatch(["status"], /third has 0 of the 2 workers/);
+    const status = await lab.runUntilMatch(["status"], /"third" has 0 of 2 requested workers/);
     await lab.runCommandsIn(must(/storm-lab kill first -w 0/.exec(status)?.[0], status));
     await lab.runUntilMatch(["list"], /^(?![\s\S]*first)[\s\S]*third +ACTIVE +\d+ +2 /);
   });

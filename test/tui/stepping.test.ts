@@ -13,27 +13,27 @@ describe("storm-lab simulate --step on a terminal", { skip: tuiSkipped }, () => 
     await using directory = await createTemporaryDirectory();
     const file = directory.join("election.steps");
     await using terminal = new TestTerminal([...program, "election", "--seed", "3", "--steps", file], { LANG: "C" });
-    await terminal.waitFor(/step 0[\s\S]*1 {2}zk\d → zk\d[\s\S]*Enter next · 1-6 deliver that one/);
+    await terminal.waitFor(/step 0[\s\S]*1 {2}zk\d → zk\d[\s\S]*Enter next · 1-6 deliver/);
     terminal.type("k");
-    await terminal.waitFor(/kill: which\? {2}1 zk1 {2}2 zk2 {2}3 zk3/);
+    await terminal.waitFor(/kill: which one\? {2}1 zk1 {2}2 zk2 {2}3 zk3/);
     terminal.type("2");
-    await terminal.waitFor(/step 1\n[\s\S]*zk2 +down[\s\S]*zk2 is dead[\s\S]*s start/);
+    await terminal.waitFor(/step 1\n[\s\S]*zk2 +down[\s\S]*zk2 was killed[\s\S]*s start/);
     terminal.type("b");
     await terminal.waitFor(/step 0\n[\s\S]*zk2 +LOOKING/);
-    for (let step = 1; !/zk2 +LEADING .* serves clients/.test(terminal.text); step++) {
+    for (let step = 1; !/zk2 +LEADING .* serving clients/.test(terminal.text); step++) {
       assert.ok(step < 40, terminal.text);
       terminal.type(enter);
       await terminal.waitFor(new RegExp(`step ${step}\\n[\\s\\S]*q quit`));
     }
     terminal.type("q");
     assert.equal(await terminal.exit(), 0);
-    await terminal.waitFor(/Your steps are in .*election\.steps/);
+    await terminal.waitFor(/Your steps are saved in .*election\.steps/);
     assert.match(await readFile(file, "utf8"), /^storm-lab simulate --step election --seed 3\ndeliver [\s\S]*wait\n$/);
   });
 
   it("fits a small screen, including the last key hint, in Chinese", async () => {
     await using terminal = new TestTerminal([...program, "ack", "--lang", "zh"], {});
-    await terminal.waitFor(/第 0 步[\s\S]*在路上[\s\S]*q 退出/);
+    await terminal.waitFor(/第 0 步[\s\S]*传输中[\s\S]*q 退出/);
     for (let step = 1; step <= 8; step++) {
       terminal.type(enter);
       await terminal.waitFor(new RegExp(`第 ${step} 步\\n[\\s\\S]*q 退出`));

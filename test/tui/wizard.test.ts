@@ -1,10 +1,12 @@
 /** Tests `storm-lab init` and `npm start` as a person at a terminal sees them. */
+import { wizardTexts } from "../../src/tui/wizard/index.ts";
+import { commandTexts } from "../../src/cli/index.ts";
 import assert from "node:assert/strict";
 import { existsSync } from "node:fs";
 import { readFile, writeFile } from "node:fs/promises";
 import { createServer } from "node:net";
 import { describe, it } from "node:test";
-import {
+import { inOrder, textPattern,
   createTemporaryDirectory,
   findFreeBlock,
   getStormLabCommand,
@@ -27,18 +29,18 @@ describe("storm-lab init on a terminal", { skip: tuiSkipped }, () => {
   it("writes the default cluster when each answer is Enter, and prints a command that gives the same file", async () => {
     await using directory = await createTemporaryDirectory();
     await using terminal = startWizard(directory, ["--ports", `${ownBlock}`]);
-    for (const question of ["Where does it run", "called", "How large", "How soon", "What else"]) {
-      await terminal.waitFor(new RegExp(`${question}.*\\?`));
+    for (const question of ["targetAsk", "nameAsk", "sizesAsk", "paceAsk", "extrasAsk"] as const) {
+      await terminal.waitFor(textPattern(wizardTexts[question]));
       terminal.type(enter);
     }
-    await terminal.waitFor(/node3 {2}zookeeper3, supervisor2 \(4 slots\)[\s\S]*This is the plan/);
+    await terminal.waitFor(inOrder(/node3 {2}zookeeper3, supervisor2 \(4 slots\)/, textPattern(wizardTexts.endingAsk)));
     terminal.type(down + enter);
     assert.equal(await terminal.exit(), 0);
     await terminal.waitFor(/next {2}storm-lab up --cluster classroom/);
     const file = await readFile(directory.join("cluster.yaml"), "utf8");
     assert.match(file, new RegExp(`^name: classroom$[^]*^ports: ${ownBlock}$`, "m"));
     assert.equal(existsSync(directory.join("home/clusters/classroom/start-all.sh")), true);
-    const shown = [...terminal.text.matchAll(/the same as {2}(storm-lab init --yes.*)\n/g)].at(-1)?.[1] ?? "";
+    const shown = [...terminal.text.matchAll(/same as {2}(storm-lab init --yes.*)\n/g)].at(-1)?.[1] ?? "";
     await using printed = startStormLab([...shown.split(" ").slice(1), "--print"], { env: createEnv(directory) });
     await printed.assertExit(0, timeouts.cluster);
     assert.equal(printed.stdout, file);
@@ -48,11 +50,11 @@ describe("storm-lab init on a terminal", { skip: tuiSkipped }, () => {
     await using directory = await createTemporaryDirectory();
     const env = { DOCKER_HOST: `unix://${directory.join("no.sock")}` };
     await using terminal = startWizard(directory, [], { columns: 100, rows: 40 }, env);
-    await terminal.waitFor(/Where does it run/);
+    await terminal.waitFor(textPattern(wizardTexts.targetAsk));
     terminal.type(down + down);
     await terminal.waitFor(/❯ in containers/);
     terminal.type(`?${enter}`);
-    await terminal.waitFor(/✗ no container engine answers[\s\S]*❯ in containers/);
+    await terminal.waitFor(/✗ cannot connect to a container engine[\s\S]*❯ in containers/);
     terminal.type(ctrlC);
     assert.equal(await terminal.exit(), 130);
   });
@@ -63,17 +65,17 @@ describe("storm-lab init on a terminal", { skip: tuiSkipped }, () => {
     await terminal.waitFor(/called[\s\S]*│ {3}ports: auto/);
     assert.equal(terminal.isAlternate, true);
     terminal.type(`No Name${enter}`);
-    await terminal.waitFor(/✗ a name is 1 to 32 of a-z/);
+    await terminal.waitFor(/✗ the name must be 1 to 32/);
     terminal.type(`${"\u007f".repeat(7)}mine${enter}`);
     await terminal.waitFor(/✓ name +mine[\s\S]*How large[\s\S]*310 MB/);
     terminal.type("?");
-    await terminal.waitFor(/with 3 servers one may die/);
+    await terminal.waitFor(/3 servers tolerate one/);
     terminal.type(down);
     await terminal.waitFor(/count: 2[\s\S]*count: 3[\s\S]*slots: 4/);
     terminal.type(esc);
     await terminal.waitFor(/\(mine\)/);
     terminal.type(enter);
-    await terminal.waitFor(/How large/);
+    await terminal.waitFor(textPattern(wizardTexts.sizesAsk));
     for (let press = 0; press < 5; press++) terminal.type(down);
     terminal.type(enter);
     await terminal.waitFor(/such as 3 1 2x4/);
@@ -88,14 +90,14 @@ describe("storm-lab init on a terminal", { skip: tuiSkipped }, () => {
   it("saves the answers on Ctrl-C, and resumes with them", async () => {
     await using directory = await createTemporaryDirectory();
     await using first = startWizard(directory, here);
-    await first.waitFor(/called/);
+    await first.waitFor(textPattern(wizardTexts.nameAsk));
     first.type(`later${enter}`);
-    await first.waitFor(/How large/);
+    await first.waitFor(textPattern(wizardTexts.sizesAsk));
     first.type(ctrlC);
     assert.equal(await first.exit(), 130);
-    await first.waitFor(/Your answers are saved for the next time/);
+    await first.waitFor(textPattern(wizardTexts.kept));
     await using second = startWizard(directory, here);
-    await second.waitFor(/Continue with them/);
+    await second.waitFor(textPattern(wizardTexts.resumeAsk));
     second.type(enter);
     await second.waitFor(/question 2 of 6[\s\S]*How large/);
     second.type(esc);
@@ -107,15 +109,15 @@ describe("storm-lab init on a terminal", { skip: tuiSkipped }, () => {
   it("shows its questions and help in Chinese in 80 columns", async () => {
     await using directory = await createTemporaryDirectory();
     await using terminal = startWizard(directory, ["--lang", "zh", ...here]);
-    await terminal.waitFor(/集群叫什么名字？/);
+    await terminal.waitFor(textPattern(wizardTexts.nameAsk, {}, "zh"));
     terminal.type(enter);
-    await terminal.waitFor(/集群多大？[\s\S]*每个 slot 都有 worker/);
+    await terminal.waitFor(inOrder(wizardTexts.sizesAsk.zh, textPattern(wizardTexts.footprint, {}, "zh")));
     assert.equal(terminal.isAlternate, false);
     terminal.type("？");
-    await terminal.waitFor(/3 台可坏 1 台/);
+    await terminal.waitFor(/3 台可容忍 1 台/);
     terminal.type(ctrlC);
     assert.equal(await terminal.exit(), 130);
-    await terminal.waitFor(/你的回答已保留/);
+    await terminal.waitFor(textPattern(wizardTexts.kept, {}, "zh"));
   });
 
   it("offers a separate block of ports, and reports which port is taken and by which process", async () => {
@@ -134,7 +136,7 @@ describe("storm-lab init on a terminal", { skip: tuiSkipped }, () => {
         "--ascii",
         "--no-color",
       ]);
-      await terminal.waitFor(/How large/);
+      await terminal.waitFor(textPattern(wizardTexts.sizesAsk));
       terminal.type(enter);
       await terminal.waitFor(/Which ports[\s\S]*a separate block/);
       for (let press = 0; press < 3; press++) terminal.type(down);
@@ -163,17 +165,17 @@ describe("storm-lab init on a terminal", { skip: tuiSkipped }, () => {
       columns: 200,
       rows: 20,
     });
-    await terminal.waitFor(/The cluster of .*cluster\.yaml[\s\S]*\(blue\)/);
+    await terminal.waitFor(/Edit the cluster in .*cluster\.yaml[\s\S]*\(blue\)/);
     terminal.type(enter);
-    await terminal.waitFor(/How large/);
+    await terminal.waitFor(textPattern(wizardTexts.sizesAsk));
     terminal.type(`${esc}[A${enter}`);
-    await terminal.waitFor(/Which ports/);
+    await terminal.waitFor(textPattern(wizardTexts.portsAsk));
     terminal.type(enter);
-    await terminal.waitFor(/This is the plan/);
+    await terminal.waitFor(textPattern(wizardTexts.endingAsk));
     terminal.type(enter);
     assert.equal(await terminal.exit(), 0);
     await terminal.waitFor(
-      /the same as {2}storm-lab init --edit --yes --file \S+ --zookeeper 1 --supervisors 1 --pace storm/,
+      /same as {2}storm-lab init --edit --yes --file \S+ --zookeeper 1 --supervisors 1 --pace storm/,
     );
     const file = await readFile(directory.join("cluster.yaml"), "utf8");
     const added = "pace: storm\nzookeeper:\n  servers: 1\nsupervisors:\n  count: 1\n";
@@ -197,18 +199,18 @@ describe("npm start on a terminal", { skip: tuiSkipped }, () => {
     const env = { ...createEnv(directory), HOME: directory.path, SHELL: "/bin/bash", PATH: "/usr/bin:/bin" };
     try {
       await using terminal = new TestTerminal(commandLine, env, { columns: 110, rows: 50 });
-      for (const question of ["called", "How large", "How soon", "Which ports", "What else", "This is the plan"]) {
-        await terminal.waitFor(new RegExp(question));
+      for (const question of ["nameAsk", "sizesAsk", "paceAsk", "portsAsk", "extrasAsk", "endingAsk"] as const) {
+        await terminal.waitFor(textPattern(wizardTexts[question]));
         terminal.type(enter);
       }
-      await terminal.waitFor(/The cluster quickstart is up/);
-      await terminal.waitFor(/1,131,840[\s\S]*counted in [\s\S]*on your PATH\? \[Y\/n\]/);
+      await terminal.waitFor(textPattern(commandTexts.isUp, { name: "quickstart" }));
+      await terminal.waitFor(inOrder("1,131,840", textPattern(commandTexts.counted), "to your PATH? [Y/n]"));
       terminal.type(`n${enter}`);
-      await terminal.waitFor(/The cluster quickstart stays up[\s\S]*alias storm-lab=/);
+      await terminal.waitFor(inOrder(textPattern(commandTexts.staysUp, { name: "quickstart" }), "alias storm-lab="));
       assert.equal(existsSync(directory.join(".local")), false);
       assert.equal(await terminal.exit(), 0);
       const nimbus = /nimbus +127\.0\.0\.1:(\d+)/.exec(terminal.raw)?.[1];
-      await assertTaken(directory, Number(nimbus) - nimbusInBlock, "the cluster quickstart");
+      await assertTaken(directory, Number(nimbus) - nimbusInBlock, "quickstart");
     } finally {
       await using down = startStormLab(["down", "--yes"], { env: createEnv(directory) });
       await down.assertExit(0, timeouts.cluster);
@@ -219,19 +221,19 @@ describe("npm start on a terminal", { skip: tuiSkipped }, () => {
 /** The position of nimbus' port in a block of ports. */
 const nimbusInBlock = 31;
 
-async function assertTaken(directory: TemporaryDirectory, block: number, by: string): Promise<void> {
+async function assertTaken(directory: TemporaryDirectory, block: number, cluster: string): Promise<void> {
   await using terminal = startWizard(directory, [...here, "--name", "other", "--pace", "storm"], {
     columns: 80,
     rows: 40,
   });
-  await terminal.waitFor(/How large/);
+  await terminal.waitFor(textPattern(wizardTexts.sizesAsk));
   terminal.type(enter);
   await terminal.waitFor(/Which ports[\s\S]*something else/);
   for (let press = 0; press < 3; press++) terminal.type(down);
   terminal.type(enter);
   await terminal.waitFor(/The first port of a block/);
   terminal.type(`${block}${enter}`);
-  await terminal.waitFor(new RegExp(`is taken\\s+by\\s+zookeeper1\\s+of\\s+${by.replaceAll(" ", "\\s+")}`));
+  await terminal.waitFor(textPattern(wizardTexts.portBusyBy, { use: /[^)]+/, holder: "zookeeper1", cluster }));
   terminal.type(ctrlC);
   assert.equal(await terminal.exit(), 130);
 }

@@ -127,7 +127,7 @@ async function checkFewRequests(page: Page): Promise<void> {
 async function checkScrolling(page: Page): Promise<void> {
   await page.locator("ul.nodes").hover();
   for (const down of [1, -1]) for (let step = 0; step < 25; step++) await page.mouse.wheel(0, down * 240);
-  await page.getByRole("heading", { name: "What happened" }).scrollIntoViewIfNeeded();
+  await page.getByRole("heading", { name: "Event log" }).scrollIntoViewIfNeeded();
   await page.locator("ul.nodes").scrollIntoViewIfNeeded();
 }
 
@@ -177,7 +177,7 @@ async function checkFaultBurst(crowd: RunningProcess, page: Page): Promise<void>
   const beforeText = await page.evaluate<string>("document.querySelector('.event time')?.dateTime ?? ''");
   crowd.signal("SIGUSR2");
   await page.locator(`.event:first-child time:not([datetime="${beforeText}"])`).waitFor();
-  await page.locator(".event", { hasText: "a worker started" }).first().waitFor();
+  await page.locator(".event", { hasText: "worker started" }).first().waitFor();
   const used = page.locator(".slot.used");
   await used.nth(topologies * workersEach - 1).waitFor({ state: "attached" });
   assert.equal(await page.locator("li.node").count(), nodes);

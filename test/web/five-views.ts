@@ -44,17 +44,17 @@ function submit(mistake: string, severity: Severity, sentence: string, options =
 }
 
 export const faults = {
-  "a bolt never acks": submit("no-ack", "error", "100% of the tuples of numbers .*sink does not ack"),
-  "a bolt fails every tenth tuple": submit("fails", "warning", "% of the tuples of numbers .*sink fails them"),
+  "a bolt never acks": submit("no-ack", "error", '100% of the tuples from "numbers" .*"sink" is probably not acking'),
+  "a bolt fails every tenth tuple": submit("fails", "warning", '% of the tuples from "numbers" .*"sink" is failing them'),
   "a bolt throws": submit(
     "throws",
     "error",
-    "sink of throws failed .*no such table.* \\((topology.ts|Faulty.java):\\d+\\)",
+    '"sink" of topology "throws" failed .*no such table.* \\((topology.ts|Faulty.java):\\d+\\)',
   ),
-  "a bolt misses a file": submit("no-file", "error", "misses a file .*words.txt"),
-  "an error is over": submit("once", "resolved", "has recovered .*one bad line"),
-  "a window has dropped a tuple": submit("late", "error", "results of late may be wrong.* 1 late tuple"),
-  "there are too few slots": submit("good", "warning", "2 of the 3 workers", "--conf topology.workers=3"),
+  "a bolt misses a file": submit("no-file", "error", "cannot find a file .*words.txt"),
+  "an error is over": submit("once", "resolved", "recovered from an error .*one bad line"),
+  "a window has dropped a tuple": submit("late", "error", 'results of topology "late" may be wrong.* 1 late tuple'),
+  "there are too few slots": submit("good", "warning", "2 of 3 requested workers", "--conf topology.workers=3"),
   "a topology names a wrong host": submit("good", "error", "only on nowhere", "--conf storm-lab.topology.host=nowhere"),
   "DRPC is killed": breakDaemon("kill", "drpc1", "node1", "DRPC"),
   "DRPC is paused": breakDaemon("pause", "drpc1", "node1", "DRPC"),
@@ -69,7 +69,7 @@ export const faults = {
     repair: "fault heal",
     severity: "error",
     subject: { role: "zookeeper" },
-    sentence: "1 of 3 ZooKeeper servers run",
+    sentence: "1 of 3 ZooKeeper servers are running",
     label: "ZooKeeper",
   },
 } satisfies Record<string, Fault>;

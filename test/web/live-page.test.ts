@@ -18,14 +18,14 @@ it("shows the cluster, and a killed worker's exit and restart, without a reload"
   await page.locator(".badge.good", { hasText: "leader" }).waitFor();
   await page.getByRole("heading", { name: "node2" }).waitFor();
   await page
-    .locator(".event", { hasText: /a worker started on node\d:\d+/ })
+    .locator(".event", { hasText: /worker started on node\d:\d+/ })
     .first()
     .waitFor();
   await takeScreenshot(page, "cluster");
   await assertAccessible(page);
   const ended = page.locator(".event.bad", { hasText: "ended" });
   assert.equal(await ended.count(), 0);
-  const started = await page.locator(".event", { hasText: "a worker started" }).count();
+  const started = await page.locator(".event", { hasText: "worker started" }).count();
   // Start times have one-second resolution, but the replacement worker must still be recognized as new.
   await page.locator("td a", { hasText: "recorded-word-count" }).click();
   await openTab(page, "Workers");
@@ -38,7 +38,7 @@ it("shows the cluster, and a killed worker's exit and restart, without a reload"
   const worker = (await lab.listProcesses()).find(({ role }) => role === "worker");
   process.kill(worker?.pid ?? 0, "SIGKILL");
   await ended.first().waitFor();
-  await page.locator(".event", { hasText: "a worker started" }).nth(started).waitFor();
+  await page.locator(".event", { hasText: "worker started" }).nth(started).waitFor();
   await page.locator(".slot.used").nth(2).waitFor();
   await assertSameLoad();
 });

@@ -216,7 +216,7 @@ describe("the page", { skip: webSkipped }, () => {
     await page.locator("pre", { hasText: '"status": "INACTIVE"' }).waitFor();
     await lab.run(["kill", "recorded-word-count", "-w", "0"]);
     await page.getByText("NodeDeleted").waitFor();
-    await page.getByText("There is no such node.").waitFor();
+    await page.getByText("This node does not exist.").waitFor();
   });
 
   it("kills a topology only after confirmation", async () => {
@@ -232,7 +232,7 @@ describe("the page", { skip: webSkipped }, () => {
     await page.getByRole("button", { name: "Confirm" }).click();
     await page.getByRole("status").filter({ hasText: "Done: Kill" }).waitFor();
     await page.getByRole("link", { name: "Cluster" }).click();
-    await page.getByText("No topology is running.").waitFor();
+    await page.getByText("No topologies are running.").waitFor();
   });
 
   it("calls a DRPC function and shows its result", async () => {
@@ -266,7 +266,7 @@ describe("the page", { skip: webSkipped }, () => {
     await page.waitForURL(/\/components$/);
     await page.reload();
     await page.locator("td a", { hasText: "PartialUniquer" }).click();
-    await page.getByText("Id in Storm: bolt2").waitFor();
+    await page.getByText("Storm ID: bolt2").waitFor();
     await page.goBack();
     await openTab(page, "Charts");
     await page.locator(".curves .legend", { hasText: "PartialUniquer" }).waitFor();

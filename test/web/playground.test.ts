@@ -16,7 +16,7 @@ const readTimeline = (page: Page) => page.locator(".timeline div").allTextConten
 
 /** Returns what `simulate --save` writes for the run that has ended on the page. */
 async function saveWithCli(page: Page): Promise<string> {
-  await page.getByText("promises held").waitFor({ timeout: timeouts.largeCluster });
+  await page.getByText("invariants held").waitFor({ timeout: timeouts.largeCluster });
   return `${[await page.locator("code").textContent(), ...(await readTimeline(page))].join("\n")}\n`;
 }
 
@@ -58,7 +58,7 @@ describe("the playground", { skip: webSkipped }, () => {
   it("lets the user inject faults, rewind, and share the run as a link", async () => {
     await using page = await browser.open(url);
     await press(page, "Submit a word count");
-    await page.getByText("tuples flow").waitFor();
+    await page.getByText("tuples are flowing").waitFor();
     await page.locator("[data-component=sentences] q").waitFor();
     await page.locator("[data-component=count] .word", { hasText: /^the [1-9]/ }).waitFor();
     await press(page, /^nimbus\d leader/);
@@ -68,9 +68,9 @@ describe("the playground", { skip: webSkipped }, () => {
     await press(page, /^zk1/);
     await page.getByLabel("The other end").selectOption("zk2");
     await press(page, "Cut its link");
-    await page.getByText("cut from zk2").waitFor();
+    await page.getByText(/(?<!is )cut off from zk2/).waitFor();
     await page.getByLabel("Speed").selectOption("4");
-    await page.getByText("gained leadership").nth(1).waitFor();
+    await page.getByText("gains leadership").nth(1).waitFor();
     await takeScreenshot(page, "playground");
     await press(page, "Next event");
     await page.waitForURL(/ms=/);
@@ -88,7 +88,7 @@ describe("the playground", { skip: webSkipped }, () => {
     assert.match((await readTimeline(page)).at(-1) ?? "", /nimbus is killed/);
     await page.getByRole("button", { name: /^nimbus\d down/ }).waitFor();
 
-    const earlier = (await readTimeline(page)).findLast((line) => line.includes("gained leadership")) ?? "";
+    const earlier = (await readTimeline(page)).findLast((line) => line.includes("gains leadership")) ?? "";
     await page.getByRole("log").focus();
     const ups = (await readTimeline(page)).toReversed().indexOf(earlier) + 1;
     for (let up = 0; up < ups; up++) await page.keyboard.press("ArrowUp");
@@ -144,14 +144,14 @@ describe("the playground", { skip: webSkipped }, () => {
 
   it("shows an error for an invalid link", async () => {
     await using page = await browser.open(`${url}#do=1+kill+node7`);
-    await page.getByRole("alert").getByText('"1 kill node7" cannot be done').waitFor();
+    await page.getByRole("alert").getByText('cannot perform "1 kill node7"').waitFor();
   });
 
   it("draws a running cluster of twelve nodes", async (test) => {
     await using page = await browser.open(`${url}#nodes=12&faults=random`);
     await page.locator(".host").first().waitFor();
     const firstMs = await page.evaluate<number>("performance.now()");
-    await page.getByText("tuples flow").first().waitFor();
+    await page.getByText("tuples are flowing").first().waitFor();
     const frames = await watchFrames(page);
     const sinceMs = await page.evaluate<number>("performance.now()");
     await page.getByText(/^([5-9]|\d\d)\.\d s · /).waitFor();

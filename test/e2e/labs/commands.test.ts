@@ -33,7 +33,7 @@ describe("storm-lab lab", () => {
     assert.match(await readFile(`${folder}/solution/topology.ts`, "utf8"), /TopologyBuilder/);
     await appendFile(`${folder}/topology.ts`, "// mine\n");
     const reset = await lab.run(["lab", "reset", "lab"]);
-    assert.match(reset, /killed five-minutes/);
+    assert.match(reset, /killed topology "five-minutes"/);
     assert.match(await readFile(`${folder}/before-reset/topology.ts`, "utf8"), /mine/);
     assert.doesNotMatch(await readFile(`${folder}/topology.ts`, "utf8"), /mine/);
     const report = JSON.parse(await lab.run(["lab", "report", "-o", "json"])) as { steps: { done: boolean }[] };
@@ -52,7 +52,7 @@ describe("storm-lab lab", () => {
     const listServers = async () =>
       (await lab.listProcesses()).filter(({ role }) => role === "zookeeper").map(({ pid }) => pid);
     const before = await listServers();
-    assert.match(await lab.run(["lab", "reset", "lab"]), /nimbus uses Storm's scheduler again/);
+    assert.match(await lab.run(["lab", "reset", "lab"]), /nimbus is using Storm's scheduler again/);
     assert.deepEqual(await listServers(), before);
     assert.match(await lab.run(["remoteconfvalue", "storm.scheduler"]), /DefaultScheduler/);
     assert.match(await readFile(file, "utf8"), /servers: 3.*DefaultScheduler/s);
@@ -69,7 +69,7 @@ describe("storm-lab lab", () => {
 
   it("mentions a lab's Java version when there is no terminal, and lists the languages", async () => {
     await using lab = await createClusterHome();
-    assert.match(await lab.run(["lab", "start", "ledger"]), /begins in TypeScript.*lab start 13 --in java/);
+    assert.match(await lab.run(["lab", "start", "ledger"]), /starts in TypeScript.*lab start 13 --in java/);
     assert.doesNotMatch(await lab.run(["lab", "start", "ledger", "--in", "typescript"]), /--in java/);
     assert.doesNotMatch(await lab.run(["lab", "start", "trending"]), /--in java/);
     assert.match(await lab.run(["lab", "list"]), /word-count.*Java, TypeScript.*three-hosts[^\n]*no code/s);

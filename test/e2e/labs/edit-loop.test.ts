@@ -50,7 +50,7 @@ it("a check tells of a syntax error, and of older code on the cluster until its 
   const program = `${folder}/topology.ts`;
   const code = await readFile(program, "utf8");
   await writeFile(program, `\nconst = 1;\n${code}`);
-  assert.match(await check(), /code +topology\.ts:2 does not parse/);
+  assert.match(await check(), /code +topology\.ts:2 has a syntax error/);
   await writeFile(program, code);
   // An inactive topology never passes the step.
   await lab.run(["submit", program, "--inactive"]);
@@ -58,7 +58,7 @@ it("a check tells of a syntax error, and of older code on the cluster until its 
   assert.doesNotMatch(await check(), /^ +code /m);
   await appendFile(program, "// changed\n");
   const outdated = await check();
-  const [, hint = ""] = /older code.*^submit +storm-lab (.*?) {3}/ms.exec(outdated) ?? assert.fail(outdated);
+  const [, hint = ""] = /older version of your code.*^submit +storm-lab (.*?) {3}/ms.exec(outdated) ?? assert.fail(outdated);
   await using replace = lab.startIn(folder, [...hint.split(" "), "--inactive"]);
   await replace.assertExit(exitCodes.done, timeouts.command);
   assert.doesNotMatch(await check(), /^ +code /m);
@@ -69,5 +69,5 @@ it("a check tells of a syntax error, and of older code on the cluster until its 
     await using command = lab.start(["lab", "check"]);
     return (await command.exit(timeouts.command)).code === exitCodes.done ? command.stdout : undefined;
   };
-  assert.match(await eventually(findPass, timeouts.cluster, "the step to pass"), /done\n +code .*older code/);
+  assert.match(await eventually(findPass, timeouts.cluster, "the step to pass"), /done\n +code .*older version of your code/);
 });

@@ -48,10 +48,10 @@ const submissions = {
     edit: "earnings-bolt.ts",
     from: `if (this.state.get(ride) === undefined) {\n      this.state.put(ride, 1);\n      this.state.put(driver, ${sum});`,
     to: `{ this.state.put(driver, Math.min(${sum}, ${sumFromFile}));`,
-    row: /,review,,10,.*Does a limit hide duplicates/,
+    row: /,review,,10,.*A limit may be hiding duplicates/,
   },
   ones: { edit: "earnings-bolt.ts", from: sum, to: "1", row: /,review,0,/ },
-  "reads-the-file": { edit: "earnings-bolt.ts", from: sum, to: sumFromFile, row: /,review,,10,2,,,.*change no value/ },
+  "reads-the-file": { edit: "earnings-bolt.ts", from: sum, to: sumFromFile, row: /,review,,10,2,,,.*would not change any value/ },
 };
 
 it("a mark goes to the right values that come from the stream", async () => {
