@@ -41,7 +41,7 @@ describe("the allow list of a cluster on hosts", { skip: hostsSkipped }, () => {
     await writeClusterFile(lab, small, [getAddress(1), getAddress(2)]);
     assert.match(
       await run("up", "--yes"),
-      /^storm-lab's ports accept only: the cluster's hosts\. Your commands use SSH\.$/m,
+      /^storm-lab only accepts connections from: the cluster's hosts\. Your commands use SSH\.$/m,
     );
   });
   after(() => lab?.[Symbol.asyncDispose]());
@@ -50,7 +50,7 @@ describe("the allow list of a cluster on hosts", { skip: hostsSkipped }, () => {
     await run("submit", ...smallWordCount);
     assert.match(await run("status", "--exit-code"), /word-count/);
     assert.match(await run("zk", "ls", "/storm"), /^storms$/m);
-    assert.match(await run("doctor"), /^✓ Nothing is wrong\.$/m);
+    assert.match(await run("doctor"), /^✓ No problems found\.$/m);
     await using open = startStormLab(lab, "open");
     const [url = ""] = await open.waitForLine(/^http:\/\/127\.0\.0\.1:\d+\/$/, timeouts.command);
     assert.match(await (await fetch(`${url}api/v1/topology/summary`)).text(), /"name":"word-count"/);
@@ -72,7 +72,9 @@ describe("the allow list of a cluster on hosts", { skip: hostsSkipped }, () => {
       hint,
     );
     await writeClusterFile(other, small, [getAddress(3), getAddress(2)]);
-    const foreign = new RegExp(`${getAddress(2)} belongs to another cluster named three, with ${getAddress(1)}`);
+    const foreign = new RegExp(
+      `${getAddress(2)} belongs to another cluster named "three", which also includes ${getAddress(1)}`,
+    );
     assert.match(await runFailing(other, exitCodes.conflict, "up", "--yes"), foreign);
     assert.deepEqual([await listPids(), await run("ssh", "node2", "cat clusters/three/conf/*")], [pids, files]);
     assert.match(await run("list"), /word-count +ACTIVE/);
@@ -84,14 +86,17 @@ describe("the allow list of a cluster on hosts", { skip: hostsSkipped }, () => {
     const pids = await listPids();
     const refusal = await getPage();
     assert.equal(refusal.status, 403);
-    const [, command = ""] = /its owner types: storm-lab (.+)/.exec(await refusal.text()) ?? [];
-    assert.match(await run("doctor"), new RegExp(`${lab.ownAddress} was refused at port .*8080 \\(ui\\)`));
+    const [, command = ""] = /its owner can run: storm-lab (.+)/.exec(await refusal.text()) ?? [];
+    assert.match(
+      await run("doctor"),
+      new RegExp(`a connection from ${lab.ownAddress} to port .*8080 \\(ui\\).* was refused`),
+    );
     assert.match(await run(...command.split(" ")), new RegExp(`^  ${lab.ownAddress} +ui$`, "m"));
     assert.equal((await getPage()).status, 200);
     assert.match(await readFile(join(lab.localHome, "cluster.yaml"), "utf8"), /^allow:/m);
     const again = await run("up", "--yes");
     assert.match(again, /nothing to do/);
-    assert.doesNotMatch(again, /Firewall|accept only/);
+    assert.doesNotMatch(again, /Firewall|only accepts/);
     await run("allow", lab.ownAddress, "--remove");
     assert.equal((await getPage()).status, 403);
     assert.deepEqual(await listPids(), pids);
@@ -99,7 +104,10 @@ describe("the allow list of a cluster on hosts", { skip: hostsSkipped }, () => {
 
   it("asks before an outdated file allows a removed address again", async () => {
     await writeClusterFile(lab, `${small}allow: [${lab.ownAddress}]\n`, [getAddress(1), getAddress(2)]);
-    assert.match(await runFailing(lab, exitCodes.usage, "up"), new RegExp(`whether to let in ${lab.ownAddress}`));
+    assert.match(
+      await runFailing(lab, exitCodes.usage, "up"),
+      new RegExp(`whether to allow connections from ${lab.ownAddress}`),
+    );
     assert.equal((await getPage()).status, 403);
     await run("up", "--yes");
     assert.equal((await getPage()).status, 200);
@@ -111,9 +119,9 @@ describe("the allow list of a cluster on hosts", { skip: hostsSkipped }, () => {
     const error = await runFailing(lab, exitCodes.partlyDone, "allow", lab.ownAddress, "--remove").finally(() =>
       second.plug(),
     );
-    assert.match(error, new RegExp(`${second.address} cannot be reached, and will still accept ${lab.ownAddress}`));
+    assert.match(error, new RegExp(`${second.address} cannot be reached and will still accept ${lab.ownAddress}`));
     assert.equal((await getPage()).status, 403);
-    const [, command = ""] = /when the host is reachable again: \S*storm-lab (.+)/.exec(error) ?? [];
+    const [, command = ""] = /when the host is reachable again, run `\S*storm-lab (.+?)`/.exec(error) ?? [];
     const lax = new RegExp(`${second.address} still accepts ${lab.ownAddress}`);
     await eventually(
       async () => (await run("status")).includes("✓ supervisors") || undefined,
@@ -128,13 +136,13 @@ describe("the allow list of a cluster on hosts", { skip: hostsSkipped }, () => {
   it("reports what a command did while a host is off, and explains an unknown log in plain words", async () => {
     assert.match(
       await runFailing(lab, exitCodes.usage, "logs", "nosuch"),
-      /^✗ SL-CLUSTER-TARGET the cluster has no log of nosuch$/m,
+      /^✗ SL-CLUSTER-TARGET no logs found for "nosuch"$/m,
     );
     const second = must(lab.hosts[1], "node2");
     await run("stop", "nimbus");
     second.unplug();
     const error = await runFailing(lab, exitCodes.partlyDone, "start").finally(() => second.plug());
-    assert.match(error, /the command succeeded for .*nimbus1.*, but has failed on node2/);
+    assert.match(error, /the command succeeded for .*nimbus1.*, but failed on node2/);
     await run("up", "--yes");
   });
 
@@ -144,8 +152,8 @@ describe("the allow list of a cluster on hosts", { skip: hostsSkipped }, () => {
     await writeFile(keys, `no-port-forwarding ${key}`);
     try {
       const error = await runFailing(lab, exitCodes.access, "list");
-      assert.match(error, /node1 does not forward connections to .*storm-lab now connects without SSH/);
-      const [, command = ""] = /its owner types: \S*storm-lab (.+)/.exec(error) ?? [];
+      assert.match(error, /node1 does not forward connections to .*Connecting directly, without SSH/);
+      const [, command = ""] = /ask its owner to run `\S*storm-lab (.+?)`/.exec(error) ?? [];
       await run(...command.split(" "));
       assert.match(await run("list"), /word-count +ACTIVE/);
       await run("allow", lab.ownAddress, "--remove");
@@ -159,8 +167,8 @@ describe("the allow list of a cluster on hosts", { skip: hostsSkipped }, () => {
     must(lab.hosts[3], "node4").sendFrom(second);
     await writeClusterFile(other, small, [getAddress(3), getAddress(4)]);
     const error = await runFailing(other, exitCodes.preflight, "up", "--yes");
-    assert.match(error, new RegExp(`the other hosts refuse node2, because it connects from ${second}`));
-    const [, command = ""] = /storm-lab (allow .+)/.exec(error) ?? [];
+    assert.match(error, new RegExp(`the other hosts reject node2 because it connects from ${second}`));
+    const [, command = ""] = /storm-lab (allow [^`\n]+)/.exec(error) ?? [];
     for (const args of [command.split(" "), ["up", "--yes"]])
       await waitForOutput(startStormLab(other, ...args), timeouts.largeCluster);
   });

@@ -12,7 +12,7 @@ it("class serve warns when it has only loopback, and prints a new join code when
   const env = { STORM_LAB_HOME: home.path, STORM_LAB_LANG: "en" };
   const alone = ["--net", "sh", "-c", 'ip link set lo up && exec "$@"', "sh"];
   await using serve = startProcess("unshare", [...alone, ...getStormLabCommand(), "class", "serve"], { env });
-  await serve.waitForLine(/this join code works only on this machine/, timeouts.command);
+  await serve.waitForLine(/this join code only works locally/, timeouts.command);
   const [, first = ""] = await serve.waitForLine(/class join (\S+)/, timeouts.command);
   assert.equal(parseClassAddress(first).host, "127.0.0.1");
   const cable = "ip link add eth0 type veth peer name eth1 && ip address add 192.168.1.20/24 dev eth0";

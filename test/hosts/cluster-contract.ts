@@ -1,13 +1,16 @@
 /** The contract for clusters on any kind of node. The same commands run on the control machine. */
+
 import assert from "node:assert/strict";
 import { join } from "node:path";
 import { it } from "node:test";
+import { commandTexts } from "../../src/cli/index.ts";
 import { buildWordCountJar } from "../interop/word-count-jar.ts";
 import {
   createTemporaryDirectory,
   eventually,
   type RunningProcess,
   repositoryRoot,
+  textPattern,
   timeouts,
   waitForOutput,
 } from "../kit/index.ts";
@@ -53,7 +56,7 @@ export function describeClusterContract(
   });
 
   it("starts on all hosts, and a second up does nothing", async () => {
-    assert.match(await run("up", "--yes"), /^create the cluster three\n/);
+    assert.match(await run("up", "--yes"), /^create cluster "three"\n/);
     const before = await listRows();
     assert.deepEqual(
       before.map(({ id, node, state }) => `${node} ${id} ${state}`).sort(),
@@ -63,19 +66,19 @@ export function describeClusterContract(
         ...["zookeeper3", "supervisor2"].map((id) => `node3 ${id} running`),
       ].sort(),
     );
-    assert.match(await run("up", "--yes"), /^the cluster three is up: nothing to do\n/);
+    assert.match(await run("up", "--yes"), /^cluster "three" is up: nothing to do\n/);
     assert.deepEqual(await listRows(), before);
   });
 
   it("passes the doctor's checks", async () => {
-    assert.match(await run("doctor"), /^✓ Nothing is wrong\.$/m);
+    assert.match(await run("doctor"), /^✓ No problems found\.$/m);
   });
 
   it("runs a topology, and its logs and results can be read from this machine", async () => {
     await run("submit", ...smallWordCount);
     assert.match(await run("list"), /word-count +ACTIVE/);
     assert.match(await run("logs", "nimbus"), /Activating word-count/);
-    const hasResults = async () => /^counts: [1-9][\d,]* in all/m.test(await run("results", "word-count")) || undefined;
+    const hasResults = async () => /^counts: [1-9][\d,]* total/m.test(await run("results", "word-count")) || undefined;
     await eventually(hasResults, timeouts.largeCluster, "the counts");
   });
 
@@ -94,7 +97,7 @@ export function describeClusterContract(
       const args = [await buildWordCountJar(folder.path), "WordCount", "java-words", "/tmp", `${javaLines}`, "100"];
       await using submit = steering().stormLab("submit", "-c", "topology.workers=2", ...args);
       await submit.assertExit(0, timeouts.largeCluster);
-      assert.match(submit.stderr, /^give the cluster Apache Storm [\d.]+ \(69 MB, once for all its nodes\)$/m);
+      assert.match(submit.stderr, /^install Apache Storm [\d.]+ on the cluster \(69 MB, once for all nodes\)$/m);
       const readReports = () =>
         Promise.all(javaNodes.map((node) => run("ssh", node, "cat /tmp/spout 2>/dev/null || :")));
       const areAcked = async () =>
@@ -140,8 +143,8 @@ export function describeClusterContract(
     it("reinstalls storm-lab on a host with another version, and restarts only that host's processes", async () => {
       await changeProgram();
       const text = await run("up", "--yes");
-      assert.match(text, /^upgrade the cluster three, node by node\n/);
-      assert.match(text, /✓ node1: put storm-lab at /);
+      assert.match(text, /^upgrade cluster "three", one node at a time\n/);
+      assert.match(text, /✓ node1: install storm-lab in /);
       assert.match(text, /✓ node1: stop nimbus1 /);
       assert.doesNotMatch(text, /node2/);
       assert.match(await run("list"), /word-count +ACTIVE/);
@@ -178,7 +181,10 @@ export function describeClusterContract(
   });
 
   it("is removed by down, and leaves nothing behind", async () => {
-    assert.match(await run("down", "--yes"), /The cluster three is gone\.\n$/);
+    assert.match(
+      await run("down", "--yes"),
+      new RegExp(`${textPattern(commandTexts.isGone, { name: "three" }).source}\\n$`),
+    );
     assert.deepEqual(await steering().listLeftovers(), []);
   });
 }

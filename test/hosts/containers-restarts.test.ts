@@ -88,7 +88,7 @@ describe("the daemons of a container", { skip: hostsSkipped }, () => {
     await lab.docker("pause", node1);
     await assert.rejects(
       run("ssh", "node1", "true"),
-      /SL-HOST-LOST the container of node1 is paused.+storm-lab start/s,
+      /SL-HOST-LOST the container for node1 is paused.+storm-lab start/s,
     );
     await run("start");
     assert.equal(await getPid("nimbus1"), before);
@@ -126,10 +126,10 @@ describe("the daemons of a container", { skip: hostsSkipped }, () => {
     await run("ssh", "node1", "mv /usr/bin/sed /usr/bin/sed.away");
     await lab.docker("commit", node1, "mine:1");
     await run("ssh", "node1", "mv /usr/bin/sed.away /usr/bin/sed");
-    await assert.rejects(run("up", "--yes"), /SL-CONTAINER-IMAGE the image mine:1 has no sed/);
+    await assert.rejects(run("up", "--yes"), /SL-CONTAINER-IMAGE image "mine:1" is missing sed/);
     for (const mounts of ["./texts:/texts, ./texts:/texts/", "./texts:/export/server/storm-lab/clusters"]) {
       await writeFile(lab.folder.join("cluster.yaml"), `${small}containers: { mounts: [${mounts}] }\n`);
-      await assert.rejects(run("up", "--yes"), /SL-CONTAINER-MOUNT nothing can be mounted at/);
+      await assert.rejects(run("up", "--yes"), /SL-CONTAINER-MOUNT cannot mount at/);
     }
     await writeFile(lab.folder.join("cluster.yaml"), `${small}${keys}`);
     assert.deepEqual(await listRows(), before);
@@ -138,7 +138,7 @@ describe("the daemons of a container", { skip: hostsSkipped }, () => {
     assert.match(await run("up", "--yes"), /recreate its container with different image, mounts/);
     const text = await run("ssh", "node1", "cat /mark /texts/a.txt; touch /texts/b 2>/dev/null || echo read-only");
     assert.equal(text, "in the image\nfrom here\nread-only\n");
-    assert.match(await run("up", "--yes"), /^the cluster three is up: nothing to do\n/);
+    assert.match(await run("up", "--yes"), /^cluster "three" is up: nothing to do\n/);
     await run("down", "--yes");
     assert.equal((await lab.docker("images", "--quiet", "mine:1")).length, 1);
   });

@@ -26,15 +26,15 @@ it("keeps the volumes when nimbus, ZooKeeper or the containers are unavailable",
   await run("stop", "nimbus");
   await assert.rejects(
     run("scale", "supervisor=1", "--yes"),
-    /would be lost: the state of saved-counts in \S+ on node3 is deleted\n/,
+    /would be lost: the state of saved-counts in \S+ on node3 will be deleted\n/,
   );
   await run("stop", "zookeeper");
   await assert.rejects(
     run("scale", "supervisor=1", "--yes"),
-    /may be lost: files of the container node3 .*; node3:\S+a\.db is deleted/,
+    /may be lost: files in container node3 .*; node3:\S+a\.db will be deleted/,
   );
   await run("down", "--keep-data");
-  await assert.rejects(run("down", "--yes"), /may be lost: files of the container node1 /);
+  await assert.rejects(run("down", "--yes"), /may be lost: files in container node1 /);
   assert.equal(await countVolumes(), 3);
   await run("down", "--yes", "--accept-state-loss");
   assert.equal(await countVolumes(), 0);

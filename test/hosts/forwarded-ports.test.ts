@@ -43,22 +43,22 @@ describe("a cluster behind forwarded ports", { skip: hostsSkipped }, () => {
   after(() => stack.disposeAsync());
 
   it("responds to status, submit, drpc call, results, logs and doctor", async () => {
-    assert.match(await run("status", "--exit-code"), /ZooKeeper: 3 of 3 serve/);
+    assert.match(await run("status", "--exit-code"), /ZooKeeper: 3 of 3 up/);
     const readme = await readFile(join(repositoryRoot, "README.md"), "utf8");
     const [, code = "", call = ""] = /```js\n(.*?)```.*?\$ storm-lab (drpc call .*?)\n/s.exec(readme) ?? [];
     await writeFile(join(lab.localHome, "words.mjs"), code);
     await run("submit", "words.mjs");
     await waitForMatch(/[1-9]/, ...call.split(" "));
     await run("submit", ...smallWordCount);
-    await waitForMatch(/^counts: [1-9][\d,]* in all/m, "results", "word-count");
+    await waitForMatch(/^counts: [1-9][\d,]* total/m, "results", "word-count");
     assert.match(await run("logs", "nimbus"), /word-count/);
-    assert.match(await run("doctor"), /^✓ Nothing is wrong\.$/m);
+    assert.match(await run("doctor"), /^✓ No problems found\.$/m);
     for (const name of ["words", "word-count"]) await run("kill", name, "-w", "0");
   });
 
   it("is seen by the dashboard, a browser and a lab", async () => {
     await using dashboard = startStormLab(lab, "dashboard");
-    await dashboard.waitForLine(/nimbus: node1\S* leads/, timeouts.cluster);
+    await dashboard.waitForLine(/nimbus: node1\S* is the leader/, timeouts.cluster);
     await using open = startStormLab(lab, "open");
     await open.waitForLine(/^http:\/\/127/, timeouts.command);
     const summary = await fetch(`${open.stdout.trim()}api/v1/cluster/summary`);

@@ -1,15 +1,18 @@
 /** Commands name a real packet filter, a real out-of-memory kill and a full disk to a user who is not root. */
+
 import assert from "node:assert/strict";
 import { join } from "node:path";
 import { after, before, describe, it } from "node:test";
+import { commandTexts } from "../../src/cli/index.ts";
 import { must } from "../../src/platform/base/index.ts";
-import { timeouts, waitForOutput } from "../kit/index.ts";
+import { textPattern, timeouts, waitForOutput } from "../kit/index.ts";
 import { TestTerminal } from "../tui/terminal.ts";
 import { killByOom } from "./cgroups.ts";
 import { hostsHome, preinstallProgram, program, startKnownHosts } from "./control-machine.ts";
 import { startAtHome } from "./home-override.ts";
 import { hostsSkipped } from "./hosts-skipped.ts";
 import { hostUser, type SshHosts } from "./ssh-hosts.ts";
+import { questionPattern, wizardQuestions } from "./wizard-questions.ts";
 
 /** Gives each host a writable /etc, and loads its saved rules at boot, as CentOS's iptables service does. */
 const setUp = `
@@ -62,24 +65,15 @@ describe("problems of hosts", { skip: hostsSkipped }, () => {
     assert.match(await run(3, ...init, "--name", "three", "--home", hostsHome, "--up"), blocked);
     const env = { HOME: lab.localHome, STORM_LAB_HOME: "", STORM_LAB_CLUSTER: "", LC_ALL: "C.UTF-8", CI: "" };
     await using terminal = new TestTerminal(init, env, { columns: 100, rows: 50 }, lab.localHome);
-    await terminal.waitFor(/Have you opened the firewall/);
+    await terminal.waitFor(questionPattern("firewallAsk"));
     assert.match(terminal.text, blocked);
     await runAsRoot(findAdvice(terminal.raw));
-    for (const question of [
-      "Which folder",
-      "called",
-      "How large",
-      "How soon",
-      "Which ports",
-      "What else",
-      "Who else",
-      "This is the plan",
-      "The cluster three is up",
-    ]) {
+    const questions = wizardQuestions.ssh.slice(1).map((question) => questionPattern(question));
+    for (const expected of [...questions, textPattern(commandTexts.isUp, { name: "three" })]) {
       terminal.type("\r");
-      await terminal.waitFor(new RegExp(question), timeouts.largeCluster);
+      await terminal.waitFor(expected, timeouts.largeCluster);
     }
-    await terminal.waitFor(/The scripts start-all/);
+    await terminal.waitFor(/The start-all and stop-all scripts/);
   });
 
   it("each command names a firewall that is back after a reboot, with one advice that survives the next", async () => {
@@ -128,7 +122,7 @@ describe("problems of hosts", { skip: hostsSkipped }, () => {
     await runOnNode2(0, "stop-all.sh");
     await moveToOwnDisk(`${hostsHome}/clusters`);
     await fillDisk();
-    const full = /the disk that holds \S+ is full/;
+    const full = /the disk containing \S+ is full/;
     assert.match(await startAll(1), full);
     assert.match(await run(4, program, "status", "--exit-code"), full);
     assert.match(await run(3, program, "up"), /✗ SL-DOCTOR-HOST-FULL node2: /);

@@ -96,7 +96,7 @@ describe("the start of a lab in Java", { skip: hostsSkipped }, () => {
     const sshd = Number(readFileSync(`/proc/${pid}/task/${pid}/children`, "utf8"));
     limit = await limitMemory(sshd, 200);
     const output = await run("lab start pipeline");
-    assert.match(output, /needs about 245 MB of free memory on node1, which has 1\d\d MB/);
+    assert.match(output, /needs about 245 MB of free memory on node1, but only 1\d\d MB/);
     assert.doesNotMatch(output, /memory on node[23]/);
   });
 });

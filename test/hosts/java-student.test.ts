@@ -2,6 +2,7 @@
  * A student without root, who has only Node and JDK 8, follows README.zh.md up to a word count in Java. Each
  * command must appear in the README, or have been on the screen. The edits are those of the labs' solutions.
  */
+
 import assert from "node:assert/strict";
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
@@ -15,6 +16,7 @@ import type { TestTerminal } from "../tui/terminal.ts";
 import { type BareLaptop, startBareLaptop } from "./bare-laptop.ts";
 import { findSpout } from "./find-spout.ts";
 import { hostsSkipped } from "./hosts-skipped.ts";
+import { questionPattern, wizardQuestions } from "./wizard-questions.ts";
 
 const enter = "\r";
 const readme = readFileSync(join(repositoryRoot, "README.zh.md"), "utf8");
@@ -63,7 +65,7 @@ describe("a student with only Node and JDK 8", { skip: hostsSkipped }, () => {
       if (step.id === lastId) return screen.type("q");
       screen.type(enter);
     }
-    assert.match(await finish(screen), new RegExp(`实验 ${lab.number} 完成了`));
+    assert.match(await finish(screen), new RegExp(`实验 ${lab.number} 已完成`));
   }
 
   it("starts a cluster with npm start", async () => {
@@ -71,16 +73,8 @@ describe("a student with only Node and JDK 8", { skip: hostsSkipped }, () => {
       "id -un; javac -version; PATH=$PATH:/usr/sbin; ! command -v mvn redis-server redis-cli mariadbd mariadb";
     assert.match(await finish(laptop.open(probe)), /^nobody\njavac 1\.8\./);
     const terminal = type("npm start", "storm-lab");
-    for (const question of [
-      "叫什么名字",
-      "集群多大",
-      "多久补上",
-      "哪些端口",
-      "还要运行什么",
-      "方案如下",
-      "加入 PATH 吗",
-    ])
-      await answer(terminal, new RegExp(question));
+    for (const question of wizardQuestions.local) await answer(terminal, questionPattern(question, "zh"));
+    await answer(terminal, /加入 PATH？/);
     await finish(terminal);
   });
 

@@ -56,18 +56,18 @@ describe("a cluster behind a jump host", { skip: hostsSkipped }, () => {
     await run("submit", ...smallWordCount);
     assert.match(await run("list"), /word-count +ACTIVE/);
     const status = await run("status", "--exit-code");
-    assert.match(status, /ZooKeeper: 3 of 3 serve/);
+    assert.match(status, /ZooKeeper: 3 of 3 up/);
     assert.match(status, /UI: http:/);
     assert.match(status, /word-count/);
-    const hasResults = async () => /^counts: [1-9][\d,]* in all/m.test(await run("results", "word-count")) || undefined;
+    const hasResults = async () => /^counts: [1-9][\d,]* total/m.test(await run("results", "word-count")) || undefined;
     await eventually(hasResults, timeouts.largeCluster, "the counts");
     assert.match(await run("zk", "ls", "/storm"), /^storms$/m);
-    assert.match(await run("doctor"), /^✓ Nothing is wrong\.$/m);
+    assert.match(await run("doctor"), /^✓ No problems found\.$/m);
   });
 
   it("is shown by the dashboard, as plain lines and on a terminal", async () => {
     await using lines = startStormLab(lab, "dashboard");
-    await lines.waitForLine(/nimbus: \S+ leads/, timeouts.largeCluster);
+    await lines.waitForLine(/nimbus: \S+ is the leader/, timeouts.largeCluster);
     lines.signal("SIGINT");
     await lines.assertExit(130, timeouts.largeCluster);
     const env = { HOME: lab.localHome, STORM_LAB_HOME: "", STORM_LAB_CLUSTER: "", LC_ALL: "C.UTF-8", CI: "" };
@@ -90,7 +90,7 @@ describe("a cluster behind a jump host", { skip: hostsSkipped }, () => {
     await logs.assertExit(0, soonMs);
     assert.match(logs.stderr, /node3 is unreachable/);
     await eventually(
-      async () => /ZooKeeper: 2 of 3 serve/.test(await run("status")) || undefined,
+      async () => /ZooKeeper: 2 of 3 up/.test(await run("status")) || undefined,
       timeouts.largeCluster,
       "the others to go on",
     );

@@ -74,9 +74,9 @@ describe("a topology with files on one of three hosts", { skip: hostsSkipped }, 
     await kill("stateful");
     await findHost(dataHost).powerOff();
     await run("submit", ...args);
-    await waitForStatus(new RegExp(`host is ${dataHost}, and no supervisor runs there`));
+    await waitForStatus(new RegExp(`host is ${dataHost}, but no supervisor is running on that host`));
     await waitForStatus(
-      /✗ the state of stateful in \S+ is unreachable .*\n {2}\S*storm-lab submit .* --replace --fresh --conf /,
+      /✗ the state of topology "stateful" in \S+ is unavailable .*\n {2}\S*storm-lab submit .* --replace --fresh --conf /,
     );
     await findHost(dataHost).powerOn();
     await run("up", "--yes");
@@ -98,11 +98,11 @@ describe("a topology with files on one of three hosts", { skip: hostsSkipped }, 
   it("stops when its file vanishes, and starts without a problem on another host after --fresh", async () => {
     await run("ssh", dataHost, `rm ${hostsHome}/state/stateful.db*`);
     await run("rebalance", "stateful", "-w", "0", "-n", "1");
-    await waitForStatus(/✗ .*stateful.*the state's file \S+stateful.db is gone/);
+    await waitForStatus(/✗ .*stateful.*state file \S+stateful.db no longer exists/);
     await kill("stateful");
     const other = dataHost === "node2" ? "node3" : "node2";
     const elsewhere = ["submit", "-c", `storm-lab.topology.host=${other}`, ...args];
-    assert.match(await refuse(...elsewhere), /SL-STATE-MISMATCH.*it is gone from/s);
+    assert.match(await refuse(...elsewhere), /SL-STATE-MISMATCH.*it no longer exists in/s);
     await run(...elsewhere, "--fresh");
     await waitForStatus(new RegExp(`^[^✗]*Fully Scheduled on ${other}`));
     await kill("stateful");
@@ -119,12 +119,12 @@ describe("a topology with files on one of three hosts", { skip: hostsSkipped }, 
     await countMore();
     assert.match(
       await refuse("migrate", "apache-storm", "--yes"),
-      /reader reads \/opt\/input.txt, which is on node3 but not on node2/,
+      /"reader" reads \/opt\/input.txt, which exists on node3 but not on node2/,
     );
     await kill("reader", 3);
     await run("stop", "supervisor2");
     await submit("--accept-state-loss");
-    await waitForStatus(/host is node3, and no supervisor runs there/);
+    await waitForStatus(/host is node3, but no supervisor is running on that host/);
     await run("start", "supervisor2");
     // The state in memory starts empty, so it must hold exactly the new lines.
     file = new CountedFile(join(findHost("node3").disk, "opt", "input.txt"), totals);

@@ -37,7 +37,7 @@ describe("pages in an SSH login", { skip: hostsSkipped }, () => {
     assert.equal((await get(new URL(path, url))).status, 403);
 
     await using stranger = getHost(3).startInside("curl", ["--silent", "--include", "--noproxy", "*", url]);
-    await login.waitForLine(new RegExp(`refused ${getHost(3).address}, because`), timeouts.command);
+    await login.waitForLine(new RegExp(`refused a connection from ${getHost(3).address} because`), timeouts.command);
     await stranger.exit(timeouts.command);
     assert.equal(stranger.stdout, "");
 
@@ -80,14 +80,14 @@ describe("pages in an SSH login", { skip: hostsSkipped }, () => {
   it("shows a cluster on hosts by the advice of its refusal, and leaves its own ports closed", async () => {
     await run("up --file hosts.yaml --yes");
     const ownUrl = `http://${getHost(1).address}:8080/`;
-    const [, command = ""] = /this prints: \S*storm-lab (.+)/.exec(await (await get(ownUrl)).text()) ?? [];
+    const [, command = ""] = /printed by this command: \S*storm-lab (.+)/.exec(await (await get(ownUrl)).text()) ?? [];
     await checkPage(command, "/api/v1/cluster/summary", /"supervisors":1/);
     assert.equal((await get(ownUrl)).status, 403);
     await run("down --yes");
   });
 
   it("shows a cluster on loopback by the advice of up and status", async () => {
-    const [hint = "", command = ""] = /logged in from: \S+ (.+)/.exec(await run("up --file one.yaml --yes")) ?? [];
+    const [hint = "", command = ""] = /logged in from, run: \S+ (.+)/.exec(await run("up --file one.yaml --yes")) ?? [];
     await checkPage(command, "/api/v1/cluster/summary", /"supervisors":1/);
     assert.ok((await run("status")).includes(hint));
   });

@@ -70,7 +70,10 @@ describe("hosts that map their own names to 127.0.1.1", { skip: hostsSkipped }, 
       await using _servers = await startServers(zooConfig, /Cannot open channel/);
       await using doctor = startOn("node1", "doctor zoo.cfg");
       await doctor.assertExit(3, timeouts.command);
-      assert.match(doctor.stdout, /SL-DOCTOR-ZK-LOOPBACK this server's own name node1 resolves to 127\.0\.1\.1 here/);
+      assert.match(
+        doctor.stdout,
+        /SL-DOCTOR-ZK-LOOPBACK this server's host name node1 resolves to 127\.0\.1\.1 on this machine/,
+      );
       assert.doesNotMatch(doctor.stdout, /start it|start the server|SL-DOCTOR-ZK-PEER/);
     }
     await using _servers = await startServers(`${zooConfig}quorumListenOnAllIPs=true\n`, /LEADING|FOLLOWING/);

@@ -85,7 +85,7 @@ describe("a state that is about to be lost", { skip: hostsSkipped }, () => {
     const readPlan = () => run("migrate", "apache-storm", "--dry-run");
     assert.doesNotMatch(await readPlan(), /volatile loses/);
     await changeProgram(must(lab.hosts[1], "node2").disk);
-    assert.match(await readPlan(), /! {2}volatile loses its state in memory/);
+    assert.match(await readPlan(), /! {2}topology "volatile" will lose its in-memory state/);
     await run("kill", "volatile", "-w", "0");
   });
 
@@ -100,13 +100,14 @@ describe("a state that is about to be lost", { skip: hostsSkipped }, () => {
     await assertCountsMore("restored");
     await must(lab.hosts[2], "node3").powerOff();
     const unreachable = (name: Name) =>
-      `${name}: its state in \\S+ is unreachable while no supervisor runs on node3\\. If that host never returns, the state is lost`;
-    for (const name of names) await waitForMatch("status", new RegExp(`state of ${name} in \\S+ is unreachable`));
+      `${name}: the state in \\S+ is unavailable while no supervisor is running on node3\\. If that host does not come back, the state is lost`;
+    for (const name of names)
+      await waitForMatch("status", new RegExp(`state of topology "${name}" in \\S+ is unavailable`));
     const status = await readOutput("status");
     const doctor = await waitForMatch("doctor", /SL-DOCTOR-STATE-UNREACHABLE/);
     const submit = await readOutput("submit", "--replace", "--name", "anew", ...getProgram("anew"));
     assert.match(submit, new RegExp(unreachable("anew")));
-    assert.doesNotMatch(submit, /resumes where its last run stopped/);
+    assert.doesNotMatch(submit, /will resume where its last run stopped/);
     const fresh = findHint(status, "anew", "--fresh");
     assert.ok(submit.includes(`To start over, submit it with ${fresh.slice(-4).join(" ")}.`), submit);
 
@@ -114,6 +115,6 @@ describe("a state that is about to be lost", { skip: hostsSkipped }, () => {
     await assertCountsMore("anew");
     await run(...findHint(doctor, "restored", "--from"));
     await assertCountsMore("restored");
-    assert.doesNotMatch(await readOutput("status"), /is unreachable|has no (running )?worker|may be wrong/);
+    assert.doesNotMatch(await readOutput("status"), /is unavailable|has no (running )?worker|may be wrong/);
   });
 });

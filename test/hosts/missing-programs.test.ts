@@ -77,7 +77,7 @@ describe("a missing program", { skip: hostsSkipped }, () => {
     await using declined = openTerminal("lab start 2 --in java");
     await declined.waitFor(question);
     declined.type("\r");
-    await declined.waitFor(/put OpenJDK.*Other Java installations on the nodes.*\[Y\/n\]/s, timeouts.job);
+    await declined.waitFor(/install OpenJDK.*Other Java installations on the nodes.*\[Y\/n\]/s, timeouts.job);
     declined.type("n\r");
     assert.equal(await declined.exit(), 3);
     await using refused = start(`submit ${starter}`);
@@ -101,7 +101,7 @@ describe("a missing program", { skip: hostsSkipped }, () => {
     assert.match(await run("ssh node1 -- mysqldump -h127.0.0.1 shop"), /VALUES \('茶'\)/);
     await run("stop redis");
     await run("ssh node1 -- truncate -s 0 packages/redis-*/bin/redis-server");
-    assert.match(await run("up"), /✓ node1: put Redis/);
+    assert.match(await run("up"), /✓ node1: install Redis/);
     await run("down --yes --accept-state-loss");
     assert.deepEqual(
       lab.hosts.flatMap(({ disk }) => globSync(join(disk, `${hostsHome}{,/**}`))),
@@ -127,7 +127,7 @@ describe("a missing program", { skip: hostsSkipped }, () => {
     await rename(home.join(".jdks", ...(await readdir(home.join(".jdks")))), home.join("unusual"));
     await run("restart supervisor");
     await using doctor = start("doctor", { JAVA_HOME: home.join("unusual") });
-    await doctor.waitForLine(/supervisor1 has not found the Java \d+/, timeouts.command);
+    await doctor.waitForLine(/supervisor1 has not detected Java \d+/, timeouts.command);
 
     await using terminal = openTerminal(submit);
     await terminal.waitFor(question);

@@ -51,7 +51,7 @@ describe("a cluster whose hosts get new addresses", { skip: hostsSkipped }, () =
     const oldAddress = getHost(1).address;
     getHost(1).changeAddress();
     await waitUntilHealthy();
-    assert.match(await run("up"), /^the cluster three is up: nothing to do\n/);
+    assert.match(await run("up"), /^cluster "three" is up: nothing to do\n/);
     assert.match(await run("ssh", "node1", "ss -Hltn"), new RegExp(`${getHost(1).address}:3888 `));
     for (const node of ["node1", "node2", "node3"]) {
       const filter = node === "node1" ? `src ${oldAddress}` : `dst ${oldAddress}:6627 or dst ${oldAddress}:2181`;
@@ -122,6 +122,6 @@ describe("a cluster whose hosts get new addresses", { skip: hostsSkipped }, () =
     await up.assertExit(6, timeouts.largeCluster);
     assert.match(up.stderr, /is still waiting for ZooKeeper server 2 at node2:2181.+storm-lab doctor --cluster three/s);
     assert.doesNotMatch(up.stdout, /is up/);
-    assert.match(`${up.stdout}${up.stderr}`, /^in progress for \d+ s: wait until/m, "a pipe shows progress");
+    assert.match(`${up.stdout}${up.stderr}`, /^in progress for \d+ s: wait for/m, "a pipe shows progress");
   });
 });

@@ -1,4 +1,5 @@
 /** Runs the executable on a host like CentOS 7, and on hosts and disks where it cannot run. */
+
 import assert from "node:assert/strict";
 import { copyFileSync, existsSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
@@ -11,6 +12,7 @@ import { hostsHome, program, startKnownHosts, startStormLab, writeClusterFile } 
 import { hostsSkipped } from "./hosts-skipped.ts";
 import { oldJavaHome } from "./old-system/old-system.ts";
 import { hostUser, type SshHosts } from "./ssh-hosts.ts";
+import { questionPattern } from "./wizard-questions.ts";
 
 /** node2 allows one session at a time. node3 reports Linux 2.6, as CentOS 6 does. */
 const setUp = `mkdir /opt/small /opt/noexec
@@ -78,7 +80,7 @@ describe("a host like CentOS 7", { skip: hostsSkipped }, () => {
   it("reports an unknown name as such, although a module of its nsswitch.conf is missing", async () => {
     await using init = start("/opt/storm-lab init --yes --target ssh --hosts nobody.invalid --up 2>&1");
     await init.assertExit(9, timeouts.cluster);
-    assert.match(init.stdout, /the name does not resolve \(ENOTFOUND\)/);
+    assert.match(init.stdout, /the host name cannot be resolved \(ENOTFOUND\)/);
   });
 
   for (const [folder, why] of Object.entries({ small: "No space left on device", noexec: "program: noexec" }))
@@ -95,13 +97,13 @@ describe("a host like CentOS 7", { skip: hostsSkipped }, () => {
     const env = { ...buildEnv(), STORM_LAB_EXECUTABLE: file };
     await using up = startProcess(program, ["up", "--yes"], { cwd: lab.localHome, env });
     await up.assertExit(3, timeouts.cluster);
-    assert.match(up.stderr, /SL-DOCTOR-HOST-LIBRARY .*the host lacks glibc 2\.28/);
+    assert.match(up.stderr, /SL-DOCTOR-HOST-LIBRARY .*glibc 2\.28.* is missing on the host/);
   });
 
   it("is accepted by the wizard, which reports a host like CentOS 6 at the first login", async () => {
     const argv = [program, "init", "--file", "other.yaml"];
     await using terminal = new TestTerminal(argv, buildEnv(), { columns: 200, rows: 50 }, lab.localHome);
-    await terminal.waitFor(/Where does it run/);
+    await terminal.waitFor(questionPattern("targetAsk"));
     terminal.type("\u001b[B\r");
     await terminal.waitFor(/Which hosts/);
     terminal.type(`${lab.hosts.map(({ address }) => `${hostUser.name}@${address}`).join()}\r`);
@@ -113,7 +115,7 @@ describe("a host like CentOS 7", { skip: hostsSkipped }, () => {
     await stormLab("up", "--yes");
     await stormLab("new", "typescript", "words");
     await stormLab("submit", "-c", "topology.workers=2", "words");
-    const hasResults = async () => /^counts: \d+ in all/m.test(await stormLab("results", "words")) || undefined;
+    const hasResults = async () => /^counts: \d+ total/m.test(await stormLab("results", "words")) || undefined;
     await eventually(hasResults, timeouts.largeCluster, "the counts");
     await run(`rm ${hostsHome}/bin/storm-lab`);
     await stormLab("down", "--yes");

@@ -71,7 +71,7 @@ describe("a cluster on hosts with the user's own Kafka and Redis", { skip: hosts
     const { code, text } = await attempt("status", "--exit-code");
     await useServers(password);
     assert.doesNotMatch(await run("up"), /\b(start|stop) (nimbus|supervisor)/);
-    assert.match(text, /your Redis at \S+:6379 does not answer, or refuses the login/);
+    assert.match(text, /your Redis at \S+:6379 is not responding or rejected the login/);
     assert.notEqual(code, 0);
     assert.match(await run("status", "--exit-code"), /Redis: \S+:6379 \(your own server\)/);
   });

@@ -40,7 +40,7 @@ describe("the preflight checks of hosts", { skip: hostsSkipped }, () => {
         text,
         new RegExp(`^${name} +${address} +[\\d.]+ GB +[\\d.]+ GB +[+-]0\\.\\d s +\\S.*, glibc 2\\.\\d+, \\w+$`, "m"),
       );
-    assert.match(text, /Nothing is wrong\./);
+    assert.match(text, /No problems found\./);
   });
 
   it("stop up before it installs anything when a host is unsuitable, and report each host's problem", async () => {
@@ -58,7 +58,7 @@ describe("the preflight checks of hosts", { skip: hostsSkipped }, () => {
           .then(() => other.run(["mount", "-t", "tmpfs", "-o", "noexec", "none", hostsHome])),
       );
       const all = await stormLab(3, "doctor", "cluster.yaml");
-      assert.match(all, /SL-DOCTOR-PORT node2: port 2181 .* is taken by /);
+      assert.match(all, /SL-DOCTOR-PORT node2: port 2181 .* is already in use by /);
       assert.match(all, /SL-DOCTOR-HOST-HOME node3: .* \(Permission denied\)/);
       const error = await stormLab(3, "up", "--yes");
       assert.match(error, /^✗ SL-DOCTOR-PORT node2: .*; 1 more: \S*storm-lab doctor cluster\.yaml\n$/s);
@@ -72,7 +72,7 @@ describe("the preflight checks of hosts", { skip: hostsSkipped }, () => {
   it("plan a missing Java, and require the configured Apache Storm folder for the apache-storm engine", async () => {
     await writeClusterFile(lab, "engine: apache-storm\n");
     await runAsRoot(3, (host) => host.run(["mount", "-t", "tmpfs", "none", "/usr/lib/jvm"]));
-    assert.deepEqual((await stormLab(0, "up", "--dry-run")).match(/\w+(?=: put OpenJDK)/g), ["node3"]);
+    assert.deepEqual((await stormLab(0, "up", "--dry-run")).match(/\w+(?=: install OpenJDK)/g), ["node3"]);
     await runAsRoot(3, (host) => host.run(["umount", "/usr/lib/jvm"]));
     await writeClusterFile(lab, "engine: apache-storm\napache: { storm: /opt/storm }\n");
     assert.match(

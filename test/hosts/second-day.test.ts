@@ -69,7 +69,7 @@ describe("two word counts on three hosts with outages", { skip: hostsSkipped }, 
       greenSinceMs = /✗|workers are starting/.test(status) ? null : (greenSinceMs ?? clock.monotonicMs());
       const greenMs = clock.monotonicMs() - (greenSinceMs ?? clock.monotonicMs());
       assert.ok(flows || greenMs < falseGreenMsMax, `status is green, but no tuple flows:\n${status}`);
-      return (flows && !/no (running )?worker|offers no slots|Not enough/.test(status)) || undefined;
+      return (flows && !/no (running )?worker|not offering any slots|Not enough/.test(status)) || undefined;
     };
     await eventually(isCounted, timeouts.largeCluster, "both word counts to catch up").catch((error: Error) => {
       throw new Error(`${error.message}: ${JSON.stringify(file.compare())}\n${status}`);

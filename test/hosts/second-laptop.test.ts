@@ -2,12 +2,14 @@
  * Checks that another machine, or one that has lost its ~/.storm-lab, manages a running cluster with nothing but a
  * cluster.yaml.
  */
+
 import assert from "node:assert/strict";
 import { cp, readdir, readFile, rm } from "node:fs/promises";
 import { join } from "node:path";
 import { after, before, describe, it } from "node:test";
+import { commandTexts } from "../../src/cli/index.ts";
 import { must } from "../../src/platform/base/index.ts";
-import { timeouts, waitForOutput } from "../kit/index.ts";
+import { textPattern, timeouts, waitForOutput } from "../kit/index.ts";
 import { preinstallProgram, startKnownHosts, startStormLab, writeClusterFile } from "./control-machine.ts";
 import { hostsSkipped } from "./hosts-skipped.ts";
 import { hostUser, type SshHosts } from "./ssh-hosts.ts";
@@ -44,9 +46,9 @@ describe("a cluster on hosts that another machine created", { skip: hostsSkipped
 
   it("keeps its password and its processes when either machine runs up", async () => {
     await resetSecond();
-    assert.match(await run(second, "up"), /^the cluster three is up: nothing to do\n/);
+    assert.match(await run(second, "up"), /^cluster "three" is up: nothing to do\n/);
     assert.equal(await readPassword(second), await readPassword(first));
-    assert.match(await run(first, "up"), /^the cluster three is up: nothing to do\n/);
+    assert.match(await run(first, "up"), /^cluster "three" is up: nothing to do\n/);
     assert.equal(await listProcesses(), processes);
   });
 
@@ -74,7 +76,7 @@ describe("a cluster on hosts that another machine created", { skip: hostsSkipped
     await resetSecond([2, 3], "zookeeper: { servers: 1 }\n");
     await using up = startStormLab(second, "up", "--yes");
     await up.assertExit(5, timeouts.largeCluster);
-    assert.match(up.stderr, /is node2 of the cluster three, and cannot become node1/);
+    assert.match(up.stderr, /is node2 of cluster "three" and cannot become node1/);
     assert.equal(await listProcesses(), processes);
   });
 
@@ -101,7 +103,10 @@ describe("a cluster on hosts that another machine created", { skip: hostsSkipped
 
   it("is removed by down from all hosts, also from one that the file lacks", async () => {
     await resetSecond([2, 1], "zookeeper: { servers: 1 }\n");
-    assert.match(await run(second, "down", "--yes"), /The cluster three is gone\.\n$/);
+    assert.match(
+      await run(second, "down", "--yes"),
+      new RegExp(`${textPattern(commandTexts.isGone, { name: "three" }).source}\\n$`),
+    );
     await using status = startStormLab(second, "status");
     await status.assertExit(4, timeouts.largeCluster);
     for (const { disk } of first.hosts) assert.deepEqual(await readdir(join(disk, "home", hostUser.name)), [".ssh"]);

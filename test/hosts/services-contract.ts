@@ -58,15 +58,15 @@ export function describeServicesContract(getMachine: () => ServicesMachine, { ha
   });
 
   it("have their data shown by `results`", async () => {
-    const stored = /^counts \(Redis\): 3 in all, 2 different\n +茶 +2\n[\s\S]*^shop\.tea \(MySQL\):\n +cups\n +7$/m;
+    const stored = /^counts \(Redis\): 3 total, 2 distinct\n +茶 +2\n[\s\S]*^shop\.tea \(MySQL\):\n +cups\n +7$/m;
     await eventually(async () => stored.exec(await run("results", "words"))?.[0], timeouts.cluster, "stored results");
   });
 
   it("are listed with their data in the plan of `down`", async () => {
     const plan = await run("down", "--dry-run");
-    assert.match(plan, /Kafka loses 1 topic \(words\); it is used by /);
-    assert.match(plan, /Redis loses \d+ keys \(.*counts.*\); it is used by /);
-    assert.match(plan, /MySQL loses 1 table \(shop\.tea\)$/m);
+    assert.match(plan, /Kafka will lose 1 topic \(words\); it is used by /);
+    assert.match(plan, /Redis will lose \d+ keys \(.*counts.*\); it is used by /);
+    assert.match(plan, /MySQL will lose 1 table \(shop\.tea\)$/m);
   });
 
   if (!hasOutages) return;
@@ -96,7 +96,7 @@ export function describeServicesContract(getMachine: () => ServicesMachine, { ha
     // Without its counter, the folder looks new. The data stay for later tests.
     await run("ssh", "node1", `rm ${folder}/storm-lab.counter`);
     await run("start", "redis");
-    const problem = /^✗ the results of words may be wrong: Redis has lost all data/m;
+    const problem = /^✗ the results of topology "words" may be wrong: Redis has lost all data/m;
     await eventually(async () => problem.exec(await run("status"))?.[0], timeouts.cluster, "the problem");
     await run("get-errors", "words", "--acknowledge");
     assert.doesNotMatch(await run("status"), problem);

@@ -66,7 +66,7 @@ describe("hosts that share a home directory", { skip: hostsSkipped }, () => {
     assert.match(await runOn(1, "storm-lab up --yes"), /storm-lab-node is shared by node1, node2 and node3/);
     assert.deepEqual(await readdir(join(lab.shared, "home/storm-lab-node")), ["hosts"]);
     assert.deepEqual(await listDaemons(), running);
-    assert.match(await runOn(2, "storm-lab up"), /^the cluster three is up: nothing to do\n/);
+    assert.match(await runOn(2, "storm-lab up"), /^cluster "three" is up: nothing to do\n/);
     await runOn(3, "storm-lab submit topology.ts --input /etc/passwd && storm-lab status --exit-code");
     assert.match(await runOn(1, "storm-lab logs supervisor2"), /\S/);
   });

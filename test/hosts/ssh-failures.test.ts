@@ -54,16 +54,19 @@ describe("failures of a host over SSH", { skip: hostsSkipped }, () => {
   it("a full disk is reported before anything is uploaded", async () => {
     await using host = await open();
     const text = await expectFailure("SL-HOST-FILE", host.upload(file, "/mnt/file"));
-    assert.match(text, /the file needs 34 MB, but only 3 MB are free/);
+    assert.match(text, /the file needs 34 MB, but only 3 MB is free/);
     assert.equal((await host.run(["ls", "/mnt"])).stdout, "");
   });
 
   it("a folder without write permission is reported", async () => {
     await using host = await open();
-    assert.match(await expectFailure("SL-HOST-FILE", host.upload(file, "/run/file")), /may not write to this folder/);
+    assert.match(
+      await expectFailure("SL-HOST-FILE", host.upload(file, "/run/file")),
+      /does not have write permission for this folder/,
+    );
     assert.match(
       await expectFailure("SL-HOST-FILE", host.upload(file, "/run/new/file")),
-      /may not write to this folder/,
+      /does not have write permission for this folder/,
     );
     assert.match(await expectFailure("SL-HOST-FILE", open({ home: "/run/home" })), /Permission denied/);
   });
@@ -71,10 +74,10 @@ describe("failures of a host over SSH", { skip: hostsSkipped }, () => {
   it("a closed port and an unknown host name are reported as SL-HOST-UNREACHABLE", async () => {
     assert.match(
       await expectFailure("SL-HOST-UNREACHABLE", open({ port: 2222 })),
-      /no SSH server listens on this port/,
+      /no SSH server is listening on this port/,
     );
     const text = await expectFailure("SL-HOST-UNREACHABLE", open({ address: "no-such-host.invalid" }));
-    assert.match(text, /no machine has this name|no name server answers/);
+    assert.match(text, /the host name was not found|no DNS server responded/);
   });
 
   it("connecting to a host that is off fails in bounded time, and can be aborted", async () => {

@@ -29,10 +29,10 @@ describe("up, while it uploads storm-lab to the hosts", { skip: hostsSkipped }, 
 
   it("shows its progress, and resumes after Ctrl-C when it is run again", async () => {
     await using first = onTerminal("up", "--yes");
-    await first.waitFor(/node1: put storm-lab at \S+ {2}[1-9]\d* %\n/);
+    await first.waitFor(/node1: install storm-lab in \S+ {2}[1-9]\d* %\n/);
     first.type(ctrlC);
     await first.waitFor(
-      /the work on node\d was interrupted\nrun the same command again: it continues where it stopped/,
+      /the operation on node\d was interrupted\nrun the command again; it will resume where it stopped/,
     );
     assert.equal(await first.exit(), 130);
     const begun = must(
@@ -43,25 +43,25 @@ describe("up, while it uploads storm-lab to the hosts", { skip: hostsSkipped }, 
     assert.ok(bytes > 0 && !existsSync(begun), begun);
 
     await using second = onTerminal("up", "--yes");
-    await second.waitFor(/(✓ node\d: put storm-lab at [\s\S]*){3}/);
+    await second.waitFor(/(✓ node\d: install storm-lab in [\s\S]*){3}/);
     second.type(ctrlC);
     assert.equal(await second.exit(), 130);
     for (const path of listRemotePrograms()) assert.ok(existsSync(path) && !existsSync(`${path}.part`), path);
 
     rmSync(join(lab.localHome, ".ssh", "id_ed25519"));
     await using given = onTerminal("down", "--yes");
-    await given.waitFor(/password of student@/i);
+    await given.waitFor(/password for student@/i);
     given.type(ctrlC);
     assert.equal(await given.exit(), 130);
-    assert.equal(given.raw.match(/password of/gi)?.length, 1, given.raw);
+    assert.equal(given.raw.match(/password for/gi)?.length, 1, given.raw);
 
     await using down = onTerminal("down", "--yes");
     for (let host = 1; host <= lab.hosts.length; host++) {
-      await down.waitFor(new RegExp(`(password of student@[\\s\\S]*){${host}}`, "i"));
+      await down.waitFor(new RegExp(`(password for student@[\\s\\S]*){${host}}`, "i"));
       down.type(`${hostUser.password}\r`);
     }
     assert.equal(await down.exit(), 0);
-    assert.equal(down.raw.match(/password of/gi)?.length, lab.hosts.length, down.raw);
+    assert.equal(down.raw.match(/password for/gi)?.length, lab.hosts.length, down.raw);
     for (const path of listRemotePrograms()) assert.equal(existsSync(path), false, path);
   });
 });

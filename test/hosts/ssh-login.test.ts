@@ -79,11 +79,11 @@ describe("login over SSH", { skip: hostsSkipped }, () => {
   it("reports which keys were refused, and which methods the host accepts", async () => {
     const other = generateOtherKey("ed25519");
     const text = await expectRefusal("SL-HOST-LOGIN", { identityFiles: [other] });
-    assert.ok(text.includes(`it refused all of these: ${other}; it accepts: publickey, password`), text);
+    assert.ok(text.includes(`the host rejected ${other}; it accepts: publickey, password`), text);
     writeFileSync(other, "not a key");
-    assert.match(await expectRefusal("SL-HOST-LOGIN", { identityFiles: [other] }), /not a key that can be used here/);
+    assert.match(await expectRefusal("SL-HOST-LOGIN", { identityFiles: [other] }), /not a usable key/);
     forgetKeys();
-    assert.match(await expectRefusal("SL-HOST-LOGIN"), /no key and no password for it/);
+    assert.match(await expectRefusal("SL-HOST-LOGIN"), /no key or password is available/);
   });
 
   it("asks for a password when no key works, and again when it was wrong", async () => {

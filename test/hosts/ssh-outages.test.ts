@@ -83,7 +83,7 @@ describe("a word count on SSH hosts with outages", { skip: hostsSkipped }, () =>
     const summary = await runDuringWordCount("upgrade", 30, async () => {
       await changePrograms();
       const text = await run("upgrade", "--yes");
-      assert.match(text, /✓ node3: put storm-lab at /);
+      assert.match(text, /✓ node3: install storm-lab in /);
     });
     assert.match(await run("zk", "get", "/mine"), /^kept$/m);
     context.diagnostic(summary);
@@ -92,6 +92,6 @@ describe("a word count on SSH hosts with outages", { skip: hostsSkipped }, () =>
   it("upgrades first the host on which a daemon is stopped", async () => {
     await run("stop", "zookeeper3");
     await changePrograms();
-    assert.match(await run("upgrade", "--yes"), /✓ node3: put storm-lab at .*✓ node1: put storm-lab at /s);
+    assert.match(await run("upgrade", "--yes"), /✓ node3: install storm-lab in .*✓ node1: install storm-lab in /s);
   });
 });

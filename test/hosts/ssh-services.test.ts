@@ -62,7 +62,7 @@ describe("Kafka, Redis and MySQL on hosts", { skip: hostsSkipped }, () => {
   it("are refused before any change if a port is in use on a node", async () => {
     await using other = getHost(3).startInside("redis-server", ["--bind", "127.0.0.1", "--save", ""]);
     await other.waitForLine(/Ready to accept/, timeouts.process);
-    await assertRefused(/a program already listens at node3:6379/);
+    await assertRefused(/a program is already listening on node3:6379/);
   });
 
   describeServicesContract(() => ({ home: lab.localHome, start: (argv) => startAtHome(lab.localHome, argv) }), {

@@ -30,7 +30,7 @@ describe("a cluster on hosts with systemd", { skip: hostsSkipped }, () => {
     const text = await run("up", "--yes");
     for (const node of ["node1", "node2", "node3"])
       assert.match(text, new RegExp(`✓ ${node}: start the cluster when the host boots \\(${unit}\\)`));
-    assert.match(await run("up", "--yes"), /^the cluster three is up: nothing to do\n/);
+    assert.match(await run("up", "--yes"), /^cluster "three" is up: nothing to do\n/);
   });
 
   it("restarts a host's daemons automatically when the host boots", async () => {

@@ -55,7 +55,7 @@ describe("two accounts on one server", { skip: hostsSkipped }, () => {
   });
 
   it("does not report a classmate's cluster as a problem", async () => {
-    assert.doesNotMatch(await guest.run("storm-lab doctor || :"), /is taken/);
+    assert.doesNotMatch(await guest.run("storm-lab doctor || :"), /in use by/);
   });
 
   it("names the classmate who has taken a stopped cluster's ports, and moves the cluster", async () => {
@@ -63,9 +63,12 @@ describe("two accounts on one server", { skip: hostsSkipped }, () => {
     await guest.run("storm-lab up --zookeeper 1 --supervisors 1; storm-lab stop ui");
     await assert.rejects(owner.run("storm-lab open --print"), /SL-CLUSTER-OTHER/);
     await assert.rejects(owner.run("storm-lab start"), /user "student2" is using port/);
-    assert.equal((await owner.run("storm-lab doctor || :")).match(/is taken by user "student2"/g)?.length, 1);
+    assert.equal((await owner.run("storm-lab doctor || :")).match(/in use by user "student2"/g)?.length, 1);
     // Only the UI can start, so that the cluster is partly running.
     await owner.run(".storm-lab/clusters/classroom/start-all.sh || :");
-    assert.match(await owner.run("storm-lab up --yes; storm-lab list"), /uses ports \d+-\d+ instead[\s\S]*^homework/m);
+    assert.match(
+      await owner.run("storm-lab up --yes; storm-lab list"),
+      /will use ports \d+-\d+ instead[\s\S]*^homework/m,
+    );
   });
 });

@@ -4,27 +4,27 @@
  * works on the first of three hosts like CentOS 7, with a bundle that is exported and imported as the teacher's guide
  * and the handout say. The short journeys do lab 1, and the one in Java does labs 2, 6 and 16.
  */
+
 import assert from "node:assert/strict";
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { after, before, describe, it } from "node:test";
+import { commandTexts } from "../../src/cli/index.ts";
 import type { LabLanguage } from "../../src/teaching/lab-engine/index.ts";
+import { dashboardMessages } from "../../src/tui/dashboard/index.ts";
+import { wizardTexts } from "../../src/tui/wizard/index.ts";
 import { readReadmeExample } from "../e2e/readme-topology.ts";
-import { eventually, timeouts, waitForOutput } from "../kit/index.ts";
+import { eventually, inOrder, textPattern, timeouts, waitForOutput } from "../kit/index.ts";
 import type { TestTerminal } from "../tui/terminal.ts";
 import { readHandoutCommands } from "./course-commands.ts";
 import { type CourseMachines, startCourseMachines } from "./course-machines.ts";
 import { doLab } from "./dashboard-student.ts";
 import { hostsSkipped } from "./hosts-skipped.ts";
 import { type StudentMachine, startStudentMachine } from "./student-machine.ts";
+import { questionPattern, wizardQuestions } from "./wizard-questions.ts";
 
 const enter = "\r";
 const down = "\u001b[B";
-const commonQuestions = ["called", "How large", "How soon", "Which ports", "What else"];
-export const wizardQuestions = {
-  ssh: ["Which hosts", "Which folder should it use", ...commonQuestions, "Who else", "This is the plan"],
-  containers: [...commonQuestions, "This is the plan"],
-} as const;
 
 export function describeWizardToLabs(target: "ssh" | "containers", language: LabLanguage): void {
   describe(`from the wizard to the finished labs: ${target}, ${language}`, { skip: hostsSkipped }, () => {
@@ -46,15 +46,18 @@ export function describeWizardToLabs(target: "ssh" | "containers", language: Lab
     const run = (...argv: string[]) => waitForOutput(machine.start(...argv), timeouts.largeCluster);
 
     it("starts the cluster, and continues to the list of labs", async () => {
-      await terminal.waitFor(/Where does it run/);
+      await terminal.waitFor(questionPattern("targetAsk"));
       terminal.type(down.repeat(target === "ssh" ? 1 : 2) + enter);
-      for (const question of wizardQuestions[target]) {
-        await terminal.waitFor(new RegExp(question));
+      for (const question of wizardQuestions[target === "ssh" ? "ssh" : "local"]) {
+        await terminal.waitFor(questionPattern(question));
         terminal.type(enter);
       }
-      await terminal.waitFor(/The cluster classroom is up.*Continue to the labs/s, timeouts.job);
+      await terminal.waitFor(
+        inOrder(textPattern(commandTexts.isUp, { name: "classroom" }), textPattern(wizardTexts.offerLabs)),
+        timeouts.job,
+      );
       terminal.type(enter);
-      await terminal.waitFor(/▸ 1 {2}Five minutes/);
+      await terminal.waitFor(/▸ 1 {2}Storm in five minutes/);
     });
 
     if (target === "ssh")
@@ -62,12 +65,12 @@ export function describeWizardToLabs(target: "ssh" | "containers", language: Lab
         terminal.type(`:open${enter}`);
         await terminal.waitFor(/┌ output.*Ctrl-C/s);
         terminal.type("\u0003");
-        await terminal.waitFor(/open {2}stopped by Ctrl-C/);
+        await terminal.waitFor(new RegExp(`open {2}${textPattern(dashboardMessages.interrupted).source}`));
       });
 
     for (const id of isJava ? ["word-count", "drpc", "pipeline"] : ["five-minutes"])
       it(`finishes lab ${id} in the dashboard`, async () => {
-        assert.match(terminal.text, /Enter starts a lab/, "the part before this lab has failed");
+        assert.match(terminal.text, textPattern(dashboardMessages.chooseLab), "the part before this lab has failed");
         await doLab(
           { terminal, home: machine.home, target, language, run: (...args) => run(machine.program, ...args) },
           id,

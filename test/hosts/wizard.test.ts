@@ -2,16 +2,20 @@
  * Runs `storm-lab init` on a terminal, from machines that nobody has logged in to before,
  * up to a running cluster on them.
  */
+
 import assert from "node:assert/strict";
 import { existsSync } from "node:fs";
 import { mkdir, readdir, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { after, before, describe, it } from "node:test";
+import { commandTexts } from "../../src/cli/index.ts";
 import { must } from "../../src/platform/base/index.ts";
-import { repositoryRoot, startProcess, timeouts, waitForOutput } from "../kit/index.ts";
+import { wizardTexts } from "../../src/tui/wizard/index.ts";
+import { inOrder, repositoryRoot, startProcess, textPattern, timeouts, waitForOutput } from "../kit/index.ts";
 import { TestTerminal } from "../tui/terminal.ts";
 import { hostsSkipped } from "./hosts-skipped.ts";
 import { hostUser, type SshHosts, startSshHosts } from "./ssh-hosts.ts";
+import { questionPattern, wizardQuestions } from "./wizard-questions.ts";
 
 const enter = "\r";
 const program = join(repositoryRoot, "dist", "storm-lab");
@@ -37,35 +41,33 @@ describe("the wizard with hosts over SSH", { skip: hostsSkipped }, () => {
 
   it("shows host keys, installs the user's key, adds host names, and writes a file that up accepts", async () => {
     await using terminal = new TestTerminal([program, "init"], buildEnv(), { columns: 100, rows: 50 }, home);
-    await terminal.waitFor(/Where does it run/);
+    await terminal.waitFor(questionPattern("targetAsk"));
     terminal.type(`\u001b[B${enter}`);
-    await terminal.waitFor(/Which hosts[\s\S]*\(node1,node2,node3\)/);
+    await terminal.waitFor(inOrder(questionPattern("hostsAsk"), "(node1,node2,node3)"));
     terminal.type(enter);
-    await terminal.waitFor(/SHA256:[\s\S]*SHA256:[\s\S]*SHA256:[\s\S]*Are they the right ones/);
+    await terminal.waitFor(inOrder("SHA256:", "SHA256:", "SHA256:", questionPattern("newKeysAsk")));
     assert.equal(existsSync(join(home, ".ssh", "known_hosts")), false, "nothing is accepted unasked");
     terminal.type(enter);
-    await terminal.waitFor(/None of your keys works for node1, node2, node3[\s\S]*How should storm-lab log in/);
+    const keysMissing = textPattern(wizardTexts.keysMissing, { hosts: "node1, node2, node3" });
+    await terminal.waitFor(inOrder(keysMissing, questionPattern("keysAsk")));
     terminal.type(enter);
-    await terminal.waitFor(/Password of root@/);
+    const password = textPattern(wizardTexts.passwordOf, { of: /root@.*?/ });
+    await terminal.waitFor(password);
     terminal.type(`what?${enter}`);
-    await terminal.waitFor(/the password was refused[\s\S]*Password of root@/);
+    await terminal.waitFor(inOrder("the password was rejected", password));
     terminal.type(`${hostUser.password}${enter}`);
     await terminal.waitFor(
-      /On node2, node3 these lines are missing[\s\S]*node1 # storm-lab[\s\S]*add the hosts' names/,
+      inOrder(
+        textPattern(wizardTexts.namesMissing, { hosts: "node2, node3" }),
+        "node1 # storm-lab",
+        questionPattern("namesAsk"),
+      ),
     );
     terminal.type(enter);
-    await terminal.waitFor(/Which folder should it use there[\s\S]*\/root\/storm-lab/);
-    for (const question of [
-      "called",
-      "How large",
-      "How soon",
-      "Which ports",
-      "What else",
-      "Who else",
-      "This is the plan",
-    ]) {
+    await terminal.waitFor(inOrder(questionPattern("homeAsk"), "/root/storm-lab"));
+    for (const question of wizardQuestions.ssh.slice(2)) {
       terminal.type(enter);
-      await terminal.waitFor(new RegExp(question));
+      await terminal.waitFor(questionPattern(question));
     }
     terminal.type(`\u001b[B${enter}`);
     assert.equal(await terminal.exit(), 0);
@@ -79,13 +81,13 @@ describe("the wizard with hosts over SSH", { skip: hostsSkipped }, () => {
         assert.doesNotMatch(await readFile(join(file.parentPath, file.name), "latin1"), /\btuple\b/, file.name);
     assert.doesNotMatch(terminal.raw, /\btuple\b/);
 
-    assert.match(await stormLab("up", "--yes"), /The cluster classroom is up/);
+    assert.match(await stormLab("up", "--yes"), textPattern(commandTexts.isUp, { name: "classroom" }));
     // On this machine, the hosts' addresses are defined only in ~/.ssh/config.
     assert.match(await stormLab("status", "--exit-code"), /supervisors: 2 of 2/);
     // Other programs are cut off too, not only the cluster's own.
     const knock = "timeout 3 bash -c '</dev/tcp/node3/2181' 2>/dev/null && echo open || echo cut";
     assert.equal(await stormLab("ssh", "node2", knock), "open\n");
-    assert.match(await stormLab("fault", "partition", "node3"), /firewalls let nothing but SSH through/);
+    assert.match(await stormLab("fault", "partition", "node3"), /firewalls block everything except SSH/);
     assert.equal(await stormLab("ssh", "node2", knock), "cut\n");
     await stormLab("fault", "heal");
     assert.equal(await stormLab("ssh", "node2", knock), "open\n");
@@ -102,7 +104,10 @@ describe("the wizard with hosts over SSH", { skip: hostsSkipped }, () => {
     const size = ["--zookeeper", "1", "--ui", "0", "--drpc", "0"];
     const elsewhere = join("/root", "elsewhere");
     const flags = ["--target", "ssh", "--hosts", "node1,node2", "--home", elsewhere, "--name", "flags", ...size];
-    assert.match(await stormLab("init", ...flags, "--file", "flags.yaml", "--up"), /The cluster flags is up/);
+    assert.match(
+      await stormLab("init", ...flags, "--file", "flags.yaml", "--up"),
+      textPattern(commandTexts.isUp, { name: "flags" }),
+    );
     assert.equal(existsSync(join(must(lab.hosts[1], "node2").disk, "root/elsewhere/clusters/flags")), true);
     await stormLab("down", "--yes");
   });

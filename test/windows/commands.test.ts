@@ -1,10 +1,12 @@
 /** Tests the commands not covered by first-day.test.ts. Those that run until Ctrl-C use Wine's console. */
+
 import assert from "node:assert/strict";
 import { existsSync } from "node:fs";
 import { appendFile, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { after, before, describe, it } from "node:test";
 import { unzipSync } from "fflate";
+import { questionPattern } from "../hosts/wizard-questions.ts";
 import { eventually, findFreeBlock, findFreePort, timeouts } from "../kit/index.ts";
 import {
   interrupt,
@@ -36,7 +38,7 @@ describe("the commands on Windows", { skip: windowsSkipped }, () => {
 function testInstallation(): void {
   it("uses the system's language", async () => {
     const argv = ["cmd", "/c", "set LANG=& set STORM_LAB_LANG=&", ...stormLabCommand, "clusters"];
-    assert.match(await windows.run(argv), /没有集群/);
+    assert.match(await windows.run(argv), /未找到集群/);
   });
 
   it("puts a command on the PATH that cmd finds, and removes it", async () => {
@@ -67,10 +69,10 @@ function testWithoutCluster(): void {
   it("dev runs a topology again after a save", async () => {
     await windows.stormLab("new", "typescript", "words");
     await using dev = windows.openTerminal("dev", "words\\topology.ts");
-    await dev.waitFor(/in all/);
+    await dev.waitFor(/\d total/);
     await appendFile(join(windows.home, "words/topology.ts"), 'console.log("the second version");\n');
     await eventually(
-      () => /the second version[\s\S]*in all/.test(dev.raw) || undefined,
+      () => /the second version[\s\S]*\d total/.test(dev.raw) || undefined,
       timeouts.command,
       "the second run",
     );
@@ -84,7 +86,7 @@ function testWithoutCluster(): void {
       const lines = ["tickTime=2000", `dataDir=${dataDir}`, `clientPort=${port}`, "admin.enableServer=false", ""];
       await writeFile(join(windows.drive, "zoo.cfg"), lines.join("\r\n"));
       await using server = windows.openTerminal("zookeeper", "--config", "D:\\zoo.cfg");
-      await server.waitFor(/serves clients/);
+      await server.waitFor(/serving clients/);
       if (dataDir.includes("\\")) await zk("create", "/greeting", "你好");
       assert.match(await zk("get", "/greeting"), /^你好$/m);
       await interrupt(server);
@@ -108,11 +110,11 @@ function testWithoutCluster(): void {
 function testWithCluster(): void {
   it("init asks its questions, and names the .cmd file that starts the cluster", async () => {
     await using wizard = windows.openTerminal("init", "--ports", String(await findFreeBlock()));
-    for (const question of [/Where does it run/, /called/, /How large/, /How soon/, /What else/]) {
-      await wizard.waitFor(question);
+    for (const question of ["targetAsk", "nameAsk", "sizesAsk", "paceAsk", "extrasAsk"] as const) {
+      await wizard.waitFor(questionPattern(question));
       wizard.type(enter);
     }
-    await wizard.waitFor(/This is the plan/);
+    await wizard.waitFor(questionPattern("endingAsk"));
     wizard.type(down + enter);
     assert.equal(await wizard.exit(), 0);
     assert.match(wizard.text, /or +.*classroom\/start-all\.cmd/);
@@ -122,7 +124,7 @@ function testWithCluster(): void {
   it("DRPC answers, and status, logs, the page and the dashboard show its topology", async () => {
     await windows.stormLab("submit", "D:\\storm-lab\\labs\\drpc\\solution\\exclamation.ts", "exclaim");
     assert.match(await windows.stormLab("drpc", "call", "exclamation", "你好"), /^你好!$/m);
-    assert.match(await windows.stormLab("status"), /3 of 3 serve[\s\S]*exclaim +ACTIVE/);
+    assert.match(await windows.stormLab("status"), /3 of 3 up[\s\S]*exclaim +ACTIVE/);
     assert.match(await windows.stormLab("logs", "nimbus", "--grep", "Activating"), /Activating exclaim/);
     // Take the first line, because Wine passes the URL to this machine's xdg-open, which prints more.
     const [url = ""] = (await windows.stormLab("open")).split("\n");

@@ -1,9 +1,11 @@
 /** Tests a Windows laptop that reaches containers only through the engine's API and ports published at 127.0.0.1. */
+
 import assert from "node:assert/strict";
 import { cpSync, existsSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { after, before, describe, it } from "node:test";
 import { startContainerEngine } from "../hosts/container-engine.ts";
+import { questionPattern } from "../hosts/wizard-questions.ts";
 import { provideMirror, shareDownloads } from "../kit/conda.ts";
 import { eventually, type RunningProcess, repositoryRoot, startProcess, timeouts } from "../kit/index.ts";
 import { startWindows, type Windows, windowsNode, windowsSkipped } from "./windows.ts";
@@ -36,14 +38,19 @@ describe("containers from a laptop with Windows", { skip: windowsSkipped }, () =
 
   it("finds the engine at Docker's named pipe in the wizard", async () => {
     await using wizard = windows.openTerminal("init");
-    await wizard.waitFor(/Where does it run/);
+    await wizard.waitFor(questionPattern("targetAsk"));
     wizard.type(down + down + enter);
     // Wine's console overwrites the titles of some questions.
-    for (const question of [/called/, /How large/, /How soon/, /question 5/, /What else|question 6/]) {
+    const questions = (["nameAsk", "sizesAsk", "paceAsk"] as const).map((question) => questionPattern(question));
+    for (const question of [
+      ...questions,
+      /question 5/,
+      new RegExp(`${questionPattern("extrasAsk").source}|question 6`),
+    ]) {
       await wizard.waitFor(question);
       wizard.type(enter);
     }
-    await wizard.waitFor(/This is the plan|question 7/);
+    await wizard.waitFor(new RegExp(`${questionPattern("endingAsk").source}|question 7`));
     wizard.type(down + enter);
     assert.equal(await wizard.exit(), 0);
   });

@@ -1,8 +1,10 @@
 /** Tests what only storm-lab.exe does: it unpacks itself, stands in for Node, and can be double-clicked. */
+
 import assert from "node:assert/strict";
 import { copyFileSync, globSync, rmSync, statSync, truncateSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { after, before, describe, it } from "node:test";
+import { getQuestionStart } from "../hosts/wizard-questions.ts";
 import { repositoryRoot, timeouts } from "../kit/index.ts";
 import { startWindows, type Windows, waitForPrintedText, windowsSkipped } from "./windows.ts";
 
@@ -44,7 +46,7 @@ describe("storm-lab.exe", { skip: windowsSkipped }, () => {
   // A program that Wine starts in a terminal is alone in its console, as after a double click.
   it("opens the wizard or the dashboard on a double click, and keeps an error on the screen", async () => {
     await using wizard = windows.openTerminal();
-    await waitForPrintedText(wizard, "Where does it run");
+    await waitForPrintedText(wizard, getQuestionStart("targetAsk"));
     // Ctrl-D, because Wine does not deliver Ctrl-C to a program that reads single keys.
     wizard.type("\u0004");
     await waitForPrintedText(wizard, "Press Enter to close");

@@ -24,7 +24,7 @@ describe("storm-lab on Windows", { skip: windowsSkipped }, () => {
     await windows.stormLab("up", "--yes", "--ports", "free");
     await windows.stormLab("new", "typescript", "words");
     await windows.stormLab("submit", ".\\words\\topology.ts");
-    const hasResults = async () => /^counts: \d+ in all/m.test(await windows.stormLab("results", "words")) || undefined;
+    const hasResults = async () => /^counts: \d+ total/m.test(await windows.stormLab("results", "words")) || undefined;
     await eventually(hasResults, timeouts.cluster, "the counts");
   });
 

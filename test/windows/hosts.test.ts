@@ -2,18 +2,21 @@
  * Tests the tutorial's own layout: a laptop with Windows that has only storm-lab.exe and a bundle, and three machines
  * like CentOS 7. The lab runs without the dashboard, which Wine's console garbles.
  */
+
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { cpSync, mkdirSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import { after, before, describe, it } from "node:test";
+import { commandTexts } from "../../src/cli/index.ts";
 import { exitCodes, must } from "../../src/platform/base/index.ts";
+import { wizardTexts } from "../../src/tui/wizard/index.ts";
 import { startKnownHosts } from "../hosts/control-machine.ts";
 import { exportAsTeacher } from "../hosts/course-commands.ts";
 import { readLab } from "../hosts/dashboard-student.ts";
 import { hostUser, type SshHosts } from "../hosts/ssh-hosts.ts";
-import { wizardQuestions } from "../hosts/wizard-to-labs.ts";
-import { eventually, timeouts } from "../kit/index.ts";
+import { getQuestionStart, wizardQuestions } from "../hosts/wizard-questions.ts";
+import { eventually, inOrder, textPattern, timeouts } from "../kit/index.ts";
 import { saveSolution } from "../tui/student-edits.ts";
 import { startWindows, type Windows, waitForPrintedText, windowsSkipped } from "./windows.ts";
 
@@ -44,19 +47,22 @@ describe("a laptop with Windows, and three old hosts", { skip: windowsSkipped },
     execFileSync("python3", ["-c", extract, file], { cwd });
     let output = "";
     for (const command of commands) output += await windows.run(["cmd", "/c", ...command.split(" ")], { cwd });
-    assert.match(output, /\d+ of \d+ MB.*the JDK: .*课程.storm-lab\.exe" init.*is on your PATH/s);
+    assert.match(output, /\d+ of \d+ MB.*JDK: .*课程.storm-lab\.exe" init.*Added storm-lab to your PATH/s);
   });
 
   it("installs the hosts with the wizard", async () => {
     await using wizard = windows.openTerminal("init");
-    await waitForPrintedText(wizard, "Where does it run");
+    await waitForPrintedText(wizard, getQuestionStart("targetAsk"));
     wizard.type(down + enter);
     const hosts = machines.hosts.map(({ address }) => `${hostUser.name}@${address}`).join();
     for (const question of wizardQuestions.ssh) {
-      await waitForPrintedText(wizard, question);
-      wizard.type((question === "Which hosts" ? hosts : "") + enter);
+      await waitForPrintedText(wizard, getQuestionStart(question));
+      wizard.type((question === "hostsAsk" ? hosts : "") + enter);
     }
-    await wizard.waitFor(/The cluster classroom is up.*Continue to the labs/s, timeouts.job);
+    await wizard.waitFor(
+      inOrder(textPattern(commandTexts.isUp, { name: "classroom" }), textPattern(wizardTexts.offerLabs)),
+      timeouts.job,
+    );
     wizard.type(`n${enter}`);
     assert.equal(await wizard.exit(), 0);
   });

@@ -40,7 +40,7 @@ describe("the labs on Windows", { skip: windowsSkipped }, () => {
     dashboard.type("7:lab start acker\re");
     await waitForPrintedText(dashboard, "acker.ts is open in notepad");
     dashboard.type(":results none --watch\r");
-    await waitForPrintedText(dashboard, "No topology none is running");
+    await waitForPrintedText(dashboard, 'Topology "none" is not running');
     dashboard.type("q");
     assert.equal(await dashboard.exit(), 0);
     await windows.stormLab("down", "--yes");

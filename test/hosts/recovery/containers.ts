@@ -43,7 +43,7 @@ export function describeContainerRecovery(kind: EngineKind): void {
       "start is typed after the network was pruned": {
         cause: stopAndPrune,
         firstCommand: ["start"],
-        expected: /its network has been removed.*storm-lab up/s,
+        expected: /its network was removed.*storm-lab up/s,
       },
     }),
   };

@@ -45,7 +45,7 @@ describe("the advice leads out of dead ends on hosts", { skip: hostsSkipped }, (
   it("when cluster.yaml names two users for one host", async () => {
     await writeHosts(`{ host: ${hostUser.name}@node1, user: other }`);
     const { output } = await runCommand(start, ["up", "--yes"]);
-    assert.match(output, /cluster\.yaml:4 hosts\.0\.user is other, .*: remove one of the two/);
+    assert.match(output, /cluster\.yaml:4 hosts\.0\.user is other, .*; remove one of them/);
     await writeHosts(`${hostUser.name}@node1`);
     await run("up", "--yes");
     await run("submit", ...program);

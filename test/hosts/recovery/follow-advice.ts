@@ -20,8 +20,8 @@ export interface Situation {
 const screen = { columns: 80, rows: 24 };
 const status = ["status", "--exit-code"];
 const stepsMax = 6;
-/** A printed command ends with its line, or with the three spaces before an explanation. */
-const printedCommand = /(?:^ {2}|[:：] *| {2})\S*storm-lab ([a-z][^;；，。]*?)(?: {3}|$)/m;
+/** A printed command ends with its line, with a backtick, or with the three spaces before an explanation. */
+const printedCommand = /(?:^ {2}|[:：] *| {2}|\b[Rr]un (?=`))\S*storm-lab ([a-z][^`;；，。]*?)(?:`| {3}|$)/m;
 
 export async function runCommand(start: StartCommand, args: readonly string[]) {
   await using command = start(...args);

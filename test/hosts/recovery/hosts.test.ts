@@ -57,7 +57,7 @@ describe("following the advice repairs a cluster on hosts", { skip: hostsSkipped
     },
     "a host is suspended": {
       cause: async () => machines.signalAll("node2", "STOP"),
-      expected: /^cluster three\n✗ cannot reach node2 at [\d.]+: .* SSH does not respond\n {2}Resume node2 .*\n\n/,
+      expected: /^cluster three\n✗ cannot reach node2 at [\d.]+: .* SSH is not responding\n {2}Resume node2 .*\n\n/,
       applyByHand: async () => machines.signalAll("node2", "CONT"),
     },
     "one host's own hosts file has its old address": {
@@ -109,7 +109,8 @@ describe("following the advice repairs a cluster on hosts", { skip: hostsSkipped
           await rm(path, { recursive: true });
         await deleteTopologyCopies("node3");
         await run("up", "--yes");
-        const findError = async () => /could not download .* no blob/.exec(await run("get-errors", "totals"))?.[0];
+        const findError = async () =>
+          /could not download .* blob .* does not exist/.exec(await run("get-errors", "totals"))?.[0];
         await eventually(findError, timeouts.cluster, "the supervisor's report");
       },
       expected: /✗ nimbus is missing 1 blob that topology "totals" needs .* dep-/,
@@ -175,7 +176,7 @@ describe("following the advice repairs a cluster on hosts", { skip: hostsSkipped
         await machines.applyHostsAdvice(advice);
         // The student looks the addresses up on the machines, and corrects only the file that the advice names.
         const lines = ["node2", "node3"].map((name) => `${machines.get(name).address} ${name}`);
-        if (/cannot reach node2 .* node3 .*"ip address"/s.test(advice)) await machines.editHostsFile("node1", lines);
+        if (/cannot reach node2 .* node3 .*`ip address`/s.test(advice)) await machines.editHostsFile("node1", lines);
       },
     });
     await assertTotals(startInside);

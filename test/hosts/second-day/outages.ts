@@ -130,7 +130,7 @@ export class Outages implements AsyncDisposable {
     // Measure the free space on each attempt, because the daemons keep freeing blocks by removing files.
     const freeBytes = `$(df -B1 --output=avail ${hostsHome} | tail -1)`;
     const fill = `fallocate -l $((${freeBytes} * 9 / 10)) $(mktemp ${filler}.XXXX); cat /dev/zero >>${filler}`;
-    const expected = hasSupervisor ? `✗ the supervisor on ${name} offers no slots: the disk is full` : "✗";
+    const expected = hasSupervisor ? `✗ the supervisor on ${name} is not offering any slots: the disk is full` : "✗";
     const isReported = async () => {
       await this.#runSsh(name, `{ ${fill}; } 2>/dev/null; :`);
       return (await this.run("status")).includes(expected) || undefined;

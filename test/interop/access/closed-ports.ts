@@ -93,7 +93,7 @@ export async function assertRefused(
   const isListed = async () => {
     const lines = (await cluster.run("doctor"))
       .split("\n")
-      .filter((line) => line.includes(`${stranger} was refused at port`));
+      .filter((line) => line.includes(`a connection from ${stranger} to port`));
     const has = ({ node, port }: OpenSocket) =>
       lines.some((line) => line.includes(node) && new RegExp(` ${port}\\b`).test(line));
     return sockets.every(has) || undefined;

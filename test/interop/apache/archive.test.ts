@@ -73,7 +73,10 @@ describe("an Apache release archive", { skip: interopSkipped }, () => {
   });
 
   it("is refused when its checksum or its signature does not match", async () => {
-    await assertRejected(await modifyRelease((folder) => appendFile(join(folder, archive), "x")), /checksum differs/);
+    await assertRejected(
+      await modifyRelease((folder) => appendFile(join(folder, archive), "x")),
+      /checksum does not match/,
+    );
     const removeChecksum = async (folder: string) => {
       await rm(join(folder, `${archive}.sha512`));
       await appendFile(join(folder, archive), "x");
@@ -90,12 +93,12 @@ describe("an Apache release archive", { skip: interopSkipped }, () => {
       await removeSignatures(folder);
       await truncate(join(folder, archive), (await readFile(join(folder, archive))).length - 100);
     };
-    await assertRejected(await modifyRelease(truncateArchive), /^tar reports: /);
+    await assertRejected(await modifyRelease(truncateArchive), /^tar failed: /);
     const replaceArchive = async (folder: string) => {
       await removeSignatures(folder);
       execFileSync("tar", ["-czf", archive, "-C", join(release, ".."), "KEYS"], { cwd: folder });
     };
-    await assertRejected(await modifyRelease(replaceArchive), /no folder lib/);
+    await assertRejected(await modifyRelease(replaceArchive), /does not contain a lib folder/);
     await assertRejected(join(release, "none.tar.gz"), /does not exist/);
   });
 
@@ -112,7 +115,7 @@ describe("an Apache release archive", { skip: interopSkipped }, () => {
       assert.deepEqual(await get(`${baseUrl}/apache-storm-2.8.3/${archive}`), all);
       await assertRejected(`${baseUrl}/apache-storm-2.8.4/${archive}`, /does not exist/);
       await modifyRelease((folder) => rm(join(folder, `${archive}.sha512`)));
-      await assertRejected(`${baseUrl}/changed/${archive}`, /checksum file .* is missing/);
+      await assertRejected(`${baseUrl}/changed/${archive}`, /\.sha512 checksum file is missing/);
     } finally {
       server.closeAllConnections();
       await new Promise((resolve) => server.close(resolve));

@@ -62,7 +62,7 @@ describe("check of a Java program", { skip: interopSkipped }, () => {
     const [parallel, , lost] = (JSON.parse(run.stdout) as CheckReport).properties;
     assert.match(
       parallel?.findings[0]?.sentence.en ?? "",
-      /shuffle .* "[A-Z]\w+": the answer for "aaaaaaab" is "3" instead of "2"/,
+      /shuffle .* "[A-Z]\w+": the result for "aaaaaaab" is "3" instead of "2"/,
     );
     assert.equal(lost?.verdict, "holds");
   });

@@ -35,7 +35,7 @@ export async function checkBlobstoreCommand(
   const assertCopied = async (name: string) => assert.ok(content.equals(await readFile(directory.join(name))), name);
   await writeFile(directory.join("content"), content);
 
-  assert.equal(await runOurs(["create", "ours", "-f", "content"]), "Created the blob ours (700000 bytes).\n");
+  assert.equal(await runOurs(["create", "ours", "-f", "content"]), 'Created blob "ours" (700000 bytes).\n');
   await runStock("cat", "ours", "-f", "read-by-stock");
   await assertCopied("read-by-stock");
   await runStock("create", "stock", "-f", "content", "-a", "u:alice:rw,o::rwa");

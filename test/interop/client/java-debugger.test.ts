@@ -49,7 +49,7 @@ describe("a one-minute pause at a breakpoint", { skip: interopSkipped, concurren
   it("restarts no worker of a cluster, and lets no tuple time out in the spout's worker", async () => {
     const printed = await engine.run(["submit", "words", "--debugger"]);
     const [, slot = ""] = /^ +(\S+) .*readfilesspout\[/m.exec(printed) ?? [];
-    const workers = [...printed.matchAll(/^worker (\S+) waits for a debugger at 127\.0\.0\.1:(\d+)$/gm)];
+    const workers = [...printed.matchAll(/^worker (\S+) is waiting for a debugger at 127\.0\.0\.1:(\d+)$/gm)];
     assert.equal(workers.length, 2, printed);
     const findPort = (hasSpout: boolean) => workers.find(([, name]) => (name === slot) === hasSpout)?.[2] ?? "";
     await using ofSpout = await attach(findPort(true));

@@ -47,9 +47,9 @@ describe("a jar for Apache Storm", { skip: interopSkipped }, () => {
     ];
     const conf = keys.flatMap((key) => ["--conf", key]);
     const { stdout, stderr } = await submit(["--jars", jars.counting, ...args, ...conf]);
-    assert.match(stderr, new RegExp(`^get Apache Storm ${apacheStormVersion} from Maven Central \\(\\d+ MB`, "m"));
+    assert.match(stderr, new RegExp(`^download Apache Storm ${apacheStormVersion} from Maven Central \\(\\d+ MB`, "m"));
     assert.doesNotMatch(stderr, /is ignored/);
-    assert.match(stdout, /^submitted words \(\d+ kB of code\) to \S+ as words-1-\d+$/m);
+    assert.match(stdout, /^submitted "words" \(\d+ kB of code\) to \S+ as words-1-\d+$/m);
     assert.match(stdout, /^ {2}127\.0\.0\.1:\d+ .*__acker\[1-1\] {2}__acker\[2-2\]/m);
     assert.match(stdout, /__metrics_org\.apache\.storm\.metric\.LoggingMetricsConsumer\[/);
     assert.match(stdout, /next .*storm-lab kill .*words -w 0/);
@@ -80,21 +80,21 @@ describe("a jar for Apache Storm", { skip: interopSkipped }, () => {
     );
     const { group, artifact, version } = capitalsNeed;
     const { stderr } = await submit([...args, "--artifacts", `${group}:${artifact}:${version}`]);
-    assert.match(stderr, /^get org\.apache\.commons:commons-text:1\.12\.0 and their dependencies with Maven$/m);
+    assert.match(stderr, /^download org\.apache\.commons:commons-text:1\.12\.0 and dependencies with Maven$/m);
     await waitForCount(results, `Storm ${lines}`);
     await cluster.run(["kill", "Capitals", "-w", "0"]);
     const wrong = await submit([...args, "--artifacts", `${group}:${artifact}:0`], 3);
     assert.match(
       wrong.stderr,
-      /SL-JAR-ARTIFACTS[\s\S]*mvn reports: Could not find artifact org\.apache\.commons:commons-text:jar:0/,
+      /SL-JAR-ARTIFACTS[\s\S]*mvn failed: Could not find artifact org\.apache\.commons:commons-text:jar:0/,
     );
   });
 
   test("is reported with a suggested class for a wrong class name, and with the exception when main throws", async () => {
     const wrong = await submit([jars.jar, "org.example.wordcount"], 2);
-    assert.match(wrong.stderr, /SL-JAR-CLASS.*has no class org\.example\.wordcount/);
+    assert.match(wrong.stderr, /SL-JAR-CLASS.*class org\.example\.wordcount was not found/);
     assert.match(wrong.stderr, /storm-lab submit .*\.jar WordCount/);
     const failed = await submit(["--jars", jars.counting, jars.jar, "WordCount", "words"], 11);
-    assert.match(failed.stderr, /SL-JAR-FAILED.* threw ArrayIndexOutOfBoundsException.*\n.* got 1 argument/);
+    assert.match(failed.stderr, /SL-JAR-FAILED.* threw ArrayIndexOutOfBoundsException.*\n.* received 1 argument/);
   });
 });

@@ -44,7 +44,7 @@ describe("a student's Java program", { skip: interopSkipped }, () => {
   it("ends a local run with the watermark and the late tuples of its window", async () => {
     await using local = lab.start(["local", "LateTimes.java"]);
     await local.assertExit(0, timeouts.largeCluster);
-    assert.match(local.stderr, /a window has dropped 2 late tuples/);
+    assert.match(local.stderr, /a window dropped 2 late tuples/);
     assert.match(local.stdout + local.stderr, watermarkLine);
   });
 
@@ -75,7 +75,7 @@ describe("a student's Java program", { skip: interopSkipped }, () => {
 
   it("ends a local run when main throws after it has made a LocalCluster", async () => {
     const errors = await lab.run(["local", "app.jar", "Student", "misspelt"], refused);
-    assert.match(errors, /SL-JAVA-MISTAKE \w+\.java:\d+: .* reads from "leters", but no component has this name/);
+    assert.match(errors, /SL-JAVA-MISTAKE \w+\.java:\d+: .* reads from "leters", but that component does not exist/);
   });
 
   it("shows no error for a thread that Storm has interrupted, but all other errors", async () => {
@@ -104,16 +104,16 @@ describe("a student's Java program", { skip: interopSkipped }, () => {
     });
 
     it("that sleeps after submitting to its LocalCluster is ended by `submit`, and refused by `run`", async () => {
-      assert.match(await lab.run(["run", "app.jar", "Student", "sleeper"], refused), /write local for run/);
+      assert.match(await lab.run(["run", "app.jar", "Student", "sleeper"], refused), /with `local` instead of `run`/);
       await using submit = lab.start(["submit", "app.jar", "Student", "sleeper", "--no-wait"]);
       await submit.assertExit(0, timeouts.command);
       assert.match(submit.stdout, /^submitted sleeper /m);
-      assert.match(submit.stderr, /rest of its main method, if any, did not run/);
+      assert.match(submit.stderr, /remaining code in its main method did not run/);
       await lab.run(["kill", "sleeper", "-w", "0"]);
     });
 
     it("gets a usable error for a missing argument, a wrong class and a topology name in use", async () => {
-      assert.match(await lab.run(["submit", "app.jar", "Student"], refused), /got 0 argument/);
+      assert.match(await lab.run(["submit", "app.jar", "Student"], refused), /received 0 argument/);
       await lab.runCommandsIn(await lab.run(["submit", "app.jar", "student", "submit", "--no-wait"], 2).then(findHint));
       await lab.runCommandsIn(await lab.run(["submit", "app.jar", "Student", "submit"], refused).then(findHint));
       await lab.runUntilMatch(["list"], /^(?![\s\S]*letters)/);
@@ -148,5 +148,5 @@ describe("a student's Java program", { skip: interopSkipped }, () => {
 });
 
 function findHint(errors: string): string {
-  return /^ {2}fix {2}(storm-lab .*)$/m.exec(errors)?.[1] ?? assert.fail(errors);
+  return /^ {2}fix {2}(?:run `)?(storm-lab [^`\n]*)/m.exec(errors)?.[1] ?? assert.fail(errors);
 }

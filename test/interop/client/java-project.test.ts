@@ -41,7 +41,7 @@ describe("a new Java project", { skip: interopSkipped }, () => {
     const { readfilesspout: spout, splitbolt: split, wordcountbolt: count } = components;
     assert.deepEqual([spout.acked, spout.failed, split.emitted, count.executed, count.tasks], [5, 0, 32, 32, 2]);
     assert.match(run.stderr, /^\{.*\bthe=4\b.*\}$/m);
-    assert.match(run.stderr, /calls of nextTuple gave no more/, "it ends without a wait");
+    assert.match(run.stderr, /calls to nextTuple emitted nothing/, "it ends without a wait");
     assert.doesNotMatch(run.stderr, /\[(INFO|WARN|ERROR)\]/);
     assert.deepEqual((await readdir(directory.path)).sort(), ["counting", "home"], "nothing is left behind");
   });

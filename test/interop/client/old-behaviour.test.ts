@@ -48,7 +48,7 @@ describe("behaviour that changed in Storm 2", { skip: interopSkipped }, () => {
       assert.equal(expected.length, 8, "aggregates, a conf, a changed list, an undeclared stream, and four tasks");
       const output = await runLocal(jar, "Behaviour");
       assert.deepEqual(listSeen(output), expected);
-      assert.match(output, /keeps the old behaviour/);
+      assert.match(output, /the old behaviour applies/);
     });
 
   it("bounds the tuples and acks of a spout that never returns, and ends its wait at a kill", async () => {

@@ -30,10 +30,16 @@ const refusals: readonly (readonly [string, string, string, RegExp, RegExp])[] =
     "one",
     "Json",
     "1.1.1",
-    /^Json\.execute uses .*shade\.org\.json\.simple\.JSONValue, which this version of Storm lacks$/,
+    /^Json\.execute uses .*shade\.org\.json\.simple\.JSONValue, which does not exist in this version of Storm$/,
     /import org\.json\.simple/,
   ],
-  ["one", "Joda", "1.1.1", /shade\.org\.joda\.time\.DateTime, which this version of Storm lacks$/, /java\.time/],
+  [
+    "one",
+    "Joda",
+    "1.1.1",
+    /shade\.org\.joda\.time\.DateTime, which does not exist in this version of Storm$/,
+    /java\.time/,
+  ],
   ["one", "Transactional", "1.1.1", /transactional\.TransactionalTopologyBuilder/, /TridentTopology/],
   [
     "one",
@@ -47,10 +53,16 @@ const refusals: readonly (readonly [string, string, string, RegExp, RegExp])[] =
     "Unlisted",
     "1.1.1",
     /^Unlisted\$1\.start uses Time\.startSimulating\(\), /,
-    /^name Storm 2\.8\.3 in pom\.xml/,
+    /^use Storm 2\.8\.3 in pom\.xml/,
   ],
   ["two", "Json", "2.5 or older", /shade\.org\.json\.simple\.JSONValue/, /import org\.json\.simple/],
-  ["two", "Hook", "2.8.0 or older", /^Hook has IWorkerHook\.start.*never calls$/, /start\(Map, WorkerUserContext\)/],
+  [
+    "two",
+    "Hook",
+    "2.8.0 or older",
+    /^Hook implements IWorkerHook\.start.*never calls$/,
+    /start\(Map, WorkerUserContext\)/,
+  ],
 ];
 
 describe("a jar for an older Storm", { skip: interopSkipped }, () => {
@@ -92,7 +104,7 @@ describe("a jar for an older Storm", { skip: interopSkipped }, () => {
 
   for (const [jar, mainClass, version, why, hint] of refusals)
     it(`is refused with its Storm ${version}, the cause and the fix: ${mainClass}`, async () => {
-      const message = `${jar}.jar was built for Storm ${version}, and does not work with Storm 2.8.3`;
+      const message = `${jar}.jar was built for Storm ${version} and does not work with Storm 2.8.3`;
       await assert.rejects(link(jar, mainClass), { code: "SL-JAR-LINK", message, why, hint });
     });
 
@@ -122,6 +134,6 @@ describe("a jar for an older Storm", { skip: interopSkipped }, () => {
     const env = { STORM_LAB_HOME: lab.home, STORM_LAB_LINK_CHECK: "warn" };
     await using local = startStormLab(["local", "two.jar", "Hook"], { cwd: lab.directory.path, env });
     await local.assertExit(0, timeouts.command);
-    assert.match(local.stderr, /^warning .*Hook has IWorkerHook\.start/m);
+    assert.match(local.stderr, /^warning .*Hook implements IWorkerHook\.start/m);
   });
 });

@@ -39,7 +39,7 @@ describe("a program for Storm 0.9.7", { skip: interopSkipped }, () => {
   it("counts words in its own LocalCluster, from a jar that contains Storm", async () => {
     const output = await lab.run(["local", "fat.jar", "storm.trident.lesson.Words"]);
     assert.match(output, counts);
-    assert.match(output, /^some words runs here/m);
+    assert.match(output, /^topology "some words" is running locally/m);
   });
 
   it("answers a Trident query", async () => {

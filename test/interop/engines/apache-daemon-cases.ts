@@ -11,11 +11,11 @@ export async function checkLostCode({ lab }: Engine): Promise<void> {
   // On Apache Storm, the storm-lab program is a blob too. No supervisor has a whole copy, so it needs a resubmit.
   assert.match(
     await assertLostCodeIsRepaired(lab, exitCodes.preflight),
-    /"kept" from node2: incomplete\n.*SL-DOCTOR-BLOB-GONE .* needs the blob storm-lab-[\s\S]*with --replace/,
+    /"kept" from node2: incomplete\n.*SL-DOCTOR-BLOB-GONE .* needs blob storm-lab-[\s\S]*with --replace/,
   );
   assert.match(
     await lab.run(["submit", "--name", "kept", "--replace", "-c", "topology.workers=1", wordCount]),
-    /tuples flow in kept/,
+    /topology "kept" is processing tuples/,
   );
   assert.doesNotMatch(await lab.run(["doctor"]), /SL-DOCTOR-BLOB-/);
 }
@@ -27,5 +27,5 @@ export async function checkScripts(engine: Engine): Promise<void> {
   assertEvery(await lab.listProcesses(), ({ state }) => state === "stopped");
   await runScript("start-all.sh");
   await eventually(async () => (await engine.listWorkerPids())[0], timeouts.cluster, "a worker");
-  assert.match(await lab.run(["up"]), /^the cluster classroom is up: nothing to do\n/);
+  assert.match(await lab.run(["up"]), /^cluster "classroom" is up: nothing to do\n/);
 }

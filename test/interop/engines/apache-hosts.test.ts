@@ -49,7 +49,7 @@ async function readAllowWarnings(): Promise<string> {
 
 /** Returns `nimbus1`, `nimbus2`, or undefined if neither leads. */
 const findLeader = async (): Promise<string | undefined> => {
-  const [, address] = /nimbus: ([\d.]+):\d+ leads/.exec(await run("status")) ?? [];
+  const [, address] = /nimbus: ([\d.]+):\d+ is the leader/.exec(await run("status")) ?? [];
   const index = lab.hosts.findIndex((host) => host.address === address);
   return index === -1 ? undefined : `nimbus${index + 1}`;
 };
@@ -68,11 +68,13 @@ describe("Apache's daemons on hosts", { skip: interopSkipped }, () => {
 
   it("are downloaded on this machine, and each host receives only what its daemons need", async () => {
     upOutput = await run("up", "--yes");
-    assert.ok(upOutput.includes(`✓ get Apache Storm ${olderApacheStormVersion} from Maven Central`), upOutput);
-    const given = [...upOutput.matchAll(/✓ (node\d): put (Apache \w+)/g)].map(([, node, what]) => `${node} ${what}`);
+    assert.ok(upOutput.includes(`✓ download Apache Storm ${olderApacheStormVersion} from Maven Central`), upOutput);
+    const given = [...upOutput.matchAll(/✓ (node\d): install (Apache \w+)/g)].map(
+      ([, node, what]) => `${node} ${what}`,
+    );
     assert.deepEqual(given.sort(), ["node1 Apache Storm", "node1 Apache ZooKeeper", "node2 Apache Storm"]);
     // `up` waits for a leader only. The other nimbus may still be starting.
-    const isReady = async () => /leads, 1 more can take over/.test(await run("status")) || undefined;
+    const isReady = async () => /is the leader, 1 on standby/.test(await run("status")) || undefined;
     await eventually(isReady, timeouts.largeCluster, "a nimbus that can take over");
     assert.match(await run("status", "--exit-code"), /✓ supervisors: 1 of 1/);
     assert.match(await run("up", "--yes"), /nothing to do\n/);
@@ -81,16 +83,19 @@ describe("Apache's daemons on hosts", { skip: interopSkipped }, () => {
   it("stay open until the user accepts the firewall rules that up offers, and work behind them", async () => {
     assert.match(
       upOutput,
-      /^Apache's programs ignore the allow list: anybody who can connect to port 2181, .*6627-6628, 6700-6703 can/m,
+      /^Apache's programs ignore the allow list, so anyone who can connect to port 2181, .*6627-6628, 6700-6703 can/m,
     );
     assert.deepEqual(await listOpen(), [true, true, true]);
     assert.match(await readAllowWarnings(), /Apache's programs ignore the allow list/);
-    const [, command = ""] = /storm-lab (allow --firewall --cluster two) /.exec(upOutput) ?? [];
+    const [, command = ""] = /storm-lab (allow --firewall --cluster two)`/.exec(upOutput) ?? [];
     await run(...command.split(" "), "--yes");
     assert.deepEqual(await listOpen(), [false, false, false]);
     assert.equal(await readAllowWarnings(), "");
     await run("restart", "supervisor1");
-    assert.match(await run("up", "--yes"), /The firewall lines in \/opt\/lab\/clusters\/two\/firewall.sh are in force/);
+    assert.match(
+      await run("up", "--yes"),
+      /The firewall rules in \/opt\/lab\/clusters\/two\/firewall.sh are in effect/,
+    );
   });
 
   it("follow the allow list", async () => {
@@ -119,7 +124,10 @@ describe("Apache's daemons on hosts", { skip: interopSkipped }, () => {
     await run("submit", "--name", "second", "-c", "topology.workers=1", wordCount);
     await waitForCountedWords((command) => run("ssh", "node2", command), "second");
     assert.match(await run("logs", "second"), /\[INFO\]/);
-    assert.match(await run("results", "second"), /^The results of .+ cannot be shown\. .+\n\S*storm-lab logs second /);
+    assert.match(
+      await run("results", "second"),
+      /^Results from .+ cannot be shown, .+\nRun `\S*storm-lab logs second[ `]/,
+    );
   });
 
   it("leave no rule after down", async () => {

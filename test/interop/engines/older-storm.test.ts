@@ -71,7 +71,7 @@ describe(`on Apache Storm ${olderApacheStormVersion}`, { skip: interopSkipped },
     const records = cluster.directory.join("records");
     const text = ["--folder", records, "--sentences", `${sentences}`, "--rate", `${sentences}`];
     const { stdout } = await cluster.run(["submit", "--no-wait", "-c", "topology.workers=1", topology, ...text]);
-    assert.match(stdout, /^storm-lab itself is now in the cluster's blob store/);
+    assert.match(stdout, /^uploaded storm-lab to the cluster's blob store/);
     await new Acked(records).reach(sentences, "all sentences to be acked");
     assert.ok((await readAccount(records, sentences)).words > sentences);
     const running = ["count", "count", "split", "split", "split", "spout", "spout"];

@@ -91,7 +91,10 @@ describe("three word counts on three hosts", { skip: interopSkipped }, () => {
     const pids = await listPids();
     await using command = startStormLab(lab, "migrate", "apache-storm", "--yes");
     await command.assertExit(exitCodes.refused, timeouts.job);
-    assert.match(command.stderr, /(bolt, trident|trident, bolt) must move from SQLite to a Redis; nothing was changed/);
+    assert.match(
+      command.stderr,
+      /(bolt, trident|trident, bolt) must be moved from SQLite to Redis; nothing was changed/,
+    );
     assert.deepEqual(await listPids(), pids);
     assert.match(await run("up", "--yes"), /nothing to do\n/);
   });

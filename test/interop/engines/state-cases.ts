@@ -19,7 +19,7 @@ export async function checkKeysAndOffsets(engine: Engine): Promise<void> {
   await mkdir(folder);
   await appendFile(join(folder, "lines.txt"), "first\n");
   const output = await engine.run(["submit", "--fresh", keysTopology, folder]);
-  if (engine.isApacheStorm) assert.match(output, /tuples flow in keys/);
+  if (engine.isApacheStorm) assert.match(output, /topology "keys" is processing tuples/);
   const acked = await waitForLines(join(folder, "acked.txt"), keys.length);
   assert.deepEqual(acked.toSorted(), [...keys.keys()].map(String).sort(), "one ack for a tuple that two bolts get");
   const expected = keys.map((key, index) => `${index} ${chooseFieldsTask([key], [0], 3)} true`);

@@ -14,7 +14,7 @@ const assignments = [
   { partition: 1, brokers: [2, 1] },
 ];
 
-test("Kafka loses no record while our ensemble loses its leader, and then Kafka its controller", {
+test("Kafka will lose no record while our ensemble loses its leader, and then Kafka its controller", {
   skip: interopSkipped,
 }, async () => {
   await using directory = await createTemporaryDirectory();

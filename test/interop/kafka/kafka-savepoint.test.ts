@@ -66,7 +66,7 @@ it("a restored KafkaSpout resumes at the savepoint's offsets, whatever its group
   await withProducer(broker.address, (producer) => producer.send(toMessages("words", 0, ["bad"])));
   await submit("first", 2);
   await sendAndCheck("before");
-  assert.match(await lab.run(["savepoint", "records"]), /^ {2}records: its position$/m);
+  assert.match(await lab.run(["savepoint", "records"]), /^ {2}records: source position$/m);
   await sendAndCheck("after");
   // The group is ahead of the savepoint, and the partitions go to other tasks.
   await submit("first", 3, "--from", "records.savepoint");

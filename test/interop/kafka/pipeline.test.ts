@@ -82,7 +82,7 @@ it("Trident counts each record of Kafka once into Redis, through kills and an up
     await countThrough(`broker ${round}`, () => broker.kill().then(() => broker.startAgain()));
     await countThrough(`redis ${round}`, () => redis.kill().then(() => redis.start()));
   }
-  assert.doesNotMatch(await lab.run(["logs", "pipeline", "--grep", "has no topic"]), /Kafka has no topic/);
+  assert.doesNotMatch(await lab.run(["logs", "pipeline", "--grep", "topic not found"]), /Kafka topic not found/);
   await countThrough("update", () => submit(3));
   context.diagnostic(`${sumCounts(expected)} records are exact through ${3 * rounds} kills`);
 });

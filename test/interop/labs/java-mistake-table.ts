@@ -109,14 +109,14 @@ export const javaMistakes: readonly JavaMistake[] = [
     name: "a name that is used twice",
     source: "https://github.com/alibaba/jstorm/issues/15",
     edits: [['setBolt("print"', 'setBolt( "upper"']],
-    cause: /已经有一个组件叫“upper”/,
+    cause: /已存在名为“upper”的组件/,
     foundBy: "submit",
   },
   {
     name: "a member that is not serializable",
     source: `${storm}/4310`,
     edits: [addField("Object lock = new Object();")],
-    cause: /“print”的成员变量“lock”.*Object，/,
+    cause: /“print”的成员变量“lock”.*Object 类型，/,
     foundBy: "submit",
   },
   {
@@ -165,7 +165,7 @@ export const javaMistakes: readonly JavaMistake[] = [
     source: `${storm}/3931`,
     edits: [configure('put("start", new java.util.Date())')],
     at: "StormSubmitter.submitTopology",
-    cause: /conf 里有不能写成 JSON 的值/,
+    cause: /配置中含有无法表示为 JSON 的值/,
     foundBy: "submit",
   },
   {
@@ -189,9 +189,9 @@ export const javaMistakes: readonly JavaMistake[] = [
       configure("setStatsSampleRate(1)"),
     ],
     at: print,
-    cause: /PrintBolt“print”处理了 3 个 tuple，一个也没有 ack/,
+    cause: /PrintBolt“print”处理了 3 个 tuple，但均未 ack/,
     foundBy: "status",
-    clusterCause: /print 处理了 3 个 tuple，一个也没有 ack；/,
+    clusterCause: /print 处理了 3 个 tuple，但均未 ack；/,
   },
   {
     name: "an emit to a stream that is not declared",
@@ -246,7 +246,7 @@ export const javaMistakes: readonly JavaMistake[] = [
     name: "a field that is declared twice",
     source: "https://github.com/nathanmarz/storm/pull/157",
     edits: [['new Fields("upper")', 'new Fields("upper", "upper")']],
-    cause: /字段“upper”写了两次/,
+    cause: /字段“upper”重复/,
     foundBy: "submit",
   },
   {
@@ -287,7 +287,7 @@ export const javaMistakes: readonly JavaMistake[] = [
   {
     name: "a missing semicolon",
     edits: [[declare, declare.replace(";", "")]],
-    cause: /少了一个 ;$/m,
+    cause: /该行缺少 ;$/m,
     foundBy: "local",
   },
   {

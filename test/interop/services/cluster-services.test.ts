@@ -56,7 +56,7 @@ it("a cluster's services are shown, killed, started with their data, and removed
   assert.match(await lab.run(["status"]), /✗ kafka1 on node1 is not running\n {2}storm-lab start kafka/);
   const refusal = await lab.run(["local", "topology.mjs", "--with", "kafka"], exitCodes.conflict);
   assert.match(refusal, /SL-SERVICE-ZOOKEEPER/);
-  assert.match(await lab.run(["down", "--dry-run"]), /Redis loses all its keys \(they could not be listed/);
+  assert.match(await lab.run(["down", "--dry-run"]), /Redis will lose all its keys \(not listed/);
   await lab.run(["fault", "heal"]);
   assert.equal(await lab.run(["kafka", "read", "lines"]), "one\ntwo\n");
   assert.equal(await lab.runProgram(["redis-cli", "GET", "word"]), "kept\n");
@@ -66,8 +66,8 @@ it("a cluster's services are shown, killed, started with their data, and removed
   await lab.runProgram(["redis-cli", "-n", "2", "HSET", "counts", "a", "1"]);
   await lab.run(["submit", "reader.mjs", "--no-wait"]);
   const removal = await lab.run(["down", "--yes"]);
-  assert.match(removal, /Kafka loses 1 topic \(lines\); it is used by reader$/m);
-  assert.match(removal, /Redis loses 2 keys \(counts \(db2\), word\)$/m);
-  assert.match(removal, /MySQL loses 1 table \(shop\.words\)$/m);
+  assert.match(removal, /Kafka will lose 1 topic \(lines\); it is used by reader$/m);
+  assert.match(removal, /Redis will lose 2 keys \(counts \(db2\), word\)$/m);
+  assert.match(removal, /MySQL will lose 1 table \(shop\.words\)$/m);
   assert.deepEqual(await lab.listListeners(), []);
 });

@@ -27,9 +27,9 @@ describe("a program that computes its addresses", { skip: interopSkipped }, () =
     const output = await runInChina("--with", "mysql", "10.9.0.1", "shop", "far.invalid");
     assert.match(output, /^shop has 2026-03-02 10:00:00/m);
     assert.match(output, /connects to MySQL at 10\.9\.0\.1:3310, which is redirected to 127\.0\.0\.1/);
-    assert.equal(output.match(/far\.invalid:700\d, but storm-lab has blocked it/g)?.length, 5, output);
+    assert.equal(output.match(/far\.invalid:700\d, but storm-lab blocked the connection/g)?.length, 5, output);
     assert.equal(output.match(/^kept here$/gm)?.length, 5, output);
-    assert.match(output, /--allow-host far\.invalid .*\n$/);
+    assert.match(output, /with --allow-host far\.invalid\n$/);
   });
 
   it("may connect to a machine that the user allows", async () => {
@@ -41,6 +41,6 @@ describe("a program that computes its addresses", { skip: interopSkipped }, () =
   it("gets a report of an unreachable server without --with, even if it swallows the exception", async () => {
     const output = await runInChina("127.0.0.1", "shop", "127.0.0.1");
     assert.match(output, /local \S+ --with mysql 127/);
-    assert.match(output, /MySQL at 127\.0\.0\.1:3310: nothing listens there.* add --with mysql .*\n$/);
+    assert.match(output, /MySQL at 127\.0\.0\.1:3310: nothing is listening at that address.* with --with mysql .*\n$/);
   });
 });

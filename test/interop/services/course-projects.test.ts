@@ -52,13 +52,16 @@ describe("a course project", { skip: interopSkipped }, () => {
 
   it("has its required services reported, and is not redirected without --with", async () => {
     await using run = lab.start(["local", storm0, "orders"]);
-    await waitFor(run, /could not connect to .*node1\.invalid.* add --with kafka /);
-    assert.match(run.stdout, /^The program connects to ZooKeeper at node1\.invalid, but no machine has that name/m);
+    await waitFor(run, /could not connect to .*node1\.invalid.* with --with kafka /);
+    assert.match(
+      run.stdout,
+      /^The program connects to ZooKeeper at node1\.invalid, but the host name cannot be resolved/m,
+    );
   });
 
   it("runs with storm-kafka 0.9, and keeps running although its main tries to exit", async () => {
     await using run = lab.start(["local", storm0, "--with", "kafka,redis,mysql", "orders"]);
-    await waitFor(run, /^The program wants to end its topology/);
+    await waitFor(run, /^The program tried to stop its topology/);
     await waitFor(run, /kafka send orders$/);
     await send("orders", "tea");
     await waitFor(run, /^stored TEA 1 in shop$/);
@@ -169,6 +172,6 @@ describe("a course project", { skip: interopSkipped }, () => {
       await rm(`${lab.getFolder()}/node1/kafka/data/${topic}-0`, { recursive: true });
     await lab.run(["start"]);
     for (const name of Object.keys(topics))
-      await lab.runUntilMatch(["status"], new RegExp(`${name} may be wrong: a consumer has reset its offset`));
+      await lab.runUntilMatch(["status"], new RegExp(`"${name}" may be wrong: a consumer reset its offset`));
   });
 });

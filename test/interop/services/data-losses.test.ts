@@ -71,14 +71,17 @@ describe("a pipeline in Java and one in TypeScript", { skip: interopSkipped }, (
 
   async function waitForProblem(what: string, topologies = names): Promise<void> {
     for (const name of topologies)
-      await lab.runUntilMatch(["status"], new RegExp(`^✗ the results of ${name} may be wrong: ${what}`, "m"));
+      await lab.runUntilMatch(
+        ["status"],
+        new RegExp(`^✗ the results of topology "${name}" may be wrong: ${what}`, "m"),
+      );
   }
 
   async function acknowledge(): Promise<void> {
     await lab.run(["status", "--exit-code"], exitCodes.noCluster);
     for (const name of names) await lab.run(["get-errors", name, "--acknowledge"]);
     await waitForChecks();
-    assert.doesNotMatch(await lab.run(["status"]), /gone back to an earlier copy|lost all data|was emptied/);
+    assert.doesNotMatch(await lab.run(["status"]), /reverted to an earlier copy|lost all data|was emptied/);
   }
 
   it("have exact totals and no lasting problem after a restart and a crash", async () => {
@@ -90,7 +93,7 @@ describe("a pipeline in Java and one in TypeScript", { skip: interopSkipped }, (
     await send();
     await waitForTotal(200);
     await waitForChecks();
-    assert.doesNotMatch(await lab.run(["status"]), /may be wrong|could not be checked/);
+    assert.doesNotMatch(await lab.run(["status"]), /may be wrong|could not check/);
   });
 
   it("report records that have expired before they were read", async () => {
@@ -102,8 +105,8 @@ describe("a pipeline in Java and one in TypeScript", { skip: interopSkipped }, (
     await send();
     await submit();
     await waitForTotal(300);
-    await waitForProblem("a consumer has reset its offset in orders-0", ["java"]);
-    await waitForProblem("Kafka has deleted", ["typescript"]);
+    await waitForProblem("a consumer reset its offset in orders-0", ["java"]);
+    await waitForProblem("Kafka deleted", ["typescript"]);
     await acknowledge();
     assert.doesNotMatch(await lab.run(["status"]), /may be wrong/);
   });
@@ -123,12 +126,12 @@ describe("a pipeline in Java and one in TypeScript", { skip: interopSkipped }, (
     await rename(getNode1(), lab.directory.join("discarded"));
     await rename(snapshot, getNode1());
     await lab.run(["start"]);
-    for (const service of allServices) await waitForProblem(`${serviceTitles[service]} has gone back`);
+    for (const service of allServices) await waitForProblem(`${serviceTitles[service]} has reverted`);
   });
 
   it("keep the problem through a new submit, until it is acknowledged", async () => {
     await lab.run(["submit", "--no-wait", "--replace", ...mysqlOption, ...programs.java]);
-    await waitForProblem("Redis has gone back");
+    await waitForProblem("Redis has reverted");
     await acknowledge();
   });
 

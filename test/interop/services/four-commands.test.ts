@@ -49,11 +49,11 @@ const rows: readonly Row[] = [
     // `check` also reports the contents of its private Redis.
     except: { check: { prints: /"stored":\{"Redis":.*cow/ } },
   },
-  { words: "NeedsArgument", alsoIn: allOthers, outcome: { error: /got 0 arguments/ } },
+  { words: "NeedsArgument", alsoIn: allOthers, outcome: { error: /received 0 arguments/ } },
   {
     words: "MissesFile",
     alsoIn: ["submit", "check"],
-    outcome: { error: /write data\/words\.txt in place of that path/ },
+    outcome: { error: /replace that path with data\/words\.txt/ },
   },
   { words: "MisspellsSpout", alsoIn: ["submit", "check"], outcome: { error: /SL-JAVA-MISTAKE .*"wrods"/ } },
   {
@@ -65,27 +65,27 @@ const rows: readonly Row[] = [
     words: "CallsHost",
     alsoIn: ["submit", "check"],
     hasRedis: true,
-    outcome: { error: /add --allow-host far\.invalid/ },
+    outcome: { error: /again with --allow-host far\.invalid/ },
   },
   {
     words: "CallsHost --allow-host far.invalid",
     alsoIn: allOthers,
     hasRedis: true,
-    outcome: { error: /no machine has that name/ },
+    outcome: { error: /the host name cannot be resolved/ },
   },
   {
     words: "UsesLettuce",
     hasRedis: true,
     outcome: { prints: /lettuce-OK cow/ },
     // The topology runs, but `check` cannot give a verdict without seeing each write.
-    except: { check: { prints: /does not see the result.*lettuce-OK cow.*only the writes of Jedis/ } },
+    except: { check: { prints: /cannot see the result.*lettuce-OK cow.*only writes made through Jedis/ } },
   },
   {
     words: "CountsWorkers --workers 2",
     alsoIn: ["dev", "submit"],
     outcome: { prints: /workers=2 cow/ },
     // `check` assigns tasks to workers itself.
-    except: { check: { error: /--workers does not work with check/ } },
+    except: { check: { error: /--workers cannot be used with check/ } },
   },
   {
     words: "ReadsConf",
@@ -102,7 +102,7 @@ const rows: readonly Row[] = [
   },
   {
     words: "AnswersCalls",
-    outcome: { error: /a local run has none.*drpc call/s },
+    outcome: { error: /a local run does not have one.*drpc call/s },
     // Only a cluster has a DRPC server. `check` makes only the calls given on its command line.
     except: { submit: { prints: /Activating spout calls/ }, check: { error: /SL-CHECK-CALLS.*--call/s } },
   },

@@ -1,8 +1,10 @@
 /** Checks that a cluster on this machine uses the user's own Redis and MySQL, which have a password. */
+
 import assert from "node:assert/strict";
 import { mkdir, readFile, stat, writeFile } from "node:fs/promises";
 import { after, before, describe, it } from "node:test";
-import { eventually, getStormLabCommand, timeouts } from "../../kit/index.ts";
+import { questionPattern } from "../../hosts/wizard-questions.ts";
+import { eventually, getStormLabCommand, inOrder, timeouts } from "../../kit/index.ts";
 import { TestTerminal } from "../../tui/terminal.ts";
 import { interopSkipped } from "../interop.ts";
 import { shareStorm } from "../shared-storm.ts";
@@ -64,9 +66,9 @@ describe("the user's own servers on this machine", { skip: interopSkipped }, () 
     const second = "\u001b[B\r";
     for (const [question, keys] of [
       [/What else.*\?/, second],
-      [/Redis already runs at 127.0.0.1:6379/, second],
-      [/The password of Redis/, `${password}\r`],
-      [/This is the plan[\s\S]*password: "\*{5}"/, second],
+      [/Redis is already running at 127.0.0.1:6379/, second],
+      [/Password for Redis/, `${password}\r`],
+      [inOrder(questionPattern("endingAsk"), 'password: "*****"'), second],
     ] as const) {
       await terminal.waitFor(question);
       assert.doesNotMatch(terminal.text, /tulip/);
@@ -83,7 +85,7 @@ describe("the user's own servers on this machine", { skip: interopSkipped }, () 
     await writeFile(getPath("cluster.yaml"), text.replace(/^services:\n/m, `$&${entry}`));
     await lab.run(["up"]);
     await writeFile(getPath("idle.mjs"), topology);
-    await assert.rejects(lab.run(["submit", "idle.mjs", "--sql", "shop.sql"]), /your server's own client/);
+    await assert.rejects(lab.run(["submit", "idle.mjs", "--sql", "shop.sql"]), /your own MySQL client/);
     await lab.run(["submit", "idle.mjs"]);
     const table = /^Shop\.tea \(MySQL\)[\s\S]*\b7$/m;
     await eventually(async () => table.exec(await lab.run(["results", "idle"]))?.[0], timeouts.cluster, "the table");
@@ -94,7 +96,7 @@ describe("the user's own servers on this machine", { skip: interopSkipped }, () 
     await lab.runProgram(["redis-cli", "-a", password, "CONFIG", "SET", "requirepass", "rose"]);
     await assert.rejects(
       lab.run(["status", "--exit-code"]),
-      /your Redis at 127.0.0.1:6379 does not answer, or refuses/,
+      /your Redis at 127.0.0.1:6379 is not responding or rejected/,
     );
   });
 

@@ -52,8 +52,8 @@ it("a total that may be wrong stays an error through a new submit, until the sta
   await send();
   await waitForTotal(300);
   const status = await lab.run(["status"]);
-  assert.match(status, /^✗ the results of cups may be wrong: .*orders-0/m);
-  assert.match(status, /^✗ the results of cups may be wrong: the state "cups" lacks/m);
+  assert.match(status, /^✗ the results of topology "cups" may be wrong: .*orders-0/m);
+  assert.match(status, /^✗ the results of topology "cups" may be wrong: state "cups" is missing transactions/m);
 
   await lab.run(["submit", "cups.mjs", "--replace"]);
   const isOnlyProblem = async () => (await listOpenCodes()) === "SL-DOCTOR-RESULTS" || undefined;

@@ -51,15 +51,21 @@ it("dev keeps Kafka, Redis and MySQL on loopback, and they end even if it is kil
   assert.equal(await lab.run(["kafka", "send", "lines", "gbk.txt", "--rate", "100"]), "Sent 1 record to lines.\n");
   await follow.waitForLine(/^中$/, timeouts.command);
   assert.equal(await lab.run(["kafka", "read", "lines"]), "a b\n你好\n中\n");
-  assert.match(await lab.run(["kafka", "read", "line"], exitCodes.usage), /has no topic line\n.*it has: lines/);
+  assert.match(
+    await lab.run(["kafka", "read", "line"], exitCodes.usage),
+    /topic "line" does not exist\n.*available topics: lines/,
+  );
   const topics = JSON.parse(await lab.run(["kafka", "topics", "-o", "json"])) as unknown;
   assert.deepEqual(topics, [{ topic: "lines", partitions: 1, records: 3 }]);
   await lab.run(["kafka", "send", "a.b", "gbk.txt"]);
-  assert.match(await lab.run(["kafka", "send", "a_b", "gbk.txt"], exitCodes.usage), /the topic a_b beside a\.b/);
+  assert.match(
+    await lab.run(["kafka", "send", "a_b", "gbk.txt"], exitCodes.usage),
+    /topic a_b conflicts with topic a\.b/,
+  );
 
   await using second = lab.start(["local", "topology.mjs", "--with", "kafka", "--with", "redis"]);
-  await second.waitForLine(/^Kafka already runs/, timeouts.command);
-  await second.waitForLine(/^Redis already runs/, timeouts.command);
+  await second.waitForLine(/^Kafka is already running/, timeouts.command);
+  await second.waitForLine(/^Redis is already running/, timeouts.command);
   await second.assertExit(0, timeouts.command);
   assert.deepEqual(await lab.listListeners(), addresses);
 
@@ -96,7 +102,7 @@ it("a machine without servers gets Redis and MySQL, and a cluster keeps the serv
   };
   assert.match(await runBare("local topology.mjs --sql shop.sql"), /install MySQL 5\.7.*ERROR 1146 \S+ at line 2/s);
   const steps = await runBare("up --zookeeper 1 --supervisors 0 --with redis,mysql --sql shop.sql");
-  assert.deepEqual(steps.match(/(?<=✓ )(download|put) \w+/g), ["download Redis", "put Redis"]);
+  assert.deepEqual(steps.match(/(?<=✓ )(download|install) \w+/g), ["download Redis", "install Redis"]);
   await lab.run(["fault", "kill", "mysql"]);
   // After a reboot, another process may have the id of the killed server.
   await writeFile(`${lab.home}/clusters/classroom/node1/mysql/socket/server.sock.lock`, `${process.pid}\n`);

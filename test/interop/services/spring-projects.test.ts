@@ -35,8 +35,9 @@ describe("a project with Spring", { skip: interopSkipped }, () => {
       await using run = lab.start(["local", getPath(name), "--with", "redis,mysql", "--until", "ctrl-c", ...tables]);
       await run.waitForLine(/stored \w+$/, timeouts.largeCluster);
       await waitForRows(database);
-      assert.match(run.stderr, new RegExp(`words.sql into the database ${database}\\.`));
-      if (name.startsWith("boot")) assert.match(run.stdout, /listens at port \d+, since port 8080 is taken\. The page/);
+      assert.match(run.stderr, new RegExp(`words.sql into database ${database}\\.`));
+      if (name.startsWith("boot"))
+        assert.match(run.stdout, /is listening on port \d+, because port 8080 is already in use\. The web UI/);
       run.signal("SIGINT");
       await run.exit(timeouts.command);
     });

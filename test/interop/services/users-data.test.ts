@@ -77,7 +77,13 @@ describe("the user's own Redis and MySQL", { skip: interopSkipped }, () => {
     await Promise.all([startRedis(servers), startMysql(servers)]);
     for (const command of ["local", "dev"]) {
       const output = await runProgram(command, "--with", "redis,mysql", ...authorsUrls);
-      assert.equal(output.match(/, but it is not redirected, because storm-lab has not started/g)?.length, 3, output);
+      assert.equal(
+        output.match(
+          /, but the connection is not redirected, because the server on this machine was not started by storm-lab/g,
+        )?.length,
+        3,
+        output,
+      );
       await assertNoWrite();
     }
     assert.match(await runProgram("check", "--yes", "--seed", "0", ...authorsUrls), sharingWarning);
@@ -103,17 +109,17 @@ describe("the user's own Redis and MySQL", { skip: interopSkipped }, () => {
     await lab.run(["up", "--zookeeper", "1", "--supervisors", "1", "--with", "redis,mysql"]);
     const output = await runProgram("submit", "-c", "topology.tick.tuple.freq.secs=1", ...authorsUrls);
     assert.match(output, /Redis at cache\.invalid:7001, which is redirected to 127\.0\.0\.1:6379/);
-    await lab.runUntilMatch(
-      ["status"],
-      /writes was redirected from the MySQL at db\.invalid:3306 to 127\.0\.0\.1:3306/,
-    );
+    await lab.runUntilMatch(["status"], /"writes" was redirected from MySQL at db\.invalid:3306 to 127\.0\.0\.1:3306/);
     assert.match(await lab.run(["status", "--exit-code"]), sharingWarning);
 
     for (const daemon of ["redis", "mysql", "proxy"]) await lab.run(["fault", "kill", daemon]);
     await using servers = new AsyncDisposableStack();
     await Promise.all([startRedis(servers), startMysql(servers)]);
     await lab.runUntilMatch(["logs", "writes", "--lines", "1000"], /foreignServer[\s\S]*foreignServer/);
-    assert.match(await runProgram("submit", "--replace", "--no-wait", ...authorsUrls), /it is not redirected/);
+    assert.match(
+      await runProgram("submit", "--replace", "--no-wait", ...authorsUrls),
+      /the connection is not redirected/,
+    );
     await assertNoWrite();
   });
 });

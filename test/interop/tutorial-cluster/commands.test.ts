@@ -48,7 +48,7 @@ describe("commands on a hand-built Storm 1.1.1 cluster", () => {
   });
 
   it("reports a healthy cluster, its version, and what is unavailable", async () => {
-    await waitForText(/has recovered from an error/, "status", ...config);
+    await waitForText(/recovered from an error/, "status", ...config);
     const status = await run("status", "--exit-code", ...config);
     for (const line of [
       /ZooKeeper: 3 of 3/,
@@ -95,7 +95,7 @@ describe("commands on a hand-built Storm 1.1.1 cluster", () => {
     ];
     for (const args of commands)
       assert.match(await refuse(...args, ...config), /SL-STORM-VERSION the cluster runs Apache Storm 1\.1\.1/);
-    assert.match(await refuse("logs", ...config), /only works with a cluster that storm-lab has created/);
+    assert.match(await refuse("logs", ...config), /only works with clusters created by storm-lab/);
   });
 
   it("refuses to start the Storm that is installed on the hosts", async () => {

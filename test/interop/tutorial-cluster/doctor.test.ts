@@ -74,7 +74,7 @@ describe("the doctor on a hand-built Storm 1.1.1 cluster", () => {
       cluster.startOnLaptop("doctor", join(cluster.lab.localHome, "storm.yaml")),
       timeouts.command,
     );
-    assert.match(output, /Apache Storm 1\.1\.1 starts with this file\.\s+\S Nothing is wrong/);
+    assert.match(output, /Apache Storm 1\.1\.1 will start with this file\.\s+\S No problems found/);
   });
 
   it("names the real nimbus if a seed is wrong", async () => {
@@ -105,7 +105,7 @@ describe("the doctor on a hand-built Storm 1.1.1 cluster", () => {
     const [finding] = await expectFindings("node3", ["MYID-CLONED"], "zookeeper/conf/zoo.cfg");
     assert.match(finding?.what ?? "", /server\.2 is another machine \(node2\); this machine is server\.3/);
     const [remote] = await expectFindings("node1", ["ZK-ELECTION"], "zookeeper");
-    assert.match(remote?.fix ?? "", /doctor on node3/);
+    assert.match(remote?.fix ?? "", /doctor` on node3/);
     await follow("node3", finding);
     await cluster.runScript("node3", restart);
     await expectFindings("node3", []);
@@ -135,7 +135,7 @@ describe("the doctor on a hand-built Storm 1.1.1 cluster", () => {
   it("names the local folder that nimbus has lost, with advice that works", async () => {
     await restartNimbus("rm -r storm/data");
     const [finding] = await expectFindings("node1", ["NIMBUS-FOLDER"]);
-    assert.match(finding?.what ?? "", /the code of echo-\d+-\d+ is missing from its storm.local.dir/);
+    assert.match(finding?.what ?? "", /the code for topology "echo-\d+-\d+" is missing from its storm.local.dir/);
     await follow("node1", finding);
     await restartNimbus();
     await expectFindings("node1", []);
@@ -175,6 +175,6 @@ describe("the doctor on a hand-built Storm 1.1.1 on one machine", () => {
     await writeFile(cluster.getPath("node1", stormYaml), 'storm.zookeeper.servers: ["node1"]\n');
     await cluster.startEnsemble(["node1"]);
     await Promise.all([cluster.startDaemon("node1", "nimbus"), cluster.startDaemon("node1", "supervisor")]);
-    assert.match(await cluster.runScript("node1", "bin/storm-lab doctor"), /Nothing is wrong\.\n$/);
+    assert.match(await cluster.runScript("node1", "bin/storm-lab doctor"), /No problems found\.\n$/);
   });
 });

@@ -34,23 +34,26 @@ const activated = `TRANSITION: ${names.trident}-\\d+-(\\d+) .*\\bactivate`;
 
 /** The new engine has the topology, but the positions of its savepoint are not restored yet. */
 export const duringRestore: Interruption = {
-  step: `submit ${names.stateful} again`,
+  step: `resubmit ${names.stateful}`,
   isDue: (lab, startedMs) => isLogged(lab, submitted, startedMs),
 };
 
 /** One interruption for each step, in plan order. */
 export const atEachStep: readonly Interruption[] = [
-  { step: "keep " },
-  { step: `save the states and positions of ${names.stateful}`, isDue: (lab) => hasSavepoint(lab, names.stateful) },
-  { step: `save the states and positions of ${names.trident}` },
-  { step: `stop [^"]+: the spouts first` },
+  { step: "back up " },
+  {
+    step: `save the state and source positions of ${names.stateful}`,
+    isDue: (lab) => hasSavepoint(lab, names.stateful),
+  },
+  { step: `save the state and source positions of ${names.trident}` },
+  { step: `stop [^"]+: stop the spouts first` },
   { step: "stop nimbus and the supervisors" },
   { step: "node1: stop zookeeper1" },
-  { step: "wait until the ZooKeeper server serves" },
+  { step: "wait for ZooKeeper" },
   duringRestore,
-  { step: `submit ${names.java} again` },
+  { step: `resubmit ${names.java}` },
   {
-    step: `submit ${names.trident} again`,
+    step: `resubmit ${names.trident}`,
     isDue: (lab, startedMs) => isLogged(lab, activated, startedMs),
   },
 ];

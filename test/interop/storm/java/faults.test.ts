@@ -27,13 +27,13 @@ describe("a Java topology", { skip: interopSkipped }, () => {
 
   const stuckCalls = new RegExp(
     [
-      /"looping": .* cannot call ack or fail for 1 tuple; it is at Faults\$Looping/.source,
+      /"looping": .* cannot call ack or fail for 1 tuple; it is currently at Faults\$Looping/.source,
       /"polling": nextTuple has not returned/.source,
       /SL-TUPLES-STUCK component "waiting": execute .* at Faults\$Sink/.source,
     ].join(".*"),
     "s",
   );
-  const deadScript = /subprocess of component "script" has failed.*\n.*its last error: KeyError: 'price'$/m;
+  const deadScript = /subprocess of component "script" failed.*\n.*last error: KeyError: 'price'$/m;
   for (const [args, pattern] of [
     [["stuck"], stuckCalls],
     [["raising", script], deadScript],
@@ -58,8 +58,11 @@ describe("a Java topology", { skip: interopSkipped }, () => {
 
   it("has the calls that hold up tuples in the status of its cluster", async () => {
     await submit("stuck");
-    await engine.lab.runUntilMatch(["status"], /stuck at waiting .* execute has not returned/);
-    const status = await engine.lab.runUntilMatch(["status"], /stuck at polling .* at Faults\$Polling\.nextTuple/);
+    await engine.lab.runUntilMatch(["status"], /stuck at component "waiting" .* execute has not returned/);
+    const status = await engine.lab.runUntilMatch(
+      ["status"],
+      /stuck at component "polling" .* at Faults\$Polling\.nextTuple/,
+    );
     assert.equal(status.match(/are stuck at/g)?.length, 2, status);
     await engine.killTopologies("stuck");
   });
@@ -67,21 +70,24 @@ describe("a Java topology", { skip: interopSkipped }, () => {
   for (const name of ["raising", "reporting"])
     it(`has the own error of a ${name} subprocess in the status of its cluster`, async () => {
       await submit(name, script);
-      const status = await engine.lab.runUntilMatch(["status"], /the subprocess of script .* ago: KeyError: 'price'/);
+      const status = await engine.lab.runUntilMatch(
+        ["status"],
+        /the subprocess of component "script" .* ago: KeyError: 'price'/,
+      );
       assert.equal(status.match(/KeyError/g)?.length, 1, status);
       await engine.killTopologies(name);
     });
 
   it("has a heap that small objects have filled in the status of its cluster", async () => {
     await submit("growing", "--conf", "worker.heap.memory.mb=256");
-    await engine.lab.runUntilMatch(["status"], /heap of 256 MB is full/);
+    await engine.lab.runUntilMatch(["status"], /256 MB Java heap is full/);
     await engine.killTopologies("growing");
   });
 
   it("gets enough heap from the command in the status of its cluster", async () => {
     await submit("heap", ...smallHeap);
-    const status = await engine.lab.runUntilMatch(["status"], /heap of 128 MB is full in component "array"/);
-    await engine.lab.runCommandsIn(/storm-lab rebalance .*/.exec(status)?.[0] ?? assert.fail(status));
+    const status = await engine.lab.runUntilMatch(["status"], /128 MB Java heap is full in component "array"/);
+    await engine.lab.runCommandsIn(/storm-lab rebalance [^`\n]*/.exec(status)?.[0] ?? assert.fail(status));
     await engine.lab.runUntilMatch(["logs", "heap", "--grep", "allocated"], /allocated$/m);
     assert.doesNotMatch(await engine.run(["status"]), /memory/i);
   });

@@ -59,7 +59,7 @@ for (const version of [apacheStormVersion, olderApacheStormVersion])
       [true, true, true, true],
       `ZooKeeper, nimbus and two workers: ${JSON.stringify(sockets)}`,
     );
-    assert.doesNotMatch(local.stdout + local.stderr, /other machines can reach/);
+    assert.doesNotMatch(local.stdout + local.stderr, /reachable from other machines/);
   });
 
 it("a local run waits for spouts and bolts that start slowly", { skip: interopSkipped }, async () => {
@@ -116,14 +116,14 @@ for (const [title, argv, exitCode, pattern] of [
     "ends at once, but only after a sparse spout and a slow bolt",
     ["Endings", "one", "two"],
     0,
-    /calls of nextTuple gave no more.*^slow +3 +0 +9 /ms,
+    /calls to nextTuple emitted nothing.*^slow +3 +0 +9 /ms,
   ],
-  ["ends although Trident goes on with empty batches", ["EmptyBatches"], 0, /^total 3$.*no data has moved/ms],
+  ["ends although Trident goes on with empty batches", ["EmptyBatches"], 0, /^total 3$.*no data has flowed/ms],
   [
     "names a refused connection that was only logged for debugging, and shows a repeated trace once",
     ["Troubles", "connect"],
     exitCodes.refused,
-    /^(?!.*(Source\.connect.*){2}).*Source\.connect.*SL-JAR-NO-TUPLES.*connect to 127\.0\.0\.1:1: nothing listens/s,
+    /^(?!.*(Source\.connect.*){2}).*Source\.connect.*SL-JAR-NO-TUPLES.*connect to 127\.0\.0\.1:1: nothing is listening/s,
   ],
   [
     "names the close that throws at its end",
@@ -131,7 +131,7 @@ for (const [title, argv, exitCode, pattern] of [
     exitCodes.refused,
     /SL-JAR-FAILED.*not closed\n.*thrown at Troubles\$Source\.close/,
   ],
-  ["says that main has submitted nothing", ["Endings"], 0, /^! Endings has submitted no topology/m],
+  ["says that main has submitted nothing", ["Endings"], 0, /^! Endings did not submit a topology/m],
   [
     "fails if only ticks have moved",
     ["Endings", "silent", "--conf", "topology.tick.tuple.freq.secs=2"],
