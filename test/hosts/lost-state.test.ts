@@ -100,7 +100,8 @@ describe("a state that is about to be lost", { skip: hostsSkipped }, () => {
     await assertCountsMore("restored");
     await must(lab.hosts[2], "node3").powerOff();
     const unreachable = (name: Name) =>
-      `${name}: the state in \\S+ is unavailable while no supervisor is running on node3\\. If that host does not come back, the state is lost`;
+      `${name}: the state in \\S+ is unavailable while no supervisor is running on node3\\. ` +
+      "If that host does not come back, the state is lost";
     for (const name of names)
       await waitForMatch("status", new RegExp(`state of topology "${name}" in \\S+ is unavailable`));
     const status = await readOutput("status");

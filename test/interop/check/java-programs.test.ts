@@ -44,7 +44,8 @@ describe("check of a Java program", { skip: interopSkipped }, () => {
     for (const name of names) assert.equal(await readFile(folder.join(name), "utf8"), "old");
   });
 
-  it("says that main has submitted nothing", () => assertError("SubmitsNothing", /SL-CHECK-JAVA .*no topology/));
+  it("says that main has submitted nothing", () =>
+    assertError("SubmitsNothing", /SL-CHECK-JAVA .*did not submit a topology/));
 
   it("calls a DRPC function, and compares its answers in parallel and after a kill", async () => {
     await assertError("CountsLetters", /SL-CHECK-CALLS .*letters/);

@@ -221,7 +221,7 @@ describe("the connectors for Kafka in edge cases", { skip: interopSkipped }, () 
       values.map((value) => [null, value]),
     );
     assert.deepEqual(failed, [2]);
-    assert.match(errors.join(), /did not accept records for topic written.*exceeds/s);
+    assert.match(errors.join(), /did not accept records for topic written.*larger than/s);
     const written = ["text", "7", null, '{"a":[1]}'].map((value) => [0, null, value]);
     assert.deepEqual(await readWithTrident({ bootstrapServers: servers, topics: ["written"] }), written);
   });

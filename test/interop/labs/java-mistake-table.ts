@@ -191,7 +191,7 @@ export const javaMistakes: readonly JavaMistake[] = [
     at: print,
     cause: /PrintBolt“print”处理了 3 个 tuple，但均未 ack/,
     foundBy: "status",
-    clusterCause: /print 处理了 3 个 tuple，但均未 ack；/,
+    clusterCause: /print 处理了 3 个 tuple，一个也没有 ack；/,
   },
   {
     name: "an emit to a stream that is not declared",

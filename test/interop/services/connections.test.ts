@@ -29,7 +29,7 @@ describe("a program that computes its addresses", { skip: interopSkipped }, () =
     assert.match(output, /connects to MySQL at 10\.9\.0\.1:3310, which is redirected to 127\.0\.0\.1/);
     assert.equal(output.match(/far\.invalid:700\d, but storm-lab blocked the connection/g)?.length, 5, output);
     assert.equal(output.match(/^kept here$/gm)?.length, 5, output);
-    assert.match(output, /with --allow-host far\.invalid\n$/);
+    assert.match(output, /--allow-host far\.invalid( .*)?\n$/);
   });
 
   it("may connect to a machine that the user allows", async () => {

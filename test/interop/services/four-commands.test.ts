@@ -65,7 +65,7 @@ const rows: readonly Row[] = [
     words: "CallsHost",
     alsoIn: ["submit", "check"],
     hasRedis: true,
-    outcome: { error: /again with --allow-host far\.invalid/ },
+    outcome: { error: /(add|with) --allow-host far\.invalid/ },
   },
   {
     words: "CallsHost --allow-host far.invalid",
