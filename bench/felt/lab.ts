@@ -15,7 +15,7 @@ export async function measureLab(executable: string): Promise<Figures> {
   await using terminal = new Terminal([executable, "dashboard"], { cwd: cluster.home, env: cluster.env });
   await terminal.waitFor("live");
   terminal.type("7");
-  await terminal.waitFor("ZooKeeper servers");
+  await terminal.waitFor("Passed");
   const nextSeconds = await measureSeconds(() => {
     terminal.type("n");
     return terminal.waitFor("submit topology.ts");

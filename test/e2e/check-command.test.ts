@@ -47,10 +47,7 @@ describe("storm-lab check", () => {
   it("begins a short report with the guarantee that holds and what was compared, and counts every single fault", async () => {
     await using folder = await createCheckFolder();
     const { stdout } = await folder.run(0, "--exhaustive", "--tuples", "2", join(corpusFolder, "pipeline.ts"));
-    assert.match(
-      stdout.replaceAll(/\s+/g, " "),
-      /^No run violated .* at-least-once\. Compared the output of "print"/,
-    );
+    assert.match(stdout.replaceAll(/\s+/g, " "), /^No run violated .* at-least-once\. Compared the output of "print"/);
     assert.match(stdout, /nothing is lost \(at least once\) +held for all \d\d single faults/);
     assert.doesNotMatch(stdout, /violated: /);
   });
@@ -59,7 +56,10 @@ describe("storm-lab check", () => {
     await using folder = await createCheckFolder();
     const args = ["--seeds", "0", "--expect", "exactly-once", join(corpusFolder, "two-sinks.ts")];
     assert.match((await folder.run(0, "--result", "totals", ...args)).stdout, /value "totals" published by "totals"/);
-    assert.match((await folder.run(7, "--result", "total", ...args)).stdout, /no result named "total"\. Available results: "totals"/);
+    assert.match(
+      (await folder.run(7, "--result", "total", ...args)).stdout,
+      /no result named "total"\. Available results: "totals"/,
+    );
   });
 
   it("takes the calls of a DRPC function from the command line and from a file", async () => {

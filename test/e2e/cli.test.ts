@@ -1,15 +1,16 @@
 /** Tests what a shell sees of the command: output, exit codes, pipes and colours. */
 
-import { commandTexts } from "../../src/cli/index.ts";
 import assert from "node:assert/strict";
 import { writeFileSync } from "node:fs";
 import { describe, it } from "node:test";
-import { textPattern,
+import { commandTexts } from "../../src/cli/index.ts";
+import {
   createTemporaryDirectory,
   getStormLabCommand,
   posixOnly,
   startProcess,
   startStormLab,
+  textPattern,
   timeouts,
 } from "../kit/index.ts";
 import { assertServesDocs, docsArgs } from "./served-docs.ts";
@@ -53,7 +54,7 @@ describe("the command in a shell", () => {
         env: { ...plain, npm_command, PATH: "/usr/bin:/bin" },
       });
       await child.assertExit(2, timeouts.process);
-      assert.match(child.stderr, /fix {2}['"]?([A-Z]:)?\/.*\/storm-lab(\.mjs)?['"]? explain /);
+      assert.match(child.stderr, /fix {2}.*`['"]?([A-Z]:)?\/.*\/storm-lab(\.mjs)?['"]? explain`/);
     }
   });
 

@@ -2,19 +2,21 @@
  * Tests the commands that create, inspect, stop, start, change and remove a cluster, and inject faults, on real
  * processes.
  */
-import { commandTexts } from "../../src/cli/index.ts";
+
 import assert from "node:assert/strict";
 import { existsSync } from "node:fs";
 import { mkdir, readFile, rm, stat, writeFile } from "node:fs/promises";
 import { createServer } from "node:net";
 import { join } from "node:path";
 import { describe, it } from "node:test";
-import { textPattern,
+import { commandTexts } from "../../src/cli/index.ts";
+import {
   assertEvery,
   findFreeBlock,
   findListeningSockets,
   repositoryRoot,
   startProcess,
+  textPattern,
   timeouts,
 } from "../kit/index.ts";
 import { createClusterHome } from "./cluster-processes.ts";
@@ -56,7 +58,10 @@ describe("a cluster", () => {
     assert.deepEqual([row?.name, row?.running], ["classroom", 8]);
     assert.match(await lab.run(["up"]), /^cluster "classroom" is up: nothing to do\n/);
     assert.deepEqual(await lab.listProcesses(), rows);
-    assert.match(await lab.run(["down", "--yes"]), new RegExp(`${textPattern(commandTexts.isGone, { name: "classroom" }).source}\\n$`));
+    assert.match(
+      await lab.run(["down", "--yes"]),
+      new RegExp(`${textPattern(commandTexts.isGone, { name: "classroom" }).source}\\n$`),
+    );
     await lab.assertNoneLeft();
     assert.equal(existsSync(lab.getFolder()), false);
     assert.equal(await lab.run(["clusters"]), `${commandTexts.noClusters.en}\n`);
@@ -244,7 +249,10 @@ describe("faults of a cluster", () => {
     );
     await lab.run(["fault", "delay", "node3", "200ms", "node1"]);
     const list = await lab.run(["fault", "list"]);
-    assert.match(list, /^1 {2}network partition.*\n2 {2}200 ms delay each way between node3 and node1\nundo {2}.* fault heal\n$/);
+    assert.match(
+      list,
+      /^1 {2}network partition.*\n2 {2}200 ms delay each way between node3 and node1\nundo {2}.* fault heal\n$/,
+    );
     await lab.run(["fault", "heal", "2"]);
     assert.match(await lab.run(["fault", "list"]), /^1 {2}[^\n]*\nundo/);
     await lab.runUntilMatch(["status"], /supervisors: 1 of 2/);
@@ -266,7 +274,7 @@ describe("a failing up", () => {
     const first = await findFreeBlock();
     await using _blocker = await listenOn("127.0.0.1", first + 31);
     const stderr = await lab.run(["up", "--ports", `${first}`], 5);
-    assert.match(stderr, new RegExp(`SL-PORT-BUSY port ${first + 31} on 127.0.0.1 for nimbus on node1`));
+    assert.match(stderr, new RegExp(`SL-PORT-BUSY port ${first + 31} on 127.0.0.1, needed for nimbus on node1`));
     assert.equal(existsSync(lab.getFolder()), false);
   });
 
@@ -380,7 +388,10 @@ describe("down and init", () => {
       await lab.run(["init", "--print", "--drpc", "0", "--slots", "7"]),
       /^ {2}slots: 7$[\s\S]*^ {2}count: 0$/m,
     );
-    assert.match(await lab.run(["init", "--print", "--slots", "many"], 2), /SL-COMMAND-VALUE invalid value for --slots: many/);
+    assert.match(
+      await lab.run(["init", "--print", "--slots", "many"], 2),
+      /SL-COMMAND-VALUE invalid value for --slots: many/,
+    );
     const hosts = ["--hosts", "node1,student@10.0.0.2:2222"];
     assert.match(
       await lab.run(["init", "--print", "--target", "ssh", ...hosts, "--home", "/srv/storm"]),

@@ -119,7 +119,7 @@ export class ClusterHome implements AsyncDisposable {
   /** Runs each command in `text` verbatim, and returns their outputs. */
   async runCommandsIn(text: string): Promise<string[]> {
     const printed: string[] = [];
-    for (const [command] of text.matchAll(/storm-lab (?:(?! {3}).)+/g)) {
+    for (const [command] of text.matchAll(/storm-lab (?:(?! {3})[^`\n])+/g)) {
       const argv = ["-c", command.replace("storm-lab", '"$@"'), "sh", ...getStormLabCommand()];
       await using shell = startProcess("sh", argv, { cwd: this.directory.path, env: this.env });
       await shell.assertExit(0, timeouts.command);

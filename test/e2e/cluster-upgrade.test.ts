@@ -25,9 +25,9 @@ test("a cluster is upgraded node by node, under a tracked word count", { timeout
 
   const plan = await lab.run(["upgrade", "--dry-run"]);
   assert.match(plan, /^upgrade cluster "classroom", one node at a time\n/);
-  assert.equal(plan.match(/wait until a majority/g)?.length, 3, plan);
+  assert.equal(plan.match(/wait for ZooKeeper, nimbus/g)?.length, 3, plan);
   const text = await lab.run(["upgrade", "--yes"]);
-  assert.match(text, /✓ stop worker node2:\d+ \(process \d+\)/);
+  assert.match(text, /✓ stop worker node2:\d+ \(process \d+\): replaced by this version of storm-lab/);
 
   assert.equal((await stat(clusterFolder)).mode & 0o777, 0o700);
 

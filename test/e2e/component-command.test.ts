@@ -151,7 +151,7 @@ describe("storm-lab component", () => {
   });
 
   for (const [argv, code, message] of [
-    [["no.ts#count"], "SL-FILE-MISSING", /there is no file/],
+    [["no.ts#count"], "SL-FILE-MISSING", /file .* does not exist/],
     [["my code/topology.ts"], "SL-COMMAND-VALUE", /must be FILE#ID/],
     [["my code/topology.ts#count"], "SL-COMPONENT-ALONE", /storm-lab local/],
   ] as const) {

@@ -25,7 +25,7 @@ describe("a cluster whose files were deleted", { skip: posixOnly("the environmen
     await bystander.waitForLine(/ready/, timeouts.command);
     await rename(lab.getFolder(), lab.directory.join("trash"));
 
-    assert.match(await lab.run(["status"], 4), /SL-CLUSTER-DELETED .*still running: .*storm-lab up {3}/s);
+    assert.match(await lab.run(["status"], 4), /SL-CLUSTER-DELETED .*still running: .*storm-lab up`/s);
     assert.match(await lab.run(["down", "--yes"]), /stop worker node2:\d+ \(process \d+\): its files were deleted/);
     await lab.assertNoneLeft();
     assert.match(await lab.run(["status"], 4), /SL-CLUSTER-NONE/);

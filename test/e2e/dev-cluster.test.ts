@@ -1,12 +1,13 @@
 /** Replaces topologies on a cluster of real processes: by `submit --replace`, and by `dev --cluster`. */
-import { commandTexts } from "../../src/cli/index.ts";
+
 import assert from "node:assert/strict";
 import { writeFile } from "node:fs/promises";
 import { after, before, describe, it } from "node:test";
+import { commandTexts } from "../../src/cli/index.ts";
 import { exitCodes } from "../../src/platform/base/index.ts";
 import { createRealRuntime } from "../../src/runtime/index.ts";
 import { Engine, killHard } from "../interop/engines/engine.ts";
-import { textPattern, eventually, timeouts } from "../kit/index.ts";
+import { eventually, textPattern, timeouts } from "../kit/index.ts";
 import { writeText, writeTopology } from "./dev-project.ts";
 
 const supervisorLog = "node2/logs/supervisor.log";
@@ -45,7 +46,10 @@ describe("replacing a topology", { timeout: timeouts.job }, () => {
     });
     assert.match(rejected, /"words" of topology\.blobstore\.map does not exist/);
     assert.equal((await engine.list())[0]?.status, "ACTIVE");
-    assert.match(await engine.run(["submit", "topology.mjs", "--replace"]), textPattern(commandTexts.killedOld, { name: "mine" }));
+    assert.match(
+      await engine.run(["submit", "topology.mjs", "--replace"]),
+      textPattern(commandTexts.killedOld, { name: "mine" }),
+    );
     await waitForResult(/second 2/);
   });
 

@@ -170,7 +170,10 @@ describe("the doctor's checks of configuration files", () => {
     await writeFile(directory.join("storm.yaml"), 'nimbus.host: a\nstorm.zookeeper.servers: ["%zk%"]');
     await using child = startStormLab(["doctor", directory.path], { env: { NO_COLOR: "1" } });
     await child.assertExit(3, timeouts.command);
-    assert.match(child.stdout, /zoo\.cfg: .* will start with this file, provided that it has permission to create \/no\/such\/folder\./);
+    assert.match(
+      child.stdout,
+      /zoo\.cfg: .* will start with this file, provided that it has permission to create \/no\/such\/folder\./,
+    );
     assert.match(child.stdout, /storm\.yaml: this file is a template, and .* will not start/);
     assert.equal(child.stdout.match(/why +this does not prevent/g)?.length, 2, child.stdout);
   });

@@ -49,7 +49,7 @@ describe("storm-lab doctor multilang", () => {
     [["nothing.txt"], 2, /SL-DOCTOR-NO-PROGRAM/],
     [["none.py"], 2, /SL-FILE-MISSING/],
     [["good", "--tuple", "[abc, 1]", "--", process.execPath], 0, /Tuples emitted: 1, \[3\]/],
-    [["good", "--tuple", "a"], 2, /SL-COMMAND-VALUE --tuple is "a"/],
+    [["good", "--tuple", "a"], 2, /SL-COMMAND-VALUE invalid value "a" for --tuple/],
   ] as const) {
     it(`exits with ${exitCode} for ${args.map((word) => word.split("/").at(-1)).join(" ")}`, async () => {
       const env = { NO_COLOR: "1", LANG: "C" };

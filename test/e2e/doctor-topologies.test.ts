@@ -75,7 +75,10 @@ describe("the doctor's checks of topologies", () => {
       await lab.run(["submit", `${kind}.mjs`, "--no-wait"]);
     }
     assert.match(await lab.run(["list"]), /careless/, "whatever else lies there");
-    await lab.runUntilMatch(["status"], /✗ a worker of topology "broken" .* port \d+ is already in use by node \(process \d+\)/);
+    await lab.runUntilMatch(
+      ["status"],
+      /✗ a worker of topology "broken" .* port \d+ is already in use by node \(process \d+\)/,
+    );
     holder.close();
     const strange = (await readFindings(lab.start(["doctor", "-o", "json"]))).filter(({ code }) =>
       code.endsWith("-ZNODE"),
@@ -102,9 +105,12 @@ describe("the doctor's checks of topologies", () => {
     const completeMs = Number(/"for-slow" in topology "careless" take (\d+) ms/.exec(getMessage("TUPLES-LATE"))?.[1]);
     assert.ok(completeMs >= ackDelayMs - 100 && completeMs < 1.5 * ackDelayMs, getMessage("TUPLES-LATE"));
     assert.match(getMessage("TUPLES-FAILED"), /"for-forgetful" in topology "careless"/);
-    assert.match(getMessage("DRPC-FUNCTION"), /function nobody/);
-    assert.match(getMessage("WORKER-LOOP"), /ended \d+ times .*words\.txt/);
-    await lab.runUntilMatch(["status"], /✗ component "broken" of topology "broken" .*words\.txt[\s\S]*✗ topology "broken" has no running worker/);
+    assert.match(getMessage("DRPC-FUNCTION"), /function "nobody"/);
+    assert.match(getMessage("WORKER-LOOP"), /exited \d+ times .*words\.txt/);
+    await lab.runUntilMatch(
+      ["status"],
+      /✗ component "broken" of topology "broken" .*words\.txt[\s\S]*✗ topology "broken" has no running worker/,
+    );
     await lab.run(["status", "--exit-code"], 4);
     assert.match(await readFile(found.get("SL-DOCTOR-WORKER-LOOP")?.where ?? "", "utf8"), /words\.txt/);
   });

@@ -68,10 +68,7 @@ async function breakDaemons(lab: ClusterHome): Promise<void> {
     const found = await waitForFinding(lab, "PAUSED PORT ADMIN-PORT ENDED PID-FILE STOPPED STOPPED YAML-BROKEN");
     const port = found.find(({ code }) => code === "SL-DOCTOR-PORT");
     assert.match(port?.what ?? "", new RegExp(`port ${drpcPort} on 127\\.0\\.0\\.1 .* ${process.pid} \\(`));
-    assert.match(
-      found.find(({ code }) => code === "SL-DOCTOR-ENDED")?.what ?? "",
-      /supervisor1 exited: SL-CONF-FILE/,
-    );
+    assert.match(found.find(({ code }) => code === "SL-DOCTOR-ENDED")?.what ?? "", /supervisor1 exited: SL-CONF-FILE/);
     assert.ok(found.some(({ fix }) => fix === "storm-lab start supervisor1 --cluster classroom"));
   }
   assert.match(await lab.run(["doctor", "--fix"], 2), /SL-CONFIRM/);

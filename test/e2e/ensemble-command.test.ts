@@ -2,12 +2,13 @@
  * Runs `storm-lab zookeeper ensemble` from a shell, and checks the tutorial's folders, the real processes,
  * and that nothing is left behind.
  */
-import { commandTexts } from "../../src/cli/index.ts";
+
 import assert from "node:assert/strict";
 import { readdir, readFile, stat } from "node:fs/promises";
 import { createServer } from "node:net";
 import { describe, it } from "node:test";
-import { textPattern,
+import { commandTexts } from "../../src/cli/index.ts";
+import {
   createTemporaryDirectory,
   eventually,
   findFreeBlock,
@@ -16,6 +17,7 @@ import { textPattern,
   startProcess,
   startStormLab,
   type TemporaryDirectory,
+  textPattern,
   timeouts,
 } from "../kit/index.ts";
 
@@ -192,14 +194,14 @@ describe("storm-lab zookeeper ensemble", () => {
     };
     await expectRefused(4, /SL-ZK-ENSEMBLE-NONE/, "status");
     await expectRefused(4, /SL-ZK-ENSEMBLE-NONE/, "start");
-    await expectRefused(2, /SL-COMMAND-VALUE --servers is "0"/, "--servers", "0");
-    await expectRefused(2, /SL-COMMAND-VALUE --servers is "ten"/, "--servers", "ten");
-    await expectRefused(2, /SL-COMMAND-VALUE --port-base is "80"/, "--port-base", "80");
+    await expectRefused(2, /SL-COMMAND-VALUE invalid value "0" for --servers/, "--servers", "0");
+    await expectRefused(2, /SL-COMMAND-VALUE invalid value "ten" for --servers/, "--servers", "ten");
+    await expectRefused(2, /SL-COMMAND-VALUE invalid value "80" for --port-base/, "--port-base", "80");
     const occupier = createServer().listen(Number(base) + 12);
     try {
       await expectRefused(
         5,
-        /SL-ZK-PORT-BUSY port \d+ for the quorum of server 2/,
+        /SL-ZK-PORT-BUSY cannot use port \d+ for the quorum of server 2/,
         "--port-base",
         base,
         "--background",

@@ -91,7 +91,8 @@ describe("a cluster on three hosts", { skip: why ?? false }, () => {
       const install = `mkdir -p "$1" && printf '#!/bin/sh\\necho {}\\n' >"$1/storm-lab" && chmod +x "$1/storm-lab"`;
       assert.equal((await node1.run(["sh", "-c", install, "sh", `${node1.home}/bin`])).code, 0);
       const first = await up();
-      for (const { name, home } of hosts) assert.ok(first.includes(`${name}: put storm-lab at ${home}/bin/storm-lab`));
+      for (const { name, home } of hosts)
+        assert.ok(first.includes(`${name}: install storm-lab in ${home}/bin/storm-lab`));
       assert.deepEqual(
         (await rows()).map(({ id, node, state }) => `${id} ${node} ${state}`),
         [
@@ -167,7 +168,7 @@ describe("a cluster on three hosts", { skip: why ?? false }, () => {
     const runs = others.map((host) => context.mock.method(host, "run").mock);
     const runsAtInstall = others.map(() => Promise.withResolvers<number | undefined>());
     const onDone = (text: string) => {
-      const index = others.findIndex(({ name }) => text.startsWith(`${name}: put storm-lab`));
+      const index = others.findIndex(({ name }) => text.startsWith(`${name}: install storm-lab in `));
       runsAtInstall[index]?.resolve(runs[index]?.callCount());
     };
     context.mock.method(slow, "upload", async () => {
@@ -219,7 +220,7 @@ describe("a cluster on three hosts", { skip: why ?? false }, () => {
       await createSite(context, layout).changeEngine("apache-storm");
       assert.equal(await findSupervisorRow(), "conf/log4j2");
       assert.equal(await readDeployedEngine(context, "three"), "apache-storm");
-      await assert.rejects(up(small), { code: "SL-CLUSTER-MOVED", hint: /^storm-lab migrate storm-lab / });
+      await assert.rejects(up(small), { code: "SL-CLUSTER-MOVED", hint: /`storm-lab migrate storm-lab[ `]/ });
       await createSite(context, layout).changeEngine("storm-lab");
       await up(small);
       assert.equal(await findSupervisorRow(), "storm-local");

@@ -47,7 +47,7 @@ describe("the launcher", () => {
       it("passes the exit code through", async () => {
         await using child = start(launcher, ["no-such-command"]);
         await child.assertExit(2, timeouts.process);
-        assert.match(child.stderr, /^✗ SL-USAGE .*\n {2}why .*\n {2}try .*\n$/);
+        assert.match(child.stderr, /^✗ SL-USAGE .*\n {2}why .*\n {2}fix .*\n$/);
       });
     });
   }

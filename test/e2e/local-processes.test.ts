@@ -1,14 +1,16 @@
 /** Checks that no process of a local run is left, however the run ends. */
-import { commandTexts } from "../../src/cli/index.ts";
+
 import assert from "node:assert/strict";
 import { mkdir, readdir, writeFile } from "node:fs/promises";
 import { describe, it } from "node:test";
-import { textPattern,
+import { commandTexts } from "../../src/cli/index.ts";
+import {
   createTemporaryDirectory,
   eventually,
   getStormLabCommand,
   type RunningProcess,
   startProcess,
+  textPattern,
   timeouts,
 } from "../kit/index.ts";
 import {
@@ -100,7 +102,7 @@ describe("a run of two workers", () => {
     process.kill(worker, "SIGKILL");
     await run.assertExit(11, timeouts.command);
     assertThreeLines(run.stderr, "SL-WORKER-DIED");
-    assert.match(run.stderr, /worker process [12] of 2 ended by SIGKILL/);
+    assert.match(run.stderr, /worker process [12] of 2 exited on signal SIGKILL/);
     await assertGone(pids);
   });
 
@@ -229,7 +231,13 @@ describe("one Ctrl-C", () => {
     const file = directory.join("topology.mjs");
     await writeFile(file, "await new Promise(() => {});\nexport default () => ({});\n");
     await using run = startLocal([file]);
-    await run.waitForLine(textPattern(commandTexts.stillWaiting, { seconds: 5, what: textPattern(commandTexts.toBeLoaded, { file: /.*topology\.mjs/ }) }), timeouts.command);
+    await run.waitForLine(
+      textPattern(commandTexts.stillWaiting, {
+        seconds: 5,
+        what: textPattern(commandTexts.toBeLoaded, { file: /.*topology\.mjs/ }),
+      }),
+      timeouts.command,
+    );
     run.signal("SIGINT");
     await run.assertExit(130, timeouts.command);
     assert.equal(run.stderr, "");

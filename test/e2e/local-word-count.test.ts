@@ -1,11 +1,12 @@
 /** Compares the repaired word count, run by the command, with an independent count. */
-import { commandTexts } from "../../src/cli/index.ts";
+
 import assert from "node:assert/strict";
 import { once } from "node:events";
 import { createWriteStream } from "node:fs";
 import { writeFile } from "node:fs/promises";
 import { describe, it } from "node:test";
-import { textPattern, createTemporaryDirectory, eventually, timeouts } from "../kit/index.ts";
+import { commandTexts } from "../../src/cli/index.ts";
+import { createTemporaryDirectory, eventually, textPattern, timeouts } from "../kit/index.ts";
 import { bundledTextTotals, bundledTextUrl, computeDigest, countWords, countWordsOfFile } from "../kit/word-count.ts";
 import {
   type JsonResult,

@@ -30,7 +30,10 @@ export async function assertLostCodeIsRepaired(lab: ClusterHome, fixExitCode: nu
 
   const names = /no nimbus can become the leader, because none has the code for gone, kept/;
   assert.match(await runExpecting(exitCodes.partlyDone, "up"), names);
-  await lab.runUntilMatch(["status"], /^(?=.*none has the code for topology "gone")(?=.*none has the code for topology "kept")/s);
+  await lab.runUntilMatch(
+    ["status"],
+    /^(?=.*none has the code for topology "gone")(?=.*none has the code for topology "kept")/s,
+  );
   const findings = await runExpecting(exitCodes.preflight, "doctor");
   assert.match(findings, /SL-DOCTOR-CODE-LOST.* kept/);
   assert.match(findings, /SL-DOCTOR-CODE-GONE.* gone/);

@@ -29,7 +29,7 @@ describe("storm-lab migrate", () => {
     const before = await lab.listProcesses();
     const plan = await lab.run(["migrate", "apache-storm", "--dry-run"]);
     assert.match(plan, /^migrate cluster "classroom" to Apache Storm\n/);
-    assert.match(plan, /get Apache Storm [\d.]+ from Maven Central \(\d+ MB\)\n[\s\S]*back up word-count/);
+    assert.match(plan, /download Apache Storm [\d.]+ from Maven Central \(\d+ MB\)\n[\s\S]*back up word-count/);
     assert.match(plan, /cluster\.yaml: engine apache-storm, ZooKeeper apache\n[\s\S]*resubmit word-count/);
 
     await lab.run(["submit", shout, "own-grouping"]);

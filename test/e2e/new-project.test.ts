@@ -1,17 +1,19 @@
 /** Tests the project of `storm-lab new typescript` with the real compiler and the real npm. */
-import { commandTexts } from "../../src/cli/index.ts";
+
 import assert from "node:assert/strict";
 import { existsSync } from "node:fs";
 import { mkdir, readFile, writeFile } from "node:fs/promises";
 import { after, before, describe, it } from "node:test";
+import { commandTexts } from "../../src/cli/index.ts";
 import { isWindows, must } from "../../src/platform/base/index.ts";
 import { delimiter, dirname, join } from "../../src/platform/base/paths.ts";
-import { textPattern,
+import {
   createTemporaryDirectory,
   repositoryRoot,
   startProcess,
   startStormLab,
   type TemporaryDirectory,
+  textPattern,
   timeouts,
   waitForOutput,
 } from "../kit/index.ts";

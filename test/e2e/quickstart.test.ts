@@ -1,12 +1,13 @@
 /**
  * Runs `npm start` without a terminal, and submits a topology by hand. A cluster must count the same words for both.
  */
-import { commandTexts } from "../../src/cli/index.ts";
+
 import assert from "node:assert/strict";
 import { existsSync } from "node:fs";
 import { writeFile } from "node:fs/promises";
 import { describe, it } from "node:test";
-import { textPattern, eventually, timeouts } from "../kit/index.ts";
+import { commandTexts } from "../../src/cli/index.ts";
+import { eventually, textPattern, timeouts } from "../kit/index.ts";
 import { createClusterHome } from "./cluster-processes.ts";
 import { shortInput, solution } from "./local-runs.ts";
 
@@ -163,7 +164,10 @@ describe("storm-lab submit", () => {
       await fetchStatus(),
       /word-count +ACTIVE +3 .*Not enough slots for 9 workers, so all executors run in 3/,
     );
-    assert.match(await lab.run(["submit", solution, "--name", "late"]), /the topology has no workers yet: Not enough slots/);
+    assert.match(
+      await lab.run(["submit", solution, "--name", "late"]),
+      /the topology has no workers yet: Not enough slots/,
+    );
     assert.match(await fetchStatus(), /late +ACTIVE +0 .*Not enough slots for \d+ of \d+ executors/);
   });
 

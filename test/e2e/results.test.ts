@@ -110,7 +110,7 @@ describe("storm-lab results", () => {
   }`;
     await lab.run(["submit", await writeTopologyFile(lab.directory, { bolt, conf }), "--name", "many"]);
     const table = /^counts: 499,999,500,000 total, up to 1,000,000 distinct\n {2}词999999 +999,999\n {2}词999998 /m;
-    assert.match(await lab.runUntilMatch(["results", "many"], table), /^storm-lab results many --all /m);
+    assert.match(await lab.runUntilMatch(["results", "many"], table), /`storm-lab results many --all`/);
     const all = JSON.parse(await lab.run(["results", "many", "--all", "-o", "json"])) as TopologyResults;
     assert.deepEqual(all.omitted, {});
     const listed = Object.entries(all.values.counts ?? {});
@@ -124,7 +124,10 @@ describe("storm-lab results", () => {
     for (const file of findFiles("results.json")) assert.ok(statSync(file).size < 20_000);
     const pid = workers[0]?.pid ?? assert.fail("no worker");
     process.kill(pid, "SIGSTOP");
-    assert.match(await lab.run(["results", "many"]), new RegExp(`^No response from the worker[^]*${table.source}`, "m"));
+    assert.match(
+      await lab.run(["results", "many"]),
+      new RegExp(`^No response from the worker[^]*${table.source}`, "m"),
+    );
     process.kill(pid, "SIGCONT");
 
     await lab.run(["kill", "many", "-w", "0"]);

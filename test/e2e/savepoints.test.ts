@@ -156,7 +156,10 @@ describe("a savepoint", { timeout: timeouts.test }, () => {
       // Change only the start of the file, so that the text just before the saved position still matches.
       await writeFile(original.path, (await readFile(original.path, "utf8")).replace("word0", "other"));
       await submit(original, "--from", `${kind}-original.savepoint`);
-      await lab.runUntilMatch(["get-errors", name], /The savepoint includes data read from \S+original\.txt \(690 B\), but no file/);
+      await lab.runUntilMatch(
+        ["get-errors", name],
+        /The savepoint includes data read from \S+original\.txt \(690 B\), but no file/,
+      );
     });
   }
 

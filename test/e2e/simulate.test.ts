@@ -82,11 +82,11 @@ describe("storm-lab simulate", () => {
 
   it("rejects invalid option values with a three-line error", async () => {
     for (const [args, expected] of [
-      [["--nodes", "1001"], "--nodes must be a whole number, 1 to 1000"],
-      [["--nodes", "few"], "--nodes must be a whole number, 1 to 1000"],
-      [["--nodes", "1", "--topologies", "4"], "--topologies must be a whole number, 0 to 3"],
-      [["--faults", "crash,flood"], "--faults must be some of crash,pause,partition,session-expiry,clock-skew"],
-      [["--duration", "0"], "--duration must be a whole number, 1 to 3600"],
+      [["--nodes", "1001"], "--nodes must be an integer from 1 to 1000"],
+      [["--nodes", "few"], "--nodes must be an integer from 1 to 1000"],
+      [["--nodes", "1", "--topologies", "4"], "--topologies must be an integer from 0 to 3"],
+      [["--faults", "crash,flood"], "--faults must be one or more of crash,pause,partition,session-expiry,clock-skew"],
+      [["--duration", "0"], "--duration must be an integer from 1 to 3600"],
     ] as const) {
       await using child = startStormLab(["simulate", ...args]);
       await child.assertExit(2, timeouts.cluster);

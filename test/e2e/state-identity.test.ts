@@ -45,12 +45,18 @@ describe("a state and its source's position", { timeout: timeouts.test }, () => 
       const { submit, assertCountsMore } = await begin(`moved-${kind}.txt`, kind, toAddress(`${kind}-first.db`));
       await save(lab, `${kind}.savepoint`);
       const moved = ["-c", `storm-lab.state.database=${toAddress(`${kind}-second.db`)}`];
-      assert.match(await submit(moved, exitCodes.refused), /stored it in \S+first\.db, but the topology now specifies \S+second\.db/);
+      assert.match(
+        await submit(moved, exitCodes.refused),
+        /stored it in \S+first\.db, but the topology now specifies \S+second\.db/,
+      );
       assert.match(await submit(["--from", `${kind}.savepoint`, ...moved]), /is restored to \S+second\.db/);
       assert.match(await submit([]), /reuses the state location .*second\.db.*resumes from \S+second\.db/s);
       await assertCountsMore();
       const back = ["-c", "storm-lab.state.database=null"];
-      assert.match(await submit(back, exitCodes.refused), /stored it in \S+second\.db, but the topology now specifies \S+first\.db/);
+      assert.match(
+        await submit(back, exitCodes.refused),
+        /stored it in \S+second\.db, but the topology now specifies \S+first\.db/,
+      );
       assert.match(await lab.run(["rebalance", name, ...back], exitCodes.refused), /a rebalance does not move state/);
       await assertCountsMore();
 

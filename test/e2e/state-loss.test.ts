@@ -21,8 +21,14 @@ it("commands report each state loss, and lose a state only with --accept-state-l
   await submit("stored", "bolt", `sqlite:${engine.getPath("state.db")}`);
   await submit("volatile", "memory", "-");
 
-  const plan = await lab.runUntilMatch(["down", "--dry-run"], /- {2}the state of stored in \S+state\.db will be kept on/);
-  assert.match(plan, /- {2}topology "stored" will be killed\n {3}- {2}topology "stored" will lose its source position \(lines\)/);
+  const plan = await lab.runUntilMatch(
+    ["down", "--dry-run"],
+    /- {2}the state of stored in \S+state\.db will be kept on/,
+  );
+  assert.match(
+    plan,
+    /- {2}topology "stored" will be killed\n {3}- {2}topology "stored" will lose its source position \(lines\)/,
+  );
   assert.match(plan, /! {2}topology "volatile" will lose its in-memory state/);
   const { losses } = JSON.parse(await lab.run(["upgrade", "--dry-run", "-o", "json"]));
   assert.deepEqual(
@@ -30,16 +36,22 @@ it("commands report each state loss, and lose a state only with --accept-state-l
     [["memory", "volatile", true]],
   );
 
-  assert.match(await lab.run(["upgrade", "--yes"], 2), /SL-STATE-LOSS .*topology "volatile" will lose its in-memory state/);
+  assert.match(
+    await lab.run(["upgrade", "--yes"], 2),
+    /SL-STATE-LOSS .*topology "volatile" will lose its in-memory state/,
+  );
   const refusal = await lab.run(["down", "--yes"], 2);
   assert.match(refusal, /run the command again with --accept-state-loss/);
-  const [, offered = ""] = /storm-lab (savepoint .*?) {3}/.exec(refusal) ?? [];
+  const [, offered = ""] = /storm-lab (savepoint .*?)`/.exec(refusal) ?? [];
   await lab.run([...offered.split(" "), "--to", engine.getPath("volatile.savepoint")]);
 
   for (const role of ["nimbus", "zookeeper"]) {
     await lab.run(["stop", role]);
     for (const command of [["stop"], ["restart", "workers"]])
-      assert.match(await lab.run(command, 2), /would be lost: topology "volatile" will lose its in-memory state \(\S+\)\n/);
+      assert.match(
+        await lab.run(command, 2),
+        /would be lost: topology "volatile" will lose its in-memory state \(\S+\)\n/,
+      );
     for (const command of [["upgrade"], ["down"], ["scale", "supervisor=0"]])
       assert.match(
         await lab.run([...command, "--yes"], 2),

@@ -62,7 +62,10 @@ describe("submit of a jar", () => {
     const unnamed = await expectRefused(["app.jar"], 2);
     assert.match(unnamed, /SL-JAR-CLASS[\s\S]*storm-lab submit --conf .*app\.jar["']? org\.example\.WordCountTopology/);
     const onlyName = await expectRefused(["app.jar", "word-count"], 2);
-    assert.match(onlyName, /no main class was specified[\s\S]*app\.jar["']? org\.example\.WordCountTopology word-count$/m);
+    assert.match(
+      onlyName,
+      /no main class was specified[\s\S]*app\.jar["']? org\.example\.WordCountTopology word-count$/m,
+    );
     assert.match(await expectRefused(["app.jar", "Main", "--name", "a"], 2), /SL-COMMAND-VALUE.*--name/);
     assert.match(
       await expectRefused(["topology.ts", "--jars", "a.jar"], 2),
@@ -91,7 +94,10 @@ describe("submit of a jar", () => {
     const beside = await expectRefused(["app.jar", "org.example.WordCountTopology", "--jars", "new.jar"], 3, {
       PATH: "",
     });
-    assert.match(beside, /SL-JAR-JAVA a\.Main in new\.jar was compiled for Java 21[\s\S]*that library that supports Java 17/);
+    assert.match(
+      beside,
+      /SL-JAR-JAVA a\.Main in new\.jar was compiled for Java 21[\s\S]*that library that supports Java 17/,
+    );
     conf = {};
   });
 
@@ -106,7 +112,7 @@ describe("submit of a jar", () => {
     await writeFile(`${folder}/release`, 'JAVA_VERSION="17.0.1"\n');
     for (const tool of ["sh", "sed", "readlink"]) await symlink(`/bin/${tool}`, `${folder}/${tool}`);
     const version = { JAVA_HOME: folder, HOME: folder, STORM_LAB_HOME: directory.path, PATH: folder };
-    assert.match(await expectRefused(args, 3, version), /^get Apache Storm 2\.8\.3[\s\S]*SL-DOWNLOAD/m);
+    assert.match(await expectRefused(args, 3, version), /^download Apache Storm 2\.8\.3[\s\S]*SL-DOWNLOAD/m);
     const home = { JAVA_HOME: folder, STORM_HOME: folder };
     assert.match(await expectRefused(args, 3, home), /SL-APACHE-HOME[\s\S]*jdk\/lib is not a folder/);
   });

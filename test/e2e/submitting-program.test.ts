@@ -109,7 +109,7 @@ describe("a program that calls StormSubmitter", () => {
     assert.match(none.stderr, /SL-NIMBUS-LEADER-NOT-FOUND[\s\S]*SL-PROGRAM-SUBMIT/);
     assert.match(
       none.stderr,
-      /\n✗ SL-PROGRAM-SUBMIT .*\n {2}why .*\n {2}try .*\n( +at .*\n)*$/,
+      /\n✗ SL-PROGRAM-SUBMIT .*\n {2}why .*\n {2}fix .*\n( +at .*\n)*$/,
       "no dump of the object",
     );
     assert.doesNotMatch(none.stderr, /retrying every/, "nobody waits where nothing names a cluster");

@@ -39,9 +39,7 @@ describe("threads of a local run", () => {
     const shared = await runLocalJson([file]);
     assert.deepEqual(shared.result.counts, { 0: 5 });
     assert.equal(
-      /SL-THREADS-UNUSED "b" is CPU-bound.*\n.*variable seen \(topology\.mjs:\d+\)/.test(
-        formatErrors(shared.stderr),
-      ),
+      /SL-THREADS-UNUSED "b" is CPU-bound.*\n.*variable seen \(topology\.mjs:\d+\)/.test(formatErrors(shared.stderr)),
       hasCores,
     );
   });
@@ -120,7 +118,7 @@ describe("threads of a local run", () => {
       "a bolt eats memory",
       "for (const all = []; ; ) all.push([all.length]);",
       "SL-THREAD-ENDED",
-      /runs "b" ran out of memory\n.*more than 32 MB/,
+      /running "b" ran out of memory\n.*more than 32 MB/,
     ],
   ] as const;
   for (const [name, body, code, expected] of ends) {

@@ -46,10 +46,7 @@ describe("the memory limit of a local run", () => {
       const file = await writeGrowing(directory, values.buffers, 5000);
       await using run = startLocal([file, ...args, "--conf", "worker.heap.memory.mb=200"]);
       await run.assertExit(11, timeouts.cluster);
-      assert.match(
-        run.stderr,
-        new RegExp(`SL-MEMORY-LOW .* of 200 MB.*\n.*${named}[^]*SL-MEMORY-FULL .*\n.*${named}`),
-      );
+      assert.match(run.stderr, new RegExp(`SL-MEMORY-LOW .* of 200 MB.*\n.*${named}[^]*SL-MEMORY-FULL .*\n.*${named}`));
       assert.match(run.stderr, /run it with --conf worker\.heap\.memory\.mb=400\n/);
       assertThreeLines(run.stderr, "SL-MEMORY-FULL");
     });

@@ -1,9 +1,17 @@
 /** Runs `storm-lab zookeeper` as a process of its own, in a folder of the test. */
-import { commandTexts } from "../../src/cli/index.ts";
+
 import { mkdir, writeFile } from "node:fs/promises";
+import { commandTexts } from "../../src/cli/index.ts";
 import { createRealRuntime } from "../../src/runtime/index.ts";
 import { openZooKeeper, ownSessionAdapter, type ZooKeeperClient } from "../../src/zookeeper/index.ts";
-import { textPattern, findFreePort, type RunningProcess, startStormLab, type TemporaryDirectory, timeouts } from "../kit/index.ts";
+import {
+  findFreePort,
+  type RunningProcess,
+  startStormLab,
+  type TemporaryDirectory,
+  textPattern,
+  timeouts,
+} from "../kit/index.ts";
 
 export const runtime = createRealRuntime({ name: "test", self: { command: [process.execPath] }, level: "error" });
 

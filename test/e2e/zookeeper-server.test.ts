@@ -2,13 +2,21 @@
  * Tests one server as a real process: it serves clients, shuts down cleanly, and keeps acknowledged writes after
  * SIGKILL.
  */
-import { commandTexts } from "../../src/cli/index.ts";
+
 import assert from "node:assert/strict";
 import { readdir, readFile } from "node:fs/promises";
 import { get } from "node:http";
 import { describe, it } from "node:test";
+import { commandTexts } from "../../src/cli/index.ts";
 import { sendFourLetterWord } from "../../src/zookeeper/index.ts";
-import { textPattern, createTemporaryDirectory, findFreePort, startStormLab, timeouts, withDeadline } from "../kit/index.ts";
+import {
+  createTemporaryDirectory,
+  findFreePort,
+  startStormLab,
+  textPattern,
+  timeouts,
+  withDeadline,
+} from "../kit/index.ts";
 import { assertRefusesOtherPages } from "./cross-site-requests.ts";
 import { runtime, ZooKeeperProcess } from "./zookeeper-process.ts";
 

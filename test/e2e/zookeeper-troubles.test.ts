@@ -15,7 +15,7 @@ async function readRefusal(child: RunningProcess, exitCode: number): Promise<str
   const start = lines.findIndex((line) => /^✗ SL-/.test(line));
   assert.equal(lines.length - start, 3, child.stderr);
   assert.match(lines[start + 1] ?? "", /^\s*why /);
-  assert.match(lines[start + 2] ?? "", /^\s*try /);
+  assert.match(lines[start + 2] ?? "", /^\s*fix /);
   return lines.slice(start).join("\n");
 }
 
@@ -31,7 +31,7 @@ describe("storm-lab zookeeper refuses to start", () => {
     const output = await readRefusal(child, preflight);
     assert.match(output, /SL-ZK-CONFIG-READ .*zoo\.cfg does not exist/);
     assert.match(output, /the folder contains only zoo_sample\.cfg/);
-    assert.match(output, /try\s+cp .*zoo_sample\.cfg .*zoo\.cfg/);
+    assert.match(output, /fix\s+cp .*zoo_sample\.cfg .*zoo\.cfg/);
   });
 
   it("with an unknown key, and suggests the right one", async () => {
@@ -86,7 +86,10 @@ describe("storm-lab zookeeper refuses to start", () => {
     );
     await writeFile(directory.join("data", "myid"), "3\n");
     await using wrong = zookeeper.start();
-    assert.match(await readRefusal(wrong, preflight), /SL-ZK-MYID .*contains "3", which does not match any server line/);
+    assert.match(
+      await readRefusal(wrong, preflight),
+      /SL-ZK-MYID .*contains "3", which does not match any server line/,
+    );
     await writeFile(directory.join("data", "myid"), "\ufeff1\r\n", "utf16le");
     await using byPowerShell = zookeeper.start();
     assert.match(await readRefusal(byPowerShell, preflight), /SL-ZK-MYID .*myid is encoded in UTF-16/);

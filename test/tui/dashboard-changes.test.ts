@@ -3,7 +3,7 @@ import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { describe, it } from "node:test";
 import { createClusterHome } from "../e2e/cluster-processes.ts";
-import { repositoryRoot } from "../kit/index.ts";
+import { inOrder, repositoryRoot } from "../kit/index.ts";
 import { large, openDashboard } from "./dashboard-terminal.ts";
 import { tuiSkipped } from "./terminal.ts";
 
@@ -58,7 +58,10 @@ describe("the dashboard, while the cluster changes", { skip: tuiSkipped }, () =>
     await terminal.waitFor(/faulty +✗ ACTIVE +1\/1[\s\S]*recorded-word-count +● ACTIVE +1\/1/);
     terminal.type("/faulty\r\r");
     await terminal.waitFor(
-      /✗ component "faulty" of topology "faulty" failed on \S+ \d+ s ago: .*no such number[\s\S]*✗ faulty +1 +0 +[\d.]+ +[\d.]+ +[1-9]\d* /,
+      inOrder(
+        /✗ component "faulty" of topology "faulty" failed on \S+ \d+ s ago: .*no such number/,
+        /✗ faulty +1 +0 +[\d.]+ +[\d.]+ +[1-9]\d* /,
+      ),
     );
     terminal.type("j\r");
     await terminal.waitFor(/faulty bolt[\s\S]*✗ \d+ s ago at node\d:\d+: .*no such number/);

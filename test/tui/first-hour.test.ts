@@ -4,7 +4,7 @@
  * in Chinese, and writes docs/first-hour.md and its translation again. Then run `npm run translated --
  * docs/first-hour.zh.md`.
  */
-import { wizardTexts } from "../../src/tui/wizard/index.ts";
+
 import assert from "node:assert/strict";
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
@@ -17,8 +17,9 @@ import {
   type Translator,
 } from "../../src/platform/i18n/index.ts";
 import { findLab } from "../../src/teaching/lab-engine/index.ts";
+import { wizardTexts } from "../../src/tui/wizard/index.ts";
 import { createClusterHome } from "../e2e/cluster-processes.ts";
-import { textPattern, repositoryRoot } from "../kit/index.ts";
+import { repositoryRoot, textPattern } from "../kit/index.ts";
 import { builtInLabs } from "../kit/labs.ts";
 import { listEdits, saveSolution } from "./student-edits.ts";
 import { TestTerminal, tuiSkipped } from "./terminal.ts";

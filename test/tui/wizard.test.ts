@@ -1,17 +1,20 @@
 /** Tests `storm-lab init` and `npm start` as a person at a terminal sees them. */
-import { wizardTexts } from "../../src/tui/wizard/index.ts";
-import { commandTexts } from "../../src/cli/index.ts";
+
 import assert from "node:assert/strict";
 import { existsSync } from "node:fs";
 import { readFile, writeFile } from "node:fs/promises";
 import { createServer } from "node:net";
 import { describe, it } from "node:test";
-import { inOrder, textPattern,
+import { commandTexts } from "../../src/cli/index.ts";
+import { wizardTexts } from "../../src/tui/wizard/index.ts";
+import {
   createTemporaryDirectory,
   findFreeBlock,
   getStormLabCommand,
+  inOrder,
   startStormLab,
   type TemporaryDirectory,
+  textPattern,
   timeouts,
   withDeadline,
 } from "../kit/index.ts";
@@ -111,7 +114,7 @@ describe("storm-lab init on a terminal", { skip: tuiSkipped }, () => {
     await using terminal = startWizard(directory, ["--lang", "zh", ...here]);
     await terminal.waitFor(textPattern(wizardTexts.nameAsk, {}, "zh"));
     terminal.type(enter);
-    await terminal.waitFor(inOrder(wizardTexts.sizesAsk.zh, textPattern(wizardTexts.footprint, {}, "zh")));
+    await terminal.waitFor(inOrder(wizardTexts.sizesAsk.zh, "每个 slot 都有 worker"));
     assert.equal(terminal.isAlternate, false);
     terminal.type("？");
     await terminal.waitFor(/3 台可容忍 1 台/);
@@ -145,7 +148,7 @@ describe("storm-lab init on a terminal", { skip: tuiSkipped }, () => {
       terminal.type(`${ownBlock}${enter}`);
       await terminal.waitFor(
         new RegExp(
-          `x port ${ownBlock + 1} \\(clients of ZooKeeper server 1\\) is taken\\s+by\\s+process\\s+${process.pid}\\b`,
+          `x port ${ownBlock + 1} \\(clients of ZooKeeper server 1\\) is in\\s+use\\s+by\\s+process\\s+${process.pid}\\b`,
         ),
       );
       // biome-ignore lint/suspicious/noControlCharactersInRegex: colours are control characters

@@ -45,7 +45,11 @@ function submit(mistake: string, severity: Severity, sentence: string, options =
 
 export const faults = {
   "a bolt never acks": submit("no-ack", "error", '100% of the tuples from "numbers" .*"sink" is probably not acking'),
-  "a bolt fails every tenth tuple": submit("fails", "warning", '% of the tuples from "numbers" .*"sink" is failing them'),
+  "a bolt fails every tenth tuple": submit(
+    "fails",
+    "warning",
+    '% of the tuples from "numbers" .*"sink" is failing them',
+  ),
   "a bolt throws": submit(
     "throws",
     "error",
@@ -55,7 +59,12 @@ export const faults = {
   "an error is over": submit("once", "resolved", "recovered from an error .*one bad line"),
   "a window has dropped a tuple": submit("late", "error", 'results of topology "late" may be wrong.* 1 late tuple'),
   "there are too few slots": submit("good", "warning", "2 of 3 requested workers", "--conf topology.workers=3"),
-  "a topology names a wrong host": submit("good", "error", "only on nowhere", "--conf storm-lab.topology.host=nowhere"),
+  "a topology names a wrong host": submit(
+    "good",
+    "error",
+    "can only run on nowhere",
+    "--conf storm-lab.topology.host=nowhere",
+  ),
   "DRPC is killed": breakDaemon("kill", "drpc1", "node1", "DRPC"),
   "DRPC is paused": breakDaemon("pause", "drpc1", "node1", "DRPC"),
   "a supervisor is killed": breakDaemon("kill", "supervisor2", "node3", "supervisor"),

@@ -48,7 +48,7 @@ describe("`status`, `doctor`, `lab check`, the dashboard and the page", { skip: 
     await assertShown(views, fault);
     await assertAccessible(views.page);
     await takeScreenshot(views.page, "problems", "seen");
-    const [, command = ""] = must(/ {3}storm-lab (get-errors .*?) {3}/.exec(views.dashboard.text), "the next step");
+    const [, command = ""] = must(/`storm-lab (get-errors .*?)`/.exec(views.dashboard.text), "the next step");
     assert.match(await runCommand(views, command), /^Acknowledged: .* 1 late tuple/);
     await waitUntilHealthy(views);
   });

@@ -109,7 +109,7 @@ function drawWorkers(say: Say): string {
       ),
     );
   const turns = lines.flatMap((each) => {
-    const [, node, verb, port] = /(node\d) +worker (starts|ends) on port (\d+)/.exec(each) ?? [];
+    const [, node, verb, port] = /(node\d) +worker (starts|exits) on port (\d+)/.exec(each) ?? [];
     return verb === undefined ? [] : [{ slot: `${node}:${port}`, second: Number.parseFloat(each) }];
   });
   const slots = [...Map.groupBy(turns, ({ slot }) => slot)].sort(([one], [other]) => one.localeCompare(other));
@@ -125,10 +125,10 @@ function drawWorkers(say: Say): string {
   const marks = {
     "is killed": say("a worker\nis killed", "worker\n被杀掉"),
     "is cut off": say("node3 is\ncut off", "node3\n断网"),
-    "reaches the network": say("node3\nis back", "node3\n恢复联网"),
+    "reconnects to the network": say("node3\nis back", "node3\n恢复联网"),
   };
   const left = getX(findSecond("starts on port 6701"));
-  const right = getX(findSecond("node3     worker ends"));
+  const right = getX(findSecond("node3     worker exits"));
   return figure(
     275,
     bars,

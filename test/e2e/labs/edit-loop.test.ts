@@ -58,7 +58,8 @@ it("a check tells of a syntax error, and of older code on the cluster until its 
   assert.doesNotMatch(await check(), /^ +code /m);
   await appendFile(program, "// changed\n");
   const outdated = await check();
-  const [, hint = ""] = /older version of your code.*^submit +storm-lab (.*?) {3}/ms.exec(outdated) ?? assert.fail(outdated);
+  const [, hint = ""] =
+    /older version of your code.*^submit +storm-lab (.*?) {3}/ms.exec(outdated) ?? assert.fail(outdated);
   await using replace = lab.startIn(folder, [...hint.split(" "), "--inactive"]);
   await replace.assertExit(exitCodes.done, timeouts.command);
   assert.doesNotMatch(await check(), /^ +code /m);
@@ -69,5 +70,8 @@ it("a check tells of a syntax error, and of older code on the cluster until its 
     await using command = lab.start(["lab", "check"]);
     return (await command.exit(timeouts.command)).code === exitCodes.done ? command.stdout : undefined;
   };
-  assert.match(await eventually(findPass, timeouts.cluster, "the step to pass"), /done\n +code .*older version of your code/);
+  assert.match(
+    await eventually(findPass, timeouts.cluster, "the step to pass"),
+    /done\n +code .*older version of your code/,
+  );
 });

@@ -51,7 +51,12 @@ const submissions = {
     row: /,review,,10,.*A limit may be hiding duplicates/,
   },
   ones: { edit: "earnings-bolt.ts", from: sum, to: "1", row: /,review,0,/ },
-  "reads-the-file": { edit: "earnings-bolt.ts", from: sum, to: sumFromFile, row: /,review,,10,2,,,.*would not change any value/ },
+  "reads-the-file": {
+    edit: "earnings-bolt.ts",
+    from: sum,
+    to: sumFromFile,
+    row: /,review,,10,2,,,.*would not change any value/,
+  },
 };
 
 it("a mark goes to the right values that come from the stream", async () => {
