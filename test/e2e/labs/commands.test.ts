@@ -1,7 +1,8 @@
 import assert from "node:assert/strict";
 import { appendFile, readFile, writeFile } from "node:fs/promises";
 import { describe, it } from "node:test";
-import { assertEvery, eventually, repositoryRoot, startStormLab, timeouts } from "../../kit/index.ts";
+import { labMessages } from "../../../src/cli/index.ts";
+import { assertEvery, eventually, repositoryRoot, startStormLab, textPattern, timeouts } from "../../kit/index.ts";
 import { createClusterHome } from "../cluster-processes.ts";
 
 describe("storm-lab lab", () => {
@@ -52,7 +53,7 @@ describe("storm-lab lab", () => {
     const listServers = async () =>
       (await lab.listProcesses()).filter(({ role }) => role === "zookeeper").map(({ pid }) => pid);
     const before = await listServers();
-    assert.match(await lab.run(["lab", "reset", "lab"]), /nimbus is using Storm's scheduler again/);
+    assert.match(await lab.run(["lab", "reset", "lab"]), textPattern(labMessages.schedulerRemoved));
     assert.deepEqual(await listServers(), before);
     assert.match(await lab.run(["remoteconfvalue", "storm.scheduler"]), /DefaultScheduler/);
     assert.match(await readFile(file, "utf8"), /servers: 3.*DefaultScheduler/s);
