@@ -1,7 +1,7 @@
 /** Asks questions on the terminal, one at a time. Only this file uses inquirer. */
 import { EventEmitter } from "node:events";
 import inquirer from "inquirer";
-import { wrapText } from "../../platform/i18n/index.ts";
+import { displayWidth, wrapText } from "../../platform/i18n/index.ts";
 import type { KeyRouter, PromptEnd } from "./key-router.ts";
 import type { Choice } from "./questions.ts";
 
@@ -62,7 +62,7 @@ export function choose(keys: KeyRouter, promptStyle: PromptStyle, prompt: Choice
         ...buildStyles(promptStyle),
         highlight: renderPointedLine,
         description: (text: string) => text,
-        keysHelpTip: () => promptStyle.style("quiet", wrapToWidth(promptStyle, tip)),
+        keysHelpTip: () => promptStyle.style("quiet", wrapKeys(promptStyle, tip)),
       },
     },
   });
@@ -86,7 +86,7 @@ export function promptText(
 }
 
 function formatPrompt(promptStyle: PromptStyle, message: string, tip: string): string {
-  const tipLines = promptStyle.style("quiet", wrapToWidth(promptStyle, tip));
+  const tipLines = promptStyle.style("quiet", wrapKeys(promptStyle, tip));
   return `${promptStyle.style("ask", message)}\n${tipLines}\n${promptStyle.ascii ? ">" : "❯"}`;
 }
 
@@ -109,6 +109,17 @@ export function promptSecret(
 }
 
 /** Wraps at word boundaries, because the terminal would break lines inside words. */
+/** Wraps a list of keys only at the three spaces between them, so that a key stays with its description. */
+function wrapKeys({ columns }: PromptStyle, tip: string): string {
+  const lines: string[] = [];
+  for (const key of tip.split("   ")) {
+    const joined = `${lines.at(-1)}   ${key}`;
+    if (lines.length > 0 && displayWidth(joined) <= columns) lines[lines.length - 1] = joined;
+    else lines.push(key);
+  }
+  return lines.join("\n");
+}
+
 function wrapToWidth({ columns }: PromptStyle, text: string): string {
   return wrapText(text, columns).join("\n");
 }
