@@ -5,6 +5,7 @@
  */
 import { execFileSync } from "node:child_process";
 import { join } from "node:path";
+import { setTimeout as sleep } from "node:timers/promises";
 import { createTranslator, type Language, languages } from "../src/platform/i18n/index.ts";
 import { dashboardMessages } from "../src/tui/dashboard/index.ts";
 import { type ClusterHome, createClusterHome } from "../test/e2e/cluster-processes.ts";
@@ -25,9 +26,11 @@ const glanceMs = 1200;
 const readingMs = 2500;
 /** A screen that has not changed for this long is complete. */
 const settledMs = 700;
+/** How long a step's check and graph take to catch up. */
+const verdictMs = 4000;
 /** The steps that appear in the animation, by lab. */
 const shownSteps: Readonly<Record<string, readonly string[]>> = {
-  "word-count": ["count", "once", "together"],
+  "word-count": ["once", "together"],
   drpc: ["client", "once"],
 };
 
@@ -60,18 +63,22 @@ async function recordWizard(terminal: TestTerminal, reads: Language): Promise<Fr
 }
 
 async function recordLab(lab: ClusterHome, terminal: TestTerminal, reads: Language, id: string): Promise<Frame[]> {
-  const screens: string[] = [];
+  const { steps } = readLab(id, "typescript", "processes").lab;
+  const frames: Frame[] = [];
   const run = (...args: string[]) => lab.run(args);
-  const onScreen = async () => void screens.push(renderScreen(terminal));
+  // `doLab` calls this twice for each step: when it begins, and when it is done.
+  let calls = 0;
+  const onScreen = async () => {
+    const call = calls++;
+    if (!shownSteps[id]?.includes(steps[Math.floor(call / 2)]?.id ?? "")) return;
+    await sleep(verdictMs);
+    frames.push({ screen: renderScreen(terminal), shownMs: readingMs });
+  };
   await doLab(
     { terminal, home: lab.directory.path, target: "processes", language: "typescript", reads, run, onScreen },
     id,
   );
-  // `doLab` reports each step twice: when it begins, and when it is done.
-  const { steps } = readLab(id, "typescript", "processes").lab;
-  return screens
-    .filter((_, index) => shownSteps[id]?.includes(steps[Math.floor(index / 2)]?.id ?? ""))
-    .map((screen, index) => ({ screen, shownMs: index % 2 === 0 ? glanceMs : readingMs }));
+  return frames;
 }
 
 async function saveAnimation(frames: readonly Frame[], path: string): Promise<void> {
@@ -80,7 +87,7 @@ async function saveAnimation(frames: readonly Frame[], path: string): Promise<vo
   await savePictures(Object.fromEntries(frames.map(({ screen }, index) => [toPicture(index), [screen]])));
   // ImageMagick counts delays in hundredths of a second.
   const inputs = frames.flatMap(({ shownMs }, index) => ["-delay", `${shownMs / 10}`, toPicture(index)]);
-  execFileSync("convert", [...inputs, "+dither", "-colors", "32", "-loop", "0", "-layers", "Optimize", path]);
+  execFileSync("convert", [...inputs, "+dither", "-colors", "16", "-loop", "0", "-layers", "Optimize", path]);
 }
 
 for (const reads of languages) {
