@@ -8,7 +8,7 @@ export const texts = {
   copied: { en: "Copied", zh: "已复制" },
   copyRefused: { en: "Press Ctrl-C", zh: "请按 Ctrl-C" },
   contents: { en: "Contents", zh: "目录" },
-  allDocuments: { en: "All documents", zh: "全部文档" },
+  allDocuments: { en: "All documentation", zh: "全部文档" },
   onThisPage: { en: "On this page", zh: "本页内容" },
   previous: { en: "Previous", zh: "上一页" },
   next: { en: "Next", zh: "下一页" },
