@@ -107,7 +107,7 @@ dashboard and the web page mark such workers with \`(Java)\`.
 - \`submit\` rejects a jar if any class requires a newer Java version than the nodes have. This check skips \`META-INF/versions\` and
   \`module-info\`.
 - Most old jars run unchanged. \`submit\` and \`local\` report anything that fails to link
-  ([list](java-programs.md#jars-for-older-storms)).
+  ([list](java-programs.md#jars-for-older-versions-of-storm)).
 - Nimbus deletes the jar of a topology that it rejects. If the topology was too large, Storm's client leaves the \`--jars\` blobs behind.
 - Metrics consumers (\`conf.registerMetricsConsumer\`) receive the topology's metrics.
 - Components receive the credentials passed at submission and those from \`topology.auto-credentials\`. New credentials from
