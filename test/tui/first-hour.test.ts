@@ -50,8 +50,8 @@ const pageTexts = {
 
 [中文](first-hour.zh.md)
 
-This page shows two terminals, from \`npm start\` in a fresh checkout to the end of lab 2. A test
-(\`npm test -- --kinds tui first-hour\`) repeats these steps, and types only what the screen says.`,
+This page is a transcript of two terminals, from running \`npm start\` in a fresh clone to finishing lab 2. An automated test
+(\`npm test -- --kinds tui first-hour\`) reproduces the session by following only the instructions on the screen.`,
     zh: `# 第一个小时
 
 [English](first-hour.md)
@@ -59,8 +59,8 @@ This page shows two terminals, from \`npm start\` in a fresh checkout to the end
 本页展示两个终端：从在新下载的源码里运行 \`npm start\`，直到实验 2 结束。一个测试
 （\`npm test -- --kinds tui first-hour\`）会重复这些步骤，而且只输入屏幕上提示的内容。`,
   },
-  left: { en: "The terminal where the lab is", zh: "显示实验的终端" },
-  right: { en: "The terminal for commands", zh: "输入命令的终端" },
+  left: { en: "The lab terminal", zh: "显示实验的终端" },
+  right: { en: "The command terminal", zh: "输入命令的终端" },
   exercise: { en: "in an editor: the solution of the exercise", zh: "在编辑器里完成独立练习" },
   inEditor: { en: "in an editor, {file}: {text}", zh: "在编辑器里修改 {file}：{text}" },
 } as const satisfies Catalogue;

@@ -318,7 +318,7 @@ const uiRefusedError = defineError({
       status === 401 || status === 403
         ? suggest(
             { en: "see `{0}` for details on permissions", zh: "权限规则见 `{0}`" },
-            'storm-lab docs "ui#who-may-ask"',
+            'storm-lab docs "ui#access-control"',
           )
         : suggestCommand("storm-lab status"),
     retriable: status >= 500,
