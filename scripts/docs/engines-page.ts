@@ -170,7 +170,7 @@ provided that it has the code of all topologies (\`topology.min.replication.coun
 You need Apache Storm 2 or later; [some commands](hand-built.md) also work with Storm 1. The features in the table are tested on 2.8.3. On
 2.6.4, the tests cover a word count, a DRPC function and the commands that control them. With an older nimbus, some commands fail with
 \`SL-THRIFT-APPLICATION\`, which explains the problem. For a cluster created by \`storm-lab up\`,
-[cluster.yaml](cluster.md#apaches-own-programs) specifies the version.
+[cluster.yaml](cluster/05-apache.md) specifies the version.
 
 ### Storm 3
 

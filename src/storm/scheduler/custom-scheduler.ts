@@ -1,5 +1,6 @@
 /**
- * Supports user-written schedulers, which are functions from supervisors and topologies to slots (see docs/cluster.md).
+ * Supports user-written schedulers, which are functions from supervisors and topologies to slots
+ * (see docs/cluster/07-scheduler.md).
  * This file builds the input, validates the output, and distributes the executors over the chosen slots.
  */
 import { inspect } from "node:util";

@@ -57,7 +57,7 @@ describe("a cluster in three containers", { skip: interopSkipped }, () => {
     // Without -waitforconnection, another thread of zkCli prints the connection's event into the list.
     const list = ["-waitforconnection", "-server", "127.0.0.1:2181", "ls", "/"];
     assert.match(await runOutside("java", ...zkCli, ...list), /^\[storm, zookeeper\]$/m);
-    // StormSubmitter connects to the leader by its host name, so that name must resolve (see docs/cluster.md).
+    // StormSubmitter connects to the leader by host name, which must resolve (see docs/cluster/03-containers.md).
     const hostsFile = lab.folder.join("java-hosts");
     await writeFile(hostsFile, `127.0.0.1 localhost node1 ${hostname()}\n`);
     const options = [`-Djdk.net.hosts.file=${hostsFile}`, `-Dstorm.jar=${jar}`];

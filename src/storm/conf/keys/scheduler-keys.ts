@@ -51,8 +51,8 @@ export const schedulerKeys: Keys = {
       isValid: (value) => stormsOwn.isValid(value) || findSchedulerFile({ "storm.scheduler": value }) !== null,
     },
     {
-      en: "class that assigns executors to slots, or a file with [a scheduler of your own](cluster.md#a-scheduler-of-your-own)",
-      zh: "把 executor 分配到 slot 的类，或者一个文件，里面是[你自己的调度器](cluster.zh.md#你自己的调度器)",
+      en: "class that assigns executors to slots, or a file with [a scheduler of your own](cluster/07-scheduler.md)",
+      zh: "把 executor 分配到 slot 的类，或者一个文件，里面是[你自己的调度器](cluster/07-scheduler.zh.md)",
     },
   ),
   "isolation.scheduler.machines": supported({}, machines, {
