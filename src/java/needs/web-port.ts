@@ -7,7 +7,7 @@ import type { JavaException } from "../diagnose/java-exception.ts";
 /** The default port of both Spring Boot and a cluster's web page. */
 const sharedPort = "8080";
 /** The line that WebServerHooks.java prints when it moves a web server to another port. */
-const movedLine = /storm-lab: port (\d+) is taken; the web server listens at (\d+)/;
+const movedLine = /storm-lab: port (\d+) is in use; the web server is listening on (\d+)/;
 
 /** Converts the agent's line about a moved web server to a message for the user. Returns null for other lines. */
 export function describeMovedPort(line: string): Text | null {

@@ -53,7 +53,7 @@ public class OldJsonSerializer extends JsonSerializer {
             }
             throw thrown.getCause() instanceof IOException ? (IOException) thrown.getCause() : new IOException(thrown);
         } catch (ReflectiveOperationException thrown) {
-            throw new IllegalStateException("storm-lab does not know this version of JsonSerializer", thrown);
+            throw new IllegalStateException("storm-lab does not support this version of JsonSerializer", thrown);
         }
     }
 }

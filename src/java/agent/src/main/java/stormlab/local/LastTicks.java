@@ -52,7 +52,7 @@ final class LastTicks {
                 }
             }
         } catch (InterruptedException | RuntimeException | LinkageError thrown) {
-            System.err.println("The bolts get no last tick: " + thrown);
+            System.err.println("Could not send the final tick to the bolts: " + thrown);
         }
         Monitor.countTickRound();
     }

@@ -106,7 +106,7 @@ public final class LocalNimbus extends NimbusStandIn {
             return super.answer(method, args);
         }
         throw new UnsupportedOperationException(
-                method.getName() + " needs nimbus; set the variable STORM_LAB_LOCAL_DAEMONS=1");
+                method.getName() + " requires nimbus; set STORM_LAB_LOCAL_DAEMONS=1");
     }
 
     @Override

@@ -110,7 +110,7 @@ public final class Reflection {
         try {
             return owner.getDeclaredField(name);
         } catch (NoSuchFieldException thrown) {
-            throw new IllegalStateException("storm-lab does not know this version of " + owner.getName(), thrown);
+            throw new IllegalStateException("storm-lab does not support this version of " + owner.getName(), thrown);
         }
     }
 }

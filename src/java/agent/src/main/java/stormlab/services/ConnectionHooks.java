@@ -109,9 +109,9 @@ public final class ConnectionHooks {
 
     private static String explainRefusal(Route route, Server server, String host, String name) {
         if (route.outcome.equals("blocked")) {
-            return "storm-lab has blocked the connection to " + name + "; --allow-host " + host + " allows it";
+            return "storm-lab blocked the connection to " + name + "; to allow it, add --allow-host " + host;
         }
-        String reason = route.outcome.equals("foreignServer") ? "was not started by storm-lab" : "does not answer";
+        String reason = route.outcome.equals("foreignServer") ? "was not started by storm-lab" : "is not responding";
         return String.format(
                 "storm-lab cannot redirect %s: the %s at %s %s", name, server, format(server.getAddress()), reason);
     }
