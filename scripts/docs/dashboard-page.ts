@@ -25,7 +25,7 @@ running.
 
 | view | panes |
 |---|---|
-| 1 overview | nodes with daemons and slots; [problems](cluster/10-troubleshooting.md#problems); graph, chart and results of the most recent topology; events |
+| 1 overview | nodes and slots; [problems](cluster/10-troubleshooting.md#problems); graph, chart and results of the last topology; events |
 | 2 topologies | all topologies; the graph, chart and results of the selected one |
 | 3 graph | the graph; the last error of each component; the components with their metrics; the charts of the selected one; the results |
 | 4 component | its time windows and executors; its last three distinct errors, with their causes; its charts |

@@ -64,7 +64,7 @@ describe("the wizard with hosts over SSH", { skip: hostsSkipped }, () => {
       ),
     );
     terminal.type(enter);
-    await terminal.waitFor(inOrder(questionPattern("homeAsk"), "/root/storm-lab"));
+    await terminal.waitFor(inOrder(questionPattern("homeAsk"), /\/root\/storm-lab/));
     for (const question of wizardQuestions.ssh.slice(2)) {
       terminal.type(enter);
       await terminal.waitFor(questionPattern(question));
