@@ -50,7 +50,7 @@ export const mistakes: Mistakes = {
   search: [
     {
       name: "adds the line by hand",
-      actions: [{ shell: "echo nimbus2 gained leadership >>found.txt" }],
+      actions: [{ shell: "echo nimbus2 gains leadership >>found.txt" }],
       fails: "not-a-saved-run",
       holdMs: 0,
     },
