@@ -74,11 +74,11 @@ function withLocation(location: string, what: Text): Text {
 export const fluxVariableError = defineError({
   code: "SL-FLUX-VARIABLE",
   meaning: {
-    en: "A YAML topology uses a variable, such as ${kafka.topic}, that has no value.",
+    en: `A YAML topology uses a variable, such as \${kafka.topic}, that has no value.`,
     zh: `YAML topology 里有 \${kafka.topic} 这样的变量，却没有为它提供值。`,
   },
   hint: {
-    en: "Add --filter FILE.properties after the file name, or --env-filter for variables such as ${ENV-USER}.",
+    en: `Add --filter FILE.properties after the file name, or --env-filter for variables such as \${ENV-USER}.`,
     zh: `在文件后面加上 --filter FILE.properties；\${ENV-USER} 这样的变量用 --env-filter。`,
   },
   exitCode: exitCodes.usage,

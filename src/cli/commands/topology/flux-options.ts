@@ -16,7 +16,7 @@ export const fluxOptions = [
   {
     flags: "-e, --env-filter",
     summary: {
-      en: "replace ${ENV-NAME} in a YAML topology with the environment variable NAME",
+      en: `replace \${ENV-NAME} in a YAML topology with the environment variable NAME`,
       zh: `用于 YAML topology：\${ENV-NAME} 代表环境变量 NAME`,
     },
     passedOn: true,
