@@ -98,7 +98,7 @@ describe("a student's Java program", { skip: interopSkipped }, () => {
     });
 
     it("runs its LocalCluster's topology on the cluster, where its LocalDRPC and a client can call it", async () => {
-      assert.match(await lab.run(["submit", "app.jar", "Student", "drpc"]), /^answer tea$.*^submitted echo /ms);
+      assert.match(await lab.run(["submit", "app.jar", "Student", "drpc"]), /^answer tea$.*^submitted "echo" /ms);
       assert.match(await lab.run(["run", "app.jar", "Student", "client"]), /^answer milk$/m);
       await lab.run(["kill", "echo", "-w", "0"]);
     });
@@ -107,7 +107,7 @@ describe("a student's Java program", { skip: interopSkipped }, () => {
       assert.match(await lab.run(["run", "app.jar", "Student", "sleeper"], refused), /with `local` instead of `run`/);
       await using submit = lab.start(["submit", "app.jar", "Student", "sleeper", "--no-wait"]);
       await submit.assertExit(0, timeouts.command);
-      assert.match(submit.stdout, /^submitted sleeper /m);
+      assert.match(submit.stdout, /^submitted "sleeper" /m);
       assert.match(submit.stderr, /remaining code in its main method did not run/);
       await lab.run(["kill", "sleeper", "-w", "0"]);
     });

@@ -33,8 +33,8 @@ describe("commands on a hand-built Storm 1.1.1 cluster", () => {
 
   it("submits a jar unchanged, on a node that has only JDK 8 and no network", async () => {
     const submit = "bin/storm-lab submit numbers.jar Numbers --config storm/conf/storm.yaml";
-    assert.match(await cluster.runScript("node1", submit), /^submitted numbers /);
-    assert.match(await cluster.runScript("node1", `${submit} --replace`), /submitted numbers .* as numbers-2-/);
+    assert.match(await cluster.runScript("node1", submit), /^submitted "numbers" /);
+    assert.match(await cluster.runScript("node1", `${submit} --replace`), /submitted "numbers" .* as numbers-2-/);
     const jar = await readFile(cluster.getPath("node1", "numbers.jar"));
     const inbox = cluster.getPath("node1", "storm/data/nimbus/inbox");
     const uploads = await Promise.all((await readdir(inbox)).map((name) => readFile(join(inbox, name))));
