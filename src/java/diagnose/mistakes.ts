@@ -161,7 +161,7 @@ const rules: readonly Rule[] = [
     }),
   },
   {
-    pattern: /Component: \[(.+?)\] and stream \[.+?\] of component \[(.+?)\]: a direct stream and a direct grouping/,
+    pattern: /Component: \[(.+?)\] and stream \[.+?\] of component \[(.+?)\]: a direct stream requires /,
     describe: ([bolt = "", source = ""], outline) => ({
       site: findGroupingSite(outline, bolt, source),
       what: {
