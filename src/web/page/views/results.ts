@@ -20,25 +20,19 @@ export function ResultsView({ t, id }: { readonly t: Translate; readonly id: str
     { class: "results" },
     renderHeading(t("results")),
     value === null || failure !== null ? h("p", { class: "note" }, failure ?? t("asking")) : null,
-    value?.notes.map((note) => renderNote(note[t.language], note.commands?.[0])),
+    value?.notes.map((note) => renderNote(note[t.language])),
     renderCards(value?.tables.map((table) => renderResult(t, table)) ?? []),
     renderCards(value?.printed.map((output) => renderPrinted(t, output)) ?? []),
   );
 }
 
-/** Renders commands and method names as code. */
-function renderNote(text: string, command: string | undefined): View {
-  const splitAtNames = (part: string) =>
-    part.split(/(context\.publish\(.*?\)|console\.log|\b(?:prepare|execute|cleanup)\b)/);
-  const at = command === undefined ? -1 : text.lastIndexOf(command);
-  const parts =
-    command === undefined || at < 0
-      ? splitAtNames(text)
-      : [...splitAtNames(text.slice(0, at)), command, ...splitAtNames(text.slice(at + command.length))];
+/** Renders method names, and commands in backticks, as code. */
+function renderNote(text: string): View {
+  const parts = text.split(/(`[^`\n]+`|context\.publish\(.*?\)|console\.log|\b(?:prepare|execute|cleanup)\b)/);
   return h(
     "p",
     { class: "note" },
-    parts.map((part, index) => (index % 2 === 0 ? part : h("code", null, part))),
+    parts.map((part, index) => (index % 2 === 0 ? part : h("code", null, part.replace(/^`(.*)`$/, "$1")))),
   );
 }
 
