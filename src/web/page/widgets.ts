@@ -91,3 +91,10 @@ export function has(filter: string, ...texts: readonly string[]): boolean {
   const small = filter.trim().toLowerCase();
   return texts.some((text) => text.toLowerCase().includes(small));
 }
+
+/** Renders the spans in backticks as code, and any other matches of `names`, which must have no capturing groups. */
+export function renderCode(text: string, names?: RegExp): (string | View)[] {
+  const code = [/`[^`\n]+`/, ...(names === undefined ? [] : [names])].map(({ source }) => source).join("|");
+  const parts = text.split(new RegExp(`(${code})`));
+  return parts.map((part, index) => (index % 2 === 0 ? part : h("code", null, part.replace(/^`(.*)`$/, "$1"))));
+}

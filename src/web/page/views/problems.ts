@@ -5,6 +5,7 @@ import { useQuery } from "../client.ts";
 import type { Translate } from "../messages.ts";
 import { formatRoute } from "../route.ts";
 import { h, type View } from "../view.ts";
+import { renderCode } from "../widgets.ts";
 
 export interface Health extends HealthReport {
   /** The error of the last request, or null on success. */
@@ -58,6 +59,6 @@ function renderProblem(
     { class: `problem ${severity}` },
     h("b", null, `${severityMarks[severity]} `),
     id === undefined ? sentence : h("a", { href: formatRoute({ view: "topology", id }) }, sentence),
-    next === null ? null : h("div", { class: "next" }, `${t("nextStep")} `, next[t.language]),
+    next === null ? null : h("div", { class: "next" }, `${t("nextStep")} `, renderCode(next[t.language])),
   );
 }

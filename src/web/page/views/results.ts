@@ -5,10 +5,11 @@ import { buildResultChart } from "../../../storm/client/ui-snapshot.ts";
 import { encodePathPart, useQuery } from "../client.ts";
 import type { Translate } from "../messages.ts";
 import { h, type View } from "../view.ts";
-import { count, renderHeading } from "../widgets.ts";
+import { count, renderCode, renderHeading } from "../widgets.ts";
 import { renderChart, renderLegend } from "./curves.ts";
 
 const everyMs = 1000;
+const methodNames = /context\.publish\(.*?\)|console\.log|\b(?:prepare|execute|cleanup)\b/;
 /** Makes cards focusable, so that a long card can be scrolled with the keyboard. */
 const card = { tabindex: 0 };
 
@@ -20,19 +21,9 @@ export function ResultsView({ t, id }: { readonly t: Translate; readonly id: str
     { class: "results" },
     renderHeading(t("results")),
     value === null || failure !== null ? h("p", { class: "note" }, failure ?? t("asking")) : null,
-    value?.notes.map((note) => renderNote(note[t.language])),
+    value?.notes.map((note) => h("p", { class: "note" }, renderCode(note[t.language], methodNames))),
     renderCards(value?.tables.map((table) => renderResult(t, table)) ?? []),
     renderCards(value?.printed.map((output) => renderPrinted(t, output)) ?? []),
-  );
-}
-
-/** Renders method names, and commands in backticks, as code. */
-function renderNote(text: string): View {
-  const parts = text.split(/(`[^`\n]+`|context\.publish\(.*?\)|console\.log|\b(?:prepare|execute|cleanup)\b)/);
-  return h(
-    "p",
-    { class: "note" },
-    parts.map((part, index) => (index % 2 === 0 ? part : h("code", null, part.replace(/^`(.*)`$/, "$1")))),
   );
 }
 
