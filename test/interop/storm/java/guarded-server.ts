@@ -14,8 +14,10 @@ import { linkStorm } from "../../shared-storm.ts";
 export const serverAddress = { v4: "198.18.0.1", v6: "fd00::1" } as const;
 export const ports = [6710, 6711] as const;
 
+/** The clients' addresses belong to no interface, or the server would treat them as its own machine. */
 const network = `ip link set lo up && ip addr add 198.18.0.1/15 dev lo
-for address in fd00::1 fd00::2 fd00::3 fd00:0:0:1::2; do ip addr add $address/128 dev lo nodad; done
+ip addr add fd00::1/128 dev lo nodad && ip -6 route add local fd00::/16 dev lo
+echo 1 >/proc/sys/net/ipv6/ip_nonlocal_bind
 exec "$@"`;
 
 const runtime = createRealRuntime({ name: "test", self: { command: [] }, level: "error" });
