@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
+import { explainTrace } from "../../../../src/java/diagnose/mistakes.ts";
 import {
   type Bolt,
   type ComponentCommon,
@@ -66,6 +67,15 @@ describe("a submission to Apache Storm", () => {
 
   it("is rejected for a field that the stream does not declare", () => {
     assertRejected(() => validate(createInputs("s", "default", { fields: ["words"] }), true), /non-existent fields/);
+  });
+
+  it("with a direct grouping on a plain stream gets a rejection that the Java diagnosis recognizes", () => {
+    const explain = (message: string) =>
+      explainTrace(`org.apache.storm.generated.InvalidTopologyException: ${message}`);
+    assert.throws(
+      () => validate(createInputs("s", "default", { direct: {} }), false),
+      (error) => InvalidTopologyException.is(error) && /"b".*"s"/.test(explain(error.value.msg)?.what.en ?? ""),
+    );
   });
 
   it("may use subscriptions that only storm-lab's nimbus rejects", () => {
