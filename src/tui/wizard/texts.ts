@@ -94,7 +94,7 @@ Each login is tested now.`,
   },
 
   hostsTrying: { en: "Logging in to {hosts} …", zh: "正在登录 {hosts}……" },
-  hostFault: { en: "{what}: {why}. Try: {hint}", zh: "{what}：{why}。办法：{hint}" },
+  hostFault: { en: "{what}: {why}. Fix: {hint}", zh: "{what}：{why}。办法：{hint}" },
 
   newKeysAsk: {
     en: "You have not connected to these hosts before. Do you trust them?",

@@ -92,7 +92,7 @@ export const stormKeys: Keys = {
     oneOf("distributed", "local"),
     { en: "distributed: a cluster; local: one process", zh: "distributed：集群；local：单个进程" },
     {
-      en: "use storm-lab local to run a topology in one process",
+      en: "use `storm-lab local` to run a topology in one process",
       zh: "要在单个进程里运行 topology，请用 storm-lab local",
     },
   ),
