@@ -180,7 +180,7 @@ describe("on a cluster, the examples of docs/topologies.md", () => {
 
     const [command = "", ...shown] = getExample("Results 2").trimEnd().split("\n");
     await lab.run(["submit", "first.mjs"]);
-    const actual = await lab.runUntilMatch(command.split(" ").slice(2), /3 different[\s\S]*printed/);
+    const actual = await lab.runUntilMatch(command.split(" ").slice(2), /3 distinct[\s\S]*printed/);
     assert.deepEqual(new Set(actual.trimEnd().split("\n").map(toShape)), new Set(shown.map(toShape)));
   });
 });

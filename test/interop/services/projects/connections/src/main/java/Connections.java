@@ -9,7 +9,7 @@ public class Connections {
         try {
             action.call();
         } catch (Exception hidden) {
-            System.out.println(String.valueOf(hidden.getMessage()).contains("has blocked") ? "kept here" : "went out");
+            System.out.println(String.valueOf(hidden.getMessage()).contains("storm-lab blocked") ? "kept here" : "went out");
         }
     }
 
