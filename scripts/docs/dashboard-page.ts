@@ -31,15 +31,17 @@ running.
 | 4 component | its time windows and executors; its last three distinct errors, with their causes; its charts |
 | 5 ZooKeeper | the servers, the tree and the sessions |
 
-On a projector, use a terminal of at least 120×34, and add \`--theme light\` if its background is white. A smaller screen shows fewer
-panes, and the overview switches to a table when there are many nodes.
+On a projector, use a terminal of at least 120×34, and add \`--theme light\` if its background is white. In a smaller terminal, the
+dashboard shows fewer panes. If there are many nodes, the overview lists them in a table.
 
-In the graph, spouts have rounded corners. Each arrow is labelled with tuples per second above it and the grouping below it, and dots move
-along it while tuples are flowing. The bar in a bolt shows its capacity, which is the fraction of time that it is busy. A spout shows its
-complete latency. In a large graph, the boxes show only names. If the graph still does not fit, view 3 shows the part around the selected
-component. A stream that closes a cycle is listed below the graph.
+In the graph, spouts have rounded corners. The number of tuples per second appears above each arrow, and the grouping appears below it.
+Dots move along the arrow while tuples are flowing. The bar in a bolt shows its capacity, which is the fraction of time that the bolt is
+busy. A spout's box shows its complete latency, which is the time from emitting a tuple to receiving its ack. In a large graph, the boxes
+show only names. If the graph still does not fit, view 3 shows the part around the selected component. A stream that closes a cycle is
+listed below the graph.
 
-A chart covers up to three minutes. Letters mark a worker exit (\`w\`), a rebalance (\`r\`), a kill (\`k\`) and an error (\`e\`).
+A chart covers up to three minutes. Letters on the chart mark these events: a worker exit (\`w\`), a rebalance (\`r\`), a kill (\`k\`) and
+an error (\`e\`).
 
 ## Marks
 
@@ -55,57 +57,60 @@ worker is not sending heartbeats, and \`□\` is a free slot. If there are many 
 
 ${renderDashboardKeys("en")}
 
-You can click a view, or a key in the bottom line or on the help screen. Click a row or a box once to select it, and again to open it. Use
-the mouse wheel to scroll. \`M\` turns off mouse support so that you can select text.
+You can click the name of a view to open it, or click a key in the bottom line or on the help screen instead of pressing it. Click a row or
+a box once to select it, and again to open it. Use the mouse wheel to scroll. \`M\` turns off mouse support so that you can select text.
 
 \`/\` filters the rows by the words that you type, and \`esc\` clears the filter while keeping your row selected. \`x\` saves all rows of
 the view as text or JSON in the folder where you started the dashboard. \`x\` can also record the screen as an asciicast
 (\`asciinema play FILE\`). Press \`x\` again to stop recording.
 
-\`o\` shows the [results](topologies/03-results.md#results) of the selected topology: what its tasks publish, as tables or bars, and the
-last lines that they printed.
+\`o\` shows the [results](topologies/03-results.md#results) of the selected topology. These consist of the values that its tasks publish,
+displayed as tables or bar charts, and the last lines that the tasks printed.
 
-View 7 lists the [labs](labs.md) or shows your current lab. The \`storm-lab init\` wizard opens this view when it finishes. The view
-checks the current step every two seconds. In other views, \`7✓\` shows that the step is done. The step's text is at the top, and the
-verdict is at the bottom. The bottom line lists the keys that apply to the step.
+View 7 lists the [labs](labs.md) or shows your current lab. The \`storm-lab init\` wizard opens this view when it finishes. The view checks
+the current step every two seconds. The step's text appears at the top of the view, and the verdict of the check appears at the bottom,
+above a line that lists the keys for the step. While you are in another view, \`7✓\` indicates that the step is done.
 
 | Verdict | Meaning |
 |---|---|
 | ◐ Running | The check or your program is still running. Grey text is not final. |
 | ? Couldn't check | The check timed out or could not reach the cluster. This does not mean that your work is wrong. |
 | ✗ Not yet | The check did not find what it expected. |
-| ✓ Passed | The step is done. \`n\` moves to the next one. |
+| ✓ Passed | The step is done. Press \`n\` to move to the next step. |
 
-A verdict shows its timestamp once it is ten seconds old, and it is cleared when you save a program. The lab's introduction appears above
-the first step if there is room; \`i\` shows it at any time. The diagram of a failing run follows the step's text. The arrow keys scroll
-the text, and the cursor stops only on commands and answers. It starts on the step's next command, which moves to the bottom border when
-it is scrolled out of view. Press \`enter\` to copy the command to the command line, and \`enter\` again to run it in the lab folder. The
-output appears below the step until the step changes. It turns grey after a later command or an edit. Press \`+\` once to show only the
-output and the verdict, and again to show only the text and the verdict. \`h\` shows a hint, \`s\` skips an exercise, and typing an
-answer's letter records your prediction. \`:lab start 6\` switches to another lab. While the step's topology is running, its graph is
-drawn next to the step, with its counts or your last DRPC calls. In terminals narrower than 100 columns, both collapse to a single line.
+Once a verdict is ten seconds old, the time of the check is shown with it. Saving a program clears the verdict. The lab's introduction
+appears above the first step if there is room, and you can press \`i\` to show it at any time. If a run fails, its diagram appears after
+the step's text. The arrow keys scroll the text, and the cursor stops only on commands and answers. Initially, the cursor is on the next
+command that you need to run. If that command scrolls out of view, it is shown in the bottom border. Press \`enter\` to copy the command to
+the command line, and \`enter\` again to run it in the lab folder. The output appears below the step until the step changes. The output
+turns grey when you run another command or edit a file. Press \`+\` once to show only the output and the verdict, and again to show only
+the text and the verdict. \`h\` shows a hint, \`s\` skips an exercise, and typing an answer's letter records your prediction.
+\`:lab start 6\` switches to another lab. While the step's topology is running, its graph is drawn next to the step, along with the
+topology's counts or your most recent DRPC calls. In terminals narrower than 100 columns, this information is condensed into a single line.
 
-\`e\` opens the step's file in the editor specified by VISUAL or EDITOR, creating the file if the step asks for a new one. \`E\` lists all
-files. The default editor is nano, vim or vi, or Notepad on Windows. After an error in your code, \`e\` opens that file at the line of the
-error. This works with vi, Vim, nano, Emacs, micro, Helix, VS Code, Sublime Text, IntelliJ IDEA, Notepad++ and a few others, but not with
-Notepad. In vi, press \`i\` to type, and then \`esc\` and \`:wq\` to save and return. \`!\` opens a shell in the lab folder; \`exit\`
-returns to the dashboard.
+\`e\` opens the step's file in the editor specified by the VISUAL or EDITOR environment variable, creating the file if the step asks for a
+new one. \`E\` lists all files. The default editor is nano, vim or vi, or Notepad on Windows. After an error in your code, \`e\` opens the
+affected file at the line of the error. Jumping to the line works with vi, Vim, nano, Emacs, micro, Helix, VS Code, Sublime Text, IntelliJ
+IDEA, Notepad++ and a few others, but not with Notepad. In vi, press \`i\` to start typing. When you are done, press \`esc\` and enter
+\`:wq\` to save the file and return to the dashboard. \`!\` opens a shell in the lab folder; \`exit\` returns to the dashboard.
 
-View 8 shows the [class](class.md) that this machine is hosting. \`enter\` shows a student's progress through the lab. If you have joined
-a class, the view shows your own row.
+View 8 shows the [class](class.md) that this machine is hosting. Select a student and press \`enter\` to see their progress through the
+lab. If you have joined a class as a student, the view shows your own row.
 
 Up to eight commands can run at the same time. Ctrl-C interrupts a command, and a second Ctrl-C kills it. If several commands are running,
 you choose which one to interrupt; if none is running, Ctrl-C quits the dashboard.
 
-Each action on the cluster runs a storm-lab command. The line above the keys and view 9 show the command, its result and its output. If it
-fails, its error stays above the keys for a minute. To confirm \`kill\`, \`rebalance\`, \`activate\` or \`deactivate\`, type the name of
-the topology. \`:\` runs any command. The \`f\` menu fills in a \`storm-lab fault\` command, which you can edit before it runs.
+Whenever you perform an action on the cluster, the dashboard runs a storm-lab command. You can see the command, its result and its output
+in view 9 and in the line above the list of keys. If the command fails, its error stays in that line for a minute. To confirm \`kill\`,
+\`rebalance\`, \`activate\` or \`deactivate\`, type the name of the topology. Press \`:\` to enter any command. The \`f\` menu fills in a
+\`storm-lab fault\` command, which you can edit before it runs.
 
 ## Terminals
 
-An 80×24 terminal is large enough. \`--theme dark|light|plain\`, NO_COLOR and \`--ascii\` control the appearance. Every colour is
-accompanied by a symbol. Without a terminal, or if TERM is \`dumb\`, the dashboard prints the cluster's status as plain lines whenever it
-changes. \`--read-only\` rejects any command that would make changes. The dashboard restores the terminal when it exits, so you need to
-run \`reset\` only after \`kill -9\`.
+An 80×24 terminal is large enough. You can control the appearance with \`--theme dark|light|plain\`, \`--ascii\` and the NO_COLOR
+environment variable. Anything that is indicated by a colour is also indicated by a symbol. If the output is not a terminal, or if TERM is
+\`dumb\`, the dashboard prints the cluster's status as plain lines whenever the status changes. \`--read-only\` rejects any command that
+would make changes. The dashboard restores the terminal when it exits, so you need to run \`reset\` only if the dashboard was killed with
+\`kill -9\`.
 `;
 }
