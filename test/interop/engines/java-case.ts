@@ -89,7 +89,8 @@ async function checkShowsJava(engine: Engine, output: string): Promise<void> {
 
 /** Checks that the workers reject unauthorized connections. `output` is the output of `submit`. */
 async function checkRejectsStrangers(engine: Engine, output: string): Promise<void> {
-  const [, host = "", port = "", task = ""] = /([\d.]+):(\d+) .* count\[(\d+)-/.exec(output) ?? [];
+  const [, node, port = "", task = ""] = /node(\d):(\d+) .* count\[(\d+)-/.exec(output) ?? assert.fail(output);
+  const host = `127.0.0.${node}`;
   const [, source = ""] = / split\[(\d+)-/.exec(output) ?? [];
   await using log = engine.tailLogs("NOT. authorized|Failed to evaluate client token");
   const program = join(repositoryRoot, "test", "interop", "engines", "stranger.java");

@@ -90,7 +90,7 @@ const rows: readonly Row[] = [
   {
     words: "ReadsConf",
     alsoIn: ["check"],
-    outcome: { error: /NullPointerException.*ReadsConf\.java:\d+/s },
+    outcome: { error: /^(?=.*NullPointerException)(?=.*ReadsConf\.java:\d+)/s },
     // `submit` exits before any bolt runs, so the exception appears in the worker's log.
     except: { submit: { prints: /NullPointerException/ } },
   },
