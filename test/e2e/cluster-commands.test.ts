@@ -179,11 +179,11 @@ describe("a cluster", () => {
     // A change in the file must affect each of these commands.
     await writeFile(file, (await readFile(file, "utf8")).replace("slots: 4", "slots: 3"));
     for (const command of [["up"], ["up", "--cluster", "classroom"]])
-      assert.match(await lab.run([...command, "--dry-run"]), /rewrite .*node2\/conf\/storm\.yaml/);
+      assert.match(await lab.run([...command, "--dry-run"]), /update .*node2\/conf\/storm\.yaml/);
     await assertNimbusFailover(lab);
     // If the user's file is missing, the stored copy is used.
     await rm(file);
-    assert.match(await lab.run(["up", "--dry-run"]), /rewrite .*classroom\/cluster\.yaml\n/);
+    assert.match(await lab.run(["up", "--dry-run"]), /update .*classroom\/cluster\.yaml\n/);
   });
 
   it("is stopped and started by stop-all.sh and start-all.sh, and up recognises those processes", async () => {

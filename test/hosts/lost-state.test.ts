@@ -83,7 +83,7 @@ describe("a state that is about to be lost", { skip: hostsSkipped }, () => {
     file.append(1);
     await run("submit", "--name", "volatile", ...conf, statefulTopology, join(lab.shared, "volatile.txt"), totals);
     const readPlan = () => run("migrate", "apache-storm", "--dry-run");
-    assert.doesNotMatch(await readPlan(), /volatile loses/);
+    assert.doesNotMatch(await readPlan(), /"volatile" will lose/);
     await changeProgram(must(lab.hosts[1], "node2").disk);
     assert.match(await readPlan(), /! {2}topology "volatile" will lose its in-memory state/);
     await run("kill", "volatile", "-w", "0");
