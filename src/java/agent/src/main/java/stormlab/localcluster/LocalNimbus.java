@@ -105,8 +105,7 @@ public final class LocalNimbus extends NimbusStandIn {
         if (method.getName().matches(SUBMITTER_CALLS)) {
             return super.answer(method, args);
         }
-        throw new UnsupportedOperationException(
-                method.getName() + " requires nimbus; set STORM_LAB_LOCAL_DAEMONS=1");
+        throw new UnsupportedOperationException(method.getName() + " requires nimbus; set STORM_LAB_LOCAL_DAEMONS=1");
     }
 
     @Override

@@ -20,7 +20,8 @@ final class WebServerHooks {
         }
         try (ServerSocket free = new ServerSocket(0, 1, wanted.getAddress())) {
             // needs/web-port.ts reads the line.
-            String line = "port " + wanted.getPort() + " is in use; the web server is listening on " + free.getLocalPort();
+            String line =
+                    "port " + wanted.getPort() + " is in use; the web server is listening on " + free.getLocalPort();
             if (ConnectionHooks.IS_WORKER) {
                 LoggerFactory.getLogger(WebServerHooks.class).warn(line);
             } else {
