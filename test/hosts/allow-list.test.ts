@@ -122,7 +122,7 @@ describe("the allow list of a cluster on hosts", { skip: hostsSkipped }, () => {
     assert.match(error, new RegExp(`${second.address} cannot be reached and will still accept ${lab.ownAddress}`));
     assert.equal((await getPage()).status, 403);
     const [, command = ""] = /when the host is reachable again, run `\S*storm-lab (.+?)`/.exec(error) ?? [];
-    const lax = new RegExp(`${second.address} still accepts ${lab.ownAddress}`);
+    const lax = new RegExp(`${second.address} still accepts .*${lab.ownAddress}`);
     await eventually(
       async () => (await run("status")).includes("✓ supervisors") || undefined,
       timeouts.cluster,

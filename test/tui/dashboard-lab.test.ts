@@ -19,7 +19,7 @@ describe("a lab in the dashboard", { skip: tuiSkipped }, () => {
     const waitForEnd = (command: string) => terminal.waitFor(new RegExp(`\\$ storm-lab ${command}.* exit code 0`));
     await terminal.waitFor(/● live/);
     terminal.type("7");
-    await terminal.waitFor(/▸ 1 {2}Five minutes +5 {2}○ not started/);
+    await terminal.waitFor(/▸ 1 {2}Storm in five minutes +5 {2}○ not started/);
     terminal.type("\r");
     await terminal.waitFor(/▸ Java/);
     terminal.type(`${down}\r`);
