@@ -30,7 +30,7 @@ it("responds with 404 to a URL that matches no page", async () => {
 
 it("ranks a concept's chapter first for its usual Chinese term, even on the English site", async () => {
   const chapters = {
-    "01": ["拓扑", "元组", "数据流", "什么是拓扑", "反压"],
+    "01": ["拓扑", "元组", "数据流", "什么是拓扑", "元组是什么？", "反压"],
     "02": ["分组", "流分组", "字段分组", "随机分组", "并行度"],
     "03": ["确认", "元组树"],
     "04": ["检查点", "精确一次"],

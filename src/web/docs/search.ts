@@ -28,6 +28,8 @@ const pageWeights: readonly (readonly [RegExp, number])[] = [
 /** The boost for the chapter that explains a concept in the query. */
 const chapterWeight = 5;
 const errorCodePattern = /\bSL-[A-Z]/i;
+/** The Chinese for "what is". These words occur on unrelated pages, so they are dropped from a query. */
+const questionPattern = /什么是|是什么/g;
 
 export class SearchIndex {
   readonly #sections: readonly IndexedSection[];
@@ -48,8 +50,9 @@ export class SearchIndex {
   /** Returns the best sections first. Sections that match all query words rank above partial matches. */
   search(query: string): SearchHit[] {
     // A Chinese keyboard may type Latin letters in their full-width forms.
-    const parts = splitAtSynonyms(query.normalize("NFKC")).filter(({ text }) => splitWords(text).length > 0);
-    const isCode = errorCodePattern.test(query.normalize("NFKC"));
+    const words = query.normalize("NFKC").replace(questionPattern, " ");
+    const parts = splitAtSynonyms(words).filter(({ text }) => splitWords(text).length > 0);
+    const isCode = errorCodePattern.test(words);
     const getRank = ({ path }: SearchHit) => rankPage(path, parts, isCode);
     const found = (["AND", "OR"] as const).flatMap((combineWith) =>
       this.#find(parts, combineWith).sort((one, other) => getRank(one) - getRank(other)),
