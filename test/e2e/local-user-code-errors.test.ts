@@ -62,7 +62,7 @@ describe("an uncaught error", () => {
       for (const workers of everyWorkers) {
         const stderr = await runExpectingFailure(file, workers, "SL-COMPONENT-FAILED", refused);
         assert.match(stderr, /component "b" \(task [234]\) threw RangeError: odd/);
-        assert.match(stderr, /^ {2}why {2}the exception was thrown at .*topology\.ts:12:\d+/m);
+        assert.match(stderr, /^ {2}why {2}the error was thrown at .*topology\.ts:12:\d+/m);
       }
     });
   }

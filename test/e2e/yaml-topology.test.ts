@@ -4,11 +4,13 @@
  */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
+import { commandTexts } from "../../src/cli/commands/shared/texts.ts";
 import {
   createTemporaryDirectory,
   eventually,
   startStormLab,
   type TemporaryDirectory,
+  textPattern,
   timeouts,
 } from "../kit/index.ts";
 import { writeFiles } from "../unit/storm/user-code/user-code.ts";
@@ -135,7 +137,7 @@ describe("a topology in YAML", () => {
     await writeFiles(folder, files);
     const shown = await run(folder, ["submit", ...flux, "--dry-run"]);
     const [first = "", ...rows] = shown.split("\n");
-    assert.match(first, /^counted \(\d kB /);
+    assert.match(first, textPattern(commandTexts.wouldSubmit, { name: "counted", size: /\d/ }));
     assert.deepEqual(
       rows.map((row) => row.trim().split(/ {2,}/)),
       [

@@ -87,7 +87,7 @@ describe("a host like CentOS 7", { skip: hostsSkipped }, () => {
     it(`says why it cannot unpack onto a ${folder} disk, and leaves no file`, async () => {
       await using child = start(`XDG_CACHE_HOME=/opt/${folder} /opt/storm-lab --version`);
       await child.assertExit(3, timeouts.cluster);
-      assert.match(child.stderr, new RegExp(`^✗ SL-EXECUTABLE-UNPACK .*\n.*${why}\n.*XDG_CACHE_HOME\n$`));
+      assert.match(child.stderr, new RegExp(`^✗ SL-EXECUTABLE-UNPACK .*\n.*${why}\n.*XDG_CACHE_HOME.*\n$`));
       assert.equal(await run(`find /opt/${folder} -type f`), "");
     });
 

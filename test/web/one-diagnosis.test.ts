@@ -4,8 +4,9 @@ import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { after, before, describe, it } from "node:test";
 import { must } from "../../src/platform/base/index.ts";
+import { stepMessages } from "../../src/teaching/lab-engine/step-messages.ts";
 import { createClusterHome } from "../e2e/cluster-processes.ts";
-import { eventually, repositoryRoot, timeouts } from "../kit/index.ts";
+import { eventually, inOrder, repositoryRoot, timeouts } from "../kit/index.ts";
 import { openDashboard } from "../tui/dashboard-terminal.ts";
 import { assertAccessible, TestBrowser, takeScreenshot, webSkipped } from "./browser.ts";
 import {
@@ -54,6 +55,9 @@ describe("`status`, `doctor`, `lab check`, the dashboard and the page", { skip: 
   });
 
   it("name the stopped daemons in lab 1, and how to start them", async () => {
+    const { problem, advice } = stepMessages;
+    const startAdvice = (daemon: string) =>
+      new RegExp(String.raw`${problem.en} +${daemon} .*\n +${advice.en} +\S*storm-lab\s+start\s+${daemon}`);
     const waitForCheck = (pattern: RegExp) => {
       const check = async () => {
         await using child = views.start(["lab", "check"]);
@@ -69,8 +73,8 @@ describe("`status`, `doctor`, `lab check`, the dashboard and the page", { skip: 
       "submit lab-1-five-minutes/topology.ts --no-wait",
     ])
       await runCommand(views, line);
-    await waitForCheck(/problem +supervisor1 .*\n +fix +\S*storm-lab\s+start\s+supervisor1/);
+    await waitForCheck(startAdvice("supervisor1"));
     await runCommand(views, "stop nimbus");
-    await waitForCheck(/could not query the cluster\n +problem +nimbus1 .*\n +fix +\S*storm-lab\s+start\s+nimbus1/);
+    await waitForCheck(inOrder("could not query the cluster", startAdvice("nimbus1")));
   });
 });
