@@ -132,6 +132,6 @@ describe("a class that works through a lab", () => {
 
     await lab.run(["stop"]);
     await lab.run(["class", "broadcast", "--fault", "kill-worker"]);
-    await players[0]?.waitForNote(/could not be run on your cluster: SL-CLUSTER-TARGET .* worker/);
+    await players[0]?.waitForNote(/`storm-lab fault kill worker` .*: SL-CLUSTER-TARGET .*\bworker\b/);
   });
 });

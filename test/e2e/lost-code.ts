@@ -35,8 +35,8 @@ export async function assertLostCodeIsRepaired(lab: ClusterHome, fixExitCode: nu
     /^(?=.*none has the code for topology "gone")(?=.*none has the code for topology "kept")/s,
   );
   const findings = await runExpecting(exitCodes.preflight, "doctor");
-  assert.match(findings, /SL-DOCTOR-CODE-LOST.* kept/);
-  assert.match(findings, /SL-DOCTOR-CODE-GONE.* gone/);
+  assert.match(findings, /SL-DOCTOR-CODE-LOST.*"kept"/);
+  assert.match(findings, /SL-DOCTOR-CODE-GONE.*"gone"/);
   assert.doesNotMatch(findings, /SL-DOCTOR-NIMBUS-LEADER/);
 
   const fixed = await runExpecting(fixExitCode, "doctor", "--fix", "--yes");

@@ -52,7 +52,7 @@ describe("Kafka, Redis and MySQL on hosts", { skip: hostsSkipped }, () => {
 
   it("reuse the software that is installed on node1, and install what is missing", async () => {
     const listPlanned = async () =>
-      (await run("up", "--with", "kafka,redis,mysql", "--dry-run")).match(/(?<=put )(OpenJDK|Redis|MySQL)/g);
+      (await run("up", "--with", "kafka,redis,mysql", "--dry-run")).match(/(?<=install )(OpenJDK|Redis|MySQL)/g);
     await useHosts(4, 2, 3);
     assert.equal(await listPlanned(), null);
     await useHosts(1, 2, 3);
