@@ -26,7 +26,7 @@ const printedCommand = /(?:^ {2}|[:：] *| {2}|\b[Rr]un (?=`))\S*storm-lab ([a-z
 export async function runCommand(start: StartCommand, args: readonly string[]) {
   await using command = start(...args);
   const { code } = await command.exit(timeouts.largeCluster);
-  return { isOk: code === 0, output: `${command.stdout}${command.stderr}` };
+  return { isOk: code === 0, stdout: command.stdout, output: `${command.stdout}${command.stderr}` };
 }
 
 /**

@@ -23,9 +23,10 @@ export async function writeTotalsProject(parent: string): Promise<string[]> {
 export async function assertTotals(start: StartCommand): Promise<void> {
   const call = ["drpc", "call", "totals", "the cow and the moon and the end", "--timeout", "5"];
   const getAnswer = async () => {
-    const { isOk, output } = await runCommand(start, call);
+    const { isOk, stdout, output } = await runCommand(start, call);
     assert.doesNotMatch(output, /SL-COMMAND/);
-    return isOk ? output.trim() : undefined;
+    // A slow call also prints a warning, on stderr.
+    return isOk ? stdout.trim() : undefined;
   };
   const answer = await eventually(getAnswer, timeouts.cluster, "an answer from the topology");
   assert.equal(answer, "{and=2, cow=1, end=1, moon=1, the=3}");
