@@ -20,7 +20,8 @@ export function buildZooKeeperView(model: ClusterModel, { znode: path }: UiState
   const top = members.map(({ server, mode, zxid, connections }): Line => {
     const mark = getMemberMark(mode);
     const facts = zxid === null ? "" : `  zxid ${zxid}  ${t("connections")} ${connections ?? 0}`;
-    return [span(`${mark} ${server}  ${fit(mode, modeWidth)}`, mark === "✗" ? "bad" : "good"), span(facts)];
+    const label = mode === "no answer" ? t("down") : mode;
+    return [span(`${mark} ${server}  ${fit(label, modeWidth)}`, mark === "✗" ? "bad" : "good"), span(facts)];
   });
   // Do not show the previous znode after the path has changed.
   const here = znode?.path === path ? znode : undefined;
