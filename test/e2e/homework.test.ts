@@ -100,7 +100,7 @@ describe("homework", () => {
     assert.match(await read("anna/.types/storm-lab/index.d.ts"), /\bTopologyBuilder\b/);
     assert.match(await read("anna/tsconfig.json"), /\.types/);
     assert.doesNotMatch(await runAs("anna", ["lab", "reset", "lab"]), /before-reset/);
-    assert.match(await runAs("anna", ["lab", "check"], 8), /but\s+should\s+be\s+\["emil",319\]/);
+    assert.match(await runAs("anna", ["lab", "check"], 8), /\["emil",85\][^[]*\["emil",319\]/);
     assert.match(await runAs("anna", ["lab", "solution", "--anyway"], 2), /does not include a solution/);
     await cp(folder.join("orders/solution/topology.ts"), folder.join("anna/topology.ts"));
     await runAs("anna", ["lab", "next"]);

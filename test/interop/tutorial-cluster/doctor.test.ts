@@ -56,8 +56,11 @@ describe("the doctor on a hand-built Storm 1.1.1 cluster", () => {
   }
 
   /** Runs the command at the end of a finding's advice. */
+  /** The command or line that a fix ends with, after its first colon. */
+  const getTextToCopy = (finding: LocalizedFinding | undefined) =>
+    must(/: (.*)/s.exec(finding?.fix ?? "")?.[1], "a command or a line in the fix");
   const follow = (node: NodeName, finding: LocalizedFinding | undefined) =>
-    cluster.runScript(node, `PATH=$PWD/bin:$PATH; ${must(finding?.fix.split("   ").at(-1), "a command")}`);
+    cluster.runScript(node, `PATH=$PWD/bin:$PATH; ${getTextToCopy(finding)}`);
 
   before(async () => {
     cluster = await TutorialCluster.start();
@@ -121,7 +124,7 @@ describe("the doctor on a hand-built Storm 1.1.1 cluster", () => {
     await eventually(isError, timeouts.largeCluster, "the spout's failure");
 
     const [finding] = await expectFindings("node1", ["DRPC-UNSET"]);
-    const line = must(finding?.fix.split("   ").at(-1), "a line for storm.yaml");
+    const line = getTextToCopy(finding);
     for (const node of nodeNames) stack.use(await editYaml(node, /$/, `${line}\n`));
     await restartNimbus();
     const config = `--config ${stormYaml}`;
