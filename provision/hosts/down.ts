@@ -135,7 +135,7 @@ async function removeProgram(host: Host, { spec, number }: ClusterPart): Promise
 const removeScript = `rmdir "$1/clusters" 2>/dev/null
 [ -d "$1/clusters" ] || {
   rm -rf "$1/bin/storm-lab" "$1/bin/storm-lab.d" "$1"/bin/storm-lab.new* "$1/apache" "$1/cache" "$1"/jdks/temurin-*
-  rm -f "$1"/java/*-agent-*.jar "$1"/java/rewritten-*.jar
+  rm -f "$1"/java/*-agent-*.jar* "$1"/java/rewritten-*.jar* "$1/java/login-java"
   ${removePackagesScript}
   rmdir "$1/bin" "$1/java" "$1/packages" "$1/jdks" "$@"
 } 2>/dev/null

@@ -72,7 +72,13 @@ describe("a laptop with Windows, and three old hosts", { skip: windowsSkipped },
   it("leaves nothing on the hosts or running on the laptop after down", async () => {
     assert.match(await windows.stormLab("logs", "nimbus", "--grep", "Activating"), /Activating exclamation-drpc/);
     await windows.stormLab("down", "--yes");
-    for (const { disk } of machines.hosts) assert.deepEqual(readdirSync(join(disk, "home", hostUser.name)), [".ssh"]);
+    for (const { disk } of machines.hosts) {
+      const paths = readdirSync(join(disk, "home", hostUser.name), { recursive: true, encoding: "utf8" });
+      assert.deepEqual(
+        paths.filter((path) => !/^\.ssh(\/|$)/.test(path)),
+        [],
+      );
+    }
     assert.deepEqual(await windows.listLeftovers(), []);
   });
 });
