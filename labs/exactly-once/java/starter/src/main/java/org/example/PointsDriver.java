@@ -3,9 +3,11 @@ package org.example;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.BufferedReader;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
+import java.io.UncheckedIOException;
 import java.lang.reflect.InvocationTargetException;
 import java.net.Socket;
 import java.net.URLDecoder;
@@ -53,11 +55,19 @@ public class PointsDriver {
         }
     }
 
-    private static void parseRows(String text, BiConsumer<String, long[]> onRow) {
+    private static void parseRows(String text, BiConsumer<String, long[]> onRow) throws IOException {
         for (String row : text.isEmpty() ? new String[0] : text.split(" ")) {
             String[] parts = row.split("=", -1);
             long[] numbers = Arrays.stream(parts[1].split(",")).filter(n -> !n.isEmpty()).mapToLong(Long::parseLong).toArray();
-            onRow.accept(URLDecoder.decode(parts[0], UTF_8), numbers);
+            onRow.accept(URLDecoder.decode(parts[0], "UTF-8"), numbers);
+        }
+    }
+
+    private static String encode(String key) {
+        try {
+            return URLEncoder.encode(key, "UTF-8");
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 
@@ -67,7 +77,7 @@ public class PointsDriver {
         /** Counts down before and after each write. At 0 the database is down. 每次写入前后各减一，减到 0 就出故障。 */
         int countdown;
 
-        ScriptedDatabase(String rows, int countdown) {
+        ScriptedDatabase(String rows, int countdown) throws IOException {
             parseRows(rows, table::put);
             this.countdown = countdown;
         }
@@ -81,7 +91,7 @@ public class PointsDriver {
         public void put(String key, long... numbers) {
             countDown();
             table.put(key, numbers.clone());
-            saved.add(URLEncoder.encode(key, UTF_8) + "=" + Arrays.toString(numbers).replaceAll("[\\[\\] ]", ""));
+            saved.add(encode(key) + "=" + Arrays.toString(numbers).replaceAll("[\\[\\] ]", ""));
             countDown();
         }
 
@@ -111,8 +121,11 @@ public class PointsDriver {
                 if (file == null) {
                     throw new ClassNotFoundException(name);
                 }
-                byte[] bytes = file.readAllBytes();
-                return defineClass(name, bytes, 0, bytes.length);
+                ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+                for (int next = file.read(); next >= 0; next = file.read()) {
+                    bytes.write(next);
+                }
+                return defineClass(name, bytes.toByteArray(), 0, bytes.size());
             } catch (IOException e) {
                 throw new ClassNotFoundException(name, e);
             }
