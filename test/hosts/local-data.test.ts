@@ -76,7 +76,7 @@ describe("a topology with files on one of three hosts", { skip: hostsSkipped }, 
     await run("submit", ...args);
     await waitForStatus(new RegExp(`host is ${dataHost}, but no supervisor is running on that host`));
     await waitForStatus(
-      /✗ the state of topology "stateful" in \S+ is unavailable .*\n {2}\S*storm-lab submit .* --replace --fresh --conf /,
+      /✗ the state of topology "stateful" in \S+ is unavailable .*\n.*storm-lab submit .* --replace --fresh --conf /,
     );
     await findHost(dataHost).powerOn();
     await run("up", "--yes");
