@@ -43,7 +43,7 @@ async function startUi(stack: AsyncDisposableStack, { home, directory }: ApacheC
   const [port = 0, logviewerPort = 0] = await findFreePorts(2);
   const ports = ["--conf", `ui.port=${port}`, "--conf", `logviewer.port=${logviewerPort}`];
   const args = ["ui", "--config", join(home, "conf", "storm.yaml"), ...ports];
-  await stack.use(startStormLab(args, { cwd: directory.path })).waitForLine(/ui runs/, timeouts.cluster);
+  await stack.use(startStormLab(args, { cwd: directory.path })).waitForLine(/ui is running/, timeouts.cluster);
   return `http://127.0.0.1:${port}`;
 }
 
