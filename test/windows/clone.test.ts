@@ -38,7 +38,7 @@ describe("a clone on Windows", { skip: windowsSkipped }, () => {
 
   it("builds itself, and counts the words of a file from Notepad on a cluster", async () => {
     writeFileSync(join(windows.drive, "text.txt"), "a b a\r\nb a\r\n");
-    const args = ["quickstart", "--yes", "labs\\word-count\\solution\\topology.ts", "--input", "D:\\text.txt"];
+    const args = ["quickstart", "--yes", "src\\examples\\word-count\\topology.ts", "--input", "D:\\text.txt"];
     assert.match(await runScript(["bin/storm-lab.mjs", ...args]), /counts: 5 total, 2 distinct/);
     assert.ok(readdirSync(join(windows.drive, "storm-lab/node_modules/.bin")).includes("storm-lab.cmd"));
     assert.deepEqual(await windows.listLeftovers(), []);
