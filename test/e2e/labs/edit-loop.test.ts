@@ -16,12 +16,12 @@ it("a check judges the student's own run, but only for the same code, arguments 
   const runLocal = async (exitCode: number, ...args: string[]) => {
     await using own = lab.startIn(folder, ["local", "./first-topology.ts", ...args]);
     await own.assertExit(exitCode, timeouts.command);
-    return /process \d+/.exec(own.stdout)?.[0];
+    return /process (\d+)/.exec(own.stdout)?.[1];
   };
   const findJudged = async () => {
     await using check = lab.start(["lab", "check"]);
     await check.assertExit(exitCodes.labNotMet, timeouts.command);
-    return /process \d+/.exec(check.stdout)?.[0] ?? assert.fail(check.stdout);
+    return /process\s+(\d+)/.exec(check.stdout)?.[1] ?? assert.fail(check.stdout);
   };
   assert.notEqual(await runLocal(0, "more"), await findJudged());
   for (const file of [program, `${folder}/sample.txt`]) {
@@ -30,7 +30,8 @@ it("a check judges the student's own run, but only for the same code, arguments 
     await appendFile(file, "\n");
     assert.notEqual(await findJudged(), own);
   }
-  await appendFile(program, 'throw new Error("no luck");\n');
+  // The verdict on a failed run shows its error instead of its output.
+  await appendFile(program, 'throw new Error("no luck in process " + process.pid);\n');
   assert.equal(await runLocal(exitCodes.usage), await findJudged());
   assert.match(await readFile(`${folder}/report/steps/first.json`, "utf8"), /SL-TOPOLOGY-LOAD.*no luck/);
 });
