@@ -4,7 +4,7 @@
  */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import { commandTexts } from "../../src/cli/commands/shared/texts.ts";
+import { commandTexts } from "../../src/cli/index.ts";
 import {
   createTemporaryDirectory,
   eventually,

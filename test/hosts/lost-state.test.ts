@@ -53,7 +53,7 @@ describe("a state that is about to be lost", { skip: hostsSkipped }, () => {
   /** Returns the arguments of the printed command, with the user's files in place of the placeholders. */
   function findHint(output: string, name: Name, option: string): string[] {
     const pattern = new RegExp(
-      `storm-lab (submit TOPOLOGY\\.ts --name ${name} (?:\\S+ )*?${option} (?:\\S+ )*?--conf \\S+)`,
+      `storm-lab (submit TOPOLOGY\\.ts --name ${name} [^\`]*${option} [^\`]*?--conf [^\\s\`]+)`,
     );
     const [, command] = pattern.exec(output) ?? assert.fail(output);
     const values: Record<string, string[]> = { "TOPOLOGY.ts": getProgram(name), FILE: [getSavepoint()] };

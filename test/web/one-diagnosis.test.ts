@@ -4,7 +4,7 @@ import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { after, before, describe, it } from "node:test";
 import { must } from "../../src/platform/base/index.ts";
-import { stepMessages } from "../../src/teaching/lab-engine/step-messages.ts";
+import { stepMessages } from "../../src/teaching/lab-engine/index.ts";
 import { createClusterHome } from "../e2e/cluster-processes.ts";
 import { eventually, inOrder, repositoryRoot, timeouts } from "../kit/index.ts";
 import { openDashboard } from "../tui/dashboard-terminal.ts";
