@@ -274,5 +274,6 @@ describe("a cluster on three hosts", { skip: why ?? false }, () => {
 async function assertSubmits(topologyPath: string, clientYaml: string): Promise<void> {
   await using submit = startStormLab(["submit", topologyPath, "--config", clientYaml]);
   await submit.assertExit(0, timeouts.command);
-  assert.ok(submit.stdout.includes(`storm-lab list --config ${clientYaml}   storm-lab kill `), submit.stdout);
+  for (const command of ["list", "status", "kill"])
+    assert.ok(submit.stdout.includes(`storm-lab ${command} --config ${clientYaml} `), submit.stdout);
 }

@@ -91,7 +91,8 @@ export function assertThreeLines(stderr: string, code: string): void {
   assert.ok(first >= 0, `no ${code} in:\n${stderr}`);
   assert.match(lines[first + 1] ?? "", /^ {2}why {2}\S/);
   assert.match(lines[first + 2] ?? "", /^ {2}fix {2}\S/);
-  for (const line of lines) {
+  // The example topologies live in src, but they run as user code.
+  for (const line of lines.filter((one) => !one.includes(`${repositoryRoot}/src/examples/`))) {
     const isOurs = line.includes(`${repositoryRoot}/dist/`) || line.includes(`${repositoryRoot}/src/`);
     assert.ok(!isOurs && !line.includes("node:internal"), `a stack of ours: ${line}`);
   }
