@@ -41,7 +41,8 @@ describe("the Java solution of the pipeline lab on Apache Storm", { skip: intero
     await shareZooKeeper(lab.home);
     await installLibraries(lab.home);
     await writeFiles(await readSolution("pipeline"), lab.directory.join("lab"));
-    await writeFile(lab.directory.join("plan.yaml"), plan);
+    // Apache's workers do not redirect connections, so the services need the ports that the lab's code names.
+    await writeFile(lab.directory.join("plan.yaml"), `servicePorts: { kafka: 9092, redis: 6379 }\n${plan}`);
     const run = (...args: string[]) => waitForOutput(lab.start(args), timeouts.job);
     const output = await run("up", "--file", "plan.yaml", "--ports", "free", "--with", "kafka,redis");
     const redisPort = /Redis +127\.0\.0\.1:(\d+)/.exec(output)?.[1] ?? "";
