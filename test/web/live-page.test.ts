@@ -15,7 +15,8 @@ it("shows the cluster, and a killed worker's exit and restart, without a reload"
   await page.getByText("3 / 8").waitFor();
   const assertSameLoad = await mark(page);
   await page.locator(".slot.used").nth(2).waitFor();
-  await page.locator(".badge.good", { hasText: "leader" }).waitFor();
+  // Both nimbus and ZooKeeper have a leader.
+  await page.locator(".badge.good", { hasText: "leader" }).nth(1).waitFor();
   await page.getByRole("heading", { name: "node2" }).waitFor();
   await page
     .locator(".event", { hasText: /worker started on node\d:\d+/ })
