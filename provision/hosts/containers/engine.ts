@@ -289,10 +289,16 @@ export class Engine {
     try {
       return await answer;
     } catch (error) {
-      if (expected.includes((error as { statusCode?: number }).statusCode ?? 0)) return undefined;
+      if (isExpected(error, expected)) return undefined;
       throw engineRefusedError(getErrorMessage(error), error);
     }
   }
+}
+
+/** Podman responds with 500 instead of 404 if another command removes the resource during the request. */
+function isExpected(error: unknown, statuses: readonly number[]): boolean {
+  if (statuses.includes((error as { statusCode?: number }).statusCode ?? 0)) return true;
+  return statuses.includes(404) && /no such (?:container|volume)|network not found/.test(getErrorMessage(error));
 }
 
 /**

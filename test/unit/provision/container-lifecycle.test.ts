@@ -27,6 +27,8 @@ class FakeEngine {
   /** The containers that were stopped gracefully. */
   readonly stopped: string[] = [];
   isPortTaken = false;
+  /** Whether another command removes a volume first. The response is that of Podman. */
+  isVolumeContended = false;
   /** The result of each program run in a container. */
   result = { code: 0, stdout: "" };
   /** The standard input that the programs received. */
@@ -37,6 +39,8 @@ class FakeEngine {
     if (kind === "images" && id !== "json") return id === "mine" ? [200, { Id: id, Config: {} }] : [404];
     if (kind === "volumes" || kind === "networks") {
       if (method === "POST") this[kind].add(body.Name);
+      if (method === "DELETE" && kind === "volumes" && this.isVolumeContended && this.volumes.delete(id))
+        return [500, { message: `no volume with name ${id} found in database: no such volume` }];
       if (method === "DELETE") return [this[kind].delete(id) ? 204 : 404];
       const rows = [...this[kind]].map((Name) => ({ Name, Id: Name }));
       return [200, kind === "volumes" ? { Volumes: rows } : rows];
@@ -165,6 +169,14 @@ describe("a node's container", { skip: posixOnly("the socket of an engine") }, (
     );
     await removeContainers("c", options);
     assert.deepEqual(await plan(), ["create its container", { isNew: true, isReplaced: false }]);
+  });
+
+  it("is removed without an error while another command removes its volume", async (context) => {
+    const { engine, options } = await setUp(context);
+    assert.equal(engine.volumes.size, 1);
+    engine.isVolumeContended = true;
+    await removeContainers("c", options);
+    assert.deepEqual([engine.containers.size, engine.networks.size, engine.volumes.size], [0, 0, 0]);
   });
 
   it("passes input to a program, and distinguishes its exit code from a signal and from the container stopping", async (context) => {
