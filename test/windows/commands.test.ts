@@ -6,7 +6,7 @@ import { appendFile, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { after, before, describe, it } from "node:test";
 import { unzipSync } from "fflate";
-import { questionPattern } from "../hosts/wizard-questions.ts";
+import { getQuestionStart } from "../hosts/wizard-questions.ts";
 import { eventually, findFreeBlock, findFreePort, timeouts } from "../kit/index.ts";
 import {
   interrupt,
@@ -111,10 +111,10 @@ function testWithCluster(): void {
   it("init asks its questions, and names the .cmd file that starts the cluster", async () => {
     await using wizard = windows.openTerminal("init", "--ports", String(await findFreeBlock()));
     for (const question of ["targetAsk", "nameAsk", "sizesAsk", "paceAsk", "extrasAsk"] as const) {
-      await wizard.waitFor(questionPattern(question));
+      await waitForPrintedText(wizard, getQuestionStart(question));
       wizard.type(enter);
     }
-    await wizard.waitFor(questionPattern("endingAsk"));
+    await waitForPrintedText(wizard, getQuestionStart("endingAsk"));
     wizard.type(down + enter);
     assert.equal(await wizard.exit(), 0);
     assert.match(wizard.text, /or +.*classroom\/start-all\.cmd/);
