@@ -38,8 +38,9 @@ export interface TextPrompt {
 
 export function choose(keys: KeyRouter, promptStyle: PromptStyle, prompt: ChoicePrompt): Promise<PromptResult> {
   const { choices, current, tip } = prompt;
+  const cursor = promptStyle.ascii ? ">" : "❯";
   const renderPointedLine = (line: string): string => {
-    const choice = choices.find(({ label }) => line.endsWith(label));
+    const choice = choices.find(({ label }) => line === `${cursor} ${label}`);
     if (choice !== undefined) prompt.onPoint(choice.text);
     return promptStyle.style("pointed", line);
   };
@@ -57,7 +58,7 @@ export function choose(keys: KeyRouter, promptStyle: PromptStyle, prompt: Choice
     pageSize: choices.length,
     theme: {
       ...buildTheme(promptStyle),
-      icon: { cursor: promptStyle.ascii ? ">" : "❯" },
+      icon: { cursor },
       style: {
         ...buildStyles(promptStyle),
         highlight: renderPointedLine,
@@ -108,7 +109,6 @@ export function promptSecret(
   return ask(keys, promptStyle, question, "secret");
 }
 
-/** Wraps at word boundaries, because the terminal would break lines inside words. */
 /** Wraps a list of keys only at the three spaces between them, so that a key stays with its description. */
 function wrapKeys({ columns }: PromptStyle, tip: string): string {
   const lines: string[] = [];
@@ -120,6 +120,7 @@ function wrapKeys({ columns }: PromptStyle, tip: string): string {
   return lines.join("\n");
 }
 
+/** Wraps at word boundaries, because the terminal would break lines inside words. */
 function wrapToWidth({ columns }: PromptStyle, text: string): string {
   return wrapText(text, columns).join("\n");
 }
