@@ -7,8 +7,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.StringJoiner;
 import java.util.function.UnaryOperator;
-import org.apache.storm.shade.net.minidev.json.JSONAware;
-import org.apache.storm.shade.net.minidev.json.JSONValue;
 
 /**
  * Reads and writes values as json-simple does, which Storm used up to 2.5. Since 2.6 it uses json-smart.
@@ -29,7 +27,7 @@ public final class OldJson {
      * object, which must not change.
      */
     public static Object convertMetadata(Object metadata) {
-        return metadata instanceof JSONAware ? convert(metadata) : metadata;
+        return StormJson.isParsed(metadata) ? convert(metadata) : metadata;
     }
 
     /** Replaces a cast of metadata to Long. Only the cast tells a stored number from the spout's own Integer. */
@@ -67,8 +65,7 @@ public final class OldJson {
         if ((value instanceof Double || value instanceof Float) && !Double.isFinite(((Number) value).doubleValue())) {
             return "null";
         }
-        // Both libraries escape a string in the same way.
-        return value instanceof String ? JSONValue.toJSONString(value) : String.valueOf(value);
+        return value instanceof String ? StormJson.quote((String) value) : String.valueOf(value);
     }
 
     private static Object convertNumber(Object value) {

@@ -4,11 +4,9 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.ObjectInputStream;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.List;
 import org.apache.storm.generated.Bolt;
 import org.apache.storm.generated.StormTopology;
-import org.apache.storm.shade.net.minidev.json.JSONAware;
 import org.apache.storm.trident.drpc.ReturnResultsReducer;
 import org.apache.storm.trident.operation.TridentCollector;
 import org.apache.storm.trident.tuple.TridentTuple;
@@ -32,7 +30,8 @@ final class OldResultsReducer extends ReturnResultsReducer {
 
     @Override
     public void complete(ReturnResultsState state, TridentCollector collector) {
-        Reflection.set(state, "results", new Answer(Reflection.get(state, "results")));
+        List<TridentTuple> results = Reflection.get(state, "results");
+        Reflection.set(state, "results", StormJson.withJson(results, OldJson.format(results)));
         super.complete(state, collector);
     }
 
@@ -53,19 +52,6 @@ final class OldResultsReducer extends ReturnResultsReducer {
         @Override
         protected Object resolveObject(Object object) {
             return object.getClass() == ReturnResultsReducer.class ? new OldResultsReducer() : object;
-        }
-    }
-
-    private static final class Answer extends ArrayList<TridentTuple> implements JSONAware {
-        private static final long serialVersionUID = 1;
-
-        Answer(List<TridentTuple> tuples) {
-            super(tuples);
-        }
-
-        @Override
-        public String toJSONString() {
-            return OldJson.format(this);
         }
     }
 }
