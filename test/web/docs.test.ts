@@ -40,9 +40,9 @@ describe("storm-lab docs", { skip: webSkipped }, () => {
 
   it("finds English words, and links to their section", async () => {
     const page = await open("en/");
-    await search(page, "last tick exhausted");
-    await page.getByRole("link", { name: "See the results › The end, and results" }).click();
-    assert.equal(await readText(page, ":target"), "The end, and results");
+    await search(page, "spout task exhausted pending");
+    await page.getByRole("link", { name: "See the results › Finishing a run and publishing results" }).click();
+    assert.equal(await readText(page, ":target"), "Finishing a run and publishing results");
   });
 
   it("finds Chinese words inside a sentence, and links to their section", async () => {
