@@ -113,7 +113,7 @@ export async function startSshHosts(
     const numbers = Array.from({ length: count }, (_, index) => index + 1);
     const names = knowEachOther ? numbers.map((number) => `${net}.${number} node${number}\n`).join("") : "";
     const hostsFiles = [join(localHome, "hosts"), ...numbers.map((number) => folder.join(`node${number}/etc/hosts`))];
-    const { getAddress, changeAddress, swapAddresses } = leaseAddresses(net, count, hostsFiles);
+    const { getAddress, getMac, changeAddress, swapAddresses } = leaseAddresses(net, count, hostsFiles);
     const wall = startSwitch(net);
     running.push(wall);
     await wall.waitForLine(/^ready$/, timeouts.process);
@@ -122,7 +122,7 @@ export async function startSshHosts(
       const machine = startMachine(number, folder.join(`node${number}`), shared, init, setUp, layer);
       running.push(machine);
       await machine.waitForLine(/Server listening on 0\.0\.0\.0/, timeouts.process);
-      connectHost(getAddress(number), number, machine.pid, wall.pid);
+      connectHost(getAddress(number), getMac(number), number, machine.pid, wall.pid);
       return machine;
     };
     const disks = numbers.map((number) => ({ number, disk: folder.join(`node${number}`) }));
@@ -233,10 +233,8 @@ function connectThisMachine(net: string, wall: number): void {
   runInside(wall, "ip link set port0 master switch up");
 }
 
-function connectHost(address: string, number: number, host: number, wall: number): void {
-  // Derive the MAC address from the IP address, because other hosts cache it across a reboot.
-  const card = `02:00:00:00:00:${Number(address.split(".")[3]).toString(16).padStart(2, "0")}`;
-  runInside(wall, `ip link add port${number} type veth peer name eth0 address ${card} netns ${host}`);
+function connectHost(address: string, mac: string, number: number, host: number, wall: number): void {
+  runInside(wall, `ip link add port${number} type veth peer name eth0 address ${mac} netns ${host}`);
   runInside(wall, `ip link set port${number} master switch up`);
   runInside(host, `ip addr add ${address}/24 dev eth0 && ip link set eth0 up; ${formatIpv6Command(address, "eth0")}`);
 }
@@ -257,8 +255,16 @@ function leaseAddresses(net: string, count: number, hostsFiles: readonly string[
   const changed = new Map<number, string>();
   let leases = count;
   const getAddress = (number: number): string => changed.get(number) ?? `${net}.${number}`;
+  // An IP address always has the same MAC address, because other hosts cache it across a reboot.
+  const inheritedMacs = new Map<string, string>();
+  const getMac = (number: number): string => {
+    const address = getAddress(number);
+    const lastByte = Number(address.split(".")[3]).toString(16).padStart(2, "0");
+    return inheritedMacs.get(address) ?? `02:00:00:00:00:${lastByte}`;
+  };
   const changeAddress = (number: number, pid: number | undefined): void => {
     assert.ok(++leases < ownHostNumber, "the network has no unused address left");
+    inheritedMacs.set(`${net}.${leases}`, getMac(number));
     moveAddress(pid, hostsFiles, getAddress(number), `${net}.${leases}`);
     changed.set(number, `${net}.${leases}`);
   };
@@ -271,7 +277,7 @@ function leaseAddresses(net: string, count: number, hostsFiles: readonly string[
     moveAddress(undefined, hostsFiles, spare, second);
     changed.set(one, second).set(other, first);
   };
-  return { getAddress, changeAddress, swapAddresses };
+  return { getAddress, getMac, changeAddress, swapAddresses };
 }
 
 /**
