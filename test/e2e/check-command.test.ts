@@ -67,10 +67,7 @@ describe("storm-lab check", () => {
     const file = join(corpusFolder, "..", "reach.ts");
     assertThreeLines((await folder.run(2, file)).stderr, "SL-CHECK-CALLS");
     await writeFile(folder.directory.join("calls.txt"), "reach b\r\n\r\nreach a\r\n");
-    assert.match(
-      (await folder.run(0, "--seeds", "0", "--call", "reach a", file)).stdout,
-      /DRPC\s+calls/,
-    );
+    assert.match((await folder.run(0, "--seeds", "0", "--call", "reach a", file)).stdout, /DRPC\s+calls/);
     const { stdout } = await folder.run(8, "--seeds", "0", "--calls", "calls.txt", file, "shuffle");
     assert.match(
       stdout.replaceAll(/\s+/g, " "),
