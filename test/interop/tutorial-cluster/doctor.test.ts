@@ -55,10 +55,10 @@ describe("the doctor on a hand-built Storm 1.1.1 cluster", () => {
     await eventually(hasHadTurn, timeouts.largeCluster, "the leader election");
   }
 
-  /** Runs the command at the end of a finding's advice. */
   /** The command or line that a fix ends with, after its first colon. */
   const getTextToCopy = (finding: LocalizedFinding | undefined) =>
     must(/: (.*)/s.exec(finding?.fix ?? "")?.[1], "a command or a line in the fix");
+  /** Runs the command at the end of a finding's advice. */
   const follow = (node: NodeName, finding: LocalizedFinding | undefined) =>
     cluster.runScript(node, `PATH=$PWD/bin:$PATH; ${getTextToCopy(finding)}`);
 
