@@ -55,7 +55,10 @@ describe("storm-lab check", () => {
   it("compares only the named result, and is inconclusive if that result does not exist", async () => {
     await using folder = await createCheckFolder();
     const args = ["--seeds", "0", "--expect", "exactly-once", join(corpusFolder, "two-sinks.ts")];
-    assert.match((await folder.run(0, "--result", "totals", ...args)).stdout, /"totals"\s+published\s+by\s+"totals"/);
+    assert.match(
+      (await folder.run(0, "--result", "totals", ...args)).stdout,
+      /value\s+"totals"\s+published\s+by\s+"totals"/,
+    );
     assert.match(
       (await folder.run(7, "--result", "total", ...args)).stdout,
       /no result named "total"\. Available results: "totals"/,
@@ -67,7 +70,10 @@ describe("storm-lab check", () => {
     const file = join(corpusFolder, "..", "reach.ts");
     assertThreeLines((await folder.run(2, file)).stderr, "SL-CHECK-CALLS");
     await writeFile(folder.directory.join("calls.txt"), "reach b\r\n\r\nreach a\r\n");
-    assert.match((await folder.run(0, "--seeds", "0", "--call", "reach a", file)).stdout, /DRPC\s+calls/);
+    assert.match(
+      (await folder.run(0, "--seeds", "0", "--call", "reach a", file)).stdout,
+      /responses\s+to\s+the\s+DRPC\s+calls/,
+    );
     const { stdout } = await folder.run(8, "--seeds", "0", "--calls", "calls.txt", file, "shuffle");
     assert.match(
       stdout.replaceAll(/\s+/g, " "),

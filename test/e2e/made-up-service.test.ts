@@ -46,5 +46,5 @@ it("a fictitious service works with --with, status and results", async () => {
   await lab.run(["submit", "words.mjs"]);
   const table = /^words \(Tally\)[\s\S]*^ +tea +2\b/m;
   await eventually(async () => table.exec(await lab.run(["results", "words"]))?.[0], timeouts.cluster, "Tally's table");
-  assert.match(await lab.run(["down", "--dry-run"]), /Tally .* 2 words/);
+  assert.match(await lab.run(["down", "--dry-run"]), /Tally will lose 2 words/);
 });
