@@ -1,5 +1,5 @@
 /** Reads cluster.yaml. Every mistake is reported with its line. */
-import { defineError, exitCodes, type StormLabError, suggest } from "../../src/platform/base/index.ts";
+import { decodeText, defineError, exitCodes, type StormLabError, suggest } from "../../src/platform/base/index.ts";
 import type { Language, Text } from "../../src/platform/i18n/index.ts";
 import type { Runtime } from "../../src/runtime/index.ts";
 import { parseYaml } from "../../src/storm/conf/index.ts";
@@ -48,7 +48,7 @@ export async function readClusterFile(runtime: Runtime, file: string): Promise<C
 export async function readClusterFileText(runtime: Runtime, file: string): Promise<string> {
   const stat = await runtime.fs.stat(file);
   if (stat?.kind !== "file") throw missingFileError(file, stat !== null);
-  return Buffer.from(await runtime.fs.readFile(file)).toString("utf8");
+  return decodeText(await runtime.fs.readFile(file), file);
 }
 
 const clusterFileError = defineError({

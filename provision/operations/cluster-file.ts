@@ -1,6 +1,7 @@
 /** Locates and reads the cluster file for `up`, `scale` and other commands that change a cluster. */
+import { decodeText } from "../../src/platform/base/index.ts";
 import { resolve } from "../../src/platform/base/paths.ts";
-import { readTextIfExists, systemFeatures } from "../../src/runtime/index.ts";
+import { readUserTextIfExists, systemFeatures } from "../../src/runtime/index.ts";
 import { hasServicePassword } from "../cluster/external-servers.ts";
 import { type ClusterFile, readCopy } from "../cluster/file-copy.ts";
 import { parseClusterFile } from "../cluster/read-cluster-file.ts";
@@ -22,7 +23,7 @@ export async function readRunningFile(provisionContext: ProvisionContext, name: 
 export async function readEditableFile(provisionContext: ProvisionContext, name: string): Promise<ClusterFile> {
   const copy = await readRunningFile(provisionContext, name);
   if (copy.source === null) return copy;
-  const text = await readTextIfExists(provisionContext.runtime.fs, copy.source);
+  const text = await readUserTextIfExists(provisionContext.runtime.fs, copy.source);
   if (text === null) return { ...copy, source: null };
   const { name: named } = await parseClusterFile(text, copy.source);
   return named === name ? resolveClusterFile(provisionContext, name, copy.source, text) : { ...copy, source: null };
@@ -74,5 +75,5 @@ export async function findLocalClusterFile({ runtime }: ProvisionContext): Promi
 }
 
 async function readText({ runtime }: ProvisionContext, path: string): Promise<string> {
-  return Buffer.from(await runtime.fs.readFile(path)).toString("utf8");
+  return decodeText(await runtime.fs.readFile(path), path);
 }

@@ -16,7 +16,7 @@ const root = getPackageFolder();
 const programPatterns = [
   "{package.json,LICENSE,NOTICE}",
   "bin/*",
-  "dist/{*.js,*.html,*.css,types.json.gz,LICENSES,java/*.jar}",
+  "dist/{*.js,*.html,*.css,jschardet.cjs,types.json.gz,LICENSES,java/*.jar}",
 ];
 
 /** Returns the files for a system, by part. Students get them, so the solutions of graded labs are left out. */

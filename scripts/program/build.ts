@@ -45,7 +45,7 @@ export const commonOptions = {
 } as const satisfies BuildOptions;
 
 export async function buildProgram(root: string): Promise<Program> {
-  const [{ outputFiles, metafile }, loader] = await Promise.all([
+  const [{ outputFiles, metafile }, loader, jschardet] = await Promise.all([
     build({
       ...commonOptions,
       absWorkingDir: root,
@@ -75,6 +75,14 @@ export async function buildProgram(root: string): Promise<Program> {
       entryPoints: ["scripts/program/loader.ts"],
       logOverride: { "unsupported-dynamic-import": "silent" },
     }),
+    build({
+      ...commonOptions,
+      absWorkingDir: root,
+      entryPoints: { jschardet: "jschardet" },
+      format: "cjs",
+      outExtension: { ".js": ".cjs" },
+      metafile: true,
+    }),
   ]);
   const rename = markPackageChunks(metafile);
   const outputs = [...outputFiles, ...loader.outputFiles].map(
@@ -94,7 +102,11 @@ export async function buildProgram(root: string): Promise<Program> {
     const name = rename(basename(path));
     files.set(`${entry}.js`, Buffer.from(formatEntryPoint(name, chunks.get(name) as ChunkScript)));
   }
-  return { files: new Map([...files, ...readZeromqAddons(root)]), metafile };
+  for (const { path, contents } of jschardet.outputFiles) files.set(basename(path), contents);
+  return {
+    files: new Map([...files, ...readZeromqAddons(root)]),
+    metafile: { ...metafile, inputs: { ...metafile.inputs, ...jschardet.metafile.inputs } },
+  };
 }
 
 /**

@@ -66,7 +66,19 @@ const withoutRattler: Plugin = {
   },
 };
 
+/** jschardet is loaded synchronously and rarely, so it can't be a chunk. `buildProgram` writes its file. */
+const jschardetBeside: Plugin = {
+  name: "jschardet beside",
+  setup: ({ onLoad }) => {
+    onLoad({ filter: /base.jschardet\.ts$/ }, async ({ path }) => ({
+      contents: (await readFile(path, "utf8")).replace(')("jschardet")', ')("./jschardet.cjs")'),
+      loader: "ts",
+    }));
+  },
+};
+
 export const packagePlugins = [
+  jschardetBeside,
   sshWithoutNativeParts,
   wasmInside,
   lazyKafkaSchemas,

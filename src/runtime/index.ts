@@ -48,6 +48,7 @@ export {
   listFolderIfExists,
   readBytesIfExists,
   readTextIfExists,
+  readUserTextIfExists,
 } from "./optional-files.ts";
 export { pause, waitForAbort, withTimeout } from "./pause.ts";
 export { SeededRandom } from "./random.ts";

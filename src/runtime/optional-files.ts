@@ -1,4 +1,5 @@
 /** Reads files and folders that may be missing, or removed concurrently. Any other error is thrown. */
+import { decodeText } from "../platform/base/index.ts";
 import { type FileSystem, FsError } from "./runtime.ts";
 
 /** Returns no names when the folder is missing. */
@@ -12,9 +13,15 @@ export async function readBytesIfExists(fs: FileSystem, path: string): Promise<B
   return bytes === null ? null : Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength);
 }
 
-/** Returns null when the file is missing. */
+/** Reads UTF-8, as storm-lab itself writes it. Returns null when the file is missing. */
 export async function readTextIfExists(fs: FileSystem, path: string): Promise<string | null> {
   return (await readBytesIfExists(fs, path))?.toString("utf8") ?? null;
+}
+
+/** Reads a file that a user writes or saves, in its encoding. Returns null when it is missing. Throws SL-TEXT-ENCODING. */
+export async function readUserTextIfExists(fs: FileSystem, path: string): Promise<string | null> {
+  const bytes = await readBytesIfExists(fs, path);
+  return bytes === null ? null : decodeText(bytes, path);
 }
 
 /**

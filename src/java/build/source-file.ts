@@ -1,5 +1,5 @@
 /** Extracts the package, types and imports of a Java source file without a compiler. This code is pure. */
-import { decodeText } from "../../platform/base/index.ts";
+import { decodeDamagedText, decodeText } from "../../platform/base/index.ts";
 import { basename } from "../../platform/base/paths.ts";
 
 export interface SourceFile {
@@ -36,7 +36,12 @@ const mainStart = String.raw`(?<main>\bvoid\s+main\s*\(\s*(?:final\s+)?(?:java\.
 const structure = new RegExp(String.raw`[{};]|\bpublic\b|${typeStart}|${mainStart}`, "gu");
 
 export function parseSourceFile(path: string, bytes: Uint8Array): SourceFile {
-  const original = decodeText(bytes);
+  // Comments pasted in another encoding are common, and change nothing.
+  const shown = decodeDamagedText(bytes);
+  const isDamaged =
+    shown.includes("\uFFFD") &&
+    shown.replace(commentOrLiteral, (part) => (part.startsWith("/") ? "" : part)).includes("\uFFFD");
+  const original = isDamaged ? decodeText(bytes, path) : shown;
   const masked = original.replace(commentOrLiteral, (part) => part.replace(/[^\n]/g, " "));
   const { text, code } = removeUnusedImports(
     original.replace(webBlank, (blank, at: number) => (masked[at] === blank ? " " : blank)),

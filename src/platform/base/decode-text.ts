@@ -1,27 +1,107 @@
-/** Decodes text of unknown encoding. */
+/** Decodes the files that users write or save: in UTF-8, in UTF-16, or in GB 18030, the superset of Windows' GBK. */
+import { isUtf8 } from "node:buffer";
+import { defineError } from "./define-error.ts";
+import { exitCodes } from "./errors.ts";
+import { loadJschardet } from "./jschardet.ts";
 
-/** The minimum ratio of valid to invalid characters for UTF-8. GBK text decoded as UTF-8 is mostly invalid. */
-const validPerBrokenMin = 4;
+/** The encodings that byte order marks state, by the marks in hexadecimal. */
+const byteOrderMarks = { efbbbf: "utf-8", fffe: "utf-16le", feff: "utf-16be" };
 
-/** Decodes UTF-8, UTF-16 (from Notepad) or GB 18030, a superset of the GBK that Chinese Windows programs write. */
-export function decodeText(bytes: Uint8Array): string {
-  const utf8 = new TextDecoder().decode(bytes);
-  if (isMostlyValid(utf8)) return utf8;
-  const encodings = bytes[0] === 0xff && bytes[1] === 0xfe ? ["utf-16le"] : ["utf-8", "gb18030"];
-  for (const encoding of encodings) {
-    try {
-      return new TextDecoder(encoding, { fatal: true }).decode(bytes);
-    } catch {
-      // Try the next encoding.
-    }
+/** `TextDecoder`'s names for jschardet's results, other than UTF-8. */
+const decoderNames: Readonly<Record<string, string>> = {
+  GB18030: "gb18030",
+  "utf-16-le": "utf-16le",
+  "utf-16-be": "utf-16be",
+};
+
+/** How many bytes decide the encoding, from the first one that isn't ASCII. */
+const encodingSampleBytes = 64 * 1024;
+
+/**
+ * Returns the text without a byte order mark. `file` names it in the error. An `encoding` that the user has stated
+ * replaces the detection. Throws SL-TEXT-ENCODING.
+ */
+export function decodeText(bytes: Uint8Array, file: string, encoding: string = detectEncoding(bytes)): string {
+  const decoder = new TextDecoder(encoding, { fatal: true });
+  try {
+    return decoder.decode(bytes);
+  } catch {
+    throw textEncodingError(file, bytes, encoding);
   }
-  return Buffer.from(bytes).toString("latin1");
 }
 
-/** Tolerates a few invalid characters, as in a truncated UTF-8 log, which would otherwise be misread as GB 18030. */
-function isMostlyValid(utf8: string): boolean {
-  if (!utf8.includes("\uFFFD")) return true;
-  const others = utf8.replaceAll(/\p{ASCII}+/gu, "");
-  const valid = others.replaceAll("\uFFFD", "").length;
-  return valid >= validPerBrokenMin * (others.length - valid);
+/** Like `decodeText`, for text that is only shown or searched: invalid bytes become U+FFFD. */
+export function decodeDamagedText(bytes: Uint8Array): string {
+  return new TextDecoder(detectEncoding(bytes)).decode(bytes);
 }
+
+/** Returns the encoding that the byte order mark at the start of `bytes` states, if there is one. */
+function findMarkedEncoding(bytes: Uint8Array): string | undefined {
+  const start = Buffer.from(bytes.subarray(0, 3)).toString("hex");
+  return Object.entries(byteOrderMarks).find(([mark]) => start.startsWith(mark))?.[1];
+}
+
+/** Returns a name for `TextDecoder`. It is `utf-8` if no encoding fits, so that decoding reports the invalid line. */
+export function detectEncoding(bytes: Uint8Array): string {
+  const marked = findMarkedEncoding(bytes);
+  if (marked !== undefined) return marked;
+  // UTF-16 has zero bytes, and can be valid UTF-8 as well. Other clean files don't wait 100 ms for the library.
+  const isWide = bytes.includes(0);
+  if (!isWide && (isUtf8(bytes) || hasChineseUtf8Line(bytes))) return "utf-8";
+  const { encoding } = loadJschardet().chardet.detect(isWide ? bytes : sampleWords(bytes), {
+    includeEncodings: ["ascii", "utf-8", "gb18030", ...(isWide ? ["utf-16-le", "utf-16-be"] : [])],
+    noMatchEncoding: "utf-8",
+  });
+  return decoderNames[encoding ?? ""] ?? "utf-8";
+}
+
+/** Chinese in UTF-8 is often valid GB 18030 too, so a damaged or mixed file would be garbled instead of refused. */
+export function hasChineseUtf8Line(bytes: Uint8Array): boolean {
+  const lines = new TextDecoder().decode(bytes).split("\n");
+  return lines.some((line) => !line.includes("\uFFFD") && /[\u4e00-\u9fff]{2}/.test(line));
+}
+
+/**
+ * Returns the distinct words that aren't ASCII, one on each line. jschardet reads only the start of its input, takes a
+ * text that begins with "MZ" or "ID3" for a binary file, and doesn't recognize one that repeats a few words.
+ */
+function sampleWords(bytes: Uint8Array): Uint8Array {
+  const start = bytes.findIndex((byte) => byte >= 0x80);
+  const text = Buffer.from(bytes.subarray(start, start + encodingSampleBytes)).toString("latin1");
+  const words = text.match(/(?:[\x80-\xff].?)+/g) ?? [];
+  // The end of a full sample may cut a character.
+  if (text.length === encodingSampleBytes && words.length > 1) words.pop();
+  return Buffer.from(`${[...new Set(words)].join("\n")}\n`, "latin1");
+}
+
+export const textEncodingError = defineError({
+  code: "SL-TEXT-ENCODING",
+  meaning: {
+    en: "A file can't be read as text. storm-lab reads UTF-8, GBK (GB 18030) and UTF-16, with one encoding in each file.",
+    zh: "无法把文件作为文本读取。storm-lab 支持 UTF-8、GBK（GB 18030）和 UTF-16，同一个文件只能使用一种编码。",
+  },
+  hint: {
+    en: "Open the file in an editor, correct the reported line, and save the file as UTF-8.",
+    zh: "请用编辑器打开文件，更正报告的那一行，再保存为 UTF-8 编码。",
+  },
+  exitCode: exitCodes.usage,
+  /** `bytes` have the invalid line, and begin with line number `firstLine`. */
+  describe: (file: string, bytes: Uint8Array, encoding: string, firstLine: number = 1) => {
+    const invalid = new TextDecoder(encoding)
+      .decode(bytes)
+      .split("\n")
+      .findIndex((each) => each.includes("\uFFFD"));
+    const line = firstLine + Math.max(0, invalid);
+    return {
+      what: {
+        en: `line ${line} of ${file} is not valid ${encoding.toUpperCase()}`,
+        zh: `${file} 的第 ${line} 行不是有效的 ${encoding.toUpperCase()}`,
+      },
+      why: {
+        en: "the file is damaged, mixes encodings, or wasn't recognized as UTF-8, GBK or UTF-16",
+        zh: "文件已损坏、混用了多种编码，或者无法识别为 UTF-8、GBK 或 UTF-16",
+      },
+      details: { file, line, encoding },
+    };
+  },
+});

@@ -25,7 +25,8 @@ export {
   wrongUsageError,
 } from "./cross-module-errors.ts";
 export { formatCsv, parseCsv } from "./csv.ts";
-export { decodeText } from "./decode-text.ts";
+export { decodeLines } from "./decode-lines.ts";
+export { decodeDamagedText, decodeText } from "./decode-text.ts";
 export { defineError, type ErrorFactory, type ErrorOccurrence } from "./define-error.ts";
 export type { ErrorCode } from "./error-code.ts";
 export { findSubprocessError, formatSubprocessEnd, getErrorHeadline, isSubprocessEnd } from "./error-headline.ts";

@@ -4,7 +4,7 @@
  */
 
 import { constants, crc32, inflateRawSync } from "node:zlib";
-import { decodeText } from "./decode-text.ts";
+import { decodeDamagedText } from "./decode-text.ts";
 
 /** Each record begins with its signature, and has this length without names, extra fields and comments. */
 const records = {
@@ -259,5 +259,5 @@ function toBuffer({ buffer, byteOffset, byteLength }: Uint8Array): Buffer {
 /** Decodes a file name, which Windows may have written in its local code page. */
 function decodeName(directory: Buffer, start: number, end: number): string {
   const name = directory.toString("utf8", start, end);
-  return name.includes("\ufffd") ? decodeText(directory.subarray(start, end)) : name;
+  return name.includes("\ufffd") ? decodeDamagedText(directory.subarray(start, end)) : name;
 }

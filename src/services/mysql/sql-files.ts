@@ -19,7 +19,7 @@ const linesMax = 100;
 export function readSqlFiles({ fs }: Runtime, paths: readonly string[]): Promise<SqlFile[]> {
   const read = async (path: string) => {
     const bytes = (await fs.stat(path))?.kind === "directory" ? null : await readBytesIfExists(fs, path);
-    if (bytes !== null) return { path, text: decodeText(bytes) };
+    if (bytes !== null) return { path, text: decodeText(bytes, path) };
     throw sqlError({
       what: { en: `cannot read file ${path}`, zh: `无法读取文件 ${path}` },
       why: { en: "--sql requires a file that contains SQL statements", zh: "--sql 需要一个写有 SQL 语句的文件" },

@@ -45,7 +45,7 @@ export async function listArtifactFiles(
     const run = await runMaven(runtime, work, poms, "list", options, onLine);
     if (run?.code !== 0) return { files: null, run };
     // Older plugins write in the system's encoding, and the paths may contain a non-ASCII user name.
-    return { files: parseArtifactList(decodeText(await fs.readFile(list))), run };
+    return { files: parseArtifactList(decodeText(await fs.readFile(list), list)), run };
   } finally {
     await fs.remove(work);
   }

@@ -50,7 +50,10 @@ async function readCondarcFiles({ fs, processes: { environment } }: Runtime): Pr
   for (const path of [...(environment.CONDARC ? [environment.CONDARC] : []), ...inHome, "/etc/conda/.condarc"]) {
     const bytes = await readBytesIfExists(fs, path);
     if (bytes === null) continue;
-    const text = decodeText(bytes).replaceAll(/\$\{(\w+)\}/g, (whole, name: string) => environment[name] ?? whole);
+    const text = decodeText(bytes, path).replaceAll(
+      /\$\{(\w+)\}/g,
+      (whole, name: string) => environment[name] ?? whole,
+    );
     try {
       files.push(parse(text, { uniqueKeys: false, logLevel: "error" }) ?? {});
     } catch (error) {

@@ -4,6 +4,7 @@
  */
 
 import {
+  decodeText,
   defineError,
   exitCodes,
   getErrorMessage,
@@ -37,7 +38,10 @@ export interface ReadConf extends CheckedConf {
 /** Throws SL-CONF-FILE, SL-CONF-OVERRIDE, SL-CONF-VALUE and SL-CONF-REFUSED. */
 export async function readStormConf(runtime: Runtime, sources: ConfSources): Promise<ReadConf> {
   const file = sources.file ?? (await findFirstFile(runtime, sources.candidates));
-  const fromFile = file === null ? { values: {}, ...noFindings } : parseStormYaml(await readText(runtime, file), file);
+  const fromFile =
+    file === null
+      ? { values: {}, ...noFindings }
+      : parseStormYaml(decodeText(await readBytes(runtime, file), file), file);
   const overrides = parseOverrides(sources.overrides);
   const { warnings, ignored, refusals } = checkConf(overrides, () => "-c");
   const conf = new StormConf({
@@ -118,9 +122,9 @@ async function findFirstFile(runtime: Runtime, candidates: readonly string[]): P
   return null;
 }
 
-async function readText(runtime: Runtime, file: string): Promise<string> {
+async function readBytes(runtime: Runtime, file: string): Promise<Uint8Array> {
   try {
-    return Buffer.from(await runtime.fs.readFile(file)).toString("utf8");
+    return await runtime.fs.readFile(file);
   } catch (error) {
     throw confFileError({
       what: { en: `cannot read configuration file ${file}`, zh: `无法读取配置文件 ${file}` },

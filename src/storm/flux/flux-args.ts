@@ -1,6 +1,6 @@
 /** Reads the arguments after a YAML file on the command line: Flux's own options, which decide how the file is read. */
 
-import { defineError, exitCodes, parseProperties, type StormLabError } from "../../platform/base/index.ts";
+import { decodeText, defineError, exitCodes, parseProperties, type StormLabError } from "../../platform/base/index.ts";
 import { resolve } from "../../platform/base/paths.ts";
 import type { Runtime } from "../../runtime/index.ts";
 import { fluxVariableError } from "./flux-errors.ts";
@@ -40,7 +40,7 @@ async function readFilter(
 ): Promise<ReadonlyMap<string, string>> {
   const path = resolve(workingDirectory, file);
   if ((await runtime.fs.stat(path))?.kind !== "file") throw noFilterError(path);
-  const properties = parseProperties(new TextDecoder().decode(await runtime.fs.readFile(path)));
+  const properties = parseProperties(decodeText(await runtime.fs.readFile(path), path));
   return new Map(properties.map(({ key, value }) => [key, value]));
 }
 

@@ -1,5 +1,5 @@
 /** Reads a YAML topology with its variables and the files that it includes. */
-import { pushAll } from "../../platform/base/index.ts";
+import { decodeText, pushAll } from "../../platform/base/index.ts";
 import { dirname, join, relative, resolve } from "../../platform/base/paths.ts";
 import type { Text } from "../../platform/i18n/index.ts";
 import type { Runtime } from "../../runtime/index.ts";
@@ -72,7 +72,7 @@ async function readOne(files: Files, path: string): Promise<ReadDefinition> {
   return readDefinition(
     {
       file: isBelow ? relative(workingDirectory, path) : path,
-      text: new TextDecoder().decode(await runtime.fs.readFile(path)),
+      text: decodeText(await runtime.fs.readFile(path), path),
       variables,
       classNameHere: (className) => rebaseClassName(root, className, dirname(path)),
     },

@@ -6,7 +6,7 @@ import * as z from "zod";
 import { findNearest } from "../../platform/base/index.ts";
 import { join } from "../../platform/base/paths.ts";
 import type { Text } from "../../platform/i18n/index.ts";
-import { type FileSystem, readTextIfExists } from "../../runtime/index.ts";
+import { type FileSystem, readUserTextIfExists } from "../../runtime/index.ts";
 import { parseYaml } from "../../storm/conf/index.ts";
 import {
   definitionError,
@@ -204,7 +204,7 @@ async function runGenerators(folder: string, files: FileTree): Promise<FileTree>
 }
 
 async function readYaml(fs: FileSystem, path: string) {
-  const text = await readTextIfExists(fs, path);
+  const text = await readUserTextIfExists(fs, path);
   const yaml = text === null ? null : parseYaml(text);
   const [fault] = yaml?.faults ?? [];
   if (fault === undefined) return yaml;

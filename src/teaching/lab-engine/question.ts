@@ -1,7 +1,8 @@
 /** An exercise without code: a question about the student's own cluster, which the student answers in a file. */
 
-import { decodeText, pluralize } from "../../platform/base/index.ts";
+import { pluralize } from "../../platform/base/index.ts";
 import type { Text } from "../../platform/i18n/index.ts";
+import { readUserTextIfExists } from "../../runtime/index.ts";
 import type { Observation } from "./expected-failure.ts";
 import type { CheckContext, DeriveAction, LabStep, StepResult } from "./lab.ts";
 
@@ -86,6 +87,6 @@ async function judgeAnswer(
 /** Accepts the encodings of Notepad and PowerShell, the quotes that cmd's `echo` keeps, and full-width characters. */
 async function readAnswer({ runtime: { fs }, folder }: CheckContext): Promise<readonly string[]> {
   const path = `${folder}/${answerFile}`;
-  const text = (await fs.stat(path)) === null ? "" : decodeText(await fs.readFile(path));
+  const text = (await readUserTextIfExists(fs, path)) ?? "";
   return text.normalize("NFKC").match(/[^\s,;、"']+/g) ?? [];
 }

@@ -1,6 +1,6 @@
 /** Compares a student's source files with the starter, line by line. This code is pure. */
 import { diff } from "node:util";
-import { decodeText } from "../../platform/base/index.ts";
+import { decodeDamagedText } from "../../platform/base/index.ts";
 
 export interface FileChange {
   readonly path: string;
@@ -37,7 +37,7 @@ export function listChanges(starter: Files, current: Files): FileChange[] {
 }
 
 function decodeLines(bytes: Uint8Array = new Uint8Array()): string[] {
-  const text = decodeText(bytes).trimEnd();
+  const text = decodeDamagedText(bytes).trimEnd();
   return text === "" ? [] : text.split("\n").map((line) => line.trimEnd());
 }
 

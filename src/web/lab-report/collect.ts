@@ -1,5 +1,5 @@
 /** Collects the data of a lab report from the student's progress and folder. It needs no cluster, and runs no code. */
-import { decodeText } from "../../platform/base/index.ts";
+import { decodeDamagedText } from "../../platform/base/index.ts";
 import type { Language } from "../../platform/i18n/index.ts";
 import { type Runtime, readBytesIfExists } from "../../runtime/index.ts";
 import { isSourcePath, readSources } from "../../teaching/classroom/index.ts";
@@ -85,7 +85,7 @@ export async function collectLabReport(runtime: Runtime, options: ReportOptions)
     steps: await Promise.all(lab.steps.map((step) => collectStep(runtime, options, step))),
     changes: await collectChanges(runtime, options),
     isOtherVersion: options.starter === undefined && progress.contentHash !== (await hashLabContent(runtime, lab)),
-    summary: summary === null ? "" : decodeText(summary).trim(),
+    summary: summary === null ? "" : decodeDamagedText(summary).trim(),
   };
 }
 

@@ -6,6 +6,7 @@
 import { servePages } from "../../network/http/index.ts";
 import { createMetricsPage } from "../../network/metrics/index.ts";
 import {
+  decodeText,
   defineError,
   exitCodes,
   formatCopyCommand,
@@ -52,7 +53,7 @@ export interface RunningServer {
 export async function readZooConfig(runtime: Runtime, path: string): Promise<ZooConfig> {
   runtime.log.info(`Reading configuration from: ${path}`);
   try {
-    const text = Buffer.from(await runtime.fs.readFile(path)).toString("utf8");
+    const text = decodeText(await runtime.fs.readFile(path), path);
     return parseZooConfig(text, path, systemFeatures.hasDrives);
   } catch (error) {
     throw isStormLabError(error) ? error : await unreadableConfigError(runtime, path, error);

@@ -1,7 +1,7 @@
 /** Runs the subcommands of `storm-lab kafka`. Standard output has only records and results. */
 import { addAbortSignal } from "node:stream";
 import { checkIdleKafka, openKafkaServices } from "../../../../provision/index.ts";
-import { decodeText, escapeControls, splitLines } from "../../../platform/base/index.ts";
+import { decodeLines, decodeText, escapeControls, splitLines } from "../../../platform/base/index.ts";
 import { type Catalogue, createTranslator } from "../../../platform/i18n/index.ts";
 import { type Runtime, readBytesIfExists } from "../../../runtime/index.ts";
 import { isTopicName, type TopicRecord } from "../../../services/servers.ts";
@@ -97,20 +97,13 @@ function formatRecord({ globals, stdout }: CommandContext, record: TopicRecord):
 async function readFileLines({ fs }: Runtime, file: string): Promise<string[]> {
   const bytes = (await fs.stat(file))?.kind === "directory" ? null : await readBytesIfExists(fs, file);
   if (bytes === null) throw badOptionError("file", file, { en: "a readable file", zh: "可读的文件" });
-  return splitLines(decodeText(bytes));
+  return splitLines(decodeText(bytes, file));
 }
 
-/** Yields complete lines as they arrive. Splits before decoding, because a pipe on Windows may deliver GBK. */
+/** Yields complete lines as they arrive. */
 async function* readInput(signal: AbortSignal): AsyncGenerator<string[]> {
-  let rest = Buffer.alloc(0);
   try {
-    for await (const chunk of addAbortSignal(signal, process.stdin)) {
-      const bytes = Buffer.concat([rest, chunk as Buffer]);
-      const end = bytes.lastIndexOf("\n") + 1;
-      rest = bytes.subarray(end);
-      yield splitLines(decodeText(bytes.subarray(0, end)));
-    }
-    yield splitLines(decodeText(rest));
+    yield* decodeLines(addAbortSignal(signal, process.stdin), "stdin");
   } catch (error) {
     if (!signal.aborted) throw error;
   }

@@ -34,7 +34,7 @@ const chineseName = /^\p{sc=Han}{2,3}(?<![班组级系])$/u;
  * `isNumber` restricts the student numbers. Throws SL-GRADE-ROSTER.
  */
 export function parseRoster(path: string, bytes: Uint8Array, isNumber = (_text: string) => true): RosterEntry[] {
-  const text = decodeText(bytes);
+  const text = decodeText(bytes, path);
   if (text.includes("\0")) throw rosterError(path, { en: "it is not a text file", zh: "该文件不是文本文件" });
   const rows = parseCsv(text).map((row) => row.map(normalizeCell));
   const hasHeader = rows.some((row) => findColumns(row, numberHeads).length > 0);

@@ -1,5 +1,11 @@
 /** Runs a check, shows its progress, and prints its report. */
-import { escapeControls, exitCodes, formatProgramWords } from "../../../../platform/base/index.ts";
+import {
+  decodeText,
+  escapeControls,
+  exitCodes,
+  formatProgramWords,
+  splitLines,
+} from "../../../../platform/base/index.ts";
 import { join, resolve } from "../../../../platform/base/paths.ts";
 import { createTranslator, wrapText } from "../../../../platform/i18n/index.ts";
 import { getLabHome, type Runtime, readBytesIfExists } from "../../../../runtime/index.ts";
@@ -143,11 +149,7 @@ async function readTopicFile(runtime: Runtime, value: string): Promise<[string, 
 async function readLines({ fs }: Runtime, option: string, path: string): Promise<string[]> {
   const bytes = await readBytesIfExists(fs, resolve(path));
   if (bytes === null) throw badOptionError(option, path, { en: "an existing file", zh: "已存在的文件" });
-  // The decoder drops the byte order mark that Notepad writes.
-  return new TextDecoder()
-    .decode(bytes)
-    .split(/\r?\n/)
-    .filter((line) => line !== "");
+  return splitLines(decodeText(bytes, path)).filter((line) => line !== "");
 }
 
 function formatCommand({ args, rest, options }: Input, settings: ProgramSettings, seed: number): string {
