@@ -18,7 +18,7 @@ export async function readTextIfExists(fs: FileSystem, path: string): Promise<st
   return (await readBytesIfExists(fs, path))?.toString("utf8") ?? null;
 }
 
-/** Reads a file that a user writes or saves, in its encoding. Returns null when it is missing. Throws SL-TEXT-ENCODING. */
+/** Reads a file that a user writes or saves. Returns null when it is missing. Throws SL-TEXT-ENCODING. */
 export async function readUserTextIfExists(fs: FileSystem, path: string): Promise<string | null> {
   const bytes = await readBytesIfExists(fs, path);
   return bytes === null ? null : decodeText(bytes, path);

@@ -4,7 +4,7 @@ import { randomBytes } from "node:crypto";
 import { watch } from "node:fs";
 import { mkdir, readdir, readFile, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { parseCsv } from "../../src/platform/base/index.ts";
+import { parse as parseCsv } from "csv-parse/sync";
 import { readZip } from "../../src/teaching/homework/index.ts";
 import { findFreePort, type RunningProcess, startStormLab, timeouts, withDeadline } from "../kit/index.ts";
 
@@ -97,7 +97,7 @@ export async function playShortTerm(root: string, other: TestComputer): Promise<
   await third.process.kill();
 
   const readRows = async (name: string) =>
-    parseCsv(await runAt(teacher, `class export --class ${name}`))
+    parseCsv(await runAt(teacher, `class export --class ${name}`), { bom: true })
       .slice(1)
       .map((row) => row.slice(0, 3).join());
   assert.deepEqual([await readRows("a"), await readRows("b")], [["101,韩梅梅,1", "102,李雷,"], ["201,Chen"]]);

@@ -101,7 +101,7 @@ export const textEncodingError = defineError({
         en: "the file is damaged, mixes encodings, or wasn't recognized as UTF-8, GBK or UTF-16",
         zh: "文件已损坏、混用了多种编码，或者无法识别为 UTF-8、GBK 或 UTF-16",
       },
-      details: { file, line, encoding },
+      details: { file, line: String(line), encoding },
     };
   },
 });

@@ -24,7 +24,7 @@ export {
   wouldLoseStateError,
   wrongUsageError,
 } from "./cross-module-errors.ts";
-export { formatCsv, parseCsv } from "./csv.ts";
+export { formatCsv } from "./csv.ts";
 export { decodeLines } from "./decode-lines.ts";
 export { decodeDamagedText, decodeText } from "./decode-text.ts";
 export { defineError, type ErrorFactory, type ErrorOccurrence } from "./define-error.ts";

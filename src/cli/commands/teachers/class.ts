@@ -77,8 +77,8 @@ export const classCommand = defineCommand({
         {
           flags: "--roster <file>",
           summary: {
-            en: "a CSV file with student numbers and names; without one, students enter both",
-            zh: "有学号和姓名的 CSV 名单；没有名单时由学生自己输入",
+            en: "an .xlsx or CSV file with student numbers and names; without one, students enter both",
+            zh: "有学号和姓名的 .xlsx 或 CSV 名单；没有名单时由学生自己输入",
           },
         },
         {

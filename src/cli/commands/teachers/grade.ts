@@ -71,8 +71,8 @@ export const gradeCommand = defineCommand({
     {
       flags: "--roster <file>",
       summary: {
-        en: "a CSV roster with student numbers and names; the table then has one row per student",
-        zh: "CSV 格式的学生名单，有学号和姓名；成绩表里每人一行",
+        en: "an .xlsx or CSV roster with student numbers and names; the table then has one row per student",
+        zh: ".xlsx 或 CSV 格式的学生名单，有学号和姓名；成绩表里每人一行",
       },
     },
     {

@@ -1,5 +1,5 @@
 /** Parses a class list as schools and course sites export it. A doubtful row is an error. This code is pure. */
-import { decodeText, escapeControls, parseCsv } from "../../../platform/base/index.ts";
+import { escapeControls, type StormLabError } from "../../../platform/base/index.ts";
 import type { Text } from "../../../platform/i18n/index.ts";
 import { type RosterEntry, rosterError } from "./roster.ts";
 
@@ -13,6 +13,9 @@ interface Block {
 interface RowProblem extends Text {
   readonly hint?: Text;
 }
+
+/** Leaves room for a remark beside a name. */
+const cellLengthMax = 1000;
 
 const siteIdHead = /^(id|identifier)$/i;
 /** The recognized headers of the student numbers and of the names, each in order of preference. */
@@ -28,23 +31,28 @@ const nameHeads = [/^(学生)?姓名$|^(full|student)[ _]?name$/i, /^(name|stude
 const remark = /^(合计|总计|共计|共 ?\d|总?人数|total\b|points possible$|student, test$|[\p{L} ]+:)/iu;
 /** Two or three characters that do not end like the name of a class or a group. */
 const chineseName = /^\p{sc=Han}{2,3}(?<![班组级系])$/u;
+/** A short number and a Chinese name in one cell, which would otherwise pass for a subheading. */
+const unsplitStudent = /^\w*\d[\s,;、|]*\p{sc=Han}{2,3}(?<![班组级系单表册])$/u;
 
 /**
- * Parses a roster. Without a header row, it must have two columns: numbers and names. `path` appears in error messages.
- * `isNumber` restricts the student numbers. Throws SL-GRADE-ROSTER.
+ * Parses the rows of a roster. Without a header row, it must have two columns: numbers and names. `path` appears in
+ * error messages. `isNumber` restricts the student numbers. Throws SL-GRADE-ROSTER.
  */
-export function parseRoster(path: string, bytes: Uint8Array, isNumber = (_text: string) => true): RosterEntry[] {
-  const text = decodeText(bytes, path);
-  if (text.includes("\0")) throw rosterError(path, { en: "it is not a text file", zh: "该文件不是文本文件" });
-  const rows = parseCsv(text).map((row) => row.map(normalizeCell));
+export function parseRoster(
+  path: string,
+  table: readonly (readonly string[])[],
+  isNumber = (_text: string) => true,
+): RosterEntry[] {
+  const long = table.findIndex((cells) => cells.some((cell) => cell.length > cellLengthMax));
+  if (long >= 0) throw rowError(path, long + 1, tooLong);
+  const rows = table.map((row) => row.map(normalizeCell));
   const hasHeader = rows.some((row) => findColumns(row, numberHeads).length > 0);
   let blocks: readonly Block[] = hasHeader ? [] : [{ number: 0, names: [1], siteIds: [] }];
   let heads: readonly string[] = ["number", "name"];
   const found = new Map<string, { readonly entry: RosterEntry; readonly row: number; readonly block: number }>();
   for (const [index, cells] of rows.entries()) {
     const row = index + 1;
-    const fail = ({ en, zh, hint = correctRow }: RowProblem) =>
-      rosterError(path, { en: escapeControls(`row ${row} ${en}`), zh: escapeControls(`第 ${row} 行${zh}`) }, hint);
+    const fail = (problem: RowProblem) => rowError(path, row, problem);
     // A title may precede the header, and each page may repeat it.
     if (findColumns(cells, numberHeads).length > 0 && !blocks.some(({ number }) => /\d/.test(cells[number] ?? ""))) {
       blocks = findBlocks(cells);
@@ -57,7 +65,7 @@ export function parseRoster(path: string, bytes: Uint8Array, isNumber = (_text: 
       if (entry === null) continue;
       const isWide = hasExtraCells(cells, heads, entry);
       if (!hasHeader && (isWide || !/\d/.test(entry.number))) throw fail(noHeader);
-      const problem = isWide ? tooWide : findProblem(entry, isNumber);
+      const problem = isWide ? tooWide : findProblem(entry, columns, isNumber);
       if (problem !== null) throw fail(problem);
       const key = entry.number.toUpperCase().replace(/^0+/, "");
       const first = found.get(key)?.row;
@@ -71,6 +79,10 @@ export function parseRoster(path: string, bytes: Uint8Array, isNumber = (_text: 
   }
   if (found.size === 0) throw rosterError(path, { en: "it lists no students", zh: "名单中没有学生" });
   return [...found.values()].sort((a, b) => a.block - b.block).map(({ entry }) => entry);
+}
+
+function rowError(path: string, row: number, { en, zh, hint = correctRow }: RowProblem): StormLabError {
+  return rosterError(path, { en: escapeControls(`row ${row} ${en}`), zh: escapeControls(`第 ${row} 行${zh}`) }, hint);
 }
 
 const correctRow: Text = {
@@ -90,6 +102,18 @@ const unclearNames: RowProblem = {
   en: "does not have one name column for each number column",
   zh: "的姓名列和学号列不能一一对应",
   hint: nameColumns,
+};
+const tooLong: RowProblem = {
+  en: `has a cell with more than ${cellLengthMax} characters`,
+  zh: `有单元格超过 ${cellLengthMax} 个字符`,
+};
+const notSplit: RowProblem = {
+  en: "does not split into a student number and a name",
+  zh: "无法拆分为学号和姓名",
+  hint: {
+    en: "give the row a number and a name, separated as in the other rows",
+    zh: "请在该行写上学号和姓名，分隔方式与其他行保持一致",
+  },
 };
 const tooWide: RowProblem = { en: "has more cells than the header", zh: "的单元格比表头多" };
 
@@ -141,23 +165,29 @@ function readEntry(cells: readonly string[], block: Block): RosterEntry | null {
   const name = read(block.names);
   const isRemark = [cells.find((cell) => cell !== "") ?? "", number].some((cell) => remark.test(cell));
   const isStudent = /^[\w-]+$/.test(number) && (/\d{4}/.test(number) || /\p{L}{2}/u.test(name));
-  const isSubheading = name === "" && /^$|\p{sc=Han}/u.test(number) && !/\d{5}/.test(number);
+  const isSubheading =
+    name === "" && /^$|\p{sc=Han}/u.test(number) && !/\d{5}/.test(number) && !unsplitStudent.test(number);
   if (isSubheading && !isRemark && chineseName.test(number)) return { number: "", name: number, siteId: "" };
   if ((isRemark && !isStudent) || isSubheading) return null;
   return { number, name, siteId: /\d+$/.exec(read(block.siteIds))?.[0] ?? "" };
 }
 
-function findProblem({ number, name }: RosterEntry, isNumber: (text: string) => boolean): RowProblem | null {
+function findProblem(
+  { number, name }: RosterEntry,
+  { names }: Block,
+  isNumber: (text: string) => boolean,
+): RowProblem | null {
   if (number === "") return { en: `has the name ${name} but no student number`, zh: `有姓名 ${name}，但没有学号` };
   if (/^\d([.,]\d+)?E\+\d+$|^\d[.,]\d+E\d+$|^\d+[.,]0+$/i.test(number))
     return {
       en: `has the student number ${number}, which was reformatted by a spreadsheet`,
       zh: `的学号 ${number} 被电子表格改变了格式`,
       hint: {
-        en: "in the original spreadsheet, set the column's cell format to Number with no decimals, then save it as CSV again",
-        zh: "在原始表格里把这一列的单元格格式设为“数值”、小数位数设为 0，再重新另存为 CSV",
+        en: "use the original .xlsx file. If a number has more than 15 digits, set the cell format to Text and enter it again",
+        zh: "请直接使用原始的 .xlsx 文件。如果学号超过 15 位，请把单元格格式设为“文本”后重新输入",
       },
     };
+  if (/[\s,;、|\p{sc=Han}]/u.test(number) || (name === "" && names.length > 0)) return notSplit;
   if (!isNumber(number))
     return {
       en: `has the student number ${number}, which contains characters other than digits and letters`,

@@ -42,8 +42,8 @@ export const rosterError = defineError({
   code: "SL-GRADE-ROSTER",
   meaning: { en: "The class list cannot be read.", zh: "无法读取学生名单。" },
   hint: {
-    en: 'save the list as CSV, with the column headers "number" and "name" and one row per student',
-    zh: "把名单另存为 CSV：表头是“学号”和“姓名”，每名学生一行",
+    en: 'save the list as .xlsx or CSV, with the column headers "number" and "name" and one row per student',
+    zh: "把名单另存为 .xlsx 或 CSV：表头是“学号”和“姓名”，每名学生一行",
   },
   exitCode: exitCodes.usage,
   describe: (path: string, why: Text, hint?: Text) => ({

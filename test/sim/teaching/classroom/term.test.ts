@@ -6,7 +6,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { parseCsv } from "../../../../src/platform/base/index.ts";
+import { parse as parseCsv } from "csv-parse/sync";
 import { SeededRandom } from "../../../../src/runtime/index.ts";
 import { getWorkPath } from "../../../../src/teaching/classroom/class-store.ts";
 import { toFailure } from "../../../../src/teaching/classroom/errors.ts";

@@ -7,7 +7,9 @@ async function readStream(chunks: readonly Uint8Array[]): Promise<string[]> {
   async function* stream() {
     yield* chunks;
   }
-  return (await Array.fromAsync(decodeLines(stream(), "input"))).flat();
+  const all: string[] = [];
+  for await (const lines of decodeLines(stream(), "input")) all.push(...lines);
+  return all;
 }
 
 it("a text is the same however it was saved", () => {
@@ -37,7 +39,7 @@ it("a damaged, mixed or Western text is refused with its file and line, but can 
   for (const bytes of [cut, mixed, Buffer.from("a\nM\xfcller\n", "latin1")])
     assert.throws(() => decodeText(bytes, "a.txt"), {
       code: "SL-TEXT-ENCODING",
-      details: { file: "a.txt", line: 2, encoding: "utf-8" },
+      details: { file: "a.txt", line: "2", encoding: "utf-8" },
     });
   assert.equal(decodeDamagedText(cut), "北京 1\n\uFFFD");
 });
