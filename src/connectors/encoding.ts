@@ -20,6 +20,11 @@ export function createDecoder(encoding: string): Decoder {
   };
 }
 
+/** Returns the standard spelling of an encoding's name, such as `utf-8` for `UTF8`. Throws SL-ENCODING-NAME. */
+export function resolveEncoding(encoding: string): string {
+  return encoding === "bytes" ? encoding : openTextDecoder(encoding).encoding;
+}
+
 function openTextDecoder(encoding: string) {
   try {
     return new TextDecoder(encoding, { fatal: true });
@@ -28,7 +33,7 @@ function openTextDecoder(encoding: string) {
   }
 }
 
-export const unknownEncodingError = defineError({
+const unknownEncodingError = defineError({
   code: "SL-ENCODING-NAME",
   meaning: { en: "A spout does not support the specified encoding.", zh: "spout 不支持指定的编码。" },
   hint: {
@@ -39,8 +44,8 @@ export const unknownEncodingError = defineError({
   describe: (encoding: string) => ({
     what: { en: `the spout does not support encoding "${encoding}"`, zh: `spout 不支持编码“${encoding}”` },
     why: {
-      en: "the spout supports all TextDecoder encodings, except UTF-16 for files",
-      zh: "spout 支持 TextDecoder 的所有编码，但文件不能使用 UTF-16",
+      en: "the spout supports all TextDecoder encodings",
+      zh: "spout 支持 TextDecoder 的所有编码",
     },
   }),
 });

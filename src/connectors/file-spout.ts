@@ -13,9 +13,10 @@ import {
   toSystemContext,
 } from "../storm/topology/index.ts";
 import { FileOffsets } from "./files/file-offsets.ts";
+import { checkFileOptions, type FileSpoutOptions } from "./files/file-options.ts";
 import { FileTailer, type ReadLines } from "./files/file-tailer.ts";
 import { requireFilesHost } from "./files/files-host.ts";
-import { checkFileOptions, type FileSpoutOptions, LineDecoder } from "./files/line-decoder.ts";
+import { LineReader } from "./files/line-reader.ts";
 import type { Line } from "./files/lines.ts";
 import { MissingFiles } from "./files/missing-files.ts";
 import { restoreFiles, saveFiles } from "./files/saved-files.ts";
@@ -66,7 +67,6 @@ export class FileSpout extends BaseRichSpout {
   private context!: SystemContext;
   private collector!: SpoutOutputCollector;
   private files!: FileTailer;
-  private decoder!: LineDecoder;
   private backoff!: RetryBackoff;
   private read: ReadLines | null = null;
   private nextLine = 0;
@@ -96,7 +96,6 @@ export class FileSpout extends BaseRichSpout {
     this.collector = collector;
     this.unacked = new Unacked(createInFlightLimit(conf, this.context));
     const { runtime, thisTaskIndex, thisComponentId } = this.context;
-    this.decoder = new LineDecoder(this.context, this.options);
     this.backoff = new RetryBackoff(runtime.timers);
     const tasks = BigInt(context.getComponentTasks(thisComponentId).length);
     const isMine = (inode: string) => BigInt(inode) % tasks === BigInt(thisTaskIndex);
@@ -111,6 +110,7 @@ export class FileSpout extends BaseRichSpout {
       runtime,
       pattern: this.pattern,
       offsets,
+      createReader: () => new LineReader(this.context, this.options),
       isMine,
       onFound: (count) => missing?.check(count),
     });
@@ -163,8 +163,7 @@ export class FileSpout extends BaseRichSpout {
   }
 
   private emit(emitted: EmittedLine): void {
-    const { path } = emitted.file;
-    this.collector.emit([this.decoder.decode(emitted.line, path), path], emitted);
+    this.collector.emit([emitted.line.text, emitted.file.path], emitted);
   }
 
   private async readOn(): Promise<void> {

@@ -17,10 +17,11 @@ export type { BatchDescription, BatchLimit, SourcePartition } from "./batch-desc
 export { sinkAddressKey } from "./batch-writer-bolt.ts";
 export { FileSpout } from "./file-spout.ts";
 export { FileOffsets, type Offset } from "./files/file-offsets.ts";
+export { checkFileOptions, type FileSpoutOptions } from "./files/file-options.ts";
 export { requireFilesHost } from "./files/files-host.ts";
 export { type FoundFile, findFiles, findRenamed, leftMs, openFound, quietMs } from "./files/find-files.ts";
-export { checkFileOptions, type FileSpoutOptions, LineDecoder } from "./files/line-decoder.ts";
-export { countLines, endOfLines, type Line, markAt, readLines } from "./files/lines.ts";
+export { LineReader } from "./files/line-reader.ts";
+export { countLines, decodeBlock, type Line, markAt, readBytes } from "./files/lines.ts";
 export { MissingFiles } from "./files/missing-files.ts";
 export { reopenFile } from "./files/reopen-file.ts";
 export { restoreFiles, saveFiles } from "./files/saved-files.ts";

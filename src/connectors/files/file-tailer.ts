@@ -4,6 +4,7 @@ import type { Runtime, Timer } from "../../runtime/index.ts";
 import type { SavedContent } from "../../storm/topology/index.ts";
 import type { FileOffsets, Offset } from "./file-offsets.ts";
 import { type FoundFile, findFiles, findRenamed } from "./find-files.ts";
+import type { LineReader } from "./line-reader.ts";
 import { type Line, markAt } from "./lines.ts";
 import { TailedFile } from "./tailed-file.ts";
 
@@ -14,6 +15,8 @@ interface FileTailerOptions {
   readonly runtime: Runtime;
   readonly pattern: string;
   readonly offsets: FileOffsets;
+  /** Creates the reader of one file. */
+  readonly createReader: () => LineReader;
   /** Returns whether the file with this inode is assigned to this task. */
   readonly isMine: (inode: string) => boolean;
   /** Called after each scan with the total number of files for all tasks. */
@@ -126,7 +129,7 @@ export class FileTailer {
   }
 
   private async tail(found: FoundFile, before: Offset | null): Promise<TailedFile | null> {
-    const file = await TailedFile.open(this.options.runtime, found, before);
+    const file = await TailedFile.open(this.options.runtime, found, before, this.options.createReader());
     if (file !== null) this.files.set(found.inode, file);
     return file;
   }

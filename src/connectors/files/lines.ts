@@ -1,7 +1,14 @@
 /** Reads lines by their positions in a file. The same positions always give the same lines. */
 import { createHash } from "node:crypto";
-import { type Payload, readPayload } from "../../platform/base/index.ts";
+import {
+  type EncodedText,
+  findLastLineEnd,
+  findLineEnd,
+  isWideEncoding,
+  type Payload,
+} from "../../platform/base/index.ts";
 import type { FileHandle } from "../../runtime/index.ts";
+import { defaultEncoding } from "../encoding.ts";
 
 export interface Line {
   /** The text without its line ending (LF or CR LF). */
@@ -11,8 +18,8 @@ export interface Line {
   readonly to: number;
 }
 
-/** Longer lines are split. */
-const lineBytesMax = 1024 * 1024;
+/** The size of a read, unless the next line is longer. */
+const blockBytes = 1024 * 1024;
 
 const lineFeed = 10;
 const carriageReturn = 13;
@@ -22,43 +29,48 @@ const markBytes = 64;
 /** A fingerprint covers this many bytes at each end of the text, so that a large log does not delay a savepoint. */
 const fingerprintBytes = 4 * 1024 * 1024;
 
-export interface ReadOptions {
-  /** The maximum number of bytes to read, unless the next line is longer. Default 1 MiB. */
-  readonly bytes?: number;
-  /** Whether unterminated text at the end of the file counts as a line. */
-  readonly takesRest: boolean;
-}
-
-/** Returns the end of the last complete line within one read, or `from` if there is none. `from` must start a line. */
-export async function endOfLines(file: FileHandle, from: number, options: ReadOptions): Promise<number> {
-  const { bytes: bytesMax = lineBytesMax, takesRest } = options;
-  const left = Math.max(0, (await file.size()) - from);
-  if (takesRest && left <= bytesMax) return from + left;
-  const to = from + Math.min(left, bytesMax);
-  const start = Math.max(from, to - lineBytesMax);
-  const bytes = await readBytes(file, start, to - start);
-  const last = bytes.lastIndexOf(lineFeed);
-  if (last >= 0) return start + last + 1;
-  if (bytesMax < lineBytesMax && bytesMax < left) return endOfLines(file, from, { takesRest });
-  return bytes.length < lineBytesMax ? from : start + findLastCharacter(bytes);
-}
-
-/** Returns all lines between two line boundaries. */
-export async function readLines(file: FileHandle, from: number, to: number): Promise<Line[]> {
-  return splitLines(await readBytes(file, from, to - from), from);
-}
-
-/** Counts up to `linesMax` lines between two line boundaries. The returned `to` is the end of the last counted line. */
-export async function countLines(
+/**
+ * Reads the complete lines from `from` on, which may be none. With `takesRest`, unterminated text at the end of the
+ * file is a line. Returns null if the first line has more than `lineBytesMax` bytes.
+ */
+export async function readWholeLines(
   file: FileHandle,
-  range: { readonly from: number; readonly to: number },
-  linesMax: number,
-): Promise<{ readonly lines: number; readonly to: number }> {
-  const bytes = await readBytes(file, range.from, range.to - range.from);
+  from: number,
+  encoding: string,
+  takesRest: boolean,
+  lineBytesMax: number,
+): Promise<Buffer | null> {
+  const left = Math.max(0, (await file.size()) - from);
+  for (const count of [blockBytes, lineBytesMax]) {
+    const bytes = await readBytes(file, from, Math.min(left, count));
+    if (takesRest && left <= count) return bytes;
+    const end = findLastLineEnd({ from, bytes, encoding });
+    if (end > 0 || left <= count) return bytes.subarray(0, end);
+  }
+  return null;
+}
+
+/** Decodes a block's lines, without the byte order mark at the start of a file. */
+export function decodeBlock(block: EncodedText): Line[] {
+  const { from, bytes } = block;
+  const decode = createLineDecoder(block);
+  const lines: Line[] = [];
+  for (let start = 0, end = 0; start < bytes.length; start = end) {
+    end = findLineEnd(block, start);
+    lines.push({ text: decode(start, end), from: from + start, to: from + end });
+  }
+  return lines;
+}
+
+/** Counts up to `linesMax` lines. The returned `to` is the file position after the last counted line. */
+export function countLines(
+  block: EncodedText,
+  linesMax = Number.POSITIVE_INFINITY,
+): { readonly lines: number; readonly to: number } {
   let lines = 0;
   let end = 0;
-  for (; end < bytes.length && lines < linesMax; lines++) end = bytes.indexOf(lineFeed, end) + 1 || bytes.length;
-  return { lines, to: range.from + end };
+  for (; end < block.bytes.length && lines < linesMax; lines++) end = findLineEnd(block, end);
+  return { lines, to: block.from + end };
 }
 
 /** Returns a checksum of the bytes just before a position. If it changes, the file was replaced or truncated. */
@@ -76,34 +88,27 @@ export async function fingerprintAt(file: FileHandle, position: number): Promise
   return hash.update(await readBytes(file, tailStart, position - tailStart)).digest("hex");
 }
 
-/** Splits bytes into lines. `at` is the file position of the first byte. */
-function splitLines(bytes: Buffer, at: number): Line[] {
-  const lines: Line[] = [];
-  let start = 0;
-  for (let end = bytes.indexOf(lineFeed); end >= 0; end = bytes.indexOf(lineFeed, start)) {
-    const textEnd = end > start && bytes[end - 1] === carriageReturn ? end - 1 : end;
-    lines.push({ text: decodeText(bytes, start, textEnd, at), from: at + start, to: at + end + 1 });
-    start = end + 1;
-  }
-  if (start < bytes.length)
-    lines.push({ text: decodeText(bytes, start, bytes.length, at), from: at + start, to: at + bytes.length });
-  return lines;
-}
-
-/** Decodes a line, skipping the byte order mark that Windows editors put at the start of a file. */
-function decodeText(bytes: Buffer, start: number, end: number, at: number): Payload {
-  const text = readPayload(bytes, start, end);
-  return at + start === 0 && typeof text === "string" && text.startsWith("\ufeff") ? text.slice(1) : text;
-}
-
-/** Returns the index at which the last, possibly incomplete, character begins. */
-function findLastCharacter(bytes: Buffer): number {
-  let start = bytes.length - 1;
-  while (start > 0 && (bytes[start]! & 0xc0) === 0x80) start--;
-  return start;
-}
-
-async function readBytes(file: FileHandle, from: number, count: number): Promise<Buffer> {
+export async function readBytes(file: FileHandle, from: number, count: number): Promise<Buffer> {
   const bytes = Buffer.alloc(Math.max(0, count));
   return bytes.subarray(0, await file.read(bytes, from));
+}
+
+/** Returns a function that decodes the line between two indexes, and drops its line ending. */
+function createLineDecoder({ from, bytes, encoding }: EncodedText): (start: number, end: number) => Payload {
+  const decoder = new TextDecoder(encoding === "bytes" ? defaultEncoding : encoding, { ignoreBOM: true });
+  if (isWideEncoding(encoding))
+    return (start, end) => {
+      // A position that was stored while the file was read as UTF-8 is in the middle of a line feed.
+      const text = decoder.decode(bytes.subarray(start + ((from + start) % 2), end));
+      return text.replace(from + start === 0 ? /^\ufeff|\r?\n$/g : /\r?\n$/, "");
+    };
+  const markEnd = from === 0 && bytes.toString("hex", 0, 3) === "efbbbf" ? 3 : 0;
+  return (lineStart, lineEnd) => {
+    const start = Math.max(lineStart, markEnd);
+    let end = lineEnd;
+    if (bytes[end - 1] === lineFeed) end -= end - 2 >= start && bytes[end - 2] === carriageReturn ? 2 : 1;
+    // An undefined encoding selects Node's fastest UTF-8 path.
+    if (encoding === defaultEncoding) return bytes.toString(undefined, start, end);
+    return encoding === "bytes" ? Buffer.from(bytes.subarray(start, end)) : decoder.decode(bytes.subarray(start, end));
+  };
 }

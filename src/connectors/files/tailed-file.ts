@@ -2,11 +2,12 @@
 import type { FileHandle, Runtime } from "../../runtime/index.ts";
 import { type AckedPosition, AckedRanges } from "../acked-ranges.ts";
 import { type FoundFile, leftMs, openFound, quietMs } from "./find-files.ts";
-import { endOfLines, type Line, markAt, readLines } from "./lines.ts";
+import type { LineReader } from "./line-reader.ts";
+import { decodeBlock, type Line, markAt } from "./lines.ts";
 
 export type PollResult =
   | { readonly lines: readonly Line[] }
-  /** `pending`: no new data yet. `unended`: the last line may be incomplete. */
+  /** `pending`: no new data yet. `unended`: the last line may be incomplete, or the next one is refused. */
   | "pending"
   | "unended"
   /** The file was truncated. */
@@ -20,6 +21,7 @@ export class TailedFile {
   readonly acked: AckedRanges;
   readonly handle: FileHandle;
   private readonly runtime: Runtime;
+  private readonly reader: LineReader;
   private position: number;
   private mark: string;
   /** When the file last changed, on the monotonic clock. */
@@ -27,8 +29,16 @@ export class TailedFile {
   /** The size at the last check, or null before the first check. */
   private size: number | null = null;
 
-  private constructor(runtime: Runtime, found: FoundFile, handle: FileHandle, acked: AckedRanges, mark: string) {
+  private constructor(
+    runtime: Runtime,
+    found: FoundFile,
+    handle: FileHandle,
+    acked: AckedRanges,
+    mark: string,
+    reader: LineReader,
+  ) {
     this.runtime = runtime;
+    this.reader = reader;
     this.inode = found.inode;
     this.path = found.path;
     this.handle = handle;
@@ -43,12 +53,13 @@ export class TailedFile {
     runtime: Runtime,
     found: FoundFile,
     before: (AckedPosition & { readonly mark: string }) | null,
+    reader: LineReader,
   ): Promise<TailedFile | null> {
     const handle = await openFound(runtime.fs, found);
     if (handle === null) return null;
     const isSame = before !== null && (await markAt(handle, before.position)) === before.mark;
     const acked = new AckedRanges(isSame ? before : { position: 0 });
-    return new TailedFile(runtime, found, handle, acked, await markAt(handle, acked.position));
+    return new TailedFile(runtime, found, handle, acked, await markAt(handle, acked.position), reader);
   }
 
   async poll(): Promise<PollResult> {
@@ -60,11 +71,11 @@ export class TailedFile {
     if (size === this.position) return "pending";
     if ((await markAt(this.handle, this.position)) !== this.mark) return "emptied";
     const isQuiet = nowMs - this.changedMs >= quietMs;
-    const end = await endOfLines(this.handle, this.position, { takesRest: isQuiet });
-    if (end === this.position) return "unended";
-    const lines = await readLines(this.handle, this.position, end);
-    this.position = end;
-    this.mark = await markAt(this.handle, end);
+    const block = await this.reader.read(this.handle, { path: this.path, from: this.position, takesRest: isQuiet });
+    if (block === null) return "unended";
+    const lines = decodeBlock(block);
+    this.position += block.bytes.length;
+    this.mark = await markAt(this.handle, this.position);
     const unacked: Line[] = [];
     for (const line of lines) {
       if (this.acked.wasAcked(line.from, line.to)) this.acked.add(line.from, line.to);

@@ -1,8 +1,10 @@
 /** Decodes the files that users write or save: in UTF-8, in UTF-16, or in GB 18030, the superset of Windows' GBK. */
+
 import { isUtf8 } from "node:buffer";
 import { defineError } from "./define-error.ts";
 import { exitCodes } from "./errors.ts";
 import { loadJschardet } from "./jschardet.ts";
+import { isWideEncoding } from "./line-ends.ts";
 
 /** The encodings that byte order marks state, by the marks in hexadecimal. */
 const byteOrderMarks = { efbbbf: "utf-8", fffe: "utf-16le", feff: "utf-16be" };
@@ -18,14 +20,20 @@ const decoderNames: Readonly<Record<string, string>> = {
 const encodingSampleBytes = 64 * 1024;
 
 /**
- * Returns the text without a byte order mark. `file` names it in the error. An `encoding` that the user has stated
- * replaces the detection. Throws SL-TEXT-ENCODING.
+ * Decodes a file that is in UTF-8, GBK or UTF-16, and drops its byte order mark. `file` names it in the error. A stated
+ * `encoding` replaces the detection. Throws SL-TEXT-ENCODING.
+ *
+ * @example
+ * const { readFileSync } = await import("node:fs");
+ * const lines = decodeText(readFileSync("words.txt"), "words.txt").split(/\r?\n/);
  */
 export function decodeText(bytes: Uint8Array, file: string, encoding: string = detectEncoding(bytes)): string {
   const decoder = new TextDecoder(encoding, { fatal: true });
   try {
     return decoder.decode(bytes);
-  } catch {
+  } catch (error) {
+    // A text can also be too long for a string.
+    if ((error as NodeJS.ErrnoException).code !== "ERR_ENCODING_INVALID_ENCODED_DATA") throw error;
     throw textEncodingError(file, bytes, encoding);
   }
 }
@@ -39,6 +47,12 @@ export function decodeDamagedText(bytes: Uint8Array): string {
 function findMarkedEncoding(bytes: Uint8Array): string | undefined {
   const start = Buffer.from(bytes.subarray(0, 3)).toString("hex");
   return Object.entries(byteOrderMarks).find(([mark]) => start.startsWith(mark))?.[1];
+}
+
+/** Returns the encoding of a text that begins with `head` if it is UTF-16, whose line ends are different. */
+export function findWideEncoding(head: Uint8Array): string | undefined {
+  const encoding = head.includes(0) ? detectEncoding(head) : findMarkedEncoding(head);
+  return encoding !== undefined && isWideEncoding(encoding) ? encoding : undefined;
 }
 
 /** Returns a name for `TextDecoder`. It is `utf-8` if no encoding fits, so that decoding reports the invalid line. */
@@ -81,8 +95,8 @@ export const textEncodingError = defineError({
     zh: "无法把文件作为文本读取。storm-lab 支持 UTF-8、GBK（GB 18030）和 UTF-16，同一个文件只能使用一种编码。",
   },
   hint: {
-    en: "Open the file in an editor, correct the reported line, and save the file as UTF-8.",
-    zh: "请用编辑器打开文件，更正报告的那一行，再保存为 UTF-8 编码。",
+    en: "open the file in an editor, correct that line, and save the file as UTF-8",
+    zh: "请用编辑器打开文件，更正该行，再保存为 UTF-8 编码",
   },
   exitCode: exitCodes.usage,
   /** `bytes` have the invalid line, and begin with line number `firstLine`. */

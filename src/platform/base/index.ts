@@ -2,6 +2,7 @@
 
 export { AssertionFailure, assert, assertNever, must } from "./assert.ts";
 export { backupFolders, isBackupFolder } from "./backup-folders.ts";
+export { convertToUtf8 } from "./convert-to-utf8.ts";
 export {
   apacheHomeError,
   apacheMavenError,
@@ -25,8 +26,7 @@ export {
   wrongUsageError,
 } from "./cross-module-errors.ts";
 export { formatCsv } from "./csv.ts";
-export { decodeLines } from "./decode-lines.ts";
-export { decodeDamagedText, decodeText } from "./decode-text.ts";
+export { decodeDamagedText, decodeText, detectEncoding, findWideEncoding, hasChineseUtf8Line } from "./decode-text.ts";
 export { defineError, type ErrorFactory, type ErrorOccurrence } from "./define-error.ts";
 export type { ErrorCode } from "./error-code.ts";
 export { findSubprocessError, formatSubprocessEnd, getErrorHeadline, isSubprocessEnd } from "./error-headline.ts";
@@ -63,6 +63,7 @@ export { failedInputHint, getFailedInput, setFailedInput } from "./failed-input.
 export { FrameDecoder } from "./frame-decoder.ts";
 export { type Hint, rewriteCommands, suggest, suggestCommand, toHint } from "./hint.ts";
 export { type OptionKeys, requireKnownOptions } from "./known-options.ts";
+export { type EncodedText, findLastLineEnd, findLineEnd, isWideEncoding } from "./line-ends.ts";
 export { splitLines } from "./lines.ts";
 export { compareText, findMax, findMin, pushAll } from "./lists.ts";
 export { formatLocalTime } from "./local-time.ts";

@@ -2,11 +2,11 @@
 
 import {
   checkFileOptions,
+  decodeBlock,
   FileOffsets,
   type FileSpoutOptions,
   type Line,
-  LineDecoder,
-  readLines,
+  readBytes,
   reopenFile,
   requireFilesHost,
 } from "../../connectors/index.ts";
@@ -62,17 +62,18 @@ export class FileBatchSpout implements ITridentSpout<readonly FileRange[]> {
       system,
       this.pattern,
       new FileOffsets(system.transactional, resolveStatePath(context, `${streamId}/files`), system.host),
+      this.options,
     );
   }
 
   getEmitter(_streamId: string, _conf: Conf, context: TopologyContext): Emitter<readonly FileRange[]> {
     const { thisTaskIndex, thisComponentId } = context;
     const tasks = context.getComponentTasks(thisComponentId).length;
-    const decoder = new LineDecoder(toSystemContext(context), this.options);
     return {
       emitBatch: async (_transaction, ranges, collector) => {
         for (const [index, range] of ranges.entries())
-          if (index % tasks === thisTaskIndex) await emitRange(toSystemContext(context), range, decoder, collector);
+          if (index % tasks === thisTaskIndex)
+            await emitRange(toSystemContext(context), range, this.options, collector);
       },
     };
   }
@@ -81,25 +82,29 @@ export class FileBatchSpout implements ITridentSpout<readonly FileRange[]> {
 async function emitRange(
   context: SystemContext,
   range: FileRange,
-  decoder: LineDecoder,
+  options: FileSpoutOptions,
   collector: TridentCollector,
 ): Promise<void> {
   const { path, from, to } = range;
-  const lines = await readRange(context.runtime.fs, range);
+  const lines = await readRange(context.runtime.fs, range, range.encoding ?? options.encoding ?? "utf-8");
   if (lines === null) await requireFilesHost(context, new Map([[range.inode, { ...range, position: to }]]));
   if (lines === null)
     throw new ReportedFailedException(
       `${path} no longer exists, and its lines from byte ${from} to ${to} have not been counted`,
     );
-  for (const line of lines) collector.emit([decoder.decode(line, path), path]);
+  for (const line of lines) collector.emit([line.text, path]);
 }
 
 /** Reads the lines of a range, or returns null if they no longer exist. */
-async function readRange(fs: SystemContext["runtime"]["fs"], range: FileRange): Promise<readonly Line[] | null> {
+async function readRange(
+  fs: SystemContext["runtime"]["fs"],
+  range: FileRange,
+  encoding: string,
+): Promise<readonly Line[] | null> {
   const file = await reopenFile(fs, { ...range, position: range.to });
   if (file === null) return null;
   try {
-    return await readLines(file, range.from, range.to);
+    return decodeBlock({ from: range.from, bytes: await readBytes(file, range.from, range.to - range.from), encoding });
   } finally {
     await file.close();
   }

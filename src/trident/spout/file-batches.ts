@@ -4,11 +4,12 @@ import {
   type BatchDescription,
   type BatchLimit,
   countLines,
-  endOfLines,
   type FileOffsets,
+  type FileSpoutOptions,
   type FoundFile,
   findFiles,
   findRenamed,
+  LineReader,
   leftMs,
   MissingFiles,
   markAt,
@@ -30,6 +31,8 @@ export interface FileRange {
   readonly from: number;
   readonly to: number;
   readonly lines: number;
+  /** The file's encoding, so that a replay gives the same lines. Default: the spout's option, or UTF-8. */
+  readonly encoding?: string;
   /** A checksum of the bytes just before `to`, from `markAt`. */
   readonly mark: string;
   /** The host that has found the file. It is absent in a local run. */
@@ -47,6 +50,9 @@ export class FileBatches implements BatchCoordinator<readonly FileRange[]> {
   readonly #context: SystemContext;
   readonly #runtime: Runtime;
   readonly #pattern: string;
+  readonly #options: FileSpoutOptions;
+  /** The reader of each file by its inode, which knows the file's encoding. */
+  readonly #readers = new Map<string, LineReader>();
   readonly #missing: MissingFiles;
   readonly #offsets: FileOffsets;
   /** For each inode, how far the batches have read. Null means that it is not known yet. */
@@ -58,7 +64,8 @@ export class FileBatches implements BatchCoordinator<readonly FileRange[]> {
   #backlogs = new Map<string, boolean>();
   #nextPollMs = 0;
 
-  constructor(context: SystemContext, pattern: string, offsets: FileOffsets) {
+  constructor(context: SystemContext, pattern: string, offsets: FileOffsets, options: FileSpoutOptions) {
+    this.#options = options;
     this.#context = context;
     this.#runtime = context.runtime;
     this.#pattern = pattern;
@@ -161,6 +168,7 @@ export class FileBatches implements BatchCoordinator<readonly FileRange[]> {
       if (renamed !== undefined && !isDone) found.push(renamed);
       else {
         positions.delete(inode);
+        this.#readers.delete(inode);
         await this.#offsets.forget(inode);
       }
     }
@@ -176,9 +184,12 @@ export class FileBatches implements BatchCoordinator<readonly FileRange[]> {
     try {
       const isSame = offset !== undefined && (await markAt(file, offset.position)) === offset.mark;
       const from = isSame ? offset.position : 0;
-      const end = await endOfLines(file, from, { takesRest: clock.nowMs() - found.modifiedMs >= quietMs });
-      const { lines, to } = await countLines(file, { from, to: end }, linesMax);
-      if (to === from) return null;
+      const reader = this.#readers.get(found.inode) ?? new LineReader(this.#context, this.#options);
+      this.#readers.set(found.inode, reader);
+      const takesRest = clock.nowMs() - found.modifiedMs >= quietMs;
+      const block = await reader.read(file, { path: found.path, from, takesRest });
+      if (block === null) return null;
+      const { lines, to } = countLines(block, linesMax);
       const { host } = this.#context;
       return {
         inode: found.inode,
@@ -186,6 +197,7 @@ export class FileBatches implements BatchCoordinator<readonly FileRange[]> {
         from,
         to,
         lines,
+        ...(block.encoding === "utf-8" ? {} : { encoding: block.encoding }),
         mark: await markAt(file, to),
         ...(host === null ? {} : { host }),
       };

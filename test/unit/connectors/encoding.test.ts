@@ -1,10 +1,9 @@
 /** Tests that no byte of a record or a line is changed unnoticed. */
 import assert from "node:assert/strict";
 import { it } from "node:test";
-import { LineDecoder, RecordDecoder } from "../../../src/connectors/index.ts";
+import { RecordDecoder } from "../../../src/connectors/index.ts";
 import { FileSpout, KafkaSpout } from "../../../src/index.ts";
 import { readPayload } from "../../../src/platform/base/index.ts";
-import { VirtualCluster } from "../../kit/virtual-cluster.ts";
 
 const read = (hex: string) => readPayload(Buffer.from(`00${hex}ff`, "hex"), 1, 1 + hex.length / 2);
 const decode = (decoder: RecordDecoder, key: string, value: string) =>
@@ -25,18 +24,8 @@ it("a record that does not fit the encoding is reported", () => {
   assert.throws(() => decode(new RecordDecoder("gbk"), "41", "c4"), /the value at offset 7 of t-0 is not valid gbk/);
 });
 
-it("a line that does not fit the encoding is reported", () => {
-  const errors: Error[] = [];
-  const reportError = (error: Error) => void errors.push(error);
-  const context = { runtime: new VirtualCluster().runtime, host: null, defersTaskIds: false, reportError };
-  const line = { text: read("bac3"), from: 5, to: 8 };
-  assert.deepEqual([new LineDecoder(context, { encoding: "gbk" }).decode(line, "a.txt"), errors.length], ["好", 0]);
-  assert.equal(new LineDecoder(context, {}).decode(line, "a.txt"), "\uFFFD\uFFFD");
-  assert.match(errors.join(), /byte 5 of a.txt is not valid utf-8/);
-});
-
 it("an unsupported encoding is rejected immediately", () => {
   const config = { bootstrapServers: "none", topics: ["t"], groupId: "g", keyEncoding: "long" };
   assert.throws(() => new KafkaSpout(config), { code: "SL-ENCODING-NAME" });
-  assert.throws(() => new FileSpout("none", { encoding: "utf-16le" }), { code: "SL-ENCODING-NAME" });
+  assert.throws(() => new FileSpout("none", { encoding: "long" }), { code: "SL-ENCODING-NAME" });
 });

@@ -1,9 +1,11 @@
 /** Reads lines of files in batches. Each line must be emitted once, whatever happens to the files meanwhile. */
+
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { FailedException, type Values } from "../../../src/storm/topology/index.ts";
 import { Count, FileBatchSpout, TridentTopology, type TridentTuple } from "../../../src/trident/index.ts";
 import { ListRecord, listSpout } from "../../kit/list-spout.ts";
+import { savedForms } from "../../kit/saved-text.ts";
 import { VirtualCluster } from "../../kit/virtual-cluster.ts";
 import { quick } from "./harness.ts";
 
@@ -40,6 +42,21 @@ describe("a FileBatchSpout", () => {
     assert.equal(lines.length, 30_002);
     assert.equal(new Set(lines).size, 30_002);
     assert.ok(lines.includes("one") && lines.includes("two") && lines.includes("line 29999"));
+  });
+
+  it("decodes each file in its own encoding", async () => {
+    const cluster = new VirtualCluster();
+    const { fs } = cluster.runtime;
+    await cluster.finish(fs.makeDirectory("/logs"), "a folder");
+    const forms = savedForms("北京\n上海\n");
+    for (const [form, bytes] of forms) await cluster.finish(fs.writeFile(`/logs/${form}`, bytes), "a file");
+    const topology = new TridentTopology();
+    const seen: string[] = [];
+    topology
+      .newStream<"line" | "file">("logs", new FileBatchSpout("/logs"))
+      .peek((tuple) => seen.push(tuple.getString(0)));
+    await cluster.complete(topology.build(), quick);
+    assert.equal(seen.join(""), "北京上海".repeat(forms.size));
   });
 
   it("replays a batch from a renamed file, and reports and waits for a missing one", async () => {

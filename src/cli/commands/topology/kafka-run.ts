@@ -1,7 +1,7 @@
 /** Runs the subcommands of `storm-lab kafka`. Standard output has only records and results. */
 import { addAbortSignal } from "node:stream";
 import { checkIdleKafka, openKafkaServices } from "../../../../provision/index.ts";
-import { decodeLines, decodeText, escapeControls, splitLines } from "../../../platform/base/index.ts";
+import { convertToUtf8, decodeText, escapeControls, splitLines } from "../../../platform/base/index.ts";
 import { type Catalogue, createTranslator } from "../../../platform/i18n/index.ts";
 import { type Runtime, readBytesIfExists } from "../../../runtime/index.ts";
 import { isTopicName, type TopicRecord } from "../../../services/servers.ts";
@@ -103,7 +103,8 @@ async function readFileLines({ fs }: Runtime, file: string): Promise<string[]> {
 /** Yields complete lines as they arrive. */
 async function* readInput(signal: AbortSignal): AsyncGenerator<string[]> {
   try {
-    yield* decodeLines(addAbortSignal(signal, process.stdin), "stdin");
+    for await (const lines of convertToUtf8(addAbortSignal(signal, process.stdin), "stdin"))
+      yield splitLines(lines.toString());
   } catch (error) {
     if (!signal.aborted) throw error;
   }

@@ -2,6 +2,7 @@ import assert from "node:assert/strict";
 import { it } from "node:test";
 import type { FileOffsets } from "../../../../src/connectors/files/file-offsets.ts";
 import { FileTailer } from "../../../../src/connectors/files/file-tailer.ts";
+import { LineReader } from "../../../../src/connectors/files/line-reader.ts";
 import { type FileSystem, FsError } from "../../../../src/runtime/index.ts";
 import { SimulatedWorld } from "../../../../src/runtime/simulated/index.ts";
 
@@ -19,7 +20,16 @@ it("reports an unreadable file once, reads the other files, and retries it", asy
   const errors: string[] = [];
   mock.method(runtime.log, "error", (line: string) => errors.push(line));
   const offsets = { has: () => true } as unknown as FileOffsets;
-  const tailer = new FileTailer({ runtime, pattern: "/logs", offsets, isMine: () => true, onFound: () => {} });
+  const createReader = () =>
+    new LineReader({ runtime, host: null, defersTaskIds: false, reportError: assert.fail }, {});
+  const tailer = new FileTailer({
+    runtime,
+    pattern: "/logs",
+    offsets,
+    createReader,
+    isMine: () => true,
+    onFound: () => {},
+  });
   const readNext = async () => {
     await world.run({ forMs: 3000 });
     const next = await finish(tailer.next());

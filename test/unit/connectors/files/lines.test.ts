@@ -1,93 +1,152 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import fc from "fast-check";
-import { endOfLines, type Line, markAt, readLines } from "../../../../src/connectors/files/lines.ts";
-import type { FileHandle } from "../../../../src/runtime/index.ts";
+import type { FileSpoutOptions } from "../../../../src/connectors/files/file-options.ts";
+import { LineReader } from "../../../../src/connectors/files/line-reader.ts";
+import { decodeBlock, type Line, markAt } from "../../../../src/connectors/files/lines.ts";
+import type { StormLabError } from "../../../../src/platform/base/index.ts";
+import type { FileHandle, Runtime } from "../../../../src/runtime/index.ts";
 import { SimulatedWorld } from "../../../../src/runtime/simulated/index.ts";
+import { encodeGbk, savedForms } from "../../../kit/saved-text.ts";
 
 const mebibyte = 1024 * 1024;
 
+/** Reads a file as a spout on a cluster does. */
+class Reading {
+  readonly errors: StormLabError[] = [];
+  readonly #file: FileHandle;
+  readonly #reader: LineReader;
+  position = 0;
+
+  constructor(runtime: Runtime, file: FileHandle, options: FileSpoutOptions = {}) {
+    const reportError = (error: Error) => void this.errors.push(error as StormLabError);
+    this.#file = file;
+    this.#reader = new LineReader({ runtime, host: "a", defersTaskIds: false, reportError }, options);
+  }
+
+  async readLines(takesRest = true): Promise<Line[]> {
+    const blocks: Line[][] = [];
+    for (;;) {
+      const block = await this.#reader.read(this.#file, { path: "/file", from: this.position, takesRest });
+      if (block === null) return blocks.flat();
+      blocks.push(decodeBlock(block));
+      this.position += block.bytes.length;
+    }
+  }
+
+  async readTexts(takesRest = true): Promise<unknown[]> {
+    return (await this.readLines(takesRest)).map(({ text }) => text);
+  }
+}
+
 /** Opens a file with these bytes on a simulated disk. */
-async function withFile(text: string, body: (file: FileHandle) => Promise<void>): Promise<void> {
+async function withFile(
+  content: string | Uint8Array,
+  body: (file: FileHandle, runtime: Runtime) => Promise<void>,
+): Promise<void> {
   const world = new SimulatedWorld({ seed: 1 });
-  const { fs } = world.start({ host: "a" }).runtime;
+  const { runtime } = world.start({ host: "a" });
   const test = async (): Promise<void> => {
-    await fs.writeFile("/file", Buffer.from(text));
-    const file = await fs.open("/file", "read");
-    await body(file);
+    await runtime.fs.writeFile("/file", Buffer.from(content));
+    await body(await runtime.fs.open("/file", "read"), runtime);
   };
   await world.finish(test(), { what: "the test's body", deadlineMs: 3_600_000 });
 }
 
-async function readAll(file: FileHandle, bytes: number): Promise<Line[]> {
-  const all: Line[] = [];
-  for (let from = 0; ; ) {
-    const to = await endOfLines(file, from, { bytes, takesRest: true });
-    if (to === from) return all;
-    all.push(...(await readLines(file, from, to)));
-    from = to;
-  }
-}
-
+/** In UTF-16, 上 and 《 have the byte of a line feed, and 一 a zero byte. */
 const piece = fc.oneof(
-  fc.constantFrom("\n", "\r\n", "\r", "ä", "😀", ""),
+  fc.constantFrom("\n", "\r\n", "\r", "ä", "😀", "", "上一", "一《", "\u0a41一"),
   fc.string({ unit: "grapheme", maxLength: 20 }),
 );
 
 describe("lines of a file", () => {
-  it("are split at newlines for any read size, and can be reread by their offsets", () =>
+  it("are split at newlines, and can be read again from each offset", () =>
     fc.assert(
-      fc.asyncProperty(fc.array(piece, { maxLength: 40 }), fc.integer({ min: 1, max: 60 }), async (pieces, bytes) => {
+      fc.asyncProperty(fc.array(piece, { maxLength: 40 }), fc.nat(2), async (pieces, form) => {
         const text = `x${pieces.join("")}`;
-        await withFile(text, async (file) => {
-          const lines = await readAll(file, bytes);
-          const expected = text.split("\n");
-          if (expected.at(-1) === "") expected.pop();
-          const withoutReturn = expected.map((line, index) =>
-            index < text.split("\n").length - 1 ? line.replace(/\r$/, "") : line,
-          );
+        const wide = () => Buffer.from(`\ufeff${text}`, "utf16le");
+        const bytes = [Buffer.from(text), wide(), wide().swap16()][form]!;
+        await withFile(bytes, async (file, runtime) => {
+          const lines = await new Reading(runtime, file).readLines();
           assert.deepEqual(
             lines.map((line) => line.text),
-            withoutReturn,
+            text.replace(/\r?\n$/, "").split(/\r?\n/),
           );
           for (const [index, line] of lines.entries()) assert.equal(line.from, lines[index - 1]?.to ?? 0);
-          assert.equal(lines.at(-1)?.to, Buffer.byteLength(text));
+          assert.equal(lines.at(-1)?.to, bytes.length);
           const half = lines.slice(lines.length >> 1);
-          assert.deepEqual(await readLines(file, half[0]!.from, half.at(-1)!.to), half);
+          const resumed = new Reading(runtime, file);
+          resumed.position = half[0]!.from;
+          assert.deepEqual(await resumed.readLines(), half);
         });
       }),
       { numRuns: 200 },
     ));
 
-  it("end at the last newline, or at the end of the file when an unfinished line is accepted", () =>
-    withFile("one\ntwo", async (file) => {
-      const ends = [0, 4, 7, 9].map(async (from) => [
-        await endOfLines(file, from, { takesRest: false }),
-        await endOfLines(file, from, { takesRest: true }),
-      ]);
-      assert.deepEqual(await Promise.all(ends), [
-        [4, 7],
-        [4, 7],
-        [7, 7],
-        [9, 9],
-      ]);
+  it("are the same however the file was saved, also after a long ASCII part", async () => {
+    const lines = ["a".repeat(mebibyte - 9), "学习", "北京 上海", "b".repeat(3 * mebibyte), "实时"];
+    for (const [form, bytes] of savedForms(`${lines.join("\n")}\n`))
+      await withFile(bytes, async (file, runtime) => {
+        assert.ok((await new Reading(runtime, file).readTexts()).join("|") === lines.join("|"), form);
+      });
+  });
+
+  it("are the same when the file grows byte by byte, and when the spout restarts", async () => {
+    for (const [form, bytes] of savedForms("one\n北京 上海\n学习\n"))
+      for (const restarts of [false, true])
+        await withFile("", async (file, runtime) => {
+          const writer = await runtime.fs.open("/file", "append");
+          let reading = new Reading(runtime, file);
+          const texts: unknown[] = [];
+          for (const [at, byte] of bytes.entries()) {
+            await writer.write(Uint8Array.of(byte), at);
+            if (restarts) reading = Object.assign(new Reading(runtime, file), { position: reading.position });
+            texts.push(...(await reading.readTexts(false)));
+          }
+          assert.deepEqual(texts, ["one", "北京 上海", "学习"], form);
+        });
+  });
+
+  it("continue after a position in the middle of a UTF-16 line feed", () =>
+    withFile(Buffer.from("\ufeffa\nb\n", "utf16le"), async (file, runtime) => {
+      const reading = Object.assign(new Reading(runtime, file), { position: 5 });
+      assert.deepEqual(await reading.readLines(), [{ text: "b", from: 5, to: 10 }]);
     }));
 
-  it("are split between characters when they are too long", () =>
-    withFile(`${"€".repeat(mebibyte)}\nend`, async (file) => {
-      const lines = await readAll(file, mebibyte);
-      const pieces = lines.slice(0, -1).map(({ text }) => text);
-      assert.equal(pieces.length, 4);
-      assert.equal(pieces.join(""), "€".repeat(mebibyte));
+  it("are in the stated encoding", () =>
+    withFile(encodeGbk("学习\r\n"), async (file, runtime) => {
+      assert.deepEqual(await new Reading(runtime, file, { encoding: "GBK" }).readTexts(), ["学习"]);
+      assert.deepEqual(await new Reading(runtime, file, { encoding: "bytes" }).readTexts(), [encodeGbk("学习")]);
+    }));
+
+  it("stop before a line that is too long, damaged or in another encoding, and name it", async () => {
+    const start = Buffer.from("one\n北京\n");
+    for (const [code, line] of [
+      ["SL-FILE-LINE", Buffer.alloc(16 * mebibyte + 1, "a")],
+      ["SL-FILE-ENCODING", Buffer.of(0xff)],
+      ["SL-FILE-ENCODING", encodeGbk("上海")],
+    ] as const)
+      await withFile(Buffer.concat([start, line, Buffer.from("\nlast\n")]), async (file, runtime) => {
+        const reading = new Reading(runtime, file);
+        assert.deepEqual(await reading.readTexts(), ["one", "北京"]);
+        assert.deepEqual(
+          reading.errors.map(({ code, details }) => [code, details.file, details.line]),
+          [[code, "/file", "3"]],
+        );
+      });
+  });
+
+  it("stop where a GBK file continues in UTF-8", () =>
+    withFile(encodeGbk("北京\n"), async (file, runtime) => {
+      const reading = new Reading(runtime, file);
+      assert.deepEqual(await reading.readTexts(), ["北京"]);
+      await (await runtime.fs.open("/file", "append")).write(Buffer.from("上海\n"), 5);
+      assert.deepEqual([await reading.readTexts(), reading.errors[0]?.code], [[], "SL-FILE-ENCODING"]);
     }));
 
   it("drop a byte order mark at the start of the file only", () =>
-    withFile("\ufeffa\n\ufeffb\n", async (file) => {
-      const lines = await readAll(file, mebibyte);
-      assert.deepEqual(
-        lines.map(({ text }) => text),
-        ["a", "\ufeffb"],
-      );
+    withFile("\ufeffa\n\ufeffb\n", async (file, runtime) => {
+      assert.deepEqual(await new Reading(runtime, file).readTexts(), ["a", "\ufeffb"]);
     }));
 
   it("have a fingerprint at each offset, which is repeatable and differs between offsets", () =>

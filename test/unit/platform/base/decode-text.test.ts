@@ -1,15 +1,15 @@
 import assert from "node:assert/strict";
 import { it } from "node:test";
-import { decodeDamagedText, decodeLines, decodeText } from "../../../../src/platform/base/index.ts";
+import { convertToUtf8, decodeDamagedText, decodeText } from "../../../../src/platform/base/index.ts";
 import { encodeGbk, savedForms } from "../../../kit/saved-text.ts";
 
 async function readStream(chunks: readonly Uint8Array[]): Promise<string[]> {
   async function* stream() {
     yield* chunks;
   }
-  const all: string[] = [];
-  for await (const lines of decodeLines(stream(), "input")) all.push(...lines);
-  return all;
+  let text = "";
+  for await (const lines of convertToUtf8(stream(), "input")) text += lines.toString();
+  return text.split(/\r?\n/);
 }
 
 it("a text is the same however it was saved", () => {
@@ -58,4 +58,8 @@ it("a stream that changes its encoding is refused", async () => {
   const lines = [encodeGbk("北京\n"), Buffer.from("上海\n")];
   for (const chunks of [lines, lines.toReversed()])
     await assert.rejects(readStream(chunks), { code: "SL-TEXT-ENCODING" });
+});
+
+it("a stream with an endless line is refused", async () => {
+  await assert.rejects(readStream(new Array<Buffer>(257).fill(Buffer.alloc(1024 * 1024, "x"))), RangeError);
 });

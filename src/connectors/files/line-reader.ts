@@ -1,0 +1,180 @@
+/** Reads the whole lines of one file in one encoding, and stops before a line that it would have to alter. */
+import { isAscii, isUtf8 } from "node:buffer";
+import {
+  defineError,
+  detectEncoding,
+  type EncodedText,
+  exitCodes,
+  findLineEnd,
+  findWideEncoding,
+  hasChineseUtf8Line,
+  isWideEncoding,
+  type ReportableError,
+} from "../../platform/base/index.ts";
+import type { FileHandle } from "../../runtime/index.ts";
+import { isLocalRun } from "../../storm/topology/index.ts";
+import { defaultEncoding, resolveEncoding } from "../encoding.ts";
+import { type ErrorContext, OngoingError } from "../ongoing-error.ts";
+import type { FileSpoutOptions } from "./file-options.ts";
+import { countLines, readBytes, readWholeLines } from "./lines.ts";
+
+/** The longest line, which leaves room below the limit of a tuple. */
+const lineMegabytesMax = 16;
+const lineBytesMax = lineMegabytesMax * 1024 * 1024;
+/** How much of a file's start shows whether it is in UTF-16. */
+const headBytes = 4096;
+/** The size of each read of the part of a file that has been emitted. */
+const scanBytes = 1024 * 1024;
+
+export interface ReadPlace {
+  /** Names the file in errors. */
+  readonly path: string;
+  /** The start of a line. */
+  readonly from: number;
+  /** Whether unterminated text at the end of the file counts as a line. */
+  readonly takesRest: boolean;
+}
+
+export class LineReader {
+  readonly #context: ErrorContext;
+  readonly #stated: string | undefined;
+  readonly #error: OngoingError;
+  /** Undefined as long as every line was ASCII, which is the same in UTF-8 and GBK. */
+  #encoding: string | undefined;
+  #hasReadHead = false;
+  /** The line at which reading has stopped. It is read again only when the file's size changes. */
+  #stop: { from: number; size: number; line: number; error: ReportableError } | null = null;
+
+  constructor(context: ErrorContext, { encoding }: FileSpoutOptions) {
+    this.#context = context;
+    this.#stated = encoding === undefined ? undefined : resolveEncoding(encoding);
+    this.#error = new OngoingError(context);
+  }
+
+  /**
+   * Returns the next lines, or null if no line is complete or the next one is refused. A local run throws
+   * SL-FILE-ENCODING and SL-FILE-LINE. A cluster reports them, since each restart of the worker would replay lines.
+   */
+  async read(file: FileHandle, { path, from, takesRest }: ReadPlace): Promise<EncodedText | null> {
+    const size = await file.size();
+    if (this.#stop?.from === from && this.#stop.size === size) return this.#refuse(this.#stop.error);
+    if (from === 0 || !this.#hasReadHead) await this.#readHead(file);
+    const read = (at: number) => readWholeLines(file, at, this.#encoding ?? defaultEncoding, takesRest, lineBytesMax);
+    const bytes = await read(from);
+    if (bytes?.length === 0) return null;
+    if (bytes !== null && this.#encoding === undefined && !isAscii(bytes))
+      this.#encoding = detectEncoding((await read(await findNonAscii(file))) ?? bytes);
+    const encoding = this.#encoding ?? defaultEncoding;
+    const block = bytes === null ? null : this.#keepValidLines({ from, bytes, encoding });
+    if (block !== null && block.bytes.length > 0) return block;
+    const line = this.#stop?.from === from ? this.#stop.line : await findLineNumber(file, from, encoding);
+    const error = block === null ? longLineError(path, line) : undecodableLineError(path, line, encoding);
+    this.#stop = { from, size, line, error };
+    return this.#refuse(error);
+  }
+
+  /** UTF-16 must be known before the first line, because its line ends are different. */
+  async #readHead(file: FileHandle): Promise<void> {
+    const mayBeWide = this.#stated === undefined || isWideEncoding(this.#stated);
+    this.#encoding = (mayBeWide ? findWideEncoding(await readBytes(file, 0, headBytes)) : undefined) ?? this.#stated;
+    this.#hasReadHead = true;
+  }
+
+  #keepValidLines(block: EncodedText): EncodedText {
+    const { bytes, encoding } = block;
+    // A stored position in UTF-16 may be odd; see `createLineDecoder` in lines.ts.
+    const start = isWideEncoding(encoding) ? block.from % 2 : 0;
+    if (this.#isValid(bytes.subarray(start), encoding)) return block;
+    let end = 0;
+    while (end < bytes.length) {
+      const next = findLineEnd(block, end);
+      if (!this.#isValid(bytes.subarray(Math.max(start, end), next), encoding)) break;
+      end = next;
+    }
+    return { ...block, bytes: bytes.subarray(0, end) };
+  }
+
+  #isValid(bytes: Buffer, encoding: string): boolean {
+    if (encoding === "bytes") return true;
+    if (encoding === defaultEncoding) return isUtf8(bytes);
+    if (this.#stated === undefined && !isWideEncoding(encoding) && hasChineseUtf8Line(bytes)) return false;
+    try {
+      new TextDecoder(encoding, { fatal: true }).decode(bytes);
+      return true;
+    } catch {
+      return false;
+    }
+  }
+
+  #refuse(error: ReportableError): null {
+    if (isLocalRun(this.#context)) throw error;
+    this.#error.report(error);
+    return null;
+  }
+}
+
+/** Searches from the file's start, so that a restarted spout decides on the same lines. */
+async function findNonAscii(file: FileHandle): Promise<number> {
+  for (let from = 0; ; from += scanBytes) {
+    const bytes = await readBytes(file, from, scanBytes);
+    if (!isAscii(bytes)) return from + bytes.findIndex((byte) => byte >= 0x80);
+    if (bytes.length < scanBytes) return 0;
+  }
+}
+
+async function findLineNumber(file: FileHandle, position: number, encoding: string): Promise<number> {
+  let line = 1;
+  for (let from = 0; from < position; from += scanBytes) {
+    const bytes = await readBytes(file, from, Math.min(scanBytes, position - from));
+    // The appended character makes the unfinished line at the end count in every piece.
+    line += countLines({ from, bytes: Buffer.concat([bytes, Buffer.from("..")]), encoding }).lines - 1;
+  }
+  return line;
+}
+
+const undecodableLineError = defineError({
+  code: "SL-FILE-ENCODING",
+  canHeal: true,
+  meaning: {
+    en: "A line is not valid in its file's encoding. The spout stops reading the file there, so nothing is garbled.",
+    zh: "某一行不符合所在文件的编码。spout 会在该行之前停止读取此文件，因此不会产生乱码。",
+  },
+  hint: {
+    en: 'correct the line, or pass a second argument to the spout, such as { encoding: "gbk" } or { encoding: "bytes" }',
+    zh: '请更正该行，或给 spout 加上第二个参数，例如 { encoding: "gbk" } 或 { encoding: "bytes" }',
+  },
+  exitCode: exitCodes.usage,
+  describe: (path: string, line: number, encoding: string) => ({
+    what: {
+      en: `line ${line} of ${path} is not valid ${encoding.toUpperCase()}, so the spout stopped before it`,
+      zh: `${path} 的第 ${line} 行不是有效的 ${encoding.toUpperCase()}，spout 已在该行之前停止`,
+    },
+    why: {
+      en: "the line is damaged, or is in another encoding",
+      zh: "这一行已损坏，或者使用了别的编码",
+    },
+    details: { file: path, line: String(line), encoding },
+  }),
+});
+
+const longLineError = defineError({
+  code: "SL-FILE-LINE",
+  canHeal: true,
+  meaning: {
+    en: "A line is longer than 16 MB. The spout stops reading the file there, so the line isn't split.",
+    zh: "某一行超过了 16 MB。spout 会在该行之前停止读取此文件，不会把它拆开。",
+  },
+  hint: { en: "break the line into shorter ones", zh: "请把该行拆成较短的几行" },
+  exitCode: exitCodes.usage,
+  describe: (path: string, line: number) => ({
+    what: {
+      en: `line ${line} of ${path} is longer than ${lineMegabytesMax} MB, so the spout stopped before it`,
+      zh: `${path} 的第 ${line} 行超过了 ${lineMegabytesMax} MB，spout 已在该行之前停止`,
+    },
+    why: {
+      en: "each line becomes one tuple, whose size is limited",
+      zh: "每一行对应一个 tuple，而 tuple 的大小有上限",
+    },
+    details: { file: path, line: String(line) },
+  }),
+});
