@@ -20,7 +20,7 @@ export {
   type RedisStoreMapper,
   SqliteInsertBolt,
 } from "./connectors/index.ts";
-export { StormLabError } from "./platform/base/index.ts";
+export { convertToUtf8, decodeText, StormLabError } from "./platform/base/index.ts";
 export {
   DRPCClient,
   type DRPCClientOptions,

@@ -62,15 +62,4 @@ export const externalErrors = [
     },
     hint: { en: "Write its contents to a file first.", zh: "先把内容写到一个文件里。" },
   },
-  {
-    code: "SL-INPUT-UTF8",
-    meaning: {
-      en: "The text contains bytes that are not valid UTF-8. They were replaced with U+FFFD, and the run continues.",
-      zh: "文本里有不是 UTF-8 的字节，它们已被替换为 U+FFFD；运行会继续。",
-    },
-    hint: {
-      en: "Convert the text, for example with `iconv -f GB18030 -t UTF-8`.",
-      zh: "请转换文本编码，例如使用 `iconv -f GB18030 -t UTF-8`。",
-    },
-  },
 ];

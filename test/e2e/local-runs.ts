@@ -17,7 +17,6 @@ export const shortInput = ["--input", join(repositoryRoot, "labs", "word-count",
 
 export interface JsonResult {
   readonly counts: Readonly<Record<string, number>>;
-  readonly invalidUtf8Lines?: number;
   readonly seconds: number;
   readonly components: Readonly<Record<string, Readonly<Record<string, unknown>>>>;
 }

@@ -41,7 +41,6 @@ const inputs: ReadonlyArray<readonly [name: string, bytes: Buffer]> = [
     "words that are names of JavaScript's own",
     encodeUtf8("constructor __proto__ toString __proto__ hasOwnProperty length\n".repeat(20)),
   ],
-  ["a byte order mark, which belongs to its word", encodeUtf8("\ufeffa a\n")],
 ];
 
 function toMap(counts: Readonly<Record<string, number>>): Map<string, number> {
@@ -102,21 +101,6 @@ describe("the repaired word count", () => {
     assert.equal(Object.keys(result.counts).length, 11);
     assert.equal(result.counts.end, 1);
     assert.equal(result.counts[`0${"x".repeat(998)}`], words / 10);
-  });
-
-  it("warns once about lines of invalid UTF-8, whatever the number of tasks", async () => {
-    await using directory = await createTemporaryDirectory();
-    const path = directory.join("input.txt");
-    await writeFile(
-      path,
-      Buffer.concat([encodeUtf8("a\n"), ...Array.from({ length: 9 }, () => Buffer.from([0xff, 0x0a]))]),
-    );
-    for (const workers of ["1", "2"]) {
-      const { result, stderr } = await runLocalJson([solution, "--input", path, "--workers", workers]);
-      assert.equal(stderr.match(/SL-INPUT-UTF8/g)?.length, 1, stderr);
-      assert.equal(result.invalidUtf8Lines, 9);
-      assert.equal(result.counts["\ufffd"], 9);
-    }
   });
 });
 

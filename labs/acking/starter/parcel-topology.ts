@@ -12,6 +12,7 @@ import {
   BaseRichSpout,
   type Conf,
   Config,
+  decodeText,
   type OutputCollector,
   type OutputFieldsDeclarer,
   type SpoutOutputCollector,
@@ -26,7 +27,7 @@ const timeoutSecs = 10;
 const attemptsMax = 10;
 
 export default function parcels([file = "orders.txt"]: readonly string[]): TopologyDefinition {
-  const lines = readFileSync(file, "utf8").trim().split(/\r?\n/);
+  const lines = decodeText(readFileSync(file), file).trim().split(/\r?\n/);
   const builder = new TopologyBuilder();
   builder.setSpout("orders", new OrderFileSpout(lines));
   builder.setBolt("pack", new PackBolt()).shuffleGrouping("orders");

@@ -1,12 +1,12 @@
 /** Gives your Points the purchases of a file, four in each batch. 把文件里的购买记录交给你的 Points，每批四条。 */
 import { readFileSync } from "node:fs";
-import type { TopologyDefinition } from "storm-lab";
+import { decodeText, type TopologyDefinition } from "storm-lab";
 import { FixedBatchSpout, TridentTopology, type TridentTuple } from "storm-lab/trident";
 import { Database } from "./database.ts";
 import { Points } from "./points.ts";
 
 export default function points([file = "purchases.txt"]: readonly string[]): TopologyDefinition {
-  const lines = readFileSync(file, "utf8").trim().split(/\r?\n/);
+  const lines = decodeText(readFileSync(file), file).trim().split(/\r?\n/);
   const purchases = lines.map((line) => line.split(" ")).map(([customer, points]) => [customer, Number(points)]);
   const topology = new TridentTopology();
   topology

@@ -3,6 +3,7 @@ import { readFileSync } from "node:fs";
 import {
   BaseRichSpout,
   type Conf,
+  decodeText,
   type OutputFieldsDeclarer,
   type SpoutOutputCollector,
   type TopologyContext,
@@ -14,7 +15,7 @@ export class MarketSpout extends BaseRichSpout {
 
   constructor(file: string) {
     super();
-    this.lines = readFileSync(file, "utf8").trim().split(/\r?\n/);
+    this.lines = decodeText(readFileSync(file), file).trim().split(/\r?\n/);
   }
 
   override open(_conf: Conf, _context: TopologyContext, collector: SpoutOutputCollector): void {

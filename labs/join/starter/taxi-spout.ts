@@ -3,6 +3,7 @@ import { readFileSync } from "node:fs";
 import {
   BaseRichSpout,
   type Conf,
+  decodeText,
   type OutputFieldsDeclarer,
   type SpoutOutputCollector,
   type TopologyContext,
@@ -29,7 +30,7 @@ export class TaxiSpout extends BaseRichSpout {
   }
   override open(_conf: Conf, _context: TopologyContext, collector: SpoutOutputCollector): void {
     this.collector = collector;
-    const lines = readFileSync(this.file, "utf8").split(/\r?\n/);
+    const lines = decodeText(readFileSync(this.file), this.file).split(/\r?\n/);
     this.lines = lines.filter((line) => line.startsWith(`${this.kind},`));
     this.waiting = [...this.lines.keys()];
   }

@@ -3,6 +3,7 @@ import { readFileSync } from "node:fs";
 import {
   BaseRichSpout,
   type Conf,
+  decodeText,
   type OutputFieldsDeclarer,
   type SpoutOutputCollector,
   type TopologyContext,
@@ -21,7 +22,7 @@ export class PaymentSpout extends BaseRichSpout {
   }
   override open(_conf: Conf, _context: TopologyContext, collector: SpoutOutputCollector): void {
     this.collector = collector;
-    this.lines = readFileSync(this.file, "utf8").trimEnd().split(/\r?\n/);
+    this.lines = decodeText(readFileSync(this.file), this.file).trimEnd().split(/\r?\n/);
     this.waiting = [...this.lines.keys()];
   }
   override nextTuple(): void {

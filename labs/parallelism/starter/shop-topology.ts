@@ -6,6 +6,7 @@ import {
   BaseRichSpout,
   type BasicOutputCollector,
   type Conf,
+  decodeText,
   type OutputFieldsDeclarer,
   type SpoutOutputCollector,
   TopologyBuilder,
@@ -15,7 +16,7 @@ import {
 } from "storm-lab";
 
 export default function shop(): TopologyDefinition {
-  const load = readFileSync(new URL("./shop.txt", import.meta.url), "utf8");
+  const load = decodeText(readFileSync(new URL("./shop.txt", import.meta.url)), "shop.txt");
   const read = (name: string) => Number(load.split(name)[1]?.split("\n")[0]);
 
   const builder = new TopologyBuilder();

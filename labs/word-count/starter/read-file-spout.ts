@@ -1,11 +1,12 @@
 /** Emits the lines of a text file, one for each call. */
 import { createReadStream } from "node:fs";
 import { createInterface } from "node:readline";
-import { pipeline } from "node:stream";
+import { pipeline, Readable } from "node:stream";
 import { createBrotliDecompress } from "node:zlib";
 import {
   BaseRichSpout,
   type Conf,
+  convertToUtf8,
   type OutputFieldsDeclarer,
   type SpoutOutputCollector,
   type TopologyContext,
@@ -26,7 +27,8 @@ export class ReadFileSpout extends BaseRichSpout {
     this.collector = collector;
     const file = createReadStream(this.path);
     // The text that comes with the lab is compressed.
-    const input = this.path.endsWith(".br") ? pipeline(file, createBrotliDecompress(), () => {}) : file;
+    const bytes = this.path.endsWith(".br") ? pipeline(file, createBrotliDecompress(), () => {}) : file;
+    const input = Readable.from(convertToUtf8(bytes, this.path));
     this.lines = createInterface({ input, crlfDelay: Number.POSITIVE_INFINITY })[Symbol.asyncIterator]();
   }
 

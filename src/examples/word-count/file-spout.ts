@@ -8,11 +8,13 @@ import { createBrotliDecompress, createGunzip } from "node:zlib";
 import {
   BaseRichSpout,
   type Conf,
+  convertToUtf8,
   type OutputFieldsDeclarer,
   type SpoutOutputCollector,
+  StormLabError,
   type TopologyContext,
 } from "storm-lab";
-import { notUtf8, unreadable } from "./input-file.ts";
+import { unreadable } from "./input-file.ts";
 import { LineReader } from "./line-reader.ts";
 
 const chunkBytes = 256 * 1024;
@@ -20,12 +22,10 @@ const chunkBytes = 256 * 1024;
 export class FileSpout extends BaseRichSpout {
   private readonly path: string;
   private collector!: SpoutOutputCollector;
-  private context!: TopologyContext;
   private lines!: LineReader;
   private stream: Readable | undefined;
   private chunks: AsyncIterator<Buffer> | undefined;
   private ended = false;
-  private warned = false;
   /** Emitted lines that are neither acked nor failed, at most `topology.max.spout.pending`. */
   private readonly pending = new Map<number, string>();
   /** Failed lines that are emitted again. */
@@ -39,7 +39,6 @@ export class FileSpout extends BaseRichSpout {
 
   override open(_conf: Conf, context: TopologyContext, collector: SpoutOutputCollector): void {
     this.collector = collector;
-    this.context = context;
     const { length } = context.getComponentTasks(context.thisComponentId);
     this.lines = new LineReader(context.thisTaskIndex, length);
   }
@@ -50,7 +49,6 @@ export class FileSpout extends BaseRichSpout {
     if (again !== undefined) return this.emit(again, this.pending.get(again));
     const line = this.lines.next();
     if (line === undefined) return this.ended ? this.collector.exhausted() : this.read();
-    if (this.lines.invalidLines > 0) this.warnOnce();
     this.pending.set(this.lines.lineNumber, line);
     this.emit(this.lines.lineNumber, line);
   }
@@ -75,29 +73,16 @@ export class FileSpout extends BaseRichSpout {
     this.collector.emit([line], lineNumber);
   }
 
-  /**
-   * Every task sees all bytes. So the task that owns the file's first invalid line warns,
-   * and the others know that it does.
-   */
-  private warnOnce(): void {
-    if (this.warned) return;
-    this.warned = true;
-    this.context.publish("invalidUtf8Lines", () => this.lines.invalidLines);
-    const { firstInvalidLine, lineNumber } = this.lines;
-    if (firstInvalidLine === lineNumber) this.collector.reportError(notUtf8(this.path, lineNumber));
-  }
-
   private async read(): Promise<void> {
     try {
       // The file is opened here, not in `open`, because only now does a reader await the stream and see its errors.
       this.stream ??= readUnpacked(this.path);
-      this.chunks ??= this.stream.iterator() as AsyncIterator<Buffer>;
+      this.chunks ??= convertToUtf8(this.stream, this.path);
       const { done, value } = await this.chunks.next();
-      if (done === true) this.lines.end();
-      else this.lines.add(value);
+      if (done !== true) this.lines.add(value);
       this.ended = done === true;
     } catch (error) {
-      throw unreadable(this.path, error);
+      throw error instanceof StormLabError ? error : unreadable(this.path, error);
     }
   }
 }

@@ -29,20 +29,6 @@ export function unreadable(path: string, cause: unknown): StormLabError {
   return refusal("SL-FILE-UNREADABLE", { en: `cannot read ${path}`, zh: `无法读取 ${path}` }, why, hint, cause);
 }
 
-/** Makes SL-INPUT-UTF8, which is reported, not thrown. */
-export function notUtf8(path: string, lineNumber: number): StormLabError {
-  const why = {
-    en: "invalid bytes were replaced with U+FFFD; the invalidUtf8Lines result counts the affected lines",
-    zh: "无效字节已替换为 U+FFFD；结果中的 invalidUtf8Lines 为受影响的行数",
-  };
-  return refusal(
-    "SL-INPUT-UTF8",
-    { en: `line ${lineNumber} of ${path} is not valid UTF-8`, zh: `${path} 的第 ${lineNumber} 行不是合法的 UTF-8` },
-    why,
-    { en: "save the file as UTF-8; iconv can convert it", zh: "请将文件保存为 UTF-8 编码，可用 iconv 转换" },
-  );
-}
-
 function inputArgument(args: readonly string[]): string | undefined {
   const usage = (why: Text, cause?: unknown) => {
     const what = {

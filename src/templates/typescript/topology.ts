@@ -8,6 +8,7 @@ import {
   BaseRichSpout,
   type BasicOutputCollector,
   type Conf,
+  decodeText,
   type OutputFieldsDeclarer,
   type SpoutOutputCollector,
   TopologyBuilder,
@@ -22,6 +23,11 @@ const sample = [
   "snow white and the seven dwarfs",
 ];
 
+/** Windows may save a text in GBK or UTF-16, and ends its lines with CR LF. */
+function readLines(file: string): string[] {
+  return decodeText(readFileSync(file), file).trimEnd().split(/\r?\n/);
+}
+
 /** Emits the lines of a text. A line that fails is emitted again. */
 class ReadFileSpout extends BaseRichSpout {
   private readonly file: string | undefined;
@@ -35,7 +41,7 @@ class ReadFileSpout extends BaseRichSpout {
   }
   override open(_conf: Conf, _context: TopologyContext, collector: SpoutOutputCollector): void {
     this.collector = collector;
-    this.lines = this.file === undefined ? sample : readFileSync(this.file, "utf8").trimEnd().split("\n");
+    this.lines = this.file === undefined ? sample : readLines(this.file);
     this.waiting = [...this.lines.keys()];
   }
   override nextTuple(): void {

@@ -10,6 +10,7 @@ import { SplitBolt } from "../../../src/examples/word-count/split-bolt.ts";
 import wordCount from "../../../src/examples/word-count/topology.ts";
 import { join } from "../../../src/platform/base/paths.ts";
 import { assertEvery } from "../../kit/index.ts";
+import { savedForms } from "../../kit/saved-text.ts";
 import { countWords } from "../../kit/word-count.ts";
 import { createTuple, getPublished, openSpout, prepareBolt } from "../labs/component-harness.ts";
 
@@ -92,22 +93,14 @@ test("FileSpout replays a failed line, and never an acked one", async () => {
   assert.deepEqual(emitted, [], "exhausted again, with nothing kept");
 });
 
-test("FileSpout replaces invalid UTF-8, counts the invalid lines of each task, and reports it once", async () => {
-  const path = writeInput("invalid.txt", Buffer.from("ok\nb\xe4d\nok\n\xff\nbad \xe4\xb8\n", "latin1"));
-  const errors: Error[] = [];
-  let invalidLines = 0;
-  for (let task = 0; task < 2; task++) {
-    const run = await openSpout(new FileSpout(path), task, 2);
-    await run.drain();
-    invalidLines += (getPublished(run, "invalidUtf8Lines") ?? 0) as number;
-    errors.push(...run.errors);
-  }
-  assert.equal(invalidLines, 3);
-  assert.equal(errors.length, 1);
-  assert.ok(errors[0] instanceof StormLabError);
-  assert.equal(errors[0].code, "SL-INPUT-UTF8");
-  assert.equal(errors[0].message, `line 2 of ${path} is not valid UTF-8`);
-  assert.deepEqual(await readLines(path), ["ok", "b\ufffdd", "ok", "\ufffd", "bad \ufffd"]);
+test("FileSpout reads the same lines however the file was saved, and refuses a damaged one", async () => {
+  for (const [form, bytes] of savedForms("red 北京\ngreen\n"))
+    assert.deepEqual(await readLines(writeInput("saved.txt", bytes)), ["red 北京", "green"], form);
+  const path = writeInput("invalid.txt", Buffer.from("ok\n\xff\n", "latin1"));
+  await assert.rejects(readLines(path), {
+    code: "SL-TEXT-ENCODING",
+    details: { file: path, line: "2", encoding: "utf-8" },
+  });
 });
 
 test("FileSpout rejects a missing or corrupt file with its path and the cause", async () => {
@@ -204,8 +197,8 @@ test("the topology uses shuffle grouping to split, and fields grouping by word t
 });
 
 test("the components agree with the independent count on edge-case texts", async () => {
-  for (const text of ["", "\n", " \r\n", "a\r\r\n \r", "\ufeffa\na", "x\ry z", "\xff \xfe\n\xff"]) {
-    const bytes = Buffer.from(text, text.includes("\xff") ? "latin1" : "utf8");
+  for (const text of ["", "\n", " \r\n", "a\r\r\n \r", "a\ufeffa\na", "x\ry z"]) {
+    const bytes = Buffer.from(text);
     const split = await prepareBolt(new SplitBolt());
     const count = await prepareBolt(new CountBolt());
     for (const line of await readLines(writeInput("odd.txt", bytes))) split.execute(createTuple([line]));

@@ -1,8 +1,8 @@
 /** A lab reads no file of another lab, so some labs have copies. This test keeps the copies equal. */
 import assert from "node:assert/strict";
-import { readFileSync } from "node:fs";
+import { globSync, readFileSync } from "node:fs";
 import { it } from "node:test";
-import { repositoryRoot } from "../../kit/index.ts";
+import { assertEvery, repositoryRoot } from "../../kit/index.ts";
 
 const copies = [
   ["five-minutes/starter", "daemons/starter", "count-bolt.ts sentence-spout.ts split-bolt.ts topology.ts"],
@@ -26,4 +26,11 @@ it("the files that a lab has copied from another lab are equal to their original
         read(`${original}/${name}`),
         `copy labs/${original}/${name} to labs/${copy}`,
       );
+});
+
+it("each Java lab that reads a text has the template's TextFile.java", () => {
+  const read = (path: string) => readFileSync(`${repositoryRoot}/${path}`, "utf8");
+  const paths = globSync("{labs,src/templates}/**/TextFile.java", { cwd: repositoryRoot });
+  const original = read("src/templates/java/src/main/java/org/example/TextFile.java");
+  assertEvery(paths, (path) => read(path) === original);
 });

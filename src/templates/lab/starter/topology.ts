@@ -5,6 +5,7 @@ import {
   BaseRichSpout,
   type BasicOutputCollector,
   type Conf,
+  decodeText,
   type OutputFieldsDeclarer,
   type SpoutOutputCollector,
   TopologyBuilder,
@@ -26,7 +27,7 @@ class OrderSpout extends BaseRichSpout {
   }
   override open(_conf: Conf, _context: TopologyContext, collector: SpoutOutputCollector): void {
     this.collector = collector;
-    this.lines = readFileSync(this.file, "utf8").trimEnd().split(/\r?\n/);
+    this.lines = decodeText(readFileSync(this.file), this.file).trimEnd().split(/\r?\n/);
     this.waiting = [...this.lines.keys()];
   }
   override nextTuple(): void {

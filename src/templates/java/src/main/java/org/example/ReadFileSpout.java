@@ -2,12 +2,7 @@ package org.example;
 
 import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.InputStreamReader;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.Map;
@@ -39,10 +34,9 @@ public class ReadFileSpout extends BaseRichSpout {
         pending = new HashMap<>();
         failed = new ArrayDeque<>();
         try {
-            InputStream text = file == null
-                ? getClass().getResourceAsStream("/text.txt")
-                : Files.newInputStream(Path.of(file));
-            reader = new BufferedReader(new InputStreamReader(text, StandardCharsets.UTF_8));
+            reader = file == null
+                ? TextFile.open("text.txt", () -> getClass().getResourceAsStream("/text.txt"))
+                : TextFile.open(file);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

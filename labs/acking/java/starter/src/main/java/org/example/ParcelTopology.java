@@ -1,7 +1,5 @@
 package org.example;
 
-import java.nio.file.Files;
-import java.nio.file.Paths;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedList;
@@ -33,7 +31,7 @@ public class ParcelTopology {
     private static final int ATTEMPTS_MAX = 10;
 
     public static void main(String[] args) throws Exception {
-        List<String> lines = Files.readAllLines(Paths.get(args[0]));
+        List<String> lines = TextFile.readLines(args[0]);
         TopologyBuilder builder = new TopologyBuilder();
         builder.setSpout("orders", new OrderFileSpout(lines));
         builder.setBolt("pack", new PackBolt()).shuffleGrouping("orders");

@@ -1,7 +1,5 @@
 package org.example;
 
-import java.nio.file.Files;
-import java.nio.file.Paths;
 import java.util.List;
 import org.apache.storm.Config;
 import org.apache.storm.StormSubmitter;
@@ -19,7 +17,7 @@ import org.apache.storm.tuple.Values;
 public class PointsTopology {
 
     public static void main(String[] args) throws Exception {
-        Values[] purchases = Files.readAllLines(Paths.get(args[0])).stream()
+        Values[] purchases = TextFile.readLines(args[0]).stream()
                 .filter(line -> !line.isEmpty())
                 .map(line -> line.split(" "))
                 .map(words -> new Values(words[0], Long.parseLong(words[1])))

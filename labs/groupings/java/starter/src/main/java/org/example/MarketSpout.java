@@ -1,8 +1,6 @@
 package org.example;
 
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Paths;
 import java.util.LinkedList;
 import java.util.Map;
 import org.apache.storm.spout.SpoutOutputCollector;
@@ -18,7 +16,7 @@ public class MarketSpout extends BaseRichSpout {
     private transient SpoutOutputCollector collector;
 
     public MarketSpout(String file) throws IOException {
-        lines = new LinkedList<>(Files.readAllLines(Paths.get(file)));
+        lines = new LinkedList<>(TextFile.readLines(file));
     }
 
     @Override

@@ -2,8 +2,6 @@ package org.example;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
-import java.nio.file.Paths;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Map;
@@ -37,7 +35,7 @@ public class TaxiSpout extends BaseRichSpout {
     public void open(Map<String, Object> conf, TopologyContext context, SpoutOutputCollector collector) {
         this.collector = collector;
         try {
-            lines = Files.readAllLines(Paths.get(file));
+            lines = TextFile.readLines(file);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

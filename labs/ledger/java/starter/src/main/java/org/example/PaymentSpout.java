@@ -2,8 +2,6 @@ package org.example;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
-import java.nio.file.Paths;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Map;
@@ -31,7 +29,7 @@ public class PaymentSpout extends BaseRichSpout {
     public void open(Map<String, Object> conf, TopologyContext context, SpoutOutputCollector collector) {
         this.collector = collector;
         try {
-            lines = Files.readAllLines(Paths.get(file));
+            lines = TextFile.readLines(file);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

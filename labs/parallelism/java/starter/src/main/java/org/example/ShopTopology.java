@@ -1,6 +1,5 @@
 package org.example;
 
-import java.io.FileReader;
 import java.io.Reader;
 import java.util.Map;
 import java.util.Properties;
@@ -34,7 +33,7 @@ public class ShopTopology {
 
     private static int read(String name) throws Exception {
         Properties load = new Properties();
-        try (Reader file = new FileReader("shop.txt")) {
+        try (Reader file = TextFile.open("shop.txt")) {
             load.load(file);
         }
         return Integer.parseInt(load.getProperty(name));

@@ -2,12 +2,7 @@ package org.example;
 
 import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.InputStreamReader;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Paths;
 import java.util.Iterator;
 import java.util.Map;
 import org.apache.storm.spout.SpoutOutputCollector;
@@ -32,10 +27,10 @@ public class ReadFileSpout extends BaseRichSpout {
     public void open(Map<String, Object> conf, TopologyContext context, SpoutOutputCollector collector) {
         this.collector = collector;
         try {
-            InputStream in = file == null
-                    ? ReadFileSpout.class.getResourceAsStream("/sample.txt")
-                    : Files.newInputStream(Paths.get(file));
-            lines = new BufferedReader(new InputStreamReader(in, StandardCharsets.UTF_8)).lines().iterator();
+            BufferedReader reader = file == null
+                    ? TextFile.open("sample.txt", () -> ReadFileSpout.class.getResourceAsStream("/sample.txt"))
+                    : TextFile.open(file);
+            lines = reader.lines().iterator();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -2,8 +2,6 @@ package org.example;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
-import java.nio.file.Paths;
 import java.util.Iterator;
 import java.util.Map;
 import org.apache.storm.spout.SpoutOutputCollector;
@@ -27,7 +25,7 @@ public class LineSpout extends BaseRichSpout {
     public void open(Map<String, Object> conf, TopologyContext context, SpoutOutputCollector collector) {
         this.collector = collector;
         try {
-            lines = Files.readAllLines(Paths.get(file)).iterator();
+            lines = TextFile.readLines(file).iterator();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
