@@ -185,7 +185,7 @@ export function planUpgrade(layout: ClusterLayout, observed: ObservedProcesses):
   const actions = layout.nodes.flatMap(({ name }) => {
     const part = extractNodeLayout(layout, name);
     const running = new Map([...observed.running].filter(([id]) => part.daemons.some((daemon) => daemon.id === id)));
-    const daemons = part.daemons.filter(({ id }) => running.has(id));
+    const daemons = part.daemons.filter(({ id, role }) => running.has(id) || role === "proxy");
     const software = new Set(part.software.map(({ home }) => home));
     const own: Observed = { running, workers: observed.workers, software, ...daemonsOnlyDefaults };
     return running.size === 0 ? [] : planUp({ ...part, daemons }, [], [], own, "other").actions;
@@ -198,16 +198,19 @@ export function planUpgrade(layout: ClusterLayout, observed: ObservedProcesses):
 
 /**
  * Plans to start stopped daemons before an upgrade, because each upgrade step waits for all daemons. Workers left by a
- * stopped supervisor are stopped, because they still run the old version.
+ * stopped supervisor are stopped, because they still run the old version. A missing proxy starts only when its node
+ * restarts, because the running services may still have its ports. Until then, the services cannot be verified.
  */
 function planMissingDaemons(layout: ClusterLayout, observed: ObservedProcesses): Action[] {
-  const daemons = layout.daemons.filter(({ id }) => !observed.running.has(id));
+  const missing = layout.daemons.filter(({ id }) => !observed.running.has(id));
+  const isRestarted = (node: string) => layout.daemons.some((each) => each.node === node && !missing.includes(each));
+  const daemons = missing.filter(({ role, node }) => role !== "proxy" || !isRestarted(node));
   if (daemons.length === 0) return [];
   const orphans = daemons.flatMap(({ id }) => observed.workers.get(id) ?? []);
   return [
     ...orphans.map((worker) => stop(worker, reasons.program)),
     { kind: "start", daemons },
-    { kind: "verify", what: verifyText(layout) },
+    ...(daemons.length === missing.length ? [{ kind: "verify" as const, what: verifyText(layout) }] : []),
   ];
 }
 

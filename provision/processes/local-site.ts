@@ -142,8 +142,14 @@ export class LocalSite implements Site {
     const starts = listStartedDaemons(plan.actions);
     // A daemon that is to be restarted may use its own ports.
     const fresh = starts.filter(({ id }) => !stops.has(id));
-    await requireStartableServices(runtime, layout, fresh, plan.actions);
-    await requireFreePorts(this.#context, fresh, (await observeProcesses(runtime, layout.folder)).workers);
+    // So may a new proxy, which takes over the ports of the services that are restarted with it.
+    const freed = starts.filter(({ id }) => stops.has(id)).flatMap(({ ports }) => ports.map(({ port }) => port));
+    const withoutFreed = fresh.map((each) => ({
+      ...each,
+      ports: each.ports.filter(({ port }) => !freed.includes(port)),
+    }));
+    await requireStartableServices(runtime, layout, fresh, plan.actions, freed);
+    await requireFreePorts(this.#context, withoutFreed, (await observeProcesses(runtime, layout.folder)).workers);
     const started: LaunchedDaemon[] = [];
     const checkpoint = createCheckpoint(interrupted);
     const startedMs = runtime.clock.monotonicMs();

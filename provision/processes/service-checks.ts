@@ -26,6 +26,7 @@ export async function requireStartableServices(
   layout: ClusterLayout,
   starting: readonly Daemon[],
   actions: readonly Action[] = [],
+  freedPorts: readonly number[] = [],
 ): Promise<void> {
   const proxy = layout.daemons.find(({ role }) => role === "proxy");
   const isProxyStarting = proxy !== undefined && starting.includes(proxy);
@@ -37,7 +38,7 @@ export async function requireStartableServices(
   const held = proxy === undefined ? [] : await listProxyPorts(runtime, proxy);
   for (const { role, ports } of services)
     for (const { port, isProxied } of ports)
-      if (!(isProxied && held.includes(port))) await requireFreePort(runtime, role, port);
+      if (!(isProxied && [...held, ...freedPorts].includes(port))) await requireFreePort(runtime, role, port);
   const planned: string[] = listPackageSets([{ actions }]).map(({ name }) => name);
   const unplanned = services.filter((daemon) => starting.includes(daemon) && !planned.includes(daemon.role));
   await requireServers(

@@ -35,7 +35,7 @@ real=\${real%/}\${folder#"$base"}
 # report PID PARENT PIDFILE COMMAND [STDOUT]
 report() {
   case $3 in "$folder"/*) file=\${3#"$folder"} ;; "$real"/*) file=\${3#"$real"} ;; *) return ;; esac
-  if [ -e "${getLaunchFilePath("$folder$file")}" ]; then state=known; else state=orphan; fi
+  if [ -e "$folder$file" ] || [ -e "${getLaunchFilePath("$folder$file")}" ]; then state=known; else state=orphan; fi
   printf '%s\\t%s\\t%s\\t%s\\t%s\\t%s\\t%s\\n' "$1" "$(identity "$1")" "$2" $state "$file" "$5" "$4"
 }
 report_entry() {

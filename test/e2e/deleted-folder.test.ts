@@ -44,6 +44,21 @@ describe("a cluster whose files were deleted", { skip: posixOnly("the environmen
     assert.match(await lab.run(["up", "--accept-state-loss"]), /stop worker .*: its files were deleted/);
   });
 
+  it("is not assumed while the pid files remain, so upgrade restarts every daemon", {
+    timeout: timeouts.job,
+  }, async () => {
+    await using lab = await createClusterHome();
+    await lab.up(...small);
+    const before = await lab.listProcesses();
+    await rm(`${lab.getFolder()}/run/nimbus1.pid.launched`);
+    await lab.run(["upgrade", "--yes"]);
+    const after = await lab.listProcesses();
+    assert.deepEqual(
+      after.map(({ id, state, pid }) => [id, state, before.some((row) => row.pid === pid)]),
+      before.map(({ id }) => [id, "running", false]),
+    );
+  });
+
   it("is reported as one problem, and repaired by up", { timeout: timeouts.job }, async () => {
     await using lab = await createClusterHome();
     await lab.up(...small);
