@@ -154,7 +154,7 @@ autopurge.purgeInterval=1
 autopurge.snapRetainCount=3
 # Take a snapshot after about 16 MB of log, since only a log before a snapshot can be deleted. The default is 4 GB.
 snapSizeLimitInKb=16384
-${formatSuperDigest(layout)}${metricsPort === null ? "" : formatMetricsConfig(server.host, metricsPort)}`;
+${formatSyncConfig(layout)}${formatSuperDigest(layout)}${metricsPort === null ? "" : formatMetricsConfig(server.host, metricsPort)}`;
 }
 
 /**
@@ -162,6 +162,18 @@ ${formatSuperDigest(layout)}${metricsPort === null ? "" : formatMetricsConfig(se
  */
 function formatAddressLines({ host }: EnsembleServer): string {
   return listenHost(host) === null ? "" : `# Only clients on this machine can connect.\nclientPortAddress=${host}\n`;
+}
+
+/**
+ * Machines that are reverted to a snapshot use their zxids again for other transactions. A leader compares only zxids,
+ * so it would leave the other servers with different data. Apache ZooKeeper offers this setting only for debugging.
+ */
+function formatSyncConfig({ apacheHome, servers }: EnsembleLayout): string {
+  const machines = servers.filter(({ host }) => listenHost(host) === null);
+  if (apacheHome !== null || machines.length < 2) return "";
+  return `# Send a server that joins all of the leader's data, in case some machines were reverted to a snapshot.
+forceSnapshotSync=true
+`;
 }
 
 function formatSuperDigest({ superDigest }: EnsembleLayout): string {
