@@ -20,6 +20,11 @@ export function withSecret(layout: ClusterLayout, clientYaml: string | null, ran
   return { ...layout, secret, ensemble: { ...layout.ensemble, superDigest: computeDigestId(secret) } };
 }
 
+/** Returns true if cluster.yaml sets the password, which may then change, or be the same for a whole class. */
+export function hasChosenSecret({ storm }: ClusterLayout["spec"]): boolean {
+  return typeof storm[payloadKey] === "string";
+}
+
 /** Returns the `user:password` in a storm.yaml that `up` has written. Null means that it has none. */
 export function readSecret(yaml: string | null): string | null {
   return /^storm\.zookeeper\.auth\.payload: "([^"\\]+)"$/m.exec(yaml ?? "")?.[1] ?? null;

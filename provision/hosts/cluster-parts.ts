@@ -5,13 +5,18 @@ import { type ClusterLayout, countNodes, getFolderOnNode } from "../cluster/layo
 import { type ClusterPart, extractNodeLayout, listClusterParts } from "../cluster/node-part.ts";
 import type { Host } from "../site/host.ts";
 import { type ProvisionContext, readFormerSpecs } from "../site/provision-context.ts";
+import { clusterForeignError, requireOwnHost } from "./foreign-host.ts";
 
-export function openPartHost({ hosts }: ProvisionContext, { spec, number }: ClusterPart): Promise<Host> {
-  return hosts.getHost(spec, number);
+/** Rejects with SL-CLUSTER-FOREIGN if the host's address now leads to somebody else's cluster. */
+export async function openPartHost(context: ProvisionContext, part: ClusterPart): Promise<Host> {
+  const host = await context.hosts.getHost(part.spec, part.number);
+  await requireOwnHost(context, host, part);
+  return host;
 }
 
 /**
- * Returns the parts that remain on hosts which were removed from the cluster. A renamed host does not count as removed.
+ * Returns the parts that remain on hosts which were removed from the cluster. A renamed host does not count as removed,
+ * and neither does an address that now leads to another cluster.
  */
 export async function findAbandonedParts(context: ProvisionContext, layout: ClusterLayout): Promise<ClusterPart[]> {
   const parts = listPartsOnOtherHosts(layout, await readFormerSpecs(context, layout.spec.name));
@@ -19,7 +24,12 @@ export async function findAbandonedParts(context: ProvisionContext, layout: Clus
   const fetchFolderIds = (some: readonly ClusterPart[]) =>
     Promise.all(some.map((part) => fetchFolderId(context, part)));
   const [own, others] = await Promise.all([fetchFolderIds(listClusterParts(layout)), fetchFolderIds(parts)]);
-  return parts.filter((_, index) => others[index] === null || !own.includes(others[index] ?? null));
+  const isForeign = await Promise.all(
+    parts.map((part) => openPartHost(context, part).then(() => false, clusterForeignError.is)),
+  );
+  return parts.filter(
+    (_, index) => !isForeign[index] && (others[index] === null || !own.includes(others[index] ?? null)),
+  );
 }
 
 /**

@@ -156,7 +156,7 @@ function partsLeftError({ spec }: ClusterLayout, left: ReadonlyMap<ClusterPart, 
         ? verbatim("")
         : { en: `${problem.message}: ${problem.why}`, zh: `${problem.messages.what.zh}：${problem.messages.why.zh}` },
     hint:
-      isStormLabError(problem, "SL-PROCESS-SIGNAL") || isStormLabError(problem, "SL-HOST-FILE")
+      problem !== undefined && ["SL-PROCESS-SIGNAL", "SL-HOST-FILE", "SL-CLUSTER-FOREIGN"].includes(problem.code)
         ? problem.messages.hint
         : suggest(
             {

@@ -14,6 +14,7 @@ import { countNodes, getClientYamlPath } from "../cluster/layout.ts";
 import { parseClusterFile } from "../cluster/read-cluster-file.ts";
 import { readSecret, withSecret } from "../cluster/secret.ts";
 import { getTraits } from "../cluster/target-traits.ts";
+import { type OccupiedHost, readDeployedSecret, refuseForeignHost, requireSecret } from "../hosts/foreign-host.ts";
 import { type HostState, readHostState } from "../hosts/read-host-state.ts";
 import { findSubfolder } from "../hosts/shared-home.ts";
 import { planOwnFiles } from "../hosts/up.ts";
@@ -27,7 +28,6 @@ import {
   resolveClusterLayout,
   saveFormerSpecs,
 } from "../site/provision-context.ts";
-import { type OccupiedHost, refuseForeignHost } from "./foreign-host.ts";
 import { readDeployedEngine } from "./refuse-move.ts";
 
 export interface AdoptOptions {
@@ -99,6 +99,8 @@ async function findMembers(context: ProvisionContext, spec: ClusterSpec, allowsL
     if (outcome.status === "fulfilled") continue;
     if (!allowsLostHosts || members.length === 0 || !isStormLabError(outcome.reason)) throw outcome.reason;
   }
+  const deployed = await readDeployedSecret(context, spec);
+  for (const member of members) requireSecret(spec, deployed, { ...member, host: member.entry.host });
   const answeredCount = outcomes.filter(({ status }) => status === "fulfilled").length;
   const clientYaml = getClientYamlPath(getClusterFolder(context, spec.name));
   const knownSecret = readSecret(await readTextIfExists(context.runtime.fs, clientYaml));

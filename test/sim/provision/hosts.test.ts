@@ -243,6 +243,51 @@ describe("a cluster on hosts", () => {
     });
 });
 
+describe("a host whose address now leads to a classmate's cluster of the same name", () => {
+  async function setUpForeign(count: number) {
+    const setup = await setUp();
+    const foreign = setup.hosts.slice(3 - count, 3);
+    const yaml = Buffer.from('storm.zookeeper.auth.payload: "storm:theirs"\n');
+    for (const { runtime } of foreign)
+      await setup.finish(runtime.fs.writeFile("/opt/lab/clusters/c/conf/storm.yaml", yaml));
+    // Each command logs in again, and so gets new objects for the hosts.
+    const { getHost } = setup.context.hosts;
+    setup.context.hosts.getHost = async (spec, number) => {
+      const host = await getHost(spec, number);
+      return new Proxy(host, { get: (_, key: keyof typeof host) => bindTo(host, host[key]) });
+    };
+    const describeForeign = () => foreign.map(({ roles, program, unit }) => ({ roles, program, unit }));
+    const before = describeForeign();
+    return { ...setup, assertUntouched: () => assert.deepEqual(describeForeign(), before) };
+  }
+  const bindTo = (owner: object, value: unknown) => (typeof value === "function" ? value.bind(owner) : value);
+
+  for (const count of [1, 3])
+    it(`is left alone by up and down, if ${count} of three hosts are affected`, async () => {
+      const { runUp, runDown, assertUntouched, context, finish, listRoles } = await setUpForeign(count);
+      await assert.rejects(runUp(), { code: "SL-CLUSTER-FOREIGN" });
+      await assert.rejects(runDown(), { code: "SL-HOST-LEFT" });
+      await runDown({ forget: true });
+      assertUntouched();
+      assert.deepEqual(
+        [
+          listRoles()
+            .slice(0, 3 - count)
+            .flat(),
+          await finish(listClusterNames(context)),
+        ],
+        [[], []],
+      );
+    });
+
+  it("is not cleaned up as a former host once the address is corrected", async () => {
+    const { runUp, assertUntouched, hosts } = await setUpForeign(1);
+    await runUp("h1, h2, h4", { acceptStateLoss: true });
+    assertUntouched();
+    assert.deepEqual(hosts[3]?.roles, ["supervisor"]);
+  });
+});
+
 describe("a lab's check on hosts", () => {
   it("reports a host that is off, and does not mistake it for a host without workers", async () => {
     const { context, layout, third, finish } = await setUp();

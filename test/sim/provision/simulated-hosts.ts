@@ -92,6 +92,7 @@ export class SimulatedHost implements Host {
     if (script.includes("java-missing")) return "java-missing\nsystem Linux x86_64\n";
     if (script.includes("SQLite")) return "";
     if (script.includes("boot_id")) return this.name;
+    if (script.startsWith('cat "$1"')) return readTextIfExists(runtime.fs, first);
     if (script.includes("for file; do cat")) {
       const texts = await Promise.all(rest.map((path) => readTextIfExists(runtime.fs, path)));
       return texts.includes(null) ? null : `${texts.join("\0")}\0`;

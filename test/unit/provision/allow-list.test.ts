@@ -6,8 +6,8 @@ import {
   intersectAllowEntries,
   subtractAllowEntries,
 } from "../../../provision/cluster/allow-list.ts";
+import { refuseForeignHost } from "../../../provision/hosts/foreign-host.ts";
 import { defaultSpec, formatClusterFile, parseClusterFile } from "../../../provision/index.ts";
-import { refuseForeignHost } from "../../../provision/operations/foreign-host.ts";
 import type { AllowEntry } from "../../../src/runtime/index.ts";
 
 describe("allow: in cluster.yaml", () => {
