@@ -7,7 +7,7 @@ import type { TarContent } from "./tar.ts";
 import { encodeZip, type PackedFile, packFile } from "./zip-archive.ts";
 
 /** Formats that are already compressed, and are therefore stored as they are. */
-const packed = /\.(br|bz2|conda|gz|zip|zst|png|jpe?g|webp|mp[34]|node|wasm)$/;
+const packed = /\.(br|bz2|conda|gz|jar|zip|zst|png|jpe?g|webp|mp[34]|node|wasm)$/;
 /** Larger files, such as dictionaries, get the quickest compression. */
 const largeBytes = 1024 * 1024;
 

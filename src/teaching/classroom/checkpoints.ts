@@ -3,13 +3,23 @@
  * works offline and changes the files afterwards.
  */
 import * as z from "zod";
+import { isStormLabError } from "../../platform/base/index.ts";
 import { dirname } from "../../platform/base/paths.ts";
-import { FsError, listFolderIfExists, type Runtime } from "../../runtime/index.ts";
-import { type FileTree, hashFiles, isProgramPath } from "../homework/index.ts";
+import { FsError, listFiles, listFolderIfExists, type Runtime } from "../../runtime/index.ts";
+import {
+  addLargeFiles,
+  type FileTree,
+  getLargePath,
+  hashFiles,
+  isProgramPath,
+  splitVersion,
+} from "../homework/index.ts";
 import type { Checkpoint, ProgressFile, SaveCheckpoint } from "../lab-engine/index.ts";
 import { checkpoint, type Version } from "./fields.ts";
 import { ignoreDamaged, readRecord, writeDurably, writeRecord } from "./record-file.ts";
-import { readSources, selectSendable } from "./source-files.ts";
+import { readSources } from "./source-files.ts";
+import { classifyPath, isLargeFile, selectSendable } from "./source-paths.ts";
+import { packSources } from "./source-zips.ts";
 
 export interface ListedCheckpoint {
   readonly lab: string;
@@ -17,7 +27,7 @@ export interface ListedCheckpoint {
   readonly name: string;
 }
 
-/** `files` has pairs of a path and its content in Base64. */
+/** `files` has pairs of a path and its content in Base64. Large files are stored beside the records. */
 const checkpointRecord = z.object({ checkpoint, files: z.array(z.tuple([z.string(), z.string()])) });
 
 /** Returns a function that saves checkpoints in the profile to which `progress` belongs. */
@@ -28,13 +38,23 @@ export function createCheckpointSaver(runtime: Runtime, progress: ProgressFile):
       if (error instanceof FsError) return null;
       throw error;
     });
-    const rest = [...(current?.files ?? [])].filter(([path]) => program === undefined || !isProgramPath(path));
-    const files = selectSendable(new Map([...(program ?? []), ...rest]));
+    // A starter must have none of the student's changes, because updates of the lab are compared with it.
+    const isReplaced = (path: string) =>
+      program !== undefined && (checkpoint.kind === "starter" || isProgramPath(path));
+    const rest = [...(current?.files ?? [])].filter(([path]) => !isReplaced(path));
+    const ran = [...(program ?? [])].filter(([path]) => classifyPath(path) === "work" || current?.files.has(path));
+    const files = selectSendable(new Map([...ran, ...rest]));
     if (files.size === 0) return;
     const name = `${runtime.clock.nowMs()}${toSuffix(lab, checkpoint, hashFiles(files))}`;
-    await writeRecord(runtime, `${getFolder(dirname(progress.path))}/${name}`, {
+    const checkpoints = getFolder(dirname(progress.path));
+    const { main, large } = splitVersion(files, isLargeFile);
+    for (const [digest, file] of large) {
+      const path = getLargePath(checkpoints, digest);
+      if ((await runtime.fs.stat(path)) === null) await writeDurably(runtime, path, await packSources(file));
+    }
+    await writeRecord(runtime, `${checkpoints}/${name}`, {
       checkpoint,
-      files: [...files].map(([path, bytes]) => [path, Buffer.from(bytes).toString("base64")]),
+      files: [...main].map(([path, bytes]) => [path, Buffer.from(bytes).toString("base64")]),
     });
   };
 }
@@ -50,13 +70,25 @@ export async function listCheckpoints({ fs }: Runtime, profile: string): Promise
 /** Returns null if the checkpoint's file is missing or damaged. */
 export async function readCheckpoint(runtime: Runtime, profile: string, name: string) {
   const record = await readRecord(runtime, `${getFolder(profile)}/${name}`, checkpointRecord).catch(ignoreDamaged);
-  const files: FileTree = new Map(record?.files.map(([path, text]) => [path, Buffer.from(text, "base64")]));
-  return record && { checkpoint: record.checkpoint, files };
+  const main: FileTree = new Map(record?.files.map(([path, text]) => [path, Buffer.from(text, "base64")]));
+  const files = await addLargeFiles(runtime.fs, main, getFolder(profile)).catch((error: unknown) => {
+    if (isStormLabError(error, "SL-LAB-FILES")) return null;
+    throw error;
+  });
+  return record && files && { checkpoint: record.checkpoint, files };
+}
+
+/** Returns the starter files that the student was given last, or null if this computer has no copy of them. */
+export async function readLastStarter(runtime: Runtime, progress: ProgressFile, lab: string): Promise<FileTree | null> {
+  const profile = dirname(progress.path);
+  const all = await listCheckpoints(runtime, profile);
+  const last = all.findLast((each) => each.lab === lab && /^\d+-starter-/.test(each.name));
+  return (last && (await readCheckpoint(runtime, profile, last.name))?.files) ?? null;
 }
 
 /** Moves all checkpoints to another profile. */
 export async function moveCheckpoints(runtime: Runtime, from: string, to: string): Promise<void> {
-  for (const { name } of await listCheckpoints(runtime, from))
+  for (const name of await listFiles(runtime.fs, getFolder(from)))
     await writeDurably(runtime, `${getFolder(to)}/${name}`, await runtime.fs.readFile(`${getFolder(from)}/${name}`));
   await runtime.fs.remove(getFolder(from));
 }

@@ -3,10 +3,11 @@
 import { isDeepStrictEqual } from "node:util";
 import { SerialQueue } from "../../platform/base/index.ts";
 import { FsError, type Runtime } from "../../runtime/index.ts";
+import { getLargePath } from "../homework/index.ts";
 import { createRestoredEvent } from "../lab-engine/index.ts";
 import { Accounts } from "./accounts.ts";
 import { Attendance } from "./attendance.ts";
-import { type ClassStore, getHandoutPath, getWorkPath } from "./class-store.ts";
+import { type ClassStore, getHandoutPath, getWorkFolder, getWorkPath } from "./class-store.ts";
 import { labsMax, parseJson } from "./fields.ts";
 import { pieceBytes } from "./handout.ts";
 import type { StudentName } from "./identity.ts";
@@ -86,6 +87,8 @@ export class ClassHandler {
         return this.#receiveEvents(student, request);
       case "upload":
         return this.#uploads.receive(student, request);
+      case "upload-large":
+        return this.#uploads.receiveLarge(student, request);
       case "download":
         return this.#readPiece(student, request);
       case "progress": {
@@ -135,12 +138,12 @@ export class ClassHandler {
     { digest, from }: RequestOf<"download">,
   ): Promise<ReplyTo<"download"> | RefusalReason> {
     const { folder, info } = this.#store;
-    const isOwn = student.versions.some((each) => each.digest === digest);
-    if (!isOwn && !info.labs.some((each) => each.digest === digest)) return "missing";
-    const file = await this.#runtime.fs.open(
-      `${folder}/${isOwn ? getWorkPath(student.id, digest) : getHandoutPath(digest)}`,
-      "read",
-    );
+    const { fs } = this.#runtime;
+    let path = getLargePath(getWorkFolder(student.id), digest);
+    if (student.versions.some((each) => each.digest === digest)) path = getWorkPath(student.id, digest);
+    else if (info.labs.some((each) => each.digest === digest)) path = getHandoutPath(digest);
+    else if ((await fs.stat(`${folder}/${path}`)) === null) return "missing";
+    const file = await fs.open(`${folder}/${path}`, "read");
     try {
       const piece = Buffer.alloc(Math.max(0, Math.min(pieceBytes, (await file.size()) - from)));
       return { piece: piece.length === 0 ? "" : piece.toString("base64", 0, await file.read(piece, from)) };

@@ -12,7 +12,7 @@ import { labOffer } from "./handout.ts";
 import { compareNumbers, generateId, sharedSessionMs, toNumberKey } from "./identity.ts";
 import { type NewNote, type Note, storedNote } from "./note.ts";
 import { recordBytesMax } from "./quotas.ts";
-import { damagedError, readRecord, writeRecord } from "./record-file.ts";
+import { damagedError, damagedNoteError, hasHole, readRecord, writeRecord } from "./record-file.ts";
 import { createEmptyStudent, type Student, type StudentLine } from "./student.ts";
 import { StudentFile } from "./student-file.ts";
 
@@ -53,9 +53,14 @@ export function isClassServed({ processes }: Runtime, { server }: ClassInfo): bo
   return identity !== undefined && processes.getIdentity(Number(pid)) === identity;
 }
 
+/** Returns the folder with the versions of a student's files, relative to the class's folder. */
+export function getWorkFolder(student: string): string {
+  return `work/${student}`;
+}
+
 /** Returns the path of a version of a student's files, relative to the class's folder. */
 export function getWorkPath(student: string, digest: string): string {
-  return `work/${student}/${digest}.zip`;
+  return `${getWorkFolder(student)}/${digest}.zip`;
 }
 
 /** Returns the path of a lab that the class hands out, relative to the class's folder. */
@@ -137,7 +142,7 @@ export class ClassStore {
     return [...rows.values()].sort(compareNumbers);
   }
 
-  /** The teacher's notes, oldest first. An unreadable note is null. */
+  /** The teacher's notes, oldest first. A note that a crash has torn, or that the teacher has emptied, is null. */
   get notes(): readonly (Note | null)[] {
     return this.#notes;
   }
@@ -208,9 +213,13 @@ export class ClassStore {
     await this.#runtime.fs.syncDirectory(`${this.folder}/students`);
   }
 
+  /** Throws SL-CLASS-DAMAGED. */
   async readNotes(): Promise<void> {
-    for (const line of await this.#notesFile.read()) {
+    const lines = await this.#notesFile.read();
+    for (const [index, line] of lines.entries()) {
       const note = parseJson(storedNote, line);
+      if (note === null && !isLostNote(line, index === lines.length - 1))
+        throw damagedNoteError(this.#notesFile.path, this.#notes.length + 1);
       this.#notes.push(note);
       if (note?.kind === "dismiss") this.#lastDismissal = this.#notes.length;
       if (note?.kind === "remove") this.#removed.set(note.student, { atMs: note.atMs, from: note.from ?? null });
@@ -246,4 +255,13 @@ export class ClassStore {
     this.#entries.set(id, entry);
     return entry;
   }
+}
+
+/**
+ * Returns true for a line that the teacher has emptied, or that a crash has torn before the note took effect. A torn
+ * line that lacks only its end gets its line break from the next note, and is therefore never the last.
+ */
+function isLostNote(line: string, isLast: boolean): boolean {
+  const isCutShort = '{"atMs":'.startsWith(line.slice(0, 8)) && !line.trimEnd().endsWith("}");
+  return line.trim() === "" || hasHole(line) || (isCutShort && !isLast);
 }

@@ -24,6 +24,8 @@ export class ClassConnection implements AsyncDisposable {
   readonly #address: ClassAddress;
   readonly #credentials: object;
   readonly #timeoutMs: number;
+  /** An upload follows a request that has reached the class, and the class may need a while to store a large one. */
+  readonly #uploadMs: number;
   #link: RequestLink | null = null;
 
   /** `timeoutMs` applies to each request. */
@@ -36,6 +38,7 @@ export class ClassConnection implements AsyncDisposable {
     this.#address = address;
     this.#credentials = { classId, id, key: key ?? "" };
     this.#timeoutMs = stretchTimeout(runtime.timers, timeoutMs);
+    this.#uploadMs = stretchTimeout(runtime.timers, Math.max(timeoutMs, defaultTimeoutMs));
   }
 
   /** Sends a request and returns the reply. Throws SL-CLASS-UNREACHABLE and SL-CLASS-REFUSED. */
@@ -46,7 +49,10 @@ export class ClassConnection implements AsyncDisposable {
     const { host, port } = this.#address;
     this.#link ??= this.#runtime.links.request(`tcp://${host}:${port}`, messageBytes);
     const request = JSON.stringify({ v: protocolVersion, method, ...this.#credentials, ...body });
-    const frame = await this.#link.call(Buffer.from(request), this.#timeoutMs);
+    const frame = await this.#link.call(
+      Buffer.from(request),
+      method.startsWith("upload") ? this.#uploadMs : this.#timeoutMs,
+    );
     if (frame === null) throw unreachableError(this.#address);
     const text = new TextDecoder().decode(frame);
     const reason = parseJson(refusal, text)?.reason;
@@ -55,10 +61,10 @@ export class ClassConnection implements AsyncDisposable {
     return reply as ReplyTo<M>;
   }
 
-  /** Downloads a zip in pieces, stopping once it has `size` bytes. The caller must verify it. Throws like `call`. */
+  /** Downloads a zip in pieces, up to its end or `size` bytes. The caller must verify it. Throws like `call`. */
   async download(digest: string, size: number): Promise<Uint8Array> {
     const pieces: Uint8Array[] = [];
-    for (let from = 0; from < size; from += pieceBytes)
+    for (let from = 0; from < size && (pieces.at(-1)?.length ?? pieceBytes) === pieceBytes; from += pieceBytes)
       pieces.push(Buffer.from((await this.call("download", { digest, from })).piece, "base64"));
     return Buffer.concat(pieces);
   }

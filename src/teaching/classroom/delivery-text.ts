@@ -15,7 +15,10 @@ export interface DeliveryStatus {
 const messages = {
   complete: { en: "{who}: your teacher has received all your work.", zh: "{who}：老师已收到你的全部实验内容。" },
   sources: { en: "{who}: your teacher has received your steps and code.", zh: "{who}：老师已收到你的步骤和代码。" },
-  omitted: { en: "Not sent because of their type or size: {paths}.", zh: "以下文件因类型或大小未发送：{paths}。" },
+  omitted: {
+    en: "Not sent, because your code does not refer to them: {paths}.",
+    zh: "以下内容未被代码引用，因此没有发送：{paths}。",
+  },
   more: {
     en: "… (to see all, run `storm-lab class data --versions`)",
     zh: "…（运行 `storm-lab class data --versions` 查看全部）",
@@ -28,8 +31,8 @@ const messages = {
   steps: { en: "your latest steps ({labs})", zh: "最新的步骤（{labs}）" },
   files: { en: "your latest files ({labs})", zh: "最新的文件（{labs}）" },
   skipped: {
-    en: "{paths} (too large, unreadable, a link, or not a valid name on Windows)",
-    zh: "文件 {paths}（太大、无法读取、是链接，或文件名在 Windows 上无效）",
+    en: "{paths} (too large, unreadable, hidden, a link, an npm package, outside the lab folder, or not a valid name on Windows)",
+    zh: "文件 {paths}（太大、无法读取、是隐藏文件、链接或 npm 包、不在实验文件夹内，或文件名在 Windows 上无效）",
   },
   lost: {
     en: "The folder for {labs} was moved or deleted. To restore it, run: storm-lab class join",

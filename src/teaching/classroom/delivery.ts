@@ -21,7 +21,7 @@ export interface Delivery {
   readonly unsentFiles: readonly string[];
   /** The paths that cannot be sent, each prefixed with its lab's id. */
   readonly skipped: readonly string[];
-  /** The paths that a class does not collect, such as documents and jars, in the same form. */
+  /** The paths that a class does not collect, such as documents, in the same form. */
   readonly omitted: readonly string[];
   /** The ids of the labs that have a receipt, but no files left on this computer. */
   readonly lostFolders: readonly string[];

@@ -123,19 +123,24 @@ const refusals: Readonly<Record<RefusalReason, { readonly what: Text; readonly w
     why: { en: "the class limits each student's files and events", zh: "课堂限制每名学生的文件大小和事件数量" },
     hint: tellTeacher,
   },
-  "data-quota": {
+  "large-quota": {
     what: {
-      en: "to leave room for your code, changed data files are now sent only with your next code change",
-      zh: "为了给代码留出空间，改动过的数据文件现在只随下一次代码改动一起发送",
+      en: "the class has no room left for your large files, so your code was sent without them",
+      zh: "课堂里已没有空间存放你的大文件，因此只发送了代码和其他文件",
+    },
+    why: { en: "the class keeps every version of each large file", zh: "课堂会保留每个大文件的所有版本" },
+    hint: tellTeacher,
+  },
+  "data-later": {
+    what: {
+      en: "your data files change often, so they are sent every five minutes, with each lab command, and when you sign out",
+      zh: "数据文件改动频繁，因此每五分钟发送一次，运行 lab 命令和退出课堂时也会发送",
     },
     why: {
       en: "a program may be repeatedly rewriting a file in your lab folder",
       zh: "可能有程序在不断改写实验文件夹里的文件",
     },
-    hint: {
-      en: 'write output to the "out" subfolder, then edit a source file',
-      zh: "把输出写到子文件夹 out，再修改一个源文件",
-    },
+    hint: { en: "stop that program if you no longer need it", zh: "如果不再需要该程序，请将其停止" },
   },
   disk: {
     what: { en: "the teacher's computer cannot read or save your work", zh: "老师的电脑无法读取或保存你的实验" },

@@ -1,6 +1,6 @@
 /** Unpacks a student's work into folders that a teacher can read and archive. */
 import type { Runtime } from "../../runtime/index.ts";
-import { type FileTree, readLimitedFile, readZip, writeFolder } from "../homework/index.ts";
+import { type FileTree, readVersion, writeFolder } from "../homework/index.ts";
 import { type ClassStore, getWorkPath } from "./class-store.ts";
 import type { Version } from "./fields.ts";
 import { getHistory } from "./history.ts";
@@ -23,10 +23,7 @@ export async function exportWork(
   { student, lab, mark }: { readonly student: Student; readonly lab: string; readonly mark: Mark | undefined },
   root: string,
 ): Promise<ExportedVersion[]> {
-  const read = async ({ digest }: Version) => {
-    const path = `${store.folder}/${getWorkPath(student.id, digest)}`;
-    return readZip(await readLimitedFile(fs, path), path);
-  };
+  const read = ({ digest }: Version) => readVersion(fs, `${store.folder}/${getWorkPath(student.id, digest)}`);
   const { versions, furthest } = getHistory(student, lab);
   const own = student.versions.filter((each) => each.lab === lab);
   const marked = own.find(({ digest }) => digest === mark?.version);

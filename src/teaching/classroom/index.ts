@@ -13,7 +13,7 @@ export {
   findBusiestLab,
   type StepState,
 } from "./board.ts";
-export { createCheckpointSaver } from "./checkpoints.ts";
+export { createCheckpointSaver, readLastStarter } from "./checkpoints.ts";
 export { ClassStore, type Removal } from "./class-store.ts";
 export { encodeTable, formatResultsCsv, formatStepsCsv } from "./csv.ts";
 export { type Delivery, listUnsentLabs } from "./delivery.ts";
@@ -47,5 +47,6 @@ export {
   type Session,
 } from "./session.ts";
 export type { SharedProblem } from "./shared-event.ts";
-export { isSourcePath, readSources } from "./source-files.ts";
+export { readSources } from "./source-files.ts";
+export { isSourcePath } from "./source-paths.ts";
 export { createEmptyStudent, type Student } from "./student.ts";

@@ -140,7 +140,7 @@ async function adoptWork(
   // Adopting a folder replaces the student's own folder for that lab, so check for changes that are not sent yet.
   const hasUnsent = (await listUnsentLabs(computer, session)).some((lab) => labs.has(lab));
   const restored = hasUnsent ? await restoreLabs(member, restoreOptions) : [];
-  const refusal = hasUnsent ? await member.send(await readLocalWork(runtime, profile)) : null;
+  const refusal = hasUnsent ? (await member.send(await readLocalWork(runtime, profile))).failure : null;
   if (refusal !== null) throw refusedError(refusal);
   await dropReceipts(runtime, profile, [...labs.keys()]);
   await (await ProgressFile.open(runtime, profile)).addLines(found.lines);

@@ -6,16 +6,16 @@
 import { createHash } from "node:crypto";
 import { pushAll } from "../../platform/base/index.ts";
 import { FsError } from "../../runtime/index.ts";
-import { type FileTree, hashFiles } from "../homework/index.ts";
-import type { Checkpoint, ProgressFile } from "../lab-engine/index.ts";
+import type { ProgressFile } from "../lab-engine/index.ts";
 import { readCheckpoint } from "./checkpoints.ts";
 import { ClassConnection } from "./connection.ts";
 import { compareWork, type Delivery, type LocalWork, listChanged, readLocalWork } from "./delivery.ts";
-import { refusedError, toFailure } from "./errors.ts";
+import { toFailure } from "./errors.ts";
 import { parseJson, type Receipt, type Version } from "./fields.ts";
 import { type LabOffer, pieceBytes, verifyOffer } from "./handout.ts";
 import { eventsPerRequest, type RefusalReason, type ReplyTo, type RequestOf } from "./messages.ts";
 import type { SentNote } from "./note.ts";
+import { sendVersion, type VersionUpload } from "./send-version.ts";
 import {
   type Computer,
   findCurrentStudent,
@@ -27,11 +27,17 @@ import {
   writeSession,
 } from "./session.ts";
 import { hideHome, type SharedProblem, sharedEvent, sharedProblem } from "./shared-event.ts";
-import { packSources } from "./source-files.ts";
 import { getLatestReceipts, studentLine } from "./student.ts";
 
 /** The refusals that concern only one upload, the most serious first. */
-const uploadRefusals = ["quota", "files", "data-quota"] as const;
+const uploadRefusals = ["quota", "files", "data-later"] as const;
+
+export interface SyncOptions {
+  /** The cluster's worst problem, or null if it has none. If it is omitted, the class keeps the last reported one. */
+  readonly problem?: SharedProblem | null | undefined;
+  /** True means that an open lab or dashboard syncs in the background. Default: false. */
+  readonly isAutomatic?: boolean;
+}
 
 export class ClassMember implements AsyncDisposable {
   readonly computer: Computer;
@@ -55,17 +61,18 @@ export class ClassMember implements AsyncDisposable {
     return session === null ? null : new ClassMember(computer, session, timeoutMs);
   }
 
-  /**
-   * Sends everything new. If the class has ended the session, it is ended on this computer too. `problem` is the
-   * cluster's worst problem, or null if it has none. If it is omitted, the class keeps the problem that was last
-   * reported.
-   */
-  async sync(problem?: SharedProblem | null): Promise<Delivery> {
+  /** Sends everything new. If the class has ended the session, it is ended on this computer too. */
+  async sync(options: SyncOptions = {}): Promise<Delivery> {
     const { runtime } = this.computer;
     const work = await readLocalWork(runtime, this.profile);
-    const failure = this.session.key === null ? "signed-out" : await this.send(work, problem).catch(toFailure);
+    const fail = (failure: Delivery["failure"]) => ({ failure, refused: [] });
+    const { failure, refused } =
+      this.session.key === null
+        ? fail("signed-out")
+        : await this.send(work, options).catch((error: unknown) => fail(toFailure(error)));
     if (failure === "signed-out" || (failure === "other-class" && this.session.isShared)) await this.#endSession();
-    return { failure, ...compareWork(work, await readSyncState(runtime, this.profile)) };
+    const delivery = compareWork(work, await readSyncState(runtime, this.profile));
+    return { failure, ...delivery, skipped: [...delivery.skipped, ...refused] };
   }
 
   /** Sends the unconfirmed events, and returns the last reply. Throws SL-CLASS-UNREACHABLE and SL-CLASS-REFUSED. */
@@ -166,9 +173,13 @@ export class ClassMember implements AsyncDisposable {
 
   /**
    * Sends new events, checkpoints and changed files. If the class refuses one of them, the others are still sent, and
-   * the reason is returned. Throws SL-CLASS-UNREACHABLE and SL-CLASS-REFUSED.
+   * the reason is returned. `refused` has the large files for which the class has no room, each prefixed with its lab's
+   * id. Throws SL-CLASS-UNREACHABLE and SL-CLASS-REFUSED.
    */
-  async send({ file, labs, checkpoints }: LocalWork, problem?: SharedProblem | null): Promise<RefusalReason | null> {
+  async send(
+    { file, labs, checkpoints }: LocalWork,
+    { problem, isAutomatic = false }: SyncOptions = {},
+  ): Promise<{ readonly failure: RefusalReason | null; readonly refused: readonly string[] }> {
     const { runtime } = this.computer;
     const { receipts, isFull } = await this.sendEvents(file, problem);
     const { sentCheckpoints } = await updateSyncState(runtime, this.profile, { receipts });
@@ -179,36 +190,23 @@ export class ClassMember implements AsyncDisposable {
       refusals.add(reason);
       return null;
     };
+    const upload = (version: Omit<VersionUpload, "isAutomatic">) =>
+      sendVersion(this.connection, { ...version, isAutomatic }).catch(noteRefusal);
     for (const { lab, name } of checkpoints.filter((each) => !sentCheckpoints.includes(each.name))) {
       const saved = await readCheckpoint(runtime, this.profile, name);
-      if (saved !== null && (await this.#upload(lab, saved.files, saved.checkpoint).catch(noteRefusal)) === null)
-        continue;
+      if (saved !== null && (await upload({ lab, ...saved })) === null) continue;
       sentCheckpoints.push(name);
       await updateSyncState(runtime, this.profile, { sentCheckpoints });
     }
+    const refused: string[] = [];
     for (const [lab, { files }] of listChanged(labs, receipts)) {
-      const receipt = await this.#upload(lab, files).catch(noteRefusal);
-      if (receipt !== null) await this.saveReceipt(receipt);
+      const sent = await upload({ lab, files });
+      if (sent === null) continue;
+      await this.saveReceipt(sent.receipt);
+      for (const path of sent.refused) refused.push(`${lab}/${path}`);
     }
-    return uploadRefusals.find((reason) => refusals.has(reason)) ?? null;
-  }
-
-  async #upload(lab: string, files: FileTree, checkpoint?: Checkpoint): Promise<Receipt> {
-    const zip = Buffer.from(await packSources(files));
-    const digest = hashFiles(files);
-    for (let from = 0; from < zip.length; from += pieceBytes) {
-      const piece = zip.toString("base64", from, from + pieceBytes);
-      const { receipt } = await this.connection.call("upload", {
-        lab,
-        digest,
-        size: zip.length,
-        from,
-        piece,
-        checkpoint,
-      });
-      if (receipt !== null) return receipt;
-    }
-    throw refusedError("files");
+    const failure = uploadRefusals.find((reason) => refusals.has(reason));
+    return { failure: failure ?? (refused.length > 0 ? "large-quota" : null), refused };
   }
 
   /** Marks this session as ended, unless another command has replaced it with a new session in the meantime. */

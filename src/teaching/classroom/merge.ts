@@ -1,6 +1,6 @@
 /** Plans a three-way merge of a lab's files on this computer with the class's, file by file. This code is pure. */
 import { type FileTree, hashFiles } from "../homework/index.ts";
-import { toPathKey } from "./source-files.ts";
+import { toPathKey } from "./source-paths.ts";
 
 export interface MergeInput {
   readonly local: FileTree;

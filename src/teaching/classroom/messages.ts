@@ -8,13 +8,15 @@ import { labOffer } from "./handout.ts";
 import { sentNote } from "./note.ts";
 import { restoredEvent, sharedEvent, sharedProblem } from "./shared-event.ts";
 
-export const protocolVersion = 3;
+export const protocolVersion = 4;
 /** The maximum frame size in both directions. A peer that sends more is disconnected. */
 export const messageBytes = 256 * 1024;
 export const eventsPerRequest = 100;
 
 const v = z.literal(protocolVersion);
 const signed = { v, classId: id, id, key: token };
+/** One piece of a zip of `size` bytes. `digest` identifies the whole version, or the large file. */
+const zipPiece = { digest, size: count, from: count, piece: z.string() };
 
 export const classRequest = z.discriminatedUnion("method", [
   // `previous` is the id of the student who last used the computer.
@@ -42,18 +44,17 @@ export const classRequest = z.discriminatedUnion("method", [
     /** Null means that the cluster has no problem. Undefined means that the sender has not checked. */
     problem: sharedProblem.nullish(),
   }),
-  // One piece of a zip of `size` bytes. `digest` identifies the files in the zip.
   z.object({
     ...signed,
     method: z.literal("upload"),
     lab: labId,
-    digest,
-    size: count,
-    from: count,
-    piece: z.string(),
+    ...zipPiece,
     checkpoint: checkpoint.optional(),
+    /** True means that an open lab or dashboard sends this in the background. */
+    isAutomatic: z.boolean(),
   }),
-  // One piece of a lab that the teacher hands out, or of a version of the student's own files.
+  z.object({ ...signed, method: z.literal("upload-large"), ...zipPiece }),
+  // One piece of a lab that the teacher hands out, or of one of the student's own versions or large files.
   z.object({ ...signed, method: z.literal("download"), digest, from: count }),
   z.object({ ...signed, method: z.literal("progress"), lab: labId }),
   z.object({ ...signed, method: z.literal("data"), from: count }),
@@ -86,8 +87,9 @@ export const replies = {
     /** The latest receipt of each lab. */
     receipts: z.array(receipt).max(labsMax),
   }),
-  /** The receipt comes with the last piece. */
-  upload: z.object({ receipt: receipt.nullable() }),
+  /** The last piece gets the receipt, or else the digests of the large files that must be sent first. */
+  upload: z.object({ receipt: receipt.nullable(), missing: z.array(digest) }),
+  "upload-large": z.object({}),
   /** `piece` is in Base64. */
   download: z.object({ piece: z.string() }),
   progress: z.object({ event: restoredEvent }),
@@ -108,7 +110,8 @@ export const refusal = z.object({
       "address",
       "address-blocked",
       "quota",
-      "data-quota",
+      "large-quota",
+      "data-later",
       "disk",
       "files",
       "missing",

@@ -10,11 +10,20 @@ export const recordBytesMax = 32 * mb;
 
 /** The limits for all versions of a student's files. A version of a typical lab has a few kilobytes. */
 export const versionQuotas = {
-  /** Saves in which only data files have changed. A running program can cause one every few seconds. */
+  /**
+   * Beyond this, an automatic save in which only data files have changed waits for `dataIntervalMs`. A running program
+   * can cause one every few seconds.
+   */
   data: { bytes: 32 * mb, count: 5_000 },
   saves: { bytes: 112 * mb, count: 18_000 },
   checkpoints: { bytes: 128 * mb, count: 20_000 },
 } as const;
+
+/** The minimum time between automatic saves of data alone, if they bring large files or exceed their quota. */
+export const dataIntervalMs = 5 * 60_000;
+
+/** The limit for all of a student's large files, after compression. Their code is still accepted beyond it. */
+export const largeFilesQuota = { bytes: 256 * mb, count: 2_000 } as const;
 
 /**
  * This many numbers from one address mean a router, or somebody who claims the numbers of others. The board names such

@@ -1,8 +1,9 @@
 /** Stores one small record as JSON. The file is complete even after a power failure. */
 
 import * as z from "zod";
-import { defineError, exitCodes } from "../../platform/base/index.ts";
+import { defineError, exitCodes, type StormLabError } from "../../platform/base/index.ts";
 import { dirname } from "../../platform/base/paths.ts";
+import type { Text } from "../../platform/i18n/index.ts";
 import {
   dataFormats,
   makeDurableDirectory,
@@ -44,6 +45,30 @@ export async function writeDurably(runtime: Runtime, path: string, bytes: Uint8A
   await replaceFile(runtime.fs, path, bytes, `.${generateId(runtime, 4)}.tmp`);
 }
 
+/** Returns true if a power failure has left unwritten sectors in a line. They read as zeros. */
+export function hasHole(line: string): boolean {
+  return line.includes("\0");
+}
+
+/** Notes are known by their line numbers, so a damaged line must be emptied instead of deleted. */
+export function damagedNoteError(path: string, line: number): StormLabError {
+  return damagedError(path, {
+    en:
+      `restore the file from a backup, or delete the text of line ${line} and leave the line empty; afterwards, ` +
+      "repeat the message, removal or PIN reset that it recorded",
+    zh: `请从备份恢复该文件，或清空第 ${line} 行的内容并保留空行；然后重新执行该行记录的广播、移除或 PIN 重置`,
+  });
+}
+
+export function damagedLineError(path: string, line: number): StormLabError {
+  return damagedError(path, {
+    en:
+      `stop \`class serve\`, then delete line ${line} of the file or restore it from a backup; afterwards, have the ` +
+      "student named on line 1 join again from the computer that they last used",
+    zh: `请停止 \`class serve\`，删除该文件的第 ${line} 行或从备份恢复，再让第 1 行记录的学生在上次使用的电脑上重新加入`,
+  });
+}
+
 export const damagedError = defineError({
   code: "SL-CLASS-DAMAGED",
   meaning: {
@@ -62,19 +87,12 @@ export const damagedError = defineError({
       "删除 class.json 后，请用原来的名字、名单和实验重新开放课堂，并重置每个人的 PIN。",
   },
   exitCode: exitCodes.conflict,
-  describe: (path: string, line?: number) => ({
+  describe: (path: string, hint?: Text) => ({
     what: { en: `${path} is damaged`, zh: `${path} 已损坏` },
     why: {
       en: "the file was edited or only partly copied, or the disk failed",
       zh: "文件被修改过、复制不完整，或磁盘发生故障",
     },
-    ...(line !== undefined && {
-      hint: {
-        en:
-          `stop \`class serve\`, then delete line ${line} of the file or restore it from a backup; afterwards, have the ` +
-          "student named on line 1 join again from the computer that they last used",
-        zh: `请停止 \`class serve\`，删除该文件的第 ${line} 行或从备份恢复，再让第 1 行记录的学生在上次使用的电脑上重新加入`,
-      },
-    }),
+    ...(hint && { hint }),
   }),
 });

@@ -4,7 +4,7 @@ import { isDeepStrictEqual } from "node:util";
 import { backupFolders } from "../../platform/base/index.ts";
 import { dirname } from "../../platform/base/paths.ts";
 import { type FileSystem, makeDurableDirectory, type Runtime } from "../../runtime/index.ts";
-import { type FileTree, hashFiles, writeFolder } from "../homework/index.ts";
+import { type FileTree, hashFiles, joinVersion, writeFolder } from "../homework/index.ts";
 import { applyEvent, isReportPath, type LabProgress, ProgressFile } from "../lab-engine/index.ts";
 import { readLocalWork } from "./delivery.ts";
 import { refusedError, toFailure } from "./errors.ts";
@@ -13,7 +13,9 @@ import type { ClassMember } from "./member.ts";
 import { type MergePlan, planMerge } from "./merge.ts";
 import { writeDurably } from "./record-file.ts";
 import { dropReceipts, readSyncState, updateSyncState } from "./session.ts";
-import { isSourcePath, readSources, unpackSources, zipBytesMax } from "./source-files.ts";
+import { readSources } from "./source-files.ts";
+import { isLargeFile, isSourcePath, labBytesMax, zipBytesMax } from "./source-paths.ts";
+import { isValidWork, unpackSources } from "./source-zips.ts";
 
 export interface Starter {
   readonly folderName: string;
@@ -72,8 +74,8 @@ export async function restoreLabs(member: ClassMember, options: RestoreOptions):
 }
 
 /**
- * Replaces a lab's files with an earlier version, after handing in the current ones. Files of the report that the
- * version lacks stay. Throws SL-CLASS-UNREACHABLE and SL-CLASS-REFUSED.
+ * Replaces a lab's files with an earlier version, after handing in the current ones. The report, package.json, jars
+ * and large files stay if the version lacks them, because a class does not always have these. Throws SL-CLASS-UNREACHABLE and SL-CLASS-REFUSED.
  */
 export async function restoreVersion(
   member: ClassMember,
@@ -89,7 +91,10 @@ export async function restoreVersion(
   // Full storage must not prevent a restore. The replaced files stay in the backup folder.
   await member.send(work);
   const { files: local } = await readSources(runtime.fs, folder);
-  const remote = new Map([...[...local].filter(([path]) => isReportPath(path)), ...files]);
+  const kept = [...local].filter(
+    ([path, { length }]) => isReportPath(path) || /^package\.json$|\.jar$/i.test(path) || isLargeFile(path, length),
+  );
+  const remote = new Map([...kept, ...files]);
   const plan = planMerge({ local, remote, base: local, newer: new Set() });
   return { lab, folder, ...(await applyMerge(runtime, folder, plan)) };
 }
@@ -102,7 +107,7 @@ export async function findFreePath(fs: FileSystem, path: string): Promise<string
   }
 }
 
-/** Creates a lab's folder. The starter provides what the class does not store, such as jars and large data. */
+/** Creates a lab's folder. The starter provides the libraries and data that the version lacks. */
 async function createFolder(member: ClassMember, starter: Starter, sources = starter.files): Promise<string> {
   const { runtime } = member.computer;
   const folder = await findFreePath(runtime.fs, `${member.session.workFolder}/${starter.folderName}`);
@@ -179,7 +184,14 @@ async function downloadVersion(
     await confirmServer();
     await updateSyncState(runtime, profile, { trustedServer: session.server });
   }
-  const files = unpackSources(await connection.download(digest, Math.min(bytes, zipBytesMax)), digest);
-  if (files === null) throw refusedError("files");
+  let total = 0;
+  const download = async (each: string, kind: keyof typeof zipBytesMax, size: number = zipBytesMax[kind]) => {
+    const files = unpackSources(await connection.download(each, Math.min(size, zipBytesMax[kind])), kind);
+    for (const { length } of files?.values() ?? []) total += length;
+    if (files === null || total > labBytesMax + zipBytesMax.main) throw refusedError("files");
+    return files;
+  };
+  const files = await joinVersion(await download(digest, "main", bytes), (each) => download(each, "large"));
+  if (!isValidWork(files, digest)) throw refusedError("files");
   return files;
 }

@@ -1,153 +1,119 @@
-/**
- * Defines which files of a lab the class keeps. The same rules select the files on the student's computer, validate an
- * upload on the server, and validate a download before it is written.
- */
-import { isStormLabError } from "../../platform/base/index.ts";
-import { toSlashes } from "../../platform/base/paths.ts";
+/** Reads a student's work from a lab's folder, and lists what cannot be sent. */
+import { relative, toSlashes } from "../../platform/base/paths.ts";
 import { type FileSystem, listFolderIfExists, readBytesIfExists } from "../../runtime/index.ts";
-import { type FileTree, hashFiles, readZip } from "../homework/index.ts";
-import { reportPaths } from "../lab-engine/index.ts";
+import type { FileTree } from "../homework/index.ts";
+import { listNamedPaths } from "./named-paths.ts";
+import { classifyPath, createAdmission, isSourcePath } from "./source-paths.ts";
 
 export interface Sources {
   readonly files: FileTree;
-  /** Source files that cannot be sent: links, files beyond the limits, and names that Windows does not allow. */
+  /**
+   * What the program may need, but cannot be sent: links, files beyond the limits, names that Windows does not allow,
+   * npm packages, and the hidden files and files outside the folder that the code names.
+   */
   readonly skipped: readonly string[];
-  /** The other files that are not sent, such as documents, jars and large data. Generated files are not listed. */
+  /** What is not sent because the code does not name it, such as documents. Generated files are not listed. */
   readonly omitted: readonly string[];
 }
 
-const filesMax = 200;
-const fileBytesMax = 256 * 1024;
-/** Data files have a lower limit, because they may be a topology's output. */
-const dataBytesMax = 64 * 1024;
-const labBytesMax = 2 * 2 ** 20;
-/** The maximum size of a zip: the limit for a lab's files, plus room for the headers. */
-export const zipBytesMax = labBytesMax + 512 * 1024;
-const pathLengthMax = 180;
 /** Maximum folders that one scan visits. A student may unpack a whole program into the lab's folder. */
 const foldersMax = 300;
+/** Maximum paths from the code's strings that one scan looks up. A program may contain a long table of names. */
+const lookupsMax = 2000;
 
-const sourceFolder = /^(src|resources)\//;
-const codePath = /\.(java|[cm]?[jt]s|py|sh|sql|xml|ya?ml|properties|cfg|steps|md)(\.conflict-\w+)*$/i;
-const dataPath = /\.(json|jsonl|ndjson|txt|csv|tsv|dat|conf|ini|toml)(\.conflict-\w+)*$/i;
-/** What storm-lab, ZooKeeper and editors write into a lab's folder. */
-const toolPath =
-  /^(expected\/|(package|tsconfig)\.json$|report\/report\.html$|failing-run\.)|(^|\/)zk-data[^/]*\/|\.iml$/;
-const generatedFile = /\.(class|pyc|log|tmp|swp)$|~$|(^|\/)(Thumbs\.db|desktop\.ini)$/i;
-/** Build output, copies, hidden files, and other labs that were started inside this one. */
-const excludedPath =
-  /^(target|out|build|dist|solution|before-(reset|restore)[^/]*|lab-[^/]*|student-[^/]*)\/|(^|\/)(\.|(node_modules|__MACOSX)(\/|$))/i;
-/**
- * Matches the names that are unsafe on Windows. Source: "Naming Files, Paths, and Namespaces" in the Win32
- * documentation. `~1` could be an 8.3 short name.
- */
-const unportableName = /^$|[<>:"\\|?*\p{Cc}]|[. ]$|~\d|^(con|prn|aux|nul|com\d|lpt\d) *(\.|$)/iu;
-
-export function isSourcePath(path: string): boolean {
-  return (isCodePath(path) || sourceFolder.test(path)) && !/\.jar$/i.test(path) && !isIgnored(path);
-}
-
-/** Drops the data files, in whichever folder they are. */
-export function selectCode(files: FileTree): FileTree {
-  return new Map([...files].filter(([path]) => isCodePath(path)));
-}
-
-/** Returns the files that the class accepts. Source files get the available space first. */
-export function selectSendable(files: FileTree): FileTree {
-  const admit = createAdmission();
-  const sorted = [...files].sort(([a], [b]) => Number(isSourcePath(b)) - Number(isSourcePath(a)));
-  return new Map(sorted.filter(([path, { length }]) => admit(path, length)));
-}
-
-/** Paths with the same key are the same file on Windows and macOS. */
-export function toPathKey(path: string): string {
-  return path.normalize("NFC").toLowerCase();
-}
-
-/** Reads the source files and small data files of a lab's folder. A missing folder has none. Links are not followed. */
+/** Reads the code, libraries and data of a lab's folder. A missing folder has none. Links are not followed. */
 export async function readSources(fs: FileSystem, folder: string): Promise<Sources> {
-  const files = new Map<string, Uint8Array>();
-  const skipped: string[] = [];
-  const omitted: string[] = [];
-  const others = new Map<string, number>();
-  const root = toSlashes((await fs.realPath(folder)) ?? "");
-  const admit = createAdmission();
-  const read = async (path: string) => {
-    const bytes = await readBytesIfExists(fs, `${root}/${path}`);
-    if (bytes !== null) files.set(path, bytes);
-  };
-  const prefixes = root === "" ? [] : [""];
-  for (const prefix of prefixes)
-    for (const name of await listFolderIfExists(fs, `${root}/${prefix}`)) {
-      const path = `${prefix}${name}`;
-      const full = `${root}/${path}`;
-      const stat = excludedPath.test(path) ? null : await fs.stat(full);
-      const isFolder = stat?.kind === "directory";
-      if (stat === null || isIgnored(isFolder ? `${path}/` : path)) continue;
-      const isLink = toSlashes((await fs.realPath(full)) ?? full) !== full;
-      if (!isLink && isFolder && prefixes.length < foldersMax) prefixes.push(`${path}/`);
-      else if (isLink || stat.kind !== "file") (isFolder || isSourcePath(path) ? skipped : omitted).push(path);
-      else if (!isSourcePath(path)) others.set(path, stat.size);
-      else if (admit(path, stat.size)) await read(path);
-      else skipped.push(path);
-    }
-  for (const [path, size] of others) {
+  const root = await fs.realPath(folder);
+  return root === null ? { files: new Map(), skipped: [], omitted: [] } : new SourceScan(fs, toSlashes(root)).run();
+}
+
+class SourceScan {
+  readonly #fs: FileSystem;
+  readonly #root: string;
+  readonly #admit = createAdmission();
+  readonly #files = new Map<string, Uint8Array>();
+  readonly #skipped = new Set<string>();
+  readonly #omitted = new Set<string>();
+
+  constructor(fs: FileSystem, root: string) {
+    this.#fs = fs;
+    this.#root = root;
+  }
+
+  /** The most important files get the available space first: sources, what they name, libraries, and small data. */
+  async run(): Promise<Sources> {
+    const sizes = await this.#listWork();
+    for (const [path, size] of sizes) if (isSourcePath(path)) await this.#add(path, size);
+    await this.#addNamed();
+    const others = [...sizes].filter(([path]) => !this.#has(path));
+    const rank = ([path, size]: [string, number]) => (/\.jar$/i.test(path) ? -1 : size);
     // A folder without source files counts as emptied, so that the next join restores it.
-    if (files.size === 0 || !admit(path, size)) omitted.push(path);
-    // Best effort: a table that Excel has locked must not hold back the code.
-    else await read(path).catch(() => omitted.push(path));
+    if (this.#files.size === 0) for (const [path] of others) this.#omitted.add(path);
+    else for (const [path, size] of others.sort((a, b) => rank(a) - rank(b))) await this.#add(path, size);
+    return {
+      files: this.#files,
+      skipped: [...this.#skipped].sort(),
+      omitted: [...this.#omitted].filter((path) => !this.#has(path)),
+    };
   }
-  return { files, skipped, omitted };
-}
 
-export async function packSources(files: FileTree): Promise<Uint8Array> {
-  return (await import("../../platform/base/zip.ts")).zip(files);
-}
+  /** Returns the size of each file of the kind `work`. */
+  async #listWork(): Promise<Map<string, number>> {
+    const sizes = new Map<string, number>();
+    const prefixes = [""];
+    for (const prefix of prefixes)
+      for (const name of await listFolderIfExists(this.#fs, `${this.#root}/${prefix}`)) {
+        const path = `${prefix}${name}`;
+        const stat = classifyPath(path) === "generated" ? null : await this.#fs.stat(`${this.#root}/${path}`);
+        const isFolder = stat?.kind === "directory";
+        const kind = classifyPath(isFolder ? `${path}/` : path);
+        if (stat === null || kind === "generated") continue;
+        if (kind === "unrelated") this.#omitted.add(path);
+        else if (await this.#isLink(path)) this.#skipped.add(path);
+        else if (isFolder && prefixes.length < foldersMax) prefixes.push(`${path}/`);
+        else if (stat.kind === "file") sizes.set(path, stat.size);
+        else this.#skipped.add(path);
+      }
+    return sizes;
+  }
 
-/**
- * Unpacks a zip of source files. Returns null if it is damaged or empty, contains a file that is not allowed, or does
- * not match `digest`.
- */
-export function unpackSources(zip: Uint8Array, digest: string): FileTree | null {
-  let bytes = 0;
-  try {
-    const files = readZip(zip, "upload", (size) => {
-      bytes += size;
-      if (bytes > zipBytesMax) throw new RangeError("the unpacked files are too large");
+  /** Adds the files that the code names, wherever they are in the folder, and then the files that those name. */
+  async #addNamed(): Promise<void> {
+    const root = this.#root;
+    const seen = new Set<string>();
+    // Best effort: most strings are not paths, and the system may reject them in any way.
+    const lookUp = (full: string) => (seen.add(full).size > lookupsMax ? null : this.#fs.stat(full).catch(() => null));
+    for (const [source, bytes] of this.#files) {
+      const { files, packages } = listNamedPaths(root, source, bytes);
+      for (const path of packages.map((name) => `node_modules/${name}`))
+        if (await lookUp(`${root}/${path}`)) this.#skipped.add(path);
+      for (const full of files) {
+        const path = full.startsWith(`${root}/`) ? full.slice(root.length + 1) : null;
+        const stat = seen.has(full) || this.#has(path ?? full) ? null : await lookUp(full);
+        if (stat?.kind !== "file") continue;
+        if (path === null || (await this.#isLink(path))) this.#skipped.add(path ?? relative(root, full));
+        else await this.#add(path, stat.size);
+      }
+    }
+  }
+
+  async #add(path: string, size: number): Promise<void> {
+    if (!this.#admit(path, size)) return void this.#skipped.add(path);
+    const bytes = await readBytesIfExists(this.#fs, `${this.#root}/${path}`).catch((error: unknown) => {
+      if (isSourcePath(path)) throw error;
+      // Best effort: a table that Excel has locked must not hold back the code.
+      this.#skipped.add(path);
+      return null;
     });
-    const isValid = selectSendable(files).size === files.size;
-    return isValid && files.size > 0 && hashFiles(files) === digest ? files : null;
-  } catch (error) {
-    if (isStormLabError(error, "SL-LAB-FILES")) return null;
-    throw error;
+    if (bytes !== null) this.#files.set(path, bytes);
   }
-}
 
-function isCodePath(path: string): boolean {
-  // Include the recorded results, so that the student can generate the lab report on any computer.
-  return codePath.test(path) || path.startsWith(`${reportPaths.steps}/`);
-}
+  #has(path: string): boolean {
+    return this.#files.has(path) || this.#skipped.has(path);
+  }
 
-function isIgnored(path: string): boolean {
-  return [generatedFile, excludedPath, toolPath].some((pattern) => pattern.test(path));
-}
-
-/**
- * Returns a function that accepts files one at a time. It rejects a file that exceeds the limits, or whose path is
- * invalid or conflicts with an earlier path on some operating system.
- */
-function createAdmission(): (path: string, size: number) => boolean {
-  const keys: string[] = [];
-  let bytes = 0;
-  return (path, size) => {
-    const isSmallData = dataPath.test(path) && !isIgnored(path) && size <= dataBytesMax;
-    if (!isSourcePath(path) && !isSmallData) return false;
-    const key = `${toPathKey(path)}/`;
-    if (keys.length >= filesMax || size > fileBytesMax || bytes + size > labBytesMax) return false;
-    if (path.length > pathLengthMax || path.split("/").some((name) => unportableName.test(name))) return false;
-    if (keys.some((other) => other.startsWith(key) || key.startsWith(other))) return false;
-    keys.push(key);
-    bytes += size;
-    return true;
-  };
+  async #isLink(path: string): Promise<boolean> {
+    const full = `${this.#root}/${path}`;
+    return toSlashes((await this.#fs.realPath(full)) ?? full) !== full;
+  }
 }

@@ -3,7 +3,7 @@ import * as z from "zod";
 import type { Runtime } from "../../runtime/index.ts";
 import { LineFile } from "../lab-engine/index.ts";
 import { count, parseJson } from "./fields.ts";
-import { damagedError } from "./record-file.ts";
+import { damagedError, damagedLineError, hasHole } from "./record-file.ts";
 import { applyStudentLine, type Student, type StudentLine, studentLine } from "./student.ts";
 
 /**
@@ -48,12 +48,18 @@ export class StudentFile {
 
   /** Applies the new batches. Throws SL-CLASS-DAMAGED. */
   async refresh(): Promise<void> {
-    for (const text of await this.file.read()) {
+    const texts = await this.file.read();
+    for (const text of texts) {
       this.#lineNumber++;
       const next = parseJson(batch, text);
       if (next === null) this.#unreadableLine ??= this.#lineNumber;
       else this.#apply(next);
     }
+    // No later batch can reveal a gap here. A crash leaves a last line only with holes, or without its line break.
+    const last = texts.at(-1) ?? "";
+    if (this.#unreadableLine === null || last.trim() === "" || hasHole(last)) return;
+    if ((await this.#runtime.fs.stat(this.file.path))?.size === this.file.readBytes)
+      throw damagedLineError(this.file.path, this.#lineNumber);
   }
 
   /** Returns the record's lines as they are stored, each as JSON. */
@@ -65,7 +71,8 @@ export class StudentFile {
   #apply({ n, allowsReplay, lines }: z.infer<typeof batch>): void {
     if (this.student === null && lines[0]?.line !== "joined") throw damagedError(this.file.path);
     // A gap alone means that the teacher has deleted the damaged line, as the error advises.
-    if (n > this.#batchCount && this.#unreadableLine !== null) throw damagedError(this.file.path, this.#unreadableLine);
+    if (n > this.#batchCount && this.#unreadableLine !== null)
+      throw damagedLineError(this.file.path, this.#unreadableLine);
     this.#unreadableLine = null;
     if (allowsReplay) this.eventIds.clear();
     this.#hasGap = !allowsReplay && (this.#hasGap || n > this.#batchCount);

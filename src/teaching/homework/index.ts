@@ -7,3 +7,13 @@ export { loadYamlLab } from "./homework-lab.ts";
 export { createLab } from "./new-lab.ts";
 export { isProgramPath, selectProgram } from "./program-files.ts";
 export { readStepRecord } from "./read-step-record.ts";
+export {
+  addLargeFiles,
+  getLargeFolder,
+  getLargePath,
+  joinVersion,
+  largeFileList,
+  listLargeFiles,
+  readVersion,
+  splitVersion,
+} from "./version-zips.ts";

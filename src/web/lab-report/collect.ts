@@ -130,6 +130,6 @@ async function collectChanges(runtime: Runtime, options: ReportOptions): Promise
     new Map([...all].filter(([path]) => isSourcePath(path) && !isReportPath(path) && !skipped.includes(path)));
   return [
     ...listChanges(select(starter), select(files)),
-    ...skipped.map((path): FileChange => ({ path, kind: "skipped", hunks: null })),
+    ...skipped.filter(isSourcePath).map((path): FileChange => ({ path, kind: "skipped", hunks: null })),
   ];
 }

@@ -1,7 +1,7 @@
 /** Finds the submissions in a folder, and the topology in each, however a student has packed it. */
 
 import { escapeControls, isBackupFolder, type StormLabError } from "../../../platform/base/index.ts";
-import { extname, join } from "../../../platform/base/paths.ts";
+import { dirname, extname, join } from "../../../platform/base/paths.ts";
 import type { FileSystem } from "../../../runtime/index.ts";
 import {
   createCounter,
@@ -15,6 +15,7 @@ import {
 } from "../file-tree.ts";
 import type { Homework } from "../homework-file.ts";
 import { selectProgram } from "../program-files.ts";
+import { addLargeFiles } from "../version-zips.ts";
 import { layOverStarter } from "./starter-overlay.ts";
 import { archiveExtension, groupSubmissions, type Submission, sourceExtension } from "./submission-names.ts";
 
@@ -45,7 +46,9 @@ export async function readSubmission(
   folder: string,
   submission: Submission,
 ): Promise<FileTree> {
-  const files = await readParts(fs, folder, submission);
+  const parts = await readParts(fs, folder, submission);
+  const classFolder = dirname(join(folder, submission.parts[0]?.entry ?? ""));
+  const files = submission.given === undefined ? parts : await addLargeFiles(fs, parts, classFolder);
   const answer = selectSubtree(files, findRoot(submission.student, files, homework));
   requireOneTopology(submission.student, answer, homework);
   const readStarter = (name: string) => readFolder(fs, join(homework.folder, name));

@@ -1,7 +1,7 @@
 /** Tests students who share a computer, and a student who uses several. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import { describeDelivery } from "../../../../src/teaching/classroom/index.ts";
+import { createCheckpointSaver, describeDelivery, exportWork } from "../../../../src/teaching/classroom/index.ts";
 import { type ClassClient, listDone, Room, starter } from "./room.ts";
 
 const own = { isShared: false };
@@ -133,16 +133,54 @@ describe("a student's view", () => {
       assert.deepEqual((await pc.sync())?.unsentFiles, []);
     }));
 
-  it("sends small data files, and names the others, except for generated ones", () =>
+  it("sends every source folder, library and data file, and restores them", () =>
     afterLesson(async (room, pc) => {
-      const omitted = { "big.csv": "x".repeat(70_000), "notes.docx": "", "lib/a.jar": "" };
-      await pc.write({ ...omitted, "config.json": "{}", "tsconfig.json": "", "zk-data/myid": "" });
-      const { text } = describeDelivery({ number: "1", name: "A" }, (await pc.sync()) ?? assert.fail(), "en");
-      assert.match(
-        text,
-        /has received your steps and code.*Not sent.*: sums.big.csv, sums.notes.docx, sums.lib.a.jar\.$/,
-      );
-      assert.deepEqual(await (await joinAt(room, "other")).read(), { ...handedIn, "config.json": "{}" });
+      const work = {
+        "lab-utils/add.ts": "add",
+        "student-scores/a.csv": "1",
+        "lib/a.jar": "j".repeat(3_000_000),
+        "big.csv": "x".repeat(70_000),
+        "dump.sql": "s".repeat(300_000),
+        "access.log": "GET",
+        words: "no extension",
+      };
+      await pc.write({ ...work, "tsconfig.json": "", "zk-data/myid": "", "target/a.jar": "", ".idea/a.xml": "" });
+      const { unsentFiles, skipped, omitted } = (await pc.sync()) ?? assert.fail();
+      assert.deepEqual([unsentFiles, skipped, omitted], [[], [], []]);
+      assert.deepEqual(await (await joinAt(room, "other")).read(), { ...handedIn, ...work });
+    }));
+
+  it("stores a large file once for all versions and checkpoints, and exports it", () =>
+    afterLesson(async (room, pc) => {
+      const jar = "j".repeat(100_000);
+      const save = createCheckpointSaver(pc.computer.runtime, await pc.openProgress());
+      await pc.write({ "lib/a.jar": jar });
+      await save({ lab: "sums", folder: await pc.findFolder() }, { kind: "passed", step: 1 });
+      await pc.write({ "src/A.java": "second" });
+      await pc.sync();
+      const { runtime, store } = await room.openClass();
+      const [student = assert.fail()] = store.rows;
+      assert.equal((await runtime.fs.list(`${store.folder}/work/${student.id}/large`)).length, 1);
+      const exported = await exportWork(runtime, store, { student, lab: "sums", mark: undefined }, "/term");
+      const sizes = exported.map(async ({ folder }) => (await runtime.fs.stat(`${folder}/lib/a.jar`))?.size);
+      assert.deepEqual(await Promise.all(sizes), [jar.length, jar.length]);
+    }));
+
+  it("sends other files only if the code names them, and never claims to have sent all work otherwise", () =>
+    afterLesson(async (room, pc) => {
+      const named = {
+        "topology.ts": `import "./out/a.ts"; import "left-pad"; read("./.env", '../shared.txt', "cities.zip");`,
+        "out/a.ts": 'import "../build/b.ts";',
+        "build/b.ts": "",
+        "cities.zip": "",
+      };
+      const unsendable = { ".env": "", "../shared.txt": "", "node_modules/left-pad/index.js": "" };
+      await pc.write({ ...named, ...unsendable, "out/counts.txt": "", "notes.docx": "", "lab-2-other/a.ts": "" });
+      const delivery = (await pc.sync()) ?? assert.fail();
+      assert.deepEqual(delivery.skipped, ["sums/../shared.txt", "sums/.env", "sums/node_modules/left-pad"]);
+      assert.deepEqual(delivery.omitted, ["sums/build", "sums/lab-2-other", "sums/notes.docx"]);
+      assert.equal(describeDelivery({ number: "1", name: "A" }, delivery, "en").isComplete, false);
+      assert.deepEqual(await (await joinAt(room, "other")).read(), { ...handedIn, ...named });
     }));
 
   it("names the source files that cannot be sent, and sends no hidden or built files", () =>
@@ -150,7 +188,7 @@ describe("a student's view", () => {
       await pc.write({
         "src/a.java": "",
         "src/Aux.java": "",
-        "src/big.txt": "x".repeat(300_000),
+        "src/big.txt": "x".repeat(33 * 2 ** 20),
         ".env": "",
         "target/C.java": "",
       });

@@ -15,6 +15,7 @@ import {
   serveClass,
 } from "../../../../src/teaching/classroom/index.ts";
 import type { JoinOptions } from "../../../../src/teaching/classroom/join.ts";
+import type { SyncOptions } from "../../../../src/teaching/classroom/member.ts";
 import { writeDurably } from "../../../../src/teaching/classroom/record-file.ts";
 import type { ServeOptions } from "../../../../src/teaching/classroom/server.ts";
 import { type Progress, ProgressFile } from "../../../../src/teaching/lab-engine/index.ts";
@@ -126,9 +127,9 @@ export class ClassClient {
   }
 
   /** Returns undefined if nobody is signed in. */
-  async sync() {
+  async sync(options?: SyncOptions) {
     await using member = await ClassMember.open(this.computer, 1000);
-    return await member?.sync();
+    return await member?.sync(options);
   }
 
   async leave() {

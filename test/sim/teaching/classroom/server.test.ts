@@ -17,11 +17,19 @@ import {
   saveMarks,
 } from "../../../../src/teaching/classroom/index.ts";
 import { listLockSources } from "../../../../src/teaching/classroom/locks.ts";
-import { manyClaims, recordQuotas, versionQuotas } from "../../../../src/teaching/classroom/quotas.ts";
-import { packSources } from "../../../../src/teaching/classroom/source-files.ts";
+import { protocolVersion } from "../../../../src/teaching/classroom/messages.ts";
+import {
+  dataIntervalMs,
+  largeFilesQuota,
+  manyClaims,
+  recordQuotas,
+  versionQuotas,
+} from "../../../../src/teaching/classroom/quotas.ts";
+import { packSources } from "../../../../src/teaching/classroom/source-zips.ts";
 import { hashFiles, writeFolder } from "../../../../src/teaching/homework/index.ts";
 import { type ClassClient, listDone, Room, starter, toTree } from "./room.ts";
 
+const automatic = { isAutomatic: true };
 const minuteMs = 60_000;
 const refused = (reason: string) => ({ code: "SL-CLASS-REFUSED", details: { reason } });
 
@@ -114,7 +122,7 @@ describe("joining a class", () => {
       const send = async (text: string, from = "a") =>
         JSON.parse(Buffer.from(await handler.answer(Buffer.from(text), from)).toString());
       const request = {
-        v: 3,
+        v: protocolVersion,
         method: "join",
         classId: store.info.id,
         pinProof: hashSecret(""),
@@ -123,7 +131,7 @@ describe("joining a class", () => {
       };
       const join = (number: unknown, from = "a", name = "x") =>
         send(JSON.stringify({ ...request, number: `${number}`, name }), from);
-      for (const text of ["", "{", "[]", "null", '{"v":3,"method":"join"}'])
+      for (const text of ["", "{", "[]", "null", `{"v":${protocolVersion},"method":"join"}`])
         assert.equal((await send(text)).reason, "unreadable");
       assert.equal((await join("../x")).reason, "unreadable");
       assert.equal((await join(2, "a", " ")).reason, "name");
@@ -163,7 +171,7 @@ describe("the class server", () => {
     withStudent(async (_room, _pc, { connection }) => {
       const upload = async (files: Record<string, string>, change = {}) => {
         const zip = Buffer.from(await packSources(toTree(files)));
-        const head = { lab: "sums", digest: hashFiles(toTree(files)), size: zip.length, from: 0 };
+        const head = { lab: "sums", digest: hashFiles(toTree(files)), size: zip.length, from: 0, isAutomatic: false };
         return connection.call("upload", { ...head, piece: zip.toString("base64"), ...change });
       };
       for (const path of [
@@ -172,7 +180,7 @@ describe("the class server", () => {
         "C:/x.ts",
         "src/nul",
         "src/x.",
-        "x.exe",
+        "node_modules/x/y.js",
         "A.ts",
         "a.ts/b.ts",
         ".git/x.ts",
@@ -228,7 +236,7 @@ describe("a student's storage", () => {
       assert.equal((await other.read())["src/A.java"], "new");
     }));
 
-  it("refuses rewritten data long before code, says so, and still restores a version when it is full", () =>
+  it("delays rewritten data long before it refuses code, says so, and still restores a version when it is full", () =>
     withStudent(async (room, pc, member) => {
       const [first = assert.fail()] = await member.fetchVersions();
       const fill = async ({ bytes }: { bytes: number }) => {
@@ -241,15 +249,35 @@ describe("a student's storage", () => {
       await fill(versionQuotas.data);
       await pc.write({ "counts.txt": "2", "resources/counts": "2" });
       await pc.start("other");
-      const delivery = await pc.sync();
-      assert.deepEqual([delivery?.failure, delivery?.unsentFiles], ["data-quota", ["sums"]]);
+      const delivery = await pc.sync(automatic);
+      assert.deepEqual([delivery?.failure, delivery?.unsentFiles], ["data-later", ["sums"]]);
+      await room.pass(dataIntervalMs);
+      assert.deepEqual((await pc.sync(automatic))?.unsentFiles, []);
+      await pc.write({ "counts.txt": "3" });
+      assert.deepEqual((await pc.sync())?.unsentFiles, [], "a command sends data at once");
       await pc.write({ "src/A.java": "new" });
-      assert.deepEqual((await pc.sync())?.unsentFiles, []);
+      assert.deepEqual((await pc.sync(automatic))?.unsentFiles, []);
       await fill(versionQuotas.saves);
       await pc.write({ "src/A.java": "newer" });
       assert.equal((await pc.sync())?.failure, "quota");
       await restoreVersion(await openJoinedClass(pc.computer), first, { confirmServer: async () => {} });
       assert.partialDeepStrictEqual(await pc.read(), { ...starter, "before-restore/src/A.java": "newer" });
+    }));
+
+  it("delays a large file that keeps changing, and takes the code without it once there is no room", () =>
+    withStudent(async (room, pc, { session }) => {
+      await pc.write({ "counts.txt": "1".repeat(70_000) });
+      assert.equal((await pc.sync(automatic))?.failure, null);
+      await pc.write({ "counts.txt": "2".repeat(70_000) });
+      assert.equal((await pc.sync(automatic))?.failure, "data-later");
+      const { runtime, store } = await room.openClass();
+      const fillers = Array.from({ length: largeFilesQuota.count }, (_, index) => [`${index}.zip`, ""]);
+      await writeFolder(runtime.fs, toTree(Object.fromEntries(fillers)), `${store.folder}/work/${session.id}/large`);
+      await pc.write({ "src/A.java": "new" });
+      assert.partialDeepStrictEqual(await pc.sync(), { failure: "large-quota", skipped: ["sums/counts.txt"] });
+      const other = room.createClient("other");
+      await other.join("1");
+      assert.deepEqual(await other.read(), { ...starter, "src/A.java": "new" });
     }));
 
   it("cannot be renewed endlessly by leaving and joining", () =>
@@ -388,6 +416,42 @@ describe("the records of a class", () => {
       await pc.join("1");
       assert.partialDeepStrictEqual((await room.openClass()).store.rows[0]?.versions, [{ checkpoint }]);
       assert.deepEqual(listDone((await pc.openProgress()).progress), ["sums/one", "sums/two"]);
+    }));
+
+  it("name a damaged last line of a student's record, and get its step again once it is deleted", () =>
+    withStudent(async (room, pc, { session }) => {
+      await pc.finishStep("two");
+      await pc.sync();
+      const { runtime, store } = await room.openClass();
+      const path = `${store.folder}/students/${session.id}.ndjson`;
+      const lines = Buffer.from(await runtime.fs.readFile(path))
+        .toString()
+        .trimEnd()
+        .split("\n");
+      const write = (last: string) => runtime.fs.writeFile(path, Buffer.from(lines.with(-1, last).join("\n")));
+      await write('{"n":3,"li\n');
+      await assert.rejects(room.serve(), { code: "SL-CLASS-DAMAGED", hint: new RegExp(` ${lines.length} `) });
+      await write('{"n":3,"li');
+      await room.serve();
+      await pc.join("1");
+      assert.deepEqual(listDone((await room.openClass()).store.rows[0]?.progress ?? assert.fail()), [
+        "sums/one",
+        "sums/two",
+      ]);
+    }));
+
+  it("name a damaged note, but accept one that a crash has torn or the teacher has emptied", () =>
+    withStudent(async (room) => {
+      const { runtime, store } = await room.openClass();
+      const note = '{"atMs":1,"kind":"dismiss"}';
+      const open = async (text: string) => {
+        await runtime.fs.writeFile(`${store.folder}/notes.ndjson`, Buffer.from(`${note}\n${text}`));
+        return (await room.openClass()).store.notes.map((each) => each !== null);
+      };
+      for (const text of ['{"atMs":2,"ki\n', `?\n${note}\n`, `{"atMs":2,"kind":"dismisu"}\n${note}\n`])
+        await assert.rejects(open(text), { code: "SL-CLASS-DAMAGED", hint: / 2 / }, text);
+      for (const line of ['{"atMs":2,"ki', '\0\0\0"dismiss"}', ""])
+        assert.deepEqual(await open(`${line}\n${note}\n`), [true, false, true], line);
     }));
 
   it("lose no step if a power failure keeps only the end of a write, and the events are sent again", () =>

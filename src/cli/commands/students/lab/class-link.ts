@@ -57,7 +57,7 @@ export async function syncWithClass(labContext: LabContext, problems?: ProblemWa
       status: previous && describeSignedOut(previous, await listUnsentLabs(computer, previous), language),
     };
   }
-  const delivery = await member.sync(problems?.poll(labContext));
+  const delivery = await member.sync({ problem: problems?.poll(labContext), isAutomatic: problems !== undefined });
   const notes: string[] = [];
   for (const received of member.session.id === labContext.student?.id ? await member.takeNotes() : []) {
     const text = await handleNote(labContext, member, received);

@@ -50,12 +50,12 @@ const classMessages = {
     en: `Your teacher will receive and store:
   - your student number, your name and this computer's address
   - your steps, checks, hints, predictions and times, and cluster errors
-  - your lab source files and small data files on each save, and run results
+  - the code, libraries and data in your lab folders on each save, and run results
 This is how you hand in your work. It is sent unencrypted over this network.`,
     zh: `老师会收到并为你保存：
   - 你的学号、姓名和这台电脑的地址
   - 你的步骤、检查、提示、预测、用时，以及集群的错误
-  - 实验文件夹里的源文件和小的数据文件（每次保存后），以及运行结果
+  - 实验文件夹里的代码、库和数据（每次保存后），以及运行结果
 作业也是这样提交的。这些内容在本网络里以明文传输。`,
   },
   askConsent: { en: "Is this you, and do you agree?", zh: "是你本人，并且同意吗？" },
@@ -148,11 +148,11 @@ Accept it only if your teacher's screen shows the same fingerprint: {fingerprint
   },
   leftShared: {
     en: `You are signed out. Other users of this computer can still open {folder}
-You may delete that folder: your source files are restored when you next join.
-First copy any other files that you need, such as documents, pictures and jars.`,
+You may delete that folder: your code and data are restored when you next join.
+First copy any other files that you need, such as documents and pictures.`,
     zh: `你已退出课堂。这台电脑的其他用户仍能打开 {folder}
-你可以删除这个文件夹：下次加入时会恢复你的源文件。
-文档、图片和 jar 等其他文件不会恢复，请先自己备份。`,
+你可以删除这个文件夹：下次加入时会恢复你的代码和数据。
+文档、图片等其他文件不会恢复，请先自己备份。`,
   },
   leftUnsent: {
     en: "You are signed out. Join again on this computer to send the rest, or take a copy of {folder}",
