@@ -115,7 +115,7 @@ export { describeResubmit } from "./resubmit.ts";
 export { SaveWatcher } from "./save-watcher.ts";
 export { createSearchCheck, withEvents } from "./search-check.ts";
 export { LabSession } from "./session.ts";
-export { getWorkFolderName, startLab } from "./start.ts";
+export { getWorkFolderName, isInProgress, startLab } from "./start.ts";
 export { stepMessages } from "./step-messages.ts";
 export { getRecordPath, isReportPath, reportPaths, type StepRecord } from "./step-record.ts";
 export { hasSolution, requireTeacherCopy } from "./student-copy.ts";
@@ -128,6 +128,7 @@ export {
   type ZooKeeperReader,
 } from "./student-servers.ts";
 export { buildReplaceArgs } from "./submissions.ts";
+export { type FolderUpdate, newVersionSuffix, updateLabFolder } from "./update-folder.ts";
 export { describeNotRunning, refuse, reportBehind, type StepVerdict } from "./verdict.ts";
 export { type StageReport, verifyLab } from "./verify.ts";
 export { lintLabs, verifyLabs } from "./verify-labs.ts";

@@ -134,7 +134,7 @@ export async function installFiles(
     const isThere = (await fs.stat(path)) !== null;
     if (isThere && Buffer.compare(await fs.readFile(path), bytes) === 0) continue;
     if (isThere) {
-      kept.push(await keep(fs, folder, name));
+      kept.push(await moveToBackup(fs, folder, name));
     }
     await fs.writeFile(path, bytes);
   }
@@ -161,12 +161,12 @@ export async function clearFolder(
   const given = new Set([...files.keys(), ...typeFileNames].map((name) => name.split("/")[0]));
   const added = (await fs.list(folder)).filter((name) => !isBackupFolder(name) && !given.has(name));
   const kept: string[] = [];
-  for (const name of added) kept.push(await keep(fs, folder, name));
+  for (const name of added) kept.push(await moveToBackup(fs, folder, name));
   return kept;
 }
 
 /** Moves a file to the backup folder, and returns its new path. */
-async function keep(fs: Runtime["fs"], folder: string, name: string): Promise<string> {
+export async function moveToBackup(fs: Runtime["fs"], folder: string, name: string): Promise<string> {
   for (let time = 1; ; time++) {
     const backupPath = `${backupFolders.reset}${time === 1 ? "" : `-${time}`}/${name}`;
     const path = `${folder}/${backupPath}`;

@@ -76,7 +76,7 @@ async function chooseWorkFolder({ runtime, home }: ProvisionContext, lab: Lab, d
 }
 
 /** Returns true if the lab has work left, its folder still exists, and the user names no other language. */
-async function isInProgress({ fs }: Runtime, { lab, progress }: LabSession): Promise<boolean> {
+export async function isInProgress({ fs }: Runtime, { lab, progress }: LabSession): Promise<boolean> {
   if (!hasWorkLeft(lab, progress)) return false;
   if (progress.isJava !== (lab.in === "java")) return false;
   return (await fs.stat(progress.folder))?.kind === "directory";

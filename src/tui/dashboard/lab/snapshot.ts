@@ -24,7 +24,7 @@ import { findNewFile } from "./new-file.ts";
 
 export interface LabSource {
   read(): Promise<StudentLabs>;
-  /** Sends the student's work to the class, if there is one. `notes` are the teacher's new messages. */
+  /** Sends the student's work to the class, if there is one. `notes` are the teacher's messages and lab updates. */
   syncWithClass(): Promise<{ readonly notes: readonly string[]; readonly status: DeliveryStatus | null }>;
 }
 

@@ -1,12 +1,13 @@
 /** Provides the labs to the dashboard, which has its own screen. */
 
 import { stripVTControlCharacters } from "node:util";
-import type { LabText } from "../../../../teaching/lab-engine/index.ts";
+import type { Lab, LabSession, LabText } from "../../../../teaching/lab-engine/index.ts";
 import type { LabSource } from "../../../../tui/dashboard/index.ts";
 import type { CommandContext } from "../../../command.ts";
 import { confirmStudent, syncWithClass } from "./class-link.ts";
 import { openCurrentProgress } from "./current-student.ts";
-import { createSession, loadLabTexts, openLabContext } from "./lab-context.ts";
+import { updateFolder } from "./folder-update.ts";
+import { createSession, type LabContext, loadLabTexts, openLabContext } from "./lab-context.ts";
 import { openLabCatalog } from "./open-catalog.ts";
 import { ProblemWatch } from "./problem-watch.ts";
 
@@ -21,20 +22,32 @@ export async function openLabSource(context: CommandContext, cluster: string): P
     if (await catalog.isOutdated()) catalog = await openLabCatalog(labContext.runtime);
     return { ...labContext, student, file, catalog };
   };
+  /** The labs that were compared with their folders. A reloaded lab is another object. */
+  const compared = new WeakMap<Lab, string>();
+  const updates: string[] = [];
+  const updateOnce = async (fresh: LabContext, session: LabSession) => {
+    const folder = session.progress?.folder ?? "";
+    if (compared.get(session.lab) === folder) return;
+    compared.set(session.lab, folder);
+    const lines = await updateFolder(fresh, session);
+    if (lines.length > 0) updates.push(lines.join(" "));
+  };
   return {
     syncWithClass: async () => {
       const { notes, status } = await syncWithClass(await reopen(), problems);
-      return { notes: notes.map((text) => stripVTControlCharacters(text)), status };
+      return { notes: [...updates.splice(0), ...notes].map((text) => stripVTControlCharacters(text)), status };
     },
     read: async () => {
       const fresh = await reopen();
       const { progress } = fresh.file;
       const { current, labs } = progress;
       const lab = catalog.labs.find(({ id }) => id === current && labs.get(id)?.finishedMs === null);
+      const session = lab === undefined ? null : createSession(fresh, lab);
+      if (session !== null) await updateOnce(fresh, session);
       return {
         labs: catalog.labs,
         progress,
-        current: lab === undefined ? null : createSession(fresh, lab),
+        current: session,
         getSession: (each) => createSession(fresh, each),
         loadText: (each) => {
           // The cache key changes when the lab starts, because the text then gets its ports and addresses.

@@ -7,7 +7,13 @@ import { defaultSpec, ensureUp, listClusterNames, loadCluster } from "../../../.
 import { exitCodes, suggestCommand } from "../../../../platform/base/index.ts";
 import { resolve } from "../../../../platform/base/paths.ts";
 import { readLimitedFile, unpackHandout } from "../../../../teaching/homework/index.ts";
-import { type Lab, LabCluster, type LabLanguage, startLab } from "../../../../teaching/lab-engine/index.ts";
+import {
+  isInProgress,
+  type Lab,
+  LabCluster,
+  type LabLanguage,
+  startLab,
+} from "../../../../teaching/lab-engine/index.ts";
 import { resolveCluster } from "../../cluster/provision-context.ts";
 import { createUpCallbacks, printUpResult } from "../../cluster/up-output.ts";
 import { offerJdkToNodes } from "../../shared/node-jdk-offer.ts";
@@ -15,6 +21,7 @@ import { findDefaultConfFile } from "../../shared/storm-conf.ts";
 import { printText } from "../../shared/texts.ts";
 import { chooseLanguage } from "./choose-language.ts";
 import { addMissingData, requireHandedInFolder } from "./class-folder.ts";
+import { printFolderUpdate } from "./folder-update.ts";
 import { freeSlots } from "./free-slots.ts";
 import {
   buildShellSetup,
@@ -51,6 +58,9 @@ export async function runStart(
   const session = createVariantSession(labContext, lab);
   const { folder } = input.options;
   if (folder === undefined) await requireHandedInFolder(labContext, session);
+  // Starting records the lab's current version, so the folder must be updated first.
+  if (folder === undefined && (await isInProgress(labContext.runtime, session)))
+    await printFolderUpdate(labContext, session);
   const start = () =>
     startLab(labContext.provisionContext, session, {
       folder: folder === undefined ? undefined : resolve(folder),

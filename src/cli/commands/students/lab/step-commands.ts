@@ -9,6 +9,7 @@ import {
   needsSubmit,
   type StepResult,
 } from "../../../../teaching/lab-engine/index.ts";
+import { printFolderUpdate } from "./folder-update.ts";
 import {
   buildShellSetup,
   findNextUnfinishedLab,
@@ -21,6 +22,7 @@ import { type Page, renderEvidence, renderIntroPage, renderParts, renderPredicti
 
 export async function runShow(labContext: LabContext): Promise<void> {
   const session = getCurrentSession(labContext);
+  await printFolderUpdate(labContext, session);
   const page = await loadPage(labContext, session.lab);
   const intro = renderIntroPage(page, session, await buildShellSetup(labContext, session));
   printLabResult(
@@ -32,6 +34,7 @@ export async function runShow(labContext: LabContext): Promise<void> {
 
 export async function runCheck(labContext: LabContext): Promise<number> {
   const session = getCurrentSession(labContext);
+  await printFolderUpdate(labContext, session);
   const page = await loadPage(labContext, session.lab);
   const evidence = await session.check((phase) => labContext.context.status.setPhase(phase));
   if (evidence === null) {
@@ -51,6 +54,7 @@ export async function runNext(
   { options }: { readonly options: { readonly skip: boolean } },
 ): Promise<number> {
   const session = getCurrentSession(labContext);
+  await printFolderUpdate(labContext, session);
   const page = await loadPage(labContext, session.lab);
   const skip = options.skip && session.canSkip;
   if (options.skip && !skip && !session.canAdvance) labContext.context.stderr.write(`${page.t("onlyExercises")}\n`);

@@ -43,6 +43,21 @@ export const labMessages = {
     zh: "实验不会使用 {file} 所指的集群。",
   },
   resumed: { en: "Continuing where you left off.", zh: "从上次的进度继续。" },
+  labChanged: {
+    en: "This lab has changed since you started it. Your own changes were kept.",
+    zh: "这个实验在你开始之后有过更新。你自己的修改都已保留。",
+  },
+  filesAdded: { en: "New files: {paths}", zh: "新增的文件：{paths}" },
+  filesUpdated: { en: "Updated, because you had not changed them: {paths}", zh: "已更新（你没有修改过）：{paths}" },
+  filesRemoved: { en: "No longer used, and moved to: {paths}", zh: "不再使用，已移到：{paths}" },
+  filesKept: {
+    en: "Kept as they are, with the lab's new version beside each in NAME{suffix}: {paths}",
+    zh: "保持原样，实验的新版本在旁边的 NAME{suffix} 文件中：{paths}",
+  },
+  takeNewFiles: {
+    en: "To switch to the new versions, run `storm-lab lab reset step`. It moves your versions to before-reset.",
+    zh: "如需改用新版本，请运行 `storm-lab lab reset step`，你的版本会移到 before-reset。",
+  },
   checking: { en: "checking …", zh: "正在检查……" },
   languages: {
     en: `You can write the lab programs in either of two languages. Later labs use the same choice; change it with \`lab \
