@@ -53,7 +53,7 @@ export function refuseForeignHost(
 }
 
 /**
- * Returns the generated password of the cluster that this machine has deployed or adopted, which identifies the cluster.
+ * Returns the generated password of the cluster that this machine has deployed or adopted, which identifies it.
  * Returns null if there is none: a password that only `init` has generated is on no host yet.
  */
 export async function readDeployedSecret(context: ProvisionContext, spec: ClusterSpec): Promise<string | null> {

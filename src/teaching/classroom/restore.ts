@@ -75,7 +75,8 @@ export async function restoreLabs(member: ClassMember, options: RestoreOptions):
 
 /**
  * Replaces a lab's files with an earlier version, after handing in the current ones. The report, package.json, jars
- * and large files stay if the version lacks them, because a class does not always have these. Throws SL-CLASS-UNREACHABLE and SL-CLASS-REFUSED.
+ * and large files stay if the version lacks them, because a class does not always have these.
+ * Throws SL-CLASS-UNREACHABLE and SL-CLASS-REFUSED.
  */
 export async function restoreVersion(
   member: ClassMember,

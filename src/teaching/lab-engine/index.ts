@@ -128,7 +128,7 @@ export {
   type ZooKeeperReader,
 } from "./student-servers.ts";
 export { buildReplaceArgs } from "./submissions.ts";
-export { type FolderUpdate, newVersionSuffix, updateLabFolder } from "./update-folder.ts";
+export { newVersionSuffix, updateLabFolder } from "./update-folder.ts";
 export { describeNotRunning, refuse, reportBehind, type StepVerdict } from "./verdict.ts";
 export { type StageReport, verifyLab } from "./verify.ts";
 export { lintLabs, verifyLabs } from "./verify-labs.ts";

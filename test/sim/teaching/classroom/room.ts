@@ -183,3 +183,16 @@ export class ClassClient {
     return files;
   }
 }
+
+/** Student 1 is signed in at `pc`, and has handed in a lab. */
+export function withStudent(body: (room: Room, pc: ClassClient, member: ClassMember) => Promise<void>): Promise<void> {
+  return Room.run(async (room) => {
+    await room.serve();
+    const pc = room.createClient("pc");
+    await pc.join("1");
+    await pc.start();
+    await pc.finishStep("one");
+    await pc.sync();
+    await body(room, pc, await openJoinedClass(pc.computer));
+  });
+}

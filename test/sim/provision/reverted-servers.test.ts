@@ -7,7 +7,7 @@ import { listFiles } from "../../../src/runtime/index.ts";
 import { SimulatedWorld } from "../../../src/runtime/simulated/index.ts";
 import { writeFolder } from "../../../src/teaching/homework/index.ts";
 import { openZooKeeper } from "../../../src/zookeeper/index.ts";
-import { type Member, SimulatedEnsemble } from "./ensemble.ts";
+import { type Member, SimulatedEnsemble } from "../zookeeper/ensemble.ts";
 
 const layout = layoutEnsemble("/c", 3, { portBase: null, tickTimeMs: 500, hosts: ["zk1", "zk2", "zk3"] });
 const syncSettings = formatZooConfig(layout, must(layout.servers[0], "a server")).match(/^forceSnapshotSync=.*/m) ?? [];
