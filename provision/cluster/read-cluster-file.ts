@@ -14,7 +14,7 @@ const quotedSource = /(?<=\S): .*|(?<=escape sequence|reserved character|scalar 
  */
 export async function parseClusterFile(text: string, file: string | null): Promise<ClusterSpec> {
   const { checkClusterFile } = await import("./cluster-schema.ts");
-  const yaml = parseYaml(text);
+  const yaml = parseYaml(text, "1.2", file);
   const [fault] = yaml.faults;
   if (fault !== undefined) {
     const location = `${file}:${fault.line}:${fault.column}`;

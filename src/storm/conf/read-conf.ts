@@ -58,7 +58,7 @@ export async function readStormConf(runtime: Runtime, sources: ConfSources): Pro
 
 /** Throws SL-CONF-FILE, SL-CONF-VALUE and SL-CONF-REFUSED, each with a line number. */
 export function parseStormYaml(text: string, file: string): CheckedConf & { readonly values: Conf } {
-  const yaml = parseYaml(text, "1.1");
+  const yaml = parseYaml(text, "1.1", file);
   const [fault] = yaml.faults;
   if (fault !== undefined)
     throw invalidYamlError(

@@ -4,7 +4,6 @@ import {
   Document,
   isMap,
   isNode,
-  isPair,
   isScalar,
   isSeq,
   LineCounter,
@@ -14,8 +13,10 @@ import {
   type Scalar,
   type Tags,
   visit,
+  type YAMLMap,
 } from "../../platform/base/yaml.ts";
 import type { Text } from "../../platform/i18n/index.ts";
+import { findYamlExcess, yamlLimitError } from "./yaml-limits.ts";
 
 const mergeTag = "tag:yaml.org,2002:merge";
 
@@ -53,26 +54,27 @@ export interface YamlText {
 }
 
 /**
- * Never throws: syntax errors are returned in `faults`. Alias expansion is limited. Storm uses YAML 1.1, in which `yes`
- * is true, `10_000` is a number, and the last duplicate key wins. In YAML 1.2, duplicate keys are an error.
+ * Syntax errors are returned in `faults`. So is an exceeded limit, unless `file` names the text: then it
+ * throws SL-YAML-LIMIT. Storm uses YAML 1.1, in which `yes` is true, `10_000` is a number, and the last duplicate
+ * key wins. In YAML 1.2, duplicate keys are an error.
  */
-export function parseYaml(text: string, version: "1.1" | "1.2" = "1.2"): YamlText {
+export function parseYaml(text: string, version: "1.1" | "1.2" = "1.2", file: string | null = null): YamlText {
+  const excess = findYamlExcess(text);
+  if (excess !== null) {
+    if (file !== null) throw yamlLimitError(file, excess);
+    const fault = { line: excess.line, column: 1, message: `The limit is ${excess.limit.en}` };
+    return { value: null, faults: [fault], repeated: [], locate: () => fault, getRawText: () => null };
+  }
   const lines = new LineCounter();
-  const earlier = new Map<Scalar, Scalar>();
-  const recordRepeated = (before: Node, key: Node): boolean => {
-    // The merge key `<<` is parsed as a symbol. A mapping may contain several, and all of them apply.
-    const isName = isScalar(before) && isScalar(key) && typeof key.value !== "symbol";
-    if (isName && before.value === key.value) earlier.set(key, before);
-    return false;
-  };
-  const uniqueKeys = version === "1.1" ? recordRepeated : true;
+  // The library's own search for duplicate keys takes quadratic time.
   const document = parseDocument(text, {
     lineCounter: lines,
     logLevel: "error",
     prettyErrors: false,
-    uniqueKeys,
+    uniqueKeys: false,
     version,
   });
+  const earlier = findRepeatedKeys(document);
   const toPosition = (offset: number): YamlPosition => {
     const { line, col } = lines.linePos(offset);
     return { line: Math.max(1, line), column: Math.max(1, col) };
@@ -81,6 +83,8 @@ export function parseYaml(text: string, version: "1.1" | "1.2" = "1.2"): YamlTex
     ...toPosition(error.pos[0]),
     message: getFirstSentence(error.message),
   }));
+  for (const key of version === "1.2" ? earlier.keys() : [])
+    faults.push({ ...toPosition(key.range?.[0] ?? 0), message: "Map keys must be unique" });
   let value: unknown = null;
   if (faults.length === 0) {
     try {
@@ -109,7 +113,26 @@ export function parseYaml(text: string, version: "1.1" | "1.2" = "1.2"): YamlTex
   };
 }
 
+/** How often one anchor's value may be repeated. */
 const aliasesMax = 100;
+
+/** Maps each repeated key to its previous occurrence. */
+function findRepeatedKeys(document: Document): Map<Scalar, Scalar> {
+  const earlier = new Map<Scalar, Scalar>();
+  visit(document, {
+    Map: (_, { items }) => {
+      const seen = new Map<unknown, Scalar>();
+      for (const { key } of items) {
+        // The merge key `<<` is parsed as a symbol. A mapping may contain several, and all of them apply.
+        if (!isScalar(key) || typeof key.value === "symbol") continue;
+        const before = seen.get(key.value);
+        if (before !== undefined) earlier.set(key, before);
+        seen.set(key.value, key);
+      }
+    },
+  });
+  return new Map([...earlier].sort(([a], [b]) => (a.range?.[0] ?? 0) - (b.range?.[0] ?? 0)));
+}
 
 /** Keeps an integer as a `bigint` if converting it to a number would lose precision. */
 function keepExact(node: Scalar): void {
@@ -145,9 +168,7 @@ function resolvePath(root: ParsedNode | null, path: YamlPath): { readonly node: 
 
 function findChild(node: Node | null, part: string | number): { key: Node | null; value: Node | null } | null {
   if (isMap(node)) {
-    const pair = node.items.findLast(
-      (item) => isPair(item) && isScalar(item.key) && String(item.key.value) === String(part),
-    );
+    const pair = indexPairs(node).get(String(part));
     return pair === undefined ? null : { key: pair.key as Node, value: pair.value as Node | null };
   }
   if (isSeq(node)) {
@@ -157,13 +178,24 @@ function findChild(node: Node | null, part: string | number): { key: Node | null
   return null;
 }
 
+const pairIndexes = new WeakMap<YAMLMap, Map<string, YAMLMap["items"][number]>>();
+
+/** Returns a mapping's last pair for each key. It is cached, because a caller may locate every key. */
+function indexPairs(map: YAMLMap): Map<string, YAMLMap["items"][number]> {
+  const index =
+    pairIndexes.get(map) ??
+    new Map(map.items.flatMap((pair) => (isScalar(pair.key) ? [[String(pair.key.value), pair]] : [])));
+  pairIndexes.set(map, index);
+  return index;
+}
+
 function getFirstSentence(message: string): string {
   return (message.split("\n")[0] ?? message).replace(/ at line \d+, column \d+:?$/, "");
 }
 
 /** Sets the value at `path`, preserving comments and key order. `text` must be a valid mapping, or empty. */
 export function editYaml(text: string, path: YamlPath, value: unknown): string {
-  const document = parseDocument(text);
+  const document = parseDocument(text, { uniqueKeys: false });
   const before = document.getIn(path, true);
   document.setIn(path, typeof value === "object" ? document.createNode(value) : value);
   // Preserve the comment that followed the old value.

@@ -45,7 +45,7 @@ export function readDefinition(
 ): ReadDefinition {
   const filled = variables === null ? null : fillVariables(source, variables);
   // Storm reads YAML 1.1, in which `yes` is true.
-  const yaml = parseYaml(filled?.text ?? source, "1.1");
+  const yaml = parseYaml(filled?.text ?? source, "1.1", file);
   const toSourceLine = (line: number): number => filled?.lines[line - 1] ?? line;
   const locate: Locate = (path) => (variables === null ? file : `${file}:${toSourceLine(yaml.locate(path).line)}`);
   const [fault] = yaml.faults;
