@@ -20,6 +20,8 @@ export interface Needs {
   /** The database names in the program's MySQL URLs. */
   readonly databases: readonly string[];
   readonly files: readonly FileNeed[];
+  /** The data files that the program probably decodes in Java's default charset. A path may be relative. */
+  readonly defaultCharsetFiles: readonly string[];
   /** The names of services that storm-lab does not provide. */
   readonly others: readonly string[];
 }
@@ -43,6 +45,12 @@ const readingCall =
   /^java\/(io\/File(Reader|InputStream)\.|nio\/file\/Files\.(read|lines|newBufferedR|newIn))|FileUtils\.(read|list)|File\.list/;
 const writingCall =
   /^java\/(io\/(File(Writer|OutputStream)|Print(Writer|Stream))\.<init>|nio\/file\/Files\.(write|newBufferedW|newOut))/;
+/** Matches the calls that decode a file or a stream without being given a charset. */
+const defaultCharsetCall =
+  /^java\/(io\/(File|InputStream)Reader|util\/Scanner)\.<init>:\(Ljava\/(io\/\w+|nio\/file\/Path|(?<=FileReader.*)lang\/String);\)/;
+/** A program that names such a charset is assumed to know the encoding of its files. */
+const otherCharset = /^(gbk|gb_?2312|gb18030|(cp|ms|windows-)936|utf-?16.*|unicode)$/i;
+const dataFile = /^[^\p{Cc}*?]+\.(txt|csv|tsv|log|dat|data|json)$/iu;
 
 export function findNeeds({ calls, constants, readSettings, hasMysqlDriver }: ProgramFacts): Needs {
   const names = calls.map((call) => call.replaceAll("/", "."));
@@ -60,8 +68,17 @@ export function findNeeds({ calls, constants, readSettings, hasMysqlDriver }: Pr
     ),
     databases: [...new Set(mysqlUrls.flatMap(([, name]) => name ?? []))],
     files: [...new Map(constants.flatMap(listFiles).map((file) => [file.path, file])).values()],
+    defaultCharsetFiles:
+      calls.some((call) => defaultCharsetCall.test(call)) && !strings.some((text) => otherCharset.test(text))
+        ? listDataFiles(constants)
+        : [],
     others: [...new Set(signs.flatMap((sign) => findOtherService(sign) ?? []))],
   };
+}
+
+function listDataFiles(constants: readonly Constants[]): string[] {
+  const strings = constants.flatMap(({ target, values }) => (writingCall.test(target) ? [] : values));
+  return [...new Set(strings.filter((text) => dataFile.test(text)))];
 }
 
 function listFiles({ target, values, site }: Constants): FileNeed[] {

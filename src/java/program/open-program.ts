@@ -71,7 +71,8 @@ export interface Program extends AsyncDisposable {
 
 /**
  * Checks the jar and this machine's Java, installs what is missing, bridges the jars, and finds the program's needs.
- * Throws SL-JAR, SL-JAR-CLASS, SL-JAR-LINK, SL-JAR-JAVA, SL-JAR-ARTIFACTS, SL-APACHE-JAVA and SL-APACHE-HOME.
+ * Throws SL-JAR, SL-JAR-CLASS, SL-JAR-LINK, SL-JAR-JAVA, SL-JAR-ARTIFACTS, SL-JAVA-DATA-ENCODING, SL-APACHE-JAVA and
+ * SL-APACHE-HOME.
  */
 export async function openProgram(context: JavaContext<BuildEvent>, request: ProgramRequest): Promise<Program> {
   const { runtime, labHome } = context;
@@ -107,6 +108,7 @@ export async function openProgram(context: JavaContext<BuildEvent>, request: Pro
     if (text !== null) context.onEvent({ type: "jarWarning", text });
     const args = argv.slice(1);
     const needs = await code.findNeeds(fs, args, workingFolder ?? ".");
+    await code.requireUtf8Data(fs, needs, workingFolder ?? ".");
     const visible = cluster?.isLocal === false ? { ...needs, files: [] } : needs;
     const warnings = await listNeedWarnings(runtime, visible, workingFolder);
     const run: ProgramRun = {

@@ -1,7 +1,8 @@
 /** Analyzes the calls reachable from a program's `main`, and creates copies of its jar with some calls redirected. */
 
+import { decodeDamagedText } from "../../platform/base/index.ts";
 import { basename, dirname, resolve } from "../../platform/base/paths.ts";
-import { type FileSystem, readTextIfExists } from "../../runtime/index.ts";
+import { type FileSystem, readUserTextIfExists } from "../../runtime/index.ts";
 import { signature } from "../bridge/adapt-jars.ts";
 import { compiledMark } from "../bridge/built-for.ts";
 import { ClassFile } from "../bridge/class-file.ts";
@@ -11,6 +12,7 @@ import { isLibrary, type LinkedJars, openStormJars } from "../bridge/link-jars.t
 import { findReachable } from "../bridge/reachability.ts";
 import { isClientClass } from "../needs/clients.ts";
 import { listClassConstants, settingsFile } from "../needs/constants.ts";
+import { requireUtf8Data } from "../needs/data-encoding.ts";
 import { findNeeds, type Needs } from "../needs/find-needs.ts";
 import { resolveSettings } from "../needs/settings.ts";
 import { type CallRedirects, findRewriter, formatCall, hasCall, rewriteClasses } from "../rewriter/rewrite-classes.ts";
@@ -127,7 +129,7 @@ export class ProgramCode {
       .map((arg) => resolve(folder, arg));
     // Best effort: an argument may not be a valid path.
     const given = await Promise.all(
-      paths.map(async (name) => ({ name, text: (await readTextIfExists(fs, name).catch(() => null)) ?? "" })),
+      paths.map(async (name) => ({ name, text: (await readUserTextIfExists(fs, name).catch(() => null)) ?? "" })),
     );
     // Exclude clients bundled in the jar, whose packages are not always recognized as libraries.
     const classes = this.#ownClasses.filter(
@@ -142,9 +144,17 @@ export class ProgramCode {
       calls: classes.flatMap(listCalls).map(formatCall),
       constants: [...classes.flatMap(listClassConstants), { target: "main", values: args, site: "main" }],
       readSettings: () =>
-        resolveSettings([...given, ...names.map((name) => ({ name, text: jar?.read(name)?.toString() ?? "" }))], args),
+        resolveSettings(
+          [...given, ...names.map((name) => ({ name, text: decodeDamagedText(jar?.read(name) ?? new Uint8Array()) }))],
+          args,
+        ),
       hasMysqlDriver: mysqlDrivers.some((name) => this.#jars.some((each) => each.has(name))),
     });
+  }
+
+  /** Throws SL-JAVA-DATA-ENCODING. `folder` is the program's working directory. */
+  requireUtf8Data(fs: FileSystem, { defaultCharsetFiles }: Needs, folder: string): Promise<void> {
+    return requireUtf8Data(fs, defaultCharsetFiles, folder, this.#jar);
   }
 
   /** Returns true if one of the program's jars has this class, whose name has slashes. */

@@ -1,0 +1,42 @@
+import assert from "node:assert/strict";
+import { it } from "node:test";
+import { requireUtf8Data } from "../../../src/java/needs/data-encoding.ts";
+import { findNeeds } from "../../../src/java/needs/find-needs.ts";
+import { SimulatedWorld } from "../../../src/runtime/simulated/index.ts";
+import { savedForms } from "../../kit/saved-text.ts";
+
+const fileReader = "java/io/FileReader.<init>:(Ljava/lang/String;)V";
+
+function listFiles(call: string, ...values: string[]): readonly string[] {
+  const constants = [{ target: call, values, site: "City.java:1" }];
+  return findNeeds({ calls: [call], constants, readSettings: () => [], hasMysqlDriver: false }).defaultCharsetFiles;
+}
+
+it("a data file is examined only if the program reads text without naming a charset", () => {
+  assert.deepEqual(listFiles(fileReader, "city.txt", "hello"), ["city.txt"]);
+  assert.deepEqual(listFiles(fileReader, "city.txt", "GBK"), []);
+  assert.deepEqual(listFiles("java/util/Scanner.<init>:(Ljava/lang/String;)V", "city.txt"), []);
+  assert.deepEqual(
+    listFiles("java/io/InputStreamReader.<init>:(Ljava/io/InputStream;Ljava/lang/String;)V", "city.txt"),
+    [],
+  );
+});
+
+it("a data file that Java would garble is refused", async () => {
+  const world = new SimulatedWorld({ seed: 1 });
+  const { fs } = world.start({ host: "a" }).runtime;
+  const refused: string[] = [];
+  const tryEach = async () => {
+    for (const [form, bytes] of savedForms("南京\n")) {
+      await fs.writeFile("/city.txt", bytes);
+      await requireUtf8Data(fs, ["none.txt", "city.txt"], "/", undefined).catch(({ code }) =>
+        refused.push(`${form}: ${code}`),
+      );
+    }
+  };
+  await world.finish(tryEach(), { what: "the checks" });
+  assert.deepEqual(
+    refused,
+    ["GBK", "UTF-16", "UTF-16 BE"].map((form) => `${form}: SL-JAVA-DATA-ENCODING`),
+  );
+});
