@@ -3,7 +3,7 @@
 import { defineError, exitCodes, suggest } from "../../src/platform/base/index.ts";
 import { dirname, resolve } from "../../src/platform/base/paths.ts";
 import type { Text } from "../../src/platform/i18n/index.ts";
-import { type Runtime, readTextIfExists } from "../../src/runtime/index.ts";
+import { type Runtime, readUserTextIfExists } from "../../src/runtime/index.ts";
 import { findSchedulerFile } from "../../src/storm/conf/index.ts";
 import type { ClusterLayout } from "./layout.ts";
 
@@ -18,7 +18,7 @@ export async function withScheduler(
   const named = findSchedulerFile(layout.spec.storm);
   if (named === null) return layout;
   const path = resolve(source === null ? layout.folder : dirname(source), named);
-  const schedulerCode = (await fs.stat(path))?.kind === "file" ? await readTextIfExists(fs, path) : null;
+  const schedulerCode = (await fs.stat(path))?.kind === "file" ? await readUserTextIfExists(fs, path) : null;
   if (schedulerCode === null)
     throw schedulerCodeError(
       { en: `cannot read scheduler ${path}`, zh: `无法读取调度器 ${path}` },

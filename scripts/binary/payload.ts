@@ -47,6 +47,8 @@ export async function buildStartScript(parts: readonly PayloadPart[]): Promise<U
     absWorkingDir: getPackageFolder(),
     entryPoints: ["scripts/binary/start.ts"],
     format: "cjs",
+    // Only unused code of `platform/base` reads `import.meta`.
+    logOverride: { "empty-import-meta": "silent" },
     minifyWhitespace: true,
     plugins: [lazyBuiltins],
     define: { built: JSON.stringify(built) },

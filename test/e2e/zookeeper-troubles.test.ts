@@ -90,9 +90,9 @@ describe("storm-lab zookeeper refuses to start", () => {
       await readRefusal(wrong, preflight),
       /SL-ZK-MYID .*contains "3", which does not match any server line/,
     );
-    await writeFile(directory.join("data", "myid"), "\ufeff1\r\n", "utf16le");
+    await writeFile(directory.join("data", "myid"), "\ufeff4\r\n", "utf16le");
     await using byPowerShell = zookeeper.start();
-    assert.match(await readRefusal(byPowerShell, preflight), /SL-ZK-MYID .*myid is encoded in UTF-16/);
+    assert.match(await readRefusal(byPowerShell, preflight), /SL-ZK-MYID .*contains "4", which/);
   });
 
   it("as a member whose election port is in use, or whose server line names another machine", async () => {

@@ -1,4 +1,5 @@
 /** Reads the lock's waiters, watches and past holders from the student's ZooKeeper. */
+import { decodeText } from "storm-lab";
 import { connectToZooKeeper, type FolderCheckContext, queryZooKeeper, type ZooKeeperReader } from "storm-lab/lab";
 
 /** A node below /lock. */
@@ -42,7 +43,7 @@ const timeoutMs = 2000;
 
 /** Reads the ZooKeeper port from the student's file, because it may differ from the lab's default. */
 export async function readPort({ runtime, folder }: FolderCheckContext): Promise<number> {
-  const text = new TextDecoder().decode(await runtime.fs.readFile(`${folder}/zoo.cfg`));
+  const text = decodeText(await runtime.fs.readFile(`${folder}/zoo.cfg`), "zoo.cfg");
   return Number(/^clientPort=(\d+)/m.exec(text)?.[1]);
 }
 

@@ -1,5 +1,6 @@
 /** Replays the student's saved steps in the simulator, so that checks judge the result instead of the file's text. */
 
+import { decodeText } from "storm-lab";
 import { type FolderCheckContext, replayWalk, type Scene, type StepResult, type WalkResult } from "storm-lab/lab";
 
 /** Caches results by file, because checks run every two seconds and replays are deterministic. */
@@ -8,7 +9,7 @@ const last = new Map<string, { readonly text: string; readonly answer: Promise<u
 /** Returns null when there is no such file. */
 export async function readText({ runtime: { fs }, folder }: FolderCheckContext, name: string): Promise<string | null> {
   const path = `${folder}/${name}`;
-  return (await fs.stat(path)) === null ? null : new TextDecoder().decode(await fs.readFile(path));
+  return (await fs.stat(path)) === null ? null : decodeText(await fs.readFile(path), path);
 }
 
 export function memoize<Answer>(name: string, text: string, ask: () => Promise<Answer>): Promise<Answer> {

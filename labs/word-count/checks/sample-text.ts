@@ -1,4 +1,5 @@
 /** Reads the student's sample.txt, so that the checks know the counts independently of the topology. */
+import { decodeText } from "storm-lab";
 import type { FolderCheckContext } from "storm-lab/lab";
 
 export interface SampleText {
@@ -9,6 +10,6 @@ export interface SampleText {
 export async function readSampleText({ runtime: { fs }, folder }: FolderCheckContext): Promise<SampleText> {
   const inJava = `${folder}/src/main/resources/sample.txt`;
   const path = (await fs.stat(inJava)) === null ? `${folder}/sample.txt` : inJava;
-  const content = new TextDecoder().decode(await fs.readFile(path));
+  const content = decodeText(await fs.readFile(path), path);
   return { lines: content.match(/[^\r\n]+/g) ?? [], words: content.match(/[^ \r\n]+/g) ?? [] };
 }

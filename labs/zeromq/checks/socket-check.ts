@@ -1,5 +1,7 @@
 /** The checks of this lab connect to the student's programs with their own socket, at the address in `places.ts`. */
+
 import { relative, resolve } from "node:path";
+import { decodeText } from "storm-lab";
 import type { Check, FolderCheckContext, StepResult, StepVerdict } from "storm-lab/lab";
 
 export type Library = typeof import("storm-lab/zeromq");
@@ -62,7 +64,7 @@ export function describeSilence(address: string): StepVerdict {
 
 /** Reads an address from `places.ts`. In a list of addresses, the last is reserved for the check. */
 async function readAddress({ runtime, folder }: FolderCheckContext, addressName: string): Promise<string | null> {
-  const text = new TextDecoder().decode(await runtime.fs.readFile(`${folder}/places.ts`));
+  const text = decodeText(await runtime.fs.readFile(`${folder}/places.ts`), "places.ts");
   const line = new RegExp(`^export const ${addressName} = (.*)$`, "m").exec(text)?.[1] ?? "";
   const address = [...line.matchAll(/"([^"]*)"/g)].at(-1)?.[1];
   if (address === undefined) return null;

@@ -1,5 +1,5 @@
 /** Checks a zoo.cfg or storm.yaml against Apache's rules, this machine's setup, and storm-lab's own limits. */
-import { isStormLabError, type StormLabError } from "../../../src/platform/base/index.ts";
+import { decodeDamagedText, isStormLabError, type StormLabError } from "../../../src/platform/base/index.ts";
 import { fillStoredText } from "../../../src/platform/i18n/index.ts";
 import {
   getHomeFolder,
@@ -48,6 +48,7 @@ export interface Reader {
   readonly isLive: boolean;
 }
 
+/** Doesn't detect the encoding, because Apache's programs don't either. */
 export async function readText({ fs }: Runtime, file: string): Promise<string> {
   return Buffer.from(await fs.readFile(file)).toString("utf8");
 }
@@ -77,7 +78,13 @@ export async function judgeYamlFile(runtime: Runtime, file: string, reader: Read
     if (!hosts.some((host) => host === "localhost" || isLoopback(host)))
       all.push(createCause("depends", "zookeeper-hosts", null, { value: hosts.join(", ") }));
   }
-  return toJudgedFile(file, "storm.yaml", all, listYamlRefusals(text, file), reader);
+  return toJudgedFile(
+    file,
+    "storm.yaml",
+    all,
+    listYamlRefusals(decodeDamagedText(await runtime.fs.readFile(file)), file),
+    reader,
+  );
 }
 
 /** Why storm-lab's daemons reject a file. `isReported` means that another finding already covers the same line. */

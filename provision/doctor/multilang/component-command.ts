@@ -1,6 +1,7 @@
 /** Finds the command that runs a component's file, as a ShellBolt or ShellSpout would name it. */
 
 import {
+  decodeDamagedText,
   defineError,
   exitCodes,
   fileMissingError,
@@ -41,7 +42,7 @@ export async function resolveCommand(
     if (program.length === 0) throw noProgramError(file, true);
     return { argv: program, folder: path, role: detectRole(program.join(" ")) };
   }
-  const text = new TextDecoder().decode(await fs.readFile(path));
+  const text = decodeDamagedText(await fs.readFile(path));
   const own = programs[extname(path)];
   let args = program;
   if (program.length === 0) args = own === undefined ? parseShebang(text) : [own];

@@ -1,6 +1,6 @@
 /** Collects the facts about one storm.yaml, which belongs to a node or was specified by the user. */
 
-import { writeJson } from "../../../src/platform/base/index.ts";
+import { decodeText, writeJson } from "../../../src/platform/base/index.ts";
 import { LSSupervisorId } from "../../../src/platform/wire/thrift/index.ts";
 import type { Runtime } from "../../../src/runtime/index.ts";
 import { LocalState, localStateKeys, NodePaths } from "../../../src/storm/cluster-state/index.ts";
@@ -57,7 +57,7 @@ export async function readYaml(
 ): Promise<LoadedYaml> {
   const nothing = { name, file, misspelt: [], shared: {}, hosts: [], supervisorId: null, callSecs: 0, messageSecs: 0 };
   try {
-    const yaml = parseStormYaml(Buffer.from(await runtime.fs.readFile(file)).toString("utf8"), file);
+    const yaml = parseStormYaml(decodeText(await runtime.fs.readFile(file), file), file);
     const { values } = engine === "storm-lab" ? checkForOwnEngine(yaml) : yaml;
     return await gatherYamlFacts(runtime, machine, { name, file }, values);
   } catch (error) {

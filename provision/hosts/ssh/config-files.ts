@@ -1,4 +1,5 @@
 /** Reads ssh's configuration files for a host, with the files that they include. */
+import { decodeDamagedText } from "../../../src/platform/base/index.ts";
 import { basename, dirname, isAbsolute, join } from "../../../src/platform/base/paths.ts";
 import { type FileSystem, FsError, systemFeatures } from "../../../src/runtime/index.ts";
 import { listIncludes, matchesPatterns, readSshConfig, type SshConfig } from "./config.ts";
@@ -16,7 +17,7 @@ export async function loadHostConfig(fs: FileSystem, home: string, host: string)
 /** Returns an empty text when the file is missing or unreadable. */
 export async function readText(fs: FileSystem, path: string): Promise<string> {
   try {
-    return new TextDecoder().decode(await fs.readFile(path));
+    return decodeDamagedText(await fs.readFile(path));
   } catch (error) {
     if (error instanceof FsError) return "";
     throw error;

@@ -1,6 +1,7 @@
 /** Finds the Flux files of a Java project. Such a project has no `main`: Flux builds the topology from the file. */
+import { decodeDamagedText } from "../../platform/base/index.ts";
 import { join, relative, resolve } from "../../platform/base/paths.ts";
-import { readTextIfExists } from "../../runtime/index.ts";
+import { readBytesIfExists } from "../../runtime/index.ts";
 import { fluxMainClass } from "../bridge/flux.ts";
 import { formatCommand } from "../jar-errors.ts";
 import { commandsInHintMax, mainClassError } from "./build-errors.ts";
@@ -32,7 +33,7 @@ export async function findFluxProgram(
   if (hasProgram && !yamlName.test(first)) return null;
   const texts = new Map<string, string>();
   for (const path of (await tree.listBelow(given)).filter((each) => yamlName.test(each)))
-    texts.set(path, (await readTextIfExists(tree.fs, path)) ?? "");
+    texts.set(path, decodeDamagedText((await readBytesIfExists(tree.fs, path)) ?? new Uint8Array()));
   const files = [...texts].flatMap(([path, text]) => (topologyKeys.every((key) => key.test(text)) ? [path] : []));
   const named = files.find((path) => path === resolve(first) || path === resolve(given, first));
   const [path = named] = named === undefined && !hasProgram ? files : [];

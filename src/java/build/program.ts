@@ -1,5 +1,6 @@
 /** Finds the programs in a Java source file or folder, and the files that one of them needs. */
 
+import { decodeDamagedText } from "../../platform/base/index.ts";
 import { dirname, join, relative, resolve } from "../../platform/base/paths.ts";
 import type { FileSystem } from "../../runtime/index.ts";
 import { isBuiltForJava8 } from "../java-8/locale-data.ts";
@@ -190,6 +191,6 @@ async function findProjects(
 async function readSettings(fs: FileSystem, resources: ReadonlyMap<string, string>): Promise<string[]> {
   const texts: string[] = [];
   for (const [name, path] of resources)
-    if (settingsFile.test(name)) texts.push(Buffer.from(await fs.readFile(path)).toString());
+    if (settingsFile.test(name)) texts.push(decodeDamagedText(await fs.readFile(path)));
   return texts;
 }

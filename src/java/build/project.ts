@@ -1,7 +1,9 @@
 /** Finds the project to which a source belongs. A repository may have many, such as one for each chapter of a book. */
+
 import { posix } from "node:path";
+import { decodeDamagedText } from "../../platform/base/index.ts";
 import { basename, dirname, join, relative, resolve } from "../../platform/base/paths.ts";
-import { type FileSystem, ignoreDenied, listFiles, readBytesIfExists, readTextIfExists } from "../../runtime/index.ts";
+import { type FileSystem, ignoreDenied, listFiles, readBytesIfExists } from "../../runtime/index.ts";
 import { findXml, isXmlProblem, mavenFileError, parseXml, readXmlText, type XmlElement } from "../../software/index.ts";
 import { type BuildFile, emptyBuildFile, type ResourceFolder } from "./build-file.ts";
 import { parseGradleScript, parseLeiningenScript } from "./build-scripts.ts";
@@ -120,11 +122,13 @@ async function isProjectFolder(fs: FileSystem, folder: string, own: string, give
 
 async function readProject(fs: FileSystem, buildFile: string): Promise<Project> {
   const folder = dirname(buildFile);
-  const text = (await readTextIfExists(fs, buildFile)) ?? "";
+  const text = decodeDamagedText((await readBytesIfExists(fs, buildFile)) ?? new Uint8Array());
   const project = { folder, isLoose: false, root: folder, artifactId: null, buildFiles: [buildFile] };
   if (buildFile.endsWith(".clj")) return { ...project, build: parseLeiningenScript(text) };
   if (!buildFile.endsWith(".xml")) {
-    const properties = (await readTextIfExists(fs, join(folder, "gradle.properties"))) ?? "";
+    const properties = decodeDamagedText(
+      (await readBytesIfExists(fs, join(folder, "gradle.properties"))) ?? new Uint8Array(),
+    );
     return { ...project, build: parseGradleScript(text, properties) };
   }
   const own = await parseXml(await fs.readFile(buildFile));

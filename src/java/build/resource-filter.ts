@@ -1,6 +1,6 @@
 /** Substitutes the properties of a pom into resources. Source: Maven Resources Plugin, "Filtering". */
 import { relative, resolve } from "../../platform/base/paths.ts";
-import { type FileSystem, readTextIfExists } from "../../runtime/index.ts";
+import { type FileSystem, readUserTextIfExists } from "../../runtime/index.ts";
 import { createPomReader, findXml } from "../../software/index.ts";
 import { parseProperties } from "../needs/settings.ts";
 import { readBootVersion, readPomProperty } from "./pom.ts";
@@ -46,6 +46,6 @@ async function readFilters(fs: FileSystem, { folder, root, build: { poms } }: Pr
     .map((path) => resolve(folder, path))
     // An untrusted pom must not upload files from outside the project to a cluster.
     .filter((path) => path.startsWith(`${root}/`));
-  const texts = await Promise.all(paths.map((path) => readTextIfExists(fs, path)));
+  const texts = await Promise.all(paths.map((path) => readUserTextIfExists(fs, path)));
   return parseProperties(texts.join("\n"));
 }

@@ -13,7 +13,7 @@ export interface Property {
  */
 export function parseProperties(text: string): Property[] {
   const properties: Property[] = [];
-  const lines = text.replace(/^\uFEFF/, "").split(/\r\n|\n|\r/);
+  const lines = text.split(/\r\n|\n|\r/);
   for (let index = 0; index < lines.length; index++) {
     const start = index;
     let logical = trimStart(lines[index] ?? "");

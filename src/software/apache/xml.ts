@@ -3,7 +3,15 @@
  * file imports the parser.
  */
 import type { XmlElement as ParsedElement } from "@rgrove/parse-xml";
-import { defineError, escapeMarkup, exitCodes, getErrorMessage, must } from "../../platform/base/index.ts";
+import {
+  decodeDamagedText,
+  defineError,
+  detectEncoding,
+  escapeMarkup,
+  exitCodes,
+  getErrorMessage,
+  must,
+} from "../../platform/base/index.ts";
 import type { Text } from "../../platform/i18n/index.ts";
 
 export interface XmlElement {
@@ -54,15 +62,15 @@ export function isXmlProblem(parsed: XmlElement | XmlProblem): parsed is XmlProb
   return "why" in parsed;
 }
 
-/** Decodes XML according to its byte order mark or declaration. Like Maven, it replaces invalid bytes. */
+/** Decodes XML in the encoding that it declares, if any. Like Maven, it replaces invalid bytes. */
 function decode(bytes: Uint8Array): string {
   const start = Buffer.from(bytes.subarray(0, 200)).toString("latin1");
-  if (start.startsWith("\xff\xfe")) return new TextDecoder("utf-16le").decode(bytes);
-  if (start.startsWith("\xfe\xff")) return new TextDecoder("utf-16be").decode(bytes);
   try {
-    return new TextDecoder(/^<\?xml[^>]*encoding\s*=\s*["']([\w-]+)/.exec(start)?.[1]).decode(bytes);
+    return new TextDecoder(/^<\?xml[^>]*encoding\s*=\s*["']([\w-]+)/.exec(start)?.[1] ?? detectEncoding(bytes)).decode(
+      bytes,
+    );
   } catch {
-    return new TextDecoder().decode(bytes);
+    return decodeDamagedText(bytes);
   }
 }
 

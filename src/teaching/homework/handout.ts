@@ -1,6 +1,8 @@
 /** Packs the students' copy of a lab into a zip, and unpacks it on their machines. */
+
 import { createHash } from "node:crypto";
 import { getExpectedPath, isForStudents } from "../../../provision/bundle/student-files.ts";
+import { decodeText, must } from "../../platform/base/index.ts";
 import { join, relative } from "../../platform/base/paths.ts";
 import type { Runtime } from "../../runtime/index.ts";
 import type { ResultValue } from "../../storm/results/values.ts";
@@ -49,7 +51,10 @@ export async function packHandout(runtime: Runtime, lab: Lab): Promise<Handout> 
     // Write the inferred `key` into lab.yaml, because the students' copy has no solution to infer it from.
     const { key } = solved.homework;
     if (key !== homework.key)
-      files.set("lab.yaml", Buffer.from(`${new TextDecoder().decode(files.get("lab.yaml"))}\nkey: ${key}\n`));
+      files.set(
+        "lab.yaml",
+        Buffer.from(`${decodeText(must(files.get("lab.yaml"), "lab.yaml"), "lab.yaml")}\nkey: ${key}\n`),
+      );
   }
   await requireUsableCopy(runtime, lab, files);
   const { zip } = await import("../../platform/base/zip.ts");

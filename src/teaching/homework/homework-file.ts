@@ -3,7 +3,7 @@
  * them.
  */
 import * as z from "zod";
-import { findNearest } from "../../platform/base/index.ts";
+import { decodeDamagedText, findNearest } from "../../platform/base/index.ts";
 import { join } from "../../platform/base/paths.ts";
 import type { Text } from "../../platform/i18n/index.ts";
 import { type FileSystem, readUserTextIfExists } from "../../runtime/index.ts";
@@ -162,7 +162,8 @@ export async function readMistakes(fs: FileSystem, folder: string): Promise<z.in
  * Throws SL-LAB-DEFINITION or SL-LAB-STUDENT-COPY if there is none.
  */
 export async function readInputs(fs: FileSystem, { folder }: Homework, kind: "inputs" | "hidden"): Promise<FileTree> {
-  const inputs = await readFolder(fs, join(folder, kind), (path) => !path.includes("/"));
+  const files = await readFolder(fs, join(folder, kind), (path) => !path.includes("/"));
+  const inputs = new Map(Array.from(files, ([name, bytes]) => [name, toCleanInput(bytes)]));
   if (inputs.size > 0) return kind === "hidden" ? runGenerators(join(folder, kind), inputs) : inputs;
   if (kind === "hidden") await requireTeacherCopy(fs, folder);
   throw definitionError(join(folder, kind), {
@@ -203,9 +204,15 @@ async function runGenerators(folder: string, files: FileTree): Promise<FileTree>
   return inputs;
 }
 
+/** Returns a text as UTF-8 with LF, so that no student loses points for the teacher's editor. Other bytes stay. */
+function toCleanInput(bytes: Uint8Array): Uint8Array {
+  const text = decodeDamagedText(bytes);
+  return text.includes("\0") || text.includes("\uFFFD") ? bytes : Buffer.from(text.replaceAll("\r\n", "\n"));
+}
+
 async function readYaml(fs: FileSystem, path: string) {
   const text = await readUserTextIfExists(fs, path);
-  const yaml = text === null ? null : parseYaml(text);
+  const yaml = text === null ? null : parseYaml(text, "1.2", path);
   const [fault] = yaml?.faults ?? [];
   if (fault === undefined) return yaml;
   throw definitionError(`${path}:${fault.line}`, { en: fault.message, zh: `YAML 有误：${fault.message}` });

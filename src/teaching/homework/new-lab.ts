@@ -1,4 +1,5 @@
 /** Creates a new lab for a teacher by copying a template and giving it a new id. */
+import { decodeText, must } from "../../platform/base/index.ts";
 import { basename, resolve } from "../../platform/base/paths.ts";
 import type { FileSystem } from "../../runtime/index.ts";
 import { idPattern, requireTeacherCopy } from "../lab-engine/index.ts";
@@ -28,7 +29,7 @@ export async function createLab(
   for (const other of further)
     for (const [path, bytes] of await readFolder(fs, other, (each) => /^(inputs|hidden)\b/.test(each)))
       files.set(path, bytes);
-  const yaml = new TextDecoder().decode(files.get("lab.yaml"));
+  const yaml = decodeText(must(files.get("lab.yaml"), "lab.yaml"), "lab.yaml");
   files.set("lab.yaml", Buffer.from(yaml.replace(/^id: \S+/m, `id: ${id}`)));
   await writeFolder(fs, files, folder);
   return id;

@@ -1,4 +1,5 @@
 /** Finds the program in a student's files, even if the main class was renamed or moved. This code is pure. */
+import { decodeDamagedText } from "../../platform/base/index.ts";
 import { basename } from "../../platform/base/paths.ts";
 import { listZipEntries } from "../../platform/base/zip-archive.ts";
 import type { FileTree } from "./file-tree.ts";
@@ -24,7 +25,7 @@ function findSourceClass(mainClass: string, files: FileTree): string[] {
   const name = getSimpleName(mainClass);
   const sources = [...files].filter(([path]) => basename(path) === `${name.split("$")[0]}.java`);
   if (sources.length === 0) return [];
-  const packages = sources.map(([, bytes]) => /^package\s+([\w.]+)/m.exec(new TextDecoder().decode(bytes))?.[1]);
+  const packages = sources.map(([, bytes]) => /^package\s+([\w.]+)/m.exec(decodeDamagedText(bytes))?.[1]);
   return [packages.some((each) => `${each}.${name}` === mainClass) ? mainClass : name];
 }
 

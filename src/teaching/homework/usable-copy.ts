@@ -1,6 +1,6 @@
 /** Tries the students' copy of a lab before it is handed out, so that the teacher sees its errors first. */
 import { fileURLToPath } from "node:url";
-import { isRecord, isStormLabError, type StormLabError } from "../../platform/base/index.ts";
+import { decodeDamagedText, isRecord, isStormLabError, type StormLabError } from "../../platform/base/index.ts";
 import { dirname, join, relative, toSlashes } from "../../platform/base/paths.ts";
 import { languages } from "../../platform/i18n/index.ts";
 import { createTemporaryFolder, type Runtime } from "../../runtime/index.ts";
@@ -70,8 +70,8 @@ function listLazyImports(files: FileTree): string[] {
   return [...files]
     .filter(([path]) => /^(lab\.ts|checks\/.*\.ts)$/.test(path))
     .flatMap(([path, bytes]) =>
-      [...new TextDecoder().decode(bytes).matchAll(/\bawait import\(\s*["'](\.[^"']+)["']/g)].map(
-        ([, specifier = ""]) => join(dirname(path), specifier),
+      [...decodeDamagedText(bytes).matchAll(/\bawait import\(\s*["'](\.[^"']+)["']/g)].map(([, specifier = ""]) =>
+        join(dirname(path), specifier),
       ),
     );
 }

@@ -1,7 +1,7 @@
 /** Verifies a lab by acting as a student: runs commands, some in the background, and writes files. */
 
 import { getTraits } from "../../../provision/index.ts";
-import { buildShellArgv, formatKillCommand, shellKind } from "../../platform/base/index.ts";
+import { buildShellArgv, decodeText, formatKillCommand, shellKind } from "../../platform/base/index.ts";
 import type { Text } from "../../platform/i18n/index.ts";
 import { type Child, type Runtime, stretchTimeout, withTimeout } from "../../runtime/index.ts";
 import { applyEdit } from "./apply-edit.ts";
@@ -95,7 +95,8 @@ export class ActionRunner implements AsyncDisposable {
 
   async #edit(action: EditAction): Promise<void> {
     const { runtime, folder } = this.#context;
-    const text = new TextDecoder().decode(await runtime.fs.readFile(`${folder}/${this.#movePorts(action.edit)}`));
+    const path = `${folder}/${this.#movePorts(action.edit)}`;
+    const text = decodeText(await runtime.fs.readFile(path), path);
     await this.#write(action.edit, applyEdit(text, { ...action, from: this.#movePorts(action.from) }));
   }
 

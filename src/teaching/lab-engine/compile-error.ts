@@ -4,7 +4,7 @@ import type { ResidentCompile } from "../../java/build/index.ts";
 import { isStormLabError } from "../../platform/base/index.ts";
 import { resolve } from "../../platform/base/paths.ts";
 import { sharedPhases } from "../../platform/i18n/index.ts";
-import { getLabHome, readTextIfExists } from "../../runtime/index.ts";
+import { getLabHome, readUserTextIfExists } from "../../runtime/index.ts";
 import { digestLabSources } from "../../software/lab-folders.ts";
 import type { Observation } from "./expected-failure.ts";
 import type { FolderCheckContext } from "./lab.ts";
@@ -52,7 +52,7 @@ async function parseScripts({ runtime, folder }: FolderCheckContext): Promise<vo
   const { checkSyntax } = await import("../../storm/user-code/index.ts");
   for (const { path } of await listStudentFiles(runtime, folder))
     if (/^[^.].*\.[jt]s$/.test(path))
-      checkSyntax(path, (await readTextIfExists(runtime.fs, `${folder}/${path}`)) ?? "");
+      checkSyntax(path, (await readUserTextIfExists(runtime.fs, `${folder}/${path}`)) ?? "");
 }
 
 async function buildJava(

@@ -3,6 +3,8 @@
 import { createHash } from "node:crypto";
 import {
   backupFolders,
+  decodeDamagedText,
+  decodeText,
   defineError,
   exitCodes,
   findMax,
@@ -32,7 +34,7 @@ export async function readLabTexts(
 ): Promise<LabTexts> {
   const read = async (language: Language) => {
     const bytes = await readTextFile(runtime, lab, language);
-    const markdown = new TextDecoder().decode(withMovedPorts(bytes, lab, portOffset));
+    const markdown = decodeText(withMovedPorts(bytes, lab, portOffset), `${lab.folder}/${language}.md`);
     return [language, parseLabText(selectLabText(markdown, shellKind, lab.in, environment))] as const;
   };
   return Object.fromEntries(await Promise.all(languages.map(read))) as LabTexts;
@@ -76,7 +78,7 @@ export async function readLabFiles(
     for (const name of ["pom.xml", "src"]) await add(`${getPackageFolder()}/src/templates/java-starter`, name);
   for (const edit of (which === "starter" ? lab.starterEdits : edits) ?? []) {
     if (!files.has(edit.edit)) await requirePaths(fs, lab, [`${lab.starter ?? "starter"}/${edit.edit}`]);
-    const text = new TextDecoder().decode(files.get(edit.edit));
+    const text = decodeText(files.get(edit.edit) ?? new Uint8Array(), edit.edit);
     const from = movePorts(edit.from, lab, portOffset);
     const to = movePorts(edit.to, lab, portOffset);
     files.set(edit.edit, new TextEncoder().encode(applyEdit(text, { ...edit, from, to })));
@@ -102,9 +104,7 @@ export async function readInstalledFiles(
 }
 
 function withMovedPorts(bytes: Uint8Array, lab: Lab, portOffset: number): Uint8Array {
-  return portOffset === 0
-    ? bytes
-    : new TextEncoder().encode(movePorts(new TextDecoder().decode(bytes), lab, portOffset));
+  return portOffset === 0 ? bytes : new TextEncoder().encode(movePorts(decodeDamagedText(bytes), lab, portOffset));
 }
 
 /** Returns a hash of everything that a student sees of the lab, to tell its versions apart. */

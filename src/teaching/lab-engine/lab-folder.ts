@@ -2,7 +2,7 @@
 import { pathToFileURL } from "node:url";
 import { getErrorMessage, isRecord } from "../../platform/base/index.ts";
 import { join } from "../../platform/base/paths.ts";
-import { type FileSystem, type Runtime, readTextIfExists } from "../../runtime/index.ts";
+import { type FileSystem, type Runtime, readUserTextIfExists } from "../../runtime/index.ts";
 import { definitionError } from "./errors.ts";
 import type { LabDefinition } from "./lab.ts";
 import { parseLabText } from "./lab-text.ts";
@@ -37,7 +37,7 @@ export async function loadLabFolder(
 /** Returns the English text, or else the Chinese one. Throws SL-LAB-DEFINITION. */
 export async function readMainText(fs: FileSystem, folder: string) {
   const text =
-    (await readTextIfExists(fs, join(folder, "en.md"))) ?? (await readTextIfExists(fs, join(folder, "zh.md")));
+    (await readUserTextIfExists(fs, join(folder, "en.md"))) ?? (await readUserTextIfExists(fs, join(folder, "zh.md")));
   if (text !== null) return parseLabText(text);
   throw definitionError(folder, {
     en: "a lab folder must contain the lab text in en.md or zh.md",

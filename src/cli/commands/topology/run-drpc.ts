@@ -1,6 +1,6 @@
 /** Lets the DRPCClient of a program in `storm-lab run` reach the user's cluster, also through SSH. */
 import { exitCodes } from "../../../platform/base/index.ts";
-import { getLabHome, type Runtime, readTextIfExists, type Scope } from "../../../runtime/index.ts";
+import { getLabHome, type Runtime, readUserTextIfExists, type Scope } from "../../../runtime/index.ts";
 import { DRPCClient, drpcProxyVariable, listDrpcServers, openDrpcProxy } from "../../../storm/client/index.ts";
 import type { CommandContext } from "../../command.ts";
 import { findClusterByFile, mayUseSsh, openClientFrom } from "../shared/storm-conf.ts";
@@ -35,7 +35,7 @@ export async function redirectDrpcServers(context: CommandContext, scope: Scope,
   const { host, port } = scope.use(await openDrpcProxy(runtime, () => connect(context)));
   const copy = `${getLabHome()}/run-${runtime.processes.pid}.yaml`;
   // Appending works because the last duplicate key wins.
-  const text = `${await readTextIfExists(runtime.fs, file)}\ndrpc.servers: [${host}]\ndrpc.port: ${port}\n`;
+  const text = `${await readUserTextIfExists(runtime.fs, file)}\ndrpc.servers: [${host}]\ndrpc.port: ${port}\n`;
   await runtime.fs.writeFile(copy, Buffer.from(text));
   scope.defer(() => runtime.fs.remove(copy));
   return copy;

@@ -4,10 +4,11 @@
  * topologies, because only the program knows their names.
  */
 
+import { isUtf8 } from "node:buffer";
 import type { JavaContext } from "../../../java/index.ts";
 import { type Handlers, serveThrift } from "../../../network/rpc/index.ts";
 import { Nimbus } from "../../../platform/wire/thrift/index.ts";
-import { type Runtime, readTextIfExists } from "../../../runtime/index.ts";
+import { type Runtime, readUserTextIfExists } from "../../../runtime/index.ts";
 import type { NimbusClient } from "../../client/index.ts";
 import {
   canReplace,
@@ -57,8 +58,11 @@ export async function openNimbusProxy(
   const { conf, calls } = context.client;
   const names = conf.get("storm-lab.client.hosts") as object;
   const isDirect = file === null || (Object.keys(names).length === 0 && !isForwarded);
-  if (isDirect && replace === undefined) return { config: file, overrides, [Symbol.asyncDispose]: async () => {} };
   const runtime = context.openPrivateRuntime();
+  // Java reads only UTF-8, so it needs the copy of a file in another encoding.
+  const isReadable = file === null || isUtf8(await runtime.fs.readFile(file));
+  if (isDirect && isReadable && replace === undefined)
+    return { config: file, overrides, [Symbol.asyncDispose]: async () => {} };
   const passed = Object.entries(calls).map(([name, call]) => [name, (args: never) => call(args)] as const);
   const handlers: Handlers<typeof Nimbus.methods> = {
     ...Object.fromEntries(passed),
@@ -70,7 +74,7 @@ export async function openNimbusProxy(
   const config = `${labHome}/submit-${runtime.processes.pid}.yaml`;
   // Appending works because the last duplicate key wins.
   const seeds = `\nnimbus.seeds: [${host}]\nnimbus.thrift.port: ${server.port}\n`;
-  const text = file === null ? "" : await readTextIfExists(runtime.fs, file);
+  const text = file === null ? "" : await readUserTextIfExists(runtime.fs, file);
   await runtime.fs.writeFile(config, Buffer.from(`${text}${seeds}`));
   return {
     config,

@@ -7,7 +7,7 @@ import { getErrorMessage } from "../../../platform/base/index.ts";
 import { basename, dirname } from "../../../platform/base/paths.ts";
 import { fillText } from "../../../platform/i18n/index.ts";
 import { schedulerFailureText } from "../../../platform/i18n/storm-texts.ts";
-import { type Runtime, readTextIfExists, Scope, startThread, withTimeout } from "../../../runtime/index.ts";
+import { type Runtime, readUserTextIfExists, Scope, startThread, withTimeout } from "../../../runtime/index.ts";
 import {
   type ClusterSnapshot,
   type Schedule,
@@ -77,7 +77,7 @@ export class SchedulerFile implements Scheduler<Promise<Schedule>> {
   async #query(input: SchedulerInput): Promise<SchedulerResponse> {
     const { fs, clock } = this.#runtime;
     // Best effort: an unreadable file is reported below, and must not stop nimbus.
-    const code = await readTextIfExists(fs, this.name).catch(() => null);
+    const code = await readUserTextIfExists(fs, this.name).catch(() => null);
     if (code === null) return { fault: `${this.name} cannot be read` };
     const requestKey = JSON.stringify([code, input]);
     if (this.#last?.requestKey === requestKey && clock.monotonicMs() < this.#last.untilMs) return this.#last.response;

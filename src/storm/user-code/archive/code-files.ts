@@ -4,7 +4,7 @@
  */
 
 import { fileURLToPath, pathToFileURL } from "node:url";
-import { pushAll } from "../../../platform/base/index.ts";
+import { decodeDamagedText, pushAll } from "../../../platform/base/index.ts";
 import { basename, dirname, join, relative, toSlashes } from "../../../platform/base/paths.ts";
 import type { Runtime } from "../../../runtime/index.ts";
 import { codeTooLargeError } from "../errors/code-errors.ts";
@@ -75,7 +75,7 @@ class FileCollector {
     for (let path = waiting.pop(); path !== undefined; path = waiting.pop()) {
       if (this.files.has(path) || !(await this.#isFile(path))) continue;
       const bytes = await this.#add(path);
-      if (sourceName.test(path)) pushAll(waiting, this.#findReferencedFiles(path, new TextDecoder().decode(bytes)));
+      if (sourceName.test(path)) pushAll(waiting, this.#findReferencedFiles(path, decodeDamagedText(bytes)));
       if (!(await this.#hasPackageFile(dirname(path)))) this.lacksPackageFile = true;
     }
   }

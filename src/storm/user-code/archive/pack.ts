@@ -1,4 +1,5 @@
 /** Packs a user's module into the archive that is submitted with the topology. */
+import { decodeDamagedText } from "../../../platform/base/index.ts";
 import { dirname, join } from "../../../platform/base/paths.ts";
 import { dataFormats, type Runtime } from "../../../runtime/index.ts";
 import { reservedFileError } from "../errors/code-errors.ts";
@@ -85,7 +86,7 @@ export async function packCode({ runtime, given, imports, build, name }: PackOpt
 /** Returns the text of the user's own source files. `files` is keyed by path. */
 export function listUserSources(files: ReadonlyMap<string, Uint8Array>): string[] {
   const own = [...files].filter(([path]) => sourceName.test(path) && !path.split("/").includes("node_modules"));
-  return own.map(([, bytes]) => new TextDecoder().decode(bytes));
+  return own.map(([, bytes]) => decodeDamagedText(bytes));
 }
 
 function toArchivePath(path: string): string {

@@ -3,6 +3,7 @@
 import { stripTypeScriptTypes } from "node:module";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import {
+  decodeDamagedText,
   defineError,
   exitCodes,
   fileDirectoryError,
@@ -203,7 +204,7 @@ async function readStripped({ fs }: Runtime, location: string): Promise<string |
     .readFile(file)
     .catch(() => fs.readFile(fileURLToPath(`file://${file}`)))
     .catch(() => null);
-  return bytes === null ? null : stripTypes(new TextDecoder().decode(bytes));
+  return bytes === null ? null : stripTypes(decodeDamagedText(bytes));
 }
 
 /**
@@ -213,7 +214,7 @@ async function readStripped({ fs }: Runtime, location: string): Promise<string |
 async function locateSyntaxError({ fs }: Runtime, files: Iterable<string>): Promise<string | null> {
   for (const file of files) {
     if (!/\.[cm]?js$/.test(file) || file.includes("/node_modules/")) continue;
-    const line = findErrorLine(new TextDecoder().decode(await fs.readFile(file)));
+    const line = findErrorLine(decodeDamagedText(await fs.readFile(file)));
     if (line !== null) return `${file}:${line}`;
   }
   return null;

@@ -2,9 +2,10 @@
  * Resolves `import … from "storm-lab"` in any user file to the running copy of storm-lab. It also allows TypeScript
  * below node_modules, which Node alone refuses: a topology may be installed as part of a package.
  */
-import { registerHooks, stripTypeScriptTypes } from "node:module";
-import { pathToFileURL } from "node:url";
-import { must } from "../../../platform/base/index.ts";
+import { isUtf8 } from "node:buffer";
+import { type LoadFnOutput, registerHooks, stripTypeScriptTypes } from "node:module";
+import { fileURLToPath, pathToFileURL } from "node:url";
+import { decodeText, must } from "../../../platform/base/index.ts";
 import { join } from "../../../platform/base/paths.ts";
 import { getPackageFolder, readPackageName } from "../../../runtime/index.ts";
 
@@ -35,11 +36,19 @@ export function resolvePackageToThisProgram(): void {
       return entryPoint === undefined ? next(specifier, context) : { url: entryPoint().href, shortCircuit: true };
     },
     load: (url, context, next) => {
-      if (!/\.m?ts$/.test(url) || !url.includes("/node_modules/")) return next(url, context);
+      if (!url.includes("/node_modules/")) return withDecodedSource(url, next(url, context));
+      if (!/\.m?ts$/.test(url)) return next(url, context);
       const { source } = next(url, { ...context, format: "module" });
       return { format: "module", source: stripTypeScriptTypes(decodeSource(source)), shortCircuit: true };
     },
   });
+}
+
+/** Node would read a source in GBK or UTF-16 as UTF-8, and garble its strings. Throws SL-TEXT-ENCODING. */
+function withDecodedSource(url: string, loaded: LoadFnOutput): LoadFnOutput {
+  const { source } = loaded;
+  if (!(source instanceof Uint8Array) || !/^file:.*\.([cm]?[jt]s|json)$/.test(url) || isUtf8(source)) return loaded;
+  return { ...loaded, source: decodeText(source, fileURLToPath(url)) };
 }
 
 /** Loads the module that `"storm-lab"` resolves to. */

@@ -4,6 +4,7 @@
  */
 
 import {
+  decodeDamagedText,
   defineError,
   exitCodes,
   isStormLabError,
@@ -149,7 +150,7 @@ async function mentionsSubmitter(runtime: Runtime, imports: ImportRecord): Promi
   for (const path of imports.files) {
     if (path.includes("/node_modules/")) continue;
     const bytes = await runtime.fs.readFile(path);
-    if (/\b(StormSubmitter|LocalCluster)\b/.test(new TextDecoder().decode(bytes))) return true;
+    if (/\b(StormSubmitter|LocalCluster)\b/.test(decodeDamagedText(bytes))) return true;
   }
   return false;
 }

@@ -1,5 +1,7 @@
 /** Finds submissions that have made the same changes to the starter. This code is pure. */
+
 import { createHash } from "node:crypto";
+import { decodeDamagedText } from "../../../platform/base/index.ts";
 import type { FileTree } from "../file-tree.ts";
 import { sourceExtension } from "./submission-names.ts";
 
@@ -22,7 +24,7 @@ export function groupIdentical<T>(fingerprints: ReadonlyMap<T, string | null>): 
 
 function hashCode(files: FileTree): string[] {
   const select = (pattern: RegExp) => [...files].flatMap(([path, bytes]) => (pattern.test(path) ? [bytes] : []));
-  const sources = select(sourceExtension).map((bytes) => new TextDecoder().decode(bytes).replaceAll(/\s/g, ""));
+  const sources = select(sourceExtension).map((bytes) => decodeDamagedText(bytes).replaceAll(/\s/g, ""));
   return (sources.length > 0 ? sources : select(/\.jar$/)).map((code) =>
     createHash("sha256").update(code).digest("hex"),
   );

@@ -2,6 +2,7 @@
  * Lays a submission over the lab's starter, so that a student may hand in only the files that they have changed.
  * This code is pure.
  */
+import { decodeDamagedText } from "../../../platform/base/index.ts";
 import { basename, extname } from "../../../platform/base/paths.ts";
 import { type FileTree, selectSubtree } from "../file-tree.ts";
 import type { Homework } from "../homework-file.ts";
@@ -50,7 +51,7 @@ function listMainFiles(files: FileTree): string[] {
 }
 
 function readText(files: FileTree, path: string): string {
-  return new TextDecoder().decode(files.get(path));
+  return decodeDamagedText(files.get(path) ?? new Uint8Array());
 }
 
 /**

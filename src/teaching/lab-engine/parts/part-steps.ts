@@ -5,7 +5,7 @@ import { type Language, languages, type Text, wrapText } from "../../../platform
 import {
   listFolderIfExists,
   type Runtime,
-  readTextIfExists,
+  readUserTextIfExists,
   Scope,
   startThread,
   withTimeout,
@@ -88,7 +88,7 @@ function createCheck(part: Part, world: string, seeds: number): (context: Folder
   let last: { readonly sources: string; readonly evidence: Promise<StepResult> } | null = null;
   return async ({ runtime, folder, labFolder }) => {
     const names = (await listFolderIfExists(runtime.fs, folder)).filter((name) => /^[^.].*\.m?[jt]s$/.test(name));
-    const texts = await Promise.all(names.map((name) => readTextIfExists(runtime.fs, `${folder}/${name}`)));
+    const texts = await Promise.all(names.map((name) => readUserTextIfExists(runtime.fs, `${folder}/${name}`)));
     const sources = JSON.stringify([folder, names, texts]);
     const file = names.find((name) => name === part.file.replace(/ts$/, "js")) ?? part.file;
     const judge = async () => {
@@ -105,7 +105,7 @@ function createCheck(part: Part, world: string, seeds: number): (context: Folder
 
 /** Throws SL-LAB-DEFINITION, since a thread that fails to load the part would look like the student's fault. */
 async function requirePart({ fs }: Runtime, path: string): Promise<void> {
-  if (/\bexport const part\b/.test((await readTextIfExists(fs, path)) ?? "")) return;
+  if (/\bexport const part\b/.test((await readUserTextIfExists(fs, path)) ?? "")) return;
   throw definitionError(path, {
     en: "a lab that uses createPartSteps must define its part in this file, with export const part",
     zh: "使用 createPartSteps 的实验必须在这个文件里用 export const part 定义它的部件",

@@ -4,6 +4,7 @@
  */
 
 import {
+  decodeText,
   defineError,
   exitCodes,
   formatMoveCommand,
@@ -38,17 +39,7 @@ export async function readMyId(runtime: Runtime, config: ZooConfig): Promise<num
       hint: misplaced ? verbatim(formatMoveCommand(`${config.dataLogDir}/myid`, path)) : writeHint,
     });
   }
-  const bytes = Buffer.from(await runtime.fs.readFile(path));
-  if (bytes[0] === 0xff && bytes[1] === 0xfe)
-    throw zkMyidError({
-      what: { en: `${path} is encoded in UTF-16`, zh: `${path} 是 UTF-16 编码的` },
-      why: {
-        en: "Windows PowerShell's > operator writes UTF-16, which ZooKeeper cannot read",
-        zh: "Windows PowerShell 的 > 运算符会以 UTF-16 写入文件，而 ZooKeeper 无法读取该编码",
-      },
-      hint: writeHint,
-    });
-  const text = bytes.toString("utf8").trim();
+  const text = decodeText(await runtime.fs.readFile(path), path).trim();
   const id = Number(text);
   if (!/^\d+$/.test(text) || !config.servers.has(id)) {
     throw zkMyidError({
