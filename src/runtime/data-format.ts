@@ -1,6 +1,6 @@
 /**
  * Each kind of data that storm-lab stores has a format number.
- * Raise it with any change that a released version would misread.
+ * Raise it with any change that a released version would misread, and keep reading the older format (docs/hacking.md).
  */
 import { defineError, exitCodes } from "../platform/base/index.ts";
 import type { Text } from "../platform/i18n/index.ts";

@@ -1,0 +1,167 @@
+/** Starts this checkout's daemons on a cluster folder of the release, and checks that its topologies continue. */
+import assert from "node:assert/strict";
+import { writeFile } from "node:fs/promises";
+import { describe, it } from "node:test";
+import { loadCluster } from "../../../provision/index.ts";
+import { GroupPositions } from "../../../src/connectors/kafka/group-positions.ts";
+import { must } from "../../../src/platform/base/index.ts";
+import { createRealRuntime, type Runtime } from "../../../src/runtime/index.ts";
+import { redisServer } from "../../../src/runtime/simulated/index.ts";
+import type { KafkaReader, PartitionInfo } from "../../../src/services/kafka/client/index.ts";
+import { NimbusClient } from "../../../src/storm/client/index.ts";
+import { TransactionalZnodes } from "../../../src/storm/cluster-state/index.ts";
+import { getTransactionalSettings, readStormConf } from "../../../src/storm/conf/index.ts";
+import { startNimbus } from "../../../src/storm/nimbus/index.ts";
+import { openSavepointFile, parseEntries } from "../../../src/storm/savepoint/index.ts";
+import { startSupervisor } from "../../../src/storm/supervisor/index.ts";
+import type { SystemContext } from "../../../src/storm/topology/index.ts";
+import { loadCode, unpackCode } from "../../../src/storm/user-code/index.ts";
+import { ClusterWorker } from "../../../src/storm/worker/cluster/index.ts";
+import { loadZooKeeperServer } from "../../../src/zookeeper/index.ts";
+import { createTemporaryDirectory } from "../../kit/index.ts";
+import { storedLines, storedRoot, storedTopologies } from "../../kit/stored-data/contents.ts";
+import { defineCounts } from "../../kit/stored-data/topology.ts";
+import { createStoredMachine, getStoredFile, storedFiles } from "../../kit/stored-data/unpack.ts";
+import { createContext } from "../provision/migrate/fixtures.ts";
+
+const folder = `${storedRoot}/cluster/clusters/classroom`;
+const input = `${storedRoot}/lines.txt`;
+const real = createRealRuntime({ name: "test", self: { command: [] }, level: "error" });
+const { readZooConfig, startServer } = await loadZooKeeperServer();
+const readText = (path: string) => Buffer.from(getStoredFile(path)).toString();
+
+const readConf = async (runtime: Runtime, node: string) =>
+  (await readStormConf(runtime, { file: `${folder}/${node}conf/storm.yaml`, candidates: [], overrides: [] })).conf;
+
+/** Starts ZooKeeper and nimbus with their own files. */
+async function startMasters() {
+  const machine = await createStoredMachine();
+  const { world, host, runtime, finish } = machine;
+  const zooKeeper = world.start({ host }).runtime;
+  await finish(
+    startServer(zooKeeper, await finish(readZooConfig(zooKeeper, `${folder}/zk-cluster/8001/conf/zoo.cfg`))),
+  );
+  const nimbusConf = await finish(readConf(runtime, "node1/"));
+  const nimbus = await finish(
+    startNimbus({ runtime: world.start({ host }).runtime, conf: nimbusConf, hostName: host, user: "root" }),
+  );
+  await world.until(() => nimbus.leads, { what: "nimbus leads" });
+  const conf = await finish(readConf(runtime, ""));
+  return { ...machine, conf, client: new NimbusClient({ runtime, conf }) };
+}
+
+/** Returns the keys and values of each database by its address. SQLite's own files are read with the real library. */
+async function readDatabases(): Promise<Map<string, ReadonlyMap<string, string>>> {
+  const redis = new Map<string, string>(Object.entries(JSON.parse(readText("redis.json"))));
+  const databases = new Map<string, ReadonlyMap<string, string>>([["redis://127.0.0.1:6379/0", redis]]);
+  await using directory = await createTemporaryDirectory();
+  for (const name of ["bolt.db", "trident.db"]) {
+    await writeFile(directory.join(name), getStoredFile(name));
+    const database = await real.databases.open(`sqlite:${directory.join(name)}`);
+    databases.set(`sqlite:${storedRoot}/${name}`, await database.scan("").finally(() => database.close()));
+  }
+  return databases;
+}
+
+describe("a cluster of the release", () => {
+  it("has the same size, services and ports", async () => {
+    const { world, runtime, finish } = await createStoredMachine();
+    const { daemons } = await finish(
+      loadCluster({ ...createContext(world), runtime, home: `${storedRoot}/cluster` }, "classroom"),
+    );
+    assert.deepEqual(
+      daemons.filter(({ role }) => role !== "proxy").map(({ id, ports }) => `${id} ${ports[0]?.port}`),
+      ["zookeeper1 2181", "kafka1 9092", "redis1 6379", "nimbus1 6627", "supervisor1 6628", "drpc1 3772", "ui1 8080"],
+    );
+  });
+
+  it("continues each kind of state from its position in a file", async () => {
+    const databases = await readDatabases();
+    const { world, host, runtime, finish } = await startMasters();
+    world.start({ host, program: redisServer });
+    for (const [address, texts] of databases)
+      await finish((await finish(runtime.databases.open(address))).write(texts));
+    await finish(runtime.fs.writeFile(input, Buffer.from(`${storedLines}茶\n`)));
+    // Positions are stored by inode, which the real file would have kept.
+    Object.assign(world.host(host).disk.getFile(input), { inode: readText("lines.inode") });
+    const conf = await finish(readConf(runtime, "node2/"));
+    const counted: string[] = [];
+    world.registerProgram("storm-lab", async (runtime, [, topologyId = "", node = "", port = "", workerId = ""]) => {
+      const name = topologyId.replace(/-\d+-\d+$/, "");
+      const onCount = (line: string, count: number) => void counted.push(`${name} ${line}=${count}`);
+      const { topology } = defineCounts(must(storedTopologies[name], name), onCount);
+      const code = { topology, codeDirectory: "/", mapUserPaths: (text: string) => text };
+      const slot = { topologyId, node, port: Number(port), workerId };
+      await new ClusterWorker({ runtime, conf, slot, loadCode: async () => code }).ended;
+      return 0;
+    });
+    const unpack = ({ fs }: Runtime, archive: Uint8Array, directory: string) =>
+      fs.writeFile(`${directory}/archive`, archive);
+    await finish(
+      startSupervisor({ runtime: world.start({ host }).runtime, conf, hostName: host, workerArgs: [], unpack }),
+    );
+
+    const expected = Object.keys(storedTopologies).map((name) => `${name} 茶=3`);
+    await world.until(() => counted.length >= expected.length, {
+      what: "the new line is counted",
+      deadlineMs: 120_000,
+    });
+    await world.run({ forMs: 3000 });
+    assert.deepEqual(counted.sort(), expected.sort());
+  });
+
+  it("has the position of a Kafka spout", async () => {
+    const { runtime, conf, finish } = await startMasters();
+    const transactional = new TransactionalZnodes(runtime, getTransactionalSettings(conf));
+    const context = { transactional, conf: {}, topologyName: "kafka-bolt-rows" } as unknown as SystemContext;
+    // Kafka itself has the group's offset. Only the stored position knows the topic's id.
+    const reader = { fetchCommitted: async () => new Map([["lines-0", 3]]) } as unknown as KafkaReader;
+    const partition = { topic: "lines", partition: 0 } as PartitionInfo;
+    const position = (await finish(new GroupPositions(context, reader, "kafka-bolt-rows").load([partition]))).get(
+      "lines-0",
+    );
+    assert.equal(position?.position, 3);
+    assert.match(position?.topicId ?? "", /^[0-9a-f-]{36}$/);
+  });
+
+  it("has archives whose code builds the submitted topologies", async () => {
+    const { client, finish } = await startMasters();
+    await using directory = await createTemporaryDirectory();
+    for (const name of ["file-bolt-rows", "file-trident-rows"]) {
+      const path = must(
+        [...storedFiles.keys()].find((each) => new RegExp(`/data_${name}-.*stormjar`).test(each)),
+        name,
+      );
+      const id = must(/data_(.*)-stormjar/.exec(path)?.[1], "the topology's id");
+      const submitted = await finish(client.calls.getUserTopology({ id }));
+      await unpackCode(real.fs, getStoredFile(path), directory.join(name));
+      const { topology } = await loadCode(real, directory.join(name), submitted);
+      assert.deepEqual(
+        topology.description.components.map(({ id }) => id).sort(),
+        [...submitted.spouts.keys(), ...submitted.bolts.keys()].sort(),
+      );
+    }
+  });
+});
+
+describe("a savepoint of the release", () => {
+  const expected = {
+    "kafka-bolt-rows": { bolt: ["茶 2", "milk 1"], kafka: ["lines-0 3"] },
+    "file-bolt-changelog": { bolt: ["茶 2", "milk 1"], files: [`${readText("lines.inode")} 13`] },
+    "file-trident-changelog": { trident: ["茶 2", "milk 1"] },
+  };
+  for (const [name, sections] of Object.entries(expected))
+    it(`has the counts and positions of ${name}`, async () => {
+      const { runtime, finish } = await createStoredMachine();
+      const read = async () => {
+        await using file = await openSavepointFile(runtime.fs, `${storedRoot}/${name}.savepoint`);
+        const found: Record<string, string[]> = {};
+        for (const [index, { kind }] of file.sections.entries())
+          for await (const entries of parseEntries(file.readSection(index)))
+            for (const [key, value] of entries.map((entry) => entry.map((json) => JSON.parse(json))))
+              found[kind] = [...(found[kind] ?? []), `${key} ${value.position ?? value}`];
+        return found;
+      };
+      assert.partialDeepStrictEqual(await finish(read()), sections);
+    });
+});
