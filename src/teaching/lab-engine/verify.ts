@@ -233,7 +233,9 @@ function stepFaults({ steps }: Lab): string[] {
         ? []
         : [`${step.id}: a ${step.kind} step ${needsCheck(step) ? "must" : "must not"} have a check`]),
       ...(needsCheck(step) && step.test === undefined
-        ? [`${step.id}: its check cannot be verified without a test field`]
+        ? [
+            `${step.id}: its check cannot be verified without a test field${"proof" in step ? "; rename proof to test" : ""}`,
+          ]
         : []),
       ...((step.kind === "predict") === (step.choices?.length ?? 0) > 1
         ? []
