@@ -1,6 +1,6 @@
 /** Writes tuples to Kafka. Source: KafkaBolt and FieldNameBasedTupleToKafkaMapper of storm-kafka-client 2.8. */
 
-import { type Payload, requireKnownOptions } from "../platform/base/index.ts";
+import { type Payload, requireKnownOptions, writeJson } from "../platform/base/index.ts";
 import type { KafkaWriter, ProducerRecord } from "../services/kafka/client/index.ts";
 import { notWrittenError } from "../services/kafka/client/index.ts";
 import type { Conf, SystemContext, Tuple } from "../storm/topology/index.ts";
@@ -82,5 +82,5 @@ export class KafkaBolt extends BatchWriterBolt<ProducerRecord> {
 function toPayload(value: unknown): Payload | undefined {
   if (value === null || value === undefined) return undefined;
   if (value instanceof Uint8Array) return value;
-  return typeof value === "object" ? JSON.stringify(value) : String(value);
+  return typeof value === "object" ? writeJson(value) : String(value);
 }

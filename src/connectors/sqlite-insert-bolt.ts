@@ -1,4 +1,5 @@
 /** Writes tuples into an SQLite table, which needs no server. Source: JdbcInsertBolt of storm-jdbc 2.8. */
+import { writeJson } from "../platform/base/index.ts";
 import type { Statement } from "../runtime/index.ts";
 import type { Tuple } from "../storm/topology/index.ts";
 import { DatabaseWriterBolt } from "./writer-bolt.ts";
@@ -40,12 +41,13 @@ export class SqliteInsertBolt extends DatabaseWriterBolt {
   }
 }
 
-/** SQLite has no booleans, lists and objects; they are written as JSON. */
+/** SQLite has no booleans, dates, lists and objects. They become 0 or 1, ISO 8601 text and JSON. */
 function toColumn(value: unknown): Statement[number] {
   if (typeof value === "boolean") return value ? 1 : 0;
   if (value === null || typeof value === "string" || typeof value === "number" || typeof value === "bigint")
     return value;
-  return value instanceof Uint8Array ? value : JSON.stringify(value);
+  if (value instanceof Date) return value.toISOString();
+  return value instanceof Uint8Array ? value : writeJson(value);
 }
 
 function quoteIdentifier(name: string): string {

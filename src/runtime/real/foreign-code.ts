@@ -3,7 +3,7 @@ export { FileOverlay } from "./file-overlay.ts";
 export { type OutsideAccess, observeOutsideAccess } from "./outside-access.ts";
 export { type FileListener, RedirectedFiles, redirectFiles } from "./redirected-files.ts";
 export { waitForPendingWork } from "./settle.ts";
-export { SqliteConnection } from "./sqlite-connection.ts";
+export { isEntriesTable, SqliteConnection } from "./sqlite-connection.ts";
 export { VirtualGlobals } from "./virtual-globals.ts";
 
 /** Reads the system's monotonic clock, which all processes of this machine share. */

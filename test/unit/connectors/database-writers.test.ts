@@ -56,6 +56,30 @@ describe("SqliteInsertBolt", () => {
     assert.deepEqual(rows.flat(), [1, '[1,{"a":null}]', null, Uint8Array.of(0, 255)]);
   });
 
+  it("stores whole numbers without a fraction in any column, and leaves other tables alone", async () => {
+    const cluster = new VirtualCluster();
+    const database = await open(cluster);
+    const tables = ["CREATE TABLE entries (id, body)", "CREATE TABLE people (word, count VARCHAR(20))"];
+    await cluster.finish(database.run(tables.map((table) => [table])), "the tables");
+    const items = [
+      [7, 13800138000],
+      [true, 0.5],
+      [new Date(0), new Map([["a", 2n ** 63n]])],
+    ];
+    await cluster.complete(
+      buildWriterTopology(items, new ListRecord(), new SqliteInsertBolt(address).withTableName("people")),
+    );
+    assert.deepEqual(await select(cluster, "SELECT CAST(word AS TEXT), count FROM people"), [
+      ["7", "13800138000"],
+      ["1", "0.5"],
+      ["1970-01-01T00:00:00.000Z", '{"a":9223372036854775808}'],
+    ]);
+    assert.deepEqual(
+      await select(cluster, "SELECT sql FROM sqlite_schema"),
+      tables.map((table) => [table]),
+    );
+  });
+
   it("fails a tuple that the table refuses, and no other", async () => {
     const cluster = new VirtualCluster();
     const database = await open(cluster);

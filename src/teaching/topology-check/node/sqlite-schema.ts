@@ -1,10 +1,9 @@
 /** Reads the schema of a user's SQLite file from a copy, because opening the original would create files next to it. */
 import { createTemporaryFolder, type Runtime, readBytesIfExists } from "../../../runtime/index.ts";
-import { SqliteConnection } from "../../../runtime/real/foreign-code.ts";
+import { isEntriesTable, SqliteConnection } from "../../../runtime/real/foreign-code.ts";
 import type { SchemaReader } from "./storage.ts";
 
-const schemaQuery =
-  "SELECT sql FROM sqlite_schema WHERE sql IS NOT NULL AND name <> 'entries' AND name NOT LIKE 'sqlite%'";
+const schemaQuery = "SELECT sql FROM sqlite_schema WHERE sql IS NOT NULL AND name NOT LIKE 'sqlite%'";
 
 /** Returns a reader that caches each file's schema. A missing file has no tables. */
 export function createSchemaReader(runtime: Runtime): SchemaReader {
@@ -27,5 +26,5 @@ async function readSchema(runtime: Runtime, path: string): Promise<readonly stri
   const connection = new SqliteConnection(`${folder.path}/copy`);
   const [rows] = connection.run([[schemaQuery]]) as { readonly sql: string }[][];
   connection.close();
-  return (rows ?? []).map(({ sql }) => sql);
+  return (rows ?? []).map(({ sql }) => sql).filter((sql) => !isEntriesTable(sql));
 }

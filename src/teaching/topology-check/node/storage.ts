@@ -5,7 +5,7 @@
 
 import { findRootCause } from "../../../connectors/index.ts";
 import { type Database, parseDatabaseAddress, type Statement } from "../../../runtime/index.ts";
-import { SqliteConnection } from "../../../runtime/real/foreign-code.ts";
+import { isEntriesTable, SqliteConnection } from "../../../runtime/real/foreign-code.ts";
 import {
   copyObject,
   mergeByName,
@@ -182,7 +182,7 @@ export function readTables(connection: SqliteConnection): ResultObject {
   for (const { name, sql } of query(
     "SELECT name, sql FROM sqlite_schema WHERE type = 'table' AND name NOT LIKE 'sqlite%'",
   )) {
-    if (name === "entries") continue;
+    if (isEntriesTable(sql)) continue;
     const isNumbered = /autoincrement/i.test(String(sql));
     const columns = query("SELECT name, pk FROM pragma_table_info(?)", String(name)).filter(
       ({ pk }) => !isNumbered || pk === 0,
