@@ -6,11 +6,12 @@
  * target time.
  *
  * A low limit would starve a bolt that buffers tuples until it has enough or until its timer fires. The limit therefore
- * also rises when acks stop for longer than a slow sink would explain.
+ * also rises when acks stop although no bolt is busy.
  */
 import type { Clock } from "../runtime/index.ts";
 import {
   type Conf,
+  findReachable,
   isWindowed,
   readMessageTimeoutMs,
   receivesTicks,
@@ -47,18 +48,18 @@ interface Round {
 
 /**
  * Creates the limit, or returns null if the user has set one, timeouts are off, or a window keeps its tuples pending.
- * With a limit, the task also waits for slow bolts, because no limit can foresee that a sink will slow down.
+ * In any case the task waits for slow bolts, because no limit can foresee that a sink will slow down or pause.
  */
 export function createInFlightLimit(conf: Conf, context: SystemContext): InFlightLimit | null {
+  context.waitsForSlowBolts = true;
   const timeoutMs = readMessageTimeoutMs(conf);
   if (conf["topology.max.spout.pending"] != null || conf[pacedByCallerKey] === true) return null;
   const confs = [conf, ...listDownstreamConfs(context)];
   if (!Number.isFinite(timeoutMs) || confs.some(isWindowed)) return null;
-  context.waitsForSlowBolts = true;
   const isPeriodic = confs.some((each) => each[stateKeys.kind] === "keyed" || receivesTicks(each));
   const tasks = context.getComponentTasks(context.thisComponentId).length;
   const first = computeFirstSize(timeoutMs / tasks, isPeriodic ? periodicSinkRecordMs : undefined);
-  return new InFlightLimit(context.runtime.clock, timeoutMs, first);
+  return new InFlightLimit(context.runtime.clock, timeoutMs, first, () => context.isHeldUp());
 }
 
 export class InFlightLimit {
@@ -66,6 +67,7 @@ export class InFlightLimit {
   readonly #timeoutMs: number;
   readonly #first: number;
   readonly #floorMin: number;
+  readonly #isHeldUp: () => boolean;
   #limit: number;
   /** The minimum to which a slow round can lower the limit. It exceeds the initial limit if a bolt buffers tuples. */
   #floor: number;
@@ -88,7 +90,8 @@ export class InFlightLimit {
   /** The time at which the limit doubles unless an ack arrives. Null if the spout has not waited since the last ack. */
   #doublingDueMs: number | null = null;
 
-  constructor(clock: Clock, timeoutMs: number, first: number) {
+  constructor(clock: Clock, timeoutMs: number, first: number, isHeldUp: () => boolean) {
+    this.#isHeldUp = isHeldUp;
     this.#clock = clock;
     this.#timeoutMs = timeoutMs;
     this.#first = first;
@@ -102,6 +105,8 @@ export class InFlightLimit {
   hasRoom(): boolean {
     if (this.#inFlight < this.#limit) return true;
     const nowMs = this.#readClock();
+    // A bolt that is paused or behind needs no more tuples, so only silence at idle bolts counts.
+    if (this.#isHeldUp()) this.#doublingDueMs = null;
     const maySinkBeBusy = !this.#isHeld || this.#limit > this.#floor;
     this.#doublingDueMs ??= nowMs + this.#timeoutMs * (maySinkBeBusy ? silenceShare : targetShare);
     this.#round ??= this.#beginRound();
@@ -183,9 +188,6 @@ export class InFlightLimit {
 }
 
 function listDownstreamConfs({ components, thisComponentId }: SystemContext): Conf[] {
-  const reached = new Set([thisComponentId]);
-  for (const from of reached)
-    for (const { id, inputs } of components)
-      if (inputs.some(({ componentId }) => componentId === from)) reached.add(id);
+  const reached = findReachable(thisComponentId, components).add(thisComponentId);
   return components.filter(({ id }) => reached.has(id)).map(({ conf }) => conf);
 }

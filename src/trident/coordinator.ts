@@ -114,6 +114,8 @@ export class MasterBatchCoordinator extends BaseRichSpout {
 
   override async open(conf: Conf, context: TopologyContext, collector: SpoutOutputCollector): Promise<void> {
     this.context = toSystemContext(context);
+    // A replay would write a batch twice to a paused state that does not store transaction ids.
+    this.context.waitsForSlowBolts = true;
     this.collector = collector;
     this.transactions = new TransactionLog();
     // Only a local run closes its windows at the end of the input. On a cluster, more input may always arrive.

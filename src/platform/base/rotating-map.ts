@@ -50,6 +50,11 @@ export class RotatingMap<V> {
     for (const bucket of this.buckets) bucket.forEach(visit);
   }
 
+  /** The entries that the next `rotate` drops. */
+  get oldest(): Pick<LongMap<V>, "forEach"> {
+    return this.buckets.at(-1) as LongMap<V>;
+  }
+
   rotate(): LongMap<V> {
     const oldest = this.buckets.pop() as LongMap<V>;
     this.buckets.unshift(new LongMap<V>());

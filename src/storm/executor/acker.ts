@@ -80,7 +80,7 @@ export class Acker extends BaseRichBolt {
     else if (stream === ackInit) this.init(values);
     else if (stream === ackAck) this.ack(values);
     else if (stream === ackFail) this.fail(values);
-    else if (stream === ackResetTimeout) this.reset(values);
+    else if (stream === ackResetTimeout) this.reset(values, tuple.getSourceTask());
     this.collector.ack(tuple);
   }
 
@@ -120,13 +120,14 @@ export class Acker extends BaseRichBolt {
     this.finishIfDone(entry, hi, lo);
   }
 
-  private reset(values: Values): void {
+  private reset(values: Values, sourceTask: number): void {
     const hi = values[0];
     const lo = values[1];
     const entry = this.pending.get(hi, lo);
     if (entry === undefined) return;
     this.pending.renew(hi, lo);
-    if (entry.spoutTask !== 0) this.notifySpout(entry.spoutTask, ackResetTimeout, hi, lo, this.nowMs() - entry.startMs);
+    if (entry.spoutTask === 0 || entry.spoutTask === sourceTask) return;
+    this.notifySpout(entry.spoutTask, ackResetTimeout, hi, lo, this.nowMs() - entry.startMs);
   }
 
   private finishIfDone(entry: Entry, hi: number, lo: number): void {

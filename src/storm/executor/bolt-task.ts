@@ -4,7 +4,8 @@ import { type BoltComponent, type IBasicBolt, type IRichBolt, isFailedException 
 import { BasicCollector, BoltCollector } from "./bolt-collectors.ts";
 import { elapsedUsSince, isPromise, nowUs, type TaskEnvironment } from "./environment.ts";
 import type { TaskOutputs } from "./outputs.ts";
-import type { StreamInfo } from "./plan.ts";
+import { ackProbe, type StreamInfo } from "./plan.ts";
+import { ProbeGate } from "./queue-probes.ts";
 import type { SharedAnchors } from "./shared-anchors.ts";
 import { InputStats, Sampler } from "./stats.ts";
 import type { TaskContext } from "./task-context.ts";
@@ -29,6 +30,7 @@ export class BoltTask {
   readonly sampler: Sampler;
   readonly #shared: BasicCollector | null;
   readonly #inFlightMax: number;
+  readonly #probeGate = new ProbeGate();
   #hooked = false;
   /** The stream of the last tuple, and its counters. Most tasks read only one stream. */
   #stream: StreamInfo | null = null;
@@ -90,10 +92,7 @@ export class BoltTask {
   }
 
   execute(tuple: TaskTuple): void {
-    if (this.sharedAnchors !== null && tuple.stream.acks) {
-      this.sharedAnchors.receive(tuple);
-      return;
-    }
+    if (tuple.stream.acks && this.#intercept(tuple)) return;
     const stats = tuple.stream === this.#stream ? this.#stats : this.#getStats(tuple.stream);
     stats.executed++;
     const measured = this.sampler.shouldSample();
@@ -138,6 +137,22 @@ export class BoltTask {
   report(thrown: unknown): void {
     const { thisComponentId: componentId, thisTaskId: taskId } = this.context;
     this.environment.listener.onReportedError({ componentId, taskId, thrown });
+  }
+
+  /** Handles an ack message that is meant for this task itself. Returns false if it is for the bolt, an acker. */
+  #intercept(tuple: TaskTuple): boolean {
+    if (tuple.stream.streamId === ackProbe) this.#answerProbe(tuple.sourceTask, tuple.values[0] as number);
+    else if (this.sharedAnchors !== null) this.sharedAnchors.receive(tuple);
+    else return false;
+    return true;
+  }
+
+  #answerProbe(spoutTask: number, probeId: number): void {
+    const finished = this.inputs.reduce((sum, { acked, failed }) => sum + acked + failed, 0);
+    if (!this.#probeGate.mayAnswer(spoutTask, probeId, finished, this.inFlight + this.context.unfinished)) return;
+    // The answer must not overtake the acks of the tuples before it.
+    this.environment.acks.flush();
+    this.environment.sendProbe(this.context.thisTaskId, spoutTask, probeId);
   }
 
   /**

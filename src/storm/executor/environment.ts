@@ -3,7 +3,7 @@
 import type { Log, Random } from "../../runtime/index.ts";
 import type { AckBatcher } from "./ack-batcher.ts";
 import type { RemoteTasks } from "./outputs.ts";
-import type { OverdueAcks } from "./overdue-acks.ts";
+import type { SendProbe } from "./queue-probes.ts";
 
 export interface ComponentFailure {
   readonly componentId: string;
@@ -32,7 +32,7 @@ export interface TaskEnvironment {
     AckBatcher,
     "chooseLowHalf" | "start" | "ack" | "prepareRepeat" | "flush" | "fail" | "resetTimeout"
   >;
-  readonly overdueAcks: OverdueAcks;
+  readonly sendProbe: SendProbe;
   readonly listener: RunnerListener;
   /** A monotonic clock in milliseconds. */
   nowMs(): number;

@@ -18,7 +18,6 @@ export { Loop } from "./loop.ts";
 export { aggregateMetrics, type ComponentMetrics, summarizeTask, type TaskMetrics } from "./metrics.ts";
 export type { RemoteOutlet } from "./outputs.ts";
 export { OutStream, TaskOutputs } from "./outputs.ts";
-export { OverdueAcks } from "./overdue-acks.ts";
 export {
   ackAck,
   ackerId,

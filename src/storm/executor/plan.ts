@@ -32,6 +32,8 @@ export const ackInit = "__ack_init";
 export const ackAck = "__ack_ack";
 export const ackFail = "__ack_fail";
 export const ackResetTimeout = "__ack_reset_timeout";
+/** The stream of queue-probes.ts, which Storm does not have. */
+export const ackProbe = "__ack_probe";
 export const tickStream = Constants.SYSTEM_TICK_STREAM_ID;
 /** The stream to the event logger. */
 export const eventLogStream = "__eventlog";
@@ -126,6 +128,7 @@ export function planTopology(
     });
   }
   const tick = streams.next(Constants.SYSTEM_COMPONENT_ID, tickStream, ["rate_secs"], false);
+  streams.next(Constants.SYSTEM_COMPONENT_ID, ackProbe, ["probe_id", "unused"], true);
   const ackerTasks = components.get(ackerId)?.tasks ?? [];
   return {
     conf,
@@ -145,6 +148,14 @@ function planExecutor([first, last]: ExecutorRange, componentOfTask: readonly st
     `tasks ${first} to ${last} belong to one component`,
   );
   return { componentId, tasks: Array.from({ length: last - first + 1 }, (_, index) => first + index) };
+}
+
+/** Returns the stream of queue-probes.ts. The plan of a subprocess has none. */
+export function getProbeStream({ streams }: TopologyPlan): StreamInfo {
+  return must(
+    streams.findLast(({ streamId }) => streamId === ackProbe),
+    "the stream of the probes",
+  );
 }
 
 export function getComponent(plan: TopologyPlan, taskId: number): PlannedComponent {

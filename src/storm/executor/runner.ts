@@ -16,16 +16,17 @@ import type { ComponentFailure, RunnerListener, TaskEnvironment } from "./enviro
 import { EventLogger } from "./event-logger.ts";
 import { BoltExecutor, type Executor, SpoutExecutor } from "./executor.ts";
 import { FailureCleanups } from "./failure-cleanups.ts";
+import { HeldTuples } from "./held-tuples.ts";
 import { IdleCheck } from "./idle-check.ts";
 import { LoadMonitor } from "./load-monitor.ts";
 import { Loop } from "./loop.ts";
 import { summarizeTask, type TaskMetrics } from "./metrics.ts";
 import { type RemoteOutlet, TaskOutputs } from "./outputs.ts";
-import { OverdueAcks } from "./overdue-acks.ts";
 import {
   computeDepths,
   type ExecutorPlan,
   getComponent,
+  getProbeStream,
   isSystemKind,
   type PlannedComponent,
   sharesAnchors,
@@ -38,7 +39,7 @@ import { StallWatch } from "./stall-watch.ts";
 import { TaskCalls } from "./task-calls.ts";
 import { TaskContext, type WorkerIdentity } from "./task-context.ts";
 import { getUserCodeScope, type TaskScope } from "./task-scope.ts";
-import type { TaskTuple } from "./tuple.ts";
+import { TaskTuple } from "./tuple.ts";
 import { TurnScheduler } from "./turn-scheduler.ts";
 import { Wiring } from "./wiring.ts";
 
@@ -94,6 +95,7 @@ export class TaskRunner {
   constructor(options: RunnerOptions) {
     const { runtime, plan, topology, remote } = options;
     const stalls = new StallWatch(options.listener);
+    const heldTuples = new HeldTuples();
     this.#options = options;
     this.#cleanups = new FailureCleanups(runtime.log);
     this.loop = new Loop(runtime.timers, () => this.#turns.take());
@@ -123,7 +125,10 @@ export class TaskRunner {
       held: this.#held,
       remote,
       findExecutor,
-      onSecond: () => stalls.sample(bolts),
+      onSecond: () => {
+        stalls.sample(bolts);
+        heldTuples.renew(bolts);
+      },
     });
     this.idleCheck = new IdleCheck({ plan, acks, spouts, bolts, systemBolts });
     this.#environment = {
@@ -131,7 +136,11 @@ export class TaskRunner {
       random: runtime.random,
       remote,
       acks,
-      overdueAcks: new OverdueAcks(),
+      sendProbe: (sourceTask, targetTask, probeId) => {
+        const probe = new TaskTuple([probeId, 0], getProbeStream(plan), sourceTask, targetTask, null, 0, 0);
+        if (!this.receive(probe)) remote.send(probe);
+        this.loop.wake();
+      },
       listener: stalls.listener,
       nowMs: () => runtime.clock.monotonicMs(),
       wake: () => this.loop.wake(),
@@ -231,6 +240,7 @@ export class TaskRunner {
         : conf["topology.enable.message.timeouts"];
       if (timeouts === true)
         executor.startTicks(runtime.timers, plan.tick, conf["topology.message.timeout.secs"] as number);
+      if (timeouts === true && executor instanceof SpoutExecutor) executor.startProbes(runtime.timers, plan);
       const tickSecs = conf["topology.tick.tuple.freq.secs"];
       if (typeof tickSecs === "number" && this.#bolts.includes(executor as BoltExecutor))
         executor.startTicks(runtime.timers, plan.tick, tickSecs);

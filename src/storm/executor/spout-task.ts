@@ -1,10 +1,11 @@
 /** Runs one instance of a spout: its loop step, its pending tuples, and their acks and fails. */
 import { RotatingMap } from "../../platform/base/index.ts";
-import { type IRichSpout, readMessageTimeoutMs, type SpoutOutputCollector } from "../topology/index.ts";
+import type { IRichSpout, SpoutOutputCollector } from "../topology/index.ts";
 import type { EdgeIds } from "./edge-ids.ts";
 import { elapsedUsSince, isPromise, nowUs, type TaskEnvironment } from "./environment.ts";
 import type { OutStream, TaskOutputs } from "./outputs.ts";
-import { ackAck, ackFail, ackResetTimeout, tickStream } from "./plan.ts";
+import { ackAck, ackFail, ackProbe, ackResetTimeout, tickStream } from "./plan.ts";
+import type { QueueProbes } from "./queue-probes.ts";
 import { Sampler } from "./stats.ts";
 import type { TaskContext } from "./task-context.ts";
 import { Root, type TaskTuple } from "./tuple.ts";
@@ -14,8 +15,8 @@ interface Pending {
   readonly out: OutStream;
   /** 0 if the tuple is not sampled. */
   readonly startUs: number;
-  /** The period of the emit, as in `OverdueAcks`. */
-  readonly period: number;
+  /** The period of `QueueProbes` in which the tuple was emitted, or a bolt last reset its timeout. */
+  period: number;
 }
 
 type Outcome = "completed" | "tree-failed" | "timed-out";
@@ -47,10 +48,10 @@ export class SpoutTask {
   readonly sampler: Sampler;
   /** The percentage of new roots to trace while a tracer is set. */
   tracePercent = 0;
+  /** Null unless the task waits for slow bolts. */
+  probes: QueueProbes | null = null;
   readonly #tracked: boolean;
   #pending = new RotatingMap<Pending>(pendingBuckets);
-  /** Stays 0 unless the task waits for slow bolts. */
-  #period = 0;
   #deferred: Deferred[] = [];
   #emits = 0;
 
@@ -161,10 +162,13 @@ export class SpoutTask {
         this.#onEnded(this.#pending.take(hi, lo), hi, lo, "tree-failed");
         return;
       case ackResetTimeout:
-        this.#pending.renew(hi, lo);
+        this.#resetTimeout(hi, lo);
+        return;
+      case ackProbe:
+        this.probes?.onAnswer(tuple.sourceTask, hi);
         return;
       case tickStream:
-        if (this.context.waitsForSlowBolts) this.#renewWaiting();
+        if (this.probes !== null) this.#renewWaiting(this.probes.lostPeriod);
         this.#pending.rotate().forEach((entry, rootHi, rootLo) => {
           this.#onEnded(entry, rootHi, rootLo, "timed-out");
         });
@@ -172,15 +176,18 @@ export class SpoutTask {
     }
   }
 
-  /** Resets the timeouts of the tuples that wait behind a slow bolt, here and at their ackers. */
-  #renewWaiting(): void {
-    const current = this.#period++;
-    const timeoutMs = readMessageTimeoutMs(this.context.conf);
-    const oldest = this.#environment.overdueAcks.findOldestPeriod(this.#environment.nowMs(), timeoutMs);
-    if (oldest === null) return;
+  #resetTimeout(hi: number, lo: number): void {
+    const entry = this.#pending.get(hi, lo);
+    if (entry === undefined) return;
+    entry.period = this.probes?.period ?? 0;
+    this.#pending.renew(hi, lo);
+  }
+
+  /** Resets the timeouts of the expiring tuples that may still wait behind a slow bolt, here and at their ackers. */
+  #renewWaiting(lostPeriod: number): void {
     const waiting: Root[] = [];
-    this.#pending.forEach(({ period }, hi, lo) => {
-      if (period >= oldest && period < current) waiting.push(new Root(hi, lo));
+    this.#pending.oldest.forEach(({ period }, hi, lo) => {
+      if (period > lostPeriod) waiting.push(new Root(hi, lo));
     });
     for (const root of waiting) {
       this.#pending.renew(root.hi, root.lo);
@@ -249,7 +256,7 @@ export class SpoutTask {
     const root = new Root(hi, acks.chooseLowHalf(hi, ids.lo));
     if (tracer !== null) tracer.traceRoot("tree-started", root.hi, root.lo, thisTaskId, messageId);
     const startUs = this.sampler.shouldSample() || this.context.hooks.length > 0 ? nowUs(this.#environment) : 0;
-    this.#pending.set(root.hi, root.lo, { messageId, out, startUs, period: this.#period });
+    this.#pending.set(root.hi, root.lo, { messageId, out, startUs, period: this.probes?.period ?? 0 });
     acks.start(root, thisTaskId);
     return root;
   }
@@ -257,8 +264,6 @@ export class SpoutTask {
   /** Acks and fails are delivered only between `nextTuple` calls. As in Storm, that delay does not count as latency. */
   #onEnded(entry: Pending | undefined, hi: number, lo: number, outcome: Outcome): void {
     if (entry === undefined) return;
-    if (entry.period < this.#period && outcome === "completed")
-      this.#environment.overdueAcks.add(entry.period, this.#environment.nowMs());
     const latencyUs = entry.startUs === 0 ? undefined : elapsedUsSince(this.#environment, entry.startUs);
     if (this.awaiting) this.#deferred.push({ entry, hi, lo, outcome, latencyUs });
     else if (outcome === "completed") this.#onAcked(entry, hi, lo, latencyUs);

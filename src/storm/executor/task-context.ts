@@ -82,6 +82,7 @@ export class TaskContext implements SystemContext {
   readonly defersTaskIds: boolean = false;
   unfinished = 0;
   waitsForSlowBolts = false;
+  isHeldUp = (): boolean => false;
   holder: TupleHolder | null = null;
   readProgress: SystemContext["readProgress"] = null;
   /** A no-op in a subprocess, where the parent worker manages the tuple trees. */

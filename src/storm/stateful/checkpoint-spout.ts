@@ -78,6 +78,8 @@ export class CheckpointSpout extends BaseRichSpout {
   override async open(conf: Conf, context: TopologyContext, collector: SpoutOutputCollector): Promise<void> {
     if (conf["topology.acker.executors"] === 0) throw noAckersError();
     this.context = toSystemContext(context);
+    // A marker that times out behind a paused bolt would roll back the states, and replay tuples that were not lost.
+    this.context.waitsForSlowBolts = true;
     this.collector = collector;
     // Keep running during a savepoint, because stateful bolts need checkpoints to ack their tuples.
     this.context.savepoints.add({ keepsRunning: true });

@@ -53,7 +53,8 @@ function findBehindCycles(components: readonly Subscriber[]): Subscriber[] {
   return components.filter(({ id }) => sources.get(id)?.size !== 0);
 }
 
-function findReachable(start: string, components: readonly Subscriber[]): Set<string> {
+/** Returns the ids of the components downstream of `start`, which include `start` only if it is on a cycle. */
+export function findReachable(start: string, components: readonly Subscriber[]): Set<string> {
   const reached = new Set<string>();
   const open = [start];
   for (let source = open.pop(); source !== undefined; source = open.pop()) {

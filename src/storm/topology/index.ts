@@ -52,7 +52,7 @@ export type {
   WorkerTopologyContext,
 } from "./context.ts";
 export type { CustomStreamGrouping, LoadMapping } from "./custom-grouping.ts";
-export { findCycles } from "./cycles.ts";
+export { findCycles, findReachable } from "./cycles.ts";
 export {
   automaticHostKey,
   dataOnOtherHostError,
@@ -140,6 +140,7 @@ export {
   toSystemContext,
 } from "./system-context.ts";
 export { countTasks, partitionFixed } from "./tasks.ts";
+export { findTimestampJump, type JavaWindowTime } from "./timestamp-jump.ts";
 export {
   type ReportedComponent,
   type StormTopology,

@@ -17,6 +17,14 @@ export interface Loss extends LossCount {
   readonly kind: LossKind;
   /** Absent if the component is unknown. */
   readonly component?: string | undefined;
+  /** Only for the late tuples of Java windows. */
+  readonly jump?: TimestampJump | undefined;
+}
+
+/** The timestamp that has set a watermark, and that of a tuple which then arrived far behind it. */
+export interface TimestampJump {
+  readonly aheadMs: number;
+  readonly lateMs: number;
 }
 
 /** The losses of one topology. Each key has one writer at a time. On a cluster, calls throw ZooKeeper's errors. */

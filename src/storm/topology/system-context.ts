@@ -39,10 +39,12 @@ export interface SystemContext extends TopologyContext {
    */
   unfinished: number;
   /**
-   * Set by a spout. Its tuples then do not time out while tuples of the same age or older are still being acked. It has
+   * Set by a spout in `open`. Its tuples then do not time out while they wait in a queue or in a call of a bolt. It has
    * no effect in a subprocess.
    */
   waitsForSlowBolts: boolean;
+  /** For a spout that waits for slow bolts: returns true if a downstream bolt is known to be behind or paused. */
+  isHeldUp(): boolean;
   /** Like `publish`, for a state whose entries are not stored in a `Map`. */
   publishEntries<Handle>(name: string, entries: PublishedEntries<Handle>): void;
   /** Registers a state, so that memory warnings can identify it. */
@@ -74,6 +76,8 @@ export interface TupleHolder {
   readonly size: number;
   /** Called at the end of a local run to signal that no more tuples will arrive. `size` must then drop to 0. */
   releaseHeld(): void;
+  /** Lists the buffered tuples, if they must not time out however long they are held. */
+  listTuples?(): readonly Tuple[];
 }
 
 /** Returns the context as a SystemContext. A mock context in a unit test lacks these methods. */

@@ -24,6 +24,20 @@ export const ackDifferences: DifferenceGroup = {
       },
     },
     {
+      id: "paused-bolt",
+      when: {
+        en: "A tuple of `FileSpout`, `KafkaSpout` or Trident, or a checkpoint, waits at a slow or paused bolt for longer than the timeout.",
+        zh: "`FileSpout`、`KafkaSpout`、Trident 的 tuple 或 checkpoint 在缓慢或暂停的 bolt 处等待，超过了超时时间。",
+      },
+      storm: { en: "It times out, and is processed twice.", zh: "它会超时，并被处理两次。" },
+      stormLab: {
+        en: "It does not time out while it is queued or being executed.",
+        zh: "只要还在排队或正在处理，它就不会超时。",
+      },
+      reason: { en: "Nothing has failed, so nothing should count twice.", zh: "没有发生故障，就不应重复计数。" },
+      isTrap: true,
+    },
+    {
       id: "direct-to-stranger",
       when: {
         en: "`emitDirect` specifies a task that does not subscribe to the stream.",

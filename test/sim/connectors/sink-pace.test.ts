@@ -90,8 +90,7 @@ describe("writing a backlog", () => {
     for (const { what, random, rate, backlog } of drawCases("rows")) {
       const pipeline = new Pipeline(backlog, rate);
       const tasks = 1 + random.below(2);
-      // Limit the delay: each spout task needs its first ack within 20 s, even behind the other task's first 8 rows.
-      const delayMs = random.below(Math.floor(19_500 - 9000 / rate));
+      const delayMs = random.below(100_000);
       const started = pause(pipeline.cluster.runtime.timers, delayMs);
       await pipeline.startBolt((tuple, out) => started.then(() => pipeline.insertAndAck([tuple], out)), tasks);
       await pipeline.assertWrittenOnce(what, delayMs + 10_000);

@@ -14,7 +14,7 @@ type Sink = (nowMs: number, queued: number) => number;
 function run(sink: Sink, { first = 15, failedWrites = 0 } = {}) {
   let nowMs = 0;
   let writes = 0;
-  const limit = new InFlightLimit({ monotonicMs: () => nowMs } as Clock, timeoutMs, first);
+  const limit = new InFlightLimit({ monotonicMs: () => nowMs } as Clock, timeoutMs, first, () => false);
   const queue: { atMs: number; emittedMs: number; isPending: boolean }[] = [];
   const acks: number[] = [];
   const timeouts: number[] = [];

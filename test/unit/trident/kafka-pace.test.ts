@@ -84,11 +84,14 @@ describe("KafkaTridentSpoutOpaque with its defaults, in virtual time", () => {
     assert.deepEqual([records, distinct], [6000, 6000]);
   });
 
-  for (const pending of [1, 3])
-    it(`replans a batch that has timed out, with ${pending} in flight`, async () => {
+  for (const [what, pending, isReplayed] of [
+    ["waits for a batch that takes longer than the timeout", 1, false],
+    ["replans the batches that have timed out behind such a batch", 3, true],
+  ] as const)
+    it(what, async () => {
       const conf = { "topology.max.spout.pending": pending, "topology.message.timeout.secs": 3 };
       const { records, sizes } = await run({ backlog: 20_000, slowFrom: 5000, recordMs: 2, forMs: 90_000, conf });
-      assert.ok(records > 20_000);
+      assert.equal(records > 20_000, isReplayed);
       assert.equal(
         sizes.reduce((sum, size) => sum + size),
         20_000,

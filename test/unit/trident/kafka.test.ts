@@ -139,7 +139,11 @@ describe("KafkaTridentSpoutOpaque, with a fake Kafka", () => {
     const sizes: number[] = [];
     const state = {
       beginCommit: () => {},
-      commit: async () => void (await pause(cluster.runtime.timers, sizes.length === 1 ? 70_000 : 1)),
+      commit: async () => {
+        if (sizes.length > 1) return;
+        await pause(cluster.runtime.timers, 70_000);
+        throw new FailedException("the database timed out");
+      },
     };
     const topology = new TridentTopology();
     topology

@@ -3,13 +3,7 @@
 import { getErrorMessage, type StormLabError } from "../../../platform/base/index.ts";
 import { type ChildMessage, type Handshake, logLevels } from "../../../platform/wire/multilang/index.ts";
 import { type Runtime, stretchTimeout, type Timer } from "../../../runtime/index.ts";
-import {
-  type ComponentFailure,
-  Loop,
-  OverdueAcks,
-  type TaskEnvironment,
-  type TaskMetrics,
-} from "../../executor/index.ts";
+import { type ComponentFailure, Loop, type TaskEnvironment, type TaskMetrics } from "../../executor/index.ts";
 import {
   type AnyComponent,
   isLastingError,
@@ -245,10 +239,10 @@ export class ComponentProcess {
     let hasReportedTimeout = false;
     return {
       log: runtime.log,
-      overdueAcks: new OverdueAcks(),
       random: runtime.random,
       // Unused, because every tuple is sent as a multilang message.
       remote: { send: () => {} },
+      sendProbe: () => {},
       acks: {
         chooseLowHalf: (_hi, lo) => lo,
         start: () => {},

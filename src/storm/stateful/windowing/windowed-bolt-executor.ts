@@ -82,6 +82,7 @@ export class WindowedBoltExecutor<B extends IWindowedBolt = IWindowedBolt> exten
         return countHeld();
       },
       releaseHeld: () => this.releaseHeld(),
+      listTuples: () => this.listTuples(),
     };
     this.context.addFailureCleanup(async () => this.stop());
     await this.bolt.prepare(conf, context, this.collector);
@@ -110,7 +111,7 @@ export class WindowedBoltExecutor<B extends IWindowedBolt = IWindowedBolt> exten
   /** Discards all windows and fails their tuples, so that they are replayed. */
   async resetWindows(): Promise<void> {
     await this.waitUntilIdle();
-    const tuples = [...this.windows.items, ...(this.eventTime?.items ?? [])];
+    const tuples = this.listTuples();
     this.begin();
     for (const tuple of tuples) this.collector.fail(tuple);
   }
@@ -122,6 +123,10 @@ export class WindowedBoltExecutor<B extends IWindowedBolt = IWindowedBolt> exten
 
   private get lateStream(): string | null {
     return (this.getComponentConfiguration()?.[windowKeys.lateStream] as string | undefined) ?? null;
+  }
+
+  private listTuples(): readonly Tuple[] {
+    return [...this.windows.items, ...(this.eventTime?.items ?? [])];
   }
 
   private nowMs(): number {

@@ -136,7 +136,7 @@ describe("the plan of a topology", () => {
     assert.deepEqual(without.ackerTasks, []);
     assert.deepEqual(
       without.streams.map(({ streamId }) => streamId),
-      ["default", "__tick"],
+      ["default", "__tick", "__ack_probe"],
     );
   });
 

@@ -43,6 +43,24 @@ describe("event-time windows", () => {
     await cluster.finish(running.kill(), "the end");
   });
 
+  for (const [kind, createBolt] of [
+    ["a time", createTumbling],
+    ["a count", () => new Join().withTumblingWindow(Count.of(100))],
+  ] as const)
+    it(`keep their tuples from timing out while a quiet stream leaves ${kind} window open`, async () => {
+      const cluster = new VirtualCluster();
+      const record = new ListRecord();
+      const builder = new TopologyBuilder();
+      builder.setSpout("readings", listSpout(createReadings(1, 2, 3), record, { fields }));
+      builder.setBolt("join", createBolt()).shuffleGrouping("readings");
+      // A spout that never ends keeps the run from closing the window.
+      builder.setSpout("endless", createSlowSpout(cluster, []));
+      const running = await cluster.submit(builder.createTopology());
+      await cluster.world.run({ forMs: 200_000 });
+      assert.deepEqual([record.emits, record.acks, record.fails], [[0, 1, 2], [], []]);
+      await cluster.finish(running.kill(), "the end");
+    });
+
   it("all fire at the end of a run, as if the watermark had passed them", async () => {
     const cluster = new VirtualCluster();
     const seen = new Seen();
