@@ -28,7 +28,9 @@ export const clusterLogging = `<?xml version="1.0" encoding="UTF-8"?>
 
 /** Storm reports a dropped late tuple only with this info message. Source: WindowedBoltExecutor of Storm 2.8. */
 export const lateTupleMessage = "Received a late tuple ";
-/** A file in the worker's folder with one line per late tuple, containing a sequence number and the thread. */
+/** Matches the end of that message, and captures the tuple's timestamp. The pattern is valid in Java, too. */
+export const lateTimestampPattern = / with ts (-?[0-9]+)[.] This will not be processed/;
+/** A file in the worker's folder with one line per late tuple: a sequence number, its timestamp and the thread. */
 export const lateTuplesLog = "late-tuples.log";
 
 /** Matches what Kafka's consumers log when the broker lacks their offset. The pattern is valid in Java, too. */
@@ -62,7 +64,7 @@ export const workerLogging = `<?xml version="1.0" encoding="UTF-8"?>
     </RollingFile>
     <RollingFile name="LATE" fileName="${lateTuplesLog}" filePattern="${lateTuplesLog}.%i" createOnDemand="true">
       <RegexFilter regex="(?s)${lateTupleMessage}.*" useRawMsg="true" onMatch="ACCEPT" onMismatch="DENY"/>
-      <PatternLayout pattern="%sequenceNumber %t%n"/>
+      <PatternLayout pattern="%sequenceNumber %replace{%msg}{(?s).*${lateTimestampPattern.source}.*}{$1} %t%n"/>
       <Policies><SizeBasedTriggeringPolicy size="1 MB"/></Policies>
       <DefaultRolloverStrategy max="1"/>
     </RollingFile>

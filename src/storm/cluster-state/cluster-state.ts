@@ -261,7 +261,7 @@ export class ClusterState implements AsyncDisposable {
       const key = `${loss.kind} ${loss.component ?? ""}`;
       const total = totals.get(key);
       const time_secs = Math.max(loss.time_secs ?? 0, total?.time_secs ?? 0);
-      if (loss.count > 0) totals.set(key, { ...loss, count: loss.count + (total?.count ?? 0), time_secs });
+      if (loss.count > 0) totals.set(key, { ...total, ...loss, count: loss.count + (total?.count ?? 0), time_secs });
     }
     return [...totals.values()];
   }

@@ -75,7 +75,8 @@ function sumLosses({ info, names }: TopologyFacts, { stored, acknowledged }: Rec
   return [...Map.groupBy(losses, ({ kind, component }) => `${kind} ${component}`).values()].flatMap((same) => {
     const { kind, component } = must(same[0], "a loss");
     const count = same.reduce((sum, loss) => sum + loss.count, 0);
-    const what = describeLoss({ kind, count, component: names.get(component ?? "") ?? component });
+    const { jump } = info.losses?.find((loss) => loss.kind === kind && loss.component === component) ?? {};
+    const what = describeLoss({ kind, count, jump, component: names.get(component ?? "") ?? component });
     return count > 0 ? [{ code: lossCodes[kind], component, what }] : [];
   });
 }

@@ -16,5 +16,6 @@ export { MemoryStore, type StateStore } from "./state-store.ts";
 export type { IStatefulBolt } from "./stateful-bolt.ts";
 export { BaseWindowedBolt } from "./windowing/base-windowed-bolt.ts";
 export { BaseStatefulWindowedBolt } from "./windowing/stateful-windowed-bolt.ts";
+export { computeOutlierMs, listTrustedTimes, StreamTime } from "./windowing/stream-time.ts";
 export { Count, Duration } from "./windowing/window-length.ts";
 export type { IWindowedBolt, TimestampExtractor, TupleWindow } from "./windowing/windowed-bolt.ts";

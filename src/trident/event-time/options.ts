@@ -1,5 +1,5 @@
 /** The options of windows and joins in event time, and the time rules derived from them. This code is pure. */
-import type { Duration } from "../../storm/stateful/index.ts";
+import { computeOutlierMs, type Duration } from "../../storm/stateful/index.ts";
 import type { FieldList } from "../../storm/topology/index.ts";
 import { badDateError, badOptionError, mixedOptionsError } from "./errors.ts";
 
@@ -94,6 +94,8 @@ export interface WatermarkRule {
   readonly firstTupleMs: number;
   /** If consecutive event times differ by more than this, one of them may be wrong. */
   readonly jumpMs: number;
+  /** A timestamp further ahead than this needs a confirmation; see `StreamTime`. */
+  readonly outlierMs: number;
   readonly rewindToMs: number | null;
 }
 
@@ -141,7 +143,8 @@ export function readWatermarkRule(options: EventTime | null, isJoin: boolean): W
   const firstTupleMs = idleTimeout === undefined && !isJoin ? firstTupleMsDefault : idleMs;
   const rewindToMs = rewindTo === undefined ? null : Date.parse(rewindTo);
   if (Number.isNaN(rewindToMs)) throw badDateError(String(rewindTo));
-  return { latenessMs, idleMs, firstTupleMs, jumpMs: jumpMsMin + latenessMs, rewindToMs };
+  const outlierMs = computeOutlierMs(latenessMs);
+  return { latenessMs, idleMs, firstTupleMs, jumpMs: jumpMsMin + latenessMs, outlierMs, rewindToMs };
 }
 
 /**

@@ -123,6 +123,7 @@ function addEventTime({ inputs, time, rule, factory, layout, createOperator, dra
       time: time === null ? null : select(flow, [time.timeField]),
       partition: select(flow, (sources[input] as InputSources).partitionFields),
       jumpMs: watermarkRule.jumpMs,
+      outlierMs: watermarkRule.outlierMs,
     };
     const make = () => makeStep({ ...options, sendsTuples: (late[input] as LateOutput).isRead });
     const sender = addOperation([flow], { fields: sentFields, make, isPartial: true });

@@ -2,6 +2,7 @@
  * The first stage of an event-time operation, run in the upstream tasks. It converts a batch to cells, and sends one
  * tuple per key group. An extra tuple broadcasts the latest time of each partition to all downstream tasks.
  */
+import { StreamTime } from "../../storm/stateful/index.ts";
 import {
   type CustomStreamGrouping,
   encodeKey,
@@ -16,7 +17,7 @@ import type { Selection } from "../trident-tuple.ts";
 import { chooseKeyGroup, createCells, pushCell, type SentCells } from "./cells.ts";
 import { badTimeError } from "./errors.ts";
 import { floorTo, getOffsetMs, getSliceMs, type TimeRule } from "./options.ts";
-import { followTime, type PartitionTime } from "./watermark.ts";
+import { type PartitionTime, toKnownTime } from "./watermark.ts";
 
 export interface SendOptions {
   /** The index of the input: 0 or 1 in a join, and always 0 otherwise. */
@@ -25,8 +26,9 @@ export interface SendOptions {
   /** The time field. Null means that all tuples have the time 0. */
   readonly time: Selection | null;
   readonly partition: Selection;
-  /** The gap beyond which an event time may be wrong; see `WatermarkRule`. */
+  /** The gaps beyond which an event time may be wrong; see `WatermarkRule`. */
   readonly jumpMs: number;
+  readonly outlierMs: number;
   /** Whether the late stream is used. All tuples must then be sent, because only the receiver knows which are late. */
   readonly sendsTuples: boolean;
 }
@@ -52,10 +54,8 @@ export function createKeyGroupGrouping(): CustomStreamGrouping {
 
 interface Partition {
   readonly values: Values;
-  /** The partition's event time; see `PartitionTime`. */
-  atMs: number;
+  readonly time: StreamTime;
   latestMs: number;
-  confirmedMs: number;
 }
 
 interface Slice {
@@ -107,12 +107,12 @@ abstract class SendStep extends Step {
       if (cells !== undefined) this.step.next(batch, [group, cells]);
     const times = Array.from(
       gathered.partitions,
-      ([name, { atMs, latestMs, confirmedMs }]): PartitionTime => [
+      ([name, { time, latestMs }]): PartitionTime => [
         input,
         name,
-        atMs,
+        time.claimedMs,
         latestMs,
-        Number.isFinite(confirmedMs) ? confirmedMs : null,
+        toKnownTime(time.confirmedMs),
       ],
     );
     if (times.length > 0) this.step.next(batch, [allGroups, times]);
@@ -133,8 +133,9 @@ abstract class SendStep extends Step {
     const last = gathered.lastPartition;
     const partition = last !== null && this.isFrom(last, values) ? last : this.findPartition(gathered, values, atMs);
     if (atMs > partition.latestMs) partition.latestMs = atMs;
-    partition.confirmedMs = Math.min(partition.atMs, atMs);
-    partition.atMs = followTime(partition.atMs, atMs, this.options.jumpMs);
+    // If the tuple is far behind its partition, one of the two times is wrong. The earlier one loses no data.
+    if (atMs < partition.time.confirmedMs - this.options.jumpMs) partition.time.reset(atMs);
+    else partition.time.add(atMs);
     return atMs;
   }
 
@@ -164,9 +165,8 @@ abstract class SendStep extends Step {
     const name = encodeKey(own);
     gathered.lastPartition = gathered.partitions.get(name) ?? {
       values: own,
-      atMs: -Infinity,
+      time: new StreamTime(this.options.outlierMs),
       latestMs: atMs,
-      confirmedMs: -Infinity,
     };
     gathered.partitions.set(name, gathered.lastPartition);
     return gathered.lastPartition;

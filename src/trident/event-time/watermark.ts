@@ -17,14 +17,14 @@
  */
 import { isDeepStrictEqual } from "node:util";
 import { findMax } from "../../platform/base/index.ts";
+import { listTrustedTimes, StreamTime } from "../../storm/stateful/index.ts";
 import { decodeKey } from "../../storm/topology/index.ts";
 import type { InputPartitions } from "./input-partitions.ts";
 import type { WatermarkRule } from "./options.ts";
 
 /**
- * The event times of one partition in a batch. `input`: the side of a join. `atMs`: the partition's time, see
- * `followTime`. `latestMs`: the latest time of any of its tuples. `confirmedMs`: a time that two of its tuples have
- * reached, or null if there is only one.
+ * The event times of one partition in a batch. `input`: the side of a join. `atMs` and `confirmedMs`: the claimed and
+ * the confirmed time of `StreamTimes`, the latter null if it is unknown. `latestMs`: the latest time of any tuple.
  */
 export type PartitionTime = readonly [
   input: number,
@@ -75,12 +75,9 @@ export const noWatermark: Watermark = { atMs: null, latestMs: null, partitions: 
 /** The placeholder name for an input's partitions that have not appeared in any tuple yet. */
 const unseen = "";
 
-/**
- * Returns a partition's event time after a tuple. This is normally the later of the two times. If the tuple's time is
- * far earlier, one of them must be wrong, and the earlier time is used because that loses no data.
- */
-export function followTime(partitionMs: number, tupleMs: number, jumpMs: number): number {
-  return tupleMs > partitionMs || tupleMs < partitionMs - jumpMs ? tupleMs : partitionMs;
+/** Converts a time of `StreamTimes` for storage. */
+export function toKnownTime(atMs: number): number | null {
+  return Number.isFinite(atMs) ? atMs : null;
 }
 
 /** Returns the watermark after a batch, or the same `before` object if nothing changes. */
@@ -103,9 +100,9 @@ export function advanceWatermark(before: Watermark, batch: BatchTimes, rule: Wat
     const { unnamed, hasBacklog } = inputs[input] as InputPartitions;
     return (unnamed > 1 && hasBacklog) || all.filter((each) => each[0] === input && !isListed(each)).length < unnamed;
   };
-  const sorted = all.filter(([input, name]) => name !== unseen || lacksNames(input)).sort(compareTimes);
-  const slowestActive = sorted.slice(0, -1).find((partition) => !isIdle(partition));
-  const deciding = slowestActive ?? findFastest(sorted, rule);
+  const counted = all.filter(([input, name]) => name !== unseen || lacksNames(input));
+  const sorted = removeOutliers(counted, rule).sort(compareTimes);
+  const deciding = sorted.find((partition) => !isIdle(partition)) ?? sorted.at(-1);
   const partitions = all.flatMap((partition): Partition[] => {
     const [input, name, atMs, , confirmedMs = atMs] = partition;
     if (times.length === 0 && processingMs - activeMs >= getTimeoutMs(partition))
@@ -137,7 +134,7 @@ export function rewindWatermark({ jump: _jump, ...watermark }: Watermark, toMs: 
   return { ...watermark, atMs: rewind(watermark.atMs), partitions, rewoundToMs: toMs };
 }
 
-function updatePartitions(known: readonly Partition[], batch: BatchTimes, { jumpMs }: WatermarkRule): Partition[] {
+function updatePartitions(known: readonly Partition[], batch: BatchTimes, rule: WatermarkRule): Partition[] {
   const { times, inputs, processingMs } = batch;
   const byKey = new Map<string, Partition>();
   const set = (...partition: Partition) => byKey.set(`${partition[0]} ${partition[1]}`, partition);
@@ -149,27 +146,41 @@ function updatePartitions(known: readonly Partition[], batch: BatchTimes, { jump
   }
   for (const [key, own] of Map.groupBy(times, ([input, name]) => `${input} ${name}`)) {
     const [input, name] = own[0] as PartitionTime;
-    const atMs = findMax(own.map(([, , each]) => each));
-    const beforeMs = byKey.get(key)?.[2] ?? null;
-    const reached = [beforeMs, ...own.flatMap(([, , each, , confirmedMs]) => [each, confirmedMs])];
-    const [, secondMs = null] = reached.filter((each) => each !== null).sort((a, b) => b - a);
-    set(input, name, followTime(beforeMs ?? atMs, atMs, jumpMs), processingMs, secondMs);
+    const time = mergeTimes(byKey.get(key), own, rule);
+    set(input, name, time.claimedMs, processingMs, toKnownTime(time.confirmedMs));
   }
   return [...byKey.values()];
 }
 
-/**
- * Finds the fastest partition when all are idle. No other partition can then limit a wrong timestamp, so a single tuple
- * more than `jumpMs` ahead is ignored until a second tuple confirms it.
- */
-function findFastest(sorted: readonly Partition[], { jumpMs }: WatermarkRule): Partition | undefined {
-  const fastest = sorted.at(-1);
-  const next = sorted.at(-2);
-  if (fastest === undefined || next === undefined) return fastest;
-  const [input, name, atMs, activeMs, confirmedMs = atMs] = fastest;
-  const confirmed: Partition = [input, name, confirmedMs, activeMs];
-  const trusted = compareTimes(confirmed, next) >= 0 ? confirmed : next;
-  return atMs !== null && atMs - (trusted[2] ?? -Infinity) > jumpMs ? trusted : fastest;
+/** Continues a partition's time with what each sender saw in a batch. The order of the senders does not matter. */
+function mergeTimes(before: Partition | undefined, own: readonly PartitionTime[], rule: WatermarkRule): StreamTime {
+  const [, , beforeMs = null, , confirmedMs = beforeMs] = before ?? [];
+  const claims = own.map(([, , atMs]) => atMs).sort((a, b) => a - b);
+  const time = new StreamTime(rule.outlierMs);
+  // If the whole batch is far behind, one of the two times is wrong. The earlier one loses no data.
+  if (beforeMs !== null && findMax(claims) >= (confirmedMs ?? -Infinity) - rule.jumpMs) {
+    time.reset(confirmedMs ?? -Infinity);
+    time.add(beforeMs);
+  }
+  const confirmed = own.flatMap(([, , , , each]) => each ?? []);
+  if (confirmed.length > 0) time.reset(findMax(confirmed, time.confirmedMs));
+  for (const atMs of claims) time.add(atMs);
+  return time;
+}
+
+/** Returns the partitions with the times that may move the watermark. */
+function removeOutliers(partitions: readonly Partition[], { outlierMs }: WatermarkRule): Partition[] {
+  const times = partitions.map(([, , atMs, , confirmedMs = atMs]) => ({
+    claimedMs: atMs ?? -Infinity,
+    confirmedMs: confirmedMs ?? -Infinity,
+  }));
+  const trusted = listTrustedTimes(times, outlierMs);
+  return partitions.map(([input, name, , activeMs], index) => [
+    input,
+    name,
+    toKnownTime(trusted[index] as number),
+    activeMs,
+  ]);
 }
 
 function compareTimes([, , firstMs]: Partition, [, , secondMs]: Partition): number {

@@ -21,6 +21,37 @@ export const windowDifferences: DifferenceGroup = {
       isTrap: true,
     },
     {
+      id: "lone-future-timestamp",
+      when: {
+        en: "One timestamp is ahead of all others by more than a minute plus the lag, or is the only one so far.",
+        zh: "某个时间戳比其他所有时间戳都超前一分钟以上（另加 lag），或者是目前唯一的时间戳。",
+      },
+      storm: {
+        en: "It moves the watermark, so all later tuples with correct timestamps are dropped as late.",
+        zh: "它会推动 watermark，之后时间戳正确的 tuple 全部因迟到被丢弃。",
+      },
+      stormLab: {
+        en: "It moves the watermark only if the next, different timestamp is also that far ahead.",
+        zh: "只有下一个不同的时间戳也同样超前时，它才会推动 watermark。",
+      },
+      reason: { en: "One bad record should not discard the rest.", zh: "一条错误的记录不应导致其余数据被丢弃。" },
+      isTrap: true,
+    },
+    {
+      id: "window-outlasts-timeout",
+      when: {
+        en: "A quiet stream leaves a count-based or event-time window open for longer than the message timeout.",
+        zh: "没有新数据，按个数或按事件时间的窗口超过消息超时时间仍未关闭。",
+      },
+      storm: {
+        en: "The window's tuples time out, and their replays enter the window again.",
+        zh: "窗口里的 tuple 超时，重发后再次进入窗口。",
+      },
+      stormLab: { en: "The window resets the timeouts of its tuples.", zh: "窗口会重置其中 tuple 的超时计时。" },
+      reason: { en: "Nothing has failed, so nothing should count twice.", zh: "没有发生故障，就不应重复计数。" },
+      isTrap: true,
+    },
+    {
       id: "expired-after-pause",
       when: { en: "Tuples expire and leave the window empty.", zh: "tuple 过期后窗口变为空。" },
       storm: { en: "They never appear in `getExpired()`.", zh: "它们永远不会出现在 `getExpired()` 里。" },

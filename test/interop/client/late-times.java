@@ -7,7 +7,7 @@ import org.apache.storm.topology.base.*;
 import org.apache.storm.tuple.*;
 import org.apache.storm.windowing.TupleWindow;
 
-/** Emits later and later odd times until they have closed the first window, and then two times of that window. */
+/** Emits later and later odd times until they have closed the first window, and then two times that are late. */
 class LateTimes extends BaseRichSpout {
     private static volatile boolean isClosed;
     private SpoutOutputCollector collector;
@@ -21,7 +21,7 @@ class LateTimes extends BaseRichSpout {
     public void nextTuple() {
         if (isDone) return;
         isDone = isClosed;
-        if (isDone) for (long early = 1; early <= 2; early++) collector.emit(new Values(early));
+        if (isDone) for (long early = -90_000; early <= -89_999; early++) collector.emit(new Values(early));
         else collector.emit(new Values(time += 2));
     }
 

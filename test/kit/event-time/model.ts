@@ -104,6 +104,8 @@ function roundToStep(watermarkMs: number, gapMs: number): number {
 function findWatermarkMs(query: Query, batches: readonly (readonly Event[])[]): number {
   const events = batches.flat();
   if (new Set(events.map(([, , , side]) => side)).size < (isJoin(query) ? 2 : 1)) return Number.NEGATIVE_INFINITY;
+  // The only timestamp so far could be an outlier.
+  if (new Set(events.map(([, time, partition, side]) => `${side} ${partition} ${time}`)).size < 2) return -Infinity;
   const partitions = [...Map.groupBy(events, ([, , partition, side]) => `${side} ${partition}`).values()];
   return Math.min(...partitions.map((own) => Math.max(...listTimes(own)))) - query.latenessMs;
 }

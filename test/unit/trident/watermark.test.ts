@@ -20,8 +20,7 @@ import { EventTimeTasks } from "./event-time-tasks.ts";
 const dayMs = 86_400_000;
 
 /** Counts the times of two partitions in windows of 10 ms, with default settings. A filter drops negative times. */
-async function startWindows(config = {}) {
-  const topic = new Topic([], []);
+async function startWindows(config = {}, topic = new Topic([], [])) {
   const cluster = new VirtualCluster();
   topic.serve(cluster.runtime);
   const topology = new TridentTopology();
@@ -57,7 +56,7 @@ describe("a Kafka partition", () => {
   it("keeps windows open for a minute after its last tuple, whatever the other partitions' times", async () => {
     const { send } = await startWindows();
     assert.deepEqual(await send(5, [5, 105], [1]), []);
-    assert.deepEqual(await send(50, [600_000]), []);
+    assert.deepEqual(await send(50, [600_000, 600_001]), []);
     assert.deepEqual(await send(15), ["0: 2", "100: 1"]);
     assert.deepEqual(await send(2, [], [4]), ["late 4"]);
   });
@@ -113,14 +112,31 @@ describe("a Kafka partition", () => {
       assert.deepEqual(await send(2, [13, 25], [14, 25]), ["10: 3"]);
     });
 
+  for (const [what, wrongMs] of [
+    ["a year", 365 * dayMs],
+    ["five minutes", 300_000],
+  ] as const)
+    it(`loses no tuple to a timestamp that is ${what} ahead, if it is the only partition`, async () => {
+      const { send } = await startWindows({}, new Topic([]));
+      assert.deepEqual(await send(10, [1, 2, 12]), ["0: 2"]);
+      assert.deepEqual(await send(100, [wrongMs, wrongMs]), []);
+      assert.deepEqual(await send(2, [13, 25]), ["10: 2"]);
+    });
+
+  it("still holds back a faster partition after one wrong timestamp", async () => {
+    const { send } = await startWindows();
+    assert.deepEqual(await send(2, [1, 2, dayMs], [105, 106]), []);
+    assert.deepEqual(await send(2, [3, 15]), ["0: 3"]);
+  });
+
   it("is reported if its timestamp has pushed the watermark into the future", async () => {
     const { cluster, send } = await startWindows();
     await send(2, [1], [2]);
-    assert.deepEqual(await send(70, [], [dayMs, dayMs]), ["0: 2"]);
+    assert.deepEqual(await send(70, [], [dayMs + 1, dayMs + 2]), ["0: 2"]);
     assert.deepEqual(await send(2, [3]), ["late 3"]);
     const [error] = cluster.errors;
     const date = /partition t-1 .* the watermark to (\S+),/.exec(error?.message ?? "")?.[1] ?? "";
-    assert.equal(Date.parse(date), dayMs);
+    assert.equal(Date.parse(date), dayMs + 2);
     assert.equal(date.slice(11, 19), new Date(dayMs).toTimeString().slice(0, 8));
     assert.equal(Date.parse(/rewindTo: "(.+?)"/.exec(error?.why ?? "")?.[1] ?? ""), 10);
   });
@@ -134,7 +150,7 @@ for (const query of [
     const toEvents = (...times: number[]) => times.map((time): Event => ["a", time, 0, 0, time]);
     const first = new EventTimeTasks(query, true);
     await first.start(1);
-    assert.deepEqual(await first.run(1, toEvents(20, dayMs)), ['["a",20,30,[20]]']);
+    assert.deepEqual(await first.run(1, toEvents(20, dayMs, dayMs + 1)), ['["a",20,30,[20]]']);
     const tasks = new EventTimeTasks({ ...query, rewindTo: "1970-01-01T00:00:00Z" }, true, first.database);
     await tasks.start(2);
     for (const _attempt of [0, 1]) assert.deepEqual(await tasks.run(2, toEvents(0)), []);

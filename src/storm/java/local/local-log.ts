@@ -2,7 +2,7 @@
 
 import { findComponentInLog, formatJavaException, readJavaException } from "../../../java/diagnose/java-exception.ts";
 import { ProgramOutput } from "../../../java/index.ts";
-import { lateTupleMessage, offsetResetPattern } from "../../../software/apache/log-files.ts";
+import { lateTimestampPattern, lateTupleMessage, offsetResetPattern } from "../../../software/apache/log-files.ts";
 import { isJavaHeapFull } from "../../conf/index.ts";
 import { SubprocessLog } from "./subprocess-log.ts";
 
@@ -120,6 +120,8 @@ const lateLine = new RegExp(String.raw`^\S+ WindowedBoltExecutor \[INFO\] ${late
 export class LocalLog {
   /** The number of tuples that windowed bolts have dropped as late. */
   lateTuples = 0;
+  /** The timestamp of the last of them. */
+  lastLateMs = Number.NaN;
   /** The first warning, error or exception that was shown, without its time. */
   firstWarning: string | null = null;
   /** True once Storm has begun to halt the JVM because a worker or daemon died. */
@@ -206,6 +208,7 @@ export class LocalLog {
     if (step !== undefined) this.#trackExecutor(component, tasks, step === "Shutting down executor");
     if (lateLine.test(text)) {
       this.lateTuples++;
+      this.lastLateMs = Number(lateTimestampPattern.exec(text)?.[1]);
       return [];
     }
     const lines = text.split(lineBreak).slice(0, -1);

@@ -30,7 +30,13 @@ import { loadZooKeeperServer } from "../../../zookeeper/index.ts";
 import { nameComponents } from "../../client/index.ts";
 import { breakpointSecsMax, javaHeapError } from "../../conf/index.ts";
 import { closeTimeoutError, type LocalRun } from "../../local/index.ts";
-import { formatAckWarning, getStallSecs, parseTopologyName } from "../../topology/index.ts";
+import {
+  findTimestampJump,
+  formatAckWarning,
+  getStallSecs,
+  type Loss,
+  parseTopologyName,
+} from "../../topology/index.ts";
 import { AckWatch, listWatchedBolts } from "./ack-watch.ts";
 import { countActivity } from "./activity.ts";
 import { EndDetector, type Ending, emptyCallsMin, idleMs, sourceMs } from "./end-detector.ts";
@@ -44,6 +50,7 @@ import {
   type LocalJvm,
   type LocalListener,
   listFlow,
+  listWindowTasks,
   type RunStatus,
   type TopologyCode,
 } from "./run-status.ts";
@@ -153,7 +160,7 @@ export class JavaProgram {
         const { channel } = must(this.#java, "the JVM of a run");
         const sent = Promise.allSettled(results && !this.hasEnded ? [channel.call.sendStatus()] : []);
         await withTimeout<unknown>(this.#options.runtime.timers, statusMs, sent, () => {});
-        return buildReport(getFirst(), this.lateTuples, this.#status?.topologies.length === 1);
+        return buildReport(getFirst(), this.#log.lateTuples, this.#status?.topologies.length === 1);
       },
       fail: () => {},
       stop: () => this.stop(),
@@ -164,9 +171,10 @@ export class JavaProgram {
     return this.#exitCode !== undefined;
   }
 
-  /** The number of tuples that the program's windowed bolts have dropped as late. */
-  get lateTuples(): number {
-    return this.#log.lateTuples;
+  /** The tuples that the program's windowed bolts have dropped as late. */
+  get lateLoss(): Loss {
+    const tasks = (this.#status?.topologies ?? []).flatMap(({ executors }) => listWindowTasks(executors));
+    return { kind: "late-tuples", count: this.#log.lateTuples, jump: findTimestampJump(tasks, this.#log.lastLateMs) };
   }
 
   /**

@@ -6,7 +6,7 @@ import {
 } from "../../../platform/wire/thrift/index.ts";
 import { sortByFlow, type TopologyReport } from "../../local/index.ts";
 import { aggregateTopologyStats } from "../../nimbus/index.ts";
-import { attributeLateTuples, mergeWatermarks, type TaskProgress } from "../../topology/index.ts";
+import { attributeLateTuples, type JavaWindowTime, mergeWatermarks, type TaskProgress } from "../../topology/index.ts";
 
 import type { LocalProgram } from "./local-command.ts";
 
@@ -131,11 +131,15 @@ export function buildReport(
   return { results: {}, components: Object.fromEntries(components) };
 }
 
+/** Returns the progress of each task that has windows in event time. */
+export function listWindowTasks(executors: TopologyStatus["executors"]): WindowTask[] {
+  return executors.flatMap(({ progress = "[]" }) => JSON.parse(progress) as WindowTask[]);
+}
+
+type WindowTask = TaskProgress & JavaWindowTime & { readonly componentId: string };
+
 function collectWatermarks(executors: TopologyStatus["executors"], lateTuples: number, isOnlyTopology: boolean) {
-  const all = executors.flatMap(
-    ({ progress = "[]" }) => JSON.parse(progress) as (TaskProgress & { componentId: string })[],
-  );
-  const bolts = Map.groupBy(all, ({ componentId }) => componentId);
+  const bolts = Map.groupBy(listWindowTasks(executors), ({ componentId }) => componentId);
   const late = attributeLateTuples(lateTuples, isOnlyTopology && bolts.size === 1);
   return new Map(
     [...bolts].map(([id, tasks]) => [

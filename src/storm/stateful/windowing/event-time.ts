@@ -4,6 +4,7 @@
  */
 import { findMin } from "../../../platform/base/index.ts";
 import type { StreamId } from "../../topology/index.ts";
+import { computeOutlierMs, listTrustedTimes, StreamTime } from "./stream-time.ts";
 
 export interface Timed<T> {
   readonly item: T;
@@ -11,12 +12,13 @@ export interface Timed<T> {
 }
 
 interface InputStream extends StreamId {
-  latestMs: number;
+  readonly time: StreamTime;
 }
 
 export class EventTime<T> {
   readonly #inputs: number;
   readonly #lagMs: number;
+  readonly #outlierMs: number;
   /** The streams that have delivered at least one tuple. */
   readonly #streams: InputStream[] = [];
   #ahead: Timed<T>[] = [];
@@ -26,6 +28,7 @@ export class EventTime<T> {
   constructor(inputs: number, lagMs: number) {
     this.#inputs = inputs;
     this.#lagMs = lagMs;
+    this.#outlierMs = computeOutlierMs(lagMs);
   }
 
   /** The watermark: a tuple with an earlier time is late. */
@@ -48,14 +51,13 @@ export class EventTime<T> {
   /** Returns the input that holds the watermark back. An input without any tuples takes precedence. */
   findSlowest(inputs: readonly StreamId[]): StreamId | undefined {
     const getLatestMs = ({ componentId, streamId }: StreamId) =>
-      this.#findStream(componentId, streamId)?.latestMs ?? Number.MIN_SAFE_INTEGER;
+      this.#findStream(componentId, streamId)?.time.claimedMs ?? Number.MIN_SAFE_INTEGER;
     return inputs.toSorted((a, b) => getLatestMs(a) - getLatestMs(b))[0];
   }
 
   /** Returns false when the tuple is late. */
   add(item: T, componentId: string, streamId: string, atMs: number): boolean {
-    const stream = this.#getStream(componentId, streamId);
-    if (atMs > stream.latestMs) stream.latestMs = atMs;
+    this.#getStream(componentId, streamId).time.add(atMs);
     if (atMs < this.#markMs) return false;
     this.#ahead.push({ item, atMs });
     return true;
@@ -64,7 +66,8 @@ export class EventTime<T> {
   /** Moves the watermark as far as all input streams allow. Returns the tuples that it has passed. */
   advance(): readonly Timed<T>[] {
     if (this.#streams.length < this.#inputs) return [];
-    return this.#moveTo(findMin(this.#streams.map(({ latestMs }) => latestMs)) - this.#lagMs);
+    const times = this.#streams.map(({ time }) => time);
+    return this.#moveTo(findMin(listTrustedTimes(times, this.#outlierMs)) - this.#lagMs);
   }
 
   /** Ends the stream: returns all tuples that are left. */
@@ -93,7 +96,7 @@ export class EventTime<T> {
   #getStream(componentId: string, streamId: string): InputStream {
     const known = this.#findStream(componentId, streamId);
     if (known !== undefined) return known;
-    const stream = { componentId, streamId, latestMs: Number.NEGATIVE_INFINITY };
+    const stream = { componentId, streamId, time: new StreamTime(this.#outlierMs) };
     this.#streams.push(stream);
     return stream;
   }

@@ -13,12 +13,15 @@ type Move = { readonly stream: string; readonly atMs: number } | "look";
 function findLateNaively(moves: readonly Move[], streams: number, lagMs: number): Set<number> {
   const late = new Set<number>();
   const latest = new Map<string, number>();
+  // The only timestamp so far could be an outlier.
+  const claims = new Set<string>();
   let markMs = Number.NEGATIVE_INFINITY;
   for (const [item, move] of moves.entries()) {
     if (move === "look") {
-      if (latest.size === streams) markMs = Math.max(markMs, Math.min(...latest.values()) - lagMs);
+      if (latest.size === streams && claims.size > 1) markMs = Math.max(markMs, Math.min(...latest.values()) - lagMs);
     } else {
       if (move.atMs < markMs) late.add(item);
+      claims.add(`${move.stream} ${move.atMs}`);
       latest.set(move.stream, Math.max(latest.get(move.stream) ?? move.atMs, move.atMs));
     }
   }
@@ -41,6 +44,36 @@ describe("event time", () => {
       time.finish().map(({ item }) => item),
       ["d", "b", "a"],
     );
+  });
+
+  const minuteMs = 60_000;
+  const yearMs = 365 * 24 * 60 * minuteMs;
+  for (const [what, times, markMs] of [
+    ["ignores a lone timestamp in the future", [1, 2, yearMs, 3], 3],
+    ["ignores it at the end of the input", [1, 2, yearMs], 2],
+    ["ignores it at the start of the input", [yearMs, 1, 2], 2],
+    ["ignores it if one record was split into several tuples", [1, 2, yearMs, yearMs, 3], 3],
+    ["ignores two that are not adjacent", [1, 2, yearMs, 3, yearMs + 1, 4], 4],
+    ["does not jump to it when the stream gets near", [1, 2, 2 * minuteMs, 3, minuteMs, minuteMs + 9], minuteMs + 9],
+    ["follows one timestamp that is a minute ahead", [1, 2, minuteMs + 2], minuteMs + 2],
+    ["follows a stream that resumes after a gap", [1, 2, yearMs, yearMs + 1], yearMs + 1],
+    ["follows a sparse stream one tuple later", [1, 2, yearMs, 2 * yearMs, 3 * yearMs], 2 * yearMs],
+  ] as const)
+    it(what, () => {
+      const time = new EventTime<number>(1, 0);
+      for (const atMs of times) {
+        assert.ok(time.add(atMs, "a", "default", atMs), `${atMs} is not late`);
+        time.advance();
+      }
+      assert.equal(time.markMs, markMs);
+    });
+
+  it("does not let an outlier of the slower input hand the watermark to the faster one", () => {
+    const time = new EventTime<number>(2, 0);
+    for (const atMs of [9000, 9001]) time.add(atMs, "fast", "default", atMs);
+    for (const atMs of [1, 2, yearMs]) time.add(atMs, "slow", "default", atMs);
+    time.advance();
+    assert.equal(time.markMs, 2);
   });
 
   it("yields the windows that the timestamps define, for any arrival order and watermark timing", () => {

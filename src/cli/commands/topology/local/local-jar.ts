@@ -150,7 +150,7 @@ async function printLastWarnings(
   { transcript }: LocalArgs,
   program: JavaProgram | null,
 ): Promise<void> {
-  warnOfLoss(context, { kind: "late-tuples", count: program?.lateTuples ?? 0 });
+  if (program !== null) warnOfLoss(context, program.lateLoss);
   // Repeat the first warning, because it may have scrolled off the screen.
   const problem = await program?.describeFirstProblem();
   if (!problem) return;

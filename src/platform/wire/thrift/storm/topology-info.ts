@@ -27,6 +27,7 @@ export const LossInfo = struct("LossInfo", {
   ranges: optional(5, list(struct("LostRange", { from: required(1, i64), to: required(2, i64) }))),
   /** When the count last changed, in Unix seconds. */
   time_secs: optional(6, i32),
+  jump: optional(7, struct("TimestampJump", { aheadMs: required(1, double), lateMs: required(2, double) })),
 });
 export type LossInfo = TypeOf<typeof LossInfo>;
 

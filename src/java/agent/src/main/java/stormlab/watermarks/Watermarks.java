@@ -39,10 +39,20 @@ public final class Watermarks {
                     bolt instanceof WindowedBoltExecutor ? Reflection.findValue(bolt, "waterMarkEventGenerator") : null;
             if (generator != null) {
                 List<Object> watermarks = Collections.singletonList(describe(bolt, generator));
-                found.add(Json.object("componentId", executor.getComponentId(), "watermarks", watermarks));
+                Map<String, Object> progress =
+                        Json.object("componentId", executor.getComponentId(), "watermarks", watermarks);
+                progress.put("decidingMs", findDecidingTimestamp(generator));
+                found.add(progress);
             }
         }
         return found;
+    }
+
+    /** Returns the {@code decidingMs} of timestamp-jump.ts. */
+    private static Long findDecidingTimestamp(Object generator) {
+        long watermarkMs = Reflection.get(generator, "lastWaterMarkTs");
+        int lagMs = Reflection.get(generator, "eventTsLag");
+        return watermarkMs == 0 ? null : watermarkMs + lagMs;
     }
 
     private static Map<String, Object> describe(Object bolt, Object generator) {
