@@ -201,8 +201,37 @@ export const stormRewrites: Readonly<Record<RewriteGroup, readonly StormRewrite[
       calls: [redirectSleep("local/ShortSleeps.sleepAfterClose", "java/lang/Thread")],
     },
   ],
-  /** Keeps the process alive when a worker in it shuts down, despite a race in `StormTimer.scheduleRecurringMs`. */
+  /** Makes a worker's shutdown orderly: executors stop before `cleanup`, and a race of the timers cannot end the JVM. */
   shutdown: [
+    {
+      jar: "storm-client",
+      path: "executor/ExecutorShutdown",
+      calls: [
+        redirectMethod(`${storm}/utils/Utils$SmartThread.interrupt`, "()V", "waits/ExecutorStop.interrupt"),
+        redirectMethod(`${storm}/utils/Utils$SmartThread.join`, "(J)V", "waits/ExecutorStop.join"),
+      ],
+    },
+    {
+      jar: "storm-client",
+      path: "executor/bolt/BoltExecutor$1",
+      calls: [
+        redirectMethod(
+          `${queue}.consume`,
+          `(L${queue}$Consumer;L${queue}$ExitCondition;)I`,
+          "waits/ExecutorStop.consume",
+        ),
+      ],
+    },
+    {
+      jar: "storm-client",
+      path: "utils/Utils$1",
+      calls: [
+        [
+          toReference("java/lang/Thread.interrupted", "()Z"),
+          toReference("stormlab/waits/ExecutorStop.interrupted", "()Z"),
+        ],
+      ],
+    },
     {
       jar: "storm-client",
       path: "StormTimer$2",

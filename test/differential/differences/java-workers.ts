@@ -137,6 +137,23 @@ Flight Recorder events.`,
       },
     },
     {
+      id: "java-cleanup-after-execute",
+      when: { en: "A topology is killed while a bolt is busy.", zh: "topology 被终止时，某个 bolt 正在处理 tuple。" },
+      storm: {
+        en: "It calls `cleanup` after 100 ms, while the bolt keeps executing its queue.",
+        zh: "100 ms 后调用 `cleanup`，而 bolt 还在继续处理队列里的 tuple。",
+      },
+      stormLab: {
+        en: "The bolt stops after its current tuple. `cleanup` waits for that, for up to 8 seconds, or 2 on a cluster.",
+        zh: "bolt 处理完当前的 tuple 就停止。`cleanup` 会等它停止，最多 8 秒，在集群上最多 2 秒。",
+      },
+      reason: {
+        en: "As in Storm 1, the totals that `cleanup` prints are final.",
+        zh: "和 Storm 1 一样，`cleanup` 打印的总数就是最终结果。",
+      },
+      isTrap: true,
+    },
+    {
       id: "java-prompt-shutdown",
       when: { en: "A worker on a cluster shuts down.", zh: "集群上的 worker 关闭。" },
       storm: {

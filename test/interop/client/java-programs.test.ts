@@ -26,6 +26,7 @@ describe("a student's Java program", { skip: interopSkipped }, () => {
     await writeFile(join(classes, "tree.txt"), "oak");
     await buildJar(lab.directory.join("app.jar"), classes, ["."]);
     await copyFile(join(import.meta.dirname, "late-times.java"), lab.directory.join("LateTimes.java"));
+    await copyFile(join(import.meta.dirname, "busy-cleanup.java"), lab.directory.join("BusyCleanup.java"));
   });
   after(() => lab?.[Symbol.asyncDispose]());
 
@@ -41,10 +42,14 @@ describe("a student's Java program", { skip: interopSkipped }, () => {
     assert.match(output, /storm-lab(\.mjs)? submit app\.jar Student own-cluster$/m);
   });
 
+  it("stops a busy bolt after its current tuple, and only then calls cleanup()", async () => {
+    assert.match(await lab.run(["local", "BusyCleanup.java"]), /^begun 3, finished 3$/m);
+  });
+
   it("ends a local run with the watermark and the late tuples of its window", async () => {
     await using local = lab.start(["local", "LateTimes.java"]);
     await local.assertExit(0, timeouts.largeCluster);
-    assert.match(local.stderr, /a window dropped 2 late tuples/);
+    assert.match(local.stderr, /a window dropped 2 late tuples.* \d+[13579] \(1970-.* -89999 \(1969-/);
     assert.match(local.stdout + local.stderr, watermarkLine);
   });
 
@@ -129,6 +134,7 @@ describe("a student's Java program", { skip: interopSkipped }, () => {
     it("has its late tuples shown by `get-errors`, and its watermark by `results`", async () => {
       await lab.run(["submit", "LateTimes.java"]);
       await lab.runUntilMatch(["get-errors", "late-times", "-o", "json"], /"kind":"late-tuples","count":2\b/);
+      await lab.runUntilMatch(["get-errors", "late-times"], / \d+[13579] \(1970-.* -89999 \(1969-/);
       await lab.runUntilMatch(["results", "late-times"], watermarkLine);
       const log = await lab.run(["logs", "late-times", "--grep", "late tuple|CGroup"]);
       assert.match(log, /Received a late tuple/);
