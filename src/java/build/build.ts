@@ -19,6 +19,7 @@ import { findStormJars, installStorm, resolveStorm } from "../storm-home.ts";
 import { compileFailedError, formatCompileErrors, isMissingCode, mainClassError } from "./build-errors.ts";
 import { takeBuildTurn } from "./build-turn.ts";
 import { compileForAnyStorm, type Tools } from "./compile-for-storm.ts";
+import { hasOutdatedCode } from "./generator-inputs.ts";
 import type { CompileError } from "./javac.ts";
 import { findLibraries } from "./libraries.ts";
 import { buildWithMaven } from "./maven-build.ts";
@@ -86,7 +87,8 @@ export async function buildJavaSources(context: JavaContext<BuildEvent>, options
     printLines(context, formatCompileErrors(project.folder, built));
     throw (built.some(isMissingCode) ? libraries.failure : null) ?? compileFailedError(project.folder, built);
   }
-  const jar = typeof built === "string" ? built : await buildWithMaven(context, project, mainClass, java);
+  const isCurrent = typeof built === "string" && !(await hasOutdatedCode(tree, project, files.sources));
+  const jar = isCurrent ? built : await buildWithMaven(context, project, mainClass, java);
   await libraries.remember();
   return { jar, jars: libraries.jars, mainClass, args, workingFolder };
 }

@@ -1,6 +1,6 @@
 /** Has Maven build a project whose pom generates code. */
 
-import { join } from "../../platform/base/paths.ts";
+import { dirname, join } from "../../platform/base/paths.ts";
 import { type FileSystem, listFolderIfExists } from "../../runtime/index.ts";
 import { type Java, runTool } from "../../software/index.ts";
 import type { BuildEvent, JavaContext } from "../context.ts";
@@ -23,7 +23,10 @@ export async function buildWithMaven(
   const folder = project.root;
   const target = join(project.folder, "target");
   const old = await findJar(fs, target, mainClass);
-  if (old !== null && (await findNewer(fs, await listJavaSources(fs, folder), old)) === null) return old;
+  const files = await listJavaSources(fs, folder);
+  // Deleting or renaming a file changes only its folder. The root also changes when the program writes its output.
+  const folders = new Set(files.map(dirname).filter((each) => each.includes("/src/")));
+  if (old !== null && (await findNewer(fs, [...files, ...folders], old)) === null) return old;
   onEvent({ type: "mavenBuildStarted", folder });
   let firstError: string | undefined;
   const args = ["-B", "-q", "-f", folder, "-DskipTests", "-Dmaven.jar.forceCreation=true", "package"];

@@ -6,6 +6,7 @@ import type { FileSystem } from "../../runtime/index.ts";
 import { isBuiltForJava8 } from "../java-8/locale-data.ts";
 import { noSourceError } from "./build-errors.ts";
 import { findFluxProgram } from "./flux-project.ts";
+import { listGeneratorInputs } from "./generator-inputs.ts";
 import { chooseMainClass, listChoices, type MainClass, type ProgramChoice, type Programs } from "./main-class.ts";
 import { collectNeeded } from "./needed-sources.ts";
 import { explainOtherProject, jvmBuildFiles } from "./other-projects.ts";
@@ -39,7 +40,7 @@ export async function isJavaSource(fs: FileSystem, path: string): Promise<boolea
 }
 
 /**
- * Returns the absolute paths of all files that a build may read: sources, resources and build files.
+ * Returns the absolute paths of all files that a build may read: sources, resources, schemas and build files.
  * An edit may change the list.
  */
 export async function listJavaSources(fs: FileSystem, path: string): Promise<string[]> {
@@ -49,11 +50,13 @@ export async function listJavaSources(fs: FileSystem, path: string): Promise<str
   const all = given === null && first !== undefined ? (await readProgramFiles(tree, first, null)).sources : sources;
   const projects = await findProjects(tree, all, given);
   const resources = await Promise.all(projects.map(async (each) => [...(await listResources(tree, each)).values()]));
+  const schemas = await Promise.all(projects.map((each) => listGeneratorInputs(tree, each)));
   return [
     ...new Set([
       ...all.map((source) => source.path),
       ...projects.flatMap((each) => each.buildFiles),
       ...resources.flat(),
+      ...schemas.flat(),
     ]),
   ];
 }
