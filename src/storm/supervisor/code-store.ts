@@ -6,7 +6,7 @@
 import { defineError, exitCodes, getErrorMessage, must } from "../../platform/base/index.ts";
 import type { Text } from "../../platform/i18n/index.ts";
 import { gzipThrift, listDependencyKeys, StormTopology } from "../../platform/wire/thrift/index.ts";
-import type { Runtime } from "../../runtime/index.ts";
+import { makeDurableDirectory, type Runtime, readTextIfExists, replaceFile } from "../../runtime/index.ts";
 import { downloadBlob, type NimbusClient } from "../client/index.ts";
 import {
   BlobChecksum,
@@ -26,6 +26,8 @@ export type Unpack = (runtime: Runtime, archive: Uint8Array, directory: string) 
 
 /** The files that a rebalance may change. */
 const changing = [stormDistFiles.code, stormDistFiles.conf];
+/** Stores a topology's generation, so that the supervisor's next process knows which workers are out of date. */
+const generationFile = ".storm-lab-generation";
 /** Nimbus limits the size of a topology's archive to less than this. */
 const blobBytesMax = 1024 * 1024 * 1024;
 
@@ -57,8 +59,11 @@ export class CodeStore {
     await fs.remove(this.#tmp);
     await fs.makeDirectory(this.#tmp);
     const root = this.#paths.stormDists;
-    await fs.makeDirectory(root);
-    for (const name of await fs.list(root)) this.#present.add(parseStormDistName(name));
+    await makeDurableDirectory(fs, root);
+    for (const id of (await fs.list(root)).map(parseStormDistName)) {
+      this.#present.add(id);
+      this.#generations.set(id, Number(await readTextIfExists(fs, `${this.getDirectory(id)}/${generationFile}`)));
+    }
   }
 
   getDirectory(topologyId: string): string {
@@ -83,7 +88,12 @@ export class CodeStore {
     const { fs, log, random } = this.#runtime;
     if (!this.#present.has(topologyId)) return false;
     let hasChanged = false;
-    // Count a change even if a later step fails, because the next refresh will find that file up to date.
+    // Count a change even if a later step fails or the process crashes: the next refresh finds that file up to date.
+    const announceChange = async (): Promise<void> => {
+      const next = `${this.getGeneration(topologyId) + 1}\n`;
+      await replaceFile(fs, `${this.getDirectory(topologyId)}/${generationFile}`, Buffer.from(next));
+      hasChanged = true;
+    };
     using atEnd = new DisposableStack();
     atEnd.defer(() => {
       if (hasChanged) this.#generations.set(topologyId, this.getGeneration(topologyId) + 1);
@@ -95,14 +105,14 @@ export class CodeStore {
       if (new BlobChecksum().update(await fs.readFile(path)).value === version) continue;
       const aside = `${this.#tmp}/${createUuid(random)}`;
       await this.download(key, aside);
+      await announceChange();
       await fs.rename(aside, path);
-      hasChanged = true;
       await fs.syncDirectory(this.getDirectory(topologyId));
       log.info(`Updated the blob ${key}`);
     }
     for (const blob of await this.#readBlobMap(this.getDirectory(topologyId))) {
       try {
-        await this.#localize(blob, this.getDirectory(topologyId), () => (hasChanged ||= blob.workerRestart));
+        await this.#localize(blob, this.getDirectory(topologyId), blob.workerRestart ? announceChange : undefined);
       } catch (error) {
         log.warn(`Could not update the blob ${blob.key}: ${getErrorMessage(error)}`);
       }
@@ -159,7 +169,7 @@ export class CodeStore {
     return this.#tools === undefined ? [] : listMappedBlobs(await readTopologyConf(this.#runtime, directory));
   }
 
-  async #localize(blob: MappedBlob, directory: string, onUpdate?: () => void): Promise<void> {
+  async #localize(blob: MappedBlob, directory: string, beforeUpdate?: () => Promise<void>): Promise<void> {
     const { fs, random } = this.#runtime;
     const { version } = await this.#nimbus.calls.getBlobMeta({ key: blob.key });
     const tools = must(this.#tools, "tools for blobs");
@@ -168,7 +178,7 @@ export class CodeStore {
       { fs, tools, directory, tempPath, download: this.download.bind(this) },
       blob,
       version,
-      onUpdate,
+      beforeUpdate,
     );
   }
 

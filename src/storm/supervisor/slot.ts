@@ -115,12 +115,12 @@ export class Slot {
     return this.#state.name === "WAITING_FOR_WORKER_START" && clock.monotonicMs() - lastSeenMs < times.startTimeoutMs;
   }
 
-  /** Takes over a worker of the supervisor's previous process, with the assignment that it was launched with. */
-  adopt(workerId: string, assignment: LocalAssignment): void {
+  /** Takes over a worker of the supervisor's previous process, with what it was launched with. */
+  adopt(workerId: string, assignment: LocalAssignment, generation: number): void {
     const sinceMs = this.#context.clock.monotonicMs();
     this.#state = { name: "WAITING_FOR_WORKER_START", worker: { workerId, assignment, sinceMs } };
     this.#launched = null;
-    this.#generation = this.#context.code.getGeneration(assignment.topology_id);
+    this.#generation = generation;
   }
 
   /** Runs the state machine until it has nothing to do. A concurrent call triggers one more pass. */
@@ -299,6 +299,7 @@ export class Slot {
         this.port,
         assignment,
         code.getDirectory(assignment.topology_id),
+        this.#generation,
       );
       this.#context.counts.launched++;
       const launched = { ended: false };

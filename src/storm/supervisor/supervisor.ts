@@ -226,6 +226,7 @@ class SupervisorDaemon {
     if (!this.#settings.slotPorts.includes(port) && (await this.#files.listRunning(workerId)).length === 0)
       return context.launcher.cleanUp(workerId);
     const heartbeat = await this.#files.readHeartbeat(workerId);
+    const generation = await this.#files.readGeneration(workerId);
     // A worker must still be stopped if its port is no longer a configured slot.
     const slot = this.#slots.get(port) ?? new Slot(port, context);
     this.#slots.set(port, slot);
@@ -235,7 +236,7 @@ class SupervisorDaemon {
     const assignment = isKnown
       ? { topology_id: heartbeat.topology_id, executors: heartbeat.executors }
       : (slot.desired ?? { topology_id: "", executors: [] });
-    slot.adopt(workerId, assignment);
+    slot.adopt(workerId, assignment, generation);
   }
 
   async #serve(): Promise<void> {
@@ -376,9 +377,12 @@ class SupervisorDaemon {
     const workers = [...this.#slots.values()].flatMap(({ worker }) => worker ?? []);
     this.#javaRoutes?.update(workers, this.#assignments);
     this.#javaLateTuples.keepOnly(workers.map(({ workerId }) => workerId));
-    for (const { workerId, assignment } of workers) {
+    for (const { port, worker } of this.#slots.values()) {
+      if (worker === null) continue;
+      const id = worker.assignment.topology_id;
+      const folder = getArtifactsPath(this.#settings.logDir, id, port);
       // Best effort: Log4j may be rotating the file, or ZooKeeper may be down. The next poll catches up.
-      await this.#javaLateTuples.store(workerId, this.#state.getLossStore(assignment.topology_id)).catch(() => {});
+      await this.#javaLateTuples.store(worker.workerId, folder, this.#state.getLossStore(id)).catch(() => {});
     }
     for (const { port, worker, desired } of this.#slots.values()) {
       const id = (worker?.assignment ?? desired)?.topology_id;

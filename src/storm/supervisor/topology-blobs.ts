@@ -23,13 +23,13 @@ export interface BlobContext {
 
 /**
  * Does nothing if this version is already present. If the download fails, keeps the old version and rejects. Calls
- * `onUpdate` as soon as the new version is in place, because the cleanup after that can still fail.
+ * `beforeUpdate` just before the new version takes effect, because any later step can still fail.
  */
 export async function localizeBlob(
   context: BlobContext,
   { key, name, uncompress }: MappedBlob,
   version: number,
-  onUpdate?: () => void,
+  beforeUpdate?: () => Promise<void>,
 ): Promise<void> {
   const { fs, tools, directory, tempPath } = context;
   const versioned = `${name}.${version}`;
@@ -47,8 +47,8 @@ export async function localizeBlob(
     // Remove any copy that is left from a supervisor that died between the two renames below.
     await fs.remove(`${directory}/${versioned}`);
     await fs.rename(unpack === null ? file : folder, `${directory}/${versioned}`);
+    await beforeUpdate?.();
     await fs.rename(link, `${directory}/${name}`);
-    onUpdate?.();
     await fs.syncDirectory(directory);
   } finally {
     await fs.remove(tempPath);

@@ -1,7 +1,7 @@
 /**
  * The files that a node keeps for each worker that it has launched, in `workers/<worker id>/` as in Storm. `pids/<pid>`
  * identifies the process in case its pid is reused. The worker writes `heartbeats/`. `port` and `topology` say what it
- * runs, and `settings.json` with which settings.
+ * runs, `generation` which version of its code and conf, and `settings.json` with which settings.
  */
 
 import { LSWorkerHeartbeat } from "../../platform/wire/thrift/index.ts";
@@ -49,6 +49,15 @@ export class WorkerFiles {
     await fs.writeFile(`${home}/port`, Buffer.from(`${port}\n`));
     await fs.writeFile(`${home}/topology`, Buffer.from(`${topologyId}\n`));
     if (settings !== null) await fs.writeFile(`${home}/${workerSettingsFile}`, Buffer.from(JSON.stringify(settings)));
+  }
+
+  recordGeneration(workerId: string, generation: number): Promise<void> {
+    return this.#runtime.fs.writeFile(`${this.getHome(workerId)}/generation`, Buffer.from(`${generation}\n`));
+  }
+
+  /** Returns the `CodeStore` generation that the worker was launched with. */
+  async readGeneration(workerId: string): Promise<number> {
+    return Number(await this.#readText(`${this.getHome(workerId)}/generation`));
   }
 
   async readPort(workerId: string): Promise<number | null> {

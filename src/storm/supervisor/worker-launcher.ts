@@ -121,7 +121,12 @@ export class WorkerLauncher {
    * The worker is recorded as approved first, so that it can be adopted if the supervisor dies mid-launch. A failed
    * launch is undone.
    */
-  async launch(port: number, assignment: LocalAssignment, codeDirectory: string): Promise<LaunchedWorker> {
+  async launch(
+    port: number,
+    assignment: LocalAssignment,
+    codeDirectory: string,
+    generation: number,
+  ): Promise<LaunchedWorker> {
     const { fs, log, random } = this.#runtime;
     const { supervisorId, logDir } = this.#options;
     const topologyId = assignment.topology_id;
@@ -145,6 +150,7 @@ export class WorkerLauncher {
     undo.defer(() => started?.child.signal("SIGKILL"));
     await this.#approve(workerId, port);
     await this.#files.prepare(workerId, port, topologyId, settings);
+    await this.#files.recordGeneration(workerId, generation);
     await fs.makeDirectory(artifacts);
     const home = this.#files.getHome(workerId);
     const worker = { ...planned, workerId, home };

@@ -24,6 +24,22 @@ describe("a worker", () => {
     assert.deepEqual(node.listSpawns().at(-1)?.env, { FIXED: "yes" });
   });
 
+  it("restarts with a changed conf even if its supervisor crashes just after the download", async () => {
+    const node = await startNode({ conf });
+    const { worker } = await node.waitForWorker();
+    node.fixture.topologyConf = { "topology.environment": { FIXED: "yes" } };
+    await node.stopAfterRename(/stormconf\.ser$/);
+    const restart = async () => {
+      node.restart();
+      await node.run(10_000);
+      return node.fixture.listWorkers().map(({ process }) => process.pid);
+    };
+    const pids = await restart();
+    assert.equal(pids.length, 1);
+    assert.notEqual(pids[0], worker.pid);
+    assert.deepEqual(await restart(), pids, "an up-to-date worker keeps running");
+  });
+
   it("that has died is not restarted on a port that is no longer one of its slots", async () => {
     const node = await startNode();
     const { worker } = await node.waitForWorker();

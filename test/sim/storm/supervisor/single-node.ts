@@ -52,11 +52,25 @@ export async function startNode(options: NodeOptions = {}) {
       const [id] = await list("/storm-local/workers");
       return { worker: must(fixture.listWorkers()[0], "a worker").process, home: `/storm-local/workers/${id}` };
     },
-    /** Makes the supervisor's next sync of a folder fail, which follows the rename of an updated file. */
+    /** Makes the sync of a folder fail that follows the supervisor's next rename of an updated file. */
     failNextSync() {
+      const { fs: own } = fixture.getSupervisor("s1").runtime;
+      // The first sync belongs to the generation, which is stored before the rename.
       mock
-        .method(fixture.getSupervisor("s1").runtime.fs, "syncDirectory")
-        .mock.mockImplementationOnce((path) => Promise.reject(new FsError("EMFILE", path, "too many open files")));
+        .method(own, "syncDirectory")
+        .mock.mockImplementationOnce((path) => Promise.reject(new FsError("EMFILE", path, "too many open files")), 1);
+    },
+    /** Runs until the supervisor has renamed a file to such a path, and lets that call hang for a `restart`. */
+    async stopAfterRename(target: RegExp) {
+      const { fs: own } = fixture.getSupervisor("s1").runtime;
+      const rename = own.rename.bind(own);
+      let isRenamed = false;
+      mock.method(own, "rename", async (from: string, to: string) => {
+        await rename(from, to);
+        isRenamed ||= target.test(to);
+        if (target.test(to)) await new Promise(() => {});
+      });
+      await world.until(() => isRenamed, { what: "the rename" });
     },
     restart(conf = fixture.conf) {
       world.kill(fixture.getSupervisor("s1").pid);
