@@ -24,7 +24,7 @@ export async function claimState(
 ): Promise<void> {
   const { transactional, topologyId, savepoints } = context;
   const own = createIdentity(context, state, generation);
-  if (own.isLocal) return store === null ? undefined : claimLocally(context, state, store, own);
+  if (own.isLocal) return store === null ? undefined : claimLocally(state, store, own);
   const path = resolveStatePath(context, state.identityPath);
   // Read ZooKeeper first. Tasks write the database first, so `stored` cannot then appear older than `recorded`.
   const recorded = parseIdentity(await transactional.get(path));
@@ -48,15 +48,15 @@ export async function claimState(
 
 /**
  * Records the identity in a local run. Such a run reads its sources from the start, so a bolt that finds state from an
- * earlier run warns that tuples are counted again. Trident has its own check for this.
+ * earlier run would count tuples again, and throws SL-STATE-MISMATCH. Trident has its own check for this.
  */
-async function claimLocally(context: SystemContext, state: StateSpec, store: StateStore, own: StateIdentity) {
+async function claimLocally(state: StateSpec, store: StateStore, own: StateIdentity) {
   const stored = await readStored(store, state);
   if (stored?.isLocal === false) throw clusterStateError(state);
   if (stored === null || stored.generation < own.generation)
     return store.write(new Map([[state.identityKey, JSON.stringify(own)]]));
   if (state.kind !== "bolt" || stored.positions.length === 0 || stored.topologyId === own.topologyId) return;
-  if (context.thisTaskIndex === 0) context.reportError(countedAgainError(state));
+  throw countedAgainError(state);
 }
 
 /**

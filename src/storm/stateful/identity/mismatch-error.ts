@@ -1,10 +1,5 @@
 /** Defines the errors for a state that is inconsistent with the positions of its sources. */
-import {
-  exitCodes,
-  incompatibleStateError,
-  type ReportableError,
-  type StormLabError,
-} from "../../../platform/base/index.ts";
+import { exitCodes, incompatibleStateError, type StormLabError } from "../../../platform/base/index.ts";
 import type { Text } from "../../../platform/i18n/index.ts";
 import { hidePassword } from "../../topology/index.ts";
 import type { StateMismatch } from "./compare.ts";
@@ -133,14 +128,18 @@ export function clusterStateError({
   });
 }
 
-export function countedAgainError({ name, database }: StateSpec): ReportableError {
+export function countedAgainError({ name, database }: StateSpec): StormLabError {
   const place = formatDatabase(database);
   return incompatibleStateError({
     what: {
-      en: `"${name}" is resuming from the state of an earlier local run in ${place.en}, so lines read by both runs are counted twice`,
-      zh: `“${name}”沿用了之前本地运行留在 ${place.zh} 中的状态，因此两次都读取的行会被重复统计`,
+      en: `${place.en} already has state "${name}" from an earlier local run`,
+      zh: `${place.zh} 中已有之前的本地运行留下的状态“${name}”`,
     },
-    why: { en: "a local run always reads from the beginning", zh: "本地运行总是从头读取" },
+    why: {
+      en: "a local run always reads from the beginning, so it would count the same tuples again",
+      zh: "本地运行总是从头读取，会把同样的 tuple 再统计一次",
+    },
+    exitCode: exitCodes.refused,
     hint: useMemory,
   });
 }

@@ -180,15 +180,14 @@ describe("the state of a stateful bolt", () => {
     assert.equal(renamed.outcome, "submit, empty sum, dropped count");
   });
 
-  it("is not shared between a local run and a cluster, and a second local run reports it", async () => {
+  it("is not shared between a local run and a cluster, or between two local runs", async () => {
     await assert.rejects(
       (await startWith(bolt, inSqlite)).run(bolt, inSqlite, null),
       /belongs to a topology on a cluster/,
     );
     const cluster = await startWith(bolt, inSqlite, null);
     await cluster.assertRefused(bolt, inSqlite, /the state of a local run/);
-    await cluster.run(bolt, inSqlite, null);
-    assert.equal(cluster.reported.length, 1);
+    await assert.rejects(cluster.run(bolt, inSqlite, null), { code: "SL-STATE-MISMATCH" });
   });
 
   it("has a position for a file spout, but none for a spout of the user's own", () => {
