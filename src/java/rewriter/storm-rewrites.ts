@@ -201,7 +201,7 @@ export const stormRewrites: Readonly<Record<RewriteGroup, readonly StormRewrite[
       calls: [redirectSleep("local/ShortSleeps.sleepAfterClose", "java/lang/Thread")],
     },
   ],
-  /** Makes a worker's shutdown orderly: executors stop before `cleanup`, and a race of the timers cannot end the JVM. */
+  /** Makes a worker's shutdown orderly: executors stop before `cleanup`, and a timer's race cannot end the JVM. */
   shutdown: [
     {
       jar: "storm-client",

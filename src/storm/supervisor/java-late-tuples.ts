@@ -12,7 +12,7 @@ import type { WorkerFiles } from "./worker-files.ts";
 /** Enough bytes from the end of the file to contain the last complete line. */
 const tailBytes = 4096;
 /**
- * Each line contains its sequence number, a timestamp and the name of the executor's thread. Source: Utils.asyncLoop and
+ * Each line has its sequence number, a timestamp and the name of the executor's thread. Source: Utils.asyncLoop and
  * Executor.execute of Storm 2.8.
  */
 const lateLine = /^(\d+) (-?\d+) Thread-\d+-.+-executor\[\d+, \d+\]$/;

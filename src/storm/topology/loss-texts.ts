@@ -52,8 +52,8 @@ export const lateTuplesError = defineError({
     en:
       "Increase the window lag (allowedLateness in Trident), or consume the late tuple stream. For a windowed bolt, " +
       "using a single spout task also helps. Filter out timestamps far in the future, because two in a row, or just one " +
-      "in Java, can make all later tuples late. If that happens in Trident, use the rewindTo option to move the watermark back; get-errors " +
-      "shows the date.",
+      "in Java, can make all later tuples late. If that happens in Trident, use the rewindTo option to move the " +
+      "watermark back; get-errors shows the date.",
     zh:
       "给窗口设置更长的 lag（Trident 里是 allowedLateness），或者读取迟到 tuple 的 stream。" +
       "对窗口 bolt 来说，只用一个 spout task 也有帮助。请过滤掉远在未来的时间：连续出现两个（在 Java 里只要一个），之后的 tuple 就可能全部迟到。" +
