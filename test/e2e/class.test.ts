@@ -67,7 +67,7 @@ describe("a class", () => {
     );
     await runAt(anna, "lab start 1 --manual");
     const join = `class join ${server.code} --number 7 --name Anna`;
-    assert.match(await runAt(anna, join, { exitCode: 2 }), /source files and small data files.*--yes/s);
+    assert.match(await runAt(anna, join, { exitCode: 2 }), /code, libraries and data.*--yes/s);
     assert.deepEqual(await readBoard(teacher), []);
     await runAt(anna, `${join} --yes --bring-work`);
     await using hint = anna.start(["lab", "hint"]);
