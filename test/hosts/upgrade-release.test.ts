@@ -1,0 +1,121 @@
+/** Upgrades a live cluster that the release has created, with states and all services, and checks the exact totals. */
+import assert from "node:assert/strict";
+import { copyFile, rename, writeFile } from "node:fs/promises";
+import { join } from "node:path";
+import { before, describe, it } from "node:test";
+import type { ListedProcess } from "../e2e/cluster-processes.ts";
+import {
+  createTemporaryDirectory,
+  eventually,
+  repositoryRoot,
+  startProcess,
+  timeouts,
+  waitForOutput,
+} from "../kit/index.ts";
+import { createNetworkNamespace } from "../kit/network-namespace.ts";
+import { buildRelease } from "../kit/release.ts";
+import { hostsHome, program, startKnownHosts } from "./control-machine.ts";
+import { hostsSkipped } from "./hosts-skipped.ts";
+import { useQuickJava } from "./quick-java.ts";
+import { shareKafka } from "./services-contract.ts";
+
+interface Target {
+  /** The user's home folder, with the cluster.yaml if there is one. */
+  readonly home: string;
+  /** A command prefix for the user's commands. */
+  readonly enter: readonly string[];
+  /** A folder that exists on every node. */
+  readonly dataFolder: string;
+  /** For each machine with a supervisor, the command prefix that runs a line of `sh` there. */
+  readonly shells: readonly (readonly string[])[];
+}
+
+const redis = "redis://localhost:6379/0";
+const counts = join(repositoryRoot, "test/kit/stored-data/topology.ts");
+const tea = (cups: number) => "茶\n".repeat(cups);
+
+async function upgradeRelease({ home, enter, dataFolder, shells }: Target): Promise<void> {
+  const env = { HOME: home, STORM_LAB_HOME: undefined, STORM_LAB_CLUSTER: undefined, NO_COLOR: "1" };
+  const run = (argv: readonly string[], input = "") => {
+    const [first = "", ...rest] = [...enter, ...argv];
+    return waitForOutput(startProcess(first, rest, { cwd: home, env, input }), timeouts.largeCluster);
+  };
+  const lab = (...args: string[]) => run(["./storm-lab", ...args]);
+  const install = async (executable: string) => {
+    await copyFile(executable, join(home, "download"));
+    await rename(join(home, "download"), join(home, "storm-lab"));
+  };
+  const listProcesses = async () => JSON.parse(await lab("ps", "-o", "json")) as ListedProcess[];
+  const file = `${dataFolder}/lines.txt`;
+  const topologies = {
+    "kafka-trident-rows": ["trident-rows", "flowing", redis],
+    "kafka-bolt-changelog": ["bolt-changelog", "resting", redis],
+    "file-trident-changelog": ["trident-changelog", file, `sqlite:${dataFolder}/trident.db`],
+    "file-bolt-rows": ["bolt-rows", file, `sqlite:${dataFolder}/bolt.db`],
+  };
+  const send = (topic: string, text: string) => run(["./storm-lab", "kafka", "send", topic], text);
+  const addToAll = async (text: string) => {
+    for (const topic of ["flowing", "resting"]) await send(topic, text);
+    for (const shell of shells) await run([...shell, `cat >> ${file}`], text);
+  };
+  /** Returns the last count of tea that a topology has printed, once it has counted the line `mark`. */
+  const readTotal = (name: string, mark: string) => {
+    const probe = async () => {
+      const printed = await lab("results", name);
+      return printed.includes(`${mark}=`) ? Number([...printed.matchAll(/茶=(\d+)/g)].at(-1)?.[1]) : undefined;
+    };
+    return eventually(probe, timeouts.largeCluster, `${name} to count "${mark}"`);
+  };
+  const readTotals = (mark: string) => Promise.all(Object.keys(topologies).map((name) => readTotal(name, mark)));
+
+  await install(buildRelease());
+  await shareKafka(home);
+  await writeFile(
+    join(home, "shop.sql"),
+    "CREATE DATABASE shop; CREATE TABLE shop.tea (cups INT); INSERT INTO shop.tea VALUES (7);",
+  );
+  try {
+    await lab("up", "--with", "kafka,redis,mysql", "--sql", "shop.sql", "--yes");
+    await addToAll(`${tea(100)}before\n`);
+    for (const args of Object.values(topologies)) await lab("submit", counts, ...args);
+    assert.deepEqual(await readTotals("before"), [100, 100, 100, 100]);
+    // A bolt counts at least once, so its total is exact only if no tuple is pending. A savepoint waits for that.
+    for (const name of ["kafka-bolt-changelog", "file-bolt-rows"]) await lab("savepoint", name, "--to", name);
+    const old = await listProcesses();
+
+    await install(program);
+    await lab("deactivate", "kafka-trident-rows");
+    await send("flowing", tea(50_000));
+    await lab("activate", "kafka-trident-rows");
+    await lab("upgrade", "--yes");
+
+    const now = await listProcesses();
+    const isOld = ({ node, pid }: ListedProcess) => old.some((each) => each.node === node && each.pid === pid);
+    assert.deepEqual(
+      now.filter((each) => each.state !== "running" || isOld(each)),
+      [],
+    );
+    await addToAll(`${tea(5)}after\n`);
+    assert.deepEqual(await readTotals("after"), [50_105, 105, 105, 105]);
+    const query = `mysql --no-defaults -N -h 127.0.0.1 -P ${now.find(({ role }) => role === "mysql")?.ports[0]}`;
+    assert.equal(await run([...(shells[0] ?? []), query], "SELECT cups FROM shop.tea"), "7\n");
+  } finally {
+    await lab("down", "--yes", "--accept-state-loss");
+  }
+}
+
+describe("a cluster of the release", { skip: hostsSkipped }, () => {
+  before(() => void buildRelease());
+
+  it("is upgraded on this machine", async () => {
+    await using home = await createTemporaryDirectory();
+    await using network = await createNetworkNamespace();
+    await upgradeRelease({ home: home.path, enter: network.enter, dataFolder: home.path, shells: [["sh", "-c"]] });
+  });
+
+  it("is upgraded on hosts", async () => {
+    await using lab = await startKnownHosts(useQuickJava({}));
+    const shells = ["node2", "node3"].map((node) => ["./storm-lab", "ssh", node]);
+    await upgradeRelease({ home: lab.localHome, enter: [], dataFolder: hostsHome, shells });
+  });
+});
