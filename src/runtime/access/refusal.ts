@@ -135,6 +135,11 @@ export function formatAccountLine(user: string, port: number, service: ServiceNa
   return `Refused a connection from user "${user}" to ${formatPort(port, service)}: the port is private`;
 }
 
+/** Formats the log line for a request from a local socket without an owner. */
+export function formatUnknownAccountLine(port: number, service: ServiceName | undefined): string {
+  return `Discarded a request to ${formatPort(port, service)}: its account is unknown, as it is if a client closes without waiting for a response`;
+}
+
 /**
  * Formats the refusal for a hosts-only port. The doctor ignores this line, because `storm-lab allow` would not help.
  */

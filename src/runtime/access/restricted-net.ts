@@ -8,7 +8,7 @@ import { AccessCheck, type AllowListSource } from "./access-check.ts";
 import type { LocalAccounts } from "./accounts.ts";
 import { allUsersSource, formatUserSource, isOwnerOrRoot, toPlainAddress } from "./accounts.ts";
 import type { Refusal } from "./allow-list.ts";
-import { formatAccountLine, formatHostsOnlyLine, formatRefusalLine } from "./refusal.ts";
+import { formatAccountLine, formatHostsOnlyLine, formatRefusalLine, formatUnknownAccountLine } from "./refusal.ts";
 
 export interface AccessRules {
   /** The cluster's allow list. Null admits every other machine, and no other account of this one. */
@@ -146,6 +146,9 @@ class ConnectionFilter {
     // lose the response.
     const data = (bytes: Uint8Array) => {
       if (request === null) return;
+      // Such a client has already closed its socket, so only the log can tell that its request was lost.
+      if (bytes.length > 0 && "user" in refusal && refusal.user === null)
+        this.#log(formatUnknownAccountLine(socket.localPort, refusal.service));
       request = Buffer.concat([request, bytes.subarray(0, requestBytesMax - request.length)]);
       const answer = explainRefusal(request, refusal);
       if (answer === null && request.length < requestBytesMax) return;

@@ -5,7 +5,10 @@ import { getLabHome, type Runtime, replaceFile } from "../../runtime/index.ts";
 import { compileSupportJar, findSupportSources } from "../../software/javac/index.ts";
 
 /** The broker's arguments that turn the authorizer on. */
-export const authorizerArgs = ["--override", "authorizer.class.name=stormlab.kafka.OwnerAuthorizer"];
+export const authorizerArgs = [
+  ...["--override", "authorizer.class.name=stormlab.kafka.OwnerAuthorizer"],
+  ...["--override", "principal.builder.class=stormlab.kafka.ClientPrincipalBuilder"],
+];
 
 /**
  * Returns the jar to add to the broker's class path. `java` is the executable, and `home` contains Kafka's `lib`.

@@ -27,6 +27,8 @@ controlled.shutdown.enable=false
 delete.topic.enable=false
 log.retention.ms=-1
 log.cleaner.enable=false
+# By default, a group's offsets expire after a week, and its consumers then read everything again or skip records.
+offsets.retention.minutes=${2 ** 31 - 1}
 # A classroom needs little disk and few threads.
 log.index.size.max.bytes=65536
 num.network.threads=1

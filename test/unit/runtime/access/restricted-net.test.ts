@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import type { LocalAccounts } from "../../../../src/runtime/access/accounts.ts";
 import { type AllowList, formatAllowList, parseAllowList } from "../../../../src/runtime/access/allow-list.ts";
-import { describeRefusal, parseRefusal } from "../../../../src/runtime/access/refusal.ts";
+import { describeRefusal, formatUnknownAccountLine, parseRefusal } from "../../../../src/runtime/access/refusal.ts";
 import { createRestrictedNet } from "../../../../src/runtime/access/restricted-net.ts";
 import { createLog } from "../../../../src/runtime/log.ts";
 import type { ListenOptions, Net, Socket, SocketHandlers, Timers } from "../../../../src/runtime/runtime.ts";
@@ -209,17 +209,18 @@ describe("a listener on a machine with several accounts", () => {
     assert.deepEqual([await accepts("10.0.0.2"), await accepts("10.0.0.3")], [false, true]);
   });
 
-  it("tells a refused client whose cluster it is, and logs only known accounts", async () => {
+  it("tells a refused client whose cluster it is, and logs an unknown account only if it sends a request", async () => {
     const { open, advance, state } = await createServer([], { service: "nimbus", explainRefusal });
     const clients = [open("127.0.0.3"), open("127.0.0.5")];
     await advance(0);
+    assert.deepEqual(state.lines, ['Refused a connection from user "bob" to port 6627 (nimbus): the port is private']);
     for (const client of clients) client.handlers?.data(Buffer.from("hello"));
     assert.deepEqual(
       clients.map(({ sent }) => parseRefusal(sent)),
       ["bob", null].map((user) => ({ cluster: "blue", owner: "ann", user, service: "nimbus" })),
     );
     assert.match(clients[0]?.sent ?? "", /ann can run: storm-lab allow user:bob --service nimbus --cluster blue$/);
-    assert.deepEqual(state.lines, ['Refused a connection from user "bob" to port 6627 (nimbus): the port is private']);
+    assert.deepEqual(state.lines.slice(1), [formatUnknownAccountLine(6627, "nimbus")]);
   });
 
   it("suggests no allow command for a server that belongs to no cluster", () => {

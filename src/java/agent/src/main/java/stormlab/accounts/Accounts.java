@@ -11,6 +11,8 @@ import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Paths;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.OptionalLong;
 
 /** Checks which account a local connection comes from, by the same rules as accounts.ts. */
@@ -48,7 +50,21 @@ public final class Accounts {
             return true;
         }
         OptionalLong uid = findClientUid(client, server);
-        return uid.isPresent() && (uid.getAsLong() == 0 || uid.equals(findOwnUid()));
+        return uid.isPresent() && isOwnerOrRoot(uid.getAsLong(), findOwnUid());
+    }
+
+    /** Maps the local end to the remote end for each open socket of this JVM's account and of root. */
+    public static Map<InetSocketAddress, InetSocketAddress> listOwnConnections() {
+        OptionalLong ownUid = findOwnUid();
+        Map<InetSocketAddress, InetSocketAddress> connections = new HashMap<>();
+        for (String file : TABLES) {
+            try (BufferedReader table = Files.newBufferedReader(Paths.get(file), StandardCharsets.ISO_8859_1)) {
+                connections.putAll(TcpTable.listConnections(table, uid -> isOwnerOrRoot(uid, ownUid)));
+            } catch (IOException unreadable) {
+                // The IPv6 table is missing on a machine without IPv6.
+            }
+        }
+        return connections;
     }
 
     /**
@@ -73,6 +89,10 @@ public final class Accounts {
     /** Returns the log line for a refused connection. */
     public static String describeRefusal(int port) {
         return "Refused a connection from another or an unknown user to port " + port + ": the port is private";
+    }
+
+    private static boolean isOwnerOrRoot(long uid, OptionalLong ownUid) {
+        return uid == 0 || ownUid.equals(OptionalLong.of(uid));
     }
 
     private static OptionalLong findClientUid(InetSocketAddress client, InetSocketAddress server) {

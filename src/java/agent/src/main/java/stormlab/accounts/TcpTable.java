@@ -6,8 +6,11 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.util.HashMap;
 import java.util.Locale;
+import java.util.Map;
 import java.util.OptionalLong;
+import java.util.function.LongPredicate;
 
 /** Reads Linux's tables of TCP sockets, /proc/net/tcp and /proc/net/tcp6. Source: proc_net(5). */
 final class TcpTable {
@@ -38,6 +41,21 @@ final class TcpTable {
             }
         }
         return OptionalLong.empty();
+    }
+
+    /** Maps the local end to the remote end for each open socket whose owner's uid is accepted. */
+    static Map<InetSocketAddress, InetSocketAddress> listConnections(BufferedReader table, LongPredicate isAccepted)
+            throws IOException {
+        Map<InetSocketAddress, InetSocketAddress> connections = new HashMap<>();
+        // Skip the heading.
+        table.readLine();
+        for (String line = table.readLine(); line != null; line = table.readLine()) {
+            String[] columns = line.trim().split(" +");
+            if (!columns[INODE_COLUMN].equals("0") && isAccepted.test(Long.parseLong(columns[UID_COLUMN]))) {
+                connections.put(parseAddress(columns[LOCAL_COLUMN]), parseAddress(columns[REMOTE_COLUMN]));
+            }
+        }
+        return connections;
     }
 
     /** The kernel prints an address as 32-bit words in host byte order. Java converts IPv4-mapped ones to IPv4. */

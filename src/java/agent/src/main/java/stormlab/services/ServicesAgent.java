@@ -57,6 +57,7 @@ public final class ServicesAgent implements ClassFileTransformer {
         ServicesAgent agent = new ServicesAgent();
         agent.watchTopics();
         agent.closeAfterPoll();
+        agent.closeAfterBroker();
         agent.watchConnections();
         agent.moveWebServers();
         agent.letSpringReadStorm();
@@ -156,6 +157,13 @@ public final class ServicesAgent implements ClassFileTransformer {
         }
     }
 
+    private void closeAfterBroker() {
+        String network = "org/apache/kafka/common/network/";
+        prepend("kafka/producer/SyncProducer", "disconnect\\(", code -> noteClose(code, "closeSyncProducer", 0));
+        prepend(network + "Selector", "close\\(Ljava/nio/", code -> noteClose(code, "closeConnection", 1));
+        prepend(network + "PlaintextTransportLayer", "close\\(", code -> noteClose(code, "closeConnection", 0));
+    }
+
     void prepend(String owner, String method, Consumer<MethodVisitor> instructions) {
         adapt(owner, method, code -> Methods.prepend(code, instructions));
     }
@@ -186,6 +194,11 @@ public final class ServicesAgent implements ClassFileTransformer {
     private static void noteTopics(MethodVisitor code, int variable) {
         code.visitVarInsn(ALOAD, variable);
         code.visitMethodInsn(INVOKESTATIC, KAFKA_HOOKS, "noteTopics", "(Ljava/lang/Object;)V", false);
+    }
+
+    private static void noteClose(MethodVisitor code, String hook, int variable) {
+        code.visitVarInsn(ALOAD, variable);
+        code.visitMethodInsn(INVOKESTATIC, "stormlab/services/ProducerHooks", hook, "(Ljava/lang/Object;)V", false);
     }
 
     /** Passes the first argument through a method of the class {@code hooks}. */
