@@ -1,6 +1,6 @@
 /** Counts the records that Kafka has deleted before a spout read them. Each offset counts once. */
 
-import { formatPartition } from "../../services/kafka/client/index.ts";
+import { formatPartition, isFirstRecordId } from "../../services/kafka/client/index.ts";
 import { hasDurableLosses, type LossCount, LossCounter, type SystemContext } from "../../storm/topology/index.ts";
 import { offsetOutOfRangeError } from "./errors.ts";
 import type { OffsetRange } from "./offset-range.ts";
@@ -22,7 +22,8 @@ export class DeletedRecords {
   /** Counts a deleted range; await this before skipping it. Rejects with ZooKeeper's errors, and is safe to retry. */
   async add(range: OffsetRange): Promise<void> {
     const context = this.#context;
-    const name = [this.#streamId, formatPartition(range), range.topicId].filter(Boolean).join(":");
+    const topicId = isFirstRecordId(range.topicId) ? undefined : range.topicId;
+    const name = [this.#streamId, formatPartition(range), topicId].filter(Boolean).join(":");
     const counter = this.#counters.get(name) ?? new LossCounter(context, "deleted-records", name);
     this.#counters.set(name, counter);
     await counter.update((before) => {

@@ -125,7 +125,7 @@ export const topicRecreatedError = defineError({
       en: `The topic of partition ${partition} was recreated, so the spout is reading it from the beginning`,
       zh: `分区 ${partition} 所属的 topic 已被重建，spout 将从头读取`,
     },
-    why: { en: "The topic id has changed.", zh: "topic id 已改变。" },
+    why: { en: "The topic's id or its first record has changed.", zh: "topic 的 id 或第一条记录已改变。" },
   }),
 });
 

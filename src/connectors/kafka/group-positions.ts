@@ -11,8 +11,10 @@ import {
   type PartitionInfo,
 } from "../../services/kafka/client/index.ts";
 import {
+  getGenerationsPath,
   getKafkaPositionsPath,
   getStateGeneration,
+  parseGenerationRecord,
   resolveStatePath,
   type SystemContext,
   stateKeys,
@@ -20,7 +22,7 @@ import {
 import { type AckedPosition, findFirstUnacked } from "../acked-ranges.ts";
 
 export interface KafkaPosition extends AckedPosition {
-  /** Absent if the broker does not support topic ids. */
+  /** See `PartitionInfo`. */
   readonly topicId?: string | undefined;
 }
 
@@ -54,7 +56,9 @@ export class GroupPositions {
       // Ignore the group's offset, because it was committed before `--fresh`.
       if (stored === null && conf[stateKeys.resetsOffsets] === true && getStateGeneration(conf) > 0) continue;
       const offset = committed.get(name);
-      if (stored !== null && (isOtherTopic(stored.topicId, partition.topicId) || findFirstUnacked(stored) === offset))
+      // A group without an offset says nothing, because Kafka drops the offsets of an idle group after a week.
+      const hasMoved = stored === null || (offset !== undefined && offset !== findFirstUnacked(stored));
+      if (stored !== null && (!hasMoved || isOtherTopic(stored.topicId, partition.topicId)))
         positions.set(name, stored);
       // An offset committed by another client takes precedence, as in Storm.
       else if (offset !== undefined) positions.set(name, { position: offset });
@@ -64,13 +68,17 @@ export class GroupPositions {
 
   /**
    * Stores the positions in Kafka and then in ZooKeeper. The order matters, because `load` takes the znode as proof
-   * that the group's offset belongs to this topic and was committed after the last `submit --fresh`.
+   * that the group's offset belongs to this topic and was committed after the last `submit --fresh`. Once
+   * `--fresh` or `--from` has started a newer generation, nothing is stored, because the group belongs to that one.
    */
   async store(positions: readonly (readonly [Partition, KafkaPosition])[]): Promise<void> {
+    const { transactional, topologyName, conf } = this.#context;
+    const newest = parseGenerationRecord(await transactional.get(getGenerationsPath(topologyName)))?.generation ?? 0;
+    if (newest > getStateGeneration(conf)) return;
     await this.#reader.commit(
       positions.map(([{ topic, partition }, position]) => ({ topic, partition, offset: findFirstUnacked(position) })),
     );
     for (const [partition, position] of positions)
-      await this.#context.transactional.set(`${this.#folder}/${formatPartition(partition)}`, JSON.stringify(position));
+      await transactional.set(`${this.#folder}/${formatPartition(partition)}`, JSON.stringify(position));
   }
 }

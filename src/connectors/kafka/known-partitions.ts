@@ -4,6 +4,11 @@ import type { KafkaReader, PartitionInfo } from "../../services/kafka/client/ind
 import { type ErrorContext, OngoingError } from "../ongoing-error.ts";
 import { missingTopicsError } from "./errors.ts";
 
+/**
+ * A topic cannot be recreated and refilled in less time. After a longer pause between two requests, a reader checks the
+ * topic's id again.
+ */
+export const recreationMsMin = 50;
 /** A previously seen topic counts as deleted once Kafka has reported it as unknown for this long. */
 const deletedMs = 30_000;
 /** The number of attempts to find the topics at startup, because a new topic takes a moment to reach all brokers. */

@@ -14,7 +14,7 @@ import type { SystemContext } from "../../storm/topology/index.ts";
 import type { BatchDescription, BatchLimit } from "../batch-description.ts";
 import { OngoingError } from "../ongoing-error.ts";
 import { offsetOutOfRangeError, topicRecreatedError } from "./errors.ts";
-import { KnownPartitions } from "./known-partitions.ts";
+import { KnownPartitions, recreationMsMin } from "./known-partitions.ts";
 import { type BatchRanges, countRecords, cutRanges, type OffsetRange } from "./offset-range.ts";
 import { RecordSizes } from "./record-sizes.ts";
 import type { KafkaSourceConfig } from "./source-config.ts";
@@ -49,6 +49,7 @@ export class RangePlanner {
   /** The start of each new partition, kept so that replanning its first batch can detect deleted records. */
   readonly #firstPositions = new Map<string, OffsetRange>();
   #pollDueMs = 0;
+  #refreshedMs = -Infinity;
   #status: "reading" | "at end" | "failing" | "closed" = "reading";
 
   /** `recordsMax`: the maximum number of records per partition in a batch. */
@@ -156,15 +157,25 @@ export class RangePlanner {
     const listOffsets = async (which: "earliest" | "latest", partitions: readonly PartitionInfo[]) =>
       partitions.length === 0 ? new Map<string, number>() : this.#reader.listOffsets(which, partitions);
     const cached = this.#metadata;
+    const isAfterBreak = atMs - this.#refreshedMs > recreationMsMin;
+    this.#refreshedMs = atMs;
     if (cached !== null && atMs - cached.atMs < refreshMs) {
       this.#ends = await listOffsets("latest", cached.partitions);
-      if (positions?.every((range) => range.to <= (this.#ends.get(formatPartition(range)) ?? range.to))) return cached;
+      const isInRange = positions?.every((range) => range.to <= (this.#ends.get(formatPartition(range)) ?? range.to));
+      if (isInRange === true && (!isAfterBreak || (await this.#hasSameTopics(cached)))) return cached;
     }
     const partitions = await this.#partitions.fetch(this.#reader);
     const starts = await listOffsets("earliest", partitions);
     this.#ends = await listOffsets("latest", partitions);
     this.#metadata = { atMs, partitions, starts };
     return this.#metadata;
+  }
+
+  async #hasSameTopics({ partitions }: Metadata): Promise<boolean> {
+    const ids = new Map(
+      (await this.#partitions.fetch(this.#reader)).map((each) => [formatPartition(each), each.topicId]),
+    );
+    return !partitions.some((each) => isOtherTopic(each.topicId, ids.get(formatPartition(each))));
   }
 
   /**
@@ -183,7 +194,8 @@ export class RangePlanner {
       const end = this.#ends.get(name);
       if (leader === null || start === undefined || end === undefined) throw new Error(`${name} has no leader`);
       const position = ranges.get(name) ?? this.#firstPositions.get(name);
-      const present = { ...partition, from: skipsOld ? end : start, to: end };
+      const topicId = partition.topicId ?? position?.topicId;
+      const present = { ...partition, topicId, from: skipsOld ? end : start, to: end };
       if (position === undefined) this.#firstPositions.set(name, { ...present, to: present.from });
       const range = position === undefined ? present : await this.#findUnread(position, present, leader);
       ranges.set(name, { ...range, to: Math.max(range.from, end) });

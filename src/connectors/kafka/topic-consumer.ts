@@ -22,17 +22,14 @@ import { type ErrorContext, OngoingError } from "../ongoing-error.ts";
 import type { DeletedRecords } from "./deleted-records.ts";
 import { offsetOutOfRangeError, topicRecreatedError } from "./errors.ts";
 import type { GroupPositions, KafkaPosition, KafkaPositions } from "./group-positions.ts";
-import { KnownPartitions } from "./known-partitions.ts";
+import { KnownPartitions, recreationMsMin } from "./known-partitions.ts";
 
 /** How often new partitions are looked for: Storm's `partition.refresh.period.ms`. */
 const refreshMs = 2000;
+/** How often unchanged offsets are committed again, so that they do not expire. Kafka keeps them for days. */
+const renewMs = 3_600_000;
 /** The delay before a failed request is retried. */
 const retryMs = 1000;
-/**
- * After a longer pause between two fetches, the topic's id is checked again. A topic cannot be recreated and refilled
- * within a shorter pause.
- */
-const fetchBreakMs = 50;
 /**
  * A partition is logged once it has been unreadable for this long. Transactions and elections usually take much less.
  */
@@ -48,6 +45,9 @@ interface AssignedPartition extends PartitionInfo {
   /** The last stored position, as JSON. Null means that this task has stored none. */
   committed: string | null;
   isAtEnd: boolean;
+  topicId?: string | undefined;
+  /** When a fetch last brought records, as a serial number. */
+  servedAt: number;
   /** The leader's broker id. While it is null, the partition is not fetched until the next refresh. */
   leader: number | null;
   /** Why the partition currently cannot be read, if it is stalled. */
@@ -100,6 +100,7 @@ export class TopicConsumer {
   private readonly failing = new Map<string, string>();
   /** Requests that Kafka has not answered yet. */
   private readonly inFlight = new Set<Promise<unknown>>();
+  private servedCount = 0;
   private committing: Promise<void> | null = null;
 
   constructor(options: TopicConsumerOptions) {
@@ -121,6 +122,9 @@ export class TopicConsumer {
       timers.every(refreshMs, () => void this.tryRequest("partitions", () => this.refresh())),
       timers.every(this.options.commitMs, () => {
         if (this.committing === null) void this.tryCommit();
+      }),
+      timers.every(renewMs, () => {
+        for (const source of this.partitions.values()) source.committed = null;
       }),
     ];
   }
@@ -178,7 +182,10 @@ export class TopicConsumer {
   private async fetch(leader: number): Promise<void> {
     this.fetching.add(leader);
     const sources = new Map([...this.partitions].filter(([, source]) => source.leader === leader));
-    const positions = [...sources.values()].map(({ topic, partition, next }) => ({ topic, partition, offset: next }));
+    // Kafka fills its response in the order of the request, so the partitions that have waited longest come first.
+    const positions = [...sources.values()]
+      .sort((a, b) => a.servedAt - b.servedAt)
+      .map(({ topic, partition, next }) => ({ topic, partition, offset: next }));
     const isAnswered =
       positions.length > 0 &&
       (await this.tryRequest(`fetch from broker ${leader}`, async () => {
@@ -208,7 +215,7 @@ export class TopicConsumer {
    */
   private async fetchChecked(leader: number, positions: readonly PartitionOffset[]): Promise<readonly Fetched[]> {
     const { reader, runtime } = this.options;
-    const isAfterBreak = runtime.clock.monotonicMs() - (this.answeredMs.get(leader) ?? -Infinity) > fetchBreakMs;
+    const isAfterBreak = runtime.clock.monotonicMs() - (this.answeredMs.get(leader) ?? -Infinity) > recreationMsMin;
     const answers = await reader.fetch(leader, positions);
     const isDoubtful = (each: Fetched) =>
       each.kind === "out of range" || (isAfterBreak && each.kind === "records" && each.next > each.offset);
@@ -218,6 +225,7 @@ export class TopicConsumer {
   }
 
   private add(source: AssignedPartition, fetched: RecordsResult): void {
+    if (fetched.next > source.next) source.servedAt = ++this.servedCount;
     if (fetched.next > source.next || !fetched.isBlocked) source.stall = null;
     for (const record of fetched.records) {
       const to = record.offset + 1;
@@ -262,6 +270,7 @@ export class TopicConsumer {
       const info = mine.get(name);
       if (info === undefined || isOtherTopic(source.topicId, info.topicId)) this.partitions.delete(name);
       source.leader = info?.leader ?? null;
+      source.topicId = info?.topicId ?? source.topicId;
       if (source.leader === null) this.setStall(source, "it has no leader");
     }
     const added = [...mine.values()].filter((partition) => !this.partitions.has(formatPartition(partition)));
@@ -294,14 +303,15 @@ export class TopicConsumer {
     for (const partition of partitions.filter((each) => !this.partitions.has(formatPartition(each)))) {
       const name = formatPartition(partition);
       if (recreated.includes(partition)) context.reportError(topicRecreatedError(name));
-      this.startPartition(partition, must(starts.get(name), "the partition's start"));
+      const start = must(starts.get(name), "the partition's start");
+      this.startPartition({ ...partition, topicId: partition.topicId ?? start.topicId }, start);
     }
   }
 
   private startPartition(partition: PartitionInfo, start: AckedPosition): void {
     const acked = new AckedRanges(start);
     const source = { ...partition, acked, next: acked.position, committed: null, isAtEnd: false, stall: null };
-    this.partitions.set(formatPartition(source), source);
+    this.partitions.set(formatPartition(source), { ...source, servedAt: 0 });
   }
 
   private isCurrent(source: AssignedPartition): boolean {

@@ -26,6 +26,8 @@ export class Topic {
   topicId = "first";
   /** The maximum number of records per partition in one fetch. */
   fetchRecordsMax = 3;
+  /** The maximum number of partitions that get records in one fetch, as if they had filled the response. */
+  fetchPartitionsMax = Number.POSITIVE_INFINITY;
   isAway = false;
   /** Whether the topic is reported as unknown, as by a broker that has just started. */
   isUnknown = false;
@@ -70,11 +72,13 @@ export class Topic {
         )
           await pause(runtime.timers, idleFetchMs);
         const isLeader = ({ partition }: PartitionOffset) => listPartitions()[partition]?.leader === leader;
-        return respond(() =>
-          offsets.map((position) =>
-            isLeader(position) ? this.#fetchPartition(position) : { ...position, ...notLeader },
-          ),
-        );
+        let left = this.fetchPartitionsMax;
+        const fetchOne = (position: PartitionOffset): Fetched => {
+          const fetched = this.#fetchPartition(position, left > 0 ? this.fetchRecordsMax : 0);
+          if (fetched.kind === "records" && fetched.next > fetched.offset) left--;
+          return fetched;
+        };
+        return respond(() => offsets.map((each) => (isLeader(each) ? fetchOne(each) : { ...each, ...notLeader })));
       },
       commit: (offsets) =>
         respond(() => {
@@ -88,12 +92,12 @@ export class Topic {
     return (this.partitions[partition]?.at(-1)?.[0] ?? -1) + 1;
   }
 
-  #fetchPartition({ topic, partition, offset }: PartitionOffset): Fetched {
+  #fetchPartition({ topic, partition, offset }: PartitionOffset, recordsMax: number): Fetched {
     if (offset < this.firstOffset || offset > this.#getEndOffset(partition))
       return { topic, partition, offset, kind: "out of range" };
     const records = (this.partitions[partition] ?? [])
       .filter(([each]) => each >= offset && each < this.stableOffset)
-      .slice(0, this.fetchRecordsMax)
+      .slice(0, recordsMax)
       .map(([each, value]): KafkaRecord => ({ offset: each, key: null, value }));
     const next = (records.at(-1)?.offset ?? offset - 1) + 1;
     const isAtEnd = next >= this.#getEndOffset(partition);

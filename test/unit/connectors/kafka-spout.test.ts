@@ -143,6 +143,29 @@ describe("KafkaSpout, with a fake Kafka", () => {
     await cluster.finish(running.kill(), "the end");
   });
 
+  it("serves every partition in the first fetches, although a response holds only some of them", async () => {
+    const offsets = Array.from({ length: 30 }, (_, index) => index);
+    const topic = new Topic(...[..."abcdef"].map((name) => createRecords(offsets, name)));
+    topic.fetchPartitionsMax = 2;
+    const { cluster, values, running } = await begin(topic, 1, () => true);
+    await cluster.runUntil(() => values.length === 180, "all records");
+    const firstFetches = values.slice(0, 6 * topic.fetchRecordsMax);
+    assert.equal(new Set(firstFetches.map(([name]) => name)).size, 6);
+    await cluster.finish(running.kill(), "the end");
+  });
+
+  it("commits an unchanged offset again before Kafka lets it expire", async () => {
+    const topic = new Topic(createRecords([0], "a"));
+    const { cluster, running } = await begin(topic, 1, () => true);
+    await cluster.runUntil(() => topic.committed.get("t-0") === 1, "the commit");
+    running.deactivate();
+    await cluster.world.run({ forMs: 2000 });
+    topic.committed.clear();
+    await cluster.world.run({ forMs: 3_600_000 });
+    assert.deepEqual([...topic.committed], [["t-0", 1]]);
+    await cluster.finish(running.kill(), "the end");
+  });
+
   it("emits each record once while its partition moves between brokers", async () => {
     const offsets = Array.from({ length: 3000 }, (_, index) => index);
     const topic = new Topic(createRecords(offsets, "a"));

@@ -13,6 +13,7 @@ import {
 import { replaceFile } from "../../../src/runtime/index.ts";
 import {
   type Conf,
+  getGenerationsPath,
   MemoryTransactionalState,
   type SavedEntry,
   type SavepointPart,
@@ -78,7 +79,7 @@ async function setUp(source: "file" | "kafka", count: number) {
     await cluster.finish(running.kill(), "the end");
     return { acked, ...outcome, errors: cluster.errors.splice(0).map(({ message }) => message) };
   }
-  return { topic, run };
+  return { topic, run, transactional };
 }
 
 async function save(part: SavepointPart | undefined) {
@@ -149,6 +150,25 @@ describe("a KafkaSpout", () => {
     const { topic, run } = await setUp("kafka", 3);
     topic.committed.set("t-0", 2);
     assert.deepEqual((await run({ conf: { [stateKeys.generation]: 7 } })).acked, ["a2"]);
+  });
+
+  it("resumes from ZooKeeper's position after Kafka has let the group's offsets expire", async () => {
+    const { topic, run } = await setUp("kafka", 3);
+    await run({ fails: (value) => value === "a1" });
+    topic.committed.clear();
+    assert.deepEqual((await run()).acked, ["a1"]);
+    assert.deepEqual([...topic.committed], [["t-0", 3]]);
+  });
+
+  it("commits nothing once a newer generation has taken over its group", async () => {
+    const { topic, run, transactional } = await setUp("kafka", 3);
+    const meanwhile = () => {
+      void transactional.set(getGenerationsPath("test"), JSON.stringify({ generation: 7, components: [] }));
+      topic.committed.set("t-0", 0);
+      topic.partitions[0]?.push(...createRecords([3], "a"));
+    };
+    assert.equal((await run({ meanwhile })).acked.length, 4);
+    assert.deepEqual([...topic.committed], [["t-0", 0]]);
   });
 
   it("adopts an offset that another client has committed", async () => {

@@ -133,6 +133,17 @@ describe("KafkaTridentSpoutOpaque, with a fake Kafka", () => {
       assert.match(listErrors(), /t-0 was recreated/);
     });
 
+  for (const delayMs of [0, 700, 1400])
+    it(`counts each record once if the topic is recreated and refilled at once, after ${delayMs} ms`, async () => {
+      const topic = new Topic(createRecords([0, 1], "a"));
+      const { cluster, counts, wait } = await startCount(topic);
+      await wait();
+      await cluster.world.run({ forMs: delayMs });
+      Object.assign(topic, { topicId: "second", partitions: [createRecords([0, 1, 2], "b")] });
+      await wait();
+      assert.deepEqual(counts, { a0: 1, a1: 1, b0: 1, b1: 1, b2: 1 });
+    });
+
   it("replays a batch unchanged after it has timed out in a user-defined state", async () => {
     const cluster = new VirtualCluster();
     new Topic(createRecords([0, 1, 2, 3, 4, 5, 6, 7], "a")).serve(cluster.runtime);

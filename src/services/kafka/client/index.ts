@@ -6,7 +6,6 @@ export {
   findRootCause,
   formatPartition,
   type IsolationLevel,
-  isOtherTopic,
   type KafkaReader,
   type KafkaReaderOptions,
   type KafkaRecord,
@@ -18,3 +17,4 @@ export {
 export type { KafkaWriter, ProducerRecord } from "./kafka-writer.ts";
 export { loadKafkaAdmin, loadKafkaReader, loadKafkaWriter } from "./load-client.ts";
 export { redirectBrokers } from "./redirect.ts";
+export { isFirstRecordId, isOtherTopic } from "./topic-id.ts";

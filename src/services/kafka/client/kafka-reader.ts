@@ -20,7 +20,7 @@ export interface KafkaRecord {
 export interface PartitionInfo extends Partition {
   /** The id of the broker that serves the partition. Null means that none does. */
   readonly leader: number | null;
-  /** The topic's id, which changes when the topic is recreated. Absent before Kafka 2.8. */
+  /** Reveals a recreated topic: see topic-id.ts. Absent for an empty partition before Kafka 2.8. */
   readonly topicId?: string | undefined;
 }
 
@@ -88,11 +88,6 @@ export interface KafkaReaderOptions {
 /** Returns the name as Kafka writes it: `words-0`. */
 export function formatPartition({ topic, partition }: Partition): string {
   return `${topic}-${partition}`;
-}
-
-/** Returns true if both ids are known, and differ. */
-export function isOtherTopic(storedId: string | undefined, currentId: string | undefined): boolean {
-  return storedId !== undefined && currentId !== undefined && storedId !== currentId;
 }
 
 /** Finds the root cause, because the client wraps each attempt's error in another error. */

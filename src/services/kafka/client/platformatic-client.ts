@@ -30,6 +30,7 @@ import {
   type PartitionOffset,
 } from "./kafka-reader.ts";
 import type { KafkaWriter } from "./kafka-writer.ts";
+import { formatFirstRecordId } from "./topic-id.ts";
 
 /** A commit carries these values when the client is not a member of the group. */
 const noMember = { generationId: -1, memberId: "" };
@@ -161,8 +162,13 @@ class PlatformaticReader implements KafkaReader {
   async listPartitions(): Promise<readonly PartitionInfo[]> {
     const lists = [...new Set(this.#options.topics)].sort().map(async (topic) => {
       const { id, leaders } = await this.#describeTopic(topic);
-      const topicId = id === noTopicId ? undefined : id;
-      return leaders.map((leader, partition) => ({ topic, partition, topicId, leader: leader < 0 ? null : leader }));
+      // Finding the first records takes every partition's leader.
+      const needsRecords = id === noTopicId && leaders.length > 0 && leaders.every((leader) => leader >= 0);
+      const recordIds = needsRecords ? await this.#listFirstRecordIds(topic) : new Map<number, string>();
+      return leaders.map((leader, partition) => {
+        const topicId = id === noTopicId ? recordIds.get(partition) : id;
+        return { topic, partition, topicId, leader: leader < 0 ? null : leader };
+      });
     });
     return (
       await Promise.all(lists).catch((error: unknown) => explainFailure(this.#options.bootstrapServers, error))
@@ -207,6 +213,15 @@ class PlatformaticReader implements KafkaReader {
 
   async close(): Promise<void> {
     await Promise.all([this.#consumer.close(true), this.#fetcher.close(true)]);
+  }
+
+  /** Returns the ids by partition, except for empty partitions. */
+  async #listFirstRecordIds(topic: string): Promise<Map<number, string>> {
+    const topics = await this.#consumer.listOffsetsWithTimestamps({ topics: [topic], timestamp: 0n });
+    const found = [...(topics.get(topic) ?? [])].filter(([, { offset }]) => offset >= 0n);
+    return new Map(
+      found.map(([partition, { offset, timestamp }]) => [partition, formatFirstRecordId(offset, timestamp)]),
+    );
   }
 
   /** Returns the broker of each partition, −1 where there is none. A missing topic has no partitions. */

@@ -174,6 +174,11 @@ declare module "@platformatic/kafka" {
     }): Promise<FetchResponse>;
     /** `timestamp`: −2 for the earliest record, −1 for the latest. */
     listOffsets(options: { topics: readonly string[]; timestamp: bigint; isolationLevel?: number }): Promise<Offsets>;
+    /** Finds the first record with this timestamp or a later one, by topic and partition. Its offset is −1 if none. */
+    listOffsetsWithTimestamps(options: {
+      topics: readonly string[];
+      timestamp: bigint;
+    }): Promise<Map<string, Map<number, { readonly offset: bigint; readonly timestamp: bigint }>>>;
     listCommittedOffsets(options: {
       topics: readonly { readonly topic: string; readonly partitions: readonly number[] }[];
     }): Promise<Offsets>;
