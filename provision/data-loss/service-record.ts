@@ -50,10 +50,14 @@ export function findDataLoss(record: ServiceRecord, seen: Observation): DataLoss
   return topologyIds.length === 0 ? null : { kind: "flushed", topologyIds };
 }
 
-/** Returns the next record. */
+/** Returns the next record of a service whose counter storm-lab keeps in the data folder. */
 export function advanceRecord(record: ServiceRecord, seen: Observation): ServiceRecord {
   // Count on from ZooKeeper's value only, so that a reverted folder cannot catch up while ZooKeeper rejects writes.
-  const counter = Math.max(record.counter + 1, seen.counter);
+  return recordObservation(record, seen, Math.max(record.counter + 1, seen.counter));
+}
+
+/** Returns the next record, with the `counter` that the service now has. */
+export function recordObservation(record: ServiceRecord, seen: Observation, counter: number): ServiceRecord {
   const isWritten = hasRisen("changes", record, seen) && !hasRisen("flushes", record, seen);
   const running = seen.topologyIds.map((topologyId) => {
     const known = record.users.find((user) => user.topologyId === topologyId);
@@ -64,6 +68,6 @@ export function advanceRecord(record: ServiceRecord, seen: Observation): Service
   return { counter, users: [...running, ...ended.slice(0, endedUsersMax)], activity: seen.activity ?? record.activity };
 }
 
-function hasRisen(count: "flushes" | "changes", { activity: before }: ServiceRecord, { activity }: Observation) {
+export function hasRisen(count: "flushes" | "changes", { activity: before }: ServiceRecord, { activity }: Observation) {
   return activity !== null && activity[count] > (before?.runId === activity.runId ? before[count] : 0);
 }

@@ -12,6 +12,7 @@ import type { Conf } from "../../src/storm/topology/states.ts";
 import { getServiceFolder, getServicePidFile } from "../cluster/service-daemons.ts";
 import { readPidFile } from "../machine/managed-process.ts";
 import { listUsedServices } from "../plan/service-losses.ts";
+import { checkExternalService } from "./check-external.ts";
 import { checkService } from "./check-service.ts";
 
 interface SubmittedTopology {
@@ -39,9 +40,17 @@ export function watchServices(
   const folder = dirname(nodeFolder);
   const state = scope.use(new TransactionalZnodes(runtime, getTransactionalSettings(conf)));
   const check = async (service: Service) => {
+    const listUsers = async () =>
+      [...(await readTopologies())].flatMap(([id, each]) => (usesService(each, service) ? id : []));
+    const endpoint = readClusterServer(service);
+    if (endpoint !== undefined && endpoint.isManaged !== true) {
+      const writes = await serviceLoaders[service].loadWriteCounter?.();
+      if (writes === undefined) return;
+      return checkExternalService(runtime, state, { service, endpoint, writes, topologyIds: await listUsers() });
+    }
     const dataFolder = `${getServiceFolder(folder, service)}/data`;
     if ((await runtime.fs.stat(dataFolder)) === null) return;
-    const topologyIds = [...(await readTopologies())].flatMap(([id, each]) => (usesService(each, service) ? id : []));
+    const topologyIds = await listUsers();
     const activity = topologyIds.length === 0 ? null : await tryReadActivity(runtime, service);
     // Leave the folder of a stopped service alone, because the user may be copying or replacing it.
     if ((await readPidFile(runtime, service, getServicePidFile(folder, service))) === null) return;

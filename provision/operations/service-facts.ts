@@ -33,7 +33,9 @@ export async function fetchServiceLosses(
     if (contents?.count === 0 && users.length === 0) return [];
     const isComplete = facts.files !== null && !facts.topologies.some(({ services }) => services === undefined);
     const usedBy = users.length > 0 || isComplete ? users.sort() : null;
-    return [{ kind: "service", service, outcome, contents, usedBy, topology: null } as const];
+    return [
+      { kind: "service", service, outcome, contents, usedBy, mayHaveOtherUsers: !isComplete, topology: null } as const,
+    ];
   });
   return (await Promise.all(losses)).flat();
 }

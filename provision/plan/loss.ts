@@ -28,6 +28,8 @@ export interface ServiceLoss {
   readonly contents: ServiceContents | null;
   /** The running topologies that use the service, or null if they could not be looked up. */
   readonly usedBy: readonly string[] | null;
+  /** True if `usedBy` may miss topologies, because ZooKeeper has not responded. Default: false. */
+  readonly mayHaveOtherUsers?: boolean;
   readonly topology: null;
 }
 
@@ -115,10 +117,15 @@ function describeContents({ service, contents }: ServiceLoss): Text {
   };
 }
 
-function describeUsers({ usedBy }: ServiceLoss): Text {
+function describeUsers({ usedBy, mayHaveOtherUsers }: ServiceLoss): Text {
   if (usedBy === null)
     return { en: "; could not determine which topologies use it", zh: "；无法确定哪些 topology 在使用该服务" };
   if (usedBy.length === 0) return { en: "", zh: "" };
+  if (mayHaveOtherUsers === true)
+    return {
+      en: `; it is used by ${usedBy.join(", ")}; could not determine which other topologies use it`,
+      zh: `；${usedBy.join("、")} 正在使用该服务；无法确定还有哪些 topology 在使用`,
+    };
   return { en: `; it is used by ${usedBy.join(", ")}`, zh: `；${usedBy.join("、")} 正在使用该服务` };
 }
 

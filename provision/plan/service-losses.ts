@@ -35,7 +35,7 @@ export function findAffectedServices(
 
 /**
  * Returns the services that these component confs refer to: by a loopback address with the usual port or the one in
- * `servers`, by the Redis state provider's default, or in the options of the Java agent that redirects connections.
+ * `servers`, by the address in `servers`, by the Redis state provider's default, or in the options of the Java agent that redirects connections.
  */
 export function listUsedServices(confs: readonly Conf[], servers: KnownServers = {}): Service[] {
   const text = JSON.stringify(confs);
@@ -44,6 +44,7 @@ export function listUsedServices(confs: readonly Conf[], servers: KnownServers =
   return allServices.filter(
     (service) =>
       new RegExp(`${loopback}:(?:${servicePorts[service]}|${servers[service]?.port})\\b`).test(text) ||
+      text.includes(`${servers[service]?.host}:${servers[service]?.port}`) ||
       text.includes(`-Dstorm-lab.service.${service}=`) ||
       (service === "redis" && hasDefaultRedis),
   );

@@ -7,7 +7,14 @@ import { formatEndpoint, serviceHost, zooKeeperPort } from "./endpoint.ts";
 import type { Endpoint, ServiceDefinition } from "./service-definition.ts";
 
 export { formatEndpoint, getSocketPath, serviceHost } from "./endpoint.ts";
-export type { Endpoint, ResultsQuery, ServerActivity, ServiceContents, ServiceResults } from "./service-definition.ts";
+export type {
+  Endpoint,
+  ResultsQuery,
+  ServerActivity,
+  ServiceContents,
+  ServiceResults,
+  WriteCounter,
+} from "./service-definition.ts";
 
 export {
   addressPattern,

@@ -10,9 +10,11 @@ export const serviceLoaders: Readonly<Record<Service, ServiceLoader>> = {
     loadServer: async () => (await import("./redis/server.ts")).redisServer,
     loadActivity: async () => (await import("./redis/activity.ts")).readRedisActivity,
     loadResults: async () => (await import("./redis/results.ts")).readRedisResults,
+    loadWriteCounter: async () => (await import("./redis/write-counter.ts")).redisWriteCounter,
   },
   mysql: {
     loadServer: async () => (await import("./mysql/server.ts")).mysqlServer,
     loadResults: async () => (await import("./mysql/results.ts")).readMysqlResults,
+    loadWriteCounter: async () => (await import("./mysql/write-counter.ts")).mysqlWriteCounter,
   },
 };

@@ -47,6 +47,18 @@ export interface ServiceLoader {
   loadResults?(): Promise<ReadResults>;
   /** Loads the reader of the server's activity. Without it, nobody notices that a client empties the server. */
   loadActivity?(): Promise<ReadActivity>;
+  /** Without it, nobody notices that a server of the user's has reverted to older data. */
+  loadWriteCounter?(): Promise<WriteCounter>;
+}
+
+/** A number in a server's data that falls only if the server loses writes. The methods throw if it does not answer. */
+export interface WriteCounter {
+  read(
+    runtime: Runtime,
+    endpoint: Endpoint,
+  ): Promise<{ readonly counter: number; readonly activity: ServerActivity | null }>;
+  /** Returns the new value. Absent if the server raises the counter itself. */
+  raise?(runtime: Runtime, endpoint: Endpoint): Promise<number>;
 }
 
 /** Changes nothing, and throws if the server does not answer. */

@@ -8,9 +8,10 @@ export async function withRedis<T>(
   { databases }: Runtime,
   endpoint: Endpoint,
   use: (redis: Database) => Promise<T>,
+  database = 0,
 ): Promise<T> {
   const login = [endpoint.user, endpoint.password].map((part) => encodeURIComponent(part ?? "")).join(":");
-  const redis = await databases.open(`redis://${login}@${formatEndpoint(endpoint)}`, { isExact: true });
+  const redis = await databases.open(`redis://${login}@${formatEndpoint(endpoint)}/${database}`, { isExact: true });
   try {
     return await use(redis);
   } finally {

@@ -37,6 +37,8 @@ import {
 } from "../topology/index.ts";
 import { checkpointStreamId, declareCheckpoints } from "./checkpoint-markers.ts";
 import { type CheckpointStep, firstStep, getAction, stepAfter } from "./checkpoint-steps.ts";
+import { getStateAddress, homeVariable } from "./identity/state-address.ts";
+import { RevertWatch } from "./revert-watch.ts";
 import { findState, openStateStore } from "./state-provider.ts";
 import type { StateStore } from "./state-store.ts";
 
@@ -54,6 +56,7 @@ export class CheckpointSpout extends BaseRichSpout {
   private context!: SystemContext;
   private collector!: SpoutOutputCollector;
   private store!: StateStore;
+  private revertWatch: RevertWatch | null = null;
   private storedAt = "";
   private intervalMs = 0;
   private step: CheckpointStep = firstStep;
@@ -86,7 +89,10 @@ export class CheckpointSpout extends BaseRichSpout {
     this.intervalMs = Math.max(intervalMsMin, conf["topology.state.checkpoint.interval.ms"] as number);
     this.store = await openStateStore(conf, this.context);
     this.context.addFailureCleanup(() => this.close());
-    this.storedAt = `${await findState(this.store, this.context)}/step`;
+    const name = await findState(this.store, this.context);
+    this.storedAt = `${name}/step`;
+    if (getStateAddress(conf, homeVariable, context.topologyName)?.startsWith("redis:") === true)
+      this.revertWatch = await RevertWatch.open(this.context, this.store, `${name}/counter`);
     const [text] = await this.store.get([this.storedAt]);
     if (text !== undefined) this.step = JSON.parse(text) as CheckpointStep;
   }
@@ -140,6 +146,7 @@ export class CheckpointSpout extends BaseRichSpout {
       this.outcome = "none";
       if (this.step.phase === "COMMITTED" && !this.isRecovering) {
         if (nowMs < this.nextAtMs) return;
+        await this.revertWatch?.check();
         await this.moveTo(stepAfter(this.step, false));
         this.nextAtMs = nowMs + this.intervalMs;
       }

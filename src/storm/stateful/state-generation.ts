@@ -4,7 +4,7 @@ import { requireNoClusterState } from "./identity/claim.ts";
 import type { StateStore } from "./state-store.ts";
 
 /** Matches the part after `TOPOLOGY/` in storm-lab's keys. All other keys belong to the user and are never deleted. */
-const ownKey = /^(?:__(?<generation>\d+)\/)?[^/]+#\d+\/(?:value\/|changelog\/|prepared$|step$|epoch$)/;
+const ownKey = /^(?:__(?<generation>\d+)\/)?[^/]+#\d+\/(?:value\/|changelog\/|prepared$|step$|epoch$|counter$)/;
 
 type Task = Pick<SystemContext, "conf" | "topologyName" | "topologyId" | "host" | "defersTaskIds">;
 
