@@ -301,6 +301,63 @@ export const sqlError = defineError({
   exitCode: exitCodes.usage,
 });
 
+interface FailedStatement {
+  readonly path: string;
+  readonly line: number;
+  /** The beginning of the statement. */
+  readonly statement: string;
+  /** The server's message. */
+  readonly message: string;
+}
+
+export const failedStatementError = defineError({
+  code: "SL-SERVICE-STATEMENT",
+  meaning: { en: "MySQL rejected a statement in a file passed to --sql.", zh: "MySQL 拒绝了 --sql 文件中的一条语句。" },
+  hint: {
+    en: "correct or remove the statement, or omit --sql if the tables already exist",
+    zh: "请更正或删除该语句；如果表已经存在，请去掉 --sql",
+  },
+  exitCode: exitCodes.usage,
+  describe: ({ path, line, statement, message }: FailedStatement) => ({
+    what: {
+      en: `cannot load ${path}: the statement at line ${line} failed: ${statement}`,
+      zh: `无法载入 ${path}：第 ${line} 行的语句执行失败：${statement}`,
+    },
+    why: verbatim(message),
+  }),
+});
+
+/** `reload` is the command that loads the files. */
+export const tablesInUseError = defineError({
+  code: "SL-SERVICE-TABLES",
+  meaning: {
+    en: "--sql would change existing tables before storm-lab knows whether the program's topology is valid.",
+    zh: "--sql 会在 storm-lab 确认程序的 topology 有效之前改动已有的表。",
+  },
+  hint: suggest(
+    {
+      en: "omit --sql to keep the tables. To reload them, first run `{0}`",
+      zh: "要保留这些表，请去掉 --sql。要重新载入，请先运行 `{0}`",
+    },
+    "storm-lab up --sql FILE",
+  ),
+  exitCode: exitCodes.conflict,
+  describe: (databases: readonly string[], why: Text, reload: string) => ({
+    what: {
+      en: `--sql was not applied because database ${databases.join(", ")} already has tables`,
+      zh: `数据库 ${databases.join("、")} 中已有表，因此没有执行 --sql`,
+    },
+    why,
+    hint: suggest(
+      {
+        en: "run the command again without --sql. To reload the tables, first kill any topology that uses them and run `{0}`",
+        zh: "请去掉 --sql 后重新运行。如需重新载入这些表，请先终止使用它们的 topology，并运行 `{0}`",
+      },
+      reload,
+    ),
+  }),
+});
+
 export const noKafkaError = defineError({
   code: "SL-KAFKA-NONE",
   meaning: {

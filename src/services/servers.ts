@@ -1,12 +1,13 @@
 /** Runs Kafka, Redis and MySQL on this machine's loopback: for one run of a topology, or as daemons of a cluster. */
 
-export { guessedDatabaseError, serviceRunsError } from "./errors.ts";
+export { serviceRunsError, tablesInUseError } from "./errors.ts";
 export type { Lines, TopicRecord } from "./kafka/records.ts";
 export { isOwnKafka, isTopicName } from "./kafka/topics.ts";
 export { PrivateMysql } from "./mysql/private-server.ts";
 export { createMysqlQuery } from "./mysql/query.ts";
 export { loadSql, readSqlFiles } from "./mysql/sql-files.ts";
 export { chooseDatabase, findGuessedDatabase, listLoadedDatabases, type SqlFile } from "./mysql/sql-text.ts";
+export { listOccupied, type StagedSql, stageSql } from "./mysql/staged-load.ts";
 export { findOwnAddresses, locateService, refuseOtherAccount } from "./own-servers.ts";
 export { isOwnListening } from "./probe.ts";
 export { installMissingServers, listMissingServers } from "./programs/missing-servers.ts";

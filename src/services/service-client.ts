@@ -15,9 +15,10 @@ import {
 import { createTopics, listTopics, provideTopics, requireTopic } from "./kafka/topics.ts";
 import { serviceLoaders } from "./loaders.ts";
 import { createMysqlQuery } from "./mysql/query.ts";
-import { createDatabases, hasDatabase, hasTables, loadSql } from "./mysql/sql-files.ts";
+import { createDatabases, type DatabaseInfo, hasDatabase, listDatabases, loadSql } from "./mysql/sql-files.ts";
 import type { SqlFile } from "./mysql/sql-text.ts";
 import type { MysqlQuery } from "./mysql/tables.ts";
+import { type TrialLoad, trySql } from "./mysql/trial-load.ts";
 import { locateService, refuseOtherAccount } from "./own-servers.ts";
 import { withRedis } from "./redis/connection.ts";
 import { type RedisEntries, readRedisKey } from "./redis/read-key.ts";
@@ -39,7 +40,8 @@ export interface ServiceCalls {
   summarizeTopics(): Promise<TopicSummary[]>;
   createDatabases(names: readonly string[]): Promise<void>;
   hasDatabase(name: string): Promise<boolean>;
-  hasTables(database: string): Promise<boolean>;
+  listDatabases(): Promise<readonly DatabaseInfo[] | null>;
+  trySql(trial: TrialLoad): Promise<void>;
   loadSql(file: SqlFile, database: string | null): Promise<readonly string[]>;
   /** Runs statements on a new connection, and returns their rows as text. Throws SL-SERVICE-QUERY. */
   queryMysql(sql: string, timeoutMs: number): ReturnType<MysqlQuery>;
@@ -92,7 +94,8 @@ export function createServiceClient(runtime: Runtime, servers: KnownServers = {}
     },
     createDatabases: async (names) => createDatabases(runtime, await reach("mysql"), names),
     hasDatabase: async (name) => hasDatabase(runtime, await reach("mysql"), name),
-    hasTables: async (database) => hasTables(runtime, await reach("mysql"), database),
+    listDatabases: async () => listDatabases(runtime, await reach("mysql")),
+    trySql: async (trial) => trySql(runtime, await reach("mysql"), trial),
     loadSql: async (file, database) => loadSql(runtime, await reach("mysql"), file, database),
     queryMysql: async (sql, timeoutMs) => createMysqlQuery(runtime, await reach("mysql"), timeoutMs)(sql),
     readRedis: async (key) => withRedis(runtime, await reach("redis"), (redis) => readRedisKey(redis, key)),

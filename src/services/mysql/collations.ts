@@ -1,11 +1,9 @@
 /** Replaces the collations of MySQL 8, which MySQL 5.7 and MariaDB 10 lack. This code is pure. */
+import { quotedOrComment } from "./sql-dialect.ts";
 
 /** The closest match to MySQL 8's default that both servers support. Their own default treats all emoji as equal. */
 export const defaultCollation = "utf8mb4_unicode_520_ci";
 
-/** Matches strings and comments, except comments that start with `!`, which the server executes. */
-const quotedOrComment =
-  /'[^'\\]*(?:\\.[^'\\]*)*'|"[^"\\]*(?:\\.[^"\\]*)*"|`[^`]*`|(?:#|--(?=\s))[^\n]*|\/\*(?!!).*?\*\//s;
 const collation = /\b(?<keyword>COLLAT(?:E|ION_\w+)[\s=]+)['"`]?utf8mb4_\w*0900_(?<rules>\w+)['"`]?/;
 const charset = /\b(?:SET\s+NAMES|CHARSET|CHAR(?:ACTER)?\s+SET)[\s=]+['"`]?utf8mb4\b['"`]?/;
 /**

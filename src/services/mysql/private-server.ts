@@ -8,9 +8,10 @@ import type { Endpoint } from "../service-definition.ts";
 import { startPrivateServer } from "../start/private-servers.ts";
 import type { ReadLimits, StoredTables } from "../tables/table.ts";
 import { createMysqlQuery } from "./query.ts";
-import { loadSql } from "./sql-files.ts";
+import { loadSql, requireLoaded } from "./sql-files.ts";
 import { chooseDatabase, formatCreateDatabase, type SqlFile } from "./sql-text.ts";
-import { type MysqlQuery, quoteMysqlName, readMysqlTables } from "./tables.ts";
+import { listStoredPrograms, readStoredProgram } from "./stored-programs.ts";
+import { type MysqlQuery, quoteMysqlName, readMysqlTables, withoutChecks } from "./tables.ts";
 
 export interface PrivateMysqlOptions {
   readonly folder: string;
@@ -18,6 +19,8 @@ export interface PrivateMysqlOptions {
   /** The databases that the program refers to. */
   readonly databases: readonly string[];
   readonly files: readonly SqlFile[];
+  /** True if the user has not named the files, so a failed statement is only noted. Default: false. */
+  readonly areFilesGuessed?: boolean;
 }
 
 /** This database keeps a copy of each table. */
@@ -27,8 +30,6 @@ const copies = "storm_lab_copies";
  * connection per tuple.
  */
 const args = ["--skip-ssl", "--max-connections=2000", "--innodb-file-per-table=0"];
-/** Disables checks so that rows are copied unchanged, in any table order. */
-const withoutChecks = "SET foreign_key_checks = 0, sql_mode = 'NO_AUTO_VALUE_ON_ZERO';";
 
 export class PrivateMysql {
   readonly port: number;
@@ -45,7 +46,7 @@ export class PrivateMysql {
     this.#query = createMysqlQuery(runtime, endpoint);
   }
 
-  /** Starts a server owned by `scope`. Throws SL-SERVICE-MISSING, SL-SERVICE-START and SL-SERVICE-SQL. */
+  /** Starts a server owned by `scope`. Throws SL-SERVICE-MISSING, SL-SERVICE-START and the errors of loading. */
   static async start(runtime: Runtime, scope: Scope, options: PrivateMysqlOptions): Promise<PrivateMysql> {
     const { folder, signal, databases, files } = options;
     const endpoint = await startPrivateServer(runtime, scope, {
@@ -57,17 +58,17 @@ export class PrivateMysql {
     const mysql = new PrivateMysql(runtime, endpoint);
     await mysql.#query([copies, ...databases].map(formatCreateDatabase).join(""));
     for (const file of files) {
-      const [error] = await loadSql(runtime, endpoint, file, chooseDatabase(file, databases));
-      mysql.loaded.push({ path: file.path, error });
+      const errors = await loadSql(runtime, endpoint, file, chooseDatabase(file, databases));
+      if (options.areFilesGuessed !== true) requireLoaded(file, errors);
+      mysql.loaded.push({ path: file.path, error: errors[0] });
     }
     return mysql;
   }
 
   /** Takes a snapshot of the data. Call it after the program's `main`. */
   async save(): Promise<void> {
-    for (const { database, target } of await this.#listPrograms())
-      for (const [, mode, create] of await this.#query(`SHOW CREATE ${target}`))
-        this.#savedPrograms.push(`USE ${database}; SET sql_mode = '${mode}'; ${create}`);
+    for (const program of await listStoredPrograms(this.#query))
+      this.#savedPrograms.push(await readStoredProgram(this.#query, program));
     for (const [at, table] of (await this.#listTables()).entries())
       this.#saved.set(table, quoteMysqlName(copies, `${at}`));
     await this.#query([withoutChecks, ...[...this.#saved].map(([table, copy]) => formatCopy(table, copy))].join("\n"));
@@ -76,7 +77,7 @@ export class PrivateMysql {
   /** Restores the snapshot. Call it before each run. */
   async restore(): Promise<void> {
     // Drop stored programs first, or triggers would fire for restored rows and a bolt could not recreate its procedure.
-    for (const { target } of await this.#listPrograms()) await this.#query(`DROP ${target}`);
+    for (const { target } of await listStoredPrograms(this.#query)) await this.#query(`DROP ${target}`);
     const drops = (await this.#listTables())
       .filter((table) => !this.#saved.has(table))
       .map((table) => `DROP TABLE ${table};`);
@@ -89,16 +90,6 @@ export class PrivateMysql {
   /** Returns the tables that `isWanted` accepts. */
   read(limits: ReadLimits, isWanted: (name: string) => boolean): Promise<StoredTables> {
     return readMysqlTables(this.#query, limits, ({ database, name }) => database !== copies && isWanted(name));
-  }
-
-  /** Lists the stored programs, triggers in the order in which they fire. `target` is the type with the quoted name. */
-  async #listPrograms(): Promise<{ readonly database: string; readonly target: string }[]> {
-    const rows = await this.#query(`SELECT type, db, name FROM mysql.proc;
-      SELECT 'TRIGGER', trigger_schema, trigger_name FROM information_schema.triggers ORDER BY action_order;`);
-    return rows.map(([type, database, name]) => ({
-      database: quoteMysqlName(`${database}`),
-      target: `${type} ${quoteMysqlName(`${database}`, `${name}`)}`,
-    }));
   }
 
   async #listTables(): Promise<string[]> {

@@ -3,23 +3,38 @@
  * has started.
  */
 import { decodeText, verbatim } from "../../platform/base/index.ts";
+import type { Text } from "../../platform/i18n/index.ts";
 import { type Runtime, readBytesIfExists, stretchTimeout } from "../../runtime/index.ts";
 import { serverMark } from "../endpoint.ts";
-import { sqlError } from "../errors.ts";
+import { failedStatementError, sqlError } from "../errors.ts";
 import { type Endpoint, formatEndpoint } from "../index.ts";
 import { requireServiceProgram } from "../programs/programs.ts";
+import { shortenCell } from "../tables/result-table.ts";
 import { defaultCollation } from "./collations.ts";
 import { createMysqlQuery, isMysqlRefusal } from "./query.ts";
+import { normalizeSpaces } from "./sql-dialect.ts";
 import { formatCreateDatabase, prepareSql, type SqlFile } from "./sql-text.ts";
+import { quoteMysqlName } from "./tables.ts";
+
+export interface DatabaseInfo {
+  /** The name, which the server keeps in lower case. */
+  readonly name: string;
+  /** True if it has no table, view, procedure or function. */
+  readonly isEmpty: boolean;
+  /** The statement that creates it. */
+  readonly definition: string;
+}
 
 const clientTimeoutMs = 300_000;
 const linesMax = 100;
+/** How much of a failed statement is quoted. */
+const quotedLength = 100;
 
 /** Reads the .sql files at `paths`. Throws SL-SERVICE-SQL. */
 export function readSqlFiles({ fs }: Runtime, paths: readonly string[]): Promise<SqlFile[]> {
   const read = async (path: string) => {
     const bytes = (await fs.stat(path))?.kind === "directory" ? null : await readBytesIfExists(fs, path);
-    if (bytes !== null) return { path, text: decodeText(bytes, path) };
+    if (bytes !== null) return { path, text: normalizeSpaces(decodeText(bytes, path)) };
     throw sqlError({
       what: { en: `cannot read file ${path}`, zh: `无法读取文件 ${path}` },
       why: { en: "--sql requires a file that contains SQL statements", zh: "--sql 需要一个写有 SQL 语句的文件" },
@@ -40,14 +55,38 @@ export function hasDatabase(runtime: Runtime, endpoint: Endpoint, name: string):
   return answersWith(runtime, endpoint, "SHOW DATABASES", name.toLowerCase());
 }
 
-/** Like `hasDatabase`, but false for a database without tables. */
-export function hasTables(runtime: Runtime, endpoint: Endpoint, database: string): Promise<boolean> {
-  return answersWith(
-    runtime,
-    endpoint,
-    "SELECT DISTINCT table_schema FROM information_schema.tables",
-    database.toLowerCase(),
-  );
+/** Lists the user's databases. Returns null if storm-lab has not started the server. Throws SL-SERVICE-QUERY. */
+export async function listDatabases(runtime: Runtime, endpoint: Endpoint): Promise<DatabaseInfo[] | null> {
+  if (!(await isOwnMysql(runtime, endpoint))) return null;
+  const query = createMysqlQuery(runtime, endpoint);
+  const used = (await query("SELECT table_schema FROM information_schema.tables; SELECT db FROM mysql.proc")).flat();
+  const rows = await query(`SELECT schema_name, default_collation_name FROM information_schema.schemata
+    WHERE schema_name NOT IN ('information_schema', 'performance_schema', 'mysql', 'sys')`);
+  return rows.map(([name, collation]) => ({
+    name: `${name}`,
+    isEmpty: !used.includes(`${name}`),
+    definition: `CREATE DATABASE ${quoteMysqlName(`${name}`)} COLLATE ${collation}`,
+  }));
+}
+
+/** Throws SL-SERVICE-STATEMENT for the first of the `errors` that `loadSql` has returned. */
+export function requireLoaded({ path, text }: SqlFile, errors: readonly string[]): void {
+  const [first] = errors;
+  if (first === undefined) return;
+  const [, code, number, message] = /^(ERROR \d+).*? at line (\d+): (.*)/.exec(first) ?? [];
+  if (number === undefined) throw sqlError({ what: describeNotLoaded(path), why: verbatim(first) });
+  const line = Number(number);
+  const statement = text
+    .split("\n", line + quotedLength)
+    .slice(line - 1)
+    .join(" ")
+    .replace(/;.*/s, "");
+  throw failedStatementError({
+    path,
+    line,
+    statement: shortenCell(statement.trim().replaceAll(/\s+/g, " "), quotedLength),
+    message: `${code}: ${message}`,
+  });
 }
 
 /**
@@ -63,7 +102,7 @@ export async function loadSql(
 ): Promise<string[]> {
   if (!(await isOwnMysql(runtime, endpoint)))
     throw sqlError({
-      what: { en: `${file.path} was not loaded`, zh: `没有载入 ${file.path}` },
+      what: describeNotLoaded(file.path),
       why: {
         en: `the MySQL at ${formatEndpoint(endpoint)} was not started by storm-lab, and the file could modify your data`,
         zh: `${formatEndpoint(endpoint)} 上的 MySQL 不是 storm-lab 启动的，而这个文件可能会改动你在那里的数据`,
@@ -74,6 +113,10 @@ export async function loadSql(
       },
     });
   return runClient(runtime, endpoint, prepareSql(file, database));
+}
+
+function describeNotLoaded(path: string): Text {
+  return { en: `${path} was not loaded`, zh: `没有载入 ${path}` };
 }
 
 /** True if storm-lab has started this MySQL. Throws SL-SERVICE-QUERY. */
@@ -105,14 +148,18 @@ async function runClient(runtime: Runtime, { host, port }: Endpoint, sql: string
     output: "talk",
   });
   const errors: string[] = [];
-  child.onOutput((_stream, line) => line.startsWith("ERROR") && errors.length < linesMax && errors.push(line));
+  let lastLine = "";
+  child.onOutput((_stream, line) => {
+    lastLine = line;
+    if (/^ERROR(?: \d+| at line|:)/.test(line) && errors.length < linesMax) errors.push(line);
+  });
   child.pipe?.handle({ data: () => {}, close: () => {} });
   child.pipe?.write(Buffer.from(`${sql}\n`));
   child.pipe?.end();
   const timer = timers.after(stretchTimeout(timers, clientTimeoutMs), () => child.signal("SIGKILL"));
-  const { signal } = await child.exited;
+  const { code, signal } = await child.exited;
   timer.cancel();
-  if (signal === null) return errors;
+  if (signal === null) return code === 0 || errors.length > 0 ? errors : [lastLine];
   throw sqlError({
     what: { en: "MySQL did not finish executing the statements in time", zh: "MySQL 没有及时执行完这些语句" },
     why: verbatim(errors.at(-1) ?? signal),

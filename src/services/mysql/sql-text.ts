@@ -1,6 +1,7 @@
 /** Adapts the user's .sql files for loading into the server. This code is pure. */
 import { basename } from "../../platform/base/paths.ts";
 import { replaceCollations } from "./collations.ts";
+import { maskStrings, removeUnsupported } from "./sql-dialect.ts";
 import { quoteMysqlName } from "./tables.ts";
 
 export interface SqlFile {
@@ -20,9 +21,16 @@ const useStatement = /(?:^|;)[ \t]*USE\s+`?([^\s`;]+)`?[ \t]*(?=;|$)/gim;
 const writingStatement =
   /(?:^|;)[ \t]*(?:(?:CREATE|DROP|ALTER)\s+(?!\s|DATABASE|SCHEMA|USER)|(?:INSERT|REPLACE|UPDATE|DELETE|TRUNCATE|RENAME|LOAD|CALL)\b)/im;
 
+const identifier = /`(?:[^`]|``)+`|[\w$\u0080-\uffff]+/.source;
+/** Matches a name after USE or DATABASE, and any name before a dot, which may also be that of a table. */
+const databaseName = new RegExp(
+  `\\b(?:USE|DATABASE|SCHEMA)\\b\\s*(?:(?:/\\*!\\d+\\s*)?IF\\s+(?:NOT\\s+)?EXISTS\\s*(?:\\*/)?\\s*)?(${identifier})|(${identifier})(\\s*\\.)?`,
+  "gi",
+);
+
 /** Returns the SQL to pass to the client, with line numbers preserved. */
 export function prepareSql(file: SqlFile, database: string | null): string {
-  const adapted = file.text
+  const adapted = removeUnsupported(file.text)
     // Add IF NOT EXISTS, because storm-lab has already created the program's databases.
     .replaceAll(/^(\s*CREATE\s+(?:DATABASE|SCHEMA)\s+)(?!\s|IF\b|\/\*)/gim, "$1IF NOT EXISTS ")
     // The text goes to the server in UTF-8, whichever encoding the file had.
@@ -51,6 +59,16 @@ export function findGuessedDatabase(file: SqlFile, databases: readonly string[])
 export function listLoadedDatabases(file: SqlFile, first: string): string[] {
   const used = [...file.text.matchAll(useStatement)].map(([, name = ""]) => name);
   return [...new Set([...(writesBeforeUse(file) ? [first] : []), ...used])];
+}
+
+/** Returns every database that the file may use, along with some names that are not those of databases. */
+export function listNamedDatabases(file: SqlFile, databases: readonly string[]): string[] {
+  const names = new Set(listLoadedDatabases(file, chooseDatabase(file, databases)));
+  for (const [, afterKeyword, any, dot] of maskStrings(file.text).matchAll(databaseName)) {
+    const name = dot === undefined ? afterKeyword : any;
+    if (name !== undefined) names.add(name.replaceAll(/^`|`$/g, "").replaceAll("``", "`"));
+  }
+  return [...names];
 }
 
 export function formatCreateDatabase(name: string): string {

@@ -76,3 +76,6 @@ function formatSelect({ database, name, columns }: Outline, index: number, limit
   const order = keys.length === 0 ? "" : ` ORDER BY ${keys.join(", ")}`;
   return `SELECT ${index}, ${cells} FROM ${quoteMysqlName(database, name)}${order} LIMIT ${limits.rows + 1};`;
 }
+
+/** Disables checks so that rows are copied unchanged, in any table order. */
+export const withoutChecks = "SET foreign_key_checks = 0, sql_mode = 'NO_AUTO_VALUE_ON_ZERO';";

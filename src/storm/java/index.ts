@@ -29,6 +29,7 @@ export { prepareSharedArchive } from "./jar-launcher/shared-archive.ts";
 export { loadExtensionFiles } from "./listening/extension-files.ts";
 export type { JavaEvent } from "./submit/events.ts";
 export { startMainStandby } from "./submit/main-standby.ts";
+export type { JavaProvision, JavaServices } from "./submit/map-services.ts";
 export { runJavaClient } from "./submit/run-client.ts";
 export type { MainStandby } from "./submit/run-program.ts";
 export { type SubmitJarOptions, submitJar } from "./submit/submit-jar.ts";

@@ -3,11 +3,19 @@
  * Apache Storm. Jars are submitted by `src/storm/java`.
  */
 export { waitForAssignment } from "./assignment.ts";
-export type { DryRun, StateEvent, StateNotice, SubmitEvent, SubmittedTopology, TupleFlow } from "./context.ts";
+export type {
+  DryRun,
+  StateEvent,
+  StateNotice,
+  SubmitContext,
+  SubmitEvent,
+  SubmittedTopology,
+  TupleFlow,
+} from "./context.ts";
 export { requireFreeName } from "./free-name.ts";
+export { type Provision, prepareCluster } from "./provision.ts";
 export {
   canReplace,
-  killForReplacement,
   killMatching,
   listWithMatches,
   type ReplaceFilter,

@@ -8,6 +8,7 @@ import type { SavepointFile } from "../savepoint/index.ts";
 import {
   type Conf,
   type ConfLike,
+  getStateKind,
   type KafkaSource,
   listKafkaSources,
   nameComponentSpecs,
@@ -35,7 +36,8 @@ import { waitForAssignment } from "./assignment.ts";
 import type { SubmitContext, SubmittedTopology } from "./context.ts";
 import { hasBatchesAndCalls, waitForFirstBatch } from "./first-batch.ts";
 import { requireFreeName } from "./free-name.ts";
-import { canReplace, killForReplacement, type ReplaceFilter } from "./replace.ts";
+import { type Provision, prepareCluster } from "./provision.ts";
+import { canReplace, type ReplaceFilter } from "./replace.ts";
 import { listUnsavedComponents, type RestoredTopology } from "./savepoint/fit.ts";
 import { fitSavepoint } from "./savepoint/fit-savepoint.ts";
 import { createFreshConf, reportState } from "./state-notice.ts";
@@ -67,8 +69,8 @@ export interface SubmitFileOptions extends SubmissionArguments {
   readonly dryRun?: boolean;
   /** Throws if the cluster cannot run the topology. It is called once the user's file has proved valid. */
   readonly checkCluster?: () => Promise<void>;
-  /** Called before a topology is sent to nimbus, for example to create the topics that its spouts read. */
-  readonly provide?: (sources: readonly KafkaSource[]) => Promise<void>;
+  /** Prepares the changes to the cluster's services, such as the topics that the spouts read. Null means none. */
+  readonly provide?: (sources: readonly KafkaSource[]) => Promise<Provision | null>;
   /** The path of the storm-lab single executable to upload to Apache Storm, or null if there is none. */
   readonly executable: string | null;
 }
@@ -156,9 +158,10 @@ async function submitTopology(
   if (isApache) checkForApacheStorm(description);
   await reportForeignAddons(context, packed);
   const replaces = await canReplace(client, name, options.replace);
-  if (replaces) await validateReplacement(client, { name, topology: thrift, jsonConf: confToJson(conf, confTitle) });
-  else await requireFreeName(context, name);
-  await options.provide?.(listKafkaSources(description.components));
+  if (!replaces) await requireFreeName(context, name);
+  await using provision = (await options.provide?.(listKafkaSources(description.components))) ?? null;
+  if (replaces || provision !== null)
+    await validateReplacement(client, { name, topology: thrift, jsonConf: confToJson(conf, confTitle) });
   const isFresh = options.fresh === true;
   const isInactive = options.inactive === true;
   const upload = async (ownConf: Conf): Promise<Send> => {
@@ -170,7 +173,10 @@ async function submitTopology(
       onEvent({ type: "uploadProgress", sentBytes, totalBytes }),
     );
     return async (restore) => {
-      if (replaces) await killForReplacement(context, name);
+      // A stream that writes to a database has no generations (docs/design/state.md).
+      const sharesPositions =
+        restore !== null && description.components.some((each) => getStateKind(each.conf) === "database");
+      await prepareCluster(context, { name, replaces, sharesPositions }, provision);
       const added = isFresh || restore ? { ...createFreshConf(context, isApache, isFresh), ...restore?.conf } : {};
       const jsonConf = confToJson({ ...confFromJson(sent.jsonConf, confTitle), ...added }, confTitle);
       const initial_status = isInactive || restore !== null ? "INACTIVE" : "ACTIVE";

@@ -1,4 +1,4 @@
-/** Validates a topology before the running one of the same name is killed. */
+/** Validates a topology before the running one of the same name is killed, or a service is changed for it. */
 import { StormTopology } from "../../platform/wire/thrift/index.ts";
 import { fetchJavaEngineInfo, listBlobKeys, type NimbusClient, translateException } from "../client/index.ts";
 import { stormVersion } from "../cluster-state/index.ts";

@@ -283,10 +283,14 @@ export function noteFixedBatches(stream: string): Text {
 
 /** The note about an SQL file. `error` is MariaDB's message for the first statement that failed, if any. */
 export function noteSqlFile(path: string, error: string | undefined): Text {
-  const rest = error === undefined ? "" : ` ${escapeControls(error)}`;
+  if (error !== undefined)
+    return {
+      en: `\`check\` could not load all of ${shorten(path)} into its private MySQL: ${escapeControls(error)}`,
+      zh: `\`check\` 未能将 ${shorten(path)} 完整载入其专用的 MySQL：${escapeControls(error)}`,
+    };
   return {
-    en: `\`check\` loaded ${shorten(path)} into a private MySQL.${rest}`,
-    zh: `\`check\` 已将 ${shorten(path)} 载入其专用的 MySQL。${rest}`,
+    en: `\`check\` loaded ${shorten(path)} into a private MySQL.`,
+    zh: `\`check\` 已将 ${shorten(path)} 载入其专用的 MySQL。`,
   };
 }
 

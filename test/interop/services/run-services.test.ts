@@ -24,7 +24,6 @@ export default () => {
 const client = ["mariadb", "-h127.0.0.1", "-uanybody", "-psecret", "--default-character-set=utf8mb4", "-N"];
 
 const sql = `SET NAMES gbk; CREATE TABLE words (word varchar(20)) CHARSET=utf8mb4 COLLATE=utf8mb4_0900_ai_ci;
-INSERT INTO missing VALUES (1);
 INSERT INTO WORDS VALUES ('你好');
 `;
 
@@ -39,7 +38,6 @@ it("dev keeps Kafka, Redis and MySQL on loopback, and they end even if it is kil
   await dev.waitForLine(/whenever you save/, timeouts.cluster);
   const addresses = [2181, 3306, 6379, 9092].map((port) => `127.0.0.1:${port}`);
   assert.deepEqual(await lab.listListeners(), addresses);
-  assert.match(dev.stderr, /shop\.sql: ERROR 1146 .* at line 2/);
   assert.equal(await lab.runProgram([...client, "-e", "SELECT * FROM shop.words"]), "你好\n");
   assert.equal(await lab.runProgram(["redis-cli", "AUTH", "classroom"]), "classroom\n");
 

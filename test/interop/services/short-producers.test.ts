@@ -16,7 +16,7 @@ describe("producers with acks=0 that close at once", { skip: interopSkipped || a
   before(async () => {
     lab = await createServicesHome();
     await linkStorm(lab.home);
-    await lab.run(["up", "--zookeeper", "1", "--supervisors", "0", "--with", "kafka"]);
+    await lab.run(["up", "--ports", "classic", "--zookeeper", "1", "--supervisors", "0", "--with", "kafka"]);
   });
   after(() => lab?.[Symbol.asyncDispose]());
 

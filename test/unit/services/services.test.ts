@@ -4,7 +4,8 @@ import { it } from "node:test";
 import { splitIntoBatches } from "../../../src/services/kafka/line-batches.ts";
 import { isTopicName } from "../../../src/services/kafka/topics.ts";
 import { replaceCollations } from "../../../src/services/mysql/collations.ts";
-import { prepareSql } from "../../../src/services/mysql/sql-text.ts";
+import { normalizeSpaces, removeUnsupported } from "../../../src/services/mysql/sql-dialect.ts";
+import { listNamedDatabases, prepareSql } from "../../../src/services/mysql/sql-text.ts";
 import { chooseLastError } from "../../../src/services/start/last-error.ts";
 
 it("a .sql file runs in the program's database, or else in a database named after the file", () => {
@@ -44,6 +45,33 @@ it("utf8mb4 gets the default collation only where one is allowed and missing, an
       replaceCollations(marked.replaceAll("^", "")),
       marked.replaceAll("^", " COLLATE utf8mb4_unicode_520_ci"),
     );
+});
+
+it("unusual spaces become ordinary ones except in quotes, and CR LF becomes LF", () => {
+  const sql = "--\u00a0it's\r\n\u00a0SELECT\u3000'a\u00a0b',\u200b`c\u00a0d`";
+  assert.equal(normalizeSpaces(sql), "-- it's\n SELECT 'a\u00a0b', `c\u00a0d`");
+});
+
+it("the visibility of an index is removed, but no column or text with that name", () => {
+  // The brackets mark what is removed.
+  for (const marked of [
+    "CREATE TABLE t (visible INT, UNIQUE INDEX `a` (`a`(10) ASC, b) [VISIBLE],\nKEY b (b) COMMENT 'x' [INVISIBLE])",
+    "CREATE INDEX `a` ON `s`.`t` (`a` ASC) [VISIBLE];",
+    "SELECT COUNT(*) visible, 'INDEX a (a) VISIBLE' FROM t",
+    "INSERT INTO t VALUES (1) ON DUPLICATE KEY UPDATE a = VALUES(a) + visible",
+  ])
+    assert.equal(removeUnsupported(marked.replaceAll(/[[\]]/g, "")), marked.replaceAll(/\[\w+\]/g, ""));
+});
+
+it("statements about accounts are skipped without moving later lines", () => {
+  const sql = "CREATE USER 'a;'\nIDENTIFIED BY 'b';\n-- c\nGRANT ALL ON d.* TO e; SELECT '; GRANT';";
+  assert.equal(removeUnsupported(sql), "DO 0\n;\n-- c\nDO 0; SELECT '; GRANT';");
+});
+
+it("every database that a .sql file names is found", () => {
+  const text =
+    "USE a; DROP SCHEMA IF EXISTS `b-1`; CREATE DATABASE /*!32312 IF NOT EXISTS*/ c; TRUNCATE 库 . t; DO 'e.f'";
+  assert.deepEqual(listNamedDatabases({ path: "x.sql", text }, []), ["a", "b-1", "c", "库"]);
 });
 
 it("batches keep the order, leave out empty lines, and are small enough for the rate and for Kafka", () => {

@@ -1,20 +1,22 @@
 /** Starts the `--with` services for `local` and `dev`, and prints their status. */
 
-import { escapeControls } from "../../../platform/base/index.ts";
+import { escapeControls, quoteTypedArg } from "../../../platform/base/index.ts";
 import { type Catalogue, createTranslator } from "../../../platform/i18n/index.ts";
 import { getLabHome, type Runtime, Scope } from "../../../runtime/index.ts";
 import { canLoadSql, getService, serviceHost, servicePorts, serviceTitles } from "../../../services/index.ts";
 import {
   chooseDatabase,
   createServiceClient,
-  findGuessedDatabase,
-  guessedDatabaseError,
   listLoadedDatabases,
+  listOccupied,
   readSqlFiles,
   type ServiceClient,
   type ServiceEvent,
   type SqlFile,
+  type StagedSql,
+  stageSql,
   startServices,
+  tablesInUseError,
 } from "../../../services/servers.ts";
 import type { CommandContext } from "../../command.ts";
 import { printBuildEvent } from "./java-output.ts";
@@ -38,7 +40,12 @@ const texts = {
   loaded: { en: "Loaded {file} into database {names}.", zh: "已把 {file} 载入数据库 {names}。" },
 } as const satisfies Catalogue;
 
-/** Resolves when the services are ready. Disposing stops them. For `databases`, see `prepareDatabases`. */
+const outlivesRun = {
+  en: "this MySQL was already running, and a local run changes only databases without tables there",
+  zh: "这个 MySQL 之前已在运行，本地运行只会改动其中还没有表的数据库",
+};
+
+/** Resolves when the services are ready. Disposing stops them. For `databases`, see `stageSql`. */
 export async function startRunServices(
   context: CommandContext,
   { services, sqlFiles }: ServiceRequest,
@@ -50,38 +57,45 @@ export async function startRunServices(
   await scope.start(async () => {
     const onEvent = (event: ServiceEvent) => printServiceEvent(context, event);
     await startServices({ runtime, labHome: getLabHome(), onEvent }, scope, services, context.interrupted);
-    if (services.some(canLoadSql)) await prepareDatabases(context, createServiceClient(runtime), files, databases);
+    if (!services.some(canLoadSql)) return;
+    const client = createServiceClient(runtime);
+    const occupied = listOccupied(await client.listDatabases(), files, databases);
+    if (occupied.length > 0) throw tablesInUseError(occupied, outlivesRun, formatReload(sqlFiles));
+    await prepareDatabases(context, client, files, databases);
   });
   return scope;
 }
 
-/**
- * Creates the `databases` that a program uses, and loads each SQL file into the one that `chooseDatabase` selects.
- * Throws SL-SERVICE-DATABASE, before any change, if such a database is a guess and has tables.
- */
+/** Like `stageSql`, but `commit` also reports the loaded files. */
+export async function stageDatabases(
+  context: CommandContext,
+  client: ServiceClient,
+  files: readonly SqlFile[],
+  databases: readonly string[],
+): Promise<StagedSql> {
+  const staged = await stageSql(client, files, databases);
+  const t = createTranslator(texts, context.globals.language);
+  const commit = async () => {
+    await staged.commit();
+    for (const file of files) {
+      const names = escapeControls(listLoadedDatabases(file, chooseDatabase(file, databases)).join(", "));
+      context.stderr.write(`${t("loaded", { file: file.path, names })}\n`);
+    }
+  };
+  return { ...staged, commit };
+}
+
+/** Creates the databases and loads the files at once. Throws the errors of `stageSql`. */
 export async function prepareDatabases(
   context: CommandContext,
   client: ServiceClient,
   files: readonly SqlFile[],
   databases: readonly string[],
 ): Promise<void> {
-  for (const file of files) {
-    const guessed = findGuessedDatabase(file, databases);
-    if (guessed !== null && (await client.hasTables(guessed))) throw guessedDatabaseError(file.path, guessed);
-  }
-  if (databases.length > 0) await client.createDatabases(databases);
-  for (const file of files) {
-    const database = chooseDatabase(file, databases);
-    const errors = await client.loadSql(file, database);
-    const names = escapeControls(listLoadedDatabases(file, database).join(", "));
-    for (const error of errors) warn(context, escapeControls(`${file.path}: ${error}`));
-    context.stderr.write(
-      `${createTranslator(texts, context.globals.language)("loaded", { file: file.path, names })}\n`,
-    );
-  }
+  await (await stageDatabases(context, client, files, databases)).commit();
 }
 
-/** Like `prepareDatabases`, for runs that share a server: loads the files only if their database is new. */
+/** Like `prepareDatabases`, for runs that share a server: loads the files only if their databases have no tables. */
 export async function prepareDatabasesOnce(
   context: CommandContext,
   runtime: Runtime,
@@ -90,9 +104,13 @@ export async function prepareDatabasesOnce(
 ): Promise<void> {
   const client = createServiceClient(runtime);
   const files = await readSqlFiles(runtime, paths);
-  const [first] = files;
-  const isLoaded = first === undefined || (await client.hasDatabase(chooseDatabase(first, databases)));
+  const isLoaded = listOccupied(await client.listDatabases(), files, databases).length > 0;
   await prepareDatabases(context, client, isLoaded ? [] : files, databases);
+}
+
+/** Returns the command that loads the files into a cluster's MySQL. */
+export function formatReload(paths: readonly string[]): string {
+  return ["storm-lab up", ...paths.map((path) => `--sql ${quoteTypedArg(path)}`)].join(" ");
 }
 
 function printServiceEvent(context: CommandContext, event: ServiceEvent): void {

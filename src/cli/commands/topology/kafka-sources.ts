@@ -2,6 +2,7 @@
 
 import { isLoopback } from "../../../runtime/index.ts";
 import { servicePorts } from "../../../services/index.ts";
+import type { Provision } from "../../../storm/submit/index.ts";
 import type { KafkaSource } from "../../../storm/topology/index.ts";
 import type { CommandContext } from "../../command.ts";
 import type { ClientContext } from "../shared/storm-conf.ts";
@@ -19,14 +20,10 @@ export function listOwnTopics(sources: readonly KafkaSource[]): string[] {
 export function createProvider(context: CommandContext, opened: ClientContext, sqlFiles: readonly string[] = []) {
   // Track the SQL files that are not loaded yet, because a program may submit several topologies.
   const unloaded = [...sqlFiles];
-  return async (sources: readonly KafkaSource[]): Promise<void> => {
+  return async (sources: readonly KafkaSource[]): Promise<Provision | null> => {
     const topics = listOwnTopics(sources);
-    if (topics.length === 0 && unloaded.length === 0) return;
-    await (await import("./submit/submit-services.ts")).provideForTypeScript(
-      context,
-      opened,
-      topics,
-      unloaded.splice(0),
-    );
+    if (topics.length === 0 && unloaded.length === 0) return null;
+    const { provideForTypeScript } = await import("./submit/submit-services.ts");
+    return provideForTypeScript(context, opened, topics, unloaded.splice(0));
   };
 }

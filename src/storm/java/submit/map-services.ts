@@ -9,14 +9,27 @@ import {
   type Program,
   startsSpring,
 } from "../../../java/index.ts";
+import type { StormLabError } from "../../../platform/base/index.ts";
 import { getUsualAddress } from "../../../services/index.ts";
 import { agentOptionsKey } from "../../conf/index.ts";
+import type { Provision } from "../../submit/index.ts";
 
 /** The topology conf key that lists the databases that the code uses, from which its results are read. */
 const addressesKey = "storm-lab.results.addresses";
 
+export interface JavaProvision extends Provision {
+  /** Returns the refusal for a `main` that has used the tables that `commit` would change. */
+  usedByMainError(): StormLabError;
+}
+
+export interface JavaServices {
+  readonly mapping: Mapping;
+  /** Null if the program needs no change to the services. */
+  readonly provision: JavaProvision | null;
+}
+
 /** Provides the services that the program needs. Called before the JVM starts. */
-export type Provide = (needs: Needs) => Promise<Mapping>;
+export type Provide = (needs: Needs) => Promise<JavaServices>;
 
 /**
  * Returns options for the submitting JVM, and settings for its topologies. If `isLocal` is false, the cluster is on
@@ -24,12 +37,12 @@ export type Provide = (needs: Needs) => Promise<Mapping>;
  */
 export async function mapServices(
   program: Program,
-  provide: Provide | undefined,
+  given: Mapping | undefined,
   { isLocal, mainOptions }: { readonly isLocal: boolean; readonly mainOptions: readonly string[] },
 ): Promise<{ readonly jvmOptions: readonly string[]; readonly overrides: readonly string[] }> {
-  if (provide === undefined && mainOptions.length === 0) return { jvmOptions: [], overrides: [] };
+  if (given === undefined && mainOptions.length === 0) return { jvmOptions: [], overrides: [] };
   const { needs, code } = program;
-  const mapping = (await provide?.(needs)) ?? { services: [], allowedHosts: [] };
+  const mapping = given ?? { services: [], allowedHosts: [] };
   const jvmOptions = isLocal ? await listRedirectOptions(program, mapping) : [];
   if (!hasServers(mapping) && mainOptions.length === 0 && !code.ownClasses.some(startsSpring))
     return { jvmOptions, overrides: [] };

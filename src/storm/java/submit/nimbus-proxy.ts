@@ -1,7 +1,7 @@
 /**
  * A local proxy through which a Java program reaches nimbus. It is needed if nimbus's host name resolves only on the
- * nodes, or if the cluster is reachable only through storm-lab's SSH forwarding. The proxy also implements replacing
- * topologies, because only the program knows their names.
+ * nodes, or if the cluster is reachable only through storm-lab's SSH forwarding. The proxy also passes each submission
+ * through a `SubmissionGate`.
  */
 
 import { isUtf8 } from "node:buffer";
@@ -10,14 +10,9 @@ import { type Handlers, serveThrift } from "../../../network/rpc/index.ts";
 import { Nimbus } from "../../../platform/wire/thrift/index.ts";
 import { type Runtime, readUserTextIfExists } from "../../../runtime/index.ts";
 import type { NimbusClient } from "../../client/index.ts";
-import {
-  canReplace,
-  killForReplacement,
-  type ReplaceFilter,
-  type Replacement,
-  validateReplacement,
-} from "../../submit/index.ts";
+import type { ReplaceFilter } from "../../submit/index.ts";
 import type { JavaEvent } from "./events.ts";
+import type { SubmissionGate } from "./submission-gate.ts";
 
 export interface ProxyContext extends JavaContext<JavaEvent> {
   readonly client: NimbusClient;
@@ -49,10 +44,11 @@ const host = "127.0.0.1";
 /** Overriding these keys would make the program bypass the proxy. */
 const addressOverride = /^nimbus\.(seeds|thrift\.port)=/;
 
-/** Starts no proxy if nimbus is directly reachable and no topology is to be replaced. `labHome` must exist. */
+/** Starts no proxy if nimbus is directly reachable and the gate is not needed. `labHome` must exist. */
 export async function openNimbusProxy(
   context: ProxyContext,
-  { overrides = [], replace }: ProxyOptions,
+  gate: SubmissionGate,
+  { overrides = [] }: ProxyOptions,
 ): Promise<NimbusProxy> {
   const { confFile: file, isForwarded, labHome } = context;
   const { conf, calls } = context.client;
@@ -61,12 +57,15 @@ export async function openNimbusProxy(
   const runtime = context.openPrivateRuntime();
   // Java reads only UTF-8, so it needs the copy of a file in another encoding.
   const isReadable = file === null || isUtf8(await runtime.fs.readFile(file));
-  if (isDirect && isReadable && replace === undefined)
+  if (isDirect && isReadable && !gate.isNeeded)
     return { config: file, overrides, [Symbol.asyncDispose]: async () => {} };
   const passed = Object.entries(calls).map(([name, call]) => [name, (args: never) => call(args)] as const);
   const handlers: Handlers<typeof Nimbus.methods> = {
     ...Object.fromEntries(passed),
-    ...createReplaceHandlers(context, replace),
+    // StormSubmitter asks whether the name is free, uploads the jar, and submits.
+    isTopologyNameAllowed: ({ name }) => gate.isNameAllowed(name),
+    submitTopology: (args) => gate.admit(args).then(() => calls.submitTopology(args)),
+    submitTopologyWithOpts: (args) => gate.admit(args).then(() => calls.submitTopologyWithOpts(args)),
     getLeader: async () => ({ ...(await calls.getLeader()), host, port: server.port }),
   };
   const limits = { maxFrameBytes: conf.getNumber("nimbus.thrift.max_buffer_size") };
@@ -83,25 +82,5 @@ export async function openNimbusProxy(
       await runtime.fs.remove(config);
       await server.close();
     },
-  };
-}
-
-/**
- * StormSubmitter asks whether the name is free, uploads the jar, and submits.
- * The old topology is killed just before the last step, once the new one has been validated.
- */
-function createReplaceHandlers(context: ProxyContext, filter?: ReplaceFilter): Handlers<typeof Nimbus.methods> {
-  const { client } = context;
-  const { calls } = client;
-  const freeName = async (replacement: Replacement): Promise<void> => {
-    if (!(await canReplace(client, replacement.name, filter))) return;
-    await validateReplacement(client, replacement);
-    await killForReplacement(context, replacement.name);
-  };
-  return {
-    isTopologyNameAllowed: async ({ name }) =>
-      (await canReplace(client, name, filter)) || calls.isTopologyNameAllowed({ name }),
-    submitTopology: (args) => freeName(args).then(() => calls.submitTopology(args)),
-    submitTopologyWithOpts: (args) => freeName(args).then(() => calls.submitTopologyWithOpts(args)),
   };
 }

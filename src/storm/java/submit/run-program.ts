@@ -1,6 +1,7 @@
 /** Runs a program that talks to a cluster, like `storm jar`. Its LocalCluster is replaced: see Submitter.java. */
 
 import {
+  type Connection,
   describeAgentLine,
   type JarOptions,
   type JavaContext,
@@ -9,6 +10,7 @@ import {
   type ProgramEnd,
   type ProgramEvent,
   ProgramOutput,
+  parseConnection,
 } from "../../../java/index.ts";
 import { describeLocalArchive, type Toolchain, writeStandInJar } from "../../../java/toolchain.ts";
 import { type Child, type Runtime, Scope } from "../../../runtime/index.ts";
@@ -36,6 +38,8 @@ export interface ProgramOptions
   readonly inheritStdout: boolean;
   /** A JVM that runs the program if it is suitable. Default: none. */
   readonly standby?: MainStandby | null;
+  /** Called for each address that the program connects to. */
+  readonly onConnection?: (connection: Connection) => void;
 }
 
 /** How the JVM for `main` is started. */
@@ -105,6 +109,8 @@ export async function runProgram(
       const connection = describeAgentLine(line);
       onEvent(connection === null ? { type: "output", stream, line } : { type: "connection", text: connection });
       output.add(line);
+      const parsed = parseConnection(line);
+      if (parsed !== null) options.onConnection?.(parsed);
     },
   };
   const child =

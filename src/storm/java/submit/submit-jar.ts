@@ -16,6 +16,7 @@ import { mapServices, type Provide } from "./map-services.ts";
 import { openNimbusProxy, type ProxyContext, type ProxyOptions } from "./nimbus-proxy.ts";
 import { type MainStandby, runProgram } from "./run-program.ts";
 import { startSubmission } from "./submission.ts";
+import { SubmissionGate } from "./submission-gate.ts";
 import { addOmittedArtifacts, uploadStorm } from "./upload-storm.ts";
 
 /** The properties of a cluster's site that a submission needs. They are documented at `Site` in provision. */
@@ -76,9 +77,12 @@ export async function submitJar(context: SubmitJarContext, options: SubmitJarOpt
   // Local nodes need no upload, because they share this machine's Storm folder.
   if (engine === "storm-lab" && !isLocal) await uploadStorm(context, client, program.home, stormVersion);
   const submission = await startSubmission(context);
-  const mapped = await mapServices(program, options.provide, { isLocal, mainOptions });
+  const services = await options.provide?.(program.needs);
+  await using provision = services?.provision ?? null;
+  const gate = new SubmissionGate(context, options.replace, provision);
+  const mapped = await mapServices(program, services?.mapping, { isLocal, mainOptions });
   await runtime.fs.makeDirectory(labHome);
-  await using proxy = await openNimbusProxy(context, options);
+  await using proxy = await openNimbusProxy(context, gate, options);
   // On Apache's engine too, because `migrate` may move the topology to ours.
   const complete = isLocal ? program : await addOmittedArtifacts(program);
   onEvent({ type: "mainStarted" });
@@ -92,12 +96,18 @@ export async function submitJar(context: SubmitJarContext, options: SubmitJarOpt
     ],
     inheritStdout: options.inheritStdout === true,
     standby: options.standby ?? null,
+    onConnection: (connection) => gate.noteConnection(connection),
     jvmOptions: [...mapped.jvmOptions, ...(options.jvmOptions ?? [])],
   });
   onEvent({ type: "mainEnded" });
-  if (context.signal.aborted) return { status: "interrupted" };
+  if (context.signal.aborted) {
+    await gate.keepNewTables();
+    return { status: "interrupted" };
+  }
+  gate.throwFailure();
   if (end.exitCode !== 0)
     throw brokenSubmission.test(end.errors) ? submissionBrokenError(callBytesMax) : await program.explain(end);
+  await gate.keepNewTables();
   if (end.need !== null) onEvent({ type: "jarWarning", text: await program.describeNeed(end.need) });
   const inspect = (name: string, conf: Conf) => {
     if (engine !== "storm-lab") return;

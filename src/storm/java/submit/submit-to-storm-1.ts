@@ -6,6 +6,7 @@ import type { NimbusClient } from "../../client/index.ts";
 import { openNimbusProxy } from "./nimbus-proxy.ts";
 import { writeLoggingOption } from "./run-program.ts";
 import { startSubmission } from "./submission.ts";
+import { SubmissionGate } from "./submission-gate.ts";
 import type { SubmitJarContext, SubmitJarOptions, SubmitJarResult } from "./submit-jar.ts";
 
 /** Works like `submitJar`, but the jar goes to the cluster unchanged. Also throws SL-STORM-VERSION. */
@@ -17,7 +18,7 @@ export async function submitToStorm1(context: SubmitJarContext, options: SubmitJ
   await runtime.fs.makeDirectory(labHome);
   const logging = await writeLoggingOption(runtime, labHome);
   const submission = await startSubmission(context);
-  await using proxy = await openNimbusProxy(context, options);
+  await using proxy = await openNimbusProxy(context, new SubmissionGate(context, options.replace, null), options);
   const { args } = buildJarProcess({
     ...{ ...program, jar, jars },
     library: "lib",

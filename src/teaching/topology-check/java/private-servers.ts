@@ -116,7 +116,8 @@ export async function startPrivateServers(
   if (sharedJars.length > 0) {
     const files = await findSqlFiles(runtime, options);
     await installMissingServers(context, ["mysql"], signal);
-    const server = await PrivateMysql.start(runtime, scope, { folder, signal, databases, files });
+    const areFilesGuessed = (options.sqlFiles ?? []).length === 0;
+    const server = await PrivateMysql.start(runtime, scope, { folder, signal, databases, files, areFilesGuessed });
     servers.byName.set(mysql, server);
     if (files.length === 0) servers.notes.push(noteNoSqlFile());
     for (const { path, error } of server.loaded) servers.notes.push(noteSqlFile(path, error));

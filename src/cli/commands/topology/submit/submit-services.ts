@@ -7,7 +7,7 @@ import {
   loadCluster,
   type Site,
 } from "../../../../../provision/index.ts";
-import type { Mapping, Needs } from "../../../../java/index.ts";
+import type { Needs } from "../../../../java/index.ts";
 import {
   escapeControls,
   must,
@@ -28,6 +28,9 @@ import {
   serviceTitles,
   toServerAddresses,
 } from "../../../../services/index.ts";
+import type { StagedSql } from "../../../../services/servers.ts";
+import type { JavaProvision, JavaServices } from "../../../../storm/java/index.ts";
+import type { Provision } from "../../../../storm/submit/index.ts";
 import type { CommandContext } from "../../../command.ts";
 import { createProvisionContext } from "../../cluster/provision-context.ts";
 import { type ClientContext, findClusterByFile } from "../../shared/storm-conf.ts";
@@ -56,7 +59,16 @@ each redirection.`,
     en: "On Apache Storm, the program's addresses are not redirected. The cluster's services are at {addresses}.",
     zh: "在 Apache Storm 上，程序里的地址保持不变。集群的服务在 {addresses}。",
   },
+  deferred: {
+    en: "Database {names} already has tables, so --sql is applied only after the topology has passed all checks.",
+    zh: "数据库 {names} 中已有表，因此 --sql 会在 topology 通过全部检查之后才执行。",
+  },
 } as const satisfies Catalogue;
+
+const usedByMain = {
+  en: "the program's main has used MySQL before submitting its topology, so --sql would replace what main read or wrote",
+  zh: "程序的 main 在提交 topology 之前使用了 MySQL，--sql 会替换掉 main 读写过的数据",
+};
 
 /** A cluster that `up` created. */
 interface OwnCluster {
@@ -78,7 +90,7 @@ export async function provideForJava(
   runtime: Runtime,
   { layout, site }: OwnCluster,
   { needs, folder, sqlFiles, allowedHosts }: JavaNeeds,
-): Promise<Mapping> {
+): Promise<JavaServices> {
   const own = getClusterServices(layout).services;
   const external = listExternalServers(layout.spec.services).map(({ name, address }) => ({ name, address }));
   const present = [...own, ...external.map(({ name }) => name)];
@@ -96,13 +108,13 @@ export async function provideForJava(
     print(t("add", { command: context.formatCommand(`storm-lab ${formatUp([...own, ...report.wanted])}`) }));
   }
   const [database] = needs.databases;
-  if (own.some(canLoadSql) && (database !== undefined || sqlFiles.length > 0)) {
+  const usesDatabase = own.some(canLoadSql) && (database !== undefined || sqlFiles.length > 0);
+  if (usesDatabase) {
     const client = await site.openServices();
     const unloaded = sqlFiles.length === 0 ? report.sqlFiles : [];
     if (unloaded.length > 0 && database !== undefined && !(await client.hasDatabase(database)))
       for (const path of unloaded)
         print(getCommandTranslator(context)("hasSqlFile", { file: quoteTypedArg(relative(".", path)) }));
-    await loadFiles(context, runtime, site, sqlFiles, needs.databases);
   }
   // Redirecting server addresses needs storm-lab's Java agent, which Apache's supervisors do not load.
   const canMap = layout.spec.engine === "storm-lab";
@@ -115,13 +127,17 @@ export async function provideForJava(
     print(t("unmapped", { addresses: addresses.join(", ") }));
   }
   const [zooKeeper] = layout.zooKeepers.map(({ host, clientPort }) => `${host}:${clientPort}`);
-  return {
+  const mapping = {
     services: canMap ? own : [],
     external: canMap ? external : [],
     addresses: canMap ? toServerAddresses(servers) : {},
     zooKeeper,
     allowedHosts,
   };
+  if (!usesDatabase) return { mapping, provision: null };
+  const staged = await stageFiles(context, runtime, site, sqlFiles, needs.databases);
+  if (staged.occupied.length > 0) print(t("deferred", { names: staged.occupied.join(", ") }));
+  return { mapping, provision: await toJavaProvision(staged, sqlFiles, layout.spec.name) };
 }
 
 /** Prepares the cluster for a TypeScript topology. `topics` are the topics that it reads from Kafka on loopback. */
@@ -130,14 +146,18 @@ export async function provideForTypeScript(
   opened: ClientContext,
   topics: readonly string[],
   sqlFiles: readonly string[],
-): Promise<void> {
+): Promise<Provision | null> {
   const { runtime } = opened;
   const cluster = await findOwnCluster(context, opened);
   requireMysql(cluster?.layout ?? null, sqlFiles);
-  if (cluster === null) return;
+  if (cluster === null) return null;
   const { layout, site } = cluster;
-  await loadFiles(context, runtime, site, sqlFiles, []);
-  if (getClusterServices(layout).services.includes("kafka")) await (await site.openServices()).provideTopics(topics);
+  const client = await site.openServices();
+  const ownTopics = getClusterServices(layout).services.includes("kafka") ? topics : [];
+  // Fail now if Kafka is down. The topics are created later, because they cannot be deleted.
+  if (ownTopics.length > 0) await client.listTopics();
+  const staged = sqlFiles.length === 0 ? null : await stageFiles(context, runtime, site, sqlFiles, []);
+  return toProvision(staged, () => client.provideTopics(ownTopics));
 }
 
 /** Throws SL-USAGE if SQL files are given but the cluster has no MySQL. `layout` is null unless `up` created it. */
@@ -172,16 +192,35 @@ async function findOwnCluster(context: CommandContext, { runtime, file }: Client
   return { layout, site: createSite(provisionContext, layout) };
 }
 
-async function loadFiles(
+async function stageFiles(
   context: CommandContext,
   runtime: Runtime,
   site: Site,
   paths: readonly string[],
   databases: readonly string[],
-): Promise<void> {
+): Promise<StagedSql> {
   const { readSqlFiles } = await import("../../../../services/servers.ts");
-  const { prepareDatabases } = await import("../../shared/run-services.ts");
-  await prepareDatabases(context, await site.openServices(), await readSqlFiles(runtime, paths), databases);
+  const { stageDatabases } = await import("../../shared/run-services.ts");
+  return stageDatabases(context, await site.openServices(), await readSqlFiles(runtime, paths), databases);
+}
+
+function toProvision(staged: StagedSql | null, createTopics?: () => Promise<void>): Provision {
+  return {
+    changesTables: staged !== null && staged.occupied.length > 0,
+    commit: async (stopOld) => {
+      await createTopics?.();
+      await stopOld();
+      await staged?.commit();
+    },
+    [Symbol.asyncDispose]: async () => await staged?.[Symbol.asyncDispose](),
+  };
+}
+
+async function toJavaProvision(staged: StagedSql, paths: readonly string[], cluster: string): Promise<JavaProvision> {
+  const { tablesInUseError } = await import("../../../../services/servers.ts");
+  const { formatReload } = await import("../../shared/run-services.ts");
+  const reload = `${formatReload(paths)} --cluster ${cluster}`;
+  return { ...toProvision(staged), usedByMainError: () => tablesInUseError(staged.occupied, usedByMain, reload) };
 }
 
 function formatUp(services: readonly Service[]): string {

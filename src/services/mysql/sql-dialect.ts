@@ -1,0 +1,45 @@
+/** Adapts SQL that was pasted from a web page or exported from MySQL 8. Line numbers stay as they are. This code is pure. */
+
+/** Matches strings, quoted names and comments, except comments that start with `!`, which the server executes. */
+export const quotedOrComment =
+  /'[^'\\]*(?:\\.[^'\\]*)*'|"[^"\\]*(?:\\.[^"\\]*)*"|`[^`]*`|(?:#|--(?=\s))[^\n]*|\/\*(?!!).*?\*\//gs;
+
+/** The no-break, ideographic and zero-width spaces and their relatives, which the server takes for letters. */
+const unusualSpace = /(?! )[\p{Zs}\u200b\ufeff]/gu;
+
+/** Matches an index definition that ends with VISIBLE or INVISIBLE, which MySQL Workbench 8 adds to each index. */
+const indexVisibility =
+  /\b(?:INDEX|KEY)\b[^;()]{0,500}\((?:[^()]|\(\d+\))*\)(?:\s+(?:USING\s+\w+|COMMENT|KEY_BLOCK_SIZE[\s=]+\d+|WITH\s+PARSER\s+\w+))*\s+((?:IN)?VISIBLE)\b/dgi;
+
+/** Matches the statements about accounts and replication, which a server that accepts every login cannot run. */
+const needlessStatement =
+  /(?:^|;)\s*((?:(?:CREATE|DROP|ALTER|RENAME)\s+(?:USER|ROLE)|GRANT|REVOKE|FLUSH\s+PRIVILEGES|SET\s+(?:PASSWORD|@@GLOBAL\.GTID_PURGED))\b[^;$]*)/dgi;
+
+/** Turns CR LF into LF, and unusual spaces outside quotes into ordinary ones. */
+export function normalizeSpaces(sql: string): string {
+  const token = new RegExp(`${quotedOrComment.source}|${unusualSpace.source}`, "gsu");
+  const normalize = (text: string) => (/^['"`]/.test(text) ? text : text.replaceAll(unusualSpace, " "));
+  return sql.replaceAll("\r\n", "\n").replaceAll(token, normalize);
+}
+
+/** Removes the visibility of indexes, and replaces statements about accounts with one that does nothing. */
+export function removeUnsupported(sql: string): string {
+  return replaceInCode(replaceInCode(sql, indexVisibility, ""), needlessStatement, "DO 0");
+}
+
+/** Replaces strings and comments with as many spaces. */
+export function maskStrings(sql: string): string {
+  return sql.replaceAll(quotedOrComment, (text) => (text.startsWith("`") ? text : " ".repeat(text.length)));
+}
+
+/** Replaces the first group of each match outside strings and comments, and keeps its line breaks. */
+function replaceInCode(sql: string, pattern: RegExp, replacement: string): string {
+  let result = "";
+  let copied = 0;
+  for (const match of maskStrings(sql).matchAll(pattern)) {
+    const [from, to] = match.indices?.[1] ?? [copied, copied];
+    result += sql.slice(copied, from) + replacement + sql.slice(from, to).replaceAll(/[^\n]/g, "");
+    copied = to;
+  }
+  return result + sql.slice(copied);
+}

@@ -1,0 +1,71 @@
+/** Acts between a Java program's call to submit a topology and nimbus, because only the program knows its topologies. */
+import type { Connection } from "../../../java/index.ts";
+import { serviceTitles } from "../../../services/index.ts";
+import {
+  canReplace,
+  prepareCluster,
+  type ReplaceFilter,
+  type Replacement,
+  type SubmitContext,
+  validateReplacement,
+} from "../../submit/index.ts";
+import type { JavaEvent } from "./events.ts";
+import type { JavaProvision } from "./map-services.ts";
+
+export class SubmissionGate {
+  readonly #context: SubmitContext<JavaEvent>;
+  readonly #replace: ReplaceFilter | undefined;
+  /** Null once it is committed. */
+  #provision: JavaProvision | null;
+  #hasUsedMysql = false;
+  #failure: { readonly error: unknown } | null = null;
+
+  constructor(context: SubmitContext<JavaEvent>, replace: ReplaceFilter | undefined, provision: JavaProvision | null) {
+    this.#context = context;
+    this.#replace = replace;
+    this.#provision = provision;
+  }
+
+  /** False if the program may talk to nimbus directly. */
+  get isNeeded(): boolean {
+    return this.#replace !== undefined || this.#provision !== null;
+  }
+
+  noteConnection({ server, failure }: Connection): void {
+    this.#hasUsedMysql ||= server === serviceTitles.mysql && failure === null;
+  }
+
+  async isNameAllowed(name: string): Promise<boolean> {
+    const { client } = this.#context;
+    return (await canReplace(client, name, this.#replace)) || client.calls.isTopologyNameAllowed({ name });
+  }
+
+  /** Validates the topology, and only then kills the old one and changes the services. */
+  async admit(submitted: Replacement): Promise<void> {
+    const { client } = this.#context;
+    const { name } = submitted;
+    const provision = this.#provision;
+    const replaces = await canReplace(client, name, this.#replace);
+    // If the name is taken, nimbus rejects the topology itself.
+    if (!replaces && (provision === null || !(await client.calls.isTopologyNameAllowed({ name })))) return;
+    await validateReplacement(client, submitted);
+    try {
+      if (provision?.changesTables === true && this.#hasUsedMysql) throw provision.usedByMainError();
+      this.#provision = null;
+      await prepareCluster(this.#context, { name, replaces }, provision);
+    } catch (error) {
+      this.#failure = { error };
+      throw error;
+    }
+  }
+
+  /** Throws the error that kept a valid topology from being submitted. The program has seen it as an exception. */
+  throwFailure(): void {
+    if (this.#failure !== null) throw this.#failure.error;
+  }
+
+  /** Keeps the new tables of a program that has not failed and has submitted nothing, such as a data generator. */
+  async keepNewTables(): Promise<void> {
+    if (this.#provision?.changesTables === false) await this.#provision.commit(async () => {});
+  }
+}

@@ -1,0 +1,37 @@
+-- In the style of MySQL Workbench 8: forward engineering, and then a data export.
+SET @OLD_SQL_MODE=@@SQL_MODE, SQL_MODE='ONLY_FULL_GROUP_BY,STRICT_TRANS_TABLES,NO_ZERO_IN_DATE,NO_ENGINE_SUBSTITUTION';
+CREATE SCHEMA IF NOT EXISTS `bench` DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_0900_ai_ci ;
+USE `bench` ;
+CREATE TABLE IF NOT EXISTS `bench`.`orders` (
+  `id` INT NOT NULL,
+  `city` VARCHAR(20) CHARACTER SET 'utf8mb4' COLLATE 'utf8mb4_0900_ai_ci' NULL DEFAULT NULL,
+  `visible` BIT(1) NULL,
+  `photo` BLOB NULL,
+  `twice` INT GENERATED ALWAYS AS (id * 2) VIRTUAL,
+  PRIMARY KEY (`id`),
+  UNIQUE INDEX `id_UNIQUE` (`id` ASC) VISIBLE,
+  INDEX `city` USING BTREE (`city`(5) ASC) COMMENT '城市' INVISIBLE)
+ENGINE = InnoDB
+DEFAULT CHARACTER SET = utf8mb3;
+CREATE TABLE IF NOT EXISTS `bench`.`cities` (`city` INT);
+DROP TABLE IF EXISTS `bench`.`cities`;
+CREATE  OR REPLACE VIEW `cities` AS SELECT city FROM orders;
+
+DELIMITER $$
+USE `bench`$$
+CREATE DEFINER = CURRENT_USER TRIGGER `bench`.`orders_BEFORE_INSERT` BEFORE INSERT ON `orders` FOR EACH ROW
+BEGIN
+  SET NEW.city = TRIM(NEW.city);
+END$$
+DELIMITER ;
+CREATE USER 'clerk' IDENTIFIED BY 'secret';
+GRANT SELECT, INSERT ON TABLE `bench`.* TO 'clerk';
+SET SQL_MODE=@OLD_SQL_MODE;
+
+/*!50503 SET NAMES utf8 */;
+SET @@SESSION.SQL_LOG_BIN= 0;
+SET @@GLOBAL.GTID_PURGED=/*!80000 '+'*/ '3e11fa47-71ca-11e1-9e33-c80aa9429562:1-5';
+LOCK TABLES `orders` WRITE;
+/*!40000 ALTER TABLE `orders` DISABLE KEYS */;
+INSERT INTO `orders` (`id`, `city`, `visible`, `photo`) VALUES (1,' 南京',0x01,_binary 'a\0\''),(2,NULL,NULL,NULL);
+UNLOCK TABLES;
