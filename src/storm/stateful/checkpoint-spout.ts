@@ -91,7 +91,7 @@ export class CheckpointSpout extends BaseRichSpout {
     this.context.addFailureCleanup(() => this.close());
     const name = await findState(this.store, this.context);
     this.storedAt = `${name}/step`;
-    if (getStateAddress(conf, homeVariable, context.topologyName)?.startsWith("redis:") === true)
+    if (getStateAddress(conf, homeVariable, context.topologyName) !== null)
       this.revertWatch = await RevertWatch.open(this.context, this.store, `${name}/counter`);
     const [text] = await this.store.get([this.storedAt]);
     if (text !== undefined) this.step = JSON.parse(text) as CheckpointStep;

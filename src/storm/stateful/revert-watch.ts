@@ -1,6 +1,6 @@
 /**
- * Notices that the Redis of a topology's stateful bolts has reverted to older data. A counter is raised in Redis first
- * and recorded in ZooKeeper afterwards, so only lost data can make Redis fall behind.
+ * Notices that the database of a topology's stateful bolts has reverted to older data. A counter is raised there first
+ * and recorded in ZooKeeper afterwards, so only lost data can make the database fall behind.
  */
 import { defineError } from "../../platform/base/index.ts";
 import { resolveStatePath, type SystemContext } from "../topology/index.ts";
@@ -18,7 +18,7 @@ export class RevertWatch {
   readonly #store: StateStore;
   readonly #key: string;
   readonly #path: string;
-  /** The highest counter that Redis is known to have had. */
+  /** The highest counter that the database is known to have had. */
   #counter = 0;
   #isRecording = false;
 
@@ -63,18 +63,18 @@ const revertedError = defineError({
   code: "SL-STATEFUL-REVERTED",
   canHeal: false,
   meaning: {
-    en: "The Redis that holds the states of stateful bolts has lost checkpoints, so the states may miss acked tuples.",
-    zh: "保存带状态 bolt 状态的 Redis 丢失了部分 checkpoint，因此状态中可能缺少已 ack 的 tuple。",
+    en: "The database that holds the states of stateful bolts has lost checkpoints, so the states may miss acked tuples.",
+    zh: "保存带状态 bolt 状态的数据库丢失了部分 checkpoint，因此状态中可能缺少已 ack 的 tuple。",
   },
   hint: {
     en: "submit with --replace --from FILE to restore a savepoint, or with --replace --fresh to count from the beginning",
     zh: "请使用 --replace --from FILE 从 savepoint 恢复，或使用 --replace --fresh 从头统计",
   },
   describe: () => ({
-    what: { en: "Redis has lost checkpoints of the stateful bolts", zh: "Redis 丢失了带状态 bolt 的部分 checkpoint" },
+    what: { en: "the database of the stateful bolts has lost checkpoints", zh: "带状态 bolt 的数据库丢失了部分 checkpoint" },
     why: {
       en: "it was reverted to a snapshot, emptied, or restarted without its latest writes",
-      zh: "Redis 被恢复到了快照、被清空，或在重启时丢失了最近的写入",
+      zh: "数据库被恢复到了快照、被清空，或在重启时丢失了最近的写入",
     },
   }),
 });

@@ -1,4 +1,4 @@
-/** Tests that stateful bolts notice a Redis that has reverted to older data. */
+/** Tests that stateful bolts notice a database that has reverted to older data. */
 import assert from "node:assert/strict";
 import { it } from "node:test";
 import type { StormLabError } from "../../../../src/platform/base/index.ts";
