@@ -82,6 +82,7 @@ export {
 } from "./real/self-command.ts";
 export { parseSubnet } from "./real/subnet.ts";
 export { parseTcpTable, tcpTableFiles } from "./real/tcp-table.ts";
+export { findMovedServers, redirectUsualPorts } from "./real/usual-ports.ts";
 export { releaseMemory } from "./real/v8-flags.ts";
 export { startCpuWatchdog, startLoopWatchdog, waitForInspector } from "./real/watchdogs.ts";
 export { hasOwnConsole } from "./real/windows/kernel.ts";

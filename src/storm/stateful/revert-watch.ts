@@ -71,7 +71,10 @@ const revertedError = defineError({
     zh: "请使用 --replace --from FILE 从 savepoint 恢复，或使用 --replace --fresh 从头统计",
   },
   describe: () => ({
-    what: { en: "the database of the stateful bolts has lost checkpoints", zh: "带状态 bolt 的数据库丢失了部分 checkpoint" },
+    what: {
+      en: "the database of the stateful bolts has lost checkpoints",
+      zh: "带状态 bolt 的数据库丢失了部分 checkpoint",
+    },
     why: {
       en: "it was reverted to a snapshot, emptied, or restarted without its latest writes",
       zh: "数据库被恢复到了快照、被清空，或在重启时丢失了最近的写入",

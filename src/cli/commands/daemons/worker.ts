@@ -3,12 +3,14 @@
 import { exitCodes } from "../../../platform/base/index.ts";
 import { basename } from "../../../platform/base/paths.ts";
 import {
+  findMovedServers,
   openRotatingFile,
   type RotatingFile,
   releaseMemory,
   startLoopWatchdog,
   waitForAbort,
 } from "../../../runtime/index.ts";
+import { servicePorts } from "../../../services/index.ts";
 import type { CommandContext } from "../../command.ts";
 import { type CommandInput, defineCommand } from "../../define-command.ts";
 import { captureOutput } from "../../user-code-output.ts";
@@ -76,6 +78,7 @@ async function run(context: CommandContext, input: CommandInput<typeof workerCom
   file = openRotatingFile({ path: `${artifacts}/worker.log`, bytesMax: logBytesMax, keptMax: logsKeptMax });
   const release = captureOutput(process, (_stream, line) => log.writeOutput(line));
   const slot = { topologyId, node, port, workerId };
+  await findMovedServers(servicePorts);
   const worker = new ClusterWorker({
     runtime,
     conf,

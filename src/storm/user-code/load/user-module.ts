@@ -13,7 +13,7 @@ import {
   suggest,
 } from "../../../platform/base/index.ts";
 import type { Text } from "../../../platform/i18n/index.ts";
-import { type Runtime, stretchTimeout, withTimeout } from "../../../runtime/index.ts";
+import { type Runtime, redirectUsualPorts, stretchTimeout, withTimeout } from "../../../runtime/index.ts";
 import type { TopologyDefinition, TopologyFunction } from "../../topology/index.ts";
 import { ImportRecord } from "../archive/import-record.ts";
 import { hasLocalRun, waitForLocalRun, waitForLocalRunsEnd } from "../submit/local-runs.ts";
@@ -47,6 +47,7 @@ const submissionMs = 30_000;
  */
 export async function openModule({ runtime, given, receive, enough }: OpenOptions): Promise<UserModule> {
   resolvePackageToThisProgram();
+  redirectUsualPorts();
   const imports = new ImportRecord(given.path);
   if (isYaml(given.path)) return { build: await openYaml(runtime, given, imports), imports };
   const { promise: submitted, resolve: onSubmitted } = Promise.withResolvers<void>();

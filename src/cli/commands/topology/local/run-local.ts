@@ -10,7 +10,8 @@ import {
   joinCommands,
   quoteTypedArg,
 } from "../../../../platform/base/index.ts";
-import { type Runtime, type Timer, waitForAbort } from "../../../../runtime/index.ts";
+import { findMovedServers, type Runtime, type Timer, waitForAbort } from "../../../../runtime/index.ts";
+import { servicePorts } from "../../../../services/index.ts";
 import { debuggerConf, parseOverrides } from "../../../../storm/conf/index.ts";
 import {
   type LocalRun,
@@ -131,6 +132,7 @@ export async function runLocal(context: CommandContext, localArgs: LocalArgs, lo
 function loadFile(context: CommandContext, localArgs: LocalArgs): RunLoader {
   return async (screen, runtime) => {
     const conf = parseOverrides(localArgs.overrides);
+    await findMovedServers(servicePorts);
     const run = await loadLocalRun({
       runtime,
       ...localArgs,
