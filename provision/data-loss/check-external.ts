@@ -13,7 +13,7 @@ export interface ExternalService {
   readonly topologyIds: readonly string[];
 }
 
-/** Like `checkService`. It does not contact a server that no topology has used. Also rejects with the server's errors. */
+/** Like `checkService`, and also rejects with the server's errors. A server that no topology has used is left alone. */
 export async function checkExternalService(
   runtime: Runtime,
   state: TransactionalState,
@@ -31,7 +31,7 @@ export async function checkExternalService(
     service,
     findDataLoss(record, isFlushed ? { ...seen, counter: record.counter } : seen),
   );
-  // Raise the counter only behind other writes. An idle server that loses nothing else could otherwise lose the counter.
+  // Raise the counter only after other writes, so that it is never the only write that a server loses.
   const { activity } = seen;
   const isWritten = activity !== null && activity.changes > 0 && activity.changes !== record.activity?.changes;
   const raised = isWritten && topologyIds.length > 0 ? await writes.raise?.(runtime, endpoint) : undefined;

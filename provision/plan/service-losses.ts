@@ -35,7 +35,8 @@ export function findAffectedServices(
 
 /**
  * Returns the services that these component confs refer to: by a loopback address with the usual port or the one in
- * `servers`, by the address in `servers`, by the Redis state provider's default, or in the options of the Java agent that redirects connections.
+ * `servers`, by the address in `servers`, by the Redis state provider's default, or in the options of the Java agent
+ * that redirects connections.
  */
 export function listUsedServices(confs: readonly Conf[], servers: KnownServers = {}): Service[] {
   const text = JSON.stringify(confs);

@@ -137,7 +137,7 @@ export function formatAccountLine(user: string, port: number, service: ServiceNa
 
 /** Formats the log line for a request from a local socket without an owner. */
 export function formatUnknownAccountLine(port: number, service: ServiceName | undefined): string {
-  return `Discarded a request to ${formatPort(port, service)}: its account is unknown, as it is if a client closes without waiting for a response`;
+  return `Discarded a request to ${formatPort(port, service)}: its account is unknown; the client may have closed too early`;
 }
 
 /**

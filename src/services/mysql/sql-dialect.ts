@@ -1,4 +1,4 @@
-/** Adapts SQL that was pasted from a web page or exported from MySQL 8. Line numbers stay as they are. This code is pure. */
+/** Adapts SQL that was pasted from a web page or exported from MySQL 8, and keeps line numbers. This code is pure. */
 
 /** Matches strings, quoted names and comments, except comments that start with `!`, which the server executes. */
 export const quotedOrComment =
@@ -7,13 +7,20 @@ export const quotedOrComment =
 /** The no-break, ideographic and zero-width spaces and their relatives, which the server takes for letters. */
 const unusualSpace = /(?! )[\p{Zs}\u200b\ufeff]/gu;
 
+const indexColumns = /\b(?:INDEX|KEY)\b[^;()]{0,500}\((?:[^()]|\(\d+\))*\)/;
+const indexOption = /USING\s+\w+|COMMENT|KEY_BLOCK_SIZE[\s=]+\d+|WITH\s+PARSER\s+\w+/;
 /** Matches an index definition that ends with VISIBLE or INVISIBLE, which MySQL Workbench 8 adds to each index. */
-const indexVisibility =
-  /\b(?:INDEX|KEY)\b[^;()]{0,500}\((?:[^()]|\(\d+\))*\)(?:\s+(?:USING\s+\w+|COMMENT|KEY_BLOCK_SIZE[\s=]+\d+|WITH\s+PARSER\s+\w+))*\s+((?:IN)?VISIBLE)\b/dgi;
+const indexVisibility = new RegExp(
+  String.raw`${indexColumns.source}(?:\s+(?:${indexOption.source}))*\s+((?:IN)?VISIBLE)\b`,
+  "dgi",
+);
 
+const accountStatement = /(?:CREATE|DROP|ALTER|RENAME)\s+(?:USER|ROLE)|GRANT|REVOKE|FLUSH\s+PRIVILEGES|SET\s+PASSWORD/;
 /** Matches the statements about accounts and replication, which a server that accepts every login cannot run. */
-const needlessStatement =
-  /(?:^|;)\s*((?:(?:CREATE|DROP|ALTER|RENAME)\s+(?:USER|ROLE)|GRANT|REVOKE|FLUSH\s+PRIVILEGES|SET\s+(?:PASSWORD|@@GLOBAL\.GTID_PURGED))\b[^;$]*)/dgi;
+const needlessStatement = new RegExp(
+  String.raw`(?:^|;)\s*((?:${accountStatement.source}|SET\s+@@GLOBAL\.GTID_PURGED)\b[^;$]*)`,
+  "dgi",
+);
 
 /** Turns CR LF into LF, and unusual spaces outside quotes into ordinary ones. */
 export function normalizeSpaces(sql: string): string {

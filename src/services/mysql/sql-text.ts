@@ -22,11 +22,10 @@ const writingStatement =
   /(?:^|;)[ \t]*(?:(?:CREATE|DROP|ALTER)\s+(?!\s|DATABASE|SCHEMA|USER)|(?:INSERT|REPLACE|UPDATE|DELETE|TRUNCATE|RENAME|LOAD|CALL)\b)/im;
 
 const identifier = /`(?:[^`]|``)+`|[\w$\u0080-\uffff]+/.source;
+const beforeDatabase = /\b(?:USE|DATABASE|SCHEMA)\b\s*(?:(?:\/\*!\d+\s*)?IF\s+(?:NOT\s+)?EXISTS\s*(?:\*\/)?\s*)?/
+  .source;
 /** Matches a name after USE or DATABASE, and any name before a dot, which may also be that of a table. */
-const databaseName = new RegExp(
-  `\\b(?:USE|DATABASE|SCHEMA)\\b\\s*(?:(?:/\\*!\\d+\\s*)?IF\\s+(?:NOT\\s+)?EXISTS\\s*(?:\\*/)?\\s*)?(${identifier})|(${identifier})(\\s*\\.)?`,
-  "gi",
-);
+const databaseName = new RegExp(String.raw`${beforeDatabase}(${identifier})|(${identifier})(\s*\.)?`, "gi");
 
 /** Returns the SQL to pass to the client, with line numbers preserved. */
 export function prepareSql(file: SqlFile, database: string | null): string {

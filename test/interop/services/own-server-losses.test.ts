@@ -1,66 +1,75 @@
 /** Reverts the user's own Redis and MySQL to an earlier copy of their data, as a snapshot of their machine would. */
 import assert from "node:assert/strict";
-import { cp, mkdir, rm } from "node:fs/promises";
+import { cp, mkdir, rm, writeFile } from "node:fs/promises";
 import { it } from "node:test";
-import { checkExternalService } from "../../../provision/data-loss/check-external.ts";
-import { must } from "../../../src/platform/base/index.ts";
-import { createRealRuntime } from "../../../src/runtime/index.ts";
-import { serviceLoaders } from "../../../src/services/loaders.ts";
-import { MemoryTransactionalState } from "../../../src/storm/topology/index.ts";
-import { createTemporaryDirectory, findFreePort, startProcess, timeouts, waitForOutput } from "../../kit/index.ts";
+import { eventually, timeouts } from "../../kit/index.ts";
 import { interopSkipped } from "../interop.ts";
+import { createServicesHome } from "./services-home.ts";
 
-const runtime = createRealRuntime({ name: "test", self: { command: [] }, level: "error" });
-const insert = "CREATE DATABASE IF NOT EXISTS d; CREATE TABLE IF NOT EXISTS d.t (n INT); INSERT INTO d.t VALUES (1)";
-const mariaDbOptions = ["--no-defaults", "--user=root", "--skip-grant-tables", "--innodb-log-file-size=8M"];
+const clusterFile = `services:
+  - { name: redis, address: "127.0.0.1:6379" }
+  - { name: mysql, address: "127.0.0.1:3306" }
+`;
+/** Its checkpoints keep writing to Redis. */
+const source = `import { BaseRichSpout, BaseStatefulBolt, TopologyBuilder } from "storm-lab";
+class Idle extends BaseRichSpout {
+  open() {}
+  nextTuple() {}
+  declareOutputFields(declarer) { declarer.declare(["word"]); }
+}
+class Count extends BaseStatefulBolt {
+  initState() {}
+  execute() {}
+}
+export default () => {
+  const builder = new TopologyBuilder();
+  builder.setSpout("idle", new Idle());
+  builder.setBolt("count", new Count()).shuffleGrouping("idle");
+  const conf = { url: "mysql://localhost:3306/shop", "topology.state.provider": "redis" };
+  return { name: "count", conf, topology: builder.createTopology() };
+};`;
+const mariaDb = ["mariadbd", "--no-defaults", "--user=root", "--skip-grant-tables", "--innodb-log-file-size=8M"];
 
-const servers = {
-  redis: {
-    start: (port: number, data: string) =>
-      startProcess("redis-server", ["--port", `${port}`, "--bind", "127.0.0.1", "--dir", data]),
-    write: (port: number) => startProcess("redis-cli", ["-p", `${port}`, "INCR", "total"]),
-  },
-  mysql: {
-    start: (port: number, data: string) =>
-      startProcess("mariadbd", [
-        ...mariaDbOptions,
-        `--port=${port}`,
-        "--bind-address=127.0.0.1",
-        `--datadir=${data}`,
-        "--socket=s",
-      ]),
-    write: (port: number) => startProcess("mariadb", ["--no-defaults", "-h127.0.0.1", `-P${port}`, "-e", insert]),
-  },
-};
+it("a revert of your own Redis and MySQL is reported, but a restart is not", { skip: interopSkipped }, async () => {
+  await using lab = await createServicesHome();
+  const data = lab.directory.join("data");
+  const snapshot = lab.directory.join("snapshot");
+  await mkdir(data);
+  await writeFile(lab.directory.join("cluster.yaml"), clusterFile);
+  await writeFile(lab.directory.join("count.mjs"), source);
 
-for (const service of ["redis", "mysql"] as const)
-  it(`a revert of your own ${service} is reported, but a restart is not`, { skip: interopSkipped }, async () => {
-    await using folder = await createTemporaryDirectory();
-    const data = folder.join("data");
-    await mkdir(data);
-    const port = await findFreePort();
-    const state = new MemoryTransactionalState();
-    const writes = must(await serviceLoaders[service].loadWriteCounter?.(), "the counter");
-    const external = { service, endpoint: { host: "127.0.0.1", port }, writes, topologyIds: ["count-1-1"] };
+  async function withServers(use: () => Promise<void>): Promise<void> {
+    await using redis = lab.startProgram(["redis-server", "--dir", data]);
+    await using mysql = lab.startProgram([...mariaDb, `--datadir=${data}`, "--socket=mysql.sock"]);
+    for (const server of [redis, mysql])
+      await server.waitForLine(/ready (to accept|for) connections/i, timeouts.command);
+    await use();
+    for (const server of [redis, mysql]) server.signal("SIGTERM");
+    for (const server of [redis, mysql]) await server.exit(timeouts.command);
+  }
 
-    /** Runs the server for some writes, and returns the topologies whose results may be wrong. */
-    async function serve(count: number): Promise<string> {
-      await using server = servers[service].start(port, data);
-      await server.waitForLine(/ready (to accept|for) connections/i, timeouts.process);
-      await checkExternalService(runtime, state, external);
-      for (let times = 0; times < count; times++) {
-        await waitForOutput(servers[service].write(port), timeouts.process);
-        await checkExternalService(runtime, state, external);
-      }
-      server.signal("SIGTERM");
-      await server.exit(timeouts.process);
-      return (await state.list("__lasting-errors")).join();
-    }
+  /** Nimbus raises the counter in Redis once for each check. */
+  async function waitForChecks(): Promise<void> {
+    const read = async () => Number(await lab.runProgram(["redis-cli", "-n", "15", "GET", "storm-lab:counter"]));
+    const first = await read();
+    await eventually(async () => (await read()) >= first + 3 || undefined, timeouts.cluster, "three checks");
+  }
 
-    await serve(1);
-    await cp(data, folder.join("snapshot"), { recursive: true });
-    assert.deepEqual([await serve(10), await serve(0)], ["", ""]);
-    await rm(data, { recursive: true });
-    await cp(folder.join("snapshot"), data, { recursive: true });
-    assert.equal(await serve(0), "count");
+  await withServers(async () => {
+    await lab.run(["up", "--zookeeper", "1", "--supervisors", "1"]);
+    await lab.run(["submit", "count.mjs"]);
+    await waitForChecks();
   });
+  await cp(data, snapshot, { recursive: true });
+  await withServers(async () => {
+    await lab.runProgram(["mariadb", "-h127.0.0.1", "-e", "CREATE DATABASE shop; CREATE TABLE shop.t SELECT UUID()"]);
+    await waitForChecks();
+    assert.doesNotMatch(await lab.run(["status", "-o", "json"]), /SL-DOCTOR-RESULTS/);
+  });
+  await rm(data, { recursive: true });
+  await cp(snapshot, data, { recursive: true });
+  await withServers(async () => {
+    for (const report of [/Redis has reverted/, /MySQL has reverted/, /stateful bolts has lost checkpoints/])
+      await lab.runUntilMatch(["status"], report);
+  });
+});

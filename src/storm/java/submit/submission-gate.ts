@@ -1,4 +1,4 @@
-/** Acts between a Java program's call to submit a topology and nimbus, because only the program knows its topologies. */
+/** Stands between a Java program's submissions and nimbus, because only the program knows its topologies. */
 import type { Connection } from "../../../java/index.ts";
 import { serviceTitles } from "../../../services/index.ts";
 import {
