@@ -58,7 +58,8 @@ export interface YamlText {
  * throws SL-YAML-LIMIT. Storm uses YAML 1.1, in which `yes` is true, `10_000` is a number, and the last duplicate
  * key wins. In YAML 1.2, duplicate keys are an error.
  */
-export function parseYaml(text: string, version: "1.1" | "1.2" = "1.2", file: string | null = null): YamlText {
+export function parseYaml(source: string, version: "1.1" | "1.2" = "1.2", file: string | null = null): YamlText {
+  const text = toLineFeeds(source);
   const excess = findYamlExcess(text);
   if (excess !== null) {
     if (file !== null) throw yamlLimitError(file, excess);
@@ -115,6 +116,11 @@ export function parseYaml(text: string, version: "1.1" | "1.2" = "1.2", file: st
 
 /** How often one anchor's value may be repeated. */
 const aliasesMax = 100;
+
+/** In YAML a lone CR is a line break. The library doesn't know that, and lets a comment swallow the whole file. */
+function toLineFeeds(text: string): string {
+  return text.replaceAll(/\r(?!\n)/g, "\n");
+}
 
 /** Maps each repeated key to its previous occurrence. */
 function findRepeatedKeys(document: Document): Map<Scalar, Scalar> {
@@ -195,7 +201,7 @@ function getFirstSentence(message: string): string {
 
 /** Sets the value at `path`, preserving comments and key order. `text` must be a valid mapping, or empty. */
 export function editYaml(text: string, path: YamlPath, value: unknown): string {
-  const document = parseDocument(text, { uniqueKeys: false });
+  const document = parseDocument(toLineFeeds(text), { uniqueKeys: false });
   const before = document.getIn(path, true);
   document.setIn(path, typeof value === "object" ? document.createNode(value) : value);
   // Preserve the comment that followed the old value.

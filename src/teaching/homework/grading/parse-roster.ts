@@ -178,7 +178,7 @@ function findProblem(
   isNumber: (text: string) => boolean,
 ): RowProblem | null {
   if (number === "") return { en: `has the name ${name} but no student number`, zh: `有姓名 ${name}，但没有学号` };
-  if (/^\d([.,]\d+)?E\+\d+$|^\d[.,]\d+E\d+$|^\d+[.,]0+$/i.test(number))
+  if (/^\d([.,]\d+)?E\+\d+$|^\d[.,]\d+E\d+$|^\d+[.,]0+$|^\d{1,3}([., ]\d{3}){2,}$/i.test(number))
     return {
       en: `has the student number ${number}, which was reformatted by a spreadsheet`,
       zh: `的学号 ${number} 被电子表格改变了格式`,

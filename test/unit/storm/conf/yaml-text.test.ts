@@ -32,3 +32,8 @@ it("a repeated key is a fault in YAML 1.2", () => {
     [[3, 3]],
   );
 });
+
+it("a line can end with LF, CR LF or CR", () => {
+  for (const end of ["\n", "\r\n", "\r"])
+    assert.deepEqual(parseYaml(`# comment${end}a: 1${end}b: x${end}`).value, { a: 1, b: "x" });
+});

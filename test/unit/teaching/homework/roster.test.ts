@@ -95,6 +95,7 @@ describe("a roster", () => {
       ["学号,姓名\n一班,\n71,甲一\n乙二,", /row 4 has the name 乙二 but no student number/],
       ["202101,甲一\n202102 乙二\n202103,丙三", /row 2 does not split/],
       ["学号,姓名\n71,甲一\n72，乙二\n73,丙三", /row 3 does not split/],
+      ["学号,姓名\n202.101.010,甲一", /row 2 .*reformatted/],
       ["202101甲一", /row 1 does not split/],
       ["202101,甲一\n202102", /row 2 does not split/],
       [`71,甲一\n72,${"乙".repeat(1001)}`, /row 2 .* 1000 /],
