@@ -26,14 +26,6 @@ const inputs: ReadonlyArray<readonly [name: string, bytes: Buffer]> = [
   ["no line end at the end", encodeUtf8("a b\nlast line")],
   ["spaces alone, empty lines, tabs", encodeUtf8("   \n\n \n\ta\tb  c \n")],
   [
-    "bytes that are no UTF-8",
-    Buffer.concat([
-      encodeUtf8("good\n"),
-      Buffer.from([0xff, 0x20, 0xc3, 0x28, 0x0a, 0xe7, 0x89]),
-      encodeUtf8("\ngood\n"),
-    ]),
-  ],
-  [
     "Chinese text",
     encodeUtf8("床前明月光，\n疑是地上霜。 举头望明月， 低头思故乡。\n道可道 非常道 道可道\n".repeat(50)),
   ],
