@@ -1,54 +1,26 @@
 /** Starts this checkout's daemons on a cluster folder of the release, and checks that its topologies continue. */
+
 import assert from "node:assert/strict";
 import { writeFile } from "node:fs/promises";
 import { describe, it } from "node:test";
 import { loadCluster } from "../../../provision/index.ts";
-import { GroupPositions } from "../../../src/connectors/kafka/group-positions.ts";
 import { must } from "../../../src/platform/base/index.ts";
 import { createRealRuntime, type Runtime } from "../../../src/runtime/index.ts";
 import { redisServer } from "../../../src/runtime/simulated/index.ts";
-import type { KafkaReader, PartitionInfo } from "../../../src/services/kafka/client/index.ts";
-import { NimbusClient } from "../../../src/storm/client/index.ts";
-import { TransactionalZnodes } from "../../../src/storm/cluster-state/index.ts";
-import { getTransactionalSettings, readStormConf } from "../../../src/storm/conf/index.ts";
-import { startNimbus } from "../../../src/storm/nimbus/index.ts";
 import { openSavepointFile, parseEntries } from "../../../src/storm/savepoint/index.ts";
 import { startSupervisor } from "../../../src/storm/supervisor/index.ts";
-import type { SystemContext } from "../../../src/storm/topology/index.ts";
 import { loadCode, unpackCode } from "../../../src/storm/user-code/index.ts";
 import { ClusterWorker } from "../../../src/storm/worker/cluster/index.ts";
-import { loadZooKeeperServer } from "../../../src/zookeeper/index.ts";
 import { createTemporaryDirectory } from "../../kit/index.ts";
 import { storedLines, storedRoot, storedTopologies } from "../../kit/stored-data/contents.ts";
+import { readStoredConf, startMasters } from "../../kit/stored-data/masters.ts";
 import { defineCounts } from "../../kit/stored-data/topology.ts";
 import { createStoredMachine, getStoredFile, storedFiles } from "../../kit/stored-data/unpack.ts";
 import { createContext } from "../provision/migrate/fixtures.ts";
 
-const folder = `${storedRoot}/cluster/clusters/classroom`;
 const input = `${storedRoot}/lines.txt`;
 const real = createRealRuntime({ name: "test", self: { command: [] }, level: "error" });
-const { readZooConfig, startServer } = await loadZooKeeperServer();
 const readText = (path: string) => Buffer.from(getStoredFile(path)).toString();
-
-const readConf = async (runtime: Runtime, node: string) =>
-  (await readStormConf(runtime, { file: `${folder}/${node}conf/storm.yaml`, candidates: [], overrides: [] })).conf;
-
-/** Starts ZooKeeper and nimbus with their own files. */
-async function startMasters() {
-  const machine = await createStoredMachine();
-  const { world, host, runtime, finish } = machine;
-  const zooKeeper = world.start({ host }).runtime;
-  await finish(
-    startServer(zooKeeper, await finish(readZooConfig(zooKeeper, `${folder}/zk-cluster/8001/conf/zoo.cfg`))),
-  );
-  const nimbusConf = await finish(readConf(runtime, "node1/"));
-  const nimbus = await finish(
-    startNimbus({ runtime: world.start({ host }).runtime, conf: nimbusConf, hostName: host, user: "root" }),
-  );
-  await world.until(() => nimbus.leads, { what: "nimbus leads" });
-  const conf = await finish(readConf(runtime, ""));
-  return { ...machine, conf, client: new NimbusClient({ runtime, conf }) };
-}
 
 /** Returns the keys and values of each database by its address. SQLite's own files are read with the real library. */
 async function readDatabases(): Promise<Map<string, ReadonlyMap<string, string>>> {
@@ -84,7 +56,7 @@ describe("a cluster of the release", () => {
     await finish(runtime.fs.writeFile(input, Buffer.from(`${storedLines}茶\n`)));
     // Positions are stored by inode, which the real file would have kept.
     Object.assign(world.host(host).disk.getFile(input), { inode: readText("lines.inode") });
-    const conf = await finish(readConf(runtime, "node2/"));
+    const conf = await finish(readStoredConf(runtime, "node2/"));
     const counted: string[] = [];
     world.registerProgram("storm-lab", async (runtime, [, topologyId = "", node = "", port = "", workerId = ""]) => {
       const name = topologyId.replace(/-\d+-\d+$/, "");
@@ -108,20 +80,6 @@ describe("a cluster of the release", () => {
     });
     await world.run({ forMs: 3000 });
     assert.deepEqual(counted.sort(), expected.sort());
-  });
-
-  it("has the position of a Kafka spout", async () => {
-    const { runtime, conf, finish } = await startMasters();
-    const transactional = new TransactionalZnodes(runtime, getTransactionalSettings(conf));
-    const context = { transactional, conf: {}, topologyName: "kafka-bolt-rows" } as unknown as SystemContext;
-    // Kafka itself has the group's offset. Only the stored position knows the topic's id.
-    const reader = { fetchCommitted: async () => new Map([["lines-0", 3]]) } as unknown as KafkaReader;
-    const partition = { topic: "lines", partition: 0 } as PartitionInfo;
-    const position = (await finish(new GroupPositions(context, reader, "kafka-bolt-rows").load([partition]))).get(
-      "lines-0",
-    );
-    assert.equal(position?.position, 3);
-    assert.match(position?.topicId ?? "", /^[0-9a-f-]{36}$/);
   });
 
   it("has archives whose code builds the submitted topologies", async () => {

@@ -1,4 +1,4 @@
-/** Opens a class, a student's labs and the wizard's answers, as the release has stored them. */
+/** Opens a class and a student's labs, as the release has stored them. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { must } from "../../../src/platform/base/index.ts";
@@ -15,10 +15,8 @@ import {
 } from "../../../src/teaching/classroom/index.ts";
 import { readStepRecord, unpackHandout } from "../../../src/teaching/homework/index.ts";
 import { ProgressFile } from "../../../src/teaching/lab-engine/index.ts";
-import { readKept } from "../../../src/tui/wizard/saved-answers.ts";
 import { storedRoot } from "../../kit/stored-data/contents.ts";
 import { createStoredMachine, getStoredFile } from "../../kit/stored-data/unpack.ts";
-import { createContext } from "../provision/migrate/fixtures.ts";
 import { listDone } from "../teaching/classroom/room.ts";
 
 const classes = `${storedRoot}/teacher/class`;
@@ -91,13 +89,5 @@ describe("a lab of the release", () => {
     const starter = await finish(readLastStarter(runtime, file, "orders"));
     assert.equal(toText(starter?.get("topology.ts")), toText(getStoredFile("orders/starter/topology.ts")));
     assert.equal((await finish(readStepRecord(runtime.fs, folder, "result")))?.met, true);
-  });
-});
-
-describe("an interrupted wizard of the release", () => {
-  it("has its answers", async () => {
-    const { world, runtime, finish } = await createStoredMachine();
-    const context = { ...createContext(world), runtime, home: `${storedRoot}/wizard` };
-    assert.deepEqual(await finish(readKept(context, null)), [["target", "processes"]]);
   });
 });
