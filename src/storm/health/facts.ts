@@ -70,6 +70,8 @@ export interface TopologyFacts {
   readonly windowedBolts: readonly string[];
   /** The ids of the bolts that receive ticks, and so may hold their tuples until the next one. */
   readonly tickedBolts: readonly string[];
+  /** The ids of the built-in spouts, whose tuples wait for slow bolts on storm-lab's engine. Default: none. */
+  readonly builtInSpouts?: readonly string[];
   /** The blobs that the topology needs and nimbus does not have: code, library jars and `topology.blobstore.map`. */
   readonly missingBlobs: readonly string[];
   /** The DRPC functions that its spouts serve. They are looked up only if the cluster has a DRPC server. */

@@ -99,7 +99,7 @@ async function fetchComponents(
   calls: NimbusCalls,
   topologyId: string,
   conf: Conf,
-): Promise<Pick<TopologyFacts, "names" | "windowedBolts" | "tickedBolts">> {
+): Promise<Pick<TopologyFacts, "names" | "windowedBolts" | "tickedBolts" | "builtInSpouts">> {
   const { isWindowed, receivesTicks } = await import("../topology/index.ts");
   const { spouts, bolts } = await calls.getUserTopology({ id: topologyId });
   const names = nameComponents({ spouts, bolts });
@@ -109,5 +109,6 @@ async function fetchComponents(
     names: new Map([...spouts.keys(), ...bolts.keys()].map((id) => [id, names.getName(id)])),
     windowedBolts: listBolts(isWindowed),
     tickedBolts: listBolts((own) => receivesTicks({ ...conf, ...own })),
+    builtInSpouts: [...spouts].flatMap(([id, spout]) => (stateKeys.kind in getComponentConf(spout) ? id : [])),
   };
 }

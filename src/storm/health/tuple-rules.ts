@@ -4,7 +4,7 @@ import { fillText } from "../../platform/i18n/index.ts";
 import type { ExecutorSummary, SupervisorSummary } from "../../platform/wire/thrift/index.ts";
 import { isBatchCoordinatorId } from "../topology/topology-id.ts";
 import { findUnackedTuples } from "./ack-rules.ts";
-import type { TopologyFacts } from "./facts.ts";
+import { isFromApacheNimbus, type TopologyFacts } from "./facts.ts";
 import { createProblem, type Problem } from "./problem.ts";
 import type { Severity } from "./report.ts";
 import { causeTexts, periodTexts } from "./texts/cause-texts.ts";
@@ -186,7 +186,8 @@ function rateFailures(spout: TupleCounts, { kind }: Cause, topology: TopologyFac
 
 function checkLatency(spout: TupleCounts, topology: TopologyFacts): Problem[] {
   const { info, names } = topology;
-  if (!isNearTimeout(spout, topology)) return [];
+  const waitsForBolts = topology.builtInSpouts?.includes(spout.id) === true && !isFromApacheNimbus(info);
+  if (waitsForBolts || !isNearTimeout(spout, topology)) return [];
   const values = {
     topology: info.name,
     component: names.get(spout.id) ?? spout.id,

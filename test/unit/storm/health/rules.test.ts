@@ -391,6 +391,11 @@ const tupleCases: readonly Case[] = [
   ],
   ["tuples come close to the timeout", run(createSpout({ latencyMs: 20_000 })), "warning TUPLES-LATE wc/lines"],
   ["a pause has delayed them", afterPause(100, createSpout({ latencyMs: 20_000 })), ""],
+  [
+    "a built-in spout's tuples wait that long",
+    withTopology({ executors: [createSpout({ latencyMs: 20_000 })] }, { builtInSpouts: ["lines"] }),
+    "",
+  ],
   ["that pause is too old", afterPause(400, createSpout({ latencyMs: 20_000 })), "warning TUPLES-LATE wc/lines"],
   [
     "tuples time out in a pause",
