@@ -57,7 +57,7 @@ function browserShimsPlugin(root: string): Plugin {
     setup: ({ onResolve, resolve }) => {
       onResolve({ filter: /\/real\/settle\.ts$/ }, () => ({ path: resolveShim("settle.ts") }));
       // The playground has no services, so it never loads their code.
-      onResolve({ filter: /\/(server|results|activity)\.ts$/ }, ({ importer }) =>
+      onResolve({ filter: /\/(server|results|activity|write-counter)\.ts$/ }, ({ importer }) =>
         importer.endsWith("loaders.ts") ? { path: resolveShim("node-modules.cjs") } : undefined,
       );
       // This leaves out each file whose exports nobody uses, such as the real Runtime.

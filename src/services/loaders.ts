@@ -5,6 +5,7 @@ import type { ServiceLoader } from "./service-definition.ts";
 export const serviceLoaders: Readonly<Record<Service, ServiceLoader>> = {
   kafka: {
     loadServer: async () => (await import("./kafka/server.ts")).kafkaServer,
+    loadWriteCounter: async () => (await import("./kafka/write-counter.ts")).kafkaWriteCounter,
   },
   redis: {
     loadServer: async () => (await import("./redis/server.ts")).redisServer,

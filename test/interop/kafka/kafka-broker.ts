@@ -51,16 +51,17 @@ offsets.topic.replication.factor=1`);
 
   /**
    * Starts one of two brokers that keep their metadata in ZooKeeper.
-   * Kafka 4 cannot, so it is the version of `--with kafka`.
+   * Kafka 4 cannot, so it is the version of `--with kafka`. The lines of `config` take precedence.
    */
-  static async startOnZooKeeper(folder: string, id: number, connectString: string): Promise<KafkaBroker> {
+  static async startOnZooKeeper(folder: string, id: number, connectString: string, config = ""): Promise<KafkaBroker> {
     const broker = new KafkaBroker(folder, join(await fetchKafka(), "lib", "*"), await findFreePort());
     await broker.#writeConfig(`
 broker.id=${id}
 zookeeper.connect=${connectString}
 zookeeper.connection.timeout.ms=${timeouts.command}
 listeners=PLAINTEXT://${broker.address}
-offsets.topic.replication.factor=2`);
+offsets.topic.replication.factor=2
+${config}`);
     return broker.#startOrKill();
   }
 

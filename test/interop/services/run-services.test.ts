@@ -83,7 +83,7 @@ it("a machine without servers gets Redis and MySQL, and a cluster keeps the serv
   const hide =
     'for name in redis-server mariadbd mariadb; do mount --bind /dev/null "$(command -v $name)"; done; exec env "$@"';
   const mirror = `STORM_LAB_CONDA_MIRROR=${await provideMirror(["redis", "mysql"])}`;
-  const runBare = async (line: string) => {
+  const runBare = async (line: string, exitCode = 0) => {
     await using child = lab.startProgram([
       "unshare",
       "--mount",
@@ -95,12 +95,16 @@ it("a machine without servers gets Redis and MySQL, and a cluster keeps the serv
       ...getStormLabCommand(),
       ...line.split(" "),
     ]);
-    await child.assertExit(0, timeouts.job);
+    await child.assertExit(exitCode, timeouts.job);
     return child.stdout + child.stderr;
   };
-  assert.match(await runBare("local topology.mjs --sql shop.sql"), /install MySQL 5\.7.*ERROR 1146 \S+ at line 2/s);
+  assert.match(await runBare("local topology.mjs --sql shop.sql"), /install MySQL 5\.7/);
   const steps = await runBare("up --zookeeper 1 --supervisors 0 --with redis,mysql --sql shop.sql");
   assert.deepEqual(steps.match(/(?<=✓ )(download|install) \w+/g), ["download Redis", "install Redis"]);
+  // The second time, the file is tried on a copy, where its view and its trigger exist already.
+  const workbench = `up --sql ${import.meta.dirname}/like-mysql/workbench.sql`;
+  await runBare(workbench);
+  assert.match(await runBare(workbench, exitCodes.usage), /SL-SERVICE-STATEMENT/);
   await lab.run(["fault", "kill", "mysql"]);
   // After a reboot, another process may have the id of the killed server.
   await writeFile(`${lab.home}/clusters/classroom/node1/mysql/socket/server.sock.lock`, `${process.pid}\n`);

@@ -15,6 +15,6 @@ export {
   type RecordsResult,
 } from "./kafka-reader.ts";
 export type { KafkaWriter, ProducerRecord } from "./kafka-writer.ts";
-export { loadKafkaAdmin, loadKafkaReader, loadKafkaWriter } from "./load-client.ts";
+export { fetchCommitCount, loadKafkaAdmin, loadKafkaReader, loadKafkaWriter } from "./load-client.ts";
 export { redirectBrokers } from "./redirect.ts";
 export { isFirstRecordId, isOtherTopic } from "./topic-id.ts";

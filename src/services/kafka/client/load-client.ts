@@ -16,3 +16,8 @@ export async function loadKafkaWriter(bootstrapServers: string, clientId: string
 export async function loadKafkaAdmin(bootstrapServers: string): Promise<KafkaAdmin> {
   return (await import("./platformatic-client.ts")).openKafkaAdmin(bootstrapServers);
 }
+
+/** See `countCommits` in platformatic-client.ts. */
+export async function fetchCommitCount(server: string): Promise<number> {
+  return (await import("./platformatic-client.ts")).countCommits(server);
+}

@@ -12,7 +12,9 @@ import {
   compressionsAlgorithmsByBitmask,
   createAPI,
   fetchV10,
+  listOffsetsV2,
   type MetadataResponse,
+  metadataV4,
   Producer,
   parseBroker,
 } from "@platformatic/kafka";
@@ -51,6 +53,11 @@ const allReplicas = -1;
 const topicExistsCode = 36;
 /** The timeout for querying a broker's API versions after a failure. */
 const versionWaitMs = 1000;
+const countWaitMs = 10_000;
+/** The internal topic to which each commit appends. */
+const offsetsTopic = "__consumer_offsets";
+/** The replica id of a client that is not a broker. */
+const noReplica = -1;
 
 export function openKafkaWriter(bootstrapServers: string, clientId: string): KafkaWriter {
   let recordsWithoutKey = 0;
@@ -106,14 +113,43 @@ async function explainFailure(bootstrapServers: string, error: unknown): Promise
 }
 
 async function isTooOld(server: string): Promise<boolean> {
-  const { host, port } = parseBroker(server);
-  const connection = new Connection("storm-lab", { connectTimeout: versionWaitMs, requestTimeout: versionWaitMs });
+  const { apiKeys } = await sendOnce(parseBroker(server), versionWaitMs, (to) => apiVersionsV0.api.async(to));
+  return apiKeys.some(({ apiKey, maxVersion }) => apiKey === fetchApi.key && maxVersion < fetchApi.version);
+}
+
+/**
+ * Returns how many offsets the consumer groups have ever committed. Rejects if none has, and while a partition of their
+ * topic has no leader. It sends the requests itself, because the library's clients hide that topic.
+ */
+export async function countCommits(server: string): Promise<number> {
+  const { brokers, topics } = await sendOnce(parseBroker(server), countWaitMs, (to) =>
+    metadataV4.api.async(to, [offsetsTopic], false),
+  );
+  let count = 0;
+  for (const [leader, own] of Map.groupBy(topics[0]?.partitions ?? [], ({ leaderId }) => leaderId)) {
+    const broker = brokers.find(({ nodeId }) => nodeId === leader);
+    if (broker === undefined) throw new Error(`unknown Kafka broker ${leader}`);
+    const partitions = own.map(({ partitionIndex }) => ({ partitionIndex, timestamp: timestamps.latest }));
+    const ends = await sendOnce(broker, countWaitMs, (to) =>
+      listOffsetsV2.api.async(to, noReplica, isolationLevels.read_uncommitted, [{ name: offsetsTopic, partitions }]),
+    );
+    for (const { offset } of ends.topics.flatMap((topic) => topic.partitions)) count += Number(offset);
+  }
+  return count;
+}
+
+/** Sends one request on a connection of its own, without retries. */
+async function sendOnce<T>(
+  { host, port }: { readonly host: string; readonly port: number },
+  timeoutMs: number,
+  send: (connection: Connection) => Promise<T>,
+): Promise<T> {
+  const connection = new Connection("storm-lab", { connectTimeout: timeoutMs, requestTimeout: timeoutMs });
   // The request reports the failure. This listener only prevents an unhandled `error` event.
   connection.on("error", () => {});
   try {
     await connection.connect(host, port);
-    const { apiKeys } = await apiVersionsV0.api.async(connection);
-    return apiKeys.some(({ apiKey, maxVersion }) => apiKey === fetchApi.key && maxVersion < fetchApi.version);
+    return await send(connection);
   } finally {
     await connection.close();
   }
