@@ -1,4 +1,5 @@
 /** Finds the files and packages that a student's code names in its strings. This code is pure. */
+import { decodeDamagedText } from "../../platform/base/index.ts";
 import { dirname, join } from "../../platform/base/paths.ts";
 
 export interface NamedPaths {
@@ -16,7 +17,7 @@ const packageImport = /\b(?:from|import|require)[\s(]{0,9}["'](?!storm-lab["'/])
 /** `path` is relative to `root`, which is the lab's folder and the program's working directory. */
 export function listNamedPaths(root: string, path: string, bytes: Uint8Array): NamedPaths {
   if (!programPath.test(path)) return { files: [], packages: [] };
-  const text = new TextDecoder().decode(bytes);
+  const text = decodeDamagedText(bytes);
   const files = [...text.matchAll(quotedPath)].flatMap(([quoted]) => {
     const name = quoted.replaceAll(/\\+/g, "/");
     if (/^(\/(?!\/)|[a-z]:\/)/i.test(name)) return [name];
