@@ -17,6 +17,27 @@ it("the starter word count gives the same counts however its text was saved", as
   }
 });
 
+it("a TypeScript source keeps its Chinese however it was saved", async () => {
+  await using directory = await createTemporaryDirectory();
+  const path = directory.join("topology.ts");
+  const source = `import { BaseRichSpout, TopologyBuilder } from "storm-lab";
+class City extends BaseRichSpout {
+  open(_conf: object, context, collector) { context.publish("counts", new Map([["北京 上海", 1]])); this.out = collector; }
+  nextTuple(): void { this.out.exhausted(); }
+  declareOutputFields(declarer) { declarer.declare(["city"]); }
+}
+export default () => {
+  const builder = new TopologyBuilder();
+  builder.setSpout("city", new City());
+  return { name: "city", topology: builder.createTopology() };
+};
+`;
+  for (const [form, bytes] of savedForms(source)) {
+    await writeFile(path, bytes);
+    assert.deepEqual((await runLocalJson([path])).result.counts, { "北京 上海": 1 }, form);
+  }
+});
+
 it("a Flux file, its include, its filter and its source keep their Chinese in GBK", async () => {
   await using directory = await createTemporaryDirectory();
   const files = {

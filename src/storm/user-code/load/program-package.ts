@@ -3,7 +3,7 @@
  * below node_modules, which Node alone refuses: a topology may be installed as part of a package.
  */
 import { isUtf8 } from "node:buffer";
-import { type LoadFnOutput, registerHooks, stripTypeScriptTypes } from "node:module";
+import { type LoadFnOutput, type LoadHookSync, registerHooks, stripTypeScriptTypes } from "node:module";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import { decodeText, must } from "../../../platform/base/index.ts";
 import { join } from "../../../platform/base/paths.ts";
@@ -36,7 +36,7 @@ export function resolvePackageToThisProgram(): void {
       return entryPoint === undefined ? next(specifier, context) : { url: entryPoint().href, shortCircuit: true };
     },
     load: (url, context, next) => {
-      if (!url.includes("/node_modules/")) return withDecodedSource(url, next(url, context));
+      if (!url.includes("/node_modules/")) return loadDecoded(url, context, next);
       if (!/\.m?ts$/.test(url)) return next(url, context);
       const { source } = next(url, { ...context, format: "module" });
       return { format: "module", source: stripTypeScriptTypes(decodeSource(source)), shortCircuit: true };
@@ -45,10 +45,13 @@ export function resolvePackageToThisProgram(): void {
 }
 
 /** Node would read a source in GBK or UTF-16 as UTF-8, and garble its strings. Throws SL-TEXT-ENCODING. */
-function withDecodedSource(url: string, loaded: LoadFnOutput): LoadFnOutput {
-  const { source } = loaded;
-  if (!(source instanceof Uint8Array) || !/^file:.*\.([cm]?[jt]s|json)$/.test(url) || isUtf8(source)) return loaded;
-  return { ...loaded, source: decodeText(source, fileURLToPath(url)) };
+function loadDecoded(...[url, context, next]: Parameters<LoadHookSync>): LoadFnOutput {
+  if (!/^file:.*\.([cm]?[jt]s|json)$/.test(url)) return next(url, context);
+  // Name a format, because Node would otherwise parse the bytes to find it.
+  const { source } = next(url, url.endsWith(".json") ? context : { ...context, format: "module" });
+  if (!(source instanceof Uint8Array) || isUtf8(source)) return next(url, context);
+  const decoded = { ...context, source: decodeText(source, fileURLToPath(url)) };
+  return { ...next(url, decoded), source: decoded.source };
 }
 
 /** Loads the module that `"storm-lab"` resolves to. */
