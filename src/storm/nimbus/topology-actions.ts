@@ -10,7 +10,7 @@ import {
   type RebalanceOptions,
   type StormBase,
 } from "../../platform/wire/thrift/index.ts";
-import type { Runtime } from "../../runtime/index.ts";
+import { pause, type Runtime } from "../../runtime/index.ts";
 import type { ClusterState, Versioned } from "../cluster-state/index.ts";
 import { createEventDelay, type Delay } from "./delayed-events.ts";
 import type { Term } from "./leader-role.ts";
@@ -32,6 +32,11 @@ export type EventOptions = { readonly kill: KillOptions } | { readonly rebalance
 
 /** The retry delay for a delayed event that failed, for example because ZooKeeper was briefly unavailable. */
 const retryMs = 1000;
+/**
+ * How long a drained topology stays deactivated after its new assignment. Its old workers would otherwise emit again
+ * just before they are stopped, and those tuples would be processed twice.
+ */
+const oldWorkersExitMs = 2000;
 
 export class TopologyActions {
   readonly #runtime: Runtime;
@@ -178,6 +183,7 @@ export class TopologyActions {
     await replaceStormBase(term, id, renewed, version);
     await this.#options.rescheduleFromScratch(id);
     this.#rebalancedMs.set(id, this.#runtime.clock.monotonicMs());
+    if ((options.wait_secs ?? 0) > 0) await pause(this.#runtime.timers, oldWorkersExitMs);
     const { topology_action_options: _, prev_status: status = "ACTIVE", ...rest } = renewed;
     await replaceStormBase(term, id, { ...rest, status }, version + 1);
   }

@@ -221,6 +221,10 @@ describe("a topology", () => {
     );
     await fixture.call((calls) => calls.rebalance({ name: "wc", options }));
     assert.equal((await fixture.finish(fixture.state.getStormBase(id)))?.status, "REBALANCING");
+    await fixture.eventually(async () => (await readWorkers()) === 3, "the new assignment");
+    // The old workers must not emit again before they are stopped.
+    await fixture.world.run({ forMs: 1000 });
+    assert.equal((await fixture.finish(fixture.state.getStormBase(id)))?.status, "REBALANCING");
     await fixture.eventually(
       async () => (await fixture.state.getStormBase(id))?.status === "ACTIVE",
       "it is active again",
