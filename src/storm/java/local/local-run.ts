@@ -44,6 +44,7 @@ import { outlineBolts, planLastTicks } from "./last-ticks.ts";
 import type { LocalProgram } from "./local-command.ts";
 import { LocalLog, logging, mark } from "./local-log.ts";
 import { describeNoTopology, listUnconnectedBolts, noTuplesError } from "./no-tuples.ts";
+import { listSlides, OpenWindows } from "./open-windows.ts";
 import {
   buildReport,
   decodeStatus,
@@ -104,7 +105,11 @@ export class JavaProgram {
   /** The folder for the run's temporary files. */
   readonly #folder: string;
   /** In the same order as `RunStatus.topologies`. */
-  readonly #topologies: (TopologyCode & { readonly detector: EndDetector; readonly acks: AckWatch })[] = [];
+  readonly #topologies: (TopologyCode & {
+    readonly detector: EndDetector;
+    readonly windows: OpenWindows;
+    readonly acks: AckWatch;
+  })[] = [];
   #java: ChildChannel<LocalJvm, LocalListener> | null = null;
   /** Resolves when a new status arrives or the run ends. */
   #changed = Promise.withResolvers<void>();
@@ -313,7 +318,7 @@ export class JavaProgram {
     const running = topologies.filter(({ isKilled, hasWorkers }) => hasWorkers || !isKilled);
     const endings: Ending[] = [];
     for (const status of running) {
-      const { detector, acks, topology, conf } = must(
+      const { detector, windows, acks, topology, conf } = must(
         this.#topologies[topologies.indexOf(status)],
         "the code of a topology",
       );
@@ -321,7 +326,10 @@ export class JavaProgram {
       const activity = { ...countActivity(status), ...(status.isKilled ? { emptyCalls: [] } : {}) };
       if (acks.finding?.isCertain === true) activity.pending = 0;
       const step = detector.observe(activity, timeMs, tickRounds < this.#orderedTickRounds);
-      if (step.kind === "end") endings.push(step);
+      const inEventTime = listWindowTasks(status.executors).map(({ componentId }) => componentId);
+      const open = status.isKilled ? null : windows.observe(activity.components, inEventTime, timeMs);
+      if (step.kind === "end" && open !== "due")
+        endings.push(open === null || !step.isComplete ? step : { kind: "end", isComplete: false, reason: open });
       if (step.kind === "poll") this.#java?.channel.notify.pollSpouts(emptyCallsMin);
       if (step.kind !== "ticks") continue;
       this.#orderedTickRounds++;
@@ -401,7 +409,7 @@ export class JavaProgram {
     const { program, isSelfContained } = this.#options.describeProgram();
     const detector = new EndDetector(outlineBolts(topology, conf), isSelfContained, 1000 * getStallSecs(conf));
     const acks = new AckWatch(() => listWatchedBolts({ topology, conf }, program.code.ownClasses), isSelfContained);
-    this.#topologies.push({ topology, conf, detector, acks });
+    this.#topologies.push({ topology, conf, detector, windows: new OpenWindows(listSlides(topology)), acks });
   }
 
   async #endJava(): Promise<void> {

@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import type { Activity } from "../../../../src/storm/java/local/activity.ts";
 import { EndDetector } from "../../../../src/storm/java/local/end-detector.ts";
+import { OpenWindows } from "../../../../src/storm/java/local/open-windows.ts";
 
 const toCounts = (emitted: number, executed: number) => ({
   components: { sum: { emitted, executed, acked: 0, failed: 0 } },
@@ -35,6 +36,19 @@ function watch(
   }
   return steps.join(", ");
 }
+
+it("a run waits for a window that the clock closes, and names one that stays open", () => {
+  const observe = (slide: object, inEventTime: string[] = []) => {
+    const windows = new OpenWindows([{ id: "sum", ms: 0, count: 0, ...slide }]);
+    const states = [0, 13_000, 20_000].map((ms) => windows.observe(toCounts(0, 3).components, inEventTime, ms));
+    return states.map((state) => (typeof state === "object" && state?.en.includes('"sum"') ? "open" : state));
+  };
+  assert.deepEqual(observe({ ms: 14_000 }), ["due", "due", null]);
+  assert.deepEqual(observe({ ms: 3_600_000 }), ["open", "open", "open"]);
+  assert.deepEqual(observe({ count: 2 }), ["open", "open", "open"]);
+  assert.deepEqual(observe({ count: 3 }), [null, null, null]);
+  assert.deepEqual(observe({ ms: 14_000 }, ["sum"]), [null, null, null]);
+});
 
 describe("the local run of a Java topology", () => {
   const isSelfContained = true;
