@@ -108,6 +108,7 @@ export class FileSpout extends BaseRichSpout {
     const missing = thisTaskIndex === 0 ? new MissingFiles(this.context, this.pattern) : null;
     this.files = new FileTailer({
       runtime,
+      context: this.context,
       pattern: this.pattern,
       offsets,
       createReader: () => new LineReader(this.context, this.options),

@@ -24,6 +24,7 @@ export { LineReader } from "./files/line-reader.ts";
 export { countLines, decodeBlock, type Line, markAt, readBytes } from "./files/lines.ts";
 export { MissingFiles } from "./files/missing-files.ts";
 export { reopenFile } from "./files/reopen-file.ts";
+export { continuesFile, findNamesake, reportRewrite } from "./files/rewritten-files.ts";
 export { restoreFiles, saveFiles } from "./files/saved-files.ts";
 export { pacedByCallerKey } from "./in-flight-limit.ts";
 export { getKafkaClients, type KafkaClients, replaceKafkaClients } from "./kafka/clients.ts";

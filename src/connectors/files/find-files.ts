@@ -14,12 +14,12 @@ export const quietMs = 5000;
 /** How long to keep following a renamed file, because its writer may not reopen the path immediately. */
 export const leftMs = 60_000;
 
-/** Compressed files are skipped: they are binary, and their lines were read before log rotation. */
-const compressed = /\.(gz|bz2|xz|zst|zip)$/;
+/** Compressed logs and the backups of editors are skipped, because their lines were read under another name. */
+const copies = /\.(gz|bz2|xz|zst|zip)$|~$|___jb_\w+___$/;
 
 /**
  * Returns each file once, the oldest first. For a folder, returns the files directly in it.
- * Hidden files are found only by a pattern with the dot, and compressed files only by their own names.
+ * Hidden files are found only by a pattern with the dot, and compressed files and backups only by their own names.
  */
 export async function findFiles(fs: FileSystem, pattern: string): Promise<FoundFile[]> {
   const isFolder = (await fs.stat(pattern))?.kind === "directory";
@@ -64,7 +64,7 @@ async function expand(fs: FileSystem, pattern: string): Promise<string[]> {
     }
     const names = await Promise.all(paths.map(async (path) => ({ path, names: await listFolderIfExists(fs, path) })));
     const matches = (name: string): boolean =>
-      globToRegex(part).test(name) && (part.startsWith(".") || !name.startsWith(".")) && !compressed.test(name);
+      globToRegex(part).test(name) && (part.startsWith(".") || !name.startsWith(".")) && !copies.test(name);
     paths = names.flatMap(({ path, names }) => names.filter(matches).map((name) => join(path, name)));
   }
   return paths;

@@ -307,6 +307,7 @@ export type ErrorCode =
   | "SL-FILE-LINE"
   | "SL-FILE-MISSING"
   | "SL-FILE-PIPE"
+  | "SL-FILE-REWRITTEN"
   | "SL-FILE-UNREADABLE"
   | "SL-FILES-NONE"
   | "SL-FILES-UNMATCHED"

@@ -3,11 +3,13 @@
 import {
   type BatchDescription,
   type BatchLimit,
+  continuesFile,
   countLines,
   type FileOffsets,
   type FileSpoutOptions,
   type FoundFile,
   findFiles,
+  findNamesake,
   findRenamed,
   LineReader,
   leftMs,
@@ -16,6 +18,7 @@ import {
   type Offset,
   openFound,
   quietMs,
+  reportRewrite,
   requireFilesHost,
   restoreFiles,
   saveFiles,
@@ -63,6 +66,8 @@ export class FileBatches implements BatchCoordinator<readonly FileRange[]> {
   /** For each path in the last scan, whether the batch limit left lines unread. */
   #backlogs = new Map<string, boolean>();
   #nextPollMs = 0;
+  /** The modification time of each file at the last scan, by inode. A rewritten file may keep its size. */
+  #modifiedMs = new Map<string, number>();
 
   constructor(context: SystemContext, pattern: string, offsets: FileOffsets, options: FileSpoutOptions) {
     this.#options = options;
@@ -134,8 +139,10 @@ export class FileBatches implements BatchCoordinator<readonly FileRange[]> {
     this.#isAllRead = true;
     this.#backlogs = new Map();
     const left = { records: limit.records, bytes: Math.min(limit.bytes, bytesMax) };
-    for (const found of await this.#find(positions)) {
+    const files = await this.#find(positions);
+    for (const found of files) {
       this.#backlogs.set(found.path, false);
+      if (this.#modifiedMs.get(found.inode) !== found.modifiedMs) await this.#restartIfRewritten(positions, found);
       let offset = positions.get(found.inode);
       if (found.size === (offset?.position ?? 0)) continue;
       do {
@@ -153,7 +160,17 @@ export class FileBatches implements BatchCoordinator<readonly FileRange[]> {
         positions.set(found.inode, offset);
       } while (offset.position < found.size);
     }
+    this.#modifiedMs = new Map(files.map(({ inode, modifiedMs }) => [inode, modifiedMs]));
     return ranges;
+  }
+
+  async #restartIfRewritten(positions: Map<string, Offset>, found: FoundFile): Promise<void> {
+    const offset = positions.get(found.inode);
+    const file = offset === undefined ? null : await openFound(this.#runtime.fs, found);
+    if (offset === undefined || file === null) return;
+    if ((await markAt(file, offset.position).finally(() => file.close())) === offset.mark) return;
+    if (offset.path === found.path) reportRewrite(this.#context, found, offset.position);
+    positions.delete(found.inode);
   }
 
   /** Finds the files that match the pattern, and unfinished files that matched it earlier. */
@@ -161,8 +178,15 @@ export class FileBatches implements BatchCoordinator<readonly FileRange[]> {
     const { fs, clock } = this.#runtime;
     const found = await findFiles(fs, this.#pattern);
     const inodes = new Set(found.map(({ inode }) => inode));
-    for (const [inode, { path, position }] of positions) {
+    for (const [inode, offset] of positions) {
       if (inodes.has(inode)) continue;
+      const { path, position } = offset;
+      const successor = findNamesake(found, path, positions);
+      if (successor !== undefined && (await continuesFile(fs, this.#context, successor, inode, offset))) {
+        const moved = { ...offset, path: successor.path };
+        await this.#offsets.keep(successor.inode, moved);
+        positions.set(successor.inode, moved);
+      }
       const renamed = await findRenamed(fs, path, inode);
       const isDone = renamed?.size === position && clock.nowMs() - renamed.modifiedMs > leftMs;
       if (renamed !== undefined && !isDone) found.push(renamed);

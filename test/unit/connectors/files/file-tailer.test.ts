@@ -20,10 +20,11 @@ it("reports an unreadable file once, reads the other files, and retries it", asy
   const errors: string[] = [];
   mock.method(runtime.log, "error", (line: string) => errors.push(line));
   const offsets = { has: () => true } as unknown as FileOffsets;
-  const createReader = () =>
-    new LineReader({ runtime, host: null, defersTaskIds: false, reportError: assert.fail }, {});
+  const context = { runtime, host: null, defersTaskIds: false, reportError: assert.fail };
+  const createReader = () => new LineReader(context, {});
   const tailer = new FileTailer({
     runtime,
+    context,
     pattern: "/logs",
     offsets,
     createReader,
