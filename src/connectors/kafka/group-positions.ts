@@ -46,7 +46,9 @@ export class GroupPositions {
    * topic of the same name.
    */
   async load(partitions: readonly PartitionInfo[]): Promise<KafkaPositions> {
-    const { transactional, conf } = this.#context;
+    const { transactional, conf, components } = this.#context;
+    // A state holds exactly the records before the stored position, wherever another client has moved the group.
+    const hasState = components.some((component) => component.conf[stateKeys.kind] === "keyed");
     const committed = await this.#reader.fetchCommitted(partitions);
     const positions = new Map<string, KafkaPosition>();
     for (const partition of partitions) {
@@ -58,9 +60,9 @@ export class GroupPositions {
       const offset = committed.get(name);
       // A group without an offset says nothing, because Kafka drops the offsets of an idle group after a week.
       const hasMoved = stored === null || (offset !== undefined && offset !== findFirstUnacked(stored));
-      if (stored !== null && (!hasMoved || isOtherTopic(stored.topicId, partition.topicId)))
+      if (stored !== null && (!hasMoved || hasState || isOtherTopic(stored.topicId, partition.topicId)))
         positions.set(name, stored);
-      // An offset committed by another client takes precedence, as in Storm.
+      // Otherwise an offset committed by another client takes precedence, as in Storm.
       else if (offset !== undefined) positions.set(name, { position: offset });
     }
     return positions;

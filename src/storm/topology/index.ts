@@ -71,7 +71,13 @@ export type { GroupingSpec, StreamId } from "./groupings.ts";
 export { groupingProperties, isKeyedGrouping, listGroupingFields } from "./groupings.ts";
 export type { BoltAckInfo, BoltExecuteInfo, BoltFailInfo, EmitInfo, SpoutAckInfo, SpoutFailInfo } from "./hooks.ts";
 export { chooseFieldsTask, hashString, javaHashCode } from "./java-hash.ts";
-export { createKafkaSourceConf, type KafkaSource, kafkaSourcesKey, listKafkaSources } from "./kafka-sources.ts";
+export {
+  createKafkaSourceConf,
+  type KafkaSource,
+  kafkaGroupKey,
+  kafkaSourcesKey,
+  listKafkaSources,
+} from "./kafka-sources.ts";
 export { decodeKey, encodeKey, fromMapKey, type MapKey, toMapKey } from "./keys.ts";
 export { isLastingError, keepIfLasting, lastingProblemCode, withLastingLosses } from "./lasting-errors.ts";
 export { countBatchLoss, LossCounter } from "./loss-counter.ts";

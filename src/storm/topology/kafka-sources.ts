@@ -8,6 +8,8 @@ export interface KafkaSource {
 
 /** The conf key for a list of `KafkaSource`. It is a list because one Trident component may have several spouts. */
 export const kafkaSourcesKey = "storm-lab.kafka.sources";
+/** The conf key under which a Kafka spout names its consumer group, as Storm's own does. */
+export const kafkaGroupKey = "config.groupid";
 
 export function createKafkaSourceConf({ bootstrapServers, topics }: KafkaSource): Conf {
   return { [kafkaSourcesKey]: [{ bootstrapServers, topics: [...topics] }] };

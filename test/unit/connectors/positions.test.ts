@@ -28,6 +28,7 @@ interface RunOptions {
   readonly fails?: (value: string) => boolean;
   readonly from?: readonly SavedEntry[];
   readonly conf?: Conf;
+  readonly path?: string;
   /** Called while the spout is deactivated, after it has read all available input. */
   readonly meanwhile?: () => void;
 }
@@ -43,9 +44,9 @@ async function setUp(source: "file" | "kafka", count: number) {
   const text = records.map(([, value]) => `${value}\n`).join("");
   await cluster.finish(replaceFile(cluster.runtime.fs, "/a.log", Buffer.from(text)), "the file");
 
-  async function run({ fails = () => false, from, conf = {}, meanwhile }: RunOptions = {}) {
+  async function run({ fails = () => false, from, conf = {}, path = "/a.log", meanwhile }: RunOptions = {}) {
     const parts: SavepointPart[] = [];
-    const spout: IRichSpout = source === "file" ? new FileSpout("/a.log") : createSpout(topic, cluster.runtime);
+    const spout: IRichSpout = source === "file" ? new FileSpout(path) : createSpout(topic, cluster.runtime);
     const open = spout.open.bind(spout);
     spout.open = (own: Conf, context: TopologyContext, collector: SpoutOutputCollector) => {
       Object.assign(Object.assign(toSystemContext(context), { transactional }).savepoints, {
@@ -79,7 +80,7 @@ async function setUp(source: "file" | "kafka", count: number) {
     await cluster.finish(running.kill(), "the end");
     return { acked, ...outcome, errors: cluster.errors.splice(0).map(({ message }) => message) };
   }
-  return { topic, run, transactional };
+  return { topic, run, transactional, cluster };
 }
 
 async function save(part: SavepointPart | undefined) {
@@ -145,6 +146,15 @@ for (const source of ["file", "kafka"] as const)
     });
   });
 
+it("a FileSpout that is submitted from a copy of its folder reads only the added lines", async () => {
+  const { run, cluster } = await setUp("file", 2);
+  await run();
+  const { fs } = cluster.runtime;
+  await cluster.finish(fs.makeDirectory("/copy"), "the folder");
+  await cluster.finish(fs.writeFile("/copy/a.log", Buffer.from("a0\na1\na2\n")), "the copy");
+  assert.deepEqual((await run({ path: "/copy/a.log" })).acked, ["a2"]);
+});
+
 describe("a KafkaSpout", () => {
   it("keeps its consumer group's offset in a new state generation, unless the user asked for a reset", async () => {
     const { topic, run } = await setUp("kafka", 3);
@@ -176,6 +186,15 @@ describe("a KafkaSpout", () => {
     await run({ fails: (value) => value === "a1" });
     topic.committed.set("t-0", 0);
     assert.deepEqual((await run()).acked, ["a0", "a1", "a2"]);
+  });
+
+  it("ignores another client's offset if its records belong to a state", async () => {
+    const { topic, run } = await setUp("kafka", 2);
+    const conf = { [stateKeys.kind]: "keyed" };
+    await run({ conf });
+    topic.partitions[0]?.push(...createRecords([2], "a"));
+    topic.committed.set("t-0", 3);
+    assert.deepEqual((await run({ conf })).acked, ["a2"]);
   });
 
   it("still replays later unacked records after Kafka has deleted the first unacked record", async () => {

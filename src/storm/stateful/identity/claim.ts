@@ -2,7 +2,7 @@
 import { dataFormats } from "../../../runtime/index.ts";
 import { hidePassword, resolveStatePath, type SystemContext } from "../../topology/index.ts";
 import type { StateStore } from "../state-store.ts";
-import { compareIdentities, listPositions, parseIdentity, type StateIdentity } from "./compare.ts";
+import { compareIdentities, listGroups, listPositions, parseIdentity, type StateIdentity } from "./compare.ts";
 import { clusterStateError, countedAgainError, stateMismatchError } from "./mismatch-error.ts";
 import { getIdentityPrefix, listStates, type StateSpec } from "./state-spec.ts";
 
@@ -86,5 +86,7 @@ function createIdentity(context: SystemContext, state: StateSpec, generation: nu
     form: state.form,
     tasks: context.getComponentTasks(context.thisComponentId).length,
     positions: listPositions(state),
+    groups: listGroups(state),
+    groupings: state.groupings,
   };
 }

@@ -16,7 +16,7 @@
  * | `down` has removed ZooKeeper's data       | none     | wc-2                 | no-position |
  * | `submit --fresh`                          | none     | an older generation  | empty       |
  *
- * Copies that agree must also fit the new topology: its form of the state, its sources, and a bolt's number of tasks.
+ * Copies that agree must also fit the new topology: its form of the state, its sources, and a bolt's tasks and groupings.
  *
  * Invariants:
  *
@@ -49,11 +49,15 @@ export interface StateIdentity {
   readonly tasks: number;
   /** The znodes that store the positions of the state's sources. */
   readonly positions: readonly string[];
+  /** The consumer groups that store the positions of its Kafka sources. Default: none. */
+  readonly groups?: readonly string[];
+  /** How a bolt's inputs are divided among its tasks, such as `fields(word)`. Default: unknown. */
+  readonly groupings?: readonly string[];
 }
 
 /** The information available about a state that is about to be opened. */
 export interface StateFacts {
-  readonly state: Pick<StateSpec, "kind" | "form" | "sources">;
+  readonly state: Pick<StateSpec, "kind" | "form" | "sources" | "groupings">;
   readonly tasks: number;
   readonly generation: number;
   /** The identity in ZooKeeper, and the one in the state's database, or null if there is none. */
@@ -67,9 +71,9 @@ export interface StateMismatch {
    * - `missing`: the database lacks the state that belongs to the positions.
    * - `other`: it has a state of another run.
    * - `no-position`: it has a state whose positions are gone.
-   * - `form`, `tasks`, `sources`: the topology has changed these.
+   * - `form`, `tasks`, `sources`, `groups`, `groupings`: the topology has changed these.
    */
-  readonly reason: "missing" | "other" | "no-position" | "form" | "tasks" | "sources";
+  readonly reason: "missing" | "other" | "no-position" | "form" | "tasks" | "sources" | "groups" | "groupings";
   /** The identity that the topology does not match. */
   readonly identity: StateIdentity;
 }
@@ -78,6 +82,9 @@ export interface StateMismatch {
 export type StateVerdict = { readonly outcome: "continues" | "empty" } | StateMismatch;
 
 export function compareIdentities({ state, tasks, generation, recorded, stored }: StateFacts): StateVerdict {
+  // This also applies to a state in memory, because `--replace` gives each task the keys that it had before.
+  if (tasks > 1 && recorded?.tasks === tasks && isRenamed(recorded.groupings ?? [], state.groupings))
+    return toMismatch("groupings", recorded);
   // A state from an older generation counts as absent, because the first task of a new generation deletes it.
   if (stored === null || stored.generation < generation)
     return recorded?.database == null ? { outcome: "empty" } : toMismatch("missing", recorded);
@@ -88,11 +95,16 @@ export function compareIdentities({ state, tasks, generation, recorded, stored }
   if (stored.form !== state.form) return toMismatch("form", stored);
   // Only bolts need this check, because Trident redistributes its keys automatically.
   if (state.kind === "bolt" && stored.tasks !== tasks) return toMismatch("tasks", stored);
+  if (isRenamed(stored.groups ?? [], listGroups(state))) return toMismatch("groups", stored);
   return isRenamed(stored.positions, listPositions(state)) ? toMismatch("sources", stored) : { outcome: "continues" };
 }
 
 export function listPositions({ sources }: Pick<StateSpec, "sources">): string[] {
   return sources.flatMap(({ path }) => path ?? []);
+}
+
+export function listGroups({ sources }: Pick<StateSpec, "sources">): string[] {
+  return sources.flatMap(({ group }) => group ?? []);
 }
 
 /** Returns null if `text` is missing. Throws SL-DATA-FORMAT. */
@@ -104,7 +116,7 @@ export function parseIdentity(text: string | null | undefined): StateIdentity | 
 }
 
 /**
- * Returns true if one source was removed and another added. That is probably a rename, after which the source would
+ * Returns true if one entry was removed and another added. For a source that is probably a rename, after which it would
  * read all of its input again.
  */
 function isRenamed(before: readonly string[], now: readonly string[]): boolean {

@@ -35,6 +35,14 @@ export function stateMismatchError(
         zh: "要保留状态，请撤销这个改动，或者先给旧的 topology 做 savepoint；",
       }
     : { en: "", zh: "" };
+  // A savepoint doesn't help with another grouping, because each task gets its own keys back.
+  const keep =
+    mismatch.reason === "groupings"
+      ? { en: "to keep the state, restore the grouping; ", zh: "要保留状态，请恢复原来的 grouping；" }
+      : {
+          en: `${undo.en}to restore a savepoint, submit with --replace --from FILE; `,
+          zh: `${undo.zh}要恢复 savepoint，请在提交时加上 --replace --from FILE；`,
+        };
   return incompatibleStateError({
     // Include the reason here, because `status` shows only the first line of a task's error.
     what: {
@@ -46,10 +54,8 @@ export function stateMismatchError(
       zh: "状态和数据源的位置必须对应；否则 tuple 会丢失，或被重复统计",
     },
     hint: {
-      en:
-        `${undo.en}to restore a savepoint, submit with --replace --from FILE; to clear the state and start from scratch, ` +
-        `submit with --replace ${fresh}`,
-      zh: `${undo.zh}要恢复 savepoint，请在提交时加上 --replace --from FILE；要清空状态并从头开始，请加上 --replace ${fresh}`,
+      en: `${keep.en}to clear the state and start from scratch, submit with --replace ${fresh}`,
+      zh: `${keep.zh}要清空状态并从头开始，请加上 --replace ${fresh}`,
     },
     exitCode: exitCodes.refused,
   });
@@ -61,7 +67,7 @@ export function stateMismatchError(
  */
 function isChangedByUser({ database }: StateSpec, { reason, identity }: StateMismatch): boolean {
   if (reason === "missing" || reason === "other") return hidePassword(database) !== identity.database;
-  return reason === "form" || reason === "tasks";
+  return reason === "form" || reason === "tasks" || reason === "groups";
 }
 
 function explainMismatch(state: StateSpec, tasks: number, { reason, identity }: StateMismatch): Text {
@@ -99,6 +105,16 @@ function explainMismatch(state: StateSpec, tasks: number, { reason, identity }: 
       return {
         en: `the number of tasks changed from ${identity.tasks} to ${tasks}, so keys would be routed to different tasks`,
         zh: `task 数已从 ${identity.tasks} 变为 ${tasks}，key 会被分配到不同的 task`,
+      };
+    case "groupings":
+      return {
+        en: `its grouping changed from ${identity.groupings?.join(", ")}, so keys would be routed to different tasks`,
+        zh: `它的 grouping 已不再是 ${identity.groupings?.join("、")}，key 会被分配到不同的 task`,
+      };
+    case "groups":
+      return {
+        en: `it belongs to the offsets of consumer group ${identity.groups?.join(", ")}, but the groupId has changed`,
+        zh: `它对应消费者组 ${identity.groups?.join("、")} 的 offset，而 groupId 已更改`,
       };
     case "sources":
       return {

@@ -3,6 +3,8 @@ import {
   type ComponentSpec,
   getFileOffsetsPath,
   getStateIdentitiesPath,
+  kafkaGroupKey,
+  listGroupingFields,
   listStreamPositionPaths,
   listTridentStates,
   type StateForm,
@@ -21,6 +23,8 @@ export interface Source {
   readonly component: Component;
   /** The znode that stores the position, as an argument for `resolveStatePath`. Null if Kafka stores the position. */
   readonly path: string | null;
+  /** The consumer group, if Kafka stores the position. */
+  readonly group?: string;
 }
 
 export interface StateSpec {
@@ -36,6 +40,8 @@ export interface StateSpec {
   readonly database: string | null;
   readonly form: StateForm;
   readonly sources: readonly Source[];
+  /** See `StateIdentity`. Empty for Trident, which redistributes its keys. */
+  readonly groupings: readonly string[];
   /** The identity's znode, as an argument for `resolveStatePath`, so that it has the same lifetime as the positions. */
   readonly identityPath: string;
   /** The key of the state's identity in the database. */
@@ -61,7 +67,8 @@ export function listSources(topologyName: string, components: readonly Component
     if (stream !== undefined) return [{ name: stream, component, path: listStreamPositionPaths([stream])[0] }];
     const kind = conf[stateKeys.kind];
     if (kind === undefined || kind === "keyed") return [];
-    return [{ name: id, component, path: kind === "kafka" ? null : `${getFileOffsetsPath(topologyName)}/${id}` }];
+    if (kind === "kafka") return [{ name: id, component, path: null, group: conf[kafkaGroupKey] as string }];
+    return [{ name: id, component, path: `${getFileOffsetsPath(topologyName)}/${id}` }];
   });
 }
 
@@ -104,6 +111,9 @@ function describeBoltState(topologyName: string, component: Component, sources: 
     database: address === null ? null : replaceSqliteAddress(address, conf),
     form: conf[stateKeys.changelog] === true ? "changelog" : "rows",
     sources,
+    groupings: component.inputs
+      .filter(({ streamId }) => streamId !== "$checkpoint")
+      .map(({ grouping }) => `${grouping.type}(${listGroupingFields(grouping).join(", ")})`),
     identityPath: `${getStateIdentitiesPath(topologyName)}/${encodeURIComponent(id)}`,
     identityKey: getIdentityPrefix(topologyName) + id,
   };
@@ -120,6 +130,7 @@ function describeTridentState(state: TridentStateSpec, component: Component, ups
     form,
     // Keep only the stream that writes the state. Any other upstream Trident stream just queries it.
     sources: upstream.filter((source) => (getStreamName(source.component) ?? stream) === stream),
+    groupings: [],
     identityPath: `${toStreamFolder(stream)}/${encodeURIComponent(name)}#${index}`,
     identityKey: isShared ? `${name}/identity/${stream}` : `${name}/identity`,
   };

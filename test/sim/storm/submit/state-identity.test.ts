@@ -14,8 +14,10 @@ import { inspectStates } from "../../../../src/storm/submit/states/inspect.ts";
 import {
   type Conf,
   type DataProbe,
+  kafkaGroupKey,
   MemoryTransactionalState,
   type SystemContext,
+  stateKeys,
   type TopologyDescription,
 } from "../../../../src/storm/topology/index.ts";
 import { topologyToThrift } from "../../../../src/storm/user-code/index.ts";
@@ -135,6 +137,27 @@ describe("the state of a stateful bolt", () => {
     await cluster.assertRefused(describeCount("bolt", "", "3"), inSqlite, /tasks .* 2 to 3/);
     await cluster.assertRefused(rename(bolt, "lines", "text"), inSqlite, /a new id/);
     assert.equal((await cluster.decide(bolt)).outcome, "submit, continues count");
+  });
+
+  it("is refused with another grouping, also in memory, unless the submit is fresh", async () => {
+    const regrouped = rename(bolt, "word", "line");
+    for (const conf of [inSqlite, {}]) {
+      const cluster = await startWith(bolt, conf);
+      await cluster.assertRefused(regrouped, conf, /from fields\(word\)/);
+      assert.equal((await cluster.decide(regrouped, conf, { isFresh: true })).outcome, "submit");
+    }
+  });
+
+  it("is refused if its KafkaSpout has another consumer group", async () => {
+    const inGroup = (group: string) => ({
+      ...bolt,
+      components: bolt.components.map((each) =>
+        each.id === "lines" ? { ...each, conf: { [stateKeys.kind]: "kafka", [kafkaGroupKey]: group } } : each,
+      ),
+    });
+    const cluster = await startWith(inGroup("first"), inSqlite);
+    await cluster.assertRefused(inGroup("second"), inSqlite, /group first/);
+    assert.equal((await cluster.decide(inGroup("first"))).outcome, "submit, continues count");
   });
 
   it("is refused if either the state or its source's position is missing, unless the submit is fresh", async () => {
