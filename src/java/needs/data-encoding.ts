@@ -1,11 +1,14 @@
 /** Refuses a program that would read a GBK or UTF-16 data file in Java's default charset, which is UTF-8 here. */
 import { defineError, detectEncoding, exitCodes } from "../../platform/base/index.ts";
-import { resolve } from "../../platform/base/paths.ts";
+import { join, resolve } from "../../platform/base/paths.ts";
 import type { FileSystem } from "../../runtime/index.ts";
 import type { JarFile } from "../bridge/jar-file.ts";
+import { dataFile } from "./find-needs.ts";
 
 /** How much of a file is examined. */
 const sampleBytes = 1024 * 1024;
+/** How many files of a folder are examined. */
+const folderFilesMax = 100;
 
 /** `paths` are relative to `folder`, or name resources of `jar`. Throws SL-JAVA-DATA-ENCODING. */
 export async function requireUtf8Data(
@@ -14,7 +17,15 @@ export async function requireUtf8Data(
   folder: string,
   jar: JarFile | undefined,
 ): Promise<void> {
-  for (const path of paths) {
+  const listFiles = async (path: string) => {
+    if (dataFile.test(path)) return [path];
+    const names = await fs.list(resolve(folder, path)).catch(() => []);
+    return names
+      .filter((name) => dataFile.test(name))
+      .slice(0, folderFilesMax)
+      .map((name) => join(path, name));
+  };
+  for (const path of (await Promise.all(paths.map(listFiles))).flat()) {
     // Best effort: a string that looks like a path may not be one.
     const bytes = (await readStart(fs, resolve(folder, path)).catch(() => null)) ?? jar?.read(path.replace(/^\//, ""));
     const encoding = bytes ? detectEncoding(bytes) : "utf-8";

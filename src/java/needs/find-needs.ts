@@ -20,7 +20,7 @@ export interface Needs {
   /** The database names in the program's MySQL URLs. */
   readonly databases: readonly string[];
   readonly files: readonly FileNeed[];
-  /** The data files that the program probably decodes in Java's default charset. A path may be relative. */
+  /** The data files, and folders of them, that the program probably decodes in Java's default charset. A path may be relative. */
   readonly defaultCharsetFiles: readonly string[];
   /** The names of services that storm-lab does not provide. */
   readonly others: readonly string[];
@@ -50,7 +50,10 @@ const defaultCharsetCall =
   /^java\/(io\/(File|InputStream)Reader|util\/Scanner)\.<init>:\(Ljava\/(io\/\w+|nio\/file\/Path|(?<=FileReader.*)lang\/String);\)/;
 /** A program that names such a charset is assumed to know the encoding of its files. */
 const otherCharset = /^(gbk|gb_?2312|gb18030|(cp|ms|windows-)936|utf-?16.*|unicode)$/i;
-const dataFile = /^[^\p{Cc}*?]+\.(txt|csv|tsv|log|dat|data|json)$/iu;
+const listingCall = /^java\/(io\/File\.list|nio\/file\/Files\.(list|walk|newDirectoryStream))|FileUtils\.list/;
+/** Excludes separators such as "." and "/", which would name a folder by accident. */
+const dataFileOrFolder = /^[^\p{Cc}*?]*[\p{L}\d][^\p{Cc}*?]*$/u;
+export const dataFile = /^[^\p{Cc}*?]+\.(txt|csv|tsv|log|dat|data|json)$/iu;
 
 export function findNeeds({ calls, constants, readSettings, hasMysqlDriver }: ProgramFacts): Needs {
   const names = calls.map((call) => call.replaceAll("/", "."));
@@ -70,15 +73,15 @@ export function findNeeds({ calls, constants, readSettings, hasMysqlDriver }: Pr
     files: [...new Map(constants.flatMap(listFiles).map((file) => [file.path, file])).values()],
     defaultCharsetFiles:
       calls.some((call) => defaultCharsetCall.test(call)) && !strings.some((text) => otherCharset.test(text))
-        ? listDataFiles(constants)
+        ? listDataFiles(constants, calls.some((call) => listingCall.test(call)) ? dataFileOrFolder : dataFile)
         : [],
     others: [...new Set(signs.flatMap((sign) => findOtherService(sign) ?? []))],
   };
 }
 
-function listDataFiles(constants: readonly Constants[]): string[] {
+function listDataFiles(constants: readonly Constants[], pattern: RegExp): string[] {
   const strings = constants.flatMap(({ target, values }) => (writingCall.test(target) ? [] : values));
-  return [...new Set(strings.filter((text) => dataFile.test(text)))];
+  return [...new Set(strings.filter((text) => pattern.test(text)))];
 }
 
 function listFiles({ target, values, site }: Constants): FileNeed[] {

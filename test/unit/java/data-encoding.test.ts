@@ -40,3 +40,18 @@ it("a data file that Java would garble is refused", async () => {
     ["GBK", "UTF-16", "UTF-16 BE"].map((form) => `${form}: SL-JAVA-DATA-ENCODING`),
   );
 });
+
+it("the data files of a folder are examined if the program lists folders", async () => {
+  const constants = [{ target: "main", values: ["data", "."], site: "main" }];
+  const calls = [fileReader, "java/io/File.listFiles:()[Ljava/io/File;"];
+  const { defaultCharsetFiles } = findNeeds({ calls, constants, readSettings: () => [], hasMysqlDriver: false });
+  assert.deepEqual(defaultCharsetFiles, ["data"]);
+  const world = new SimulatedWorld({ seed: 1 });
+  const { fs } = world.start({ host: "a" }).runtime;
+  const check = async () => {
+    await fs.makeDirectory("/data");
+    await fs.writeFile("/data/city.csv", new Map(savedForms("南京\n")).get("GBK") ?? Buffer.alloc(0));
+    await assert.rejects(requireUtf8Data(fs, defaultCharsetFiles, "/", undefined), { message: /data\/city\.csv/ });
+  };
+  await world.finish(check(), { what: "the check" });
+});
