@@ -97,6 +97,7 @@ export class StatefulBoltExecutor extends WrappingBolt<Omit<IStatefulBolt, "comp
         return countHeld() + (holder?.size ?? 0);
       },
       releaseHeld: () => holder?.releaseHeld(),
+      listTuples: () => holder?.listTuples?.() ?? [],
     };
   }
 

@@ -113,6 +113,7 @@ export {
   getStateGeneration,
   getStateIdentitiesPath,
   getStateKind,
+  getWindowTimesPath,
   parseGenerationRecord,
   replacesState,
   resolveStatePath,

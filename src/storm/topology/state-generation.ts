@@ -88,6 +88,11 @@ export function getKafkaPositionsPath(topologyName: string): string {
   return `__kafka/${topologyName}`;
 }
 
+/** Returns the znode under which a topology's sliding windows store how far their tuples have expired. */
+export function getWindowTimesPath(topologyName: string): string {
+  return `__windows/${topologyName}`;
+}
+
 /** Returns the node whose children are the identities of the states of a topology's bolts. */
 export function getStateIdentitiesPath(topologyName: string): string {
   return `__states/${topologyName}`;

@@ -52,6 +52,23 @@ export const windowDifferences: DifferenceGroup = {
       isTrap: true,
     },
     {
+      id: "sliding-window-restart",
+      when: {
+        en: "A task with sliding event-time windows restarts.",
+        zh: "使用事件时间滑动窗口的 task 重启了。",
+      },
+      storm: {
+        en: "It emits finished windows again, with only the replayed tuples.",
+        zh: "已经完成的窗口会再次发出，但只包含重发的 tuple。",
+      },
+      stormLab: { en: "It skips those windows.", zh: "跳过这些窗口。" },
+      reason: {
+        en: "A sink that overwrites by window would replace a right value with a smaller one.",
+        zh: "否则，按窗口覆盖写入时，正确的值会被偏小的值替换。",
+      },
+      isTrap: true,
+    },
+    {
       id: "expired-after-pause",
       when: { en: "Tuples expire and leave the window empty.", zh: "tuple 过期后窗口变为空。" },
       storm: { en: "They never appear in `getExpired()`.", zh: "它们永远不会出现在 `getExpired()` 里。" },

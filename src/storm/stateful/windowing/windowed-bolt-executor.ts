@@ -18,6 +18,7 @@ import {
 import { checkpointStreamId } from "../checkpoint-markers.ts";
 import { invalidTimestampError, lateWithoutTimeError } from "../errors.ts";
 import { EventTime, type Timed } from "./event-time.ts";
+import { ExpiredTime } from "./expired-time.ts";
 import { LateTuples } from "./late-tuples.ts";
 import { readEventTimeConf, readWindowShape, windowKeys } from "./window-conf.ts";
 import type { IWindowedBolt, TimestampExtractor, TupleWindow } from "./windowed-bolt.ts";
@@ -50,6 +51,10 @@ export class WindowedBoltExecutor<B extends IWindowedBolt = IWindowedBolt> exten
   private isLast = false;
   private isStopped = false;
   private late!: LateTuples;
+  /** Only for event-time windows that overlap. */
+  private expired: ExpiredTime | null = null;
+  /** The timestamp of the first tuple that the watermark has passed. */
+  private oldestMs: number | undefined;
 
   override declareOutputFields(declarer: OutputFieldsDeclarer): unknown {
     const { lateStream } = this;
@@ -71,9 +76,15 @@ export class WindowedBoltExecutor<B extends IWindowedBolt = IWindowedBolt> exten
     this.begin();
     if (this.eventTime !== null) {
       const { watermarkMs } = readEventTimeConf(this.settings);
+      const { length, slide } = readWindowShape(this.settings);
+      if (length.unit !== "tuples" && slide.unit !== "tuples" && slide.value < length.value) {
+        this.expired = new ExpiredTime(this.context);
+        await this.expired.load();
+      }
       this.watermarks = this.context.runtime.timers.every(watermarkMs, () => {
         void this.late.store();
         this.take(this.eventTime?.advance() ?? []);
+        void this.expired?.store(this.windows.expiredMs);
       });
     }
     const countHeld = () => this.windows.size + (this.eventTime?.size ?? 0);
@@ -163,6 +174,7 @@ export class WindowedBoltExecutor<B extends IWindowedBolt = IWindowedBolt> exten
 
   /** Adds the tuples that the watermark has passed. */
   private take(passed: readonly Timed<Tuple>[]): void {
+    this.oldestMs ??= passed[0]?.atMs;
     for (const { item, atMs } of passed) this.windows.add(item, atMs);
     this.processWindows();
   }
@@ -178,6 +190,7 @@ export class WindowedBoltExecutor<B extends IWindowedBolt = IWindowedBolt> exten
           if (this.eventTime === null && dueMs !== null) this.scheduleWake(dueMs);
           return;
         }
+        if (this.expired?.isProcessed(window, this.oldestMs ?? 0) === true) continue;
         this.collector.hold(window);
         const executed = this.bolt.execute(toTupleWindow(window, this.collector, this.readClockChangeMs()));
         if (executed !== undefined) {

@@ -76,6 +76,8 @@ export class Windows<T> {
   #expired: T[] = [];
   /** The end time of the next time-based window, if any. */
   #endMs = Number.NEGATIVE_INFINITY;
+  /** The time of the newest item that has expired. */
+  expiredMs = Number.NEGATIVE_INFINITY;
 
   /** Time-based windows end at `originMs` plus a multiple of the slide. `left` is called for each item that expires. */
   constructor({ length, slide }: WindowShape, originMs: number, left: (item: T) => void) {
@@ -216,6 +218,7 @@ export class Windows<T> {
 
   #dropUntil(until: number): void {
     const end = Math.min(until, this.#entered);
+    if (this.#first < end) this.expiredMs = this.#times[end - 1] as number;
     for (; this.#first < end; this.#first++) {
       const item = this.#items[this.#first] as T;
       this.#expired.push(item);

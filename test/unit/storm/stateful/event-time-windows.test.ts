@@ -1,7 +1,8 @@
 /** Tests event-time windows in whole topologies on virtual time. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import { Count, Duration, TopologyBuilder } from "../../../../src/index.ts";
+import { BaseStatefulWindowedBolt, Count, Duration, TopologyBuilder } from "../../../../src/index.ts";
+import { MemoryTransactionalState } from "../../../../src/storm/topology/index.ts";
 import { ListRecord, listSpout } from "../../../kit/list-spout.ts";
 import { VirtualCluster, withCode } from "../../../kit/virtual-cluster.ts";
 import { createSlowSpout, Join, Seen } from "./components.ts";
@@ -9,6 +10,11 @@ import { createSlowSpout, Join, Seen } from "./components.ts";
 const fields = ["name", "ts"];
 const createReadings = (...seconds: readonly number[]) => seconds.map((at) => [`at ${at}`, 1000 * at]);
 const createTumbling = () => new Join().withTumblingWindow(Duration.seconds(5)).withTimestampField("ts");
+
+class Stateful extends BaseStatefulWindowedBolt {
+  override initState(): void {}
+  override execute(): void {}
+}
 
 describe("event-time windows", () => {
   it("order tuples by timestamp, and emit late ones on a separate, type-checked stream", async () => {
@@ -32,6 +38,32 @@ describe("event-time windows", () => {
     await cluster.finish(running.kill(), "the end");
   });
 
+  it("that slide are not emitted again with only the tuples that a restart replays", async (t) => {
+    // Both runs share one ZooKeeper.
+    const stored = new Map<string, string>();
+    t.mock.method(MemoryTransactionalState.prototype, "get", async (path: string) => stored.get(path) ?? null);
+    t.mock.method(
+      MemoryTransactionalState.prototype,
+      "set",
+      async (path: string, text: string) => void stored.set(path, text),
+    );
+    const run = async (...seconds: number[]) => {
+      const cluster = new VirtualCluster();
+      const seen = new Seen();
+      const builder = new TopologyBuilder();
+      builder.setSpout("readings", createSlowSpout(cluster, createReadings(...seconds), fields));
+      const join = new Join().withWindow(Duration.seconds(3), Duration.seconds(1)).withTimestampField("ts");
+      builder.setBolt("join", join).shuffleGrouping("readings");
+      builder.setBolt("seen", seen.bolt).shuffleGrouping("join");
+      const running = await cluster.submit(builder.createTopology());
+      await cluster.world.run({ forMs: 20_000 });
+      await cluster.finish(running.kill(), "the end");
+      return seen.values;
+    };
+    assert.equal((await run(1, 2, 3, 4, 5)).at(-1), "at 2 at 3 at 4");
+    assert.deepEqual(await run(3, 4, 5, 6, 7), ["at 3 at 4 at 5", "at 4 at 5 at 6"]);
+  });
+
   it("count the late tuples that they drop", async () => {
     const cluster = new VirtualCluster();
     const builder = new TopologyBuilder();
@@ -46,6 +78,7 @@ describe("event-time windows", () => {
   for (const [kind, createBolt] of [
     ["a time", createTumbling],
     ["a count", () => new Join().withTumblingWindow(Count.of(100))],
+    ["a stateful", () => new Stateful().withTumblingWindow(Count.of(100))],
   ] as const)
     it(`keep their tuples from timing out while a quiet stream leaves ${kind} window open`, async () => {
       const cluster = new VirtualCluster();
