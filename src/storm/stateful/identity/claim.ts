@@ -3,6 +3,7 @@ import { dataFormats } from "../../../runtime/index.ts";
 import { hidePassword, resolveStatePath, type SystemContext } from "../../topology/index.ts";
 import type { StateStore } from "../state-store.ts";
 import { compareIdentities, listGroups, listPositions, parseIdentity, type StateIdentity } from "./compare.ts";
+import { reportMemoryLoss } from "./memory-loss.ts";
 import { clusterStateError, countedAgainError, stateMismatchError } from "./mismatch-error.ts";
 import { getIdentityPrefix, listStates, type StateSpec } from "./state-spec.ts";
 
@@ -44,6 +45,7 @@ export async function claimState(
   const text = JSON.stringify({ ...own, previousId: isReplaced ? null : (recorded?.topologyId ?? topologyId) });
   if (!isClaimed) await store?.write(new Map([[state.identityKey, text]]));
   if (recorded?.topologyId !== topologyId || recorded.database !== own.database) await transactional.set(path, text);
+  if (store === null && state.sources.length > 0) await reportMemoryLoss(context, state, isReplaced);
 }
 
 /**

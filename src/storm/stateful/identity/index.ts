@@ -8,6 +8,7 @@ export { stateMismatchError } from "./mismatch-error.ts";
 export { formatDatabase, homeVariable, resolveHome, toSqliteFileKey } from "./state-address.ts";
 export {
   getStreamName,
+  hasStoredPosition,
   listIdentityFolders,
   listSources,
   listSpoutsWithoutPosition,

@@ -7,9 +7,11 @@ import {
   listGroupingFields,
   listStreamPositionPaths,
   listTridentStates,
+  resolveStatePath,
   type StateForm,
   savepointKeys,
   stateKeys,
+  type TransactionalState,
   type TridentStateSpec,
 } from "../../topology/index.ts";
 import { getStateAddress, homeVariable, replaceSqliteAddress } from "./state-address.ts";
@@ -80,6 +82,15 @@ export function listIdentityFolders(topologyName: string, sources: readonly Sour
     const stream = getStreamName(source.component);
     return { source, path: stream === undefined ? getStateIdentitiesPath(topologyName) : toStreamFolder(stream) };
   });
+}
+
+/** Returns false for a source whose position is in Kafka. */
+export async function hasStoredPosition(
+  state: TransactionalState,
+  topologyName: string,
+  { path, component: { conf } }: Source,
+): Promise<boolean> {
+  return path !== null && (await state.get(resolveStatePath({ conf, topologyName }, path))) !== null;
 }
 
 /** Returns the key prefix for the identities of a topology's stateful bolts. */

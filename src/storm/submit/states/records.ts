@@ -1,6 +1,7 @@
 /** Reads ZooKeeper's records of the states and sources of a topology that is about to be submitted. */
 import { getUnfinishedPath } from "../../savepoint/index.ts";
 import {
+  hasStoredPosition,
   listIdentityFolders,
   listSources,
   listStates,
@@ -58,8 +59,8 @@ export async function readStateRecords(
     if (identity !== null) states.set(path, { node, identity });
   }
   // The offsets are stored in Kafka, so assume that a consumer group has some if it has fed a state.
-  const hasStarted = async ({ path, component }: Source) =>
-    path === null ? states.size > 0 : (await state.get(resolve(component.conf, path))) !== null;
+  const hasStarted = async (source: Source) =>
+    source.path === null ? states.size > 0 : hasStoredPosition(state, name, source);
   const started = new Set<string>();
   for (const source of sources) if (await hasStarted(source)) started.add(source.name);
   const hasUnfinishedRestore = (await state.get(getUnfinishedPath(name))) !== null;

@@ -38,7 +38,7 @@ class Cluster {
   transactional = new MemoryTransactionalState();
   readonly databases = new Map<string, MemoryStore>();
   readonly reported: unknown[] = [];
-  #runs = 0;
+  runs = 0;
 
   getDatabase(address: string): MemoryStore {
     const database = this.databases.get(address) ?? new MemoryStore();
@@ -50,7 +50,7 @@ class Cluster {
   async run(description: TopologyDescription, topologyConf: Conf = {}, host: string | null = "node1"): Promise<void> {
     const components = resolveComponents(description, topologyConf);
     const transactional = host === null ? new MemoryTransactionalState() : this.transactional;
-    const topology = { topologyName: "words", topologyId: `words-${++this.#runs}-1`, components, host, transactional };
+    const topology = { topologyName: "words", topologyId: `words-${++this.runs}-1`, components, host, transactional };
     for (const { id, conf, parallelismHint } of components) {
       const tasks = Array.from({ length: parallelismHint }, (_, index) => index);
       const contexts = tasks.map((thisTaskIndex) => ({
@@ -145,6 +145,20 @@ describe("the state of a stateful bolt", () => {
       const cluster = await startWith(bolt, conf);
       await cluster.assertRefused(regrouped, conf, /from fields\(word\)/);
       assert.equal((await cluster.decide(regrouped, conf, { isFresh: true })).outcome, "submit");
+    }
+  });
+
+  it("is reported as emptied if it is in memory and its worker restarts", async () => {
+    for (const [description, conf, codes] of [
+      [bolt, {}, ["SL-STATEFUL-EMPTIED"]],
+      [describeCount("memory"), {}, ["SL-STATEFUL-EMPTIED"]],
+      [bolt, inSqlite, []],
+    ] as const) {
+      const cluster = await startWith(description, conf);
+      assert.deepEqual(cluster.reported, []);
+      cluster.runs--;
+      await cluster.run(description, conf);
+      assert.deepEqual([...new Set(cluster.reported.map((error) => (error as { code: string }).code))], codes);
     }
   });
 

@@ -21,7 +21,8 @@ it("a node replaces a blob atomically, and keeps the old one when the new one is
     await writeFile(node.join("text"), `text ${version}`);
     execFileSync("tar", ["-czf", blob.key, "text"], { cwd: node.path });
     const updates: string[] = [];
-    for (const call of ["first", "second"]) await localizeBlob(context, blob, version, () => updates.push(call));
+    for (const call of ["first", "second"])
+      await localizeBlob(context, blob, version, async () => void updates.push(call));
     assert.deepEqual(updates, ["first"]);
   }
   await writeFile(node.join(blob.key), "no archive");
