@@ -47,10 +47,11 @@ export function resolvePackageToThisProgram(): void {
 /** Node would read a source in GBK or UTF-16 as UTF-8, and garble its strings. Throws SL-TEXT-ENCODING. */
 function loadDecoded(...[url, context, next]: Parameters<LoadHookSync>): LoadFnOutput {
   if (!/^file:.*\.([cm]?[jt]s|json)$/.test(url)) return next(url, context);
-  // Name a format, because Node would otherwise parse the bytes to find it.
+  // Name a format, because Node would otherwise parse the bytes to find it. `next` merges its argument into `context`.
+  const original = { ...context, format: context.format };
   const { source } = next(url, url.endsWith(".json") ? context : { ...context, format: "module" });
-  if (!(source instanceof Uint8Array) || isUtf8(source)) return next(url, context);
-  const decoded = { ...context, source: decodeText(source, fileURLToPath(url)) };
+  if (!(source instanceof Uint8Array) || isUtf8(source)) return next(url, original);
+  const decoded = { ...original, source: decodeText(source, fileURLToPath(url)) };
   return { ...next(url, decoded), source: decoded.source };
 }
 
