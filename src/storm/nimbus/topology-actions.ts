@@ -183,8 +183,8 @@ export class TopologyActions {
     await replaceStormBase(term, id, renewed, version);
     await this.#options.rescheduleFromScratch(id);
     this.#rebalancedMs.set(id, this.#runtime.clock.monotonicMs());
-    if ((options.wait_secs ?? 0) > 0) await pause(this.#runtime.timers, oldWorkersExitMs);
     const { topology_action_options: _, prev_status: status = "ACTIVE", ...rest } = renewed;
+    if (status === "ACTIVE" && (options.wait_secs ?? 0) > 0) await pause(this.#runtime.timers, oldWorkersExitMs);
     await replaceStormBase(term, id, { ...rest, status }, version + 1);
   }
 

@@ -13,7 +13,12 @@ describe("a cluster of the release", () => {
   it("has the position of a Kafka spout", async () => {
     const { runtime, conf, finish } = await startMasters();
     const transactional = new TransactionalZnodes(runtime, getTransactionalSettings(conf));
-    const context = { transactional, conf: {}, topologyName: "kafka-bolt-rows" } as unknown as SystemContext;
+    const context = {
+      transactional,
+      conf: {},
+      components: [],
+      topologyName: "kafka-bolt-rows",
+    } as unknown as SystemContext;
     // Kafka itself has the group's offset. Only the stored position knows the topic's id.
     const reader = { fetchCommitted: async () => new Map([["lines-0", 3]]) } as unknown as KafkaReader;
     const partition = { topic: "lines", partition: 0 } as PartitionInfo;

@@ -1,7 +1,13 @@
 /** Tests event-time windows in whole topologies on virtual time. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import { BaseStatefulWindowedBolt, Count, Duration, TopologyBuilder } from "../../../../src/index.ts";
+import {
+  BaseStatefulWindowedBolt,
+  Count,
+  Duration,
+  type KeyValueState,
+  TopologyBuilder,
+} from "../../../../src/index.ts";
 import { MemoryTransactionalState } from "../../../../src/storm/topology/index.ts";
 import { ListRecord, listSpout } from "../../../kit/list-spout.ts";
 import { VirtualCluster, withCode } from "../../../kit/virtual-cluster.ts";
@@ -11,7 +17,7 @@ const fields = ["name", "ts"];
 const createReadings = (...seconds: readonly number[]) => seconds.map((at) => [`at ${at}`, 1000 * at]);
 const createTumbling = () => new Join().withTumblingWindow(Duration.seconds(5)).withTimestampField("ts");
 
-class Stateful extends BaseStatefulWindowedBolt {
+class Stateful extends BaseStatefulWindowedBolt<KeyValueState<string, number>> {
   override initState(): void {}
   override execute(): void {}
 }
