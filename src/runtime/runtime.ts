@@ -273,6 +273,8 @@ export interface FileSystem {
    * null if the folder cannot be watched. Some drives report nothing, and the simulated world lacks this method.
    */
   watch?(folder: string, onChange: (name: string | null) => void): { close(): void } | null;
+  /** Sees only the processes that this one may inspect, and only on Linux. The simulated world lacks this method. */
+  isOpenForWriting?(path: string): Promise<boolean>;
 }
 
 export interface FileStat {

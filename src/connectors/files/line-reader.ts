@@ -25,13 +25,15 @@ const lineBytesMax = lineMegabytesMax * 1024 * 1024;
 const headBytes = 4096;
 /** The size of each read of the part of a file that has been emitted. */
 const scanBytes = 1024 * 1024;
+/** How long a program that was found writing the file is assumed to go on. */
+const writerMs = 1000;
 
 export interface ReadPlace {
   /** Names the file in errors. */
   readonly path: string;
   /** The start of a line. */
   readonly from: number;
-  /** Whether unterminated text at the end of the file counts as a line. */
+  /** Whether unterminated text at the end of the file counts as a line, unless a program has the file open to write. */
   readonly takesRest: boolean;
 }
 
@@ -42,6 +44,7 @@ export class LineReader {
   /** Undefined as long as every line was ASCII, which is the same in UTF-8 and GBK. */
   #encoding: string | undefined;
   #hasReadHead = false;
+  #writerSeenMs = Number.NEGATIVE_INFINITY;
   /** The line at which reading has stopped. It is read again only when the file's size changes. */
   #stop: { from: number; size: number; line: number; error: ReportableError } | null = null;
 
@@ -54,11 +57,17 @@ export class LineReader {
   /**
    * Returns the next lines, or null if no line is complete or the next one is refused. A local run throws
    * SL-FILE-ENCODING and SL-FILE-LINE. A cluster reports them, since each restart of the worker would replay lines.
+   * If only the ending of the previous line comes next, the result has no bytes, and starts after that ending.
    */
-  async read(file: FileHandle, { path, from, takesRest }: ReadPlace): Promise<EncodedText | null> {
+  async read(file: FileHandle, place: ReadPlace): Promise<EncodedText | null> {
+    const { path, from } = place;
     const size = await file.size();
     if (this.#stop?.from === from && this.#stop.size === size) return this.#refuse(this.#stop.error);
     if (from === 0 || !this.#hasReadHead) await this.#readHead(file);
+    const lateBytes = await this.#measureLateLineEnd(file, from);
+    if (lateBytes > 0)
+      return { from: from + lateBytes, bytes: Buffer.alloc(0), encoding: this.#encoding ?? defaultEncoding };
+    const takesRest = place.takesRest && !(await this.#isRestUnfinished(file, path, size));
     const read = (at: number) => readWholeLines(file, at, this.#encoding ?? defaultEncoding, takesRest, lineBytesMax);
     const bytes = await read(from);
     if (bytes?.length === 0) return null;
@@ -71,6 +80,25 @@ export class LineReader {
     const error = block === null ? longLineError(path, line) : undecodableLineError(path, line, encoding);
     this.#stop = { from, size, line, error };
     return this.#refuse(error);
+  }
+
+  /** Returns the length of a line ending that was added after its line had been emitted without one. */
+  async #measureLateLineEnd(file: FileHandle, from: number): Promise<number> {
+    const wide = this.#encoding !== undefined && isWideEncoding(this.#encoding) ? this.#encoding : null;
+    const unit = wide === null ? 1 : 2;
+    if (from < unit) return 0;
+    const text = new TextDecoder(wide ?? "latin1").decode(await readBytes(file, from - unit, 3 * unit));
+    return unit * (/^[^\n](\r?\n)/.exec(text)?.[1]?.length ?? 0);
+  }
+
+  /** A buffered writer stops in the middle of a line for any length of time. */
+  async #isRestUnfinished(file: FileHandle, path: string, size: number): Promise<boolean> {
+    const { fs, clock } = this.#context.runtime;
+    if (clock.monotonicMs() - this.#writerSeenMs < writerMs) return true;
+    const isEnded = size === 0 || (await readBytes(file, size - 1, 1)).includes("\n");
+    if (isEnded || (await fs.isOpenForWriting?.(path)) !== true) return false;
+    this.#writerSeenMs = clock.monotonicMs();
+    return true;
   }
 
   /** UTF-16 must be known before the first line, because its line ends are different. */

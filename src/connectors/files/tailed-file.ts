@@ -96,7 +96,8 @@ export class TailedFile {
     const block = await this.reader.read(this.handle, { path: this.path, from: this.position, takesRest: isQuiet });
     if (block === null) return "unended";
     const lines = decodeBlock(block);
-    this.position += block.bytes.length;
+    if (block.from > this.position) this.acked.add(this.position, block.from);
+    this.position = block.from + block.bytes.length;
     this.mark = await markAt(this.handle, this.position);
     const unacked: Line[] = [];
     for (const line of lines) {

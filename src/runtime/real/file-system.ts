@@ -9,6 +9,7 @@ import { isWindows } from "../../platform/base/index.ts";
 import { toSlashes } from "../../platform/base/paths.ts";
 import { type FileHandle, type FileStat, type FileSystem, FsError, type OpenMode } from "../runtime.ts";
 import { adaptToWindows } from "../windows-file-system.ts";
+import { isOpenForWriting } from "./file-writers.ts";
 import { reportShortage } from "./shortages.ts";
 import { countStreamedBytes } from "./streamed-bytes.ts";
 import { realTimers } from "./time.ts";
@@ -54,6 +55,7 @@ function createFileSystem(rights: { readonly file: number; readonly folder: numb
     stat,
     realPath,
     watch: watchFolder,
+    isOpenForWriting,
     checkWritable: (path) => call(path, (done) => fs.access(path, fs.constants.W_OK, done)),
     syncDirectory: async (path) => {
       const descriptor = await call<number>(path, (done) =>

@@ -218,7 +218,7 @@ export class FileBatches implements BatchCoordinator<readonly FileRange[]> {
       return {
         inode: found.inode,
         path: found.path,
-        from,
+        from: block.from,
         to,
         lines,
         ...(block.encoding === "utf-8" ? {} : { encoding: block.encoding }),

@@ -30,7 +30,7 @@ class Reading {
       const block = await this.#reader.read(this.#file, { path: "/file", from: this.position, takesRest });
       if (block === null) return blocks.flat();
       blocks.push(decodeBlock(block));
-      this.position += block.bytes.length;
+      this.position = block.from + block.bytes.length;
     }
   }
 
@@ -155,4 +155,20 @@ describe("lines of a file", () => {
       assert.equal(marks.size, 4);
       assert.equal(await markAt(file, 15), await markAt(file, 15));
     }));
+});
+
+it("an unterminated last line waits for the program that is writing it", () =>
+  withFile("a\nb", async (file, runtime) => {
+    const fs = Object.assign(Object.create(runtime.fs), { isOpenForWriting: async () => true });
+    assert.deepEqual(await new Reading({ ...runtime, fs }, file).readTexts(), ["a"]);
+  }));
+
+it("a line ending that follows an emitted last line is not an empty line", async () => {
+  for (const [form, before] of savedForms("南京"))
+    await withFile(before, async (file, runtime) => {
+      const reading = new Reading(runtime, file);
+      assert.deepEqual(await reading.readTexts(), ["南京"], form);
+      await runtime.fs.writeFile("/file", savedForms("南京\n上海\n\n").get(form) ?? Buffer.alloc(0));
+      assert.deepEqual(await reading.readTexts(), ["上海", ""], form);
+    });
 });
