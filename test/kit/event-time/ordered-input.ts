@@ -29,7 +29,9 @@ export function drawPartitions(random: SeededRandom, query: Query): Event[][] {
       const isDropped = [false, random.chance(0.8), at < cut, at >= cut, true][filter];
       return [isDropped ? droppedKey : random.below(2), time, partition, isJoin(query) ? random.below(2) : 0, id++];
     });
-    return partition === 0 || random.chance(0.5) ? [...events, ["end", startMs + 1e6, partition, 0, endId]] : events;
+    // It takes two, because a lone timestamp far ahead does not move the watermark.
+    const ends = [0, 1].map((offsetMs): Event => ["end", startMs + 1e6 + offsetMs, partition, 0, endId]);
+    return partition === 0 || random.chance(0.5) ? [...events, ...ends] : events;
   });
 }
 
