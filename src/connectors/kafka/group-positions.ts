@@ -14,6 +14,8 @@ import {
   getGenerationsPath,
   getKafkaPositionsPath,
   getStateGeneration,
+  isInMemory,
+  isLocalRun,
   parseGenerationRecord,
   resolveStatePath,
   type SystemContext,
@@ -33,12 +35,16 @@ export class GroupPositions {
   readonly #context: SystemContext;
   readonly #reader: KafkaReader;
   readonly #folder: string;
+  /** False in a local run with a state in memory, which starts empty and must not use up the records of later runs. */
+  readonly #usesGroup: boolean;
 
   constructor(context: SystemContext, reader: KafkaReader, groupId: string) {
     this.#context = context;
     this.#reader = reader;
     const path = `${getKafkaPositionsPath(context.topologyName)}/group-${encodeURIComponent(groupId)}`;
     this.#folder = resolveStatePath(context, path);
+    const hasMemoryState = context.components.some(({ conf }) => isInMemory({ ...context.conf, ...conf }));
+    this.#usesGroup = !(isLocalRun(context) && hasMemoryState);
   }
 
   /**
@@ -49,7 +55,7 @@ export class GroupPositions {
     const { transactional, conf, components } = this.#context;
     // A state holds exactly the records before the stored position, wherever another client has moved the group.
     const hasState = components.some((component) => component.conf[stateKeys.kind] === "keyed");
-    const committed = await this.#reader.fetchCommitted(partitions);
+    const committed = this.#usesGroup ? await this.#reader.fetchCommitted(partitions) : new Map<string, number>();
     const positions = new Map<string, KafkaPosition>();
     for (const partition of partitions) {
       const name = formatPartition(partition);
@@ -77,9 +83,10 @@ export class GroupPositions {
     const { transactional, topologyName, conf } = this.#context;
     const newest = parseGenerationRecord(await transactional.get(getGenerationsPath(topologyName)))?.generation ?? 0;
     if (newest > getStateGeneration(conf)) return;
-    await this.#reader.commit(
-      positions.map(([{ topic, partition }, position]) => ({ topic, partition, offset: findFirstUnacked(position) })),
-    );
+    if (this.#usesGroup)
+      await this.#reader.commit(
+        positions.map(([{ topic, partition }, position]) => ({ topic, partition, offset: findFirstUnacked(position) })),
+      );
     for (const [partition, position] of positions)
       await transactional.set(`${this.#folder}/${formatPartition(partition)}`, JSON.stringify(position));
   }

@@ -19,6 +19,7 @@ export async function requireUtf8Data(
 ): Promise<void> {
   const listFiles = async (path: string) => {
     if (dataFile.test(path)) return [path];
+    // Best effort: most strings are not folders.
     const names = await fs.list(resolve(folder, path)).catch(() => []);
     return names
       .filter((name) => dataFile.test(name))

@@ -20,7 +20,7 @@ export interface Needs {
   /** The database names in the program's MySQL URLs. */
   readonly databases: readonly string[];
   readonly files: readonly FileNeed[];
-  /** The data files, and folders of them, that the program probably decodes in Java's default charset. A path may be relative. */
+  /** The data files or folders that the program probably decodes in Java's default charset. Paths may be relative. */
   readonly defaultCharsetFiles: readonly string[];
   /** The names of services that storm-lab does not provide. */
   readonly others: readonly string[];

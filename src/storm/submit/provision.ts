@@ -34,7 +34,7 @@ export async function prepareCluster(
   const stopOld = async () => {
     if (replaces) await killForReplacement(context, name);
     if (!sharesPositions && provision?.changesTables !== true) return;
-    // The last writes of a killed topology would otherwise reach the new tables or positions.
+    // The last writes of a killed topology would otherwise reach the new tables, or come too late for its successor.
     const wait = { what: "the old workers' exit", intervalMs: pollIntervalMs, timeoutMs: exitTimeoutMs };
     await waitFor(runtime, wait, async () => !(await hasUnassignedWorkers(client.calls)));
   };

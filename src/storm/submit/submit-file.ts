@@ -173,9 +173,9 @@ async function submitTopology(
       onEvent({ type: "uploadProgress", sentBytes, totalBytes }),
     );
     return async (restore) => {
+      const kinds = description.components.flatMap((each) => getStateKind(each.conf) ?? []);
       // A stream that writes to a database has no generations (docs/design/state.md).
-      const sharesPositions =
-        restore !== null && description.components.some((each) => getStateKind(each.conf) === "database");
+      const sharesPositions = restore !== null ? kinds.includes("database") : replaces && !isFresh && kinds.length > 0;
       await prepareCluster(context, { name, replaces, sharesPositions }, provision);
       const added = isFresh || restore ? { ...createFreshConf(context, isApache, isFresh), ...restore?.conf } : {};
       const jsonConf = confToJson({ ...confFromJson(sent.jsonConf, confTitle), ...added }, confTitle);

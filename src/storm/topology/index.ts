@@ -114,6 +114,7 @@ export {
   getStateIdentitiesPath,
   getStateKind,
   getWindowTimesPath,
+  isInMemory,
   parseGenerationRecord,
   replacesState,
   resolveStatePath,

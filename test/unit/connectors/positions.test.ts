@@ -190,11 +190,18 @@ describe("a KafkaSpout", () => {
 
   it("ignores another client's offset if its records belong to a state", async () => {
     const { topic, run } = await setUp("kafka", 2);
-    const conf = { [stateKeys.kind]: "keyed" };
+    const conf = { [stateKeys.kind]: "keyed", "topology.state.provider": "sqlite" };
     await run({ conf });
     topic.partitions[0]?.push(...createRecords([2], "a"));
     topic.committed.set("t-0", 3);
     assert.deepEqual((await run({ conf })).acked, ["a2"]);
+  });
+
+  it("neither reads nor moves its group's offsets in a local run with a state in memory", async () => {
+    const { topic, run } = await setUp("kafka", 3);
+    topic.committed.set("t-0", 1);
+    assert.deepEqual((await run({ conf: { [stateKeys.kind]: "keyed" } })).acked, ["a0", "a1", "a2"]);
+    assert.deepEqual([...topic.committed], [["t-0", 1]]);
   });
 
   it("still replays later unacked records after Kafka has deleted the first unacked record", async () => {

@@ -16,7 +16,7 @@
  * | `down` has removed ZooKeeper's data       | none     | wc-2                 | no-position |
  * | `submit --fresh`                          | none     | an older generation  | empty       |
  *
- * Copies that agree must also fit the new topology: its form of the state, its sources, and a bolt's tasks and groupings.
+ * Copies that agree must also fit the new topology: its form of state, its sources, and a bolt's tasks and groupings.
  *
  * Invariants:
  *
@@ -89,7 +89,7 @@ export function compareIdentities({ state, tasks, generation, recorded, stored }
   if (stored === null || stored.generation < generation)
     return recorded?.database == null ? { outcome: "empty" } : toMismatch("missing", recorded);
   if (recorded === null) {
-    if (stored.positions.length > 0) return toMismatch("no-position", stored);
+    if (stored.positions.length > 0 || (stored.groups ?? []).length > 0) return toMismatch("no-position", stored);
   } else if (recorded.topologyId !== stored.topologyId && recorded.topologyId !== stored.previousId)
     return toMismatch("other", recorded);
   if (stored.form !== state.form) return toMismatch("form", stored);

@@ -162,7 +162,7 @@ describe("the state of a stateful bolt", () => {
     }
   });
 
-  it("is refused if its KafkaSpout has another consumer group", async () => {
+  it("is refused if its KafkaSpout has another consumer group, or a new cluster", async () => {
     const inGroup = (group: string) => ({
       ...bolt,
       components: bolt.components.map((each) =>
@@ -172,6 +172,8 @@ describe("the state of a stateful bolt", () => {
     const cluster = await startWith(inGroup("first"), inSqlite);
     await cluster.assertRefused(inGroup("second"), inSqlite, /group first/);
     assert.equal((await cluster.decide(inGroup("first"))).outcome, "submit, continues count");
+    cluster.transactional = new MemoryTransactionalState();
+    await cluster.assertRefused(inGroup("first"), inSqlite, /no record of how far/);
   });
 
   it("is refused if either the state or its source's position is missing, unless the submit is fresh", async () => {
