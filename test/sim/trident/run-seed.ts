@@ -1,8 +1,9 @@
 /**
- * Runs one seed: counts the words of a topic with Trident while workers and the database are killed at random points,
- * and then checks the counts.
+ * Runs one seed: counts the words of a topic with Trident while workers and the database are killed at random points
+ * and batches fail, and then checks the counts.
  */
 
+import { FailedException } from "../../../src/index.ts";
 import { getErrorMessage } from "../../../src/platform/base/index.ts";
 import { type Database, SeededRandom } from "../../../src/runtime/index.ts";
 import { redisServer, SimulatedWorld } from "../../../src/runtime/simulated/index.ts";
@@ -34,6 +35,8 @@ export interface SeedOptions {
 const database = "redis://db/0";
 const rowsOfPartition = 60;
 const faultyMs = 4000;
+/** How often a tuple fails its batch while there are faults. */
+const failureChance = 0.02;
 /** Each attempt at a batch may take two message timeouts. */
 const recoveryMs = 300_000;
 const lookMs = 500;
@@ -52,6 +55,7 @@ class Run {
   readonly #isOpaque: boolean;
   readonly #isChangelog: boolean;
   readonly #random: SeededRandom;
+  readonly #failures: SeededRandom;
   readonly #world: SimulatedWorld;
   readonly #topic: Topic;
   readonly #workers: number;
@@ -63,6 +67,7 @@ class Run {
     this.#isChangelog = isChangelog;
     this.#isOpaque = isOpaque;
     this.#random = new SeededRandom(seed, "trident");
+    this.#failures = new SeededRandom(seed, "failures");
     this.#world = new SimulatedWorld({ seed, logLevel: "error" });
     this.#databaseId = this.#startDatabase();
     const random = this.#random;
@@ -145,6 +150,9 @@ class Run {
     topology
       .newStream<"sentence">("topic", spout)
       .parallelismHint(this.#spoutTasks)
+      .peek(() => {
+        if (this.#world.nowMs < faultyMs && this.#failures.chance(failureChance)) throw new FailedException("planned");
+      })
       .flatMap(
         (tuple) =>
           tuple
