@@ -1,6 +1,7 @@
 /** Lists the states of a topology, and the sources whose positions belong to each. This code is pure. */
 import {
   type ComponentSpec,
+  drpcFunctionKey,
   getFileOffsetsPath,
   getStateIdentitiesPath,
   kafkaGroupKey,
@@ -98,7 +99,7 @@ export function getIdentityPrefix(topologyName: string): string {
   return `${topologyName}/__identity/`;
 }
 
-/** Returns the ids of the spouts that feed these states, and whose position storm-lab does not know. */
+/** Returns the ids of the spouts that feed these states, and whose position is unknown. DRPC calls have none. */
 export function listSpoutsWithoutPosition(
   states: readonly StateSpec[],
   components: readonly ComponentSpec[],
@@ -108,6 +109,7 @@ export function listSpoutsWithoutPosition(
     .filter(
       ({ id, kind, conf }) => kind === "spout" && upstream.has(id) && !id.startsWith("$") && !(stateKeys.kind in conf),
     )
+    .filter(({ conf }) => !(drpcFunctionKey in conf))
     .map(({ id }) => id);
 }
 

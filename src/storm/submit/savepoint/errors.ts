@@ -69,8 +69,8 @@ export function noRestError(
     zh: `${silent.join("、")} 无响应；task 只有在运行时才会响应`,
   };
   const noRest = {
-    en: `${busy.join(", ")} still had work in progress; a bolt may be holding tuples or never acking them`,
-    zh: `${busy.join("、")} 仍有未完成的工作；可能有 bolt 持有 tuple，或者从不 ack`,
+    en: `${busy.join(", ")} still had work in progress; a window may still be open, or a bolt may never ack its tuples`,
+    zh: `${busy.join("、")} 仍有未完成的工作；可能有窗口尚未关闭，或者有 bolt 从不 ack`,
   };
   return savepointNoRestError({
     what: {

@@ -14,6 +14,7 @@ import { inspectStates } from "../../../../src/storm/submit/states/inspect.ts";
 import {
   type Conf,
   type DataProbe,
+  drpcFunctionKey,
   kafkaGroupKey,
   MemoryTransactionalState,
   type SystemContext,
@@ -236,6 +237,8 @@ describe("the state of a stateful bolt", () => {
     assert.deepEqual(list(bolt.components.map((each) => (each.id === "lines" ? { ...each, conf: {} } : each))), [
       "lines",
     ]);
+    const calls = { [drpcFunctionKey]: "count" };
+    assert.deepEqual(list(bolt.components.map((each) => (each.id === "lines" ? { ...each, conf: calls } : each))), []);
   });
 });
 
