@@ -158,13 +158,10 @@ function mergeTimes(before: Partition | undefined, own: readonly PartitionTime[]
   const claims = own.map(([, , atMs]) => atMs).sort((a, b) => a - b);
   const time = new StreamTime(rule.outlierMs);
   // If the whole batch is far behind, one of the two times is wrong. The earlier one loses no data.
-  if (beforeMs !== null && findMax(claims) >= (confirmedMs ?? -Infinity) - rule.jumpMs) {
-    time.reset(confirmedMs ?? -Infinity);
-    time.add(beforeMs);
-  }
+  const continues = beforeMs !== null && findMax(claims) >= (confirmedMs ?? -Infinity) - rule.jumpMs;
   const confirmed = own.flatMap(([, , , , each]) => each ?? []);
-  if (confirmed.length > 0) time.reset(findMax(confirmed, time.confirmedMs));
-  for (const atMs of claims) time.add(atMs);
+  time.reset(findMax(confirmed, (continues ? confirmedMs : null) ?? -Infinity));
+  for (const atMs of continues ? [beforeMs, ...claims] : claims) time.add(atMs);
   return time;
 }
 
