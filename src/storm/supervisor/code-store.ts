@@ -59,7 +59,7 @@ export class CodeStore {
     await fs.remove(this.#tmp);
     await fs.makeDirectory(this.#tmp);
     const root = this.#paths.stormDists;
-    await makeDurableDirectory(fs, root);
+    await fs.makeDirectory(root);
     for (const id of (await fs.list(root)).map(parseStormDistName)) {
       this.#present.add(id);
       this.#generations.set(id, Number(await readTextIfExists(fs, `${this.getDirectory(id)}/${generationFile}`)));
@@ -90,6 +90,7 @@ export class CodeStore {
     let hasChanged = false;
     // Count a change even if a later step fails or the process crashes: the next refresh finds that file up to date.
     const announceChange = async (): Promise<void> => {
+      await makeDurableDirectory(fs, this.#paths.stormDists);
       const next = `${this.getGeneration(topologyId) + 1}\n`;
       await replaceFile(fs, `${this.getDirectory(topologyId)}/${generationFile}`, Buffer.from(next));
       hasChanged = true;

@@ -55,7 +55,7 @@ export class WorkerFiles {
     return this.#runtime.fs.writeFile(`${this.getHome(workerId)}/generation`, Buffer.from(`${generation}\n`));
   }
 
-  /** Returns the `CodeStore` generation that the worker was launched with. */
+  /** Returns the `CodeStore` generation that the worker was launched with. None is recorded for 0. */
   async readGeneration(workerId: string): Promise<number> {
     return Number(await this.#readText(`${this.getHome(workerId)}/generation`));
   }

@@ -150,7 +150,7 @@ export class WorkerLauncher {
     undo.defer(() => started?.child.signal("SIGKILL"));
     await this.#approve(workerId, port);
     await this.#files.prepare(workerId, port, topologyId, settings);
-    await this.#files.recordGeneration(workerId, generation);
+    if (generation > 0) await this.#files.recordGeneration(workerId, generation);
     await fs.makeDirectory(artifacts);
     const home = this.#files.getHome(workerId);
     const worker = { ...planned, workerId, home };
