@@ -7,7 +7,7 @@ import { copyFile, readdir, readFile, writeFile } from "node:fs/promises";
 import { after, before, describe, it } from "node:test";
 import { exitCodes } from "../../src/platform/base/index.ts";
 import { toBlobKey } from "../../src/storm/savepoint/index.ts";
-import { timeouts } from "../kit/index.ts";
+import { eventually, timeouts } from "../kit/index.ts";
 import { type ClusterHome, createClusterHome } from "./cluster-processes.ts";
 import { assertNoBlobsLeft, CountedText, name, save, savedCounts } from "./savepoints.ts";
 
@@ -27,6 +27,54 @@ export default ([file]) => {
   builder.setSpout("lines", new FileSpout(file));
   builder.setBolt("hold", () => new Hold()).shuffleGrouping("lines");
   return { name: "holds", conf: { "topology.message.timeout.secs": 600 }, topology: builder.createTopology() };
+};
+`;
+
+/** Counts the lines, and separately the lines of the windows that have closed. A line has a key and a second. */
+const windowedCounts = `import * as storm from "storm-lab";
+class Parse extends storm.BaseBasicBolt {
+  execute(tuple, collector) {
+    const [key, second] = tuple.getString(0).split(" ");
+    collector.emit([key, second * 1000]);
+  }
+  declareOutputFields(declarer) {
+    declarer.declare(["key", "ts"]);
+  }
+}
+class Pass extends storm.BaseWindowedBolt {
+  prepare(conf, context, collector) {
+    this.collector = collector;
+  }
+  execute(window) {
+    for (const tuple of window.get()) this.collector.emit(tuple.getValues());
+  }
+  declareOutputFields(declarer) {
+    declarer.declare(["key", "ts"]);
+  }
+}
+class Count extends storm.BaseStatefulBolt {
+  prepare(conf, context, collector) {
+    this.context = context;
+    this.collector = collector;
+  }
+  initState(state) {
+    this.state = state;
+    this.context.publish("counts", state);
+  }
+  execute(tuple) {
+    const key = tuple.getSourceComponent() === "parse" ? "read" : "windowed";
+    this.state.put(key, this.state.get(key, 0) + 1);
+    this.collector.ack(tuple);
+  }
+}
+export default ([file, provider, id, tasks]) => {
+  const builder = new storm.TopologyBuilder();
+  builder.setSpout("lines", new storm.FileSpout(file));
+  builder.setBolt("parse", new Parse()).shuffleGrouping("lines");
+  const window = new Pass().withTumblingWindow(storm.Duration.seconds(10)).withTimestampField("ts");
+  builder.setBolt(id, window, Number(tasks)).fieldsGrouping("parse", ["key"]);
+  builder.setBolt("count", new Count()).globalGrouping("parse").globalGrouping(id);
+  return { name: "windowed", conf: { "topology.state.provider": provider }, topology: builder.createTopology() };
 };
 `;
 
@@ -80,6 +128,33 @@ describe("a savepoint", { timeout: timeouts.test }, () => {
     await text.assertCounted();
     await assertNoBlobsLeft(lab);
   });
+
+  for (const provider of ["memory", "sqlite"])
+    it(`carries open windows over to other tasks, with the counts in ${provider}`, async () => {
+      const path = lab.directory.join(`${provider}-seconds.txt`);
+      await writeFile(lab.directory.join("windowed.mjs"), windowedCounts);
+      const submit = (...args: string[]) => ["submit", "--replace", "windowed.mjs", path, provider, ...args];
+      const assertCounted = async (last: number, windowed: number) => {
+        const lines = Array.from({ length: last }, (_, index) => [..."abc"].map((key) => `${key} ${index + 1}\n`));
+        await writeFile(path, lines.flat().join(""));
+        const look = async () => {
+          const counts = JSON.parse(await lab.run(["results", "windowed", "--output", "json"])).values?.counts;
+          return counts?.read >= 3 * last && counts?.windowed >= 3 * windowed ? counts : undefined;
+        };
+        const counts = await eventually(look, timeouts.job, `${last} seconds to be counted`);
+        assert.deepEqual(counts, { read: 3 * last, windowed: 3 * windowed });
+      };
+      await writeFile(path, "");
+      await lab.run([...submit("window", "1"), "--fresh"]);
+      await assertCounted(17, 10);
+      await lab.run(["savepoint", "windowed", "--to", `${provider}-windows.savepoint`]);
+      await assert.rejects(lab.run(submit("renamed", "1")), /SL-STATE-LOSS/);
+      await lab.run(submit("window", "3"));
+      await assertCounted(25, 20);
+      await lab.run([...submit("window", "2"), "--from", `${provider}-windows.savepoint`]);
+      await assertCounted(31, 30);
+      await lab.run(["kill", "windowed", "-w", "0"]);
+    });
 
   it("moves a stateful bolt's state and offset to more tasks, and a mismatched restore stops nothing", async () => {
     const text = new CountedText(lab, "bolt.txt", words);

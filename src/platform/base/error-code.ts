@@ -563,6 +563,7 @@ export type ErrorCode =
   | "SL-UP-REBALANCE"
   | "SL-USAGE"
   | "SL-WINDOW"
+  | "SL-WINDOW-DROPPED"
   | "SL-WINDOW-LATE"
   | "SL-WINDOW-LIMIT"
   | "SL-WINDOW-TIMESTAMP"

@@ -142,8 +142,11 @@ export class BoltTask {
   /** Handles an ack message that is meant for this task itself. Returns false if it is for the bolt, an acker. */
   #intercept(tuple: TaskTuple): boolean {
     if (tuple.stream.streamId === ackProbe) this.#answerProbe(tuple.sourceTask, tuple.values[0] as number);
-    else if (this.sharedAnchors !== null) this.sharedAnchors.receive(tuple);
-    else return false;
+    else if (this.sharedAnchors === null) return false;
+    else {
+      this.sharedAnchors.receive(tuple);
+      this.context.trees?.receive(tuple);
+    }
     return true;
   }
 

@@ -4,6 +4,7 @@ import type { Log, Random } from "../../runtime/index.ts";
 import type { AckBatcher } from "./ack-batcher.ts";
 import type { RemoteTasks } from "./outputs.ts";
 import type { SendProbe } from "./queue-probes.ts";
+import type { TaskTuple } from "./tuple.ts";
 
 export interface ComponentFailure {
   readonly componentId: string;
@@ -32,6 +33,8 @@ export interface TaskEnvironment {
     AckBatcher,
     "chooseLowHalf" | "start" | "ack" | "prepareRepeat" | "flush" | "fail" | "resetTimeout"
   >;
+  /** Sends a tuple to its target task, wherever that runs. */
+  deliver(tuple: TaskTuple): void;
   readonly sendProbe: SendProbe;
   readonly listener: RunnerListener;
   /** A monotonic clock in milliseconds. */

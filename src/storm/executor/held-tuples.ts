@@ -20,7 +20,8 @@ export class HeldTuples {
     this.#seconds++;
     for (const { tasks } of bolts)
       for (const task of tasks) {
-        const { holder, conf } = task.context;
+        const { holder, trees, conf } = task.context;
+        trees?.renew();
         if (holder?.listTuples === undefined) continue;
         const intervalSecs = Math.max(1, Math.floor(readMessageTimeoutMs(conf) / 1000 / looksPerTimeout));
         if (this.#seconds % intervalSecs !== 0) continue;

@@ -22,6 +22,7 @@ import { LoadMonitor } from "./load-monitor.ts";
 import { Loop } from "./loop.ts";
 import { summarizeTask, type TaskMetrics } from "./metrics.ts";
 import { type RemoteOutlet, TaskOutputs } from "./outputs.ts";
+import { OwnTrees } from "./own-trees.ts";
 import {
   computeDepths,
   type ExecutorPlan,
@@ -136,11 +137,9 @@ export class TaskRunner {
       random: runtime.random,
       remote,
       acks,
-      sendProbe: (sourceTask, targetTask, probeId) => {
-        const probe = new TaskTuple([probeId, 0], getProbeStream(plan), sourceTask, targetTask, null, 0, 0);
-        if (!this.receive(probe)) remote.send(probe);
-        this.loop.wake();
-      },
+      deliver: (tuple) => this.#deliver(tuple),
+      sendProbe: (sourceTask, targetTask, probeId) =>
+        this.#deliver(new TaskTuple([probeId, 0], getProbeStream(plan), sourceTask, targetTask, null, 0, 0)),
       listener: stalls.listener,
       nowMs: () => runtime.clock.monotonicMs(),
       wake: () => this.loop.wake(),
@@ -343,6 +342,11 @@ export class TaskRunner {
       for (const task of tasks) await calls.close(task.context, () => task.cleanup());
   }
 
+  #deliver(tuple: TaskTuple): void {
+    if (!this.receive(tuple)) this.#options.remote.send(tuple);
+    this.loop.wake();
+  }
+
   #addExecutor(planned: ExecutorPlan): void {
     const component = must(this.#options.plan.components.get(planned.componentId), `component ${planned.componentId}`);
     const queueSize = Math.min(component.conf["topology.executor.receive.buffer.size"] as number, queueTuplesMax);
@@ -390,6 +394,8 @@ export class TaskRunner {
       const shared = sharesAnchors(component)
         ? new SharedAnchors(context, outputs, this.#ids, this.#environment)
         : null;
+      if (shared !== null && context.savepoints.isEnabled && plan.ackerTasks.length > 0)
+        context.trees = new OwnTrees(context, plan, this.#ids, this.#environment);
       return new BoltTask(made, context, outputs, this.#environment, shared);
     }
     return new SpoutTask(

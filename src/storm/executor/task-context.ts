@@ -20,6 +20,7 @@ import {
   type TransactionalState,
   type TupleHolder,
 } from "../topology/index.ts";
+import type { OwnTrees } from "./own-trees.ts";
 import { getComponent, isSystemKind, type PlannedComponent, type TopologyPlan } from "./plan.ts";
 import { type PublishedPart, type PublishedSource, readPublished } from "./published-values.ts";
 
@@ -84,6 +85,7 @@ export class TaskContext implements SystemContext {
   waitsForSlowBolts = false;
   isHeldUp = (): boolean => false;
   holder: TupleHolder | null = null;
+  trees: OwnTrees | null = null;
   readProgress: SystemContext["readProgress"] = null;
   /** A no-op in a subprocess, where the parent worker manages the tuple trees. */
   shareAnchors: SystemContext["shareAnchors"] = () => {};

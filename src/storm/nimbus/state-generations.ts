@@ -15,7 +15,7 @@ import {
   getStateGeneration,
   getStateIdentitiesPath,
   getStateKind,
-  getWindowTimesPath,
+  getWindowsPath,
   parseGenerationRecord,
   stateKeys,
 } from "../topology/index.ts";
@@ -50,7 +50,7 @@ export async function assignStateGeneration(
       const old = [
         ...(hasDatabaseStream(conf, topology) ? [] : [getFileOffsetsPath(name), getKafkaPositionsPath(name)]),
         getStateIdentitiesPath(name),
-        getWindowTimesPath(name),
+        getWindowsPath(name),
         ...(await state.list(path)).map((child) => `${path}/${child}`),
       ];
       await Promise.all(old.map((each) => state.remove(each)));

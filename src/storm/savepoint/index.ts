@@ -11,6 +11,7 @@ export {
   getRestorePath,
   getTopologyPath,
   getUnfinishedPath,
+  hasState,
   isSavepointBlob,
   parseEntries,
   type RestorePlan,

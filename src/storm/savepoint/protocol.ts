@@ -15,6 +15,7 @@ import {
   type Conf,
   chooseFieldsTask,
   decodeKey,
+  isWindowed,
   type SavedEntry,
   savepointKeys,
   stateKeys,
@@ -33,7 +34,7 @@ export interface SavepointRequest {
 
 /** A part of a savepoint, from one task. */
 export interface Section {
-  readonly kind: "bolt" | "trident" | "kafka" | "files" | "positions";
+  readonly kind: "bolt" | "trident" | "window" | "kafka" | "files" | "positions";
   readonly component: string;
   /** The index of the task, and the number of the component's tasks. */
   readonly taskIndex: number;
@@ -77,9 +78,13 @@ export interface RestorePlan {
   readonly sections: readonly StoredSection[];
 }
 
-/** True for spouts and for bolts with state, which take part in savepoints. `conf` is the component's conf. */
+/** True for spouts and for bolts with state or windows, which take part in savepoints. `conf` is the component's. */
 export function takesPart(isSpout: boolean, conf: Conf): boolean {
-  return isSpout || stateKeys.kind in conf || savepointKeys.states in conf;
+  return isSpout || hasState(conf) || isWindowed(conf);
+}
+
+export function hasState(conf: Conf): boolean {
+  return stateKeys.kind in conf || savepointKeys.states in conf;
 }
 
 /** All paths in this file are relative to the root of the `TransactionalState`. */

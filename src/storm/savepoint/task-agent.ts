@@ -37,17 +37,17 @@ export class TaskAgent implements TaskSavepoints {
   phase: TaskSavepoints["phase"] = "none";
   /** True if the spout's `nextTuple` must not be called. */
   isPaused = false;
+  /** True if the task runs on a cluster, and takes part in savepoints. */
+  readonly isEnabled: boolean;
   readonly #context: SystemContext;
-  readonly #isEnabled: boolean;
   readonly #parts: SavepointPart[] = [];
   #restore: TaskRestore | null = null;
   #session: Session | null = null;
   readonly #scope: Scope;
 
-  /** `isEnabled`: the task runs on a cluster, and takes part in savepoints. */
   constructor(context: SystemContext, isEnabled: boolean) {
     this.#context = context;
-    this.#isEnabled = isEnabled;
+    this.isEnabled = isEnabled;
     this.#scope = new Scope(context.runtime);
   }
 
@@ -55,7 +55,7 @@ export class TaskAgent implements TaskSavepoints {
     this.#parts.push(part);
   }
 
-  findRestored(kind: "bolt" | "trident" | "kafka" | "files", name?: string): RestoredContent | null {
+  findRestored(kind: "bolt" | "trident" | "window" | "kafka" | "files", name?: string): RestoredContent | null {
     return this.#restore?.find(kind, name) ?? null;
   }
 
@@ -68,7 +68,7 @@ export class TaskAgent implements TaskSavepoints {
    * represents a spout's pending tuples. Rejects if `openComponent` does, and with SL-SAVEPOINT-RESTORE.
    */
   open(openComponent: () => void | Promise<void>, spout?: SavepointPart): void | Promise<void> {
-    return this.#isEnabled ? this.#openEnabled(openComponent, spout) : openComponent();
+    return this.isEnabled ? this.#openEnabled(openComponent, spout) : openComponent();
   }
 
   /** Stops polling ZooKeeper. */

@@ -1,4 +1,4 @@
-/** Defines the errors for invalid window configurations. */
+/** Defines the errors of windows. */
 
 import { defineError, exitCodes, type StormLabError, windowError } from "../../platform/base/index.ts";
 import type { Text } from "../../platform/i18n/index.ts";
@@ -81,5 +81,25 @@ export const invalidTimestampError = defineError({
       en: "an event-time window requires timestamps in milliseconds, as returned by Date.now()",
       zh: "事件时间窗口要求每个 tuple 带有毫秒时间戳，格式与 Date.now() 的返回值相同",
     },
+  }),
+});
+
+export const unfitWindowsError = defineError({
+  code: "SL-WINDOW-DROPPED",
+  meaning: {
+    en: "The saved tuples of a bolt's open windows were dropped, because its input streams or their fields have changed.",
+    zh: "bolt 的输入 stream 或其字段已改变，因此未关闭的窗口中已保存的 tuple 被丢弃。",
+  },
+  hint: {
+    en: "to process all input again, submit the topology with --replace --fresh",
+    zh: "如需重新处理全部输入，请用 --replace --fresh 提交 topology",
+  },
+  canHeal: false,
+  describe: (boltId: string) => ({
+    what: {
+      en: `the saved tuples of the open windows of "${boltId}" were dropped`,
+      zh: `“${boltId}”未关闭的窗口中已保存的 tuple 被丢弃`,
+    },
+    why: { en: "the bolt's input streams or their fields have changed", zh: "该 bolt 的输入 stream 或其字段已改变" },
   }),
 });

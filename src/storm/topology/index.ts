@@ -113,7 +113,7 @@ export {
   getStateGeneration,
   getStateIdentitiesPath,
   getStateKind,
-  getWindowTimesPath,
+  getWindowsPath,
   isInMemory,
   parseGenerationRecord,
   replacesState,
@@ -143,7 +143,9 @@ export {
 export {
   hasDurableLosses,
   isLocalRun,
+  type ReplayedTuple,
   type SystemContext,
+  type TaskTrees,
   type TupleHolder,
   toSystemContext,
 } from "./system-context.ts";

@@ -30,6 +30,8 @@ export type SavedContent =
   | { readonly kind: "bolt"; readonly entries: SavedEntries }
   /** Keys of a Trident state, after the transaction `txid`. */
   | { readonly kind: "trident"; readonly name: string; readonly txid: number; readonly entries: SavedEntries }
+  /** The tuples of a task's open windows, as one entry. */
+  | { readonly kind: "window"; readonly entries: SavedEntries }
   /** The positions of a KafkaSpout, by partition. */
   | { readonly kind: "kafka"; readonly entries: SavedEntries }
   /** The read offsets of files, by inode. `name` is the id of a Trident stream. */
@@ -75,7 +77,7 @@ export interface TaskSavepoints {
    * topology was not submitted with `--from`, the task has already restored, or the savepoint has nothing of this kind.
    * `name` identifies a Trident state or stream.
    */
-  findRestored(kind: "bolt" | "trident" | "kafka" | "files", name?: string): RestoredContent | null;
+  findRestored(kind: "bolt" | "trident" | "window" | "kafka" | "files", name?: string): RestoredContent | null;
   /** Returns true if `findRestored` would return something. */
   isRestoring(kind: "bolt" | "trident", name?: string): boolean;
 }

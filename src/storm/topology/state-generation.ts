@@ -88,8 +88,8 @@ export function getKafkaPositionsPath(topologyName: string): string {
   return `__kafka/${topologyName}`;
 }
 
-/** Returns the znode under which a topology's sliding windows store how far their tuples have expired. */
-export function getWindowTimesPath(topologyName: string): string {
+/** Returns the znode under which a topology's windows store their open tuples, and how far tuples have expired. */
+export function getWindowsPath(topologyName: string): string {
   return `__windows/${topologyName}`;
 }
 

@@ -4,6 +4,7 @@ import { must, type ReportableError } from "../../platform/base/index.ts";
 import type { Runtime } from "../../runtime/index.ts";
 import type { TopologyContext } from "./context.ts";
 import type { ComponentSpec } from "./description.ts";
+import type { StreamId } from "./groupings.ts";
 import type { LossStore } from "./loss-store.ts";
 import type { TaskSavepoints } from "./savepoint-parts.ts";
 import type { PublishedEntries, RegisteredState } from "./state-reports.ts";
@@ -56,6 +57,8 @@ export interface SystemContext extends TopologyContext {
   readonly savepoints: TaskSavepoints;
   /** Set by a component that buffers tuples while it waits for more. */
   holder: TupleHolder | null;
+  /** Null unless this is a windowed bolt of a topology with state and ackers, in a worker of storm-lab's cluster. */
+  readonly trees: TaskTrees | null;
   /** Set by a component that has a watermark or partial results. It is called when the metrics are read. */
   readProgress: (() => TaskProgress) | null;
   /**
@@ -78,6 +81,20 @@ export interface TupleHolder {
   releaseHeld(): void;
   /** Lists the buffered tuples, if they must not time out however long they are held. */
   listTuples?(): readonly Tuple[];
+}
+
+export interface ReplayedTuple extends StreamId {
+  readonly sourceTask: number;
+  readonly targetTask: number;
+  readonly values: readonly unknown[];
+}
+
+/** Lets a bolt track tuples in a spout's place. `onEnd` gets false if their tree fails or times out. */
+export interface TaskTrees {
+  /** Acks the tuples to their spouts, and moves them to a new tree. The bolt still has to ack each of them. */
+  adopt(tuples: readonly Tuple[], onEnd: (isComplete: boolean) => void): void;
+  /** Sends tuples to the bolt's own tasks in a new tree, and returns them. */
+  replay(tuples: readonly ReplayedTuple[], onEnd: (isComplete: boolean) => void): readonly Tuple[];
 }
 
 /** Returns the context as a SystemContext. A mock context in a unit test lacks these methods. */

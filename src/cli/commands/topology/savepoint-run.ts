@@ -62,9 +62,10 @@ export async function runSavepoint(
 function describe(name: string, file: string, { sections, bytes }: TakenSavepoint, isKilled: boolean): Text[] {
   const size = `${Math.ceil(bytes / 1024).toLocaleString("en-US")} KB`;
   const groups = Map.groupBy(sections, ({ component, kind, name: state }) =>
-    kind !== "trident" ? component : `${component} (${state})`,
+    kind === "trident" || kind === "window" ? `${component} (${state ?? kind})` : component,
   );
   const parts = [...groups].map(([title, own]): Text => {
+    if (own[0]?.kind === "window") return { en: `  ${title}: open windows`, zh: `  ${title}：未关闭的窗口` };
     const isPosition = own.every(({ kind }) => kind !== "bolt" && kind !== "trident");
     const keys = formatEntries(own.reduce((sum, { entries }) => sum + entries, 0));
     const content = isPosition ? { en: "source position", zh: "读取位置" } : keys;

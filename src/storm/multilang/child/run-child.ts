@@ -242,6 +242,7 @@ export class ComponentProcess {
       random: runtime.random,
       // Unused, because every tuple is sent as a multilang message.
       remote: { send: () => {} },
+      deliver: () => {},
       sendProbe: () => {},
       acks: {
         chooseLowHalf: (_hi, lo) => lo,

@@ -2,6 +2,7 @@
  * Exports the code that lists a topology's states and checks them against their sources' positions
  * (docs/design/state.md).
  */
+export { findUnfitRecords, fitsInputs, listWindowInputs, type RecordHeader } from "../windowing/window-records.ts";
 export { compareIdentities, parseIdentity, type StateIdentity, type StateVerdict } from "./compare.ts";
 export { inheritStateConf } from "./inherit.ts";
 export { stateMismatchError } from "./mismatch-error.ts";

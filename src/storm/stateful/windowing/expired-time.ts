@@ -3,7 +3,7 @@
  * replays the tuples that later windows still needed, but not the ones that had expired.
  */
 import { getErrorMessage } from "../../../platform/base/index.ts";
-import { getWindowTimesPath, resolveStatePath, type SystemContext } from "../../topology/index.ts";
+import { getWindowsPath, resolveStatePath, type SystemContext } from "../../topology/index.ts";
 import type { WindowContents } from "./windows.ts";
 
 export class ExpiredTime {
@@ -17,7 +17,7 @@ export class ExpiredTime {
   constructor(context: SystemContext) {
     const { topologyName, thisComponentId, thisTaskIndex } = context;
     const task = `${thisTaskIndex}-of-${context.getComponentTasks(thisComponentId).length}`;
-    const path = `${getWindowTimesPath(topologyName)}/${encodeURIComponent(thisComponentId)}/${task}`;
+    const path = `${getWindowsPath(topologyName)}/${encodeURIComponent(thisComponentId)}/${task}`;
     this.#context = context;
     this.#path = resolveStatePath(context, path);
   }

@@ -20,6 +20,8 @@ import { invalidTimestampError, lateWithoutTimeError } from "../errors.ts";
 import { EventTime, type Timed } from "./event-time.ts";
 import { ExpiredTime } from "./expired-time.ts";
 import { LateTuples } from "./late-tuples.ts";
+import { listInputs, type WindowSnapshot } from "./record-tuples.ts";
+import { type OpenWindows, SavedWindows } from "./saved-windows.ts";
 import { readEventTimeConf, readWindowShape, windowKeys } from "./window-conf.ts";
 import type { IWindowedBolt, TimestampExtractor, TupleWindow } from "./windowed-bolt.ts";
 import { WindowedCollector } from "./windowed-collector.ts";
@@ -31,7 +33,10 @@ const blockedRetryMs = 5;
 const clockChangeMsMin = 1000;
 const lateField = "late_tuple";
 
-export class WindowedBoltExecutor<B extends IWindowedBolt = IWindowedBolt> extends WrappingBolt<B> {
+export class WindowedBoltExecutor<B extends IWindowedBolt = IWindowedBolt>
+  extends WrappingBolt<B>
+  implements OpenWindows
+{
   private settings: Conf = {};
   private context!: SystemContext;
   private collector!: WindowedCollector;
@@ -55,6 +60,11 @@ export class WindowedBoltExecutor<B extends IWindowedBolt = IWindowedBolt> exten
   private expired: ExpiredTime | null = null;
   /** The timestamp of the first tuple that the watermark has passed. */
   private oldestMs: number | undefined;
+  private saved: SavedWindows | null = null;
+  private resumed: { readonly seen: WeakSet<Tuple>; readonly endMs: number | null } | null = null;
+  received = 0;
+  /** The number of windows that the bolt has been given. */
+  protected processed = 0;
 
   override declareOutputFields(declarer: OutputFieldsDeclarer): unknown {
     const { lateStream } = this;
@@ -87,7 +97,7 @@ export class WindowedBoltExecutor<B extends IWindowedBolt = IWindowedBolt> exten
         void this.expired?.store(this.windows.expiredMs);
       });
     }
-    const countHeld = () => this.windows.size + (this.eventTime?.size ?? 0);
+    const countHeld = () => this.size;
     this.context.holder = {
       get size() {
         return countHeld();
@@ -97,10 +107,14 @@ export class WindowedBoltExecutor<B extends IWindowedBolt = IWindowedBolt> exten
     };
     this.context.addFailureCleanup(async () => this.stop());
     await this.bolt.prepare(conf, context, this.collector);
+    if (this.context.trees === null) return;
+    this.saved = new SavedWindows(this.context, this.context.trees, this);
+    await this.saved.open();
   }
 
   execute(tuple: Tuple): void | Promise<void> {
     if (isTick(tuple)) return;
+    this.received++;
     const { eventTime, timestampExtractor } = this;
     if (eventTime !== null && timestampExtractor !== null) {
       const atMs: unknown = timestampExtractor(tuple);
@@ -112,6 +126,25 @@ export class WindowedBoltExecutor<B extends IWindowedBolt = IWindowedBolt> exten
       this.processWindows();
     }
     return this.working ?? undefined;
+  }
+
+  get size(): number {
+    return this.windows.size + (this.eventTime?.size ?? 0);
+  }
+
+  takeSnapshot(): WindowSnapshot | null {
+    if (this.working !== null) return null;
+    const { windows, resumed } = this;
+    const tuples = this.listTuples();
+    // Replayed tuples may still be waiting for the watermark.
+    let { seen } = windows;
+    while (resumed?.seen.has(tuples[seen] as Tuple)) seen++;
+    return { tuples, seen, endMs: windows.endMs ?? resumed?.endMs ?? null };
+  }
+
+  resume(seen: readonly Tuple[], endMs: number | null): void {
+    this.resumed = { seen: new WeakSet(seen), endMs };
+    this.windows.resumed = this.resumed;
   }
 
   /** Resolves when the bolt is idle. */
@@ -158,11 +191,10 @@ export class WindowedBoltExecutor<B extends IWindowedBolt = IWindowedBolt> exten
     // Subtract 1 so that tuples from the current millisecond fall into the first window, not one that ends now.
     const originMs = isEventTime ? 0 : this.nowMs() - 1;
     this.windows = new Windows(readWindowShape(settings), originMs, (tuple) => this.collector.ack(tuple));
+    this.windows.resumed = this.resumed;
     if (!isEventTime) return;
     // Checkpoint markers are not the user's tuples.
-    const inputs = [...context.getSources(context.thisComponentId)]
-      .flatMap(([componentId, streams]) => [...streams.keys()].map((streamId) => ({ componentId, streamId })))
-      .filter(({ streamId }) => streamId !== checkpointStreamId);
+    const inputs = listInputs(context).filter(({ streamId }) => streamId !== checkpointStreamId);
     const eventTime = new EventTime<Tuple>(inputs.length, readEventTimeConf(settings).lagMs);
     this.eventTime = eventTime;
     context.readProgress = () => {
@@ -183,7 +215,7 @@ export class WindowedBoltExecutor<B extends IWindowedBolt = IWindowedBolt> exten
   private processWindows(): void {
     if (this.working !== null || this.isStopped) return;
     try {
-      while (!this.context.isBlocked()) {
+      while (!this.context.isBlocked() && this.saved?.isFrozen !== true) {
         const window = this.nextWindow();
         if (window === null) {
           const { dueMs } = this.windows;
@@ -191,6 +223,7 @@ export class WindowedBoltExecutor<B extends IWindowedBolt = IWindowedBolt> exten
           return;
         }
         if (this.expired?.isProcessed(window, this.oldestMs ?? 0) === true) continue;
+        this.processed++;
         this.collector.hold(window);
         const executed = this.bolt.execute(toTupleWindow(window, this.collector, this.readClockChangeMs()));
         if (executed !== undefined) {
@@ -254,6 +287,7 @@ export class WindowedBoltExecutor<B extends IWindowedBolt = IWindowedBolt> exten
 
   private stop(): void {
     this.isStopped = true;
+    this.saved?.stop();
     this.watermarks?.cancel();
     this.wakeTimer?.cancel();
   }

@@ -1,9 +1,18 @@
 /** Lets a StatefulBoltExecutor run a bolt that also has windows. Source: StatefulWindowedBoltExecutor of Storm 2.8. */
 import type { AnyState, StateHooks } from "../stateful-bolt.ts";
+import type { WindowSnapshot } from "./record-tuples.ts";
 import type { IWindowedBolt } from "./windowed-bolt.ts";
 import { WindowedBoltExecutor } from "./windowed-bolt-executor.ts";
 
 export class WindowsWithState extends WindowedBoltExecutor<IWindowedBolt & StateHooks> implements StateHooks {
+  /** The values of `processed` at the last checkpoint that was prepared, and at the last that was committed. */
+  private prepared = 0;
+  private committed = 0;
+
+  override takeSnapshot(): WindowSnapshot | null {
+    return this.processed === this.committed ? super.takeSnapshot() : null;
+  }
+
   initState(state: AnyState): void | Promise<void> {
     return this.bolt.initState(state);
   }
@@ -11,16 +20,19 @@ export class WindowsWithState extends WindowedBoltExecutor<IWindowedBolt & State
   /** Waits for the current window to finish, so that a partially processed window is never saved. */
   async prePrepare(txid: number): Promise<void> {
     await this.waitUntilIdle();
+    this.prepared = this.processed;
     await this.bolt.prePrepare(txid);
   }
 
   preCommit(txid: number): void | Promise<void> {
+    this.committed = this.prepared;
     return this.bolt.preCommit(txid);
   }
 
   /** A rollback discards the windows' changes to the state, so their tuples must be replayed. */
   async preRollback(): Promise<void> {
     await this.resetWindows();
+    this.committed = this.processed;
     await this.bolt.preRollback();
   }
 }

@@ -76,6 +76,8 @@ export class Windows<T> {
   #expired: T[] = [];
   /** The end time of the next time-based window, if any. */
   #endMs = Number.NEGATIVE_INFINITY;
+  /** Items that the bolt saw in an earlier worker, and the end of the first window that it did not see there. */
+  resumed: { readonly seen: { has(item: T): boolean }; readonly endMs: number | null } | null = null;
   /** The time of the newest item that has expired. */
   expiredMs = Number.NEGATIVE_INFINITY;
 
@@ -96,6 +98,16 @@ export class Windows<T> {
 
   get items(): readonly T[] {
     return this.#items.slice(this.#first);
+  }
+
+  /** The number of items at the start of `items` that have been in a window. */
+  get seen(): number {
+    return Math.max(0, this.#fresh - this.#first);
+  }
+
+  /** The end of the next time-based window, or null if none has begun. */
+  get endMs(): number | null {
+    return Number.isFinite(this.#endMs) ? this.#endMs : null;
   }
 
   /**
@@ -137,8 +149,11 @@ export class Windows<T> {
           this.#release(nowMs);
           return null;
         }
-        if (!this.#isDue && this.#slideMs !== null) this.#endMs = this.#endAfter(untilMs, this.#slideMs);
+        const isSeen = this.#fresh === this.#entered && this.resumed?.seen.has(this.#items[this.#entered] as T);
+        const fromMs = isSeen ? Math.max(untilMs, this.resumed?.endMs ?? untilMs) : untilMs;
+        if (!this.#isDue && this.#slideMs !== null) this.#endMs = this.#endAfter(fromMs, this.#slideMs);
         this.#entered++;
+        if (isSeen) this.#fresh++;
         if (this.#entered - this.#fresh === this.#slideCount) return this.#closeWindow(untilMs);
       }
     }

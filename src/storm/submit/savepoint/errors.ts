@@ -51,8 +51,8 @@ const savepointNoRestError = defineError({
     zh: "topology 未能处理完在途的工作，因此未写入 savepoint。topology 仍在正常运行。",
   },
   hint: {
-    en: "Check the reported components. A count-based window holds its tuples until it is full. Use --timeout to allow more time.",
-    zh: "请检查错误中提到的组件。计数窗口在装满之前会一直持有 tuple。可用 --timeout 延长等待时间。",
+    en: "Check the reported components. A bolt may be holding tuples without acking them. Use --timeout to allow more time.",
+    zh: "请检查错误中提到的组件。可能有 bolt 一直持有 tuple 而不 ack。可用 --timeout 延长等待时间。",
   },
   exitCode: exitCodes.refused,
 });
@@ -69,8 +69,8 @@ export function noRestError(
     zh: `${silent.join("、")} 无响应；task 只有在运行时才会响应`,
   };
   const noRest = {
-    en: `${busy.join(", ")} still had work in progress; a window may still be open, or a bolt may never ack its tuples`,
-    zh: `${busy.join("、")} 仍有未完成的工作；可能有窗口尚未关闭，或者有 bolt 从不 ack`,
+    en: `${busy.join(", ")} still had work in progress; a bolt may be slow, or may never ack its tuples`,
+    zh: `${busy.join("、")} 仍有未完成的工作；可能有 bolt 处理缓慢，或者从不 ack`,
   };
   return savepointNoRestError({
     what: {

@@ -1,8 +1,9 @@
 /** Finds the component that loads each section of a savepoint, before anything is changed. This code is pure. */
-import { type Section, takesPart } from "../../savepoint/index.ts";
+import { hasState, type Section } from "../../savepoint/index.ts";
 import {
   type Conf,
   countTasks,
+  isWindowed,
   resolveStatePath,
   savepointKeys,
   stateKeys,
@@ -38,7 +39,9 @@ export function fitSections(sections: readonly Section[], { description, conf }:
 /** Returns the ids of the stateful components that have no section. `fitted` is the result of `fitSections`. */
 export function listUnsavedComponents(fitted: readonly Section[], { description }: RestoredTopology): string[] {
   return description.components
-    .filter(({ id, conf }) => takesPart(false, conf) && !fitted.some(({ component }) => component === id))
+    .filter(
+      ({ id, conf }) => hasState(conf) && !fitted.some(({ component, kind }) => component === id && kind !== "window"),
+    )
     .map(({ id }) => id);
 }
 
@@ -89,6 +92,8 @@ function maySave(conf: Conf, { kind, name }: Section): boolean {
       return savepointKeys.states in conf;
     case "bolt":
       return conf[stateKeys.kind] === "keyed";
+    case "window":
+      return isWindowed(conf);
     case "kafka":
       return conf[stateKeys.kind] === "kafka";
     case "files":

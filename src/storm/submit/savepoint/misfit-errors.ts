@@ -19,6 +19,16 @@ export function missingComponentError(id: string): StormLabError {
   );
 }
 
+export function changedInputError(id: string): StormLabError {
+  return misfitError(
+    {
+      en: `the savepoint contains open windows of "${id}", whose input streams or their fields have changed`,
+      zh: `savepoint 中包含“${id}”未关闭的窗口，但该 bolt 的输入 stream 或其字段已改变`,
+    },
+    { en: `restore the original input of "${id}"`, zh: `请恢复“${id}”原来的输入` },
+  );
+}
+
 export function missingNameError(kind: "state" | "stream", name: string): StormLabError {
   return misfitError(
     {

@@ -119,9 +119,10 @@ export function decideStates(
   }
   for (const { state, tasks, verdict } of judged)
     if (verdict.outcome === "mismatch") throw stateMismatchError(facts.name, state, tasks, verdict);
+  const windows = [...records.unfitWindows.keys()].map((name) => toLoss("windows", { name, database: null }));
   return {
     ...plainSubmit,
-    losses: [...empty, ...dropped].filter(({ name }) => !inMemory.some((loss) => loss.name === name)),
+    losses: [...[...empty, ...dropped].filter(({ name }) => !inMemory.some((loss) => loss.name === name)), ...windows],
     inMemory,
     continuing: judged
       .filter(({ verdict, stored }) => verdict.outcome === "continues" && stored != null)

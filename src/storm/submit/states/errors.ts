@@ -21,8 +21,9 @@ export interface StateLoss {
    * - `emptied`: `--fresh` removes a Trident state from its database.
    * - `unknown`: the state could not be checked against its source positions.
    * - `untried`: the database that a savepoint is restored into could not be tested.
+   * - `windows`: the new topology lacks the bolt whose open windows were saved, or its input has changed.
    */
-  readonly kind: "empty" | "dropped" | "emptied" | "unknown" | "untried";
+  readonly kind: "empty" | "dropped" | "emptied" | "unknown" | "untried" | "windows";
   readonly name: string;
   /** Null for an in-memory state. */
   readonly database: string | null;
@@ -46,6 +47,11 @@ export function describeStateLoss({ kind, name, database }: StateLoss): Text {
       return {
         en: `${en} may fail to load, because its database could not be tested`,
         zh: `${zh}可能无法加载，因为未能预先测试其数据库`,
+      };
+    case "windows":
+      return {
+        en: `the open windows of "${name}" would be dropped, because that bolt is missing or its input has changed`,
+        zh: `“${name}”未关闭的窗口会被丢弃，因为该 bolt 已不存在，或其输入已改变`,
       };
     case "unknown":
       return { en: `${en} may not match the new topology`, zh: `${zh}可能与新的 topology 不匹配` };

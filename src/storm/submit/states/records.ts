@@ -1,6 +1,7 @@
 /** Reads ZooKeeper's records of the states and sources of a topology that is about to be submitted. */
 import { getUnfinishedPath } from "../../savepoint/index.ts";
 import {
+  findUnfitRecords,
   hasStoredPosition,
   listIdentityFolders,
   listSources,
@@ -36,6 +37,8 @@ export interface StateRecords {
   /** True if a restore has begun, and may have written only some states and positions. */
   readonly hasUnfinishedRestore: boolean;
   readonly files: readonly SqliteFileRecord[];
+  /** The znodes of the saved windows that the topology cannot continue, by bolt id. */
+  readonly unfitWindows: ReadonlyMap<string, string>;
 }
 
 export async function readStateRecords(
@@ -64,5 +67,7 @@ export async function readStateRecords(
   const started = new Set<string>();
   for (const source of sources) if (await hasStarted(source)) started.add(source.name);
   const hasUnfinishedRestore = (await state.get(getUnfinishedPath(name))) !== null;
-  return { generation, states, started, hasUnfinishedRestore, files: await listAllSqliteFiles(state) };
+  const topology = { conf: { [stateKeys.generation]: generation }, topologyName: name };
+  const unfitWindows = await findUnfitRecords(state, topology, components);
+  return { generation, states, started, hasUnfinishedRestore, unfitWindows, files: await listAllSqliteFiles(state) };
 }

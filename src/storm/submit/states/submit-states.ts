@@ -73,6 +73,7 @@ export async function submitWithStates(
   if (lasting !== null) await clearLastingErrors(transactional, name, lasting);
   // Delete the identities of dropped states, so that they are rejected if a later topology adds them back.
   for (const { node } of listDroppedStates(inspection)) await transactional.remove(node);
+  for (const node of inspection.records?.unfitWindows.values() ?? []) await transactional.remove(node);
   const kept = inspection.states
     .map(({ state }) => state)
     .filter((state) => outcome.states.some((each) => each.name === state.name));

@@ -1,0 +1,57 @@
+/** Converts between a window's tuples and their record, which another task or a changed topology may read. */
+import { must, readTaggedJson } from "../../../platform/base/index.ts";
+import { chooseFieldsTask, type ReplayedTuple, type SystemContext, type Tuple } from "../../topology/index.ts";
+import { serializeValue } from "../state-serializer.ts";
+import { findStream, type SavedStream, type SavedTuple, type WindowRecord } from "./window-records.ts";
+
+export interface WindowSnapshot {
+  readonly tuples: readonly Tuple[];
+  /** As in `RecordHeader`. */
+  readonly seen: number;
+  readonly endMs: number | null;
+}
+
+export function listInputs(context: SystemContext): SavedStream[] {
+  return [...context.getSources(context.thisComponentId)].flatMap(([componentId, streams]) =>
+    [...streams.keys()].map((streamId) => {
+      return { componentId, streamId, fields: context.getComponentOutputFields(componentId, streamId).names };
+    }),
+  );
+}
+
+/** Throws SL-STATEFUL-VALUE if a tuple holds an instance of a class, which would come back without its methods. */
+export function toRecord(context: SystemContext, { tuples, seen, endMs }: WindowSnapshot): WindowRecord {
+  const inputs = listInputs(context);
+  const streams: SavedStream[] = [];
+  const saved = tuples.map((tuple): SavedTuple => {
+    const componentId = tuple.getSourceComponent();
+    const stream = must(findStream(inputs, { componentId, streamId: tuple.getSourceStreamId() }), "an input stream");
+    if (!streams.includes(stream)) streams.push(stream);
+    const sourceIndex = context.getComponentTasks(componentId).indexOf(tuple.getSourceTask());
+    return [streams.indexOf(stream), sourceIndex, tuple.getValues()];
+  });
+  const tasks = context.getComponentTasks(context.thisComponentId).length;
+  return { header: { taskIndex: context.thisTaskIndex, tasks, streams, seen, endMs }, text: serializeValue(saved) };
+}
+
+/** Addresses each tuple to the task that its grouping chooses now. The record must fit the bolt's inputs. */
+export function toReplayed(context: SystemContext, { header, text }: WindowRecord): ReplayedTuple[] {
+  const inputs = listInputs(context);
+  const sources = context.getSources(context.thisComponentId);
+  const tasks = context.getComponentTasks(context.thisComponentId);
+  const converters = header.streams.map((saved) => {
+    const { componentId, streamId, fields } = must(findStream(inputs, saved), "the input of a saved stream");
+    const grouping = sources.get(componentId)?.get(streamId);
+    const sourceTasks = context.getComponentTasks(componentId);
+    const indexes = fields.map((field) => saved.fields.indexOf(field));
+    const keys = grouping?.type === "fields" ? grouping.fields.map((field) => fields.indexOf(field)) : null;
+    return ([, sourceIndex, savedValues]: SavedTuple): ReplayedTuple => {
+      const values = indexes.map((index) => savedValues[index]);
+      const ownIndex = grouping?.type === "global" ? 0 : context.thisTaskIndex;
+      const targetTask = tasks[keys === null ? ownIndex : chooseFieldsTask(values, keys, tasks.length)] as number;
+      const sourceTask = sourceTasks[sourceIndex % sourceTasks.length] as number;
+      return { componentId, streamId, sourceTask, targetTask, values };
+    };
+  });
+  return (readTaggedJson(text) as SavedTuple[]).map((saved) => must(converters[saved[0]], "a saved stream")(saved));
+}

@@ -1,0 +1,130 @@
+/**
+ * The format of saved windows in ZooKeeper. A record's znode holds its header, and is written last. Its children hold
+ * the tuples as tagged JSON, compressed and cut into pieces that fit a znode.
+ */
+import { gunzipSync, gzipSync } from "node:zlib";
+import {
+  type ComponentSpec,
+  getWindowsPath,
+  isWindowed,
+  resolveStatePath,
+  type StreamId,
+  type TopologyContext,
+  type TransactionalState,
+} from "../../topology/index.ts";
+
+/** Half of ZooKeeper's default limit for a znode. */
+const pieceChars = 512 * 1024;
+/** ZooKeeper keeps all data in memory. This is enough for about a million short tuples. */
+const piecesMax = 16;
+
+export interface SavedStream extends StreamId {
+  readonly fields: readonly string[];
+}
+
+export interface RecordHeader {
+  /** The index of the task that saved the record, and the number of the bolt's tasks. */
+  readonly taskIndex: number;
+  readonly tasks: number;
+  readonly streams: readonly SavedStream[];
+  /** The number of tuples at the start of the list that the bolt has already seen in a window. */
+  readonly seen: number;
+  /** The end of the next time-based window, if any. */
+  readonly endMs: number | null;
+}
+
+/** `stream` is an index into the header's streams, and `sourceIndex` into the tasks of that stream's component. */
+export type SavedTuple = readonly [stream: number, sourceIndex: number, values: readonly unknown[]];
+
+export interface WindowRecord {
+  readonly header: RecordHeader;
+  /** A list of `SavedTuple`s as tagged JSON. */
+  readonly text: string;
+}
+
+type Topology = Pick<TopologyContext, "conf" | "topologyName">;
+
+/** Returns true if each saved stream is still an input, and has no field that the saved tuples lack. */
+export function fitsInputs({ streams }: Pick<RecordHeader, "streams">, inputs: readonly SavedStream[]): boolean {
+  return streams.every((saved) => findStream(inputs, saved)?.fields.every((field) => saved.fields.includes(field)));
+}
+
+/** Returns the inputs of a windowed bolt, or none if the topology has no such bolt. */
+export function listWindowInputs(components: readonly ComponentSpec[], boltId: string): SavedStream[] {
+  const bolt = components.find(({ id, conf }) => id === boltId && isWindowed(conf));
+  return (bolt?.inputs ?? []).map(({ componentId, streamId }) => {
+    const fields = components.find(({ id }) => id === componentId)?.streams[streamId]?.fields ?? [];
+    return { componentId, streamId, fields };
+  });
+}
+
+/** Returns the znodes of the records that these components cannot replay, by bolt id. Throws ZooKeeper's errors. */
+export async function findUnfitRecords(
+  state: TransactionalState,
+  topology: Topology,
+  components: readonly ComponentSpec[],
+): Promise<Map<string, string>> {
+  const unfit = new Map<string, string>();
+  for (const boltId of (await state.list(resolveWindowsPath(topology))).map(decodeURIComponent)) {
+    const records = new WindowRecords(state, topology, boltId);
+    const inputs = listWindowInputs(components, boltId);
+    const headers = await Promise.all((await records.list()).map((name) => records.readHeader(name)));
+    if (headers.some((header) => header !== null && !fitsInputs(header, inputs))) unfit.set(boltId, records.path);
+  }
+  return unfit;
+}
+
+export function findStream(streams: readonly SavedStream[], { componentId, streamId }: StreamId) {
+  return streams.find((each) => each.componentId === componentId && each.streamId === streamId);
+}
+
+/** The records of one bolt. Each method throws ZooKeeper's errors. */
+export class WindowRecords {
+  readonly #state: TransactionalState;
+  readonly path: string;
+
+  constructor(state: TransactionalState, topology: Topology, boltId: string) {
+    this.#state = state;
+    this.path = `${resolveWindowsPath(topology)}/${encodeURIComponent(boltId)}/saved`;
+  }
+
+  /** Returns the sorted names of the records. */
+  list(): Promise<string[]> {
+    return this.#state.list(this.path);
+  }
+
+  /** Returns null if the record is unfinished. */
+  async read(name: string): Promise<WindowRecord | null> {
+    const header = await this.readHeader(name);
+    if (header === null) return null;
+    const path = `${this.path}/${name}`;
+    const children = await this.#state.list(path);
+    const pieces = await Promise.all(children.map((_, index) => this.#state.get(`${path}/${index}`)));
+    return { header, text: gunzipSync(Buffer.from(pieces.join(""), "base64")).toString() };
+  }
+
+  /** Throws a RangeError if the record is too large. */
+  async write(name: string, { header, text }: WindowRecord): Promise<void> {
+    const path = `${this.path}/${name}`;
+    const packed = gzipSync(text).toString("base64");
+    if (packed.length > piecesMax * pieceChars) throw new RangeError("the tuples take more than 8 MB when compressed");
+    for (let start = 0; start < packed.length; start += pieceChars)
+      await this.#state.set(`${path}/${start / pieceChars}`, packed.slice(start, start + pieceChars));
+    await this.#state.set(path, JSON.stringify(header));
+  }
+
+  /** Clears the header first, so that an interrupted removal leaves an unfinished record, not a damaged one. */
+  async remove(name: string): Promise<void> {
+    await this.#state.set(`${this.path}/${name}`, "");
+    await this.#state.remove(`${this.path}/${name}`);
+  }
+
+  async readHeader(name: string): Promise<RecordHeader | null> {
+    const text = await this.#state.get(`${this.path}/${name}`);
+    return text ? (JSON.parse(text) as RecordHeader) : null;
+  }
+}
+
+function resolveWindowsPath(topology: Topology): string {
+  return resolveStatePath(topology, getWindowsPath(topology.topologyName));
+}
