@@ -15,12 +15,12 @@ import {
 import { FileOffsets } from "./files/file-offsets.ts";
 import { checkFileOptions, type FileSpoutOptions } from "./files/file-options.ts";
 import { FileTailer, type ReadLines } from "./files/file-tailer.ts";
+import { FileTracker } from "./files/file-tracker.ts";
 import { requireFilesHost } from "./files/files-host.ts";
-import { LineReader } from "./files/line-reader.ts";
 import type { Line } from "./files/lines.ts";
 import { MissingFiles } from "./files/missing-files.ts";
 import { restoreFiles, saveFiles } from "./files/saved-files.ts";
-import type { TailedFile } from "./files/tailed-file.ts";
+import type { TrackedFile } from "./files/tracked-file.ts";
 import { createInFlightLimit } from "./in-flight-limit.ts";
 import { RetryBackoff } from "./retry-backoff.ts";
 import { Unacked } from "./unacked.ts";
@@ -29,12 +29,12 @@ import { Unacked } from "./unacked.ts";
 const pollIntervalMs = 100;
 /** An emitted line. It is the message id, which debugging shows as `app.log:1234`. */
 class EmittedLine {
-  readonly file: TailedFile;
+  readonly file: TrackedFile;
   readonly line: Line;
   failures = 0;
   emittedMs = 0;
 
-  constructor(file: TailedFile, line: Line) {
+  constructor(file: TrackedFile, line: Line) {
     this.file = file;
     this.line = line;
   }
@@ -106,22 +106,17 @@ export class FileSpout extends BaseRichSpout {
     const kept = await offsets.load();
     await requireFilesHost(this.context, kept);
     const missing = thisTaskIndex === 0 ? new MissingFiles(this.context, this.pattern) : null;
-    this.files = new FileTailer({
-      runtime,
-      context: this.context,
-      pattern: this.pattern,
-      offsets,
-      createReader: () => new LineReader(this.context, this.options),
-      isMine,
-      onFound: (count) => missing?.check(count),
-    });
+    const { pattern, options } = this;
+    const share = tasks > 1n ? { isMine } : {};
+    const tracker = new FileTracker({ context: this.context, pattern, options, offsets, ...share }, kept);
+    this.files = new FileTailer(runtime, tracker, (count) => missing?.check(count));
     this.context.addFailureCleanup(() => this.close());
-    await this.files.begin(kept);
+    await this.files.begin();
     // A savepoint waits until the task has stored its offsets, which it does once a second.
     this.context.savepoints.add({
-      isAtRest: () => this.files.isStored,
+      isAtRest: () => tracker.isStored,
       save: async () => {
-        const own = [...(await offsets.load())].filter(([inode]) => isMine(inode));
+        const own = (await offsets.load()).filter(({ inode }) => isMine(inode));
         return this.files.findRefusal() ?? { kind: "files", entries: saveFiles(runtime.fs, this.pattern, own) };
       },
     });

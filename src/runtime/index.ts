@@ -52,6 +52,7 @@ export {
 } from "./optional-files.ts";
 export { pause, waitForAbort, withTimeout } from "./pause.ts";
 export { SeededRandom } from "./random.ts";
+export { readBytes } from "./read-bytes.ts";
 export { findAllowList } from "./real/allow-list-file.ts";
 export { listBsdProcesses } from "./real/bsd-machine.ts";
 export { realFileSystem } from "./real/file-system.ts";

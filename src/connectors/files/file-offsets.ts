@@ -1,59 +1,77 @@
 /** Stores the read offsets of files, so that a restarted spout can resume. */
 import type { TransactionalState } from "../../storm/topology/index.ts";
 import type { AckedPosition } from "../acked-ranges.ts";
+import type { ReadPart } from "./read-part.ts";
 
-export interface Offset extends AckedPosition {
+export interface Offset extends AckedPosition, ReadPart {
+  readonly inode: string;
   /** The last known path of the file. */
   readonly path: string;
-  /** A checksum of the bytes just before the position, from `markAt`. */
-  readonly mark: string;
   /** The host that has read the file. It is absent in a local run. */
-  readonly host?: string;
+  readonly host?: string | undefined;
+  /** The time since which no file has had this content. */
+  readonly missingMs?: number | undefined;
+  /** True if another task has read the content in another file, and the task of this inode has yet to take over. */
+  readonly isHandedOver?: boolean | undefined;
+}
+
+type Key = Pick<Offset, "inode" | "isHandedOver">;
+
+/** An offset that is handed over has its own znode, so that each znode has one writer. */
+function toName({ inode, isHandedOver }: Key): string {
+  return isHandedOver ? `${inode}.handed-over` : inode;
+}
+
+function toInode(name: string): string {
+  return name.replace(/\..*/, "");
+}
+
+/** Parses an offset. Without an `end`, its mark belongs to the acked position. */
+export function parseOffset<T extends Offset>(text: string): T {
+  const offset = JSON.parse(text) as T;
+  return { ...offset, end: offset.end ?? offset.position };
 }
 
 export class FileOffsets {
   private readonly state: TransactionalState;
   private readonly folder: string;
-  private readonly host: Pick<Offset, "host">;
-  /** The last written offset of each file, by inode. */
-  private readonly kept = new Map<string, Offset>();
+  private readonly host: string | undefined;
 
   /** `host` is stored with each offset. It is null in a local run. */
   constructor(state: TransactionalState, folder: string, host: string | null) {
-    this.host = host === null ? {} : { host };
+    this.host = host ?? undefined;
     this.state = state;
     this.folder = folder;
   }
 
-  /** Returns the offsets by inode. */
-  async load(): Promise<Map<string, Offset>> {
+  async load(): Promise<Offset[]> {
     const offsets = new Map<string, Offset>();
-    for (const inode of await this.state.list(this.folder)) {
-      const text = await this.state.get(`${this.folder}/${inode}`);
-      if (text !== null) offsets.set(inode, JSON.parse(text) as Offset);
-    }
-    return offsets;
+    const loadOne = async (name: string) => {
+      const text = await this.state.get(`${this.folder}/${name}`);
+      if (text !== null) offsets.set(name, { ...parseOffset(text), inode: toInode(name) });
+    };
+    await Promise.all((await this.state.list(this.folder)).map(loadOne));
+    // Meanwhile, another task may have moved an offset to a new name.
+    await Promise.all((await this.state.list(this.folder)).filter((name) => !offsets.has(name)).map(loadOne));
+    return [...offsets.values()];
   }
 
-  /** Returns whether this offset was the last one written. */
-  has(inode: string, path: string, { position, gaps }: AckedPosition): boolean {
-    const kept = this.kept.get(inode);
-    return kept?.path === path && kept.position === position && String(kept.gaps) === String(gaps);
+  /** Returns the inodes of the offsets that are handed over. */
+  async listHandedOver(): Promise<string[]> {
+    return (await this.state.list(this.folder)).filter((name) => name !== toInode(name)).map(toInode);
   }
 
-  async keep(inode: string, offset: Offset): Promise<void> {
-    await this.state.set(`${this.folder}/${inode}`, JSON.stringify({ ...this.host, ...offset }));
-    this.kept.set(inode, offset);
+  keep(offset: Offset): Promise<void> {
+    return this.state.set(`${this.folder}/${toName(offset)}`, JSON.stringify({ ...offset, host: this.host }));
   }
 
   /** Replaces the stored offsets of the files that `isMine` chooses by inode. */
-  async replace(offsets: ReadonlyMap<string, Offset>, isMine: (inode: string) => boolean = () => true): Promise<void> {
-    for (const inode of await this.state.list(this.folder)) if (isMine(inode)) await this.forget(inode);
-    for (const [inode, offset] of offsets) if (isMine(inode)) await this.keep(inode, offset);
+  async replace(offsets: readonly Offset[], isMine: (inode: string) => boolean = () => true): Promise<void> {
+    for (const offset of await this.load()) if (isMine(offset.inode)) await this.forget(offset);
+    for (const offset of offsets) if (isMine(offset.inode)) await this.keep(offset);
   }
 
-  async forget(inode: string): Promise<void> {
-    this.kept.delete(inode);
-    await this.state.remove(`${this.folder}/${inode}`);
+  forget(key: Key): Promise<void> {
+    return this.state.remove(`${this.folder}/${toName(key)}`);
   }
 }

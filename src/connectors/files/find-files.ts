@@ -1,6 +1,12 @@
 /** Finds files by a pattern: a folder, a path, or a path with `*` and `?`. */
 import { dirname, getRoot, join, toSlashes } from "../../platform/base/paths.ts";
-import { type FileHandle, type FileSystem, ignoreMissing, listFolderIfExists } from "../../runtime/index.ts";
+import {
+  type FileHandle,
+  type FileSystem,
+  ignoreDenied,
+  ignoreMissing,
+  listFolderIfExists,
+} from "../../runtime/index.ts";
 
 export interface FoundFile {
   readonly path: string;
@@ -16,6 +22,8 @@ export const leftMs = 60_000;
 
 /** Compressed logs and the backups of editors are skipped, because their lines were read under another name. */
 const copies = /\.(gz|bz2|xz|zst|zip)$|~$|___jb_\w+___$/;
+/** These backups are found by a pattern with the same ending, such as `*.bak`. */
+const backups = /\.(bak|orig)$/i;
 
 /**
  * Returns each file once, the oldest first. For a folder, returns the files directly in it.
@@ -31,7 +39,12 @@ export async function findFiles(fs: FileSystem, pattern: string): Promise<FoundF
     const { inode, size, modifiedMs } = stat;
     found.set(inode, { path, inode, size, modifiedMs });
   }
-  return [...found.values()].sort((a, b) => a.modifiedMs - b.modifiedMs || (a.path < b.path ? -1 : 1));
+  return [...found.values()].sort(compareAge);
+}
+
+/** Sorts the oldest file first. */
+export function compareAge(a: FoundFile, b: FoundFile): number {
+  return a.modifiedMs - b.modifiedMs || (a.path < b.path ? -1 : 1);
 }
 
 /** Finds a renamed file, which is most likely still in its folder. */
@@ -51,6 +64,16 @@ export async function openFound(
   return null;
 }
 
+/** Returns the result of `read`, or null if the file is gone, replaced or unreadable. */
+export async function inspectFile<T>(
+  fs: FileSystem,
+  found: Pick<FoundFile, "path" | "inode">,
+  read: (file: FileHandle) => Promise<T>,
+): Promise<T | null> {
+  const file = await openFound(fs, found).catch((error: unknown) => ignoreDenied(error, null));
+  return file && read(file).finally(() => file.close());
+}
+
 async function expand(fs: FileSystem, pattern: string): Promise<string[]> {
   const root = getRoot(pattern);
   let paths = [root || "/"];
@@ -64,7 +87,10 @@ async function expand(fs: FileSystem, pattern: string): Promise<string[]> {
     }
     const names = await Promise.all(paths.map(async (path) => ({ path, names: await listFolderIfExists(fs, path) })));
     const matches = (name: string): boolean =>
-      globToRegex(part).test(name) && (part.startsWith(".") || !name.startsWith(".")) && !copies.test(name);
+      globToRegex(part).test(name) &&
+      (part.startsWith(".") || !name.startsWith(".")) &&
+      !copies.test(name) &&
+      (backups.test(part) || !backups.test(name));
     paths = names.flatMap(({ path, names }) => names.filter(matches).map((name) => join(path, name)));
   }
   return paths;

@@ -11,18 +11,19 @@ import {
   isWideEncoding,
   type ReportableError,
 } from "../../platform/base/index.ts";
-import type { FileHandle } from "../../runtime/index.ts";
+import { type FileHandle, readBytes } from "../../runtime/index.ts";
 import { isLocalRun } from "../../storm/topology/index.ts";
 import { defaultEncoding, resolveEncoding } from "../encoding.ts";
 import { type ErrorContext, OngoingError } from "../ongoing-error.ts";
 import type { FileSpoutOptions } from "./file-options.ts";
-import { countLines, readBytes, readWholeLines } from "./lines.ts";
+import { countLines, readWholeLines } from "./lines.ts";
 
 /** The longest line, which leaves room below the limit of a tuple. */
 const lineMegabytesMax = 16;
 const lineBytesMax = lineMegabytesMax * 1024 * 1024;
-/** How much of a file's start shows whether it is in UTF-16. */
-const headBytes = 4096;
+/** How much of a file's start shows whether it is in UTF-16, and how much is searched for its first line ending. */
+const wideHeadBytes = 4096;
+const headBytes = 64 * 1024;
 /** The size of each read of the part of a file that has been emitted. */
 const scanBytes = 1024 * 1024;
 /** How long a program that was found writing the file is assumed to go on. */
@@ -43,6 +44,8 @@ export class LineReader {
   readonly #error: OngoingError;
   /** Undefined as long as every line was ASCII, which is the same in UTF-8 and GBK. */
   #encoding: string | undefined;
+  /** Whether the first line ends with a lone CR. In other files, a CR within a line is part of it. */
+  #endsAtCr = false;
   #hasReadHead = false;
   #writerSeenMs = Number.NEGATIVE_INFINITY;
   /** The line at which reading has stopped. It is read again only when the file's size changes. */
@@ -57,26 +60,33 @@ export class LineReader {
   /**
    * Returns the next lines, or null if no line is complete or the next one is refused. A local run throws
    * SL-FILE-ENCODING and SL-FILE-LINE. A cluster reports them, since each restart of the worker would replay lines.
-   * If only the ending of the previous line comes next, the result has no bytes, and starts after that ending.
+   * If the ending of the previous line or a lone byte order mark comes next, the result is empty and starts after it.
    */
   async read(file: FileHandle, place: ReadPlace): Promise<EncodedText | null> {
     const { path, from } = place;
     const size = await file.size();
     if (this.#stop?.from === from && this.#stop.size === size) return this.#refuse(this.#stop.error);
     if (from === 0 || !this.#hasReadHead) await this.#readHead(file);
-    const lateBytes = await this.#measureLateLineEnd(file, from);
-    if (lateBytes > 0)
-      return { from: from + lateBytes, bytes: Buffer.alloc(0), encoding: this.#encoding ?? defaultEncoding };
+    const skipped = from === 0 ? await measureLoneMark(file) : await this.#measureLateLineEnd(file, from);
+    if (skipped > 0)
+      return { from: from + skipped, bytes: Buffer.alloc(0), encoding: this.#encoding ?? defaultEncoding };
     const takesRest = place.takesRest && !(await this.#isRestUnfinished(file, path, size));
-    const read = (at: number) => readWholeLines(file, at, this.#encoding ?? defaultEncoding, takesRest, lineBytesMax);
+    const endsAtCr = this.#endsAtCr;
+    const read = (at: number) =>
+      readWholeLines(
+        file,
+        { from: at, encoding: this.#encoding ?? defaultEncoding, endsAtCr },
+        takesRest,
+        lineBytesMax,
+      );
     const bytes = await read(from);
     if (bytes?.length === 0) return null;
     if (bytes !== null && this.#encoding === undefined && !isAscii(bytes))
       this.#encoding = detectEncoding((await read(await findNonAscii(file))) ?? bytes);
     const encoding = this.#encoding ?? defaultEncoding;
-    const block = bytes === null ? null : this.#keepValidLines({ from, bytes, encoding });
+    const block = bytes === null ? null : this.#keepValidLines({ from, bytes, encoding, endsAtCr });
     if (block !== null && block.bytes.length > 0) return block;
-    const line = this.#stop?.from === from ? this.#stop.line : await findLineNumber(file, from, encoding);
+    const line = this.#stop?.from === from ? this.#stop.line : await findLineNumber(file, { from, encoding, endsAtCr });
     const error = block === null ? longLineError(path, line) : undecodableLineError(path, line, encoding);
     this.#stop = { from, size, line, error };
     return this.#refuse(error);
@@ -88,7 +98,8 @@ export class LineReader {
     const unit = wide === null ? 1 : 2;
     if (from < unit) return 0;
     const text = new TextDecoder(wide ?? "latin1").decode(await readBytes(file, from - unit, 3 * unit));
-    return unit * (/^[^\n](\r?\n)/.exec(text)?.[1]?.length ?? 0);
+    const late = this.#endsAtCr ? /(?<=^[^\r\n])\r\n?|(?<=^[^\n])\n/ : /(?<=^[^\n])\r?\n/;
+    return unit * (late.exec(text)?.[0].length ?? 0);
   }
 
   /** A buffered writer stops in the middle of a line for any length of time. */
@@ -101,11 +112,15 @@ export class LineReader {
     return true;
   }
 
-  /** UTF-16 must be known before the first line, because its line ends are different. */
+  /** UTF-16 and lone CRs must be known before the first line, because they change where lines end. */
   async #readHead(file: FileHandle): Promise<void> {
     const mayBeWide = this.#stated === undefined || isWideEncoding(this.#stated);
-    this.#encoding = (mayBeWide ? findWideEncoding(await readBytes(file, 0, headBytes)) : undefined) ?? this.#stated;
-    this.#hasReadHead = true;
+    const head = await readBytes(file, 0, Math.min(headBytes, await file.size()));
+    const wide = mayBeWide ? findWideEncoding(head.subarray(0, wideHeadBytes)) : undefined;
+    this.#encoding = wide ?? this.#stated;
+    const ending = /\r*\n|\r+/.exec(new TextDecoder(wide ?? "latin1").decode(head));
+    this.#endsAtCr = ending?.[0].endsWith("\r") === true;
+    this.#hasReadHead = ending !== null || head.length === headBytes;
   }
 
   #keepValidLines(block: EncodedText): EncodedText {
@@ -141,6 +156,12 @@ export class LineReader {
   }
 }
 
+/** Returns the size of a file that has only a byte order mark, as Notepad saves an empty one, and otherwise 0. */
+async function measureLoneMark(file: FileHandle): Promise<number> {
+  const start = await readBytes(file, 0, 4);
+  return ["efbbbf", "fffe", "feff"].includes(start.toString("hex")) ? start.length : 0;
+}
+
 /** Searches from the file's start, so that a restarted spout decides on the same lines. */
 async function findNonAscii(file: FileHandle): Promise<number> {
   for (let from = 0; ; from += scanBytes) {
@@ -150,12 +171,13 @@ async function findNonAscii(file: FileHandle): Promise<number> {
   }
 }
 
-async function findLineNumber(file: FileHandle, position: number, encoding: string): Promise<number> {
+async function findLineNumber(file: FileHandle, place: Omit<EncodedText, "bytes">): Promise<number> {
+  const position = place.from;
   let line = 1;
   for (let from = 0; from < position; from += scanBytes) {
     const bytes = await readBytes(file, from, Math.min(scanBytes, position - from));
     // The appended character makes the unfinished line at the end count in every piece.
-    line += countLines({ from, bytes: Buffer.concat([bytes, Buffer.from("..")]), encoding }).lines - 1;
+    line += countLines({ ...place, from, bytes: Buffer.concat([bytes, Buffer.from("..")]) }).lines - 1;
   }
   return line;
 }

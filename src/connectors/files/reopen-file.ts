@@ -1,28 +1,25 @@
 /** Opens a file again that a spout has read before. */
+import { dirname } from "../../platform/base/paths.ts";
 import type { FileHandle, FileSystem } from "../../runtime/index.ts";
 import type { Offset } from "./file-offsets.ts";
-import { findRenamed, openFound } from "./find-files.ts";
-import { markAt } from "./lines.ts";
+import { findFiles, inspectFile } from "./find-files.ts";
+import type { MatchRule } from "./match-files.ts";
+import { hasMark } from "./read-part.ts";
 
 /**
- * Finds the file by its inode, also after a rename within its folder.
- * Returns null if it is gone, or if the bytes before `position` no longer match `mark`. The caller closes the handle.
+ * Finds a file in the offset's folder that has its mark and satisfies one of `rules`, and returns the result of `read`.
+ * Returns null if there is none. By default, the file may only have been renamed.
  */
-export async function reopenFile(
+export async function reopenFile<T>(
   fs: FileSystem,
-  { path, inode, position, mark }: Pick<Offset, "path" | "position" | "mark"> & { readonly inode: string },
-): Promise<FileHandle | null> {
-  const openRenamed = async () => {
-    const found = await findRenamed(fs, path, inode);
-    return found === undefined ? null : openFound(fs, found);
-  };
-  const handle = (await openFound(fs, { path, inode })) ?? (await openRenamed());
-  if (handle === null) return null;
-  let isUnchanged = false;
-  try {
-    isUnchanged = (await markAt(handle, position)) === mark;
-    return isUnchanged ? handle : null;
-  } finally {
-    if (!isUnchanged) await handle.close();
-  }
+  offset: Offset,
+  read: (file: FileHandle) => Promise<T>,
+  rules: readonly MatchRule[] = [({ inode }, found) => inode === found.inode],
+): Promise<T | null> {
+  const readIfMarked = async (file: FileHandle) => ((await hasMark(file, offset)) ? read(file) : null);
+  let result = await inspectFile(fs, offset, readIfMarked);
+  const others = result === null ? await findFiles(fs, dirname(offset.path)) : [];
+  for (const found of rules.flatMap((rule) => others.filter((each) => rule(offset, each))))
+    result ??= await inspectFile(fs, found, readIfMarked);
+  return result;
 }

@@ -1,6 +1,7 @@
 /** Saves file offsets in a savepoint, and on restore identifies the files by content (docs/design/state.md). */
+import { createHash } from "node:crypto";
 import { basename } from "../../platform/base/paths.ts";
-import { type FileHandle, type FileSystem, isLoopback } from "../../runtime/index.ts";
+import { type FileHandle, type FileSystem, isLoopback, readBytes } from "../../runtime/index.ts";
 import {
   type RestoredContent,
   requireDataHost,
@@ -8,13 +9,13 @@ import {
   type SystemContext,
 } from "../../storm/topology/index.ts";
 import { unmatchedFilesError } from "../errors.ts";
-import type { Offset } from "./file-offsets.ts";
-import { type FoundFile, findFiles, findRenamed } from "./find-files.ts";
-import { fingerprintAt } from "./lines.ts";
+import { type Offset, parseOffset } from "./file-offsets.ts";
+import { type FoundFile, findFiles, findRenamed, inspectFile } from "./find-files.ts";
+import { type MatchRule, matchFiles } from "./match-files.ts";
+import { hasMark, pickReadPart } from "./read-part.ts";
 import { reopenFile } from "./reopen-file.ts";
 
 interface SavedFile extends Offset {
-  readonly inode: string;
   /** The hash from `fingerprintAt`. */
   readonly fingerprint: string;
   /** True means that the file was renamed, so that the pattern no longer found it. */
@@ -23,52 +24,53 @@ interface SavedFile extends Offset {
   readonly isRead: boolean;
 }
 
+/** A fingerprint covers this many bytes at each end of the text, so that a large log does not delay a savepoint. */
+const fingerprintBytes = 4 * 1024 * 1024;
+
 /** The rules for matching a saved file when several files have its content, in order of preference. */
-const preferences: readonly ((saved: SavedFile, found: FoundFile) => boolean)[] = [
+const preferences: readonly MatchRule[] = [
   (saved, found) => saved.inode === found.inode,
   (saved, found) => saved.path === found.path,
   (saved, found) => basename(saved.path) === basename(found.path),
   () => true,
 ];
 
-/** Yields the savepoint entries for `offsets` (keyed by inode), skipping deleted and truncated files. */
-export async function* saveFiles(fs: FileSystem, pattern: string, offsets: Iterable<[string, Offset]>): SavedEntries {
+/** Yields the savepoint entries for `offsets`, skipping deleted and truncated files. */
+export async function* saveFiles(fs: FileSystem, pattern: string, offsets: readonly Offset[]): SavedEntries {
   const inodes = new Set((await findFiles(fs, pattern)).map(({ inode }) => inode));
-  for (const [inode, offset] of offsets) {
-    const { position } = offset;
-    if (position === 0) continue;
-    const saved = await readFile(fs, { ...offset, inode }, async (file): Promise<SavedFile> => {
+  for (const offset of offsets) {
+    const { inode, position } = offset;
+    if (position === 0 || offset.missingMs !== undefined) continue;
+    const saved = await reopenFile(fs, offset, async (file): Promise<SavedFile> => {
       const fingerprint = await fingerprintAt(file, position);
       const isRead = offset.gaps === undefined && (await file.size()) === position;
-      return { ...offset, inode, fingerprint, isLeft: !inodes.has(inode), isRead };
+      return { ...offset, fingerprint, isLeft: !inodes.has(inode), isRead };
     });
     if (saved !== null) yield [[JSON.stringify(inode), JSON.stringify(saved)]];
   }
 }
 
 /**
- * Returns the offsets of the saved files found on this host, by inode. The first task reports SL-FILES-UNMATCHED for
+ * Returns the offsets of the saved files found on this host. The first task reports SL-FILES-UNMATCHED for
  * missing files. Throws SL-DATA-ELSEWHERE if another host read the files and none of them is found.
  */
 export async function restoreFiles(
   context: SystemContext,
   pattern: string,
   { entries }: RestoredContent,
-): Promise<Map<string, Offset>> {
+): Promise<Offset[]> {
   const saved: SavedFile[] = [];
-  for await (const part of entries) for (const [, value] of part) saved.push(JSON.parse(value) as SavedFile);
-  const matches = await matchFiles(context.runtime.fs, pattern, saved);
+  for await (const part of entries) for (const [, value] of part) saved.push(parseOffset<SavedFile>(value));
+  const matches = await matchSaved(context.runtime.fs, pattern, saved);
   const unmatched = saved.filter((file) => !matches.has(file) && !(file.isLeft && file.isRead));
   const [first] = unmatched;
   if (first?.host !== undefined && matches.size === 0 && canMoveTo(first.host, context.host))
     requireDataHost(context, first.path, first.host);
   if (first !== undefined && context.thisTaskIndex === 0) context.reportError(unmatchedFilesError(pattern, unmatched));
-  return new Map(
-    Array.from(matches, ([{ position, gaps, mark }, { inode, path }]) => [
-      inode,
-      { path, position, mark, ...(gaps && { gaps }) },
-    ]),
-  );
+  return Array.from(matches, ([file, { inode, path }]) => {
+    const { position, gaps } = file;
+    return { inode, path, position, ...(gaps && { gaps }), ...pickReadPart(file) };
+  });
 }
 
 /**
@@ -78,55 +80,30 @@ function canMoveTo(dataHost: string, host: string | null): boolean {
   return host !== null && !isLoopback(host) && !isLoopback(dataHost) && dataHost !== host;
 }
 
-async function matchFiles(
+async function matchSaved(
   fs: FileSystem,
   pattern: string,
   saved: readonly SavedFile[],
 ): Promise<Map<SavedFile, FoundFile>> {
-  const matches = new Map<SavedFile, FoundFile>();
-  const free = new Set(await findFiles(fs, pattern));
-  // Match long files first, because a short file may be a prefix of a long one.
-  const longestFirst = saved.toSorted((a, b) => b.position - a.position);
-  const listUnmatched = () => longestFirst.filter((file) => !matches.has(file));
-  for (const isPreferred of preferences) {
-    for (const file of listUnmatched()) {
-      for (const found of free) {
-        if (!isPreferred(file, found) || !(await hasContent(fs, found, file))) continue;
-        matches.set(file, found);
-        free.delete(found);
-        break;
-      }
-    }
-  }
+  const hasContent = async (file: SavedFile, found: FoundFile) => {
+    const compare = async (handle: FileHandle) =>
+      (await hasMark(handle, file)) && (await fingerprintAt(handle, file.position)) === file.fingerprint;
+    return (await inspectFile(fs, found, compare)) === true;
+  };
+  const matches = await matchFiles(saved, await findFiles(fs, pattern), preferences, hasContent);
   // Also look for rotated files. They no longer match the pattern, but must still be read to the end.
-  for (const file of listUnmatched()) {
+  for (const file of saved.filter((each) => !matches.has(each))) {
     const found = await findRenamed(fs, file.path, file.inode);
     const isRotated = found !== undefined && (file.isLeft || found.path !== file.path);
-    if (isRotated && (await hasContent(fs, found, file))) matches.set(file, found);
+    if (isRotated && (await hasContent(file, found))) matches.set(file, found);
   }
   return matches;
 }
 
-async function hasContent(
-  fs: FileSystem,
-  found: FoundFile,
-  { position, mark, fingerprint }: SavedFile,
-): Promise<boolean> {
-  if (found.size < position) return false;
-  return (await readFile(fs, { ...found, position, mark }, (file) => fingerprintAt(file, position))) === fingerprint;
-}
-
-/** Reopens a file and reads from it. Returns null if the file is gone or has changed; see `reopenFile`. */
-async function readFile<T>(
-  fs: FileSystem,
-  offset: Offset & { readonly inode: string },
-  read: (file: FileHandle) => Promise<T>,
-): Promise<T | null> {
-  const file = await reopenFile(fs, offset);
-  if (file === null) return null;
-  try {
-    return await read(file);
-  } finally {
-    await file.close();
-  }
+/** Hashes the text before a position, to distinguish a copy of a file from another file with the same mark. */
+async function fingerprintAt(file: FileHandle, position: number): Promise<string> {
+  const headEnd = Math.min(position, fingerprintBytes);
+  const tailStart = Math.max(headEnd, position - fingerprintBytes);
+  const hash = createHash("sha256").update(await readBytes(file, 0, headEnd));
+  return hash.update(await readBytes(file, tailStart, position - tailStart)).digest("hex");
 }

@@ -1,7 +1,7 @@
 /** Refuses a program that would read a GBK or UTF-16 data file in Java's default charset, which is UTF-8 here. */
 import { defineError, detectEncoding, exitCodes } from "../../platform/base/index.ts";
 import { join, resolve } from "../../platform/base/paths.ts";
-import type { FileSystem } from "../../runtime/index.ts";
+import { type FileSystem, readBytes } from "../../runtime/index.ts";
 import type { JarFile } from "../bridge/jar-file.ts";
 import { dataFile } from "./find-needs.ts";
 
@@ -38,13 +38,8 @@ export async function requireUtf8Data(
 async function readStart(fs: FileSystem, path: string): Promise<Uint8Array | null> {
   if ((await fs.stat(path))?.kind !== "file") return null;
   const file = await fs.open(path, "read");
-  try {
-    const bytes = Buffer.alloc(sampleBytes);
-    const count = await file.read(bytes, 0);
-    return bytes.subarray(0, count < sampleBytes ? count : bytes.lastIndexOf("\n") + 1);
-  } finally {
-    await file.close();
-  }
+  const bytes = await readBytes(file, 0, sampleBytes).finally(() => file.close());
+  return bytes.length < sampleBytes ? bytes : bytes.subarray(0, bytes.lastIndexOf("\n") + 1);
 }
 
 const dataEncodingError = defineError({

@@ -1,5 +1,5 @@
 /** Finds unacknowledged errors and data losses that may have affected a topology's results. This code is pure. */
-import { getErrorHeadline, must, quoteTypedArg } from "../../platform/base/index.ts";
+import { getErrorHeadline, must, pluralize, quoteTypedArg } from "../../platform/base/index.ts";
 import type { TextValue } from "../../platform/i18n/index.ts";
 import type { ErrorInfo } from "../../platform/wire/thrift/index.ts";
 import {
@@ -22,6 +22,8 @@ interface Doubt {
 
 type Records = Pick<LastingRecords, "acknowledged"> & { readonly stored: readonly LastingRecords["errors"][string][] };
 
+const namedFilesMax = 5;
+
 export function findLastingProblems(topology: TopologyFacts): Problem[] {
   const { info, lasting } = topology;
   const stored = Object.values(lasting?.errors ?? {}).filter(
@@ -29,7 +31,7 @@ export function findLastingProblems(topology: TopologyFacts): Problem[] {
   );
   const records = { stored, acknowledged: lasting?.acknowledged?.topologyId === info.id ? lasting.acknowledged : null };
   const doubts = [
-    ...stored.filter(({ loss }) => loss === undefined),
+    ...abridgeFiles(stored.filter(({ loss }) => loss === undefined)),
     ...listUnstored(topology, records),
     ...sumLosses(topology, records),
   ];
@@ -51,6 +53,22 @@ export function isLasting({ kind, error }: Pick<ErrorInfo, "kind" | "error">): b
 function continuesState({ conf, info }: TopologyFacts): boolean {
   const hasRunBefore = [conf[stateKeys.earlierComponents] ?? []].flat().length > 0;
   return hasRunBefore || conf[savepointKeys.restoreId] !== undefined || isFromApacheNimbus(info);
+}
+
+/** Keeps the errors of the first few files, and counts the other files that have the same error. */
+function abridgeFiles(stored: Records["stored"]): Doubt[] {
+  const groups = Map.groupBy(stored, (error) =>
+    error.file === undefined ? error : `${error.component} ${error.code}`,
+  );
+  return [...groups.values()].flatMap((errors) => {
+    const [next, ...others] = errors.slice(namedFilesMax - 1);
+    if (next === undefined || others.length === 0) return errors;
+    const what = {
+      en: `${next.what.en} (and ${pluralize(others.length, "more file")})`,
+      zh: `${next.what.zh}（另有 ${others.length} 个文件）`,
+    };
+    return [...errors.slice(0, namedFilesMax - 1), { ...next, what }];
+  });
 }
 
 /** Returns the lasting errors that were reported but not stored, because a worker can exit between the two steps. */

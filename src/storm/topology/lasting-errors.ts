@@ -19,6 +19,8 @@ export interface LastingError {
   readonly service?: string;
   readonly code: string;
   readonly what: Text;
+  /** The input file that the error is about. */
+  readonly file?: string | undefined;
   /** Present if the error is a count of lost data, which nimbus adds up for as long as that topology runs. */
   readonly loss?: { readonly kind: LossKind; readonly count: number };
 }
@@ -58,7 +60,7 @@ export function isLastingError(thrown: unknown): thrown is StormLabError {
   return isStormLabError(thrown) && thrown.canHeal === false;
 }
 
-/** Stores a reported error if it is lasting. Only the first error per component and code is kept. Never rejects. */
+/** Stores a reported error if it is lasting. Keeps the first one per component, code and file. Never rejects. */
 export async function keepIfLasting(
   { runtime, transactional, topologyId, topologyName }: Reporter,
   component: string,
@@ -66,8 +68,9 @@ export async function keepIfLasting(
   signal?: AbortSignal,
 ): Promise<void> {
   if (!isLastingError(thrown)) return;
-  const error: LastingError = { topologyId, component, code: thrown.code, what: thrown.messages.what };
-  const path = getErrorPath(topologyName, `${topologyId}-${component}-${error.code}`);
+  const { file } = thrown.details;
+  const error: LastingError = { topologyId, component, code: thrown.code, what: thrown.messages.what, file };
+  const path = getErrorPath(topologyName, `${topologyId}-${component}-${error.code}${file ?? ""}`);
   const wait = { what: "ZooKeeper", intervalMs: retryMs, timeoutMs: writeTimeoutMs, signal };
   await waitFor(runtime, wait, () =>
     transactional.replace(path, null, JSON.stringify(error)).then(

@@ -5,12 +5,12 @@ import {
   decodeBlock,
   FileOffsets,
   type FileSpoutOptions,
-  type Line,
-  readBytes,
+  followRules,
   reopenFile,
   requireFilesHost,
 } from "../../connectors/index.ts";
 import { resolve } from "../../platform/base/paths.ts";
+import { type FileHandle, readBytes } from "../../runtime/index.ts";
 import {
   type Conf,
   type FieldList,
@@ -22,13 +22,13 @@ import {
   toSystemContext,
 } from "../../storm/topology/index.ts";
 import type { TridentCollector } from "../operations.ts";
-import { FileBatches, type FileRange } from "./file-batches.ts";
+import { FileBatches, type FileRange, toEndOffset } from "./file-batches.ts";
 import type { BatchCoordinator, Emitter, ITridentSpout } from "./spout.ts";
 
 /**
  * Emits `line` and `file` (the path) for each line of the files that match a pattern, like FileSpout. The files are
  * divided among the tasks, so each task must see all of them. `storm-lab local` ends when every file is read. A batch
- * is read again when it fails or its worker dies. So its files must exist until it is committed; they may be renamed.
+ * is read again when it fails or its worker dies. So its files must exist until it is committed; they may be rotated.
  *
  * @example
  * new TridentTopology().newStream("lines", new FileBatchSpout("/var/log/nginx/access.log*"));
@@ -85,27 +85,17 @@ async function emitRange(
   options: FileSpoutOptions,
   collector: TridentCollector,
 ): Promise<void> {
-  const { path, from, to } = range;
-  const lines = await readRange(context.runtime.fs, range, range.encoding ?? options.encoding ?? "utf-8");
-  if (lines === null) await requireFilesHost(context, new Map([[range.inode, { ...range, position: to }]]));
+  const { path, from, to, endsAtCr } = range;
+  const encoding = range.encoding ?? options.encoding ?? "utf-8";
+  const read = async (file: FileHandle) =>
+    decodeBlock({ from, bytes: await readBytes(file, from, to - from), encoding, endsAtCr });
+  const offset = toEndOffset(range);
+  // A copy on another host is refused, even if it has the lines.
+  await requireFilesHost(context, [offset]);
+  const lines = await reopenFile(context.runtime.fs, offset, read, followRules);
   if (lines === null)
     throw new ReportedFailedException(
       `${path} no longer exists, and its lines from byte ${from} to ${to} have not been counted`,
     );
   for (const line of lines) collector.emit([line.text, path]);
-}
-
-/** Reads the lines of a range, or returns null if they no longer exist. */
-async function readRange(
-  fs: SystemContext["runtime"]["fs"],
-  range: FileRange,
-  encoding: string,
-): Promise<readonly Line[] | null> {
-  const file = await reopenFile(fs, { ...range, position: range.to });
-  if (file === null) return null;
-  try {
-    return decodeBlock({ from: range.from, bytes: await readBytes(file, range.from, range.to - range.from), encoding });
-  } finally {
-    await file.close();
-  }
 }

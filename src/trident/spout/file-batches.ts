@@ -3,32 +3,28 @@
 import {
   type BatchDescription,
   type BatchLimit,
-  continuesFile,
+  compareAge,
   countLines,
   type FileOffsets,
   type FileSpoutOptions,
+  FileTracker,
   type FoundFile,
-  findFiles,
-  findNamesake,
-  findRenamed,
-  LineReader,
-  leftMs,
   MissingFiles,
-  markAt,
   type Offset,
   openFound,
   quietMs,
-  reportRewrite,
+  type ReadPart,
   requireFilesHost,
   restoreFiles,
   saveFiles,
+  type TrackedFile,
 } from "../../connectors/index.ts";
 import type { Runtime } from "../../runtime/index.ts";
 import type { RestoredContent, SavedEntries, SystemContext } from "../../storm/topology/index.ts";
 import type { BatchCoordinator } from "./spout.ts";
 
-/** Whole lines of a file, for one task to read. */
-export interface FileRange {
+/** Whole lines of a file, for one task to read, and a summary of the file up to their end. */
+export interface FileRange extends Omit<ReadPart, "end"> {
   readonly inode: string;
   readonly path: string;
   readonly from: number;
@@ -36,8 +32,8 @@ export interface FileRange {
   readonly lines: number;
   /** The file's encoding, so that a replay gives the same lines. Default: the spout's option, or UTF-8. */
   readonly encoding?: string;
-  /** A checksum of the bytes just before `to`, from `markAt`. */
-  readonly mark: string;
+  /** True means that a lone CR ends a line. */
+  readonly endsAtCr?: boolean;
   /** The host that has found the file. It is absent in a local run. */
   readonly host?: string;
 }
@@ -54,20 +50,16 @@ export class FileBatches implements BatchCoordinator<readonly FileRange[]> {
   readonly #runtime: Runtime;
   readonly #pattern: string;
   readonly #options: FileSpoutOptions;
-  /** The reader of each file by its inode, which knows the file's encoding. */
-  readonly #readers = new Map<string, LineReader>();
   readonly #missing: MissingFiles;
   readonly #offsets: FileOffsets;
-  /** For each inode, how far the batches have read. Null means that it is not known yet. */
-  #positions: Map<string, Offset> | null = null;
+  /** Knows how far the batches have read. It is null until the first batch is planned. */
+  #tracker: FileTracker | null = null;
   /** The ranges of the next batch. An empty list means that the last scan found nothing. */
   #next: readonly FileRange[] = [];
   #isAllRead = false;
   /** For each path in the last scan, whether the batch limit left lines unread. */
   #backlogs = new Map<string, boolean>();
   #nextPollMs = 0;
-  /** The modification time of each file at the last scan, by inode. A rewritten file may keep its size. */
-  #modifiedMs = new Map<string, number>();
 
   constructor(context: SystemContext, pattern: string, offsets: FileOffsets, options: FileSpoutOptions) {
     this.#options = options;
@@ -82,8 +74,11 @@ export class FileBatches implements BatchCoordinator<readonly FileRange[]> {
     if (this.#next.length > 0) return true;
     const nowMs = this.#runtime.clock.monotonicMs();
     if (nowMs < this.#nextPollMs) return false;
-    this.#positions ??= await this.#restorePositions(previous ?? []);
-    this.#next = await this.#take(this.#positions, limit);
+    this.#tracker ??= new FileTracker(
+      { context: this.#context, pattern: this.#pattern, options: this.#options, offsets: this.#offsets },
+      await this.#loadOffsets(previous ?? []),
+    );
+    this.#next = await this.#take(this.#tracker, limit);
     if (this.#next.length === 0) this.#nextPollMs = nowMs + pollIntervalMs;
     return this.#next.length > 0;
   }
@@ -92,13 +87,7 @@ export class FileBatches implements BatchCoordinator<readonly FileRange[]> {
     return this.#isAllRead && this.#next.length === 0;
   }
 
-  /**
-   * Returns the next batch's ranges. Also stores the previous batch's end offsets, which is safe only now that
-   * ZooKeeper has recorded that batch.
-   */
-  async initializeTransaction(_txid: number, previous: readonly FileRange[] | null): Promise<readonly FileRange[]> {
-    const ends = new Map((previous ?? []).map((range) => [range.inode, toEndOffset(range)]));
-    await Promise.all([...ends].map(([inode, offset]) => this.#offsets.keep(inode, offset)));
+  initializeTransaction(): readonly FileRange[] {
     const ranges = this.#next;
     this.#next = [];
     return ranges;
@@ -115,7 +104,7 @@ export class FileBatches implements BatchCoordinator<readonly FileRange[]> {
 
   /** Lists the file offsets for a savepoint. `previous`: the last committed batch. */
   async *save(previous: readonly FileRange[] | null): SavedEntries {
-    yield* saveFiles(this.#runtime.fs, this.#pattern, await this.#restorePositions(previous ?? []));
+    yield* saveFiles(this.#runtime.fs, this.#pattern, await this.#loadOffsets(previous ?? []));
   }
 
   /**
@@ -127,27 +116,27 @@ export class FileBatches implements BatchCoordinator<readonly FileRange[]> {
   }
 
   /** Continues where the last coordinator stopped. */
-  async #restorePositions(previous: readonly FileRange[]): Promise<Map<string, Offset>> {
-    const positions = await this.#offsets.load();
-    for (const range of previous) positions.set(range.inode, toEndOffset(range));
-    await requireFilesHost(this.#context, positions);
-    return positions;
+  async #loadOffsets(previous: readonly FileRange[]): Promise<Offset[]> {
+    const all = [...(await this.#offsets.load()), ...previous.map(toEndOffset)];
+    const offsets = [...new Map(all.map((offset) => [offset.inode, offset])).values()];
+    await requireFilesHost(this.#context, offsets);
+    return offsets;
   }
 
-  async #take(positions: Map<string, Offset>, limit: BatchLimit): Promise<readonly FileRange[]> {
+  async #take(tracker: FileTracker, limit: BatchLimit): Promise<readonly FileRange[]> {
+    this.#missing.check(await tracker.scan());
+    // ZooKeeper has recorded all earlier batches by now, so it is safe to store the offsets at their ends.
+    await tracker.store();
     const ranges: FileRange[] = [];
-    this.#isAllRead = true;
+    this.#isAllRead = !tracker.isWaiting;
     this.#backlogs = new Map();
     const left = { records: limit.records, bytes: Math.min(limit.bytes, bytesMax) };
-    const files = await this.#find(positions);
-    for (const found of files) {
+    const present = [...tracker.files].flatMap((file) => (file.found === null ? [] : { file, found: file.found }));
+    for (const { file, found } of present.sort((a, b) => compareAge(a.found, b.found))) {
       this.#backlogs.set(found.path, false);
-      if (this.#modifiedMs.get(found.inode) !== found.modifiedMs) await this.#restartIfRewritten(positions, found);
-      let offset = positions.get(found.inode);
-      if (found.size === (offset?.position ?? 0)) continue;
-      do {
+      while (file.position < found.size) {
         const isFull = Math.min(left.records, left.bytes, rangesMax - ranges.length) <= 0;
-        const range = isFull ? null : await this.#findRange(found, offset, left.records);
+        const range = isFull ? null : await this.#takeRange(file, found, left.records);
         if (range === null) {
           this.#backlogs.set(found.path, isFull);
           this.#isAllRead = false;
@@ -156,81 +145,45 @@ export class FileBatches implements BatchCoordinator<readonly FileRange[]> {
         ranges.push(range);
         left.records -= range.lines;
         left.bytes -= range.to - range.from;
-        offset = toEndOffset(range);
-        positions.set(found.inode, offset);
-      } while (offset.position < found.size);
+      }
     }
-    this.#modifiedMs = new Map(files.map(({ inode, modifiedMs }) => [inode, modifiedMs]));
     return ranges;
   }
 
-  async #restartIfRewritten(positions: Map<string, Offset>, found: FoundFile): Promise<void> {
-    const offset = positions.get(found.inode);
-    const file = offset === undefined ? null : await openFound(this.#runtime.fs, found);
-    if (offset === undefined || file === null) return;
-    if ((await markAt(file, offset.position).finally(() => file.close())) === offset.mark) return;
-    if (offset.path === found.path) reportRewrite(this.#context, found, offset.position);
-    positions.delete(found.inode);
-  }
-
-  /** Finds the files that match the pattern, and unfinished files that matched it earlier. */
-  async #find(positions: Map<string, Offset>): Promise<readonly FoundFile[]> {
+  /** Returns the file's next range, or null if it has no more complete lines or has changed since the scan. */
+  async #takeRange(file: TrackedFile, found: FoundFile, linesMax: number): Promise<FileRange | null> {
     const { fs, clock } = this.#runtime;
-    const found = await findFiles(fs, this.#pattern);
-    const inodes = new Set(found.map(({ inode }) => inode));
-    for (const [inode, offset] of positions) {
-      if (inodes.has(inode)) continue;
-      const { path, position } = offset;
-      const successor = findNamesake(found, path, positions);
-      if (successor !== undefined && (await continuesFile(fs, this.#context, successor, inode, offset))) {
-        const moved = { ...offset, path: successor.path };
-        await this.#offsets.keep(successor.inode, moved);
-        positions.set(successor.inode, moved);
-      }
-      const renamed = await findRenamed(fs, path, inode);
-      const isDone = renamed?.size === position && clock.nowMs() - renamed.modifiedMs > leftMs;
-      if (renamed !== undefined && !isDone) found.push(renamed);
-      else {
-        positions.delete(inode);
-        this.#readers.delete(inode);
-        await this.#offsets.forget(inode);
-      }
-    }
-    this.#missing.check(found.length);
-    return found;
-  }
-
-  /** Returns the file's next range, or null if it has no more complete lines. */
-  async #findRange(found: FoundFile, offset: Offset | undefined, linesMax: number): Promise<FileRange | null> {
-    const { fs, clock } = this.#runtime;
-    const file = await openFound(fs, found);
-    if (file === null) return null;
+    const { inode, path } = found;
+    const handle = await openFound(fs, found);
+    if (handle === null) return null;
     try {
-      const isSame = offset !== undefined && (await markAt(file, offset.position)) === offset.mark;
-      const from = isSame ? offset.position : 0;
-      const reader = this.#readers.get(found.inode) ?? new LineReader(this.#context, this.#options);
-      this.#readers.set(found.inode, reader);
+      if (!(await file.isIntact(handle, found))) return null;
       const takesRest = clock.nowMs() - found.modifiedMs >= quietMs;
-      const block = await reader.read(file, { path: found.path, from, takesRest });
+      const block = await file.reader.read(handle, { path, from: file.position, takesRest });
       if (block === null) return null;
+      const { from, bytes, encoding, endsAtCr } = block;
       const { lines, to } = countLines(block, linesMax);
+      await file.advance(handle, { ...block, bytes: bytes.subarray(0, to - from) });
+      file.acked.add(file.acked.position, to);
+      const { end: _end, ...summary } = file.read;
       const { host } = this.#context;
       return {
-        inode: found.inode,
-        path: found.path,
-        from: block.from,
+        inode,
+        path,
+        from,
         to,
         lines,
-        ...(block.encoding === "utf-8" ? {} : { encoding: block.encoding }),
-        mark: await markAt(file, to),
+        ...(encoding === "utf-8" ? {} : { encoding }),
+        ...(endsAtCr ? { endsAtCr } : {}),
+        ...summary,
         ...(host === null ? {} : { host }),
       };
     } finally {
-      await file.close();
+      await handle.close();
     }
   }
 }
 
-function toEndOffset({ path, to, mark, host }: FileRange): Offset {
-  return { path, position: to, mark, ...(host === undefined ? {} : { host }) };
+export function toEndOffset({ inode, path, to, host, mark, checksum, head, samples }: FileRange): Offset {
+  return { inode, path, host, position: to, end: to, mark, checksum, head, samples };
 }

@@ -1,74 +1,183 @@
-/** Saves a file again, as editors and generators do, while each of the file spouts reads it. */
+/** Saves, copies, moves and rotates files, as editors, generators and logrotate do, around each of the file spouts. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { FileSpout, TopologyBuilder } from "../../../src/index.ts";
+import { pause } from "../../../src/runtime/index.ts";
+import { MemoryTransactionalState, type TopologyContext, toSystemContext } from "../../../src/storm/topology/index.ts";
 import { FileBatchSpout, FixedBatchSpout, TridentTopology } from "../../../src/trident/index.ts";
 import { basicBolt, spout } from "../../kit/scripted-components.ts";
 import { VirtualCluster } from "../../kit/virtual-cluster.ts";
 
 const path = "/in/data.txt";
+const rewritten = "SL-FILE-REWRITTEN";
 
-function buildWithFileSpout(tasks: number, lines: string[]) {
-  const builder = new TopologyBuilder();
-  builder.setSpout("lines", new FileSpout("/in"), tasks);
-  builder.setSpout("endless", spout({ nextTuple() {} }));
-  const note = basicBolt({ execute: (tuple) => void lines.push(tuple.getString(0)) });
-  builder.setBolt("note", note).globalGrouping("lines");
-  return builder.createTopology();
-}
+/** `share` gives a task the ZooKeeper that outlives the topology. */
+type Build = (
+  pattern: string,
+  lines: string[],
+  share: (context: TopologyContext) => void,
+) => Parameters<VirtualCluster["submit"]>[0];
 
-function buildWithTrident(lines: string[]) {
+const withFileSpout =
+  (tasks: number): Build =>
+  (pattern, lines, share) => {
+    class SharingSpout extends FileSpout {
+      override open(...args: Parameters<FileSpout["open"]>) {
+        share(args[1]);
+        return super.open(...args);
+      }
+    }
+    const builder = new TopologyBuilder();
+    builder.setSpout("lines", () => new SharingSpout(pattern), tasks);
+    builder.setSpout("endless", spout({ nextTuple() {} }));
+    const note = basicBolt({ execute: (tuple) => void lines.push(tuple.getString(0)) });
+    builder.setBolt("note", note).globalGrouping("lines");
+    return builder.createTopology();
+  };
+
+const withTrident: Build = (pattern, lines, share) => {
+  class SharingSpout extends FileBatchSpout {
+    override getCoordinator(...args: Parameters<FileBatchSpout["getCoordinator"]>) {
+      share(args[2]);
+      return super.getCoordinator(...args);
+    }
+  }
   const topology = new TridentTopology();
-  topology.newStream("lines", new FileBatchSpout("/in")).peek((tuple) => lines.push(tuple.getString(0)));
+  topology.newStream("lines", new SharingSpout(pattern)).peek((tuple) => lines.push(tuple.getString(0)));
   topology.newStream("endless", new FixedBatchSpout(["none"], 1, [0]).setCycle(true));
   return topology.build();
+};
+
+/** Reads a file with a line for each letter of `letters`. */
+async function start(build: Build, letters = "abc", pattern = "/in") {
+  const cluster = new VirtualCluster();
+  const { fs, timers } = cluster.runtime;
+  const transactional = new MemoryTransactionalState();
+  const share = (context: TopologyContext) => void Object.assign(toSystemContext(context), { transactional });
+  const lines: string[] = [];
+  const write = (to: string, text: string) => fs.writeFile(to, Buffer.from(text.replaceAll(/./g, "$&\n")));
+  /** Returns the sorted new lines and the codes of the new errors. */
+  const step = async (...changes: (() => Promise<unknown>)[]) => {
+    for (const change of changes) {
+      await cluster.world.run({ forMs: 10 });
+      await cluster.finish(change(), "a change");
+    }
+    await cluster.world.run({ forMs: 9000 });
+    return [lines.splice(0).sort().join(""), ...cluster.errors.splice(0).map(({ code }) => code)];
+  };
+  const submit = () =>
+    cluster.submit(build(pattern, lines, share), { "topology.sleep.spout.wait.strategy.time.ms": 100 });
+  await cluster.finish(
+    fs.makeDirectory("/in").then(() => write(path, letters)),
+    "the file",
+  );
+  let running = await submit();
+  assert.deepEqual(await step(), [[...letters].sort().join("")]);
+  return {
+    step,
+    write:
+      (text: string, to = path) =>
+      () =>
+        write(to, text),
+    move: (from: string, to: string) => () => fs.rename(from, to),
+    remove: (file: string) => () => fs.remove(file),
+    wait: (delayMs: number) => () => pause(timers, delayMs),
+    whileKilled: async (...changes: (() => Promise<unknown>)[]) => {
+      await cluster.finish(running.kill(), "the end");
+      await step(...changes);
+      running = await submit();
+      return step();
+    },
+    /** Leaves only the fields that 92f5a384b has stored. */
+    downgrade: async () => {
+      const { texts } = transactional as unknown as { texts: Map<string, string> };
+      const newer = ["inode", "end", "checksum", "head", "samples"];
+      const strip = (_key: string, value: Record<string, unknown> | null) =>
+        value?.mark === undefined
+          ? value
+          : Object.fromEntries(
+              Object.entries(value).filter(([key]) => !newer.includes(key) || (key === "inode" && "to" in value)),
+            );
+      for (const [key, text] of texts)
+        if (text.includes('"mark"')) texts.set(key, JSON.stringify(JSON.parse(text), strip));
+    },
+  };
 }
 
 for (const [name, build] of Object.entries({
-  FileSpout: (lines: string[]) => buildWithFileSpout(1, lines),
-  "FileSpout with three tasks": (lines: string[]) => buildWithFileSpout(3, lines),
-  FileBatchSpout: buildWithTrident,
+  FileSpout: withFileSpout(1),
+  "FileSpout with three tasks": withFileSpout(3),
+  FileBatchSpout: withTrident,
 }))
   describe(name, () => {
-    /** Reads "a" and "b". Each step returns the new lines and the codes of the new errors. */
-    async function start() {
-      const cluster = new VirtualCluster();
-      const { fs } = cluster.runtime;
-      const lines: string[] = [];
-      const step = async (change: () => Promise<unknown>) => {
-        await cluster.world.run({ forMs: 10 });
-        await cluster.finish(change(), "a change");
-        await cluster.world.run({ forMs: 4000 });
-        return [lines.splice(0).join(""), ...cluster.errors.splice(0).map(({ code }) => code)];
-      };
-      const write = (to: string, text: string) => fs.writeFile(to, Buffer.from(text));
-      await step(() => fs.makeDirectory("/in").then(() => write(path, "a\nb\n")));
-      await cluster.submit(build(lines), { "topology.sleep.spout.wait.strategy.time.ms": 50 });
-      assert.deepEqual(await step(async () => {}), ["ab"]);
-      return {
-        overwrite: (text: string) => step(() => write(path, text)),
-        /** Keeps a backup of the old version, as Emacs does. */
-        save: (text: string) => step(() => fs.rename(path, `${path}~`).then(() => write(path, text))),
-        rotate: (text: string) => step(() => fs.rename(path, `${path}.1`).then(() => write(path, text))),
-      };
-    }
-
-    it("reads only the added lines of a file that an editor replaces", async () => {
-      const { save } = await start();
-      assert.deepEqual(await save("a\nb\nc\n"), ["c"]);
-      assert.deepEqual(await save("a\nb\nc\n"), [""]);
-      assert.deepEqual(await save("a\nb\nc\nd\n"), ["d"]);
+    it("reads only the added lines of a file that an editor replaces or backs up", async () => {
+      const { step, write, move } = await start(build);
+      assert.deepEqual(await step(move(path, `${path}~`), write("abcd")), ["d"]);
+      assert.deepEqual(await step(move(path, `${path}~`), write("abcd")), [""]);
+      assert.deepEqual(await step(move(path, `${path}.bak`), write("abcde")), ["e"]);
+      assert.deepEqual(await step(write("abcde", `${path}.bak`), write("abcdef")), ["f"]);
     });
 
-    it("reads and reports a file whose lines were changed, even if its size is the same", async () => {
-      const { overwrite, save } = await start();
-      assert.deepEqual(await overwrite("x\ny\n"), ["xy", "SL-FILE-REWRITTEN"]);
-      assert.deepEqual(await save("w\nx\ny\n"), ["wxy", "SL-FILE-REWRITTEN"]);
+    it("reads and reports a file in which a line was changed, even far from the end and at the same size", async () => {
+      const rest = "z".repeat(100);
+      const { step, write, move, whileKilled } = await start(build, `abc${rest}`);
+      assert.deepEqual(await step(write(`abd${rest}`)), [`abd${rest}`, rewritten]);
+      assert.deepEqual(await step(move(path, `${path}~`), write(`abe${rest}`)), [`abe${rest}`, rewritten]);
+      assert.deepEqual(await step(write(`abf${rest}y`)), [`abfy${rest}`, rewritten]);
+      assert.deepEqual(await whileKilled(write(`abg${rest}y`)), [`abgy${rest}`, rewritten]);
     });
 
-    it("reads a rotated or truncated file without a report, even if it has the same lines", async () => {
-      const { overwrite, rotate } = await start();
-      assert.deepEqual(await rotate("a\nb\nc\n"), ["abc"]);
-      assert.deepEqual(await overwrite("z\n"), ["z"]);
+    it("reads a file with other lines without a report, even if it has the same header", async () => {
+      const { step, write, remove } = await start(build);
+      assert.deepEqual(await step(write("ade")), ["ade"]);
+      assert.deepEqual(await step(remove(path), write("wxyz")), ["wxyz"]);
+      assert.deepEqual(await step(write("v")), ["v"]);
+    });
+
+    it("counts every file that has the same lines under another name", async () => {
+      const { step, write, move, remove } = await start(build);
+      assert.deepEqual(await step(write("abc", "/in/copy.txt")), ["abc"]);
+      assert.deepEqual(await step(remove("/in/copy.txt"), write("abcd", "/in/next.txt")), ["abcd"]);
+      assert.deepEqual(await step(write("abc", `${path}.2`)), ["abc"]);
+      assert.deepEqual(await step(move(path, `${path}.1`), write("abcd")), ["abcd"]);
+    });
+
+    for (const pattern of ["/in", path])
+      it(`follows a log that is copied and truncated, with the pattern ${pattern}`, async () => {
+        const { step, write, move, wait } = await start(build, "abc", pattern);
+        assert.deepEqual(await step(write("abcde"), write("abcde", `${path}.1`), write("fg")), ["defg"]);
+        const slowly = [write("f", `${path}.1`), wait(2000), write("fg", `${path}.1`), wait(2000), write("")];
+        assert.deepEqual(await step(move(`${path}.1`, `${path}.2`), ...slowly), [""]);
+        assert.deepEqual(await step(write("h")), ["h"]);
+      });
+
+    it("reads only the added lines of a file that is slowly generated again", async () => {
+      const { step, write, wait } = await start(build);
+      assert.deepEqual(await step(write(""), wait(8000), write("ab"), wait(3000), write("abcd")), ["d"]);
+    });
+
+    it("continues a file that was moved away and back", async () => {
+      const { step, write, move, whileKilled } = await start(build);
+      assert.deepEqual(await step(move(path, "/away")), [""]);
+      assert.deepEqual(await step(move("/away", path), write("abcd")), ["d"]);
+      await step(write("z", "/in/other.txt"), move(path, "/away"));
+      assert.deepEqual(await whileKilled(), [""]);
+      assert.deepEqual(await step(move("/away", path), write("abcde")), ["e"]);
+    });
+
+    it("continues the files of a folder that was restored and rotated", async () => {
+      const { step, write, remove, whileKilled } = await start(build);
+      await step(write("de", `${path}.1`), write("ssss", "/in/same.txt"), write("ss", "/in/same.txt.1"));
+      const old = [path, `${path}.1`, "/in/same.txt", "/in/same.txt.1"].map(remove);
+      const logs = [write("de", `${path}.2`), write("abcf", `${path}.1`), write("g")];
+      const same = [write("ss", "/in/same.txt.1"), write("sssss", "/in/same.txt")];
+      assert.deepEqual(await whileKilled(...old, ...logs, ...same), ["fgs"]);
+    });
+
+    it("resumes from an offset without a checksum, and then notices a change", async () => {
+      const rest = "z".repeat(100);
+      const { step, write, whileKilled, downgrade } = await start(build, `a${rest}`);
+      assert.deepEqual(await whileKilled(downgrade, write(`a${rest}b`)), ["b"]);
+      assert.deepEqual(await step(write(`c${rest}b`)), [`bc${rest}`, rewritten]);
     });
   });

@@ -48,7 +48,7 @@ describe("a FileBatchSpout", () => {
     const cluster = new VirtualCluster();
     const { fs } = cluster.runtime;
     await cluster.finish(fs.makeDirectory("/logs"), "a folder");
-    const forms = savedForms("北京\n上海\n");
+    const forms = new Map([...savedForms("北京\n上海\n"), ["CR", Buffer.from("北京\r上海\r")]]);
     for (const [form, bytes] of forms) await cluster.finish(fs.writeFile(`/logs/${form}`, bytes), "a file");
     const topology = new TridentTopology();
     const seen: string[] = [];

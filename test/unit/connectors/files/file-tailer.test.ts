@@ -1,10 +1,11 @@
 import assert from "node:assert/strict";
 import { it } from "node:test";
-import type { FileOffsets } from "../../../../src/connectors/files/file-offsets.ts";
+import { FileOffsets } from "../../../../src/connectors/files/file-offsets.ts";
 import { FileTailer } from "../../../../src/connectors/files/file-tailer.ts";
-import { LineReader } from "../../../../src/connectors/files/line-reader.ts";
+import { FileTracker } from "../../../../src/connectors/files/file-tracker.ts";
 import { type FileSystem, FsError } from "../../../../src/runtime/index.ts";
 import { SimulatedWorld } from "../../../../src/runtime/simulated/index.ts";
+import { MemoryTransactionalState } from "../../../../src/storm/topology/index.ts";
 
 it("reports an unreadable file once, reads the other files, and retries it", async ({ mock }) => {
   const world = new SimulatedWorld({ seed: 1, logLevel: "error" });
@@ -19,24 +20,19 @@ it("reports an unreadable file once, reads the other files, and retries it", asy
   const denial = mock.method(fs, "open", deny);
   const errors: string[] = [];
   mock.method(runtime.log, "error", (line: string) => errors.push(line));
-  const offsets = { has: () => true } as unknown as FileOffsets;
+  const offsets = new FileOffsets(new MemoryTransactionalState(), "files", null);
   const context = { runtime, host: null, defersTaskIds: false, reportError: assert.fail };
-  const createReader = () => new LineReader(context, {});
-  const tailer = new FileTailer({
+  const tailer = new FileTailer(
     runtime,
-    context,
-    pattern: "/logs",
-    offsets,
-    createReader,
-    isMine: () => true,
-    onFound: () => {},
-  });
+    new FileTracker({ context, pattern: "/logs", options: {}, offsets }, []),
+    () => {},
+  );
   const readNext = async () => {
     await world.run({ forMs: 3000 });
     const next = await finish(tailer.next());
     return typeof next === "string" ? next : next.file.path;
   };
-  await finish(tailer.begin(new Map()));
+  await finish(tailer.begin());
   assert.equal(await readNext(), "/logs/b");
   assert.deepEqual(errors, ["/logs/a cannot be read: denied"]);
   denial.mock.restore();

@@ -3,7 +3,8 @@ import { describe, it } from "node:test";
 import fc from "fast-check";
 import type { FileSpoutOptions } from "../../../../src/connectors/files/file-options.ts";
 import { LineReader } from "../../../../src/connectors/files/line-reader.ts";
-import { decodeBlock, type Line, markAt } from "../../../../src/connectors/files/lines.ts";
+import { decodeBlock, type Line } from "../../../../src/connectors/files/lines.ts";
+import { markAt } from "../../../../src/connectors/files/read-part.ts";
 import type { StormLabError } from "../../../../src/platform/base/index.ts";
 import type { FileHandle, Runtime } from "../../../../src/runtime/index.ts";
 import { SimulatedWorld } from "../../../../src/runtime/simulated/index.ts";
@@ -63,7 +64,7 @@ describe("lines of a file", () => {
   it("are split at newlines, and can be read again from each offset", () =>
     fc.assert(
       fc.asyncProperty(fc.array(piece, { maxLength: 40 }), fc.nat(2), async (pieces, form) => {
-        const text = `x${pieces.join("")}`;
+        const text = `x\n${pieces.join("")}`;
         const wide = () => Buffer.from(`\ufeff${text}`, "utf16le");
         const bytes = [Buffer.from(text), wide(), wide().swap16()][form]!;
         await withFile(bytes, async (file, runtime) => {
@@ -105,6 +106,30 @@ describe("lines of a file", () => {
           }
           assert.deepEqual(texts, ["one", "北京 上海", "学习"], form);
         });
+  });
+
+  it("end at a lone CR if the first one does, however the file grows", async () => {
+    const text = "one\r北京 上海\r\r学习\r\nlast\n";
+    const wide = () => Buffer.from(`\ufeff${text}`, "utf16le");
+    for (const bytes of [Buffer.from(text), encodeGbk(text), wide(), wide().swap16()])
+      for (const step of [1, bytes.length])
+        await withFile("", async (file, runtime) => {
+          const reading = new Reading(runtime, file);
+          const texts: unknown[] = [];
+          for (let size = step; size <= bytes.length; size += step) {
+            await runtime.fs.writeFile("/file", bytes.subarray(0, size));
+            texts.push(...(await reading.readTexts(false)));
+          }
+          assert.deepEqual(texts, ["one", "北京 上海", "", "学习", "last"]);
+        });
+  });
+
+  it("are none in a file that has only a byte order mark", async () => {
+    for (const [form, bytes] of savedForms(""))
+      await withFile(bytes, async (file, runtime) => {
+        const reading = new Reading(runtime, file);
+        assert.deepEqual([await reading.readTexts(), reading.position], [[], bytes.length], form);
+      });
   });
 
   it("continue after a position in the middle of a UTF-16 line feed", () =>

@@ -288,7 +288,14 @@ const acknowledged = {
 };
 
 const lateInJava = withTopology({ losses: [{ kind: "late-tuples", count: 3 }] });
+const sevenFiles = Object.fromEntries([..."abcdefg"].map((file) => [file, { ...rewound, file }]));
 const lastingCases: readonly Case[] = [
+  [
+    "seven files have the same error",
+    withTopology({}, { lasting: { errors: sevenFiles, acknowledged: null } }),
+    new Array(5).fill("error RESULTS wc/lines").join(", "),
+    /2 more files/,
+  ],
   ["an error is permanent", withTopology({}, store({})), "error RESULTS wc/lines", /get-errors wc --acknowledge/],
   [
     "Apache's worker has passed it on, too",
