@@ -60,21 +60,13 @@ export interface YamlText {
  */
 export function parseYaml(source: string, version: "1.1" | "1.2" = "1.2", file: string | null = null): YamlText {
   const text = toLineFeeds(source);
-  const excess = findYamlExcess(text);
+  const excess = text === lastParsed?.text ? null : findYamlExcess(text);
   if (excess !== null) {
     if (file !== null) throw yamlLimitError(file, excess);
     const fault = { line: excess.line, column: 1, message: `The limit is ${excess.limit.en}` };
     return { value: null, faults: [fault], repeated: [], locate: () => fault, getRawText: () => null };
   }
-  const lines = new LineCounter();
-  // The library's own search for duplicate keys takes quadratic time.
-  const document = parseDocument(text, {
-    lineCounter: lines,
-    logLevel: "error",
-    prettyErrors: false,
-    uniqueKeys: false,
-    version,
-  });
+  const { document, lines } = toDocument(text, version);
   const earlier = findRepeatedKeys(document);
   const toPosition = (offset: number): YamlPosition => {
     const { line, col } = lines.linePos(offset);
@@ -89,7 +81,6 @@ export function parseYaml(source: string, version: "1.1" | "1.2" = "1.2", file: 
   let value: unknown = null;
   if (faults.length === 0) {
     try {
-      visit(document, { Scalar: (_, node) => keepExact(node) });
       value = document.toJS({ maxAliasCount: aliasesMax });
     } catch (error) {
       faults.push({
@@ -112,6 +103,25 @@ export function parseYaml(source: string, version: "1.1" | "1.2" = "1.2", file: 
       return isScalar(node) ? (node.source ?? null) : null;
     },
   };
+}
+
+/** A command such as `up` parses the same cluster.yaml in many steps, and the library is slow on a large one. */
+let lastParsed: { text: string; version: string; document: Document.Parsed; lines: LineCounter } | undefined;
+
+function toDocument(text: string, version: "1.1" | "1.2"): NonNullable<typeof lastParsed> {
+  if (lastParsed?.text === text && lastParsed.version === version) return lastParsed;
+  const lines = new LineCounter();
+  // The library's own search for duplicate keys takes quadratic time.
+  const document = parseDocument(text, {
+    lineCounter: lines,
+    logLevel: "error",
+    prettyErrors: false,
+    uniqueKeys: false,
+    version,
+  });
+  visit(document, { Scalar: (_, node) => keepExact(node) });
+  lastParsed = { text, version, document, lines };
+  return lastParsed;
 }
 
 /** How often one anchor's value may be repeated. */

@@ -37,3 +37,10 @@ it("a line can end with LF, CR LF or CR", () => {
   for (const end of ["\n", "\r\n", "\r"])
     assert.deepEqual(parseYaml(`# comment${end}a: 1${end}b: x${end}`).value, { a: 1, b: "x" });
 });
+
+it("a text that is parsed again gives a value of its own, in the version that is asked for", () => {
+  const text = "a: { b: yes }\n";
+  Object.assign(parseYaml(text).value as object, { a: 1 });
+  assert.deepEqual(parseYaml(text).value, { a: { b: "yes" } });
+  assert.deepEqual(parseYaml(text, "1.1").value, { a: { b: true } });
+});
