@@ -65,6 +65,7 @@ export {
 } from "./real/known-servers.ts";
 export { asNodeVariable, getPayload } from "./real/launcher.ts";
 export { createOutputSink } from "./real/log-sinks.ts";
+export { readModuleSource } from "./real/module-source.ts";
 export { getNetErrorCode } from "./real/net.ts";
 export { createLineSplitter } from "./real/output-lines.ts";
 export { readPackageName } from "./real/package-name.ts";

@@ -38,6 +38,33 @@ export default () => {
   }
 });
 
+it("a CommonJS source and what it requires keep their Chinese however they were saved", async () => {
+  await using directory = await createTemporaryDirectory();
+  const files = {
+    "topology.cjs": `const { BaseRichSpout, TopologyBuilder } = require("storm-lab");
+const names = ["北京 上海", require("./city.js"), require("./city.json")];
+class City extends BaseRichSpout {
+  open(_conf, context, collector) { context.publish("counts", new Map([[names.join(), 1]])); this.out = collector; }
+  nextTuple() { this.out.exhausted(); }
+  declareOutputFields(declarer) { declarer.declare(["city"]); }
+}
+module.exports = () => {
+  const builder = new TopologyBuilder();
+  builder.setSpout("city", new City());
+  return { name: "city", topology: builder.createTopology() };
+};
+`,
+    "city.js": 'module.exports = "广州";\n',
+    "city.json": '"南京"\n',
+  };
+  for (const form of savedForms("").keys()) {
+    for (const [name, text] of Object.entries(files))
+      await writeFile(directory.join(name), savedForms(text).get(form)!);
+    const { result } = await runLocalJson([directory.join("topology.cjs")]);
+    assert.deepEqual(result.counts, { "北京 上海,广州,南京": 1 }, form);
+  }
+});
+
 it("a Flux file, its include, its filter and its source keep their Chinese in GBK", async () => {
   await using directory = await createTemporaryDirectory();
   const files = {

@@ -7,7 +7,7 @@ import { type LoadFnOutput, type LoadHookSync, registerHooks, stripTypeScriptTyp
 import { fileURLToPath, pathToFileURL } from "node:url";
 import { decodeText, must } from "../../../platform/base/index.ts";
 import { join } from "../../../platform/base/paths.ts";
-import { getPackageFolder, readPackageName } from "../../../runtime/index.ts";
+import { getPackageFolder, readModuleSource, readPackageName } from "../../../runtime/index.ts";
 
 const bundled = !import.meta.url.endsWith(".ts");
 
@@ -50,8 +50,11 @@ function loadDecoded(...[url, context, next]: Parameters<LoadHookSync>): LoadFnO
   // Name a format, because Node would otherwise parse the bytes to find it. `next` merges its argument into `context`.
   const original = { ...context, format: context.format };
   const { source } = next(url, url.endsWith(".json") ? context : { ...context, format: "module" });
-  if (!(source instanceof Uint8Array) || isUtf8(source)) return next(url, original);
-  const decoded = { ...original, source: decodeText(source, fileURLToPath(url)) };
+  const path = fileURLToPath(url);
+  // For `require`, Node has already decoded the file as UTF-8.
+  const bytes = typeof source === "string" && source.includes("\uFFFD") ? readModuleSource(path) : source;
+  if (!(bytes instanceof Uint8Array) || isUtf8(bytes)) return next(url, original);
+  const decoded = { ...original, source: decodeText(bytes, path) };
   return { ...next(url, decoded), source: decoded.source };
 }
 
