@@ -1,13 +1,13 @@
 /** Reads the whole lines of one file in one encoding, and stops before a line that it would have to alter. */
 import { isAscii, isUtf8 } from "node:buffer";
 import {
+  decodeLines,
   defineError,
   detectEncoding,
   type EncodedText,
   exitCodes,
   findLineEnd,
   findWideEncoding,
-  hasChineseUtf8Line,
   isWideEncoding,
   type ReportableError,
 } from "../../platform/base/index.ts";
@@ -140,13 +140,7 @@ export class LineReader {
   #isValid(bytes: Buffer, encoding: string): boolean {
     if (encoding === "bytes") return true;
     if (encoding === defaultEncoding) return isUtf8(bytes);
-    if (this.#stated === undefined && !isWideEncoding(encoding) && hasChineseUtf8Line(bytes)) return false;
-    try {
-      new TextDecoder(encoding, { fatal: true }).decode(bytes);
-      return true;
-    } catch {
-      return false;
-    }
+    return decodeLines(bytes, encoding, this.#stated === undefined) !== null;
   }
 
   #refuse(error: ReportableError): null {

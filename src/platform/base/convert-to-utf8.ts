@@ -1,7 +1,7 @@
 /** Converts a stream of a user's text, such as a large file or standard input, to UTF-8. */
 
 import { isAscii, isUtf8 } from "node:buffer";
-import { detectEncoding, findWideEncoding, hasChineseUtf8Line, textEncodingError } from "./decode-text.ts";
+import { decodeLines, detectEncoding, findWideEncoding, textEncodingError } from "./decode-text.ts";
 import { findLastLineEnd } from "./line-ends.ts";
 
 /** A longer line doesn't fit into one string. */
@@ -52,10 +52,6 @@ export async function* convertToUtf8(chunks: AsyncIterable<Uint8Array>, name: st
 /** Returns null if the bytes aren't valid. */
 function toUtf8(bytes: Buffer, encoding: string): Buffer | null {
   if (encoding === "utf-8") return isUtf8(bytes) ? bytes : null;
-  if (encoding === "gb18030" && hasChineseUtf8Line(bytes)) return null;
-  try {
-    return Buffer.from(new TextDecoder(encoding, { fatal: true, ignoreBOM: true }).decode(bytes));
-  } catch {
-    return null;
-  }
+  const text = decodeLines(bytes, encoding, true);
+  return text === null ? null : Buffer.from(text);
 }

@@ -43,6 +43,19 @@ export function decodeDamagedText(bytes: Uint8Array): string {
   return new TextDecoder(detectEncoding(bytes)).decode(bytes);
 }
 
+/**
+ * Decodes some lines of a longer text, and keeps a byte order mark. Returns null if they aren't valid, or if the text
+ * was detected as GB 18030 and continues in UTF-8.
+ */
+export function decodeLines(bytes: Uint8Array, encoding: string, isDetected: boolean): string | null {
+  if (isDetected && encoding === "gb18030" && hasChineseUtf8Line(bytes)) return null;
+  try {
+    return new TextDecoder(encoding, { fatal: true, ignoreBOM: true }).decode(bytes);
+  } catch {
+    return null;
+  }
+}
+
 /** Returns the encoding that the byte order mark at the start of `bytes` states, if there is one. */
 function findMarkedEncoding(bytes: Uint8Array): string | undefined {
   const start = Buffer.from(bytes.subarray(0, 3)).toString("hex");
@@ -70,7 +83,7 @@ export function detectEncoding(bytes: Uint8Array): string {
 }
 
 /** Chinese in UTF-8 is often valid GB 18030 too, so a damaged or mixed file would be garbled instead of refused. */
-export function hasChineseUtf8Line(bytes: Uint8Array): boolean {
+function hasChineseUtf8Line(bytes: Uint8Array): boolean {
   const lines = new TextDecoder().decode(bytes).split("\n");
   return lines.some((line) => !line.includes("\uFFFD") && /[\u4e00-\u9fff]{2}/.test(line));
 }

@@ -26,7 +26,7 @@ export {
   wrongUsageError,
 } from "./cross-module-errors.ts";
 export { formatCsv } from "./csv.ts";
-export { decodeDamagedText, decodeText, detectEncoding, findWideEncoding, hasChineseUtf8Line } from "./decode-text.ts";
+export { decodeDamagedText, decodeLines, decodeText, detectEncoding, findWideEncoding } from "./decode-text.ts";
 export { defineError, type ErrorFactory, type ErrorOccurrence } from "./define-error.ts";
 export type { ErrorCode } from "./error-code.ts";
 export { findSubprocessError, formatSubprocessEnd, getErrorHeadline, isSubprocessEnd } from "./error-headline.ts";
@@ -64,7 +64,7 @@ export { FrameDecoder } from "./frame-decoder.ts";
 export { type Hint, rewriteCommands, suggest, suggestCommand, toHint } from "./hint.ts";
 export { type OptionKeys, requireKnownOptions } from "./known-options.ts";
 export { type EncodedText, findLastLineEnd, findLineEnd, isWideEncoding } from "./line-ends.ts";
-export { splitLines } from "./lines.ts";
+export { splitInputLines, splitLines } from "./lines.ts";
 export { compareText, findMax, findMin, pushAll } from "./lists.ts";
 export { formatLocalTime } from "./local-time.ts";
 export { LongMap } from "./long-map.ts";

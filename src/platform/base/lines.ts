@@ -2,3 +2,8 @@
 export function splitLines(text: string): string[] {
   return text.split(/\r?\n/);
 }
+
+/** Like `splitLines`, for a user's input: if its first line ends with a lone CR, every lone CR ends a line too. */
+export function splitInputLines(text: string): string[] {
+  return /^[^\r\n]*\r+(?![\r\n])/.test(text) ? text.split(/\r\n?|\n/) : splitLines(text);
+}

@@ -1,7 +1,7 @@
 /** Runs the subcommands of `storm-lab kafka`. Standard output has only records and results. */
 import { addAbortSignal } from "node:stream";
 import { checkIdleKafka, openKafkaServices } from "../../../../provision/index.ts";
-import { convertToUtf8, decodeText, escapeControls, splitLines } from "../../../platform/base/index.ts";
+import { convertToUtf8, decodeText, escapeControls, splitInputLines } from "../../../platform/base/index.ts";
 import { type Catalogue, createTranslator } from "../../../platform/i18n/index.ts";
 import { type Runtime, readBytesIfExists } from "../../../runtime/index.ts";
 import { isTopicName, type TopicRecord } from "../../../services/servers.ts";
@@ -97,14 +97,14 @@ function formatRecord({ globals, stdout }: CommandContext, record: TopicRecord):
 async function readFileLines({ fs }: Runtime, file: string): Promise<string[]> {
   const bytes = (await fs.stat(file))?.kind === "directory" ? null : await readBytesIfExists(fs, file);
   if (bytes === null) throw badOptionError("file", file, { en: "a readable file", zh: "可读的文件" });
-  return splitLines(decodeText(bytes, file));
+  return splitInputLines(decodeText(bytes, file));
 }
 
 /** Yields complete lines as they arrive. */
 async function* readInput(signal: AbortSignal): AsyncGenerator<string[]> {
   try {
     for await (const lines of convertToUtf8(addAbortSignal(signal, process.stdin), "stdin"))
-      yield splitLines(lines.toString());
+      yield splitInputLines(lines.toString());
   } catch (error) {
     if (!signal.aborted) throw error;
   }

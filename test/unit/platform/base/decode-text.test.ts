@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { it } from "node:test";
-import { convertToUtf8, decodeDamagedText, decodeText } from "../../../../src/platform/base/index.ts";
+import { convertToUtf8, decodeDamagedText, decodeText, splitInputLines } from "../../../../src/platform/base/index.ts";
 import { encodeGbk, savedForms } from "../../../kit/saved-text.ts";
 
 async function readStream(chunks: readonly Uint8Array[]): Promise<string[]> {
@@ -62,4 +62,9 @@ it("a stream that changes its encoding is refused", async () => {
 
 it("a stream with an endless line is refused", async () => {
   await assert.rejects(readStream(new Array<Buffer>(257).fill(Buffer.alloc(1024 * 1024, "x"))), RangeError);
+});
+
+it("input is split at a lone CR only if its first line ends with one", () => {
+  assert.deepEqual(splitInputLines("a\rb\r\nc\nd"), ["a", "b", "c", "d"]);
+  assert.deepEqual(splitInputLines("a\r\nb\rc\nd"), ["a", "b\rc", "d"]);
 });

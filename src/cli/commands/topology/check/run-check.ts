@@ -4,7 +4,7 @@ import {
   escapeControls,
   exitCodes,
   formatProgramWords,
-  splitLines,
+  splitInputLines,
 } from "../../../../platform/base/index.ts";
 import { join, resolve } from "../../../../platform/base/paths.ts";
 import { createTranslator, wrapText } from "../../../../platform/i18n/index.ts";
@@ -149,7 +149,7 @@ async function readTopicFile(runtime: Runtime, value: string): Promise<[string, 
 async function readLines({ fs }: Runtime, option: string, path: string): Promise<string[]> {
   const bytes = await readBytesIfExists(fs, resolve(path));
   if (bytes === null) throw badOptionError(option, path, { en: "an existing file", zh: "已存在的文件" });
-  return splitLines(decodeText(bytes, path)).filter((line) => line !== "");
+  return splitInputLines(decodeText(bytes, path)).filter((line) => line !== "");
 }
 
 function formatCommand({ args, rest, options }: Input, settings: ProgramSettings, seed: number): string {
