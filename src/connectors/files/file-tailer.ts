@@ -77,7 +77,7 @@ export class FileTailer {
 
   private async runRound(): Promise<void> {
     await this.tryToKeep(async () => {
-      await this.turns.run(() => this.scan());
+      await this.scan();
       await this.tracker.store();
     });
     this.round = null;
@@ -93,8 +93,15 @@ export class FileTailer {
   }
 
   private async scan(): Promise<void> {
+    const listed = await this.tracker.list();
+    this.onFound(listed.length);
+    await this.turns.run(() => this.follow(listed));
+  }
+
+  /** Closes the files whose content has moved, and opens the new ones. */
+  private async follow(listed: readonly FoundFile[]): Promise<void> {
     try {
-      this.onFound(await this.tracker.scan());
+      await this.tracker.scan(listed);
     } finally {
       const inodes = new Set([...this.tracker.files].map(({ found }) => found?.inode));
       for (const [file, { inode }] of this.open) {

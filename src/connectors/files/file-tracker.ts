@@ -63,10 +63,13 @@ export class FileTracker {
     );
   }
 
-  /** Updates `files`. Returns the number of files that match the pattern, for all tasks. */
-  async scan(): Promise<number> {
-    const { context, pattern } = this.#options;
-    const listed = await findFiles(context.runtime.fs, pattern);
+  /** Returns the files that match the pattern, for all tasks. */
+  list(): Promise<FoundFile[]> {
+    return findFiles(this.#options.context.runtime.fs, this.#options.pattern);
+  }
+
+  /** Updates `files` from the result of `list`. No file may be read meanwhile. */
+  async scan(listed: readonly FoundFile[]): Promise<void> {
     const unclaimed = new Map(listed.map((found) => [found.inode, found]));
     for (const file of this.files) {
       const found = file.missingMs === undefined ? unclaimed.get(file.inode) : undefined;
@@ -76,7 +79,6 @@ export class FileTracker {
       unclaimed.delete(file.inode);
     }
     await this.#settle(listed, [...unclaimed.values()]);
-    return listed.length;
   }
 
   /** Stores the offsets that have changed, and looks for those that were handed over. */
@@ -171,6 +173,8 @@ export class FileTracker {
     const hasContent = async (offset: Sought, found: FoundFile) => {
       const isKept = offset.inode === found.inode && offset.missingMs === undefined;
       if (isKept && offset.file !== undefined) return this.#isIntact(offset.file, found);
+      // An offset of 0 has no content that another file could continue.
+      if (offset.end === 0) return isKept;
       return (await inspectFile(fs, found, (handle) => (isKept ? hasMark : beginsWith)(handle, offset))) === true;
     };
     // A file that is outside without a rename, because the pattern has changed, yields to a copy of it that is inside.
@@ -217,7 +221,7 @@ export class FileTracker {
     if (await this.#mayBeUnfinished(found, replaced, listed)) return false;
     const file = this.#track({ ...nothingRead, inode: found.inode, path: found.path, position: 0 });
     file.moveTo(found);
-    if (replaced !== undefined) file.replace(replaced);
+    if (replaced !== undefined && replaced.end > 0) file.replace(replaced);
     return true;
   }
 
@@ -241,7 +245,10 @@ export class FileTracker {
     const readMark = (file: FoundFile) => inspectFile(fs, file, (handle) => markAt(handle, found.size));
     for (const original of isRecent ? listed : []) {
       const isCandidate = found.path.startsWith(original.path) && isRotation(original.path, found.path);
-      if (isCandidate && (await readMark(original)) === (await readMark(found))) return this.#canWait(found);
+      if (!isCandidate) continue;
+      // Another task may have read the log, and not have stored its offset yet.
+      const isShared = this.#options.isMine !== undefined;
+      if (isShared || (await readMark(original)) === (await readMark(found))) return this.#canWait(found);
     }
     return false;
   }

@@ -49,15 +49,15 @@ export function isRotation(from: string, to: string): boolean {
 const hasInode: MatchRule = ({ inode, path, missingMs }, found) =>
   inode === found.inode && (missingMs === undefined || found.path.startsWith(path) || path.startsWith(found.path));
 
-/** The rules for a running spout. An offset of 0 has no content that another inode could continue. */
+/** The rules for a running spout. */
 export const followRules: readonly MatchRule[] = [
   hasInode,
   // An editor has saved the file, or it was regenerated or restored.
-  ({ end, path }, found) => end > 0 && path === found.path,
+  ({ path }, found) => path === found.path,
   // The topology was submitted from a copy of its folder.
-  ({ end, path, missingMs }, found) => end > 0 && missingMs === undefined && basename(path) === basename(found.path),
+  ({ path, missingMs }, found) => missingMs === undefined && basename(path) === basename(found.path),
   // The file was copied and truncated, or restored and rotated.
-  ({ end, path }, found) => end > 0 && isRotation(path, found.path),
+  ({ path }, found) => isRotation(path, found.path),
 ];
 
 /** Returns whether the file may continue or replace the content of the offset. */

@@ -21,6 +21,7 @@ import {
 const comparedBytesPerMs = 10_000;
 /** A restarted spout compares a file at once if it would be due within this time. */
 const headStartMs = 2000;
+const insertedBytesMax = 16 * 1024 * 1024;
 
 export class TrackedFile {
   inode: string;
@@ -40,7 +41,7 @@ export class TrackedFile {
   /** The last full comparison, and the size and modification time that the file had. */
   #compared: { version: string; atMs: number; isIntact: boolean };
   /** The sampled lines of the version that this file replaces, and how many of them must recur for a report. */
-  #replaced: { readonly samples: Set<number>; needed: number } | null = null;
+  #replaced: { readonly samples: Set<number>; needed: number; readonly searchEnd: number } | null = null;
 
   constructor(context: ErrorContext, options: FileSpoutOptions, offset: Offset) {
     this.#context = context;
@@ -66,9 +67,12 @@ export class TrackedFile {
   }
 
   /** Reports SL-FILE-REWRITTEN as soon as lines of `old` are read again. One shared line may be just a header. */
-  replace({ samples }: ReadPart): void {
+  replace({ samples, end }: ReadPart): void {
+    // The same lines take twice as many bytes in UTF-16, and other lines may have been inserted.
+    const searchEnd = 2 * end + insertedBytesMax;
     if (samples === undefined) this.#context.reportError(rewrittenFileError(this.path));
-    else if (samples.length > 0) this.#replaced = { samples: new Set(samples), needed: samples.length > 2 ? 2 : 1 };
+    else if (samples.length > 0)
+      this.#replaced = { samples: new Set(samples), needed: samples.length > 2 ? 2 : 1, searchEnd };
   }
 
   /** Returns true if the file is intact without a look at its content. */
@@ -97,7 +101,7 @@ export class TrackedFile {
     this.read = await extendReadPart(file, this.read, block);
     this.position = block.from + block.bytes.length;
     const replaced = this.#replaced;
-    if (replaced === null) return;
+    if (replaced === null || block.from > replaced.searchEnd) return;
     for (const hash of hashLines(block)) if (replaced.samples.delete(hash)) replaced.needed--;
     if (replaced.needed > 0) return;
     this.#replaced = null;

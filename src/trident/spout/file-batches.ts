@@ -124,7 +124,9 @@ export class FileBatches implements BatchCoordinator<readonly FileRange[]> {
   }
 
   async #take(tracker: FileTracker, limit: BatchLimit): Promise<readonly FileRange[]> {
-    this.#missing.check(await tracker.scan());
+    const listed = await tracker.list();
+    this.#missing.check(listed.length);
+    await tracker.scan(listed);
     // ZooKeeper has recorded all earlier batches by now, so it is safe to store the offsets at their ends.
     await tracker.store();
     const ranges: FileRange[] = [];

@@ -2,9 +2,10 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { FileSpout, TopologyBuilder } from "../../../src/index.ts";
-import { pause } from "../../../src/runtime/index.ts";
+import { pause, SeededRandom } from "../../../src/runtime/index.ts";
 import { MemoryTransactionalState, type TopologyContext, toSystemContext } from "../../../src/storm/topology/index.ts";
 import { FileBatchSpout, FixedBatchSpout, TridentTopology } from "../../../src/trident/index.ts";
+import { generateSeeds } from "../../kit/index.ts";
 import { basicBolt, spout } from "../../kit/scripted-components.ts";
 import { VirtualCluster } from "../../kit/virtual-cluster.ts";
 
@@ -172,6 +173,29 @@ for (const [name, build] of Object.entries({
       const logs = [write("de", `${path}.2`), write("abcf", `${path}.1`), write("g")];
       const same = [write("ss", "/in/same.txt.1"), write("sssss", "/in/same.txt")];
       assert.deepEqual(await whileKilled(...old, ...logs, ...same), ["fgs"]);
+    });
+
+    it("reads each line once, whatever happens to a log in turn", async () => {
+      for (const seed of generateSeeds({ smoke: 2 })) {
+        const random = new SeededRandom(seed, "changes");
+        const { step, write, move, wait } = await start(build);
+        const changes: (() => Promise<unknown>)[] = [];
+        let text = "abc";
+        let added = "";
+        for (let turn = 1; turn <= 12; turn++) {
+          const line = String.fromCodePoint(0x4e00 + turn);
+          const [rotated, backup] = [`.${turn}`, "~"].map((suffix) => path + suffix) as [string, string];
+          const choice = random.below(5);
+          if (choice === 0) changes.push(move(path, rotated));
+          if (choice === 1) changes.push(write(text, rotated));
+          if (choice === 2) changes.push(move(path, backup));
+          if (choice === 3) changes.push(move(path, "/away"), wait(random.below(4000)), move("/away", path));
+          text = choice < 2 ? line : text + line;
+          added += line;
+          changes.push(write(text), wait(random.below(4000)));
+        }
+        assert.deepEqual(await step(...changes), [added], `seed ${seed}`);
+      }
     });
 
     it("resumes from an offset without a checksum, and then notices a change", async () => {
