@@ -21,7 +21,7 @@ export { checkFileOptions, type FileSpoutOptions } from "./files/file-options.ts
 export { FileTracker } from "./files/file-tracker.ts";
 export { requireFilesHost } from "./files/files-host.ts";
 export { compareAge, type FoundFile, findFiles, openFound, quietMs } from "./files/find-files.ts";
-export { countLines, decodeBlock, type Line } from "./files/lines.ts";
+export { countLines, decodeBlock } from "./files/lines.ts";
 export { followRules } from "./files/match-files.ts";
 export { MissingFiles } from "./files/missing-files.ts";
 export type { ReadPart } from "./files/read-part.ts";

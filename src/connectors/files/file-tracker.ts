@@ -132,8 +132,9 @@ export class FileTracker {
     const leaving = new Set<TrackedFile | undefined>();
     const ofOthers: FoundFile[] = [];
     for (const [{ file, inode }, found] of matches) {
-      if (file === undefined) ofOthers.push(...(inode === found.inode ? [found] : []));
-      else if (this.#isMine(found.inode)) await this.#move(file, found, outside.has(found));
+      if (file === undefined && inode === found.inode) ofOthers.push(found);
+      if (file === undefined) continue;
+      if (this.#isMine(found.inode)) await this.#move(file, found, outside.has(found));
       else if (file.acked.position < file.position && this.#canWait(found)) leaving.add(file);
       else await this.#handOver(file, found);
     }

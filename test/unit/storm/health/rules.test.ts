@@ -289,13 +289,9 @@ const acknowledged = {
 
 const lateInJava = withTopology({ losses: [{ kind: "late-tuples", count: 3 }] });
 const sevenFiles = Object.fromEntries([..."abcdefg"].map((file) => [file, { ...rewound, file }]));
+const inSevenFiles = withTopology({}, { lasting: { errors: sevenFiles, acknowledged: null } });
 const lastingCases: readonly Case[] = [
-  [
-    "seven files have the same error",
-    withTopology({}, { lasting: { errors: sevenFiles, acknowledged: null } }),
-    new Array(5).fill("error RESULTS wc/lines").join(", "),
-    /2 more files/,
-  ],
+  ["seven files have it", inSevenFiles, new Array(5).fill("error RESULTS wc/lines").join(", "), /2 more files/],
   ["an error is permanent", withTopology({}, store({})), "error RESULTS wc/lines", /get-errors wc --acknowledge/],
   [
     "Apache's worker has passed it on, too",
@@ -303,11 +299,7 @@ const lastingCases: readonly Case[] = [
     "error RESULTS wc/lines",
   ],
   ["it is acknowledged", withTopology(report("lines", 2, { kind: "lasting" }), acknowledged), ""],
-  [
-    "its worker has ended before it was stored",
-    withTopology(report("lines", 900, { kind: "lasting" })),
-    "error RESULTS wc/lines",
-  ],
+  ["it was never stored", withTopology(report("lines", 900, { kind: "lasting" })), "error RESULTS wc/lines"],
   ["tuples came late", withTopology({ losses: late(5390) }), "error RESULTS wc/b-0", /"Split" dropped 5,390 late/],
   ["the same in Java", lateInJava, "error RESULTS wc", /a window dropped 3/],
   ["the loss is acknowledged", withTopology({ losses: late(5) }, acknowledged), ""],
