@@ -12,10 +12,11 @@ import {
 } from "../../services/kafka/client/index.ts";
 import {
   getGenerationsPath,
-  getKafkaPositionsPath,
+  getGroupPositionsPath,
   getStateGeneration,
-  isInMemory,
   isLocalRun,
+  listTridentStates,
+  listUpstreamIds,
   parseGenerationRecord,
   resolveStatePath,
   type SystemContext,
@@ -35,16 +36,20 @@ export class GroupPositions {
   readonly #context: SystemContext;
   readonly #reader: KafkaReader;
   readonly #folder: string;
-  /** False in a local run with a state in memory, which starts empty and must not use up the records of later runs. */
-  readonly #usesGroup: boolean;
+  /**
+   * A state holds exactly the records before the stored position, and none if there is no such position. So the group's
+   * offsets, which any client can move, are then ignored.
+   */
+  readonly #feedsState: boolean;
 
   constructor(context: SystemContext, reader: KafkaReader, groupId: string) {
     this.#context = context;
     this.#reader = reader;
-    const path = `${getKafkaPositionsPath(context.topologyName)}/group-${encodeURIComponent(groupId)}`;
-    this.#folder = resolveStatePath(context, path);
-    const hasMemoryState = context.components.some(({ conf }) => isInMemory({ ...context.conf, ...conf }));
-    this.#usesGroup = !(isLocalRun(context) && hasMemoryState);
+    const { topologyName, components, thisComponentId } = context;
+    this.#folder = resolveStatePath(context, getGroupPositionsPath(topologyName, groupId));
+    this.#feedsState = components
+      .filter(({ conf }) => conf[stateKeys.kind] === "keyed" || listTridentStates(conf).length > 0)
+      .some((component) => listUpstreamIds(component, components).has(thisComponentId));
   }
 
   /**
@@ -52,10 +57,8 @@ export class GroupPositions {
    * topic of the same name.
    */
   async load(partitions: readonly PartitionInfo[]): Promise<KafkaPositions> {
-    const { transactional, conf, components } = this.#context;
-    // A state holds exactly the records before the stored position, wherever another client has moved the group.
-    const hasState = components.some((component) => component.conf[stateKeys.kind] === "keyed");
-    const committed = this.#usesGroup ? await this.#reader.fetchCommitted(partitions) : new Map<string, number>();
+    const { transactional, conf } = this.#context;
+    const committed = this.#feedsState ? new Map<string, number>() : await this.#reader.fetchCommitted(partitions);
     const positions = new Map<string, KafkaPosition>();
     for (const partition of partitions) {
       const name = formatPartition(partition);
@@ -63,13 +66,8 @@ export class GroupPositions {
       const stored = text ? (JSON.parse(text) as KafkaPosition) : null;
       // Ignore the group's offset, because it was committed before `--fresh`.
       if (stored === null && conf[stateKeys.resetsOffsets] === true && getStateGeneration(conf) > 0) continue;
-      const offset = committed.get(name);
-      // A group without an offset says nothing, because Kafka drops the offsets of an idle group after a week.
-      const hasMoved = stored === null || (offset !== undefined && offset !== findFirstUnacked(stored));
-      if (stored !== null && (!hasMoved || hasState || isOtherTopic(stored.topicId, partition.topicId)))
-        positions.set(name, stored);
-      // Otherwise an offset committed by another client takes precedence, as in Storm.
-      else if (offset !== undefined) positions.set(name, { position: offset });
+      const position = choosePosition(partition, stored, committed.get(name));
+      if (position !== null) positions.set(name, position);
     }
     return positions;
   }
@@ -83,11 +81,24 @@ export class GroupPositions {
     const { transactional, topologyName, conf } = this.#context;
     const newest = parseGenerationRecord(await transactional.get(getGenerationsPath(topologyName)))?.generation ?? 0;
     if (newest > getStateGeneration(conf)) return;
-    if (this.#usesGroup)
+    // A local run with a state starts from scratch each time, and must not use up the records of other consumers.
+    if (!(this.#feedsState && isLocalRun(this.#context)))
       await this.#reader.commit(
         positions.map(([{ topic, partition }, position]) => ({ topic, partition, offset: findFirstUnacked(position) })),
       );
     for (const [partition, position] of positions)
       await transactional.set(`${this.#folder}/${formatPartition(partition)}`, JSON.stringify(position));
   }
+}
+
+/** `offset` is the group's. An offset that another client has committed takes precedence, as in Storm. */
+function choosePosition(
+  { topicId }: PartitionInfo,
+  stored: KafkaPosition | null,
+  offset: number | undefined,
+): KafkaPosition | null {
+  // A group without an offset says nothing, because Kafka drops the offsets of an idle group after a week.
+  if (offset === undefined) return stored;
+  const isKept = stored !== null && (offset === findFirstUnacked(stored) || isOtherTopic(stored.topicId, topicId));
+  return isKept ? stored : { position: offset };
 }

@@ -88,6 +88,11 @@ export function getKafkaPositionsPath(topologyName: string): string {
   return `__kafka/${topologyName}`;
 }
 
+/** Returns the znode that has a child for each partition that a topology has read with this consumer group. */
+export function getGroupPositionsPath(topologyName: string, groupId: string): string {
+  return `${getKafkaPositionsPath(topologyName)}/group-${encodeURIComponent(groupId)}`;
+}
+
 /** Returns the znode under which a topology's windows store their open tuples, and how far tuples have expired. */
 export function getWindowsPath(topologyName: string): string {
   return `__windows/${topologyName}`;

@@ -197,12 +197,14 @@ describe("a KafkaSpout", () => {
     assert.deepEqual((await run({ conf })).acked, ["a2"]);
   });
 
-  it("neither reads nor moves its group's offsets in a local run with a state in memory", async () => {
-    const { topic, run } = await setUp("kafka", 3);
-    topic.committed.set("t-0", 1);
-    assert.deepEqual((await run({ conf: { [stateKeys.kind]: "keyed" } })).acked, ["a0", "a1", "a2"]);
-    assert.deepEqual([...topic.committed], [["t-0", 1]]);
-  });
+  for (const provider of ["memory", "sqlite"])
+    it(`fills a new state in ${provider} from the start of a used group, which a local run does not move`, async () => {
+      const { topic, run } = await setUp("kafka", 3);
+      topic.committed.set("t-0", 1);
+      const conf = { [stateKeys.kind]: "keyed", "topology.state.provider": provider };
+      assert.deepEqual((await run({ conf })).acked, ["a0", "a1", "a2"]);
+      assert.deepEqual([...topic.committed], [["t-0", 1]]);
+    });
 
   it("still replays later unacked records after Kafka has deleted the first unacked record", async () => {
     const { topic, run } = await setUp("kafka", 9);

@@ -57,7 +57,8 @@ async function claimLocally(state: StateSpec, store: StateStore, own: StateIdent
   if (stored?.isLocal === false) throw clusterStateError(state);
   if (stored === null || stored.generation < own.generation)
     return store.write(new Map([[state.identityKey, JSON.stringify(own)]]));
-  if (state.kind !== "bolt" || stored.positions.length === 0 || stored.topologyId === own.topologyId) return;
+  const readsAgain = stored.positions.length > 0 || listGroups(state).length > 0;
+  if (state.kind !== "bolt" || !readsAgain || stored.topologyId === own.topologyId) return;
   throw countedAgainError(state);
 }
 

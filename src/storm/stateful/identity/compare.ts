@@ -89,7 +89,9 @@ export function compareIdentities({ state, tasks, generation, recorded, stored }
   if (stored === null || stored.generation < generation)
     return recorded?.database == null ? { outcome: "empty" } : toMismatch("missing", recorded);
   if (recorded === null) {
-    if (stored.positions.length > 0 || (stored.groups ?? []).length > 0) return toMismatch("no-position", stored);
+    // An identity without `groups` may have had any.
+    if (stored.positions.length > 0 || (stored.groups ?? listGroups(state)).length > 0)
+      return toMismatch("no-position", stored);
   } else if (recorded.topologyId !== stored.topologyId && recorded.topologyId !== stored.previousId)
     return toMismatch("other", recorded);
   if (stored.form !== state.form) return toMismatch("form", stored);

@@ -3,11 +3,13 @@ import {
   type ComponentSpec,
   drpcFunctionKey,
   getFileOffsetsPath,
+  getGroupPositionsPath,
   getStateIdentitiesPath,
   kafkaGroupKey,
   listGroupingFields,
   listStreamPositionPaths,
   listTridentStates,
+  listUpstreamIds,
   resolveStatePath,
   type StateForm,
   savepointKeys,
@@ -85,13 +87,14 @@ export function listIdentityFolders(topologyName: string, sources: readonly Sour
   });
 }
 
-/** Returns false for a source whose position is in Kafka. */
+/** Returns true if the source has run under this topology name, in the generation of its conf. */
 export async function hasStoredPosition(
   state: TransactionalState,
   topologyName: string,
-  { path, component: { conf } }: Source,
+  { path, group = "", component: { conf } }: Source,
 ): Promise<boolean> {
-  return path !== null && (await state.get(resolveStatePath({ conf, topologyName }, path))) !== null;
+  const node = resolveStatePath({ conf, topologyName }, path ?? getGroupPositionsPath(topologyName, group));
+  return path === null ? (await state.list(node)).length > 0 : (await state.get(node)) !== null;
 }
 
 /** Returns the key prefix for the identities of a topology's stateful bolts. */
@@ -156,13 +159,4 @@ function toStreamFolder(stream: string): string {
 /** Returns undefined if the component is not a Trident coordinator. */
 export function getStreamName({ conf }: Component): string | undefined {
   return (conf[savepointKeys.streams] as string[] | undefined)?.join("+");
-}
-
-/** The result includes the component itself. */
-function listUpstreamIds(component: Component, components: readonly Component[]): ReadonlySet<string> {
-  const ids = new Set([component.id]);
-  // The loop also visits the ids that it adds.
-  for (const id of ids)
-    for (const { componentId } of components.find((each) => each.id === id)?.inputs ?? []) ids.add(componentId);
-  return ids;
 }

@@ -7,7 +7,6 @@ import {
   listSources,
   listStates,
   parseIdentity,
-  type Source,
   type StateIdentity,
 } from "../../stateful/identity/index.ts";
 import {
@@ -61,11 +60,8 @@ export async function readStateRecords(
     const identity = parseIdentity(await state.get(node));
     if (identity !== null) states.set(path, { node, identity });
   }
-  // The offsets are stored in Kafka, so assume that a consumer group has some if it has fed a state.
-  const hasStarted = async (source: Source) =>
-    source.path === null ? states.size > 0 : hasStoredPosition(state, name, source);
   const started = new Set<string>();
-  for (const source of sources) if (await hasStarted(source)) started.add(source.name);
+  for (const source of sources) if (await hasStoredPosition(state, name, source)) started.add(source.name);
   const hasUnfinishedRestore = (await state.get(getUnfinishedPath(name))) !== null;
   const topology = { conf: { [stateKeys.generation]: generation }, topologyName: name };
   const unfitWindows = await findUnfitRecords(state, topology, components);

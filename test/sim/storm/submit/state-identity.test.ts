@@ -15,6 +15,7 @@ import {
   type Conf,
   type DataProbe,
   drpcFunctionKey,
+  getGroupPositionsPath,
   kafkaGroupKey,
   MemoryTransactionalState,
   type SystemContext,
@@ -29,6 +30,12 @@ const rename = (description: TopologyDescription, from: string, to: string): Top
   JSON.parse(JSON.stringify(description).replaceAll(`"${from}"`, `"${to}"`));
 const bolt = describeCount("bolt");
 const rows = describeCount("rows", "sqlite:/a.db");
+const inGroup = (group: string) => ({
+  ...bolt,
+  components: bolt.components.map((each) =>
+    each.id === "lines" ? { ...each, conf: { [stateKeys.kind]: "kafka", [kafkaGroupKey]: group } } : each,
+  ),
+});
 const inSqlite = { "topology.state.provider": "sqlite" };
 const inRedis = (address: string) => ({
   "topology.state.provider": "redis",
@@ -67,7 +74,8 @@ class Cluster {
         for (const state of listOwnStates(context))
           await claimState(context, state, state.database === null ? null : this.getDatabase(state.database), 0);
     }
-    for (const { path } of listSources("words", components)) await transactional.set(path ?? "", "1");
+    for (const { path, group = "" } of listSources("words", components))
+      await transactional.set(path ?? `${getGroupPositionsPath("words", group)}/t-0`, "1");
   }
 
   async decide(description: TopologyDescription, conf: Conf = {}, { isFresh = false, acceptsLoss = false } = {}) {
@@ -164,17 +172,23 @@ describe("the state of a stateful bolt", () => {
   });
 
   it("is refused if its KafkaSpout has another consumer group, or a new cluster", async () => {
-    const inGroup = (group: string) => ({
-      ...bolt,
-      components: bolt.components.map((each) =>
-        each.id === "lines" ? { ...each, conf: { [stateKeys.kind]: "kafka", [kafkaGroupKey]: group } } : each,
-      ),
-    });
     const cluster = await startWith(inGroup("first"), inSqlite);
     await cluster.assertRefused(inGroup("second"), inSqlite, /group first/);
     assert.equal((await cluster.decide(inGroup("first"))).outcome, "submit, continues count");
     cluster.transactional = new MemoryTransactionalState();
     await cluster.assertRefused(inGroup("first"), inSqlite, /no record of how far/);
+  });
+
+  it("needs consent if it is added behind a KafkaSpout that has read records", async () => {
+    const added = inGroup("first");
+    const cluster = await startWith({ ...added, components: added.components.filter(({ id }) => id !== "count") });
+    assert.equal((await cluster.decide(added, inSqlite)).outcome, "submit, empty count");
+    assert.equal((await cluster.decide(inGroup("second"), inSqlite)).outcome, "submit");
+  });
+
+  it("is refused in a second local run that reads Kafka", async () => {
+    const cluster = await startWith(inGroup("first"), inSqlite, null);
+    await assert.rejects(cluster.run(inGroup("first"), inSqlite, null), { code: "SL-STATE-MISMATCH" });
   });
 
   it("is refused if either the state or its source's position is missing, unless the submit is fresh", async () => {
