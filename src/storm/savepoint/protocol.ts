@@ -45,6 +45,8 @@ export interface Section {
    */
   readonly name?: string;
   readonly txid?: number;
+  /** Only for a bolt: the result of `formatGroupings`. Default: unknown. */
+  readonly groupings?: readonly string[];
   /** Only for a bolt that is restored with a different task count: the number of fields in its grouping. */
   readonly groupingFields?: number;
   readonly entries: number;

@@ -1,5 +1,11 @@
 /** Uploads a task's states and source positions as savepoint sections. */
-import { resolveStatePath, type SavedContent, type SavedEntries, type SystemContext } from "../topology/index.ts";
+import {
+  formatGroupings,
+  resolveStatePath,
+  type SavedContent,
+  type SavedEntries,
+  type SystemContext,
+} from "../topology/index.ts";
 import { formatEntries, type StoredSection } from "./protocol.ts";
 
 /** `onEntries` is called with the number of entries after each chunk, and may throw to stop the upload. */
@@ -20,11 +26,13 @@ export async function saveSection(
   }
   // Imported lazily, because most workers never upload a savepoint.
   const bytes = await (await import("./blobs.ts")).uploadSection(context, blobKey, listChunks());
+  const own = context.components.find(({ id }) => id === context.thisComponentId);
   return {
     kind: content.kind,
     component: context.thisComponentId,
     taskIndex: context.thisTaskIndex,
     tasks: context.getComponentTasks(context.thisComponentId).length,
+    ...(content.kind === "bolt" && own !== undefined ? { groupings: formatGroupings(own) } : {}),
     ...(content.kind === "trident" ? { txid: content.txid } : {}),
     ...("name" in content && content.name !== undefined ? { name: content.name } : {}),
     entries,

@@ -1,5 +1,6 @@
 /** Describes how tuples reach a component. This code is pure. */
 import type { ComponentSpec } from "./description.ts";
+import { listGroupingFields } from "./groupings.ts";
 
 type Component = Pick<ComponentSpec, "id" | "inputs">;
 
@@ -10,4 +11,11 @@ export function listUpstreamIds(component: Component, components: readonly Compo
   for (const id of ids)
     for (const { componentId } of components.find((each) => each.id === id)?.inputs ?? []) ids.add(componentId);
   return ids;
+}
+
+/** Returns how a bolt's inputs are divided among its tasks, such as `fields(word)`. */
+export function formatGroupings({ inputs }: Component): string[] {
+  return inputs
+    .filter(({ streamId }) => streamId !== "$checkpoint")
+    .map(({ grouping }) => `${grouping.type}(${listGroupingFields(grouping).join(", ")})`);
 }

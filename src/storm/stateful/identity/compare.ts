@@ -121,7 +121,7 @@ export function parseIdentity(text: string | null | undefined): StateIdentity | 
  * Returns true if one entry was removed and another added. For a source that is probably a rename, after which it would
  * read all of its input again.
  */
-function isRenamed(before: readonly string[], now: readonly string[]): boolean {
+export function isRenamed(before: readonly string[], now: readonly string[]): boolean {
   return before.some((path) => !now.includes(path)) && now.some((path) => !before.includes(path));
 }
 

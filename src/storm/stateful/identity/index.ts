@@ -3,7 +3,7 @@
  * (docs/design/state.md).
  */
 export { findUnfitRecords, fitsInputs, listWindowInputs, type RecordHeader } from "../windowing/window-records.ts";
-export { compareIdentities, parseIdentity, type StateIdentity, type StateVerdict } from "./compare.ts";
+export { compareIdentities, isRenamed, parseIdentity, type StateIdentity, type StateVerdict } from "./compare.ts";
 export { inheritStateConf } from "./inherit.ts";
 export { stateMismatchError } from "./mismatch-error.ts";
 export { formatDatabase, homeVariable, resolveHome, toSqliteFileKey } from "./state-address.ts";

@@ -2,11 +2,11 @@
 import {
   type ComponentSpec,
   drpcFunctionKey,
+  formatGroupings,
   getFileOffsetsPath,
   getGroupPositionsPath,
   getStateIdentitiesPath,
   kafkaGroupKey,
-  listGroupingFields,
   listStreamPositionPaths,
   listTridentStates,
   listUpstreamIds,
@@ -127,9 +127,7 @@ function describeBoltState(topologyName: string, component: Component, sources: 
     database: address === null ? null : replaceSqliteAddress(address, conf),
     form: conf[stateKeys.changelog] === true ? "changelog" : "rows",
     sources,
-    groupings: component.inputs
-      .filter(({ streamId }) => streamId !== "$checkpoint")
-      .map(({ grouping }) => `${grouping.type}(${listGroupingFields(grouping).join(", ")})`),
+    groupings: formatGroupings(component),
     identityPath: `${getStateIdentitiesPath(topologyName)}/${encodeURIComponent(id)}`,
     identityKey: getIdentityPrefix(topologyName) + id,
   };

@@ -1,15 +1,23 @@
 /** Finds the component that loads each section of a savepoint, before anything is changed. This code is pure. */
 import { hasState, type Section } from "../../savepoint/index.ts";
+import { isRenamed } from "../../stateful/identity/index.ts";
 import {
   type Conf,
   countTasks,
+  formatGroupings,
   isWindowed,
   resolveStatePath,
   savepointKeys,
   stateKeys,
   type TopologyDescription,
 } from "../../topology/index.ts";
-import { missingComponentError, missingNameError, resizedBoltError, sharedStreamError } from "./misfit-errors.ts";
+import {
+  missingComponentError,
+  missingNameError,
+  regroupedBoltError,
+  resizedBoltError,
+  sharedStreamError,
+} from "./misfit-errors.ts";
 
 export interface RestoredTopology {
   readonly name: string;
@@ -29,6 +37,9 @@ export function fitSections(sections: readonly Section[], { description, conf }:
   return sections.map((section) => {
     const component = findComponent(section, sections, description.components);
     const tasks = countTasks(component.parallelismHint, { ...conf, ...component.conf });
+    // With one task before or afterwards, the grouping has not separated any keys, or will not.
+    if (tasks > 1 && section.tasks > 1 && isRenamed(section.groupings ?? [], formatGroupings(component)))
+      throw regroupedBoltError(section);
     if (section.kind !== "bolt" || tasks === section.tasks) return { ...section, component: component.id };
     const groupingFields = countGroupingFields(component);
     if (groupingFields === null) throw resizedBoltError(section, tasks);

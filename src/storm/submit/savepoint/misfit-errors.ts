@@ -51,6 +51,19 @@ export function resizedBoltError({ component: id, tasks }: Section, now: number)
   );
 }
 
+export function regroupedBoltError({ component: id, groupings = [] }: Section): StormLabError {
+  return misfitError(
+    {
+      en: `the grouping of "${id}" has changed, so its tuples would reach tasks that don't have their keys`,
+      zh: `“${id}”的 grouping 已改变，tuple 会被发到没有对应 key 的 task`,
+    },
+    {
+      en: `restore the grouping ${groupings.join(", ")}, or start from scratch with --fresh instead of --from`,
+      zh: `请恢复原来的 grouping ${groupings.join("、")}，或者用 --fresh 代替 --from，从头开始`,
+    },
+  );
+}
+
 /** `key` is the key in its saved form. */
 export function ungroupedKeyError({ component: id, tasks }: Section, key: string): StormLabError {
   const shown = key.slice(0, keyLengthMax);

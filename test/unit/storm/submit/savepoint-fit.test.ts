@@ -135,6 +135,14 @@ describe("the state of a bolt with a different number of tasks", () => {
     assert.equal((await fit(["a", "a", "a"])).length, 3);
   });
 
+  it("cannot be restored with another grouping, unless one task has saved it", () => {
+    const topology = { name: "words", description, conf: {} };
+    const restore = (tasks: number, grouping: string) =>
+      fitSections([{ ...sizes, kind: "bolt", component: "count", tasks, groupings: [grouping] }], topology).length;
+    for (const tasks of [2, 3]) assert.throws(() => restore(tasks, "fields(line)"), refusal(/"count"/));
+    assert.deepEqual([restore(3, "fields(word)"), restore(1, "shuffle()")], [1, 1]);
+  });
+
   it("cannot be restored without a fields grouping", async () => {
     const inputs = [{ componentId: "split", streamId: "default", grouping: { type: "shuffle" } }] as const;
     const shuffled = description.components.map((each) => (each.id === "count" ? { ...each, inputs } : each));
