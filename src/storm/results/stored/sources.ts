@@ -4,7 +4,7 @@ import { getComponentConf, type StormTopology } from "../../../platform/wire/thr
 import { type Endpoint, isService, type Service, servicePorts } from "../../../services/index.ts";
 import { serviceLoaders } from "../../../services/loaders.ts";
 import { listStates, type StateSpec } from "../../stateful/identity/index.ts";
-import { type Conf, isWindowed, listTridentStates } from "../../topology/index.ts";
+import { type Conf, listTridentStates } from "../../topology/index.ts";
 
 export interface SubmittedTopology {
   readonly topology: StormTopology;
@@ -72,12 +72,12 @@ function parseServiceUrl(text: string): ServiceAddress[] {
 }
 
 /**
- * Returns true if a state should be read from its database for display. Window states hold unfinished work. Changelogs
- * cannot be read in part, and their tasks have all values in memory anyway.
+ * Returns true if a state should be read from its database for display. Trident's window states hold unfinished work.
+ * Changelogs cannot be read in part, and their tasks have all values in memory anyway.
  */
 function isResult({ name, form, component: { conf } }: StateSpec): boolean {
   const isInternal = listTridentStates(conf).some((state) => state.name === name && state.isInternal === true);
-  return form === "rows" && !isInternal && !isWindowed(conf);
+  return form === "rows" && !isInternal;
 }
 
 /** Returns the short strings of a serialized object. Source: TC_STRING of Java's Object Serialization Specification. */

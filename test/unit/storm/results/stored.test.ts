@@ -1,6 +1,13 @@
 /** Tests how stored rows become charts, and how several viewers share one database read. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
+import {
+  BaseStatefulWindowedBolt,
+  Count,
+  FileSpout,
+  type KeyValueState,
+  TopologyBuilder,
+} from "../../../../src/index.ts";
 import { createRealRuntime, type Database, getSelfCommand } from "../../../../src/runtime/index.ts";
 import { getUsualEndpoint, type ResultsQuery } from "../../../../src/services/index.ts";
 import { EntryCollector, type ResultTable, type Scans } from "../../../../src/services/tables/index.ts";
@@ -8,9 +15,11 @@ import { formatResults } from "../../../../src/storm/results/index.ts";
 import { chartTable } from "../../../../src/storm/results/stored/chart.ts";
 import { hideSecrets } from "../../../../src/storm/results/stored/hide-secrets.ts";
 import { type Reading, shareRead } from "../../../../src/storm/results/stored/shared-read.ts";
+import { findSources } from "../../../../src/storm/results/stored/sources.ts";
 import { StoredReader } from "../../../../src/storm/results/stored/stored-reader.ts";
 import { texts } from "../../../../src/storm/results/texts.ts";
 import type { StoredResult } from "../../../../src/storm/results/types.ts";
+import { topologyToThrift } from "../../../../src/storm/user-code/index.ts";
 import { textPattern } from "../../../kit/index.ts";
 
 /** Creates a table from lines of comma-separated cells. */
@@ -200,4 +209,20 @@ describe("the reader of stored results", () => {
     assert.equal((await reader.readStates("a-1-1", ["count"], 10))[0]?.problem?.en, "no code");
     assert.deepEqual(await reader.readStates("a-1-1", ["count"], 10), []);
   });
+});
+
+it("the state of a stateful windowed bolt is a result", () => {
+  class Totals extends BaseStatefulWindowedBolt<KeyValueState<string, number>> {
+    override initState() {}
+    override execute() {}
+  }
+  const builder = new TopologyBuilder();
+  builder.setSpout("lines", new FileSpout("/a.txt"));
+  builder.setBolt("totals", new Totals().withTumblingWindow(Count.of(2))).globalGrouping("lines");
+  const topology = topologyToThrift(builder.createTopology().description, "a.ts");
+  const { states } = findSources({ topology, conf: { "topology.name": "a", "topology.state.provider": "sqlite" } });
+  assert.deepEqual(
+    states.map(({ name }) => name),
+    ["totals"],
+  );
 });
