@@ -157,12 +157,18 @@ export class RangePlanner {
     const listOffsets = async (which: "earliest" | "latest", partitions: readonly PartitionInfo[]) =>
       partitions.length === 0 ? new Map<string, number>() : this.#reader.listOffsets(which, partitions);
     const cached = this.#metadata;
-    const isAfterBreak = atMs - this.#refreshedMs > recreationMsMin;
+    // During a backlog, only the periodic refresh checks the topics' ids, so that a batch costs one request.
+    const mayBeRecreated =
+      atMs - this.#refreshedMs > recreationMsMin && !positions?.some((each) => this.#hasBacklog(each));
     this.#refreshedMs = atMs;
     if (cached !== null && atMs - cached.atMs < refreshMs) {
-      this.#ends = await listOffsets("latest", cached.partitions);
+      const [ends, isSame] = await Promise.all([
+        listOffsets("latest", cached.partitions),
+        !mayBeRecreated || this.#hasSameTopics(cached),
+      ]);
+      this.#ends = ends;
       const isInRange = positions?.every((range) => range.to <= (this.#ends.get(formatPartition(range)) ?? range.to));
-      if (isInRange === true && (!isAfterBreak || (await this.#hasSameTopics(cached)))) return cached;
+      if (isInRange === true && isSame) return cached;
     }
     const partitions = await this.#partitions.fetch(this.#reader);
     const starts = await listOffsets("earliest", partitions);
