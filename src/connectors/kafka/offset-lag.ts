@@ -8,7 +8,7 @@ import {
   type KafkaReader,
   type KafkaReaderOptions,
 } from "../../services/kafka/client/index.ts";
-import { type Conf, type KafkaSource, kafkaGroupKey } from "../../storm/topology/index.ts";
+import { type Conf, type KafkaSource, kafkaGroupKey, kafkaTopicsKey } from "../../storm/topology/index.ts";
 import { realClients } from "./clients.ts";
 import { missingTopicsError } from "./errors.ts";
 
@@ -35,7 +35,7 @@ export interface LagSource extends KafkaSource {
 export type OffsetReader = KafkaReader["fetchCommitted"];
 
 const clientId = "storm-lab-ui";
-const keys = { topics: "config.topics", group: kafkaGroupKey, servers: "config.bootstrap.servers" } as const;
+const keys = { topics: kafkaTopicsKey, group: kafkaGroupKey, servers: "config.bootstrap.servers" } as const;
 /** The timeout for fetching the lag. It must be shorter than the ten-second timeout of the UI's clients. */
 const timeoutMs = 5000;
 

@@ -24,6 +24,7 @@ export {
 export { openSavepointContext, type SavepointContext, type SavepointProgress } from "./savepoint/context.ts";
 export { abandonRestore, Restore } from "./savepoint/restore.ts";
 export { canSave, type TakenSavepoint, takeSavepoint } from "./savepoint/take-savepoint.ts";
+export { requireOwnGroups } from "./shared-group.ts";
 export { createFreshConf } from "./state-notice.ts";
 export { checkRebalance } from "./states/check-rebalance.ts";
 export { resolveComponents } from "./states/components.ts";

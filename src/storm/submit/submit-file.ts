@@ -40,6 +40,7 @@ import { type Provision, prepareCluster } from "./provision.ts";
 import { canReplace, type ReplaceFilter } from "./replace.ts";
 import { listUnsavedComponents, type RestoredTopology } from "./savepoint/fit.ts";
 import { fitSavepoint } from "./savepoint/fit-savepoint.ts";
+import { requireOwnGroups } from "./shared-group.ts";
 import { createFreshConf, reportState } from "./state-notice.ts";
 import { type Send, submitWithStates } from "./states/submit-states.ts";
 import { waitForTuples } from "./tuple-flow.ts";
@@ -159,6 +160,7 @@ async function submitTopology(
   await reportForeignAddons(context, packed);
   const replaces = await canReplace(client, name, options.replace);
   if (!replaces) await requireFreeName(context, name);
+  await requireOwnGroups(client.calls, name, thrift);
   await using provision = (await options.provide?.(listKafkaSources(description.components))) ?? null;
   if (replaces || provision !== null)
     await validateReplacement(client, { name, topology: thrift, jsonConf: confToJson(conf, confTitle) });

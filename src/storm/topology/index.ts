@@ -77,6 +77,7 @@ export {
   type KafkaSource,
   kafkaGroupKey,
   kafkaSourcesKey,
+  kafkaTopicsKey,
   listKafkaSources,
 } from "./kafka-sources.ts";
 export { decodeKey, encodeKey, fromMapKey, type MapKey, toMapKey } from "./keys.ts";

@@ -10,6 +10,8 @@ export interface KafkaSource {
 export const kafkaSourcesKey = "storm-lab.kafka.sources";
 /** The conf key under which a Kafka spout names its consumer group, as Storm's own does. */
 export const kafkaGroupKey = "config.groupid";
+/** The same for its topics, which are separated by commas. */
+export const kafkaTopicsKey = "config.topics";
 
 export function createKafkaSourceConf({ bootstrapServers, topics }: KafkaSource): Conf {
   return { [kafkaSourcesKey]: [{ bootstrapServers, topics: [...topics] }] };

@@ -6,6 +6,7 @@ import {
   prepareCluster,
   type ReplaceFilter,
   type Replacement,
+  requireOwnGroups,
   type SubmitContext,
   validateReplacement,
 } from "../../submit/index.ts";
@@ -15,12 +16,19 @@ import type { JavaProvision } from "./map-services.ts";
 export class SubmissionGate {
   readonly #context: SubmitContext<JavaEvent>;
   readonly #replace: ReplaceFilter | undefined;
+  readonly #usesKafka: boolean;
   /** Null once it is committed. */
   #provision: JavaProvision | null;
   #hasUsedMysql = false;
   #failure: { readonly error: unknown } | null = null;
 
-  constructor(context: SubmitContext<JavaEvent>, replace: ReplaceFilter | undefined, provision: JavaProvision | null) {
+  constructor(
+    context: SubmitContext<JavaEvent>,
+    replace: ReplaceFilter | undefined,
+    provision: JavaProvision | null,
+    usesKafka = false,
+  ) {
+    this.#usesKafka = usesKafka;
     this.#context = context;
     this.#replace = replace;
     this.#provision = provision;
@@ -28,7 +36,7 @@ export class SubmissionGate {
 
   /** False if the program may talk to nimbus directly. */
   get isNeeded(): boolean {
-    return this.#replace !== undefined || this.#provision !== null;
+    return this.#replace !== undefined || this.#provision !== null || this.#usesKafka;
   }
 
   noteConnection({ server, failure }: Connection): void {
@@ -47,9 +55,10 @@ export class SubmissionGate {
     const provision = this.#provision;
     const replaces = await canReplace(client, name, this.#replace);
     // If the name is taken, nimbus rejects the topology itself.
-    if (!replaces && (provision === null || !(await client.calls.isTopologyNameAllowed({ name })))) return;
-    await validateReplacement(client, submitted);
+    if (!replaces && !(await client.calls.isTopologyNameAllowed({ name }))) return;
+    if (replaces || provision !== null) await validateReplacement(client, submitted);
     try {
+      await requireOwnGroups(client.calls, name, submitted.topology);
       if (provision?.changesTables === true && this.#hasUsedMysql) throw provision.usedByMainError();
       this.#provision = null;
       await prepareCluster(this.#context, { name, replaces }, provision);
