@@ -41,7 +41,7 @@ export interface ServiceCalls {
   createDatabases(names: readonly string[]): Promise<void>;
   hasDatabase(name: string): Promise<boolean>;
   listDatabases(): Promise<readonly DatabaseInfo[] | null>;
-  trySql(trial: TrialLoad): Promise<void>;
+  trySql(trial: TrialLoad): Promise<string[]>;
   loadSql(file: SqlFile, database: string | null): Promise<readonly string[]>;
   /** Runs statements on a new connection, and returns their rows as text. Throws SL-SERVICE-QUERY. */
   queryMysql(sql: string, timeoutMs: number): ReturnType<MysqlQuery>;

@@ -463,6 +463,7 @@ export type ErrorCode =
   | "SL-SERVICE-NO-PORT"
   | "SL-SERVICE-PORT"
   | "SL-SERVICE-QUERY"
+  | "SL-SERVICE-ROWS"
   | "SL-SERVICE-RUNS"
   | "SL-SERVICE-SQL"
   | "SL-SERVICE-START"

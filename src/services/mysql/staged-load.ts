@@ -12,6 +12,8 @@ export interface StagedSql extends AsyncDisposable {
    * copy. Otherwise they are loaded already, so that a program's `main` finds its tables.
    */
   readonly occupied: readonly string[];
+  /** The tables in which `commit` deletes or changes rows, such as `shop.orders`. */
+  readonly overwritten: readonly string[];
   /** Throws SL-SERVICE-STATEMENT if the data has changed since the trial, and a statement fails. */
   commit(): Promise<void>;
 }
@@ -64,7 +66,9 @@ export async function stageSql(
   };
   await using onFailure = new AsyncDisposableStack();
   onFailure.defer(undo);
-  if (isDeferred) await client.trySql({ files, databases, copied: referred.map(({ name }) => name) });
+  const overwritten = isDeferred
+    ? await client.trySql({ files, databases, copied: referred.map(({ name }) => name) })
+    : [];
   await client.createDatabases(databases);
   if (!isDeferred) await load();
   onFailure.move();
@@ -72,7 +76,7 @@ export async function stageSql(
     isCommitted = true;
     if (isDeferred) await load();
   };
-  return { occupied, commit, [Symbol.asyncDispose]: undo };
+  return { occupied, overwritten, commit, [Symbol.asyncDispose]: undo };
 }
 
 function listReferred(

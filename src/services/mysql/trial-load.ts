@@ -23,20 +23,48 @@ const insertLengthMax = 1_000_000;
 const copyTimeoutMs = 120_000;
 const binaryTypes = /binary|blob|geometry|point|linestring|polygon/;
 
-/** Changes nothing at `endpoint`. Throws SL-SERVICE-STATEMENT, SL-SERVICE-START and SL-SERVICE-QUERY. */
-export async function trySql(runtime: Runtime, endpoint: Endpoint, trial: TrialLoad): Promise<void> {
+interface CopiedTable {
+  /** A name such as `shop.orders`. */
+  readonly name: string;
+  /** The statement that reads the copied columns. */
+  readonly select: string;
+}
+
+/**
+ * Returns the tables in which the files delete or change rows. Changes nothing at `endpoint`. Throws
+ * SL-SERVICE-STATEMENT, SL-SERVICE-START and SL-SERVICE-QUERY.
+ */
+export async function trySql(runtime: Runtime, endpoint: Endpoint, trial: TrialLoad): Promise<string[]> {
   const { files, databases, copied } = trial;
   await using folder = await createTemporaryFolder(runtime, "storm-lab-sql-");
   await using scope = new Scope(runtime);
   const copy = await startPrivateServer(runtime, scope, { server: "mysql", folder: folder.path, signal: scope.signal });
   const from = createMysqlQuery(runtime, endpoint, copyTimeoutMs);
   const to = createMysqlQuery(runtime, copy, copyTimeoutMs);
-  await copyDatabases(from, to, copied);
+  const before = new Map<CopiedTable, readonly string[]>();
+  for (const table of await copyDatabases(from, to, copied)) before.set(table, await readRows(to, table));
   for (const name of databases) await to(formatCreateDatabase(name));
   for (const file of files) requireLoaded(file, await loadSql(runtime, copy, file, chooseDatabase(file, databases)));
+  const overwritten: string[] = [];
+  for (const [table, rows] of before) {
+    const after = new Set(await readRows(to, table));
+    if (!rows.every((row) => after.has(row))) overwritten.push(table.name);
+  }
+  return overwritten;
 }
 
-async function copyDatabases(from: MysqlQuery, to: MysqlQuery, names: readonly string[]): Promise<void> {
+/** A table has no rows if it has been dropped, or has lost one of its columns. */
+async function readRows(query: MysqlQuery, { select }: CopiedTable): Promise<string[]> {
+  try {
+    return (await query(select)).map((row) => row.join());
+  } catch (error) {
+    if (isMysqlRefusal(error)) return [];
+    throw error;
+  }
+}
+
+async function copyDatabases(from: MysqlQuery, to: MysqlQuery, names: readonly string[]): Promise<CopiedTable[]> {
+  const tables: CopiedTable[] = [];
   const views: string[] = [];
   for (const name of names) {
     const database = quoteMysqlName(name);
@@ -45,12 +73,13 @@ async function copyDatabases(from: MysqlQuery, to: MysqlQuery, names: readonly s
       const target = quoteMysqlName(name, `${table}`);
       const create = `USE ${database}; ${withoutChecks} ${await readDefinition(from, `TABLE ${target}`)}`;
       if (type === "VIEW") views.push(removeDefiner(create));
-      else await to(create).then(() => copyRows(from, to, target));
+      else tables.push({ name: `${name}.${table}`, select: await to(create).then(() => copyRows(from, to, target)) });
     }
   }
   for (const program of await listStoredPrograms(from))
     if (names.includes(program.database)) await to(await readStoredProgram(from, program));
   await createViews(to, views);
+  return tables;
 }
 
 async function readDefinition(query: MysqlQuery, target: string): Promise<string> {
@@ -68,7 +97,8 @@ async function createViews(query: MysqlQuery, views: readonly string[]): Promise
   if (failed.length < views.length) await createViews(query, failed);
 }
 
-async function copyRows(from: MysqlQuery, to: MysqlQuery, table: string): Promise<void> {
+/** Returns the SELECT that has read the rows, without its limit. */
+async function copyRows(from: MysqlQuery, to: MysqlQuery, table: string): Promise<string> {
   const columns = (await from(`SHOW COLUMNS FROM ${table}`))
     .filter(([, , , , , extra]) => !/GENERATED/.test(`${extra}`))
     .map(([name, type]) => ({ name: quoteMysqlName(`${name}`), type: `${type}`.replace(/\(.*/s, "") }));
@@ -78,11 +108,13 @@ async function copyRows(from: MysqlQuery, to: MysqlQuery, table: string): Promis
     if (values !== "") await to(`${withoutChecks} INSERT IGNORE INTO ${table} (${names}) VALUES ${values.slice(1)}`);
     values = "";
   };
-  for (const row of await from(`SELECT ${columns.map(formatLiteral).join()} FROM ${table} LIMIT ${rowsMax}`)) {
+  const select = `SELECT ${columns.map(formatLiteral).join()} FROM ${table}`;
+  for (const row of await from(`${select} LIMIT ${rowsMax}`)) {
     values += `,(${row.map((cell) => cell ?? "NULL").join()})`;
     if (values.length > insertLengthMax) await flush();
   }
   await flush();
+  return select;
 }
 
 /** Returns an expression that makes the server write the column's value as SQL. */

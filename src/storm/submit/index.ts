@@ -13,6 +13,7 @@ export type {
   TupleFlow,
 } from "./context.ts";
 export { requireFreeName } from "./free-name.ts";
+export { overwrittenRowsError } from "./overwritten-rows.ts";
 export { type Provision, prepareCluster } from "./provision.ts";
 export {
   canReplace,

@@ -2,12 +2,15 @@
 import { waitFor } from "../../runtime/index.ts";
 import type { NimbusCalls } from "../client/index.ts";
 import type { NameEvent, SubmitContext } from "./context.ts";
+import type { OverwrittenRows } from "./overwritten-rows.ts";
 import { killForReplacement } from "./replace.ts";
 
 /** The pending changes for a topology. Disposing of it before `commit` leaves the services as they were. */
 export interface Provision extends AsyncDisposable {
   /** True if `commit` changes tables that exist. */
   readonly changesTables: boolean;
+  /** Null if `commit` keeps all existing rows. */
+  readonly overwritten: OverwrittenRows | null;
   /** Makes the changes. It calls `stopOld` after the steps that may fail, and before it changes existing tables. */
   commit(stopOld: () => Promise<void>): Promise<void>;
 }

@@ -199,6 +199,7 @@ async function submitTopology(
     isInactive,
     acceptsLoss,
     from,
+    overwritten: provision?.overwritten ?? null,
     upload,
   });
   const info = options.wait === false ? null : await waitForAssignment(context, name);

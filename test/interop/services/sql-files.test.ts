@@ -29,6 +29,19 @@ export default ([word, topic]) => {
 };
 `;
 
+const reader = `import * as storm from "storm-lab";
+export default () => {
+  class Print extends storm.BaseBasicBolt {
+    execute(tuple) { console.log("line", tuple.getString(0)); }
+    declareOutputFields() {}
+  }
+  const builder = new storm.TopologyBuilder();
+  builder.setSpout("lines", new storm.FileSpout("a.txt"));
+  builder.setBolt("print", new Print()).shuffleGrouping("lines");
+  return { name: "reader", topology: builder.createTopology() };
+};
+`;
+
 describe("--sql", { skip: interopSkipped }, () => {
   let lab: ServicesHome;
   const query = (sql: string) =>
@@ -132,5 +145,33 @@ describe("--sql", { skip: interopSkipped }, () => {
     assert.equal((await submit("writer.mjs", "new", "--replace", "--sql", "tables.sql")).code, 0);
     await waitForWord("new");
     assert.equal(await listWords(), "new\n");
+  });
+
+  it("deletes or changes rows only for a topology that reads its input again", async () => {
+    await lab.run(["kill", "writer", "-w", "0"]);
+    await write("a.txt", "a\n");
+    await write("reader.mjs", reader);
+    const rules = "USE shop; DROP TABLE IF EXISTS rules; CREATE TABLE rules (n INT); INSERT INTO rules VALUES (1);";
+    await write("rules.sql", rules);
+    await write("update.sql", "USE shop; UPDATE totals SET word = 'other';");
+    await lab.run(["up", "--sql", "rules.sql"]);
+    const assertRefused = async (...args: string[]) => {
+      const { code, output } = await submit(...args);
+      assert.match(output, /SL-SERVICE-ROWS .*shop\.totals/);
+      assert.deepEqual([code, await listWords()], [exitCodes.refused, "new\n"]);
+    };
+    await assertRefused("writer.mjs", "other", "lines", "--sql", "update.sql");
+    await assertRefused(project, "trident", "--sql", "tables.sql");
+    await lab.run(["submit", "reader.mjs"]);
+    await eventually(
+      async () => /line a/.exec(await lab.run(["results", "reader"])) ?? undefined,
+      timeouts.cluster,
+      "a",
+    );
+    await lab.run(["kill", "reader", "-w", "1"]);
+    await assertRefused("reader.mjs", "--sql", "tables.sql");
+    assert.equal((await submit("reader.mjs", "--sql", "rules.sql")).code, 0);
+    assert.equal((await submit("reader.mjs", "--replace", "--fresh", "--sql", "tables.sql")).code, 0);
+    assert.equal(await listWords(), "");
   });
 });

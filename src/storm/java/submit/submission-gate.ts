@@ -3,6 +3,7 @@ import type { Connection } from "../../../java/index.ts";
 import { serviceTitles } from "../../../services/index.ts";
 import {
   canReplace,
+  overwrittenRowsError,
   prepareCluster,
   type ReplaceFilter,
   type Replacement,
@@ -60,6 +61,8 @@ export class SubmissionGate {
     try {
       await requireOwnGroups(client.calls, name, submitted.topology);
       if (provision?.changesTables === true && this.#hasUsedMysql) throw provision.usedByMainError();
+      if (provision?.overwritten && this.#mayResume(submitted))
+        throw overwrittenRowsError(provision.overwritten, "java");
       this.#provision = null;
       await prepareCluster(this.#context, { name, replaces }, provision);
     } catch (error) {
@@ -76,5 +79,10 @@ export class SubmissionGate {
   /** Keeps the new tables of a program that has not failed and has submitted nothing, such as a data generator. */
   async keepNewTables(): Promise<void> {
     if (this.#provision?.changesTables === false) await this.#provision.commit(async () => {});
+  }
+
+  /** Kafka's consumers and Trident store their positions. Other spouts usually start again when they open. */
+  #mayResume({ topology }: Replacement): boolean {
+    return this.#usesKafka || [...topology.spouts.keys()].some((id) => id.startsWith("$mastercoord"));
   }
 }

@@ -6,7 +6,7 @@ import type { Text } from "../../../platform/i18n/index.ts";
 import { awaitStateQuery } from "../../health/index.ts";
 import { parseEntries, type SavepointFile } from "../../savepoint/index.ts";
 import { listSpoutsWithoutPosition, type StateSpec, toSqliteFileKey } from "../../stateful/identity/index.ts";
-import { type Conf, hidePassword, isSameMachine } from "../../topology/index.ts";
+import { type Conf, hidePassword, isSameMachine, stateKeys } from "../../topology/index.ts";
 import {
   clearLastingErrors,
   isFileOfTopology,
@@ -15,6 +15,7 @@ import {
 } from "../../topology/states.ts";
 import type { StateAccess, StateOutcome, SubmitContext } from "../context.ts";
 import { findMissingStates, type MissingState } from "../missing-state.ts";
+import { type OverwrittenRows, overwrittenRowsError } from "../overwritten-rows.ts";
 import { createEmptySavepoint } from "../savepoint/empty-savepoint.ts";
 import type { RestoredTopology } from "../savepoint/fit.ts";
 import { Restore, requireUnsharedStreams } from "../savepoint/restore.ts";
@@ -32,6 +33,8 @@ export interface StateSubmission {
   readonly isInactive: boolean;
   readonly acceptsLoss: boolean;
   readonly from: SavepointFile | undefined;
+  /** See `Provision`. */
+  readonly overwritten: OverwrittenRows | null;
   /** Uploads the code, and returns the function that replaces the old topology. `conf` is the topology's conf. */
   upload(conf: Conf): Promise<Send>;
 }
@@ -91,6 +94,7 @@ function tryReadLasting({ savepoints }: StateAccess, name: string): Promise<Last
 
 async function restoreFile(submit: Submit, file: SavepointFile): Promise<StateOutcome> {
   const restore = await prepareRestore(submit, file);
+  requireRowsKept(submit);
   const components = restore.unsavedComponents;
   if (components.length > 0) submit.context.onEvent({ type: "notInSavepoint", components });
   const send = await submit.upload(submit.topology.conf);
@@ -107,6 +111,7 @@ async function submitWithoutFile(submit: Submit): Promise<StateOutcome> {
   const decision = decideStates(inspection, submit);
   requireConsent(submit, decision.losses, decision.why);
   if (decision.action === "reset") return reset(submit, decision);
+  if (resumesReading(submit)) requireRowsKept(submit);
   const hasMemoryState = decision.inMemory.length > 0;
   if (hasMemoryState && submit.isInactive && !submit.acceptsLoss)
     throw inactiveLossError(topology.name, decision.inMemory);
@@ -171,6 +176,20 @@ async function listSavedHosts(file: SavepointFile): Promise<string[]> {
       for (const [, value] of entries) hosts.add((JSON.parse(value) as { readonly host?: string }).host);
   }
   return [...hosts].filter((host) => host !== undefined);
+}
+
+function resumesReading({ isFresh, inspection }: Submit): boolean {
+  const { hasDatabaseStream, records, components, positions } = inspection;
+  if (isFresh && !hasDatabaseStream) return false;
+  // A consumer group may also have offsets from a local run or from another topology.
+  if (components.some(({ conf }) => conf[stateKeys.kind] === "kafka")) return true;
+  return records === null ? positions.length > 0 : records.started.size > 0;
+}
+
+function requireRowsKept({ overwritten, inspection: { hasDatabaseStream, states } }: Submit): void {
+  if (overwritten === null) return;
+  if (!hasDatabaseStream) throw overwrittenRowsError(overwritten, "fresh");
+  throw overwrittenRowsError(overwritten, states.some(({ state }) => state.database !== null) ? "reset" : "rename");
 }
 
 function requireConsent({ topology, acceptsLoss }: Submit, losses: readonly StateLoss[], why: Text): void {

@@ -137,7 +137,7 @@ export async function provideForJava(
   if (!usesDatabase) return { mapping, provision: null };
   const staged = await stageFiles(context, runtime, site, sqlFiles, needs.databases);
   if (staged.occupied.length > 0) print(t("deferred", { names: staged.occupied.join(", ") }));
-  return { mapping, provision: await toJavaProvision(staged, sqlFiles, layout.spec.name) };
+  return { mapping, provision: await toJavaProvision(staged, await formatClusterReload(sqlFiles, layout)) };
 }
 
 /** Prepares the cluster for a TypeScript topology. `topics` are the topics that it reads from Kafka on loopback. */
@@ -157,7 +157,8 @@ export async function provideForTypeScript(
   // Fail now if Kafka is down. The topics are created later, because they cannot be deleted.
   if (ownTopics.length > 0) await client.listTopics();
   const staged = sqlFiles.length === 0 ? null : await stageFiles(context, runtime, site, sqlFiles, []);
-  return toProvision(staged, () => client.provideTopics(ownTopics));
+  const reload = staged === null ? "" : await formatClusterReload(sqlFiles, layout);
+  return toProvision(staged, reload, () => client.provideTopics(ownTopics));
 }
 
 /** Throws SL-USAGE if SQL files are given but the cluster has no MySQL. `layout` is null unless `up` created it. */
@@ -204,8 +205,10 @@ async function stageFiles(
   return stageDatabases(context, await site.openServices(), await readSqlFiles(runtime, paths), databases);
 }
 
-function toProvision(staged: StagedSql | null, createTopics?: () => Promise<void>): Provision {
+function toProvision(staged: StagedSql | null, reload: string, createTopics?: () => Promise<void>): Provision {
+  const tables = staged?.overwritten ?? [];
   return {
+    overwritten: tables.length === 0 ? null : { tables, reload },
     changesTables: staged !== null && staged.occupied.length > 0,
     commit: async (stopOld) => {
       await createTopics?.();
@@ -216,11 +219,17 @@ function toProvision(staged: StagedSql | null, createTopics?: () => Promise<void
   };
 }
 
-async function toJavaProvision(staged: StagedSql, paths: readonly string[], cluster: string): Promise<JavaProvision> {
+async function toJavaProvision(staged: StagedSql, reload: string): Promise<JavaProvision> {
   const { tablesInUseError } = await import("../../../../services/servers.ts");
+  return {
+    ...toProvision(staged, reload),
+    usedByMainError: () => tablesInUseError(staged.occupied, usedByMain, reload),
+  };
+}
+
+async function formatClusterReload(paths: readonly string[], { spec }: ClusterLayout): Promise<string> {
   const { formatReload } = await import("../../shared/run-services.ts");
-  const reload = `${formatReload(paths)} --cluster ${cluster}`;
-  return { ...toProvision(staged), usedByMainError: () => tablesInUseError(staged.occupied, usedByMain, reload) };
+  return `${formatReload(paths)} --cluster ${spec.name}`;
 }
 
 function formatUp(services: readonly Service[]): string {
