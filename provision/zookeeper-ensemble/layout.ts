@@ -166,11 +166,11 @@ function formatAddressLines({ host }: EnsembleServer): string {
 
 /**
  * Machines that are reverted to a snapshot use their zxids again for other transactions. A leader compares only zxids,
- * so it would leave the other servers with different data. Apache ZooKeeper offers this setting only for debugging.
+ * so it would leave the other servers with different data. Apache ZooKeeper has the setting since 3.5, and logs a warning.
  */
-function formatSyncConfig({ apacheHome, servers }: EnsembleLayout): string {
+function formatSyncConfig({ servers }: EnsembleLayout): string {
   const machines = servers.filter(({ host }) => listenHost(host) === null);
-  if (apacheHome !== null || machines.length < 2) return "";
+  if (machines.length < 2) return "";
   return `# Send a server that joins all of the leader's data, in case some machines were reverted to a snapshot.
 forceSnapshotSync=true
 `;

@@ -20,7 +20,13 @@ export { askEachServer, sendFourLetterWord } from "./client/four-letter-word.ts"
 export { ownSessionAdapter } from "./client/own-session.ts";
 export { checkPath } from "./client/paths.ts";
 export { deleteQuota, readQuota, setQuota } from "./client/quota-nodes.ts";
-export { askServerMode, askServerVersion, parseServerVersion, type ServerMode } from "./client/server-mode.ts";
+export {
+  askServerMode,
+  askServerVersion,
+  askTreeSummary,
+  parseServerVersion,
+  type ServerMode,
+} from "./client/server-mode.ts";
 export type { AuthInfo } from "./client/session-adapter.ts";
 export { createParents, deleteNodes, listSubtree, noNodeError } from "./client/subtrees.ts";
 export { openZooKeeper } from "./client/zookeeper-client.ts";

@@ -1,4 +1,5 @@
 /** Examines the running cluster that a storm.yaml names. */
+
 import { parseProperties, quoteTypedArg } from "../../../src/platform/base/index.ts";
 import { type Runtime, readTextIfExists } from "../../../src/runtime/index.ts";
 import type { RegisteredTopology } from "../../../src/storm/cluster-state/index.ts";
@@ -15,6 +16,7 @@ import type { FileContext } from "../files/file-context.ts";
 import { type Finding, toFinding } from "../finding.ts";
 import { checkServices } from "../storm/service-checks.ts";
 import { gatherServiceFacts, type ServiceFacts } from "../storm/service-facts.ts";
+import { checkDivergedServers } from "../zookeeper/diverged-servers.ts";
 import { type CheckedYaml, checkLive } from "./live-checks.ts";
 import { gatherLiveFacts, isServing, type LiveFacts } from "./live-facts.ts";
 import { checkMembers } from "./member-checks.ts";
@@ -59,6 +61,7 @@ export async function examineCluster(context: FileContext, yaml: CheckedYaml): P
   return {
     findings: [
       ...ofLive,
+      ...(await checkDivergedServers(runtime, zooKeepers.filter(isServing))),
       ...checkMembers(live, version, starting),
       ...ofServices.filter(({ code }) => code !== "SL-DOCTOR-ZK-UNREACHABLE" || isLive || !isZooKeeperExplained),
       ...problems.map((problem) => toFinding(problem, clusterOption, file)),

@@ -86,6 +86,20 @@ export const zooKeeperTexts = {
       zh: "让所有 zoo.cfg 里的 server.N 行完全一样",
     },
   },
+  "SL-DOCTOR-ZK-DIVERGED": {
+    what: {
+      en: "the ZooKeeper server at {server} has other data than the leader",
+      zh: "{server} 上的 ZooKeeper 服务器与 leader 的数据不一致",
+    },
+    why: {
+      en: "both are at the same zxid but have different numbers of znodes, as when only some machines are reverted to a snapshot",
+      zh: "两者的 zxid 相同，znode 数量却不同；只把部分机器恢复到快照时就会这样",
+    },
+    hint: {
+      en: "stop that server, move its version-2 folders out of dataDir and dataLogDir, and start it again to copy the leader's data",
+      zh: "请停止该服务器，把 dataDir 和 dataLogDir 中的 version-2 文件夹移走，再重新启动，它会复制 leader 的数据",
+    },
+  },
   "SL-DOCTOR-ZK-HOST": {
     what: {
       en: "server.{id} is on {host}, which this machine cannot resolve",

@@ -21,6 +21,23 @@ export async function askServerVersion(runtime: Runtime, address: Endpoint): Pro
   return parseServerVersion(await askServer(runtime, address)) ?? null;
 }
 
+interface TreeSummary {
+  readonly isLeader: boolean;
+  readonly version: string;
+  readonly zxid: string;
+  readonly nodes: number;
+}
+
+/** Returns what `srvr` says about the server's data, or null if it is not serving or does not respond. */
+export async function askTreeSummary(runtime: Runtime, address: Endpoint): Promise<TreeSummary | null> {
+  const answer = await askServer(runtime, address);
+  const [, zxid, mode, nodes] =
+    /^Zxid: (\w+)\nMode: (\w+)\nNode count: (\d+)$/m.exec(answer.replaceAll("\r", "")) ?? [];
+  const version = parseServerVersion(answer);
+  if (zxid === undefined || version === undefined) return null;
+  return { isLeader: mode === "leader", version, zxid, nodes: Number(nodes) };
+}
+
 /** Returns the version in a response to `srvr` or `stat`, if it has one. */
 export function parseServerVersion(response: string): string | undefined {
   return /^Zookeeper version: (\d+\.\d+\.\d+)/m.exec(response)?.[1];

@@ -35,6 +35,7 @@ type Unasked =
   | `SL-DOCTOR-${"NO" | "OLD"}-ALLOW-LIST`
   | `SL-DOCTOR-CODE-${string}`
   | "SL-DOCTOR-BLOB-GONE"
+  | "SL-DOCTOR-ZK-DIVERGED"
   | "SL-DOCTOR-RESTORE-UNVERIFIED";
 /** Codes about files that the user names. Other tests check them. */
 type OfFiles = Extract<
