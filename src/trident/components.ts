@@ -4,3 +4,4 @@ export { batchSizeKey } from "./batch-sizer.ts";
 export { CallSpout } from "./call-spout.ts";
 export { MasterBatchCoordinator } from "./coordinator.ts";
 export { ReturnStep } from "./steps/return-step.ts";
+export { SourceStep } from "./steps/source-step.ts";

@@ -1,4 +1,5 @@
 /** Checks each TypeScript topology of the corpus. `npm run soak -- check-corpus` tries 1,000 seeds on each. */
+import assert from "node:assert/strict";
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, it } from "node:test";
@@ -22,4 +23,8 @@ describe("check reports the real mistakes, and no others", () => {
       );
     });
   }
+});
+
+it("check counts the tuples of a Trident spout, which `grade` compares with the solution's", async () => {
+  assert.deepEqual((await checkTopology(join(folder, "trident-sqlite.ts"), { seeds: 0 })).control, { messages: 200 });
 });

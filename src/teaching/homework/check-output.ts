@@ -84,7 +84,7 @@ const reportSchema: z.ZodType<JudgedReport> = z.object({
     initial: z.object({ published: values, fields: values }),
     state: z.json().exactOptional(),
   }),
-  control: z.object({ messages: z.number(), changedValues: z.number() }).exactOptional(),
+  control: z.object({ messages: z.number(), changedValues: z.number().exactOptional() }).exactOptional(),
   components: componentsSchema.exactOptional(),
   properties: z.array(
     z.object({

@@ -24,8 +24,8 @@ const nearTolerance = 0.2;
 /** Returns an explanation if the records do not reach the result through the stream, or else null. */
 export function explainBypassedStream(pairs: readonly ControlPair[]): Text | null {
   const count = (side: keyof ControlPair, what: "messages" | "changedValues") =>
-    pairs.reduce((sum, pair) => sum + pair[side][what], 0);
-  if (count("solution", "changedValues") > 0 && count("own", "changedValues") === 0)
+    pairs.reduce((sum, pair) => sum + (pair[side][what] ?? 0), 0);
+  if (count("solution", "changedValues") > 0 && pairs.every(({ own }) => own.changedValues === 0))
     return {
       en: `Losing a record would not change any value in this result, so the guarantee proves nothing. The bolts must \
 compute the result from the tuples.`,

@@ -54,12 +54,15 @@ export interface CheckReport {
   readonly compared: readonly ComparedResult[];
   /** The outcome of the run with one task for each component, and without faults. */
   readonly outcome: Outcome;
-  /** The run that withholds the second half of each spout's messages. Absent if there was none, as in Trident. */
+  /** The run that withholds the second half of each spout's messages. Absent if there was none. */
   readonly control?: {
     /** The number of messages in the whole input, without those of a spout that has no effect on a named result. */
     readonly messages: number;
-    /** The number of entries in that run's result that have another value with the whole input, or none. */
-    readonly changedValues: number;
+    /**
+     * The number of entries in that run's result that have another value with the whole input, or none. Absent for
+     * Trident, whose batches cannot be truncated.
+     */
+    readonly changedValues?: number;
   };
   /** The limitations of this check, such as an endless spout. */
   readonly notes: readonly Text[];

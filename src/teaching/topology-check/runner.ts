@@ -256,6 +256,8 @@ export type TaskEvent = {
   | { readonly kind: "open"; readonly text: string; readonly mode: "read" | "append" | "replace" | "move" }
   /** A Trident stream responds to the DRPC call with index `call`. */
   | { readonly kind: "answer"; readonly call: number; readonly args: string; readonly text: string }
+  /** A Trident spout in TypeScript has emitted this many tuples. */
+  | { readonly kind: "batch-input"; readonly tuples: number }
   | { readonly kind: "start" | "death" }
   | {
       readonly kind: "emit";

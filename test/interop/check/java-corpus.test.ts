@@ -58,7 +58,7 @@ describe("check on Java's workers", { skip: interopSkipped }, () => {
   });
 
   it("reads Trident's states and responses, and distinguishes an opaque state from a plain one", async () => {
-    const { outcome, compared } = await check.assertExpectation(
+    const { outcome, compared, control } = await check.assertExpectation(
       "trident-opaque-file.java",
       "--seeds",
       "0",
@@ -66,6 +66,7 @@ describe("check on Java's workers", { skip: interopSkipped }, () => {
       "lookup atlas",
     );
     assert.deepEqual(outcome.stored, { "state of lent": { atlas: 2, novel: 1, poems: 2 } });
+    assert.deepEqual(control, { messages: 5 });
     assert.deepEqual(
       compared.map(({ kind }) => kind),
       ["stored", "answers"],

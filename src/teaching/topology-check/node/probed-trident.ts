@@ -1,7 +1,13 @@
 /** Instruments Trident components for a check: records their tuples and DRPC responses, and injects commit failures. */
 
 import { must } from "../../../platform/base/index.ts";
-import { BatchBolt, batchSizeKey, type MasterBatchCoordinator, ReturnStep } from "../../../trident/components.ts";
+import {
+  BatchBolt,
+  batchSizeKey,
+  type MasterBatchCoordinator,
+  ReturnStep,
+  SourceStep,
+} from "../../../trident/components.ts";
 import type { BatchRef, DrpcCall } from "../runner.ts";
 import type { TaskProbe } from "./task-probe.ts";
 
@@ -20,10 +26,31 @@ export function probeBatchBolt({ plan }: BatchBolt, probe: TaskProbe, calls: rea
     outputs: step.outputs.map((output) => ({ ...output, chunksTo: null })),
     make: () => {
       const made = step.make();
+      if (made instanceof SourceStep) probeSource(made, probe);
       return made instanceof ReturnStep ? new ReturnStep({ send, close: async () => {} }) : made;
     },
   }));
   return new BatchBolt({ ...plan, steps });
+}
+
+/** Records how many tuples the spout emits. They have no events, because the next steps run in the same bolt. */
+function probeSource(source: SourceStep, probe: TaskProbe): void {
+  const open = source.open.bind(source);
+  const begin = source.begin.bind(source);
+  let tuples = 0;
+  source.open = (step) =>
+    open({
+      ...step,
+      next: (batch, values) => {
+        tuples++;
+        step.next(batch, values);
+      },
+    });
+  source.begin = async (batch, metadata) => {
+    await begin(batch, metadata);
+    if (tuples > 0) probe.record({ kind: "batch-input", tuples });
+    tuples = 0;
+  };
 }
 
 /** Turns a commit's ack into a failure when a fault requires it. With `isWithheld`, no batch starts. */

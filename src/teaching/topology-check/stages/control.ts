@@ -44,7 +44,7 @@ export async function runControl(
     const changedValues = differences.filter(({ actual }) => actual !== undefined).length;
     session.halfRun = half;
     session.control = { messages: await countUsedMessages(session, reference, views), changedValues };
-  }
+  } else if (options.isTransactional) session.control = { messages: countBatchTuples(session, reference) };
   const unseen = findUnseenResults(reference, views, result !== undefined);
   for (const reason of unseen.values()) session.doubtResult(reason);
   if (views.length === 0)
@@ -68,6 +68,17 @@ async function countUsedMessages(
     if (listResultViews(views).some((view) => listDifferences(view, run).length > 0)) count += omissions.length;
   }
   return count;
+}
+
+/** Counts the tuples of Trident's spouts. In Java, each spout has a bolt of its own, which follows its coordinator. */
+function countBatchTuples({ topology }: CheckSession, reference: RunSummary): number {
+  const spouts = topology.components
+    .filter(({ inputs }) => inputs.some(({ componentId }) => componentId.startsWith("$spoutcoord")))
+    .map(({ id }) => id);
+  return reference.record.events.reduce((sum, event) => {
+    if (event.kind === "batch-input") return sum + event.tuples;
+    return event.kind === "emit" && spouts.includes(reference.getComponent(event.task)) ? sum + 1 : sum;
+  }, 0);
 }
 
 /** Returns the messages of each spout. */

@@ -114,6 +114,9 @@ describe("the mark for a processing guarantee", () => {
     assert.match(await markControl(10, 0), /^null review Losing a record would not change any value/);
     assert.match(await markControl(5, 2), /^null review Only 5 of 10/);
     assert.equal(await markControl(8, 1), "100 passed");
+    const markTrident = (messages: number) => mark(async () => ({ ...createReport(final), control: { messages } }));
+    assert.match(await markTrident(2), /^null review Only 2 of 10/);
+    assert.equal(await markTrident(10), "100 passed");
   });
 
   it("is withheld if the extra run did not finish", async () => {
