@@ -166,7 +166,7 @@ function formatAddressLines({ host }: EnsembleServer): string {
 
 /**
  * Machines that are reverted to a snapshot use their zxids again for other transactions. A leader compares only zxids,
- * so it would leave the other servers with different data. Apache ZooKeeper has the setting since 3.5, and logs a warning.
+ * so it would leave the other servers with different data. Apache ZooKeeper has the setting too, since 3.5.
  */
 function formatSyncConfig({ servers }: EnsembleLayout): string {
   const machines = servers.filter(({ host }) => listenHost(host) === null);

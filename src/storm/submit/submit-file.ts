@@ -194,13 +194,8 @@ async function submitTopology(
   const { from, acceptStateLoss: acceptsLoss = false } = options;
   const outcome = await submitWithStates(context, {
     topology: { name, description, conf },
-    isApache,
-    isFresh,
-    isInactive,
-    acceptsLoss,
-    from,
     overwritten: provision?.overwritten ?? null,
-    upload,
+    ...{ isApache, isFresh, isInactive, acceptsLoss, from, upload },
   });
   const info = options.wait === false ? null : await waitForAssignment(context, name);
   const names = nameComponentSpecs(description.components);

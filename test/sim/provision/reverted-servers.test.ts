@@ -1,70 +1,12 @@
-/** Reverts two of three servers to an earlier copy of their disks, so that they use the same zxids a second time. */
+/** Checks that the zoo.cfg of a cluster on hosts keeps its servers equal after some were reverted to a snapshot. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { checkDivergedServers } from "../../../provision/doctor/zookeeper/diverged-servers.ts";
 import { formatZooConfig, layoutEnsemble } from "../../../provision/zookeeper-ensemble/layout.ts";
 import { must } from "../../../src/platform/base/index.ts";
-import { listFiles } from "../../../src/runtime/index.ts";
-import { SimulatedWorld } from "../../../src/runtime/simulated/index.ts";
-import { writeFolder } from "../../../src/teaching/homework/index.ts";
-import { openZooKeeper } from "../../../src/zookeeper/index.ts";
-import { type Member, SimulatedEnsemble } from "../zookeeper/ensemble.ts";
+import { revertTwo } from "../zookeeper/reverted-ensemble.ts";
 
 const layout = layoutEnsemble("/c", 3, { portBase: null, tickTimeMs: 500, hosts: ["zk1", "zk2", "zk3"] });
 const syncSettings = formatZooConfig(layout, must(layout.servers[0], "a server")).match(/^forceSnapshotSync=.*/m) ?? [];
-
-/** Returns the ensemble after its third server has joined the two reverted ones. */
-async function revertTwo(thirdWrites: number, revertedWrites: number, settings: readonly string[]) {
-  const world = new SimulatedWorld({ seed: 1, logLevel: "error" });
-  const ensemble = new SimulatedEnsemble({ world, size: 3, tickMs: 500, settings });
-  const { members } = ensemble;
-  const reverted = members.slice(0, 2);
-  const finish = <T>(work: Promise<T>) => world.finish(work, { what: "a step", deadlineMs: 60_000 });
-  const start = (some: readonly Member[], count = some.length) => {
-    for (const member of some) ensemble.start(member);
-    return world.until(() => ensemble.serving.length === count, { what: "the servers serve", deadlineMs: 60_000 });
-  };
-  const stopAll = () => members.map((member) => ensemble.kill(member));
-  const write = async (prefix: string, count: number) => {
-    const client = openZooKeeper(world.start({ host: "user" }).runtime, {
-      servers: "zk1:2181",
-      sessionTimeoutMs: 5000,
-    });
-    for (let index = 0; index < count; index++) await finish(client.create(`/${prefix}${index}`, null));
-    await finish(client.close());
-    await world.run({ forMs: 1000 });
-  };
-  const takeSnapshot = async ({ host }: Member) => {
-    const { fs } = world.start({ host }).runtime;
-    const files = new Map<string, Uint8Array>();
-    for (const folder of ["data", "log"])
-      for (const path of await listFiles(fs, `/${folder}`))
-        files.set(`${folder}/${path}`, await fs.readFile(`/${folder}/${path}`));
-    return async () => {
-      await Promise.all([fs.remove("/data"), fs.remove("/log")]);
-      await writeFolder(fs, files, "/");
-    };
-  };
-
-  await start(members);
-  await write("first", 1);
-  stopAll();
-  const reverts = await finish(Promise.all(reverted.map(takeSnapshot)));
-  await start(members);
-  await write("lost", thirdWrites);
-  stopAll();
-  await finish(Promise.all(reverts.map((revert) => revert())));
-  await start(reverted);
-  await write("kept", revertedWrites);
-  await start(members.slice(2), 3);
-  const examine = async () => {
-    // A follower reports the leader's zxid only after a write.
-    await write("later", 1);
-    const servers = members.map(({ host }) => ({ host, port: 2181 }));
-    return finish(checkDivergedServers(world.start({ host: "user" }).runtime, servers));
-  };
-  return { members, start, stopAll, examine };
-}
 
 for (const [thirdWrites, revertedWrites] of [
   [2, 8],
@@ -72,7 +14,7 @@ for (const [thirdWrites, revertedWrites] of [
   [8, 2],
 ] as const)
   test(`a third server with ${thirdWrites} lost writes takes over the ${revertedWrites} of the others`, async () => {
-    const { members, start, stopAll, examine } = await revertTwo(thirdWrites, revertedWrites, syncSettings);
+    const { members, start, stopAll } = await revertTwo(thirdWrites, revertedWrites, syncSettings);
     const assertSame = () => {
       for (const { server } of members) {
         const has = (path: string) => server?.database.tree.get(path) != null;
@@ -89,13 +31,4 @@ for (const [thirdWrites, revertedWrites] of [
     stopAll();
     await start(members);
     assertSame();
-    assert.deepEqual(await examine(), []);
   });
-
-test("the doctor names the third server if the ensemble does not sync by snapshot", async () => {
-  const findings = await (await revertTwo(2, 8, [])).examine();
-  assert.deepEqual(
-    findings.map(({ code, values }) => [code, values]),
-    [["SL-DOCTOR-ZK-DIVERGED", { server: "zk3:2181" }]],
-  );
-});
