@@ -15,6 +15,7 @@ import {
 } from "./bridge.ts";
 import { type ClassFile, parseClass } from "./class-file.ts";
 import { ClassPath } from "./class-path.ts";
+import { isClassScanner, scannerConversion } from "./class-scanners.ts";
 import type { JarFile } from "./jar-file.ts";
 import { findNewName, hasOldNames, listStorm0Replacements } from "./storm-0-names.ts";
 import { listUnshadingReplacements } from "./unshaded-libraries.ts";
@@ -55,13 +56,15 @@ export function hasStorm(jar: JarFile): boolean {
   return jar.has("org/apache/storm/Config.class") || jar.has("backtype/storm/Config.class");
 }
 
-/** Reads the jar's classes that may reference Storm. `storm`: the jars of the Storm that will run it. */
+/** Reads the jar's classes that may reference Storm or scan for classes. `storm`: the jars of the running Storm. */
 export function readProgramJar(jar: JarFile, storm: readonly JarFile[]): ProgramJar {
   const classPath = new ClassPath(storm, []);
   const classes = [...jar.names].flatMap((name) => {
     if (!name.endsWith(".class") || unrelatedClass.test(name) || belongsToStorm(name, jar, classPath)) return [];
     const bytes = jar.read(name);
-    const file = stormMarks.some((mark) => bytes?.includes(mark)) ? parseClass(bytes) : null;
+    const isRelevant =
+      bytes !== null && (stormMarks.some((mark) => bytes.includes(mark)) || isClassScanner(name, bytes));
+    const file = isRelevant ? parseClass(bytes) : null;
     return file !== null && name === `${file.name}.class` ? [file] : [];
   });
   return { jar, classes };
@@ -114,11 +117,13 @@ export async function adaptJars(
     programs.flatMap(({ classes }) => classes),
   );
   const conversions = isOld ? oldStormConversions : [];
+  const isScanner = ({ name, bytes }: ClassFile) => isClassScanner(name, bytes);
   const jobs = programs.map(({ classes }) => ({
     classes: classes.filter(
       (file) =>
         needsRewrite(file, redirects) ||
         usesMovedClass(file) ||
+        isScanner(file) ||
         hasConversion(file, conversions) ||
         interfaces.has(file.name) ||
         shellSpouts.includes(file),
@@ -127,7 +132,7 @@ export async function adaptJars(
     redirects,
     interfaces,
     removals: misreadMethods,
-    conversions,
+    conversions: classes.some(isScanner) ? [...conversions, scannerConversion] : conversions,
   }));
   const rewritten = jobs.some(({ classes }) => classes.length > 0) ? await rewrite(jobs) : [];
   const hasState = programs.some(({ classes }) => classes.some(({ bytes }) => bytes.includes("Stateful")));

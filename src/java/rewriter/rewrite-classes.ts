@@ -36,8 +36,9 @@ export interface Conversion {
    * - `parameter`: each parameter of that type, on entry.
    * - `cast`: each value that is cast to that type. `target` takes an Object, and replaces the cast.
    * - `result`: the return value. `target` also gets `this`.
+   * - `loader`: each value that is tested for or cast to URLClassLoader, also in static methods. `target` maps Objects.
    */
-  readonly kind: "parameter" | "cast" | "result";
+  readonly kind: "parameter" | "cast" | "result" | "loader";
   readonly target: Reference;
 }
 

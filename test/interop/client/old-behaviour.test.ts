@@ -66,6 +66,11 @@ describe("behaviour that changed in Storm 2", { skip: interopSkipped }, () => {
     await runLocal(jar, "CatchesJaxb");
   });
 
+  it("lets a scanner list the class path through Java 8's URLClassLoader", async () => {
+    const jar = await buildOldJar(lab.directory.join("scan"), await fetchStorm1(), [getSource("scanner.java")]);
+    assert.match(await runLocal(jar, "Scans"), /^found true$/m);
+  });
+
   it("is not emulated for a Storm 2 jar, whose stateful bolt commits with two workers", async () => {
     const jar = await buildOldJar(lab.directory.join("state"), await fetchStormJars(), [getSource("stateful.java")]);
     const output = await runLocal(jar, "Checkpoints");

@@ -20,7 +20,7 @@ final class Conversion {
 
     /** Returns a visitor that converts the values of this method, or {@code next} if the method does not match. */
     MethodVisitor apply(MethodVisitor next, int access, String name, String descriptor) {
-        boolean matches = (access & Opcodes.ACC_STATIC) == 0
+        boolean matches = ((access & Opcodes.ACC_STATIC) == 0 || kind.equals("loader"))
                 && methods.matcher(name + ":" + descriptor).find();
         return matches ? new Converter(next, descriptor) : next;
     }
@@ -51,6 +51,10 @@ final class Conversion {
 
         @Override
         public void visitTypeInsn(int opcode, String type) {
+            boolean isTest = opcode == Opcodes.INSTANCEOF || opcode == Opcodes.CHECKCAST;
+            if (kind.equals("loader") && isTest && type.equals("java/net/URLClassLoader")) {
+                callTarget();
+            }
             if (kind.equals("cast") && opcode == Opcodes.CHECKCAST && type.equals(converted.getInternalName())) {
                 callTarget();
             } else {
