@@ -14,6 +14,7 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Supplier;
 import org.apache.storm.Config;
 import org.apache.storm.generated.ComponentObject;
@@ -27,7 +28,9 @@ import org.apache.storm.topology.IComponent;
 import org.apache.storm.topology.StatefulBoltExecutor;
 import org.apache.storm.topology.WindowedBoltExecutor;
 import org.apache.storm.trident.topology.TridentBoltExecutor;
+import org.apache.storm.tuple.MessageId;
 import org.apache.storm.tuple.Tuple;
+import org.apache.storm.tuple.TupleImpl;
 import org.apache.storm.utils.ObjectReader;
 import org.apache.storm.utils.TupleUtils;
 import stormlab.channel.Channel;
@@ -257,6 +260,33 @@ final class WatchedBolt extends WatchedTask implements IBolt {
                 send, "emit", Json.object("stream", stream, "values", values, "messageId", null, "anchors", numbers));
     }
 
+    /**
+     * Replaces each anchor that is already acked with one from a tree that no spout awaits. The acker never learns of
+     * such a child, and whether the child's own ack then spoils the real tree is a race, which would decide the
+     * verdict.
+     */
+    private Collection<Tuple> detachSettled(Collection<Tuple> anchors) {
+        if (anchors == null) {
+            return null;
+        }
+        List<Tuple> detached = new ArrayList<>();
+        for (Tuple anchor : anchors) {
+            boolean isSettled = inputs.containsKey(anchor) && !pending.contains(inputs.get(anchor));
+            detached.add(isSettled && !anchor.getMessageId().getAnchors().isEmpty() ? copyToNewTree(anchor) : anchor);
+        }
+        return detached;
+    }
+
+    private static Tuple copyToNewTree(Tuple tuple) {
+        return new TupleImpl(
+                tuple.getContext(),
+                tuple.getValues(),
+                tuple.getSourceComponent(),
+                tuple.getSourceTask(),
+                tuple.getSourceStreamId(),
+                MessageId.makeRootId(ThreadLocalRandom.current().nextLong(), 1));
+    }
+
     private void settle(String kind, Tuple tuple, Runnable send) {
         Integer input = inputs.get(tuple);
         if (input == null) {
@@ -354,13 +384,14 @@ final class WatchedBolt extends WatchedTask implements IBolt {
 
         @Override
         public List<Integer> emit(String stream, Collection<Tuple> anchors, List<Object> values) {
-            return WatchedBolt.this.emit(stream, anchors, values, () -> storm.emit(stream, anchors, values));
+            return WatchedBolt.this.emit(
+                    stream, anchors, values, () -> storm.emit(stream, detachSettled(anchors), values));
         }
 
         @Override
         public void emitDirect(int task, String stream, Collection<Tuple> anchors, List<Object> values) {
             WatchedBolt.this.emit(stream, anchors, values, () -> {
-                storm.emitDirect(task, stream, anchors, values);
+                storm.emitDirect(task, stream, detachSettled(anchors), values);
                 return null;
             });
         }
