@@ -111,7 +111,7 @@ export { findNetworkProblems, probeNetwork } from "./operations/probe-network.ts
 export { findResourceProblems } from "./operations/probe-resources.ts";
 export { readLogs } from "./operations/read-logs.ts";
 export { readDeployedEngine } from "./operations/refuse-move.ts";
-export { fetchWorkerLosses } from "./operations/state-facts.ts";
+export { fetchWorkerLosses, isNimbusResponding } from "./operations/state-facts.ts";
 export {
   type ClusterStatus,
   diagnoseCluster,

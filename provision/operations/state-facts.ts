@@ -15,7 +15,7 @@ import { getTraits } from "../cluster/target-traits.ts";
 import { listSteps, type Plan, stopsOrphan } from "../plan/actions.ts";
 import type { Loss } from "../plan/loss.ts";
 import { listKeptComponents, type StateFacts, type TopologyStates } from "../plan/losses.ts";
-import { callAnyNimbus } from "../processes/call-nimbus.ts";
+import { callAnyNimbus, fetchClusterSummary } from "../processes/call-nimbus.ts";
 import { readCodeCopy } from "../processes/lost-code.ts";
 import type { WorkerProcess } from "../processes/workers.ts";
 import type { ProvisionContext } from "../site/provision-context.ts";
@@ -78,6 +78,11 @@ export async function fetchWorkerLosses(
   await waitForResponse(context.runtime, context.hosts.enter(layout.spec));
   const running = await fetchPlacements(context.runtime, layout);
   return running === null ? [...losses.values()] : running.flatMap(({ id }) => losses.get(id) ?? []);
+}
+
+/** True if a nimbus is the leader, and responds in time. */
+export async function isNimbusResponding(runtime: Runtime, layout: ClusterLayout): Promise<boolean> {
+  return (await waitForResponse(runtime, fetchClusterSummary(runtime, layout))) !== null;
 }
 
 /** Waits for a result, and returns null on failure or timeout. */

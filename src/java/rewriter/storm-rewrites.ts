@@ -100,8 +100,13 @@ export const stormRewrites: Readonly<Record<RewriteGroup, readonly StormRewrite[
       ],
     },
   ],
-  /** Removes the fixed delays from the start and the shutdown of a worker that has a process of its own. */
+  /** For a worker that has a process of its own: drains its spouts, and removes the delays of its start and end. */
   "cluster-worker": [
+    {
+      jar: "storm-client",
+      path: "executor/spout/SpoutExecutor$2",
+      calls: [redirectMethod(`${storm}/executor/spout/SpoutExecutor.inactiveExecute`, "()V", "waits/SpoutDrain.idle")],
+    },
     {
       jar: "storm-client",
       path: "StormTimer$StormTimerTask",

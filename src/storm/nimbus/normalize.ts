@@ -7,7 +7,7 @@ import { getComponentConf, type StormTopology } from "../../platform/wire/thrift
 import { blockingWaitStrategies, debuggerConf, hasDebugger, knownKeys, type StormConf } from "../conf/index.ts";
 import { countTasks, omitDefaultEmitInterval } from "../topology/index.ts";
 import { type ConfObject, getConfNumber } from "./conf-values.ts";
-import { getAllComponents, getParallelismHint, withCommon } from "./system-topology.ts";
+import { getAllComponents, getParallelismHint, mapTasksToComponents, withCommon } from "./system-topology.ts";
 
 export interface Submission {
   readonly id: string;
@@ -99,6 +99,15 @@ export function normalizeTopology(conf: ConfObject, topology: StormTopology, ver
     return { ...component.common, json_conf };
   });
   return { ...counted, storm_version: topology.storm_version ?? version };
+}
+
+/** Returns the component of each task that a submitted topology will have. `conf` is as for `normalizeTopology`. */
+export function mapSubmittedTasks(conf: ConfObject, topology: StormTopology): Map<number, string> {
+  const loggers = getConfNumber(conf, "topology.eventlogger.executors", getConfNumber(conf, "topology.workers", 1));
+  return mapTasksToComponents(
+    { ...conf, "topology.eventlogger.executors": loggers },
+    normalizeTopology(conf, topology, ""),
+  );
 }
 
 /** Sets the components' resources for a rebalance. Source: ResourceUtils.updateStormTopologyResources. */

@@ -74,13 +74,15 @@ export interface DryRun {
 }
 
 /** The events that are reported while a topology name is being freed. */
-export type NameEvent = Extract<SubmitEvent, { readonly type: "killed" | "waitingForName" }>;
+export type NameEvent = Extract<SubmitEvent, { readonly type: "draining" | "killed" | "waitingForName" }>;
 
 export type SubmitEvent =
   /** The topology is valid, but probably not what the user meant. */
   | { readonly type: "warning"; readonly text: Text }
   /** The code uses a feature that is limited on Apache Storm. */
   | { readonly type: "featureLimited"; readonly feature: Text; readonly reason: Text }
+  /** The topology is finishing its pending tuples before its workers are stopped. */
+  | { readonly type: "draining"; readonly name: string; readonly timeoutSecs: number }
   /** The topology with this name was killed, because the new one replaces it. */
   | { readonly type: "killed"; readonly name: string }
   /** An npm package is too large to include completely, so only its imported files are in the archive. */

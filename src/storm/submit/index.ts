@@ -5,6 +5,7 @@
 export { waitForAssignment } from "./assignment.ts";
 export type {
   DryRun,
+  NameEvent,
   StateEvent,
   StateNotice,
   SubmitContext,
@@ -12,6 +13,7 @@ export type {
   SubmittedTopology,
   TupleFlow,
 } from "./context.ts";
+export { type DrainContext, drainTopology } from "./drain.ts";
 export { requireFreeName } from "./free-name.ts";
 export { overwrittenRowsError } from "./overwritten-rows.ts";
 export { type Provision, prepareCluster } from "./provision.ts";

@@ -1,7 +1,7 @@
 /** Changes a cluster's services for a topology once it has passed every check, so that a rejection changes nothing. */
 import { waitFor } from "../../runtime/index.ts";
 import type { NimbusCalls } from "../client/index.ts";
-import type { NameEvent, SubmitContext } from "./context.ts";
+import { type DrainContext, drainTopology } from "./drain.ts";
 import type { OverwrittenRows } from "./overwritten-rows.ts";
 import { killForReplacement } from "./replace.ts";
 
@@ -25,18 +25,21 @@ interface Succession {
   readonly replaces: boolean;
   /** True if the new topology's positions are written where the old one keeps its own. Default: false. */
   readonly sharesPositions?: boolean;
+  /** True if the new topology starts over or from a savepoint, so the old one need not be drained. Default: false. */
+  readonly discardsPending?: boolean;
 }
 
 /** Kills the topology that is replaced, and commits the provision. Call it right before the submit. */
 export async function prepareCluster(
-  context: SubmitContext<NameEvent>,
-  { name, replaces, sharesPositions = false }: Succession,
+  context: DrainContext,
+  { name, replaces, sharesPositions = false, discardsPending = false }: Succession,
   provision: Provision | null,
 ): Promise<void> {
   const { runtime, client } = context;
   const stopOld = async () => {
+    const isDrained = replaces && !discardsPending && (await drainTopology(context, name));
     if (replaces) await killForReplacement(context, name);
-    if (!sharesPositions && provision?.changesTables !== true) return;
+    if (!isDrained && !sharesPositions && provision?.changesTables !== true) return;
     // The last writes of a killed topology would otherwise reach the new tables, or come too late for its successor.
     const wait = { what: "the old workers' exit", intervalMs: pollIntervalMs, timeoutMs: exitTimeoutMs };
     await waitFor(runtime, wait, async () => !(await hasUnassignedWorkers(client.calls)));

@@ -178,7 +178,8 @@ async function submitTopology(
       const kinds = description.components.flatMap((each) => getStateKind(each.conf) ?? []);
       // A stream that writes to a database has no generations (docs/design/state.md).
       const sharesPositions = restore !== null ? kinds.includes("database") : replaces && !isFresh && kinds.length > 0;
-      await prepareCluster(context, { name, replaces, sharesPositions }, provision);
+      const succession = { name, replaces, sharesPositions, discardsPending: isFresh || restore !== null };
+      await prepareCluster({ ...context, savepoints: context.states?.savepoints }, succession, provision);
       const added = isFresh || restore ? { ...createFreshConf(context, isApache, isFresh), ...restore?.conf } : {};
       const jsonConf = confToJson({ ...confFromJson(sent.jsonConf, confTitle), ...added }, confTitle);
       const initial_status = isInactive || restore !== null ? "INACTIVE" : "ACTIVE";

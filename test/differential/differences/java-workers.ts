@@ -154,6 +154,26 @@ Flight Recorder events.`,
       isTrap: true,
     },
     {
+      id: "java-drained-spouts",
+      when: {
+        en: "A topology on a cluster is deactivated while tuples are pending.",
+        zh: "集群上的 topology 被停用时，还有 tuple 没处理完。",
+      },
+      storm: {
+        en: "It calls each spout's `deactivate` at once, and checkpoints stop. Storm 1's Kafka spouts commit no offsets after that.",
+        zh: "立即调用每个 spout 的 `deactivate`，checkpoint 也随之停止。Storm 1 的 Kafka spout 此后不再提交 offset。",
+      },
+      stormLab: {
+        en: "The `deactivate` of Apache's Kafka spouts waits for their last ack, and checkpoints continue.",
+        zh: "Apache 的 Kafka spout 收到最后一个 ack 后才调用 `deactivate`，checkpoint 继续进行。",
+      },
+      reason: {
+        en: "The next worker would otherwise process those tuples again, although nothing has failed.",
+        zh: "否则即使没有任何故障，下一个 worker 也会再处理一遍这些 tuple。",
+      },
+      isTrap: true,
+    },
+    {
       id: "java-prompt-shutdown",
       when: { en: "A worker on a cluster shuts down.", zh: "集群上的 worker 关闭。" },
       storm: {

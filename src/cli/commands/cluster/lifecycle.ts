@@ -4,10 +4,10 @@
  */
 
 import type { ProcessRow, Site } from "../../../../provision/index.ts";
-import type { Runtime } from "../../../runtime/index.ts";
 import type { CommandSpec } from "../../command.ts";
 import { defineCommand } from "../../define-command.ts";
 import { type CommandTextKey, getCommandTranslator, printResult } from "../shared/texts.ts";
+import type { DrainedProcesses } from "./drain-workers.ts";
 import {
   acceptStateLossOption,
   clusterOption,
@@ -18,13 +18,10 @@ import {
 type MessageKey = CommandTextKey<"ids">;
 
 /** The processes that the user has chosen. */
-interface Selection {
-  readonly runtime: Runtime;
-  readonly cluster: string;
+interface Selection extends DrainedProcesses {
   readonly site: Site;
   /** A node, a role or a process. Undefined means the whole cluster. */
   readonly selector: string | undefined;
-  readonly rows: readonly ProcessRow[];
 }
 
 interface Lifecycle extends Required<Pick<CommandSpec, "name" | "summary" | "examples">> {
@@ -64,7 +61,7 @@ export const lifecycleCommands: readonly CommandSpec[] = [
     ],
     messageKeys: ["stopped", "nothingToStop"],
     endsProcesses: true,
-    action: stopProcesses,
+    action: drainAndStop,
   }),
   createLifecycleCommand({
     name: "restart",
@@ -73,8 +70,12 @@ export const lifecycleCommands: readonly CommandSpec[] = [
     messageKeys: ["restarted", "nothingToRestart"],
     endsProcesses: true,
     validate: ({ site, rows }) => site.requireRestartable(rows),
-    action: async ({ site, rows, runtime, cluster }) =>
-      (await import("../../../../provision/index.ts")).restartProcesses(runtime, site, rows, cluster),
+    action: async (selection) => {
+      const { site, rows, runtime, cluster } = selection;
+      const { restartProcesses } = await import("../../../../provision/index.ts");
+      const { withDrainedWorkers } = await import("./drain-workers.ts");
+      return withDrainedWorkers(selection, () => restartProcesses(runtime, site, rows, cluster));
+    },
   }),
   createLifecycleCommand({
     name: "resume",
@@ -84,6 +85,18 @@ export const lifecycleCommands: readonly CommandSpec[] = [
     action: ({ site, rows }) => site.signal(rows.filter(isPaused), "SIGCONT"),
   }),
 ];
+
+/** The workers of a drained topology stop first, because nimbus must activate it again for the next `start`. */
+async function drainAndStop(selection: Selection): Promise<string[]> {
+  const { withDrainedWorkers } = await import("./drain-workers.ts");
+  const { rows } = selection;
+  const first = rows.filter(({ role }) => role === "worker" || role === "supervisor");
+  const stopped = await withDrainedWorkers(selection, async (isDrained) =>
+    isDrained ? stopProcesses({ ...selection, rows: first }) : null,
+  );
+  if (stopped === null) return stopProcesses(selection);
+  return [...stopped, ...(await selection.site.stop(rows.filter((row) => !first.includes(row))))];
+}
 
 async function stopProcesses({ site, rows, selector }: Selection): Promise<string[]> {
   const ids = await site.stop(rows);
@@ -137,7 +150,7 @@ function createLifecycleCommand({
         const { what } = input.args;
         const selector = what === undefined ? undefined : toNodeName(layout.spec, what);
         const rows = chooseProcesses(await site.list(), selector);
-        const selection = { runtime: provisionContext.runtime, cluster: name, site, selector, rows };
+        const selection = { context, runtime: provisionContext.runtime, cluster: name, layout, site, selector, rows };
         await validate?.(selection);
         if (endsProcesses && !input.options.acceptStateLoss)
           requireConsent(name, await fetchWorkerLosses(provisionContext, layout, rows), false);

@@ -44,6 +44,7 @@ export function printJavaEvent(
       warn(context, translate("ignoredInTopology", { key: event.key, name: event.name }));
       break;
     case "uploadProgress":
+    case "draining":
     case "killed":
     case "waitingForName":
     case "submitted":

@@ -372,6 +372,10 @@ export const commandTexts = {
     en: "The program's LocalCluster submitted the topology to the cluster. It will keep running there even if the program kills it.",
     zh: "程序的 LocalCluster 已将 topology 提交到集群。即使程序终止该 topology，它仍会在集群上运行。",
   },
+  draining: {
+    en: 'waiting up to {seconds} s for topology "{name}" to finish its pending tuples',
+    zh: "正在等待 topology“{name}”处理完剩余的 tuple，最多 {seconds} 秒",
+  },
   waitingForJava: {
     en: "waiting for the cluster to detect the new JDK; this can take 30 seconds",
     zh: "正在等待集群发现新的 JDK；这可能需要半分钟",

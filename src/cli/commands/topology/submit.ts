@@ -120,7 +120,7 @@ sources, or a folder`,
       },
       notForJava: submitsItself,
     },
-    { ...acceptStateLossOption, notForJava: submitsItself },
+    acceptStateLossOption,
     debuggerOption,
     {
       flags: "--no-wait",

@@ -1,7 +1,7 @@
 /** The progress events of submitting a Java topology. */
 
 import type { ProgramEvent } from "../../../java/index.ts";
-import type { SubmitEvent } from "../../submit/index.ts";
+import type { NameEvent, SubmitEvent } from "../../submit/index.ts";
 
 export type JavaEvent =
   | ProgramEvent
@@ -12,4 +12,5 @@ export type JavaEvent =
   | { readonly type: "mainEnded" }
   /** A submitted topology sets a key that has no effect on storm-lab's own engine. */
   | { readonly type: "keyIgnored"; readonly key: string; readonly name: string }
-  | Extract<SubmitEvent, { readonly type: "uploadProgress" | "killed" | "waitingForName" | "submitted" }>;
+  | Extract<SubmitEvent, { readonly type: "uploadProgress" | "submitted" }>
+  | NameEvent;

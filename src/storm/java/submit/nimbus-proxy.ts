@@ -10,11 +10,10 @@ import { type Handlers, serveThrift } from "../../../network/rpc/index.ts";
 import { Nimbus } from "../../../platform/wire/thrift/index.ts";
 import { type Runtime, readUserTextIfExists } from "../../../runtime/index.ts";
 import type { NimbusClient } from "../../client/index.ts";
-import type { ReplaceFilter } from "../../submit/index.ts";
 import type { JavaEvent } from "./events.ts";
-import type { SubmissionGate } from "./submission-gate.ts";
+import type { GateContext, GateOptions, SubmissionGate } from "./submission-gate.ts";
 
-export interface ProxyContext extends JavaContext<JavaEvent> {
+export interface ProxyContext extends JavaContext<JavaEvent>, Pick<GateContext, "savepoints"> {
   readonly client: NimbusClient;
   /** Stops the program with SIGTERM, and cancels waiting for a free name or for slots. */
   readonly signal: AbortSignal;
@@ -26,11 +25,9 @@ export interface ProxyContext extends JavaContext<JavaEvent> {
   readonly openPrivateRuntime: () => Runtime;
 }
 
-export interface ProxyOptions {
+export interface ProxyOptions extends GateOptions {
   /** `KEY=VALUE` overrides for storm.yaml, as with Storm's `-c`. Default: none. */
   readonly overrides?: readonly string[];
-  /** Decides whether a running topology of the same name is killed. By default the submission fails. */
-  readonly replace?: ReplaceFilter | undefined;
 }
 
 interface NimbusProxy extends AsyncDisposable {
@@ -64,8 +61,8 @@ export async function openNimbusProxy(
     ...Object.fromEntries(passed),
     // StormSubmitter asks whether the name is free, uploads the jar, and submits.
     isTopologyNameAllowed: ({ name }) => gate.isNameAllowed(name),
-    submitTopology: (args) => gate.admit(args).then(() => calls.submitTopology(args)),
-    submitTopologyWithOpts: (args) => gate.admit(args).then(() => calls.submitTopologyWithOpts(args)),
+    submitTopology: (args) => gate.submit(args, calls.submitTopology),
+    submitTopologyWithOpts: (args) => gate.submit(args, calls.submitTopologyWithOpts),
     getLeader: async () => ({ ...(await calls.getLeader()), host, port: server.port }),
   };
   const limits = { maxFrameBytes: conf.getNumber("nimbus.thrift.max_buffer_size") };

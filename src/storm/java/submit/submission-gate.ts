@@ -8,36 +8,44 @@ import {
   type ReplaceFilter,
   type Replacement,
   requireOwnGroups,
+  type SavepointContext,
   type SubmitContext,
   validateReplacement,
 } from "../../submit/index.ts";
 import type { JavaEvent } from "./events.ts";
 import type { JavaProvision } from "./map-services.ts";
+import { mayStoreState, planStates, type StateOptions, type StatePlan } from "./states/plan-states.ts";
+
+export interface GateContext extends SubmitContext<JavaEvent> {
+  /** Access to the cluster's ZooKeeper. Without it, a topology is not compared with the stored states. */
+  readonly savepoints?: SavepointContext | undefined;
+}
+
+export interface GateOptions extends StateOptions {
+  /** Decides whether a running topology of the same name is killed. By default the submission fails. */
+  readonly replace?: ReplaceFilter | undefined;
+}
 
 export class SubmissionGate {
-  readonly #context: SubmitContext<JavaEvent>;
-  readonly #replace: ReplaceFilter | undefined;
+  readonly #context: GateContext;
+  readonly #options: GateOptions;
   readonly #usesKafka: boolean;
   /** Null once it is committed. */
   #provision: JavaProvision | null;
   #hasUsedMysql = false;
   #failure: { readonly error: unknown } | null = null;
 
-  constructor(
-    context: SubmitContext<JavaEvent>,
-    replace: ReplaceFilter | undefined,
-    provision: JavaProvision | null,
-    usesKafka = false,
-  ) {
+  constructor(context: GateContext, options: GateOptions, provision: JavaProvision | null, usesKafka = false) {
     this.#usesKafka = usesKafka;
     this.#context = context;
-    this.#replace = replace;
+    this.#options = options;
     this.#provision = provision;
   }
 
   /** False if the program may talk to nimbus directly. */
   get isNeeded(): boolean {
-    return this.#replace !== undefined || this.#provision !== null || this.#usesKafka;
+    const hasChecks = this.#usesKafka || this.#context.savepoints !== undefined;
+    return this.#options.replace !== undefined || this.#provision !== null || hasChecks;
   }
 
   noteConnection({ server, failure }: Connection): void {
@@ -46,29 +54,35 @@ export class SubmissionGate {
 
   async isNameAllowed(name: string): Promise<boolean> {
     const { client } = this.#context;
-    return (await canReplace(client, name, this.#replace)) || client.calls.isTopologyNameAllowed({ name });
+    return (await canReplace(client, name, this.#options.replace)) || client.calls.isTopologyNameAllowed({ name });
   }
 
-  /** Validates the topology, and only then kills the old one and changes the services. */
-  async admit(submitted: Replacement): Promise<void> {
-    const { client } = this.#context;
-    const { name } = submitted;
+  /** Validates the topology, and only then kills the old one, changes the services, and calls `send`. */
+  async submit<Args extends Replacement>(submitted: Args, send: (args: Args) => Promise<void>): Promise<void> {
+    const { client, savepoints } = this.#context;
+    const { name, topology } = submitted;
     const provision = this.#provision;
-    const replaces = await canReplace(client, name, this.#replace);
+    const replaces = await canReplace(client, name, this.#options.replace);
+    const checked = mayStoreState(topology) ? savepoints : undefined;
     // If the name is taken, nimbus rejects the topology itself.
-    if (!replaces && !(await client.calls.isTopologyNameAllowed({ name }))) return;
-    if (replaces || provision !== null) await validateReplacement(client, submitted);
+    if (!replaces && !(await client.calls.isTopologyNameAllowed({ name }))) return send(submitted);
+    if (replaces || provision !== null || checked !== undefined) await validateReplacement(client, submitted);
+    let plan: StatePlan = { jsonConf: submitted.jsonConf, removals: [], records: new Map() };
     try {
       await requireOwnGroups(client.calls, name, submitted.topology);
       if (provision?.changesTables === true && this.#hasUsedMysql) throw provision.usedByMainError();
       if (provision?.overwritten && this.#mayResume(submitted))
         throw overwrittenRowsError(provision.overwritten, "java");
+      if (checked !== undefined) plan = await planStates(checked, submitted, this.#options);
       this.#provision = null;
-      await prepareCluster(this.#context, { name, replaces }, provision);
+      await prepareCluster(this.#context, { name, replaces, sharesPositions: plan.removals.length > 0 }, provision);
+      for (const path of plan.removals) await checked?.transactional.remove(path);
     } catch (error) {
       this.#failure = { error };
       throw error;
     }
+    await send({ ...submitted, jsonConf: plan.jsonConf });
+    for (const [path, text] of plan.records) await checked?.transactional.set(path, text);
   }
 
   /** Throws the error that kept a valid topology from being submitted. The program has seen it as an exception. */

@@ -79,7 +79,7 @@ export async function submitJar(context: SubmitJarContext, options: SubmitJarOpt
   const submission = await startSubmission(context);
   const services = await options.provide?.(program.needs);
   await using provision = services?.provision ?? null;
-  const gate = new SubmissionGate(context, options.replace, provision, program.needs.servers.includes("kafka"));
+  const gate = new SubmissionGate(context, options, provision, program.needs.servers.includes("kafka"));
   const mapped = await mapServices(program, services?.mapping, { isLocal, mainOptions });
   await runtime.fs.makeDirectory(labHome);
   await using proxy = await openNimbusProxy(context, gate, options);

@@ -18,7 +18,7 @@ export async function submitToStorm1(context: SubmitJarContext, options: SubmitJ
   await runtime.fs.makeDirectory(labHome);
   const logging = await writeLoggingOption(runtime, labHome);
   const submission = await startSubmission(context);
-  await using proxy = await openNimbusProxy(context, new SubmissionGate(context, options.replace, null), options);
+  await using proxy = await openNimbusProxy(context, new SubmissionGate(context, options, null), options);
   const { args } = buildJarProcess({
     ...{ ...program, jar, jars },
     library: "lib",

@@ -3,10 +3,10 @@
  * `src/storm/savepoint/protocol.ts` describes the exchange with its tasks.
  */
 
-import { getErrorMessage, verbatim } from "../../../platform/base/index.ts";
+import { getErrorMessage, isStormLabError, verbatim } from "../../../platform/base/index.ts";
 import { dirname } from "../../../platform/base/paths.ts";
 import { isJavaTopology, type StormTopology } from "../../../platform/wire/thrift/index.ts";
-import { FsError, stretchTimeout, waitFor } from "../../../runtime/index.ts";
+import { FsError, pause, stretchTimeout, waitFor } from "../../../runtime/index.ts";
 import { downloadBlob } from "../../client/index.ts";
 import { hasDebugger } from "../../conf/index.ts";
 import {
@@ -117,6 +117,31 @@ export async function takeSavepoint(context: SavepointContext, options: Savepoin
   }
 }
 
+/**
+ * Calls `deactivate` once the topology is at rest, or has failed to come to rest, and keeps its spouts paused until the
+ * workers have noticed.
+ */
+export async function runAtRest(
+  context: SavepointContext,
+  options: Pick<SavepointOptions, "name" | "timeoutSecs">,
+  deactivate: () => Promise<void>,
+): Promise<void> {
+  let request: Request | undefined;
+  try {
+    const running = await fetchRunning(context, options);
+    request = new Request(context, running);
+    await request.begin();
+    await waitForRest(context, request, running);
+    await deactivate();
+    await pause(context.runtime.timers, restMs);
+  } catch (error) {
+    if (!isStormLabError(error) || !error.code.startsWith("SL-SAVEPOINT-")) throw error;
+    await deactivate();
+  } finally {
+    await request?.release();
+  }
+}
+
 async function requireNewFile({ runtime: { fs } }: SavepointContext, path: string): Promise<void> {
   if ((await fs.stat(path)) !== null)
     throw unwritableFileError(path, { en: "the file already exists", zh: "文件已存在" });
@@ -127,7 +152,7 @@ async function requireNewFile({ runtime: { fs } }: SavepointContext, path: strin
 
 async function fetchRunning(
   { client: { calls }, runtime }: SavepointContext,
-  { name, timeoutSecs }: SavepointOptions,
+  { name, timeoutSecs }: Pick<SavepointOptions, "name" | "timeoutSecs">,
 ): Promise<Running> {
   const { id, executors, status } = await calls.getTopologyInfoByName({ name });
   const topology = await calls.getUserTopology({ id });

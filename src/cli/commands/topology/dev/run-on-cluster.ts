@@ -73,6 +73,7 @@ async function submit(
       argv: args,
       overrides,
       replace,
+      startsOver: true,
       standby,
       ...settings.libraries,
       runsMainInWorker: settings.runsMainInWorker,

@@ -13,7 +13,7 @@ import { getLabHome } from "../../../../runtime/index.ts";
 import { listLabOverrides } from "../../../../software/lab-folders.ts";
 import { NimbusClient, stormSupports } from "../../../../storm/client/index.ts";
 import { type SubmitJarOptions, submitJar, submitToStorm1 } from "../../../../storm/java/index.ts";
-import type { SubmittedTopology } from "../../../../storm/submit/index.ts";
+import { openSavepointContext, type SubmittedTopology } from "../../../../storm/submit/index.ts";
 import type { CommandContext } from "../../../command.ts";
 import type { CommandInput } from "../../../define-command.ts";
 import { createProvisionContext } from "../../cluster/provision-context.ts";
@@ -75,6 +75,8 @@ export async function runSubmitJar(
     standby,
     wait: options.wait,
     replace: options.replace ? () => true : undefined,
+    startsOver: labOverrides.length > 0,
+    acceptStateLoss: options.acceptStateLoss,
     fetchJdk: options.fetchJdk,
     sqlFiles: options.sql,
     allowedHosts: options.allowHost,
@@ -90,7 +92,10 @@ export async function runSubmitJar(
 /** A Java program to submit. Its `path` is a jar, a source file or a folder. */
 export interface JavaSubmission
   extends Omit<BuildOptions, "command">,
-    Pick<SubmitJarOptions, "overrides" | "replace" | "wait" | "runsMainInWorker" | "standby"> {
+    Pick<
+      SubmitJarOptions,
+      "overrides" | "replace" | "startsOver" | "acceptStateLoss" | "wait" | "runsMainInWorker" | "standby"
+    > {
   /** SQL files to load into the cluster's MySQL. Default: none. */
   readonly sqlFiles?: readonly string[];
   /** On a cluster with services, the program may connect to these other machines. Default: none. */
@@ -122,12 +127,20 @@ export async function submitJavaProgram(
   const { sqlFiles = [], allowedHosts = [] } = submission;
   requireMysql(layout, sqlFiles);
   const nodes = listInternalNodes(layout);
+  const signal = context.interrupted;
+  // This client outlives an interruption, after which a drained topology is activated again.
+  await using lasting = new NimbusClient({ runtime, conf: opened.conf });
+  await using savepoints = openSavepointContext(
+    { runtime, client: lasting, signal, onProgress: () => {} },
+    opened.conf,
+  );
   const result = await withJavaOutput(context, { cluster, nodes }, program.argv, (onEvent) =>
     (isStorm1 ? submitToStorm1 : submitJar)(
       {
         runtime,
         client,
-        signal: context.interrupted,
+        signal,
+        savepoints: isOwn && !isStorm1 ? savepoints : undefined,
         labHome: provisionContext.home,
         confFile: file,
         isForwarded,

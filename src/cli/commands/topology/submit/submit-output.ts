@@ -70,6 +70,9 @@ export function printSubmitEvent(
     case "foreignAddons":
       warnAboutAddons(context, event.addons);
       break;
+    case "draining":
+      context.stderr.write(`${translate("draining", { name: event.name, seconds: event.timeoutSecs })}\n`);
+      break;
     case "waitingForName":
       context.stderr.write(`${describeWaitForName(context, event.name)}\n`);
       break;

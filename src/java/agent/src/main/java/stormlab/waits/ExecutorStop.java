@@ -47,20 +47,21 @@ public final class ExecutorStop {
         return queue.consume(bolt, () -> !isStopped.get() && condition.keepRunning());
     }
 
-    /** Waits as long as Storm does, and then for a bolt's current call. Many old spouts never return from theirs. */
+    /** Waits as long as Storm does, and then for a bolt's call or a spout's last commit. Other calls may not end. */
     public static void join(Utils.SmartThread thread, long waitMs) throws InterruptedException {
         long callMsMax = System.getProperty("worker.port") == null ? LOCAL_CALL_MS_MAX : CLUSTER_CALL_MS_MAX;
         long start = System.nanoTime();
         thread.join(waitMs);
-        while (isInBolt(thread) && TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start) < callMsMax) {
+        while (isWorthWaitingFor(thread) && TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start) < callMsMax) {
             thread.join(POLL_MS);
         }
     }
 
     /** A bolt that has called {@code System.exit} is waiting for this shutdown, so it does not count. */
-    private static boolean isInBolt(Thread thread) {
+    private static boolean isWorthWaitingFor(Thread thread) {
         StackTraceElement[] frames = thread.getStackTrace();
-        return hasFrameOf(frames, BoltExecutor.class) && !hasFrameOf(frames, Runtime.class);
+        return (hasFrameOf(frames, BoltExecutor.class) || hasFrameOf(frames, SpoutDrain.class))
+                && !hasFrameOf(frames, Runtime.class);
     }
 
     private static boolean hasFrameOf(StackTraceElement[] frames, Class<?> type) {

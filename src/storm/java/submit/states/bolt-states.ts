@@ -1,0 +1,144 @@
+/**
+ * Keeps each stateful Java bolt attached to its stored state. Storm names a task's state `COMPONENT-TASKID`, and task
+ * ids shift whenever a component is added, renamed or resized. This code is pure.
+ */
+import { incompatibleStateError, wouldLoseStateError } from "../../../../platform/base/index.ts";
+import type { StormTopology } from "../../../../platform/wire/thrift/index.ts";
+import { mapSubmittedTasks } from "../../../nimbus/index.ts";
+import type { Conf } from "../../../topology/index.ts";
+import { listBoltsWithClass } from "./serialized-bolts.ts";
+
+/** The task ids in the names of a bolt's states. */
+export interface StoredBolt {
+  readonly id: string;
+  readonly firstTask: number;
+  readonly tasks: number;
+  /** True if the topology no longer has this bolt. Its ids are never used again, because its state is outdated. */
+  readonly isDropped?: boolean;
+}
+
+/** What the cluster records about the states of one topology name. */
+export interface BoltRecord {
+  /** The state provider's class. */
+  readonly provider: string;
+  readonly bolts: readonly StoredBolt[];
+}
+
+export interface BoltFacts {
+  readonly name: string;
+  /** The bolts with the task ids that nimbus will give them. */
+  readonly submitted: BoltRecord | null;
+  /** The records of all topology names, including this one. */
+  readonly records: ReadonlyMap<string, BoltRecord>;
+  readonly acceptsLoss: boolean;
+}
+
+const providerKey = "topology.state.provider";
+const memoryProvider = "org.apache.storm.state.InMemoryKeyValueStateProvider";
+const pinnedProvider = "stormlab.bridge.PinnedStateProvider";
+
+export function listStatefulBolts(topology: StormTopology): string[] {
+  return listBoltsWithClass(topology, "org.apache.storm.topology.StatefulBoltExecutor");
+}
+
+/** Returns null if no bolt stores a state. `conf` is the cluster's conf, overridden by the topology's. */
+export function describeBolts(topology: StormTopology, conf: Conf): BoltRecord | null {
+  const provider = conf[providerKey] ?? memoryProvider;
+  const ids = listStatefulBolts(topology);
+  if (typeof provider !== "string" || provider === memoryProvider || ids.length === 0) return null;
+  const components = [...mapSubmittedTasks(conf, topology).values()];
+  const bolts = ids.map((id) => ({
+    id,
+    firstTask: components.indexOf(id) + 1,
+    tasks: components.filter((each) => each === id).length,
+  }));
+  return { provider, bolts };
+}
+
+/**
+ * Returns the topology's new record, and the settings for PinnedStateProvider.java if any id has shifted. Returns null
+ * if the topology stores no state. Throws SL-STATE-LOSS and SL-STATE-MISMATCH.
+ */
+export function pinBolts(facts: BoltFacts): { readonly record: BoltRecord; readonly conf: Conf } | null {
+  const { name, submitted, records, acceptsLoss } = facts;
+  if (submitted === null) return null;
+  const { provider } = submitted;
+  const sameStore = [...records].filter(([, record]) => record.provider === provider);
+  const stored = sameStore.find(([owner]) => owner === name)?.[1].bolts ?? [];
+  const findNext = (old: StoredBolt) => submitted.bolts.find(({ id }) => id === old.id);
+  const continues = (old: StoredBolt) => old.isDropped !== true && findNext(old)?.tasks === old.tasks;
+  const lost = stored.find((old) => old.isDropped !== true && !continues(old));
+  if (lost !== undefined && !acceptsLoss) throw lostStateError(name, lost, findNext(lost));
+  const bolts = submitted.bolts.map((bolt) => {
+    const old = stored.find((each) => each.id === bolt.id && continues(each));
+    if (old !== undefined) return old;
+    const taken = sameStore.flatMap(([owner, record]) =>
+      record.bolts.filter(({ id }) => id === bolt.id).map((each) => ({ ...each, owner })),
+    );
+    const shared = taken.find((each) => overlaps(each, bolt));
+    if (shared === undefined) return bolt;
+    if (shared.owner !== name && !acceptsLoss) throw sharedStateError(name, bolt.id, shared.owner);
+    return { ...bolt, firstTask: taken.reduce((end, each) => Math.max(end, each.firstTask + each.tasks), 0) };
+  });
+  const dropped = stored.filter((old) => !continues(old)).map((old) => ({ ...old, isDropped: true }));
+  const shifted = bolts.filter(({ firstTask }, index) => firstTask !== submitted.bolts[index]?.firstTask);
+  const conf = {
+    [providerKey]: pinnedProvider,
+    "storm-lab.state.provider": provider,
+    "storm-lab.state.first.tasks": Object.fromEntries(shifted.map(({ id, firstTask }) => [id, firstTask])),
+  };
+  return { record: { provider, bolts: [...bolts, ...dropped] }, conf: shifted.length === 0 ? {} : conf };
+}
+
+function overlaps(a: StoredBolt, b: StoredBolt): boolean {
+  return a.firstTask < b.firstTask + b.tasks && b.firstTask < a.firstTask + a.tasks;
+}
+
+const startEmpty = {
+  en: "to start with an empty state, add --accept-state-loss",
+  zh: "如需从空状态开始，请加上 --accept-state-loss",
+};
+
+function lostStateError(name: string, { id, tasks }: StoredBolt, next: StoredBolt | undefined) {
+  const what = {
+    en: `topology "${name}" was not submitted, because the state of bolt "${id}" would be lost`,
+    zh: `未提交 topology“${name}”，因为 bolt“${id}”的状态会丢失`,
+  };
+  if (next === undefined)
+    return wouldLoseStateError({
+      what,
+      why: {
+        en: "the state is stored under the bolt's name, and the new topology has no stateful bolt of that name",
+        zh: "状态按 bolt 的名称存储，而新的 topology 中没有这个名称的有状态 bolt",
+      },
+      hint: { en: `keep the name "${id}"; ${startEmpty.en}`, zh: `请保留名称“${id}”；${startEmpty.zh}` },
+    });
+  return wouldLoseStateError({
+    what,
+    why: {
+      en: `each task has its own state, and the number of tasks would change from ${tasks} to ${next.tasks}`,
+      zh: `每个 task 有各自的状态，而 task 数将从 ${tasks} 变为 ${next.tasks}`,
+    },
+    hint: {
+      en: `call setNumTasks(${tasks}) on the bolt; ${startEmpty.en}`,
+      zh: `请对该 bolt 调用 setNumTasks(${tasks})；${startEmpty.zh}`,
+    },
+  });
+}
+
+function sharedStateError(name: string, id: string, owner: string) {
+  return incompatibleStateError({
+    what: {
+      en: `topology "${name}" was not submitted, because bolt "${id}" would use the state of topology "${owner}"`,
+      zh: `未提交 topology“${name}”，因为 bolt“${id}”会用到 topology“${owner}”的状态`,
+    },
+    why: {
+      en: "Storm stores a state under the bolt's name and task id, without the topology's name",
+      zh: "Storm 按 bolt 名称和 task id 存储状态，不区分 topology",
+    },
+    hint: {
+      en: `to continue that state, name the topology "${owner}"; ${startEmpty.en}`,
+      zh: `如需沿用该状态，请把 topology 命名为“${owner}”；${startEmpty.zh}`,
+    },
+  });
+}

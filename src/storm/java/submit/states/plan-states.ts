@@ -1,0 +1,92 @@
+/** Compares a Java topology with what earlier topologies have stored, before anything is changed. */
+import { rewriteJson, wouldLoseStateError } from "../../../../platform/base/index.ts";
+import type { StormTopology } from "../../../../platform/wire/thrift/index.ts";
+import { stretchTimeout, withTimeout } from "../../../../runtime/index.ts";
+import type { NimbusCalls } from "../../../client/index.ts";
+import type { Replacement, SavepointContext } from "../../../submit/index.ts";
+import type { Conf, TransactionalState } from "../../../topology/index.ts";
+import { type BoltRecord, describeBolts, listStatefulBolts, pinBolts } from "./bolt-states.ts";
+import { checkStreams, getOwnerPath, listStreams, readStream } from "./trident-streams.ts";
+
+export interface StateOptions {
+  /**
+   * True for a trial run, as in `dev` or a lab. Trident streams that feed a state in memory then restart from the
+   * beginning, and a bolt whose state doesn't fit begins empty. Default: false.
+   */
+  readonly startsOver?: boolean;
+  /** True if a state may begin empty although its sources resume. Default: such a submit is refused. */
+  readonly acceptStateLoss?: boolean;
+}
+
+export interface StatePlan {
+  /** The conf to submit. */
+  readonly jsonConf: string;
+  /** The znodes to delete once the old workers have exited. */
+  readonly removals: readonly string[];
+  /** The znodes to write once nimbus has accepted the topology. */
+  readonly records: ReadonlyMap<string, string>;
+}
+
+const recordsFolder = "__java-states";
+const readTimeoutMs = 20_000;
+
+export function mayStoreState(topology: StormTopology): boolean {
+  return listStatefulBolts(topology).length > 0 || listStreams(topology).length > 0;
+}
+
+/** Throws SL-STATE-LOSS and SL-STATE-MISMATCH. */
+export async function planStates(
+  { runtime: { timers }, client: { calls }, transactional }: SavepointContext,
+  { name, topology, jsonConf }: Replacement,
+  { startsOver = false, acceptStateLoss: acceptsLoss = false }: StateOptions,
+): Promise<StatePlan> {
+  const own = JSON.parse(jsonConf) as Conf;
+  const cluster = JSON.parse(await calls.getNimbusConf()) as Conf;
+  const submitted = describeBolts(topology, { ...cluster, ...own });
+  const names = listStreams(topology);
+  if (submitted === null && names.length === 0) return { jsonConf, removals: [], records: new Map() };
+  const reads = Promise.all([
+    readRecords(transactional),
+    Promise.all(names.map((each) => readStream(transactional, each))),
+  ]);
+  const stored = await withTimeout(timers, stretchTimeout(timers, readTimeoutMs), reads, () => null);
+  if (stored === null) throw noZooKeeperError(name);
+  const [records, streams] = stored;
+  const summaries = await calls.getTopologySummaries();
+  const running = summaries.filter(({ status }) => status !== "KILLED").map((each) => each.name);
+  const old = summaries.find((each) => each.name === name);
+  // A topology that was submitted in another way has no record.
+  const unrecorded = old === undefined || records.has(name) ? null : await fetchBolts(calls, old.id, cluster);
+  if (unrecorded !== null) records.set(name, unrecorded);
+  const removals = checkStreams({ name, topology, streams, running, startsOver, acceptsLoss });
+  const pinned = pinBolts({ name, submitted, records, acceptsLoss: acceptsLoss || startsOver });
+  const written = new Map(names.map((each) => [getOwnerPath(each), name]));
+  if (pinned === null) return { jsonConf, removals, records: written };
+  written.set(`${recordsFolder}/${name}`, JSON.stringify(pinned.record));
+  return { jsonConf: rewriteJson({ ...own, ...pinned.conf }, jsonConf), removals, records: written };
+}
+
+async function readRecords(state: TransactionalState): Promise<Map<string, BoltRecord>> {
+  const records = new Map<string, BoltRecord>();
+  for (const name of await state.list(recordsFolder)) {
+    const text = await state.get(`${recordsFolder}/${name}`);
+    if (text) records.set(name, JSON.parse(text) as BoltRecord);
+  }
+  return records;
+}
+
+async function fetchBolts(calls: NimbusCalls, id: string, cluster: Conf): Promise<BoltRecord | null> {
+  const conf = JSON.parse(await calls.getTopologyConf({ id })) as Conf;
+  return describeBolts(await calls.getUserTopology({ id }), { ...cluster, ...conf });
+}
+
+function noZooKeeperError(name: string) {
+  return wouldLoseStateError({
+    what: {
+      en: `topology "${name}" was not submitted, because its stored state could not be checked`,
+      zh: `未提交 topology“${name}”，因为无法检查其已存储的状态`,
+    },
+    why: { en: "ZooKeeper did not respond", zh: "ZooKeeper 无响应" },
+    hint: { en: "run `storm-lab status`, then try again", zh: "请运行 `storm-lab status`，然后重试" },
+  });
+}

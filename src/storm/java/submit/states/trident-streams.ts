@@ -1,0 +1,105 @@
+/**
+ * Checks the stored positions of a Java topology's Trident streams. Storm keeps them under the stream's name alone, and
+ * for ever, so a new topology with a tutorial's "spout1" would resume where an unrelated one has stopped.
+ */
+import { incompatibleStateError, wouldLoseStateError } from "../../../../platform/base/index.ts";
+import type { StormTopology } from "../../../../platform/wire/thrift/index.ts";
+import type { TransactionalState } from "../../../topology/index.ts";
+import { listBoltsWithClass } from "./serialized-bolts.ts";
+
+export interface StoredStream {
+  readonly name: string;
+  /** The topology that has last used the stream, or null if none was submitted with storm-lab. */
+  readonly owner: string | null;
+  readonly hasPosition: boolean;
+}
+
+export interface StreamFacts {
+  readonly name: string;
+  readonly topology: StormTopology;
+  readonly streams: readonly StoredStream[];
+  /** The names of the cluster's topologies. */
+  readonly running: readonly string[];
+  readonly startsOver: boolean;
+  readonly acceptsLoss: boolean;
+}
+
+/** Source: TridentTopology.genSpoutIds and TridentTopologyBuilder.spoutCoordinator. */
+const coordinatorPrefix = "$spoutcoord-spout-";
+
+export function listStreams({ bolts }: StormTopology): string[] {
+  return [...bolts.keys()].flatMap((id) =>
+    id.startsWith(coordinatorPrefix) ? id.slice(coordinatorPrefix.length) : [],
+  );
+}
+
+export function getOwnerPath(stream: string): string {
+  return `${stream}/storm-lab-topology`;
+}
+
+/** A spout that keeps no position, such as FixedBatchSpout, stores `null` for each batch. */
+export async function readStream(state: TransactionalState, name: string): Promise<StoredStream> {
+  const folder = `${name}/coordinator/meta`;
+  const batches = await Promise.all((await state.list(folder)).map((txid) => state.get(`${folder}/${txid}`)));
+  const hasPosition =
+    batches.some((text) => (text ?? "null") !== "null") || (await state.list(`${name}/user`)).length > 0;
+  return { name, owner: await state.get(getOwnerPath(name)), hasPosition };
+}
+
+/** Returns the streams whose positions must be deleted. Throws SL-STATE-MISMATCH and SL-STATE-LOSS. */
+export function checkStreams({ name, topology, streams, running, startsOver, acceptsLoss }: StreamFacts): string[] {
+  const isInMemory = listBoltsWithClass(topology, "org.apache.storm.trident.testing.MemoryMapState$Factory").length > 0;
+  const resets = isInMemory && startsOver;
+  const started = streams.filter(({ hasPosition }) => hasPosition);
+  for (const stream of started) {
+    const owner = stream.owner ?? name;
+    const isForeign = owner !== name;
+    if (isForeign && running.includes(owner)) throw foreignStreamError(name, stream.name, owner, false);
+    if (resets || acceptsLoss) continue;
+    if (isForeign) throw foreignStreamError(name, stream.name, owner, !startsOver);
+    if (isInMemory) throw emptyStateError(name, stream.name);
+  }
+  return resets ? started.map((stream) => stream.name) : [];
+}
+
+function adviseRename(stream: string) {
+  return {
+    en: `to read from the beginning, give newStream("${stream}", …) a name that you haven't used before`,
+    zh: `如需从头读取，请给 newStream("${stream}", …) 换一个没用过的名称`,
+  };
+}
+
+const resume = {
+  en: "to resume from the stored position, add --accept-state-loss",
+  zh: "如需从已保存的位置继续，请加上 --accept-state-loss",
+};
+
+function foreignStreamError(name: string, stream: string, owner: string, canResume: boolean) {
+  const rename = adviseRename(stream);
+  return incompatibleStateError({
+    what: {
+      en: `topology "${name}" was not submitted, because stream "${stream}" would skip what topology "${owner}" has read`,
+      zh: `未提交 topology“${name}”，因为流“${stream}”会跳过 topology“${owner}”已读取的数据`,
+    },
+    why: {
+      en: "Trident stores a stream's position in ZooKeeper under the stream's name, without the topology's name",
+      zh: "Trident 在 ZooKeeper 中按流的名称保存读取位置，不区分 topology",
+    },
+    hint: canResume ? { en: `${rename.en}; ${resume.en}`, zh: `${rename.zh}；${resume.zh}` } : rename,
+  });
+}
+
+function emptyStateError(name: string, stream: string) {
+  const rename = adviseRename(stream);
+  return wouldLoseStateError({
+    what: {
+      en: `topology "${name}" was not submitted, because its MemoryMapState would start out empty`,
+      zh: `未提交 topology“${name}”，因为其 MemoryMapState 的初始内容将为空`,
+    },
+    why: {
+      en: `stream "${stream}" resumes where it stopped and does not reread earlier tuples`,
+      zh: `流“${stream}”会从上次停止的位置继续，不会重新读取之前的 tuple`,
+    },
+    hint: { en: `${rename.en}; ${resume.en}`, zh: `${rename.zh}；${resume.zh}` },
+  });
+}

@@ -1,0 +1,89 @@
+/**
+ * Lets a topology on Apache's workers finish its pending tuples before those workers are stopped. They exit at once, so
+ * the tuples would be processed again. storm-lab's own workers drain as part of their shutdown.
+ */
+import {
+  type ExecutorSummary,
+  isJavaTopology,
+  NotAliveException,
+  type TopologyInfo,
+} from "../../platform/wire/thrift/index.ts";
+import { waitFor } from "../../runtime/index.ts";
+import { labSourcesKey } from "../../software/lab-folders.ts";
+import { detectEngine, type NimbusCalls } from "../client/index.ts";
+import { agentOptionsKey, hasDebugger, StormConf } from "../conf/index.ts";
+import { type Conf, isSystemId } from "../topology/index.ts";
+import type { NameEvent, SubmitContext } from "./context.ts";
+import type { SavepointContext } from "./savepoint/context.ts";
+import { canSave, runAtRest } from "./savepoint/take-savepoint.ts";
+
+export interface DrainContext extends Omit<SubmitContext<NameEvent>, "states"> {
+  /** Without it, a TypeScript topology is judged by its statistics, like a Java topology. */
+  readonly savepoints?: SavepointContext | undefined;
+}
+
+const pollMs = 250;
+/** The time for a stateful bolt's next checkpoint, and for a spout to commit its position. */
+const commitMs = 2000;
+
+/**
+ * Deactivates the topology, and waits until it is at rest, for at most its message timeout. Returns false if it needs
+ * no draining and is left as it is. If interrupted, it activates the topology again.
+ */
+export async function drainTopology(context: DrainContext, name: string): Promise<boolean> {
+  const { client, savepoints, signal, onEvent } = context;
+  const { calls } = client;
+  const info = await calls.getTopologyInfoByName({ name }).catch((error: unknown) => {
+    if (NotAliveException.is(error)) return null;
+    throw error;
+  });
+  if (info?.status !== "ACTIVE" || info.executors.every(({ stats }) => stats === undefined)) return false;
+  const { id } = info;
+  const topology = await calls.getUserTopology({ id });
+  if (!isJavaTopology(topology) && (await detectEngine(calls)) === "storm-lab") return false;
+  const own = JSON.parse(await calls.getTopologyConf({ id })) as Conf;
+  // A lab without services keeps no totals, and a worker at a breakpoint never comes to rest.
+  if ((labSourcesKey in own && !(agentOptionsKey in own)) || hasDebugger(own)) return false;
+  const conf = new StormConf({ ...(JSON.parse(await calls.getNimbusConf()) as Conf), ...own });
+  const timeoutSecs = conf.getNumber("topology.message.timeout.secs");
+  const deactivate = () => calls.deactivate({ name });
+  onEvent({ type: "draining", name, timeoutSecs });
+  try {
+    if (savepoints !== undefined && canSave(topology)) await runAtRest(savepoints, { name, timeoutSecs }, deactivate);
+    else await deactivate().then(() => waitForStillCounters(context, name, conf));
+  } finally {
+    if (signal.aborted) await (savepoints?.client ?? client).calls.activate({ name });
+  }
+  signal.throwIfAborted();
+  return true;
+}
+
+async function waitForStillCounters({ runtime, client, signal }: DrainContext, name: string, conf: StormConf) {
+  const timeoutMs = conf.getNumber("topology.message.timeout.secs") * 1000;
+  const reportMs = conf.getNumber("executor.metrics.frequency.secs") * 1000;
+  // Storm counts one random tuple of each 1 / rate, so two counted tuples can be twice as far apart.
+  const uncountedMax = 2 / conf.getNumber("topology.stats.sample.rate");
+  const wait = { what: `${name} to drain`, intervalMs: pollMs, timeoutMs, isExact: true, signal };
+  let count = -1;
+  let changedMs = 0;
+  await waitFor(runtime, wait, async (waitedMs) => {
+    const executors = await fetchExecutors(client.calls, name);
+    const now = executors.reduce((sum, each) => sum + sumInputs(each, "executed"), 0);
+    if (now !== count) changedMs = waitedMs;
+    count = now;
+    const slowestMs = executors.reduce((most, each) => Math.max(most, sumInputs(each, "execute_ms_avg")), 0);
+    return waitedMs - changedMs >= reportMs + uncountedMax * slowestMs + commitMs;
+  });
+}
+
+async function fetchExecutors(calls: NimbusCalls, name: string): Promise<TopologyInfo["executors"]> {
+  const { executors } = await calls.getTopologyInfoByName({ name });
+  return executors.filter(({ component_id }) => !isSystemId(component_id));
+}
+
+/** Leaves out ticks and checkpoints, which continue without input. */
+function sumInputs({ stats }: ExecutorSummary, counter: "executed" | "execute_ms_avg"): number {
+  return [...(stats?.specific.bolt?.[counter].get(":all-time") ?? [])]
+    .filter(([{ streamId }]) => !isSystemId(streamId) && streamId !== "$checkpoint")
+    .reduce((sum, [, value]) => sum + Number(value), 0);
+}

@@ -1,0 +1,14 @@
+<project>
+  <modelVersion>4.0.0</modelVersion>
+  <groupId>example</groupId>
+  <artifactId>totals</artifactId>
+  <version>1</version>
+  <dependencies>
+    <dependency><groupId>org.apache.storm</groupId><artifactId>storm-core</artifactId><version>1.1.1</version></dependency>
+    <dependency><groupId>org.apache.storm</groupId><artifactId>storm-kafka</artifactId><version>1.1.1</version></dependency>
+    <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka_2.11</artifactId><version>0.10.2.2</version></dependency>
+    <dependency><groupId>org.apache.storm</groupId><artifactId>storm-kafka-client</artifactId><version>1.1.1</version></dependency>
+    <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId><version>0.10.2.2</version></dependency>
+    <dependency><groupId>org.apache.storm</groupId><artifactId>storm-redis</artifactId><version>1.1.1</version></dependency>
+  </dependencies>
+</project>

@@ -1,0 +1,105 @@
+/** Tests how a Java topology is compared with the states and streams that earlier topologies have stored. */
+import assert from "node:assert/strict";
+import { describe, it } from "node:test";
+import type { StormTopology } from "../../../../src/platform/wire/thrift/index.ts";
+import { type BoltRecord, describeBolts, pinBolts } from "../../../../src/storm/java/submit/states/bolt-states.ts";
+import {
+  checkStreams,
+  readStream,
+  type StreamFacts,
+} from "../../../../src/storm/java/submit/states/trident-streams.ts";
+import { MemoryTransactionalState } from "../../../../src/storm/topology/index.ts";
+
+const stateful = "org.apache.storm.topology.StatefulBoltExecutor";
+const memoryState = "org.apache.storm.trident.testing.MemoryMapState$Factory";
+const redis = { "topology.state.provider": "RedisProvider", "topology.eventlogger.executors": 0 };
+
+/** Each bolt has the class in its serialized object, and a number of tasks. */
+function createTopology(bolts: Record<string, [string, number]>): StormTopology {
+  const entries = Object.entries(bolts).map(([id, [className, parallelism_hint]]) => {
+    const common = { inputs: [], streams: new Map(), parallelism_hint };
+    return [id, { bolt_object: { serialized_java: Buffer.from(className) }, common }] as const;
+  });
+  return { spouts: new Map(), bolts: new Map(entries), state_spouts: new Map() };
+}
+
+describe("a stateful Java bolt", () => {
+  /** Returns a function that submits to one cluster, and returns the first task id of each bolt that is pinned. */
+  function createCluster() {
+    const records = new Map<string, BoltRecord>();
+    return (bolts: Record<string, [string, number]>, { name = "words", acceptsLoss = false, workers = 1 } = {}) => {
+      const submitted = describeBolts(createTopology(bolts), { ...redis, "topology.workers": workers });
+      const pinned = pinBolts({ name, submitted, records, acceptsLoss });
+      assert.ok(pinned !== null);
+      records.set(name, pinned.record);
+      return pinned.conf["storm-lab.state.first.tasks"];
+    };
+  }
+
+  it("keeps its first task ids if a bolt or an acker is added", () => {
+    const submit = createCluster();
+    assert.equal(submit({ count: [stateful, 2] }), undefined);
+    assert.deepEqual(submit({ clean: ["Other", 3], count: [stateful, 2] }), { count: 2 });
+    assert.deepEqual(submit({ count: [stateful, 2] }, { workers: 2 }), { count: 2 });
+    assert.equal(submit({ count: [stateful, 2], parse: ["Other", 1] }), undefined);
+  });
+
+  it("is refused with another name or task count, and then begins with ids that hold nothing", () => {
+    const submit = createCluster();
+    submit({ count: [stateful, 2] });
+    assert.throws(() => submit({ sum: [stateful, 2] }), { code: "SL-STATE-LOSS" });
+    assert.throws(() => submit({ count: [stateful, 3] }), { code: "SL-STATE-LOSS", hint: /setNumTasks\(2\)/ });
+    assert.deepEqual(submit({ count: [stateful, 3] }, { acceptsLoss: true }), { count: 4 });
+    assert.deepEqual(submit({ count: [stateful, 3] }), { count: 4 });
+    assert.deepEqual(submit({ count: [stateful, 2] }, { acceptsLoss: true }), { count: 7 });
+  });
+
+  it("does not get the state of another topology", () => {
+    const submit = createCluster();
+    submit({ count: [stateful, 2] });
+    assert.throws(() => submit({ count: [stateful, 1] }, { name: "other" }), { code: "SL-STATE-MISMATCH" });
+    assert.deepEqual(submit({ count: [stateful, 1] }, { name: "other", acceptsLoss: true }), { count: 4 });
+  });
+
+  it("is not recorded if its state is in memory", () => {
+    assert.equal(describeBolts(createTopology({ count: [stateful, 1] }), {}), null);
+  });
+});
+
+describe("a Trident stream in Java", () => {
+  const check = (owner: string | null, changes: Partial<StreamFacts> = {}) =>
+    checkStreams({
+      name: "words",
+      topology: createTopology({ "b-0": ["RedisMapState", 1] }),
+      streams: [{ name: "spout1", owner, hasPosition: true }],
+      running: [],
+      startsOver: false,
+      acceptsLoss: false,
+      ...changes,
+    });
+
+  it("resumes only its own position, unless the user accepts that of a killed topology", () => {
+    assert.deepEqual([check("words"), check(null), check("other", { acceptsLoss: true })], [[], [], []]);
+    assert.throws(() => check("other"), { code: "SL-STATE-MISMATCH" });
+    assert.throws(() => check("other", { acceptsLoss: true, running: ["other"] }), { code: "SL-STATE-MISMATCH" });
+  });
+
+  it("does not resume for a state in memory, and starts over in a trial run", () => {
+    const topology = createTopology({ "b-0": [memoryState, 1] });
+    assert.throws(() => check("words", { topology }), { code: "SL-STATE-LOSS" });
+    assert.deepEqual(check("words", { topology, startsOver: true }), ["spout1"]);
+    assert.deepEqual(check("words", { startsOver: true }), []);
+  });
+
+  it("has a position only if its spout has stored something", async () => {
+    const state = new MemoryTransactionalState();
+    await state.set("fixed/coordinator/meta/7", "null");
+    await state.set("lines/coordinator/meta/7", "120");
+    await state.set("kafka/user/partition_0/7", "{}");
+    const streams = await Promise.all(["fixed", "lines", "kafka"].map((name) => readStream(state, name)));
+    assert.deepEqual(
+      streams.map(({ hasPosition }) => hasPosition),
+      [false, true, true],
+    );
+  });
+});
