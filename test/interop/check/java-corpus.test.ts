@@ -46,6 +46,14 @@ describe("check on Java's workers", { skip: interopSkipped }, () => {
     await check.assertNothingLeft();
   });
 
+  it("lets a tree complete without a tuple that is emitted after the ack, whichever ack is first", async () => {
+    const { properties } = await check.assertExpectation("ack-before-emit.java", "--seeds", "1");
+    assert.deepEqual(
+      properties.map(({ verdict }) => verdict),
+      ["holds", "holds", "fails", "fails"],
+    );
+  });
+
   it("names the lines that truncate an output file and replay without an id, and leaves no file behind", async () => {
     const before = readdirSync(corpusFolder);
     const { properties } = await check.assertExpectation("fines-overwritten.java", "--seeds", "0");

@@ -1,5 +1,5 @@
 /** Compares a Java topology with what earlier topologies have stored, before anything is changed. */
-import { rewriteJson, wouldLoseStateError } from "../../../../platform/base/index.ts";
+import { rewriteJson, suggestCommand, wouldLoseStateError } from "../../../../platform/base/index.ts";
 import type { StormTopology } from "../../../../platform/wire/thrift/index.ts";
 import { stretchTimeout, withTimeout } from "../../../../runtime/index.ts";
 import type { NimbusCalls } from "../../../client/index.ts";
@@ -87,6 +87,6 @@ function noZooKeeperError(name: string) {
       zh: `未提交 topology“${name}”，因为无法检查其已存储的状态`,
     },
     why: { en: "ZooKeeper did not respond", zh: "ZooKeeper 无响应" },
-    hint: { en: "run `storm-lab status`, then try again", zh: "请运行 `storm-lab status`，然后重试" },
+    hint: suggestCommand("storm-lab status"),
   });
 }
