@@ -2,12 +2,7 @@
  * Lets a topology on Apache's workers finish its pending tuples before those workers are stopped. They exit at once, so
  * the tuples would be processed again. storm-lab's own workers drain as part of their shutdown.
  */
-import {
-  type ExecutorSummary,
-  isJavaTopology,
-  NotAliveException,
-  type TopologyInfo,
-} from "../../platform/wire/thrift/index.ts";
+import { type ExecutorSummary, isJavaTopology, type TopologyInfo } from "../../platform/wire/thrift/index.ts";
 import { waitFor } from "../../runtime/index.ts";
 import { labSourcesKey } from "../../software/lab-folders.ts";
 import { detectEngine, type NimbusCalls } from "../client/index.ts";
@@ -33,18 +28,10 @@ const commitMs = 2000;
 export async function drainTopology(context: DrainContext, name: string): Promise<boolean> {
   const { client, savepoints, signal, onEvent } = context;
   const { calls } = client;
-  const info = await calls.getTopologyInfoByName({ name }).catch((error: unknown) => {
-    if (NotAliveException.is(error)) return null;
-    throw error;
-  });
-  if (info?.status !== "ACTIVE" || info.executors.every(({ stats }) => stats === undefined)) return false;
-  const { id } = info;
-  const topology = await calls.getUserTopology({ id });
-  if (!isJavaTopology(topology) && (await detectEngine(calls)) === "storm-lab") return false;
-  const own = JSON.parse(await calls.getTopologyConf({ id })) as Conf;
-  // A lab without services keeps no totals, and a worker at a breakpoint never comes to rest.
-  if ((labSourcesKey in own && !(agentOptionsKey in own)) || hasDebugger(own)) return false;
-  const conf = new StormConf({ ...(JSON.parse(await calls.getNimbusConf()) as Conf), ...own });
+  // Best effort: a topology that has ended, or whose code is lost, must not block its replacement or a stop.
+  const running = await fetchDrainable(calls, name).catch(() => null);
+  if (running === null) return false;
+  const { topology, conf } = running;
   const timeoutSecs = conf.getNumber("topology.message.timeout.secs");
   const deactivate = () => calls.deactivate({ name });
   onEvent({ type: "draining", name, timeoutSecs });
@@ -56,6 +43,18 @@ export async function drainTopology(context: DrainContext, name: string): Promis
   }
   signal.throwIfAborted();
   return true;
+}
+
+/** Returns null if the topology needs no draining. */
+async function fetchDrainable(calls: NimbusCalls, name: string) {
+  const { id, status, executors } = await calls.getTopologyInfoByName({ name });
+  if (status !== "ACTIVE" || executors.every(({ stats }) => stats === undefined)) return null;
+  const topology = await calls.getUserTopology({ id });
+  if (!isJavaTopology(topology) && (await detectEngine(calls)) === "storm-lab") return null;
+  const own = JSON.parse(await calls.getTopologyConf({ id })) as Conf;
+  // A lab without services keeps no totals, and a worker at a breakpoint never comes to rest.
+  if ((labSourcesKey in own && !(agentOptionsKey in own)) || hasDebugger(own)) return null;
+  return { topology, conf: new StormConf({ ...(JSON.parse(await calls.getNimbusConf()) as Conf), ...own }) };
 }
 
 async function waitForStillCounters({ runtime, client, signal }: DrainContext, name: string, conf: StormConf) {

@@ -38,7 +38,7 @@ it("submit has no option that was added without a decision about Java", () => {
   const unmarked = submitCommand.options?.filter(({ javaOnly, notForJava }) => !javaOnly && !notForJava);
   assert.equal(
     unmarked?.map(({ flags }) => findLongFlag(flags)).join(" "),
-    "--config --cluster --replace --debugger --no-wait --sql --workers --conf --fetch-jdk --filter --env-filter",
+    "--config --cluster --replace --accept-state-loss --debugger --no-wait --sql --workers --conf --fetch-jdk --filter --env-filter",
     "declare a new option notForJava, or implement it in submit-jar.ts and list it here",
   );
 });
