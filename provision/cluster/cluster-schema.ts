@@ -179,11 +179,18 @@ const schema = z.strictObject(
         .describe("A locally available image that includes bash and glibc. If omitted, storm-lab builds one."),
       mounts: z
         .array(
-          z.string(mountList).regex(/^(?:[A-Za-z]:(?=[\\/]))?[^:~\n][^:\n]*:\/[^:\n]+(?::r[ow])?$/, mountList),
+          z
+            .string(mountList)
+            .regex(
+              /^(?:[A-Za-z]:(?=[\\/]))?[^:~\n][^:\n]*:\/[^:\n]+(?::(?:r[ow](?:,[zZ])?|[zZ](?:,r[ow])?))?$/,
+              mountList,
+            ),
           mountList,
         )
         .optional()
-        .describe("Local folders to mount on every node, such as ./data:/data or ./data:/data:ro."),
+        .describe(
+          "Local folders to mount on every node, such as ./data:/data, ./data:/data:ro, or ./data:/data:z for SELinux.",
+        ),
     })
       .default({})
       .describe("Container settings for each node. Used with target: containers."),

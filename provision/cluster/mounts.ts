@@ -25,7 +25,8 @@ export async function withMounts({ fs }: Runtime, layout: ClusterLayout, file: s
       .join("/")}`;
     if (targets.includes(target) || overlaps(target, spec.home)) throw mountTargetError(target, spec.home);
     targets.push(target);
-    mounts.push([path, ...rest].join(":"));
+    // All nodes share the folder, whereas the SELinux label `Z` would reserve it for the last one.
+    mounts.push([path, rest[0], ...rest.slice(1).map((options) => options.toLowerCase())].join(":"));
   }
   return { ...layout, spec: { ...spec, containers: { ...spec.containers, mounts } } };
 }

@@ -165,7 +165,7 @@ function isLeft(host: string, { before, after }: ClusterChange): boolean {
 function isMounted(path: string, { spec }: ClusterLayout): boolean {
   const targets = (spec.containers.mounts ?? []).map((mount) =>
     mount
-      .replace(/\/*(:r[ow])?$/, "")
+      .replace(/\/*(:[a-zZ,]+)?$/, "")
       .split(":")
       .at(-1),
   );

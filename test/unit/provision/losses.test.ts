@@ -213,7 +213,7 @@ describe("a plan that cannot query the cluster", () => {
 describe("down --keep-data in containers", () => {
   it("deletes a file that is neither in the volume nor in a mounted folder", () => {
     const layout = createLayout("containers", 2, {
-      containers: { ...defaultSpec.containers, mounts: ["/here:/data"] },
+      containers: { ...defaultSpec.containers, mounts: ["/here:/data:rw,z"] },
     });
     const parts = listClusterParts(layout).map((part) => ({ ...part, actions: [] }));
     const list = (key: string) =>
