@@ -1,5 +1,5 @@
 /** Chooses the folder of storm-lab on hosts without logging in to them. */
-import type { FileSystem } from "../../src/runtime/index.ts";
+import type { Runtime } from "../../src/runtime/index.ts";
 import { defaultSpec, type SshHostSpec } from "../cluster/cluster-spec.ts";
 import { toSshEntry } from "./host-pool.ts";
 import type { LocalUser } from "./ssh/target.ts";
@@ -10,12 +10,12 @@ import type { LocalUser } from "./ssh/target.ts";
  * non-root users, or if the user name has special characters.
  */
 export async function chooseDefaultHome(
-  fs: FileSystem,
+  runtime: Runtime,
   localUser: LocalUser,
   hosts: readonly SshHostSpec[],
 ): Promise<string | null> {
   const { resolveTarget } = await import("./ssh/target.ts");
-  const targets = await Promise.all(hosts.map((host) => resolveTarget(fs, localUser, toSshEntry(host))));
+  const targets = await Promise.all(hosts.map((host) => resolveTarget(runtime, localUser, toSshEntry(host))));
   const [user, ...others] = new Set(targets.map((target) => target.user).filter((name) => name !== "root"));
   if (user === undefined) return defaultSpec.home;
   return others.length === 0 && /^[\w.-]+$/.test(user) ? getHomeForUser(`/home/${user}`) : null;

@@ -16,7 +16,7 @@ import type { EngineAccess } from "./containers/engine-access.ts";
 import type { ConnectContext } from "./ssh/connection.ts";
 import type { SshEntry } from "./ssh/target.ts";
 
-interface HostAccess extends EngineAccess, Omit<ConnectContext, "name"> {
+interface HostAccess extends Omit<EngineAccess, "askSecret">, Omit<ConnectContext, "name"> {
   /**
    * Called once per cluster when SSH login or forwarding fails with `reason`, and direct connections are used instead.
    */
@@ -69,7 +69,7 @@ export class HostPool implements Hosts, AsyncDisposable {
   async resolveAddress(spec: ClusterSpec, number: number): Promise<string> {
     const { resolveTarget } = await import("./ssh/target.ts");
     const { runtime, localUser } = this.#access;
-    const targets = await Promise.all(spec.hosts.map((each) => resolveTarget(runtime.fs, localUser, toSshEntry(each))));
+    const targets = await Promise.all(spec.hosts.map((each) => resolveTarget(runtime, localUser, toSshEntry(each))));
     const { name, host, through } = must(targets[number - 1], `the host of node${number}`);
     // If several hosts are behind forwarded ports of one address, only their names distinguish them.
     const isShared = targets.some((other) => other.host === host && other.name !== name);

@@ -1,7 +1,10 @@
 import assert from "node:assert/strict";
+import { execFileSync } from "node:child_process";
 import { randomBytes } from "node:crypto";
+import { once } from "node:events";
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { PassThrough } from "node:stream";
 import { after, before, describe, it } from "node:test";
 import { type Host, openSshHost, type SshHostOptions } from "../../provision/index.ts";
 import { type ErrorCode, isStormLabError, must } from "../../src/platform/base/index.ts";
@@ -91,6 +94,35 @@ describe("failures of a host over SSH", { skip: hostsSkipped }, () => {
     } finally {
       node1.plug();
     }
+  });
+
+  it("an upload finishes on a slow link with a long queue", async () => {
+    const small = join(lab.localHome, "small");
+    writeFileSync(small, randomBytes(3 * 1024 * 1024));
+    const device = must(
+      /dev (\S+)/.exec(execFileSync("ip", ["route", "get", node1.address]).toString())?.[1],
+      "a route",
+    );
+    const shape = (verb: string, ...args: string[]) =>
+      execFileSync("tc", ["qdisc", verb, "dev", device, "root", ...args]);
+    await using host = await open();
+    shape("add", "tbf", "rate", "3mbit", "burst", "32kbit", "latency", "400ms");
+    await host.upload(small, `/home/${hostUser.name}/slow`).finally(() => shape("del"));
+  });
+
+  it("a shell survives an outage that ends a command's connection", async () => {
+    await using host = await open();
+    await using other = await open();
+    const input = new PassThrough();
+    const output = new PassThrough();
+    const size = () => ({ columns: 80, rows: 24 });
+    const shell = host.openShell({ input, output, type: "xterm", size, onResize: () => () => {} });
+    await once(output, "data");
+    output.resume();
+    node1.unplug();
+    await expectFailure("SL-HOST-LOST", other.run(["true"])).finally(() => node1.plug());
+    input.write("exit 5\n");
+    assert.equal(await withDeadline(shell, timeouts.process, "the end of the shell"), 5);
   });
 
   it("a network cut during an upload is detected, and the upload later resumes at its offset", async () => {

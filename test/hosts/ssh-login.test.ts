@@ -145,6 +145,99 @@ describe("login over SSH", { skip: hostsSkipped }, () => {
     assert.equal((await host.run(["true"])).code, 0);
   });
 
+  describe("a set-up that works with ssh", () => {
+    const keygen = (...args: string[]) => execFileSync("ssh-keygen", ["-q", ...args], { stdio: "pipe" });
+    const configure = (...lines: string[]) => writeFileSync(join(home, ".ssh", "config"), `${lines.join("\n")}\n`);
+    const getKeysFile = () => join(node1.disk, "home", user, ".ssh", "authorized_keys");
+    const logIn = async (more?: Partial<SshHostOptions>) => (await open(more))[Symbol.asyncDispose]();
+    let authorized: Buffer;
+    beforeEach(() => {
+      authorized = readFileSync(getKeysFile());
+    });
+    afterEach(() => writeFileSync(getKeysFile(), authorized));
+
+    for (const [type, passphrase] of [
+      ["rsa", ""],
+      ["ecdsa", "open sesame"],
+    ] as const)
+      it(`has a PKCS#8 key of type ${type}${passphrase && " with a passphrase"}`, async () => {
+        const file = join(home, "pkcs8");
+        keygen("-t", type, "-m", "PKCS8", "-N", passphrase, "-f", file);
+        writeFileSync(getKeysFile(), readFileSync(`${file}.pub`));
+        await logIn({
+          identityFiles: [file],
+          askSecret: async ({ kind }) => (kind === "passphrase" ? passphrase : null),
+        });
+      });
+
+    for (const type of ["ed25519", "ecdsa", "rsa"])
+      it(`has only a certificate for its ${type} key authorized`, async () => {
+        const authority = join(home, ".ssh", "id_ed25519");
+        const file = generateOtherKey(type);
+        keygen("-s", authority, "-I", "me", "-n", user, `${file}.pub`);
+        writeFileSync(getKeysFile(), `cert-authority ${readFileSync(`${authority}.pub`, "utf8")}`);
+        await logIn({ identityFiles: [file] });
+      });
+
+    it("names its key with a variable, in single quotes, or under Match", async () => {
+      const file = join(home, "my key");
+      cpSync(join(home, ".ssh", "id_ed25519"), file);
+      forgetKeys();
+      const environment = { ...runtime.processes.environment, KEYS: home };
+      configure(`IdentityFile "$\{KEYS}/my key"`);
+      await logIn({ runtime: { ...runtime, processes: { ...runtime.processes, environment } } });
+      configure(`IdentityFile '${file}'`);
+      await logIn();
+      configure(`Match host ${node1.address} user ${user}`, `IdentityFile "${file}"`);
+      await logIn();
+      await expectRefusal("SL-HOST-LOGIN", { user: "root" });
+    });
+
+    it("has a jump host that calls an unreachable target prohibited, as OpenSSH 7.4 does", async () => {
+      const behind = { address: "unknown.invalid", jump: `${user}@${node1.address}` };
+      writeFileSync(getKeysFile(), `permitopen="127.0.0.1:*" ${authorized}`);
+      await expectRefusal("SL-HOST-UNREACHABLE", behind);
+      writeFileSync(getKeysFile(), `no-port-forwarding ${authorized}`);
+      await expectRefusal("SL-HOST-FORWARD", behind);
+    });
+
+    it("has more keys in its agent than the host lets it try", async () => {
+      const agentSocket = join(home, "agent");
+      const localUser = { name: "me", home, agentSocket };
+      await using agent = startProcess("ssh-agent", ["-D", "-a", agentSocket]);
+      await agent.waitForLine(/SSH_AUTH_SOCK/, timeouts.reaction);
+      const wrong = [1, 2, 3, 4, 5, 6].map((number) => join(home, `wrong${number}`));
+      for (const file of wrong) keygen("-t", "ed25519", "-N", "", "-f", file);
+      const key = join(home, ".ssh", "id_ed25519");
+      const env = { ...process.env, SSH_AUTH_SOCK: agentSocket };
+      execFileSync("ssh-add", ["-q", ...wrong, key], { env, stdio: "pipe" });
+      rmSync(key);
+      configure("IdentitiesOnly yes", `IdentityFile ${key}.pub`);
+      await logIn({ localUser });
+      configure("PubkeyAuthentication no", "IdentityFile none");
+      await logIn({ localUser, askSecret: async () => password });
+    });
+  });
+
+  it("says that an expired password must be changed", async () => {
+    const shadow = join(node1.disk, "..", "etc", "shadow");
+    const before = readFileSync(shadow, "utf8");
+    writeFileSync(shadow, before.replace(new RegExp(`^(${user}:[^:]*):\\d*`, "m"), "$1:0"));
+    // Without PAM, sshd checks the age only of a password that was used.
+    forgetKeys();
+    await expectRefusal("SL-HOST-PASSWORD-EXPIRED", { askSecret: async () => password }).finally(() =>
+      writeFileSync(shadow, before),
+    );
+  });
+
+  it("works after the advised chmod if others can write to the home folder", async () => {
+    await using earlier = await open();
+    await earlier.run(["sh", "-c", "chmod -R go+w ~"]);
+    const text = await expectRefusal("SL-HOST-LOGIN");
+    await earlier.run(["sh", "-c", must(/`(chmod .*?)`/.exec(text)?.[1], text)]);
+    await using _ = await open();
+  });
+
   for (const shell of ["/bin/sh", "/usr/bin/zsh", "/usr/bin/fish"]) {
     const skip = existsSync(shell) ? false : `there is no ${shell}`;
     it(`passes args unchanged when the user's shell is ${shell}`, { skip }, async () => {

@@ -1,6 +1,7 @@
 /** What storm-lab needs to find a container engine and connect to it. */
 import type { Runtime } from "../../../src/runtime/index.ts";
 import type { AcceptHostKey } from "../ssh/host-keys.ts";
+import type { AskSecret } from "../ssh/login.ts";
 import type { LocalUser } from "../ssh/target.ts";
 import type { EngineEnvironment } from "./engine-address.ts";
 
@@ -10,8 +11,10 @@ export interface EngineAccess {
    * This process's variables: DOCKER_HOST, DOCKER_CONTEXT, DOCKER_CONFIG and XDG_RUNTIME_DIR say where the engine is.
    */
   readonly environment: EngineEnvironment;
-  /** The user whose known_hosts file is used to verify the host in `DOCKER_HOST=ssh://…`. */
+  /** The user whose SSH settings and keys are used for `DOCKER_HOST=ssh://…`. */
   readonly localUser: LocalUser;
   /** Called when the SSH host in DOCKER_HOST has an unknown host key. */
   readonly acceptHostKey: AcceptHostKey;
+  /** Default: passwords and passphrases cannot be used. */
+  readonly askSecret?: AskSecret;
 }

@@ -3,11 +3,9 @@
 import { type Duplex, Readable } from "node:stream";
 import type Docker from "dockerode";
 import { getErrorMessage } from "../../../src/platform/base/index.ts";
-import { platform } from "../../../src/runtime/index.ts";
+import { NetError, platform, stretchTimeout, withTimeout } from "../../../src/runtime/index.ts";
 import type { TerminalSize, UserTerminal } from "../../site/host.ts";
 import { joinTerminal } from "../shell.ts";
-import { createHostVerifier, openHostKeyCheck } from "../ssh/host-keys.ts";
-import { resolveTarget } from "../ssh/target.ts";
 import { readDockerContext } from "./docker-context.ts";
 import type { EngineAccess } from "./engine-access.ts";
 import { type EngineAddress, listEngineAddresses } from "./engine-address.ts";
@@ -30,23 +28,20 @@ export interface ImageFacts {
 }
 
 const imageLabel = "storm-lab.image";
+/** Enough for an engine that its socket starts on demand. */
+const pingTimeoutMs = 8000;
 
-/** Returns the first engine that responds. Throws SL-CONTAINER-ENGINE, SL-HOST-KEY-CHANGED and SL-HOST-KEY-UNKNOWN. */
+/** Returns the first engine that responds. Throws SL-CONTAINER-ENGINE, and the errors of an SSH login. */
 export async function connectEngine(access: EngineAccess): Promise<Engine> {
   const { default: Client } = await import("dockerode");
   const tried: { address: string; error: unknown }[] = [];
   const context = await readDockerContext(access);
   for (const address of listEngineAddresses(access.environment, { platform, home: access.localUser.home }, context)) {
-    let refusal: Error | null = null;
-    const options = await buildDockerOptions(access, address, (reason) => {
-      refusal = reason;
-    });
-    const client = new Client(...options);
+    const client = new Client(...(await buildDockerOptions(access, address)));
     try {
-      await client.ping();
+      await ping(access, client);
       return new Engine(client, address.kind === "socket" ? access : null);
     } catch (error) {
-      if (refusal !== null) throw refusal;
       tried.push({ address: address.kind === "socket" ? address.path : address.host, error });
     }
   }
@@ -54,13 +49,13 @@ export async function connectEngine(access: EngineAccess): Promise<Engine> {
 }
 
 /** Returns no options when dockerode should read the environment itself. */
-async function buildDockerOptions(
-  access: EngineAccess,
-  address: EngineAddress,
-  onRefused: (reason: Error) => void,
-): Promise<[] | [Docker.DockerOptions]> {
+async function buildDockerOptions(access: EngineAccess, address: EngineAddress): Promise<[] | [Docker.DockerOptions]> {
   if (address.kind === "socket") return [{ socketPath: address.path, host: undefined }];
-  if (address.host.startsWith("ssh://")) return [await buildSshOptions(access, address.host, onRefused)];
+  if (address.host.startsWith("ssh://")) {
+    const { createSshAgent } = await import("./engine-over-ssh.ts");
+    const overSsh = { protocol: "http", host: "docker", agent: await createSshAgent(access, address.host) } as const;
+    return [overSsh];
+  }
   if (address.kind === "environment") return [];
   const { hostname, port } = new URL(address.host);
   const hasTls = Object.keys(address.tls).length > 0;
@@ -68,30 +63,15 @@ async function buildDockerOptions(
   return [{ protocol: hasTls ? "https" : "http", host: hostname, port: port || usualPort, ...address.tls }];
 }
 
-/** Builds SSH options that verify the host key, because dockerode accepts any key by default. */
-async function buildSshOptions(
-  { runtime, localUser, acceptHostKey }: EngineAccess,
-  address: string,
-  onRefused: (reason: Error) => void,
-): Promise<Docker.DockerOptions> {
-  const { hostname, port, username } = new URL(address);
-  const target = await resolveTarget(runtime.fs, localUser, {
-    address: hostname,
-    port: port === "" ? undefined : Number(port),
-    user: username === "" ? undefined : username,
+/** Rejects with the code ETIMEDOUT if the engine accepts the connection but doesn't respond. */
+async function ping({ runtime: { timers } }: EngineAccess, client: Docker): Promise<void> {
+  const abandoned = new AbortController();
+  // The type declarations lack the options of `ping`.
+  const pinging = (client.ping as (options: object) => Promise<unknown>)({ abortSignal: abandoned.signal });
+  await withTimeout(timers, stretchTimeout(timers, pingTimeoutMs), pinging, () => {
+    abandoned.abort();
+    throw new NetError("ETIMEDOUT", "the engine did not respond");
   });
-  const check = await openHostKeyCheck(runtime, target, acceptHostKey);
-  return {
-    protocol: "ssh",
-    host: target.host,
-    port: target.port,
-    username: target.user,
-    sshOptions: {
-      algorithms: { serverHostKey: check.algorithms },
-      hostVerifier: createHostVerifier(check, onRefused),
-      ...(target.agentSocket === null ? {} : { agent: target.agentSocket }),
-    },
-  };
 }
 
 export class Engine {

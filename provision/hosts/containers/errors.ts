@@ -43,9 +43,33 @@ export function noEngineError(
       en: `cannot connect to a container engine (${reasons.join("; ")})`,
       zh: `无法连接容器引擎（${reasons.join("；")}）`,
     },
-    ...(context === null ? adviseOnEngine(tried, installed) : adviseOnContext(context)),
+    ...(adviseOnReachedEngine(tried) ??
+      (context === null ? adviseOnEngine(tried, installed) : adviseOnContext(context))),
     cause: tried.at(-1)?.error,
   });
+}
+
+/** Returns the advice for an engine that hangs, or is missing on an SSH host. Returns null for other failures. */
+function adviseOnReachedEngine(tried: readonly Attempt[]) {
+  if (tried.some(({ error }) => (error as { code?: string }).code === "ETIMEDOUT"))
+    return {
+      why: { en: "the engine did not respond in time", zh: "引擎未及时响应" },
+      hint: {
+        en: "if the engine is still starting, wait and try again; otherwise, restart it",
+        zh: "如果引擎仍在启动，请稍后重试；否则请重启引擎",
+      },
+    };
+  if (!tried.some(({ address }) => address.startsWith("ssh://"))) return null;
+  return {
+    why: {
+      en: "the SSH login succeeded, but the docker command on that host did not reach an engine",
+      zh: "SSH 登录成功，但该主机上的 docker 命令未能连接引擎",
+    },
+    hint: suggest(
+      { en: "check that `{0}` works on that host", zh: "请确认 `{0}` 能在该主机上正常运行" },
+      "docker info",
+    ),
+  };
 }
 
 function adviseOnContext(name: string) {

@@ -1,17 +1,31 @@
 /** Reads ssh's configuration files for a host, with the files that they include. */
 import { decodeDamagedText } from "../../../src/platform/base/index.ts";
 import { basename, dirname, isAbsolute, join } from "../../../src/platform/base/paths.ts";
-import { type FileSystem, FsError, systemFeatures } from "../../../src/runtime/index.ts";
+import { type FileSystem, FsError, type Runtime, systemFeatures } from "../../../src/runtime/index.ts";
 import { listIncludes, matchesPatterns, readSshConfig, type SshConfig } from "./config.ts";
+import { type Destination, evaluateWithOpenSsh, needsOpenSsh } from "./openssh-config.ts";
 
 const systemFolder = "/etc/ssh";
 const includedFilesMax = 100;
 
+export interface HostConfig extends SshConfig {
+  /** The user's file, if it needs `ssh` to be read completely, and that has failed. */
+  readonly partlyReadFile: string | null;
+}
+
 /** Loads a host's SSH settings. The user's configuration takes precedence over the system's. */
-export async function loadHostConfig(fs: FileSystem, home: string, host: string): Promise<SshConfig> {
-  const own = await readConfig(fs, join(home, ".ssh", "config"), home, host);
-  const system = await readConfig(fs, join(systemFolder, "ssh_config"), home, host);
-  return { ...system, ...own, identityFiles: [...own.identityFiles, ...system.identityFiles] };
+export async function loadHostConfig(
+  runtime: Pick<Runtime, "fs" | "processes">,
+  home: string,
+  destination: Destination,
+): Promise<HostConfig> {
+  const file = join(home, ".ssh", "config");
+  const { config, text } = await readConfig(runtime.fs, file, home, destination.address);
+  const exact = needsOpenSsh(text) ? await evaluateWithOpenSsh(runtime, file, text, destination) : config;
+  const own = exact ?? config;
+  const { config: system } = await readConfig(runtime.fs, join(systemFolder, "ssh_config"), home, destination.address);
+  const identityFiles = [...own.identityFiles, ...system.identityFiles];
+  return { ...system, ...own, identityFiles, partlyReadFile: exact === null ? file : null };
 }
 
 /** Returns an empty text when the file is missing or unreadable. */
@@ -24,7 +38,8 @@ export async function readText(fs: FileSystem, path: string): Promise<string> {
   }
 }
 
-async function readConfig(fs: FileSystem, file: string, home: string, host: string): Promise<SshConfig> {
+/** The returned `text` also has the included files. */
+async function readConfig(fs: FileSystem, file: string, home: string, host: string) {
   const text = await readText(fs, file);
   const included = new Map<string, readonly string[]>();
   const includes = listIncludes(text);
@@ -34,7 +49,7 @@ async function readConfig(fs: FileSystem, file: string, home: string, host: stri
     included.set(pattern, texts);
     includes.push(...texts.flatMap(listIncludes));
   }
-  return readSshConfig(text, host, included);
+  return { config: readSshConfig(text, host, included), text: [text, ...[...included.values()].flat()].join("\n") };
 }
 
 export function expandHome(path: string, home: string): string {

@@ -16,6 +16,10 @@ export interface SshConfig {
   readonly proxyCommand?: string;
   readonly userKnownHostsFiles?: readonly string[];
   readonly identityFiles: readonly string[];
+  readonly certificateFile?: string;
+  readonly identitiesOnly?: string;
+  readonly pubkeyAuthentication?: string;
+  readonly preferredAuthentications?: string;
 }
 
 /** The contents of included files, keyed by the argument of their `Include` line. */
@@ -48,6 +52,10 @@ export function readSshConfig(text: string, host: string, included: IncludedText
     ...pickSetting("proxyJump", "proxyjump"),
     ...pickSetting("hostKeyAlias", "hostkeyalias"),
     ...pickSetting("identityAgent", "identityagent"),
+    ...pickSetting("certificateFile", "certificatefile"),
+    ...pickSetting("identitiesOnly", "identitiesonly"),
+    ...pickSetting("pubkeyAuthentication", "pubkeyauthentication"),
+    ...pickSetting("preferredAuthentications", "preferredauthentications"),
     ...pickSetting("proxyCommand", "proxycommand"),
     ...parsePort(values.get("port")),
     ...(values.has("hashknownhosts") ? { hashKnownHosts: values.get("hashknownhosts")?.[0] === "yes" } : {}),

@@ -1,5 +1,5 @@
 /** A connection to a host. A login may be slow, but a dead machine or link is noticed within seconds. */
-import { isStormLabError, type StormLabError } from "../../../src/platform/base/index.ts";
+import { findMax, isStormLabError, type StormLabError } from "../../../src/platform/base/index.ts";
 import { pause, type Runtime, type Timer } from "../../../src/runtime/index.ts";
 import {
   formatTarget,
@@ -7,9 +7,11 @@ import {
   hostInterruptedError,
   hostLostError,
   hostUnreachableError,
+  isProhibited,
 } from "./errors.ts";
 import { type AcceptHostKey, createHostVerifier, openHostKeyCheck } from "./host-keys.ts";
 import { type Channel, type Client, type LoginTry, loadSshLibrary } from "./library.ts";
+import { supportCertificates, watchIncoming } from "./library-internals.ts";
 import { type AskSecret, prepareLogin } from "./login.ts";
 import type { Target } from "./resolved-target.ts";
 import { Sessions } from "./sessions.ts";
@@ -23,6 +25,8 @@ export interface Connection extends AsyncDisposable {
   readonly sessions: Sessions;
   /** Waits for `work`. Rejects with SL-HOST-LOST if the connection closes first. */
   hold<T>(work: Promise<T>): Promise<T>;
+  /** Waits for `work`. Meanwhile, the host counts as lost only after it has been silent for `silenceSecs`. */
+  tolerate<T>(silenceSecs: number, work: Promise<T>): Promise<T>;
 }
 
 export interface ConnectContext {
@@ -48,9 +52,11 @@ const handshakeTimeoutMs = 20_000;
  * sshd first waits for each unresponsive name server.
  */
 const loginTimeoutMs = 120_000;
-/** The keepalive interval. A dead link is detected after three intervals. */
 const keepaliveMs = 1000;
-const unansweredMax = 3;
+/** A host is lost if it sends nothing for this long, so that a command doesn't wait for a machine that is off. */
+const silenceSecsMax = 3;
+/** The port on which a host's own SSH server normally listens. */
+const sshPort = 22;
 const closeTimeoutMs = 1000;
 const startsMax = 100;
 const connectIntervalMs = 50;
@@ -113,6 +119,7 @@ async function connectOver(context: ConnectContext, target: Target, jump: Connec
         login.next(accepted).then(next as (attempt: LoginTry | false) => void, fail);
       },
     });
+    supportCertificates(library, client);
     await ready.promise;
   } catch (error) {
     client.destroy();
@@ -122,8 +129,7 @@ async function connectOver(context: ConnectContext, target: Target, jump: Connec
     untaken.cancel();
     signal?.removeEventListener("abort", onInterrupted);
   }
-  keepAlive(runtime, client, over.signal);
-  return openConnection(context, client, over.signal, jump);
+  return openConnection(context, client, over.signal, jump, keepAlive(runtime, client, over.signal));
 }
 
 /**
@@ -139,20 +145,23 @@ function ping(client: Client, onAnswer: () => void): void {
 }
 
 /**
- * Closes the connection when the host stops responding. The library's own keepalive is not used, because it could time
- * out during a slow login.
+ * Closes the connection when the host falls silent. Any byte counts, because a ping may wait behind an upload. The
+ * library's own keepalive counts only answers, and could time out during a slow login. Returns the list of the longer
+ * silences that are tolerated at the moment.
  */
-function keepAlive({ timers }: Runtime, client: Client, over: AbortSignal): void {
-  if (over.aborted) return;
-  let unanswered = 0;
-  const onAnswer = (): void => {
-    unanswered = 0;
-  };
+function keepAlive({ timers }: Runtime, client: Client, over: AbortSignal): number[] {
+  const tolerated: number[] = [];
+  if (over.aborted) return tolerated;
+  let silenceSecs = 0;
+  watchIncoming(client, () => {
+    silenceSecs = 0;
+  });
   const timer = timers.every(keepaliveMs, () => {
-    if (++unanswered > unansweredMax) client.destroy();
-    else ping(client, onAnswer);
+    if (++silenceSecs > findMax(tolerated, silenceSecsMax)) client.destroy();
+    else ping(client, () => {});
   });
   over.addEventListener("abort", () => timer.cancel(), { once: true });
+  return tolerated;
 }
 
 function openConnection(
@@ -160,6 +169,7 @@ function openConnection(
   client: Client,
   over: AbortSignal,
   jump: Connection | null,
+  tolerated: number[],
 ): Connection {
   return {
     name,
@@ -175,6 +185,14 @@ function openConnection(
         return await Promise.race([work, lost.promise]);
       } finally {
         over.removeEventListener("abort", onOver);
+      }
+    },
+    tolerate: async (silenceSecs, work) => {
+      tolerated.push(silenceSecs);
+      try {
+        return await (jump?.tolerate(silenceSecs, work) ?? work);
+      } finally {
+        tolerated.splice(tolerated.indexOf(silenceSecs), 1);
       }
     },
     [Symbol.asyncDispose]: async () => {
@@ -216,14 +234,27 @@ function openTunnel(jump: Connection, target: Target): Promise<Channel> {
 }
 
 /** Asks the host for a TCP connection. Rejects with NetError, SL-HOST-FORWARD and SL-HOST-LOST. */
-export function forward({ client, name, hold }: Connection, host: string, port: number): Promise<Channel> {
-  const opened = new Promise<Channel>((resolve, reject) => {
-    client.forwardOut("127.0.0.1", 0, host, port, (error, channel) => {
-      if (error instanceof Error) reject(forwardFailedError(name, `${host}:${port}`, error));
-      else resolve(channel);
-    });
-  });
-  return hold(opened);
+export async function forward(connection: Connection, host: string, port: number): Promise<Channel> {
+  const channel = await tryForward(connection, host, port);
+  if (!(channel instanceof Error)) return channel;
+  const isDisabled = isProhibited(channel) && (await prohibitsAll(connection));
+  throw forwardFailedError(connection.name, `${host}:${port}`, channel, isDisabled);
+}
+
+/** OpenSSH before 7.5 also calls it prohibited if it can't resolve a name or has no route, so try a sure target. */
+async function prohibitsAll(connection: Connection): Promise<boolean> {
+  const channel = await tryForward(connection, "127.0.0.1", sshPort);
+  if (channel instanceof Error) return isProhibited(channel);
+  channel.destroy();
+  return false;
+}
+
+function tryForward({ client, hold }: Connection, host: string, port: number): Promise<Channel | Error> {
+  return hold(
+    new Promise((resolve) => {
+      client.forwardOut("127.0.0.1", 0, host, port, (error, channel) => resolve(error ?? channel));
+    }),
+  );
 }
 
 function describe(error: Error & { level?: unknown }, target: Target, refused: () => StormLabError): StormLabError {

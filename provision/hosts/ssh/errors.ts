@@ -83,7 +83,10 @@ export const hostUnreachableError = defineError({
             en: "your SSH configuration uses ProxyCommand for this host, which storm-lab does not support; use ProxyJump instead",
             zh: "你的 SSH 配置为该主机设置了 ProxyCommand，storm-lab 不支持此选项，请改用 ProxyJump",
           }
-        : { en: `check that this command works: ${tryIt}`, zh: `请检查以下命令能否成功：${tryIt}` },
+        : (adviseOnConfig(target) ?? {
+            en: `check that this command works: ${tryIt}`,
+            zh: `请检查以下命令能否成功：${tryIt}`,
+          }),
       details: { failure },
       cause,
     };
@@ -100,9 +103,13 @@ const failures: readonly (readonly [RegExp, string])[] = [
   [/name|address/i, "ENOTFOUND"],
 ];
 
-/** `name` is the host that failed to connect to `address`. */
-export function forwardFailedError(name: string, address: string, cause: Error & { reason?: unknown }): Error {
-  if (cause.reason !== prohibited) {
+export function isProhibited(error: Error & { reason?: unknown }): boolean {
+  return error.reason === prohibited;
+}
+
+/** `name` is the host that failed to connect to `address`. `isDisabled` means that it doesn't allow forwarding. */
+export function forwardFailedError(name: string, address: string, cause: Error, isDisabled: boolean): Error {
+  if (!isDisabled) {
     const [, code = "EHOSTUNREACH"] = failures.find(([pattern]) => pattern.test(cause.message)) ?? [];
     return new NetError(code, `connect ${code} ${address} from ${name}`);
   }
@@ -131,13 +138,43 @@ export function formatKeyCopy({ user, name, port }: Target): string {
   return `ssh-copy-id -p ${port} ${quoteTypedArg(`${user}@${name}`)}`;
 }
 
+/** With its default `StrictModes yes`, sshd ignores the keys of a user whose files others can change. */
+const closeFolders = "chmod go-w ~ ~/.ssh ~/.ssh/authorized_keys";
+
+function adviseOnConfig({ partlyReadFile: file, name }: Target): Text | null {
+  if (file === null) return null;
+  const command = `ssh -G ${quoteTypedArg(name)}`;
+  return {
+    en: `the Match lines or quotes in ${file} can be read only with OpenSSH; install it, and check that \`${command}\` works`,
+    zh: `${file} 中的 Match 行或引号只能通过 OpenSSH 读取；请安装 OpenSSH，并确认 \`${command}\` 能正常运行`,
+  };
+}
+
+export const passwordExpiredError = defineError({
+  code: "SL-HOST-PASSWORD-EXPIRED",
+  meaning: {
+    en: "A host runs no commands for a user whose password has expired.",
+    zh: "用户的密码过期后，主机不会执行任何命令。",
+  },
+  hint: { en: "Log in with `ssh`, and choose a new password.", zh: "请用 `ssh` 登录并设置新密码。" },
+  exitCode: exitCodes.access,
+  describe: (target: Target) => {
+    const command = `ssh -p ${target.port} ${quoteTypedArg(`${target.user}@${target.name}`)}`;
+    return {
+      what: { en: `the password of ${formatTarget(target)} has expired`, zh: `${formatTarget(target)} 的密码已过期` },
+      why: { en: "the host runs no commands until it is changed", zh: "修改密码之前，主机不会执行任何命令" },
+      hint: { en: `log in and choose a new password: ${command}`, zh: `请登录并设置新密码：${command}` },
+    };
+  },
+});
+
 export const loginRefusedError = defineError({
   code: "SL-HOST-LOGIN",
   meaning: { en: "A host rejected every key and password that was tried.", zh: "主机拒绝了已尝试的所有密钥和密码。" },
   hint: {
-    en: `Specify the correct user and key, or copy your key to the host with \`ssh-copy-id\`. On the host, ~/.ssh must \
-not be writable by others.`,
-    zh: "指定正确的用户名和密钥，或用 ssh-copy-id 把你的公钥复制到主机。主机上的 ~/.ssh 只能允许你本人写入。",
+    en: `Specify the correct user and key, or copy your key to the host with \`ssh-copy-id\`. On the host, neither your \
+home folder nor ~/.ssh may be writable by others.`,
+    zh: "指定正确的用户名和密钥，或用 ssh-copy-id 把你的公钥复制到主机。主机上的主目录和 ~/.ssh 只能允许你本人写入。",
   },
   exitCode: exitCodes.access,
   describe: (target: Target, tried: readonly Text[], accepted: readonly string[]) => {
@@ -155,9 +192,10 @@ not be writable by others.`,
               en: `the host rejected ${tried.map(({ en }) => en).join(", ")}; it accepts: ${methods}`,
               zh: `以下凭据均被拒绝：${tried.map(({ zh }) => zh).join("、")}；主机支持的认证方式：${methods}`,
             },
-      hint: {
-        en: `check the user and key, and make sure that only you can write to ~/.ssh on the host; or copy your key to the host: ${copy}`,
-        zh: `请检查用户名和密钥，并确认主机上的 ~/.ssh 仅你本人可写；或将公钥复制到主机：${copy}`,
+      hint: adviseOnConfig(target) ?? {
+        en: `check the user and key. If others can write to your folders on the host, run \`${closeFolders}\` there. \
+To copy your key to the host, run: ${copy}`,
+        zh: `请检查用户名和密钥。如果主机上你的目录允许他人写入，请在主机上运行 \`${closeFolders}\`。如需将公钥复制到主机，请运行：${copy}`,
       },
     };
   },

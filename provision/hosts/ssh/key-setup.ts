@@ -6,6 +6,7 @@ import type { Runtime } from "../../../src/runtime/index.ts";
 import { runTool } from "../../../src/software/index.ts";
 import { readText } from "./config-files.ts";
 import { writeRefusedError } from "./errors.ts";
+import { parsePrivateKey } from "./identities.ts";
 import { loadSshLibrary } from "./library.ts";
 import type { AskSecret } from "./login.ts";
 import { openSshHost, type SshHostOptions } from "./ssh-host.ts";
@@ -31,7 +32,7 @@ cat >>.ssh/authorized_keys`;
  */
 export async function setUpKeys(options: SshHostOptions): Promise<KeySetup> {
   const { runtime } = options;
-  const target = await resolveTarget(runtime.fs, options.localUser, options);
+  const target = await resolveTarget(runtime, options.localUser, options);
   const publicKey = await ensurePublicKey(runtime, target.identityFiles, options.localUser.home);
   const byKey: SshHostOptions = { ...options, askSecret: restrictToPassphrases(options.askSecret) };
   if (await canLogIn(byKey)) return { isNew: false, publicKey };
@@ -78,10 +79,9 @@ async function readPublicKey({ fs }: Runtime, file: string): Promise<string | nu
   if (text === "") return null;
   const beside = (await readText(fs, `${file}.pub`)).trim();
   if (beside !== "") return beside;
-  const library = await loadSshLibrary();
-  const parsed = library.utils.parseKey(text);
-  const key = Array.isArray(parsed) ? parsed[0] : parsed;
-  return key === undefined || key instanceof Error ? null : `${key.type} ${key.getPublicSSH().toString("base64")}`;
+  if (file.endsWith(".pub")) return text.trim();
+  const key = parsePrivateKey(await loadSshLibrary(), text);
+  return key === null ? null : `${key.type} ${key.getPublicSSH().toString("base64")}`;
 }
 
 const noUserKeyError = defineError({

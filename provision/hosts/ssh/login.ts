@@ -1,10 +1,11 @@
-/** Tries the ways to log in, in ssh's order: keys, the agent, keys with a passphrase, the password. */
-import type { StormLabError } from "../../../src/platform/base/index.ts";
+/** Tries the ways to log in: keys with their certificates, the agent, keys with a passphrase, a password. */
+import { type StormLabError, verbatim } from "../../../src/platform/base/index.ts";
 import type { Text } from "../../../src/platform/i18n/index.ts";
 import type { FileSystem } from "../../../src/runtime/index.ts";
-import { readText } from "./config-files.ts";
 import { formatKeyCopy, formatTarget, loginRefusedError } from "./errors.ts";
+import { openAgent, parsePrivateKey, readCertificates, readIdentities } from "./identities.ts";
 import type { LoginTry, ParsedKey, SshLibrary } from "./library.ts";
+import { toCertifiedKey } from "./library-internals.ts";
 import type { Target } from "./resolved-target.ts";
 
 export interface Secret {
@@ -48,26 +49,42 @@ export function prepareLogin(library: SshLibrary, fs: FileSystem, target: Target
   async function* generateAttempts(): AsyncGenerator<LoginTry, void> {
     // The `none` method is expected to fail, which makes the host list the methods that it accepts.
     yield { type: "none", username };
-    const locked: string[] = [];
-    for (const file of target.identityFiles) {
-      const text = await readText(fs, file);
-      if (text === "" || !accepted.includes("publickey")) continue;
-      const key = parsePrivateKey(library, text);
-      if (key !== null) yield createKeyAttempt(file, key);
-      else if (isLocked(library, text)) locked.push(file);
-      else tried.push({ en: `${file} (not a usable key)`, zh: `${file}（密钥不可用）` });
+    for (const method of new Set(target.methods.map((each) => each.replace("keyboard-interactive", "password")))) {
+      if (method === "password") yield* generatePasswordAttempts();
+      if (method === "publickey" && accepted.includes(method)) yield* generateKeyAttempts();
     }
-    if (target.agentSocket !== null && accepted.includes("publickey") && (await fs.stat(target.agentSocket)) !== null) {
-      tried.push(toUntranslatedText("ssh-agent"));
-      yield { type: "agent", username, agent: target.agentSocket };
+  }
+
+  async function* generateKeyAttempts(): AsyncGenerator<LoginTry, void> {
+    const identities = await readIdentities(library, fs, target);
+    for (const { file, key, isLocked } of identities) {
+      if (key !== null) yield* offerKey(file, key);
+      // A public key only selects one of the agent's keys.
+      else if (!isLocked && !file.endsWith(".pub"))
+        tried.push({ en: `${file} (not a usable key)`, zh: `${file}（密钥不可用）` });
     }
-    for (const file of locked) {
+    const agent = await openAgent(library, target, identities);
+    if (agent !== null) {
+      tried.push(verbatim("ssh-agent"));
+      yield { type: "agent", username, agent };
+    }
+    for (const { file, text } of identities.filter(({ isLocked }) => isLocked)) {
       const passphrase = await ask({ kind: "passphrase", of: file, attempt: 1 });
-      const key = passphrase === null ? null : parsePrivateKey(library, await readText(fs, file), passphrase);
-      if (key !== null) yield createKeyAttempt(file, key);
+      const key = passphrase === null ? null : parsePrivateKey(library, text, passphrase);
+      if (key !== null) yield* offerKey(file, key);
       else tried.push({ en: `${file} (protected by a passphrase)`, zh: `${file}（有口令保护）` });
     }
-    yield* generatePasswordAttempts();
+  }
+
+  async function* offerKey(file: string, key: ParsedKey): AsyncGenerator<LoginTry, void> {
+    hasTriedKey = true;
+    tried.push(verbatim(file));
+    yield { type: "publickey", username, key };
+    for (const certificate of await readCertificates(fs, target, file, key)) {
+      tried.push(verbatim(certificate.file));
+      for (const type of certificate.types)
+        yield { type: "publickey", username, key: toCertifiedKey(key, type, certificate.blob) };
+    }
   }
 
   async function* generatePasswordAttempts(): AsyncGenerator<LoginTry, void> {
@@ -87,25 +104,4 @@ export function prepareLogin(library: SshLibrary, fs: FileSystem, target: Target
         };
     }
   }
-
-  function createKeyAttempt(file: string, key: ParsedKey): LoginTry {
-    hasTriedKey = true;
-    tried.push(toUntranslatedText(file));
-    return { type: "publickey", username, key };
-  }
-}
-
-function toUntranslatedText(text: string): Text {
-  return { en: text, zh: text };
-}
-
-function parsePrivateKey({ utils }: SshLibrary, text: string, passphrase?: string): ParsedKey | null {
-  const parsed = utils.parseKey(text, passphrase);
-  const key = Array.isArray(parsed) ? parsed[0] : parsed;
-  return key === undefined || key instanceof Error || !key.isPrivateKey() ? null : key;
-}
-
-function isLocked({ utils }: SshLibrary, text: string): boolean {
-  const parsed = utils.parseKey(text);
-  return parsed instanceof Error && /encrypted/i.test(parsed.message);
 }

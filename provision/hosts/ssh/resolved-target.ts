@@ -8,7 +8,14 @@ export interface Target {
   readonly port: number;
   readonly user: string;
   readonly identityFiles: readonly string[];
+  readonly certificateFiles: readonly string[];
+  /** True if the agent may offer only the keys of `identityFiles`. */
+  readonly identitiesOnly: boolean;
   readonly agentSocket: string | null;
+  /** The ways to log in, in order, by their names in `PreferredAuthentications`. */
+  readonly methods: readonly string[];
+  /** A configuration file that could be read only in part, which may explain a failure. */
+  readonly partlyReadFile: string | null;
   /** The host's name in the known_hosts files. New keys are added to the first of these files. */
   readonly keyName: string;
   readonly keyPort: number;

@@ -10,7 +10,7 @@ export async function describeRoute(
   { runtime, localUser }: { readonly runtime: Runtime; readonly localUser: LocalUser },
   entry: SshEntry,
 ): ReturnType<Hosts["describeRoute"]> {
-  const { name, host, port, through, hasProxyCommand } = await resolveTarget(runtime.fs, localUser, entry);
+  const { name, host, port, through, hasProxyCommand } = await resolveTarget(runtime, localUser, entry);
   const isDirect = through === null && !hasProxyCommand && !isLoopback(host);
   if (parseSubnet(host) !== null)
     return {

@@ -6,9 +6,10 @@ import { buildShellCommand, joinTerminal } from "../shell.ts";
 import { uploadFile } from "../upload.ts";
 import { runCommand } from "./command.ts";
 import { type ConnectContext, type Connection, connect, openChannel } from "./connection.ts";
-import { fileRefusedError } from "./errors.ts";
+import { fileRefusedError, passwordExpiredError } from "./errors.ts";
 import { connectFrom } from "./forwarded-socket.ts";
 import type { Channel } from "./library.ts";
+import type { Target } from "./resolved-target.ts";
 import { type LocalUser, resolveTarget, type SshEntry } from "./target.ts";
 
 /**
@@ -27,14 +28,19 @@ export interface SshHostOptions extends SshEntry, Partial<ConnectContext> {
   readonly connectTo?: string;
 }
 
+/** A shell survives an outage, such as a change of Wi-Fi, because its programs would end with it. */
+const shellSilenceSecs = 60;
+/** On a slow link, the host may send nothing while it waits for the next 100 kB of an upload. */
+const uploadSilenceSecs = 15;
+
 export async function openSshHost(options: SshHostOptions): Promise<Host> {
   const { runtime, home = ".storm-lab", askSecret = async () => null, acceptHostKey = async () => false } = options;
-  const usual = await resolveTarget(runtime.fs, options.localUser, options);
+  const usual = await resolveTarget(runtime, options.localUser, options);
   const { connectTo } = options;
   const target = connectTo === undefined ? usual : { ...usual, host: connectTo, strictHostKeyChecking: "yes" as const };
   const connection = await connect({ ...options, askSecret, acceptHostKey }, target);
   try {
-    return new SshHost(runtime, connection, target.host, await makeHome(runtime, connection, home));
+    return new SshHost(runtime, connection, target.host, await makeHome(runtime, connection, target, home));
   } catch (error) {
     await connection[Symbol.asyncDispose]();
     throw error;
@@ -42,10 +48,12 @@ export async function openSshHost(options: SshHostOptions): Promise<Host> {
 }
 
 /** Creates the home folder on the host, and returns its absolute path. */
-async function makeHome(runtime: Runtime, connection: Connection, home: string): Promise<string> {
+async function makeHome(runtime: Runtime, connection: Connection, target: Target, home: string): Promise<string> {
   const script = 'cd && mkdir -p -- "$1" && cd -- "$1" && pwd';
   const { code, stdout, stderr } = await runCommand(runtime, connection, ["sh", "-c", script, "sh", home], {});
   if (code === 0) return stdout.trimEnd();
+  // Source: do_child and do_pwchange in session.c of OpenSSH.
+  if (stderr.includes("Password change required")) throw passwordExpiredError(target);
   const reason = (stderr.trim() || stdout.trim()).split("\n").at(-1) ?? "";
   throw fileRefusedError(connection.name, home, {
     why: { en: `the host reported: ${reason}`, zh: `主机报错：${reason}` },
@@ -87,7 +95,8 @@ class SshHost implements Host {
       client.exec(command, { pty: { term: terminal.type, cols, rows } }, (error, opened) => got(error, () => opened)),
     );
     channel.on("close", (code?: number | null) => ended.resolve(code ?? null));
-    await joinTerminal(channel, terminal, (size) => channel.setWindow(size.rows, size.columns, 0, 0));
+    const joined = joinTerminal(channel, terminal, (size) => channel.setWindow(size.rows, size.columns, 0, 0));
+    await this.#connection.tolerate(shellSilenceSecs, joined);
     return ended.promise;
   }
 
@@ -96,7 +105,7 @@ class SshHost implements Host {
   }
 
   upload(local: string, remote: string, options: UploadOptions = {}): Promise<void> {
-    return uploadFile(this.#runtime, this, local, remote, options);
+    return this.#connection.tolerate(uploadSilenceSecs, uploadFile(this.#runtime, this, local, remote, options));
   }
 
   async [Symbol.asyncDispose](): Promise<void> {

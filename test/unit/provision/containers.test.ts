@@ -1,5 +1,7 @@
 import assert from "node:assert/strict";
+import { once } from "node:events";
 import { mkdir, writeFile } from "node:fs/promises";
+import { createServer } from "node:net";
 import { describe, it } from "node:test";
 import { buildContainerConfig, listConfigDifferences } from "../../../provision/hosts/containers/container-config.ts";
 import type { ContainerFacts } from "../../../provision/hosts/containers/engine.ts";
@@ -7,7 +9,7 @@ import { listEngineAddresses } from "../../../provision/hosts/containers/engine-
 import { ProgramOutput } from "../../../provision/hosts/program-output.ts";
 import { openContainers, removeContainers } from "../../../provision/index.ts";
 import { createRealRuntime, platform } from "../../../src/runtime/index.ts";
-import { createTemporaryDirectory } from "../../kit/index.ts";
+import { createTemporaryDirectory, posixOnly } from "../../kit/index.ts";
 import { startSshServer } from "../../kit/ssh-server.ts";
 
 describe("a container engine", () => {
@@ -87,6 +89,28 @@ describe("a container engine", () => {
     assert.doesNotMatch(forPodman, /docker\.io|start docker/);
     await writeFile(folder.join("dockerd"), "");
     assert.match(await explainFailure(folder.path, environment), /systemctl start docker/);
+  });
+
+  it("is given up if it never responds", { skip: posixOnly("a Unix socket") }, async () => {
+    await using folder = await createTemporaryDirectory();
+    const runtime = createRealRuntime({ name: "test", self: { command: [] }, level: "error" });
+    const connected = Promise.withResolvers<void>();
+    await using server = createServer((socket) => {
+      socket.resume();
+      connected.resolve();
+    }).listen(folder.join("mute.sock"));
+    await once(server, "listening");
+    const after: typeof runtime.timers.after = (_ms, run) => {
+      void connected.promise.then(run);
+      return { cancel: () => {} };
+    };
+    const removed = removeContainers("c", {
+      runtime: { ...runtime, timers: { ...runtime.timers, after } },
+      environment: { DOCKER_HOST: `unix://${folder.join("mute.sock")}` },
+      localUser: { name: "me", home: folder.path },
+      acceptHostKey: async () => false,
+    });
+    await assert.rejects(removed, { code: "SL-CONTAINER-ENGINE", message: /ETIMEDOUT/ });
   });
 
   it("must present the host key in known_hosts if it is on another machine", async () => {

@@ -7,7 +7,7 @@ import { createRealRuntime } from "../../../src/runtime/index.ts";
 import { createTemporaryDirectory, type TemporaryDirectory } from "../../kit/index.ts";
 
 describe("an SSH target", () => {
-  const { fs } = createRealRuntime({ name: "test", self: { command: [process.execPath] }, level: "error" });
+  const runtime = createRealRuntime({ name: "test", self: { command: [process.execPath] }, level: "error" });
   let home: TemporaryDirectory;
 
   before(async () => {
@@ -31,7 +31,8 @@ Host b
   });
   after(() => home[Symbol.asyncDispose]());
 
-  const resolve = (entry: SshEntry) => resolveTarget(fs, { name: "me", home: home.path, agentSocket: "/agent" }, entry);
+  const resolve = (entry: SshEntry) =>
+    resolveTarget(runtime, { name: "me", home: home.path, agentSocket: "/agent" }, entry);
 
   it("has ssh's defaults when nothing is configured", async () => {
     const target = await resolve({ address: "10.0.0.1" });

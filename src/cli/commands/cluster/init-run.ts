@@ -181,7 +181,7 @@ async function withDefaultHome(
   const answers = mergeAnswers(start, given);
   const isChosen = given.home !== undefined || start.home !== defaultSpec.home;
   if (!getTraits(answers).usesHostList || getTraits(start).usesHostList || isChosen) return answers;
-  const home = await chooseDefaultHome(provisionContext.runtime.fs, getLocalUser(), draft.toSpec(answers).hosts);
+  const home = await chooseDefaultHome(provisionContext.runtime, getLocalUser(), draft.toSpec(answers).hosts);
   if (home === null) warn(context, getCommandTranslator(context)("noCommonHome", { home: answers.home }));
   return { ...answers, home: home ?? answers.home };
 }
