@@ -184,8 +184,8 @@ export interface Links {
   /** Opens a sending link. If the peer is unreachable, it keeps reconnecting until it is closed. */
   push(address: string): PushLink;
   /**
-   * Serves requests one at a time at `tcp://host:port` (port `0` or `*` picks a free port). A client that sends more
-   * than `maxBytes` in a frame is disconnected. Rejects with `NetError`.
+   * Serves encrypted requests one at a time at `tcp://host:port` (port `0` or `*` picks a free port). A client that
+   * sends more than `maxBytes` in a frame is disconnected. Rejects with `NetError`.
    */
   reply(address: string, answer: RequestHandler, maxBytes: number): Promise<ReplyLink>;
   /** Opens a request link. If the server is unreachable, it keeps reconnecting until it is closed. */

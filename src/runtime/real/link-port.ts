@@ -36,32 +36,41 @@ export async function openLinkPort(
 export abstract class MeteredConnection extends TableConnection {
   /** Always idle, so that the least recently active connection can be evicted when the table is full. */
   readonly isIdle = true;
-  readonly #meter: ZeromqMeter;
+  protected readonly meter: ZeromqMeter;
 
   constructor(table: ConnectionTable, socket: Socket, messageBytesMax: number, sink?: MessageSink) {
     super(table, socket);
-    this.#meter = new ZeromqMeter(messageBytesMax, sink);
+    this.meter = new ZeromqMeter(messageBytesMax, sink);
   }
 
   checkIdle(): void {}
 
   resume(): void {}
 
+  /** The size of the message that has not ended yet. */
+  protected get heldBytes(): number {
+    return this.meter.heldBytes;
+  }
+
+  /** Returns what is wrong with the bytes, as `ZeromqMeter.take` does. */
+  protected measure(bytes: Uint8Array): string | null {
+    return this.meter.take(bytes);
+  }
+
   /** Called with the bytes that have passed the meter. */
   protected abstract onMeteredData(bytes: Uint8Array): void;
 
   protected onData(bytes: Uint8Array): void {
-    const fault = this.#meter.take(bytes);
+    const fault = this.measure(bytes);
     const { unfinished } = this.table;
-    unfinished.update(this, this.#meter.heldBytes);
+    unfinished.update(this, this.heldBytes);
     if (fault !== null) {
       this.reject(`it ${fault}`);
       return;
     }
     this.onMeteredData(bytes);
     const most = unfinished.largestConnection as MeteredConnection | null;
-    if (most !== null)
-      most.reject(`its message of ${most.#meter.heldBytes} bytes does not end, and the buffer is full`);
+    if (most !== null) most.reject(`its message of ${most.heldBytes} bytes does not end, and the buffer is full`);
   }
 
   /** Does nothing, so that data that the client has already sent is still read. */

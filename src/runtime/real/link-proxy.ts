@@ -8,6 +8,7 @@ import type { ConnectionTable } from "../connection-table.ts";
 import type { Socket, Timer } from "../runtime.ts";
 import { type LinkPortOptions, MeteredConnection, openLinkPort } from "./link-port.ts";
 import { realTimers } from "./time.ts";
+import { ZeromqMeter } from "./zeromq-meter.ts";
 
 /** The destination for the connections from one client address. */
 export interface ProxyUpstream {
@@ -39,14 +40,32 @@ class ProxyConnection extends MeteredConnection {
   #inner: Socket | null = null;
   /** The linger timer, started when ZeroMQ closes its side. */
   #lingering: Timer | null = null;
+  readonly #messageBytesMax: number;
+  readonly #responses = new ZeromqMeter(Number.POSITIVE_INFINITY);
+  /**
+   * Encryption hides where a message ends. But ZeroMQ answers each request and each step of the handshake with as many
+   * frames, so a message counts as unfinished until it is answered.
+   */
+  #unansweredBytes = 0;
 
   constructor(table: ConnectionTable, outer: Socket, options: LinkProxyOptions) {
     super(table, outer, options.messageBytesMax);
+    this.#messageBytesMax = options.messageBytesMax;
     // Nothing is read before ZeroMQ's side is connected.
     this.pause(true);
     this.#connectUpstream(options).catch((error: unknown) =>
       this.reject(`cannot forward the connection: ${String(error)}`),
     );
+  }
+
+  protected override get heldBytes(): number {
+    return this.#unansweredBytes;
+  }
+
+  protected override measure(bytes: Uint8Array): string | null {
+    this.#unansweredBytes += bytes.length;
+    const isTooLong = this.#unansweredBytes > this.#messageBytesMax;
+    return super.measure(bytes) ?? (isTooLong ? `sends a message of more than ${this.#messageBytesMax} bytes` : null);
   }
 
   protected onMeteredData(bytes: Uint8Array): void {
@@ -77,6 +96,11 @@ class ProxyConnection extends MeteredConnection {
       });
     inner.handle({
       data: (bytes) => {
+        this.#responses.take(bytes);
+        if (this.#responses.frames >= this.meter.frames && !this.isOver) {
+          this.#unansweredBytes = 0;
+          this.table.unfinished.update(this, 0);
+        }
         if (!this.socket.write(bytes)) inner.pause();
       },
       drain: () => this.pause(false),

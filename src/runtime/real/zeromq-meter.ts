@@ -26,6 +26,8 @@ export class ZeromqMeter {
   readonly #sink: MessageSink | undefined;
   /** The size of the current incomplete message. */
   heldBytes = 0;
+  /** The number of complete frames so far, including commands. */
+  frames = 0;
   #greeted = 0;
   /** The first byte and the length of the current frame, as far as they have arrived. */
   #head = Buffer.alloc(9);
@@ -79,6 +81,7 @@ export class ZeromqMeter {
   #endFrame(): void {
     const flags = this.#head[0] ?? 0;
     this.#headBytes = 0;
+    this.frames++;
     if ((flags & command) !== 0) this.heldBytes = this.#heldBefore;
     else if ((flags & more) === 0) {
       this.heldBytes = 0;

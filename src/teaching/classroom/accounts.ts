@@ -1,8 +1,9 @@
 /** Decides on the server who may claim a student number, whether a PIN is right, and whether a session is valid. */
 import { isSameSecret } from "../../platform/base/index.ts";
 import type { Runtime } from "../../runtime/index.ts";
+import { computeClaimCode } from "./claim-codes.ts";
 import type { ClassStore } from "./class-store.ts";
-import { findByNumber, generateId, hashSecret, toNumberKey } from "./identity.ts";
+import { findByNumber, generateId, hashCode, hashSecret, toNumberKey, toSpokenCode } from "./identity.ts";
 import { isLocked } from "./locks.ts";
 import type { RefusalReason, ReplyTo, RequestOf } from "./messages.ts";
 import { manyClaims, ownRemovalsMax, recordQuotas } from "./quotas.ts";
@@ -13,17 +14,12 @@ const studentsMax = 120;
 /** How long the code of a PIN reset is valid. */
 const resetMs = 15 * 60_000;
 const keyBytes = 16;
-/** A reset code is too long to guess within `resetMs`. So wrong codes need no lock, which a classmate could trigger. */
-const resetDigits = 12;
 
 /** Ends the student's session and disables their PIN. Returns the one-time code with which they choose a new PIN. */
 export async function resetPin(runtime: Runtime, store: ClassStore, student: string): Promise<string> {
-  const digits = BigInt(`0x${generateId(runtime)}`)
-    .toString()
-    .padStart(resetDigits, "0")
-    .slice(-resetDigits);
-  await store.postNote({ kind: "reset-pin", student, codeHash: hashSecret(digits) });
-  return digits.replaceAll(/.{4}(?!$)/g, "$&-");
+  const code = toSpokenCode(generateId(runtime));
+  await store.postNote({ kind: "reset-pin", student, codeHash: hashCode(code) });
+  return code;
 }
 
 export class Accounts {
@@ -48,7 +44,8 @@ export class Accounts {
       classId: store.info.id,
       className: store.name,
       number: row?.number ?? number,
-      name: row?.name ?? "",
+      needsName: !row?.name,
+      needsClaimCode: !row?.login && store.info.needsClaimCodes === true,
       state: row?.login ? claim : "new",
       knowsPrevious: store.findStudent(previous ?? "") !== null,
     };
@@ -59,8 +56,10 @@ export class Accounts {
     const store = this.#store;
     const found = this.lookUp({ number: request.number, previous: null });
     if (typeof found === "string") return found;
-    const name = found.name || request.name.trim();
+    const name = findByNumber(store.rows, found.number)?.name || request.name.trim();
     if (name === "") return "name";
+    const claimHash = hashCode(computeClaimCode(store.info, found.number));
+    if (found.needsClaimCode && !isSameSecret(hashCode(request.claimCode ?? ""), claimHash)) return "claim-code";
     const student = findByNumber(store.students, found.number);
     const refusal = student === undefined ? this.#checkRoom(from) : await this.#checkOwner(student, request, from);
     if (refusal !== null) return refusal;
@@ -104,8 +103,7 @@ export class Accounts {
   async #checkOwner(student: Student, request: RequestOf<"join">, from: string): Promise<RefusalReason | null> {
     const reset = this.#findReset(student);
     if (reset === null) return this.#checkPin(student, request.pinProof, from);
-    const digits = (request.resetCode ?? "").normalize("NFKC").replaceAll(/\D/g, "");
-    return isSameSecret(hashSecret(digits), reset.codeHash) ? null : "reset-code";
+    return isSameSecret(hashCode(request.resetCode ?? ""), reset.codeHash) ? null : "reset-code";
   }
 
   /** Returns null if the PIN is right. Wrong attempts are stored, so restarting the server does not lift a lock. */

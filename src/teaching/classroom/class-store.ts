@@ -29,6 +29,8 @@ const classInfo = z.object({
   server: z.string(),
   /** Null means that any number may join. */
   roster: z.array(z.object({ number: studentNumber, name, siteId: z.string() })).nullable(),
+  /** True means that a number can be claimed only with its code from claim-codes.ts. Default: false. */
+  needsClaimCodes: z.boolean().optional(),
   labs: z.array(labOffer),
 });
 export type ClassInfo = z.infer<typeof classInfo>;

@@ -86,6 +86,14 @@ const refusals: Readonly<Record<RefusalReason, { readonly what: Text; readonly w
     },
     hint: { en: "ask your teacher for the code and join again", zh: "请向老师索取重置码，然后重新加入" },
   },
+  "claim-code": {
+    what: { en: "incorrect claim code", zh: "认领码不正确" },
+    why: {
+      en: "in this class, the first join needs the code that belongs to your student number",
+      zh: "在这个课堂里，首次加入需要输入与你的学号对应的认领码",
+    },
+    hint: { en: "check your student number, or ask your teacher for the code", zh: "请核对学号，或向老师索取认领码" },
+  },
   "reset-expired": {
     what: { en: "your PIN reset has expired", zh: "PIN 的重置已过期" },
     why: { en: "a new PIN must be chosen within 15 minutes", zh: "必须在 15 分钟内设置新的 PIN" },

@@ -41,6 +41,20 @@ export function derivePinProof(classId: string, number: string, pin: string): st
   return scryptSync(pin.normalize("NFKC"), `${classId} ${toNumberKey(number)}`, 32).toString("hex");
 }
 
+/** Such a code is too long to guess, so wrong ones need no lock, which a classmate could trigger. */
+const codeDigits = 12;
+
+/** Turns random hexadecimal digits into a code such as `0412-7733-9058`. */
+export function toSpokenCode(hex: string): string {
+  const digits = BigInt(`0x${hex}`).toString().padStart(codeDigits, "0").slice(-codeDigits);
+  return digits.replaceAll(/.{4}(?!$)/g, "$&-");
+}
+
+/** Hashes a code as a student may type it: with any separators, or with full-width digits. */
+export function hashCode(typed: string): string {
+  return hashSecret(typed.normalize("NFKC").replaceAll(/\D/g, ""));
+}
+
 export function hashSecret(secret: string): string {
   return createHash("sha256").update(secret).digest("hex");
 }

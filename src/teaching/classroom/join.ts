@@ -26,7 +26,7 @@ import {
 export type Lookup = ReplyTo<"lookup"> & { readonly address: ClassAddress };
 
 export interface JoinOptions
-  extends Pick<RequestOf<"join">, "name" | "pinProof" | "resetCode" | "isShared" | "allowsFaults"> {
+  extends Pick<RequestOf<"join">, "name" | "pinProof" | "resetCode" | "claimCode" | "isShared" | "allowsFaults"> {
   /** The student's folder is created here, unless this computer has one already. */
   readonly workingDirectory: string;
   /** Asks whether these lab folders, which belong to nobody in the class, are the student's own work. */
@@ -64,9 +64,9 @@ export async function lookUpStudent(computer: Computer, address: ClassAddress, n
 export async function joinClass(computer: Computer, lookup: Lookup, options: JoinOptions): Promise<JoinResult> {
   const { runtime } = computer;
   const { address, classId, className, number } = lookup;
-  const { name, pinProof, resetCode, isShared, allowsFaults, findStarter, confirmServer } = options;
+  const { name, pinProof, resetCode, claimCode, isShared, allowsFaults, findStarter, confirmServer } = options;
   await using connection = new ClassConnection(runtime, { address, classId });
-  const request = { number, name, pinProof, resetCode, isShared, allowsFaults };
+  const request = { number, name, pinProof, resetCode, claimCode, isShared, allowsFaults };
   const { note, nowMs, serverProof, ...account } = await connection.call("join", request);
   const server = hashSecret(serverProof);
   const joinedMs = runtime.clock.nowMs();

@@ -8,7 +8,7 @@ import { labOffer } from "./handout.ts";
 import { sentNote } from "./note.ts";
 import { restoredEvent, sharedEvent, sharedProblem } from "./shared-event.ts";
 
-export const protocolVersion = 4;
+export const protocolVersion = 5;
 /** The maximum frame size in both directions. A peer that sends more is disconnected. */
 export const messageBytes = 256 * 1024;
 export const eventsPerRequest = 100;
@@ -30,6 +30,7 @@ export const classRequest = z.discriminatedUnion("method", [
     pinProof: digest,
     /** The one-time code from the teacher, after a reset of the PIN. */
     resetCode: token.optional(),
+    claimCode: token.optional(),
     isShared: z.boolean(),
     /** Null keeps the student's earlier answer. */
     allowsFaults: z.boolean().nullable(),
@@ -69,8 +70,10 @@ export const replies = {
     className: name,
     /** The student number as it is written in the roster. */
     number: studentNumber,
-    /** The student's name. Empty if the student has to type it. */
-    name,
+    /** True if the class has no name for the number. Anyone may ask, so the name itself comes only with a join. */
+    needsName: z.boolean(),
+    /** True if the first join needs the code that the teacher has handed out for this number. */
+    needsClaimCode: z.boolean(),
     /** `new`: nobody has claimed the number. `reset`: the student needs the teacher's code. */
     state: z.enum(["new", "claimed", "reset"]),
     knowsPrevious: z.boolean(),
@@ -106,6 +109,7 @@ export const refusal = z.object({
     ...(["unreadable", "other-class", "signed-out", "not-listed", "name", "pin", "locked", "reset-expired"] as const),
     ...([
       "reset-code",
+      "claim-code",
       "full",
       "address",
       "address-blocked",

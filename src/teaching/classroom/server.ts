@@ -1,8 +1,16 @@
 /** Serves a class to its students. What they have sent is kept, even after a crash. */
 import type { NetworkInterfaceInfo } from "node:os";
-import { defineError, exitCodes, type StormLabError, suggest, suggestCommand } from "../../platform/base/index.ts";
+import {
+  defineError,
+  exitCodes,
+  type StormLabError,
+  suggest,
+  suggestCommand,
+  wrongUsageError,
+} from "../../platform/base/index.ts";
 import { isLoopback, NetError, pause, type ReplyLink, type Runtime } from "../../runtime/index.ts";
 import { listReachableAddresses } from "./addresses.ts";
+import { formatClaimCodes } from "./claim-codes.ts";
 import { ClassHandler } from "./class-handler.ts";
 import { appendNote, type ClassInfo, ClassStore, getHandoutPath, isClassServed } from "./class-store.ts";
 import { createOffer, type LabOffer, type ServedLab } from "./handout.ts";
@@ -22,6 +30,8 @@ export interface ServeOptions {
   readonly name: string | undefined;
   /** Replaces the class's roster. Null keeps it. */
   readonly roster: ClassInfo["roster"];
+  /** A file in which to list the claim codes, which the class then requires. False ends that. Default: no change. */
+  readonly claimCodes?: string | false | undefined;
   /** Null means the port that the class had before, or the usual one. */
   readonly port: number | null;
   /** The address to listen on. Null means all addresses of this machine. */
@@ -53,6 +63,8 @@ export interface ClassAccess {
   readonly port: number;
   /** True means that this machine has no network, so nobody else can join. */
   readonly isLoopbackOnly: boolean;
+  /** True means that a first join needs a claim code. */
+  readonly needsClaimCodes: boolean;
   /** True means that students have joined with a code that no longer works. */
   readonly hasMoved: boolean;
 }
@@ -91,6 +103,7 @@ export async function serveClass(runtime: Runtime, options: ServeOptions): Promi
         joinCodes,
         port,
         isLoopbackOnly,
+        needsClaimCodes: store.info.needsClaimCodes === true,
         hasMoved,
       });
     }
@@ -128,7 +141,10 @@ async function prepareClass(
   classes: readonly ListedClass[],
   options: ServeOptions,
 ): Promise<ClassStore> {
-  const folder = findClass(classes, options.name)?.folder ?? `${options.home}/${options.name ?? "class"}`;
+  const { claimCodes } = options;
+  const found = findClass(classes, options.name);
+  if (claimCodes && !(options.roster ?? found?.info?.roster)) throw noRosterError();
+  const folder = found?.folder ?? `${options.home}/${options.name ?? "class"}`;
   const [last] = classes;
   // When the teacher switches classes, sign the previous class's students out of the shared computers.
   if (last !== undefined && last.folder !== folder) await appendNote(runtime, last.folder, { kind: "dismiss" });
@@ -141,9 +157,13 @@ async function prepareClass(
     await writeDurably(runtime, `${folder}/${getHandoutPath(offer.digest)}`, lab.zip);
     labs.set(offer.id, offer);
   }
+  const roster = options.roster ?? store.info.roster;
+  if (claimCodes)
+    await runtime.fs.writeFile(claimCodes, Buffer.from(formatClaimCodes({ ...store.info, roster })), 0o600);
   await store.update({
     startedMs: runtime.clock.nowMs(),
-    roster: options.roster ?? store.info.roster,
+    roster,
+    needsClaimCodes: claimCodes === undefined ? store.info.needsClaimCodes : claimCodes !== false,
     labs: [...labs.values()],
   });
   return store;
@@ -168,6 +188,14 @@ async function listen(
   });
   await store.update({ port: Number(link.address.slice(link.address.lastIndexOf(":") + 1)) });
   return link;
+}
+
+function noRosterError(): StormLabError {
+  return wrongUsageError({
+    what: { en: "--claim-codes needs a roster", zh: "--claim-codes 需要名单" },
+    why: { en: "each code belongs to a student number on the roster", zh: "每个认领码对应名单里的一个学号" },
+    hint: { en: "add --roster FILE", zh: "请加上 --roster FILE" },
+  });
 }
 
 function alreadyServedError({ port, server }: ClassInfo): StormLabError {

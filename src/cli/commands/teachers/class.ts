@@ -82,6 +82,17 @@ export const classCommand = defineCommand({
           },
         },
         {
+          flags: "--claim-codes <file>",
+          summary: {
+            en: "from now on, require a personal code for each first join, and list the codes in this new CSV file",
+            zh: "从现在起，首次加入须输入个人认领码；认领码写入这个新建的 CSV 文件",
+          },
+        },
+        {
+          flags: "--open-claims",
+          summary: { en: "stop requiring claim codes", zh: "不再要求认领码" },
+        },
+        {
           flags: "--lab <folder>",
           repeatable: true,
           summary: {
@@ -148,6 +159,13 @@ export const classCommand = defineCommand({
         {
           flags: "--name <name>",
           summary: { en: "your name, if the class has no roster", zh: "你的姓名（课堂没有名单时）" },
+        },
+        {
+          flags: "--claim-code <code>",
+          summary: {
+            en: "the personal code for your first join, if your teacher has handed out such codes",
+            zh: "首次加入时使用的个人认领码（如果老师发放了认领码）",
+          },
         },
         {
           flags: "--reset-code <code>",

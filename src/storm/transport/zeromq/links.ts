@@ -1,5 +1,5 @@
 /**
- * Implements `Links` with ZeroMQ's PUSH and PULL sockets over tcp and ipc, and its REQ and ROUTER sockets over tcp.
+ * Implements `Links` with ZeroMQ's PUSH and PULL sockets over tcp and ipc, and its REQ and ROUTER sockets with CURVE.
  * The native part is loaded when the first link is made, so a role without links does not load it.
  */
 import {
@@ -13,6 +13,7 @@ import {
   type RequestLink,
 } from "../../../runtime/index.ts";
 import { zeromqUnavailableError } from "../errors.ts";
+import { serverKeys } from "./curve-keys.ts";
 import type { Pull, Push, Request, Router } from "./library.ts";
 
 type Library = typeof import("./library.ts");
@@ -37,6 +38,8 @@ const reconnectMaxMs = 1_000;
 
 /** The number of requests that ZeroMQ queues per client. Clients send one request at a time. */
 const queuedRequestsMax = 2;
+/** What encryption adds to each part of a message: a command name, a nonce, a tag and the flags. */
+const curveBytes = 33;
 
 /** A peer that announces a larger message is disconnected. This is twice the largest frame that the codec produces. */
 const maxMessageBytes = 512 * 1024 * 1024;
@@ -54,7 +57,13 @@ export function createZeromqLinks(): Links {
     push: (address) => new ZeromqPushLink(address),
     reply: async (address, handler, maxBytes) => {
       const { Router: RouterSocket } = await loadLibrary();
-      const socket = new RouterSocket({ receiveHighWaterMark: queuedRequestsMax, maxMessageSize: maxBytes, linger: 0 });
+      const socket = new RouterSocket({
+        receiveHighWaterMark: queuedRequestsMax,
+        maxMessageSize: maxBytes + curveBytes,
+        linger: 0,
+        curveServer: true,
+        curveSecretKey: serverKeys.secretKey,
+      });
       const link = new ZeromqReplyLink(socket, handler);
       try {
         await link.bind(requireTcp(address));
@@ -267,9 +276,9 @@ class ZeromqRequestLink implements RequestLink {
   }
 
   async call(request: Uint8Array, timeoutMs: number): Promise<Uint8Array | null> {
-    const { Request: RequestSocket } = await loadLibrary();
+    const zeromq = await loadLibrary();
     if (this.#closed) return null;
-    this.#socket ??= new RequestSocket({ ...sending, maxMessageSize: this.#maxBytes });
+    this.#socket ??= createRequestSocket(zeromq, this.#maxBytes);
     const socket = this.#socket;
     socket.receiveTimeout = Math.ceil(timeoutMs);
     try {
@@ -290,6 +299,12 @@ class ZeromqRequestLink implements RequestLink {
     this.#socket?.close();
     this.#socket = null;
   }
+}
+
+function createRequestSocket(zeromq: Library, maxBytes: number): Request {
+  const { publicKey, secretKey } = zeromq.curveKeyPair();
+  const curve = { curveServerKey: serverKeys.publicKey, curvePublicKey: publicKey, curveSecretKey: secretKey };
+  return new zeromq.Request({ ...sending, ...curve, maxMessageSize: maxBytes + curveBytes });
 }
 
 /** True if the ipc path accepts connections. A stale path from a killed process does not. */

@@ -12,6 +12,7 @@ import {
   restoreVersion,
   saveMarks,
 } from "../../../../src/teaching/classroom/index.ts";
+import { lookUpStudent } from "../../../../src/teaching/classroom/join.ts";
 import { listLockSources } from "../../../../src/teaching/classroom/locks.ts";
 import { protocolVersion } from "../../../../src/teaching/classroom/messages.ts";
 import {
@@ -40,6 +41,29 @@ describe("joining a class", () => {
         rows.map(({ number, receipts }) => `${number} ${receipts.length}`),
         ["001 1", "002 0"],
       );
+    }));
+
+  it("tells nobody a name before the join", () =>
+    withStudent(async (room, pc) => {
+      await room.serve({ roster: ["1", "2"].map((number) => ({ number, name: "李伟", siteId: "" })) });
+      for (const number of ["1", "2"])
+        assert.doesNotMatch(JSON.stringify(await lookUpStudent(pc.computer, room.address, number)), /李伟/);
+    }));
+
+  it("with claim codes, gives an unused number only to its code's holder, until the teacher opens it again", () =>
+    withStudent(async (room, pc) => {
+      const roster = ["1", "2", "3"].map((number) => ({ number, name: "李伟", siteId: "" }));
+      await room.serve({ roster, claimCodes: "/codes.csv" });
+      const table = Buffer.from(await (await room.openClass()).runtime.fs.readFile("/codes.csv")).toString();
+      const [, second, third] = table.match(/\d{4}-\d{4}-\d{4}/g) ?? [];
+      await room.serve();
+      await pc.join("1");
+      for (const claimCode of [undefined, third])
+        await assert.rejects(pc.join("2", { claimCode }), refused("claim-code"));
+      await pc.join("2", { claimCode: second });
+      await pc.join("2");
+      await room.serve({ claimCodes: false });
+      await pc.join("3");
     }));
 
   it("locks a number for ten minutes for the address that sent five wrong PINs, across a restart", () =>

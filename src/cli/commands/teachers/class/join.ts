@@ -50,17 +50,21 @@ export async function runJoin(context: CommandContext, { args, options }: JoinIn
   if (!isStudentNumber(number))
     throw badOptionError(t("askNumber"), number, { en: "up to 40 letters and digits", zh: "最多 40 个数字或英文字母" });
   const lookup = await lookUpStudent(computer, address, number);
-  const name = lookup.name || (options.name ?? (await askFor(context, t("askName"), "--name")));
-  printText(context, `${t("youAre", { who: formatStudent({ ...lookup, name }), class: lookup.className })}\n`);
+  const name = lookup.needsName ? (options.name ?? (await askFor(context, t("askName"), "--name"))) : "";
+  printText(context, `${t("youAre", { who: formatStudent({ ...lookup, name }).trim(), class: lookup.className })}\n`);
   if (lookup.state === "new") await requireConsent(context, options);
   const resetCode =
     lookup.state === "reset"
       ? (options.resetCode ?? (await askFor(context, t("askResetCode"), "--reset-code")))
       : undefined;
+  const claimCode = lookup.needsClaimCode
+    ? (options.claimCode ?? (await askFor(context, t("askClaimCode"), "--claim-code")))
+    : undefined;
   const pin = await askForPin(context, lookup.state !== "claimed");
   const result = await joinClass(computer, lookup, {
     name,
     resetCode,
+    claimCode,
     pinProof: derivePinProof(lookup.classId, lookup.number, pin),
     ...(await askForSettings(context, options, lookup, owner === lookup.number)),
     workingDirectory: resolve(),
@@ -78,7 +82,7 @@ export async function runJoin(context: CommandContext, { args, options }: JoinIn
     confirmServer: () => confirmServer(context, options, address),
     findStarter: (id, form) => findStarter(runtime, id, form),
   });
-  printJoined(context, result);
+  printJoined(context, result, lookup.state === "new" && !lookup.needsName && !lookup.needsClaimCode);
 }
 
 async function requireConsent(context: CommandContext, options: JoinInput["options"]): Promise<void> {
@@ -118,11 +122,17 @@ async function findStarter(
   };
 }
 
-function printJoined(context: CommandContext, { session, restored, delivery }: JoinResult): void {
+/** `mayBeMistyped`: the student has just claimed a number, and now sees its name for the first time. */
+function printJoined(
+  context: CommandContext,
+  { session, restored, delivery }: JoinResult,
+  mayBeMistyped: boolean,
+): void {
   const t = getClassTranslator(context.globals.language);
   const { number, name, className, allowsFaults, isShared, workFolder } = session;
   const lines = [
     t("welcome", { who: formatStudent(session), folder: workFolder }),
+    ...(mayBeMistyped ? [t("notYou")] : []),
     ...restored.map((lab) => formatRestored(context, lab)),
     ...(restored.length > 0 ? [t("earlierVersions")] : []),
     formatDelivery(context, session, delivery),

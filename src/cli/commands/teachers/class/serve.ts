@@ -32,6 +32,7 @@ export async function runServe(
   const name = chooseName(args.name, options.roster);
   const roster =
     options.roster === undefined ? null : await loadRoster(context, runtime, options.roster, isStudentNumber);
+  const claimCodes = options.claimCodes === undefined ? undefined : await requireNewFile(runtime, options.claimCodes);
   const labs = [];
   for (const folder of options.lab) labs.push(await prepareLab(runtime, folder));
   for (const { title, paths } of labs) printText(context, `${t("labFiles", { title, paths: paths.join(", ") })}\n`);
@@ -39,6 +40,7 @@ export async function runServe(
     home: getClassesHome(),
     name,
     roster,
+    claimCodes: claimCodes ?? (options.openClaims ? false : undefined),
     labs,
     port: options.port ?? null,
     address: options.address ?? null,
@@ -87,6 +89,12 @@ function chooseName(named: string | undefined, roster: string | undefined): stri
   });
 }
 
+/** Refuses an existing file, which may well be the roster. */
+async function requireNewFile({ fs }: Runtime, file: string): Promise<string> {
+  if ((await fs.stat(resolve(file))) === null) return resolve(file);
+  throw badOptionError("--claim-codes", file, { en: "a file that doesn't exist yet", zh: "尚不存在的文件" });
+}
+
 /** Packs a lab for the students, and adds it to this computer's catalog so that the board can show its steps. */
 async function prepareLab(runtime: Runtime, folder: string) {
   const catalog = await openLabCatalog(runtime);
@@ -99,7 +107,7 @@ async function prepareLab(runtime: Runtime, folder: string) {
 function formatAccess(
   { stdout, globals }: CommandContext,
   t: ClassTranslator,
-  { name, studentCount, labs, otherClasses, joinCodes, isLoopbackOnly, hasMoved }: ClassAccess,
+  { name, studentCount, labs, otherClasses, joinCodes, isLoopbackOnly, needsClaimCodes, hasMoved }: ClassAccess,
 ): string {
   const [joinCode = "", ...others] = joinCodes;
   const command = `storm-lab class join ${joinCode}`;
@@ -114,7 +122,8 @@ function formatAccess(
     ...(others.length === 0 ? [] : [`${t("others")}: ${others.join("  ")}`]),
     ...labs.map((lab) => t("handsOut", { title: lab.title, fingerprint: formatFingerprint(lab) })),
     ...(otherClasses.length === 0 ? [] : [t("otherClasses", { names: otherClasses.join(", ") })]),
-    t("plain"),
+    ...(needsClaimCodes ? [t("needsClaimCodes")] : []),
+    t("followProgress"),
     "",
   ].join("\n");
 }

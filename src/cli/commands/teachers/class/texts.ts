@@ -33,9 +33,13 @@ const classMessages = {
     en: "Deleted {count|class|classes}. Exported tables were kept.",
     zh: "已删除 {count} 个课堂。已导出的表格不受影响。",
   },
-  plain: {
-    en: "Students' steps and source files are sent here unencrypted.\nTo follow their progress, run: storm-lab class board",
-    zh: "学生的步骤和源文件以明文传输到本机。查看进度：storm-lab class board",
+  needsClaimCodes: {
+    en: "Students need their claim code to join for the first time.",
+    zh: "学生首次加入时需要认领码。",
+  },
+  followProgress: {
+    en: "To follow the students' progress, run: storm-lab class board",
+    zh: "查看学生的进度：storm-lab class board",
   },
   joined: { en: "{time} {who} joined", zh: "{time} {who} 已加入" },
   closed: {
@@ -51,14 +55,19 @@ const classMessages = {
   - your student number, your name and this computer's address
   - your steps, checks, hints, predictions and times, and cluster errors
   - the code, libraries and data in your lab folders on each save, and run results
-This is how you hand in your work. It is sent unencrypted over this network.`,
+This is how you hand in your work.`,
     zh: `老师会收到并为你保存：
   - 你的学号、姓名和这台电脑的地址
   - 你的步骤、检查、提示、预测、用时，以及集群的错误
   - 实验文件夹里的代码、库和数据（每次保存后），以及运行结果
-作业也是这样提交的。这些内容在本网络里以明文传输。`,
+作业也是这样提交的。`,
   },
-  askConsent: { en: "Is this you, and do you agree?", zh: "是你本人，并且同意吗？" },
+  askConsent: { en: "Is this your student number, and do you agree?", zh: "这是你的学号，并且同意吗？" },
+  askClaimCode: { en: "Claim code from your teacher", zh: "老师给你的认领码" },
+  notYou: {
+    en: "If this is not your name, run `storm-lab class leave --forget` to release the number.",
+    zh: "如果这不是你的姓名，请运行 `storm-lab class leave --forget` 释放这个学号。",
+  },
   askResetCode: { en: "Reset code from your teacher", zh: "老师给你的重置码" },
   unknownServer: {
     en: `This computer has not yet accepted files for you from server {server}.
