@@ -1,6 +1,6 @@
 /**
- * Lets a topology on Apache's workers finish its pending tuples before those workers are stopped. They exit at once, so
- * the tuples would be processed again. storm-lab's own workers drain as part of their shutdown.
+ * Lets a topology finish its pending tuples, and save its open windows, before its workers are stopped. They exit at
+ * once, so the tuples would be processed again.
  */
 import { type ExecutorSummary, isJavaTopology, type TopologyInfo } from "../../platform/wire/thrift/index.ts";
 import { waitFor } from "../../runtime/index.ts";
@@ -50,7 +50,8 @@ async function fetchDrainable(calls: NimbusCalls, name: string) {
   const { id, status, executors } = await calls.getTopologyInfoByName({ name });
   if (status !== "ACTIVE" || executors.every(({ stats }) => stats === undefined)) return null;
   const topology = await calls.getUserTopology({ id });
-  if (!isJavaTopology(topology) && (await detectEngine(calls)) === "storm-lab") return null;
+  // Without stored positions, a TypeScript topology starts over anyway.
+  if (!isJavaTopology(topology) && !canSave(topology) && (await detectEngine(calls)) === "storm-lab") return null;
   const own = JSON.parse(await calls.getTopologyConf({ id })) as Conf;
   // A lab without services keeps no totals, and a worker at a breakpoint never comes to rest.
   if ((labSourcesKey in own && !(agentOptionsKey in own)) || hasDebugger(own)) return null;

@@ -27,17 +27,24 @@ interface Succession {
   readonly sharesPositions?: boolean;
   /** True if the new topology starts over or from a savepoint, so the old one need not be drained. Default: false. */
   readonly discardsPending?: boolean;
+  /** Checks what draining has stored. If it rejects, the old topology resumes. */
+  readonly checkDrained?: (() => Promise<void>) | undefined;
 }
 
 /** Kills the topology that is replaced, and commits the provision. Call it right before the submit. */
 export async function prepareCluster(
   context: DrainContext,
-  { name, replaces, sharesPositions = false, discardsPending = false }: Succession,
+  { name, replaces, sharesPositions = false, discardsPending = false, checkDrained }: Succession,
   provision: Provision | null,
 ): Promise<void> {
   const { runtime, client } = context;
   const stopOld = async () => {
     const isDrained = replaces && !discardsPending && (await drainTopology(context, name));
+    if (isDrained)
+      await checkDrained?.().catch(async (error: unknown) => {
+        await client.calls.activate({ name });
+        throw error;
+      });
     if (replaces) await killForReplacement(context, name);
     if (!isDrained && !sharesPositions && provision?.changesTables !== true) return;
     // The last writes of a killed topology would otherwise reach the new tables, or come too late for its successor.

@@ -174,11 +174,12 @@ async function submitTopology(
     const uploadedJarLocation = await uploadFile(client, archive, (sentBytes, totalBytes) =>
       onEvent({ type: "uploadProgress", sentBytes, totalBytes }),
     );
-    return async (restore) => {
+    return async (restore, checkDrained) => {
       const kinds = description.components.flatMap((each) => getStateKind(each.conf) ?? []);
       // A stream that writes to a database has no generations (docs/design/state.md).
       const sharesPositions = restore !== null ? kinds.includes("database") : replaces && !isFresh && kinds.length > 0;
-      const succession = { name, replaces, sharesPositions, discardsPending: isFresh || restore !== null };
+      const discardsPending = isFresh || restore !== null;
+      const succession = { name, replaces, sharesPositions, discardsPending, checkDrained };
       await prepareCluster({ ...context, savepoints: context.states?.savepoints }, succession, provision);
       const added = isFresh || restore ? { ...createFreshConf(context, isApache, isFresh), ...restore?.conf } : {};
       const jsonConf = confToJson({ ...confFromJson(sent.jsonConf, confTitle), ...added }, confTitle);

@@ -119,15 +119,18 @@ export function decideStates(
   }
   for (const { state, tasks, verdict } of judged)
     if (verdict.outcome === "mismatch") throw stateMismatchError(facts.name, state, tasks, verdict);
-  const windows = [...records.unfitWindows.keys()].map((name) => toLoss("windows", { name, database: null }));
   return {
     ...plainSubmit,
-    losses: [...[...empty, ...dropped].filter(({ name }) => !inMemory.some((loss) => loss.name === name)), ...windows],
+    losses: [...[...empty, ...dropped].filter(({ name }) => !inMemory.some((loss) => loss.name === name)), ...listWindowLosses(records.unfitWindows.keys())],
     inMemory,
     continuing: judged
       .filter(({ verdict, stored }) => verdict.outcome === "continues" && stored != null)
       .map(({ state }) => state),
   };
+}
+
+export function listWindowLosses(boltIds: Iterable<string>): StateLoss[] {
+  return [...boltIds].map((name) => toLoss("windows", { name, database: null }));
 }
 
 /**

@@ -21,10 +21,11 @@ import type { RestoredTopology } from "../savepoint/fit.ts";
 import { Restore, requireUnsharedStreams } from "../savepoint/restore.ts";
 import { forgetUnfinishedRestore, unfinishedRestoreError } from "../savepoint/unfinished-restore.ts";
 import { carryOver, findCarryOverFile } from "./carry-over.ts";
-import { decideStates, listDroppedStates, type StateDecision, toLoss } from "./decide.ts";
+import { decideStates, listDroppedStates, listWindowLosses, type StateDecision, toLoss } from "./decide.ts";
 import { inactiveLossError, inactiveResetError, noSupervisorError, type StateLoss, stateLossError } from "./errors.ts";
 import { type Inspection, inspectStates } from "./inspect.ts";
 import { requireSourceFiles } from "./probe-hosts.ts";
+import { readStateRecords } from "./records.ts";
 
 export interface StateSubmission {
   readonly topology: RestoredTopology;
@@ -39,13 +40,18 @@ export interface StateSubmission {
   upload(conf: Conf): Promise<Send>;
 }
 
-/** Submits the topology. If `restore` is given, submits it inactive and fresh, with the restore's conf. */
-export type Send = (restore: Restore | null) => Promise<void>;
+/**
+ * Submits the topology. If `restore` is given, submits it inactive and fresh, with the restore's conf.
+ * `checkDrained` can still reject the submit after the old topology has been drained.
+ */
+export type Send = (restore: Restore | null, checkDrained?: () => Promise<void>) => Promise<void>;
 
 interface Submit extends StateSubmission {
   readonly context: SubmitContext;
   readonly access: StateAccess;
   readonly inspection: Inspection;
+  /** The znodes of the saved windows that the topology cannot continue, by bolt id. Draining may add to them. */
+  readonly unfitWindows: Map<string, string>;
 }
 
 /** Throws SL-STATE-MISMATCH, SL-STATE-LOSS, SL-DATA-ELSEWHERE, and the errors of databases, savepoints and `upload`. */
@@ -69,6 +75,7 @@ export async function submitWithStates(
     context,
     access,
     inspection,
+    unfitWindows: new Map(inspection.records?.unfitWindows),
   };
   const { transactional } = access.savepoints;
   const lasting = submit.isFresh || submit.from !== undefined ? await tryReadLasting(access, name) : null;
@@ -76,7 +83,7 @@ export async function submitWithStates(
   if (lasting !== null) await clearLastingErrors(transactional, name, lasting);
   // Delete the identities of dropped states, so that they are rejected if a later topology adds them back.
   for (const { node } of listDroppedStates(inspection)) await transactional.remove(node);
-  for (const node of inspection.records?.unfitWindows.values() ?? []) await transactional.remove(node);
+  for (const node of submit.unfitWindows.values()) await transactional.remove(node);
   const kept = inspection.states
     .map(({ state }) => state)
     .filter((state) => outcome.states.some((each) => each.name === state.name));
@@ -125,9 +132,23 @@ async function submitWithoutFile(submit: Submit): Promise<StateOutcome> {
     if (carried instanceof Restore) return toOutcome("restored", listRestored(submit, carried), decision.losses);
     requireConsent(submit, decision.inMemory, carried);
   }
-  await send(null);
+  const losses = [...decision.losses, ...decision.inMemory];
+  await send(null, async () => {
+    const added = await findNewUnfitWindows(submit);
+    requireConsent(submit, added, decision.why);
+    losses.push(...added);
+  });
   if (isUnfinished) await forgetUnfinishedRestore(access.savepoints, topology.name);
-  return toOutcome("continued", decision.continuing, [...decision.losses, ...decision.inMemory]);
+  return toOutcome("continued", decision.continuing, losses);
+}
+
+/** Returns the losses among the windows that were saved after the inspection. */
+async function findNewUnfitWindows({ access, inspection, topology, unfitWindows }: Submit): Promise<StateLoss[]> {
+  if (inspection.records === null) return [];
+  const records = await readStateRecords(access.savepoints.transactional, topology);
+  const added = [...records.unfitWindows].filter(([boltId]) => !unfitWindows.has(boltId));
+  for (const [boltId, node] of added) unfitWindows.set(boltId, node);
+  return listWindowLosses(added.map(([boltId]) => boltId));
 }
 
 /** Resets the states and positions by restoring an empty savepoint. */
