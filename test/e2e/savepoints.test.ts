@@ -162,7 +162,8 @@ describe("a savepoint", { timeout: timeouts.test }, () => {
     await writeFile(lab.directory.join("windowed.mjs"), windowedCounts);
     await writeFile(path, "");
     const submit = (id: string) => ["submit", "--replace", "windowed.mjs", path, "sqlite", id, "2"];
-    const readCounts = async () => JSON.parse(await lab.run(["results", "windowed", "--output", "json"])).values?.counts;
+    const readCounts = async () =>
+      JSON.parse(await lab.run(["results", "windowed", "--output", "json"])).values?.counts;
     const waitForLines = (count: number, windowed = 0) => {
       const look = async () => {
         const counts = await readCounts();

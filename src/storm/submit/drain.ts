@@ -20,6 +20,8 @@ export interface DrainContext extends Omit<SubmitContext<NameEvent>, "states"> {
 const pollMs = 250;
 /** The time for a stateful bolt's next checkpoint, and for a spout to commit its position. */
 const commitMs = 2000;
+/** Workers without statistics have either just started, or cannot start at all. They get only this long. */
+const unreportedSecs = 5;
 
 /**
  * Deactivates the topology, and waits until it is at rest, for at most its message timeout. Returns false if it needs
@@ -31,8 +33,8 @@ export async function drainTopology(context: DrainContext, name: string): Promis
   // Best effort: a topology that has ended, or whose code is lost, must not block its replacement or a stop.
   const running = await fetchDrainable(calls, name).catch(() => null);
   if (running === null) return false;
-  const { topology, conf } = running;
-  const timeoutSecs = conf.getNumber("topology.message.timeout.secs");
+  const { topology, hasStats, conf } = running;
+  const timeoutSecs = hasStats ? conf.getNumber("topology.message.timeout.secs") : unreportedSecs;
   const deactivate = () => calls.deactivate({ name });
   onEvent({ type: "draining", name, timeoutSecs });
   try {
@@ -48,14 +50,16 @@ export async function drainTopology(context: DrainContext, name: string): Promis
 /** Returns null if the topology needs no draining. */
 async function fetchDrainable(calls: NimbusCalls, name: string) {
   const { id, status, executors } = await calls.getTopologyInfoByName({ name });
-  if (status !== "ACTIVE" || executors.every(({ stats }) => stats === undefined)) return null;
+  if (status !== "ACTIVE" || executors.length === 0) return null;
   const topology = await calls.getUserTopology({ id });
+  const hasStats = executors.some(({ stats }) => stats !== undefined);
+  if (!hasStats && !canSave(topology)) return null;
   // Without stored positions, a TypeScript topology starts over anyway.
   if (!isJavaTopology(topology) && !canSave(topology) && (await detectEngine(calls)) === "storm-lab") return null;
   const own = JSON.parse(await calls.getTopologyConf({ id })) as Conf;
   // A lab without services keeps no totals, and a worker at a breakpoint never comes to rest.
   if ((labSourcesKey in own && !(agentOptionsKey in own)) || hasDebugger(own)) return null;
-  return { topology, conf: new StormConf({ ...(JSON.parse(await calls.getNimbusConf()) as Conf), ...own }) };
+  return { topology, hasStats, conf: new StormConf({ ...(JSON.parse(await calls.getNimbusConf()) as Conf), ...own }) };
 }
 
 async function waitForStillCounters({ runtime, client, signal }: DrainContext, name: string, conf: StormConf) {

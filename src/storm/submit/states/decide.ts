@@ -121,7 +121,10 @@ export function decideStates(
     if (verdict.outcome === "mismatch") throw stateMismatchError(facts.name, state, tasks, verdict);
   return {
     ...plainSubmit,
-    losses: [...[...empty, ...dropped].filter(({ name }) => !inMemory.some((loss) => loss.name === name)), ...listWindowLosses(records.unfitWindows.keys())],
+    losses: [
+      ...[...empty, ...dropped].filter(({ name }) => !inMemory.some((loss) => loss.name === name)),
+      ...listWindowLosses(records.unfitWindows.keys()),
+    ],
     inMemory,
     continuing: judged
       .filter(({ verdict, stored }) => verdict.outcome === "continues" && stored != null)
