@@ -22,7 +22,7 @@ export async function runServiceProxy(runtime: Runtime, configFile: string, sign
       log.warn(`Cannot reach ${serviceTitles[service]}: ${getErrorMessage(error)}`);
     };
     const host = "host" in target ? target.host : resolve(configFile, "../..", target.socket);
-    const from = { host: listenHost, port, isForHostsOnly: true };
+    const from = { host: listenHost, port };
     await forwardService(runtime, scope, { service, from, target: { host, port }, onError });
     log.info(
       `Forwarding ${listenHost}:${port} to ${serviceTitles[service]} at ${"host" in target ? `${host}:${port}` : host}`,

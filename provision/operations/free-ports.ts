@@ -27,7 +27,7 @@ export async function claimPorts<Range extends PortRange>(
 ): Promise<PortClaim<Range> | null> {
   const port = typeof ports === "number" ? ports : classicClaimPort;
   const listener = await net
-    .listen({ host: loopbackAddress, port, isBackground: true }, (socket) => socket.destroy())
+    .listen({ host: loopbackAddress, port, isBackground: true, isPublic: true }, (socket) => socket.destroy())
     .catch(() => null);
   return listener && { ports, [Symbol.asyncDispose]: () => listener.close() };
 }

@@ -28,7 +28,7 @@ export function isWildcard(address: string | undefined): boolean {
  * still take afterwards. Rejects as `Net.listen` does.
  */
 export async function tryListen({ net }: Pick<Runtime, "net">, options: ListenOptions): Promise<number> {
-  const listener = await net.listen(options, (socket) => socket.destroy());
+  const listener = await net.listen({ ...options, isPublic: true }, (socket) => socket.destroy());
   await listener.close();
   return listener.port;
 }

@@ -100,8 +100,6 @@ export interface ListenOptions {
   readonly isPublic?: boolean;
   /** Called before a local connection is refused because its account is unknown, usually as it is already closed. */
   readonly onUnknownAccount?: () => void;
-  /** True if the allow list's entries do not apply, so only the owner and the hosts may connect. Default: false. */
-  readonly isForHostsOnly?: boolean;
   /**
    * Builds the response for a client that is not on the allow list from the first bytes of its request, or returns null
    * if more bytes are needed. It must not throw. Default: the connection is closed without a response.

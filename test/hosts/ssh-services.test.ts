@@ -101,15 +101,21 @@ describe("Kafka, Redis and MySQL on hosts", { skip: hostsSkipped }, () => {
     );
   });
 
-  it("answer the cluster's hosts, and no fourth machine, even if it is on the allow list", async () => {
-    const [kafka = "", redis, mysql = ""] = await ask(2, 1);
-    assert.ok(kafka.includes("\0\0\0\x01\0\0"), "Kafka repeats the number of the request, without an error");
-    assert.equal(redis, "+PONG\r\n");
-    assert.match(mysql, /5\.7\.\d+/);
-    assert.deepEqual(await ask(4, 1), ["", "", ""]);
+  it("answer the cluster's hosts, and a fourth machine only once it is on the allow list", async () => {
+    const assertAnswered = async (from: number) => {
+      const [kafka = "", redis, mysql = ""] = await ask(from, 1);
+      assert.ok(kafka.includes("\0\0\0\x01\0\0"), "Kafka repeats the number of the request, without an error");
+      assert.equal(redis, "+PONG\r\n");
+      assert.match(mysql, /5\.7\.\d+/);
+    };
+    await assertAnswered(2);
+    await run("allow", getHost(4).address, "--service", "ui", "--yes");
+    const [kafka, ...explained] = await ask(4, 1);
+    assert.equal(kafka, "");
+    for (const refusal of explained) assert.ok(refusal.includes(`storm-lab allow ${getHost(4).address} `), refusal);
     assert.deepEqual(await ask(4, 2), noListeners);
     await run("allow", getHost(4).address, "--yes");
-    assert.deepEqual(await ask(4, 1), ["", "", ""]);
+    await assertAnswered(4);
   });
 
   it("are stopped by `down`", async () => {

@@ -2,6 +2,7 @@
 
 /** The code of an error. docs/errors.md explains each. */
 export type ErrorCode =
+  | "SL-ACCOUNT-LOOKUP"
   | "SL-APACHE-ARCHIVE"
   | "SL-APACHE-HOME"
   | "SL-APACHE-JAVA"

@@ -61,9 +61,8 @@ export class AccessCheck {
   /**
    * Returns a promise only if the result depends on a lookup. It settles within `lookupTimeoutMs`, and never rejects.
    */
-  isAllowed(address: string, service: ServiceName | undefined, isForHostsOnly = false): boolean | Promise<boolean> {
-    const list = this.#readList();
-    const sources = isForHostsOnly ? list.hosts : listAllowedSources(list, service);
+  isAllowed(address: string, service: ServiceName | undefined): boolean | Promise<boolean> {
+    const sources = listAllowedSources(this.#readList(), service);
     const matches = () => sources.some((source) => this.#matches(source, address));
     const isKnown = matches();
     const lookups = sources.flatMap((name) => this.#refresh(name, isKnown ? addressAgeMaxMs : lookupIntervalMs) ?? []);

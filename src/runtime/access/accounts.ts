@@ -15,6 +15,8 @@ export interface LocalAccounts {
    * found. It returns a promise only if it has to read the kernel's tables, and never rejects.
    */
   findClientUid(socket: Socket): number | null | Promise<number | null>;
+  /** Returns whether `findClientUid` can work, given a port that this process listens on. Default: true. */
+  isLookupWorking?(ownPort: number): Promise<boolean>;
   /** Returns an account's login name, or its uid as text if it has none. It never rejects. */
   findName(uid: number): Promise<string>;
 }

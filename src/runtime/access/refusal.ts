@@ -125,6 +125,29 @@ function explainAccountRefusal(where: string, refusal: AccountRefusal) {
   };
 }
 
+export const noAccountLookupError = defineError({
+  code: "SL-ACCOUNT-LOOKUP",
+  meaning: {
+    en: "This Linux system doesn't tell which account opened a connection, so storm-lab's servers would refuse you too.",
+    zh: "这个 Linux 系统不提供连接所属的账号，因此 storm-lab 的服务器连你自己也会拒绝。",
+  },
+  hint: {
+    en: "on WSL 1, run `wsl --set-version NAME 2` in PowerShell, or use storm-lab for Windows. In a sandbox, allow access to /proc/net/tcp",
+    zh: "如果是 WSL 1，请在 PowerShell 中运行 `wsl --set-version 名称 2`，或改用 Windows 版 storm-lab。如果在沙箱中，请允许读取 /proc/net/tcp",
+  },
+  exitCode: exitCodes.preflight,
+  describe: () => ({
+    what: {
+      en: "storm-lab cannot tell your connections from other users'",
+      zh: "storm-lab 无法区分你和其他用户的连接",
+    },
+    why: {
+      en: "this system has no sock_diag, and /proc/net/tcp does not list open sockets",
+      zh: "这个系统没有 sock_diag，/proc/net/tcp 也没有列出已打开的 socket",
+    },
+  }),
+});
+
 /** Formats the log line for a refused machine. Java workers write the same line, and the doctor parses it. */
 export function formatRefusalLine(address: string, port: number, service: ServiceName | undefined): string {
   return `Refused a connection from ${address} to ${formatPort(port, service)}: the address is not on the cluster's allow list`;
@@ -138,13 +161,6 @@ export function formatAccountLine(user: string, port: number, service: ServiceNa
 /** Formats the log line for a request from a local socket without an owner. */
 export function formatUnknownAccountLine(port: number, service: ServiceName | undefined): string {
   return `Discarded a request to ${formatPort(port, service)}: its account is unknown; the client may have closed too early`;
-}
-
-/**
- * Formats the refusal for a hosts-only port. The doctor ignores this line, because `storm-lab allow` would not help.
- */
-export function formatHostsOnlyLine(address: string, port: number): string {
-  return `Closed a connection from ${address} to port ${port}: only the cluster's own hosts may use it`;
 }
 
 function formatPort(port: number, service: ServiceName | undefined): string {

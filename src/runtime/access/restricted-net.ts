@@ -3,12 +3,12 @@
  * sees it: by account if it comes from this machine, and by address otherwise. See docs/design/security.md.
  */
 import { isLoopback } from "../addresses.ts";
-import type { ListenOptions, Net, Runtime, Socket } from "../runtime.ts";
+import type { Listener, ListenOptions, Net, Runtime, Socket } from "../runtime.ts";
 import { AccessCheck, type AllowListSource } from "./access-check.ts";
 import type { LocalAccounts } from "./accounts.ts";
 import { allUsersSource, formatUserSource, isOwnerOrRoot, toPlainAddress } from "./accounts.ts";
 import type { Refusal } from "./allow-list.ts";
-import { formatAccountLine, formatHostsOnlyLine, formatRefusalLine, formatUnknownAccountLine } from "./refusal.ts";
+import { formatAccountLine, formatRefusalLine, formatUnknownAccountLine, noAccountLookupError } from "./refusal.ts";
 
 export interface AccessRules {
   /** The cluster's allow list. Null admits every other machine, and no other account of this one. */
@@ -39,6 +39,10 @@ export function createRestrictedNet(runtime: RestrictedRuntime, rules: AccessRul
       let isOpen = true;
       const accept = (socket: Socket) => (isOpen ? onConnection(socket) : drop(socket));
       const listener = await runtime.net.listen(options, (socket) => filter.check(socket, options, accept));
+      if (!(await filter.canAdmitOwner(listener, options))) {
+        await listener.close();
+        throw noAccountLookupError();
+      }
       return {
         get host() {
           return listener.host;
@@ -68,6 +72,12 @@ class ConnectionFilter {
     this.#accounts = accounts;
   }
 
+  /** Returns false if every local connection would be refused, because the system names no accounts. */
+  async canAdmitOwner({ port }: Listener, { service }: ListenOptions): Promise<boolean> {
+    const isWorking = (await this.#accounts?.isLookupWorking?.(port)) ?? true;
+    return isWorking || this.#access?.isListed(allUsersSource, service) === true;
+  }
+
   check(socket: Socket, options: ListenOptions, accept: (socket: Socket) => void): void {
     const address = toPlainAddress(socket.remoteAddress);
     // A socket that was reset before it was accepted has no address.
@@ -84,14 +94,13 @@ class ConnectionFilter {
 
   #checkAddress(socket: Socket, address: string, options: ListenOptions, accept: (socket: Socket) => void): void {
     const access = this.#access;
-    const { service, isForHostsOnly = false } = options;
+    const { service } = options;
     const finish = (isAllowed: boolean) => {
       if (isAllowed || access === null) return accept(socket);
-      const port = socket.localPort;
-      this.#log(isForHostsOnly ? formatHostsOnlyLine(address, port) : formatRefusalLine(address, port, service));
+      this.#log(formatRefusalLine(address, socket.localPort, service));
       this.#refuse(socket, options, { cluster: access.cluster, address, service });
     };
-    const decision = access?.isAllowed(address, service, isForHostsOnly) ?? true;
+    const decision = access?.isAllowed(address, service) ?? true;
     if (typeof decision === "boolean") finish(decision);
     else this.#hold(socket, decision, finish);
   }
@@ -103,7 +112,7 @@ class ConnectionFilter {
       return;
     }
     const { service } = options;
-    const access = options.isForHostsOnly === true ? null : this.#access;
+    const access = this.#access;
     const isListed = (source: string) => access?.isListed(source, service) === true;
     const decide = (uid: number | null) => {
       if (isOwnerOrRoot(accounts, uid) || isListed(allUsersSource)) return accept(socket);

@@ -16,18 +16,24 @@ const tableReadsMax = 3;
 const nameAgeMaxMs = 60_000;
 const nameTimeoutMs = 2000;
 
-/** `openQuery` is called once, for the first connection. If it returns null, every lookup reads /proc. */
+/** `openQuery` is called once, when it is first needed. If it returns null, every lookup reads /proc. */
 export function createLinuxAccounts(openQuery: () => SocketQuery | null = openSocketQuery): LocalAccounts {
   let query: SocketQuery | null | undefined;
+  const getQuery = () => (query = query === undefined ? openQuery() : query);
+  let isWorking = false;
   return {
     ownUid: getOwnUid(),
     isOwnAddress,
     findName,
+    // The tables come first, because loading the query's library takes longer than reading them.
+    isLookupWorking: async (ownPort) => {
+      isWorking ||= (await findInTables(({ localPort }) => localPort === ownPort)) !== undefined || getQuery() !== null;
+      return isWorking;
+    },
     findClientUid: (socket) => {
       const client = { address: toPlainAddress(socket.remoteAddress), port: socket.remotePort };
       const server = { address: toPlainAddress(socket.localAddress), port: socket.localPort };
-      if (query === undefined) query = openQuery();
-      const uid = query?.(client, server);
+      const uid = getQuery()?.(client, server);
       return uid === undefined ? findUidInTables(client, server) : uid;
     },
   };
@@ -63,12 +69,17 @@ async function findUidInTables(client: SocketEnd, server: SocketEnd): Promise<nu
     row.remotePort === server.port &&
     row.localAddress === client.address &&
     row.remoteAddress === server.address;
+  const row = await findInTables(isClient);
+  // A socket that its process has closed has inode 0, and its uid column is meaningless.
+  return row === undefined || row.inode === "0" ? null : row.uid;
+}
+
+async function findInTables(matches: (row: TcpTableRow) => boolean): Promise<TcpTableRow | undefined> {
   for (let read = 0; read < tableReadsMax; read++) {
-    const row = (await readTables()).find(isClient);
-    // A socket that its process has closed has inode 0, and its uid column is meaningless.
-    if (row !== undefined) return row.inode === "0" ? null : row.uid;
+    const row = (await readTables()).find(matches);
+    if (row !== undefined) return row;
   }
-  return null;
+  return undefined;
 }
 
 let currentRead: Promise<unknown> = Promise.resolve();

@@ -27,9 +27,8 @@ export async function forwardService(
   { service, from, target, onError }: ServiceForward,
 ): Promise<number> {
   const { formatRefusal, speaksFirst = false } = getService(service);
-  // Another machine gets no response, because `storm-lab allow` would not admit it either.
   const explainRefusal = (_request: Buffer, refusal: Refusal) =>
-    ("owner" in refusal ? formatRefusal?.(describeRefusal(refusal).en) : undefined) ?? new Uint8Array();
+    formatRefusal?.(describeRefusal(refusal).en) ?? new Uint8Array();
   const forward = await forwardPort(net, target.host, target.port, onError, {
     ...from,
     explainRefusal,

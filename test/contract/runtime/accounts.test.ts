@@ -45,6 +45,11 @@ for (const [name, openQuery] of [
       assert.deepEqual(uids, [accounts.ownUid, accounts.ownUid]);
     });
 
+    it("is known to be available at startup", async () => {
+      await using connection = await openConnection("127.0.0.1");
+      assert.equal(await accounts.isLookupWorking?.(connection.server.localPort), true);
+    });
+
     it("is unknown, and not root, once the client has closed or reset it", async () => {
       for (const method of ["destroy", "resetAndDestroy"] as const) {
         await using connection = await openConnection("127.0.0.1");
@@ -55,6 +60,10 @@ for (const [name, openQuery] of [
       }
     });
   });
+
+it("notices that neither sock_diag nor /proc knows a port", { skip }, async () => {
+  assert.equal(await createLinuxAccounts(() => null).isLookupWorking?.(-1), false);
+});
 
 it("finds the account that listens on a port of this machine", { skip }, async () => {
   await using connection = await openConnection("127.0.0.1");

@@ -13,13 +13,20 @@ import {
   getTraits,
   hostLeftError,
   isAllowSource,
+  listKnownServers,
   listUncheckedDaemons,
   loadCluster,
   type ProvisionContext,
   readAllowList,
   toInternalLayout,
 } from "../../../../provision/index.ts";
-import { type StormLabError, suggest, suggestCommand, wrongUsageError } from "../../../platform/base/index.ts";
+import {
+  quoteTypedArg,
+  type StormLabError,
+  suggest,
+  suggestCommand,
+  wrongUsageError,
+} from "../../../platform/base/index.ts";
 import { formatLeftTable } from "../../../platform/i18n/index.ts";
 import { allUsersSource, isUserSource, parseSubnet } from "../../../runtime/index.ts";
 import type { CommandContext } from "../../command.ts";
@@ -68,10 +75,24 @@ export async function runAllow(context: CommandContext, input: CommandInput<type
     const canRun = services.length === 0 || services.includes("nimbus");
     if (sharesMachine && layout.spec.storm["ui.host"] === undefined && !firewall) warn(context, t("onLoopback"));
     if (usesHostList && canRun) warn(context, t("runsPrograms", { sources: machines.join(", ") }));
+    if (usesHostList && services.length === 0) printKafkaTunnel(context, layout);
   }
   if (!firewall) return warnOfUncheckedPorts(context, provisionContext, layout);
   await confirmAndApplyFirewall(context, provisionContext, layout, input.options.yes);
   printText(context, `${t("firewallDone")}\n`);
+}
+
+function printKafkaTunnel(context: CommandContext, layout: ClusterLayout): void {
+  const kafka = listKnownServers(layout).kafka;
+  const [first] = layout.spec.hosts;
+  if (kafka?.isManaged !== true || first === undefined) return;
+  const login = [
+    ...(first.port === undefined ? [] : ["-p", `${first.port}`]),
+    ...(first.user === undefined ? [] : ["-l", first.user]),
+  ];
+  const args = ["-N", "-L", `${kafka.port}:${kafka.host}:${kafka.port}`, ...login, first.host];
+  const command = `ssh ${args.map(quoteTypedArg).join(" ")}`;
+  printText(context, `${getAccessTranslator(context)("kafkaTunnel", { command })}\n`);
 }
 
 function includesSource(entry: string, source: string): boolean {
@@ -84,7 +105,10 @@ function printAllowList(context: CommandContext, layout: ClusterLayout, isPrivat
   const hosts = getTraits(layout.spec).usesHostList ? toInternalLayout(layout).nodes.map(({ address }) => address) : [];
   const rows = [
     [`  ${hosts.length === 0 ? t(isPrivate ? "ownAccount" : "thisMachine") : hosts.join(", ")}`, t("everyPort")],
-    ...allow.map(({ from, services }) => [`  ${from}`, services?.join(", ") ?? t("everyPort")]),
+    ...allow.map(({ from, services }) => [
+      `  ${from}`,
+      services?.join(", ") ?? t(isUserSource(from) ? "portsForUser" : "everyPort"),
+    ]),
   ];
   printResult(
     context,

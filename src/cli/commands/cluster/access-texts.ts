@@ -22,6 +22,11 @@ const texts = {
     zh: "“{source}”会被当作主机名。如需允许同名账号，请改用 {user}",
   },
   everyPort: { en: "all ports", zh: "所有端口" },
+  portsForUser: { en: "all ports, except Kafka's and Java workers'", zh: "除 Kafka 和 Java worker 之外的所有端口" },
+  kafkaTunnel: {
+    en: "Kafka redirects its clients to 127.0.0.1, so they also need this tunnel: {command}",
+    zh: "Kafka 会让客户端改连 127.0.0.1，因此还需要建立隧道：{command}",
+  },
   onLoopback: {
     en: "other machines cannot reach this cluster. To give them access to the UI, set ui.host: 0.0.0.0 under storm: in cluster.yaml",
     zh: "其他机器无法连接此集群。如需向其开放 UI，请在 cluster.yaml 的 storm: 下设置 ui.host: 0.0.0.0",

@@ -194,13 +194,21 @@ describe("a listener on a machine with several accounts", () => {
     return Promise.all([1, 2, 3, 4, 5].map((number) => accepts(`127.0.0.${number}`)));
   }
 
+  it("does not open a port at which even the owner would be refused", async () => {
+    const accounts = {
+      ...{ ownUid: 1000, isOwnAddress: () => false, findClientUid: () => null, findName: async () => "ann" },
+      isLookupWorking: async () => false,
+    };
+    await assert.rejects(createMachine([], {}, accounts), { code: "SL-ACCOUNT-LOOKUP" });
+    assert.equal(await (await createMachine([{ from: "user:all" }], {}, accounts)).accepts("127.0.0.1"), true);
+  });
+
   it("admits the owner, root, and the accounts that the list names for this service", async () => {
     assert.deepEqual(await tryAccounts([{ from: "127.0.0.0/8" }]), [true, true, false, false, false]);
     const allow = [{ from: "user:bob", services: ["ui"] }, { from: "user:1002" }] as const;
     assert.deepEqual(await tryAccounts(allow, { service: "ui" }), [true, true, true, true, false]);
     assert.deepEqual(await tryAccounts(allow, { service: "nimbus" }), [true, true, false, true, false]);
     assert.deepEqual(await tryAccounts([{ from: "user:all" }]), [true, true, true, true, true]);
-    assert.deepEqual(await tryAccounts(allow, { isForHostsOnly: true }), [true, true, false, false, false]);
     assert.deepEqual(await tryAccounts([], { isPublic: true }), [true, true, true, true, true]);
   });
 
