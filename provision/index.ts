@@ -89,7 +89,14 @@ export { chooseProcesses, requireNode } from "./operations/choose.ts";
 export { chooseProcessesOrComponent } from "./operations/choose-component.ts";
 export { chooseEnsemblePorts } from "./operations/choose-ports.ts";
 export { readEditableFile, readRunningFile } from "./operations/cluster-file.ts";
-export { converge, type Preflight, type UpCallbacks, type UpOptions, type UpResult } from "./operations/converge.ts";
+export {
+  converge,
+  type Preflight,
+  type StoppedTopologies,
+  type UpCallbacks,
+  type UpOptions,
+  type UpResult,
+} from "./operations/converge.ts";
 export { createSite, loadSiteForRemoval } from "./operations/create-site.ts";
 export { type DownOptions, down } from "./operations/down.ts";
 export { addNetworkFault, healNetwork, healProcesses } from "./operations/faults.ts";

@@ -10,7 +10,14 @@ import type { ClusterLayout } from "../cluster/layout.ts";
 import { parseClusterFile } from "../cluster/read-cluster-file.ts";
 import { getTraits } from "../cluster/target-traits.ts";
 import { describeSharing, detectSharedHome } from "../hosts/shared-home.ts";
-import { listDestructiveSteps, listSteps, type Plan, type PlanStep, stopsOrphan } from "../plan/actions.ts";
+import {
+  listDestructiveSteps,
+  listSteps,
+  listStoppedTopologies,
+  type Plan,
+  type PlanStep,
+  stopsOrphan,
+} from "../plan/actions.ts";
 import { requireConsent } from "../plan/loss.ts";
 import { verifyText } from "../plan/make-plan.ts";
 import {
@@ -69,6 +76,12 @@ export interface Preflight {
   diagnose(context: ProvisionContext, layout: ClusterLayout, fileName: string, error: unknown): Promise<never>;
 }
 
+export interface StoppedTopologies {
+  readonly runtime: ProvisionContext["runtime"];
+  readonly layout: ClusterLayout;
+  readonly topologyIds: readonly string[];
+}
+
 export interface UpCallbacks {
   /** Aborts the work; it then rejects with SL-UP-INTERRUPTED. */
   readonly signal: AbortSignal;
@@ -83,6 +96,8 @@ export interface UpCallbacks {
    * `isAgreed`, the user has consented in advance and is only notified.
    */
   confirmOpening(action: Text, isAgreed: boolean): Promise<void>;
+  /** Calls `apply` while the topologies, whose workers it stops, have no pending tuples. Default: just calls it. */
+  withDrained?(stopped: StoppedTopologies, apply: () => Promise<void>): Promise<void>;
   /** Called with one line that explains why the cluster gets a block instead of the default or its previous ports. */
   onOtherPorts?(note: Text): void;
   /** Called before the first step. */
@@ -209,10 +224,14 @@ async function convergeOnPorts(
     waits.track(step);
     callbacks.onStep(step);
   };
-  try {
+  const apply = async () => {
     // A failed upgrade is not rolled back, so that the other nodes keep running.
     await waits.watch(plan.summary, site.applyUp(prepared, { onStep, interrupted: signal, retain: retain || upgrade }));
     await waits.watch(plan.summary, updateStoredSettings(context, plan, layout, { onStep, interrupted: signal }));
+  };
+  try {
+    const stopped = { runtime: context.runtime, layout, topologyIds: listStoppedTopologies(plan) };
+    await (callbacks.withDrained?.(stopped, apply) ?? apply());
   } catch (error) {
     callbacks.onStepsEnd(error);
     return diagnose(error);

@@ -215,6 +215,14 @@ export function isWorkerStop(action: Action): action is WorkerStop {
   return action.kind === "stop" && "topologyId" in action.process;
 }
 
+/** Returns the ids of the topologies that have a worker which the plan stops. */
+export function listStoppedTopologies(plan: Plan): string[] {
+  return listSteps(plan).flatMap(({ action }) => {
+    const id = isWorkerStop(action) ? action.process.topologyId : null;
+    return typeof id === "string" ? [id] : [];
+  });
+}
+
 function describeRebalance({ keys, topologies }: Extract<Action, { readonly kind: "rebalance" }>): Text {
   const names = topologies?.map((name) => `"${name}"`).join(", ");
   return {

@@ -93,6 +93,40 @@ describe("a savepoint", { timeout: timeouts.test }, () => {
   });
   after(() => lab[Symbol.asyncDispose]());
 
+  // This comes first, because later tests leave states in memory, which a restart would lose.
+  it("counts each line once if the topology is replaced, restarted or upgraded while lines keep coming", async () => {
+    const path = lab.directory.join("flowing.txt");
+    await writeFile(lab.directory.join("windowed.mjs"), windowedCounts);
+    await writeFile(path, "");
+    const submit = (id: string) => ["submit", "--replace", "windowed.mjs", path, "sqlite", id, "2"];
+    const readCounts = async () =>
+      JSON.parse(await lab.run(["results", "windowed", "--output", "json"])).values?.counts;
+    const waitForLines = (count: number, windowed = 0) => {
+      const look = async () => {
+        const counts = await readCounts();
+        return counts?.read >= count && (counts.windowed ?? 0) >= windowed ? counts : undefined;
+      };
+      return eventually(look, timeouts.job, `${count} lines to be counted`);
+    };
+    await lab.run([...submit("window"), "--fresh"]);
+    let lines = 0;
+    // All lines belong to one window, which stays open.
+    const writer = setInterval(() => appendFileSync(path, `${++lines} 1\n`), 50);
+    try {
+      await waitForLines(1);
+      await assert.rejects(lab.run(submit("renamed")), /SL-STATE-LOSS/);
+      for (const command of [submit("window"), ["restart"], ["upgrade", "--yes"]]) {
+        await waitForLines(lines + 5);
+        await lab.run(command);
+      }
+    } finally {
+      clearInterval(writer);
+    }
+    appendFileSync(path, "a 11\nb 12\nc 13\nd 14\n".repeat(2));
+    assert.deepEqual(await waitForLines(lines + 8, lines), { read: lines + 8, windowed: lines });
+    await lab.run(["kill", "windowed", "-w", "0"]);
+  });
+
   it("moves a Trident state through every kind of state, and a task count change", async () => {
     const text = new CountedText(lab, "trident.txt", words);
     await text.addRound();
@@ -156,39 +190,6 @@ describe("a savepoint", { timeout: timeouts.test }, () => {
       await assertCounted(31, 30);
       await lab.run(["kill", "windowed", "-w", "0"]);
     });
-
-  it("counts each line once if the topology is replaced or restarted while lines keep coming", async () => {
-    const path = lab.directory.join("flowing.txt");
-    await writeFile(lab.directory.join("windowed.mjs"), windowedCounts);
-    await writeFile(path, "");
-    const submit = (id: string) => ["submit", "--replace", "windowed.mjs", path, "sqlite", id, "2"];
-    const readCounts = async () =>
-      JSON.parse(await lab.run(["results", "windowed", "--output", "json"])).values?.counts;
-    const waitForLines = (count: number, windowed = 0) => {
-      const look = async () => {
-        const counts = await readCounts();
-        return counts?.read >= count && (counts.windowed ?? 0) >= windowed ? counts : undefined;
-      };
-      return eventually(look, timeouts.job, `${count} lines to be counted`);
-    };
-    await lab.run([...submit("window"), "--fresh"]);
-    let lines = 0;
-    // All lines belong to one window, which stays open.
-    const writer = setInterval(() => appendFileSync(path, `${++lines} 1\n`), 50);
-    try {
-      await waitForLines(1);
-      await assert.rejects(lab.run(submit("renamed")), /SL-STATE-LOSS/);
-      for (const command of [submit("window"), ["restart"]]) {
-        await waitForLines(lines + 5);
-        await lab.run(command);
-      }
-    } finally {
-      clearInterval(writer);
-    }
-    appendFileSync(path, "a 11\nb 12\nc 13\nd 14\n".repeat(2));
-    assert.deepEqual(await waitForLines(lines + 8, lines), { read: lines + 8, windowed: lines });
-    await lab.run(["kill", "windowed", "-w", "0"]);
-  });
 
   it("moves a stateful bolt's state and offset to more tasks, and a mismatched restore stops nothing", async () => {
     const text = new CountedText(lab, "bolt.txt", words);

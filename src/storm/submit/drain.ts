@@ -38,7 +38,8 @@ export async function drainTopology(context: DrainContext, name: string): Promis
   const deactivate = () => calls.deactivate({ name });
   onEvent({ type: "draining", name, timeoutSecs });
   try {
-    if (savepoints !== undefined && canSave(topology)) await runAtRest(savepoints, { name, timeoutSecs }, deactivate);
+    if (savepoints !== undefined && canSave(topology))
+      await runAtRest({ ...savepoints, onProgress: () => {} }, { name, timeoutSecs }, deactivate);
     else await deactivate().then(() => waitForStillCounters(context, name, conf));
   } finally {
     if (signal.aborted) await (savepoints?.client ?? client).calls.activate({ name });

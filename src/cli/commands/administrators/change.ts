@@ -58,8 +58,8 @@ export const upgradeCommand = defineCommand({
   },
   description: {
     en: `Restarts the processes on one node at a time, waiting for the cluster to recover before moving on to the next. \
-Pending tuples are replayed.`,
-    zh: "每次重启一个节点的进程，等集群恢复正常再处理下一个节点。正在处理的 tuple 会重发。",
+Topologies that store their positions, and Java topologies, finish their pending tuples first and are paused meanwhile.`,
+    zh: "每次重启一个节点的进程，等集群恢复正常再处理下一个节点。保存了读取位置的 topology 和 Java topology 会先处理完在途的 tuple，并在升级期间暂停。",
   },
   options: [clusterOption, dryRunOption, yesOption, acceptStateLossOption],
   run: async (context, input) =>

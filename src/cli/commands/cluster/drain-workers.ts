@@ -1,42 +1,60 @@
-/** Drains the topologies whose workers `stop` or `restart` is about to end, and activates them again afterwards. */
-import { type ClusterLayout, isNimbusResponding, type ProcessRow } from "../../../../provision/index.ts";
-import type { Runtime } from "../../../runtime/index.ts";
+/** Drains the topologies whose workers a command is about to stop, and activates them again afterwards. */
+import { isNimbusResponding, type StoppedTopologies } from "../../../../provision/index.ts";
 import { NimbusClient } from "../../../storm/client/index.ts";
-import { readStormConf } from "../../../storm/conf/index.ts";
+import { readStormConf, type StormConf } from "../../../storm/conf/index.ts";
 import { drainTopology, openSavepointContext, type SubmitEvent } from "../../../storm/submit/index.ts";
 import { parseTopologyName } from "../../../storm/topology/topology-id.ts";
 import type { CommandContext } from "../../command.ts";
+import { warn } from "../shared/texts.ts";
 import { printSubmitEvent } from "../topology/submit/submit-output.ts";
-
-export interface DrainedProcesses {
-  readonly context: CommandContext;
-  readonly runtime: Runtime;
-  readonly cluster: string;
-  readonly layout: ClusterLayout;
-  readonly rows: readonly ProcessRow[];
-}
 
 /**
  * Calls `action`, telling it whether any topology was drained. If so, it must leave nimbus and ZooKeeper running.
  * Nothing is drained while nimbus is down.
  */
 export async function withDrainedWorkers<T>(
-  { context, runtime, cluster, layout, rows }: DrainedProcesses,
+  context: CommandContext,
+  stopped: StoppedTopologies,
   action: (isDrained: boolean) => Promise<T>,
 ): Promise<T> {
-  const ids = rows.flatMap(({ topology, state }) => (topology !== null && state === "running" ? [topology] : []));
-  if (ids.length === 0 || !(await isNimbusResponding(runtime, layout))) return action(false);
-  const { conf } = await readStormConf(runtime, { file: layout.clientYaml, candidates: [], overrides: [] });
+  const { runtime, layout, topologyIds } = stopped;
+  if (topologyIds.length === 0 || !(await isNimbusResponding(runtime, layout))) return action(false);
+  const drained: string[] = [];
+  try {
+    await drainAll(context, stopped, drained);
+    return await action(drained.length > 0);
+  } finally {
+    for (const name of drained) await activate(context, stopped, name);
+  }
+}
+
+/** Adds each topology that it deactivates to `drained`, so that the caller knows them after an interruption. */
+async function drainAll(context: CommandContext, stopped: StoppedTopologies, drained: string[]): Promise<void> {
+  const { runtime, layout, topologyIds } = stopped;
+  const conf = await readClientConf(stopped);
   const signal = context.interrupted;
   await using client = new NimbusClient({ runtime, conf });
   await using savepoints = openSavepointContext({ runtime, client, signal, onProgress: () => {} }, conf);
-  const onEvent = (event: SubmitEvent) => printSubmitEvent(context, cluster, event, []);
-  const drained: string[] = [];
+  const onEvent = (event: SubmitEvent) => printSubmitEvent(context, layout.spec.name, event, []);
+  for (const name of new Set(topologyIds.map(parseTopologyName)))
+    if (await drainTopology({ runtime, client, savepoints, signal, onEvent }, name)) drained.push(name);
+}
+
+/** Only warns of a failure, which would otherwise hide the error that has left nimbus down. */
+async function activate(context: CommandContext, stopped: StoppedTopologies, name: string): Promise<void> {
   try {
-    for (const name of new Set(ids.map(parseTopologyName)))
-      if (await drainTopology({ runtime, client, savepoints, signal, onEvent }, name)) drained.push(name);
-    return await action(drained.length > 0);
-  } finally {
-    for (const name of drained) await client.calls.activate({ name });
+    await using client = new NimbusClient({ runtime: stopped.runtime, conf: await readClientConf(stopped) });
+    await client.calls.activate({ name });
+  } catch {
+    const command = context.formatCommand(`storm-lab activate ${name}`, stopped.layout.spec.name);
+    const text = {
+      en: `"${name}" is still deactivated. When the cluster works again, run: ${command}`,
+      zh: `“${name}”仍处于停用状态。集群恢复后，请运行：${command}`,
+    };
+    warn(context, text[context.globals.language]);
   }
+}
+
+async function readClientConf({ runtime, layout }: StoppedTopologies): Promise<StormConf> {
+  return (await readStormConf(runtime, { file: layout.clientYaml, candidates: [], overrides: [] })).conf;
 }

@@ -3,11 +3,10 @@
  * All files are kept.
  */
 
-import type { ProcessRow, Site } from "../../../../provision/index.ts";
-import type { CommandSpec } from "../../command.ts";
+import type { ProcessRow, Site, StoppedTopologies } from "../../../../provision/index.ts";
+import type { CommandContext, CommandSpec } from "../../command.ts";
 import { defineCommand } from "../../define-command.ts";
 import { type CommandTextKey, getCommandTranslator, printResult } from "../shared/texts.ts";
-import type { DrainedProcesses } from "./drain-workers.ts";
 import {
   acceptStateLossOption,
   clusterOption,
@@ -18,7 +17,9 @@ import {
 type MessageKey = CommandTextKey<"ids">;
 
 /** The processes that the user has chosen. */
-interface Selection extends DrainedProcesses {
+interface Selection extends StoppedTopologies {
+  readonly context: CommandContext;
+  readonly rows: readonly ProcessRow[];
   readonly site: Site;
   /** A node, a role or a process. Undefined means the whole cluster. */
   readonly selector: string | undefined;
@@ -71,10 +72,10 @@ export const lifecycleCommands: readonly CommandSpec[] = [
     endsProcesses: true,
     validate: ({ site, rows }) => site.requireRestartable(rows),
     action: async (selection) => {
-      const { site, rows, runtime, cluster } = selection;
+      const { context, site, rows, runtime, layout } = selection;
       const { restartProcesses } = await import("../../../../provision/index.ts");
       const { withDrainedWorkers } = await import("./drain-workers.ts");
-      return withDrainedWorkers(selection, () => restartProcesses(runtime, site, rows, cluster));
+      return withDrainedWorkers(context, selection, () => restartProcesses(runtime, site, rows, layout.spec.name));
     },
   }),
   createLifecycleCommand({
@@ -89,9 +90,9 @@ export const lifecycleCommands: readonly CommandSpec[] = [
 /** The workers of a drained topology stop first, because nimbus must activate it again for the next `start`. */
 async function drainAndStop(selection: Selection): Promise<string[]> {
   const { withDrainedWorkers } = await import("./drain-workers.ts");
-  const { rows } = selection;
+  const { context, rows } = selection;
   const first = rows.filter(({ role }) => role === "worker" || role === "supervisor");
-  const stopped = await withDrainedWorkers(selection, async (isDrained) =>
+  const stopped = await withDrainedWorkers(context, selection, async (isDrained) =>
     isDrained ? stopProcesses({ ...selection, rows: first }) : null,
   );
   if (stopped === null) return stopProcesses(selection);
@@ -150,7 +151,8 @@ function createLifecycleCommand({
         const { what } = input.args;
         const selector = what === undefined ? undefined : toNodeName(layout.spec, what);
         const rows = chooseProcesses(await site.list(), selector);
-        const selection = { context, runtime: provisionContext.runtime, cluster: name, layout, site, selector, rows };
+        const topologyIds = rows.flatMap(({ topology, state }) => (state === "running" ? (topology ?? []) : []));
+        const selection = { context, runtime: provisionContext.runtime, layout, site, selector, rows, topologyIds };
         await validate?.(selection);
         if (endsProcesses && !input.options.acceptStateLoss)
           requireConsent(name, await fetchWorkerLosses(provisionContext, layout, rows), false);

@@ -55,6 +55,10 @@ export function createUpCallbacks(context: CommandContext): UpCallbacks {
       if (!(await confirm(context, getCommandTranslator(context)("confirmContinue")))) throw notConfirmedError();
     },
     confirmOpening: (action, isAgreed) => confirmOpening(context, action, isAgreed),
+    withDrained: async (stopped, apply) =>
+      stopped.topologyIds.length === 0
+        ? apply()
+        : (await import("./drain-workers.ts")).withDrainedWorkers(context, stopped, apply),
     onOtherPorts: (note) => printText(context, `${note[globals.language]}\n`),
     onPlan: (plan) => {
       const { summary, losses = [] } = plan;
