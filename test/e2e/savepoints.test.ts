@@ -115,6 +115,7 @@ describe("a savepoint", { timeout: timeouts.test }, () => {
     try {
       await waitForLines(1);
       await assert.rejects(lab.run(submit("renamed")), /SL-STATE-LOSS/);
+      await assert.rejects(lab.run([...submit("window"), "-c", "topology.message.timeout.secs=5"]), /SL-WINDOW-LIMIT/);
       for (const command of [submit("window"), ["restart"], ["upgrade", "--yes"]]) {
         await waitForLines(lines + 5);
         await lab.run(command);

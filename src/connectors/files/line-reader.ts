@@ -67,7 +67,8 @@ export class LineReader {
     const size = await file.size();
     if (this.#stop?.from === from && this.#stop.size === size) return this.#refuse(this.#stop.error);
     if (from === 0 || !this.#hasReadHead) await this.#readHead(file);
-    const skipped = from === 0 ? await measureLoneMark(file) : await this.#measureLateLineEnd(file, from);
+    const around = await this.#readAround(file, from);
+    const skipped = from === 0 ? await measureLoneMark(file) : this.#measureLateLineEnd(around);
     if (skipped > 0)
       return { from: from + skipped, bytes: Buffer.alloc(0), encoding: this.#encoding ?? defaultEncoding };
     const takesRest = place.takesRest && !(await this.#isRestUnfinished(file, path, size));
@@ -85,21 +86,31 @@ export class LineReader {
       this.#encoding = detectEncoding((await read(await findNonAscii(file))) ?? bytes);
     const encoding = this.#encoding ?? defaultEncoding;
     const block = bytes === null ? null : this.#keepValidLines({ from, bytes, encoding, endsAtCr });
-    if (block !== null && block.bytes.length > 0) return block;
+    if (block !== null && block.bytes.length > 0) {
+      if (/^[^\r\n]{2}/.test(around)) this.#context.reportError(extendedLineError(path));
+      return block;
+    }
     const line = this.#stop?.from === from ? this.#stop.line : await findLineNumber(file, { from, encoding, endsAtCr });
     const error = block === null ? longLineError(path, line) : undecodableLineError(path, line, encoding);
     this.#stop = { from, size, line, error };
     return this.#refuse(error);
   }
 
+  get #unitBytes(): number {
+    return this.#encoding !== undefined && isWideEncoding(this.#encoding) ? 2 : 1;
+  }
+
+  /** Returns the code unit before `from` and the two after it, or nothing if no text comes before `from`. */
+  async #readAround(file: FileHandle, from: number): Promise<string> {
+    const unit = this.#unitBytes;
+    if (from === 0 || from % unit !== 0 || (from <= 3 && isByteOrderMark(await readBytes(file, 0, from)))) return "";
+    return new TextDecoder(unit === 1 ? "latin1" : this.#encoding).decode(await readBytes(file, from - unit, 3 * unit));
+  }
+
   /** Returns the length of a line ending that was added after its line had been emitted without one. */
-  async #measureLateLineEnd(file: FileHandle, from: number): Promise<number> {
-    const wide = this.#encoding !== undefined && isWideEncoding(this.#encoding) ? this.#encoding : null;
-    const unit = wide === null ? 1 : 2;
-    if (from < unit) return 0;
-    const text = new TextDecoder(wide ?? "latin1").decode(await readBytes(file, from - unit, 3 * unit));
+  #measureLateLineEnd(around: string): number {
     const late = this.#endsAtCr ? /(?<=^[^\r\n])\r\n?|(?<=^[^\n])\n/ : /(?<=^[^\n])\r?\n/;
-    return unit * (late.exec(text)?.[0].length ?? 0);
+    return this.#unitBytes * (late.exec(around)?.[0].length ?? 0);
   }
 
   /** A buffered writer stops in the middle of a line for any length of time. */
@@ -153,7 +164,11 @@ export class LineReader {
 /** Returns the size of a file that has only a byte order mark, as Notepad saves an empty one, and otherwise 0. */
 async function measureLoneMark(file: FileHandle): Promise<number> {
   const start = await readBytes(file, 0, 4);
-  return ["efbbbf", "fffe", "feff"].includes(start.toString("hex")) ? start.length : 0;
+  return isByteOrderMark(start) ? start.length : 0;
+}
+
+function isByteOrderMark(bytes: Buffer): boolean {
+  return ["efbbbf", "fffe", "feff"].includes(bytes.toString("hex"));
 }
 
 /** Searches from the file's start, so that a restarted spout decides on the same lines. */
@@ -198,6 +213,27 @@ const undecodableLineError = defineError({
       zh: "这一行已损坏，或者使用了别的编码",
     },
     details: { file: path, line: String(line), encoding },
+  }),
+});
+
+const extendedLineError = defineError({
+  code: "SL-FILE-LINE-EXTENDED",
+  canHeal: false,
+  meaning: {
+    en: "Text was added to a file's last line after a spout had emitted that line, so the line became two tuples.",
+    zh: "spout 发出文件的最后一行之后，该行末尾又被添加了内容，因此这一行变成了两个 tuple。",
+  },
+  hint: {
+    en: "End the file with a line break before you add to it. To correct the results, submit again with --replace --fresh.",
+    zh: "追加内容之前，请让文件以换行符结尾。如需更正结果，请用 --replace --fresh 重新提交。",
+  },
+  describe: (path: string) => ({
+    what: {
+      en: `the last line of ${path} was extended after it had been emitted, so the added text counts as a separate line`,
+      zh: `${path} 的最后一行在发出之后被加长，添加的内容被当作单独的一行`,
+    },
+    why: { en: "the file did not end with a line break", zh: "文件没有以换行符结尾" },
+    details: { file: path },
   }),
 });
 

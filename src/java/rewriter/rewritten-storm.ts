@@ -22,6 +22,7 @@ const workerRows = [
   ...stormRewrites["quick-start"],
   ...stormRewrites.compat,
   ...stormRewrites.shutdown,
+  ...stormRewrites.windows,
 ];
 const rowsByRole = {
   worker: [...workerRows, ...stormRewrites["cluster-worker"]],

@@ -28,6 +28,7 @@ export const localAddress = "127.0.0.1";
 const storm = "org/apache/storm";
 const queue = `${storm}/utils/JCQueue`;
 const timer = `${storm}/StormTimer`;
+const windowManager = `${storm}/windowing/WindowManager`;
 const netty = `${storm}/shade/io/netty`;
 const zooKeeperTls = "shade/org/apache/zookeeper/common/X509Util";
 const loopback = { "java/net/InetSocketAddress": "stormlab/localcluster/LoopbackAddress" };
@@ -52,6 +53,7 @@ type RewriteGroup =
   | "compat"
   | "short-sleeps"
   | "shutdown"
+  | "windows"
   | "loopback"
   | "accounts";
 
@@ -241,6 +243,21 @@ export const stormRewrites: Readonly<Record<RewriteGroup, readonly StormRewrite[
       jar: "storm-client",
       path: "StormTimer$2",
       calls: [redirectMethod(`${timer}.scheduleMs`, "(JLjava/lang/Runnable;ZI)V", "waits/Shutdown.reschedule")],
+    },
+  ],
+  /** Keeps the tuples of an open window from timing out. */
+  windows: [
+    {
+      jar: "storm-client",
+      path: "topology/WindowedBoltExecutor",
+      calls: [
+        redirectMethod(
+          `${storm}/topology/WindowedBoltExecutor.initWindowManager`,
+          `(L${storm}/windowing/WindowLifecycleListener;Ljava/util/Map;L${storm}/task/TopologyContext;Ljava/util/Collection;Z)L${windowManager};`,
+          "waits/OpenWindows.open",
+        ),
+        redirectMethod(`${windowManager}.shutdown`, "()V", "waits/OpenWindows.close"),
+      ],
     },
   ],
   /**

@@ -307,6 +307,7 @@ export type ErrorCode =
   | "SL-FILE-ENCODING"
   | "SL-FILE-EXISTS"
   | "SL-FILE-LINE"
+  | "SL-FILE-LINE-EXTENDED"
   | "SL-FILE-MISSING"
   | "SL-FILE-PIPE"
   | "SL-FILE-REWRITTEN"

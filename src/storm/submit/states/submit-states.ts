@@ -5,8 +5,13 @@
 import type { Text } from "../../../platform/i18n/index.ts";
 import { awaitStateQuery } from "../../health/index.ts";
 import { parseEntries, type SavepointFile } from "../../savepoint/index.ts";
-import { listSpoutsWithoutPosition, type StateSpec, toSqliteFileKey } from "../../stateful/identity/index.ts";
-import { type Conf, hidePassword, isSameMachine, stateKeys } from "../../topology/index.ts";
+import {
+  listSpoutsWithoutPosition,
+  readWindowShape,
+  type StateSpec,
+  toSqliteFileKey,
+} from "../../stateful/identity/index.ts";
+import { type Conf, hidePassword, isSameMachine, isWindowed, stateKeys } from "../../topology/index.ts";
 import {
   clearLastingErrors,
   isFileOfTopology,
@@ -54,7 +59,10 @@ interface Submit extends StateSubmission {
   readonly unfitWindows: Map<string, string>;
 }
 
-/** Throws SL-STATE-MISMATCH, SL-STATE-LOSS, SL-DATA-ELSEWHERE, and the errors of databases, savepoints and `upload`. */
+/**
+ * Throws SL-STATE-MISMATCH, SL-STATE-LOSS, SL-DATA-ELSEWHERE, SL-WINDOW-LIMIT, and the errors of databases, savepoints
+ * and `upload`.
+ */
 export async function submitWithStates(
   context: SubmitContext,
   submission: StateSubmission,
@@ -68,6 +76,8 @@ export async function submitWithStates(
   }
   const inspection = await inspectStates(context, access, submission.topology, submission.isApache);
   for (const { databaseError } of inspection.states) if (databaseError !== undefined) throw databaseError;
+  // A window that exceeds a limit would stop its worker at each start.
+  for (const component of inspection.components) if (isWindowed(component.conf)) readWindowShape(component.conf);
   if (inspection.records === null && inspection.states.length > 0) context.onEvent({ type: "statesUnchecked", name });
   const submit = {
     ...submission,

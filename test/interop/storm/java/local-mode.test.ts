@@ -111,6 +111,12 @@ it("a local run ends although a bolt emits at every tick, and the slow downstrea
   assert.match(local.stdout, /^word 40$.*^count 40$/ms);
 });
 
+it("a window that stays open does not get its tuples again", { skip: interopSkipped }, async () => {
+  await using local = await startLocal(apacheStormVersion, "quiet-window.java", ["QuietWindow"]);
+  await local.assertExit(0, timeouts.largeCluster);
+  assert.deepEqual(local.stdout.match(/^sum \d+$/gm), ["sum 106"]);
+});
+
 for (const [title, argv, exitCode, pattern] of [
   [
     "ends at once, but only after a sparse spout and a slow bolt",

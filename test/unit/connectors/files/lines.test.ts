@@ -195,5 +195,25 @@ it("a line ending that follows an emitted last line is not an empty line", async
       assert.deepEqual(await reading.readTexts(), ["南京"], form);
       await runtime.fs.writeFile("/file", savedForms("南京\n上海\n\n").get(form) ?? Buffer.alloc(0));
       assert.deepEqual(await reading.readTexts(), ["上海", ""], form);
+      assert.deepEqual(reading.errors, [], form);
     });
+});
+
+it("text that is added to an emitted last line is reported, but not the first text after a byte order mark", async () => {
+  for (const [start, codes] of [
+    ["南京,1", ["SL-FILE-LINE-EXTENDED"]],
+    ["", []],
+  ] as const)
+    for (const [form, before] of savedForms(start))
+      await withFile(before, async (file, runtime) => {
+        const reading = new Reading(runtime, file);
+        await reading.readTexts();
+        await runtime.fs.writeFile("/file", savedForms("南京,15\n").get(form) ?? Buffer.alloc(0));
+        await reading.readTexts();
+        assert.deepEqual(
+          reading.errors.map(({ code }) => code),
+          codes,
+          form,
+        );
+      });
 });

@@ -1,0 +1,107 @@
+package stormlab.waits;
+
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.IdentityHashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.Timer;
+import java.util.TimerTask;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import org.apache.storm.Config;
+import org.apache.storm.task.OutputCollector;
+import org.apache.storm.task.TopologyContext;
+import org.apache.storm.topology.WindowedBoltExecutor;
+import org.apache.storm.tuple.Tuple;
+import org.apache.storm.windowing.Event;
+import org.apache.storm.windowing.TimeTriggerPolicy;
+import org.apache.storm.windowing.WindowLifecycleListener;
+import org.apache.storm.windowing.WindowManager;
+import stormlab.reflect.Reflection;
+
+/**
+ * Resets the timeouts of the tuples in a window that a quiet stream leaves open. Their replays would otherwise enter
+ * the window again. Like Storm's own triggers, it uses the bolt's collector from another thread. See storm-rewrites.ts.
+ */
+public final class OpenWindows extends TimerTask {
+    private static final int LOOKS_PER_TIMEOUT = 4;
+    private static final Map<WindowManager<?>, Timer> TIMERS = new ConcurrentHashMap<>();
+
+    private final OutputCollector collector;
+    private final Collection<Event<Tuple>> events;
+    private Set<Event<Tuple>> seen = Collections.emptySet();
+
+    private OpenWindows(OutputCollector collector, Collection<Event<Tuple>> events) {
+        this.collector = collector;
+        this.events = events;
+    }
+
+    /** Replaces {@code WindowedBoltExecutor.initWindowManager}. */
+    public static WindowManager<?> open(
+            WindowedBoltExecutor bolt,
+            WindowLifecycleListener<Tuple> listener,
+            Map<String, Object> conf,
+            TopologyContext context,
+            Collection<Event<Tuple>> events,
+            boolean isStateful)
+            throws Throwable {
+        WindowManager<?> manager = initWindowManager(bolt, listener, conf, context, events, isStateful);
+        Object timeoutSecs = conf.get(Config.TOPOLOGY_MESSAGE_TIMEOUT_SECS);
+        // A persistent window has another kind of queue, and acks its tuples at each checkpoint.
+        if (timeoutSecs instanceof Number && events instanceof ConcurrentLinkedQueue && !closesByTheClock(bolt)) {
+            long periodMs = Math.max(1, ((Number) timeoutSecs).longValue() * 1000 / LOOKS_PER_TIMEOUT);
+            OutputCollector collector = Reflection.get(WindowedBoltExecutor.class, bolt, "windowedOutputCollector");
+            Timer timer = new Timer("open-windows-" + context.getThisComponentId(), true);
+            timer.schedule(new OpenWindows(collector, events), periodMs, periodMs);
+            TIMERS.put(manager, timer);
+        }
+        return manager;
+    }
+
+    /** Replaces {@code WindowManager.shutdown}. */
+    public static void close(WindowManager<?> manager) {
+        Timer timer = TIMERS.remove(manager);
+        if (timer != null) {
+            timer.cancel();
+        }
+        manager.shutdown();
+    }
+
+    /** Leaves out the tuples that have arrived since the last look, so that a busy stream pays little. */
+    @Override
+    public void run() {
+        Set<Event<Tuple>> present = Collections.newSetFromMap(new IdentityHashMap<>());
+        for (Event<Tuple> event : events) {
+            present.add(event);
+            if (seen.contains(event)) {
+                collector.resetTimeout(event.get());
+            }
+        }
+        seen = present;
+    }
+
+    /** Storm has checked that such a window is shorter than the timeout. */
+    private static boolean closesByTheClock(WindowedBoltExecutor bolt) {
+        return Reflection.findValue(bolt, "triggerPolicy") instanceof TimeTriggerPolicy
+                && Reflection.findValue(bolt, "windowLengthDuration") != null;
+    }
+
+    private static WindowManager<?> initWindowManager(WindowedBoltExecutor bolt, Object... args) throws Throwable {
+        Method method = WindowedBoltExecutor.class.getDeclaredMethod(
+                "initWindowManager",
+                WindowLifecycleListener.class,
+                Map.class,
+                TopologyContext.class,
+                Collection.class,
+                boolean.class);
+        method.setAccessible(true);
+        try {
+            return (WindowManager<?>) method.invoke(bolt, args);
+        } catch (InvocationTargetException thrown) {
+            throw thrown.getCause();
+        }
+    }
+}
