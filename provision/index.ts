@@ -131,7 +131,7 @@ export { requireReachableHosts, surveyHosts } from "./operations/survey-hosts.ts
 export { prepareChange, prepareUp } from "./operations/up.ts";
 export { listSteps, type Plan, type PlanStep } from "./plan/actions.ts";
 export { describePlannedLoss, type Loss, needsConsent, requireConsent } from "./plan/loss.ts";
-export { listKeptComponents } from "./plan/losses.ts";
+export { listKeptComponents, listMemoryLoss } from "./plan/losses.ts";
 export { callAnyNimbus } from "./processes/call-nimbus.ts";
 export { readNetworkFaults } from "./processes/fault-file.ts";
 export { logSources } from "./processes/log-sources.ts";

@@ -3,7 +3,7 @@ import type { SavepointContext } from "../../src/storm/submit/index.ts";
 import { canSave } from "../../src/storm/submit/index.ts";
 import { type Conf, savepointKeys, stateKeys, topologyHostKey } from "../../src/storm/topology/index.ts";
 import { topologyFromThrift } from "../../src/storm/user-code/index.ts";
-import { createSite, type Loss, listKeptComponents } from "../index.ts";
+import { createSite, type Loss, listKeptComponents, listMemoryLoss } from "../index.ts";
 import { needsRedisError, needsSavepointError, sameStateNameError } from "./migrate-errors.ts";
 import type { ClusterConnection, Migration } from "./migration.ts";
 import type { SavedTopology } from "./migration-store.ts";
@@ -29,10 +29,9 @@ export function findMigrationLosses(
   migration: Pick<Migration, "takesSavepoints">,
   running: readonly RunningTopology[],
 ): Loss[] {
-  return running.flatMap((one): Loss[] => {
-    const components = usesSavepoint(migration, one) ? [] : listKeptComponents(one.topology, one.conf).inMemory;
-    return components.length === 0 ? [] : [{ kind: "memory", topology: one.base.name, components }];
-  });
+  return running
+    .filter((one) => !usesSavepoint(migration, one))
+    .flatMap(({ base, topology, conf }) => listMemoryLoss(base.name, listKeptComponents(topology, conf)));
 }
 
 /**

@@ -14,7 +14,7 @@ import type { ClusterLayout, Node } from "../cluster/layout.ts";
 import { getTraits } from "../cluster/target-traits.ts";
 import { listSteps, type Plan, stopsOrphan } from "../plan/actions.ts";
 import type { Loss } from "../plan/loss.ts";
-import { listKeptComponents, type StateFacts, type TopologyStates } from "../plan/losses.ts";
+import { listKeptComponents, listMemoryLoss, type StateFacts, type TopologyStates } from "../plan/losses.ts";
 import { callAnyNimbus, fetchClusterSummary } from "../processes/call-nimbus.ts";
 import { readCodeCopy } from "../processes/lost-code.ts";
 import type { WorkerProcess } from "../processes/workers.ts";
@@ -69,9 +69,8 @@ export async function fetchWorkerLosses(
     if (id === null || node === undefined) continue;
     const name = parseTopologyName(id);
     const code = await readCode(context, layout, node, id).catch(() => null);
-    const components = code === null ? null : listKeptComponents(code.topology, code.conf).inMemory;
-    if (components === null) losses.set(id, { kind: "unknown", location: "workers", name, topology: null });
-    else if (components.length > 0) losses.set(id, { kind: "memory", topology: name, components });
+    if (code === null) losses.set(id, { kind: "unknown", location: "workers", name, topology: null });
+    else for (const loss of listMemoryLoss(name, listKeptComponents(code.topology, code.conf))) losses.set(id, loss);
   }
   if (losses.size === 0) return [];
   // Leave out killed topologies, because their workers are about to stop anyway.

@@ -13,7 +13,13 @@ import { getService, type Service, serviceTitles } from "../../src/services/inde
 export type Loss =
   | { readonly kind: "topology"; readonly topology: string }
   /** The loss of these spouts' read `position`, or of the state that these bolts keep in `memory`. */
-  | { readonly kind: "position" | "memory"; readonly topology: string; readonly components: readonly string[] }
+  | {
+      readonly kind: "position" | "memory";
+      readonly topology: string;
+      readonly components: readonly string[];
+      /** True if no savepoint can be taken. Default: false. */
+      readonly isJava?: boolean;
+    }
   | FileLoss
   | ServiceLoss
   | UnknownLoss;
@@ -177,7 +183,7 @@ export function requireConsent(cluster: string, losses: readonly Loss[], isAccep
   if (refused.some(({ kind }) => kind === "unknown"))
     throw unknownLossError(cluster, refused, isAccepted !== undefined);
   const texts = refused.map(describePlannedLoss);
-  const names = [...new Set(refused.flatMap(({ topology }) => topology ?? []))];
+  const names = [...new Set(refused.flatMap((loss) => ("isJava" in loss ? [] : (loss.topology ?? []))))];
   const savepoints = names.map((name) => `storm-lab savepoint ${quoteTypedArg(name)} --cluster ${cluster}`);
   const up = `storm-lab up --cluster ${cluster} --accept-state-loss`;
   const accept =
@@ -186,6 +192,16 @@ export function requireConsent(cluster: string, losses: readonly Loss[], isAccep
       : {
           en: "then run the command again with --accept-state-loss",
           zh: "然后加上 --accept-state-loss 重新运行此命令",
+        };
+  const first =
+    names.length === 0
+      ? {
+          en: "a Java topology's state can't be saved; note down its results",
+          zh: "Java topology 的状态无法保存；请先记下其结果",
+        }
+      : {
+          en: `save the state to a file with \`${savepoints.join("`, `")}\``,
+          zh: `请先运行 \`${savepoints.join("`、`")}\` 将状态保存到文件`,
         };
   throw wouldLoseStateError({
     what: {
@@ -197,8 +213,8 @@ export function requireConsent(cluster: string, losses: readonly Loss[], isAccep
       zh: "仅指定 --yes 不足以确认丢弃运行中 topology 的状态",
     },
     hint: {
-      en: `save the state to a file with \`${savepoints.join("`, `")}\`, ${accept.en}`,
-      zh: `请先运行 \`${savepoints.join("`、`")}\` 将状态保存到文件，${accept.zh}`,
+      en: `${first.en}, ${accept.en}`,
+      zh: `${first.zh}，${accept.zh}`,
       commands: isAccepted === undefined ? [...savepoints, up] : savepoints,
     },
   });

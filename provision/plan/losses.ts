@@ -11,6 +11,7 @@ import {
   formatSqliteFile,
   getStateKind,
   isInMemory,
+  listJavaMemoryStates,
   type SqliteFileRecord,
 } from "../../src/storm/topology/states.ts";
 import { toInternalLayout } from "../cluster/compute-layout.ts";
@@ -41,6 +42,8 @@ export interface TopologyStates extends KeptComponents {
 interface KeptComponents {
   readonly inMemory: readonly string[];
   readonly withPosition: readonly string[];
+  /** Present if the states in memory are Java's. */
+  readonly isJava?: true;
   /** The services that the components use. Absent if they could not be read. */
   readonly services?: readonly Service[];
 }
@@ -52,18 +55,20 @@ export interface ClusterChange {
   readonly after: ClusterLayout | null;
 }
 
-/** Lists the stateful components, using the topology's `conf`. A Java topology does not declare its states. */
-export function listKeptComponents({ spouts, bolts }: StormTopology, conf: Conf): KeptComponents {
-  const components = [...spouts, ...bolts].map(([id, { common }]) => ({
+/** Lists the stateful components, using the topology's `conf`. Of Java's, it lists only those that Kafka feeds. */
+export function listKeptComponents(topology: StormTopology, conf: Conf): KeptComponents {
+  const components = [...topology.spouts, ...topology.bolts].map(([id, { common }]) => ({
     id,
     conf: { ...conf, ...getComponentConf({ common }) },
   }));
   const names = nameComponentSpecs(components);
   const listNames = (test: (conf: Conf) => boolean) =>
     components.filter((each) => test(each.conf)).map(({ id }) => names.getName(id));
+  const inJava = listJavaMemoryStates(topology, conf);
   return {
+    ...(inJava.length > 0 && { isJava: true }),
     services: listUsedServices(components.map((each) => each.conf)),
-    inMemory: listNames(isInMemory),
+    inMemory: [...listNames(isInMemory), ...inJava],
     withPosition: listNames((each) => getStateKind(each) === "position" || getStateKind(each) === "database"),
   };
 }
@@ -95,7 +100,7 @@ function findUnknownMachines(change: ClusterChange): Loss[] {
 }
 
 function findTopologyLosses(states: TopologyStates, change: ClusterChange): Loss[] {
-  const { name: topology, inMemory, withPosition } = states;
+  const { name: topology, withPosition } = states;
   const ends = leavesZooKeeper(change);
   const losses: Loss[] = [];
   if (ends) losses.push({ kind: "topology", topology });
@@ -105,8 +110,12 @@ function findTopologyLosses(states: TopologyStates, change: ClusterChange): Loss
     losses.push({ kind: "position", topology, components: withPosition });
   if (!ends && !stopsWorker(states, change)) return losses;
   if (states.isUnknown === true) losses.push({ kind: "unknown", location: "workers", name: topology, topology: null });
-  if (inMemory.length > 0) losses.push({ kind: "memory", topology, components: inMemory });
-  return losses;
+  return [...losses, ...listMemoryLoss(topology, states)];
+}
+
+/** Returns the loss of the topology's states in memory, if it has any. */
+export function listMemoryLoss(topology: string, { inMemory, isJava }: KeptComponents): Loss[] {
+  return inMemory.length === 0 ? [] : [{ kind: "memory", topology, components: inMemory, ...(isJava && { isJava }) }];
 }
 
 /** Returns true if the cluster is removed, or switches to another ensemble. */

@@ -1,8 +1,8 @@
 /** Rejects a rebalance that would lose a state or switch the tasks to a different state. */
 import type { NimbusCalls } from "../../client/index.ts";
 import { listStates } from "../../stateful/identity/index.ts";
-import { type Conf, hidePassword } from "../../topology/index.ts";
-import { fetchRunningStates } from "./components.ts";
+import { type Conf, hidePassword, listJavaMemoryStates } from "../../topology/index.ts";
+import { fetchClusterConf, fetchRunningStates } from "./components.ts";
 import { toLoss } from "./decide.ts";
 import { rebalanceLossError, rebalanceMoveError, type StateLoss } from "./errors.ts";
 
@@ -17,7 +17,7 @@ export async function checkRebalance(
   acceptsLoss: boolean,
 ): Promise<StateLoss[]> {
   const running = await fetchRunningStates(calls, name);
-  if (running === null) return [];
+  if (running === null) return checkJavaRebalance(calls, name, acceptsLoss);
   for (const state of running.states.filter(({ database }) => database !== null)) {
     const component = { ...state.component, conf: { ...state.component.conf, ...conf } };
     const next = listStates(name, [component]).find(({ identityPath }) => identityPath === state.identityPath);
@@ -27,6 +27,17 @@ export async function checkRebalance(
   const losses = running.states
     .filter(({ database }) => database === null && running.hasWorkers)
     .map((state) => toLoss("empty", state));
-  if (losses.length > 0 && !acceptsLoss) throw rebalanceLossError(name, losses);
+  if (losses.length > 0 && !acceptsLoss) throw rebalanceLossError(name, losses, false);
+  return losses;
+}
+
+async function checkJavaRebalance(calls: NimbusCalls, name: string, acceptsLoss: boolean): Promise<StateLoss[]> {
+  const summary = (await calls.getTopologySummaries()).find((each) => each.name === name);
+  if (summary === undefined || summary.status === "KILLED" || summary.num_workers === 0) return [];
+  const { id } = summary;
+  const conf = { ...(await fetchClusterConf(calls)), ...(JSON.parse(await calls.getTopologyConf({ id })) as Conf) };
+  const bolts = listJavaMemoryStates(await calls.getUserTopology({ id }), conf);
+  const losses = bolts.map((bolt) => toLoss("empty", { name: bolt, database: null }));
+  if (losses.length > 0 && !acceptsLoss) throw rebalanceLossError(name, losses, true);
   return losses;
 }

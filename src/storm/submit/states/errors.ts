@@ -89,13 +89,19 @@ export function inactiveLossError(topologyName: string, losses: readonly StateLo
   });
 }
 
-export function rebalanceLossError(topologyName: string, losses: readonly StateLoss[]): StormLabError {
+export function rebalanceLossError(topologyName: string, losses: readonly StateLoss[], isJava: boolean): StormLabError {
+  const keep = isJava
+    ? { en: "", zh: "" }
+    : {
+        en: "to keep the state, submit the changed topology with --replace; ",
+        zh: "如需保留状态，请用 --replace 提交修改后的 topology；",
+      };
   return wouldLoseStateError({
     what: describeRefusal(topologyName, losses),
     why: { en: "a rebalance may restart the workers", zh: "rebalance 可能会重启 worker" },
     hint: {
-      en: "to keep the state, submit the changed topology with --replace; to accept the loss, add --accept-state-loss",
-      zh: "如需保留状态，请用 --replace 提交修改后的 topology；如确认丢弃状态，请加上 --accept-state-loss",
+      en: `${keep.en}to accept the loss, add --accept-state-loss`,
+      zh: `${keep.zh}如确认丢弃状态，请加上 --accept-state-loss`,
     },
   });
 }

@@ -5,8 +5,7 @@
 import { incompatibleStateError, wouldLoseStateError } from "../../../../platform/base/index.ts";
 import type { StormTopology } from "../../../../platform/wire/thrift/index.ts";
 import { mapSubmittedTasks } from "../../../nimbus/index.ts";
-import type { Conf } from "../../../topology/index.ts";
-import { listBoltsWithClass } from "./serialized-bolts.ts";
+import { type Conf, javaMemoryProvider, listStatefulBolts } from "../../../topology/index.ts";
 
 /** The task ids in the names of a bolt's states. */
 export interface StoredBolt {
@@ -34,18 +33,13 @@ export interface BoltFacts {
 }
 
 const providerKey = "topology.state.provider";
-const memoryProvider = "org.apache.storm.state.InMemoryKeyValueStateProvider";
 const pinnedProvider = "stormlab.bridge.PinnedStateProvider";
-
-export function listStatefulBolts(topology: StormTopology): string[] {
-  return listBoltsWithClass(topology, "org.apache.storm.topology.StatefulBoltExecutor");
-}
 
 /** Returns null if no bolt stores a state. `conf` is the cluster's conf, overridden by the topology's. */
 export function describeBolts(topology: StormTopology, conf: Conf): BoltRecord | null {
-  const provider = conf[providerKey] ?? memoryProvider;
+  const provider = conf[providerKey] ?? javaMemoryProvider;
   const ids = listStatefulBolts(topology);
-  if (typeof provider !== "string" || provider === memoryProvider || ids.length === 0) return null;
+  if (typeof provider !== "string" || provider === javaMemoryProvider || ids.length === 0) return null;
   const components = [...mapSubmittedTasks(conf, topology).values()];
   const bolts = ids.map((id) => ({
     id,

@@ -4,8 +4,15 @@ import type { StormTopology } from "../../../../platform/wire/thrift/index.ts";
 import { stretchTimeout, withTimeout } from "../../../../runtime/index.ts";
 import type { NimbusCalls } from "../../../client/index.ts";
 import type { Replacement, SavepointContext } from "../../../submit/index.ts";
-import type { Conf, TransactionalState } from "../../../topology/index.ts";
-import { type BoltRecord, describeBolts, listStatefulBolts, pinBolts } from "./bolt-states.ts";
+import {
+  type Conf,
+  listKafkaPositions,
+  listMemoryBolts,
+  listStatefulBolts,
+  type TransactionalState,
+} from "../../../topology/index.ts";
+import { type BoltRecord, describeBolts, pinBolts } from "./bolt-states.ts";
+import { checkMemoryBolts } from "./memory-bolts.ts";
 import { checkStreams, getOwnerPath, listStreams, readStream } from "./trident-streams.ts";
 
 export interface StateOptions {
@@ -28,6 +35,7 @@ export interface StatePlan {
 }
 
 const recordsFolder = "__java-states";
+const positionsFolder = "__java-positions";
 const readTimeoutMs = 20_000;
 
 export function mayStoreState(topology: StormTopology): boolean {
@@ -42,16 +50,20 @@ export async function planStates(
 ): Promise<StatePlan> {
   const own = JSON.parse(jsonConf) as Conf;
   const cluster = JSON.parse(await calls.getNimbusConf()) as Conf;
-  const submitted = describeBolts(topology, { ...cluster, ...own });
+  const conf = { ...cluster, ...own };
+  const submitted = describeBolts(topology, conf);
   const names = listStreams(topology);
-  if (submitted === null && names.length === 0) return { jsonConf, removals: [], records: new Map() };
+  if (submitted === null && names.length === 0 && listMemoryBolts(topology, conf).length === 0)
+    return { jsonConf, removals: [], records: new Map() };
+  const positionsPath = `${positionsFolder}/${name}`;
   const reads = Promise.all([
     readRecords(transactional),
     Promise.all(names.map((each) => readStream(transactional, each))),
+    transactional.get(positionsPath),
   ]);
   const stored = await withTimeout(timers, stretchTimeout(timers, readTimeoutMs), reads, () => null);
   if (stored === null) throw noZooKeeperError(name);
-  const [records, streams] = stored;
+  const [records, streams, recordedPositions] = stored;
   const summaries = await calls.getTopologySummaries();
   const running = summaries.filter(({ status }) => status !== "KILLED").map((each) => each.name);
   const old = summaries.find((each) => each.name === name);
@@ -59,8 +71,14 @@ export async function planStates(
   const unrecorded = old === undefined || records.has(name) ? null : await fetchBolts(calls, old.id, cluster);
   if (unrecorded !== null) records.set(name, unrecorded);
   const removals = checkStreams({ name, topology, streams, running, startsOver, acceptsLoss });
+  const used = [
+    ...(JSON.parse(recordedPositions ?? "[]") as string[]),
+    ...(old === undefined ? [] : listKafkaPositions(await calls.getUserTopology({ id: old.id }))),
+  ];
+  const positions = checkMemoryBolts({ name, topology, conf, used, acceptsLoss: acceptsLoss || startsOver });
   const pinned = pinBolts({ name, submitted, records, acceptsLoss: acceptsLoss || startsOver });
   const written = new Map(names.map((each) => [getOwnerPath(each), name]));
+  if (positions.length > 0) written.set(positionsPath, JSON.stringify(positions));
   if (pinned === null) return { jsonConf, removals, records: written };
   written.set(`${recordsFolder}/${name}`, JSON.stringify(pinned.record));
   return { jsonConf: rewriteJson({ ...own, ...pinned.conf }, jsonConf), removals, records: written };

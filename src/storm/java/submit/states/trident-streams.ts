@@ -4,8 +4,7 @@
  */
 import { incompatibleStateError, wouldLoseStateError } from "../../../../platform/base/index.ts";
 import type { StormTopology } from "../../../../platform/wire/thrift/index.ts";
-import type { TransactionalState } from "../../../topology/index.ts";
-import { listBoltsWithClass } from "./serialized-bolts.ts";
+import { listMemoryMapStates, type TransactionalState } from "../../../topology/index.ts";
 
 export interface StoredStream {
   readonly name: string;
@@ -48,7 +47,7 @@ export async function readStream(state: TransactionalState, name: string): Promi
 
 /** Returns the streams whose positions must be deleted. Throws SL-STATE-MISMATCH and SL-STATE-LOSS. */
 export function checkStreams({ name, topology, streams, running, startsOver, acceptsLoss }: StreamFacts): string[] {
-  const isInMemory = listBoltsWithClass(topology, "org.apache.storm.trident.testing.MemoryMapState$Factory").length > 0;
+  const isInMemory = listMemoryMapStates(topology).length > 0;
   const resets = isInMemory && startsOver;
   const started = streams.filter(({ hasPosition }) => hasPosition);
   for (const stream of started) {

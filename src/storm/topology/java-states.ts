@@ -1,0 +1,46 @@
+/** Finds the states of a Java topology, whose components are opaque apart from their class names. This code is pure. */
+import { getComponentConf, type StormTopology } from "../../platform/wire/thrift/index.ts";
+import type { Conf } from "./config.ts";
+import { kafkaGroupKey, kafkaTopicsKey } from "./kafka-sources.ts";
+
+export const javaMemoryProvider = "org.apache.storm.state.InMemoryKeyValueStateProvider";
+
+/** The enum constant with its length, which tells it from UNCOMMITTED_EARLIEST. Such a spout ignores its offsets. */
+const fromEarliest = "\u0000\u0008EARLIEST";
+
+export function listStatefulBolts(topology: StormTopology): string[] {
+  return listBoltsWithClass(topology, "org.apache.storm.topology.StatefulBoltExecutor");
+}
+
+export function listMemoryMapStates(topology: StormTopology): string[] {
+  return listBoltsWithClass(topology, "org.apache.storm.trident.testing.MemoryMapState$Factory");
+}
+
+/** Returns a name for each stored position from which a Kafka spout resumes. Storm 1's spout has an id for a group. */
+export function listKafkaPositions({ spouts }: StormTopology): string[] {
+  return [...spouts.values()].flatMap((spout) => {
+    const { [kafkaGroupKey]: group, "config.id": id, [kafkaTopicsKey]: topics } = getComponentConf(spout);
+    const resumes = !Buffer.from(spout.spout_object.serialized_java ?? []).includes(fromEarliest);
+    return typeof topics === "string" && resumes ? [`${group ?? id}/${topics}`] : [];
+  });
+}
+
+/** Returns the stateful bolts that a new worker would leave empty for good, because their Kafka spouts resume. */
+export function listMemoryBolts(topology: StormTopology, conf: Conf): string[] {
+  const isInMemory = (conf["topology.state.provider"] ?? javaMemoryProvider) === javaMemoryProvider;
+  const bolts = isInMemory ? listStatefulBolts(topology) : [];
+  return bolts.length > 0 && listKafkaPositions(topology).length > 0 ? bolts : [];
+}
+
+/** Like `listMemoryBolts`, but includes the Trident states that Kafka feeds. */
+export function listJavaMemoryStates(topology: StormTopology, conf: Conf): string[] {
+  const hasKafkaStream = listBoltsWithClass(topology, "storm.kafka.").length > 0;
+  return [...listMemoryBolts(topology, conf), ...(hasKafkaStream ? listMemoryMapStates(topology) : [])];
+}
+
+/** Returns the ids of the bolts that hold an instance of the class. Java's serialization spells out each class name. */
+function listBoltsWithClass({ bolts }: StormTopology, className: string): string[] {
+  return [...bolts]
+    .filter(([, { bolt_object }]) => Buffer.from(bolt_object.serialized_java ?? []).includes(className))
+    .map(([id]) => id);
+}
