@@ -44,7 +44,7 @@ export async function readWholeLines(
   return null;
 }
 
-/** Decodes a block's lines, without the byte order mark at the start of a file. */
+/** Decodes a block's lines, without the byte order marks of the file and of the files that were joined into it. */
 export function decodeBlock(block: EncodedText): Line[] {
   const { from, bytes } = block;
   const decode = createLineDecoder(block);
@@ -75,11 +75,15 @@ function createLineDecoder({ from, bytes, encoding, endsAtCr }: EncodedText): (s
     return (start, end) => {
       // A position that was stored while the file was read as UTF-8 is in the middle of a line feed.
       const text = decoder.decode(bytes.subarray(start + ((from + start) % 2), end));
-      return (from + start === 0 ? text.replace(/^\ufeff/, "") : text).replace(ending, "");
+      return text.replace(/^\ufeff/, "").replace(ending, "");
     };
-  const markEnd = from === 0 && bytes.toString("hex", 0, 3) === "efbbbf" ? 3 : 0;
+  // In other encodings, these bytes can begin a line of text.
+  const hasMark = (at: number) =>
+    bytes[at] === 0xef &&
+    (encoding === defaultEncoding || from + at === 0) &&
+    bytes.toString("hex", at, at + 3) === "efbbbf";
   return (lineStart, lineEnd) => {
-    const start = Math.max(lineStart, markEnd);
+    const start = hasMark(lineStart) ? lineStart + 3 : lineStart;
     let end = lineEnd;
     if (bytes[end - 1] === lineFeed) end -= end - 2 >= start && bytes[end - 2] === carriageReturn ? 2 : 1;
     else if (endsAtCr && bytes[end - 1] === carriageReturn) end--;

@@ -66,7 +66,7 @@ export async function sendLines(
       for (const batch of splitIntoBatches(lines, rate)) {
         if (signal.aborted) return sent;
         await writer.send(batch.map((value) => ({ topic, key: undefined, value }))).catch((error: unknown) => {
-          throw notWrittenError(address, topic, error);
+          throw notWrittenError(address, topic, error, sent);
         });
         sent += batch.length;
         if (rate === null) continue;

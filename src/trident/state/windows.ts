@@ -35,6 +35,8 @@ export interface WindowPosition {
   readonly tuplesSinceWindow: number;
   /** The end of the first window that was still open before the batch; 0 in count windows. */
   readonly nextEndMs: number;
+  /** The slide with which the batch was processed, in tuples or milliseconds. Default: the current slide. */
+  readonly slide?: number;
 }
 
 export interface CompletedWindows {
@@ -66,13 +68,19 @@ export function checkWindow({ length, slide }: TridentWindow): void {
   });
 }
 
-/** Returns the position of the batch after `last`. If `last` is null, that is the first, and arrives at `nowMs`. */
-export function computePosition({ slide }: TridentWindow, last: WindowBatch | null, nowMs: number): WindowPosition {
-  if (typeof slide === "number")
-    return { tuplesSinceWindow: last === null ? 0 : (last.tuplesSinceWindow + last.size) % slide, nextEndMs: 0 };
-  const nextEndMs =
-    last === null ? endAfter(nowMs, slide.value) : Math.max(last.nextEndMs, endAfter(last.atMs, slide.value));
-  return { tuplesSinceWindow: 0, nextEndMs };
+/**
+ * Returns the position of the batch after `last`. If `last` is null, that is the first, and arrives at `nowMs`. If the
+ * slide has changed, the new windows continue from the end of the last one that was completed.
+ */
+export function computePosition(window: TridentWindow, last: WindowBatch | null, nowMs: number): WindowPosition {
+  const slide = typeof window.slide === "number" ? window.slide : window.slide.value;
+  const lastSlide = last?.slide ?? slide;
+  if (typeof window.slide === "number") {
+    const tuplesSinceWindow = last === null ? 0 : (last.tuplesSinceWindow + last.size) % lastSlide;
+    return { tuplesSinceWindow, nextEndMs: 0, slide };
+  }
+  const completedMs = last === null ? nowMs : Math.max(last.nextEndMs, endAfter(last.atMs, lastSlide)) - lastSlide;
+  return { tuplesSinceWindow: 0, nextEndMs: endAfter(completedMs, slide), slide };
 }
 
 /** Returns true if the window slides with this batch, so that a result may be due and old tuples may expire. */
@@ -100,8 +108,7 @@ function completeByCount(
 ): CompletedWindows {
   const rows = joinRows(parts);
   const windows: Values[][] = [];
-  // The count can exceed `slide` if the topology previously ran with a longer slide, so take the remainder.
-  let end = rows.length - size + slide - (tuplesSinceWindow % slide);
+  let end = rows.length - size + slide - tuplesSinceWindow;
   for (; end <= rows.length; end += slide) windows.push(rows.slice(Math.max(0, end - length), end));
   let expiredRows = end - length;
   let expiredParts = 0;

@@ -114,6 +114,23 @@ async function checkRun(
 }
 
 describe("the windows of a Trident stream", () => {
+  it("have each tuple once if a later topology has another length", async () => {
+    const lengths = fc.integer({ min: 1, max: 12 });
+    const property = fc.asyncProperty(lengths, lengths, fc.boolean(), async (before, after, isByTime) => {
+      const state = await new Shelf().open();
+      const seen: unknown[] = [];
+      for (let txid = 1; txid <= 30; txid++) {
+        const size = txid <= 9 ? before : after;
+        const length = isByTime ? Duration.of(size) : size;
+        const attempt = { txid, numbers: [2 * txid - 2, 2 * txid - 1], atMs: txid };
+        seen.push(...(await commitBatch(state, { length, slide: length }, attempt)).flat());
+      }
+      assert.ok(seen.length > 30);
+      assert.deepEqual(seen, [...seen.keys()]);
+    });
+    await fc.assert(property, { numRuns: 300 });
+  });
+
   for (const guarantee of ["opaque", "transactional"] as const) {
     it(`have each tuple once through replays and restarts, and leave no expired tuples: ${guarantee}`, async () => {
       const property = fc.asyncProperty(anyWindow, anyBatches, async (window, batches) => {

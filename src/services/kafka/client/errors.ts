@@ -66,7 +66,14 @@ export const notWrittenError = defineError({
     zh: "检查 Kafka 是否在运行、topic 是否存在，以及记录是否超过了它的 max.message.bytes。",
   },
   retriable: true,
-  describe: (bootstrapServers: string, topic: string, cause: unknown) => ({
+  /** `stored` is the number of lines that `kafka send` had already written. */
+  describe: (bootstrapServers: string, topic: string, cause: unknown, stored: number = 0) => ({
+    ...(stored > 0 && {
+      hint: {
+        en: `Kafka has confirmed the first ${stored} non-empty lines. Once it works, look at the end of the topic, and send only the rest.`,
+        zh: `Kafka 已确认前 ${stored} 个非空行。恢复后，请查看 topic 的末尾，只发送其余的行。`,
+      },
+    }),
     what: {
       en: `Kafka at ${bootstrapServers} did not accept records for topic ${topic}: ${findRootCause(cause)}`,
       zh: `位于 ${bootstrapServers} 的 Kafka 没有接收发往 topic ${topic} 的记录：${findRootCause(cause)}`,

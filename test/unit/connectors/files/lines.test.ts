@@ -169,11 +169,6 @@ describe("lines of a file", () => {
       assert.deepEqual([await reading.readTexts(), reading.errors[0]?.code], [[], "SL-FILE-ENCODING"]);
     }));
 
-  it("drop a byte order mark at the start of the file only", () =>
-    withFile("\ufeffa\n\ufeffb\n", async (file, runtime) => {
-      assert.deepEqual(await new Reading(runtime, file).readTexts(), ["a", "\ufeffb"]);
-    }));
-
   it("have a fingerprint at each offset, which is repeatable and differs between offsets", () =>
     withFile("2026-01-01 one\n2026-01-02 two\n", async (file) => {
       const marks = new Set(await Promise.all([0, 1, 15, 30].map((position) => markAt(file, position))));
@@ -216,4 +211,18 @@ it("text that is added to an emitted last line is reported, but not the first te
           form,
         );
       });
+});
+
+it("lines that PowerShell has appended in UTF-16 are refused", () =>
+  withFile(Buffer.concat([Buffer.from("a,1\r\n"), Buffer.from("a,10\r\n", "utf16le")]), async (file, runtime) => {
+    const reading = new Reading(runtime, file);
+    assert.deepEqual(await reading.readTexts(), ["a,1"]);
+    assert.equal(reading.errors[0]?.code, "SL-FILE-ENCODING");
+  }));
+
+it("the byte order marks of joined files are dropped", async () => {
+  for (const encoding of ["utf8", "utf16le"] as const)
+    await withFile(Buffer.from("\ufeffa\r\n\ufeffa\r\n", encoding), async (file, runtime) => {
+      assert.deepEqual(await new Reading(runtime, file).readTexts(), ["a", "a"], encoding);
+    });
 });

@@ -1,8 +1,12 @@
 /** Tests how a Java topology is compared with the states and streams that earlier topologies have stored. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
+import { requireConsent } from "../../../../provision/plan/loss.ts";
+import { listKeptComponents, listMemoryLoss } from "../../../../provision/plan/losses.ts";
+import type { StormLabError } from "../../../../src/platform/base/index.ts";
 import type { StormTopology } from "../../../../src/platform/wire/thrift/index.ts";
 import { type BoltRecord, describeBolts, pinBolts } from "../../../../src/storm/java/submit/states/bolt-states.ts";
+import { checkMemoryBolts } from "../../../../src/storm/java/submit/states/memory-bolts.ts";
 import {
   checkStreams,
   readStream,
@@ -101,5 +105,33 @@ describe("a Trident stream in Java", () => {
       streams.map(({ hasPosition }) => hasPosition),
       [false, true, true],
     );
+  });
+});
+
+describe("a Java bolt with a state in memory", () => {
+  function withKafka(group: string, strategy = "\0\x14UNCOMMITTED_EARLIEST"): StormTopology {
+    const json_conf = JSON.stringify({ "config.groupid": group, "config.topics": "words" });
+    const common = { inputs: [], streams: new Map(), json_conf };
+    const spout = { spout_object: { serialized_java: Buffer.from(strategy) }, common };
+    return { ...createTopology({ count: [stateful, 1] }), spouts: new Map([["kafka", spout]]) };
+  }
+  const first = { name: "words", topology: withKafka("a"), conf: {}, used: [], acceptsLoss: false };
+
+  it("is refused if its Kafka spout would resume", () => {
+    const again = { ...first, used: checkMemoryBolts(first) };
+    assert.throws(() => checkMemoryBolts(again), { code: "SL-STATE-LOSS" });
+    assert.deepEqual(checkMemoryBolts({ ...again, acceptsLoss: true }), ["a/words"]);
+    assert.deepEqual(checkMemoryBolts({ ...again, topology: withKafka("b") }), ["a/words", "b/words"]);
+    assert.deepEqual(checkMemoryBolts({ ...again, topology: withKafka("a", "\0\x08EARLIEST") }), []);
+    assert.deepEqual(checkMemoryBolts({ ...again, conf: redis }), []);
+  });
+
+  it("needs consent before its worker stops, and no savepoint is suggested", () => {
+    const losses = listMemoryLoss("words", listKeptComponents(first.topology, {}));
+    assert.throws(
+      () => requireConsent("classroom", losses, false),
+      ({ code, messages }: StormLabError) => code === "SL-STATE-LOSS" && !messages.hint.en.includes("savepoint"),
+    );
+    assert.deepEqual(listKeptComponents(createTopology({ count: [stateful, 1] }), {}).inMemory, []);
   });
 });
