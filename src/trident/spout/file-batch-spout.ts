@@ -22,7 +22,7 @@ import {
   toSystemContext,
 } from "../../storm/topology/index.ts";
 import type { TridentCollector } from "../operations.ts";
-import { FileBatches, type FileRange, toEndOffset } from "./file-batches.ts";
+import { FileBatches, type FileRange, keepFileRanges, toEndOffset } from "./file-batches.ts";
 import type { BatchCoordinator, Emitter, ITridentSpout } from "./spout.ts";
 
 /**
@@ -71,7 +71,7 @@ export class FileBatchSpout implements ITridentSpout<readonly FileRange[]> {
     const tasks = context.getComponentTasks(thisComponentId).length;
     return {
       emitBatch: async (_transaction, ranges, collector) => {
-        for (const [index, range] of ranges.entries())
+        for (const [index, range] of keepFileRanges(ranges).entries())
           if (index % tasks === thisTaskIndex)
             await emitRange(toSystemContext(context), range, this.options, collector);
       },

@@ -96,7 +96,7 @@ export class FileBatches implements BatchCoordinator<readonly FileRange[]> {
   describeBatch(ranges: readonly FileRange[]): BatchDescription {
     const partitions = Array.from(this.#backlogs, ([file, hasBacklog]) => ({ fields: { file }, hasBacklog }));
     return {
-      records: ranges.reduce((sum, { lines }) => sum + lines, 0),
+      records: keepFileRanges(ranges).reduce((sum, { lines }) => sum + lines, 0),
       hasBacklog: partitions.some(({ hasBacklog }) => hasBacklog),
       partitions: partitions.length > rangesMax ? partitions.length : partitions,
     };
@@ -117,7 +117,7 @@ export class FileBatches implements BatchCoordinator<readonly FileRange[]> {
 
   /** Continues where the last coordinator stopped. */
   async #loadOffsets(previous: readonly FileRange[]): Promise<Offset[]> {
-    const all = [...(await this.#offsets.load()), ...previous.map(toEndOffset)];
+    const all = [...(await this.#offsets.load()), ...keepFileRanges(previous).map(toEndOffset)];
     const offsets = [...new Map(all.map((offset) => [offset.inode, offset])).values()];
     await requireFilesHost(this.#context, offsets);
     return offsets;
@@ -184,6 +184,11 @@ export class FileBatches implements BatchCoordinator<readonly FileRange[]> {
       await handle.close();
     }
   }
+}
+
+/** Drops the partition names of a Kafka spout that has used the same stream name before. */
+export function keepFileRanges(metadata: readonly (FileRange | string | null)[]): FileRange[] {
+  return metadata.filter((each) => each !== null && typeof each === "object");
 }
 
 export function toEndOffset({ inode, path, to, host, mark, checksum, head, samples }: FileRange): Offset {

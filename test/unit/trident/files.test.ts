@@ -2,6 +2,7 @@
 
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
+import { must } from "../../../src/platform/base/index.ts";
 import { FailedException, type Values } from "../../../src/storm/topology/index.ts";
 import { Count, FileBatchSpout, TridentTopology, type TridentTuple } from "../../../src/trident/index.ts";
 import { ListRecord, listSpout } from "../../kit/list-spout.ts";
@@ -42,6 +43,24 @@ describe("a FileBatchSpout", () => {
     assert.equal(lines.length, 30_002);
     assert.equal(new Set(lines).size, 30_002);
     assert.ok(lines.includes("one") && lines.includes("two") && lines.includes("line 29999"));
+  });
+
+  it("takes over the stream name of a partitioned spout, such as Kafka's", async () => {
+    const cluster = new VirtualCluster();
+    await cluster.finish(cluster.runtime.fs.writeFile("/a.log", Buffer.from("one\n")), "a file");
+    const topology = new TridentTopology();
+    const spout = new FileBatchSpout("/a.log");
+    const getCoordinator = spout.getCoordinator.bind(spout);
+    spout.getCoordinator = (...args) => {
+      const coordinator = getCoordinator(...args);
+      const isReady = must(coordinator.isReady, "isReady").bind(coordinator);
+      coordinator.isReady = (txid, previous, limit) => isReady(txid, previous ?? (["words-0", null] as never), limit);
+      return coordinator;
+    };
+    const seen: string[] = [];
+    topology.newStream<"line" | "file">("logs", spout).peek((tuple) => seen.push(tuple.getString(0)));
+    await cluster.complete(topology.build(), quick);
+    assert.deepEqual(seen, ["one"]);
   });
 
   it("decodes each file in its own encoding", async () => {
