@@ -74,6 +74,7 @@ export class DatabaseMapStateFactory<T> implements StateFactory<MapState<T>> {
       store,
       timers: system.runtime.timers,
       name,
+      topologyId: context.topologyId,
       partition,
       partitions,
       hasCommits,

@@ -12,6 +12,7 @@ interface RowsOptions {
   readonly store: StateStore;
   readonly timers: Timers;
   readonly name: string;
+  readonly topologyId: string;
   readonly partition: number;
   readonly partitions: number;
   /** Whether the state keeps commit records. */
@@ -72,15 +73,17 @@ export class SavableRows implements SavableState {
   }
 
   /**
-   * Writes the commit records of all tasks, which is safe because no batch is committed until all tasks have opened.
+   * The first task to get here writes the commit records of all tasks. The others leave them alone, because that task
+   * may have committed a batch since.
    */
   async #replaceCommits(txid: number): Promise<void> {
-    const { store, name, partitions } = this.#options;
+    const { store, name, topologyId, partition: own, partitions } = this.#options;
+    const ownKey = `${toCommitsPrefix(name)}${own}`;
     const texts = Array.from({ length: partitions }, (_, partition) => {
       const commit: CommitRecord<never> = { txid, partition, partitions, checksum: 0, before: [] };
-      return JSON.stringify(commit);
+      return JSON.stringify({ ...commit, restoredBy: topologyId });
     });
-    await replaceCommits(store, name, texts);
+    if ((await store.scan(ownKey)).get(ownKey) !== texts[own]) await replaceCommits(store, name, texts);
   }
 
   async *#listRows(): SavedEntries {

@@ -1,7 +1,7 @@
 /** Tests how a savepoint replaces the rows of a Trident state. */
 import assert from "node:assert/strict";
 import { it } from "node:test";
-import type { Timers } from "../../../src/runtime/index.ts";
+import { createRealRuntime, type Timers } from "../../../src/runtime/index.ts";
 import { MemoryStore } from "../../../src/storm/stateful/index.ts";
 import { SavableRows } from "../../../src/trident/state/savable-rows.ts";
 
@@ -30,6 +30,7 @@ it("a restore replaces the large transaction records before any row, and yields 
     store,
     timers: { after } as unknown as Timers,
     name: "counts",
+    topologyId: "words-2",
     partition: 0,
     partitions: 1,
     hasCommits: true,
@@ -43,5 +44,22 @@ it("a restore replaces the large transaction records before any row, and yields 
   assert.deepEqual(
     notes.map((text) => JSON.parse(text).txid),
     [7],
+  );
+});
+
+it("a task that restores late keeps what another task has committed since", async () => {
+  const store = new MemoryStore();
+  const database = { scanPage: async () => ({ texts: new Map(), cursor: null }) };
+  const { timers } = createRealRuntime({ name: "test", self: { command: [] }, level: "error" });
+  const options = { database, store, timers, name: "counts", topologyId: "words-2", partitions: 2, hasCommits: true };
+  const restore = (partition: number) =>
+    new SavableRows({ ...options, partition }).restore(0, (async function* () {})());
+  await restore(0);
+  await store.write(new Map([["counts/transaction/0", '{"txid":1}']]));
+  await restore(1);
+  const notes = [...(await store.scan("counts/transaction/")).values()];
+  assert.deepEqual(
+    notes.map((text) => JSON.parse(text).txid),
+    [1, 0],
   );
 });

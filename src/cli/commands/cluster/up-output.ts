@@ -55,10 +55,14 @@ export function createUpCallbacks(context: CommandContext): UpCallbacks {
       if (!(await confirm(context, getCommandTranslator(context)("confirmContinue")))) throw notConfirmedError();
     },
     confirmOpening: (action, isAgreed) => confirmOpening(context, action, isAgreed),
-    withDrained: async (stopped, apply) =>
-      stopped.topologyIds.length === 0
-        ? apply()
-        : (await import("./drain-workers.ts")).withDrainedWorkers(context, stopped, apply),
+    withDrained: async (stopped, apply) => {
+      if (stopped.topologyIds.length === 0) return apply();
+      const { waitForReassignment, withDrainedWorkers } = await import("./drain-workers.ts");
+      await withDrainedWorkers(context, stopped, async (isDrained) => {
+        await apply();
+        if (isDrained) await waitForReassignment(context, stopped);
+      });
+    },
     onOtherPorts: (note) => printText(context, `${note[globals.language]}\n`),
     onPlan: (plan) => {
       const { summary, losses = [] } = plan;

@@ -2,13 +2,17 @@
 import { must, readTaggedJson } from "../../../platform/base/index.ts";
 import { chooseFieldsTask, type ReplayedTuple, type SystemContext, type Tuple } from "../../topology/index.ts";
 import { serializeValue } from "../state-serializer.ts";
-import { findStream, type SavedStream, type SavedTuple, type WindowRecord } from "./window-records.ts";
+import {
+  findStream,
+  listWindowSources,
+  type RecordHeader,
+  type SavedStream,
+  type SavedTuple,
+  type WindowRecord,
+} from "./window-records.ts";
 
-export interface WindowSnapshot {
+export interface WindowSnapshot extends Pick<RecordHeader, "seen" | "expired" | "endMs"> {
   readonly tuples: readonly Tuple[];
-  /** As in `RecordHeader`. */
-  readonly seen: number;
-  readonly endMs: number | null;
 }
 
 export function listInputs(context: SystemContext): SavedStream[] {
@@ -20,7 +24,7 @@ export function listInputs(context: SystemContext): SavedStream[] {
 }
 
 /** Throws SL-STATEFUL-VALUE if a tuple holds an instance of a class, which would come back without its methods. */
-export function toRecord(context: SystemContext, { tuples, seen, endMs }: WindowSnapshot): WindowRecord {
+export function toRecord(context: SystemContext, { tuples, ...progress }: WindowSnapshot): WindowRecord {
   const inputs = listInputs(context);
   const streams: SavedStream[] = [];
   const saved = tuples.map((tuple): SavedTuple => {
@@ -31,7 +35,11 @@ export function toRecord(context: SystemContext, { tuples, seen, endMs }: Window
     return [streams.indexOf(stream), sourceIndex, tuple.getValues()];
   });
   const tasks = context.getComponentTasks(context.thisComponentId).length;
-  return { header: { taskIndex: context.thisTaskIndex, tasks, streams, seen, endMs }, text: serializeValue(saved) };
+  const sources = listWindowSources(context.components, context.thisComponentId);
+  return {
+    header: { taskIndex: context.thisTaskIndex, tasks, streams, sources, ...progress },
+    text: serializeValue(saved),
+  };
 }
 
 /** Addresses each tuple to the task that its grouping chooses now. The record must fit the bolt's inputs. */

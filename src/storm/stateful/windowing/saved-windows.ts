@@ -23,8 +23,8 @@ export interface OpenWindows {
   readonly received: number;
   /** Returns null while a window is being processed, or its effects may still be rolled back. */
   takeSnapshot(): WindowSnapshot | null;
-  /** Announces replayed tuples that the bolt has seen before, and the end of the first window that it has not. */
-  resume(seen: readonly Tuple[], endMs: number | null): void;
+  /** Announces the tuples of a snapshot, which are about to arrive. */
+  resume(snapshot: WindowSnapshot): void;
 }
 
 const lookIntervalMs = 250;
@@ -126,7 +126,9 @@ export class SavedWindows {
     const all = isPaused || this.#states.size > 0 ? this.#windows.takeSnapshot() : null;
     if (all === null) return null;
     const pick = (tuples: readonly Tuple[]) => (isPaused ? tuples : tuples.filter((tuple) => this.#owned.has(tuple)));
-    const snapshot = { ...all, tuples: pick(all.tuples), seen: pick(all.tuples.slice(0, all.seen)).length };
+    const countPicked = (count: number) => pick(all.tuples.slice(0, count)).length;
+    const expired = all.expired === undefined ? undefined : countPicked(all.expired);
+    const snapshot = { ...all, tuples: pick(all.tuples), seen: countPicked(all.seen), expired };
     if (snapshot.tuples.length > 0) return this.#isLast(snapshot) ? null : snapshot;
     this.#last = null;
     return null;
@@ -143,11 +145,10 @@ export class SavedWindows {
   }
 
   /** Compares no tuples in the middle, because tuples only arrive and expire. */
-  #isLast({ tuples, seen, endMs }: WindowSnapshot): boolean {
+  #isLast({ tuples, seen, expired, endMs }: WindowSnapshot): boolean {
     const last = this.#last;
-    if (last === null || last.seen !== seen || last.endMs !== endMs || last.tuples.length !== tuples.length)
-      return false;
-    return last.tuples[0] === tuples[0] && last.tuples.at(-1) === tuples.at(-1);
+    if (last === null || last.seen !== seen || last.expired !== expired || last.endMs !== endMs) return false;
+    return last.tuples.length === tuples.length && last.tuples[0] === tuples[0] && last.tuples.at(-1) === tuples.at(-1);
   }
 
   #isAtRest(): boolean {
@@ -183,7 +184,8 @@ export class SavedWindows {
     }
     const tuples = this.#trees.replay(toReplayed(context, record), this.#track(name));
     for (const tuple of tuples) this.#owned.add(tuple);
-    this.#windows.resume(tuples.slice(0, record.header.seen), record.header.endMs);
+    const { seen, expired, endMs } = record.header;
+    this.#windows.resume({ tuples, seen, expired, endMs });
   }
 
   /** Returns the listener for the end of the record's tuple tree. */

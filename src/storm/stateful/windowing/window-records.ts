@@ -7,11 +7,15 @@ import {
   type ComponentSpec,
   getWindowsPath,
   isWindowed,
+  kafkaGroupKey,
+  listUpstreamIds,
   resolveStatePath,
   type StreamId,
+  stateKeys,
   type TopologyContext,
   type TransactionalState,
 } from "../../topology/index.ts";
+import { isRenamed } from "../identity/compare.ts";
 
 /** Half of ZooKeeper's default limit for a znode. */
 const pieceChars = 512 * 1024;
@@ -27,8 +31,15 @@ export interface RecordHeader {
   readonly taskIndex: number;
   readonly tasks: number;
   readonly streams: readonly SavedStream[];
+  /** See `listWindowSources`. Default: unknown. */
+  readonly sources?: readonly string[];
   /** The number of tuples at the start of the list that the bolt has already seen in a window. */
   readonly seen: number;
+  /**
+   * The number of seen tuples that have expired, which the bolt has yet to learn. Absent if it never calls
+   * `getExpired`.
+   */
+  readonly expired?: number | undefined;
   /** The end of the next time-based window, if any. */
   readonly endMs: number | null;
 }
@@ -58,6 +69,18 @@ export function listWindowInputs(components: readonly ComponentSpec[], boltId: s
   });
 }
 
+/** Names the positions of the bolt's spouts. A spout with another one would read the saved tuples again. */
+export function listWindowSources(
+  components: readonly Pick<ComponentSpec, "id" | "conf" | "inputs">[],
+  boltId: string,
+): string[] {
+  const bolt = components.find(({ id }) => id === boltId);
+  const upstream = bolt === undefined ? new Set() : listUpstreamIds(bolt, components);
+  return components
+    .filter(({ id, inputs, conf }) => upstream.has(id) && inputs.length === 0 && stateKeys.kind in conf)
+    .map(({ id, conf }) => String(conf[kafkaGroupKey] ?? id));
+}
+
 /** Returns the znodes of the records that these components cannot replay, by bolt id. Throws ZooKeeper's errors. */
 export async function findUnfitRecords(
   state: TransactionalState,
@@ -69,7 +92,9 @@ export async function findUnfitRecords(
     const records = new WindowRecords(state, topology, boltId);
     const inputs = listWindowInputs(components, boltId);
     const headers = await Promise.all((await records.list()).map((name) => records.readHeader(name)));
-    if (headers.some((header) => header !== null && !fitsInputs(header, inputs))) unfit.set(boltId, records.path);
+    const sources = listWindowSources(components, boltId);
+    const fits = (header: RecordHeader) => fitsInputs(header, inputs) && !isRenamed(header.sources ?? [], sources);
+    if (headers.some((header) => header !== null && !fits(header))) unfit.set(boltId, records.path);
   }
   return unfit;
 }

@@ -33,6 +33,13 @@ const blockedRetryMs = 5;
 const clockChangeMsMin = 1000;
 const lateField = "late_tuple";
 
+/** What the bolt knew about the tuples that an earlier worker has saved. */
+interface Resumed {
+  readonly seen: WeakSet<Tuple>;
+  readonly expired: WeakSet<Tuple>;
+  readonly endMs: number | null;
+}
+
 export class WindowedBoltExecutor<B extends IWindowedBolt = IWindowedBolt>
   extends WrappingBolt<B>
   implements OpenWindows
@@ -61,7 +68,11 @@ export class WindowedBoltExecutor<B extends IWindowedBolt = IWindowedBolt>
   /** The timestamp of the first tuple that the watermark has passed. */
   private oldestMs: number | undefined;
   private saved: SavedWindows | null = null;
-  private resumed: { readonly seen: WeakSet<Tuple>; readonly endMs: number | null } | null = null;
+  private resumed: Resumed | null = null;
+  /** True once the bolt has called `getExpired`, here or in an earlier worker. It then keeps a running aggregate. */
+  private readsExpired = false;
+  /** True if such an aggregate survives a restart. Otherwise it begins again with the whole first window. */
+  protected readonly hasState: boolean = false;
   received = 0;
   /** The number of windows that the bolt has been given. */
   protected processed = 0;
@@ -116,7 +127,8 @@ export class WindowedBoltExecutor<B extends IWindowedBolt = IWindowedBolt>
     if (isTick(tuple)) return;
     this.received++;
     const { eventTime, timestampExtractor } = this;
-    if (eventTime !== null && timestampExtractor !== null) {
+    if (this.resumed?.expired.has(tuple) === true) this.windows.addExpired(tuple);
+    else if (eventTime !== null && timestampExtractor !== null) {
       const atMs: unknown = timestampExtractor(tuple);
       if (!Number.isFinite(atMs)) throw invalidTimestampError(tuple.getSourceComponent(), atMs);
       if (!eventTime.add(tuple, tuple.getSourceComponent(), tuple.getSourceStreamId(), atMs as number))
@@ -129,7 +141,7 @@ export class WindowedBoltExecutor<B extends IWindowedBolt = IWindowedBolt>
   }
 
   get size(): number {
-    return this.windows.size + (this.eventTime?.size ?? 0);
+    return this.windows.held.length + this.windows.size + (this.eventTime?.size ?? 0);
   }
 
   takeSnapshot(): WindowSnapshot | null {
@@ -137,14 +149,20 @@ export class WindowedBoltExecutor<B extends IWindowedBolt = IWindowedBolt>
     const { windows, resumed } = this;
     const tuples = this.listTuples();
     // Replayed tuples may still be waiting for the watermark.
-    let { seen } = windows;
+    let seen = windows.held.length + windows.seen;
     while (resumed?.seen.has(tuples[seen] as Tuple)) seen++;
-    return { tuples, seen, endMs: windows.endMs ?? resumed?.endMs ?? null };
+    const expired = this.readsExpired ? windows.held.length : undefined;
+    return { tuples, seen, expired, endMs: windows.endMs ?? resumed?.endMs ?? null };
   }
 
-  resume(seen: readonly Tuple[], endMs: number | null): void {
-    this.resumed = { seen: new WeakSet(seen), endMs };
+  resume({ tuples, seen, expired, endMs }: WindowSnapshot): void {
+    this.resumed = {
+      seen: new WeakSet(tuples.slice(0, seen)),
+      expired: new WeakSet(tuples.slice(0, expired ?? 0)),
+      endMs,
+    };
     this.windows.resumed = this.resumed;
+    if (expired !== undefined) this.noteExpiredRead();
   }
 
   /** Resolves when the bolt is idle. */
@@ -170,7 +188,7 @@ export class WindowedBoltExecutor<B extends IWindowedBolt = IWindowedBolt>
   }
 
   private listTuples(): readonly Tuple[] {
-    return [...this.windows.items, ...(this.eventTime?.items ?? [])];
+    return [...this.windows.held, ...this.windows.items, ...(this.eventTime?.items ?? [])];
   }
 
   private nowMs(): number {
@@ -192,6 +210,7 @@ export class WindowedBoltExecutor<B extends IWindowedBolt = IWindowedBolt>
     const originMs = isEventTime ? 0 : this.nowMs() - 1;
     this.windows = new Windows(readWindowShape(settings), originMs, (tuple) => this.collector.ack(tuple));
     this.windows.resumed = this.resumed;
+    this.windows.holdsExpired = this.readsExpired && this.hasState;
     if (!isEventTime) return;
     // Checkpoint markers are not the user's tuples.
     const inputs = listInputs(context).filter(({ streamId }) => streamId !== checkpointStreamId);
@@ -223,9 +242,10 @@ export class WindowedBoltExecutor<B extends IWindowedBolt = IWindowedBolt>
           return;
         }
         if (this.expired?.isProcessed(window, this.oldestMs ?? 0) === true) continue;
-        this.processed++;
         this.collector.hold(window);
-        const executed = this.bolt.execute(toTupleWindow(window, this.collector, this.readClockChangeMs()));
+        const given = this.toTupleWindow(window);
+        this.processed++;
+        const executed = this.bolt.execute(given);
         if (executed !== undefined) {
           this.await(executed);
           return;
@@ -236,6 +256,27 @@ export class WindowedBoltExecutor<B extends IWindowedBolt = IWindowedBolt>
     } catch (thrown) {
       this.context.fail(thrown);
     }
+  }
+
+  private toTupleWindow(window: WindowContents<Tuple>): TupleWindow {
+    const { startMs, endMs } = window;
+    const clockChangeMs = this.readClockChangeMs();
+    const startsOver = this.processed === 0 && this.readsExpired && !this.hasState;
+    return {
+      get: () => this.collector.getTuples(window),
+      getNew: () => (startsOver ? window.items : window.fresh),
+      getExpired: () => {
+        this.noteExpiredRead();
+        return startsOver ? [] : window.expired;
+      },
+      getStartTimestamp: () => (startMs === null ? null : startMs + clockChangeMs),
+      getEndTimestamp: () => endMs + clockChangeMs,
+    };
+  }
+
+  private noteExpiredRead(): void {
+    this.readsExpired = true;
+    this.windows.holdsExpired = this.hasState;
   }
 
   private nextWindow(): WindowContents<Tuple> | null {
@@ -291,19 +332,4 @@ export class WindowedBoltExecutor<B extends IWindowedBolt = IWindowedBolt>
     this.watermarks?.cancel();
     this.wakeTimer?.cancel();
   }
-}
-
-function toTupleWindow(
-  window: WindowContents<Tuple>,
-  collector: WindowedCollector,
-  clockChangeMs: number,
-): TupleWindow {
-  const { fresh, expired, startMs, endMs } = window;
-  return {
-    get: () => collector.getTuples(window),
-    getNew: () => fresh,
-    getExpired: () => expired,
-    getStartTimestamp: () => (startMs === null ? null : startMs + clockChangeMs),
-    getEndTimestamp: () => endMs + clockChangeMs,
-  };
 }

@@ -5,6 +5,7 @@ import type { IWindowedBolt } from "./windowed-bolt.ts";
 import { WindowedBoltExecutor } from "./windowed-bolt-executor.ts";
 
 export class WindowsWithState extends WindowedBoltExecutor<IWindowedBolt & StateHooks> implements StateHooks {
+  protected override readonly hasState = true;
   /** The values of `processed` at the last checkpoint that was prepared, and at the last that was committed. */
   private prepared = 0;
   private committed = 0;

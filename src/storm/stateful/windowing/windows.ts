@@ -78,6 +78,9 @@ export class Windows<T> {
   #endMs = Number.NEGATIVE_INFINITY;
   /** Items that the bolt saw in an earlier worker, and the end of the first window that it did not see there. */
   resumed: { readonly seen: { has(item: T): boolean }; readonly endMs: number | null } | null = null;
+  /** True if `left` is called only once a window has reported the item. It must not become false again. */
+  holdsExpired = false;
+  #held: T[] = [];
   /** The time of the newest item that has expired. */
   expiredMs = Number.NEGATIVE_INFINITY;
 
@@ -98,6 +101,17 @@ export class Windows<T> {
 
   get items(): readonly T[] {
     return this.#items.slice(this.#first);
+  }
+
+  /** The expired items for which `left` has not been called yet. */
+  get held(): readonly T[] {
+    return this.#held;
+  }
+
+  /** Adds an item that has expired in an earlier worker, for the next window to report. */
+  addExpired(item: T): void {
+    this.#expired.push(item);
+    this.#held.push(item);
   }
 
   /** The number of items at the start of `items` that have been in a window. */
@@ -170,6 +184,7 @@ export class Windows<T> {
       if (begun !== null) return begun;
     }
     this.#dropUntil(this.#entered);
+    this.#releaseHeld();
     return null;
   }
 
@@ -208,6 +223,7 @@ export class Windows<T> {
       endMs,
     };
     this.#expired = [];
+    this.#releaseHeld();
     this.#fresh = this.#entered;
     return isLong ? new LongWindow(window, this.#first, this.#entered) : window;
   }
@@ -237,8 +253,13 @@ export class Windows<T> {
     for (; this.#first < end; this.#first++) {
       const item = this.#items[this.#first] as T;
       this.#expired.push(item);
-      this.#left(item);
+      if (this.holdsExpired) this.#held.push(item);
+      else this.#left(item);
     }
+  }
+
+  #releaseHeld(): void {
+    if (this.#held.length > 0) for (const item of this.#held.splice(0)) this.#left(item);
   }
 
   /** Compacts into new lists, because a `LongWindow` may still refer to the old ones. */

@@ -50,8 +50,8 @@ export function describeStateLoss({ kind, name, database }: StateLoss): Text {
       };
     case "windows":
       return {
-        en: `the open windows of "${name}" would be dropped, because that bolt is missing or its input has changed`,
-        zh: `“${name}”未关闭的窗口会被丢弃，因为该 bolt 已不存在，或其输入已改变`,
+        en: `the open windows of "${name}" would be dropped, because that bolt is missing, or its input or spout has changed`,
+        zh: `“${name}”未关闭的窗口会被丢弃，因为该 bolt 已不存在，或其输入或 spout 已改变`,
       };
     case "unknown":
       return { en: `${en} may not match the new topology`, zh: `${zh}可能与新的 topology 不匹配` };

@@ -49,6 +49,15 @@ class Summary extends BaseWindowedBolt {
   }
 }
 
+/** Emits the size of each window, as a running sum in a field. */
+class RunningSize extends Summary {
+  size = 0;
+  override execute(window: TupleWindow) {
+    this.size += window.getNew().length - window.getExpired().length;
+    this.collector.emit([`${this.size}`]);
+  }
+}
+
 class Sink extends BaseBasicBolt {
   readonly run: Run;
   constructor(run: Run) {
@@ -114,6 +123,12 @@ describe("open windows across restarts", () => {
       assert.deepEqual(run.windows, expected);
       assert.deepEqual(run.parsed, range(35));
     });
+
+  it("keep a running sum in a field right", async () => {
+    const run = new Run(() => new RunningSize().withWindow(Count.of(20), Count.of(10)));
+    for (const last of [14, 27, 27, 45]) await run.readUntil(last);
+    assert.deepEqual(run.windows, ["10", "20", "20", "20"]);
+  });
 
   it("survive kill -9", async () => {
     const run = new Run(tumbling);

@@ -48,7 +48,10 @@ public final class OpenWindows extends TimerTask {
             Collection<Event<Tuple>> events,
             boolean isStateful)
             throws Throwable {
-        WindowManager<?> manager = initWindowManager(bolt, listener, conf, context, events, isStateful);
+        // A stateful bolt's executor records which tuples have expired.
+        boolean acksEarly = bolt.getClass() == WindowedBoltExecutor.class && EarlyAcks.applies(conf);
+        WindowLifecycleListener<Tuple> used = acksEarly ? new EarlyAcks(listener) : listener;
+        WindowManager<?> manager = initWindowManager(bolt, used, conf, context, events, isStateful);
         Object timeoutSecs = conf.get(Config.TOPOLOGY_MESSAGE_TIMEOUT_SECS);
         // A persistent window has another kind of queue, and acks its tuples at each checkpoint.
         if (timeoutSecs instanceof Number && events instanceof ConcurrentLinkedQueue && !closesByTheClock(bolt)) {

@@ -1,0 +1,49 @@
+import assert from "node:assert/strict";
+import { it } from "node:test";
+import { BaseWindowedBolt, Count, FileSpout, TopologyBuilder } from "../../../../src/index.ts";
+import {
+  findUnfitRecords,
+  listWindowInputs,
+  listWindowSources,
+  WindowRecords,
+} from "../../../../src/storm/stateful/windowing/window-records.ts";
+import { Windows } from "../../../../src/storm/stateful/windowing/windows.ts";
+import { MemoryTransactionalState } from "../../../../src/storm/topology/index.ts";
+
+class Window extends BaseWindowedBolt {
+  override execute() {}
+}
+
+it("saved windows do not fit a spout with another name, which would read their tuples again", async () => {
+  const listComponents = (spout: string) => {
+    const builder = new TopologyBuilder();
+    builder.setSpout(spout, new FileSpout("/a.txt"));
+    builder.setBolt("window", new Window().withTumblingWindow(Count.of(10))).globalGrouping(spout);
+    return builder.createTopology().description.components;
+  };
+  const [before, after] = [listComponents("lines"), listComponents("renamed")];
+  assert.equal(listWindowInputs(before, "window").length, 1);
+  const state = new MemoryTransactionalState();
+  const topology = { conf: {}, topologyName: "words" };
+  const sources = listWindowSources(before, "window");
+  const header = { taskIndex: 0, tasks: 1, streams: [], sources, seen: 0, endMs: null };
+  await new WindowRecords(state, topology, "window").write("1-1-0", { header, text: "[]" });
+  assert.equal((await findUnfitRecords(state, topology, before)).size, 0);
+  assert.deepEqual([...(await findUnfitRecords(state, topology, after)).keys()], ["window"]);
+});
+
+it("held items are released only by the window that reports them, also after a restart", () => {
+  const left: number[] = [];
+  const open = () => {
+    const windows = new Windows<number>({ length: Count.of(1), slide: Count.of(1) }, 0, (item) => left.push(item));
+    windows.holdsExpired = true;
+    return windows;
+  };
+  const first = open();
+  first.add(1, 0);
+  assert.deepEqual([first.next(0)?.items, first.next(0), first.held, left], [[1], null, [1], []]);
+  const second = open();
+  second.addExpired(1);
+  second.add(2, 0);
+  assert.deepEqual([second.next(0)?.expired, left], [[1], [1]]);
+});
