@@ -122,7 +122,8 @@ export class KafkaSpout extends BaseRichSpout {
     const tasks = context.getComponentTasks(thisComponentId).length;
     const isolationLevel = this.config.isolationLevel ?? "read_uncommitted";
     const { openReader } = getKafkaClients(this.context.runtime);
-    const reader = await openReader({ bootstrapServers, topics, groupId, clientId, isolationLevel });
+    const trialGroupId = isLocalRun(this.context) ? `${groupId}-local-${context.topologyId}` : undefined;
+    const reader = await openReader({ bootstrapServers, topics, groupId, clientId, isolationLevel }, trialGroupId);
     const consumer = new TopicConsumer({
       runtime: this.context.runtime,
       reader,

@@ -2,6 +2,7 @@
 import type { Runtime } from "../../runtime/index.ts";
 import type { KafkaReader, KafkaReaderOptions } from "../../services/kafka/client/index.ts";
 import {
+  isManagedBroker,
   type KafkaWriter,
   loadKafkaReader,
   loadKafkaWriter,
@@ -9,14 +10,21 @@ import {
 } from "../../services/kafka/client/index.ts";
 
 export interface KafkaClients {
-  openReader(options: KafkaReaderOptions): Promise<KafkaReader>;
+  /**
+   * On a broker that storm-lab has started, `trialGroupId` replaces the group. A local run then neither depends on
+   * earlier runs, nor uses up the records of a cluster's topology.
+   */
+  openReader(options: KafkaReaderOptions, trialGroupId?: string): Promise<KafkaReader>;
   openWriter(bootstrapServers: string, clientId: string): Promise<KafkaWriter>;
 }
 
 /** The clients for real brokers. The usual port on loopback stands for the cluster's or the account's broker. */
 export const realClients: KafkaClients = {
-  openReader: async (options) =>
-    loadKafkaReader({ ...options, bootstrapServers: await redirectBrokers(options.bootstrapServers) }),
+  openReader: async (options, trialGroupId) => {
+    const bootstrapServers = await redirectBrokers(options.bootstrapServers);
+    const isTrial = trialGroupId !== undefined && (await isManagedBroker(bootstrapServers));
+    return loadKafkaReader({ ...options, bootstrapServers, groupId: isTrial ? trialGroupId : options.groupId });
+  },
   openWriter: async (bootstrapServers, clientId) => loadKafkaWriter(await redirectBrokers(bootstrapServers), clientId),
 };
 const replaced = new WeakMap<Runtime, KafkaClients>();

@@ -46,6 +46,9 @@ it("a cluster's services are shown, killed, started with their data, and removed
   await local.waitForLine(/\blines\b.* 2\b/, timeouts.cluster);
   await local.kill();
   await access(`${lab.getFolder()}/node1/kafka/data/__consumer_offsets-0`);
+  // A run that ends in order commits its offsets, which must not hide the records from the next reader.
+  for (let run = 0; run < 2; run++)
+    assert.match(await lab.run(["local", "reader.mjs", "--with", "kafka", "--until", "idle"]), /\blines\b.* 2\b/);
   await lab.runProgram(["redis-cli", "SET", "word", "kept"]);
   assert.match(await lab.run(["status"]), /✓ Kafka: 127\.0\.0\.1:9092\n✓ Redis: .*\n✓ MySQL: /);
   assert.match(await lab.run(["logs", "kafka", "--grep", "started"]), /KafkaServer id=0\] started/);
