@@ -3,7 +3,7 @@
  * This code is pure.
  */
 
-import { getComponentConf, type StormTopology } from "../../src/platform/wire/thrift/index.ts";
+import { getComponentConf, listJavaMemoryStates, type StormTopology } from "../../src/platform/wire/thrift/index.ts";
 import type { Service } from "../../src/services/index.ts";
 import { nameComponentSpecs } from "../../src/storm/topology/component-names.ts";
 import {
@@ -11,7 +11,6 @@ import {
   formatSqliteFile,
   getStateKind,
   isInMemory,
-  listJavaMemoryStates,
   type SqliteFileRecord,
 } from "../../src/storm/topology/states.ts";
 import { toInternalLayout } from "../cluster/compute-layout.ts";

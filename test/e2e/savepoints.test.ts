@@ -7,6 +7,7 @@ import { appendFileSync } from "node:fs";
 import { copyFile, readdir, readFile, writeFile } from "node:fs/promises";
 import { after, before, describe, it } from "node:test";
 import { exitCodes } from "../../src/platform/base/index.ts";
+import { createRealRuntime } from "../../src/runtime/index.ts";
 import { toBlobKey } from "../../src/storm/savepoint/index.ts";
 import { eventually, timeouts } from "../kit/index.ts";
 import { type ClusterHome, createClusterHome } from "./cluster-processes.ts";
@@ -111,7 +112,8 @@ describe("a savepoint", { timeout: timeouts.test }, () => {
     await lab.run([...submit("window"), "--fresh"]);
     let lines = 0;
     // All lines belong to one window, which stays open.
-    const writer = setInterval(() => appendFileSync(path, `${++lines} 1\n`), 50);
+    const { timers } = createRealRuntime({ name: "test", self: { command: [] }, level: "error" });
+    const writer = timers.every(50, () => appendFileSync(path, `${++lines} 1\n`));
     try {
       await waitForLines(1);
       await assert.rejects(lab.run(submit("renamed")), /SL-STATE-LOSS/);
@@ -121,7 +123,7 @@ describe("a savepoint", { timeout: timeouts.test }, () => {
         await lab.run(command);
       }
     } finally {
-      clearInterval(writer);
+      writer.cancel();
     }
     appendFileSync(path, "a 11\nb 12\nc 13\nd 14\n".repeat(2));
     assert.deepEqual(await waitForLines(lines + 8, lines), { read: lines + 8, windowed: lines });

@@ -253,7 +253,8 @@ export const stormRewrites: Readonly<Record<RewriteGroup, readonly StormRewrite[
       calls: [
         redirectMethod(
           `${storm}/topology/WindowedBoltExecutor.initWindowManager`,
-          `(L${storm}/windowing/WindowLifecycleListener;Ljava/util/Map;L${storm}/task/TopologyContext;Ljava/util/Collection;Z)L${windowManager};`,
+          `(L${storm}/windowing/WindowLifecycleListener;Ljava/util/Map;L${storm}/task/TopologyContext;` +
+            `Ljava/util/Collection;Z)L${windowManager};`,
           "waits/OpenWindows.open",
         ),
         redirectMethod(`${windowManager}.shutdown`, "()V", "waits/OpenWindows.close"),

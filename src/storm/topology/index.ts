@@ -73,14 +73,6 @@ export type { BoltAckInfo, BoltExecuteInfo, BoltFailInfo, EmitInfo, SpoutAckInfo
 export { formatGroupings, listUpstreamIds } from "./inputs.ts";
 export { chooseFieldsTask, hashString, javaHashCode } from "./java-hash.ts";
 export {
-  javaMemoryProvider,
-  listJavaMemoryStates,
-  listKafkaPositions,
-  listMemoryBolts,
-  listMemoryMapStates,
-  listStatefulBolts,
-} from "./java-states.ts";
-export {
   createKafkaSourceConf,
   type KafkaSource,
   kafkaGroupKey,

@@ -1,7 +1,6 @@
 /** A lightweight entry point for commands that need only the state helpers, so that they start quickly. */
 export type { Conf } from "./config.ts";
 export { topologyHostKey } from "./data-host.ts";
-export { listJavaMemoryStates } from "./java-states.ts";
 export {
   clearLastingErrors,
   keepServiceError,

@@ -1,5 +1,6 @@
 /** Drains the topologies whose workers a command is about to stop, and activates them again afterwards. */
 import { isNimbusResponding, type StoppedTopologies, toInternalLayout } from "../../../../provision/index.ts";
+import type { ExecutorSummary } from "../../../platform/wire/thrift/index.ts";
 import { waitFor } from "../../../runtime/index.ts";
 import { NimbusClient } from "../../../storm/client/index.ts";
 import { readStormConf, type StormConf } from "../../../storm/conf/index.ts";
@@ -57,21 +58,22 @@ async function activate(context: CommandContext, stopped: StoppedTopologies, nam
 }
 
 /**
- * Waits until nimbus has moved the topologies' executors out of the slots that no longer exist. Their tuples would
- * otherwise be lost and replayed. Gives up silently, because `status` explains a topology that is not scheduled.
+ * Waits until the topologies' executors run again, in slots that still exist. Their tuples would otherwise be lost and
+ * replayed. Gives up silently, because `status` explains a topology that is not scheduled.
  */
 export async function waitForReassignment(context: CommandContext, stopped: StoppedTopologies): Promise<void> {
   const { runtime, layout, topologyIds } = stopped;
   await using client = new NimbusClient({ runtime, conf: await readClientConf(stopped) });
   const { nodes } = toInternalLayout(layout);
-  const wait = { what: "the new assignment", intervalMs: 250, timeoutMs: 90_000, signal: context.interrupted };
+  const wait = { what: "the new assignment", intervalMs: 250, timeoutMs: 60_000, signal: context.interrupted };
   await waitFor(runtime, wait, async () => {
     const { supervisors, topologies } = await client.calls.getClusterInfo();
-    const exists = ({ host, port }: { host: string; port: number }) =>
+    const isRunning = ({ host, port, uptime_secs }: ExecutorSummary) =>
+      uptime_secs > 0 &&
       supervisors.some((each) => each.host === host) &&
       nodes.find(({ address }) => address === host)?.slotPorts.includes(port) !== false;
     for (const { id } of topologies.filter((each) => topologyIds.includes(each.id)))
-      if (!(await client.calls.getTopologyInfo({ id })).executors.every(exists)) return false;
+      if (!(await client.calls.getTopologyInfo({ id })).executors.every(isRunning)) return false;
     return true;
   });
 }

@@ -11,6 +11,14 @@ export type { ThriftException } from "./exception.ts";
 export { type Bottleneck, findBottlenecks, listWorkerThreads, type WorkerThreadInfo } from "./executor-threads.ts";
 export { getGroupingName } from "./grouping-name.ts";
 export { decompress, detectCompression, gzipThrift } from "./gzip.ts";
+export {
+  javaMemoryProvider,
+  listJavaMemoryStates,
+  listKafkaPositions,
+  listMemoryBolts,
+  listMemoryMapStates,
+  listStatefulBolts,
+} from "./java-states.ts";
 export { isJavaTopology, listDependencyKeys } from "./java-topology.ts";
 export { type MessageHead, messageType, readMessageHead, writeMessageHead } from "./messages.ts";
 export { ThriftReader } from "./reader.ts";

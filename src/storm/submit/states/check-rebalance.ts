@@ -1,7 +1,8 @@
 /** Rejects a rebalance that would lose a state or switch the tasks to a different state. */
+import { listJavaMemoryStates } from "../../../platform/wire/thrift/index.ts";
 import type { NimbusCalls } from "../../client/index.ts";
 import { listStates } from "../../stateful/identity/index.ts";
-import { type Conf, hidePassword, listJavaMemoryStates } from "../../topology/index.ts";
+import { type Conf, hidePassword } from "../../topology/index.ts";
 import { fetchClusterConf, fetchRunningStates } from "./components.ts";
 import { toLoss } from "./decide.ts";
 import { rebalanceLossError, rebalanceMoveError, type StateLoss } from "./errors.ts";

@@ -1,8 +1,7 @@
 /** Tests how a Java topology is compared with the states and streams that earlier topologies have stored. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import { requireConsent } from "../../../../provision/plan/loss.ts";
-import { listKeptComponents, listMemoryLoss } from "../../../../provision/plan/losses.ts";
+import { listKeptComponents, listMemoryLoss, requireConsent } from "../../../../provision/index.ts";
 import type { StormLabError } from "../../../../src/platform/base/index.ts";
 import type { StormTopology } from "../../../../src/platform/wire/thrift/index.ts";
 import { type BoltRecord, describeBolts, pinBolts } from "../../../../src/storm/java/submit/states/bolt-states.ts";

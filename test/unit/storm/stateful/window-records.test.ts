@@ -21,7 +21,8 @@ it("saved windows do not fit a spout with another name, which would read their t
     builder.setBolt("window", new Window().withTumblingWindow(Count.of(10))).globalGrouping(spout);
     return builder.createTopology().description.components;
   };
-  const [before, after] = [listComponents("lines"), listComponents("renamed")];
+  const before = listComponents("lines");
+  const after = listComponents("renamed");
   assert.equal(listWindowInputs(before, "window").length, 1);
   const state = new MemoryTransactionalState();
   const topology = { conf: {}, topologyName: "words" };

@@ -2,10 +2,11 @@
  * Keeps each stateful Java bolt attached to its stored state. Storm names a task's state `COMPONENT-TASKID`, and task
  * ids shift whenever a component is added, renamed or resized. This code is pure.
  */
+
 import { incompatibleStateError, wouldLoseStateError } from "../../../../platform/base/index.ts";
-import type { StormTopology } from "../../../../platform/wire/thrift/index.ts";
+import { javaMemoryProvider, listStatefulBolts, type StormTopology } from "../../../../platform/wire/thrift/index.ts";
 import { mapSubmittedTasks } from "../../../nimbus/index.ts";
-import { type Conf, javaMemoryProvider, listStatefulBolts } from "../../../topology/index.ts";
+import type { Conf } from "../../../topology/index.ts";
 
 /** The task ids in the names of a bolt's states. */
 export interface StoredBolt {

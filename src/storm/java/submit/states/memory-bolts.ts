@@ -1,7 +1,8 @@
 /** Refuses a Java bolt whose state in memory would begin empty, while its Kafka spout resumes. This code is pure. */
+
 import { wouldLoseStateError } from "../../../../platform/base/index.ts";
-import type { StormTopology } from "../../../../platform/wire/thrift/index.ts";
-import { type Conf, listKafkaPositions, listMemoryBolts } from "../../../topology/index.ts";
+import { listKafkaPositions, listMemoryBolts, type StormTopology } from "../../../../platform/wire/thrift/index.ts";
+import type { Conf } from "../../../topology/index.ts";
 
 export interface MemoryFacts {
   readonly name: string;

@@ -1,16 +1,16 @@
 /** Compares a Java topology with what earlier topologies have stored, before anything is changed. */
+
 import { rewriteJson, suggestCommand, wouldLoseStateError } from "../../../../platform/base/index.ts";
-import type { StormTopology } from "../../../../platform/wire/thrift/index.ts";
-import { stretchTimeout, withTimeout } from "../../../../runtime/index.ts";
-import type { NimbusCalls } from "../../../client/index.ts";
-import type { Replacement, SavepointContext } from "../../../submit/index.ts";
 import {
-  type Conf,
   listKafkaPositions,
   listMemoryBolts,
   listStatefulBolts,
-  type TransactionalState,
-} from "../../../topology/index.ts";
+  type StormTopology,
+} from "../../../../platform/wire/thrift/index.ts";
+import { stretchTimeout, withTimeout } from "../../../../runtime/index.ts";
+import type { NimbusCalls } from "../../../client/index.ts";
+import type { Replacement, SavepointContext } from "../../../submit/index.ts";
+import type { Conf, TransactionalState } from "../../../topology/index.ts";
 import { type BoltRecord, describeBolts, pinBolts } from "./bolt-states.ts";
 import { checkMemoryBolts } from "./memory-bolts.ts";
 import { checkStreams, getOwnerPath, listStreams, readStream } from "./trident-streams.ts";

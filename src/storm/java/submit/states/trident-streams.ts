@@ -2,9 +2,10 @@
  * Checks the stored positions of a Java topology's Trident streams. Storm keeps them under the stream's name alone, and
  * for ever, so a new topology with a tutorial's "spout1" would resume where an unrelated one has stopped.
  */
+
 import { incompatibleStateError, wouldLoseStateError } from "../../../../platform/base/index.ts";
-import type { StormTopology } from "../../../../platform/wire/thrift/index.ts";
-import { listMemoryMapStates, type TransactionalState } from "../../../topology/index.ts";
+import { listMemoryMapStates, type StormTopology } from "../../../../platform/wire/thrift/index.ts";
+import type { TransactionalState } from "../../../topology/index.ts";
 
 export interface StoredStream {
   readonly name: string;

@@ -1,7 +1,8 @@
 /** Finds the states of a Java topology, whose components are opaque apart from their class names. This code is pure. */
-import { getComponentConf, type StormTopology } from "../../platform/wire/thrift/index.ts";
-import type { Conf } from "./config.ts";
-import { kafkaGroupKey, kafkaTopicsKey } from "./kafka-sources.ts";
+import { getComponentConf } from "./component-conf.ts";
+import type { StormTopology } from "./storm/topology.ts";
+
+type Conf = Readonly<Record<string, unknown>>;
 
 export const javaMemoryProvider = "org.apache.storm.state.InMemoryKeyValueStateProvider";
 
@@ -19,7 +20,7 @@ export function listMemoryMapStates(topology: StormTopology): string[] {
 /** Returns a name for each stored position from which a Kafka spout resumes. Storm 1's spout has an id for a group. */
 export function listKafkaPositions({ spouts }: StormTopology): string[] {
   return [...spouts.values()].flatMap((spout) => {
-    const { [kafkaGroupKey]: group, "config.id": id, [kafkaTopicsKey]: topics } = getComponentConf(spout);
+    const { "config.groupid": group, "config.id": id, "config.topics": topics } = getComponentConf(spout);
     const resumes = !Buffer.from(spout.spout_object.serialized_java ?? []).includes(fromEarliest);
     return typeof topics === "string" && resumes ? [`${group ?? id}/${topics}`] : [];
   });
