@@ -112,8 +112,7 @@ class ConnectionFilter {
       return;
     }
     const { service } = options;
-    const access = this.#access;
-    const isListed = (source: string) => access?.isListed(source, service) === true;
+    const isListed = (source: string) => this.#access?.isListed(source, service) === true;
     const decide = (uid: number | null) => {
       if (isOwnerOrRoot(accounts, uid) || isListed(allUsersSource)) return accept(socket);
       if (uid === null) options.onUnknownAccount?.();
@@ -122,7 +121,7 @@ class ConnectionFilter {
         if (user !== null && [user, `${uid}`].map(formatUserSource).some(isListed)) return accept(socket);
         // A connection without an owner is usually a probe that has already disconnected, so it is not logged.
         if (user !== null) this.#log(formatAccountLine(user, socket.localPort, service));
-        this.#refuse(socket, options, { cluster: access?.cluster ?? null, owner, user, service });
+        this.#refuse(socket, options, { cluster: this.#access?.cluster ?? null, owner, user, service });
       });
     };
     const uid = accounts.findClientUid(socket);

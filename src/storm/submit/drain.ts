@@ -33,12 +33,12 @@ export async function drainTopology(context: DrainContext, name: string): Promis
   // Best effort: a topology that has ended, or whose code is lost, must not block its replacement or a stop.
   const running = await fetchDrainable(calls, name).catch(() => null);
   if (running === null) return false;
-  const { topology, hasStats, conf } = running;
+  const { isSavable, hasStats, conf } = running;
   const timeoutSecs = hasStats ? conf.getNumber("topology.message.timeout.secs") : unreportedSecs;
   const deactivate = () => calls.deactivate({ name });
   onEvent({ type: "draining", name, timeoutSecs });
   try {
-    if (savepoints !== undefined && canSave(topology))
+    if (savepoints !== undefined && isSavable)
       await runAtRest({ ...savepoints, onProgress: () => {} }, { name, timeoutSecs }, deactivate);
     else await deactivate().then(() => waitForStillCounters(context, name, conf));
   } finally {
@@ -54,13 +54,14 @@ async function fetchDrainable(calls: NimbusCalls, name: string) {
   if (status !== "ACTIVE" || executors.length === 0) return null;
   const topology = await calls.getUserTopology({ id });
   const hasStats = executors.some(({ stats }) => stats !== undefined);
-  if (!hasStats && !canSave(topology)) return null;
+  const isSavable = canSave(topology);
+  if (!hasStats && !isSavable) return null;
   // Without stored positions, a TypeScript topology starts over anyway.
-  if (!isJavaTopology(topology) && !canSave(topology) && (await detectEngine(calls)) === "storm-lab") return null;
+  if (!isJavaTopology(topology) && !isSavable && (await detectEngine(calls)) === "storm-lab") return null;
   const own = JSON.parse(await calls.getTopologyConf({ id })) as Conf;
   // A lab without services keeps no totals, and a worker at a breakpoint never comes to rest.
   if ((labSourcesKey in own && !(agentOptionsKey in own)) || hasDebugger(own)) return null;
-  return { topology, hasStats, conf: new StormConf({ ...(JSON.parse(await calls.getNimbusConf()) as Conf), ...own }) };
+  return { isSavable, hasStats, conf: new StormConf({ ...(JSON.parse(await calls.getNimbusConf()) as Conf), ...own }) };
 }
 
 async function waitForStillCounters({ runtime, client, signal }: DrainContext, name: string, conf: StormConf) {

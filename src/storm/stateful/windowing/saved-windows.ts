@@ -5,17 +5,16 @@
  */
 import { getErrorMessage } from "../../../platform/base/index.ts";
 import type { Timer } from "../../../runtime/index.ts";
-import {
-  findReachable,
-  type SavedEntries,
-  type SystemContext,
-  stateKeys,
-  type TaskTrees,
-  type Tuple,
-} from "../../topology/index.ts";
+import { type SavedEntries, type SystemContext, stateKeys, type TaskTrees, type Tuple } from "../../topology/index.ts";
 import { unfitWindowsError } from "../errors.ts";
 import { listInputs, toRecord, toReplayed, type WindowSnapshot } from "./record-tuples.ts";
-import { fitsInputs, type RecordHeader, type WindowRecord, WindowRecords } from "./window-records.ts";
+import {
+  fitsInputs,
+  listUpstreamSpouts,
+  type RecordHeader,
+  type WindowRecord,
+  WindowRecords,
+} from "./window-records.ts";
 
 export interface OpenWindows {
   readonly size: number;
@@ -59,9 +58,7 @@ export class SavedWindows {
     this.#trees = trees;
     this.#windows = windows;
     this.#records = new WindowRecords(context.transactional, context, thisComponentId);
-    this.#sourcesResume = components
-      .filter(({ id, inputs }) => inputs.length === 0 && !id.startsWith("$"))
-      .every(({ id, conf }) => stateKeys.kind in conf || !findReachable(id, components).has(thisComponentId));
+    this.#sourcesResume = listUpstreamSpouts(components, thisComponentId).every(({ conf }) => stateKeys.kind in conf);
   }
 
   /** Replays what earlier workers or a savepoint have saved. Throws ZooKeeper's errors. */

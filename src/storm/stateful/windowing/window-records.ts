@@ -53,6 +53,7 @@ export interface WindowRecord {
   readonly text: string;
 }
 
+type Component = Pick<ComponentSpec, "id" | "conf" | "inputs">;
 type Topology = Pick<TopologyContext, "conf" | "topologyName">;
 
 /** Returns true if each saved stream is still an input, and has no field that the saved tuples lack. */
@@ -69,15 +70,17 @@ export function listWindowInputs(components: readonly ComponentSpec[], boltId: s
   });
 }
 
-/** Names the positions of the bolt's spouts. A spout with another one would read the saved tuples again. */
-export function listWindowSources(
-  components: readonly Pick<ComponentSpec, "id" | "conf" | "inputs">[],
-  boltId: string,
-): string[] {
+/** Returns the user's spouts whose tuples reach the bolt. */
+export function listUpstreamSpouts(components: readonly Component[], boltId: string): Component[] {
   const bolt = components.find(({ id }) => id === boltId);
   const upstream = bolt === undefined ? new Set() : listUpstreamIds(bolt, components);
-  return components
-    .filter(({ id, inputs, conf }) => upstream.has(id) && inputs.length === 0 && stateKeys.kind in conf)
+  return components.filter(({ id, inputs }) => upstream.has(id) && inputs.length === 0 && !id.startsWith("$"));
+}
+
+/** Names the positions of the bolt's spouts. A spout with another one would read the saved tuples again. */
+export function listWindowSources(components: readonly Component[], boltId: string): string[] {
+  return listUpstreamSpouts(components, boltId)
+    .filter(({ conf }) => stateKeys.kind in conf)
     .map(({ id, conf }) => String(conf[kafkaGroupKey] ?? id));
 }
 
