@@ -1,10 +1,11 @@
 /** Finds unacknowledged errors and data losses that may have affected a topology's results. This code is pure. */
 import { getErrorHeadline, must, pluralize, quoteTypedArg } from "../../platform/base/index.ts";
-import type { TextValue } from "../../platform/i18n/index.ts";
+import type { Text, TextValue } from "../../platform/i18n/index.ts";
 import type { ErrorInfo } from "../../platform/wire/thrift/index.ts";
 import {
   describeLoss,
   type LastingRecords,
+  type Loss,
   lastingProblemCode,
   lossCodes,
   savepointKeys,
@@ -33,7 +34,8 @@ export function findLastingProblems(topology: TopologyFacts): Problem[] {
   const doubts = [
     ...abridgeFiles(stored.filter(({ loss }) => loss === undefined)),
     ...listUnstored(topology, records),
-    ...sumLosses(topology, records),
+    ...sumLosses(topology, listOwnLosses(topology, records)),
+    ...sumLosses(topology, listEarlierLosses(topology, records), inEarlierSubmission),
   ];
   const problems = doubts.map((doubt) => reportDoubt(info.name, doubt));
   if (lasting !== null) return problems;
@@ -81,21 +83,28 @@ function listUnstored({ info }: TopologyFacts, { stored, acknowledged }: Records
   });
 }
 
-/** Adds the losses of earlier submits to those that nimbus counts, and subtracts the acknowledged losses. */
-function sumLosses({ info, names }: TopologyFacts, { stored, acknowledged }: Records): Doubt[] {
-  const losses = [
-    ...(info.losses ?? []),
-    ...(acknowledged?.losses ?? []).map((loss) => ({ ...loss, count: -loss.count })),
-    ...stored.flatMap(({ loss, component, topologyId }) =>
-      loss && topologyId !== info.id ? { ...loss, component } : [],
-    ),
-  ];
+/** Returns the losses that nimbus counts, and the acknowledged ones with negative counts. */
+function listOwnLosses({ info }: TopologyFacts, { acknowledged }: Records): Loss[] {
+  return [...(info.losses ?? []), ...(acknowledged?.losses ?? []).map((loss) => ({ ...loss, count: -loss.count }))];
+}
+
+function listEarlierLosses({ info }: TopologyFacts, { stored }: Records): Loss[] {
+  return stored.flatMap(({ loss, component, topologyId }) =>
+    loss && topologyId !== info.id ? { ...loss, component } : [],
+  );
+}
+
+/** The user may have removed the cause since, so such a loss must not read as a current one. */
+function inEarlierSubmission({ en, zh }: Text): Text {
+  return { en: `before it was last submitted, ${en}`, zh: `在最近一次提交之前，${zh}` };
+}
+
+function sumLosses({ names }: TopologyFacts, losses: readonly Loss[], qualify = (text: Text) => text): Doubt[] {
   return [...Map.groupBy(losses, ({ kind, component }) => `${kind} ${component}`).values()].flatMap((same) => {
-    const { kind, component } = must(same[0], "a loss");
+    const { kind, component, jump } = must(same[0], "a loss");
     const count = same.reduce((sum, loss) => sum + loss.count, 0);
-    const { jump } = info.losses?.find((loss) => loss.kind === kind && loss.component === component) ?? {};
     const what = describeLoss({ kind, count, jump, component: names.get(component ?? "") ?? component });
-    return count > 0 ? [{ code: lossCodes[kind], component, what }] : [];
+    return count > 0 ? [{ code: lossCodes[kind], component, what: qualify(what) }] : [];
   });
 }
 

@@ -7,7 +7,7 @@ import type { Text } from "../../platform/i18n/index.ts";
 import { type Runtime, waitFor } from "../../runtime/index.ts";
 import type { Loss, LossKind, LossStore } from "./loss-store.ts";
 import { describeLoss, lossCodes } from "./loss-texts.ts";
-import { parseTopologyName } from "./topology-id.ts";
+import { parseSubmitSecs, parseTopologyName } from "./topology-id.ts";
 import type { TransactionalState } from "./transactional-state.ts";
 
 export interface LastingError {
@@ -110,16 +110,19 @@ export function withLastingLosses({ transactional, topologyId, topologyName }: R
 /** Rejects with ZooKeeper's errors. */
 export async function readLastingRecords(state: TransactionalState, topologyName: string): Promise<LastingRecords> {
   const folder = getFolder(topologyName);
-  const [acknowledged, names] = await Promise.all([
+  const [resetId, acknowledged, names] = await Promise.all([
+    state.get(`${folder}/reset`),
     state.get(`${folder}/acknowledged`),
     state.list(`${folder}/errors`),
   ]);
+  const isObsolete = ({ topologyId, service }: LastingError) =>
+    resetId !== null && service === undefined && parseSubmitSecs(topologyId) < parseSubmitSecs(resetId);
   const entries = names.map(async (name) => {
     const text = await state.get(`${folder}/errors/${name}`);
     return text ? [[name, JSON.parse(text) as LastingError] as const] : [];
   });
   return {
-    errors: Object.fromEntries((await Promise.all(entries)).flat()),
+    errors: Object.fromEntries((await Promise.all(entries)).flat().filter(([, error]) => !isObsolete(error))),
     acknowledged: acknowledged ? (JSON.parse(acknowledged) as Acknowledgement) : null,
   };
 }
@@ -136,6 +139,14 @@ export async function clearLastingErrors(
   const folder = getFolder(topologyName);
   if (acknowledged !== null) await state.set(`${folder}/acknowledged`, JSON.stringify(acknowledged));
   for (const name of Object.keys(errors)) await state.remove(`${folder}/errors/${name}`);
+}
+
+/**
+ * Records that this topology has reset the state. The workers of its predecessor may still be running, and the errors
+ * that they store from now on are ignored. Rejects with ZooKeeper's errors.
+ */
+export async function markStateReset(state: TransactionalState, topologyId: string): Promise<void> {
+  await state.set(`${getFolder(parseTopologyName(topologyId))}/reset`, topologyId);
 }
 
 function getFolder(topologyName: string): string {

@@ -6,8 +6,10 @@ export {
   keepServiceError,
   type LastingRecords,
   lastingProblemCode,
+  markStateReset,
   readLastingRecords,
 } from "./lasting-errors.ts";
+export type { Loss } from "./loss-store.ts";
 export { describeLoss, lossCodes } from "./loss-texts.ts";
 export { savepointKeys } from "./savepoint-parts.ts";
 export {

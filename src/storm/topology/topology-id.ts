@@ -5,6 +5,11 @@ export function parseTopologyName(topologyId: string): string {
   return topologyId.replace(/-\d+-\d+$/, "");
 }
 
+/** Returns the time of a topology's submission, in seconds since the epoch. */
+export function parseSubmitSecs(topologyId: string): number {
+  return Number(topologyId.slice(topologyId.lastIndexOf("-") + 1));
+}
+
 /** True for the ids of Storm's own components and streams, such as `__acker` and `__tick`. */
 export function isSystemId(id: string): boolean {
   return id.startsWith("__");

@@ -16,6 +16,7 @@ import {
   clearLastingErrors,
   isFileOfTopology,
   type LastingRecords,
+  markStateReset,
   readLastingRecords,
 } from "../../topology/states.ts";
 import type { StateAccess, StateOutcome, SubmitContext } from "../context.ts";
@@ -104,7 +105,10 @@ export async function submitWithStates(
   const { transactional } = access.savepoints;
   const lasting = submit.isFresh || submit.from !== undefined ? await tryReadLasting(access, name) : null;
   const outcome = submit.from === undefined ? await submitWithoutFile(submit) : await restoreFile(submit, submit.from);
-  if (lasting !== null) await clearLastingErrors(transactional, name, lasting);
+  if (lasting !== null) {
+    await clearLastingErrors(transactional, name, lasting);
+    await markStateReset(transactional, (await context.client.calls.getTopologySummaryByName({ name })).id);
+  }
   // Delete the identities of dropped states, so that they are rejected if a later topology adds them back.
   for (const { node } of listDroppedStates(inspection)) await transactional.remove(node);
   for (const node of submit.unfitWindows.values()) await transactional.remove(node);

@@ -308,8 +308,8 @@ const lastingCases: readonly Case[] = [
   [
     "a new submit continues the state",
     withTopology({ losses: late(2) }, { ...earlierLoss, ...stateful }),
-    "error RESULTS wc/b-0",
-    /dropped 9 late/,
+    "error RESULTS wc/b-0, error RESULTS wc/b-0",
+    /wrong: "Split" dropped 2 late.*before it was last submitted, "Split" dropped 7 late/s,
   ],
   ["a new submit keeps no state", withTopology({}, earlierLoss), ""],
   ["ZooKeeper does not tell", withTopology({}, { lasting: null }), "unknown UNREAD wc"],
