@@ -34,7 +34,7 @@ export async function prepareNodeJava(
 /** Installs what this machine's supervisors would. Returns the description of their archive, or null without Java. */
 export async function installForWorkers(context: ProvisionContext, { spec }: ClusterLayout, client: NimbusClient) {
   const java = createNodeJava(context.runtime, context.home, getWorkerStormVersion(spec));
-  if (((await java.readVersion()) ?? 0) < javaMin) return null;
+  if (((await java.readVersions())?.usual ?? 0) < javaMin) return null;
   const download = (key: string, path: string) => saveBlob(context, client, key, path);
   return (await java.install(download, spec.storm[javaTuningKey] !== false)).archive;
 }

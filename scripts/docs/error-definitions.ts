@@ -37,13 +37,13 @@ function explainFinding(what: Text, why: Text): Text {
   return { en: `${message.en} ${cause.en}`, zh: `${message.zh}${cause.zh}` };
 }
 
-/** Replaces `{host}` with "HOST", and `{count|time}` with "N times". */
+/** Replaces `{host}` with "HOST", and `{count|time}` with "N times". A leading `{place}` is an optional prefix. */
 function showPlaceholders(template: string): string {
-  return template.replaceAll(
-    /\{(\w+)(?:\|([^|}]+)(?:\|([^}]+))?)?\}/g,
-    (_, name: string, one?: string, many?: string) =>
+  return template
+    .replace(/^\{place\}(?![ 的])/, "")
+    .replaceAll(/\{(\w+)(?:\|([^|}]+)(?:\|([^}]+))?)?\}/g, (_, name: string, one?: string, many?: string) =>
       one === undefined ? name.replaceAll(/(?=[A-Z])/g, "_").toUpperCase() : `N ${many ?? `${one}s`}`,
-  );
+    );
 }
 
 /** Returns the explanations of the errors that one source file defines. */

@@ -169,7 +169,7 @@ function adviseJdk8({ message, details }: CompileError): Text | undefined {
   return describeRemovedApi(name) ?? (/^(sun\.|com\.sun\.(corba|.*\binternal)\b)/.test(name) ? internal : undefined);
 }
 
-/** The error for a failed Maven build. `firstError` is Maven's first `[ERROR]` line that names a cause. */
+/** The error for a failed Maven build. `errors` are Maven's first `[ERROR]` lines. */
 export function mavenBuildError(folder: string, run: ToolRun | null, errors: readonly string[]): StormLabError {
   const command = `mvn -f ${quoteTypedArg(folder)} package`;
   return javaCompileError({

@@ -34,6 +34,10 @@ export function hasMark({ code }: TaskEvidence, mark: CodeMark): boolean {
   return code?.marks?.[mark] !== undefined;
 }
 
+export function addsUp(task: TaskEvidence): boolean {
+  return hasMark(task, "total") || hasMark(task, "keyedTotal");
+}
+
 /** Returns the tasks of the bolts that subscribe to the component. */
 export function listReaders({ first, all }: ComponentEvidence): TaskEvidence[] {
   return all.filter(({ componentId }) => first.streams.some(({ readers }) => readers.includes(componentId)));

@@ -4,6 +4,7 @@
  */
 import type { Cell, InputEvidence, TableEvidence, TaskEvidence } from "../topology/task-evidence.ts";
 import {
+  addsUp,
   type ComponentEvidence,
   countEmits,
   hasMark,
@@ -79,9 +80,8 @@ function findBroadcast(
 ): Mistake | undefined {
   const [input] = inputs;
   if (input === undefined || received === 0 || inputs.some(({ grouping }) => grouping !== "all")) return undefined;
-  const addsUp = hasMark(first, "keyedTotal") || hasMark(first, "total");
   const hasCopies = findCopies(tasks) !== undefined;
-  if (!hasCopies && !addsUp && countEmits(tasks) === 0) return undefined;
+  if (!hasCopies && !addsUp(first) && countEmits(tasks) === 0) return undefined;
   const values = { count: tasks.length, source: input.componentId };
   return { cause: "all-grouping", site: input.site ?? first.site, values, isNote: !hasCopies };
 }
@@ -104,8 +104,7 @@ function findSplit(component: ComponentEvidence, inputs: readonly InputEvidence[
     }
   const shuffled = scattered.find(({ grouping }) => grouping !== "fields");
   const isResult = listReaders(component).length === 0 || 2 * countEmits(tasks) >= received;
-  if (shuffled === undefined || !isResult || !(hasMark(first, "keyedTotal") || hasMark(first, "total")))
-    return undefined;
+  if (shuffled === undefined || !isResult || !addsUp(first)) return undefined;
   // Wait for the maps, which name the key.
   if (!component.hasRunFor(finishedSecs) || tasks.filter((task) => task.received > 0).length < 2) return undefined;
   return { cause: "total-split", site: shuffled.site ?? first.site, values: { count: tasks.length }, isNote: true };

@@ -1,6 +1,7 @@
 /** Finds the mistakes by which a component computes or emits wrong values. This code is pure. */
 import type { Cell, CodeMark, StreamEvidence, TaskEvidence } from "../topology/task-evidence.ts";
 import {
+  addsUp,
   type ComponentEvidence,
   countEmits,
   hasMark,
@@ -93,8 +94,4 @@ function findCycle({ streams, activeSecs, idleSecs }: TaskEvidence): Mistake | u
         return { cause: "input-cycles", site, values: { count, emitted }, isNote: true };
   }
   return undefined;
-}
-
-function addsUp(task: TaskEvidence): boolean {
-  return hasMark(task, "total") || hasMark(task, "keyedTotal");
 }

@@ -425,12 +425,10 @@ class SupervisorDaemon {
     const known = new Map(this.#java);
     const lacksOlder = Number(known.get(olderJavaVersionKey)) > olderJavaMax;
     if (canRunJava({ scheduler_meta: known }) && !lacksOlder) return;
-    const read = async (prefersOlder: boolean) =>
-      (await this.#options.java?.readVersion(prefersOlder).catch(() => null)) ?? null;
-    const version = await read(false);
-    if (version === null) return;
-    const older = version > olderJavaMax ? [[olderJavaVersionKey, `${(await read(true)) ?? version}`] as const] : [];
-    this.#java = [[javaVersionKey, `${version}`], ...older];
+    const found = await this.#options.java?.readVersions().catch(() => null);
+    if (found == null) return;
+    const older = found.usual > olderJavaMax ? [[olderJavaVersionKey, `${found.older}`] as const] : [];
+    this.#java = [[javaVersionKey, `${found.usual}`], ...older];
   }
 
   #buildInfo(): SupervisorInfo {

@@ -37,7 +37,7 @@ function describeMissingAcks({ componentId, className, site, executed, settled, 
       ? { en: "acked none", zh: "但均未 ack" }
       : { en: `acked or failed only ${settled}`, zh: `只对其中 ${settled} 个调用了 ack 或 fail` };
   const gap = isAtGap
-    ? { en: ", because execute can return from here without an ack", zh: "，因为 execute 可以不 ack就从这里返回" }
+    ? { en: ", because execute can return from here without an ack", zh: "，因为 execute 可以不 ack 就从这里返回" }
     : { en: "", zh: "" };
   return prefixLocation(site, {
     en: `${kind} ${id} executed ${pluralize(executed, "tuple")} and ${acks.en}${gap.en}`,

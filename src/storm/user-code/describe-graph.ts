@@ -1,5 +1,10 @@
 /** Describes the graph of a local run, in TypeScript or Java, for the lab report. This code is pure. */
-import { getComponentConf, getGroupingName, type StormTopology } from "../../platform/wire/thrift/index.ts";
+import {
+  formatGrouping,
+  getComponentConf,
+  getGroupingName,
+  type StormTopology,
+} from "../../platform/wire/thrift/index.ts";
 import { isSystemId, type ReportedComponent } from "../topology/index.ts";
 
 export function describeGraph({ spouts, bolts }: StormTopology): ReportedComponent[] {
@@ -13,13 +18,7 @@ export function describeGraph({ spouts, bolts }: StormTopology): ReportedCompone
       .map(([{ componentId, streamId }, grouping]) => ({
         source: componentId,
         stream: streamId,
-        grouping: formatGrouping(getGroupingName(grouping), grouping.fields ?? null),
+        grouping: formatGrouping(getGroupingName(grouping), grouping.fields),
       })),
   }));
-}
-
-/** Storm's protocol writes a global grouping as a fields grouping without fields. */
-function formatGrouping(name: string, fields: readonly string[] | null): string {
-  if (fields === null) return name;
-  return fields.length === 0 ? "global" : `fields(${fields.join(", ")})`;
 }

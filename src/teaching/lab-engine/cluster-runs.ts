@@ -1,8 +1,9 @@
 /** Reads the graph and the current results of a lab's topologies, for the lab report. */
 import { getErrorMessage, isStormLabError } from "../../platform/base/index.ts";
 import { type Language, localize, type Text } from "../../platform/i18n/index.ts";
+import { formatGrouping } from "../../platform/wire/thrift/index.ts";
 import type { UiResults, UiTopology } from "../../storm/client/index.ts";
-import { ComponentNames, describeGrouping, toUserGraph } from "../../storm/client/ui-snapshot.ts";
+import { ComponentNames, toUserGraph } from "../../storm/client/ui-snapshot.ts";
 import { formatResultsView } from "../../storm/results/format.ts";
 import type { BoltInput } from "./bolt-inputs.ts";
 import type { RecordedRun } from "./lab.ts";
@@ -51,15 +52,10 @@ async function readComponents(
       inputs: inputs.filter(isDrawn).map((input) => ({
         source: names.getName(input.source),
         stream: input.stream,
-        grouping: formatGrouping(input),
+        grouping: formatGrouping(input.grouping, input.fields),
       })),
     };
   });
-}
-
-function formatGrouping({ source, grouping, fields }: BoltInput): string {
-  if (fields === null) return describeGrouping(null, source, grouping, "en");
-  return fields.length === 0 ? "global" : `fields(${fields.join(", ")})`;
 }
 
 function formatOutput(results: UiResults): Text {

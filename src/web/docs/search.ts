@@ -53,8 +53,10 @@ export class SearchIndex {
     this.#index.addAll(this.#sections);
   }
 
-  /** Returns the best sections first. For key words, sections that match all of them rank above partial matches. A
-   * sentence is ranked by score alone, because its answer rarely repeats all its words. */
+  /**
+   * Returns the best sections first. For key words, sections that match all of them rank above partial matches. A
+   * sentence is ranked by score alone, because its answer rarely repeats all its words.
+   */
   search(query: string): SearchHit[] {
     // A Chinese keyboard may type Latin letters in their full-width forms.
     const typed = query.normalize("NFKC");

@@ -9,7 +9,7 @@ export {
 export { getComponentConf } from "./component-conf.ts";
 export type { ThriftException } from "./exception.ts";
 export { type Bottleneck, findBottlenecks, listWorkerThreads, type WorkerThreadInfo } from "./executor-threads.ts";
-export { getGroupingName } from "./grouping-name.ts";
+export { formatGrouping, getGroupingName } from "./grouping-name.ts";
 export { decompress, detectCompression, gzipThrift } from "./gzip.ts";
 export {
   javaMemoryProvider,

@@ -46,10 +46,9 @@ export function createNodeJava(runtime: Runtime, base: string, stormVersion = ap
   let downloading: Promise<string> | null = null;
   let writing: ReturnType<typeof writeSupport> | null = null;
   let rewriting: Promise<string | null> | null = null;
-  const find = async (prefersOlder: boolean): Promise<Java | null> => {
+  const find = async (): Promise<{ readonly usual: Java; readonly older: Java } | null> => {
     const { java, olderJava } = await readLocalJavaFacts(runtime, []);
-    if (prefersOlder && olderJava !== undefined) return olderJava;
-    return typeof java === "string" ? null : java;
+    return typeof java === "string" ? null : { usual: java, older: olderJava ?? java };
   };
   const rewriteStorm = (toolchain: Toolchain) => {
     rewriting ??= writeRewrittenStorm(toolchain, "worker").finally(() => {
@@ -59,7 +58,7 @@ export function createNodeJava(runtime: Runtime, base: string, stormVersion = ap
   };
   /** Installs Storm if it is missing. `archive` describes the workers' class archive, and is null without Java. */
   const install = async (download: Download, isTuned: boolean, prefersOlder = false) => {
-    const java = await find(prefersOlder);
+    const java = (await find())?.[prefersOlder ? "older" : "usual"] ?? null;
     downloading ??= fetchStorm(runtime, storm, download).finally(() => {
       downloading = null;
     });
@@ -94,7 +93,10 @@ export function createNodeJava(runtime: Runtime, base: string, stormVersion = ap
     if (run?.code !== 0) throw new Error(`tar failed: ${run?.output ?? "not installed on this node"}`);
   };
   return {
-    readVersion: async (prefersOlder = false) => (await find(prefersOlder))?.version ?? null,
+    readVersions: async () => {
+      const found = await find();
+      return found && { usual: found.usual.version, older: found.older.version };
+    },
     fetchPrograms: resolvePrograms,
     install,
     prepareServicesAgent: async ({ java, storm: stormHome }: JavaPrograms, hosts: readonly string[]) => [

@@ -43,8 +43,8 @@ export const workerMainOption = "-Dstorm-lab.worker.main=";
 
 /** The Java installation of this node. */
 export interface NodeJava {
-  /** Returns the major Java version, or null if Java is not installed. For `prefersOlder`, see `olderJavaKey`. */
-  readVersion(prefersOlder?: boolean): Promise<number | null>;
+  /** Returns the major versions, or null if Java is not installed. `older` runs the topologies with `olderJavaKey`. */
+  readVersions(): Promise<{ readonly usual: number; readonly older: number } | null>;
   /** Gets Apache Storm if it is missing. `download` writes a blob of the cluster into a file. */
   fetchPrograms(
     download: (key: string, path: string) => Promise<void>,

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import type { SupervisorOptions } from "../../../../src/storm/supervisor/index.ts";
 
 export const java: NonNullable<SupervisorOptions["java"]> = {
-  readVersion: async () => 21,
+  readVersions: async () => ({ usual: 21, older: 21 }),
   prepareServicesAgent: async () => [],
   followPermits: () => assert.fail("no topology of this test is from a lab"),
   prepareProgressAgent: async () => [],

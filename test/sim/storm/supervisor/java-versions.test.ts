@@ -9,7 +9,8 @@ describe("a node's Java", () => {
   for (const before of [null, 8])
     it(`is reported within a minute of its installation, previous version: ${before ?? "none"}`, async () => {
       let version = before;
-      const node = await startNode({ options: { java: { ...java, readVersion: async () => version } } });
+      const readVersions = async () => (version === null ? null : { usual: version, older: version });
+      const node = await startNode({ options: { java: { ...java, readVersions } } });
       for (const installed of [before, 17]) {
         version = installed;
         await node.run(40_000);
@@ -19,8 +20,8 @@ describe("a node's Java", () => {
 
   it("is reported with the JDK for older programs, which may be installed later", async () => {
     let older = 25;
-    const readVersion = async (prefersOlder = false) => (prefersOlder ? older : 25);
-    const node = await startNode({ options: { java: { ...java, readVersion } } });
+    const readVersions = async () => ({ usual: 25, older });
+    const node = await startNode({ options: { java: { ...java, readVersions } } });
     for (const installed of [25, 17]) {
       older = installed;
       await node.run(40_000);

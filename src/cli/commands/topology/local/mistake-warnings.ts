@@ -9,9 +9,7 @@ type Problem = ReturnType<typeof findMistakes>[number];
 /** A message counts as scrolled away after this many lines, since the final table needs room, too. */
 const visibleLinesMax = 15;
 
-/**
- * A local run finds these itself, and sooner, once its spouts are at rest: see missing-acks.ts.
- */
+/** A local run finds these itself, and sooner, once its spouts are at rest: see missing-acks.ts. */
 const ackCauses: readonly unknown[] = ["no-ack", "ack-skipped", "blocked-acks"];
 
 export class MistakeWarnings {

@@ -13,6 +13,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import stormlab.channel.Json;
 import stormlab.reflect.Reflection;
 
@@ -50,23 +51,18 @@ final class Samples {
 
     /** Reads only classes that a reader cannot disturb, unlike a WeakHashMap or a library's cache. */
     private static List<Object> listEntries(Object table) {
-        List<Object> entries = new ArrayList<>();
+        Stream<Object> entries = Stream.empty();
         if (table instanceof HashMap || table instanceof TreeMap || table instanceof ConcurrentMap) {
-            for (Map.Entry<?, ?> entry : ((Map<?, ?>) table).entrySet()) {
-                if (entries.size() == ROWS_MAX) {
-                    break;
-                }
-                entries.add(Arrays.asList(toCell(entry.getKey()), toCell(entry.getValue())));
-            }
+            Map<?, ?> map = (Map<?, ?>) table;
+            entries = map.entrySet().stream().map(each -> toEntry(each.getKey(), each.getValue()));
         } else if (table instanceof HashSet || table instanceof TreeSet) {
-            for (Object key : (Set<?>) table) {
-                if (entries.size() == ROWS_MAX) {
-                    break;
-                }
-                entries.add(Arrays.asList(toCell(key), null));
-            }
+            entries = ((Set<?>) table).stream().map(key -> toEntry(key, null));
         }
-        return entries;
+        return entries.limit(ROWS_MAX).collect(Collectors.toList());
+    }
+
+    private static List<Object> toEntry(Object key, Object value) {
+        return Arrays.asList(toCell(key), toCell(value));
     }
 
     private static Object toCell(Object value) {
