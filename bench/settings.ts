@@ -59,7 +59,6 @@ const settings: Readonly<Record<string, readonly string[]>> = {
     ...flinkQueries,
   ],
   cluster: [workers, acked, unacked, ...recorded],
-  drpc: ["no HTTP port"],
   felt: ["for the nearly idle topology, topology.workers 2", ...recorded],
   growth: [
     "in local runs, topology.max.spout.pending 1000",

@@ -1,6 +1,6 @@
 /**
  * `npm run soak -- NAME` runs a test in its full form, with many more seeds or minutes than `npm test`.
- * It prints what ran and the result. docs/soak.md keeps the important results.
+ * It prints what ran and the result. docs/soak.md says what each one checks.
  */
 import { spawnSync } from "node:child_process";
 import { dirname, join } from "node:path";

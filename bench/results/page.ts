@@ -2,6 +2,7 @@
 import { median } from "../kit.ts";
 import { formatShort, formatSpread } from "../peer/report.ts";
 import { describeSettings } from "../settings.ts";
+import { growthSection } from "./growth.ts";
 
 export interface Row {
   /** The case, and then the unit. */
@@ -31,7 +32,7 @@ Absolute figures hold only for this machine. The **advantage** compares storm-la
 or half the time or memory. Below 1, storm-lab loses.
 
 ![The advantage of storm-lab in each row of the tables below](../docs/benchmarks.svg)`;
-  return `${[introduction, ...sections.map(formatSection)].join("\n\n")}\n`;
+  return `${[introduction, ...sections.map(formatSection), growthSection].join("\n\n")}\n`;
 }
 
 /** Returns how many times better storm-lab is than the best peer. More is better for a rate, and less for the rest. */

@@ -21,8 +21,8 @@ const inJava: Readonly<Record<string, Text>> = {
   sinks: { en: `${yes.en}, with storm-redis and storm-jdbc`, zh: `${yes.zh}，用 storm-redis 和 storm-jdbc` },
   kafka: { en: `${yes.en}, Storm's own`, zh: `${yes.zh}，Storm 原生实现` },
   states: {
-    en: `${yes.en}, in memory and in Redis ([tested](design/trials.md))`,
-    zh: `${yes.zh}，保存在内存和 Redis 中（[已测试](design/trials.md)）`,
+    en: `${yes.en}, in memory and in Redis`,
+    zh: `${yes.zh}，保存在内存和 Redis 中`,
   },
   metrics: {
     en: `${yes.en}: metrics consumers receive them with \`topology.enable.v2.metrics.tick\``,

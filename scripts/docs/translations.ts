@@ -6,7 +6,7 @@
 import { createHash } from "node:crypto";
 
 /** These pages are for maintainers, and stay English. The glossary has both languages in one page. */
-const untranslated = /^docs\/(api\/|design\/|(architecture|glossary|growth|hacking|scope|soak)\.md$)/;
+const untranslated = /^docs\/(api\/|design\/|(architecture|glossary|hacking|scope|soak)\.md$)/;
 /** `npm run docs` writes these pages whole, in both languages. */
 const generatedPages = /^docs\/(commands|differences|errors)\.md$/;
 /** `npm run docs` writes what is between these comments, in both languages. */

@@ -3,7 +3,6 @@ import { spawnSync } from "node:child_process";
 
 /** Files that hold results. Writing a result into them does not change what was measured. */
 const resultFiles = [
-  ":!docs/soak.md",
   ":!bench/RESULTS.md",
   ":!docs/benchmarks.svg",
   ":!docs/growth",

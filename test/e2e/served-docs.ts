@@ -20,7 +20,7 @@ export async function assertServesDocs(server: RunningProcess): Promise<void> {
   assert.match(await get("/en/src/storm/executor/acker.ts"), /^200 .*id="L10"/s);
   assert.match(await get("/en/src/web/docs/docs.css"), /^200 .*:root/s);
   assert.match(await get("/en/docs/screenshots/topology.png"), /^200 .PNG/);
-  for (const path of ["/zh/README.md", "/en/bench/RESULTS.md", "/en/CONTRIBUTING.md", "/en/findings/README.md"])
+  for (const path of ["/zh/README.md", "/en/bench/RESULTS.md", "/en/CONTRIBUTING.md"])
     assert.match(await get(path), /^200 /, path);
   for (const path of ["/en/bin/storm-lab.mjs", "/en/docs/..%2F..%2F..%2Fetc/passwd"])
     assert.match(await get(path), /^404 /, path);

@@ -2,9 +2,9 @@
  * The package node-zookeeper-client, as its own documentation describes it. Users' programs import it as
  * `storm-lab/zookeeper`, and package-session.ts builds sessions on it. Only this file loads the package.
  *
- * The package does not ping while events come in. A program that only listens to many watches must send a request at
- * least every third of the session timeout, or the session expires. Source:
- * findings/zookeeper-node-client-expires-while-listening.sh.
+ * The package pings only when its socket is idle, and counts incoming events as activity, whereas the server counts
+ * only what the client sends. A program that only listens to many watches must therefore send a request at least every
+ * third of the session timeout, or the session expires.
  */
 /// <reference path="./node-zookeeper-client.d.ts" />
 import zookeeper from "node-zookeeper-client";

@@ -11,7 +11,7 @@ import org.apache.storm.tuple.Fields;
 
 /** Counts the words of the topic "lines" with Trident. The argument is the kind of the state: "opaque" or "transactional". */
 public class Words {
-    /** Storm's own serializers cannot read a count again; see findings/storm-redis-count-fails-after-restart.sh. */
+    /** Storm's own JSON serializers read a small Long back as an Integer, which Count refuses. */
     static class TextSerializer implements Serializer<Object> {
         public byte[] serialize(Object value) {
             if (value instanceof OpaqueValue) {
