@@ -7,6 +7,7 @@ const programs: Readonly<Record<string, readonly string[]>> = {
   chromium: ["chromium", "fonts-wqy-zenhei"],
   curl: ["curl"],
   dockerd: ["docker.io", "iptables"],
+  "firefox-esr": ["firefox-esr"],
   fish: ["fish"],
   gcc: ["gcc", "libc6-dev"],
   git: ["git"],

@@ -1,9 +1,9 @@
-/** Runs Debian's headless Chromium with pages of this machine. */
+/** Runs Debian's headless Chromium or Firefox with pages of this machine. */
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { join } from "node:path";
-import { type Browser, type BrowserContextOptions, chromium, type Page } from "playwright-core";
+import { type Browser, type BrowserContextOptions, chromium, firefox, type Page } from "playwright-core";
 import { repositoryRoot, timeouts } from "../kit/index.ts";
 
 export type { Page };
@@ -15,6 +15,17 @@ export const webSkipped: string | false =
 const quiet = ["gpu", "quic", "background-networking", "component-update", "sync"].map(
   (feature) => `--disable-${feature}`,
 );
+/** Sends Firefox's own requests to a closed loopback port. Requests to loopback addresses never use a proxy. */
+const offline = {
+  "network.proxy.type": 1,
+  "network.proxy.socks": "127.0.0.1",
+  "network.proxy.socks_port": 1,
+  "network.proxy.socks5_remote_dns": true,
+  "network.proxy.failover_direct": false,
+  "network.proxy.allow_bypass": false,
+  "network.connectivity-service.enabled": false,
+  "network.trr.mode": 5,
+};
 const axe = readFileSync(createRequire(import.meta.url).resolve("axe-core/axe.min.js"), "utf8");
 
 export class TestBrowser implements AsyncDisposable {
@@ -31,6 +42,12 @@ export class TestBrowser implements AsyncDisposable {
     return new TestBrowser(
       await chromium.launch({ executablePath, args: ["--no-sandbox", "--no-first-run", ...quiet] }),
     );
+  }
+
+  /** Playwright drives a stock Firefox through WebDriver BiDi. */
+  static async launchFirefox(): Promise<TestBrowser> {
+    const { FIREFOX: executablePath = "/usr/bin/firefox-esr" } = process.env;
+    return new TestBrowser(await firefox.launch({ channel: "moz-firefox", executablePath, firefoxUserPrefs: offline }));
   }
 
   async open(url: string, options: BrowserContextOptions = {}): Promise<Page> {

@@ -5,55 +5,29 @@ import { after, before, describe, it } from "node:test";
 import { type ClusterHome, createClusterHome } from "../e2e/cluster-processes.ts";
 import { findEnglishWords } from "../kit/english-words.ts";
 import { eventually, timeouts } from "../kit/index.ts";
-import { assertAccessible, type Page, TestBrowser, webSkipped } from "./browser.ts";
-import { runSteady } from "./steady-topology.ts";
+import { assertAccessible, TestBrowser, webSkipped } from "./browser.ts";
+import { fillInForms, shout, type Visit, waitForPolls, watchSubjectsChange } from "./page-journey.ts";
 
 const still = { reducedMotion: "reduce" } as const;
-const name = "recorded-word-count";
-
-async function waitForPolls(page: Page, path: RegExp): Promise<void> {
-  for (let poll = 0; poll < 3; poll++) await page.waitForResponse(path);
-}
 
 describe("a page whose subject changes", { skip: webSkipped }, () => {
   let lab: ClusterHome;
   let browser: TestBrowser;
   let url = "";
+  let visit: Visit;
   before(async () => {
     lab = await createClusterHome();
     await lab.up();
     url = (await lab.run(["open", "--print"])).trim();
     browser = await TestBrowser.launch();
+    visit = { ...shout, browser, url, run: (args) => lab.run(args) };
   });
   after(async () => {
     await browser?.[Symbol.asyncDispose]();
     await lab?.[Symbol.asyncDispose]();
   });
 
-  it("sends what was typed into a form, and follows the topology to its end and its successor", async () => {
-    await runSteady(lab);
-    await using page = await browser.open(url, still);
-    await page.locator("td a", { hasText: name }).click();
-    const confirm = async (action: string, fields: Record<string, string>) => {
-      await page.getByRole("button", { name: action }).click();
-      await page.locator(".question input:focus").waitFor();
-      for (const [field, value] of Object.entries(fields)) await page.locator(`input[name=${field}]`).fill(value);
-      await waitForPolls(page, /\?window=/);
-      const sent = page.waitForRequest((request) => request.method() === "POST");
-      await page.locator(".question [type=submit]").click();
-      return (await sent).url();
-    };
-    assert.match(await confirm("Rebalance", { workers: "1", wait: "1" }), /rebalance\/1$/);
-    await lab.runUntilMatch(["list", "-o", "json"], /^(?=.*"ACTIVE")(?=.*"(?:num_?)?workers": ?1\b)/is);
-    const first = page.url();
-    assert.match(await confirm("Kill", { wait: "2" }), /kill\/2$/);
-    await page.locator(".gone").waitFor();
-    assert.equal(await page.locator("main .badge, main .failure, main button").count(), 0);
-    await runSteady(lab);
-    await page.locator(".title .badge", { hasText: "ACTIVE" }).waitFor();
-    assert.notEqual(page.url(), first);
-    await lab.run(["kill", name, "-w", "0"]);
-  });
+  it("sends what was typed into each form", () => fillInForms(visit));
 
   it("stays live in more tabs than a browser has connections", async () => {
     await using first = await browser.open(url, still);
@@ -100,6 +74,11 @@ describe("a page whose subject changes", { skip: webSkipped }, () => {
     const box = await election.boundingBox();
     assert.ok(box !== null && box.y + box.height <= 720, JSON.stringify(box));
     await lab.run(["fault", "heal"]);
+  });
+
+  it("keeps every view true while a topology is replaced and killed, and the cluster is stopped", async () => {
+    await watchSubjectsChange(visit);
+    await lab.run(["start"]);
   });
 
   it("shows nothing as healthy without nimbus or without the daemon, and says why in Chinese", async () => {
