@@ -1,4 +1,5 @@
 /** Reads a user's `~/.ssh/config` for one host, like ssh. */
+import { wildcardsToRegExp } from "../../../src/platform/base/index.ts";
 
 /** What happens to an unknown host key: `yes` refuses it, `ask` prompts, and the other two accept it. */
 export type StrictHostKeyChecking = "yes" | "ask" | "accept-new" | "no";
@@ -88,10 +89,7 @@ export function listIncludes(text: string): string[] {
 
 /** Patterns may contain `*` and `?`. A matching pattern that begins with `!` excludes the name. */
 export function matchesPatterns(name: string, patterns: readonly string[]): boolean {
-  const matches = (pattern: string): boolean => {
-    const escaped = pattern.replaceAll(/[.+^${}()|[\]\\]/g, "\\$&");
-    return new RegExp(`^${escaped.replaceAll("*", ".*").replaceAll("?", ".")}$`).test(name);
-  };
+  const matches = (pattern: string): boolean => wildcardsToRegExp(pattern).test(name);
   const isRuledOut = patterns.some((pattern) => pattern.startsWith("!") && matches(pattern.slice(1)));
   return !isRuledOut && patterns.some((pattern) => !pattern.startsWith("!") && matches(pattern));
 }

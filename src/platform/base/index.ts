@@ -117,3 +117,4 @@ export {
   textPrograms,
 } from "./shell.ts";
 export { readTaggedJson } from "./tagged-json.ts";
+export { wildcardsToRegExp } from "./wildcards.ts";

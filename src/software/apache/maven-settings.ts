@@ -2,6 +2,7 @@
  * Reads how this user's Maven reaches Maven Central.
  * Source: Maven's Settings Reference, and its guide to mirror settings.
  */
+import { wildcardsToRegExp } from "../../platform/base/index.ts";
 import { dirname } from "../../platform/base/paths.ts";
 import { findProgram, ignoreDenied, type Runtime } from "../../runtime/index.ts";
 import {
@@ -148,7 +149,9 @@ function chooseSettings(
   const proxy = findAll("proxies", "proxy").find(
     (each) =>
       read(each, "active") !== "false" &&
-      !(read(each, "nonProxyHosts") ?? "").split(/[|,]/).some((pattern) => matchesHost(pattern, host)),
+      !(read(each, "nonProxyHosts") ?? "")
+        .split(/[|,]/)
+        .some((pattern) => wildcardsToRegExp(pattern.trim(), "i").test(host)),
   );
   return {
     localRepository: read(findAll("localRepository")[0]) ?? `${environment.HOME}/.m2/repository`,
@@ -164,14 +167,4 @@ function chooseSettings(
 function mirrorsCentral(mirrorOf: string): boolean {
   const patterns = mirrorOf.split(",").map((pattern) => pattern.trim());
   return !patterns.includes("!central") && patterns.some((pattern) => ["*", "external:*", "central"].includes(pattern));
-}
-
-function matchesHost(pattern: string, host: string): boolean {
-  return new RegExp(
-    `^${pattern
-      .trim()
-      .replace(/[^\w*-]/g, "\\$&")
-      .replaceAll("*", ".*")}$`,
-    "i",
-  ).test(host);
 }

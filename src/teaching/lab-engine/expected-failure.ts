@@ -45,7 +45,7 @@ export function matchesFailure(seen: Observation, expected: ExpectedFailure): bo
 
 /** The number 5 matches neither 15, 1.5, -5 nor node5, and "moon" does not match "moonlight". */
 function toTokenPattern(value: string | number): string {
-  const escaped = String(value).replaceAll(/[$()*+.?[\\\]^{|}]/g, "\\$&");
+  const escaped = RegExp.escape(String(value));
   if (typeof value === "number") return String.raw`(?<!\w|\d\.|(?<!\w)-)${escaped}(?!\w|\.\d)`;
   return `${/^[a-z\d]/i.test(value) ? "\\b" : ""}${escaped}${/[a-z\d]$/i.test(value) ? "\\b" : ""}`;
 }
