@@ -28,7 +28,7 @@ export const modules: readonly Module[] = [
     path: "src/platform/base",
     job: "shared utilities: errors, assertions, collections, lossless JSON, paths, shell quoting, tar, zip",
     mayImport: ["i18n"],
-    entryPoints: ["index.ts", "highlight.ts", "hint.ts", "paths.ts", "tar.ts", "tar-stream.ts", "yaml.ts", "zip.ts", "zip-archive.ts"],
+    entryPoints: ["index.ts", "highlight.ts", "hint.ts", "paths.ts", "tar.ts", "tar-stream.ts", "wildcards.ts", "yaml.ts", "zip.ts", "zip-archive.ts"],
   },
   {
     path: "src/runtime",

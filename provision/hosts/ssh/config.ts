@@ -1,5 +1,5 @@
 /** Reads a user's `~/.ssh/config` for one host, like ssh. */
-import { wildcardsToRegExp } from "../../../src/platform/base/index.ts";
+import { wildcardsToRegExp } from "../../../src/platform/base/wildcards.ts";
 
 /** What happens to an unknown host key: `yes` refuses it, `ask` prompts, and the other two accept it. */
 export type StrictHostKeyChecking = "yes" | "ask" | "accept-new" | "no";

@@ -117,4 +117,3 @@ export {
   textPrograms,
 } from "./shell.ts";
 export { readTaggedJson } from "./tagged-json.ts";
-export { wildcardsToRegExp } from "./wildcards.ts";

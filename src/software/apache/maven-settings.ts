@@ -2,8 +2,9 @@
  * Reads how this user's Maven reaches Maven Central.
  * Source: Maven's Settings Reference, and its guide to mirror settings.
  */
-import { wildcardsToRegExp } from "../../platform/base/index.ts";
+
 import { dirname } from "../../platform/base/paths.ts";
+import { wildcardsToRegExp } from "../../platform/base/wildcards.ts";
 import { findProgram, ignoreDenied, type Runtime } from "../../runtime/index.ts";
 import {
   findXml,
