@@ -33,7 +33,7 @@ writeFileSync(join(docs, "dashboard.md"), renderDashboardPage());
 writeFileSync(join(docs, "engines.md"), renderEnginesPage(features));
 writeFileSync(join(docs, "storm-yaml.md"), renderStormYamlPage(knownKeys));
 const generatedParts = {
-  "architecture.md": renderModulesTable(modules),
+  "design/modules.md": renderModulesTable(modules),
   "dashboard.zh.md": renderDashboardKeys("zh"),
   "engines.zh.md": renderFeatureTable(features, "zh"),
   "storm-yaml.zh.md": renderKeyTables(knownKeys, "zh"),

@@ -1,4 +1,4 @@
-/** Writes the table of modules in docs/architecture.md. */
+/** Writes the table of modules in docs/design/modules.md. */
 import type { Module } from "../../test/tidy/modules.ts";
 
 export function renderModulesTable(modules: readonly Module[]): string {

@@ -25,8 +25,8 @@ import { codeFiles, read, textFiles } from "./repository.ts";
 import { walk } from "./rule.ts";
 
 describe("the module table", () => {
-  it("matches docs/architecture.md (npm run docs)", () => {
-    assert.ok(read("docs/architecture.md").includes(renderModulesTable(modules)));
+  it("matches docs/design/modules.md (npm run docs)", () => {
+    assert.ok(read("docs/design/modules.md").includes(renderModulesTable(modules)));
   });
 
   it("lists exactly the folders of src", () => {

@@ -1,6 +1,6 @@
 /**
  * The modules of the code, and which modules each may import.
- * `npm run docs` writes this table into docs/architecture.md.
+ * `npm run docs` writes this table into docs/design/modules.md.
  */
 
 export interface Module {

@@ -90,7 +90,7 @@ export const entryPointRules: readonly Rule[] = [
         ["bin", "bench", "scripts", "test"].some((folder) => path.startsWith(`${folder}/`));
       return known
         ? []
-        : ["no row of the table of modules (test/tidy/modules.ts, docs/architecture.md) has this folder"];
+        : ["no row of the table of modules (test/tidy/modules.ts, docs/design/modules.md) has this folder"];
     },
     bad: [
       ["src/attic/a.ts", ""],
