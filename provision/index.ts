@@ -52,8 +52,8 @@ export { getTraits } from "./cluster/target-traits.ts";
 export { formatClusterFile } from "./cluster/template.ts";
 export { formatDebuggerName } from "./forwarder/debugger-forwards.ts";
 export type { ForwardedPorts } from "./forwarder/plan.ts";
-export { describeHostFix, describeHostProblem, type HostProblem } from "./host-problems/problem.ts";
-export { hostProblemTexts } from "./host-problems/texts.ts";
+export type { MachineFacts, TakenPort } from "./host-problems/machine-facts.ts";
+export { checkResources } from "./host-problems/resource-rules.ts";
 export { chooseDefaultHome, getHomeForUser } from "./hosts/default-home.ts";
 export { canCreateFolder, findMissingNames, type MissingNames, writeNames } from "./hosts/host-names.ts";
 export { HostPool, toSshEntry } from "./hosts/host-pool.ts";
@@ -112,7 +112,6 @@ export {
   stopForwarder,
 } from "./operations/forwarder.ts";
 export { claimPorts, findFreePortBlock, findTakenPort } from "./operations/free-ports.ts";
-export { diagnoseHandBuiltCluster, fetchHandBuiltStatus } from "./operations/hand-built.ts";
 export { openHealthSource } from "./operations/health-source.ts";
 export {
   findFileToEdit,
@@ -133,7 +132,9 @@ export { fetchWorkerLosses, isNimbusResponding } from "./operations/state-facts.
 export {
   type ClusterStatus,
   diagnoseCluster,
+  diagnoseHandBuiltCluster,
   fetchClusterStatus,
+  fetchHandBuiltStatus,
   refuseBrokenCluster,
   refuseIdleCluster,
 } from "./operations/status.ts";

@@ -1,5 +1,6 @@
 /** Applies the fixes that cannot destroy anything. */
 import { dirname } from "../../src/platform/base/paths.ts";
+import type { CodeFix, SafeFix } from "../../src/storm/health/index.ts";
 import {
   createSite,
   forgetTopology,
@@ -9,7 +10,6 @@ import {
   restoreCode,
   withClusterLock,
 } from "../index.ts";
-import type { CodeFix, SafeFix } from "./finding.ts";
 
 /** Applies one safe fix. It takes the cluster's lock if the fix concerns a process. */
 export async function applyFix(context: ProvisionContext, one: SafeFix): Promise<void> {

@@ -1,14 +1,17 @@
 /** Runs the doctor's probes with a timeout. A probe that fails or times out becomes a finding, but a bug is thrown. */
+
 import { isBug } from "../../src/platform/base/index.ts";
+import type { Text } from "../../src/platform/i18n/index.ts";
 import { type Runtime, withTimeout } from "../../src/runtime/index.ts";
-import { type ErrorText, type Finding, toErrorText, warning } from "./finding.ts";
+import type { Problem } from "../../src/storm/health/index.ts";
+import { describeThrown, warning } from "./finding.ts";
 
 /** A probe may query several servers in parallel, and waits 2 s for each response. */
 const defaultLimitMs = 5000;
 
 export class Attempts {
   readonly #runtime: Runtime;
-  readonly #missed: { readonly subject: string; readonly problem: ErrorText["what"] }[] = [];
+  readonly #missed: { readonly subject: string; readonly problem: string | Text }[] = [];
 
   constructor(runtime: Runtime) {
     this.#runtime = runtime;
@@ -24,12 +27,12 @@ export class Attempts {
       });
     } catch (error) {
       if (isBug(error)) throw error;
-      this.#missed.push({ subject, problem: toErrorText(error).what });
+      this.#missed.push({ subject, problem: describeThrown(error) });
       return otherwise;
     }
   }
 
-  findings(): Finding[] {
+  findings(): Problem[] {
     return this.#missed.map(({ subject, problem }) => warning("SL-DOCTOR-UNCHECKED", { subject, problem }, subject));
   }
 }

@@ -1,17 +1,11 @@
 /** Diagnoses a local cluster from the collected facts. This code is pure. */
 
 import { javaMin } from "../../src/software/index.ts";
-import {
-  findProblems,
-  findSeverity,
-  type HealthFacts,
-  type Problem,
-  selectProblems,
-} from "../../src/storm/health/index.ts";
+import { applyRules, type HealthFacts, type Problem, selectProblems } from "../../src/storm/health/index.ts";
 import { parseTopologyName } from "../../src/storm/topology/topology-id.ts";
 import type { ProcessRow, StaleListener } from "../index.ts";
 import type { RefusedConnection } from "./daemon-log.ts";
-import { error, type Finding, toFinding, warning } from "./finding.ts";
+import { error, ofCluster, warning } from "./finding.ts";
 import { checkRefusedConnections } from "./refused.ts";
 import { checkServices } from "./storm/service-checks.ts";
 import type { ServiceFacts } from "./storm/service-facts.ts";
@@ -60,33 +54,23 @@ export interface WorkerExits {
   readonly logFile: string;
 }
 
-/**
- * Findings that are reported only when a zoo.cfg is checked alone. For a cluster, the health diagnosis reports the same
- * problems.
- */
-const servingCodes = ["SL-DOCTOR-ZK-MAJORITY", "SL-DOCTOR-ZK-APART", "SL-DOCTOR-ZK-ABSENT", "SL-DOCTOR-ZK-DOWN"];
 /** The minimum number of exits to report. The supervisor recovers from a single exit by itself. */
 const exitsMin = 3;
 
-export function checkCluster(facts: ClusterFacts): Finding[] {
+/** Returns the problems that every view shows, and those of the cluster's files and logs, with their symptoms. */
+export function checkCluster(facts: ClusterFacts): Problem[] {
   const { name, servers, yamls, services, health, exits } = facts;
-  const problems = health === null ? [] : findProblems(health);
-  const hasNoQuorum = findSeverity(problems, { role: "zookeeper", daemon: undefined }) !== null;
-  const isRepeated = ({ code }: Finding) =>
-    code === "SL-DOCTOR-DRPC" && findSeverity(problems, { role: "drpc" }) === "error";
-  return [
-    ...checkServers(servers.map((server) => ignoreIfStopped(server, facts))).filter(
-      ({ code }) => !servingCodes.includes(code),
-    ),
+  const problems = health === null ? [] : applyRules(health);
+  const all = [
+    ...checkServers(servers.map((server) => ignoreIfStopped(server, facts))),
     ...checkYamls(yamls),
     ...checkProcesses(facts),
     ...problems.map((problem) => addDetails(problem, facts)),
-    ...(services === null || hasNoQuorum ? [] : checkServices(services, `--cluster ${name}`)).filter(
-      (each) => !isRepeated(each),
-    ),
+    ...(services === null ? [] : checkServices(services, `--cluster ${name}`)),
     ...exits.filter(({ count }) => count >= exitsMin).map((each) => describeLoop(problems, each)),
     ...checkRefusedConnections(facts.refused ?? []),
   ];
+  return ofCluster(all, name);
 }
 
 /** Discards a response from the port of a stopped server, because it must come from another program. */
@@ -96,20 +80,17 @@ function ignoreIfStopped(server: ServerFacts, { processes }: ClusterFacts): Serv
 }
 
 /** Adds the automatic fix, if any, and the last logged error of a daemon that has exited. */
-function addDetails(problem: Problem, { name: cluster, processes }: ClusterFacts): Finding {
-  const finding = toFinding(problem, `--cluster ${cluster}`, `storm-lab status --cluster ${cluster}`);
+function addDetails(problem: Problem, { name: cluster, processes }: ClusterFacts): Problem {
   const process = String(problem.values.process);
-  if (problem.code === "SL-DOCTOR-PAUSED") return { ...finding, safe: { kind: "resume", cluster, process } };
+  if (problem.code === "SL-DOCTOR-PAUSED") return { ...problem, safe: { kind: "resume", cluster, process } };
   if (["SL-DOCTOR-CLUSTER-STOPPED", "SL-DOCTOR-CLUSTER-IDLE", "SL-DOCTOR-NODE-STOPPED"].includes(problem.code))
-    return { ...finding, safe: { kind: "start-all", cluster } };
-  if (problem.code !== "SL-DOCTOR-STOPPED") return finding;
+    return { ...problem, safe: { kind: "start-all", cluster } };
+  if (problem.code !== "SL-DOCTOR-STOPPED") return problem;
   const safe = { kind: "start", cluster, process } as const;
   const details = processes.find(({ id }) => id === process);
-  if (!details?.lastError) return { ...finding, safe };
-  return {
-    ...finding,
-    ...error("SL-DOCTOR-ENDED", { process, error: details.lastError }, details.logFile, finding.fix, safe),
-  };
+  if (!details?.lastError) return { ...problem, safe };
+  const logged = { en: `; its log ends with: ${details.lastError}`, zh: `；日志以该错误结尾：${details.lastError}` };
+  return { ...problem, values: { ...problem.values, error: logged }, where: details.logFile, safe };
 }
 
 /**
@@ -118,7 +99,7 @@ function addDetails(problem: Problem, { name: cluster, processes }: ClusterFacts
 function describeLoop(
   problems: readonly Problem[],
   { topologyId, slot, count, isOver, lastError, logFile }: WorkerExits,
-): Finding {
+): Problem {
   const report = isOver === true ? warning : error;
   const own = selectProblems(problems, { topology: parseTopologyName(topologyId) });
   const findError = (code: Problem["code"]) => own.find((problem) => problem.code === code)?.values.error;
@@ -131,9 +112,9 @@ function describeLoop(
   return report("SL-DOCTOR-WORKER-LOOP", { slot, count, error: reason }, `${logFile}.err`);
 }
 
-function checkProcesses({ name, processes, faults, services }: ClusterFacts): Finding[] {
+function checkProcesses({ name, processes, faults, services }: ClusterFacts): Problem[] {
   const on = (args: string) => `storm-lab ${args} --cluster ${name}`;
-  const found: Finding[] = [];
+  const found: Problem[] = [];
   if (faults > 0) found.push(warning("SL-DOCTOR-NETWORK-FAULT", { faults }, on("fault list"), on("fault heal")));
   for (const { id, role, state, pid, host, staleListener, javaVersion = 0 } of processes) {
     if (state !== "running") continue;

@@ -4,7 +4,8 @@ import { splitLines } from "../../src/platform/base/index.ts";
 import type { Runtime } from "../../src/runtime/index.ts";
 import { findLocalJava } from "../../src/software/index.ts";
 import { getArtifactsPath } from "../../src/storm/cluster-state/index.ts";
-import { collectFacts, type HealthFacts } from "../../src/storm/health/index.ts";
+import type { Problem } from "../../src/storm/health/index.ts";
+import { collectFacts, type Depth, type HealthFacts } from "../../src/storm/health/index.ts";
 import {
   type ClusterLayout,
   createSite,
@@ -18,7 +19,6 @@ import { Attempts } from "./attempts.ts";
 import type { ClusterFacts, ProcessDetails, WorkerExits } from "./cluster-checks.ts";
 import { findFinalError, haveExitsStopped, parseWorkerExits } from "./daemon-log.ts";
 import { readTail } from "./file-tail.ts";
-import type { Finding } from "./finding.ts";
 import type { Machine } from "./machine.ts";
 import { readRefusedConnections } from "./refused.ts";
 import { gatherServiceFacts } from "./storm/service-facts.ts";
@@ -34,8 +34,9 @@ export function gatherHealthFacts(
   context: ProvisionContext,
   layout: ClusterLayout,
   attempts: Attempts,
+  depth: Depth = "files",
 ): Promise<HealthFacts | null> {
-  const collect = async () => collectFacts(context.runtime, await openHealthSource(context, layout));
+  const collect = async () => collectFacts(context.runtime, await openHealthSource(context, layout), depth);
   return attempts.to("status", null, collect, healthTimeoutMs);
 }
 
@@ -44,7 +45,8 @@ export async function gatherClusterFacts(
   context: ProvisionContext,
   machine: Machine,
   layout: ClusterLayout,
-): Promise<{ readonly facts: ClusterFacts; readonly missed: readonly Finding[] }> {
+  depth: Depth = "files",
+): Promise<{ readonly facts: ClusterFacts; readonly missed: readonly Problem[] }> {
   const { runtime } = context;
   const { spec, nodes, clientYaml } = layout;
   const attempts = new Attempts(runtime);
@@ -61,7 +63,7 @@ export async function gatherClusterFacts(
   const { conf } = client;
   const [services, health] = await Promise.all([
     conf === null ? null : attempts.to(clientYaml, null, () => gatherServiceFacts(runtime, conf)),
-    gatherHealthFacts(context, layout, attempts),
+    gatherHealthFacts(context, layout, attempts, depth),
   ]);
   const running = (health?.summary?.topologies ?? []).map(({ id }) => id);
   const javaVersion = typeof java === "string" ? undefined : java.version;

@@ -3,6 +3,7 @@
 import { isStormLabError } from "../../src/platform/base/index.ts";
 import { requirePackagePart } from "../../src/runtime/index.ts";
 import { type ProgramTarget, readProgramTarget } from "../../src/software/index.ts";
+import type { Problem } from "../../src/storm/health/index.ts";
 import {
   type ClusterLayout,
   findNetworkProblems,
@@ -13,25 +14,41 @@ import {
   inspectHosts,
   type ProvisionContext,
 } from "../index.ts";
-import { type Finding, mergeFindings, toHostFinding } from "./finding.ts";
-import { checkHostSystem, checkHosts, type HostFindings } from "./host-checks.ts";
+import { mergeHosts } from "./finding.ts";
+import { checkHostSystem, checkHosts, reportUnreached } from "./host-checks.ts";
 
-export interface ExaminedHosts extends HostFindings {
+export interface ExaminedHosts {
   readonly inspections: readonly HostInspection[];
+  readonly findings: readonly Problem[];
 }
 
-/** Returns no findings if the cluster has no SSH hosts. */
-export async function examineHosts(context: ProvisionContext, layout: ClusterLayout): Promise<ExaminedHosts> {
-  if (!getTraits(layout.spec).usesHostList) return { inspections: [], findings: [], lost: [] };
+/** Returns no findings if the cluster has no SSH hosts. `bringsJava` means that `up` will install a JDK there. */
+export async function examineHosts(
+  context: ProvisionContext,
+  layout: ClusterLayout,
+  bringsJava = false,
+): Promise<ExaminedHosts> {
+  if (!getTraits(layout.spec).usesHostList) return { inspections: [], findings: [] };
   const inspections = await inspectHosts(context, layout);
-  const { findings, lost } = checkHosts(inspections, await findProgramTarget(context));
-  const network = await findNetworkProblems(context, layout, listLostNodes(inspections));
-  return { inspections, findings: [...findings, ...network.map(toHostFinding)], lost };
+  const checked = inspections.map(
+    (each): HostInspection =>
+      bringsJava && !isStormLabError(each.found) ? { ...each, found: { ...each.found, java: "unneeded" } } : each,
+  );
+  const unreached = inspections.flatMap(({ host, found }) =>
+    isStormLabError(found) ? reportUnreached(host, found) : [],
+  );
+  return { inspections, findings: [...unreached, ...checkHosts(checked, await findProgramTarget(context))] };
 }
 
-/** Returns the names of the nodes whose hosts did not respond. */
-export function listLostNodes(inspections: readonly HostInspection[]): string[] {
-  return inspections.filter(({ found }) => isStormLabError(found)).map(({ node }) => node);
+/** Like `examineHosts`, for a cluster that need not be running. It also has the hosts connect to each other. */
+export async function examineHostsAndNetwork(
+  context: ProvisionContext,
+  layout: ClusterLayout,
+  bringsJava = false,
+): Promise<ExaminedHosts> {
+  const { inspections, findings } = await examineHosts(context, layout, bringsJava);
+  const lostNodes = inspections.filter(({ found }) => isStormLabError(found)).map(({ node }) => node);
+  return { inspections, findings: [...findings, ...(await findNetworkProblems(context, layout, lostNodes))] };
 }
 
 /**
@@ -41,15 +58,15 @@ export function listLostNodes(inspections: readonly HostInspection[]): string[] 
 export async function findUnusableHosts(
   context: ProvisionContext,
   hosts: readonly { readonly name: string; readonly host: Host }[],
-): Promise<Finding[]> {
+): Promise<Problem[]> {
   const program = await findProgramTarget(context);
   const found = await Promise.all(
     hosts.map(async ({ name, host }) => {
-      const finding = checkHostSystem(await inspectHostSystem(context.runtime, host), program);
-      return finding === null ? [] : [{ host: name, finding }];
+      const problems = checkHostSystem(await inspectHostSystem(context.runtime, host), program);
+      return problems.map((problem) => ({ ...problem, on: name }));
     }),
   );
-  return mergeFindings(found.flat());
+  return mergeHosts(found.flat());
 }
 
 async function findProgramTarget({ runtime, executable }: ProvisionContext): Promise<ProgramTarget | null> {

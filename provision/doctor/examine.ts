@@ -2,14 +2,14 @@
 
 import { must, quoteTypedArg } from "../../src/platform/base/index.ts";
 import { getAllowListPath } from "../../src/runtime/index.ts";
-import { findHostProblem } from "../../src/storm/health/index.ts";
+import type { Problem } from "../../src/storm/health/index.ts";
+import { findHostProblem, withoutSymptoms } from "../../src/storm/health/index.ts";
 import {
   type ClusterLayout,
   type ClusterSpec,
   createSite,
   defaultSpec,
   findNetworkProblems,
-  findResourceProblems,
   getClusterFilePath,
   getTraits,
   listClusterNames,
@@ -22,27 +22,27 @@ import {
   requireCluster,
   resolveClusterLayout,
   surveyHosts,
+  type TakenPort,
 } from "../index.ts";
 import { hasStormKeys } from "./apache/storm-yaml.ts";
 import { checkCluster } from "./cluster-checks.ts";
 import { gatherClusterFacts } from "./cluster-facts.ts";
-import { type ExaminedHosts, examineHosts, listLostNodes } from "./examine-hosts.ts";
+import { type ExaminedHosts, examineHosts, examineHostsAndNetwork } from "./examine-hosts.ts";
 import { checkFiles } from "./files/check-files.ts";
 import type { FileVerdict } from "./files/judge-files.ts";
-import { error, type Finding, toErrorText, toFinding, toHostFinding, warning } from "./finding.ts";
+import { describeThrown, error, ofCluster, warning } from "./finding.ts";
 import { findHandBuiltFiles } from "./hand-built/installation.ts";
 import { findLocalDaemons } from "./hand-built/local-daemons.ts";
 import type { LocalMachine } from "./machine.ts";
-import { checkMachine, type TakenPort } from "./machine-checks.ts";
+import { checkMachine } from "./machine-checks.ts";
 import { gatherMachineFacts } from "./machine-facts.ts";
 import { checkLocalDisk } from "./network-disk.ts";
 import { type ExaminedParts, examineParts } from "./part-report.ts";
 import type { NamedText } from "./report.ts";
-import { sortCausesFirst, withoutSymptoms } from "./root-cause.ts";
 import { withLostCode } from "./storm/lost-code.ts";
 
 export interface ExamineResult {
-  readonly findings: readonly Finding[];
+  readonly findings: readonly Problem[];
   readonly layouts: readonly ClusterLayout[];
   /** The machines that are reached over SSH, by cluster. */
   readonly hosts: readonly ExaminedHosts[];
@@ -102,11 +102,15 @@ async function examinePlan(
   const { spec } = layout;
   const site = createSite(context, layout);
   if (getTraits(spec).usesHostList) {
-    const [hosts, survey] = await Promise.all([examineHosts(context, layout), surveyHosts(context, spec, file)]);
+    const [hosts, survey] = await Promise.all([
+      examineHostsAndNetwork(context, layout),
+      surveyHosts(context, spec, file),
+    ]);
     const cause = findHostProblem(survey);
-    if (cause === null) return { findings: hosts.findings, hosts: [hosts] };
-    const finding = { ...toFinding(cause, `--file ${quoteTypedArg(file)}`, file), isRootCause: true };
-    return { findings: withoutSymptoms([finding, ...hosts.findings]), hosts: [{ ...hosts, lost: [] }] };
+    const causes = cause === null ? [] : [{ ...cause, where: file, symptoms: [] }];
+    const clusterOption = `--file ${quoteTypedArg(file)}`;
+    const findings = [...causes, ...hosts.findings].map((finding) => ({ ...finding, clusterOption }));
+    return { findings: withoutSymptoms(findings), hosts: [hosts] };
   }
   // Containers have their own ports, and are not created just for this check.
   const needed = site.localLayout === null ? [] : [site.localLayout];
@@ -129,12 +133,12 @@ export async function examineAll(
   const [deleted] = (await listClusterNames(context)).length > 0 ? [] : await listDeletedClusters(context);
   const required = named ?? deleted;
   if (required !== undefined) await requireCluster(context, required);
-  const broken: Finding[] = [];
+  const broken: Problem[] = [];
   const loaded = await Promise.all(
     (await listClusterNames(context)).map((name) =>
       loadCluster(context, name).catch((cause: unknown) => {
         const file = getClusterFilePath(context, name);
-        broken.push(error("SL-DOCTOR-CLUSTER-FILE", { cluster: name, problem: toErrorText(cause).what }, file));
+        broken.push(error("SL-DOCTOR-CLUSTER-FILE", { cluster: name, problem: describeThrown(cause) }, file));
         return null;
       }),
     ),
@@ -156,20 +160,19 @@ export async function examineAll(
   ]);
   const foundHere = await Promise.all(
     clusters.map(({ facts, missed }, index) =>
-      withLostCode(context, must(here[index], "a layout"), withoutSymptoms([...checkCluster(facts), ...missed])),
+      withLostCode(context, must(here[index], "a layout"), ofCluster([...checkCluster(facts), ...missed], facts.name)),
     ),
   );
   const names = here.map(({ spec }) => spec.name);
   // A new cluster avoids the ports of other accounts by itself.
   const isRelevant = ({ account }: TakenPort) => layouts.length > 0 || account === undefined;
-  const ofMachine = checkMachine({ ...local, takenPorts: local.takenPorts.filter(isRelevant) });
+  const ofMachine = checkMachine({ ...local, takenPorts: local.takenPorts?.filter(isRelevant) ?? [] });
   const findings = [
     ...(handBuilt?.findings ?? []),
-    ...ofMachine.filter(({ code }) => !handBuilt?.findings.some((finding) => finding.code === code)),
+    ...ofMachine,
     ...(needed.length > 0 ? await checkLocalDisk(context, names) : []),
     ...broken,
     ...hosts.flatMap((one) => one.findings),
-    ...(await Promise.all(here.map((layout) => examineResources(context, layout)))).flat(),
     ...foundHere.flat(),
     ...open.flat(),
   ];
@@ -178,7 +181,7 @@ export async function examineAll(
     clusters: [...clusters.map((one) => one.facts), ...hosts.flatMap((one) => one.facts)],
   };
   return {
-    findings: sortCausesFirst(findings),
+    findings: withoutSymptoms(findings),
     layouts,
     hosts,
     configurations: handBuilt?.configurations ?? [],
@@ -190,19 +193,11 @@ export async function examineAll(
 
 /** Checks only whether the hosts of `layout` can connect to each other. */
 export async function examineFirewalls(context: ProvisionContext, layout: ClusterLayout): Promise<ExamineResult> {
-  const findings = (await findNetworkProblems(context, layout)).map(toHostFinding);
+  const findings = await findNetworkProblems(context, layout);
   return { findings, layouts: [layout], hosts: [], configurations: [], verdicts: [], files: [], facts: null };
 }
 
-async function examineResources(
-  context: ProvisionContext,
-  layout: ClusterLayout,
-  lostNodes?: readonly string[],
-): Promise<Finding[]> {
-  return (await findResourceProblems(context, layout, lostNodes)).map(toHostFinding);
-}
-
-async function examineAllowList(context: ProvisionContext, layout: ClusterLayout): Promise<Finding[]> {
+async function examineAllowList(context: ProvisionContext, layout: ClusterLayout): Promise<Problem[]> {
   const path = getAllowListPath(layout.folder);
   return (await listPermissiveHosts(context, layout.spec)).map(({ host, sources, command }) =>
     warning("SL-DOCTOR-OLD-ALLOW-LIST", { host, sources }, path, command),
@@ -220,17 +215,6 @@ async function examineRemoteMachines(
     examineHosts(context, layout),
     examineParts(context, machine, layout, withFiles),
   ]);
-  const isKnown = (host: string) => machines.lost.some((one) => one.host === host);
-  const findings = withoutSymptoms([
-    ...machines.findings,
-    ...(await examineResources(context, layout, listLostNodes(machines.inspections))),
-    ...(await withLostCode(context, layout, parts.findings)),
-  ]);
-  const lost = [...machines.lost, ...parts.lost.filter(({ host }) => !isKnown(host))];
-  return {
-    ...parts,
-    inspections: machines.inspections,
-    findings,
-    lost: findings.some(({ isRootCause }) => isRootCause) ? [] : lost,
-  };
+  const findings = [...machines.findings, ...(await withLostCode(context, layout, parts.findings))];
+  return { ...parts, inspections: machines.inspections, findings: ofCluster(findings, layout.spec.name) };
 }

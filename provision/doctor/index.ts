@@ -12,13 +12,11 @@ export { type ExamineResult, examineAll, examineFiles, examineFirewalls } from "
 export { type ExaminedHosts, findUnusableHosts } from "./examine-hosts.ts";
 export { checkFiles } from "./files/check-files.ts";
 export type { FileVerdict } from "./files/judge-files.ts";
-export { error, type Finding, type LocalizedFinding, localizeError, localizeFinding, type SafeFix } from "./finding.ts";
 export type { Machine } from "./machine.ts";
-export { checkJava, checkMachine, type MachineFacts } from "./machine-checks.ts";
+export { checkJava, checkMachine } from "./machine-checks.ts";
 export { resolveCommand } from "./multilang/component-command.ts";
 export { examineComponent } from "./multilang/examine-component.ts";
 export { examinePart, examineParts } from "./part-report.ts";
 export { reportFiles } from "./report.ts";
 export { verifyRestore } from "./storm/lost-code.ts";
 export { runSystemTrials } from "./system-trials.ts";
-export { doctorTexts } from "./texts/index.ts";

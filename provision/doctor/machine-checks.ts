@@ -1,83 +1,69 @@
-/** Diagnoses this machine from the collected facts. This code is pure. */
+/** The one list of checks for a machine, whether it is this one or a host. This code is pure. */
 
 import { formatKillCommand } from "../../src/platform/base/index.ts";
 import type { Text } from "../../src/platform/i18n/index.ts";
-import { type BrokenSettings, type JavaFacts, javaMin } from "../../src/software/index.ts";
-import { error, type Finding, warning } from "./finding.ts";
-
-export interface MachineFacts extends JavaFacts {
-  readonly nodeVersion: string;
-  readonly platform: string;
-  /** The glibc version. Null if it is unknown or the system uses another C library. */
-  readonly glibc: string | null;
-  readonly availableBytes: number;
-  /** The limit on open files, or null if unknown. */
-  readonly openFilesMax: number | null;
-  readonly disk: { readonly path: string; readonly freeBytes: number };
-  readonly temp: { readonly path: string; readonly problem: string | null };
-  readonly hostName: { readonly name: string; readonly problem: string | null };
-  readonly nowMs: number;
-  readonly brokenMavenSettings: readonly BrokenSettings[];
-  /** Ports that a cluster needs, but that other processes use. */
-  readonly takenPorts: readonly TakenPort[];
-  readonly leftPidFiles: readonly { readonly path: string; readonly pid: number }[];
-  readonly leftProcesses: readonly { readonly pid: number; readonly command: string; readonly cluster: string }[];
-}
-
-export interface TakenPort {
-  readonly host: string;
-  readonly port: number;
-  readonly use: Text;
-  /** The process that uses the port, or null if unknown. */
-  readonly holder: { readonly pid: number; readonly command: string } | null;
-  /** The login name, if the port belongs to another account. */
-  readonly account?: string | undefined;
-  /** True if the port responds like ZooKeeper's AdminServer. */
-  readonly isAdminServer: boolean;
-}
+import { type JavaFacts, javaMin } from "../../src/software/index.ts";
+import type { Problem } from "../../src/storm/health/index.ts";
+import { checkResources, type HostInspection, type MachineFacts, type TakenPort } from "../index.ts";
+import { error, warning } from "./finding.ts";
+import { skewMaxMs } from "./storm/service-checks.ts";
 
 /** Command lines are truncated to this length, which is enough to recognize a program. */
 const commandMax = 60;
-const megabyte = 1024 * 1024;
+const megabyte = 1_000_000;
 const nodeMajorMin = 26;
 /** Source: Node's BUILDING.md, and the prebuilt binaries of zeromq.js. */
 const glibcMin = [2, 28] as const;
-const memoryMinBytes = 700 * megabyte;
-const diskMinBytes = 1024 * megabyte;
-const diskFullBytes = 100 * megabyte;
+const memoryMinMb = 700;
 const openFilesMin = 4096;
 /** A time before storm-lab's first release. A clock that is earlier than this was never set. */
 const clockMinMs = Date.UTC(2025, 0, 1);
 
-export function checkMachine(facts: MachineFacts): Finding[] {
+/** `needs` are those of a host's node. Default: those of a local cluster. */
+export function checkMachine(facts: MachineFacts, needs?: HostInspection["needs"]): Problem[] {
+  const { java, brokenMavenSettings = [], takenPorts = [], leftPidFiles = [], leftProcesses = [] } = facts;
   return [
     ...checkPrograms(facts),
+    ...checkFolders(facts),
     ...checkResources(facts),
-    ...checkNames(facts),
-    ...facts.brokenMavenSettings.map(({ path, line, why }) =>
+    ...checkMemory(facts, needs),
+    ...checkLimits(facts),
+    ...checkNameAndClock(facts),
+    ...brokenMavenSettings.map(({ path, line, why }) =>
       warning("SL-DOCTOR-MAVEN-SETTINGS", { path, line, problem: why }, `${path}:${line}`),
     ),
-    ...facts.takenPorts.map(reportTakenPort),
-    ...facts.leftPidFiles.map(({ path, pid }) =>
+    ...takenPorts.map(reportTakenPort),
+    ...leftPidFiles.map(({ path, pid }) =>
       warning("SL-DOCTOR-PID-FILE", { pid }, path, "storm-lab doctor --fix", { kind: "remove-pid-file", path }),
     ),
-    ...facts.leftProcesses.map(({ pid, command, cluster }) =>
+    ...leftProcesses.map(({ pid, command, cluster }) =>
       warning("SL-DOCTOR-PROCESS-LEFT", { pid, cluster }, command.slice(0, commandMax), formatKillCommand(pid)),
     ),
+    ...(java === undefined ? [] : checkJava({ ...facts, java })),
   ];
 }
 
-function checkPrograms({ nodeVersion, platform, glibc, ...java }: MachineFacts): Finding[] {
-  const found: Finding[] = [];
-  if (Number(/^v(\d+)/.exec(nodeVersion)?.[1] ?? 0) < nodeMajorMin)
-    found.push(error("SL-DOCTOR-NODE", { version: nodeVersion }, "process.version"));
-  if (platform === "linux" && isOldLibc(glibc))
-    found.push(error("SL-DOCTOR-LIBC", { version: glibc ?? { en: "no glibc", zh: "非 glibc" } }, "process.report"));
-  return [...found, ...checkJava(java)];
+/** Checks the Node that runs on the machine. A host has none yet, and gets the executable's. */
+function checkPrograms({ nodeVersion, ...facts }: MachineFacts): Problem[] {
+  if (nodeVersion === undefined) return [];
+  const isOld = Number(/^v(\d+)/.exec(nodeVersion)?.[1] ?? 0) < nodeMajorMin;
+  return [
+    ...(isOld ? [error("SL-DOCTOR-NODE", { version: nodeVersion }, "process.version")] : []),
+    ...checkLibraries(facts),
+  ];
+}
+
+/** Checks the libraries that Node needs on Linux. `fix` replaces the advice to use a newer system. */
+export function checkLibraries({ kernel, glibc, missingLibrary }: Omit<MachineFacts, "home">, fix?: Text): Problem[] {
+  const [major = 0, minor = 0] = (glibc ?? "").split(".").map(Number);
+  const isOld = major < glibcMin[0] || (major === glibcMin[0] && minor < glibcMin[1]);
+  const library = isOld ? `glibc ${glibcMin.join(".")}` : missingLibrary;
+  if (kernel !== "Linux" || library === undefined) return [];
+  return [error("SL-DOCTOR-LIBC", { library }, isOld ? "getconf GNU_LIBC_VERSION" : "/usr/lib", fix)];
 }
 
 /** Checks Java for Apache's own daemons. */
-export function checkJava({ java, javaNeeded: needed = javaMin, javaMax = Infinity }: JavaFacts): Finding[] {
+export function checkJava({ java, javaNeeded: needed = javaMin, javaMax = Infinity }: JavaFacts): Problem[] {
   if (java === "missing") return [error("SL-DOCTOR-JAVA", {}, "JAVA_HOME, PATH")];
   if (java === "unneeded") return [];
   if (java.version > javaMax) return [error("SL-DOCTOR-JAVA-NEW", { version: java.version, needed }, java.home)];
@@ -86,40 +72,47 @@ export function checkJava({ java, javaNeeded: needed = javaMin, javaMax = Infini
   return [error("SL-DOCTOR-JAVA-OLD", { version: java.version, needed, storm }, java.home)];
 }
 
-/** True if Node cannot run on this glibc. Null stands for another C library. */
-export function isOldLibc(glibc: string | null): boolean {
-  const [major = 0, minor = 0] = (glibc ?? "").split(".").map(Number);
-  return major < glibcMin[0] || (major === glibcMin[0] && minor < glibcMin[1]);
+/** Source for the permissions: StrictModes in sshd_config(5). */
+function checkFolders({ home, homeProblem: problem, temp, writableSshPaths: paths }: MachineFacts): Problem[] {
+  return [
+    ...(problem == null ? [] : [error("SL-DOCTOR-HOST-HOME", { home, problem }, home)]),
+    ...(temp?.problem == null ? [] : [error("SL-DOCTOR-TEMP", { path: temp.path, problem: temp.problem }, temp.path)]),
+    ...(paths == null ? [] : [warning("SL-DOCTOR-HOST-SSH-MODES", { paths }, "~/.ssh")]),
+  ];
 }
 
-function checkResources({ availableBytes, openFilesMax, disk, temp }: MachineFacts): Finding[] {
-  const found: Finding[] = [];
-  if (availableBytes < memoryMinBytes)
-    found.push(warning("SL-DOCTOR-MEMORY", { available: Math.round(availableBytes / megabyte) }, "/proc/meminfo"));
-  found.push(...checkOpenFiles(openFilesMax, "/proc/self/limits"), ...checkDisk(disk));
-  if (temp.problem !== null) found.push(error("SL-DOCTOR-TEMP", { path: temp.path, problem: temp.problem }, temp.path));
-  return found;
+function checkMemory({ availableBytes }: MachineFacts, needs?: HostInspection["needs"]): Problem[] {
+  const available = Math.round((availableBytes ?? Infinity) / megabyte);
+  if (available >= (needs?.fullMb ?? memoryMinMb)) return [];
+  if (needs === undefined) return [warning("SL-DOCTOR-MEMORY", { available, needs: "" }, "/proc/meminfo")];
+  const { idleMb, fullMb } = needs;
+  const text = {
+    en: `; this host's node needs ${idleMb} MB when idle, and ${fullMb} MB with a worker in every slot`,
+    zh: `；该主机上的节点空闲时需要 ${idleMb} MB，所有 slot 都运行 worker 时需要 ${fullMb} MB`,
+  };
+  return [
+    warning("SL-DOCTOR-MEMORY", { available, needs: text }, "/proc/meminfo", {
+      en: "add memory to the machine, or reduce the number of slots in cluster.yaml",
+      zh: "请为机器增加内存，或在 cluster.yaml 中减少 slot 数量",
+    }),
+  ];
 }
 
-export function checkOpenFiles(limit: number | null, where: string): Finding[] {
-  return limit !== null && limit < openFilesMin ? [warning("SL-DOCTOR-OPEN-FILES", { limit }, where)] : [];
+function checkLimits({ openFilesMax: limit }: MachineFacts): Problem[] {
+  return limit != null && limit < openFilesMin ? [warning("SL-DOCTOR-OPEN-FILES", { limit }, "ulimit -H -n")] : [];
 }
 
-export function checkDisk({ path, freeBytes }: MachineFacts["disk"]): Finding[] {
-  if (freeBytes >= diskMinBytes) return [];
-  const createFinding = freeBytes < diskFullBytes ? error : warning;
-  return [createFinding("SL-DOCTOR-DISK", { free: Math.floor(freeBytes / megabyte), path }, path)];
-}
-
-function checkNames({ hostName, nowMs }: MachineFacts): Finding[] {
-  const found: Finding[] = [];
-  if (hostName.problem !== null)
+function checkNameAndClock({ hostName, nowMs = clockMinMs, aheadMs }: MachineFacts): Problem[] {
+  const found: Problem[] = [];
+  if (hostName?.problem != null)
     found.push(warning("SL-DOCTOR-HOST-NAME", { name: hostName.name, problem: hostName.problem }, "/etc/hosts"));
   if (nowMs < clockMinMs) found.push(error("SL-DOCTOR-CLOCK", { time: new Date(nowMs).toISOString() }, "date"));
+  const skewMs = Math.abs(aheadMs ?? 0);
+  if (skewMs > skewMaxMs) found.push(warning("SL-DOCTOR-HOST-CLOCK", { seconds: Math.round(skewMs / 1000) }, "date"));
   return found;
 }
 
-export function reportTakenPort({ host, port, use, holder, account, isAdminServer }: TakenPort): Finding {
+function reportTakenPort({ host, port, use, holder, account, isAdminServer }: TakenPort): Problem {
   if (holder === null && account !== undefined) {
     const user = { en: `user "${account}"`, zh: `用户“${account}”` };
     return error("SL-DOCTOR-PORT", { host, port, use, holder: user }, `${host}:${port}`, "storm-lab up --ports free");

@@ -2,9 +2,9 @@
 
 import { findOtherAccount, isPortTaken } from "../../src/runtime/index.ts";
 import { findBrokenMavenSettings, readLocalJavaFacts } from "../../src/software/index.ts";
+import type { MachineFacts, TakenPort } from "../index.ts";
 import { type ClusterLayout, createSite, findListenError, findStalePidFiles, type ProvisionContext } from "../index.ts";
 import type { LocalMachine } from "./machine.ts";
-import type { MachineFacts, TakenPort } from "./machine-checks.ts";
 
 /** Collects the facts. The ports of the stopped daemons in the `needed` clusters are checked too. */
 export async function gatherMachineFacts(
@@ -33,7 +33,7 @@ export async function gatherMachineFacts(
 async function listStalePidFiles(
   provisionContext: ProvisionContext,
   layout: ClusterLayout,
-): Promise<MachineFacts["leftPidFiles"]> {
+): Promise<NonNullable<MachineFacts["leftPidFiles"]>> {
   const own = new Set(layout.daemons.map(({ pidFile }) => pidFile));
   return (await findStalePidFiles(provisionContext.runtime, layout)).filter(({ path }) => !own.has(path));
 }
@@ -75,7 +75,7 @@ function findOrphanProcesses(
   machine: LocalMachine,
   home: string,
   known: readonly ClusterLayout[],
-): MachineFacts["leftProcesses"] {
+): NonNullable<MachineFacts["leftProcesses"]> {
   const names = new Set(known.map(({ spec }) => spec.name));
   return machine.listProcesses().flatMap(({ pid, command }) => {
     const at = command.includes("storm-lab") ? command.indexOf(`${home}/clusters/`) : -1;

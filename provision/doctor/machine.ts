@@ -1,6 +1,6 @@
 /** Defines the system queries that the doctor needs and the Runtime does not provide. */
 import { isLoopback } from "../../src/runtime/index.ts";
-import type { MachineFacts } from "./machine-checks.ts";
+import type { MachineFacts } from "../index.ts";
 
 export interface Machine {
   /** Resolves a name as the system does, with its hosts file first. Null means that the name does not resolve. */
@@ -19,14 +19,7 @@ export interface Machine {
 /** Additional queries for examining the machine on which the doctor runs. */
 export interface LocalMachine extends Machine {
   /** Reads system information. `folder` is where clusters are stored, and need not exist yet. */
-  readSystemFacts(
-    folder: string,
-  ): Promise<
-    Pick<
-      MachineFacts,
-      "nodeVersion" | "platform" | "glibc" | "availableBytes" | "openFilesMax" | "disk" | "temp" | "hostName"
-    >
-  >;
+  readSystemFacts(folder: string): Promise<MachineFacts>;
   /** Returns true if ZooKeeper's AdminServer responds at this address. */
   isAdminServer(host: string, port: number): Promise<boolean>;
 }

@@ -1,15 +1,17 @@
 /** Warns if ZooKeeper's data and SQLite files would be on a network file system. */
+
 import { quoteShellArg } from "../../src/platform/base/index.ts";
 import { platform } from "../../src/runtime/index.ts";
+import type { Problem } from "../../src/storm/health/index.ts";
 import { fileSystemScript, type ProvisionContext, runScript } from "../index.ts";
-import { type Finding, warning } from "./finding.ts";
+import { warning } from "./finding.ts";
 
 /** The types of network file systems, as `df -T` prints them. They include the shared folders of virtual machines. */
 const networkTypes =
   /^(?:nfs4?|cifs|smb3|afs|ceph|lustre|gpfs|beegfs|9p|vboxsf|fuse\.(?:sshfs|glusterfs|ceph-fuse|vmhgfs-fuse))$/;
 
 /** Checks `home` on a host, whose file system has this `type`. `user` is the login name there. Null means unknown. */
-export function checkHostDisk(home: string, type: string | null, user: string | null): Finding[] {
+export function checkHostDisk(home: string, type: string | null, user: string | null): Problem[] {
   if (type === null || !networkTypes.test(type)) return [];
   const local = `/var/tmp/storm-lab-node-${(user ?? "data").replace(/[^\w.-]/g, "-")}`;
   const fix = {
@@ -24,7 +26,7 @@ set \`home: ${local}\` in cluster.yaml, and run \`storm-lab up\``,
 export async function checkLocalDisk(
   { runtime, home }: ProvisionContext,
   clusters: readonly string[],
-): Promise<Finding[]> {
+): Promise<Problem[]> {
   const type = platform === "linux" ? await runScript(runtime, "local", fileSystemScript, [home]) : null;
   if (type === null || !networkTypes.test(type)) return [];
   const local = "/var/tmp/storm-lab-$USER";

@@ -5,12 +5,13 @@
  */
 
 import { isStormLabError } from "../../src/platform/base/index.ts";
+import type { Problem } from "../../src/storm/health/index.ts";
 import { type ClusterLayout, createSite, type ProvisionContext } from "../index.ts";
 import { Attempts } from "./attempts.ts";
 import { type ClusterFacts, checkCluster } from "./cluster-checks.ts";
 import { gatherClusterFacts, gatherHealthFacts } from "./cluster-facts.ts";
-import { type Finding, mergeFindings } from "./finding.ts";
-import type { LostHost } from "./host-checks.ts";
+import { mergeHosts } from "./finding.ts";
+import { reportUnreached } from "./host-checks.ts";
 import type { Machine } from "./machine.ts";
 import { maskTexts, type NamedText, readClusterTexts } from "./report.ts";
 import { gatherServiceFacts } from "./storm/service-facts.ts";
@@ -18,15 +19,14 @@ import { readYaml } from "./storm/yaml-facts.ts";
 
 /** One machine's report about its node. */
 export interface PartReport {
-  readonly findings: readonly Finding[];
+  readonly findings: readonly Problem[];
   readonly facts: ClusterFacts;
   /** Configuration files and log tails. Empty unless requested. */
   readonly files: readonly NamedText[];
 }
 
 export interface ExaminedParts {
-  readonly findings: readonly Finding[];
-  readonly lost: readonly LostHost[];
+  readonly findings: readonly Problem[];
   readonly facts: readonly ClusterFacts[];
   readonly files: readonly NamedText[];
 }
@@ -40,7 +40,7 @@ export async function examinePart(
   part: ClusterLayout,
   homes: readonly string[] | null,
 ): Promise<PartReport> {
-  const { facts, missed } = await gatherClusterFacts(context, machine, part);
+  const { facts, missed } = await gatherClusterFacts(context, machine, part, "quick");
   const files = homes === null ? [] : maskTexts(await readClusterTexts(context, part), homes);
   // Only the requesting machine checks the daemons as a client.
   const own = { ...facts, health: null };
@@ -59,17 +59,17 @@ export async function examineParts(
   const health = await gatherHealthFacts(context, layout, attempts);
   const client = await examineAsClient(context, machine, layout, attempts);
   const answers = await createSite(context, layout).examineNodes(withFiles);
-  const lost = answers.flatMap(({ host, answer }) => (isStormLabError(answer) ? [{ host, error: answer }] : []));
+  const lost = answers.flatMap(({ host, answer }) => (isStormLabError(answer) ? reportUnreached(host, answer) : []));
   const reports = answers.flatMap(({ host, answer }) =>
     isStormLabError(answer) ? [] : [{ host, report: answer as PartReport }],
   );
-  // While a machine is down, ignore probe timeouts on the others, because looking up its name slows them down.
-  const shouldReport = ({ code }: Finding) => lost.length === 0 || code !== "SL-DOCTOR-UNCHECKED";
+  // Files on another machine must be repaired there.
   const found = reports.flatMap(({ host, report }) =>
-    report.findings.filter(shouldReport).map((finding) => ({ host, finding })),
+    report.findings.map((finding) => ({ ...finding, subject: { role: "host" }, on: host, safe: undefined })),
   );
   const facts = reports.map(({ report }) => report.facts);
-  const processes = facts.flatMap((part) => part.processes);
+  // Outdated addresses are reported by each machine.
+  const processes = facts.flatMap((part) => part.processes.map((each) => ({ ...each, staleListener: undefined })));
   const seen = checkCluster({
     name: layout.spec.name,
     processes,
@@ -80,14 +80,7 @@ export async function examineParts(
     ...client,
   });
   return {
-    findings: [
-      // Files on another machine must be repaired there.
-      ...mergeFindings(found).map((finding) => ({ ...finding, safe: null })),
-      // Outdated addresses are reported by each machine.
-      ...seen.filter(({ code }) => code !== "SL-DOCTOR-OLD-ADDRESS"),
-      ...attempts.findings(),
-    ],
-    lost,
+    findings: [...lost, ...mergeHosts(found), ...seen, ...attempts.findings()],
     facts,
     files: reports.flatMap(({ report }) => report.files),
   };

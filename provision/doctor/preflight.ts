@@ -3,37 +3,33 @@
  * Java that Apache's programs need.
  */
 
-import { exitCodes, isStormLabError, quoteTypedArg, StormLabError } from "../../src/platform/base/index.ts";
+import { exitCodes, isStormLabError, quoteTypedArg, type StormLabError } from "../../src/platform/base/index.ts";
 import type { Text } from "../../src/platform/i18n/index.ts";
 import { javaMin, readLocalJavaFacts } from "../../src/software/index.ts";
 import { checkConf, checkForOwnEngine } from "../../src/storm/conf/index.ts";
 import {
+  describeProblem,
+  isDiskFull,
+  isNetworkProblem,
+  type Problem,
+  toProblemError,
+  withoutSymptoms,
+} from "../../src/storm/health/index.ts";
+import {
   type ClusterLayout,
   type ClusterSpec,
   createSite,
-  describeHostFix,
-  describeHostProblem,
   findLostCode,
   findNetworkProblems,
   findResourceProblems,
   getLaunchFilePath,
   getTraits,
-  type HostProblem,
   listSteps,
   lostCodeError,
   type Preflight,
   type PreparedUp,
   type ProvisionContext,
 } from "../index.ts";
-import type { Finding } from "./finding.ts";
-
-/** Most runs of `up` need no check, so the checks and their texts are loaded only when they are used. */
-const loadChecks = async () => ({
-  checkJava: (await import("./machine-checks.ts")).checkJava,
-  examineHosts: (await import("./examine-hosts.ts")).examineHosts,
-  localizeFinding: (await import("./finding.ts")).localizeFinding,
-  toHostFinding: (await import("./finding.ts")).toHostFinding,
-});
 
 /** Creates the checks. `onWarning` is called for each finding that does not prevent the cluster from working. */
 export function createPreflight(onWarning: (code: string, what: Text) => void): Preflight {
@@ -72,28 +68,13 @@ async function warnOfLocalDisk(
 ): Promise<void> {
   if (first === undefined || !getTraits(spec).sharesMachine) return;
   if ((await context.runtime.fs.stat(getLaunchFilePath(first.pidFile))) !== null) return;
-  await warnOfFindings(await (await import("./network-disk.ts")).checkLocalDisk(context, [spec.name]), onWarning);
+  warnOf(await (await import("./network-disk.ts")).checkLocalDisk(context, [spec.name]), onWarning);
 }
 
-async function warnOfFindings(findings: readonly Finding[], onWarning: (code: string, what: Text) => void) {
-  for (const finding of findings) {
-    const { localizeFinding } = await loadChecks();
-    const en = localizeFinding(finding, "en");
-    const zh = localizeFinding(finding, "zh");
-    // The advice for a network disk is easiest to follow now, while the cluster has no data.
-    const hasAdvice = finding.code === "SL-DOCTOR-NETWORK-DISK";
-    onWarning(
-      finding.code,
-      hasAdvice ? { en: `${en.what}; ${en.fix}`, zh: `${zh.what}；${zh.fix}` } : { en: en.what, zh: zh.what },
-    );
-  }
-}
-
-function warnOf(problems: readonly HostProblem[], onWarning: (code: string, what: Text) => void): void {
+function warnOf(problems: readonly Problem[], onWarning: (code: string, what: Text) => void): void {
   for (const problem of problems) {
-    const { what } = describeHostProblem(problem);
-    const fix = describeHostFix(problem);
-    onWarning(problem.code, { en: `${what.en}: ${fix.en}`, zh: `${what.zh}：${fix.zh}` });
+    const { what, next } = describeProblem(problem);
+    onWarning(problem.code, next === null ? what : { en: `${what.en}; ${next.en}`, zh: `${what.zh}；${next.zh}` });
   }
 }
 
@@ -121,34 +102,33 @@ async function requireSuitableHosts(
     // A reboot can bring a firewall back. An unchanged cluster still starts, as it may not need the blocked port.
     if (steps.every(({ action }) => ["start", "verify", "left"].includes(action.kind)))
       return warnOf([firewall, ...others], onWarning);
-    throw await preflightError((await loadChecks()).toHostFinding(firewall), others.length, file);
+    throw refuseUp([firewall, ...others], file);
   }
   if (!checksHosts && !needsJava) return;
   if (createSite(context, layout).javaSource !== "host") return requireLocalJava(context, layout, file);
   if (!checksHosts) return;
-  const { examineHosts } = await loadChecks();
   // In a Git checkout, the executable may have been built during planning, so look it up again.
   const executable = (await context.buildExecutable?.()) ?? context.executable;
-  const { findings: all, lost } = await examineHosts({ ...context, executable }, layout);
-  if (lost[0] !== undefined) throw lost[0].error;
   // All hosts have the same processor, so a JDK that is available for one host is available for all.
   const bringsJava = steps.some(
     ({ action }) => action.kind === "jdk" || (action.kind === "packages" && action.set.name.startsWith("jdk")),
   );
-  const findings = all.filter(({ code }) => !(bringsJava && code.startsWith("SL-DOCTOR-JAVA")));
-  const errors = findings.filter(({ severity }) => severity === "error");
-  const [first] = errors;
-  if (first !== undefined) throw await preflightError(first, errors.length - 1, file);
-  await warnOfFindings(findings, onWarning);
+  const { examineHostsAndNetwork } = await import("./examine-hosts.ts");
+  const examined = await examineHostsAndNetwork({ ...context, executable }, layout, bringsJava);
+  for (const { found } of examined.inspections) if (isStormLabError(found)) throw found;
+  const findings = withoutSymptoms(examined.findings);
+  const [first, ...others] = findings.filter(({ severity }) => severity === "error");
+  if (first !== undefined) throw refuseUp([first, ...others], file);
+  warnOf(findings, onWarning);
 }
 
 /** Requires Java on this machine. The error identifies the JDK that the command may offer to install. */
 async function requireLocalJava({ runtime }: ProvisionContext, layout: ClusterLayout, file: string): Promise<void> {
   const facts = await readLocalJavaFacts(runtime, layout.software);
-  const [finding] = (await loadChecks()).checkJava(facts);
-  if (finding === undefined) return;
+  const [problem] = (await import("./machine-checks.ts")).checkJava(facts);
+  if (problem === undefined) return;
   const { javaNeeded = javaMin } = facts;
-  throw await preflightError(finding, 0, file, { neededJdk: `${javaNeeded}` });
+  throw refuseUp([problem], file, { neededJdk: `${javaNeeded}` });
 }
 
 /**
@@ -165,13 +145,17 @@ async function throwWithCause(
   if (!isStormLabError(error, "SL-UP-DEADLINE")) throw error;
   const lostCode = await findLostCode(context.runtime, layout, createSite(context, layout));
   if (lostCode.length > 0) throw lostCodeError(layout.spec.name, lostCode);
-  const { examineHosts, toHostFinding } = await loadChecks();
+  const { examineHostsAndNetwork } = await import("./examine-hosts.ts");
   const { findRefusedHosts } = await import("./refused-host.ts");
-  const { findings, lost } = await examineHosts(context, layout);
-  const shortages = lost.length > 0 ? [] : await findResourceProblems(context, layout);
-  const causes = [...findings.filter(({ code }) => networkCodes.has(code)), ...shortages.map(toHostFinding)];
-  const [first, ...others] = causes.length > 0 || lost.length > 0 ? causes : await findRefusedHosts(context, layout);
-  throw first === undefined ? error : await preflightError(first, others.length, file);
+  const { findings, inspections } = await examineHostsAndNetwork(context, layout);
+  const isLost = inspections.some(({ found }) => isStormLabError(found));
+  const shortages = isLost ? [] : await findResourceProblems(context, layout);
+  const causes = [
+    ...findings.filter(isNetworkProblem),
+    ...shortages.filter((each) => isDiskFull(each) || "process" in each.values),
+  ];
+  const [first, ...others] = causes.length > 0 || isLost ? causes : await findRefusedHosts(context, layout);
+  throw first === undefined ? error : refuseUp([first, ...others], file);
 }
 
 /** Throws if the daemon `id` has a full disk or was killed for lack of memory, since it cannot log those causes. */
@@ -184,18 +168,10 @@ async function requireResources(
   const own = layout.daemons.find((daemon) => daemon.id === id)?.node;
   const otherNodes = layout.nodes.map(({ name }) => name).filter((name) => name !== own);
   const cause = (await findResourceProblems(context, layout, otherNodes)).find(
-    ({ code, values }) => code === "SL-DOCTOR-HOST-FULL" || (code === "SL-DOCTOR-HOST-OOM" && values.process === id),
+    (each) => isDiskFull(each) || (each.severity === "error" && id !== undefined && each.values.process === id),
   );
-  if (cause !== undefined) throw await preflightError((await loadChecks()).toHostFinding(cause), 0, file);
+  if (cause !== undefined) throw refuseUp([cause], file);
 }
-
-/** The findings that keep running daemons from finding each other. */
-const networkCodes = new Set([
-  "SL-DOCTOR-HOST-LOOPBACK",
-  "SL-DOCTOR-HOST-FOREIGN",
-  "SL-DOCTOR-HOST-UNREACHABLE",
-  "SL-DOCTOR-HOST-FIREWALL",
-]);
 
 /**
  * Validates the Storm settings early, because a daemon would reject them only after its old process has been stopped.
@@ -207,30 +183,22 @@ export function requireOwnKeys({ engine, storm }: ClusterSpec, file: string): vo
 
 /** Checks the Java of this machine for Apache's programs. Throws SL-DOCTOR-JAVA and SL-DOCTOR-JAVA-OLD. */
 export async function requireJava({ runtime }: ProvisionContext): Promise<void> {
-  const { checkJava } = await loadChecks();
+  const { checkJava } = await import("./machine-checks.ts");
   const [first] = checkJava(await readLocalJavaFacts(runtime, []));
-  if (first !== undefined) throw await preflightError(first, 0, "");
+  if (first !== undefined) throw refuseUp([first], "");
 }
 
-async function preflightError(finding: Finding, others: number, file: string, details = {}): Promise<StormLabError> {
-  const { localizeFinding } = await loadChecks();
-  const en = localizeFinding(finding, "en");
-  const zh = localizeFinding(finding, "zh");
-  const toText = (key: "what" | "why" | "fix"): Text => ({ en: en[key], zh: zh[key] });
-  const { en: fix, zh: fixZh } = toText("fix");
+/** Returns the error for the first problem. Its hint says how to see the others. */
+function refuseUp([first, ...others]: readonly [Problem, ...Problem[]], file: string, details = {}): StormLabError {
+  const { next } = describeProblem(first);
+  if (next === null || others.length === 0) return toProblemError(first, "", exitCodes.preflight, details);
   const seeAll = `storm-lab doctor ${quoteTypedArg(file)}`;
-  // The advice for a firewall ends with a shell command, so the rest becomes a comment in case it is copied too.
-  const separator = finding.code === "SL-DOCTOR-HOST-FIREWALL" ? { en: "   # ", zh: "   # " } : { en: "; ", zh: "；" };
-  const more =
-    others === 0
-      ? { en: "", zh: "" }
-      : { en: `${separator.en}${others} more: ${seeAll}`, zh: `${separator.zh}还有 ${others} 个问题：${seeAll}` };
-  return new StormLabError({
-    code: finding.code,
-    what: toText("what"),
-    why: toText("why"),
-    hint: { en: `${fix}${more.en}`, zh: `${fixZh}${more.zh}`, commands: others === 0 ? [] : [seeAll] },
-    exitCode: exitCodes.preflight,
-    details,
-  });
+  // After advice that ends with a shell command, the rest becomes a comment in case it is copied too.
+  const { en, zh } = "command" in first.values ? { en: "   # ", zh: "   # " } : { en: "; ", zh: "；" };
+  const hint = {
+    en: `${next.en}${en}${others.length} more: ${seeAll}`,
+    zh: `${next.zh}${zh}还有 ${others.length} 个问题：${seeAll}`,
+    commands: [seeAll],
+  };
+  return toProblemError({ ...first, next: { hint } }, "", exitCodes.preflight, details);
 }

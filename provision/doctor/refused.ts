@@ -10,10 +10,11 @@ import {
   readTextIfExists,
 } from "../../src/runtime/index.ts";
 import { getArtifactsPath } from "../../src/storm/cluster-state/index.ts";
+import type { Problem } from "../../src/storm/health/index.ts";
 import type { ClusterLayout, ProcessRow } from "../index.ts";
 import { parseRefusedConnections, type RefusedConnection } from "./daemon-log.ts";
 import { readTail } from "./file-tail.ts";
-import { type Finding, warning } from "./finding.ts";
+import { warning } from "./finding.ts";
 import type { Machine } from "./machine.ts";
 
 /** Only refusals within this time are reported. It is about the length of a lesson. */
@@ -50,7 +51,7 @@ export async function readRefusedConnections(
 /**
  * Returns one warning per address, newest first. No `allow` command is suggested, as the address may be a stranger's.
  */
-export function checkRefusedConnections(refused: readonly RefusedConnection[]): Finding[] {
+export function checkRefusedConnections(refused: readonly RefusedConnection[]): Problem[] {
   const byAddress = Map.groupBy(
     refused.toSorted((a, b) => b.atMs - a.atMs),
     ({ address }) => address,

@@ -2,7 +2,14 @@
  * Says how to open a host's firewall for its cluster. The advice trusts the hosts' addresses instead of listing ports,
  * so it also covers slots and services that are added later, and opens nothing to other machines. This code is pure.
  */
-import type { Advice } from "./problem.ts";
+import type { Text } from "../../src/platform/i18n/index.ts";
+
+interface Advice {
+  /** The sentence that introduces the command. */
+  readonly text: Text;
+  /** One line for a shell on the host. */
+  readonly command: string;
+}
 
 /** Prints `firewall KIND` for the program that loads the host's rules at boot. It does not need root. */
 export const detectFirewallScript = `

@@ -1,7 +1,8 @@
 /** Finds firewalls and broken networks in the hosts' attempts to connect to each other. This code is pure. */
+
+import { advise, createProblem, type Problem } from "../../src/storm/health/index.ts";
 import { buildFirewallAdvice } from "./firewall-advice.ts";
 import type { Attempt, NetworkReport } from "./network-script.ts";
-import type { HostProblem } from "./problem.ts";
 
 export interface ProbedHost {
   /** The machine's display name. */
@@ -35,7 +36,7 @@ export function listBlockedLinks(hosts: readonly ProbedHost[]): BlockedLink[] {
 }
 
 /** Returns one problem for all targets that need the same advice. */
-export function reportBlockedLinks(hosts: readonly ProbedHost[], links: readonly BlockedLink[]): HostProblem[] {
+export function reportBlockedLinks(hosts: readonly ProbedHost[], links: readonly BlockedLink[]): Problem[] {
   const ips = [...new Set(hosts.flatMap(({ report }) => report?.attempts.map(({ ip }) => ip) ?? []))].sort();
   // If the target could not be asked, it most likely has the same system as the source.
   const getKind = ({ source, target }: BlockedLink) => (target.report ?? source.report)?.firewall ?? null;
@@ -48,22 +49,29 @@ export function reportBlockedLinks(hosts: readonly ProbedHost[], links: readonly
     ({ target }) => target,
   );
   return [
-    ...[...firewalls].map(([kind, group]) => ({
-      ...reportGroup("SL-DOCTOR-HOST-FIREWALL", group),
-      advice: buildFirewallAdvice(kind, ips),
-    })),
+    ...[...firewalls].map(([kind, group]) => {
+      const problem = reportGroup("SL-DOCTOR-HOST-FIREWALL", group);
+      const { text, command } = buildFirewallAdvice(kind, ips);
+      // The command comes last, so that it is easy to copy.
+      const next = advise({ en: `${text.en}   ${command}`, zh: `${text.zh}   ${command}` });
+      return { ...problem, values: { ...problem.values, advice: text, command }, next };
+    }),
     ...[...away.values()].map((group) => reportGroup("SL-DOCTOR-HOST-UNREACHABLE", group)),
   ];
 }
 
-function reportGroup(code: HostProblem["code"], links: readonly BlockedLink[]): HostProblem {
+function reportGroup(code: `SL-DOCTOR-HOST-${"FIREWALL" | "UNREACHABLE"}`, links: readonly BlockedLink[]): Problem {
   const join = (select: (link: BlockedLink) => string) => [...new Set(links.map(select))].sort().join(", ");
   const values = {
     sources: join(({ source }) => source.name),
     ports: join(({ attempt }) => attempt.port),
     reason: join(({ attempt }) => attempt.result),
   };
-  return { code, severity: "error", on: join(({ target }) => target.name), values };
+  return {
+    ...createProblem("error", code, { role: "host" }, values),
+    on: join(({ target }) => target.name),
+    where: values.sources,
+  };
 }
 
 function hasFailed({ result }: Attempt): boolean {

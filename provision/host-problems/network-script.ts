@@ -1,4 +1,5 @@
 /** A POSIX shell script that tries a host's connections to its cluster, and its parser. This code is pure. */
+import { parseTcpTable } from "../../src/runtime/index.ts";
 import { detectFirewallScript } from "./firewall-advice.ts";
 
 /** What one host has seen. */
@@ -7,7 +8,7 @@ export interface NetworkReport {
   readonly firewall: string | null;
   /** True if storm-lab's own firewall.sh has been applied there. */
   readonly hasOwnRules: boolean;
-  /** The ports where connections wait to be accepted. Source: rx_queue of a listener in proc_net_tcp(5). */
+  /** The ports where connections wait to be accepted. */
   readonly busyPorts: readonly number[];
   readonly attempts: readonly Attempt[];
 }
@@ -61,7 +62,7 @@ export function parseNetworkReport(output: string): NetworkReport {
   return {
     firewall: /^firewall (\S+)$/m.exec(output)?.[1] ?? null,
     hasOwnRules: /^own-rules$/m.test(output),
-    busyPorts: [...output.matchAll(/:(\w{4}) \S+ 0A \w+:0*[1-9A-F]/g)].map(([, hex = ""]) => Number.parseInt(hex, 16)),
+    busyPorts: parseTcpTable(output).flatMap(({ localPort, queued = 0 }) => (queued > 0 ? localPort : [])),
     attempts: attempts.filter(({ ip }) => !/^127\.|^::1$/.test(ip)),
   };
 }

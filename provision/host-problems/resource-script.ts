@@ -1,13 +1,10 @@
 /** Shell functions that detect a full disk and an out-of-memory kill without root. This code is pure. */
-import { fillStoredText } from "../../src/platform/i18n/index.ts";
+import { describeProblem, type Problem, problemTexts } from "../../src/storm/health/index.ts";
 import { getIdentityFilePath, getOomCountFilePath } from "../machine/managed-process.ts";
 import { pidFileFunctions } from "../machine/pid-file-script.ts";
 import { formatSay } from "../machine/script-messages.ts";
-import type { HostProblem } from "./problem.ts";
-import { hostProblemTexts } from "./texts.ts";
-
-/** A disk rarely stays at exactly 0, because a failed write gives its space back. */
-const fullBelowKb = 4096;
+import type { MachineFacts } from "./machine-facts.ts";
+import { fullBelowMb, reportDisk, reportKill } from "./resource-rules.ts";
 
 /**
  * They need `pidFileFunctions`. CentOS 7 lets every user read the kernel's log. Newer systems often do not, but they
@@ -15,7 +12,7 @@ const fullBelowKb = 4096;
  */
 const resourceFunctions = `# is_disk_full FOLDER: whether its disk has run out of space or of inodes.
 is_disk_full() {
-  df -Pk "$1" 2>/dev/null | awk 'NR == 2 && $2 > 0 && $4 < ${fullBelowKb} { full = 1 } END { exit !full }' ||
+  df -Pk "$1" 2>/dev/null | awk 'NR == 2 && $2 > 0 && $4 < ${fullBelowMb * 1024} { full = 1 } END { exit !full }' ||
     df -Pi "$1" 2>/dev/null | awk 'NR == 2 && $2 > 0 && $4 == 0 { full = 1 } END { exit !full }'
 }
 
@@ -36,43 +33,37 @@ find_oom_kill() {
 
 /** $1: the cluster's folder. The rest: `ID PIDFILE` for each daemon. */
 export const resourceScript = `${pidFileFunctions}${resourceFunctions}
-if is_disk_full "$1"; then echo full; fi
+if is_disk_full "$1"; then echo free 0; else df -Pk "$1" 2>/dev/null | awk 'NR == 2 && $2 > 0 { print "free", $4 }'; fi
 shift
 for daemon; do echo "oom \${daemon%% *} $(find_oom_kill "\${daemon#* }")"; done`;
 
-const oomCodes = { certain: "SL-DOCTOR-HOST-OOM", likely: "SL-DOCTOR-HOST-OOM-LIKELY" } as const;
-
-/** Reads the output of `resourceScript` for the folder `path` of the machine `on`. */
-export function parseResourceProblems(output: string, on: string | null, path: string): HostProblem[] {
-  const kills = [...output.matchAll(/^oom (\w+) (certain|likely)$/gm)].map(
-    ([, process = "", evidence]): HostProblem =>
-      evidence === "certain"
-        ? { code: oomCodes.certain, severity: "error", on, values: { process } }
-        : { code: oomCodes.likely, severity: "warning", on, values: { process } },
-  );
-  return /^full$/m.test(output)
-    ? [{ code: "SL-DOCTOR-HOST-FULL", severity: "error", on, values: { path } }, ...kills]
-    : kills;
+/** Reads the output of `resourceScript` for the folder `home`. */
+export function parseResourceFacts(output: string, home: string): MachineFacts {
+  const kills = [...output.matchAll(/^oom (\w+) (certain|likely)$/gm)].map(([, process = "", evidence]) => ({
+    process,
+    isCertain: evidence === "certain",
+  }));
+  return { home, freeBytes: 1024 * Number(/^free (\d+)$/m.exec(output)?.[1] ?? Infinity), kills };
 }
 
 /** The shell functions `report_full_disk` and `report_oom_kill NAME PIDFILE`, for scripts that start daemons. */
 export const reportFunctions = `${resourceFunctions}
 report_full_disk() {
   is_disk_full . || return 0
-  ${formatReport("SL-DOCTOR-HOST-FULL", { path: "$PWD" })}
+  ${formatReport(reportDisk("$PWD", 0))}
   failed=1
 }
 
 report_oom_kill() {
   case $(find_oom_kill "$2") in
-    certain) ${formatReport(oomCodes.certain, { process: "$1" })} ;;
-    likely) ${formatReport(oomCodes.likely, { process: "$1" })} ;;
+    certain) ${formatReport(reportKill("$1", true))} ;;
+    likely) ${formatReport(reportKill("$1", false))} ;;
   esac
 }
 `;
 
-function formatReport(code: HostProblem["code"], values: HostProblem["values"]): string {
-  const { what, hint } = hostProblemTexts[code];
-  const { en, zh } = fillStoredText(what, values);
+function formatReport(problem: Problem): string {
+  const { hint } = problemTexts[problem.code];
+  const { en, zh } = describeProblem(problem).what;
   return `${formatSay({ en: `${en}: ${hint.en}`, zh: `${zh}：${hint.zh}` })} >&2`;
 }

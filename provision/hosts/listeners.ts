@@ -1,15 +1,14 @@
-/** Lists the TCP ports on which a host listens, without connecting to them. Source: proc_net_tcp(5). */
+/** Lists the TCP ports on which a host listens, without connecting to them. */
+import { isLoopback, parseTcpTable, tcpTableFiles } from "../../src/runtime/index.ts";
 import { allServices, type Service } from "../../src/services/index.ts";
 import type { Host } from "../site/host.ts";
 
 /** Lists the listening ports. `isLoopback` means that no other machine can connect. Rejects with host errors. */
 export async function listListeners(host: Host): Promise<{ readonly port: number; readonly isLoopback: boolean }[]> {
-  const { stdout } = await host.run(["cat", "/proc/net/tcp", "/proc/net/tcp6"]);
-  return [...stdout.matchAll(/([\dA-F]+):([\dA-F]{4}) \S+ 0A /g)].map(([, address = "", port = ""]) => ({
-    port: Number.parseInt(port, 16),
-    // Each four bytes of an address are in reverse order.
-    isLoopback: /^(0{16}FFFF0000)?.{6}7F$|^0{24}01000000$/.test(address),
-  }));
+  const { stdout } = await host.run(["cat", ...tcpTableFiles]);
+  return parseTcpTable(stdout)
+    .filter(({ state }) => state === "listening")
+    .map(({ localAddress, localPort }) => ({ port: localPort, isLoopback: isLoopback(localAddress) }));
 }
 
 const printProxyConfigs = String.raw`cat /proc/[0-9]*/cmdline | tr '\0' '\n' | grep -a '^/.*/conf/proxy\.json$' |

@@ -8,6 +8,7 @@ import {
   toEndpoint,
 } from "../../src/services/index.ts";
 import {
+  type DaemonFacts,
   type ExpectedDaemon,
   getRoleTitle,
   type HealthSource,
@@ -25,6 +26,8 @@ import type { ProcessRow } from "../site/site.ts";
 import { readRunningFile } from "./cluster-file.ts";
 import { createSite } from "./create-site.ts";
 import { findOtherNimbus } from "./other-cluster.ts";
+import { findNetworkProblems } from "./probe-network.ts";
+import { findResourceProblems } from "./probe-resources.ts";
 import { fetchSilentServices } from "./services.ts";
 import { listInnerHosts } from "./slot-workers.ts";
 import { queryClusterTransactional } from "./stored-state.ts";
@@ -64,13 +67,24 @@ export async function openHealthSource(context: ProvisionContext, layout: Cluste
       const silent = services.length === 0 ? null : await fetchSilentServices(context, layout);
       return new Map(silent === null ? [] : services.map((service) => [service, !silent.includes(service)]));
     },
-    ...(getTraits(whole.spec).usesHostList && { surveyHosts: () => survey(context, layout, whole) }),
+    checkResources: (daemons) => {
+      const alive = daemons.filter(({ process }) => process !== "stopped").map(({ id }) => id);
+      return findResourceProblems(context, layout, listLostNodes(daemons), alive);
+    },
+    ...(getTraits(whole.spec).usesHostList && {
+      surveyHosts: () => survey(context, layout, whole),
+      checkNetwork: (daemons) => findNetworkProblems(context, layout, listLostNodes(daemons)),
+    }),
     ...(!isPart && {
       findLostCode: () => findLostCode(runtime, layout, site),
       readIdleStop: () => readIdleStop(runtime, getClusterFolder(context, layout.spec.name)),
       findOtherNimbus: () => findOtherNimbus(runtime, layout),
     }),
   };
+}
+
+function listLostNodes(daemons: readonly DaemonFacts[]): string[] {
+  return daemons.filter(({ process }) => process === "lost").map(({ node }) => node);
 }
 
 async function survey(context: ProvisionContext, layout: ClusterLayout, whole: ClusterLayout) {

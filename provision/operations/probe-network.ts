@@ -1,5 +1,6 @@
 /** Has the hosts of a cluster connect to each other, to find firewalls. It needs neither root nor storm-lab there. */
 import { computeGateState, type Runtime } from "../../src/runtime/index.ts";
+import { createProblem, type Problem } from "../../src/storm/health/index.ts";
 import { toInternalLayout } from "../cluster/compute-layout.ts";
 import { getFirewallMarkerPath } from "../cluster/firewall-script.ts";
 import {
@@ -13,7 +14,6 @@ import { getNodeHostName } from "../cluster/node-part.ts";
 import { getTraits } from "../cluster/target-traits.ts";
 import { listBlockedLinks, type ProbedHost, reportBlockedLinks } from "../host-problems/network-rules.ts";
 import { networkScript, parseNetworkReport } from "../host-problems/network-script.ts";
-import type { HostProblem } from "../host-problems/problem.ts";
 import { readNetworkFaults } from "../processes/fault-file.ts";
 import type { ProvisionContext } from "../site/provision-context.ts";
 import { runScript, type ScriptTarget } from "../site/run-script.ts";
@@ -38,7 +38,7 @@ export async function findNetworkProblems(
   context: ProvisionContext,
   layout: ClusterLayout,
   lostNodes: readonly string[] = [],
-): Promise<HostProblem[]> {
+): Promise<Problem[]> {
   const whole = await readWholeLayout(context.runtime, layout);
   if (!getTraits(whole.spec).usesHostList) return [];
   const within = toInternalLayout(whole);
@@ -67,7 +67,7 @@ export async function findNetworkProblems(
 /**
  * A link counts as blocked only if it fails twice, because a machine may be busy or a daemon may be starting.
  */
-export async function probeNetwork(runtime: Runtime, hosts: readonly NetworkHost[]): Promise<HostProblem[]> {
+export async function probeNetwork(runtime: Runtime, hosts: readonly NetworkHost[]): Promise<Problem[]> {
   const probe = async ({ name, address, access, cutFrom = [], marker = "" }: NetworkHost): Promise<ProbedHost> => {
     const targets = hosts.filter((each) => each.ports.length > 0 && !cutFrom.includes(each.address));
     const args = [marker, ...targets.map((each) => [each.address, ...each.ports].join(" "))];
@@ -86,9 +86,10 @@ export async function probeNetwork(runtime: Runtime, hosts: readonly NetworkHost
   const unchecked = hosts.filter(({ access }, index) => access !== null && last[index]?.report === null);
   return [
     ...reportBlockedLinks(last, links),
-    ...unchecked.map(
-      ({ name }): HostProblem => ({ code: "SL-DOCTOR-HOST-UNCHECKED", severity: "warning", on: name, values: {} }),
-    ),
+    ...unchecked.map(({ name }) => ({
+      ...createProblem("warning", "SL-DOCTOR-HOST-UNCHECKED", { role: "host" }, {}),
+      on: name,
+    })),
   ];
 }
 

@@ -1,8 +1,15 @@
 /**
  * Finds daemons that listen on an outdated address: either the machine no longer has it, or it is a loopback address
- * that the host name resolved to before /etc/hosts was fixed. Linux only. Source: proc_net_tcp(5).
+ * that the host name resolved to before /etc/hosts was fixed. Linux only.
  */
-import { isLoopback, loopbackAddress, type Runtime, readTextIfExists } from "../../src/runtime/index.ts";
+import {
+  isLoopback,
+  loopbackAddress,
+  parseTcpTable,
+  type Runtime,
+  readTextIfExists,
+  tcpTableFiles,
+} from "../../src/runtime/index.ts";
 import type { Daemon } from "../cluster/layout.ts";
 import { findListenError } from "../machine/launch-daemon.ts";
 
@@ -13,18 +20,14 @@ export interface StaleListener {
   readonly port: number;
 }
 
-/** A listening socket (state 0A) at an IPv4 address. Java's sockets have it in the IPv6 form. */
-const listenerLine = /^\s*\d+: (?:0{16}FFFF0000)?([\dA-F]{8}):([\dA-F]{4}) \S+ 0A /gm;
-
 /** Returns at most one listener for each of these daemons of this machine. */
 export async function findStaleListeners(runtime: Runtime, daemons: readonly Daemon[]): Promise<StaleListener[]> {
   const exposed = daemons.filter(({ ports }) => ports.some(({ host }) => !isLoopback(host)));
   if (exposed.length === 0) return [];
-  const tables = await Promise.all(["tcp", "tcp6"].map((name) => readTextIfExists(runtime.fs, `/proc/net/${name}`)));
+  const tables = await Promise.all(tcpTableFiles.map((file) => readTextIfExists(runtime.fs, file)));
   const stale = new Map<string, StaleListener>();
-  for (const [, hexAddress = "", hexPort = ""] of tables.join("\n").matchAll(listenerLine)) {
-    const address = Buffer.from(hexAddress, "hex").reverse().join(".");
-    const port = Number.parseInt(hexPort, 16);
+  for (const { localAddress: address, localPort: port, state } of parseTcpTable(tables.join("\n"))) {
+    if (state !== "listening" || address.includes(":")) continue;
     const daemon = exposed.find(({ ports }) => ports.some((planned) => planned.port === port));
     if (daemon !== undefined && (await isStale(runtime, daemon, address)))
       stale.set(daemon.id, { id: daemon.id, address, port });

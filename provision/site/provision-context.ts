@@ -50,6 +50,8 @@ export interface ProvisionContext {
   readonly onUse?: ((folder: string) => Promise<void>) | undefined;
   /** Returns the program that listens on a port of this machine. Null means unknown. */
   readonly portHolder: (host: string, port: number) => Promise<PortHolder | null>;
+  /** Returns the free space on a folder's disk. Null, and the default, mean unknown. */
+  readonly readFreeBytes?: (folder: string) => Promise<number | null>;
 }
 
 export interface PortHolder {

@@ -5,9 +5,9 @@
 import { globSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import ts from "typescript";
-import { doctorTexts } from "../../provision/doctor/index.ts";
 import { compareText, suggest, suggestCommand } from "../../src/platform/base/index.ts";
 import type { Text } from "../../src/platform/i18n/index.ts";
+import { problemTexts } from "../../src/storm/health/index.ts";
 import { externalErrors } from "./external-errors.ts";
 
 export interface Explanation {
@@ -21,7 +21,7 @@ export function readExplanations(root: string): Explanation[] {
   const defined = globSync("{src,provision}/**/*.ts", { cwd: root }).flatMap((path) =>
     extractExplanations(path, readFileSync(join(root, path), "utf8")),
   );
-  const findings = Object.entries(doctorTexts).map(([code, { what, why, hint }]) => ({
+  const findings = Object.entries(problemTexts).map(([code, { what, why, hint }]) => ({
     code,
     meaning: explainFinding(what, why),
     hint: toSentence(hint.en === hint.zh ? { en: `run \`${hint.en}\``, zh: `运行 \`${hint.zh}\`` } : hint),

@@ -62,6 +62,7 @@ export { findAllowList } from "./real/allow-list-file.ts";
 export { listBsdProcesses } from "./real/bsd-machine.ts";
 export { portsFileName, readClusterPorts, selectClusterPorts } from "./real/cluster-ports.ts";
 export { realFileSystem } from "./real/file-system.ts";
+export { readFreeBytes } from "./real/free-space.ts";
 export {
   findKnownServer,
   findServerCluster,

@@ -65,10 +65,10 @@ async function breakDaemons(lab: ClusterHome): Promise<void> {
     const admin = ["admin.enableServer=true", "admin.serverAddress=127.0.0.1", `admin.serverPort=${httpPort}`];
     await using _other = await (await ZooKeeperProcess.prepare(lab.directory, admin)).waitUntilServing();
     await using _blocker = await listenOn(drpcPort);
-    const found = await waitForFinding(lab, "PAUSED PORT ADMIN-PORT ENDED PID-FILE STOPPED STOPPED YAML-BROKEN");
+    const found = await waitForFinding(lab, "PAUSED PORT ADMIN-PORT PID-FILE STOPPED STOPPED STOPPED YAML-BROKEN");
     const port = found.find(({ code }) => code === "SL-DOCTOR-PORT");
     assert.match(port?.what ?? "", new RegExp(`port ${drpcPort} on 127\\.0\\.0\\.1 .* ${process.pid} \\(`));
-    assert.match(found.find(({ code }) => code === "SL-DOCTOR-ENDED")?.what ?? "", /supervisor1 exited: SL-CONF-FILE/);
+    assert.match(found.find(({ what }) => what.startsWith("supervisor1"))?.what ?? "", /SL-CONF-FILE/);
     assert.ok(found.some(({ fix }) => fix === "storm-lab start supervisor1 --cluster classroom"));
   }
   assert.match(await lab.run(["doctor", "--fix"], 2), /SL-CONFIRM/);

@@ -36,7 +36,7 @@ export async function assertLostCodeIsRepaired(lab: ClusterHome, fixExitCode: nu
   );
   const findings = await runExpecting(exitCodes.preflight, "doctor");
   assert.match(findings, /SL-DOCTOR-CODE-LOST.*"kept"/);
-  assert.match(findings, /SL-DOCTOR-CODE-GONE.*"gone"/);
+  assert.match(findings, /SL-DOCTOR-CODE-LOST.*"gone"(?:\n {2}.*)*discard/);
   assert.doesNotMatch(findings, /SL-DOCTOR-NIMBUS-LEADER/);
 
   const fixed = await runExpecting(fixExitCode, "doctor", "--fix", "--yes");

@@ -125,7 +125,7 @@ describe("problems of hosts", { skip: hostsSkipped }, () => {
     const full = /the disk containing \S+ is full/;
     assert.match(await startAll(1), full);
     assert.match(await run(4, program, "status", "--exit-code"), full);
-    assert.match(await run(3, program, "up"), /✗ SL-DOCTOR-HOST-FULL node2: /);
+    assert.match(await run(3, program, "up"), /✗ SL-DOCTOR-DISK node2: /);
   });
 
   it("names a full disk if the cluster is ready without the daemon that cannot start", async () => {
@@ -134,6 +134,6 @@ describe("problems of hosts", { skip: hostsSkipped }, () => {
     await moveToOwnDisk(`${hostsHome}/clusters/three/node2/storm-local`);
     await run(0, program, "start", "supervisor1");
     await fillDisk();
-    assert.match(await run(3, program, "up"), /✗ SL-DOCTOR-HOST-FULL node2: /);
+    assert.match(await run(3, program, "up"), /✗ SL-DOCTOR-DISK node2: /);
   });
 });

@@ -97,7 +97,7 @@ describe("a host like CentOS 7", { skip: hostsSkipped }, () => {
     const env = { ...buildEnv(), STORM_LAB_EXECUTABLE: file };
     await using up = startProcess(program, ["up", "--yes"], { cwd: lab.localHome, env });
     await up.assertExit(3, timeouts.cluster);
-    assert.match(up.stderr, /SL-DOCTOR-HOST-LIBRARY .*glibc 2\.28.* is missing on the host/);
+    assert.match(up.stderr, /SL-DOCTOR-LIBC .*glibc 2\.28.* is missing/);
   });
 
   it("is accepted by the wizard, which reports a host like CentOS 6 at the first login", async () => {

@@ -1,8 +1,9 @@
 /** Checks ZooKeeper and Storm configuration files, and the servers and daemons that they list. */
 
 import type { Runtime } from "../../../src/runtime/index.ts";
+import type { Problem } from "../../../src/storm/health/index.ts";
+import { withoutSymptoms } from "../../../src/storm/health/index.ts";
 import { Attempts } from "../attempts.ts";
-import type { Finding } from "../finding.ts";
 import { findLocalDaemons } from "../hand-built/local-daemons.ts";
 import { checkInbound, checkProbes } from "../hand-built/port-probe.ts";
 import type { Machine } from "../machine.ts";
@@ -13,7 +14,7 @@ import { findFiles } from "./find-files.ts";
 import type { FileVerdict } from "./judge-files.ts";
 
 export interface CheckedFiles {
-  readonly findings: readonly Finding[];
+  readonly findings: readonly Problem[];
   readonly configurations: readonly string[];
   readonly verdicts: readonly FileVerdict[];
 }
@@ -40,36 +41,32 @@ export async function checkFiles(runtime: Runtime, machine: Machine, paths: read
     ...attempts.findings(),
     ...(commands === null ? [] : checkInbound(probes, commands)),
   ];
+  // Files that are specified together belong to one cluster.
+  const clusterOption = storm.findings.find((finding) => finding.clusterOption !== undefined)?.clusterOption;
   return {
-    // An edit that has not taken effect yet matters only after the mistakes in it.
-    findings: findings.toSorted((a, b) => Number(a.code === changedCode) - Number(b.code === changedCode)),
+    findings: withoutSymptoms(findings.map((finding) => ({ ...finding, clusterOption }))),
     configurations: [...zooConfigs, ...missingZooConfigs, ...stormYamls],
     verdicts: [...zoo.verdicts, ...storm.verdicts],
   };
 }
 
-const changedCode: Finding["code"] = "SL-DOCTOR-FILE-CHANGED";
-
 /** A file that is not in use may be meant for another machine, which has these names and addresses. */
-const nameCodes: readonly Finding["code"][] = [
+const nameCodes: readonly Problem["code"][] = [
   "SL-DOCTOR-NAME",
   "SL-DOCTOR-ZK-HOST",
   "SL-DOCTOR-ZK-WILDCARD",
   "SL-DOCTOR-ZK-ADDRESS",
 ];
 
-function soften(finding: Finding): Finding {
+function soften(finding: Problem): Problem {
   return { ...finding, severity: "warning" };
 }
 
 /** Drops what the check of storm.yaml says about a ZooKeeper server, if the check of zoo.cfg has said more. */
-function mergeResults(zoo: FileResults, storm: FileResults): Finding[] {
+function mergeResults(zoo: FileResults, storm: FileResults): Problem[] {
   const localHosts = zoo.isInUse ? storm.probes.filter(({ isLocal }) => isLocal).map(({ host }) => host) : [];
   const covered = new Set([...localHosts, ...zoo.findings.map(({ values }) => values.host)]);
-  const isRepeated = ({ code, values }: Finding) =>
-    code === "SL-DOCTOR-ZK-DOWN" || code === "SL-DOCTOR-ZK-ABSENT"
-      ? covered.has(values.host)
-      : code.startsWith("SL-DOCTOR-ZK-") &&
-        zoo.findings.some((other) => other.code === code && other.values.host === values.host);
-  return [...zoo.findings, ...storm.findings.filter((finding) => !isRepeated(finding))];
+  const isCovered = ({ subject }: Problem) =>
+    "role" in subject && subject.role === "zookeeper" && subject.node !== undefined && covered.has(subject.node);
+  return [...zoo.findings, ...storm.findings.filter((finding) => !isCovered(finding))];
 }

@@ -1,4 +1,5 @@
 /** Checks each storm.yaml, the daemons on this machine that read it, and the cluster that it names. */
+
 import { stormSupports } from "../../../src/storm/client/index.ts";
 import {
   getBlobFolder,
@@ -7,15 +8,15 @@ import {
   type RegisteredTopology,
 } from "../../../src/storm/cluster-state/index.ts";
 import { knownKeys, type StormConf } from "../../../src/storm/conf/index.ts";
+import type { Problem } from "../../../src/storm/health/index.ts";
 import { findTemplateVariable } from "../apache/cause.ts";
 import { judgeStormYaml } from "../apache/storm-yaml.ts";
-import type { Finding } from "../finding.ts";
+import { explainDrpcSpouts } from "../hand-built/drpc-spout.ts";
 import { type ExaminedCluster, examineCluster } from "../hand-built/examine-cluster.ts";
 import { type Installation, readInstallation } from "../hand-built/installation.ts";
 import { type CheckedYaml, reportLostCode } from "../hand-built/live-checks.ts";
 import { checkLocal, checkOwnName, type OwnName } from "../hand-built/local-checks.ts";
 import { gatherLocalStormFacts, getStormFolder } from "../hand-built/local-facts.ts";
-import { withoutStormSymptoms } from "../hand-built/symptoms.ts";
 import { isOwnAddress } from "../machine.ts";
 import { checkYamls } from "../storm/yaml-checks.ts";
 import { gatherYamlFacts, type YamlFacts } from "../storm/yaml-facts.ts";
@@ -48,15 +49,13 @@ export async function checkStormYamls(context: FileContext, files: readonly stri
     attempts.to(file.installation.configFile, null, () => judgeFile(context, file, cluster)),
   );
   const judged = (await Promise.all(judging)).filter((one) => one !== null);
-  const ofYamls = checkYamls(yamls.map(({ facts }) => facts)).filter((finding) => isRelevant(finding, cluster));
+  const ofYamls = checkYamls(yamls.map(({ facts }) => withRelevantHosts(facts, cluster)));
   // Nothing is broken if nobody has started the cluster yet.
-  const ofCluster = (cluster?.findings ?? []).map((one): Finding => (isInUse ? one : { ...one, severity: "warning" }));
+  const ofCluster = (cluster?.findings ?? []).map((one): Problem => (isInUse ? one : { ...one, severity: "warning" }));
+  const findings = [...judged.flatMap((one) => one.findings), ...ofYamls, ...ofCluster];
   return {
     verdicts: judged.map(({ verdict }) => verdict),
-    findings: withoutStormSymptoms(
-      [...judged.flatMap(({ findings }) => findings), ...ofYamls, ...ofCluster],
-      cluster?.drpcHost ?? null,
-    ),
+    findings: [...explainDrpcSpouts(findings, cluster?.drpcHost ?? null), ...findings],
     probes: cluster?.probes ?? [],
     isInUse,
   };
@@ -112,7 +111,7 @@ async function checkOwnCode(
   installation: Installation,
   { file, conf }: CheckedYaml,
   topologies: readonly RegisteredTopology[],
-): Promise<Finding[]> {
+): Promise<Problem[]> {
   const { local, blobs } = new NodePaths(getStormFolder(installation, conf, "storm.local.dir"), "");
   const found = topologies.map(async (topology) => {
     const folder = getBlobFolder(blobs, `data_${getTopologyBlobKeys(topology.id).code}`);
@@ -130,10 +129,12 @@ async function resolveOwnName({ machine }: FileContext, { conf, keys }: CheckedY
   return { host, isSet, address, isLocal: isOwnAddress(machine, address) };
 }
 
-function isRelevant({ code, values }: Finding, cluster: ExaminedCluster | null): boolean {
+function withRelevantHosts(facts: YamlFacts, cluster: ExaminedCluster | null): YamlFacts {
   // Do not suggest adding a template variable to /etc/hosts. Such variables are reported separately.
-  if (code === "SL-DOCTOR-NAME") return findTemplateVariable(String(values.host)) === null;
-  return !code.startsWith("SL-DOCTOR-LOOPBACK") || cluster?.isOneMachine !== true;
+  const hosts = facts.hosts.filter(({ host, address }) =>
+    address === null ? findTemplateVariable(host) === null : cluster?.isOneMachine !== true,
+  );
+  return { ...facts, hosts };
 }
 
 /**

@@ -1,16 +1,17 @@
 /** Checks each zoo.cfg, the server that reads it, and the other servers of its ensemble. */
+
 import { quoteTypedArg } from "../../../src/platform/base/index.ts";
 import type { Text } from "../../../src/platform/i18n/index.ts";
 import { type Runtime, systemFeatures } from "../../../src/runtime/index.ts";
+import type { Problem } from "../../../src/storm/health/index.ts";
+import { checkResources } from "../../index.ts";
 import { judgeZooCfg } from "../apache/zoo-cfg.ts";
-import type { Finding } from "../finding.ts";
 import { type Installation, readInstallation } from "../hand-built/installation.ts";
 import { checkLocal, formatStartCommand } from "../hand-built/local-checks.ts";
 import { gatherLocalZooKeeperFacts } from "../hand-built/local-facts.ts";
-import { checkDisk } from "../machine-checks.ts";
-import { checkMajority, checkPeers } from "../zookeeper/peer-checks.ts";
+import { checkPeers } from "../zookeeper/peer-checks.ts";
 import { findMachineId, findOwnHosts, gatherPeerFacts } from "../zookeeper/peer-facts.ts";
-import { checkServers } from "../zookeeper/server-checks.ts";
+import { checkServers, checkServing } from "../zookeeper/server-checks.ts";
 import { gatherServerFacts, type ServerFacts } from "../zookeeper/server-facts.ts";
 import { type FileContext, type FileResults, hasStarted } from "./file-context.ts";
 import { type JudgedFile, judgeZooFile, readText } from "./judge-files.ts";
@@ -18,7 +19,7 @@ import { type JudgedFile, judgeZooFile, readText } from "./judge-files.ts";
 interface ExaminedFile extends JudgedFile {
   /** Null if the file is unusable, or its server belongs on another machine. */
   readonly server: ServerFacts | null;
-  readonly ofInstallation: readonly Finding[];
+  readonly ofInstallation: readonly Problem[];
   readonly isInstalled: boolean;
 }
 
@@ -39,15 +40,17 @@ export async function checkZooConfigs(
   const servers = [...(await Promise.all(absent)), ...examined.flatMap(({ server }) => server ?? [])];
   const peers = await attempts.to("server.N", [], () => gatherPeerFacts(runtime, machine, servers), limitMs);
   const ownHosts = await attempts.to("server.N", [], () => findOwnHosts(machine, servers));
-  const isLooking = servers.length === 1 && servers[0]?.answer.state === "looking";
-  const ofEnsemble = [...checkPeers(peers, ownHosts), ...(isLooking ? checkMajority(peers, 1) : [])];
-  const ofInstallations = examined.flatMap(({ ofInstallation }) => ofInstallation);
-  const ofServers = checkServers(servers);
-  const ofFiles = examined.flatMap(({ findings }) => findings).filter((finding) => !isRepeated(finding, ofServers));
-  const all = [...ofFiles, ...ofServers, ...ofEnsemble, ...ofInstallations];
+  const findings = [
+    ...examined.flatMap(({ findings }) => findings),
+    ...checkServers(servers),
+    ...checkServing(servers, peers),
+    ...checkPeers(peers, ownHosts),
+    ...examined.flatMap(({ ofInstallation }) => ofInstallation),
+    ...(await checkDisks(context, servers)),
+  ];
   return {
     verdicts: examined.map(({ verdict }) => verdict),
-    findings: [...all.filter((finding) => !isSymptom(finding, all)), ...(await checkDisks(context, servers))],
+    findings: findings.map((finding) => ({ ...finding, subject: { role: "zookeeper" } })),
     probes: peers.flatMap(({ election, quorum }) => [election, quorum]),
     isInUse: examined.some(({ isInstalled }) => isInstalled),
   };
@@ -78,24 +81,6 @@ async function examineFile(context: FileContext, configFile: string, isAlone: bo
   };
 }
 
-/**
- * Returns true if the ensemble check reports the same myid problem. Its finding is preferred, because it also gives the
- * correct id.
- */
-function isRepeated({ values }: Finding, ofServers: readonly Finding[]): boolean {
-  const has = (code: Finding["code"]) => ofServers.some((finding) => finding.code === code);
-  if (values.cause === "myid") return has("SL-DOCTOR-MYID-MISSING");
-  return values.cause === "myid-unlisted" && has("SL-DOCTOR-MYID");
-}
-
-/** Returns true if the finding only says that a server does not work, and another finding says why. */
-function isSymptom({ code }: Finding, all: readonly Finding[]): boolean {
-  const has = (pattern: RegExp) => all.some((other) => pattern.test(other.code));
-  if (code === "SL-DOCTOR-ZK-ABSENT") return has(/-(FAILED|NOT-RUNNING)$/);
-  if (code === "SL-DOCTOR-ZK-CONNECTIONS") return has(/-PORT-TAKEN$/);
-  return code === "SL-DOCTOR-ZK-DOWN" && has(/-(MYID.*|PORT-TAKEN|ZK-MAJORITY|ZK-ADDRESS)$/);
-}
-
 /** Describes how to start the server. Apache's command comes first, because the verdict is about Apache's server. */
 function describeStart(installation: Installation, isSupported: boolean): string | Text {
   if (installation.version !== null) return formatStartCommand(installation, "zookeeper");
@@ -117,12 +102,10 @@ async function isElsewhere({ fs }: Runtime, { config, ownId, answer }: ServerFac
   return (await fs.stat(config.dataDir)) === null;
 }
 
-async function checkDisks({ machine }: FileContext, servers: readonly ServerFacts[]): Promise<Finding[]> {
+async function checkDisks({ machine }: FileContext, servers: readonly ServerFacts[]): Promise<Problem[]> {
   const disks = servers.map(async ({ config }) => {
-    const path = config?.dataDir ?? "/";
-    // The folder need not exist before the server starts.
-    return { path, freeBytes: (await machine.readFreeBytes(path)) ?? Infinity };
+    const home = config?.dataDir ?? "/";
+    return checkResources({ home, freeBytes: await machine.readFreeBytes(home) });
   });
-  // Folders on the same disk have the same free space, so each disk is reported once.
-  return [...new Map((await Promise.all(disks)).map((disk) => [disk.freeBytes, disk])).values()].flatMap(checkDisk);
+  return (await Promise.all(disks)).flat();
 }

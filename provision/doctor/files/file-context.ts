@@ -1,7 +1,8 @@
 /** Defines what the checks of zoo.cfg and of storm.yaml have in common. */
+
 import type { Runtime } from "../../../src/runtime/index.ts";
+import type { Problem } from "../../../src/storm/health/index.ts";
 import type { Attempts } from "../attempts.ts";
-import type { Finding } from "../finding.ts";
 import type { Installation } from "../hand-built/installation.ts";
 import type { LocalDaemon } from "../hand-built/local-daemons.ts";
 import type { PortProbe } from "../hand-built/port-probe.ts";
@@ -18,7 +19,7 @@ export interface FileContext {
 
 export interface FileResults {
   readonly verdicts: readonly FileVerdict[];
-  readonly findings: readonly Finding[];
+  readonly findings: readonly Problem[];
   /** The connections that were tried. Their failures are reported together, once for each machine. */
   readonly probes: readonly PortProbe[];
   /** True if the files belong to a cluster that somebody has installed here or started. */

@@ -1,4 +1,5 @@
 /** Checks a zoo.cfg or storm.yaml against Apache's rules, this machine's setup, and storm-lab's own limits. */
+
 import { decodeDamagedText, isStormLabError, type StormLabError } from "../../../src/platform/base/index.ts";
 import { fillStoredText } from "../../../src/platform/i18n/index.ts";
 import {
@@ -11,13 +12,14 @@ import {
 } from "../../../src/runtime/index.ts";
 import { zooKeeperSupports } from "../../../src/storm/client/index.ts";
 import { parseStormYaml } from "../../../src/storm/conf/index.ts";
+import type { Problem } from "../../../src/storm/health/index.ts";
 import { loadZooKeeperServer } from "../../../src/zookeeper/index.ts";
 import { type Cause, createCause, decideStartOutcome, type StartOutcome } from "../apache/cause.ts";
 import { judgeStormYaml } from "../apache/storm-yaml.ts";
 import { type JudgedZooCfg, judgeZooCfg } from "../apache/zoo-cfg.ts";
 import { isLong } from "../apache/zoo-servers.ts";
 import { readTail } from "../file-tail.ts";
-import { error, type Finding, toErrorText, warning } from "../finding.ts";
+import { error, reportThrown, warning } from "../finding.ts";
 import { causeTexts } from "../texts/cause-texts.ts";
 
 export interface FileVerdict {
@@ -34,7 +36,7 @@ export interface FileVerdict {
 
 export interface JudgedFile {
   readonly verdict: FileVerdict;
-  readonly findings: readonly Finding[];
+  readonly findings: readonly Problem[];
 }
 
 /** What is known about the program that reads a file. */
@@ -164,14 +166,13 @@ function toJudgedFile(
     isRunning && (effect === "fails" || effect === "depends") && !id.startsWith("myid");
   const causes = predicted.filter((cause) => !isDisproved(cause));
   const apache = decideStartOutcome(causes);
-  const findings = causes.map((cause) => toFinding(file, kind, cause));
+  const findings = causes.map((cause) => reportCause(file, kind, cause));
   const isExplained = causes.some(
     ({ effect, id }) => effect === "fails" || effect === "no-clients" || id === "template-host",
   );
   const refusal = refusals.find(({ isReported }) => !isReported);
   if (refusal !== undefined && !isExplained && !isInstalled) {
-    const { what, hint } = toErrorText(refusal.error);
-    findings.push(warning("SL-DOCTOR-FILE-UNSUPPORTED", { problem: what }, file, hint));
+    findings.push({ ...reportThrown("SL-DOCTOR-FILE-UNSUPPORTED", refusal.error, file), severity: "warning" });
   }
   return {
     verdict: { file, kind, version, apache, stormLab: refusals.length === 0 ? "accepts" : "refuses", causes },
@@ -179,7 +180,7 @@ function toJudgedFile(
   };
 }
 
-function toFinding(file: string, kind: FileVerdict["kind"], { id, effect, line, values }: Cause): Finding {
+function reportCause(file: string, kind: FileVerdict["kind"], { id, effect, line, values }: Cause): Problem {
   const fill = (part: "what" | "hint") => fillStoredText(causeTexts[id][part], values);
   const parts = [{ problem: fill("what"), cause: id }, line === null ? file : `${file}:${line}`, fill("hint")] as const;
   if (effect === "depends") return warning("SL-DOCTOR-FILE-DEPENDS", ...parts);

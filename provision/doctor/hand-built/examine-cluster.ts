@@ -1,19 +1,19 @@
 /** Examines the running cluster that a storm.yaml names. */
 
 import { parseProperties, quoteTypedArg } from "../../../src/platform/base/index.ts";
-import { type Runtime, readTextIfExists } from "../../../src/runtime/index.ts";
+import { readTextIfExists } from "../../../src/runtime/index.ts";
 import type { RegisteredTopology } from "../../../src/storm/cluster-state/index.ts";
 import { StormConf } from "../../../src/storm/conf/index.ts";
+import type { Problem } from "../../../src/storm/health/index.ts";
 import {
+  applyRules,
   buildHealthReport,
   collectFacts,
-  findProblems,
-  listConfiguredDaemons,
-  type Problem,
-  queryTransactional,
+  createHandBuiltSource,
+  type ExpectedDaemon,
+  type HealthSource,
 } from "../../../src/storm/health/index.ts";
 import type { FileContext } from "../files/file-context.ts";
-import { type Finding, toFinding } from "../finding.ts";
 import { checkServices } from "../storm/service-checks.ts";
 import { gatherServiceFacts, type ServiceFacts } from "../storm/service-facts.ts";
 import { checkDivergedServers } from "../zookeeper/diverged-servers.ts";
@@ -23,7 +23,7 @@ import { checkMembers } from "./member-checks.ts";
 import { isCutOff, type PortProbe } from "./port-probe.ts";
 
 export interface ExaminedCluster {
-  readonly findings: readonly Finding[];
+  readonly findings: readonly Problem[];
   readonly probes: readonly PortProbe[];
   /** The version of Storm that the cluster's daemons report, or null if none does. */
   readonly version: string | null;
@@ -50,21 +50,27 @@ export async function examineCluster(context: FileContext, yaml: CheckedYaml): P
   const conf = withoutDeadServers(yaml.conf, live);
   const clusterOption = `--config ${quoteTypedArg(file)}`;
   const isLive = zooKeepers.some(isServing);
-  const [services, { problems, starting, version }] = await Promise.all([
-    attempts.to(file, null, () => gatherServiceFacts(runtime, conf)),
-    diagnose(runtime, conf, clusterOption),
-  ]);
-  const ofLive = checkLive(yaml, live);
-  const ofServices = services === null ? [] : checkServices(withoutExplained(services, live), clusterOption);
-  const isZooKeeperExplained = ofLive.length > 0 || zooKeepers.every(isCutOff);
   const probes = [...zooKeepers, ...seeds, ...nimbuses, ...slots, ...drpcPorts];
+  const source = {
+    ...createHandBuiltSource(runtime, conf),
+    daemons: createHandBuiltSource(runtime, yaml.conf).daemons,
+  };
+  const [services, health] = await Promise.all([
+    attempts.to(file, null, () => gatherServiceFacts(runtime, conf)),
+    collectFacts(runtime, withProbes(source, probes), "files"),
+  ]);
+  const version = health.summary?.nimbuses[0]?.version ?? null;
+  const ofLive = checkLive(yaml, live);
+  // The probes have said more precisely why ZooKeeper does not answer.
+  const isExplained =
+    services?.memory.state === "unreachable" && !isLive && (ofLive.length > 0 || zooKeepers.every(isCutOff));
   return {
     findings: [
       ...ofLive,
       ...(await checkDivergedServers(runtime, zooKeepers.filter(isServing))),
-      ...checkMembers(live, version, starting),
-      ...ofServices.filter(({ code }) => code !== "SL-DOCTOR-ZK-UNREACHABLE" || isLive || !isZooKeeperExplained),
-      ...problems.map((problem) => toFinding(problem, clusterOption, file)),
+      ...checkMembers(live, version, buildHealthReport(health, clusterOption).starting),
+      ...(services === null || isExplained ? [] : checkServices(withoutExplained(services, live), clusterOption)),
+      ...applyRules(health).map((problem) => ({ ...problem, where: file, clusterOption })),
     ],
     probes,
     version: version ?? registrations?.supervisors[0]?.version ?? null,
@@ -102,26 +108,12 @@ function withoutExplained(services: ServiceFacts, { nimbuses }: LiveFacts): Serv
   return { ...services, leader: isExplained ? null : services.leader, silent: [] };
 }
 
-/** Runs the health diagnosis on the daemons that accept connections. ZooKeeper is left to `checkLive`. */
-async function diagnose(
-  runtime: Runtime,
-  conf: StormConf,
-  clusterOption: string,
-): Promise<{
-  readonly problems: readonly Problem[];
-  readonly starting: readonly string[];
-  readonly version: string | null;
-}> {
-  const facts = await collectFacts(runtime, {
-    daemons: listConfiguredDaemons(conf).filter(({ role }) => role !== "zookeeper"),
-    isInside: false,
-    clusterOption,
-    queryState: (query) => queryTransactional(runtime, conf, query),
+/** Adds the results of the port probes to the source, so that the diagnosis waits for no dead port again. */
+function withProbes(source: HealthSource, probes: readonly PortProbe[]): HealthSource {
+  const daemons = source.daemons.map((daemon): ExpectedDaemon => {
+    const probe = probes.find(({ host, port }) => host === daemon.address?.host && port === daemon.address.port);
+    if (probe === undefined || probe.state === "open") return daemon;
+    return { ...daemon, port: isCutOff(probe) ? "cut-off" : "closed" };
   });
-  const daemons = facts.daemons.filter(({ role, responds }) => role === "nimbus" || responds);
-  return {
-    problems: findProblems({ ...facts, daemons }),
-    starting: buildHealthReport(facts, clusterOption).starting,
-    version: facts.summary?.nimbuses[0]?.version ?? null,
-  };
+  return { ...source, daemons };
 }

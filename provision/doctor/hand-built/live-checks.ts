@@ -1,12 +1,15 @@
 /** Compares a storm.yaml with the cluster that is really running. This code is pure. */
+
 import { quoteTypedArg, writeJson } from "../../../src/platform/base/index.ts";
 import type { Text } from "../../../src/platform/i18n/index.ts";
 import { stormSupports } from "../../../src/storm/client/index.ts";
 import type { RegisteredTopology } from "../../../src/storm/cluster-state/index.ts";
 import type { StormConf } from "../../../src/storm/conf/index.ts";
+import type { Problem } from "../../../src/storm/health/index.ts";
+import { advise, suggestDoctorOn } from "../../../src/storm/health/index.ts";
 import { formatHost } from "../../../src/zookeeper/index.ts";
-import { error, type Finding, warning } from "../finding.ts";
-import { isServing, type LiveFacts, type NimbusProbe } from "./live-facts.ts";
+import { error, warning } from "../finding.ts";
+import type { LiveFacts, NimbusProbe } from "./live-facts.ts";
 import { isCutOff, type PortProbe } from "./port-probe.ts";
 
 export interface CheckedYaml {
@@ -18,8 +21,8 @@ export interface CheckedYaml {
   readonly seedsKey: "nimbus.seeds" | "nimbus.host";
 }
 
-/** Checks ZooKeeper, nimbus and DRPC. Ports that cannot be reached at all are left to `checkProbes`. */
-export function checkLive(yaml: CheckedYaml, live: LiveFacts): Finding[] {
+/** Ports that cannot be reached at all are left to `checkProbes`, and the daemons that respond to the general rules. */
+export function checkLive(yaml: CheckedYaml, live: LiveFacts): Problem[] {
   const ofSettings = checkNimbusSettings(yaml, live);
   if (ofSettings.length > 0) return ofSettings;
   return [
@@ -30,14 +33,6 @@ export function checkLive(yaml: CheckedYaml, live: LiveFacts): Finding[] {
   ];
 }
 
-/** Advises running the doctor on the machine whose files and logs have the answer. */
-export function suggestDoctorOn(host: string): Text {
-  return {
-    en: `run \`storm-lab doctor\` on ${host}, where it can read the daemon's files and log`,
-    zh: `请在 ${host} 上运行 \`storm-lab doctor\`，以检查该守护进程的文件和日志`,
-  };
-}
-
 function describeSetting({ conf, keys }: CheckedYaml, key: string): Text {
   const value = writeJson(key === "nimbus.host" ? conf.getStrings("nimbus.seeds")[0] : conf.get(key));
   return keys.includes(key)
@@ -45,7 +40,7 @@ function describeSetting({ conf, keys }: CheckedYaml, key: string): Text {
     : { en: `${key} is not set and defaults to ${value}`, zh: `未设置 ${key}，默认值为 ${value}` };
 }
 
-function reportWrongServer(yaml: CheckedYaml, key: string, daemon: string, found: PortProbe, right: unknown): Finding {
+function reportWrongServer(yaml: CheckedYaml, key: string, daemon: string, found: PortProbe, right: unknown): Problem {
   const line = `${key}: ${writeJson(right)}`;
   const values = { key, setting: describeSetting(yaml, key), daemon, place: formatHost(found) };
   return error("SL-DOCTOR-WRONG-SERVER", values, yaml.file, {
@@ -55,7 +50,7 @@ function reportWrongServer(yaml: CheckedYaml, key: string, daemon: string, found
 }
 
 /** Finds out whether the nimbus that answers keeps its state somewhere else than this file says. */
-function checkNimbusSettings({ file, conf }: CheckedYaml, { seeds, nimbuses, zooKeepers }: LiveFacts): Finding[] {
+function checkNimbusSettings({ file, conf }: CheckedYaml, { seeds, nimbuses, zooKeepers }: LiveFacts): Problem[] {
   const nimbus = seeds.find((seed) => seed.conf !== null);
   // Servers that have no quorum prove nothing, and other names may mean the same servers.
   if (nimbus === undefined || nimbuses.length > 0 || zooKeepers.some(({ mode }) => mode === "looking")) return [];
@@ -74,12 +69,12 @@ function checkNimbusSettings({ file, conf }: CheckedYaml, { seeds, nimbuses, zoo
     .map((values) => error("SL-DOCTOR-NIMBUS-SETTING", values, file));
 }
 
-function checkZooKeepers(yaml: CheckedYaml, { zooKeepers, otherZooKeeper: other }: LiveFacts): Finding[] {
+function checkZooKeepers(yaml: CheckedYaml, { zooKeepers, otherZooKeeper: other }: LiveFacts): Problem[] {
   if (other !== null) {
     const isPort = zooKeepers.some(({ address }) => address === other.address);
     if (isPort) return [reportWrongServer(yaml, "storm.zookeeper.port", "ZooKeeper", other, other.port)];
     const found = reportWrongServer(yaml, "storm.zookeeper.servers", "ZooKeeper", other, [other.host]);
-    return [other.mode === "standalone" ? found : { ...found, fix: suggestWholeEnsemble(other.host) }];
+    return [other.mode === "standalone" ? found : { ...found, next: advise(suggestWholeEnsemble(other.host)) }];
   }
   const servers = zooKeepers.filter(
     (one, index) => zooKeepers.findIndex(({ address }) => address === one.address) === index,
@@ -87,31 +82,22 @@ function checkZooKeepers(yaml: CheckedYaml, { zooKeepers, otherZooKeeper: other 
   const running = servers.filter(({ mode }) => mode !== null);
   if (running.length === 0) return [];
   const closed = servers.filter(({ state }) => state === "closed");
-  const found = closed.map((one) =>
-    warning("SL-DOCTOR-ZK-ABSENT", { host: one.host, place: formatHost(one) }, yaml.file, suggestDoctorOn(one.host)),
+  const found = closed.map(
+    ({ host, ...one }): Problem => ({
+      ...warning(
+        "SL-DOCTOR-ZK-ABSENT",
+        { host, place: formatHost({ host, ...one }) },
+        yaml.file,
+        suggestDoctorOn(host),
+      ),
+      subject: { role: "zookeeper", node: host },
+    }),
   );
   const alone = servers.length > 1 ? running.filter(({ mode }) => mode === "standalone") : [];
   found.push(...alone.map((one) => error("SL-DOCTOR-ZK-STANDALONE", { host: one.host }, formatHost(one))));
   const leaders = running.filter(({ mode }) => mode === "leader").length;
   if (leaders > 1) found.push(error("SL-DOCTOR-ZK-LEADERS", { leaders }, "srvr"));
-  const looking = running.filter(({ mode }) => mode === "looking");
-  const needed = Math.floor(servers.length / 2) + 1;
-  // The file need not list the whole ensemble, but it rarely lists several servers without listing all.
-  if (!running.some(isServing) && servers.length - closed.length < needed)
-    return [
-      error(
-        "SL-DOCTOR-ZK-MAJORITY",
-        { running: servers.length - closed.length, servers: servers.length, needed },
-        running.map(formatHost).join(", "),
-      ),
-      ...found,
-    ];
-  return [
-    ...found,
-    ...looking.map((one) =>
-      error("SL-DOCTOR-ZK-DOWN", { server: one.host, host: one.host }, formatHost(one), suggestDoctorOn(one.host)),
-    ),
-  ];
+  return found;
 }
 
 /** Only one member of the ensemble is known, and a file that lists no other would make Storm depend on that one. */
@@ -122,7 +108,7 @@ function suggestWholeEnsemble(host: string): Text {
   };
 }
 
-function checkNimbuses(yaml: CheckedYaml, { registrations, seeds, nimbuses }: LiveFacts): Finding[] {
+function checkNimbuses(yaml: CheckedYaml, { registrations, seeds, nimbuses }: LiveFacts): Problem[] {
   if (registrations === null) return [];
   const closed = seeds.filter(({ state }) => state === "closed");
   const reportClosed = (seed: NimbusProbe, report: typeof error) =>
@@ -153,7 +139,7 @@ function checkNimbuses(yaml: CheckedYaml, { registrations, seeds, nimbuses }: Li
 }
 
 /** A nimbus that lacks the code of a topology leaves the leader election, and does not rejoin it until it restarts. */
-function checkLostCode({ file, conf }: CheckedYaml, { registrations, nimbuses }: LiveFacts): Finding[] {
+function checkLostCode({ file, conf }: CheckedYaml, { registrations, nimbuses }: LiveFacts): Problem[] {
   if (registrations === null || registrations.hasCandidate || nimbuses.length === 0) return [];
   const [{ host, conf: settings }] = nimbuses as [NimbusProbe];
   const folder = String(settings?.["storm.local.dir"] ?? conf.get("storm.local.dir"));
@@ -163,7 +149,7 @@ function checkLostCode({ file, conf }: CheckedYaml, { registrations, nimbuses }:
 }
 
 /** `folder` is the `storm.local.dir` of the nimbus on `host`, and `file` a storm.yaml of the cluster. */
-export function reportLostCode({ id, paths }: RegisteredTopology, host: string, folder: string, file: string): Finding {
+export function reportLostCode({ id, paths }: RegisteredTopology, host: string, folder: string, file: string): Problem {
   const command = paths
     .map((path) => `storm-lab zk delete ${quoteTypedArg(path)} --config ${quoteTypedArg(file)}`)
     .join("; ");
@@ -175,7 +161,7 @@ export function reportLostCode({ id, paths }: RegisteredTopology, host: string, 
   });
 }
 
-function checkDrpc(yaml: CheckedYaml, { drpcPorts, otherDrpc, registrations, nimbuses }: LiveFacts): Finding[] {
+function checkDrpc(yaml: CheckedYaml, { drpcPorts, otherDrpc, registrations, nimbuses }: LiveFacts): Problem[] {
   if (registrations === null || drpcPorts.some(({ state }) => state === "blocked")) return [];
   if (otherDrpc === null) {
     const closed = drpcPorts.filter(({ state }) => state === "closed");
@@ -193,7 +179,8 @@ function checkDrpc(yaml: CheckedYaml, { drpcPorts, otherDrpc, registrations, nim
     );
   }
   const fix = suggestDrpcServers(otherDrpc.host);
-  if (drpcPorts.length > 0) return [{ ...reportWrongServer(yaml, "drpc.servers", "DRPC", otherDrpc, null), fix }];
+  if (drpcPorts.length > 0)
+    return [{ ...reportWrongServer(yaml, "drpc.servers", "DRPC", otherDrpc, null), next: advise(fix) }];
   // The nimbus of Storm 1 copies its own settings into each topology's conf.
   const isInherited = !stormSupports(registrations.supervisors[0]?.version ?? "", "currentConfig");
   if (isInherited && nimbuses.some(({ conf }) => Array.isArray(conf?.["drpc.servers"]))) return [];

@@ -1,14 +1,17 @@
 /** Diagnoses the daemons of one installation on this machine. This code is pure. */
+
 import { formatKillCommand, quoteTypedArg, truncateText } from "../../../src/platform/base/index.ts";
 import type { Text } from "../../../src/platform/i18n/index.ts";
-import { error, type Finding, warning } from "../finding.ts";
+import type { Problem } from "../../../src/storm/health/index.ts";
+import { parseTopologyName } from "../../../src/storm/topology/topology-id.ts";
+import { error, warning } from "../finding.ts";
 import type { Installation } from "./installation.ts";
 import type { LocalFacts, StoppedDaemon } from "./local-facts.ts";
 
 /** The length to which another program's command line is cut. */
 const commandMax = 80;
 
-export function checkLocal(facts: LocalFacts): Finding[] {
+export function checkLocal(facts: LocalFacts): Problem[] {
   const { installation, stopped, takenPorts, deniedFolders, missingPrograms, crashingWorkers } = facts;
   const { configFile, outdated, home } = installation;
   const daemons = [...new Set(outdated.map(({ role }) => role))].join(", ");
@@ -18,13 +21,24 @@ export function checkLocal(facts: LocalFacts): Finding[] {
     ),
     ...deniedFolders.map((folder) => error("SL-DOCTOR-FOLDER-DENIED", folder, configFile)),
     ...takenPorts.map(({ key, port, holder }) =>
-      error("SL-DOCTOR-PORT-TAKEN", { key, port, holder: describeHolder(holder) }, configFile),
+      error("SL-DOCTOR-PORT", { key, port, host: "localhost", use: key, holder: describeHolder(holder) }, configFile, {
+        en: "stop that program, or set the key to a different port",
+        zh: "请停止该程序，或将该配置项改为其他端口",
+      }),
     ),
     ...(facts.stalePidFile ? [error("SL-DOCTOR-ZK-PID-FILE", facts.stalePidFile, facts.stalePidFile.file)] : []),
     ...stopped.map((daemon) => reportStopped(installation, daemon)),
     ...crashingWorkers.map(({ topologyId, port, count, isDown, logFile, error: reason }) => {
-      const values = { topology: topologyId, port, count, error: reason ?? noError };
-      return (isDown || count > 1 ? error : warning)("SL-DOCTOR-WORKER-EXITS", values, logFile);
+      const values = {
+        slot: `localhost:${port} (${topologyId})`,
+        topology: parseTopologyName(topologyId),
+        count,
+        error: reason ?? noError,
+      };
+      return (isDown || count > 1 ? error : warning)("SL-DOCTOR-WORKER-LOOP", values, logFile, {
+        en: "fix this error. If the fix changes storm.yaml, such as the Java options in worker.childopts, restart the supervisor",
+        zh: "解决这个错误。如果为此修改了 storm.yaml（例如 worker.childopts 里的 Java 选项），还要重启 supervisor",
+      });
     }),
     ...(daemons === "" ? [] : [warning("SL-DOCTOR-FILE-CHANGED", { file: configFile, daemons }, configFile)]),
   ];
@@ -40,7 +54,7 @@ export interface OwnName {
 }
 
 /** A `storm.local.hostname` that does not resolve is reported with the other names in `file`. */
-export function checkOwnName({ host, isSet, address, isLocal }: OwnName, file: string): Finding[] {
+export function checkOwnName({ host, isSet, address, isLocal }: OwnName, file: string): Problem[] {
   if (address === null)
     return isSet ? [] : [error("SL-DOCTOR-HOST-NAME", { name: host, problem: "ENOTFOUND" }, "/etc/hosts")];
   const source = isSet ? "storm.local.hostname" : { en: "this machine's host name", zh: "本机的主机名" };
@@ -109,10 +123,10 @@ const knownErrors: readonly (readonly [RegExp, Text])[] = [
   ],
 ];
 
-function reportStopped(installation: Installation, { role, logFile, error: reason, pid }: StoppedDaemon): Finding {
+function reportStopped(installation: Installation, { role, logFile, error: reason, pid }: StoppedDaemon): Problem {
   const process = role === "zookeeper" ? "ZooKeeper" : role;
   const start = `${pid === undefined ? "" : `${formatKillCommand(pid)}; `}${formatStartCommand(installation, role)}`;
-  if (reason === null) return warning("SL-DOCTOR-NOT-RUNNING", { process }, logFile, start);
+  if (reason === null) return warning("SL-DOCTOR-STOPPED", { process, node: "localhost", error: "" }, logFile, start);
   const { en, zh } = knownErrors.find(([pattern]) => pattern.test(reason))?.[1] ?? {
     en: "fix this error",
     zh: "解决该错误",

@@ -1,11 +1,13 @@
 /** Diagnoses the names, ids and versions with which nimbuses and supervisors have registered. This code is pure. */
+
 import { isLoopback } from "../../../src/runtime/index.ts";
 import type { RegisteredSupervisor } from "../../../src/storm/cluster-state/index.ts";
-import { error, type Finding, warning } from "../finding.ts";
+import type { Problem } from "../../../src/storm/health/index.ts";
+import { error, warning } from "../finding.ts";
 import type { LiveFacts } from "./live-facts.ts";
 
 /** `version` is that of nimbus, or null if it is unknown. `starting` names the topologies that await workers. */
-export function checkMembers(live: LiveFacts, version: string | null, starting: readonly string[] = []): Finding[] {
+export function checkMembers(live: LiveFacts, version: string | null, starting: readonly string[] = []): Problem[] {
   const { registrations, nimbuses } = live;
   if (registrations === null) return [];
   const { supervisors } = registrations;
@@ -24,7 +26,7 @@ export function checkMembers(live: LiveFacts, version: string | null, starting: 
   ];
 }
 
-function checkNames({ zooKeepers, seeds, nimbuses, slots }: LiveFacts): Finding[] {
+function checkNames({ zooKeepers, seeds, nimbuses, slots }: LiveFacts): Problem[] {
   const addresses = [...zooKeepers, ...seeds, ...nimbuses, ...slots].filter(({ isLocal }) => !isLocal);
   const hasSeveralMachines = addresses.some(({ address }) => address !== null);
   const members = [
@@ -40,7 +42,7 @@ function checkNames({ zooKeepers, seeds, nimbuses, slots }: LiveFacts): Finding[
   });
 }
 
-function checkId({ id, host, twinHost }: RegisteredSupervisor): Finding[] {
+function checkId({ id, host, twinHost }: RegisteredSupervisor): Problem[] {
   if (twinHost === null) return [];
   const [name = host, other = host] = [host, twinHost].sort();
   return [
@@ -52,7 +54,7 @@ function checkId({ id, host, twinHost }: RegisteredSupervisor): Finding[] {
 }
 
 /** Two supervisors may share a machine, but not a slot. */
-function checkSharedNames(supervisors: readonly RegisteredSupervisor[]): Finding[] {
+function checkSharedNames(supervisors: readonly RegisteredSupervisor[]): Problem[] {
   return [...Map.groupBy(supervisors, ({ host }) => host)].flatMap(([host, own]) => {
     const slots = own.flatMap((supervisor) => [...new Set(supervisor.slots)]);
     return new Set(slots).size < slots.length

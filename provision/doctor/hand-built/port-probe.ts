@@ -1,7 +1,9 @@
 /** Connects to a port, and tells a stopped daemon from a firewall and from a machine that is not there. */
+
 import type { Runtime } from "../../../src/runtime/index.ts";
+import type { Problem } from "../../../src/storm/health/index.ts";
 import { findConnectError } from "../connect-error.ts";
-import { error, type Finding, warning } from "../finding.ts";
+import { error, warning } from "../finding.ts";
 import { isOwnAddress, type Machine } from "../machine.ts";
 
 export interface PortProbe {
@@ -20,6 +22,12 @@ export interface PortProbe {
 
 /** SSH, ZooKeeper and nimbus. If one of these accepts or refuses a connection, the machine is running. */
 const witnessPorts = [22, 2181, 6627];
+
+const thisMachine = { en: "this machine", zh: "本机" };
+const openPorts = {
+  en: "open each port on that machine; with firewalld, run: firewall-cmd --permanent --add-port=PORT/tcp; firewall-cmd --reload",
+  zh: "请在该机器上逐个开放这些端口；使用 firewalld 时运行：firewall-cmd --permanent --add-port=PORT/tcp; firewall-cmd --reload",
+};
 
 export async function probePort(runtime: Runtime, machine: Machine, host: string, port: number): Promise<PortProbe> {
   const address = await machine.resolveAddress(host);
@@ -47,14 +55,14 @@ export function isCutOff({ state }: PortProbe): boolean {
 }
 
 /** Reports each machine with blocked ports, or without any response, once. This function is pure. */
-export function checkProbes(probes: readonly PortProbe[]): Finding[] {
+export function checkProbes(probes: readonly PortProbe[]): Problem[] {
   const failed = probes.filter(({ state }) => state === "blocked" || state === "silent");
   return [...Map.groupBy(failed, ({ address }) => address ?? "")].map(([address, own]) => {
     const host = own[0]?.host ?? address;
     const ports = [...new Set(own.map(({ port }) => port))].sort((a, b) => a - b).join(", ");
     const isRunning = probes.some((probe) => probe.address === address && probe.state !== "silent");
     return isRunning
-      ? error("SL-DOCTOR-PORT-BLOCKED", { host, ports }, address)
+      ? { ...error("SL-DOCTOR-HOST-FIREWALL", { sources: thisMachine, ports }, address, openPorts), on: host }
       : error("SL-DOCTOR-NO-RESPONSE", { host: host === address ? host : `${host} (${address})` }, address);
   });
 }
@@ -63,7 +71,7 @@ export function checkProbes(probes: readonly PortProbe[]): Finding[] {
  * Says that connections into this machine were not checked, if it is one of a cluster's several machines. `commands`
  * are the command lines of its processes. This function is pure.
  */
-export function checkInbound(probes: readonly PortProbe[], commands: readonly string[]): Finding[] {
+export function checkInbound(probes: readonly PortProbe[], commands: readonly string[]): Problem[] {
   const other = probes.find(({ isLocal, address }) => !isLocal && address !== null);
   const ports = [...new Set(probes.filter(({ isLocal }) => isLocal).map(({ port }) => port))].sort((a, b) => a - b);
   if (other === undefined || ports.length === 0) return [];

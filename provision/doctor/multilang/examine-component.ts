@@ -2,12 +2,13 @@
  * Tests a multilang component as a worker would drive it: the handshake, then a heartbeat and a tuple, or a spout's
  * commands. The component may be a spout or a bolt, so if it does not respond in one role, the other is tried.
  */
+
 import type { Runtime } from "../../../src/runtime/index.ts";
-import type { Finding } from "../finding.ts";
+import type { Problem } from "../../../src/storm/health/index.ts";
 import { type ComponentRole, type ComponentToExamine, Examiner } from "./examiner.ts";
 
 export interface ExaminedComponent {
-  readonly findings: readonly Finding[];
+  readonly findings: readonly Problem[];
   readonly role: ComponentRole;
   /** The values of each emitted tuple. */
   readonly emitted: readonly (readonly unknown[])[];

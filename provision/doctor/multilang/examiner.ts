@@ -1,4 +1,5 @@
 /** Runs one protocol exchange with a component's process, and records the problems. */
+
 import { getErrorMessage, isStormLabError, truncateText } from "../../../src/platform/base/index.ts";
 import {
   type ChildMessage,
@@ -7,7 +8,8 @@ import {
   type TupleMessage,
 } from "../../../src/platform/wire/multilang/index.ts";
 import { type Runtime, waitFor } from "../../../src/runtime/index.ts";
-import { error, type Finding, warning } from "../finding.ts";
+import type { Problem } from "../../../src/storm/health/index.ts";
+import { error, warning } from "../finding.ts";
 import { ComponentProcess } from "./component-process.ts";
 import { findError } from "./error-lines.ts";
 
@@ -41,7 +43,7 @@ const taskIds = [1];
 type WaitResult = "given" | "silence" | "ended" | "noise";
 
 export class Examiner {
-  readonly findings: Finding[] = [];
+  readonly findings: Problem[] = [];
   readonly emitted: (readonly unknown[])[] = [];
   readonly #runtime: Runtime;
   readonly #component: ComponentToExamine;
@@ -251,7 +253,7 @@ export class Examiner {
     this.#find(warning("SL-DOCTOR-SHELL-PID-FILE", { command: this.#command, pid }, path));
   }
 
-  #find(finding: Finding): void {
+  #find(finding: Problem): void {
     this.findings.push(finding);
   }
 

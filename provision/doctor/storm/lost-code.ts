@@ -1,7 +1,10 @@
 /** Determines how to repair a topology whose code or blobs nimbus has lost, and verifies the repair. */
+
 import { escapeControls, isStormLabError, quoteTypedArg } from "../../../src/platform/base/index.ts";
+import type { Problem } from "../../../src/storm/health/index.ts";
+import { advise, type CodeFix } from "../../../src/storm/health/index.ts";
 import { type ClusterLayout, findCodeCopies, finishRestore, loadCluster, type ProvisionContext } from "../../index.ts";
-import { type CodeFix, error, type Finding } from "../finding.ts";
+import { error } from "../finding.ts";
 
 type LostTopology = Pick<CodeFix, "cluster" | "id" | "topology">;
 
@@ -12,11 +15,11 @@ const submittedKey = /^(dep|storm-lab)-|-storm(jar\.jar|code\.ser|conf\.ser)$/;
 export async function withLostCode(
   context: ProvisionContext,
   layout: ClusterLayout,
-  findings: readonly Finding[],
-): Promise<readonly Finding[]> {
+  findings: readonly Problem[],
+): Promise<readonly Problem[]> {
   const cluster = layout.spec.name;
   const fix = `storm-lab doctor --fix --cluster ${cluster}`;
-  const addRepair = async (finding: Finding): Promise<Finding> => {
+  const addRepair = async (finding: Problem): Promise<Problem> => {
     if (finding.code !== "SL-DOCTOR-CODE-LOST" && finding.code !== "SL-DOCTOR-BLOB-LOST") return finding;
     const id = String(finding.values.id);
     const topology = escapeControls(String(finding.values.topology));
@@ -25,19 +28,29 @@ export async function withLostCode(
     const restorable = holder && {
       ...finding,
       where: id,
-      fix,
+      next: advise(fix),
       safe: { kind: "restore-code" as const, ...lost, node: holder.node },
     };
     if (finding.code === "SL-DOCTOR-BLOB-LOST") {
       const keys = String(finding.values.keys).split("\n");
       if (restorable !== null && keys.some((key) => holder?.keys.includes(key))) return restorable;
-      return { ...finding, ...describeLostBlobs(lost, keys), severity: finding.severity };
+      return { ...finding, where: id, next: describeLostBlobs(lost, keys).next };
     }
     if (restorable !== null) return restorable;
     // Do not offer to discard a topology while an unreachable host may still have its code.
-    if (unreached.length > 0)
-      return { ...finding, ...error("SL-DOCTOR-CODE-UNREACHABLE", { topology, nodes: unreached.join(", ") }, id) };
-    return { ...finding, ...error("SL-DOCTOR-CODE-GONE", { topology }, id, fix, { kind: "forget-topology", ...lost }) };
+    if (unreached.length > 0) {
+      const nodes = unreached.join(", ");
+      const next = advise({
+        en: `only ${nodes} may still have a copy; start that host or replace it in cluster.yaml, then run the doctor again`,
+        zh: `只有 ${nodes} 上可能还有副本；请启动该主机，或在 cluster.yaml 里把它换掉，然后再运行 doctor`,
+      });
+      return { ...finding, where: id, next };
+    }
+    const next = advise({
+      en: `no supervisor has a copy; to discard the topology, so that you can submit it again, run: ${fix}`,
+      zh: `supervisor 上没有副本；要放弃该 topology 以便重新提交，请运行：${fix}`,
+    });
+    return { ...finding, where: id, next, safe: { kind: "forget-topology", ...lost } };
   };
   return Promise.all(findings.map(addRepair));
 }
@@ -49,7 +62,7 @@ export async function withLostCode(
 export async function verifyRestore(
   context: ProvisionContext,
   fix: Extract<CodeFix, { kind: "restore-code" }>,
-): Promise<Finding | null> {
+): Promise<Problem | null> {
   const { cluster, id, topology, node } = fix;
   try {
     const missing = await finishRestore(context, await loadCluster(context, cluster), id, node);
@@ -62,18 +75,18 @@ export async function verifyRestore(
 }
 
 /** Advises uploading the user's own blobs first, because nimbus rejects a submission that maps a missing blob. */
-function describeLostBlobs({ cluster, id, topology }: LostTopology, keys: readonly string[]): Finding {
+function describeLostBlobs({ cluster, id, topology }: LostTopology, keys: readonly string[]): Problem {
   const own = keys.find((key) => !submittedKey.test(key));
-  const values = { topology, key: own ?? keys[0] ?? "" };
+  const values = { topology, count: keys.length, key: own ?? keys[0] ?? "" };
   if (own !== undefined) {
     const create = `storm-lab blobstore create ${quoteTypedArg(own)} -f FILE --cluster ${cluster}`;
-    return error("SL-DOCTOR-BLOB-GONE", values, id, {
-      en: `upload your file again: ${create}`,
-      zh: `请重新上传文件：${create}`,
+    return error("SL-DOCTOR-BLOB-LOST", values, id, {
+      en: `no supervisor has a copy, so upload your file again: ${create}`,
+      zh: `supervisor 上没有副本，请重新上传文件：${create}`,
     });
   }
-  return error("SL-DOCTOR-BLOB-GONE", values, id, {
-    en: "resubmit the topology by running your original submit command with --replace",
-    zh: "请加上 --replace 重新运行原来的 submit 命令，以重新提交该 topology",
+  return error("SL-DOCTOR-BLOB-LOST", values, id, {
+    en: "no supervisor has a copy, so resubmit the topology by running your original submit command with --replace",
+    zh: "supervisor 上没有副本，请加上 --replace 重新运行原来的 submit 命令，以重新提交该 topology",
   });
 }

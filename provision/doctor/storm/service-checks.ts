@@ -2,15 +2,17 @@
  * Slower checks that go beyond the health diagnosis: ZooKeeper's data and clock, the host name that nimbus advertises,
  * and each DRPC port. This code is pure.
  */
+
 import { quoteTypedArg } from "../../../src/platform/base/index.ts";
-import { error, type Finding, warning } from "../finding.ts";
+import type { Problem } from "../../../src/storm/health/index.ts";
+import { error, warning } from "../finding.ts";
 import type { ServiceFacts, ZooKeeperFacts } from "./service-facts.ts";
 
 /**
  * Checks the daemons. If ZooKeeper is down, only that is reported. `clusterOption` selects the cluster in suggested
  * commands, such as `--config storm.yaml`.
  */
-export function checkServices({ memory, unreadable, leader, silent }: ServiceFacts, clusterOption: string): Finding[] {
+export function checkServices({ memory, unreadable, leader, silent }: ServiceFacts, clusterOption: string): Problem[] {
   const { servers, root, state } = memory;
   if (state === "unreachable") return [error("SL-DOCTOR-ZK-UNREACHABLE", { servers }, servers)];
   if (state === "refused") return [error("SL-DOCTOR-ZK-ROOT-REFUSED", { root, servers }, root)];
@@ -32,7 +34,7 @@ const unreadableShownMax = 20;
 /** The tolerated clock skew. Storm's shortest default timeouts are 30 s, but 5 s with the classroom pace. */
 export const skewMaxMs = 3000;
 
-function checkClocks({ aheadMs, clocks, servers }: ZooKeeperFacts): Finding[] {
+function checkClocks({ aheadMs, clocks, servers }: ZooKeeperFacts): Problem[] {
   const all = [{ host: "localhost", aheadMs }, ...clocks];
   return all
     .filter((one) => Math.abs(one.aheadMs) > skewMaxMs)

@@ -1,6 +1,7 @@
 /** Queries the ZooKeeper, nimbus and DRPC servers listed in a storm.yaml, whether storm-lab's or Apache's. */
 
 import { isStormLabError } from "../../../src/platform/base/index.ts";
+import type { Text } from "../../../src/platform/i18n/index.ts";
 import { type Runtime, withTimeout } from "../../../src/runtime/index.ts";
 import {
   canRunJava,
@@ -22,7 +23,7 @@ import {
 import { callNimbusAt } from "../../../src/storm/health/index.ts";
 import { openZooKeeper, type ZooKeeperClient } from "../../../src/zookeeper/index.ts";
 import { findConnectError } from "../connect-error.ts";
-import { type ErrorText, toErrorText } from "../finding.ts";
+import { describeThrown } from "../finding.ts";
 
 export interface ServiceFacts {
   readonly memory: ZooKeeperFacts;
@@ -40,7 +41,7 @@ export interface ZooKeeperFacts {
   /** `missing`: the root does not exist. `refused`: it cannot be read or written. */
   readonly state: "reached" | "unreachable" | "missing" | "refused" | "failed";
   /** Why the state is `failed`: a server has opened a session, but a later request has failed. */
-  readonly problem?: ErrorText["what"];
+  readonly problem?: string | Text;
   /** How far this machine's clock is ahead of the clock of ZooKeeper's leader. */
   readonly aheadMs: number;
   readonly clocks: readonly SupervisorClock[];
@@ -77,7 +78,7 @@ async function gatherZooKeeperFacts(runtime: Runtime, conf: StormConf): Promise<
   const root = conf.getString("storm.zookeeper.root");
   const nothing = { servers: getConnectString(conf), root, clocks: [], aheadMs: 0 };
   let hasSession = false;
-  const fail = (problem: ErrorText["what"]): ZooKeeperFacts =>
+  const fail = (problem: string | Text): ZooKeeperFacts =>
     hasSession ? { ...nothing, state: "failed", problem } : { ...nothing, state: "unreachable" };
   const query = async () => {
     await using client = openMemory(runtime, conf);
@@ -87,7 +88,7 @@ async function gatherZooKeeperFacts(runtime: Runtime, conf: StormConf): Promise<
   };
   const late = { en: `timed out after ${memoryMs} ms`, zh: `超时（${memoryMs} ms）` };
   return withTimeout(runtime.timers, memoryMs, query(), () => fail(late)).catch((error: unknown) =>
-    isStormLabError(error, "SL-ZK-NO-AUTH") ? { ...nothing, state: "refused" } : fail(toErrorText(error).what),
+    isStormLabError(error, "SL-ZK-NO-AUTH") ? { ...nothing, state: "refused" } : fail(describeThrown(error)),
   );
 }
 

@@ -1,15 +1,15 @@
 /** Diagnoses a cluster's storm.yaml files from the collected facts. This code is pure. */
+
 import { isLoopback } from "../../../src/runtime/index.ts";
-import { error, type Finding, warning } from "../finding.ts";
+import type { Problem } from "../../../src/storm/health/index.ts";
+import { error, warning } from "../finding.ts";
 import { findOutliers } from "../outliers.ts";
 import type { YamlFacts } from "./yaml-facts.ts";
 
-export function checkYamls(yamls: readonly YamlFacts[]): Finding[] {
+export function checkYamls(yamls: readonly YamlFacts[]): Problem[] {
   const usable = yamls.filter(({ problem }) => problem === null);
   return [
-    ...yamls.flatMap(({ name, file, problem }) =>
-      problem === null ? [] : [error("SL-DOCTOR-YAML-BROKEN", { name, problem: problem.what }, file, problem.hint)],
-    ),
+    ...yamls.flatMap(({ problem }) => problem ?? []),
     ...checkValues(usable),
     ...checkShared(usable),
     ...checkIds(usable),
@@ -18,8 +18,8 @@ export function checkYamls(yamls: readonly YamlFacts[]): Finding[] {
 }
 
 /** Checks the files' values. A problem shared by several files is reported once. */
-function checkValues(yamls: readonly YamlFacts[]): Finding[] {
-  const found = new Map<string, Finding>();
+function checkValues(yamls: readonly YamlFacts[]): Problem[] {
+  const found = new Map<string, Problem>();
   for (const { file, misspelt, callSecs, messageSecs } of yamls) {
     const own = misspelt.map(({ key, guess }) => warning("SL-DOCTOR-YAML-KEY", { key, guess }, file));
     if (callSecs < messageSecs) own.push(warning("SL-DOCTOR-DRPC-TIMEOUT", { callSecs, messageSecs }, file));
@@ -31,7 +31,7 @@ function checkValues(yamls: readonly YamlFacts[]): Finding[] {
   return [...found.values()];
 }
 
-function checkShared(yamls: readonly YamlFacts[]): Finding[] {
+function checkShared(yamls: readonly YamlFacts[]): Problem[] {
   return Object.keys(yamls[0]?.shared ?? {}).flatMap((key) =>
     findOutliers(yamls, ({ shared }) => shared[key] ?? "").map(({ odd: { name, file }, usual }) => {
       const code = key.startsWith("drpc.") ? "SL-DOCTOR-DRPC-SERVERS" : "SL-DOCTOR-STORM-YAML";
@@ -43,7 +43,7 @@ function checkShared(yamls: readonly YamlFacts[]): Finding[] {
 /**
  * Finds duplicate supervisor ids, caused by a cloned machine or a shared folder. Nimbus treats them as one supervisor.
  */
-function checkIds(yamls: readonly YamlFacts[]): Finding[] {
+function checkIds(yamls: readonly YamlFacts[]): Problem[] {
   const first = new Map<string, string>();
   return yamls.flatMap(({ name, file, supervisorId }) => {
     if (supervisorId === null) return [];
@@ -53,7 +53,7 @@ function checkIds(yamls: readonly YamlFacts[]): Finding[] {
   });
 }
 
-function checkHosts(yamls: readonly YamlFacts[]): Finding[] {
+function checkHosts(yamls: readonly YamlFacts[]): Problem[] {
   const hosts = yamls.flatMap(({ file, hosts: own }) => own.map((one) => ({ ...one, file })));
   const isOne = hosts.every(({ address }) => address === null || isLoopback(address));
   const seen = new Set<string>();

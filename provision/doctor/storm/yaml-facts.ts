@@ -5,9 +5,10 @@ import { LSSupervisorId } from "../../../src/platform/wire/thrift/index.ts";
 import type { Runtime } from "../../../src/runtime/index.ts";
 import { LocalState, localStateKeys, NodePaths } from "../../../src/storm/cluster-state/index.ts";
 import { checkForOwnEngine, parseStormYaml, StormConf, suggestKey } from "../../../src/storm/conf/index.ts";
+import type { Problem } from "../../../src/storm/health/index.ts";
 import type { ClusterSpec } from "../../index.ts";
 import { stormKeyRules } from "../apache/storm-key-rules.ts";
-import { type ErrorText, toErrorText } from "../finding.ts";
+import { reportThrown } from "../finding.ts";
 import type { Machine } from "../machine.ts";
 
 export interface YamlFacts {
@@ -15,7 +16,7 @@ export interface YamlFacts {
   readonly name: string;
   readonly file: string;
   /** Why the file cannot be used. */
-  readonly problem: ErrorText | null;
+  readonly problem: Problem | null;
   /** Misspelt keys, and the keys that are probably meant. */
   readonly misspelt: readonly { readonly key: string; readonly guess: string }[];
   /** The values, as JSON, of the keys that must be equal on all nodes. */
@@ -61,7 +62,7 @@ export async function readYaml(
     const { values } = engine === "storm-lab" ? checkForOwnEngine(yaml) : yaml;
     return await gatherYamlFacts(runtime, machine, { name, file }, values);
   } catch (error) {
-    return { facts: { ...nothing, problem: toErrorText(error) }, conf: null };
+    return { facts: { ...nothing, problem: reportThrown("SL-DOCTOR-YAML-BROKEN", error, file) }, conf: null };
   }
 }
 

@@ -1,5 +1,5 @@
 /** Messages and fixes for the problems that can occur in both zoo.cfg and storm.yaml. */
-import type { CauseText } from "./doctor-text.ts";
+import type { CauseText } from "./cause-text.ts";
 import { yamlCauseTexts } from "./yaml-cause-texts.ts";
 import { zooCauseTexts } from "./zoo-cause-texts.ts";
 

@@ -1,5 +1,5 @@
 /** Messages and fixes for problems in a storm.yaml. */
-import type { CauseText } from "./doctor-text.ts";
+import type { CauseText } from "./cause-text.ts";
 
 export const yamlCauseTexts = {
   tab: {

@@ -1,5 +1,5 @@
 /** Messages and fixes for problems in a zoo.cfg. */
-import type { CauseText } from "./doctor-text.ts";
+import type { CauseText } from "./cause-text.ts";
 
 export const zooCauseTexts = {
   "comment-behind-value": {

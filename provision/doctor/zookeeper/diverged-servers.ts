@@ -2,15 +2,17 @@
  * Finds ZooKeeper servers whose data differ at the same zxid. That happens when only some machines of an ensemble are
  * reverted to a snapshot, because they use their zxids again and a leader compares nothing else.
  */
+
 import type { Endpoint, Runtime } from "../../../src/runtime/index.ts";
+import type { Problem } from "../../../src/storm/health/index.ts";
 import { askTreeSummary, formatHost } from "../../../src/zookeeper/index.ts";
-import { error, type Finding } from "../finding.ts";
+import { error } from "../finding.ts";
 
 /** A server does not read its zxid and its node count atomically, so a difference must show this often in a row. */
 const readingsMin = 3;
 
 /** `servers` belong to one ensemble. Never rejects. */
-export async function checkDivergedServers(runtime: Runtime, servers: readonly Endpoint[]): Promise<Finding[]> {
+export async function checkDivergedServers(runtime: Runtime, servers: readonly Endpoint[]): Promise<Problem[]> {
   let diverged = servers;
   for (let reading = 0; reading < readingsMin && diverged.length > 0; reading++)
     diverged = await listDiverged(runtime, servers, diverged);

@@ -1,14 +1,16 @@
 /** Diagnoses the servers in a zoo.cfg that run on other machines. This code is pure. */
+
 import { isLoopback } from "../../../src/runtime/index.ts";
-import { error, type Finding, warning } from "../finding.ts";
-import { suggestDoctorOn } from "../hand-built/live-checks.ts";
+import type { Problem } from "../../../src/storm/health/index.ts";
+import { suggestDoctorOn } from "../../../src/storm/health/index.ts";
+import { error, warning } from "../finding.ts";
 import type { OwnHost, PeerFacts } from "./peer-facts.ts";
 
 /**
  * Checks the peers, except for ports that cannot be reached at all. Debian and Ubuntu map a machine's own name to
  * 127.0.1.1; if this machine does, peers that refuse connections usually have the same problem.
  */
-export function checkPeers(peers: readonly PeerFacts[], ownHosts: readonly OwnHost[] = []): Finding[] {
+export function checkPeers(peers: readonly PeerFacts[], ownHosts: readonly OwnHost[] = []): Problem[] {
   const remote = peers.filter(
     ({ election: { address } }) => address !== null && address !== "0.0.0.0" && !isLoopback(address),
   );
@@ -26,7 +28,7 @@ export function checkPeers(peers: readonly PeerFacts[], ownHosts: readonly OwnHo
   return [...ofOwn, ...peers.filter((peer) => !explained.includes(peer)).flatMap(checkPeer)];
 }
 
-function checkPeer({ id, configFile, election, quorum, mode, actual }: PeerFacts): Finding[] {
+function checkPeer({ id, configFile, election, quorum, mode, actual }: PeerFacts): Problem[] {
   const { host, port, state, isLocal } = election;
   const place = `${host}:${port}`;
   if (host === "0.0.0.0") return [error("SL-DOCTOR-ZK-WILDCARD", { id }, configFile)];
@@ -38,12 +40,4 @@ function checkPeer({ id, configFile, election, quorum, mode, actual }: PeerFacts
   if (state !== "closed") return [];
   if (mode !== null) return [error("SL-DOCTOR-ZK-ELECTION", { id, host, port }, place, suggestDoctorOn(host))];
   return [warning("SL-DOCTOR-ZK-PEER", { id, host, port }, place, isLocal ? null : suggestDoctorOn(host))];
-}
-
-/** Reports that the `own` servers, which are running, and their peers are too few to elect a leader. */
-export function checkMajority(peers: readonly PeerFacts[], own: number): Finding[] {
-  const stopped = peers.filter(({ election, mode }) => election.state === "closed" && mode === null);
-  const servers = peers.length + own;
-  const values = { running: servers - stopped.length, servers, needed: Math.floor(servers / 2) + 1 };
-  return values.running < values.needed ? [error("SL-DOCTOR-ZK-MAJORITY", values, peers[0]?.configFile ?? "")] : [];
 }

@@ -1,33 +1,29 @@
 /** Diagnoses ZooKeeper servers from the collected facts. This code is pure. */
-import { formatCopyCommand, formatWriteCommand } from "../../../src/platform/base/index.ts";
-import { error, type Finding, warning } from "../finding.ts";
+
+import { formatWriteCommand } from "../../../src/platform/base/index.ts";
+import type { Problem } from "../../../src/storm/health/index.ts";
+import { advise, reportLostQuorum } from "../../../src/storm/health/index.ts";
+import { error, warning } from "../finding.ts";
 import { findOutliers } from "../outliers.ts";
+import type { PeerFacts } from "./peer-facts.ts";
 import type { ServerFacts } from "./server-facts.ts";
 
 type ConfiguredServer = ServerFacts & { readonly config: NonNullable<ServerFacts["config"]> };
 
-export function checkServers(servers: readonly ServerFacts[]): Finding[] {
-  const configured = servers.filter((server): server is ConfiguredServer => server.config !== null);
+export function checkServers(servers: readonly ServerFacts[]): Problem[] {
+  const configured = servers.filter(isConfigured);
   return [
-    ...servers.flatMap(checkConfig),
+    ...servers.flatMap(({ problem }) => problem ?? []),
     ...checkNumbers(configured),
     ...checkLists(configured),
     ...checkShared(configured),
-    ...checkServing(configured),
+    ...checkAnswers(configured),
     ...configured.flatMap(checkCounters),
   ];
 }
 
-function checkConfig({ configFile, problem }: ServerFacts): Finding[] {
-  if (problem === null) return [];
-  const { what, hint, sample } = problem;
-  if (sample === null) return [error("SL-DOCTOR-ZOO-CFG-BROKEN", { problem: what }, configFile, hint)];
-  const copy = { kind: "copy-file", from: sample, path: configFile } as const;
-  return [error("SL-DOCTOR-ZOO-SAMPLE", { file: configFile }, sample, formatCopyCommand(sample, configFile), copy)];
-}
-
 /** Checks that each ensemble member has a unique id in myid, and a matching `server.N` line. */
-function checkNumbers(servers: readonly ConfiguredServer[]): Finding[] {
+function checkNumbers(servers: readonly ConfiguredServer[]): Problem[] {
   const cloned = servers.flatMap(checkMachineId);
   if (cloned.length > 0) return cloned;
   const members = servers.filter(({ config }) => config.servers.length > 1);
@@ -42,7 +38,7 @@ function checkNumbers(servers: readonly ConfiguredServer[]): Finding[] {
     .map((server) => reportWrongId(server, owners));
 }
 
-function checkMachineId({ config, myid, machineId = null }: ConfiguredServer): Finding[] {
+function checkMachineId({ config, myid, machineId = null }: ConfiguredServer): Problem[] {
   const claimed = config.servers.find(({ id }) => String(id) === myid);
   if (claimed === undefined || machineId === null || claimed.id === machineId) return [];
   const file = `${config.dataDir}/myid`;
@@ -58,7 +54,7 @@ function checkMachineId({ config, myid, machineId = null }: ConfiguredServer): F
 function reportWrongId(
   { config, myid, machineId, ...server }: ConfiguredServer,
   owners: ReadonlyMap<string, ConfiguredServer>,
-): Finding {
+): Problem {
   const ownId = machineId ?? server.ownId;
   const free = config.servers.map(({ id }) => String(id)).filter((id) => !owners.has(id));
   const candidateIds = ownId !== null && free.includes(String(ownId)) ? [String(ownId)] : free;
@@ -68,7 +64,7 @@ function reportWrongId(
   const write = isSure ? formatWriteCommand(id, file) : null;
   const values = { file, id: candidateIds.join(" / "), found: myid ?? "" };
   if (myid === null) {
-    const safe = isSure ? ({ kind: "write-file", path: file, text: `${id}\n` } as const) : null;
+    const safe = isSure ? ({ kind: "write-file", path: file, text: `${id}\n` } as const) : undefined;
     return error("SL-DOCTOR-MYID-MISSING", values, file, write, safe);
   }
   const other = owners.get(myid);
@@ -77,17 +73,17 @@ function reportWrongId(
   return error("SL-DOCTOR-MYID", values, file, write);
 }
 
-function checkLists(servers: readonly ConfiguredServer[]): Finding[] {
+function checkLists(servers: readonly ConfiguredServer[]): Problem[] {
   return findOutliers(servers, ({ config }) => config.serverLines.join("\n")).map(({ odd, usual }) =>
     error("SL-DOCTOR-ZOO-CFG", { file: odd.configFile, other: usual.configFile }, odd.configFile),
   );
 }
 
 /** Copies of one zoo.cfg on one machine may share a folder or a port that only one server can use. */
-function checkShared(servers: readonly ConfiguredServer[]): Finding[] {
+function checkShared(servers: readonly ConfiguredServer[]): Problem[] {
   const hosts = new Set(servers.flatMap(({ config }) => config.servers.map(({ host }) => host)));
   if (hosts.size > 1) return [];
-  const found: Finding[] = [];
+  const found: Problem[] = [];
   for (const key of ["dataDir", "clientPort"] as const) {
     const first = new Map<string, string>();
     for (const { config, configFile } of servers) {
@@ -103,33 +99,46 @@ function checkShared(servers: readonly ConfiguredServer[]): Finding[] {
 
 const modes = new Set<string>(["leader", "follower", "observer", "standalone", "restricted"]);
 
-function checkServing(servers: readonly ConfiguredServer[]): Finding[] {
-  const members = Math.max(servers.length, ...servers.map(({ config }) => config.servers.length));
-  const serving = servers.filter(({ answer }) => modes.has(answer.state));
-  const down = servers.filter((server) => !serving.includes(server));
-  if (members > 1 && servers.length > 1 && serving.length === 0) return [reportNoMajority(servers, members)];
+function checkAnswers(servers: readonly ConfiguredServer[]): Problem[] {
   const leaders = servers.filter(({ answer }) => answer.state === "leader" || answer.state === "standalone");
   return [
     ...(leaders.length > 1 ? [error("SL-DOCTOR-ZK-LEADERS", { leaders: leaders.length }, "srvr")] : []),
-    ...down.map(reportNotServing),
+    ...servers
+      .filter(({ answer }) => answer.state === "closed")
+      .map((server) =>
+        warning("SL-DOCTOR-ZK-CONNECTIONS", { server: formatName(server) }, formatClientAddress(server)),
+      ),
   ];
 }
 
-function reportNoMajority(servers: readonly ConfiguredServer[], members: number): Finding {
+/**
+ * Checks whether the servers of some zoo.cfg files serve clients. `peers` are their ensemble's servers on other
+ * machines. For a whole cluster, the diagnosis of its daemons does this.
+ */
+export function checkServing(all: readonly ServerFacts[], peers: readonly PeerFacts[] = []): Problem[] {
+  const servers = all.filter(isConfigured);
+  const members = Math.max(servers.length, ...servers.map(({ config }) => config.servers.length));
+  const down = servers.filter(({ answer }) => !modes.has(answer.state));
   const absent = servers.filter(({ answer }) => answer.state === "absent");
-  const running = servers.length - absent.length;
-  const needed = Math.floor(members / 2) + 1;
-  const values = { running, servers: members, needed };
-  const code = running < needed ? "SL-DOCTOR-ZK-MAJORITY" : "SL-DOCTOR-ZK-APART";
-  return error(code, values, servers.map(formatClientAddress).join(", "), running < needed ? absent[0]?.start : null);
+  const where = servers.map(formatClientAddress).join(", ");
+  if (servers.length > 1 && down.length === servers.length)
+    return [
+      { ...reportLostQuorum(servers.length - absent.length, members, absent[0] && advise(absent[0].start)), where },
+    ];
+  const running = members - peers.filter(({ election, mode }) => election.state === "closed" && mode === null).length;
+  const lacksPeers = servers.length === 1 && servers[0]?.answer.state === "looking" && 2 * running <= members;
+  return lacksPeers ? [{ ...reportLostQuorum(running, members), where }] : down.flatMap(reportNotServing);
 }
 
-function reportNotServing(server: ConfiguredServer): Finding {
+function reportNotServing(server: ConfiguredServer): Problem[] {
   const { answer, start } = server;
   const values = { server: formatName(server), place: formatClientAddress(server) };
-  if (answer.state === "absent") return warning("SL-DOCTOR-ZK-ABSENT", values, server.configFile, start);
-  const code = answer.state === "closed" ? "SL-DOCTOR-ZK-CONNECTIONS" : "SL-DOCTOR-ZK-DOWN";
-  return warning(code, values, formatClientAddress(server));
+  if (answer.state === "absent") return [warning("SL-DOCTOR-ZK-ABSENT", values, server.configFile, start)];
+  return answer.state === "closed" ? [] : [warning("SL-DOCTOR-ZK-DOWN", values, values.place)];
+}
+
+function isConfigured(server: ServerFacts): server is ConfiguredServer {
+  return server.config !== null;
 }
 
 /** The limit for the average fsync time: a tenth of ZooKeeper's `fsync.warningthresholdms` for a single fsync. */
@@ -140,12 +149,12 @@ const syncsMin = 10;
 const lateClientsMin = 10;
 const gigabyte = 1024 ** 3;
 
-function checkCounters(server: ConfiguredServer): Finding[] {
+function checkCounters(server: ConfiguredServer): Problem[] {
   const { answer, config, configFile, dataBytes, lateClients } = server;
   const count = (name: string) => answer.counters?.get(name) ?? 0;
   const where = `mntr, ${formatClientAddress(server)}`;
   const name = formatName(server);
-  const found: Finding[] = [];
+  const found: Problem[] = [];
   const syncMs = Math.round(count("avg_fsynctime"));
   if (syncMs >= slowSyncMs && count("cnt_fsynctime") >= syncsMin)
     found.push(warning("SL-DOCTOR-ZK-FSYNC", { server: name, syncMs, max: count("max_fsynctime") }, where));

@@ -2,8 +2,11 @@
  * Collects the facts about one ZooKeeper server, storm-lab's or Apache's: its zoo.cfg, its data folder and its
  * responses.
  */
+
+import { formatCopyCommand } from "../../../src/platform/base/index.ts";
 import type { Text } from "../../../src/platform/i18n/index.ts";
 import { ignoreDenied, listFolderIfExists, NetError, type Runtime } from "../../../src/runtime/index.ts";
+import type { Problem } from "../../../src/storm/health/index.ts";
 import {
   loadZooKeeperServer,
   parseServerVersion,
@@ -12,13 +15,13 @@ import {
 } from "../../../src/zookeeper/index.ts";
 import { parseLateClients } from "../daemon-log.ts";
 import { readTail } from "../file-tail.ts";
-import { type ErrorText, toErrorText } from "../finding.ts";
+import { error, reportThrown } from "../finding.ts";
 
 export interface ServerFacts {
   readonly configFile: string;
   /** The parsed configuration, or null if the file is invalid, in which case `problem` gives the reason. */
   readonly config: ConfigFacts | null;
-  readonly problem: ConfigProblem | null;
+  readonly problem: Problem | null;
   /** The server id inferred from the configuration's location, or null if none can be inferred. */
   readonly ownId: number | null;
   /** The id of the only `server.N` line that names this machine, if the others name other machines. */
@@ -54,11 +57,6 @@ export interface ServerSettings
     "dataDir" | "dataLogDir" | "clientPort" | "clientAddress" | "servers" | "quorumListenOnAllIps"
   > {
   readonly purge: Pick<ZooConfig["purge"], "intervalHours">;
-}
-
-export interface ConfigProblem extends ErrorText {
-  /** The path of zoo_sample.cfg, if only the sample exists. */
-  readonly sample: string | null;
 }
 
 export interface ServerResponse {
@@ -129,14 +127,16 @@ async function countLateClients(runtime: Runtime, configFile: string): Promise<n
 async function readConfig(
   runtime: Runtime,
   file: string,
-): Promise<{ readonly config: ZooConfig } | { readonly problem: ConfigProblem }> {
+): Promise<{ readonly config: ZooConfig } | { readonly problem: Problem }> {
   const { readZooConfig } = await loadZooKeeperServer();
   try {
     return { config: await readZooConfig(runtime, file) };
-  } catch (error) {
+  } catch (thrown) {
     const sample = `${file.slice(0, file.lastIndexOf("/") + 1)}zoo_sample.cfg`;
-    const onlySample = (await runtime.fs.stat(file)) === null && (await runtime.fs.stat(sample)) !== null;
-    return { problem: { ...toErrorText(error), sample: onlySample ? sample : null } };
+    if ((await runtime.fs.stat(file)) !== null || (await runtime.fs.stat(sample)) === null)
+      return { problem: reportThrown("SL-DOCTOR-ZOO-CFG-BROKEN", thrown, file) };
+    const copy = { kind: "copy-file", from: sample, path: file } as const;
+    return { problem: error("SL-DOCTOR-ZOO-SAMPLE", { file }, sample, formatCopyCommand(sample, file), copy) };
   }
 }
 

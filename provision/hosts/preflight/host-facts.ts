@@ -4,13 +4,14 @@
  */
 
 import { isStormLabError, must, type StormLabError } from "../../../src/platform/base/index.ts";
-import type { Runtime } from "../../../src/runtime/index.ts";
+import { parseTcpTable, type Runtime } from "../../../src/runtime/index.ts";
 import { isService } from "../../../src/services/index.ts";
 import { buildJavaProbeScript, type JavaFacts, parseJavaFacts } from "../../../src/software/index.ts";
 import { toHostLayout, toInternalLayout } from "../../cluster/compute-layout.ts";
 import { estimateFootprints, type Footprint } from "../../cluster/footprint.ts";
 import { type ClusterLayout, type Daemon, listAllDaemons, type PlannedPort } from "../../cluster/layout.ts";
 import { getNodeHostName } from "../../cluster/node-part.ts";
+import type { MachineFacts } from "../../host-problems/machine-facts.ts";
 import type { Host } from "../../site/host.ts";
 import type { PortHolder, ProvisionContext } from "../../site/provision-context.ts";
 import { hostLostError } from "../ssh/errors.ts";
@@ -45,29 +46,21 @@ export interface HostSystem {
   readonly missingLibrary: string | undefined;
 }
 
+type ProbedFact =
+  "availableBytes" | "freeBytes" | "openFilesMax" | "homeProblem" | "writableSshPaths" | "takenPorts" | "aheadMs";
+
 /** The facts about one host. Unless noted otherwise, null means that the host did not report the value. */
-export interface HostFacts extends HostSystem, JavaFacts {
-  readonly availableBytes: number | null;
-  readonly freeBytes: number | null;
-  readonly openFilesMax: number | null;
-  /** Why programs cannot be installed and run in storm-lab's home folder, or null if they can. */
-  readonly homeProblem: string | null;
+export interface HostFacts extends HostSystem, JavaFacts, Required<Pick<MachineFacts, ProbedFact>> {
   /** The type of the file system that has storm-lab's home folder, such as `ext4` or `nfs4`. */
   readonly fileSystem: string | null;
   /** The name of the user who logs in. */
   readonly user: string | null;
-  /** The paths to the user's authorized_keys that others can write, separated by spaces. Null if there are none. */
-  readonly writableSshPaths: string | null;
   /** The address to which the host resolves its own name, or null if the name does not resolve. */
   readonly ownAddress: string | null;
   /** True means that `ownAddress` belongs to another machine, such as a router. */
   readonly isForeign: boolean;
-  /** Ports that the host's daemons need but that other programs use. */
-  readonly takenPorts: readonly (PlannedPort & { readonly holder: PortHolder | null })[];
   /** Whether daemons of this cluster are running on the host. */
   readonly runsOurs: boolean;
-  /** How far the host's clock is ahead of this machine's. */
-  readonly aheadMs: number | null;
 }
 
 /** A host whose probe takes longer is considered down. */
@@ -153,7 +146,7 @@ export function parseHostFacts(text: string, { ports, folder, nowMs }: ProbeCont
   });
   const getAll = (name: string) => entries.filter((one) => one.name === name).map(({ value }) => value);
   const getFirst = (name: string) => getAll(name).find((value) => value !== "") ?? null;
-  const taken = getAll("taken").map((value) => value.split(" "));
+  const taken = parseTcpTable(text);
   const holders = new Map(getAll("holder").map(parsePortHolder));
   const isOurs = (holder: PortHolder | undefined) => holder?.command.includes(`${folder}/`) === true;
   return {
@@ -173,7 +166,7 @@ export function parseHostFacts(text: string, { ports, folder, nowMs }: ProbeCont
     ownAddress: getFirst("address"),
     isForeign: getFirst("foreign") !== null,
     takenPorts: ports.flatMap((planned) => {
-      const inode = taken.find(([port]) => Number(port) === planned.port)?.[1];
+      const inode = taken.find(({ localPort }) => localPort === planned.port)?.inode;
       const holder = holders.get(inode ?? "");
       return inode === undefined || isOurs(holder) ? [] : [{ ...planned, holder: holder ?? null }];
     }),

@@ -29,7 +29,7 @@ done`;
 export const probeScript = `
 echo "time $(date +%s.%N)"
 export LC_ALL=C
-home=$1 own=$2 ports=" $3 "
+home=$1 own=$2 ports=$3
 ${systemScript}
 memory=$(${availableMemoryScript})
 echo "memory $memory"
@@ -53,14 +53,10 @@ address=$(getent ahosts "$own" | { read -r first _; echo "$first"; })
 echo "address $address"
 case $address in *.*) grep -A 1 -F -- "-- $address" /proc/net/fib_trie | grep -q 'host LOCAL' || echo "foreign $address" ;; esac
 
-inodes=" "
-while read -r _ local _ state _ _ _ _ _ inode _; do
-  port=$(printf %d "0x\${local##*:}" 2>/dev/null)
-  case $state$ports in 0A*" $port "*) echo "taken $port $inode"; inodes="$inodes$inode " ;; esac
-done <<END
-$(cat /proc/net/tcp /proc/net/tcp6 2>/dev/null | grep ' 0A ')
-END
-[ "$inodes" = " " ] || ls -l /proc/[0-9]*/fd 2>/dev/null | while read -r line; do
+listeners=$(grep -hsE ":($(printf '%04X|' $ports)none) [0-9A-F:]+ 0A " /proc/net/tcp /proc/net/tcp6)
+echo "$listeners"
+inodes=" $(echo "$listeners" | awk '{ printf "%s ", $10 }')"
+[ -z "$listeners" ] || ls -l /proc/[0-9]*/fd 2>/dev/null | while read -r line; do
   case $line in
     /proc/*) pid=\${line#/proc/} pid=\${pid%%/*} ;;
     *'socket:['*)

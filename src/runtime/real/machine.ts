@@ -4,12 +4,13 @@
 
 import { lookup } from "node:dns/promises";
 import { existsSync, readdirSync, readFileSync, readlinkSync, rmdirSync } from "node:fs";
-import { mkdtemp, stat, statfs } from "node:fs/promises";
+import { mkdtemp, stat } from "node:fs/promises";
 import { availableParallelism, cpus, freemem, hostname, release, tmpdir, totalmem, type } from "node:os";
 import { getErrorMessage } from "../../platform/base/index.ts";
 import { dirname, join } from "../../platform/base/paths.ts";
 import { findLocalAddress, listOwnAddresses } from "./address-watch.ts";
 import { findBsdPortHolder, listBsdProcesses, readBsdAvailableBytes } from "./bsd-machine.ts";
+import { readFreeBytes } from "./free-space.ts";
 import { platform } from "./platform.ts";
 import { parseTcpTable, tcpTableFiles } from "./tcp-table.ts";
 
@@ -21,11 +22,7 @@ export const thisMachine = {
       ({ address }) => address,
       () => null,
     ),
-  readFreeBytes: (folder: string) =>
-    statfs(folder).then(
-      ({ bavail, bsize }) => bavail * bsize,
-      () => null,
-    ),
+  readFreeBytes,
   getHostName: hostname,
   findPortHolder,
   readSystemFacts,
@@ -54,20 +51,20 @@ export function findDefaultAddress(): Promise<string | null> {
 /** Describes the disk of a folder, which need not exist. Returns null if the system does not report its free space. */
 export async function readDisk(folder: string): Promise<{ device: number; freeBytes: number } | null> {
   const path = findExistingAncestor(folder);
-  const freeBytes = await thisMachine.readFreeBytes(path);
+  const freeBytes = await readFreeBytes(path);
   return freeBytes === null ? null : { device: (await stat(path)).dev, freeBytes };
 }
 
 async function readSystemFacts(folder: string) {
   const path = findExistingAncestor(folder);
-  const { bavail, bsize } = await statfs(path);
   return {
     nodeVersion: process.version,
-    platform,
+    kernel: type(),
     glibc: getGlibcVersion(),
     availableBytes: readAvailableBytes(),
     openFilesMax: openFilesMax(),
-    disk: { path, freeBytes: bavail * bsize },
+    home: path,
+    freeBytes: await readFreeBytes(path),
     temp: {
       path: tmpdir(),
       problem: await catchErrorMessage(async () => rmdirSync(await mkdtemp(join(tmpdir(), "storm-lab-doctor-")))),

@@ -11,6 +11,8 @@ export interface TcpTableRow {
   readonly remotePort: number;
   /** `other`: the connection is being opened or closed, or has ended within the last minute. */
   readonly state: "listening" | "established" | "other";
+  /** For a listener, the number of connections that wait to be accepted. */
+  readonly queued?: number;
   /** The socket's owner. It is meaningless if the inode is 0. */
   readonly uid: number;
   /** The links in /proc/PID/fd name the socket as `socket:[INODE]`. */
@@ -18,16 +20,17 @@ export interface TcpTableRow {
 }
 
 const states: Readonly<Record<string, TcpTableRow["state"]>> = { "01": "established", "0A": "listening" };
-const row = /^ *\d+: (\w+):(\w{4}) (\w+):(\w{4}) (\w\w) (?:\S+ +){3}(\d+) +\S+ +(\d+)/gm;
+const row = /^ *\d+: (\w+):(\w{4}) (\w+):(\w{4}) (\w\w) \w+:(\w+) (?:\S+ +){2}(\d+) +\S+ +(\d+)/gm;
 
 export function parseTcpTable(text: string): TcpTableRow[] {
   return [...text.matchAll(row)].map(
-    ([, local = "", port = "", remote = "", peerPort = "", state = "", uid, inode = ""]) => ({
+    ([, local = "", port = "", remote = "", peerPort = "", state = "", queued = "", uid, inode = ""]) => ({
       localAddress: decodeAddress(local),
       localPort: Number.parseInt(port, 16),
       remoteAddress: decodeAddress(remote),
       remotePort: Number.parseInt(peerPort, 16),
       state: states[state] ?? "other",
+      queued: Number.parseInt(queued, 16),
       uid: Number(uid),
       inode,
     }),

@@ -1,4 +1,5 @@
 /** Collects the facts about a cluster from its daemons. Each request has a timeout. */
+
 import { retryProbe } from "../../platform/base/index.ts";
 import { type ClusterSummary, NotAliveException } from "../../platform/wire/thrift/index.ts";
 import type { Runtime } from "../../runtime/index.ts";
@@ -14,11 +15,34 @@ import {
   type TopologyFacts,
 } from "./facts.ts";
 import { callNimbusAt, type ProbeResult, probeDaemon } from "./probes.ts";
+import { findSeverity } from "./report.ts";
+import { findProblems } from "./rules.ts";
 import { type HealthSource, listForeignDaemons } from "./source.ts";
 import { fetchDrpcFunctions, fetchTopologyFacts } from "./topology-facts.ts";
 
+/**
+ * How far to look. `quick` asks the daemons. `machines` adds disks and out-of-memory kills, and firewalls if anything
+ * is wrong. `files` is for the doctor, which also reads the cluster's files, and always looks for firewalls.
+ */
+export type Depth = "quick" | "machines" | "files";
+
 /** Rejects only with the errors of `source`. */
-export async function collectFacts(runtime: Runtime, source: HealthSource): Promise<HealthFacts> {
+export async function collectFacts(
+  runtime: Runtime,
+  source: HealthSource,
+  depth: Depth = "quick",
+): Promise<HealthFacts> {
+  const facts = await askDaemons(runtime, source);
+  if (depth === "quick") return facts;
+  const isNetworkDue = () => depth === "files" || findSeverity(findProblems(facts)) !== null;
+  const found = await Promise.all([
+    source.checkNetwork !== undefined && isNetworkDue() ? source.checkNetwork(facts.daemons) : [],
+    source.checkResources?.(facts.daemons) ?? [],
+  ]);
+  return { ...facts, machineProblems: found.flat() };
+}
+
+async function askDaemons(runtime: Runtime, source: HealthSource): Promise<HealthFacts> {
   const listing = source.listProcesses?.() ?? Promise.resolve([]);
   const [processes, probed, otherNimbus = null, outsideSurvey] = await Promise.all([
     listing,

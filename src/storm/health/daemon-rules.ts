@@ -1,41 +1,60 @@
 /** Finds the problems of a cluster's daemons. This code is pure. */
+import type { Text } from "../../platform/i18n/index.ts";
 import { type DaemonFacts, type HealthFacts, hasLeader, isHalted, isServingClients } from "./facts.ts";
-import { createProblem, type Problem } from "./problem.ts";
+import { advise, createProblem, type NextStep, type Problem } from "./problem.ts";
 import type { Subject } from "./report.ts";
 
 export function findDaemonProblems(facts: HealthFacts): Problem[] {
-  const { daemons, otherNimbus: address } = facts;
-  const halted = daemons.filter(isHalted).map(reportHalted);
+  const { daemons } = facts;
+  const halted = daemons.filter(isHalted).map((daemon) => reportHalted(daemon, facts));
   // If another cluster's nimbus has responded, the other responses may be that cluster's too, so skip their checks.
-  if (address !== null)
-    return [
-      createProblem("error", "SL-DOCTOR-OTHER-CLUSTER", { role: "nimbus" }, { address }, "up --ports free"),
-      ...halted,
-    ];
-  const quorum = checkQuorum(facts);
-  const lostCode = facts.lostCode.map(({ id, name }) =>
-    createProblem("error", "SL-DOCTOR-CODE-LOST", { role: "nimbus" }, { topology: name, id }, "doctor --fix"),
-  );
-  const causes = [...quorum, ...lostCode];
-  const isExplained = ({ role, mode }: DaemonFacts) =>
-    role === "nimbus" ? causes.length > 0 : mode === "looking" && quorum.length > 0;
+  if (facts.otherNimbus !== null) return halted;
   return [
-    ...(causes.length > 0 ? causes : checkLeader(facts)),
+    ...checkQuorum(facts),
+    ...facts.lostCode.map(({ id, name }) =>
+      createProblem("error", "SL-DOCTOR-CODE-LOST", { role: "nimbus" }, { topology: name, id }, "doctor --fix"),
+    ),
+    ...checkLeader(facts),
     ...halted,
-    ...daemons.filter((each) => !isHalted(each) && !isExplained(each)).flatMap((each) => checkResponse(each, facts)),
+    ...daemons.filter((each) => !isHalted(each)).flatMap((each) => checkResponse(each, facts)),
     ...checkSlots(facts),
   ];
+}
+
+/** The one rule for an ensemble in which no server serves clients. `running` counts those that may be running. */
+export function reportLostQuorum(running: number, servers: number, start?: NextStep | string): Problem {
+  const values = { running, servers, needed: Math.floor(servers / 2) + 1 };
+  return running < values.needed
+    ? createProblem("error", "SL-DOCTOR-ZK-MAJORITY", { role: "zookeeper" }, values, start)
+    : createProblem("error", "SL-DOCTOR-ZK-APART", { role: "zookeeper" }, values);
+}
+
+/** Advises running the doctor on the machine whose files and logs have the answer. */
+export function suggestDoctorOn(host: string): Text {
+  return {
+    en: `run \`storm-lab doctor\` on ${host}, where it can read the daemon's files and log`,
+    zh: `请在 ${host} 上运行 \`storm-lab doctor\`，以检查该守护进程的文件和日志`,
+  };
 }
 
 function toSubject({ role, id, node }: DaemonFacts): Subject {
   return { role, daemon: id, node };
 }
 
-function reportHalted(daemon: DaemonFacts): Problem {
+function reportHalted(daemon: DaemonFacts, { daemons }: HealthFacts): Problem {
   const { id: process, node } = daemon;
+  const othersOnNode = daemons.filter(
+    (each) => each.isManaged && each.node === node && each.process !== "stopped",
+  ).length;
   return daemon.process === "paused"
     ? createProblem("error", "SL-DOCTOR-PAUSED", toSubject(daemon), { process }, `resume ${process}`)
-    : createProblem("error", "SL-DOCTOR-STOPPED", toSubject(daemon), { process, node }, `start ${process}`);
+    : createProblem(
+        "error",
+        "SL-DOCTOR-STOPPED",
+        toSubject(daemon),
+        { process, node, error: "", othersOnNode },
+        `start ${process}`,
+      );
 }
 
 /**
@@ -44,17 +63,27 @@ function reportHalted(daemon: DaemonFacts): Problem {
  */
 function isDown(daemon: DaemonFacts, { isInside, daemons }: HealthFacts): boolean {
   if (isHalted(daemon)) return true;
-  if (daemon.responds !== false) return false;
+  if (daemon.responds !== false || daemon.port === "cut-off") return false;
   return isInside || (daemon.process !== "running" && daemons.some(({ responds }) => responds === true));
 }
 
 function checkResponse(daemon: DaemonFacts, facts: HealthFacts): Problem[] {
   const { id, role, node, process, responds, mode, isManaged } = daemon;
   const subject = toSubject(daemon);
-  const values = { process: id, node };
+  const values = { process: id, node, port: daemon.address?.port ?? 0 };
   const logs = isManaged ? `logs ${id}` : undefined;
   if (role === "zookeeper" && mode === "looking")
-    return [createProblem("error", "SL-DOCTOR-ZK-DOWN", subject, { server: id }, logs)];
+    return [
+      createProblem(
+        "error",
+        "SL-DOCTOR-ZK-DOWN",
+        subject,
+        { server: isManaged ? id : node },
+        logs ?? advise(suggestDoctorOn(node)),
+      ),
+    ];
+  // Whoever has tried the port also knows why it failed, and reports that.
+  if (daemon.port !== undefined) return [];
   if (process === "lost" && responds !== true) return [createProblem("unknown", "SL-DOCTOR-SILENT", subject, values)];
   if (responds !== false) return [];
   const { title, externalAddress: address } = daemon;
@@ -72,19 +101,11 @@ function checkQuorum(facts: HealthFacts): Problem[] {
   // Apache's nimbus reads its summary from ZooKeeper, so the servers run, and only this machine cannot reach them.
   if (facts.summary !== null && !facts.daemons.some(({ isManaged }) => isManaged)) return [];
   const down = servers.filter((server) => isDown(server, facts));
-  const values = {
-    running: servers.length - down.length,
-    servers: servers.length,
-    needed: Math.floor(servers.length / 2) + 1,
-  };
-  const subject = { role: "zookeeper" };
-  if (values.running < values.needed) {
-    const next = down.some(({ process }) => process === "stopped") ? "start zookeeper" : undefined;
-    return [createProblem("error", "SL-DOCTOR-ZK-MAJORITY", subject, values, next)];
-  }
-  return servers.some(({ responds }) => responds)
-    ? [createProblem("error", "SL-DOCTOR-ZK-APART", subject, values)]
-    : [];
+  const running = servers.length - down.length;
+  // Servers that run without responding may have a leader that the observer cannot see.
+  if (2 * running > servers.length && !servers.some(({ responds }) => responds)) return [];
+  const start = down.some(({ process }) => process === "stopped") ? "start zookeeper" : undefined;
+  return [reportLostQuorum(running, servers.length, start)];
 }
 
 /** Reports that no nimbus is the leader. Unresponsive nimbuses are reported separately, and not here. */

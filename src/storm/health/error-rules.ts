@@ -94,6 +94,8 @@ function judgeError(recent: RecentError, topology: TopologyFacts, facts: HealthF
     return createProblem(memory.isFatal ? "error" : "warning", "SL-DOCTOR-WORKER-MEMORY", owner, values, next);
   }
   const isWorkerDown = listSilentSlots(topology, facts).includes(worker) && !isStarting(topology, facts);
+  // The worker is down now, but an error that it has outlived is not the reason.
+  if (isWorkerDown && isOutlived(recent, topology, facts)) return null;
   if (component === null) {
     const hasRun = executors.some(({ stats }) => stats !== undefined);
     const code = hasRun ? "SL-DOCTOR-WORKER-DIED" : "SL-DOCTOR-WORKER-START";
@@ -136,6 +138,18 @@ function judgeError(recent: RecentError, topology: TopologyFacts, facts: HealthF
   if (mistake === undefined) return createProblem("error", "SL-DOCTOR-COMPONENT-ERROR", subject, named, getErrors);
   const next = { text: mistake.hint, commands: [] };
   return createProblem("error", "SL-DOCTOR-COMPONENT-ERROR", subject, { ...named, error: mistake.what }, next);
+}
+
+/** Returns true if the error is too old for a crash loop, or its node or its worker has started again since. */
+function isOutlived(
+  { component, worker, secondsAgo }: RecentError,
+  { info }: TopologyFacts,
+  facts: HealthFacts,
+): boolean {
+  const supervisor = facts.summary?.supervisors.find(({ host }) => worker.startsWith(`${host}:`));
+  if (secondsAgo > 2 * restartSecs || secondsAgo > (supervisor?.uptime_secs ?? Infinity)) return true;
+  const isLater = (other: RecentError) => other.worker === worker && secondsAgo - other.secondsAgo >= recoveredSecs;
+  return component === null && listRecentErrors(info, facts.nowSecs).some(isLater);
 }
 
 function hasOtherCause({ component, worker, secondsAgo }: RecentError, { info }: TopologyFacts, facts: HealthFacts) {

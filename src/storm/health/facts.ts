@@ -7,6 +7,7 @@ import type { ServerMode } from "../../zookeeper/index.ts";
 import { formatSlot } from "../client/slot-names.ts";
 import type { Conf, LastingRecords, SqliteFileRecord } from "../topology/states.ts";
 import type { HostSurvey } from "./host-survey.ts";
+import type { Problem } from "./problem.ts";
 
 /** A daemon that the cluster should have. */
 export interface ExpectedDaemon {
@@ -28,6 +29,8 @@ export interface ExpectedDaemon {
   readonly isManaged: boolean;
   /** The `host:port` of a user-managed service. It is probed from a node, with the credentials in cluster.yaml. */
   readonly externalAddress?: string;
+  /** Set if a connection to `address` has just been refused, or has not got there. The daemon is not probed again. */
+  readonly port?: "closed" | "cut-off";
 }
 
 /** `lost`: its host cannot be reached. `unknown`: the observer has no access to the processes of that host. */
@@ -108,6 +111,8 @@ export interface HealthFacts {
   readonly otherNimbus: string | null;
   /** Null if the cluster has no SSH hosts, or they were not surveyed. */
   readonly survey: HostSurvey | null;
+  /** Full disks, out-of-memory kills and firewalls. Absent at the depth `quick`. */
+  readonly machineProblems?: readonly Problem[];
   /** Set if the cluster was stopped for being idle, and has not been started since. */
   readonly idleStop?: IdleStop | null;
 }

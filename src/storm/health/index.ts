@@ -1,8 +1,11 @@
 /** Diagnoses a cluster: collects facts from its daemons, and finds its problems with one pure function. */
 export { acknowledgeProblems, type ClusterClient, fetchLastingProblems } from "./acknowledge.ts";
-export { collectFacts } from "./collect.ts";
+export { isDiskFull, isNetworkProblem, lacksDrpcServers, withoutSymptoms } from "./causes.ts";
+export { collectFacts, type Depth } from "./collect.ts";
+export { reportLostQuorum, suggestDoctorOn } from "./daemon-rules.ts";
 export type { IdleStop } from "./facts.ts";
 export {
+  type DaemonFacts,
   type ExpectedDaemon,
   type HealthFacts,
   isFromApacheNimbus,
@@ -12,9 +15,16 @@ export {
 export { findHostProblem } from "./host-rules.ts";
 export type { HostRoute, HostSurvey, MachineReport, SurveyedHost } from "./host-survey.ts";
 export { callNimbusAt, fetchMetricsResponse, type NimbusRequest } from "./probes.ts";
-export { describeProblem, type Problem, problemTexts, toProblemError } from "./problem.ts";
 export {
-  compareSeverity,
+  advise,
+  createProblem,
+  describeProblem,
+  type Problem,
+  type ProblemCode,
+  type ProblemValues,
+  toProblemError,
+} from "./problem.ts";
+export {
   type DescribedFunction,
   type DescribedProblem,
   findRootCause,
@@ -22,12 +32,13 @@ export {
   type HealthReport,
   isFailure,
   type Severity,
-  type Subject,
   selectProblems,
 } from "./report.ts";
-export { buildHealthReport, findProblems } from "./rules.ts";
+export { applyRules, buildHealthReport, findProblems } from "./rules.ts";
+export type { CodeFix, SafeFix } from "./safe-fix.ts";
 export { slotsPerSupervisorMax } from "./slot-advice.ts";
-export { getRoleTitle, type HealthSource, listConfiguredDaemons, listForeignDaemons } from "./source.ts";
+export { createHandBuiltSource, getRoleTitle, type HealthSource, listForeignDaemons } from "./source.ts";
 export { findOwnReport, hasHostName } from "./stale-addresses.ts";
 export { awaitStateQuery, queryTransactional } from "./state-query.ts";
 export type { ProblemText } from "./texts/problem-text.ts";
+export { problemTexts } from "./texts/problem-texts.ts";

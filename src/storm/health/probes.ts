@@ -23,8 +23,12 @@ const metricsRequest = "GET /metrics HTTP/1.1\r\nHost: localhost\r\nConnection: 
 const responseLengthMax = 1024 * 1024;
 
 /** Never rejects. */
-export async function probeDaemon(runtime: Runtime, { role, host, address }: ExpectedDaemon): Promise<ProbeResult> {
+export async function probeDaemon(
+  runtime: Runtime,
+  { role, host, address, port }: ExpectedDaemon,
+): Promise<ProbeResult> {
   if (address === null) return { responds: null };
+  if (port !== undefined) return { responds: false };
   if (role === "nimbus") return probeNimbus(runtime, address, host);
   if (role === "zookeeper") {
     const mode = await askServerMode(runtime, address);

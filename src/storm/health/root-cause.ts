@@ -6,45 +6,23 @@ import { formatLocalTime } from "../../platform/base/index.ts";
 import { fillText, joinNames } from "../../platform/i18n/index.ts";
 import type { DaemonFacts, HealthFacts } from "./facts.ts";
 import { findHostProblem } from "./host-rules.ts";
-import { createProblem, type Problem, type ProblemCode } from "./problem.ts";
+import { createProblem, type Problem } from "./problem.ts";
 import { findOwnReport } from "./stale-addresses.ts";
 import { addressPhrases } from "./texts/host-texts.ts";
 
-/** The problems that follow from any root cause. They are reported again if they outlast it. */
-const symptomCodes: ReadonlySet<ProblemCode> = new Set([
-  "SL-DOCTOR-SILENT",
-  "SL-DOCTOR-SUPERVISOR",
-  "SL-DOCTOR-ZK-DOWN",
-  "SL-DOCTOR-ZK-MAJORITY",
-  "SL-DOCTOR-ZK-APART",
-  "SL-DOCTOR-NIMBUS-LEADER",
-  "SL-DOCTOR-DRPC-FUNCTION",
-  "SL-DOCTOR-DRPC-UNSERVED",
-  "SL-DOCTOR-WORKER-SILENT",
-  "SL-DOCTOR-SLOTS",
-  "SL-DOCTOR-UNSCHEDULED",
-  "SL-DOCTOR-TOPOLOGY-HOST",
-  "SL-DOCTOR-UNREAD",
-]);
-
 type Nodes = ReadonlyMap<string, readonly DaemonFacts[]>;
 
-/** If `problems` have a root cause, returns it first, followed by the problems that it does not explain. */
-export function withRootCause(problems: readonly Problem[], facts: HealthFacts): Problem[] {
+/** Returns only the first root cause, because a later one cannot be repaired before it. */
+export function findRootCauses(facts: HealthFacts): Problem[] {
   const managed = facts.daemons.filter(({ isManaged }) => isManaged);
-  const nodes = Map.groupBy(managed, ({ node }) => node);
-  const cause = chooseRootCause(nodes, facts, problems);
-  if (cause === null) return [...problems];
-  const stoppedNodes = selectNodes(nodes, isStopped);
-  // Deleted files make daemons and workers fail in any number of ways. An idle cluster only needs to be started.
-  const explainsAll = cause.code === "SL-DOCTOR-FILES-DELETED" || cause.code === "SL-DOCTOR-CLUSTER-IDLE";
-  const isSymptom = ({ code, values }: Problem) =>
-    explainsAll || (code === "SL-DOCTOR-STOPPED" ? stoppedNodes.includes(String(values.node)) : symptomCodes.has(code));
-  const symptoms = problems.filter(isSymptom).map(({ code, subject }) => ({ code, subject }));
-  return [{ ...cause, symptoms }, ...problems.filter((problem) => problem !== cause && !isSymptom(problem))];
+  const cause = chooseRootCause(
+    Map.groupBy(managed, ({ node }) => node),
+    facts,
+  );
+  return cause === null ? [] : [{ ...cause, symptoms: [] }];
 }
 
-function chooseRootCause(nodes: Nodes, facts: HealthFacts, problems: readonly Problem[]): Problem | null {
+function chooseRootCause(nodes: Nodes, facts: HealthFacts): Problem | null {
   const { survey, otherNimbus, idleStop } = facts;
   // This comes first, because another student's cluster may have taken the ports since.
   if (idleStop != null && selectNodes(nodes, isStopped).length === nodes.size) {
@@ -52,7 +30,14 @@ function chooseRootCause(nodes: Nodes, facts: HealthFacts, problems: readonly Pr
     const text = { en: "run `{0}` to start it again with its topologies", zh: "运行 `{0}` 重新启动集群及其 topology" };
     return createProblem("error", "SL-DOCTOR-CLUSTER-IDLE", { role: "cluster" }, values, { commands: ["up"], text });
   }
-  if (otherNimbus !== null) return problems.find(({ code }) => code === "SL-DOCTOR-OTHER-CLUSTER") ?? null;
+  if (otherNimbus !== null)
+    return createProblem(
+      "error",
+      "SL-DOCTOR-OTHER-CLUSTER",
+      { role: "nimbus" },
+      { address: otherNimbus },
+      "up --ports free",
+    );
   // A supervisor is not probed, and stays registered for a while after its host has gone.
   const working = facts.daemons.filter(({ address, responds }) => address !== null && responds === true);
   const workingNodes = working.map(({ node }) => node);

@@ -1,25 +1,37 @@
 /**
  * Diagnoses a cluster. `status`, `doctor`, the dashboard and the web page all display this result. This code is pure.
  */
+
 import { parseEvidence } from "../topology/task-evidence.ts";
 import { findBlobProblems } from "./blob-rules.ts";
+import { withoutSymptoms } from "./causes.ts";
 import { findDaemonProblems } from "./daemon-rules.ts";
 import { describeDrpcFunctions, findDrpcProblems } from "./drpc-rules.ts";
 import { findErrorProblems } from "./error-rules.ts";
 import { type HealthFacts, isHalted, type TopologyFacts } from "./facts.ts";
 import { findMistakes } from "./mistake-rules.ts";
 import { createProblem, describeProblem, type Problem } from "./problem.ts";
-import { compareSeverity, type HealthReport, selectProblems } from "./report.ts";
+import { compareSeverity, type HealthReport } from "./report.ts";
 import { findLastingProblems } from "./result-rules.ts";
-import { withRootCause } from "./root-cause.ts";
+import { findRootCauses } from "./root-cause.ts";
 import { findRouteProblems } from "./route-rules.ts";
 import { findTupleProblems } from "./tuple-rules.ts";
 import { findWorkerProblems, isStarting } from "./worker-rules.ts";
 
-/** Returns the problems, most severe first, omitting those that are only a consequence of another problem. */
+/** Returns the problems, causes first, omitting those that are only a consequence of another problem. */
 export function findProblems(facts: HealthFacts): Problem[] {
-  const problems = [...findDaemonProblems(facts), ...findTopologyProblems(facts), ...findDrpcProblems(facts)];
-  return withRootCause(problems.sort(compareSeverity), facts);
+  return withoutSymptoms(applyRules(facts));
+}
+
+/** Returns the problems with their symptoms, for a caller that adds its own before it applies the table of causes. */
+export function applyRules(facts: HealthFacts): Problem[] {
+  return [
+    ...findRootCauses(facts),
+    ...(facts.machineProblems ?? []),
+    ...findDaemonProblems(facts),
+    ...findTopologyProblems(facts),
+    ...findDrpcProblems(facts),
+  ].sort(compareSeverity);
 }
 
 /** Returns the daemons and the formatted problems. For `clusterOption`, see `describeProblem`. */
@@ -46,19 +58,13 @@ function findTopologyProblems(facts: HealthFacts): Problem[] {
     const subject = { topology: name };
     if (topology === undefined)
       return [createProblem("unknown", "SL-DOCTOR-UNREAD", subject, { ...subject, daemon: "nimbus" })];
-    const errors = findErrorProblems(topology, facts);
-    const mistakes = findMistakeProblems(topology, errors);
-    // The line that lacks the ack says more than the counts do.
-    const isNamed = ({ code, subject }: Problem) =>
-      code === "SL-DOCTOR-TUPLES-UNACKED" &&
-      selectProblems(mistakes, subject).some((each) => each.code === "SL-DOCTOR-ACK-WRONG");
     return [
       ...findBlobProblems(topology, facts),
-      ...errors,
-      ...mistakes,
+      ...findErrorProblems(topology, facts),
+      ...findMistakeProblems(topology),
       ...findWorkerProblems(topology, facts),
       ...findLastingProblems(topology),
-      ...findTupleProblems(topology, facts.summary?.supervisors).filter((problem) => !isNamed(problem)),
+      ...findTupleProblems(topology, facts),
       ...findRouteProblems(topology),
     ];
   });
@@ -66,13 +72,9 @@ function findTopologyProblems(facts: HealthFacts): Problem[] {
   return [createProblem("error", "SL-DOCTOR-SCHEDULER", { role: "nimbus" }, { reason }), ...problems];
 }
 
-/** Leaves out a call that `errors` already report as stuck. */
-function findMistakeProblems({ info, summary }: TopologyFacts, errors: readonly Problem[]): Problem[] {
+function findMistakeProblems({ info, summary }: TopologyFacts): Problem[] {
   // A task that has not reported may be the one that feeds a stream.
   if (summary.status !== "ACTIVE" || info.executors.some(({ stats }) => stats === undefined)) return [];
-  const stuck = errors.filter(({ code }) => code === "SL-DOCTOR-TUPLES-STUCK");
   const evidence = info.executors.flatMap(({ stats }) => parseEvidence(stats));
-  return findMistakes(info.name, evidence).filter(
-    ({ code, subject }) => code !== "SL-DOCTOR-CALL-ENDLESS" || selectProblems(stuck, subject).length === 0,
-  );
+  return findMistakes(info.name, evidence);
 }

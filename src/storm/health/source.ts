@@ -1,8 +1,12 @@
 /** Defines the input of a health check: the information about a cluster that is available before probing it. */
+
+import type { Runtime } from "../../runtime/index.ts";
 import { parseConnectString } from "../../zookeeper/index.ts";
 import { getConnectString, listDrpcHosts, listNimbusSeeds, type StormConf } from "../conf/index.ts";
 import type { TransactionalState } from "../topology/states.ts";
-import type { ExpectedDaemon, HealthFacts, IdleStop, ProcessFacts } from "./facts.ts";
+import type { DaemonFacts, ExpectedDaemon, HealthFacts, IdleStop, ProcessFacts } from "./facts.ts";
+import type { Problem } from "./problem.ts";
+import { queryTransactional } from "./state-query.ts";
 
 /** Runs `query` on the state that topologies store in ZooKeeper. Returns null if ZooKeeper does not respond in time. */
 export type StateQuery = <T>(query: (state: TransactionalState) => Promise<T>) => Promise<T | null>;
@@ -22,6 +26,10 @@ export interface HealthSource {
   findOtherNimbus?(): Promise<string | null>;
   readIdleStop?(): Promise<IdleStop | null>;
   surveyHosts?(): Promise<HealthFacts["survey"]>;
+  /** Looks for full disks, and for out-of-memory kills of the stopped daemons. */
+  checkResources?(daemons: readonly DaemonFacts[]): Promise<readonly Problem[]>;
+  /** Has the hosts connect to each other, which takes seconds if one of them is cut off. */
+  checkNetwork?(daemons: readonly DaemonFacts[]): Promise<readonly Problem[]>;
 }
 
 const titles = new Map(Object.entries({ zookeeper: "ZooKeeper", drpc: "DRPC", ui: "UI", prometheus: "Prometheus" }));
@@ -42,8 +50,14 @@ export function listForeignDaemons(
   });
 }
 
+/** Returns the source for a cluster that storm-lab did not create, which is known only from its storm.yaml. */
+export function createHandBuiltSource(runtime: Runtime, conf: StormConf): HealthSource {
+  const queryState: StateQuery = (query) => queryTransactional(runtime, conf, query);
+  return { daemons: listConfiguredDaemons(conf), isInside: false, clusterOption: "", queryState };
+}
+
 /** Returns the daemons listed in storm.yaml. Supervisors are not included, because only nimbus has a list of them. */
-export function listConfiguredDaemons(conf: StormConf): ExpectedDaemon[] {
+function listConfiguredDaemons(conf: StormConf): ExpectedDaemon[] {
   const port = Number(conf.get("drpc.port"));
   const drpcServers = listDrpcHosts(conf).map((host) => ({ host, port }));
   return [

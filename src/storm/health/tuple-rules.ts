@@ -4,7 +4,7 @@ import { fillText } from "../../platform/i18n/index.ts";
 import type { ErrorInfo, ExecutorSummary, SupervisorSummary } from "../../platform/wire/thrift/index.ts";
 import { isBatchCoordinatorId, isSystemId } from "../topology/topology-id.ts";
 import { findUnackedTuples } from "./ack-rules.ts";
-import { isFromApacheNimbus, type TopologyFacts } from "./facts.ts";
+import { type HealthFacts, isFromApacheNimbus, isHalted, type TopologyFacts } from "./facts.ts";
 import { createProblem, type Problem } from "./problem.ts";
 import type { Severity } from "./report.ts";
 import { causeTexts, periodTexts } from "./texts/cause-texts.ts";
@@ -17,6 +17,12 @@ interface Cause {
 
 /** A pause of a host on which the topology runs. */
 type HostPause = NonNullable<SupervisorSummary["pause"]> & { readonly host: string };
+
+/** What has happened to the machines in the period that a spout's counters cover. */
+interface Outage {
+  readonly pause?: HostPause | undefined;
+  readonly lostNode?: string | undefined;
+}
 
 /** A spout is stuck if it has had only failures for this long. After a single worker loss, acks resume sooner. */
 const failingSecsMin = 4;
@@ -36,19 +42,21 @@ const restartShareMax = 0.25;
 /** Storm's ten-minute window moves in steps of 30 seconds, and a worker reports it up to a minute later. */
 const windowSlackSecs = 90;
 
-/** `supervisors` report the pauses of their hosts. */
-export function findTupleProblems(topology: TopologyFacts, supervisors: readonly SupervisorSummary[] = []): Problem[] {
+/** `cluster` says which hosts have paused, and which are down. */
+export function findTupleProblems(topology: TopologyFacts, cluster?: HealthFacts): Problem[] {
   if (topology.summary.status !== "ACTIVE") return [];
+  const supervisors = cluster?.summary?.supervisors ?? [];
   const recent = countTuples(topology.info.executors, "600");
   const allTime = countTuples(topology.info.executors, ":all-time");
   const checkSpout = (spout: TupleCounts) => {
     const pause = findPause(spout, topology, supervisors);
-    if (spout.failed > 0) return reportFailures(spout, recent, topology, pause);
+    const lostNode = findLostNode(spout, topology, cluster);
+    if (spout.failed > 0) return reportFailures(spout, recent, topology, { pause, lostNode });
     // Check the all-time counts too, because a spout may have finished its input long ago without a single ack.
     const total = allTime.find(({ id, acked, failed }) => id === spout.id && acked === 0 && failed > 0);
     if (total !== undefined) return reportFailures(total, allTime, topology);
-    // A pause inflates the mean latency for as long as it stays in the window.
-    return pause !== undefined || findWindow(listDownstream(spout, recent), topology) !== undefined
+    // An outage inflates the mean latency for as long as it stays in the window.
+    return (pause ?? lostNode) !== undefined || findWindow(listDownstream(spout, recent), topology) !== undefined
       ? []
       : checkLatency(spout, topology);
   };
@@ -82,14 +90,31 @@ function findPause(
     .find(({ duration_secs, age_secs }) => duration_secs > timeoutSecs / 2 && age_secs < coveredSecs);
 }
 
+/**
+ * Returns a node that is down, if the topology still has executors there, or has had to restart some in the period
+ * that the spout's counters cover.
+ */
+function findLostNode(spout: TupleCounts, topology: TopologyFacts, cluster?: HealthFacts): string | undefined {
+  const { executors, uptime_secs: ageSecs } = topology.info;
+  // The workers of a supervisor that was only stopped or paused keep running.
+  const lost = (cluster?.daemons ?? []).filter(
+    (each) => each.role === "supervisor" && !isHalted(each) && (each.process === "lost" || each.responds === false),
+  );
+  const hasMoved = executors.some(
+    ({ uptime_secs: secs }) => secs + sameStartSecs < ageSecs && secs < spout.seconds + windowSlackSecs,
+  );
+  const own = lost.find(({ host }) => executors.some((executor) => executor.host === host));
+  return (own ?? (hasMoved ? lost[0] : undefined))?.node;
+}
+
 function reportFailures(
   spout: TupleCounts,
   counts: readonly TupleCounts[],
   topology: TopologyFacts,
-  pause?: HostPause,
+  outage: Outage = {},
 ): Problem {
   const { info, names } = topology;
-  const cause = findCause(spout, listDownstream(spout, counts), topology, pause);
+  const cause = findCause(spout, listDownstream(spout, counts), topology, outage);
   const severity = rateFailures(spout, cause, topology);
   const percent = Math.floor(100 * getFailedShare(spout)) || "<1";
   const values = { topology: info.name, percent, failed: spout.failed, period: periodTexts[spout.window] };
@@ -105,8 +130,9 @@ function reportFailures(
   const details = {
     bolt: names.get(id) ?? id,
     pending: suggestPending(spout, topology),
-    host: pause?.host ?? "",
-    seconds: pause?.duration_secs ?? 0,
+    host: outage.pause?.host ?? "",
+    seconds: outage.pause?.duration_secs ?? 0,
+    node: outage.lostNode ?? "",
   };
   const texts = causeTexts[cause.kind];
   return createProblem(
@@ -122,7 +148,7 @@ function findCause(
   spout: TupleCounts,
   bolts: readonly TupleCounts[],
   topology: TopologyFacts,
-  pause?: HostPause,
+  { pause, lostNode }: Outage,
 ): Cause {
   const failing = bolts.find(({ failed }) => failed > 0 && 2 * failed >= spout.failed);
   if (failing !== undefined) return { kind: "failed", bolt: failing };
@@ -130,6 +156,7 @@ function findCause(
   const forgetful = plain.find((bolt) => lacksAcks(bolt, spout));
   if (forgetful !== undefined) return { kind: "unacked", bolt: forgetful };
   if (pause !== undefined && followsPause(spout, pause, topology)) return { kind: "pause" };
+  if (lostNode !== undefined) return { kind: "lostNode" };
   if (followsRestart(spout, topology)) return { kind: "restart" };
   const slow = plain.findLast((bolt) => bolt.capacity >= fullCapacity || isNearTimeout(bolt, topology));
   const windowed = findWindow(bolts, topology);
@@ -138,7 +165,9 @@ function findCause(
   const broken = findBrokenComponent(spout, topology);
   if (broken !== undefined) return { kind: "error", bolt: broken };
   if (topology.info.executors.some(({ stats }) => stats === undefined)) return { kind: "missing" };
-  return { kind: windowed === undefined ? "timeout" : "window", bolt: windowed };
+  if (windowed !== undefined) return { kind: "window", bolt: windowed };
+  // Only the tuples that did complete can show that tuples wait.
+  return { kind: isNearTimeout(spout, topology) ? "timeout" : "unknown" };
 }
 
 /** A windowed bolt without counted inputs, as in a worker that has just started, may be downstream too. */
@@ -196,7 +225,7 @@ function followsPause(spout: TupleCounts, { age_secs }: HostPause, topology: Top
 function rateFailures(spout: TupleCounts, { kind }: Cause, topology: TopologyFacts): Severity {
   if (spout.acked === 0 || spout.executors.some(hasOnlyFailures)) return "error";
   if (kind === "restart") return "resolved";
-  if (kind === "pause") return isBatchCoordinatorId(spout.id) ? "resolved" : "warning";
+  if (kind === "pause" || kind === "lostNode") return isBatchCoordinatorId(spout.id) ? "resolved" : "warning";
   const isOver = (getFailureAgeSecs(spout) ?? 0) > 2 * getTimeoutSecs(topology);
   // Trident counts a replayed batch only once.
   if (isOver) return isBatchCoordinatorId(spout.id) ? "resolved" : "warning";

@@ -1,7 +1,9 @@
 /** Looks for a firewall between the hosts right after the first logins, and waits while the user opens it. */
-import { describeHostProblem, type Host, probeNetwork } from "../../../provision/index.ts";
+
+import { type Host, probeNetwork } from "../../../provision/index.ts";
 import type { Language } from "../../platform/i18n/index.ts";
 import type { Runtime } from "../../runtime/index.ts";
+import { describeProblem } from "../../storm/health/index.ts";
 import type { SubPrompt } from "./sub-prompt.ts";
 import type { WizardTranslator } from "./texts.ts";
 
@@ -19,9 +21,9 @@ export async function checkFirewalls(
   for (;;) {
     subPrompt.showStatus(t("firewallTrying"));
     const commands = (await probeNetwork(runtime, targets)).flatMap((problem) => {
-      if (problem.advice === undefined) return [];
-      const { text, command } = problem.advice;
-      return [{ notes: [describeHostProblem(problem).what[language], text[language]], command }];
+      const { advice, command } = problem.values;
+      if (typeof advice !== "object" || typeof command !== "string") return [];
+      return [{ notes: [describeProblem(problem).what[language], advice[language]], command }];
     });
     if (commands.length === 0) return true;
     const answer = await subPrompt.choose({

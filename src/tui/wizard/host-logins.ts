@@ -3,6 +3,7 @@
  * it installs the public key there, as the tutorial recommends. With the user's consent, it also adds missing host
  * names on the hosts.
  */
+
 import {
   canCreateFolder,
   findMissingNames,
@@ -17,8 +18,9 @@ import {
   toSshEntry,
   writeNames,
 } from "../../../provision/index.ts";
-import { compareText, isStormLabError, type StormLabError } from "../../platform/base/index.ts";
+import { compareText, exitCodes, isStormLabError, type StormLabError } from "../../platform/base/index.ts";
 import { type Language, localize } from "../../platform/i18n/index.ts";
+import { toProblemError } from "../../storm/health/index.ts";
 import type { Answers } from "./answers.ts";
 import { checkFirewalls } from "./firewall-check.ts";
 import type { SubPrompt, SubPromptQuestion } from "./sub-prompt.ts";
@@ -139,13 +141,13 @@ export class HostLogins implements AsyncDisposable {
   /** Returns null if storm-lab can run on all hosts. */
   async #checkSystems(names: readonly string[]): Promise<ConnectResult | null> {
     const { context, language } = this.#options;
-    const { findUnusableHosts, localizeFinding } = await import("../../../provision/doctor/index.ts");
+    const { findUnusableHosts } = await import("../../../provision/doctor/index.ts");
     const hosts = this.#hosts.map((host, index) => ({ host, name: names[index] ?? host.name }));
     const findings = await findUnusableHosts(context, hosts).catch(toStormLabError);
     if (isStormLabError(findings)) return this.#toFailure(findings);
     if (findings[0] === undefined) return null;
-    const { what, why, fix } = localizeFinding(findings[0], language);
-    return { fault: this.#t("hostFault", { what, why, hint: fix }) };
+    const { what, why, hint } = toProblemError(findings[0], "", exitCodes.preflight).messages;
+    return { fault: this.#t("hostFault", { what: what[language], why: why[language], hint: hint[language] }) };
   }
 
   /** Closes the connections, since the user must change the answer. */

@@ -5,9 +5,11 @@ import {
   awaitStateQuery,
   buildHealthReport,
   collectFacts,
+  createHandBuiltSource,
+  type DaemonFacts,
   type HealthReport,
   type HealthSource,
-  listConfiguredDaemons,
+  type Problem,
 } from "../../storm/health/index.ts";
 import { throttle } from "../../storm/results/index.ts";
 import type { TransactionalState } from "../../storm/topology/index.ts";
@@ -31,6 +33,9 @@ const reportFreshMs = 30_000;
  * detected immediately.
  */
 const servicesFreshMs = 30_000;
+const machinesFreshMs = 10_000;
+/** A slower check of the machines continues in the background, and a later diagnosis has its result. */
+const machinesWaitMs = 1000;
 
 /**
  * Returns a function that diagnoses the cluster, and rejects with the errors of `openSource`. `state` is the daemon's
@@ -51,16 +56,20 @@ export function createHealthReader(
     if (![...services.values()].includes(false)) servicesDueMs = clock.monotonicMs() + servicesFreshMs;
     return services;
   };
+  const checkResources = cacheMachineCheck(runtime);
+  const checkNetwork = cacheMachineCheck(runtime);
   let last: { readonly report: HealthReport; readonly atMs: number } | undefined;
   const diagnose = async () => {
     const managed = await openSource?.();
     const source: HealthSource = {
-      ...(managed ?? { daemons: listConfiguredDaemons(conf), clusterOption: "" }),
+      ...(managed ?? createHandBuiltSource(runtime, conf)),
       isInside: true,
       queryState: (query) => awaitStateQuery(runtime, query(state)),
       probeServices: () => probeServices(managed),
+      checkResources: (daemons) => checkResources(daemons, managed?.checkResources),
+      checkNetwork: (daemons) => checkNetwork(daemons, managed?.checkNetwork),
     };
-    const report = buildHealthReport(await collectFacts(runtime, source), source.clusterOption);
+    const report = buildHealthReport(await collectFacts(runtime, source, "machines"), source.clusterOption);
     last = { report, atMs: clock.monotonicMs() };
     return report;
   };
@@ -68,5 +77,28 @@ export function createHealthReader(
   return () => {
     const recent = last !== undefined && clock.monotonicMs() - last.atMs < reportFreshMs ? last.report : null;
     return recent === null ? share() : withTimeout(runtime.timers, viewerWaitMs, share(), () => recent);
+  };
+}
+
+/** Returns a function that repeats a check of the machines only every ten seconds, or when a daemon's state changes. */
+function cacheMachineCheck({ clock, timers }: Runtime) {
+  let cached = { states: "", dueMs: 0, problems: [] as readonly Problem[] };
+  return async (
+    daemons: readonly DaemonFacts[],
+    check: HealthSource["checkResources"],
+  ): Promise<readonly Problem[]> => {
+    const states = daemons.map(({ process, responds }) => `${process} ${responds}`).join();
+    const isRunning = cached.dueMs === Infinity;
+    if (check !== undefined && !isRunning && (states !== cached.states || clock.monotonicMs() >= cached.dueMs)) {
+      const own = { states, dueMs: Infinity, problems: states === cached.states ? cached.problems : [] };
+      cached = own;
+      const run = async () => {
+        // Best effort: the daemons' problems matter more than a check of the machines that has failed.
+        own.problems = await check(daemons).catch(() => []);
+        own.dueMs = clock.monotonicMs() + machinesFreshMs;
+      };
+      await withTimeout(timers, machinesWaitMs, run(), () => {});
+    }
+    return states === cached.states ? cached.problems : [];
   };
 }

@@ -11,7 +11,7 @@ export async function checkLostCode({ lab }: Engine): Promise<void> {
   // On Apache Storm, the storm-lab program is a blob too. No supervisor has a whole copy, so it needs a resubmit.
   assert.match(
     await assertLostCodeIsRepaired(lab, exitCodes.preflight),
-    /"kept" from node2: incomplete\n.*SL-DOCTOR-BLOB-GONE .* needs blob storm-lab-[\s\S]*with --replace/,
+    /"kept" from node2: incomplete\n.*SL-DOCTOR-BLOB-LOST .* including storm-lab-[\s\S]*with --replace/,
   );
   assert.match(
     await lab.run(["submit", "--name", "kept", "--replace", "-c", "topology.workers=1", wordCount]),

@@ -6,8 +6,8 @@ import assert from "node:assert/strict";
 import { copyFile, readFile, stat, utimes, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { after, before, describe, it } from "node:test";
-import type { LocalizedFinding } from "../../../provision/doctor/index.ts";
 import { must } from "../../../src/platform/base/index.ts";
+import type { ReportedFinding } from "../../e2e/doctor-findings.ts";
 import { eventually, startProcess, timeouts, waitForOutput } from "../../kit/index.ts";
 import { type NodeName, nodeNames, studentHome, TutorialCluster } from "./tutorial-cluster.ts";
 
@@ -17,14 +17,12 @@ describe("the doctor on a hand-built Storm 1.1.1 cluster", () => {
   let cluster: TutorialCluster;
 
   /** Waits until the doctor on `node` reports exactly `codes`, and returns the findings. */
-  async function expectFindings(node: NodeName, codes: readonly string[], args = ""): Promise<LocalizedFinding[]> {
-    let found: LocalizedFinding[] = [];
+  async function expectFindings(node: NodeName, codes: readonly string[], args = ""): Promise<ReportedFinding[]> {
+    let found: ReportedFinding[] = [];
     const listCodes = () => found.map(({ code }) => code.replace("SL-DOCTOR-", "")).sort();
     const check = async () => {
       const output = await cluster.runScript(node, `bin/storm-lab doctor ${args} -o json || :`);
-      found = (JSON.parse(output) as { findings: LocalizedFinding[] }).findings.filter(
-        (one) => one.severity !== "info",
-      );
+      found = (JSON.parse(output) as { findings: ReportedFinding[] }).findings.filter((one) => one.severity !== "info");
       return listCodes().join() === codes.toSorted().join() || undefined;
     };
     await eventually(check, timeouts.largeCluster, `${codes} on ${node}`).catch((cause: unknown) => {
@@ -56,10 +54,10 @@ describe("the doctor on a hand-built Storm 1.1.1 cluster", () => {
   }
 
   /** The command or line that a fix ends with, after its first colon. */
-  const getTextToCopy = (finding: LocalizedFinding | undefined) =>
+  const getTextToCopy = (finding: ReportedFinding | undefined) =>
     must(/: (.*)/s.exec(finding?.fix ?? "")?.[1], "a command or a line in the fix");
   /** Runs the command at the end of a finding's advice. */
-  const follow = (node: NodeName, finding: LocalizedFinding | undefined) =>
+  const follow = (node: NodeName, finding: ReportedFinding | undefined) =>
     cluster.runScript(node, `PATH=$PWD/bin:$PATH; ${getTextToCopy(finding)}`);
 
   before(async () => {
@@ -98,8 +96,8 @@ describe("the doctor on a hand-built Storm 1.1.1 cluster", () => {
     await using stack = new AsyncDisposableStack();
     await iptables("-A", "INPUT", "-i", "eth0", "-p", "tcp", "--dport", "6627", "-j", "DROP");
     stack.defer(async () => void (await iptables("-F")));
-    const [finding] = await expectFindings("node2", ["PORT-BLOCKED"]);
-    assert.match(finding?.what ?? "", /to node1 \(port 6627\)/);
+    const [finding] = await expectFindings("node2", ["HOST-FIREWALL"]);
+    assert.match(finding?.what ?? "", /^node1: .* \(port 6627\)/);
   });
 
   it("names the myid of a cloned machine, and points to that machine from the others", async () => {

@@ -131,7 +131,7 @@ describe("an ensemble", () => {
     await finish(runtime.fs.remove(myId));
     assert.deepEqual(await listFindings("/zk"), ["error MYID-MISSING"]);
     for (const { safe } of (await examine("/zk")).findings)
-      if (safe !== null) await finish(applyFix(machine.context, safe));
+      if (safe !== undefined) await finish(applyFix(machine.context, safe));
     assert.equal(await machine.read(myId), "2\n");
     for (const id of [2, 3]) await stop(id);
     assert.ok((await listFindings("/zk")).includes("error ZK-MAJORITY"));

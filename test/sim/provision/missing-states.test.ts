@@ -10,9 +10,8 @@ import { getTransactionalSettings } from "../../../src/storm/conf/index.ts";
 import {
   buildHealthReport,
   collectFacts,
+  createHandBuiltSource,
   type HealthSource,
-  listConfiguredDaemons,
-  queryTransactional,
 } from "../../../src/storm/health/index.ts";
 import { getSqliteFilePath } from "../../../src/storm/topology/index.ts";
 import { readArchive, topologyToThrift, zipFiles } from "../../../src/storm/user-code/index.ts";
@@ -63,10 +62,8 @@ describe("a state on an unreachable host", () => {
     const { runtime } = context;
     const { conf } = client;
     const source: HealthSource = {
-      daemons: listConfiguredDaemons(conf),
-      isInside: false,
+      ...createHandBuiltSource(runtime, conf),
       clusterOption: "--cluster classroom",
-      queryState: (query) => queryTransactional(runtime, conf, query),
     };
     const diagnose = async () =>
       buildHealthReport(await finish(collectFacts(runtime, source)), source.clusterOption).problems;

@@ -4,7 +4,7 @@ import { readFile, writeFile } from "node:fs/promises";
 import { describe, it } from "node:test";
 import { listBlockedLinks, reportBlockedLinks } from "../../../provision/host-problems/network-rules.ts";
 import { parseNetworkReport } from "../../../provision/host-problems/network-script.ts";
-import { parseResourceProblems, resourceScript } from "../../../provision/host-problems/resource-script.ts";
+import { parseResourceFacts, resourceScript } from "../../../provision/host-problems/resource-script.ts";
 import { createTemporaryDirectory, linuxOnly, startProcess, timeouts, waitForOutput } from "../../kit/index.ts";
 
 const toNode2 = (...results: string[]) => results.map((result) => `attempt node2 10.0.0.2 ${result}\n`).join("");
@@ -24,10 +24,10 @@ function diagnose(...outputs: (string | null)[]) {
 
 describe("a failed connection between hosts", () => {
   for (const [title, onNode1, onNode2, codes] of [
-    ["is a firewall if SSH gets through", dropped, `${listener}00000000 00`, ["SL-DOCTOR-HOST-FIREWALL"]],
+    ["is a firewall if SSH gets through", dropped, `${listener}00000000 00:0 0 0 0 12`, ["SL-DOCTOR-HOST-FIREWALL"]],
     ["is the network if SSH fails too", unreachable, "", ["SL-DOCTOR-HOST-UNREACHABLE"]],
     ["is ignored if the target is off", unreachable, null, []],
-    ["is ignored if the daemon is paused", dropped, `${listener}00000200 00`, []],
+    ["is ignored if the daemon is paused", dropped, `${listener}00000200 00:0 0 0 0 12`, []],
     ["is ignored if the daemon is stopped", refused, refused, []],
     ["is ignored if the daemon listens at another address", refused, open.replace(".2 ", ".9 "), []],
     ["is ignored if firewall.sh rejects a new host", refused, `${open}own-rules`, []],
@@ -42,7 +42,7 @@ describe("a failed connection between hosts", () => {
   it("gets permanent advice for the target's firewall", () => {
     const [problem] = diagnose(`${dropped}firewall ufw`, "firewall firewalld\nattempt node1 10.0.0.1 2181 open");
     assert.equal(
-      problem?.advice?.command,
+      problem?.values.command,
       "for ip in 10.0.0.1 10.0.0.2; do firewall-cmd --permanent --zone=trusted --add-source=$ip; done; firewall-cmd --reload",
     );
   });
@@ -68,7 +68,5 @@ it("blames the memory only if the kernel's log names the daemon's pid in this bo
     startProcess("sh", ["-c", script, "sh", folder.path, ...daemons]),
     timeouts.process,
   );
-  assert.deepEqual(parseResourceProblems(output, null, ""), [
-    { code: "SL-DOCTOR-HOST-OOM", severity: "error", on: null, values: { process: "nimbus1" } },
-  ]);
+  assert.deepEqual(parseResourceFacts(output, "").kills, [{ process: "nimbus1", isCertain: true }]);
 });

@@ -13,6 +13,7 @@ import {
   listFolderIfExists,
   type Net,
   type Runtime,
+  readFreeBytes,
   selectClusterPorts,
 } from "../../../runtime/index.ts";
 import type { CommandContext, OptionSpec } from "../../command.ts";
@@ -176,6 +177,7 @@ export function createProvisionContext(
       selectClusterPorts(folder);
       return trackUse(context, own, folder);
     },
+    readFreeBytes,
     portHolder: async (host, port) => (await import("../../../runtime/real/machine.ts")).findPortHolder(host, port),
   };
   return provisionContext;

@@ -12,7 +12,7 @@ const tooSlow = {
 } as const;
 const whenRunning = { en: "check again when all workers are running", zh: "请在所有 worker 都运行后再次检查" } as const;
 
-/** The likely causes, each with the next step. */
+/** The causes for which the counters have evidence, each with the next step. */
 export const causeTexts = {
   failed: {
     what: { en: 'bolt "{bolt}" is failing them', zh: "这些 tuple 被 {bolt} 标记为失败" },
@@ -75,6 +75,23 @@ export const causeTexts = {
     next: {
       en: "no settings need to change, but check your results, because replays may be counted twice",
       zh: "不需要为此修改配置；请核对结果，因为重发的 tuple 可能已被重复计算",
+    },
+  },
+  lostNode: {
+    what: {
+      en: "{node} is down or cut off, and the topology has lost a worker in the same period",
+      zh: "{node} 已宕机或断网，且该 topology 在同一时段内失去了 worker",
+    },
+    next: {
+      en: "bring {node} back, and then check your results, because replays may be counted twice; no settings need to change",
+      zh: "请先恢复 {node}，然后核对结果，因为重发的 tuple 可能已被重复计算；不需要修改配置",
+    },
+  },
+  unknown: {
+    what: { en: "the cause is unknown", zh: "原因不明" },
+    next: {
+      en: "look for warnings in the workers' logs, and check your results, because replays may be counted twice",
+      zh: "请在 worker 日志中查找警告，并核对结果，因为重发的 tuple 可能已被重复计算",
     },
   },
   timeout: {

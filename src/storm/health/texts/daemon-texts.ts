@@ -4,7 +4,7 @@ import type { ProblemText } from "./problem-text.ts";
 
 export const daemonTexts = {
   "SL-DOCTOR-STOPPED": {
-    what: { en: "{process} on {node} is not running", zh: "{node} 上的 {process} 未在运行" },
+    what: { en: "{process} on {node} is not running{error}", zh: "{node} 上的 {process} 未在运行{error}" },
     why: { en: "it was stopped, was killed, or crashed", zh: "进程已被停止、被杀掉或已崩溃" },
     hint: { en: "storm-lab start", zh: "storm-lab start" },
   },

@@ -1,7 +1,6 @@
 /** Tests the doctor with a wrong clock and a slow disk, which tests can produce only in simulation. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import type { Finding } from "../../../../provision/doctor/index.ts";
 import { checkServices } from "../../../../provision/doctor/storm/service-checks.ts";
 import { gatherServiceFacts } from "../../../../provision/doctor/storm/service-facts.ts";
 import { checkServers } from "../../../../provision/doctor/zookeeper/server-checks.ts";
@@ -10,13 +9,14 @@ import type { Runtime } from "../../../../src/runtime/index.ts";
 import { SimulatedWorld } from "../../../../src/runtime/simulated/index.ts";
 import { openClusterState } from "../../../../src/storm/cluster-state/index.ts";
 import { StormConf } from "../../../../src/storm/conf/index.ts";
+import type { Problem } from "../../../../src/storm/health/index.ts";
 import { SimulatedZooKeeper } from "../../../../src/teaching/simulation/index.ts";
 import { loadZooKeeperServer, openZooKeeper } from "../../../../src/zookeeper/index.ts";
 
 const skewMs = 60_000;
 const root = "/storm";
 
-function listCodes(findings: readonly Finding[]): string[] {
+function listCodes(findings: readonly Problem[]): string[] {
   return findings.map(({ code }) => code.replace("SL-DOCTOR-", ""));
 }
 

@@ -1,12 +1,7 @@
 /** Diagnoses a simulated cluster of the real daemons again and again. */
 import assert from "node:assert/strict";
 import { it } from "node:test";
-import {
-  buildHealthReport,
-  collectFacts,
-  listConfiguredDaemons,
-  queryTransactional,
-} from "../../../../src/storm/health/index.ts";
+import { buildHealthReport, collectFacts, createHandBuiltSource } from "../../../../src/storm/health/index.ts";
 import { RunningCluster } from "../../teaching/simulation/running-cluster.ts";
 
 it("a healthy cluster shows no problem during a submit, two rebalances and a quiet hour", async () => {
@@ -18,10 +13,7 @@ it("a healthy cluster shows no problem during a submit, two rebalances and a qui
   const watch = async (seconds: number, everyMs: number) => {
     const seen = new Set<string>();
     for (let ms = 0; ms < seconds * 1000; ms += everyMs) {
-      const source = { daemons: listConfiguredDaemons(conf), isInside: true, clusterOption: "" };
-      const facts = await finish(
-        collectFacts(runtime, { ...source, queryState: (query) => queryTransactional(runtime, conf, query) }),
-      );
+      const facts = await finish(collectFacts(runtime, { ...createHandBuiltSource(runtime, conf), isInside: true }));
       for (const { severity, what } of buildHealthReport(facts, "").problems)
         if (severity !== "resolved") seen.add(what.en);
       await world.run({ forMs: everyMs });

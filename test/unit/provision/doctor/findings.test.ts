@@ -6,35 +6,34 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { type ClusterFacts, checkCluster } from "../../../../provision/doctor/cluster-checks.ts";
+import { reportThrown } from "../../../../provision/doctor/finding.ts";
 import { checkHosts } from "../../../../provision/doctor/host-checks.ts";
-import {
-  checkMachine,
-  doctorTexts,
-  type Finding,
-  localizeFinding,
-  type MachineFacts,
-} from "../../../../provision/doctor/index.ts";
+import { checkMachine } from "../../../../provision/doctor/machine-checks.ts";
 import type { ServiceFacts } from "../../../../provision/doctor/storm/service-facts.ts";
 import { checkPeers } from "../../../../provision/doctor/zookeeper/peer-checks.ts";
-import { checkServers } from "../../../../provision/doctor/zookeeper/server-checks.ts";
-import type { ServerResponse } from "../../../../provision/doctor/zookeeper/server-facts.ts";
-import type { HostProblem } from "../../../../provision/index.ts";
+import * as zooKeeper from "../../../../provision/doctor/zookeeper/server-checks.ts";
+import type { ServerFacts, ServerResponse } from "../../../../provision/doctor/zookeeper/server-facts.ts";
+import type { MachineFacts } from "../../../../provision/index.ts";
 import { StormLabError, verbatim } from "../../../../src/platform/base/index.ts";
-import type { Problem } from "../../../../src/storm/health/index.ts";
+import {
+  type createProblem,
+  describeProblem,
+  type Problem,
+  problemTexts,
+  withoutSymptoms,
+} from "../../../../src/storm/health/index.ts";
 import { withDaemons } from "../../../kit/health-facts.ts";
 import * as good from "./good-facts.ts";
-import { checkHealthyHandBuilt, createPeer, handBuiltFaults } from "./hand-built-faults.ts";
+import { checkHealthyHandBuilt, createPeer, handBuiltFaults, sharedHandBuiltFaults } from "./hand-built-faults.ts";
 
-type TopologyCode = Finding["code"];
+type TopologyCode = Problem["code"];
 /** Codes for failed probes. Other tests check them. */
 type Unasked =
   | "SL-DOCTOR-UNCHECKED"
   | "SL-DOCTOR-CLUSTER-FILE"
   | "SL-DOCTOR-HOST-REFUSED"
-  | HostProblem["code"]
   | `SL-DOCTOR-${"NO" | "OLD"}-ALLOW-LIST`
-  | `SL-DOCTOR-CODE-${string}`
-  | "SL-DOCTOR-BLOB-GONE"
+  | "SL-DOCTOR-ZOO-SAMPLE"
   | "SL-DOCTOR-ZK-DIVERGED"
   | "SL-DOCTOR-RESTORE-UNVERIFIED";
 /** Codes about files that the user names. Other tests check them. */
@@ -46,11 +45,18 @@ type OfFiles = Extract<
 type Talked = Extract<TopologyCode, `SL-DOCTOR-SHELL-${string}`>;
 
 /** Codes from the shared health diagnosis, which has its own tests. Codes that the doctor adds to are excluded. */
-type Shared = Exclude<Problem["code"], `SL-DOCTOR-${"STOPPED" | "PAUSED" | `ZK-${string}`}`>;
+type Shared = Exclude<
+  Parameters<typeof createProblem>[1],
+  `SL-DOCTOR-${"STOPPED" | "PAUSED" | "DISK" | "HOST-FIREWALL" | `ZK-${string}`}`
+>;
 
 const { machine, createServerFacts, createYamlFacts } = good;
 const onMachine = (changes: Partial<MachineFacts>) => checkMachine({ ...machine, ...changes });
-const onCluster = (changes: Partial<ClusterFacts>) => checkCluster({ ...good.cluster, ...changes });
+const onCluster = (changes: Partial<ClusterFacts>) => withoutSymptoms(checkCluster({ ...good.cluster, ...changes }));
+const checkServers = (servers: ServerFacts[]) => [
+  ...zooKeeper.checkServers(servers),
+  ...zooKeeper.checkServing(servers),
+];
 const onServices = (changes: Partial<ServiceFacts>) => onCluster({ services: { ...good.services, ...changes } });
 const onMemory = (changes: Partial<ServiceFacts["memory"]>) =>
   onServices({ memory: { ...good.services.memory, ...changes } });
@@ -58,10 +64,8 @@ const stopped = { process: "stopped", responds: false } as const;
 const onFirst = (...changes: Parameters<typeof createServerFacts> extends [number, ...infer Rest] ? Rest : never) =>
   checkServers([createServerFacts(1, ...changes), createServerFacts(2), createServerFacts(3)]);
 const program = { processor: "x86_64", hasLibraries: true };
-const onHost = (changes: Readonly<Record<string, string | null>>, hasLibraries = true) => [
-  ...checkHosts([good.createHostFacts("node2", changes), good.createHostFacts("node3")], { ...program, hasLibraries })
-    .findings,
-];
+const onHost = (changes: Readonly<Record<string, string | null>>, hasLibraries = true) =>
+  checkHosts([good.createHostFacts("node2", changes), good.createHostFacts("node3")], { ...program, hasLibraries });
 const withState = (state: ServerResponse["state"]) => ({ answer: { state, counters: null } });
 const withCounters = (counters: Readonly<Record<string, number>>) => ({
   answer: { state: "follower", counters: new Map(Object.entries(counters)) } as const,
@@ -75,7 +79,7 @@ const taken = {
 };
 const ownHost = { id: 1, host: "node1", address: "10.0.0.1", isLocal: true, configFile: "/zoo.cfg" };
 
-const faults: Readonly<Record<Exclude<TopologyCode, Unasked | Talked | OfFiles | Shared>, () => Finding[]>> = {
+const faults: Readonly<Record<Exclude<TopologyCode, Unasked | Talked | OfFiles | Shared>, () => Problem[]>> = {
   "SL-DOCTOR-NODE": () => onMachine({ nodeVersion: "v22.0.0" }),
   "SL-DOCTOR-LIBC": () => onMachine({ glibc: "2.17" }),
   "SL-DOCTOR-JAVA": () => onMachine({ java: "missing" }),
@@ -83,7 +87,7 @@ const faults: Readonly<Record<Exclude<TopologyCode, Unasked | Talked | OfFiles |
   "SL-DOCTOR-JAVA-NEW": () => onMachine({ java: { home: "/opt/jdk", version: 25 }, javaMax: 22 }),
   "SL-DOCTOR-MEMORY": () => onMachine({ availableBytes: 1e8 }),
   "SL-DOCTOR-OPEN-FILES": () => onMachine({ openFilesMax: 1024 }),
-  "SL-DOCTOR-DISK": () => onMachine({ disk: { path: "/home", freeBytes: 1e6 } }),
+  "SL-DOCTOR-DISK": () => onMachine({ freeBytes: 1e6 }),
   "SL-DOCTOR-TEMP": () => onMachine({ temp: { path: "/none", problem: "ENOENT" } }),
   "SL-DOCTOR-HOST-NAME": () => onMachine({ hostName: { name: "lost", problem: "ENOTFOUND" } }),
   "SL-DOCTOR-CLOCK": () => onMachine({ nowMs: 0 }),
@@ -104,24 +108,20 @@ const faults: Readonly<Record<Exclude<TopologyCode, Unasked | Talked | OfFiles |
     onMachine({ leftProcesses: [{ pid: 9, command: "storm-lab nimbus", cluster: "old" }] }),
 
   "SL-DOCTOR-HOST-SYSTEM": () => onHost({ processor: "aarch64", libc: null }),
-  "SL-DOCTOR-HOST-LIBRARY": () => onHost({ "libstdc++": null }, false),
   "SL-DOCTOR-HOST-KERNEL": () => onHost({ release: "2.6.32-754.el6.x86_64" }),
   "SL-DOCTOR-HOST-HOME": () => onHost({ home: "sh: 17: /export/.storm-lab-try-1: Permission denied" }),
-  "SL-DOCTOR-HOST-MEMORY": () => onHost({ memory: "300000" }),
   "SL-DOCTOR-HOST-LOOPBACK": () => onHost({ address: "127.0.1.1" }),
   "SL-DOCTOR-HOST-SHARED": () => {
     const hosts = ["node2", "node3"].map((node) => ({ ...good.createHostFacts(node), address: "127.0.0.1" }));
-    return [...checkHosts(hosts, program).findings];
+    return checkHosts(hosts, program);
   },
   "SL-DOCTOR-HOST-FOREIGN": () => onHost({ foreign: "10.0.0.2" }),
   "SL-DOCTOR-HOST-SSH-MODES": () => onHost({ writable: "/export/.ssh" }),
   "SL-DOCTOR-NETWORK-DISK": () => onHost({ filesystem: "nfs4", user: "student" }),
   "SL-DOCTOR-HOST-CLOCK": () => onHost({ time: "1767225000.000000000" }),
 
-  "SL-DOCTOR-ZOO-SAMPLE": () =>
-    onFirst({ config: null, problem: { what: "none", hint: "", sample: "/zoo_sample.cfg" } }),
   "SL-DOCTOR-ZOO-CFG-BROKEN": () =>
-    onFirst({ config: null, problem: { what: "line 3", hint: "fix it", sample: null } }),
+    onFirst({ config: null, problem: reportThrown("SL-DOCTOR-ZOO-CFG-BROKEN", new Error("line 3"), "/zoo.cfg") }),
   "SL-DOCTOR-ZOO-CFG": () => onFirst({}, { serverLines: ["server.1=x"] }),
   "SL-DOCTOR-ZK-SHARED": () => onFirst({}, { clientPort: 2182 }),
   "SL-DOCTOR-MYID-MISSING": () => onFirst({ myid: null }),
@@ -155,11 +155,6 @@ const faults: Readonly<Record<Exclude<TopologyCode, Unasked | Talked | OfFiles |
   "SL-DOCTOR-ZK-PURGE": () => onFirst({ dataBytes: 3e9 }),
 
   "SL-DOCTOR-STOPPED": () => onCluster({ health: withDaemons(/supervisor/, stopped) }),
-  "SL-DOCTOR-ENDED": () =>
-    onCluster({
-      health: withDaemons(/supervisor/, stopped),
-      processes: [{ ...good.supervisor, state: "stopped", lastError: "SL-RPC-LISTEN port 6628" }],
-    }),
   "SL-DOCTOR-PAUSED": () => onCluster({ health: withDaemons(/supervisor/, { process: "paused" }) }),
   "SL-DOCTOR-OLD-ADDRESS": () =>
     onCluster({
@@ -191,7 +186,13 @@ const faults: Readonly<Record<Exclude<TopologyCode, Unasked | Talked | OfFiles |
       ],
     }),
   "SL-DOCTOR-YAML-BROKEN": () =>
-    onCluster({ yamls: [createYamlFacts("node1", { problem: { what: "line 3", hint: "fix it" } })] }),
+    onCluster({
+      yamls: [
+        createYamlFacts("node1", {
+          problem: reportThrown("SL-DOCTOR-YAML-BROKEN", new Error("line 3"), "/storm.yaml"),
+        }),
+      ],
+    }),
   "SL-DOCTOR-YAML-KEY": () => {
     const misspelt = [{ key: "nimbus.seed", guess: "nimbus.seeds" }];
     return onCluster({ yamls: [createYamlFacts("node1", { misspelt }), createYamlFacts("node2", { misspelt })] });
@@ -234,6 +235,18 @@ const faults: Readonly<Record<Exclude<TopologyCode, Unasked | Talked | OfFiles |
     }),
 };
 
+/** Other ways to the same codes. */
+const otherFaults = {
+  "SL-DOCTOR-LIBC": () => onHost({ "libstdc++": null }, false),
+  "SL-DOCTOR-MEMORY": () => onHost({ memory: "300000" }),
+  "SL-DOCTOR-DISK": () => onHost({ disk: "300000" }),
+  "SL-DOCTOR-STOPPED": () =>
+    onCluster({
+      health: withDaemons(/supervisor/, stopped),
+      processes: [{ ...good.supervisor, state: "stopped", lastError: "SL-RPC-LISTEN port 6628" }],
+    }),
+};
+
 describe("the doctor", () => {
   it("finds nothing on a healthy machine and cluster", () => {
     assert.deepEqual(
@@ -247,19 +260,22 @@ describe("the doctor", () => {
     );
   });
 
-  for (const [code, make] of Object.entries(faults)) {
+  for (const [code, make] of [faults, sharedHandBuiltFaults, otherFaults].flatMap((table) =>
+    Object.entries<() => Problem[]>(table),
+  )) {
     it(`reports only ${code} for its fault, with a complete text in both languages`, () => {
       const [finding, ...more] = make();
       assert.ok(finding !== undefined);
       assert.deepEqual([finding.code, more.map((other) => other.code)], [code, []]);
       for (const language of ["en", "zh"] as const) {
-        const description = localizeFinding(finding, language);
+        const { what, next } = describeProblem(finding);
+        const why: string = problemTexts[finding.code].why[language];
         assert.doesNotMatch(
-          `${description.what} ${description.why} ${description.fix}`,
+          `${what[language]} ${why} ${next?.[language] ?? ""}`,
           /\{\w+\}|undefined|(?<!\/dev\/)null/,
           "every value is there",
         );
-        assert.equal(/\p{Script=Han}/u.test(description.why), language === "zh");
+        assert.equal(/\p{Script=Han}/u.test(why), language === "zh");
       }
     });
   }
@@ -269,15 +285,15 @@ describe("the doctor", () => {
     assert.deepEqual(onHost(centos), []);
     assert.deepEqual(onHost({}, false), []);
     assert.deepEqual(
-      onHost(centos, false).map((finding) => localizeFinding(finding, "en").what),
-      ["node2: glibc 2.28 is missing on the host, and this build of storm-lab does not include it"],
+      onHost(centos, false).map((finding) => describeProblem(finding).what.en),
+      ["node2: glibc 2.28 is missing, and this build of storm-lab does not include it"],
     );
   });
 
   it("uses a host's real name, even if another node has that name", () => {
     const replaced = { ...good.createHostFacts("node2", { release: "2.6.32" }), host: "node3" };
     assert.deepEqual(
-      checkHosts([replaced], program).findings.map((finding) => localizeFinding(finding, "en").what),
+      checkHosts([replaced], program).map((finding) => describeProblem(finding).what.en),
       ["node3: the host runs Linux 2.6.32, but storm-lab needs 3.2 or newer"],
     );
   });
@@ -294,42 +310,38 @@ describe("the doctor", () => {
       ...good.createHostFacts("node1"),
       found: new StormLabError({ code: "SL-HOST-LOST", what: verbatim(""), why: verbatim(""), hint: verbatim("") }),
     };
-    const changes = { taken: "6700 12", release: "2.6.32" };
+    const changes = { "": good.listenerRow, release: "2.6.32" };
     const looks = [off, good.createHostFacts("node2", changes), good.createHostFacts("node3", { release: "2.6.32" })];
-    const { findings, lost } = checkHosts(looks, program);
+    const findings = checkHosts(looks, program);
     assert.deepEqual(
-      findings.map((finding) => localizeFinding(finding, "en").what),
+      findings.map((finding) => describeProblem(finding).what.en),
       [
         "node2, node3: the host runs Linux 2.6.32, but storm-lab needs 3.2 or newer",
         "node2: port 6700 on node2 (a worker of node2) is already in use by another program",
       ],
     );
-    assert.deepEqual(
-      lost.map(({ host }) => host),
-      ["node1"],
-    );
   });
 
   it("describes a port's purpose in Chinese too", () => {
-    const found = onHost({ taken: "6700 12" }).map((finding) => localizeFinding(finding, "zh").what);
+    const found = onHost({ "": good.listenerRow }).map((finding) => describeProblem(finding).what.zh);
     assert.match(found.join(), /端口 6700（node2 的 worker）/);
   });
 
   it("does not report a port that the cluster's own process holds", () => {
     const holder = "12 77 storm-lab worker /export/clusters/three/node2";
-    assert.deepEqual(onHost({ taken: "6700 12", holder, memory: "1000" }), []);
-    assert.equal(onHost({ taken: "6700 12", holder: "12 77 java" })[0]?.values.holder, "77 (java)");
+    assert.deepEqual(onHost({ "": good.listenerRow, holder, memory: "1000" }), []);
+    assert.equal(onHost({ "": good.listenerRow, holder: "12 77 java" })[0]?.values.holder, "77 (java)");
   });
 
   it("has general explanations of its codes that need no template values", () => {
-    for (const [code, { why, hint }] of Object.entries(doctorTexts))
+    for (const [code, { why, hint }] of Object.entries(problemTexts))
       assert.doesNotMatch(`${why.en} ${hint.en} ${why.zh} ${hint.zh}`, /\{\w+\}/, code);
   });
 
   it("infers a server's myid from its folder or by elimination", () => {
     const listSuggestedIds = (...changes: { myid: string | null; ownId: number | null }[]) =>
       checkServers(changes.map((change, index) => createServerFacts(index + 1, change))).map(
-        ({ fix }) => /(?:echo|Set-Content '.*') (\d)/.exec(String(fix))?.[1],
+        (problem) => /(?:echo|Set-Content '.*') (\d)/.exec(describeProblem(problem).next?.en ?? "")?.[1],
       );
     const none = { myid: null, ownId: null };
     assert.deepEqual(listSuggestedIds({ myid: "1", ownId: 1 }, { myid: "1", ownId: 2 }, { myid: "3", ownId: 3 }), [
@@ -365,7 +377,7 @@ describe("the doctor", () => {
 
   it("has only automatic fixes that kill no process and delete no data", () => {
     const kinds = Object.values(faults).flatMap((make) => make().flatMap(({ safe }) => safe?.kind ?? []));
-    const safe = ["copy-file", "remove-pid-file", "resume", "start", "write-file"];
+    const safe = ["remove-pid-file", "resume", "start", "write-file"];
     assert.deepEqual([...new Set(kinds)].sort(), safe);
   });
 });

@@ -1,21 +1,21 @@
 /** The facts of a healthy machine with healthy servers and a healthy cluster. Each test changes one of them. */
 
 import type { ClusterFacts, ProcessDetails } from "../../../../provision/doctor/cluster-checks.ts";
-import type { MachineFacts } from "../../../../provision/doctor/index.ts";
 import type { ServiceFacts } from "../../../../provision/doctor/storm/service-facts.ts";
 import type { YamlFacts } from "../../../../provision/doctor/storm/yaml-facts.ts";
 import type { ConfigFacts, ServerFacts } from "../../../../provision/doctor/zookeeper/server-facts.ts";
-import { type HostInspection, parseHostFacts } from "../../../../provision/index.ts";
+import { type HostInspection, type MachineFacts, parseHostFacts } from "../../../../provision/index.ts";
 import { withTopology } from "../../../kit/health-facts.ts";
 
 export const machine: MachineFacts = {
   nodeVersion: "v26.1.0",
-  platform: "linux",
+  kernel: "Linux",
   glibc: "2.36",
   java: { home: "/opt/java", version: 21 },
   availableBytes: 4e9,
   openFilesMax: 65_536,
-  disk: { path: "/home", freeBytes: 50e9 },
+  home: "/home",
+  freeBytes: 50e9,
   temp: { path: "/tmp", problem: null },
   hostName: { name: "node1", problem: null },
   nowMs: Date.UTC(2026, 0, 1),
@@ -115,6 +115,9 @@ const hostText = {
   disk: "50000000",
   address: "10.0.0.2",
 };
+
+/** A row of /proc/net/tcp: a listener on port 6700, with the inode 12. */
+export const listenerRow = "0: 00000000:1A2C 00000000:0000 0A 00000000:00000000 00:00000000 00000000  1000  0 12 1";
 
 /** `changes` replaces lines by their names. Null removes a line. */
 export function createHostFacts(node: string, changes: Readonly<Record<string, string | null>> = {}): HostInspection {

@@ -68,7 +68,7 @@ const onLocal = (changes: Partial<LocalFacts>) => checkLocal({ ...local, ...chan
 export const checkHealthyHandBuilt = () => [...onLive({}), ...onLocal({}), ...checkOwnName(ownName, yaml.file)];
 
 export const handBuiltFaults = {
-  "SL-DOCTOR-PORT-BLOCKED": () => onLive({ slots: [createProbe(3, 6700, { state: "blocked" })] }),
+  "SL-DOCTOR-HOST-FIREWALL": () => onLive({ slots: [createProbe(3, 6700, { state: "blocked" })] }),
   "SL-DOCTOR-INBOUND": () => checkInbound(live.zooKeepers, ["/usr/sbin/sshd -D"]),
   "SL-DOCTOR-FIREWALLD": () =>
     checkInbound(live.zooKeepers, ["/usr/bin/python2 -Es /usr/sbin/firewalld --nofork --nopid"]),
@@ -92,14 +92,18 @@ export const handBuiltFaults = {
   "SL-DOCTOR-VERSIONS": () => onSupervisor({ version: "1.2.3" }),
   "SL-DOCTOR-NO-SUPERVISOR": () => onRegistrations({ supervisors: [] }),
   "SL-DOCTOR-LOCAL-HOSTNAME": () => checkOwnName({ ...ownName, isLocal: false }, yaml.file),
-  "SL-DOCTOR-PORT-TAKEN": () => onLocal({ takenPorts: [{ key: "ui.port", port: 8080, holder: "9 nginx" }] }),
   "SL-DOCTOR-FOLDER-DENIED": () => onLocal({ deniedFolders: [{ key: "storm.local.dir", path: "/a/b", blocker: "/" }] }),
   "SL-DOCTOR-ZK-PID-FILE": () => onLocal({ stalePidFile: { file: "/data/zookeeper_server.pid", pid: 1 } }),
   "SL-DOCTOR-LAUNCHER": () => onLocal({ missingPrograms: ["python"] }),
   "SL-DOCTOR-FAILED": () => onLocal({ stopped: [{ role: "ui", logFile: "/ui.log", error: "EOFException" }] }),
-  "SL-DOCTOR-NOT-RUNNING": () => onLocal({ stopped: [{ role: "ui", logFile: "/ui.log", error: null }] }),
   "SL-DOCTOR-FILE-CHANGED": () => onLocal({ installation: { ...local.installation, outdated: [daemon] } }),
-  "SL-DOCTOR-WORKER-EXITS": () =>
+};
+
+/** Faults that our own clusters have too, under the same codes. */
+export const sharedHandBuiltFaults = {
+  "SL-DOCTOR-PORT": () => onLocal({ takenPorts: [{ key: "ui.port", port: 8080, holder: "9 nginx" }] }),
+  "SL-DOCTOR-STOPPED": () => onLocal({ stopped: [{ role: "ui", logFile: "/ui.log", error: null }] }),
+  "SL-DOCTOR-WORKER-LOOP": () =>
     onLocal({
       crashingWorkers: [
         { topologyId: "wc-1-1", port: "6700", count: 3, isDown: true, logFile: "/worker.log", error: null },

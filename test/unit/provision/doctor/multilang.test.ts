@@ -1,9 +1,10 @@
 /**
  * Checks components that break the multilang protocol, each in its own way. The doctor must find exactly that problem.
  */
+
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import { examineComponent, type Finding } from "../../../../provision/doctor/index.ts";
+import { examineComponent } from "../../../../provision/doctor/index.ts";
 import {
   type Handshake,
   jsonCodec,
@@ -12,8 +13,9 @@ import {
 } from "../../../../src/platform/wire/multilang/index.ts";
 import type { Runtime } from "../../../../src/runtime/index.ts";
 import { SimulatedWorld } from "../../../../src/runtime/simulated/index.ts";
+import type { Problem } from "../../../../src/storm/health/index.ts";
 
-type TopologyCode = Extract<Finding["code"], `SL-DOCTOR-SHELL-${string}`>;
+type TopologyCode = Extract<Problem["code"], `SL-DOCTOR-SHELL-${string}`>;
 
 /** A component in any language. */
 interface Script {

@@ -78,7 +78,7 @@ it("advises listing the whole ensemble if only one of its members was found", ()
       state: "open",
       mode,
     } as const;
-    return JSON.stringify(onLive({ otherZooKeeper }).find(({ code }) => code === "SL-DOCTOR-WRONG-SERVER")?.fix);
+    return JSON.stringify(onLive({ otherZooKeeper }).find(({ code }) => code === "SL-DOCTOR-WRONG-SERVER")?.next);
   };
   assert.match(advise("standalone"), /storm\.zookeeper\.servers: \[\\"zk\\"\]/);
   assert.match(advise("follower"), /all the hosts in the server\.N lines of zoo\.cfg on zk/);

@@ -1,12 +1,13 @@
 /** Checks that each fault gives its problems and no others, with a complete text in both languages. */
+
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { must } from "../../../../src/platform/base/index.ts";
 import type { ErrorInfo, ExecutorSummary } from "../../../../src/platform/wire/thrift/index.ts";
 import { buildHealthReport, findProblems, type HealthFacts, problemTexts } from "../../../../src/storm/health/index.ts";
 import { causeTexts } from "../../../../src/storm/health/texts/cause-texts.ts";
-import { hostTexts } from "../../../../src/storm/health/texts/host-texts.ts";
-import { mistakeTexts } from "../../../../src/storm/health/texts/mistake-texts.ts";
+import { daemonTexts } from "../../../../src/storm/health/texts/daemon-texts.ts";
+import { topologyTexts } from "../../../../src/storm/health/texts/topology-texts.ts";
 import {
   createBolt,
   createSpout,
@@ -444,8 +445,7 @@ it("has a case for each code", () => {
   const tested = Object.values(cases).flatMap((list) =>
     list.flatMap(([, facts]) => findProblems(facts).map(({ code }) => code)),
   );
-  const elsewhere = { ...hostTexts, ...mistakeTexts };
-  assert.deepEqual(new Set(tested), new Set(Object.keys(problemTexts).filter((code) => !(code in elsewhere))));
+  assert.deepEqual(new Set(tested), new Set(Object.keys({ ...daemonTexts, ...topologyTexts })));
 });
 
 it("reports no error if this machine can reach no daemon and no host", () => {

@@ -1,14 +1,9 @@
 /** Lists the safe fixes, asks for confirmation, and applies them. */
 
-import {
-  applyFix,
-  type Finding,
-  localizeFinding,
-  type SafeFix,
-  verifyRestore,
-} from "../../../../../provision/doctor/index.ts";
+import { applyFix, verifyRestore } from "../../../../../provision/doctor/index.ts";
 import type { ProvisionContext } from "../../../../../provision/index.ts";
 import type { StormLabError } from "../../../../platform/base/index.ts";
+import type { Problem, SafeFix } from "../../../../storm/health/index.ts";
 import type { CommandContext } from "../../../command.ts";
 import { confirmError } from "../../shared/errors.ts";
 import { printText } from "../../shared/texts.ts";
@@ -20,10 +15,10 @@ import { showFindings } from "./show-findings.ts";
 export async function applyFixes(
   context: CommandContext,
   provisionContext: ProvisionContext,
-  findings: readonly Finding[],
+  findings: readonly Problem[],
   yes: boolean,
   t: DoctorTranslator,
-): Promise<ReadonlySet<Finding>> {
+): Promise<ReadonlySet<Problem>> {
   const fixes = findings.flatMap(({ safe }) => safe ?? []);
   printText(context, `\n${t(fixes.length === 0 ? "nothingSafe" : "plan")}\n`);
   for (const fix of fixes) printText(context, `  ${describeFix(fix, t)}\n`);
@@ -35,7 +30,7 @@ export async function applyFixes(
     if (fix.kind !== "restore-code") printText(context, `${describeFix(fix, t)}: ${t("done")}\n`);
     if (fix.kind === "forget-topology") printText(context, `  ${t("submitAgain", { topology: fix.topology })}\n`);
   }
-  const fixed = new Set(findings.filter(({ safe }) => safe !== null));
+  const fixed = new Set(findings.filter(({ safe }) => safe !== undefined));
   // Restores are verified last, because nimbus may need the other fixes before it can become the leader.
   for (const finding of findings) {
     if (finding.safe?.kind !== "restore-code") continue;
@@ -43,7 +38,7 @@ export async function applyFixes(
     printText(context, `${describeFix(finding.safe, t)}: ${t(left === null ? "done" : "incomplete")}\n`);
     if (left === null) continue;
     fixed.delete(finding);
-    if (context.globals.output === "text") showFindings(context, [localizeFinding(left, t.language)], t);
+    if (context.globals.output === "text") showFindings(context, [left], t);
   }
   return fixed;
 }

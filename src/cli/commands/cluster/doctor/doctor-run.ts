@@ -7,7 +7,7 @@ import { resolve } from "../../../../platform/base/paths.ts";
 import { createTranslator } from "../../../../platform/i18n/index.ts";
 import { getHomeFolder, platform } from "../../../../runtime/index.ts";
 import { thisMachine } from "../../../../runtime/real/machine.ts";
-import { isFailure } from "../../../../storm/health/report.ts";
+import { findRootCause, isFailure } from "../../../../storm/health/report.ts";
 import type { CommandContext } from "../../../command.ts";
 import type { CommandInput } from "../../../define-command.ts";
 import { version } from "../../administrators/version.ts";
@@ -17,7 +17,7 @@ import { getClusterOption, openProvisionContext, resolveLayout } from "../provis
 import { applyFixes } from "./apply-fixes.ts";
 import { type DoctorTranslator, doctorMessages } from "./doctor-texts.ts";
 import { renderHosts, toHostsJson } from "./host-lines.ts";
-import { showFindings, showVerdicts } from "./show-findings.ts";
+import { showFindings, showVerdicts, toFindingJson } from "./show-findings.ts";
 
 export async function runDoctor(context: CommandContext, input: CommandInput<typeof doctorCommand>): Promise<number> {
   const { globals, stdout } = context;
@@ -26,26 +26,21 @@ export async function runDoctor(context: CommandContext, input: CommandInput<typ
   if (input.options.report !== undefined) await requireNewFile(input.options.report);
   const examined = await examine(provisionContext, input);
   const { findings, hosts, verdicts } = examined;
-  const lost = hosts.flatMap((one) => one.lost);
-  const localized = [
-    ...lost.map(({ host, error }) => doctor.localizeError(error, host, globals.language)),
-    ...findings.map((finding) => doctor.localizeFinding(finding, globals.language)),
-  ];
+  const localized = findings.map((finding) => toFindingJson(finding, globals.language));
   if (globals.output === "text") {
     // A root cause must be the first thing that the user reads.
-    const tables = findings.some(({ isRootCause }) => isRootCause)
-      ? []
-      : hosts.filter(({ inspections }) => inspections.length > 0);
+    const tables =
+      findRootCause(findings) === undefined ? hosts.filter(({ inspections }) => inspections.length > 0) : [];
     for (const { inspections } of tables) stdout.write(`${renderHosts(inspections, t).join("\n")}\n\n`);
     showVerdicts(context, verdicts, t);
-    showFindings(context, localized, t, input.options.firewall ? "noFirewall" : "well");
+    showFindings(context, findings, t, input.options.firewall ? "noFirewall" : "well");
   } else showData(context, localized, examined);
   if (input.options.report !== undefined)
     await report(context, provisionContext, examined, localized, resolve(input.options.report), t);
   const yes = input.options.yes;
   const fixed = input.options.fix ? await applyFixes(context, provisionContext, findings, yes, t) : new Set();
   const isLeft = findings.some((finding) => isFailure(finding.severity) && !fixed.has(finding));
-  return isLeft || lost.length > 0 ? exitCodes.preflight : exitCodes.done;
+  return isLeft ? exitCodes.preflight : exitCodes.done;
 }
 
 async function examine(
@@ -60,7 +55,7 @@ async function examine(
 
 function showData(
   { globals, stdout }: CommandContext,
-  findings: readonly doctor.LocalizedFinding[],
+  findings: readonly object[],
   { hosts: examined, verdicts: files }: doctor.ExamineResult,
 ): void {
   const hosts = examined.flatMap(({ inspections }) => toHostsJson(inspections));
@@ -78,7 +73,7 @@ async function report(
   context: CommandContext,
   provisionContext: provision.ProvisionContext,
   { layouts, configurations, files: masked, facts }: doctor.ExamineResult,
-  findings: readonly doctor.LocalizedFinding[],
+  findings: readonly object[],
   file: string,
   t: DoctorTranslator,
 ): Promise<void> {

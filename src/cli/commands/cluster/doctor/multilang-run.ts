@@ -1,6 +1,6 @@
 /** Test-runs a multilang component and prints the result. */
 
-import { examineComponent, localizeFinding, resolveCommand } from "../../../../../provision/doctor/index.ts";
+import { examineComponent, resolveCommand } from "../../../../../provision/doctor/index.ts";
 import { escapeControls, exitCodes } from "../../../../platform/base/index.ts";
 import { createTranslator } from "../../../../platform/i18n/index.ts";
 import { parseOverrides, parseYaml } from "../../../../storm/conf/index.ts";
@@ -10,7 +10,7 @@ import type { CommandInput } from "../../../define-command.ts";
 import { badOptionError } from "../../shared/option-values.ts";
 import { doctorMessages } from "./doctor-texts.ts";
 import type { doctorMultilangCommand } from "./multilang.ts";
-import { showFindings } from "./show-findings.ts";
+import { showFindings, toFindingJson } from "./show-findings.ts";
 
 /** The maximum number of emitted tuples to print. */
 const shownMax = 5;
@@ -34,7 +34,7 @@ export async function runDoctorMultilang(
     conf,
     timeoutMs,
   });
-  const localized = findings.map((finding) => localizeFinding(finding, globals.language));
+  const localized = findings.map((finding) => toFindingJson(finding, globals.language));
   if (globals.output === "text") {
     const t = createTranslator(doctorMessages, globals.language);
     const first = emitted.slice(0, shownMax);
@@ -42,7 +42,7 @@ export async function runDoctorMultilang(
     const tuples = first.length === 0 ? "" : `, ${first.map((values) => JSON.stringify(values)).join(" ")}${more}`;
     if (findings.every(({ severity }) => severity === "warning"))
       stdout.write(`${escapeControls(t("talked", { role, count: emitted.length, tuples }))}\n`);
-    showFindings(context, localized, t);
+    showFindings(context, findings, t);
   } else if (globals.output === "ndjson") {
     for (const finding of localized) stdout.write(`${JSON.stringify({ v: 1, type: "finding", ...finding })}\n`);
   } else stdout.write(`${JSON.stringify({ role, emitted, findings: localized })}\n`);

@@ -1,9 +1,10 @@
 /** Prints the doctor's findings, each with its cause, location and fix. */
 
-import { type FileVerdict, isCondition, type LocalizedFinding } from "../../../../../provision/doctor/index.ts";
+import { type FileVerdict, isCondition } from "../../../../../provision/doctor/index.ts";
 import { escapeControls } from "../../../../platform/base/index.ts";
 import { resolve } from "../../../../platform/base/paths.ts";
-import { fillStoredText } from "../../../../platform/i18n/index.ts";
+import { fillStoredText, type Language } from "../../../../platform/i18n/index.ts";
+import { describeProblem, type Problem, problemTexts } from "../../../../storm/health/index.ts";
 import { needsAttention } from "../../../../storm/health/report.ts";
 import { adaptAdvice } from "../../../advice.ts";
 import type { CommandContext } from "../../../command.ts";
@@ -30,17 +31,25 @@ export function showVerdicts({ stdout }: CommandContext, verdicts: readonly File
   if (verdicts.length > 0) stdout.write("\n");
 }
 
+/** Converts a problem to the fields that the doctor prints. */
+export function toFindingJson(problem: Problem, language: Language) {
+  const { code, severity, subject, what, next } = describeProblem(problem);
+  const why = problemTexts[problem.code].why[language];
+  const fix = (next ?? { en: "no action is needed", zh: "无需处理" })[language];
+  return { code, severity, subject, what: what[language], why, where: problem.where ?? problem.on ?? "localhost", fix };
+}
+
 export function showFindings(
   context: CommandContext,
-  localized: readonly LocalizedFinding[],
+  problems: readonly Problem[],
   t: DoctorTranslator,
   allClear: "well" | "noFirewall" = "well",
 ): void {
   const { stdout } = context;
-  const open = localized.filter(({ severity }) => needsAttention(severity));
+  const open = problems.filter(({ severity }) => needsAttention(severity));
   if (open.length === 0) stdout.write(`${renderSeverityMark(context, null)} ${t(allClear)}\n`);
   let lastWhy: string | null = null;
-  for (const { code, severity, what, why, where, fix } of localized) {
+  for (const { code, severity, what, why, where, fix } of problems.map((each) => toFindingJson(each, t.language))) {
     stdout.write(`${renderSeverityMark(context, severity)} ${code} ${formatText(what)}\n`);
     if (!needsAttention(severity)) continue;
     const lines = [
@@ -52,6 +61,6 @@ export function showFindings(
       stdout.write(`  ${stdout.style("dim", label)}  ${formatText(text)}\n`);
     lastWhy = why;
   }
-  const errors = localized.filter(({ severity }) => severity === "error").length;
+  const errors = problems.filter(({ severity }) => severity === "error").length;
   if (open.length > 1) stdout.write(`\n${t("summary", { errors, warnings: open.length - errors })}\n`);
 }

@@ -1,21 +1,7 @@
 /** The texts of findings about a cluster that somebody has built by hand from Apache's programs. */
-import type { DoctorText } from "./doctor-text.ts";
+import type { ProblemText } from "../problem-text.ts";
 
 export const handBuiltTexts = {
-  "SL-DOCTOR-PORT-BLOCKED": {
-    what: {
-      en: "a firewall is blocking connections from this machine to {host} (port {ports})",
-      zh: "防火墙拦截了本机到 {host} 的连接（端口 {ports}）",
-    },
-    why: {
-      en: "the machine responds on another port, but these connections are neither accepted nor refused",
-      zh: "那台机器的其他端口有响应，但这些连接既没有被接受，也没有被拒绝",
-    },
-    hint: {
-      en: "open each port on that machine; with firewalld, run: firewall-cmd --permanent --add-port=PORT/tcp; firewall-cmd --reload",
-      zh: "请在该机器上逐个开放这些端口；使用 firewalld 时运行：firewall-cmd --permanent --add-port=PORT/tcp; firewall-cmd --reload",
-    },
-  },
   "SL-DOCTOR-INBOUND": {
     what: {
       en: "a firewall on this machine cannot be detected locally; to check for one, also run the doctor on {host}",
@@ -55,11 +41,6 @@ export const handBuiltTexts = {
       zh: "请在该机器上运行 `ip address`，并与本机 /etc/hosts 及配置文件中的地址核对",
     },
   },
-  "SL-DOCTOR-PORT-TAKEN": {
-    what: { en: "port {port} ({key}) is already in use by {holder}", zh: "端口 {port}（{key}）已被{holder}占用" },
-    why: { en: "only one program can listen on a port", zh: "一个端口只能由一个程序监听" },
-    hint: { en: "stop that program, or set the key to a different port", zh: "请停止该程序，或将该配置项改为其他端口" },
-  },
   "SL-DOCTOR-FOLDER-DENIED": {
     what: {
       en: "you do not have write access to {blocker}, which {key} requires",
@@ -92,31 +73,6 @@ export const handBuiltTexts = {
     what: { en: "{process} failed on this machine: {error}", zh: "本机的 {process} 因错误而退出：{error}" },
     why: { en: "the log of its last run ends with this error", zh: "最近一次运行的日志以该错误结尾" },
     hint: { en: "fix the error, then start the daemon again", zh: "解决这个错误，然后重新启动守护进程" },
-  },
-  "SL-DOCTOR-NOT-RUNNING": {
-    what: {
-      en: "{process} ran on this machine before but is not running now",
-      zh: "{process} 曾在本机运行，但现在没有运行",
-    },
-    why: {
-      en: "its log does not end with an error, which suggests that it was killed, its terminal was closed or the machine was rebooted",
-      zh: "日志末尾没有错误，通常是进程被杀掉、终端被关闭或机器重启所致",
-    },
-    hint: { en: "start it again if it should be running on this machine", zh: "如果它应该在本机运行，请重新启动它" },
-  },
-  "SL-DOCTOR-WORKER-EXITS": {
-    what: {
-      en: 'the worker for topology "{topology}" on port {port} has exited {count|time} recently: {error}',
-      zh: "topology“{topology}”在端口 {port} 上的 worker 最近退出了 {count} 次：{error}",
-    },
-    why: {
-      en: "the supervisor logged these exits and restarted the worker each time",
-      zh: "supervisor 的日志里记录了这些退出；它每次都会重新启动 worker",
-    },
-    hint: {
-      en: "fix this error. If the fix changes storm.yaml, such as the Java options in worker.childopts, restart the supervisor",
-      zh: "解决这个错误。如果为此修改了 storm.yaml（例如 worker.childopts 里的 Java 选项），还要重启 supervisor",
-    },
   },
   "SL-DOCTOR-STARTING": {
     what: {
@@ -380,4 +336,4 @@ Then restart ZooKeeper`,
       zh: "要确定具体原因，请在该机器上运行 `storm-lab doctor`",
     },
   },
-} as const satisfies Readonly<Record<string, DoctorText>>;
+} as const satisfies Readonly<Record<string, ProblemText>>;

@@ -1,5 +1,5 @@
 /** The texts of findings about components in other languages. */
-import type { DoctorText } from "./doctor-text.ts";
+import type { ProblemText } from "../problem-text.ts";
 
 export const multilangTexts = {
   "SL-DOCTOR-SHELL-PROGRAM": {
@@ -158,4 +158,4 @@ is not on the search path`,
       zh: "每个 tuple 只能 ack 或 fail 一次，且不要修改其 id",
     },
   },
-} as const satisfies Readonly<Record<string, DoctorText>>;
+} as const satisfies Readonly<Record<string, ProblemText>>;

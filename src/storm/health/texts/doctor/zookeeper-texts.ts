@@ -1,5 +1,5 @@
 /** The texts of findings about ZooKeeper's servers and their files. */
-import type { DoctorText } from "./doctor-text.ts";
+import type { ProblemText } from "../problem-text.ts";
 
 export const zooKeeperTexts = {
   "SL-DOCTOR-ZOO-SAMPLE": {
@@ -221,4 +221,4 @@ zoo.cfg, then restart`,
       zh: "请在 zoo.cfg 中设置 autopurge.purgeInterval=1，然后重启服务器",
     },
   },
-} as const satisfies Readonly<Record<string, DoctorText>>;
+} as const satisfies Readonly<Record<string, ProblemText>>;

@@ -1,12 +1,7 @@
 /** The texts of findings about Storm's daemons and storm.yaml. */
-import type { DoctorText } from "./doctor-text.ts";
+import type { ProblemText } from "../problem-text.ts";
 
 export const stormTexts = {
-  "SL-DOCTOR-ENDED": {
-    what: { en: "{process} exited: {error}", zh: "{process} 已退出：{error}" },
-    why: { en: "its log ends with this error", zh: "日志以该错误结尾" },
-    hint: { en: "fix the cause, then run `storm-lab start`", zh: "请先排除故障，再运行 `storm-lab start`" },
-  },
   "SL-DOCTOR-NETWORK-FAULT": {
     what: { en: "{faults|network fault is|network faults are} active", zh: "当前有 {faults} 个网络故障" },
     why: {
@@ -180,48 +175,6 @@ wait until they time out`,
     },
     hint: { en: "enable NTP on every machine", zh: "在每台机器上启用 NTP 校时" },
   },
-  "SL-DOCTOR-CODE-UNREACHABLE": {
-    what: {
-      en: 'no nimbus can become leader because none has the code for topology "{topology}"; only {nodes} may still have it',
-      zh: "所有 nimbus 都缺少 topology“{topology}”的代码，因此无法选出 leader；只有 {nodes} 上可能还有副本",
-    },
-    why: {
-      en: "the code is not on the nimbus disk, and a host that may have a copy is unreachable",
-      zh: "nimbus 的磁盘上没有该代码，而可能存有副本的主机无法连接",
-    },
-    hint: {
-      en: "start that host or replace it in cluster.yaml, then run the doctor again",
-      zh: "启动那台主机，或在 cluster.yaml 里把它换掉；然后再运行 doctor",
-    },
-  },
-  "SL-DOCTOR-CODE-GONE": {
-    what: {
-      en: 'no nimbus can become leader because the code for topology "{topology}" is lost and no supervisor has a copy',
-      zh: "topology“{topology}”的代码已丢失，且 supervisor 上没有副本，因此无法选出 nimbus leader",
-    },
-    why: {
-      en: "the code is not on the nimbus disk, and a leader needs the code of every topology",
-      zh: "nimbus 的磁盘上没有该代码，而 leader 必须持有所有 topology 的代码",
-    },
-    hint: {
-      en: "run `storm-lab doctor --fix`, which offers to discard the topology, then submit it again",
-      zh: "运行 `storm-lab doctor --fix` 并确认放弃该 topology，然后重新提交",
-    },
-  },
-  "SL-DOCTOR-BLOB-GONE": {
-    what: {
-      en: 'topology "{topology}" needs blob {key}, but no copy was found to restore it from',
-      zh: "topology“{topology}”需要 blob {key}，但未找到可用于恢复的副本",
-    },
-    why: {
-      en: "nimbus lost the blob, and supervisors keep only the topologies that they run, with archives in unpacked form only",
-      zh: "nimbus 上的 blob 已丢失；supervisor 只保存正在运行的 topology 的文件，且解压后不保留原压缩包",
-    },
-    hint: {
-      en: "if it is your own blob, upload it again with `storm-lab blobstore create KEY -f FILE`; otherwise resubmit with --replace",
-      zh: "如果是你上传的 blob，请用 `storm-lab blobstore create KEY -f FILE` 重新上传；否则请加上 --replace 重新提交",
-    },
-  },
   "SL-DOCTOR-RESTORE-UNVERIFIED": {
     what: {
       en: 'could not finish restoring topology "{topology}": {error}',
@@ -277,8 +230,8 @@ wait until they time out`,
   },
   "SL-DOCTOR-WORKER-LOOP": {
     what: {
-      en: "workers on {slot} exited {count} times within ten minutes: {error}",
-      zh: "{slot} 上的 worker 十分钟内退出了 {count} 次：{error}",
+      en: "workers on {slot} have exited {count|time} recently: {error}",
+      zh: "{slot} 上的 worker 最近退出了 {count} 次：{error}",
     },
     why: {
       en: "an error crashes the worker, and its supervisor restarts it each time",
@@ -289,4 +242,4 @@ wait until they time out`,
       zh: "请修复所报告的错误；如果问题出在 topology 代码中，请终止 topology 后重新提交",
     },
   },
-} as const satisfies Readonly<Record<string, DoctorText>>;
+} as const satisfies Readonly<Record<string, ProblemText>>;

@@ -1,7 +1,7 @@
 /** The texts of findings about a cluster's machines. The machine's name is printed before them. */
-import type { DoctorText } from "./doctor-text.ts";
+import type { ProblemText } from "../problem-text.ts";
 
-export const hostTexts = {
+export const preflightTexts = {
   "SL-DOCTOR-HOST-SYSTEM": {
     what: {
       en: "the host runs {kernel} on {processor}, but the program is built for Linux on {wanted}",
@@ -27,20 +27,6 @@ export const hostTexts = {
     },
     hint: { en: "use a machine with CentOS 7 or later", zh: "请换用 CentOS 7 或更新系统的机器" },
   },
-  "SL-DOCTOR-HOST-LIBRARY": {
-    what: {
-      en: "{library} is missing on the host, and this build of storm-lab does not include it",
-      zh: "该主机缺少 {library}，且当前构建的 storm-lab 未包含该库",
-    },
-    why: {
-      en: "the libraries for older systems could not be downloaded when the executable was built",
-      zh: "构建可执行文件时，没能下载旧系统所需的库",
-    },
-    hint: {
-      en: "run `npm run build:binary` in the storm-lab source tree to retry the download",
-      zh: "请在 storm-lab 的源码目录中运行 `npm run build:binary`，以重新下载",
-    },
-  },
   "SL-DOCTOR-HOST-HOME": {
     what: {
       en: "cannot install and run a program in {home} ({problem})",
@@ -64,17 +50,6 @@ export const hostTexts = {
     hint: {
       en: "use a folder on a local disk: set STORM_LAB_HOME for a local cluster, or `home` in cluster.yaml for hosts",
       zh: "改用本地磁盘上的文件夹：本机集群设置 STORM_LAB_HOME，主机上的集群设置 cluster.yaml 里的 home",
-    },
-  },
-  "SL-DOCTOR-HOST-MEMORY": {
-    what: {
-      en: "{available} MB of memory is available; this host's node needs {idle} MB when idle, and {full} MB with a worker in every slot",
-      zh: "可用内存为 {available} MB；该主机上的节点空闲时需要 {idle} MB，所有 slot 都运行 worker 时需要 {full} MB",
-    },
-    why: { en: "the system kills processes when memory runs out", zh: "内存不够时系统会杀掉进程" },
-    hint: {
-      en: "add memory to the machine, or reduce the number of slots in cluster.yaml",
-      zh: "请为机器增加内存，或在 cluster.yaml 中减少 slot 数量",
     },
   },
   "SL-DOCTOR-HOST-LOOPBACK": {
@@ -177,4 +152,4 @@ export const hostTexts = {
     },
     hint: { en: "enable NTP on every machine", zh: "在每台机器上启用 NTP 校时" },
   },
-} as const satisfies Readonly<Record<string, DoctorText>>;
+} as const satisfies Readonly<Record<string, ProblemText>>;

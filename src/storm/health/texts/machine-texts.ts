@@ -1,15 +1,15 @@
 /** The messages for problems of a cluster's machines. The machines' names are printed before them. */
-import type { ProblemText } from "../../src/storm/health/index.ts";
+import type { ProblemText } from "./problem-text.ts";
 
-export const hostProblemTexts = {
+export const machineTexts = {
   "SL-DOCTOR-HOST-FIREWALL": {
     what: {
       en: "a firewall blocks connections from {sources} (port {ports})",
       zh: "防火墙拦截了来自 {sources} 的连接（端口 {ports}）",
     },
     why: {
-      en: "the hosts can reach each other over SSH, but their daemons and workers also need other ports",
-      zh: "主机之间可以通过 SSH 连接，但守护进程和 worker 还需要其他端口",
+      en: "the machine responds on another port, such as SSH, but daemons and workers also need this one",
+      zh: "该机器的其他端口（例如 SSH）有响应，但守护进程和 worker 还需要这个端口",
     },
     hint: {
       en: "run the command shown in the message as root on each listed host",
@@ -38,15 +38,15 @@ export const hostProblemTexts = {
     },
     hint: { en: "check that the host is running and try again", zh: "请确认该主机已开机，然后重试" },
   },
-  "SL-DOCTOR-HOST-FULL": {
-    what: { en: "the disk containing {path} is full", zh: "{path} 所在的磁盘已满" },
+  "SL-DOCTOR-DISK": {
+    what: { en: "the disk containing {path} {state}", zh: "{path} 所在的磁盘{state}" },
     why: {
-      en: "the disk has no space or no inodes left, so daemons cannot write their data and logs",
-      zh: "磁盘空间或 inode 已耗尽，守护进程无法写入数据和日志",
+      en: "ZooKeeper writes every change to disk and workers write logs, so both exit when no space or no inodes are left",
+      zh: "ZooKeeper 会将每次修改写入磁盘，worker 需要写日志，磁盘空间或 inode 耗尽后两者都会退出",
     },
     hint: {
-      en: "free up space on that disk or enlarge it, then start the cluster again",
-      zh: "请清理或扩容该磁盘，然后重新启动集群",
+      en: "free up space on that disk or enlarge it, then start any daemons that have exited",
+      zh: "请清理或扩容该磁盘，然后启动已退出的守护进程",
     },
   },
   "SL-DOCTOR-HOST-OOM": {

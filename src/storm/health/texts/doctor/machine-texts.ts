@@ -1,7 +1,7 @@
 /** The texts of findings about the machine itself. */
-import type { DoctorText } from "./doctor-text.ts";
+import type { ProblemText } from "../problem-text.ts";
 
-export const machineTexts = {
+export const ownMachineTexts = {
   "SL-DOCTOR-NODE": {
     what: { en: "the Node version is {version}", zh: "Node 版本是 {version}" },
     why: { en: "storm-lab requires Node 26 or later", zh: "storm-lab 需要 Node 26 或更新的版本" },
@@ -11,10 +11,13 @@ export const machineTexts = {
     },
   },
   "SL-DOCTOR-LIBC": {
-    what: { en: "the C library is {version}", zh: "C 库是 {version}" },
+    what: {
+      en: "{library} is missing, and this build of storm-lab does not include it",
+      zh: "缺少 {library}，且当前构建的 storm-lab 未包含该库",
+    },
     why: {
-      en: "the ZeroMQ and Node binaries require glibc 2.28 or later, which Alpine (musl) and older systems do not have",
-      zh: "ZeroMQ 和 Node 的二进制文件需要 glibc 2.28 或更高版本，Alpine（musl）和较旧的系统不满足此要求",
+      en: "Node and ZeroMQ need glibc 2.28 and its companion libraries, which Alpine (musl) and older systems do not have",
+      zh: "Node 和 ZeroMQ 需要 glibc 2.28 及其配套的库，Alpine（musl）和较旧的系统不满足此要求",
     },
     hint: { en: "use Debian 10, Ubuntu 20.04 or newer", zh: "请使用 Debian 10、Ubuntu 20.04 或更新的系统" },
   },
@@ -74,7 +77,7 @@ export const machineTexts = {
     hint: { en: "correct or remove the file", zh: "请更正或删除该文件" },
   },
   "SL-DOCTOR-MEMORY": {
-    what: { en: "only {available} MB of memory is available", zh: "可用内存只剩 {available} MB" },
+    what: { en: "only {available} MB of memory is available{needs}", zh: "可用内存只剩 {available} MB{needs}" },
     why: {
       en: "a default-sized cluster needs about 1 GB; with less, the system kills processes",
       zh: "默认规模的集群大约需要 1 GB 内存；不够时系统会杀掉进程",
@@ -93,17 +96,6 @@ export const machineTexts = {
     hint: {
       en: "run `ulimit -n 65536` in the shell that starts the cluster",
       zh: "请在启动集群的 shell 中运行 `ulimit -n 65536`",
-    },
-  },
-  "SL-DOCTOR-DISK": {
-    what: { en: "only {free} MB of disk space is left in {path}", zh: "{path} 所在磁盘只剩 {free} MB" },
-    why: {
-      en: "ZooKeeper writes every change to disk and workers write logs, so both exit when the disk is full",
-      zh: "ZooKeeper 会将每次修改写入磁盘，worker 需要写日志，磁盘写满后两者都会退出",
-    },
-    hint: {
-      en: "free up some space, or set STORM_LAB_HOME to another disk; run `storm-lab clusters` to list the clusters",
-      zh: "请清理磁盘，或将 STORM_LAB_HOME 设到其他磁盘；运行 `storm-lab clusters` 查看现有集群",
     },
   },
   "SL-DOCTOR-TEMP": {
@@ -211,4 +203,4 @@ export const machineTexts = {
       zh: "请更正报错的行，或使用创建该集群的版本",
     },
   },
-} as const satisfies Readonly<Record<string, DoctorText>>;
+} as const satisfies Readonly<Record<string, ProblemText>>;

@@ -1,5 +1,5 @@
 /** Messages for findings in user-specified files that do not by themselves prevent Apache's programs from starting. */
-import type { DoctorText } from "./doctor-text.ts";
+import type { ProblemText } from "../problem-text.ts";
 
 export const fileTexts = {
   "SL-DOCTOR-FILE-DEPENDS": {
@@ -43,4 +43,4 @@ export const fileTexts = {
     },
     hint: { en: "add a line such as clientPort=2181", zh: "请添加一行配置，例如 clientPort=2181" },
   },
-} as const satisfies Readonly<Record<string, DoctorText>>;
+} as const satisfies Readonly<Record<string, ProblemText>>;

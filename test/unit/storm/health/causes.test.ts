@@ -1,0 +1,39 @@
+/** Tests how the table of causes is applied to problems of several machines and clusters. */
+import assert from "node:assert/strict";
+import { it } from "node:test";
+import { type Problem, withoutSymptoms } from "../../../../src/storm/health/index.ts";
+
+function create(code: Problem["code"], more: Partial<Problem> = {}): Problem {
+  return { code, severity: "error", subject: { role: "host" }, values: {}, ...more };
+}
+
+it("puts a full disk first, names it once, and drops only what that disk explains", () => {
+  const full = create("SL-DOCTOR-DISK", { on: "node2", values: { free: 0 } });
+  const low = create("SL-DOCTOR-DISK", { on: "node3", values: { free: 500 } });
+  const stopped = create("SL-DOCTOR-CLUSTER-IDLE", { symptoms: [], clusterOption: "--cluster a" });
+  const elsewhere = create("SL-DOCTOR-HOST-HOME", { on: "node3" });
+  const explained = create("SL-DOCTOR-HOST-HOME", { on: "node2" });
+  assert.deepEqual(withoutSymptoms([explained, elsewhere, low, full, { ...full }, stopped]), [
+    full,
+    stopped,
+    elsewhere,
+    low,
+  ]);
+});
+
+it("lets a root cause explain only the problems of its own cluster", () => {
+  const [own, other] = ["a", "b"].map((name) => create("SL-DOCTOR-SILENT", { clusterOption: `--cluster ${name}` }));
+  assert.ok(own !== undefined && other !== undefined);
+  const root = create("SL-DOCTOR-HOST-DOWN", { symptoms: [], clusterOption: own.clusterOption });
+  const symptoms = [{ code: own.code, subject: own.subject }];
+  assert.deepEqual(withoutSymptoms([own, other, root]), [{ ...root, symptoms }, other]);
+});
+
+it("blames a firewall for a lost quorum, unless a wrong address makes it look like one", () => {
+  const listCodes = (...problems: Problem[]) => withoutSymptoms(problems).map(({ code }) => code);
+  const apart = create("SL-DOCTOR-ZK-APART");
+  const firewall = create("SL-DOCTOR-HOST-FIREWALL");
+  const address = create("SL-DOCTOR-HOSTS-FILE", { symptoms: [] });
+  assert.deepEqual(listCodes(apart, firewall), [firewall.code]);
+  assert.deepEqual(listCodes(apart, firewall, address), [address.code]);
+});

@@ -1,0 +1,58 @@
+/** A cause is named only with evidence for it, and an error is current only while its cause lasts. */
+import assert from "node:assert/strict";
+import { it } from "node:test";
+import { fillStoredText } from "../../../../src/platform/i18n/index.ts";
+import { findProblems, type HealthFacts } from "../../../../src/storm/health/index.ts";
+import { causeTexts } from "../../../../src/storm/health/texts/cause-texts.ts";
+import {
+  createBolt,
+  createSpout,
+  nowSecs,
+  silentExecutor,
+  withDaemons,
+  withTopology,
+} from "../../../kit/health-facts.ts";
+
+/** Half of the tuples have failed. `uptime_secs` is that of the only worker. */
+function withFailures(latencyMs: number, uptime_secs = 300): HealthFacts {
+  const executors = [createSpout({ acked: 100, failed: 100, latencyMs }), createBolt()];
+  return withTopology({ executors: executors.map((each) => ({ ...each, uptime_secs })) });
+}
+
+const powerOff = (facts: HealthFacts, host = "node3") =>
+  withDaemons(/supervisor/, { node: host, host, process: "lost", responds: false }, facts);
+
+for (const [title, facts, cause] of [
+  ["nothing points to a cause", withFailures(20), "unknown"],
+  ["the acked tuples have waited long", withFailures(20_000), "timeout"],
+  ["the worker has moved from a host that is off", powerOff(withFailures(20_000, 50)), "lostNode"],
+  ["the topology never ran on the host that is off", powerOff(withFailures(20)), "unknown"],
+] as const)
+  it(`the cause of failed tuples is "${cause}" if ${title}`, () => {
+    const failed = findProblems(facts).find(({ code }) => code === "SL-DOCTOR-TUPLES-FAILED");
+    assert.deepEqual(failed?.values.cause, fillStoredText(causeTexts[cause].what, { node: "node3" }));
+  });
+
+/** The worker is down. `ages` has the seconds since the last error of each component. */
+function withErrors(ages: Readonly<Record<string, number>>, supervisorSecs = 400): HealthFacts {
+  const errors = Object.entries(ages).map(([id, secs]) => {
+    const error = { error: "Error: no", error_time_secs: nowSecs - secs, host: "node2", port: 6700 };
+    return [id, [error]] satisfies [string, unknown];
+  });
+  const executors = [{ ...createSpout(), port: 6701 }, silentExecutor];
+  return withTopology({ errors: new Map(errors), executors }, {}, { uptime_secs: supervisorSecs });
+}
+
+for (const [title, facts, expected] of [
+  ["it has just died", withErrors({ __system: 40 }), ["WORKER-DIED"]],
+  ["it has run since, and a bolt has thrown", withErrors({ __system: 40, "b-0": 2 }), ["COMPONENT-ERROR"]],
+  ["its node has restarted since", withErrors({ __system: 110 }, 100), []],
+  ["a bolt threw minutes ago", withErrors({ "b-0": 200 }), []],
+] as const)
+  it(`a worker that is down has the errors [${expected}] if ${title}`, () => {
+    const codes = findProblems(facts).map(({ code }) => code.replace("SL-DOCTOR-", ""));
+    assert.deepEqual(
+      codes.filter((code) => code !== "WORKER-SILENT"),
+      expected,
+    );
+  });
