@@ -1,17 +1,20 @@
 /**
  * Topologies that count the lines of a file. For each line, they append `RUN TOTAL` to an output file. Arguments: kind,
- * folder, run, tasks.
+ * folder, run, and the number of tasks or a window's length in seconds.
  */
 import { appendFileSync } from "node:fs";
 import {
   BaseStatefulBolt,
+  BaseWindowedBolt,
   type Conf,
+  Duration,
   FileSpout,
   type KeyValueState,
   type OutputCollector,
   TopologyBuilder,
   type TopologyContext,
   type Tuple,
+  type TupleWindow,
 } from "storm-lab";
 import {
   Count,
@@ -48,6 +51,19 @@ class CountBolt extends BaseStatefulBolt<Counts> {
   }
 }
 
+class SizeBolt extends BaseWindowedBolt {
+  readonly #report: (total: number) => void;
+
+  constructor(report: (total: number) => void) {
+    super();
+    this.#report = report;
+  }
+
+  override execute(window: TupleWindow): void {
+    this.#report(window.get().length);
+  }
+}
+
 export default ([kind = "", folder, run, tasks = "1"]: readonly string[]) => {
   const input = `${folder}/input.txt`;
   const report = (total: number) => appendFileSync(`${folder}/${kind}.txt`, `${run} ${total}\n`);
@@ -57,6 +73,16 @@ export default ([kind = "", folder, run, tasks = "1"]: readonly string[]) => {
     builder.setBolt("count", () => new CountBolt(report), Number(tasks)).globalGrouping("lines");
     const conf = { "topology.state.provider": "sqlite", "topology.state.checkpoint.interval.ms": 100 };
     return { name: kind, conf, topology: builder.createTopology() };
+  }
+  if (kind === "window") {
+    const builder = new TopologyBuilder();
+    const createBolt = () =>
+      new SizeBolt(report)
+        .withTumblingWindow(Duration.seconds(Number(tasks)))
+        .withTimestampExtractor((tuple) => Number(tuple.getValue(0)) * 1000);
+    builder.setSpout("lines", new FileSpout(input));
+    builder.setBolt("size", createBolt).globalGrouping("lines");
+    return { name: kind, topology: builder.createTopology() };
   }
   const state =
     kind === "memory"

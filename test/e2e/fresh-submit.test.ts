@@ -80,6 +80,20 @@ describe("a second submit under the same name", { timeout: timeouts.job }, () =>
     await kill("bolt");
   });
 
+  it("refuses to lengthen an event-time window, whose first total would be too low", async () => {
+    const listSeconds = (first: number, last: number) =>
+      Array.from({ length: last - first + 1 }, (_, index) => `${first + index}\n`).join("");
+    await writeFile(engine.getPath("input.txt"), listSeconds(1, 7));
+    await submit("window", "short", "5");
+    await waitForTotal("window", "short", 5);
+    const longer = ["submit", "--replace", topology, "window", engine.getPath(""), "long", "10"];
+    assert.match(await engine.lab.run(longer, exitCodes.usage), /SL-STATE-LOSS .*"size"/);
+    await appendFile(engine.getPath("input.txt"), listSeconds(8, 12));
+    await submit("window", "long", "10", "--replace", "--fresh");
+    assert.deepEqual(await waitForTotal("window", "long", 10), ["long 10"]);
+    await engine.killTopologies("window");
+  });
+
   it("starts a Trident stream from scratch with --fresh, unless the user's database has its state", async () => {
     await writeFile(engine.getPath("input.txt"), "a\nb\n");
     for (const kind of ["memory", "database"]) assert.doesNotMatch(await submit(kind, "first"), /--fresh/);

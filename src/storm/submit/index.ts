@@ -15,7 +15,7 @@ export type {
 } from "./context.ts";
 export { drainTopology } from "./drain.ts";
 export { requireFreeName } from "./free-name.ts";
-export { countSavedTuples, javaWindowsKey } from "./java-windows.ts";
+export { javaWindowsKey, readSavedHeaders } from "./java-windows.ts";
 export { overwrittenRowsError } from "./overwritten-rows.ts";
 export { type Provision, prepareCluster } from "./provision.ts";
 export { rebalanceTopology } from "./rebalance.ts";
@@ -33,7 +33,7 @@ export { requireOwnGroups } from "./shared-group.ts";
 export { createFreshConf } from "./state-notice.ts";
 export { checkRebalance } from "./states/check-rebalance.ts";
 export { fetchRunningTopology, resolveComponents } from "./states/components.ts";
-export { describeStateLoss } from "./states/errors.ts";
+export { describeStateLoss, releasedTuples } from "./states/errors.ts";
 export { probeState, requireSourceFiles } from "./states/probe-hosts.ts";
 export { type SubmittedFromFile, submitFile } from "./submit-file.ts";
 export { waitForTuples } from "./tuple-flow.ts";

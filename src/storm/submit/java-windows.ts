@@ -13,10 +13,17 @@ export interface OpenTuples {
   readonly failure: string | null;
 }
 
-/** Returns the number of saved tuples that a bolt's later windows need. Throws ZooKeeper's errors. */
-export async function countSavedTuples(state: TransactionalState, path: string): Promise<number> {
-  const headers = await readTasks<{ readonly tuples: number }>(state, path, "saved-");
-  return headers.reduce((sum, { tuples }) => sum + tuples, 0);
+/** What one task has saved. */
+export interface SavedHeader {
+  /** The number of saved tuples that later windows need. */
+  readonly tuples: number;
+  /** The settings for the window's length and slide. Default: unknown. */
+  readonly window?: Conf;
+}
+
+/** Throws ZooKeeper's errors. */
+export function readSavedHeaders(state: TransactionalState, path: string): Promise<SavedHeader[]> {
+  return readTasks<SavedHeader>(state, path, "saved-");
 }
 
 /** `conf` is the running topology's. Throws ZooKeeper's errors. */

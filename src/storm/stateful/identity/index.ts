@@ -2,8 +2,16 @@
  * Exports the code that lists a topology's states and checks them against their sources' positions
  * (docs/design/state.md).
  */
+export { needsReleasedTuples } from "../windowing/window-change.ts";
 export { readWindowShape } from "../windowing/window-conf.ts";
-export { findUnfitRecords, fitsInputs, listWindowInputs, type RecordHeader } from "../windowing/window-records.ts";
+export {
+  findResizedWindows,
+  findUnfitRecords,
+  fitsInputs,
+  isResized,
+  listWindowInputs,
+  type RecordHeader,
+} from "../windowing/window-records.ts";
 export { compareIdentities, isRenamed, parseIdentity, type StateIdentity, type StateVerdict } from "./compare.ts";
 export { inheritStateConf } from "./inherit.ts";
 export { stateMismatchError } from "./mismatch-error.ts";

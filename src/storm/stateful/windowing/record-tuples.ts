@@ -11,7 +11,7 @@ import {
   type WindowRecord,
 } from "./window-records.ts";
 
-export interface WindowSnapshot extends Pick<RecordHeader, "seen" | "expired" | "endMs"> {
+export interface WindowSnapshot extends Pick<RecordHeader, "seen" | "expired" | "endMs" | "shape"> {
   readonly tuples: readonly Tuple[];
 }
 

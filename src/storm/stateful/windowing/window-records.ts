@@ -16,6 +16,9 @@ import {
   type TransactionalState,
 } from "../../topology/index.ts";
 import { isRenamed } from "../identity/compare.ts";
+import { needsReleasedTuples } from "./window-change.ts";
+import { readWindowShape } from "./window-conf.ts";
+import type { WindowShape } from "./windows.ts";
 
 /** Half of ZooKeeper's default limit for a znode. */
 const pieceChars = 512 * 1024;
@@ -42,6 +45,8 @@ export interface RecordHeader {
   readonly expired?: number | undefined;
   /** The end of the next time-based window, if any. */
   readonly endMs: number | null;
+  /** The length and slide. Absent if unknown, or if the length is in processing time, which starts anew anyway. */
+  readonly shape?: WindowShape | undefined;
 }
 
 /** `stream` is an index into the header's streams, and `sourceIndex` into the tasks of that stream's component. */
@@ -91,15 +96,30 @@ export async function findUnfitRecords(
   components: readonly ComponentSpec[],
 ): Promise<Map<string, string>> {
   const unfit = new Map<string, string>();
-  for (const boltId of (await state.list(resolveWindowsPath(topology))).map(decodeURIComponent)) {
-    const records = new WindowRecords(state, topology, boltId);
+  for (const { boltId, path, headers } of await readAllHeaders(state, topology)) {
     const inputs = listWindowInputs(components, boltId);
-    const headers = await Promise.all((await records.list()).map((name) => records.readHeader(name)));
     const sources = listWindowSources(components, boltId);
     const fits = (header: RecordHeader) => fitsInputs(header, inputs) && !isRenamed(header.sources ?? [], sources);
-    if (headers.some((header) => header !== null && !fits(header))) unfit.set(boltId, records.path);
+    if (!headers.every(fits)) unfit.set(boltId, path);
   }
   return unfit;
+}
+
+/** Returns the ids of the bolts for which `isResized` holds. Throws ZooKeeper's errors. */
+export async function findResizedWindows(
+  state: TransactionalState,
+  topology: Topology,
+  components: readonly Component[],
+): Promise<string[]> {
+  return (await readAllHeaders(state, topology))
+    .filter(({ boltId, headers }) => headers.some((header) => isResized(header, components, boltId)))
+    .map(({ boltId }) => boltId);
+}
+
+/** Returns true if the bolt's length or slide has changed so that its first windows would be incomplete. */
+export function isResized({ shape }: RecordHeader, components: readonly Component[], boltId: string): boolean {
+  const bolt = components.find(({ id, conf }) => id === boltId && isWindowed(conf));
+  return shape !== undefined && bolt !== undefined && needsReleasedTuples(shape, readWindowShape(bolt.conf), true);
 }
 
 export function findStream(streams: readonly SavedStream[], { componentId, streamId }: StreamId) {
@@ -151,6 +171,17 @@ export class WindowRecords {
     const text = await this.#state.get(`${this.path}/${name}`);
     return text ? (JSON.parse(text) as RecordHeader) : null;
   }
+}
+
+async function readAllHeaders(state: TransactionalState, topology: Topology) {
+  const boltIds = (await state.list(resolveWindowsPath(topology))).map(decodeURIComponent);
+  return Promise.all(
+    boltIds.map(async (boltId) => {
+      const records = new WindowRecords(state, topology, boltId);
+      const headers = await Promise.all((await records.list()).map((name) => records.readHeader(name)));
+      return { boltId, path: records.path, headers: headers.filter((header) => header !== null) };
+    }),
+  );
 }
 
 function resolveWindowsPath(topology: Topology): string {

@@ -176,7 +176,9 @@ export class WindowedBoltExecutor<B extends IWindowedBolt = IWindowedBolt>
     let seen = windows.held.length + windows.seen;
     while (resumed?.seen.has(tuples[seen] as Tuple)) seen++;
     const expired = this.readsExpired ? windows.held.length : undefined;
-    return { tuples, seen, expired, endMs: windows.endMs ?? resumed?.endMs ?? null };
+    const shape = readWindowShape(this.settings);
+    const endMs = windows.endMs ?? resumed?.endMs ?? null;
+    return { tuples, seen, expired, endMs, ...((this.eventTime !== null || shape.length.unit !== "ms") && { shape }) };
   }
 
   resume({ tuples, seen, expired, endMs }: WindowSnapshot): void {

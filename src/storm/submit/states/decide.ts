@@ -30,7 +30,7 @@ import {
 } from "../../stateful/identity/index.ts";
 import { hidePassword } from "../../topology/index.ts";
 import type { RunningStates } from "./components.ts";
-import { perTaskWindows, type StateLoss } from "./errors.ts";
+import { perTaskWindows, releasedTuples, type StateLoss } from "./errors.ts";
 import type { RecordedState, StateRecords } from "./records.ts";
 
 export interface InspectedState {
@@ -122,11 +122,13 @@ export function decideStates(
   const shrunk = listShrunkWindows(states, ({ identityPath }) => records.states.get(identityPath)?.identity.tasks);
   return {
     ...plainSubmit,
+    ...(records.resizedWindows.length > 0 && { why: releasedTuples }),
     ...(shrunk.length > 0 && { why: perTaskWindows }),
     losses: [
       ...shrunk,
       ...[...empty, ...dropped].filter(({ name }) => !inMemory.some((loss) => loss.name === name)),
-      ...listWindowLosses(records.unfitWindows.keys()),
+      ...listWindowLosses("windows", records.unfitWindows.keys()),
+      ...listWindowLosses("resized", records.resizedWindows),
     ],
     inMemory,
     continuing: judged
@@ -145,8 +147,8 @@ export function listShrunkWindows(
     .map(({ state }) => toLoss("shrunk", state));
 }
 
-export function listWindowLosses(boltIds: Iterable<string>): StateLoss[] {
-  return [...boltIds].map((name) => toLoss("windows", { name, database: null }));
+export function listWindowLosses(kind: "windows" | "resized", boltIds: Iterable<string>): StateLoss[] {
+  return [...boltIds].map((name) => toLoss(kind, { name, database: null }));
 }
 
 /**

@@ -22,9 +22,10 @@ export interface StateLoss {
    * - `unknown`: the state could not be checked against its source positions.
    * - `untried`: the database that a savepoint is restored into could not be tested.
    * - `windows`: the new topology lacks the bolt whose open windows were saved, or its input has changed.
+   * - `resized`: a bolt's new windows reach back to tuples that its old ones have released.
    * - `shrunk`: a Trident window has fewer tasks than before.
    */
-  readonly kind: "empty" | "dropped" | "emptied" | "unknown" | "untried" | "windows" | "shrunk";
+  readonly kind: "empty" | "dropped" | "emptied" | "unknown" | "untried" | "windows" | "resized" | "shrunk";
   readonly name: string;
   /** Null for an in-memory state. */
   readonly database: string | null;
@@ -33,6 +34,11 @@ export interface StateLoss {
 export const perTaskWindows: Text = {
   en: "a count or processing-time window belongs to one task, so it needs at least as many tasks as before",
   zh: "按数量或处理时间划分的窗口固定属于一个 task，因此 task 数不能少于原来",
+};
+
+export const releasedTuples: Text = {
+  en: "the new windows reach back to tuples that the old ones have already released, and the spout doesn't read them again",
+  zh: "新窗口会覆盖到旧窗口已经释放的 tuple，而 spout 不会重新读取它们",
 };
 
 /** `verb` is "would" in a refusal. */
@@ -59,6 +65,11 @@ export function describeStateLoss({ kind, name, database }: StateLoss, verb: "wi
       return {
         en: `the open windows of "${name}" ${verb} be dropped, because that bolt is missing, or its input or spout has changed`,
         zh: `“${name}”未关闭的窗口会被丢弃，因为该 bolt 已不存在，或其输入或 spout 已改变`,
+      };
+    case "resized":
+      return {
+        en: `the first windows of "${name}" may be incomplete, because their length or slide has changed`,
+        zh: `“${name}”的窗口长度或滑动间隔已改变，最初的几个窗口可能不完整`,
       };
     case "shrunk":
       return {

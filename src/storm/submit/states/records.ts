@@ -1,6 +1,7 @@
 /** Reads ZooKeeper's records of the states and sources of a topology that is about to be submitted. */
 import { getUnfinishedPath } from "../../savepoint/index.ts";
 import {
+  findResizedWindows,
   findUnfitRecords,
   hasStoredPosition,
   listIdentityFolders,
@@ -38,6 +39,8 @@ export interface StateRecords {
   readonly files: readonly SqliteFileRecord[];
   /** The znodes of the saved windows that the topology cannot continue, by bolt id. */
   readonly unfitWindows: ReadonlyMap<string, string>;
+  /** The ids of the other bolts with saved windows whose first windows would be incomplete. */
+  readonly resizedWindows: readonly string[];
 }
 
 export async function readStateRecords(
@@ -65,5 +68,7 @@ export async function readStateRecords(
   const hasUnfinishedRestore = (await state.get(getUnfinishedPath(name))) !== null;
   const topology = { conf: { [stateKeys.generation]: generation }, topologyName: name };
   const unfitWindows = await findUnfitRecords(state, topology, components);
-  return { generation, states, started, hasUnfinishedRestore, unfitWindows, files: await listAllSqliteFiles(state) };
+  const resizedWindows = (await findResizedWindows(state, topology, components)).filter((id) => !unfitWindows.has(id));
+  const files = await listAllSqliteFiles(state);
+  return { generation, states, started, hasUnfinishedRestore, unfitWindows, resizedWindows, files };
 }

@@ -6,7 +6,9 @@ import type { Text } from "../../../platform/i18n/index.ts";
 import { awaitStateQuery } from "../../health/index.ts";
 import { parseEntries, type SavepointFile } from "../../savepoint/index.ts";
 import {
+  isResized,
   listSpoutsWithoutPosition,
+  type RecordHeader,
   readWindowShape,
   type StateSpec,
   toSqliteFileKey,
@@ -40,6 +42,7 @@ import {
   inactiveResetError,
   noSupervisorError,
   perTaskWindows,
+  releasedTuples,
   type StateLoss,
   stateLossError,
 } from "./errors.ts";
@@ -167,7 +170,7 @@ async function submitWithoutFile(submit: Submit): Promise<StateOutcome> {
   const losses = [...decision.losses, ...decision.inMemory];
   await send(null, async () => {
     const added = await findNewUnfitWindows(submit);
-    requireConsent(submit, added, decision.why);
+    requireConsent(submit, added, added.some(({ kind }) => kind === "resized") ? releasedTuples : decision.why);
     losses.push(...added);
   });
   if (isUnfinished) await forgetUnfinishedRestore(access.savepoints, topology.name);
@@ -180,7 +183,9 @@ async function findNewUnfitWindows({ access, inspection, topology, unfitWindows 
   const records = await readStateRecords(access.savepoints.transactional, topology);
   const added = [...records.unfitWindows].filter(([boltId]) => !unfitWindows.has(boltId));
   for (const [boltId, node] of added) unfitWindows.set(boltId, node);
-  return listWindowLosses(added.map(([boltId]) => boltId));
+  const known = inspection.records.resizedWindows;
+  const resized = records.resizedWindows.filter((boltId) => !known.includes(boltId));
+  return [...listWindowLosses("windows", new Map(added).keys()), ...listWindowLosses("resized", resized)];
 }
 
 /** Resets the states and positions by restoring an empty savepoint. */
@@ -196,11 +201,10 @@ async function reset(submit: Submit, { losses }: StateDecision): Promise<StateOu
 }
 
 /** Checks everything that the tasks will need to load the savepoint. */
-async function prepareRestore(
-  { context, access, inspection, topology, acceptsLoss }: Submit,
-  file: SavepointFile,
-): Promise<Restore> {
+async function prepareRestore(submit: Submit, file: SavepointFile): Promise<Restore> {
+  const { context, access, inspection, topology, acceptsLoss } = submit;
   const restore = await Restore.prepare(access.savepoints, file, topology);
+  requireConsent(submit, listWindowLosses("resized", await findResizedBolts(file, inspection)), releasedTuples);
   requireHosts(inspection);
   for (const { state, hostError } of inspection.states)
     if (hostError !== undefined && !acceptsLoss)
@@ -209,6 +213,17 @@ async function prepareRestore(
   const components = restore.dividedComponents;
   if (components.length > 0) context.onEvent({ type: "stateDivided", components });
   return restore;
+}
+
+async function findResizedBolts(file: SavepointFile, { components }: Inspection): Promise<Set<string>> {
+  const boltIds = new Set<string>();
+  for (const [index, { kind, component }] of file.sections.entries()) {
+    if (kind !== "window") continue;
+    for await (const entries of parseEntries(file.readSection(index)))
+      if (entries.some(([header]) => isResized(JSON.parse(header) as RecordHeader, components, component)))
+        boltIds.add(component);
+  }
+  return boltIds;
 }
 
 function requireHosts({ name, placement, states, records }: Inspection): void {

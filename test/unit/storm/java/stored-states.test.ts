@@ -148,7 +148,14 @@ describe("a Java bolt with a state in memory", () => {
 });
 
 describe("the saved windows of a Java bolt", () => {
-  function describeTopology({ name = "sums", group = "g", tasks = 1, field = "value", strategy = "" } = {}) {
+  function describeTopology({
+    name = "sums",
+    group = "g",
+    tasks = 1,
+    field = "value",
+    strategy = "",
+    length = 10,
+  } = {}) {
     const spout = {
       spout_object: { serialized_java: Buffer.from(strategy) },
       common: {
@@ -161,7 +168,7 @@ describe("the saved windows of a Java bolt", () => {
       inputs: [[{ componentId: "kafka", streamId: "default" }, { fields: [] }]],
       streams: new Map(),
       parallelism_hint: tasks,
-      json_conf: JSON.stringify({ "topology.bolts.window.length.count": 10 }),
+      json_conf: JSON.stringify({ "topology.bolts.window.length.count": length }),
     };
     const bolts = new Map([["sum", { bolt_object: { serialized_java: Buffer.alloc(0) }, common }]]);
     return { name, conf: {}, topology: { spouts: new Map([["kafka", spout]]), bolts, state_spouts: new Map() } };
@@ -170,7 +177,10 @@ describe("the saved windows of a Java bolt", () => {
   async function save(tuples: number) {
     const state = new MemoryTransactionalState();
     const path = mapWindowPaths(describeTopology()).sum;
-    await state.set(`${path}/user/saved-0`, JSON.stringify({ tuples }));
+    await state.set(
+      `${path}/user/saved-0`,
+      JSON.stringify({ tuples, window: { "topology.bolts.window.length.count": 10 } }),
+    );
     return { state, path };
   }
 
@@ -187,6 +197,14 @@ describe("the saved windows of a Java bolt", () => {
       await assert.rejects(checkSavedWindows(state, describeTopology(change), false), { code: "SL-STATE-LOSS" });
       assert.deepEqual(await checkSavedWindows(state, describeTopology(change), true), [path]);
     }
+  });
+
+  it("continue with another length only with consent", async () => {
+    const { state } = await save(3);
+    const longer = describeTopology({ length: 20 });
+    await assert.rejects(checkSavedWindows(state, longer, false), { code: "SL-STATE-LOSS" });
+    assert.deepEqual(await checkSavedWindows(state, longer, true), []);
+    assert.deepEqual(await checkSavedWindows(state, describeTopology({ length: 20, group: "new" }), false), []);
   });
 
   it("are dropped if they hold nothing, or if the spout reads them again", async () => {

@@ -6,7 +6,8 @@ import { createHash } from "node:crypto";
 import { wouldLoseStateError } from "../../../../platform/base/index.ts";
 import { getComponentConf, listKafkaSpouts, type StormTopology } from "../../../../platform/wire/thrift/index.ts";
 import { mapSubmittedTasks } from "../../../nimbus/index.ts";
-import { countSavedTuples } from "../../../submit/index.ts";
+import { needsReleasedTuples, readWindowShape } from "../../../stateful/identity/index.ts";
+import { describeStateLoss, readSavedHeaders, releasedTuples } from "../../../submit/index.ts";
 import { type Conf, isWindowed, javaWindowsPrefix, type TransactionalState } from "../../../topology/index.ts";
 
 /** `positions` are those of the bolt's spouts. `shape` is a digest of its inputs and its number of tasks. */
@@ -18,6 +19,8 @@ export interface WindowFacts {
   /** The cluster's conf, overridden by the topology's. */
   readonly conf: Conf;
 }
+
+const windowPrefix = "topology.bolts.window.";
 
 /** Returns the znode of each windowed bolt whose spouts all resume. Other spouts would emit the saved tuples again. */
 export function mapWindowPaths({ name, topology, conf }: WindowFacts): Record<string, string> {
@@ -51,12 +54,23 @@ export async function checkSavedWindows(
       const path = `${folder}/${child}`;
       const [bolt, positions] = JSON.parse(decodeURIComponent(child)) as WindowKey;
       const readers = spouts.filter(({ position }) => positions.includes(position));
+      const headers = readers.some(({ resumes }) => resumes) && !acceptsLoss ? await readSavedHeaders(state, path) : [];
+      if (restored.includes(path)) for (const { window } of headers) requireWholeWindows(facts, bolt, window);
       if (restored.includes(path) || readers.length === 0) continue;
-      const tuples = readers.some(({ resumes }) => resumes) && !acceptsLoss ? await countSavedTuples(state, path) : 0;
+      const tuples = headers.reduce((sum, header) => sum + header.tuples, 0);
       if (tuples > 0) throw unfitWindowsError(facts.name, folder.slice(javaWindowsPrefix.length), bolt, tuples);
       removals.push(path);
     }
   return removals;
+}
+
+function requireWholeWindows({ name, topology, conf }: WindowFacts, id: string, saved: Conf | undefined): void {
+  const bolt = topology.bolts.get(id);
+  if (saved === undefined || bolt === undefined) return;
+  // Without the limits, which don't apply to every window and are checked elsewhere.
+  const own = Object.entries({ ...conf, ...getComponentConf(bolt) }).filter(([key]) => key.startsWith(windowPrefix));
+  if (needsReleasedTuples(readWindowShape(saved), readWindowShape(Object.fromEntries(own)), false))
+    throw resizedWindowsError(name, id);
 }
 
 function listInputs({ bolts }: StormTopology, id: string) {
@@ -77,6 +91,18 @@ function describeInputs(topology: StormTopology, bolt: string): string[] {
     return JSON.stringify([componentId, streamId, fields, grouping.fields ?? null]);
   });
   return inputs.toSorted();
+}
+
+function resizedWindowsError(name: string, bolt: string) {
+  const loss = describeStateLoss({ kind: "resized", name: bolt, database: null });
+  return wouldLoseStateError({
+    what: { en: `topology "${name}" was not submitted: ${loss.en}`, zh: `未提交 topology“${name}”：${loss.zh}` },
+    why: releasedTuples,
+    hint: {
+      en: "to read from the beginning, give the spout a new group id; to accept incomplete windows, add --accept-state-loss",
+      zh: "如需从头读取，请给 spout 换一个新的 group id；如可接受不完整的窗口，请加上 --accept-state-loss",
+    },
+  });
 }
 
 function unfitWindowsError(name: string, owner: string, bolt: string, tuples: number) {

@@ -194,7 +194,7 @@ final class SavedWindows {
             store.markOpen(open.size(), String.valueOf(thrown.getMessage()).split("\n")[0]);
             return;
         }
-        store.write(bytes, open.size());
+        store.write(bytes, open.size(), contents.shape);
         owned = new HashSet<>(open);
         finishedLooks = 0;
         open.forEach(this::release);

@@ -24,6 +24,8 @@ import stormlab.waits.WindowSnapshot.SavedTuple;
 final class WindowContents {
     /** True if time alone empties the windows. */
     final boolean closesByTheClock;
+    /** The settings for the length and the slide. */
+    final Map<String, Object> shape;
 
     private final WindowManager<?> manager;
     private final TopologyContext context;
@@ -51,9 +53,9 @@ final class WindowContents {
         expired = Reflection.get(manager, "expiredEvents");
         trigger = Reflection.get(manager, "triggerPolicy");
         watermarks = Reflection.findValue(bolt, "waterMarkEventGenerator");
-        Map<String, Object> own = new TreeMap<>(conf);
-        own.keySet().removeIf(key -> !key.startsWith("topology.bolts.window.") || conf.get(key) == null);
-        settings = own + (watermarks == null ? " in processing time" : " in event time");
+        shape = new TreeMap<>(conf);
+        shape.keySet().removeIf(key -> !key.startsWith("topology.bolts.window.") || conf.get(key) == null);
+        settings = shape + (watermarks == null ? " in processing time" : " in event time");
     }
 
     /** Keeps the thread of Storm's triggers out while {@code action} runs. Call it on the executor's thread. */

@@ -39,8 +39,8 @@ final class WindowStore {
         return Base64.getUrlDecoder().decode(text.toString());
     }
 
-    /** {@code tuples} is the number of tuples that would be lost without these bytes. */
-    void write(byte[] bytes, int tuples) {
+    /** {@code tuples} is the number of tuples that would be lost without these bytes. {@code window} is their conf. */
+    void write(byte[] bytes, int tuples, Map<String, Object> window) {
         String text = Base64.getUrlEncoder().encodeToString(bytes);
         String prefix = piecePrefix + UUID.randomUUID();
         int pieces = 0;
@@ -52,6 +52,7 @@ final class WindowStore {
         header.put("prefix", prefix);
         header.put("pieces", pieces);
         header.put("tuples", tuples);
+        header.put("window", window);
         znodes.setData(savedName, header);
         znodes.list("").stream()
                 .filter(name -> name.startsWith(piecePrefix) && !name.startsWith(prefix))

@@ -138,16 +138,16 @@ class Windows extends BaseWindowedBolt {
         return ((Reading) tuple.getValueByField("reading")).timeMs / 1000 + 1;
     }
 
-    /** The argument names the bolt with the count window. */
+    /** The first argument names the bolt with the count window, and the second is the sliding window's length. */
     public static void main(String[] args) throws Exception {
         KafkaSpoutConfig<String, String> kafka = KafkaSpoutConfig.builder("localhost:9092", "seconds").setGroupId("windows").build();
         TopologyBuilder builder = new TopologyBuilder();
         builder.setSpout("seconds", new org.apache.storm.kafka.spout.KafkaSpout<>(kafka));
         builder.setBolt("sibling", new Increments()).shuffleGrouping("seconds");
         builder.setBolt("parse", new Parse()).shuffleGrouping("seconds");
-        Duration ten = new Duration(10, java.util.concurrent.TimeUnit.SECONDS);
+        Duration length = new Duration(args.length > 1 ? Integer.parseInt(args[1]) : 10, java.util.concurrent.TimeUnit.SECONDS);
         Duration five = new Duration(5, java.util.concurrent.TimeUnit.SECONDS);
-        builder.setBolt("sliding", new Windows().withWindow(ten, five).withTimestampField("time")).globalGrouping("parse");
+        builder.setBolt("sliding", new Windows().withWindow(length, five).withTimestampField("time")).globalGrouping("parse");
         builder.setBolt(args[0], new Windows().withTumblingWindow(new Count(10))).globalGrouping("parse");
         builder.setBolt("clock", new Windows().withTumblingWindow(five)).globalGrouping("parse");
         StormSubmitter.submitTopology("windows", new Config(), builder.createTopology());
