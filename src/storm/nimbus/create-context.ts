@@ -13,6 +13,7 @@ import { BlacklistScheduler, createScheduler, readBlacklistRules, type Schedule 
 import { BlobFiles } from "./blobs/blob-files.ts";
 import { BlobStore } from "./blobs/blob-store.ts";
 import { getConfNumber } from "./conf-values.ts";
+import { Drains } from "./drains.ts";
 import { HeartbeatCache } from "./heartbeats.ts";
 import { TopologyHistory } from "./history.ts";
 import { Inbox } from "./inbox.ts";
@@ -91,5 +92,5 @@ export function createNimbusContext({
     scheduling,
   };
   const submissions = new Submissions({ ...known, stormVersion, user, submitted: () => scheduling.requestRound() });
-  return { ...known, submissions, history };
+  return { ...known, submissions, history, drains: new Drains(runtime, state, actions) };
 }

@@ -1,4 +1,6 @@
 /** The nimbus daemon accepts and schedules topologies, stores their code and serves Storm's clients. */
+
+export { drainLeaseMs } from "./drains.ts";
 export { type RunningNimbus, startNimbus } from "./nimbus.ts";
 export { mapSubmittedTasks } from "./normalize.ts";
 export type { SchedulerListener, SchedulerRequest, SchedulerThread } from "./scheduling/scheduler-file.ts";

@@ -7,6 +7,7 @@ import type { StormConf } from "../conf/index.ts";
 import type { ClusterServices } from "../results/open-stored.ts";
 import type { BlacklistScheduler, Schedule } from "../scheduler/index.ts";
 import type { BlobStore } from "./blobs/blob-store.ts";
+import type { Drains } from "./drains.ts";
 import type { HeartbeatCache } from "./heartbeats.ts";
 import type { TopologyHistory } from "./history.ts";
 import type { Inbox } from "./inbox.ts";
@@ -49,6 +50,7 @@ export interface NimbusContext {
   readonly heartbeats: HeartbeatCache;
   readonly leader: LeaderRole;
   readonly actions: TopologyActions;
+  readonly drains: Drains;
   readonly submissions: Submissions;
   readonly scheduler: BlacklistScheduler<MaybeAsync<Schedule>>;
   readonly scheduling: Scheduling;

@@ -187,11 +187,12 @@ export class NimbusDaemon {
   }
 
   /**
-   * Restarts the timers of pending kills and rebalances. Retries until it succeeds, because otherwise a killed topology
-   * would never be removed.
+   * Restarts the timers of pending kills, rebalances and drains. Retries until it succeeds, because otherwise a killed
+   * topology would never be removed.
    */
   #armDelays(term: Term): void {
-    this.#context.actions.begin(term).catch((error: unknown) => {
+    const { actions, drains } = this.#context;
+    Promise.all([actions.begin(term), drains.takeOver(term)]).catch((error: unknown) => {
       if (term.over.aborted) return;
       this.#runtime.log.warn(`Could not restart the delays of the previous leader: ${getErrorMessage(error)}`);
       this.#scope.after(retryMs, () => {

@@ -64,14 +64,13 @@ export class TopologyActions {
     await this.#apply(term, id, event, options, true);
   }
 
-  /**
-   * Updates StormBase fields other than the status, such as debug options. Returns false if the topology is missing.
-   */
+  /** Updates the StormBase outside Storm's transitions, as for debug options. Returns false if there is none. */
   async change(term: Term, id: string, changed: (base: StormBase) => StormBase): Promise<boolean> {
     return this.#queue.run(async () => {
       const read = await this.#state.getVersionedStormBase(id);
       if (read === null) return false;
-      await replaceStormBase(term, id, changed(read.value), read.version);
+      const base = changed(read.value);
+      if (base !== read.value) await replaceStormBase(term, id, base, read.version);
       return true;
     });
   }

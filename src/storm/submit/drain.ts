@@ -9,6 +9,7 @@ import { detectEngine, type NimbusCalls } from "../client/index.ts";
 import { agentOptionsKey, hasDebugger, StormConf } from "../conf/index.ts";
 import { type Conf, isSystemId } from "../topology/index.ts";
 import type { NameEvent, SubmitContext } from "./context.ts";
+import { DrainLease } from "./drain-lease.ts";
 import { describeReplay, listOpenTuples } from "./java-windows.ts";
 import type { SavepointContext } from "./savepoint/context.ts";
 import { canSave, runAtRest } from "./savepoint/take-savepoint.ts";
@@ -25,18 +26,20 @@ const commitMs = 2000;
 const unreportedSecs = 5;
 
 /**
- * Deactivates the topology, and waits until it is at rest, for at most its message timeout. Returns false if it needs
- * no draining and is left as it is. If interrupted, it activates the topology again.
+ * Deactivates the topology, and waits until it is at rest, for at most its message timeout. Returns null if it needs
+ * no draining and is left as it is. Otherwise the caller must release the lease, or dispose of it after a kill. If
+ * interrupted, it activates the topology again.
  */
-export async function drainTopology(context: DrainContext, name: string): Promise<boolean> {
-  const { client, savepoints, signal, onEvent } = context;
+export async function drainTopology(context: DrainContext, name: string): Promise<DrainLease | null> {
+  const { runtime, client, savepoints, signal, onEvent } = context;
   const { calls } = client;
   // Best effort: a topology that has ended, or whose code is lost, must not block its replacement or a stop.
   const running = await fetchDrainable(calls, name).catch(() => null);
-  if (running === null) return false;
-  const { isSavable, hasStats, conf } = running;
+  if (running === null) return null;
+  const { id, isSavable, hasStats, conf } = running;
   const timeoutSecs = hasStats ? conf.getNumber("topology.message.timeout.secs") : unreportedSecs;
-  const deactivate = () => calls.deactivate({ name });
+  const lease = new DrainLease(runtime, (savepoints?.client ?? client).calls, { id, name });
+  const deactivate = () => lease.deactivate();
   onEvent({ type: "draining", name, timeoutSecs });
   try {
     const isAtRest =
@@ -44,11 +47,13 @@ export async function drainTopology(context: DrainContext, name: string): Promis
         ? await runAtRest({ ...savepoints, onProgress: () => {} }, { name, timeoutSecs }, deactivate)
         : await deactivate().then(() => waitForStillCounters(context, name, conf));
     if (!isAtRest && hasStats) onEvent({ type: "undrained", name });
-  } finally {
-    if (signal.aborted) await (savepoints?.client ?? client).calls.activate({ name });
+    signal.throwIfAborted();
+    return lease;
+  } catch (error) {
+    // Best effort: the first error says more, and the lease lapses anyway.
+    await lease.release().catch(() => {});
+    throw error;
   }
-  signal.throwIfAborted();
-  return true;
 }
 
 /** Returns null if the topology needs no draining. */
@@ -64,7 +69,8 @@ export async function fetchDrainable(calls: NimbusCalls, name: string) {
   const own = JSON.parse(await calls.getTopologyConf({ id })) as Conf;
   // A lab without services keeps no totals, and a worker at a breakpoint never comes to rest.
   if ((labSourcesKey in own && !(agentOptionsKey in own)) || hasDebugger(own)) return null;
-  return { isSavable, hasStats, conf: new StormConf({ ...(JSON.parse(await calls.getNimbusConf()) as Conf), ...own }) };
+  const conf = new StormConf({ ...(JSON.parse(await calls.getNimbusConf()) as Conf), ...own });
+  return { id, isSavable, hasStats, conf };
 }
 
 /** Also waits for Java's windows to be saved or to close, and warns of those that are left. */

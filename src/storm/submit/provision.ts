@@ -39,14 +39,14 @@ export async function prepareCluster(
 ): Promise<void> {
   const { runtime, client } = context;
   const stopOld = async () => {
-    const isDrained = replaces && !discardsPending && (await drainTopology(context, name));
-    if (isDrained)
+    using lease = replaces && !discardsPending ? await drainTopology(context, name) : null;
+    if (lease !== null)
       await checkDrained?.().catch(async (error: unknown) => {
-        await client.calls.activate({ name });
+        await lease.release();
         throw error;
       });
     if (replaces) await killForReplacement(context, name);
-    if (!isDrained && !sharesPositions && provision?.changesTables !== true) return;
+    if (lease === null && !sharesPositions && provision?.changesTables !== true) return;
     // The last writes of a killed topology would otherwise reach the new tables, or come too late for its successor.
     const wait = { what: "the old workers' exit", intervalMs: pollIntervalMs, timeoutMs: exitTimeoutMs };
     await waitFor(runtime, wait, async () => !(await hasUnassignedWorkers(client.calls)));

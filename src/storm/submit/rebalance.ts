@@ -34,7 +34,8 @@ export async function rebalanceTopology(
 async function rebalanceJavaWindows(context: DrainContext, name: string, options: RebalanceOptions): Promise<void> {
   const { runtime, client } = context;
   const { calls } = client;
-  if (!(await drainTopology(context, name))) return calls.rebalance({ name, options });
+  const lease = await drainTopology(context, name);
+  if (lease === null) return calls.rebalance({ name, options });
   try {
     const before = new Set(groupByWorker(await calls.getTopologyInfoByName({ name })).keys());
     await calls.rebalance({ name, options: { ...options, wait_secs: 0 } });
@@ -48,7 +49,7 @@ async function rebalanceJavaWindows(context: DrainContext, name: string, options
       return info.status !== "REBALANCING" && waitedMs >= oldWorkersExitMs && moved.every(hasRestarted);
     });
   } finally {
-    await calls.activate({ name });
+    await lease.release();
   }
 }
 

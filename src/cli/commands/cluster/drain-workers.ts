@@ -4,7 +4,7 @@ import type { ExecutorSummary } from "../../../platform/wire/thrift/index.ts";
 import { waitFor } from "../../../runtime/index.ts";
 import { NimbusClient } from "../../../storm/client/index.ts";
 import { readStormConf, type StormConf } from "../../../storm/conf/index.ts";
-import { drainTopology, openSavepointContext, type SubmitEvent } from "../../../storm/submit/index.ts";
+import { type DrainLease, drainTopology, openSavepointContext, type SubmitEvent } from "../../../storm/submit/index.ts";
 import { parseTopologyName } from "../../../storm/topology/topology-id.ts";
 import type { CommandContext } from "../../command.ts";
 import { warn } from "../shared/texts.ts";
@@ -21,33 +21,43 @@ export async function withDrainedWorkers<T>(
 ): Promise<T> {
   const { runtime, layout, topologyIds } = stopped;
   if (topologyIds.length === 0 || !(await isNimbusResponding(runtime, layout))) return action(false);
-  const drained: string[] = [];
+  // The client renews the leases, so it stays open during the action.
+  await using client = new NimbusClient({ runtime, conf: await readClientConf(stopped) });
+  const drained: DrainLease[] = [];
   try {
-    await drainAll(context, stopped, drained);
+    await drainAll(context, stopped, client, drained);
     return await action(drained.length > 0);
   } finally {
-    for (const name of drained) await activate(context, stopped, name);
+    for (const lease of drained) await activate(context, stopped, lease);
   }
 }
 
 /** Adds each topology that it deactivates to `drained`, so that the caller knows them after an interruption. */
-async function drainAll(context: CommandContext, stopped: StoppedTopologies, drained: string[]): Promise<void> {
+async function drainAll(
+  context: CommandContext,
+  stopped: StoppedTopologies,
+  client: NimbusClient,
+  drained: DrainLease[],
+): Promise<void> {
   const { runtime, layout, topologyIds } = stopped;
-  const conf = await readClientConf(stopped);
   const signal = context.interrupted;
-  await using client = new NimbusClient({ runtime, conf });
-  await using savepoints = openSavepointContext({ runtime, client, signal, onProgress: () => {} }, conf);
+  await using savepoints = openSavepointContext({ runtime, client, signal, onProgress: () => {} }, client.conf);
   const onEvent = (event: SubmitEvent) => printSubmitEvent(context, layout.spec.name, event, []);
-  for (const name of new Set(topologyIds.map(parseTopologyName)))
-    if (await drainTopology({ runtime, client, savepoints, signal, onEvent }, name)) drained.push(name);
+  for (const name of new Set(topologyIds.map(parseTopologyName))) {
+    const lease = await drainTopology({ runtime, client, savepoints, signal, onEvent }, name);
+    if (lease !== null) drained.push(lease);
+  }
 }
 
-/** Only warns of a failure, which would otherwise hide the error that has left nimbus down. */
-async function activate(context: CommandContext, stopped: StoppedTopologies, name: string): Promise<void> {
+/** At most warns of a failure, which would otherwise hide the error that has left nimbus down. */
+async function activate(context: CommandContext, stopped: StoppedTopologies, lease: DrainLease): Promise<void> {
+  const { name } = lease;
   try {
     await using client = new NimbusClient({ runtime: stopped.runtime, conf: await readClientConf(stopped) });
-    await client.calls.activate({ name });
+    await lease.release(client.calls);
   } catch {
+    lease[Symbol.dispose]();
+    if (lease.lapses) return;
     const command = context.formatCommand(`storm-lab activate ${name}`, stopped.layout.spec.name);
     const text = {
       en: `"${name}" is still deactivated. When the cluster works again, run: ${command}`,

@@ -18,7 +18,7 @@ import type { StoredTopology } from "../topology-store.ts";
 import { invalidTopologyError } from "../validate-topology.ts";
 
 export function createTopologyCalls(context: NimbusContext) {
-  const { leader, actions, state, submissions } = context;
+  const { leader, actions, drains, state, submissions } = context;
   return {
     submitTopology: (args) => submissions.submit({ ...args, options: { initial_status: "ACTIVE" } }),
     submitTopologyWithOpts: (args) => submissions.submit(args),
@@ -30,8 +30,13 @@ export function createTopologyCalls(context: NimbusContext) {
     },
     async deactivate({ name }) {
       const term = await leader.require();
-      await actions.request(term, await resolveTopologyId(state, name), "INACTIVATE");
+      const id = await resolveTopologyId(state, name);
+      await drains.forget(term, id);
+      await actions.request(term, id, "INACTIVATE");
     },
+    beginDrain: async ({ id }) => drains.begin(await leader.require(), id),
+    renewDrain: async ({ id }) => drains.renew(await leader.require(), id),
+    endDrain: async ({ id }) => drains.end(await leader.require(), id),
     rebalance: ({ name, options }) => rebalance(context, name, options),
     setLogConfig: ({ name: id, config }) => setLogConfig(context, id, config),
     debug: ({ name, component = "", enable, samplingPercentage }) =>

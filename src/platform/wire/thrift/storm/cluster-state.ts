@@ -1,7 +1,7 @@
 /** The structs that nimbus and supervisors keep in ZooKeeper: topologies, assignments, supervisors. */
 import { list, map, pairs } from "../containers.ts";
 import { defaulted, optional, required, struct } from "../struct.ts";
-import { double, enumeration, i32, i64, string, type TypeOf } from "../types.ts";
+import { bool, double, enumeration, i32, i64, string, type TypeOf } from "../types.ts";
 import { union } from "../union.ts";
 import { KillOptions, NodeInfo, RebalanceOptions } from "./options.ts";
 import { DebugOptions } from "./topology-info.ts";
@@ -71,5 +71,7 @@ export const StormBase = struct("StormBase", {
   component_debug: optional(9, map(string, DebugOptions)),
   principal: optional(10, string),
   topology_version: optional(11, string),
+  /** storm-lab's own field. True while the topology is inactive only because a command drains it. */
+  is_drained: optional(1000, bool),
 });
 export type StormBase = TypeOf<typeof StormBase>;

@@ -80,6 +80,13 @@ const topologies = {
   uploadNewCredentials: method({ name, creds: required(2, Credentials) }, voidType, validated),
 };
 
+/** storm-lab's own methods, which deactivate a topology with a lease. Storm's nimbus answers with UNKNOWN_METHOD. */
+const drains = {
+  beginDrain: method({ id }, voidType),
+  renewDrain: method({ id }, voidType),
+  endDrain: method({ id }, voidType),
+};
+
 const blobs = {
   beginCreateBlob: method({ key, meta: required(2, SettableBlobMeta) }, string, [
     AuthorizationException,
@@ -158,4 +165,11 @@ const workers = {
   isRemoteBlobExists: method({ blobKey: required(1, string) }, bool, guarded),
 };
 
-export const Nimbus = service("Nimbus", { ...topologies, ...blobs, ...queries, ...workers, ...nimbusResults });
+export const Nimbus = service("Nimbus", {
+  ...topologies,
+  ...drains,
+  ...blobs,
+  ...queries,
+  ...workers,
+  ...nimbusResults,
+});

@@ -95,6 +95,9 @@ describe("a struct of Apache Storm", () => {
 const ownMethods = [
   "DistributedRPCInvocations.fetchRequests",
   "DistributedRPCInvocations.results",
+  "Nimbus.beginDrain",
+  "Nimbus.renewDrain",
+  "Nimbus.endDrain",
   "Nimbus.getWorkerResults",
   "Nimbus.getServiceResults",
   "Supervisor.getWorkerResults",
