@@ -50,7 +50,7 @@ class EmittedLine {
 
 /**
  * Emits `line` and `file` (the path) for each line of the files that match a pattern: a folder, a path, or a glob with
- * `*` and `?`.
+ * `*` and `?`, and with `**` for subfolders.
  *
  * The files are divided among the spout's tasks, so each task must see all of them: on one machine, or in a shared
  * folder. Renamed files are read to their end, and new files are found within a second. A failed line is replayed with

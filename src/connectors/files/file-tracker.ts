@@ -8,6 +8,7 @@ import type { FileSpoutOptions } from "./file-options.ts";
 import { type FoundFile, findFiles, inspectFile, leftMs, quietMs } from "./find-files.ts";
 import { findOutside, followRules, isRelated, isRotation, type MatchRule, matchFiles } from "./match-files.ts";
 import { beginsWith, hasHead, hasMark, markAt, nothingRead } from "./read-part.ts";
+import { SubfolderWatch } from "./subfolder-watch.ts";
 import { TrackedFile } from "./tracked-file.ts";
 
 /** How many offsets of missing files a task keeps, in case the files come back. */
@@ -34,6 +35,7 @@ export class FileTracker {
   /** Whether the last scan has left a file with text for later, because it may continue another file. */
   isWaiting = false;
   readonly #options: FileTrackerOptions;
+  readonly #subfolders: SubfolderWatch;
   /** Whether another task has handed over an offset that this one has yet to load. */
   #hasHandover: boolean;
   /** The text of the last stored offset by inode. It is empty for an offset that was only loaded. */
@@ -46,6 +48,7 @@ export class FileTracker {
   /** `kept`: the stored offsets of all tasks. */
   constructor(options: FileTrackerOptions, kept: readonly Offset[]) {
     this.#options = options;
+    this.#subfolders = new SubfolderWatch(options.context, options.pattern, kept.length > 0);
     this.#hasHandover = kept.some(({ inode, isHandedOver }) => isHandedOver && this.#isMine(inode));
     for (const offset of kept.filter(({ inode, isHandedOver }) => this.#isMine(inode) && !isHandedOver)) {
       this.#track(offset);
@@ -63,8 +66,9 @@ export class FileTracker {
     );
   }
 
-  /** Returns the files that match the pattern, for all tasks. */
-  list(): Promise<FoundFile[]> {
+  /** Returns the files that match the pattern, for all tasks. The first call may throw SL-FILES-SUBFOLDER. */
+  async list(): Promise<FoundFile[]> {
+    await this.#subfolders.check();
     return findFiles(this.#options.context.runtime.fs, this.#options.pattern);
   }
 

@@ -1,4 +1,5 @@
-/** Finds files by a pattern: a folder, a path, or a path with `*` and `?`. */
+/** Finds files by a pattern: a folder, a path, or a path with `*`, `?` and `**`. */
+import { pushAll } from "../../platform/base/index.ts";
 import { dirname, getRoot, join, toSlashes } from "../../platform/base/paths.ts";
 import {
   type FileHandle,
@@ -7,6 +8,7 @@ import {
   ignoreMissing,
   listFolderIfExists,
 } from "../../runtime/index.ts";
+import { listDataFolders } from "../../storm/topology/index.ts";
 
 export interface FoundFile {
   readonly path: string;
@@ -77,10 +79,15 @@ export async function inspectFile<T>(
 async function expand(fs: FileSystem, pattern: string): Promise<string[]> {
   const root = getRoot(pattern);
   let paths = [root || "/"];
-  for (const part of toSlashes(pattern)
+  const parts = toSlashes(pattern)
     .slice(root.length)
     .split("/")
-    .filter((each) => each !== "")) {
+    .filter((each) => each !== "");
+  for (const part of parts.at(-1) === "**" ? [...parts, "*"] : parts) {
+    if (part === "**") {
+      paths = await listFolderTrees(fs, paths);
+      continue;
+    }
     if (!/[*?]/.test(part)) {
       paths = paths.map((path) => join(path, part));
       continue;
@@ -94,6 +101,20 @@ async function expand(fs: FileSystem, pattern: string): Promise<string[]> {
     paths = names.flatMap(({ path, names }) => names.filter(matches).map((name) => join(path, name)));
   }
   return paths;
+}
+
+/** Returns the folders and all data folders below them. A folder that links lead to is listed only once. */
+async function listFolderTrees(fs: FileSystem, roots: readonly string[]): Promise<string[]> {
+  const paths = [...roots];
+  const folders = new Map<string, string>();
+  // The loop also visits the paths that it adds.
+  for (const path of paths) {
+    const stat = await fs.stat(path);
+    if (stat?.kind !== "directory" || folders.has(stat.inode)) continue;
+    folders.set(stat.inode, path);
+    pushAll(paths, await listDataFolders(fs, path));
+  }
+  return [...folders.values()];
 }
 
 function globToRegex(part: string): RegExp {

@@ -8,11 +8,13 @@ import type { SavepointFile } from "../savepoint/index.ts";
 import {
   type Conf,
   type ConfLike,
+  findSubfolderError,
   getStateKind,
   type KafkaSource,
   listKafkaSources,
   nameComponentSpecs,
   type StormTopology,
+  stateKeys,
   toConf,
   validateConf,
   validateTopologyName,
@@ -147,6 +149,10 @@ async function submitTopology(
   validateConf(conf, confTitle);
   const thrift = topologyToThrift(description, entry);
   validateJsonConf(conf, confTitle);
+  for (const pattern of description.components.flatMap((each) => (each.conf[stateKeys.files] ?? []) as string[])) {
+    const error = await findSubfolderError(context.runtime.fs, pattern);
+    if (error !== null) throw error;
+  }
   for (const text of description.warnings) onEvent({ type: "warning", text });
   for (const packageName of incomplete) onEvent({ type: "packageIncomplete", packageName });
   if (options.dryRun === true) {

@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { FileSpout, type LocalTopology, TopologyBuilder, type TopologyReport } from "../../../src/index.ts";
+import { basename, dirname } from "../../../src/platform/base/paths.ts";
 import { pause } from "../../../src/runtime/index.ts";
 import { bolt } from "../../kit/scripted-components.ts";
 import { VirtualCluster } from "../../kit/virtual-cluster.ts";
@@ -17,7 +18,7 @@ class Reading {
   async write(name: string, text: string): Promise<void> {
     const { fs } = this.cluster.runtime;
     const append = async (): Promise<void> => {
-      await fs.makeDirectory("/logs");
+      await fs.makeDirectory(dirname(`/logs/${name}`));
       const file = await fs.open(`/logs/${name}`, "append");
       await file.write(Buffer.from(text), 0);
       await file.close();
@@ -86,6 +87,30 @@ describe("FileSpout", () => {
     assert.deepEqual(reading.lines, ["one", "two", "", "three", "four"]);
     assert.equal(acked, 5);
   });
+
+  async function writeTree(): Promise<Reading> {
+    const reading = new Reading();
+    for (const name of ["a.log", "b.txt", "may/c.log", "may/1/d.log", ".git/e.log", "node_modules/f.log"])
+      await reading.write(name, `${basename(name)[0]}\n`);
+    return reading;
+  }
+
+  it("refuses a folder with subfolders before it emits anything", async () => {
+    const reading = await writeTree();
+    await assert.rejects(
+      reading.begin("/logs").then(() => reading.end()),
+      /\/logs\/may/,
+    );
+    assert.deepEqual(reading.lines, []);
+  });
+
+  for (const [pattern, expected] of Object.entries({ "/logs/*": "ab", "/logs/**": "abcd", "/logs/**/*.log": "acd" }))
+    it(`reads the files of ${pattern}`, async () => {
+      const reading = await writeTree();
+      await reading.begin(pattern);
+      await reading.end();
+      assert.equal(reading.lines.toSorted().join(""), expected);
+    });
 
   it("follows a file across a rotation, and reads the new file too", async () => {
     const reading = new Reading();
