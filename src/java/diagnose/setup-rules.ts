@@ -142,6 +142,23 @@ export const setupRules: readonly Rule[] = [
     }),
   },
   {
+    pattern: /^RuntimeException: Current batch \((\d+)\) is behind state's batch/,
+    describe: ([txid = ""]) => ({
+      what: {
+        en: `a Trident state already holds a later batch than batch ${txid} of its stream`,
+        zh: `Trident 状态中已有比其 stream 的第 ${txid} 个批次更晚的批次`,
+      },
+      why: {
+        en: "a stream starts at batch 1 under a new name, on a new cluster and in a local run, but a database keeps the earlier batches",
+        zh: "stream 改名后、在新集群上或在本地运行时都从第 1 个批次开始，而数据库仍保留着之前的批次",
+      },
+      hint: {
+        en: "store the state under a new key or in an empty table, and give the stream a new name; then submit with --accept-state-loss",
+        zh: "请把状态存到新的 key 或空表中，并给 stream 换一个新名称，然后加上 --accept-state-loss 提交",
+      },
+    }),
+  },
+  {
     pattern: /^IllegalArgumentException: Parallelism must be positive/,
     describe: () => ({
       what: { en: "the parallelism is less than 1", zh: "并行度小于 1" },

@@ -18,8 +18,8 @@ const restarts = {
   },
   rename: { en: "rename the Trident stream", zh: "请给 Trident stream 改名" },
   java: {
-    en: "kill the topology, reload the tables, and submit it with a new group id or Trident stream name",
-    zh: "请终止 topology，重新载入这些表，然后换一个 group id 或 Trident stream 名称再提交",
+    en: "kill the topology, reload the tables, and submit it with a new group id, or a new Trident stream name and --accept-state-loss",
+    zh: "请终止 topology，重新载入这些表，然后换一个 group id 再提交，或者换一个 Trident stream 名称并加上 --accept-state-loss 提交",
   },
 } as const satisfies Record<string, Text>;
 

@@ -80,4 +80,18 @@ describe("the totals of Java topologies", { skip: interopSkipped }, () => {
     await lab.run(["submit", project, "Batches", "second", "spout2"]);
     await assertTotals("second");
   });
+
+  it("are complete after a stream is renamed as advised, and a state in Redis is not reused", async () => {
+    const replace = async (...args: string[]) => {
+      await lab.run(["kill", "second", "-w", "0"]);
+      await lab.runProgram(["redis-cli", "hdel", "totals", "second"]);
+      await lab.run(["submit", project, "Batches", "second", ...args]);
+      await assertTotals("second");
+    };
+    await replace("spout3");
+    await replace("spout4", "counts", "--accept-state-loss");
+    const renamed = ["submit", "--replace", project, "Batches", "second", "spout5", "counts"];
+    await assertRefused(renamed, /SL-STATE-MISMATCH .*"spout4"/);
+    await replace("spout5", "new-counts", "--accept-state-loss");
+  });
 });

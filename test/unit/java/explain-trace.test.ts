@@ -50,3 +50,9 @@ it("explains a client that was given a conf without Storm's defaults", () => {
   );
   assert.equal(explainCause("java.net.ConnectException: Connection refused"), undefined);
 });
+
+it("explains a Trident state that is ahead of its stream", () => {
+  const exception = "java.lang.RuntimeException: Current batch (1) is behind state's batch: OpaqueValue[currTxid=57]";
+  const what = explain(exception, "org.apache.storm.trident.state.OpaqueValue.get(OpaqueValue.java:56)");
+  assert.match(what?.en ?? "", /Trident state .* batch 1 /);
+});

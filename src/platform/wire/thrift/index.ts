@@ -12,6 +12,7 @@ export { type Bottleneck, findBottlenecks, listWorkerThreads, type WorkerThreadI
 export { formatGrouping, getGroupingName } from "./grouping-name.ts";
 export { decompress, detectCompression, gzipThrift } from "./gzip.ts";
 export {
+  hasLastingTridentState,
   javaMemoryProvider,
   listJavaMemoryStates,
   listKafkaPositions,

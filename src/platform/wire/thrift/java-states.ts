@@ -17,6 +17,20 @@ export function listMemoryMapStates(topology: StormTopology): string[] {
   return listBoltsWithClass(topology, "org.apache.storm.trident.testing.MemoryMapState$Factory");
 }
 
+/**
+ * Returns true if a Trident state may outlive its workers. Next to a MemoryMapState, such a state shows only by the
+ * name of its factory.
+ */
+export function hasLastingTridentState(topology: StormTopology): boolean {
+  const ids = listBoltsWithClass(topology, "org.apache.storm.trident.state.StateSpec");
+  if (listMemoryMapStates(topology).length === 0) return ids.length > 0;
+  return ids.some((id) => {
+    const text = Buffer.from(topology.bolts.get(id)?.bolt_object.serialized_java ?? []).toString("latin1");
+    const factories = text.match(/[a-z]\w*\.[\w.$]*Factory/g) ?? [];
+    return factories.some((name) => !/org\.apache\.storm\.(trident|shade)\./.test(name));
+  });
+}
+
 /** `position` names the offsets that a spout stores. Storm 1's spout has an id for a group. */
 export function listKafkaSpouts({ spouts }: StormTopology): { id: string; position: string; resumes: boolean }[] {
   return [...spouts].flatMap(([id, spout]) => {

@@ -9,6 +9,8 @@ import { checkMemoryBolts } from "../../../../src/storm/java/submit/states/memor
 import { checkSavedWindows, mapWindowPaths } from "../../../../src/storm/java/submit/states/saved-windows.ts";
 import {
   checkStreams,
+  findDroppedStreams,
+  getOwnerPath,
   readStream,
   type StreamFacts,
 } from "../../../../src/storm/java/submit/states/trident-streams.ts";
@@ -87,6 +89,7 @@ describe("a Trident stream in Java", () => {
       name: "words",
       topology: createTopology({ "b-0": ["RedisMapState", 1] }),
       streams: [{ name: "spout1", owner, hasPosition: true }],
+      dropped: [],
       running: [],
       startsOver: false,
       acceptsLoss: false,
@@ -104,6 +107,25 @@ describe("a Trident stream in Java", () => {
     assert.throws(() => check("words", { topology }), { code: "SL-STATE-LOSS" });
     assert.deepEqual(check("words", { topology, startsOver: true }), ["spout1"]);
     assert.deepEqual(check("words", { startsOver: true }), []);
+  });
+
+  it("is renamed only with consent if a state outlives it", async () => {
+    const state = new MemoryTransactionalState();
+    for (const [stream, owner] of Object.entries({ old: "words", foreign: "other" })) {
+      await state.set(getOwnerPath(stream), owner);
+      await state.set(`${stream}/coordinator/meta/7`, "120");
+    }
+    const dropped = await findDroppedStreams(state, "words", ["new"]);
+    assert.deepEqual(dropped, ["old"]);
+    const rename = (factories: string[], changes: Partial<StreamFacts> = {}) => {
+      const classes = ["org.apache.storm.trident.state.StateSpec", ...factories].join("\0");
+      const streams = [{ name: "new", owner: null, hasPosition: false }];
+      return check(null, { topology: createTopology({ "b-0": [classes, 1] }), streams, dropped, ...changes });
+    };
+    const inRedis = "org.apache.storm.redis.trident.state.RedisMapState$Factory";
+    for (const factories of [["Own"], [inRedis], [memoryState, inRedis]])
+      assert.throws(() => rename(factories), { code: "SL-STATE-MISMATCH" });
+    assert.deepEqual([rename([memoryState]), rename([inRedis], { acceptsLoss: true })], [[], []]);
   });
 
   it("has a position only if its spout has stored something", async () => {

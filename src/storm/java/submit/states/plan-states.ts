@@ -13,7 +13,7 @@ import type { Conf, TransactionalState } from "../../../topology/index.ts";
 import { type BoltRecord, describeBolts, pinBolts } from "./bolt-states.ts";
 import { checkMemoryBolts } from "./memory-bolts.ts";
 import { checkSavedWindows, mapWindowPaths } from "./saved-windows.ts";
-import { checkStreams, getOwnerPath, listStreams, readStream } from "./trident-streams.ts";
+import { checkStreams, findDroppedStreams, getOwnerPath, listStreams, readStream } from "./trident-streams.ts";
 
 export interface StateOptions {
   /**
@@ -64,10 +64,11 @@ export async function planStates(
     Promise.all(names.map((each) => readStream(transactional, each))),
     transactional.get(positionsPath),
     checkWindows(),
+    findDroppedStreams(transactional, name, names),
   ]);
   const stored = await withTimeout(timers, stretchTimeout(timers, readTimeoutMs), reads, () => null);
   if (stored === null) throw noZooKeeperError(name);
-  const [records, streams, recordedPositions, unfitWindows] = stored;
+  const [records, streams, recordedPositions, unfitWindows, dropped] = stored;
   const summaries = await calls.getTopologySummaries();
   const running = summaries.filter(({ status }) => status !== "KILLED").map((each) => each.name);
   const old = summaries.find((each) => each.name === name);
@@ -78,7 +79,10 @@ export async function planStates(
     const unrecorded = describeBolts(oldTopology, { ...cluster, ...oldConf });
     if (unrecorded !== null) records.set(name, unrecorded);
   }
-  const removals = [...checkStreams({ name, topology, streams, running, startsOver, acceptsLoss }), ...unfitWindows];
+  const removals = [
+    ...checkStreams({ name, topology, streams, dropped, running, startsOver, acceptsLoss }),
+    ...unfitWindows,
+  ];
   const used = [
     ...(JSON.parse(recordedPositions ?? "[]") as string[]),
     ...(oldTopology === undefined ? [] : listKafkaPositions(oldTopology)),

@@ -4,7 +4,11 @@
  */
 
 import { incompatibleStateError, wouldLoseStateError } from "../../../../platform/base/index.ts";
-import { listMemoryMapStates, type StormTopology } from "../../../../platform/wire/thrift/index.ts";
+import {
+  hasLastingTridentState,
+  listMemoryMapStates,
+  type StormTopology,
+} from "../../../../platform/wire/thrift/index.ts";
 import type { TransactionalState } from "../../../topology/index.ts";
 
 export interface StoredStream {
@@ -18,6 +22,8 @@ export interface StreamFacts {
   readonly name: string;
   readonly topology: StormTopology;
   readonly streams: readonly StoredStream[];
+  /** The streams with a position that a topology of this name has used, and that this one lacks. */
+  readonly dropped: readonly string[];
   /** The names of the cluster's topologies. */
   readonly running: readonly string[];
   readonly startsOver: boolean;
@@ -46,36 +52,61 @@ export async function readStream(state: TransactionalState, name: string): Promi
   return { name, owner: await state.get(getOwnerPath(name)), hasPosition };
 }
 
+/** See `StreamFacts.dropped`. Throws ZooKeeper's errors. */
+export async function findDroppedStreams(
+  state: TransactionalState,
+  name: string,
+  kept: readonly string[],
+): Promise<string[]> {
+  const others = kept.length === 0 ? [] : (await state.list("")).filter((each) => !kept.includes(each));
+  const owners = await Promise.all(others.map((each) => state.get(getOwnerPath(each))));
+  const own = others.filter((_, index) => owners[index] === name);
+  const streams = await Promise.all(own.map((each) => readStream(state, each)));
+  return streams.filter(({ hasPosition }) => hasPosition).map((stream) => stream.name);
+}
+
 /** Returns the streams whose positions must be deleted. Throws SL-STATE-MISMATCH and SL-STATE-LOSS. */
-export function checkStreams({ name, topology, streams, running, startsOver, acceptsLoss }: StreamFacts): string[] {
+export function checkStreams(facts: StreamFacts): string[] {
+  const { name, topology, streams, dropped, running, startsOver, acceptsLoss } = facts;
+  const isLasting = hasLastingTridentState(topology);
   const isInMemory = listMemoryMapStates(topology).length > 0;
   const resets = isInMemory && startsOver;
   const started = streams.filter(({ hasPosition }) => hasPosition);
   for (const stream of started) {
     const owner = stream.owner ?? name;
     const isForeign = owner !== name;
-    if (isForeign && running.includes(owner)) throw foreignStreamError(name, stream.name, owner, false);
+    if (isForeign && running.includes(owner)) throw foreignStreamError(name, stream.name, owner, false, isLasting);
     if (resets || acceptsLoss) continue;
-    if (isForeign) throw foreignStreamError(name, stream.name, owner, !startsOver);
-    if (isInMemory) throw emptyStateError(name, stream.name);
+    if (isForeign) throw foreignStreamError(name, stream.name, owner, !startsOver, isLasting);
+    if (isInMemory) throw emptyStateError(name, stream.name, isLasting);
   }
+  const added = streams.find(({ owner, hasPosition }) => owner !== name && !hasPosition);
+  if (added !== undefined && dropped.length > 0 && isLasting && !startsOver && !acceptsLoss)
+    throw renamedStreamError(name, dropped, added.name);
   return resets ? started.map((stream) => stream.name) : [];
 }
 
-function adviseRename(stream: string) {
+/** A state in a database must start over with its stream, because it holds the old stream's transaction ids. */
+const emptyState = {
+  en: "store the state under a new key or in an empty table, and add --accept-state-loss",
+  zh: "把状态存到新的 key 或空表中，并加上 --accept-state-loss",
+};
+
+function adviseRename(stream: string, isLasting: boolean) {
+  const state = isLasting ? { en: `, ${emptyState.en}`, zh: `，${emptyState.zh}` } : { en: "", zh: "" };
   return {
-    en: `to read from the beginning, give newStream("${stream}", …) a name that you haven't used before`,
-    zh: `如需从头读取，请给 newStream("${stream}", …) 换一个没用过的名称`,
+    en: `to read from the beginning, give newStream("${stream}", …) a name that you haven't used before${state.en}`,
+    zh: `如需从头读取，请给 newStream("${stream}", …) 换一个没用过的名称${state.zh}`,
   };
 }
 
 const resume = {
-  en: "to resume from the stored position, add --accept-state-loss",
-  zh: "如需从已保存的位置继续，请加上 --accept-state-loss",
+  en: "to resume from the stored position, only add --accept-state-loss",
+  zh: "如需从已保存的位置继续，只需加上 --accept-state-loss",
 };
 
-function foreignStreamError(name: string, stream: string, owner: string, canResume: boolean) {
-  const rename = adviseRename(stream);
+function foreignStreamError(name: string, stream: string, owner: string, canResume: boolean, isLasting: boolean) {
+  const rename = adviseRename(stream, isLasting);
   return incompatibleStateError({
     what: {
       en: `topology "${name}" was not submitted, because stream "${stream}" would skip what topology "${owner}" has read`,
@@ -89,8 +120,26 @@ function foreignStreamError(name: string, stream: string, owner: string, canResu
   });
 }
 
-function emptyStateError(name: string, stream: string) {
-  const rename = adviseRename(stream);
+function renamedStreamError(name: string, dropped: readonly string[], stream: string) {
+  const earlier = dropped.map((each) => `"${each}"`);
+  return incompatibleStateError({
+    what: {
+      en: `topology "${name}" was not submitted, because its state may still hold the results of stream ${earlier.join(" or ")}`,
+      zh: `未提交 topology“${name}”，因为其状态中可能还保存着流 ${earlier.join(" 或 ")} 的结果`,
+    },
+    why: {
+      en: `the new stream "${stream}" starts again at batch 1, so such a state would count the input twice or crash the worker`,
+      zh: `新的流“${stream}”会从第 1 个批次重新开始，这样的状态会重复计数，或导致 worker 崩溃`,
+    },
+    hint: {
+      en: `to resume, keep the stream's name; to start over, ${emptyState.en}`,
+      zh: `如需继续，请保留流原来的名称；如需从头开始，请${emptyState.zh}`,
+    },
+  });
+}
+
+function emptyStateError(name: string, stream: string, isLasting: boolean) {
+  const rename = adviseRename(stream, isLasting);
   return wouldLoseStateError({
     what: {
       en: `topology "${name}" was not submitted, because its MemoryMapState would start out empty`,

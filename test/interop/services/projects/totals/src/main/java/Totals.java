@@ -5,6 +5,9 @@ import org.apache.storm.*;
 import org.apache.storm.kafka.*;
 import org.apache.storm.kafka.spout.KafkaSpoutConfig;
 import org.apache.storm.kafka.trident.*;
+import org.apache.storm.redis.common.config.JedisPoolConfig;
+import org.apache.storm.redis.common.mapper.RedisDataTypeDescription;
+import org.apache.storm.redis.trident.state.RedisMapState;
 import org.apache.storm.spout.*;
 import org.apache.storm.state.KeyValueState;
 import org.apache.storm.task.*;
@@ -12,6 +15,7 @@ import org.apache.storm.topology.*;
 import org.apache.storm.topology.base.*;
 import org.apache.storm.trident.TridentTopology;
 import org.apache.storm.trident.operation.builtin.Count;
+import org.apache.storm.trident.state.StateFactory;
 import org.apache.storm.trident.testing.MemoryMapState;
 import org.apache.storm.tuple.*;
 import org.apache.storm.utils.Utils;
@@ -74,15 +78,19 @@ class Stateful extends BaseStatefulBolt<KeyValueState<String, Long>> {
 }
 
 class Batches {
-    /** The arguments name the topology and its stream. */
+    /** The arguments name the topology, its stream and, unless the state is in memory, its hash in Redis. */
     public static void main(String[] args) throws Exception {
         String name = args[0];
         TridentKafkaConfig kafka = new TridentKafkaConfig(new ZkHosts("localhost:2181"), "records");
         kafka.scheme = new SchemeAsMultiScheme(new StringScheme());
+        JedisPoolConfig pool = new JedisPoolConfig.Builder().setHost("localhost").build();
+        StateFactory state = args.length < 3
+                ? new MemoryMapState.Factory()
+                : RedisMapState.opaque(pool, new RedisDataTypeDescription(RedisDataTypeDescription.RedisDataType.HASH, args[2]));
         TridentTopology topology = new TridentTopology();
         topology.newStream(args[1], new OpaqueTridentKafkaSpout(kafka))
                 .groupBy(new Fields("str"))
-                .persistentAggregate(new MemoryMapState.Factory(), new Count(), new Fields("total"))
+                .persistentAggregate(state, new Count(), new Fields("total"))
                 .newValuesStream()
                 .peek(tuple -> {
                     try (Jedis redis = new Jedis("localhost")) {
