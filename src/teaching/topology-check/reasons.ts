@@ -66,6 +66,14 @@ export function explainHarmlessDrops(bolt: string): Text {
   };
 }
 
+export function explainSkippedReplays(bolt: string): Text {
+  return {
+    en: `"${bolt}" ignores some replays that arrive after later tuples. If it drops every id below the highest one so far, \
+it loses tuples; remember each id instead.`,
+    zh: `“${bolt}”会忽略一部分晚于后续 tuple 到达的重发。如果它把小于目前最大 id 的 tuple 一律丢弃，就会丢失数据；请改为记住每一个 id。`,
+  };
+}
+
 export function explainSplitReport(bolt: string): Text {
   return {
     en:

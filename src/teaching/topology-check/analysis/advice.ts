@@ -49,8 +49,8 @@ const advice: Readonly<Record<Cause, Text>> = {
     zh: "最后再 ack：先 emit，并等每次写入结束。",
   },
   "replay-ignored": {
-    en: "Deduplicate by id in the bolt that stores the result.",
-    zh: "在保存结果的那个 bolt 里按 id 去重。",
+    en: "Deduplicate in the bolt that stores the result, and remember each id: a replay can arrive after higher ones.",
+    zh: "在保存结果的那个 bolt 里去重，并记住每一个 id：重发的 tuple 可能晚于更大的 id 到达。",
   },
   "late-replay": {
     en: "Also count the late tuple stream. If the window is a join, keep its unmatched tuples in a state instead.",

@@ -1,4 +1,5 @@
 /** The third stage of a check: targeted faults, followed by random faults or by every possible single fault. */
+import { isDeepStrictEqual } from "node:util";
 import { findMissingAcks, findUntracked } from "../analysis/ack-causes.ts";
 import type { Baseline, Diagnosis, FaultEvidence } from "../analysis/diagnosis.ts";
 import { areEqual } from "../analysis/entries.ts";
@@ -23,13 +24,19 @@ import { followsWindow, isWindowed } from "../graph.ts";
 import { getRunCounts } from "../limits.ts";
 import * as texts from "../reasons.ts";
 import type { Cause } from "../report.ts";
-import type { ComponentNode, Fault, Scenario } from "../runner.ts";
+import { type ComponentNode, type Fault, nameState, type Scenario } from "../runner.ts";
 import { createSeededScenario, firstFaultSeed, toScenario } from "../scenarios.ts";
 import { tryHiddenDuplicates } from "./hidden-duplicates.ts";
 import { judgeWithoutFaults } from "./parallel.ts";
 import type { CheckSession } from "./session.ts";
 import { trySharedStates } from "./shared-states.ts";
 import { tryWindowMemory } from "./window-memory.ts";
+
+interface IgnoredReplay {
+  readonly diagnosis: Diagnosis;
+  /** True if the bolt has a visible memory, which ends up as if the message had never been sent. */
+  readonly leavesNoTrace: boolean;
+}
 
 const tracedCauses: readonly Cause[] = ["no-message-id", "no-replay", "replay-changed", "unanchored-emit", "early-ack"];
 
@@ -218,20 +225,24 @@ class FaultStage {
   /**
    * Tests an order- or timing-dependent result for ignored replays, by comparing it with a run that omits the message.
    * A bolt that compares consecutive tuples may rightly ignore some replays, so an order-dependent result fails only if
-   * every replay is ignored.
+   * every replay is ignored. If only some are, but these leave no trace in the bolt's memory, the verdict is open: a
+   * filter for the highest id of each key cannot be told from a bolt that reports each new maximum.
    */
   async #tryOvertakenReplays(view: ComparedView, seed: number): Promise<void> {
     const session = this.#session;
     const { reference, isTransactional } = this.#baseline;
     if (isTransactional || session.findings.hasFailed("nothing-lost")) return;
-    let found: Diagnosis | null = null;
+    const results: (IgnoredReplay | null)[] = [];
     for (const plan of listOvertakenLosses(reference, view.component)) {
-      const ignored = await this.#findIgnoredReplay(view, this.#toScenario(plan, seed));
-      if (ignored === null && view.dependsOnOrder) return;
-      found ??= ignored;
-      if (ignored !== null && !view.dependsOnOrder) break;
+      results.push(await this.#findIgnoredReplay(view, this.#toScenario(plan, seed)));
+      if (results.at(-1) !== null && !view.dependsOnOrder) break;
     }
-    if (found !== null) session.findings.add(found, seed, reference);
+    const ignored = results.filter((each) => each !== null);
+    const traceless = ignored.find(({ leavesNoTrace }) => leavesNoTrace);
+    if (ignored[0] !== undefined && (!view.dependsOnOrder || ignored.length === results.length))
+      session.findings.add(ignored[0].diagnosis, seed, reference);
+    else if (traceless !== undefined)
+      session.findings.doubt(texts.explainSkippedReplays(traceless.diagnosis.component), "nothing-lost");
   }
 
   /** Tests whether windows drop late replays. Skips processing-time windows, for which no tuple is late. */
@@ -247,7 +258,7 @@ class FaultStage {
         view,
         this.#toScenario(loseFirstMessages(reference, component), seed),
       );
-      if (found !== null) findings.add(found, seed, reference);
+      if (found !== null) findings.add(found.diagnosis, seed, reference);
     }
   }
 
@@ -255,7 +266,7 @@ class FaultStage {
    * Runs the scenario, and returns a diagnosis if its result is the same as if the replayed messages had never been
    * sent.
    */
-  async #findIgnoredReplay(view: ComparedView, scenario: Scenario): Promise<Diagnosis | null> {
+  async #findIgnoredReplay(view: ComparedView, scenario: Scenario): Promise<IgnoredReplay | null> {
     const run = await this.#session.run(scenario);
     const differences = run.record.ending === "complete" ? listDifferences(view, run) : [];
     const difference = differences.find(({ expected }) => expected !== undefined);
@@ -263,15 +274,21 @@ class FaultStage {
     if (difference === undefined || evidence === null) return null;
     const third = await this.#session.run(toThirdScenario(this.#baseline.reference, run));
     if (!areEqual(view.read(run), view.read(third))) return null;
+    const sentence = explainLostTuple(evidence, describeDifference(difference));
+    const memory = readMemory(run, evidence.component);
     return {
-      ...evidence,
-      property: "nothing-lost",
-      sentence: explainLostTuple(evidence, describeDifference(difference)),
-      run,
+      diagnosis: { ...evidence, property: "nothing-lost", sentence, run },
+      leavesNoTrace: memory.length > 0 && isDeepStrictEqual(memory, readMemory(third, evidence.component)),
     };
   }
 
   #toScenario(plan: PlannedFaults, seed: number): Scenario {
     return toScenario(this.#session.topology, this.#baseline.reference, plan, seed);
   }
+}
+
+/** Returns a bolt's state and the maps in its fields, as they are at the end of a run. */
+function readMemory(run: RunSummary, bolt: string): unknown[] {
+  const maps = [...run.get(bolt).finals].sort(([a], [b]) => a - b).flatMap(([, { fields }]) => Object.values(fields));
+  return [...maps, run.record.stored[nameState(bolt)]].filter((each) => each !== undefined);
 }
