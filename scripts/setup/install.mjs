@@ -104,6 +104,8 @@ function runNpm(root, folder, manifest) {
   if (fs.existsSync(join(root, ".npmrc"))) fs.copyFileSync(join(root, ".npmrc"), join(folder, ".npmrc"));
   const words =
     "ci --ignore-scripts --include=dev --include=optional --no-audit --no-fund --loglevel=error " +
+    // Within `npm install -g`, this npm would inherit the options of that one.
+    "--global=false --location=project --prefix=. --dry-run=false " +
     // Ignore engine requirements, because the packages run on the Node that is installed with them.
     `--engine-strict=false --replace-registry-host=${reservedHost}`;
   // This variable may point to Yarn or pnpm, so it is used only if it points to npm.
