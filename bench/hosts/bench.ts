@@ -18,6 +18,8 @@ import { HostMeter } from "../lesson/host-meter.ts";
 
 const { values } = parseArgs({ allowPositionals: true, options: { rounds: { type: "string", default: "3" } } });
 const idleMs = 3000;
+/** Daemons release their start-up garbage after one or two idle periods of ten seconds. */
+const settleMs = 18_000;
 const warmUpMs = 4000;
 const measureMs = 8000;
 
@@ -42,8 +44,14 @@ async function measure(executable: string): Promise<Figures> {
     const figures: Figures = { "first up, with the upload, s": await timeUp() };
     await down();
     figures["later up, s"] = await timeUp();
-    const meter = new HostMeter(lab.hosts);
-    await meter.measure("idle", () => sleep(idleMs));
+    const measureMemory = async (when: string) => {
+      const meter = new HostMeter(lab.hosts);
+      await meter.measure("idle", () => sleep(idleMs));
+      for (const [title, megabytes] of Object.entries(meter.peaksMb)) figures[`${when}, ${title}`] = megabytes;
+    };
+    await measureMemory("right after up");
+    await sleep(settleMs);
+    await measureMemory("idle");
     const folders = lab.hosts.map(({ disk }) => join(disk, hostsHome, "clusters", "three"));
     const cluster = { run, readSnapshot: (id: string, workers: number) => readSnapshot(folders, id, workers) };
     figures["word count, acked, sentences/s"] = await measureWordCount(cluster, ["--acked"], warmUpMs, measureMs);
@@ -52,7 +60,7 @@ async function measure(executable: string): Promise<Figures> {
       run("drpc", "bench", "-f", "shout", "--calls", "100000000", "--seconds", `${ms / 1000}`, "-o", "json");
     await callFor(warmUpMs);
     figures["DRPC through SSH, calls/s"] = JSON.parse(await callFor(measureMs)).callsPerSecond;
-    return { ...figures, ...meter.peaksMb };
+    return figures;
   } finally {
     await down();
   }

@@ -5,11 +5,12 @@
 import type { ServiceConfig } from "../../../../provision/index.ts";
 import { exitCodes, must } from "../../../platform/base/index.ts";
 import { resolve } from "../../../platform/base/paths.ts";
-import { getAllowListPath, replaceProcess, waitForAbort } from "../../../runtime/index.ts";
+import { getAllowListPath, releaseMemory, replaceProcess, waitForAbort } from "../../../runtime/index.ts";
 import { allServices } from "../../../services/index.ts";
 import { defineCommand } from "../../define-command.ts";
 import { choiceList } from "../shared/service-options.ts";
 import { pidFileOption, withPidFile } from "./pid-file.ts";
+import { releaseMemoryWhenIdle } from "./release-memory.ts";
 
 export const serviceCommand = defineCommand({
   name: "service",
@@ -49,6 +50,7 @@ export const serviceCommand = defineCommand({
       const allowList = getAllowListPath(resolve(options.config, "../../.."));
       const guarded = context.openRuntime({ name: service, keepsFilesPrivate: true, allowList });
       const { runServiceProxy } = await import("../../../../provision/access/service-proxy.ts");
+      releaseMemoryWhenIdle(guarded, releaseMemory, false);
       await withPidFile(guarded, input, () => runServiceProxy(guarded, options.config, context.interrupted));
       return exitCodes.done;
     }
@@ -58,6 +60,7 @@ export const serviceCommand = defineCommand({
       // The port comes first, so that only one of two simultaneous restarts writes the pid file.
       const listener = await openAccessPort(runtime, options.config);
       const run = () => restartAfterExit(runtime, options.config).then(() => waitForAbort(context.interrupted));
+      releaseMemoryWhenIdle(runtime, releaseMemory, false);
       await withPidFile(runtime, input, run).finally(() => listener.close());
       return exitCodes.done;
     }
