@@ -47,7 +47,9 @@ export class TestBrowser implements AsyncDisposable {
   /** Playwright drives a stock Firefox through WebDriver BiDi. */
   static async launchFirefox(): Promise<TestBrowser> {
     const { FIREFOX: executablePath = "/usr/bin/firefox-esr" } = process.env;
-    return new TestBrowser(await firefox.launch({ channel: "moz-firefox", executablePath, firefoxUserPrefs: offline }));
+    const browser = await firefox.launch({ channel: "moz-firefox", executablePath, firefoxUserPrefs: offline });
+    skipMediaEmulation(browser);
+    return new TestBrowser(browser);
   }
 
   async open(url: string, options: BrowserContextOptions = {}): Promise<Page> {
@@ -80,6 +82,15 @@ export class TestBrowser implements AsyncDisposable {
     await this.#browser.close();
     assert.deepEqual(this.complaints, []);
   }
+}
+
+/** Playwright sets the colour scheme of each context, with a command that Firefox 157 and earlier don't have. */
+function skipMediaEmulation(browser: Browser): void {
+  type Session = { send(method: string, params: object): Promise<unknown> };
+  type Internals = { _connection: { toImpl(browser: Browser): { _browserSession: Session } } };
+  const session = (browser as unknown as Internals)._connection.toImpl(browser)._browserSession;
+  const send = session.send.bind(session);
+  session.send = async (method, params) => method === "emulation.setMediaFeaturesOverride" || send(method, params);
 }
 
 export function openTab(page: Page, name: string): Promise<void> {

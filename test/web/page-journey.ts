@@ -26,8 +26,6 @@ interface Listed {
 
 export const shout = { name: "shout", file: join(repositoryRoot, "test/kit/shout-topology.ts") };
 
-const still = { reducedMotion: "reduce" } as const;
-
 /** Three responses have at least two whole polls between them. */
 export async function waitForPolls(page: Page, path: RegExp): Promise<void> {
   for (let poll = 0; poll < 3; poll++) await page.waitForResponse(path);
@@ -37,7 +35,7 @@ export async function waitForPolls(page: Page, path: RegExp): Promise<void> {
 export async function fillInForms(visit: Visit): Promise<void> {
   const { browser, url, run, name } = visit;
   const { id } = await submit(visit);
-  await using page = await browser.open(`${url}#/drpc`, still);
+  await using page = await browser.open(`${url}#/drpc`);
   await typeSlowly(page, { "[name=function]": name, "[name=args]": "两个  空格" }, /\/health/);
   await page.locator("form [type=submit]").click();
   const answer = await page.locator("pre.answer").innerText();
@@ -78,7 +76,7 @@ export async function fillInForms(visit: Visit): Promise<void> {
 export async function watchSubjectsChange(visit: Visit): Promise<void> {
   const { browser, url, run, name } = visit;
   const { id } = await submit(visit);
-  await using cluster = await browser.open(url, still);
+  await using cluster = await browser.open(url);
   await using tabs = new AsyncDisposableStack();
   const open = async (path: string): Promise<Page> => {
     const page = tabs.use(await cluster.context().newPage());
@@ -132,7 +130,10 @@ export async function watchSubjectsChange(visit: Visit): Promise<void> {
 /** Fills in the fields, and requires that polls leave their text and the focus alone. */
 async function typeSlowly(page: Page, fields: Record<string, string>, poll: RegExp): Promise<void> {
   const locate = (selector: string) => page.locator(`input${selector}`);
-  for (const [selector, text] of Object.entries(fields)) await locate(selector).fill(text);
+  for (const [selector, text] of Object.entries(fields)) {
+    await locate(selector).press("Control+a");
+    await locate(selector).pressSequentially(text);
+  }
   await waitForPolls(page, poll);
   for (const [selector, text] of Object.entries(fields)) assert.equal(await locate(selector).inputValue(), text);
   assert.equal(await locate(`${Object.keys(fields).at(-1)}:focus`).count(), 1);
