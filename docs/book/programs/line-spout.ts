@@ -10,6 +10,7 @@ import {
 
 export class LineSpout extends BaseRichSpout {
   waiting: string[];
+  next = 0;
   collector!: SpoutOutputCollector;
 
   constructor(...lines: string[]) {
@@ -20,7 +21,7 @@ export class LineSpout extends BaseRichSpout {
     this.collector = collector;
   }
   override nextTuple() {
-    if (this.waiting.length > 0) this.collector.emit([this.waiting.shift()]);
+    if (this.next < this.waiting.length) this.collector.emit([this.waiting[this.next++]]);
     // This lets a local run end.
     // 这让本地运行可以结束。
     else this.collector.exhausted();

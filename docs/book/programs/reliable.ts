@@ -14,11 +14,11 @@ import { LineSpout } from "./line-spout.ts";
 
 class ReplaySpout extends LineSpout {
   override nextTuple() {
-    const line = this.waiting.shift();
+    if (this.next === this.waiting.length) return this.collector.exhausted();
+    const line = this.waiting[this.next++];
     // The second argument is the message id. Here it is the line itself.
     // 第二个参数是消息 id，这里就用这一行本身。
-    if (line !== undefined) this.collector.emit([line], line);
-    else this.collector.exhausted();
+    this.collector.emit([line], line);
   }
   override ack(id: string) {
     console.log(`ack: ${id}`);

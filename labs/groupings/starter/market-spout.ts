@@ -10,7 +10,8 @@ import {
 } from "storm-lab";
 
 export class MarketSpout extends BaseRichSpout {
-  private readonly lines: string[];
+  private readonly lines: readonly string[];
+  private next = 0;
   private collector!: SpoutOutputCollector;
 
   constructor(file: string) {
@@ -23,7 +24,7 @@ export class MarketSpout extends BaseRichSpout {
   }
 
   override nextTuple(): void {
-    const words = this.lines.shift()?.split(" ");
+    const words = this.lines[this.next++]?.split(" ");
     if (words === undefined) this.collector.exhausted();
     else if (words[0] === "price") this.collector.emit("prices", [words[1], Number(words[2])]);
     else this.collector.emit("sales", [words[1], words[2], Number(words[3])]);

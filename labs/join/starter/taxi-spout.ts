@@ -21,7 +21,8 @@ export class TaxiSpout extends BaseRichSpout {
   private readonly kind: Kind;
   private collector!: SpoutOutputCollector;
   private lines: readonly string[] = [];
-  private waiting: number[] = [];
+  private next = 0;
+  private readonly waiting: number[] = [];
 
   constructor(file: string, kind: Kind) {
     super();
@@ -32,10 +33,9 @@ export class TaxiSpout extends BaseRichSpout {
     this.collector = collector;
     const lines = decodeText(readFileSync(this.file), this.file).split(/\r?\n/);
     this.lines = lines.filter((line) => line.startsWith(`${this.kind},`));
-    this.waiting = [...this.lines.keys()];
   }
   override nextTuple(): void {
-    const index = this.waiting.shift();
+    const index = this.next < this.lines.length ? this.next++ : this.waiting.shift();
     if (index === undefined) {
       this.collector.exhausted();
       return;

@@ -33,7 +33,8 @@ class ReadFileSpout extends BaseRichSpout {
   private readonly file: string | undefined;
   private collector!: SpoutOutputCollector;
   private lines: readonly string[] = [];
-  private waiting: number[] = [];
+  private next = 0;
+  private readonly failed: number[] = [];
 
   constructor(file?: string) {
     super();
@@ -42,16 +43,15 @@ class ReadFileSpout extends BaseRichSpout {
   override open(_conf: Conf, _context: TopologyContext, collector: SpoutOutputCollector): void {
     this.collector = collector;
     this.lines = this.file === undefined ? sample : readLines(this.file);
-    this.waiting = [...this.lines.keys()];
   }
   override nextTuple(): void {
-    const id = this.waiting.shift();
+    const id = this.next < this.lines.length ? this.next++ : this.failed.shift();
     // Storm calls this method for ever. A local run ends when its spouts say that they have nothing left.
     if (id === undefined) this.collector.exhausted();
     else this.collector.emit([this.lines[id]], id);
   }
   override fail(id: number): void {
-    this.waiting.push(id);
+    this.failed.push(id);
   }
   override declareOutputFields(declarer: OutputFieldsDeclarer) {
     return declarer.declare(["line"]);

@@ -19,7 +19,8 @@ class OrderSpout extends BaseRichSpout {
   private readonly file: string;
   private collector!: SpoutOutputCollector;
   private lines: readonly string[] = [];
-  private waiting: number[] = [];
+  private next = 0;
+  private readonly waiting: number[] = [];
 
   constructor(file: string) {
     super();
@@ -28,10 +29,9 @@ class OrderSpout extends BaseRichSpout {
   override open(_conf: Conf, _context: TopologyContext, collector: SpoutOutputCollector): void {
     this.collector = collector;
     this.lines = decodeText(readFileSync(this.file), this.file).trimEnd().split(/\r?\n/);
-    this.waiting = [...this.lines.keys()];
   }
   override nextTuple(): void {
-    const index = this.waiting.shift();
+    const index = this.next < this.lines.length ? this.next++ : this.waiting.shift();
     if (index === undefined) this.collector.exhausted();
     else this.collector.emit([this.lines[index]]);
   }
