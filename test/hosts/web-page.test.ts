@@ -28,12 +28,12 @@ describe("the page of a cluster on hosts", { skip: hostsSkipped }, () => {
   after(() => resources.disposeAsync());
 
   it("follows and searches the log of each host", async () => {
-    for (const [index, { disk }] of lab.hosts.entries()) {
+    for (const [index, { address, disk }] of lab.hosts.entries()) {
       const node = `node${index + 1}`;
       await using page = await visit.browser.open(`${visit.url}#/logs`);
-      await page.locator("tr", { hasText: node }).getByRole("link", { name: "supervisor.log" }).click();
+      await page.locator("tr", { hasText: address }).getByRole("link", { name: "access.log" }).click();
       await page.locator("pre.log").waitFor();
-      await appendFile(join(disk, hostsHome, "clusters/three", node, "logs/supervisor.log"), `[ERROR] 来自 ${node}\n`);
+      await appendFile(join(disk, hostsHome, "clusters/three", node, "logs/access.log"), `[ERROR] 来自 ${node}\n`);
       await page.locator("pre.log .bad", { hasText: `来自 ${node}` }).waitFor();
       await page.getByRole("searchbox").fill("来自");
       await page.getByRole("searchbox").press("Enter");
