@@ -1,6 +1,7 @@
 /** Finds files by a pattern: a folder, a path, or a path with `*`, `?` and `**`. */
 import { pushAll } from "../../platform/base/index.ts";
 import { dirname, getRoot, join, toSlashes } from "../../platform/base/paths.ts";
+import { wildcardsToRegExp } from "../../platform/base/wildcards.ts";
 import {
   type FileHandle,
   type FileSystem,
@@ -94,7 +95,7 @@ async function expand(fs: FileSystem, pattern: string): Promise<string[]> {
     }
     const names = await Promise.all(paths.map(async (path) => ({ path, names: await listFolderIfExists(fs, path) })));
     const matches = (name: string): boolean =>
-      globToRegex(part).test(name) &&
+      wildcardsToRegExp(part).test(name) &&
       (part.startsWith(".") || !name.startsWith(".")) &&
       !copies.test(name) &&
       (backups.test(part) || !backups.test(name));
@@ -115,9 +116,4 @@ async function listFolderTrees(fs: FileSystem, roots: readonly string[]): Promis
     pushAll(paths, await listDataFolders(fs, path));
   }
   return [...folders.values()];
-}
-
-function globToRegex(part: string): RegExp {
-  const escaped = part.replace(/[.+^${}()|[\]\\]/g, "\\$&");
-  return new RegExp(`^${escaped.replaceAll("*", ".*").replaceAll("?", ".")}$`, "s");
 }

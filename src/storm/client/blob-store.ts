@@ -9,7 +9,7 @@ import {
   KeyNotFoundException,
   type SettableBlobMeta,
 } from "../../platform/wire/thrift/index.ts";
-import { detectEngine } from "./engine.ts";
+import { detectEngine, fetchClusterConf } from "./engine.ts";
 import { chunkBytes } from "./file-upload.ts";
 import type { NimbusCalls, NimbusClient } from "./nimbus-client.ts";
 
@@ -90,7 +90,7 @@ export async function discardBlobs({ calls }: Pick<NimbusClient, "calls">, keys:
 /** Returns true if each nimbus keeps the blobs on its own disk, so their replication factor cannot be set. */
 export async function hasLocalBlobStore(calls: NimbusCalls): Promise<boolean> {
   if ((await detectEngine(calls)) === "storm-lab") return true;
-  return String(JSON.parse(await calls.getNimbusConf())["nimbus.blobstore.class"]).endsWith(".LocalFsBlobStore");
+  return String((await fetchClusterConf(calls))["nimbus.blobstore.class"]).endsWith(".LocalFsBlobStore");
 }
 
 /**

@@ -8,9 +8,15 @@ import {
   ownNimbusKey,
   workerKindKey,
 } from "../../network/rpc/index.ts";
+import type { Conf } from "../topology/index.ts";
 import type { NimbusCalls } from "./nimbus-client.ts";
 
 export type Engine = "storm-lab" | "apache-storm";
+
+/** Returns nimbus's configuration, which has the defaults of every topology. */
+export async function fetchClusterConf(calls: NimbusCalls): Promise<Conf> {
+  return JSON.parse(await calls.getNimbusConf()) as Conf;
+}
 
 export async function detectEngine(calls: NimbusCalls): Promise<Engine> {
   return (await fetchJavaEngineInfo(calls)).engine;
@@ -18,7 +24,7 @@ export async function detectEngine(calls: NimbusCalls): Promise<Engine> {
 
 /** Fetches the cluster information that is needed to submit a jar. */
 export async function fetchJavaEngineInfo(calls: NimbusCalls) {
-  const conf = JSON.parse(await calls.getNimbusConf()) as Readonly<Record<string, string | null>>;
+  const conf = (await fetchClusterConf(calls)) as Readonly<Record<string, string | null>>;
   return {
     engine: Object.hasOwn(conf, ownNimbusKey) ? "storm-lab" : "apache-storm",
     /** If no node can run Java topologies, a text that lists each node's Java version. Otherwise null. */
@@ -33,7 +39,7 @@ export async function fetchJavaEngineInfo(calls: NimbusCalls) {
 
 /** Returns the platforms of the cluster's nodes, such as `linux-x64`. Apache Storm does not report them. */
 export async function fetchNodeSystems(calls: NimbusCalls): Promise<readonly string[]> {
-  return (JSON.parse(await calls.getNimbusConf()) as { readonly [nodeSystemsKey]?: string[] })[nodeSystemsKey] ?? [];
+  return ((await fetchClusterConf(calls))[nodeSystemsKey] ?? []) as string[];
 }
 
 /**

@@ -26,7 +26,14 @@ export { type DRPCCounts, fetchDrpcCounts } from "./drpc-counts.ts";
 export { listDrpcFunctions } from "./drpc-functions.ts";
 export { openDrpcProxy } from "./drpc-proxy.ts";
 export { completesTestCall, fetchDrpcStatus, isServed } from "./drpc-status.ts";
-export { detectEngine, type Engine, fetchJavaEngineInfo, fetchNodeSystems, hasJavaWorkers } from "./engine.ts";
+export {
+  detectEngine,
+  type Engine,
+  fetchClusterConf,
+  fetchJavaEngineInfo,
+  fetchNodeSystems,
+  hasJavaWorkers,
+} from "./engine.ts";
 export { type UploadProgress, uploadFile } from "./file-upload.ts";
 export { exchangeHttp } from "./http-exchange.ts";
 export { listTridentNodes } from "./java-labels.ts";

@@ -5,7 +5,7 @@
 import { type ExecutorSummary, isJavaTopology, type TopologyInfo } from "../../platform/wire/thrift/index.ts";
 import { waitFor } from "../../runtime/index.ts";
 import { labSourcesKey } from "../../software/lab-folders.ts";
-import { detectEngine, type NimbusCalls } from "../client/index.ts";
+import { detectEngine, fetchClusterConf, type NimbusCalls } from "../client/index.ts";
 import { agentOptionsKey, hasDebugger, StormConf } from "../conf/index.ts";
 import { type Conf, isSystemId } from "../topology/index.ts";
 import type { NameEvent, SubmitContext } from "./context.ts";
@@ -69,7 +69,7 @@ export async function fetchDrainable(calls: NimbusCalls, name: string) {
   const own = JSON.parse(await calls.getTopologyConf({ id })) as Conf;
   // A lab without services keeps no totals, and a worker at a breakpoint never comes to rest.
   if ((labSourcesKey in own && !(agentOptionsKey in own)) || hasDebugger(own)) return null;
-  const conf = new StormConf({ ...(JSON.parse(await calls.getNimbusConf()) as Conf), ...own });
+  const conf = new StormConf({ ...(await fetchClusterConf(calls)), ...own });
   return { id, isSavable, hasStats, conf };
 }
 

@@ -1,9 +1,14 @@
 /** Validates a topology before the running one of the same name is killed, or a service is changed for it. */
 import { StormTopology } from "../../platform/wire/thrift/index.ts";
-import { fetchJavaEngineInfo, listBlobKeys, type NimbusClient, translateException } from "../client/index.ts";
+import {
+  fetchClusterConf,
+  fetchJavaEngineInfo,
+  listBlobKeys,
+  type NimbusClient,
+  translateException,
+} from "../client/index.ts";
 import { stormVersion } from "../cluster-state/index.ts";
 import { StormConf } from "../conf/index.ts";
-import type { Conf } from "../topology/index.ts";
 
 /** The arguments of nimbus's `submitTopology` that can make it reject a submission. */
 export interface Replacement {
@@ -24,7 +29,7 @@ export async function validateReplacement(client: NimbusClient, replacement: Rep
   // Imported lazily, because a first submission does not need it.
   const { invalidTopologyError, validateSubmission } = await import("../nimbus/index.ts");
   const { engine, whyNoJava, callBytesMax } = await fetchJavaEngineInfo(client.calls);
-  const conf = new StormConf(JSON.parse(await client.calls.getNimbusConf()) as Conf);
+  const conf = new StormConf(await fetchClusterConf(client.calls));
   const blobs = new Set(await listBlobKeys(client));
   const bytes = StormTopology.encode(topology).length + Buffer.byteLength(jsonConf) + callOverheadBytes;
   try {

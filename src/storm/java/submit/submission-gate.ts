@@ -1,6 +1,7 @@
 /** Stands between a Java program's submissions and nimbus, because only the program knows its topologies. */
 import type { Connection } from "../../../java/index.ts";
 import { serviceTitles } from "../../../services/index.ts";
+import { fetchClusterConf } from "../../client/index.ts";
 import {
   canReplace,
   overwrittenRowsError,
@@ -71,7 +72,7 @@ export class SubmissionGate {
     if (replaces || provision !== null || checked !== undefined) await validateReplacement(client, submitted);
     let plan: StatePlan = { jsonConf: submitted.jsonConf, removals: [], records: new Map() };
     try {
-      const defaults = JSON.parse(await client.calls.getNimbusConf()) as Conf;
+      const defaults = await fetchClusterConf(client.calls);
       checkWindowLimits(topology, { ...topologyDefaults, ...defaults, ...(JSON.parse(submitted.jsonConf) as Conf) });
       await requireOwnGroups(client.calls, name, submitted.topology);
       if (provision?.changesTables === true && this.#hasUsedMysql) throw provision.usedByMainError();

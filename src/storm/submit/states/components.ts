@@ -1,6 +1,6 @@
 /** Resolves the effective conf of each component of a topology. */
 import type { StormTopology } from "../../../platform/wire/thrift/index.ts";
-import type { NimbusCalls } from "../../client/index.ts";
+import { fetchClusterConf, type NimbusCalls } from "../../client/index.ts";
 import { listStates, type StateSpec } from "../../stateful/identity/index.ts";
 import {
   type ComponentSpec,
@@ -34,10 +34,6 @@ export function resolveComponents(
     const own = Object.entries(component.conf).filter(([key]) => isComponentKey(key));
     return { ...component, conf: { ...conf, ...Object.fromEntries(own) } };
   });
-}
-
-export async function fetchClusterConf(calls: NimbusCalls): Promise<Conf> {
-  return JSON.parse(await calls.getNimbusConf()) as Conf;
 }
 
 /** Returns null if the named topology is missing or killed. */

@@ -1,11 +1,12 @@
 /** Collects information about a topology's states from nimbus, ZooKeeper and the hosts before it is submitted. */
 import { hiddenText, isStormLabError } from "../../../platform/base/index.ts";
 import { stretchTimeout, withTimeout } from "../../../runtime/index.ts";
+import { fetchClusterConf } from "../../client/index.ts";
 import { inheritStateConf, listSources, listStates } from "../../stateful/identity/index.ts";
 import { type ComponentSpec, type Conf, countTasks, stateKeys, topologyHostKey } from "../../topology/index.ts";
 import type { StateAccess, SubmitContext } from "../context.ts";
 import type { RestoredTopology } from "../savepoint/fit.ts";
-import { fetchClusterConf, fetchRunningTopology, resolveComponents, toRunningStates } from "./components.ts";
+import { fetchRunningTopology, resolveComponents, toRunningStates } from "./components.ts";
 import type { InspectedState, SubmitFacts } from "./decide.ts";
 import { passwordNeededError } from "./errors.ts";
 import type { Placement } from "./placement.ts";

@@ -8,6 +8,7 @@ import {
   type StormTopology,
 } from "../../../../platform/wire/thrift/index.ts";
 import { stretchTimeout, withTimeout } from "../../../../runtime/index.ts";
+import { fetchClusterConf } from "../../../client/index.ts";
 import { javaWindowsKey, type Replacement, type SavepointContext } from "../../../submit/index.ts";
 import type { Conf, TransactionalState } from "../../../topology/index.ts";
 import { type BoltRecord, describeBolts, pinBolts } from "./bolt-states.ts";
@@ -51,7 +52,7 @@ export async function planStates(
   { startsOver = false, acceptStateLoss: acceptsLoss = false }: StateOptions,
 ): Promise<StatePlan> {
   const own = JSON.parse(jsonConf) as Conf;
-  const cluster = JSON.parse(await calls.getNimbusConf()) as Conf;
+  const cluster = await fetchClusterConf(calls);
   const conf = { ...cluster, ...own };
   const submitted = describeBolts(topology, conf);
   const names = listStreams(topology);
