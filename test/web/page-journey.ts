@@ -35,11 +35,12 @@ export async function waitForPolls(page: Page, path: RegExp): Promise<void> {
 export async function fillInForms(visit: Visit): Promise<void> {
   const { browser, url, run, name } = visit;
   const { id } = await submit(visit);
+  // With a timeout, the call waits for a worker that is still starting.
+  const expected = await run(["drpc", "call", name, "两个  空格", "--timeout", `${timeouts.command / 1000}`]);
   await using page = await browser.open(`${url}#/drpc`);
   await typeSlowly(page, { "[name=function]": name, "[name=args]": "两个  空格" }, /\/health/);
   await page.locator("form [type=submit]").click();
-  const answer = await page.locator("pre.answer").innerText();
-  assert.equal(`${answer}\n`, await run(["drpc", "call", name, "两个  空格"]));
+  assert.equal(`${await page.locator("li :is(pre.answer, .failure)").innerText()}\n`, expected);
 
   await page.goto(`${url}#/logs`);
   await typeSlowly(page, { "[type=search]": "nimbus.log" }, /\/logs/);
