@@ -105,7 +105,7 @@ describe("a second submit under the same name", { timeout: timeouts.job }, () =>
     for (const kind of ["memory", "database"]) await waitForTotal(kind, "fresh", 3);
     assert.match(
       await submit("database", "emptied", "--replace", "--fresh", "--accept-state-loss"),
-      /"total" in \S+own\.db would be cleared/,
+      /"total" in \S+own\.db will be cleared/,
     );
     assert.deepEqual(await waitForTotal("database", "emptied", 3), ["emptied 3"]);
   });

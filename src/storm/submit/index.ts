@@ -14,7 +14,7 @@ export type {
   TupleFlow,
 } from "./context.ts";
 export { drainTopology } from "./drain.ts";
-export type { DrainLease } from "./drain-lease.ts";
+export { DrainLease } from "./drain-lease.ts";
 export { requireFreeName } from "./free-name.ts";
 export { javaWindowsKey, readSavedHeaders } from "./java-windows.ts";
 export { overwrittenRowsError } from "./overwritten-rows.ts";

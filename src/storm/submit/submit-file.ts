@@ -149,10 +149,7 @@ async function submitTopology(
   validateConf(conf, confTitle);
   const thrift = topologyToThrift(description, entry);
   validateJsonConf(conf, confTitle);
-  for (const pattern of description.components.flatMap((each) => (each.conf[stateKeys.files] ?? []) as string[])) {
-    const error = await findSubfolderError(context.runtime.fs, pattern);
-    if (error !== null) throw error;
-  }
+  await requireNoSubfolders(context, topology);
   for (const text of description.warnings) onEvent({ type: "warning", text });
   for (const packageName of incomplete) onEvent({ type: "packageIncomplete", packageName });
   if (options.dryRun === true) {
@@ -212,6 +209,14 @@ async function submitTopology(
   const hasSlots = info !== null && info.executors.length > 0;
   if (hasSlots && !isInactive) await reportFirstWork(context, name, topology, isApache);
   return { name, codeBytes, info, topology };
+}
+
+/** Throws SL-FILES-SUBFOLDER. A folder that only the cluster's hosts have is checked by its spout. */
+async function requireNoSubfolders({ runtime }: SubmitContext, { description }: StormTopology): Promise<void> {
+  for (const pattern of description.components.flatMap(({ conf }) => (conf[stateKeys.files] ?? []) as string[])) {
+    const error = await findSubfolderError(runtime.fs, pattern);
+    if (error !== null) throw error;
+  }
 }
 
 async function reportFirstWork(

@@ -5,7 +5,7 @@ import { must } from "../../../../src/platform/base/index.ts";
 import { NimbusClient } from "../../../../src/storm/client/index.ts";
 import { StormConf } from "../../../../src/storm/conf/index.ts";
 import { drainLeaseMs } from "../../../../src/storm/nimbus/index.ts";
-import { DrainLease } from "../../../../src/storm/submit/drain-lease.ts";
+import { DrainLease } from "../../../../src/storm/submit/index.ts";
 import { buildWordCountThrift } from "../../../kit/word-count-thrift.ts";
 import { NimbusFixture } from "./nimbus-fixture.ts";
 
