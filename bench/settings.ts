@@ -74,6 +74,6 @@ const settings: Readonly<Record<string, readonly string[]>> = {
 
 /** Returns a paragraph of Markdown. `benchmark`: the name of its folder, or its `--peer` and `--suite`. */
 export function describeSettings(benchmark: string): string {
-  const lines = settings[benchmark]?.map((line) => `- ${line}`);
-  return lines === undefined ? "All settings are defaults." : ["Settings that are not defaults:", ...lines].join("\n");
+  const list = settings[benchmark]?.join("; ");
+  return list === undefined ? "All settings are defaults." : `Settings that are not defaults: ${list}.`;
 }

@@ -1,29 +1,24 @@
 /** The last section of bench/RESULTS.md, around the plots that `npm run bench -- growth --write` draws. */
 
+const methods: Readonly<Record<string, string>> = {
+  executors:
+    "Tracked numbers pass through a chain of bolts in one process. More executors find fewer tuples at each turn.",
+  tasks: "The same, with more tasks. The state of thousands of them no longer fits the processor's cache.",
+  components: "The same, with a longer chain.",
+  workers: "Workers share two cores, each with a spout and two bolts of its own.",
+  topologies: "A real cluster gets one small topology after another. `submit` is the time of the last one.",
+  scheduling: "On simulated machines, one round places all topologies. `scheduler` is the decision alone.",
+};
+
+const rows = Object.entries(methods).map(
+  ([name, method]) => `| ${method} | ![By ${name}](../docs/growth/${name}.svg) |`,
+);
+
 export const growthSection: string = `## How costs grow
 
-\`npm run bench -- growth --write\` draws these plots in a run of its own. Both axes are logarithmic, so a cost that grows in
-proportion is a straight line.
+\`npm run bench -- growth --write\` draws these plots in a run of its own. Both axes are logarithmic, so proportional growth is a
+straight line. \`throughput\` counts executed tuples with at most a thousand pending, and \`start\` lasts until the spouts are open.
 
-In the first three, tracked numbers pass through a chain of bolts in one process, with at most a thousand pending. \`throughput\`
-counts executed tuples, and \`start\` is the time until the spouts are open. More executors find fewer tuples at each turn, and the
-state of thousands of tasks no longer fits the processor's cache.
-
-![By executors](../docs/growth/executors.svg)
-
-![By tasks](../docs/growth/tasks.svg)
-
-![By bolts in a line](../docs/growth/components.svg)
-
-Workers share two cores, each with a spout and two bolts of its own:
-
-![By workers](../docs/growth/workers.svg)
-
-A real cluster gets one small topology after another, each with its own worker. \`submit\` is the time of the last one:
-
-![By topologies](../docs/growth/topologies.svg)
-
-The real daemons run on simulated machines, and one round of scheduling places all topologies. The time runs from the submission
-until every assignment is written, and \`scheduler\` is the decision alone:
-
-![By topologies and supervisors](../docs/growth/scheduling.svg)`;
+| method | result |
+| --- | --- |
+${rows.join("\n")}`;

@@ -28,7 +28,8 @@ export const modules: readonly Module[] = [
     path: "src/platform/base",
     job: "shared utilities: errors, assertions, collections, lossless JSON, paths, shell quoting, tar, zip",
     mayImport: ["i18n"],
-    entryPoints: ["index.ts", "highlight.ts", "hint.ts", "paths.ts", "tar.ts", "tar-stream.ts", "wildcards.ts", "yaml.ts", "zip.ts", "zip-archive.ts"],
+    entryPoints: ["index.ts", "highlight.ts", "hint.ts", "paths.ts", "tar.ts", "tar-stream.ts", "wildcards.ts", "yaml.ts", "zip.ts",
+      "zip-archive.ts"],
   },
   {
     path: "src/runtime",
@@ -303,7 +304,7 @@ export const modules: readonly Module[] = [
     path: "src/web/page",
     job: "the web page's browser code; talks to the ui daemon by HTTP only; the playground (`playground/`) uses a simulated world instead",
     mayImport: ["base", "client", "i18n", "simulation", "health"],
-    entryPoints: ["graph-layout.ts"],
+    entryPoints: ["graph-layout.ts", "route.ts"],
   },
   {
     path: "src/web/lab-report",
@@ -372,7 +373,7 @@ export const modules: readonly Module[] = [
   },
   {
     path: "src/teaching/scenarios",
-    job: "the example runs of [the book](book/README.md): runs real topologies and servers in a simulated world, and prints text",
+    job: "the example runs of [the book](../book/README.md): runs real topologies and servers in a simulated world, and prints text",
     mayImport: ["base", "runtime", "i18n", "topology", "wire", "zookeeper", "local", "coordination", "drpc", "trident", "simulation"],
     entryPoints: ["index.ts"],
   },
