@@ -145,6 +145,8 @@ export interface Socket {
   readonly localPort: number;
   readonly remoteAddress: string;
   readonly remotePort: number;
+  /** Set on an accepted connection if the account check has found that this account or root has opened it. */
+  isOwner?: boolean;
   /** The number of bytes written but not yet passed to the operating system. */
   readonly bufferedBytes: number;
   /** Sets the handlers. Call it once, in the same event loop turn in which the socket was received. */

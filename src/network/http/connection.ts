@@ -183,7 +183,7 @@ export class HttpConnection extends TableConnection {
     }
     let isAnswered = false;
     this.#clientGone = ignoreDisconnect;
-    const gone = this.#server.handler(request, (answer) => {
+    const gone = this.#server.handler({ ...request, isOwner: this.socket.isOwner === true }, (answer) => {
       if (isAnswered || this.isOver) {
         if ("close" in answer) answer.close();
         return;

@@ -34,7 +34,7 @@ export function checkRequest(
   return site === "same-origin" || site === "none" ? null : forbiddenResponse("cross-origin requests are not allowed");
 }
 
-export function forbiddenResponse(message: string): HttpResponse {
+function forbiddenResponse(message: string): HttpResponse {
   return errorResponse(403, message, "Forbidden");
 }
 

@@ -564,6 +564,8 @@ export type ErrorCode =
   | "SL-TUPLES-UNACKED"
   | "SL-UI-ABORTED"
   | "SL-UI-BUSY"
+  | "SL-UI-DISABLED"
+  | "SL-UI-READ-ONLY"
   | "SL-UI-REFUSED"
   | "SL-UI-UNREACHABLE"
   | "SL-UP-DEADLINE"

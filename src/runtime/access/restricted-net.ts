@@ -137,8 +137,10 @@ class ConnectionFilter {
       accept(socket);
       return;
     }
-    const finish = (account: ClientAccount | null) =>
-      account === "owner" ? accept(socket) : this.#checkUser(socket, { account, host }, options, accept);
+    const finish = (account: ClientAccount | null) => {
+      socket.isOwner = account === "owner";
+      return account === "owner" ? accept(socket) : this.#checkUser(socket, { account, host }, options, accept);
+    };
     this.#questions.hold(socket, () => askForAccount(this.#runtime, key, host, socket), finish);
   }
 
@@ -149,7 +151,8 @@ class ConnectionFilter {
       return;
     }
     const decide = (uid: number | null) => {
-      if (isOwnerOrRoot(accounts, uid) || this.#isListed(allUsersSource, options)) return accept(socket);
+      socket.isOwner = isOwnerOrRoot(accounts, uid);
+      if (socket.isOwner || this.#isListed(allUsersSource, options)) return accept(socket);
       if (uid === null) return this.#checkUser(socket, { account: "unknown" }, options, accept);
       const finish = (name: string) => this.#checkUser(socket, { account: { uid: `${uid}`, name } }, options, accept);
       this.#lookups.hold(socket, () => accounts.findName(uid), finish);

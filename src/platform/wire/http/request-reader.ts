@@ -13,6 +13,8 @@ export interface HttpRequest {
   readonly body: Uint8Array;
   /** True means that the connection stays open after the response. */
   readonly keepsAlive: boolean;
+  /** The server adds its socket's `isOwner`. */
+  readonly isOwner?: boolean;
 }
 
 /** What is wrong with a request, and the status to respond with. */

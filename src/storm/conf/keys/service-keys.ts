@@ -56,8 +56,8 @@ export const serviceKeys: Keys = {
   }),
   "storm-lab.ui.token": secret(
     supported(null, nullable(text), {
-      en: "storm-lab only: password for actions, needed when other machines can reach the UI",
-      zh: "仅 storm-lab：执行操作的密码，其他机器能访问 UI 时必须设置",
+      en: "storm-lab only: password for the actions of anyone but the owner, if other machines can reach the UI",
+      zh: "仅 storm-lab：其他机器能访问 UI 时，所有者以外的人执行操作所需的密码",
     }),
   ),
   "logviewer.port": supported(8000, portOrOff, {

@@ -6,6 +6,7 @@ import type { HttpRequest } from "../../../platform/wire/http/index.ts";
 import { findSchemaError } from "../../../storm/client/ui-api/index.ts";
 import { actionRoutes, BadPathError } from "./action-routes.ts";
 import type { ApiContext } from "./api-context.ts";
+import { toFailureResponse, wantsFailures } from "./failures.ts";
 import { openApiDocument } from "./openapi.ts";
 import { ownRoutes } from "./own-routes.ts";
 import { readRoutes } from "./read-routes.ts";
@@ -62,7 +63,7 @@ export class Api {
       return toJsonResponse(writeJson(answer));
     } catch (error) {
       if (error instanceof BadPathError) return errorResponse(400, error.message);
-      return toErrorResponse(error, wantsFailures(request));
+      return toErrorResponse(request, error);
     }
   }
 }
@@ -120,19 +121,12 @@ function parseBody({ body: shape }: Route, bytes: Uint8Array): unknown {
   return shape.parse(value);
 }
 
-/** Only the page asks for the extra field, so that other clients get exactly Storm's replies. */
-function wantsFailures({ headers }: HttpRequest): boolean {
-  return headers.get("storm-lab-errors") === "described";
-}
-
 /** Returns status 500 for everything that nimbus refuses, like Storm. */
-function toErrorResponse(thrown: unknown, withFailure: boolean): HttpResponse {
+function toErrorResponse(request: HttpRequest, thrown: unknown): HttpResponse {
   const error = "500 Server Error";
-  if (!isStormLabError(thrown)) return errorResponse(500, getErrorMessage(thrown), error);
-  const { code, message, why, hint, messages } = thrown;
-  const errorMessage = `${message}\n${why}\n${hint} (${code})`;
-  const failure = withFailure ? { code, ...messages } : undefined;
-  return { ...errorResponse(500, errorMessage, error), body: JSON.stringify({ error, errorMessage, failure }) };
+  return isStormLabError(thrown)
+    ? toFailureResponse(request, thrown, 500, error)
+    : errorResponse(500, getErrorMessage(thrown), error);
 }
 
 function createNotAllowedResponse(methods: readonly string[]): HttpResponse {

@@ -56,6 +56,7 @@ async function createMachine(
       sent: "",
       isClosed: false,
       isAccepted: () => accepted.has(socket),
+      isOwner: () => socket.isOwner === true,
     };
     const close = () => {
       client.isClosed = true;
@@ -215,6 +216,16 @@ describe("a listener on a machine with several accounts", () => {
     assert.deepEqual(await tryAccounts(allow, { service: "nimbus" }), [true, true, false, true, false]);
     assert.deepEqual(await tryAccounts([{ from: "user:all" }]), [true, true, true, true, true]);
     assert.deepEqual(await tryAccounts([], { isPublic: true }), [true, true, true, true, true]);
+  });
+
+  it("marks only the connections of the owner and root, whoever else is admitted", async () => {
+    const { open } = await createServer([{ from: "user:all" }, { from: "10.0.0.9" }]);
+    const clients = ["127.0.0.1", "127.0.0.2", "127.0.0.3", "127.0.0.5", "10.0.0.9"].map(open);
+    await new Promise(setImmediate);
+    assert.deepEqual(
+      clients.map((client) => [client.isAccepted(), client.isOwner()]),
+      [true, true, false, false, false].map((isOwner) => [true, isOwner]),
+    );
   });
 
   it("checks the account of a local client whose source address is on the list", async () => {

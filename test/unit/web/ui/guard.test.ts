@@ -28,3 +28,13 @@ it("the ui daemon requires a token for POST when other machines can reach it", (
   for (const authorization of ["", "secret", "Bearer secre", "Bearer secrets", "Bearer Secret", "Basic secret"])
     assert.equal(getStatus(withToken, "POST", { authorization }), 401, authorization);
 });
+
+it("the owner needs no token, and the page gets the code of a refusal", () => {
+  const open = { ...closed, isOpen: true };
+  const request = createHttpRequest("POST", { "storm-lab-errors": "described" });
+  assert.equal(checkRequest({ ...request, isOwner: true }, open), null);
+  const getCode = (isOwner: boolean, settings: GuardSettings) =>
+    JSON.parse(String(checkRequest({ ...request, isOwner }, settings)?.body)).failure.code;
+  assert.equal(getCode(false, open), "SL-UI-READ-ONLY");
+  assert.equal(getCode(true, { ...open, actionsEnabled: false }), "SL-UI-DISABLED");
+});
