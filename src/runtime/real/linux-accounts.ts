@@ -1,5 +1,7 @@
 /** Finds the accounts that own TCP sockets on Linux. It needs no privileges. */
+
 import { execFile } from "node:child_process";
+import { closeSync, openSync, readSync } from "node:fs";
 import { readFile } from "node:fs/promises";
 import { userInfo } from "node:os";
 import { promisify } from "node:util";
@@ -17,6 +19,8 @@ const tableReadsMax = 3;
 /** Login names are cached, so that another account cannot make this process start programs at will. */
 const nameAgeMaxMs = 60_000;
 const nameTimeoutMs = 2000;
+/** The kernel pads each line of /proc/net/tcp to this length. */
+const ipv4RowBytes = 150;
 
 /** `openQuery` is called once, when it is first needed. If it returns null, every lookup reads /proc. */
 export function createLinuxAccounts(openQuery: () => SocketQuery | null = openSocketQuery): LocalAccounts {
@@ -33,9 +37,7 @@ export function createLinuxAccounts(openQuery: () => SocketQuery | null = openSo
       return isWorking;
     },
     isOwnServer: async ({ address, port }) => {
-      const rows = (await readTables()).filter(({ localPort }) => localPort === port);
-      const reachable = rows.filter(({ localAddress }) => localAddress === address || isWildcard(localAddress));
-      return isOwnServerIn(reachable, getOwnUid());
+      return isOwnServerIn(await listServerRows(address, port), getOwnUid());
     },
     findClientUid: (socket) => {
       const client = { address: toPlainAddress(socket.remoteAddress), port: socket.remotePort };
@@ -50,11 +52,20 @@ export function createLinuxAccounts(openQuery: () => SocketQuery | null = openSo
 export async function findListenerAccount(host: string, port: number): Promise<ListenerAccount | null> {
   const address = listenHost(host) ?? host;
   if (listenHost(host) === null && !isOwnAddress(address)) return null;
-  const listeners = (await readTables()).filter(({ state, localPort }) => state === "listening" && localPort === port);
+  const listeners = (await listServerRows(address, port)).filter(({ state }) => state === "listening");
   const row =
     listeners.find(({ localAddress }) => localAddress === address) ??
     listeners.find(({ localAddress }) => isWildcard(localAddress));
   return row === undefined ? null : { name: await findName(row.uid), isOwn: row.uid === getOwnUid() };
+}
+
+/** Returns the sockets that a connection to this address reaches: its listeners, and perhaps accepted connections. */
+async function listServerRows(address: string, port: number): Promise<TcpTableRow[]> {
+  const isReached = ({ localAddress, localPort }: TcpTableRow) =>
+    localPort === port && (localAddress === address || isWildcard(localAddress));
+  // While an IPv4 socket listens, the kernel lets no other account listen at that address, not even through IPv6.
+  const listeners = address.includes(":") ? [] : (await readIpv4Listeners()).filter(isReached);
+  return listeners.length > 0 ? listeners : (await readTables()).filter(isReached);
 }
 
 function getOwnUid(): number {
@@ -84,6 +95,26 @@ const readTables = shareReads(async (): Promise<TcpTableRow[]> => {
   // Best effort: tcp6 is missing without IPv6, and a socket that is not found has no known owner.
   const texts = await Promise.all(tcpTableFiles.map((file) => readFile(file, "latin1").catch(() => "")));
   return texts.flatMap(parseTcpTable);
+});
+
+/** The table begins with the listeners. Reading row by row stops the kernel before its slow search for the others. */
+const readIpv4Listeners = shareReads(async (): Promise<TcpTableRow[]> => {
+  // The other connections that this turn of the event loop completes then share the next read.
+  await new Promise((resolve) => setImmediate(resolve));
+  const line = Buffer.alloc(ipv4RowBytes);
+  const rows: TcpTableRow[] = [];
+  try {
+    using cleanup = new DisposableStack();
+    const file = cleanup.adopt(openSync(tcpTableFiles[0], "r"), closeSync);
+    while (readSync(file, line) === line.length) {
+      const [row] = parseTcpTable(line.toString("latin1"));
+      if (row?.state === "listening") rows.push(row);
+      else if (row !== undefined) break;
+    }
+  } catch {
+    // Best effort: the whole tables are read for a listener that is not found here.
+  }
+  return rows;
 });
 
 const names = new Map<number, { readonly name: Promise<string>; readonly foundMs: number }>();
