@@ -5,10 +5,14 @@ import { getKeepRunningPath } from "../cluster/keep-running-script.ts";
 import type { ClusterLayout } from "../cluster/layout.ts";
 import { readPidFile } from "../machine/managed-process.ts";
 
-/** Rejects if the port is taken. */
-export async function openAccessPort(runtime: Runtime, configFile: string): Promise<Listener> {
+/** For `describeNode`, see `serveAccess`. Rejects if the port is taken. */
+export async function openAccessPort(
+  runtime: Runtime,
+  configFile: string,
+  describeNode: (args: readonly string[]) => Promise<string>,
+): Promise<Listener> {
   const config = JSON.parse(Buffer.from(await runtime.fs.readFile(configFile)).toString());
-  const listener = await serveAccess(runtime, createLinuxAccounts(), config);
+  const listener = await serveAccess(runtime, createLinuxAccounts(), config, describeNode);
   runtime.log.info(`The access daemon is listening on port ${listener.port}`);
   return listener;
 }

@@ -22,7 +22,6 @@ export function reportDisk(path: string, freeMb: number): Problem {
 }
 
 export function reportKill(process: string, isCertain: boolean): Problem {
-  return isCertain
-    ? createProblem("error", "SL-DOCTOR-HOST-OOM", subject, { process })
-    : createProblem("warning", "SL-DOCTOR-HOST-OOM-LIKELY", subject, { process });
+  const doubt = isCertain ? "" : { en: "probably ", zh: "很可能" };
+  return createProblem(isCertain ? "error" : "warning", "SL-DOCTOR-HOST-OOM", subject, { process, doubt });
 }

@@ -19,7 +19,6 @@ import type { ClusterLayout, Daemon } from "../cluster/layout.ts";
 import { getClusterServices } from "../cluster/service-daemons.ts";
 import { getTraits } from "../cluster/target-traits.ts";
 import { readIdleStop } from "../idle/idle-files.ts";
-import { readNetworkFaults } from "../processes/fault-file.ts";
 import { findLostCode } from "../processes/lost-code.ts";
 import { getClusterFilePath, getClusterFolder, type ProvisionContext } from "../site/provision-context.ts";
 import type { ProcessRow } from "../site/site.ts";
@@ -34,12 +33,20 @@ import { queryClusterTransactional } from "./stored-state.ts";
 import { surveyFromHost, surveyHosts } from "./survey-hosts.ts";
 import { readWholeLayout } from "./whole-layout.ts";
 
-/** Opens the source. If `layout` is a single node's part, it covers only this machine's processes. */
-export async function openHealthSource(context: ProvisionContext, layout: ClusterLayout): Promise<HealthSource> {
+/**
+ * Opens the source. If `layout` is a single node's part, it covers only this machine, because a command there cannot
+ * repair the others. `isForWeb` adds them.
+ */
+export async function openHealthSource(
+  context: ProvisionContext,
+  layout: ClusterLayout,
+  isForWeb = false,
+): Promise<HealthSource> {
   const { runtime } = context;
   const site = createSite(context, layout);
   const whole = await readWholeLayout(runtime, layout);
   const isPart = whole !== layout;
+  const nodeReports = isPart && isForWeb ? await import("./node-reports.ts") : null;
   const hosts = listInnerHosts(whole);
   const getHost = (node: string) => hosts.get(node) ?? node;
   const existing = whole.ensemble.servers.length > 0 ? [] : whole.zooKeepers;
@@ -58,7 +65,10 @@ export async function openHealthSource(context: ProvisionContext, layout: Cluste
     isInside: isPart,
     clusterOption: `--cluster ${layout.spec.name}`,
     queryState: (query) => queryClusterTransactional(context, layout, query),
-    listProcesses: async () => (await site.list()).map((row) => toProcessFacts(row, getHost(row.node))),
+    listProcesses: async () => {
+      const rows = await Promise.all([site.list(), nodeReports?.listOtherProcesses(runtime, layout, whole) ?? []]);
+      return rows.flat().map((row) => toProcessFacts(row, getHost(row.node)));
+    },
     probeServices: async () => {
       const services = [
         ...getClusterServices(layout).services,
@@ -69,7 +79,10 @@ export async function openHealthSource(context: ProvisionContext, layout: Cluste
     },
     checkResources: (daemons) => {
       const alive = daemons.filter(({ process }) => process !== "stopped").map(({ id }) => id);
-      return findResourceProblems(context, layout, listLostNodes(daemons), alive);
+      return (
+        nodeReports?.checkAllResources(runtime, layout, whole, alive) ??
+        findResourceProblems(context, layout, listLostNodes(daemons), alive)
+      );
     },
     ...(getTraits(whole.spec).usesHostList && {
       surveyHosts: () => survey(context, layout, whole),
@@ -93,8 +106,6 @@ async function survey(context: ProvisionContext, layout: ClusterLayout, whole: C
     const { source } = await readRunningFile(context, spec.name);
     return surveyHosts(context, spec, source ?? getClusterFilePath(context, spec.name));
   }
-  // From inside, a host that the user has cut off on purpose would seem to be off.
-  if ((await readNetworkFaults(context, layout)).length > 0) return null;
   return surveyFromHost(context.runtime, whole, layout.nodes[0]?.name ?? "");
 }
 

@@ -30,6 +30,14 @@ export interface NetworkHost extends Omit<ProbedHost, "report"> {
   readonly marker?: string;
 }
 
+const uncheckedLinks = {
+  subject: { en: "connections to the other hosts", zh: "与其他主机的连接" },
+  problem: {
+    en: "the host did not respond in time, or lacks bash, getent or timeout",
+    zh: "主机未及时响应，或未安装 bash、getent 或 timeout",
+  },
+};
+
 /**
  * Probes a cluster on SSH hosts, except for `lostNodes`; other clusters have no such problems. If `layout` is one
  * node's part, only this machine's connections are tried.
@@ -87,7 +95,7 @@ export async function probeNetwork(runtime: Runtime, hosts: readonly NetworkHost
   return [
     ...reportBlockedLinks(last, links),
     ...unchecked.map(({ name }) => ({
-      ...createProblem("warning", "SL-DOCTOR-HOST-UNCHECKED", { role: "host" }, {}),
+      ...createProblem("warning", "SL-DOCTOR-UNCHECKED", { role: "host" }, uncheckedLinks),
       on: name,
     })),
   ];

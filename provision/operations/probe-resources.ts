@@ -36,8 +36,8 @@ export async function findResourceProblems(
 }
 
 /** Starts no process while all daemons are alive, because every `status` and the ui daemon call it. */
-async function readOwnResources(
-  context: ProvisionContext,
+export async function readOwnResources(
+  context: Pick<ProvisionContext, "runtime" | "readFreeBytes">,
   layout: ClusterLayout,
   alive: readonly string[],
 ): Promise<MachineFacts> {
@@ -47,7 +47,7 @@ async function readOwnResources(
 }
 
 async function runResourceScript(
-  { runtime }: ProvisionContext,
+  { runtime }: Pick<ProvisionContext, "runtime">,
   target: ScriptTarget,
   { folder, daemons }: ClusterLayout,
   alive: readonly string[],

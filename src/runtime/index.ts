@@ -4,7 +4,7 @@
  * fail, all determined by one seed.
  */
 
-export type { AccessKey } from "./access/access-protocol.ts";
+export { type AccessKey, sendRequest } from "./access/access-protocol.ts";
 export { type AccessServerConfig, serveAccess } from "./access/access-server.ts";
 export { allUsersSource, formatUserSource, isUserSource, parseUserSource } from "./access/accounts.ts";
 export {

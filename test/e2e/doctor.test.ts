@@ -39,7 +39,7 @@ async function breakFiles(lab: ClusterHome): Promise<void> {
   await rename(`${folder}/node3/${state}`, `${folder}/node3/${state}.own`);
   await cp(`${folder}/node2/${state}`, `${folder}/node3/${state}`, { recursive: true });
   const found = await fetchFindings(lab, 3);
-  assert.deepEqual(listCodes(found), ["DRPC-SERVERS", "MYID", "STORM-YAML", "SUPERVISOR-ID", "YAML-KEY"]);
+  assert.deepEqual(listCodes(found), ["MYID", "STORM-YAML", "STORM-YAML", "SUPERVISOR-ID", "YAML-KEY"]);
   const myid = found.find(({ code }) => code === "SL-DOCTOR-MYID");
   assert.equal(myid?.where, `${folder}/zk-data/8002/data/myid`);
   assert.match(myid?.what ?? "", /myid contains 7 instead of 2/);

@@ -51,12 +51,7 @@ export async function checkFiles(runtime: Runtime, machine: Machine, paths: read
 }
 
 /** A file that is not in use may be meant for another machine, which has these names and addresses. */
-const nameCodes: readonly Problem["code"][] = [
-  "SL-DOCTOR-NAME",
-  "SL-DOCTOR-ZK-HOST",
-  "SL-DOCTOR-ZK-WILDCARD",
-  "SL-DOCTOR-ZK-ADDRESS",
-];
+const nameCodes: readonly Problem["code"][] = ["SL-DOCTOR-NAME", "SL-DOCTOR-ZK-WILDCARD", "SL-DOCTOR-ZK-ADDRESS"];
 
 function soften(finding: Problem): Problem {
   return { ...finding, severity: "warning" };

@@ -90,22 +90,20 @@ async function listClientPorts({ runtime, daemons }: FileContext): Promise<numbe
 }
 
 /** Leaves out the servers that are known not to answer, so that other checks neither wait nor guess why. */
-function withoutDeadServers(conf: StormConf, { zooKeepers, seeds, drpcPorts }: LiveFacts): StormConf {
+function withoutDeadServers(conf: StormConf, { zooKeepers, seeds }: LiveFacts): StormConf {
   const serving = zooKeepers.filter(isServing).map(({ host }) => host);
-  const listAlive = (key: string, probes: readonly PortProbe[]) =>
-    [conf.get(key) ?? []].flat().filter((name) => probes.some(({ host, state }) => host === name && state === "open"));
+  const isOpen = (name: unknown) => seeds.some(({ host, state }) => host === name && state === "open");
   return new StormConf({
     ...conf.values,
     ...(serving.length > 0 ? { "storm.zookeeper.servers": serving } : {}),
-    "nimbus.seeds": listAlive("nimbus.seeds", seeds),
-    "drpc.servers": listAlive("drpc.servers", drpcPorts),
+    "nimbus.seeds": [conf.get("nimbus.seeds") ?? []].flat().filter(isOpen),
   });
 }
 
 /** Replaces the results of the general checks with those of the port probes, which know more. */
 function withoutExplained(services: ServiceFacts, { nimbuses }: LiveFacts): ServiceFacts {
   const isExplained = nimbuses.some(isCutOff) || nimbuses.some(({ isLocal, state }) => isLocal && state === "closed");
-  return { ...services, leader: isExplained ? null : services.leader, silent: [] };
+  return { ...services, leader: isExplained ? null : services.leader };
 }
 
 /** Adds the results of the port probes to the source, so that the diagnosis waits for no dead port again. */

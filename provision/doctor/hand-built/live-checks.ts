@@ -153,11 +153,11 @@ export function reportLostCode({ id, paths }: RegisteredTopology, host: string, 
   const command = paths
     .map((path) => `storm-lab zk delete ${quoteTypedArg(path)} --config ${quoteTypedArg(file)}`)
     .join("; ");
-  return error("SL-DOCTOR-NIMBUS-FOLDER", { host, folder, topology: id }, paths[0] ?? id, {
+  return error("SL-DOCTOR-CODE-LOST", { topology: id }, paths[0] ?? id, {
     en:
-      "restore the folder and restart nimbus. If it cannot be restored, run this command, restart nimbus and resubmit " +
-      `the topology: ${command}`,
-    zh: `请恢复该文件夹并重启 nimbus。如果无法恢复，请运行以下命令，然后重启 nimbus 并重新提交 topology：${command}`,
+      `restore storm.local.dir (${folder}) on ${host} and restart nimbus. If it cannot be restored, run this command, ` +
+      `restart nimbus and resubmit the topology: ${command}`,
+    zh: `请恢复 ${host} 上的 storm.local.dir（${folder}）并重启 nimbus。如果无法恢复，请运行以下命令，然后重启 nimbus 并重新提交 topology：${command}`,
   });
 }
 

@@ -24,6 +24,11 @@ export interface PortProbe {
 const witnessPorts = [22, 2181, 6627];
 
 const thisMachine = { en: "this machine", zh: "本机" };
+const reason = { en: "no port responds, not even SSH", zh: "所有端口都没有响应，包括 SSH" };
+const checkAddress = {
+  en: "run `ip address` on that machine and compare the result with /etc/hosts and the configuration on this machine",
+  zh: "请在该机器上运行 `ip address`，并与本机 /etc/hosts 及配置文件中的地址核对",
+};
 const openPorts = {
   en: "open each port on that machine; with firewalld, run: firewall-cmd --permanent --add-port=PORT/tcp; firewall-cmd --reload",
   zh: "请在该机器上逐个开放这些端口；使用 firewalld 时运行：firewall-cmd --permanent --add-port=PORT/tcp; firewall-cmd --reload",
@@ -63,7 +68,12 @@ export function checkProbes(probes: readonly PortProbe[]): Problem[] {
     const isRunning = probes.some((probe) => probe.address === address && probe.state !== "silent");
     return isRunning
       ? { ...error("SL-DOCTOR-HOST-FIREWALL", { sources: thisMachine, ports }, address, openPorts), on: host }
-      : error("SL-DOCTOR-NO-RESPONSE", { host: host === address ? host : `${host} (${address})` }, address);
+      : error(
+          "SL-DOCTOR-HOST-DOWN",
+          { hosts: host === address ? host : `${host} (${address})`, reason },
+          address,
+          checkAddress,
+        );
   });
 }
 

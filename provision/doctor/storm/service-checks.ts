@@ -1,6 +1,6 @@
 /**
- * Slower checks that go beyond the health diagnosis: ZooKeeper's data and clock, the host name that nimbus advertises,
- * and each DRPC port. This code is pure.
+ * Slower checks that go beyond the health diagnosis: ZooKeeper's data and clock, and the host name that nimbus
+ * advertises. This code is pure.
  */
 
 import { quoteTypedArg } from "../../../src/platform/base/index.ts";
@@ -12,7 +12,7 @@ import type { ServiceFacts, ZooKeeperFacts } from "./service-facts.ts";
  * Checks the daemons. If ZooKeeper is down, only that is reported. `clusterOption` selects the cluster in suggested
  * commands, such as `--config storm.yaml`.
  */
-export function checkServices({ memory, unreadable, leader, silent }: ServiceFacts, clusterOption: string): Problem[] {
+export function checkServices({ memory, unreadable, leader }: ServiceFacts, clusterOption: string): Problem[] {
   const { servers, root, state } = memory;
   if (state === "unreachable") return [error("SL-DOCTOR-ZK-UNREACHABLE", { servers }, servers)];
   if (state === "refused") return [error("SL-DOCTOR-ZK-ROOT-REFUSED", { root, servers }, root)];
@@ -25,7 +25,6 @@ export function checkServices({ memory, unreadable, leader, silent }: ServiceFac
       return warning("SL-DOCTOR-ZNODE", { what }, path, `storm-lab ${command} ${clusterOption}`);
     }),
     ...(leader?.problem ? [error("SL-DOCTOR-NIMBUS-NAME", { ...leader, problem: leader.problem }, leader.seed)] : []),
-    ...silent.map(({ place, key }) => error("SL-DOCTOR-DRPC", { place, key }, place)),
   ];
 }
 

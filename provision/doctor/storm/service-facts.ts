@@ -1,4 +1,4 @@
-/** Queries the ZooKeeper, nimbus and DRPC servers listed in a storm.yaml, whether storm-lab's or Apache's. */
+/** Queries the ZooKeeper and nimbus servers listed in a storm.yaml, whether storm-lab's or Apache's. */
 
 import { isStormLabError } from "../../../src/platform/base/index.ts";
 import type { Text } from "../../../src/platform/i18n/index.ts";
@@ -15,7 +15,6 @@ import {
 import {
   getConnectString,
   getZooKeeperSettings,
-  listDrpcHosts,
   listNimbusSeeds,
   resolveNimbus,
   type StormConf,
@@ -31,8 +30,6 @@ export interface ServiceFacts {
   readonly unreadable: readonly UnreadableNode[];
   /** Null means that no nimbus seed reports a leader. */
   readonly leader: LeaderFacts | null;
-  /** DRPC ports that do not accept connections. */
-  readonly silent: readonly { readonly place: string; readonly key: string }[];
 }
 
 export interface ZooKeeperFacts {
@@ -64,13 +61,12 @@ const responseTimeoutMs = 2000;
 const memoryMs = 4000;
 
 export async function gatherServiceFacts(runtime: Runtime, conf: StormConf): Promise<ServiceFacts> {
-  const [memory, unreadable, leader, silent] = await Promise.all([
+  const [memory, unreadable, leader] = await Promise.all([
     gatherZooKeeperFacts(runtime, conf),
     gatherUnreadable(runtime, conf),
     gatherLeaderFacts(runtime, conf),
-    findSilentPorts(runtime, conf),
   ]);
-  return { memory, unreadable, leader, silent };
+  return { memory, unreadable, leader };
 }
 
 /** Queries ZooKeeper. It counts as unreachable only if no server opens a session, which a full disk also prevents. */
@@ -134,16 +130,4 @@ async function gatherLeaderFacts(runtime: Runtime, conf: StormConf): Promise<Lea
     return { host: leader.host, port: leader.port, seed: `${seed.host}:${seed.port}`, problem };
   }
   return null;
-}
-
-async function findSilentPorts(runtime: Runtime, conf: StormConf): Promise<ServiceFacts["silent"]> {
-  const addresses = listDrpcHosts(conf).flatMap((host) =>
-    ["drpc.port", "drpc.invocations.port"].map((key) => ({ host, key, port: conf.getNumber(key) })),
-  );
-  const found = await Promise.all(
-    addresses.map(async ({ host, port, key }) =>
-      (await findConnectError(runtime, host, port)) === null ? [] : [{ place: `${host}:${port}`, key }],
-    ),
-  );
-  return found.flat();
 }

@@ -33,10 +33,9 @@ function checkValues(yamls: readonly YamlFacts[]): Problem[] {
 
 function checkShared(yamls: readonly YamlFacts[]): Problem[] {
   return Object.keys(yamls[0]?.shared ?? {}).flatMap((key) =>
-    findOutliers(yamls, ({ shared }) => shared[key] ?? "").map(({ odd: { name, file }, usual }) => {
-      const code = key.startsWith("drpc.") ? "SL-DOCTOR-DRPC-SERVERS" : "SL-DOCTOR-STORM-YAML";
-      return error(code, { name, other: usual.name, key }, file);
-    }),
+    findOutliers(yamls, ({ shared }) => shared[key] ?? "").map(({ odd: { name, file }, usual }) =>
+      error("SL-DOCTOR-STORM-YAML", { name, other: usual.name, key }, file),
+    ),
   );
 }
 

@@ -15,7 +15,7 @@ export function checkPeers(peers: readonly PeerFacts[], ownHosts: readonly OwnHo
     ({ election: { address } }) => address !== null && address !== "0.0.0.0" && !isLoopback(address),
   );
   const ofOwn = ownHosts.flatMap(({ id, host, address, isLocal, configFile }) => {
-    if (address === null) return [error("SL-DOCTOR-ZK-HOST", { id, host }, configFile)];
+    if (address === null) return [error("SL-DOCTOR-NAME", { key: `server.${id}`, host }, configFile)];
     if (!isLocal)
       return [
         error("SL-DOCTOR-ZK-ADDRESS", { id, host: host === address ? host : `${host} (${address})` }, configFile),
@@ -32,7 +32,7 @@ function checkPeer({ id, configFile, election, quorum, mode, actual }: PeerFacts
   const { host, port, state, isLocal } = election;
   const place = `${host}:${port}`;
   if (host === "0.0.0.0") return [error("SL-DOCTOR-ZK-WILDCARD", { id }, configFile)];
-  if (state === "unresolved") return [error("SL-DOCTOR-ZK-HOST", { id, host }, configFile)];
+  if (state === "unresolved") return [error("SL-DOCTOR-NAME", { key: `server.${id}`, host }, configFile)];
   if (mode === "standalone") return [error("SL-DOCTOR-ZK-STANDALONE", { host }, configFile)];
   const listed = `server.${id}=${host}:${quorum.port}:${port}`;
   const running = actual ? `server.${actual.id}=${host}:${actual.quorumPort}:${actual.electionPort}` : listed;

@@ -30,6 +30,8 @@ type Side = "client" | "daemon";
 
 const greeting = "storm-lab-access";
 const nonceBytes = 16;
+/** The longest response lists a node's processes. */
+const responseBytesMax = 64 * 1024;
 /** The time for a whole exchange. */
 export const exchangeTimeoutMs = 5000;
 
@@ -42,7 +44,10 @@ export async function sendRequest(
   { host, port, key }: Endpoint & AccessKey,
   words: readonly (string | number)[],
 ): Promise<{ readonly response: readonly string[]; readonly socket: LineSocket }> {
-  const socket = new LineSocket(await runtime.net.connect({ host, port, timeoutMs: exchangeTimeoutMs }));
+  const socket = new LineSocket(
+    await runtime.net.connect({ host, port, timeoutMs: exchangeTimeoutMs }),
+    responseBytesMax,
+  );
   const timer = runtime.timers.after(exchangeTimeoutMs, () => socket.destroy());
   const challenge = await socket.readLine();
   const request = sign(key, "client", challenge ?? "", [createNonce(runtime), ...words].join(" "));

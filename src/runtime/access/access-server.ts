@@ -18,11 +18,15 @@ export interface AccessServerConfig extends AccessKey {
 /** Above this number of clients that haven't proved the key yet, the oldest is disconnected. */
 const unprovenMax = 1024;
 
-/** Listens on all addresses, so that no other account can have the port at any of them. Rejects with `NetError`. */
+/**
+ * Listens on all addresses, so that no other account can have the port at any of them. `describeNode` answers the
+ * request `node`, with one line. Rejects with `NetError`.
+ */
 export function serveAccess(
   runtime: ProtocolRuntime,
   accounts: LocalAccounts,
   { host, port, key, hasTunnels = false }: AccessServerConfig,
+  describeNode?: (args: readonly string[]) => Promise<string>,
 ): Promise<Listener> {
   const unproven = new Set<LineSocket>();
   const serve = async (socket: LineSocket): Promise<void> => {
@@ -36,6 +40,7 @@ export function serveAccess(
     if (verb === "connect" && hasTunnels) return serveTunnel(runtime, host, socket, request);
     if (verb === "account") request.respond(...(await describeAccount(accounts, host, socket, args)));
     if (verb === "listener") request.respond(await describeListener(accounts, host, socket, args));
+    if (verb === "node" && describeNode !== undefined) request.respond(await describeNode(args));
     socket.end();
   };
   return runtime.net.listen({ port, isPublic: true }, (socket) => void serve(new LineSocket(socket)));

@@ -2,15 +2,13 @@
 import { ForwardingSocket } from "../forwarding-socket.ts";
 import type { NetError, Socket, SocketHandlers } from "../runtime.ts";
 
-const lineBytesMax = 1024;
-
 export class LineSocket extends ForwardingSocket {
   #unread = Buffer.alloc(0);
   #handlers: SocketHandlers | null = null;
   #closed: { readonly error: NetError | undefined } | null = null;
   #wake = (): void => {};
 
-  constructor(behind: Socket) {
+  constructor(behind: Socket, lineBytesMax = 1024) {
     super(behind);
     behind.handle({
       data: (bytes) => {

@@ -55,6 +55,8 @@ export interface RealRuntimeOptions {
    * Default: `STORM_LAB_ALLOW_LIST`, or else every machine may, but no other account of this one.
    */
   readonly allowList?: string | undefined;
+  /** True for an observer, whose connections the injected network faults don't affect. Default false. */
+  readonly ignoresFaults?: boolean;
   /** The log destination. Default: stderr, as plain text or, with `STORM_LAB_LOG_FORMAT=json`, as JSON. */
   readonly sink?: LogSink;
   /** The minimum log level. Default: `STORM_LAB_LOG_LEVEL`, or `info`. */
@@ -95,7 +97,8 @@ export function createRealRuntime(options: RealRuntimeOptions): Runtime {
     sink: options.sink ?? createOutputSink("stderr", environment.logFormat),
   });
   if (isFirst) setShortageLog(log);
-  const { net, links } = createNetwork(environment, options.links ?? absentLinks, log);
+  const faults = options.ignoresFaults === true ? null : environment.faults;
+  const { net, links } = createNetwork({ ...environment, faults }, options.links ?? absentLinks, log);
   return {
     name: options.name,
     clock: realClock,

@@ -29,7 +29,7 @@ const ofProcess =
 
 const noQuorum: readonly Name[] = ["ZK-MAJORITY", "ZK-APART"];
 /** What the doctor finds when it acts as a client of a cluster without ZooKeeper. */
-const withoutZooKeeper: readonly Name[] = ["ZK-UNREACHABLE", "ZK-ROOT", "NIMBUS-NAME", "DRPC"];
+const withoutZooKeeper: readonly Name[] = ["ZK-UNREACHABLE", "ZK-ROOT", "NIMBUS-NAME"];
 const wrongNetwork: readonly Name[] = ["HOST-UNREACHABLE", "HOST-LOOPBACK", "HOST-FOREIGN"];
 
 const table: readonly Row[] = [
@@ -37,14 +37,15 @@ const table: readonly Row[] = [
   [["FILES-MISSING", "FILES-DELETED", "CLUSTER-IDLE"], "all", (_, { code }) => code !== "SL-DOCTOR-DISK"],
   ["root", [...noQuorum, "SILENT", "SUPERVISOR", "ZK-DOWN", "NIMBUS-LEADER", "DRPC-FUNCTION", "DRPC-UNSERVED"]],
   ["root", ["WORKER-SILENT", "SLOTS", "UNSCHEDULED", "TOPOLOGY-HOST", "UNREAD", "UNREACHED"]],
-  ["root", [...withoutZooKeeper, ...wrongNetwork, "UNCHECKED", "HOST-UNCHECKED", "OLD-ADDRESS", "ZK-LOOPBACK"]],
+  ["root", [...withoutZooKeeper, ...wrongNetwork, "UNCHECKED", "OLD-ADDRESS", "ZK-LOOPBACK"]],
   ["root", ["STOPPED"], (_, { values }) => values.othersOnNode === 0],
   [["UNREACHED"], ["UNCHECKED"]],
-  [["UNREACHED"], ["UNREACHED"], withSame("nodes")],
+  [["UNREACHED"], ["UNREACHED"], (cause, symptom) => !isRoot(symptom) && withSame("nodes")(cause, symptom)],
   [["HOSTS-FILE", "HOST-MOVED"], ["HOST-FIREWALL"]],
 
   // Machines.
-  [["HOST-FIREWALL"], ["ZK-APART", "ZK-DOWN", "ZK-UNREACHABLE", "NIMBUS-LEADER", "SUPERVISOR"]],
+  [["HOST-FIREWALL"], ["ZK-APART", "ZK-DOWN", "ZK-UNREACHABLE", "NIMBUS-LEADER", "SUPERVISOR", "SILENT"]],
+  [["HOST-FIREWALL"], ["NODE-STOPPED"], (_, { values }) => "silent" in values],
   [["DISK"], ["HOST-HOME"], (cause, symptom) => isDiskFull(cause) && onSameHost(cause, symptom)],
   [["DISK"], ["DISK"], onSameHost],
   [["HOST-NAME"], ["HOST-NAME"]],
@@ -52,9 +53,8 @@ const table: readonly Row[] = [
   // Daemons.
   [noQuorum, [...withoutZooKeeper, "ZK-DOWN"]],
   [noQuorum, noQuorum],
-  [[...noQuorum, "CODE-LOST", "NIMBUS-FOLDER", "ZK-UNREACHABLE"], ["SILENT", "NIMBUS-LEADER"], ofRole("nimbus")],
+  [[...noQuorum, "CODE-LOST", "ZK-UNREACHABLE"], ["SILENT", "NIMBUS-LEADER"], ofRole("nimbus")],
   [["ZK-MAJORITY", "ZK-UNREACHABLE", "NIMBUS-SETTING"], ["UNREAD"]],
-  [["STOPPED", "PAUSED", "SILENT"], ["DRPC"], (cause) => hasRole(cause, "drpc")],
 
   // Topologies. The line that lacks an ack says more than the counts do.
   [["ACK-WRONG"], ["TUPLES-UNACKED"], ofSameSubject],
@@ -80,7 +80,7 @@ const table: readonly Row[] = [
   [["WRONG-SERVER"], ["ZK-MAJORITY"], ({ values }) => values.daemon === "ZooKeeper"],
   [["PORT"], ["SILENT"], (cause, symptom) => "key" in cause.values && withSame("port")(cause, symptom)],
   [["NAME"], ["REGISTERED-NAME"], withSame("host")],
-  [["NIMBUS-FOLDER"], ["FAILED"], (_, { values }) => values.process === "nimbus"],
+  [["CODE-LOST"], ["FAILED"], (_, { values }) => values.process === "nimbus"],
   [["FAILED"], ["NIMBUS-ABSENT"], ofProcess("nimbus")],
   [["FAILED"], ["DRPC"], ofProcess("drpc")],
   [["DRPC-UNSET"], "all", (_, symptom) => lacksDrpcServers(symptom)],
@@ -121,10 +121,10 @@ function explains(cause: Problem, symptom: Problem): boolean {
   // A problem of this machine concerns all its clusters. That of a cluster concerns only itself, or repeats the former.
   const isRepeat = cause.code === symptom.code && symptom.clusterOption === undefined;
   const isRelated = isRepeat || cause.clusterOption === undefined || cause.clusterOption === symptom.clusterOption;
-  if (cause === symptom || !isRelated || symptom.symptoms !== undefined) return false;
+  if (cause === symptom || !isRelated) return false;
   return table.some(
     ([causes, symptoms, when]) =>
-      (causes === "root" ? cause.symptoms !== undefined : isAmong(causes, cause)) &&
+      (causes === "root" ? isRoot(cause) : isAmong(causes, cause)) &&
       (symptoms === "all" || isAmong(symptoms, symptom)) &&
       (when?.(cause, symptom) ?? true),
   );
@@ -136,7 +136,11 @@ function explains(cause: Problem, symptom: Problem): boolean {
  */
 function getRank(problem: Problem): number {
   if (isDiskFull(problem)) return 2;
-  return problem.symptoms === undefined ? -Number(isAmong(["FILE-CHANGED"], problem)) : 1;
+  return isRoot(problem) ? 1 : -Number(isAmong(["FILE-CHANGED"], problem));
+}
+
+function isRoot({ symptoms }: Problem): boolean {
+  return symptoms !== undefined;
 }
 
 function isAmong(names: readonly Name[], { code }: Problem): boolean {

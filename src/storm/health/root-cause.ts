@@ -101,17 +101,18 @@ function findStoppedNodes(nodes: Nodes, { survey, isInside }: HealthFacts): Prob
   const next = isInside ? "start" : "up";
   if (stopped.length === nodes.size)
     return createProblem("error", "SL-DOCTOR-CLUSTER-STOPPED", { role: "cluster" }, {}, next);
-  const values = { nodes: nameNodes(stopped, survey) };
+  const values = { nodes: nameNodes(stopped, survey), state: { en: "running", zh: "运行" } };
   return createProblem("error", "SL-DOCTOR-NODE-STOPPED", toSubject(stopped), values, next);
 }
 
-/** The ui daemon cannot list the processes of other hosts, but it sees that a host is up while all its daemons fail. */
+/** A host's processes are unknown from inside after its reboot, but it can be seen to be up while its daemons fail. */
 function findSilentNodes(nodes: Nodes, { survey }: HealthFacts): Problem | null {
   const silent = selectNodes(nodes, ({ process, responds }) => process === "unknown" && responds !== true);
   const isProbed = (node: string) => nodes.get(node)?.some(({ responds }) => responds === false);
   const failed = survey === null ? [] : silent.filter(isProbed);
   if (failed.length === 0) return null;
-  return createProblem("error", "SL-DOCTOR-NODE-SILENT", toSubject(failed), { nodes: nameNodes(failed, survey) }, "up");
+  const values = { nodes: nameNodes(failed, survey), state: { en: "responding", zh: "响应" }, silent: failed.length };
+  return createProblem("error", "SL-DOCTOR-NODE-STOPPED", toSubject(failed), values, "up");
 }
 
 /** Returns the nodes on which every daemon matches. */

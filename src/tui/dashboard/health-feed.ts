@@ -1,6 +1,6 @@
 /**
  * Gets the cluster's problems. The ui daemon's diagnosis is cheap, but it is unavailable when the cluster is down, and
- * it cannot inspect other hosts. So while a daemon is failing, the dashboard diagnoses the cluster as `status` does.
+ * it cannot log in to hosts. So while a daemon is failing, the dashboard diagnoses the cluster as `status` does.
  */
 import type { Timers } from "../../runtime/index.ts";
 import { type HealthReport, isDaemonFailure } from "../../storm/health/report.ts";

@@ -9,6 +9,7 @@ import { type RunningDaemon, type Runtime, Scope } from "../../runtime/index.ts"
 import { ComponentNameCache, NimbusClient, type UiMember } from "../../storm/client/index.ts";
 import { createUuid, openClusterState, TransactionalZnodes } from "../../storm/cluster-state/index.ts";
 import { getTransactionalSettings, getZooKeeperSettings, type StormConf } from "../../storm/conf/index.ts";
+import type { HealthReport } from "../../storm/health/index.ts";
 import { buildResultsView, ResultsClient } from "../../storm/results/index.ts";
 import type { ClusterServices } from "../../storm/results/open-stored.ts";
 import { formatHost, parseConnectString, sendFourLetterWord } from "../../zookeeper/index.ts";
@@ -18,7 +19,7 @@ import { CurveWatcher } from "./curves/curve-watcher.ts";
 import { createDrpcCaller } from "./drpc-caller.ts";
 import { ClusterWatcher } from "./events/cluster-watcher.ts";
 import { createEventPoll, createEventStream } from "./events/event-stream.ts";
-import { createHealthReader, type HealthSourceOpener } from "./health-reader.ts";
+import type { HealthSourceOpener } from "./health-reader.ts";
 import { listNodeNames, listNodesToClean, logFolders } from "./log-folders.ts";
 import type { PipelineReader } from "./pipeline/pipeline-reader.ts";
 import { listRemoteNodes } from "./remote-logs.ts";
@@ -52,6 +53,8 @@ export interface UiOptions {
   /** The cluster's services, from which results are read when nimbus is Apache's. Default: none. */
   readonly services?: ClusterServices;
   readonly openHealthSource?: HealthSourceOpener;
+  /** Returns the runtime that the diagnosis connects with. Default: `runtime`. */
+  readonly getObserver?: () => Runtime;
   /** Called for each request, except those of Prometheus. Default: nothing. */
   readonly onUse?: () => void;
   /** Stops the daemon, even during startup. */
@@ -106,7 +109,7 @@ async function openPorts(scope: Scope, options: UiOptions): Promise<RunningUi["p
 
 function openServices(
   scope: Scope,
-  { runtime, conf, services, openHealthSource }: UiOptions,
+  { runtime, conf, services, openHealthSource, getObserver }: UiOptions,
   settings: UiSettings,
   page: StaticFiles,
 ): UiServices {
@@ -115,6 +118,8 @@ function openServices(
   const nimbus = scope.use(new NimbusClient({ runtime, conf, retryTimes: 0 }));
   const names = new ComponentNameCache(nimbus.calls);
   const watch = scope.own(new ClusterWatcher(runtime, state, names), (watcher) => watcher.stop());
+  // An idle cluster is not diagnosed, so the rules and their texts are loaded on the first request.
+  let healthReader: Promise<() => Promise<HealthReport>> | undefined;
   const { servers } = memory;
   const servesAllNodes = settings.clusterFolder !== null;
   const links = logLinks({
@@ -167,7 +172,12 @@ function openServices(
     listEvents: () => watch.log.listNewest(recentEventsMax),
     fetchLags: async (topologyId) => (await loadPipelines()).fetchLags(topologyId),
     fetchPipeline: async (topologyId) => (await loadPipelines()).fetchPipeline(topologyId),
-    fetchHealth: createHealthReader(runtime, conf, store, openHealthSource),
+    fetchHealth: async () => {
+      healthReader ??= import("./health-reader.ts").then(({ createHealthReader }) =>
+        createHealthReader(getObserver?.() ?? runtime, conf, store, openHealthSource),
+      );
+      return (await healthReader)();
+    },
     nowMs: () => runtime.clock.nowMs(),
   });
   const runId = createUuid(runtime.random);

@@ -135,8 +135,8 @@ describe("the doctor on a hand-built Storm 1.1.1 cluster", () => {
 
   it("names the local folder that nimbus has lost, with advice that works", async () => {
     await restartNimbus("rm -r storm/data");
-    const [finding] = await expectFindings("node1", ["NIMBUS-FOLDER"]);
-    assert.match(finding?.what ?? "", /the code for topology "echo-\d+-\d+" is missing from its storm.local.dir/);
+    const [finding] = await expectFindings("node1", ["CODE-LOST"]);
+    assert.match(finding?.what ?? "", /the code for topology "echo-\d+-\d+"/);
     await follow("node1", finding);
     await restartNimbus();
     await expectFindings("node1", []);

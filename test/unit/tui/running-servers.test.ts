@@ -8,7 +8,9 @@ import { createDraft, getWizardTranslator } from "../../../src/tui/wizard/index.
 import { findRunningServers, offerServers } from "../../../src/tui/wizard/running-servers.ts";
 
 function createHost(...addresses: string[]): Host {
-  const stdout = addresses.map((address, at) => `${at}: ${address} 00000000:0000 0A 00000000:00000000`).join("\n");
+  const stdout = addresses
+    .map((address, at) => `${at}: ${address} 00000000:0000 0A 00000000:00000000 00:0 0 0 0 1`)
+    .join("\n");
   return { run: async () => ({ stdout }) } as unknown as Host;
 }
 

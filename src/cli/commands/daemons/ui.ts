@@ -33,6 +33,10 @@ export const uiCommand = defineCommand({
     const { startUi } = await import("../../../web/ui/index.ts");
     const { openServices } = await import("../shared/cluster-services.ts");
     const pageFolder = join(getPackageFolder(), "dist");
+    let observer: Runtime | undefined;
+    // The diagnosis must see what `status` sees, also beyond a partition that the user has injected.
+    const getObserver = () =>
+      (observer ??= context.openRuntime({ name: "ui", keepsFilesPrivate: true, ignoresFaults: true }));
     return runDaemon(context, input, "ui", (runtime, conf, signal, onUse) =>
       startUi({
         runtime,
@@ -41,7 +45,8 @@ export const uiCommand = defineCommand({
         onUse,
         pageFolder,
         services: openServices(runtime),
-        openHealthSource: () => openOwnCluster(context, runtime, conf),
+        getObserver,
+        openHealthSource: () => openOwnCluster(context, getObserver(), conf),
       }),
     );
   },
@@ -58,5 +63,5 @@ async function openOwnCluster(
   const { loadCluster, openHealthSource } = await import("../../../../provision/index.ts");
   const { createProvisionContext } = await import("../cluster/provision-context.ts");
   const provisionContext = { ...createProvisionContext(context, runtime), home: dirname(dirname(folder)) };
-  return openHealthSource(provisionContext, await loadCluster(provisionContext, basename(folder)));
+  return openHealthSource(provisionContext, await loadCluster(provisionContext, basename(folder)), true);
 }

@@ -23,26 +23,12 @@ export const hostTexts = {
     hint: { en: "storm-lab up", zh: "storm-lab up" },
   },
   "SL-DOCTOR-NODE-STOPPED": {
-    what: { en: "no daemons are running on {nodes}", zh: "{nodes} 上的守护进程都没有运行" },
+    what: { en: "no daemons are {state} on {nodes}", zh: "{nodes} 上的守护进程都没有{state}" },
     why: {
       en: "this is normal after the machine was rebooted or the node was stopped",
       zh: "机器重启或节点停止后属于正常现象",
     },
     hint: { en: "storm-lab up", zh: "storm-lab up" },
-  },
-  "SL-DOCTOR-NODE-SILENT": {
-    what: {
-      en: "{nodes} can be reached, but no daemons are responding there",
-      zh: "{nodes} 可以连通，但上面的守护进程都没有响应",
-    },
-    why: {
-      en: "the cause is unknown, because the processes of another host cannot be inspected from here",
-      zh: "原因不明：从这里无法查看其他主机上的进程",
-    },
-    hint: {
-      en: "run `storm-lab up` to start stopped daemons, or to see why they cannot start",
-      zh: "运行 `storm-lab up` 启动已停止的守护进程，或查看无法启动的原因",
-    },
   },
   "SL-DOCTOR-FILES-MISSING": {
     what: { en: "the node's files are missing on {nodes}", zh: "{nodes} 上缺少该节点的文件" },

@@ -30,14 +30,6 @@ export const machineTexts = {
       zh: "检查 /etc/hosts 里的地址，并确认主机之间的所有端口互通",
     },
   },
-  "SL-DOCTOR-HOST-UNCHECKED": {
-    what: { en: "connections to the other hosts could not be checked", zh: "无法检查与其他主机的连接" },
-    why: {
-      en: "the host did not respond in time, or bash, getent or timeout is not installed",
-      zh: "主机未及时响应，或未安装 bash、getent 或 timeout",
-    },
-    hint: { en: "check that the host is running and try again", zh: "请确认该主机已开机，然后重试" },
-  },
   "SL-DOCTOR-DISK": {
     what: { en: "the disk containing {path} {state}", zh: "{path} 所在的磁盘{state}" },
     why: {
@@ -51,30 +43,27 @@ export const machineTexts = {
   },
   "SL-DOCTOR-HOST-OOM": {
     what: {
-      en: "the kernel killed {process} because the machine ran out of memory",
-      zh: "机器内存耗尽，内核杀掉了 {process}",
+      en: "{process} was {doubt}killed because the machine ran out of memory",
+      zh: "{process} {doubt}因机器内存耗尽而被杀掉",
     },
     why: {
-      en: "the kernel log (dmesg) shows an out-of-memory kill for this process",
-      zh: "内核日志（dmesg）显示这个进程因内存不足被杀掉",
-    },
-    hint: {
-      en: "give the machine more memory, or run fewer workers and other programs on it",
-      zh: "请为机器增加内存，或减少其上运行的 worker 和其他程序",
-    },
-  },
-  "SL-DOCTOR-HOST-OOM-LIKELY": {
-    what: {
-      en: "{process} was probably killed because the machine ran out of memory",
-      zh: "{process} 很可能是因为机器内存耗尽而被杀掉的",
-    },
-    why: {
-      en: "the daemon died, and the kernel has recorded an out-of-memory kill since the daemon started",
-      zh: "守护进程崩溃了，而在它启动之后，内核曾因内存不足杀掉过进程",
+      en: "the kernel has recorded an out-of-memory kill since the daemon started; only its log (dmesg) names the process",
+      zh: "守护进程启动之后，内核曾因内存不足杀掉过进程；只有内核日志（dmesg）会记录被杀掉的是哪个进程",
     },
     hint: {
       en: "give the machine more memory or run fewer workers; run `dmesg` as root to see what was killed",
       zh: "请为机器增加内存或减少 worker 数；以 root 身份运行 `dmesg` 可查看被杀掉的进程",
+    },
+  },
+  "SL-DOCTOR-UNCHECKED": {
+    what: { en: "{subject} could not be checked: {problem}", zh: "无法检查 {subject}：{problem}" },
+    why: {
+      en: "the check did not finish, so a problem there would go unnoticed",
+      zh: "该项检查未能完成，其中的问题可能未被发现",
+    },
+    hint: {
+      en: "run `storm-lab doctor` again; if the check timed out, wait until the machine is less busy",
+      zh: "请重新运行 `storm-lab doctor`；如果是超时，请等机器空闲时再运行",
     },
   },
 } as const satisfies Readonly<Record<string, ProblemText>>;

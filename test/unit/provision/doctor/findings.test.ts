@@ -29,7 +29,6 @@ import { checkHealthyHandBuilt, createPeer, handBuiltFaults, sharedHandBuiltFaul
 type TopologyCode = Problem["code"];
 /** Codes for failed probes. Other tests check them. */
 type Unasked =
-  | "SL-DOCTOR-UNCHECKED"
   | "SL-DOCTOR-CLUSTER-FILE"
   | "SL-DOCTOR-HOST-REFUSED"
   | `SL-DOCTOR-${"NO" | "OLD"}-ALLOW-LIST`
@@ -138,7 +137,6 @@ const faults: Readonly<Record<Exclude<TopologyCode, Unasked | Talked | OfFiles |
     ]),
   "SL-DOCTOR-ZK-APART": () => checkServers([1, 2, 3].map((id) => createServerFacts(id, withState("looking")))),
   "SL-DOCTOR-ZK-LEADERS": () => onFirst(withState("leader")),
-  "SL-DOCTOR-ZK-HOST": () => checkPeers([createPeer({ address: null, state: "unresolved" })]),
   "SL-DOCTOR-ZK-WILDCARD": () => checkPeers([createPeer({ host: "0.0.0.0", address: "0.0.0.0" })]),
   "SL-DOCTOR-ZK-LOOPBACK": () => checkPeers([createPeer({ state: "closed" })], [{ ...ownHost, address: "127.0.1.1" }]),
   "SL-DOCTOR-ZK-ADDRESS": () => checkPeers([createPeer()], [{ ...ownHost, isLocal: false }]),
@@ -175,14 +173,6 @@ const faults: Readonly<Record<Exclude<TopologyCode, Unasked | Talked | OfFiles |
         createYamlFacts("node1"),
         createYamlFacts("node2"),
         createYamlFacts("node3", { shared: { ...createYamlFacts("node3").shared, "storm.zookeeper.root": "x" } }),
-      ],
-    }),
-  "SL-DOCTOR-DRPC-SERVERS": () =>
-    onCluster({
-      yamls: [
-        createYamlFacts("node1"),
-        createYamlFacts("node2"),
-        createYamlFacts("node3", { shared: { ...createYamlFacts("node3").shared, "drpc.servers": "null" } }),
       ],
     }),
   "SL-DOCTOR-YAML-BROKEN": () =>
@@ -223,7 +213,6 @@ const faults: Readonly<Record<Exclude<TopologyCode, Unasked | Talked | OfFiles |
     onServices({ leader: { host: "c0ffee", port: 6627, seed: "nimbus:6627", problem: "ENOTFOUND" } }),
   "SL-DOCTOR-ZNODE": () =>
     onServices({ unreadable: [{ path: "/storm/storms/test", what: "/storm/storms/test holds no StormBase" }] }),
-  "SL-DOCTOR-DRPC": () => onServices({ silent: [{ place: "127.0.0.1:3773", key: "drpc.invocations.port" }] }),
   "SL-DOCTOR-DRPC-TIMEOUT": () =>
     onCluster({ yamls: [createYamlFacts("node1", { callSecs: 10 }), createYamlFacts("node2", { callSecs: 10 })] }),
 
@@ -237,6 +226,15 @@ const faults: Readonly<Record<Exclude<TopologyCode, Unasked | Talked | OfFiles |
 
 /** Other ways to the same codes. */
 const otherFaults = {
+  "SL-DOCTOR-NAME": () => checkPeers([createPeer({ address: null, state: "unresolved" })]),
+  "SL-DOCTOR-STORM-YAML": () =>
+    onCluster({
+      yamls: [
+        createYamlFacts("node1"),
+        createYamlFacts("node2"),
+        createYamlFacts("node3", { shared: { ...createYamlFacts("node3").shared, "drpc.servers": "null" } }),
+      ],
+    }),
   "SL-DOCTOR-LIBC": () => onHost({ "libstdc++": null }, false),
   "SL-DOCTOR-MEMORY": () => onHost({ memory: "300000" }),
   "SL-DOCTOR-DISK": () => onHost({ disk: "300000" }),

@@ -61,7 +61,6 @@ export const services: ServiceFacts = {
   unreadable: [],
   memory: { servers: "127.0.0.1:2181", root: "/storm", state: "reached", aheadMs: 2, clocks: [] },
   leader: { host: "127.0.0.1", port: 6627, seed: "127.0.0.1:6627", problem: null },
-  silent: [],
 };
 
 export function createYamlFacts(name: string, changes: Partial<YamlFacts> = {}): YamlFacts {

@@ -72,18 +72,13 @@ export const handBuiltFaults = {
   "SL-DOCTOR-INBOUND": () => checkInbound(live.zooKeepers, ["/usr/sbin/sshd -D"]),
   "SL-DOCTOR-FIREWALLD": () =>
     checkInbound(live.zooKeepers, ["/usr/bin/python2 -Es /usr/sbin/firewalld --nofork --nopid"]),
-  "SL-DOCTOR-NO-RESPONSE": () => onLive({ slots: [createProbe(4, 6700, { state: "silent" })] }),
   "SL-DOCTOR-WRONG-SERVER": () =>
     onLive({ seeds: [{ ...closedNimbus, ...createProbe(3, 6627, { state: "closed" }) }] }),
   "SL-DOCTOR-NIMBUS-SETTING": () =>
     onLive({ nimbuses: [], seeds: [{ ...nimbus, conf: { ...conf.values, "storm.zookeeper.root": "/other" } }] }),
   "SL-DOCTOR-NIMBUS-ABSENT": () => onLive({ nimbuses: [], seeds: [closedNimbus] }),
   "SL-DOCTOR-NIMBUS-REFUSES": () => onLive({ nimbuses: [closedNimbus], seeds: [closedNimbus] }),
-  "SL-DOCTOR-NIMBUS-FOLDER": () =>
-    onRegistrations({
-      hasCandidate: false,
-      topologies: [{ id: "wc-1-1", paths: ["/storm/storms/wc-1-1"], hasCode: false }],
-    }),
+  "SL-DOCTOR-DRPC": () => onLive({ drpcPorts: [createProbe(1, 3773, { state: "closed" })] }),
   "SL-DOCTOR-DRPC-UNSET": () => onLive({ otherDrpc: createProbe(1, 3772) }),
   "SL-DOCTOR-REGISTERED-NAME": () => onLive({ slots: [createProbe(3, 6700, { address: null, state: "unresolved" })] }),
   "SL-DOCTOR-REGISTERED-LOOPBACK": () => onLive({ slots: [createProbe(2, 6700, { host: "localhost" })] }),
@@ -101,6 +96,12 @@ export const handBuiltFaults = {
 
 /** Faults that our own clusters have too, under the same codes. */
 export const sharedHandBuiltFaults = {
+  "SL-DOCTOR-HOST-DOWN": () => onLive({ slots: [createProbe(4, 6700, { state: "silent" })] }),
+  "SL-DOCTOR-CODE-LOST": () =>
+    onRegistrations({
+      hasCandidate: false,
+      topologies: [{ id: "wc-1-1", paths: ["/storm/storms/wc-1-1"], hasCode: false }],
+    }),
   "SL-DOCTOR-PORT": () => onLocal({ takenPorts: [{ key: "ui.port", port: 8080, holder: "9 nginx" }] }),
   "SL-DOCTOR-STOPPED": () => onLocal({ stopped: [{ role: "ui", logFile: "/ui.log", error: null }] }),
   "SL-DOCTOR-WORKER-LOOP": () =>

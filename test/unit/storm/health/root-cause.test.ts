@@ -155,7 +155,7 @@ const cases: Record<string, readonly [facts: HealthFacts, expected: string, text
   ],
   "the ui daemon sees a host without working daemons": [
     { ...on(survey({}), withDaemons(onNode2, { process: "unknown", responds: false })), isInside: true },
-    "error NODE-SILENT",
+    "error NODE-STOPPED",
   ],
   "the observer's own cable is unplugged": [
     on({

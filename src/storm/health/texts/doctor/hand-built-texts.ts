@@ -27,20 +27,6 @@ export const handBuiltTexts = {
       zh: "请在集群的另一台机器上运行 `storm-lab doctor`",
     },
   },
-  "SL-DOCTOR-NO-RESPONSE": {
-    what: {
-      en: "{host} is not responding on any port that was tried, including SSH",
-      zh: "{host} 在尝试过的所有端口上都没有响应，包括 SSH",
-    },
-    why: {
-      en: "the machine is off, has a new address, or is behind a firewall that blocks everything",
-      zh: "该机器未开机、地址已变更，或防火墙拦截了所有连接",
-    },
-    hint: {
-      en: "run `ip address` on that machine and compare the result with /etc/hosts and the configuration on this machine",
-      zh: "请在该机器上运行 `ip address`，并与本机 /etc/hosts 及配置文件中的地址核对",
-    },
-  },
   "SL-DOCTOR-FOLDER-DENIED": {
     what: {
       en: "you do not have write access to {blocker}, which {key} requires",
@@ -148,20 +134,6 @@ different machine`,
     hint: {
       en: "check again in 30 seconds; if nothing changes, check /etc/hosts on this machine and the firewall on that one",
       zh: "请在 30 秒后重新检查；如果问题仍然存在，请检查本机的 /etc/hosts 和该机器的防火墙",
-    },
-  },
-  "SL-DOCTOR-NIMBUS-FOLDER": {
-    what: {
-      en: 'nimbus on {host} cannot operate because the code for topology "{topology}" is missing from its storm.local.dir ({folder})',
-      zh: "{host} 上的 nimbus 无法工作，因为其 storm.local.dir（{folder}）中缺少 topology“{topology}”的代码",
-    },
-    why: {
-      en: "ZooKeeper still lists the topology, but the folder was emptied or changed, or nimbus has moved to another machine",
-      zh: "ZooKeeper 里还有这个 topology，但这个文件夹被清空或更换了，或者 nimbus 换了机器",
-    },
-    hint: {
-      en: "restore the folder or delete the topology's znodes, then restart nimbus",
-      zh: "恢复这个文件夹，或者删除这个 topology 的 znode；然后重启 nimbus",
     },
   },
   "SL-DOCTOR-DRPC-UNSET": {

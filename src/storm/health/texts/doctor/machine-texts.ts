@@ -181,17 +181,6 @@ export const ownMachineTexts = {
       zh: "请在其 zoo.cfg 中设置 admin.enableServer=false 或修改 admin.serverPort，然后重启 ZooKeeper",
     },
   },
-  "SL-DOCTOR-UNCHECKED": {
-    what: { en: "{subject} could not be checked: {problem}", zh: "无法检查 {subject}：{problem}" },
-    why: {
-      en: "the check did not finish, so a problem there would go unnoticed",
-      zh: "该项检查未能完成，其中的问题可能未被发现",
-    },
-    hint: {
-      en: "run `storm-lab doctor` again; if the check timed out, wait until the machine is less busy",
-      zh: "请重新运行 `storm-lab doctor`；如果是超时，请等机器空闲时再运行",
-    },
-  },
   "SL-DOCTOR-CLUSTER-FILE": {
     what: { en: 'cannot read cluster "{cluster}": {problem}', zh: "无法读取集群“{cluster}”：{problem}" },
     why: {

@@ -56,24 +56,12 @@ the two keep replacing each other`,
       zh: "{name} 与 {other} 的 storm.yaml 中 {key} 不一致",
     },
     why: {
-      en: "all daemons in a cluster must use the same ZooKeeper and the same root path",
-      zh: "同一个集群的守护进程必须用同一个 ZooKeeper 和同一个根路径",
-    },
-    hint: { en: "use the same value in both files, then restart the daemons", zh: "请改为相同的值，然后重启守护进程" },
-  },
-  "SL-DOCTOR-DRPC-SERVERS": {
-    what: {
-      en: "{key} differs between the storm.yaml files of {name} and {other}",
-      zh: "{name} 与 {other} 的 storm.yaml 中 {key} 不一致",
-    },
-    why: {
-      en: `workers fetch calls from the DRPC servers listed in their own node's file; if a server is missing there, calls \
-wait until they time out`,
-      zh: "worker 从本节点配置文件列出的 DRPC 服务器获取调用；缺少配置时，调用会一直等待直至超时",
+      en: "all daemons and workers in a cluster must use the same ZooKeeper, root path and DRPC servers",
+      zh: "同一个集群的守护进程和 worker 必须使用相同的 ZooKeeper、根路径和 DRPC 服务器",
     },
     hint: {
-      en: "use the same value on every machine, then restart the supervisors and their workers",
-      zh: "在每台机器上使用相同的值，然后重启 supervisor 和它们的 worker",
+      en: "use the same value, then restart the daemons and workers",
+      zh: "请改为相同的值，然后重启守护进程和 worker",
     },
   },
   "SL-DOCTOR-YAML-BROKEN": {

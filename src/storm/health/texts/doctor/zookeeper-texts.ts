@@ -100,17 +100,6 @@ export const zooKeeperTexts = {
       zh: "请停止该服务器，把 dataDir 和 dataLogDir 中的 version-2 文件夹移走，再重新启动，它会复制 leader 的数据",
     },
   },
-  "SL-DOCTOR-ZK-HOST": {
-    what: {
-      en: "server.{id} is on {host}, which this machine cannot resolve",
-      zh: "本机无法解析 server.{id} 的主机名 {host}",
-    },
-    why: { en: "the name is not in the hosts file or in DNS", zh: "hosts 文件和 DNS 里都没有这个名字" },
-    hint: {
-      en: "correct the name, or add it to /etc/hosts on every machine",
-      zh: "改正这个名字，或者把它加到每台机器的 /etc/hosts 里",
-    },
-  },
   "SL-DOCTOR-ZK-WILDCARD": {
     what: {
       en: "server.{id} is on 0.0.0.0, which is not the address of another machine",
