@@ -21,6 +21,8 @@ export interface Kills {
   readonly kinds: readonly Kind[];
   /** Submits a program of test/kit/recorded-word-count with these arguments. */
   submit(args: readonly string[]): Promise<unknown>;
+  /** Makes further checks after the last ack, while the cluster still runs. */
+  inspect?(): Promise<void>;
 }
 
 const perSecond = 200;
@@ -38,7 +40,7 @@ async function isFree(port: number): Promise<boolean> {
 
 export async function assertAcksUnderKills(
   context: TestContext,
-  { lab, seconds, kinds, submit }: Kills,
+  { lab, seconds, kinds, submit, inspect }: Kills,
 ): Promise<void> {
   /** How long all ZooKeeper servers are down. */
   const outageMs = seconds >= 300 ? 20_000 : 4000;
@@ -82,6 +84,7 @@ export async function assertAcksUnderKills(
     `${account.sentences} sentences acked, ${account.words} words; ${account.replays} replays, ${account.afterRestart} of them by a ` +
       `spout that had died, counted ${account.surplus} words more; slowest: ${slowest.seconds.toFixed(1)} s after ${slowest.what}`,
   );
+  await inspect?.();
   await lab.run(["down", "--yes"]);
   await lab.assertNoneLeft();
   for (const port of ports) assert.ok(await isFree(port), `port ${port} is still taken`);

@@ -4,6 +4,9 @@ import { appendFile, copyFile, rename, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { before, describe, it } from "node:test";
 import type { ListedProcess } from "../e2e/cluster-processes.ts";
+import { assertAllKindsBatched, batchLogArgs, listBatchRoutes } from "../interop/batch-routes.ts";
+import { linkStorm } from "../interop/shared-storm.ts";
+import { buildRecordedWordCountJar } from "../interop/word-count-jar.ts";
 import {
   createTemporaryDirectory,
   eventually,
@@ -13,6 +16,7 @@ import {
   waitForOutput,
 } from "../kit/index.ts";
 import { createNetworkNamespace } from "../kit/network-namespace.ts";
+import { Acked } from "../kit/recorded-word-count/acked.ts";
 import { buildRelease } from "../kit/release.ts";
 import { startContainerLab } from "./container-lab.ts";
 import { hostsHome, program, startKnownHosts } from "./control-machine.ts";
@@ -35,7 +39,8 @@ const redis = "redis://localhost:6379/0";
 const counts = join(repositoryRoot, "test/kit/stored-data/topology.ts");
 const tea = (cups: number) => "茶\n".repeat(cups);
 
-async function upgradeRelease({ home, enter, dataFolder, shells }: Target): Promise<void> {
+/** Runs commands as the user of `home`, with the executable that was installed last. */
+function openHome(home: string, enter: readonly string[]) {
   const env = { HOME: home, STORM_LAB_HOME: undefined, STORM_LAB_CLUSTER: undefined, NO_COLOR: "1" };
   const run = (argv: readonly string[], input = "") => {
     const [first = "", ...rest] = [...enter, ...argv];
@@ -46,6 +51,11 @@ async function upgradeRelease({ home, enter, dataFolder, shells }: Target): Prom
     await copyFile(executable, join(home, "download"));
     await rename(join(home, "download"), join(home, "storm-lab"));
   };
+  return { run, lab, install };
+}
+
+async function upgradeRelease({ home, enter, dataFolder, shells }: Target): Promise<void> {
+  const { run, lab, install } = openHome(home, enter);
   const listProcesses = async () => JSON.parse(await lab("ps", "-o", "json")) as ListedProcess[];
   const file = `${dataFolder}/lines.txt`;
   const topologies = {
@@ -105,6 +115,43 @@ async function upgradeRelease({ home, enter, dataFolder, shells }: Target): Prom
   }
 }
 
+/** `upgrade` pauses the topology, so one node is restarted first, whose new worker then works with an old one. */
+async function upgradeJavaWorkers(home: string, enter: readonly string[]): Promise<void> {
+  const { lab, install } = openHome(home, enter);
+  const records = join(home, "records");
+  const acked = new Acked(records);
+  const hasBatches = async () => listBatchRoutes(await lab(...batchLogArgs)).length > 0 || undefined;
+  const waitForMoreAcks = async () => {
+    await acked.poll();
+    const due = Array.from({ length: acked.sentences.size + 4000 }, (_, sentence) => sentence);
+    const hasNoGap = () => acked.poll().then(() => due.every((each) => acked.sentences.has(each)) || undefined);
+    await eventually(hasNoGap, timeouts.largeCluster, `each of the first ${due.length} sentences to be acked`);
+  };
+  await install(buildRelease());
+  await linkStorm(join(home, ".storm-lab"));
+  const jar = await buildRecordedWordCountJar(home);
+  await writeFile(join(home, "cluster.yaml"), "zookeeper: { servers: 1 }\nsupervisors: { count: 2, slots: 1 }\n");
+  try {
+    await lab("up", "--yes");
+    const text = ["--sentences", "1000000", "--rate", "200", "--burst", "400"];
+    await lab("submit", jar, "RecordedWordCount", "--folder", records, ...text);
+    await acked.reach(1000, "sentences to be acked by the release");
+    assert.deepEqual(listBatchRoutes(await lab(...batchLogArgs)), []);
+
+    await install(program);
+    await lab("restart", "node2", "--accept-state-loss");
+    await eventually(hasBatches, timeouts.largeCluster, "batches from the new worker");
+    await waitForMoreAcks();
+
+    await lab("upgrade", "--yes", "--accept-state-loss");
+    await waitForMoreAcks();
+    assertAllKindsBatched(listBatchRoutes(await lab(...batchLogArgs)));
+    assert.doesNotMatch(await lab("logs", "-n", "100000"), /Async loop died/);
+  } finally {
+    await lab("down", "--yes", "--accept-state-loss");
+  }
+}
+
 describe("a cluster of the release", { skip: hostsSkipped }, () => {
   before(() => void buildRelease());
 
@@ -112,6 +159,12 @@ describe("a cluster of the release", { skip: hostsSkipped }, () => {
     await using home = await createTemporaryDirectory();
     await using network = await createNetworkNamespace();
     await upgradeRelease({ home: home.path, enter: network.enter, dataFolder: home.path, shells: [["sh", "-c"]] });
+  });
+
+  it("is upgraded under a busy Java topology, whose new workers then batch their acks", async () => {
+    await using home = await createTemporaryDirectory();
+    await using network = await createNetworkNamespace();
+    await upgradeJavaWorkers(home.path, network.enter);
   });
 
   it("is upgraded on hosts", async () => {

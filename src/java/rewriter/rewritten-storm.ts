@@ -9,13 +9,8 @@ import { JarFile } from "../bridge/jar-file.ts";
 import { findStormJars } from "../storm-home.ts";
 import { loadSupportClasses, type Toolchain } from "../support/support-classes.ts";
 import { findRewriter, type RewriteJob, rewriteClasses } from "./rewrite-classes.ts";
-import {
-  missingTargetError,
-  planRewrite,
-  rewrittenStormVersion,
-  type StormRewrite,
-  stormRewrites,
-} from "./storm-rewrites.ts";
+import type { StormRewrite } from "./storm-rewrite.ts";
+import { missingTargetError, planRewrite, rewrittenStormVersion, stormRewrites } from "./storm-rewrites.ts";
 
 const workerRows = [
   ...stormRewrites.waits,
@@ -26,7 +21,12 @@ const workerRows = [
   ...stormRewrites.evidence,
 ];
 const rowsByRole = {
-  worker: mergeRows([...workerRows, ...stormRewrites["cluster-worker"]]),
+  worker: mergeRows([
+    ...workerRows,
+    ...stormRewrites["cluster-worker"],
+    ...stormRewrites.throughput,
+    ...stormRewrites["ack-batches"],
+  ]),
   local: mergeRows([...workerRows, ...stormRewrites["short-sleeps"], ...stormRewrites["local-evidence"]]),
 };
 

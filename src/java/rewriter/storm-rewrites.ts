@@ -4,21 +4,9 @@
  */
 import { defineError, exitCodes } from "../../platform/base/index.ts";
 import type { ClassFile, Reference } from "../bridge/class-file.ts";
-import { type Conversion, formatCall, hasCall, hasConversion, type RewriteJob } from "./rewrite-classes.ts";
-
-export interface StormRewrite {
-  /** The jar of Storm that has the class, without its version. */
-  readonly jar: string;
-  /** The class, below `org/apache/storm`. */
-  readonly path: string;
-  /** Replacements for class names and strings. The types of fields and methods are not changed. */
-  readonly names?: Readonly<Record<string, string>>;
-  /** True means that `names` changes the types of fields, too. They must be private. Default: false. */
-  readonly changesFields?: boolean;
-  /** Each call, and the static method that is called instead. */
-  readonly calls?: ReadonlyArray<readonly [Reference, Reference]>;
-  readonly conversions?: readonly Conversion[];
-}
+import { formatCall, hasCall, hasConversion, type RewriteJob } from "./rewrite-classes.ts";
+import { redirectMethod, type StormRewrite, toReference } from "./storm-rewrite.ts";
+import { throughputRewrites } from "./throughput-rewrites.ts";
 
 /** The version whose classes the table describes. */
 export const rewrittenStormVersion = "2.8.3";
@@ -59,6 +47,7 @@ type RewriteGroup =
   | "waits"
   | "quick-start"
   | "cluster-worker"
+  | keyof typeof throughputRewrites
   | "compat"
   | "short-sleeps"
   | "shutdown"
@@ -167,6 +156,7 @@ export const stormRewrites: Readonly<Record<RewriteGroup, readonly StormRewrite[
       calls: [redirectMethod("java/lang/Runtime.exit", "(I)V", "waits/Shutdown.exit")],
     },
   ],
+  ...throughputRewrites,
   /** Makes a worker fit the tutorial's versions. */
   compat: [
     // ZooKeeper 3.4 closes the connection when it gets `create2`.
@@ -383,17 +373,6 @@ export const missingTargetError = defineError({
 /** `target` is `package/Class.method`, below `stormlab`. */
 function redirectSleep(target: string, owner = `${storm}/utils/Time`): [Reference, Reference] {
   return [toReference(`${owner}.sleep`, "(J)V"), toReference(`stormlab/${target}`, "(J)V")];
-}
-
-/** Redirects an instance method to a static `target` below `stormlab`, whose first argument is the instance. */
-function redirectMethod(method: string, descriptor: string, target: string): [Reference, Reference] {
-  const call = toReference(method, descriptor);
-  return [call, toReference(`stormlab/${target}`, `(L${call.owner};${descriptor.slice(1)}`)];
-}
-
-function toReference(method: string, descriptor: string): Reference {
-  const [owner = "", name = ""] = method.split(".");
-  return { owner, name, descriptor };
 }
 
 function redirectToQuickStart(path: string, name: string, descriptor: string): [Reference, Reference] {

@@ -12,6 +12,7 @@ const local = [
   "stormlab/stalls",
   "stormlab/watermarks",
   "stormlab/waits",
+  "stormlab/acks/AckBatch.java",
   "stormlab/standby/ClassPath.java",
 ];
 const localCluster = "org/apache/storm/LocalCluster.java";
@@ -22,6 +23,8 @@ export const supportJars = {
   launcher: [...local, ...launcher],
   waits: [
     "stormlab/waits",
+    "stormlab/throughput",
+    "stormlab/acks",
     "stormlab/standby",
     "stormlab/compat",
     "stormlab/reflect",

@@ -47,6 +47,70 @@ export const javaWorkerDifferences: DifferenceGroup = {
       reason: { en: "Storm has no setting that controls them.", zh: "Storm 没有能改变它们的设置。" },
     },
     {
+      id: "java-ack-batches",
+      when: {
+        en: "A task on a cluster sends more than about 6,000 messages a second to ackers, or an acker to spouts.",
+        zh: "集群上的某个 task 每秒发给 acker（或 acker 发给 spout）的消息超过约 6,000 条。",
+      },
+      storm: { en: "Each message is sent at once.", zh: "每条消息都立即发送。" },
+      stormLab: {
+        en: `Up to 64 travel as one batch, which waits until the task is idle, or about 5 ms. This can shift the complete \
+latency by as much, and a killed worker loses those acks, so their tuples are replayed. Counts and order stay the same, but \
+the metrics of Netty and a queue's arrival rate count a batch as one message. The worker's log says when a task begins \
+to batch. There are no batches under \`topology.debug\`, with Storm's own batch sizes, or to a worker that is older or untuned.`,
+        zh:
+          "最多 64 条合成一批，等到 task 空闲时发送，最多等约 5 ms。complete latency 可能因此偏差几毫秒；worker 被杀掉时这些 ack 会丢失，" +
+          "对应的 tuple 会重发。计数和顺序不变，但 Netty 的指标和队列的到达速率把一批算作一条消息。task 开始批量发送时，worker 的日志会有记录。" +
+          "开启 `topology.debug`、设置了 Storm 自己的批大小，或者对方 worker 版本较旧或未调优时，不会批量发送。",
+      },
+      reason: {
+        en: "Half of all messages in a tracked word count are of this kind.",
+        zh: "在启用 ack 的单词计数中，这类消息占了一半。",
+      },
+    },
+    {
+      id: "java-late-init",
+      when: {
+        en: "A bolt fails a tuple and then acks it, or acks it twice, before the spout's message reaches the acker.",
+        zh: "在 spout 的消息到达 acker 之前，bolt 先 fail 再 ack 同一个 tuple，或者 ack 了两次。",
+      },
+      storm: {
+        en: "In this rare order, the first tuple counts as acked, and the second one times out.",
+        zh: "这种顺序很少见：前一种情况下 tuple 算作已 ack，后一种情况下 tuple 会超时。",
+      },
+      stormLab: {
+        en: "On a cluster, the outcome is that of the usual order: the first fails, and the second is acked.",
+        zh: "在集群上，结果与通常的顺序相同：前者 fail，后者 ack。",
+      },
+      reason: { en: "Batches would make the rare order common.", zh: "批量发送会让这种少见的顺序变得常见。" },
+    },
+    {
+      id: "java-transfer-pause",
+      when: {
+        en: "A worker sends more than 50,000 tuples a second to other workers.",
+        zh: "worker 每秒发给其他 worker 的 tuple 超过 50,000 个。",
+      },
+      storm: {
+        en: "The transfer thread pauses for 1 ms when its queue is empty.",
+        zh: "队列为空时，传输线程暂停 1 ms。",
+      },
+      stormLab: {
+        en: "It pauses after each small write too, until 512 tuples are waiting or 1 ms has passed.",
+        zh: "每次写出少量 tuple 后也会暂停，直到积累 512 个 tuple 或过了 1 ms。",
+      },
+      reason: { en: "Larger writes need less CPU time.", zh: "一次写得越多，占用的处理器时间越少。" },
+    },
+    {
+      id: "java-capacity-gauge",
+      when: { en: "A bolt on a cluster executes a sampled tuple.", zh: "集群上的 bolt 处理一个被采样的 tuple。" },
+      storm: { en: "It recomputes the metric `__capacity`.", zh: "重新计算指标 `__capacity`。" },
+      stormLab: {
+        en: "It does so three times a second, so the metric may lack the last second. The UI's capacity is unaffected.",
+        zh: "每秒只计算三次，所以该指标可能不含最后一秒。UI 显示的 capacity 不受影响。",
+      },
+      reason: { en: "The calculation slows down a fast bolt.", zh: "这项计算会拖慢处理得快的 bolt。" },
+    },
+    {
       id: "java-heap",
       when: { en: "A worker's heap limit is between 256 MB and 1 GB.", zh: "worker 的堆上限在 256 MB 到 1 GB 之间。" },
       storm: {

@@ -6,6 +6,7 @@
 import { test } from "node:test";
 import { assertAcksUnderKills } from "../../e2e/cluster-kills.ts";
 import { timeouts } from "../../kit/index.ts";
+import { assertAllKindsBatched, batchLogArgs, listBatchRoutes } from "../batch-routes.ts";
 import { interopSkipped } from "../interop.ts";
 import { warmHome } from "../warm-home.ts";
 import { buildRecordedWordCountJar } from "../word-count-jar.ts";
@@ -26,7 +27,8 @@ test(
       lab,
       seconds,
       kinds: ["worker", "supervisor", "nimbus", "node"],
-      submit: (args) => engine.run(["submit", jar, "RecordedWordCount", ...args]),
+      submit: (args) => engine.run(["submit", jar, "RecordedWordCount", ...args, "--burst", "400"]),
+      inspect: async () => assertAllKindsBatched(listBatchRoutes(await engine.run(batchLogArgs))),
     });
   },
 );

@@ -27,6 +27,11 @@ import org.apache.storm.utils.Utils;
 class RecordedWordCount {
     static final int SPOUTS = 2;
 
+    /** The further argument --burst lets this many sentences come at once, which makes the workers batch their acks. */
+    static int getBurst(Map<String, Object> conf) {
+        return Integer.parseInt((String) conf.getOrDefault("text.burst", "1"));
+    }
+
     public static void main(String[] args) throws Exception {
         TopologyBuilder builder = new TopologyBuilder();
         builder.setSpout("spout", new RecordingSpout(), SPOUTS);
@@ -75,13 +80,14 @@ class RecordingSpout extends BaseRichSpout {
     private transient SpoutOutputCollector collector;
     private transient Records emits, acks;
     private long startMs, life;
-    private int sentences, perSecond, attempts, next;
+    private int sentences, perSecond, burst, attempts, next;
 
     @Override
     public void open(Map<String, Object> conf, TopologyContext context, SpoutOutputCollector collector) {
         this.collector = collector;
         sentences = Integer.parseInt((String) conf.get("text.sentences"));
         perSecond = Integer.parseInt((String) conf.get("text.rate"));
+        burst = RecordedWordCount.getBurst(conf);
         next = context.getThisTaskIndex();
         emits = new Records(conf, "emits-" + next);
         acks = new Records(conf, "acks-" + next);
@@ -98,7 +104,7 @@ class RecordingSpout extends BaseRichSpout {
         Integer index = failed.poll();
         if (index == null) {
             while (acked.get(next)) next += RecordedWordCount.SPOUTS;
-            if (next >= sentences || System.currentTimeMillis() < startMs + next * 1000L / perSecond) return;
+            if (next >= sentences || System.currentTimeMillis() < startMs + next / burst * burst * 1000L / perSecond) return;
             index = next;
             next += RecordedWordCount.SPOUTS;
         }
@@ -141,9 +147,16 @@ class RecordingSpout extends BaseRichSpout {
 
 /** Works slowly, so that sentences are in flight when a process dies. */
 class SplitBolt extends BaseBasicBolt {
+    private int executed, perPause;
+
+    @Override
+    public void prepare(Map<String, Object> conf, TopologyContext context) {
+        perPause = Math.max(1, RecordedWordCount.getBurst(conf) / 4);
+    }
+
     @Override
     public void execute(Tuple tuple, BasicOutputCollector collector) {
-        Utils.sleep(2);
+        if (++executed % perPause == 0) Utils.sleep(2 * perPause);
         String[] words = tuple.getString(0).split(" ");
         for (int position = 0; position < words.length; position++) {
             collector.emit(new Values(words[position], tuple.getString(1) + " " + position));

@@ -143,8 +143,8 @@ get 7 more seconds`,
     },
   ),
   [javaTuningKey]: supported(true, boolean, {
-    en: "storm-lab only: a cluster's Java worker blocks instead of polling, and starts with a small heap; false: as in Apache Storm",
-    zh: "仅 storm-lab：集群的 Java worker 阻塞等待而不是轮询，并以较小的堆启动；false：与 Apache Storm 相同",
+    en: "storm-lab only: a cluster's Java worker blocks when idle, batches acks and starts with a small heap; false: as in Apache Storm",
+    zh: "仅 storm-lab：集群的 Java worker 阻塞等待而不是轮询，批量发送 ack，并以较小的堆启动；false：与 Apache Storm 相同",
   }),
   "worker.heap.memory.mb": supported(768, positive, {
     en: "worker memory in MB; only applies if set explicitly, otherwise a Java worker gets the amount that nimbus has scheduled",

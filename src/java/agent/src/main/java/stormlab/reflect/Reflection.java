@@ -40,6 +40,13 @@ public final class Reflection {
         }
     }
 
+    /** Returns an accessible field that {@code owner} declares, for code that reads it often. */
+    public static Field open(Class<?> owner, String name) {
+        Field field = findField(owner, name);
+        field.setAccessible(true);
+        return field;
+    }
+
     /** Reads one of the fields of {@link #listFields}. */
     public static Object read(Field field, Object object) {
         try {

@@ -1,15 +1,21 @@
 package stormlab.waits;
 
+import java.util.Iterator;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import org.apache.storm.shade.org.jctools.queues.MpscArrayQueue;
 import org.apache.storm.shade.org.jctools.queues.MpscUnboundedArrayQueue;
+import org.apache.storm.tuple.AddressedTuple;
+import stormlab.acks.AckBatch;
 
 /**
  * The queue inside Storm's JCQueue, which also wakes its one reader. Order and capacity are those of the superclass.
  *
  * <p>No wake-up is lost: the reader sets {@code sleeper} and then reads the producer index, while a writer advances
  * that index atomically and then reads {@code sleeper}. So at least one of them sees the other.
+ *
+ * <p>The reader gets an {@link AckBatch} as its single messages, and each of them counts towards the capacity.
  */
 public final class WakingQueue<E> extends MpscArrayQueue<E> {
     /** The queue that each thread reads. Storm does not pass it to a wait strategy, but each thread has only one. */
@@ -18,8 +24,18 @@ public final class WakingQueue<E> extends MpscArrayQueue<E> {
     private static final ThreadLocal<WakingQueue<?>> LAST_CREATED = new ThreadLocal<>();
 
     private final AtomicReference<Thread> sleeper = new AtomicReference<>();
+    private volatile int awaitedCount;
     private boolean hasReader;
     private Overflow<?> overflow;
+
+    /** By how many the messages in the queued batches outnumber those batches. */
+    private final AtomicInteger packedCount = new AtomicInteger();
+
+    /** The batch that is being read. Other threads use its two counts only for estimates. */
+    private Iterator<E> unpacking;
+
+    private int unreadCount;
+    private long unpackedCount;
 
     public WakingQueue(int capacity) {
         super(capacity);
@@ -38,17 +54,28 @@ public final class WakingQueue<E> extends MpscArrayQueue<E> {
 
         @Override
         public boolean offer(E value) {
-            boolean isAdded = super.offer(value);
+            if (AckBatch.countMessages(value) > 1) {
+                unpack(value).forEachRemaining(super::offer);
+            } else {
+                super.offer(value);
+            }
             // When this queue grows, it writes its index without a fence. The atomic exchange in wake() provides the
             // fence.
             main.wake();
-            return isAdded;
+            return true;
         }
     }
 
     @Override
     public boolean offer(E value) {
+        if (packedCount.get() > 0 && size() >= capacity()) {
+            return false;
+        }
         boolean isAdded = super.offer(value);
+        int further = isAdded ? AckBatch.countMessages(value) - 1 : 0;
+        if (further > 0) {
+            packedCount.addAndGet(further);
+        }
         wakeIfSleeping();
         return isAdded;
     }
@@ -66,7 +93,37 @@ public final class WakingQueue<E> extends MpscArrayQueue<E> {
             hasReader = true;
             OF_READER.set(this);
         }
-        return super.poll();
+        if (unreadCount > 0) {
+            unreadCount--;
+            unpackedCount++;
+            return unpacking.next();
+        }
+        E value = super.poll();
+        int further = AckBatch.countMessages(value) - 1;
+        if (further == 0) {
+            return value;
+        }
+        packedCount.addAndGet(-further);
+        unreadCount = further;
+        unpacking = unpack(value);
+        return unpacking.next();
+    }
+
+    @Override
+    public int size() {
+        // The reader may take a batch just before its writer has counted it.
+        return super.size() + Math.max(0, packedCount.get()) + unreadCount;
+    }
+
+    @Override
+    public boolean isEmpty() {
+        return unreadCount == 0 && super.isEmpty();
+    }
+
+    /** The search for stuck calls takes this for the reader's progress. */
+    @Override
+    public long currentConsumerIndex() {
+        return super.currentConsumerIndex() + unpackedCount;
     }
 
     /**
@@ -74,13 +131,19 @@ public final class WakingQueue<E> extends MpscArrayQueue<E> {
      * thread that has read no such queue sleeps for a millisecond, as in Storm.
      */
     static void await(long timeoutNanos) throws InterruptedException {
+        await(timeoutNanos, 1);
+    }
+
+    /** The same, but waits for {@code count} elements, or until the queue is half full. */
+    static void await(long timeoutNanos, int count) throws InterruptedException {
         WakingQueue<?> queue = OF_READER.get();
         if (queue == null) {
             Thread.sleep(1);
             return;
         }
+        queue.awaitedCount = Math.max(1, Math.min(count, queue.capacity() / 2));
         queue.sleeper.set(Thread.currentThread());
-        if (queue.isEmpty() && queue.overflow.isEmpty()) {
+        if (queue.size() < queue.awaitedCount && queue.overflow.isEmpty()) {
             LockSupport.parkNanos(timeoutNanos);
         }
         queue.sleeper.set(null);
@@ -89,8 +152,13 @@ public final class WakingQueue<E> extends MpscArrayQueue<E> {
         }
     }
 
+    @SuppressWarnings("unchecked")
+    private static <E> Iterator<E> unpack(E batch) {
+        return (Iterator<E>) AckBatch.unpack((AddressedTuple) batch);
+    }
+
     private void wakeIfSleeping() {
-        if (sleeper.get() != null) {
+        if (sleeper.get() != null && (awaitedCount == 1 || size() >= awaitedCount)) {
             wake();
         }
     }
