@@ -7,17 +7,19 @@ export type Figures = Record<string, number>;
 /** Measures one part. Each returned round has the earlier commit's figures, then the current ones. */
 type Part = () => Promise<Figures[][]>;
 
-/** Runs the parts in the comma-separated list `only`, and prints the medians. */
+/** Runs the parts in the comma-separated list `only`, and prints the medians. Returns the rounds of all parts. */
 export async function printComparison(
   baseline: string,
   only: string,
   parts: Readonly<Record<string, Part>>,
-): Promise<void> {
+): Promise<Figures[][]> {
+  const all: Figures[][] = [];
   print(formatRow(["", baseline, "now", "ratio"]));
   for (const name of only.split(",")) {
     const measure = parts[name];
     if (measure === undefined) throw new Error(`--only ${name}: there are ${Object.keys(parts).join(", ")}`);
     const rounds = await measure();
+    all.push(...rounds);
     for (const figure of Object.keys(rounds[0]?.[0] ?? {})) {
       const [before = 0, now = 0] = [0, 1].map((side) =>
         median(rounds.map((round) => round[side]?.[figure] ?? Number.NaN)),
@@ -26,6 +28,7 @@ export async function printComparison(
       print(formatRow([figure, ...cells.map((value) => value.toFixed(value < 100 ? 2 : 0))]));
     }
   }
+  return all;
 }
 
 export async function repeat<Result>(count: number, measure: () => Promise<Result>): Promise<Result[]> {

@@ -32,6 +32,8 @@ const settings: Readonly<Record<string, readonly string[]>> = {
   "java-cost": [
     "-XX:MaxRAM=2g for each JVM",
     "for the word count, topology.max.spout.pending 2000, and topology.workers as the row says",
+    `in the rows with 1000/s, and at 1,000 sentences/s, ${acked}, and one supervisor with 4 slots`,
+    "there also storm.zookeeper.session.timeout 20000, nimbus.task.timeout.secs 600 and supervisor.worker.timeout.secs 600",
   ],
   "--peer apache-storm": [
     ...[workers, acked, unacked, trident, ...comparedCluster],

@@ -1,7 +1,8 @@
 /**
  * `npm run bench -- java-cost [--baseline COMMIT] [--rounds N] [--only start,speed,…]` measures the resource
  * usage of Java topologies, compared with an earlier commit. The builds take turns, except in `late`. It needs a JDK,
- * Maven, Redis, MariaDB, and the services' ports.
+ * Maven, Redis, MariaDB, and the services' ports. `workloads` and `first-minutes` run only if `--only` names them, and
+ * `--quick` shortens them to a trial. `--out FILE` writes the figures of each round as JSON.
  *
  * Each build keeps its jars and class archives in the system's temporary folder. They are made first if they are
  * missing, or if the commit changes the Java classes. `--only warm` does nothing else.
@@ -18,6 +19,7 @@ import { baselineOption, buildCommit } from "../baseline.ts";
 import { printComparison, repeat, runInTurns, toRounds } from "../comparison.ts";
 import { checkout, describeMachine, print } from "../kit.ts";
 import { measureClassroom, measureFullSpeed, measureLate, measureStart, warmUp } from "./parts.ts";
+import { measureFirstMinutes, measureWorkloads } from "./peer-parts.ts";
 import type { Side } from "./side.ts";
 
 const { values } = parseArgs({
@@ -26,6 +28,8 @@ const { values } = parseArgs({
     baseline: baselineOption,
     rounds: { type: "string", default: "3" },
     only: { type: "string", default: "start,classroom,speed,late" },
+    quick: { type: "boolean", default: false },
+    out: { type: "string" },
   },
 });
 const rounds = Number(values.rounds);
@@ -35,17 +39,21 @@ print(describeMachine());
 process.env.JDK_JAVA_OPTIONS = "-XX:MaxRAM=2g";
 const before = await prepareSide(fileURLToPath(buildCommit(values.baseline)), values.baseline);
 const now = await prepareSide(checkout, "HEAD");
-await printComparison(values.baseline, values.only, {
+const comparison = { sides: [before, now], rounds, scale: values.quick ? 0.05 : 1 };
+const measured = await printComparison(values.baseline, values.only, {
   warm: async () => [],
   start: () => repeat(rounds, () => runInTurns(measureStart, before, now)),
   classroom: () => repeat(rounds, () => runInTurns(measureClassroom, before, now)),
   speed: () => repeat(rounds, () => runInTurns(measureFullSpeed, before, now)),
+  workloads: () => measureWorkloads(comparison),
+  "first-minutes": () => measureFirstMinutes(comparison),
   late: async () => {
     const started = Promise.withResolvers<void>();
     const second = started.promise.then(() => measureLate(before, rounds));
     return toRounds(await Promise.all([second, measureLate(now, rounds, started.resolve)]));
   },
 });
+if (values.out !== undefined) await writeFile(values.out, JSON.stringify(measured));
 
 async function prepareSide(root: string, commit: string): Promise<Side> {
   const side = { root, home: join(tmpdir(), "storm-lab-java-cost", commit) };

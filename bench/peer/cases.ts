@@ -92,7 +92,8 @@ export const topologyCases: readonly TopologyCase[] = [
   splitterCase("Node splitters, Storm's adapter", "node", atLeast(2)),
   {
     name: "the same jar, 2 workers, acked",
-    lines: [{ figure: "1000/s", goal: atLeast(1) }],
+    tuned: forThroughput,
+    lines: [{ figure: "1000/s", goal: atLeast(2) }],
     topology: { ...plainWords, workers: 2, isJar: true },
     // Storm's pace would also turn off the tuning that Java workers have by default.
     hasClassroomPace: true,

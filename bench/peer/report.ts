@@ -5,7 +5,8 @@ import { median } from "../kit.ts";
 export const stormColumns = ["storm-lab", "Apache Storm", "Storm, tuned"] as const;
 export const flinkColumns = ["storm-lab", "Flink", "Flink, tuned"] as const;
 export type Columns = typeof stormColumns | typeof flinkColumns;
-export type Column = Columns[number];
+/** `baseline` is an earlier commit of storm-lab. */
+export type Column = Columns[number] | "baseline";
 
 export interface Measurement {
   readonly figures: Readonly<Record<string, number>>;

@@ -1,12 +1,13 @@
 /** Runs storm-lab's side: a cluster that is controlled by the commands that a user types. */
-import { readFile, writeFile } from "node:fs/promises";
+import { mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { must } from "../../src/platform/base/index.ts";
 import { BenchCluster } from "../cluster/lab.ts";
+import type { Side } from "../java-cost/side.ts";
 import { type ClusterProcess, type ComparedCluster, listWorkers, slots, waitUntil } from "./compared-cluster.ts";
 import type { TopologyOptions } from "./options.ts";
-import { buildTopologyJar } from "./topology-jar.ts";
+import { buildTopologyJar, buildTutorialJar } from "./topology-jar.ts";
 
 const program = fileURLToPath(new URL("../../bin/storm-lab.mjs", import.meta.url));
 const topology = fileURLToPath(new URL("topology.ts", import.meta.url));
@@ -17,6 +18,8 @@ const stormsWorkerTimeouts = {
   "nimbus.task.timeout.secs": 30,
   "supervisor.worker.timeout.secs": 30,
 };
+/** The workers of one build stay suspended while the other build compiles and starts a topology. */
+const longWorkerTimeouts = { "nimbus.task.timeout.secs": 600, "supervisor.worker.timeout.secs": 600 };
 
 export class StormLab implements ComparedCluster {
   readonly #lab: BenchCluster;
@@ -28,21 +31,26 @@ export class StormLab implements ComparedCluster {
     this.#file = file;
   }
 
-  /** Prepares everything, but starts no process. `stormsPace`: uses Storm's timeouts, not those for a classroom. */
-  static async prepare(stormsPace = false): Promise<StormLab> {
-    const lab = await BenchCluster.make();
+  /**
+   * Prepares everything, but starts no process. `stormsPace`: uses Storm's timeouts, not those for a classroom.
+   * The default `build` is this checkout, with an empty home.
+   */
+  static async prepare(stormsPace = false, build?: Side): Promise<StormLab> {
+    const lab = await BenchCluster.make(build?.root, build?.home);
     const file = join(lab.home, "cluster.yaml");
+    await rm(file, { force: true });
     const pace = stormsPace ? "storm" : "classroom";
     await lab.run("init", "--yes", "--ports", "free", "--pace", pace, ...sizes, "--file", file);
     return new StormLab(lab, file);
   }
 
   /** Prepares a cluster with classroom timing, except that workers may be suspended for as long as on Storm. */
-  static async prepareClassroomForTurns(): Promise<StormLab> {
-    const cluster = await StormLab.prepare();
+  static async prepareClassroomForTurns(build?: Side): Promise<StormLab> {
+    const cluster = await StormLab.prepare(false, build);
     const text = await readFile(cluster.#file, "utf8");
     must(text.match(noOverrides), "cluster.yaml has no empty section storm");
-    await writeFile(cluster.#file, text.replace(noOverrides, `storm: ${JSON.stringify(stormsWorkerTimeouts)}`));
+    const conf = { ...stormsWorkerTimeouts, ...(build === undefined ? {} : longWorkerTimeouts) };
+    await writeFile(cluster.#file, text.replace(noOverrides, `storm: ${JSON.stringify(conf)}`));
     return cluster;
   }
 
@@ -55,7 +63,13 @@ export class StormLab implements ComparedCluster {
   }
 
   async submit(options: TopologyOptions): Promise<void> {
-    if (options.isJar) this.#jar ??= buildTopologyJar(this.#lab.home);
+    const makeFolder = () => mkdtemp(join(this.#lab.folder, "jar-"));
+    if (options.shape === "tutorial") {
+      const jar = await buildTutorialJar(await makeFolder());
+      await this.#lab.run("submit", jar, "TutorialWordCount", options.name, options.folder);
+      return;
+    }
+    if (options.isJar) this.#jar ??= makeFolder().then(buildTopologyJar);
     const args = options.isJar ? [`${await this.#jar}`, "PeerTopology"] : [topology];
     await this.#lab.run("submit", ...args, JSON.stringify(options));
   }

@@ -7,8 +7,9 @@ import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node
 import { join } from "node:path";
 import { apacheZooKeeperVersion } from "../../scripts/interop/apache-zookeeper-jars.ts";
 import { describeCommit } from "../../scripts/release/commit.ts";
+import { releaseCommit } from "../../test/kit/stored-data/contents.ts";
 import { buildExecutable } from "../baseline.ts";
-import { repeat } from "../comparison.ts";
+import { type Figures, repeat } from "../comparison.ts";
 import { measureStart } from "../felt/cluster.ts";
 import { measureDev } from "../felt/dev.ts";
 import { measureLab } from "../felt/lab.ts";
@@ -31,6 +32,7 @@ const waits = await measureOnce("waits", measureWaits);
 const comparisons: Section[] = [];
 for (const section of peerSections)
   comparisons.push(await measureOnce(section.title, async () => measurePeer(section)));
+comparisons.push(await measureOnce("java", async () => measureJavaWorkers()));
 comparisons.push(await measureOnce("zookeeper", measureZooKeeper));
 writeFileSync(join(checkout, "docs", "benchmarks.svg"), drawChart(comparisons));
 writeFileSync(join(checkout, "bench", "RESULTS.md"), formatPage(machine, [waits, ...comparisons]));
@@ -77,6 +79,23 @@ function measurePeer({ title, peer, suite, note, cases }: PeerSection): Section 
     })),
   );
   return { title, benchmark: selection.join(" "), note: `${sides[1]} ${version}. ${note}`, columns, rows };
+}
+
+function measureJavaWorkers(): Section {
+  const file = join(folder, "java-rounds.json");
+  const options = ["--baseline", releaseCommit, "--only", "workloads,first-minutes", "--rounds", `${rounds}`];
+  const script = join(checkout, "bench", "java-cost", "bench.ts");
+  execFileSync(process.execPath, [script, ...options, "--out", file], { stdio: "inherit" });
+  const measured = JSON.parse(readFileSync(file, "utf8")) as Figures[][];
+  const titles = [...new Set(measured.flat().flatMap(Object.keys))];
+  const listRounds = (title: string, side: number) => measured.flatMap((round) => round[side]?.[title] ?? []);
+  return {
+    title: "Java workers beside the first release",
+    benchmark: "java-cost",
+    note: "Both sides run the same jars. The workloads with clicks and sensors played no part in the tuning.",
+    columns: ["storm-lab", releaseCommit],
+    rows: titles.map((title) => ({ title, values: [listRounds(title, 1), listRounds(title, 0)] })),
+  };
 }
 
 async function measureZooKeeper(): Promise<Section> {

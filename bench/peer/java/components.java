@@ -28,17 +28,20 @@ class RowSpout extends BaseRichSpout {
     private final String shape;
     private final boolean acked;
     private final int rate;
+    private final long emitNs;
     protected transient SpoutOutputCollector collector;
     private transient Rows rows;
     private transient Meter meter;
     private int emitted;
     private long startNs;
+    private long firstAckNs;
 
     RowSpout(Map<String, Object> options) {
         folder = (String) options.get("folder");
         shape = (String) options.get("shape");
         acked = (Boolean) options.get("acked");
         rate = ((Number) options.get("rate")).intValue();
+        emitNs = 1_000_000 * ((Number) options.getOrDefault("emitMs", 0)).longValue();
     }
 
     @Override
@@ -59,6 +62,7 @@ class RowSpout extends BaseRichSpout {
 
     /** What was missed while the process stood still is not caught up. */
     private boolean isDue() {
+        if (firstAckNs != 0 && System.nanoTime() - firstAckNs > emitNs) return false;
         long lateNs = System.nanoTime() - startNs - (long) (emitted * 1e9 / rate);
         if (lateNs > LATE_NS_MAX) startNs += lateNs;
         return lateNs >= 0;
@@ -71,12 +75,16 @@ class RowSpout extends BaseRichSpout {
 
     @Override
     public void ack(Object messageId) {
+        if (emitNs > 0 && firstAckNs == 0) firstAckNs = System.nanoTime();
         meter.acked((Long) messageId);
     }
 
     @Override
     public void declareOutputFields(OutputFieldsDeclarer declarer) {
-        declarer.declare(shape.equals("mixed") ? new Fields("row", "number", "fraction", "flag", "text", "list") : new Fields("row"));
+        if (shape.equals("clicks")) declarer.declare(Clicks.FIELDS);
+        else if (shape.equals("sensors")) declarer.declare(Sensors.FIELDS);
+        else if (shape.equals("mixed")) declarer.declare(new Fields("row", "number", "fraction", "flag", "text", "list"));
+        else declarer.declare(new Fields("row"));
     }
 }
 

@@ -18,6 +18,10 @@ interface Rows {
                 for (int i = 0; i < texts.length; i++) texts[i] = SENTENCES[i].repeat(FAT_BYTES).substring(0, FAT_BYTES);
                 return from(texts);
             }
+            case "clicks":
+                return Clicks::at;
+            case "sensors":
+                return Sensors::at;
             case "distinct":
                 return from(Sentences.distinct());
             case "mixed":

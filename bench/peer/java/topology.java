@@ -65,6 +65,12 @@ class PeerTopology {
             case "wide":
                 builder.setBolt("sink", new SinkBolt(folder), WIDE_TASKS).allGrouping("spout");
                 break;
+            case "clicks":
+                Clicks.wire(builder, folder);
+                break;
+            case "sensors":
+                Sensors.wire(builder, folder);
+                break;
             case "deep":
                 for (int bolt = 1; bolt < DEEP_BOLTS; bolt++) {
                     builder.setBolt("pass-" + bolt, new PassBolt()).shuffleGrouping(bolt == 1 ? "spout" : "pass-" + (bolt - 1));
