@@ -45,6 +45,8 @@ const table: readonly Row[] = [
 
   // Machines.
   [["HOST-FIREWALL"], ["ZK-APART", "ZK-DOWN", "ZK-UNREACHABLE", "NIMBUS-LEADER", "SUPERVISOR", "SILENT"]],
+  // A firewall that ignores the state of connections also drops the replies to its own host.
+  [["HOST-FIREWALL"], ["HOST-UNREACHABLE"], (cause, { values }) => listHosts(cause).includes(String(values.sources))],
   [["HOST-FIREWALL"], ["NODE-STOPPED"], (_, { values }) => "silent" in values],
   [["DISK"], ["HOST-HOME"], (cause, symptom) => isDiskFull(cause) && onSameHost(cause, symptom)],
   [["DISK"], ["DISK"], onSameHost],
