@@ -74,8 +74,7 @@ export interface HealthReport {
   readonly problems: readonly DescribedProblem[];
   /** The names of the topologies whose workers are still starting after a submit or a rebalance. */
   readonly starting: readonly string[];
-  /** Absent in the report of an older ui daemon. */
-  readonly drpcFunctions?: readonly DescribedFunction[] | undefined;
+  readonly drpcFunctions: readonly DescribedFunction[];
 }
 
 /** Says where a function is available. */

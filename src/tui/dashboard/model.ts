@@ -143,7 +143,7 @@ export function createEmptyModel(given: Pick<ClusterModel, "cluster" | "url" | "
     snapshot: emptyUiSnapshot,
     events: [],
     commands: [],
-    health: { daemons: [], problems: [], starting: [] },
+    health: { daemons: [], problems: [], starting: [], drpcFunctions: [] },
     healthSource: "ui",
     healthFailure: null,
     supervisors: [],

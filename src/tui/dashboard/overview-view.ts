@@ -105,7 +105,7 @@ export function renderTopologies(model: ClusterModel, isAll: boolean, t: Dashboa
 
 /** Shows each DRPC function, its topology, and the servers where it is available. */
 export function renderFunctions({ health }: ClusterModel, isAll: boolean, t: DashboardTranslator): Line[] {
-  const { drpcFunctions = [] } = health;
+  const { drpcFunctions } = health;
   const shown = isAll ? drpcFunctions : drpcFunctions.slice(0, functionsShown);
   const lines = shown.map((each): Line => {
     const servers = describeFunctionServers(each)[t.language];

@@ -63,6 +63,7 @@ export const recordedModel = {
   commands: [{ id: 1, atMs, text: "storm-lab fault list", exitCode: 0, output: [{ text: "no faults", atMs }] }],
   health: {
     starting: [],
+    drpcFunctions: [],
     daemons: [
       ...[1, 2, 3].map((n) => createDaemon("ZooKeeper", n, n, n === 2 ? "leader" : "follower")),
       createDaemon("nimbus", 1, 1, "leader"),

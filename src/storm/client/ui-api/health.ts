@@ -5,11 +5,9 @@ const text = { en: z.string(), zh: z.string() };
 
 export const healthShape = z.strictObject({
   starting: z.array(z.string()),
-  drpcFunctions: z
-    .array(
-      z.strictObject({ name: z.string(), topologies: z.array(z.string()), servers: z.array(z.string()).nullable() }),
-    )
-    .optional(),
+  drpcFunctions: z.array(
+    z.strictObject({ name: z.string(), topologies: z.array(z.string()), servers: z.array(z.string()).nullable() }),
+  ),
   daemons: z.array(
     z.strictObject({
       id: z.string(),

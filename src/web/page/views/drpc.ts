@@ -41,11 +41,7 @@ export function DrpcView({ t }: { readonly t: Translate }): View {
     null,
     renderHeading(t("drpc")),
     h("p", { class: "note" }, t("drpcNote")),
-    renderPanel(
-      t,
-      { ...health, value: health.drpcFunctions ?? [] },
-      (all) => all.length > 0 && renderFunctions(t, all),
-    ),
+    renderPanel(t, { ...health, value: health.drpcFunctions }, (all) => all.length > 0 && renderFunctions(t, all)),
     h(
       "form",
       { class: "actions", onSubmit: submit },

@@ -13,7 +13,7 @@ export type Health = HealthReport & Omit<QueryResult<unknown>, "value">;
 const everyMs = 1000;
 /** The number of problems shown. Further ones are collapsed, so that the rest of the page stays visible. */
 const unfoldedMax = 4;
-const noReport: HealthReport = { daemons: [], problems: [], starting: [] };
+const noReport: HealthReport = { daemons: [], problems: [], starting: [], drpcFunctions: [] };
 
 export function useHealth(): Health {
   const { value, ...state } = useQuery<HealthReport>("storm-lab/health", everyMs);
