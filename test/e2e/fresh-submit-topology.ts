@@ -1,6 +1,6 @@
 /**
  * Topologies that count the lines of a file. For each line, they append `RUN TOTAL` to an output file. Arguments: kind,
- * folder, run, and the number of tasks or a window's length in seconds.
+ * folder, run, and the number of tasks or a window's length.
  */
 import { appendFileSync } from "node:fs";
 import {
@@ -14,6 +14,7 @@ import {
   TopologyBuilder,
   type TopologyContext,
   type Tuple,
+  Count as TupleCount,
   type TupleWindow,
 } from "storm-lab";
 import {
@@ -84,13 +85,20 @@ export default ([kind = "", folder, run, tasks = "1"]: readonly string[]) => {
     builder.setBolt("size", createBolt).globalGrouping("lines");
     return { name: kind, topology: builder.createTopology() };
   }
+  if (kind === "count") {
+    const builder = new TopologyBuilder();
+    const createBolt = () => new SizeBolt(report).withWindow(TupleCount.of(Number(tasks)), TupleCount.of(3));
+    builder.setSpout("lines", new FileSpout(input));
+    builder.setBolt("size", createBolt).globalGrouping("lines");
+    return { name: kind, topology: builder.createTopology() };
+  }
   const state =
     kind === "memory"
       ? new MemoryMapStateFactory<number>("total")
       : new DatabaseMapStateFactory<number>(`sqlite:${folder}/own.db`, "total");
   const trident = new TridentTopology();
   trident
-    .newStream(`${kind}-lines`, new FileBatchSpout(input))
+    .newStream(`${kind}-${run === "renamed" ? run : "lines"}`, new FileBatchSpout(input))
     .persistentAggregate(state, ["line"], new Count(), ["total"])
     .newValuesStream()
     .each(["total"], (tuple) => report(tuple.getNumber(0)), []);

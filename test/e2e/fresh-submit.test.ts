@@ -94,6 +94,15 @@ describe("a second submit under the same name", { timeout: timeouts.job }, () =>
     await engine.killTopologies("window");
   });
 
+  it("refuses to lengthen a count window that is empty", async () => {
+    await writeFile(engine.getPath("input.txt"), "a\nb\nc\n");
+    await submit("count", "short", "3");
+    await waitForTotal("count", "short", 3);
+    const longer = ["submit", "--replace", topology, "count", engine.getPath(""), "long", "6"];
+    assert.match(await engine.lab.run(longer, exitCodes.usage), /SL-STATE-LOSS .*"size"/);
+    await engine.killTopologies("count");
+  });
+
   it("starts a Trident stream from scratch with --fresh, unless the user's database has its state", async () => {
     await writeFile(engine.getPath("input.txt"), "a\nb\n");
     for (const kind of ["memory", "database"]) assert.doesNotMatch(await submit(kind, "first"), /--fresh/);
@@ -108,5 +117,6 @@ describe("a second submit under the same name", { timeout: timeouts.job }, () =>
       /"total" in \S+own\.db will be cleared/,
     );
     assert.deepEqual(await waitForTotal("database", "emptied", 3), ["emptied 3"]);
+    assert.doesNotMatch(await submit("memory", "renamed", "--replace", "--accept-state-loss"), /--fresh/);
   });
 });

@@ -24,15 +24,16 @@ export async function reportState(
   { client, onEvent }: Pick<SubmitContext, "client" | "onEvent">,
   name: string,
   description: TopologyDescription,
-  { isFresh, ...outcome }: StateOutcome & Pick<StateNotice, "missing"> & { readonly isFresh: boolean },
+  { isFresh, newStreams = [], ...outcome }: StateOutcome & Pick<StateNotice, "missing"> & { readonly isFresh: boolean },
 ): Promise<void> {
   const keepsSomething = description.components.some(({ conf }) => stateKeys.kind in conf);
   const continuing = describeState(description, keepsSomething ? await fetchConf(client.calls, name) : {}, isFresh);
+  const resumed = continuing.resumed.filter((each) => !newStreams.includes(each));
   const goesOn = outcome.start === "continued" && outcome.missing.length === 0;
   onEvent({
     type: "state",
     name,
-    notice: { ...outcome, ...continuing, ...(!goesOn && { resumed: [], kafka: [], database: [] }) },
+    notice: { ...outcome, ...continuing, resumed, ...(!goesOn && { resumed: [], kafka: [], database: [] }) },
   });
 }
 

@@ -50,6 +50,7 @@ export class SavedWindows {
   #received = 0;
   #receivedAtMs = 0;
   #isBusy = false;
+  #isRunRecorded = false;
   #timer: Timer | null = null;
 
   constructor(context: SystemContext, trees: TaskTrees, windows: OpenWindows) {
@@ -108,6 +109,7 @@ export class SavedWindows {
         await this.#records.remove(name);
         this.#states.delete(name);
       }
+      await this.#recordRun();
       const snapshot = this.#findUnsaved();
       if (snapshot !== null) await this.#save(snapshot);
     } catch (error) {
@@ -116,6 +118,15 @@ export class SavedWindows {
     this.#isBusy = false;
     const { phase, isDrained } = this.#context.savepoints;
     this.isFrozen = (phase !== "none" || isDrained) && this.#last?.name != null && this.#isAtRest();
+  }
+
+  /** Lets `submit` compare the next run's windows with these, even if they are empty by then. */
+  async #recordRun(): Promise<void> {
+    if (this.#isRunRecorded || !this.#sourcesResume || this.#windows.received === 0) return;
+    const snapshot = this.#windows.takeSnapshot();
+    if (snapshot === null) return;
+    await this.#records.writeLastRun(toRecord(this.#context, { ...snapshot, tuples: [] }).header);
+    this.#isRunRecorded = true;
   }
 
   /** While tuples arrive, it only keeps the last record up to date, so that no expired tuple is replayed. */

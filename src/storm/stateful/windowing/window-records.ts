@@ -112,7 +112,10 @@ export async function findResizedWindows(
   components: readonly Component[],
 ): Promise<string[]> {
   return (await readAllHeaders(state, topology))
-    .filter(({ boltId, headers }) => headers.some((header) => isResized(header, components, boltId)))
+    .filter(({ boltId, headers, lastRun }) => {
+      const resumes = lastRun !== null && !isRenamed(lastRun.sources ?? [], listWindowSources(components, boltId));
+      return [...headers, ...(resumes ? [lastRun] : [])].some((header) => isResized(header, components, boltId));
+    })
     .map(({ boltId }) => boltId);
 }
 
@@ -129,11 +132,22 @@ export function findStream(streams: readonly SavedStream[], { componentId, strea
 /** The records of one bolt. Each method throws ZooKeeper's errors. */
 export class WindowRecords {
   readonly #state: TransactionalState;
+  readonly #boltPath: string;
   readonly path: string;
 
   constructor(state: TransactionalState, topology: Topology, boltId: string) {
     this.#state = state;
-    this.path = `${resolveWindowsPath(topology)}/${encodeURIComponent(boltId)}/saved`;
+    this.#boltPath = `${resolveWindowsPath(topology)}/${encodeURIComponent(boltId)}`;
+    this.path = `${this.#boltPath}/saved`;
+  }
+
+  /** Returns the header of the last run that received tuples. Unlike a record, it outlasts empty windows. */
+  readLastRun(): Promise<RecordHeader | null> {
+    return this.#readHeaderAt(this.#boltPath);
+  }
+
+  async writeLastRun(header: RecordHeader): Promise<void> {
+    await this.#state.set(this.#boltPath, JSON.stringify(header));
   }
 
   /** Returns the sorted names of the records. */
@@ -167,8 +181,12 @@ export class WindowRecords {
     await this.#state.remove(`${this.path}/${name}`);
   }
 
-  async readHeader(name: string): Promise<RecordHeader | null> {
-    const text = await this.#state.get(`${this.path}/${name}`);
+  readHeader(name: string): Promise<RecordHeader | null> {
+    return this.#readHeaderAt(`${this.path}/${name}`);
+  }
+
+  async #readHeaderAt(path: string): Promise<RecordHeader | null> {
+    const text = await this.#state.get(path);
     return text ? (JSON.parse(text) as RecordHeader) : null;
   }
 }
@@ -179,7 +197,8 @@ async function readAllHeaders(state: TransactionalState, topology: Topology) {
     boltIds.map(async (boltId) => {
       const records = new WindowRecords(state, topology, boltId);
       const headers = await Promise.all((await records.list()).map((name) => records.readHeader(name)));
-      return { boltId, path: records.path, headers: headers.filter((header) => header !== null) };
+      const lastRun = await records.readLastRun();
+      return { boltId, path: records.path, headers: headers.filter((header) => header !== null), lastRun };
     }),
   );
 }

@@ -6,6 +6,7 @@ import type { Text } from "../../../platform/i18n/index.ts";
 import { awaitStateQuery } from "../../health/index.ts";
 import { parseEntries, type SavepointFile } from "../../savepoint/index.ts";
 import {
+  getStreamName,
   isResized,
   listSpoutsWithoutPosition,
   type RecordHeader,
@@ -174,7 +175,12 @@ async function submitWithoutFile(submit: Submit): Promise<StateOutcome> {
     losses.push(...added);
   });
   if (isUnfinished) await forgetUnfinishedRestore(access.savepoints, topology.name);
-  return toOutcome("continued", decision.continuing, losses);
+  return { ...toOutcome("continued", decision.continuing, losses), newStreams: listNewStreams(submit.inspection) };
+}
+
+function listNewStreams({ components, records }: Inspection): string[] {
+  const streams = components.flatMap((component) => getStreamName(component) ?? []);
+  return streams.filter((name) => records?.started.has(name) === false);
 }
 
 /** Returns the losses among the windows that were saved after the inspection. */
