@@ -2,11 +2,13 @@
  * Localizes a nimbus exception, based on its type and the call's arguments. Nimbus sends only Storm's English text,
  * which remains in `error.value.msg`. Pure.
  */
+import { defineError, exitCodes } from "../../platform/base/index.ts";
 import {
   AlreadyAliveException,
   AuthorizationException,
   IllegalStateException,
   InvalidTopologyException,
+  isApplicationError,
   KeyAlreadyExistsException,
   KeyNotFoundException,
   NotAliveException,
@@ -19,6 +21,9 @@ export interface NamingArguments {
   readonly id?: string;
   readonly key?: string;
 }
+
+/** Storm has no exception for an action that a topology's status rules out, only this text. */
+const noTransition = /No transition for event: \w+, status: (REBALANCING|KILLED)/;
 
 /** Errors other than nimbus exceptions are returned unchanged. */
 export function translateException(error: unknown, method: string, args: NamingArguments = {}): unknown {
@@ -38,6 +43,8 @@ export function translateException(error: unknown, method: string, args: NamingA
       what: { en: error.message, zh: `topology“${topology}”未在运行` },
       ...(args.name !== undefined && describeIdAsName(args.name)),
     });
+  const status = isApplicationError(error) ? noTransition.exec(error.serverMessage)?.[1] : undefined;
+  if (topology !== undefined && status !== undefined) return topologyBusyError(topology, status === "KILLED");
   // These exceptions carry details in their English text, so the Chinese message quotes that text.
   const sentences = [
     [AlreadyAliveException, `已存在名为“${topology}”的 topology`],
@@ -66,3 +73,26 @@ function describeIdAsName(given: string) {
     hint: { en: `use the name: ${name}`, zh: `请改用名称：${name}` },
   };
 }
+
+const topologyBusyError = defineError({
+  code: "SL-TOPOLOGY-BUSY",
+  meaning: {
+    en: "The topology is being rebalanced or killed, and can't be changed meanwhile.",
+    zh: "topology 正在 rebalance 或正在被终止，此时无法更改。",
+  },
+  hint: {
+    en: "Wait until `storm-lab list` shows another status, then try again.",
+    zh: "请等到 `storm-lab list` 显示的状态改变后再试。",
+  },
+  exitCode: exitCodes.refused,
+  describe: (name: string, isKilled: boolean) =>
+    isKilled
+      ? {
+          what: { en: `topology "${name}" is being killed`, zh: `topology“${name}”正在被终止` },
+          hint: { en: "wait until it has been removed, then submit it again", zh: "请等它被移除后重新提交" },
+        }
+      : {
+          what: { en: `topology "${name}" is being rebalanced`, zh: `topology“${name}”正在 rebalance` },
+          hint: { en: "wait for the rebalance to finish, then try again", zh: "请等 rebalance 结束后再试" },
+        },
+});

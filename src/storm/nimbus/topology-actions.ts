@@ -98,7 +98,7 @@ export class TopologyActions {
       const { status } = read.value;
       const transition = transitions[status][event];
       if (transition === undefined) {
-        if (byUser) throw noTransitionError(event, status, id);
+        if (byUser) throw applicationError("INTERNAL_ERROR", describeNoTransition(event, status, id));
         if (event !== "GAIN_LEADERSHIP") this.#runtime.log.info(describeNoTransition(event, status, id));
         return;
       }
@@ -206,15 +206,4 @@ async function replaceStormBase(term: Term, id: string, base: StormBase, version
 
 function describeNoTransition(event: TopologyEvent, status: StormBase["status"], id: string): string {
   return `No transition for event: ${event}, status: ${status} storm-id: ${id}`;
-}
-
-const refusalReasons: Readonly<Record<StormBase["status"], string>> = {
-  ACTIVE: "",
-  INACTIVE: "",
-  REBALANCING: "it is being rebalanced; wait for the rebalance to finish, or kill it",
-  KILLED: "it is being killed; wait until it has been removed, then submit it again",
-};
-
-function noTransitionError(event: TopologyEvent, status: StormBase["status"], id: string): Error {
-  return applicationError("INTERNAL_ERROR", `${describeNoTransition(event, status, id)}: ${refusalReasons[status]}`);
 }

@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { it } from "node:test";
 import type { StormLabError } from "../../../../src/platform/base/index.ts";
 import {
+  applicationError,
   InvalidTopologyException,
   KeyNotFoundException,
   NotAliveException,
@@ -14,6 +15,16 @@ it("reports a missing blob in a full sentence, and keeps the wire value", () => 
   assert.ok(KeyNotFoundException.is(error));
   assert.deepEqual(error.messages.what, { en: 'blob "nope" does not exist', zh: "blob“nope”不存在" });
   assert.deepEqual(KeyNotFoundException.toValue(error), { msg: "nope" });
+});
+
+it("an action that the topology's status rules out is no server failure", () => {
+  const refusal = applicationError(
+    "INTERNAL_ERROR",
+    "No transition for event: ACTIVATE, status: REBALANCING storm-id: wc-1-1",
+  );
+  assert.equal((translateException(refusal, "activate", { name: "wc" }) as StormLabError).code, "SL-TOPOLOGY-BUSY");
+  const failure = applicationError("INTERNAL_ERROR", "Internal error processing activate");
+  assert.equal(translateException(failure, "activate", { name: "wc" }), failure);
 });
 
 it("quotes nimbus's reason after a Chinese sentence", () => {
