@@ -36,6 +36,8 @@ export type Action =
       /** True if no pid file leads to the process. */
       readonly isOrphan?: boolean;
       readonly workers?: readonly ManagedProcess[];
+      /** True also stops a supervisor's workers, including those that it has launched since the plan was made. */
+      readonly endsWorkers?: boolean;
     }
   /** Starts the daemons in parallel. */
   | { readonly kind: "start"; readonly daemons: readonly Daemon[] }

@@ -306,7 +306,11 @@ function stopOrphans(orphans: readonly Orphan[] = []): Action[] {
 
 function stopWithWorkers(observed: ObservedProcesses, process: ManagedProcess, why?: Text): Action[] {
   const workers = observed.workers.get(process.id) ?? [];
-  return [stop(process, why), ...workers.map((worker) => stop(worker, why))];
+  const endsWorkers = process.id.startsWith("supervisor");
+  return [
+    { kind: "stop", process, why, ...(endsWorkers && { endsWorkers }) },
+    ...workers.map((worker) => stop(worker, why)),
+  ];
 }
 
 function stop(process: ManagedProcess, why?: Text): Action {

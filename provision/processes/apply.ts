@@ -3,6 +3,7 @@
  * reverse order. So a failed `up` leaves what was there before.
  */
 import { must } from "../../src/platform/base/index.ts";
+import { resolve } from "../../src/platform/base/paths.ts";
 import type { Text } from "../../src/platform/i18n/index.ts";
 import { type Runtime, replaceFile, replacePrivateFile } from "../../src/runtime/index.ts";
 import { downloadPackages, installPackageSet } from "../../src/software/conda/index.ts";
@@ -11,6 +12,7 @@ import type { Daemon } from "../cluster/layout.ts";
 import { endProcess } from "../machine/end-process.ts";
 import type { ManagedProcess } from "../machine/managed-process.ts";
 import { type Action, describeAction, isWorkerStop, type Plan, type PlanStep, trackPercent } from "../plan/actions.ts";
+import { observeProcesses } from "./observe.ts";
 import { waitForWorkers } from "./workers.ts";
 
 export interface ApplyOptions {
@@ -67,6 +69,11 @@ async function stopWorkers(runtime: Runtime, actions: readonly Action[]): Promis
   await Promise.all(stops.map(({ process }) => endProcess(runtime, process)));
 }
 
+async function endWorkersOf(runtime: Runtime, { id, pidFile }: ManagedProcess): Promise<void> {
+  const { workers } = await observeProcesses(runtime, resolve(pidFile, "../.."));
+  await Promise.all((workers.get(id) ?? []).map((worker) => endProcess(runtime, worker)));
+}
+
 type RegisterUndo = (text: Text, undo: () => Promise<void>) => void;
 
 async function executeAction(
@@ -105,7 +112,9 @@ async function executeAction(
     case "packages":
       return installPackageSet(runtime, action.labHome, action.set, action.path, options);
     case "stop":
-      return endProcess(runtime, action.process);
+      await endProcess(runtime, action.process);
+      if (action.endsWorkers === true) await endWorkersOf(runtime, action.process);
+      return;
     case "start":
       return startAll(runtime, action.daemons, options, undoable);
     case "workers":

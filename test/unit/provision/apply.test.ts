@@ -68,6 +68,18 @@ async function apply(runtime: Runtime, actions: readonly Action[], fail: { verif
 }
 
 describe("applying a plan", () => {
+  it("ends a worker that its supervisor has launched since the plan was made", async () => {
+    const { runtime, finish } = createMachine();
+    const pids = "/c/node2/storm-local/workers/late/pids";
+    await finish(Promise.all(["/c/run", pids].map((path) => runtime.fs.makeDirectory(path))));
+    const supervisor = { ...(await finish(startOn(runtime))), id: "supervisor1" };
+    const worker = await finish(runtime.processes.spawn({ program: "storm-lab", args: ["/c/late"], detached: true }));
+    const identity = runtime.processes.getIdentity(worker.pid) ?? assert.fail("the worker has not started");
+    await finish(runtime.fs.writeFile(`${pids}/${worker.pid}`, Buffer.from(identity)));
+    const { error } = await finish(apply(runtime, [{ kind: "stop", process: supervisor, endsWorkers: true }]));
+    assert.deepEqual([error, runtime.processes.getIdentity(worker.pid)], [null, null]);
+  });
+
   it("runs every action in order and reports its start and end", async () => {
     const { runtime, finish } = createMachine();
     const { steps, error } = await finish(apply(runtime, creation));
