@@ -1,4 +1,5 @@
 /** The port of a node's access daemon. See docs/design/security.md. */
+import { isLoopback } from "../addresses.ts";
 import type { Listener } from "../runtime.ts";
 import { type AccessKey, type ProtocolRuntime, receiveRequest } from "./access-protocol.ts";
 import type { LocalAccounts } from "./accounts.ts";
@@ -19,7 +20,8 @@ export interface AccessServerConfig extends AccessKey {
 const unprovenMax = 1024;
 
 /**
- * Listens on all addresses, so that no other account can have the port at any of them. `describeNode` answers the
+ * Listens on all addresses, so that no other account can have the port at any of them. A host that is known by a
+ * loopback address may share its network with other hosts, so it takes only that address. `describeNode` answers the
  * request `node`, with one line. Rejects with `NetError`.
  */
 export function serveAccess(
@@ -43,5 +45,6 @@ export function serveAccess(
     if (verb === "node" && describeNode !== undefined) request.respond(await describeNode(args));
     socket.end();
   };
-  return runtime.net.listen({ port, isPublic: true }, (socket) => void serve(new LineSocket(socket)));
+  const address = isLoopback(host) && !hasTunnels ? { host, port } : { port };
+  return runtime.net.listen({ ...address, isPublic: true }, (socket) => void serve(new LineSocket(socket)));
 }
