@@ -81,6 +81,7 @@ describe("the ui daemon", () => {
       seen.add(found.route);
     }
     const own = [
+      "storm-lab/board",
       "storm-lab/ensemble",
       "storm-lab/events",
       "storm-lab/logs",
