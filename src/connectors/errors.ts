@@ -69,17 +69,30 @@ export const noFilesError = defineError({
     en: "If the file exists, check the path. Relative paths are resolved from the folder where you submitted the topology.",
     zh: "如果文件确实存在，请检查路径：相对路径以提交 topology 时所在的文件夹为起点。",
   },
-  describe: (pattern: string) => ({
+  describe: (pattern: string, deeperPattern: string | null) => ({
     what: { en: `No file matches ${pattern}.`, zh: `没有与 ${pattern} 匹配的文件。` },
-    why: {
-      en: "The file does not exist yet, or exists only on another machine. The spout will keep looking for it.",
-      zh: "文件还不存在，或只在另一台机器上；spout 会继续查找。",
-    },
-    hint: {
-      en:
-        "If the file exists, check the path. Relative paths are resolved from the folder where you submitted the " +
-        "topology. If only one host has the file, set storm-lab.topology.host to that host.",
-      zh: "如果文件存在，请检查路径：相对路径从提交 topology 的文件夹算起。如果只有一台主机有这个文件，请在 storm-lab.topology.host 中指定它。",
-    },
+    ...(deeperPattern === null
+      ? {
+          why: {
+            en: "The file does not exist yet, or exists only on another machine. The spout will keep looking for it.",
+            zh: "文件还不存在，或只在另一台机器上；spout 会继续查找。",
+          },
+          hint: {
+            en:
+              "If the file exists, check the path. Relative paths are resolved from the folder where you submitted the " +
+              "topology. If only one host has the file, set storm-lab.topology.host to that host.",
+            zh: "如果文件存在，请检查路径：相对路径从提交 topology 的文件夹算起。如果只有一台主机有这个文件，请在 storm-lab.topology.host 中指定它。",
+          },
+        }
+      : {
+          why: {
+            en: "Only its subfolders have such files, and * doesn't look in subfolders.",
+            zh: "只有子文件夹中有这样的文件，而 * 不会查找子文件夹。",
+          },
+          hint: {
+            en: `To read the subfolders, give the spout "${deeperPattern}".`,
+            zh: `如需读取子文件夹，请给 spout 传入 "${deeperPattern}"。`,
+          },
+        }),
   }),
 });

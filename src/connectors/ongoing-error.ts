@@ -17,10 +17,14 @@ export class OngoingError {
     this.#context = context;
   }
 
+  get isDue(): boolean {
+    return this.#context.runtime.clock.monotonicMs() >= this.#dueMs;
+  }
+
   /** Reports the error if a report is due. Call it each time the cause is observed. */
   report(error: ReportableError): void {
+    if (!this.isDue) return;
     const nowMs = this.#context.runtime.clock.monotonicMs();
-    if (nowMs < this.#dueMs) return;
     this.#dueMs = nowMs + (isLocalRun(this.#context) ? localRepeatMs : clusterRepeatMs);
     this.#context.reportError(error);
   }

@@ -7,10 +7,14 @@ export interface Offset extends AckedPosition, ReadPart {
   readonly inode: string;
   /** The last known path of the file. */
   readonly path: string;
+  /** The last path at which a pattern found the file. It differs from `path` after a rotation out of the pattern. */
+  readonly matchedPath?: string | undefined;
   /** The host that has read the file. It is absent in a local run. */
   readonly host?: string | undefined;
   /** The time since which no file has had this content. */
   readonly missingMs?: number | undefined;
+  /** True if the file is missing only because the pattern has changed. The offset is kept for a later pattern. */
+  readonly isExcluded?: boolean | undefined;
   /** True if another task has read the content in another file, and the task of this inode has yet to take over. */
   readonly isHandedOver?: boolean | undefined;
 }
@@ -24,6 +28,14 @@ function toName({ inode, isHandedOver }: Key): string {
 
 function toInode(name: string): string {
   return name.replace(/\..*/, "");
+}
+
+/**
+ * Returns a key for an offset whose inode may belong to another file by now. No file has an inode with leading zeros,
+ * and they leave the offset with the same task.
+ */
+export function findFreeInode(inode: string, taken: ReadonlySet<string>): string {
+  return taken.has(inode) ? findFreeInode(`0${inode}`, taken) : inode;
 }
 
 /** Parses an offset. Without an `end`, its mark belongs to the acked position. */

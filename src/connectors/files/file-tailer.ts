@@ -1,5 +1,5 @@
 /** Keeps the files of one FileSpout task open, reads them in turn, and stores their offsets once a second. */
-import { getErrorMessage, SerialQueue } from "../../platform/base/index.ts";
+import { getErrorMessage, type MaybeAsync, SerialQueue } from "../../platform/base/index.ts";
 import type { Runtime, Timer } from "../../runtime/index.ts";
 import type { SavedContent } from "../../storm/topology/index.ts";
 import type { FileTracker } from "./file-tracker.ts";
@@ -19,7 +19,7 @@ export interface ReadLines {
 export class FileTailer {
   private readonly runtime: Runtime;
   private readonly tracker: FileTracker;
-  private readonly onFound: (count: number) => void;
+  private readonly onFound: (count: number) => MaybeAsync<void>;
   /** The open files, least recently read first. */
   private readonly open = new Map<TrackedFile, TailedFile>();
   /** The unreadable files whose error has already been logged. */
@@ -30,7 +30,7 @@ export class FileTailer {
   private round: Promise<void> | null = null;
 
   /** `onFound` is called after each scan with the total number of files for all tasks. */
-  constructor(runtime: Runtime, tracker: FileTracker, onFound: (count: number) => void) {
+  constructor(runtime: Runtime, tracker: FileTracker, onFound: (count: number) => MaybeAsync<void>) {
     this.runtime = runtime;
     this.tracker = tracker;
     this.onFound = onFound;
@@ -94,7 +94,7 @@ export class FileTailer {
 
   private async scan(): Promise<void> {
     const listed = await this.tracker.list();
-    this.onFound(listed.length);
+    await this.onFound(listed.length);
     await this.turns.run(() => this.follow(listed));
   }
 

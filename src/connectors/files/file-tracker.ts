@@ -3,10 +3,11 @@
  * copied, replaced or rewritten, it finds out where each offset now belongs (docs/design/connectors.md).
  */
 import type { ErrorContext } from "../ongoing-error.ts";
-import type { FileOffsets, Offset } from "./file-offsets.ts";
+import { applyPattern, excludes } from "./excluded-files.ts";
+import { type FileOffsets, findFreeInode, type Offset } from "./file-offsets.ts";
 import type { FileSpoutOptions } from "./file-options.ts";
 import { type FoundFile, findFiles, inspectFile, leftMs, quietMs } from "./find-files.ts";
-import { findOutside, followRules, isRelated, isRotation, type MatchRule, matchFiles } from "./match-files.ts";
+import { findOutside, followRules, isRelated, isRotation, matchFiles } from "./match-files.ts";
 import { beginsWith, hasHead, hasMark, markAt, nothingRead } from "./read-part.ts";
 import { SubfolderWatch } from "./subfolder-watch.ts";
 import { TrackedFile } from "./tracked-file.ts";
@@ -51,7 +52,7 @@ export class FileTracker {
     this.#subfolders = new SubfolderWatch(options.context, options.pattern, kept.length > 0);
     this.#hasHandover = kept.some(({ inode, isHandedOver }) => isHandedOver && this.#isMine(inode));
     for (const offset of kept.filter(({ inode, isHandedOver }) => this.#isMine(inode) && !isHandedOver)) {
-      this.#track(offset);
+      this.#track(applyPattern(options.pattern, offset));
       this.#stored.set(offset.inode, "");
     }
   }
@@ -80,6 +81,7 @@ export class FileTracker {
       file.found = found !== undefined && (await this.#isIntact(file, found)) ? found : null;
       if (file.found === null) continue;
       file.path = file.found.path;
+      file.matchedPath = file.path;
       unclaimed.delete(file.inode);
     }
     await this.#settle(listed, [...unclaimed.values()]);
@@ -129,7 +131,8 @@ export class FileTracker {
   async #settle(listed: readonly FoundFile[], unclaimed: readonly FoundFile[]): Promise<void> {
     const { fs } = this.#options.context.runtime;
     const sought = await this.#listSought(unclaimed);
-    const outside = await findOutside(fs, sought, listed);
+    const isFollowed = (offset: Offset) => offset.missingMs === undefined && !excludes(this.#options.pattern, offset);
+    const outside = await findOutside(fs, sought.filter(isFollowed), listed);
     const matches = await this.#match(sought, unclaimed, outside);
     for (const inode of this.#waits.keys())
       if (!unclaimed.some((found) => found.inode === inode)) this.#waits.delete(inode);
@@ -140,7 +143,7 @@ export class FileTracker {
       if (file === undefined) continue;
       if (this.#isMine(found.inode)) await this.#move(file, found, outside.has(found));
       else if (file.acked.position < file.position && this.#canWait(found)) leaving.add(file);
-      else await this.#handOver(file, found);
+      else await this.#handOver(file, found, outside.has(found));
     }
     const isComing = [...matches].some(([{ file }, { inode }]) => file === undefined && this.#isMine(inode));
     this.isWaiting = isComing || leaving.size > 0;
@@ -155,14 +158,14 @@ export class FileTracker {
 
   /** Returns the offsets without a file, and those of other tasks that may have a claim to the same files. */
   async #listSought(unclaimed: readonly FoundFile[]): Promise<Sought[]> {
-    const { offsets, isMine } = this.#options;
+    const { offsets, isMine, pattern } = this.#options;
     const listOwn = () => [...this.files].flatMap((file) => (file.found ? [] : { ...file.toOffset(), file }));
     const own = listOwn();
     const isOpen = (found: FoundFile) => this.#isMine(found.inode) || own.some((offset) => isRelated(offset, found));
     const open = isMine === undefined ? [] : unclaimed.filter(isOpen);
     if (open.length === 0 && !this.#hasHandover) return own;
     const rivals: Offset[] = [];
-    for (const offset of await offsets.load()) {
+    for (const offset of (await offsets.load()).map((stored) => applyPattern(pattern, stored))) {
       const isOwn = this.#isMine(offset.inode) && (!offset.isHandedOver || (await this.#takeOver(offset)));
       if (!isOwn && open.some((found) => isRelated(offset, found))) rivals.push(offset);
     }
@@ -182,28 +185,20 @@ export class FileTracker {
       if (offset.end === 0) return isKept;
       return (await inspectFile(fs, found, (handle) => (isKept ? hasMark : beginsWith)(handle, offset))) === true;
     };
-    // A file that is outside without a rename, because the pattern has changed, yields to a copy of it that is inside.
-    const isLeftBehind: MatchRule = ({ inode, path }, found) =>
-      inode === found.inode && path === found.path && outside.has(found);
-    const rules = followRules.map(
-      (rule): MatchRule =>
-        (offset, found) =>
-          rule(offset, found) && !isLeftBehind(offset, found),
-    );
-    return matchFiles(sought, [...unclaimed, ...outside], [...rules, isLeftBehind], hasContent);
+    return matchFiles(sought, [...unclaimed, ...outside], followRules, hasContent);
   }
 
   async #move(file: TrackedFile, found: FoundFile, isOutside: boolean): Promise<void> {
-    const { inode, path, size, modifiedMs } = found;
-    if (inode !== file.inode) await this.#keep({ ...file.toOffset(), inode, path, missingMs: undefined });
-    file.moveTo(found);
+    const { inode, size, modifiedMs } = found;
+    if (inode !== file.inode) await this.#keep({ ...file.toOffset(), ...file.placeAt(found, isOutside) });
+    file.moveTo(found, isOutside);
     const nowMs = this.#options.context.runtime.clock.nowMs();
     if (isOutside && file.acked.position === size && nowMs - modifiedMs > leftMs)
       Object.assign(file, { found: null, missingMs: nowMs });
   }
 
-  async #handOver(file: TrackedFile, { inode, path }: FoundFile): Promise<void> {
-    await this.#options.offsets.keep({ ...file.toOffset(), inode, path, missingMs: undefined, isHandedOver: true });
+  async #handOver(file: TrackedFile, found: FoundFile, isOutside: boolean): Promise<void> {
+    await this.#options.offsets.keep({ ...file.toOffset(), ...file.placeAt(found, isOutside), isHandedOver: true });
     file.isHandedOver = true;
     this.files.delete(file);
   }
@@ -212,7 +207,7 @@ export class FileTracker {
   async #takeOver(offset: Offset): Promise<boolean> {
     const holder = [...this.files].find(({ inode }) => inode === offset.inode);
     if (holder?.found === null && holder.missingMs === undefined) return false;
-    if (holder?.found === null) this.files.delete(holder);
+    if (holder?.found === null) this.#displace(holder);
     if (!holder?.found) await this.#keep(this.#track(offset).toOffset());
     await this.#options.offsets.forget(offset);
     return true;
@@ -273,11 +268,21 @@ export class FileTracker {
     const paths = new Set(present.map(({ path }) => path));
     const inodes = new Set(present.map(({ inode }) => inode));
     const nowMs = this.#options.context.runtime.clock.nowMs();
-    for (const file of lost) if (this.#lost.has(file)) file.missingMs ??= nowMs;
+    for (const file of lost) {
+      if (file.missingMs !== undefined || !(this.#lost.has(file) || inodes.has(file.inode))) continue;
+      file.missingMs = nowMs;
+      if (excludes(this.#options.pattern, file)) file.isExcluded = true;
+    }
     this.#lost = new Set(lost);
-    const missing = lost.filter(({ missingMs }) => missingMs !== undefined);
+    const missing = lost.filter(({ missingMs, isExcluded }) => missingMs !== undefined && !isExcluded);
     for (const [index, file] of missing.sort((a, b) => Number(b.missingMs) - Number(a.missingMs)).entries())
       if (index >= missingMax || file.read.end === 0 || paths.has(file.path)) this.files.delete(file);
-    for (const file of lost) if (inodes.has(file.inode)) this.files.delete(file);
+    for (const file of lost) if (inodes.has(file.inode)) this.#displace(file);
+  }
+
+  /** Frees the inode of a missing file. An excluded file keeps its offset, because an editor may have saved it again. */
+  #displace(file: TrackedFile): void {
+    if (file.isExcluded) file.inode = findFreeInode(file.inode, new Set(Array.from(this.files, ({ inode }) => inode)));
+    else this.files.delete(file);
   }
 }

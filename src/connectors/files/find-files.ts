@@ -1,6 +1,6 @@
 /** Finds files by a pattern: a folder, a path, or a path with `*`, `?` and `**`. */
 import { pushAll } from "../../platform/base/index.ts";
-import { dirname, getRoot, join, toSlashes } from "../../platform/base/paths.ts";
+import { basename, dirname, getRoot, join, toSlashes } from "../../platform/base/paths.ts";
 import { wildcardsToRegExp } from "../../platform/base/wildcards.ts";
 import {
   type FileHandle,
@@ -9,7 +9,7 @@ import {
   ignoreMissing,
   listFolderIfExists,
 } from "../../runtime/index.ts";
-import { listDataFolders } from "../../storm/topology/index.ts";
+import { isDataName, listDataFolders } from "../../storm/topology/index.ts";
 
 export interface FoundFile {
   readonly path: string;
@@ -45,6 +45,21 @@ export async function findFiles(fs: FileSystem, pattern: string): Promise<FoundF
   return [...found.values()].sort(compareAge);
 }
 
+/** Returns whether `findFiles` would find a file at this path, which need not exist. */
+export function matchesPattern(pattern: string, path: string): boolean {
+  if (dirname(path) === pattern) return matchesName("*", basename(path));
+  const parts = splitPattern(pattern);
+  const names = splitPath(path);
+  const matchesFrom = (partIndex: number, nameIndex: number): boolean => {
+    const part = parts[partIndex];
+    const name = names[nameIndex];
+    if (part === undefined || name === undefined) return part === name;
+    if (part !== "**") return matchesName(part, name) && matchesFrom(partIndex + 1, nameIndex + 1);
+    return matchesFrom(partIndex + 1, nameIndex) || (isDataName(name) && matchesFrom(partIndex, nameIndex + 1));
+  };
+  return getRoot(pattern) === getRoot(path) && matchesFrom(0, 0);
+}
+
 /** Sorts the oldest file first. */
 export function compareAge(a: FoundFile, b: FoundFile): number {
   return a.modifiedMs - b.modifiedMs || (a.path < b.path ? -1 : 1);
@@ -78,13 +93,8 @@ export async function inspectFile<T>(
 }
 
 async function expand(fs: FileSystem, pattern: string): Promise<string[]> {
-  const root = getRoot(pattern);
-  let paths = [root || "/"];
-  const parts = toSlashes(pattern)
-    .slice(root.length)
-    .split("/")
-    .filter((each) => each !== "");
-  for (const part of parts.at(-1) === "**" ? [...parts, "*"] : parts) {
+  let paths = [getRoot(pattern) || "/"];
+  for (const part of splitPattern(pattern)) {
     if (part === "**") {
       paths = await listFolderTrees(fs, paths);
       continue;
@@ -94,14 +104,32 @@ async function expand(fs: FileSystem, pattern: string): Promise<string[]> {
       continue;
     }
     const names = await Promise.all(paths.map(async (path) => ({ path, names: await listFolderIfExists(fs, path) })));
-    const matches = (name: string): boolean =>
-      wildcardsToRegExp(part).test(name) &&
-      (part.startsWith(".") || !name.startsWith(".")) &&
-      !copies.test(name) &&
-      (backups.test(part) || !backups.test(name));
+    const matches = (name: string) => matchesName(part, name);
     paths = names.flatMap(({ path, names }) => names.filter(matches).map((name) => join(path, name)));
   }
   return paths;
+}
+
+function splitPath(path: string): string[] {
+  return toSlashes(path)
+    .slice(getRoot(path).length)
+    .split("/")
+    .filter((each) => each !== "");
+}
+
+function splitPattern(pattern: string): string[] {
+  const parts = splitPath(pattern);
+  return parts.at(-1) === "**" ? [...parts, "*"] : parts;
+}
+
+function matchesName(part: string, name: string): boolean {
+  if (!/[*?]/.test(part)) return part === name;
+  return (
+    wildcardsToRegExp(part).test(name) &&
+    (part.startsWith(".") || !name.startsWith(".")) &&
+    !copies.test(name) &&
+    (backups.test(part) || !backups.test(name))
+  );
 }
 
 /** Returns the folders and all data folders below them. A folder that links lead to is listed only once. */

@@ -45,9 +45,10 @@ export function isRotation(from: string, to: string): boolean {
   return dot > 0 && to.startsWith(from.slice(0, dot)) && Number(to.slice(dot)) > Number(from.slice(dot));
 }
 
-/** The file was kept or renamed. Once it has been missing, the system may have given its inode to another file. */
-const hasInode: MatchRule = ({ inode, path, missingMs }, found) =>
-  inode === found.inode && (missingMs === undefined || found.path.startsWith(path) || path.startsWith(found.path));
+/** The file was kept or renamed. Once it has disappeared, the system may have given its inode to another file. */
+const hasInode: MatchRule = ({ inode, path, missingMs, isExcluded = false }, found) =>
+  inode === found.inode &&
+  (missingMs === undefined || isExcluded || found.path.startsWith(path) || path.startsWith(found.path));
 
 /** The rules for a running spout. */
 export const followRules: readonly MatchRule[] = [
@@ -72,7 +73,7 @@ export async function findOutside(
   listed: readonly FoundFile[],
 ): Promise<Set<FoundFile>> {
   const sizes = new Map(listed.map(({ inode, size }) => [inode, size]));
-  const left = offsets.filter(({ inode, end, missingMs }) => missingMs === undefined && (sizes.get(inode) ?? -1) < end);
+  const left = offsets.filter(({ inode, end }) => (sizes.get(inode) ?? -1) < end);
   const outside = new Set<FoundFile>();
   for (const [folder, own] of Map.groupBy(left, ({ path }) => dirname(path))) {
     // A file that is still listed was truncated, so its content can only be in a copy.

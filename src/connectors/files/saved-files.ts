@@ -9,8 +9,8 @@ import {
   type SystemContext,
 } from "../../storm/topology/index.ts";
 import { unmatchedFilesError } from "../errors.ts";
-import { type Offset, parseOffset } from "./file-offsets.ts";
-import { type FoundFile, findFiles, findRenamed, inspectFile } from "./find-files.ts";
+import { findFreeInode, type Offset, parseOffset } from "./file-offsets.ts";
+import { type FoundFile, findFiles, findRenamed, inspectFile, matchesPattern } from "./find-files.ts";
 import { type MatchRule, matchFiles } from "./match-files.ts";
 import { hasMark, pickReadPart } from "./read-part.ts";
 import { reopenFile } from "./reopen-file.ts";
@@ -40,6 +40,8 @@ export async function* saveFiles(fs: FileSystem, pattern: string, offsets: reado
   const inodes = new Set((await findFiles(fs, pattern)).map(({ inode }) => inode));
   for (const offset of offsets) {
     const { inode, position } = offset;
+    // The spout compares an excluded file with its offset once a pattern finds the file again.
+    if (offset.isExcluded) yield [[JSON.stringify(inode), JSON.stringify(offset)]];
     if (position === 0 || offset.missingMs !== undefined) continue;
     const saved = await reopenFile(fs, offset, async (file): Promise<SavedFile> => {
       const fingerprint = await fingerprintAt(file, position);
@@ -60,17 +62,30 @@ export async function restoreFiles(
   { entries }: RestoredContent,
 ): Promise<Offset[]> {
   const saved: SavedFile[] = [];
-  for await (const part of entries) for (const [, value] of part) saved.push(parseOffset<SavedFile>(value));
+  const excluded: Offset[] = [];
+  for await (const part of entries)
+    for (const file of part.map(([, value]) => parseOffset<SavedFile>(value)))
+      (file.isExcluded ? excluded : saved).push(file);
   const matches = await matchSaved(context.runtime.fs, pattern, saved);
   const unmatched = saved.filter((file) => !matches.has(file) && !(file.isLeft && file.isRead));
   const [first] = unmatched;
   if (first?.host !== undefined && matches.size === 0 && canMoveTo(first.host, context.host))
     requireDataHost(context, first.path, first.host);
   if (first !== undefined && context.thisTaskIndex === 0) context.reportError(unmatchedFilesError(pattern, unmatched));
-  return Array.from(matches, ([file, { inode, path }]) => {
+  const offsets = Array.from(matches, ([file, { inode, path }]): Offset => {
     const { position, gaps } = file;
-    return { inode, path, position, ...(gaps && { gaps }), ...pickReadPart(file) };
+    // An older savepoint doesn't say where a rotated file was. The pattern stands in, because it matches itself.
+    const savedPath = file.matchedPath ?? (file.isLeft ? pattern : file.path);
+    const matchedPath = matchesPattern(pattern, path) ? path : savedPath;
+    return { inode, path, matchedPath, position, ...(gaps && { gaps }), ...pickReadPart(file) };
   });
+  const taken = new Set(offsets.map(({ inode }) => inode));
+  for (const offset of excluded) {
+    const inode = findFreeInode(offset.inode, taken);
+    taken.add(inode);
+    offsets.push({ ...offset, inode });
+  }
+  return offsets;
 }
 
 /**
@@ -91,11 +106,10 @@ async function matchSaved(
     return (await inspectFile(fs, found, compare)) === true;
   };
   const matches = await matchFiles(saved, await findFiles(fs, pattern), preferences, hasContent);
-  // Also look for rotated files. They no longer match the pattern, but must still be read to the end.
+  // Also look outside the pattern. A rotated file must be read to the end, and an excluded one keeps its offset.
   for (const file of saved.filter((each) => !matches.has(each))) {
     const found = await findRenamed(fs, file.path, file.inode);
-    const isRotated = found !== undefined && (file.isLeft || found.path !== file.path);
-    if (isRotated && (await hasContent(file, found))) matches.set(file, found);
+    if (found !== undefined && (await hasContent(file, found))) matches.set(file, found);
   }
   return matches;
 }

@@ -20,7 +20,7 @@ export class SubfolderWatch {
     this.#hasBegun = hasBegun;
   }
 
-  /** Call it before each scan. Throws SL-FILES-SUBFOLDER. */
+  /** Call it before each scan. Throws SL-FILES-PATTERN and SL-FILES-SUBFOLDER. */
   async check(): Promise<void> {
     const { fs, clock } = this.#context.runtime;
     if (clock.monotonicMs() < this.#dueMs) return;

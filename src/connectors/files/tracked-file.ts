@@ -26,6 +26,10 @@ const insertedBytesMax = 16 * 1024 * 1024;
 export class TrackedFile {
   inode: string;
   path: string;
+  /** See `Offset.matchedPath`. */
+  matchedPath: string | undefined;
+  /** See `Offset.isExcluded`. */
+  isExcluded: boolean | undefined;
   /** The file at the last scan, or null if no file had the content. */
   found: FoundFile | null = null;
   /** See `Offset.missingMs`. */
@@ -47,6 +51,8 @@ export class TrackedFile {
     this.#context = context;
     this.inode = offset.inode;
     this.path = offset.path;
+    this.matchedPath = offset.matchedPath;
+    this.isExcluded = offset.isExcluded;
     this.missingMs = offset.missingMs;
     this.read = pickReadPart(offset);
     this.acked = new AckedRanges(offset);
@@ -56,13 +62,19 @@ export class TrackedFile {
   }
 
   toOffset(): Offset {
-    const { inode, path, missingMs } = this;
-    return { inode, path, missingMs, ...this.acked.toStored(), ...this.read };
+    const { inode, path, matchedPath, missingMs, isExcluded } = this;
+    return { inode, path, matchedPath, missingMs, isExcluded, ...this.acked.toStored(), ...this.read };
+  }
+
+  /** Returns the fields of the offset that change if the content is in `found`, inside or outside the pattern. */
+  placeAt({ inode, path }: FoundFile, isOutside: boolean) {
+    const matchedPath = isOutside ? this.matchedPath : path;
+    return { inode, path, matchedPath, missingMs: undefined, isExcluded: undefined };
   }
 
   /** Notes that the content is now in `found`, which the caller has verified. */
-  moveTo(found: FoundFile): void {
-    Object.assign(this, { found, inode: found.inode, path: found.path, missingMs: undefined });
+  moveTo(found: FoundFile, isOutside = false): void {
+    Object.assign(this, { found }, this.placeAt(found, isOutside));
     this.#compared = { ...this.#compared, version: toVersion(found), isIntact: true };
   }
 

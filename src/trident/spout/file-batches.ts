@@ -117,15 +117,17 @@ export class FileBatches implements BatchCoordinator<readonly FileRange[]> {
 
   /** Continues where the last coordinator stopped. */
   async #loadOffsets(previous: readonly FileRange[]): Promise<Offset[]> {
-    const all = [...(await this.#offsets.load()), ...keepFileRanges(previous).map(toEndOffset)];
-    const offsets = [...new Map(all.map((offset) => [offset.inode, offset])).values()];
+    const byInode = new Map((await this.#offsets.load()).map((offset) => [offset.inode, offset]));
+    for (const range of keepFileRanges(previous))
+      byInode.set(range.inode, { ...toEndOffset(range), matchedPath: byInode.get(range.inode)?.matchedPath });
+    const offsets = [...byInode.values()];
     await requireFilesHost(this.#context, offsets);
     return offsets;
   }
 
   async #take(tracker: FileTracker, limit: BatchLimit): Promise<readonly FileRange[]> {
     const listed = await tracker.list();
-    this.#missing.check(listed.length);
+    await this.#missing.check(listed.length);
     await tracker.scan(listed);
     // ZooKeeper has recorded all earlier batches by now, so it is safe to store the offsets at their ends.
     await tracker.store();

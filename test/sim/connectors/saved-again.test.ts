@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { FileSpout, TopologyBuilder } from "../../../src/index.ts";
+import { dirname } from "../../../src/platform/base/paths.ts";
 import { pause, SeededRandom } from "../../../src/runtime/index.ts";
 import { MemoryTransactionalState, type TopologyContext, toSystemContext } from "../../../src/storm/topology/index.ts";
 import { FileBatchSpout, FixedBatchSpout, TridentTopology } from "../../../src/trident/index.ts";
@@ -56,7 +57,8 @@ async function start(build: Build, letters = "abc", pattern = "/in") {
   const transactional = new MemoryTransactionalState();
   const share = (context: TopologyContext) => void Object.assign(toSystemContext(context), { transactional });
   const lines: string[] = [];
-  const write = (to: string, text: string) => fs.writeFile(to, Buffer.from(text.replaceAll(/./g, "$&\n")));
+  const write = (to: string, text: string) =>
+    fs.makeDirectory(dirname(to)).then(() => fs.writeFile(to, Buffer.from(text.replaceAll(/./g, "$&\n"))));
   /** Returns the sorted new lines and the codes of the new errors. */
   const step = async (...changes: (() => Promise<unknown>)[]) => {
     for (const change of changes) {
@@ -68,10 +70,7 @@ async function start(build: Build, letters = "abc", pattern = "/in") {
   };
   const submit = () =>
     cluster.submit(build(pattern, lines, share), { "topology.sleep.spout.wait.strategy.time.ms": 100 });
-  await cluster.finish(
-    fs.makeDirectory("/in").then(() => write(path, letters)),
-    "the file",
-  );
+  await cluster.finish(write(path, letters), "the file");
   let running = await submit();
   assert.deepEqual(await step(), [[...letters].sort().join("")]);
   return {
@@ -83,6 +82,10 @@ async function start(build: Build, letters = "abc", pattern = "/in") {
     move: (from: string, to: string) => () => fs.rename(from, to),
     remove: (file: string) => () => fs.remove(file),
     wait: (delayMs: number) => () => pause(timers, delayMs),
+    /** Changes the pattern of the next submit. */
+    choose: (next: string) => async () => {
+      pattern = next;
+    },
     whileKilled: async (...changes: (() => Promise<unknown>)[]) => {
       await cluster.finish(running.kill(), "the end");
       await step(...changes);
@@ -92,7 +95,7 @@ async function start(build: Build, letters = "abc", pattern = "/in") {
     /** Leaves only the fields that 92f5a384b has stored. */
     downgrade: async () => {
       const { texts } = transactional as unknown as { texts: Map<string, string> };
-      const newer = ["inode", "end", "checksum", "head", "samples"];
+      const newer = ["inode", "end", "checksum", "head", "samples", "matchedPath"];
       const strip = (_key: string, value: Record<string, unknown> | null) =>
         value?.mark === undefined
           ? value
@@ -196,6 +199,53 @@ for (const [name, build] of Object.entries({
         }
         assert.deepEqual(await step(...changes), [added], `seed ${seed}`);
       }
+    });
+
+    for (const isOld of [false, true]) {
+      const stored = isOld ? "an old offset" : "an offset";
+
+      it(`stops at ${stored} while the pattern excludes its file, and then continues`, async () => {
+        const { step, write, choose, whileKilled, downgrade } = await start(build, "abc", "/in/**");
+        const old = "/in/old/a.txt";
+        assert.deepEqual(await step(write("de", old)), ["de"]);
+        assert.deepEqual(await whileKilled(...(isOld ? [downgrade] : []), choose("/in/*"), write("def", old)), [""]);
+        assert.deepEqual(await step(write("defg", old), write("abch")), ["h"]);
+        assert.deepEqual(await whileKilled(choose("/other/**"), write("xy", "/other/old/a.txt")), ["xy"]);
+        assert.deepEqual(await step(write("abchi")), [""]);
+        assert.deepEqual(await whileKilled(choose("/in/**"), write("xyz", "/other/old/a.txt")), ["fgi"]);
+      });
+
+      it(`finishes a rotated file from ${stored} after a restart, also with a wider pattern`, async () => {
+        const { write, move, choose, whileKilled, downgrade } = await start(build, "abc", path);
+        const rotated = isOld ? `${path}.1` : "/in/previous.log";
+        assert.deepEqual(await whileKilled(move(path, rotated), write("abcd", rotated), write("x")), ["dx"]);
+        assert.deepEqual(await whileKilled(...(isOld ? [downgrade] : []), write("abcde", rotated)), ["e"]);
+        assert.deepEqual(await whileKilled(choose("/in/*.txt"), write("abcdef", rotated)), ["f"]);
+      });
+    }
+
+    it("leaves a file for another one in its folder, and finishes it later although it was rotated", async () => {
+      const { write, move, choose, whileKilled } = await start(build, "abc", path);
+      assert.deepEqual(await whileKilled(choose("/in/b.txt"), write("x", "/in/b.txt"), write("abcd")), ["x"]);
+      assert.deepEqual(await whileKilled(move(path, `${path}.1`), write("e")), [""]);
+      assert.deepEqual(await whileKilled(choose(path)), ["de"]);
+      assert.deepEqual(await whileKilled(choose(`${path}*`)), [""]);
+      assert.deepEqual(await whileKilled(choose(path), write("abcdf", `${path}.1`)), [""]);
+    });
+
+    it("keeps the offsets of many excluded files, even if their folder is renamed", async () => {
+      const { step, write, move, choose, whileKilled } = await start(build, "abc", "/in/**");
+      const files = Array.from({ length: 260 }, (_, index) => write("x", `/in/old/${index}.txt`));
+      assert.deepEqual(await step(...files), ["x".repeat(260)]);
+      assert.deepEqual(await whileKilled(choose("/in/*")), [""]);
+      assert.deepEqual(await whileKilled(move("/in/old", "/in/older"), choose("/in/**")), [""]);
+    });
+
+    it("keeps the offset of an excluded file whose inode goes to another file", async () => {
+      const { step, write, move, choose, whileKilled } = await start(build);
+      assert.deepEqual(await whileKilled(choose("/new"), write("x", "/new/x.txt")), ["x"]);
+      assert.deepEqual(await step(write("yz"), move(path, "/new/y.txt"), write("abcd")), ["yz"]);
+      assert.deepEqual(await whileKilled(choose("/in")), ["d"]);
     });
 
     it("resumes from an offset without a checksum, and then notices a change", async () => {

@@ -112,6 +112,23 @@ describe("FileSpout", () => {
       assert.equal(reading.lines.toSorted().join(""), expected);
     });
 
+  for (const [pattern, advice] of Object.entries({
+    "/logs/*": "/logs/**",
+    "/logs/*.log": "/logs/**/*.log",
+    "/logs/*.csv": undefined,
+  }))
+    it(`suggests ${advice ?? "no other pattern"} if ${pattern} finds nothing and a subfolder has a log`, async () => {
+      const reading = new Reading();
+      await reading.write("may/1/a.log", "a\n");
+      await reading.begin(pattern);
+      await reading.end();
+      const reports = reading.cluster.errors.map(({ code, hint }) => [
+        code,
+        JSON.stringify(hint).match(/\/logs[^"\\]*/)?.[0],
+      ]);
+      assert.deepEqual(reports, [["SL-FILES-NONE", advice]]);
+    });
+
   it("follows a file across a rotation, and reads the new file too", async () => {
     const reading = new Reading();
     await reading.write("app.log", "1\n");

@@ -155,6 +155,21 @@ it("a FileSpout that is submitted from a copy of its folder reads only the added
   assert.deepEqual((await run({ path: "/copy/a.log" })).acked, ["a2"]);
 });
 
+it("savepoints carry the position of a file that the pattern excludes for a while", async () => {
+  const { run, cluster } = await setUp("file", 2);
+  const { fs } = cluster.runtime;
+  let { saved } = await run();
+  await cluster.finish(fs.writeFile("/a.log", Buffer.from("a0\na1\na2\n")), "another line");
+  await cluster.finish(fs.writeFile("/b.log", Buffer.from("b0\n")), "another file");
+  const results: string[][] = [];
+  for (const path of ["/b.log", "/b.log", "/*.log"]) {
+    const outcome = await run({ path, from: saved });
+    results.push([...outcome.acked, ...outcome.errors]);
+    saved = outcome.saved;
+  }
+  assert.deepEqual(results, [["b0"], [], ["a2"]]);
+});
+
 describe("a KafkaSpout", () => {
   it("keeps its consumer group's offset in a new state generation, unless the user asked for a reset", async () => {
     const { topic, run } = await setUp("kafka", 3);

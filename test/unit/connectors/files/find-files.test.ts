@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import { findFiles } from "../../../../src/connectors/files/find-files.ts";
+import { findFiles, matchesPattern } from "../../../../src/connectors/files/find-files.ts";
 import { bothSides } from "../../../contract/runtime/harness.ts";
 
 for (const side of bothSides.slice(-2)) {
@@ -8,16 +8,8 @@ for (const side of bothSides.slice(-2)) {
     it("are found by folder, path or glob, the oldest first", () =>
       side.run(async ({ runtime, directory }) => {
         const { fs, timers } = runtime;
-        for (const path of [
-          "b.log",
-          "a.log",
-          "c.log.1",
-          "c.log.2.gz",
-          ".hidden",
-          "in/x.log",
-          "in/deeper/x.log",
-          "(a+).log",
-        ]) {
+        const names = ["b.log", "a.log", "c.log.1", "c.log.2.gz", ".hidden", "in/x.log", "in/deeper/x.log", "(a+).log"];
+        for (const path of names) {
           await fs.makeDirectory(`${directory}/${path}`.replace(/\/[^/]*$/, ""));
           await fs.writeFile(`${directory}/${path}`, new Uint8Array(1));
           await new Promise<void>((resolve) => timers.after(15, resolve));
@@ -35,6 +27,20 @@ for (const side of bothSides.slice(-2)) {
         assert.deepEqual(await find("/(a+).log"), ["(a+).log"]);
         assert.deepEqual(await find("/none/*"), []);
         assert.deepEqual(await find("/a.log/*"), []);
+        for (const pattern of [
+          "",
+          "/*",
+          "/**",
+          "/**/x.log",
+          "/in",
+          "/*/x.log",
+          "/.h*",
+          "/c.log.2.gz",
+          "/in/**/deeper/*",
+        ]) {
+          const matching = names.filter((name) => matchesPattern(directory + pattern, `${directory}/${name}`));
+          assert.deepEqual(matching, await find(pattern), pattern);
+        }
       }));
   });
 }
