@@ -124,14 +124,16 @@ export class KafkaSpout extends BaseRichSpout {
     const { openReader } = getKafkaClients(this.context.runtime);
     const trialGroupId = isLocalRun(this.context) ? `${groupId}-local-${context.topologyId}` : undefined;
     const reader = await openReader({ bootstrapServers, topics, groupId, clientId, isolationLevel }, trialGroupId);
+    const group = new GroupPositions(this.context, reader, groupId);
+    const restored = await readPositions(this.context.savepoints.findRestored("kafka"));
     const consumer = new TopicConsumer({
       runtime: this.context.runtime,
       reader,
       topics,
       strategy: firstPollOffsetStrategy ?? "UNCOMMITTED_EARLIEST",
       commitMs: offsetCommitPeriodMs ?? commitMsDefault,
-      group: new GroupPositions(this.context, reader, groupId),
-      restored: await readPositions(this.context.savepoints.findRestored("kafka")),
+      group,
+      restored,
       isMine: (index) => index % tasks === thisTaskIndex,
       deleted: new DeletedRecords(this.context, null),
       onRecords: () => this.context.wakeUp(),
@@ -142,10 +144,13 @@ export class KafkaSpout extends BaseRichSpout {
       save: async () => {
         // Commit now, because after `savepoint --kill`, a plain `submit` resumes from the group's offsets.
         await consumer.tryCommit();
-        return consumer.findRefusal() ?? { kind: "kafka", entries: listPositions(consumer) };
+        const excluded = thisTaskIndex === 0 ? await group.loadExcluded() : [];
+        const positions = new Map([...excluded, ...consumer.positions]);
+        return consumer.findRefusal() ?? { kind: "kafka", entries: listPositions(positions) };
       },
     });
     this.context.addFailureCleanup(() => this.stop());
+    if (restored !== null && thisTaskIndex === 0) await group.storeExcluded(restored);
     await consumer.begin().catch((error: unknown) => {
       throw isStormLabError(error) ? error : kafkaUnreachableError(bootstrapServers, error);
     });
@@ -221,7 +226,7 @@ export class KafkaSpout extends BaseRichSpout {
   }
 }
 
-async function* listPositions({ positions }: TopicConsumer): SavedEntries {
+async function* listPositions(positions: KafkaPositions): SavedEntries {
   yield Array.from(positions, ([partition, position]) => [JSON.stringify(partition), JSON.stringify(position)]);
 }
 

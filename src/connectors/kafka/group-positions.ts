@@ -15,6 +15,8 @@ import {
   getGroupPositionsPath,
   getStateGeneration,
   isLocalRun,
+  kafkaGroupKey,
+  listKafkaSources,
   listTridentStates,
   listUpstreamIds,
   parseGenerationRecord,
@@ -36,6 +38,8 @@ export class GroupPositions {
   readonly #context: SystemContext;
   readonly #reader: KafkaReader;
   readonly #folder: string;
+  /** The topics that this topology reads with the group, in any of its spouts. */
+  readonly #topics: ReadonlySet<string>;
   /**
    * A state holds exactly the records before the stored position, and none if there is no such position. So the group's
    * offsets, which any client can move, are then ignored.
@@ -47,6 +51,8 @@ export class GroupPositions {
     this.#reader = reader;
     const { topologyName, components, thisComponentId } = context;
     this.#folder = resolveStatePath(context, getGroupPositionsPath(topologyName, groupId));
+    const members = components.filter(({ id, conf }) => id === thisComponentId || conf[kafkaGroupKey] === groupId);
+    this.#topics = new Set(listKafkaSources(members).flatMap(({ topics }) => topics));
     this.#feedsState = components
       .filter(({ conf }) => conf[stateKeys.kind] === "keyed" || listTridentStates(conf).length > 0)
       .some((component) => listUpstreamIds(component, components).has(thisComponentId));
@@ -88,6 +94,28 @@ export class GroupPositions {
       );
     for (const [partition, position] of positions)
       await transactional.set(`${this.#folder}/${formatPartition(partition)}`, JSON.stringify(position));
+  }
+
+  /** Loads the positions in topics that the spout no longer reads. A savepoint keeps them, in case it does again. */
+  async loadExcluded(): Promise<KafkaPositions> {
+    const { transactional } = this.#context;
+    const positions = new Map<string, KafkaPosition>();
+    for (const name of (await transactional.list(this.#folder)).filter((each) => this.#isExcluded(each))) {
+      const text = await transactional.get(`${this.#folder}/${name}`);
+      if (text) positions.set(name, JSON.parse(text) as KafkaPosition);
+    }
+    return positions;
+  }
+
+  /** Stores those of a savepoint's positions that no task reads from, and so no task would store. */
+  async storeExcluded(restored: KafkaPositions): Promise<void> {
+    for (const [name, position] of restored)
+      if (this.#isExcluded(name))
+        await this.#context.transactional.set(`${this.#folder}/${name}`, JSON.stringify(position));
+  }
+
+  #isExcluded(partitionName: string): boolean {
+    return !this.#topics.has(partitionName.replace(/-\d+$/, ""));
   }
 }
 

@@ -21,6 +21,7 @@ import {
   type TopologyContext,
   toSystemContext,
 } from "../../storm/topology/index.ts";
+import type { TridentCollector } from "../operations.ts";
 import type { BatchCoordinator, Emitter, ITridentSpout } from "./spout.ts";
 
 /** Where a KafkaTridentSpoutOpaque reads. It needs no consumer group, because ZooKeeper stores the offsets. */
@@ -85,26 +86,33 @@ export class KafkaTridentSpoutOpaque implements ITridentSpout<BatchRanges> {
 
   async getEmitter(streamId: string, _conf: Conf, context: TopologyContext): Promise<Emitter<BatchRanges>> {
     const tasks = context.getComponentTasks(context.thisComponentId).length;
-    const client = await this.connect(context);
     const system = toSystemContext(context);
-    const reader = new RangeReader(
-      client,
-      system.runtime.timers,
-      new DeletedRecords(system, streamId),
-      system.reportError,
-    );
+    const deleted = new DeletedRecords(system, streamId);
+    const open = async (topics: readonly string[]) => {
+      const client = await this.connect(context, topics);
+      return { topics, client, reader: new RangeReader(client, system.runtime.timers, deleted, system.reportError) };
+    };
+    let source = await open(this.config.topics);
     const decoder = new RecordDecoder(this.config.encoding, this.config.keyEncoding);
+    const read = async (ranges: NonNullable<BatchRanges>, collector: TridentCollector) => {
+      // A replayed batch may have been planned before a topic was removed from the spout.
+      const removed = ranges.filter(({ topic, from, to }) => from < to && !source.topics.includes(topic));
+      if (removed.length > 0) {
+        const { client, topics } = source;
+        source = await open([...topics, ...removed.map(({ topic }) => topic)]);
+        await client.close();
+      }
+      await source.reader.read(ranges, (range, record) => collector.emit(decoder.toValues(range, record)));
+    };
     return {
       emitBatch: (_transaction, ranges, collector) =>
-        reader.read(ranges?.filter((_, index) => index % tasks === context.thisTaskIndex) ?? [], (range, record) =>
-          collector.emit(decoder.toValues(range, record)),
-        ),
-      close: () => client.close(),
+        read(ranges?.filter((_, index) => index % tasks === context.thisTaskIndex) ?? [], collector),
+      close: () => source.client.close(),
     };
   }
 
-  private async connect(context: TopologyContext): Promise<KafkaReader> {
-    const { bootstrapServers, topics, isolationLevel = "read_uncommitted" } = this.config;
+  private async connect(context: TopologyContext, topics = this.config.topics): Promise<KafkaReader> {
+    const { bootstrapServers, isolationLevel = "read_uncommitted" } = this.config;
     const clientId = `${context.topologyName}-${context.thisTaskId}`;
     const system = toSystemContext(context);
     const { openReader } = getKafkaClients(system.runtime);

@@ -20,6 +20,8 @@ const notLeader = { kind: "refused", errorCode: 6 } as const;
 export class Topic {
   /** The offsets and values of each partition. There may be gaps. */
   readonly partitions: [offset: number, value: string][][];
+  /** The names under which the topic exists. */
+  readonly names = ["t"];
   readonly committed = new Map<string, number>();
   /** The first offset that was not removed. */
   firstOffset = 0;
@@ -42,20 +44,26 @@ export class Topic {
 
   /** Lets the spouts on this runtime read the topic. */
   serve(runtime: Runtime): void {
-    replaceKafkaClients(runtime, { ...getKafkaClients(runtime), openReader: async () => this.createReader(runtime) });
+    replaceKafkaClients(runtime, {
+      ...getKafkaClients(runtime),
+      openReader: async ({ topics }) => this.createReader(runtime, topics),
+    });
   }
 
-  createReader(runtime: Runtime): KafkaReader {
+  /** The reader lists only the partitions of `topics`. */
+  createReader(runtime: Runtime, topics: readonly string[] = ["t"]): KafkaReader {
     const respond = async <T>(look: () => T): Promise<T> => {
       await pause(runtime.timers, 1 + runtime.random.below(20));
       if (this.isAway) throw new Error("away");
       return look();
     };
     const listPartitions = (): readonly PartitionInfo[] =>
-      (this.isUnknown ? [] : this.partitions).map((_, partition) => {
-        const { [partition]: leader = 1 } = this.leaders;
-        return { topic: "t", partition, leader, topicId: this.topicId };
-      });
+      (this.isUnknown ? [] : topics.filter((topic) => this.names.includes(topic))).flatMap((topic) =>
+        this.partitions.map((_, partition) => {
+          const { [partition]: leader = 1 } = this.leaders;
+          return { topic, partition, leader, topicId: this.topicId };
+        }),
+      );
     const mapOffsets = (getOffset: (partition: number) => number) =>
       new Map(listPartitions().map((each) => [formatPartition(each), getOffset(each.partition)]));
     return {

@@ -29,6 +29,7 @@ interface RunOptions {
   readonly from?: readonly SavedEntry[];
   readonly conf?: Conf;
   readonly path?: string;
+  readonly topics?: readonly string[];
   /** Called while the spout is deactivated, after it has read all available input. */
   readonly meanwhile?: () => void;
 }
@@ -44,9 +45,16 @@ async function setUp(source: "file" | "kafka", count: number) {
   const text = records.map(([, value]) => `${value}\n`).join("");
   await cluster.finish(replaceFile(cluster.runtime.fs, "/a.log", Buffer.from(text)), "the file");
 
-  async function run({ fails = () => false, from, conf = {}, path = "/a.log", meanwhile }: RunOptions = {}) {
+  async function run({
+    fails = () => false,
+    from,
+    conf = {},
+    path = "/a.log",
+    topics = ["t"],
+    meanwhile,
+  }: RunOptions = {}) {
     const parts: SavepointPart[] = [];
-    const spout: IRichSpout = source === "file" ? new FileSpout(path) : createSpout(topic, cluster.runtime);
+    const spout: IRichSpout = source === "file" ? new FileSpout(path) : createSpout(topic, cluster.runtime, { topics });
     const open = spout.open.bind(spout);
     spout.open = (own: Conf, context: TopologyContext, collector: SpoutOutputCollector) => {
       Object.assign(Object.assign(toSystemContext(context), { transactional }).savepoints, {
@@ -171,6 +179,20 @@ it("savepoints carry the position of a file that the pattern excludes for a whil
 });
 
 describe("a KafkaSpout", () => {
+  it("stops reading a topic that is removed from its list, and savepoints carry the position until it is back", async () => {
+    const { topic, run } = await setUp("kafka", 2);
+    topic.names.push("u");
+    let { saved } = await run();
+    topic.partitions[0]?.push(...createRecords([2], "a"));
+    const results: string[][] = [];
+    for (const [index, topics] of [["u"], ["u"], ["t", "u"]].entries()) {
+      const outcome = await run({ topics, from: saved, conf: { [stateKeys.generation]: index + 1 } });
+      results.push(outcome.acked);
+      saved = outcome.saved;
+    }
+    assert.deepEqual(results, [["a0", "a1", "a2"], [], ["a2"]]);
+  });
+
   it("keeps its consumer group's offset in a new state generation, unless the user asked for a reset", async () => {
     const { topic, run } = await setUp("kafka", 3);
     topic.committed.set("t-0", 2);
