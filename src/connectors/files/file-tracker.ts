@@ -280,7 +280,7 @@ export class FileTracker {
     for (const file of lost) if (inodes.has(file.inode)) this.#displace(file);
   }
 
-  /** Frees the inode of a missing file. An excluded file keeps its offset, because an editor may have saved it again. */
+  /** Frees the inode of a missing file. An excluded file keeps its offset, as an editor may have saved it again. */
   #displace(file: TrackedFile): void {
     if (file.isExcluded) file.inode = findFreeInode(file.inode, new Set(Array.from(this.files, ({ inode }) => inode)));
     else this.files.delete(file);

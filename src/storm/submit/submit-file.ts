@@ -211,7 +211,7 @@ async function submitTopology(
   return { name, codeBytes, info, topology };
 }
 
-/** Throws SL-FILES-PATTERN and SL-FILES-SUBFOLDER. A folder that only the cluster's hosts have is checked by its spout. */
+/** Throws SL-FILES-PATTERN and SL-FILES-SUBFOLDER. A folder that only the hosts have is checked by its spout. */
 async function requireNoSubfolders({ runtime }: SubmitContext, { description }: StormTopology): Promise<void> {
   for (const pattern of description.components.flatMap(({ conf }) => (conf[stateKeys.files] ?? []) as string[])) {
     const error = await findSubfolderError(runtime.fs, pattern);
