@@ -7,6 +7,7 @@ import { findEnglishWords } from "../kit/english-words.ts";
 import { eventually, timeouts } from "../kit/index.ts";
 import { assertAccessible, TestBrowser, webSkipped } from "./browser.ts";
 import { fillInForms, shout, type Visit, waitForPolls, watchSubjectsChange } from "./page-journey.ts";
+import { runSteady } from "./steady-topology.ts";
 
 const still = { reducedMotion: "reduce" } as const;
 
@@ -74,6 +75,33 @@ describe("a page whose subject changes", { skip: webSkipped }, () => {
     const box = await election.boundingBox();
     assert.ok(box !== null && box.y + box.height <= 720, JSON.stringify(box));
     await lab.run(["fault", "heal"]);
+  });
+
+  it("shows no rate of zero for want of counts, and counts only the slots of live supervisors", async () => {
+    await runSteady(lab);
+    const [{ id }] = JSON.parse(await lab.run(["list", "-o", "json"])) as [{ id: string }];
+    await using page = await browser.open(`${url}#/topology/${id}`, still);
+    const rate = page.locator(".graph .rate").first();
+    assert.equal(await rate.textContent(), "?/s");
+    await rate.filter({ hasText: /^[1-9]/ }).waitFor();
+    await lab.run(["fault", "kill", "nimbus"]);
+    // A count that has not changed for twelve seconds has the rate zero.
+    const since = performance.now();
+    while (performance.now() - since < 13_000) await waitForPolls(page, /\/health/);
+    assert.match((await rate.textContent()) ?? "", /^[1-9]/);
+    await lab.run(["fault", "heal"]);
+
+    await page.goto(url);
+    await lab.run(["fault", "kill", "supervisor2"]);
+    await eventually(
+      async () => (await page.locator(".node .note").count()) === 1 || undefined,
+      timeouts.command,
+      "one supervisor",
+    );
+    const [used, total] = (await page.locator(".node .note").innerText()).match(/\d+/g) ?? [];
+    await page.locator(".tile", { hasText: `${used} / ${total}` }).waitFor();
+    await lab.run(["fault", "heal"]);
+    await lab.run(["kill", "recorded-word-count", "-w", "0"]);
   });
 
   it("keeps every view true while a topology is replaced and killed, and the cluster is stopped", async () => {

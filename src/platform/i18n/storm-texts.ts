@@ -61,7 +61,9 @@ export function describeAge(seconds: number): Text {
 
 /** Describes a statistics window, which Storm identifies by its length in seconds, or as `:all-time`. */
 export function describeWindow(window: string): Text {
-  return window === ":all-time" ? { en: "All time", zh: "全部时间" } : describeUptime(Number(window));
+  return window === ":all-time"
+    ? { en: "Since the workers started", zh: "worker 启动以来" }
+    : describeUptime(Number(window));
 }
 
 const units = [

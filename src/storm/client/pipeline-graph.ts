@@ -62,8 +62,7 @@ export function computeEdgeRates(
       const records = pipeline?.records.find((each) => each.component === from && each.stream === stream);
       const count =
         records?.count ?? executed.find((each) => each.component_id === from && each.stream_id === stream)?.value;
-      const rate =
-        count === undefined ? null : rates.add(`${id} ${records ? "records" : "tuples"} ${key}`, count, nowMs);
+      const rate = rates.add(`${id} ${records ? "records" : "tuples"} ${key}`, count ?? 0, nowMs);
       if (rate !== null) byEdge.set(key, rate);
     }
   return byEdge;

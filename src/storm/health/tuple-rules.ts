@@ -117,7 +117,9 @@ function reportFailures(
   const cause = findCause(spout, listDownstream(spout, counts), topology, outage);
   const severity = rateFailures(spout, cause, topology);
   const percent = Math.floor(100 * getFailedShare(spout)) || "<1";
-  const values = { topology: info.name, percent, failed: spout.failed, period: periodTexts[spout.window] };
+  // A restarted worker's counters begin at zero, so they may not cover the window yet.
+  const period = periodTexts[spout.seconds < Number(spout.window) ? ":all-time" : spout.window];
+  const values = { topology: info.name, percent, failed: spout.failed, period };
   if (isBatchCoordinatorId(spout.id)) {
     const text = {
       en: "run `{0}` to see the errors; if there are none, use smaller batches or increase the timeout",

@@ -4,7 +4,13 @@
  */
 
 import { describeScheduling, describeUptime } from "../../../platform/i18n/storm-texts.ts";
-import type { UiClusterSummary, UiNimbus, UiSnapshot, UiTopologySummary } from "../../../storm/client/index.ts";
+import type {
+  UiClusterSummary,
+  UiNimbus,
+  UiSnapshot,
+  UiSupervisor,
+  UiTopologySummary,
+} from "../../../storm/client/index.ts";
 import { findSeverity, type Severity } from "../../../storm/health/report.ts";
 import { useQuery } from "../client.ts";
 import type { LiveState } from "../live.ts";
@@ -74,10 +80,16 @@ interface TilesProps extends TranslatedProps {
   readonly isExplained: boolean;
 }
 
-/** The summary tiles. A slot counts as used once it is assigned, whereas nimbus waits for the next heartbeat. */
+/**
+ * The summary tiles. A slot counts as used once it is assigned, whereas nimbus waits for the next heartbeat. The slots
+ * of a supervisor that is down count on neither side.
+ */
 function Tiles({ t, snapshot: { topologies }, isExplained }: TilesProps): View {
   const query = useQuery<UiClusterSummary>("cluster/summary", everyMs);
-  const used = topologies.reduce((sum, { slots }) => sum + slots.length, 0);
+  const live = useQuery<{ supervisors: readonly UiSupervisor[] }>("supervisor/summary", everyMs).value?.supervisors;
+  const used = topologies
+    .flatMap(({ slots }) => slots)
+    .filter(({ host }) => live?.some((each) => each.host === host) ?? true).length;
   const renderTile = (label: string, value: string) =>
     h("div", { class: "tile" }, h("dt", null, label), h("dd", null, value));
   const draw = (summary: UiClusterSummary) =>

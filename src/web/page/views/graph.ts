@@ -80,7 +80,7 @@ export function GraphView({ t, page, names, shape, rates, pipeline, problems, wi
         return renderEdge(
           t,
           { ...edge, from: names.getName(edge.from), to: names.getName(edge.to), grouping },
-          rates.get(edge.key) ?? 0,
+          rates.get(edge.key) ?? null,
           graph.isVertical,
         );
       }),
@@ -123,21 +123,24 @@ function renderLegend(t: Translate): View {
   );
 }
 
+/** `rate` is null until it has been measured. */
 function renderEdge(
   t: Translate,
   { key, from, to, grouping, points }: LayoutEdge,
-  rate: number,
+  rate: number | null,
   isVertical: boolean,
 ): View {
   const { path, middle } = getEdgePath(points);
-  const text = t("perSecond", { rate: formatShortNumber(rate) });
-  const label = t("edgeLabel", { from, to, grouping, rate: formatShortNumber(rate) });
+  const shown = rate === null ? "?" : formatShortNumber(rate);
+  const text = t("perSecond", { rate: shown });
+  const label = t("edgeLabel", { from, to, grouping, rate: shown });
+  const isMoving = rate !== null && rate > 0;
   return h(
     "g",
-    { key, class: rate > 0 ? "edge moving" : "edge", role: "img", "aria-label": label },
+    { key, class: isMoving ? "edge moving" : "edge", role: "img", "aria-label": label },
     h("title", null, label),
     h("path", { d: path, class: "line", "marker-end": "url(#arrow)" }),
-    rate > 0
+    isMoving
       ? h("path", { d: path, class: "tuples", style: { animationDuration: `${computeDashSecs(rate)}s` } })
       : null,
     h("text", { ...middle, ...(isVertical ? { dx: -12, dy: 4 } : { dy: -8 }), class: "rate" }, text),

@@ -45,7 +45,7 @@ export function TopologyView({ t, id, tab }: TopologyProps): View {
   const path = `topology/${encodePathPart(id)}`;
   const query = useQuery<UiTopology>(`${path}?window=${window}${sys}`, everyMs);
   const page = query.value;
-  const metrics = useQuery<UiTopologyMetrics>(`storm-lab/${path}/streams?sys=true`, everyMs).value;
+  const { value: metrics, updatedMs } = useQuery<UiTopologyMetrics>(`storm-lab/${path}/streams?sys=true`, everyMs);
   const shape = useQuery<UiGraph>(`${path}/visualization?sys=true`, shapeEveryMs).value;
   const pipeline = useQuery<UiPipeline>(`storm-lab/${path}/pipeline`, pipelineEveryMs).value;
   const counts = useRef(new Rates()).current;
@@ -59,9 +59,8 @@ export function TopologyView({ t, id, tab }: TopologyProps): View {
     return [problemList, renderPanel(t, { ...query, value: null }, () => null, options)];
   const isStale = query.failure !== null;
   const drawn = withSystem ? null : pipeline;
-  // Keep measuring while another tab is open, because a rate takes seconds to compute.
-  const rates =
-    shape && metrics && computeEdgeRates(counts, { id, metrics, pipeline: drawn }, shape, performance.now());
+  // Keep measuring while another tab is open, because a rate takes seconds to compute. Stale counts keep their time.
+  const rates = shape && metrics && computeEdgeRates(counts, { id, metrics, pipeline: drawn }, shape, updatedMs);
   const systemBox = renderCheckbox(t("systemToo"), withSystem, setWithSystem);
   const renderGraph = () =>
     h(

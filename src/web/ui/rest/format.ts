@@ -8,7 +8,7 @@ export function formatUptime(secs: number): string {
 
 /** Formats a statistics window, such as `10m 0s` or `All time`. */
 export function formatWindow(window: string): string {
-  return describeWindow(window).en;
+  return window === allTime ? "All time" : describeWindow(window).en;
 }
 
 export const allTime = ":all-time";

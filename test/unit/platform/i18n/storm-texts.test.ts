@@ -33,6 +33,6 @@ describe("the texts for Storm's responses", () => {
     assert.deepEqual(describeUptime(93_784), { en: "1d 2h 3m 4s", zh: "1 天 2 小时 3 分钟 4 秒" });
     assert.deepEqual(describeUptime(0), { en: "", zh: "" });
     assert.deepEqual(describeWindow("86400"), { en: "1d 0h 0m 0s", zh: "1 天" });
-    assert.deepEqual(describeWindow(":all-time"), { en: "All time", zh: "全部时间" });
+    assert.deepEqual(describeWindow(":all-time"), { en: "Since the workers started", zh: "worker 启动以来" });
   });
 });
