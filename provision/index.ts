@@ -34,6 +34,7 @@ export {
   type Daemon,
   formatClusterFolder,
   getFolderOnNode,
+  listAllDaemons,
   listEndpoints,
   listUiUrls,
   type Node,

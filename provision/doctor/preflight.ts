@@ -24,6 +24,7 @@ import {
   findResourceProblems,
   getLaunchFilePath,
   getTraits,
+  listAllDaemons,
   listSteps,
   lostCodeError,
   type Preflight,
@@ -165,7 +166,7 @@ async function requireResources(
   file: string,
   id?: string,
 ): Promise<void> {
-  const own = layout.daemons.find((daemon) => daemon.id === id)?.node;
+  const own = listAllDaemons(layout).find((daemon) => daemon.id === id)?.node;
   const otherNodes = layout.nodes.map(({ name }) => name).filter((name) => name !== own);
   const cause = (await findResourceProblems(context, layout, otherNodes)).find(
     (each) => isDiskFull(each) || (each.severity === "error" && id !== undefined && each.values.process === id),
