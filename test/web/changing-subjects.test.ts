@@ -85,9 +85,8 @@ describe("a page whose subject changes", { skip: webSkipped }, () => {
     assert.equal(await rate.textContent(), "?/s");
     await rate.filter({ hasText: /^[1-9]/ }).waitFor();
     await lab.run(["fault", "kill", "nimbus"]);
-    // A count that has not changed for twelve seconds has the rate zero.
-    const since = performance.now();
-    while (performance.now() - since < 13_000) await waitForPolls(page, /\/health/);
+    // This is longer than a count may stay the same before its rate is zero.
+    for (let round = 0; round < 4; round++) await waitForPolls(page, /\/health/);
     assert.match((await rate.textContent()) ?? "", /^[1-9]/);
     await lab.run(["fault", "heal"]);
 

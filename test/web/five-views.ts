@@ -56,7 +56,7 @@ export const faults = {
     '"sink" of topology "throws" failed .*no such table.* \\((topology.ts|Faulty.java):\\d+\\)',
   ),
   "a bolt misses a file": submit("no-file", "error", "cannot find a file .*words.txt"),
-  "an error is over": submit("once", "resolved", "recovered from an error .*one bad line"),
+  "an error is over": submit("once", "resolved", "had its last error .*one bad line"),
   "a window has dropped a tuple": submit("late", "error", 'results of topology "late" may be wrong.* 1 late tuple'),
   "there are too few slots": submit("good", "warning", "2 of 3 requested workers", "--conf topology.workers=3"),
   "a topology names a wrong host": submit(

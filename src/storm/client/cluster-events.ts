@@ -22,7 +22,7 @@ export const clusterEventTexts = {
     zh: "{name} 已调度：新增 {addedSlots} 个 slot，收回 {removedSlots} 个",
   },
   "worker-started": { en: "{name}: worker started on {address}", zh: "{name}：{address} 上的 worker 启动" },
-  "worker-ended": { en: "{name}: worker on {address} exited", zh: "{name}：{address} 上的 worker 退出" },
+  "worker-ended": { en: "{name}: worker on {address} stopped", zh: "{name}：{address} 上的 worker 停止" },
   "tuple-sampled": {
     en: "{name}: {component} emitted {values}, which is being traced",
     zh: "{name}：{component} 发出 {values}，正在跟踪",

@@ -17,11 +17,8 @@ interface Sample extends Step {
   readonly earlier: readonly Step[];
 }
 
-/**
- * If a count has not grown for this time, its rate is 0. It is longer than the 10 s between two updates of Storm 1's
- * nimbus, which reads the heartbeats every `nimbus.monitor.freq.secs`.
- */
-const stillMs = 12_000;
+/** Longer than the 10 s between two updates of Storm 1's nimbus, which follows `nimbus.monitor.freq.secs`. */
+const stillMsMax = 12_000;
 /** Increases within this time of each other count as one step. */
 const stepMs = 500;
 /** Storm's `task.heartbeat.frequency.secs`. A first interval shorter than this may not cover a whole heartbeat. */
@@ -43,7 +40,7 @@ export class Rates {
       return null;
     }
     const elapsedMs = nowMs - before.atMs;
-    if (value === before.value) return elapsedMs > stillMs ? 0 : before.rate;
+    if (value === before.value) return elapsedMs > getStillMs(before) ? 0 : before.rate;
     if (elapsedMs < stepMs) return before.rate;
     if (before.isFirst && elapsedMs < heartbeatMs) {
       this.#seen.set(key, { value, atMs: nowMs, rate: null, earlier: [] });
@@ -56,6 +53,12 @@ export class Rates {
     this.#seen.set(key, { value, atMs: nowMs, rate, earlier });
     return rate;
   }
+}
+
+/** Returns how long a count must stay the same for its rate to be 0: until it has missed two of its usual steps. */
+function getStillMs({ atMs, earlier }: Sample): number {
+  const intervalMs = atMs - (earlier.at(-1)?.atMs ?? -Infinity);
+  return Math.min(stillMsMax, 2 * Math.max(heartbeatMs, intervalMs));
 }
 
 /** Returns the key that identifies a stream between two components. */

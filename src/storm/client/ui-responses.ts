@@ -108,6 +108,8 @@ export interface UiAddress {
 export type UiClusterEvent = {
   readonly seq: number;
   readonly atMs: number;
+  /** Set if the daemon couldn't read the cluster from this time until `atMs`. The event happened in between. */
+  readonly sinceMs?: number;
   readonly event: string;
   readonly id?: string;
   readonly name?: string;

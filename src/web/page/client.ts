@@ -1,5 +1,5 @@
 /** Sends the page's requests to the daemon. */
-import { type ErrorBody, type Failure, RefusalError, toFailure } from "./failure.ts";
+import { type ErrorBody, type Failure, overdue, RefusalError, toFailure } from "./failure.ts";
 import { useEffect, useState } from "./view.ts";
 
 export const apiRoot = "/api/v1/";
@@ -19,8 +19,9 @@ interface PollOptions {
 }
 
 const noResult = { value: null, failure: null, updatedMs: 0 };
-/** A frozen daemon never responds, and its last value must not pass for a live one. */
-const responseMsMax = 15_000;
+/** After this time without a response, the last value no longer passes for a live one. */
+const overdueMs = 6000;
+const responseMsMax = 30_000;
 const retryMsMax = 2000;
 const hiddenSlowdown = 5;
 
@@ -43,6 +44,8 @@ export function usePolling<T>(
     let timer = 0;
     const poll = async (): Promise<void> => {
       let waitMs = everyMs;
+      const markOverdue = () => setResult((before) => ({ ...before, failure: before.failure ?? overdue }));
+      timer = window.setTimeout(markOverdue, overdueMs);
       try {
         const value = await read(path, { signal: AbortSignal.timeout(responseMsMax) });
         if (isOver) return;
@@ -52,6 +55,7 @@ export function usePolling<T>(
         setResult((before) => ({ ...(before.path === path ? before : noResult), path, failure: toFailure(error) }));
         waitMs = Math.min(everyMs, retryMsMax);
       }
+      window.clearTimeout(timer);
       timer = window.setTimeout(() => void poll(), document.hidden ? waitMs * hiddenSlowdown : waitMs);
     };
     void poll();

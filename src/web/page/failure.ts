@@ -28,12 +28,14 @@ export class RefusalError extends Error {
   }
 }
 
-const noResponse: Failure = {
-  what: { en: "The UI daemon is not responding", zh: "UI 守护进程无响应" },
-  hint: suggest({ en: "run `{0}` to find the cause", zh: "请运行 `{0}` 查找原因" }, "storm-lab status"),
-};
+const hint = suggest({ en: "run `{0}` to find the cause", zh: "请运行 `{0}` 查找原因" }, "storm-lab status");
+const noResponse: Failure = { what: { en: "The UI daemon is not responding", zh: "UI 守护进程无响应" }, hint };
 
-/** Any other error of `fetch` means that no whole response has arrived. */
+/** It names no cause: the daemon may be frozen or waiting for another one, or the browser may have queued the request. */
+export const overdue: Failure = { what: { en: "Still waiting for current data", zh: "仍在等待最新数据" }, hint };
+
+/** Any other error of `fetch` means that the connection has failed. */
 export function toFailure(error: unknown): Failure {
-  return error instanceof RefusalError ? error.failure : noResponse;
+  if (error instanceof RefusalError) return error.failure;
+  return error instanceof DOMException && error.name === "TimeoutError" ? overdue : noResponse;
 }

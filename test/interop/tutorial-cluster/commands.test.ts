@@ -48,7 +48,7 @@ describe("commands on a hand-built Storm 1.1.1 cluster", () => {
   });
 
   it("reports a healthy cluster, its version, and what is unavailable", async () => {
-    await waitForText(/recovered from an error/, "status", ...config);
+    await waitForText(/had its last error/, "status", ...config);
     const status = await run("status", "--exit-code", ...config);
     for (const line of [
       /ZooKeeper: 3 of 3/,

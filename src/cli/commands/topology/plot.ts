@@ -19,10 +19,10 @@ export const plotCommand = defineCommand({
   },
   description: {
     en:
-      "Plots tuples per second, capacity and latency for each component. Dashed lines mark worker exits, rebalances, " +
+      "Plots tuples per second, capacity and latency for each component. Dashed lines mark stopped workers, rebalances, " +
       "kills and errors. The UI daemon keeps this data for an hour, even after the topology is killed. With -o json, " +
       "prints the numbers instead.",
-    zh: "绘制每个组件的每秒 tuple 数、负载和延迟。虚线标出 worker 退出、rebalance、kill 和错误。UI 守护进程会将这些数据保留一小时，topology 终止后也不例外。指定 -o json 时改为输出数值。",
+    zh: "绘制每个组件的每秒 tuple 数、负载和延迟。虚线标出 worker 停止、rebalance、kill 和错误。UI 守护进程会将这些数据保留一小时，topology 终止后也不例外。指定 -o json 时改为输出数值。",
   },
   args: [{ name: "<name>", summary: { en: "topology name", zh: "topology 名称" }, completes: "topology" }],
   options: [

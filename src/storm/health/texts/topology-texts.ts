@@ -345,10 +345,10 @@ cannot start a worker`,
   },
   "SL-DOCTOR-RECOVERED": {
     what: {
-      en: 'component "{component}" of topology "{topology}" recovered from an error {seconds} s ago: {error}',
-      zh: "{topology} 的 {component} 在 {seconds} 秒前出过错，现已恢复：{error}",
+      en: 'component "{component}" of topology "{topology}" had its last error {seconds} s ago: {error}',
+      zh: "{topology} 的 {component} 最近一次出错是在 {seconds} 秒前：{error}",
     },
-    why: { en: "the error has not recurred, and the topology is working", zh: "这个错误没有再出现，topology 工作正常" },
+    why: { en: "the error has not recurred, and the topology is running", zh: "这个错误没有再出现，topology 仍在运行" },
     hint: { en: "no action is needed", zh: "无需处理" },
   },
   "SL-DOCTOR-RESULTS": {

@@ -87,11 +87,11 @@ interface LeaderTerm {
 
 function listLeaderTerms(t: Translate, oldestFirst: readonly UiClusterEvent[]): LeaderTerm[] {
   const reigns: LeaderTerm[] = [];
-  for (const { event, atMs, host = "", port = 0 } of oldestFirst) {
+  for (const { event, atMs, sinceMs = atMs, host = "", port = 0 } of oldestFirst) {
     const leader = t.formatAddress(host, port);
     const last = reigns.at(-1);
     if (event === "leader-elected") reigns.push({ leader, fromMs: atMs, toMs: null });
-    else if (last?.leader === leader && last.toMs === null) reigns[reigns.length - 1] = { ...last, toMs: atMs };
+    else if (last?.leader === leader && last.toMs === null) reigns[reigns.length - 1] = { ...last, toMs: sinceMs };
   }
   return reigns.reverse();
 }

@@ -10,10 +10,13 @@ import { diffSnapshots } from "./diff-snapshots.ts";
 import { EventLog } from "./event-log.ts";
 
 const pollIntervalMs = 1000;
+/** A longer gap between two snapshots means that ZooKeeper was unavailable. */
+const gapMsMax = 5000;
 
 export class ClusterWatcher {
   readonly log: EventLog;
   #snapshot: ClusterSnapshot = emptySnapshot;
+  #snapshotAtMs = 0;
   /** The callbacks that wait for the first snapshot, or null once it has been taken. */
   #waiting: Set<() => void> | null = new Set();
   readonly #watcher: ZnodeWatcher;
@@ -28,7 +31,7 @@ export class ClusterWatcher {
       onValue: (snapshot) => {
         // Prefetch the names, because recording an event must not wait for nimbus.
         if (snapshot.leader !== null) for (const id of snapshot.topologies.keys()) void names?.fetch(id);
-        this.#onSnapshot(snapshot);
+        this.#onSnapshot(snapshot, runtime.clock.nowMs());
       },
     });
   }
@@ -51,13 +54,15 @@ export class ClusterWatcher {
     this.#watcher.stop();
   }
 
-  #onSnapshot(snapshot: ClusterSnapshot): void {
+  #onSnapshot(snapshot: ClusterSnapshot, nowMs: number): void {
     const before = this.#snapshot;
+    const gap = nowMs - this.#snapshotAtMs > gapMsMax && { sinceMs: this.#snapshotAtMs };
     this.#snapshot = snapshot;
+    this.#snapshotAtMs = nowMs;
     const waiting = this.#waiting;
     this.#waiting = null;
     // The initial snapshot produces no events.
-    if (waiting === null) this.log.add(diffSnapshots(before, snapshot));
+    if (waiting === null) this.log.add(diffSnapshots(before, snapshot).map((event) => ({ ...event, ...gap })));
     else for (const callback of waiting) callback();
   }
 }

@@ -39,7 +39,8 @@ async function createFixture() {
   const watch = new ClusterWatcher(ui.process.runtime, ui.state);
   const waitForEvent = (event: string) =>
     world.until(() => watch.log.listAfter(0)?.some((each) => each.event === event) === true, { what: event });
-  return { world, daemon: startDaemon, finish, lead, watch, until: waitForEvent };
+  const zooKeeperHosts = zooKeeper.servers.split(",").map((server) => server.replace(/:\d+$/, ""));
+  return { world, zooKeeperHosts, daemon: startDaemon, finish, lead, watch, until: waitForEvent };
 }
 
 function sendHeartbeat(state: ClusterState, startedSecs: number): Promise<void> {
@@ -99,6 +100,20 @@ describe("the event stream", () => {
     respond({ headers: new Map() }).begin((text) => void sent.push(text));
     await world.until(() => sent.length > 0, { what: "a snapshot" });
     assert.match(sent[0] ?? "", /event: snapshot\ndata: .*"id":"wc-1-1"/);
+  });
+
+  it("says since when it couldn't see the cluster, if the leader was lost meanwhile", async () => {
+    const { world, zooKeeperHosts, lead, watch, until } = await createFixture();
+    const nimbus = await lead("nimbus1");
+    await until("leader-elected");
+    const cutMs = world.nowMs;
+    world.kill(nimbus.process.pid);
+    world.partition(["ui"], zooKeeperHosts);
+    await world.until(() => world.nowMs > cutMs + 20_000, { what: "the outage" });
+    world.heal();
+    await until("leader-lost");
+    const { atMs = 0, sinceMs = atMs } = watch.log.listAfter(0)?.find(({ event }) => event === "leader-lost") ?? {};
+    assert.ok(atMs - sinceMs >= 20_000, `${atMs - sinceMs} ms`);
   });
 
   it("reports a lost leader and a lost supervisor when their sessions expire", async () => {

@@ -67,13 +67,19 @@ describe("a rate", () => {
         [500, 3000],
         [500, 4000],
         [700, 5000],
-        [700, 16_900],
-        [700, 17_100],
+        [700, 10_900],
+        [700, 11_100],
         [10, 18_000],
       ].map(([value = 0, nowMs = 0]) => rates.add("k", value, nowMs)),
       [null, null, null, null, 100, 100, 0, null],
       "a count that falls is another worker's",
     );
+  });
+
+  it("lasts between the updates of Storm 1's nimbus, which are ten seconds apart", () => {
+    const rates = new Rates();
+    for (const update of [0, 1, 2]) rates.add("k", update * 1000, update * 10_000);
+    assert.deepEqual([rates.add("k", 2000, 31_900), rates.add("k", 2000, 32_100)], [100, 0]);
   });
 
   it("is not too high if the first count is seen shortly before a heartbeat", () => {
@@ -159,8 +165,8 @@ describe("the graph of the page", () => {
 describe("the page's messages", () => {
   it("interpolate values in both languages", () => {
     const values = { name: "wc", address: "n1:6700" };
-    assert.equal(createPageTranslator("en")("worker-ended", values), "wc: worker on n1:6700 exited");
-    assert.equal(createPageTranslator("zh")("worker-ended", values), "wc：n1:6700 上的 worker 退出");
+    assert.equal(createPageTranslator("en")("worker-ended", values), "wc: worker on n1:6700 stopped");
+    assert.equal(createPageTranslator("zh")("worker-ended", values), "wc：n1:6700 上的 worker 停止");
   });
 });
 
