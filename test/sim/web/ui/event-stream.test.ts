@@ -113,7 +113,7 @@ describe("the event stream", () => {
     world.heal();
     await until("leader-lost");
     const { atMs = 0, sinceMs = atMs } = watch.log.listAfter(0)?.find(({ event }) => event === "leader-lost") ?? {};
-    assert.ok(atMs - sinceMs >= 20_000, `${atMs - sinceMs} ms`);
+    assert.ok(Math.abs(sinceMs - cutMs) <= 1000 && atMs > cutMs + 20_000, JSON.stringify({ cutMs, sinceMs, atMs }));
   });
 
   it("reports a lost leader and a lost supervisor when their sessions expire", async () => {
