@@ -33,7 +33,7 @@ export interface UiClientOptions {
   readonly runtime: Runtime;
   /** The daemon's address, such as `http://127.0.0.1:8080`. */
   readonly url: string;
-  /** The value of `storm-lab.ui.token`. A daemon that is reachable from other machines requires it of all but its owner. */
+  /** The value of `storm-lab.ui.token`. A daemon that other machines can reach requires it of all but its owner. */
   readonly token?: string | null;
   /** The response timeout. Default: 10 s, because the daemon has to call nimbus. */
   readonly timeoutMs?: number;

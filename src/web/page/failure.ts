@@ -31,7 +31,7 @@ export class RefusalError extends Error {
 const hint = suggest({ en: "run `{0}` to find the cause", zh: "请运行 `{0}` 查找原因" }, "storm-lab status");
 const noResponse: Failure = { what: { en: "The UI daemon is not responding", zh: "UI 守护进程无响应" }, hint };
 
-/** It names no cause: the daemon may be frozen or waiting for another one, or the browser may have queued the request. */
+/** Names no cause: the daemon may be frozen or waiting for another, or the browser may have queued the request. */
 export const overdue: Failure = { what: { en: "Still waiting for current data", zh: "仍在等待最新数据" }, hint };
 
 /** Any other error of `fetch` means that the connection has failed. */

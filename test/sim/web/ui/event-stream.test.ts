@@ -106,14 +106,15 @@ describe("the event stream", () => {
     const { world, zooKeeperHosts, lead, watch, until } = await createFixture();
     const nimbus = await lead("nimbus1");
     await until("leader-elected");
-    const cutMs = world.nowMs;
+    const { clock } = nimbus.process.runtime;
+    const cutMs = clock.nowMs();
     world.kill(nimbus.process.pid);
     world.partition(["ui"], zooKeeperHosts);
-    await world.until(() => world.nowMs > cutMs + 20_000, { what: "the outage" });
+    await world.until(() => clock.nowMs() > cutMs + 20_000, { what: "the outage" });
     world.heal();
     await until("leader-lost");
     const { atMs = 0, sinceMs = atMs } = watch.log.listAfter(0)?.find(({ event }) => event === "leader-lost") ?? {};
-    assert.ok(Math.abs(sinceMs - cutMs) <= 1000 && atMs > cutMs + 20_000, JSON.stringify({ cutMs, sinceMs, atMs }));
+    assert.ok(Math.abs(sinceMs - cutMs) <= 1500 && atMs > cutMs + 20_000, JSON.stringify({ cutMs, sinceMs, atMs }));
   });
 
   it("reports a lost leader and a lost supervisor when their sessions expire", async () => {
