@@ -46,7 +46,7 @@ export { copyFolder, createTemporaryFolder, listFiles, type TemporaryFolder } fr
 export { forwardPort, type PortForward } from "./forward-port.ts";
 export { ForwardingSocket } from "./forwarding-socket.ts";
 export { checkAddressHint, describeListenFailure, isPortTaken } from "./listen-failure.ts";
-export type { LogLine, LogSink } from "./log.ts";
+export { createLog, type LogLine, type LogSink } from "./log.ts";
 export {
   ignoreDenied,
   ignoreMissing,

@@ -35,7 +35,14 @@ export { TaskRunner } from "./runner.ts";
 export { SpoutTask } from "./spout-task.ts";
 export type { StateSize, WorkerIdentity } from "./task-context.ts";
 export { TaskContext, type TaskSystem } from "./task-context.ts";
-export { getUserCodeScope, openTaskScope, runInModuleScope, type TaskScope, type UserCodeScope } from "./task-scope.ts";
+export {
+  getUserCodeScope,
+  openTaskScope,
+  runInModuleScope,
+  runOutsideUserCode,
+  type TaskScope,
+  type UserCodeScope,
+} from "./task-scope.ts";
 export { readTracingConf, type TracingConf } from "./tracing-conf.ts";
 export { type ExtraAnchor, lateEdgeHi, Root, TaskTuple } from "./tuple.ts";
 export { Wiring } from "./wiring.ts";

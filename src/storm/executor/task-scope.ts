@@ -12,7 +12,7 @@ export interface TaskScope {
 /** The scope of a task, or of the module that builds the topology. */
 export type UserCodeScope = TaskScope | "module";
 
-const scopes = new AsyncLocalStorage<UserCodeScope>();
+const scopes = new AsyncLocalStorage<UserCodeScope | null>();
 
 /** Returns the scope of the running code, or null if it is not user code. */
 export function getUserCodeScope(): UserCodeScope | null {
@@ -22,6 +22,10 @@ export function getUserCodeScope(): UserCodeScope | null {
 /** Runs `call` in the scope that is used to load the user's module. */
 export function runInModuleScope<T>(call: () => T): T {
   return scopes.run("module", call);
+}
+
+export function runOutsideUserCode<T>(call: () => T): T {
+  return scopes.run(null, call);
 }
 
 export function runInTaskScope<T>(scope: TaskScope, call: () => T): T {

@@ -28,7 +28,7 @@ import { getLocalHostname, register, unwantedWorkerError, type WorkerSlot } from
 import { ShutdownTimeout } from "./shutdown-timeout.ts";
 import { readTopologyFiles, type TopologyFiles } from "./topology-files.ts";
 import { watchCluster } from "./watch-cluster.ts";
-import type { WorkerLog } from "./worker-log.ts";
+import { detachLogFromTasks, type WorkerLog } from "./worker-log.ts";
 import type { LoadCode, PortHolder, StartWorkerOptions } from "./worker-options.ts";
 
 /** A new worker waits this long for an assignment of its slot. */
@@ -92,7 +92,7 @@ export class ClusterWorker {
     this.#portHolder = portHolder ?? (() => Promise.resolve(null));
     this.#paths = new NodePaths(conf.getString("storm.local.dir"), conf.getString("storm.log.dir"));
     this.#shutdown = new ShutdownTimeout(runtime, this.#paths.worker(slot.workerId));
-    this.#state = openClusterState(runtime, {
+    this.#state = openClusterState(detachLogFromTasks(runtime), {
       ...getZooKeeperSettings(conf),
       // If data in ZooKeeper is unreadable, the worker continues with the last value that it read.
       isStrict: true,
@@ -219,7 +219,7 @@ export class ClusterWorker {
   #watchCluster(): void {
     watchCluster({
       signal: this.#scope.signal,
-      runtime: this.#runtime,
+      runtime: detachLogFromTasks(this.#runtime),
       conf: this.#conf,
       state: this.#state,
       slot: this.#slot,

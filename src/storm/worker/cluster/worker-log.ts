@@ -2,7 +2,8 @@
  * Writes the lines of worker.log in Storm's order: time, logger, thread, level, message. What user code prints appears
  * under the logger STDIO, with the thread name of the running executor.
  */
-import type { LogLine, LogSink } from "../../../runtime/index.ts";
+import { createLog, type LogLine, type LogSink, type Runtime } from "../../../runtime/index.ts";
+import { runOutsideUserCode } from "../../executor/index.ts";
 import { LogLevels } from "./log-levels.ts";
 
 export interface WorkerLogOptions {
@@ -33,6 +34,16 @@ export class WorkerLog {
     const line: LogLine = { timeMs: this.#options.nowMs(), level: "info", name: "", message: text, fields: {} };
     this.#options.write(formatStormLine(line, "STDIO", this.threadName() ?? "main"));
   }
+}
+
+/**
+ * Returns a runtime whose log lines belong to no task. A connection that all tasks share inherits the scope of the one
+ * whose call has opened it, and so do its callbacks.
+ */
+export function detachLogFromTasks(runtime: Runtime): Runtime {
+  const { name, clock, log } = runtime;
+  const sink: LogSink = ({ level, message, fields }) => runOutsideUserCode(() => log.write(level, message, fields));
+  return { ...runtime, log: createLog({ name, level: "trace", nowMs: () => clock.nowMs(), sink }) };
 }
 
 /**

@@ -73,7 +73,7 @@ function renderElections(t: Translate, { events, snapshot }: LiveState): View {
         "li",
         { key: `${fromMs}` },
         h("span", { class: toMs === null ? "reign" : "reign over" }, leader),
-        ` ${formatClockTime(fromMs)} – ${toMs === null ? "" : formatClockTime(toMs)}`,
+        ` ${formatClockTime(fromMs)} – ${formatEnd(toMs)}`,
       ),
     ),
   );
@@ -82,7 +82,13 @@ function renderElections(t: Translate, { events, snapshot }: LiveState): View {
 interface LeaderTerm {
   readonly leader: string;
   readonly fromMs: number;
-  readonly toMs: number | null;
+  /** Null while the term lasts. A term that has ended while the ui daemon was down has no known end. */
+  readonly toMs: number | "unknown" | null;
+}
+
+function formatEnd(toMs: LeaderTerm["toMs"]): string {
+  if (toMs === null) return "";
+  return toMs === "unknown" ? "?" : formatClockTime(toMs);
 }
 
 function listLeaderTerms(t: Translate, oldestFirst: readonly UiClusterEvent[]): LeaderTerm[] {
@@ -90,8 +96,10 @@ function listLeaderTerms(t: Translate, oldestFirst: readonly UiClusterEvent[]): 
   for (const { event, atMs, sinceMs = atMs, host = "", port = 0 } of oldestFirst) {
     const leader = t.formatAddress(host, port);
     const last = reigns.at(-1);
-    if (event === "leader-elected") reigns.push({ leader, fromMs: atMs, toMs: null });
-    else if (last?.leader === leader && last.toMs === null) reigns[reigns.length - 1] = { ...last, toMs: sinceMs };
+    const isElection = event === "leader-elected";
+    if (last?.toMs === null && (isElection || last.leader === leader))
+      reigns[reigns.length - 1] = { ...last, toMs: isElection ? "unknown" : sinceMs };
+    if (isElection) reigns.push({ leader, fromMs: atMs, toMs: null });
   }
   return reigns.reverse();
 }

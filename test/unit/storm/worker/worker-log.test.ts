@@ -1,8 +1,10 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import type { LogConfig, LogLevelAction } from "../../../../src/platform/wire/thrift/index.ts";
+import { SimulatedWorld } from "../../../../src/runtime/simulated/index.ts";
+import { getUserCodeScope, runInTaskScope } from "../../../../src/storm/executor/task-scope.ts";
 import { LogLevels } from "../../../../src/storm/worker/cluster/log-levels.ts";
-import { WorkerLog } from "../../../../src/storm/worker/cluster/worker-log.ts";
+import { detachLogFromTasks, WorkerLog } from "../../../../src/storm/worker/cluster/worker-log.ts";
 
 function config(
   ...levels: [logger: string, level: string, untilMs?: number | undefined, action?: LogLevelAction][]
@@ -25,6 +27,15 @@ function config(
 describe("a worker's log", () => {
   const lines: string[] = [];
   const log = new WorkerLog({ nowMs: () => Date.UTC(2026, 0, 31, 12), write: (text) => lines.push(text) });
+
+  it("doesn't attribute a shared connection's lines to the task that has opened it", () => {
+    const scopes: unknown[] = [];
+    const world = new SimulatedWorld({ seed: 1, log: () => void scopes.push(getUserCodeScope()) });
+    const { runtime } = world.start({ host: "node2" });
+    const task = { componentId: "split", taskIds: [3] };
+    for (const each of [runtime, detachLogFromTasks(runtime)]) runInTaskScope(task, () => each.log.warn("lost"));
+    assert.deepEqual(scopes, [task, null]);
+  });
 
   it("has Storm's order: time, logger, thread, level, message", () => {
     const line = { timeMs: Date.UTC(2026, 0, 31, 12, 0, 0, 7), name: "worker-6700", fields: { port: 6700 } };
