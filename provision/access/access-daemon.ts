@@ -5,13 +5,12 @@ import { getKeepRunningPath } from "../cluster/keep-running-script.ts";
 import type { ClusterLayout } from "../cluster/layout.ts";
 import { readPidFile } from "../machine/managed-process.ts";
 
-/** `configFile` is in `nodeN/conf`. Rejects if the port is taken. */
-export async function openAccessPort(runtime: Runtime, configFile: string): Promise<Listener> {
-  // This code is loaded only when somebody looks at the web UI.
-  const describeNode = async (words: readonly string[]) => {
-    const { describeOwnNode } = await import("../operations/node-reports.ts");
-    return describeOwnNode(runtime, resolve(configFile, "../../.."), words);
-  };
+/** For `describeNode`, see `serveAccess`. Rejects if the port is taken. */
+export async function openAccessPort(
+  runtime: Runtime,
+  configFile: string,
+  describeNode: (args: readonly string[]) => Promise<string>,
+): Promise<Listener> {
   const config = JSON.parse(Buffer.from(await runtime.fs.readFile(configFile)).toString());
   const listener = await serveAccess(runtime, createLinuxAccounts(), config, describeNode);
   runtime.log.info(`The access daemon is listening on port ${listener.port}`);

@@ -357,7 +357,7 @@ export const modules: readonly Module[] = [
     ],
     entryPoints: [
       "index.ts", "access/access-daemon.ts", "access/service-proxy.ts", "access/run-prometheus.ts",
-      "forwarder/run-forwarder.ts", "operations/prepare-java.ts",
+      "forwarder/run-forwarder.ts", "operations/prepare-java.ts", "operations/node-reports.ts",
       "data-loss/watch-services.ts", "idle/track-use.ts", "machine/managed-process.ts", "processes/probe-data.ts",
     ],
   },

@@ -57,8 +57,13 @@ export const serviceCommand = defineCommand({
     const runtime = context.openRuntime({ name: "service", keepsFilesPrivate: true });
     if (service === "access") {
       const { openAccessPort, restartAfterExit } = await import("../../../../provision/access/access-daemon.ts");
+      // This code is loaded only when somebody looks at the web UI.
+      const describeNode = async (words: readonly string[]) => {
+        const { describeOwnNode } = await import("../../../../provision/operations/node-reports.ts");
+        return describeOwnNode(runtime, resolve(options.config, "../../.."), words);
+      };
       // The port comes first, so that only one of two simultaneous restarts writes the pid file.
-      const listener = await openAccessPort(runtime, options.config);
+      const listener = await openAccessPort(runtime, options.config, describeNode);
       const run = () => restartAfterExit(runtime, options.config).then(() => waitForAbort(context.interrupted));
       releaseMemoryWhenIdle(runtime, releaseMemory, false);
       await withPidFile(runtime, input, run).finally(() => listener.close());

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import type { LogConfig, LogLevelAction } from "../../../../src/platform/wire/thrift/index.ts";
 import { SimulatedWorld } from "../../../../src/runtime/simulated/index.ts";
-import { getUserCodeScope, runInTaskScope } from "../../../../src/storm/executor/task-scope.ts";
+import { getUserCodeScope, openTaskScope } from "../../../../src/storm/executor/index.ts";
 import { LogLevels } from "../../../../src/storm/worker/cluster/log-levels.ts";
 import { detachLogFromTasks, WorkerLog } from "../../../../src/storm/worker/cluster/worker-log.ts";
 
@@ -33,7 +33,8 @@ describe("a worker's log", () => {
     const world = new SimulatedWorld({ seed: 1, log: () => void scopes.push(getUserCodeScope()) });
     const { runtime } = world.start({ host: "node2" });
     const task = { componentId: "split", taskIds: [3] };
-    for (const each of [runtime, detachLogFromTasks(runtime)]) runInTaskScope(task, () => each.log.warn("lost"));
+    for (const each of [runtime, detachLogFromTasks(runtime)])
+      openTaskScope(task).runInAsyncScope(() => each.log.warn("lost"));
     assert.deepEqual(scopes, [task, null]);
   });
 
