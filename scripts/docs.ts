@@ -15,7 +15,7 @@ import { renderCommandsPage } from "./docs/commands-page.ts";
 import { fillCoursePlan } from "./docs/course-plan.ts";
 import { renderDashboardKeys, renderDashboardPage } from "./docs/dashboard-page.ts";
 import { renderDifferencesPage } from "./docs/differences-page.ts";
-import { renderEnginesPage, renderFeatureTable } from "./docs/engines-page.ts";
+import { renderFeatureTable } from "./docs/engines-page.ts";
 import { readExplanations } from "./docs/error-definitions.ts";
 import { renderErrorCodeType, renderErrorsPage, renderExplanationsJson } from "./docs/errors-page.ts";
 import { renderBookFigures } from "./docs/figures/index.ts";
@@ -30,11 +30,11 @@ writeFileSync(join(docs, "..", "src", "cli", "error-explanations.json"), renderE
 writeFileSync(join(docs, "..", "src", "platform", "base", "error-code.ts"), renderErrorCodeType(explanations));
 writeFileSync(join(docs, "..", "NOTICE"), renderNotice());
 writeFileSync(join(docs, "dashboard.md"), renderDashboardPage());
-writeFileSync(join(docs, "engines.md"), renderEnginesPage(features));
 writeFileSync(join(docs, "storm-yaml.md"), renderStormYamlPage(knownKeys));
 const generatedParts = {
   "design/modules.md": renderModulesTable(modules),
   "dashboard.zh.md": renderDashboardKeys("zh"),
+  "engines.md": renderFeatureTable(features, "en"),
   "engines.zh.md": renderFeatureTable(features, "zh"),
   "storm-yaml.zh.md": renderKeyTables(knownKeys, "zh"),
 };

@@ -1,6 +1,6 @@
 /**
  * The published package `storm-lab/lab`. A lab's `lab.ts` imports it, in `labs/` and in any other folder.
- * docs/labs.md explains how.
+ * docs/writing-labs.md explains how.
  */
 
 export { findScheduleProblem, type SchedulerInput, type SchedulerOutput } from "./storm/scheduler/index.ts";

@@ -58,7 +58,7 @@ it("has the page that answers a question among the first five results", async ()
     "docs/drpc.md": ["How do I call a DRPC function?", "如何调用 DRPC 函数"],
     "07-when-a-worker-dies": ["what happens when a worker dies", "worker 挂了会怎么样"],
     "docs/install.md": ["how do I install it on Windows", "怎么在 Windows 上安装"],
-    "docs/class.md": ["how do I grade homework", "老师怎么批改作业"],
+    "docs/homework.md": ["how do I grade homework", "老师怎么批改作业"],
   };
   for (const [page, questions] of Object.entries(answers))
     for (const question of questions) {

@@ -1,4 +1,4 @@
-/** Follows "Homework" of docs/class.md: sets a task, hands it out, and marks submissions, some of them broken. */
+/** Follows docs/homework.md: sets a task, hands it out, and marks submissions, some of them broken. */
 import assert from "node:assert/strict";
 import { appendFile, cp, mkdir, readdir, readFile, writeFile } from "node:fs/promises";
 import { after, before, describe, it } from "node:test";
@@ -46,13 +46,13 @@ describe("homework", () => {
     assert.match(await runAs("teacher", ["lab", "verify", "chance"], 8), /cannot determine whether your solution/);
   });
 
-  it("fails verification if a known wrong program gets full marks, until the generator of docs/class.md is added", async () => {
+  it("fails verification if a known wrong program gets full marks, until the generator of docs/homework.md is added", async () => {
     await cp(folder.join("orders"), folder.join("lenient"), { recursive: true });
     const mistake = { name: "caps", edit: "topology.ts", from: "+ amount", to: "+ Math.min(amount, 400)" };
     const mistakes = { result: [{ ...mistake, fails: "wrong-result", hidden: true }] };
     await writeFile(folder.join("lenient/mistakes.yaml"), JSON.stringify(mistakes));
     assert.match(await runAs("teacher", ["lab", "verify", "lenient"], 8), /✗.*"caps, on the hidden inputs"/);
-    const [, code = ""] = /```js\n(.*?)```/s.exec(await readFile(`${repositoryRoot}/docs/class.md`, "utf8")) ?? [];
+    const [, code = ""] = /```js\n(.*?)```/s.exec(await readFile(`${repositoryRoot}/docs/homework.md`, "utf8")) ?? [];
     await writeFile(folder.join("lenient/hidden/friday.ts"), code);
     assertEveryStageHolds(await runAs("teacher", ["lab", "verify", "lenient"]));
   });
@@ -68,8 +68,9 @@ describe("homework", () => {
     await runAs("chen", ["lab", "check"]);
   });
 
-  it("may have its checks in code, as docs/labs.md shows it", async () => {
-    const [, code = ""] = /```ts\n(.*?)```/s.exec(await readFile(`${repositoryRoot}/docs/labs.md`, "utf8")) ?? [];
+  it("may have its checks in code, as docs/writing-labs.md shows it", async () => {
+    const [, code = ""] =
+      /```ts\n(.*?)```/s.exec(await readFile(`${repositoryRoot}/docs/writing-labs.md`, "utf8")) ?? [];
     await mkdir(folder.join("notes"));
     await writeFile(folder.join("notes/lab.ts"), `import { pause } from "storm-lab/lab";\nvoid pause;\n${code}`);
     await writeFile(folder.join("notes/zh.md"), "# 笔记\n\n- 写笔记\n\n## write: 写\n\n写 notes.txt。\n");

@@ -7,7 +7,7 @@ import { findAbsent, type Lockfile } from "../../scripts/dependencies/lockfile-g
 import { renderCommandsPage } from "../../scripts/docs/commands-page.ts";
 import { renderDashboardKeys, renderDashboardPage } from "../../scripts/docs/dashboard-page.ts";
 import { renderDifferencesPage } from "../../scripts/docs/differences-page.ts";
-import { renderEnginesPage, renderFeatureTable } from "../../scripts/docs/engines-page.ts";
+import { renderFeatureTable } from "../../scripts/docs/engines-page.ts";
 import { readExplanations } from "../../scripts/docs/error-definitions.ts";
 import { renderErrorCodeType, renderErrorsPage, renderExplanationsJson } from "../../scripts/docs/errors-page.ts";
 import { renderModulesTable } from "../../scripts/docs/modules-table.ts";
@@ -86,7 +86,7 @@ describe("error codes and generated documents", () => {
   });
 
   it("match the feature table in docs/engines.md (npm run docs)", () => {
-    assert.equal(read("docs/engines.md"), renderEnginesPage(features));
+    assert.ok(read("docs/engines.md").includes(renderFeatureTable(features, "en")));
     assert.ok(read("docs/engines.zh.md").includes(renderFeatureTable(features, "zh")));
   });
 

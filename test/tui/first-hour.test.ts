@@ -1,33 +1,22 @@
 /**
  * Simulates a new user's first hour, from `npm start` to the end of lab 2, in two terminals. The commands are read from
- * the screen. The student's own edits and answers are scripted. With `STORM_LAB_TRANSCRIPT=1`, the test also plays it
- * in Chinese, and writes docs/first-hour.md and its translation again. Then run `npm run translated --
- * docs/first-hour.zh.md`.
+ * the screen. The student's own edits and answers are scripted. docs/first-hour.md describes the same steps.
  */
 
 import assert from "node:assert/strict";
-import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { describe, it } from "node:test";
-import {
-  type Catalogue,
-  createTranslator,
-  type Language,
-  languages,
-  type Translator,
-} from "../../src/platform/i18n/index.ts";
+import { type Catalogue, createTranslator, type Language, type Translator } from "../../src/platform/i18n/index.ts";
 import { findLab } from "../../src/teaching/lab-engine/index.ts";
 import { wizardTexts } from "../../src/tui/wizard/index.ts";
 import { createClusterHome } from "../e2e/cluster-processes.ts";
 import { repositoryRoot, textPattern } from "../kit/index.ts";
 import { builtInLabs } from "../kit/labs.ts";
-import { listEdits, saveSolution } from "./student-edits.ts";
+import { saveSolution } from "./student-edits.ts";
 import { TestTerminal, tuiSkipped } from "./terminal.ts";
 
 /** The terminal is so large that all output stays on the screen and no line wraps. */
 const size = { columns: 600, rows: 700 };
-/** How many of the counting bolt's printouts the transcript keeps. */
-const printsKept = 2;
 const prompt = "$ ";
 const enter = "\r";
 
@@ -44,33 +33,8 @@ const screenTexts = {
   finished: { en: "Lab 2 is complete", zh: "实验 2 已完成" },
 } as const satisfies Catalogue;
 
-const pageTexts = {
-  head: {
-    en: `# The first hour
-
-[中文](first-hour.zh.md)
-
-This page is a transcript of two terminals, from running \`npm start\` in a fresh clone to finishing lab 2. An automated test
-(\`npm test -- --kinds tui first-hour\`) reproduces the session by following only the instructions on the screen.`,
-    zh: `# 第一个小时
-
-[English](first-hour.md)
-
-本页展示两个终端：从在新下载的源码里运行 \`npm start\`，直到实验 2 结束。一个测试
-（\`npm test -- --kinds tui first-hour\`）会重复这些步骤，而且只输入屏幕上提示的内容。`,
-  },
-  left: { en: "The lab terminal", zh: "显示实验的终端" },
-  right: { en: "The command terminal", zh: "输入命令的终端" },
-  exercise: { en: "in an editor: the solution of the exercise", zh: "在编辑器里完成独立练习" },
-  inEditor: { en: "in an editor, {file}: {text}", zh: "在编辑器里修改 {file}：{text}" },
-} as const satisfies Catalogue;
-
-const writesPages = process.env.STORM_LAB_TRANSCRIPT === "1";
-
 describe("a newcomer", { skip: tuiSkipped }, () => {
-  for (const language of writesPages ? languages : (["en"] as const))
-    it(`gets from npm start to the end of lab 2 by following the instructions on the screen (${language})`, () =>
-      playFirstHour(language));
+  it("gets from npm start to the end of lab 2 by following the instructions on the screen", () => playFirstHour("en"));
 });
 
 async function playFirstHour(language: Language): Promise<void> {
@@ -109,8 +73,6 @@ async function playFirstHour(language: Language): Promise<void> {
   await left.waitFor(new RegExp(t("finished")));
   const text = left.text;
   assert.equal(text.match(new RegExp(t("right"), "g"))?.length, 2, text.slice(began));
-  const page = join(repositoryRoot, "docs", language === "en" ? "first-hour.md" : `first-hour.${language}.md`);
-  if (writesPages) await writeFile(page, formatTranscript(lab, home.directory.path));
 }
 
 interface LabTerminals {
@@ -148,15 +110,10 @@ async function predict({ left, t }: LabTerminals, answer: string): Promise<void>
 
 /** Makes the edits, and then runs the commands in the step's text and in its explanation. */
 async function doStep(lab: LabTerminals, step: number): Promise<void> {
-  const { left, right, t, folder } = lab;
+  const { left, t, folder } = lab;
   await left.waitFor(new RegExp(t("step", { step })));
   const definition = findLab(builtInLabs, "word-count").steps[step - 1] ?? assert.fail(`no step ${step}`);
   await saveSolution(folder, "word-count", definition);
-  if (definition.kind === "exercise") right.type(`# ${pageTexts.exercise[t.language]}${enter}`);
-  for (const [file, , to] of listEdits(definition)) {
-    const note = createTranslator(pageTexts, t.language)("inEditor", { file, text: to.replace(/\s+/g, " ") });
-    right.type(`# ${note}${enter}`);
-  }
   const readParts = () =>
     left.text
       .split(t("step", { step }))
@@ -181,33 +138,4 @@ async function runCommands({ left, right, t }: LabTerminals, text = ""): Promise
     right.type(`${line}${enter}`);
     await right.waitFor(new RegExp(`(?:^\\$ storm-lab[^\\0]*?){${done}}^\\$ *$`, "m"));
   }
-}
-
-function formatTranscript({ left, right, t: { language } }: LabTerminals, home: string): string {
-  const formatScreen = (terminal: TestTerminal): string =>
-    terminal.text
-      .replaceAll(repositoryRoot, "~/storm-lab")
-      .replaceAll(home, "~")
-      .replace(/\n(npm notice.*\n)+/g, "\n")
-      .replace(
-        /(?:.* STDIO .*\n)+|(?:^\{\S+=\d.*\n){3,}/gm,
-        (prints) => `${prints.split("\n").slice(0, printsKept).join("\n")}\n…\n`,
-      )
-      .replace(/\n{3,}/g, "\n\n")
-      .replace(/ +$/gm, "")
-      .trim();
-  return `${pageTexts.head[language]}
-
-## ${pageTexts.left[language]}
-
-\`\`\`
-${formatScreen(left)}
-\`\`\`
-
-## ${pageTexts.right[language]}
-
-\`\`\`
-${formatScreen(right)}
-\`\`\`
-`;
 }

@@ -1,7 +1,7 @@
 /**
  * Lists which features of a topology work on which engine. storm-lab's workers support all of them. Apache Storm's
  * workers run a component in TypeScript as a process, and see only the Thrift description of a topology.
- * docs/engines.md is generated from this table.
+ * The table in docs/engines.md is generated from this one.
  */
 import { defineError, exitCodes, suggest } from "../../platform/base/index.ts";
 import type { Text } from "../../platform/i18n/index.ts";

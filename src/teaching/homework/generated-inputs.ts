@@ -1,4 +1,4 @@
-/** Generates a lab's hidden inputs from seeds. docs/class.md describes the generators. */
+/** Generates a lab's hidden inputs from seeds. docs/homework.md describes the generators. */
 import { createInputRandom } from "../lab-engine/index.ts";
 
 /**

@@ -1,6 +1,6 @@
 /**
- * Reads a lab that is defined without code: its `lab.yaml`, its inputs and its `mistakes.yaml`. docs/class.md describes
- * them.
+ * Reads a lab that is defined without code: its `lab.yaml`, its inputs and its `mistakes.yaml`. docs/homework.md
+ * describes them.
  */
 import * as z from "zod";
 import { decodeDamagedText, findNearest } from "../../platform/base/index.ts";

@@ -1,4 +1,4 @@
-/** Defines what a lab is. An author writes one `lab.ts` and two Markdown files for it; docs/labs.md explains how. */
+/** Defines what a lab is. An author writes one `lab.ts` and two Markdown files for it; see docs/writing-labs.md. */
 
 import type { Text } from "../../platform/i18n/index.ts";
 import type { Runtime } from "../../runtime/index.ts";

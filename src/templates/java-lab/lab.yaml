@@ -1,4 +1,4 @@
-# A lab: "your topology, on this input, gives this result, with this guarantee". docs/class.md explains it.
+# A lab: "your topology, on this input, gives this result, with this guarantee". docs/homework.md explains it.
 #
 #   en.md, zh.md   the text; one of them is enough      文本；有一种语言即可
 #   starter/       the students' first files            学生的起始文件

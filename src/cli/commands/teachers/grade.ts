@@ -13,8 +13,8 @@ export const gradeCommand = defineCommand({
     en:
       "Runs `storm-lab check` on each submission with the lab's hidden inputs. The expected results come from the " +
       "lab's solution. On Linux, submissions run in a sandbox with no access to your files or the network. If grading " +
-      "is interrupted, run the same command to resume. Teachers can read more with `storm-lab docs class`.",
-    zh: "使用实验的隐藏输入，对每份作业运行 `storm-lab check`。预期结果由实验的参考答案得出。在 Linux 上，作业在沙箱中运行，无法访问你的文件和网络。中断后重新运行同一条命令即可继续。教师指南见 `storm-lab docs class`。",
+      "is interrupted, run the same command to resume. Teachers can read more with `storm-lab docs homework`.",
+    zh: "使用实验的隐藏输入，对每份作业运行 `storm-lab check`。预期结果由实验的参考答案得出。在 Linux 上，作业在沙箱中运行，无法访问你的文件和网络。中断后重新运行同一条命令即可继续。详见 `storm-lab docs homework`。",
   },
   examples: [
     ["grade my-lab --class cs1", { en: "grade the files that this class has received", zh: "批改这个课堂收到的文件" }],

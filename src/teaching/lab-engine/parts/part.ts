@@ -1,4 +1,4 @@
-/** Defines a part: a function that the student writes, and the simulated worlds that test it. See docs/labs.md. */
+/** Defines a part: a function that the student writes, and the simulated worlds that test it (docs/writing-labs.md). */
 
 import type { MaybeAsync } from "../../../platform/base/index.ts";
 import type { Text } from "../../../platform/i18n/index.ts";

@@ -124,7 +124,7 @@ describe("a submission", () => {
     assert.deepEqual(await run("untrusted", "cat *"), ["teacher"]);
   });
 
-  it("without a sandbox can access everything but the teacher's environment, as docs/class.md says", async () => {
+  it("without a sandbox can access everything but the teacher's environment, as docs/homework.md says", async () => {
     const access = await tryAccess(false);
     assert.deepEqual(
       Object.keys(access).filter((name) => !access[name]),

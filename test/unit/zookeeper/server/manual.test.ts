@@ -12,29 +12,30 @@ import {
 
 const text = readFileSync(new URL("../../../../docs/zookeeper.md", import.meta.url), "utf8");
 
+/** Returns the names in backticks of the paragraph that begins with this bold label, sorted. */
+function listKeys(label: string): string[] {
+  const paragraph = text.split("\n\n").find((each) => each.startsWith(`**${label}**`)) ?? "";
+  return [...paragraph.matchAll(/`([^`]+)`/g)].map(([, key = ""]) => key).sort();
+}
+
 describe("the manual of the server", () => {
   it("lists the keys that are honoured, and no other", () => {
-    const paragraph = /\*\*Honoured\*\*:([\s\S]*?)\n\n/.exec(text)?.[1] ?? "";
-    const listed = [...paragraph.matchAll(/`([^`]+)`/g)].map(([, key]) => key ?? "");
-    assert.deepEqual(listed.filter((key) => !key.startsWith("server.N")).sort(), [...honouredKeys].sort());
+    const listed = listKeys("Honoured").filter((key) => !key.startsWith("server.N"));
+    assert.deepEqual(listed, [...honouredKeys].sort());
   });
 
-  it("gives the server's own reason for each key that has no effect or is refused", () => {
-    const rows = [
-      ...Object.entries(keysWithoutEffect).map(([key, why]) => `| \`${key}\` | ${why} |`),
-      ...prefixesWithoutEffect.map(([prefix, why]) => `| \`${prefix}*\` | ${why} |`),
-      ...Object.entries(refusedKeys).map(
-        ([key, { unless, reason }]) => `| \`${key}\` | ${unless === null ? "none" : `\`${unless}\``} | ${reason.en} |`,
-      ),
-      ...refusedPrefixes.map(([prefix, reason]) => `| \`${prefix}*\` | none | ${reason.en} |`),
-    ];
+  it("lists the keys that have no effect, and no other", () => {
+    const prefixes = prefixesWithoutEffect.map(([prefix]) => `${prefix}*`);
+    assert.deepEqual(listKeys("Accepted but ignored"), [...Object.keys(keysWithoutEffect), ...prefixes].sort());
+  });
+
+  it("lists the keys that are refused, with the one value that each accepts", () => {
+    const refused = Object.entries(refusedKeys);
+    const always = refused.filter(([, { unless }]) => unless === null).map(([key]) => key);
+    assert.deepEqual(listKeys("Rejected"), [...always, ...refusedPrefixes.map(([prefix]) => `${prefix}*`)].sort());
     assert.deepEqual(
-      rows.filter((row) => !text.includes(row)),
-      [],
+      listKeys("Accepted only with this value"),
+      refused.flatMap(([key, { unless }]) => (unless === null ? [] : `${key}=${unless}`)).sort(),
     );
-    const listed = text
-      .split("\n")
-      .filter((line) => /^\| `[^`]+` \|/.test(line) && !line.includes("dataDir/") && !line.includes("dataLogDir/"));
-    assert.equal(listed.length, rows.length);
   });
 });
