@@ -57,7 +57,7 @@ describe("the dashboard", { skip: tuiSkipped }, () => {
     await terminal.waitFor(/recorded-word-count was submitted/);
     const worker = (await lab.listProcesses()).find(({ role }) => role === "worker");
     process.kill(worker?.pid ?? 0, "SIGKILL");
-    await terminal.waitFor(/✗ recorded-word-count: worker on \S+ stopped/);
+    await terminal.waitFor(/✗ recorded-word-count: worker on \S+ went offline/);
     terminal.type(":deactivate rec\t\r");
     await terminal.waitFor(/type recorded-word-count to run/);
     terminal.type("recorded-word-count\r");

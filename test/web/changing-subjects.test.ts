@@ -38,6 +38,13 @@ describe("a page whose subject changes", { skip: webSkipped }, () => {
       await page.locator(".live .badge.good").waitFor();
     }
     await waitForPolls(first, /cluster\/summary/);
+    // The requests that wait for nimbus must leave a connection for the diagnosis.
+    for (const page of first.context().pages()) await page.goto(`${url}#/`);
+    await lab.run(["fault", "pause", "nimbus"]);
+    await first.locator(".stale .tiles").waitFor();
+    await first.locator(".problem.error", { hasText: "nimbus1" }).waitFor();
+    await first.locator(".live .badge.good").waitFor();
+    await lab.run(["fault", "heal"]);
     await first.context().close();
   });
 
@@ -60,6 +67,31 @@ describe("a page whose subject changes", { skip: webSkipped }, () => {
     await page.getByRole("status").filter({ hasText: "1,500" }).waitFor();
     await page.locator(".matches button").nth(700).click();
     await assertInView("pre.log .chosen", "第 700 个");
+
+    await page.goto(`${url}#/logs`);
+    await page.locator("td a").first().waitFor();
+    await page.getByRole("searchbox").fill("第 12 个 needle");
+    await page.getByRole("searchbox").press("Enter");
+    await page
+      .getByRole("status")
+      .filter({ hasText: /: 1 \((\d+) of \1 / })
+      .waitFor();
+    await page.locator("td a").click();
+    await assertInView("pre.log .chosen", "第 12 个");
+  });
+
+  it("marks data as stale while its request hangs, also if the path has just changed", async () => {
+    await using page = await browser.open(url, still);
+    await using znode = await browser.open(`${url}#/zookeeper`, still);
+    await page.locator(".tiles").waitFor();
+    await znode.getByRole("link", { name: "storm", exact: true }).waitFor();
+    await page.route(/cluster\/summary/, () => {});
+    await znode.route(/znode/, () => {});
+    await znode.getByRole("link", { name: "storm", exact: true }).click();
+    await page.locator(".stale .tiles").waitFor();
+    await znode.locator(".failure").waitFor({ timeout: 20_000 });
+    await page.unrouteAll();
+    await page.locator(".stale .tiles").waitFor({ state: "detached" });
   });
 
   it("names ZooKeeper's new leader on a projector, as the fault command does", async () => {

@@ -66,6 +66,13 @@ describe("storm-lab docs", { skip: webSkipped }, () => {
     await page.waitForURL(/book\/08-zookeeper/);
   });
 
+  it("says so if the server is down while the reader types", async () => {
+    const page = await open("en/");
+    await page.context().setOffline(true);
+    await page.getByRole("searchbox").fill("rebalance");
+    await page.locator(".suggestions [role=alert]").waitFor();
+  });
+
   it("has a front page, whose command can be copied", async () => {
     const page = await open("zh/", { permissions: ["clipboard-read", "clipboard-write"] });
     await page.getByRole("button", { name: "复制" }).click();

@@ -22,12 +22,16 @@ export const clusterEventTexts = {
     zh: "{name} 已调度：新增 {addedSlots} 个 slot，收回 {removedSlots} 个",
   },
   "worker-started": { en: "{name}: worker started on {address}", zh: "{name}：{address} 上的 worker 启动" },
-  "worker-ended": { en: "{name}: worker on {address} stopped", zh: "{name}：{address} 上的 worker 停止" },
+  "worker-ended": { en: "{name}: worker on {address} went offline", zh: "{name}：{address} 上的 worker 离线" },
   "tuple-sampled": {
     en: "{name}: {component} emitted {values}, which is being traced",
     zh: "{name}：{component} 发出 {values}，正在跟踪",
   },
   error: { en: "{name}: {component} failed: {error}", zh: "{name}：{component} 出错：{error}" },
+  errorAtStart: {
+    en: "{name}: {component} failed while a worker was starting on {address}: {error}",
+    zh: "{name}：{address} 上的 worker 启动时，{component} 出错：{error}",
+  },
 } as const;
 
 /**
@@ -57,5 +61,6 @@ export function formatClusterEvent(
     addedSlots: addedSlots.length,
     removedSlots: removedSlots.length,
   };
-  return t(event as keyof typeof clusterEventTexts, { ...fields, address: formatAddress(host, port) });
+  const key = clusterEvent.isAtStart ? "errorAtStart" : (event as keyof typeof clusterEventTexts);
+  return t(key, { ...fields, address: formatAddress(host, port) });
 }

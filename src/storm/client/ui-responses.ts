@@ -110,6 +110,8 @@ export type UiClusterEvent = {
   readonly atMs: number;
   /** Set if the daemon couldn't read the cluster from this time until `atMs`. The event happened in between. */
   readonly sinceMs?: number;
+  /** Set on an error whose worker has not come online yet. */
+  readonly isAtStart?: boolean;
   readonly event: string;
   readonly id?: string;
   readonly name?: string;

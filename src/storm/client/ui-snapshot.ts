@@ -9,6 +9,7 @@ export { isSystemId } from "../topology/topology-id.ts";
 export { attributeLateTuples, mergeWatermarks, type TaskProgress } from "../topology/watermark-status.ts";
 export * from "./charts.ts";
 export * from "./cluster-events.ts";
+export * from "./latency.ts";
 export * from "./pipeline-graph.ts";
 export { formatShortNumber, getEdgeKey, Rates } from "./rates.ts";
 export { describeWatermark, formatDateTime } from "./watermark-text.ts";

@@ -43,7 +43,7 @@ export const texts = {
     en: 'Component "{component}" reported an error ({age}): {error}\nRun `{command}` to see the full error.',
     zh: "组件“{component}”报告了错误（{age}）：{error}\n运行 `{command}` 查看完整内容。",
   },
-  justNow: { en: "just now", zh: "刚刚" },
+  withinMinute: { en: "less than a minute ago", zh: "不到 1 分钟前" },
   silent: {
     en: "No response from the worker at {workers}. Showing its last saved values.\nRun `{command}` to see its log.",
     zh: "{workers} 上的 worker 无响应，显示的是其最后保存的值。\n运行 `{command}` 查看其日志。",
@@ -61,6 +61,10 @@ Run \`{command}\` to see what the tasks print.`,
   someStarting: {
     en: "Results from {workers} are missing because the worker there is still starting.",
     zh: "缺少 {workers} 的结果：对应的 worker 正在启动。",
+  },
+  notOpened: {
+    en: "There are no results from {workers}, because a worker starts its tasks only while the topology is active.",
+    zh: "没有 {workers} 的结果：只有 topology 处于激活状态时，worker 才会启动其 task。",
   },
   noWorkers: {
     en: "No results yet: the topology has no workers. {scheduling}\nRun `{command}` to see the free slots.",

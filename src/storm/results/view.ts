@@ -63,6 +63,7 @@ function listNotes(results: TopologyResults): Note[] {
   );
   const isEmpty = isNothingStored && Object.keys(results.values).length === 0 && results.printed.length === 0;
   const reason = isEmpty ? explainEmpty(results) : null;
+  const isActive = results.status === "ACTIVE";
   const cut = Object.keys(results.omitted);
   const listAll = note("listAll", {});
   const cutNote = note("cut", { names: cut.join(", ") });
@@ -70,7 +71,8 @@ function listNotes(results: TopologyResults): Note[] {
     ...(reason === null
       ? []
       : [note(reason, { sources, scheduling: describeScheduling(results.scheduling, results.schedulingDetail) })]),
-    ...(isEmpty ? [] : noteWorkers("someStarting", "starting")),
+    ...(isActive && !isEmpty ? noteWorkers("someStarting", "starting") : []),
+    ...(!isActive && reason === null ? noteWorkers("notOpened", "starting") : []),
     ...noteWorkers("silent", "silent"),
     ...noteWorkers(results.engine === "apache-storm" ? "apacheElsewhere" : "unreachable", "unreachable"),
     ...stored.flatMap(({ source, problem }) => (problem === null ? [] : note("storedUnread", { source, problem }))),
@@ -85,7 +87,7 @@ function listNotes(results: TopologyResults): Note[] {
       ? []
       : [{ ...listAll, en: `${cutNote.en}\n${listAll.en}`, zh: `${cutNote.zh}\n${listAll.zh}` }]),
     ...results.errors.map(({ component, error, secondsAgo }) => {
-      const age = secondsAgo === 0 ? texts.justNow : describeAge(secondsAgo);
+      const age = secondsAgo === 0 ? texts.withinMinute : describeAge(secondsAgo);
       return note("error", { component, age, error: summarizeError(error) });
     }),
     ...(results.watermarks ?? []).map((status) => ({ ...describeWatermark(status.component, status), commands: [] })),
@@ -111,7 +113,7 @@ function explainEmpty({
   if (workers.length === 0) return "noWorkers";
   if (errors.length > 0 || workers.some(({ state }) => state === "unreachable" || state === "silent")) return null;
   if (status === "INACTIVE") return "inactive";
-  if (workers.some(({ state }) => state === "starting")) return "starting";
+  if (workers.some(({ state }) => state === "starting")) return status === "ACTIVE" ? "starting" : null;
   if (engine === "apache-storm") return "nothingOnApache";
   if (stored.length > 0) return "nothingStored";
   return isJava ? "nothingInJava" : "nothing";

@@ -6,6 +6,7 @@ import {
   type ComponentNames,
   describeGrouping,
   describeNode,
+  findLatencyMs,
   isCoordinationId,
   isHiddenId,
   listWatermarkLines,
@@ -151,7 +152,7 @@ function summarizeComponent(
   const { executors = 0, emitted = 0, failed = 0 } = spout ?? bolt ?? {};
   const load = Number(bolt?.capacity ?? 0);
   const [mark, style] = problemMark ?? chooseLoadMark(load);
-  const latencyMs = bolt?.executeLatency ?? spout?.completeLatency ?? null;
+  const latencyMs = findLatencyMs(bolt ?? spout ?? {})?.toFixed(3) ?? null;
   return { id, type, mark, style, executors, emitted, failed, capacity: bolt?.capacity ?? null, latencyMs };
 }
 

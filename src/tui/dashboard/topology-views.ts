@@ -1,6 +1,7 @@
 /** The views of one topology: its components with their metrics, and one component. This code is pure. */
 import { escapeControls, getErrorHeadline } from "../../platform/base/index.ts";
 import type { UiComponent } from "../../storm/client/index.ts";
+import { findLatencyMs, formatLatency } from "../../storm/client/ui-snapshot.ts";
 import { type Line, span } from "../cells.ts";
 import type { DashboardTranslator } from "./messages.ts";
 import { type ClusterModel, countText, findNames, formatAddress, formatUptime } from "./model.ts";
@@ -101,12 +102,12 @@ export function buildComponentView(model: ClusterModel, t: DashboardTranslator):
   const windows = component.boltStats ?? component.spoutSummary ?? [];
   const top = renderNumbers(
     ["", t("emitted"), t("acked"), t("failed"), t("latency")],
-    windows.map(({ window, windowPretty, emitted, acked, failed, executeLatency, completeLatency }) => [
-      window === allTime ? t("allTime") : windowPretty.replace(/ 0[hms]/g, ""),
-      countText(emitted),
-      countText(acked),
-      countText(failed),
-      executeLatency ?? completeLatency?.toFixed(3) ?? "–",
+    windows.map((row) => [
+      row.window === allTime ? t("allTime") : row.windowPretty.replace(/ 0[hms]/g, ""),
+      countText(row.emitted),
+      countText(row.acked),
+      countText(row.failed),
+      formatLatency(findLatencyMs(row)),
     ]),
   );
   const sizes = (["executors", "tasks"] as const).map((noun) => formatCountWithNoun(component[noun], noun, t));
@@ -128,7 +129,7 @@ export function buildComponentView(model: ClusterModel, t: DashboardTranslator):
           cell(countText(isBolt ? (each.executed ?? 0) : each.acked)),
           cell(countText(each.failed), each.failed > 0 ? "bad" : "plain"),
           ...(isBolt ? [cell(each.capacity ?? "")] : []),
-          cell(each.executeLatency ?? each.completeLatency ?? ""),
+          cell(formatLatency(findLatencyMs(each))),
         ],
       }),
     ),

@@ -11,6 +11,8 @@ const cookieSecs = 365 * 24 * 3600;
 const typingPauseMs = 150;
 const copiedShownMs = 2000;
 const suggestionsMax = 8;
+/** The first search builds the index, which takes seconds on a slow laptop. */
+const searchMsMax = 20_000;
 
 let chosenScheme = new RegExp(`${schemeCookie}=(dark|light)`).exec(document.cookie)?.[1];
 
@@ -108,12 +110,14 @@ function enableSuggestions(form) {
   });
 }
 
-/** Returns the top results from the search page, or its "no results" note. Returns null if the server is down. */
+/** Returns the top results from the search page, or its "no results" note. Says so if the server is down. */
 async function fetchSuggestions(searchUrl, query) {
-  const html = await fetch(`${searchUrl}?${new URLSearchParams({ q: query })}`).then(
+  const signal = AbortSignal.timeout(searchMsMax);
+  const html = await fetch(`${searchUrl}?${new URLSearchParams({ q: query })}`, { signal }).then(
     (response) => response.text(),
-    () => "",
+    () => null,
   );
+  if (html === null) return document.querySelector("#server-down").content.cloneNode(true);
   const found = new DOMParser().parseFromString(html, "text/html").querySelector("main > h1 + *");
   found?.removeAttribute("class");
   for (const item of [...(found?.children ?? [])].slice(suggestionsMax)) item.remove();

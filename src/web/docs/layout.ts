@@ -39,7 +39,7 @@ ${renderOutline(article, language)}
 ${renderNavigation(request, navigation)}
 </div><template id="copy-button">
 <button class="copy" aria-live="polite" data-copied="${t("copied")}" data-refused="${t("copyRefused")}">${t("copy")}</button>
-</template></body></html>
+</template><template id="server-down"><p role="alert">${t("serverDown")}</p></template></body></html>
 `;
 }
 

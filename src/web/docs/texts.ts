@@ -17,6 +17,10 @@ export const texts = {
   untranslated: { en: "This page is only available in Chinese.", zh: "这一页只有英文版。" },
   results: { en: "Results for “{query}”", zh: "“{query}”的搜索结果" },
   noResults: { en: "No results found. Try different keywords.", zh: "未找到相关页面，请尝试其他关键词。" },
+  serverDown: {
+    en: "The documentation server is not responding. Run storm-lab docs again.",
+    zh: "文档服务器无响应。请重新运行 storm-lab docs。",
+  },
   notFound: { en: "Page not found", zh: "页面不存在" },
   notFoundHint: { en: "Try searching, or browse the contents.", zh: "请搜索，或者查看目录。" },
 } as const satisfies Catalogue;

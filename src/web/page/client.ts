@@ -23,6 +23,7 @@ const noResult = { value: null, failure: null, updatedMs: 0 };
 const overdueMs = 6000;
 const responseMsMax = 30_000;
 const retryMsMax = 2000;
+const askAgainMs = 500;
 const hiddenSlowdown = 5;
 
 /** Polls `path` for JSON while the component is mounted. A null path disables the request. */
@@ -42,17 +43,21 @@ export function usePolling<T>(
     if (path === null) return;
     let isOver = false;
     let timer = 0;
+    const markFailed = (choose: (earlier: Failure | null) => Failure): void =>
+      setResult((before) => {
+        const own = before.path === path ? before : noResult;
+        return { ...own, path, failure: choose(own.failure) };
+      });
     const poll = async (): Promise<void> => {
       let waitMs = everyMs;
-      const markOverdue = () => setResult((before) => ({ ...before, failure: before.failure ?? overdue }));
-      timer = window.setTimeout(markOverdue, overdueMs);
+      timer = window.setTimeout(() => markFailed((earlier) => earlier ?? overdue), overdueMs);
       try {
         const value = await read(path, { signal: AbortSignal.timeout(responseMsMax) });
         if (isOver) return;
         setResult({ path, value, failure: null, updatedMs: Date.now() });
       } catch (error) {
         if (isOver) return;
-        setResult((before) => ({ ...(before.path === path ? before : noResult), path, failure: toFailure(error) }));
+        markFailed(() => toFailure(error));
         waitMs = Math.min(everyMs, retryMsMax);
       }
       window.clearTimeout(timer);
@@ -109,7 +114,13 @@ async function fetchJson<T>(path: string, init: RequestInit): Promise<T> {
 }
 
 async function send(path: string, init: RequestInit): Promise<Response> {
-  const response = await fetch(`${apiRoot}${path}`, { ...init, headers: { "Storm-Lab-Errors": "described" } });
+  const headers = { "Storm-Lab-Errors": "described", Prefer: "respond-async" };
+  let response = await fetch(`${apiRoot}${path}`, { ...init, headers });
+  // The daemon is still working on it, and has freed the connection for other requests.
+  while (response.status === 202) {
+    await new Promise((resolve) => window.setTimeout(resolve, askAgainMs));
+    response = await fetch(`${apiRoot}${path}`, { ...init, headers });
+  }
   if (response.ok) return response;
   throw new RefusalError(response.status, (await response.json().catch(() => ({}))) as ErrorBody);
 }

@@ -100,6 +100,7 @@ const texts = {
   inputs: { en: "Input streams", zh: "输入 stream" },
   outputs: { en: "Output streams", zh: "输出 stream" },
   stream: { en: "Stream", zh: "stream" },
+  notMeasured: { en: "not measured", zh: "未测量" },
   latencies: { en: "Latency by executor", zh: "各 executor 的延迟" },
   errors: { en: "Errors", zh: "错误" },
   secondsAgo: { en: "{secs} s ago", zh: "{secs} 秒前" },
@@ -218,6 +219,12 @@ const texts = {
   size: { en: "Bytes", zh: "字节" },
   changed: { en: "Modified", zh: "修改时间" },
   find: { en: "Find", zh: "查找" },
+  logNames: { en: "names of logs", zh: "日志名称" },
+  findInLogs: { en: "Search their contents", zh: "搜索日志内容" },
+  foundInLogs: {
+    en: 'Logs that contain "{text}": {count} ({searched} of {total} searched)',
+    zh: "{count} 个日志包含“{text}”（已搜索 {searched} / {total}）",
+  },
   follow: { en: "Follow", zh: "跟踪最新内容" },
   download: { en: "Download", zh: "下载" },
   found: { en: "{count} found", zh: "找到 {count} 处" },
@@ -244,10 +251,10 @@ const chineseEvents: Readonly<Record<string, string>> = {
   "topology-removed": "移除 topology",
   "topology-scheduled": "调度 topology",
   "worker-started": "worker 启动",
-  "worker-ended": "worker 结束",
+  "worker-ended": "worker 离线",
   "tuple-sampled": "跟踪 tuple",
   error: "错误",
-} satisfies Record<keyof typeof clusterEventTexts, string>;
+} satisfies Record<Exclude<keyof typeof clusterEventTexts, "errorAtStart">, string>;
 
 /** The Chinese names of znode data encodings. Format names such as `thrift` are not translated. */
 const chineseEncodings: Readonly<Record<string, string>> = {

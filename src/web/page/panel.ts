@@ -27,7 +27,7 @@ export function renderPanel<T>(
     null,
     cause,
     isStale ? h("p", { class: "stale-since" }, t("staleSince", { time: formatClockTime(updatedMs) })) : null,
-    h("div", { class: isStale ? "stale" : null }, draw(value)),
+    h("div", { key: "content", class: isStale ? "stale" : null }, draw(value)),
   );
 }
 

@@ -1,5 +1,6 @@
 /** Draws a table that can be sorted by a column. */
 
+import { findLatencyMs, formatLatency, latencyFields } from "../../storm/client/ui-snapshot.ts";
 import type { MessageKey, Translate } from "./messages.ts";
 import { h, memo, mount, useGrowing, useState, type View } from "./view.ts";
 import { count } from "./widgets.ts";
@@ -17,7 +18,9 @@ export interface Column<T> {
 export function createNumberColumns(t: Translate, fields: readonly MessageKey[], isSorted = false): Column<object>[] {
   return fields.map((field) => {
     const getNumber = (row: object) => (row as Readonly<Record<string, number | string | undefined>>)[field];
+    const latencyField = latencyFields.find((each) => each === field);
     const renderCell = (row: object) => {
+      if (latencyField !== undefined) return formatLatency(findLatencyMs(row, latencyField));
       const value = getNumber(row) ?? "";
       return typeof value === "number" ? count(value) : value;
     };

@@ -151,7 +151,7 @@ function openServices(
     pipelines ??= new loaded.PipelineReader({ runtime, nimbus: nimbus.calls, results, store });
     return pipelines;
   };
-  const api = new Api({
+  const api = new Api(runtime, {
     readZnode: (path) => znodes.read(path),
     callFunction: (name, args) => drpc.call(name, args),
     nimbus: nimbus.calls,

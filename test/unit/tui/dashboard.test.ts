@@ -165,7 +165,7 @@ const changes: readonly (readonly [key: string, seen: RegExp, change: (model: Cl
   ["3", /33 executors/, (model) => withBolts(model, { executors: 33 })],
   [
     "4",
-    /10m +77 +78 +79 +8\.1$/m,
+    /10m +77 +78 +79 +8\.100$/m,
     (model) => withWindows(model, { emitted: 77, acked: 78, failed: 79, executeLatency: "8.1" }),
   ],
   ["4", /^ all time /m, (model) => withWindows(model, { window: ":all-time" })],

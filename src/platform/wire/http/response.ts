@@ -41,6 +41,7 @@ export function encodeHttpHead({
 
 const reasons: Readonly<Record<number, string>> = {
   200: "OK",
+  202: "Accepted",
   400: "Bad Request",
   403: "Forbidden",
   404: "Not Found",

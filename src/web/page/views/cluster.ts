@@ -44,6 +44,8 @@ export function ClusterView({
   readonly live: LiveState;
 }): View {
   const health = useHealth();
+  const supervisors = useQuery<{ supervisors: readonly UiSupervisor[] }>("supervisor/summary", everyMs).value
+    ?.supervisors;
   const severities = Object.fromEntries(
     snapshot.topologies.map(({ id, name }) => [id, findSeverity(health.problems, { topology: name })]),
   );
@@ -51,7 +53,7 @@ export function ClusterView({
     "div",
     null,
     renderProblems(t, health, snapshot.topologies),
-    mount(Tiles, { t, snapshot, isExplained: explainsFailures(health) }),
+    mount(Tiles, { t, snapshot, supervisors, isExplained: explainsFailures(health) }),
     h(
       "div",
       { class: "columns" },
@@ -59,7 +61,12 @@ export function ClusterView({
         "section",
         null,
         renderHeading(t("nodes")),
-        renderPanel(t, { ...health, value: health }, () => mount(NodesView, { t, snapshot, health }), explained),
+        renderPanel(
+          t,
+          { ...health, value: health },
+          () => mount(NodesView, { t, snapshot, health, supervisors }),
+          explained,
+        ),
       ),
       h(
         "section",
@@ -77,6 +84,8 @@ export function ClusterView({
 
 interface TilesProps extends TranslatedProps {
   readonly snapshot: UiSnapshot;
+  /** Undefined until nimbus has responded. */
+  readonly supervisors: readonly UiSupervisor[] | undefined;
   readonly isExplained: boolean;
 }
 
@@ -84,12 +93,11 @@ interface TilesProps extends TranslatedProps {
  * The summary tiles. A slot counts as used once it is assigned, whereas nimbus waits for the next heartbeat. The slots
  * of a supervisor that is down count on neither side.
  */
-function Tiles({ t, snapshot: { topologies }, isExplained }: TilesProps): View {
+function Tiles({ t, snapshot: { topologies }, supervisors, isExplained }: TilesProps): View {
   const query = useQuery<UiClusterSummary>("cluster/summary", everyMs);
-  const live = useQuery<{ supervisors: readonly UiSupervisor[] }>("supervisor/summary", everyMs).value?.supervisors;
   const used = topologies
     .flatMap(({ slots }) => slots)
-    .filter(({ host }) => live?.some((each) => each.host === host) ?? true).length;
+    .filter(({ host }) => supervisors?.some((each) => each.host === host) ?? true).length;
   const renderTile = (label: string, value: string) =>
     h("div", { class: "tile" }, h("dt", null, label), h("dd", null, value));
   const draw = (summary: UiClusterSummary) =>

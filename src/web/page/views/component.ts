@@ -2,7 +2,7 @@
 
 import { describeUptime, describeWindow } from "../../../platform/i18n/storm-texts.ts";
 import type { UiComponent, UiExecutor } from "../../../storm/client/index.ts";
-import { type ComponentNames, isHiddenId } from "../../../storm/client/ui-snapshot.ts";
+import { type ComponentNames, findLatencyMs, formatLatency, isHiddenId } from "../../../storm/client/ui-snapshot.ts";
 import { encodePathPart, useQuery } from "../client.ts";
 import { useComponentNames } from "../component-names.ts";
 import type { Translate } from "../messages.ts";
@@ -76,34 +76,30 @@ function renderWindowTable(t: Translate, page: UiComponent): View {
       ...createNumberColumns(t, ["emitted", "transferred", "acked", "failed"]),
       ...createNumberColumns(t, isBolt ? ["executeLatency", "processLatency"] : ["completeLatency"]),
     ],
-    rows.map((row) => ({ ...row, completeLatency: row.completeLatency?.toFixed(3) })),
+    rows,
     ({ window }) => window,
   );
 }
 
 /** Draws a latency bar for each executor, so that a slow one stands out. */
 function renderLatencyBars(t: Translate, executors: readonly UiExecutor[]): View {
-  const latencies = executors.map(getLatency);
-  const longest = Math.max(0.001, ...latencies);
+  const longest = Math.max(0.001, ...executors.map((each) => findLatencyMs(each) ?? 0));
   return h(
     "ul",
     { class: "bars" },
-    executors.map((each, index) => {
-      const ms = latencies[index] ?? 0;
+    executors.map((each) => {
+      const ms = findLatencyMs(each);
+      const text = ms === null ? t("notMeasured") : `${formatLatency(ms)} ms`;
       return h(
         "li",
         { key: each.id },
         h("span", { class: "bar-name" }, `${each.id} ${t.formatAddress(each.host, each.port)}`),
-        h("meter", { min: 0, max: longest, value: ms, "aria-label": `${each.id} ${ms.toFixed(3)} ms` }),
-        h("span", { class: "number" }, `${ms.toFixed(3)} ms`),
+        h("meter", { min: 0, max: longest, value: ms ?? 0, "aria-label": `${each.id} ${text}` }),
+        h("span", { class: "number" }, text),
       );
     }),
     executors.length === 0 ? h("li", { class: "note" }, t("none")) : null,
   );
-}
-
-function getLatency({ executeLatency, completeLatency }: UiExecutor): number {
-  return Number(executeLatency ?? completeLatency ?? 0);
 }
 
 function renderExecutorTable(t: Translate, executors: readonly UiExecutor[]): View {

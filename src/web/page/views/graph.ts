@@ -6,6 +6,7 @@ import {
   type ComponentNames,
   describeGrouping,
   describeNode,
+  findLatencyMs,
   formatShortNumber,
 } from "../../../storm/client/ui-snapshot.ts";
 import { type DescribedProblem, findSeverity, severityMarks } from "../../../storm/health/report.ts";
@@ -167,11 +168,11 @@ function renderNode(
   const severity = findSeverity(problems, { component: id });
   const level = severity === null ? getCapacityLevel(capacity) : getProblemLevel(severity);
   const { executors = 0, tasks = 0 } = numbers ?? {};
+  const latencyMs = findLatencyMs(numbers ?? {});
   let below = "";
   if (bolt !== undefined)
     below = `${marks[getCapacityLevel(capacity)]} ${t("nodeCapacity", { capacity: capacity.toFixed(2) })}`;
-  else if (numbers !== undefined)
-    below = t("nodeLatency", { ms: Number((numbers as UiSpoutNumbers).completeLatency).toFixed(1) });
+  else if (latencyMs !== null) below = t("nodeLatency", { ms: latencyMs.toFixed(1) });
   const name = severity === null ? title : `${severityMarks[severity]} ${title}`;
   const label = t("nodeLabel", { type, id: title, executors, tasks, capacity: capacity.toFixed(2) });
   const renderLine = (dy: number, kind: string, text: string) =>

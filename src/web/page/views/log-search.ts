@@ -1,13 +1,15 @@
-/** Searches one log, and lists the matches. */
-import type { UiLogMatch } from "../../../storm/client/index.ts";
+/** Searches one log and lists the matches, or finds the logs that contain a text. */
+import type { UiLog, UiLogMatch } from "../../../storm/client/index.ts";
 import { encodePathPart, fetchOnce } from "../client.ts";
 import { type Failure, toFailure } from "../failure.ts";
 import type { Translate } from "../messages.ts";
-import { h, useRef, useState, type View } from "../view.ts";
+import { h, useEffect, useRef, useState, type View } from "../view.ts";
 import { count } from "../widgets.ts";
 
 /** Shows a match, given its position in bytes and the search text. */
 type Jump = (offset: number, text: string) => void;
+
+type LogName = Pick<UiLog, "host" | "name" | "isDaemon">;
 
 interface Found {
   readonly text: string;
@@ -26,12 +28,11 @@ export interface LogSearch {
 /** The most that the daemon returns at once. */
 const matchesPerRequest = 1000;
 
-/** `file` has the query parameters that select the log. */
-export function useLogSearch(file: string, jump: Jump): LogSearch {
+export function useLogSearch(log: LogName, jump: Jump): LogSearch {
   const [state, setState] = useState<Pick<LogSearch, "found" | "failure">>({ found: null, failure: null });
   const latest = useRef<Promise<Found>>(null);
   const run = (before: Found, jumpsTo: "first" | "last"): void => {
-    const search = fetchMore(file, before);
+    const search = fetchMore(log, before);
     latest.current = search;
     search.then(
       (found) => {
@@ -50,8 +51,50 @@ export function useLogSearch(file: string, jump: Jump): LogSearch {
   };
 }
 
-async function fetchMore(file: string, { text, matches, nextByteOffset }: Found): Promise<Found> {
-  const range = `num-matches=${matchesPerRequest}&start-byte-offset=${nextByteOffset}`;
+export interface LogsSearch {
+  /** The logs that contain the text. */
+  readonly found: readonly UiLog[];
+  /** The number of logs that have been read. */
+  readonly searched: number;
+  /** Why a log could not be read. */
+  readonly failure: Failure | null;
+}
+
+/** Searches `logs` one after the other, and starts again when `request` changes. */
+export function useLogsSearch(request: { readonly text: string; readonly logs: readonly UiLog[] }): LogsSearch {
+  const unsearched: LogsSearch = { found: [], searched: 0, failure: null };
+  const [state, setState] = useState(unsearched);
+  useEffect(() => {
+    let isOver = false;
+    const searchAll = async (): Promise<void> => {
+      let now = unsearched;
+      for (const log of request.logs) {
+        try {
+          const { matches } = await fetchMore(log, { text: request.text, matches: [], nextByteOffset: 0 }, 1);
+          now = { ...now, searched: now.searched + 1, found: matches.length > 0 ? [...now.found, log] : now.found };
+        } catch (error) {
+          now = { ...now, failure: toFailure(error) };
+        }
+        if (isOver) return;
+        setState(now);
+      }
+    };
+    setState(unsearched);
+    void searchAll();
+    return () => {
+      isOver = true;
+    };
+  }, [request]);
+  return state;
+}
+
+async function fetchMore(
+  { host, name, isDaemon }: LogName,
+  { text, matches, nextByteOffset }: Found,
+  matchesMax = matchesPerRequest,
+): Promise<Found> {
+  const file = `file=${encodePathPart(name)}&host=${encodePathPart(host)}${isDaemon ? "&is-daemon=yes" : ""}`;
+  const range = `num-matches=${matchesMax}&start-byte-offset=${nextByteOffset}`;
   const more = await fetchOnce<Found>(`search?${file}&${range}&ignore-case=yes&search-string=${encodePathPart(text)}`);
   return { text, matches: [...matches, ...more.matches], nextByteOffset: more.nextByteOffset };
 }

@@ -31,7 +31,7 @@ export function LogView({
   const log = usePolling(path, tailEveryMs, readLog, { keepsValue: true });
   const jump = (offset: number, text: string) =>
     setPlace({ start: Math.max(0, offset - shownBytes / 2), match: { offset, text } });
-  const found = useLogSearch(`${file}${kind === "daemon" ? "&is-daemon=yes" : ""}`, jump);
+  const found = useLogSearch({ host, name, isDaemon: kind === "daemon" }, jump);
   useEffect(() => {
     if (find !== "") found.find(find, "last");
   }, []);

@@ -2,11 +2,12 @@
 import type { UiLog } from "../../../storm/client/index.ts";
 import { useQuery } from "../client.ts";
 import type { Translate } from "../messages.ts";
-import { renderPanel } from "../panel.ts";
+import { renderFailure, renderPanel } from "../panel.ts";
 import { formatRoute } from "../route.ts";
 import { renderTable } from "../table.ts";
 import { h, mount, useState, type View } from "../view.ts";
 import { count, has, search } from "../widgets.ts";
+import { useLogsSearch } from "./log-search.ts";
 
 interface LogListing {
   readonly logs: readonly UiLog[];
@@ -14,6 +15,7 @@ interface LogListing {
 }
 
 const everyMs = 5000;
+const noRequest = { text: "", logs: [] as readonly UiLog[] };
 
 export function LogsView({ t }: { readonly t: Translate }): View {
   return renderPanel(t, useQuery<LogListing>("storm-lab/logs", everyMs), (value) => mount(LogTable, { t, value }));
@@ -21,13 +23,38 @@ export function LogsView({ t }: { readonly t: Translate }): View {
 
 function LogTable({ t, value }: { readonly t: Translate; readonly value: LogListing }): View {
   const [filter, setFilter] = useState("");
+  const [request, setRequest] = useState(noRequest);
+  const { found, searched, failure } = useLogsSearch(request);
+  const { text, logs } = request;
   const shown = value.logs.filter(({ host, name }) =>
-    has(filter, `${t.formatAddress(host)} ${name}`, `${host} ${name}`),
+    text === ""
+      ? has(filter, `${t.formatAddress(host)} ${name}`, `${host} ${name}`)
+      : found.some((each) => each.host === host && each.name === name),
   );
+  const changeFilter = (typed: string): void => {
+    setFilter(typed);
+    setRequest(noRequest);
+  };
+  const onSubmit = (event: SubmitEvent): void => {
+    event.preventDefault();
+    if (filter !== "") setRequest({ text: filter, logs: value.logs });
+  };
   return h(
     "div",
     null,
-    search(t, filter, setFilter, { found: [shown.length, value.logs.length] }),
+    h(
+      "form",
+      { class: "actions", onSubmit },
+      search(t, filter, changeFilter, {
+        description: t("logNames"),
+        ...(text === "" && { found: [shown.length, value.logs.length] }),
+      }),
+      h("button", { type: "submit" }, t("findInLogs")),
+    ),
+    text === ""
+      ? null
+      : h("p", { role: "status" }, t("foundInLogs", { text, count: found.length, searched, total: logs.length })),
+    failure && renderFailure(t, failure),
     value.unreachable.length === 0
       ? null
       : h("p", { class: "warn", role: "status" }, t("logsUnreachable", { hosts: value.unreachable.join(", ") })),
@@ -41,7 +68,7 @@ function LogTable({ t, value }: { readonly t: Translate; readonly value: LogList
         },
         {
           title: t("name"),
-          cell: (row) => h("a", { href: formatRoute(toLogRoute(row)) }, row.name),
+          cell: (row) => h("a", { href: formatRoute({ ...toLogRoute(row), find: text }) }, row.name),
           sortBy: ({ name }) => name,
         },
         { title: t("size"), cell: ({ size }) => count(size), isNumber: true, sortBy: ({ size }) => size },

@@ -7,14 +7,12 @@ import {
   type HealthReport,
   type Severity,
 } from "../../../storm/health/report.ts";
-import { useQuery } from "../client.ts";
 import type { Translate } from "../messages.ts";
 import { formatRoute } from "../route.ts";
 import { inOrder } from "../table.ts";
 import { h, memo, mount, useGrowing, useState, type View } from "../view.ts";
 import { has, renderBadge, renderProblemBadge, search } from "../widgets.ts";
 
-const everyMs = 2000;
 /** With more nodes than this, there is a search field. */
 const searchableFrom = 10;
 /** With more nodes than this, the list scrolls, so that it does not push the content below out of view. */
@@ -24,12 +22,11 @@ interface NodesProps {
   readonly t: Translate;
   readonly snapshot: UiSnapshot;
   readonly health: HealthReport;
+  readonly supervisors: readonly UiSupervisor[] | undefined;
 }
 
-export function NodesView({ t, snapshot, health }: NodesProps): View {
+export function NodesView({ t, snapshot, health, supervisors = [] }: NodesProps): View {
   const [filter, setFilter] = useState("");
-  const { value } = useQuery<{ supervisors: readonly UiSupervisor[] }>("supervisor/summary", everyMs);
-  const supervisors = value?.supervisors ?? [];
   const daemons = health.daemons.map((daemon) => ({
     ...daemon,
     severity: findDaemonSeverity(health.problems, daemon),

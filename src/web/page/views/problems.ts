@@ -31,7 +31,9 @@ export function renderProblems(
   { problems, failure }: Omit<Health, "daemons">,
   linked: UiSnapshot["topologies"] = [],
 ): View {
-  if (failure !== null) return renderFailure(t, failure);
+  // Without a key, a new element here would take the place of a sibling, whose content would lose its state.
+  const key = "problems";
+  if (failure !== null) return h("section", { key }, renderFailure(t, failure));
   if (problems.length === 0) return null;
   const renderList = (some: readonly DescribedProblem[]) =>
     h(
@@ -42,7 +44,7 @@ export function renderProblems(
   const folded = problems.slice(unfoldedMax);
   return h(
     "section",
-    { class: "problems", "aria-label": t("problems") },
+    { key, class: "problems", "aria-label": t("problems") },
     renderList(problems.slice(0, unfoldedMax)),
     folded.length === 0
       ? null

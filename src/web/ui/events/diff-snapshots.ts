@@ -85,7 +85,17 @@ function diffErrors(id: string, before: TopologySnapshot | undefined, after: Top
   for (const [component, { error, timeSecs, slot }] of after.errors) {
     const was = before?.errors.get(component);
     if (was?.timeSecs === timeSecs && was.error === error) continue;
-    events.push({ event: "error", id, component, error, slot });
+    // A worker that crashes within a second has no events of its own, so its error stands for its start.
+    const key = `${slot?.host}:${slot?.port}`;
+    const isUnseen = after.slots.has(key) && !after.liveWorkers.has(key) && before?.liveWorkers.has(key) !== true;
+    events.push({
+      event: "error",
+      id,
+      component,
+      error,
+      slot,
+      ...(isUnseen && component !== "__system" && { isAtStart: true }),
+    });
   }
   return events;
 }

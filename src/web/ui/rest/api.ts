@@ -3,6 +3,7 @@
 import { errorResponse, type HttpResponse } from "../../../network/http/index.ts";
 import { getErrorMessage, isStormLabError, writeJson } from "../../../platform/base/index.ts";
 import type { HttpRequest } from "../../../platform/wire/http/index.ts";
+import type { Runtime } from "../../../runtime/index.ts";
 import { findSchemaError } from "../../../storm/client/ui-api/index.ts";
 import { actionRoutes, BadPathError } from "./action-routes.ts";
 import type { ApiContext } from "./api-context.ts";
@@ -11,6 +12,7 @@ import { openApiDocument } from "./openapi.ts";
 import { ownRoutes } from "./own-routes.ts";
 import { readRoutes } from "./read-routes.ts";
 import { getWindow, matchPath, queryShapes, type Route } from "./route.ts";
+import { SharedResponses } from "./shared-responses.ts";
 
 export const routes: readonly Route[] = [...readRoutes, ...actionRoutes, ...ownRoutes];
 
@@ -25,12 +27,12 @@ export interface ApiRequest {
 
 export class Api {
   readonly #world: ApiContext;
-  /** The in-flight requests, by path and query. Identical requests share one response. */
-  readonly #inFlight = new Map<string, Promise<HttpResponse>>();
+  readonly #responses: SharedResponses;
   readonly #openApi = JSON.stringify(openApiDocument(routes));
 
-  constructor(world: ApiContext) {
+  constructor(runtime: Runtime, world: ApiContext) {
     this.#world = world;
+    this.#responses = new SharedResponses(runtime);
   }
 
   /** Handles a request. Never rejects, because errors become responses. */
@@ -39,11 +41,8 @@ export class Api {
     if (request.method !== "GET") return this.#dispatch(apiRequest);
     if (parts.join("/") === "openapi.json") return Promise.resolve(toJsonResponse(this.#openApi));
     const key = `${wantsFailures(request)} ${request.target}`;
-    const before = this.#inFlight.get(key);
-    if (before !== undefined) return before;
-    const answer = this.#dispatch(apiRequest).finally(() => this.#inFlight.delete(key));
-    this.#inFlight.set(key, answer);
-    return answer;
+    const isImpatient = request.headers.get("prefer") === "respond-async";
+    return this.#responses.get(key, isImpatient, () => this.#dispatch(apiRequest));
   }
 
   async #dispatch({ request, parts, query }: ApiRequest): Promise<HttpResponse> {

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { it } from "node:test";
 import { fillStoredText } from "../../../../src/platform/i18n/index.ts";
 import { findProblems, type HealthFacts } from "../../../../src/storm/health/index.ts";
-import { causeTexts } from "../../../../src/storm/health/texts/cause-texts.ts";
+import { causeTexts, periodTexts } from "../../../../src/storm/health/texts/cause-texts.ts";
 import {
   createBolt,
   createSpout,
@@ -31,6 +31,15 @@ for (const [title, facts, cause] of [
   it(`the cause of failed tuples is "${cause}" if ${title}`, () => {
     const failed = findProblems(facts).find(({ code }) => code === "SL-DOCTOR-TUPLES-FAILED");
     assert.deepEqual(failed?.values.cause, fillStoredText(causeTexts[cause].what, { node: "node3" }));
+  });
+
+for (const [uptimeSecs, window] of [
+  [50, ":all-time"],
+  [700, "600"],
+] as const)
+  it(`the failures of a worker that is ${uptimeSecs} s old are said to cover the window ${window}`, () => {
+    const failed = findProblems(withFailures(20, uptimeSecs)).find(({ code }) => code === "SL-DOCTOR-TUPLES-FAILED");
+    assert.deepEqual(failed?.values.period, periodTexts[window]);
   });
 
 /** The worker is down. `ages` has the seconds since the last error of each component. */

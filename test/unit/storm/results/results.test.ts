@@ -130,6 +130,11 @@ describe("missing results", () => {
       textPattern(texts.inactive, { command: "storm-lab activate wc" }),
     ],
     [
+      "the workers of an inactive topology have not opened their components",
+      { status: "INACTIVE", workers: [{ ...worker, state: "starting" }], values: { counts: [1] } },
+      textPattern(texts.notOpened, {}),
+    ],
+    [
       "the workers start",
       { workers: [{ ...worker, state: "starting" }] },
       textPattern(texts.starting, { command: "storm-lab results wc --watch" }),
@@ -151,7 +156,7 @@ describe("missing results", () => {
           },
         ],
       },
-      matchError(texts.justNow.en, "Error: no (topology.ts:7)"),
+      matchError(texts.withinMinute.en, "Error: no (topology.ts:7)"),
     ],
     [
       "a Java bolt has failed",
@@ -170,7 +175,7 @@ describe("missing results", () => {
           },
         ],
       },
-      matchError(texts.justNow.en, "java.lang.NumberFormatException: x (B.java:12)"),
+      matchError(texts.withinMinute.en, "java.lang.NumberFormatException: x (B.java:12)"),
     ],
     [
       "a supervisor is down",

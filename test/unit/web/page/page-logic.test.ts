@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import type { UiGraph } from "../../../../src/storm/client/index.ts";
 import { formatShortNumber, Rates } from "../../../../src/storm/client/index.ts";
-import { applyClusterEvent, emptyUiSnapshot } from "../../../../src/storm/client/ui-snapshot.ts";
+import { applyClusterEvent, emptyUiSnapshot, findLatencyMs } from "../../../../src/storm/client/ui-snapshot.ts";
 import { layOutTimeAxis } from "../../../../src/web/page/board/time-axis.ts";
 import { fitGraph } from "../../../../src/web/page/graph-layout.ts";
 import { createPageTranslator } from "../../../../src/web/page/messages.ts";
@@ -13,6 +13,15 @@ import { assertEvery } from "../../../kit/index.ts";
 
 const createEvent = (event: string, more: object = {}) => ({ seq: 1, atMs: 0, event, ...more });
 const slot = (port: number) => ({ host: "n1", port });
+
+it("a latency of zero counts only if a tuple has been timed", () => {
+  const idle = { executeLatency: "0.000", processLatency: "0.000", executed: 0, acked: 0 };
+  assert.equal(findLatencyMs(idle), null);
+  assert.equal(findLatencyMs({ ...idle, executed: 20 }), 0);
+  assert.equal(findLatencyMs({ ...idle, executed: 20 }, "processLatency"), null);
+  assert.equal(findLatencyMs({ completeLatency: "0", acked: 20 }), null);
+  assert.equal(findLatencyMs({ completeLatency: 1.5, acked: 20 }), 1.5);
+});
 
 describe("the page's cluster snapshot", () => {
   it("applies topology, worker and error events, from submission to removal", () => {
@@ -165,8 +174,8 @@ describe("the graph of the page", () => {
 describe("the page's messages", () => {
   it("interpolate values in both languages", () => {
     const values = { name: "wc", address: "n1:6700" };
-    assert.equal(createPageTranslator("en")("worker-ended", values), "wc: worker on n1:6700 stopped");
-    assert.equal(createPageTranslator("zh")("worker-ended", values), "wc：n1:6700 上的 worker 停止");
+    assert.equal(createPageTranslator("en")("worker-ended", values), "wc: worker on n1:6700 went offline");
+    assert.equal(createPageTranslator("zh")("worker-ended", values), "wc：n1:6700 上的 worker 离线");
   });
 });
 

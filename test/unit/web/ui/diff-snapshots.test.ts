@@ -38,6 +38,13 @@ describe("the events between two cluster snapshots", () => {
     assert.deepEqual(diffSnapshots(withTopology(), withTopology()), []);
   });
 
+  it("mark the error of a worker that has crashed before it was seen", () => {
+    const errors = new Map([["split", { error: "no", timeSecs: 5, slot: one }]]);
+    const isAtStart = (before: ClusterSnapshot) => diffSnapshots(before, withTopology({ errors })).at(-1)?.isAtStart;
+    assert.equal(isAtStart(withTopology()), true);
+    assert.equal(isAtStart(withTopology({ liveWorkers: createBeats(1) })), undefined);
+  });
+
   it("report joined and lost nimbuses and supervisors, and leader changes", () => {
     const nimbus = (name: string) => ({ host: name, port: 6627 });
     const before = createSnapshot({
@@ -108,7 +115,7 @@ describe("the events between two cluster snapshots", () => {
   it("report each error of a component once", () => {
     const withError = (timeSecs: number) =>
       withTopology({ errors: new Map([["split", { error: "no", timeSecs, slot: one }]]) });
-    const error = { event: "error", id: "wc-1-1", component: "split", error: "no", slot: one };
+    const error = { event: "error", id: "wc-1-1", component: "split", error: "no", slot: one, isAtStart: true };
     assert.deepEqual(diffSnapshots(withTopology(), withError(5)), [error]);
     assert.deepEqual(diffSnapshots(withError(5), withError(5)), []);
     assert.deepEqual(diffSnapshots(withError(5), withError(6)), [error]);

@@ -30,7 +30,8 @@ const columns: readonly Column[] = [
   {
     head: "executeMsHead",
     spare: true,
-    formatCell: (metrics) => (metrics.kind === "spout" ? "" : metrics.executeLatencyMs.toFixed(3)),
+    formatCell: (metrics) =>
+      metrics.kind === "spout" || metrics.executed === 0 ? "" : metrics.executeLatencyMs.toFixed(3),
   },
   {
     head: "completeMsHead",
