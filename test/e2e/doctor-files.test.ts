@@ -6,7 +6,7 @@ import { connect, type Socket } from "node:net";
 import { describe, it } from "node:test";
 import type { FileVerdict } from "../../provision/doctor/index.ts";
 import { createTemporaryDirectory, eventually, findFreePorts, startStormLab, timeouts } from "../kit/index.ts";
-import { fetchFindingCodes, readFindings } from "./doctor-findings.ts";
+import { fetchFindingCodes, type ReportedFinding, readFindings } from "./doctor-findings.ts";
 import { runtime, ZooKeeperProcess } from "./zookeeper-process.ts";
 
 /**
@@ -73,7 +73,7 @@ describe("the doctor's checks of configuration files", () => {
     await rename(zooKeeper.config, directory.join("zoo_sample.cfg"));
     assert.deepEqual(await fetchFindingCodes(directory.path), ["ZOO-SAMPLE"]);
     assert.match(await fix(zooKeeper.config, 0), /zoo_sample\.cfg to .*zoo\.cfg: done/);
-    assert.deepEqual(await fetchFindingCodes(zooKeeper.config), ["ZK-ABSENT"]);
+    assert.deepEqual(await fetchFindingCodes(zooKeeper.config), ["SILENT"]);
 
     await using _server = await zooKeeper.waitUntilServing();
     assert.deepEqual(await fetchFindingCodes(zooKeeper.config), []);
@@ -116,7 +116,7 @@ describe("the doctor's checks of configuration files", () => {
     assert.ok((await fetchFindingCodes(third)).includes("ZOO-CFG-BROKEN"));
 
     await edit(first, "server.3=127.0.0.1", "server.3=0.0.0.0");
-    assert.deepEqual((await fetchFindingCodes(first)).sort(), ["ZK-ABSENT", "ZK-PEER", "ZK-WILDCARD"]);
+    assert.deepEqual((await fetchFindingCodes(first)).sort(), ["SILENT", "SILENT", "ZK-WILDCARD"]);
   });
 
   it("give each of zoo1.cfg to zoo3.cfg a verdict, and refuse a Compose file", async () => {
@@ -158,9 +158,14 @@ describe("the doctor's checks of configuration files", () => {
       const found = await readFindings(startStormLab(["doctor", file, "-o", "json"]), exitCode);
       return found.map(({ severity, code }) => `${severity} ${code}`);
     };
-    assert.deepEqual(await list(0), ["warning SL-DOCTOR-FILE-MISTAKE", "warning SL-DOCTOR-ZK-UNREACHABLE"]);
+    const listSilent = (severity: string) => Array<string>(2).fill(`${severity} SL-DOCTOR-SILENT`);
+    assert.deepEqual(await list(0), ["warning SL-DOCTOR-FILE-MISTAKE", ...listSilent("warning")]);
     await mkdir(directory.join("nimbus"));
-    assert.deepEqual(await list(3), ["warning SL-DOCTOR-FILE-MISTAKE", "error SL-DOCTOR-ZK-UNREACHABLE"]);
+    assert.deepEqual(await list(3), ["warning SL-DOCTOR-FILE-MISTAKE", ...listSilent("unknown")]);
+    await using status = startStormLab(["status", "--config", file, "-o", "json"]);
+    await status.exit(timeouts.command);
+    const { problems } = JSON.parse(status.stdout) as { problems: ReportedFinding[] };
+    assert.deepEqual(problems.map(({ severity, code }) => `${severity} ${code}`), listSilent("unknown"));
   });
 
   it("mention a precondition or a template placeholder in the verdict, and give each finding its own reason", async () => {
@@ -210,17 +215,18 @@ describe("the doctor's checks of configuration files", () => {
       "LOOPBACK",
       "LOOPBACK-DEFAULT",
       "NAME",
+      "SILENT",
+      "SILENT",
       "YAML-KEY",
-      "ZK-UNREACHABLE",
     ]);
 
     await using _server = await zooKeeper.waitUntilServing();
     await write(...usual, "drpc.request.timeout.secs: 10");
-    assert.deepEqual((await fetchFindingCodes(file)).sort(), ["DRPC-TIMEOUT", "NIMBUS-ABSENT", "ZK-ROOT"]);
+    assert.deepEqual((await fetchFindingCodes(file)).sort(), ["DRPC-TIMEOUT", "SILENT", "ZK-ROOT"]);
     await using client = zooKeeper.createClient();
     const readOnly = [{ perms: 1, scheme: "world", id: "anyone" }];
     await client.create("/storm", null, { acl: readOnly });
     await write(...usual);
-    assert.deepEqual(await fetchFindingCodes(file), ["NIMBUS-ABSENT", "ZK-ROOT-REFUSED"]);
+    assert.deepEqual(await fetchFindingCodes(file), ["ZK-ROOT-REFUSED", "SILENT"]);
   });
 });

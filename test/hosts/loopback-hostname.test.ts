@@ -74,7 +74,7 @@ describe("hosts that map their own names to 127.0.1.1", { skip: hostsSkipped }, 
         doctor.stdout,
         /SL-DOCTOR-ZK-LOOPBACK this server's host name node1 resolves to 127\.0\.1\.1 on this machine/,
       );
-      assert.doesNotMatch(doctor.stdout, /start it|start the server|SL-DOCTOR-ZK-PEER/);
+      assert.doesNotMatch(doctor.stdout, /start it|start the server|SL-DOCTOR-SILENT/);
     }
     await using _servers = await startServers(`${zooConfig}quorumListenOnAllIPs=true\n`, /LEADING|FOLLOWING/);
     await using doctor = startOn("node1", "doctor zoo.cfg");

@@ -10,8 +10,6 @@ import {
   buildHealthReport,
   collectFacts,
   createHandBuiltSource,
-  type ExpectedDaemon,
-  type HealthSource,
 } from "../../../src/storm/health/index.ts";
 import type { FileContext } from "../files/file-context.ts";
 import { checkServices } from "../storm/service-checks.ts";
@@ -51,25 +49,22 @@ export async function examineCluster(context: FileContext, yaml: CheckedYaml): P
   const clusterOption = `--config ${quoteTypedArg(file)}`;
   const isLive = zooKeepers.some(isServing);
   const probes = [...zooKeepers, ...seeds, ...nimbuses, ...slots, ...drpcPorts];
-  const source = {
-    ...createHandBuiltSource(runtime, conf),
-    daemons: createHandBuiltSource(runtime, yaml.conf).daemons,
-  };
+  // The diagnosis must not wait for a blocked port again.
+  const daemons = createHandBuiltSource(runtime, yaml.conf).daemons.map((daemon) => {
+    const probe = probes.find(({ host, port }) => host === daemon.address?.host && port === daemon.address.port);
+    return { ...daemon, isCutOff: probe !== undefined && isCutOff(probe) };
+  });
   const [services, health] = await Promise.all([
-    attempts.to(file, null, () => gatherServiceFacts(runtime, conf)),
-    collectFacts(runtime, withProbes(source, probes), "files"),
+    isLive ? attempts.to(file, null, () => gatherServiceFacts(runtime, conf)) : null,
+    collectFacts(runtime, { ...createHandBuiltSource(runtime, conf), daemons }, "files"),
   ]);
   const version = health.summary?.nimbuses[0]?.version ?? null;
-  const ofLive = checkLive(yaml, live);
-  // The probes have said more precisely why ZooKeeper does not answer.
-  const isExplained =
-    services?.memory.state === "unreachable" && !isLive && (ofLive.length > 0 || zooKeepers.every(isCutOff));
   return {
     findings: [
-      ...ofLive,
+      ...checkLive(yaml, live),
       ...(await checkDivergedServers(runtime, zooKeepers.filter(isServing))),
       ...checkMembers(live, version, buildHealthReport(health, clusterOption).starting),
-      ...(services === null || isExplained ? [] : checkServices(withoutExplained(services, live), clusterOption)),
+      ...(services === null ? [] : checkServices(withoutExplained(services, live), clusterOption)),
       ...applyRules(health).map((problem) => ({ ...problem, where: file, clusterOption })),
     ],
     probes,
@@ -104,14 +99,4 @@ function withoutDeadServers(conf: StormConf, { zooKeepers, seeds }: LiveFacts): 
 function withoutExplained(services: ServiceFacts, { nimbuses }: LiveFacts): ServiceFacts {
   const isExplained = nimbuses.some(isCutOff) || nimbuses.some(({ isLocal, state }) => isLocal && state === "closed");
   return { ...services, leader: isExplained ? null : services.leader };
-}
-
-/** Adds the results of the port probes to the source, so that the diagnosis waits for no dead port again. */
-function withProbes(source: HealthSource, probes: readonly PortProbe[]): HealthSource {
-  const daemons = source.daemons.map((daemon): ExpectedDaemon => {
-    const probe = probes.find(({ host, port }) => host === daemon.address?.host && port === daemon.address.port);
-    if (probe === undefined || probe.state === "open") return daemon;
-    return { ...daemon, port: isCutOff(probe) ? "cut-off" : "closed" };
-  });
-  return { ...source, daemons };
 }

@@ -6,7 +6,7 @@ import { stormSupports } from "../../../src/storm/client/index.ts";
 import type { RegisteredTopology } from "../../../src/storm/cluster-state/index.ts";
 import type { StormConf } from "../../../src/storm/conf/index.ts";
 import type { Problem } from "../../../src/storm/health/index.ts";
-import { advise, suggestDoctorOn } from "../../../src/storm/health/index.ts";
+import { advise } from "../../../src/storm/health/index.ts";
 import { formatHost } from "../../../src/zookeeper/index.ts";
 import { error, warning } from "../finding.ts";
 import type { LiveFacts, NimbusProbe } from "./live-facts.ts";
@@ -21,7 +21,7 @@ export interface CheckedYaml {
   readonly seedsKey: "nimbus.seeds" | "nimbus.host";
 }
 
-/** Ports that cannot be reached at all are left to `checkProbes`, and the daemons that respond to the general rules. */
+/** Ports that cannot be reached at all are left to `checkProbes`, and the state of each daemon to the general rules. */
 export function checkLive(yaml: CheckedYaml, live: LiveFacts): Problem[] {
   const ofSettings = checkNimbusSettings(yaml, live);
   if (ofSettings.length > 0) return ofSettings;
@@ -80,24 +80,12 @@ function checkZooKeepers(yaml: CheckedYaml, { zooKeepers, otherZooKeeper: other 
     (one, index) => zooKeepers.findIndex(({ address }) => address === one.address) === index,
   );
   const running = servers.filter(({ mode }) => mode !== null);
-  if (running.length === 0) return [];
-  const closed = servers.filter(({ state }) => state === "closed");
-  const found = closed.map(
-    ({ host, ...one }): Problem => ({
-      ...warning(
-        "SL-DOCTOR-ZK-ABSENT",
-        { host, place: formatHost({ host, ...one }) },
-        yaml.file,
-        suggestDoctorOn(host),
-      ),
-      subject: { role: "zookeeper", node: host },
-    }),
-  );
   const alone = servers.length > 1 ? running.filter(({ mode }) => mode === "standalone") : [];
-  found.push(...alone.map((one) => error("SL-DOCTOR-ZK-STANDALONE", { host: one.host }, formatHost(one))));
   const leaders = running.filter(({ mode }) => mode === "leader").length;
-  if (leaders > 1) found.push(error("SL-DOCTOR-ZK-LEADERS", { leaders }, "srvr"));
-  return found;
+  return [
+    ...alone.map((one) => error("SL-DOCTOR-ZK-STANDALONE", { host: one.host }, formatHost(one))),
+    ...(leaders > 1 ? [error("SL-DOCTOR-ZK-LEADERS", { leaders }, "srvr")] : []),
+  ];
 }
 
 /** Only one member of the ensemble is known, and a file that lists no other would make Storm depend on that one. */
@@ -108,30 +96,16 @@ function suggestWholeEnsemble(host: string): Text {
   };
 }
 
-function checkNimbuses(yaml: CheckedYaml, { registrations, seeds, nimbuses }: LiveFacts): Problem[] {
-  if (registrations === null) return [];
-  const closed = seeds.filter(({ state }) => state === "closed");
-  const reportClosed = (seed: NimbusProbe, report: typeof error) =>
-    report(
-      "SL-DOCTOR-NIMBUS-ABSENT",
-      { place: formatHost(seed) },
-      yaml.file,
-      seed.isLocal ? null : suggestDoctorOn(seed.host),
-    );
+function checkNimbuses(yaml: CheckedYaml, { seeds, nimbuses }: LiveFacts): Problem[] {
   const isRegistered = (seed: NimbusProbe) =>
     nimbuses.some(
       ({ host, address, port }) =>
         port === seed.port && (host === seed.host || (address !== null && address === seed.address)),
     );
-  if (seeds.some(({ conf }) => conf !== null)) return closed.map((seed) => reportClosed(seed, warning));
-  if (nimbuses.length === 0) return closed.map((seed) => reportClosed(seed, error));
-  if (seeds.some(isRegistered))
-    return closed
-      .filter(isRegistered)
-      .map((seed) => error("SL-DOCTOR-NIMBUS-REFUSES", { place: formatHost(seed) }, yaml.file));
+  if (seeds.some((seed) => seed.conf !== null || isRegistered(seed))) return [];
   // A nimbus that has registered a loopback name could be anywhere, and one that refuses connections may have died.
   const real = nimbuses.find(({ state }) => state === "open" || state === "blocked");
-  if (real === undefined) return closed.map((seed) => reportClosed(seed, error));
+  if (real === undefined) return [];
   if (seeds.some(({ address }) => address === real.address))
     return [reportWrongServer(yaml, "nimbus.thrift.port", "nimbus", real, real.port)];
   const right = yaml.seedsKey === "nimbus.host" ? real.host : nimbuses.map(({ host }) => host);
@@ -164,19 +138,10 @@ export function reportLostCode({ id, paths }: RegisteredTopology, host: string, 
 function checkDrpc(yaml: CheckedYaml, { drpcPorts, otherDrpc, registrations, nimbuses }: LiveFacts): Problem[] {
   if (registrations === null || drpcPorts.some(({ state }) => state === "blocked")) return [];
   if (otherDrpc === null) {
-    const closed = drpcPorts.filter(({ state }) => state === "closed");
-    // Both ports of a stopped server are closed, which is one problem.
-    return [...Map.groupBy(closed, ({ host }) => host).values()].flatMap((ports) =>
-      ports.slice(0, 1).map((probe) => {
-        const key = probe.port === yaml.conf.getNumber("drpc.port") ? "drpc.port" : "drpc.invocations.port";
-        return error(
-          "SL-DOCTOR-DRPC",
-          { place: formatHost(probe), key },
-          yaml.file,
-          probe.isLocal ? null : suggestDoctorOn(probe.host),
-        );
-      }),
-    );
+    const running = drpcPorts.filter(({ state, port }) => state === "open" && port === yaml.conf.getNumber("drpc.port"));
+    return drpcPorts
+      .filter(({ host, state }) => state === "closed" && running.some((probe) => probe.host === host))
+      .map((probe) => error("SL-DOCTOR-DRPC", { place: formatHost(probe) }, yaml.file));
   }
   const fix = suggestDrpcServers(otherDrpc.host);
   if (drpcPorts.length > 0)

@@ -2,7 +2,7 @@
 
 import { isLoopback } from "../../../src/runtime/index.ts";
 import type { Problem } from "../../../src/storm/health/index.ts";
-import { suggestDoctorOn } from "../../../src/storm/health/index.ts";
+import { suggestDoctorOn, suggestStartOn } from "../../../src/storm/health/index.ts";
 import { error, warning } from "../finding.ts";
 import type { OwnHost, PeerFacts } from "./peer-facts.ts";
 
@@ -29,7 +29,7 @@ export function checkPeers(peers: readonly PeerFacts[], ownHosts: readonly OwnHo
 }
 
 function checkPeer({ id, configFile, election, quorum, mode, actual }: PeerFacts): Problem[] {
-  const { host, port, state, isLocal } = election;
+  const { host, port, state } = election;
   const place = `${host}:${port}`;
   if (host === "0.0.0.0") return [error("SL-DOCTOR-ZK-WILDCARD", { id }, configFile)];
   if (state === "unresolved") return [error("SL-DOCTOR-NAME", { key: `server.${id}`, host }, configFile)];
@@ -39,5 +39,5 @@ function checkPeer({ id, configFile, election, quorum, mode, actual }: PeerFacts
   if (running !== listed) return [error("SL-DOCTOR-ZK-MISMATCH", { host, listed, running }, configFile)];
   if (state !== "closed") return [];
   if (mode !== null) return [error("SL-DOCTOR-ZK-ELECTION", { id, host, port }, place, suggestDoctorOn(host))];
-  return [warning("SL-DOCTOR-ZK-PEER", { id, host, port }, place, isLocal ? null : suggestDoctorOn(host))];
+  return [warning("SL-DOCTOR-SILENT", { process: `ZooKeeper server.${id}`, node: host, host }, place, suggestStartOn(host))];
 }

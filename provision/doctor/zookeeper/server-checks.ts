@@ -131,10 +131,10 @@ export function checkServing(all: readonly ServerFacts[], peers: readonly PeerFa
 }
 
 function reportNotServing(server: ConfiguredServer): Problem[] {
-  const { answer, start } = server;
-  const values = { server: formatName(server), place: formatClientAddress(server) };
-  if (answer.state === "absent") return [warning("SL-DOCTOR-ZK-ABSENT", values, server.configFile, start)];
-  return answer.state === "closed" ? [] : [warning("SL-DOCTOR-ZK-DOWN", values, values.place)];
+  const { answer, start, configFile: file } = server;
+  const node = formatClientAddress(server);
+  if (answer.state === "absent") return [warning("SL-DOCTOR-SILENT", { process: "ZooKeeper", node, file }, file, start)];
+  return answer.state === "closed" ? [] : [warning("SL-DOCTOR-ZK-DOWN", { server: formatName(server) }, node)];
 }
 
 function isConfigured(server: ServerFacts): server is ConfiguredServer {

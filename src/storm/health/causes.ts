@@ -22,10 +22,8 @@ const ofRole =
   (_, symptom) =>
     hasRole(symptom, role);
 const ofZooKeeper: Condition = (cause, symptom) => hasRole(cause, "zookeeper") && hasRole(symptom, "zookeeper");
-const ofProcess =
-  (process: string): Condition =>
-  ({ values }) =>
-    values.process === process;
+const ofNamedDaemon: Condition = ({ values }, symptom) =>
+  hasRole(symptom, String(values.daemon ?? values.process).toLowerCase());
 
 const noQuorum: readonly Name[] = ["ZK-MAJORITY", "ZK-APART"];
 /** What the doctor finds when it acts as a client of a cluster without ZooKeeper. */
@@ -44,7 +42,9 @@ const table: readonly Row[] = [
   [["HOSTS-FILE", "HOST-MOVED"], ["HOST-FIREWALL"]],
 
   // Machines.
-  [["HOST-FIREWALL"], ["ZK-APART", "ZK-DOWN", "ZK-UNREACHABLE", "NIMBUS-LEADER", "SUPERVISOR", "SILENT"]],
+  [["HOST-FIREWALL"], ["ZK-APART", "ZK-DOWN", "ZK-UNREACHABLE", "NIMBUS-LEADER", "SUPERVISOR"]],
+  // In a hand-built cluster, the doctor has tried each port itself, and calls no blocked daemon silent.
+  [["HOST-FIREWALL"], ["SILENT"], ({ values }) => !("isProbed" in values)],
   // A firewall that ignores the state of connections also drops the replies to its own host.
   [["HOST-FIREWALL"], ["HOST-UNREACHABLE"], (cause, { values }) => listHosts(cause).includes(String(values.sources))],
   [["HOST-FIREWALL"], ["NODE-STOPPED"], (_, { values }) => "silent" in values],
@@ -68,23 +68,20 @@ const table: readonly Row[] = [
   [["MYID"], "all", (_, { values }) => values.cause === "myid-unlisted"],
   [["MYID", "MYID-MISSING", "MYID-TWICE", "MYID-CLONED", "ZK-ADDRESS"], ["ZK-DOWN"], ofZooKeeper],
   [["PORT"], ["ZK-DOWN", "ZK-CONNECTIONS"], ofZooKeeper],
-  [
-    ["FAILED", "STOPPED"],
-    ["ZK-ABSENT"],
-    (cause, symptom) => ofZooKeeper(cause, symptom) && !("host" in symptom.values),
-  ],
+  [["FAILED", "STOPPED"], ["SILENT"], (cause, symptom) => ofZooKeeper(cause, symptom) && "file" in symptom.values],
   [["ZK-STANDALONE"], ["ZK-STANDALONE"], withSame("host")],
   [["ZK-LEADERS"], ["ZK-LEADERS"]],
 
   // Its storm.yaml.
   [["NIMBUS-SETTING"], ["ZK-ROOT", "ZK-MAJORITY", "LOOPBACK-DEFAULT"]],
+  [["NIMBUS-SETTING"], ["SILENT"], ofRole("zookeeper")],
+  [["WRONG-SERVER"], ["SILENT"], ofNamedDaemon],
   [["WRONG-SERVER"], ["LOOPBACK-DEFAULT"]],
   [["WRONG-SERVER"], ["ZK-MAJORITY"], ({ values }) => values.daemon === "ZooKeeper"],
   [["PORT"], ["SILENT"], (cause, symptom) => "key" in cause.values && withSame("port")(cause, symptom)],
   [["NAME"], ["REGISTERED-NAME"], withSame("host")],
   [["CODE-LOST"], ["FAILED"], (_, { values }) => values.process === "nimbus"],
-  [["FAILED"], ["NIMBUS-ABSENT"], ofProcess("nimbus")],
-  [["FAILED"], ["DRPC"], ofProcess("drpc")],
+  [["FAILED"], ["SILENT"], (cause, symptom) => ofNamedDaemon(cause, symptom) && !hasRole(symptom, "zookeeper")],
   [["DRPC-UNSET"], "all", (_, symptom) => lacksDrpcServers(symptom)],
   [["DRPC-UNSET"], ["WORKER-SILENT", "WORKER-START", "WORKER-DIED", "STARTING"], withSame("topology")],
   [["DRPC-UNSET"], ["DRPC-UNSET"]],

@@ -37,6 +37,14 @@ export function suggestDoctorOn(host: string): Text {
   };
 }
 
+/** Advises on a daemon of a hand-built cluster that does not respond. */
+export function suggestStartOn(host: string): Text {
+  return {
+    en: `if it is not running on ${host}, start it; \`storm-lab doctor\` on that machine checks its files and log`,
+    zh: `如果它未在 ${host} 上运行，请将其启动；在该机器上运行 \`storm-lab doctor\` 可检查其文件和日志`,
+  };
+}
+
 function toSubject({ role, id, node }: DaemonFacts): Subject {
   return { role, daemon: id, node };
 }
@@ -63,7 +71,7 @@ function reportHalted(daemon: DaemonFacts, { daemons }: HealthFacts): Problem {
  */
 function isDown(daemon: DaemonFacts, { isInside, daemons }: HealthFacts): boolean {
   if (isHalted(daemon)) return true;
-  if (daemon.responds !== false || daemon.port === "cut-off") return false;
+  if (daemon.responds !== false || daemon.isCutOff) return false;
   return isInside || (daemon.process !== "running" && daemons.some(({ responds }) => responds === true));
 }
 
@@ -82,8 +90,8 @@ function checkResponse(daemon: DaemonFacts, facts: HealthFacts): Problem[] {
         logs ?? advise(suggestDoctorOn(node)),
       ),
     ];
-  // Whoever has tried the port also knows why it failed, and reports that.
-  if (daemon.port !== undefined) return [];
+  // The doctor reports why its connection did not get there.
+  if (daemon.isCutOff) return [];
   if (process === "lost" && responds !== true) return [createProblem("unknown", "SL-DOCTOR-SILENT", subject, values)];
   if (responds !== false) return [];
   const { title, externalAddress: address } = daemon;
@@ -91,7 +99,8 @@ function checkResponse(daemon: DaemonFacts, facts: HealthFacts): Problem[] {
   if (role === "supervisor" && process === "running")
     return [createProblem("error", "SL-DOCTOR-SUPERVISOR", subject, values, logs)];
   // Suggest `doctor`, because only a CLI command can inspect processes on another host.
-  const next = isManaged && process === "unknown" ? "doctor" : logs;
+  const ofManaged = process === "unknown" ? "doctor" : logs;
+  const next = isManaged ? ofManaged : advise(suggestStartOn(node));
   return [createProblem(isDown(daemon, facts) ? "error" : "unknown", "SL-DOCTOR-SILENT", subject, values, next)];
 }
 

@@ -29,8 +29,8 @@ export interface ExpectedDaemon {
   readonly isManaged: boolean;
   /** The `host:port` of a user-managed service. It is probed from a node, with the credentials in cluster.yaml. */
   readonly externalAddress?: string;
-  /** Set if a connection to `address` has just been refused, or has not got there. The daemon is not probed again. */
-  readonly port?: "closed" | "cut-off";
+  /** Set if a connection to `address` has just failed to get there. The daemon is not probed again. */
+  readonly isCutOff?: boolean;
 }
 
 /** `lost`: its host cannot be reached. `unknown`: the observer has no access to the processes of that host. */

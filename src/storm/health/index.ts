@@ -2,7 +2,7 @@
 export { acknowledgeProblems, type ClusterClient, fetchLastingProblems } from "./acknowledge.ts";
 export { isDiskFull, isNetworkProblem, lacksDrpcServers, withoutSymptoms } from "./causes.ts";
 export { collectFacts, type Depth } from "./collect.ts";
-export { reportLostQuorum, suggestDoctorOn } from "./daemon-rules.ts";
+export { reportLostQuorum, suggestDoctorOn, suggestStartOn } from "./daemon-rules.ts";
 export type { IdleStop } from "./facts.ts";
 export {
   type DaemonFacts,

@@ -126,7 +126,6 @@ const faults: Readonly<Record<Exclude<TopologyCode, Unasked | Talked | OfFiles |
   "SL-DOCTOR-MYID-MISSING": () => onFirst({ myid: null }),
   "SL-DOCTOR-MYID": () => onFirst({ myid: "7" }),
   "SL-DOCTOR-MYID-TWICE": () => onFirst({ myid: "2" }),
-  "SL-DOCTOR-ZK-ABSENT": () => onFirst(withState("absent")),
   "SL-DOCTOR-ZK-DOWN": () => onFirst(withState("looking")),
   "SL-DOCTOR-ZK-CONNECTIONS": () => onFirst(withState("closed")),
   "SL-DOCTOR-ZK-MAJORITY": () =>
@@ -140,7 +139,6 @@ const faults: Readonly<Record<Exclude<TopologyCode, Unasked | Talked | OfFiles |
   "SL-DOCTOR-ZK-WILDCARD": () => checkPeers([createPeer({ host: "0.0.0.0", address: "0.0.0.0" })]),
   "SL-DOCTOR-ZK-LOOPBACK": () => checkPeers([createPeer({ state: "closed" })], [{ ...ownHost, address: "127.0.1.1" }]),
   "SL-DOCTOR-ZK-ADDRESS": () => checkPeers([createPeer()], [{ ...ownHost, isLocal: false }]),
-  "SL-DOCTOR-ZK-PEER": () => checkPeers([createPeer({ state: "closed" }, null)]),
   "SL-DOCTOR-ZK-ELECTION": () => checkPeers([createPeer({ state: "closed" }, "looking")]),
   "SL-DOCTOR-ZK-MISMATCH": () =>
     checkPeers([{ ...createPeer(), actual: { id: 3, quorumPort: 2889, electionPort: 3888 } }]),
@@ -226,6 +224,7 @@ const faults: Readonly<Record<Exclude<TopologyCode, Unasked | Talked | OfFiles |
 
 /** Other ways to the same codes. */
 const otherFaults = {
+  "SL-DOCTOR-SILENT": () => checkPeers([createPeer({ state: "closed" }, null)]),
   "SL-DOCTOR-NAME": () => checkPeers([createPeer({ address: null, state: "unresolved" })]),
   "SL-DOCTOR-STORM-YAML": () =>
     onCluster({

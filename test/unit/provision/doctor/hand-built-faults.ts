@@ -76,9 +76,7 @@ export const handBuiltFaults = {
     onLive({ seeds: [{ ...closedNimbus, ...createProbe(3, 6627, { state: "closed" }) }] }),
   "SL-DOCTOR-NIMBUS-SETTING": () =>
     onLive({ nimbuses: [], seeds: [{ ...nimbus, conf: { ...conf.values, "storm.zookeeper.root": "/other" } }] }),
-  "SL-DOCTOR-NIMBUS-ABSENT": () => onLive({ nimbuses: [], seeds: [closedNimbus] }),
-  "SL-DOCTOR-NIMBUS-REFUSES": () => onLive({ nimbuses: [closedNimbus], seeds: [closedNimbus] }),
-  "SL-DOCTOR-DRPC": () => onLive({ drpcPorts: [createProbe(1, 3773, { state: "closed" })] }),
+  "SL-DOCTOR-DRPC": () => onLive({ drpcPorts: [createProbe(1, 3772), createProbe(1, 3773, { state: "closed" })] }),
   "SL-DOCTOR-DRPC-UNSET": () => onLive({ otherDrpc: createProbe(1, 3772) }),
   "SL-DOCTOR-REGISTERED-NAME": () => onLive({ slots: [createProbe(3, 6700, { address: null, state: "unresolved" })] }),
   "SL-DOCTOR-REGISTERED-LOOPBACK": () => onLive({ slots: [createProbe(2, 6700, { host: "localhost" })] }),

@@ -110,32 +110,6 @@ export const handBuiltTexts = {
       zh: "在每台机器上使用相同的值，然后重启改过文件的守护进程",
     },
   },
-  "SL-DOCTOR-NIMBUS-ABSENT": {
-    what: { en: "nimbus is not running at seed {place}", zh: "seed {place} 上没有运行 nimbus" },
-    why: {
-      en: "the connection was refused, and no nimbus with this address is registered in ZooKeeper",
-      zh: "连接被拒绝，ZooKeeper 里也没有这个地址的 nimbus",
-    },
-    hint: {
-      en: "start it with `storm nimbus`; if nimbus should run on another machine, correct nimbus.seeds",
-      zh: "请运行 `storm nimbus` 启动；如果 nimbus 应在其他机器上运行，请更正 nimbus.seeds",
-    },
-  },
-  "SL-DOCTOR-NIMBUS-REFUSES": {
-    what: {
-      en: "nimbus is registered in ZooKeeper, but connections to {place} are refused",
-      zh: "nimbus 已在 ZooKeeper 里注册，但到 {place} 的连接被拒绝",
-    },
-    why: {
-      en: `nimbus started or exited in the last few seconds, a firewall is rejecting the port, or the name resolves to a \
-different machine`,
-      zh: "nimbus 几秒前刚启动或刚退出，或者防火墙拒绝了这个端口，或者这个名字指向了别的机器",
-    },
-    hint: {
-      en: "check again in 30 seconds; if nothing changes, check /etc/hosts on this machine and the firewall on that one",
-      zh: "请在 30 秒后重新检查；如果问题仍然存在，请检查本机的 /etc/hosts 和该机器的防火墙",
-    },
-  },
   "SL-DOCTOR-DRPC-UNSET": {
     what: { en: "drpc.servers is not set in {file}", zh: "{file} 里没有设置 drpc.servers" },
     why: {

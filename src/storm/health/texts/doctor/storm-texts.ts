@@ -193,14 +193,14 @@ the two keep replacing each other`,
   },
   "SL-DOCTOR-DRPC": {
     what: {
-      en: "nothing is listening at {place}, the {key} of a DRPC server",
-      zh: "{place}（DRPC 服务器的 {key}）上没有程序在监听",
+      en: "a DRPC server is running, but refuses connections to {place}, its drpc.invocations.port",
+      zh: "DRPC 服务器正在运行，但其 drpc.invocations.port（{place}）拒绝连接",
     },
-    why: {
-      en: "the DRPC server is not running or is blocked by a firewall; clients use one of its ports and topologies use the other",
-      zh: "DRPC 服务器未运行，或被防火墙拦截；客户端和 topology 各使用一个端口",
+    why: { en: "topologies fetch their calls from this port", zh: "topology 通过该端口获取调用" },
+    hint: {
+      en: "use the same drpc.invocations.port on every machine, and check the server's firewall",
+      zh: "请在每台机器上使用相同的 drpc.invocations.port，并检查该服务器的防火墙",
     },
-    hint: { en: "start it with `storm-lab drpc` or `storm drpc`", zh: "请运行 `storm-lab drpc` 或 `storm drpc` 启动" },
   },
   "SL-DOCTOR-DRPC-TIMEOUT": {
     what: {

@@ -61,17 +61,6 @@ export const zooKeeperTexts = {
       zh: "请为每个服务器设置其 server.N 行对应的编号",
     },
   },
-  "SL-DOCTOR-ZK-ABSENT": {
-    what: {
-      en: "nothing is listening at {place}, the client address of this ZooKeeper server",
-      zh: "ZooKeeper 的客户端地址 {place} 上没有程序在监听",
-    },
-    why: {
-      en: 'the server was not started or has exited, so its clients get "Connection refused"',
-      zh: "服务器没有启动，或已经退出：客户端会看到 Connection refused",
-    },
-    hint: { en: "start the server and check its output", zh: "请启动服务器并查看其输出" },
-  },
   "SL-DOCTOR-ZK-LEADERS": {
     what: {
       en: "{leaders} ZooKeeper servers claim to be the leader",
@@ -112,20 +101,6 @@ export const zooKeeperTexts = {
     hint: {
       en: "use that server's name or address in the other servers' files",
       zh: "在其他服务器的文件里写这台服务器的名字或地址",
-    },
-  },
-  "SL-DOCTOR-ZK-PEER": {
-    what: {
-      en: "server.{id} is refusing connections to its election port {host}:{port}",
-      zh: "server.{id} 的选举端口 {host}:{port} 拒绝连接",
-    },
-    why: {
-      en: 'the server is not running, or a firewall is rejecting the port; the other servers log "Cannot open channel" until it responds',
-      zh: "该服务器未运行，或防火墙拒绝了该端口；在其恢复响应之前，其他服务器的日志中会出现 Cannot open channel",
-    },
-    hint: {
-      en: "start the server; the ensemble keeps working as long as more than half of the servers are running",
-      zh: "请启动该服务器；只要过半的服务器在运行，集群就能正常工作",
     },
   },
   "SL-DOCTOR-ZK-LOOPBACK": {
