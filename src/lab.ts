@@ -3,6 +3,7 @@
  * docs/writing-labs.md explains how.
  */
 
+export { decodeText } from "./platform/base/index.ts";
 export { findScheduleProblem, type SchedulerInput, type SchedulerOutput } from "./storm/scheduler/index.ts";
 export {
   type Action,

@@ -1,6 +1,7 @@
 /** Finds the workers that must restart, because storm.yaml changes a setting that they have read. This code is pure. */
 import { isDeepStrictEqual } from "node:util";
 import { isRecord } from "../../src/platform/base/index.ts";
+import { hashText } from "../../src/runtime/index.ts";
 import { listOutdatedKeys, parseYaml, type WorkerSettings } from "../../src/storm/conf/index.ts";
 import type { ManagedProcess } from "../machine/managed-process.ts";
 
@@ -15,9 +16,11 @@ export interface OutdatedWorker {
 
 /** `stormYaml` is the text of the node's file, or null if it is missing. Workers without a record are never listed. */
 export function findOutdatedWorkers(workers: readonly ObservedWorker[], stormYaml: string | null): OutdatedWorker[] {
-  const desired = workers.length === 0 ? null : parseStormValues(stormYaml);
+  const fileHash = hashText(stormYaml ?? "");
+  const suspects = workers.filter(({ settings }) => settings?.fileHash !== fileHash);
+  const desired = suspects.length === 0 ? null : parseStormValues(stormYaml);
   if (desired === null) return [];
-  return workers.flatMap((worker) => {
+  return suspects.flatMap((worker) => {
     const keys = worker.settings === undefined ? [] : listOutdatedKeys(worker.settings, desired);
     return keys.length === 0 ? [] : [{ worker, keys }];
   });

@@ -56,7 +56,7 @@ export {
   readUserTextIfExists,
 } from "./optional-files.ts";
 export { pause, waitForAbort, withTimeout } from "./pause.ts";
-export { SeededRandom } from "./random.ts";
+export { hashText, SeededRandom } from "./random.ts";
 export { readBytes } from "./read-bytes.ts";
 export { findAllowList } from "./real/allow-list-file.ts";
 export { listBsdProcesses } from "./real/bsd-machine.ts";

@@ -165,7 +165,10 @@ describe("the doctor's checks of configuration files", () => {
     await using status = startStormLab(["status", "--config", file, "-o", "json"]);
     await status.exit(timeouts.command);
     const { problems } = JSON.parse(status.stdout) as { problems: ReportedFinding[] };
-    assert.deepEqual(problems.map(({ severity, code }) => `${severity} ${code}`), listSilent("unknown"));
+    assert.deepEqual(
+      problems.map(({ severity, code }) => `${severity} ${code}`),
+      listSilent("unknown"),
+    );
   });
 
   it("mention a precondition or a template placeholder in the verdict, and give each finding its own reason", async () => {

@@ -411,7 +411,7 @@ export const modules: readonly Module[] = [
   {
     path: "src/lab.ts",
     job: "the published package `storm-lab/lab`, which a lab's `lab.ts` imports",
-    mayImport: ["lab-engine", "scheduler", "simulation"],
+    mayImport: ["base", "lab-engine", "scheduler", "simulation"],
     entryPoints: ["lab.ts"],
   },
   {

@@ -1,6 +1,11 @@
 /** Reads the lock's waiters, watches and past holders from the student's ZooKeeper. */
-import { decodeText } from "storm-lab";
-import { connectToZooKeeper, type FolderCheckContext, queryZooKeeper, type ZooKeeperReader } from "storm-lab/lab";
+import {
+  connectToZooKeeper,
+  decodeText,
+  type FolderCheckContext,
+  queryZooKeeper,
+  type ZooKeeperReader,
+} from "storm-lab/lab";
 
 /** A node below /lock. */
 export interface Place {

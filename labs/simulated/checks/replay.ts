@@ -1,7 +1,13 @@
 /** Replays the student's saved steps in the simulator, so that checks judge the result instead of the file's text. */
 
-import { decodeText } from "storm-lab";
-import { type FolderCheckContext, replayWalk, type Scene, type StepResult, type WalkResult } from "storm-lab/lab";
+import {
+  decodeText,
+  type FolderCheckContext,
+  replayWalk,
+  type Scene,
+  type StepResult,
+  type WalkResult,
+} from "storm-lab/lab";
 
 /** Caches results by file, because checks run every two seconds and replays are deterministic. */
 const last = new Map<string, { readonly text: string; readonly answer: Promise<unknown> }>();

@@ -1,6 +1,5 @@
 /** Reads the student's sample.txt, so that the checks know the counts independently of the topology. */
-import { decodeText } from "storm-lab";
-import type { FolderCheckContext } from "storm-lab/lab";
+import { decodeText, type FolderCheckContext } from "storm-lab/lab";
 
 export interface SampleText {
   readonly lines: readonly string[];

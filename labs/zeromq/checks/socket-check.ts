@@ -1,8 +1,7 @@
 /** The checks of this lab connect to the student's programs with their own socket, at the address in `places.ts`. */
 
 import { relative, resolve } from "node:path";
-import { decodeText } from "storm-lab";
-import type { Check, FolderCheckContext, StepResult, StepVerdict } from "storm-lab/lab";
+import { type Check, decodeText, type FolderCheckContext, type StepResult, type StepVerdict } from "storm-lab/lab";
 
 export type Library = typeof import("storm-lab/zeromq");
 

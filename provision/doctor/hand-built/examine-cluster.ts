@@ -5,12 +5,7 @@ import { readTextIfExists } from "../../../src/runtime/index.ts";
 import type { RegisteredTopology } from "../../../src/storm/cluster-state/index.ts";
 import { StormConf } from "../../../src/storm/conf/index.ts";
 import type { Problem } from "../../../src/storm/health/index.ts";
-import {
-  applyRules,
-  buildHealthReport,
-  collectFacts,
-  createHandBuiltSource,
-} from "../../../src/storm/health/index.ts";
+import { applyRules, buildHealthReport, collectFacts, createHandBuiltSource } from "../../../src/storm/health/index.ts";
 import type { FileContext } from "../files/file-context.ts";
 import { checkServices } from "../storm/service-checks.ts";
 import { gatherServiceFacts, type ServiceFacts } from "../storm/service-facts.ts";

@@ -138,7 +138,9 @@ export function reportLostCode({ id, paths }: RegisteredTopology, host: string, 
 function checkDrpc(yaml: CheckedYaml, { drpcPorts, otherDrpc, registrations, nimbuses }: LiveFacts): Problem[] {
   if (registrations === null || drpcPorts.some(({ state }) => state === "blocked")) return [];
   if (otherDrpc === null) {
-    const running = drpcPorts.filter(({ state, port }) => state === "open" && port === yaml.conf.getNumber("drpc.port"));
+    const running = drpcPorts.filter(
+      ({ state, port }) => state === "open" && port === yaml.conf.getNumber("drpc.port"),
+    );
     return drpcPorts
       .filter(({ host, state }) => state === "closed" && running.some((probe) => probe.host === host))
       .map((probe) => error("SL-DOCTOR-DRPC", { place: formatHost(probe) }, yaml.file));

@@ -67,7 +67,10 @@ export function checkProbes(probes: readonly PortProbe[]): Problem[] {
     const ports = [...new Set(own.map(({ port }) => port))].sort((a, b) => a - b).join(", ");
     const isRunning = probes.some((probe) => probe.address === address && probe.state !== "silent");
     return isRunning
-      ? { ...error("SL-DOCTOR-HOST-FIREWALL", { sources: thisMachine, ports, isProbed: 1 }, address, openPorts), on: host }
+      ? {
+          ...error("SL-DOCTOR-HOST-FIREWALL", { sources: thisMachine, ports, isProbed: 1 }, address, openPorts),
+          on: host,
+        }
       : error(
           "SL-DOCTOR-HOST-DOWN",
           { hosts: host === address ? host : `${host} (${address})`, reason },

@@ -39,5 +39,7 @@ function checkPeer({ id, configFile, election, quorum, mode, actual }: PeerFacts
   if (running !== listed) return [error("SL-DOCTOR-ZK-MISMATCH", { host, listed, running }, configFile)];
   if (state !== "closed") return [];
   if (mode !== null) return [error("SL-DOCTOR-ZK-ELECTION", { id, host, port }, place, suggestDoctorOn(host))];
-  return [warning("SL-DOCTOR-SILENT", { process: `ZooKeeper server.${id}`, node: host, host }, place, suggestStartOn(host))];
+  return [
+    warning("SL-DOCTOR-SILENT", { process: `ZooKeeper server.${id}`, node: host, host }, place, suggestStartOn(host)),
+  ];
 }

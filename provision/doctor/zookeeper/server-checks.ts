@@ -133,7 +133,8 @@ export function checkServing(all: readonly ServerFacts[], peers: readonly PeerFa
 function reportNotServing(server: ConfiguredServer): Problem[] {
   const { answer, start, configFile: file } = server;
   const node = formatClientAddress(server);
-  if (answer.state === "absent") return [warning("SL-DOCTOR-SILENT", { process: "ZooKeeper", node, file }, file, start)];
+  if (answer.state === "absent")
+    return [warning("SL-DOCTOR-SILENT", { process: "ZooKeeper", node, file }, file, start)];
   return answer.state === "closed" ? [] : [warning("SL-DOCTOR-ZK-DOWN", { server: formatName(server) }, node)];
 }
 

@@ -20,6 +20,8 @@ export interface WorkerTraits {
 export interface WorkerSettings extends WorkerTraits {
   /** A digest of each value that is not the default. The values are left out, because a user's own may be secret. */
   readonly digests: Readonly<Record<string, string>>;
+  /** The `hashText` of storm.yaml. While it is the same, nobody needs to parse the file to compare the values. */
+  readonly fileHash?: number | undefined;
 }
 
 /** The file in a worker's folder that holds its `WorkerSettings` as JSON. */

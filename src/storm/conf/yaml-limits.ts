@@ -19,6 +19,8 @@ const aliasesMax = 1000;
 export function findYamlExcess(text: string): YamlExcess | null {
   if (Buffer.byteLength(text) > megabytesMax * 1024 * 1024)
     return { line: 1, limit: { en: `a size of ${megabytesMax} MB`, zh: `大小 ${megabytesMax} MB` } };
+  // Each level and each alias needs an indicator of its own, so most files need not be parsed twice.
+  if ((text.match(/[:?[{*]|-(?!\w)/g)?.length ?? 0) < depthMax) return null;
   const parser = new Parser();
   const exceeds = (limit: Text) => ({ line: text.slice(0, parser.offset).split("\n").length, limit });
   let aliases = 0;

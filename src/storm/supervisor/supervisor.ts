@@ -72,6 +72,8 @@ export interface SupervisorOptions {
   readonly workerArgs: readonly string[];
   /** Reads the configuration again, for a worker that is about to start. Default: workers get `conf`. */
   readonly rereadConf?: () => Promise<StormConf>;
+  /** The file that `rereadConf` reads, if it is known. */
+  readonly confFile?: string | undefined;
   readonly unpack: Unpack;
   /** Node's names of the platform and the processor, such as `linux-x64`. Default: unknown. */
   readonly system?: string;

@@ -6,8 +6,10 @@ import { type LocalAssignment, LSApprovedWorkers } from "../../platform/wire/thr
 import {
   Channel,
   type Child,
+  hashText,
   listFolderIfExists,
   type Runtime,
+  readTextIfExists,
   type SpawnOptions,
   stretchTimeout,
   systemFeatures,
@@ -59,6 +61,7 @@ export interface LauncherOptions {
   readonly workerArgs: readonly string[];
   readonly conf: StormConf;
   readonly rereadConf?: () => Promise<StormConf>;
+  readonly confFile?: string | undefined;
   readonly thriftPort: number;
   readonly localDir: string;
   readonly java?: NodeJava;
@@ -198,11 +201,14 @@ export class WorkerLauncher {
    * configuration does not come from a file, it cannot change, and no settings are recorded.
    */
   async #readWorkerConf(codeDirectory: string, topologyConf: JavaWorker["topologyConf"], isJava: boolean) {
-    const { conf: own, rereadConf } = this.#options;
+    const { conf: own, rereadConf, confFile } = this.#options;
     if (rereadConf === undefined) return { conf: own, settings: null };
+    // Best effort: without the text, or if the file changes before the next line, `status` compares all values.
+    const text = confFile === undefined ? null : await readTextIfExists(this.#runtime.fs, confFile).catch(() => null);
     // Best effort: while the file is broken, the supervisor's own settings are the last known good ones.
     const conf = await rereadConf().catch(() => own);
-    return { conf, settings: await readWorkerSettings(this.#runtime, conf, codeDirectory, topologyConf, isJava) };
+    const settings = await readWorkerSettings(this.#runtime, conf, codeDirectory, topologyConf, isJava);
+    return { conf, settings: { ...settings, fileHash: text === null || conf === own ? undefined : hashText(text) } };
   }
 
   /** Stops the standby workers. Assigned workers keep running. */

@@ -40,6 +40,7 @@ export const supervisorCommand = defineCommand({
         system: thisSystem,
         workerArgs: buildWorkerArgs(input, isSecretKey),
         rereadConf: () => rereadDaemonConf(runtime, parseConfSource(input)),
+        confFile: input.options.config,
         logs: createLogService(runtime, conf),
         java: {
           ...createNodeJava(runtime, getLabHome(), conf.get("storm-lab.java.storm.version")?.toString()),
