@@ -91,7 +91,12 @@ export async function openHealthSource(
     ...(!isPart && {
       findLostCode: () => findLostCode(runtime, layout, site),
       readIdleStop: () => readIdleStop(runtime, getClusterFolder(context, layout.spec.name)),
-      findOtherNimbus: () => findOtherNimbus(runtime, layout),
+      findOtherNimbus: async (processes) => {
+        // A local daemon exits if its port is taken.
+        const holdsPorts =
+          getTraits(layout.spec).sharesMachine && (await processes).every(({ state }) => state === "running");
+        return holdsPorts ? null : findOtherNimbus(runtime, layout);
+      },
     }),
   };
 }

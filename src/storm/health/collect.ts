@@ -47,7 +47,7 @@ async function askDaemons(runtime: Runtime, source: HealthSource): Promise<Healt
   const [processes, probed, otherNimbus = null, outsideSurvey] = await Promise.all([
     listing,
     probeDaemons(runtime, source, listing),
-    source.findOtherNimbus?.(),
+    source.findOtherNimbus?.(listing),
     source.isInside ? null : source.surveyHosts?.(),
   ]);
   // Only the leader has the heartbeats.

@@ -23,7 +23,7 @@ export interface HealthSource {
   /** Returns whether each service responds, keyed by role. Services that could not be probed are omitted. */
   probeServices?(): Promise<ReadonlyMap<string, boolean>>;
   findLostCode?(): Promise<HealthFacts["lostCode"]>;
-  findOtherNimbus?(): Promise<string | null>;
+  findOtherNimbus?(processes: Promise<readonly ProcessFacts[]>): Promise<string | null>;
   readIdleStop?(): Promise<IdleStop | null>;
   surveyHosts?(): Promise<HealthFacts["survey"]>;
   /** Looks for full disks, and for out-of-memory kills of the stopped daemons. */
