@@ -8,6 +8,12 @@ import * as storm from "storm-lab";
 class Numbers extends storm.BaseRichSpout {
   collector!: storm.SpoutOutputCollector;
   next = 0;
+  readonly count: number;
+
+  constructor(count: number) {
+    super();
+    this.count = count;
+  }
 
   override open(_conf: storm.Conf, _context: storm.TopologyContext, collector: storm.SpoutOutputCollector): void {
     this.collector = collector;
@@ -15,7 +21,7 @@ class Numbers extends storm.BaseRichSpout {
 
   /** One tuple's time is far behind that of the others. */
   override nextTuple(): void {
-    this.collector.emit([this.next, this.next === 300 ? 0 : this.next * 1000], this.next++);
+    if (this.next < this.count) this.collector.emit([this.next, this.next === 300 ? 0 : this.next * 1000], this.next++);
   }
 
   override declareOutputFields(declarer: storm.OutputFieldsDeclarer) {
@@ -42,8 +48,7 @@ class Sink extends storm.BaseRichBolt {
     const number = tuple.getNumber(0);
     if (this.mistake === "throws") throw new Error("no such table");
     if (this.mistake === "fails" && number % 10 === 9) this.collector.fail(tuple);
-    // Only the first 1,000 tuples are acked. Later tuples stay pending, which stops the spout from emitting more.
-    else if (this.mistake !== "no-ack" && number < 1000) this.collector.ack(tuple);
+    else if (this.mistake !== "no-ack") this.collector.ack(tuple);
   }
 }
 
@@ -55,7 +60,8 @@ export default ([mistake = "good"]: readonly string[]) => {
   const builder = new storm.TopologyBuilder();
   const windows = new Windows().withTumblingWindow(storm.Duration.seconds(1)).withTimestampField("time");
   const sink = mistake === "late" ? windows.withWatermarkInterval(storm.Duration.of(100)) : new Sink(mistake);
-  builder.setSpout("numbers", new Numbers());
+  // Two of the mistakes need an endless input.
+  builder.setSpout("numbers", new Numbers(["no-ack", "late"].includes(mistake) ? Number.MAX_SAFE_INTEGER : 1000));
   builder.setBolt("sink", sink).shuffleGrouping("numbers");
   const conf = new storm.Config().setMaxSpoutPending(100).setMessageTimeoutSecs(mistake === "no-ack" ? 2 : 3600);
   return { name: mistake, conf, topology: builder.createTopology() };
