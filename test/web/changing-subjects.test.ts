@@ -89,7 +89,14 @@ describe("a page whose subject changes", { skip: webSkipped }, () => {
     await znode.route(/znode/, () => {});
     await znode.getByRole("link", { name: "storm", exact: true }).click();
     await page.locator(".stale .tiles").waitFor();
-    await znode.locator(".failure").waitFor({ timeout: 20_000 });
+    // The request's own timeout would end in the same message, but only after it has been aborted.
+    const aborted: string[] = [];
+    znode.on("requestfailed", (request) => aborted.push(request.url()));
+    await znode.locator(".failure").waitFor();
+    assert.deepEqual(
+      aborted.filter((each) => each.includes("/znode?")),
+      [],
+    );
     await page.unrouteAll();
     await page.locator(".stale .tiles").waitFor({ state: "detached" });
   });
