@@ -24,7 +24,7 @@ it("shows the cluster, and a killed worker's exit and restart, without a reload"
     .waitFor();
   await takeScreenshot(page, "cluster");
   await assertAccessible(page);
-  const ended = page.locator(".event.bad", { hasText: "stopped" });
+  const ended = page.locator(".event.bad", { hasText: "went offline" });
   assert.equal(await ended.count(), 0);
   const started = await page.locator(".event", { hasText: "worker started" }).count();
   // Start times have one-second resolution, but the replacement worker must still be recognized as new.
