@@ -15,6 +15,8 @@ import { type Action, describeAction, isWorkerStop, type Plan, type PlanStep, tr
 import { observeProcesses } from "./observe.ts";
 import { waitForWorkers } from "./workers.ts";
 
+type StopAction = Extract<Action, { readonly kind: "stop" }>;
+
 export interface ApplyOptions {
   readonly onStep?: (step: PlanStep) => void;
   /** Aborts a download. */
@@ -45,10 +47,11 @@ export async function applyPlan(runtime: Runtime, plan: Plan, options: ApplyOpti
       const onProgress = trackPercent((percent) =>
         options.onStep?.({ step, total, state: "progress", text, files, percent }),
       );
-      if (isWorkerStop(action)) await stopWorkers(runtime, plan.actions.slice(index));
-      await executeAction(runtime, action, { ...options, onProgress }, (undone, undo) =>
-        undos.push({ step, total, text: undone, files, undo }),
-      );
+      if (action.kind === "stop") await stopProcess(runtime, action, plan.actions.slice(index));
+      else
+        await executeAction(runtime, action, { ...options, onProgress }, (undone, undo) =>
+          undos.push({ step, total, text: undone, files, undo }),
+        );
       options.onStep?.({ step, total, state: "done", text, files });
     }
   } catch (error) {
@@ -62,16 +65,19 @@ export async function applyPlan(runtime: Runtime, plan: Plan, options: ApplyOpti
   }
 }
 
-/** Stops the workers of the leading actions in parallel, because a Java worker takes several seconds to shut down. */
-async function stopWorkers(runtime: Runtime, actions: readonly Action[]): Promise<void> {
-  const end = actions.findIndex((action) => !isWorkerStop(action));
-  const stops = (end < 0 ? actions : actions.slice(0, end)).filter(isWorkerStop);
-  await Promise.all(stops.map(({ process }) => endProcess(runtime, process)));
-}
-
-async function endWorkersOf(runtime: Runtime, { id, pidFile }: ManagedProcess): Promise<void> {
-  const { workers } = await observeProcesses(runtime, resolve(pidFile, "../.."));
-  await Promise.all((workers.get(id) ?? []).map((worker) => endProcess(runtime, worker)));
+/**
+ * Workers stop together, because a Java worker takes several seconds to shut down. The later steps of those workers
+ * then find nothing left to do. `remaining` begins with `action`.
+ */
+async function stopProcess(runtime: Runtime, action: StopAction, remaining: readonly Action[]): Promise<void> {
+  const endAll = (processes: readonly ManagedProcess[]) =>
+    Promise.all(processes.map((one) => endProcess(runtime, one)));
+  const firstOther = remaining.findIndex((each) => !isWorkerStop(each));
+  const workerStops = remaining.slice(0, firstOther < 0 ? undefined : firstOther).filter(isWorkerStop);
+  await endAll(workerStops.length > 0 ? workerStops.map(({ process }) => process) : [action.process]);
+  if (action.endsWorkers !== true) return;
+  const { workers } = await observeProcesses(runtime, resolve(action.process.pidFile, "../.."));
+  await endAll(workers.get(action.process.id) ?? []);
 }
 
 type RegisterUndo = (text: Text, undo: () => Promise<void>) => void;
@@ -111,10 +117,6 @@ async function executeAction(
       return downloadPackages(runtime, action.labHome, [action.set], options);
     case "packages":
       return installPackageSet(runtime, action.labHome, action.set, action.path, options);
-    case "stop":
-      await endProcess(runtime, action.process);
-      if (action.endsWorkers === true) await endWorkersOf(runtime, action.process);
-      return;
     case "start":
       return startAll(runtime, action.daemons, options, undoable);
     case "workers":

@@ -216,11 +216,11 @@ export class LocalSite implements Site {
       for (const one of (await observeProcesses(runtime, this.#layout.folder)).running.values())
         if (kept.includes(one.id) && !planned.includes(one.pid)) await endProcess(runtime, one);
     });
-    /** Ends what the plan does not know, such as workers that were launched after it was made. */
+    /** Ends what has started since the plan was made, by planning again. */
     const endRemaining = async (): Promise<void> => {
-      const { running, workers } = await observeProcesses(runtime, this.#layout.folder);
-      await Promise.all([...running.values(), ...[...workers.values()].flat()].map((one) => endProcess(runtime, one)));
-      await endMarkedProcesses(runtime, "local", this.#layout.folder);
+      const { spec, folder } = this.#layout;
+      await applyPlan(runtime, planDown(spec.name, folder, await observeProcesses(runtime, folder), true));
+      await endMarkedProcesses(runtime, "local", folder);
     };
     const checkpoint = (next: Plan["actions"][number]) => (next.kind === "remove" ? endRemaining() : undefined);
     if (plan.actions.some(({ kind }) => kind === "remove")) await updateFirewall(runtime, this.#layout, true);

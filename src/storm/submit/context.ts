@@ -35,8 +35,6 @@ export interface StateOutcome {
   readonly states: readonly Pick<StateSpec, "name" | "database">[];
   /** The state losses that the user accepted. */
   readonly losses: readonly StateLoss[];
-  /** The Trident streams that are known to have no position yet. Their component may have run under another name. */
-  readonly newStreams?: readonly string[];
 }
 
 export interface SubmitContext<Event = SubmitEvent> {

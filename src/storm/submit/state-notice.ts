@@ -6,6 +6,11 @@ import { getStreamName } from "../stateful/identity/index.ts";
 import { type Conf, getStateKind, nameComponentSpecs, stateKeys, type TopologyDescription } from "../topology/index.ts";
 import type { StateNotice, StateOutcome, SubmitContext } from "./context.ts";
 
+export interface SubmittedStates extends StateOutcome, Pick<StateNotice, "missing"> {
+  /** The names of the sources that had a stored position. Null if ZooKeeper wasn't asked. */
+  readonly started: ReadonlySet<string> | null;
+}
+
 /**
  * Returns the settings that request a fresh state. For `resetsOffsets`, see `stateKeys`. Apache's nimbus uses the given
  * generation, whereas storm-lab's derives one from its own clock.
@@ -24,17 +29,14 @@ export async function reportState(
   { client, onEvent }: Pick<SubmitContext, "client" | "onEvent">,
   name: string,
   description: TopologyDescription,
-  { isFresh, newStreams = [], ...outcome }: StateOutcome & Pick<StateNotice, "missing"> & { readonly isFresh: boolean },
+  { isFresh, started, ...outcome }: SubmittedStates & { readonly isFresh: boolean },
 ): Promise<void> {
-  const keepsSomething = description.components.some(({ conf }) => stateKeys.kind in conf);
-  const continuing = describeState(description, keepsSomething ? await fetchConf(client.calls, name) : {}, isFresh);
-  const resumed = continuing.resumed.filter((each) => !newStreams.includes(each));
   const goesOn = outcome.start === "continued" && outcome.missing.length === 0;
-  onEvent({
-    type: "state",
-    name,
-    notice: { ...outcome, ...continuing, resumed, ...(!goesOn && { resumed: [], kafka: [], database: [] }) },
-  });
+  const continuing =
+    goesOn && description.components.some(({ conf }) => stateKeys.kind in conf)
+      ? describeState(description, await fetchConf(client.calls, name), isFresh, started)
+      : { resumed: [], kafka: [], database: [] };
+  onEvent({ type: "state", name, notice: { ...outcome, ...continuing } });
 }
 
 async function fetchConf(calls: NimbusCalls, name: string): Promise<Conf> {
@@ -46,12 +48,18 @@ function describeState(
   { components }: TopologyDescription,
   topologyConf: Conf,
   isFresh: boolean,
+  started: SubmittedStates["started"],
 ): Pick<StateNotice, "resumed" | "kafka" | "database"> {
   const earlier = (topologyConf[stateKeys.earlierComponents] ?? []) as readonly string[];
+  // A Trident stream's position is stored under its name, whereas its component's id is only a number in the graph.
+  const hasRunBefore = (component: TopologyDescription["components"][number]) => {
+    const stream = getStreamName(component);
+    return stream === undefined || started === null ? earlier.includes(component.id) : !isFresh && started.has(stream);
+  };
   const listNames = (kinds: readonly ReturnType<typeof getStateKind>[], includesNew: boolean) =>
     components
       .filter(({ conf }) => kinds.includes(getStateKind({ ...topologyConf, ...conf })))
-      .filter(({ id }) => includesNew || earlier.includes(id))
+      .filter((component) => includesNew || hasRunBefore(component))
       .map((component) => getStreamName(component) ?? nameComponentSpecs(components).getName(component.id));
   return {
     resumed: listNames(["position", "keyed"], false),

@@ -6,7 +6,6 @@ import type { Text } from "../../../platform/i18n/index.ts";
 import { awaitStateQuery } from "../../health/index.ts";
 import { parseEntries, type SavepointFile } from "../../savepoint/index.ts";
 import {
-  getStreamName,
   isResized,
   listSpoutsWithoutPosition,
   type RecordHeader,
@@ -23,12 +22,13 @@ import {
   readLastingRecords,
 } from "../../topology/states.ts";
 import type { StateAccess, StateOutcome, SubmitContext } from "../context.ts";
-import { findMissingStates, type MissingState } from "../missing-state.ts";
+import { findMissingStates } from "../missing-state.ts";
 import { type OverwrittenRows, overwrittenRowsError } from "../overwritten-rows.ts";
 import { createEmptySavepoint } from "../savepoint/empty-savepoint.ts";
 import type { RestoredTopology } from "../savepoint/fit.ts";
 import { Restore, requireUnsharedStreams } from "../savepoint/restore.ts";
 import { forgetUnfinishedRestore, unfinishedRestoreError } from "../savepoint/unfinished-restore.ts";
+import type { SubmittedStates } from "../state-notice.ts";
 import { carryOver, findCarryOverFile } from "./carry-over.ts";
 import {
   decideStates,
@@ -82,16 +82,13 @@ interface Submit extends StateSubmission {
  * Throws SL-STATE-MISMATCH, SL-STATE-LOSS, SL-DATA-ELSEWHERE, SL-WINDOW-LIMIT, and the errors of databases, savepoints
  * and `upload`.
  */
-export async function submitWithStates(
-  context: SubmitContext,
-  submission: StateSubmission,
-): Promise<StateOutcome & { readonly missing: readonly MissingState[] }> {
+export async function submitWithStates(context: SubmitContext, submission: StateSubmission): Promise<SubmittedStates> {
   const { name, conf } = submission.topology;
   const access = context.states;
   if (access === undefined) {
     const send = await submission.upload(conf);
     await send(null);
-    return { ...toOutcome("continued", [], []), missing: [] };
+    return { ...toOutcome("continued", [], []), missing: [], started: null };
   }
   const inspection = await inspectStates(context, access, submission.topology, submission.isApache);
   for (const { databaseError } of inspection.states) if (databaseError !== undefined) throw databaseError;
@@ -123,7 +120,8 @@ export async function submitWithStates(
   if (spouts.length > 0) context.onEvent({ type: "positionUnknown", spouts });
   const files = (inspection.records?.files ?? []).filter((file) => isFileOfTopology(file, name));
   const earlier = { files: outcome.start === "continued" ? files : [], supervisorHosts: inspection.placement.hosts };
-  return { ...outcome, missing: findMissingStates(earlier, inspection, inspection.conf, submit.isFresh) };
+  const missing = findMissingStates(earlier, inspection, inspection.conf, submit.isFresh);
+  return { ...outcome, missing, started: inspection.records?.started ?? null };
 }
 
 /** Best effort, because ZooKeeper may be unreachable. Lasting errors then remain until they are acknowledged. */
@@ -175,12 +173,7 @@ async function submitWithoutFile(submit: Submit): Promise<StateOutcome> {
     losses.push(...added);
   });
   if (isUnfinished) await forgetUnfinishedRestore(access.savepoints, topology.name);
-  return { ...toOutcome("continued", decision.continuing, losses), newStreams: listNewStreams(submit.inspection) };
-}
-
-function listNewStreams({ components, records }: Inspection): string[] {
-  const streams = components.flatMap((component) => getStreamName(component) ?? []);
-  return streams.filter((name) => records?.started.has(name) === false);
+  return toOutcome("continued", decision.continuing, losses);
 }
 
 /** Returns the losses among the windows that were saved after the inspection. */

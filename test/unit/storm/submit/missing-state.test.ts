@@ -86,7 +86,7 @@ describe("a submit under the name of an earlier topology", () => {
     const client = { calls } as unknown as NimbusClient;
     const events: SubmitEvent[] = [];
     const missing = findMissingStates({ files: [file], supervisorHosts: hosts }, description, conf, false);
-    const outcome = { start: "continued", states: [], losses: [], missing, isFresh: false } as const;
+    const outcome = { start: "continued", states: [], losses: [], missing, isFresh: false, started: null } as const;
     await reportState({ client, onEvent: (event) => events.push(event) }, "words", description, outcome);
     const [event] = events;
     assert.ok(event?.type === "state");
