@@ -81,26 +81,34 @@ export class LoadTest {
     const lower = highest * loadMethod.confirmedShare;
     const confirming = await this.#observe(lower, loadMethod.confirmSecs);
     if (isHeldBack(this.#nodes, confirming.slice(-samplesPerSecond))) return this.#measureTurnover(confirming);
-    const rate = isBehind(confirming, lower) ? Math.min(highest, estimateRate(confirming)) : highest;
-    return rate === 0 ? { reason: reasons.noSteadyRate } : this.#describe(rate, measured, confirming, null);
+    // A window's output is a backlog for a moment, so only a lag that stays contradicts the rate.
+    const later = isBehind(confirming, lower) ? await this.#observe(lower, loadMethod.confirmSecs) : [];
+    const staysBehind = later.length > 0 && later.every((each) => isBehind([each], lower));
+    const rate = staysBehind ? Math.min(highest, estimateRate([...confirming, ...later])) : highest;
+    if (rate === 0) return { reason: reasons.noSteadyRate };
+    return this.#describe(rate, measured, [...confirming, ...later], null);
   }
 
   /**
    * A spout that waits for acks emits in bursts, for example each time a window closes. This measures from the end of
-   * one pause to the end of a later one, by when the tuples that were pending at first have all been replaced.
+   * one pause to the end of a later one, by when the tuples that were pending at first have all been replaced. On a slow
+   * machine the acks trickle in and leave no pauses, so it averages over the whole time instead.
    */
   async #measureTurnover(held: readonly Observation[]): Promise<Throughput | NotMeasured> {
     const pendingMax =
       held.at(-1)?.spouts.reduce((sum, { emitted, acked, failed }) => sum + emitted - acked - failed, 0) ?? 0;
     const observations = [...held];
     let ends: Observation[] = [];
-    const countTurnover = () => findMax(ends.map(countEmitted)) - findMin(ends.map(countEmitted));
-    for (let secs = 0; secs < turnoverSecsMax && countTurnover() < pendingMax; secs++) {
+    const hasTurnedOver = (some: readonly Observation[]) =>
+      findMax(some.map(countEmitted)) - findMin(some.map(countEmitted)) >= pendingMax;
+    for (let secs = 0; secs < turnoverSecsMax && !hasTurnedOver(ends); secs++) {
       pushAll(observations, await this.#observe(pendingMax, 1));
       ends = listPauseEnds(observations.slice(held.length - 2));
     }
-    const [first] = ends;
-    const last = ends.at(-1);
+    const whole = observations.slice(held.length - 1);
+    const measured = ends.length < 2 && hasTurnedOver(whole) ? whole : ends;
+    const [first] = measured;
+    const last = measured.at(-1);
     if (first === undefined || last === undefined || first === last) return { reason: reasons.heldBack };
     const rate = (1000 * (countEmitted(last) - countEmitted(first))) / (last.atMs - first.atMs);
     return this.#describe(rate, [first, last], observations, pendingLimit);

@@ -20,6 +20,8 @@ function createTest({
   stallMs = 0,
   ackedShare = 1,
   pendingMax = Infinity,
+  trickleFromMs = Infinity,
+  burstAtMs = Infinity,
 }) {
   let nowMs = 0;
   let offered = 0;
@@ -30,10 +32,13 @@ function createTest({
   const tasks = shares.map((share) => ({ share, executed: 0 }));
   // As in a tumbling window of 5 s, whose tuples are acked when the next one closes.
   const windowEnds = [0, 0];
-  const countEmitted = () => Math.min(inputMax, Math.floor(offered), (windowEnds.at(-2) ?? 0) + pendingMax);
+  let trickled = 0;
+  const countAcked = () => (windowEnds.at(-2) ?? 0) + trickled;
+  const countEmitted = () => Math.min(inputMax, Math.floor(offered), countAcked() + pendingMax);
   const advance = (ms: number) => {
     for (const endMs = nowMs + ms; nowMs < endMs; nowMs++) {
-      if (nowMs % 5000 === 4999) windowEnds.push(countEmitted());
+      if (nowMs >= trickleFromMs) trickled += 5;
+      else if (nowMs % 5000 === 4999) windowEnds.push(countEmitted());
       offered += offer.rate / 1000;
       if (offer.isTimed) timed += offer.rate / 1000;
       if (offered > inputMax) dryMs++;
@@ -54,7 +59,7 @@ function createTest({
       const spout = {
         offered,
         emitted: countEmitted(),
-        acked: windowEnds.at(-2) ?? 0,
+        acked: countAcked(),
         failed: 0,
         busyMs: 0,
         dryMs,
@@ -63,6 +68,8 @@ function createTest({
       };
       const bolts = tasks.map(({ share, executed }, task) => {
         const counts = { received: Math.floor(countEmitted() * share), executed: Math.floor(executed) };
+        // As after a window, whose output is half of all that the task has received.
+        if (nowMs >= burstAtMs && nowMs < burstAtMs + 2500) counts.received *= 2;
         return { task, component: "count", ...counts, busyMs: executed * executeMs };
       });
       return { spouts: [{ component: "lines", ...spout }], bolts };
@@ -95,11 +102,23 @@ for (const { name, truth, ...model } of cases)
     assert.equal(throughput.limit, "count");
   });
 
-it("finds the rate of a spout that has to wait for a window's acks", async () => {
-  const throughput = await createTest({ executeMs: 0.005, pendingMax: 50_000 }).measureThroughput();
-  assert.ok("rate" in throughput, JSON.stringify(throughput));
-  assert.ok(Math.abs(throughput.rate / 5000 - 1) < 0.05, `${throughput.rate}`);
-  assert.equal(throughput.limit, "topology.max.spout.pending");
+for (const [name, trickleFromMs] of [
+  ["a window's acks", Infinity],
+  ["acks that trickle in", 10_000],
+] as const)
+  it(`finds the rate of a spout that has to wait for ${name}`, async () => {
+    const throughput = await createTest({ executeMs: 0.005, pendingMax: 50_000, trickleFromMs }).measureThroughput();
+    assert.ok("rate" in throughput, JSON.stringify(throughput));
+    assert.ok(Math.abs(throughput.rate / 5000 - 1) < 0.05, `${throughput.rate}`);
+    assert.equal(throughput.limit, "topology.max.spout.pending");
+  });
+
+it("keeps the rate when a short backlog falls into its confirmation", async () => {
+  const undisturbed = createTest({});
+  await undisturbed.measureThroughput();
+  const burstAtMs = 1000 * Number(undisturbed.timeline.at(-1)?.seconds) - 2000;
+  const throughput = await createTest({ burstAtMs }).measureThroughput();
+  assert.ok("rate" in throughput && Math.abs(throughput.rate / 100 - 1) < 0.05, JSON.stringify(throughput));
 });
 
 it("gives no rate if the input ends", async () => {
