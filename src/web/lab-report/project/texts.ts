@@ -32,10 +32,12 @@ ack) and restarted.`,
   errorMethod: {
     en: `For numbers, the error rate is the sum of the absolute differences, divided by the sum without a fault. For \
 rows, it's the share that is missing, extra or changed. A kill repeats the tuples in flight, including those that a window \
-holds or that Kafka's spout hasn't committed. The sample arrives all at once, so that can be most of it, and \
+holds or that Kafka's spout hasn't committed. If the topology has a stateful bolt, the rollback of a lost checkpoint can \
+repeat them once more. The sample arrives all at once, so most of it can be in flight, and \
 the same kill in a long run would give a far lower rate.`,
     zh: `对数值，误差率是各项差值的绝对值之和除以无故障时的总和；对行，是缺失、多出或被改变的行所占的比例。\
-故障会重发正在处理的 tuple，包括留在窗口里的和 Kafka spout 尚未提交的。样本是一次性到达的，这部分可能占大半；在长时间运行中，同样的故障造成的误差率会低得多。`,
+故障会重发正在处理的 tuple，包括留在窗口里的和 Kafka spout 尚未提交的。如果 topology 中有带状态的 bolt，丢失的检查点回滚时，它们还可能再重发一次。\
+样本是一次性到达的，正在处理的 tuple 可能占大半；在长时间运行中，同样的故障造成的误差率会低得多。`,
   },
   "result-published": { en: '"{name}", published by "{component}"', zh: '"{component}" 发布的 "{name}"' },
   "result-stored": { en: '{name}, written by "{component}"', zh: '"{component}" 写入的 {name}' },
