@@ -1,8 +1,8 @@
 /** Starts a node's access daemon, and keeps it running. See docs/design/security.md. */
 import { resolve } from "../../src/platform/base/paths.ts";
 import { createLinuxAccounts, type Listener, type Runtime, serveAccess } from "../../src/runtime/index.ts";
-import { getKeepRunningPath } from "../cluster/keep-running-script.ts";
 import type { ClusterLayout } from "../cluster/layout.ts";
+import { getKeepRunningPath } from "../machine/keep-script.ts";
 import { readPidFile } from "../machine/managed-process.ts";
 
 /** For `describeNode`, see `serveAccess`. Rejects if the port is taken. */

@@ -10,6 +10,7 @@ import {
   portsFileName,
 } from "../../src/runtime/index.ts";
 import { clusterLogging, type DesiredFile, workerLogging } from "../../src/software/index.ts";
+import { getKeepRunningPath } from "../machine/keep-script.ts";
 import { buildEnsembleFiles, listEnsembleFolders } from "../zookeeper-ensemble/files.ts";
 import { buildAccessDaemonFiles, buildKeyFile } from "./access-daemons.ts";
 import { buildAllowList } from "./allow-list.ts";
@@ -17,7 +18,7 @@ import { startContainersScript, stopContainersScript } from "./container-scripts
 import { buildServersFile, hasServicePassword } from "./external-servers.ts";
 import { buildFirewallScript, getFirewallScriptPath } from "./firewall-script.ts";
 import { startHostsScript, stopHostsScript } from "./hosts-scripts.ts";
-import { getKeepRunningPath, keepRunningScript } from "./keep-running-script.ts";
+import { keepRunningScript } from "./keep-running-script.ts";
 import type { ClusterLayout, Node } from "./layout.ts";
 import { listUncheckedDaemons } from "./open-ports.ts";
 import { buildMonitoringFiles } from "./prometheus.ts";

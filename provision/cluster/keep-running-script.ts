@@ -13,10 +13,6 @@ const backOffSecondsMax = 30;
 /** A daemon that exits after running at least this long is restarted immediately. */
 const steadySeconds = 60;
 
-export function getKeepRunningPath(folder: string): string {
-  return `${folder}/keep-running.sh`;
-}
-
 /**
  * Returns the command that starts a host's access daemon if a reboot has ended it. An older version, whose script would
  * never return, has no such `.keep` file.

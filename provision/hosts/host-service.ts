@@ -2,8 +2,9 @@
  * Makes a systemd unit that keeps a host's part of a cluster running, also after the host has booted.
  * It needs systemd and a login as root. The unit runs the host's own keep-running.sh and stop-all.sh.
  */
-import { getKeepRunningPath } from "../cluster/keep-running-script.ts";
+
 import type { ClusterLayout } from "../cluster/layout.ts";
+import { getKeepRunningPath } from "../machine/keep-script.ts";
 import type { Action } from "../plan/actions.ts";
 import type { Host } from "../site/host.ts";
 

@@ -1,4 +1,12 @@
-/** Shell code for the locks that processes/kept-daemons.ts explains. It needs `pidFileFunctions`. */
+/**
+ * What other code needs to work with keep-running.sh: its path, and shell code for the locks that
+ * processes/kept-daemons.ts explains. That code needs `pidFileFunctions`.
+ */
+
+/** `folder` is the cluster's folder. */
+export function getKeepRunningPath(folder: string): string {
+  return `${folder}/keep-running.sh`;
+}
 
 export const lockFunction = `# is_locked FOLDER KIND: whether a process that still runs has a lock of this kind there.
 is_locked() {

@@ -4,7 +4,7 @@
  * the script backs off and the command waits. All files are empty, so that stopping works on a full disk.
  */
 import { FsError, listFolderIfExists, type Runtime, waitFor } from "../../src/runtime/index.ts";
-import { getKeepRunningPath } from "../cluster/keep-running-script.ts";
+import { getKeepRunningPath } from "../machine/keep-script.ts";
 
 /** How long to wait for keep-running.sh's lock. The script can hold it for 20 s or more while a daemon starts. */
 const restartWaitMs = 60_000;

@@ -1,7 +1,7 @@
 /** Describes the container of one node for the engine, and compares it with an existing one. This code is pure. */
 
 import type { Text } from "../../../src/platform/i18n/index.ts";
-import { getKeepRunningPath } from "../../cluster/keep-running-script.ts";
+import { getKeepRunningPath } from "../../machine/keep-script.ts";
 import type { ContainerConfig, ContainerFacts, HostConfig, ImageFacts, Labels } from "./engine.ts";
 import { initScript } from "./node-scripts.ts";
 
