@@ -26,17 +26,18 @@ export async function readPackageFiles(system: string): Promise<Record<Exclude<P
   const chunks = names.sort().map((name) => [`dist/${name}`, readFileSync(join(root, "dist", name))] as const);
   const program = [...readFiles(root, programPatterns), ...readZeromqAddon(system)];
   const resources = readFiles(root, [
-    "labs/**/*",
-    "src/{templates,examples}/**/*",
+    "src/examples/**/*",
     "src/storm/multilang/storm.py",
     "src/java/agent/src/main/**/*.java",
     "src/java/agent/*.classlist",
   ]);
-  const teacherFiles = findTeacherFiles(resources.map(([path]) => path));
+  const course = readFiles(root, ["labs/**/*", "src/templates/**/*"]);
+  const teacherFiles = findTeacherFiles(course.map(([path]) => path));
   const selectForStudents = (files: Files) => files.filter(([path]) => !teacherFiles.has(path));
   return {
     program: [...program, ...chunks.filter(([path]) => !path.endsWith(".map"))],
-    resources: selectForStudents(resources),
+    resources,
+    course: selectForStudents(course),
     "source-maps": chunks.filter(([path]) => path.endsWith(".map")),
     docs: selectForStudents([...(await collectDocumentFiles(realFileSystem, root))]),
   };

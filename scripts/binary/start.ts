@@ -29,11 +29,17 @@ function unpack(): Promise<string> {
     parts: JSON.parse(built.parts) as PayloadPart[],
   };
   adoptLauncher(payload);
-  // Only storm-lab passes options for Node. It has checked the many folders of the resources already.
-  const names: PartName[] = process.execArgv.length > 0 ? ["program"] : ["program", "resources"];
+  const names = listNeededParts();
   const unpackProgram = () => unpackPayload(payload, names);
   // Best effort: without source maps, a stack only has other file names.
   return wantsStacks() ? unpackPayload(payload, [...names, "source-maps"]).catch(unpackProgram) : unpackProgram();
+}
+
+function listNeededParts(): PartName[] {
+  // Only storm-lab passes options for Node. It has checked the many folders of the other parts already.
+  if (process.execArgv.length > 0) return ["program"];
+  // On a host, `up` would wait for hundreds of files that no daemon reads.
+  return first === "serve-node" ? ["program", "resources"] : ["program", "resources", "course"];
 }
 
 function run(folder: string): void {

@@ -36,6 +36,11 @@ export interface RuntimeEnvironment {
  * on the workers of a word count: a fifth less memory, and a little faster.
  */
 export const oneArena = { MALLOC_ARENA_MAX: "1" } as const;
+/**
+ * For a process that mostly waits. glibc would otherwise raise this threshold, and keep the large buffers of the
+ * start-up after they are freed. The value is glibc's initial one, so the 64 KiB buffers of sockets stay on the heap.
+ */
+export const frugalMalloc = { ...oneArena, MALLOC_MMAP_THRESHOLD_: "131072" } as const;
 export const allowListVariable = "STORM_LAB_ALLOW_LIST";
 export const lifelineVariable = "STORM_LAB_LIFELINE";
 /** The lifeline pipe's file descriptor, after stdin, stdout and stderr. */
@@ -48,7 +53,7 @@ export function readEnvironment(env: Readonly<NodeJS.ProcessEnv> = process.env):
       name === lifelineVariable ||
       name.startsWith("NODE_CHANNEL") ||
       (name.startsWith("STORM_LAB_") && isSecretName(name)) ||
-      oneArena[name as keyof typeof oneArena] === value;
+      frugalMalloc[name as keyof typeof frugalMalloc] === value;
     if (value !== undefined && !isOurs) inherited[isWindows ? name.toUpperCase() : name] = value;
   }
   if (isWindows && env.USERPROFILE !== undefined) inherited.HOME = toSlashes(env.USERPROFILE);

@@ -10,10 +10,11 @@ import { defineError, exitCodes, getErrorMessage, isWindows, verbatim } from "..
 import { dirname } from "../../platform/base/paths.ts";
 
 /**
- * Each command needs `program` and `resources` (the labs and our Java sources). The others are unpacked at their first
- * use. `nodes` is the executable for Linux.
+ * Each command needs `program`, `resources` (our Java sources and examples) and `course` (the labs and templates), but
+ * a host's daemons run without `course`. The others are unpacked at their first use. `nodes` is the executable for
+ * Linux.
  */
-export type PartName = "program" | "resources" | "source-maps" | "docs" | "nodes";
+export type PartName = "program" | "resources" | "course" | "source-maps" | "docs" | "nodes";
 
 /** A range of the executable that contains some files, one after another. */
 export interface PayloadPart {

@@ -7,7 +7,7 @@ import type { Readable } from "node:stream";
 import { BoundedQueue, isWindows } from "../../platform/base/index.ts";
 import type { Child, ExitStatus, ParentChannel, Pipe, Processes, Signal, SpawnOptions } from "../runtime.ts";
 import { selfProgram, spawnError } from "../spawn-error.ts";
-import { lifelineVariable, oneArena, type RuntimeEnvironment } from "./environment.ts";
+import { frugalMalloc, lifelineVariable, oneArena, type RuntimeEnvironment } from "./environment.ts";
 import { protectVariables } from "./launcher.ts";
 import { type NamedPipes, openNamedPipes, openPipeReader, openPipeWriter } from "./named-pipes.ts";
 import { readLines } from "./output-lines.ts";
@@ -70,7 +70,8 @@ async function spawn(options: ProcessesOptions, spawnOptions: SpawnOptions): Pro
   if (executable === undefined) throw spawnError(spawnOptions.program, "ENOENT");
   const lifelineKind = spawnOptions.channel === true ? "channel" : "pipe";
   const lifeline = isSelf && spawnOptions.detached !== true ? lifelineKind : null;
-  const posixEnvironment = isSelf ? oneArena : {};
+  const malloc = spawnOptions.heap === "small" ? frugalMalloc : oneArena;
+  const posixEnvironment = isSelf ? malloc : {};
   const env = {
     ...(isWindows ? stopFileEnvironment : posixEnvironment),
     ...(spawnOptions.inheritsEnv === false ? {} : options.environment.inherited),

@@ -26,7 +26,12 @@ describe("environment", () => {
   });
 
   it("does not pass this process's lifeline, IPC channel and malloc setting on to child processes", () => {
-    const ties = { STORM_LAB_LIFELINE: "channel", NODE_CHANNEL_FD: "3", MALLOC_ARENA_MAX: "1" };
+    const ties = {
+      STORM_LAB_LIFELINE: "channel",
+      NODE_CHANNEL_FD: "3",
+      MALLOC_ARENA_MAX: "1",
+      MALLOC_MMAP_THRESHOLD_: "131072",
+    };
     assert.deepEqual(readEnvironment({ ...ties, HOME: "/home" }).inherited, { HOME: "/home" });
     assert.deepEqual(readEnvironment({ MALLOC_ARENA_MAX: "4" }).inherited, { MALLOC_ARENA_MAX: "4" });
   });
