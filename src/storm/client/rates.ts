@@ -21,7 +21,7 @@ interface Sample extends Step {
 const stillMsMax = 12_000;
 /** Increases within this time of each other count as one step. */
 const stepMs = 500;
-/** Storm's `task.heartbeat.frequency.secs`. A first interval shorter than this may not cover a whole heartbeat. */
+/** Storm's `task.heartbeat.frequency.secs`. */
 const heartbeatMs = 3000;
 /** The rate is averaged over the steps within this window. */
 const windowMs = 7500;
@@ -42,11 +42,11 @@ export class Rates {
     const elapsedMs = nowMs - before.atMs;
     if (value === before.value) return elapsedMs > getStillMs(before) ? 0 : before.rate;
     if (elapsedMs < stepMs) return before.rate;
-    if (before.isFirst && elapsedMs < heartbeatMs) {
+    if (before.isFirst) {
       this.#seen.set(key, { value, atMs: nowMs, rate: null, earlier: [] });
       return null;
     }
-    const steps = before.isFirst ? [] : [...before.earlier, { value: before.value, atMs: before.atMs }];
+    const steps = [...before.earlier, { value: before.value, atMs: before.atMs }];
     const earlier = steps.filter(({ atMs }) => nowMs - atMs <= windowMs);
     const [since = before] = earlier;
     const rate = ((value - since.value) * 1000) / (nowMs - since.atMs);

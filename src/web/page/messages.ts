@@ -80,7 +80,10 @@ const texts = {
   nodeLatency: { en: "latency {ms} ms", zh: "延迟 {ms} ms" },
   legend: { en: "Legend", zh: "图例" },
   legendArrow: { en: "tuples per second, and the grouping", zh: "每秒的 tuple 数，以及 grouping" },
-  legendCapacity: { en: "Capacity is the fraction of time a bolt is busy:", zh: "负载是 bolt 忙碌的时间占比：" },
+  legendCapacity: {
+    en: "Capacity is the fraction of time a bolt is busy (overlapping async calls add up):",
+    zh: "负载是 bolt 忙碌的时间占比（并发的异步调用会累加）：",
+  },
   legendGood: { en: "below 0.5", zh: "低于 0.5" },
   legendWarn: { en: "0.5 or more", zh: "0.5 及以上" },
   legendBad: { en: "0.8 or more", zh: "0.8 及以上" },

@@ -91,10 +91,12 @@ describe("a rate", () => {
     assert.deepEqual([rates.add("k", 2000, 31_900), rates.add("k", 2000, 32_100)], [100, 0]);
   });
 
-  it("is not too high if the first count is seen shortly before a heartbeat", () => {
-    const rates = new Rates();
-    const found = [1400, 2000, 4000].map((nowMs, heartbeat) => rates.add("k", heartbeat * 40, nowMs));
-    assert.deepEqual(found, [null, null, 20]);
+  it("does not depend on when polling began, since the first count may be of any age", () => {
+    for (const firstMs of [9400, 5000]) {
+      const rates = new Rates();
+      const found = [firstMs, 10_000, 12_000].map((nowMs, heartbeat) => rates.add("k", heartbeat * 40, nowMs));
+      assert.deepEqual(found, [null, null, 20]);
+    }
   });
 
   it("stays near a steady rate if heartbeats are seen a second early or late", () => {

@@ -129,11 +129,10 @@ it("an edge that carries partial aggregates shows the number of original records
     const pipeline = { id: "t", components: [], watermarks: [], problems: [], records: counted };
     return [...computeEdgeRates(rates, { id: "t", metrics, pipeline }, graph, nowMs).values()];
   };
-  measure(
-    records.map((each) => ({ ...each, count: 0 })),
-    0,
-  );
-  assert.deepEqual(measure(records, 4000), [25]);
+  const multiply = (factor: number) => records.map((each) => ({ ...each, count: each.count * factor }));
+  measure(multiply(0), 0);
+  measure(records, 4000);
+  assert.deepEqual(measure(multiply(2), 8000), [25]);
 });
 
 it("progress is requested from the workers, without reading a database", async () => {
