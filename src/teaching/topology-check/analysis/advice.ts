@@ -1,4 +1,4 @@
-/** The suggested fix for each kind of mistake. docs/check.md contains the same table. */
+/** The suggested fix for each kind of mistake. docs/check.md summarizes them. */
 import type { Text } from "../../../platform/i18n/index.ts";
 import type { Cause } from "../report.ts";
 import type { Diagnosis } from "./diagnosis.ts";
@@ -49,8 +49,8 @@ const advice: Readonly<Record<Cause, Text>> = {
     zh: "最后再 ack：先 emit，并等每次写入结束。",
   },
   "replay-ignored": {
-    en: "Deduplicate in the bolt that stores the result, and remember each id: a replay can arrive after higher ones.",
-    zh: "在保存结果的那个 bolt 里去重，并记住每一个 id：重发的 tuple 可能晚于更大的 id 到达。",
+    en: "Store every id together with the result, not in a field or an earlier bolt. A replay can arrive after higher ids.",
+    zh: "把每一个 id 和结果保存在一起，不要放在字段或上游的 bolt 里。重发的 tuple 可能晚于更大的 id 到达。",
   },
   "late-replay": {
     en: "Also count the late tuple stream. If the window is a join, keep its unmatched tuples in a state instead.",
