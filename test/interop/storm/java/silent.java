@@ -20,7 +20,9 @@ class Silent {
 
         public void open(Map<String, Object> conf, TopologyContext context, SpoutOutputCollector out) { this.out = out; }
         public void nextTuple() {
-            if (n++ < 60) out.emit(new Values(n, START_MS + n * 200, START_MS / 1000 + n, (START_MS + n) * 1000, START_MS + 1)); // seconds micros constant
+            if (n++ >= 60) return;
+            long ms = START_MS + n * 200;
+            out.emit(new Values(n, ms, START_MS / 1000 + n, (START_MS + n) * 1000, START_MS + 1)); // seconds micros constant
         }
         public void declareOutputFields(OutputFieldsDeclarer d) { d.declare(new Fields("n", "ms", "secs", "us", "fixed")); }
     }
@@ -83,7 +85,10 @@ class Silent {
             if (t.getInteger(0) < 0) out.emit("errors", new Values("negative"));
             else out.emit(new Values("fine"));
         }
-        public void declareOutputFields(OutputFieldsDeclarer d) { d.declare(new Fields("w")); d.declareStream("errors", new Fields("why")); }
+        public void declareOutputFields(OutputFieldsDeclarer d) {
+            d.declare(new Fields("w"));
+            d.declareStream("errors", new Fields("why"));
+        }
     }
 
     static class Mute extends Step {
@@ -106,14 +111,18 @@ class Silent {
 
     static class Tally extends BaseBasicBolt {
         final Map<String, Integer> counts = new HashMap<>();
-        public void execute(Tuple t, BasicOutputCollector out) { out.emit(new Values(t.getString(0), counts.merge(t.getString(0), 1, Integer::sum))); }
+        public void execute(Tuple t, BasicOutputCollector out) {
+            out.emit(new Values(t.getString(0), counts.merge(t.getString(0), 1, Integer::sum)));
+        }
         public void declareOutputFields(OutputFieldsDeclarer d) { d.declare(new Fields("town", "count")); }
     }
 
     static class Priced extends Step {
         final Map<String, Integer> prices = new HashMap<>(Collections.singletonMap("town1", 2));
         final Map<Integer, Integer> sums = new HashMap<>();
-        public void execute(Tuple t, BasicOutputCollector out) { sums.merge(t.getInteger(1), prices.getOrDefault(t.getString(0), 1), Integer::sum); }
+        public void execute(Tuple t, BasicOutputCollector out) {
+            sums.merge(t.getInteger(1), prices.getOrDefault(t.getString(0), 1), Integer::sum);
+        }
     }
 
     static class Swapped extends Tally {
@@ -206,7 +215,8 @@ class Silent {
         b.setBolt("good-errors", new RareErrors()).shuffleGrouping("numbers");
         b.setBolt("good-window", byTime("ms").withLateTupleStream("late")).shuffleGrouping("numbers");
         BoltDeclarer sink = b.setBolt("good-sink", new Sink()).directGrouping("direct").shuffleGrouping("good-errors", "errors");
-        for (String id : "values bean cleared other mute unticked good-enrich all swapped zeroed identity omitted".split(" ")) sink.shuffleGrouping(id);
+        for (String id : "values bean cleared other mute unticked good-enrich all swapped zeroed identity omitted".split(" "))
+            sink.shuffleGrouping(id);
         sink.shuffleGrouping("good-window", "late");
         if (args.length > 0) sink.shuffleGrouping("endless");
         StormSubmitter.submitTopology("silent", new Config(), b.createTopology());

@@ -198,12 +198,14 @@ class Readers {
         old.zkServers = Arrays.asList("localhost");
         old.zkPort = 2181;
         old.stateUpdateIntervalMs = 100;
-        KafkaSpoutConfig<String, String> client = KafkaSpoutConfig.builder("localhost:9092", "tried").setGroupId("tried").setOffsetCommitPeriodMs(100).build();
+        KafkaSpoutConfig<String, String> client = KafkaSpoutConfig.builder("localhost:9092", "tried")
+            .setGroupId("tried").setOffsetCommitPeriodMs(100).build();
         TopologyBuilder builder = new TopologyBuilder();
         builder.setSpout("tried-old", new KafkaSpout(old));
         builder.setSpout("tried-client", new org.apache.storm.kafka.spout.KafkaSpout<>(client));
         builder.setSpout("tried-plain", new Consumes());
-        builder.setBolt("save", new Increments()).shuffleGrouping("tried-old").shuffleGrouping("tried-client").shuffleGrouping("tried-plain");
+        builder.setBolt("save", new Increments())
+            .shuffleGrouping("tried-old").shuffleGrouping("tried-client").shuffleGrouping("tried-plain");
         StormSubmitter.submitTopology("readers", new Config(), builder.createTopology());
     }
 }
