@@ -1,4 +1,5 @@
 /** Prints the figures of an earlier commit beside those of the present sources. */
+import { writeFile } from "node:fs/promises";
 import { median, print } from "./kit.ts";
 
 /** The measurements of one build in one round, keyed by row title. */
@@ -7,12 +8,16 @@ export type Figures = Record<string, number>;
 /** Measures one part. Each returned round has the earlier commit's figures, then the current ones. */
 type Part = () => Promise<Figures[][]>;
 
-/** Runs the parts in the comma-separated list `only`, and prints the medians. Returns the rounds of all parts. */
+/**
+ * Runs the parts in the comma-separated list `only`, and prints the medians. The file `out` gets the rounds of all
+ * parts, as JSON.
+ */
 export async function printComparison(
   baseline: string,
   only: string,
   parts: Readonly<Record<string, Part>>,
-): Promise<Figures[][]> {
+  out?: string,
+): Promise<void> {
   const all: Figures[][] = [];
   print(formatRow(["", baseline, "now", "ratio"]));
   for (const name of only.split(",")) {
@@ -28,7 +33,7 @@ export async function printComparison(
       print(formatRow([figure, ...cells.map((value) => value.toFixed(value < 100 ? 2 : 0))]));
     }
   }
-  return all;
+  if (out !== undefined) await writeFile(out, JSON.stringify(all));
 }
 
 export async function repeat<Result>(count: number, measure: () => Promise<Result>): Promise<Result[]> {

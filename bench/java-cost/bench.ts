@@ -40,7 +40,7 @@ process.env.JDK_JAVA_OPTIONS = "-XX:MaxRAM=2g";
 const before = await prepareSide(fileURLToPath(buildCommit(values.baseline)), values.baseline);
 const now = await prepareSide(checkout, "HEAD");
 const comparison = { sides: [before, now], rounds, scale: values.quick ? 0.05 : 1 };
-const measured = await printComparison(values.baseline, values.only, {
+const parts = {
   warm: async () => [],
   start: () => repeat(rounds, () => runInTurns(measureStart, before, now)),
   classroom: () => repeat(rounds, () => runInTurns(measureClassroom, before, now)),
@@ -52,8 +52,8 @@ const measured = await printComparison(values.baseline, values.only, {
     const second = started.promise.then(() => measureLate(before, rounds));
     return toRounds(await Promise.all([second, measureLate(now, rounds, started.resolve)]));
   },
-});
-if (values.out !== undefined) await writeFile(values.out, JSON.stringify(measured));
+};
+await printComparison(values.baseline, values.only, parts, values.out);
 
 async function prepareSide(root: string, commit: string): Promise<Side> {
   const side = { root, home: join(tmpdir(), "storm-lab-java-cost", commit) };

@@ -1,10 +1,12 @@
 /**
- * `npm run bench -- results` writes bench/RESULTS.md and its chart for this commit. It needs an idle machine,
- * a JDK, Maven, redis-server and 4 GB of disk. After an interruption, it continues with the sections that are missing.
+ * `npm run bench -- results [--only GROUP,…] [--rounds N]` measures groups of rows for this commit, by default all
+ * that sections.ts lists. After each group, it updates measured.jsonl, and from that bench/RESULTS.md and its chart.
+ * `--only ""` measures nothing. It needs root, an idle machine, a JDK, Maven, Redis, MariaDB and 4 GB of disk.
  */
 import { execFileSync } from "node:child_process";
-import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { parseArgs } from "node:util";
 import { apacheZooKeeperVersion } from "../../scripts/interop/apache-zookeeper-jars.ts";
 import { describeCommit } from "../../scripts/release/commit.ts";
 import { releaseCommit } from "../../test/kit/stored-data/contents.ts";
@@ -18,35 +20,61 @@ import { peers } from "../peer/peers.ts";
 import { listValues, parseEntries } from "../peer/report.ts";
 import type { Engine } from "../zookeeper/ensembles.ts";
 import { drawChart } from "./chart.ts";
-import { formatPage, type Section } from "./page.ts";
-import { type PeerSection, peerSections, zooKeeperFigures } from "./sections.ts";
+import { formatPage, type Group, joinGroups, type Table } from "./page.ts";
+import { type PeerGroup, peerGroups, saveFigures, sections, zooKeeperFigures } from "./sections.ts";
 
-const rounds = 3;
+/** `peer` names the other side's version, unless its column does. */
+type Measured = Table & { readonly peer?: string };
 
+const allNames = sections.flatMap(({ groups }) => groups);
+const { values } = parseArgs({
+  allowPositionals: true,
+  options: { only: { type: "string", default: allNames.join(",") }, rounds: { type: "string", default: "3" } },
+});
+const rounds = Number(values.rounds);
+if (!Number.isInteger(rounds) || rounds < 1) throw new Error(`--rounds ${values.rounds} is not a positive integer`);
+const names = values.only.split(",").filter((name) => name !== "");
+for (const name of names)
+  if (!allNames.includes(name)) throw new Error(`--only ${name}: there are ${allNames.join(", ")}`);
 const commit = describeCommit();
-if (!/^[0-9a-f]+$/.test(commit)) throw new Error(`commit your changes first: the sources are ${commit}`);
-const folder = join(checkout, "node_modules", ".cache", `results-${commit}`);
-mkdirSync(folder, { recursive: true });
-const machine = describeMachine();
-const waits = await measureOnce("waits", measureWaits);
-const comparisons: Section[] = [];
-for (const section of peerSections)
-  comparisons.push(await measureOnce(section.title, async () => measurePeer(section)));
-comparisons.push(await measureOnce("java", async () => measureJavaWorkers()));
-comparisons.push(await measureOnce("zookeeper", measureZooKeeper));
-writeFileSync(join(checkout, "docs", "benchmarks.svg"), drawChart(comparisons));
-writeFileSync(join(checkout, "bench", "RESULTS.md"), formatPage(machine, [waits, ...comparisons]));
-rmSync(folder, { recursive: true });
-print("wrote bench/RESULTS.md and docs/benchmarks.svg");
+if (names.length > 0 && !/^[0-9a-f]+$/.test(commit))
+  throw new Error(`commit your changes first: the sources are ${commit}`);
 
-async function measureOnce(name: string, measure: () => Promise<Section>): Promise<Section> {
-  const file = join(folder, `${name}.json`);
-  print(`== ${name}`);
-  if (!existsSync(file)) writeFileSync(file, JSON.stringify(await measure()));
-  return JSON.parse(readFileSync(file, "utf8")) as Section;
+const otherGroups: Readonly<Record<string, () => Measured | Promise<Measured>>> = {
+  waits: measureWaits,
+  workloads: () => compareWithRelease("java-cost", "workloads"),
+  "first-minutes": () => compareWithRelease("java-cost", "first-minutes"),
+  saves: () => compareWithRelease("lesson", "saves", saveFigures),
+  zookeeper: measureZooKeeper,
+};
+const store = join(import.meta.dirname, "measured.jsonl");
+const stored = readFileSync(store, "utf8").trim().split("\n");
+const groups = new Map(stored.map((line) => JSON.parse(line) as Group).map((group) => [group.name, group]));
+/** It outlasts an interruption, so that a comparison with a peer can continue. */
+const folder = join(checkout, "node_modules", ".cache", `results-${commit}`);
+
+for (const [index, name] of names.entries()) {
+  print(`== ${name}; after an interruption, continue with --only ${names.slice(index).join(",")}`);
+  mkdirSync(folder, { recursive: true });
+  const machine = describeMachine();
+  const peerGroup = peerGroups[name];
+  const { peer, ...table } = peerGroup === undefined ? await otherGroups[name]!() : measurePeer(name, peerGroup);
+  groups.set(name, { name, origin: peer === undefined ? machine : `${machine}, ${peer}`, ...table });
+  writeResults();
+  rmSync(folder, { recursive: true });
+}
+if (names.length === 0) writeResults();
+
+function writeResults(): void {
+  const measured = joinGroups(sections, [...groups.values()]);
+  const page = formatPage(measured);
+  writeFileSync(store, [...groups.values()].map((group) => `${JSON.stringify(group)}\n`).join(""));
+  writeFileSync(join(checkout, "bench", "RESULTS.md"), page);
+  writeFileSync(join(checkout, "docs", "benchmarks.svg"), drawChart(measured));
+  print("wrote bench/RESULTS.md and docs/benchmarks.svg");
 }
 
-async function measureWaits(): Promise<Section> {
+async function measureWaits(): Promise<Measured> {
   const executable = buildExecutable(checkout);
   const figures = [
     ...(await repeat(rounds, () => measureStart(executable))),
@@ -55,20 +83,15 @@ async function measureWaits(): Promise<Section> {
   ];
   const titles = [...new Set(figures.flatMap(Object.keys))];
   return {
-    title: "What a student waits for",
-    benchmark: "felt",
-    note: "The executable for Linux, with a cluster of eight daemons on this machine. An edit takes eight seconds.",
     columns: ["storm-lab"],
     rows: titles.map((title) => ({ title, values: [figures.flatMap((round) => round[title] ?? [])] })),
   };
 }
 
-function measurePeer({ title, peer, suite, note, cases }: PeerSection): Section {
+function measurePeer(group: string, { peer, suite, cases }: PeerGroup): Measured {
   const selection = ["--peer", peer, ...(suite === undefined ? [] : ["--suite", suite])];
-  const file = join(folder, `${title}.jsonl`);
-  const options = ["--only", `^(${Object.keys(cases).join("|")})$`, "--rounds", `${rounds}`, "--resume", file];
-  const script = join(checkout, "bench", "peer", "bench.ts");
-  execFileSync(process.execPath, [script, ...selection, ...options], { stdio: "inherit" });
+  const file = join(folder, `${group}.jsonl`);
+  runBenchmark("peer", ...selection, "--only", `^(${Object.keys(cases).join("|")})$`, "--resume", file);
   const entries = parseEntries(readFileSync(file, "utf8"));
   const { columns: sides, version } = peers[peer]!;
   const columns = sides.filter((side) => entries.some(({ column }) => column === side));
@@ -78,27 +101,23 @@ function measurePeer({ title, peer, suite, note, cases }: PeerSection): Section 
       values: columns.map((column) => listValues(entries, { name, figure }, column)),
     })),
   );
-  return { title, benchmark: selection.join(" "), note: `${sides[1]} ${version}. ${note}`, columns, rows };
+  return { peer: `${sides[1]} ${version}`, columns, rows };
 }
 
-function measureJavaWorkers(): Section {
-  const file = join(folder, "java-rounds.json");
-  const options = ["--baseline", releaseCommit, "--only", "workloads,first-minutes", "--rounds", `${rounds}`];
-  const script = join(checkout, "bench", "java-cost", "bench.ts");
-  execFileSync(process.execPath, [script, ...options, "--out", file], { stdio: "inherit" });
+/** `figures` selects the rows. Default: all. */
+function compareWithRelease(benchmark: string, part: string, figures?: readonly string[]): Measured {
+  const file = join(folder, `${part}.json`);
+  runBenchmark(benchmark, "--baseline", releaseCommit, "--only", part, "--out", file);
   const measured = JSON.parse(readFileSync(file, "utf8")) as Figures[][];
-  const titles = [...new Set(measured.flat().flatMap(Object.keys))];
+  const titles = figures ?? [...new Set(measured.flat().flatMap(Object.keys))];
   const listRounds = (title: string, side: number) => measured.flatMap((round) => round[side]?.[title] ?? []);
   return {
-    title: "Java workers beside the first release",
-    benchmark: "java-cost",
-    note: "Both sides run the same jars. The workloads with clicks and sensors played no part in the tuning.",
     columns: ["storm-lab", releaseCommit],
     rows: titles.map((title) => ({ title, values: [listRounds(title, 1), listRounds(title, 0)] })),
   };
 }
 
-async function measureZooKeeper(): Promise<Section> {
+async function measureZooKeeper(): Promise<Measured> {
   const script = new URL("../zookeeper/bench.ts", import.meta.url);
   const { figures } = await runForFigures<{ figures: Record<Engine, Record<string, number[]>> }>(
     script,
@@ -106,13 +125,18 @@ async function measureZooKeeper(): Promise<Section> {
     rounds,
   );
   return {
-    title: "Beside Apache ZooKeeper",
-    benchmark: "zookeeper",
-    note: `ZooKeeper ${apacheZooKeeperVersion}. Each side has three servers, with fsync on.`,
+    peer: `ZooKeeper ${apacheZooKeeperVersion}`,
     columns: ["storm-lab", "Apache ZooKeeper"],
     rows: zooKeeperFigures.map((title) => ({
       title,
       values: [figures["storm-lab"][title] ?? [], figures.apache[title] ?? []],
     })),
   };
+}
+
+function runBenchmark(name: string, ...options: string[]): void {
+  const script = join(checkout, "bench", name, "bench.ts");
+  execFileSync(process.execPath, [...process.execArgv, script, ...options, "--rounds", `${rounds}`], {
+    stdio: "inherit",
+  });
 }

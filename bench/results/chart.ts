@@ -1,7 +1,7 @@
 /** Draws the advantage of each compared row as a bar on a logarithmic axis. This code is pure. */
 import { escapeXml } from "../growth/plot.ts";
 import { formatShort } from "../peer/report.ts";
-import { computeAdvantage, type Row, type Section } from "./page.ts";
+import { computeAdvantage, type MeasuredSection, type Row } from "./page.ts";
 
 const width = 760;
 const lineHeight = 18;
@@ -14,10 +14,11 @@ const range = { min: 1 / 8, max: 32 };
 const style = `text { font: 12px system-ui, sans-serif; fill: #444 } .title { font-weight: 600 } line { stroke: #888 }
 .ahead { fill: #0969da } .behind { fill: #d4760a }`;
 
-export function drawChart(sections: readonly Section[]): string {
+export function drawChart(sections: readonly MeasuredSection[]): string {
+  const comparisons = sections.filter(({ columns }) => columns.length > 1);
   const lines = [
     `<text x="${axisX - 8}" text-anchor="end">← the peer is ahead</text><text x="${axisX + 8}">storm-lab is ahead →</text>`,
-    ...sections.flatMap(({ title, rows }) => [
+    ...comparisons.flatMap(({ title, rows }) => [
       `<text x="8" class="title">${escapeXml(title)}</text>`,
       ...rows.map(drawBar),
     ]),

@@ -3,6 +3,7 @@ import { median } from "../kit.ts";
 import { formatShort, formatSpread } from "../peer/report.ts";
 import { describeSettings } from "../settings.ts";
 import { growthSection } from "./growth.ts";
+import type { Section } from "./sections.ts";
 
 export interface Row {
   /** The case, and then the unit. */
@@ -11,25 +12,48 @@ export interface Row {
   readonly values: readonly (readonly number[])[];
 }
 
-export interface Section {
-  readonly title: string;
-  /** The arguments of `npm run bench` that measure these cases and more. */
-  readonly benchmark: string;
-  readonly note: string;
+export interface Table {
   /** storm-lab, and then the peers. */
   readonly columns: readonly string[];
   readonly rows: readonly Row[];
 }
 
-/** `machine` is the line of `describeMachine`. */
-export function formatPage(machine: string, sections: readonly Section[]): string {
+/** The rows that were measured together. Each line of measured.jsonl is one group. */
+export interface Group extends Table {
+  readonly name: string;
+  /** The line of `describeMachine`, and the peer's version. */
+  readonly origin: string;
+}
+
+export interface MeasuredSection extends Section, Table {
+  /** For each group, a sentence that says where its rows come from. */
+  readonly origins: readonly string[];
+}
+
+/** Fills the sections with their groups, and leaves out those that have never been measured. */
+export function joinGroups(sections: readonly Section[], groups: readonly Group[]): MeasuredSection[] {
+  return sections.flatMap((section) => {
+    const own = section.groups.flatMap((name) => groups.filter((group) => group.name === name));
+    const columns = [...new Set(own.flatMap((group) => group.columns))];
+    const rows: Row[] = [];
+    const origins: string[] = [];
+    for (const group of own) {
+      const first = rows.length + 1;
+      for (const { title, values } of group.rows)
+        rows.push({ title, values: columns.map((column) => values[group.columns.indexOf(column)] ?? []) });
+      const range = first === rows.length ? `Row ${first}` : `Rows ${first}–${rows.length}`;
+      origins.push(`${own.length > 1 ? range : "Measured"}: ${group.origin}.`);
+    }
+    return own.length === 0 ? [] : [{ ...section, columns, rows, origins }];
+  });
+}
+
+export function formatPage(sections: readonly MeasuredSection[]): string {
   const introduction = `# Results
 
-${machine}
-
-\`npm run bench -- results\` writes this page from one run. Each figure is the median of three rounds, with their range.
-Absolute figures hold only for this machine. The **advantage** compares storm-lab with the best other column: 2 means twice the rate,
-or half the time or memory. Below 1, storm-lab loses.
+\`npm run bench -- results\` writes this page. Each figure is the median of three rounds, with their range, or else a single round.
+Absolute figures hold only for the machine that their section names. The **advantage** compares storm-lab with the best other column:
+2 means twice the rate, or half the time or memory. Below 1, storm-lab loses.
 
 ![The advantage of storm-lab in each row of the tables below](../docs/benchmarks.svg)`;
   return `${[introduction, ...sections.map(formatSection), growthSection].join("\n\n")}\n`;
@@ -42,7 +66,7 @@ export function computeAdvantage({ title, values: [ours = [], ...others] }: Row)
   return /\/(cpu )?s$/.test(title) ? median(ours) / Math.max(...theirs) : Math.min(...theirs) / median(ours);
 }
 
-function formatSection({ title, benchmark, note, columns, rows }: Section): string {
+function formatSection({ title, benchmark, note, columns, rows, origins }: MeasuredSection): string {
   const hasPeer = columns.length > 1;
   const header = ["", ...columns, ...(hasPeer ? ["advantage"] : [])];
   const table = [
@@ -56,7 +80,7 @@ function formatSection({ title, benchmark, note, columns, rows }: Section): stri
   ];
   return [
     `## ${title}`,
-    `${note}\n\`npm run bench -- ${benchmark}\` has more cases.`,
+    [`${note} \`npm run bench -- ${benchmark}\` has more cases.`, ...origins].join("\n"),
     table.map((cells) => `| ${cells.join(" | ")} |`).join("\n"),
     describeSettings(benchmark),
   ].join("\n\n");

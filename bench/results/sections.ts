@@ -1,35 +1,85 @@
-/** Selects the comparisons of bench/RESULTS.md. The cases in which a peer has been ahead must stay. */
+/** Selects the rows of bench/RESULTS.md. The cases in which a peer has been ahead must stay. */
 
-export interface PeerSection {
+export interface Section {
   readonly title: string;
+  /** The arguments of `npm run bench` that measure these cases and more. */
+  readonly benchmark: string;
+  readonly note: string;
+  /** The groups of rows that are measured together, by their name in `--only`. */
+  readonly groups: readonly string[];
+}
+
+export interface PeerGroup {
   readonly peer: "apache-storm" | "flink";
   readonly suite?: string;
-  readonly note: string;
   /** The figures to show, by the name of their case. */
   readonly cases: Readonly<Record<string, readonly string[]>>;
 }
 
-const rate = "1000/s";
-const cpuRate = "million/cpu s";
-
-export const peerSections: readonly PeerSection[] = [
+export const sections: readonly Section[] = [
+  {
+    title: "What a student waits for",
+    benchmark: "felt",
+    note: "The executable for Linux, with a cluster of eight daemons on one machine. An edit takes eight seconds.",
+    groups: ["waits"],
+  },
   {
     title: "Beside Apache Storm",
-    peer: "apache-storm",
+    benchmark: "--peer apache-storm",
     note: `Rates are sentences. "The same jar" runs in Storm's own workers on both sides. In the other cases, ours is TypeScript.`,
-    cases: {
-      "word count, 1 worker, acked": [rate, "p99 ms", "workers, MB"],
-      "the same jar, 2 workers, acked": [rate],
-      "the same jar, 1,000 sentences/s": ["submit, s", "killed worker, s", "all, MB"],
-    },
+    groups: ["storm", "same-jar"],
   },
   {
     title: "Beside Flink",
-    peer: "flink",
-    suite: "words",
+    benchmark: "--peer flink --suite words",
     note:
       'Word counts. With rows or a changelog, both sides count exactly once and keep their counts on disk. "In memory" and "acked"\n' +
       "guarantee less than Flink does. The tuned Flink adds up equal words early.",
+    groups: ["flink-words"],
+  },
+  {
+    title: "Windows and joins beside Flink",
+    benchmark: "--peer flink --suite windows",
+    note:
+      "Queries of the Yahoo Streaming Benchmark and of Nexmark, in events for each processor second. Flink's time leaves out Java's\n" +
+      "compiler threads. The tuned Flink has a hand-written combiner.",
+    groups: ["flink-windows"],
+  },
+  {
+    title: "From Kafka to Redis beside Flink",
+    benchmark: "--peer flink --suite pipeline",
+    note: `The Yahoo query on 12 million records. The rates are those of the second half; "whole" includes the start.`,
+    groups: ["flink-pipeline"],
+  },
+  {
+    title: "Java workers beside the first release",
+    benchmark: "java-cost",
+    note: "Both sides run the same jars. The workloads with clicks and sensors played no part in the tuning. The labs run on defaults.",
+    groups: ["workloads", "first-minutes", "saves"],
+  },
+  {
+    title: "Beside Apache ZooKeeper",
+    benchmark: "zookeeper",
+    note: "Each side has three servers, with fsync on.",
+    groups: ["zookeeper"],
+  },
+];
+
+const rate = "1000/s";
+const cpuRate = "million/cpu s";
+
+export const peerGroups: Readonly<Record<string, PeerGroup>> = {
+  storm: {
+    peer: "apache-storm",
+    cases: {
+      "word count, 1 worker, acked": [rate, "p99 ms", "workers, MB"],
+      "the same jar, 1,000 sentences/s": ["submit, s", "killed worker, s", "all, MB"],
+    },
+  },
+  "same-jar": { peer: "apache-storm", cases: { "the same jar, 2 workers, acked": [rate] } },
+  "flink-words": {
+    peer: "flink",
+    suite: "words",
     cases: {
       "SQLite rows, batches of 10,000": [rate, "all, MB"],
       "changelog, batches of 10,000": [rate],
@@ -40,27 +90,24 @@ export const peerSections: readonly PeerSection[] = [
       "a million words, scattered": [rate],
     },
   },
-  {
-    title: "Windows and joins beside Flink",
+  "flink-windows": {
     peer: "flink",
     suite: "windows",
-    note:
-      "Queries of the Yahoo Streaming Benchmark and of Nexmark, in events for each processor second. Flink's time leaves out Java's\n" +
-      "compiler threads. The tuned Flink has a hand-written combiner.",
     cases: {
       "Yahoo: views of each campaign": [cpuRate, "peak, MB"],
       "q7: the highest bid": [cpuRate],
       "q3: a join over all time": [cpuRate],
     },
   },
-  {
-    title: "From Kafka to Redis beside Flink",
+  "flink-pipeline": {
     peer: "flink",
     suite: "pipeline",
-    note: `The Yahoo query on 12 million records. The rates are those of the second half; "whole" includes the start.`,
     cases: { "Kafka to Redis, backlog": ["million/s", cpuRate, "whole, million/s", "peak, MB"] },
   },
-];
+};
+
+/** The figures of `npm run bench -- lesson --only saves` to show. */
+export const saveFigures: readonly string[] = ["lab 2, a save, s", "lab 6, a save, s"];
 
 export const zooKeeperFigures: readonly string[] = [
   "start-up to quorum, ms",

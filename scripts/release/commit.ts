@@ -2,7 +2,13 @@
 import { spawnSync } from "node:child_process";
 
 /** Files that hold results. Writing a result into them does not change what was measured. */
-const resultFiles = [":!bench/RESULTS.md", ":!docs/benchmarks.svg", ":!docs/growth", ":!test/durations.json"];
+const resultFiles = [
+  ":!bench/RESULTS.md",
+  ":!bench/results/measured.jsonl",
+  ":!docs/benchmarks.svg",
+  ":!docs/growth",
+  ":!test/durations.json",
+];
 
 /**
  * Returns the short id of the checkout's commit, with `+changes` if the files differ from it,

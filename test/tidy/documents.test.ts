@@ -225,10 +225,11 @@ describe("the soaks", () => {
 });
 
 describe("bench/RESULTS.md", () => {
-  it("is short, and comes from one commit", () => {
+  it("is short, and each comparison names the commit that it comes from", () => {
     const page = read("bench/RESULTS.md");
     assert.ok(page.trimEnd().split("\n").length <= 150);
-    assert.equal(page.match(/commit [0-9a-f]{8}/g)?.length, 1);
+    const measured = page.split(/^## /m).filter((section) => section.includes("| storm-lab |"));
+    assertEvery(measured, (section) => /commit [0-9a-f]{8},/.test(section));
   });
 });
 

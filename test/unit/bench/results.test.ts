@@ -2,8 +2,8 @@
 import assert from "node:assert/strict";
 import { it } from "node:test";
 import { peers } from "../../../bench/peer/peers.ts";
-import { computeAdvantage } from "../../../bench/results/page.ts";
-import { peerSections } from "../../../bench/results/sections.ts";
+import { computeAdvantage, joinGroups } from "../../../bench/results/page.ts";
+import { peerGroups } from "../../../bench/results/sections.ts";
 import { assertEvery } from "../../kit/index.ts";
 
 it("the advantage compares with the best peer: the highest rate, or the lowest cost", () => {
@@ -16,8 +16,30 @@ it("the advantage compares with the best peer: the highest rate, or the lowest c
   assert.throws(() => computeAdvantage({ title: "words", values: [[1], []] }), /not measured on both sides/);
 });
 
+it("a section joins its groups by column, and names the origin of each", () => {
+  const section = { title: "", benchmark: "", note: "" };
+  const row = { title: "words", values: [[1], [2]] };
+  const [joined, ...others] = joinGroups(
+    [
+      { ...section, groups: ["old", "missing", "new"] },
+      { ...section, groups: ["missing"] },
+    ],
+    [
+      { name: "new", origin: "B", columns: ["ours", "tuned"], rows: [row] },
+      { name: "old", origin: "A", columns: ["ours", "peer"], rows: [row, row] },
+    ],
+  );
+  assert.deepEqual(others, []);
+  assert.deepEqual(joined?.columns, ["ours", "peer", "tuned"]);
+  assert.deepEqual(joined.rows.map(({ values }) => values).slice(1), [
+    [[1], [2], []],
+    [[1], [], [2]],
+  ]);
+  assert.deepEqual(joined.origins, ["Rows 1–2: A.", "Row 3: B."]);
+});
+
 it("each figure of the page is one that its benchmark measures", () => {
-  for (const { peer, cases } of peerSections) {
+  for (const { peer, cases } of Object.values(peerGroups)) {
     const known = peers[peer]!.suites.flatMap((suite) => [...suite.topologyCases, ...suite.otherCases]);
     for (const [name, figures] of Object.entries(cases)) {
       const { lines } = known.find((each) => each.name === name) ?? assert.fail(name);
