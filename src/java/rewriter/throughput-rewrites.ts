@@ -50,6 +50,17 @@ export const throughputRewrites: Readonly<Record<"throughput" | "ack-batches", r
     },
     {
       jar: "storm-client",
+      path: "messaging/DeserializingConnectionCallback",
+      calls: [
+        redirectMethod(
+          `${storm}/daemon/worker/WorkerState$ILocalTransferCallback.transfer`,
+          "(Ljava/util/ArrayList;)V",
+          "waits/Burst.transfer",
+        ),
+      ],
+    },
+    {
+      jar: "storm-client",
       path: "messaging/netty/Client",
       calls: [
         redirectMethod(

@@ -10,4 +10,5 @@ export const javaTuningKey = "storm-lab.java.worker.tuning";
 export const blockingWaitStrategies = {
   "topology.bolt.wait.strategy": "stormlab.waits.BoltWait",
   "topology.spout.wait.strategy": "stormlab.waits.SpoutWait",
+  "topology.backpressure.wait.strategy": "stormlab.waits.BackPressureWait",
 };

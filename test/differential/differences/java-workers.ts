@@ -22,6 +22,30 @@ export const javaWorkerDifferences: DifferenceGroup = {
       reason: polling,
     },
     {
+      id: "java-bursts",
+      when: {
+        en: "A bolt gets a few tuples at a time, at least every 5 ms.",
+        zh: "bolt 每次只收到几个 tuple，且间隔不超过 5 ms。",
+      },
+      storm: {
+        en: "The bolt finds them at its next poll. An acker runs only on its own thread.",
+        zh: "bolt 在下一次轮询时取到它们。acker 只在自己的线程上运行。",
+      },
+      stormLab: {
+        en:
+          "A sender that usually finishes within 1 ms wakes the bolt once, when it has finished. If it blocks after an emit " +
+          "instead, that tuple waits for up to 5 ms, and the following ones don't wait. On a cluster, the sender also does " +
+          "the acker's work, unless the topology has task hooks or Storm's own batch sizes.",
+        zh:
+          "通常在 1 ms 内完成工作的发送方，会在完成后才唤醒 bolt 一次。如果它在发出之后阻塞，这个 tuple 最多等待 5 ms，" +
+          "后续的 tuple 则不再等待。在集群上，发送方还会代为完成 acker 的工作，除非 topology 使用了 task hook 或 Storm 自带的批量设置。",
+      },
+      reason: {
+        en: "At classroom rates, waking a thread costs more than its tuples do.",
+        zh: "在课堂常见的速率下，唤醒线程的开销比处理 tuple 还大。",
+      },
+    },
+    {
       id: "java-spout-wait",
       when: { en: "`nextTuple` emits nothing for a while.", zh: "`nextTuple` 一段时间内未发出任何 tuple。" },
       storm: { en: "It pauses for 1 ms after each call.", zh: "每次调用后暂停 1 ms。" },
@@ -32,6 +56,22 @@ export const javaWorkerDifferences: DifferenceGroup = {
         zh: "把暂停合并：最多连续调用 25 次，再暂停 25 ms。ack 或 fail 会结束这种暂停。和 bolt 一样，以你的 `topology.spout.wait.*` 为准。",
       },
       reason: polling,
+    },
+    {
+      id: "java-back-pressure-wait",
+      when: {
+        en: "A component emits into a full queue, in a topology with one worker on a cluster.",
+        zh: "在集群上只有一个 worker 的 topology 中，组件向已满的队列发出 tuple。",
+      },
+      storm: { en: "It retries 1,000 times, and then once a millisecond.", zh: "先重试 1,000 次，之后每毫秒一次。" },
+      stormLab: {
+        en: "It retries once a millisecond, unless you make the queues smaller or set `topology.backpressure.wait.*`.",
+        zh: "每毫秒重试一次，除非你调小了队列或设置了 `topology.backpressure.wait.*`。",
+      },
+      reason: {
+        en: "The retries take CPU time from the bolt that is behind.",
+        zh: "频繁重试会占用落后的 bolt 所需的处理器时间。",
+      },
     },
     {
       id: "java-system-wait",

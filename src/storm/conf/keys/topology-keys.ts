@@ -149,7 +149,7 @@ export const topologyKeys: Keys = {
     "org.apache.storm.policy.WaitStrategyProgressive",
     text,
     { en: "how a component waits when the next queue is full", zh: "下游队列已满时组件的等待策略" },
-    noThreads,
+    { en: "only Java workers use it", zh: "只有 Java worker 使用它" },
   ),
   "topology.worker.childopts": ignored(null, nullable(textOrTexts), { en: "JVM options", zh: "JVM 选项" }, noJvm),
   "topology.classpath": ignored(null, nullable(textOrTexts), { en: "Java class path", zh: "Java 的类路径" }, noJvm),

@@ -17,6 +17,7 @@ import org.apache.storm.tuple.Tuple;
 import org.apache.storm.utils.ObjectReader;
 import org.apache.storm.utils.Utils;
 import stormlab.reflect.Reflection;
+import stormlab.waits.Burst;
 
 /**
  * The methods through which Storm's rewritten classes reach each task's {@link AckSender}. Storm's own code still
@@ -35,11 +36,10 @@ public final class AckHooks {
     private AckHooks(ExecutorTransfer transfer) {
         WorkerState worker = Reflection.get(ExecutorTransfer.class, transfer, "workerData");
         Map<String, Object> conf = worker.getTopologyConf();
-        // The debug log shows each message. Storm's optional batches belong to one thread, so no other can flush ours.
+        // The debug log shows each message.
         boolean isAllowed = !Reflection.<Boolean>get(ExecutorTransfer.class, transfer, "isDebug")
                 && !ObjectReader.getBoolean(conf.get(Config.TOPOLOGY_DEBUG), false)
-                && ObjectReader.getInt(conf.get(Config.TOPOLOGY_PRODUCER_BATCH_SIZE), 1) <= 1
-                && ObjectReader.getInt(conf.get(Config.TOPOLOGY_TRANSFER_BATCH_SIZE), 1) <= 1;
+                && !hasStormBatches(conf);
         IntPredicate acceptsBatches = isAllowed ? new Peers(worker)::acceptsBatches : task -> false;
         sender = new AckSender(acceptsBatches, System::nanoTime, isAllowed ? Sweeper::wake : () -> {});
         Sweeper.add(sender);
@@ -74,6 +74,12 @@ public final class AckHooks {
         return strategy.idle(count);
     }
 
+    /** Storm's optional batches belong to one thread, so no other thread can send for its executor. */
+    static boolean hasStormBatches(Map<String, Object> conf) {
+        return ObjectReader.getInt(conf.get(Config.TOPOLOGY_PRODUCER_BATCH_SIZE), 1) > 1
+                || ObjectReader.getInt(conf.get(Config.TOPOLOGY_TRANSFER_BATCH_SIZE), 1) > 1;
+    }
+
     private static boolean send(int receiver, Tuple message, ExecutorTransfer transfer, Queue<AddressedTuple> pending) {
         AckHooks[] all = ofTasks;
         int task = message.getSourceTask();
@@ -93,7 +99,7 @@ public final class AckHooks {
     /** Nothing tells when one of a component's own threads has finished its work, so their messages never wait. */
     private boolean isOnExecutorThread() {
         Thread thread = Thread.currentThread();
-        if (flusher == null && thread instanceof Utils.SmartThread) {
+        if (flusher == null && thread instanceof Utils.SmartThread && !Burst.isServing()) {
             flusher = thread;
             OF_THREAD.get().add(sender);
         }

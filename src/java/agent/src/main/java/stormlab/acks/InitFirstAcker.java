@@ -77,6 +77,7 @@ public final class InitFirstAcker extends Acker {
         super.prepare(conf, context, collector);
         this.collector = collector;
         trees = new RotatingMap<>(TIMEOUT_BUCKET_NUM);
+        SharedAcker.share(context, collector);
     }
 
     @Override

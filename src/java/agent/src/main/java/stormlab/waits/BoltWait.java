@@ -9,7 +9,7 @@ import org.apache.storm.policy.WaitStrategyProgressive;
 public final class BoltWait extends WaitStrategyProgressive {
     /**
      * After working, a bolt first pauses without being woken, so that a busy bolt gets batches instead of a wake-up per
-     * tuple.
+     * tuple. It skips the pause if it was woken for a whole {@link Burst}.
      */
     private static final long BATCH_PAUSE_NANOS = TimeUnit.MICROSECONDS.toNanos(200);
 
@@ -19,7 +19,12 @@ public final class BoltWait extends WaitStrategyProgressive {
      */
     private static final long TIMEOUT_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
+    /** A bolt dozes while its tuples arrive at least this often. A sender that blocks can delay them by as much. */
+    private static final long DOZE_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
+
     private boolean hasUserLevels;
+    private boolean hasSteadyInput;
+    private boolean needsPause = true;
 
     @Override
     public void prepare(Map<String, Object> conf, WaitSituation situation) {
@@ -34,11 +39,25 @@ public final class BoltWait extends WaitStrategyProgressive {
         if (hasUserLevels) {
             return super.idle(count);
         }
-        if (count == 0) {
+        Burst.ofThread().end();
+        if (count == 0 && needsPause) {
             LockSupport.parkNanos(BATCH_PAUSE_NANOS);
+        } else {
+            awaitInput();
+        }
+        return 1;
+    }
+
+    private void awaitInput() throws InterruptedException {
+        long startNanos = System.nanoTime();
+        boolean isServed = false;
+        if (hasSteadyInput) {
+            isServed = WakingQueue.doze(DOZE_NANOS);
         } else {
             WakingQueue.await(TIMEOUT_NANOS);
         }
-        return 1;
+        long waitedNanos = System.nanoTime() - startNanos;
+        hasSteadyInput = isServed || waitedNanos < DOZE_NANOS;
+        needsPause = !isServed || waitedNanos < BATCH_PAUSE_NANOS;
     }
 }

@@ -29,6 +29,7 @@ public class SpoutWait extends WaitStrategyProgressive {
         if (hasUserLevels) {
             return super.idle(count);
         }
+        Burst.ofThread().end();
         owedMs = count == 0 ? 1 : owedMs + 1;
         if (owedMs >= count / IDLE_TIME_PER_PAUSE) {
             pause(owedMs);

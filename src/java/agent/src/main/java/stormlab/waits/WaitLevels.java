@@ -12,7 +12,7 @@ final class WaitLevels {
     /**
      * Returns true if the conf changes a level.
      *
-     * @param kind "spout" or "bolt"
+     * @param kind "spout", "bolt" or "backpressure"
      * @param defaults the three values in Storm's defaults.yaml
      */
     static boolean differ(Map<String, Object> conf, String kind, int... defaults) {

@@ -4,6 +4,8 @@ import java.util.Iterator;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BooleanSupplier;
 import org.apache.storm.shade.org.jctools.queues.MpscArrayQueue;
 import org.apache.storm.shade.org.jctools.queues.MpscUnboundedArrayQueue;
 import org.apache.storm.tuple.AddressedTuple;
@@ -18,6 +20,9 @@ import stormlab.acks.AckBatch;
  * <p>The reader gets an {@link AckBatch} as its single messages, and each of them counts towards the capacity.
  */
 public final class WakingQueue<E> extends MpscArrayQueue<E> {
+    /** This many elements are worth a wake-up of their own. */
+    static final int POSTPONED_MAX = 32;
+
     /** The queue that each thread reads. Storm does not pass it to a wait strategy, but each thread has only one. */
     private static final ThreadLocal<WakingQueue<?>> OF_READER = new ThreadLocal<>();
 
@@ -25,6 +30,15 @@ public final class WakingQueue<E> extends MpscArrayQueue<E> {
 
     private final AtomicReference<Thread> sleeper = new AtomicReference<>();
     private volatile int awaitedCount;
+    private volatile boolean isDozing;
+
+    /** True if the latest writer has waited for the end of its burst. */
+    private volatile boolean isServed;
+
+    /** Only for a reader that shares its work. It holds this lock except while it sleeps. */
+    private final ReentrantLock turn = new ReentrantLock();
+
+    private volatile BooleanSupplier sharedWork;
     private boolean hasReader;
     private Overflow<?> overflow;
 
@@ -127,6 +141,17 @@ public final class WakingQueue<E> extends MpscArrayQueue<E> {
     }
 
     /**
+     * Lets writers run {@code work} at the end of a {@link Burst} instead of waking the reader, whose thread must call
+     * this. The work reads this queue, must not block, and returns false if it has left something to the reader.
+     */
+    public void shareWork(BooleanSupplier work) {
+        if (sharedWork == null) {
+            turn.lock();
+            sharedWork = work;
+        }
+    }
+
+    /**
      * Blocks until the queue that this thread reads has an element, for at most this time. It may return sooner. A
      * thread that has read no such queue sleeps for a millisecond, as in Storm.
      */
@@ -136,19 +161,68 @@ public final class WakingQueue<E> extends MpscArrayQueue<E> {
 
     /** The same, but waits for {@code count} elements, or until the queue is half full. */
     static void await(long timeoutNanos, int count) throws InterruptedException {
+        sleep(timeoutNanos, count, false);
+    }
+
+    /** A short wait, during which writers may postpone the wake-up. Returns true if the latest writer has done so. */
+    static boolean doze(long timeoutNanos) throws InterruptedException {
+        return sleep(timeoutNanos, 1, true);
+    }
+
+    boolean sharesWork() {
+        return sharedWork != null;
+    }
+
+    /** Makes up for a postponed wake-up. */
+    void serve() {
+        isServed = true;
+        if (!sharesWork() || !trySharedWork()) {
+            wake();
+        }
+    }
+
+    void wake() {
+        LockSupport.unpark(sleeper.getAndSet(null));
+    }
+
+    private static boolean sleep(long timeoutNanos, int count, boolean isDoze) throws InterruptedException {
         WakingQueue<?> queue = OF_READER.get();
         if (queue == null) {
             Thread.sleep(1);
-            return;
+            return false;
         }
         queue.awaitedCount = Math.max(1, Math.min(count, queue.capacity() / 2));
+        queue.isDozing = isDoze;
+        queue.isServed = false;
         queue.sleeper.set(Thread.currentThread());
         if (queue.size() < queue.awaitedCount && queue.overflow.isEmpty()) {
-            LockSupport.parkNanos(timeoutNanos);
+            queue.park(timeoutNanos);
         }
         queue.sleeper.set(null);
         if (Thread.interrupted()) {
             throw new InterruptedException();
+        }
+        return queue.isServed;
+    }
+
+    private void park(long timeoutNanos) {
+        if (sharesWork()) {
+            turn.unlock();
+        }
+        LockSupport.parkNanos(timeoutNanos);
+        if (sharesWork()) {
+            turn.lock();
+        }
+    }
+
+    private boolean trySharedWork() {
+        if (!turn.tryLock()) {
+            return false;
+        }
+        try {
+            return sharedWork.getAsBoolean();
+        } finally {
+            turn.unlock();
         }
     }
 
@@ -158,12 +232,15 @@ public final class WakingQueue<E> extends MpscArrayQueue<E> {
     }
 
     private void wakeIfSleeping() {
-        if (sleeper.get() != null && (awaitedCount == 1 || size() >= awaitedCount)) {
+        if (sleeper.get() != null && (awaitedCount == 1 || size() >= awaitedCount) && !postponeWake()) {
+            isServed = false;
             wake();
         }
     }
 
-    private void wake() {
-        LockSupport.unpark(sleeper.getAndSet(null));
+    private boolean postponeWake() {
+        return isDozing
+                && size() < Math.min(POSTPONED_MAX, capacity() / 2)
+                && Burst.ofThread().postpone(this);
     }
 }

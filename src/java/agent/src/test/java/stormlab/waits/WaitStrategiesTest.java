@@ -49,6 +49,19 @@ class WaitStrategiesTest {
         assertEquals(3, idle(new BoltWait(), WaitSituation.BOLT_WAIT, 4));
     }
 
+    @Test
+    void aSenderPausesOnlyAtLargeQueuesWithDefaultLevels() throws InterruptedException {
+        assertEquals(1, idle(new BackPressureWait(), WaitSituation.BACK_PRESSURE_WAIT, 4));
+        for (String key : List.of(
+                Config.TOPOLOGY_WORKERS,
+                Config.TOPOLOGY_EXECUTOR_RECEIVE_BUFFER_SIZE,
+                Config.TOPOLOGY_BACKPRESSURE_WAIT_PROGRESSIVE_LEVEL2_COUNT)) {
+            Object usual = conf.put(key, 16L);
+            assertEquals(4, idle(new BackPressureWait(), WaitSituation.BACK_PRESSURE_WAIT, 4), key);
+            conf.put(key, usual);
+        }
+    }
+
     /** Returns the strategy's counter, which Storm's own strategy caps at the sum of its levels. */
     private int idle(IWaitStrategy strategy, WaitSituation situation, int calls) throws InterruptedException {
         strategy.prepare(conf, situation);
