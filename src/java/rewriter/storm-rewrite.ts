@@ -16,6 +16,9 @@ export interface StormRewrite {
   readonly conversions?: readonly Conversion[];
 }
 
+export const storm = "org/apache/storm";
+export const netty: string = `${storm}/shade/io/netty`;
+
 /** Redirects an instance method to a static `target` below `stormlab`, whose first argument is the instance. */
 export function redirectMethod(method: string, descriptor: string, target: string): [Reference, Reference] {
   const call = toReference(method, descriptor);

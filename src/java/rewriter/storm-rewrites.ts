@@ -5,7 +5,7 @@
 import { defineError, exitCodes } from "../../platform/base/index.ts";
 import type { ClassFile, Reference } from "../bridge/class-file.ts";
 import { formatCall, hasCall, hasConversion, type RewriteJob } from "./rewrite-classes.ts";
-import { redirectMethod, type StormRewrite, toReference } from "./storm-rewrite.ts";
+import { netty, redirectMethod, type StormRewrite, storm, toReference } from "./storm-rewrite.ts";
 import { throughputRewrites } from "./throughput-rewrites.ts";
 
 /** The version whose classes the table describes. */
@@ -13,26 +13,23 @@ export const rewrittenStormVersion = "2.8.3";
 /** The address on which LoopbackAddress.java listens. */
 export const localAddress = "127.0.0.1";
 
-const storm = "org/apache/storm";
 const queue = `${storm}/utils/JCQueue`;
 const timer = `${storm}/StormTimer`;
 const windowManager = `${storm}/windowing/WindowManager`;
-const netty = `${storm}/shade/io/netty`;
 const zooKeeperTls = "shade/org/apache/zookeeper/common/X509Util";
 const loopback = { "java/net/InetSocketAddress": "stormlab/localcluster/LoopbackAddress" };
-const serverChannel = "java/nio/channels/ServerSocketChannel";
-const channelType = "Ljava/nio/channels/SocketChannel;";
-const checkedAccept: readonly [Reference, Reference] = [
-  { owner: serverChannel, name: "accept", descriptor: `()${channelType}` },
-  { owner: "stormlab/accounts/Accounts", name: "accept", descriptor: `(L${serverChannel};)${channelType}` },
-];
+const checkedAccept = redirectMethod(
+  "java/nio/channels/ServerSocketChannel.accept",
+  "()Ljava/nio/channels/SocketChannel;",
+  "accounts/Accounts.accept",
+);
 
 const zooKeeper = `${storm}/shade/org/apache/zookeeper`;
-const createSignature = `Ljava/lang/String;[BLjava/util/List;L${zooKeeper}/CreateMode;L${zooKeeper}/data/Stat;J)Ljava/lang/String;`;
-const plainCreate: readonly [Reference, Reference] = [
-  { owner: `${zooKeeper}/ZooKeeper`, name: "create", descriptor: `(${createSignature}` },
-  { owner: "stormlab/compat/PlainCreate", name: "create", descriptor: `(L${zooKeeper}/ZooKeeper;${createSignature}` },
-];
+const plainCreate = redirectMethod(
+  `${zooKeeper}/ZooKeeper.create`,
+  `(Ljava/lang/String;[BLjava/util/List;L${zooKeeper}/CreateMode;L${zooKeeper}/data/Stat;J)Ljava/lang/String;`,
+  "compat/PlainCreate.create",
+);
 
 const outgoingTasks = `${storm}/daemon/Task.getOutgoingTasks`;
 const emitSignature = "Ljava/lang/String;Ljava/util/List;)Ljava/util/List;";
@@ -72,12 +69,7 @@ export const stormRewrites: Readonly<Record<RewriteGroup, readonly StormRewrite[
     {
       jar: "storm-client",
       path: "daemon/worker/WorkerTransfer",
-      calls: [
-        [
-          { owner: queue, name: "consume", descriptor: `(L${queue}$Consumer;)I` },
-          { owner: "stormlab/waits/TransferWait", name: "consume", descriptor: `(L${queue};L${queue}$Consumer;)I` },
-        ],
-      ],
+      calls: [redirectMethod(`${queue}.consume`, `(L${queue}$Consumer;)I`, "waits/TransferWait.consume")],
     },
     // The bolt `__system` ignores the configured wait strategy, and polls 200 times a second.
     {

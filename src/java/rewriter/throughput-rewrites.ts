@@ -1,8 +1,6 @@
 /** The part of storm-rewrites.ts that raises the throughput of a cluster's worker. This code is pure. */
-import { redirectMethod, type StormRewrite, toReference } from "./storm-rewrite.ts";
+import { netty, redirectMethod, type StormRewrite, storm, toReference } from "./storm-rewrite.ts";
 
-const storm = "org/apache/storm";
-const netty = `${storm}/shade/io/netty`;
 const anchors = { "java/util/HashMap": "stormlab/throughput/Anchors" };
 const transferType = `L${storm}/executor/ExecutorTransfer;`;
 const sendToAcker = redirectMethod(
