@@ -2,6 +2,7 @@
 import { getErrorMessage } from "../../platform/base/index.ts";
 import { type BoltComponent, type IBasicBolt, type IRichBolt, isFailedException } from "../topology/index.ts";
 import { BasicCollector, BoltCollector } from "./bolt-collectors.ts";
+import { DeferredAcks } from "./deferred-acks.ts";
 import { elapsedUsSince, isPromise, nowUs, type TaskEnvironment } from "./environment.ts";
 import type { TaskOutputs } from "./outputs.ts";
 import { ackProbe, type StreamInfo } from "./plan.ts";
@@ -56,6 +57,8 @@ export class BoltTask {
     this.outputs = outputs;
     this.environment = environment;
     this.#collector = new BoltCollector(this);
+    // A collector that wraps ours, such as that of `storm-lab check`, watches each tuple.
+    context.createAckGroup = (given) => new DeferredAcks(given, given === this.#collector ? this.inputs : null);
     outputs.onEmitAfterAck = () => this.#onEmitAfterAck();
     this.#rich = component.componentKind === "rich-bolt" ? component : null;
     this.#basic = component.componentKind === "basic-bolt" ? component : null;

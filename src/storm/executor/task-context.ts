@@ -89,6 +89,7 @@ export class TaskContext implements SystemContext {
   readProgress: SystemContext["readProgress"] = null;
   /** A no-op in a subprocess, where the parent worker manages the tuple trees. */
   shareAnchors: SystemContext["shareAnchors"] = () => {};
+  createAckGroup: SystemContext["createAckGroup"] = () => must<never>(undefined, "only a bolt acks tuples");
   readonly resourcesDirectory: string;
   readonly pidDirectory: string | null;
   readonly transactional: TransactionalState;

@@ -76,8 +76,8 @@ export class TaskTuple implements Tuple {
   declare readonly targetTask: number;
   /** Null if the tuple is not tracked. */
   declare readonly root: Root | null;
-  declare readonly edgeHi: number;
-  declare readonly edgeLo: number;
+  declare edgeHi: number;
+  declare edgeLo: number;
   declare more: readonly ExtraAnchor[] | null;
   /** True if the tuple was acked or failed. */
   declare settled: boolean;
@@ -103,6 +103,14 @@ export class TaskTuple implements Tuple {
     this.more = null;
     this.settled = false;
     this.sampledUs = 0;
+  }
+
+  /** Takes over the edge of another tuple in the same tree, so that this tuple's ack counts for both. */
+  takeEdge(other: TaskTuple): void {
+    this.edgeHi ^= other.edgeHi;
+    this.edgeLo ^= other.edgeLo;
+    other.edgeHi = 0;
+    other.edgeLo = 0;
   }
 
   getFields(): Fields {

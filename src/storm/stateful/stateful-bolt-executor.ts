@@ -4,9 +4,10 @@
  * Source: StatefulBoltExecutor of Storm 2.8.
  */
 
-import { pushAll, type ReportableError, readTaggedJson } from "../../platform/base/index.ts";
+import { type ReportableError, readTaggedJson } from "../../platform/base/index.ts";
 import { WrappingBolt } from "../coordination/index.ts";
 import {
+  type AckGroup,
   type Conf,
   decodeKey,
   isTick,
@@ -47,8 +48,9 @@ export class StatefulBoltExecutor extends WrappingBolt<Omit<IStatefulBolt, "comp
   /** Tuples that arrived before the state was loaded. */
   private early: Tuple[] = [];
   /** The tuples that the bolt has acked since the last checkpoint. `prepared` holds those that await a commit. */
-  private acked: Tuple[] = [];
-  private prepared: Tuple[] = [];
+  private acked!: AckGroup;
+  private prepared: AckGroup[] = [];
+  private createAckGroup!: () => AckGroup;
 
   get frame(): TopologyFrame {
     return checkpointFrame;
@@ -71,6 +73,8 @@ export class StatefulBoltExecutor extends WrappingBolt<Omit<IStatefulBolt, "comp
   async prepare(conf: Conf, context: TopologyContext, collector: OutputCollector): Promise<void> {
     const system = toSystemContext(context);
     this.collector = collector;
+    this.createAckGroup = () => system.createAckGroup(collector);
+    this.acked = this.createAckGroup();
     this.markers = new CheckpointMarkers(context, collector, (action, txid) => this.take(action, txid));
     this.store = await openStateStore(conf, system);
     const { generation } = await findGeneration(this.store, system);
@@ -82,10 +86,10 @@ export class StatefulBoltExecutor extends WrappingBolt<Omit<IStatefulBolt, "comp
     await this.restore();
     this.foreignStateError = await checkStormRedisState(conf, this.store, context.thisComponentId);
     // Ack ticks immediately: no spout waits for them, and holding them could keep a local run from ever finishing.
-    const onAck = (tuple: Tuple) => (isTick(tuple) ? collector.ack(tuple) : this.acked.push(tuple));
+    const onAck = (tuple: Tuple) => (isTick(tuple) ? collector.ack(tuple) : this.acked.add(tuple));
     await this.bolt.prepare(conf, context, createAnchoringCollector(collector, onAck));
     const { holder } = system;
-    const countHeld = () => this.early.length + this.acked.length + this.prepared.length;
+    const countHeld = () => this.prepared.reduce((sum, { size }) => sum + size, this.early.length + this.acked.size);
     this.savepoints.add({
       isAtRest: () => this.hasState && countHeld() === 0,
       countChanges: () => this.changes,
@@ -125,21 +129,27 @@ export class StatefulBoltExecutor extends WrappingBolt<Omit<IStatefulBolt, "comp
         // After a restart, the last checkpoint must be finished first.
         if (!this.hasState) return false;
         await this.bolt.prePrepare(txid);
-        pushAll(this.prepared, this.acked.splice(0));
+        this.moveAckedToPrepared();
         await this.state.prepare(txid);
         return true;
       case "COMMIT":
         await this.bolt.preCommit(txid);
         await this.state.commit(txid);
-        for (const tuple of this.prepared.splice(0)) this.collector.ack(tuple);
+        for (const group of this.prepared.splice(0)) group.ack();
         return true;
       case "ROLLBACK":
         this.changes++;
         await this.bolt.preRollback();
         await this.state.rollback();
-        for (const tuple of [...this.prepared.splice(0), ...this.acked.splice(0)]) this.collector.fail(tuple);
+        this.moveAckedToPrepared();
+        for (const group of this.prepared.splice(0)) group.fail();
         return true;
     }
+  }
+
+  private moveAckedToPrepared(): void {
+    this.prepared.push(this.acked);
+    this.acked = this.createAckGroup();
   }
 
   /**
@@ -162,7 +172,8 @@ export class StatefulBoltExecutor extends WrappingBolt<Omit<IStatefulBolt, "comp
     if (this.foreignStateError !== null && this.state.size === 0) this.collector.reportError(this.foreignStateError);
     await this.bolt.initState(this.state);
     this.hasState = true;
-    for (let tuple = this.early.shift(); tuple !== undefined; tuple = this.early.shift())
-      await this.bolt.execute(tuple);
+    // Take the tuples from the end, because `shift` takes quadratic time on a long list.
+    this.early.reverse();
+    for (let tuple = this.early.pop(); tuple !== undefined; tuple = this.early.pop()) await this.bolt.execute(tuple);
   }
 }

@@ -145,6 +145,7 @@ export {
   toSubprocessDescription,
 } from "./subprocess-streams.ts";
 export {
+  type AckGroup,
   hasDurableLosses,
   isLocalRun,
   type ReplayedTuple,

@@ -2,6 +2,7 @@
 
 import { must, type ReportableError } from "../../platform/base/index.ts";
 import type { Runtime } from "../../runtime/index.ts";
+import type { OutputCollector } from "./collectors.ts";
 import type { TopologyContext } from "./context.ts";
 import type { ComponentSpec } from "./description.ts";
 import type { StreamId } from "./groupings.ts";
@@ -67,6 +68,8 @@ export interface SystemContext extends TopologyContext {
    * complete until then.
    */
   shareAnchors(anchors: readonly Tuple[] | null): void;
+  /** Creates an empty group for a bolt whose acks must wait. It acks and fails through `collector`. */
+  createAckGroup(collector: OutputCollector): AckGroup;
   /** The topology's `resources` directory, which is the working directory of subprocess components. */
   readonly resourcesDirectory: string;
   /** The directory for subprocess pid files, which are used to kill them with the worker. Null if there is none. */
@@ -111,4 +114,12 @@ export function isLocalRun({ host, defersTaskIds }: Pick<SystemContext, "host" |
 /** Returns true if the task's worker belongs to a cluster of storm-lab, whose nimbus shows the counts of losses. */
 export function hasDurableLosses({ host, defersTaskIds }: Pick<SystemContext, "host" | "defersTaskIds">): boolean {
   return host !== null && !defersTaskIds;
+}
+
+/** Input tuples that are acked or failed together. It needs much less memory than a list. Use each group once. */
+export interface AckGroup {
+  readonly size: number;
+  add(tuple: Tuple): void;
+  ack(): void;
+  fail(): void;
 }
