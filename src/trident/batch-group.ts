@@ -41,8 +41,8 @@ export class BatchProgress implements Batch {
    * this message times out, so the batch is replayed.
    */
   held: Tuple | null = null;
-  /** Tuples sent to each task. */
-  readonly sent = new Map<number, number>();
+  /** The number of tuples sent, by task id. */
+  sent: number[] = [];
 
   constructor(txid: number, attempt: number) {
     this.txid = txid;
@@ -52,7 +52,7 @@ export class BatchProgress implements Batch {
   countSent(tasks: readonly number[]): void {
     for (let i = 0; i < tasks.length; i++) {
       const task = tasks[i] as number;
-      this.sent.set(task, (this.sent.get(task) ?? 0) + 1);
+      this.sent[task] = (this.sent[task] ?? 0) + 1;
     }
   }
 }
@@ -90,7 +90,7 @@ export class BatchesInProgress {
     batch.isOver = true;
     batch.memory = [];
     batch.plan = noPlan;
-    batch.sent.clear();
+    batch.sent = [];
   }
 
   /** Forgets a batch that has no other attempts. */

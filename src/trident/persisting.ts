@@ -4,11 +4,12 @@ import { aggregateBatch, combineGlobally, combinePartitions, toPartialCombiner }
 import { addOperation, addPassThrough, copyForTask, type Flow, select, withRepartition } from "./flow.ts";
 import { type CombinerAggregator, isCombiner, type ReducerAggregator } from "./operations.ts";
 import type { PersistedState } from "./plan/node.ts";
-import { createCombiningUpdater, createReducingUpdater } from "./state/map-updater.ts";
+import { createCombiningUpdater } from "./state/map-updater.ts";
 import type { MapState, State, StateFactory, StateUpdater } from "./state/state.ts";
 import type { WindowContents } from "./state/window-store.ts";
 import { checkWindow, type TridentWindow } from "./state/windows.ts";
 import { CombinePersistStep } from "./steps/combine-persist-step.ts";
+import { ReducePersistStep } from "./steps/reduce-persist-step.ts";
 import { PersistStep } from "./steps/state-steps.ts";
 import type { Step } from "./steps/step.ts";
 import { WindowStep } from "./steps/window-step.ts";
@@ -71,9 +72,11 @@ export function persistAggregate<T>(
     return persistPartitions(total, factory, fields, createUpdater, fields);
   }
   const grouped = withRepartition(flow, { type: "fields", fields: groupFields });
-  const createUpdater = () =>
-    createReducingUpdater<T>(copyForTask(aggregator) as ReducerAggregator<T>, groupFields.length, input);
-  return persistPartitions(grouped, factory, [...groupFields, ...input], createUpdater, fields);
+  const groups = select(grouped, groupFields);
+  const inputs = select(grouped, input);
+  const makeStep = (state: PersistedState) =>
+    new ReducePersistStep(state, copyForTask(aggregator) as ReducerAggregator<unknown>, groups, inputs);
+  return addPersisting(grouped, factory, fields, makeStep);
 }
 
 /** Keeps the windows of each partition, and aggregates each. Throws SL-WINDOW. */

@@ -8,10 +8,10 @@ import { Changes, KeyTable } from "../../storm/stateful/index.ts";
 import { toSystemContext, type Values } from "../../storm/topology/index.ts";
 import { copyValue } from "../copy-value.ts";
 import type { CombinerAggregator } from "../operations.ts";
-import type { MapState } from "../state/state.ts";
 import { fromTableKey, toTableKey } from "../state/state-key.ts";
 import { TableMapState } from "../state/table-map-state.ts";
-import { type Batch, type Chunk, chunkInput, type StateNode, Step, type StepContext } from "./step.ts";
+import { MapPersistStep } from "./map-persist-step.ts";
+import { type Batch, type Chunk, chunkInput, type StateNode, type StepContext } from "./step.ts";
 
 interface Received {
   /** Each row contains a key's values, followed by its partial result. */
@@ -21,10 +21,8 @@ interface Received {
 
 const createReceived = (): Received => ({ rows: [], chunks: [] });
 
-export class CombinePersistStep extends Step {
-  private readonly node: StateNode;
+export class CombinePersistStep extends MapPersistStep {
   private readonly combiner: CombinerAggregator<unknown>;
-  private state!: MapState<unknown>;
   /** Assigns numbers to the keys of a batch, if the state has no table of its own. */
   private keys!: KeyTable;
   /** The batch's combined value for each key. */
@@ -32,14 +30,12 @@ export class CombinePersistStep extends Step {
 
   /** `combiner` combines results: see `toPartialCombiner`. */
   constructor(node: StateNode, combiner: CombinerAggregator<unknown>) {
-    super();
-    this.node = node;
+    super(node);
     this.combiner = combiner;
   }
 
   override async open(step: StepContext): Promise<void> {
     await super.open(step);
-    this.state = (await step.getState(this.node)) as MapState<unknown>;
     this.keys = new KeyTable(toSystemContext(step.context).runtime.random.uint32());
   }
 
@@ -68,16 +64,12 @@ export class CombinePersistStep extends Step {
 
   /** Updates a state that has no table, passing each key once. */
   private async updateState(batch: Batch, received: Received): Promise<void> {
-    const { state, sums } = this;
+    const { sums } = this;
     this.keys.clear();
     const keyByNumber = this.addUp(received, this.keys);
     const additions = sums.values.slice(0, sums.size);
     const keys = additions.map((_, number) => keyByNumber.get(number) ?? fromTableKey(this.keys.getKey(number)));
-    await state.beginCommit(batch.txid);
-    const values = await state.multiUpdate(keys, additions, this.combineStored);
-    await state.commit(batch.txid);
-    // New values are emitted only after the state has been saved.
-    if (this.step.hasReaders) for (const [index, key] of keys.entries()) this.step.next(batch, [...key, values[index]]);
+    await this.commit(batch, keys, additions, this.combineStored);
   }
 
   /** Fills `sums`. Returns the keys that came in single tuples, by their numbers. */

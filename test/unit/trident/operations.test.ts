@@ -172,6 +172,32 @@ describe("aggregations", () => {
     );
     assert.deepEqual(seen, [["ccc"], ["dddd"]]);
   });
+
+  it("pass a persistent reducer each key's tuples in order, with any number of fields", async () => {
+    const lister = { init: () => "", reduce: (text: string, { values }: TridentTuple) => `${text}(${values})` };
+    const createRows = (...numbers: number[]) => numbers.map((number) => [number % 2 === 1 ? "odd" : "even", number]);
+    const cases: Array<[input: Array<"key" | "n">, lists: string[]]> = [
+      [[], ["()", "()()", "()()()"]],
+      [["n"], ["(2)", "(1)(3)", "(1)(3)(5)"]],
+      [
+        ["n", "key"],
+        ["(2,even)", "(1,odd)(3,odd)", "(1,odd)(3,odd)(5,odd)"],
+      ],
+    ];
+    for (const [input, lists] of cases) {
+      const seen = await collectOutput((topology) =>
+        topology
+          .newStream<"key" | "n">("n", createBatchSpout(["key", "n"], createRows(1, 2, 3), createRows(5)))
+          .groupBy(["key"])
+          .persistentAggregate(new MemoryMapStateFactory<string>("lists"), input, lister, ["list"])
+          .newValuesStream(),
+      );
+      assert.deepEqual(
+        seen.map(([, list]) => list),
+        lists,
+      );
+    }
+  });
 });
 
 describe("several streams", () => {
