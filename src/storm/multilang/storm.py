@@ -6,20 +6,40 @@ tasks that got the tuple only with need_task_ids=True.
 
 Source: https://storm.apache.org/releases/current/Multilang-protocol.html
 """
+import io
 import json
 import os
 import sys
+import time
 import traceback
 from collections import deque
+from json.encoder import encode_basestring_ascii as _quote
 
-_input = sys.stdin.buffer
 _output = os.fdopen(os.dup(1), "wb")
 # From here on print() and whatever libraries write go to standard error, which Storm writes into the worker's log.
 os.dup2(2, 1)
 
 _commands = deque()
 _task_ids = deque()
-_anchor = None
+# While a BasicBolt processes a tuple, this is the part of each emit that anchors it.
+_anchor_text = None
+# While input is waiting, output is sent at this interval. A write for each tuple would cost more than most bolts do.
+_FLUSH_SECONDS = 0.002
+_flush_due = 0
+
+_encode = json.JSONEncoder().encode
+_decode = json.JSONDecoder().decode
+
+
+class _Input(io.FileIO):
+    """Sends all output before each read from the pipe, because that read may block."""
+
+    def readinto(self, buffer):
+        _flush()
+        return super().readinto(buffer)
+
+
+_input = io.BufferedReader(_Input(0, closefd=False), 65536)
 
 
 class Tuple:
@@ -37,20 +57,46 @@ class Tuple:
         return self.component == "__system" and self.stream == "__tick"
 
 
+def _flush():
+    global _flush_due
+    _output.flush()
+    _flush_due = time.monotonic() + _FLUSH_SECONDS
+
+
+def _write(text):
+    _output.write(text.encode() + b"\nend\n")
+
+
 def _send(message):
-    _output.write(json.dumps(message).encode() + b"\nend\n")
+    _write(_encode(message))
 
 
 def _read():
-    _output.flush()
+    if time.monotonic() >= _flush_due:
+        _flush()
     lines = []
     while True:
         line = _input.readline()
         if not line:
             os._exit(0)  # The worker has gone.
         if line == b"end\n":
-            return json.loads(b"".join(lines))
+            return _decode(b"".join(lines).decode())
         lines.append(line)
+
+
+def _encode_list(values):
+    """Strings and integers are the usual values, and encoding them one by one is several times faster."""
+    if type(values) is not list:
+        return _encode(values)
+    texts = []
+    for value in values:
+        if type(value) is str:
+            texts.append(_quote(value))
+        elif type(value) is int:
+            texts.append(str(value))
+        else:
+            return _encode(values)
+    return "[" + ",".join(texts) + "]"
 
 
 def _next(wanted, others):
@@ -63,19 +109,20 @@ def _next(wanted, others):
 
 def emit(tup, stream=None, anchors=(), id=None, directTask=None, need_task_ids=False):
     """Emits a list of values, one for each declared field. anchors are a bolt's, id is a spout's."""
-    message = {"command": "emit", "tuple": tup}
+    text = '{"command":"emit","tuple":' + _encode_list(tup)
     if stream is not None:
-        message["stream"] = stream
+        text += ',"stream":' + _encode(stream)
     if id is not None:
-        message["id"] = id
-    anchors = [_anchor] if _anchor is not None else anchors
-    if anchors:
-        message["anchors"] = [anchor.id for anchor in anchors]
+        text += ',"id":' + _encode(id)
+    if _anchor_text is not None:
+        text += _anchor_text
+    elif anchors:
+        text += ',"anchors":' + _encode_list([anchor.id for anchor in anchors])
     if directTask is not None:
-        message["task"] = directTask
+        text += ',"task":' + _encode(directTask)
     elif not need_task_ids:
-        message["need_task_ids"] = False
-    _send(message)
+        text += ',"need_task_ids":false'
+    _write(text + "}")
     return _next(_task_ids, _commands) if need_task_ids and directTask is None else None
 
 
@@ -84,7 +131,7 @@ def emitDirect(task, tup, **options):
 
 
 def ack(tup):
-    _send({"command": "ack", "id": tup.id})
+    _write('{"command":"ack","id":' + _encode(tup.id) + "}")
 
 
 def fail(tup):
@@ -156,12 +203,12 @@ class BasicBolt(Bolt):
     """Its emits are anchored to the tuple in hand, which is acked afterwards; an exception fails it."""
 
     def _take(self, message):
-        global _anchor
+        global _anchor_text
         tup = Tuple(message)
         if tup.is_heartbeat_tuple():
             _send({"command": "sync"})
             return
-        _anchor = tup
+        _anchor_text = ',"anchors":[' + _encode(tup.id) + "]"
         try:
             self.process(tup)
             ack(tup)
@@ -169,7 +216,7 @@ class BasicBolt(Bolt):
             reportError(traceback.format_exc())
             fail(tup)
         finally:
-            _anchor = None
+            _anchor_text = None
 
 
 class Spout(_Component):
