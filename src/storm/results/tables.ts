@@ -45,8 +45,9 @@ function toTable(
   format: NumberFormat,
 ): Pick<UiResultTable, "size" | "head" | "rows"> | null {
   if (isObject(value)) {
-    const entries = Object.entries(value);
-    return { size: entries.length, head: [], rows: toRows(entries.slice(0, rowsMax), format) };
+    const keys = Object.keys(value);
+    const entries = keys.slice(0, rowsMax).map((key) => [key, value[key]]);
+    return { size: keys.length, head: [], rows: toRows(entries, format) };
   }
   if (!Array.isArray(value) || value.length === 0) return null;
   const shown = value.slice(0, rowsMax);

@@ -52,15 +52,17 @@ export function toResultValue(value: unknown): ResultValue {
 /** Returns one value for each name. */
 export function mergeByName(sources: readonly ValuesByTask[]): ResultObject {
   const merged = copyObject({});
+  const copies = new Set<ResultObject>();
   for (const source of sources)
-    for (const [name, values] of Object.entries(source)) for (const value of values) mergeInto(merged, name, value);
+    for (const [name, values] of Object.entries(source))
+      for (const value of values) mergeInto(merged, name, value, copies);
   return merged;
 }
 
 export function mergeOmissions(sources: readonly { readonly omitted?: Omissions }[]): Omissions {
   const merged = copyObject({});
   for (const { omitted = {} } of sources)
-    for (const [name, own] of Object.entries(omitted)) mergeInto(merged, name, own);
+    for (const [name, own] of Object.entries(omitted)) mergeInto(merged, name, own, new Set());
   return { ...merged } as Omissions;
 }
 
@@ -103,30 +105,40 @@ export function limitValues({ values, omitted: earlier, ...rest }: PublishedValu
 /** Returns null if the value is not a map of numbers. */
 export function toNumberEntries(value: ResultValue): Array<[string, number]> | null {
   if (!isObject(value)) return null;
-  const entries = Object.entries(value);
-  return entries.every((entry): entry is [string, number] => typeof entry[1] === "number") ? entries : null;
+  const entries: Array<[string, number]> = [];
+  // For an object with many keys, `Object.keys` is several times faster than `Object.entries`.
+  for (const key of Object.keys(value)) {
+    const item = value[key];
+    if (typeof item !== "number") return null;
+    entries.push([key, item]);
+  }
+  return entries;
 }
 
 /** The copy has no prototype, so words such as "constructor" and "__proto__" are ordinary keys. */
 export function copyObject(object: ResultObject): ResultObject {
-  return Object.assign(Object.create(null), object);
+  const copy = Object.create(null) as ResultObject;
+  for (const key of Object.keys(object)) copy[key] = object[key] as ResultValue;
+  return copy;
 }
 
 export function isObject(value: ResultValue): value is ResultObject {
   return typeof value === "object" && value !== null && !Array.isArray(value);
 }
 
-function mergeInto(object: ResultObject, key: string, value: ResultValue): void {
-  object[key] = Object.hasOwn(object, key) ? mergeValues(object[key] as ResultValue, value) : value;
+/** `copies` holds the objects that this merge has created. They are changed in place, so each is copied only once. */
+function mergeInto(object: ResultObject, key: string, value: ResultValue, copies: Set<ResultObject>): void {
+  object[key] = Object.hasOwn(object, key) ? mergeValues(object[key] as ResultValue, value, copies) : value;
 }
 
 /** Adds numbers, joins lists, and merges objects key by key. For everything else the later value wins. */
-function mergeValues(a: ResultValue, b: ResultValue): ResultValue {
+function mergeValues(a: ResultValue, b: ResultValue, copies: Set<ResultObject>): ResultValue {
   if (typeof a === "number" && typeof b === "number") return a + b;
   if (Array.isArray(a) && Array.isArray(b)) return [...a, ...b];
   if (!isObject(a) || !isObject(b)) return b;
-  const merged = copyObject(a);
-  for (const [key, value] of Object.entries(b)) mergeInto(merged, key, value);
+  const merged = copies.has(a) ? a : copyObject(a);
+  copies.add(merged);
+  for (const key of Object.keys(b)) mergeInto(merged, key, b[key] as ResultValue, copies);
   return merged;
 }
 
