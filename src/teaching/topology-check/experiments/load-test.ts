@@ -91,8 +91,8 @@ export class LoadTest {
 
   /**
    * A spout that waits for acks emits in bursts, for example each time a window closes. This measures from the end of
-   * one pause to the end of a later one, by when the tuples that were pending at first have all been replaced. On a slow
-   * machine the acks trickle in and leave no pauses, so it averages over the whole time instead.
+   * one pause to the end of a later one, by when the tuples that were pending at first have all been replaced. On a
+   * slow machine the acks trickle in and leave no pauses, so it averages over the whole time instead.
    */
   async #measureTurnover(held: readonly Observation[]): Promise<Throughput | NotMeasured> {
     const pendingMax =
