@@ -30,8 +30,6 @@ export class StoredState<V> implements CheckpointedState<V> {
   #seen = new Set<MapKey>();
   /** The `#changed` and `#seen` sets of each `prepare` since the last commit. Null until the state is loaded. */
   #uncommitted: Set<MapKey>[] | null = null;
-  /** What the staging area holds, if this state wrote it. It saves reading the changes back for the commit. */
-  #staged: Prepared | null = null;
 
   /** `name` identifies the state within the store. */
   constructor(store: StateStore, name: string) {
@@ -91,17 +89,16 @@ export class StoredState<V> implements CheckpointedState<V> {
     this.#changed = new Set();
     this.#seen = new Set();
     const prepared: Prepared = { txid, changes };
-    this.#staged = null;
     await this.#store.write(new Map([[this.#preparedAt, JSON.stringify(prepared)]]));
-    this.#staged = prepared;
   }
 
   async commit(txid: number): Promise<void> {
-    const prepared = this.#staged ?? (await this.#readStaged());
-    this.#staged = null;
+    // Read the changes back, because a task that has replaced this one may have committed them and later ones.
+    const [text] = await this.#store.get([this.#preparedAt]);
+    const prepared = text === undefined ? null : (JSON.parse(text) as Prepared);
     if (prepared?.txid !== txid) return;
     const changes = new Map<string, string | undefined>();
-    for (const [key, text] of prepared.changes) changes.set(key, text ?? undefined);
+    for (const [key, value] of prepared.changes) changes.set(key, value ?? undefined);
     await this.#store.write(changes.set(this.#preparedAt, undefined));
     // Remove the two key sets that the last `prepare` added, because the commit covers only those changes.
     this.#uncommitted?.splice(-2);
@@ -109,7 +106,6 @@ export class StoredState<V> implements CheckpointedState<V> {
 
   /** Reads only the keys that may have changed since the last commit. */
   async rollback(): Promise<void> {
-    this.#staged = null;
     await this.#store.write(new Map([[this.#preparedAt, undefined]]));
     if (this.#uncommitted === null) return this.load();
     const keys = [...this.#uncommitted, this.#changed, this.#seen].flatMap((set) => [...set]);
@@ -123,11 +119,6 @@ export class StoredState<V> implements CheckpointedState<V> {
       }
     }
     this.#forgetChanges();
-  }
-
-  async #readStaged(): Promise<Prepared | null> {
-    const [text] = await this.#store.get([this.#preparedAt]);
-    return text === undefined ? null : (JSON.parse(text) as Prepared);
   }
 
   #forgetChanges(): void {

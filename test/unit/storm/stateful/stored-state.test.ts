@@ -41,6 +41,20 @@ describe("a stored state", () => {
     assert.deepEqual(toMap(await openState(store)), new Map([["a", 2]]));
   });
 
+  it("ignores the late commit of a task that has been replaced", async () => {
+    const store = new MemoryStore();
+    const paused = await openState(store);
+    paused.put("a", 1);
+    await paused.prepare(0);
+    const successor = await openState(store);
+    await successor.commit(0);
+    successor.put("a", 2);
+    await successor.prepare(1);
+    await successor.commit(1);
+    await paused.commit(0);
+    assert.equal((await openState(store)).get("a"), 2);
+  });
+
   it("rolls back to the last commit", async () => {
     const state = await openState(new MemoryStore());
     state.put("a", { count: 1 });
