@@ -76,6 +76,10 @@ export class NimbusClient implements AsyncDisposable {
 
   /** Returns methods bound to one connection. Use them for sessions such as uploads, which exist on only one nimbus. */
   async getPinnedCalls(): Promise<NimbusCalls> {
+    const earlier = await this.#leader?.catch(() => null);
+    // A former leader gets new blobs only after a delay, and a paused one would never answer.
+    if (earlier?.connection.isOpen === true && !isSameAddress(await askForLeader(earlier.calls), earlier))
+      await earlier.connection.close();
     const { calls } = await this.#ensureLeader();
     return createCalls((name, args, how) => calls[name](args, how as never));
   }
@@ -175,8 +179,17 @@ async function mayRepeat(
 ): Promise<boolean> {
   if (isStormLabError(error, "SL-RPC-LOST")) return /^(get|is)/.test(name);
   if (!isApplicationError(error, "INTERNAL_ERROR")) return false;
-  const leader = await calls.getLeader({}, { timeoutMs: leaderTimeoutMs }).catch(() => null);
-  return leader !== null && (leader.host !== queried.host || leader.port !== queried.port);
+  const leader = await askForLeader(calls);
+  return leader !== null && !isSameAddress(leader, queried);
+}
+
+/** Returns null if this nimbus knows no leader, or doesn't answer. */
+function askForLeader(calls: NimbusCalls): Promise<LeaderAddress | null> {
+  return calls.getLeader({}, { timeoutMs: leaderTimeoutMs }).catch(() => null);
+}
+
+function isSameAddress(a: LeaderAddress | null, b: LeaderAddress): boolean {
+  return a?.host === b.host && a.port === b.port;
 }
 
 const leaderTimeoutMs = 5_000;

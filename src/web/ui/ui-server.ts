@@ -9,7 +9,7 @@ import { type RunningDaemon, type Runtime, Scope } from "../../runtime/index.ts"
 import { ComponentNameCache, NimbusClient, type UiMember } from "../../storm/client/index.ts";
 import { createUuid, openClusterState, TransactionalZnodes } from "../../storm/cluster-state/index.ts";
 import { getTransactionalSettings, getZooKeeperSettings, type StormConf } from "../../storm/conf/index.ts";
-import type { HealthReport } from "../../storm/health/index.ts";
+import type { AgedHealthReport } from "../../storm/health/index.ts";
 import { buildResultsView, ResultsClient } from "../../storm/results/index.ts";
 import type { ClusterServices } from "../../storm/results/open-stored.ts";
 import { formatHost, parseConnectString, sendFourLetterWord } from "../../zookeeper/index.ts";
@@ -118,8 +118,10 @@ function openServices(
   const nimbus = scope.use(new NimbusClient({ runtime, conf, retryTimes: 0 }));
   const names = new ComponentNameCache(nimbus.calls);
   const watch = scope.own(new ClusterWatcher(runtime, state, names), (watcher) => watcher.stop());
+  // A paused leader keeps its connections open, and would hold up every request.
+  watch.log.listen(({ event }) => void (event === "leader-lost" && nimbus.resetLeader()));
   // An idle cluster is not diagnosed, so the rules and their texts are loaded on the first request.
-  let healthReader: Promise<() => Promise<HealthReport>> | undefined;
+  let healthReader: Promise<() => Promise<AgedHealthReport>> | undefined;
   const { servers } = memory;
   const servesAllNodes = settings.clusterFolder !== null;
   const links = logLinks({

@@ -48,6 +48,18 @@ describe("a nimbus client", () => {
     assert.equal(world.called.at(-1), "n2 getTopologySummaries");
   });
 
+  for (const isPaused of [false, true])
+    it(`downloads a blob from the new leader while the former one ${isPaused ? "is paused" : "runs"}`, async () => {
+      const world = new Nimbuses("n1");
+      await world.start("n1", () => ({ beginBlobDownload: () => ({ version: 1, session: "s" }) }));
+      await world.start("n2", () => ({ beginBlobDownload: () => ({ version: 2, session: "s" }) }));
+      const client = world.open(["n1", "n2"]);
+      await world.finish(client.getLeader(), "the leader");
+      world.leader = "n2";
+      if (isPaused) world.pause("n1");
+      assert.equal((await world.finish(downloadBlob(client, "code"), "the download")).version, 2);
+    });
+
   it("keeps the connection that a call opens while the old one is being given up", async () => {
     const world = new Nimbuses("n1");
     await world.start("n1");

@@ -58,6 +58,10 @@ export class Nimbuses {
     this.world.kill(this.#pids.get(host) ?? 0);
   }
 
+  pause(host: string): void {
+    this.world.pause(this.#pids.get(host) ?? 0);
+  }
+
   open(seeds: readonly string[], options: Partial<NimbusClientOptions> = {}): NimbusClient {
     const conf = new StormConf({ "nimbus.seeds": seeds });
     return new NimbusClient({ runtime: this.client.runtime, conf, ...options });
