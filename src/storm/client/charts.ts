@@ -27,7 +27,7 @@ export const chartTexts = {
   completeMs: { en: "Complete latency (ms)", zh: "完成延迟（ms）" },
   executeMs: { en: "Execute latency (ms)", zh: "执行延迟（ms）" },
   capacity: { en: "Capacity", zh: "负载" },
-  "worker-ended-mark": { en: "worker stopped", zh: "worker 停止" },
+  "worker-ended-mark": { en: "worker offline", zh: "worker 离线" },
   "rebalance-mark": { en: "rebalance", zh: "重新平衡" },
   "kill-mark": { en: "kill", zh: "终止" },
   "error-mark": { en: "error", zh: "错误" },

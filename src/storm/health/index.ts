@@ -25,6 +25,7 @@ export {
   toProblemError,
 } from "./problem.ts";
 export {
+  type AgedHealthReport,
   type DescribedFunction,
   type DescribedProblem,
   findRootCause,

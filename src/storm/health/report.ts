@@ -46,6 +46,9 @@ export interface DescribedProblem {
   readonly symptoms?: readonly Pick<DescribedProblem, "code" | "subject">[] | undefined;
 }
 
+/** `ageMs` is the time since the daemons were asked. It is long if the diagnosis has waited for a silent one. */
+export type AgedHealthReport = HealthReport & { readonly ageMs: number };
+
 export interface DescribedDaemon {
   readonly id: string;
   readonly role: string;

@@ -63,6 +63,10 @@ export function findFailedDownload(topology: TopologyFacts, facts: HealthFacts):
   const [newest] = errors.get("__system") ?? [];
   if (newest === undefined || !isDownloadError(newest) || now_secs - newest.error_time_secs > downloadReportSecs)
     return undefined;
+  // An error of a task shows that its worker has got the code since.
+  const hasRunSince = ({ host, error_time_secs }: ErrorInfo) =>
+    host === newest.host && error_time_secs > newest.error_time_secs;
+  if ([...errors.values()].flat().some(hasRunSince)) return undefined;
   const isWaiting =
     executors.every(({ stats }) => stats === undefined) ||
     listSilentSlots(topology, facts).some((slot) => slot.startsWith(`${newest.host}:`));
@@ -160,8 +164,15 @@ function countWantedWorkers({ info, conf }: TopologyFacts): number {
   return info.wanted_workers ?? Number(conf["topology.workers"] ?? 1);
 }
 
-function countFreeSlots({ summary }: HealthFacts): number {
-  return (summary?.supervisors ?? []).reduce((sum, each) => sum + each.num_workers - each.num_used_workers, 0);
+/** A supervisor reports a slot as used only once its worker runs, so the assigned slots count too. */
+function countFreeSlots({ summary, topologies }: HealthFacts): number {
+  const executors = topologies.flatMap(({ info }) => info.executors);
+  const byHost = Map.groupBy(summary?.supervisors ?? [], ({ host }) => host);
+  return [...byHost].reduce((free, [host, supervisors]) => {
+    const sum = (key: "num_workers" | "num_used_workers") => supervisors.reduce((total, each) => total + each[key], 0);
+    const assigned = new Set(executors.filter((each) => each.host === host).map(({ port }) => port)).size;
+    return free + Math.max(0, sum("num_workers") - Math.max(assigned, sum("num_used_workers")));
+  }, 0);
 }
 
 export function isManaged({ daemons }: HealthFacts): boolean {

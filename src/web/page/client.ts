@@ -11,6 +11,8 @@ export interface QueryResult<T> {
   readonly failure: Failure | null;
   /** When the value arrived. */
   readonly updatedMs: number;
+  /** True if the value was already out of date when it arrived. `updatedMs` is then the time that it describes. */
+  readonly isLate?: boolean;
 }
 
 interface PollOptions {

@@ -8,6 +8,8 @@ export interface LiveState {
   readonly snapshot: UiSnapshot;
   /** Newest first. */
   readonly events: readonly UiClusterEvent[];
+  /** False until the events from before the page was opened have arrived. */
+  readonly hasHistory: boolean;
   readonly isConnected: boolean;
 }
 
@@ -23,7 +25,12 @@ const silenceMsMax = 4000;
  * ends each response, and the browser asks again with the id of the last event.
  */
 export function useLive(): LiveState {
-  const [live, setLive] = useState<LiveState>({ snapshot: emptyUiSnapshot, events: [], isConnected: false });
+  const [live, setLive] = useState<LiveState>({
+    snapshot: emptyUiSnapshot,
+    events: [],
+    hasHistory: false,
+    isConnected: false,
+  });
   useEffect(() => {
     const source = new EventSource(`${apiRoot}events?wait=false`);
     const patch = (change: (live: LiveState) => Partial<LiveState>) =>
@@ -54,7 +61,7 @@ export function useLive(): LiveState {
       flush();
       patch(() => ({ snapshot }));
       fetchOnce<{ events: readonly UiClusterEvent[] }>("storm-lab/events")
-        .then(({ events }) => patch((before) => ({ events: mergeEvents(before.events, events) })))
+        .then(({ events }) => patch((before) => ({ events: mergeEvents(before.events, events), hasHistory: true })))
         .catch(() => {});
     });
     source.addEventListener("change", (event) => {

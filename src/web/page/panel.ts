@@ -14,21 +14,25 @@ export interface PanelOptions {
 /** The content keeps its place in the tree when it becomes stale, and with it the user's input and scroll position. */
 export function renderPanel<T>(
   t: Translate,
-  { value, failure, updatedMs }: QueryResult<T>,
+  { value, failure, updatedMs, isLate = false }: QueryResult<T>,
   draw: (value: T) => View,
   { isExplained = false }: PanelOptions = {},
 ): View {
   const cause = failure === null || isExplained ? null : renderFailure(t, failure);
   if (value === null)
     return cause ?? h("p", { class: "note", role: "status" }, t(failure === null ? "asking" : "unavailable"));
-  const isStale = failure !== null;
+  const isStale = failure !== null || isLate;
   return h(
     "div",
     null,
     cause,
-    isStale ? h("p", { class: "stale-since" }, t("staleSince", { time: formatClockTime(updatedMs) })) : null,
+    isStale ? renderStaleSince(t, updatedMs) : null,
     h("div", { key: "content", class: isStale ? "stale" : null }, draw(value)),
   );
+}
+
+export function renderStaleSince(t: Translate, updatedMs: number): View {
+  return h("p", { class: "stale-since" }, t("staleSince", { time: formatClockTime(updatedMs) }));
 }
 
 export function renderFailure(t: Translate, { code, what, why, hint }: Failure): View {

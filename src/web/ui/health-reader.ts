@@ -2,6 +2,7 @@
 import { type Runtime, withTimeout } from "../../runtime/index.ts";
 import type { StormConf } from "../../storm/conf/index.ts";
 import {
+  type AgedHealthReport,
   awaitStateQuery,
   buildHealthReport,
   collectFacts,
@@ -19,6 +20,12 @@ import type { TransactionalState } from "../../storm/topology/index.ts";
  * known only from storm.yaml.
  */
 export type HealthSourceOpener = () => Promise<HealthSource | null>;
+
+interface Diagnosis {
+  readonly report: HealthReport;
+  readonly startMs: number;
+  readonly endMs: number;
+}
 
 /** The maximum fraction of time spent querying the daemons, most of it waiting for unresponsive ones. */
 const timeShareMax = 0.8;
@@ -46,7 +53,7 @@ export function createHealthReader(
   conf: StormConf,
   state: TransactionalState,
   openSource?: HealthSourceOpener,
-): () => Promise<HealthReport> {
+): () => Promise<AgedHealthReport> {
   const { clock } = runtime;
   let services: ReadonlyMap<string, boolean> = new Map();
   let servicesDueMs = 0;
@@ -58,8 +65,9 @@ export function createHealthReader(
   };
   const checkResources = cacheMachineCheck(runtime);
   const checkNetwork = cacheMachineCheck(runtime);
-  let last: { readonly report: HealthReport; readonly atMs: number } | undefined;
-  const diagnose = async () => {
+  let last: Diagnosis | undefined;
+  const diagnose = async (): Promise<Diagnosis> => {
+    const startMs = clock.monotonicMs();
     const managed = await openSource?.();
     const source: HealthSource = {
       ...(managed ?? createHandBuiltSource(runtime, conf)),
@@ -70,13 +78,15 @@ export function createHealthReader(
       checkNetwork: (daemons) => checkNetwork(daemons, managed?.checkNetwork),
     };
     const report = buildHealthReport(await collectFacts(runtime, source, "machines"), source.clusterOption);
-    last = { report, atMs: clock.monotonicMs() };
-    return report;
+    last = { report, startMs, endMs: clock.monotonicMs() };
+    return last;
   };
   const share = throttle(runtime, timeShareMax, diagnose, intervalMsMin);
-  return () => {
-    const recent = last !== undefined && clock.monotonicMs() - last.atMs < reportFreshMs ? last.report : null;
-    return recent === null ? share() : withTimeout(runtime.timers, viewerWaitMs, share(), () => recent);
+  return async () => {
+    const recent = last !== undefined && clock.monotonicMs() - last.endMs < reportFreshMs ? last : null;
+    const waiting = recent === null ? share() : withTimeout(runtime.timers, viewerWaitMs, share(), () => recent);
+    const { report, startMs } = await waiting;
+    return { ...report, ageMs: Math.round(clock.monotonicMs() - startMs) };
   };
 }
 

@@ -132,7 +132,7 @@ describe("the graph", () => {
 describe("a curve", () => {
   it("is tall, has a scale, and shows the gap after a worker has ended", () => {
     const screen = renderScreen(recordedModel, first, projector);
-    assert.match(screen, /spout · tuples\/s[\s\S]* 400┤.*w [\s\S]* 200┤[\s\S]*3 min ago[\s\S]*w: worker stopped/);
+    assert.match(screen, /spout · tuples\/s[\s\S]* 400┤.*w [\s\S]* 200┤[\s\S]*3 min ago[\s\S]*w: worker offline/);
     assert.ok((screen.match(/[│┤]█{20,}[ │]{3,}█{10,}/g)?.length ?? 0) >= 6, screen);
   });
 });

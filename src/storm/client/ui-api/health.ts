@@ -4,6 +4,7 @@ import * as z from "zod";
 const text = { en: z.string(), zh: z.string() };
 
 export const healthShape = z.strictObject({
+  ageMs: z.number(),
   starting: z.array(z.string()),
   drpcFunctions: z.array(
     z.strictObject({ name: z.string(), topologies: z.array(z.string()), servers: z.array(z.string()).nullable() }),

@@ -70,9 +70,9 @@ whole totals, use fieldsGrouping on the key, or globalGrouping`,
   "ack-skipped": {
     code: "SL-DOCTOR-ACK-WRONG",
     what: {
-      en: `can leave execute here without ack or fail, and has left {count} of {received} tuples that way, so the \
+      en: `can leave execute without ack or fail, and has left {count} of {received} tuples that way, so the \
 spout waits for them in vain`,
-      zh: "的 execute 可以不调用 ack 或 fail 就从这里返回，{received} 个 tuple 中已有 {count} 个如此，spout 一直等不到它们的结果",
+      zh: "的 execute 可以不调用 ack 或 fail 就返回，{received} 个 tuple 中已有 {count} 个如此，spout 一直等不到它们的结果",
     },
     next: {
       en: "ack the tuples that you skip, too, or extend BaseBasicBolt, which acks for you",

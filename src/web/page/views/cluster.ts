@@ -38,7 +38,7 @@ const explained = { isExplained: true };
 
 export function ClusterView({
   t,
-  live: { snapshot, events },
+  live: { snapshot, events, hasHistory },
 }: {
   readonly t: Translate;
   readonly live: LiveState;
@@ -78,7 +78,7 @@ export function ClusterView({
       ),
     ),
     h("section", null, mount(topologyTable, { t, severities })),
-    h("section", null, renderHeading(t("happened")), renderEventList(t, events.slice(0, newestMax))),
+    h("section", null, renderHeading(t("happened")), renderEventList(t, events.slice(0, newestMax), hasHistory)),
   );
 }
 

@@ -26,17 +26,17 @@ export function EventsView({ t, live }: { readonly t: Translate; readonly live: 
       h("option", { value: "" }, t("all")),
       kinds.map((each) => h("option", { key: each, value: each }, translateEventName(each, t.language))),
     ),
-    renderEventList(t, shown),
+    renderEventList(t, shown, live.hasHistory),
   );
 }
 
-export function renderEventList(t: Translate, events: readonly UiClusterEvent[]): View {
+export function renderEventList(t: Translate, events: readonly UiClusterEvent[], isComplete: boolean): View {
+  if (events.length === 0) return h("p", { class: "note" }, t(isComplete ? "nothingHappened" : "asking"));
   return mount(list, { t, events });
 }
 
 function list({ t, events }: { readonly t: Translate; readonly events: readonly UiClusterEvent[] }): View {
   const drawn = useGrowing(events.length);
-  if (events.length === 0) return h("p", { class: "note" }, t("nothingHappened"));
   return h(
     "ol",
     { class: "event-list" },
@@ -48,6 +48,7 @@ const item = memo(({ t, event }: { readonly t: Translate; readonly event: UiClus
   h(
     "li",
     { class: `event ${getTone(event.event)}` },
+    event.sinceMs === undefined ? null : h("span", { class: "note" }, `${formatClockTime(event.sinceMs)} – `),
     h("time", { datetime: new Date(event.atMs).toISOString() }, formatClockTime(event.atMs)),
     " ",
     formatClusterEvent(event, t, t.formatAddress),

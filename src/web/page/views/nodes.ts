@@ -61,29 +61,30 @@ export function NodesView({ t, snapshot, health, supervisors = [] }: NodesProps)
   );
 }
 
+const slotLabels = { used: "slotUsed", starting: "slotDead", dead: "slotDead", unknown: "slotUnknown" } as const;
+
 interface UsedSlot {
   readonly port: number;
   readonly name: string;
   readonly id: string;
-  /** A worker without heartbeats is shown as `starting`, or as `dead` if its topology has an error. */
-  readonly state: "used" | "starting" | "dead";
+  /**
+   * A worker without heartbeats is shown as `starting`, or as `dead` if its topology has an error. Heartbeats are read
+   * from ZooKeeper, so all workers are `unknown` without it.
+   */
+  readonly state: keyof typeof slotLabels;
   readonly colour: number;
 }
 
 /** Groups the slots in a single pass over the snapshot. */
-function groupSlotsByHost({ topologies }: UiSnapshot, { problems }: HealthReport): Map<string, UsedSlot[]> {
+function groupSlotsByHost({ topologies }: UiSnapshot, { problems, daemons }: HealthReport): Map<string, UsedSlot[]> {
+  const hasZooKeeper = daemons.some(({ role, mode }) => role === "zookeeper" && mode !== null && mode !== "looking");
   const byHost = new Map<string, UsedSlot[]>();
   for (const [index, { id, name, slots, liveWorkers }] of topologies.entries()) {
     const alive = new Set(liveWorkers.map(({ host, port }) => `${host} ${port}`));
     const silent = findSeverity(problems, { topology: name }) === "error" ? "dead" : "starting";
     for (const { host, port } of slots) {
-      const slot: UsedSlot = {
-        port,
-        name,
-        id,
-        state: alive.has(`${host} ${port}`) ? "used" : silent,
-        colour: index % colours,
-      };
+      const known = alive.has(`${host} ${port}`) ? "used" : silent;
+      const slot: UsedSlot = { port, name, id, state: hasZooKeeper ? known : "unknown", colour: index % colours };
       byHost.set(host, [...(byHost.get(host) ?? []), slot]);
     }
   }
@@ -138,9 +139,9 @@ function renderSlotSquares(t: Translate, slotsTotal: number, used: readonly Used
     [...used]
       .sort((a, b) => a.port - b.port)
       .map(({ port, name, id, state, colour }) => {
-        const label = t(state === "used" ? "slotUsed" : "slotDead", { port, name });
+        const label = t(slotLabels[state], { port, name });
         const kind = state === "used" ? `used c${colour}` : state;
-        const mark = state === "dead" ? "×" : name.slice(0, 2);
+        const mark = { used: name.slice(0, 2), starting: name.slice(0, 2), dead: "×", unknown: "?" }[state];
         const link = { href: formatRoute({ view: "topology", id }), class: `slot ${kind}`, title: label };
         const hidden = h("span", { class: "unseen" }, label);
         return h("li", { key: `${port}` }, h("a", link, h("span", { "aria-hidden": "true" }, mark), hidden));

@@ -1,9 +1,14 @@
 /** Shows the problems that the ui daemon has found, each with its next step. */
 import type { UiSnapshot } from "../../../storm/client/index.ts";
-import { type DescribedProblem, type HealthReport, severityMarks } from "../../../storm/health/report.ts";
+import {
+  type AgedHealthReport,
+  type DescribedProblem,
+  type HealthReport,
+  severityMarks,
+} from "../../../storm/health/report.ts";
 import { type QueryResult, useQuery } from "../client.ts";
 import type { Translate } from "../messages.ts";
-import { renderFailure } from "../panel.ts";
+import { renderFailure, renderStaleSince } from "../panel.ts";
 import { formatRoute } from "../route.ts";
 import { h, type View } from "../view.ts";
 import { renderCode } from "../widgets.ts";
@@ -11,13 +16,16 @@ import { renderCode } from "../widgets.ts";
 export type Health = HealthReport & Omit<QueryResult<unknown>, "value">;
 
 const everyMs = 1000;
+/** A diagnosis of a healthy cluster is a second or two old. */
+const lateAfterMs = 6000;
 /** The number of problems shown. Further ones are collapsed, so that the rest of the page stays visible. */
 const unfoldedMax = 4;
 const noReport: HealthReport = { daemons: [], problems: [], starting: [], drpcFunctions: [] };
 
 export function useHealth(): Health {
-  const { value, ...state } = useQuery<HealthReport>("storm-lab/health", everyMs);
-  return { ...(value ?? noReport), ...state };
+  const { value, ...state } = useQuery<AgedHealthReport>("storm-lab/health", everyMs);
+  const ageMs = value?.ageMs ?? 0;
+  return { ...(value ?? noReport), ...state, updatedMs: state.updatedMs - ageMs, isLate: ageMs > lateAfterMs };
 }
 
 /** Returns true if `renderProblems` shows a cause for which other requests fail too. */
@@ -28,7 +36,7 @@ export function explainsFailures({ problems, failure }: Health): boolean {
 /** Renders the problems. A problem of a topology in `linked` gets a link to that topology's page. */
 export function renderProblems(
   t: Translate,
-  { problems, failure }: Omit<Health, "daemons">,
+  { problems, failure, isLate, updatedMs }: Omit<Health, "daemons">,
   linked: UiSnapshot["topologies"] = [],
 ): View {
   // Without a key, a new element here would take the place of a sibling, whose content would lose its state.
@@ -46,6 +54,7 @@ export function renderProblems(
     "section",
     { key, class: "problems", "aria-label": t("problems") },
     renderList(problems.slice(0, unfoldedMax)),
+    isLate ? renderStaleSince(t, updatedMs) : null,
     folded.length === 0
       ? null
       : h("details", null, h("summary", null, t("moreProblems", { count: folded.length })), renderList(folded)),

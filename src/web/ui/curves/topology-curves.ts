@@ -86,7 +86,8 @@ function addPoint(kept: ComponentSeries, work: readonly Work[] | null): void {
   const timed = sum(pluck("timed"));
   kept.tuplesPerSecond.push(work === null ? null : round(sum(pluck("tuples"))));
   kept.latencyMs.push(timed === 0 ? null : round(sum(pluck("timeMs")) / timed));
-  kept.capacity.push(work === null || kept.type === "spout" ? null : round(findMax(pluck("timeMs"), 0) / 1000));
+  const isMeasured = work !== null && kept.type === "bolt" && (timed > 0 || sum(pluck("tuples")) === 0);
+  kept.capacity.push(isMeasured ? round(findMax(pluck("timeMs"), 0) / 1000) : null);
 }
 
 function toSample(executor: ExecutorSummary, last: ExecutorSample | undefined, nowMs: number): ExecutorSample {
@@ -97,9 +98,12 @@ function toSample(executor: ExecutorSummary, last: ExecutorSample | undefined, n
   if (isSame && uptimeSecs === last.uptimeSecs) return last;
   const before = isSame ? last : { uptimeSecs: 0, total: noWork };
   const secs = Math.max(1, uptimeSecs - before.uptimeSecs);
-  // Clamp at 0, because total latencies are estimated from samples and so can decrease.
   const computeRate = (name: keyof Work) => Math.max(0, total[name] - before.total[name]) / secs;
-  const perSecond = { tuples: computeRate("tuples"), timed: computeRate("timed"), timeMs: computeRate("timeMs") };
+  const timed = total.timeMs > 0 ? computeRate("timed") : 0;
+  // The total latency is estimated from samples, so it jumps at the first one, and can decrease. The mean then stands in.
+  const increaseMs = before.total.timeMs === 0 ? 0 : computeRate("timeMs");
+  const timeMs = timed === 0 ? 0 : increaseMs || (timed * total.timeMs) / total.timed;
+  const perSecond = { tuples: computeRate("tuples"), timed, timeMs };
   return { slot, uptimeSecs, total, perSecond, holdsUntilMs: nowMs + Math.min(secs, heartbeatSecsMax) * 1000 };
 }
 

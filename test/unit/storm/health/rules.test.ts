@@ -123,9 +123,10 @@ const workerCases: readonly Case[] = [
   ],
   [
     "too few slots are free",
-    withTopology({ sched_detail: lacking, wanted_workers: 3 }),
+    // The supervisor has yet to start the assigned worker.
+    withTopology({ sched_detail: lacking, wanted_workers: 6 }, {}, { num_used_workers: 0 }),
     "warning SLOTS wc",
-    textPattern(problemTexts["SL-DOCTOR-SLOTS"].what, { workers: 1, wanted: 3 }),
+    textPattern(problemTexts["SL-DOCTOR-SLOTS"].what, { workers: 1, wanted: 6, free: 3 }),
   ],
   [
     "the same on Apache Storm",
@@ -270,6 +271,11 @@ const errorCases: readonly Case[] = [
     "warning DOWNLOAD wc",
   ],
   ["a retry has succeeded", withTopology(missedBlob), ""],
+  [
+    "a retry has succeeded, and then the worker has crashed",
+    withTopology({ errors: new Map([...missedBlob.errors, ...report("b-0", 0).errors]), ...silent }),
+    "error COMPONENT-ERROR wc/b-0, error WORKER-SILENT wc",
+  ],
   [
     "a download fails for another reason",
     withTopology({ ...report("__system", 1, { kind: "download" }), ...silent, uptime_secs: 3 }),

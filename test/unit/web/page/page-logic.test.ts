@@ -14,13 +14,10 @@ import { assertEvery } from "../../../kit/index.ts";
 const createEvent = (event: string, more: object = {}) => ({ seq: 1, atMs: 0, event, ...more });
 const slot = (port: number) => ({ host: "n1", port });
 
-it("a latency of zero counts only if a tuple has been timed", () => {
-  const idle = { executeLatency: "0.000", processLatency: "0.000", executed: 0, acked: 0 };
-  assert.equal(findLatencyMs(idle), null);
-  assert.equal(findLatencyMs({ ...idle, executed: 20 }), 0);
-  assert.equal(findLatencyMs({ ...idle, executed: 20 }, "processLatency"), null);
-  assert.equal(findLatencyMs({ completeLatency: "0", acked: 20 }), null);
-  assert.equal(findLatencyMs({ completeLatency: 1.5, acked: 20 }), 1.5);
+it("a latency of zero is no measurement", () => {
+  const bolt = { executeLatency: "0.250", processLatency: "0.000" };
+  assert.deepEqual([findLatencyMs(bolt), findLatencyMs(bolt, "processLatency")], [0.25, null]);
+  assert.deepEqual([findLatencyMs({ completeLatency: "0" }), findLatencyMs({ completeLatency: 1.5 })], [null, 1.5]);
 });
 
 describe("the page's cluster snapshot", () => {

@@ -57,6 +57,11 @@ describe("the curves of a topology", () => {
     assert.deepEqual(curves.latencyMs, [1, 1, null, 1]);
   });
 
+  it("show no latency of 0 before the first sample, or when a sample lowers the mean", () => {
+    const { latencyMs, capacity } = computeCurves([bolt(1, 4, 8, 0)], [bolt(1, 8, 16, 300)], [bolt(1, 12, 24, 150)]);
+    assert.deepEqual([latencyMs, capacity].flat(), [null, 300, 150, null, 0.6, 0.3]);
+  });
+
   it("hold their value between Storm's slow heartbeats", () => {
     const looks = Array.from({ length: 13 }, () => [bolt(1, 60, 600, 1)]);
     assert.deepEqual(computeCurves(...looks).tuplesPerSecond, [...Array<number>(12).fill(10), 0]);
