@@ -68,31 +68,31 @@ final class AckSender {
     }
 
     /** Returns false if the message is among the pending emits. {@code mayWait} is false if it must not be held. */
-    synchronized boolean send(
+    boolean send(
             int receiver,
             Tuple message,
             ExecutorTransfer transfer,
             Queue<AddressedTuple> pendingEmits,
             boolean mayWait) {
-        this.transfer = transfer;
-        this.pendingEmits = pendingEmits;
-        countMessage();
-        Lane lane = findLane(receiver);
-        if (isBusy
-                && mayWait
-                && !isBlocked
-                && pendingEmits.isEmpty()
-                && AckBatch.mayHold(message.getSourceStreamId())
-                && (lane.batch.size() > 0 || acceptsBatches.test(receiver))) {
-            lane.batch.add(message);
-            if (lane.batch.size() == AckBatch.MESSAGES_MAX) {
-                flush(lane);
+        synchronized (this) {
+            this.transfer = transfer;
+            this.pendingEmits = pendingEmits;
+            countMessage();
+            Lane lane = findLane(receiver);
+            if (mayWait) {
+                holdOrForward(lane, message);
+                return !isBlocked;
             }
-        } else {
             flush(lane);
-            forward(new AddressedTuple(receiver, message));
         }
-        return !isBlocked;
+        // A thread's first transfer builds a serializer, which is too slow for the lock if each tuple has a new thread.
+        if (transfer.tryTransfer(new AddressedTuple(receiver, message), pendingEmits)) {
+            return true;
+        }
+        synchronized (this) {
+            isBlocked = true;
+        }
+        return false;
     }
 
     synchronized void flush() {
@@ -111,6 +111,22 @@ final class AckSender {
         if (now - periodStartNanos >= PERIOD_NANOS) {
             isBusy = messagesInPeriod >= BUSY_MESSAGES;
             startPeriod(now);
+        }
+    }
+
+    private void holdOrForward(Lane lane, Tuple message) {
+        if (isBusy
+                && !isBlocked
+                && pendingEmits.isEmpty()
+                && AckBatch.mayHold(message.getSourceStreamId())
+                && (lane.batch.size() > 0 || acceptsBatches.test(lane.receiver))) {
+            lane.batch.add(message);
+            if (lane.batch.size() == AckBatch.MESSAGES_MAX) {
+                flush(lane);
+            }
+        } else {
+            flush(lane);
+            forward(new AddressedTuple(lane.receiver, message));
         }
     }
 

@@ -37,6 +37,7 @@ class AckSenderTest {
     private static final class Transfer extends ExecutorTransfer {
         List<WakingQueue<AddressedTuple>> queues;
         int[] batchCounts;
+        Runnable onTransfer;
 
         Transfer() {
             super(null, null);
@@ -44,6 +45,7 @@ class AckSenderTest {
 
         @Override
         public boolean tryTransfer(AddressedTuple tuple, Queue<AddressedTuple> pending) {
+            onTransfer.run();
             if ((pending == null || pending.isEmpty()) && queues.get(tuple.dest).offer(tuple)) {
                 batchCounts[tuple.dest] += AckBatch.countMessages(tuple) > 1 ? 1 : 0;
                 return true;
@@ -60,6 +62,7 @@ class AckSenderTest {
         }
         transfer.queues = queues;
         transfer.batchCounts = new int[3];
+        transfer.onTransfer = () -> {};
     }
 
     @Test
@@ -99,6 +102,14 @@ class AckSenderTest {
             assertEquals(1, drain(queues.getFirst()).size());
             nowNanos += TimeUnit.MILLISECONDS.toNanos(1);
         }
+    }
+
+    @Test
+    void aComponentsOwnThreadTransfersWithoutTheLock() {
+        List<Boolean> wasLocked = new ArrayList<>();
+        transfer.onTransfer = () -> wasLocked.add(Thread.holdsLock(sender));
+        sender.send(0, ack(1), transfer, pending, false);
+        assertEquals(List.of(false), wasLocked);
     }
 
     @Test
