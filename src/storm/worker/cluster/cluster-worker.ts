@@ -55,6 +55,7 @@ export class ClusterWorker {
     () => this.#worker?.conf["storm-lab.executor.hang.secs"],
   );
   readonly #runtime: Runtime;
+  readonly #taskRuntime: Runtime;
   readonly #scope: Scope;
   readonly #conf: StormConf;
   readonly #slot: WorkerSlot;
@@ -80,7 +81,10 @@ export class ClusterWorker {
   readonly #loaded = Promise.withResolvers<void>();
   #hasPlacement = false;
 
-  constructor({ runtime, conf, slot, loadCode: load, log, portHolder, openFile, servesResults }: StartWorkerOptions) {
+  constructor(options: StartWorkerOptions) {
+    const { conf, slot, loadCode: load, log, portHolder, openFile, servesResults } = options;
+    const runtime = detachLogFromTasks(options.runtime);
+    this.#taskRuntime = options.runtime;
     this.#runtime = runtime;
     this.#scope = new Scope(runtime);
     this.#conf = conf;
@@ -92,7 +96,7 @@ export class ClusterWorker {
     this.#portHolder = portHolder ?? (() => Promise.resolve(null));
     this.#paths = new NodePaths(conf.getString("storm.local.dir"), conf.getString("storm.log.dir"));
     this.#shutdown = new ShutdownTimeout(runtime, this.#paths.worker(slot.workerId));
-    this.#state = openClusterState(detachLogFromTasks(runtime), {
+    this.#state = openClusterState(runtime, {
       ...getZooKeeperSettings(conf),
       // If data in ZooKeeper is unreadable, the worker continues with the last value that it read.
       isStrict: true,
@@ -180,7 +184,7 @@ export class ClusterWorker {
   #load(): [Promise<TopologyFiles>, Promise<LoadedCode>] {
     const directory = this.#paths.stormDist(this.#slot.topologyId);
     const files = readTopologyFiles(this.#runtime, directory);
-    return [files, files.then(({ topology }) => this.#loadCode(this.#runtime, directory, topology))];
+    return [files, files.then(({ topology }) => this.#loadCode(this.#taskRuntime, directory, topology))];
   }
 
   #makeWorker(placement: Placement, files: TopologyFiles, code: LoadedCode): AssignedWorker {
@@ -189,6 +193,7 @@ export class ClusterWorker {
     this.#heartbeats.send();
     const worker = new AssignedWorker({
       runtime: this.#runtime,
+      taskRuntime: this.#taskRuntime,
       conf: this.#conf,
       state: this.#state,
       slot: this.#slot,
@@ -219,7 +224,7 @@ export class ClusterWorker {
   #watchCluster(): void {
     watchCluster({
       signal: this.#scope.signal,
-      runtime: detachLogFromTasks(this.#runtime),
+      runtime: this.#runtime,
       conf: this.#conf,
       state: this.#state,
       slot: this.#slot,
