@@ -161,7 +161,7 @@ describe("the doctor's checks of configuration files", () => {
     const listSilent = (severity: string) => Array<string>(2).fill(`${severity} SL-DOCTOR-SILENT`);
     assert.deepEqual(await list(0), ["warning SL-DOCTOR-FILE-MISTAKE", ...listSilent("warning")]);
     await mkdir(directory.join("nimbus"));
-    assert.deepEqual(await list(3), ["warning SL-DOCTOR-FILE-MISTAKE", ...listSilent("unknown")]);
+    assert.deepEqual(await list(3), ["warning SL-DOCTOR-FILE-MISTAKE", ...listSilent("error")]);
     await using status = startStormLab(["status", "--config", file, "-o", "json"]);
     await status.exit(timeouts.command);
     const { problems } = JSON.parse(status.stdout) as { problems: ReportedFinding[] };

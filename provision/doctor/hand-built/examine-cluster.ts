@@ -44,10 +44,9 @@ export async function examineCluster(context: FileContext, yaml: CheckedYaml): P
   const clusterOption = `--config ${quoteTypedArg(file)}`;
   const isLive = zooKeepers.some(isServing);
   const probes = [...zooKeepers, ...seeds, ...nimbuses, ...slots, ...drpcPorts];
-  // The diagnosis must not wait for a blocked port again.
   const daemons = createHandBuiltSource(runtime, yaml.conf).daemons.map((daemon) => {
     const probe = probes.find(({ host, port }) => host === daemon.address?.host && port === daemon.address.port);
-    return { ...daemon, isCutOff: probe !== undefined && isCutOff(probe) };
+    return { ...daemon, isCutOff: probe !== undefined && isCutOff(probe), isRefused: probe?.state === "closed" };
   });
   const [services, health] = await Promise.all([
     isLive ? attempts.to(file, null, () => gatherServiceFacts(runtime, conf)) : null,

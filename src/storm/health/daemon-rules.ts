@@ -101,7 +101,8 @@ function checkResponse(daemon: DaemonFacts, facts: HealthFacts): Problem[] {
   // Suggest `doctor`, because only a CLI command can inspect processes on another host.
   const ofManaged = process === "unknown" ? "doctor" : logs;
   const next = isManaged ? ofManaged : advise(suggestStartOn(node));
-  return [createProblem(isDown(daemon, facts) ? "error" : "unknown", "SL-DOCTOR-SILENT", subject, values, next)];
+  const severity = daemon.isRefused || isDown(daemon, facts) ? "error" : "unknown";
+  return [createProblem(severity, "SL-DOCTOR-SILENT", subject, values, next)];
 }
 
 function checkQuorum(facts: HealthFacts): Problem[] {

@@ -31,6 +31,8 @@ export interface ExpectedDaemon {
   readonly externalAddress?: string;
   /** Set if a connection to `address` has just failed to get there. The daemon is not probed again. */
   readonly isCutOff?: boolean;
+  /** Set if its host has just refused a connection to `address`, so the fault isn't in the observer's network. */
+  readonly isRefused?: boolean;
 }
 
 /** `lost`: its host cannot be reached. `unknown`: the observer has no access to the processes of that host. */

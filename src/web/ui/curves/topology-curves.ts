@@ -100,7 +100,7 @@ function toSample(executor: ExecutorSummary, last: ExecutorSample | undefined, n
   const secs = Math.max(1, uptimeSecs - before.uptimeSecs);
   const computeRate = (name: keyof Work) => Math.max(0, total[name] - before.total[name]) / secs;
   const timed = total.timeMs > 0 ? computeRate("timed") : 0;
-  // The total latency is estimated from samples, so it jumps at the first one, and can decrease. The mean then stands in.
+  // The total latency is estimated from samples, so it jumps at the first one and can decrease. Use the mean then.
   const increaseMs = before.total.timeMs === 0 ? 0 : computeRate("timeMs");
   const timeMs = timed === 0 ? 0 : increaseMs || (timed * total.timeMs) / total.timed;
   const perSecond = { tuples: computeRate("tuples"), timed, timeMs };

@@ -3,9 +3,8 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { must } from "../../../../src/platform/base/index.ts";
-import type { ErrorInfo, ExecutorSummary } from "../../../../src/platform/wire/thrift/index.ts";
+import type { ErrorInfo } from "../../../../src/platform/wire/thrift/index.ts";
 import { buildHealthReport, findProblems, type HealthFacts, problemTexts } from "../../../../src/storm/health/index.ts";
-import { causeTexts } from "../../../../src/storm/health/texts/cause-texts.ts";
 import { daemonTexts } from "../../../../src/storm/health/texts/daemon-texts.ts";
 import { topologyTexts } from "../../../../src/storm/health/texts/topology-texts.ts";
 import {
@@ -20,13 +19,9 @@ import {
   withDaemons,
   withTopology,
 } from "../../../kit/health-facts.ts";
-import { inOrder, textPattern } from "../../../kit/index.ts";
-
-/**
- * A test case. `problems` lists each expected problem's severity, code and subject. `text` must match their messages
- * and hints.
- */
-type Case = readonly [title: string, facts: HealthFacts, problems: string, text?: RegExp];
+import { textPattern } from "../../../kit/index.ts";
+import type { Case } from "./rule-case.ts";
+import { tupleCases } from "./tuple-cases.ts";
 
 const healthy = withTopology();
 const stopped = { process: "stopped", responds: false } as const;
@@ -320,102 +315,6 @@ const lastingCases: readonly Case[] = [
   ],
   ["a new submit keeps no state", withTopology({}, earlierLoss), ""],
   ["ZooKeeper does not tell", withTopology({}, { lasting: null }), "unknown UNREAD wc"],
-];
-
-const run = (...executors: ExecutorSummary[]) => withTopology({ executors });
-const afterPause = (age_secs: number, ...executors: ExecutorSummary[]) =>
-  withTopology({ executors }, {}, { pause: { duration_secs: 120, age_secs } });
-const tenth = { acked: 2700, failed: 300 };
-const newBolt = { ...createBolt(), uptime_secs: 50 };
-
-const splitFails = textPattern(causeTexts.failed.what, { bolt: "Split" });
-const tupleCases: readonly Case[] = [
-  [
-    "the second bolt never acks",
-    run(createSpout({ acked: 0, failed: 2800 }), createBolt(), createBolt({ id: "sink", input: "b-0", acked: 0 })),
-    "error TUPLES-FAILED wc/sink, warning TUPLES-UNACKED wc/sink",
-    inOrder(/^100% .*"lines"/, textPattern(causeTexts.unacked.what, { bolt: "sink" })),
-  ],
-  [
-    "a bolt forgets some acks",
-    run(createSpout(tenth), createBolt({ acked: 2690 })),
-    "warning TUPLES-FAILED wc/b-0",
-    /^10% .*not ack/,
-  ],
-  ["a bolt fails some", run(createSpout(tenth), createBolt(tenth)), "warning TUPLES-FAILED wc/b-0", splitFails],
-  [
-    "that bolt reads another spout",
-    run(createSpout(tenth), createBolt({ ...tenth, input: "other" })),
-    "warning TUPLES-FAILED wc/lines",
-  ],
-  [
-    "a bolt is too slow",
-    run(createSpout(tenth), createBolt({ ms: 99 })),
-    "error TUPLES-FAILED wc/b-0",
-    /max\.spout\.pending to 70,/,
-  ],
-  [
-    "acks have just stopped",
-    run(createSpout(tenth, { failing_secs: 4 }), createBolt()),
-    "error TUPLES-FAILED wc/lines",
-  ],
-  [
-    "a rebalance has moved a bolt",
-    run(createSpout(tenth, { failure_age_secs: 10 }), newBolt),
-    "resolved TUPLES-FAILED wc/lines",
-  ],
-  [
-    "failures outlast that",
-    run(createSpout(tenth, { failure_age_secs: 1 }), { ...newBolt, uptime_secs: 90 }),
-    "warning TUPLES-FAILED wc/lines",
-  ],
-  [
-    "a bolt that has started late forgets acks",
-    run(createSpout(tenth), { ...createBolt({ acked: 2690 }), uptime_secs: 250 }),
-    "warning TUPLES-FAILED wc/b-0",
-  ],
-  [
-    "the last tuple of an idle spout has failed",
-    run(createSpout({ failed: 1 }, { failing_secs: 300, failure_age_secs: 300 })),
-    "warning TUPLES-FAILED wc/lines",
-  ],
-  [
-    "all tuples of a file have failed long ago",
-    run(createSpout({ acked: 0, failed: 9, window: ":all-time" })),
-    "error TUPLES-FAILED wc/lines",
-    /9 since the worker started/,
-  ],
-  [
-    "a window holds its tuples",
-    withTopology({ executors: [createSpout({ latencyMs: 20_000 }), createBolt()] }, { windowedBolts: ["b-0"] }),
-    "",
-  ],
-  [
-    "a window holds tuples too long",
-    withTopology({ executors: [createSpout(tenth), createBolt({ acked: 2690 })] }, { windowedBolts: ["b-0"] }),
-    "warning TUPLES-FAILED wc/b-0",
-    textPattern(causeTexts.window.what, { bolt: "Split" }),
-  ],
-  ["tuples come close to the timeout", run(createSpout({ latencyMs: 20_000 })), "warning TUPLES-LATE wc/lines"],
-  ["a pause has delayed them", afterPause(100, createSpout({ latencyMs: 20_000 })), ""],
-  [
-    "a built-in spout's tuples wait that long",
-    withTopology({ executors: [createSpout({ latencyMs: 20_000 })] }, { builtInSpouts: ["lines"] }),
-    "",
-  ],
-  ["that pause is too old", afterPause(400, createSpout({ latencyMs: 20_000 })), "warning TUPLES-LATE wc/lines"],
-  [
-    "tuples time out in a pause",
-    afterPause(100, createSpout(tenth), createBolt({ ms: 99 })),
-    "warning TUPLES-FAILED wc/lines",
-    inOrder(textPattern(causeTexts.pause.what, { host: "node2", seconds: 120 }), textPattern(causeTexts.pause.next)),
-  ],
-  [
-    "failures outlast the pause",
-    afterPause(100, createSpout(tenth, { failure_age_secs: 1 }), createBolt({ ms: 99 })),
-    "error TUPLES-FAILED wc/b-0",
-  ],
-  ["batches fail", run({ ...createSpout(tenth), component_id: "$mastercoord-bg0" }), "warning BATCHES-FAILED wc"],
 ];
 
 const cases = {
