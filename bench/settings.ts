@@ -50,7 +50,9 @@ const settings: Readonly<Record<string, readonly string[]>> = {
     "for the broker, -Xmx512m and -XX:TieredStopAtLevel=1; for the producer, linger.ms 1, or 50 for the backlog",
   ],
   "--peer flink --suite words": [
-    ...[workers, acked, unacked, `${trident}, or as named`, ...comparedCluster],
+    ...[workers, unacked, ...comparedCluster],
+    'in "acked", topology.max.spout.pending 1000',
+    'in "batches of 10,000", topology.max.spout.pending 3 and topology.trident.batch.emit.interval.millis 1',
     'in "classroom pace", storm.zookeeper.session.timeout 20000, nimbus.task.timeout.secs 30 and supervisor.worker.timeout.secs 30',
     ...flink,
     'in "killed worker", topology.message.timeout.secs 5; for Flink, heartbeats every 1 s with a timeout of 5 s, and retries after 200 ms',

@@ -2,7 +2,7 @@
  * `npm run bench -- floors`: what `storm-lab local` costs for each style of word count, compared with a bare loop that
  * does only the user's work. Both are whole processes, with their start-up and subprocesses. `--only PATTERN` selects
  * rows, and `--rounds N` sets the number of interleaved rounds. It needs Linux and Python, and Maven for Apache's
- * `storm.py`.
+ * `storm.py`. `--out FILE` writes the processor seconds of each round as JSON.
  */
 import { execFile } from "node:child_process";
 import { cp, mkdtempDisposable, readFile, writeFile } from "node:fs/promises";
@@ -12,6 +12,7 @@ import { parseArgs, promisify } from "node:util";
 import { unpackStormAdapters } from "../../scripts/interop/multilang.ts";
 import { checkout, describeMachine, median, print } from "../kit.ts";
 import { readChildrenCpuSeconds } from "../processes.ts";
+import type { Row as PublishedRow } from "../results/page.ts";
 import { createDistinctText, createNaturalText } from "./texts.ts";
 import type { Style } from "./topology.ts";
 
@@ -59,8 +60,8 @@ const rows: readonly Row[] = [
 ];
 
 const { values: options } = parseArgs({
-  args: process.argv.slice(3),
-  options: { only: { type: "string", default: "" }, rounds: { type: "string", default: "3" } },
+  allowPositionals: true,
+  options: { only: { type: "string", default: "" }, rounds: { type: "string", default: "3" }, out: { type: "string" } },
 });
 const selected = rows.filter((row) => new RegExp(options.only).test(`${row.name}, ${row.text}`));
 await using folder = await mkdtempDisposable(join(tmpdir(), "storm-lab-floors-"));
@@ -69,6 +70,7 @@ await writeInputs();
 const rounds: Array<readonly (readonly [ours: Cost, floor: Cost])[]> = [];
 for (let round = 0; round < Number(options.rounds); round++) rounds.push(await measureRound());
 print("| word count | input | processor seconds | floor | ÷ floor | wall seconds |\n|---|---|---|---|---|---|");
+const published: PublishedRow[] = [];
 for (const [index, row] of selected.entries()) {
   const pairs = rounds.map((round) => round[index] as readonly [Cost, Cost]);
   const figures = [
@@ -78,7 +80,10 @@ for (const [index, row] of selected.entries()) {
     pairs.map(([ours]) => ours.wallSeconds),
   ];
   print(`| ${[row.name, row.text, ...figures.map((each) => median(each).toFixed(2))].join(" | ")} |`);
+  const [ours = [], floor = []] = figures;
+  published.push({ title: `${row.name}, ${row.text}, processor s`, values: [ours], floor });
 }
+if (options.out !== undefined) await writeFile(options.out, JSON.stringify(published));
 
 async function writeInputs(): Promise<void> {
   for (const name of new Set(selected.map((row) => row.text))) await writeFile(locateText(name), texts[name]());

@@ -42,6 +42,9 @@ export interface OtherCase extends Case {
   measure(arena: Arena): Promise<Measurement>;
 }
 
+/** The sentences of each spout task in a batch of fixed size, as in java/trident.java. */
+export const fixedBatchSize = 10_000;
+
 const atMost = (ratio: number) => ({ sign: "≤", ratio }) as const;
 const atLeast = (ratio: number) => ({ sign: "≥", ratio }) as const;
 
@@ -82,7 +85,7 @@ export const topologyCases: readonly TopologyCase[] = [
   {
     name: "our Trident on Apache Storm",
     lines: [{ figure: "1000/s" }],
-    topology: { ...plainWords, shape: "trident", isOnApacheStorm: true },
+    topology: { ...plainWords, shape: "trident", batchSize: fixedBatchSize, isOnApacheStorm: true },
     peer: { topology: { ...plainWords, shape: "trident" }, conf: {} },
     perTuple: wordsPerSentence,
   },
@@ -158,7 +161,7 @@ function exactlyOnceCase(workers: number): TopologyCase {
   return {
     name: `exactly once, ${formatWorkers(workers)}`,
     lines: [{ figure: "1000/s", goal: atLeast(3) }],
-    topology: { ...plainWords, workers, shape: "trident" },
+    topology: { ...plainWords, workers, shape: "trident", batchSize: fixedBatchSize },
     perTuple: wordsPerSentence,
   };
 }

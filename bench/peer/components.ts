@@ -3,7 +3,9 @@ import {
   BaseBasicBolt,
   BaseRichBolt,
   BaseRichSpout,
+  BaseStatefulBolt,
   type BasicOutputCollector,
+  type KeyValueState,
   type OutputCollector,
   type OutputFieldsDeclarer,
   ShellBolt,
@@ -210,6 +212,32 @@ export class AsyncCountBolt extends CountBolt {
   override async execute(tuple: Tuple): Promise<void> {
     await Promise.resolve();
     await super.execute(tuple);
+  }
+}
+
+export class StatefulCountBolt extends BaseStatefulBolt<KeyValueState<string, number>> {
+  private readonly folder: string;
+  private collector!: OutputCollector;
+  private counts!: KeyValueState<string, number>;
+
+  constructor(folder: string) {
+    super();
+    this.folder = folder;
+  }
+
+  override prepare(_conf: unknown, context: TopologyContext, collector: OutputCollector): void {
+    this.collector = collector;
+    onRequest(this.folder, "report", () => writeCounts(this.folder, context.thisTaskId, this.counts));
+  }
+
+  override initState(counts: KeyValueState<string, number>): void {
+    this.counts = counts;
+  }
+
+  override execute(tuple: Tuple): void {
+    const word = tuple.getString(0);
+    this.counts.put(word, this.counts.get(word, 0) + 1);
+    this.collector.ack(tuple);
   }
 }
 

@@ -30,6 +30,6 @@ export function writeEmitted(folder: string, task: number, ranges: readonly RowR
   writeWhole(join(folder, `emitted-${task}`), JSON.stringify(ranges));
 }
 
-export function writeCounts(folder: string, task: number, counts: ReadonlyMap<string, number>): void {
+export function writeCounts(folder: string, task: number, counts: Iterable<readonly [string, number]>): void {
   writeWhole(join(folder, `counts-${task}`), Array.from(counts, ([word, count]) => `${word} ${count}\n`).join(""));
 }

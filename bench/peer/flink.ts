@@ -3,6 +3,7 @@
  */
 import { type ChildProcess, execFile, spawn } from "node:child_process";
 import { once } from "node:events";
+import { existsSync, writeFileSync } from "node:fs";
 import { mkdtemp, readdir, rm } from "node:fs/promises";
 import { type AddressInfo, createServer } from "node:net";
 import { tmpdir } from "node:os";
@@ -13,6 +14,7 @@ import { fetchMavenJars } from "../../scripts/interop/maven-jars.ts";
 import { print } from "../kit.ts";
 import { type ClusterProcess, type ComparedCluster, timeoutMs } from "./compared-cluster.ts";
 import type { TopologyOptions } from "./options.ts";
+import { createSentences } from "./rows.ts";
 
 export const flinkVersion = "2.3.0";
 
@@ -26,7 +28,7 @@ const kafkaConnector = { group: "org.apache.flink", artifact: "flink-connector-k
 export const flinkJvmOptions = ["-XX:+UseParallelGC", "-Xmx1g"];
 /** The settings of the queries with windows. A generic type would make Flink fall back to a slow serializer. */
 export const flinkQueryConf = { "execution.checkpointing.interval": "1 s", "pipeline.generic-types": false };
-/** Keeps compiler threads alive, because an exited thread's CPU time cannot be separated from the job's. */
+/** Keeps compiler threads alive, because an exited thread's CPU time cannot be told from the job's. */
 const keepsCompilers = "-XX:-UseDynamicNumberOfCompilerThreads";
 
 const host = "127.0.0.1";
@@ -58,7 +60,7 @@ export class Flink implements ComparedCluster {
     const jars = folders.map((folder) => join(folder, "*")).join(delimiter);
     const resolveHere = (path: string) => fileURLToPath(new URL(path, import.meta.url));
     const own = (await readdir(resolveHere("flink"))).map((name) => `flink/${name}`);
-    const files = [...own, "java/meter.java", "java/sentences.java"].map(resolveHere);
+    const files = [...own, "java/meter.java"].map(resolveHere);
     const classes = await mkdtemp(join(tmpdir(), "storm-lab-peer-"));
     const flink = new Flink(classes, [classes, jars].join(delimiter));
     try {
@@ -95,8 +97,10 @@ export class Flink implements ComparedCluster {
     return Promise.resolve(children.map(([role, { pid }]) => ({ role, pid: pid! })));
   }
 
-  /** All files of the JVM go into the topology's folder, since a killed JVM removes none. */
+  /** Writes the sentences into the topology's folder. The JVM's files go there too, since a killed JVM removes none. */
   getLocalCommand(options: TopologyOptions): readonly string[] {
+    const sentences = join(options.folder, "sentences");
+    if (!existsSync(sentences)) writeFileSync(sentences, createSentences(options.shape).join("\n"));
     const files = ["-XX:-UsePerfData", `-Djava.io.tmpdir=${options.folder}`];
     const settings = Object.entries(createSettings(options)).flatMap(([key, value]) => [key, String(value)]);
     return ["java", ...flinkJvmOptions, keepsCompilers, ...files, "-cp", this.#classPath, "PeerJob", ...settings];
@@ -149,11 +153,10 @@ function createRestartSettings(jobManagerPort: number): Record<string, unknown> 
 }
 
 /** Source: Flink, Configuration. Checkpoints are off unless the case's conf gives their interval. */
-function createSettings({ name, folder, shape, conf }: TopologyOptions): Record<string, unknown> {
+function createSettings({ name, folder, conf }: TopologyOptions): Record<string, unknown> {
   return {
     "peer.name": name,
     "peer.folder": folder,
-    "peer.shape": shape,
     "parallelism.default": 2,
     "pipeline.object-reuse": true,
     "pipeline.operator-chaining.enabled": true,

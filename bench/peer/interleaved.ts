@@ -4,12 +4,13 @@
  */
 import { setTimeout as sleep } from "node:timers/promises";
 import { isDeepStrictEqual } from "node:util";
+import { sum } from "../kit.ts";
 import { readMemoryMb } from "../processes.ts";
-import { type ClusterProcess, type ComparedCluster, listWorkers } from "./compared-cluster.ts";
+import { type ClusterProcess, type ComparedCluster, listWorkers, waitUntil } from "./compared-cluster.ts";
 import { checkCounts } from "./count-check.ts";
 import { createOptions, measureFirstTuple, sumMemoryMb, type Topology, watchCosts } from "./measure.ts";
 import type { TopologyOptions } from "./options.ts";
-import { computeLatencies, computeRate, readMeters } from "./readings.ts";
+import { computeLatencies, computeRate, hasAdvanced, type Readings, readMeters } from "./readings.ts";
 import type { Column, Measurement } from "./report.ts";
 import { assertWorkersAlive, signalProcesses } from "./worker-processes.ts";
 
@@ -159,18 +160,25 @@ class Runner {
   async measure(measureMs: number): Promise<Measurement> {
     const { folder, acked } = this.#options;
     const read = () => readMeters(folder, acked ? "spout" : "sink");
+    const readAfter = async (earlier: Readings) => {
+      await waitUntil(`progress of ${this.#owner}`, async () => hasAdvanced(earlier, await read()));
+      return read();
+    };
     await sleep(settleMs);
+    // The last batch may have ended before the suspension, so the turn begins with the next one.
+    const before = this.#options.tridentState === undefined ? await read() : await readAfter(await read());
     const costs = await watchCosts(this.#workers);
-    const before = await read();
     await sleep(measureMs);
-    const after = await read();
+    const after = await readAfter(before);
     const processes = await costs();
     const daemons = await Promise.all(this.#daemons.map(({ pid }) => readMemoryMb(pid)));
+    const rate = computeRate(before, after) / (acked ? 1 : this.contestant.perTuple);
     const figures = {
-      "1000/s": computeRate(before, after) / (acked ? 1 : this.contestant.perTuple),
+      "1000/s": rate,
+      "1000/cpu s": rate / sum(processes.map(({ cores }) => cores)),
       ...(acked ? computeLatencies(before, after) : {}),
       "workers, MB": sumMemoryMb(processes),
-      "all, MB": daemons.reduce((sum, { pss }) => sum + pss, sumMemoryMb(processes)),
+      "all, MB": sumMemoryMb(processes) + sum(daemons.map(({ pss }) => pss)),
     };
     return { figures, processes };
   }

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { type Buckets, bucketCount, toBucket } from "./buckets.ts";
 
 export interface Reading {
-  /** The time on a clock of the task's process. */
+  /** The time of the reading, or else the end of the last batch, on a clock of the task's process. */
   readonly atMs: number;
   /** The time of the task's first count, in milliseconds since the epoch, or 0 if it has counted nothing yet. */
   readonly firstMs: number;
@@ -18,6 +18,7 @@ const writeMs = 500;
 export class Meter {
   #count = 0;
   #firstMs = 0;
+  #batchEndMs: number | undefined;
   readonly #buckets = new Float64Array(bucketCount);
   readonly #timer: NodeJS.Timeout;
 
@@ -28,6 +29,12 @@ export class Meter {
   recordTuples(tuples = 1): void {
     if (this.#count === 0) this.#firstMs = Date.now();
     this.#count += tuples;
+  }
+
+  /** `total`: the tuples of all batches so far. Rates span whole batches, since one can last a third of a turn. */
+  recordBatch(total: number): void {
+    this.recordTuples(total - this.#count);
+    this.#batchEndMs = performance.now();
   }
 
   /** `messageId` is the time of the emit, or 0 when the tuple's latency is not measured. */
@@ -42,7 +49,8 @@ export class Meter {
 
   #write(file: string): void {
     const buckets = Object.fromEntries([...this.#buckets.entries()].filter(([, count]) => count > 0));
-    const reading: Reading = { atMs: performance.now(), firstMs: this.#firstMs, count: this.#count, buckets };
+    const atMs = this.#batchEndMs ?? performance.now();
+    const reading: Reading = { atMs, firstMs: this.#firstMs, count: this.#count, buckets };
     writeWhole(file, JSON.stringify(reading));
   }
 }

@@ -26,6 +26,11 @@ export function findFirstAfter(readings: Readings, sinceMs: number): number | un
   return all.length === 0 ? undefined : Math.min(...all);
 }
 
+/** Returns true if each task that had counted something has counted more. */
+export function hasAdvanced(before: Readings, after: Readings): boolean {
+  return pairReadings(before, after).every(({ first, last }) => first.count === 0 || last.count > first.count);
+}
+
 /** Returns thousands of tuples a second. */
 export function computeRate(before: Readings, after: Readings): number {
   const rates = pairReadings(before, after).map(

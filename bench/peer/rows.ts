@@ -1,4 +1,5 @@
 /** The values that the measured spouts emit, by shape. java/rows.java is the Java version. */
+import { createNaturalWords } from "../floors/texts.ts";
 import { sentences } from "../word-count/sentences.ts";
 import type { Shape } from "./options.ts";
 
@@ -7,6 +8,7 @@ export type Rows = (index: number) => unknown[];
 const distinctWords = 1_000_000;
 /** Several orders are needed, because a state that stores keys in insertion order would be read sequentially. */
 const scatteredOrders = 4;
+const naturalWords = 960_000;
 const fatBytes = 10_240;
 const longText = "x".repeat(200);
 const numbers = [1, 2, 3, 4, 5];
@@ -21,42 +23,41 @@ export function createRows(shape: Shape): Rows {
 /** Returns the sentences that a word count emits again and again. */
 export function createSentences(shape: Shape): readonly string[] {
   if (shape === "scattered") return createScatteredSentences();
-  return shape === "distinct" ? createDistinctSentences(listWordNumbers()) : sentences;
+  if (shape === "natural") return joinWords(naturalWords, createNaturalWords(0.5));
+  return shape === "distinct" ? joinWords(distinctWords, nameWord) : sentences;
 }
 
 /** Converts texts to rows, decoding each from bytes. See bench/word-count/sentences.ts for the reason. */
 function toRows(texts: readonly string[]): Rows {
-  const fresh = texts.map((text) => Buffer.from(text).toString("latin1"));
+  const fresh = texts.map((text) => Buffer.from(text).toString());
   return (index) => [fresh[index % fresh.length]];
 }
 
 /** Returns each word of a word count once. */
 export function listWords(shape: Shape): readonly string[] {
-  if (shape === "distinct" || shape === "scattered") return Array.from(listWordNumbers(), (word) => `word${word}`);
-  return [...new Set(sentences.flatMap((text) => text.split(" ")))];
+  if (shape === "distinct" || shape === "scattered")
+    return Array.from({ length: distinctWords }, (_, number) => nameWord(number));
+  return [...new Set(createSentences(shape).flatMap((text) => text.split(" ")))];
 }
 
-function listWordNumbers(): Int32Array {
-  return new Int32Array(distinctWords).map((_, index) => index);
+function nameWord(number: number): string {
+  return `word${number}`;
 }
 
-/** Creates sentences of the same lengths as the five standard sentences, using each of `words` once. */
-function createDistinctSentences(words: Int32Array): string[] {
+/** Joins `count` words into sentences of the same lengths as the five standard sentences. */
+function joinWords(count: number, getWord: (index: number) => string): string[] {
   const lengths = sentences.map((text) => text.split(" ").length);
   const texts: string[] = [];
-  for (let next = 0; next < words.length;) {
+  for (let next = 0; next < count;) {
     const length = lengths[texts.length % lengths.length]!;
-    texts.push(Array.from({ length }, () => `word${words[next++]}`).join(" "));
+    texts.push(Array.from({ length }, () => getWord(next++)).join(" "));
   }
   return texts;
 }
 
-/**
- * Creates sentences with shuffled words (Fisher-Yates shuffle, Park-Miller generator). java/sentences.java produces the
- * same orders.
- */
+/** Creates sentences with shuffled words (Fisher-Yates shuffle, Park-Miller generator). */
 function createScatteredSentences(): string[] {
-  const words = listWordNumbers();
+  const words = new Int32Array(distinctWords).map((_, index) => index);
   let random = 1;
   return Array.from({ length: scatteredOrders }).flatMap(() => {
     for (let last = words.length - 1; last > 0; last--) {
@@ -66,6 +67,6 @@ function createScatteredSentences(): string[] {
       words[last] = words[other]!;
       words[other] = word;
     }
-    return createDistinctSentences(words);
+    return joinWords(words.length, (index) => nameWord(words[index]!));
   });
 }

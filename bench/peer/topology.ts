@@ -18,6 +18,7 @@ import {
   RowSpout,
   SinkBolt,
   SplitBolt,
+  StatefulCountBolt,
   StreamsSpout,
 } from "./components.ts";
 import type { TopologyOptions } from "./options.ts";
@@ -32,10 +33,12 @@ const streamBolts = 10;
 export default function peerTopology([text = ""]: readonly string[]): TopologyDefinition {
   const options = JSON.parse(text) as TopologyOptions;
   const conf = new Config().setNumWorkers(options.workers);
-  if (options.acked) conf.setMaxSpoutPending(maxPending);
-  else conf.setNumAckers(0);
+  if (!options.acked) conf.setNumAckers(0);
   // In Trident, the pending limit counts batches. The 1 ms interval starts batches without a pause.
-  if (isTrident(options)) conf.setMaxSpoutPending(batchesPending).put("topology.trident.batch.emit.interval.millis", 1);
+  else if (options.batchSize !== undefined)
+    conf.setMaxSpoutPending(batchesPending).put("topology.trident.batch.emit.interval.millis", 1);
+  // A stateful bolt acks only at checkpoints, so a limit would stall its spout.
+  else if (!isTrident(options) && options.counter !== "stateful bolt") conf.setMaxSpoutPending(maxPending);
   for (const [key, value] of Object.entries(options.conf)) conf.put(key, value);
   return { name: options.name, conf, topology: buildTopology(options) };
 }
@@ -94,10 +97,13 @@ function wire(builder: TopologyBuilder, options: TopologyOptions): void {
       break;
     default:
       builder.setBolt("split", () => splitBolt(options), 4).shuffleGrouping("spout");
-      builder
-        .setBolt("count", () => (shape === "async" ? new AsyncCountBolt(folder) : new CountBolt(folder)), 2)
-        .fieldsGrouping("split", ["word"]);
+      builder.setBolt("count", () => countBolt(options), 2).fieldsGrouping("split", ["word"]);
   }
+}
+
+function countBolt({ shape, folder, counter }: TopologyOptions): CountBolt | StatefulCountBolt {
+  if (counter === "stateful bolt") return new StatefulCountBolt(folder);
+  return shape === "async" ? new AsyncCountBolt(folder) : new CountBolt(folder);
 }
 
 function splitBolt({ shape, folder }: TopologyOptions): SplitBolt | MixedSplitBolt | ProcessSplitBolt {

@@ -20,7 +20,7 @@ import { peers } from "../peer/peers.ts";
 import { listValues, parseEntries } from "../peer/report.ts";
 import type { Engine } from "../zookeeper/ensembles.ts";
 import { drawChart } from "./chart.ts";
-import { formatPage, type Group, joinGroups, type Table } from "./page.ts";
+import { formatPage, type Group, joinGroups, type Row, type Table } from "./page.ts";
 import { type PeerGroup, peerGroups, saveFigures, sections, zooKeeperFigures } from "./sections.ts";
 
 /** `peer` names the other side's version, unless its column does. */
@@ -42,6 +42,7 @@ if (names.length > 0 && !/^[0-9a-f]+$/.test(commit))
 
 const otherGroups: Readonly<Record<string, () => Measured | Promise<Measured>>> = {
   waits: measureWaits,
+  floors: measureFloors,
   workloads: () => compareWithRelease("java-cost", "workloads"),
   "first-minutes": () => compareWithRelease("java-cost", "first-minutes"),
   saves: () => compareWithRelease("lesson", "saves", saveFigures),
@@ -88,20 +89,28 @@ async function measureWaits(): Promise<Measured> {
   };
 }
 
-function measurePeer(group: string, { peer, suite, cases }: PeerGroup): Measured {
+function measurePeer(group: string, { peer, suite, cases, floors = {} }: PeerGroup): Measured {
   const selection = ["--peer", peer, ...(suite === undefined ? [] : ["--suite", suite])];
   const file = join(folder, `${group}.jsonl`);
-  runBenchmark("peer", ...selection, "--only", `^(${Object.keys(cases).join("|")})$`, "--resume", file);
+  const only = [...Object.keys(cases), ...Object.values(floors)];
+  runBenchmark("peer", ...selection, "--only", `^(${only.join("|")})$`, "--resume", file);
   const entries = parseEntries(readFileSync(file, "utf8"));
   const { columns: sides, version } = peers[peer]!;
   const columns = sides.filter((side) => entries.some(({ column }) => column === side));
   const rows = Object.entries(cases).flatMap(([name, figures]) =>
-    figures.map((figure) => ({
-      title: `${name}, ${figure}`,
-      values: columns.map((column) => listValues(entries, { name, figure }, column)),
-    })),
+    figures.map((figure) => {
+      const floor = listValues(entries, { name: floors[name] ?? "", figure }, "storm-lab");
+      const values = columns.map((column) => listValues(entries, { name, figure }, column));
+      return { title: `${name}, ${figure}`, values, ...(floor.length > 0 && { floor }) };
+    }),
   );
   return { peer: `${sides[1]} ${version}`, columns, rows };
+}
+
+function measureFloors(): Measured {
+  const file = join(folder, "floors.json");
+  runBenchmark("floors", "--out", file);
+  return { columns: ["storm-lab"], rows: JSON.parse(readFileSync(file, "utf8")) as Row[] };
 }
 
 /** `figures` selects the rows. Default: all. */

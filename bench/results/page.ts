@@ -10,6 +10,8 @@ export interface Row {
   readonly title: string;
   /** For each column, the figure of each round. A side that does not run this case has none. */
   readonly values: readonly (readonly number[])[];
+  /** The same figure of a bare loop that does only the user's work. */
+  readonly floor?: readonly number[];
 }
 
 export interface Table {
@@ -39,8 +41,8 @@ export function joinGroups(sections: readonly Section[], groups: readonly Group[
     const origins: string[] = [];
     for (const group of own) {
       const first = rows.length + 1;
-      for (const { title, values } of group.rows)
-        rows.push({ title, values: columns.map((column) => values[group.columns.indexOf(column)] ?? []) });
+      for (const row of group.rows)
+        rows.push({ ...row, values: columns.map((column) => row.values[group.columns.indexOf(column)] ?? []) });
       const range = first === rows.length ? `Row ${first}` : `Rows ${first}–${rows.length}`;
       origins.push(`${own.length > 1 ? range : "Measured"}: ${group.origin}.`);
     }
@@ -53,7 +55,8 @@ export function formatPage(sections: readonly MeasuredSection[]): string {
 
 \`npm run bench -- results\` writes this page. Each figure is the median of three rounds, with their range, or else a single round.
 Absolute figures hold only for the machine that their section names. The **advantage** compares storm-lab with the best other column:
-2 means twice the rate, or half the time or memory. Below 1, storm-lab loses.
+2 means twice the rate, or half the time or memory. Below 1, storm-lab loses. The **floor** is a bare loop that does only the
+user's work, and **÷ floor** is storm-lab's processor time divided by the floor's.
 
 ![The advantage of storm-lab in each row of the tables below](../docs/benchmarks.svg)`;
   return `${[introduction, ...sections.map(formatSection), growthSection].join("\n\n")}\n`;
@@ -63,12 +66,23 @@ Absolute figures hold only for the machine that their section names. The **advan
 export function computeAdvantage({ title, values: [ours = [], ...others] }: Row): number {
   const theirs = others.filter((rounds) => rounds.length > 0).map(median);
   if (ours.length === 0 || theirs.length === 0) throw new Error(`"${title}" was not measured on both sides`);
-  return /\/(cpu )?s$/.test(title) ? median(ours) / Math.max(...theirs) : Math.min(...theirs) / median(ours);
+  return isRate(title) ? median(ours) / Math.max(...theirs) : Math.min(...theirs) / median(ours);
+}
+
+function isRate(title: string): boolean {
+  return /\/(cpu )?s$/.test(title);
+}
+
+function formatFloor({ title, values: [ours = []], floor }: Row): string[] {
+  if (floor === undefined) return ["–", "–"];
+  const ratio = median(ours) / median(floor);
+  return [formatSpread(floor), formatShort(isRate(title) ? 1 / ratio : ratio, 2)];
 }
 
 function formatSection({ title, benchmark, note, columns, rows, origins }: MeasuredSection): string {
   const hasPeer = columns.length > 1;
-  const header = ["", ...columns, ...(hasPeer ? ["advantage"] : [])];
+  const hasFloor = rows.some(({ floor }) => floor !== undefined);
+  const header = ["", ...columns, ...(hasPeer ? ["advantage"] : []), ...(hasFloor ? ["floor", "÷ floor"] : [])];
   const table = [
     header,
     header.map(() => "---"),
@@ -76,6 +90,7 @@ function formatSection({ title, benchmark, note, columns, rows, origins }: Measu
       row.title,
       ...row.values.map(formatSpread),
       ...(hasPeer ? [formatShort(computeAdvantage(row), 2)] : []),
+      ...(hasFloor ? formatFloor(row) : []),
     ]),
   ];
   return [

@@ -14,6 +14,8 @@ export interface PeerGroup {
   readonly suite?: string;
   /** The figures to show, by the name of their case. */
   readonly cases: Readonly<Record<string, readonly string[]>>;
+  /** The cases that measure a bare loop, by the name of the case whose floor they are. */
+  readonly floors?: Readonly<Record<string, string>>;
 }
 
 export const sections: readonly Section[] = [
@@ -33,16 +35,17 @@ export const sections: readonly Section[] = [
     title: "Beside Flink",
     benchmark: "--peer flink --suite words",
     note:
-      'Word counts. With rows or a changelog, both sides count exactly once and keep their counts on disk. "In memory" and "acked"\n' +
-      "guarantee less than Flink does. The tuned Flink adds up equal words early.",
+      "Word counts, in sentences. Both sides have the same cores, and processor time includes the compilers. With Trident, both count exactly\n" +
+      'once and keep their counts on disk; the other cases guarantee less. "Natural words" are 50,000 made-up words, half of them Chinese,\n' +
+      'as skewed as in a text. "27 words" are five sentences. The tuned Flink adds up equal words early.',
     groups: ["flink-words"],
   },
   {
     title: "Windows and joins beside Flink",
     benchmark: "--peer flink --suite windows",
     note:
-      "Queries of the Yahoo Streaming Benchmark and of Nexmark, in events for each processor second. Flink's time leaves out Java's\n" +
-      "compiler threads. The tuned Flink has a hand-written combiner.",
+      "Queries of the Yahoo Streaming Benchmark and of Nexmark, in events for each processor second. That time includes the\n" +
+      "compilers on both sides. The tuned Flink has a hand-written combiner.",
     groups: ["flink-windows"],
   },
   {
@@ -50,6 +53,12 @@ export const sections: readonly Section[] = [
     benchmark: "--peer flink --suite pipeline",
     note: `The Yahoo query on 12 million records. The rates are those of the second half; "whole" includes the start.`,
     groups: ["flink-pipeline"],
+  },
+  {
+    title: "Beside a bare loop",
+    benchmark: "floors",
+    note: "Whole runs of `storm-lab local`, with their start-up and subprocesses. A line has eight Chinese words. Python's floor is a loop in Python.",
+    groups: ["floors"],
   },
   {
     title: "Java workers beside the first release",
@@ -66,6 +75,7 @@ export const sections: readonly Section[] = [
 ];
 
 const rate = "1000/s";
+const sentenceCpuRate = "1000/cpu s";
 const cpuRate = "million/cpu s";
 
 export const peerGroups: Readonly<Record<string, PeerGroup>> = {
@@ -81,14 +91,19 @@ export const peerGroups: Readonly<Record<string, PeerGroup>> = {
     peer: "flink",
     suite: "words",
     cases: {
-      "SQLite rows, batches of 10,000": [rate, "all, MB"],
-      "changelog, batches of 10,000": [rate],
-      "in memory, batches of 10,000": [rate],
-      "tuple by tuple, 1 worker": [rate],
+      "natural words": [rate, sentenceCpuRate, "all, MB"],
+      "natural words, SQLite rows": [rate],
+      "natural words, reducer": [rate],
+      "natural words, stateful bolt": [rate],
+      "27 words": [rate, sentenceCpuRate],
+      "27 words, batches of 10,000": [rate],
+      "tuple by tuple, 1 worker": [sentenceCpuRate],
+      "tuple by tuple, 2 workers": [rate],
       "a million words, changelog": [rate, "all, MB"],
       "a million words, acked": [rate],
       "a million words, scattered": [rate],
     },
+    floors: { "natural words": "natural words, bare loop", "27 words": "27 words, bare loop" },
   },
   "flink-windows": {
     peer: "flink",

@@ -2,9 +2,9 @@
 import { sentences } from "./sentences.ts";
 
 /** Runs the loop, and returns sentences per second. */
-export function runBareLoop(measureMs: number): number {
+export function runBareLoop(measureMs: number, texts = sentences): number {
   const counts = new Map<string, number>();
-  return measureRate(measureMs, (sentence) => {
+  return measureRate(measureMs, texts, (sentence) => {
     for (const word of sentence.split(" ")) counts.set(word, (counts.get(word) ?? 0) + 1);
   });
 }
@@ -18,7 +18,7 @@ export function runBareAckedLoop(measureMs: number): number {
   const ledger = new Map<number, number>();
   let completed = 0;
   let emitted = 0;
-  const perSecond = measureRate(measureMs, (sentence) => {
+  const perSecond = measureRate(measureMs, sentences, (sentence) => {
     const root = randomId();
     const edge = randomId();
     emitted++;
@@ -40,12 +40,12 @@ export function runBareAckedLoop(measureMs: number): number {
 
 const batch = 1000;
 
-function measureRate(measureMs: number, count: (sentence: string) => void): number {
+function measureRate(measureMs: number, texts: readonly string[], count: (sentence: string) => void): number {
   let done = 0;
   const startMs = performance.now();
   let nowMs = startMs;
   while (nowMs - startMs < measureMs) {
-    for (let i = 0; i < batch; i++) count(sentences[i % sentences.length] as string);
+    for (let i = 0; i < batch; i++) count(texts[(done + i) % texts.length] as string);
     done += batch;
     nowMs = performance.now();
   }

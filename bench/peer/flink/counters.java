@@ -23,6 +23,7 @@ import org.apache.flink.streaming.runtime.streamrecord.StreamRecord;
 
 abstract class KeyedCounter<T> extends AbstractStreamOperator<Void> implements OneInputStreamOperator<T, Void>, BoundedOneInput {
     private final String folder;
+    private final String meterPrefix;
     /**
      * True: the job fails if it ends without a checkpoint, since it has then not done the work that it is measured for.
      */
@@ -35,8 +36,9 @@ abstract class KeyedCounter<T> extends AbstractStreamOperator<Void> implements O
     private transient int task;
     private transient boolean hasCheckpoint;
 
-    KeyedCounter(String folder, boolean needsCheckpoint) {
+    KeyedCounter(String folder, String meterPrefix, boolean needsCheckpoint) {
         this.folder = folder;
+        this.meterPrefix = meterPrefix;
         this.needsCheckpoint = needsCheckpoint;
     }
 
@@ -62,7 +64,7 @@ abstract class KeyedCounter<T> extends AbstractStreamOperator<Void> implements O
         super.open();
         count = getPartitionedState(descriptor);
         task = getRuntimeContext().getTaskInfo().getIndexOfThisSubtask();
-        meter = new Meter(folder, "sink-" + task);
+        meter = new Meter(folder, meterPrefix + task);
         for (long words : total.get()) meter.restore(words);
     }
 
@@ -91,7 +93,7 @@ abstract class KeyedCounter<T> extends AbstractStreamOperator<Void> implements O
 
 class WordCounter extends KeyedCounter<String> {
     WordCounter(String folder, boolean needsCheckpoint) {
-        super(folder, needsCheckpoint);
+        super(folder, "sink-", needsCheckpoint);
     }
 
     @Override
@@ -102,7 +104,7 @@ class WordCounter extends KeyedCounter<String> {
 
 class SumCounter extends KeyedCounter<Tuple2<String, Long>> {
     SumCounter(String folder, boolean needsCheckpoint) {
-        super(folder, needsCheckpoint);
+        super(folder, "sums-", needsCheckpoint);
     }
 
     @Override
@@ -113,22 +115,28 @@ class SumCounter extends KeyedCounter<Tuple2<String, Long>> {
 
 /**
  * Adds up equal words before they change tasks, as Trident does in each batch.
- * It is empty at each checkpoint, so it needs no state.
+ * It is emptied at each checkpoint, so it needs no state. The rate is measured here, since the sums come in bursts.
  */
 class Combiner extends AbstractStreamOperator<Tuple2<String, Long>>
         implements OneInputStreamOperator<String, Tuple2<String, Long>>, BoundedOneInput {
-    private final int wordsMax;
+    private final String folder;
     private final Map<String, Long> sums = new HashMap<>();
-    private int words;
+    private transient Meter meter;
 
-    Combiner(int wordsMax) {
-        this.wordsMax = wordsMax;
+    Combiner(String folder) {
+        this.folder = folder;
+    }
+
+    @Override
+    public void open() throws Exception {
+        super.open();
+        meter = new Meter(folder, "sink-" + getRuntimeContext().getTaskInfo().getIndexOfThisSubtask());
     }
 
     @Override
     public void processElement(StreamRecord<String> word) {
         sums.merge(word.getValue(), 1L, Long::sum);
-        if (++words == wordsMax) flush();
+        meter.counted();
     }
 
     @Override
@@ -144,6 +152,5 @@ class Combiner extends AbstractStreamOperator<Tuple2<String, Long>>
     private void flush() {
         sums.forEach((word, sum) -> output.collect(new StreamRecord<>(Tuple2.of(word, sum))));
         sums.clear();
-        words = 0;
     }
 }

@@ -3,6 +3,9 @@
  * its value: Flink's own settings, and those of the benchmark, which begin with "peer.". ../flink.ts gives them.
  * With "peer.role", the process is only one of the two, or it runs a query with windows, the pipeline or its producer.
  */
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Map;
 import org.apache.flink.api.common.eventtime.WatermarkStrategy;
 import org.apache.flink.api.common.functions.OpenContext;
@@ -56,10 +59,9 @@ class PeerJob {
         String folder = settings.get("peer.folder");
         boolean needsCheckpoint = settings.containsKey("execution.checkpointing.interval");
         DataStream<String> words = env.fromSource(new RowSource(folder), WatermarkStrategy.noWatermarks(), "rows")
-                .flatMap(new SplitFunction(settings.get("peer.shape")));
-        if (settings.containsKey("peer.combiner.words")) {
-            Combiner combiner = new Combiner(Integer.parseInt(settings.get("peer.combiner.words")));
-            words.transform("combine", Types.TUPLE(Types.STRING, Types.LONG), combiner)
+                .flatMap(new SplitFunction(folder));
+        if (settings.containsKey("peer.tuned")) {
+            words.transform("combine", Types.TUPLE(Types.STRING, Types.LONG), new Combiner(folder))
                     .keyBy(sum -> sum.f0, Types.STRING)
                     .transform("count", Types.VOID, new SumCounter(folder, needsCheckpoint));
         } else {
@@ -71,20 +73,20 @@ class PeerJob {
 
 /** Emits the words of the sentence that a row's number stands for. */
 class SplitFunction extends RichFlatMapFunction<Long, String> {
-    private final String shape;
-    private transient String[] sentences;
+    /** The tasks of a process share the sentences, so that they take little of its heap. */
+    private static String[] sentences;
 
-    SplitFunction(String shape) {
-        this.shape = shape;
+    private final String folder;
+
+    SplitFunction(String folder) {
+        this.folder = folder;
     }
 
     @Override
-    public void open(OpenContext context) {
-        sentences = switch (shape) {
-            case "distinct" -> Sentences.distinct();
-            case "scattered" -> Sentences.scattered();
-            default -> Sentences.FIVE;
-        };
+    public void open(OpenContext context) throws IOException {
+        synchronized (SplitFunction.class) {
+            if (sentences == null) sentences = Files.readAllLines(Path.of(folder, "sentences")).toArray(new String[0]);
+        }
     }
 
     @Override

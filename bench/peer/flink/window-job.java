@@ -55,8 +55,10 @@ final class WindowJob {
         };
         checksums.map(checksum -> ROWS.incrementAndGet() + CHECKSUM.addAndGet(checksum)).sinkTo(new DiscardingSink<>());
         env.execute(query.name());
-        System.out.printf(Locale.ROOT, "{\"rows\":%d,\"checksum\":%d,\"timedRows\":%d,\"waitMs\":%d,\"secondHalfCpuSeconds\":%.2f}%n",
-            ROWS.get(), CHECKSUM.get(), TIMED_ROWS.get(), WAIT_MS.get(), WindowSources.getSecondHalfCpuSeconds());
+        System.out.printf(Locale.ROOT,
+            "{\"rows\":%d,\"checksum\":%d,\"timedRows\":%d,\"waitMs\":%d,\"secondHalfCpuSeconds\":%.2f,\"compilerSeconds\":%.2f}%n",
+            ROWS.get(), CHECKSUM.get(), TIMED_ROWS.get(), WAIT_MS.get(),
+            WindowSources.getSecondHalfCpuSeconds(), WindowSources.getSecondHalfCompilerSeconds());
     }
 
     private static DataStream<Events.Nexmark> addBids(StreamExecutionEnvironment env, Query query) {

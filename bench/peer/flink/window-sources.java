@@ -16,7 +16,10 @@ import org.apache.flink.streaming.api.environment.StreamExecutionEnvironment;
 final class WindowSources {
     private static final int STEP = 1000, AHEAD_MAX = 100_000, TICKS_PER_SECOND = 100;
     private static final AtomicLong PROGRESS = new AtomicLong();
-    private static volatile long halfTicks, endTicks;
+    private static volatile Ticks atHalf = new Ticks(0, 0), atEnd = atHalf;
+
+    /** The processor time of this process, and the part of it that Java's compilers have taken. */
+    private record Ticks(long all, long compilers) {}
 
     static DataStream<Events.Nexmark> addNexmark(StreamExecutionEnvironment env, Query query) {
         return env.fromSequence(0, query.events() - 1).map(number -> Events.createNexmark(toIndex(number, query)))
@@ -30,7 +33,11 @@ final class WindowSources {
     }
 
     static double getSecondHalfCpuSeconds() {
-        return (endTicks - halfTicks) / (double) TICKS_PER_SECOND;
+        return (atEnd.all - atHalf.all) / (double) TICKS_PER_SECOND;
+    }
+
+    static double getSecondHalfCompilerSeconds() {
+        return (atEnd.compilers - atHalf.compilers) / (double) TICKS_PER_SECOND;
     }
 
     static <T> WatermarkStrategy<T> createWatermarks() {
@@ -51,26 +58,23 @@ final class WindowSources {
     /** Counts one step of a task. Returns the events of both tasks so far. */
     private static long advance(int events) throws IOException {
         long done = PROGRESS.addAndGet(STEP);
-        if (done == events / 2) halfTicks = readTicks();
-        if (done == events) endTicks = readTicks();
+        if (done == events / 2) atHalf = readTicks();
+        if (done == events) atEnd = readTicks();
         return done;
     }
 
-    /**
-     * Returns the processor time of this process without Java's compilers, since a job that runs for days
-     * does not pay for them.
-     */
-    private static long readTicks() throws IOException {
-        long ticks = parseTicks(Files.readString(Path.of("/proc/self/stat")));
+    private static Ticks readTicks() throws IOException {
+        long all = parseTicks(Files.readString(Path.of("/proc/self/stat")));
+        long compilers = 0;
         for (File thread : new File("/proc/self/task").listFiles()) {
             try {
                 String stat = Files.readString(thread.toPath().resolve("stat"));
-                if (stat.contains("CompilerThre")) ticks -= parseTicks(stat);
+                if (stat.contains("CompilerThre")) compilers += parseTicks(stat);
             } catch (IOException ended) {
                 // ../flink.ts tells Java to keep its compiler threads, so it was another one.
             }
         }
-        return ticks;
+        return new Ticks(all, compilers);
     }
 
     private static long parseTicks(String stat) {

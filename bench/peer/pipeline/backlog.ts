@@ -10,6 +10,7 @@ import { fillTopic, type Topic } from "./topics.ts";
 export const backlogFigures = {
   rate: "million/s",
   cpuRate: "million/cpu s",
+  compilers: "compilers, %",
   wholeRate: "whole, million/s",
   wholeCpuRate: "whole, million/cpu s",
   peak: "peak, MB",
@@ -48,9 +49,12 @@ export async function measureBacklog(arena: Arena): Promise<Measurement> {
   const to = await last.usage;
   const whole = await samples.find(({ endMs }) => endMs >= lastEndMs)!.usage;
   const millions = (countEvents(last.endMs) - countEvents(first.endMs)) / 1e6;
+  const cpuSeconds = to.cpuSeconds - from.cpuSeconds;
+  const compilerPercent = (100 * (to.compilerSeconds - from.compilerSeconds)) / cpuSeconds;
   const figures = {
     [backlogFigures.rate]: millions / (to.seconds - from.seconds),
-    [backlogFigures.cpuRate]: millions / (to.cpuSeconds - to.compilerSeconds - from.cpuSeconds + from.compilerSeconds),
+    [backlogFigures.cpuRate]: millions / cpuSeconds,
+    ...(arena.column !== "storm-lab" && { [backlogFigures.compilers]: compilerPercent }),
     [backlogFigures.wholeRate]: countEvents(lastEndMs) / 1e6 / whole.seconds,
     [backlogFigures.wholeCpuRate]: countEvents(lastEndMs) / 1e6 / whole.cpuSeconds,
     [backlogFigures.peak]: await run.readPeakMb(),

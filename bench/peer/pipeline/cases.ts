@@ -7,8 +7,9 @@ export const pipelineCases: readonly OtherCase[] = [
   {
     name: "Kafka to Redis, backlog",
     lines: [
-      { figure: backlogFigures.rate, goal: { sign: "≥", ratio: 1.05 } },
-      { figure: backlogFigures.cpuRate, goal: { sign: "≥", ratio: 1 } },
+      { figure: backlogFigures.rate, goal: { sign: "≥", ratio: 1.1 } },
+      { figure: backlogFigures.cpuRate, goal: { sign: "≥", ratio: 1.1 } },
+      { figure: backlogFigures.compilers },
       { figure: backlogFigures.wholeRate },
       { figure: backlogFigures.wholeCpuRate, goal: { sign: "≥", ratio: 1.7 } },
       { figure: backlogFigures.peak, goal: { sign: "≤", ratio: 0.7 } },
@@ -26,7 +27,7 @@ The broker, the producer and Redis share the cores with the measured side, but t
   `storm-lab is a local run on one worker. It keeps its open windows in Redis, and writes rows when it commits a batch.
 Flink is one JVM with its state on the heap. It writes a row before its checkpoint, and a replay would write the same value.`,
   `"backlog" is 12 million records, in windows of 1 s. The first two rates are those of the second half, by the clock and by processor time.
-There, Flink's processor time leaves out Java's compiler threads, and ours includes V8's.
+That time counts all threads on both sides. "compilers" is the share of Java's compiler threads in it.
 "whole" counts everything from the start of the process. "peak" is the highest resident memory.`,
   `"wait" is the mean time from when the event is due that lets a window close, until the window's last row is in Redis.
 In these cases, windows are 430 ms long.`,

@@ -7,17 +7,18 @@ import type { Query, QueryName } from "./query.ts";
 import { runLocally, runQuery } from "./run-query.ts";
 
 const rate = "million/cpu s";
+const compilers = "compilers, %";
 const peak = "peak, MB";
 const defaults = { lengthMs: 10_000, slideMs: 2000 };
 /** The time from the start of a process until its job takes events, with room to spare. */
 const startMs = { ours: 1000, flink: 5000 };
 
 export const windowCases: readonly OtherCase[] = [
-  createQueryCase("Yahoo: views of each campaign", "yahoo", 24e6, 1.1),
-  createQueryCase("q7: the highest bid", "q7", 24e6, 2.5),
+  createQueryCase("Yahoo: views of each campaign", "yahoo", 48e6, 2),
+  createQueryCase("q7: the highest bid", "q7", 48e6, 3),
   createQueryCase("q5: hot items, sliding", "q5", 12e6, 3),
   createQueryCase("q11: sessions", "q11", 12e6, 3.5),
-  { ...createQueryCase("q3: a join over all time", "q3", 24e6, 1), sides: ["storm-lab", "Flink"] },
+  { ...createQueryCase("q3: a join over all time", "q3", 24e6, 1.5), sides: ["storm-lab", "Flink"] },
   { ...createQueryCase("q8: a join in windows", "q8", 24e6, 1), sides: ["storm-lab", "Flink"] },
   { name: "Yahoo, 100,000/s", lines: [{ figure: "wait, ms" }], roundsMax: 1, measure: measureWait },
   {
@@ -36,8 +37,9 @@ export const windowCases: readonly OtherCase[] = [
 
 export const windowNotes: readonly string[] = [
   `"Yahoo" is the query of the Yahoo Streaming Benchmark. q3 to q11 are queries of Nexmark, which models an auction site.`,
-  `"million/cpu s" is events for each processor second, in the second half of a run. Flink's figure leaves out Java's compiler threads.
-Ours includes V8's, and the end of the run. "peak" adds up the highest resident memory of each process.
+  `"million/cpu s" is events for each processor second, in the second half of a run. It counts all threads on both sides,
+and ours also the end of the run. "compilers" is the share of Java's compiler threads; V8 has no threads that only compile.
+"peak" adds up the highest resident memory of each process.
 Every result was compared with that of plain loops.`,
   `Both sides count exactly once, on disk. storm-lab is a local run on 2 workers, with SQLite, and batches that size themselves.
 Flink is one JVM with parallelism 2, object reuse, chaining and its state on the heap, and begins a checkpoint each second.
@@ -52,7 +54,7 @@ function createQueryCase(title: string, name: QueryName, events: number, goal: n
   return {
     name: title,
     sides: flinkColumns,
-    lines: [{ figure: rate, goal: { sign: "≥", ratio: goal } }, { figure: peak }],
+    lines: [{ figure: rate, goal: { sign: "≥", ratio: goal } }, { figure: compilers }, { figure: peak }],
     measure: (arena) => measureRate(arena, { ...defaults, name, events: scale(arena, events) }),
   };
 }
@@ -67,7 +69,8 @@ async function measureWait(arena: Arena): Promise<Measurement> {
 
 async function measureRate(arena: Arena, query: Query): Promise<Measurement> {
   const run = await runQuery(arena, query);
-  return toMeasurement({ [rate]: run.rate, [peak]: run.peakMb });
+  const figures = { [rate]: run.rate, [peak]: run.peakMb };
+  return toMeasurement(run.compilerPercent === undefined ? figures : { ...figures, [compilers]: run.compilerPercent });
 }
 
 async function measureLongWindow(arena: Arena): Promise<Measurement> {

@@ -13,6 +13,8 @@ import { computeResult } from "./reference.ts";
 export interface QueryRun extends QueryResult {
   /** Millions of events for each processor second, in the second half of the run. */
   readonly rate: number;
+  /** Only for Flink: the part of that processor time that Java's compilers have taken. */
+  readonly compilerPercent?: number;
   readonly peakMb: number;
 }
 
@@ -41,7 +43,8 @@ export async function runQuery(arena: Arena, query: Query, workers = 2): Promise
     `${key} on ${arena.column}`,
   );
   const cpuSeconds = isOurs ? secondHalfCpuSeconds : (output.secondHalfCpuSeconds as number);
-  return { ...result, rate: query.events / 2 / cpuSeconds / 1e6, peakMb };
+  const run = { ...result, rate: query.events / 2 / cpuSeconds / 1e6, peakMb };
+  return isOurs ? run : { ...run, compilerPercent: (100 * (output.compilerSeconds as number)) / cpuSeconds };
 }
 
 /** Runs a topology file of this folder with `storm-lab local`. */

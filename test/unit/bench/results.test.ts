@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { it } from "node:test";
 import { peers } from "../../../bench/peer/peers.ts";
-import { computeAdvantage, joinGroups } from "../../../bench/results/page.ts";
+import { computeAdvantage, formatPage, joinGroups } from "../../../bench/results/page.ts";
 import { peerGroups } from "../../../bench/results/sections.ts";
 import { assertEvery } from "../../kit/index.ts";
 
@@ -38,12 +38,23 @@ it("a section joins its groups by column, and names the origin of each", () => {
   assert.deepEqual(joined.origins, ["Rows 1–2: A.", "Row 3: B."]);
 });
 
+it("a floor is compared by cost, and takes no part in the advantage", () => {
+  const rows = ["1000/cpu s", "processor s"].map((title) => ({ title, values: [[4], [2]], floor: [16] }));
+  const page = formatPage([{ title: "", benchmark: "", note: "", groups: [], origins: [], columns: ["a", "b"], rows }]);
+  assert.ok(page.includes("| 1000/cpu s | 4 | 2 | 2 | 16 | 4 |\n| processor s | 4 | 2 | 0.5 | 16 | 0.25 |"));
+});
+
 it("each figure of the page is one that its benchmark measures", () => {
-  for (const { peer, cases } of Object.values(peerGroups)) {
+  for (const { peer, cases, floors = {} } of Object.values(peerGroups)) {
     const known = peers[peer]!.suites.flatMap((suite) => [...suite.topologyCases, ...suite.otherCases]);
     for (const [name, figures] of Object.entries(cases)) {
       const { lines } = known.find((each) => each.name === name) ?? assert.fail(name);
       assertEvery(figures, (figure) => lines.some((line) => line.figure === figure));
     }
+    for (const floor of Object.values(floors))
+      assert.ok(
+        known.some(({ name }) => name === floor),
+        floor,
+      );
   }
 });
