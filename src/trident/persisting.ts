@@ -3,13 +3,14 @@ import type { AggregateSpec } from "./aggregating.ts";
 import { aggregateBatch, combineGlobally, combinePartitions, toPartialCombiner } from "./aggregating.ts";
 import { addOperation, addPassThrough, copyForTask, type Flow, select, withRepartition } from "./flow.ts";
 import { type CombinerAggregator, isCombiner, type ReducerAggregator } from "./operations.ts";
-import type { PersistedState } from "./plan/node.ts";
+import type { Node, PersistedState } from "./plan/node.ts";
 import { createCombiningUpdater } from "./state/map-updater.ts";
 import type { MapState, State, StateFactory, StateUpdater } from "./state/state.ts";
 import type { WindowContents } from "./state/window-store.ts";
 import { checkWindow, type TridentWindow } from "./state/windows.ts";
 import { CombinePersistStep } from "./steps/combine-persist-step.ts";
 import { ReducePersistStep } from "./steps/reduce-persist-step.ts";
+import { RunSendStep } from "./steps/run-send-step.ts";
 import { PersistStep } from "./steps/state-steps.ts";
 import type { Step } from "./steps/step.ts";
 import { WindowStep } from "./steps/window-step.ts";
@@ -43,11 +44,11 @@ function addPersisting(
   factory: StateFactory<unknown>,
   fields: readonly string[],
   makeStep: (state: PersistedState) => Step,
-  takesChunks = false,
+  chunks: Pick<Node, "takesChunks" | "makeSender"> = {},
 ): Persisted {
   const state: PersistedState = { factory, use: "results" };
   const name = fields.at(-1);
-  const draft = { fields, make: () => makeStep(state), state, isPersisting: true, takesChunks };
+  const draft = { fields, make: () => makeStep(state), state, isPersisting: true, ...chunks };
   return { state, values: addOperation([flow], name === undefined ? draft : { ...draft, name }) };
 }
 
@@ -65,18 +66,21 @@ export function persistAggregate<T>(
     const makeStep = (state: PersistedState) =>
       new CombinePersistStep(state, toPartialCombiner(copyForTask(aggregator)));
     if (groupFields.length > 0)
-      return addPersisting(combinePartitions(flow, spec, groupFields), factory, fields, makeStep, true);
+      return addPersisting(combinePartitions(flow, spec, groupFields), factory, fields, makeStep, {
+        takesChunks: true,
+      });
     const total = groupedBy === null ? combineGlobally(flow, spec) : aggregateBatch(flow, [spec], groupedBy);
     const createUpdater = () =>
       createCombiningUpdater<T>(toPartialCombiner(copyForTask(aggregator) as CombinerAggregator<T>));
     return persistPartitions(total, factory, fields, createUpdater, fields);
   }
   const grouped = withRepartition(flow, { type: "fields", fields: groupFields });
-  const groups = select(grouped, groupFields);
-  const inputs = select(grouped, input);
+  const rowFields = [...new Set([...groupFields, ...input])];
+  const layout = { row: select(grouped, rowFields), keyWidth: groupFields.length };
+  const inputs = new Selection(rowFields, input);
   const makeStep = (state: PersistedState) =>
-    new ReducePersistStep(state, copyForTask(aggregator) as ReducerAggregator<unknown>, groups, inputs);
-  return addPersisting(grouped, factory, fields, makeStep);
+    new ReducePersistStep(state, copyForTask(aggregator) as ReducerAggregator<unknown>, layout, inputs);
+  return addPersisting(grouped, factory, fields, makeStep, { makeSender: () => new RunSendStep(layout) });
 }
 
 /** Keeps the windows of each partition, and aggregates each. Throws SL-WINDOW. */

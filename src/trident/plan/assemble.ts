@@ -144,7 +144,7 @@ class Blueprint {
     const groups = [...new Set(segment.nodes.map((node) => this.getGroup(node)))];
     return {
       id: formatSegmentId(segment),
-      steps: segment.nodes.map((node) => this.step(segment, node)),
+      steps: [...segment.nodes.map((node) => this.step(segment, node)), ...this.listSenders(segment).map(planSender)],
       groups: groups.map((group) => this.group(segment, group)),
     };
   }
@@ -156,14 +156,16 @@ class Blueprint {
         edge.from === node && edge.repartition === null ? [{ step, input }] : [],
       );
     });
-    const outputs = this.links
-      .filter(({ edge }) => edge.from === node)
-      .map(({ streamId, to, chunkReader }) => ({
-        streamId,
-        chunksTo: chunkReader === null ? null : formatSegmentId(to),
-      }));
+    for (const [index, { edge }] of this.listSenders(segment).entries())
+      if (edge.from === node) children.push({ step: segment.nodes.length + index, input: 0 });
+    const outputs = this.links.filter((link) => link.edge.from === node && !hasSender(link)).map(planOutput);
     const { make, fields, isPassThrough = false, isPartial = false } = node;
     return { make, fields, isPassThrough, isPartial, children, outputs };
+  }
+
+  /** Returns the segment's links that have a step of their own. These steps follow those of the nodes. */
+  private listSenders(segment: Segment): Link[] {
+    return this.links.filter((link) => link.from === segment && hasSender(link));
   }
 
   private group(segment: Segment, name: string): GroupPlan {
@@ -171,6 +173,9 @@ class Blueprint {
     const links = this.links.filter(({ node }) => this.getGroup(node) === name);
     const incoming = links.filter(({ to }) => to === segment);
     const targets = links.filter(({ from }) => from === segment).map(({ to }) => formatSegmentId(to));
+    const senders = this.listSenders(segment).flatMap((link, index) =>
+      links.includes(link) ? [segment.nodes.length + index] : [],
+    );
     return {
       name,
       coordinator: links.some(({ from }) => isCalls(from)) ? null : formatCoordinatorId(name),
@@ -179,7 +184,7 @@ class Blueprint {
       isCommitting: own.some(isCommitting),
       reporters: [...new Set(incoming.map(({ from }) => from))].map((from) => this.createReporter(from, name)),
       targets: [...new Set(targets)],
-      steps: own.map((node) => segment.nodes.indexOf(node)),
+      steps: [...own.map((node) => segment.nodes.indexOf(node)), ...senders],
       inputs: incoming.flatMap(listInputs),
     };
   }
@@ -206,11 +211,25 @@ class Blueprint {
       const from = getSegment(edge.from);
       const to = getSegment(node);
       if (from === to && edge.repartition === null) return [];
-      const chunkReader =
-        to.nodes.find(({ takesChunks, inputs }) => takesChunks === true && inputs[0]?.from === node) ?? null;
+      const nextReader = to.nodes.find(({ takesChunks, inputs }) => takesChunks === true && inputs[0]?.from === node);
+      const chunkReader = node.makeSender === undefined ? (nextReader ?? null) : node;
       return [{ streamId: `s${edge.from.number}-${node.number}-${input}`, from, edge, to, node, input, chunkReader }];
     });
   }
+}
+
+function hasSender({ node }: Link): boolean {
+  return node.makeSender !== undefined;
+}
+
+function planSender(link: Link): StepPlan {
+  const make = must(link.node.makeSender, "a step that sends");
+  const { fields } = link.edge.from;
+  return { make, fields, isPassThrough: false, isPartial: true, children: [], outputs: [planOutput(link)] };
+}
+
+function planOutput({ streamId, to, chunkReader }: Link): StepPlan["outputs"][number] {
+  return { streamId, chunksTo: chunkReader === null ? null : formatSegmentId(to) };
 }
 
 function listInputs({ streamId, to, node, input, chunkReader }: Link): GroupPlan["inputs"] {

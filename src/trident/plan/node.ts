@@ -45,6 +45,11 @@ export interface Node {
   readonly isPersisting?: boolean;
   /** Whether the node receives chunks directly, bypassing the pass-through node that follows the repartitioning. */
   readonly takesChunks?: boolean;
+  /**
+   * Makes a step that runs in the tasks before the repartitioning, and sends the node's input in chunks. It is not a
+   * node, because it must not change how operations are grouped into components.
+   */
+  readonly makeSender?: () => Step;
   /** Set if the node keeps windows by time. */
   readonly windowLengthMs?: number;
   /** True means that the node keeps windows in event time, which only later tuples or the end of a local run close. */

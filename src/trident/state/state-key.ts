@@ -23,6 +23,12 @@ export function fromTableKey(tableKey: MapKey): Values {
   return Array.isArray(key) ? key : [key];
 }
 
+/** Returns true if the value survives a round trip through a table unchanged. */
+export function isPlainValue(value: unknown): boolean {
+  if (typeof value === "number") return !Object.is(value, -0);
+  return typeof value === "string" || typeof value === "boolean" || value === null;
+}
+
 /** Returns the index of the task to which a fields grouping sends the key. */
 export function choosePartition(key: Values, partitions: number): number {
   // A grouping by no fields sends everything to the first task.

@@ -4,20 +4,20 @@
  * 2.8.
  */
 import { KeyTable } from "../../storm/stateful/index.ts";
-import { toMapKey, toSystemContext, type Values } from "../../storm/topology/index.ts";
+import { toSystemContext, type Values } from "../../storm/topology/index.ts";
 import { copyValue } from "../copy-value.ts";
 import type { ReducerAggregator } from "../operations.ts";
-import { toTableKey } from "../state/state-key.ts";
 import { type Selection, TridentTuple } from "../trident-tuple.ts";
 import { MapPersistStep } from "./map-persist-step.ts";
-import type { Batch, StateNode } from "./step.ts";
+import { addRowKey, type RowLayout, type RunChunk } from "./run-send-step.ts";
+import { specialize } from "./specialize.ts";
+import { type Batch, chunkInput, type StateNode } from "./step.ts";
 
 /** The tuples of one key. */
 interface Group {
   readonly key: Values;
-  size: number;
-  /** The values of the reducer's fields, tuple after tuple. */
-  readonly inputs: unknown[];
+  /** Each run of equal tuples is their number, followed by the values of the reducer's fields. */
+  readonly runs: unknown[];
 }
 
 interface Received {
@@ -27,29 +27,24 @@ interface Received {
 }
 
 export class ReducePersistStep extends MapPersistStep {
-  private readonly reducer: ReducerAggregator<unknown>;
-  private readonly groupedBy: Selection;
+  private readonly layout: RowLayout;
   private readonly input: Selection;
+  private readonly reduceGroup: (stored: unknown, group: Group) => unknown;
 
-  constructor(node: StateNode, reducer: ReducerAggregator<unknown>, groupedBy: Selection, input: Selection) {
+  /** `input` selects the reducer's fields from a row. */
+  constructor(node: StateNode, reducer: ReducerAggregator<unknown>, layout: RowLayout, input: Selection) {
     super(node);
-    this.reducer = reducer;
-    this.groupedBy = groupedBy;
+    this.layout = layout;
     this.input = input;
+    this.reduceGroup = specialize(createReducing, input)(reducer, input, TridentTuple, copyValue);
   }
 
-  execute(batch: Batch, values: Values): void {
-    const { table, groups } = this.getBatchState(batch, this.createReceived);
-    const { groupedBy } = this;
-    const keyIndex = groupedBy.indexes.length === 1 ? (groupedBy.indexes[0] as number) : -1;
-    const isText = keyIndex >= 0 && typeof values[keyIndex] === "string";
-    const number = table.add(isText ? toMapKey(values[keyIndex]) : toTableKey(groupedBy.select(values)));
-    if (number === groups.length) groups.push({ key: groupedBy.select(values), size: 0, inputs: [] });
-    const group = groups[number] as Group;
-    group.size++;
-    // The key's first string replaces its equal copies, so the garbage collector need not move them.
-    for (const index of this.input.indexes)
-      group.inputs.push(isText && index === keyIndex ? group.key[0] : values[index]);
+  execute(batch: Batch, values: Values, input: number): void {
+    const received = this.getBatchState(batch, this.createReceived);
+    const { row } = this.layout;
+    const [rows, counts]: RunChunk = input === chunkInput ? (values as RunChunk) : [row.select(values), [1]];
+    for (let run = 0; run < counts.length; run++)
+      this.addRun(received, rows, run * row.indexes.length, counts[run] as number);
   }
 
   override async finish(batch: Batch): Promise<void> {
@@ -64,14 +59,33 @@ export class ReducePersistStep extends MapPersistStep {
     groups: [],
   });
 
-  private readonly reduceGroup = (stored: unknown, { size, inputs }: Group): unknown => {
-    const { fields, indexes } = this.input;
-    const width = indexes.length;
-    let value: unknown = stored ?? copyValue(this.reducer.init());
-    for (let row = 0; row < size; row++) {
-      const values = width === 1 ? [inputs[row]] : inputs.slice(row * width, (row + 1) * width);
-      value = this.reducer.reduce(value, new TridentTuple(values, fields));
+  /** Adds `count` tuples with the row that begins at `rows[at]`. */
+  private addRun({ table, groups }: Received, rows: Values, at: number, count: number): void {
+    const { keyWidth } = this.layout;
+    const number = addRowKey(table, rows, at, keyWidth);
+    if (number === groups.length) groups.push({ key: rows.slice(at, at + keyWidth), runs: [] });
+    const { key, runs } = groups[number] as Group;
+    runs.push(count);
+    for (const index of this.input.indexes) {
+      const value = rows[at + index];
+      // The key's first string replaces its equal copies, so the garbage collector need not move them.
+      runs.push(index < keyWidth && typeof value === "string" ? key[index] : value);
     }
+  }
+}
+
+function createReducing(
+  reducer: ReducerAggregator<unknown>,
+  { fields, indexes }: Selection,
+  Tuple: typeof TridentTuple,
+  copy: typeof copyValue,
+): (stored: unknown, group: Group) => unknown {
+  const width = indexes.length;
+  return (stored, { runs }) => {
+    let value: unknown = stored ?? copy(reducer.init());
+    for (let at = 1; at <= runs.length; at += 1 + width)
+      for (let count = runs[at - 1] as number; count > 0; count--)
+        value = reducer.reduce(value, new Tuple(width === 1 ? [runs[at]] : runs.slice(at, at + width), fields));
     return value;
   };
 }

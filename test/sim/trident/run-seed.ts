@@ -12,6 +12,7 @@ import {
   ChangelogMapStateFactory,
   Count,
   DatabaseMapStateFactory,
+  type ReducerAggregator,
   TridentTopology,
 } from "../../../src/trident/index.ts";
 import { chunkLimits } from "../../../src/trident/steps/chunk-writer.ts";
@@ -43,6 +44,8 @@ const lookMs = 500;
 /** The time to wait for a duplicate count to appear. */
 const settleMs = 3000;
 
+const countingReducer: ReducerAggregator<number> = { init: () => 0, reduce: (count) => count + 1 };
+
 const conf: Conf = {
   ...topologyDefaults,
   "topology.message.timeout.secs": 1,
@@ -54,6 +57,7 @@ class Run {
   readonly coordinator: Coordinator;
   readonly #isOpaque: boolean;
   readonly #isChangelog: boolean;
+  readonly #isReducer: boolean;
   readonly #random: SeededRandom;
   readonly #failures: SeededRandom;
   readonly #world: SimulatedWorld;
@@ -66,6 +70,7 @@ class Run {
   constructor(seed: number, { isOpaque, isChangelog = false }: SeedOptions) {
     this.#isChangelog = isChangelog;
     this.#isOpaque = isOpaque;
+    this.#isReducer = seed % 3 === 0;
     this.#random = new SeededRandom(seed, "trident");
     this.#failures = new SeededRandom(seed, "failures");
     this.#world = new SimulatedWorld({ seed, logLevel: "error" });
@@ -162,7 +167,7 @@ class Run {
         ["word"],
       )
       .groupBy(["word"])
-      .persistentAggregate(state, ["word"], new Count(), ["count"])
+      .persistentAggregate(state, ["word"], this.#isReducer ? countingReducer : new Count(), ["count"])
       .parallelismHint(this.#countTasks);
     return topology.build();
   }

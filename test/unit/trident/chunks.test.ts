@@ -14,6 +14,7 @@ import {
   MapGet,
   type MapState,
   MemoryMapStateFactory,
+  type ReducerAggregator,
   type StateFactory,
   TridentTopology,
 } from "../../../src/trident/index.ts";
@@ -95,6 +96,48 @@ describe("a batch with many keys", () => {
       assert.deepEqual(report.results, expected.results);
       assert.ok(countExecuted(report) < countExecuted(expected) / 10, `${countExecuted(report)} tuples`);
     }
+  });
+});
+
+describe("a reducer with a large batch", () => {
+  const history: ReducerAggregator<string> = {
+    init: () => "",
+    reduce: (text, tuple) => `${text}${encodeKey(tuple.getValues())}`,
+  };
+  // Each word comes six times, with runs of equal amounts.
+  const plain = [1, 1, 2, "2", null, null].flatMap((amount) => words.map((word) => [word, "tea", amount]));
+  const withObjects = [...plain, ...awkward.map((key) => [key, "tea", 3]), ["word1", "tea", [4]], ...plain];
+
+  function build(topology: TridentTopology, rows: readonly Values[], key: string[], input: string[]) {
+    return topology
+      .newStream("rows", new FixedBatchSpout(["word", "kind", "amount"], rows.length, ...rows))
+      .groupBy(key)
+      .persistentAggregate(new MemoryMapStateFactory<string>("texts"), input, history, ["text"])
+      .parallelismHint(3);
+  }
+
+  it("gets each key's tuples in their order, as it does without chunks", async () => {
+    for (const [rows, key, input] of [
+      [plain, ["word"], []],
+      [plain, [], []],
+      [plain, ["kind", "word"], ["amount", "word"]],
+      [withObjects, ["word"], ["word", "amount"]],
+    ] as const) {
+      const collect = async () => {
+        const values = await collectOutput((topology) => build(topology, rows, [...key], [...input]).newValuesStream());
+        return values.map(encodeKey).sort();
+      };
+      const chunked = await collect();
+      assert.ok(chunked.length >= (key.length === 0 ? 1 : words.length));
+      assert.deepEqual(chunked, await withoutChunks(collect));
+    }
+  });
+
+  it("gets far fewer tuples", async () => {
+    const topology = new TridentTopology();
+    build(topology, plain, ["word"], ["amount"]);
+    const executed = countExecuted(await new VirtualCluster().complete(topology.build(), quick));
+    assert.ok(executed < plain.length / 4, `${executed} tuples`);
   });
 });
 
