@@ -24,12 +24,12 @@ export async function openState(
   const store = await fenceStore(unfenced, { name, epochKey: `${name}/epoch` });
   const prefix = `${name}/changelog`;
   const [head] = await readHeads(store, [prefix]);
+  const { timers, random } = context.runtime;
   if (conf[changelogKey] !== true) {
     if (head != null && head.end > 0) throw otherFormatError(context, true);
-    return new StoredState(store, name);
+    return new StoredState(store, name, random.uint32());
   }
   if ((head?.end ?? 0) === 0 && (await store.scan(`${name}/value/`)).size > 0) throw otherFormatError(context, false);
-  const { timers, random } = context.runtime;
   return ChangelogState.open({ store, prefix, timers }, random.uint32());
 }
 

@@ -11,7 +11,7 @@ import { equalKeys } from "../topology/equal-keys.ts";
 const toMap = (state: StoredState<unknown>) => new Map(state);
 
 async function openState(store: MemoryStore): Promise<StoredState<unknown>> {
-  const state = new StoredState<unknown>(store, "topology/count-3");
+  const state = new StoredState<unknown>(store, "topology/count-3", 1);
   await state.load();
   return state;
 }
@@ -53,6 +53,22 @@ describe("a stored state", () => {
     await successor.commit(1);
     await paused.commit(0);
     assert.equal((await openState(store)).get("a"), 2);
+  });
+
+  it("iterates and rolls back correctly across a checkpoint that drops deleted keys", async () => {
+    const state = await openState(new MemoryStore());
+    for (let key = 0; key < 3000; key++) state.put(key, key);
+    await state.prepare(0);
+    await state.commit(0);
+    for (let key = 0; key < 2997; key++) state.delete(key);
+    const iterator = Iterator.from(state[Symbol.iterator]());
+    assert.deepEqual(iterator.next().value, [2997, 2997]);
+    await state.prepare(1);
+    state.put(2997, "new");
+    assert.deepEqual(new Map(iterator), new Map([2998, 2999].map((key) => [key, key])));
+    assert.deepEqual([state.size, state.get(2997)], [3, "new"]);
+    await state.rollback();
+    assert.deepEqual(toMap(state), new Map(Array.from({ length: 3000 }, (_, key) => [key, key])));
   });
 
   it("rolls back to the last commit", async () => {
