@@ -6,7 +6,7 @@
 import { connectThrift, type ThriftClient } from "../../network/rpc/index.ts";
 import { isStormLabError } from "../../platform/base/index.ts";
 import { Nimbus, type NimbusSummary } from "../../platform/wire/thrift/index.ts";
-import { pause, type Runtime } from "../../runtime/index.ts";
+import { pause, type Runtime, withTimeout } from "../../runtime/index.ts";
 import type { StormConf } from "../conf/index.ts";
 import { listNimbusSeeds, type NimbusAddress, resolveNimbus } from "../conf/nimbus-addresses.ts";
 import { leaderNotFoundError, type SeedFailure } from "./leader-errors.ts";
@@ -36,22 +36,53 @@ export interface LeaderSearch {
 }
 
 const connectTimeoutMs = 5_000;
+/** How long a seed may be silent before the next one is asked too. A frozen nimbus still accepts connections. */
+const hedgeDelayMs = 500;
 
 /** Rejects with SL-NIMBUS-LEADER-NOT-FOUND, with SL-RPC-ABORTED, or with an error that concerns all seeds. */
 export async function findLeader(search: LeaderSearch): Promise<Leader> {
   for (let retry = 0; ; retry++) {
-    const failures: SeedFailure[] = [];
-    for (const seed of listNimbusSeeds(search.conf)) {
-      const found = await querySeed(search, seed);
-      if ("connection" in found) return found;
-      failures.push(found);
-    }
-    const error = leaderNotFoundError(search.conf.getStrings("nimbus.seeds"), failures);
+    const found = await querySeeds(search);
+    if ("connection" in found) return found;
+    const error = leaderNotFoundError(search.conf.getStrings("nimbus.seeds"), found);
     if (retry >= search.retry.times) throw error;
     const delayMs = retryDelayMs(search.retry, retry, search.runtime.random);
     search.onRetry(error, delayMs);
     await pause(search.runtime.timers, delayMs, search.signal);
     search.signal.throwIfAborted();
+  }
+}
+
+/** Returns the first leader that a seed reports, or else the failures in the order of the seeds. */
+async function querySeeds(search: LeaderSearch): Promise<Leader | SeedFailure[]> {
+  const first = Promise.withResolvers<Leader>();
+  let isOver = false;
+  const query = async (seed: NimbusAddress): Promise<SeedFailure[]> => {
+    const found = await querySeed(search, seed);
+    if (!("connection" in found)) return [found];
+    if (isOver) await found.connection.close();
+    isOver = true;
+    first.resolve(found);
+    return [];
+  };
+  const queries: Promise<SeedFailure[]>[] = [];
+  try {
+    for (const seed of listNimbusSeeds(search.conf)) {
+      if (queries.length > 0)
+        await withTimeout<unknown>(
+          search.runtime.timers,
+          hedgeDelayMs,
+          Promise.race([first.promise, ...queries.slice(-1)]),
+          () => {},
+        );
+      if (isOver) break;
+      const asking = query(seed);
+      asking.catch(first.reject);
+      queries.push(asking);
+    }
+    return await Promise.race([first.promise, Promise.all(queries).then((failures) => failures.flat())]);
+  } finally {
+    isOver = true;
   }
 }
 

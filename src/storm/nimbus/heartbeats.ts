@@ -72,7 +72,8 @@ export class HeartbeatCache {
 
   /**
    * Returns the live executors. An executor without a start time is unassigned, and therefore not alive. The launch
-   * grace period applies only to the supervisors in `present`, which can launch workers.
+   * grace period applies only to the supervisors in `present`, which can launch workers. They also get it for their
+   * first report to a new leader, because they may still be waiting for a frozen one.
    */
   findAlive(
     id: string,
@@ -90,13 +91,16 @@ export class HeartbeatCache {
       assignment.executor_node_port.map(([[first = 0, last = 0], { node }]) => [formatExecutor([first, last]), node]),
     );
     const isStarting = this.#clock.monotonicMs() - this.#start.monotonicMs < rules.launchSecs * 1000;
+    const isNewLeader = this.#clock.monotonicMs() - this.#sinceMs < rules.launchSecs * 1000;
     return executors.filter((executor) => {
       const name = formatExecutor(executor);
       const startSecs = starts.get(name);
       if (startSecs === undefined) return false;
-      if (isStarting && startSecs < this.#start.secs && heartbeats?.has(name) !== true) return true;
+      const isUnheard = heartbeats?.has(name) !== true;
+      if (isStarting && startSecs < this.#start.secs && isUnheard) return true;
       const node = nodes.get(name);
-      if (nowSecs - startSecs < rules.launchSecs && node !== undefined && present.has(node)) return true;
+      const hasGrace = nowSecs - startSecs < rules.launchSecs || (isNewLeader && isUnheard);
+      if (hasGrace && node !== undefined && present.has(node)) return true;
       return this.#clock.monotonicMs() - this.#getLastMs(heartbeats?.get(name), node) < rules.timeoutSecs * 1000;
     });
   }

@@ -46,7 +46,6 @@ export class Observer {
   /** The last time at which there was at most one leader. */
   #oneLeadsMs = 0;
   #leader = "";
-  #ensembleLeader = "";
   /**
    * The leader roles that were already reported. A partitioned leader keeps its role, and must not be reported again.
    */
@@ -107,11 +106,10 @@ export class Observer {
     const { zooKeeper, leaders, world } = this.#cluster;
     for (const [host, server] of zooKeeper.serving) {
       this.tracker.read(server);
-      if (server.role?.mode !== "leader" || host === this.#ensembleLeader) continue;
+      if (server.role?.mode !== "leader") continue;
       if (this.#reportedRoles.has(server.role)) continue;
       // Skip a paused leader, which cannot know yet that it was replaced.
       if (zooKeeper.process(host)?.stopped === true) continue;
-      this.#ensembleLeader = host;
       this.#reportedRoles.add(server.role);
       this.#report(host, { event: "ensemble-leader" });
     }

@@ -61,6 +61,16 @@ describe("the playground's simulation", () => {
     }
   });
 
+  it("reports the ZooKeeper leader after a lost quorum, even if it is the former one", async () => {
+    const listLeaders = async (actions: string, durationSecs: number) =>
+      (await listEvents(actions, durationSecs))
+        .filter(({ event }) => event === "ensemble-leader")
+        .map(({ actor }) => actor);
+    const [leader] = await listLeaders("", 1);
+    const [first, second] = ["zk1", "zk2", "zk3"].filter((host) => host !== leader);
+    assert.deepEqual(await listLeaders(`2 kill ${first}, 3 kill ${second}, 8 heal ${first}`, 12), [leader, leader]);
+  });
+
   it("gives a topology all its workers after its nodes were on the blacklist", async () => {
     const cut = "4.235 partition node3, 5.35 partition node2, 5.505 pause node2, 6.145 kill nimbus1, 8.035 kill zk2";
     const more =

@@ -2,8 +2,8 @@ import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { RunningCluster } from "./running-cluster.ts";
 
-async function startWordCount(seed: number): Promise<RunningCluster> {
-  const running = new RunningCluster(seed, 4);
+async function startWordCount(seed: number, nimbuses = 1): Promise<RunningCluster> {
+  const running = new RunningCluster(seed, 4, nimbuses);
   await running.startDaemons();
   await running.submit();
   await running.world.run({ forMs: 20_000 });
@@ -43,4 +43,24 @@ describe("a cluster that has not run for a while", () => {
     assert.deepEqual(running.slots, slots);
     await running.waitForAcks();
   });
+});
+
+describe("the successor of a paused leader nimbus", () => {
+  for (const hasSupervisors of [true, false])
+    it(`keeps every worker ${hasSupervisors ? "with" : "without"} a supervisor`, async () => {
+      const { world, cluster } = await startWordCount(5, 2);
+      const getPid = (host = "") => cluster.findDaemon(host)?.pid ?? assert.fail(`${host} runs no daemon`);
+      const listPids = () => cluster.workers.map(({ process }) => process.pid);
+      const before = listPids();
+      if (!hasSupervisors) world.kill(getPid("node1"));
+      // Both take a turn, because a client asks the seeds in order.
+      for (const _ of cluster.nimbusHosts) {
+        await world.run({ forMs: 6000 });
+        const leader = getPid(cluster.leaders[0]);
+        world.pause(leader);
+        await world.run({ forMs: 22_000 });
+        assert.deepEqual(listPids(), before);
+        world.resume(leader);
+      }
+    });
 });

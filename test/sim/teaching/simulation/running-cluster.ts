@@ -14,11 +14,11 @@ export class RunningCluster {
   #acks = 0;
 
   /** `workers` is the number of workers that the word count requests. */
-  constructor(seed: number, workers: number) {
+  constructor(seed: number, workers: number, nimbuses = 1) {
     this.cluster = new SimulatedCluster({
       seed,
       nodes: 3,
-      nimbuses: 1,
+      nimbuses,
       zooKeepers: 3,
       timing: getTiming(3),
       log: ({ message }, { host, name }) => this.logs.push(`${host.name} ${name} ${message}`),

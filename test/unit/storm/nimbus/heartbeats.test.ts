@@ -67,14 +67,16 @@ describe("executors, as nimbus sees them,", () => {
     assert.equal(alive({}, []), 2, "who begins to lead has heard of nobody");
   });
 
-  it("get a fresh heartbeat timeout from a new leader", () => {
-    const { clock, cache, alive } = createFixture();
+  it("get a fresh timeout from a new leader, which is longer until a live supervisor has reported them", () => {
+    const { clock, cache, alive, sendHeartbeat } = createFixture();
     clock.ms = 500_000;
     cache.begin();
-    assert.equal(alive(), 2);
+    sendHeartbeat("n1", [[3, 3]]);
     clock.ms = 529_999;
-    assert.equal(alive(), 2);
+    assert.equal(alive({}, []), 2);
     clock.ms = 530_000;
+    assert.deepEqual([alive({}, []), alive()], [0, 1]);
+    clock.ms = 620_000;
     assert.equal(alive(), 0);
   });
 
