@@ -19,12 +19,16 @@ export interface LoadMonitorOptions {
 }
 
 const refreshMs = 1000;
+/** One second holds too few calls of a slow bolt for a steady figure. */
+const busySamplesMax = 5;
 
 export class LoadMonitor {
-  /** The fraction of the last second that was spent running turns. */
+  /** The fraction of the last few seconds that was spent running turns. */
   busyShare = 0;
   readonly #options: LoadMonitorOptions;
   #timer: Timer | null = null;
+  /** The totals at the last measurements, oldest first. A long call delays the timer, so the intervals vary. */
+  readonly #samples: { readonly atMs: number; readonly busyMs: number }[] = [];
   /** The CPU time of the process at the last measurement, or null if the OS does not report it. */
   #cpuMs: number | null = null;
 
@@ -33,6 +37,7 @@ export class LoadMonitor {
   }
 
   start(executors: () => readonly (SpoutExecutor | BoltExecutor)[]): void {
+    this.#samples.push({ atMs: this.#options.runtime.clock.monotonicMs(), busyMs: 0 });
     this.#timer = this.#options.runtime.timers.every(refreshMs, () => this.#refresh(executors()));
   }
 
@@ -49,8 +54,17 @@ export class LoadMonitor {
     const before = this.#cpuMs;
     this.#cpuMs = processes.getCpuMs(processes.pid);
     const hadMs = before === null || this.#cpuMs === null ? refreshMs : this.#cpuMs - before;
-    this.busyShare = Math.min(this.#options.turns.takeBusyMs() / refreshMs, 1);
-    return Math.min(this.busyShare, hadMs / refreshMs);
+    const busyMs = this.#options.turns.takeBusyMs();
+    this.#addSample(busyMs);
+    return Math.min(1, Math.min(busyMs, hadMs) / refreshMs);
+  }
+
+  #addSample(busyMs: number): void {
+    const samples = this.#samples;
+    const now = { atMs: this.#options.runtime.clock.monotonicMs(), busyMs: (samples.at(-1)?.busyMs ?? 0) + busyMs };
+    const [oldest = now] = samples;
+    this.busyShare = Math.min(1, (now.busyMs - oldest.busyMs) / Math.max(1, now.atMs - oldest.atMs));
+    if (samples.push(now) > busySamplesMax) samples.shift();
   }
 
   #refresh(executors: readonly (SpoutExecutor | BoltExecutor)[]): void {

@@ -35,7 +35,7 @@ export type ExecutorSpecificStats = TypeOf<typeof ExecutorSpecificStats>;
 const ExecutorThread = struct("ExecutorThread", {
   /** The thread's index in its worker, starting at 0. */
   number: required(1, i32),
-  /** The percentage of the last second during which the thread was busy. */
+  /** The percentage of the last five seconds during which the thread was busy. */
   busy_percent: required(2, i32),
   /** The number of cores available to the worker. */
   cores: required(3, i32),
