@@ -17,7 +17,6 @@ import type { ServerFacts } from "./zookeeper/server-facts.ts";
 export interface ClusterFacts {
   readonly name: string;
   readonly processes: readonly ProcessDetails[];
-  readonly faults: number;
   readonly servers: readonly ServerFacts[];
   readonly yamls: readonly YamlFacts[];
   /** Null means that the services could not be queried. */
@@ -112,10 +111,9 @@ function describeLoop(
   return report("SL-DOCTOR-WORKER-LOOP", { slot, count, error: reason }, `${logFile}.err`);
 }
 
-function checkProcesses({ name, processes, faults, services }: ClusterFacts): Problem[] {
+function checkProcesses({ name, processes, services }: ClusterFacts): Problem[] {
   const on = (args: string) => `storm-lab ${args} --cluster ${name}`;
   const found: Problem[] = [];
-  if (faults > 0) found.push(warning("SL-DOCTOR-NETWORK-FAULT", { faults }, on("fault list"), on("fault heal")));
   for (const { id, role, state, pid, host, staleListener, javaVersion = 0 } of processes) {
     if (state !== "running") continue;
     if (staleListener !== undefined) {

@@ -13,7 +13,6 @@ import {
   openHealthSource,
   type ProcessRow,
   type ProvisionContext,
-  readNetworkFaults,
 } from "../index.ts";
 import { Attempts } from "./attempts.ts";
 import type { ClusterFacts, ProcessDetails, WorkerExits } from "./cluster-checks.ts";
@@ -50,9 +49,8 @@ export async function gatherClusterFacts(
   const { runtime } = context;
   const { spec, nodes, clientYaml } = layout;
   const attempts = new Attempts(runtime);
-  const [rows, faults, servers, yamls, client, exits, java] = await Promise.all([
+  const [rows, servers, yamls, client, exits, java] = await Promise.all([
     attempts.to("ps", [], () => createSite(context, layout).list()),
-    attempts.to("fault list", [], () => readNetworkFaults(context, layout)),
     gatherServers(runtime, layout, attempts),
     gatherYamls(runtime, machine, layout, attempts),
     readYaml(runtime, machine, { name: clientYaml, file: clientYaml, engine: spec.engine }),
@@ -72,7 +70,6 @@ export async function gatherClusterFacts(
     processes: await Promise.all(
       rows.map(async (row) => ({ ...(await processFacts(runtime, layout, yamls, row)), javaVersion })),
     ),
-    faults: faults.length,
     servers,
     yamls: [...yamls, ...(conf === null ? [client] : [])].map((yaml) => yaml.facts),
     services,

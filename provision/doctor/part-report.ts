@@ -73,7 +73,6 @@ export async function examineParts(
   const seen = checkCluster({
     name: layout.spec.name,
     processes,
-    faults: 0,
     servers: [],
     exits: [],
     health,

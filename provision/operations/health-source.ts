@@ -19,6 +19,7 @@ import type { ClusterLayout, Daemon } from "../cluster/layout.ts";
 import { getClusterServices } from "../cluster/service-daemons.ts";
 import { getTraits } from "../cluster/target-traits.ts";
 import { readIdleStop } from "../idle/idle-files.ts";
+import { readNetworkFaults } from "../processes/fault-file.ts";
 import { findLostCode } from "../processes/lost-code.ts";
 import { getClusterFilePath, getClusterFolder, type ProvisionContext } from "../site/provision-context.ts";
 import type { ProcessRow } from "../site/site.ts";
@@ -69,6 +70,7 @@ export async function openHealthSource(
       const rows = await Promise.all([site.list(), nodeReports?.listOtherProcesses(runtime, layout, whole) ?? []]);
       return rows.flat().map((row) => toProcessFacts(row, getHost(row.node)));
     },
+    readNetworkFaults: () => readNetworkFaults(context, layout),
     probeServices: async () => {
       const services = [
         ...getClusterServices(layout).services,

@@ -80,7 +80,7 @@ async function breakDaemons(lab: ClusterHome): Promise<void> {
 
 async function breakNetwork(lab: ClusterHome): Promise<void> {
   await lab.run(["fault", "partition", "node3"]);
-  await waitForFinding(lab, "NETWORK-FAULT SUPERVISOR ZK-DOWN");
+  await waitForFinding(lab, "NETWORK-FAULT");
   await lab.run(["fault", "heal"]);
   await waitForFinding(lab, "");
 }

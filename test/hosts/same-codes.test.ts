@@ -52,8 +52,6 @@ interface Fault {
   /** Default: `fault heal`. */
   readonly repair?: readonly Step[];
   readonly codes: readonly Name[];
-  /** What only `doctor` finds, in the cluster's files. */
-  readonly inFiles?: readonly Name[];
   readonly needsHosts?: true;
 }
 
@@ -98,11 +96,7 @@ const faults: Readonly<Record<string, Fault>> = {
     codes: ["STOPPED", "STOPPED", "ZK-MAJORITY"],
   },
   "a node is stopped": { cause: ["stop node3"], repair: ["start node3"], codes: ["NODE-STOPPED"] },
-  "a node is cut off": {
-    cause: ["fault partition node3"],
-    codes: ["SUPERVISOR", "ZK-DOWN"],
-    inFiles: ["NETWORK-FAULT"],
-  },
+  "a node is cut off": { cause: ["fault partition node3"], codes: ["NETWORK-FAULT"] },
   "a firewall blocks a host": {
     cause: [asRoot("iptables -A INPUT -i eth0 -p tcp ! --dport 22 -j REJECT --reject-with icmp-host-prohibited")],
     repair: [asRoot("iptables -F")],
@@ -159,12 +153,12 @@ for (const [title, open] of Object.entries({ "a local cluster": openLocalCluster
     });
     after(() => resources.disposeAsync());
 
-    for (const [name, { cause, repair = ["fault heal"], codes, inFiles, needsHosts }] of Object.entries(faults)) {
+    for (const [name, { cause, repair = ["fault heal"], codes, needsHosts }] of Object.entries(faults)) {
       if (needsHosts && open !== openHostsCluster) continue;
       it(`when ${name}`, async () => {
         await requireCodes(target, []);
         await run(target, cause);
-        await requireCodes(target, codes, inFiles).finally(() => run(target, repair));
+        await requireCodes(target, codes).finally(() => run(target, repair));
       });
     }
   });
@@ -181,7 +175,7 @@ async function run(target: Target, steps: readonly Step[]): Promise<void> {
 }
 
 /** Waits until each view has exactly these codes. */
-async function requireCodes(target: Target, codes: readonly Name[], inFiles: readonly Name[] = []): Promise<void> {
+async function requireCodes(target: Target, codes: readonly Name[]): Promise<void> {
   const runForCodes = async (command: string) => {
     await using child = target.start([command, "-o", "json"]);
     await child.exit(timeouts.cluster);
@@ -192,7 +186,7 @@ async function requireCodes(target: Target, codes: readonly Name[], inFiles: rea
   await requireView("the dashboard", codes, async () => readScreen(target.dashboard.text, codes));
   await requireView("status", codes, () => runForCodes("status"));
   const runDoctor = async () => (await runForCodes("doctor")).filter((code) => !ofTestMachine.includes(code as Name));
-  await requireView("doctor", [...codes, ...inFiles], runDoctor);
+  await requireView("doctor", codes, runDoctor);
 }
 
 async function requireView(view: string, codes: readonly Name[], read: () => Promise<string[]>): Promise<void> {

@@ -33,7 +33,7 @@ export const dashboardSize = { columns: 240, rows: 60 };
 
 function breakDaemon(how: string, daemon: string, node: string, label: string): Fault {
   const subject = { role: daemon.slice(0, -1), daemon, node };
-  const commands = [`fault ${how} ${how === "partition" ? node : daemon}`];
+  const commands = [`fault ${how} ${daemon}`];
   return { commands, repair: "fault heal", severity: "error", subject, sentence: daemon, label };
 }
 
@@ -45,11 +45,7 @@ function submit(mistake: string, severity: Severity, sentence: string, options =
 
 export const faults = {
   "a bolt never acks": submit("no-ack", "error", '100% of the tuples from "numbers" .*"sink" is probably not acking'),
-  "a bolt fails every tenth tuple": submit(
-    "fails",
-    "warning",
-    '% of the tuples from "numbers" .*"sink" is failing them',
-  ),
+  "a bolt fails every tenth tuple": submit("fails", "warning", '% of the tuples from "numbers" .*"sink" failed them'),
   "a bolt throws": submit(
     "throws",
     "error",
@@ -69,7 +65,14 @@ export const faults = {
   "DRPC is paused": breakDaemon("pause", "drpc1", "node1", "DRPC"),
   "a supervisor is killed": breakDaemon("kill", "supervisor2", "node3", "supervisor"),
   "a supervisor is paused": breakDaemon("pause", "supervisor1", "node2", "supervisor"),
-  "a node is cut off": breakDaemon("partition", "supervisor2", "node3", "supervisor"),
+  "a node is cut off": {
+    commands: ["fault partition node3"],
+    repair: "fault heal",
+    severity: "error",
+    subject: { role: "host", node: "node3" },
+    sentence: "network partition",
+    label: "supervisor",
+  },
   "nimbus is killed": breakDaemon("kill", "nimbus1", "node1", "nimbus"),
   "nimbus is paused": breakDaemon("pause", "nimbus1", "node1", "nimbus"),
   "a ZooKeeper server is killed": breakDaemon("kill", "zookeeper2", "node2", "ZooKeeper"),

@@ -46,7 +46,8 @@ export async function examineCluster(context: FileContext, yaml: CheckedYaml): P
   const probes = [...zooKeepers, ...seeds, ...nimbuses, ...slots, ...drpcPorts];
   const daemons = createHandBuiltSource(runtime, yaml.conf).daemons.map((daemon) => {
     const probe = probes.find(({ host, port }) => host === daemon.address?.host && port === daemon.address.port);
-    return { ...daemon, isCutOff: probe !== undefined && isCutOff(probe), isRefused: probe?.state === "closed" };
+    if (probe?.state === "closed") return { ...daemon, connectFailure: "refused" as const };
+    return probe !== undefined && isCutOff(probe) ? { ...daemon, connectFailure: "unreachable" as const } : daemon;
   });
   const [services, health] = await Promise.all([
     isLive ? attempts.to(file, null, () => gatherServiceFacts(runtime, conf)) : null,

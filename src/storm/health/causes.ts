@@ -3,7 +3,7 @@
  * explains, because the advice for a symptom would mislead. This code is pure.
  */
 import type { Problem, ProblemCode } from "./problem.ts";
-import { selectProblems } from "./report.ts";
+import { compareSeverity, selectProblems } from "./report.ts";
 
 /** A code without its prefix. */
 type Name<Code = ProblemCode> = Code extends `SL-DOCTOR-${infer Rest}` ? Rest : never;
@@ -24,19 +24,27 @@ const ofRole =
 const ofZooKeeper: Condition = (cause, symptom) => hasRole(cause, "zookeeper") && hasRole(symptom, "zookeeper");
 const ofNamedDaemon: Condition = ({ values }, symptom) =>
   hasRole(symptom, String(values.daemon ?? values.process).toLowerCase());
+const replacesUnknownCause: Condition = (cause, symptom) =>
+  symptom.values.kind === "unknown" &&
+  compareSeverity(cause, symptom) <= 0 &&
+  selectProblems([cause], { topology: String(symptom.values.topology) }).length > 0;
 
 const noQuorum: readonly Name[] = ["ZK-MAJORITY", "ZK-APART"];
 /** What the doctor finds when it acts as a client of a cluster without ZooKeeper. */
 const withoutZooKeeper: readonly Name[] = ["ZK-UNREACHABLE", "ZK-ROOT", "NIMBUS-NAME"];
+/** The root causes beside which a lost quorum is still reported, because it also stops the rest of the cluster. */
+const ofSomeNodes: readonly Name[] = ["NODE-STOPPED", "NETWORK-FAULT"];
 const wrongNetwork: readonly Name[] = ["HOST-UNREACHABLE", "HOST-LOOPBACK", "HOST-FOREIGN"];
 
 const table: readonly Row[] = [
   // The whole cluster, or a whole host.
   [["FILES-MISSING", "FILES-DELETED", "CLUSTER-IDLE"], "all", (_, { code }) => code !== "SL-DOCTOR-DISK"],
-  ["root", [...noQuorum, "SILENT", "SUPERVISOR", "ZK-DOWN", "NIMBUS-LEADER", "DRPC-FUNCTION", "DRPC-UNSERVED"]],
+  ["root", ["ZK-MAJORITY"], (cause, { values }) => values.servers === 1 || !isAmong(ofSomeNodes, cause)],
+  ["root", ["ZK-APART", "SILENT", "SUPERVISOR", "ZK-DOWN", "NIMBUS-LEADER", "DRPC-FUNCTION", "DRPC-UNSERVED"]],
   ["root", ["WORKER-SILENT", "SLOTS", "UNSCHEDULED", "TOPOLOGY-HOST", "UNREAD", "UNREACHED"]],
   ["root", [...withoutZooKeeper, ...wrongNetwork, "UNCHECKED", "OLD-ADDRESS", "ZK-LOOPBACK"]],
   ["root", ["STOPPED"], (_, { values }) => values.othersOnNode === 0],
+  [["NETWORK-FAULT"], ["NODE-STOPPED"], (cause, { values }) => isRoot(cause) && "silent" in values],
   [["UNREACHED"], ["UNCHECKED"]],
   [["UNREACHED"], ["UNREACHED"], (cause, symptom) => !isRoot(symptom) && withSame("nodes")(cause, symptom)],
   [["HOSTS-FILE", "HOST-MOVED"], ["HOST-FIREWALL"]],
@@ -60,6 +68,7 @@ const table: readonly Row[] = [
 
   // Topologies. The line that lacks an ack says more than the counts do.
   [["ACK-WRONG"], ["TUPLES-UNACKED"], ofSameSubject],
+  [["ACK-WRONG", "CALL-ENDLESS", "PAUSED"], ["TUPLES-FAILED"], replacesUnknownCause],
   [["TUPLES-STUCK"], ["CALL-ENDLESS"], ofSameSubject],
   [["WORKER-LOOP"], ["STARTING"]],
 

@@ -2,7 +2,7 @@
 
 import { retryProbe } from "../../platform/base/index.ts";
 import { type ClusterSummary, NotAliveException } from "../../platform/wire/thrift/index.ts";
-import type { Runtime } from "../../runtime/index.ts";
+import { pause, type Runtime } from "../../runtime/index.ts";
 import { isService } from "../../services/index.ts";
 import { listAllSqliteFiles } from "../topology/states.ts";
 import {
@@ -26,13 +26,18 @@ import { fetchDrpcFunctions, fetchTopologyFacts } from "./topology-facts.ts";
  */
 export type Depth = "quick" | "machines" | "files";
 
+type ProbedDaemon = DaemonFacts & ProbeResult;
+
+/** The time that an election takes once the old leader is known to be gone. */
+const electionMs = 1000;
+
 /** Rejects only with the errors of `source`. */
 export async function collectFacts(
   runtime: Runtime,
   source: HealthSource,
   depth: Depth = "quick",
 ): Promise<HealthFacts> {
-  const facts = await askDaemons(runtime, source);
+  const facts = await askDaemons(runtime, source, depth);
   if (depth === "quick") return facts;
   const isNetworkDue = () => depth === "files" || findSeverity(findProblems(facts)) !== null;
   const found = await Promise.all([
@@ -42,11 +47,11 @@ export async function collectFacts(
   return { ...facts, machineProblems: found.flat() };
 }
 
-async function askDaemons(runtime: Runtime, source: HealthSource): Promise<HealthFacts> {
+async function askDaemons(runtime: Runtime, source: HealthSource, depth: Depth): Promise<HealthFacts> {
   const listing = source.listProcesses?.() ?? Promise.resolve([]);
   const [processes, probed, otherNimbus = null, outsideSurvey] = await Promise.all([
     listing,
-    probeDaemons(runtime, source, listing),
+    probeDaemons(runtime, source, listing).then((all) => (depth === "quick" ? all : awaitElections(runtime, all))),
     source.findOtherNimbus?.(listing),
     source.isInside ? null : source.surveyHosts?.(),
   ]);
@@ -73,6 +78,7 @@ async function askDaemons(runtime: Runtime, source: HealthSource): Promise<Healt
     stateFiles: (isWaiting ? await source.queryState(listAllSqliteFiles) : null) ?? [],
     lostCode: (mayLackCode ? await source.findLostCode?.() : null) ?? [],
     otherNimbus,
+    networkFaults: (await source.readNetworkFaults?.()) ?? [],
     idleStop: (await source.readIdleStop?.()) ?? null,
     survey: (isSurveyDue ? await source.surveyHosts?.() : outsideSurvey) ?? null,
   };
@@ -85,7 +91,7 @@ async function probeDaemons(
   runtime: Runtime,
   source: HealthSource,
   listing: Promise<HealthFacts["processes"]>,
-): Promise<(DaemonFacts & ProbeResult)[]> {
+): Promise<ProbedDaemon[]> {
   const getState = async ({ id }: ExpectedDaemon) => (await listing).find((each) => each.id === id)?.state ?? "unknown";
   const mayRun = async (daemon: ExpectedDaemon) => ["running", "unknown"].includes(await getState(daemon));
   const probe = async (daemon: ExpectedDaemon) => {
@@ -104,6 +110,17 @@ async function probeDaemons(
     ),
   ]);
   return daemons.map((daemon) => ({ ...daemon, responds: services?.get(daemon.role) ?? daemon.responds }));
+}
+
+/** Probes the daemons that know no leader again, so that an election in progress isn't reported as a fault. */
+async function awaitElections(runtime: Runtime, daemons: readonly ProbedDaemon[]): Promise<readonly ProbedDaemon[]> {
+  const servers = daemons.filter(({ role }) => role === "zookeeper");
+  const canElect = 2 * servers.filter(({ responds }) => responds).length > servers.length;
+  if (!canElect || !daemons.some(({ mode }) => mode === "looking")) return daemons;
+  await pause(runtime.timers, electionMs);
+  const probeAgain = async (daemon: ProbedDaemon) =>
+    daemon.mode === "looking" ? { ...daemon, ...(await probeDaemon(runtime, daemon)) } : daemon;
+  return Promise.all(daemons.map(probeAgain));
 }
 
 /** A topology that has ended meanwhile is removed from the summary. */

@@ -71,7 +71,7 @@ function reportHalted(daemon: DaemonFacts, { daemons }: HealthFacts): Problem {
  */
 function isDown(daemon: DaemonFacts, { isInside, daemons }: HealthFacts): boolean {
   if (isHalted(daemon)) return true;
-  if (daemon.responds !== false || daemon.isCutOff) return false;
+  if (daemon.responds !== false || daemon.connectFailure === "unreachable") return false;
   return isInside || (daemon.process !== "running" && daemons.some(({ responds }) => responds === true));
 }
 
@@ -91,7 +91,7 @@ function checkResponse(daemon: DaemonFacts, facts: HealthFacts): Problem[] {
       ),
     ];
   // The doctor reports why its connection did not get there.
-  if (daemon.isCutOff) return [];
+  if (daemon.connectFailure === "unreachable") return [];
   if (process === "lost" && responds !== true) return [createProblem("unknown", "SL-DOCTOR-SILENT", subject, values)];
   if (responds !== false) return [];
   const { title, externalAddress: address } = daemon;
@@ -101,7 +101,7 @@ function checkResponse(daemon: DaemonFacts, facts: HealthFacts): Problem[] {
   // Suggest `doctor`, because only a CLI command can inspect processes on another host.
   const ofManaged = process === "unknown" ? "doctor" : logs;
   const next = isManaged ? ofManaged : advise(suggestStartOn(node));
-  const severity = daemon.isRefused || isDown(daemon, facts) ? "error" : "unknown";
+  const severity = daemon.connectFailure === "refused" || isDown(daemon, facts) ? "error" : "unknown";
   return [createProblem(severity, "SL-DOCTOR-SILENT", subject, values, next)];
 }
 

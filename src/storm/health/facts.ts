@@ -3,6 +3,7 @@
 import type { Hint } from "../../platform/base/index.ts";
 import type { Text } from "../../platform/i18n/index.ts";
 import type { ClusterSummary, DRPCStatus, TopologyInfo, TopologySummary } from "../../platform/wire/thrift/index.ts";
+import type { NetworkFault } from "../../runtime/index.ts";
 import type { ServerMode } from "../../zookeeper/index.ts";
 import { formatSlot } from "../client/slot-names.ts";
 import type { Conf, LastingRecords, SqliteFileRecord } from "../topology/states.ts";
@@ -29,10 +30,11 @@ export interface ExpectedDaemon {
   readonly isManaged: boolean;
   /** The `host:port` of a user-managed service. It is probed from a node, with the credentials in cluster.yaml. */
   readonly externalAddress?: string;
-  /** Set if a connection to `address` has just failed to get there. The daemon is not probed again. */
-  readonly isCutOff?: boolean;
-  /** Set if its host has just refused a connection to `address`, so the fault isn't in the observer's network. */
-  readonly isRefused?: boolean;
+  /**
+   * How a connection to `address` has just failed. `unreachable`: it didn't get there, so the daemon isn't probed
+   * again. `refused`: the host answered, so the fault isn't in the observer's network.
+   */
+  readonly connectFailure?: "unreachable" | "refused" | undefined;
 }
 
 /** `lost`: its host cannot be reached. `unknown`: the observer has no access to the processes of that host. */
@@ -115,6 +117,8 @@ export interface HealthFacts {
   readonly survey: HostSurvey | null;
   /** Full disks, out-of-memory kills and firewalls. Absent at the depth `quick`. */
   readonly machineProblems?: readonly Problem[];
+  /** The partitions and delays that `storm-lab fault` has injected. Default: none. */
+  readonly networkFaults?: readonly NetworkFault[];
   /** Set if the cluster was stopped for being idle, and has not been started since. */
   readonly idleStop?: IdleStop | null;
 }

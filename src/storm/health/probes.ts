@@ -25,10 +25,10 @@ const responseLengthMax = 1024 * 1024;
 /** Never rejects. */
 export async function probeDaemon(
   runtime: Runtime,
-  { role, host, address, isCutOff }: ExpectedDaemon,
+  { role, host, address, connectFailure }: ExpectedDaemon,
 ): Promise<ProbeResult> {
   if (address === null) return { responds: null };
-  if (isCutOff) return { responds: false };
+  if (connectFailure === "unreachable") return { responds: false };
   if (role === "nimbus") return probeNimbus(runtime, address, host);
   if (role === "zookeeper") {
     const mode = await askServerMode(runtime, address);

@@ -3,10 +3,12 @@
  * workers fail at once, and advice for any one of them would mislead. This code is pure.
  */
 import { formatLocalTime } from "../../platform/base/index.ts";
-import { fillText, joinNames } from "../../platform/i18n/index.ts";
+import { fillText, joinNames, type Text } from "../../platform/i18n/index.ts";
+import type { NetworkFault } from "../../runtime/index.ts";
 import type { DaemonFacts, HealthFacts } from "./facts.ts";
 import { findHostProblem } from "./host-rules.ts";
 import { createProblem, type Problem } from "./problem.ts";
+import type { Severity } from "./report.ts";
 import { findOwnReport } from "./stale-addresses.ts";
 import { addressPhrases } from "./texts/host-texts.ts";
 
@@ -20,6 +22,20 @@ export function findRootCauses(facts: HealthFacts): Problem[] {
     facts,
   );
   return cause === null ? [] : [{ ...cause, symptoms: [] }];
+}
+
+/** A partition is a root cause beside any other, because it is known rather than inferred, and healed separately. */
+export function reportNetworkFault({ id, kind, a, b, delayMs }: NetworkFault): Problem {
+  const report = (severity: Severity, fault: Text) =>
+    createProblem(
+      severity,
+      "SL-DOCTOR-NETWORK-FAULT",
+      toSubject(a),
+      { fault, a: a.join(", "), b: b.join(", ") },
+      `fault heal ${id}`,
+    );
+  if (kind === "delay") return report("warning", { en: `delay of ${delayMs} ms`, zh: `网络延迟（${delayMs} ms）` });
+  return { ...report("error", { en: "network partition", zh: "网络分区" }), symptoms: [] };
 }
 
 function chooseRootCause(nodes: Nodes, facts: HealthFacts): Problem | null {

@@ -13,7 +13,7 @@ import { findMistakes } from "./mistake-rules.ts";
 import { createProblem, describeProblem, type Problem } from "./problem.ts";
 import { compareSeverity, type HealthReport } from "./report.ts";
 import { findLastingProblems } from "./result-rules.ts";
-import { findRootCauses } from "./root-cause.ts";
+import { findRootCauses, reportNetworkFault } from "./root-cause.ts";
 import { findRouteProblems } from "./route-rules.ts";
 import { findTupleProblems } from "./tuple-rules.ts";
 import { findWorkerProblems, isStarting } from "./worker-rules.ts";
@@ -27,6 +27,7 @@ export function findProblems(facts: HealthFacts): Problem[] {
 export function applyRules(facts: HealthFacts): Problem[] {
   return [
     ...findRootCauses(facts),
+    ...(facts.networkFaults ?? []).map(reportNetworkFault),
     ...(facts.machineProblems ?? []),
     ...findDaemonProblems(facts),
     ...findTopologyProblems(facts),

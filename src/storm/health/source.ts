@@ -1,6 +1,6 @@
 /** Defines the input of a health check: the information about a cluster that is available before probing it. */
 
-import type { Runtime } from "../../runtime/index.ts";
+import type { NetworkFault, Runtime } from "../../runtime/index.ts";
 import { parseConnectString } from "../../zookeeper/index.ts";
 import { getConnectString, listDrpcHosts, listNimbusSeeds, type StormConf } from "../conf/index.ts";
 import type { TransactionalState } from "../topology/states.ts";
@@ -24,6 +24,7 @@ export interface HealthSource {
   probeServices?(): Promise<ReadonlyMap<string, boolean>>;
   findLostCode?(): Promise<HealthFacts["lostCode"]>;
   findOtherNimbus?(processes: Promise<readonly ProcessFacts[]>): Promise<string | null>;
+  readNetworkFaults?(): Promise<readonly NetworkFault[]>;
   readIdleStop?(): Promise<IdleStop | null>;
   surveyHosts?(): Promise<HealthFacts["survey"]>;
   /** Looks for full disks, and for out-of-memory kills of the stopped daemons. */

@@ -7,7 +7,7 @@ import { findUnackedTuples } from "./ack-rules.ts";
 import { type HealthFacts, isFromApacheNimbus, isHalted, type TopologyFacts } from "./facts.ts";
 import { createProblem, type Problem } from "./problem.ts";
 import type { Severity } from "./report.ts";
-import { causeTexts, periodTexts } from "./texts/cause-texts.ts";
+import { causeTexts, lastFailureText, periodTexts } from "./texts/cause-texts.ts";
 import { countExecutor, countTuples, listDownstream, type TupleCounts } from "./tuple-counts.ts";
 
 interface Cause {
@@ -137,11 +137,14 @@ function reportFailures(
     node: outage.lostNode ?? "",
   };
   const texts = causeTexts[cause.kind];
+  const what = fillText(texts.what, details);
+  const seconds = getFailureAgeSecs(spout) ?? 0;
+  const dated = seconds < idleSecs ? what : fillText(lastFailureText, { cause: what, seconds });
   return createProblem(
     severity,
     "SL-DOCTOR-TUPLES-FAILED",
     { topology: info.name, component: id },
-    { ...values, component: names.get(spout.id) ?? spout.id, cause: fillText(texts.what, details) },
+    { ...values, component: names.get(spout.id) ?? spout.id, cause: dated, kind: cause.kind },
     { text: fillText(texts.next, details), commands: [] },
   );
 }

@@ -63,7 +63,7 @@ export function findFailedDownload(topology: TopologyFacts, facts: HealthFacts):
   const [newest] = errors.get("__system") ?? [];
   if (newest === undefined || !isDownloadError(newest) || now_secs - newest.error_time_secs > downloadReportSecs)
     return undefined;
-  // An error of a task shows that its worker has got the code since.
+  // Any later error from that host comes from a running worker, so the download has succeeded.
   const hasRunSince = ({ host, error_time_secs }: ErrorInfo) =>
     host === newest.host && error_time_secs > newest.error_time_secs;
   if ([...errors.values()].flat().some(hasRunSince)) return undefined;
@@ -113,9 +113,7 @@ function explainNoWorker(topology: TopologyFacts, facts: HealthFacts): Problem[]
   const missingStates = findMissingStates(topology, facts);
   if (missingStates.length > 0) return missingStates;
   const host = topology.conf[topologyHostKey];
-  const free = (facts.summary?.supervisors ?? []).flatMap((each) =>
-    each.num_workers > each.num_used_workers ? each.host : [],
-  );
+  const free = [...new Set(listFreeSlots(facts))];
   if (typeof host === "string" && !free.includes(host))
     return [
       createProblem("error", "SL-DOCTOR-TOPOLOGY-HOST", subject, {
@@ -150,12 +148,12 @@ function findMissingStates({ summary: { id, name }, conf }: TopologyFacts, facts
 /** Apache's nimbus does not report a shortage of slots, so in that case the slots are counted here. */
 function lacksSlots(topology: TopologyFacts, facts: HealthFacts): boolean {
   const { sched_detail, num_workers } = topology.summary;
-  return sched_detail?.lacksSlots ?? (countFreeSlots(facts) === 0 && num_workers < countWantedWorkers(topology));
+  return sched_detail?.lacksSlots ?? (listFreeSlots(facts).length === 0 && num_workers < countWantedWorkers(topology));
 }
 
 function reportSlots(topology: TopologyFacts, facts: HealthFacts): Problem {
   const { name, num_workers: workers } = topology.summary;
-  const values = { topology: name, workers, wanted: countWantedWorkers(topology), free: countFreeSlots(facts) };
+  const values = { topology: name, workers, wanted: countWantedWorkers(topology), free: listFreeSlots(facts).length };
   const next = adviseOnSlots(name, values.wanted - workers - values.free, facts);
   return createProblem(workers === 0 ? "error" : "warning", "SL-DOCTOR-SLOTS", { topology: name }, values, next);
 }
@@ -164,15 +162,18 @@ function countWantedWorkers({ info, conf }: TopologyFacts): number {
   return info.wanted_workers ?? Number(conf["topology.workers"] ?? 1);
 }
 
-/** A supervisor reports a slot as used only once its worker runs, so the assigned slots count too. */
-function countFreeSlots({ summary, topologies }: HealthFacts): number {
+/**
+ * Returns the host of each free slot. A supervisor reports a slot as used only once its worker runs, so the assigned
+ * slots count too.
+ */
+function listFreeSlots({ summary, topologies }: HealthFacts): string[] {
   const executors = topologies.flatMap(({ info }) => info.executors);
   const byHost = Map.groupBy(summary?.supervisors ?? [], ({ host }) => host);
-  return [...byHost].reduce((free, [host, supervisors]) => {
+  return [...byHost].flatMap(([host, supervisors]) => {
     const sum = (key: "num_workers" | "num_used_workers") => supervisors.reduce((total, each) => total + each[key], 0);
     const assigned = new Set(executors.filter((each) => each.host === host).map(({ port }) => port)).size;
-    return free + Math.max(0, sum("num_workers") - Math.max(assigned, sum("num_used_workers")));
-  }, 0);
+    return Array.from({ length: sum("num_workers") - Math.max(assigned, sum("num_used_workers")) }, () => host);
+  });
 }
 
 export function isManaged({ daemons }: HealthFacts): boolean {

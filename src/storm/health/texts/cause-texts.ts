@@ -6,6 +6,12 @@ export const periodTexts = {
   ":all-time": { en: "since the worker started", zh: "worker 启动以来" },
 } as const;
 
+/** Added to a cause if the failures have stopped. */
+export const lastFailureText = {
+  en: "{cause}; the last failure was {seconds} s ago",
+  zh: "{cause}；最近一次失败在 {seconds} 秒前",
+} as const;
+
 const tooSlow = {
   en: 'bolt "{bolt}" is probably too slow, so they time out',
   zh: "很可能是 {bolt} 处理太慢，导致 tuple 超时",
@@ -15,7 +21,7 @@ const whenRunning = { en: "check again when all workers are running", zh: "请�
 /** The causes for which the counters have evidence, each with the next step. */
 export const causeTexts = {
   failed: {
-    what: { en: 'bolt "{bolt}" is failing them', zh: "这些 tuple 被 {bolt} 标记为失败" },
+    what: { en: 'bolt "{bolt}" failed them', zh: "这些 tuple 被 {bolt} 标记为失败" },
     next: {
       en: "look for fail() or a FailedException in {bolt}; to skip a bad tuple, ack it",
       zh: "在 {bolt} 里查找 fail() 或 FailedException；要跳过有问题的 tuple，请 ack 它",

@@ -16,6 +16,14 @@ export const daemonTexts = {
     },
     hint: { en: "storm-lab resume", zh: "storm-lab resume" },
   },
+  "SL-DOCTOR-NETWORK-FAULT": {
+    what: { en: "an injected {fault} is active between {a} and {b}", zh: "{a} 与 {b} 之间存在注入的{fault}" },
+    why: {
+      en: "it was injected with `storm-lab fault partition` or `storm-lab fault delay` and has not been healed",
+      zh: "该故障由 `storm-lab fault partition` 或 `storm-lab fault delay` 注入，尚未恢复",
+    },
+    hint: { en: "storm-lab fault heal", zh: "storm-lab fault heal" },
+  },
   "SL-DOCTOR-SUPERVISOR": {
     what: {
       en: "{process} is running but is not registered with nimbus",
@@ -26,8 +34,8 @@ export const daemonTexts = {
       zh: "其 ZooKeeper 会话已断开，或其 storm.yaml 指定了不同的 ZooKeeper 或 storm.zookeeper.root",
     },
     hint: {
-      en: "check its log and `storm-lab fault list`, and compare its storm.yaml with the one on nimbus",
-      zh: "请查看其日志和 `storm-lab fault list`，并与 nimbus 的 storm.yaml 进行比较",
+      en: "check its log, and compare its storm.yaml with the one on nimbus",
+      zh: "请查看其日志，并与 nimbus 的 storm.yaml 进行比较",
     },
   },
   "SL-DOCTOR-CODE-LOST": {

@@ -35,3 +35,19 @@ it("a healthy cluster shows no problem during a submit, two rebalances and a qui
   cluster.zooKeeper.kill("zk1");
   assert.match((await watch(2, 1000)).join(), /zookeeper1 on \S+ is not responding/);
 });
+
+it("a ZooKeeper election isn't reported as a lack of a leader", async () => {
+  const running = new RunningCluster(1, 1);
+  const { cluster, world } = running;
+  await running.startDaemons();
+  const { runtime } = world.start({ host: "laptop", name: "status" });
+  const source = { ...createHandBuiltSource(runtime, cluster.createConf("laptop")), isInside: true };
+  const listModes = () => [...cluster.zooKeeper.serving].map(([host, { role }]) => ({ host, mode: role?.mode }));
+  cluster.zooKeeper.kill(listModes().find(({ mode }) => mode === "leader")?.host ?? assert.fail("no server leads"));
+  await world.run({ forMs: 20 });
+  const facts = await world.finish(collectFacts(runtime, source, "machines"), { what: "the diagnosis" });
+  assert.deepEqual(
+    buildHealthReport(facts, "").problems.map(({ code }) => code),
+    ["SL-DOCTOR-SILENT"],
+  );
+});

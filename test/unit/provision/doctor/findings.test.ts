@@ -161,7 +161,6 @@ const faults: Readonly<Record<Exclude<TopologyCode, Unasked | Talked | OfFiles |
       processes: [{ ...good.supervisor, javaVersion: 17 }],
       services: { ...good.services, memory: { ...good.services.memory, hostsWithoutJava: [good.supervisor.host] } },
     }),
-  "SL-DOCTOR-NETWORK-FAULT": () => onCluster({ faults: 2 }),
   "SL-DOCTOR-REFUSED": () => onCluster({ refused: [{ address: "10.0.0.9", port: 6627, service: "nimbus", atMs: 0 }] }),
   "SL-DOCTOR-SUPERVISOR-ID": () =>
     onCluster({ yamls: [createYamlFacts("node2"), createYamlFacts("node3", { supervisorId: "id-of-node2" })] }),

@@ -91,7 +91,6 @@ export const supervisor: ProcessDetails = {
 export const cluster: ClusterFacts = {
   name: "classroom",
   processes: [supervisor],
-  faults: 0,
   servers,
   yamls: [createYamlFacts("node1"), createYamlFacts("node2"), createYamlFacts("node3")],
   services,

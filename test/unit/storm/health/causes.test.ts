@@ -37,3 +37,12 @@ it("blames a firewall for a lost quorum, unless a wrong address makes it look li
   assert.deepEqual(listCodes(apart, firewall), [firewall.code]);
   assert.deepEqual(listCodes(apart, firewall, address), [address.code]);
 });
+
+it("calls the cause of failed tuples unknown only while no problem of that topology explains them", () => {
+  const failed = (topology: string, kind: string) =>
+    create("SL-DOCTOR-TUPLES-FAILED", { subject: { topology, component: "spout" }, values: { topology, kind } });
+  const noAck = create("SL-DOCTOR-ACK-WRONG", { subject: { topology: "a", component: "bolt" } });
+  const kept = [noAck, failed("a", "slow"), failed("b", "unknown")];
+  assert.deepEqual(withoutSymptoms([...kept, failed("a", "unknown")]), kept);
+  assert.equal(withoutSymptoms([{ ...noAck, severity: "info" }, failed("a", "unknown")]).length, 2);
+});

@@ -111,6 +111,10 @@ const cases: Record<string, readonly [facts: HealthFacts, expected: string, text
     withDaemons(/zookeeper2|supervisor1|drpc/, stopped),
     "error NODE-STOPPED, error STOPPED",
   ],
+  "a stopped node and another server take the quorum with them": [
+    withDaemons(/zookeeper3/, { mode: "looking" }, withDaemons(/zookeeper[12]|supervisor1/, stopped)),
+    "error NODE-STOPPED, error ZK-MAJORITY, error STOPPED",
+  ],
   "a host is off": [
     on(survey({ addresses: withoutNode2 }), withDaemons(onNode2, lost, noWorker)),
     "error HOST-DOWN",

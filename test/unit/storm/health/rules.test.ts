@@ -32,6 +32,9 @@ const noLeader = withDaemons(/nimbus/, { responds: true, mode: "looking" }, noNi
 
 const unserved = withDaemons(/drpc/, drpcStates.empty, withTopology({}, { drpcFunctions: ["f"] }));
 
+const partition = { id: 2, kind: "partition", a: ["node2"], b: ["node1", "node3"], delayMs: 0 } as const;
+const noSupervisor = withDaemons(/supervisor/, { responds: false });
+
 const daemonCases: readonly Case[] = [
   ["nothing is wrong", healthy, ""],
   ["a daemon is killed", withDaemons(/drpc/, stopped), "error STOPPED drpc1", /storm-lab start drpc1 --cluster c$/],
@@ -47,7 +50,7 @@ const daemonCases: readonly Case[] = [
     withDaemons(/drpc/, { responds: false, externalAddress: "node1:6379" }),
     "error OWN-SERVER drpc1",
   ],
-  ["nimbus lacks a supervisor", withDaemons(/supervisor/, { responds: false }), "error SUPERVISOR supervisor1"],
+  ["nimbus lacks a supervisor", noSupervisor, "error SUPERVISOR supervisor1"],
   ["a disk is full", withTopology({}, {}, { problem: "the disk is full" }), "error NO-SLOTS supervisor1"],
   ["a server is cut off", withDaemons(/zookeeper3/, { mode: "looking" }), "error ZK-DOWN zookeeper3"],
   ["the servers elect no leader", noQuorum, "error ZK-APART zookeeper"],
@@ -60,6 +63,18 @@ const daemonCases: readonly Case[] = [
     "storm.yaml has the wrong port for a hand-built cluster's ZooKeeper",
     withDaemons(/zookeeper/, { responds: false }, withDaemons(/./, { isManaged: false, process: "unknown" })),
     "error SILENT zookeeper1, error SILENT zookeeper2, error SILENT zookeeper3",
+  ],
+  [
+    "a partition is injected",
+    withDaemons(/zookeeper2/, { mode: "looking" }, { ...noSupervisor, networkFaults: [partition] }),
+    "error NETWORK-FAULT host",
+    /node2 .*node1, node3\nstorm-lab fault heal 2 --cluster c$/,
+  ],
+  [
+    "a delay explains nothing",
+    { ...noSupervisor, networkFaults: [{ ...partition, kind: "delay", delayMs: 200 }] },
+    "error SUPERVISOR supervisor1, warning NETWORK-FAULT host",
+    /200 ms/,
   ],
   ["no nimbus leads", noLeader, "error NIMBUS-LEADER nimbus"],
   ["nimbus has lost its disk", { ...noLeader, lostCode: [{ id: "wc-1-1", name: "wc" }] }, "error CODE-LOST nimbus"],

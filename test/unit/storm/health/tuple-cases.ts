@@ -1,6 +1,6 @@
 /** The cases of rules.test.ts in which tuples fail or are late. */
 import type { ExecutorSummary } from "../../../../src/platform/wire/thrift/index.ts";
-import { causeTexts } from "../../../../src/storm/health/texts/cause-texts.ts";
+import { causeTexts, lastFailureText } from "../../../../src/storm/health/texts/cause-texts.ts";
 import { createBolt, createSpout, withTopology } from "../../../kit/health-facts.ts";
 import { inOrder, textPattern } from "../../../kit/index.ts";
 import type { Case } from "./rule-case.ts";
@@ -26,6 +26,15 @@ export const tupleCases: readonly Case[] = [
     /^10% .*not ack/,
   ],
   ["a bolt fails some", run(createSpout(tenth), createBolt(tenth)), "warning TUPLES-FAILED wc/b-0", splitFails],
+  [
+    "a bolt failed one tuple minutes ago",
+    run(
+      createSpout({ acked: 2, failed: 1 }, { failure_age_secs: 200 }),
+      createBolt({ executed: 3, acked: 2, failed: 1 }),
+    ),
+    "warning TUPLES-FAILED wc/b-0",
+    textPattern(lastFailureText, { seconds: 200 }),
+  ],
   [
     "that bolt reads another spout",
     run(createSpout(tenth), createBolt({ ...tenth, input: "other" })),

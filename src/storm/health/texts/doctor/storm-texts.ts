@@ -2,14 +2,6 @@
 import type { ProblemText } from "../problem-text.ts";
 
 export const stormTexts = {
-  "SL-DOCTOR-NETWORK-FAULT": {
-    what: { en: "{faults|network fault is|network faults are} active", zh: "当前有 {faults} 个网络故障" },
-    why: {
-      en: "they were injected with `storm-lab fault partition` or `storm-lab fault delay` and have not been healed",
-      zh: "这些故障由 `storm-lab fault partition` 或 `storm-lab fault delay` 注入，尚未恢复",
-    },
-    hint: { en: "storm-lab fault heal", zh: "storm-lab fault heal" },
-  },
   "SL-DOCTOR-REFUSED": {
     what: {
       en: "a connection from {address} to port {ports} was refused within the last hour",
