@@ -21,6 +21,7 @@ import type { Runtime } from "../../runtime/index.ts";
 import { type AuthInfo, openZooKeeper, type ZooKeeperClient } from "../../zookeeper/index.ts";
 import {
   joinLeaderLatch,
+  type LatchParticipant,
   type LeaderLatch,
   type LeaderLatchOptions,
   type Leadership,
@@ -324,7 +325,11 @@ export class ClusterState implements AsyncDisposable {
   }
 
   /** Returns `host:port:tlsPort` of each leader candidate, starting with the leader. */
-  listLeaderQueue(watch?: () => void): Promise<string[]> {
+  async listLeaderQueue(watch?: () => void): Promise<string[]> {
+    return (await this.listLeaderCandidates(watch)).map(({ id }) => id);
+  }
+
+  listLeaderCandidates(watch?: () => void): Promise<LatchParticipant[]> {
     return listLatchParticipants(this.#cache, this.#paths.base("leader-lock"), watch);
   }
 

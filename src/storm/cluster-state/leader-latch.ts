@@ -23,6 +23,13 @@ export interface LeaderLatchOptions {
   readonly onGained: (leadership: Leadership) => void;
 }
 
+export interface LatchParticipant {
+  /** `host:port:tlsPort`. */
+  readonly id: string;
+  /** The name of its znode, which is new each time that it joins the queue. */
+  readonly znode: string;
+}
+
 /** The queue is also polled at this interval, because a watch can be lost. */
 const pollMs = 5000;
 const errorRetryMs = 1000;
@@ -39,14 +46,19 @@ export function joinLeaderLatch(
   return latch;
 }
 
-/** Returns the ids of the candidates for the lock at `path`. The first is the leader. */
-export async function listLatchParticipants(znodes: ZnodeCache, path: string, watch?: () => void): Promise<string[]> {
-  const ids: string[] = [];
+/** Returns the candidates for the lock at `path`. The first is the leader. */
+export async function listLatchParticipants(
+  znodes: ZnodeCache,
+  path: string,
+  watch?: () => void,
+): Promise<LatchParticipant[]> {
+  const participants: LatchParticipant[] = [];
   for (const name of sortCandidates(await znodes.listChildren(path, watch))) {
     const node = await znodes.read(`${path}/${name}`, watch && cacheOnly);
-    if (node !== null && isCandidate(node.stat)) ids.push(node.data?.toString("utf8") ?? "");
+    if (node !== null && isCandidate(node.stat))
+      participants.push({ id: node.data?.toString("utf8") ?? "", znode: name });
   }
-  return ids;
+  return participants;
 }
 
 export class LeaderLatch {

@@ -27,6 +27,7 @@ export function buildResultsView(results: TopologyResults, rowsMax: number): UiR
     printed: results.printed.map((output) => ({
       task: formatTask(output),
       lines: output.lines.map(({ text }) => text),
+      lastTime: output.lines.at(-1)?.time.replace(/\.\d+$/, ""),
     })),
     ...(results.workers.some(({ state }) => state !== "running") && {
       lacksWorkers: true,

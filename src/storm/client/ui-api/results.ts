@@ -50,8 +50,11 @@ export const resultsShape = z.strictObject({
   ),
   /**
    * The last lines that each task printed, oldest first. `task` looks like `count[3]`, and is null outside any task.
+   * `lastTime` is the time of the last line in the worker's log, such as `2026-01-31 12:00:00`.
    */
-  printed: z.array(z.strictObject({ task: z.string().nullable(), lines: z.array(z.string()) })),
+  printed: z.array(
+    z.strictObject({ task: z.string().nullable(), lines: z.array(z.string()), lastTime: z.string().optional() }),
+  ),
   /** True means that a worker has not responded, so its values are old or missing. */
   lacksWorkers: z.boolean().exactOptional(),
   /** Notes on missing results, with the cause and the fix. `commands` lists any command lines in the text. */

@@ -2,6 +2,7 @@
 import { createTranslator } from "../../../platform/i18n/index.ts";
 import type { UiBoard, UiBoardPanel } from "../../../storm/client/index.ts";
 import { formatClockTime } from "../../../storm/client/ui-snapshot.ts";
+import { type HealthReport, isDaemonFailure } from "../../../storm/health/report.ts";
 import { encodePathPart, useQuery } from "../client.ts";
 import { decodePart } from "../route.ts";
 import { isDarkTheme, keepSettings, readSettings, type Settings, showSettings } from "../settings.ts";
@@ -21,6 +22,8 @@ function renderApp(): View {
   const [nowMs, setNowMs] = useState(Date.now);
   const { value, failure } = useQuery<UiBoard>(`storm-lab/board?name=${encodePathPart(name)}`, everyMs);
   const updatedMs = useMemo(Date.now, [value]);
+  const health = useQuery<HealthReport>(failure === null ? null : "storm-lab/health", everyMs);
+  const cause = (health.failure === null ? health.value?.problems.find(isDaemonFailure) : null) ?? failure;
   const t = createTranslator(texts, settings.language);
   const board = value?.board ?? null;
   const title = board?.title ?? (name || t("board"));
@@ -39,7 +42,7 @@ function renderApp(): View {
   };
   const isStale = failure !== null || nowMs - updatedMs > staleMs;
   const notes = [
-    ...(failure === null ? [] : [t("failed", { why: failure.what[t.language] })]),
+    ...(cause === null ? [] : [t("failed", { why: cause.what[t.language] })]),
     ...(board?.notes.map((note) => note[t.language]) ?? []),
   ];
   const hasPanels = board !== null && board.panels.length > 0;

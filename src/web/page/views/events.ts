@@ -1,20 +1,25 @@
 /** The view of the events, newest first, and of the leaders over time. */
 import type { UiClusterEvent } from "../../../storm/client/index.ts";
 import { formatClockTime, formatClusterEvent } from "../../../storm/client/ui-snapshot.ts";
+import { type HealthReport, isDaemonFailure } from "../../../storm/health/report.ts";
+import { type LeaderTerm, listLeaderTerms, type TermBound } from "../leader-terms.ts";
 import type { LiveState } from "../live.ts";
 import { type Translate, translateEventName } from "../messages.ts";
 import { h, memo, mount, useGrowing, useState, type View } from "../view.ts";
 import { renderHeading } from "../widgets.ts";
+import { renderProblems, useHealth } from "./problems.ts";
 
 export function EventsView({ t, live }: { readonly t: Translate; readonly live: LiveState }): View {
   const [kind, setKind] = useState("");
+  const health = useHealth();
   const kinds = [...new Set(live.events.map(({ event }) => event))].sort();
   const shown = live.events.filter(({ event }) => kind === "" || event === kind);
   return h(
     "div",
     null,
+    renderProblems(t, { ...health, problems: health.problems.filter(isDaemonFailure) }),
     renderHeading(t("elections")),
-    renderElections(t, live),
+    renderElections(t, live, health),
     renderHeading(t("happened")),
     h(
       "select",
@@ -56,53 +61,28 @@ const item = memo(({ t, event }: { readonly t: Translate; readonly event: UiClus
 );
 
 /** Shows each leader as a bar, from its election to its end or until now. */
-function renderElections(t: Translate, { events, snapshot }: LiveState): View {
-  const changes = events.filter(({ event }) => event === "leader-elected" || event === "leader-lost");
-  const reigns = listLeaderTerms(t, [...changes].reverse());
-  const leader = snapshot.leader === null ? t("none") : t.formatAddress(snapshot.leader.host, snapshot.leader.port);
-  if (reigns.length === 0)
+function renderElections(t: Translate, { events, snapshot: { leader } }: LiveState, { daemons }: HealthReport): View {
+  const terms = listLeaderTerms(events);
+  if (terms.length === 0 && leader !== null) terms.push({ ...leader, from: "unknown", to: null });
+  if (terms.length === 0) return h("p", { class: "note" }, t("none"));
+  // Events come from ZooKeeper, so none reports that a leader has lost its quorum.
+  const isConfirmed = daemons.length === 0 || daemons.some(({ role, mode }) => role === "nimbus" && mode === "leader");
+  const format = (bound: TermBound | "unknown", inexact: "termBy" | "termAfter") => {
+    if (bound === "unknown") return "?";
+    const time = formatClockTime(bound.ms);
+    return bound.isExact ? time : t(inexact, { time });
+  };
+  const renderTerm = ({ host, port, from, to }: LeaderTerm) => {
+    const isCurrent = to === null && isConfirmed;
+    const start = from === "unknown" ? t("termEarlier") : format(from, "termBy");
     return h(
-      "ol",
-      { class: "reigns" },
-      h("li", null, h("span", { class: "reign" }, leader), ` ${t("sincePageOpened")}`),
+      "li",
+      null,
+      h("span", { class: isCurrent ? "reign" : "reign over" }, t.formatAddress(host, port)),
+      ` ${start} – ${isCurrent ? "" : format(to ?? "unknown", "termAfter")}`,
     );
-  return h(
-    "ol",
-    { class: "reigns" },
-    reigns.map(({ leader, fromMs, toMs }) =>
-      h(
-        "li",
-        { key: `${fromMs}` },
-        h("span", { class: toMs === null ? "reign" : "reign over" }, leader),
-        ` ${formatClockTime(fromMs)} – ${formatEnd(toMs)}`,
-      ),
-    ),
-  );
-}
-
-interface LeaderTerm {
-  readonly leader: string;
-  readonly fromMs: number;
-  /** Null while the term lasts. A term that has ended while the ui daemon was down has no known end. */
-  readonly toMs: number | "unknown" | null;
-}
-
-function formatEnd(toMs: LeaderTerm["toMs"]): string {
-  if (toMs === null) return "";
-  return toMs === "unknown" ? "?" : formatClockTime(toMs);
-}
-
-function listLeaderTerms(t: Translate, oldestFirst: readonly UiClusterEvent[]): LeaderTerm[] {
-  const reigns: LeaderTerm[] = [];
-  for (const { event, atMs, sinceMs = atMs, host = "", port = 0 } of oldestFirst) {
-    const leader = t.formatAddress(host, port);
-    const last = reigns.at(-1);
-    const isElection = event === "leader-elected";
-    if (last?.toMs === null && (isElection || last.leader === leader))
-      reigns[reigns.length - 1] = { ...last, toMs: isElection ? "unknown" : sinceMs };
-    if (isElection) reigns.push({ leader, fromMs: atMs, toMs: null });
-  }
-  return reigns.reverse();
+  };
+  return h("ol", { class: "reigns" }, terms.map(renderTerm));
 }
 
 function getTone(event: string): string {

@@ -96,7 +96,13 @@ function renderBar(share: number): View {
   return h("svg", { viewBox: "0 0 1 1", preserveAspectRatio: "none" }, h("rect", { width: share, height: 1 }));
 }
 
-function renderPrinted(t: Translate, { task, lines }: UiResults["printed"][number]): View {
+function renderPrinted(t: Translate, { task, lines, lastTime: time }: UiResults["printed"][number]): View {
   const title = task === null ? t("printedOutside") : t("printedBy", { task });
-  return h("figure", card, h("figcaption", null, h("strong", null, title)), h("pre", null, lines.join("\n")));
+  const note = time ? h("span", { class: "note" }, t("printedLast", { time })) : null;
+  return h(
+    "figure",
+    card,
+    h("figcaption", null, h("strong", null, title), " ", note),
+    h("pre", null, lines.join("\n")),
+  );
 }

@@ -2,6 +2,7 @@
 
 import type { UiZnode } from "../../../storm/client/index.ts";
 import { formatClockTime } from "../../../storm/client/ui-snapshot.ts";
+import { selectProblems } from "../../../storm/health/report.ts";
 import { apiRoot, encodePathPart, useQuery } from "../client.ts";
 import { type Translate, translateEncoding } from "../messages.ts";
 import { renderPanel } from "../panel.ts";
@@ -31,7 +32,7 @@ export function ZooKeeperView({ t, path }: { readonly t: Translate; readonly pat
     const shown = znode === undefined ? polled : znode;
     return shown === null ? h("p", { class: "note" }, t("noZnode")) : renderZnode(t, shown);
   };
-  const problems = health.problems.filter(({ subject }) => "role" in subject && subject.role === "zookeeper");
+  const problems = selectProblems(health.problems, { role: "zookeeper" });
   return h(
     "div",
     null,

@@ -38,6 +38,8 @@ export interface ClusterSnapshot {
   readonly nimbuses: ReadonlyMap<string, UiAddress>;
   /** `host:port` of the leader. Null means that there is none. */
   readonly leader: string | null;
+  /** The znodes of the leader latch, in order. Each term of a leader has another first one. */
+  readonly latchZnodes: readonly string[];
   readonly supervisors: ReadonlyMap<string, { readonly host: string; readonly slots: number }>;
   readonly topologies: ReadonlyMap<string, TopologySnapshot>;
 }
@@ -45,6 +47,7 @@ export interface ClusterSnapshot {
 export const emptySnapshot: ClusterSnapshot = {
   nimbuses: new Map(),
   leader: null,
+  latchZnodes: [],
   supervisors: new Map(),
   topologies: new Map(),
 };
@@ -54,9 +57,9 @@ export async function takeSnapshot(state: ClusterState, watch: () => void): Prom
   const [ids, infos, queue] = await Promise.all([
     state.listTopologyIds(watch),
     state.getSupervisorInfos(watch),
-    state.listLeaderQueue(watch),
+    state.listLeaderCandidates(watch),
   ]);
-  const addresses = queue.flatMap((text) => parseNimbusInfo(text) ?? []);
+  const addresses = queue.flatMap(({ id }) => parseNimbusInfo(id) ?? []);
   const hosts = new Map([...infos].map(([id, { hostname }]) => [id, hostname]));
   const topologies = await Promise.all(
     ids.map(async (id) => [id, await readTopology(state, id, hosts, watch)] as const),
@@ -64,6 +67,7 @@ export async function takeSnapshot(state: ClusterState, watch: () => void): Prom
   return {
     nimbuses: new Map(addresses.map(({ host, port }) => [`${host}:${port}`, { host, port }])),
     leader: addresses[0] === undefined ? null : `${addresses[0].host}:${addresses[0].port}`,
+    latchZnodes: queue.map(({ znode }) => znode),
     supervisors: new Map(
       [...infos].map(([id, { hostname, meta }]) => [id, { host: hostname, slots: meta?.length ?? 0 }]),
     ),

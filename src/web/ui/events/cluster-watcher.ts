@@ -7,22 +7,45 @@ import type { ComponentNameCache } from "../../../storm/client/index.ts";
 import { type ClusterState, watchZnodes, type ZnodeWatcher } from "../../../storm/cluster-state/index.ts";
 import { type ClusterSnapshot, emptySnapshot, takeSnapshot } from "./cluster-snapshot.ts";
 import { diffSnapshots } from "./diff-snapshots.ts";
-import { EventLog } from "./event-log.ts";
+import { EventLog, type NewEvent } from "./event-log.ts";
 
 const pollIntervalMs = 1000;
 /** A longer gap between two snapshots means that ZooKeeper was unavailable. */
 const gapMsMax = 5000;
+/** The events that may be seen only when a session expires. */
+const sessionEvents = ["nimbus-lost", "leader-lost", "leader-elected", "supervisor-lost", "worker-ended"];
+
+export interface ClusterWatcherOptions {
+  /** The timeout of the daemons' ZooKeeper sessions. */
+  readonly sessionTimeoutMs: number;
+  /** Without it, events have only the ids of components. */
+  readonly names?: ComponentNameCache;
+}
+
+/**
+ * A period without snapshots. ZooKeeper expires no session while it has no quorum, so the znodes of daemons that gave
+ * up meanwhile outlast the outage by a session timeout.
+ */
+interface Outage {
+  /** The last snapshot before it, and its time. */
+  readonly before: ClusterSnapshot;
+  readonly sinceMs: number;
+  /** When the abandoned znodes are gone. */
+  readonly settledMs: number;
+}
 
 export class ClusterWatcher {
   readonly log: EventLog;
   #snapshot: ClusterSnapshot = emptySnapshot;
   #snapshotAtMs = 0;
+  #outage: Outage | null = null;
+  readonly #sessionTimeoutMs: number;
   /** The callbacks that wait for the first snapshot, or null once it has been taken. */
   #waiting: Set<() => void> | null = new Set();
   readonly #watcher: ZnodeWatcher;
 
-  /** Without `names`, events have only the ids of components. */
-  constructor(runtime: Runtime, state: ClusterState, names?: ComponentNameCache) {
+  constructor(runtime: Runtime, state: ClusterState, { sessionTimeoutMs, names }: ClusterWatcherOptions) {
+    this.#sessionTimeoutMs = sessionTimeoutMs;
     this.log = new EventLog(runtime.clock, undefined, names);
     this.#watcher = watchZnodes(runtime, {
       name: "cluster",
@@ -54,15 +77,33 @@ export class ClusterWatcher {
     this.#watcher.stop();
   }
 
-  #onSnapshot(snapshot: ClusterSnapshot, nowMs: number): void {
+  #onSnapshot(read: ClusterSnapshot, nowMs: number): void {
     const before = this.#snapshot;
-    const gap = nowMs - this.#snapshotAtMs > gapMsMax && { sinceMs: this.#snapshotAtMs };
-    this.#snapshot = snapshot;
-    this.#snapshotAtMs = nowMs;
     const waiting = this.#waiting;
+    const isAfterGap = waiting === null && nowMs - this.#snapshotAtMs > gapMsMax;
+    if (isAfterGap)
+      this.#outage = {
+        before,
+        sinceMs: this.#snapshotAtMs,
+        ...this.#outage,
+        settledMs: nowMs + this.#sessionTimeoutMs + gapMsMax,
+      };
+    const outage = this.#outage;
+    if (outage !== null && nowMs >= outage.settledMs) this.#outage = null;
+    this.#snapshot = this.#outage !== null && hasDoubtfulLeader(read, this.#outage) ? { ...read, leader: null } : read;
+    this.#snapshotAtMs = nowMs;
     this.#waiting = null;
+    const addSpan = (event: NewEvent): NewEvent =>
+      outage !== null && (isAfterGap || sessionEvents.includes(event.event))
+        ? { ...event, sinceMs: outage.sinceMs }
+        : event;
     // The initial snapshot produces no events.
-    if (waiting === null) this.log.add(diffSnapshots(before, snapshot).map((event) => ({ ...event, ...gap })));
+    if (waiting === null) this.log.add(diffSnapshots(before, this.#snapshot).map(addSpan));
     else for (const callback of waiting) callback();
   }
+}
+
+/** Returns true if a standby from before the outage heads the queue, because its znode may be an abandoned one. */
+function hasDoubtfulLeader({ latchZnodes: [first = ""] }: ClusterSnapshot, { before }: Outage): boolean {
+  return before.latchZnodes.indexOf(first) > 0;
 }

@@ -29,9 +29,9 @@ export function diffSnapshots(before: ClusterSnapshot, after: ClusterSnapshot): 
   return events;
 }
 
-function diffLeader({ leader: was, nimbuses }: ClusterSnapshot, after: ClusterSnapshot): NewEvent[] {
+function diffLeader({ leader: was, nimbuses, latchZnodes }: ClusterSnapshot, after: ClusterSnapshot): NewEvent[] {
   const { leader } = after;
-  if (was === leader) return [];
+  if (was === leader && latchZnodes[0] === after.latchZnodes[0]) return [];
   const lost = was === null ? undefined : nimbuses.get(was);
   const elected = leader === null ? undefined : after.nimbuses.get(leader);
   return [

@@ -41,8 +41,8 @@ export class Api {
     if (request.method !== "GET") return this.#dispatch(apiRequest);
     if (parts.join("/") === "openapi.json") return Promise.resolve(toJsonResponse(this.#openApi));
     const key = `${wantsFailures(request)} ${request.target}`;
-    const isImpatient = request.headers.get("prefer") === "respond-async";
-    return this.#responses.get(key, isImpatient, () => this.#dispatch(apiRequest));
+    const prefersAsync = request.headers.get("prefer") === "respond-async";
+    return this.#responses.get(key, prefersAsync, () => this.#dispatch(apiRequest));
   }
 
   async #dispatch({ request, parts, query }: ApiRequest): Promise<HttpResponse> {

@@ -12,8 +12,8 @@ interface Entry {
   endMs: number | null;
 }
 
-/** How long after the start of the work an impatient request gets its 202. */
-const patienceMs = 1000;
+/** How long after the start of the work a request with `Prefer: respond-async` gets its 202. */
+const asyncAfterMs = 1000;
 /** How long a late response is kept for the repeated requests. */
 const keptMs = 1000;
 const accepted: HttpResponse = { status: 202, contentType: "application/json;charset=utf-8", body: "{}" };
@@ -27,15 +27,15 @@ export class SharedResponses {
   }
 
   /** `respond` must never reject. */
-  get(key: string, isImpatient: boolean, respond: () => Promise<HttpResponse>): Promise<HttpResponse> {
+  get(key: string, prefersAsync: boolean, respond: () => Promise<HttpResponse>): Promise<HttpResponse> {
     const { clock, timers } = this.#runtime;
     const nowMs = clock.monotonicMs();
     for (const [old, { startMs, endMs }] of this.#entries)
-      if (endMs !== null && (endMs - startMs < patienceMs || nowMs - endMs > keptMs)) this.#entries.delete(old);
+      if (endMs !== null && (endMs - startMs < asyncAfterMs || nowMs - endMs > keptMs)) this.#entries.delete(old);
     const known = this.#entries.get(key);
-    const entry = known !== undefined && (isImpatient || known.endMs === null) ? known : this.#start(key, respond);
-    if (!isImpatient || entry.endMs !== null) return entry.response;
-    return withTimeout(timers, Math.max(0, entry.startMs + patienceMs - nowMs), entry.response, () => accepted);
+    const entry = known !== undefined && (prefersAsync || known.endMs === null) ? known : this.#start(key, respond);
+    if (!prefersAsync || entry.endMs !== null) return entry.response;
+    return withTimeout(timers, Math.max(0, entry.startMs + asyncAfterMs - nowMs), entry.response, () => accepted);
   }
 
   #start(key: string, respond: () => Promise<HttpResponse>): Entry {

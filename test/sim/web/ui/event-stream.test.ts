@@ -5,10 +5,12 @@ import type { Assignment, StormBase } from "../../../../src/platform/wire/thrift
 import { SimulatedWorld } from "../../../../src/runtime/simulated/index.ts";
 import { type ClusterState, type Leadership, openClusterState } from "../../../../src/storm/cluster-state/index.ts";
 import { SimulatedZooKeeper } from "../../../../src/teaching/simulation/index.ts";
+import { listLeaderTerms } from "../../../../src/web/page/leader-terms.ts";
 import { ClusterWatcher } from "../../../../src/web/ui/events/cluster-watcher.ts";
 import { createEventStream, formatEvent, streamStart } from "../../../../src/web/ui/events/event-stream.ts";
 
 const id = "wc-1-1";
+const sessionTimeoutMs = 2000;
 const base: StormBase = { name: "wc", status: "ACTIVE", num_workers: 1, component_executors: new Map([["split", 2]]) };
 const assignment: Assignment = {
   master_code_dir: "storm-local",
@@ -22,9 +24,14 @@ const assignment: Assignment = {
 async function createFixture() {
   const world = new SimulatedWorld({ seed: 5, logLevel: "error" });
   const zooKeeper = new SimulatedZooKeeper(world);
-  const startDaemon = (host: string) => {
+  const startDaemon = (host: string, timeoutMs = sessionTimeoutMs) => {
     const process = world.start({ host });
-    const options = { servers: zooKeeper.servers, root: "/storm", sessionTimeoutMs: 2000, connectionTimeoutMs: 20_000 };
+    const options = {
+      servers: zooKeeper.servers,
+      root: "/storm",
+      sessionTimeoutMs: timeoutMs,
+      connectionTimeoutMs: 20_000,
+    };
     return { process, state: openClusterState(process.runtime, options) };
   };
   const finish = <T>(promise: Promise<T>) => world.finish(promise, { what: "an answer" });
@@ -36,11 +43,11 @@ async function createFixture() {
   };
   const ui = startDaemon("ui");
   await finish(ui.state.makeBaseNodes());
-  const watch = new ClusterWatcher(ui.process.runtime, ui.state);
+  const watch = new ClusterWatcher(ui.process.runtime, ui.state, { sessionTimeoutMs });
   const waitForEvent = (event: string) =>
     world.until(() => watch.log.listAfter(0)?.some((each) => each.event === event) === true, { what: event });
   const zooKeeperHosts = zooKeeper.servers.split(",").map((server) => server.replace(/:\d+$/, ""));
-  return { world, zooKeeperHosts, daemon: startDaemon, finish, lead, watch, until: waitForEvent };
+  return { world, zooKeeper, zooKeeperHosts, daemon: startDaemon, finish, lead, watch, until: waitForEvent };
 }
 
 function sendHeartbeat(state: ClusterState, startedSecs: number): Promise<void> {
@@ -95,7 +102,11 @@ describe("the event stream", () => {
     const { world, daemon, finish, lead } = await createFixture();
     await finish((await lead("nimbus1")).writes.createStorm(id, base));
     const { process, state } = daemon("ui2");
-    const respond = createEventStream(process.runtime, new ClusterWatcher(process.runtime, state), "life");
+    const respond = createEventStream(
+      process.runtime,
+      new ClusterWatcher(process.runtime, state, { sessionTimeoutMs }),
+      "life",
+    );
     const sent: string[] = [];
     respond({ headers: new Map() }).begin((text) => void sent.push(text));
     await world.until(() => sent.length > 0, { what: "a snapshot" });
@@ -115,6 +126,27 @@ describe("the event stream", () => {
     await until("leader-lost");
     const { atMs = 0, sinceMs = atMs } = watch.log.listAfter(0)?.find(({ event }) => event === "leader-lost") ?? {};
     assert.ok(Math.abs(sinceMs - cutMs) <= 1500 && atMs > cutMs + 20_000, JSON.stringify({ cutMs, sinceMs, atMs }));
+  });
+
+  it("ends a leader's term at a lost quorum, and gives none to an abandoned znode", async () => {
+    const { world, zooKeeper, daemon, lead, watch, until } = await createFixture();
+    const first = await lead("nimbus1");
+    await until("leader-elected");
+    // Its longer session keeps its znode at the head of the queue for a while.
+    const standby = daemon("nimbus2", 2 * sessionTimeoutMs);
+    standby.state.joinLeaderLatch({ id: "nimbus2:6627:0", onGained: () => assert.fail("nimbus2 leads") });
+    await world.run({ forMs: 3000 });
+    const { clock } = first.process.runtime;
+    const lostMs = clock.nowMs();
+    for (const host of zooKeeper.hosts) zooKeeper.kill(host);
+    world.kill(standby.process.pid);
+    await world.run({ forMs: 30_000 });
+    for (const host of zooKeeper.hosts) zooKeeper.start(host);
+    await world.run({ forMs: 20_000 });
+    const [current, former, ...others] = listLeaderTerms(watch.log.listNewest(100).toReversed());
+    assert.deepEqual([current?.host, current?.to, former?.host, others], ["nimbus1", null, "nimbus1", []]);
+    assert.ok(typeof former?.to === "object" && former.to?.isExact === false && former.to.ms <= lostMs + 1000);
+    assert.ok(typeof current?.from === "object" && current.from.ms >= lostMs + 30_000);
   });
 
   it("reports a lost leader and a lost supervisor when their sessions expire", async () => {

@@ -1,0 +1,96 @@
+/** Tests what the pages say while they cannot see the cluster, and afterwards. */
+import assert from "node:assert/strict";
+import { writeFile } from "node:fs/promises";
+import { after, before, describe, it } from "node:test";
+import { emptyUiSnapshot } from "../../src/storm/client/ui-snapshot.ts";
+import { problemTexts } from "../../src/storm/health/index.ts";
+import { createPageTranslator } from "../../src/web/page/messages.ts";
+import { type ClusterHome, createClusterHome } from "../e2e/cluster-processes.ts";
+import { textPattern } from "../kit/index.ts";
+import { TestBrowser, webSkipped } from "./browser.ts";
+import { runSteady } from "./steady-topology.ts";
+
+const t = createPageTranslator("en", []);
+
+describe("a page during an outage", { skip: webSkipped }, () => {
+  let lab: ClusterHome;
+  let browser: TestBrowser;
+  let url = "";
+  before(async () => {
+    lab = await createClusterHome();
+    await writeFile(lab.directory.join("two.yaml"), "name: classroom\nnimbus: { count: 2 }\n");
+    await lab.up("--file", "two.yaml");
+    await runSteady(lab);
+    url = (await lab.run(["open", "--print"])).trim();
+    browser = await TestBrowser.launch();
+  });
+  after(async () => {
+    await browser?.[Symbol.asyncDispose]();
+    await lab?.[Symbol.asyncDispose]();
+    assert.deepEqual(browser.complaints, []);
+  });
+
+  it("says that there are no events only once it has loaded them", async () => {
+    await using page = await browser.open("about:blank");
+    const held = Promise.withResolvers<void>();
+    await page.route(/storm-lab\/events$/, (route) => held.promise.then(() => route.fulfill({ json: { events: [] } })));
+    await page.route(/events\?wait=false/, (route) =>
+      route.fulfill({
+        contentType: "text/event-stream",
+        body: `event: snapshot\ndata: ${JSON.stringify(emptyUiSnapshot)}\n\n`,
+      }),
+    );
+    await Promise.all([page.waitForRequest(/storm-lab\/events$/), page.goto(`${url}#/events`)]);
+    await page.getByText(t("asking")).waitFor();
+    held.resolve();
+    await page.getByText(t("nothingHappened")).waitFor();
+  });
+
+  it("marks the nodes as stale while the diagnosis is late", async () => {
+    await using page = await browser.open(url);
+    const report = await (await fetch(`${url}api/v1/storm-lab/health`)).json();
+    await page.route(/storm-lab\/health/, (route) => route.fulfill({ json: { ...(report as object), ageMs: 20_000 } }));
+    await page.locator(".stale .nodes").waitFor();
+    await page.unrouteAll();
+    await page.locator(".stale .nodes").waitFor({ state: "detached" });
+  });
+
+  it("follows the successor of a paused leader nimbus", async () => {
+    await using page = await browser.open(url);
+    const leader = page.locator("li:not(.stale *):has(> code[title]):has(.badge.good)", { hasText: /^node\d:/ });
+    const [node = ""] = (await leader.innerText()).split(":");
+    await lab.run(["fault", "pause", node.replace("node", "nimbus")]);
+    await leader.filter({ hasNotText: node }).waitFor();
+    await lab.run(["fault", "heal"]);
+  });
+
+  it("names an injected partition", async () => {
+    await using page = await browser.open(url);
+    await lab.run(["fault", "partition", "node3"]);
+    const hasText = textPattern(problemTexts["SL-DOCTOR-NETWORK-FAULT"].what, { a: "node3" });
+    await page.locator(".problem.error", { hasText }).waitFor();
+    await lab.run(["fault", "heal"]);
+    await page.locator(".problem.error").waitFor({ state: "detached" });
+  });
+
+  it("claims no worker and no leader without a quorum, and then shows when it couldn't see", async () => {
+    await using page = await browser.open(url);
+    await using board = await browser.open(`${url}board`);
+    await page.locator(".slot.used").first().waitFor();
+    await lab.run(["fault", "kill", "zookeeper1"]);
+    await lab.run(["stop", "node3"]);
+    const hasText = textPattern(problemTexts["SL-DOCTOR-ZK-MAJORITY"].what, { running: 1 });
+    await page.locator(".problem", { hasText }).waitFor();
+    await page.locator(".slot.unknown").first().waitFor();
+    assert.equal(await page.locator(".slot.used").count(), 0);
+    await board.getByText(textPattern(problemTexts["SL-DOCTOR-NODE-STOPPED"].what, { nodes: "node3" })).waitFor();
+    await page.goto(`${url}#/events`);
+    await page.locator(".reigns li:first-child .over").waitFor();
+    await lab.run(["fault", "heal"]);
+    await page
+      .locator(".event", { hasText: /^\d\d:\d\d:\d\d – \d\d:\d\d:\d\d / })
+      .first()
+      .waitFor();
+    await page.locator(".reigns li:first-child .reign:not(.over)").waitFor();
+  });
+});
