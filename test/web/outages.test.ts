@@ -55,6 +55,14 @@ describe("a page during an outage", { skip: webSkipped }, () => {
     await page.locator(".stale .nodes").waitFor({ state: "detached" });
   });
 
+  it("doesn't vouch for a worker that no daemon monitors", async () => {
+    await using page = await browser.open(url);
+    await page.locator(".slot.used").first().waitFor();
+    for (const daemon of ["nimbus1", "nimbus2", "supervisor2"]) await lab.run(["fault", "kill", daemon]);
+    await page.locator(".node", { hasText: "node3" }).locator(".slot.unknown").first().waitFor();
+    await lab.run(["fault", "heal"]);
+  });
+
   it("follows the successor of a paused leader nimbus", async () => {
     await using page = await browser.open(url);
     const leader = page.locator("li:not(.stale *):has(> code[title]):has(.badge.good)", { hasText: /^node\d:/ });
@@ -64,13 +72,16 @@ describe("a page during an outage", { skip: webSkipped }, () => {
     await lab.run(["fault", "heal"]);
   });
 
-  it("names an injected partition", async () => {
+  it("names a partition of its own node, and sees the ensemble across it", async () => {
     await using page = await browser.open(url);
-    await lab.run(["fault", "partition", "node3"]);
-    const hasText = textPattern(problemTexts["SL-DOCTOR-NETWORK-FAULT"].what, { a: "node3" });
+    await lab.run(["fault", "partition", "node1"]);
+    const hasText = textPattern(problemTexts["SL-DOCTOR-NETWORK-FAULT"].what, { a: "node1" });
     await page.locator(".problem.error", { hasText }).waitFor();
+    await page.locator(".slot.unknown").first().waitFor();
+    await page.locator(".ensemble .badge.warn").waitFor();
+    await page.locator(".ensemble .badge.good").waitFor();
     await lab.run(["fault", "heal"]);
-    await page.locator(".problem.error").waitFor({ state: "detached" });
+    await page.locator(".problem.error").first().waitFor({ state: "detached" });
   });
 
   it("claims no worker and no leader without a quorum, and then shows when it couldn't see", async () => {

@@ -34,6 +34,7 @@ export {
   isFailure,
   type Severity,
   selectProblems,
+  type UiHealthReport,
 } from "./report.ts";
 export { applyRules, buildHealthReport, findProblems } from "./rules.ts";
 export type { CodeFix, SafeFix } from "./safe-fix.ts";

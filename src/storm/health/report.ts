@@ -49,6 +49,9 @@ export interface DescribedProblem {
 /** `ageMs` is the time since the daemons were asked. It is long if the diagnosis has waited for a silent one. */
 export type AgedHealthReport = HealthReport & { readonly ageMs: number };
 
+/** `isWatching` is false while the ui daemon cannot read ZooKeeper, so that its events and snapshot are out of date. */
+export type UiHealthReport = AgedHealthReport & { readonly isWatching: boolean };
+
 export interface DescribedDaemon {
   readonly id: string;
   readonly role: string;
@@ -78,6 +81,10 @@ export interface HealthReport {
   /** The names of the topologies whose workers are still starting after a submit or a rebalance. */
   readonly starting: readonly string[];
   readonly drpcFunctions: readonly DescribedFunction[];
+}
+
+export function hasLeaderNimbus(daemons: readonly DescribedDaemon[]): boolean {
+  return daemons.some(({ role, mode }) => role === "nimbus" && mode === "leader");
 }
 
 /** Says where a function is available. */

@@ -45,8 +45,8 @@ const texts = {
   slotFree: { en: "free slot", zh: "空闲 slot" },
   slotUsed: { en: "port {port}: {name}, worker is sending heartbeats", zh: "端口 {port}：{name}，worker 有心跳" },
   slotUnknown: {
-    en: "port {port}: {name}, the worker's state is unknown without ZooKeeper",
-    zh: "端口 {port}：{name}，ZooKeeper 不可用，worker 状态未知",
+    en: "port {port}: {name}, the worker's state is unknown",
+    zh: "端口 {port}：{name}，worker 状态未知",
   },
   slotDead: { en: "port {port}: {name}, worker is not sending heartbeats", zh: "端口 {port}：{name}，worker 没有心跳" },
   blacklisted: { en: "blacklisted", zh: "已列入黑名单" },

@@ -53,7 +53,7 @@ export interface UiOptions {
   /** The cluster's services, from which results are read when nimbus is Apache's. Default: none. */
   readonly services?: ClusterServices;
   readonly openHealthSource?: HealthSourceOpener;
-  /** Returns the runtime that the diagnosis connects with. Default: `runtime`. */
+  /** Returns the runtime with which the daemons are probed. Default: `runtime`. */
   readonly getObserver?: () => Runtime;
   /** Called for each request, except those of Prometheus. Default: nothing. */
   readonly onUse?: () => void;
@@ -109,7 +109,7 @@ async function openPorts(scope: Scope, options: UiOptions): Promise<RunningUi["p
 
 function openServices(
   scope: Scope,
-  { runtime, conf, services, openHealthSource, getObserver }: UiOptions,
+  { runtime, conf, services, openHealthSource, getObserver = () => runtime }: UiOptions,
   settings: UiSettings,
   page: StaticFiles,
 ): UiServices {
@@ -172,16 +172,16 @@ function openServices(
       buildResultsView({ ...(await results.fetchById(topologyId)), watermarks: [] }, rowsMax),
     fetchBoard: createBoardReader({ runtime, calls: nimbus.calls, findLogDir, services }),
     displaysResources: conf.getBoolean("scheduler.display.resource"),
-    fetchEnsemble: () => fetchEnsemble(runtime, servers),
+    fetchEnsemble: () => fetchEnsemble(getObserver(), servers),
     fetchSessions: () => fetchSessions(runtime, servers),
     listEvents: () => watch.log.listNewest(recentEventsMax),
     fetchLags: async (topologyId) => (await loadPipelines()).fetchLags(topologyId),
     fetchPipeline: async (topologyId) => (await loadPipelines()).fetchPipeline(topologyId),
     fetchHealth: async () => {
       healthReader ??= import("./health-reader.ts").then(({ createHealthReader }) =>
-        createHealthReader(getObserver?.() ?? runtime, conf, store, openHealthSource),
+        createHealthReader(getObserver(), conf, store, openHealthSource),
       );
-      return (await healthReader)();
+      return { ...(await (await healthReader)()), isWatching: watch.isCurrent };
     },
     nowMs: () => runtime.clock.nowMs(),
   });

@@ -12,8 +12,6 @@ interface EnsembleProps {
   readonly t: Translate;
   /** The servers' names in `storm-lab ps`, in the order of the connect string. */
   readonly ids: readonly string[];
-  /** The servers that the diagnosis has found running without a quorum, which it sees across a partition too. */
-  readonly looking: readonly string[];
 }
 
 interface LeaderChange {
@@ -27,12 +25,11 @@ const changesMax = 4;
 
 export function renderEnsemble(t: Translate, { daemons }: HealthReport): View {
   const servers = daemons.filter(({ role }) => role === "zookeeper");
-  const looking = servers.flatMap(({ id, mode }) => (mode === "looking" ? id : []));
-  return mount(EnsembleView, { t, ids: servers.map(({ id }) => id), looking });
+  return mount(EnsembleView, { t, ids: servers.map(({ id }) => id) });
 }
 
 const EnsembleView = memo(
-  ({ t, ids, looking }: EnsembleProps) => {
+  ({ t, ids }: EnsembleProps) => {
     const query = useQuery<{ members: readonly UiMember[] }>("storm-lab/ensemble", everyMs);
     const changes = useLeaderChanges(query.value?.members.findIndex(({ mode }) => mode === "leader"));
     const draw = ({ members }: { readonly members: readonly UiMember[] }) => {
@@ -43,7 +40,7 @@ const EnsembleView = memo(
           { key: server },
           h("code", { title: server }, getName(at)),
           " ",
-          renderMode(t, mode, looking.includes(getName(at))),
+          renderMode(t, mode),
           zxid === null ? null : h("span", { class: "note" }, ` zxid ${zxid}`),
         ),
       );
@@ -64,7 +61,7 @@ const EnsembleView = memo(
     };
     return renderPanel(t, query, draw, { isExplained: true });
   },
-  ["ids", "looking"],
+  ["ids"],
 );
 
 /** Returns the latest changes first. The state in which the page has found the ensemble is no change. */
@@ -76,9 +73,9 @@ function useLeaderChanges(leader: number | undefined): readonly LeaderChange[] {
   return seen.slice(0, -1);
 }
 
-function renderMode(t: Translate, mode: UiMember["mode"], isLooking: boolean): View {
+function renderMode(t: Translate, mode: UiMember["mode"]): View {
   if (mode === "leader") return renderBadge("good", mode);
   if (mode === "standalone") return renderBadge("good", t(mode));
   if (mode === "follower" || mode === "observer") return renderBadge("idle", mode);
-  return mode === "not serving" || isLooking ? renderBadge("warn", t("notServing")) : renderBadge("bad", t("offline"));
+  return mode === "not serving" ? renderBadge("warn", t("notServing")) : renderBadge("bad", t("offline"));
 }

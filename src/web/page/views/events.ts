@@ -1,7 +1,7 @@
 /** The view of the events, newest first, and of the leaders over time. */
 import type { UiClusterEvent } from "../../../storm/client/index.ts";
 import { formatClockTime, formatClusterEvent } from "../../../storm/client/ui-snapshot.ts";
-import { type HealthReport, isDaemonFailure } from "../../../storm/health/report.ts";
+import { hasLeaderNimbus, isDaemonFailure, type UiHealthReport } from "../../../storm/health/report.ts";
 import { type LeaderTerm, listLeaderTerms, type TermBound } from "../leader-terms.ts";
 import type { LiveState } from "../live.ts";
 import { type Translate, translateEventName } from "../messages.ts";
@@ -61,12 +61,16 @@ const item = memo(({ t, event }: { readonly t: Translate; readonly event: UiClus
 );
 
 /** Shows each leader as a bar, from its election to its end or until now. */
-function renderElections(t: Translate, { events, snapshot: { leader } }: LiveState, { daemons }: HealthReport): View {
+function renderElections(
+  t: Translate,
+  { events, snapshot: { leader } }: LiveState,
+  { daemons, isWatching }: UiHealthReport,
+): View {
   const terms = listLeaderTerms(events);
   if (terms.length === 0 && leader !== null) terms.push({ ...leader, from: "unknown", to: null });
   if (terms.length === 0) return h("p", { class: "note" }, t("none"));
   // Events come from ZooKeeper, so none reports that a leader has lost its quorum.
-  const isConfirmed = daemons.length === 0 || daemons.some(({ role, mode }) => role === "nimbus" && mode === "leader");
+  const isConfirmed = isWatching && (daemons.length === 0 || hasLeaderNimbus(daemons));
   const format = (bound: TermBound | "unknown", inexact: "termBy" | "termAfter") => {
     if (bound === "unknown") return "?";
     const time = formatClockTime(bound.ms);

@@ -4,8 +4,9 @@ import {
   type DescribedDaemon,
   findDaemonSeverity,
   findSeverity,
-  type HealthReport,
+  hasLeaderNimbus,
   type Severity,
+  type UiHealthReport,
 } from "../../../storm/health/report.ts";
 import type { Translate } from "../messages.ts";
 import { formatRoute } from "../route.ts";
@@ -21,7 +22,7 @@ const boxedFrom = 24;
 interface NodesProps {
   readonly t: Translate;
   readonly snapshot: UiSnapshot;
-  readonly health: HealthReport;
+  readonly health: UiHealthReport;
   readonly supervisors: readonly UiSupervisor[] | undefined;
 }
 
@@ -69,22 +70,35 @@ interface UsedSlot {
   readonly id: string;
   /**
    * A worker without heartbeats is shown as `starting`, or as `dead` if its topology has an error. Heartbeats are read
-   * from ZooKeeper, so all workers are `unknown` without it.
+   * from ZooKeeper, so all workers are `unknown` without it. So is a worker with neither a supervisor nor a nimbus,
+   * because nobody would remove its last heartbeat.
    */
   readonly state: keyof typeof slotLabels;
   readonly colour: number;
 }
 
 /** Groups the slots in a single pass over the snapshot. */
-function groupSlotsByHost({ topologies }: UiSnapshot, { problems, daemons }: HealthReport): Map<string, UsedSlot[]> {
-  const hasZooKeeper = daemons.some(({ role, mode }) => role === "zookeeper" && mode !== null && mode !== "looking");
+function groupSlotsByHost(
+  { topologies }: UiSnapshot,
+  { problems, daemons, isWatching }: UiHealthReport,
+): Map<string, UsedSlot[]> {
+  const hasZooKeeper =
+    isWatching && daemons.some(({ role, mode }) => role === "zookeeper" && mode !== null && mode !== "looking");
+  const isMonitored = (host: string) =>
+    hasLeaderNimbus(daemons) || daemons.some((each) => each.role === "supervisor" && each.host === host && each.isUp);
   const byHost = new Map<string, UsedSlot[]>();
   for (const [index, { id, name, slots, liveWorkers }] of topologies.entries()) {
     const alive = new Set(liveWorkers.map(({ host, port }) => `${host} ${port}`));
     const silent = findSeverity(problems, { topology: name }) === "error" ? "dead" : "starting";
     for (const { host, port } of slots) {
       const known = alive.has(`${host} ${port}`) ? "used" : silent;
-      const slot: UsedSlot = { port, name, id, state: hasZooKeeper ? known : "unknown", colour: index % colours };
+      const slot: UsedSlot = {
+        port,
+        name,
+        id,
+        state: hasZooKeeper && isMonitored(host) ? known : "unknown",
+        colour: index % colours,
+      };
       byHost.set(host, [...(byHost.get(host) ?? []), slot]);
     }
   }

@@ -1,11 +1,6 @@
 /** Shows the problems that the ui daemon has found, each with its next step. */
 import type { UiSnapshot } from "../../../storm/client/index.ts";
-import {
-  type AgedHealthReport,
-  type DescribedProblem,
-  type HealthReport,
-  severityMarks,
-} from "../../../storm/health/report.ts";
+import { type DescribedProblem, severityMarks, type UiHealthReport } from "../../../storm/health/report.ts";
 import { type QueryResult, useQuery } from "../client.ts";
 import type { Translate } from "../messages.ts";
 import { renderFailure, renderStaleSince } from "../panel.ts";
@@ -13,17 +8,24 @@ import { formatRoute } from "../route.ts";
 import { h, type View } from "../view.ts";
 import { renderCode } from "../widgets.ts";
 
-export type Health = HealthReport & Omit<QueryResult<unknown>, "value">;
+export type Health = UiHealthReport & Omit<QueryResult<unknown>, "value">;
 
 const everyMs = 1000;
 /** A diagnosis of a healthy cluster is a second or two old. */
 const lateAfterMs = 6000;
 /** The number of problems shown. Further ones are collapsed, so that the rest of the page stays visible. */
 const unfoldedMax = 4;
-const noReport: HealthReport = { daemons: [], problems: [], starting: [], drpcFunctions: [] };
+const noReport: UiHealthReport = {
+  daemons: [],
+  problems: [],
+  starting: [],
+  drpcFunctions: [],
+  ageMs: 0,
+  isWatching: true,
+};
 
 export function useHealth(): Health {
-  const { value, ...state } = useQuery<AgedHealthReport>("storm-lab/health", everyMs);
+  const { value, ...state } = useQuery<UiHealthReport>("storm-lab/health", everyMs);
   const ageMs = value?.ageMs ?? 0;
   return { ...(value ?? noReport), ...state, updatedMs: state.updatedMs - ageMs, isLate: ageMs > lateAfterMs };
 }

@@ -47,7 +47,9 @@ export function TopologyView({ t, id, tab }: TopologyProps): View {
   const page = query.value;
   const { value: metrics, updatedMs } = useQuery<UiTopologyMetrics>(`storm-lab/${path}/streams?sys=true`, everyMs);
   const shape = useQuery<UiGraph>(`${path}/visualization?sys=true`, shapeEveryMs).value;
-  const pipeline = useQuery<UiPipeline>(`storm-lab/${path}/pipeline`, pipelineEveryMs).value;
+  const pipelineQuery = useQuery<UiPipeline>(`storm-lab/${path}/pipeline`, pipelineEveryMs);
+  // Old lags and watermarks may stay only while the whole page is marked as stale.
+  const pipeline = pipelineQuery.failure !== null && query.failure === null ? null : pipelineQuery.value;
   const counts = useRef(new Rates()).current;
   const names = useComponentNames(id);
   const health = useHealth();

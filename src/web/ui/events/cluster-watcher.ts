@@ -2,7 +2,7 @@
  * Takes a snapshot of the cluster whenever a watch fires, and once a second for changes that no watch reports. The
  * differences are recorded as events, so a change that is reverted between two snapshots produces none.
  */
-import type { Runtime } from "../../../runtime/index.ts";
+import type { Clock, Runtime } from "../../../runtime/index.ts";
 import type { ComponentNameCache } from "../../../storm/client/index.ts";
 import { type ClusterState, watchZnodes, type ZnodeWatcher } from "../../../storm/cluster-state/index.ts";
 import { type ClusterSnapshot, emptySnapshot, takeSnapshot } from "./cluster-snapshot.ts";
@@ -40,11 +40,13 @@ export class ClusterWatcher {
   #snapshotAtMs = 0;
   #outage: Outage | null = null;
   readonly #sessionTimeoutMs: number;
+  readonly #clock: Clock;
   /** The callbacks that wait for the first snapshot, or null once it has been taken. */
   #waiting: Set<() => void> | null = new Set();
   readonly #watcher: ZnodeWatcher;
 
   constructor(runtime: Runtime, state: ClusterState, { sessionTimeoutMs, names }: ClusterWatcherOptions) {
+    this.#clock = runtime.clock;
     this.#sessionTimeoutMs = sessionTimeoutMs;
     this.log = new EventLog(runtime.clock, undefined, names);
     this.#watcher = watchZnodes(runtime, {
@@ -61,6 +63,11 @@ export class ClusterWatcher {
 
   get snapshot(): ClusterSnapshot {
     return this.#snapshot;
+  }
+
+  /** False while ZooKeeper cannot be read. */
+  get isCurrent(): boolean {
+    return this.#clock.nowMs() - this.#snapshotAtMs <= gapMsMax;
   }
 
   /**
@@ -80,7 +87,7 @@ export class ClusterWatcher {
   #onSnapshot(read: ClusterSnapshot, nowMs: number): void {
     const before = this.#snapshot;
     const waiting = this.#waiting;
-    const isAfterGap = waiting === null && nowMs - this.#snapshotAtMs > gapMsMax;
+    const isAfterGap = waiting === null && !this.isCurrent;
     if (isAfterGap)
       this.#outage = {
         before,

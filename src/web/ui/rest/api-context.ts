@@ -16,7 +16,7 @@ import type {
   UiZnode,
 } from "../../../storm/client/index.ts";
 import type { StormConf } from "../../../storm/conf/index.ts";
-import type { AgedHealthReport } from "../../../storm/health/index.ts";
+import type { UiHealthReport } from "../../../storm/health/index.ts";
 import type { LogListing } from "../../logviewer/index.ts";
 import type { LogLinks } from "./links.ts";
 
@@ -53,6 +53,6 @@ export interface ApiContext {
   fetchLags(topologyId: string): Promise<ReadonlyMap<string, KafkaLag>>;
   /** Returns a topology's component names, lags and watermarks. Rejects with NotAliveException. */
   fetchPipeline(topologyId: string): Promise<UiPipeline>;
-  fetchHealth(): Promise<AgedHealthReport>;
+  fetchHealth(): Promise<UiHealthReport>;
   nowMs(): number;
 }
