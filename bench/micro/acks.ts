@@ -2,6 +2,7 @@
 
 import { AckBatcher, findAckStreams } from "../../src/storm/executor/ack-batcher.ts";
 import { Acker } from "../../src/storm/executor/acker.ts";
+import { Target } from "../../src/storm/executor/groupings.ts";
 import { ackAck, ackFail, ackInit, ackResetTimeout } from "../../src/storm/executor/plan.ts";
 import { Root, TaskTuple } from "../../src/storm/executor/tuple.ts";
 import type { OutputCollector, TopologyContext } from "../../src/storm/topology/index.ts";
@@ -21,7 +22,7 @@ function createAckBatchCase(): MicroCase {
   const ids = createIdBatch();
   const queue = createQueue();
   const acks = new AckBatcher({ send: () => {} }, loop, () => {});
-  acks.setAckers([{ taskId: 9, queue, only: [9] }]);
+  acks.setAckers([new Target(9, queue)]);
   const streams = findAckStreams([init, ack, stream(3, ackFail, 2), stream(4, ackResetTimeout, 2)]);
   for (const task of [1, 2]) acks.addTask(task, streams);
   const values = ["word"];

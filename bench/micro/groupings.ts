@@ -9,18 +9,14 @@ import {
   PartialKeyRoute,
   type Route,
   ShuffleRoute,
-  type Target,
+  Target,
 } from "../../src/storm/executor/groupings.ts";
 import { LoadAwareShuffleRoute } from "../../src/storm/executor/load-aware-shuffle.ts";
 import { hashString, javaHashCode } from "../../src/storm/topology/index.ts";
 import type { MicroCase, MicroCases } from "./harness.ts";
 import { batch, createIds, rows, words } from "./parts.ts";
 
-const targets: readonly Target[] = Array.from({ length: 8 }, (_, index) => ({
-  taskId: index + 1,
-  queue: null,
-  only: [index + 1],
-}));
+const targets: readonly Target[] = Array.from({ length: 8 }, (_, index) => new Target(index + 1, null));
 const mixed: ReadonlyArray<readonly unknown[]> = words.map((word, index) => [word, index, index / 7, true]);
 const chosen = [3];
 

@@ -4,7 +4,7 @@ import { RotatingMap } from "../../src/platform/base/index.ts";
 import { LongMap } from "../../src/platform/base/long-map.ts";
 import { SeededRandom } from "../../src/runtime/index.ts";
 import type { ExecutorQueue } from "../../src/storm/executor/executor-queue.ts";
-import { GlobalRoute } from "../../src/storm/executor/groupings.ts";
+import { GlobalRoute, Target } from "../../src/storm/executor/groupings.ts";
 import { OutStream, TaskOutputs } from "../../src/storm/executor/outputs.ts";
 import { Sampler } from "../../src/storm/executor/stats.ts";
 import { Root, TaskTuple } from "../../src/storm/executor/tuple.ts";
@@ -52,7 +52,7 @@ function createEmitCase(
   emit: (outputs: TaskOutputs, out: OutStream, values: readonly unknown[]) => unknown,
 ): MicroCase {
   const queue = createQueue();
-  const out = new OutStream(words, [new GlobalRoute([{ taskId: 2, queue, only: [2] }])], new Map());
+  const out = new OutStream(words, [new GlobalRoute([new Target(2, queue)])], new Map());
   const outputs = new TaskOutputs(1, { send: () => {} }, createIds(), loop);
   outputs.connect([out]);
   const run = () => {

@@ -9,18 +9,25 @@ import type { EdgeIds } from "./edge-ids.ts";
 import type { ExecutorQueue } from "./executor-queue.ts";
 import { pickJavaRandomPair } from "./java-random.ts";
 
-export interface Target {
+/**
+ * A task that tuples are sent to. It is a class because object literals share V8's hidden classes. If an unrelated
+ * literal deprecates the one of a long-lived object, every function that reads it is deoptimized again and again.
+ */
+export class Target {
   readonly taskId: number;
   /** Null if the task runs in another thread or worker. */
   queue: ExecutorQueue | null;
-  /** True if the task belongs to this worker, whichever thread runs it. Default: true if `queue` is set. */
-  readonly isNear?: boolean;
+  /** True if the task belongs to this worker, whichever thread runs it. */
+  readonly isNear: boolean;
   /** A preallocated `[taskId]`, which `emit` returns when there is a single target. */
   readonly only: readonly number[];
-}
 
-export function isNear(target: Target): boolean {
-  return target.isNear ?? target.queue !== null;
+  constructor(taskId: number, queue: ExecutorQueue | null, isNear: boolean = queue !== null) {
+    this.taskId = taskId;
+    this.queue = queue;
+    this.isNear = isNear;
+    this.only = Object.freeze([taskId]);
+  }
 }
 
 /** Returns the load of a task, from 0 to 1. */

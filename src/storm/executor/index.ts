@@ -13,7 +13,7 @@ export type { DebugSink } from "./debug-sampler.ts";
 export { EdgeIds, formatId } from "./edge-ids.ts";
 export type { ComponentFailure, RunnerListener, TaskEnvironment } from "./environment.ts";
 export { BoltExecutor, type Executor } from "./executor.ts";
-export type { Target } from "./groupings.ts";
+export { Target } from "./groupings.ts";
 export { Loop } from "./loop.ts";
 export { aggregateMetrics, type ComponentMetrics, summarizeTask, type TaskMetrics } from "./metrics.ts";
 export type { RemoteOutlet } from "./outputs.ts";

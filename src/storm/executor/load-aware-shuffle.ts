@@ -6,7 +6,7 @@
  */
 import { findMin } from "../../platform/base/index.ts";
 import type { EdgeIds } from "./edge-ids.ts";
-import { isNear, type LoadLookup, Route, shuffle, type Target } from "./groupings.ts";
+import { type LoadLookup, Route, shuffle, type Target } from "./groupings.ts";
 
 const weightMax = 100;
 const weightGain = 1;
@@ -38,7 +38,7 @@ export class LoadAwareShuffleRoute extends Route {
     this.#ids = ids;
     this.#bounds = bounds;
     this.#all = targets.map((_, index) => index);
-    this.#local = this.#all.filter((index) => isNear(targets[index] as Target));
+    this.#local = this.#all.filter((index) => targets[index]?.isNear);
     this.#weights = targets.map(() => weightMax);
     this.#scope = this.#local.length > 0 ? this.#local : this.#all;
     this.#fillRing();

@@ -8,12 +8,11 @@ import {
   CustomRoute,
   FieldsRoute,
   GlobalRoute,
-  isNear,
   NoneRoute,
   PartialKeyRoute,
   type Route,
   ShuffleRoute,
-  type Target,
+  Target,
 } from "./groupings.ts";
 import { LoadAwareShuffleRoute } from "./load-aware-shuffle.ts";
 import { OutStream } from "./outputs.ts";
@@ -51,7 +50,7 @@ export class Wiring {
     const known = this.#targets.get(taskId);
     if (known !== undefined) return known;
     const queue = this.#options.findExecutor(taskId)?.queue ?? null;
-    const target = { taskId, queue, isNear: this.#options.near.has(taskId), only: Object.freeze([taskId]) };
+    const target = new Target(taskId, queue, this.#options.near.has(taskId));
     this.#targets.set(taskId, target);
     return target;
   }
@@ -156,7 +155,7 @@ export class Wiring {
   ): Route {
     const { grouping } = input;
     const { ids, topology } = this.#options;
-    const local = targets.filter(isNear);
+    const local = targets.filter(({ isNear }) => isNear);
     switch (grouping.type) {
       case "fields":
         // In Storm's Thrift format, a fields grouping without fields is the global grouping.

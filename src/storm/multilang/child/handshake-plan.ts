@@ -6,7 +6,7 @@ import {
   ackerId,
   type PlannedComponent,
   StreamInfo,
-  type Target,
+  Target,
   type TopologyPlan,
   tickStream,
 } from "../../executor/index.ts";
@@ -70,7 +70,7 @@ export function findDirectTargets(
 ): Map<number, Target> {
   const readers = listTargets(context, streamId).filter(({ grouping }) => grouping.type === "direct");
   const tasks = readers.flatMap(({ componentId }) => plan.components.get(componentId)?.tasks ?? []);
-  return new Map(tasks.map((taskId) => [taskId, { taskId, queue: null, only: [taskId] }]));
+  return new Map(tasks.map((taskId) => [taskId, new Target(taskId, null)]));
 }
 
 /** Returns the component of each task, at the index task id − 1. */

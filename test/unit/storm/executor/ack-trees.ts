@@ -2,10 +2,11 @@
  * Makes random trees of tuples on several workers, through the real emit and ack code, and records every message to the
  * acker. So tests can check that the acker receives exactly what Storm's acker would.
  */
+
 import { type Random, SeededRandom, type Timers } from "../../../../src/runtime/index.ts";
 import { AckBatcher, findAckStreams } from "../../../../src/storm/executor/ack-batcher.ts";
 import { EdgeIds } from "../../../../src/storm/executor/edge-ids.ts";
-import { AllRoute, NoneRoute } from "../../../../src/storm/executor/groupings.ts";
+import { AllRoute, NoneRoute, Target } from "../../../../src/storm/executor/groupings.ts";
 import { Loop } from "../../../../src/storm/executor/loop.ts";
 import { OutStream, TaskOutputs } from "../../../../src/storm/executor/outputs.ts";
 import { ackAck, ackFail, ackInit, ackResetTimeout, StreamInfo } from "../../../../src/storm/executor/plan.ts";
@@ -80,9 +81,9 @@ class TreeWorker {
         ),
       );
     this.acks = new AckBatcher(remote, loop, complete);
-    this.acks.setAckers([{ taskId: ackerTask, queue: null, only: [ackerTask] }]);
+    this.acks.setAckers([new Target(ackerTask, null)]);
     this.acks.addTask(number, findAckStreams(streams));
-    const targets = Array.from({ length: workers }, (_, taskId) => ({ taskId, queue: null, only: [taskId] }));
+    const targets = Array.from({ length: workers }, (_, taskId) => new Target(taskId, null));
     this.one = new OutStream(createStreamInfo(0, "default", 1), [new NoneRoute(targets, ids)], new Map());
     this.each = new OutStream(createStreamInfo(5, "each", 1), [new AllRoute(targets)], new Map());
     this.outputs = new TaskOutputs(number, remote, ids, loop);

@@ -13,7 +13,7 @@ import {
   PartialKeyRoute,
   type Route,
   ShuffleRoute,
-  type Target,
+  Target,
 } from "../../../../src/storm/executor/groupings.ts";
 import { pickJavaRandomPair } from "../../../../src/storm/executor/java-random.ts";
 import { LoadAwareShuffleRoute } from "../../../../src/storm/executor/load-aware-shuffle.ts";
@@ -26,11 +26,7 @@ const bounds = { higher: 0.8, lower: 0.2 };
 
 /** Makes the tasks 11, 12, … . The first `local` ones are in this worker. */
 function createTargets(count: number, local = 0): Target[] {
-  return Array.from({ length: count }, (_, index) => ({
-    taskId: 11 + index,
-    queue: index < local ? queue : null,
-    only: [11 + index],
-  }));
+  return Array.from({ length: count }, (_, index) => new Target(11 + index, index < local ? queue : null));
 }
 
 function createEdgeIds(seed = 1): EdgeIds {

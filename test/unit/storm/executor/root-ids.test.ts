@@ -3,6 +3,7 @@ import { describe, it } from "node:test";
 import * as fc from "fast-check";
 import { AckBatcher } from "../../../../src/storm/executor/ack-batcher.ts";
 import { ExecutorQueue } from "../../../../src/storm/executor/executor-queue.ts";
+import { Target } from "../../../../src/storm/executor/groupings.ts";
 import { Loop } from "../../../../src/storm/executor/loop.ts";
 
 const half = fc.oneof(fc.integer({ min: -(2 ** 31), max: 2 ** 31 - 1 }), fc.constantFrom(0, 1, -1, 2 ** 31 - 1));
@@ -13,9 +14,7 @@ function createAcks(here: readonly boolean[]): AckBatcher {
   const loop = new Loop(timers, () => false);
   const acks = new AckBatcher({ send: () => {} }, loop, () => {});
   const createQueue = () => new ExecutorQueue(16, { onFull: () => {}, onDrained: () => {} }, loop);
-  acks.setAckers(
-    here.map((near, index) => ({ taskId: index + 1, queue: near ? createQueue() : null, only: [index + 1] })),
-  );
+  acks.setAckers(here.map((near, index) => new Target(index + 1, near ? createQueue() : null)));
   return acks;
 }
 
