@@ -1,6 +1,7 @@
 /** Implements `Processes` with Node's child processes and signals. */
 
 import { type ChildProcess, type StdioOptions, spawn as spawnByNode } from "node:child_process";
+import { once } from "node:events";
 import fs from "node:fs";
 import os from "node:os";
 import type { Readable } from "node:stream";
@@ -97,33 +98,33 @@ async function spawn(options: ProcessesOptions, spawnOptions: SpawnOptions): Pro
   ];
   if (spawnOptions.channel === true) stdio.push("ipc");
   else if (lifeline === "pipe") stdio.push("pipe");
-  const child = spawnProcess(executable, [...prefix, ...spawnOptions.args], {
-    ...(spawnOptions.cwd === undefined ? {} : { cwd: spawnOptions.cwd }),
-    env: isSelf && !isWindows && isSingleFile() ? protectVariables(env) : env,
-    // Ctrl-C signals the whole process group. Put a `talk` child in its own group, so that it can be stopped
-    // gracefully.
-    detached: spawnOptions.detached === true || (spawnOptions.output === "talk" && spawnOptions.inSession !== true),
-    serialization: "advanced",
-    // A child of a daemon would open a console window.
-    windowsHide: spawnOptions.output !== "terminal",
-    stdio,
-  });
-  for (const descriptor of output.opened) fs.closeSync(descriptor);
+  let child: ChildProcess;
+  try {
+    child = spawnProcess(executable, [...prefix, ...spawnOptions.args], {
+      ...(spawnOptions.cwd === undefined ? {} : { cwd: spawnOptions.cwd }),
+      env: isSelf && !isWindows && isSingleFile() ? protectVariables(env) : env,
+      // Ctrl-C signals the whole process group. Put a `talk` child in its own group, so that it can be stopped
+      // gracefully.
+      detached: spawnOptions.detached === true || (spawnOptions.output === "talk" && spawnOptions.inSession !== true),
+      serialization: "advanced",
+      // A child of a daemon would open a console window.
+      windowsHide: spawnOptions.output !== "terminal",
+      stdio,
+    });
+    // Node throws some errors of the system at once, and emits the others.
+    await once(child, "spawn");
+  } catch (error) {
+    if (pipes !== null) for (const descriptor of [pipes.input, pipes.output]) fs.closeSync(descriptor);
+    throw spawnError(executable, getErrorCode(error), error);
+  } finally {
+    for (const descriptor of output.opened) fs.closeSync(descriptor);
+  }
   if (spawnOptions.output === "talk" && child.pid !== undefined) lowerPriority(child.pid);
-  return new Promise((resolve, reject) => {
-    child.once("error", (error) => {
-      if (pipes !== null) for (const descriptor of [pipes.input, pipes.output]) fs.closeSync(descriptor);
-      reject(spawnError(executable, getErrorCode(error), error));
-    });
-    child.once("spawn", () => {
-      child.removeAllListeners("error");
-      // Errors from messaging or signalling an exited child are ignored. Its exit status is reported anyway.
-      child.on("error", () => {});
-      if (spawnOptions.detached !== true) keepWithParent(child);
-      else child.unref();
-      resolve(new RealChild(child, spawnOptions, pipes));
-    });
-  });
+  // Errors from messaging or signalling an exited child are ignored. Its exit status is reported anyway.
+  child.on("error", () => {});
+  if (spawnOptions.detached !== true) keepWithParent(child);
+  else child.unref();
+  return new RealChild(child, spawnOptions, pipes);
 }
 
 /**

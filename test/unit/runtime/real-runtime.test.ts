@@ -29,6 +29,11 @@ describe("real runtime", () => {
     await assert.rejects(spawned, { code: "SL-PROCESS-SPAWN", message: /ENOENT/ });
   });
 
+  it("rejects a spawn that the system refuses at once", async () => {
+    const spawned = runtime.processes.spawn({ program: `${process.execPath}/below-a-file`, args: [] });
+    await assert.rejects(spawned, { code: "SL-PROCESS-SPAWN" });
+  });
+
   it("logs under its name, at its level and above", () => {
     runtime.log.info("not heard");
     runtime.log.warn("heard", { port: 1 });
