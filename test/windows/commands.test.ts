@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { existsSync } from "node:fs";
-import { appendFile, readFile, writeFile } from "node:fs/promises";
+import { appendFile, mkdir, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { after, before, describe, it } from "node:test";
 import { unzipSync } from "fflate";
@@ -77,6 +77,24 @@ function testWithoutCluster(): void {
       "the second run",
     );
     await interrupt(dev);
+  });
+
+  it("starts a Redis, which cannot refuse other users here, only with the user's consent", async () => {
+    // Windows cannot run this empty file, so the error shows whether storm-lab has tried to.
+    const folder = join(windows.home, ".storm-lab/packages/redis");
+    await mkdir(folder, { recursive: true });
+    await writeFile(join(folder, "redis-server.exe"), "");
+    const local = ["local", "words\\topology.ts"];
+    for (const [args, consent, code] of [
+      [["up", "--yes"], undefined, "SL-SERVICE-EXPOSED"],
+      [local, undefined, "SL-SERVICE-EXPOSED"],
+      [local, "1", "SL-PROCESS-SPAWN"],
+    ] as const) {
+      const env = { STORM_LAB_EXPOSE_SERVICES: consent };
+      await using run = windows.start([...stormLabCommand, ...args, "--with", "redis"], { env });
+      await run.exit(timeouts.cluster);
+      assert.equal(/SL-[A-Z-]+/.exec(run.stdout)?.[0], code, run.stdout);
+    }
   });
 
   it("zookeeper reads Notepad's zoo.cfg, and finds the same data by backslashes and by slashes", async () => {

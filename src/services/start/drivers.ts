@@ -6,21 +6,24 @@ import { serviceLoaders } from "../loaders.ts";
 import { isGreeting } from "../probe.ts";
 import { requireServerPrograms } from "../programs/programs.ts";
 import type { Endpoint, ServerCommand, ServerOptions } from "../service-definition.ts";
+import { requireExposureAgreed } from "./exposure.ts";
 
 const zooKeeperGreeting = { request: "srvr", response: /^Zookeeper version/ };
 
-/** Throws SL-SERVICE-MISSING with all programs that this machine lacks, and SL-APACHE-JAVA. */
+/** Throws SL-SERVICE-MISSING with all programs that this machine lacks, SL-APACHE-JAVA and SL-SERVICE-EXPOSED. */
 export async function requireServers(runtime: Runtime, services: readonly Service[]): Promise<void> {
   await requireServerPrograms(runtime, services);
   for (const service of services) await (await serviceLoaders[service].loadServer()).requireProgram(runtime);
+  requireExposureAgreed(runtime.processes, services);
 }
 
-/** Creates the server's folders, and returns the command that starts it there. */
+/** Creates the server's folders, and returns the command that starts it there. Throws SL-SERVICE-EXPOSED. */
 export async function prepareServer(
   runtime: Runtime,
   service: Service,
   options: ServerOptions,
 ): Promise<ServerCommand> {
+  requireExposureAgreed(runtime.processes, [service]);
   await runtime.fs.makeDirectory(options.folder);
   if (canBeProxied(service)) {
     // A killed MySQL leaves its pid in a lock file there, and refuses to start if another process has reused that pid.
