@@ -1,7 +1,7 @@
 /**
  * `npm run bench -- results [--only GROUP,…] [--rounds N]` measures groups of rows for this commit, by default all
  * that sections.ts lists. After each group, it updates measured.jsonl, and from that bench/RESULTS.md and its chart.
- * `--only ""` measures nothing. It needs root, an idle machine, a JDK, Maven, Redis, MariaDB and 4 GB of disk.
+ * `--only ""` measures nothing. It needs root, an idle machine, a JDK, Maven, Python, Redis, MariaDB and 4 GB of disk.
  */
 import { execFileSync } from "node:child_process";
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
