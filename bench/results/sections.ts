@@ -35,9 +35,10 @@ export const sections: readonly Section[] = [
     title: "Beside Flink",
     benchmark: "--peer flink --suite words",
     note:
-      "Word counts, in sentences. Both sides have the same cores, and processor time includes the compilers. With Trident, both count exactly\n" +
-      'once and keep their counts on disk; the other cases guarantee less. "Natural words" are 50,000 made-up words, half of them Chinese,\n' +
-      'as skewed as in a text. "27 words" are five sentences. The tuned Flink adds up equal words early.',
+      "Word counts, in sentences. Both sides have the same cores, and processor time includes the compilers. With Trident, both\n" +
+      'count exactly once and keep their counts on disk; "stateful bolt", "tuple by tuple" and "acked" guarantee less. "Natural\n' +
+      'words" are 50,000 made-up words, half of them Chinese, as skewed as in a text. "27 words" are five sentences. The tuned\n' +
+      "Flink adds up equal words early.",
     groups: ["flink-words"],
   },
   {
@@ -57,7 +58,9 @@ export const sections: readonly Section[] = [
   {
     title: "Beside a bare loop",
     benchmark: "floors",
-    note: "Whole runs of `storm-lab local`, with their start-up and subprocesses. A line has eight Chinese words. Python's floor is a loop in Python.",
+    note:
+      "Whole runs of `storm-lab local`, with their start-up and subprocesses. A line has eight words.\n" +
+      "The floor of the Python rows is a loop in Python.",
     groups: ["floors"],
   },
   {
