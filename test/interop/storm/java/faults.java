@@ -19,6 +19,7 @@ import org.apache.storm.topology.base.BaseRichSpout;
 import org.apache.storm.tuple.Fields;
 import org.apache.storm.tuple.Tuple;
 import org.apache.storm.tuple.Values;
+import org.apache.storm.utils.TupleUtils;
 import org.apache.storm.utils.Utils;
 
 /** Arguments: the topology's name, which says what goes wrong in it; and the path of a Python script, if it needs one. */
@@ -108,6 +109,25 @@ class Faults {
         public void declareOutputFields(OutputFieldsDeclarer declarer) {}
     }
 
+    static class Single extends Source {
+        public void nextTuple() {
+            if (left > 0) collector.emit(new Values(0), "id");
+            left = 0;
+        }
+    }
+
+    /** Takes its time over one tuple, and says so. Only ticks wait for it. */
+    static class Patient extends BaseBasicBolt {
+        public void execute(Tuple tuple, BasicOutputCollector collector) {
+            while (!TupleUtils.isTick(tuple)) {
+                collector.resetTimeout(tuple);
+                Utils.sleep(1000);
+            }
+        }
+
+        public void declareOutputFields(OutputFieldsDeclarer declarer) {}
+    }
+
     /** Keeps more small objects than the heap of the test holds. */
     static class Growing extends BaseBasicBolt {
         private final List<long[]> kept = new LinkedList<>();
@@ -143,6 +163,10 @@ class Faults {
             builder.setSpout("polling", new Polling());
             builder.setBolt("slow", new Sink(20, 0)).shuffleGrouping("polling");
             builder.setBolt("waiting", new Sink(600_000, 0)).shuffleGrouping("source");
+            builder.setSpout("single", new Single());
+            builder.setBolt("patient", new Patient())
+                    .shuffleGrouping("single")
+                    .addConfiguration(Config.TOPOLOGY_TICK_TUPLE_FREQ_SECS, 1);
         } else if (name.equals("heap")) builder.setBolt("array", new Sink(0, 180)).shuffleGrouping("source");
         else if (name.equals("growing")) builder.setBolt("list", new Growing()).shuffleGrouping("source");
         else builder.setBolt("script", new Script(args[1], name)).shuffleGrouping("source");

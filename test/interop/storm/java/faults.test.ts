@@ -64,6 +64,7 @@ describe("a Java topology", { skip: interopSkipped }, () => {
       /stuck at component "polling" .* at Faults\$Polling\.nextTuple/,
     );
     assert.equal(status.match(/are stuck at/g)?.length, 2, status);
+    assert.doesNotMatch(status, /"patient"/);
     await engine.killTopologies("stuck");
   });
 

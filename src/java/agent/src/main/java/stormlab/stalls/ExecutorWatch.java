@@ -4,9 +4,11 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Queue;
 import org.apache.storm.Config;
+import org.apache.storm.Constants;
 import org.apache.storm.executor.Executor;
 import org.apache.storm.executor.spout.SpoutExecutor;
 import org.apache.storm.shade.org.jctools.queues.QueueProgressIndicators;
+import org.apache.storm.tuple.AddressedTuple;
 import org.apache.storm.utils.JCQueue;
 import org.apache.storm.utils.MutableLong;
 import org.apache.storm.utils.ObjectReader;
@@ -31,20 +33,29 @@ final class ExecutorWatch {
 
     private final Thread thread;
     private final Executor executor;
+    private final Queue<?> input;
     private final List<Queue<?>> queues;
     private final int overdueSecs;
+    private final TimeoutResets resets = new TimeoutResets();
     private long progress = -1;
     private int stillSecs;
+
+    /** For how long the current call has not reset a timeout, and for how long other tuples have waited for it. */
+    private int secsWithoutReset;
+
+    private int waitingSecs;
 
     ExecutorWatch(Thread thread, Executor executor) {
         this.thread = thread;
         this.executor = executor;
+        input = Reflection.get(JCQueue.class, executor.getReceiveQueue(), "recvQueue");
         queues = Arrays.<Queue<?>>asList(
                 executor.getPendingEmits(),
-                Reflection.get(JCQueue.class, executor.getReceiveQueue(), "recvQueue"),
+                input,
                 Reflection.get(JCQueue.class, executor.getReceiveQueue(), "overflowQ"));
         Object timeoutSecs = executor.getTopoConf().get(Config.TOPOLOGY_MESSAGE_TIMEOUT_SECS);
         overdueSecs = Math.max(OVERDUE_SECS_MIN, ObjectReader.getInt(timeoutSecs, 0));
+        resets.watch(executor);
     }
 
     /**
@@ -57,6 +68,8 @@ final class ExecutorWatch {
         boolean isSpout = executor instanceof SpoutExecutor;
         int tuples = countUnsent() + (isSpout ? 0 : executor.getReceiveQueue().size());
         stillSecs = progress != before ? 0 : stillSecs + 1;
+        secsWithoutReset = resets.poll() ? 0 : Math.min(stillSecs, secsWithoutReset + 1);
+        waitingSecs = stillSecs > 0 && tuples > 0 && hasWaitingTuples() ? waitingSecs + 1 : 0;
         if (stillSecs < STILL_SECS_MIN) {
             return null;
         }
@@ -68,8 +81,19 @@ final class ExecutorWatch {
         String method = frames[frames.length - 1].getMethodName();
         tuples += method.equals("execute") ? 1 : 0;
         // A spout may wait for its source as long as it likes, so a call that holds up no tuples is never overdue.
-        boolean isOverdue = tuples > 0 && stillSecs >= overdueSecs;
+        // A bolt that resets its timeout is slow on purpose, but that does not help the tuples behind it.
+        boolean isOverdue = tuples > 0 && Math.max(secsWithoutReset, Math.min(waitingSecs, stillSecs)) >= overdueSecs;
         return tuples > 0 || isSpout ? new Stall(method, stillSecs, tuples, isOverdue, frames) : null;
+    }
+
+    /** Ticks do not count. Storm fills the overflow queue only after the main one. */
+    private boolean hasWaitingTuples() {
+        for (Object element : input) {
+            if (!Constants.SYSTEM_COMPONENT_ID.equals(((AddressedTuple) element).tuple.getSourceComponent())) {
+                return true;
+            }
+        }
+        return countUnsent() > 0;
     }
 
     private int countUnsent() {
