@@ -28,14 +28,15 @@ export interface Snapshot {
 
 export class BenchCluster implements AsyncDisposable {
   readonly home: string;
-  readonly #command: readonly [string, ...string[]];
+  /** The program and the arguments that start this build. */
+  readonly command: readonly [string, ...string[]];
   readonly #keepsHome: boolean;
   #removed: Promise<void> | null = null;
 
   private constructor(home: string, root: string, keepsHome: boolean) {
     this.#keepsHome = keepsHome;
     this.home = home;
-    this.#command = statSync(root).isFile() ? [root] : [process.execPath, join(root, "bin", "storm-lab.mjs")];
+    this.command = statSync(root).isFile() ? [root] : [process.execPath, join(root, "bin", "storm-lab.mjs")];
   }
 
   /**
@@ -71,15 +72,20 @@ export class BenchCluster implements AsyncDisposable {
     return this.#run(args, [exitCodes.done]);
   }
 
+  /** Like `run`, but in another working directory. */
+  runIn(cwd: string, ...args: string[]): Promise<string> {
+    return this.#run(args, [exitCodes.done], cwd);
+  }
+
   /** Like `run`, but tolerates a command that reports a failed check. */
   runCheck(...args: string[]): Promise<string> {
     return this.#run(args, [exitCodes.done, exitCodes.labNotMet]);
   }
 
-  async #run(args: readonly string[], expectedCodes: readonly unknown[]): Promise<string> {
-    const [program, ...prefix] = this.#command;
+  async #run(args: readonly string[], expectedCodes: readonly unknown[], cwd = this.home): Promise<string> {
+    const [program, ...prefix] = this.command;
     const child = spawn(program, [...prefix, ...args], {
-      cwd: this.home,
+      cwd,
       env: this.env,
       stdio: ["ignore", "pipe", "inherit"],
     });

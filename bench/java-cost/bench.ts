@@ -1,8 +1,8 @@
 /**
  * `npm run bench -- java-cost [--baseline COMMIT] [--rounds N] [--only start,speed,…]` measures the resource
  * usage of Java topologies, compared with an earlier commit. The builds take turns, except in `late`. It needs a JDK,
- * Maven, Redis, MariaDB, and the services' ports. `workloads` and `first-minutes` run only if `--only` names them, and
- * `--quick` shortens them to a trial. `--out FILE` writes the figures of each round as JSON.
+ * Maven, Redis, MariaDB, and the services' ports. `workloads`, `first-minutes` and `saves` run only if `--only` names
+ * them, and `--quick` shortens the first two to a trial. `--out FILE` writes the figures of each round as JSON.
  *
  * Each build keeps its jars and class archives in the system's temporary folder. They are made first if they are
  * missing, or if the commit changes the Java classes. `--only warm` does nothing else.
@@ -20,6 +20,7 @@ import { printComparison, repeat, runInTurns, toRounds } from "../comparison.ts"
 import { checkout, describeMachine, print } from "../kit.ts";
 import { measureClassroom, measureFullSpeed, measureLate, measureStart, warmUp } from "./parts.ts";
 import { measureFirstMinutes, measureWorkloads } from "./peer-parts.ts";
+import { measureSaves } from "./saves.ts";
 import type { Side } from "./side.ts";
 
 const { values } = parseArgs({
@@ -47,6 +48,7 @@ const parts = {
   speed: () => repeat(rounds, () => runInTurns(measureFullSpeed, before, now)),
   workloads: () => measureWorkloads(comparison),
   "first-minutes": () => measureFirstMinutes(comparison),
+  saves: () => measureSaves(comparison),
   late: async () => {
     const started = Promise.withResolvers<void>();
     const second = started.promise.then(() => measureLate(before, rounds));

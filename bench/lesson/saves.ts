@@ -11,7 +11,7 @@ import type { Figures } from "../comparison.ts";
 import { importBundle, type Student, startOnHosts, startStudent } from "./student.ts";
 
 /** How long the student edits before she saves. JVMs may warm up meanwhile. */
-const editMs = 9000;
+export const editMs = 9000;
 const idleMs = 20_000;
 
 const screens = {

@@ -21,7 +21,7 @@ import { listValues, parseEntries } from "../peer/report.ts";
 import type { Engine } from "../zookeeper/ensembles.ts";
 import { drawChart } from "./chart.ts";
 import { formatPage, type Group, joinGroups, type Row, type Table } from "./page.ts";
-import { type PeerGroup, peerGroups, saveFigures, sections, zooKeeperFigures } from "./sections.ts";
+import { type PeerGroup, peerGroups, sections, zooKeeperFigures } from "./sections.ts";
 
 /** `peer` names the other side's version, unless its column does. */
 type Measured = Table & { readonly peer?: string };
@@ -43,9 +43,9 @@ if (names.length > 0 && !/^[0-9a-f]+$/.test(commit))
 const otherGroups: Readonly<Record<string, () => Measured | Promise<Measured>>> = {
   waits: measureWaits,
   floors: measureFloors,
-  workloads: () => compareWithRelease("java-cost", "workloads"),
-  "first-minutes": () => compareWithRelease("java-cost", "first-minutes"),
-  saves: () => compareWithRelease("lesson", "saves", saveFigures),
+  workloads: () => compareWithRelease("workloads"),
+  "first-minutes": () => compareWithRelease("first-minutes"),
+  saves: () => compareWithRelease("saves"),
   zookeeper: measureZooKeeper,
 };
 const store = join(import.meta.dirname, "measured.jsonl");
@@ -113,12 +113,11 @@ function measureFloors(): Measured {
   return { columns: ["storm-lab"], rows: JSON.parse(readFileSync(file, "utf8")) as Row[] };
 }
 
-/** `figures` selects the rows. Default: all. */
-function compareWithRelease(benchmark: string, part: string, figures?: readonly string[]): Measured {
+function compareWithRelease(part: string): Measured {
   const file = join(folder, `${part}.json`);
-  runBenchmark(benchmark, "--baseline", releaseCommit, "--only", part, "--out", file);
+  runBenchmark("java-cost", "--baseline", releaseCommit, "--only", part, "--out", file);
   const measured = JSON.parse(readFileSync(file, "utf8")) as Figures[][];
-  const titles = figures ?? [...new Set(measured.flat().flatMap(Object.keys))];
+  const titles = [...new Set(measured.flat().flatMap(Object.keys))];
   const listRounds = (title: string, side: number) => measured.flatMap((round) => round[side]?.[title] ?? []);
   return {
     columns: ["storm-lab", releaseCommit],

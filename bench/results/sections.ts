@@ -66,7 +66,7 @@ export const sections: readonly Section[] = [
   {
     title: "Java workers beside the first release",
     benchmark: "java-cost",
-    note: "Both sides run the same jars. The workloads with clicks and sensors played no part in the tuning. The labs run on defaults.",
+    note: "Both sides run the same jars. The workloads with clicks and sensors played no part in the tuning.",
     groups: ["workloads", "first-minutes", "saves"],
   },
   {
@@ -123,9 +123,6 @@ export const peerGroups: Readonly<Record<string, PeerGroup>> = {
     cases: { "Kafka to Redis, backlog": ["million/s", cpuRate, "whole, million/s", "peak, MB"] },
   },
 };
-
-/** The figures of `npm run bench -- lesson --only saves` to show. */
-export const saveFigures: readonly string[] = ["lab 2, a save, s", "lab 6, a save, s"];
 
 export const zooKeeperFigures: readonly string[] = [
   "start-up to quorum, ms",
