@@ -30,7 +30,7 @@ try {
 const lines = globSync(`${work.path}/*.list`).flatMap((file) => readFileSync(file, "utf8").split("\n").slice(0, -1));
 if (!lines.includes("org/apache/storm/tuple/TupleImpl")) throw new Error("the workers have processed no tuple");
 /** Generated classes, and those whose jars come after Storm's, cannot be archived. */
-const notArchived = / source: |\$Proxy\d|^jdk\/proxy|\/example\/|stormlab\/(?!waits)/;
+const notArchived = / source: |\$Proxy\d|^jdk\/proxy|\/example\/|stormlab\/(?!waits|acks|throughput|evidence|compat)/;
 writeFileSync(
   getWorkerClassListPath(),
   `${[...new Set(lines)].filter((line) => !notArchived.test(line)).join("\n")}\n`,

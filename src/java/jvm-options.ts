@@ -86,6 +86,16 @@ export async function listJvmOptions(
   ];
 }
 
+/**
+ * Returns the option for huge pages if Linux gives them only to programs that ask. They save a worker about a tenth of
+ * its processor time, for 15 MB. Elsewhere Java has them already, or would warn about the option or refuse it.
+ */
+export async function listHugePageOptions(fs: FileSystem): Promise<string[]> {
+  // Best effort: a sandbox may hide this file, and the worker then runs with small pages.
+  const mode = await readTextIfExists(fs, "/sys/kernel/mm/transparent_hugepage/enabled").catch(() => null);
+  return mode?.includes("[madvise]") ? ["-XX:+UseTransparentHugePages"] : [];
+}
+
 /** Raises the JIT thresholds so that only hot code is compiled, because compiling takes half of a worker's startup. */
 const laterCompilers = [
   ...laterQuickCompiler,

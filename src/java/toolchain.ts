@@ -3,7 +3,7 @@
 export { findSupportSources, type SupportJar, supportJars } from "../software/javac/index.ts";
 export { java8LocaleOption, listJava8Options } from "./java-8/locale-data.ts";
 export { parseJavaOptions } from "./jvm.ts";
-export { listJvmOptions, listWorkerTuning, noLogJmx } from "./jvm-options.ts";
+export { listHugePageOptions, listJvmOptions, listWorkerTuning, noLogJmx } from "./jvm-options.ts";
 export { describeLocalArchive, openLocalArchive } from "./local-archive.ts";
 export { listAgentOptions } from "./needs/agent-options.ts";
 export { listAddressOptions } from "./needs/mapping.ts";

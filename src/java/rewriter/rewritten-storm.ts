@@ -91,6 +91,7 @@ function mergeRows(rows: readonly StormRewrite[]): StormRewrite[] {
   return [...Map.groupBy(rows, ({ path }) => path).values()].map((same) => ({
     ...(same[0] as StormRewrite),
     names: Object.fromEntries(same.flatMap(({ names = {} }) => Object.entries(names))),
+    changesFields: same.some(({ changesFields }) => changesFields),
     calls: same.flatMap(({ calls = [] }) => calls),
     conversions: same.flatMap(({ conversions = [] }) => conversions),
   }));

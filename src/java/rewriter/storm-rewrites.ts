@@ -15,6 +15,7 @@ export const localAddress = "127.0.0.1";
 
 const queue = `${storm}/utils/JCQueue`;
 const timer = `${storm}/StormTimer`;
+const backPressureTracker = `${storm}/daemon/worker/BackPressureTracker`;
 const windowManager = `${storm}/windowing/WindowManager`;
 const zooKeeperTls = "shade/org/apache/zookeeper/common/X509Util";
 const loopback = { "java/net/InetSocketAddress": "stormlab/localcluster/LoopbackAddress" };
@@ -94,7 +95,7 @@ export const stormRewrites: Readonly<Record<RewriteGroup, readonly StormRewrite[
       ],
     },
   ],
-  /** For a worker that has a process of its own: drains its spouts, and removes the delays of its start and end. */
+  /** For a worker that has a process of its own: drains its spouts, starts and ends promptly, and idles cheaply. */
   "cluster-worker": [
     {
       jar: "storm-client",
@@ -117,6 +118,16 @@ export const stormRewrites: Readonly<Record<RewriteGroup, readonly StormRewrite[
       calls: [
         redirectMethod(`${timer}.schedule`, "(ILjava/lang/Runnable;ZI)V", "waits/Activation.checkAgain"),
         redirectMethod("java/util/concurrent/CountDownLatch.countDown", "()V", "waits/Activation.activate"),
+        redirectMethod(
+          `${backPressureTracker}.recordBackPressure`,
+          `(L${backPressureTracker}$BackpressureState;)Z`,
+          "waits/BackPressureCheck.record",
+        ),
+        redirectMethod(
+          `${storm}/messaging/IConnection.sendBackPressureStatus`,
+          `(L${storm}/messaging/netty/BackPressureStatus;)V`,
+          "waits/BackPressureCheck.send",
+        ),
       ],
     },
     {
@@ -128,6 +139,14 @@ export const stormRewrites: Readonly<Record<RewriteGroup, readonly StormRewrite[
           `${timer}.scheduleRecurringWithJitter`,
           "(IIILjava/lang/Runnable;)V",
           "waits/Activation.scheduleLoadReports",
+        ),
+        redirectMethod(`${timer}.scheduleRecurringMs`, "(JJLjava/lang/Runnable;)V", "waits/BackPressureCheck.schedule"),
+        redirectMethod(`${storm}/utils/LocalState.cleanup`, "(I)V", "waits/Heartbeats.cleanUp"),
+        redirectMethod("java/util/function/Supplier.get", "()Ljava/lang/Object;", "waits/Heartbeats.connect"),
+        redirectMethod(
+          `${storm}/generated/Supervisor$Iface.sendSupervisorWorkerHeartbeat`,
+          `(L${storm}/generated/SupervisorWorkerHeartbeat;)V`,
+          "waits/Heartbeats.send",
         ),
       ],
     },

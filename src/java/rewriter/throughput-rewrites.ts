@@ -59,14 +59,14 @@ export const throughputRewrites: Readonly<Record<"throughput" | "ack-batches", r
     },
     {
       jar: "storm-client",
-      path: "messaging/netty/Client",
-      calls: [
-        redirectMethod(
-          `${netty}/channel/Channel.writeAndFlush`,
-          `(Ljava/lang/Object;)L${netty}/channel/ChannelFuture;`,
-          "throughput/DirectWrites.write",
-        ),
-      ],
+      path: "daemon/worker/WorkerTransfer",
+      changesFields: true,
+      names: { [`${storm}/utils/TransferDrainer`]: "stormlab/throughput/Drainer" },
+    },
+    {
+      jar: "storm-client",
+      path: "messaging/netty/StormServerPipelineFactory",
+      names: { [`${storm}/messaging/netty/MessageDecoder`]: "stormlab/throughput/DirectReads" },
     },
   ],
   /** Lets busy tasks send their inits, acks and replies in batches. Only the queues of `waits` can unpack them. */

@@ -35,10 +35,12 @@ export const javaWorkerDifferences: DifferenceGroup = {
         en:
           "A sender that usually finishes within 1 ms wakes the bolt once, when it has finished. If it blocks after an emit " +
           "instead, that tuple waits for up to 5 ms, and the following ones don't wait. On a cluster, the sender also does " +
-          "the acker's work, unless the topology has task hooks or Storm's own batch sizes.",
+          "the acker's work, unless the topology has task hooks or Storm's own batch sizes. An ack before such a block waits for " +
+          "up to 25 ms.",
         zh:
           "通常在 1 ms 内完成工作的发送方，会在完成后才唤醒 bolt 一次。如果它在发出之后阻塞，这个 tuple 最多等待 5 ms，" +
-          "后续的 tuple 则不再等待。在集群上，发送方还会代为完成 acker 的工作，除非 topology 使用了 task hook 或 Storm 自带的批量设置。",
+          "后续的 tuple 则不再等待。在集群上，发送方还会代为完成 acker 的工作，除非 topology 使用了 task hook 或 Storm 自带的批量设置。" +
+          "在这种阻塞之前发出的 ack 最多等待 25 ms。",
       },
       reason: {
         en: "At classroom rates, waking a thread costs more than its tuples do.",
@@ -139,6 +141,51 @@ to batch. There are no batches under \`topology.debug\`, with Storm's own batch 
         zh: "每次写出少量 tuple 后也会暂停，直到积累 512 个 tuple 或过了 1 ms。",
       },
       reason: { en: "Larger writes need less CPU time.", zh: "一次写得越多，占用的处理器时间越少。" },
+    },
+    {
+      id: "java-direct-transport",
+      when: { en: "Workers exchange tuples.", zh: "worker 之间传递 tuple。" },
+      storm: { en: "Netty's threads write and read them.", zh: "由 Netty 的线程写出和读取。" },
+      stormLab: {
+        en:
+          "The threads `Worker-Transfer` and `Worker-Receiver` write and read the same bytes themselves. Netty handles the " +
+          "login, TLS and large messages, and reads everything if you set `storm.messaging.netty.server_worker_threads` above 1.",
+        zh:
+          "线程 `Worker-Transfer` 和 `Worker-Receiver` 直接写出和读取，字节内容不变。登录、TLS 和大消息仍由 Netty 处理；" +
+          "如果把 `storm.messaging.netty.server_worker_threads` 设为大于 1，则全部由 Netty 读取。",
+      },
+      reason: {
+        en: "At classroom rates, Netty's buffers and handlers cost more than the tuples do.",
+        zh: "在课堂常见的速率下，Netty 的缓冲区和 handler 的开销比处理 tuple 还大。",
+      },
+    },
+    {
+      id: "java-idle-timers",
+      when: { en: "A worker on a cluster is running.", zh: "集群上的 worker 正在运行。" },
+      storm: {
+        en:
+          "It connects to its supervisor for each heartbeat, and keeps the last 60 on disk. It checks for the end of back " +
+          "pressure every 50 ms.",
+        zh: "每次心跳都重新连接 supervisor，并在磁盘上保留最近 60 次心跳。每 50 ms 检查一次背压是否已解除。",
+      },
+      stormLab: {
+        en: "It keeps the connection and four heartbeats, and checks only during back pressure and for a second afterwards.",
+        zh: "复用连接，只保留 4 次心跳，并且只在背压期间及其后一秒内检查。",
+      },
+      reason: { en: "An idle worker needs less CPU time.", zh: "空闲的 worker 少占处理器时间。" },
+    },
+    {
+      id: "java-huge-pages",
+      when: {
+        en: "Linux provides transparent huge pages on request (`madvise`).",
+        zh: "Linux 的透明大页设置为按需提供（`madvise`）。",
+      },
+      storm: { en: "A worker does not request them.", zh: "worker 不申请大页。" },
+      stormLab: {
+        en: "It does, and uses about 15 MB more memory. `-XX:-UseTransparentHugePages` among your options turns that off.",
+        zh: "worker 会申请大页，因此多占约 15 MB 内存。在你的选项中加上 `-XX:-UseTransparentHugePages` 即可关闭。",
+      },
+      reason: { en: "Each tuple needs less CPU time.", zh: "每个 tuple 占用的处理器时间更少。" },
     },
     {
       id: "java-capacity-gauge",

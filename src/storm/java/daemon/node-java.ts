@@ -3,6 +3,7 @@
 import {
   listAddressOptions,
   listAgentOptions,
+  listHugePageOptions,
   listJvmOptions,
   listWorkerTuning,
   type Toolchain,
@@ -73,7 +74,11 @@ export function createNodeJava(runtime: Runtime, base: string, stormVersion = ap
     const opened = archive && (await openClassArchive(runtime, archive));
     // A missing archive is made in the background, for later workers.
     void opened?.finish();
-    const options = [...(await listJvmOptions(runtime.fs, toolchain.java, "worker")), ...(opened?.flags ?? [])];
+    const options = [
+      ...(await listJvmOptions(runtime.fs, toolchain.java, "worker")),
+      ...(rewritten === null ? [] : await listHugePageOptions(runtime.fs)),
+      ...(opened?.flags ?? []),
+    ];
     writing ??= writeSupport(toolchain).finally(() => {
       writing = null;
     });

@@ -3,83 +3,94 @@ package stormlab.throughput;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
-import org.apache.storm.messaging.netty.INettySerializable;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
+import org.apache.storm.messaging.TaskMessage;
+import org.apache.storm.messaging.netty.Client;
 import org.apache.storm.messaging.netty.SaslStormClientHandler;
-import org.apache.storm.shade.io.netty.buffer.ByteBuf;
 import org.apache.storm.shade.io.netty.buffer.Unpooled;
 import org.apache.storm.shade.io.netty.channel.Channel;
-import org.apache.storm.shade.io.netty.channel.ChannelFuture;
-import org.apache.storm.shade.io.netty.channel.DefaultChannelPromise;
+import org.apache.storm.shade.io.netty.channel.ChannelHandler;
 import org.apache.storm.shade.io.netty.channel.socket.nio.NioSocketChannel;
-import org.apache.storm.shade.io.netty.util.AttributeKey;
-import org.apache.storm.shade.io.netty.util.concurrent.ImmediateEventExecutor;
+import stormlab.reflect.Reflection;
 
 /**
- * Lets the transfer thread write its tuples to the socket itself. Storm hands each write to a thread of Netty, and
- * waking that thread costs more than the write.
+ * Lets the transfer thread write its tuples to one client's socket itself. Storm hands each write to a thread of Netty,
+ * and waking that thread costs more than the write.
  *
  * <p>Netty takes over whatever does not fit into the socket, and all later writes until it has caught up. So the order
  * of the bytes, back pressure and the handling of errors stay the same.
  */
-public final class DirectWrites {
-    /** For a larger write, the wake-up hardly matters. */
-    private static final int BYTES_MAX = 64 * 1024;
+final class DirectWrites {
+    /** A worker has one transfer thread. */
+    private static final byte[] BYTES = new byte[Frames.BYTES_MAX];
 
-    private static final AttributeKey<DirectWrites> OF_CHANNEL = AttributeKey.valueOf(DirectWrites.class.getName());
+    private static final ByteBuffer BUFFER = ByteBuffer.allocateDirect(Frames.BYTES_MAX);
 
-    /** Only the transfer thread writes tuples, so a worker has one buffer. */
-    private static final ThreadLocal<ByteBuf> BUFFER = ThreadLocal.withInitial(() -> Unpooled.buffer(BYTES_MAX));
+    private final AtomicReference<Channel> current;
 
-    private final Channel channel;
-    private boolean isPlain;
+    /** The client's counts of the messages that Netty has yet to write, has written, and has failed to write. */
+    private final AtomicLong pending;
 
-    /** The latest write that went to Netty, which completes them in order. */
-    private ChannelFuture queued;
+    private final AtomicInteger sent;
+    private final AtomicInteger lost;
 
-    private DirectWrites(Channel channel) {
-        this.channel = channel;
+    private Channel channel;
+    private SocketChannel socket;
+
+    DirectWrites(Client client) {
+        current = Reflection.get(Client.class, client, "channelRef");
+        pending = Reflection.get(Client.class, client, "pendingMessages");
+        sent = Reflection.get(Client.class, client, "messagesSent");
+        lost = Reflection.get(Client.class, client, "messagesLost");
     }
 
-    /** Replaces {@code Channel.writeAndFlush} for a batch of tuples. */
-    public static ChannelFuture write(Channel channel, Object batch) {
-        DirectWrites writes = channel.attr(OF_CHANNEL).get();
-        if (writes == null) {
-            channel.attr(OF_CHANNEL).setIfAbsent(new DirectWrites(channel));
-            writes = channel.attr(OF_CHANNEL).get();
-        }
-        return writes.write((INettySerializable) batch);
+    /**
+     * Returns the socket if no handler encrypts the bytes, and the login, which has its own messages, is over.
+     * Otherwise it returns null.
+     */
+    static SocketChannel findPlainSocket(Channel channel, Class<? extends ChannelHandler> login) {
+        boolean isPlain = channel instanceof NioSocketChannel
+                && channel.isActive()
+                && channel.pipeline().get("ssl") == null
+                && channel.pipeline().get(login) == null;
+        return isPlain ? (SocketChannel) ((NioSocketChannel) channel).unsafe().ch() : null;
     }
 
-    private synchronized ChannelFuture write(INettySerializable batch) {
-        if ((queued != null && !queued.isDone()) || batch.encodeLength() > BYTES_MAX || !isPlain()) {
-            return queue(batch);
+    /** Returns false if it has written nothing, and the client must send the messages. */
+    boolean tryWrite(List<TaskMessage> messages) {
+        if (socket == null || channel != current.get()) {
+            channel = current.get();
+            socket = findPlainSocket(channel, SaslStormClientHandler.class);
         }
-        ByteBuf encoded = BUFFER.get().clear();
-        batch.write(encoded);
-        ByteBuffer bytes = encoded.nioBuffer();
+        int length = socket == null || pending.get() > 0 ? -1 : Frames.encode(messages, BYTES);
+        if (length < 0) {
+            return false;
+        }
+        BUFFER.clear();
+        BUFFER.put(BYTES, 0, length).flip();
+        int written;
         try {
-            ((SocketChannel) ((NioSocketChannel) channel).unsafe().ch()).write(bytes);
+            written = socket.write(BUFFER);
         } catch (IOException broken) {
-            // Netty meets the same error, closes the channel and reports it.
-            return queue(batch);
+            // The client meets the same error, reports it and reconnects.
+            return false;
         }
-        if (bytes.hasRemaining()) {
-            return queue(Unpooled.copiedBuffer(bytes));
+        if (written == length) {
+            sent.addAndGet(messages.size());
+        } else {
+            queueRest(written, length, messages.size());
         }
-        return new DefaultChannelPromise(channel, ImmediateEventExecutor.INSTANCE).setSuccess();
+        return true;
     }
 
-    private ChannelFuture queue(Object message) {
-        queued = channel.writeAndFlush(message);
-        return queued;
-    }
-
-    /** Returns true if no handler encrypts the bytes, and the login, which writes its own messages, is over. */
-    private boolean isPlain() {
-        isPlain = isPlain
-                || (channel instanceof NioSocketChannel
-                        && channel.pipeline().get("ssl") == null
-                        && channel.pipeline().get(SaslStormClientHandler.class) == null);
-        return isPlain;
+    private void queueRest(int start, int end, int count) {
+        pending.addAndGet(count);
+        channel.writeAndFlush(Unpooled.copiedBuffer(BYTES, start, end - start)).addListener(write -> {
+            (write.isSuccess() ? sent : lost).addAndGet(count);
+            pending.addAndGet(-count);
+        });
     }
 }

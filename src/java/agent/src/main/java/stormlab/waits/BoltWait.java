@@ -19,10 +19,17 @@ public final class BoltWait extends WaitStrategyProgressive {
      */
     private static final long TIMEOUT_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
+    /** Storm's own bolts, such as the acker, have no such threads. */
+    private static final long SYSTEM_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(1);
+
     /** A bolt dozes while its tuples arrive at least this often. A sender that blocks can delay them by as much. */
     private static final long DOZE_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
 
+    /** The senders do an acker's work, so nearly all of its wake-ups are the end of a doze. No bolt waits for it. */
+    private static final long ACKER_DOZE_NANOS = TimeUnit.MILLISECONDS.toNanos(25);
+
     private boolean hasUserLevels;
+    private long timeoutNanos;
     private boolean hasSteadyInput;
     private boolean needsPause = true;
 
@@ -52,12 +59,21 @@ public final class BoltWait extends WaitStrategyProgressive {
         long startNanos = System.nanoTime();
         boolean isServed = false;
         if (hasSteadyInput) {
-            isServed = WakingQueue.doze(DOZE_NANOS);
+            isServed = WakingQueue.doze(WakingQueue.readerSharesWork() ? ACKER_DOZE_NANOS : DOZE_NANOS);
         } else {
-            WakingQueue.await(TIMEOUT_NANOS);
+            WakingQueue.await(findTimeoutNanos());
         }
         long waitedNanos = System.nanoTime() - startNanos;
         hasSteadyInput = isServed || waitedNanos < DOZE_NANOS;
         needsPause = !isServed || waitedNanos < BATCH_PAUSE_NANOS;
+    }
+
+    /** Only the name of the executor's thread tells a wait strategy its component. */
+    private long findTimeoutNanos() {
+        if (timeoutNanos == 0) {
+            boolean isSystem = Thread.currentThread().getName().matches("Thread-\\d+-__(acker|system)-.*");
+            timeoutNanos = isSystem ? SYSTEM_TIMEOUT_NANOS : TIMEOUT_NANOS;
+        }
+        return timeoutNanos;
     }
 }

@@ -169,6 +169,12 @@ public final class WakingQueue<E> extends MpscArrayQueue<E> {
         return sleep(timeoutNanos, 1, true);
     }
 
+    /** Returns true if this thread has called {@link #shareWork}. */
+    static boolean readerSharesWork() {
+        WakingQueue<?> queue = OF_READER.get();
+        return queue != null && queue.sharesWork();
+    }
+
     boolean sharesWork() {
         return sharedWork != null;
     }
