@@ -55,6 +55,8 @@ export class BenchCluster implements AsyncDisposable {
         void Promise.allSettled([...clusters].map((each) => each[Symbol.asyncDispose]())).then(() => process.exit(1));
       });
     }
+    // `up` would read the file of an earlier cluster in a kept home.
+    await rm(join(cluster.home, "cluster.yaml"), { force: true });
     clusters.add(cluster);
     return cluster;
   }

@@ -1,5 +1,5 @@
 /** Runs storm-lab's side: a cluster that is controlled by the commands that a user types. */
-import { mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
+import { mkdtemp, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { must } from "../../src/platform/base/index.ts";
@@ -38,7 +38,6 @@ export class StormLab implements ComparedCluster {
   static async prepare(stormsPace = false, build?: Side): Promise<StormLab> {
     const lab = await BenchCluster.make(build?.root, build?.home);
     const file = join(lab.home, "cluster.yaml");
-    await rm(file, { force: true });
     const pace = stormsPace ? "storm" : "classroom";
     await lab.run("init", "--yes", "--ports", "free", "--pace", pace, ...sizes, "--file", file);
     return new StormLab(lab, file);
