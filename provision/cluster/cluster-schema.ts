@@ -1,4 +1,7 @@
-/** Defines the schema of cluster.yaml. Only this file imports zod, and daemons never load it. */
+/**
+ * Defines the schema of cluster.yaml. Only this file imports zod, and daemons never load it. Every command builds the
+ * schema, so the parts that few files need are lazy.
+ */
 
 import * as z from "zod";
 import { pluralize } from "../../src/platform/base/index.ts";
@@ -75,23 +78,24 @@ const hostMessage = encodeMessage({
 });
 
 /** A host. A plain string is expanded to `{ host }` before validation, for the same reason as in `allowEntry`. */
-const sshHost = z.preprocess(
-  (entry) => (typeof entry === "object" ? entry : { host: entry }),
-  section({
-    host: z
-      .string(hostMessage)
-      .describe("[user@]host[:port]. All machines must be able to reach the host by this name or address."),
-    user: safeArgument(encodeMessage({ en: "must be a user name", zh: "必须是用户名" })).optional(),
-    port: integer(1, 65_535).optional(),
-    identityFile: safeArgument(
-      encodeMessage({ en: "must be the path of a private key", zh: "必须是私钥文件的路径" }),
-    ).optional(),
-    proxyJump: hostName.optional(),
-  }).transform(expandHost),
+const sshHost = z.lazy(() =>
+  z.preprocess(
+    (entry) => (typeof entry === "object" ? entry : { host: entry }),
+    section({
+      host: z
+        .string(hostMessage)
+        .describe("[user@]host[:port]. All machines must be able to reach the host by this name or address."),
+      user: safeArgument(encodeMessage({ en: "must be a user name", zh: "必须是用户名" })).optional(),
+      port: integer(1, 65_535).optional(),
+      identityFile: safeArgument(
+        encodeMessage({ en: "must be the path of a private key", zh: "必须是私钥文件的路径" }),
+      ).optional(),
+      proxyJump: hostName.optional(),
+    }).transform(expandHost),
+  ),
 );
 
 const allowSourceMessage = encodeMessage({ en: `must be ${allowSourceRule.en}`, zh: `必须是${allowSourceRule.zh}` });
-const allowSource = z.string(allowSourceMessage).refine(isAllowSource, allowSourceMessage);
 const serviceList = encodeMessage({
   en: `must be a list of: ${serviceNames.join(", ")}`,
   zh: `必须是列表，可选值：${serviceNames.join("、")}`,
@@ -101,12 +105,14 @@ const serviceList = encodeMessage({
  * An allow list entry. A plain string is expanded to `{ from }` before validation, because the error of a zod union
  * would not say which field is invalid.
  */
-const allowEntry = z.preprocess(
-  (entry) => (typeof entry === "object" ? entry : { from: entry }),
-  section({
-    from: allowSource,
-    services: z.array(z.enum(serviceNames, serviceList), serviceList).min(1, serviceList).optional(),
-  }),
+const allowEntry = z.lazy(() =>
+  z.preprocess(
+    (entry) => (typeof entry === "object" ? entry : { from: entry }),
+    section({
+      from: z.string(allowSourceMessage).refine(isAllowSource, allowSourceMessage),
+      services: z.array(z.enum(serviceNames, serviceList), serviceList).min(1, serviceList).optional(),
+    }),
+  ),
 );
 
 const addressMessage = encodeMessage({
@@ -117,14 +123,16 @@ const loginText = z.string(
   encodeMessage({ en: "must be a string; put numbers in quotes", zh: "必须是字符串；数字请加上引号" }),
 );
 const serviceName = z.enum(allServices, servicesMessage);
-const externalServer = z.strictObject(
-  {
-    name: serviceName,
-    address: z.string(addressMessage).regex(addressPattern, addressMessage),
-    user: loginText.optional(),
-    password: loginText.optional(),
-  },
-  { error: formatServerIssue },
+const externalServer = z.lazy(() =>
+  z.strictObject(
+    {
+      name: serviceName,
+      address: z.string(addressMessage).regex(addressPattern, addressMessage),
+      user: loginText.optional(),
+      password: loginText.optional(),
+    },
+    { error: formatServerIssue },
+  ),
 );
 
 const schema = z.strictObject(

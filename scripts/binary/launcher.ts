@@ -6,11 +6,13 @@ import { exitCodes } from "../../src/platform/base/index.ts";
 import type { Text } from "../../src/platform/i18n/index.ts";
 import { type ExecutableHeader, executableFormat, hasLibraries } from "../../src/software/index.ts";
 
-const { prefix, program, startScript, loader, loaderOptions, cacheFolder } = executableFormat;
+const { prefix, program, startScript, loader, loaderOptions, cacheFolder, briefCommandFlag } = executableFormat;
 /** An empty file which records that the system's own libraries work. */
 const marker = "system-libraries";
 /** Node, its libraries, all parts of the payload and the code cache, rounded up. */
 const unpackedMb = 250;
+/** Commands that mostly load code. Nearly all of it stays alive, so collecting garbage only costs time. */
+const briefCommands = ["status", "list", "ps"];
 
 /**
  * Returns the launcher script. To leave the user's environment intact, the script exports only one variable,
@@ -29,7 +31,11 @@ export function formatLauncher(header: ExecutableHeader): string {
 case $0 in /*) STORM_LAB_SELF=$0 ;; *) STORM_LAB_SELF=$PWD/\${0#./} ;; esac
 [ ! -L "$0" ] || STORM_LAB_SELF=$(PATH=$PATH:/usr/bin:/bin; readlink -f "$STORM_LAB_SELF")
 export STORM_LAB_SELF
-case $1 in --node-options=*) STORM_LAB_FLAGS=\${1#*=}; shift ;; *) STORM_LAB_FLAGS= ;; esac
+case $1 in
+  --node-options=*) STORM_LAB_FLAGS=\${1#*=}; shift ;;
+  ${briefCommands.join("|")}) STORM_LAB_FLAGS=${briefCommandFlag} ;;
+  *) STORM_LAB_FLAGS= ;;
+esac
 is_complete() { ${test([program, startScript])} && { [ -e "$1/${marker}" ] || { ${test([...libraries])}; }; }; }
 run() {
   is_complete "$STORM_LAB_UNPACKED" || return

@@ -36,8 +36,8 @@ function unpack(): Promise<string> {
 }
 
 function listNeededParts(): PartName[] {
-  // Only storm-lab passes options for Node. It has checked the many folders of the other parts already.
-  if (process.execArgv.length > 0) return ["program"];
+  // Only storm-lab passes other options for Node. It has checked the many folders of the other parts already.
+  if (process.execArgv.some((flag) => flag !== executableFormat.briefCommandFlag)) return ["program"];
   // On a host, `up` would wait for hundreds of files that no daemon reads.
   return first === "serve-node" ? ["program", "resources"] : ["program", "resources", "course"];
 }

@@ -8,7 +8,7 @@ import { CodeCache, chooseCacheFolder } from "./code-cache.ts";
 type Exports = Record<string, unknown>;
 type ChunkFunction = (loader: typeof chunkLoader, require: NodeJS.Require) => Exports;
 
-const { join } = process.getBuiltinModule("node:path");
+const { sep } = process.getBuiltinModule("node:path");
 const require = process.getBuiltinModule("node:module").createRequire(import.meta.url);
 
 const loaded = new Map<string, Exports>();
@@ -34,7 +34,7 @@ function isCalledByChunk(): boolean {
 export function loadChunk(name: string): Exports {
   let exports = loaded.get(name);
   if (exports === undefined) {
-    const file = join(import.meta.dirname, name);
+    const file = `${import.meta.dirname}${sep}${name}`;
     const run = (cache === null ? require(file) : cache.require(file)) as ChunkFunction;
     exports = run(chunkLoader, require);
     loaded.set(name, exports);

@@ -14,6 +14,8 @@ export interface ExecutableHeader {
 }
 
 export const executableFormat = {
+  /** The option for Node that the launcher adds for brief commands. They end before this young generation is full. */
+  briefCommandFlag: "--min-semi-space-size=16",
   scriptBytes: 8192,
   /** The header follows as one line of JSON. */
   prefix: "#!/bin/sh\n# storm-lab ",

@@ -1,8 +1,7 @@
 /** Finds the accounts that own TCP sockets on Linux. It needs no privileges. */
 
 import { execFile } from "node:child_process";
-import { closeSync, openSync, readSync } from "node:fs";
-import { readFile } from "node:fs/promises";
+import { closeSync, openSync, readFile, readSync } from "node:fs";
 import { userInfo } from "node:os";
 import { promisify } from "node:util";
 import type { LocalAccounts } from "../access/accounts.ts";
@@ -93,7 +92,7 @@ async function findInTables(matches: (row: TcpTableRow) => boolean): Promise<Tcp
 
 const readTables = shareReads(async (): Promise<TcpTableRow[]> => {
   // Best effort: tcp6 is missing without IPv6, and a socket that is not found has no known owner.
-  const texts = await Promise.all(tcpTableFiles.map((file) => readFile(file, "latin1").catch(() => "")));
+  const texts = await Promise.all(tcpTableFiles.map((file) => promisify(readFile)(file, "latin1").catch(() => "")));
   return texts.flatMap(parseTcpTable);
 });
 

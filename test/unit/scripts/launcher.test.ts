@@ -15,7 +15,7 @@ import { machine } from "node:os";
 import { describe, it } from "node:test";
 import { wrapExecutable } from "../../../scripts/binary/wrap.ts";
 import { must } from "../../../src/platform/base/index.ts";
-import { parseExecutableHeader } from "../../../src/software/index.ts";
+import { executableFormat, parseExecutableHeader } from "../../../src/software/index.ts";
 import {
   createTemporaryDirectory,
   linuxOnly,
@@ -46,6 +46,13 @@ describe("the launcher of the single executable", { skip: linuxOnly("/proc") }, 
     const look = () => waitForOutput(start(folder, [], { self: "mine" }), timeouts.command);
     assert.match(await look(), /^[1-9]\d* mine \/nonexistent\n$/);
     assert.equal(await look(), "0 mine /nonexistent\n");
+  });
+
+  it("gives Node a larger young generation only for a brief command", async () => {
+    await using folder = await createTemporaryDirectory();
+    await write(folder, { "storm-lab": 'echo "$1"' });
+    assert.equal(await run(folder, "status"), `${executableFormat.briefCommandFlag}\n`);
+    assert.match(await run(folder, "local"), /start\.cjs\n$/);
   });
 
   it("follows a symbolic link", async () => {

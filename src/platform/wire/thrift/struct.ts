@@ -55,16 +55,18 @@ export interface NamedField extends Field<unknown> {
 export class StructType<V> implements Type<V> {
   readonly wireType = wireType.struct;
   readonly name: string;
-  /** The fields sorted by id, which is their order on the wire. */
-  readonly fields: readonly NamedField[];
-  readonly #byId: ReadonlyMap<number, NamedField>;
-  readonly #obliged: readonly NamedField[];
+  readonly #declared: Fields;
+  /** Built on first use, because a command uses few of the structs that it loads. */
+  #index: FieldIndex | undefined;
 
   constructor(name: string, fields: Fields) {
     this.name = name;
-    this.fields = sortFields(fields);
-    this.#byId = new Map(this.fields.map((field) => [field.id, field]));
-    this.#obliged = this.fields.filter(({ presence }) => presence !== "optional");
+    this.#declared = fields;
+  }
+
+  /** The fields sorted by id, which is their order on the wire. */
+  get fields(): readonly NamedField[] {
+    return this.#getIndex().sorted;
   }
 
   /** Returns the struct's bytes. Throws `SL-THRIFT-VALUE`. */
@@ -110,7 +112,7 @@ export class StructType<V> implements Type<V> {
       const id = reader.i16();
       while (next < fields.length && fields[next]!.id < id) next++;
       const expected = fields[next];
-      const field = expected?.id === id ? expected : this.#byId.get(id);
+      const field = expected?.id === id ? expected : this.#getIndex().byId.get(id);
       reader.structName = name;
       reader.fieldName = field?.name ?? String(id);
       const found = field?.type.wireType === type ? field.type : field?.type.or;
@@ -125,8 +127,13 @@ export class StructType<V> implements Type<V> {
     return values as V;
   }
 
+  #getIndex(): FieldIndex {
+    this.#index ??= indexFields(this.#declared);
+    return this.#index;
+  }
+
   #complete(reader: ThriftReader, values: Record<string, unknown>): void {
-    const obliged = this.#obliged;
+    const { obliged } = this.#getIndex();
     for (let index = 0; index < obliged.length; index++) {
       const field = obliged[index]!;
       if (values[field.name] !== undefined) continue;
@@ -140,10 +147,18 @@ export class StructType<V> implements Type<V> {
   }
 }
 
-function sortFields(fields: Fields): readonly NamedField[] {
-  return Object.entries(fields)
+interface FieldIndex {
+  readonly sorted: readonly NamedField[];
+  readonly byId: ReadonlyMap<number, NamedField>;
+  readonly obliged: readonly NamedField[];
+}
+
+function indexFields(fields: Fields): FieldIndex {
+  const sorted = Object.entries(fields)
     .map(([name, field]) => ({ name, ...field }))
     .sort((a, b) => a.id - b.id);
+  const byId = new Map(sorted.map((field) => [field.id, field]));
+  return { sorted, byId, obliged: sorted.filter(({ presence }) => presence !== "optional") };
 }
 
 /** Encoding never yields, so all callers can share one writer. */
