@@ -114,18 +114,15 @@ function openServices(
   page: StaticFiles,
 ): UiServices {
   const memory = getZooKeeperSettings(conf);
+  const { servers, sessionTimeoutMs } = memory;
   const state = scope.use(openClusterState(runtime, memory));
   const nimbus = scope.use(new NimbusClient({ runtime, conf, retryTimes: 0 }));
   const names = new ComponentNameCache(nimbus.calls);
-  const watch = scope.own(
-    new ClusterWatcher(runtime, state, { sessionTimeoutMs: memory.sessionTimeoutMs, names }),
-    (watcher) => watcher.stop(),
-  );
+  const watch = scope.own(new ClusterWatcher(runtime, state, { sessionTimeoutMs, names }), (watcher) => watcher.stop());
   // A paused leader keeps its connections open, and would hold up every request.
   watch.log.listen(({ event }) => void (event === "leader-lost" && nimbus.resetLeader()));
   // An idle cluster is not diagnosed, so the rules and their texts are loaded on the first request.
   let healthReader: Promise<() => Promise<AgedHealthReport>> | undefined;
-  const { servers } = memory;
   const servesAllNodes = settings.clusterFolder !== null;
   const links = logLinks({
     servesAllNodes,

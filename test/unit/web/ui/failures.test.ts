@@ -1,10 +1,9 @@
 /** Tests how a command's errors are reworded for the page. */
 import assert from "node:assert/strict";
 import { it } from "node:test";
-import type { StormLabError } from "../../../../src/platform/base/index.ts";
+import { exitCodes, StormLabError, suggestCommand, verbatim } from "../../../../src/platform/base/index.ts";
 import type { HttpRequest } from "../../../../src/platform/wire/http/index.ts";
 import { applicationError } from "../../../../src/platform/wire/thrift/index.ts";
-import { leaderNotFoundError } from "../../../../src/storm/client/leader-errors.ts";
 import { toFailureResponse } from "../../../../src/web/ui/rest/failures.ts";
 
 function respond(error: StormLabError) {
@@ -20,7 +19,12 @@ it("keeps Thrift's internal error out of the page's headline, but not out of Sto
 });
 
 it("doesn't advise a page's user to create a cluster", () => {
-  const error = leaderNotFoundError(["n1"], []);
-  assert.match(error.hint, /storm-lab up/);
+  const error = new StormLabError({
+    code: "SL-NIMBUS-LEADER-NOT-FOUND",
+    what: verbatim("no leader"),
+    why: verbatim("no seed responds"),
+    hint: suggestCommand("storm-lab up"),
+    exitCode: exitCodes.noCluster,
+  });
   assert.deepEqual(respond(error).failure.hint.commands, ["storm-lab status"]);
 });
