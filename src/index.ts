@@ -28,7 +28,7 @@ export {
   type DRPCClientOptions,
   type DRPCServerAddress,
   type ExecuteOptions,
-} from "./storm/client/index.ts";
+} from "./storm/client/drpc-client.ts";
 export { BaseBatchBolt, type BatchOutputCollector, type IBatchBolt } from "./storm/coordination/index.ts";
 export {
   DRPCSpout,

@@ -5,9 +5,9 @@
 export const packageRoles = {
   /** Bundled into dist/: in the program, the web page or the playground. */
   bundled: `@dagrejs/dagre @platformatic/kafka @rgrove/parse-xml blessed buffer chart.js commander cross-spawn csv-parse
-    dockerode fflate get-east-asian-width github-slugger inquirer ioredis jschardet marked minisearch msgpackr
-    mvn-artifact-url mysql2 node-zookeeper-client path-browserify preact read-excel-file snappyjs ssh2 sugar-high tar
-    unbzip2-stream uqr yaml zeromq zod`.split(/\s+/),
+    dockerode eventsource-parser fflate get-east-asian-width github-slugger http-parser-js inquirer
+    ioredis jschardet marked minisearch msgpackr mvn-artifact-url mysql2 node-zookeeper-client path-browserify preact
+    read-excel-file snappyjs ssh2 sugar-high tar unbzip2-stream uqr yaml zeromq zod`.split(/\s+/),
   /** Imported by the sources, but replaced with a result that the build computes. */
   replaced: ["@conda-org/rattler"],
   /** Installed for one system, as Node is. Only Windows and Linux load them. */

@@ -130,7 +130,7 @@ export const modules: readonly Module[] = [
     path: "src/storm/client",
     job: "clients of nimbus, of DRPC servers and of the ui daemon, ours or Apache Storm's; `ui-snapshot.ts` runs in a browser too",
     mayImport: ["base", "runtime", "i18n", "topology", "conf", "wire", "rpc"],
-    entryPoints: ["index.ts", "ui-api/index.ts", "ui-snapshot.ts", "versions.ts", "slot-names.ts"],
+    entryPoints: ["index.ts", "ui-api/index.ts", "ui-snapshot.ts", "versions.ts", "slot-names.ts", "drpc-client.ts"],
   },
   {
     path: "src/storm/results",

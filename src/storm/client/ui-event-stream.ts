@@ -2,8 +2,8 @@
  * A stream of server-sent events that reconnects automatically and resumes after the last event it received. Source:
  * HTML standard, "Server-sent events".
  */
+import { createParser } from "eventsource-parser";
 import { getErrorMessage } from "../../platform/base/index.ts";
-import { EventParser } from "../../platform/wire/http/index.ts";
 import { NetError, pause, type Runtime } from "../../runtime/index.ts";
 import { exchangeHttp, type HttpExchange } from "./http-exchange.ts";
 
@@ -52,12 +52,17 @@ async function streamEvents(
   let serverRetryMs = firstRetryMs;
   let retryMs = serverRetryMs;
   while (!signal.aborted) {
-    const parser = new EventParser({
-      onEvent: (event) => {
-        lastId = event.id;
-        if (!signal.aborted) listener.onEvent(event.event, JSON.parse(event.data));
+    const decoder = new TextDecoder();
+    const parser = createParser({
+      maxBufferSize: eventLengthMax,
+      onError: ({ type }) => {
+        if (type === "max-buffer-size-exceeded") throw new NetError("EPROTO", "an event is too long");
       },
-      retry: (delayMs) => {
+      onEvent: ({ id = lastId, event = "message", data }) => {
+        lastId = id;
+        if (!signal.aborted) listener.onEvent(event, JSON.parse(data));
+      },
+      onRetry: (delayMs) => {
         serverRetryMs = Math.min(delayMs, retryMsMax);
         retryMs = serverRetryMs;
       },
@@ -71,10 +76,7 @@ async function streamEvents(
         if (status !== 200) throw new NetError("EPROTO", `the UI daemon returned ${status}`);
         if (!signal.aborted) listener.onConnected?.();
       },
-      onBody: (piece) => {
-        parser.push(piece);
-        if (parser.heldLength > eventLengthMax) throw new NetError("EPROTO", "an event is too long");
-      },
+      onBody: (piece) => parser.feed(decoder.decode(piece, { stream: true })),
     }).then(
       () => "the UI daemon closed the stream",
       (error: unknown) => getErrorMessage(error),

@@ -1,8 +1,8 @@
 /**
- * Parses one HTTP response (RFC 9112). The body is delivered incrementally, so that endless streams work too. It may be
- * delimited by Content-Length, by chunked encoding, or by closing the connection.
+ * Parses one HTTP response with http-parser-js, which does no I/O. The body is delivered incrementally, so that endless
+ * streams work too.
  */
-import { GrowableBuffer } from "./growable-buffer.ts";
+import { HTTPParser } from "http-parser-js";
 
 export interface HttpResponseHead {
   readonly status: number;
@@ -19,136 +19,55 @@ export interface ResponseHandlers {
   onError(message: string): void;
 }
 
-const headBytesMax = 64 * 1024;
-const chunkLineBytesMax = 1024;
-
-/**
- * What the next byte belongs to. `length`: a body of known length; `until end`: a body that ends with the connection.
- */
-type ParserState = "head" | "length" | "until end" | "chunk line" | "chunk" | "chunk end" | "trailer" | "over";
+/** The limit for the head, and for whatever comes between two pieces of the body. The package has none for those. */
+const framingBytesMax = 64 * 1024;
 
 export class HttpResponseReader {
   readonly #handlers: ResponseHandlers;
-  readonly #bytes = new GrowableBuffer();
-  #position: ParserState = "head";
-  /** Bytes left of the body or of the chunk. */
-  #left = 0;
+  readonly #parser = new HTTPParser(HTTPParser.RESPONSE);
+  #framingBytes = 0;
+  #isFinal = false;
+  #isOver = false;
 
   constructor(handlers: ResponseHandlers) {
     this.#handlers = handlers;
+    this.#parser[HTTPParser.kOnHeadersComplete] = ({ statusCode: status, headers: list }) => {
+      // After a 1xx status the final response follows.
+      this.#isFinal = status >= 200;
+      const headers = new Map<string, string>();
+      for (let at = 0; at < list.length; at += 2) headers.set(String(list[at]).toLowerCase(), String(list[at + 1]));
+      if (this.#isFinal && !this.#isOver) handlers.onHead({ status, headers });
+    };
+    this.#parser[HTTPParser.kOnBody] = (piece) => {
+      this.#framingBytes = 0;
+      if (!this.#isOver) handlers.onBody(piece);
+    };
+    this.#parser[HTTPParser.kOnMessageComplete] = () => {
+      if (this.#isFinal) this.#conclude(() => handlers.end());
+    };
   }
 
-  push(piece: Uint8Array): void {
-    if (this.#position === "over") return;
-    this.#bytes.push(piece);
-    while (this.#step());
+  push({ buffer, byteOffset, length }: Uint8Array): void {
+    if (this.#isOver) return;
+    this.#framingBytes += length;
+    const parsed = this.#parser.execute(Buffer.from(buffer, byteOffset, length));
+    if (this.#framingBytes > framingBytesMax) this.#fail("the response headers are too long");
+    else if (parsed instanceof Error) this.#fail("it is not an HTTP response");
   }
 
   /** Tells the parser that the connection has closed. */
   onClose(): void {
-    if (this.#position === "until end") this.#finish();
-    else if (this.#position !== "over") this.#fail("the connection closed before the response was complete");
+    this.#parser.finish();
+    this.#fail("the connection closed before the response was complete");
   }
 
-  /** Parses one element. Returns false if more bytes are needed, or if parsing has finished. */
-  #step(): boolean {
-    switch (this.#position) {
-      case "head":
-        return this.#readHead();
-      case "length":
-      case "until end":
-      case "chunk":
-        return this.#readBody();
-      case "chunk line":
-        return this.#readLine((line) => this.#beginChunk(line));
-      case "chunk end":
-        return this.#readLine((line) => {
-          if (line === "") this.#position = "chunk line";
-          else this.#fail("a chunk is longer than its size");
-        });
-      case "trailer":
-        return this.#readLine((line) => {
-          if (line === "") this.#finish();
-        });
-      case "over":
-        return false;
-    }
+  #fail(message: string): void {
+    this.#conclude(() => this.#handlers.onError(message));
   }
 
-  #readHead(): boolean {
-    const end = this.#bytes.indexOf("\r\n\r\n");
-    if (end > headBytesMax || (end < 0 && this.#bytes.length > headBytesMax))
-      return this.#fail("the response headers are too long");
-    if (end < 0) return false;
-    const head = parseHead(this.#bytes.take(end + 4).toString("latin1", 0, end));
-    if (head === null) return this.#fail("it is not an HTTP response");
-    // After a 1xx status the final response follows.
-    if (head.status < 200) return true;
-    const { headers } = head;
-    const length = headers.get("content-length");
-    if (headers.get("transfer-encoding")?.toLowerCase() === "chunked") this.#position = "chunk line";
-    else if (length === undefined) this.#position = "until end";
-    else if (/^\d{1,15}$/.test(length)) {
-      this.#position = "length";
-      this.#left = Number(length);
-    } else return this.#fail("its length is not a number");
-    this.#handlers.onHead(head);
-    if (this.#position === "length" && this.#left === 0) this.#finish();
-    return true;
+  #conclude(report: () => void): void {
+    if (this.#isOver) return;
+    this.#isOver = true;
+    report();
   }
-
-  #readBody(): boolean {
-    const { length } = this.#bytes;
-    if (length === 0) return false;
-    const count = this.#position === "until end" ? length : Math.min(length, this.#left);
-    const piece = this.#bytes.take(count);
-    this.#left -= count;
-    this.#handlers.onBody(piece);
-    if (this.#left === 0 && this.#position === "length") this.#finish();
-    else if (this.#left === 0 && this.#position === "chunk") this.#position = "chunk end";
-    return true;
-  }
-
-  #readLine(use: (line: string) => void): boolean {
-    const end = this.#bytes.indexOf("\r\n");
-    if (end > chunkLineBytesMax || (end < 0 && this.#bytes.length > chunkLineBytesMax))
-      return this.#fail("a line between chunks is too long");
-    if (end < 0) return false;
-    use(this.#bytes.take(end + 2).toString("latin1", 0, end));
-    return true;
-  }
-
-  #beginChunk(line: string): void {
-    const [, digits] = /^([0-9a-fA-F]{1,8})[ \t]*(?:;|$)/.exec(line) ?? [];
-    if (digits === undefined) {
-      this.#fail("a chunk has no size");
-      return;
-    }
-    this.#left = Number.parseInt(digits, 16);
-    this.#position = this.#left === 0 ? "trailer" : "chunk";
-  }
-
-  #finish(): void {
-    this.#position = "over";
-    this.#handlers.end();
-  }
-
-  #fail(message: string): false {
-    this.#position = "over";
-    this.#handlers.onError(message);
-    return false;
-  }
-}
-
-function parseHead(text: string): HttpResponseHead | null {
-  const [first = "", ...lines] = text.split("\r\n");
-  const [, status] = /^HTTP\/1\.[01] (\d{3})(?: |$)/.exec(first) ?? [];
-  if (status === undefined) return null;
-  const headers = new Map<string, string>();
-  for (const line of lines) {
-    const [, name, value = ""] = /^([^:\s]+):[ \t]*(.*?)[ \t]*$/.exec(line) ?? [];
-    if (name === undefined) return null;
-    headers.set(name.toLowerCase(), value);
-  }
-  return { status: Number(status), headers };
 }

@@ -3,7 +3,7 @@
  * ZooKeeper where available, and otherwise come from storm-lab's encoders.
  */
 import { readFileSync } from "node:fs";
-import { EventParser, HttpRequestReader, HttpResponseReader } from "../../../../src/platform/wire/http/index.ts";
+import { HttpRequestReader, HttpResponseReader } from "../../../../src/platform/wire/http/index.ts";
 import { type Codec, jsonCodec, loadMsgpackCodec } from "../../../../src/platform/wire/multilang/index.ts";
 import * as thrift from "../../../../src/platform/wire/thrift/index.ts";
 import {
@@ -27,8 +27,6 @@ export interface Decoder {
 
 const bodyBytesMax = 10_000;
 const nobody = {
-  onEvent: () => {},
-  retry: () => {},
   onHead: () => {},
   onBody: () => {},
   end: () => {},
@@ -76,14 +74,6 @@ function createHttpDecoders(): Decoder[] {
         const reader = new HttpResponseReader(nobody);
         for (const piece of splitInHalves(bytes)) reader.push(piece);
         reader.onClose();
-      },
-    },
-    {
-      name: "server-sent events",
-      examples: [Buffer.from("id: 1\nevent: a\ndata: b\ndata: c\n\nretry: 7\r\n:x\r\n\r\n")],
-      read: (bytes) => {
-        const parser = new EventParser(nobody);
-        for (const piece of splitInHalves(bytes)) parser.push(piece);
       },
     },
   ];
