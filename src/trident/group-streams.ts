@@ -1,5 +1,5 @@
 /** Names the streams between Trident's components. Source of the idea: MasterBatchCoordinator of Storm 2.8. */
-import type { OutputFieldsDeclarer } from "../storm/topology/index.ts";
+import { chunkStreamPrefix, type OutputFieldsDeclarer } from "../storm/topology/index.ts";
 import type { SegmentPlan } from "./plan/segment-plan.ts";
 
 /** Returns the control stream ids of a batch group, such as `bg0`. */
@@ -18,7 +18,7 @@ export function groupStreams(group: string) {
 
 /** Names the direct stream that carries the tuples of `streamId` in chunks. */
 export function toChunkStream(streamId: string): string {
-  return `$chunks-${streamId}`;
+  return `${chunkStreamPrefix}${streamId}`;
 }
 
 /** Declares a component's streams: its tuples, and the reports that count them. */

@@ -179,7 +179,7 @@ export {
   withRebuildPerTask,
   withWarnings,
 } from "./topology.ts";
-export { isBatchCoordinatorId, isSystemId, parseTopologyName } from "./topology-id.ts";
+export { chunkStreamPrefix, isBatchCoordinatorId, isSystemId, parseTopologyName } from "./topology-id.ts";
 export { MemoryTransactionalState, type TransactionalState } from "./transactional-state.ts";
 export { type TridentOutline, tridentOutlineKey } from "./trident-outline.ts";
 export {

@@ -19,3 +19,6 @@ export function isSystemId(id: string): boolean {
 export function isBatchCoordinatorId(id: string): boolean {
   return id.startsWith("$mastercoord");
 }
+
+/** Begins the id of a stream that carries another one's tuples in chunks. Trident also works without these streams. */
+export const chunkStreamPrefix = "$chunks-";

@@ -3,7 +3,7 @@
  * streams and groupings: workers that disagree on them would send tuples to the wrong tasks.
  */
 import type { Text } from "../../../platform/i18n/index.ts";
-import { type ComponentSpec, isSystemId, type TopologyDescription } from "../../topology/index.ts";
+import { type ComponentSpec, chunkStreamPrefix, isSystemId, type TopologyDescription } from "../../topology/index.ts";
 
 /** Describes the first difference. Returns null if there is none. */
 export function findDifference(submitted: TopologyDescription, made: TopologyDescription): Text | null {
@@ -21,9 +21,17 @@ export function findDifference(submitted: TopologyDescription, made: TopologyDes
   return null;
 }
 
-/** Omits system components such as ackers, which user code does not define. */
+/** Omits what user code does not define: system components such as ackers, and the streams of chunks. */
 function indexById({ components }: TopologyDescription): Map<string, ComponentSpec> {
-  return new Map(components.filter(({ id }) => !isSystemId(id)).map((spec) => [spec.id, spec]));
+  return new Map(components.filter(({ id }) => !isSystemId(id)).map((spec) => [spec.id, withoutChunkStreams(spec)]));
+}
+
+export function withoutChunkStreams(spec: ComponentSpec): ComponentSpec {
+  return {
+    ...spec,
+    streams: Object.fromEntries(Object.entries(spec.streams).filter(([id]) => !id.startsWith(chunkStreamPrefix))),
+    inputs: spec.inputs.filter(({ streamId }) => !streamId.startsWith(chunkStreamPrefix)),
+  };
 }
 
 function compareComponents(a: ComponentSpec, b: ComponentSpec): Text | null {
