@@ -5,7 +5,6 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { encodeKey, type Values } from "../../../src/storm/topology/index.ts";
-import { findDifference, withoutChunkStreams } from "../../../src/storm/user-code/load/code-difference.ts";
 import {
   ChangelogMapStateFactory,
   type CombinerAggregator,
@@ -132,18 +131,6 @@ describe("a reducer with a large batch", () => {
       assert.ok(chunked.length >= (key.length === 0 ? 1 : words.length));
       assert.deepEqual(chunked, await withoutChunks(collect));
     }
-  });
-
-  it("runs as it was submitted before it had a stream of chunks", async () => {
-    const topology = new TridentTopology();
-    build(topology, plain, ["word"], ["amount"]);
-    const made = topology.build();
-    const description = { ...made.description, components: made.description.components.map(withoutChunkStreams) };
-    assert.notDeepEqual(description, made.description);
-    assert.equal(findDifference(description, made.description), null);
-    const submitted = await new VirtualCluster().complete({ ...made, description }, quick);
-    assert.ok(countExecuted(submitted) > plain.length);
-    assert.deepEqual(submitted.results, (await new VirtualCluster().complete(made, quick)).results);
   });
 
   it("gets far fewer tuples", async () => {

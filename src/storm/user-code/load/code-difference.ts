@@ -26,7 +26,7 @@ function indexById({ components }: TopologyDescription): Map<string, ComponentSp
   return new Map(components.filter(({ id }) => !isSystemId(id)).map((spec) => [spec.id, withoutChunkStreams(spec)]));
 }
 
-export function withoutChunkStreams(spec: ComponentSpec): ComponentSpec {
+function withoutChunkStreams(spec: ComponentSpec): ComponentSpec {
   return {
     ...spec,
     streams: Object.fromEntries(Object.entries(spec.streams).filter(([id]) => !id.startsWith(chunkStreamPrefix))),
