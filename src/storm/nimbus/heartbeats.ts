@@ -96,10 +96,10 @@ export class HeartbeatCache {
       const name = formatExecutor(executor);
       const startSecs = starts.get(name);
       if (startSecs === undefined) return false;
-      const isUnheard = heartbeats?.has(name) !== true;
-      if (isStarting && startSecs < this.#start.secs && isUnheard) return true;
+      const lacksHeartbeat = heartbeats?.has(name) !== true;
+      if (isStarting && startSecs < this.#start.secs && lacksHeartbeat) return true;
       const node = nodes.get(name);
-      const hasGrace = nowSecs - startSecs < rules.launchSecs || (isNewLeader && isUnheard);
+      const hasGrace = nowSecs - startSecs < rules.launchSecs || (isNewLeader && lacksHeartbeat);
       if (hasGrace && node !== undefined && present.has(node)) return true;
       return this.#clock.monotonicMs() - this.#getLastMs(heartbeats?.get(name), node) < rules.timeoutSecs * 1000;
     });
