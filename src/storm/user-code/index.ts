@@ -22,7 +22,7 @@ export { observeSources } from "./load/source-observer.ts";
 export type { SubmissionArguments } from "./load/submission-arguments.ts";
 export { findMainThreadCall, findModuleVariable } from "./load/thread-hazards.ts";
 export { defineTopology, openModule } from "./load/user-module.ts";
-export { beginLocalRun, waitForLocalRun } from "./submit/local-runs.ts";
+export { beginLocalRun, LocalRunWatch } from "./submit/local-runs.ts";
 export { StormSubmitter } from "./submit/storm-submitter.ts";
 export { submissionVariable } from "./submit/submit-alone.ts";
 export { topologyFromThrift } from "./thrift/from-thrift.ts";

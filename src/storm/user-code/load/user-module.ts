@@ -16,7 +16,7 @@ import type { Text } from "../../../platform/i18n/index.ts";
 import { type Runtime, redirectUsualPorts, stretchTimeout, withTimeout } from "../../../runtime/index.ts";
 import type { TopologyDefinition, TopologyFunction } from "../../topology/index.ts";
 import { ImportRecord } from "../archive/import-record.ts";
-import { hasLocalRun, waitForLocalRun, waitForLocalRunsEnd } from "../submit/local-runs.ts";
+import { LocalRunWatch } from "../submit/local-runs.ts";
 import { receiveSubmissions, type Submission } from "../submit/submission-receiver.ts";
 import { importModule, loadError, type ModuleExports } from "./module-file.ts";
 import { resolvePackageToThisProgram } from "./program-package.ts";
@@ -57,6 +57,7 @@ export async function openModule({ runtime, given, receive, enough }: OpenOption
     onSubmitted();
     return receive(submission, imports);
   });
+  const localRuns = new LocalRunWatch();
   const leave = useArguments(given);
   try {
     const evaluated = importModule(runtime, given.path, imports.files);
@@ -65,18 +66,18 @@ export async function openModule({ runtime, given, receive, enough }: OpenOption
     const module = await Promise.race([evaluated, enough.then(() => null)]);
     if (module === null || submissions > 0) return { build: null, imports };
     const isProgram =
-      typeof module.default !== "function" && (hasLocalRun() || (await mentionsSubmitter(runtime, imports)));
+      typeof module.default !== "function" && (localRuns.hasRun() || (await mentionsSubmitter(runtime, imports)));
     if (isProgram) {
       await withTimeout(
         runtime.timers,
         stretchTimeout(runtime.timers, submissionMs),
-        Promise.race([submitted, waitForLocalRun()]),
+        Promise.race([submitted, localRuns.waitForRun()]),
         () => {
           throw nothingSubmittedError(given.path);
         },
       );
       // A program may run its own LocalClusters as long as it likes, and submit afterwards.
-      if (submissions === 0) await Promise.race([submitted, waitForLocalRunsEnd()]);
+      if (submissions === 0) await Promise.race([submitted, localRuns.waitForEnd()]);
       if (submissions === 0) throw ranItselfError(given.path);
       return { build: null, imports };
     }

@@ -18,18 +18,22 @@ export function beginLocalRun(): () => void {
   };
 }
 
-export function hasLocalRun(): boolean {
-  return begun > 0;
-}
+/** Sees only the local runs that begin after it was created, since earlier ones belong to another program. */
+export class LocalRunWatch {
+  readonly #begunBefore = begun;
 
-/** Resolves once a local run has started. */
-export function waitForLocalRun(): Promise<void> {
-  return waitUntil(hasLocalRun);
-}
+  hasRun(): boolean {
+    return begun > this.#begunBefore;
+  }
 
-/** Resolves once at least one local run has started and all have ended. */
-export function waitForLocalRunsEnd(): Promise<void> {
-  return waitUntil(() => begun > 0 && active === 0);
+  waitForRun(): Promise<void> {
+    return waitUntil(() => this.hasRun());
+  }
+
+  /** Resolves once a run has begun and all have ended. */
+  waitForEnd(): Promise<void> {
+    return waitUntil(() => this.hasRun() && active === 0);
+  }
 }
 
 async function waitUntil(holds: () => boolean): Promise<void> {

@@ -4,7 +4,7 @@ import { describe, it } from "node:test";
 import { pathToFileURL } from "node:url";
 import { relative, toSlashes } from "../../../../src/platform/base/paths.ts";
 import { unzip } from "../../../../src/storm/user-code/archive/zip.ts";
-import { loadCode, unpackCode } from "../../../../src/storm/user-code/index.ts";
+import { beginLocalRun, loadCode, unpackCode } from "../../../../src/storm/user-code/index.ts";
 import { getSubmissionReceiver } from "../../../../src/storm/user-code/submit/submission-receiver.ts";
 import { createTemporaryDirectory, posixOnly, type TemporaryDirectory } from "../../../kit/index.ts";
 import {
@@ -261,7 +261,8 @@ globalThis.went.push("end");
     assert.deepEqual(getTrace(), ["second", "end", "second"]);
   });
 
-  it("is rejected with SL-TOPOLOGY-EXPORT when it submits nothing", async () => {
+  it("is rejected with SL-TOPOLOGY-EXPORT when it submits nothing, whatever ran before it", async () => {
+    beginLocalRun()();
     await using userDir = await createTemporaryDirectory();
     await writeFiles(userDir, { "driver.mjs": "export const a = 1;" });
     await assert.rejects(pack(userDir.join("driver.mjs")), { code: "SL-TOPOLOGY-EXPORT" });

@@ -23,7 +23,7 @@ import {
 } from "../../../../storm/local/index.ts";
 import { lossKinds } from "../../../../storm/topology/index.ts";
 import { createZeromqLinks } from "../../../../storm/transport/index.ts";
-import { waitForLocalRun } from "../../../../storm/user-code/index.ts";
+import { LocalRunWatch } from "../../../../storm/user-code/index.ts";
 import type { CommandContext } from "../../../command.ts";
 import { getShellCommand, isInDashboard } from "../../../shell.ts";
 import { captureOutput } from "../../../user-code-output.ts";
@@ -111,7 +111,7 @@ async function showRun(context: CommandContext, localArgs: LocalArgs, load?: Run
     context.status.end();
   };
   // A program that controls its own LocalCluster counts as loaded, although its top-level code is still running.
-  void waitForLocalRun().then(endLoading);
+  void new LocalRunWatch().waitForRun().then(endLoading);
   // The module's top-level code may wait for something that never comes.
   // Without this timer, Node would then end the process.
   const alive = runtime.timers.every(slowMs, () => {});
