@@ -10,6 +10,7 @@ import io
 import json
 import os
 import sys
+import threading
 import time
 import traceback
 from collections import deque
@@ -26,6 +27,9 @@ _anchor_text = None
 # While input is waiting, output is sent at this interval. A write for each tuple would cost more than most bolts do.
 _FLUSH_SECONDS = 0.002
 _flush_due = 0
+# While your code sleeps or computes, a thread sends the output after this delay.
+_LINGER_SECONDS = 0.02
+_has_written = threading.Event()
 
 _encode = json.JSONEncoder().encode
 _decode = json.JSONDecoder().decode
@@ -63,8 +67,23 @@ def _flush():
     _flush_due = time.monotonic() + _FLUSH_SECONDS
 
 
+def _flush_in_background():
+    while _has_written.wait():
+        time.sleep(_LINGER_SECONDS)
+        _has_written.clear()
+        try:
+            _output.flush()
+        except OSError:
+            return  # The worker has gone, which the main thread notices too.
+
+
+threading.Thread(target=_flush_in_background, daemon=True).start()
+
+
 def _write(text):
     _output.write(text.encode() + b"\nend\n")
+    if not _has_written.is_set():
+        _has_written.set()
 
 
 def _send(message):
