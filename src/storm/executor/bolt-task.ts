@@ -1,9 +1,9 @@
 /** Runs one instance of a bolt: it executes, acks and fails tuples, and counts them. */
-import { getErrorMessage } from "../../platform/base/index.ts";
+import { getErrorMessage, isPromise } from "../../platform/base/index.ts";
 import { type BoltComponent, type IBasicBolt, type IRichBolt, isFailedException } from "../topology/index.ts";
 import { BasicCollector, BoltCollector } from "./bolt-collectors.ts";
 import { DeferredAcks } from "./deferred-acks.ts";
-import { elapsedUsSince, isPromise, nowUs, type TaskEnvironment } from "./environment.ts";
+import { elapsedUsSince, nowUs, type TaskEnvironment } from "./environment.ts";
 import type { TaskOutputs } from "./outputs.ts";
 import { ackProbe, type StreamInfo } from "./plan.ts";
 import { ProbeGate } from "./queue-probes.ts";

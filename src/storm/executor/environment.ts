@@ -60,11 +60,3 @@ export function nowUs(environment: TaskEnvironment): number {
 export function elapsedUsSince(environment: TaskEnvironment, startUs: number): number {
   return (nowUs(environment) - startUs) | 0;
 }
-
-/**
- * Tests whether user code returned a promise. Other values are ignored, because an arrow function may return the result
- * of its last call by accident, such as the task ids from `emit`.
- */
-export function isPromise(returned: void | Promise<void>): returned is Promise<void> {
-  return returned !== undefined && typeof (returned as Partial<Promise<void>> | null)?.then === "function";
-}

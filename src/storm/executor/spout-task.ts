@@ -1,8 +1,8 @@
 /** Runs one instance of a spout: its loop step, its pending tuples, and their acks and fails. */
-import { RotatingMap } from "../../platform/base/index.ts";
+import { isPromise, RotatingMap } from "../../platform/base/index.ts";
 import type { IRichSpout, SpoutOutputCollector } from "../topology/index.ts";
 import type { EdgeIds } from "./edge-ids.ts";
-import { elapsedUsSince, isPromise, nowUs, type TaskEnvironment } from "./environment.ts";
+import { elapsedUsSince, nowUs, type TaskEnvironment } from "./environment.ts";
 import type { OutStream, TaskOutputs } from "./outputs.ts";
 import { ackAck, ackFail, ackProbe, ackResetTimeout, tickStream } from "./plan.ts";
 import type { QueueProbes } from "./queue-probes.ts";

@@ -58,6 +58,18 @@ describe("operations within a partition", () => {
     assert.deepEqual(mapped.flat(), [10, 10, 30, 30, 40, 40]);
   });
 
+  it("ignore a value that a function returns by accident", async () => {
+    const seen = await collectOutput((topology) => {
+      const emitOdd: TridentFunction["execute"] = (tuple, collector) =>
+        (tuple.getNumber(0) % 2 === 1 && collector.emit(["odd"])) as undefined;
+      return topology.newStream<"a">("n", createBatchSpout(["a"], [[1], [2], [3]])).each(["a"], emitOdd, ["b"]);
+    });
+    assert.deepEqual(seen, [
+      [1, "odd"],
+      [3, "odd"],
+    ]);
+  });
+
   it("wait for async functions before they finish the batch", async () => {
     const order: number[] = [];
     const seen = await collectOutput((topology) =>
