@@ -47,6 +47,7 @@ interface Attempt {
 class OrderFileSpout extends BaseRichSpout {
   private readonly lines: string[];
   private collector!: SpoutOutputCollector;
+  private next = 0;
   private pending = 0;
 
   constructor(lines: readonly string[]) {
@@ -59,9 +60,9 @@ class OrderFileSpout extends BaseRichSpout {
   }
 
   override nextTuple(): void {
-    if (this.lines[0] === "" && this.pending === 0) this.lines.shift();
-    if (this.lines[0] === "") return;
-    const line = this.lines.shift();
+    if (this.lines[this.next] === "" && this.pending === 0) this.next++;
+    if (this.lines[this.next] === "") return;
+    const line = this.lines[this.next++];
     if (line === undefined) this.collector.exhausted();
     else this.send(line.split(" ").slice(0, 2), 1);
   }
