@@ -10,7 +10,7 @@ import {
   requireFilesHost,
 } from "../../connectors/index.ts";
 import { resolve } from "../../platform/base/paths.ts";
-import { type FileHandle, readBytes } from "../../runtime/index.ts";
+import { type Clock, type FileHandle, readBytes } from "../../runtime/index.ts";
 import {
   type Conf,
   type FieldList,
@@ -24,6 +24,10 @@ import {
 import type { TridentCollector } from "../operations.ts";
 import { FileBatches, type FileRange, keepFileRanges, toEndOffset } from "./file-batches.ts";
 import type { BatchCoordinator, Emitter, ITridentSpout } from "./spout.ts";
+
+/** A batch blocks its thread for about this long at a time, which is far below a worker's heartbeat timeout. */
+const blockingMs = 100;
+const linesPerClockRead = 64;
 
 /**
  * Emits `line` and `file` (the path) for each line of the files that match a pattern, like FileSpout. The files are
@@ -97,5 +101,27 @@ async function emitRange(
     throw new ReportedFailedException(
       `${path} no longer exists, and its lines from byte ${from} to ${to} have not been counted`,
     );
-  for (const line of lines) collector.emit([line.text, path]);
+  // A replay has the same lines. If they kept the worker from sending heartbeats, it would be killed at each attempt.
+  const { clock, timers } = context.runtime;
+  for (let next = 0; next < lines.length;) {
+    if (next > 0) await new Promise<void>((resume) => timers.soon(resume));
+    next = emitForAWhile(clock, lines, next, path, collector);
+  }
+}
+
+/** Emits the lines from the index `from` on, for at most about `blockingMs`. Returns the index of the next line. */
+function emitForAWhile(
+  clock: Clock,
+  lines: ReturnType<typeof decodeBlock>,
+  from: number,
+  path: string,
+  collector: TridentCollector,
+): number {
+  const untilMs = clock.monotonicMs() + blockingMs;
+  let next = from;
+  while (next < lines.length) {
+    collector.emit([lines[next++]?.text, path]);
+    if (next % linesPerClockRead === 0 && clock.monotonicMs() > untilMs) break;
+  }
+  return next;
 }

@@ -45,6 +45,27 @@ describe("a FileBatchSpout", () => {
     assert.ok(lines.includes("one") && lines.includes("two") && lines.includes("line 29999"));
   });
 
+  it("yields during a slow batch, so that the worker can send heartbeats", async () => {
+    const cluster = new VirtualCluster();
+    const { fs, clock, timers } = cluster.runtime;
+    await cluster.finish(fs.writeFile("/a.log", Buffer.from(createLines(0, 400))), "a file");
+    // Each line blocks the thread for 20 ms.
+    const seen: string[] = [];
+    const readClock = clock.monotonicMs.bind(clock);
+    clock.monotonicMs = () => readClock() + 20 * seen.length;
+    let seenAtYield = Number.POSITIVE_INFINITY;
+    const topology = new TridentTopology();
+    topology.newStream<"line" | "file">("logs", new FileBatchSpout("/a.log")).peek((tuple) => {
+      if (seen.push(tuple.getString(0)) > 1) return;
+      timers.soon(() => {
+        seenAtYield = seen.length;
+      });
+    });
+    await cluster.complete(topology.build(), quick);
+    assert.ok(seenAtYield < 100, `it yielded after ${seenAtYield} lines`);
+    assert.deepEqual(seen, createLines(0, 400).trimEnd().split("\n"));
+  });
+
   it("takes over the stream name of a partitioned spout, such as Kafka's", async () => {
     const cluster = new VirtualCluster();
     await cluster.finish(cluster.runtime.fs.writeFile("/a.log", Buffer.from("one\n")), "a file");
