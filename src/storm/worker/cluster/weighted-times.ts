@@ -8,9 +8,15 @@ import type { Samples, TaskCounters } from "../../executor/index.ts";
 const noSamples: Samples = { count: 0, totalUs: 0 };
 
 export class WeightedTimes {
-  readonly #last = new Map<string, { readonly sampled: Samples; readonly weighted: Samples }>();
+  readonly #last = new Map<
+    string,
+    { readonly sampled: Samples; readonly weighted: Samples; readonly meanUs: number }
+  >();
 
-  /** Extrapolates the sampled times to all tuples, giving each new tuple the mean of the new samples. */
+  /**
+   * Extrapolates the sampled times to all tuples. Each new tuple gets the mean of the newest samples, and keeps it, so
+   * the total never grows by a time that was not measured.
+   */
   apply(tasks: readonly TaskCounters[]): TaskCounters[] {
     return tasks.map((task) => {
       const weigh = (sampled: Samples, tuples: number, ...key: string[]) =>
@@ -29,11 +35,12 @@ export class WeightedTimes {
   }
 
   #weigh(key: string, sampled: Samples, tuples: number): Samples {
-    const last = this.#last.get(key) ?? { sampled: noSamples, weighted: noSamples };
-    if (sampled.count <= last.sampled.count) return last.weighted;
-    const meanUs = (sampled.totalUs - last.sampled.totalUs) / (sampled.count - last.sampled.count);
+    const last = this.#last.get(key) ?? { sampled: noSamples, weighted: noSamples, meanUs: 0 };
+    if (sampled.count === 0) return noSamples;
+    const newCount = sampled.count - last.sampled.count;
+    const meanUs = newCount > 0 ? (sampled.totalUs - last.sampled.totalUs) / newCount : last.meanUs;
     const weighted = { count: tuples, totalUs: last.weighted.totalUs + meanUs * (tuples - last.weighted.count) };
-    this.#last.set(key, { sampled, weighted });
+    this.#last.set(key, { sampled, weighted, meanUs });
     return weighted;
   }
 }
