@@ -21,6 +21,8 @@ export interface OutputCounters<S extends Samples = Samples> {
   readonly transferred: number;
   readonly acked: number;
   readonly failed: number;
+  /** The failed tuples that no bolt has failed. */
+  readonly timedOut: number;
   readonly complete: S;
 }
 
@@ -75,8 +77,8 @@ function snapshotOutputs(task: SpoutTask | BoltTask) {
   const outputs: OutputCounters<LatencySnapshot>[] = [];
   for (const [streamId, { info, emitted, transferred, tracked }] of task.outputs.streams) {
     if (info.system) continue;
-    const { acked, failed } = tracked;
-    outputs.push({ streamId, emitted, transferred, acked, failed, complete: tracked.complete.snapshot() });
+    const { acked, failed, timedOut } = tracked;
+    outputs.push({ streamId, emitted, transferred, acked, failed, timedOut, complete: tracked.complete.snapshot() });
   }
   return { taskId: task.context.thisTaskId, componentId: task.context.thisComponentId, outputs };
 }

@@ -288,6 +288,7 @@ export class SpoutTask {
   #onFailed(entry: Pending, hi: number, lo: number, outcome: Outcome, latencyUs: number | undefined): void {
     this.outputs.tracer?.traceRoot(outcome, hi, lo, this.context.thisTaskId, entry.messageId);
     entry.out.tracked.failed++;
+    if (outcome === "timed-out") entry.out.tracked.timedOut++;
     this.exhausted = false;
     this.#spout.fail(entry.messageId);
     if (this.context.hooks.length === 0) return;

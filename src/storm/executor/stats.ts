@@ -97,6 +97,8 @@ export class InputStats {
 export class SpoutStats {
   acked = 0;
   failed = 0;
+  /** The failed tuples that no bolt has failed. */
+  timedOut = 0;
   readonly complete = new Latency();
 }
 

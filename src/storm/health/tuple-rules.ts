@@ -155,8 +155,11 @@ function findCause(
   topology: TopologyFacts,
   { pause, lostNode }: Outage,
 ): Cause {
+  const hasTimedOut = hasMostlyTimedOut(spout);
   const failing = bolts.find(({ failed }) => failed > 0 && 2 * failed >= spout.failed);
-  if (failing !== undefined) return { kind: "failed", bolt: failing };
+  if (failing !== undefined && hasTimedOut !== true) return { kind: "failed", bolt: failing };
+  // A restart erases a bolt's counters, but the spout still knows how its tuples have failed.
+  if (hasTimedOut === false && !isBatchCoordinatorId(spout.id)) return { kind: "failedByUnknown" };
   const plain = bolts.filter((bolt) => !isWindowed(bolt, topology));
   const forgetful = plain.find((bolt) => lacksAcks(bolt, spout));
   if (forgetful !== undefined) return { kind: "unacked", bolt: forgetful };
@@ -173,6 +176,12 @@ function findCause(
   if (windowed !== undefined) return { kind: "window", bolt: windowed };
   // Only the tuples that did complete can show that tuples wait.
   return { kind: isNearTimeout(spout, topology) ? "timeout" : "unknown" };
+}
+
+/** Returns null for Java workers, which do not tell timeouts from other failures. */
+function hasMostlyTimedOut({ executors, window, failed }: TupleCounts): boolean | null {
+  const counts = executors.flatMap(({ stats }) => stats?.timed_out?.get(window) ?? []);
+  return counts.length === 0 ? null : 2 * counts.reduce((sum, count) => sum + count, 0) > failed;
 }
 
 /** A windowed bolt without counted inputs, as in a worker that has just started, may be downstream too. */

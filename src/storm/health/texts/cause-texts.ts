@@ -27,6 +27,13 @@ export const causeTexts = {
       zh: "在 {bolt} 里查找 fail() 或 FailedException；要跳过有问题的 tuple，请 ack 它",
     },
   },
+  failedByUnknown: {
+    what: { en: "a bolt failed them", zh: "这些 tuple 被某个 bolt 标记为失败" },
+    next: {
+      en: "look for fail() or a FailedException in your bolts; to skip a bad tuple, ack it",
+      zh: "在各个 bolt 里查找 fail() 或 FailedException；要跳过有问题的 tuple，请 ack 它",
+    },
+  },
   unacked: {
     what: { en: 'bolt "{bolt}" is probably not acking them', zh: "很可能是 {bolt} 没有 ack 这些 tuple" },
     next: {
@@ -70,7 +77,7 @@ export const causeTexts = {
     },
   },
   restart: {
-    what: { en: "they were probably in a worker that was restarted", zh: "很可能是 tuple 所在的 worker 重启了" },
+    what: { en: "a worker was restarted in the same period", zh: "同一时段内有 worker 重启" },
     next: whenRunning,
   },
   pause: {

@@ -49,6 +49,7 @@ function buildStats(range: ExecutorRange, { now, windows, rate, findThread }: St
     transferred: mapByWindow(views, ({ outputs }) => mapByStream(outputs, ({ transferred }) => transferred)),
     specific: isSpout ? { spout: buildSpoutStats(views) } : { bolt: buildBoltStats(views) },
     rate,
+    ...(isSpout && { timed_out: mapByWindow(views, countTimeouts) }),
     ...(pending > 0 && { pending }),
     ...(evidence.length > 0 && { evidence: JSON.stringify(evidence) }),
     ...(findThread === undefined ? {} : { thread: findThread(range[0]) }),
@@ -71,6 +72,10 @@ function buildSpoutStats(views: readonly View[]): SpoutStats {
       mapByStream(listTracked(view), ({ complete }) => computeMeanMs(complete)),
     ),
   };
+}
+
+function countTimeouts({ outputs }: View): number {
+  return outputs.reduce((sum, { timedOut }) => sum + timedOut, 0);
 }
 
 function buildBoltStats(views: readonly View[]): BoltStats {
@@ -127,6 +132,7 @@ function addOutput(to: Map<string, OutputCounters>, more: OutputCounters, sign: 
     transferred: (sum?.transferred ?? 0) + sign * more.transferred,
     acked: (sum?.acked ?? 0) + sign * more.acked,
     failed: (sum?.failed ?? 0) + sign * more.failed,
+    timedOut: (sum?.timedOut ?? 0) + sign * more.timedOut,
     complete: addSamples(sum?.complete, more.complete, sign),
   });
 }

@@ -57,6 +57,21 @@ export const tupleCases: readonly Case[] = [
     "resolved TUPLES-FAILED wc/lines",
   ],
   [
+    "a bolt has failed tuples before its restart, and now forgets acks",
+    run(createSpout(tenth, { failure_age_secs: 60, timed_out: new Map([["600", 1]]) }), {
+      ...createBolt({ acked: 2690 }),
+      uptime_secs: 50,
+    }),
+    "warning TUPLES-FAILED wc/lines",
+    textPattern(causeTexts.failedByUnknown.what),
+  ],
+  [
+    "a slow bolt fails the tuples that have timed out",
+    run(createSpout(tenth, { timed_out: new Map([["600", 300]]) }), createBolt({ ...tenth, ms: 99 })),
+    "error TUPLES-FAILED wc/b-0",
+    textPattern(causeTexts.slow.what, { bolt: "Split" }),
+  ],
+  [
     "failures outlast that",
     run(createSpout(tenth, { failure_age_secs: 1 }), { ...newBolt, uptime_secs: 90 }),
     "warning TUPLES-FAILED wc/lines",

@@ -10,7 +10,14 @@ const none = { count: 0, totalUs: 0 };
 function bolt(taskId: number, executed: number): TaskCounters {
   const input = { componentId: "s", streamId: "default", executed, acked: executed, failed: 1 };
   const times = { execute: { count: 2, totalUs: 4000 * executed }, process: none };
-  const output = { streamId: "words", emitted: 2 * executed, transferred: 4 * executed, acked: 0, failed: 0 };
+  const output = {
+    streamId: "words",
+    emitted: 2 * executed,
+    transferred: 4 * executed,
+    acked: 0,
+    failed: 0,
+    timedOut: 0,
+  };
   return {
     taskId,
     componentId: "b",
@@ -22,7 +29,7 @@ function bolt(taskId: number, executed: number): TaskCounters {
 }
 
 function spout(taskId: number, acked: number): TaskCounters {
-  const output = { streamId: "default", emitted: 9, transferred: 9, acked, failed: 0 };
+  const output = { streamId: "default", emitted: 9, transferred: 9, acked, failed: 3, timedOut: 2 };
   return {
     taskId,
     componentId: "s",
@@ -88,6 +95,7 @@ describe("the statistics of executors", () => {
     const { spout: spouts, bolt: bolts } = getStats(3).specific;
     assert.equal(bolts, undefined);
     assert.deepEqual(spouts?.acked.get(":all-time"), new Map([["default", 4]]));
+    assert.deepEqual([getStats(3).timed_out?.get("600"), getStats(1).timed_out], [2, undefined]);
     assert.deepEqual(spouts?.complete_ms_avg.get("600"), new Map([["default", 1.5]]), "it began within the window");
   });
 
@@ -109,6 +117,7 @@ it("a mean latency weights each tuple equally, however many were sampled", () =>
     return times.apply([{ ...task, outputs }])[0]?.outputs[0]?.complete;
   };
   assert.deepEqual(getStatsAfter(10_000, 10, 10), { count: 10_000, totalUs: 10_000 });
-  assert.deepEqual(getStatsAfter(10_005, 10, 10), { count: 10_000, totalUs: 10_000 });
-  assert.deepEqual(getStatsAfter(10_020, 11, 510), { count: 10_020, totalUs: 10_000 + 20 * 500 });
+  assert.deepEqual(getStatsAfter(10_005, 10, 10), { count: 10_005, totalUs: 10_005 });
+  assert.deepEqual(getStatsAfter(10_020, 11, 510), { count: 10_020, totalUs: 10_005 + 15 * 500 });
+  assert.deepEqual(getStatsAfter(10_030, 11, 510), { count: 10_030, totalUs: 10_005 + 25 * 500 }, "no new sample");
 });

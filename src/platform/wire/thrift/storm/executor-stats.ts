@@ -56,6 +56,8 @@ export const ExecutorStats = struct("ExecutorStats", {
   pending: optional(1003, i32),
   /** storm-lab only: the `TaskEvidence` of the executor's tasks, as a JSON list. */
   evidence: optional(1004, string),
+  /** storm-lab only: how many of this spout's failed tuples have timed out, by window. A bolt has failed the others. */
+  timed_out: optional(1005, byWindow(i64)),
 });
 export type ExecutorStats = TypeOf<typeof ExecutorStats>;
 
