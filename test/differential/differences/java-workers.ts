@@ -149,10 +149,12 @@ to batch. There are no batches under \`topology.debug\`, with Storm's own batch 
       stormLab: {
         en:
           "The threads `Worker-Transfer` and `Worker-Receiver` write and read the same bytes themselves. Netty handles the " +
-          "login, TLS and large messages, and reads everything if you set `storm.messaging.netty.server_worker_threads` above 1.",
+          "login, TLS and large messages, and reads everything if you set `storm.messaging.netty.server_worker_threads` " +
+          "or `topology.producer.batch.size` above 1.",
         zh:
           "线程 `Worker-Transfer` 和 `Worker-Receiver` 直接写出和读取，字节内容不变。登录、TLS 和大消息仍由 Netty 处理；" +
-          "如果把 `storm.messaging.netty.server_worker_threads` 设为大于 1，则全部由 Netty 读取。",
+          "如果把 `storm.messaging.netty.server_worker_threads` 或 `topology.producer.batch.size` " +
+          "设为大于 1，则全部由 Netty 读取。",
       },
       reason: {
         en: "At classroom rates, Netty's buffers and handlers cost more than the tuples do.",

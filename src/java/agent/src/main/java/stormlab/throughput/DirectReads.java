@@ -10,8 +10,10 @@ import java.nio.channels.Selector;
 import java.nio.channels.SocketChannel;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.RejectedExecutionException;
+import org.apache.storm.Config;
 import org.apache.storm.messaging.TaskMessage;
 import org.apache.storm.messaging.netty.IServer;
 import org.apache.storm.messaging.netty.MessageDecoder;
@@ -23,6 +25,7 @@ import org.apache.storm.shade.io.netty.buffer.Unpooled;
 import org.apache.storm.shade.io.netty.channel.Channel;
 import org.apache.storm.shade.io.netty.channel.ChannelHandlerContext;
 import org.apache.storm.shade.io.netty.util.concurrent.EventExecutor;
+import org.apache.storm.utils.ObjectReader;
 import stormlab.reflect.Reflection;
 
 /**
@@ -34,6 +37,7 @@ import stormlab.reflect.Reflection;
  */
 public final class DirectReads extends MessageDecoder {
     private Connection connection;
+    private boolean staysWithNetty;
 
     public DirectReads(KryoValuesDeserializer deserializer) {
         super(deserializer);
@@ -43,13 +47,14 @@ public final class DirectReads extends MessageDecoder {
     public void channelReadComplete(ChannelHandlerContext context) throws Exception {
         super.channelReadComplete(context);
         Channel channel = context.channel();
-        if (actualReadableBytes() > 0 || !channel.config().isAutoRead() || !channel.isActive()) {
+        if (staysWithNetty || actualReadableBytes() > 0 || !channel.config().isAutoRead() || !channel.isActive()) {
             return;
         }
         if (connection == null) {
+            staysWithNetty = hasSeveralThreads(channel) || hasThreadBatches(channel);
             // Storm removes the login's handler only when the login has succeeded.
             SocketChannel socket = DirectWrites.findPlainSocket(channel, SaslStormServerHandler.class);
-            if (socket == null || hasSeveralThreads(channel)) {
+            if (socket == null || staysWithNetty) {
                 return;
             }
             connection = new Connection(channel, socket);
@@ -65,6 +70,19 @@ public final class DirectReads extends MessageDecoder {
             }
         }
         return false;
+    }
+
+    /**
+     * With {@code topology.producer.batch.size}, each thread collects its own batch for a queue. If two threads took
+     * turns, the tuples that one has collected would be overtaken, or never be delivered.
+     */
+    private static boolean hasThreadBatches(Channel channel) {
+        Map<String, Object> conf = Reflection.get(getServer(channel), "topoConf");
+        return ObjectReader.getInt(conf.get(Config.TOPOLOGY_PRODUCER_BATCH_SIZE), 1) > 1;
+    }
+
+    private static IServer getServer(Channel channel) {
+        return Reflection.get(channel.pipeline().get(StormServerHandler.class), "server");
     }
 
     /** The thread that reads all connections. It starts with the first one. */
@@ -122,7 +140,7 @@ public final class DirectReads extends MessageDecoder {
             this.socket = socket;
             handlerContext = channel.pipeline().context(StormServerHandler.class);
             handler = (StormServerHandler) handlerContext.handler();
-            server = Reflection.get(StormServerHandler.class, handler, "server");
+            server = getServer(channel);
             peer = channel.remoteAddress().toString();
             key = socket.register(Reader.SELECTOR, 0, this);
             // A socket stays open until each of its selectors has noticed the close.

@@ -8,11 +8,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.DataOutputStream;
 import java.io.IOException;
-import java.lang.reflect.Proxy;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -60,16 +61,40 @@ class TransportTest {
     private final Random random = new Random(1);
     private final Context clients = new Context();
     private final Drainer drainer = new Drainer();
-    private final ISaslServer server = (ISaslServer) Proxy.newProxyInstance(
-            getClass().getClassLoader(), new Class<?>[] {ISaslServer.class}, (self, method, args) -> {
-                if (method.getName().equals("received")) {
-                    receive(args[0]);
-                }
-                return null;
-            });
+    private final Server server = new Server();
     private int port;
 
     private record Delivery(Object message, String thread) {}
+
+    /** Stands in for Storm's server, and has its settings in the same field. */
+    private final class Server implements ISaslServer {
+        final Map<String, Object> topoConf = new HashMap<>();
+
+        @Override
+        public void received(Object messages, String peer, Channel channel) throws InterruptedException {
+            mayDeliver.acquire();
+            mayDeliver.release();
+            for (Object message : messages instanceof List<?> list ? list : List.of(messages)) {
+                delivered.add(new Delivery(message, Thread.currentThread().getName()));
+            }
+        }
+
+        @Override
+        public void channelActive(Channel channel) {}
+
+        @Override
+        public void authenticated(Channel channel) {}
+
+        @Override
+        public String name() {
+            return null;
+        }
+
+        @Override
+        public String secretKey() {
+            return null;
+        }
+    }
 
     @BeforeEach
     void listen() throws InterruptedException {
@@ -177,6 +202,18 @@ class TransportTest {
         }
     }
 
+    @Test
+    void deliversOnOneThreadIfEachThreadCollectsItsOwnBatches() throws Exception {
+        server.topoConf.put(Config.TOPOLOGY_PRODUCER_BATCH_SIZE, 10);
+        Set<String> threads = new HashSet<>();
+        try (IConnection client = connect()) {
+            for (int i = 0; i < 20; i++) {
+                threads.add(assertDelivered(send(client, i % 5 == 0 ? Frames.BYTES_MAX : 10)));
+            }
+        }
+        assertEquals(1, threads.size());
+    }
+
     private IConnection connect() {
         Client client = (Client) clients.connect("topology", "127.0.0.1", port, new AtomicBoolean[0]);
         while (client.status() != Client.Status.Ready) {
@@ -219,13 +256,5 @@ class TransportTest {
         assertEquals(expected.task(), ((TaskMessage) delivery.message).task());
         assertArrayEquals(expected.message(), ((TaskMessage) delivery.message).message());
         return delivery.thread;
-    }
-
-    private void receive(Object messages) throws InterruptedException {
-        mayDeliver.acquire();
-        mayDeliver.release();
-        for (Object message : messages instanceof List<?> list ? list : List.of(messages)) {
-            delivered.add(new Delivery(message, Thread.currentThread().getName()));
-        }
     }
 }
