@@ -35,9 +35,9 @@ describe("an infinite loop in a bolt", () => {
   it("is reported as its component's error on a cluster, and restarts its worker after the hang timeout", async () => {
     await using lab = await createClusterHome();
     await lab.up("--zookeeper", "1", "--supervisors", "1");
-    // A busy machine may starve the loop until the supervisor considers the worker dead.
-    const conf = '{ "topology.worker.timeout.secs": 120 }';
-    await lab.run(["submit", await writeTopologyFile(lab.directory, { bolt, conf })]);
+    // This loop uses no processor time, so only the watchdog shows the supervisor that the worker is alive.
+    const waiting = "execute() { while (true) Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 1000); }";
+    await lab.run(["submit", await writeTopologyFile(lab.directory, { bolt: waiting })]);
     await using log = lab.start(["logs", "-f", "-n", "1000"]);
     await log.waitForLine(named, timeouts.cluster);
     const fetchBoltError = async (): Promise<string | undefined> =>
@@ -45,7 +45,7 @@ describe("an infinite loop in a bolt", () => {
     assert.match(await eventually(fetchBoltError, timeouts.command, "the bolt's error"), line);
     assert.match(await lab.run(["status"]), named);
     await lab.run(["kill", "test", "-w", "0"]);
-    const limited = conf.replace("}", ', "storm-lab.executor.hang.secs": 2 }');
+    const limited = '{ "storm-lab.executor.hang.secs": 2 }';
     await lab.run(["submit", await writeTopologyFile(lab.directory, { bolt, conf: limited }), "--name", "limited"]);
     const checkRestarted = async () =>
       /Worker died: component "b".*Launching worker/s.test(await lab.run(["logs", "limited", "-n", "1000"]));

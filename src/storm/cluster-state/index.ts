@@ -17,6 +17,7 @@ export type { AssignmentChange, LeaderWrites } from "./leader-writes.ts";
 export { LocalState } from "./local-state.ts";
 export { formatNimbusInfo, type NimbusInfo, parseNimbusInfo } from "./nimbus-info.ts";
 export {
+  blockedFile,
   type ErrorReport,
   getArtifactsPath,
   hangFile,

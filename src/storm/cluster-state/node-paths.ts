@@ -107,6 +107,9 @@ function trimTrailingSlash(folder: string): string {
 /** A worker whose event loop is blocked writes this file into its folder. Each line is an `ErrorReport` as JSON. */
 export const hangFile = "hangs.jsonl";
 
+/** While user code blocks its heartbeats, a worker keeps creating this empty file in its folder as a sign of life. */
+export const blockedFile = "blocked";
+
 /**
  * A worker creates this file in its folder when it saves large results at shutdown, so that its supervisor waits. The
  * file is empty during the save, and afterwards contains the duration in milliseconds.

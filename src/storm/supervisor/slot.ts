@@ -49,8 +49,8 @@ const provenMs = 60_000;
 /** How long an adopted worker may take to write its pid file. */
 const numberWithinMs = 5000;
 /**
- * Once a heartbeat is this old, the slot checks the worker's CPU use. User code that blocks the event loop also blocks
- * heartbeats (Storm uses a separate thread), so a worker counts as hung only if it uses no CPU either.
+ * Once a heartbeat is this old, the slot looks for other signs of life. User code that blocks the event loop also blocks
+ * heartbeats (Storm uses a separate thread), so a worker counts as hung only if it uses no CPU and its watchdog is silent.
  */
 const busyCheckMs = 2000;
 /** The CPU share above which a worker counts as busy. It is low because the machine may be overloaded. */
@@ -64,6 +64,8 @@ interface SeenHeartbeat {
   readonly atMs: number;
   /** The worker's CPU time when it was last checked. */
   readonly cpuMs: number | null;
+  /** Whether the next heartbeat is overdue. Only then can there be a hang report. */
+  readonly isLate: boolean;
 }
 
 /** Guards against an infinite loop. A correct state machine never takes this many consecutive steps. */
@@ -84,7 +86,7 @@ export class Slot {
   #launched: { ended: boolean } | null = null;
   /** The generation of the code that the worker was launched with. */
   #generation = 0;
-  /** The worker's latest heartbeat or CPU activity. */
+  /** The worker's latest heartbeat or other sign of life. */
   #seen: SeenHeartbeat | null = null;
   /** Caches the heartbeat timeout of the most recent worker. */
   #timeout: { readonly workerId: string; readonly ms: number } | null = null;
@@ -165,8 +167,7 @@ export class Slot {
       await this.#perform(action);
     }
     if (actions.length > 0 || state.name !== before.name) this.#again = true;
-    // Look for a hang report only while heartbeats are missing, which is when `cpuMs` is set.
-    if ("worker" in state && this.#seen?.cpuMs != null) await this.#reportHang(state.worker);
+    if ("worker" in state && this.#seen?.isLate === true) await this.#reportHang(state.worker);
   }
 
   /**
@@ -242,14 +243,15 @@ export class Slot {
   async #computeHeartbeatAge(workerId: string, timeSecs: number, nowMs: number): Promise<number> {
     const seen = this.#seen;
     if (seen?.workerId !== workerId || seen.timeSecs !== timeSecs) {
-      this.#seen = { workerId, timeSecs, atMs: nowMs, cpuMs: null };
+      this.#seen = { workerId, timeSecs, atMs: nowMs, cpuMs: null, isLate: false };
       return 0;
     }
     if (nowMs - seen.atMs < busyCheckMs) return nowMs - seen.atMs;
     const cpuMs = await this.#readCpuMs(workerId);
-    const isBusy = cpuMs !== null && seen.cpuMs !== null && cpuMs - seen.cpuMs >= busyShare * (nowMs - seen.atMs);
+    const usesCpu = cpuMs !== null && seen.cpuMs !== null && cpuMs - seen.cpuMs >= busyShare * (nowMs - seen.atMs);
+    const isBusy = usesCpu || (await this.#context.files.takeBlockedMark(workerId));
     const atMs = isBusy ? nowMs : seen.atMs;
-    if (isBusy || seen.cpuMs === null) this.#seen = { ...seen, cpuMs, atMs };
+    if (isBusy || seen.cpuMs === null) this.#seen = { ...seen, cpuMs, atMs, isLate: true };
     return nowMs - atMs;
   }
 
@@ -273,6 +275,11 @@ export class Slot {
         return this.#launch(action.assignment);
       case "terminate":
         runtime.log.info(`SLOT ${this.port}: ending worker ${action.worker.workerId}: ${action.why}`);
+        if (action.reason === "hb-timeout")
+          this.#context.reportError(action.worker.assignment.topology_id, this.port, {
+            componentId: "__system",
+            error: `The supervisor ended the worker because ${action.why}`,
+          });
         return launcher.terminate(action.worker.workerId);
       case "kill":
         runtime.log.warn(`SLOT ${this.port}: worker ${action.worker.workerId} did not exit in time, killing it`);
@@ -281,7 +288,7 @@ export class Slot {
         if (action.failed) this.#recordFailure(action.worker.assignment.topology_id, this.#generation);
         this.#context.ended(action.worker.assignment.topology_id, this.port);
         // A worker that hangs for too long writes a report and exits.
-        if (this.#seen?.cpuMs != null || action.failed) await this.#reportHang(action.worker);
+        if (this.#seen?.isLate === true || action.failed) await this.#reportHang(action.worker);
         await launcher.cleanUp(action.worker.workerId);
         this.#launched = null;
         return;

@@ -6,7 +6,7 @@
 
 import { LSWorkerHeartbeat } from "../../platform/wire/thrift/index.ts";
 import { listFolderIfExists, type Runtime, readTextIfExists, stretchTimeout } from "../../runtime/index.ts";
-import { type ErrorReport, hangFile, LocalState, readSavingMs } from "../cluster-state/index.ts";
+import { blockedFile, type ErrorReport, hangFile, LocalState, readSavingMs } from "../cluster-state/index.ts";
 import { type WorkerSettings, workerSettingsFile } from "../conf/index.ts";
 
 export interface WorkerPid {
@@ -91,6 +91,14 @@ export class WorkerFiles {
     if (line === undefined) return null;
     await this.#runtime.fs.remove(path);
     return JSON.parse(line) as ErrorReport;
+  }
+
+  /** Returns true if the worker has said since the last call that user code blocks it. */
+  async takeBlockedMark(workerId: string): Promise<boolean> {
+    const path = `${this.getHome(workerId)}/${blockedFile}`;
+    if ((await readTextIfExists(this.#runtime.fs, path)) === null) return false;
+    await this.#runtime.fs.remove(path);
+    return true;
   }
 
   /** True if the worker has ever written its pid file. */

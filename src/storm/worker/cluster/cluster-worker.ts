@@ -5,8 +5,9 @@
  */
 import { defineError, getErrorMessage, isStormLabError, type StormLabError } from "../../../platform/base/index.ts";
 import type { Assignment, DebugOptions, LogConfig } from "../../../platform/wire/thrift/index.ts";
-import { listenHost, NetError, type Runtime, Scope, type Timer } from "../../../runtime/index.ts";
+import { listenHost, NetError, type RotatingFile, type Runtime, Scope, type Timer } from "../../../runtime/index.ts";
 import {
+  blockedFile,
   type ClusterState,
   type ErrorReport,
   hangFile,
@@ -49,7 +50,11 @@ export class ClusterWorker {
    */
   readonly ended: Promise<void>;
   /** The callback for `startLoopWatchdog`. */
-  readonly blocked = createHangDetector(
+  readonly blocked = (secs: number): void => {
+    this.#detectHang(secs);
+    this.#openReport(blockedFile)?.close();
+  };
+  readonly #detectHang = createHangDetector(
     hangSecs,
     (hang) => this.#reportHang(hang),
     () => this.#worker?.conf["storm-lab.executor.hang.secs"],
@@ -327,13 +332,17 @@ export class ClusterWorker {
   #reportHang(hang: Hang): void {
     const { componentId } = hang;
     const error = this.#logHang(hang);
-    const path = `${this.#paths.worker(this.#slot.workerId)}/${hangFile}`;
-    const file = this.#openFile?.({ path, bytesMax: hangBytesMax, keptMax: 0 });
+    const file = this.#openReport(hangFile);
     file?.write(JSON.stringify({ componentId, error } satisfies ErrorReport));
     file?.close();
     if (!hang.isFatal) return;
     this.#fail(hangError(hang));
     this.#runtime.processes.signal(this.#runtime.processes.pid, "SIGKILL");
+  }
+
+  #openReport(name: string): RotatingFile | undefined {
+    const path = `${this.#paths.worker(this.#slot.workerId)}/${name}`;
+    return this.#openFile?.({ path, bytesMax: hangBytesMax, keptMax: 0 });
   }
 
   async #onThreadHang(hang: Hang): Promise<void> {

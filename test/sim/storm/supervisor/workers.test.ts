@@ -59,6 +59,9 @@ describe("a supervisor's worker", () => {
     assert.equal(worker.alive, true);
     busyUntilMs = fixture.world.nowMs;
     await fixture.world.until(() => !worker.alive, { what: "it is killed", deadlineMs: 15_000 });
+    await fixture.world.run({ forMs: 1000 });
+    const errors = await fixture.finish(fixture.state.listErrors("wc-1-1", "__system"), "the errors");
+    assert.equal(errors.length, 1, "the topology has the reason");
   });
 
   it("has its report of a hanging call passed to ZooKeeper once", async (context) => {
