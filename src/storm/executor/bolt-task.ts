@@ -1,6 +1,12 @@
 /** Runs one instance of a bolt: it executes, acks and fails tuples, and counts them. */
 import { getErrorMessage, isPromise } from "../../platform/base/index.ts";
-import { type BoltComponent, type IBasicBolt, type IRichBolt, isFailedException } from "../topology/index.ts";
+import {
+  type BoltComponent,
+  type IBasicBolt,
+  type IRichBolt,
+  isFailedException,
+  isLocalRun,
+} from "../topology/index.ts";
 import { BasicCollector, BoltCollector } from "./bolt-collectors.ts";
 import { DeferredAcks } from "./deferred-acks.ts";
 import { elapsedUsSince, nowUs, type TaskEnvironment } from "./environment.ts";
@@ -63,7 +69,7 @@ export class BoltTask {
     this.#rich = component.componentKind === "rich-bolt" ? component : null;
     this.#basic = component.componentKind === "basic-bolt" ? component : null;
     const rate = context.conf["topology.stats.sample.rate"] as number;
-    this.sampler = new Sampler(rate, (bound) => environment.random.below(bound));
+    this.sampler = new Sampler(rate, (bound) => environment.random.below(bound), !isLocalRun(context));
     this.#inFlightMax = context.conf["storm-lab.task.execute.max.in.flight"] as number;
     // Without concurrency, all executions share one collector, whose input is set before each execution.
     this.#shared =

@@ -1,6 +1,6 @@
 /** Runs one instance of a spout: its loop step, its pending tuples, and their acks and fails. */
 import { isPromise, RotatingMap } from "../../platform/base/index.ts";
-import type { IRichSpout, SpoutOutputCollector } from "../topology/index.ts";
+import { type IRichSpout, isLocalRun, type SpoutOutputCollector } from "../topology/index.ts";
 import type { EdgeIds } from "./edge-ids.ts";
 import { elapsedUsSince, nowUs, type TaskEnvironment } from "./environment.ts";
 import type { OutStream, TaskOutputs } from "./outputs.ts";
@@ -72,7 +72,7 @@ export class SpoutTask {
     this.#ids = ids;
     this.#environment = environment;
     const rate = context.conf["topology.stats.sample.rate"] as number;
-    this.sampler = new Sampler(rate, (bound) => environment.random.below(bound));
+    this.sampler = new Sampler(rate, (bound) => environment.random.below(bound), !isLocalRun(context));
   }
 
   get pendingCount(): number {

@@ -1,6 +1,6 @@
 /**
  * Collects a task's statistics. Counts are exact, and times are measured for one tuple in `1 /
- * topology.stats.sample.rate`.
+ * topology.stats.sample.rate`, or for all tuples of a slow task on a cluster.
  */
 
 /** The mean and the distribution of sampled durations. */
@@ -104,10 +104,15 @@ export class SpoutStats {
 
 /** Limits sampling, because more samples would not improve accuracy and each one reads the clock, which is slow. */
 const samplesPerSecondMax = 2000;
+/** A task with more samples than this in a second is not slow. At the default rate, that is 100 tuples a second. */
+const slowSamplesMax = 5;
 
 /**
  * Chooses the tuples that are measured: one random position in every `1 / rate`, as in Storm.
  * A very fast task is sampled less often. With a rate of 1, every tuple is measured.
+ *
+ * `completesSlowTasks`: every tuple of a slow task is measured, because its samples would be too far apart for a chart.
+ * The reader must then weight the samples (worker/cluster/weighted-times.ts).
  */
 export class Sampler {
   #everyMin: number;
@@ -116,9 +121,13 @@ export class Sampler {
   #until: number;
   #after: number;
   #samples = 0;
+  #isSlow: boolean;
+  readonly #completesSlowTasks: boolean;
   readonly #below: (bound: number) => number;
 
-  constructor(rate: number, below: (bound: number) => number) {
+  constructor(rate: number, below: (bound: number) => number, completesSlowTasks = false) {
+    this.#completesSlowTasks = completesSlowTasks;
+    this.#isSlow = completesSlowTasks;
     this.#everyMin = Math.max(1, Math.round(1 / rate));
     this.#every = this.#everyMin;
     this.#below = below;
@@ -128,7 +137,7 @@ export class Sampler {
   }
 
   shouldSample(): boolean {
-    if (--this.#until > 0) return false;
+    if (--this.#until > 0) return this.#isSlow;
     this.#next();
     return true;
   }
@@ -146,11 +155,12 @@ export class Sampler {
     if (this.#everyMin === 1) return;
     const targetCount = Math.ceil((this.#every * this.#samples) / samplesPerSecondMax);
     this.#every = Math.max(this.#everyMin, targetCount);
+    this.#isSlow = this.#completesSlowTasks && this.#samples <= slowSamplesMax;
     this.#samples = 0;
   }
 
   #next(): void {
-    this.#samples++;
+    if (++this.#samples > slowSamplesMax) this.#isSlow = false;
     const position = this.#every > 1 ? this.#below(this.#every) : 0;
     this.#until = this.#after + position + 1;
     this.#after = this.#every - position - 1;

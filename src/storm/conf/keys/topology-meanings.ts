@@ -40,8 +40,8 @@ export const topologyMeanings: Readonly<Record<string, Text>> = {
     zh: "bolt 收到 tick tuple 的间隔（秒）；null：不发送 tick",
   },
   "topology.stats.sample.rate": {
-    en: "the fraction of tuples whose latency is measured",
-    zh: "测量延迟的 tuple 所占的比例",
+    en: "the fraction of tuples whose latency is measured; on a cluster, a slow TypeScript task measures all",
+    zh: "测量延迟的 tuple 所占的比例；在集群上，低速的 TypeScript task 会全部测量",
   },
   "topology.executor.receive.buffer.size": {
     en: "number of tuples that an executor's queue holds before its senders must wait; storm-lab uses at most 2048",

@@ -125,6 +125,16 @@ describe("latency statistics", () => {
       Boolean,
     );
   });
+
+  it("are taken for every tuple while a task on a cluster is slow", () => {
+    const sampler = new Sampler(0.05, () => 19, true);
+    const countSamples = (length: number) => {
+      const hits = Array.from({ length }, () => sampler.shouldSample()).filter(Boolean);
+      sampler.adapt();
+      return hits.length;
+    };
+    assert.deepEqual([20, 1000, 1000, 20, 20].map(countSamples), [20, 120 + 44, 50, 1, 20]);
+  });
 });
 
 describe("the sum of a component's tasks", () => {
