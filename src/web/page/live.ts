@@ -8,6 +8,8 @@ export interface LiveState {
   readonly snapshot: UiSnapshot;
   /** Newest first. */
   readonly events: readonly UiClusterEvent[];
+  /** The time of the last event before a gap, as after a restart of the ui daemon, or 0 if there is no gap. */
+  readonly gapMs: number;
   /** False until the events from before the page was opened have arrived. */
   readonly hasHistory: boolean;
   readonly isConnected: boolean;
@@ -28,6 +30,7 @@ export function useLive(): LiveState {
   const [live, setLive] = useState<LiveState>({
     snapshot: emptyUiSnapshot,
     events: [],
+    gapMs: 0,
     hasHistory: false,
     isConnected: false,
   });
@@ -59,7 +62,7 @@ export function useLive(): LiveState {
       // The snapshot already contains all earlier events.
       window.clearTimeout(timer);
       flush();
-      patch(() => ({ snapshot }));
+      patch(({ events }) => ({ snapshot, gapMs: events[0]?.atMs ?? 0 }));
       fetchOnce<{ events: readonly UiClusterEvent[] }>("storm-lab/events")
         .then(({ events }) => patch((before) => ({ events: mergeEvents(before.events, events), hasHistory: true })))
         .catch(() => {});

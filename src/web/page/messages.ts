@@ -86,13 +86,13 @@ const texts = {
   legend: { en: "Legend", zh: "图例" },
   legendArrow: { en: "tuples per second, and the grouping", zh: "每秒的 tuple 数，以及 grouping" },
   legendCapacity: {
-    en: "Capacity is the fraction of time a bolt is busy (overlapping async calls add up):",
-    zh: "负载是 bolt 忙碌的时间占比（并发的异步调用会累加）：",
+    en: "Capacity is the fraction of time a bolt was busy in the last 10 minutes (overlapping async calls add up):",
+    zh: "负载是 bolt 最近 10 分钟内忙碌的时间占比（并发的异步调用会累加）：",
   },
   legendGood: { en: "below 0.5", zh: "低于 0.5" },
   legendWarn: { en: "0.5 or more", zh: "0.5 及以上" },
   legendBad: { en: "0.8 or more", zh: "0.8 及以上" },
-  legendError: { en: "has reported an error", zh: "报告过错误" },
+  legendError: { en: "has a problem", zh: "存在问题" },
   edgeLabel: {
     en: "{from} to {to}, {grouping}: {rate} tuples per second",
     zh: "{from} 到 {to}，{grouping}：每秒 {rate} 个 tuple",

@@ -63,10 +63,11 @@ const item = memo(({ t, event }: { readonly t: Translate; readonly event: UiClus
 /** Shows each leader as a bar, from its election to its end or until now. */
 function renderElections(
   t: Translate,
-  { events, snapshot: { leader } }: LiveState,
+  { events, gapMs, snapshot: { leader } }: LiveState,
   { daemons, isWatching }: UiHealthReport,
 ): View {
-  const terms = listLeaderTerms(events);
+  // A term from before a gap may have ended unseen, even if the same nimbus leads again.
+  const terms = listLeaderTerms(events.filter(({ atMs }) => atMs > gapMs));
   if (terms.length === 0 && leader !== null) terms.push({ ...leader, from: "unknown", to: null });
   if (terms.length === 0) return h("p", { class: "note" }, t("none"));
   // Events come from ZooKeeper, so none reports that a leader has lost its quorum.
