@@ -71,7 +71,6 @@ const asRoot =
 const fillDisk = asRoot(`mount -o remount,size=$(($(df -Pk "$disk" | awk 'NR == 2 { print $3 }') + 3000))k "$disk"`);
 const freeDisk = asRoot(`mount -o remount,${diskSize} "$disk"`);
 
-/** The topology's plain bolt stops acking after 1,000 tuples, which is reported too. */
 function submit(mistake: string, codes: readonly Name[], options = ""): Fault {
   return { cause: [`submit --no-wait ${options} FILE ${mistake}`], repair: [`kill ${mistake} -w 0`], codes };
 }
@@ -83,9 +82,9 @@ const faults: Readonly<Record<string, Fault>> = {
     repair: [freeDisk, "fault heal"],
     codes: ["DISK", "STOPPED"],
   },
-  "a bolt fails every tenth tuple": submit("fails", ["ACK-WRONG", "TUPLES-FAILED"]),
+  "a bolt fails every tenth tuple": submit("fails", ["TUPLES-FAILED"]),
   "a window has dropped a tuple": submit("late", ["RESULTS"]),
-  "there are too few slots": submit("good", ["ACK-WRONG", "SLOTS"], "--conf topology.workers=3"),
+  "there are too few slots": submit("good", ["SLOTS"], "--conf topology.workers=3"),
   "a topology names a wrong host": submit("good", ["TOPOLOGY-HOST"], "--conf storm-lab.topology.host=nowhere"),
   "a supervisor is killed": { cause: ["fault kill supervisor2"], codes: ["STOPPED"] },
   "a supervisor is paused": { cause: ["fault pause supervisor1"], codes: ["PAUSED"] },
