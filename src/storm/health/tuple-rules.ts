@@ -34,6 +34,8 @@ const samplingErrorMax = 40;
 const fullCapacity = 0.8;
 /** Workers that were started together come up within this time of each other. */
 const sameStartSecs = 15;
+/** An event may be noticed this much later than its first effects, as a dead worker is by its restart. */
+const noticeSecs = 15;
 /**
  * The largest share of failed tuples that is attributed to a worker restart. It is used for Java workers, which do not
  * report when a tuple last failed.
@@ -194,8 +196,11 @@ function findWindow(downstream: readonly TupleCounts[], { windowedBolts, info }:
 }
 
 /** Returns a component that has reported an error in the period that the spout's counters cover. */
-function findBrokenComponent({ seconds }: TupleCounts, { info }: TopologyFacts): Cause["bolt"] {
-  const isRecent = ({ error_time_secs: atSecs }: ErrorInfo) => (info.now_secs ?? atSecs) - atSecs <= seconds;
+function findBrokenComponent(spout: TupleCounts, { info }: TopologyFacts): Cause["bolt"] {
+  const isRecent = ({ error_time_secs: atSecs }: ErrorInfo) => {
+    const ageSecs = (info.now_secs ?? atSecs) - atSecs;
+    return ageSecs <= spout.seconds && precedesFailures(ageSecs, spout);
+  };
   const [id] = [...info.errors].find(([id, errors]) => !isSystemId(id) && errors.some(isRecent)) ?? [];
   return id === undefined ? undefined : { id };
 }
@@ -220,14 +225,22 @@ function isWindowed({ id }: TupleCounts, { windowedBolts }: TopologyFacts): bool
  */
 function followsRestart(spout: TupleCounts, topology: TopologyFacts): boolean {
   const restartSecs = Math.min(...topology.info.executors.map(({ uptime_secs }) => uptime_secs));
-  if (spout.acked === 0 || restartSecs + sameStartSecs >= spout.seconds) return false;
+  if (spout.acked === 0 || restartSecs + sameStartSecs >= spout.seconds || !precedesFailures(restartSecs, spout))
+    return false;
   const ageSecs = getFailureAgeSecs(spout);
   if (ageSecs === null) return getFailedShare(spout) <= restartShareMax;
   return restartSecs - ageSecs <= 2 * getTimeoutSecs(topology);
 }
 
+/** Returns false if most tuples are known to have failed well before an event of this age. */
+function precedesFailures(ageSecs: number, { executors }: TupleCounts): boolean {
+  const medians = executors.flatMap(({ stats }) => stats?.median_failure_age_secs ?? []);
+  return medians.length === 0 || Math.min(...medians) <= ageSecs + noticeSecs;
+}
+
 /** Returns false if tuples are known to have failed long after the pause. Java workers do not report that. */
-function followsPause(spout: TupleCounts, { age_secs }: HostPause, topology: TopologyFacts): boolean {
+function followsPause(spout: TupleCounts, { age_secs, duration_secs }: HostPause, topology: TopologyFacts): boolean {
+  if (!precedesFailures(age_secs + duration_secs, spout)) return false;
   const failureAgeSecs = getFailureAgeSecs(spout) ?? age_secs;
   return spout.acked > 0 && age_secs - failureAgeSecs <= 2 * getTimeoutSecs(topology);
 }

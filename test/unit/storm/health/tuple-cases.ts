@@ -72,6 +72,12 @@ export const tupleCases: readonly Case[] = [
     textPattern(causeTexts.slow.what, { bolt: "Split" }),
   ],
   [
+    "most tuples have timed out before the restart",
+    run(createSpout(tenth, { failure_age_secs: 10, median_failure_age_secs: 100 }), newBolt),
+    "warning TUPLES-FAILED wc/lines",
+    textPattern(causeTexts.unknown.what),
+  ],
+  [
     "failures outlast that",
     run(createSpout(tenth, { failure_age_secs: 1 }), { ...newBolt, uptime_secs: 90 }),
     "warning TUPLES-FAILED wc/lines",

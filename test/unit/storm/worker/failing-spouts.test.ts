@@ -39,6 +39,14 @@ describe("`storm-lab status`", () => {
     assert.deepEqual(named, [false, false, false, false, true, false, false, false]);
   });
 
+  it("is told when the last tuple failed, and when most had", () => {
+    const failing = new FailingSpouts();
+    const marked = [0, 10, 100, 100, 101, 101].map(
+      (failed, turn) => failing.mark([[executor, makeStats(0, failed)]], turn * 10_000)[0]?.[1],
+    );
+    assert.deepEqual([marked.at(-1)?.failure_age_secs, marked.at(-1)?.median_failure_age_secs], [10, 30]);
+  });
+
   it("flags a Java spout that has failures and no ack in the last ten minutes", () => {
     assert.deepEqual([makeStats(0, 20), makeStats(200, 20), makeStats(0, 0)].map(isNamed), [true, false, false]);
   });

@@ -58,6 +58,8 @@ export const ExecutorStats = struct("ExecutorStats", {
   evidence: optional(1004, string),
   /** storm-lab only: how many of this spout's failed tuples have timed out, by window. A bolt has failed the others. */
   timed_out: optional(1005, byWindow(i64)),
+  /** storm-lab only: at least half of this spout's failures of the last ten minutes are this old, or older. */
+  median_failure_age_secs: optional(1006, i32),
 });
 export type ExecutorStats = TypeOf<typeof ExecutorStats>;
 
