@@ -24,6 +24,8 @@ interface ExecutorSample {
   readonly uptimeSecs: number;
   readonly total: Work;
   readonly perSecond: Work;
+  /** The expected time between two heartbeats. */
+  readonly periodSecs: number;
   /** The time after which the next heartbeat is overdue. */
   readonly holdsUntilMs: number;
 }
@@ -42,23 +44,29 @@ export class TopologyCurves {
   readonly #components = new Map<string, ComponentSeries>();
   /** The last heartbeats, by the executor's first task. */
   #heartbeats = new Map<number, ExecutorSample>();
+  #isInGap = false;
 
   get points(): Pick<UiCurves, "timesMs" | "components"> {
     const components = [...this.#components].map(([id, kept]) => ({ id, ...kept }));
     return { timesMs: this.#timesMs, components };
   }
 
-  /** Adds a point to each curve. Null means that nimbus did not respond, so the curves get a gap. */
+  /**
+   * Adds a point to each curve. Null means that nimbus did not respond, so the curves get a gap. It includes
+   * the next point, whose counts may have grown at any time in the gap.
+   */
   add(nowMs: number, executors: readonly ExecutorSummary[] | null): void {
     const own = (executors ?? [])
       .filter(({ component_id }) => !isHiddenId(component_id))
       .sort((a, b) => a.executor_info.task_start - b.executor_info.task_start);
+    const isAfterGap = this.#isInGap && this.#heartbeats.size > 0;
+    this.#isInGap = executors === null;
     const heartbeats = new Map<number, ExecutorSample>();
     const work = new Map<string, Work[]>();
     for (const executor of own) {
       const { component_id: id, executor_info: info, stats } = executor;
       if (stats === undefined) continue;
-      const heartbeat = toSample(executor, this.#heartbeats.get(info.task_start), nowMs);
+      const heartbeat = toSample(executor, this.#heartbeats.get(info.task_start), nowMs, isAfterGap);
       heartbeats.set(info.task_start, heartbeat);
       work.set(id, [...(work.get(id) ?? []), nowMs < heartbeat.holdsUntilMs ? heartbeat.perSecond : noWork]);
       if (this.#components.has(id)) continue;
@@ -68,7 +76,8 @@ export class TopologyCurves {
     }
     if (executors !== null) this.#heartbeats = heartbeats;
     this.#timesMs.push(nowMs);
-    for (const [id, kept] of this.#components) addPoint(kept, executors === null ? null : (work.get(id) ?? []));
+    const isKnown = executors !== null && !isAfterGap;
+    for (const [id, kept] of this.#components) addPoint(kept, isKnown ? (work.get(id) ?? []) : null);
   }
 
   /** Drops all points before `startMs`. Returns false if none remain. */
@@ -90,7 +99,12 @@ function addPoint(kept: ComponentSeries, work: readonly Work[] | null): void {
   kept.capacity.push(isMeasured ? round(findMax(pluck("timeMs"), 0) / 1000) : null);
 }
 
-function toSample(executor: ExecutorSummary, last: ExecutorSample | undefined, nowMs: number): ExecutorSample {
+function toSample(
+  executor: ExecutorSummary,
+  last: ExecutorSample | undefined,
+  nowMs: number,
+  isAfterGap: boolean,
+): ExecutorSample {
   const { uptime_secs: uptimeSecs, host, port } = executor;
   const slot = `${host}:${port}`;
   const total = sumWork(executor);
@@ -104,7 +118,8 @@ function toSample(executor: ExecutorSummary, last: ExecutorSample | undefined, n
   const increaseMs = before.total.timeMs === 0 ? 0 : computeRate("timeMs");
   const timeMs = timed === 0 ? 0 : increaseMs || (timed * total.timeMs) / total.timed;
   const perSecond = { tuples: computeRate("tuples"), timed, timeMs };
-  return { slot, uptimeSecs, total, perSecond, holdsUntilMs: nowMs + Math.min(secs, heartbeatSecsMax) * 1000 };
+  const periodSecs = Math.min(secs, isAfterGap && isSame ? last.periodSecs : heartbeatSecsMax);
+  return { slot, uptimeSecs, total, perSecond, periodSecs, holdsUntilMs: nowMs + periodSecs * 1000 };
 }
 
 /** Storm's default time between two heartbeats with statistics. */

@@ -68,12 +68,10 @@ describe("the curves of a topology", () => {
   });
 
   it("have a gap while nimbus is unreachable", () => {
-    assert.deepEqual(computeCurves(null, [bolt(1, 4, 40, 1)], null, [bolt(1, 14, 240, 1)]).tuplesPerSecond, [
-      null,
-      10,
-      null,
-      20,
-    ]);
+    const looks = [null, [bolt(1, 4, 40, 1)], null, [bolt(1, 34, 640, 1)]];
+    assert.deepEqual(computeCurves(...looks, [bolt(1, 39, 790, 1)]).tuplesPerSecond, [null, 10, null, null, 30]);
+    const ofDeadWorker = computeCurves(...looks, [bolt(1, 34, 640, 1)]);
+    assert.deepEqual(ofDeadWorker.tuplesPerSecond, [null, 10, null, null, 0], "it died during the gap");
   });
 
   it("are kept for an hour with their marks, even after a kill", async () => {
