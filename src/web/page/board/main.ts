@@ -23,7 +23,10 @@ function renderApp(): View {
   const { value, failure } = useQuery<UiBoard>(`storm-lab/board?name=${encodePathPart(name)}`, everyMs);
   const updatedMs = useMemo(Date.now, [value]);
   const health = useQuery<HealthReport>(failure === null ? null : "storm-lab/health", everyMs);
-  const cause = (health.failure === null ? health.value?.problems.find(isDaemonFailure) : null) ?? failure;
+  const failures = (health.failure === null ? health.value?.problems.filter(isDaemonFailure) : null) ?? [];
+  // The board's data comes through nimbus, so its failure goes before that of another node.
+  const cause =
+    failures.find(({ subject }) => "role" in subject && subject.role === "nimbus") ?? failures[0] ?? failure;
   const t = createTranslator(texts, settings.language);
   const board = value?.board ?? null;
   const title = board?.title ?? (name || t("board"));
