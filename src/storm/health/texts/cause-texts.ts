@@ -16,6 +16,11 @@ const tooSlow = {
   en: 'bolt "{bolt}" is probably too slow, so they time out',
   zh: "很可能是 {bolt} 处理太慢，导致 tuple 超时",
 } as const;
+/** A shuffle grouping keeps to the sender's worker until a queue is nearly full, which may take longer than a timeout. */
+const moreExecutors = {
+  en: "give {bolt} more executors (with several workers, also set topology.disable.loadaware.messaging to true)",
+  zh: "给 {bolt} 增加 executor（有多个 worker 时，还需把 topology.disable.loadaware.messaging 设为 true）",
+} as const;
 const whenRunning = { en: "check again when all workers are running", zh: "请在所有 worker 都运行后再次检查" } as const;
 
 /** The causes for which the counters have evidence, each with the next step. */
@@ -44,15 +49,15 @@ export const causeTexts = {
   slow: {
     what: tooSlow,
     next: {
-      en: "set topology.max.spout.pending to {pending}, or give {bolt} more executors; replays may be counted twice",
-      zh: "把 topology.max.spout.pending 设为 {pending}，或者给 {bolt} 增加 executor；重发的 tuple 可能已被重复计算",
+      en: `set topology.max.spout.pending to {pending}, or ${moreExecutors.en}; replays may be counted twice`,
+      zh: `把 topology.max.spout.pending 设为 {pending}，或者${moreExecutors.zh}；重发的 tuple 可能已被重复计算`,
     },
   },
   slowWithWindow: {
     what: tooSlow,
     next: {
-      en: "give {bolt} more executors, or raise topology.message.timeout.secs; replays may be counted twice",
-      zh: "给 {bolt} 增加 executor，或者调大 topology.message.timeout.secs；重发的 tuple 可能已被重复计算",
+      en: `${moreExecutors.en}, or raise topology.message.timeout.secs; replays may be counted twice`,
+      zh: `${moreExecutors.zh}，或者调大 topology.message.timeout.secs；重发的 tuple 可能已被重复计算`,
     },
   },
   error: {
