@@ -105,6 +105,11 @@ export class HeartbeatCache {
     });
   }
 
+  /** Returns true if the executor has sent a heartbeat since this nimbus became the leader. */
+  hasHeardFrom(id: string, executor: Executor): boolean {
+    return this.#lastHeartbeats.get(id)?.has(formatExecutor(executor)) === true;
+  }
+
   /** Ignores heartbeats from a worker that still runs on the executor's previous node. */
   #getLastMs(heartbeat: LastHeartbeat | undefined, node: string | undefined): number {
     const counts = heartbeat !== undefined && (heartbeat.node === null || heartbeat.node === node);

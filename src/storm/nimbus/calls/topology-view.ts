@@ -61,12 +61,27 @@ export async function readTopologyView(context: NimbusContext, id: string): Prom
     components,
     assignment,
     locations,
-    heartbeats: await readExecutorHeartbeats(state, id, locations),
+    heartbeats: await dropAbandoned(context, id, await readExecutorHeartbeats(state, id, locations)),
     uptimeSecs: nowSecs(context) - (base.launch_time_secs ?? nowSecs(context)),
     schedStatus: context.scheduling.getStatus(id),
     replication: await countReplicas(context, id),
     resources: computeTopologyResources(conf, topology, base, assignment),
   };
+}
+
+/**
+ * A supervisor removes a dead worker's statistics. Those on a node that has died before this nimbus became the leader
+ * stay in ZooKeeper, and must not pass for current while nimbus gives the node time to start.
+ */
+async function dropAbandoned(
+  { state, heartbeats }: NimbusContext,
+  id: string,
+  stored: readonly ExecutorHeartbeat[],
+): Promise<readonly ExecutorHeartbeat[]> {
+  const isHeard = ({ executor }: ExecutorHeartbeat) => heartbeats.hasHeardFrom(id, executor);
+  if (stored.every(isHeard)) return stored;
+  const nodes = await state.listSupervisorIds();
+  return stored.filter((each) => isHeard(each) || nodes.includes(each.node));
 }
 
 /** The number of nimbuses that have the topology's code. */

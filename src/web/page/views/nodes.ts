@@ -3,6 +3,7 @@ import type { UiSnapshot, UiSupervisor } from "../../../storm/client/index.ts";
 import {
   type DescribedDaemon,
   findDaemonSeverity,
+  findRootCause,
   findSeverity,
   hasLeaderNimbus,
   type Severity,
@@ -70,8 +71,8 @@ interface UsedSlot {
   readonly id: string;
   /**
    * A worker without heartbeats is shown as `starting`, or as `dead` if its topology has an error. Heartbeats are read
-   * from ZooKeeper, so all workers are `unknown` without it. So is a worker with neither a supervisor nor a nimbus,
-   * because nobody would remove its last heartbeat.
+   * from ZooKeeper, so all workers are `unknown` without it. So is a worker without a supervisor while nimbus or a
+   * whole node is down, because nobody may have removed its last heartbeat.
    */
   readonly state: keyof typeof slotLabels;
   readonly colour: number;
@@ -84,8 +85,9 @@ function groupSlotsByHost(
 ): Map<string, UsedSlot[]> {
   const hasZooKeeper =
     isWatching && daemons.some(({ role, mode }) => role === "zookeeper" && mode !== null && mode !== "looking");
+  const isNimbusSure = hasLeaderNimbus(daemons) && findRootCause(problems) === undefined;
   const isMonitored = (host: string) =>
-    hasLeaderNimbus(daemons) || daemons.some((each) => each.role === "supervisor" && each.host === host && each.isUp);
+    isNimbusSure || daemons.some((each) => each.role === "supervisor" && each.host === host && each.isUp);
   const byHost = new Map<string, UsedSlot[]>();
   for (const [index, { id, name, slots, liveWorkers }] of topologies.entries()) {
     const alive = new Set(liveWorkers.map(({ host, port }) => `${host} ${port}`));

@@ -126,6 +126,21 @@ describe("nimbus's page and settings calls", () => {
     assert.deepEqual([num_executors, num_tasks], [2, 2]);
   });
 
+  it("leave out the statistics of a node that died while there was no nimbus", async () => {
+    const { fixture, id } = await startWithStats(2);
+    const nimbus = fixture.nimbuses.get("n1") ?? assert.fail("no nimbus");
+    nimbus.kill();
+    fixture.supervisors.get("s1")?.kill();
+    await fixture.eventually(async () => (await fixture.state.listSupervisorIds()).length === 0, "the node is gone");
+    nimbus.start();
+    await fixture.until(() => nimbus.leads, "nimbus leads again");
+    const { executors } = await fixture.call((calls) => calls.getTopologyInfo({ id }));
+    assert.deepEqual(
+      executors.map(({ stats }) => stats),
+      Array(6).fill(undefined),
+    );
+  });
+
   it("sum the statistics of the executors of live workers", async () => {
     const { fixture, id } = await startWithStats(2);
     const page = await fixture.call((calls) => calls.getTopologyPageInfo({ id, window: "600", is_include_sys: false }));
