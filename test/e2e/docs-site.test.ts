@@ -58,7 +58,9 @@ it("has the page that answers a question among the first five results", async ()
     "docs/drpc.md": ["How do I call a DRPC function?", "如何调用 DRPC 函数"],
     "07-when-a-worker-dies": ["what happens when a worker dies", "worker 挂了会怎么样"],
     "docs/install.md": ["how do I install it on Windows", "怎么在 Windows 上安装"],
-    "docs/homework.md": ["how do I grade homework", "老师怎么批改作业"],
+    "docs/homework.md": ["how do I grade homework", "老师怎么批改作业", "怎么知道学生有没有抄作业"],
+    "cluster/02-hosts": ["How do I deploy it on several computers?", "怎么把集群部署到多台电脑上"],
+    "10-troubleshooting": ["why does my topology have no output", "我的拓扑一直没有数据输出，是什么原因？"],
   };
   for (const [page, questions] of Object.entries(answers))
     for (const question of questions) {

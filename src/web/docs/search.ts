@@ -4,7 +4,7 @@ import type { Language } from "../../platform/i18n/index.ts";
 import type { Documents } from "./documents.ts";
 import type { LinkTarget } from "./page-paths.ts";
 import { removeFillerWords, toStem } from "./questions.ts";
-import { type QueryPart, splitAtSynonyms } from "./synonyms.ts";
+import { listChapters, type QueryPart, splitAtSynonyms } from "./synonyms.ts";
 
 export interface SearchHit extends LinkTarget {
   /** The position of the section in the index. */
@@ -21,13 +21,15 @@ type IndexedSection = Omit<SearchHit, "terms">;
 const hitsMax = 30;
 /** Limits the hits per page, so that one long reference page cannot fill the list. */
 const hitsPerPageMax = { keyWords: 3, sentence: 2 } as const;
-/** Ranks explanatory pages above reference pages and design notes. The default weight is 1. */
+/** Ranks guides above reference pages and design notes. The default weight is 1. */
 const pageWeights: readonly (readonly [RegExp, number])[] = [
-  [/^docs\/(book|topologies)/, 1.6],
+  [/^docs\/(commands|differences|glossary|security|storm-yaml|hacking|architecture)|^CONTRIBUTING/, 0.6],
   [/^docs\/(api|design|errors)|^(bench|CHANGELOG)/, 0.4],
 ];
-/** The boost for the chapter that explains a concept in the query. */
+/** The boost for a chapter that explains the concepts of which the query consists. */
 const chapterWeight = 5;
+/** A heading that more sections than this have, such as "Exercises", says nothing about its subject. */
+const sameHeadingsMax = 4;
 const errorCodePattern = /\bSL-[A-Z]/i;
 /** A section with more links than this is an index, which would match nearly every query. */
 const linksMax = 100;
@@ -50,7 +52,9 @@ export class SearchIndex {
         .map(({ heading, anchor, text }) => ({ path, title, heading, anchor, text }));
     });
     this.#sections = sections.map((section, id) => ({ ...section, id }));
-    this.#index.addAll(this.#sections);
+    const byHeading = Map.groupBy(sections, ({ heading }) => heading);
+    const isGeneric = (heading: string) => (byHeading.get(heading)?.length ?? 0) > sameHeadingsMax;
+    this.#index.addAll(this.#sections.map((each) => (isGeneric(each.heading) ? { ...each, heading: "" } : each)));
   }
 
   /**
@@ -65,9 +69,10 @@ export class SearchIndex {
     const modes = kind === "keyWords" ? (["AND", "OR"] as const) : (["OR"] as const);
     const parts = splitAtSynonyms(words).filter(({ text }) => splitWords(text).length > 0);
     const isCode = errorCodePattern.test(words);
-    const getRank = ({ path }: SearchHit) => rankPage(path, parts, isCode);
+    const chapters = listChapters(parts);
+    const getRank = ({ path }: SearchHit) => rankPage(path, chapters, isCode);
     const found = modes.flatMap((combineWith) =>
-      this.#find(parts, combineWith).sort((one, other) => getRank(one) - getRank(other)),
+      this.#find(parts, chapters, combineWith).sort((one, other) => getRank(one) - getRank(other)),
     );
     const hits = new Map(found.map((hit) => [hit.id, hit]));
     const counts = new Map<string, number>();
@@ -79,14 +84,14 @@ export class SearchIndex {
     return [...hits.values()].filter(isAmongFirst).slice(0, hitsMax);
   }
 
-  #find(parts: readonly QueryPart[], combineWith: "AND" | "OR"): SearchHit[] {
+  #find(parts: readonly QueryPart[], chapters: readonly number[], combineWith: "AND" | "OR"): SearchHit[] {
     const results = this.#index.search(
       { combineWith, queries: parts.map(toQuery) },
       {
         tokenize: tokenizeQuery,
         prefix: (term) => term.length > 2 || (term.length === 1 && isChinese(term)),
-        boost: { heading: 4, title: 1.5 },
-        boostDocument: (id) => getPageWeight(this.#sections[id]?.path ?? "", parts),
+        boost: { heading: 2.5, title: 1.5 },
+        boostDocument: (id) => getPageWeight(this.#sections[id]?.path ?? "", chapters),
       },
     );
     return results.flatMap(({ id, terms }) => {
@@ -100,9 +105,9 @@ export class SearchIndex {
  * Returns a rank that takes precedence over the score; lower is better. A query for a concept puts its chapter first.
  * Error codes come last unless the query is a code, because their short texts get inflated scores.
  */
-function rankPage(path: string, parts: readonly QueryPart[], isCode: boolean): number {
+function rankPage(path: string, chapters: readonly number[], isCode: boolean): number {
   if (path === "docs/errors.md") return isCode ? -1 : 1;
-  return parts.length === 1 && isChapterOf(parts, path) ? -1 : 0;
+  return chapters.length === 1 && isAmong(chapters, path) ? -1 : 0;
 }
 
 /** Expands a synonym to match both itself and the concept's main term. */
@@ -114,14 +119,13 @@ function toQuery({ text, concept }: QueryPart): Query {
   };
 }
 
-function getPageWeight(path: string, parts: readonly QueryPart[]): number {
+function getPageWeight(path: string, chapters: readonly number[]): number {
   const weight = pageWeights.find(([pattern]) => pattern.test(path))?.[1] ?? 1;
-  return isChapterOf(parts, path) ? weight * chapterWeight : weight;
+  return isAmong(chapters, path) ? weight * chapterWeight : weight;
 }
 
-function isChapterOf(parts: readonly QueryPart[], path: string): boolean {
-  const chapter = Number(/^docs\/book\/(\d+)-/.exec(path)?.[1]);
-  return parts.some(({ concept }) => concept?.chapter === chapter);
+function isAmong(chapters: readonly number[], path: string): boolean {
+  return chapters.includes(Number(/^docs\/book\/(\d+)-/.exec(path)?.[1]));
 }
 
 /** Returns the language of the pages in which to search. Only Chinese pages have Chinese words. */

@@ -1,13 +1,14 @@
 /**
- * The usual Chinese words for Storm's concepts. The Chinese pages keep many of these terms in English, so the search
- * needs both. This code is pure.
+ * The usual Chinese words for Storm's concepts, many of which the Chinese pages keep in English, and the everyday words
+ * for the manual's terms. This code is pure.
  */
+import { toStem } from "./questions.ts";
 
 export interface Concept {
   /** The term as the pages write it. */
   readonly term: string;
-  /** The number of the book chapter that explains the concept. */
-  readonly chapter: number;
+  /** The number of the book chapter that explains the concept, if any. */
+  readonly chapter?: number;
   readonly synonyms: readonly string[];
 }
 
@@ -50,11 +51,32 @@ const concepts: readonly Concept[] = [
   { term: "quorum", chapter: 9, synonyms: ["法定人数", "过半机制"] },
   { term: "选举", chapter: 9, synonyms: ["选主"] },
   { term: "zab", chapter: 10, synonyms: ["原子广播"] },
+  { term: "机器", synonyms: ["电脑", "计算机", "服务器"] },
+  { term: "安装", synonyms: ["部署", "搭建"] },
+  { term: "停止", synonyms: ["关闭", "关掉", "停掉"] },
+  { term: "删除", synonyms: ["清空", "清除", "卸载"] },
+  { term: "错误", synonyms: ["报错", "出错", "异常"] },
+  { term: "故障", synonyms: ["挂了", "挂掉", "坏了"] },
+  { term: "升级", synonyms: ["更新", "新版本"] },
+  { term: "离线", synonyms: ["没有网", "断网", "不能上网", "无法上网"] },
+  { term: "网页", synonyms: ["浏览器", "界面"] },
+  { term: "批改", synonyms: ["评分", "打分", "判分"] },
+  { term: "抄袭", synonyms: ["抄作业", "雷同", "查重"] },
+  { term: "重置", synonyms: ["重来", "重做", "重新开始"] },
+  { term: "pin", synonyms: ["密码", "password"] },
+  { term: "machine", synonyms: ["computer", "computers", "laptop", "laptops", "pc"] },
+  { term: "install", synonyms: ["set up", "setup", "deploy"] },
+  { term: "upgrade", synonyms: ["update", "new version"] },
+  { term: "offline", synonyms: ["no internet", "without internet"] },
+  { term: "stop", synonyms: ["shut down", "turn off"] },
+  { term: "reset", synonyms: ["start over", "undo"] },
+  { term: "copied", synonyms: ["plagiarism", "cheat", "cheating"] },
 ];
 
 const conceptsBySynonym = new Map(concepts.flatMap((concept) => concept.synonyms.map((word) => [word, concept])));
 const longestFirst = [...conceptsBySynonym.keys()].sort((one, other) => other.length - one.length);
-const synonymPattern = new RegExp(`(${longestFirst.join("|")})`);
+const wholeWords = longestFirst.map((word) => (/^[a-z]/.test(word) ? `\\b${word}\\b` : word));
+const synonymPattern = new RegExp(`(${wholeWords.join("|")})`, "i");
 
 export interface QueryPart {
   readonly text: string;
@@ -64,5 +86,14 @@ export interface QueryPart {
 
 /** Splits a query before and after each synonym. */
 export function splitAtSynonyms(query: string): QueryPart[] {
-  return query.split(synonymPattern).map((text) => ({ text, concept: conceptsBySynonym.get(text) }));
+  return query.split(synonymPattern).map((text) => ({ text, concept: conceptsBySynonym.get(text.toLowerCase()) }));
+}
+
+/** Returns the chapters about a query that names only concepts, in either language. For any other it returns none. */
+export function listChapters(parts: readonly QueryPart[]): number[] {
+  const findChapter = (word: string) => concepts.find(({ term }) => toStem(term) === toStem(word))?.chapter;
+  const chapters = parts.flatMap(({ text, concept }) =>
+    concept === undefined ? (text.match(/[\p{L}\d]+/gu) ?? []).map(findChapter) : [concept.chapter],
+  );
+  return chapters.every((chapter) => chapter !== undefined) ? chapters : [];
 }
