@@ -53,10 +53,9 @@ export function joinGroups(sections: readonly Section[], groups: readonly Group[
 export function formatPage(sections: readonly MeasuredSection[]): string {
   const introduction = `# Results
 
-\`npm run bench -- results\` writes this page. Each figure is the median of three rounds, with their range, or else a single round.
-Absolute figures hold only for the machine that their section names. The **advantage** compares storm-lab with the best other column:
-2 means twice the rate, or half the time or memory. Below 1, storm-lab loses. The **floor** is a bare loop that does only the
-user's work, and **÷ floor** is storm-lab's processor time divided by the floor's.
+\`npm run bench -- results\` writes this page. Each figure is the median of three rounds, with their range, or else a single round. Absolute figures hold only for the machine that their section names.
+The **advantage** compares storm-lab with the best other column: 2 means twice the rate, or half the time or memory. Below 1, storm-lab loses.
+The **floor** is a bare loop that does only the user's work, and **÷ floor** is storm-lab's processor time divided by the floor's.
 
 ![The advantage of storm-lab in each row of the tables below](../docs/benchmarks.svg)`;
   return `${[introduction, ...sections.map(formatSection), growthSection].join("\n\n")}\n`;
@@ -95,8 +94,7 @@ function formatSection({ title, benchmark, note, columns, rows, origins }: Measu
   ];
   return [
     `## ${title}`,
-    [`${note} \`npm run bench -- ${benchmark}\` has more cases.`, ...origins].join("\n"),
     table.map((cells) => `| ${cells.join(" | ")} |`).join("\n"),
-    describeSettings(benchmark),
+    `${note} \`npm run bench -- ${benchmark}\` has more cases. ${origins.join(" ")}\n${describeSettings(benchmark)}`,
   ].join("\n\n");
 }

@@ -35,9 +35,9 @@ export const sections: readonly Section[] = [
     title: "Beside Flink",
     benchmark: "--peer flink --suite words",
     note:
-      "Word counts, in sentences. Both sides have the same cores, and processor time includes the compilers. With Trident, both\n" +
-      'count exactly once and keep their counts on disk; "stateful bolt", "tuple by tuple" and "acked" guarantee less. "Natural\n' +
-      'words" are 50,000 made-up words, half of them Chinese, as skewed as in a text. "27 words" are five sentences. The tuned\n' +
+      "Word counts, in sentences. Both sides have the same cores, and processor time includes the compilers. With Trident, both " +
+      'count exactly once and keep their counts on disk; "stateful bolt", "tuple by tuple" and "acked" guarantee less. "Natural ' +
+      'words" are 50,000 made-up words, half of them Chinese, as skewed as in a text. "27 words" are five sentences. The tuned ' +
       "Flink adds up equal words early.",
     groups: ["flink-words"],
   },
@@ -45,7 +45,7 @@ export const sections: readonly Section[] = [
     title: "Windows and joins beside Flink",
     benchmark: "--peer flink --suite windows",
     note:
-      "Queries of the Yahoo Streaming Benchmark and of Nexmark, in events for each processor second. That time includes the\n" +
+      "Queries of the Yahoo Streaming Benchmark and of Nexmark, in events for each processor second. That time includes the " +
       "compilers on both sides. The tuned Flink has a hand-written combiner.",
     groups: ["flink-windows"],
   },
@@ -59,7 +59,7 @@ export const sections: readonly Section[] = [
     title: "Beside a bare loop",
     benchmark: "floors",
     note:
-      "Whole runs of `storm-lab local`, with their start-up and subprocesses. A line has eight words.\n" +
+      "Whole runs of `storm-lab local`, with their start-up and subprocesses. A line has eight words. " +
       "The floor of the Python rows is a loop in Python.",
     groups: ["floors"],
   },
