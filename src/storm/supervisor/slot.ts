@@ -49,8 +49,8 @@ const provenMs = 60_000;
 /** How long an adopted worker may take to write its pid file. */
 const numberWithinMs = 5000;
 /**
- * Once a heartbeat is this old, the slot looks for other signs of life. User code that blocks the event loop also blocks
- * heartbeats (Storm uses a separate thread), so a worker counts as hung only if it uses no CPU and its watchdog is silent.
+ * Once a heartbeat is this old, the slot looks for other signs of life: CPU use, and the watchdog's mark. User code
+ * that blocks the event loop also blocks heartbeats (Storm uses a separate thread).
  */
 const busyCheckMs = 2000;
 /** The CPU share above which a worker counts as busy. It is low because the machine may be overloaded. */

@@ -16,7 +16,7 @@ const tooSlow = {
   en: 'bolt "{bolt}" is probably too slow, so they time out',
   zh: "很可能是 {bolt} 处理太慢，导致 tuple 超时",
 } as const;
-/** A shuffle grouping keeps to the sender's worker until a queue is nearly full, which may take longer than a timeout. */
+/** A shuffle grouping keeps to the sender's worker until a queue is nearly full, which may outlast the timeout. */
 const moreExecutors = {
   en: "give {bolt} more executors (with several workers, also set topology.disable.loadaware.messaging to true)",
   zh: "给 {bolt} 增加 executor（有多个 worker 时，还需把 topology.disable.loadaware.messaging 设为 true）",

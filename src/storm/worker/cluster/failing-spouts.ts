@@ -24,7 +24,7 @@ export class FailingSpouts {
   /** The key is an executor's first task. */
   readonly #histories = new Map<number, History>();
 
-  /** Adds `failing_secs`, `failure_age_secs` and `median_failure_age_secs` to the statistics of spouts with failures. */
+  /** Adds `failing_secs`, `failure_age_secs` and `median_failure_age_secs` for the spouts that have failures. */
   mark(entries: readonly Entry[], nowMs: number): Entry[] {
     const toAgeSecs = (ms: number) => Math.floor((nowMs - ms) / 1000);
     return entries.map(([info, stats]) => {
