@@ -29,8 +29,8 @@ export const clusterEventTexts = {
   },
   error: { en: "{name}: {component} failed: {error}", zh: "{name}：{component} 出错：{error}" },
   errorAtStart: {
-    en: "{name}: {component} failed while a worker was starting on {address}: {error}",
-    zh: "{name}：{address} 上的 worker 启动时，{component} 出错：{error}",
+    en: "{name}: {component} failed in a new worker on {address}: {error}",
+    zh: "{name}：{component} 在 {address} 上新启动的 worker 中出错：{error}",
   },
 } as const;
 

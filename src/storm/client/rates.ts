@@ -25,6 +25,8 @@ const stepMs = 500;
 const heartbeatMs = 3000;
 /** The rate is averaged over the steps within this window. */
 const windowMs = 7500;
+/** Over a shorter time, one late poll would distort the rate by half or more. */
+const spanMsMin = 3000;
 
 export class Rates {
   readonly #seen = new Map<string, Sample>();
@@ -49,7 +51,8 @@ export class Rates {
     const steps = [...before.earlier, { value: before.value, atMs: before.atMs }];
     const earlier = steps.filter(({ atMs }) => nowMs - atMs <= windowMs);
     const [since = before] = earlier;
-    const rate = ((value - since.value) * 1000) / (nowMs - since.atMs);
+    const spanMs = nowMs - since.atMs;
+    const rate = spanMs < spanMsMin ? before.rate : ((value - since.value) * 1000) / spanMs;
     this.#seen.set(key, { value, atMs: nowMs, rate, earlier });
     return rate;
   }

@@ -52,7 +52,7 @@ export function toFailure({ msg, type = "FAILED_REQUEST" }: DRPCExecutionExcepti
 
 export function tooManyDeliveriesError(deliveries: number): Failure {
   return DRPCExecutionException.error(
-    { msg: `Request failed: ${deliveries} spouts in a row crashed after fetching it`, type: "FAILED_REQUEST" },
+    { msg: `Request failed: the worker that fetched it ended ${deliveries} times in a row`, type: "FAILED_REQUEST" },
     {
       why: {
         en: "The topology's workers crash while processing this call.",

@@ -94,7 +94,7 @@ function findPause(
 
 /**
  * Returns a node that is down, if the topology still has executors there, or has had to restart some in the period
- * that the spout's counters cover.
+ * that the spout's counters cover. The outage may have begun just now, so it explains only failures that go on.
  */
 function findLostNode(spout: TupleCounts, topology: TopologyFacts, cluster?: HealthFacts): string | undefined {
   const { executors, uptime_secs: ageSecs } = topology.info;
@@ -166,7 +166,7 @@ function findCause(
   const forgetful = plain.find((bolt) => lacksAcks(bolt, spout));
   if (forgetful !== undefined) return { kind: "unacked", bolt: forgetful };
   if (pause !== undefined && followsPause(spout, pause, topology)) return { kind: "pause" };
-  if (lostNode !== undefined) return { kind: "lostNode" };
+  if (lostNode !== undefined && !haveFailuresStopped(spout, topology)) return { kind: "lostNode" };
   if (followsRestart(spout, topology)) return { kind: "restart" };
   const slow = plain.findLast((bolt) => bolt.capacity >= fullCapacity || isNearTimeout(bolt, topology));
   const windowed = findWindow(bolts, topology);
@@ -253,9 +253,8 @@ function rateFailures(spout: TupleCounts, { kind }: Cause, topology: TopologyFac
   if (spout.acked === 0 || spout.executors.some(hasOnlyFailures)) return "error";
   if (kind === "restart") return "resolved";
   if (kind === "pause" || kind === "lostNode") return isBatchCoordinatorId(spout.id) ? "resolved" : "warning";
-  const isOver = (getFailureAgeSecs(spout) ?? 0) > 2 * getTimeoutSecs(topology);
   // Trident counts a replayed batch only once.
-  if (isOver) return isBatchCoordinatorId(spout.id) ? "resolved" : "warning";
+  if (haveFailuresStopped(spout, topology)) return isBatchCoordinatorId(spout.id) ? "resolved" : "warning";
   // Replays add load to a bolt that is already too slow, so the problem will not resolve itself.
   return kind === "slow" || kind === "slowWithWindow" || getFailedShare(spout) >= 0.5 ? "error" : "warning";
 }
@@ -288,6 +287,10 @@ function suggestPending({ acked, seconds, executors }: TupleCounts, topology: To
 
 function getFailedShare({ acked, failed }: TupleCounts): number {
   return failed / (acked + failed);
+}
+
+function haveFailuresStopped(spout: TupleCounts, topology: TopologyFacts): boolean {
+  return (getFailureAgeSecs(spout) ?? 0) > 2 * getTimeoutSecs(topology);
 }
 
 /** Returns null if the workers do not report the time of the last failure. */

@@ -14,8 +14,8 @@ import {
 } from "../../../kit/health-facts.ts";
 
 /** Half of the tuples have failed. `uptime_secs` is that of the only worker. */
-function withFailures(latencyMs: number, uptime_secs = 300): HealthFacts {
-  const executors = [createSpout({ acked: 100, failed: 100, latencyMs }), createBolt()];
+function withFailures(latencyMs: number, uptime_secs = 300, failure_age_secs = 0): HealthFacts {
+  const executors = [createSpout({ acked: 100, failed: 100, latencyMs }, { failure_age_secs }), createBolt()];
   return withTopology({ executors: executors.map((each) => ({ ...each, uptime_secs })) });
 }
 
@@ -32,6 +32,11 @@ for (const [title, facts, cause] of [
     const failed = findProblems(facts).find(({ code }) => code === "SL-DOCTOR-TUPLES-FAILED");
     assert.deepEqual(failed?.values.cause, fillStoredText(causeTexts[cause].what, { node: "node3" }));
   });
+
+it("a host that is off is not the cause of failures that stopped long ago", () => {
+  const problems = findProblems(powerOff(withFailures(20, 300, 120), "node2"));
+  assert.equal(problems.find(({ code }) => code === "SL-DOCTOR-TUPLES-FAILED")?.values.kind, "unknown");
+});
 
 for (const [uptimeSecs, window] of [
   [50, ":all-time"],

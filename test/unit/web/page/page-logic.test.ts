@@ -71,10 +71,10 @@ describe("a rate", () => {
         [0, 1000],
         [0, 2000],
         [500, 3000],
-        [500, 4000],
-        [700, 5000],
-        [700, 10_900],
-        [700, 11_100],
+        [700, 4000],
+        [800, 6000],
+        [800, 11_900],
+        [800, 12_100],
         [10, 18_000],
       ].map(([value = 0, nowMs = 0]) => rates.add("k", value, nowMs)),
       [null, null, null, null, 100, 100, 0, null],
@@ -91,7 +91,7 @@ describe("a rate", () => {
   it("does not depend on when polling began, since the first count may be of any age", () => {
     for (const firstMs of [9400, 5000]) {
       const rates = new Rates();
-      const found = [firstMs, 10_000, 12_000].map((nowMs, heartbeat) => rates.add("k", heartbeat * 40, nowMs));
+      const found = [firstMs, 10_000, 13_000].map((nowMs, heartbeat) => rates.add("k", heartbeat * 60, nowMs));
       assert.deepEqual(found, [null, null, 20]);
     }
   });
