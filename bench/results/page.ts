@@ -51,14 +51,17 @@ export function joinGroups(sections: readonly Section[], groups: readonly Group[
 }
 
 export function formatPage(sections: readonly MeasuredSection[]): string {
-  const introduction = `# Results
-
-\`npm run bench -- results\` writes this page. Each figure is the median of three rounds, with their range, or else a single round. Absolute figures hold only for the machine that their section names.
-The **advantage** compares storm-lab with the best other column: 2 means twice the rate, or half the time or memory. Below 1, storm-lab loses.
-The **floor** is a bare loop that does only the user's work, and **÷ floor** is storm-lab's processor time divided by the floor's.
-
-![The advantage of storm-lab in each row of the tables below](../docs/benchmarks.svg)`;
-  return `${[introduction, ...sections.map(formatSection), growthSection].join("\n\n")}\n`;
+  const introduction = [
+    "# Results",
+    "`npm run bench -- results` writes this page. Each figure is the median of three rounds, with their range, or else a " +
+      "single round. Absolute figures hold only for the machine that their section names.\n" +
+      "The **advantage** compares storm-lab with the best other column: 2 means twice the rate, or half the time or memory. " +
+      "Below 1, storm-lab loses.\n" +
+      "The **floor** is a bare loop that does only the user's work, and **÷ floor** is storm-lab's processor time divided " +
+      "by the floor's.",
+    "![The advantage of storm-lab in each row of the tables below](../docs/benchmarks.svg)",
+  ];
+  return `${[...introduction, ...sections.map(formatSection), growthSection].join("\n\n")}\n`;
 }
 
 /** Returns how many times better storm-lab is than the best peer. More is better for a rate, and less for the rest. */
