@@ -78,7 +78,8 @@ export class CurveWatcher {
   #mark(event: UiClusterEvent): void {
     this.#enter();
     const watched = this.#topologies.get(event.id ?? "");
-    const mark = toMark(event);
+    // An event from an outage of ZooKeeper has only a time span, which the event log shows.
+    const mark = event.sinceMs === undefined ? toMark(event) : null;
     if (watched !== undefined && mark !== null) watched.marks = [...watched.marks.slice(1 - marksMax), mark];
   }
 

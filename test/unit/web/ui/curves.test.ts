@@ -90,6 +90,7 @@ describe("the curves of a topology", () => {
     cluster.log.add([{ event: "error", id: "wc-1-1", component: "count", error: "old" }]);
     await passTime(70);
     cluster.log.add([{ event: "topology-status", id: "wc-1-1", status: "KILLED" }]);
+    cluster.log.add([{ event: "worker-ended", id: "wc-1-1", sinceMs: 0 }]);
     topologies.clear();
     await passTime(30);
     const { timesMs, marks, components } = watch.find("wc") ?? assert.fail("forgotten too early");
