@@ -14,7 +14,7 @@ import { adviseStall, describeStall, parseStall } from "../topology/states.ts";
 import { type HealthFacts, isFromApacheNimbus, nameSlot, type TopologyFacts } from "./facts.ts";
 import { createProblem, type Problem } from "./problem.ts";
 import { isLasting } from "./result-rules.ts";
-import { hasOnlyFailures } from "./tuple-rules.ts";
+import { isFailingSince } from "./tuple-rules.ts";
 import { getRestartAgeSecs, isDownloadError, isStarting, listSilentSlots } from "./worker-rules.ts";
 
 interface RecentError extends Pick<ErrorInfo, "error" | "kind"> {
@@ -202,8 +202,9 @@ function isOnWorker({ host, port }: ExecutorSummary, worker: string): boolean {
   return `${host}:${port}` === worker;
 }
 
-function isOver({ worker, secondsAgo, headline }: RecentError, { info: { executors } }: TopologyFacts): boolean {
-  if (executors.length === 0 || executors.some(hasOnlyFailures)) return false;
+function isOver({ worker, secondsAgo, headline }: RecentError, topology: TopologyFacts): boolean {
+  const { executors } = topology.info;
+  if (executors.length === 0 || isFailingSince(secondsAgo, topology)) return false;
   // A crash loop restarts the error's own worker, unless nimbus has moved its executors to another slot.
   const own = executors.filter((executor) => isOnWorker(executor, worker));
   const hasJustStarted = (own.length > 0 ? own : executors).some(({ uptime_secs }) => uptime_secs < recoveredSecs);

@@ -12,6 +12,9 @@ export const lastFailureText = {
   zh: "{cause}；最近一次失败在 {seconds} 秒前",
 } as const;
 
+/** Added to a cause that concerns only some of the failures. */
+export const shareText = { en: "{cause} ({count} of them)", zh: "{cause}（指其中 {count} 个）" } as const;
+
 const tooSlow = {
   en: 'bolt "{bolt}" is probably too slow, so they time out',
   zh: "很可能是 {bolt} 处理太慢，导致 tuple 超时",

@@ -34,7 +34,7 @@ for (const [title, facts, cause] of [
   });
 
 it("a host that is off is not the cause of failures that stopped long ago", () => {
-  const problems = findProblems(powerOff(withFailures(20, 300, 120), "node2"));
+  const problems = findProblems(powerOff(withFailures(20_000, 300, 120), "node2"));
   assert.equal(problems.find(({ code }) => code === "SL-DOCTOR-TUPLES-FAILED")?.values.kind, "unknown");
 });
 
@@ -69,4 +69,15 @@ for (const [title, facts, expected] of [
       codes.filter((code) => code !== "WORKER-SILENT"),
       expected,
     );
+  });
+
+for (const [ageSecs, code] of [
+  [70, "SL-DOCTOR-COMPONENT-ERROR"],
+  [450, "SL-DOCTOR-RECOVERED"],
+] as const)
+  it(`an error from ${ageSecs} s ago is ${code} if tuples have failed for 10 s`, () => {
+    const error = { error: "Error: no", error_time_secs: nowSecs - ageSecs, host: "node2", port: 6700 };
+    const executors = [createSpout({ acked: 100, failed: 10 }, { failing_secs: 10 }), createBolt()];
+    const problems = findProblems(withTopology({ errors: new Map([["b-0", [error]]]), executors }));
+    assert.equal(problems.find(({ values }) => "error" in values)?.code, code);
   });

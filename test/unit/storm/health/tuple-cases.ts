@@ -63,7 +63,7 @@ export const tupleCases: readonly Case[] = [
       uptime_secs: 50,
     }),
     "warning TUPLES-FAILED wc/lines",
-    textPattern(causeTexts.failedByUnknown.what),
+    inOrder(textPattern(causeTexts.failedByUnknown.what), /\b299\b/),
   ],
   [
     "a slow bolt fails the tuples that have timed out",
