@@ -103,6 +103,11 @@ const laterCompilers = [
   ...["-XX:Tier4CompileThreshold=300000", "-XX:Tier4BackEdgeThreshold=800000"],
 ];
 /**
+ * Keeps the endless loop of Storm's executors interpreted. A thread never leaves its compiled code, even once that is
+ * obsolete, and HotSpot does not link obsolete code to recompiled methods. They would run in the interpreter for good.
+ */
+const interpretedLoop = ["-XX:CompileCommand=quiet", "-XX:CompileCommand=exclude,org.apache.storm.utils.Utils$1::run"];
+/**
  * The collector options for a small heap. An even smaller young generation would cost throughput, because each
  * collection copies the tuples in flight (docs/design/java.md). Without its maximum, a third of the heap would be
  * reserved for it, which a large array cannot use.
@@ -122,5 +127,6 @@ export function listWorkerTuning(childOptions: readonly string[], env: Environme
   return [
     ...(isSmall && !hasCollectorOption(env, childOptions) ? smallHeap : []),
     ...(given.some((option) => /^-XX:(Tier\d|CompileThreshold)/.test(option)) ? [] : laterCompilers),
+    ...interpretedLoop,
   ];
 }

@@ -111,7 +111,7 @@ describe("a tuned Java worker", () => {
     buildJavaCommand({ ...tuned, topologyConf: { "topology.worker.childopts": childopts } }, env).args.join(" ");
 
   it("has the patched classes before Storm's, a small heap and higher JIT thresholds", () => {
-    assert.match(formatCommand("-Xmx1G"), /UseSerialGC -Xms.*Tier4.* -cp \/rewritten\.jar/);
+    assert.match(formatCommand("-Xmx1G"), /UseSerialGC -Xms.*Tier4.*exclude,\S+Utils\$1::run .*-cp \/rewritten\.jar/);
     assert.doesNotMatch(buildJavaCommand(worker).args.join(" "), /UseSerialGC|-Xms|Tier4|rewritten/);
   });
 
