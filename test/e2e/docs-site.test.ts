@@ -61,10 +61,16 @@ it("has the page that answers a question among the first five results", async ()
     "docs/homework.md": ["how do I grade homework", "老师怎么批改作业", "怎么知道学生有没有抄作业"],
     "cluster/02-hosts": ["How do I deploy it on several computers?", "怎么把集群部署到多台电脑上"],
     "10-troubleshooting": ["why does my topology have no output", "我的拓扑一直没有数据输出，是什么原因？"],
+    "faq.md#how-do-i-submit": ["How do I submit my own jar to the cluster?"],
+    "faq.md#why-does-my-topology": ["My topology is running but nothing is being emitted, what should I check?"],
+    "faq.md#how-do-i-pause-or-kill": ["How can I get rid of a topology that I submitted earlier?"],
+    "faq.md#what-if-my-laptop": ["It freezes, can it use less RAM?"],
+    "faq.md#怎么修改并行度": ["我想给正在运行的拓扑增加并行度，应该怎么做？"],
+    "faq.md#怎么演示": ["上课时我想演示一个节点宕机后任务会怎样，该怎么操作？"],
   };
   for (const [page, questions] of Object.entries(answers))
     for (const question of questions) {
-      const first = (await findPages(question)).slice(0, 5).join(" ");
+      const first = decodeURI((await findPages(question)).slice(0, 5).join(" "));
       assert.ok(first.includes(page), `${question}: ${first}`);
     }
 });

@@ -21,8 +21,9 @@ type IndexedSection = Omit<SearchHit, "terms">;
 const hitsMax = 30;
 /** Limits the hits per page, so that one long reference page cannot fill the list. */
 const hitsPerPageMax = { keyWords: 3, sentence: 2 } as const;
-/** Ranks guides above reference pages and design notes. The default weight is 1. */
+/** Ranks common questions above guides, and guides above reference pages and design notes. The default weight is 1. */
 const pageWeights: readonly (readonly [RegExp, number])[] = [
+  [/^docs\/faq/, 3],
   [/^docs\/(commands|differences|glossary|security|storm-yaml|hacking|architecture)|^CONTRIBUTING/, 0.6],
   [/^docs\/(api|design|errors)|^(bench|CHANGELOG)/, 0.4],
 ];
@@ -64,11 +65,9 @@ export class SearchIndex {
   search(query: string): SearchHit[] {
     // A Chinese keyboard may type Latin letters in their full-width forms.
     const typed = query.normalize("NFKC");
-    const words = removeFillerWords(typed);
-    const kind = words === typed ? "keyWords" : "sentence";
+    const { kind, parts } = parseQuery(typed);
     const modes = kind === "keyWords" ? (["AND", "OR"] as const) : (["OR"] as const);
-    const parts = splitAtSynonyms(words).filter(({ text }) => splitWords(text).length > 0);
-    const isCode = errorCodePattern.test(words);
+    const isCode = errorCodePattern.test(typed);
     const chapters = listChapters(parts);
     const getRank = ({ path }: SearchHit) => rankPage(path, chapters, isCode);
     const found = modes.flatMap((combineWith) =>
@@ -90,7 +89,7 @@ export class SearchIndex {
       {
         tokenize: tokenizeQuery,
         prefix: (term) => term.length > 2 || (term.length === 1 && isChinese(term)),
-        boost: { heading: 2.5, title: 1.5 },
+        boost: { heading: 1.5, title: 1.5 },
         boostDocument: (id) => getPageWeight(this.#sections[id]?.path ?? "", chapters),
       },
     );
@@ -99,6 +98,15 @@ export class SearchIndex {
       return section === undefined ? [] : [{ ...section, terms }];
     });
   }
+}
+
+/** Finds the synonyms first, because some contain filler words. A query that has only filler words keeps them. */
+function parseQuery(query: string): { kind: keyof typeof hitsPerPageMax; parts: QueryPart[] } {
+  const hasWords = ({ text }: QueryPart) => splitWords(text).length > 0;
+  const all = splitAtSynonyms(query);
+  const parts = all.map((part) => (part.concept ? part : { ...part, text: removeFillerWords(part.text) }));
+  const isSentence = parts.some(hasWords) && parts.some(({ text }, index) => text !== all[index]?.text);
+  return { kind: isSentence ? "sentence" : "keyWords", parts: (isSentence ? parts : all).filter(hasWords) };
 }
 
 /**

@@ -52,30 +52,62 @@ const concepts: readonly Concept[] = [
   { term: "选举", chapter: 9, synonyms: ["选主"] },
   { term: "zab", chapter: 10, synonyms: ["原子广播"] },
   { term: "机器", synonyms: ["电脑", "计算机", "服务器"] },
+  { term: "电脑", synonyms: ["笔记本"] },
   { term: "安装", synonyms: ["部署", "搭建"] },
-  { term: "停止", synonyms: ["关闭", "关掉", "停掉"] },
-  { term: "删除", synonyms: ["清空", "清除", "卸载"] },
+  { term: "启动", synonyms: ["开启"] },
+  { term: "停止", synonyms: ["关闭", "关掉", "停掉", "关了", "关机"] },
+  { term: "终止", synonyms: ["结束", "杀掉", "杀死"] },
+  { term: "删除", synonyms: ["清空", "清除", "清掉", "删掉", "卸载"] },
   { term: "错误", synonyms: ["报错", "出错", "异常"] },
   { term: "故障", synonyms: ["挂了", "挂掉", "坏了"] },
+  { term: "演示", synonyms: ["展示", "模拟"] },
   { term: "升级", synonyms: ["更新", "新版本"] },
-  { term: "离线", synonyms: ["没有网", "断网", "不能上网", "无法上网"] },
+  { term: "修改", synonyms: ["调整", "更改", "改变"] },
+  { term: "增加", synonyms: ["添加", "扩容", "调大"] },
+  { term: "运行", synonyms: ["跑"] },
+  { term: "输出", synonyms: ["打印"] },
+  { term: "不对", synonyms: ["不正确", "不准", "不一致", "算错"] },
+  { term: "没有", synonyms: ["看不到", "收不到", "没反应"] },
+  { term: "占用", synonyms: ["冲突"] },
+  { term: "很卡", synonyms: ["卡顿", "卡死", "死机", "带不动", "跑不动"] },
+  { term: "离线", synonyms: ["没有网", "没网", "断网", "不能上网", "无法上网", "不能联网", "外网"] },
   { term: "网页", synonyms: ["浏览器", "界面"] },
+  { term: "发送", synonyms: ["写入", "生产"] },
   { term: "批改", synonyms: ["评分", "打分", "判分"] },
+  { term: "成绩", synonyms: ["分数", "得分"] },
   { term: "抄袭", synonyms: ["抄作业", "雷同", "查重"] },
-  { term: "重置", synonyms: ["重来", "重做", "重新开始"] },
+  { term: "重置", synonyms: ["重来", "重做", "重新开始", "还原"] },
+  { term: "提交作业", synonyms: ["交作业", "上交"] },
+  { term: "启动失败", synonyms: ["起不来", "启动不了", "无法启动"] },
   { term: "pin", synonyms: ["密码", "password"] },
-  { term: "machine", synonyms: ["computer", "computers", "laptop", "laptops", "pc"] },
+  { term: "machine", synonyms: ["computer", "laptop", "pc"] },
+  { term: "laptop", synonyms: ["notebook"] },
   { term: "install", synonyms: ["set up", "setup", "deploy"] },
+  { term: "need", synonyms: ["require", "prerequisite", "requirement"] },
   { term: "upgrade", synonyms: ["update", "new version"] },
-  { term: "offline", synonyms: ["no internet", "without internet"] },
-  { term: "stop", synonyms: ["shut down", "turn off"] },
-  { term: "reset", synonyms: ["start over", "undo"] },
-  { term: "copied", synonyms: ["plagiarism", "cheat", "cheating"] },
+  { term: "offline", synonyms: ["no internet", "without internet", "no network"] },
+  { term: "stop", synonyms: ["shut down", "shutdown", "turn off", "quit", "exit"] },
+  { term: "kill", synonyms: ["get rid of", "terminate", "cancel"] },
+  { term: "delete", synonyms: ["remove", "wipe", "erase"] },
+  { term: "change", synonyms: ["increase", "decrease", "adjust", "modify"] },
+  { term: "reset", synonyms: ["start over", "undo", "redo"] },
+  { term: "output", synonyms: ["print", "println", "stdout", "console"] },
+  { term: "emit", synonyms: ["produce"] },
+  { term: "slow", synonyms: ["freeze", "sluggish", "laggy"] },
+  { term: "memory", synonyms: ["ram"] },
+  { term: "wrong", synonyms: ["incorrect", "too high", "too low", "inaccurate"] },
+  { term: "port", synonyms: ["address already in use", "eaddrinuse"] },
+  { term: "failure", synonyms: ["goes down", "go down", "outage"] },
+  { term: "demonstrate", synonyms: ["demo"] },
+  { term: "hand", synonyms: ["turn in"] },
+  { term: "roster", synonyms: ["list of students", "student list", "class list"] },
+  { term: "marks", synonyms: ["score", "gradebook"] },
+  { term: "copying", synonyms: ["plagiarism", "cheat", "cheating"] },
 ];
 
-const conceptsBySynonym = new Map(concepts.flatMap((concept) => concept.synonyms.map((word) => [word, concept])));
-const longestFirst = [...conceptsBySynonym.keys()].sort((one, other) => other.length - one.length);
-const wholeWords = longestFirst.map((word) => (/^[a-z]/.test(word) ? `\\b${word}\\b` : word));
+const conceptsByStem = new Map(concepts.flatMap((concept) => concept.synonyms.map((word) => [toStem(word), concept])));
+const longestFirst = concepts.flatMap(({ synonyms }) => synonyms).sort((one, other) => other.length - one.length);
+const wholeWords = longestFirst.map((word) => (/^[a-z]/.test(word) ? `\\b${word}(?:s|e?d|ing)?\\b` : word));
 const synonymPattern = new RegExp(`(${wholeWords.join("|")})`, "i");
 
 export interface QueryPart {
@@ -84,9 +116,9 @@ export interface QueryPart {
   readonly concept: Concept | undefined;
 }
 
-/** Splits a query before and after each synonym. */
+/** Splits a query before and after each synonym. An English one may have a regular ending, such as -s or -ed. */
 export function splitAtSynonyms(query: string): QueryPart[] {
-  return query.split(synonymPattern).map((text) => ({ text, concept: conceptsBySynonym.get(text.toLowerCase()) }));
+  return query.split(synonymPattern).map((text) => ({ text, concept: conceptsByStem.get(toStem(text)) }));
 }
 
 /** Returns the chapters about a query that names only concepts, in either language. For any other it returns none. */
