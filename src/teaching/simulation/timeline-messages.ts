@@ -128,8 +128,8 @@ const eventMessages: { readonly [E in EventBody["event"]]: (event: Variant<Simul
     tookMs === null
       ? healthyWithoutFaults
       : {
-          en: `the cluster is healthy: it recovered ${describeSeconds(tookMs).en} after the last fault`,
-          zh: `集群运行正常：它在最后一个故障之后 ${describeSeconds(tookMs).zh}恢复`,
+          en: `the cluster is healthy: it recovered ${describeSeconds(tookMs).en} after the last fault ended`,
+          zh: `集群运行正常：它在最后一个故障结束之后 ${describeSeconds(tookMs).zh}恢复`,
         },
   "cleaned-up": ({ topologies }) => ({
     en: `the data of ${pluralize(topologies, "killed topology", "killed topologies")} has been removed from ZooKeeper`,

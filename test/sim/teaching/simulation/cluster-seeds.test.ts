@@ -46,7 +46,7 @@ describe("a cluster under faults", () => {
     const kinds = [...faults].sort().map(([kind, count]) => `${count} ${kind}`);
     context.diagnostic(`${runs} seeds, clusters of 3 to ${largest} nodes; faults: ${kinds.join(", ")}`);
     context.diagnostic(`${killed} topologies killed, ${writes} writes under ${leaders} leaderships`);
-    context.diagnostic(`right again at most ${(worstMs / 1000).toFixed(1)} s after the last fault`);
+    context.diagnostic(`right again at most ${(worstMs / 1000).toFixed(1)} s after the last fault ended`);
     // Check that the faults had an effect, but only over many seeds, because in a single seed they may have none.
     if (runs < smokeSeeds) return;
     assert.equal(faults.size, 5, "every kind of fault befell somebody");
