@@ -22,7 +22,7 @@ const texts = {
   moreRows: { en: "Show up to {count} rows", zh: "最多显示 {count} 行" },
   resultRows: { en: "first {shown} of {count}", zh: "{count} 项中的前 {shown} 项" },
   printedBy: { en: "Output of {task}", zh: "{task} 的输出" },
-  printedLast: { en: "last line at {time}", zh: "最后一行输出于 {time}" },
+  printedLast: { en: "last line at {time}, in the worker's time zone", zh: "最后一行输出于 {time}（worker 的时区）" },
   printedOutside: { en: "Output outside tasks", zh: "task 之外的输出" },
   curves: { en: "Last hour", zh: "最近一小时" },
   noCurves: { en: "The charts appear once the workers report metrics.", zh: "worker 上报指标后将显示曲线。" },
@@ -127,6 +127,10 @@ const texts = {
   problems: { en: "Problems", zh: "问题" },
   moreProblems: { en: "{count} more", zh: "还有 {count} 个" },
   nextStep: { en: "Next step:", zh: "下一步：" },
+  workersOverdue: {
+    en: "The figures from {workers} are out of date: there has been no report since {time}",
+    zh: "来自 {workers} 的数据已过时：{time} 之后没有上报",
+  },
   staleSince: { en: "Out of date: last updated at {time}", zh: "已过时：最后更新于 {time}" },
   unavailable: { en: "Not available", zh: "暂时无法获取" },
   topologyGone: {

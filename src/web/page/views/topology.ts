@@ -2,11 +2,18 @@
 
 import { describeScheduling, describeUptime } from "../../../platform/i18n/storm-texts.ts";
 import type { UiGraph, UiPipeline, UiTopology, UiTopologyMetrics } from "../../../storm/client/index.ts";
-import { type ComponentNames, computeEdgeRates, listWatermarkLines, Rates } from "../../../storm/client/ui-snapshot.ts";
-import { findSeverity } from "../../../storm/health/report.ts";
+import {
+  type ComponentNames,
+  computeEdgeRates,
+  formatClockTime,
+  listWatermarkLines,
+  Rates,
+} from "../../../storm/client/ui-snapshot.ts";
+import { type DescribedProblem, findSeverity } from "../../../storm/health/report.ts";
 import { encodePathPart, useQuery } from "../client.ts";
 import { useComponentNames } from "../component-names.ts";
 import type { Translate } from "../messages.ts";
+import { type OverdueWorker, OverdueWorkers } from "../overdue-workers.ts";
 import { renderPanel } from "../panel.ts";
 import { formatRoute, type TopologyTab, topologyTabs } from "../route.ts";
 import { renderTabs } from "../tabs.ts";
@@ -51,6 +58,7 @@ export function TopologyView({ t, id, tab }: TopologyProps): View {
   // Old lags and watermarks may stay only while the whole page is marked as stale.
   const pipeline = pipelineQuery.failure !== null && query.failure === null ? null : pipelineQuery.value;
   const counts = useRef(new Rates()).current;
+  const reports = useRef(new OverdueWorkers()).current;
   const names = useComponentNames(id);
   const health = useHealth();
   // Include the daemons' problems, because they may explain why the topology is missing or broken.
@@ -62,7 +70,10 @@ export function TopologyView({ t, id, tab }: TopologyProps): View {
   const isStale = query.failure !== null;
   const drawn = withSystem ? null : pipeline;
   // Keep measuring while another tab is open, because a rate takes seconds to compute. Stale counts keep their time.
-  const rates = shape && metrics && computeEdgeRates(counts, { id, metrics, pipeline: drawn }, shape, updatedMs);
+  const measured = shape && metrics && computeEdgeRates(counts, { id, metrics, pipeline: drawn }, shape, updatedMs);
+  const overdue = reports.find(page, query.updatedMs);
+  // An overdue worker's counts stand still, which would pass for a rate of 0.
+  const rates = measured !== null && overdue.length > 0 ? new Map<string, number>() : measured;
   const systemBox = renderCheckbox(t("systemToo"), withSystem, setWithSystem);
   const renderGraph = () =>
     h(
@@ -98,7 +109,16 @@ export function TopologyView({ t, id, tab }: TopologyProps): View {
     tuples: () => mount(TuplesView, { t, page, names }),
     configuration: () => renderConfigurationTable(t, page.configuration),
   };
-  const heading = h(
+  const draw = () => [
+    renderOverdue(t, overdue),
+    renderAdvice(t, pipeline, metrics, names),
+    renderTopologyTabs(t, page, tab, panels),
+  ];
+  return h("div", null, renderTitle(t, page, problems, isStale), problemList, renderPanel(t, query, draw, options));
+}
+
+function renderTitle(t: Translate, page: UiTopology, problems: readonly DescribedProblem[], isStale: boolean): View {
+  return h(
     "div",
     { class: "heading-row" },
     h(
@@ -112,8 +132,13 @@ export function TopologyView({ t, id, tab }: TopologyProps): View {
     ),
     mount(ActionBar, { t, page, isStale }),
   );
-  const draw = () => [renderAdvice(t, pipeline, metrics, names), renderTopologyTabs(t, page, tab, panels)];
-  return h("div", null, heading, problemList, renderPanel(t, query, draw, options));
+}
+
+function renderOverdue(t: Translate, workers: readonly OverdueWorker[]): View {
+  if (workers.length === 0) return null;
+  const names = workers.map(({ host, port }) => t.formatAddress(host, port)).join(", ");
+  const time = formatClockTime(Math.max(...workers.map(({ sinceMs }) => sinceMs)));
+  return h("p", { class: "warn overdue", role: "status" }, t("workersOverdue", { workers: names, time }));
 }
 
 /** Reports Kafka lags that could not be read, and the bolts that would benefit from more cores. */

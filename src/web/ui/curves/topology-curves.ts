@@ -63,12 +63,14 @@ export class TopologyCurves {
     this.#isInGap = executors === null;
     const heartbeats = new Map<number, ExecutorSample>();
     const work = new Map<string, Work[]>();
+    const overdue = new Set<string>();
     for (const executor of own) {
       const { component_id: id, executor_info: info, stats } = executor;
       if (stats === undefined) continue;
       const heartbeat = toSample(executor, this.#heartbeats.get(info.task_start), nowMs, isAfterGap);
       heartbeats.set(info.task_start, heartbeat);
-      work.set(id, [...(work.get(id) ?? []), nowMs < heartbeat.holdsUntilMs ? heartbeat.perSecond : noWork]);
+      work.set(id, [...(work.get(id) ?? []), heartbeat.perSecond]);
+      if (nowMs >= heartbeat.holdsUntilMs) overdue.add(id);
       if (this.#components.has(id)) continue;
       const createGap = () => this.#timesMs.map(() => null);
       const type = stats.specific.spout === undefined ? "bolt" : "spout";
@@ -77,7 +79,8 @@ export class TopologyCurves {
     if (executors !== null) this.#heartbeats = heartbeats;
     this.#timesMs.push(nowMs);
     const isKnown = executors !== null && !isAfterGap;
-    for (const [id, kept] of this.#components) addPoint(kept, isKnown ? (work.get(id) ?? []) : null);
+    for (const [id, kept] of this.#components)
+      addPoint(kept, isKnown && !overdue.has(id) ? (work.get(id) ?? []) : null);
   }
 
   /** Drops all points before `startMs`. Returns false if none remain. */

@@ -2,12 +2,13 @@
 
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import type { UiGraph } from "../../../../src/storm/client/index.ts";
+import type { UiGraph, UiTopology } from "../../../../src/storm/client/index.ts";
 import { formatShortNumber, Rates } from "../../../../src/storm/client/index.ts";
 import { applyClusterEvent, emptyUiSnapshot, findLatencyMs } from "../../../../src/storm/client/ui-snapshot.ts";
 import { layOutTimeAxis } from "../../../../src/web/page/board/time-axis.ts";
 import { fitGraph } from "../../../../src/web/page/graph-layout.ts";
 import { createPageTranslator } from "../../../../src/web/page/messages.ts";
+import { OverdueWorkers } from "../../../../src/web/page/overdue-workers.ts";
 import { formatRoute, parseRoute } from "../../../../src/web/page/route.ts";
 import { assertEvery } from "../../../kit/index.ts";
 
@@ -110,6 +111,19 @@ describe("a rate", () => {
     const texts = [0, 0.25, 7, 12.34, 999, 1234, 12_345, 123_456, 1_234_567, 12e9].map(formatShortNumber);
     assert.deepEqual(texts, ["0", "0.3", "7", "12.3", "999", "1234", "12.3k", "123k", "1.2M", "12.0G"]);
   });
+});
+
+it("a worker's figures are overdue once it has missed two reports, unless it has none", () => {
+  const overdue = new OverdueWorkers();
+  const findAt = (nowMs: number, ...uptimes: number[]) => {
+    const workers = uptimes.map((uptimeSeconds, port) => ({ host: "node2", port, uptimeSeconds }));
+    const page = { workers, configuration: { "executor.metrics.frequency.secs": 2 } } as unknown as UiTopology;
+    return overdue.find(page, nowMs).map(({ port, sinceMs }) => [port, sinceMs]);
+  };
+  assert.deepEqual(
+    [findAt(1000, 5, 5, 0), findAt(9000, 13, 5, 0), findAt(11_000, 15, 5, 0), findAt(12_000, 15, 16, 0)],
+    [[], [], [[1, 1000]], []],
+  );
 });
 
 describe("a URL of the page", () => {

@@ -50,11 +50,11 @@ describe("the curves of a topology", () => {
     assert.deepEqual([tuplesPerSecond, latencyMs, capacity].flat(), [200, 200, 1, 4, 0.1, 0.7]);
   });
 
-  it("fall to 0 while a worker is dead, and do not jump when its counters restart", () => {
-    const dead = [bolt(1, 104, 10_400, 1)];
-    const curves = computeCurves([bolt(1, 100, 10_000, 1)], dead, dead, [bolt(1, 2, 100, 1)]);
-    assert.deepEqual(curves.tuplesPerSecond, [100, 100, 0, 50]);
-    assert.deepEqual(curves.latencyMs, [1, 1, null, 1]);
+  it("have a gap while a worker is silent, fall to 0 once it is gone, and do not jump when it restarts", () => {
+    const silent = [bolt(1, 104, 10_400, 1)];
+    const curves = computeCurves([bolt(1, 100, 10_000, 1)], silent, silent, [], [bolt(1, 2, 100, 1)]);
+    assert.deepEqual(curves.tuplesPerSecond, [100, 100, null, 0, 50]);
+    assert.deepEqual(curves.latencyMs, [1, 1, null, null, 1]);
   });
 
   it("show no latency of 0 before the first sample, or when a sample lowers the mean", () => {
@@ -64,14 +64,14 @@ describe("the curves of a topology", () => {
 
   it("hold their value between Storm's slow heartbeats", () => {
     const looks = Array.from({ length: 13 }, () => [bolt(1, 60, 600, 1)]);
-    assert.deepEqual(computeCurves(...looks).tuplesPerSecond, [...Array<number>(12).fill(10), 0]);
+    assert.deepEqual(computeCurves(...looks).tuplesPerSecond, [...Array<number>(12).fill(10), null]);
   });
 
   it("have a gap while nimbus is unreachable", () => {
     const looks = [null, [bolt(1, 4, 40, 1)], null, [bolt(1, 34, 640, 1)]];
     assert.deepEqual(computeCurves(...looks, [bolt(1, 39, 790, 1)]).tuplesPerSecond, [null, 10, null, null, 30]);
     const ofDeadWorker = computeCurves(...looks, [bolt(1, 34, 640, 1)]);
-    assert.deepEqual(ofDeadWorker.tuplesPerSecond, [null, 10, null, null, 0], "it died during the gap");
+    assert.deepEqual(ofDeadWorker.tuplesPerSecond, [null, 10, null, null, null], "it died during the gap");
   });
 
   it("are kept for an hour with their marks, even after a kill", async () => {
