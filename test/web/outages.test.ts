@@ -55,6 +55,16 @@ describe("a page during an outage", { skip: webSkipped }, () => {
     await page.locator(".stale .nodes").waitFor({ state: "detached" });
   });
 
+  it("marks a topology's figures while its workers cannot report them", async () => {
+    await using page = await browser.open(url);
+    await page.locator("td a").first().click();
+    await page.locator(".graph svg").waitFor();
+    for (const node of ["node2", "node3"]) await lab.run(["fault", "delay", node, "3000"]);
+    await page.locator(".overdue").waitFor();
+    await lab.run(["fault", "heal"]);
+    await page.locator(".overdue").waitFor({ state: "detached" });
+  });
+
   it("doesn't vouch for a worker that no daemon monitors", async () => {
     await using page = await browser.open(url);
     await page.locator(".slot.used").first().waitFor();
