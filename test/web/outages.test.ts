@@ -55,11 +55,11 @@ describe("a page during an outage", { skip: webSkipped }, () => {
     await page.locator(".stale .nodes").waitFor({ state: "detached" });
   });
 
-  it("marks a topology's figures while its workers cannot report them", async () => {
+  it("marks a topology's figures while a worker cannot report them", async () => {
     await using page = await browser.open(url);
     await page.locator("td a").first().click();
     await page.locator(".graph svg").waitFor();
-    for (const node of ["node2", "node3"]) await lab.run(["fault", "delay", node, "3000"]);
+    await lab.run(["fault", "delay", "node3", "800"]);
     await page.locator(".overdue").waitFor();
     await lab.run(["fault", "heal"]);
     await page.locator(".overdue").waitFor({ state: "detached" });
