@@ -86,7 +86,7 @@ const texts = {
   legend: { en: "Legend", zh: "图例" },
   legendArrow: { en: "tuples per second, and the grouping", zh: "每秒的 tuple 数，以及 grouping" },
   legendCapacity: {
-    en: "Capacity is a bolt's busy share of the last 10 minutes (async calls add up):",
+    en: "Capacity (busy share over 10 min; async calls add up):",
     zh: "负载是 bolt 最近 10 分钟内忙碌的时间占比（并发的异步调用会累加）：",
   },
   legendGood: { en: "below 0.5", zh: "低于 0.5" },
