@@ -26,7 +26,7 @@ const fullCapacity = 0.8;
 /** Workers that were started together come up within this time of each other. */
 const sameStartSecs = 15;
 /** An event may be noticed this much later than its first effects, as a dead worker is by its restart. */
-export const noticeSecs = 15;
+const noticeSecs = 15;
 /**
  * The largest share of failed tuples that is attributed to a worker restart. It is used for Java workers, which do not
  * report when a tuple last failed.
@@ -53,7 +53,7 @@ export function findPause(
 
 /**
  * Returns a node that is down, if the topology still has executors there, or has had to restart some in the period
- * that the spout's counters cover. The outage may have begun just now, so it explains only failures that go on.
+ * that the spout's counters cover.
  */
 export function findLostNode(spout: TupleCounts, topology: TopologyFacts, cluster?: HealthFacts): string | undefined {
   const { executors, uptime_secs: ageSecs } = topology.info;
@@ -74,8 +74,7 @@ export function findCause(
   topology: TopologyFacts,
   { pause, lostNode }: Outage,
 ): Cause {
-  const timeouts = countTimeouts(spout);
-  const hasTimedOut = timeouts === null ? null : 2 * timeouts > spout.failed;
+  const hasTimedOut = spout.timedOut === null ? null : 2 * spout.timedOut > spout.failed;
   const failing = bolts.find(({ failed }) => failed > 0 && 2 * failed >= spout.failed);
   if (failing !== undefined && hasTimedOut !== true) return { kind: "failed", bolt: failing };
   // A restart erases a bolt's counters, but the spout still knows how its tuples have failed.
@@ -84,6 +83,7 @@ export function findCause(
   const forgetful = plain.find((bolt) => lacksAcks(bolt, spout));
   if (forgetful !== undefined) return { kind: "unacked", bolt: forgetful };
   if (pause !== undefined && followsPause(spout, pause, topology)) return { kind: "pause" };
+  // The outage may have begun just now, so it explains only failures that go on.
   if (lostNode !== undefined && !haveFailuresStopped(spout, topology)) return { kind: "lostNode" };
   if (followsRestart(spout, topology)) return { kind: "restart" };
   const slow = plain.findLast((bolt) => bolt.capacity >= fullCapacity || isNearTimeout(bolt, topology));
@@ -96,12 +96,6 @@ export function findCause(
   if (windowed !== undefined) return { kind: "window", bolt: windowed };
   // Only the tuples that did complete can show that tuples wait, and an outage inflates their latency too.
   return { kind: (pause ?? lostNode) === undefined && isNearTimeout(spout, topology) ? "timeout" : "unknown" };
-}
-
-/** Returns null for Java workers, which do not tell timeouts from other failures. */
-export function countTimeouts({ executors, window }: TupleCounts): number | null {
-  const counts = executors.flatMap(({ stats }) => stats?.timed_out?.get(window) ?? []);
-  return counts.length === 0 ? null : counts.reduce((sum, count) => sum + count, 0);
 }
 
 /** A windowed bolt without counted inputs, as in a worker that has just started, may be downstream too. */
@@ -147,7 +141,7 @@ function followsRestart(spout: TupleCounts, topology: TopologyFacts): boolean {
     return false;
   const ageSecs = getFailureAgeSecs(spout);
   if (ageSecs === null) return getFailedShare(spout) <= restartShareMax;
-  return restartSecs - ageSecs <= 2 * getTimeoutSecs(topology) + noticeSecs;
+  return restartSecs - ageSecs <= getFailureDelaySecs(topology);
 }
 
 /** Returns false if most tuples are known to have failed well before an event of this age. */
@@ -180,6 +174,11 @@ export function haveFailuresStopped(spout: TupleCounts, topology: TopologyFacts)
 export function getFailureAgeSecs({ executors }: TupleCounts): number | null {
   const ages = executors.flatMap(({ stats }) => stats?.failure_age_secs ?? []);
   return ages.length === 0 ? null : Math.min(...ages);
+}
+
+/** Returns how long after an event the tuples that it has affected may be seen to fail. */
+export function getFailureDelaySecs(topology: TopologyFacts): number {
+  return 2 * getTimeoutSecs(topology) + noticeSecs;
 }
 
 export function getTimeoutSecs({ conf }: TopologyFacts): number {

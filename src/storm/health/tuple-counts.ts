@@ -11,6 +11,8 @@ export interface TupleCounts {
   readonly executed: number;
   readonly acked: number;
   readonly failed: number;
+  /** How many of a spout's failed tuples have timed out. Null for Java workers, which do not tell. */
+  readonly timedOut: number | null;
   /** The highest mean latency of any executor: complete latency for a spout, process latency for a bolt. */
   readonly latencyMs: number;
   /** The highest share of its time that an executor has spent in `execute`. */
@@ -51,6 +53,7 @@ export function countExecutor(executor: ExecutorSummary, window: StatsWindow): T
     executed: sum(ofBolt("executed")),
     acked: sum([...ofSpout("acked"), ...ofBolt("acked")]),
     failed: sum([...ofSpout("failed"), ...ofBolt("failed")]),
+    timedOut: executor.stats?.timed_out?.get(window) ?? null,
     latencyMs: Math.max(0, ...ofSpout("complete_ms_avg"), ...ofBolt("process_ms_avg")),
     capacity: busyMs / (seconds * 1000),
     window,
@@ -75,6 +78,7 @@ function add(a: TupleCounts, b: TupleCounts): TupleCounts {
     executed: a.executed + b.executed,
     acked: a.acked + b.acked,
     failed: a.failed + b.failed,
+    timedOut: a.timedOut === null ? b.timedOut : a.timedOut + (b.timedOut ?? 0),
     latencyMs: Math.max(a.latencyMs, b.latencyMs),
     capacity: Math.max(a.capacity, b.capacity),
     seconds: Math.max(a.seconds, b.seconds),

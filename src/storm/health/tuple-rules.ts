@@ -7,17 +7,16 @@ import { findUnackedTuples } from "./ack-rules.ts";
 import { type HealthFacts, isFromApacheNimbus, type TopologyFacts } from "./facts.ts";
 import {
   type Cause,
-  countTimeouts,
   findCause,
   findLostNode,
   findPause,
   findWindow,
   getFailedShare,
   getFailureAgeSecs,
+  getFailureDelaySecs,
   getTimeoutSecs,
   haveFailuresStopped,
   isNearTimeout,
-  noticeSecs,
   type Outage,
 } from "./failure-cause.ts";
 import { createProblem, type Problem } from "./problem.ts";
@@ -64,7 +63,7 @@ function hasOnlyFailures(executor: ExecutorSummary): boolean {
 
 /** Returns true if a spout has had only failures since about the time of an error of this age. */
 export function isFailingSince(errorAgeSecs: number, topology: TopologyFacts): boolean {
-  const delaySecs = 2 * getTimeoutSecs(topology) + noticeSecs;
+  const delaySecs = getFailureDelaySecs(topology);
   return topology.info.executors.some(
     (each) => hasOnlyFailures(each) && errorAgeSecs <= (each.stats?.failing_secs ?? Infinity) + delaySecs,
   );
@@ -114,7 +113,7 @@ function reportFailures(
 
 /** If some tuples have timed out and a bolt has failed the others, a cause is true of only one of the two kinds. */
 function limitToShare(what: Text, { kind }: Cause, spout: TupleCounts): Text {
-  const timeouts = countTimeouts(spout) ?? 0;
+  const timeouts = spout.timedOut ?? 0;
   if (timeouts === 0 || timeouts >= spout.failed) return what;
   const count = kind === "failed" || kind === "failedByUnknown" ? spout.failed - timeouts : timeouts;
   return fillText(shareText, { cause: what, count });

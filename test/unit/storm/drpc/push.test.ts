@@ -95,7 +95,10 @@ describe("a topology that polls a DRPC server", () => {
       assert.equal(length, 1);
       await harness.finish(topology.close(), "it is lost");
     }
-    assert.match(await harness.finish(end, "the call"), /^FAILED_REQUEST: Request failed: .* 3 times/);
+    assert.match(
+      await harness.finish(end, "the call"),
+      /^FAILED_REQUEST: Request failed: the worker that fetched it ended 3 times/,
+    );
   });
 
   it("can still deliver a result after its spout disconnects, and the call is not fetched again", async () => {
