@@ -6,6 +6,7 @@
  *   npm run test:all                  every test file
  *   npm run test:all -- --shard 2/6   the second of six parts; the first also has the JUnit tests
  *   npm run test:all -- --record      also updates test/durations.json
+ *   npm run test:all -- --lang 7      the seed that gives each slow file its language; the default is today's
  */
 import { execFileSync } from "node:child_process";
 import { join } from "node:path";
@@ -16,18 +17,21 @@ import { describeCommit } from "./release/commit.ts";
 
 const root = join(import.meta.dirname, "..");
 const write = (text: string) => void process.stdout.write(text);
+const dayMs = 86_400_000;
 const { values } = parseArgs({
   options: {
     all: { type: "boolean", default: false },
     shard: { type: "string", default: "1/1" },
+    lang: { type: "string", default: String(Math.floor(Date.now() / dayMs)) },
     record: { type: "boolean", default: false },
   },
 });
 
 const npmTest: Command = ["npm", "test", "--", "--forbid-skips", ...(values.record ? ["--record"] : [])];
 const javaTests: Command = ["npm", "run", "java"];
+const allTests: Command = [...npmTest, "--all", "--shard", values.shard, "--lang", values.lang];
 const steps: readonly Command[] = values.all
-  ? [...(values.shard.startsWith("1/") ? [javaTests] : []), [...npmTest, "--all", "--shard", values.shard]]
+  ? [...(values.shard.startsWith("1/") ? [javaTests] : []), allTests]
   : [npmTest, ["npm", "run", "lint"], javaTests, [...npmTest, "--gate"]];
 
 write(`== commit ${describeCommit()}\n`);

@@ -4,6 +4,7 @@
  *   npm test                                   the quick files that need nothing but Node
  *   npm test -- --gate                         what .ci/run adds: slower files, and a real run of each other kind
  *   npm test -- --all --shard 2/6              every file; here only the second of six parts
+ *   npm test -- --all --lang 7                 each slow file in English or Chinese, by this seed; or --lang zh
  *   npm test -- --isolate …                    each file in a process of its own, to find the source of a leak
  *   npm test -- --record …                     writes the times of what passes into test/durations.json
  *   npm test -- zookeeper/client               the files whose path contains these words
@@ -28,6 +29,7 @@ import { timeouts } from "../test/kit/timeouts.ts";
 import { formatCosts } from "./test/costs.ts";
 import { type Duration, readDurations, recordDuration } from "./test/durations.ts";
 import { createJobs, type Job, selectShard } from "./test/jobs.ts";
+import { chooseLanguage } from "./test/languages.ts";
 import { getJobName, planTests } from "./test/plan.ts";
 import { startReaper } from "./test/reaper.ts";
 import { runInParallel } from "./test/run-in-parallel.ts";
@@ -41,6 +43,7 @@ const { values, positionals } = parseArgs({
     kinds: { type: "string" },
     cores: { type: "string" },
     seed: { type: "string" },
+    lang: { type: "string", default: "en" },
     minutes: { type: "string" },
     "extra-minutes": { type: "string" },
     rewrite: { type: "boolean", default: false },
@@ -59,7 +62,7 @@ const write = (text: string) => void process.stdout.write(text);
 process.env.NODE_COMPILE_CACHE ??= join(root, "node_modules", ".cache", "compiled");
 // Maven runs too briefly for the optimizing JIT compiler to pay off.
 process.env.MAVEN_OPTS = `-XX:TieredStopAtLevel=1 -XX:+UseSerialGC ${process.env.MAVEN_OPTS ?? ""}`;
-// The tests expect English texts, also on a Chinese system.
+// Only the runner chooses the language, also on a Chinese system.
 if (detectLanguage(undefined, process.env) !== "en") {
   for (const name of ["STORM_LAB_LANG", "LC_ALL", "LC_MESSAGES"]) delete process.env[name];
   process.env.LANG = "C.UTF-8";
@@ -73,6 +76,7 @@ if (values.gate || values.all) process.env.STORM_LAB_INSTALL = "1";
 
 const cores = Number(values.cores ?? availableParallelism());
 if (!(cores >= 1)) throw new Error(`--cores is "${values.cores}", but must be at least 1`);
+if (!/^(en|zh|\d+)$/.test(values.lang)) throw new Error(`--lang is "${values.lang}", but must be en, zh or a seed`);
 // All shards must divide the files by the same durations.
 if (values.record && values.shard !== "1/1") throw new Error("--record cannot be combined with --shard");
 const set = (["all", "gate"] as const).find((name) => values[name]) ?? "quick";
@@ -103,9 +107,11 @@ if (plan.leftOut > 0) write(`\n${plan.leftOut} longer files are left out: npm ru
 process.exitCode = tally.finish() ? 0 : 1;
 
 async function runAndMeasure(job: Job): Promise<void> {
+  const language = chooseLanguage(job.name, values.lang);
   tally.begin(job.name);
-  const duration = await runJob(job.files, { root, tally, timeoutMs, measuresCpu });
+  const duration = await runJob(job.files, { root, tally, timeoutMs, measuresCpu, language });
   tally.end(job.name);
+  if (language !== "en" && tally.hasFailed(job.name)) write(`  to repeat it: npm test -- --lang zh ${job.name}\n`);
   measured[job.name] = duration;
   // The duration of a failed or partial job does not predict the next run.
   if (!values.record || job.files.some((file) => tally.hasFailed(file))) return;

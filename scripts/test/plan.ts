@@ -7,7 +7,7 @@ export const nodeKinds = ["tidy", "unit", "scenarios", "differential", "e2e", "c
 const furtherKinds = ["binary", "interop", "hosts", "windows", "web", "tui"];
 
 export interface Selection {
-  /** A tier (see tiers.ts), or all files. With `kinds` or `filters`, `quick` selects from every tier. */
+  /** A tier (see tiers.ts), or all but `soak`. With `kinds` or `filters`, `quick` selects from all of these. */
   readonly set: "quick" | "gate" | "all";
   /** Kinds, separated by commas. Default: those of the set. */
   readonly kinds?: string | undefined;
@@ -33,7 +33,7 @@ export function planTests(allFiles: readonly string[], { set, kinds, filters }: 
   if (unknown.length > 0) throw new Error(`no such kind: ${unknown.join(", ")}; there are ${known.join(", ")}`);
 
   const reached = kinds === undefined && filters.some((filter) => filter.startsWith("test/")) ? known : requested;
-  const all = allFiles.toSorted();
+  const all = allFiles.filter((file) => filters.length > 0 || getTier(file) !== "soak").sort();
   const isNamed = kinds !== undefined || filters.length > 0;
   const sets = {
     quick: all.filter((file) => isNamed || getTier(file) === "quick"),

@@ -2,7 +2,7 @@
 
 interface Soak {
   readonly what: string;
-  readonly kind: "sim" | "e2e" | "web" | "hosts" | "interop" | "windows";
+  readonly kind: "sim" | "e2e" | "web" | "hosts" | "interop" | "windows" | "e2e,hosts,interop,windows,web,tui";
   /** Selects the test files. */
   readonly tests: string;
   /** How many seeds or minutes. */
@@ -15,6 +15,13 @@ function createSeedSoak(what: string, tests: string, seeds: number): Soak {
 }
 
 export const soaks: Readonly<Record<string, Soak>> = {
+  combinations: {
+    what: "the journeys of the slow tests on their other targets, and in the other programming language",
+    kind: "e2e,hosts,interop,windows,web,tui",
+    tests: ".test.ts",
+    measure: "every file and case",
+    env: { STORM_LAB_SOAK: "1" },
+  },
   "word-count-kills": createSeedSoak(
     "a tracked word count whose workers are killed",
     "sim/storm/executor/word-count",

@@ -7,13 +7,15 @@
  * - `quick`: in `npm test`, and so in all of the following.
  * - `gate`: in `.ci/run`.
  * - `long`: only in `npm run test:all`.
+ * - `soak`: only in a soak, or when it is named. Such a file repeats a journey that another one has.
  */
-export type Tier = "quick" | "gate" | "long";
+export type Tier = "quick" | "gate" | "long" | "soak";
 
 type Pattern = string | RegExp;
 
 /** The first row with a matching pattern decides. */
 const tiers: readonly (readonly [Tier, readonly Pattern[]])[] = [
+  ["soak", [/-soak$/]],
   ["quick", inFolder("e2e", "cli conf-value first-error local-conf run-program")],
   [
     "quick",

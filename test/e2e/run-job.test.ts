@@ -39,6 +39,6 @@ async function runSource(...sources: string[]) {
     writeFileSync(directory.join(file), `import { test } from "node:test";\n${sources[index]}`);
   const root = directory.path;
   const tally = new Tally({ write: () => {}, root, files: files.length, forbidSkips: true, notes: true });
-  const duration = await runJob(files, { root, tally, timeoutMs: timeouts.command, measuresCpu: true });
+  const duration = await runJob(files, { root, tally, timeoutMs: timeouts.command, measuresCpu: true, language: "en" });
   return { outcome: files.some((file) => tally.hasFailed(file)) ? "failed" : "passed", duration };
 }

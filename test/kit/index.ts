@@ -1,6 +1,8 @@
 /** The code that tests share. Nearly every test process loads it, so it loads only two small files of src/. */
 export { accountsSkipped, asAccount } from "./accounts.ts";
 export { assertEvery } from "./assert-every.ts";
+export { assertFails, type CommandStarter, type ReportedError, runJson } from "./json-output.ts";
+export { testLanguage } from "./language.ts";
 export { findLeaks } from "./leaked-resources.ts";
 export { findListeningSockets, type ListeningSocket, readTextOrEmpty } from "./listening-sockets.ts";
 export { createNetworkNamespace, type NetworkNamespace } from "./network-namespace.ts";
@@ -15,7 +17,7 @@ export {
   startStormLab,
   waitForOutput,
 } from "./process.ts";
-export { generateSeeds, type SeedChoice } from "./seeds.ts";
+export { generateSeeds, isSoak, type SeedChoice } from "./seeds.ts";
 export { linuxOnly, onlyWithProgram, posixOnly } from "./systems.ts";
 export { createTemporaryDirectory, type TemporaryDirectory } from "./temporary.ts";
 export { inOrder, textPattern } from "./text-pattern.ts";

@@ -3,6 +3,9 @@
  * `--minutes M` tries new ones for that long. `npm run soak -- NAME` uses a fixed, large number.
  */
 
+/** True in `npm run soak -- combinations`, which repeats the journeys on the other targets and in other languages. */
+export const isSoak = process.env.STORM_LAB_SOAK === "1";
+
 export interface SeedChoice {
   /** The number of seeds, from 1, that `npm test` runs. */
   readonly smoke: number;

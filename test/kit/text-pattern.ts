@@ -1,5 +1,6 @@
 /** Lets a test identify a message by its catalogue key, so that rewording the message does not break the test. */
 import type { Language, Text } from "../../src/platform/i18n/index.ts";
+import { testLanguage } from "./language.ts";
 
 /** Literal values, or patterns for them, by placeholder name. */
 type Values = Readonly<Record<string, string | number | RegExp>>;
@@ -14,7 +15,7 @@ const placeholder = /\{(\w+)(?:\|([^|}]+))?(?:\|([^|}]+))?\}/g;
  * @example
  * assert.match(output, textPattern(texts.topologyKilled, { name: "words" }));
  */
-export function textPattern(template: Text, values: Values = {}, language: Language = "en"): RegExp {
+export function textPattern(template: Text, values: Values = {}, language: Language = testLanguage): RegExp {
   const text = template[language];
   const unused = new Set(Object.keys(values));
   let source = "";
@@ -44,6 +45,8 @@ function toSource(value: string | number | RegExp): string {
   if (value instanceof RegExp) return `(?:${value.source})`;
   const source = String(value)
     .replaceAll(/[$()*+.?[\\\]^{|}]/g, "\\$&")
-    .replaceAll(/\s+/g, "\\s+");
+    .replaceAll(/\s+/g, "\\s+")
+    // Chinese wraps on either side of any character.
+    .replaceAll(/[\u2014-\u201d\u3000-\u9fff\uff00-\uffef]+/g, (run) => `\\s*${[...run].join("\\s*")}\\s*`);
   return typeof value === "number" ? `(?<!\\d)${source}(?!\\d)` : source;
 }

@@ -3,19 +3,21 @@
 import assert from "node:assert/strict";
 import { globSync } from "node:fs";
 import { describe, it } from "node:test";
+import { chooseLanguage } from "../../../scripts/test/languages.ts";
 import { getJobName, planTests, type Selection } from "../../../scripts/test/plan.ts";
 import { getTier } from "../../../scripts/test/tiers.ts";
 import { toSlashes } from "../../../src/platform/base/paths.ts";
 import { assertEvery, repositoryRoot } from "../../kit/index.ts";
 
 const allFiles = globSync("test/**/*.test.ts", { cwd: repositoryRoot }).map(toSlashes).sort();
+const regularFiles = allFiles.filter((file) => !file.endsWith("-soak.test.ts"));
 const plan = (selection: Partial<Selection>) => planTests(allFiles, { set: "quick", filters: [], ...selection });
 const listKinds = (files: readonly string[]) => [...new Set(files.map((file) => file.split("/")[1]))].sort();
 
 describe("the plan of a test run", () => {
-  it("has every test file in test:all, with every kind enabled", () => {
+  it("has every test file but those of the soak in test:all, with every kind enabled", () => {
     const { files, enabledKinds } = plan({ set: "all" });
-    assert.deepEqual(files, allFiles);
+    assert.deepEqual(files, regularFiles);
     assert.deepEqual(enabledKinds, ["binary", "interop", "hosts", "windows", "web", "tui"]);
   });
 
@@ -26,6 +28,7 @@ describe("the plan of a test run", () => {
       "contract/runtime/new": "gate",
       "hosts/new": "long",
       "e2e/new": "long",
+      "hosts/new-soak": "soak",
     };
     for (const [name, tier] of Object.entries(expected)) assert.equal(getTier(`test/${name}.test.ts`), tier, name);
   });
@@ -43,7 +46,7 @@ describe("the plan of a test run", () => {
 
   it("enables no kind that needs more than Node in `npm test`, and counts the files left out", () => {
     const { files, enabledKinds, leftOut } = plan({});
-    assert.deepEqual([enabledKinds, files.length + leftOut], [[], allFiles.length]);
+    assert.deepEqual([enabledKinds, files.length + leftOut], [[], regularFiles.length]);
   });
 
   it("selects a long file by its name, and another kind by its path or by --kinds", () => {
@@ -52,6 +55,12 @@ describe("the plan of a test run", () => {
     const web = { files: ["test/web/crowd.test.ts"], leftOut: 0 };
     assert.deepEqual(plan({ filters: ["test/web/crowd"] }), { ...web, enabledKinds: [] });
     assert.deepEqual(plan({ kinds: "web", filters: ["crowd"] }), { ...web, enabledKinds: ["web"] });
+  });
+
+  it("gives a slow file both languages with two consecutive seeds, and a quick file only English", () => {
+    const list = (file: string) => ["7", "8"].map((seed) => chooseLanguage(file, seed)).sort();
+    assert.deepEqual(list("test/hosts/new.test.ts"), ["en", "zh"]);
+    assert.deepEqual(list("test/e2e/cli.test.ts"), ["en", "en"]);
   });
 
   it("refuses an unknown kind, and a table that names a missing file", () => {
