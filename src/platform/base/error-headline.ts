@@ -1,6 +1,13 @@
 /** Extracts a one-line summary from a component's error. */
 import { ErrorLineFinder } from "./error-line-finder.ts";
 import { findErrorLocation } from "./error-location.ts";
+import { isStormLabError } from "./errors.ts";
+
+/** A part of Thrift's `ErrorInfo`. */
+interface ReportedError {
+  readonly error: string;
+  readonly headline_zh?: string | undefined;
+}
 
 /** Matches an error as storm-lab prints it. */
 const ownLine = /^\s*✗ (SL-[A-Z-]+ .+)$/m;
@@ -35,6 +42,19 @@ export function getErrorHeadline(error: string): string {
   const text = first.includes(cause) ? outer : `${outer}; caused by ${cause}`;
   const location = findErrorLocation(error);
   return location === null ? text : `${text} (${location})`;
+}
+
+/** Returns the headline of a reported error in both languages. Only storm-lab's own errors are translated. */
+export function describeReportedError({ error, headline_zh }: ReportedError): { en: string; zh: string } {
+  const en = getErrorHeadline(error);
+  if (headline_zh === undefined) return { en, zh: en };
+  const location = findErrorLocation(error);
+  return { en, zh: location === null ? headline_zh : `${headline_zh}（${location}）` };
+}
+
+/** Returns the field that carries a storm-lab error's Chinese headline to the views. Other errors have none. */
+export function translateHeadline(thrown: unknown): { headline_zh?: string } {
+  return isStormLabError(thrown) ? { headline_zh: `${thrown.messages.what.zh}：${thrown.messages.why.zh}` } : {};
 }
 
 /** Returns true for the exception with which Apache Storm notices that the subprocess of a component has ended. */

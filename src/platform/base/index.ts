@@ -38,7 +38,14 @@ export {
 } from "./decode-text.ts";
 export { defineError, type ErrorFactory, type ErrorOccurrence } from "./define-error.ts";
 export type { ErrorCode } from "./error-code.ts";
-export { findSubprocessError, formatSubprocessEnd, getErrorHeadline, isSubprocessEnd } from "./error-headline.ts";
+export {
+  describeReportedError,
+  findSubprocessError,
+  formatSubprocessEnd,
+  getErrorHeadline,
+  isSubprocessEnd,
+  translateHeadline,
+} from "./error-headline.ts";
 export { type ErrorJson, findErrorJson } from "./error-json.ts";
 export { ErrorLineFinder } from "./error-line-finder.ts";
 export { findErrorLocation, isStackFrame, prefixLocation } from "./error-location.ts";

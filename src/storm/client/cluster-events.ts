@@ -27,10 +27,10 @@ export const clusterEventTexts = {
     en: "{name}: {component} emitted {values}, which is being traced",
     zh: "{name}：{component} 发出 {values}，正在跟踪",
   },
-  error: { en: "{name}: {component} failed: {error}", zh: "{name}：{component} 出错：{error}" },
+  error: { en: "{name}: {component} failed: {error}", zh: "{name}：{component} 出错：{errorZh}" },
   errorAtStart: {
     en: "{name}: {component} failed in a new worker on {address}: {error}",
-    zh: "{name}：{component} 在 {address} 上新启动的 worker 中出错：{error}",
+    zh: "{name}：{component} 在 {address} 上新启动的 worker 中出错：{errorZh}",
   },
 } as const;
 
@@ -57,10 +57,22 @@ export function formatClusterEvent(
     status,
     component: clusterEvent.componentName ?? component,
     error,
+    errorZh: clusterEvent.errorZh ?? error,
     values,
     addedSlots: addedSlots.length,
     removedSlots: removedSlots.length,
   };
   const key = clusterEvent.isAtStart ? "errorAtStart" : (event as keyof typeof clusterEventTexts);
   return t(key, { ...fields, address: formatAddress(host, port) });
+}
+
+/** A traced topology reports a tuple every second, which would push the other events out of any list. */
+export function isClusterChange({ event }: UiClusterEvent): boolean {
+  return event !== "tuple-sampled";
+}
+
+/** Returns the first `count` changes and the first `count` traced tuples, in their order. */
+export function keepFirstEvents(events: readonly UiClusterEvent[], count: number): UiClusterEvent[] {
+  const left = { changes: count, tuples: count };
+  return events.filter((each) => left[isClusterChange(each) ? "changes" : "tuples"]-- > 0);
 }

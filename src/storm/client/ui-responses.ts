@@ -112,6 +112,8 @@ export type UiClusterEvent = {
   readonly sinceMs?: number;
   /** Set on an error whose worker has not come online yet. */
   readonly isAtStart?: boolean;
+  /** For `error`: its Chinese form, if it is one of storm-lab's own. */
+  readonly errorZh?: string;
   readonly event: string;
   readonly id?: string;
   readonly name?: string;

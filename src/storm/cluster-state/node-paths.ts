@@ -117,11 +117,8 @@ export const blockedFile = "blocked";
 export const savingFile = "saving-results";
 
 /** An error that a worker writes to a file, for the supervisor to report on behalf of the component. */
-export interface ErrorReport {
+export interface ErrorReport extends Pick<ErrorInfo, "error" | "kind" | "headline_zh"> {
   readonly componentId: string;
-  readonly error: string;
-  /** Set only by the supervisor itself, for a failed download. */
-  readonly kind?: ErrorInfo["kind"];
 }
 
 /** A worker keeps its last warning about memory in this file of its folder, as JSON. */

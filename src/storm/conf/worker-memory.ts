@@ -7,8 +7,10 @@ import {
   exitCodes,
   quoteTypedArg,
   type StormLabError,
+  translateHeadline,
 } from "../../platform/base/index.ts";
 import type { Text } from "../../platform/i18n/index.ts";
+import type { ErrorInfo } from "../../platform/wire/thrift/index.ts";
 import type { Conf } from "../topology/index.ts";
 import { knownKeys } from "./known-keys.ts";
 
@@ -174,8 +176,9 @@ export function javaHeapError(heapMb: number, component: string | null, topology
 }
 
 /** Formats a memory error for the topology's error list. The text begins with the error code. */
-export function formatMemoryError({ code, message, why, hint }: StormLabError): string {
-  return `${code} ${message}; ${why}\n${hint}`;
+export function formatMemoryError(thrown: StormLabError): Pick<ErrorInfo, "error" | "headline_zh"> {
+  const { code, message, why, hint } = thrown;
+  return { error: `${code} ${message}; ${why}\n${hint}`, ...translateHeadline(thrown) };
 }
 
 /** Extracts the code and the suggested limit from a topology's error. Returns null if it is not a memory error. */

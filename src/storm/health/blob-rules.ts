@@ -28,11 +28,11 @@ export function findBlobProblems(topology: TopologyFacts, facts: HealthFacts): P
     return [createProblem(isBlocked ? "error" : "warning", "SL-DOCTOR-BLOB-LOST", subject, values, next)];
   }
   if (failure === undefined) return [];
-  const { host = "?", error, kind } = failure;
+  const { host = "?", error, headline_zh: zh = error, kind } = failure;
   // A worker process shows that a later attempt has succeeded.
   if (facts.processes.some((each) => each.host === host && each.worker?.topologyId === id && each.state === "running"))
     return [];
-  const values = { ...subject, host, error };
+  const values = { ...subject, host, error: { en: error, zh } };
   const { now_secs = facts.nowSecs, leader_age_secs = Infinity } = topology.info;
   const precedesLeader = failure.error_time_secs <= now_secs - leader_age_secs + reportDelaySecs;
   if (kind === "missing-blob" || precedesLeader)

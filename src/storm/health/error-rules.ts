@@ -1,12 +1,12 @@
 /** Classifies a topology's reported errors as ongoing or resolved. This code is pure. */
 import { explainTrace } from "../../java/diagnose/mistakes.ts";
 import {
-  escapeControls,
+  describeReportedError,
   findSubprocessError,
-  getErrorHeadline,
   isSubprocessEnd,
   quoteTypedArg,
 } from "../../platform/base/index.ts";
+import type { Text } from "../../platform/i18n/index.ts";
 import { freshErrorSecs } from "../../platform/i18n/storm-texts.ts";
 import type { ErrorInfo, ExecutorSummary, TopologyInfo } from "../../platform/wire/thrift/index.ts";
 import { formatRaiseArgs, isJavaHeapFull, parseMemoryError } from "../conf/index.ts";
@@ -23,8 +23,8 @@ interface RecentError extends Pick<ErrorInfo, "error" | "kind"> {
   /** The worker's `host:port`. */
   readonly worker: string;
   readonly secondsAgo: number;
-  /** The main line of the error, sanitized for terminal output. */
-  readonly headline: string;
+  /** The main line of the error. */
+  readonly headline: Text;
 }
 
 /**
@@ -61,7 +61,7 @@ function listRecentErrors(info: TopologyInfo, nowSecs: number): RecentError[] {
     const { error_time_secs, host = "?", port = 0, ...rest } = newest;
     const secondsAgo = Math.max(0, Math.round((info.now_secs ?? nowSecs) - error_time_secs));
     if (secondsAgo > freshErrorSecs) return [];
-    const headline = escapeControls(getErrorHeadline(newest.error));
+    const headline = describeReportedError(newest);
     return [{ ...rest, component: id === "__system" ? null : id, worker: `${host}:${port}`, secondsAgo, headline }];
   });
 }
@@ -119,7 +119,7 @@ function judgeError(recent: RecentError, topology: TopologyFacts, facts: HealthF
   }
   if (isJavaHeapFull(recent.error))
     return createProblem("error", "SL-DOCTOR-COMPONENT-ERROR", subject, named, { text: largerHeap, commands: [] });
-  if (missingFilePattern.test(headline)) return createProblem("error", "SL-DOCTOR-FILE-MISSING", subject, named);
+  if (missingFilePattern.test(headline.en)) return createProblem("error", "SL-DOCTOR-FILE-MISSING", subject, named);
   if (unsetByMainPattern.test(recent.error) && !isFromApacheNimbus(topology.info))
     return createProblem("error", "SL-DOCTOR-STATIC-FIELD", subject, named);
   const last = findSubprocessCause(topology.info.errors.get(component) ?? []);
@@ -209,6 +209,6 @@ function isOver({ worker, secondsAgo, headline }: RecentError, topology: Topolog
   const own = executors.filter((executor) => isOnWorker(executor, worker));
   const hasJustStarted = (own.length > 0 ? own : executors).some(({ uptime_secs }) => uptime_secs < recoveredSecs);
   // A call that blocks a Node worker is reported again when its time has doubled, or after a minute.
-  const hangSecs = Number(/ has been in .* for (\d+) s\b/.exec(headline)?.[1] ?? 0);
+  const hangSecs = Number(/ has been in .* for (\d+) s\b/.exec(headline.en)?.[1] ?? 0);
   return secondsAgo - Math.min(hangSecs, 60) >= (hasJustStarted ? restartSecs : recoveredSecs);
 }

@@ -32,6 +32,8 @@ const noticeSecs = 15;
  * report when a tuple last failed.
  */
 const restartShareMax = 0.25;
+/** Nimbus moves the executors of a lost node within this time: Storm's `nimbus.supervisor.timeout.secs`. */
+const failoverSecsMax = 60;
 /** Storm's ten-minute window moves in steps of 30 seconds, and a worker reports it up to a minute later. */
 const windowSlackSecs = 90;
 
@@ -83,8 +85,7 @@ export function findCause(
   const forgetful = plain.find((bolt) => lacksAcks(bolt, spout));
   if (forgetful !== undefined) return { kind: "unacked", bolt: forgetful };
   if (pause !== undefined && followsPause(spout, pause, topology)) return { kind: "pause" };
-  // The outage may have begun just now, so it explains only failures that go on.
-  if (lostNode !== undefined && !haveFailuresStopped(spout, topology)) return { kind: "lostNode" };
+  if (lostNode !== undefined && followsOutage(spout, topology)) return { kind: "lostNode" };
   if (followsRestart(spout, topology)) return { kind: "restart" };
   const slow = plain.findLast((bolt) => bolt.capacity >= fullCapacity || isNearTimeout(bolt, topology));
   const windowed = findWindow(bolts, topology);
@@ -92,7 +93,8 @@ export function findCause(
   if (slow !== undefined) return { kind: windowed === undefined ? "slow" : "slowWithWindow", bolt: slow };
   const broken = findBrokenComponent(spout, topology);
   if (broken !== undefined) return { kind: "error", bolt: broken };
-  if (topology.info.executors.some(({ stats }) => stats === undefined)) return { kind: "missing" };
+  if (topology.info.executors.some(({ stats }) => stats === undefined) && followsOutage(spout, topology))
+    return { kind: "missing" };
   if (windowed !== undefined) return { kind: "window", bolt: windowed };
   // Only the tuples that did complete can show that tuples wait, and an outage inflates their latency too.
   return { kind: (pause ?? lostNode) === undefined && isNearTimeout(spout, topology) ? "timeout" : "unknown" };
@@ -142,6 +144,14 @@ function followsRestart(spout: TupleCounts, topology: TopologyFacts): boolean {
   const ageSecs = getFailureAgeSecs(spout);
   if (ageSecs === null) return getFailedShare(spout) <= restartShareMax;
   return restartSecs - ageSecs <= getFailureDelaySecs(topology);
+}
+
+/** An outage that lasts until now explains only failures that go on, and that did not mostly come before it. */
+function followsOutage(spout: TupleCounts, topology: TopologyFacts): boolean {
+  const { executors, uptime_secs: ageSecs } = topology.info;
+  const movedSecs = executors.flatMap(({ uptime_secs: secs }) => (secs + sameStartSecs < ageSecs ? secs : []));
+  const outageSecs = failoverSecsMax + (movedSecs.length === 0 ? 0 : Math.min(...movedSecs));
+  return !haveFailuresStopped(spout, topology) && precedesFailures(outageSecs, spout);
 }
 
 /** Returns false if most tuples are known to have failed well before an event of this age. */

@@ -1,5 +1,5 @@
 /** Finds unacknowledged errors and data losses that may have affected a topology's results. This code is pure. */
-import { getErrorHeadline, must, pluralize, quoteTypedArg } from "../../platform/base/index.ts";
+import { describeReportedError, must, pluralize, quoteTypedArg } from "../../platform/base/index.ts";
 import type { Text, TextValue } from "../../platform/i18n/index.ts";
 import type { ErrorInfo } from "../../platform/wire/thrift/index.ts";
 import {
@@ -79,7 +79,7 @@ function listUnstored({ info }: TopologyFacts, { stored, acknowledged }: Records
     if (newest === undefined || !isLasting(newest) || newest.error_time_secs <= (acknowledged?.errorTimeSecs ?? 0))
       return [];
     if (stored.some((each) => each.component === component)) return [];
-    return [{ code: lastingProblemCode, component, what: getErrorHeadline(newest.error) }];
+    return [{ code: lastingProblemCode, component, what: describeReportedError(newest) }];
   });
 }
 

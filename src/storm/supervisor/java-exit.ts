@@ -41,10 +41,10 @@ export async function watchJavaExit(
     const [lastLog = "", ...lastPrinted] = await read(tails);
     const events = lastLog.split(/^(?=\d{4}-\d\d-\d\d \S+ \S+ .*\[[A-Z]+\] )/m);
     const ofHeap = [...events, ...lastPrinted.flatMap(splitLines)].filter(isJavaHeapFull).join("\n");
-    if (ofHeap !== "" && heapMb > 0)
-      return toWorkerReport(
-        formatMemoryError(javaHeapError(Math.ceil(heapMb), findComponentInLog(ofHeap), topologyName)),
-      );
+    if (ofHeap !== "" && heapMb > 0) {
+      const error = javaHeapError(Math.ceil(heapMb), findComponentInLog(ofHeap), topologyName);
+      return { componentId: "__system", ...formatMemoryError(error) };
+    }
     if (code === null) return null;
     const [log = "", ...printed] = await read(starts);
     return findUnreportedOutput(events) ?? toWorkerReport(findStartError(log, printed.join("")));
@@ -52,7 +52,7 @@ export async function watchJavaExit(
 }
 
 /** Attributes an error to the worker, and not to a component. */
-export function toWorkerReport(error: string | null): ErrorReport | null {
+function toWorkerReport(error: string | null): ErrorReport | null {
   return error === null ? null : { componentId: "__system", error };
 }
 

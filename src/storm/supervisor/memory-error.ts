@@ -1,7 +1,7 @@
 /** Finds out whether V8 aborted a Node worker because its heap was full. Such a worker cannot report that itself. */
 import { splitLines } from "../../platform/base/index.ts";
 import { type Child, type FileSystem, readTextIfExists } from "../../runtime/index.ts";
-import { memoryWarningFile } from "../cluster-state/index.ts";
+import { type ErrorReport, memoryWarningFile } from "../cluster-state/index.ts";
 import { formatMemoryError, heapFullError, isHeapFullLine, type MemoryProblem } from "../conf/index.ts";
 import { readFrom } from "./start-error.ts";
 
@@ -24,7 +24,7 @@ export async function readMemoryError(
   fs: FileSystem,
   { artifacts, home, topologyName, limitMb }: EndedWorker,
   { code, signal }: Awaited<Child["exited"]>,
-): Promise<string | null> {
+): Promise<ErrorReport | null> {
   if (signal !== "SIGABRT" && code !== abortedCode) return null;
   const path = `${artifacts}/worker.log.err`;
   const size = (await fs.stat(path))?.size ?? 0;
@@ -34,5 +34,5 @@ export async function readMemoryError(
   if (!lines.slice(Math.max(0, stackAt - 2)).some(isHeapFullLine)) return null;
   const warning = await readTextIfExists(fs, `${home}/${memoryWarningFile}`);
   const warned = warning ? (JSON.parse(warning) as MemoryProblem) : null;
-  return formatMemoryError(heapFullError(warned, limitMb, topologyName));
+  return { componentId: "__system", ...formatMemoryError(heapFullError(warned, limitMb, topologyName)) };
 }

@@ -279,6 +279,7 @@ export class Slot {
           this.#context.reportError(action.worker.assignment.topology_id, this.port, {
             componentId: "__system",
             error: `The supervisor ended the worker because ${action.why}`,
+            headline_zh: "worker 没有按时发送心跳，已被 supervisor 结束",
           });
         return launcher.terminate(action.worker.workerId);
       case "kill":
@@ -326,7 +327,7 @@ export class Slot {
       this.#recordFailure(assignment.topology_id, this.#generation);
       this.#context.reportError(assignment.topology_id, this.port, {
         componentId: "__system",
-        error: formatLaunchError(error),
+        ...formatLaunchError(error),
       });
       runtime.log.error(`SLOT ${this.port}: could not launch a worker: ${getErrorMessage(error)}`, { error });
     }
@@ -347,6 +348,7 @@ export class Slot {
       this.#context.reportError(topologyId, this.port, {
         componentId: "__system",
         error: `The supervisor could not download the topology: ${getErrorMessage(error)}`,
+        headline_zh: `supervisor 无法下载 topology：${getErrorMessage(error)}`,
         kind: KeyNotFoundException.is(error) ? "missing-blob" : "download",
       });
     }

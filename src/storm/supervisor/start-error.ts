@@ -6,6 +6,7 @@
 import { formatJavaException, readJavaException } from "../../java/diagnose/java-exception.ts";
 import { getErrorMessage, isStormLabError, splitLines } from "../../platform/base/index.ts";
 import type { FileSystem } from "../../runtime/index.ts";
+import type { ErrorReport } from "../cluster-state/index.ts";
 
 /** Enough to include the first error, which follows the configuration that the worker logs at startup. */
 export const readBytesMax = 512 * 1024;
@@ -41,9 +42,15 @@ export async function readFrom(fs: FileSystem, path: string, position: number): 
 }
 
 /** Returns the topology's error for a worker whose process could not be started. */
-export function formatLaunchError(error: unknown): string {
+export function formatLaunchError(error: unknown): Omit<ErrorReport, "componentId"> {
   const reason = isStormLabError(error)
     ? `${error.message}; ${error.why}; ${error.messages.hint.en}`
     : getErrorMessage(error);
-  return `The supervisor could not launch a worker: ${reason}`;
+  const zh = isStormLabError(error)
+    ? `${error.messages.what.zh}；${error.messages.why.zh}；${error.messages.hint.zh}`
+    : reason;
+  return {
+    error: `The supervisor could not launch a worker: ${reason}`,
+    headline_zh: `supervisor 无法启动 worker：${zh}`,
+  };
 }

@@ -210,9 +210,9 @@ class SupervisorDaemon {
     for (const [workerId, port] of await launcher.open()) await this.#adopt(workerId, port, context);
   }
 
-  #reportError(topologyId: string, port: number, { componentId, error, kind }: ErrorReport): void {
+  #reportError(topologyId: string, port: number, { componentId, ...report }: ErrorReport): void {
     const error_time_secs = Math.floor(this.#runtime.clock.nowMs() / 1000);
-    const info = { error, error_time_secs, host: this.#settings.host, port, ...(kind && { kind }) };
+    const info = { ...report, error_time_secs, host: this.#settings.host, port };
     // Best effort, because the error is reported again as long as its cause persists.
     this.#spawnWrite(() => this.#state.reportError(topologyId, componentId, info));
   }

@@ -45,7 +45,7 @@ import {
 } from "../java/worker/index.ts";
 import { isWindowed } from "../topology/index.ts";
 import type { CodeStore } from "./code-store.ts";
-import { toWorkerReport, watchJavaExit } from "./java-exit.ts";
+import { watchJavaExit } from "./java-exit.ts";
 import { readMemoryError } from "./memory-error.ts";
 import { StandbyJavaWorker } from "./standby-java-worker.ts";
 import { type StandbyProcess, StandbyWorkers } from "./standby-workers.ts";
@@ -188,8 +188,7 @@ export class WorkerLauncher {
       void debugging?.[Symbol.asyncDispose]();
       this.#onExit(workerId, port, code, signal);
       const error =
-        explainJavaExit?.(code) ??
-        readMemoryError(fs, { artifacts, home, topologyName, limitMb }, { code, signal }).then(toWorkerReport);
+        explainJavaExit?.(code) ?? readMemoryError(fs, { artifacts, home, topologyName, limitMb }, { code, signal });
       // Best effort: the exit is reported even if its cause cannot be read.
       return error.catch(() => null);
     });

@@ -1,5 +1,5 @@
-/** Derives the terms of the leader nimbuses from the cluster's events. This code is pure. */
-import type { UiAddress, UiClusterEvent } from "../../storm/client/index.ts";
+/** Finds ZooKeeper's leader, and derives the terms of the leader nimbuses from the events. This code is pure. */
+import type { UiAddress, UiClusterEvent, UiMember } from "../../storm/client/index.ts";
 
 /** The time of a change. If it wasn't observed, `ms` is the nearest time at which the term is known to have lasted. */
 export interface TermBound {
@@ -14,11 +14,14 @@ export interface LeaderTerm extends UiAddress {
   readonly to: TermBound | "unknown" | null;
 }
 
-/** Both the events and the terms are newest first. */
-export function listLeaderTerms(events: readonly UiClusterEvent[]): LeaderTerm[] {
+/**
+ * Both the events and the terms are newest first. Events up to `gapMs` are left out, because a term from before a gap
+ * may have ended unseen, even if the same nimbus leads again.
+ */
+export function listLeaderTerms(events: readonly UiClusterEvent[], gapMs = 0): LeaderTerm[] {
   const terms: LeaderTerm[] = [];
   for (const { event, atMs, sinceMs, host = "", port = 0 } of events.toReversed()) {
-    if (event !== "leader-elected" && event !== "leader-lost") continue;
+    if (atMs <= gapMs || (event !== "leader-elected" && event !== "leader-lost")) continue;
     const isExact = sinceMs === undefined;
     const [last] = terms;
     const isOwnEnd = event === "leader-lost" && last?.to === null && last.host === host && last.port === port;
@@ -30,4 +33,11 @@ export function listLeaderTerms(events: readonly UiClusterEvent[]): LeaderTerm[]
     else if (!isOwnEnd) terms.unshift({ host, port, from: "unknown", to: end });
   }
   return terms;
+}
+
+/** Returns the leader's index, or -1. A paused leader that resumes briefly claims its role, in an older epoch. */
+export function findZooKeeperLeader(members: readonly Pick<UiMember, "mode" | "zxid">[]): number {
+  const leaders = members.filter(({ mode }) => mode === "leader");
+  const [newest] = leaders.sort((a, b) => Number(BigInt(b.zxid ?? 0) - BigInt(a.zxid ?? 0)));
+  return newest === undefined ? -1 : members.indexOf(newest);
 }

@@ -1,6 +1,6 @@
 /** Follows the cluster's events while the page is open. */
 import type { UiClusterEvent, UiNode, UiSnapshot } from "../../storm/client/index.ts";
-import { applyClusterEvent, emptyUiSnapshot } from "../../storm/client/ui-snapshot.ts";
+import { applyClusterEvent, emptyUiSnapshot, keepFirstEvents } from "../../storm/client/ui-snapshot.ts";
 import { apiRoot, fetchOnce } from "./client.ts";
 import { useEffect, useState } from "./view.ts";
 
@@ -100,5 +100,6 @@ export function useNodes({ snapshot: { nimbuses, supervisors }, isConnected }: L
 function mergeEvents(before: readonly UiClusterEvent[], more: readonly UiClusterEvent[]): UiClusterEvent[] {
   const known = new Set(before.map(({ seq, atMs }) => `${seq} ${atMs}`));
   const added = more.filter(({ seq, atMs }) => !known.has(`${seq} ${atMs}`));
-  return [...before, ...added].sort((a, b) => b.atMs - a.atMs || b.seq - a.seq).slice(0, keptMax);
+  const all = [...before, ...added].sort((a, b) => b.atMs - a.atMs || b.seq - a.seq);
+  return keepFirstEvents(all, keptMax);
 }

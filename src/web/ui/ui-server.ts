@@ -6,11 +6,17 @@
 import { type HttpHandler, serveHttp } from "../../network/http/index.ts";
 import { createMetricsPage } from "../../network/metrics/index.ts";
 import { type RunningDaemon, type Runtime, Scope } from "../../runtime/index.ts";
-import { ComponentNameCache, NimbusClient, type UiMember } from "../../storm/client/index.ts";
+import {
+  ComponentNameCache,
+  NimbusClient,
+  type UiMember,
+  type UiNode,
+  type UiResults,
+} from "../../storm/client/index.ts";
 import { createUuid, openClusterState, TransactionalZnodes } from "../../storm/cluster-state/index.ts";
 import { getTransactionalSettings, getZooKeeperSettings, type StormConf } from "../../storm/conf/index.ts";
 import type { AgedHealthReport } from "../../storm/health/index.ts";
-import { buildResultsView, ResultsClient } from "../../storm/results/index.ts";
+import { buildResultsView, ResultsClient, type TopologyResults } from "../../storm/results/index.ts";
 import type { ClusterServices } from "../../storm/results/open-stored.ts";
 import { formatHost, parseConnectString, sendFourLetterWord } from "../../zookeeper/index.ts";
 import { LogCleaner, LogViewer } from "../logviewer/index.ts";
@@ -164,9 +170,8 @@ function openServices(
     readTupleTrees: (topologyId) => readTrees(logs, topologyId),
     names,
     findCurves: (topology) => curves.find(topology),
-    // Omit the watermarks here, because the graph shows them.
     fetchResults: async (topologyId, rowsMax) =>
-      buildResultsView({ ...(await results.fetchById(topologyId)), watermarks: [] }, rowsMax),
+      buildPageResults(await results.fetchById(topologyId), await listNodeNames(runtime, settings), rowsMax),
     fetchBoard: createBoardReader({ runtime, calls: nimbus.calls, findLogDir, services }),
     displaysResources: conf.getBoolean("scheduler.display.resource"),
     fetchEnsemble: () => fetchEnsemble(getObserver(), servers),
@@ -211,4 +216,11 @@ function parseMember(server: string, text: string | null): UiMember {
     zxid: getField("Zxid"),
     connections: connections === null ? null : Number(connections),
   };
+}
+
+/** Names the workers as the rest of the page does, and omits the watermarks, which the graph shows. */
+function buildPageResults(results: TopologyResults, nodes: readonly UiNode[], rowsMax: number): UiResults {
+  const getName = (address: string) => nodes.find(({ host }) => host === address)?.name ?? address;
+  const workers = results.workers.map((worker) => ({ ...worker, host: getName(worker.host) }));
+  return buildResultsView({ ...results, workers, watermarks: [] }, rowsMax);
 }

@@ -3,7 +3,13 @@
  * It sends heartbeats, loads user code, connects to the other workers, and runs its executors until it is stopped,
  * loses its assignment, or a component throws. The order and the log lines are those of Storm's Worker.
  */
-import { defineError, getErrorMessage, isStormLabError, type StormLabError } from "../../../platform/base/index.ts";
+import {
+  defineError,
+  getErrorMessage,
+  isStormLabError,
+  type StormLabError,
+  translateHeadline,
+} from "../../../platform/base/index.ts";
 import type { Assignment, DebugOptions, LogConfig } from "../../../platform/wire/thrift/index.ts";
 import { listenHost, NetError, type RotatingFile, type Runtime, Scope, type Timer } from "../../../runtime/index.ts";
 import {
@@ -215,7 +221,7 @@ export class ClusterWorker {
       pidDirectory: this.#paths.workerPids(this.#slot.workerId),
       memory: {
         home: this.#paths.worker(this.#slot.workerId),
-        writeError: (text) => this.#writeError(Constants.SYSTEM_COMPONENT_ID, text),
+        writeError: (report) => this.#writeError({ componentId: Constants.SYSTEM_COMPONENT_ID, ...report }),
         onFull: (error) => void this.#onFatalError(error),
       },
       active: this.#active,
@@ -330,10 +336,9 @@ export class ClusterWorker {
    * Writes the report to a file for the supervisor, because ZooKeeper cannot be used while the event loop is blocked.
    */
   #reportHang(hang: Hang): void {
-    const { componentId } = hang;
-    const error = this.#logHang(hang);
+    const report = this.#logHang(hang);
     const file = this.#openReport(hangFile);
-    file?.write(JSON.stringify({ componentId, error } satisfies ErrorReport));
+    file?.write(JSON.stringify(report));
     file?.close();
     if (!hang.isFatal) return;
     this.#fail(hangError(hang));
@@ -346,20 +351,20 @@ export class ClusterWorker {
   }
 
   async #onThreadHang(hang: Hang): Promise<void> {
-    await this.#writeError(hang.componentId, this.#logHang(hang));
+    await this.#writeError(this.#logHang(hang));
     if (hang.isFatal) this.#fail(hangError(hang));
   }
 
-  #logHang({ text }: Hang): string {
+  #logHang({ componentId, text }: Hang): ErrorReport {
     const error = this.#code?.mapUserPaths(text.en) ?? text.en;
     this.#runtime.log.error(error);
-    return error;
+    return { componentId, error, headline_zh: text.zh.split("\n")[0] ?? "" };
   }
 
-  #writeError(componentId: string, error: string): Promise<void> {
+  #writeError({ componentId, ...report }: ErrorReport): Promise<void> {
     const { topologyId, node, port } = this.#slot;
     return writeError(this.#runtime, this.#state, topologyId, componentId, {
-      error,
+      ...report,
       host: getLocalHostname(this.#conf) ?? node,
       port,
     });
@@ -370,7 +375,11 @@ export class ClusterWorker {
     const error = thrown instanceof NetError ? await this.#portError(thrown) : thrown;
     const isWanted = !isStormLabError(error) || error.code !== "SL-WORKER-UNWANTED";
     if (isWanted && !this.#scope.signal.aborted)
-      await this.#writeError(Constants.SYSTEM_COMPONENT_ID, formatError(error));
+      await this.#writeError({
+        componentId: Constants.SYSTEM_COMPONENT_ID,
+        error: formatError(error),
+        ...translateHeadline(error),
+      });
     this.#fail(error);
   }
 

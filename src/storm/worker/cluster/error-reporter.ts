@@ -2,7 +2,13 @@
  * Reports the errors of a user's components: to the worker's log, with the user's stack frames, and to ZooKeeper for
  * the UI.
  */
-import { failedInputHint, getErrorMessage, getFailedInput, isStormLabError } from "../../../platform/base/index.ts";
+import {
+  failedInputHint,
+  getErrorMessage,
+  getFailedInput,
+  isStormLabError,
+  translateHeadline,
+} from "../../../platform/base/index.ts";
 import type { ErrorInfo } from "../../../platform/wire/thrift/index.ts";
 import { type Runtime, withTimeout } from "../../../runtime/index.ts";
 import type { ClusterState } from "../../cluster-state/index.ts";
@@ -42,7 +48,8 @@ export function createErrorReporter(
     const error = mapUserPaths(formatError(thrown));
     runtime.log.error(`Error in component "${componentId}" (task ${taskId}): ${error}`);
     if (!throttle.shouldReport(getExecutorName(taskId), runtime.clock.monotonicMs())) return;
-    await writeError(runtime, state, topologyId, componentId, { error, host, port, ...classify(thrown, how) });
+    const info = { error, host, port, ...classify(thrown, how), ...translateHeadline(thrown) };
+    await writeError(runtime, state, topologyId, componentId, info);
   };
 }
 
@@ -86,7 +93,7 @@ function formatWithCauses(thrown: unknown, depth: number): string {
   if (isStormLabError(thrown, "SL-MULTILANG-SILENT")) return `${thrown.message}: ${thrown.why}; ${thrown.hint}`;
   if (isStormLabError(thrown, "SL-MAP-FULL"))
     return `${thrown.message}: ${thrown.why}; ${thrown.hint}${frames.join("")}`;
-  if (isStormLabError(thrown, "SL-MEMORY-FULL")) return formatMemoryError(thrown);
+  if (isStormLabError(thrown, "SL-MEMORY-FULL")) return formatMemoryError(thrown).error;
   if (isStormLabError(thrown)) return `${thrown.message}: ${thrown.why}${frames.join("")}`;
   const head = thrown instanceof Error ? `${thrown.name}: ${thrown.message}` : String(thrown);
   const cause = thrown instanceof Error && depth < causesMax ? thrown.cause : undefined;

@@ -4,7 +4,7 @@
  */
 import { getErrorMessage, type StormLabError } from "../../../platform/base/index.ts";
 import type { Runtime, Timer } from "../../../runtime/index.ts";
-import { memoryWarningFile } from "../../cluster-state/index.ts";
+import { type ErrorReport, memoryWarningFile } from "../../cluster-state/index.ts";
 import { formatMemoryError, memoryFullError, memoryLowError } from "../../conf/index.ts";
 import { type MemoryWatchOptions, watchMemory } from "../memory-watch.ts";
 
@@ -14,7 +14,7 @@ export interface MemoryReportOptions extends Pick<MemoryWatchOptions, "limitMb" 
   /** The worker's own folder. */
   readonly home: string;
   /** Adds a worker error to the topology's errors. Never rejects. */
-  writeError(text: string): Promise<void>;
+  writeError(report: Omit<ErrorReport, "componentId">): Promise<void>;
   onFull(error: StormLabError): void;
 }
 
@@ -23,9 +23,9 @@ export function reportMemory(options: MemoryReportOptions): Timer {
   return watchMemory({
     ...options,
     onWarning: (problem) => {
-      const text = formatMemoryError(memoryLowError(problem, topologyName));
-      runtime.log.warn(text);
-      void options.writeError(text);
+      const report = formatMemoryError(memoryLowError(problem, topologyName));
+      runtime.log.warn(report.error);
+      void options.writeError(report);
       // Save the warning, so that the supervisor can name the largest state if V8 aborts the worker.
       runtime.fs
         .writeFile(`${home}/${memoryWarningFile}`, Buffer.from(JSON.stringify(problem)))

@@ -11,6 +11,7 @@ import type {
   UiSupervisor,
   UiTopologySummary,
 } from "../../../storm/client/index.ts";
+import { isClusterChange } from "../../../storm/client/ui-snapshot.ts";
 import { findSeverity, type Severity } from "../../../storm/health/report.ts";
 import { useQuery } from "../client.ts";
 import type { LiveState } from "../live.ts";
@@ -46,6 +47,7 @@ export function ClusterView({
   const health = useHealth();
   const supervisors = useQuery<{ supervisors: readonly UiSupervisor[] }>("supervisor/summary", everyMs).value
     ?.supervisors;
+  const newest = events.filter(isClusterChange).slice(0, newestMax);
   const severities = Object.fromEntries(
     snapshot.topologies.map(({ id, name }) => [id, findSeverity(health.problems, { topology: name })]),
   );
@@ -78,7 +80,7 @@ export function ClusterView({
       ),
     ),
     h("section", null, mount(topologyTable, { t, severities })),
-    h("section", null, renderHeading(t("happened")), renderEventList(t, events.slice(0, newestMax), hasHistory)),
+    h("section", null, renderHeading(t("happened")), renderEventList(t, newest, hasHistory)),
   );
 }
 
@@ -129,7 +131,9 @@ function renderNimbuses(t: Translate, nimbuses: readonly UiNimbus[]): View {
         h("code", { title: `${host}:${port}` }, `${t.formatAddress(host)}:${port}`),
         " ",
         renderNimbusBadge(t, status),
-        h("span", { class: "note" }, typeof seconds === "number" ? ` ${describeUptime(seconds)[t.language]}` : ""),
+        typeof seconds === "number"
+          ? h("span", { class: "note" }, " ", t("upFor", { time: describeUptime(seconds) }))
+          : null,
       ),
     ),
   );

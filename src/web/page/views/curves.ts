@@ -32,9 +32,10 @@ function renderCharts(t: Translate, curves: UiCurves): View {
   const figures = buildCharts(curves).map(({ title, shapes }) =>
     h("figure", null, h("figcaption", null, t(title)), renderChart(t(title), shapes)),
   );
-  const marks = curves.marks
-    .slice(-listedMax)
-    .map(({ atMs, kind, text }) => h("li", null, `${formatClockTime(atMs)} ${t(`${kind}-mark`)} ${text}`));
+  const marks = curves.marks.slice(-listedMax).map(({ atMs, kind, text }) => {
+    const subject = kind === "worker-ended" ? text.replace(/^.*(?=:)/, (host) => t.formatAddress(host)) : text;
+    return h("li", null, `${formatClockTime(atMs)} ${t(`${kind}-mark`)} ${subject}`);
+  });
   return [
     renderLegend(buildLegend(curves, t)),
     h("div", { class: "charts" }, figures),

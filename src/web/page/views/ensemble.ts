@@ -3,6 +3,7 @@ import type { UiMember } from "../../../storm/client/index.ts";
 import { formatClockTime } from "../../../storm/client/ui-snapshot.ts";
 import type { HealthReport } from "../../../storm/health/report.ts";
 import { useQuery } from "../client.ts";
+import { findZooKeeperLeader } from "../leader-terms.ts";
 import type { Translate } from "../messages.ts";
 import { renderPanel } from "../panel.ts";
 import { h, memo, mount, useEffect, useState, type View } from "../view.ts";
@@ -31,7 +32,7 @@ export function renderEnsemble(t: Translate, { daemons }: HealthReport): View {
 const EnsembleView = memo(
   ({ t, ids }: EnsembleProps) => {
     const query = useQuery<{ members: readonly UiMember[] }>("storm-lab/ensemble", everyMs);
-    const changes = useLeaderChanges(query.value === null ? undefined : findLeader(query.value.members));
+    const changes = useLeaderChanges(query.value === null ? undefined : findZooKeeperLeader(query.value.members));
     const draw = ({ members }: { readonly members: readonly UiMember[] }) => {
       const getName = (at: number) => (ids.length === members.length ? ids[at] : members[at]?.server) ?? "";
       const rows = members.map(({ server, mode, zxid }, at) =>
@@ -63,13 +64,6 @@ const EnsembleView = memo(
   },
   ["ids"],
 );
-
-/** Returns the leader's index, or -1. A paused leader that resumes briefly claims its role, in an older epoch. */
-function findLeader(members: readonly UiMember[]): number {
-  const leaders = members.filter(({ mode }) => mode === "leader");
-  const [newest] = leaders.sort((a, b) => Number(BigInt(b.zxid ?? 0) - BigInt(a.zxid ?? 0)));
-  return newest === undefined ? -1 : members.indexOf(newest);
-}
 
 /** Returns the latest changes first. The state in which the page has found the ensemble is no change. */
 function useLeaderChanges(leader: number | undefined): readonly LeaderChange[] {

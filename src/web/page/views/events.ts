@@ -1,6 +1,6 @@
 /** The view of the events, newest first, and of the leaders over time. */
 import type { UiClusterEvent } from "../../../storm/client/index.ts";
-import { formatClockTime, formatClusterEvent } from "../../../storm/client/ui-snapshot.ts";
+import { formatClockTime, formatClusterEvent, isClusterChange } from "../../../storm/client/ui-snapshot.ts";
 import { hasLeaderNimbus, isDaemonFailure, type UiHealthReport } from "../../../storm/health/report.ts";
 import { type LeaderTerm, listLeaderTerms, type TermBound } from "../leader-terms.ts";
 import type { LiveState } from "../live.ts";
@@ -13,7 +13,7 @@ export function EventsView({ t, live }: { readonly t: Translate; readonly live: 
   const [kind, setKind] = useState("");
   const health = useHealth();
   const kinds = [...new Set(live.events.map(({ event }) => event))].sort();
-  const shown = live.events.filter(({ event }) => kind === "" || event === kind);
+  const shown = live.events.filter((each) => (kind === "" ? isClusterChange(each) : each.event === kind));
   return h(
     "div",
     null,
@@ -28,7 +28,7 @@ export function EventsView({ t, live }: { readonly t: Translate; readonly live: 
         value: kind,
         onChange: (event: Event) => setKind((event.target as HTMLSelectElement).value),
       },
-      h("option", { value: "" }, t("all")),
+      h("option", { value: "" }, t("allButTuples")),
       kinds.map((each) => h("option", { key: each, value: each }, translateEventName(each, t.language))),
     ),
     renderEventList(t, shown, live.hasHistory),
@@ -66,8 +66,7 @@ function renderElections(
   { events, gapMs, snapshot: { leader } }: LiveState,
   { daemons, isWatching }: UiHealthReport,
 ): View {
-  // A term from before a gap may have ended unseen, even if the same nimbus leads again.
-  const terms = listLeaderTerms(events.filter(({ atMs }) => atMs > gapMs));
+  const terms = listLeaderTerms(events, gapMs);
   if (terms.length === 0 && leader !== null) terms.push({ ...leader, from: "unknown", to: null });
   if (terms.length === 0) return h("p", { class: "note" }, t("none"));
   // Events come from ZooKeeper, so none reports that a leader has lost its quorum.

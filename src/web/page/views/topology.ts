@@ -190,7 +190,8 @@ function renderFacts(t: Translate, page: UiTopology): View {
     renderFact(t("uptime"), describeUptime(page.uptimeSeconds)[t.language]),
     renderFact(t("workers"), count(page.workersTotal)),
     renderFact(t("executors"), count(page.executorsTotal)),
-    renderFact(t("tasks"), count(page.tasksTotal)),
+    // Storm counts unassigned tasks here, but not in the list of topologies.
+    renderFact(t("tasks"), count(page.executorsTotal === 0 ? 0 : page.tasksTotal)),
     renderFact(t("scheduling"), describeScheduling(page.schedulerInfo, page.schedulerDetail)[t.language]),
   );
 }

@@ -1,5 +1,5 @@
 /** A snapshot of the cluster's state in ZooKeeper. */
-import { getErrorHeadline } from "../../../platform/base/index.ts";
+import { describeReportedError } from "../../../platform/base/index.ts";
 import type { Assignment, StormBase } from "../../../platform/wire/thrift/index.ts";
 import type { UiAddress } from "../../../storm/client/index.ts";
 import type { ClusterState } from "../../../storm/cluster-state/index.ts";
@@ -15,6 +15,8 @@ export interface WorkerSnapshot extends UiAddress {
 
 export interface ErrorSnapshot {
   readonly error: string;
+  /** Set if `error` has a translation. */
+  readonly errorZh?: string;
   readonly timeSecs: number;
   readonly slot: UiAddress | null;
 }
@@ -133,9 +135,10 @@ async function readErrors(state: ClusterState, id: string, base: StormBase): Pro
     [...(base.component_executors?.keys() ?? []), "__system"].map(async (component) => {
       const last = await state.pollLastError(id, component);
       if (last === null) return;
-      const { error, error_time_secs: timeSecs, host, port } = last;
+      const { en, zh } = describeReportedError(last);
+      const { error_time_secs: timeSecs, host, port } = last;
       const slot = host === undefined || port === undefined ? null : { host, port };
-      errors.set(component, { error: getErrorHeadline(error), timeSecs, slot });
+      errors.set(component, { error: en, ...(zh !== en && { errorZh: zh }), timeSecs, slot });
     }),
   );
   return errors;

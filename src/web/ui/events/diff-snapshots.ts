@@ -82,9 +82,9 @@ function isAnother(before: WorkerSnapshot, after: WorkerSnapshot): boolean {
 
 function diffErrors(id: string, before: TopologySnapshot | undefined, after: TopologySnapshot): NewEvent[] {
   const events: NewEvent[] = [];
-  for (const [component, { error, timeSecs, slot }] of after.errors) {
+  for (const [component, { timeSecs, slot, ...texts }] of after.errors) {
     const was = before?.errors.get(component);
-    if (was?.timeSecs === timeSecs && was.error === error) continue;
+    if (was?.timeSecs === timeSecs && was.error === texts.error) continue;
     // A worker that crashes within a second has no events of its own, so its error stands for its start.
     const key = `${slot?.host}:${slot?.port}`;
     const isUnseen = after.slots.has(key) && !after.liveWorkers.has(key) && before?.liveWorkers.has(key) !== true;
@@ -92,7 +92,7 @@ function diffErrors(id: string, before: TopologySnapshot | undefined, after: Top
       event: "error",
       id,
       component,
-      error,
+      ...texts,
       slot,
       ...(isUnseen && component !== "__system" && { isAtStart: true }),
     });

@@ -1,6 +1,7 @@
 /** Numbers the events and keeps the latest, for listeners and for reconnecting clients that need to catch up. */
 import type { Clock } from "../../../runtime/index.ts";
 import type { ComponentNameCache, UiClusterEvent } from "../../../storm/client/index.ts";
+import { keepFirstEvents } from "../../../storm/client/ui-snapshot.ts";
 
 export type NewEvent = Omit<UiClusterEvent, "seq" | "atMs">;
 
@@ -50,9 +51,9 @@ export class EventLog {
     return this.#events.slice(seq - first + 1);
   }
 
-  /** Returns at most `count` events, oldest first. */
+  /** Returns at most `count` changes and as many traced tuples, oldest first. */
   listNewest(count: number): readonly UiClusterEvent[] {
-    return this.#events.slice(-count);
+    return keepFirstEvents(this.#events.toReversed(), count).reverse();
   }
 
   /** Returns a function that removes the listener. */

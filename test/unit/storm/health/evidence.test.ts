@@ -38,6 +38,27 @@ it("a host that is off is not the cause of failures that stopped long ago", () =
   assert.equal(problems.find(({ code }) => code === "SL-DOCTOR-TUPLES-FAILED")?.values.kind, "unknown");
 });
 
+for (const [medianSecs, kind] of [
+  [20, "lostNode"],
+  [200, "unknown"],
+] as const)
+  it(`with a host off, the cause is "${kind}" if half of the failures are ${medianSecs} s old`, () => {
+    const spout = createSpout(
+      { acked: 100, failed: 100 },
+      { failure_age_secs: 0, median_failure_age_secs: medianSecs },
+    );
+    const problems = findProblems(powerOff(withTopology({ executors: [spout, createBolt()] }), "node2"));
+    assert.equal(problems.find(({ code }) => code === "SL-DOCTOR-TUPLES-FAILED")?.values.kind, kind);
+  });
+
+it("a worker's own error is described in both languages", () => {
+  const error = { error: "no heartbeat", headline_zh: "没有心跳", error_time_secs: nowSecs, host: "node2", port: 6700 };
+  const executors = [{ ...createSpout(), port: 6701 }, silentExecutor];
+  const problems = findProblems(withTopology({ errors: new Map([["__system", [error]]]), executors }));
+  const died = problems.find(({ code }) => code === "SL-DOCTOR-WORKER-DIED");
+  assert.deepEqual(died?.values.error, { en: "no heartbeat", zh: "没有心跳" });
+});
+
 for (const [uptimeSecs, window] of [
   [50, ":all-time"],
   [700, "600"],

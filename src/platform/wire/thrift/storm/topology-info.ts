@@ -15,6 +15,8 @@ export const ErrorInfo = struct("ErrorInfo", {
    * `missing-blob`: nimbus lacks a blob that a supervisor has asked for. `download`: any other failed download.
    */
   kind: optional(1000, enumeration({ batch: 1, lasting: 2, "missing-blob": 3, download: 4 })),
+  /** storm-lab only: the headline of one of its own errors in Chinese. `error` is always in English. */
+  headline_zh: optional(1001, string),
 });
 export type ErrorInfo = TypeOf<typeof ErrorInfo>;
 
