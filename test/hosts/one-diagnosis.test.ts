@@ -12,6 +12,7 @@ import {
   assertShown,
   dashboardSize,
   faults,
+  matchProblem,
   startLab,
   testFault,
   type Views,
@@ -36,7 +37,7 @@ describe("on hosts, `status`, `doctor`, `lab check`, the dashboard and the page"
     await waitForOutput(startStormLab(lab, "up", "--yes"), timeouts.largeCluster);
     const forwarding = resources.use(startStormLab(lab, "open"));
     const [url] = await forwarding.waitForLine(/^http:\/\/127\.0\.0\.1:\d+\/$/, timeouts.command);
-    const env = { HOME: lab.localHome, STORM_LAB_HOME: join(lab.localHome, ".storm-lab"), STORM_LAB_LANG: "en" };
+    const env = { HOME: lab.localHome, STORM_LAB_HOME: join(lab.localHome, ".storm-lab") };
     views = {
       start: (args) => startStormLab(lab, ...args),
       file: join(repositoryRoot, "test/kit/faulty-topology/Faulty.java"),
@@ -53,6 +54,11 @@ describe("on hosts, `status`, `doctor`, `lab check`, the dashboard and the page"
   it("agree when a host is off", async () => {
     await must(lab.hosts[2], "node3").powerOff();
     const subject = { role: "host", node: "node3" };
-    await assertShown(views, { severity: "error", subject, sentence: "cannot reach node3", label: "supervisor" });
+    await assertShown(views, {
+      severity: "error",
+      subject,
+      sentence: matchProblem("SL-DOCTOR-HOST-DOWN", { hosts: /node3.*/ }),
+      label: "supervisor",
+    });
   });
 });

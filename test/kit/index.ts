@@ -20,6 +20,6 @@ export {
 export { generateSeeds, isSoak, type SeedChoice } from "./seeds.ts";
 export { linuxOnly, onlyWithProgram, posixOnly } from "./systems.ts";
 export { createTemporaryDirectory, type TemporaryDirectory } from "./temporary.ts";
-export { inOrder, textPattern } from "./text-pattern.ts";
+export { inOrder, pattern, textPattern } from "./text-pattern.ts";
 export { holdTimes, timeoutFactor, timeouts } from "./timeouts.ts";
 export { type Counted, eventually, mustCall, withDeadline } from "./waiting.ts";

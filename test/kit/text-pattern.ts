@@ -15,8 +15,8 @@ const placeholder = /\{(\w+)(?:\|([^|}]+))?(?:\|([^|}]+))?\}/g;
  * @example
  * assert.match(output, textPattern(texts.topologyKilled, { name: "words" }));
  */
-export function textPattern(template: Text, values: Values = {}, language: Language = testLanguage): RegExp {
-  const text = template[language];
+export function textPattern(template: Text | string, values: Values = {}, language: Language = testLanguage): RegExp {
+  const text = typeof template === "string" ? template : template[language];
   const unused = new Set(Object.keys(values));
   let source = "";
   let end = 0;
@@ -39,6 +39,17 @@ export function textPattern(template: Text, values: Values = {}, language: Langu
  */
 export function inOrder(...parts: readonly (string | RegExp)[]): RegExp {
   return new RegExp(parts.map(toSource).join("[^]*"), "m");
+}
+
+/**
+ * Returns a pattern whose source is the raw template. A value may be a pattern, a literal text or a catalogue entry.
+ *
+ * @example
+ * await terminal.waitFor(pattern`● ${texts.live} +\d+`);
+ */
+export function pattern(source: TemplateStringsArray, ...values: readonly (Text | string | RegExp)[]): RegExp {
+  const toPattern = (value: Text | string | RegExp) => (value instanceof RegExp ? value : textPattern(value));
+  return new RegExp(String.raw(source, ...values.map((value) => toSource(toPattern(value)))), "m");
 }
 
 function toSource(value: string | number | RegExp): string {

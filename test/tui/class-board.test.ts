@@ -2,12 +2,31 @@
  * Tests the board of a class in a real terminal: a student joins, the server dies, a message is sent,
  * and the terminal is restored.
  */
+
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
+import { getClassTranslator } from "../../src/cli/commands/teachers/class/texts.ts";
+import { labMessages } from "../../src/cli/index.ts";
+import { problemTexts } from "../../src/storm/health/index.ts";
+import { describeSignedOut } from "../../src/teaching/classroom/delivery-text.ts";
+import { getBoardTranslator } from "../../src/tui/class/index.ts";
+import { dashboardMessages as texts } from "../../src/tui/dashboard/index.ts";
 import { createClusterHome } from "../e2e/cluster-processes.ts";
-import { eventually, findFreePort, getStormLabCommand, startStormLab, timeouts } from "../kit/index.ts";
+import {
+  eventually,
+  findFreePort,
+  getStormLabCommand,
+  pattern,
+  startStormLab,
+  testLanguage,
+  textPattern,
+  timeouts,
+} from "../kit/index.ts";
 import { large, openDashboard } from "./dashboard-terminal.ts";
 import { TestTerminal, tuiSkipped } from "./terminal.ts";
+
+const boardText = getBoardTranslator(testLanguage);
+const classText = getClassTranslator(testLanguage);
 
 describe("the class board", { skip: tuiSkipped }, () => {
   it("shows a student's progress, sends a message, reports a dead server, and restores the terminal", async () => {
@@ -16,9 +35,9 @@ describe("the class board", { skip: tuiSkipped }, () => {
     await using server = lab.start(serve);
     const [, joinCode = ""] = await server.waitForLine(/"class-open","joinCode":"([^"]+)"/, timeouts.command);
     const commandLine = [...getStormLabCommand(), "class", "board"];
-    await using terminal = new TestTerminal(commandLine, { STORM_LAB_HOME: lab.home, STORM_LAB_LANG: "en" });
-    await terminal.waitFor(new RegExp(`No students have joined yet: storm-lab class join ${joinCode}`));
-    const env = { STORM_LAB_HOME: lab.directory.join("anna"), STORM_LAB_PIN: "246810", STORM_LAB_LANG: "en" };
+    await using terminal = new TestTerminal(commandLine, { STORM_LAB_HOME: lab.home });
+    await terminal.waitFor(textPattern(boardText("nobody", { word: joinCode })));
+    const env = { STORM_LAB_HOME: lab.directory.join("anna"), STORM_LAB_PIN: "246810" };
     const runCommand = async (...typed: string[]): Promise<string> => {
       await using command = startStormLab(typed, { env, cwd: lab.directory.path });
       await command.assertExit(0, timeouts.command);
@@ -33,12 +52,13 @@ describe("the class board", { skip: tuiSkipped }, () => {
     };
     await eventually(isSeen, timeouts.command, "Anna's first step on the board");
     terminal.type("b\rOpen port 6700\r");
-    await terminal.waitFor(/Sent to everyone/);
+    await terminal.waitFor(textPattern(boardText("sent")));
     const hasReceivedNote = async () =>
-      /Your teacher: Open port 6700/.test(await runCommand("lab", "show")) || undefined;
+      textPattern(labMessages.teacherNow, { text: "Open port 6700" }).test(await runCommand("lab", "show")) ||
+      undefined;
     await eventually(hasReceivedNote, timeouts.command, "the teacher's message");
     await server.kill();
-    await terminal.waitFor(/class serve is not running/);
+    await terminal.waitFor(textPattern(boardText("notServed")));
     terminal.type("q");
     assert.equal(await terminal.exit(), 0);
     assert.ok(!terminal.isAlternate && !terminal.hasMouse);
@@ -59,27 +79,31 @@ describe("the class board", { skip: tuiSkipped }, () => {
     await dashboard.waitFor(/✗ DRPC/);
     dashboard.type("J");
     const answers = {
-      "Join code": joinCode,
-      "Student number": "7",
-      "Your name": "Anna",
-      "do you agree": "y",
-      "Choose a PIN": "246810",
-      "Repeat the PIN": "246810",
-      "inject faults": "n",
-      "your own computer": "n",
-      "your own work": "y",
-      "Press Enter": "",
+      [classText("askCode")]: joinCode,
+      [classText("askNumber")]: "7",
+      [classText("askName")]: "Anna",
+      [classText("askConsent")]: "y",
+      [classText("askNewPin", { length: "{length}" })]: "246810",
+      [classText("askPinAgain")]: "246810",
+      [classText("askFaults")]: "n",
+      [classText("askOwnComputer")]: "n",
+      [classText("askOwnWork")]: "y",
+      [texts.enterToReturn[testLanguage]]: "",
     };
     for (const [question, answer] of Object.entries(answers)) {
-      await dashboard.waitFor(new RegExp(question));
+      await dashboard.waitFor(textPattern(question));
       assert.doesNotMatch(dashboard.text, /246810/);
       dashboard.type(`${answer}\r`);
     }
-    await dashboard.waitFor(/✓ 7 Anna: your teacher has received all your work/);
-    await board.waitFor(/Anna .*✗ node1 上的 drpc1 未在运行/);
+    await dashboard.waitFor(/✓ 7 Anna/);
+    await board.waitFor(
+      pattern`Anna .*✗ ${textPattern(problemTexts["SL-DOCTOR-STOPPED"].what, { process: "drpc1", node: "node1" }, "zh")}`,
+    );
     await anna.run(["start"]);
     await board.waitFor(/Anna [^✗\n]*\n/);
     await teacher.run(["class", "broadcast", "--dismiss"]);
-    await dashboard.waitFor(/You are not signed in/);
+    const signedOut = describeSignedOut({ number: "7", name: "Anna" }, [], testLanguage).text;
+    // The dashboard shortens the sentence to fit its line.
+    await dashboard.waitFor(textPattern(signedOut.slice(0, 20)));
   });
 });

@@ -1,13 +1,20 @@
 /** Changes a real cluster in all usual ways, and checks that each view of the dashboard follows. */
+
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { describe, it } from "node:test";
+import { clusterEventTexts } from "../../src/storm/client/ui-snapshot.ts";
+import { problemTexts } from "../../src/storm/health/index.ts";
+import { dashboardMessages as texts } from "../../src/tui/dashboard/index.ts";
 import { createClusterHome } from "../e2e/cluster-processes.ts";
-import { inOrder, repositoryRoot } from "../kit/index.ts";
+import { inOrder, pattern, repositoryRoot, textPattern } from "../kit/index.ts";
 import { large, openDashboard } from "./dashboard-terminal.ts";
 import { tuiSkipped } from "./terminal.ts";
 
 const steady = join(repositoryRoot, "test", "kit", "recorded-word-count", "topology.ts");
+
+const slots = (used: number) => textPattern(texts.used, { used, total: 8 });
+const error = /.*no such number/;
 
 /** A topology whose bolt throws on every tenth number. */
 const faulty = `import { BaseRichBolt, BaseRichSpout, TopologyBuilder } from "storm-lab";
@@ -42,36 +49,39 @@ describe("the dashboard, while the cluster changes", { skip: tuiSkipped }, () =>
     await using lab = await createClusterHome();
     await lab.up();
     await using terminal = openDashboard(lab, [], { size: large });
-    await terminal.waitFor(/0 of 8 slots used[\s\S]*No topologies are running/);
+    await terminal.waitFor(pattern`${slots(0)}[^]*${texts.noTopology}`);
     await lab.run(["submit", steady, "--folder", lab.directory.path, "--sentences", "1000000", "--rate", "200"]);
     await terminal.waitFor(
-      /■\d+ recorded-word[\s\S]*recorded-word-count +● ACTIVE +3\/3 workers .* 3 of 8 slots used[\s\S]*tuples\/s[\s\S]*███/,
+      pattern`■\d+ recorded-word[^]*recorded-word-count +● ACTIVE +3/3 .* ${slots(3)}[^]*${texts.tuplesPerSecond}[^]*███`,
     );
     await lab.run(["rebalance", "recorded-word-count", "-w", "0", "-n", "1"]);
-    await terminal.waitFor(/recorded-word-count +● ACTIVE +1\/1 workers .* 1 of 8 slots used/);
+    await terminal.waitFor(pattern`recorded-word-count +● ACTIVE +1/1 .* ${slots(1)}`);
     await writeFile(lab.directory.join("faulty.ts"), faulty);
     await lab.run(["submit", "faulty.ts"]);
-    await terminal.waitFor(/2 of 8 slots used[\s\S]*✗ faulty +1\/1/);
+    await terminal.waitFor(pattern`${slots(2)}[^]*✗ faulty +1/1`);
     await terminal.waitFor(/● recorded-word-count +1\/1 +\d+\.\d+ +split \d+\.\d+/);
-    await terminal.waitFor(/✗ faulty: faulty failed: .*no such number/);
+    const failed = { component: "faulty", name: "faulty" };
+    await terminal.waitFor(pattern`✗ ${textPattern(clusterEventTexts.error, failed)}${error}`);
     terminal.type("2");
     await terminal.waitFor(/faulty +✗ ACTIVE +1\/1[\s\S]*recorded-word-count +● ACTIVE +1\/1/);
     terminal.type("/faulty\r\r");
     await terminal.waitFor(
       inOrder(
-        /✗ component "faulty" of topology "faulty" failed on \S+ \d+ s ago: .*no such number/,
+        pattern`✗ ${textPattern(problemTexts["SL-DOCTOR-COMPONENT-ERROR"].what, { component: "faulty", topology: "faulty", error })}`,
         /✗ faulty +1 +0 +[\d.]+ +[\d.]+ +[1-9]\d* /,
       ),
     );
     terminal.type("j\r");
-    await terminal.waitFor(/faulty bolt[\s\S]*✗ \d+ s ago at node\d:\d+: .*no such number/);
+    await terminal.waitFor(pattern`faulty bolt[^]*✗ ${textPattern(texts.errorAgo, { where: /node\d:\d+/, error })}`);
     terminal.type("5");
     await terminal.waitFor(/● .* leader[\s\S]*supervisor node2 +0x[0-9a-f]+/);
     process.kill(await lab.getPid("zookeeper1"), "SIGKILL");
-    await terminal.waitFor(/✗ \S+ +no reply/);
+    await terminal.waitFor(pattern`✗ \S+ +${texts.down}`);
     terminal.type("1");
-    await terminal.waitFor(/node1 .*\n.*\n║ ✗ ZooKeeper no reply/);
+    await terminal.waitFor(pattern`node1 .*\n.*\n║ ✗ ZooKeeper ${texts.down}`);
     await lab.run(["kill", "faulty", "-w", "0"]);
-    await terminal.waitFor(/1 of 8 slots used[\s\S]*● faulty was removed/);
+    await terminal.waitFor(
+      pattern`${slots(1)}[^]*● ${textPattern(clusterEventTexts["topology-removed"], { name: "faulty" })}`,
+    );
   });
 });

@@ -1,9 +1,12 @@
 /** Runs the built dashboard in a pseudo-terminal, with a folder and clusters of its own. */
+import { dashboardMessages } from "../../src/tui/dashboard/index.ts";
 import type { ClusterHome } from "../e2e/cluster-processes.ts";
-import { getStormLabCommand } from "../kit/index.ts";
+import { getStormLabCommand, pattern, testLanguage } from "../kit/index.ts";
 import { TestTerminal } from "./terminal.ts";
 
 export const large = { columns: 160, rows: 50 };
+/** Matches the header of a dashboard that is connected. */
+export const live = pattern`● ${dashboardMessages.live}`;
 
 interface TerminalOptions {
   readonly size?: typeof large;
@@ -26,7 +29,7 @@ export function openTerminal(
   const own = {
     STORM_LAB_HOME: lab.home,
     HOME: lab.directory.path,
-    STORM_LAB_LANG: "en",
+    STORM_LAB_LANG: testLanguage,
     STORM_LAB_CLUSTER: "",
     SHELL: "/bin/sh",
   };

@@ -2,16 +2,22 @@
  * Tests the dashboard in a real terminal with a real cluster: every view, a killed worker, a cluster that goes away,
  * and all ways to end.
  */
+
 import assert from "node:assert/strict";
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { after, before, describe, it } from "node:test";
+import { clusterEventTexts } from "../../src/storm/client/ui-snapshot.ts";
+import { dashboardMessages as texts } from "../../src/tui/dashboard/index.ts";
 import { type ClusterHome, createClusterHome } from "../e2e/cluster-processes.ts";
-import { eventually, repositoryRoot, timeouts } from "../kit/index.ts";
-import { large, openDashboard } from "./dashboard-terminal.ts";
+import { assertFails, eventually, pattern, repositoryRoot, testLanguage, textPattern, timeouts } from "../kit/index.ts";
+import { large, live, openDashboard } from "./dashboard-terminal.ts";
 import { tuiSkipped } from "./terminal.ts";
 
 const steady = join(repositoryRoot, "test", "kit", "recorded-word-count", "topology.ts");
+
+const name = "recorded-word-count";
+const rate = textPattern(texts.perSecond, { rate: /[1-9][\d.k]*/ });
 
 async function withSteady(): Promise<ClusterHome> {
   const lab = await createClusterHome();
@@ -33,13 +39,13 @@ describe("the dashboard", { skip: tuiSkipped }, () => {
   it("opens its views, shows a worker's death, runs commands, and reports that the cluster is down", async () => {
     await using lab = await withSteady();
     await using terminal = openDashboard(lab);
-    await terminal.waitFor(/● live/);
+    await terminal.waitFor(live);
     await terminal.waitFor(/■\d+ ■\d+/);
     await terminal.waitFor(/node1 .*\n║ ● nimbus leader/);
     terminal.type("2");
     await terminal.waitFor(/recorded-word-count +● ACTIVE +3\/3/);
     terminal.type("\r");
-    await terminal.waitFor(/spout +║ +[1-9][\d.k]*\/s +│ +\S split .*\n.*●.*▶.*\n.* shuffle /);
+    await terminal.waitFor(pattern`spout +║ +${rate} *│ +\S split .*\n.*●.*▶.*\n.* shuffle `);
     terminal.type("j\r");
     await terminal.waitFor(/› split bolt/);
     await terminal.waitFor(/\[\d+-\d+\] +node\d:\d+/);
@@ -54,26 +60,26 @@ describe("the dashboard", { skip: tuiSkipped }, () => {
     terminal.type("j\r");
     await terminal.waitFor(/gained leadership/);
     terminal.type("9");
-    await terminal.waitFor(/recorded-word-count was submitted/);
+    await terminal.waitFor(textPattern(clusterEventTexts["topology-submitted"], { name }));
     const worker = (await lab.listProcesses()).find(({ role }) => role === "worker");
     process.kill(worker?.pid ?? 0, "SIGKILL");
-    await terminal.waitFor(/✗ recorded-word-count: worker on \S+ went offline/);
+    await terminal.waitFor(pattern`✗ ${textPattern(clusterEventTexts["worker-ended"], { name })}`);
     terminal.type(":deactivate rec\t\r");
-    await terminal.waitFor(/type recorded-word-count to run/);
+    await terminal.waitFor(textPattern(texts.confirm, { name }));
     terminal.type("recorded-word-count\r");
-    await terminal.waitFor(/\$ storm-lab deactivate recorded-word-count {3}\(exit code 0\)/);
+    await terminal.waitFor(pattern`\$ storm-lab deactivate ${name} {3}\(${textPattern(texts.exited, { code: 0 })}\)`);
     terminal.type("2");
     await terminal.waitFor(/◐ INACTIVE/);
     terminal.resize(160, 50);
     terminal.type("1");
-    await terminal.waitFor(/^ storm-lab › classroom › overview {60,}.*● live $/m);
+    await terminal.waitFor(pattern`^ storm-lab › classroom › ${texts.overview} {60,}.*${live} *$`);
     await lab.run(["down", "--yes"]);
-    await terminal.waitFor(/✗ ui daemon unreachable for \d+ s, retrying/);
+    await terminal.waitFor(pattern`✗ ${texts.disconnected}`);
     await lab.up("--zookeeper", "1", "--supervisors", "1");
     terminal.type("q");
     assert.equal(await terminal.exit(), 0);
     assert.equal(terminal.isAlternate, false);
-    assert.match(terminal.raw, /Cluster "classroom" is still running/);
+    assert.match(terminal.raw, textPattern(texts.bye, { name: "classroom" }));
     assert.ok(terminal.raw.includes("\u001b[?25h\u001b[?1049l"), "the cursor and the screen are as they were");
   });
 });
@@ -88,14 +94,14 @@ describe("the dashboard of an idle cluster", { skip: tuiSkipped }, () => {
 
   it("restores the terminal on SIGTERM, leaves no process on SIGKILL, and prints plain text to a pipe", async () => {
     await using ended = openDashboard(lab, ["--read-only"], { size: large });
-    await ended.waitFor(/read-only {2}● live/);
+    await ended.waitFor(pattern`${texts.readOnly} +${live}`);
     ended.type("f\r\r");
-    await ended.waitFor(/read-only: fault would change the cluster/);
+    await ended.waitFor(textPattern(texts.refusedReadOnly, { command: "fault" }));
     process.kill(ended.pid, "SIGTERM");
     assert.equal(await ended.exit(), 143);
     assert.equal(ended.isAlternate, false);
     await using killed = openDashboard(lab);
-    await killed.waitFor(/● live/);
+    await killed.waitFor(live);
     const all = killed.listPids();
     process.kill(killed.pid, "SIGKILL");
     await killed.exit();
@@ -104,7 +110,7 @@ describe("the dashboard of an idle cluster", { skip: tuiSkipped }, () => {
       timeouts.process,
       "the dashboard's processes to be gone",
     );
-    assert.match(await lab.run(["dashboard", "-o", "json"], 2), /the dashboard does not support json output/);
+    await assertFails(lab, ["dashboard"], "SL-USAGE");
     await using plain = lab.start(["dashboard"]);
     await plain.waitForLine(/ZooKeeper/, timeouts.process);
     plain.signal("SIGTERM");
@@ -115,32 +121,32 @@ describe("the dashboard of an idle cluster", { skip: tuiSkipped }, () => {
   it("handles the mouse, saves screens and recordings, and prints a fatal error on the restored terminal", async () => {
     const crash = encodeURIComponent("process.on('SIGUSR2', () => { throw new Error('on purpose'); })");
     await using terminal = openDashboard(lab, [], { env: { NODE_OPTIONS: `--import=data:text/javascript,${crash}` } });
-    await terminal.waitFor(/● live/);
-    terminal.click("logs");
+    await terminal.waitFor(live);
+    terminal.click(texts.logs[testLanguage]);
     await terminal.waitFor(/nimbus\.log/);
     terminal.type("x\u001b[B\u001b[B\r");
-    await terminal.waitFor(/● recording /);
+    await terminal.waitFor(pattern`● ${texts.recording}`);
     terminal.click("nimbus.log");
     terminal.click("nimbus.log");
     await terminal.waitFor(/gained leadership/);
     terminal.type("x\r");
-    await terminal.waitFor(/saved to \S+\.txt/);
+    await terminal.waitFor(textPattern(texts.written, { path: /\S+\.txt/ }));
     terminal.type("x\u001b[B\u001b[B\r");
-    await terminal.waitFor(/Recording stopped/);
+    await terminal.waitFor(textPattern(texts.recordingEnded));
     const read = (ending: string): string => {
       const name = readdirSync(lab.directory.path).find((each) => each.endsWith(ending)) ?? "";
       return readFileSync(join(lab.directory.path, name), "utf8");
     };
-    assert.match(read(".txt"), /^storm-lab › classroom › logs › node1 [\s\S]*gained leadership/);
+    assert.match(read(".txt"), pattern`^storm-lab › classroom › ${texts.logs} › node1 [^]*gained leadership`);
     const [head = "", ...events] = read(".cast").trimEnd().split("\n");
     assert.deepEqual(Object.keys(JSON.parse(head) as object), ["version", "width", "height", "timestamp", "env"]);
     const played = events.map((line) => (JSON.parse(line) as [number, string, string])[2]).join("");
     assert.match(played, /gained leadership/);
     terminal.type("M");
-    await terminal.waitFor(/The mouse now selects text/);
+    await terminal.waitFor(textPattern(texts.mouseOff));
     assert.equal(terminal.hasMouse, false);
     terminal.type("M");
-    await terminal.waitFor(/You can now click/);
+    await terminal.waitFor(textPattern(texts.mouseOn));
     assert.equal(terminal.hasMouse, true);
     process.kill(terminal.pid, "SIGUSR2");
     assert.equal(await terminal.exit(), 1);

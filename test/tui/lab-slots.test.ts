@@ -2,10 +2,13 @@
 
 import assert from "node:assert/strict";
 import { after, before, describe, it } from "node:test";
+import { commandTexts } from "../../src/cli/index.ts";
 import { must } from "../../src/platform/base/index.ts";
+import { problemTexts } from "../../src/storm/health/index.ts";
+import { dashboardMessages as texts } from "../../src/tui/dashboard/index.ts";
 import { type ClusterHome, createClusterHome } from "../e2e/cluster-processes.ts";
-import { repositoryRoot } from "../kit/index.ts";
-import { openDashboard } from "./dashboard-terminal.ts";
+import { inOrder, pattern, repositoryRoot, textPattern } from "../kit/index.ts";
+import { live, openDashboard } from "./dashboard-terminal.ts";
 import { tuiSkipped } from "./terminal.ts";
 
 const startLab = ["lab", "start", "6", "--in", "typescript", "--manual"];
@@ -31,7 +34,7 @@ describe("a lab without enough free slots", { skip: tuiSkipped }, () => {
   it("names the topologies without a terminal, and starts after the printed command", async () => {
     await takeSlots();
     const error = await lab.run(startLab, 3);
-    assert.match(error, /SL-LAB-SLOTS[\s\S]*"first" \(2 slots\), "second" \(2 slots\)/);
+    assert.match(error, /SL-LAB-SLOTS[\s\S]*first\W+2 .*second\W+2 /);
     await lab.runCommandsIn(error);
     await lab.run(startLab);
     await assertAllKilled();
@@ -39,7 +42,7 @@ describe("a lab without enough free slots", { skip: tuiSkipped }, () => {
 
   it("kills them on a terminal only if the student agrees", async () => {
     await takeSlots();
-    assert.match(await lab.onTerminal(startLab, "\n"), /Kill first, second and start lab 6\?[\s\S]*SL-LAB-SLOTS/);
+    assert.match(await lab.onTerminal(startLab, "\n"), /first\W+second .* 6[?？][\s\S]*SL-LAB-SLOTS/);
     assert.match(await lab.run(["list"]), /first +ACTIVE/);
     assert.doesNotMatch(await lab.onTerminal(startLab, "y\n"), /SL-LAB/);
     await assertAllKilled();
@@ -54,8 +57,11 @@ describe("a lab without enough free slots", { skip: tuiSkipped }, () => {
 
   it("is no dead end for a new topology either", async () => {
     await submit("first", "-c", "topology.workers=6");
-    assert.match(await submit("third"), /it will start as soon as a slot is free/);
-    const status = await lab.runUntilMatch(["status"], /"third" has 0 of 2 requested workers/);
+    assert.match(await submit("third"), textPattern(commandTexts.waitsForSlots));
+    const status = await lab.runUntilMatch(
+      ["status"],
+      textPattern(problemTexts["SL-DOCTOR-SLOTS"].what, { topology: "third", workers: 0, wanted: 2 }),
+    );
     await lab.runCommandsIn(must(/storm-lab kill first -w 0/.exec(status)?.[0], status));
     await lab.runUntilMatch(["list"], /^(?![\s\S]*first)[\s\S]*third +ACTIVE +\d+ +2 /);
   });
@@ -63,11 +69,11 @@ describe("a lab without enough free slots", { skip: tuiSkipped }, () => {
   it("is offered in the dashboard, which then starts the lab", async () => {
     await lab.run(["lab", "start", "1"]);
     await using terminal = openDashboard(lab);
-    await terminal.waitFor(/● live/);
+    await terminal.waitFor(live);
     terminal.type("7:lab start 6\r");
-    await terminal.waitFor(/"third" \(2 slots\).*Kill second, third and start lab 6.*▸ Cancel/s);
+    await terminal.waitFor(inOrder(/third\W+2 /, /second\W+third .* 6/, pattern`▸ ${texts.declineOffer}`));
     terminal.type(`${up}\r`);
-    await terminal.waitFor(/lab › 6 .*step 1 of/s);
+    await terminal.waitFor(inOrder(pattern`${texts.lab} › 6 `, textPattern(texts.step, { step: 1 })));
     await assertAllKilled();
   });
 });

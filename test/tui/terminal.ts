@@ -1,8 +1,10 @@
 /** Runs a program in a real pseudo-terminal, and shows its screen like xterm. */
+
 import { readdirSync, readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { spawn } from "@lydell/node-pty";
 import type { Terminal as HeadlessTerminal, IBufferCell } from "@xterm/headless";
+import { displayWidth } from "../../src/platform/i18n/index.ts";
 import { eventually, timeouts } from "../kit/index.ts";
 
 /** The reason for skipping these tests, or false to run them. */
@@ -92,7 +94,7 @@ export class TestTerminal implements AsyncDisposable {
     const lines = this.text.split("\n");
     const y = lines.findIndex((line) => line.includes(text));
     if (y < 0) throw new Error(`${text} is not on\n${this.text}`);
-    const at = `${(lines[y] ?? "").indexOf(text) + 1};${y + 1}`;
+    const at = `${displayWidth(lines[y]?.split(text)[0] ?? "") + 1};${y + 1}`;
     this.type(`\u001b[<0;${at}M\u001b[<0;${at}m`);
   }
 

@@ -6,14 +6,17 @@ import { readFile, writeFile } from "node:fs/promises";
 import { createServer } from "node:net";
 import { describe, it } from "node:test";
 import { commandTexts } from "../../src/cli/index.ts";
+import type { Text } from "../../src/platform/i18n/index.ts";
 import { wizardTexts } from "../../src/tui/wizard/index.ts";
 import {
   createTemporaryDirectory,
   findFreeBlock,
   getStormLabCommand,
   inOrder,
+  pattern,
   startStormLab,
   type TemporaryDirectory,
+  testLanguage,
   textPattern,
   timeouts,
   withDeadline,
@@ -24,6 +27,7 @@ const enter = "\r";
 const esc = "\u001b";
 const ctrlC = "\u0003";
 const down = `${esc}[B`;
+const inContainers = pattern`❯ ${wizardTexts.targetContainers}`;
 const ownBlock = await findFreeBlock();
 /** With this flag, the wizard does not ask where the cluster runs. */
 const here = ["--target", "processes"];
@@ -36,14 +40,14 @@ describe("storm-lab init on a terminal", { skip: tuiSkipped }, () => {
       await terminal.waitFor(textPattern(wizardTexts[question]));
       terminal.type(enter);
     }
-    await terminal.waitFor(inOrder(/node3 {2}zookeeper3, supervisor2 \(4 slots\)/, textPattern(wizardTexts.endingAsk)));
+    await terminal.waitFor(inOrder(/node3 {2}zookeeper3\W+supervisor2\W+4 /, textPattern(wizardTexts.endingAsk)));
     terminal.type(down + enter);
     assert.equal(await terminal.exit(), 0);
-    await terminal.waitFor(/next {2}storm-lab up --cluster classroom/);
+    await terminal.waitFor(pattern`${wizardTexts.next} +storm-lab up --cluster classroom`);
     const file = await readFile(directory.join("cluster.yaml"), "utf8");
     assert.match(file, new RegExp(`^name: classroom$[^]*^ports: ${ownBlock}$`, "m"));
     assert.equal(existsSync(directory.join("home/clusters/classroom/start-all.sh")), true);
-    const shown = [...terminal.text.matchAll(/same as {2}(storm-lab init --yes.*)\n/g)].at(-1)?.[1] ?? "";
+    const shown = [...terminal.text.matchAll(/ {2}(storm-lab init --yes.*)\n/g)].at(-1)?.[1] ?? "";
     await using printed = startStormLab([...shown.split(" ").slice(1), "--print"], { env: createEnv(directory) });
     await printed.assertExit(0, timeouts.cluster);
     assert.equal(printed.stdout, file);
@@ -55,9 +59,9 @@ describe("storm-lab init on a terminal", { skip: tuiSkipped }, () => {
     await using terminal = startWizard(directory, [], { columns: 100, rows: 40 }, env);
     await terminal.waitFor(textPattern(wizardTexts.targetAsk));
     terminal.type(down + down);
-    await terminal.waitFor(/❯ in containers/);
+    await terminal.waitFor(inContainers);
     terminal.type(`?${enter}`);
-    await terminal.waitFor(/✗ cannot connect to a container engine[\s\S]*❯ in containers/);
+    await terminal.waitFor(inOrder(/✗ /, "ENOENT", inContainers));
     terminal.type(ctrlC);
     assert.equal(await terminal.exit(), 130);
   });
@@ -65,14 +69,14 @@ describe("storm-lab init on a terminal", { skip: tuiSkipped }, () => {
   it("goes back, shows help, rejects an invalid name, and previews the file in a wide terminal", async () => {
     await using directory = await createTemporaryDirectory();
     await using terminal = startWizard(directory, here, { columns: 120, rows: 40 });
-    await terminal.waitFor(/called[\s\S]*│ {3}ports: auto/);
+    await terminal.waitFor(pattern`${wizardTexts.nameAsk}[^]*│ {3}ports: auto`);
     assert.equal(terminal.isAlternate, true);
     terminal.type(`No Name${enter}`);
-    await terminal.waitFor(/✗ the name must be 1 to 32/);
+    await terminal.waitFor(matchStart(wizardTexts.nameFault));
     terminal.type(`${"\u007f".repeat(7)}mine${enter}`);
-    await terminal.waitFor(/✓ name +mine[\s\S]*How large[\s\S]*310 MB/);
+    await terminal.waitFor(pattern`✓ ${wizardTexts.nameShort} +mine[^]*${wizardTexts.sizesAsk}[^]*310 MB`);
     terminal.type("?");
-    await terminal.waitFor(/3 servers tolerate one/);
+    await terminal.waitFor(matchStart(wizardTexts.sizesHelp));
     terminal.type(down);
     await terminal.waitFor(/count: 2[\s\S]*count: 3[\s\S]*slots: 4/);
     terminal.type(esc);
@@ -81,9 +85,11 @@ describe("storm-lab init on a terminal", { skip: tuiSkipped }, () => {
     await terminal.waitFor(textPattern(wizardTexts.sizesAsk));
     for (let press = 0; press < 5; press++) terminal.type(down);
     terminal.type(enter);
-    await terminal.waitFor(/such as 3 1 2x4/);
+    await terminal.waitFor(textPattern(wizardTexts.sizesTyped));
     terminal.type("1 1 1x1");
-    await terminal.waitFor(/\[about 230 to 340 MB\] 1 1 1x1[\s\S]*storm-lab init --yes --name/);
+    await terminal.waitFor(
+      pattern`\[${textPattern(wizardTexts.footprintShort, { idle: 230, full: 340 })}\] 1 1 1x1[^]*storm-lab init --yes --name`,
+    );
     terminal.type(ctrlC);
     assert.equal(await terminal.exit(), 130);
     assert.equal(terminal.isAlternate, false);
@@ -102,7 +108,9 @@ describe("storm-lab init on a terminal", { skip: tuiSkipped }, () => {
     await using second = startWizard(directory, here);
     await second.waitFor(textPattern(wizardTexts.resumeAsk));
     second.type(enter);
-    await second.waitFor(/question 2 of 6[\s\S]*How large/);
+    await second.waitFor(
+      pattern`${textPattern(wizardTexts.progress, { number: 2, total: 6 })}[^]*${wizardTexts.sizesAsk}`,
+    );
     second.type(esc);
     await second.waitFor(/\(later\)/);
     second.type(ctrlC);
@@ -114,10 +122,10 @@ describe("storm-lab init on a terminal", { skip: tuiSkipped }, () => {
     await using terminal = startWizard(directory, ["--lang", "zh", ...here]);
     await terminal.waitFor(textPattern(wizardTexts.nameAsk, {}, "zh"));
     terminal.type(enter);
-    await terminal.waitFor(inOrder(wizardTexts.sizesAsk.zh, "每个 slot 都有 worker"));
+    await terminal.waitFor(inOrder(wizardTexts.sizesAsk.zh, textPattern(wizardTexts.footprint, {}, "zh")));
     assert.equal(terminal.isAlternate, false);
     terminal.type("？");
-    await terminal.waitFor(/3 台可容忍 1 台/);
+    await terminal.waitFor(textPattern(wizardTexts.sizesHelp, {}, "zh"));
     terminal.type(ctrlC);
     assert.equal(await terminal.exit(), 130);
     await terminal.waitFor(textPattern(wizardTexts.kept, {}, "zh"));
@@ -141,15 +149,13 @@ describe("storm-lab init on a terminal", { skip: tuiSkipped }, () => {
       ]);
       await terminal.waitFor(textPattern(wizardTexts.sizesAsk));
       terminal.type(enter);
-      await terminal.waitFor(/Which ports[\s\S]*a separate block/);
+      await terminal.waitFor(pattern`${wizardTexts.portsAsk}[^]*${wizardTexts.portsBlock}`);
       for (let press = 0; press < 3; press++) terminal.type(down);
       terminal.type(enter);
-      await terminal.waitFor(/The first port of a block/);
+      await terminal.waitFor(textPattern(wizardTexts.portsTyped));
       terminal.type(`${ownBlock}${enter}`);
       await terminal.waitFor(
-        new RegExp(
-          `x port ${ownBlock + 1} \\(clients of ZooKeeper server 1\\) is in\\s+use\\s+by\\s+process\\s+${process.pid}\\b`,
-        ),
+        pattern`x (?=.*[zZ]oo[kK]eeper\D*1)${textPattern(wizardTexts.portBusyByOther, { port: ownBlock + 1, pid: process.pid, command: /[\s\S]*?/ })}`,
       );
       // biome-ignore lint/suspicious/noControlCharactersInRegex: colours are control characters
       assert.doesNotMatch(terminal.raw, /[✗✓◆❯│…]|\u001b\[3[0-9]m/);
@@ -168,7 +174,7 @@ describe("storm-lab init on a terminal", { skip: tuiSkipped }, () => {
       columns: 200,
       rows: 20,
     });
-    await terminal.waitFor(/Edit the cluster in .*cluster\.yaml[\s\S]*\(blue\)/);
+    await terminal.waitFor(inOrder(textPattern(wizardTexts.titleEdit, { file: /.*cluster\.yaml/ }), "(blue)"));
     terminal.type(enter);
     await terminal.waitFor(textPattern(wizardTexts.sizesAsk));
     terminal.type(`${esc}[A${enter}`);
@@ -178,7 +184,7 @@ describe("storm-lab init on a terminal", { skip: tuiSkipped }, () => {
     terminal.type(enter);
     assert.equal(await terminal.exit(), 0);
     await terminal.waitFor(
-      /same as {2}storm-lab init --edit --yes --file \S+ --zookeeper 1 --supervisors 1 --pace storm/,
+      pattern`${wizardTexts.sameAs} +storm-lab init --edit --yes --file \S+ --zookeeper 1 --supervisors 1 --pace storm`,
     );
     const file = await readFile(directory.join("cluster.yaml"), "utf8");
     const added = "pace: storm\nzookeeper:\n  servers: 1\nsupervisors:\n  count: 1\n";
@@ -207,7 +213,7 @@ describe("npm start on a terminal", { skip: tuiSkipped }, () => {
         terminal.type(enter);
       }
       await terminal.waitFor(textPattern(commandTexts.isUp, { name: "quickstart" }));
-      await terminal.waitFor(inOrder("1,131,840", textPattern(commandTexts.counted), "to your PATH? [Y/n]"));
+      await terminal.waitFor(inOrder("1,131,840", textPattern(commandTexts.counted), /PATH. ?\[Y\/n\]/));
       terminal.type(`n${enter}`);
       await terminal.waitFor(inOrder(textPattern(commandTexts.staysUp, { name: "quickstart" }), "alias storm-lab="));
       assert.equal(existsSync(directory.join(".local")), false);
@@ -231,14 +237,19 @@ async function assertTaken(directory: TemporaryDirectory, block: number, cluster
   });
   await terminal.waitFor(textPattern(wizardTexts.sizesAsk));
   terminal.type(enter);
-  await terminal.waitFor(/Which ports[\s\S]*something else/);
+  await terminal.waitFor(pattern`${wizardTexts.portsAsk}[^]*${wizardTexts.other}`);
   for (let press = 0; press < 3; press++) terminal.type(down);
   terminal.type(enter);
-  await terminal.waitFor(/The first port of a block/);
+  await terminal.waitFor(textPattern(wizardTexts.portsTyped));
   terminal.type(`${block}${enter}`);
-  await terminal.waitFor(textPattern(wizardTexts.portBusyBy, { use: /[^)]+/, holder: "zookeeper1", cluster }));
+  await terminal.waitFor(textPattern(wizardTexts.portBusyBy, { holder: "zookeeper1", cluster }));
   terminal.type(ctrlC);
   assert.equal(await terminal.exit(), 130);
+}
+
+/** In a wide terminal, the preview of the file stands between the lines of a long text. */
+function matchStart(text: Text): RegExp {
+  return textPattern(text[testLanguage].slice(0, 20));
 }
 
 function startWizard(
@@ -255,5 +266,11 @@ function startWizard(
 }
 
 function createEnv(directory: TemporaryDirectory): Record<string, string> {
-  return { STORM_LAB_HOME: directory.join("home"), LC_ALL: "C.UTF-8", CI: "", STORM_LAB_LANG: "", FORCE_COLOR: "" };
+  return {
+    STORM_LAB_HOME: directory.join("home"),
+    LC_ALL: "C.UTF-8",
+    CI: "",
+    STORM_LAB_LANG: testLanguage,
+    FORCE_COLOR: "",
+  };
 }

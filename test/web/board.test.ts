@@ -1,10 +1,11 @@
 /** Follows a topology's board in a real browser, from board.yaml to a new submission. */
+
 import assert from "node:assert/strict";
 import { copyFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { it } from "node:test";
 import { createClusterHome } from "../e2e/cluster-processes.ts";
-import { assertAccessible, TestBrowser, webSkipped } from "./browser.ts";
+import { assertAccessible, TestBrowser, t, webSkipped } from "./browser.ts";
 
 const script = "<script>hacked=1</script><img src=x onerror=hacked=1>";
 
@@ -23,7 +24,7 @@ it("draws the panels of board.yaml as text, and follows a new submission", { ski
   await using browser = await TestBrowser.launch();
   const page = await browser.open((await lab.run(["open", "--print"])).trim());
   await page.getByRole("link", { name: "hostile" }).first().click();
-  await page.getByRole("link", { name: "Open the board" }).click();
+  await page.getByRole("link", { name: t("openBoard") }).click();
   await page.getByRole("heading", { level: 1, name: script }).waitFor();
   assert.equal(page.url(), (await lab.run(["open", "--print", "--board", "hostile"])).trim());
   await page.locator(".slices", { hasText: `${script}80.0%` }).waitFor();

@@ -4,9 +4,13 @@ import { readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { join } from "node:path";
 import { type Browser, type BrowserContextOptions, chromium, firefox, type Page } from "playwright-core";
-import { repositoryRoot, timeouts } from "../kit/index.ts";
+import { createPageTranslator } from "../../src/web/page/messages.ts";
+import { repositoryRoot, testLanguage, timeouts } from "../kit/index.ts";
 
 export type { Page };
+
+/** The texts of the web UI, in the language of a page that has no locale of its own. */
+export const t = createPageTranslator(testLanguage);
 
 /** The reason for skipping browser tests, or false to run them. */
 export const webSkipped: string | false =
@@ -55,7 +59,7 @@ export class TestBrowser implements AsyncDisposable {
   async open(url: string, options: BrowserContextOptions = {}): Promise<Page> {
     const context = await this.#browser.newContext({
       viewport: { width: 1280, height: 720 },
-      locale: "en-US",
+      locale: testLanguage === "zh" ? "zh-CN" : "en-US",
       ...options,
     });
     const page = await context.newPage();
@@ -94,7 +98,7 @@ function skipMediaEmulation(browser: Browser): void {
 }
 
 export function openTab(page: Page, name: string): Promise<void> {
-  return page.getByRole("tab", { name }).click();
+  return page.getByRole("tab", { name, exact: true }).click();
 }
 
 /** Fails if a page breaks an important rule of accessibility, and names the rule. */

@@ -1,11 +1,12 @@
 /** Tests that the page stays true while the user pauses, and while its subject is replaced, killed or stopped. */
+
 import assert from "node:assert/strict";
 import { appendFile } from "node:fs/promises";
 import { after, before, describe, it } from "node:test";
 import { type ClusterHome, createClusterHome } from "../e2e/cluster-processes.ts";
 import { findEnglishWords } from "../kit/english-words.ts";
-import { eventually, timeouts } from "../kit/index.ts";
-import { assertAccessible, TestBrowser, webSkipped } from "./browser.ts";
+import { eventually, isSoak, timeouts } from "../kit/index.ts";
+import { assertAccessible, TestBrowser, t, webSkipped } from "./browser.ts";
 import { fillInForms, shout, type Visit, waitForPolls, watchSubjectsChange } from "./page-journey.ts";
 import { runSteady } from "./steady-topology.ts";
 
@@ -28,7 +29,8 @@ describe("a page whose subject changes", { skip: webSkipped }, () => {
     await lab?.[Symbol.asyncDispose]();
   });
 
-  it("sends what was typed into each form", () => fillInForms(visit));
+  // Firefox makes the same visit to a local cluster, and Chromium to one on hosts.
+  if (isSoak) it("sends what was typed into each form", () => fillInForms(visit));
 
   it("stays live in more tabs than a browser has connections", async () => {
     await using first = await browser.open(url, still);
@@ -70,12 +72,10 @@ describe("a page whose subject changes", { skip: webSkipped }, () => {
 
     await page.goto(`${url}#/logs`);
     await page.locator("td a").first().waitFor();
+    const total = await page.locator("td a").count();
     await page.getByRole("searchbox").fill("第 12 个 needle");
     await page.getByRole("searchbox").press("Enter");
-    await page
-      .getByRole("status")
-      .filter({ hasText: /: 1 \((\d+) of \1 / })
-      .waitFor();
+    await page.getByText(t("foundInLogs", { text: "第 12 个 needle", count: 1, searched: total, total })).waitFor();
     await page.locator("td a").click();
     await assertInView("pre.log .chosen", "第 12 个");
   });
@@ -103,7 +103,7 @@ describe("a page whose subject changes", { skip: webSkipped }, () => {
 
   it("names ZooKeeper's new leader on a projector, as the fault command does", async () => {
     await using page = await browser.open(`${url}#/zookeeper`, still);
-    await page.getByRole("button", { name: "Projector" }).click();
+    await page.getByRole("button", { name: t("projector") }).click();
     const leader = page.locator("li:has(> code):has(.badge.good)").first().locator("code");
     await leader.filter({ hasNotText: ":" }).waitFor();
     const before = await leader.innerText();
@@ -121,7 +121,7 @@ describe("a page whose subject changes", { skip: webSkipped }, () => {
     const [{ id }] = JSON.parse(await lab.run(["list", "-o", "json"])) as [{ id: string }];
     await using page = await browser.open(`${url}#/topology/${id}`, still);
     const rate = page.locator(".graph .rate").first();
-    assert.equal(await rate.textContent(), "?/s");
+    assert.equal(await rate.textContent(), t("perSecond", { rate: "?" }));
     await rate.filter({ hasText: /^[1-9]/ }).waitFor();
     await lab.run(["fault", "kill", "nimbus"]);
     // This is longer than a count may stay the same before its rate is zero.
@@ -142,10 +142,11 @@ describe("a page whose subject changes", { skip: webSkipped }, () => {
     await lab.run(["kill", "recorded-word-count", "-w", "0"]);
   });
 
-  it("keeps every view true while a topology is replaced and killed, and the cluster is stopped", async () => {
-    await watchSubjectsChange(visit);
-    await lab.run(["start"]);
-  });
+  if (isSoak)
+    it("keeps every view true while a topology is replaced and killed, and the cluster is stopped", async () => {
+      await watchSubjectsChange(visit);
+      await lab.run(["start"]);
+    });
 
   it("shows nothing as healthy without nimbus or without the daemon, and says why in Chinese", async () => {
     await using page = await browser.open(url, { ...still, locale: "zh-CN" });

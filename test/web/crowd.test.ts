@@ -4,11 +4,14 @@
  * not run a tenth of them as real processes. How long a frame takes depends on the machine's other work,
  * so this test only reports it; `npm run soak -- page-crowd` compares it with a limit.
  */
+
 import assert from "node:assert/strict";
 import { join } from "node:path";
 import { describe, it } from "node:test";
-import { type RunningProcess, repositoryRoot, startProcess, timeouts } from "../kit/index.ts";
-import { assertAccessible, type Page, TestBrowser, takeScreenshot, webSkipped } from "./browser.ts";
+import { clusterEventTexts } from "../../src/storm/client/ui-snapshot.ts";
+import { createPageTranslator } from "../../src/web/page/messages.ts";
+import { type RunningProcess, repositoryRoot, startProcess, textPattern, timeouts } from "../kit/index.ts";
+import { assertAccessible, type Page, TestBrowser, t, takeScreenshot, webSkipped } from "./browser.ts";
 import { measureMemory, watchFrames } from "./cost.ts";
 
 const isFullSize = process.env.STORM_LAB_CROWD_ROUNDS !== undefined || process.env.STORM_LAB_SCREENSHOTS === "1";
@@ -45,7 +48,7 @@ async function waitForRequests(page: Page, path: string, times: number): Promise
 }
 
 describe("the page of a large cluster", { skip: webSkipped }, () => {
-  it("shows all supervisors and topologies, with no more requests than for a small cluster", async (t) => {
+  it("shows all supervisors and topologies, with no more requests than for a small cluster", async (test) => {
     await using crowd = startCrowd();
     const [url = ""] = await crowd.waitForLine(/http:\S+/, timeouts.largeCluster);
     await using browser = await TestBrowser.launch();
@@ -90,7 +93,7 @@ describe("the page of a large cluster", { skip: webSkipped }, () => {
     await onPhone(browser, url);
     const { heapMb, privateMb, elements } = await measureMemory(browser, page);
     const memory = `${heapMb.toFixed(1)} MB of objects, ${privateMb.toFixed(0)} MB in the tab, ${elements} elements`;
-    t.diagnostic(`${memory}; longest frame, and task above 50, in ms: ${measurements.join(", ")}`);
+    test.diagnostic(`${memory}; longest frame, and task above 50, in ms: ${measurements.join(", ")}`);
     assert.ok(heapMb < memoryMbMax && privateMb < memoryMbMax && elements < elementsMax, memory);
   });
 });
@@ -104,7 +107,7 @@ async function onPhone(browser: TestBrowser, url: string): Promise<void> {
   const [wide, seen] = await phone.evaluate<number[]>("[document.documentElement.scrollWidth, innerWidth]");
   assert.equal(wide, seen, "nothing stands out on the right");
   await phone.getByRole("searchbox").first().fill("node12");
-  await phone.getByText(`11 / ${nodes}`).waitFor();
+  await phone.getByText(createPageTranslator("zh")("shownOf", { shown: 11, total: nodes })).waitFor();
   await phone.close();
 }
 
@@ -128,15 +131,19 @@ async function checkFewRequests(page: Page): Promise<void> {
 async function checkScrolling(page: Page): Promise<void> {
   await page.locator("ul.nodes").hover();
   for (const down of [1, -1]) for (let step = 0; step < 25; step++) await page.mouse.wheel(0, down * 240);
-  await page.getByRole("heading", { name: "Event log" }).scrollIntoViewIfNeeded();
+  await page.getByRole("heading", { name: t("happened") }).scrollIntoViewIfNeeded();
   await page.locator("ul.nodes").scrollIntoViewIfNeeded();
+}
+
+function findTopologySearch(page: Page) {
+  return page.getByLabel(t("searchIn", { what: t("topologies") }));
 }
 
 /** Uses only the keyboard. */
 async function checkSearch(page: Page): Promise<void> {
   await page.keyboard.press("/");
   await page.keyboard.type("NODE12");
-  await page.getByText(`11 of ${nodes}`).waitFor();
+  await page.getByText(t("shownOf", { shown: 11, total: nodes })).waitFor();
   assert.equal(await page.locator("li.node").count(), 11);
   await page.keyboard.press("Escape");
   await page
@@ -144,13 +151,16 @@ async function checkSearch(page: Page): Promise<void> {
     .nth(nodes - 1)
     .waitFor();
   await page.keyboard.type("word-count-47");
-  await page.locator("li.node", { hasText: "1 of 4 slots used" }).first().waitFor();
-  await page.getByText(`${workersEach} of ${nodes}`).waitFor();
+  await page
+    .locator("li.node", { hasText: t("slotsUsed", { used: 1, total: 4 }) })
+    .first()
+    .waitFor();
+  await page.getByText(t("shownOf", { shown: workersEach, total: nodes })).waitFor();
   await page.keyboard.press("Escape");
-  await page.getByLabel("Search: Topologies").fill("count-3");
-  await page.getByText(`11 of ${topologies}`).waitFor();
+  await findTopologySearch(page).fill("count-3");
+  await page.getByText(t("shownOf", { shown: 11, total: topologies })).waitFor();
   assert.equal(await page.locator("td a").count(), 11);
-  await page.getByLabel("Search: Topologies").press("Escape");
+  await findTopologySearch(page).press("Escape");
   await page
     .locator("td a")
     .nth(topologies - 1)
@@ -163,7 +173,7 @@ async function checkSorting(page: Page): Promise<void> {
     await page.locator("td a").last().textContent(),
   ];
   assert.deepEqual(await readNames(), ["word-count-1", `word-count-${topologies}`]);
-  const name = page.getByRole("columnheader", { name: "Name" });
+  const name = page.getByRole("columnheader", { name: t("name") });
   const press = () => name.getByRole("button").press("Enter");
   await press();
   assert.equal(await name.getAttribute("aria-sort"), "ascending");
@@ -178,26 +188,29 @@ async function checkFaultBurst(crowd: RunningProcess, page: Page): Promise<void>
   const beforeText = await page.evaluate<string>("document.querySelector('.event time')?.dateTime ?? ''");
   crowd.signal("SIGUSR2");
   await page.locator(`.event:first-child time:not([datetime="${beforeText}"])`).waitFor();
-  await page.locator(".event", { hasText: "worker started" }).first().waitFor();
+  await page
+    .locator(".event", { hasText: textPattern(clusterEventTexts["worker-started"]) })
+    .first()
+    .waitFor();
   const used = page.locator(".slot.used");
   await used.nth(topologies * workersEach - 1).waitFor({ state: "attached" });
   assert.equal(await page.locator("li.node").count(), nodes);
 }
 
 async function toEvents(page: Page): Promise<void> {
-  await page.getByRole("link", { name: "Events" }).click();
+  await page.getByRole("link", { name: t("events") }).click();
   await page.locator(".event").nth(50).waitFor();
 }
 
 async function toTopology(page: Page): Promise<void> {
   await page.goBack();
-  await page.getByLabel("Search: Topologies").fill("word-count-50");
+  await findTopologySearch(page).fill("word-count-50");
   await page.getByRole("link", { name: "word-count-50", exact: true }).click();
   await page.locator(".edge.moving").first().waitFor();
 }
 
 async function toCluster(page: Page): Promise<void> {
-  await page.getByRole("link", { name: "Cluster" }).click();
+  await page.getByRole("link", { name: t("cluster") }).click();
   await page
     .locator("td a")
     .nth(topologies - 1)

@@ -1,7 +1,9 @@
 /** Tests `storm-lab docs` in a browser that can reach nothing else. */
+
 import assert from "node:assert/strict";
 import { after, before, describe, it } from "node:test";
-import { assertEvery, type RunningProcess, startStormLab, timeouts } from "../kit/index.ts";
+import { texts } from "../../src/web/docs/texts.ts";
+import { assertEvery, isSoak, type RunningProcess, startStormLab, timeouts } from "../kit/index.ts";
 import { assertAccessible, type Page, TestBrowser, webSkipped } from "./browser.ts";
 
 const phone = { viewport: { width: 360, height: 720 } };
@@ -75,10 +77,10 @@ describe("storm-lab docs", { skip: webSkipped }, () => {
 
   it("has a front page, whose command can be copied", async () => {
     const page = await open("zh/", { permissions: ["clipboard-read", "clipboard-write"] });
-    await page.getByRole("button", { name: "复制" }).click();
-    await page.getByRole("button", { name: "已复制" }).waitFor();
+    await page.getByRole("button", { name: texts.copy.zh }).click();
+    await page.getByRole("button", { name: texts.copied.zh }).waitFor();
     assert.equal(await page.evaluate("navigator.clipboard.readText()"), "storm-lab lab start 1");
-    await page.getByRole("link", { name: "阅读教材" }).click();
+    await page.locator(".front .actions a").last().click();
     await page.waitForURL(/zh\/docs\/book\/README/);
   });
 
@@ -89,7 +91,7 @@ describe("storm-lab docs", { skip: webSkipped }, () => {
         "[getComputedStyle(document.documentElement).colorScheme, getComputedStyle(document.body).backgroundColor]",
       );
     assert.deepEqual(await readColours(), ["dark", "rgb(16, 21, 27)"]);
-    await page.getByRole("button", { name: "Dark", pressed: true }).click();
+    await page.getByRole("button", { name: texts.dark.en, pressed: true }).click();
     await page.goto(`${origin}/en/docs/labs.md`);
     assert.deepEqual(await readColours(), ["light", "rgb(255, 255, 255)"]);
   });
@@ -98,7 +100,7 @@ describe("storm-lab docs", { skip: webSkipped }, () => {
     const page = await open("en/docs/topologies/02-groupings.md");
     await page.getByRole("link", { name: "中文" }).click();
     await page.getByRole("heading", { name: "选择 grouping", level: 1 }).waitFor();
-    await page.getByRole("link", { name: "下一页" }).click();
+    await page.getByRole("link", { name: texts.next.zh }).click();
     await page.getByRole("heading", { name: "查看结果", level: 1 }).waitFor();
   });
 
@@ -175,7 +177,7 @@ describe("storm-lab docs", { skip: webSkipped }, () => {
 
   it("fits a phone, where a link leads to the contents", async () => {
     const page = await open("en/", phone);
-    await page.getByRole("link", { name: "Contents", exact: true }).click();
+    await page.getByRole("link", { name: texts.contents.en, exact: true }).click();
     assert.ok(((await page.locator("#site-contents").boundingBox())?.y ?? Infinity) < phone.viewport.height);
     for (const path of [...samples, "en/docs/commands.md", "en/docs/storm-yaml.md"]) {
       await page.goto(`${origin}/${path}`);
@@ -188,7 +190,12 @@ describe("storm-lab docs", { skip: webSkipped }, () => {
   for (const colorScheme of ["light", "dark"]) {
     it(`is accessible in ${colorScheme} colours`, async () => {
       const page = await open("en/", { colorScheme });
-      for (const path of samples) {
+      // Only the colours differ, and a chapter and a source file have all of them.
+      const paths =
+        colorScheme === "light" || isSoak
+          ? samples
+          : samples.filter((path) => /^en\/.*(acking|acker)|^en\/$/.test(path));
+      for (const path of paths) {
         await page.goto(`${origin}/${path}`);
         await assertAccessible(page);
       }

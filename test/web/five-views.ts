@@ -1,9 +1,13 @@
 /** A table of faults, and the check that `status`, `doctor`, `lab check`, the dashboard and the page agree on each. */
+
 import assert from "node:assert/strict";
 import { join } from "node:path";
 import { isDeepStrictEqual } from "node:util";
+import { problemTexts } from "../../src/storm/health/index.ts";
 import { type Severity, type Subject, severityMarks } from "../../src/storm/health/report.ts";
-import { eventually, type RunningProcess, timeouts, waitForOutput } from "../kit/index.ts";
+import { causeTexts } from "../../src/storm/health/texts/cause-texts.ts";
+import { dashboardMessages } from "../../src/tui/dashboard/index.ts";
+import { eventually, pattern, type RunningProcess, textPattern, timeouts, waitForOutput } from "../kit/index.ts";
 import type { TestTerminal } from "../tui/terminal.ts";
 import type { Page } from "./browser.ts";
 
@@ -15,7 +19,7 @@ export interface Fault {
   readonly severity: Severity;
   readonly subject: Subject;
   /** A pattern for a part of the problem's sentence. */
-  readonly sentence: string;
+  readonly sentence: RegExp;
   /** The text after the subject's status symbol in the overviews. */
   readonly label: string;
 }
@@ -28,37 +32,62 @@ export interface Views {
   readonly page: Page;
 }
 
+const problemsTitle = pattern`┌ ${dashboardMessages.problems} ─`;
+
 /** No sentence is wrapped on a screen of this size. */
 export const dashboardSize = { columns: 240, rows: 60 };
+
+/** Matches the sentence of a problem. */
+export function matchProblem(code: keyof typeof problemTexts, values: Parameters<typeof textPattern>[1]): RegExp {
+  return textPattern(problemTexts[code].what, values);
+}
+
+function matchFailures(kind: keyof typeof causeTexts, percent: number | RegExp): RegExp {
+  const cause = textPattern(causeTexts[kind].what, { bolt: "sink" });
+  return matchProblem("SL-DOCTOR-TUPLES-FAILED", { percent, component: "numbers", cause });
+}
 
 function breakDaemon(how: string, daemon: string, node: string, label: string): Fault {
   const subject = { role: daemon.slice(0, -1), daemon, node };
   const commands = [`fault ${how} ${daemon}`];
-  return { commands, repair: "fault heal", severity: "error", subject, sentence: daemon, label };
+  return { commands, repair: "fault heal", severity: "error", subject, sentence: new RegExp(daemon), label };
 }
 
-function submit(mistake: string, severity: Severity, sentence: string, options = ""): Fault {
+function submit(mistake: string, severity: Severity, sentence: RegExp, options = ""): Fault {
   const subject = mistake === "good" ? { topology: mistake } : { topology: mistake, component: "sink" };
   const commands = [`submit --no-wait ${options} FILE ${mistake}`];
   return { commands, repair: `kill ${mistake} -w 0`, severity, subject, sentence, label: "ACTIVE" };
 }
 
 export const faults = {
-  "a bolt never acks": submit("no-ack", "error", '100% of the tuples from "numbers" .*"sink" is probably not acking'),
-  "a bolt fails every tenth tuple": submit("fails", "warning", '% of the tuples from "numbers" .*"sink" failed them'),
+  "a bolt never acks": submit("no-ack", "error", matchFailures("unacked", 100)),
+  "a bolt fails every tenth tuple": submit("fails", "warning", matchFailures("failed", /\d+/)),
   "a bolt throws": submit(
     "throws",
     "error",
-    '"sink" of topology "throws" failed .*no such table.* \\((topology.ts|Faulty.java):\\d+\\)',
+    matchProblem("SL-DOCTOR-COMPONENT-ERROR", {
+      component: "sink",
+      topology: "throws",
+      error: /.*no such table.* \((topology.ts|Faulty.java):\d+\)/,
+    }),
   ),
-  "a bolt misses a file": submit("no-file", "error", "cannot find a file .*words.txt"),
-  "an error is over": submit("once", "resolved", "had its last error .*one bad line"),
-  "a window has dropped a tuple": submit("late", "error", 'results of topology "late" may be wrong.* 1 late tuple'),
-  "there are too few slots": submit("good", "warning", "2 of 3 requested workers", "--conf topology.workers=3"),
+  "a bolt misses a file": submit("no-file", "error", matchProblem("SL-DOCTOR-FILE-MISSING", { error: /.*words\.txt/ })),
+  "an error is over": submit("once", "resolved", matchProblem("SL-DOCTOR-RECOVERED", { error: /.*one bad line/ })),
+  "a window has dropped a tuple": submit(
+    "late",
+    "error",
+    matchProblem("SL-DOCTOR-RESULTS", { topology: "late", error: /.* 1 .*tuple/ }),
+  ),
+  "there are too few slots": submit(
+    "good",
+    "warning",
+    matchProblem("SL-DOCTOR-SLOTS", { workers: 2, wanted: 3 }),
+    "--conf topology.workers=3",
+  ),
   "a topology names a wrong host": submit(
     "good",
     "error",
-    "can only run on nowhere",
+    matchProblem("SL-DOCTOR-TOPOLOGY-HOST", { host: "nowhere" }),
     "--conf storm-lab.topology.host=nowhere",
   ),
   "DRPC is killed": breakDaemon("kill", "drpc1", "node1", "DRPC"),
@@ -70,7 +99,7 @@ export const faults = {
     repair: "fault heal",
     severity: "error",
     subject: { role: "host", node: "node3" },
-    sentence: "network partition",
+    sentence: matchProblem("SL-DOCTOR-NETWORK-FAULT", { a: "node3" }),
     label: "supervisor",
   },
   "nimbus is killed": breakDaemon("kill", "nimbus1", "node1", "nimbus"),
@@ -81,7 +110,7 @@ export const faults = {
     repair: "fault heal",
     severity: "error",
     subject: { role: "zookeeper" },
-    sentence: "1 of 3 ZooKeeper servers are running",
+    sentence: matchProblem("SL-DOCTOR-ZK-MAJORITY", { running: 1, servers: 3 }),
     label: "ZooKeeper",
   },
 } satisfies Record<string, Fault>;
@@ -111,16 +140,12 @@ export async function assertShown(views: Views, fault: Omit<Fault, "commands" | 
   const { severity, subject, sentence, label } = fault;
   const mark = severityMarks[severity];
   const markedLabel = `${severity === "resolved" ? "●" : mark} ${label}`;
-  await dashboard.waitFor(
-    new RegExp(`┌ problems ─[^└]*│ ${mark} .*${sentence}.*\\n${severity === "resolved" ? "" : "│ → "}`),
-  );
+  const next = severity === "resolved" ? "" : "│ → ";
+  await dashboard.waitFor(pattern`${problemsTitle}[^└]*│ ${mark} .*${sentence}.*\n${next}`);
   await dashboard.waitFor(new RegExp(markedLabel));
   if ("component" in subject && severity !== "resolved")
     await dashboard.waitFor(new RegExp(`${mark} ${subject.component} +│`));
-  await page
-    .locator(`.problem.${severity}`, { hasText: new RegExp(sentence) })
-    .first()
-    .waitFor();
+  await page.locator(`.problem.${severity}`, { hasText: sentence }).first().waitFor();
   const place =
     "topology" in subject
       ? page.locator("tr", { hasText: subject.topology })
@@ -133,10 +158,7 @@ export async function assertShown(views: Views, fault: Omit<Fault, "commands" | 
       (problems) =>
         problems.every((each) => each.severity !== "unknown") &&
         problems.some(
-          (each) =>
-            each.severity === severity &&
-            isDeepStrictEqual(each.subject, subject) &&
-            new RegExp(sentence).test(each.what),
+          (each) => each.severity === severity && isDeepStrictEqual(each.subject, subject) && sentence.test(each.what),
         ),
     );
     assert.equal(
@@ -148,7 +170,7 @@ export async function assertShown(views: Views, fault: Omit<Fault, "commands" | 
 }
 
 export async function waitUntilHealthy(views: Views): Promise<void> {
-  await views.dashboard.waitFor(/^(?![\s\S]*┌ problems ─)[\s\S]*● DRPC/);
+  await views.dashboard.waitFor(pattern`(?<![^])(?![^]*${problemsTitle})[^]*● DRPC`);
   await views.page.locator(".problems").waitFor({ state: "detached" });
   assert.equal(await waitForProblems(views, "status", ({ length }) => length === 0), 0);
   await waitForProblems(views, "lab check", ({ length }) => length === 0);

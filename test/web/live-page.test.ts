@@ -1,9 +1,14 @@
 /** The gate's short run of the page: a real browser follows a real cluster. page.test.ts has the other views. */
+
 import assert from "node:assert/strict";
 import { it } from "node:test";
+import { clusterEventTexts } from "../../src/storm/client/ui-snapshot.ts";
 import { createClusterHome } from "../e2e/cluster-processes.ts";
-import { assertAccessible, openTab, type Page, TestBrowser, takeScreenshot, webSkipped } from "./browser.ts";
+import { textPattern } from "../kit/index.ts";
+import { assertAccessible, openTab, type Page, TestBrowser, t, takeScreenshot, webSkipped } from "./browser.ts";
 import { runSteady } from "./steady-topology.ts";
+
+const workerStarted = textPattern(clusterEventTexts["worker-started"], { address: /node\d:\d+/ });
 
 it("shows the cluster, and a killed worker's exit and restart, without a reload", { skip: webSkipped }, async () => {
   await using lab = await createClusterHome();
@@ -18,20 +23,17 @@ it("shows the cluster, and a killed worker's exit and restart, without a reload"
   // Both nimbus and ZooKeeper have a leader.
   await page.locator(".badge.good", { hasText: "leader" }).nth(1).waitFor();
   await page.getByRole("heading", { name: "node2" }).waitFor();
-  await page
-    .locator(".event", { hasText: /worker started on node\d:\d+/ })
-    .first()
-    .waitFor();
+  await page.locator(".event", { hasText: workerStarted }).first().waitFor();
   await takeScreenshot(page, "cluster");
   await assertAccessible(page);
-  const ended = page.locator(".event.bad", { hasText: "went offline" });
+  const ended = page.locator(".event.bad", { hasText: textPattern(clusterEventTexts["worker-ended"]) });
   assert.equal(await ended.count(), 0);
-  const started = await page.locator(".event", { hasText: "worker started" }).count();
+  const started = await page.locator(".event", { hasText: workerStarted }).count();
   // Start times have one-second resolution, but the replacement worker must still be recognized as new.
   await page.locator("td a", { hasText: "recorded-word-count" }).click();
-  await openTab(page, "Workers");
+  await openTab(page, t("workers"));
   await page
-    .locator("td", { hasText: /^(?:[2-9]|\d\d)s$|^\d+m / })
+    .locator("td", { hasText: /^(?:[2-9]|\d\d) ?\D$|^\d+ ?\D \d+ ?\D$/ })
     .nth(2)
     .waitFor();
   await page.goBack();
@@ -39,7 +41,7 @@ it("shows the cluster, and a killed worker's exit and restart, without a reload"
   const worker = (await lab.listProcesses()).find(({ role }) => role === "worker");
   process.kill(worker?.pid ?? 0, "SIGKILL");
   await ended.first().waitFor();
-  await page.locator(".event", { hasText: "worker started" }).nth(started).waitFor();
+  await page.locator(".event", { hasText: workerStarted }).nth(started).waitFor();
   await page.locator(".slot.used").nth(2).waitFor();
   await assertSameLoad();
 });

@@ -1,4 +1,5 @@
 /** Breaks a real cluster in many ways, while a terminal shows the dashboard and a browser the page. */
+
 import assert from "node:assert/strict";
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
@@ -6,7 +7,7 @@ import { after, before, describe, it } from "node:test";
 import { must } from "../../src/platform/base/index.ts";
 import { stepMessages } from "../../src/teaching/lab-engine/index.ts";
 import { createClusterHome } from "../e2e/cluster-processes.ts";
-import { eventually, inOrder, repositoryRoot, timeouts } from "../kit/index.ts";
+import { eventually, isSoak, pattern, repositoryRoot, runJson, timeouts } from "../kit/index.ts";
 import { openDashboard } from "../tui/dashboard-terminal.ts";
 import { assertAccessible, TestBrowser, takeScreenshot, webSkipped } from "./browser.ts";
 import {
@@ -19,6 +20,16 @@ import {
   type Views,
   waitUntilHealthy,
 } from "./five-views.ts";
+
+/** hosts/same-codes has these faults, and the views draw each like one of the others. */
+const repeatedFaults: readonly string[] = [
+  "a bolt fails every tenth tuple",
+  "a window has dropped a tuple",
+  "a topology names a wrong host",
+  "a supervisor is killed",
+  "a supervisor is paused",
+  "a ZooKeeper server is killed",
+] satisfies (keyof typeof faults)[];
 
 describe("`status`, `doctor`, `lab check`, the dashboard and the page", { skip: webSkipped }, () => {
   const resources = new AsyncDisposableStack();
@@ -39,7 +50,8 @@ describe("`status`, `doctor`, `lab check`, the dashboard and the page", { skip: 
   });
   after(() => resources.disposeAsync());
 
-  for (const [title, fault] of Object.entries(faults)) it(`agree when ${title}`, () => testFault(views, fault));
+  for (const [title, fault] of Object.entries(faults))
+    if (isSoak || !repeatedFaults.includes(title)) it(`agree when ${title}`, () => testFault(views, fault));
 
   it("still report a dropped tuple after a restart, until the suggested command acknowledges it", async () => {
     const fault = faults["a window has dropped a tuple"];
@@ -50,21 +62,21 @@ describe("`status`, `doctor`, `lab check`, the dashboard and the page", { skip: 
     await assertAccessible(views.page);
     await takeScreenshot(views.page, "problems", "seen");
     const [, command = ""] = must(/`storm-lab (get-errors .*?)`/.exec(views.dashboard.text), "the next step");
-    assert.match(await runCommand(views, command), /^Acknowledged: .* 1 late tuple/);
+    assert.match(await runCommand(views, command), / 1 .*tuple/);
     await waitUntilHealthy(views);
   });
 
   it("name the stopped daemons in lab 1, and how to start them", async () => {
     const { problem, advice } = stepMessages;
     const startAdvice = (daemon: string) =>
-      new RegExp(String.raw`${problem.en} +${daemon} .*\n +${advice.en} +\S*storm-lab\s+start\s+${daemon}`);
-    const waitForCheck = (pattern: RegExp) => {
+      pattern`${problem} +.*${daemon}.*\n +${advice} +\S*storm-lab\s+start\s+${daemon}`;
+    const waitForCheck = (expected: RegExp) => {
       const check = async () => {
         await using child = views.start(["lab", "check"]);
         await child.assertExit(8, timeouts.cluster);
-        return pattern.test(child.stdout) || undefined;
+        return expected.test(child.stdout) || undefined;
       };
-      return eventually(check, timeouts.cluster, String(pattern));
+      return eventually(check, timeouts.cluster, String(expected));
     };
     for (const line of [
       "lab start 1",
@@ -75,6 +87,7 @@ describe("`status`, `doctor`, `lab check`, the dashboard and the page", { skip: 
       await runCommand(views, line);
     await waitForCheck(startAdvice("supervisor1"));
     await runCommand(views, "stop nimbus");
-    await waitForCheck(inOrder("could not query the cluster", startAdvice("nimbus1")));
+    await waitForCheck(startAdvice("nimbus1"));
+    assert.match(JSON.stringify(await runJson(views, ["lab", "check"], 8)), /"reason":"cluster-unreachable"/);
   });
 });

@@ -1,16 +1,14 @@
 /** Tests what the pages say while they cannot see the cluster, and afterwards. */
+
 import assert from "node:assert/strict";
 import { writeFile } from "node:fs/promises";
 import { after, before, describe, it } from "node:test";
 import { emptyUiSnapshot } from "../../src/storm/client/ui-snapshot.ts";
 import { problemTexts } from "../../src/storm/health/index.ts";
-import { createPageTranslator } from "../../src/web/page/messages.ts";
 import { type ClusterHome, createClusterHome } from "../e2e/cluster-processes.ts";
 import { textPattern } from "../kit/index.ts";
-import { TestBrowser, webSkipped } from "./browser.ts";
+import { TestBrowser, t, webSkipped } from "./browser.ts";
 import { runSteady } from "./steady-topology.ts";
-
-const t = createPageTranslator("en", []);
 
 describe("a page during an outage", { skip: webSkipped }, () => {
   let lab: ClusterHome;

@@ -6,7 +6,7 @@ import assert from "node:assert/strict";
 import { join } from "node:path";
 import { topologyTabs } from "../../src/web/page/route.ts";
 import { eventually, repositoryRoot, timeouts } from "../kit/index.ts";
-import type { Page, TestBrowser } from "./browser.ts";
+import { type Page, type TestBrowser, t } from "./browser.ts";
 
 export interface Visit {
   readonly browser: TestBrowser;
@@ -63,13 +63,13 @@ export async function fillInForms(visit: Visit): Promise<void> {
     await page.locator(".question [type=submit]").click();
     return (await sent).url();
   };
-  await press("Deactivate");
+  await press(t("deactivate"));
   await waitForListed(visit, (listed) => listed?.status === "INACTIVE");
-  await press("Activate");
+  await press(t("activate"));
   await waitForListed(visit, (listed) => listed?.status === "ACTIVE");
-  assert.match(await confirm("Rebalance", { "[name=workers]": "2", "[name=wait]": "1" }), /rebalance\/1$/);
+  assert.match(await confirm(t("rebalance"), { "[name=workers]": "2", "[name=wait]": "1" }), /rebalance\/1$/);
   await waitForListed(visit, (listed) => listed?.status === "ACTIVE" && listed.num_workers === 2);
-  assert.match(await confirm("Kill", { "[name=wait]": "2" }), /kill\/2$/);
+  assert.match(await confirm(t("kill"), { "[name=wait]": "2" }), /kill\/2$/);
   await waitForListed(visit, (listed) => listed === undefined);
 }
 

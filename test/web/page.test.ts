@@ -2,15 +2,18 @@
  * Tests the page in a real browser with a real cluster. It is always up to date without a reload, in two languages, and
  * executes no untrusted content.
  */
+
 import assert from "node:assert/strict";
 import { join } from "node:path";
 import { after, before, describe, it } from "node:test";
+import { createPageTranslator } from "../../src/web/page/messages.ts";
 import { type ClusterHome, createClusterHome } from "../e2e/cluster-processes.ts";
 import { findEnglishWords } from "../kit/english-words.ts";
-import { repositoryRoot } from "../kit/index.ts";
-import { assertAccessible, openTab, TestBrowser, takeScreenshot, webSkipped } from "./browser.ts";
+import { pattern, repositoryRoot, textPattern } from "../kit/index.ts";
+import { assertAccessible, openTab, TestBrowser, t, takeScreenshot, webSkipped } from "./browser.ts";
 import { runSteady } from "./steady-topology.ts";
 
+const zh = createPageTranslator("zh");
 const hostile = join(repositoryRoot, "test", "web", "hostile-topology.ts");
 
 /** Disables animations, which take much of a core without a GPU. One test covers them. */
@@ -26,6 +29,11 @@ const visibleTextScript = `(() => {
   ]);
   return texts.join("\\n").replaceAll(/0x[0-9a-f]+/g, "");
 })()`;
+
+/** Matches the label of a bolt in the graph, with any capacity. */
+function matchBolt(id: string, executors: number, tasks: number): RegExp {
+  return textPattern(t("nodeLabel", { type: "bolt", id, executors, tasks, capacity: "{capacity}" }));
+}
 
 describe("the page", { skip: webSkipped }, () => {
   let lab: ClusterHome;
@@ -59,10 +67,10 @@ describe("the page", { skip: webSkipped }, () => {
     await page.locator(".edge.moving").first().waitFor();
     await assertChinese(".results");
     for (const [tab, ready] of [
-      ["曲线", ".curves"],
-      ["worker", "td code"],
-      ["跟踪", ".followed"],
-      ["组件", "td button"],
+      [zh("charts"), ".curves"],
+      [zh("workers"), "td code"],
+      [zh("followTuple"), ".followed"],
+      [zh("components"), "td button"],
     ] as const) {
       await openTab(page, tab);
       await assertChinese(ready);
@@ -70,17 +78,17 @@ describe("the page", { skip: webSkipped }, () => {
     await page.locator("td a", { hasText: "split" }).click();
     await assertChinese(".bars meter");
     const open = (name: string) => page.locator("nav").getByRole("link", { name }).click();
-    await open("事件");
+    await open(zh("events"));
     await assertChinese("option[value=worker-started]");
     await open("ZooKeeper");
     await assertChinese("td code", "utf");
     await open("DRPC");
-    await assertChinese("input[name=function]", "exclamation", "reach");
-    await open("日志");
+    await assertChinese("input[name=function]");
+    await open(zh("logs"));
     await assertChinese("td a", "out", "err");
     await page.getByRole("link", { name: "nimbus.log" }).click();
     await assertChinese("pre.log");
-    await open("配置");
+    await open(zh("configuration"));
     await assertChinese("td code");
   });
 
@@ -90,38 +98,41 @@ describe("the page", { skip: webSkipped }, () => {
     const page = await browser.open(url);
     await page.locator("td a", { hasText: "recorded-word-count" }).click();
     await page.locator(".edge.moving").nth(1).waitFor();
-    const rate = page.getByRole("img", { name: /^spout to split, shuffle: [1-9][\d.k]* tuples per second$/ });
-    await rate.waitFor();
+    const edge = t("edgeLabel", { from: "spout", to: "split", grouping: "shuffle", rate: "{rate}" });
+    await page.getByRole("img", { name: textPattern(edge, { rate: /[1-9][\d.k]*/ }) }).waitFor();
     await page
       .locator(".graph")
-      .getByText(/^3 executors, 3 tasks · /)
+      .getByText(pattern`^${t("nodeSize", { executors: 3, tasks: 3 })} · `)
       .first()
       .waitFor();
-    await page.getByRole("list", { name: "Legend" }).getByText("below 0.5").waitFor();
-    await assertAccessible(page);
-    await openTab(page, "Workers");
     await page
-      .getByRole("region", { name: "Workers" })
+      .getByRole("list", { name: t("legend") })
+      .getByText(t("legendGood"))
+      .waitFor();
+    await assertAccessible(page);
+    await openTab(page, t("workers"));
+    await page
+      .getByRole("region", { name: t("workers") })
       .getByText(/^node\d:\d+$/)
       .nth(2)
       .waitFor();
-    await openTab(page, "Components");
+    await openTab(page, t("components"));
     const cutOff = await page
-      .getByRole("region", { name: "Bolts" })
+      .getByRole("region", { name: t("bolts") })
       .evaluate((table) => table.scrollWidth - table.clientWidth);
     assert.equal(cutOff, 0, "the table of bolts fits into 1280 pixels");
     await assertAccessible(page);
-    await openTab(page, "Overview");
-    await page.getByRole("link", { name: /^bolt split, 3 executors, 3 tasks, capacity/ }).press("Enter");
+    await openTab(page, t("overview"));
+    await page.getByRole("link", { name: matchBolt("split", 3, 3) }).press("Enter");
     await page.getByRole("heading", { name: "recorded-word-count › split bolt" }).waitFor();
     await page.locator(".bars li").nth(2).waitFor();
     await takeScreenshot(page, "component");
     await assertAccessible(page);
-    await page.getByRole("link", { name: "Events" }).click();
-    await page.getByText("recorded-word-count was submitted").waitFor();
+    await page.getByRole("link", { name: t("events") }).click();
+    await page.getByText(t("topology-submitted", { name: "recorded-word-count" })).waitFor();
     await takeScreenshot(page, "events");
     await assertAccessible(page);
-    await page.getByRole("link", { name: "Configuration" }).click();
+    await page.getByRole("link", { name: t("configuration") }).click();
     await page.getByRole("searchbox").fill("nimbus.seeds");
     await page.getByText('["127.0.0.1"]').waitFor();
     await assertAccessible(page);
@@ -132,32 +143,32 @@ describe("the page", { skip: webSkipped }, () => {
     await using browser = await TestBrowser.launch();
     const page = await browser.open(url, still);
     await page.locator("td a", { hasText: "recorded-word-count" }).click();
-    await openTab(page, "Follow a tuple");
-    await page.getByRole("button", { name: "Start" }).click();
-    const done = page.locator(".followed li", { hasText: "Acked" }).first();
+    await openTab(page, t("followTuple"));
+    await page.getByRole("button", { name: t("followStart") }).click();
+    const done = page.locator(".followed li", { hasText: t("acked") }).first();
     await done.waitFor();
     await done.getByRole("button").click();
     await page.locator(".followed tbody tr", { hasText: "count" }).nth(1).waitFor();
     await page.locator(".followed").scrollIntoViewIfNeeded();
     await takeScreenshot(page, "tuple");
     await assertAccessible(page);
-    await page.getByRole("button", { name: "Stop" }).click();
-    await page.getByRole("button", { name: "Start" }).waitFor();
+    await page.getByRole("button", { name: t("followStop") }).click();
+    await page.getByRole("button", { name: t("followStart") }).waitFor();
   });
 
   it("switches to Chinese, dark and projector modes, keeps settings on reload, and fits a phone", async () => {
     await runSteady(lab);
     await using browser = await TestBrowser.launch();
-    const page = await browser.open(url);
+    const page = await browser.open(url, { locale: "en-US" });
     await page.getByRole("button", { name: "中文" }).click();
-    await page.getByRole("heading", { name: "节点" }).waitFor();
-    await page.getByRole("button", { name: "深色" }).click();
-    await page.getByRole("button", { name: "投影" }).click();
+    await page.getByRole("heading", { name: zh("nodes") }).waitFor();
+    await page.getByRole("button", { name: zh("dark") }).click();
+    await page.getByRole("button", { name: zh("projector") }).click();
     await page.locator(".slot.used").nth(2).waitFor();
     await takeScreenshot(page, "cluster-projector-zh");
     await assertAccessible(page);
     await page.reload();
-    await page.getByRole("heading", { name: "节点" }).waitFor();
+    await page.getByRole("heading", { name: zh("nodes") }).waitFor();
     assert.equal(await page.evaluate("document.documentElement.dataset.size"), "projector");
     assert.equal(await page.evaluate("document.documentElement.lang"), "zh-CN");
     const phone = await browser.open(url, { viewport: { width: 390, height: 844 }, locale: "zh-CN" });
@@ -174,9 +185,9 @@ describe("the page", { skip: webSkipped }, () => {
       [true, true, true],
       "the graph shows every component",
     );
-    await openTab(phone, "worker");
+    await openTab(phone, zh("workers"));
     await phone
-      .getByRole("cell", { name: /^第 1 个，共 \d+ 个$/ })
+      .getByRole("cell", { name: textPattern(zh("threadNumber", { number: 1, count: "{count}" })) })
       .first()
       .waitFor();
   });
@@ -185,7 +196,7 @@ describe("the page", { skip: webSkipped }, () => {
     await runSteady(lab);
     await using browser = await TestBrowser.launch();
     const page = await browser.open(url);
-    await page.getByRole("link", { name: "Logs" }).click();
+    await page.getByRole("link", { name: t("logs") }).click();
     await page.locator("td", { hasText: "zookeeper.out" }).nth(2).waitFor();
     await takeScreenshot(page, "logs");
     await assertAccessible(page);
@@ -216,7 +227,7 @@ describe("the page", { skip: webSkipped }, () => {
     await page.locator("pre", { hasText: '"status": "INACTIVE"' }).waitFor();
     await lab.run(["kill", "recorded-word-count", "-w", "0"]);
     await page.getByText("NodeDeleted").waitFor();
-    await page.getByText("This node does not exist.").waitFor();
+    await page.getByText(t("noZnode")).waitFor();
   });
 
   it("kills a topology only after confirmation", async () => {
@@ -224,15 +235,15 @@ describe("the page", { skip: webSkipped }, () => {
     await using browser = await TestBrowser.launch();
     const page = await browser.open(url, still);
     await page.locator("td a", { hasText: "recorded-word-count" }).click();
-    await page.getByRole("button", { name: "Kill" }).click();
-    await page.getByRole("button", { name: "Cancel" }).click();
-    await page.getByRole("button", { name: "Deactivate" }).click();
+    await page.getByRole("button", { name: t("kill") }).click();
+    await page.getByRole("button", { name: t("cancel") }).click();
+    await page.getByRole("button", { name: t("deactivate") }).click();
     await page.getByText("INACTIVE").waitFor();
-    await page.getByRole("button", { name: "Kill" }).click();
-    await page.getByRole("button", { name: "Confirm" }).click();
+    await page.getByRole("button", { name: t("kill") }).click();
+    await page.getByRole("button", { name: t("confirm") }).click();
     await page.locator(".gone").waitFor();
-    await page.getByRole("link", { name: "Cluster" }).click();
-    await page.getByText("No topologies are running.").waitFor();
+    await page.getByRole("link", { name: t("cluster") }).click();
+    await page.getByText(t("noTopologies").replaceAll("`", "")).waitFor();
   });
 
   it("calls a DRPC function and shows its result", async () => {
@@ -240,9 +251,9 @@ describe("the page", { skip: webSkipped }, () => {
     await using browser = await TestBrowser.launch();
     const page = await browser.open(url);
     await page.getByRole("link", { name: "DRPC", exact: true }).click();
-    await page.getByRole("textbox", { name: "Function" }).fill("exclamation");
-    await page.getByLabel("Arguments").fill("<b>hello</b>");
-    await page.getByRole("button", { name: "Call" }).click();
+    await page.getByRole("textbox", { name: t("function") }).fill("exclamation");
+    await page.getByLabel(t("arguments")).fill("<b>hello</b>");
+    await page.getByRole("button", { name: t("call") }).click();
     await page.getByText("<b>hello</b>!").waitFor();
     await page.getByRole("row", { name: "exclamation exclamation-drpc node1" }).waitFor();
     await takeScreenshot(page, "drpc");
@@ -262,17 +273,17 @@ describe("the page", { skip: webSkipped }, () => {
     }
     const scale = await page.evaluate<number>("document.querySelector('.graph svg').getScreenCTM().a");
     assert.ok(scale >= 0.9, `the letters have ${scale} of their size`);
-    await page.getByRole("tab", { name: "Overview" }).press("ArrowRight");
+    await page.getByRole("tab", { name: t("overview") }).press("ArrowRight");
     await page.waitForURL(/\/components$/);
     await page.reload();
     await page.locator("td a", { hasText: "PartialUniquer" }).click();
-    await page.getByText("Storm ID: bolt2").waitFor();
+    await page.getByText(`${t("stormId")} bolt2`).waitFor();
     await page.goBack();
-    await openTab(page, "Charts");
+    await openTab(page, t("charts"));
     await page.locator(".curves .legend", { hasText: "PartialUniquer" }).waitFor();
     await lab.run(["rebalance", "reach", "-w", "0", "-e", "PartialUniquer=2"]);
-    await openTab(page, "Overview");
-    await page.getByRole("link", { name: /^bolt PartialUniquer, 2 executors/ }).waitFor();
+    await openTab(page, t("overview"));
+    await page.getByRole("link", { name: matchBolt("PartialUniquer", 2, 6) }).waitFor();
     await lab.run(["kill", "reach", "-w", "0"]);
   });
 
@@ -293,12 +304,12 @@ describe("the page", { skip: webSkipped }, () => {
     assert.equal(await rows.count(), 20);
     await page.locator(".results").getByRole("checkbox").check();
     await rows.nth(29).waitFor();
-    await openTab(page, "Components");
+    await openTab(page, t("components"));
     await page.locator("td a", { hasText: "<img" }).click();
     await page.locator(".errors pre", { hasText: "<script>hacked" }).first().waitFor();
     await page.locator(".errors a").first().click();
     await page.locator("pre.log .chosen mark", { hasText: "<script>hacked" }).waitFor();
-    await page.getByRole("link", { name: "Events" }).click();
+    await page.getByRole("link", { name: t("events") }).click();
     await page.locator(".event.bad", { hasText: "<script>hacked" }).first().waitFor();
     assert.equal(await page.locator("img, .errors script, #root script").count(), 0);
     assert.equal(await page.evaluate(() => "hacked" in globalThis), false);

@@ -1,9 +1,25 @@
 /** Tests the playground in Chromium, opened as a file. It must show the runs of `storm-lab simulate`. */
+
 import assert from "node:assert/strict";
 import { readFile, writeFile } from "node:fs/promises";
 import { after, before, describe, it } from "node:test";
-import { replay } from "../../src/teaching/simulation/index.ts";
-import { createTemporaryDirectory, startStormLab, type TemporaryDirectory, timeouts } from "../kit/index.ts";
+import { createTranslator } from "../../src/platform/i18n/index.ts";
+import {
+  formatEventLine,
+  replay,
+  type SimulationEvent,
+  steppingMessages,
+} from "../../src/teaching/simulation/index.ts";
+import { messages } from "../../src/web/page/playground/messages.ts";
+import {
+  createTemporaryDirectory,
+  pattern,
+  startStormLab,
+  type TemporaryDirectory,
+  testLanguage,
+  textPattern,
+  timeouts,
+} from "../kit/index.ts";
 import { generateSeeds } from "../kit/seeds.ts";
 import { assertAccessible, type Page, TestBrowser, takeScreenshot, webSkipped } from "./browser.ts";
 import { watchFrames } from "./cost.ts";
@@ -11,12 +27,28 @@ import { watchFrames } from "./cost.ts";
 /** A virtual time by which every run has ended. */
 const end = "ms=7200000";
 
+const t = createTranslator(messages, testLanguage);
+
+/** Matches an event's sentence in the timeline, with any numbers. */
+function matchEvent(event: Partial<SimulationEvent>, language = testLanguage): RegExp {
+  const [, sentence = ""] = formatEventLine({ atMs: 0, actor: "@", ...event } as SimulationEvent, language).split("@");
+  return textPattern(sentence.trim().replaceAll(/\d+(?= |$)/g, "{number}"));
+}
+
+const flowing = matchEvent({ event: "tuples-flow", id: "{id}" });
+const leading = matchEvent({ event: "nimbus-leader" });
+const countsLost = { event: "counts-lost", words: 2, total: 2 } as const;
+const killed = { event: "fault", fault: "crash", forMs: null } as const;
+const nimbusKilled = matchEvent({ ...killed, victim: "nimbus" });
+const matchNimbus = (state: "leads" | "down") => pattern`^nimbus\d ${t(state)}`;
+const matchStep = (step: number, language = testLanguage) => textPattern(steppingMessages.place, { step }, language);
+const findVerdict = (page: Page) => page.locator(".verdict div").first();
 const press = (page: Page, name: string | RegExp) => page.getByRole("button", { name }).click();
 const readTimeline = (page: Page) => page.locator(".timeline div").allTextContents();
 
 /** Returns what `simulate --save` writes for the run that has ended on the page. */
 async function saveWithCli(page: Page): Promise<string> {
-  await page.getByText("invariants held").waitFor({ timeout: timeouts.largeCluster });
+  await findVerdict(page).waitFor({ timeout: timeouts.largeCluster });
   return `${[await page.locator("code").textContent(), ...(await readTimeline(page))].join("\n")}\n`;
 }
 
@@ -57,25 +89,28 @@ describe("the playground", { skip: webSkipped }, () => {
 
   it("lets the user inject faults, rewind, and share the run as a link", async () => {
     await using page = await browser.open(url);
-    await press(page, "Submit a word count");
-    await page.getByText("tuples are flowing").waitFor();
+    await press(page, t("submit"));
+    await page.getByText(flowing).waitFor();
     await page.locator("[data-component=sentences] q").waitFor();
     await page.locator("[data-component=count] .word", { hasText: /^the [1-9]/ }).waitFor();
-    await press(page, /^nimbus\d leader/);
-    await page.getByRole("button", { name: "Kill" }).press("Enter");
-    await page.getByRole("button", { name: /^nimbus\d down/ }).waitFor();
+    await press(page, matchNimbus("leads"));
+    await page.getByRole("button", { name: t("kill") }).press("Enter");
+    await page.getByRole("button", { name: matchNimbus("down") }).waitFor();
     await assertAccessible(page);
     await press(page, /^zk1/);
-    await page.getByLabel("The other end").selectOption("zk2");
-    await press(page, "Cut its link");
-    await page.getByText(/(?<!is )cut off from zk2/).waitFor();
-    await page.getByLabel("Speed").selectOption("4");
-    await page.getByText("gains leadership").nth(1).waitFor();
+    await page.getByLabel(t("peer")).selectOption("zk2");
+    await press(page, t("link"));
+    await page
+      .locator(".host")
+      .getByText(t("cutFrom", { hosts: "zk2" }))
+      .waitFor();
+    await page.getByLabel(t("speed")).selectOption("4");
+    await page.getByText(leading).nth(1).waitFor();
     await takeScreenshot(page, "playground");
-    await press(page, "Next event");
+    await press(page, t("step"));
     await page.waitForURL(/ms=/);
     await assertAccessible(page);
-    await press(page, "Heal all and check");
+    await press(page, t("finish"));
     const saved = await saveWithCli(page);
     const command = saved.split("\n")[0]?.match(/"[^"]*"|\S+/g) ?? [];
     await run([...command.slice(1).map((arg) => arg.replaceAll('"', "")), "--save", "run.txt"]);
@@ -83,34 +118,35 @@ describe("the playground", { skip: webSkipped }, () => {
     await using other = await browser.open(page.url());
     assert.equal(await saveWithCli(other), saved);
 
-    await page.getByText("nimbus is killed").click();
-    await page.getByText("is cut off from zk2").waitFor({ state: "detached" });
-    assert.match((await readTimeline(page)).at(-1) ?? "", /nimbus is killed/);
-    await page.getByRole("button", { name: /^nimbus\d down/ }).waitFor();
+    await page.getByText(nimbusKilled).click();
+    await page.getByText(matchEvent({ event: "fault", peer: "zk2" })).waitFor({ state: "detached" });
+    assert.match((await readTimeline(page)).at(-1) ?? "", nimbusKilled);
+    await page.getByRole("button", { name: matchNimbus("down") }).waitFor();
 
-    const earlier = (await readTimeline(page)).findLast((line) => line.includes("gains leadership")) ?? "";
+    const earlier = (await readTimeline(page)).findLast((line) => leading.test(line)) ?? "";
     await page.getByRole("log").focus();
     const ups = (await readTimeline(page)).toReversed().indexOf(earlier) + 1;
     for (let up = 0; up < ups; up++) await page.keyboard.press("ArrowUp");
     await page.keyboard.press("Enter");
-    await page.getByText("nimbus is killed").waitFor({ state: "detached" });
+    await page.getByText(nimbusKilled).waitFor({ state: "detached" });
     assert.ok((await readTimeline(page)).includes(earlier));
   });
 
   it("keeps the moment when the language changes, and continues after a rewind of the final checks", async () => {
     await using page = await browser.open(`${url}#do=1+submit,+4+kill+node2:6700&ms=9000`);
-    await page.getByText("counts are lost").waitFor();
-    await press(page, "Play");
-    await press(page, "中文");
+    const other = testLanguage === "en" ? "zh" : "en";
+    await page.getByText(matchEvent(countsLost)).waitFor();
+    await press(page, t("play"));
+    await press(page, t("otherLanguage"));
     assert.ok(Number.parseFloat((await page.locator(".clock").textContent()) ?? "") >= 9);
-    await page.getByText("计数已丢失").waitFor();
-    await page.getByRole("heading", { name: "Supervisor 及其 worker" }).waitFor();
-    await press(page, "English");
-    await press(page, "Heal all and check");
-    await page.getByText("invariants held").waitFor({ timeout: timeouts.largeCluster });
-    await page.getByText("worker is killed").click();
-    await page.getByText("invariants held").waitFor({ state: "detached" });
-    await press(page, "Submit a word count");
+    await page.getByText(matchEvent(countsLost, other)).waitFor();
+    await page.getByRole("heading", { name: messages.supervisor[other] }).waitFor();
+    await press(page, messages.otherLanguage[other]);
+    await press(page, t("finish"));
+    await findVerdict(page).waitFor({ timeout: timeouts.largeCluster });
+    await page.getByText(matchEvent({ ...killed, victim: "worker" })).click();
+    await findVerdict(page).waitFor({ state: "detached" });
+    await press(page, t("submit"));
     await page.waitForURL(({ hash }) => !hash.includes("finish"));
   });
 
@@ -118,19 +154,19 @@ describe("the playground", { skip: webSkipped }, () => {
     const phone = { locale: "zh-CN", viewport: { width: 360, height: 740 } };
     await using page = await browser.open(`${url}#scene=ack`, phone);
     for (const [scene, title] of [
-      ["Ack", "一个句子"],
-      ["选举", "三个 ZooKeeper"],
+      [messages.ack.zh, steppingMessages.ack.zh],
+      [messages.election.zh, steppingMessages.election.zh],
     ] as const) {
       await page.getByRole("link", { name: scene }).click();
-      await page.getByText(new RegExp(`${title}.*第 0 步`)).waitFor();
-      await press(page, "下一步");
-      await page.getByText("第 1 步").waitFor();
+      await page.getByText(pattern`${title}.*${matchStep(0, "zh")}`).waitFor();
+      await press(page, messages.next.zh);
+      await page.getByText(matchStep(1, "zh")).waitFor();
       await page.reload();
-      await page.getByText("第 1 步").waitFor();
+      await page.getByText(matchStep(1, "zh")).waitFor();
       await assertAccessible(page);
     }
-    await page.getByRole("link", { name: "集群" }).click();
-    await page.getByRole("button", { name: /^nimbus\d leader/ }).waitFor();
+    await page.getByRole("link", { name: messages.cluster.zh }).click();
+    await page.getByRole("button", { name: matchNimbus("leads") }).waitFor();
     assert.equal(await page.evaluate("document.documentElement.scrollWidth"), phone.viewport.width);
   });
 
@@ -144,13 +180,13 @@ describe("the playground", { skip: webSkipped }, () => {
           a && b && (a.x > b.x + b.width || b.x > a.x + a.width || a.y > b.y + b.height || b.y > a.y + a.height),
         );
     await page.locator("[data-way='zk3 zk1']").click();
-    await page.locator("[data-name=zk1]", { hasText: "votes for zk3" }).waitFor();
+    await page.locator("[data-name=zk1]", { hasText: pattern`${steppingMessages.votesFor} zk3` }).waitFor();
     await takeScreenshot(page, "playground-election");
-    await page.getByRole("link", { name: "Acks" }).click();
+    await page.getByRole("link", { name: t("ack") }).click();
     for (const [index, way] of ["spout acker", "spout split", "split acker", "split count"].entries()) {
       await page.locator(`[data-way='${way}']`).click();
       // Wait for the new step, because a click on the previous diagram would replace it.
-      await page.getByRole("heading", { name: `step ${index + 1}` }).waitFor();
+      await page.getByRole("heading", { name: matchStep(index + 1) }).waitFor();
     }
     await page.locator("[data-name=count]", { hasText: "hello 1" }).waitFor();
     await page.locator("[data-name=acker]", { hasText: "= b ^ c" }).waitFor();
@@ -161,17 +197,17 @@ describe("the playground", { skip: webSkipped }, () => {
 
   it("shows an error for an invalid link", async () => {
     await using page = await browser.open(`${url}#do=1+kill+node7`);
-    await page.getByRole("alert").getByText('cannot perform "1 kill node7"').waitFor();
+    await page.getByRole("alert").getByText("1 kill node7").waitFor();
   });
 
   it("draws a running cluster of twelve nodes", async (test) => {
     await using page = await browser.open(`${url}#nodes=12&faults=random`);
     await page.locator(".host").first().waitFor();
     const firstMs = await page.evaluate<number>("performance.now()");
-    await page.getByText("tuples are flowing").first().waitFor();
+    await page.getByText(flowing).first().waitFor();
     const frames = await watchFrames(page);
     const sinceMs = await page.evaluate<number>("performance.now()");
-    await page.getByText(/^([5-9]|\d\d)\.\d s · /).waitFor();
+    await page.getByText(pattern`^${textPattern(messages.time, { seconds: /([5-9]|\d\d)\.\d/ })}`).waitFor();
     const seconds = ((await page.evaluate<number>("performance.now()")) - sinceMs) / 1000;
     const perSecond = (await frames()).frames / seconds;
     test.diagnostic(`first picture after ${Math.round(firstMs)} ms; ${perSecond.toFixed(1)} frames a second`);
