@@ -149,7 +149,7 @@ describe("storm-lab init on a terminal", { skip: tuiSkipped }, () => {
       ]);
       await terminal.waitFor(textPattern(wizardTexts.sizesAsk));
       terminal.type(enter);
-      await terminal.waitFor(pattern`${wizardTexts.portsAsk}[^]*${wizardTexts.portsBlock}`);
+      await terminal.waitFor(pattern`${wizardTexts.portsAsk}[^]*${wizardTexts.portsFree}`);
       for (let press = 0; press < 3; press++) terminal.type(down);
       terminal.type(enter);
       await terminal.waitFor(textPattern(wizardTexts.portsTyped));

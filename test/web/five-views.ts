@@ -3,13 +3,25 @@
 import assert from "node:assert/strict";
 import { join } from "node:path";
 import { isDeepStrictEqual } from "node:util";
+import type { Language } from "../../src/platform/i18n/index.ts";
 import { problemTexts } from "../../src/storm/health/index.ts";
 import { type Severity, type Subject, severityMarks } from "../../src/storm/health/report.ts";
 import { causeTexts } from "../../src/storm/health/texts/cause-texts.ts";
 import { dashboardMessages } from "../../src/tui/dashboard/index.ts";
-import { eventually, pattern, type RunningProcess, textPattern, timeouts, waitForOutput } from "../kit/index.ts";
+import {
+  eventually,
+  pattern,
+  type RunningProcess,
+  testLanguage,
+  textPattern,
+  timeouts,
+  waitForOutput,
+} from "../kit/index.ts";
 import type { TestTerminal } from "../tui/terminal.ts";
 import type { Page } from "./browser.ts";
+
+/** Returns a pattern for a part of a problem's sentence. JSON has it in English, whatever the language of the views. */
+type Sentence = (language: Language) => RegExp;
 
 export interface Fault {
   /** The command lines that cause the fault. `FILE` stands for the faulty topology. */
@@ -18,8 +30,7 @@ export interface Fault {
   readonly repair: string;
   readonly severity: Severity;
   readonly subject: Subject;
-  /** A pattern for a part of the problem's sentence. */
-  readonly sentence: RegExp;
+  readonly sentence: Sentence;
   /** The text after the subject's status symbol in the overviews. */
   readonly label: string;
 }
@@ -38,22 +49,24 @@ const problemsTitle = pattern`┌ ${dashboardMessages.problems} ─`;
 export const dashboardSize = { columns: 240, rows: 60 };
 
 /** Matches the sentence of a problem. */
-export function matchProblem(code: keyof typeof problemTexts, values: Parameters<typeof textPattern>[1]): RegExp {
-  return textPattern(problemTexts[code].what, values);
+export function matchProblem(code: keyof typeof problemTexts, values: Parameters<typeof textPattern>[1]): Sentence {
+  return (language) => textPattern(problemTexts[code].what, values, language);
 }
 
-function matchFailures(kind: keyof typeof causeTexts, percent: number | RegExp): RegExp {
-  const cause = textPattern(causeTexts[kind].what, { bolt: "sink" });
-  return matchProblem("SL-DOCTOR-TUPLES-FAILED", { percent, component: "numbers", cause });
+function matchFailures(kind: keyof typeof causeTexts, percent: number | RegExp): Sentence {
+  return (language) => {
+    const cause = textPattern(causeTexts[kind].what, { bolt: "sink" }, language);
+    return matchProblem("SL-DOCTOR-TUPLES-FAILED", { percent, component: "numbers", cause })(language);
+  };
 }
 
 function breakDaemon(how: string, daemon: string, node: string, label: string): Fault {
   const subject = { role: daemon.slice(0, -1), daemon, node };
   const commands = [`fault ${how} ${daemon}`];
-  return { commands, repair: "fault heal", severity: "error", subject, sentence: new RegExp(daemon), label };
+  return { commands, repair: "fault heal", severity: "error", subject, sentence: () => new RegExp(daemon), label };
 }
 
-function submit(mistake: string, severity: Severity, sentence: RegExp, options = ""): Fault {
+function submit(mistake: string, severity: Severity, sentence: Sentence, options = ""): Fault {
   const subject = mistake === "good" ? { topology: mistake } : { topology: mistake, component: "sink" };
   const commands = [`submit --no-wait ${options} FILE ${mistake}`];
   return { commands, repair: `kill ${mistake} -w 0`, severity, subject, sentence, label: "ACTIVE" };
@@ -137,7 +150,8 @@ export function runCommand({ start, file }: Views, line: string): Promise<string
 
 export async function assertShown(views: Views, fault: Omit<Fault, "commands" | "repair">): Promise<void> {
   const { dashboard, page } = views;
-  const { severity, subject, sentence, label } = fault;
+  const { severity, subject, label } = fault;
+  const sentence = fault.sentence(testLanguage);
   const mark = severityMarks[severity];
   const markedLabel = `${severity === "resolved" ? "●" : mark} ${label}`;
   const next = severity === "resolved" ? "" : "│ → ";
@@ -158,7 +172,10 @@ export async function assertShown(views: Views, fault: Omit<Fault, "commands" | 
       (problems) =>
         problems.every((each) => each.severity !== "unknown") &&
         problems.some(
-          (each) => each.severity === severity && isDeepStrictEqual(each.subject, subject) && sentence.test(each.what),
+          (each) =>
+            each.severity === severity &&
+            isDeepStrictEqual(each.subject, subject) &&
+            fault.sentence("en").test(each.what),
         ),
     );
     assert.equal(
