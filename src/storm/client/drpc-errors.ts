@@ -96,7 +96,10 @@ export function withFunction(functionName: string, error: unknown): unknown {
       zh: `某个 bolt 将对 ${functionName} 的调用标记为失败，或其 tuple 已超时`,
     },
   };
-  const why = reasons[error.value.type ?? ""] ?? {
+  const { type = "", msg } = error.value;
+  // A longer message names the cause itself.
+  const hasCause = type === "FAILED_REQUEST" && msg !== "Request failed";
+  const why = (hasCause ? undefined : reasons[type]) ?? {
     en: `This is the reason that the DRPC server or the topology gave for failing the call to ${functionName}.`,
     zh: `这是 DRPC 服务器或 topology 给出的 ${functionName} 调用失败的原因`,
   };

@@ -230,6 +230,8 @@ export class ClusterState implements AsyncDisposable {
     const folder = this.#paths.errors(id, component);
     const names = await this.#znodes.listChildren(folder);
     const found = await this.#filterReadable(ErrorInfo, names, (name) => `${folder}/${name}`);
+    // A Java worker's list of errors is ephemeral, so only its last error outlives a crash.
+    if (found.size === 0) return [await this.getLastError(id, component)].filter((last) => last !== null);
     // Errors within the same second are ordered by sequence number, newest first.
     return [...found.values()].reverse().sort((a, b) => b.error_time_secs - a.error_time_secs);
   }

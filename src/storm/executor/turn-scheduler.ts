@@ -4,7 +4,7 @@
  */
 import type { Clock } from "../../runtime/index.ts";
 import type { AckBatcher } from "./ack-batcher.ts";
-import type { BoltExecutor, SpoutExecutor } from "./executor.ts";
+import type { BoltExecutor, Executor, SpoutExecutor } from "./executor.ts";
 import type { RemoteOutlet } from "./outputs.ts";
 
 /** The maximum number of tuples that an executor takes in one step. */
@@ -23,6 +23,12 @@ const sendingTurnMsMax = 0.5;
  * test's clock is frozen.
  */
 const resumesMax = 4096;
+/**
+ * A whole step of a component that blocks in each call would hold up the worker's heartbeats for minutes. So an executor
+ * gets only this long in the first steps, and in those that follow a longer one. Other steps don't read the clock.
+ */
+const slowStepMs = 100;
+const limitedStepsMax = 64;
 
 export interface TurnSchedulerOptions {
   readonly clock: Clock;
@@ -46,6 +52,8 @@ export class TurnScheduler {
   #resumes = 0;
   #ended = false;
   #stepTuples: number;
+  /** How many more steps have a time limit. */
+  #limitedSteps = limitedStepsMax;
 
   constructor(options: TurnSchedulerOptions) {
     this.#options = options;
@@ -64,6 +72,8 @@ export class TurnScheduler {
       const beforeMs = this.stepMs;
       progress = this.#stepAll();
       this.stepMs = clock.monotonicMs();
+      if (this.stepMs - beforeMs > slowStepMs) this.#limitedSteps = limitedStepsMax;
+      else if (progress && this.#limitedSteps > 0) this.#limitedSteps--;
       if (progress && this.#options.keepsStepsShort === true) this.#adaptStepSize(this.stepMs - beforeMs);
       if (this.stepMs - startMs >= (remote.sending ? sendingTurnMsMax : turnMsMax)) break;
     }
@@ -102,16 +112,20 @@ export class TurnScheduler {
     this.#stepTuples = Math.max(1, Math.min(fitting, this.#stepTuples + 1, stepTuplesMax));
   }
 
+  #enter(executor: Executor, limit: number): boolean {
+    return this.#limitedSteps > 0 ? executor.enterFor(limit, slowStepMs) : executor.enter(limit);
+  }
+
   #stepAll(): boolean {
     const { spouts, bolts, systemBolts, acks } = this.#options;
     let progress = false;
     for (let i = 0; i < spouts.length && !this.#ended; i++) {
-      if ((spouts[i] as SpoutExecutor).enter(stepTuplesMax)) progress = true;
+      if (this.#enter(spouts[i] as SpoutExecutor, stepTuplesMax)) progress = true;
     }
     for (let i = 0; i < bolts.length && !this.#ended; i++) {
       const bolt = bolts[i] as BoltExecutor;
       // Check the queue first: in a large topology most executors are idle, and entering one is more expensive.
-      if (bolt.queue.size > 0 && bolt.enter(this.#stepTuples)) progress = true;
+      if (bolt.queue.size > 0 && this.#enter(bolt, this.#stepTuples)) progress = true;
     }
     acks.flush();
     for (let i = 0; i < systemBolts.length; i++)

@@ -1,5 +1,5 @@
 /** Finds the cause of a spout's failed tuples for which there is evidence. This code is pure. */
-import type { ErrorInfo, SupervisorSummary } from "../../platform/wire/thrift/index.ts";
+import type { ErrorInfo, ExecutorSummary, SupervisorSummary } from "../../platform/wire/thrift/index.ts";
 import { isBatchCoordinatorId, isSystemId } from "../topology/topology-id.ts";
 import { type HealthFacts, isHalted, type TopologyFacts } from "./facts.ts";
 import type { causeTexts } from "./texts/cause-texts.ts";
@@ -58,14 +58,12 @@ export function findPause(
  * that the spout's counters cover.
  */
 export function findLostNode(spout: TupleCounts, topology: TopologyFacts, cluster?: HealthFacts): string | undefined {
-  const { executors, uptime_secs: ageSecs } = topology.info;
+  const { executors } = topology.info;
   // The workers of a supervisor that was only stopped or paused keep running.
   const lost = (cluster?.daemons ?? []).filter(
     (each) => each.role === "supervisor" && !isHalted(each) && (each.process === "lost" || each.responds === false),
   );
-  const hasMoved = executors.some(
-    ({ uptime_secs: secs }) => secs + sameStartSecs < ageSecs && secs < spout.seconds + windowSlackSecs,
-  );
+  const hasMoved = listRestartAges(topology).some((secs) => secs < spout.seconds + windowSlackSecs);
   const own = lost.find(({ host }) => executors.some((executor) => executor.host === host));
   return (own ?? (hasMoved ? lost[0] : undefined))?.node;
 }
@@ -138,7 +136,7 @@ function isWindowed({ id }: TupleCounts, { windowedBolts }: TopologyFacts): bool
  * two message timeouts of the restart.
  */
 function followsRestart(spout: TupleCounts, topology: TopologyFacts): boolean {
-  const restartSecs = Math.min(...topology.info.executors.map(({ uptime_secs }) => uptime_secs));
+  const restartSecs = Math.min(...topology.info.executors.map(getStartAgeSecs));
   if (spout.acked === 0 || restartSecs + sameStartSecs >= spout.seconds || !precedesFailures(restartSecs, spout))
     return false;
   const ageSecs = getFailureAgeSecs(spout);
@@ -146,10 +144,19 @@ function followsRestart(spout: TupleCounts, topology: TopologyFacts): boolean {
   return restartSecs - ageSecs <= getFailureDelaySecs(topology);
 }
 
+/** A worker that no longer reports keeps its last uptime, and would seem to have started later than the others. */
+function getStartAgeSecs({ uptime_secs, report_age_secs = 0 }: ExecutorSummary): number {
+  return uptime_secs + report_age_secs;
+}
+
+/** Returns the ages of the executors that have started well after the topology. */
+function listRestartAges({ info }: TopologyFacts): number[] {
+  return info.executors.map(getStartAgeSecs).filter((secs) => secs + sameStartSecs < info.uptime_secs);
+}
+
 /** An outage that lasts until now explains only failures that go on, and that did not mostly come before it. */
 function followsOutage(spout: TupleCounts, topology: TopologyFacts): boolean {
-  const { executors, uptime_secs: ageSecs } = topology.info;
-  const movedSecs = executors.flatMap(({ uptime_secs: secs }) => (secs + sameStartSecs < ageSecs ? secs : []));
+  const movedSecs = listRestartAges(topology);
   const outageSecs = failoverSecsMax + (movedSecs.length === 0 ? 0 : Math.min(...movedSecs));
   return !haveFailuresStopped(spout, topology) && precedesFailures(outageSecs, spout);
 }

@@ -244,7 +244,8 @@ function assembleResults(
       if (newest === undefined) return [];
       // Round to minutes, so that `watch` does not see a change every second.
       const secondsAgo = Math.max(0, Math.floor((nowMs / 1000 - newest.error_time_secs) / 60) * 60);
-      return [{ component, error: newest.error, secondsAgo }];
+      const { error, headline_zh } = newest;
+      return [{ component, error, secondsAgo, ...(headline_zh !== undefined && { headline_zh }) }];
     }),
   };
 }

@@ -100,5 +100,10 @@ export interface TopologyResults extends PublishedValues, TopologyProgress {
   readonly printed: readonly TaskOutput[];
   readonly workers: readonly { readonly host: string; readonly port: number; readonly state: WorkerState }[];
   /** The newest error of each component that has one, as nimbus has it. Its age is rounded down to minutes. */
-  readonly errors: readonly { readonly component: string; readonly error: string; readonly secondsAgo: number }[];
+  readonly errors: readonly {
+    readonly component: string;
+    readonly error: string;
+    readonly headline_zh?: string;
+    readonly secondsAgo: number;
+  }[];
 }

@@ -1,5 +1,5 @@
 /** Prepares results for display as size-limited tables, with notes that explain missing data. This code is pure. */
-import { getErrorHeadline, quoteTypedArg, truncateText } from "../../platform/base/index.ts";
+import { describeReportedError, quoteTypedArg, truncateText } from "../../platform/base/index.ts";
 import { fillStoredText, type Text, type TextKey, type TextValues } from "../../platform/i18n/index.ts";
 import { describeAge, describeScheduling, freshErrorSecs } from "../../platform/i18n/storm-texts.ts";
 import type { UiResults } from "../client/index.ts";
@@ -87,17 +87,17 @@ function listNotes(results: TopologyResults): Note[] {
     ...(cut.length === 0
       ? []
       : [{ ...listAll, en: `${cutNote.en}\n${listAll.en}`, zh: `${cutNote.zh}\n${listAll.zh}` }]),
-    ...results.errors.map(({ component, error, secondsAgo }) => {
+    ...results.errors.map(({ component, secondsAgo, ...reported }) => {
+      const { en, zh } = describeReportedError(reported);
       const age = secondsAgo === 0 ? texts.withinMinute : describeAge(secondsAgo);
-      return note("error", { component, age, error: summarizeError(error) });
+      return note("error", { component, age, error: { en: shorten(en), zh: shorten(zh) } });
     }),
     ...(results.watermarks ?? []).map((status) => ({ ...describeWatermark(status.component, status), commands: [] })),
   ];
 }
 
 /** Shortens a long headline in the middle, because the file and line are at its end. */
-function summarizeError(error: string): string {
-  const headline = getErrorHeadline(error);
+function shorten(headline: string): string {
   const half = errorCharactersMax / 2;
   return headline.length <= errorCharactersMax ? headline : `${truncateText(headline, half)}${headline.slice(-half)}`;
 }

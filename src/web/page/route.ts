@@ -18,15 +18,24 @@ export type Route =
       readonly name: string;
       /** Text whose last match is shown first. */
       readonly find?: string;
+      /** The time of the wanted match, in milliseconds since the epoch, if there may be several. */
+      readonly atMs?: number;
     }
   | { readonly view: "topology"; readonly id: string; readonly tab?: TopologyTab }
   | { readonly view: "component"; readonly id: string; readonly component: string };
 
 export function parseRoute(hash: string): Route {
   const parts = hash.replace(/^#\/?/, "").split("/").map(decodePart);
-  const [view = "", id = "", segment = "", component = "", find = ""] = parts;
+  const [view = "", id = "", segment = "", component = "", find = "", time = ""] = parts;
   if (view === "log" && (segment === "daemon" || segment === "worker") && component !== "")
-    return { view: "log", host: id, kind: segment, name: component, ...(find !== "" && { find }) };
+    return {
+      view: "log",
+      host: id,
+      kind: segment,
+      name: component,
+      ...(find !== "" && { find }),
+      ...(/^\d+$/.test(time) && { atMs: Number(time) }),
+    };
   if (view === "topology" && id !== "" && segment === "component" && component !== "")
     return { view: "component", id, component };
   const tab = topologyTabs.find((each) => each === segment);
@@ -39,8 +48,8 @@ export function parseRoute(hash: string): Route {
 
 export function formatRoute(route: Route): string {
   if (route.view === "log") {
-    const { host, kind, name, find } = route;
-    return `#/log/${[host, kind, name, ...(find ? [find] : [])].map(encodeURIComponent).join("/")}`;
+    const { host, kind, name, find, atMs } = route;
+    return `#/log/${[host, kind, name, ...(find ? [find, ...(atMs ? [atMs] : [])] : [])].map(encodeURIComponent).join("/")}`;
   }
   if (route.view === "zookeeper") return `#/zookeeper/${encodeURIComponent(route.path)}`;
   const id = "id" in route ? `/${encodeURIComponent(route.id)}` : "";

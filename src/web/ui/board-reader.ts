@@ -2,17 +2,20 @@
 import { NotAliveException } from "../../platform/wire/thrift/index.ts";
 import type { BoardLayout, UiBoard } from "../../storm/client/index.ts";
 import { boardRowsMax, buildBoard, readBoardLayout } from "../../storm/results/board/build-board.ts";
-import { ResultsClient, type ResultsClientOptions } from "../../storm/results/index.ts";
+import { ResultsClient, type ResultsClientOptions, type TopologyResults } from "../../storm/results/index.ts";
 
 /** The returned function takes the topology's name. An empty name selects the only topology. */
-export function createBoardReader(options: ResultsClientOptions): (name: string) => Promise<UiBoard> {
+export function createBoardReader(
+  options: ResultsClientOptions,
+  withNodeNames: (results: TopologyResults) => Promise<TopologyResults>,
+): (name: string) => Promise<UiBoard> {
   const { calls } = options;
   const results = new ResultsClient({ ...options, entriesMax: boardRowsMax });
   const layouts = new Map<string, BoardLayout>();
   const readBoard = async (id: string) => {
     const layout = layouts.get(id) ?? readBoardLayout(JSON.parse(await calls.getTopologyConf({ id })));
     layouts.set(id, layout);
-    return buildBoard(await results.fetchById(id), layout);
+    return buildBoard(await withNodeNames(await results.fetchById(id)), layout);
   };
   return async (name) => {
     const running = (await calls.getClusterInfo()).topologies.filter(({ status }) => status !== "KILLED");

@@ -6,13 +6,7 @@
 import { type HttpHandler, serveHttp } from "../../network/http/index.ts";
 import { createMetricsPage } from "../../network/metrics/index.ts";
 import { type RunningDaemon, type Runtime, Scope } from "../../runtime/index.ts";
-import {
-  ComponentNameCache,
-  NimbusClient,
-  type UiMember,
-  type UiNode,
-  type UiResults,
-} from "../../storm/client/index.ts";
+import { ComponentNameCache, NimbusClient, type UiMember, type UiNode } from "../../storm/client/index.ts";
 import { createUuid, openClusterState, TransactionalZnodes } from "../../storm/cluster-state/index.ts";
 import { getTransactionalSettings, getZooKeeperSettings, type StormConf } from "../../storm/conf/index.ts";
 import type { AgedHealthReport } from "../../storm/health/index.ts";
@@ -159,6 +153,7 @@ function openServices(
     pipelines ??= new loaded.PipelineReader({ runtime, nimbus: nimbus.calls, results, store });
     return pipelines;
   };
+  const withNodeNames = async (found: TopologyResults) => nameWorkers(found, await listNodeNames(runtime, settings));
   const api = new Api(runtime, {
     readZnode: (path) => znodes.read(path),
     callFunction: (name, args) => drpc.call(name, args),
@@ -170,9 +165,10 @@ function openServices(
     readTupleTrees: (topologyId) => readTrees(logs, topologyId),
     names,
     findCurves: (topology) => curves.find(topology),
+    // Omit the watermarks here, because the graph shows them.
     fetchResults: async (topologyId, rowsMax) =>
-      buildPageResults(await results.fetchById(topologyId), await listNodeNames(runtime, settings), rowsMax),
-    fetchBoard: createBoardReader({ runtime, calls: nimbus.calls, findLogDir, services }),
+      buildResultsView({ ...(await withNodeNames(await results.fetchById(topologyId))), watermarks: [] }, rowsMax),
+    fetchBoard: createBoardReader({ runtime, calls: nimbus.calls, findLogDir, services }, withNodeNames),
     displaysResources: conf.getBoolean("scheduler.display.resource"),
     fetchEnsemble: () => fetchEnsemble(getObserver(), servers),
     fetchSessions: () => fetchSessions(runtime, servers),
@@ -218,9 +214,8 @@ function parseMember(server: string, text: string | null): UiMember {
   };
 }
 
-/** Names the workers as the rest of the page does, and omits the watermarks, which the graph shows. */
-function buildPageResults(results: TopologyResults, nodes: readonly UiNode[], rowsMax: number): UiResults {
+/** Names the workers' hosts as the rest of the page does. */
+function nameWorkers(results: TopologyResults, nodes: readonly UiNode[]): TopologyResults {
   const getName = (address: string) => nodes.find(({ host }) => host === address)?.name ?? address;
-  const workers = results.workers.map((worker) => ({ ...worker, host: getName(worker.host) }));
-  return buildResultsView({ ...results, workers, watermarks: [] }, rowsMax);
+  return { ...results, workers: results.workers.map((worker) => ({ ...worker, host: getName(worker.host) })) };
 }

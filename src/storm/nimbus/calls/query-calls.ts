@@ -141,6 +141,7 @@ async function buildTopologyInfo(
     status: base.status,
     executors: locations.map(({ executor, componentId, host, port }) => {
       const heartbeat = heartbeatByExecutor.get(formatExecutor(executor));
+      const timeSecs = heartbeat?.timeSecs;
       return {
         executor_info: { task_start: executor[0], task_end: executor[1] },
         component_id: componentId,
@@ -148,6 +149,7 @@ async function buildTopologyInfo(
         port,
         uptime_secs: heartbeat?.uptimeSecs ?? 0,
         ...optionalField("stats", heartbeat?.stats),
+        ...optionalField("report_age_secs", timeSecs && Math.max(0, nowSecs(context) - timeSecs)),
       };
     }),
     errors: await readErrors(context, view, choice),

@@ -20,6 +20,8 @@ export interface ExecutorLocation {
 
 export interface ExecutorHeartbeat extends ExecutorLocation {
   readonly uptimeSecs: number;
+  /** When the worker wrote the heartbeat, in Unix seconds on its own clock. */
+  readonly timeSecs?: number;
   readonly stats: ExecutorStats;
 }
 
@@ -68,6 +70,6 @@ export async function readExecutorHeartbeats(
     );
     return heartbeat == null || found === undefined
       ? []
-      : [{ ...location, uptimeSecs: heartbeat.uptime_secs, stats: found[1] }];
+      : [{ ...location, uptimeSecs: heartbeat.uptime_secs, timeSecs: heartbeat.time_secs, stats: found[1] }];
   });
 }

@@ -9,6 +9,8 @@ import { h, mount, useEffect, useRef, useState, type View } from "../view.ts";
 type Action = "activate" | "deactivate" | "rebalance" | "kill";
 type Run = (action: Action, path: string, body?: unknown) => void;
 
+const acceptedShownMs = 10_000;
+
 interface ActionProps {
   readonly t: Translate;
   readonly page: UiTopology;
@@ -31,6 +33,11 @@ export function ActionBar({ t, page, isStale }: ActionProps): View {
   const renderButton = (action: Action, onClick: () => void) =>
     h("button", { type: "button", disabled, onClick }, t(action));
   const isAccepted = typeof outcome === "string" && outcome !== "pending";
+  useEffect(() => {
+    if (!isAccepted) return;
+    const timer = window.setTimeout(() => setOutcome(null), acceptedShownMs);
+    return () => window.clearTimeout(timer);
+  }, [outcome]);
   return h(
     "div",
     { class: "actions" },

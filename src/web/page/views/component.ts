@@ -1,8 +1,9 @@
 /** The view of one spout or bolt: its windows, streams, executors and errors. */
 
 import { describeUptime, describeWindow } from "../../../platform/i18n/storm-texts.ts";
-import type { UiComponent, UiExecutor } from "../../../storm/client/index.ts";
+import type { UiComponent, UiExecutor, UiTopology } from "../../../storm/client/index.ts";
 import { type ComponentNames, findLatencyMs, formatLatency, isHiddenId } from "../../../storm/client/ui-snapshot.ts";
+import type { DescribedProblem } from "../../../storm/health/report.ts";
 import { encodePathPart, useQuery } from "../client.ts";
 import { useComponentNames } from "../component-names.ts";
 import type { Translate } from "../messages.ts";
@@ -11,8 +12,11 @@ import { formatRoute } from "../route.ts";
 import { createNumberColumns, renderTable } from "../table.ts";
 import { h, mount, useState, type View } from "../view.ts";
 import { renderCheckbox, renderHeading } from "../widgets.ts";
+import { type Health, renderProblems, useHealth } from "./problems.ts";
+import { renderSamplingNote } from "./topology-tables.ts";
 
 const everyMs = 2000;
+const confEveryMs = 30_000;
 const soughtLengthMax = 100;
 
 export function ComponentView({
@@ -27,7 +31,13 @@ export function ComponentView({
   const names = useComponentNames(id);
   const path = `topology/${encodePathPart(id)}/component/${encodePathPart(names?.getId(component) ?? component)}?sys=true`;
   const query = useQuery<UiComponent>(names === null ? null : path, everyMs);
-  return renderPanel(t, query, (page) => names && mount(ComponentPage, { t, id, page, names }));
+  const topology = useQuery<UiTopology>(`topology/${encodePathPart(id)}`, confEveryMs).value;
+  const health = useHealth();
+  const isOwn = ({ subject }: DescribedProblem) =>
+    "component" in subject && subject.topology === topology?.name && subject.component === query.value?.id;
+  const own = { ...health, problems: health.problems.filter(isOwn), failure: null };
+  const draw = (page: UiComponent) => names && mount(ComponentPage, { t, id, page, names, topology, health: own });
+  return renderPanel(t, query, draw);
 }
 
 interface PageProps {
@@ -35,11 +45,15 @@ interface PageProps {
   readonly id: string;
   readonly page: UiComponent;
   readonly names: ComponentNames;
+  readonly topology: UiTopology | null;
+  /** What the diagnosis says about this component. */
+  readonly health: Health;
 }
 
-function ComponentPage({ t, id, page, names }: PageProps): View {
+function ComponentPage({ t, id, page, names, topology, health }: PageProps): View {
   const [withSystem, setWithSystem] = useState(false);
   const name = names.getName(page.id);
+  const silent = page.executors - page.executorStats.length;
   const isShown = ({ stream }: { readonly stream: string }) => withSystem || !isHiddenId(stream);
   return h(
     "div",
@@ -52,6 +66,9 @@ function ComponentPage({ t, id, page, names }: PageProps): View {
       h("span", { class: "note" }, page.componentType),
     ),
     name === page.id ? null : h("p", { class: "note" }, t("stormId"), " ", h("code", null, page.id)),
+    renderProblems(t, health),
+    silent > 0 ? h("p", { class: "warn" }, t("executorsSilent", { count: silent, total: page.executors })) : null,
+    topology && renderSamplingNote(t, topology),
     h("section", null, renderWindowTable(t, page)),
     h("section", null, renderHeading(t("latencies")), renderLatencyBars(t, page.executorStats)),
     h("section", null, renderExecutorTable(t, page.executorStats)),
@@ -167,7 +184,7 @@ function renderErrorList(t: Translate, id: string, { componentErrors }: UiCompon
           `${errorHost ? `${t.formatAddress(errorHost, errorPort)} · ` : ""}${t("secondsAgo", { secs: errorLapsedSecs })} `,
           errorPort === null
             ? null
-            : h("a", { href: linkToLog(errorHost, `${id}/${errorPort}/worker.log`, error) }, t("showInLog")),
+            : h("a", { href: linkToLog(errorHost, `${id}/${errorPort}/worker.log`, error, time) }, t("showInLog")),
         ),
         h(
           "pre",
@@ -179,9 +196,9 @@ function renderErrorList(t: Translate, id: string, { componentErrors }: UiCompon
   );
 }
 
-function linkToLog(host: string, name: string, error: string): string {
+function linkToLog(host: string, name: string, error: string, atMs: number): string {
   const find = [...(error.split("\n")[0] ?? "").trim()].slice(0, soughtLengthMax).join("");
-  return formatRoute({ view: "log", host, kind: "worker", name, find });
+  return formatRoute({ view: "log", host, kind: "worker", name, find, atMs });
 }
 
 function isSource(line: string): boolean {

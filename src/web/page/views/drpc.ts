@@ -1,5 +1,5 @@
 /** The view that lists the DRPC functions, and lets the user call them. */
-import { type DescribedFunction, describeFunctionServers } from "../../../storm/health/report.ts";
+import { type DescribedFunction, describeFunctionServers, isDaemonFailure } from "../../../storm/health/report.ts";
 import { call } from "../client.ts";
 import { type Failure, toFailure } from "../failure.ts";
 import type { Translate } from "../messages.ts";
@@ -7,7 +7,7 @@ import { renderFailure, renderPanel } from "../panel.ts";
 import { renderTable } from "../table.ts";
 import { h, useState, type View } from "../view.ts";
 import { renderBadge, renderHeading } from "../widgets.ts";
-import { useHealth } from "./problems.ts";
+import { renderProblems, useHealth } from "./problems.ts";
 
 interface CallRecord {
   readonly number: number;
@@ -39,6 +39,7 @@ export function DrpcView({ t }: { readonly t: Translate }): View {
   return h(
     "div",
     null,
+    renderProblems(t, { ...health, problems: health.problems.filter(isDaemonFailure), failure: null }),
     renderHeading(t("drpc")),
     h("p", { class: "note" }, t("drpcNote")),
     renderPanel(t, { ...health, value: health.drpcFunctions }, (all) => all.length > 0 && renderFunctions(t, all)),

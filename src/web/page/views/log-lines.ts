@@ -33,6 +33,27 @@ export function findMatchLine(lines: readonly LogLine[], match: LogLine): LogLin
     .sort((a, b) => measure(a) - measure(b))[0];
 }
 
+/** Every time zone is a multiple of this away from UTC. */
+const zoneStepSecs = 900;
+/** An error is reported within this time after it was logged. */
+const reportDelaySecs = 2;
+
+/**
+ * Returns the last match that was logged at about `atMs`, or else the last of all. The log's time zone is unknown, so
+ * only minutes and seconds are compared.
+ */
+export function findMatchAt<Match extends { readonly beforeString: string }>(
+  matches: readonly Match[],
+  atMs: number | undefined,
+): Match | undefined {
+  if (atMs === undefined) return matches.at(-1);
+  const isAtTime = ({ beforeString }: Match) => {
+    const [, minutes, seconds] = [...beforeString.matchAll(/\d\d:(\d\d):(\d\d)\.\d{3}/g)].at(-1) ?? [];
+    return (atMs / 1000 - 60 * Number(minutes) - Number(seconds)) % zoneStepSecs <= reportDelaySecs;
+  };
+  return matches.filter(isAtTime).at(-1) ?? matches.at(-1);
+}
+
 /** The matches have the odd indexes. */
 export function splitAtMatches(text: string, sought: string): string[] {
   return sought === "" ? [text] : text.split(new RegExp(`(${sought.replace(/[\\^$.*+?()[\]{}|]/g, "\\$&")})`, "i"));

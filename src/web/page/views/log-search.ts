@@ -9,6 +9,8 @@ import { count } from "../widgets.ts";
 /** Shows a match, given its position in bytes and the search text. */
 type Jump = (offset: number, text: string) => void;
 
+type Choice = (matches: readonly UiLogMatch[]) => UiLogMatch | undefined;
+
 type LogName = Pick<UiLog, "host" | "name" | "isDaemon">;
 
 interface Found {
@@ -21,7 +23,8 @@ interface Found {
 export interface LogSearch {
   readonly found: Found | null;
   readonly failure: Failure | null;
-  find(text: string, jumpsTo: "first" | "last"): void;
+  /** Jumps to the match that `choose` returns. Default: the first. */
+  find(text: string, choose?: Choice): void;
   findMore(): void;
 }
 
@@ -31,14 +34,14 @@ const matchesPerRequest = 1000;
 export function useLogSearch(log: LogName, jump: Jump): LogSearch {
   const [state, setState] = useState<Pick<LogSearch, "found" | "failure">>({ found: null, failure: null });
   const latest = useRef<Promise<Found>>(null);
-  const run = (before: Found, jumpsTo: "first" | "last"): void => {
+  const run = (before: Found, choose: Choice = (matches) => matches[before.matches.length]): void => {
     const search = fetchMore(log, before);
     latest.current = search;
     search.then(
       (found) => {
         if (latest.current !== search) return;
         setState({ found, failure: null });
-        const match = found.matches.at(jumpsTo === "last" ? -1 : before.matches.length);
+        const match = choose(found.matches);
         if (match !== undefined) jump(match.byteOffset, found.text);
       },
       (error: unknown) => setState({ found: null, failure: toFailure(error) }),
@@ -46,8 +49,8 @@ export function useLogSearch(log: LogName, jump: Jump): LogSearch {
   };
   return {
     ...state,
-    find: (text, jumpsTo) => run({ text, matches: [], nextByteOffset: 0 }, jumpsTo),
-    findMore: () => state.found !== null && run(state.found, "first"),
+    find: (text, choose) => run({ text, matches: [], nextByteOffset: 0 }, choose),
+    findMore: () => state.found !== null && run(state.found),
   };
 }
 

@@ -5,7 +5,7 @@ import { renderFailure, renderPanel } from "../panel.ts";
 import type { Route } from "../route.ts";
 import { h, mount, useEffect, useRef, useState, type View } from "../view.ts";
 import { count, renderHeading, search } from "../widgets.ts";
-import { findMatchLine, getLevel, type LogPlace, splitAtMatches, splitLines } from "./log-lines.ts";
+import { findMatchAt, findMatchLine, getLevel, type LogPlace, splitAtMatches, splitLines } from "./log-lines.ts";
 import { renderMatches, useLogSearch } from "./log-search.ts";
 
 const tailEveryMs = 1000;
@@ -20,7 +20,7 @@ export function LogView({
   readonly t: Translate;
   readonly route: Extract<Route, { view: "log" }>;
 }): View {
-  const { host, kind, name, find = "" } = route;
+  const { host, kind, name, find = "", atMs } = route;
   const [filter, setFilter] = useState(find);
   /** Null while the view follows the tail. */
   const [place, setPlace] = useState<LogPlace | null>(null);
@@ -33,11 +33,11 @@ export function LogView({
     setPlace({ start: Math.max(0, offset - shownBytes / 2), match: { offset, text } });
   const found = useLogSearch({ host, name, isDaemon: kind === "daemon" }, jump);
   useEffect(() => {
-    if (find !== "") found.find(find, "last");
+    if (find !== "") found.find(find, (matches) => findMatchAt(matches, atMs));
   }, []);
   const submit = (event: SubmitEvent): void => {
     event.preventDefault();
-    if (filter !== "") found.find(filter, "first");
+    if (filter !== "") found.find(filter);
   };
   return h(
     "div",

@@ -74,7 +74,8 @@ function LogTable({ t, value }: { readonly t: Translate; readonly value: LogList
         { title: t("size"), cell: ({ size }) => count(size), isNumber: true, sortBy: ({ size }) => size },
         {
           title: t("changed"),
-          cell: ({ modifiedMs }) => new Date(modifiedMs).toLocaleString("en-GB"),
+          // This locale writes dates as ISO 8601 does.
+          cell: ({ modifiedMs }) => new Date(modifiedMs).toLocaleString("sv-SE"),
           sortBy: ({ modifiedMs }) => modifiedMs,
         },
       ],

@@ -130,7 +130,7 @@ const node = memo(
         { title: host },
         new Set(daemons.map(({ node }) => node)).size === 1 ? daemons[0]?.node : t.formatAddress(host),
       ),
-      blacklisted ? renderBadge("bad", t("blacklisted")) : null,
+      blacklisted ? [renderBadge("bad", t("blacklisted")), h("p", { class: "note" }, t("blacklistedNote"))] : null,
       slotsTotal === 0 ? null : h("p", { class: "note" }, t("slotsUsed", { used: used.length, total: slotsTotal })),
       renderSlotSquares(t, slotsTotal, used),
       h(

@@ -34,6 +34,12 @@ export function renderWindowTable(
   );
 }
 
+/** Says that a Java worker counts only a sample of the tuples. */
+export function renderSamplingNote(t: Translate, { isJava, configuration }: UiTopology): View {
+  const tuples = Math.floor(1 / Number(configuration["topology.stats.sample.rate"] ?? 0.05));
+  return isJava && tuples > 1 ? h("p", { class: "note" }, t("sampled", { tuples })) : null;
+}
+
 export function renderSpoutTable(t: Translate, { id, spouts }: UiTopology, names: ComponentNames): View {
   return renderTable<UiSpoutNumbers>(
     t("spouts"),

@@ -27,6 +27,7 @@ import { explainsFailures, renderProblems, useHealth } from "./problems.ts";
 import { ResultsView } from "./results.ts";
 import {
   renderBoltTable,
+  renderSamplingNote,
   renderSpoutTable,
   renderThreadTable,
   renderWindowTable,
@@ -97,6 +98,7 @@ export function TopologyView({ t, id, tab }: TopologyProps): View {
     ],
     components: () => [
       systemBox,
+      renderSamplingNote(t, page),
       renderSpoutTable(t, page, names),
       renderBoltTable(t, page, names, withSystem),
       renderWindowTable(t, page, window, setWindow),

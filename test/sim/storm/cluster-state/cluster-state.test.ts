@@ -202,6 +202,16 @@ describe("the cluster state in ZooKeeper", () => {
     assert.equal(await fixture.finish(state.getLastError("t", "none")), null);
   });
 
+  it("lists the last error after the others have ended with a Java worker's session", async () => {
+    const fixture = new StateFixture(4);
+    const { state } = fixture.startDaemon("worker");
+    const error = { error: "no file", error_time_secs: 100 };
+    await fixture.finish(state.reportError("t", "spout", error));
+    const [name] = await fixture.listChildren("/storm/errors/t/spout");
+    await fixture.finish(fixture.raw.delete(`/storm/errors/t/spout/${name}`));
+    assert.deepEqual(await fixture.finish(state.listErrors("t", "spout")), [error]);
+  });
+
   it("skips undecodable znodes with one warning per write, and rejects them in strict mode", async () => {
     const fixture = new StateFixture(5);
     const { state } = fixture.startDaemon("s1");

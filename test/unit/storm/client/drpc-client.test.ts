@@ -1,4 +1,5 @@
 /** Tests DRPCClient: which server it calls, and how a call ends if no server answers. */
+
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { connectThrift } from "../../../../src/network/rpc/index.ts";
@@ -6,6 +7,7 @@ import type { StormLabError } from "../../../../src/platform/base/index.ts";
 import { DistributedRPCInvocations, DRPCExecutionException } from "../../../../src/platform/wire/thrift/index.ts";
 import type { Runtime } from "../../../../src/runtime/index.ts";
 import { type SimulatedProcess, SimulatedWorld } from "../../../../src/runtime/simulated/index.ts";
+import { withFunction } from "../../../../src/storm/client/drpc-errors.ts";
 import { DRPCClient } from "../../../../src/storm/client/index.ts";
 import { StormConf } from "../../../../src/storm/conf/index.ts";
 import { startDRPC } from "../../../../src/storm/drpc/index.ts";
@@ -167,4 +169,11 @@ describe("DRPCClient", () => {
     assert.ok(DRPCExecutionException.is(error), String(error));
     assert.deepEqual(error.value, { msg: "Request failed", type: "FAILED_REQUEST" });
   });
+});
+
+it("a failure that names its own cause is not also blamed on a bolt", () => {
+  const explain = (msg: string, type: "FAILED_REQUEST" | "INTERNAL_ERROR") =>
+    (withFunction("f", DRPCExecutionException.error({ msg, type })) as StormLabError).why;
+  assert.equal(explain("Request failed: the worker ended", "FAILED_REQUEST"), explain("no", "INTERNAL_ERROR"));
+  assert.notEqual(explain("Request failed", "FAILED_REQUEST"), explain("no", "INTERNAL_ERROR"));
 });

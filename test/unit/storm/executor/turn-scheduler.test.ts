@@ -30,7 +30,7 @@ function runTurn(options: { readonly sends: boolean; readonly steps: number; rea
     clock: { monotonicMs: () => nowMs, nowMs: () => 0 },
     acks: { flush: () => {} } as AckBatcher,
     spouts: [],
-    bolts: [{ enter: step, queue: { size: 1 } } as unknown as BoltExecutor],
+    bolts: [{ enter: step, enterFor: step, queue: { size: 1 } } as unknown as BoltExecutor],
     systemBolts: [],
     remote,
   });

@@ -51,6 +51,20 @@ for (const [medianSecs, kind] of [
     assert.equal(problems.find(({ code }) => code === "SL-DOCTOR-TUPLES-FAILED")?.values.kind, kind);
   });
 
+for (const [report_age_secs, kind] of [
+  [1, "restart"],
+  [280, "unknown"],
+] as const)
+  it(`the cause is "${kind}" if a worker reported a short uptime ${report_age_secs} s ago`, () => {
+    const spout = createSpout({ acked: 100, failed: 30 }, { failure_age_secs: 0 });
+    const executors = [
+      { ...spout, uptime_secs: 300 },
+      { ...createBolt(), port: 6701, uptime_secs: 20, report_age_secs },
+    ];
+    const problems = findProblems(withTopology({ executors }));
+    assert.equal(problems.find(({ code }) => code === "SL-DOCTOR-TUPLES-FAILED")?.values.kind, kind);
+  });
+
 it("a worker's own error is described in both languages", () => {
   const error = { error: "no heartbeat", headline_zh: "没有心跳", error_time_secs: nowSecs, host: "node2", port: 6700 };
   const executors = [{ ...createSpout(), port: 6701 }, silentExecutor];

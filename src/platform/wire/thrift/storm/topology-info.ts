@@ -40,6 +40,8 @@ export const ExecutorSummary = struct("ExecutorSummary", {
   port: required(4, i32),
   uptime_secs: required(5, i32),
   stats: optional(7, ExecutorStats),
+  /** storm-lab only: the seconds since the worker has reported `uptime_secs` and `stats`. */
+  report_age_secs: optional(1000, i32),
 });
 export type ExecutorSummary = TypeOf<typeof ExecutorSummary>;
 
