@@ -20,7 +20,7 @@ import {
 import type { TestTerminal } from "../tui/terminal.ts";
 import type { Page } from "./browser.ts";
 
-/** Returns a pattern for a part of a problem's sentence. JSON has it in English, whatever the language of the views. */
+/** Returns a pattern for a part of a problem's sentence. The JSON of some commands is always in English. */
 type Sentence = (language: Language) => RegExp;
 
 export interface Fault {
@@ -175,7 +175,7 @@ export async function assertShown(views: Views, fault: Omit<Fault, "commands" | 
           (each) =>
             each.severity === severity &&
             isDeepStrictEqual(each.subject, subject) &&
-            fault.sentence("en").test(each.what),
+            (["en", testLanguage] as const).some((language) => fault.sentence(language).test(each.what)),
         ),
     );
     assert.equal(
