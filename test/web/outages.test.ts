@@ -71,6 +71,19 @@ describe("a page during an outage", { skip: webSkipped }, () => {
     await lab.run(["fault", "heal"]);
   });
 
+  it("doesn't blame a new failure of the board on an outage that is over", async () => {
+    await using board = await browser.open(`${url}board`);
+    const note = board.getByText(textPattern(problemTexts["SL-DOCTOR-STOPPED"].what, { process: "nimbus1" }));
+    for (const daemon of ["nimbus1", "nimbus2"]) await lab.run(["fault", "kill", daemon]);
+    await note.waitFor();
+    await lab.run(["fault", "heal"]);
+    await board.locator(".state.current").waitFor();
+    await board.route(/storm-lab\/health/, () => {});
+    await board.route(/storm-lab\/board/, (route) => route.abort());
+    await board.locator(".state.stale").waitFor();
+    assert.equal(await note.count(), 0);
+  });
+
   it("follows the successor of a paused leader nimbus", async () => {
     await using page = await browser.open(url);
     const leader = page.locator("li:not(.stale *):has(> code[title]):has(.badge.good)", { hasText: /^node\d:/ });

@@ -21,7 +21,8 @@ export const clusterEventTexts = {
     en: "{name} was scheduled; slots added: {addedSlots}, removed: {removedSlots}",
     zh: "{name} 已调度：新增 {addedSlots} 个 slot，收回 {removedSlots} 个",
   },
-  "worker-started": { en: "{name}: worker started on {address}", zh: "{name}：{address} 上的 worker 启动" },
+  // A worker also appears when it reconnects to ZooKeeper, so this doesn't say that it has started.
+  "worker-started": { en: "{name}: worker on {address} came online", zh: "{name}：{address} 上的 worker 上线" },
   "worker-ended": { en: "{name}: worker on {address} went offline", zh: "{name}：{address} 上的 worker 离线" },
   "tuple-sampled": {
     en: "{name}: {component} emitted {values}, which is being traced",

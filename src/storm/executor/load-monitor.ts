@@ -54,7 +54,7 @@ export class LoadMonitor {
     const before = this.#cpuMs;
     this.#cpuMs = processes.getCpuMs(processes.pid);
     const hadMs = before === null || this.#cpuMs === null ? refreshMs : this.#cpuMs - before;
-    const busyMs = this.#options.turns.takeBusyMs();
+    const busyMs = this.#options.turns.takeBusyMs(hadMs);
     this.#addSample(busyMs);
     return Math.min(1, Math.min(busyMs, hadMs) / refreshMs);
   }

@@ -48,6 +48,7 @@ export class TurnScheduler {
   stepMs = 0;
   readonly #options: TurnSchedulerOptions;
   #busyMs = 0;
+  #asyncMs = 0;
   /** The number of resumes since the last turn. */
   #resumes = 0;
   #ended = false;
@@ -64,7 +65,7 @@ export class TurnScheduler {
   take(): boolean {
     const { clock, remote } = this.#options;
     const startMs = clock.monotonicMs();
-    if (this.#resumes > 0) this.#busyMs += startMs - this.stepMs;
+    if (this.#resumes > 0) this.#asyncMs += startMs - this.stepMs;
     this.#resumes = 0;
     this.stepMs = startMs;
     let progress = true;
@@ -96,10 +97,14 @@ export class TurnScheduler {
     this.#ended = true;
   }
 
-  /** Returns the time that turns have taken since the last call. */
-  takeBusyMs(): number {
-    const busyMs = this.#busyMs;
+  /**
+   * Returns the time that executors have taken since the last call. Between turns, an asynchronous call may have been
+   * working or waiting, so that time counts only as far as `cpuMs`, the CPU time of the same period, explains it.
+   */
+  takeBusyMs(cpuMs = Infinity): number {
+    const busyMs = Math.max(this.#busyMs, Math.min(this.#busyMs + this.#asyncMs, cpuMs));
     this.#busyMs = 0;
+    this.#asyncMs = 0;
     return busyMs;
   }
 

@@ -78,7 +78,8 @@ function reportFailures(
   const { info, names } = topology;
   const cause = findCause(spout, listDownstream(spout, counts), topology, outage);
   const severity = rateFailures(spout, cause, topology);
-  const percent = Math.floor(100 * getFailedShare(spout)) || "<1";
+  // 100% means that no tuple was acked.
+  const percent = Math.min(Math.round(100 * getFailedShare(spout)), spout.acked === 0 ? 100 : 99) || "<1";
   // A restarted worker's counters begin at zero, so they may not cover the window yet.
   const period = periodTexts[spout.seconds < Number(spout.window) ? ":all-time" : spout.window];
   const values = { topology: info.name, percent, failed: spout.failed, period };

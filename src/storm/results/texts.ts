@@ -45,8 +45,8 @@ export const texts = {
   },
   withinMinute: { en: "less than a minute ago", zh: "不到 1 分钟前" },
   silent: {
-    en: "No response from the worker at {workers}. Showing its last saved values.\nRun `{command}` to see its log.",
-    zh: "{workers} 上的 worker 无响应，显示的是其最后保存的值。\n运行 `{command}` 查看其日志。",
+    en: "No response from the worker at {workers}. Any values from it are the last that it saved.\nRun `{command}` to see its log.",
+    zh: "{workers} 上的 worker 无响应，来自它的值（如果有）是其最后保存的。\n运行 `{command}` 查看其日志。",
   },
   unreachable: {
     en: "Results from {workers} are missing because the supervisor there is not responding.\nRun `{command}` to see what is running.",

@@ -42,7 +42,8 @@ export function usePolling<T>(
 ): QueryResult<T> {
   const [result, setResult] = useState<QueryResult<T> & { readonly path: string | null }>({ ...noResult, path });
   useEffect(() => {
-    if (path === null) return;
+    // A result must not come back when the request is enabled again, perhaps much later.
+    if (path === null) return setResult({ ...noResult, path });
     let isOver = false;
     let timer = 0;
     const markFailed = (choose: (earlier: Failure | null) => Failure): void =>

@@ -51,8 +51,8 @@ const texts = {
   slotDead: { en: "port {port}: {name}, worker is not sending heartbeats", zh: "端口 {port}：{name}，worker 没有心跳" },
   blacklisted: { en: "blacklisted", zh: "已列入黑名单" },
   blacklistedNote: {
-    en: "After several failures here, nimbus avoids this node for a while.",
-    zh: "该节点多次出现故障，nimbus 暂时不会优先使用它。",
+    en: "It has failed several times, so nimbus uses it only if other slots are short.",
+    zh: "该节点多次出现故障，nimbus 只在其他 slot 不够时才使用它。",
   },
   zookeeper: { en: "ZooKeeper", zh: "ZooKeeper" },
   executors: { en: "Executors", zh: "executor" },
@@ -113,7 +113,7 @@ const texts = {
   inputs: { en: "Input streams", zh: "输入 stream" },
   outputs: { en: "Output streams", zh: "输出 stream" },
   stream: { en: "Stream", zh: "stream" },
-  notMeasured: { en: "not sampled, or too short to measure", zh: "未采样，或短到无法测量" },
+  notMeasured: { en: "no measurement", zh: "暂无测量值" },
   sampled: {
     en: "These counts are estimates: a Java worker samples one tuple in {tuples}, and counts it {tuples} times.",
     zh: "以下计数为估算值：Java worker 每 {tuples} 个 tuple 采样一个，并按 {tuples} 个计数。",
@@ -277,7 +277,7 @@ const chineseEvents: Readonly<Record<string, string>> = {
   "topology-status": "topology 状态变化",
   "topology-removed": "移除 topology",
   "topology-scheduled": "调度 topology",
-  "worker-started": "worker 启动",
+  "worker-started": "worker 上线",
   "worker-ended": "worker 离线",
   "tuple-sampled": "跟踪 tuple",
   error: "错误",

@@ -29,14 +29,17 @@ export function ComponentView({
   readonly component: string;
 }): View {
   const names = useComponentNames(id);
-  const path = `topology/${encodePathPart(id)}/component/${encodePathPart(names?.getId(component) ?? component)}?sys=true`;
-  const query = useQuery<UiComponent>(names === null ? null : path, everyMs);
+  const componentId = names?.getId(component) ?? component;
+  const [withSystem, setWithSystem] = useState(isHiddenId(component));
+  const path = `topology/${encodePathPart(id)}/component/${encodePathPart(componentId)}?sys=${withSystem}`;
+  const query = useQuery<UiComponent>(names === null ? null : path, everyMs, { keepsValue: true });
   const topology = useQuery<UiTopology>(`topology/${encodePathPart(id)}`, confEveryMs).value;
   const health = useHealth();
   const isOwn = ({ subject }: DescribedProblem) =>
     "component" in subject && subject.topology === topology?.name && subject.component === query.value?.id;
   const own = { ...health, problems: health.problems.filter(isOwn), failure: null };
-  const draw = (page: UiComponent) => names && mount(ComponentPage, { t, id, page, names, topology, health: own });
+  const draw = (page: UiComponent) =>
+    names && mount(ComponentPage, { t, id, page, names, topology, health: own, withSystem, setWithSystem });
   return renderPanel(t, query, draw);
 }
 
@@ -48,10 +51,12 @@ interface PageProps {
   readonly topology: UiTopology | null;
   /** What the diagnosis says about this component. */
   readonly health: Health;
+  /** True if the figures include system streams, such as a Java worker's acks. */
+  readonly withSystem: boolean;
+  readonly setWithSystem: (withSystem: boolean) => void;
 }
 
-function ComponentPage({ t, id, page, names, topology, health }: PageProps): View {
-  const [withSystem, setWithSystem] = useState(false);
+function ComponentPage({ t, id, page, names, topology, health, withSystem, setWithSystem }: PageProps): View {
   const name = names.getName(page.id);
   const silent = page.executors - page.executorStats.length;
   const isShown = ({ stream }: { readonly stream: string }) => withSystem || !isHiddenId(stream);
@@ -69,10 +74,10 @@ function ComponentPage({ t, id, page, names, topology, health }: PageProps): Vie
     renderProblems(t, health),
     silent > 0 ? h("p", { class: "warn" }, t("executorsSilent", { count: silent, total: page.executors })) : null,
     topology && renderSamplingNote(t, topology),
+    renderCheckbox(t("systemStreamsToo"), withSystem, setWithSystem),
     h("section", null, renderWindowTable(t, page)),
     h("section", null, renderHeading(t("latencies")), renderLatencyBars(t, page.executorStats)),
     h("section", null, renderExecutorTable(t, page.executorStats)),
-    renderCheckbox(t("systemStreamsToo"), withSystem, setWithSystem),
     h(
       "div",
       { class: "columns" },

@@ -103,7 +103,7 @@ export function TopologyView({ t, id, tab }: TopologyProps): View {
       renderBoltTable(t, page, names, withSystem),
       renderWindowTable(t, page, window, setWindow),
     ],
-    charts: () => mount(CurvesView, { t, id }),
+    charts: () => [renderSamplingNote(t, page), mount(CurvesView, { t, id })],
     workers: () => [
       renderWorkerTable(t, page, names),
       metrics?.threads.length ? renderThreadTable(t, metrics, names) : null,

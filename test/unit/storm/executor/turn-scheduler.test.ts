@@ -63,6 +63,25 @@ describe("a turn of the executor loop", () => {
     assert.equal(flushes, 1);
   });
 
+  it("counts the wait for an asynchronous call as busy only as far as it used the processor", () => {
+    let nowMs = 0;
+    const turns = new TurnScheduler({
+      clock: { monotonicMs: () => nowMs, nowMs: () => 0 },
+      acks: { flush: () => {} } as AckBatcher,
+      spouts: [],
+      bolts: [],
+      systemBolts: [],
+      remote: { sending: false, flush: () => {} },
+    });
+    const measure = (cpuMs: number) => {
+      nowMs += 180;
+      turns.resume({ step: () => false });
+      turns.take();
+      return turns.takeBusyMs(cpuMs);
+    };
+    assert.deepEqual([measure(3), measure(200)], [3, 180]);
+  });
+
   it("takes no step after a failure", () => {
     const { more, steps } = runTurn({ sends: false, steps: 1000, endAfter: 2 });
     assert.deepEqual([more, steps], [false, 2]);
