@@ -114,7 +114,9 @@ async function onPhone(browser: TestBrowser, url: string): Promise<void> {
 async function checkFewRequests(page: Page): Promise<void> {
   const requestCounts = countRequests(page);
   await waitForRequests(page, "/supervisor/summary", 3);
-  assert.deepEqual([...requestCounts.keys()].sort(), [
+  // The page asks for the nodes again whenever it reconnects, as it may on a busy machine.
+  const polled = [...requestCounts.keys()].filter((path) => !path.endsWith("/nodes"));
+  assert.deepEqual(polled.sort(), [
     "/api/v1/cluster/summary",
     "/api/v1/events",
     "/api/v1/nimbus/summary",

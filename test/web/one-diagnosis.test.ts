@@ -88,6 +88,6 @@ describe("`status`, `doctor`, `lab check`, the dashboard and the page", { skip: 
     await waitForCheck(startAdvice("supervisor1"));
     await runCommand(views, "stop nimbus");
     await waitForCheck(startAdvice("nimbus1"));
-    assert.match(JSON.stringify(await runJson(views, ["lab", "check"], 8)), /"reason":"cluster-unreachable"/);
+    assert.partialDeepStrictEqual(await runJson(views, ["lab", "check"], 8), { reasons: ["cluster-unreachable"] });
   });
 });
