@@ -174,7 +174,7 @@ function planMachine(
 /** Plans the cleanup of a host that was removed from the cluster. */
 async function planLeaving(context: ProvisionContext, part: ClusterPart): Promise<HostPart> {
   const planned = await planPartDown(context, part, false);
-  const why = { en: "the cluster no longer uses this machine", zh: "集群不再使用这台机器" };
+  const why = { id: "leaving", en: "the cluster no longer uses this machine", zh: "集群不再使用这台机器" };
   if (planned !== null)
     return { ...planned, actions: planned.actions.map((one) => (one.kind === "stop" ? { ...one, why } : one)) };
   return { ...part, actions: getTraits(part.spec).createsMachines ? [] : [{ kind: "left", path: part.layout.folder }] };

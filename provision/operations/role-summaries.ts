@@ -14,10 +14,22 @@ import {
 import { type ClusterLayout, listUiUrls } from "../cluster/layout.ts";
 import { describeServiceAddress } from "../cluster/service-daemons.ts";
 
-export interface RoleSummary {
+/** A line, and the figures in it. A figure is omitted if the line doesn't have it. */
+interface RoleLine {
+  readonly text: Text;
+  readonly up?: number;
+  readonly total?: number;
+  /** The number of a ZooKeeper server, or the address of a nimbus. */
+  readonly leader?: number | string;
+  readonly slots?: number;
+  readonly usedSlots?: number;
+}
+
+export interface RoleSummary extends RoleLine {
+  /** Null for a line about the whole cluster. */
+  readonly role: string | null;
   /** The severity of the role's worst problem, or null if it has none. */
   readonly severity: Severity | null;
-  readonly text: Text;
 }
 
 /**
@@ -30,14 +42,15 @@ export function summarizeRoles(
   { daemons, problems }: HealthReport,
 ): RoleSummary[] {
   if (facts.otherNimbus !== null) return [];
-  const summarize = (role: string, text: Text, isKnown = true): RoleSummary => ({
+  const summarize = (role: string, line: RoleLine, isKnown = true): RoleSummary => ({
+    role,
     severity: findSeverity(problems, { role }) ?? (isKnown ? null : "unknown"),
-    text,
+    ...line,
   });
   const count = (role: string) => daemons.filter((each) => each.role === role).length;
   const countUp = (role: string) => daemons.filter((each) => each.role === role && each.isUp).length;
   const describeAddress = (role: string, title: string, { en, zh }: Text) =>
-    countUp(role) === 0 ? [] : [summarize(role, { en: `${title}: ${en}`, zh: `${title}：${zh}` })];
+    countUp(role) === 0 ? [] : [summarize(role, { text: { en: `${title}: ${en}`, zh: `${title}：${zh}` } })];
   const drpc = {
     en: `DRPC: ${countUp("drpc")} of ${count("drpc")} up`,
     zh: `DRPC：${countUp("drpc")}/${count("drpc")} 可用`,
@@ -55,7 +68,7 @@ export function summarizeRoles(
     summarize("zookeeper", describeEnsemble(facts)),
     summarize("nimbus", describeLeader(facts), summary !== null),
     hasNone ? { ...supervisors, severity: "warning" as const } : supervisors,
-    ...(count("drpc") === 0 ? [] : [summarize("drpc", drpc)]),
+    ...(count("drpc") === 0 ? [] : [summarize("drpc", { text: drpc, up: countUp("drpc"), total: count("drpc") })]),
   ];
   if (layout === null) return [...common, ...describeHandBuilt(facts)];
   const urls = listUiUrls(layout).join("  ");
@@ -63,7 +76,7 @@ export function summarizeRoles(
     ...common,
     ...(urls === "" ? [] : describeAddress("ui", "UI", { en: urls, zh: urls })),
     ...allServices.flatMap((role) => describeAddress(role, serviceTitles[role], describeServiceAddress(layout, role))),
-    ...(processes.every(({ state }) => state === "running") ? [{ severity: null, text: running }] : []),
+    ...(processes.every(({ state }) => state === "running") ? [{ role: null, severity: null, text: running }] : []),
   ];
 }
 
@@ -74,47 +87,65 @@ function describeHandBuilt({ summary }: HealthFacts): RoleSummary[] {
     en: "processes and logs: unavailable, because storm-lab did not start this cluster",
     zh: "进程和日志：不可用，因为这个集群不是 storm-lab 启动的",
   };
-  return [...(versions === "" ? [] : [version]), unavailable].map((text) => ({ severity: "info", text }));
+  return [...(versions === "" ? [] : [version]), unavailable].map((text) => ({ role: null, severity: "info", text }));
 }
 
-function describeEnsemble({ daemons }: HealthFacts): Text {
+function describeEnsemble({ daemons }: HealthFacts): RoleLine {
   const servers = daemons.filter(({ role }) => role === "zookeeper");
   const serving = servers.filter(isServingClients).length;
   const answering = servers.filter(({ responds }) => responds).length;
   const leader = servers.findIndex(({ mode }) => mode === "leader" || mode === "standalone") + 1;
   if (leader === 0)
     return {
-      en: `ZooKeeper: no leader found (${answering} of ${servers.length} servers reachable from this machine)`,
-      zh: `ZooKeeper：未找到 leader（本机可连接 ${answering}/${servers.length} 台服务器）`,
+      text: {
+        en: `ZooKeeper: no leader found (${answering} of ${servers.length} servers reachable from this machine)`,
+        zh: `ZooKeeper：未找到 leader（本机可连接 ${answering}/${servers.length} 台服务器）`,
+      },
     };
   return {
-    en: `ZooKeeper: ${serving} of ${servers.length} up, leader: server ${leader}`,
-    zh: `ZooKeeper：${serving}/${servers.length} 可用，leader：服务器 ${leader}`,
+    text: {
+      en: `ZooKeeper: ${serving} of ${servers.length} up, leader: server ${leader}`,
+      zh: `ZooKeeper：${serving}/${servers.length} 可用，leader：服务器 ${leader}`,
+    },
+    up: serving,
+    total: servers.length,
+    leader,
   };
 }
 
-function describeLeader({ summary }: HealthFacts): Text {
+function describeLeader({ summary }: HealthFacts): RoleLine {
   const nimbuses = summary?.nimbuses ?? [];
   const leader = nimbuses.find(({ isLeader }) => isLeader);
-  if (leader === undefined) return { en: "nimbus: no leader found", zh: "nimbus：未找到 leader" };
+  if (leader === undefined) return { text: { en: "nimbus: no leader found", zh: "nimbus：未找到 leader" } };
   const others = nimbuses.length - 1;
   return {
-    en: `nimbus: ${leader.host}:${leader.port} is the leader${others === 0 ? "" : `, ${others} on standby`}`,
-    zh: `nimbus：${leader.host}:${leader.port} 是 leader${others === 0 ? "" : `，另有 ${others} 个备用`}`,
+    text: {
+      en: `nimbus: ${leader.host}:${leader.port} is the leader${others === 0 ? "" : `, ${others} on standby`}`,
+      zh: `nimbus：${leader.host}:${leader.port} 是 leader${others === 0 ? "" : `，另有 ${others} 个备用`}`,
+    },
+    leader: `${leader.host}:${leader.port}`,
   };
 }
 
 /** `all` is null if it is not known how many supervisors the cluster should have. */
-function describeSupervisors({ summary }: HealthFacts, up: number, all: number | null): Text {
+function describeSupervisors({ summary }: HealthFacts, up: number, all: number | null): RoleLine {
   if (summary === null)
     return {
-      en: "supervisors: slot usage is unknown while nimbus is unavailable",
-      zh: "supervisor：nimbus 不可用，slot 使用情况未知",
+      text: {
+        en: "supervisors: slot usage is unknown while nimbus is unavailable",
+        zh: "supervisor：nimbus 不可用，slot 使用情况未知",
+      },
     };
   const slots = summary.supervisors.reduce((sum, { num_workers }) => sum + num_workers, 0);
   const used = summary.supervisors.reduce((sum, { num_used_workers }) => sum + num_used_workers, 0);
   return {
-    en: `supervisors: ${up} ${all === null ? "registered" : `of ${all}`}, ${used} of ${slots} slots used`,
-    zh: `supervisor：${up}${all === null ? " 个" : `/${all} `}在线，已用 ${used}/${slots} 个 slot`,
+    text: {
+      en: `supervisors: ${up} ${all === null ? "registered" : `of ${all}`}, ${used} of ${slots} slots used`,
+      zh: `supervisor：${up}${all === null ? " 个" : `/${all} `}在线，已用 ${used}/${slots} 个 slot`,
+    },
+    up,
+    ...(all !== null && { total: all }),
+    slots,
+    usedSlots: used,
   };
 }

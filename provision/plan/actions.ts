@@ -31,7 +31,7 @@ export type Action =
       readonly kind: "stop";
       readonly process: ManagedProcess;
       /** Omitted when the whole cluster stops, which the plan's summary already says. */
-      readonly why?: Text | undefined;
+      readonly why?: StopReason | undefined;
       readonly isPermanent?: boolean;
       /** True if no pid file leads to the process. */
       readonly isOrphan?: boolean;
@@ -62,6 +62,11 @@ export type Action =
   | { readonly kind: "service"; readonly unit: string; readonly text: string }
   /** Reports files left on a former host that is unreachable. */
   | { readonly kind: "left"; readonly path: string };
+
+/** Why a process is stopped. JSON output has the `id`. */
+export interface StopReason extends Text {
+  readonly id: string;
+}
 
 /** The actions for one host, in order. */
 export interface HostPart extends ClusterPart {

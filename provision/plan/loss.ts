@@ -217,7 +217,13 @@ export function requireConsent(cluster: string, losses: readonly Loss[], isAccep
       zh: `${first.zh}，${accept.zh}`,
       commands: isAccepted === undefined ? [...savepoints, up] : savepoints,
     },
+
+    details: { losses: listKinds(refused) },
   });
+}
+
+function listKinds(losses: readonly Loss[]): string {
+  return [...new Set(losses.map(({ kind }) => kind))].sort().join();
 }
 
 function unknownLossError(cluster: string, losses: readonly Loss[], hasOption: boolean): StormLabError {
@@ -226,6 +232,7 @@ function unknownLossError(cluster: string, losses: readonly Loss[], hasOption: b
   const up = `storm-lab up --cluster ${cluster}`;
   const accept = hasOption ? "--accept-state-loss" : `${up} --accept-state-loss`;
   return wouldLoseStateError({
+    details: { losses: listKinds(losses) },
     what: {
       en: `nothing was changed because state may be lost: ${texts.map(({ en }) => en).join("; ")}`,
       zh: `未做任何更改，因为可能会丢失状态：${texts.map(({ zh }) => zh).join("；")}`,

@@ -12,7 +12,7 @@ import { extractNodeLayout } from "../cluster/node-part.ts";
 import { listServiceDaemons } from "../cluster/service-daemons.ts";
 import { getLocalStateFolder } from "../cluster/storm-yaml.ts";
 import type { ManagedProcess } from "../machine/managed-process.ts";
-import type { Action, Plan } from "./actions.ts";
+import type { Action, Plan, StopReason } from "./actions.ts";
 import { differsOnlyIn, findOutdatedWorkers, type ObservedWorker } from "./outdated-workers.ts";
 
 interface Orphan extends ManagedProcess {
@@ -71,7 +71,8 @@ export function planUp(
     if (daemon === undefined)
       return stopWithWorkers(observed, process, reasons.gone).map((action) => ({ ...action, isPermanent: true }));
     if (program === "other") return stopWithWorkers(observed, process, reasons.program);
-    if (replaced.includes(daemon)) return stopWithWorkers(observed, process, describeReplacement(layout, daemon));
+    if (replaced.includes(daemon))
+      return stopWithWorkers(observed, process, { id: "replaced", ...describeReplacement(layout, daemon) });
     if (observed.atOldAddress?.includes(process.id) === true) return [stop(process, reasons.address)];
     const isChanged = writes.some((write) => isAffected(daemon, write));
     const workers = observed.workers.get(process.id) ?? [];
@@ -136,6 +137,7 @@ function planWorkerUpdates(daemons: readonly Daemon[], files: readonly DesiredFi
     for (const { worker, keys } of outdated)
       stops.push(
         stop(worker, {
+          id: "outdated",
           en: `it must restart to read the new ${keys.join(", ")}`,
           zh: `需要重启才能读取新的 ${keys.join("、")}`,
         }),
@@ -284,13 +286,13 @@ export function planDown(
 }
 
 const reasons = {
-  gone: { en: "no longer needed by the cluster", zh: "集群不再需要该进程" },
-  program: { en: "replaced by this version of storm-lab", zh: "由当前版本的 storm-lab 接替" },
-  changed: { en: "its configuration has changed", zh: "配置已变更" },
-  address: { en: "its host has a new address", zh: "主机地址已变更" },
-  orphan: { en: "its supervisor is not running", zh: "所属的 supervisor 未在运行" },
-  deleted: { en: "its files were deleted", zh: "相关文件已被删除" },
-} as const satisfies Catalogue;
+  gone: { id: "gone", en: "no longer needed by the cluster", zh: "集群不再需要该进程" },
+  program: { id: "program", en: "replaced by this version of storm-lab", zh: "由当前版本的 storm-lab 接替" },
+  changed: { id: "changed", en: "its configuration has changed", zh: "配置已变更" },
+  address: { id: "address", en: "its host has a new address", zh: "主机地址已变更" },
+  orphan: { id: "orphan", en: "its supervisor is not running", zh: "所属的 supervisor 未在运行" },
+  deleted: { id: "deleted", en: "its files were deleted", zh: "相关文件已被删除" },
+} as const satisfies Record<string, StopReason>;
 
 /** Subprocesses get a step only if no daemon or worker does. Otherwise they are ended with those. */
 function stopOrphans(orphans: readonly Orphan[] = []): Action[] {
@@ -304,7 +306,7 @@ function stopOrphans(orphans: readonly Orphan[] = []): Action[] {
   }));
 }
 
-function stopWithWorkers(observed: ObservedProcesses, process: ManagedProcess, why?: Text): Action[] {
+function stopWithWorkers(observed: ObservedProcesses, process: ManagedProcess, why?: StopReason): Action[] {
   const workers = observed.workers.get(process.id) ?? [];
   const endsWorkers = process.id.startsWith("supervisor");
   return [
@@ -313,7 +315,7 @@ function stopWithWorkers(observed: ObservedProcesses, process: ManagedProcess, w
   ];
 }
 
-function stop(process: ManagedProcess, why?: Text): Action {
+function stop(process: ManagedProcess, why?: StopReason): Action {
   return { kind: "stop", process, why };
 }
 

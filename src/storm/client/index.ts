@@ -11,6 +11,7 @@ export {
   writeBlob,
 } from "./blob-store.ts";
 export { keepBlob } from "./blob-upload.ts";
+export { clusterEventTexts } from "./cluster-events.ts";
 export { benchmarkDRPC, type DRPCBenchmarkReport } from "./drpc-benchmark.ts";
 export { callFunction } from "./drpc-call.ts";
 export {

@@ -3,6 +3,7 @@
  */
 export { formatResults } from "./format.ts";
 export { ResultsClient, type ResultsClientOptions } from "./results-client.ts";
+export { texts as resultsTexts } from "./texts.ts";
 export { throttle } from "./throttle.ts";
 export type { TopologyResults } from "./types.ts";
 export { buildResultsView } from "./view.ts";

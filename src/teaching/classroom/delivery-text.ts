@@ -12,7 +12,7 @@ export interface DeliveryStatus {
   readonly isComplete: boolean;
 }
 
-const messages = {
+export const deliveryMessages = {
   complete: { en: "{who}: your teacher has received all your work.", zh: "{who}：老师已收到你的全部实验内容。" },
   sources: { en: "{who}: your teacher has received your steps and code.", zh: "{who}：老师已收到你的步骤和代码。" },
   omitted: {
@@ -69,7 +69,7 @@ export function describeDelivery(
   language: Language,
   pathsShown = 3,
 ): DeliveryStatus {
-  const t = createTranslator(messages, language);
+  const t = createTranslator(deliveryMessages, language);
   const { failure, unsentSteps, unsentFiles, skipped, omitted, lostFolders, receipts } = delivery;
   const who = formatStudent(student);
   const list = (paths: readonly string[]) =>
@@ -98,13 +98,13 @@ export function describeSignedOut(
   unsent: readonly string[],
   language: Language,
 ): DeliveryStatus {
-  const t = createTranslator(messages, language);
+  const t = createTranslator(deliveryMessages, language);
   const warning = unsent.length === 0 ? "" : t("leftBehind", { who: formatStudent(previous), labs: unsent.join(", ") });
   return { text: `${warning}${t("nobody")}`, isComplete: false };
 }
 
 export function describeReceipt({ lab, digest, files, atMs }: Receipt, language: Language): string {
-  return createTranslator(messages, language)("receipt", {
+  return createTranslator(deliveryMessages, language)("receipt", {
     code: digest.slice(0, 8),
     lab,
     files,
@@ -114,7 +114,7 @@ export function describeReceipt({ lab, digest, files, atMs }: Receipt, language:
 
 /** Returns a line for each distinct version, by lab and oldest first, with the reasons why it was kept. */
 export function describeVersions(versions: readonly Version[], language: Language): string[] {
-  const t = createTranslator(messages, language);
+  const t = createTranslator(deliveryMessages, language);
   const byLab = [...Map.groupBy(versions, ({ lab }) => lab).values()].flat();
   return [...Map.groupBy(byLab, ({ lab, digest }) => lab + digest).values()].map((same) => {
     const reasons = same.flatMap(({ checkpoint }) =>

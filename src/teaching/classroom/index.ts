@@ -19,6 +19,7 @@ export { encodeTable, formatResultsCsv, formatStepsCsv } from "./csv.ts";
 export { type Delivery, listUnsentLabs } from "./delivery.ts";
 export {
   type DeliveryStatus,
+  deliveryMessages,
   describeDelivery,
   describeReceipt,
   describeSignedOut,

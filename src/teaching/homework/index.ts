@@ -7,6 +7,7 @@ export { loadYamlLab } from "./homework-lab.ts";
 export { createLab } from "./new-lab.ts";
 export { isProgramPath, selectProgram } from "./program-files.ts";
 export { readStepRecord } from "./read-step-record.ts";
+export { explainBypassedStream } from "./record-dependence.ts";
 export {
   addLargeFiles,
   getLargeFolder,

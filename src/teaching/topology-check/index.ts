@@ -17,4 +17,5 @@ export type {
 } from "./experiments/results.ts";
 export type { ExperimentContext } from "./experiments/run-experiments.ts";
 export { isNeeded, propertyTitles } from "./findings.ts";
+export { explainHiddenDuplicates } from "./reasons.ts";
 export type { CheckReport, Finding, PropertyName } from "./report.ts";

@@ -112,7 +112,7 @@ async function takeDown(
 ): Promise<void> {
   const { formatLosses } = await import("./loss-output.ts");
   const { down, listClusterNames } = await import("../../../../provision/index.ts");
-  const { StepPrinter, showPlan } = await import("./steps.ts");
+  const { StepPrinter, showPlan, toStepsJson } = await import("./steps.ts");
   const { keepData = false, dryRun = false } = options;
   const lines = new StepPrinter(context);
   const plan = await down(provisionContext, name, options, {
@@ -134,7 +134,11 @@ async function takeDown(
     stateFiles.map(({ path, host }) => (host === null ? path : `${path} (${host})`)).join(", "),
   );
   const kept = files === "" ? "" : `${t("stateFilesStay", { files })}\n${t("stateNeedsPosition")}\n`;
-  printResult(context, { v: 1, type: "down", name, keepData, stateFiles }, `${text}\n${kept}`);
+  printResult(
+    context,
+    { v: 1, type: "down", name, keepData, stateFiles, steps: toStepsJson(plan) },
+    `${text}\n${kept}`,
+  );
 }
 
 /**

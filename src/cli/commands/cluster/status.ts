@@ -59,7 +59,7 @@ async function toJson(status: ClusterStatus): Promise<object> {
   const { toProblemJson } = await import("../../../storm/health/report.ts");
   return {
     ...status,
-    parts: status.parts.map(({ severity, text }) => ({ severity, text: text.en })),
+    parts: status.parts.map((part) => ({ ...part, text: part.text.en })),
     problems: status.problems.map(toProblemJson),
   };
 }

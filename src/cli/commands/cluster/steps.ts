@@ -28,12 +28,32 @@ export function showPlan(context: CommandContext, plan: Plan, isDryRun = false):
   ];
   const actions = steps.map(({ text }) => text);
   const { summary, losses = [] } = plan;
-  showLines(context, { summary, actions, losses, isDryRun }, lines);
+  showLines(context, { summary, actions, losses, isDryRun, steps: toStepsJson(plan) }, lines);
+}
+
+/** Returns the plan's steps as data, which a script can read without parsing their descriptions. */
+export function toStepsJson(plan: Plan): object[] {
+  return listSteps(plan).map(({ node, action }) => ({
+    node,
+    kind: action.kind === "machine" && action.isReplaced ? "replace-machine" : action.kind,
+    subjects: listSubjects(action),
+    reason: action.kind === "stop" ? action.why?.id : undefined,
+  }));
+}
+
+/** Returns the processes, the software, the unit or the path that an action affects. */
+function listSubjects(action: Plan["actions"][number]): string[] {
+  if (action.kind === "stop") return [action.process.id];
+  if (action.kind === "start") return action.daemons.map(({ id }) => id);
+  if (action.kind === "service") return [action.unit];
+  if ("set" in action) return [action.set.title];
+  return "path" in action ? [action.path] : [];
 }
 
 interface ShownPlan {
   readonly summary: Text;
   readonly actions: readonly Text[];
+  readonly steps?: readonly object[];
   /** Null if the cluster was unreachable. */
   readonly losses: readonly Loss[] | null;
   readonly isDryRun: boolean;
@@ -42,7 +62,7 @@ interface ShownPlan {
 /** Prints a plan. JSON output contains all `actions`; text output contains `lines`, which may summarize them. */
 export function showLines(
   context: CommandContext,
-  { summary, actions, losses, isDryRun }: ShownPlan,
+  { summary, actions, steps, losses, isDryRun }: ShownPlan,
   lines = actions.map((action) => action[context.globals.language]),
 ): void {
   const numbered = lines.map((line, index) => `${String(index + 1).padStart(4)}  ${line}\n`);
@@ -51,6 +71,7 @@ export function showLines(
     type: "plan",
     summary: summary.en,
     actions: actions.map(({ en }) => en),
+    steps,
     losses: toLossesJson(losses),
   };
   const { language } = context.globals;

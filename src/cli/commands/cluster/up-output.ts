@@ -35,7 +35,7 @@ import { canPrompt, canPromptAtKeyboard, confirm, needsYesError, notConfirmedErr
 import { formatForwarded, listForwardedAddresses } from "./forwarder-output.ts";
 import { formatLosses } from "./loss-output.ts";
 import { formatClusterCommand } from "./provision-context.ts";
-import { StepPrinter, showPlan } from "./steps.ts";
+import { StepPrinter, showPlan, toStepsJson } from "./steps.ts";
 
 /** Creates the prompt and progress callbacks. They can be reused for consecutive runs. */
 export function createUpCallbacks(context: CommandContext): UpCallbacks {
@@ -138,7 +138,7 @@ function printInterrupted({ interrupted, globals, stderr }: CommandContext, erro
   stderr.write(`${localize(globals.language, what)}\n${adaptAdvice(localize(globals.language, hint))}\n`);
 }
 
-function printClusterUp(context: CommandContext, { layout, forwarded, elapsedMs }: UpResult): void {
+function printClusterUp(context: CommandContext, { layout, plan, forwarded, elapsedMs }: UpResult): void {
   const seconds = elapsedMs / 1000;
   const { spec, ensemble, nodes } = layout;
   const folder = formatClusterFolder(layout);
@@ -164,6 +164,8 @@ function printClusterUp(context: CommandContext, { layout, forwarded, elapsedMs 
     ui,
     ...addresses,
     forwarded: listForwardedAddresses(forwarded),
+
+    steps: toStepsJson(plan),
   };
   const t = getCommandTranslator(context);
   const rows: ReadonlyArray<readonly [string, readonly string[]]> = [

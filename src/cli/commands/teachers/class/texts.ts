@@ -5,7 +5,7 @@ import { createAdviceTranslator } from "../../../advice.ts";
 
 export type ClassTranslator = Translator<typeof classMessages>;
 
-const classMessages = {
+export const classMessages = {
   open: {
     en: 'Class "{name}" is open, with {count|student}.\nStudents can press J in the dashboard, or run',
     zh: "课堂“{name}”已开放，共 {count} 名学生。学生可在仪表盘中按 J，或运行",

@@ -2,7 +2,7 @@
 import { type Catalogue, createTranslator } from "../../../../platform/i18n/index.ts";
 import type { CommandContext } from "../../../command.ts";
 
-const texts = {
+export const devTexts = {
   watches: {
     en: "{file} will run again whenever you save. Press Ctrl-C to exit.",
     zh: "每次保存后都会重新运行 {file}。按 Ctrl-C 退出。",
@@ -23,7 +23,7 @@ const texts = {
 } as const satisfies Catalogue;
 
 export function getDevTranslator({ globals }: CommandContext) {
-  return createTranslator(texts, globals.language);
+  return createTranslator(devTexts, globals.language);
 }
 
 /** Prints a status line. With JSON output it goes to standard error, so that standard output contains only results. */
