@@ -230,7 +230,7 @@ export const soaks: Readonly<Record<string, Soak>> = {
   "lab-targets": {
     what: "lab verify of each lab with a cluster: here, in containers and on hosts; labs 1, 2 and 6 on Apache Storm",
     kind: "hosts",
-    tests: "hosts/lab-targets",
+    tests: "hosts/lab-targets-soak",
     measure: process.env.STORM_LAB_CASES ?? "both languages",
     env: { STORM_LAB_CASES: process.env.STORM_LAB_CASES ?? "" },
   },
@@ -251,7 +251,7 @@ export const soaks: Readonly<Record<string, Soak>> = {
   "second-day": {
     what: "two word counts on hosts: reboots, new addresses, full disks, pauses, an empty node1",
     kind: "hosts",
-    tests: "hosts/second-day",
+    tests: "hosts/second-day-soak",
     measure: "seeds 1 to 3, pauses of 180 seconds",
     env: { STORM_LAB_SEEDS: "3", STORM_LAB_PAUSE_SECONDS: "180" },
   },

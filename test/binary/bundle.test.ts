@@ -3,9 +3,11 @@
 import assert from "node:assert/strict";
 import { mkdir } from "node:fs/promises";
 import { describe, it } from "node:test";
+import { commandTexts } from "../../src/cli/index.ts";
 import { must } from "../../src/platform/base/index.ts";
+import { errorLabels } from "../e2e/output-patterns.ts";
 import { assertServesDocs, docsArgs } from "../e2e/served-docs.ts";
-import { createTemporaryDirectory, startProcess, timeouts, waitForOutput } from "../kit/index.ts";
+import { createTemporaryDirectory, startProcess, textPattern, timeouts, waitForOutput } from "../kit/index.ts";
 import { binarySkipped, executable } from "./built.ts";
 
 describe("a bundle for a classroom without a network", { skip: binarySkipped }, () => {
@@ -20,8 +22,15 @@ describe("a bundle for a classroom without a network", { skip: binarySkipped }, 
     const follow = (output: string, advice: RegExp) => type(must(advice.exec(output)?.[1], `${advice} in ${output}`));
     const exported = await type(`'${executable}' bundle export 'the lab.tar'`);
     const imported = await follow(exported, /^ {2}(tar .*)/ms);
-    for (const output of [exported, imported]) assert.ok(output.split(/\d+ of \d+ MB/).length > 10, output);
-    assert.match(await follow(await type("! ./storm-lab explain nothing"), /fix {2}[^`\n]*`(.+?)`/), /SL-BUNDLE-SPACE/);
+    for (const output of [exported, imported])
+      assert.ok(
+        output.split(textPattern(commandTexts.copying, { bar: /\S*/, megabytes: /\d+/, total: /\d+/ })).length > 10,
+        output,
+      );
+    assert.match(
+      await follow(await type("! ./storm-lab explain nothing"), new RegExp(`${errorLabels.fix} {2}[^\`\n]*\`(.+?)\``)),
+      /SL-BUNDLE-SPACE/,
+    );
     assert.match(await type("./storm-lab clusters"), /course\/storm-lab' up`/);
     await follow(imported, /^ {2}(.* path add)$/m);
     assert.match(await type("storm-lab clusters"), /`storm-lab up`/);

@@ -27,5 +27,5 @@ it("a submission runs on the teacher's unpacked program, and cannot change it", 
   await run("grade", "orders", "submissions");
   const table = readFileSync(folder.join("grades/grades.csv"), "utf8");
   assert.match(table, /^ann,passed,10/m);
-  assert.match(table, /^ben,error,.*topology\.ts:2 has a syntax error/m, "the reason names the student's line");
+  assert.match(table, /^ben,error,.*topology\.ts:2 /m, "the reason names the student's line");
 });

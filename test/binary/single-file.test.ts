@@ -23,6 +23,7 @@ import {
   repositoryRoot,
   startProcess,
   type TemporaryDirectory,
+  testLanguage,
   timeouts,
   waitForOutput,
 } from "../kit/index.ts";
@@ -130,6 +131,7 @@ async function createBareMachine(): Promise<TemporaryDirectory> {
 
 function start(sandbox: TemporaryDirectory, args: readonly string[]): RunningProcess {
   const nothing = Object.fromEntries(Object.keys(process.env).map((name) => [name, undefined]));
-  const env = { ...nothing, PATH: "/nonexistent", HOME: sandbox.join("home"), TMPDIR: sandbox.join("tmp") };
+  const own = { PATH: "/nonexistent", HOME: sandbox.join("home"), TMPDIR: sandbox.join("tmp") };
+  const env = { ...nothing, ...own, STORM_LAB_LANG: testLanguage };
   return startProcess(sandbox.join("storm-lab"), args, { cwd: sandbox.path, env });
 }

@@ -49,7 +49,7 @@ test("a TypeScript worker reads its blobs, and restarts only for a blob with wor
   await writeFile(facts, "");
   await writeFile(engine.getPath("reader.mjs"), source);
   const submit = ["submit", "-c", `topology.blobstore.map=${JSON.stringify(blobMap)}`, "reader.mjs", facts];
-  assert.match(await lab.run(submit, 11), /The blob "note" .* does not exist: .*storm-lab blobstore create/);
+  assert.match(await lab.run(submit, 11), /✗ SL-\S+ .*"note".*storm-lab blobstore create/);
 
   await store("create", "note", "old");
   await store("create", "notes.zip", zipText("old"));

@@ -1,25 +1,37 @@
 /** Tests the output and the exit codes of `storm-lab check`, and that it does not change the user's files. */
+
 import assert from "node:assert/strict";
 import { existsSync } from "node:fs";
 import { readdir, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { describe, it } from "node:test";
-import type { CheckReport } from "../../src/index.ts";
-import { corpusFolder, createCheckFolder } from "./check-runs.ts";
+import { checkMessages } from "../../src/cli/index.ts";
+import { type CheckReport, propertyTitles } from "../../src/teaching/topology-check/index.ts";
+import { inOrder, testLanguage, textPattern } from "../kit/index.ts";
+import { corpusFolder, createCheckFolder, findCause } from "./check-runs.ts";
 import { assertThreeLines, starter } from "./local-runs.ts";
+import { scopePattern } from "./output-patterns.ts";
+
+/** Matches the report's line about lost tuples. */
+const nothingLost = (verdict: RegExp) =>
+  new RegExp(`${textPattern(propertyTitles["nothing-lost"]).source} *${verdict.source}`);
 
 describe("storm-lab check", () => {
   it("reports the three mistakes of the tutorial's word count, with a diagram for each", async () => {
     await using folder = await createCheckFolder();
     const { stdout } = await folder.run(8, "--seeds", "3", starter);
-    const text = stdout.replaceAll(/\s+/g, " ");
-    assert.match(text, /Each of the 2 tasks of "readfilesspout" reads the whole input/);
-    assert.match(text, /The shuffle grouping spreads tuples that belong together over the 2 tasks of "wordcountbolt"/);
-    assert.match(text, /"readfilesspout" emits without a message id, .*"splitbolt" never acks/);
+    const diagrams = stdout.match(/\S+\.svg$/gm)?.join("\n") ?? "";
+    for (const [cause, component] of [
+      ["input-read-twice", "readfilesspout"],
+      ["key-split", "wordcountbolt"],
+      ["no-message-id", "readfilesspout"],
+    ])
+      assert.match(diagrams, new RegExp(`^(?=.*${cause}).*${component}`, "m"));
+    assert.match(stdout, inOrder(/readfilesspout\W[^.。]*message\s+id/, /splitbolt\W[^.。]*ack/));
     assert.match(stdout, /readfilesspout#1.*\n.*readfilesspout#2/);
-    assert.match(stdout, /✗ +│? *lost: \[/);
+    assert.match(stdout, /✗ +│? *\S+ ?\[/);
     assert.match(stdout, /lab start groupings$/m);
-    const diagram = /^ {2}diagram +(.*key-split.*)$/m.exec(stdout)?.[1] ?? "";
+    const diagram = /^.*key-split.*$/m.exec(diagrams)?.[0] ?? "";
     assert.match(await readFile(diagram, "utf8"), /^<svg.*wordcountbolt#2/s);
   });
 
@@ -28,7 +40,7 @@ describe("storm-lab check", () => {
     const file = join(corpusFolder, "saved-totals.ts");
     assert.match(
       (await folder.run(0, "--seeds", "3", file)).stdout,
-      /nothing is lost \(at least once\) +held in \d\d runs/,
+      nothingLost(textPattern(checkMessages.holds, { runs: /\d\d/ })),
     );
     const listFindings = async (...args: string[]) => {
       const { stdout } = await folder.run(8, "--expect", "exactly-once", "--output", "json", ...args, file);
@@ -47,9 +59,11 @@ describe("storm-lab check", () => {
   it("begins a short report with the guarantee that holds and what was compared, and counts every single fault", async () => {
     await using folder = await createCheckFolder();
     const { stdout } = await folder.run(0, "--exhaustive", "--tuples", "2", join(corpusFolder, "pipeline.ts"));
-    assert.match(stdout.replaceAll(/\s+/g, " "), /^No run violated .* at-least-once\. Compared the output of "print"/);
-    assert.match(stdout, /nothing is lost \(at least once\) +held for all \d\d single faults/);
-    assert.doesNotMatch(stdout, /violated: /);
+    const verdict = textPattern(checkMessages["verdict-holds"], { expected: /.*at-least-once.*?/ });
+    const compared = textPattern(checkMessages["compared-printed"], { component: "print" });
+    assert.match(stdout, new RegExp(`^${inOrder(verdict, compared).source}`));
+    assert.match(stdout, nothingLost(textPattern(checkMessages.holdsForAll, { faults: /\d\d/ })));
+    assert.doesNotMatch(stdout, /^ *!! /m, "it draws no failing run");
   });
 
   it("compares only the named result, and is inconclusive if that result does not exist", async () => {
@@ -57,12 +71,9 @@ describe("storm-lab check", () => {
     const args = ["--seeds", "0", "--expect", "exactly-once", join(corpusFolder, "two-sinks.ts")];
     assert.match(
       (await folder.run(0, "--result", "totals", ...args)).stdout,
-      /value\s+"totals"\s+published\s+by\s+"totals"/,
+      textPattern(checkMessages["compared-published"], { name: "totals", component: "totals" }),
     );
-    assert.match(
-      (await folder.run(7, "--result", "total", ...args)).stdout,
-      /no result named "total"\. Available results: "totals"/,
-    );
+    assert.match((await folder.run(7, "--result", "total", ...args)).stdout, /\Wtotal\W[\s\S]*"totals"/);
   });
 
   it("takes the calls of a DRPC function from the command line and from a file", async () => {
@@ -72,13 +83,11 @@ describe("storm-lab check", () => {
     await writeFile(folder.directory.join("calls.txt"), "reach b\r\n\r\nreach a\r\n");
     assert.match(
       (await folder.run(0, "--seeds", "0", "--call", "reach a", file)).stdout,
-      /responses\s+to\s+the\s+DRPC\s+calls/,
+      textPattern(checkMessages["compared-answers"]),
     );
-    const { stdout } = await folder.run(8, "--seeds", "0", "--calls", "calls.txt", file, "shuffle");
-    assert.match(
-      stdout.replaceAll(/\s+/g, " "),
-      /The shuffle grouping spreads .* "[A-Z]\w+": the result for "[ab]" is "\d" instead of "\d"/,
-    );
+    const { stdout } = await folder.run(8, "--seeds", "0", "--calls", "calls.txt", "--output", "json", file, "shuffle");
+    const { component, sentence } = findCause(stdout, "key-split");
+    assert.match(sentence[testLanguage], /shuffle.*\W[A-Z]\w+\W.*"[ab]".*"\d".*"\d"/, component);
   });
 
   it("requires --yes for a topology that starts a subprocess", async () => {
@@ -118,18 +127,19 @@ describe("storm-lab check", () => {
       "0",
       "--call",
       "spent ann bo cy di",
+      "--output",
+      "json",
       join(corpusFolder, "..", "spent.ts"),
     );
-    assert.match(
-      stdout.replaceAll(/\s+/g, " "),
-      /4 partitions of "total": the result for "ann bo cy di" .* where \S*spent\.ts:\d+ change Add groupBy/,
-    );
+    const { sentence, site, advice } = findCause(stdout, "key-split");
+    for (const value of [/\b4 /, /\Wtotal\W/, /"ann bo cy di"/]) assert.match(sentence[testLanguage], value);
+    assert.match(`${site} ${advice?.[testLanguage]}`, /^\S*spent\.ts:\d+ .*groupBy/);
   });
 
   it("shows the user's own error, with its component and line", async () => {
     await using folder = await createCheckFolder();
     await folder.writeTopology('setTimeout(() => { throw new Error("no such price"); }, 5000); collector.ack(tuple);');
     const { stderr } = await folder.run(11, "topology.mjs");
-    assert.match(stderr, /component "work" \(task \d\) threw Error: no such price\n.*topology\.mjs:5:/);
+    assert.match(stderr, scopePattern("work", "\\d", "Error\\W+no such price\n.*topology\\.mjs:5:"));
   });
 });

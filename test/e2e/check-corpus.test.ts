@@ -5,12 +5,14 @@ import { join } from "node:path";
 import { describe, it } from "node:test";
 import { checkTopology } from "../../src/index.ts";
 import { assertExpectation } from "../corpus/expectation.ts";
-import { repositoryRoot } from "../kit/index.ts";
+import { isSoak, repositoryRoot } from "../kit/index.ts";
 
 const folder = join(repositoryRoot, "test", "corpus", "typescript");
 const seeds = Number(process.env.STORM_LAB_SEEDS ?? 4);
 /** A faulty topology must be detected within the default number of seeds. */
 const wrongSeedsMax = 200;
+/** A correct one already gets the faults that need no seed, so only a soak gives it more than one. */
+const correctSeeds = isSoak || process.env.STORM_LAB_SEEDS !== undefined ? seeds : 1;
 
 describe("check reports the real mistakes, and no others", () => {
   for (const file of readdirSync(folder).filter((name) => name !== "parts.ts")) {
@@ -19,7 +21,7 @@ describe("check reports the real mistakes, and no others", () => {
       const isWrong = source.includes("// check: fails");
       assertExpectation(
         source,
-        await checkTopology(join(folder, file), { seeds: isWrong ? Math.min(seeds, wrongSeedsMax) : seeds }),
+        await checkTopology(join(folder, file), { seeds: isWrong ? Math.min(seeds, wrongSeedsMax) : correctSeeds }),
       );
     });
   }

@@ -41,13 +41,13 @@ describe("check of a topology that reads Kafka", () => {
         [null, "b"],
       ],
     });
-    assert.match(report.notes[0]?.en ?? "", /the first 2 records of topic "lines"/);
+    assert.match(report.notes[0]?.en ?? "", /\b2 .*"lines".*--tuples/);
   });
 
   for (const kind of ["state", "trident-opaque"])
     it(`reports an empty topic, and gives no verdict (${kind})`, async () => {
       const { verdict, properties } = await check(kind, { topics: { lines: [] } });
       assert.equal(verdict, "unknown");
-      assert.match(properties[0]?.reason?.en ?? "", /"lines" has no records.*--topic/);
+      assert.match(properties[0]?.reason?.en ?? "", /"lines".*--topic/);
     });
 });

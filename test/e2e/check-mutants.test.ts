@@ -7,7 +7,7 @@ import { writeFile } from "node:fs/promises";
 import { describe, it } from "node:test";
 import { type CheckOptions, type CheckReport, checkTopology } from "../../src/index.ts";
 import { listMutants, listOriginals, type Program } from "../corpus/mutants.ts";
-import { createTemporaryDirectory } from "../kit/index.ts";
+import { createTemporaryDirectory, isSoak } from "../kit/index.ts";
 
 const count = Number(process.env.STORM_LAB_MUTANTS ?? 2);
 /** There are about 110 mutation sites, so the full run tries each with up to three inputs. */
@@ -22,7 +22,8 @@ const mutants = count > 100 ? sample : [...sample, ...rare];
 const tally = { fails: 0, unknown: 0, holds: 0 };
 
 describe("check blames no correct topology", () => {
-  for (const original of inputs.flatMap(listOriginals))
+  // check-corpus.test.ts has many more correct topologies.
+  for (const original of inputs.flatMap(listOriginals).slice(0, isSoak || count > 2 ? undefined : 2))
     it(original.title, async () => {
       const report = await check(original, {});
       assert.equal(report.verdict, "holds", describeReport(report));

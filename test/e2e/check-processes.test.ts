@@ -5,9 +5,10 @@ import { copyFile, mkdir, readdir, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { describe, it } from "node:test";
 import { pathToFileURL } from "node:url";
+import { checkMessages } from "../../src/cli/index.ts";
 import type { CheckReport } from "../../src/index.ts";
-import { eventually, linuxOnly, repositoryRoot, timeouts } from "../kit/index.ts";
-import { corpusFolder, createCheckFolder } from "./check-runs.ts";
+import { eventually, linuxOnly, repositoryRoot, testLanguage, textPattern, timeouts } from "../kit/index.ts";
+import { corpusFolder, createCheckFolder, findCause } from "./check-runs.ts";
 import { isAlive, listDescendants } from "./local-runs.ts";
 
 /** Starts a subprocess, which cannot be simulated. The file that it creates shows that a real worker is running. */
@@ -19,9 +20,9 @@ describe("storm-lab check on real workers", () => {
     await folder.writeTopology(`${startProgram} collector.ack(tuple);`);
     const { stdout, stderr } = await folder.run(7, "--yes", "--seed", "10", "--output", "json", "topology.mjs");
     const { engine, properties } = JSON.parse(stdout) as CheckReport;
-    assert.match(stderr, /uses external systems: process echo/);
+    assert.match(stderr, textPattern(checkMessages.outside, { outside: "process echo" }));
     assert.equal(engine, "processes");
-    assert.match(properties[2]?.reason?.en ?? "", /cannot see the result of "work"/);
+    assert.match(properties[2]?.reason?.en ?? "", /"work".*--result work/);
   });
 
   it("kills a bolt between its ack and its write", async () => {
@@ -29,11 +30,8 @@ describe("storm-lab check on real workers", () => {
     await folder.writeTopology(
       `${startProgram} collector.ack(tuple); fs.appendFileSync("sent.log", tuple.getString(0) + "\\n");`,
     );
-    const { stdout } = await folder.run(8, "--yes", "--seed", "14", "topology.mjs");
-    assert.match(
-      stdout.replaceAll(/\s+/g, " "),
-      /"work" acks a tuple before it finishes processing it, .* sent\.log is missing "\d+"/,
-    );
+    const { stdout } = await folder.run(8, "--yes", "--seed", "14", "--output", "json", "topology.mjs");
+    assert.match(findCause(stdout, "early-ack").sentence[testLanguage], /\Wwork\W.*sent\.log.*"\d+"/);
   });
 
   it("compares the file of a bolt in Python, and leaves its folder as it is", {
@@ -61,11 +59,18 @@ export default defineTopology((builder) => {
   builder.setBolt("save", new ShellBolt("python3", "-u", "save.py")).shuffleGrouping("orders");
 });`,
     );
-    const { stdout } = await folder.run(8, "--yes", "--seed", "10", "--tuples", "4", "topology.mjs");
-    assert.match(
-      stdout.replaceAll(/\s+/g, " "),
-      /The file that "save" writes is truncated on every start, .* resources\/ids\.txt is missing "1"/,
+    const { stdout } = await folder.run(
+      8,
+      "--yes",
+      "--seed",
+      "10",
+      "--tuples",
+      "4",
+      "--output",
+      "json",
+      "topology.mjs",
     );
+    assert.match(findCause(stdout, "file-overwritten").sentence[testLanguage], /\Wsave\W.*resources\/ids\.txt.*"1"/);
     assert.deepEqual((await readdir(directory.join("resources"))).sort(), ["save.py", "storm.py"]);
   });
 
@@ -90,10 +95,7 @@ describe("storm-lab check on the simulator", () => {
   it("names the line of a call that does not return", async () => {
     await using folder = await createCheckFolder();
     await folder.writeTopology("for (;;);");
-    assert.match(
-      (await folder.run(11, "topology.mjs")).stderr,
-      /SL-EXECUTOR-HANGS component "work".*topology\.mjs:5:/s,
-    );
+    assert.match((await folder.run(11, "topology.mjs")).stderr, /SL-EXECUTOR-HANGS [^\n]*\Wwork\W.*topology\.mjs:5:/s);
   });
 
   it("does not treat process.exit(0) as success", async () => {

@@ -2,13 +2,24 @@
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
+import { must } from "../../src/platform/base/index.ts";
+import type { CheckReport } from "../../src/teaching/topology-check/index.ts";
 import { createTemporaryDirectory, repositoryRoot, startStormLab, timeouts } from "../kit/index.ts";
 
 export const corpusFolder = join(repositoryRoot, "test", "corpus", "typescript");
 
+/** Returns the first finding with this cause in a report that was printed as JSON. */
+export function findCause(json: string, cause: string) {
+  const findings = (JSON.parse(json) as CheckReport).properties.flatMap((property) => property.findings);
+  return must(
+    findings.find((finding) => finding.cause === cause),
+    `${cause} in ${findings.map((each) => each.cause)}`,
+  );
+}
+
 export async function createCheckFolder() {
   const directory = await createTemporaryDirectory();
-  const env = { STORM_LAB_HOME: directory.join("home"), NO_COLOR: "1", STORM_LAB_LANG: "en" };
+  const env = { STORM_LAB_HOME: directory.join("home"), NO_COLOR: "1" };
   const start = (...args: readonly string[]) => startStormLab(["check", ...args], { cwd: directory.path, env });
   return {
     directory,

@@ -3,8 +3,9 @@ import assert from "node:assert/strict";
 import { appendFile, readFile, rm } from "node:fs/promises";
 import { describe, it } from "node:test";
 import { exitCodes } from "../../src/platform/base/index.ts";
-import { createTemporaryDirectory } from "../kit/index.ts";
-import { createComputer, runAt, serveAt } from "./class-term.ts";
+import { deliveryMessages } from "../../src/teaching/classroom/index.ts";
+import { createTemporaryDirectory, textPattern } from "../kit/index.ts";
+import { createComputer, receiptPattern, runAt, serveAt } from "./class-term.ts";
 
 describe("storm-lab lab start in a class", () => {
   it("refuses to start over in a deleted folder, restores work on another computer and after a reset, and exports it", async () => {
@@ -32,7 +33,8 @@ describe("storm-lab lab start in a class", () => {
       await read("teacher/orders/inputs/monday.txt"),
     );
     await runAt(second, "lab reset step");
-    const code = /Receipt (\w+).*before a reset/.exec(await runAt(second, "class data --versions"))?.[1];
+    const before = new RegExp(`${receiptPattern.source}.*${textPattern(deliveryMessages.replaced).source}`);
+    const code = before.exec(await runAt(second, "class data --versions"))?.[1];
     await runAt(second, `class data --restore ${code}`);
     await runAt(teacher, "grade orders --mark 1=7.5");
     await runAt(teacher, "class export --files term");

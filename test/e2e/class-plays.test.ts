@@ -2,7 +2,8 @@ import assert from "node:assert/strict";
 import { mkdir, symlink } from "node:fs/promises";
 import { join } from "node:path";
 import { describe, it } from "node:test";
-import { eventually, findFreePort, startStormLab, timeouts } from "../kit/index.ts";
+import { labMessages } from "../../src/cli/index.ts";
+import { eventually, findFreePort, startStormLab, textPattern, timeouts } from "../kit/index.ts";
 import { builtInLabs } from "../kit/labs.ts";
 import { saveSolution } from "../tui/student-edits.ts";
 import { type ClusterHome, createClusterHome } from "./cluster-processes.ts";
@@ -33,7 +34,6 @@ class Player {
   ): Promise<{ readonly code: number | null; readonly output: string }> {
     const env = {
       STORM_LAB_HOME: this.#home,
-      STORM_LAB_LANG: "en",
       HOME: this.#home,
       NO_COLOR: "1",
       STORM_LAB_PIN: "246810",
@@ -111,7 +111,7 @@ describe("a class that works through a lab", () => {
     for (const step of wordCount.steps) await playStep(players, step);
     await lab.run(["class", "broadcast", "Well", "done"]);
     // A student who has received the teacher's message has also sent all progress.
-    for (const player of players) await player.waitForNote(/Your teacher: Well done/);
+    for (const player of players) await player.waitForNote(textPattern(labMessages.teacherNow, { text: "Well done" }));
     const board = JSON.parse(await lab.run(["class", "board", "--lab", "word-count", "-o", "json"])) as {
       readonly finished: number;
       readonly students: readonly { readonly name: string; readonly cells: readonly string[] }[];
@@ -124,14 +124,14 @@ describe("a class that works through a lab", () => {
     const before = await listWorkerPids();
     assert.ok(before.length > 0);
     await lab.run(["class", "broadcast", "Watch", "the", "workers", "--fault", "kill-worker"]);
-    await players[1]?.waitForNote(/Your teacher: Watch the workers/);
+    await players[1]?.waitForNote(textPattern(labMessages.teacherNow, { text: "Watch the workers" }));
     assert.deepEqual(await listWorkerPids(), before, "who did not agree keeps the cluster as it is");
-    await players[0]?.waitForNote(/storm-lab fault kill worker` was just run/);
+    await players[0]?.waitForNote(textPattern(labMessages.faultBrought, { command: /\S*storm-lab fault kill worker/ }));
     assert.notDeepEqual(await listWorkerPids(), before);
-    assert.doesNotMatch((await players[0]?.runOk("lab", "show")) ?? "", /Your teacher/);
+    assert.doesNotMatch((await players[0]?.runOk("lab", "show")) ?? "", textPattern(labMessages.teacherNow));
 
     await lab.run(["stop"]);
     await lab.run(["class", "broadcast", "--fault", "kill-worker"]);
-    await players[0]?.waitForNote(/`storm-lab fault kill worker` .*: SL-CLUSTER-TARGET .*\bworker\b/);
+    await players[0]?.waitForNote(/storm-lab fault kill worker\W.*SL-CLUSTER-TARGET .*\bworker\b/);
   });
 });

@@ -5,8 +5,18 @@ import { watch } from "node:fs";
 import { mkdir, readdir, readFile, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { parse as parseCsv } from "csv-parse/sync";
+import { classMessages } from "../../src/cli/index.ts";
+import { deliveryMessages } from "../../src/teaching/classroom/index.ts";
 import { readZip } from "../../src/teaching/homework/index.ts";
-import { findFreePort, type RunningProcess, startStormLab, timeouts, withDeadline } from "../kit/index.ts";
+import {
+  findFreePort,
+  inOrder,
+  type RunningProcess,
+  startStormLab,
+  textPattern,
+  timeouts,
+  withDeadline,
+} from "../kit/index.ts";
 
 export interface TestComputer {
   /** The folder on this machine in which the commands run. */
@@ -14,9 +24,12 @@ export interface TestComputer {
   readonly start: (args: readonly string[], env?: Readonly<Record<string, string>>) => RunningProcess;
 }
 
+/** Matches a receipt, and captures its code. */
+export const receiptPattern = textPattern(deliveryMessages.receipt, { code: /(\w{8})/ });
+
 export async function createComputer(folder: string): Promise<TestComputer> {
   await mkdir(folder, { recursive: true });
-  const base = { STORM_LAB_HOME: join(folder, "home"), STORM_LAB_LANG: "en", STORM_LAB_CLUSTER: undefined };
+  const base = { STORM_LAB_HOME: join(folder, "home"), STORM_LAB_CLUSTER: undefined };
   return { folder, start: (args, env) => startStormLab(args, { cwd: folder, env: { ...base, ...env } }) };
 }
 
@@ -62,7 +75,10 @@ export async function playShortTerm(root: string, other: TestComputer): Promise<
   await runAt(pc, "lab start simulated --manual");
   await writeFile(await findFile(pc, "笔记.md"), "first\n");
   const outputs = [await runAt(pc, "class leave")];
-  assert.match(await runAt(other, `class join ${first.code} --number 101`, { exitCode: 2 }), /run as your code/);
+  assert.match(
+    await runAt(other, `class join ${first.code} --number 101`, { exitCode: 2 }),
+    textPattern(classMessages.unknownServer),
+  );
   await runAt(other, `class join ${first.code} --number 101 --yes`);
   assert.equal(await readFile(await findFile(other, "笔记.md"), "utf8"), "first\n");
 
@@ -76,7 +92,8 @@ export async function playShortTerm(root: string, other: TestComputer): Promise<
   const killed = withDeadline(written.promise, timeouts.command, "the upload").then(() => first.process.kill());
   await Promise.all([runAt(other, "lab show"), killed]).finally(() => watcher.close());
   await writeFile(await findFile(other, "笔记.md"), "second\r\n");
-  assert.match(await runAt(other, "lab predict 1"), /NOT received your latest steps .* and your latest files/);
+  const parts = inOrder(textPattern(deliveryMessages.steps), textPattern(deliveryMessages.files));
+  assert.match(await runAt(other, "lab predict 1"), textPattern(deliveryMessages.missing, { parts }));
 
   await using second = await serveAt(teacher, "b");
   await runAt(other, `class join ${second.code} --number 201 --name Chen --yes`, { pin: "135790" });
@@ -102,7 +119,7 @@ export async function playShortTerm(root: string, other: TestComputer): Promise<
       .map((row) => row.slice(0, 3).join());
   assert.deepEqual([await readRows("a"), await readRows("b")], [["101,韩梅梅,1", "102,李雷,"], ["201,Chen"]]);
   for (const [index, text] of ["first\n", "second\r\n", "third\n"].entries()) {
-    const [, code = ""] = /Receipt (\w{8})/.exec(outputs[index] ?? "") ?? assert.fail(outputs[index]);
+    const [, code = ""] = receiptPattern.exec(outputs[index] ?? "") ?? assert.fail(outputs[index]);
     const zip = (await readdir(versions)).find((name) => name.startsWith(code) && name.endsWith(".zip")) ?? "";
     assert.equal(new TextDecoder().decode(readZip(await readFile(join(versions, zip)), zip).get("笔记.md")), text);
   }

@@ -1,11 +1,13 @@
 import assert from "node:assert/strict";
 import { readdir } from "node:fs/promises";
 import { after, describe, it } from "node:test";
+import { classMessages } from "../../src/cli/index.ts";
 import { exitCodes } from "../../src/platform/base/index.ts";
 import { createRealRuntime } from "../../src/runtime/index.ts";
 import { createZeromqLinks } from "../../src/storm/transport/index.ts";
 import { joinClass, lookUpStudent, parseClassAddress } from "../../src/teaching/classroom/index.ts";
-import { createTemporaryDirectory, timeouts, withDeadline } from "../kit/index.ts";
+import { stepMessages } from "../../src/teaching/lab-engine/index.ts";
+import { createTemporaryDirectory, inOrder, textPattern, timeouts, withDeadline } from "../kit/index.ts";
 import { createComputer, playShortTerm, runAt, serveAt, type TestComputer } from "./class-term.ts";
 
 const home = await createTemporaryDirectory();
@@ -63,21 +65,21 @@ describe("a class", () => {
     await using server = await serveAt(teacher);
     assert.match(
       await runAt(teacher, "class serve second", { exitCode: 5 }),
-      /SL-CLASS-PORT `class serve` is already running/,
+      new RegExp(`SL-CLASS-PORT .*class serve.* ${server.process.pid}\\b`),
     );
     await runAt(anna, "lab start 1 --manual");
     const join = `class join ${server.code} --number 7 --name Anna`;
-    assert.match(await runAt(anna, join, { exitCode: 2 }), /code, libraries and data.*--yes/s);
+    assert.match(await runAt(anna, join, { exitCode: 2 }), inOrder(textPattern(classMessages.joinNotice), "--yes"));
     assert.deepEqual(await readBoard(teacher), []);
     await runAt(anna, `${join} --yes --bring-work`);
     await using hint = anna.start(["lab", "hint"]);
-    await hint.waitForLine(/Hint 1/, timeouts.process);
+    await hint.waitForLine(textPattern(stepMessages.hintOf, { hint: 1 }), timeouts.process);
     await hint.kill();
     await runAt(anna, "class leave");
     assert.partialDeepStrictEqual(await readBoard(teacher), [{ step: "up", hints: 1 }]);
     const pin = "another";
-    assert.match(await runAt(anna, join, { pin, exitCode: exitCodes.refused }), /incorrect PIN/);
-    const code = /Reset code (\S+)/.exec(await runAt(teacher, "class board --reset-pin 7"))?.[1];
+    assert.match(await runAt(anna, join, { pin, exitCode: exitCodes.refused }), /SL-CLASS-REFUSED .*\bPIN\b/);
+    const code = / (\d{4}(?:-\d+)+)/.exec(await runAt(teacher, "class board --reset-pin 7"))?.[1];
     await runAt(anna, `${join} --reset-code ${code}`, { pin });
     assert.match(await runAt(anna, "class data"), /"line":"left"/);
     await runAt(anna, "class leave --forget", { pin });

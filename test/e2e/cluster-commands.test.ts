@@ -14,20 +14,25 @@ import {
   assertEvery,
   findFreeBlock,
   findListeningSockets,
+  inOrder,
   repositoryRoot,
+  runJson,
   startProcess,
+  testLanguage,
   textPattern,
   timeouts,
 } from "../kit/index.ts";
 import { createClusterHome } from "./cluster-processes.ts";
+import { countUp, readStatus, readSteps, waitForStatus } from "./cluster-reports.ts";
 import { assertCommandsNeedClusterName } from "./cluster-selection.ts";
 import { assertNimbusFailover } from "./nimbus-failover.ts";
+import { errorLabels, readScriptOutcome } from "./output-patterns.ts";
 
 describe("a cluster", () => {
   it("starts healthy, is unchanged by a second up, and is fully removed by down", async () => {
     await using lab = await createClusterHome();
     const text = await lab.up();
-    assert.match(text, /^create cluster "classroom"\n/);
+    assert.match(text, /^[^\n]*\Wclassroom\W.*\n✓ /, "the plan's summary comes first");
     assert.match(text, textPattern(commandTexts.isUp, { name: "classroom", seconds: /\d+\.\d/ }));
     const rows = await lab.listProcesses();
     assert.deepEqual(
@@ -49,14 +54,16 @@ describe("a cluster", () => {
       assert.ok(isListening, `${id} listens on ${ports[0]} for this machine`);
     }
     await lab.waitUntilAllServe();
-    const status = await lab.run(["status", "--exit-code"]);
-    assert.match(status, /✓ ZooKeeper: 3 of 3 up/);
-    assert.match(status, /✓ supervisors: 2 of 2, 0 of 8 slots used/);
-    assert.match(status, /✓ DRPC: 1 of 1 up/);
-    assert.match(status, /✓ UI: http:\/\/127\.0\.0\.1:\d+/);
+    const status = await readStatus(lab.command, "--exit-code");
+    assert.partialDeepStrictEqual(status.parts, [
+      { role: "zookeeper", severity: null, up: 3, total: 3 },
+      { role: "supervisor", severity: null, up: 2, total: 2, slots: 8, usedSlots: 0 },
+      { role: "drpc", severity: null, up: 1, total: 1 },
+    ]);
+    assert.match(await lab.run(["status"]), /✓ UI\W+http:\/\/127\.0\.0\.1:\d+/);
     const [row] = JSON.parse(await lab.run(["clusters", "-o", "json"])) as { name: string; running: number }[];
     assert.deepEqual([row?.name, row?.running], ["classroom", 8]);
-    assert.match(await lab.run(["up"]), /^cluster "classroom" is up: nothing to do\n/);
+    assert.equal(await readSteps(lab.command, "up"), "");
     assert.deepEqual(await lab.listProcesses(), rows);
     assert.match(
       await lab.run(["down", "--yes"]),
@@ -64,12 +71,12 @@ describe("a cluster", () => {
     );
     await lab.assertNoneLeft();
     assert.equal(existsSync(lab.getFolder()), false);
-    assert.equal(await lab.run(["clusters"]), `${commandTexts.noClusters.en}\n`);
+    assert.equal(await lab.run(["clusters"]), `${commandTexts.noClusters[testLanguage]}\n`);
   });
 
   it("keeps its data over a stop, and starts again after everything was killed", async () => {
     await using lab = await createClusterHome();
-    await lab.up();
+    await lab.up("--zookeeper", "1");
     const server = await connectString(lab.getClientYamlPath());
     await lab.run(["zk", "create", "/kept", "yes", "--server", server]);
     assert.match(await lab.run(["zk", "ls", "/storm", "--server", server]), /^storms$/m, "strangers look on");
@@ -77,7 +84,10 @@ describe("a cluster", () => {
     assert.match(stranger, /SL-ZK-NO-AUTH/);
     for (const file of [lab.getClientYamlPath(), `${lab.getFolder()}/node2/conf/storm.yaml`])
       assert.equal((await stat(file)).mode & 0o777, 0o600, "it holds the password");
-    assert.match(await lab.run(["stop"]), /^stopped nimbus1, ui1, drpc1, supervisor1, supervisor2, zookeeper1/);
+    assert.match(
+      await lab.run(["stop"]),
+      textPattern(commandTexts.stopped, { ids: /nimbus1\W+ui1\W+drpc1\W+supervisor1\W+supervisor2\W+zookeeper1/ }),
+    );
     await lab.assertNoneLeft();
     assert.match(await lab.run(["status", "--exit-code"], 4), /^$/);
     await lab.run(["start"]);
@@ -86,7 +96,7 @@ describe("a cluster", () => {
     assert.match(await lab.run(["zk", "get", "/kept", "--cluster", "classroom"]), /yes/);
     await lab.run(["zk", "ls", "--cluster", "other"], 4);
     await lab.killAll();
-    assert.match(await lab.run(["up"]), /^start cluster "classroom"\n/);
+    assert.match(await readSteps(lab.command, "up"), /^(start .*\n)+verify$/);
     assert.match(await lab.run(["zk", "get", "/kept", "--server", server]), /yes/);
   });
 
@@ -104,7 +114,7 @@ describe("a cluster", () => {
       rows.map(({ id }) => id),
       ["nimbus1", "supervisor1", "drpc1", "ui1"],
     );
-    assert.match(await lab.run(["status", "--cluster", "guest", "--exit-code"]), /✓ ZooKeeper: 1 of 1 up/);
+    assert.equal(countUp(await readStatus(lab.command, "--cluster", "guest", "--exit-code"), "zookeeper"), "1/1");
     assert.match(await lab.run(["zk", "ls", "/storm-guest", "--server", server]), /nimbuses/);
     await assertCommandsNeedClusterName(lab);
     await lab.run(["down", "--cluster", "guest", "--yes"]);
@@ -114,7 +124,7 @@ describe("a cluster", () => {
 
   it("does not mistake a process with a reused pid for its own after a reboot", async () => {
     await using lab = await createClusterHome();
-    await lab.up();
+    await lab.up("--zookeeper", "1");
     await lab.killAll();
     // Another process may get the pid of a dead one. Here it is the test's own process.
     for (const name of ["nimbus1", "supervisor1", "supervisor2"]) {
@@ -133,15 +143,15 @@ describe("a cluster", () => {
     assert.match(await lab.run(["ssh", "node2", "pwd"]), /\/classroom\/node2\n$/);
     assert.equal(await lab.run(["ssh", "node2", "printf", "[%s]", "a; b", "it's $HOME", ""]), "[a; b][it's $HOME][]");
     assert.equal(await lab.run(["ssh", "node2", "echo a | tr a b"]), "b\n");
-    assert.match(await lab.run(["ssh", "node2"], 2), /SL-USAGE an interactive shell requires a terminal/);
+    assert.match(await lab.run(["ssh", "node2"], 2), /SL-USAGE .*\bshell\b/);
     await lab.run(["fault", "pause", "node2"]);
     const states = (await lab.listProcesses()).map(({ id, state }) => `${id} ${state}`);
     assert.ok(states.includes("supervisor1 paused") && states.includes("zookeeper2 paused"));
     assert.ok(states.includes("supervisor2 running"));
     await lab.run(["status", "--exit-code"], 4);
-    assert.equal(await lab.run(["resume", "supervisor1"]), "resumed supervisor1\n");
-    assert.equal(await lab.run(["resume"]), "resumed zookeeper2\n");
-    assert.match(await lab.run(["resume"]), /^nothing to resume/);
+    assert.deepEqual(await runJson(lab, ["resume", "supervisor1"]), { resumed: ["supervisor1"] });
+    assert.match(await lab.run(["resume"]), textPattern(commandTexts.resumed, { ids: /zookeeper2\n$/ }));
+    assert.match(await lab.run(["resume"]), textPattern(commandTexts.nothingToResume));
     assertEvery(await lab.listProcesses(), ({ state }) => state === "running");
     const before = await lab.getPid("nimbus1");
     await lab.run(["restart", "nimbus"]);
@@ -153,11 +163,14 @@ describe("a cluster", () => {
     await using lab = await createClusterHome();
     await lab.up("--supervisors", "1", "--zookeeper", "1");
     const nimbus = await lab.getPid("nimbus1");
-    assert.match(await lab.run(["scale", "supervisor=+2", "--dry-run"]), /start supervisor2 .*supervisor3/);
+    assert.match(
+      await readSteps(lab.command, "scale", "supervisor=+2", "--dry-run"),
+      /^start supervisor2 .*supervisor3/m,
+    );
     await lab.run(["scale", "supervisor=+2"]);
     assert.equal((await lab.listProcesses()).filter(({ role }) => role === "supervisor").length, 3);
     assert.equal(await lab.getPid("nimbus1"), nimbus);
-    assert.match(await lab.run(["scale", "supervisor=1"], 2), /SL-CONFIRM .* stop supervisor2 .*node3/);
+    assert.match(await lab.run(["scale", "supervisor=1"], 2), /SL-CONFIRM .* supervisor2\W.*node3/);
     await lab.run(["scale", "supervisor=1", "--yes"]);
     assert.equal((await lab.listProcesses()).filter(({ role }) => role === "supervisor").length, 1);
     assert.equal(existsSync(`${lab.getFolder()}/node3`), false);
@@ -173,19 +186,19 @@ describe("a cluster", () => {
     await lab.run(["submit", join(repositoryRoot, "src/examples/word-count/topology.ts"), "--inactive"]);
     // Scaling also restarts the first nimbus, so the second may be elected before it has the topology's code.
     await lab.run(["scale", "nimbus=2"]);
-    assert.match(await readFile(file, "utf8"), /^nimbus:\n {2}# One nimbus leads.*\n {2}count: 2$/m);
-    assert.match(await lab.run(["up"]), /^cluster "classroom" is up: nothing to do\n/);
-    assert.match(await lab.run(["up", "--dry-run"]), /nothing to do\n$/);
+    assert.match(await readFile(file, "utf8"), /^nimbus:\n {2}# .+\n {2}count: 2$/m);
+    assert.equal(await readSteps(lab.command, "up"), "");
+    assert.equal(await readSteps(lab.command, "up", "--dry-run"), "");
     const own = await readFile(`${lab.getFolder()}/cluster.yaml`, "utf8");
     assert.match(own, /^# A copy: it says what runs\. The file to change is ".*\/cluster\.yaml"\.\n/);
     // A change in the file must affect each of these commands.
     await writeFile(file, (await readFile(file, "utf8")).replace("slots: 4", "slots: 3"));
     for (const command of [["up"], ["up", "--cluster", "classroom"]])
-      assert.match(await lab.run([...command, "--dry-run"]), /update .*node2\/conf\/storm\.yaml/);
+      assert.match(await readSteps(lab.command, ...command, "--dry-run"), /^file .*node2\/conf\/storm\.yaml$/m);
     await assertNimbusFailover(lab);
     // If the user's file is missing, the stored copy is used.
     await rm(file);
-    assert.match(await lab.run(["up", "--dry-run"]), /update .*classroom\/cluster\.yaml\n/);
+    assert.match(await readSteps(lab.command, "up", "--dry-run"), /^file .*classroom\/cluster\.yaml$/m);
   });
 
   it("is stopped and started by stop-all.sh and start-all.sh, and up recognises those processes", async () => {
@@ -194,11 +207,12 @@ describe("a cluster", () => {
     const ids = (await lab.listProcesses()).map(({ id }) => id);
     await using stop = startProcess(`${lab.getFolder()}/stop-all.sh`, [], { cwd: "/" });
     await stop.assertExit(0, timeouts.cluster);
-    assert.match(stop.stdout, /nimbus1 stopped[\s\S]*supervisor1 stopped[\s\S]*zookeeper1 stopped/);
+    assert.match(stop.stdout, /^nimbus1 (.+)$[\s\S]*^supervisor1 \1$[\s\S]*^zookeeper1 \1$/m);
     await lab.assertNoneLeft();
     await using start = startProcess(`${lab.getFolder()}/start-all.sh`, [], { cwd: "/" });
     await start.assertExit(0, timeouts.cluster);
-    for (const id of ids) assert.match(start.stdout, new RegExp(`^${id} started$`, "m"));
+    const started = readScriptOutcome(start.stdout, ids);
+    assert.notEqual(started, readScriptOutcome(stop.stdout, ids));
     await lab.run(["up"]);
     assert.deepEqual(
       (await lab.listProcesses()).filter(({ state }) => state === "running").map(({ id }) => id),
@@ -206,7 +220,7 @@ describe("a cluster", () => {
     );
     await using again = startProcess(`${lab.getFolder()}/start-all.sh`, [], { cwd: "/" });
     await again.assertExit(0, timeouts.cluster);
-    for (const id of ids) assert.match(again.stdout, new RegExp(`^${id} is already running$`, "m"));
+    assert.notEqual(readScriptOutcome(again.stdout, ids), started);
   });
 
   it("is not stopped for a restart that cannot succeed, and start-all.sh reports a daemon that exits", async () => {
@@ -226,7 +240,7 @@ describe("a cluster", () => {
     await lab.run(["stop", "nimbus"]);
     await using start = startProcess(`${lab.getFolder()}/start-all.sh`, []);
     await start.assertExit(1, timeouts.cluster);
-    assert.match(start.stderr, /^nimbus1 exited; see \/.*nimbus\.log$/m);
+    assert.match(start.stderr, /^nimbus1 .* \/.*nimbus\.log$/m);
   });
 
   it("runs alongside a second cluster, and stays healthy when that one is removed", async () => {
@@ -245,27 +259,32 @@ describe("faults of a cluster", () => {
   it("are injected, listed and healed", async () => {
     await using lab = await createClusterHome();
     await lab.up();
+    const toLines = (...lines: string[]) => new RegExp(`^${lines.join("\n")}\n$`);
+    const undo = (command: string) => `${textPattern(commandTexts.undo).source} {2}\\S*storm-lab ${command}`;
+    const cut = textPattern(commandTexts.cut, { a: "node2", b: /node1\W+node3/ });
+    const slowed = textPattern(commandTexts.slowed, { ms: 200, a: "node3", b: "node1" });
     assert.match(
       await lab.run(["fault", "partition", "node2"]),
-      /^network partition between node2 and node1, node3, in the network proxies of these nodes only\nundo {2}storm-lab fault heal 1\n$/,
+      toLines(textPattern(commandTexts.inProcessFault, { fault: cut }).source, undo("fault heal 1")),
     );
     await lab.run(["fault", "delay", "node3", "200ms", "node1"]);
-    const list = await lab.run(["fault", "list"]);
-    assert.match(
-      list,
-      /^1 {2}network partition.*\n2 {2}200 ms delay each way between node3 and node1\nundo {2}.* fault heal\n$/,
-    );
+    const list = () => lab.run(["fault", "list"]);
+    assert.match(await list(), toLines(`1 {2}${cut.source}`, `2 {2}${slowed.source}`, undo("fault heal")));
     await lab.run(["fault", "heal", "2"]);
-    assert.match(await lab.run(["fault", "list"]), /^1 {2}[^\n]*\nundo/);
-    await lab.runUntilMatch(["status"], /supervisors: 1 of 2/);
+    assert.match(await list(), toLines(`1 {2}${cut.source}`, undo("fault heal")));
+    await waitForStatus(lab.command, (status) => countUp(status, "supervisor") === "1/2");
     await lab.run(["fault", "heal"]);
-    await lab.runUntilMatch(["status"], /supervisors: 2 of 2/);
-    assert.match(await lab.run(["fault", "kill", "nimbus"]), /killed nimbus1\nundo {2}storm-lab start nimbus/);
-    assert.match(await lab.run(["fault", "pause", "supervisor1"]), /undo {2}storm-lab resume supervisor1/);
+    await waitForStatus(lab.command, (status) => countUp(status, "supervisor") === "2/2");
+    const killed = textPattern(commandTexts.killed, { ids: "nimbus1" }).source;
+    assert.match(await lab.run(["fault", "kill", "nimbus"]), toLines(killed, undo("start nimbus.*")));
+    assert.match(await lab.run(["fault", "pause", "supervisor1"]), new RegExp(undo("resume supervisor1")));
     await lab.run(["stop", "ui"]);
-    assert.match(await lab.run(["fault", "list"]), /^nimbus1 was killed or crashed\nsupervisor1 is paused\nundo/);
-    assert.equal(await lab.run(["fault", "heal"]), "healed: supervisor1; nimbus1\n");
-    assert.equal(await lab.run(["fault", "list"]), "no faults\n", "what was stopped in order is none");
+    const died = textPattern(commandTexts.hasDied, { id: "nimbus1" }).source;
+    const paused = textPattern(commandTexts.processPaused, { id: "supervisor1" }).source;
+    assert.match(await list(), toLines(died, paused, undo("fault heal")));
+    const healed = textPattern(commandTexts.healed, { faults: /supervisor1\W+nimbus1/ }).source;
+    assert.match(await lab.run(["fault", "heal"]), toLines(healed));
+    assert.equal(await list(), `${commandTexts.noFaults[testLanguage]}\n`, "what was stopped in order is none");
     assert.match(await lab.run(["fault", "partition", "node7"], 2), /SL-CLUSTER-TARGET .*node7/);
   });
 });
@@ -276,20 +295,17 @@ describe("a failing up", () => {
     const first = await findFreeBlock();
     await using _blocker = await listenOn("127.0.0.1", first + 31);
     const stderr = await lab.run(["up", "--ports", `${first}`], 5);
-    assert.match(stderr, new RegExp(`SL-PORT-BUSY port ${first + 31} on 127.0.0.1, needed for nimbus on node1`));
+    assert.match(stderr, new RegExp(`SL-PORT-BUSY (?=.* ${first + 31}\\b)(?=.*127\\.0\\.0\\.1)(?=.*nimbus).*node1`));
     assert.equal(existsSync(lab.getFolder()), false);
   });
 
   it("reports a truncated or invalid cluster file, with the line number", async () => {
     await using lab = await createClusterHome();
     for (const [text, expected] of [
-      [
-        "name: wc\nsupervisors:\n  count: tw",
-        /SL-CLUSTER-FILE .*cluster\.yaml:3 supervisors\.count must be an integer/,
-      ],
+      ["name: wc\nsupervisors:\n  count: tw", /SL-CLUSTER-FILE .*cluster\.yaml:3 supervisors\.count /],
       ["name: wc\nsuperv", /SL-CLUSTER-FILE .*cluster\.yaml:2/],
       ["name: [", /SL-CLUSTER-FILE .*cluster\.yaml:\d+/],
-      ["nodes: 3\n", /SL-CLUSTER-FILE .*contains unknown key "nodes"/],
+      ["nodes: 3\n", /SL-CLUSTER-FILE .*"nodes"/],
     ] as const) {
       await writeFile(lab.directory.join("cluster.yaml"), text);
       assert.match(await lab.run(["up"], 2), expected);
@@ -301,17 +317,14 @@ describe("a failing up", () => {
     await using lab = await createClusterHome();
     await mkdir(lab.home);
     await writeFile(`${lab.home}/clusters`, "a file");
-    assert.match(
-      await lab.run(["up", "--ports", "free"], 3),
-      /SL-CLUSTER-FOLDER .*clusters.*\n.*a file with the same name as the folder already exists/,
-    );
+    assert.match(await lab.run(["up", "--ports", "free"], 3), /SL-CLUSTER-FOLDER .*clusters.*\b(ENOTDIR|EEXIST)\b/);
     await rm(`${lab.home}/clusters`);
   });
 
   it("reports SL-CLUSTER-BUSY while another up is working on the cluster", async () => {
     await using lab = await createClusterHome();
     await using first = lab.start(["up", "--ports", "free"]);
-    await first.waitForLine(/create cluster "/, timeouts.command);
+    await first.waitForLine(/\Wclassroom\W/, timeouts.command);
     first.signal("SIGSTOP");
     const stderr = await lab.run(["up"], 5);
     first.signal("SIGCONT");
@@ -326,7 +339,11 @@ describe("a failing up", () => {
     await writeFile(file, "storm:\n  nimbus.thrift.threads: none\n");
     const stderr = await lab.run(["up", "--ports", "free"], 3);
     assert.match(stderr, /SL-DAEMON-ENDED .*SL-CONF-VALUE .*nimbus\.thrift\.threads/);
-    assert.doesNotMatch(stderr, /SL-DAEMON-ENDED .* why /, "the daemon's own why has its own line");
+    assert.doesNotMatch(
+      stderr,
+      new RegExp(`SL-DAEMON-ENDED .* ${errorLabels.why} `),
+      "the daemon's own why has its own line",
+    );
     assert.equal(existsSync(lab.getFolder()), false);
     const retained = await lab.run(["up", "--ports", "free", "--retain"], 3);
     const [, role = ""] = /SL-DAEMON-ENDED (nimbus|supervisor|drpc|ui)/.exec(retained) ?? [];
@@ -339,7 +356,7 @@ describe("a failing up", () => {
   it("exits with 130 on Ctrl-C, and leaves no cluster folder behind", async () => {
     await using lab = await createClusterHome();
     await using up = lab.start(["up", "--ports", "free"]);
-    await up.waitForLine(/start zookeeper1/, timeouts.cluster);
+    await up.waitForLine(/^✓ .*zookeeper1/, timeouts.cluster);
     up.signal("SIGINT");
     const { code } = await up.exit(timeouts.cluster);
     // The process may already have ended.
@@ -365,8 +382,11 @@ describe("down and init", () => {
     await lab.up("--supervisors", "1", "--zookeeper", "1");
     const before = await lab.listProcesses();
     const refused = await lab.onTerminal(["up", "--pace", "storm"], "n\n");
-    assert.match(refused, /stop nimbus1 .*\n[\s\S]*Continue\? \[y\/N\][\s\S]*SL-CONFIRM nothing was changed/);
-    assert.match(await lab.onTerminal(["down"], "\n"), /Remove it and all its data\? \[y\/N\][\s\S]*SL-CONFIRM/);
+    assert.match(refused, inOrder(/ nimbus1\W.*\d/, textPattern(commandTexts.confirmContinue), "[y/N]", "SL-CONFIRM"));
+    assert.match(
+      await lab.onTerminal(["down"], "\n"),
+      inOrder(textPattern(commandTexts.remove), "[y/N]", "SL-CONFIRM"),
+    );
     assert.deepEqual(await lab.listProcesses(), before);
     assert.match(await lab.onTerminal(["down"], "y\n"), textPattern(commandTexts.isGone, { name: "classroom" }));
     await lab.assertNoneLeft();
@@ -378,22 +398,22 @@ describe("down and init", () => {
     assert.match(await readFile(lab.directory.join("cluster.yaml"), "utf8"), /^name: mine$/m);
     assert.match(await lab.run(["init", "--non-interactive"], 5), /SL-CLUSTER-FILE-EXISTS/);
     assert.equal(existsSync(join(lab.getFolder("mine"), "stop-all.sh")), true);
-    assert.match(await lab.run(["up", "--dry-run"]), /start cluster "mine"\n[\s\S]*supervisor1/);
+    assert.match(
+      await readSteps(lab.command, "up", "--dry-run"),
+      /^(start .*\n)*start .*supervisor1.*\n(start .*\n)*verify$/,
+    );
     assert.match(await lab.run(["init", "--file", "two.yaml", "--name", "mine"], 5), /SL-CLUSTER-EXISTS/);
     assert.match(await lab.run(["init", "--file", "no/two.yaml"], 3), /SL-INIT-FOLDER/);
     assert.equal(
       await lab.run(["init", "--file", "two.yaml"]).then((text) => text.includes("/classroom/start-all.sh")),
       true,
     );
-    assert.match(await lab.run(["init", "--file", "three.yaml"], 2), /SL-INIT-ANSWER the new cluster needs a name/);
+    assert.match(await lab.run(["init", "--file", "three.yaml"], 2), /SL-INIT-ANSWER .*--name/s);
     assert.match(
       await lab.run(["init", "--print", "--drpc", "0", "--slots", "7"]),
       /^ {2}slots: 7$[\s\S]*^ {2}count: 0$/m,
     );
-    assert.match(
-      await lab.run(["init", "--print", "--slots", "many"], 2),
-      /SL-COMMAND-VALUE invalid value for --slots: many/,
-    );
+    assert.match(await lab.run(["init", "--print", "--slots", "many"], 2), /SL-COMMAND-VALUE .*--slots\b.*many/);
     const hosts = ["--hosts", "node1,student@10.0.0.2:2222"];
     assert.match(
       await lab.run(["init", "--print", "--target", "ssh", ...hosts, "--home", "/srv/storm"]),
@@ -432,7 +452,7 @@ it("commands refuse a cluster of an older format, and leave it as it is", async 
   await mkdir(join(folder, "conf"), { recursive: true });
   for (const [name, text] of files) await writeFile(join(folder, name), text);
   for (const command of ["list", "up --yes", "down --yes"])
-    assert.match(await lab.run(command.split(" "), 10), /SL-DATA-FORMAT .* uses format 1/);
+    assert.match(await lab.run(command.split(" "), 10), /SL-DATA-FORMAT .* 1\W/);
   for (const [name, text] of files) assert.equal(await readFile(join(folder, name), "utf8"), text);
   await rm(folder, { recursive: true });
 });

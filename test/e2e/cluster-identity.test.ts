@@ -2,13 +2,16 @@
  * Checks that commands never reach another user's cluster, nor a cluster that another computer runs from the same
  * folder.
  */
+
 import assert from "node:assert/strict";
 import { readFile, writeFile } from "node:fs/promises";
 import { it } from "node:test";
 import { findErrorJson } from "../../src/platform/base/index.ts";
 import { timeouts } from "../kit/index.ts";
 import { createClusterHome } from "./cluster-processes.ts";
+import { readStatus } from "./cluster-reports.ts";
 import { solution } from "./local-runs.ts";
+import { problemPattern } from "./output-patterns.ts";
 
 const small = ["--zookeeper", "1", "--supervisors", "1"];
 
@@ -37,8 +40,8 @@ it("a command refuses a cluster that has taken over the ports of a stopped clust
   }
   assert.doesNotMatch(await bob.run(["down", "--dry-run"]), /homework/);
   const status = await bob.run(["status"]);
-  assert.match(status, /belongs to another cluster/);
-  assert.doesNotMatch(status, /homework|is the leader|leader: server/);
+  assert.match(status, problemPattern("SL-DOCTOR-OTHER-CLUSTER"));
+  assert.doesNotMatch(status, /homework|^✓|leader/m);
 
   await bob.runCommandsIn(status);
   assert.doesNotMatch(await bob.run(["list"]), /homework/);
@@ -52,13 +55,13 @@ it("a command reports which computer started a cluster, and changes nothing", { 
   const own = await readFile(file, "utf8");
   await writeFile(file, "pc2\n");
   // The processes are still running, so this counts as the same computer under a new name.
-  assert.match(await lab.run(["status"]), /processes: \d+ run/);
+  assert.ok((await readStatus(lab.command)).isHealthy);
 
   // Imitate a cluster that runs on another computer: its pid files name processes that do not exist here.
   await lab.killAll();
   for (const args of [["up"], ["start"], ["stop"], ["status"], ["down", "--yes"]])
-    assert.match(await lab.run(args, 5), /SL-CLUSTER-ELSEWHERE .* started on computer pc2/);
-  assert.match(await lab.run(["clusters"]), /^classroom +on pc2 /m);
+    assert.match(await lab.run(args, 5), /SL-CLUSTER-ELSEWHERE .* pc2\b/);
+  assert.match(await lab.run(["clusters"]), /^classroom +\D*pc2 /m);
 
   await writeFile(file, own);
   await lab.run(["stop"]);

@@ -3,12 +3,12 @@
  */
 import { join } from "node:path";
 import { test } from "node:test";
-import { repositoryRoot, timeouts } from "../kit/index.ts";
+import { isSoak, repositoryRoot, timeouts } from "../kit/index.ts";
 import { assertAcksUnderKills } from "./cluster-kills.ts";
 import { createClusterHome } from "./cluster-processes.ts";
 import { kinds } from "./process-faults.ts";
 
-const seconds = Number(process.env.STORM_LAB_CLUSTER_KILL_SECONDS ?? 30);
+const seconds = Number(process.env.STORM_LAB_CLUSTER_KILL_SECONDS ?? (isSoak ? 30 : 15));
 const topology = join(repositoryRoot, "test", "kit", "recorded-word-count", "topology.ts");
 
 test("every sentence is acked while the cluster's processes are killed", {

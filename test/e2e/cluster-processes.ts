@@ -135,6 +135,9 @@ export class ClusterHome implements AsyncDisposable {
     return exitCode === 0 ? child.stdout : child.stderr;
   }
 
+  /** Like `run`, in the form that the functions of cluster-reports.ts take. */
+  readonly command = (...args: string[]): Promise<string> => this.run(args);
+
   /** Runs the command again and again until its output matches. Returns this output. */
   async runUntilMatch(args: readonly string[], pattern: RegExp): Promise<string> {
     let last = "";

@@ -1,5 +1,8 @@
 /** Checks that with two clusters, commands require a cluster name, and their hints target that cluster. */
+
 import assert from "node:assert/strict";
+import { commandTexts } from "../../src/cli/index.ts";
+import { textPattern } from "../kit/index.ts";
 import type { ClusterHome } from "./cluster-processes.ts";
 import { solution } from "./local-runs.ts";
 
@@ -8,7 +11,7 @@ export async function assertCommandsNeedClusterName(lab: ClusterHome): Promise<v
   for (const command of ["status", "list", "submit"])
     assert.match(await lab.run([command, ...(command === "submit" ? [solution] : [])], 2), /SL-CLUSTER-WHICH/);
   const submitted = await lab.run(["submit", solution, "--name", "on guest", "--cluster", "guest"]);
-  assert.match(submitted, /^submitted "on guest" \(\d+ kB of code\) to guest as /);
+  assert.match(submitted, textPattern(commandTexts.submittedAs, { name: "on guest", size: /\d+/, cluster: "guest" }));
   // The last hinted command runs until Ctrl-C, and needs a running topology.
   const [before = "", hint = ""] = submitted.split(/(?=storm-lab results )/);
   const [results = ""] = await lab.runCommandsIn(hint.replace(" --watch", " -o json"));
@@ -18,8 +21,9 @@ export async function assertCommandsNeedClusterName(lab: ClusterHome): Promise<v
   );
   assert.match(board, /\/board#on%20guest\n$/);
   assert.match(listed, /^on guest +ACTIVE/m);
-  assert.match(status, /^cluster guest$/m);
-  assert.equal(killed, "Killed topology: on guest\n");
+  assert.match(status, textPattern(commandTexts.cluster, { name: "guest" }));
+  assert.match(killed, /^.*\Won guest\n$/);
+  assert.doesNotMatch(await lab.run(["list", "--cluster", "guest"]), /^on guest +ACTIVE/m);
   const paused = await lab.run(["fault", "pause", "ui1", "--cluster", "guest"]);
-  assert.deepEqual(await lab.runCommandsIn(paused), ["resumed ui1\n"]);
+  assert.match((await lab.runCommandsIn(paused)).join(), textPattern(commandTexts.resumed, { ids: /ui1\n$/ }));
 }

@@ -1,4 +1,5 @@
 /** Upgrades a running cluster node by node, and checks that no tuple is lost. */
+
 import assert from "node:assert/strict";
 import { chmod, stat } from "node:fs/promises";
 import { join } from "node:path";
@@ -7,6 +8,7 @@ import { repositoryRoot, timeouts } from "../kit/index.ts";
 import { readAccount } from "../kit/recorded-word-count/account.ts";
 import { Acked } from "../kit/recorded-word-count/acked.ts";
 import { createClusterHome } from "./cluster-processes.ts";
+import { readSteps } from "./cluster-reports.ts";
 
 const topology = join(repositoryRoot, "test", "kit", "recorded-word-count", "topology.ts");
 const sentences = 6000;
@@ -23,11 +25,9 @@ test("a cluster is upgraded node by node, under a tracked word count", { timeout
   const clusterFolder = (JSON.parse(await lab.run(["up", "-o", "json"])) as { folder: string }).folder;
   await chmod(clusterFolder, 0o755);
 
-  const plan = await lab.run(["upgrade", "--dry-run"]);
-  assert.match(plan, /^upgrade cluster "classroom", one node at a time\n/);
-  assert.equal(plan.match(/wait for ZooKeeper, nimbus/g)?.length, 3, plan);
-  const text = await lab.run(["upgrade", "--yes"]);
-  assert.match(text, /✓ stop worker node2:\d+ \(process \d+\): replaced by this version of storm-lab/);
+  const plan = await readSteps(lab.command, "upgrade", "--dry-run");
+  assert.equal(plan.match(/^verify$/gm)?.length, 3, plan);
+  assert.match(await readSteps(lab.command, "upgrade", "--yes"), /^stop worker node2:\d+ program$/m);
 
   assert.equal((await stat(clusterFolder)).mode & 0o777, 0o700);
 

@@ -92,14 +92,10 @@ describe("storm-lab component", () => {
     [
       7,
       "SL-COMPONENT-FAILED",
-      /threw TypeError: word.toUpperCase is not a function\n {4}at Count\.execute .*topology\.ts:25:\d+/,
+      /TypeError\W+word.toUpperCase is not a function\n {4}at Count\.execute .*topology\.ts:25:\d+/,
     ],
-    [
-      "later",
-      "SL-COMPONENT-FAILED",
-      /component "count" \(task 2\) threw Error: too late\n {4}at .*topology\.ts:20:\d+/,
-    ],
-    ["exit", "SL-WORKER-DIED", /exited the process with code 0.*\n {4}at Count\.execute .*topology\.ts:21:\d+/],
+    ["later", "SL-COMPONENT-FAILED", /\Wcount\W+task 2\W.*Error\W+too late\n {4}at .*topology\.ts:20:\d+/],
+    ["exit", "SL-WORKER-DIED", / 0\b.*\n {4}at Count\.execute .*topology\.ts:21:\d+/],
   ] as const) {
     it(`reports an error with its line in user code to the worker and on stderr: ${arg}`, async () => {
       await using component = await start("component", "my code/topology.ts#count");
@@ -140,19 +136,16 @@ describe("storm-lab component", () => {
   it("reports to the worker and on stderr why the component cannot be loaded", async () => {
     await using component = await start("component", "my code/topology.ts#cuont");
     assert.equal(await component.exitCode(), 2);
-    assert.match(
-      String((await component.waitForMessages(1))[0]?.msg),
-      /has no component "cuont"\navailable components: count, foreign, words/,
-    );
+    assert.match(String((await component.waitForMessages(1))[0]?.msg), /\Wcuont\W\n.*count\W+foreign\W+words/);
     assert.match(
       component.stderr,
-      /SL-COMPONENT-UNKNOWN[\s\S]*fix {2}storm-lab component ['"]my code\/topology.ts#count['"]/,
+      /SL-COMPONENT-UNKNOWN.*\n.*\n {2}\S+ {2}storm-lab component ['"]my code\/topology.ts#count['"]/,
     );
   });
 
   for (const [argv, code, message] of [
-    [["no.ts#count"], "SL-FILE-MISSING", /file .* does not exist/],
-    [["my code/topology.ts"], "SL-COMMAND-VALUE", /must be FILE#ID/],
+    [["no.ts#count"], "SL-FILE-MISSING", /no\.ts/],
+    [["my code/topology.ts"], "SL-COMMAND-VALUE", /FILE#ID/],
     [["my code/topology.ts#count"], "SL-COMPONENT-ALONE", /storm-lab local/],
   ] as const) {
     it(`prints an error on stderr, and nothing on stdout, for ${argv.join(" ")}`, async () => {
@@ -171,6 +164,6 @@ describe("storm-lab component", () => {
     // Run the command in a pseudo-terminal.
     await using shell = startProcess("script", ["-qec", command, "/dev/null"], { cwd: folder.path });
     await shell.assertExit(2, timeouts.process);
-    assert.match(shell.stdout, /SL-COMPONENT-ALONE.*not manually[\s\S]*storm-lab local 'my code\/topology\.ts'/);
+    assert.match(shell.stdout, /SL-COMPONENT-ALONE.*storm-lab component[\s\S]*storm-lab local 'my code\/topology\.ts'/);
   });
 });

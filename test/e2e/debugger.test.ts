@@ -12,7 +12,7 @@ import { components, wrapInModule } from "./topologies-page.ts";
 
 /** How long a process stays at the breakpoint: longer than the timeouts of the supervisor and of the topology. */
 const holdMs = holdTimes.short;
-const portLine = /debugger at 127\.0\.0\.1:(\d+)$/gm;
+const portLine = /^(?!Debugger ).* 127\.0\.0\.1:(\d+)(?: \D*)?$/gm;
 const inspectorLine = /^Debugger listening on ws:\/\/127\.0\.0\.1:(\d+)/;
 const topology = wrapInModule(`
   const conf = { "topology.message.timeout.secs": 2, "storm-lab.executor.hang.secs": 2 };
@@ -29,7 +29,7 @@ describe("a topology in TypeScript with --debugger", { concurrency: true }, () =
     await hold([port]);
     await local.assertExit(0, timeouts.command);
     assert.match(local.stdout, /is acked/);
-    assert.doesNotMatch(local.stderr, /has been in/);
+    assert.doesNotMatch(local.stderr, /\bexecute\b.* \d+ |SL-EXECUTOR-HANGS/);
   });
 
   it("keeps its secret from other accounts, and lets the owner attach again", { skip: accountsSkipped }, async () => {
@@ -70,7 +70,7 @@ describe("a topology in TypeScript with --debugger", { concurrency: true }, () =
       await using holder = createServer().listen(port, "127.0.0.1");
       await once(holder, "listening");
       await lab.run(["submit", "topology.ts", "--debugger"]);
-      await lab.runUntilMatch(["status"], new RegExp(`cannot wait for a debugger at 127.0.0.1:${port}`));
+      await lab.runUntilMatch(["status"], new RegExp(`^[✗⚠] .*127.0.0.1:${port}\\b`, "m"));
     }
     await hold([String(port)]);
   });

@@ -1,10 +1,13 @@
 /** Deletes the folder of a running cluster, and checks that commands still know its processes, and only those. */
+
 import assert from "node:assert/strict";
 import { mkdir, rename, rm } from "node:fs/promises";
 import { join } from "node:path";
 import { describe, it } from "node:test";
-import { posixOnly, repositoryRoot, startProcess, timeouts } from "../kit/index.ts";
+import { commandTexts } from "../../src/cli/index.ts";
+import { posixOnly, repositoryRoot, startProcess, textPattern, timeouts } from "../kit/index.ts";
 import { createClusterHome } from "./cluster-processes.ts";
+import { readSteps } from "./cluster-reports.ts";
 import { solution } from "./local-runs.ts";
 
 const small = ["--zookeeper", "1", "--supervisors", "1"];
@@ -15,7 +18,7 @@ describe("a cluster whose files were deleted", { skip: posixOnly("the environmen
     await using other = await createClusterHome();
     await Promise.all([lab.up(...small), other.up(...small)]);
     await lab.run(["submit", solution, "-c", "topology.workers=1"]);
-    await lab.runUntilMatch(["ps"], /^worker .* running/m);
+    await lab.runUntilMatch(["ps", "-o", "json"], /"role":"worker"[^}]*"state":"running"/);
     // A paused worker cannot notice that its files are gone, and exit.
     await lab.run(["fault", "pause", "node2"]);
     await lab.listProcesses();
@@ -25,8 +28,8 @@ describe("a cluster whose files were deleted", { skip: posixOnly("the environmen
     await bystander.waitForLine(/ready/, timeouts.command);
     await rename(lab.getFolder(), lab.directory.join("trash"));
 
-    assert.match(await lab.run(["status"], 4), /SL-CLUSTER-DELETED .*still running: .*storm-lab up`/s);
-    assert.match(await lab.run(["down", "--yes"]), /stop worker node2:\d+ \(process \d+\): its files were deleted/);
+    assert.match(await lab.run(["status"], 4), /SL-CLUSTER-DELETED .*nimbus1.*storm-lab up`/s);
+    assert.match(await readSteps(lab.command, "down", "--yes"), /^stop worker node2:\d+ deleted$/m);
     await lab.assertNoneLeft();
     assert.match(await lab.run(["status"], 4), /SL-CLUSTER-NONE/);
     assert.ok(process.kill(bystander.pid, 0));
@@ -41,7 +44,7 @@ describe("a cluster whose files were deleted", { skip: posixOnly("the environmen
     await lab.run(["submit", join(repositoryRoot, "docs/book/programs/exact-count.ts")]);
     await rm(`${lab.getFolder()}/run`, { recursive: true });
     assert.match(await lab.run(["up"], 2), /SL-STATE-LOSS/);
-    assert.match(await lab.run(["up", "--accept-state-loss"]), /stop worker .*: its files were deleted/);
+    assert.match(await readSteps(lab.command, "up", "--accept-state-loss"), /^stop worker \S+ deleted$/m);
   });
 
   it("is not assumed while the pid files remain, so upgrade restarts every daemon", {
@@ -66,7 +69,10 @@ describe("a cluster whose files were deleted", { skip: posixOnly("the environmen
     await rm(`${lab.getFolder()}/run`, { recursive: true });
     await mkdir(`${lab.getFolder()}/run`);
 
-    assert.match(await lab.run(["ps"]), /^nimbus1 +node1 +running, files deleted /m);
+    assert.match(
+      await lab.run(["ps"]),
+      new RegExp(`^nimbus1 +node1 +${textPattern(commandTexts.isOrphan).source}`, "m"),
+    );
     assert.match(await lab.run(["restart", "nimbus"], 4), /SL-CLUSTER-DELETED/);
     const status = await lab.run(["status"]);
     assert.equal(status.match(/storm-lab /g)?.length, 1, status);

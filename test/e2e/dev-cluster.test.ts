@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { writeFile } from "node:fs/promises";
 import { after, before, describe, it } from "node:test";
-import { commandTexts } from "../../src/cli/index.ts";
+import { commandTexts, devTexts } from "../../src/cli/index.ts";
 import { exitCodes } from "../../src/platform/base/index.ts";
 import { createRealRuntime } from "../../src/runtime/index.ts";
 import { Engine, killHard } from "../interop/engines/engine.ts";
@@ -34,9 +34,9 @@ describe("replacing a topology", { timeout: timeouts.job }, () => {
   it("submit --replace keeps the old topology if the new one is rejected, and kills it otherwise", async () => {
     await saveTopology("mine");
     await saveText(writeText("first"));
-    assert.doesNotMatch(await engine.run(["submit", "topology.mjs", "--replace"]), /Killed/);
+    assert.doesNotMatch(await engine.run(["submit", "topology.mjs", "--replace"]), textPattern(commandTexts.killedOld));
     await waitForResult(/acked first/);
-    assert.match(await engine.run(["submit", "topology.mjs"], { exitCode: 5 }), /run the command again with --replace/);
+    assert.match(await engine.run(["submit", "topology.mjs"], { exitCode: 5 }), /SL-TOPOLOGY-NAME-TAKEN.*--replace/s);
     await saveText("export const text = ;");
     assert.match(await engine.run(["submit", "topology.mjs", "--replace"], { exitCode: 2 }), /SL-TOPOLOGY-PARSE/);
     await saveText(writeText("second"));
@@ -56,7 +56,7 @@ describe("replacing a topology", { timeout: timeouts.job }, () => {
   it("dev --cluster replaces and kills only its own topologies, and starts each afresh", async () => {
     await using dev = engine.lab.start(["dev", "topology.mjs", "--cluster"]);
     await dev.waitForLine(/SL-TOPOLOGY-NAME-TAKEN/, timeouts.cluster);
-    await dev.waitForLine(/rename the topology in its file/, timeouts.cluster);
+    await dev.waitForLine(/Ctrl-C.*--replace/, timeouts.cluster);
     await saveTopology("other");
     await dev.waitForLine(/acked second/, timeouts.cluster);
     await saveText(writeText("third"));
@@ -65,7 +65,7 @@ describe("replacing a topology", { timeout: timeouts.job }, () => {
     await waitForNames("mine", "renamed");
     dev.signal("SIGINT");
     await dev.assertExit(130, timeouts.cluster);
-    assert.match(dev.stdout, /^Killed topology "renamed"\.$/m);
+    assert.match(dev.stdout, textPattern(devTexts.killed, { name: "renamed" }));
     await waitForNames("mine");
   });
 
@@ -108,6 +108,6 @@ describe("replacing a topology", { timeout: timeouts.job }, () => {
     await dev.waitForLine(/SL-CLUSTER-NONE/, timeouts.cluster);
     dev.signal("SIGINT");
     await dev.assertExit(130, timeouts.cluster);
-    assert.doesNotMatch(dev.stderr, /may still be running/);
+    assert.doesNotMatch(dev.stderr, textPattern(devTexts.notKilled));
   });
 });

@@ -3,8 +3,9 @@
 import assert from "node:assert/strict";
 import { writeFile } from "node:fs/promises";
 import { describe, it } from "node:test";
+import { devTexts } from "../../src/cli/index.ts";
 import { isWindows } from "../../src/platform/base/index.ts";
-import { createTemporaryDirectory, eventually, startStormLab, timeouts } from "../kit/index.ts";
+import { createTemporaryDirectory, eventually, startStormLab, textPattern, timeouts } from "../kit/index.ts";
 import { writeText, writeTopology } from "./dev-project.ts";
 
 describe("storm-lab dev", () => {
@@ -14,9 +15,9 @@ describe("storm-lab dev", () => {
     await writeFile(directory.join("topology.mjs"), writeTopology("mine", directory.join("state.db")));
     await using dev = startStormLab(["dev", "topology.mjs"], { cwd: directory.path });
     await dev.waitForLine(/SL-TOPOLOGY-LOAD .*text\.mjs/, timeouts.command);
-    await dev.waitForLine(/^The run failed/, timeouts.command);
+    await dev.waitForLine(textPattern(devTexts.failed), timeouts.command);
     await save(writeText("first"));
-    await dev.waitForLine(/^The run finished/, timeouts.command);
+    await dev.waitForLine(textPattern(devTexts.ended), timeouts.command);
     await save(
       'import { writeSync } from "node:fs"; export let text; writeSync(1, "blocked " + process.pid + "\\n"); for (;;);',
     );
@@ -25,7 +26,7 @@ describe("storm-lab dev", () => {
     await dev.waitForLine(/^acked second/, timeouts.command);
     assert.throws(() => process.kill(Number(pid), 0), { code: "ESRCH" });
     assert.deepEqual(dev.stdout.match(/^(first|second) \d+$/gm), ["first 1", "second 1"]);
-    assert.equal(dev.stdout.match(/text\.mjs changed/g)?.length, 3);
+    assert.equal(dev.stdout.match(new RegExp(textPattern(devTexts.changed, { files: "text.mjs" }), "g"))?.length, 3);
     dev.signal("SIGINT");
     await dev.assertExit(130, timeouts.command);
   });
@@ -35,7 +36,7 @@ describe("storm-lab dev", () => {
     await writeFile(directory.join("topology.yaml"), "name: mine\nincludes:\n  - file: part.yaml\n");
     await writeFile(directory.join("part.yaml"), "spouts: 1\n");
     await using dev = startStormLab(["dev", "topology.yaml"], { cwd: directory.path });
-    await dev.waitForLine(/^The run failed/, timeouts.command);
+    await dev.waitForLine(textPattern(devTexts.failed), timeouts.command);
     await writeFile(directory.join("part.yaml"), "bolts: 1\n");
     await eventually(() => /part\.yaml.*bolts/.test(dev.stderr) || undefined, timeouts.command, "the second error");
     // dev is starting its next process. Under Wine, a kill now would orphan that process before any of our code runs in
@@ -48,7 +49,7 @@ describe("storm-lab dev", () => {
   it("rejects a missing file, and cluster options without a cluster", async () => {
     for (const [args, error] of [
       [["missing.ts"], /SL-FILE-MISSING/],
-      [["missing.ts", "--replace"], /--replace requires a cluster/],
+      [["missing.ts", "--replace"], /✗ SL-\S+ --replace /],
     ] as const) {
       await using dev = startStormLab(["dev", ...args]);
       await dev.assertExit(2, timeouts.process);

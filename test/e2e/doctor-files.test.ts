@@ -5,8 +5,19 @@ import { mkdir, readFile, rename, truncate, writeFile } from "node:fs/promises";
 import { connect, type Socket } from "node:net";
 import { describe, it } from "node:test";
 import type { FileVerdict } from "../../provision/doctor/index.ts";
-import { createTemporaryDirectory, eventually, findFreePorts, startStormLab, timeouts } from "../kit/index.ts";
+import { doctorMessages } from "../../src/cli/index.ts";
+import { problemTexts } from "../../src/storm/health/index.ts";
+import {
+  createTemporaryDirectory,
+  eventually,
+  findFreePorts,
+  inOrder,
+  startStormLab,
+  textPattern,
+  timeouts,
+} from "../kit/index.ts";
 import { fetchFindingCodes, type ReportedFinding, readFindings } from "./doctor-findings.ts";
+import { problemPattern } from "./output-patterns.ts";
 import { runtime, ZooKeeperProcess } from "./zookeeper-process.ts";
 
 /**
@@ -72,7 +83,13 @@ describe("the doctor's checks of configuration files", () => {
     const zooKeeper = await ZooKeeperProcess.prepare(directory, ["maxClientCnxns=20", "4lw.commands.whitelist=*"]);
     await rename(zooKeeper.config, directory.join("zoo_sample.cfg"));
     assert.deepEqual(await fetchFindingCodes(directory.path), ["ZOO-SAMPLE"]);
-    assert.match(await fix(zooKeeper.config, 0), /zoo_sample\.cfg to .*zoo\.cfg: done/);
+    assert.match(
+      await fix(zooKeeper.config, 0),
+      inOrder(
+        textPattern(doctorMessages["copy-file"], { from: /\S*zoo_sample\.cfg/, to: /\S*zoo\.cfg/ }),
+        textPattern(doctorMessages.done),
+      ),
+    );
     assert.deepEqual(await fetchFindingCodes(zooKeeper.config), ["SILENT"]);
 
     await using _server = await zooKeeper.waitUntilServing();
@@ -139,7 +156,7 @@ describe("the doctor's checks of configuration files", () => {
       files.map(({ apache, stormLab, causes }) => [apache, stormLab, ...causes.map(({ id }) => id)].join(" ")),
       ["starts refuses", "starts-if refuses myid", "fails refuses no-snapshot"],
     );
-    assert.match(child.stdout, /myid is missing; it must contain 2/);
+    assert.match(child.stdout, problemPattern("SL-DOCTOR-MYID-MISSING", { file: /\S*myid/, id: 2 }));
     assert.doesNotMatch(child.stdout, /ZOO-SAMPLE/);
 
     await writeFile(directory.join("docker-compose.yml"), "services:\n  nimbus:\n    image: storm\n");
@@ -178,12 +195,11 @@ describe("the doctor's checks of configuration files", () => {
     await writeFile(directory.join("storm.yaml"), 'nimbus.host: a\nstorm.zookeeper.servers: ["%zk%"]');
     await using child = startStormLab(["doctor", directory.path], { env: { NO_COLOR: "1" } });
     await child.assertExit(3, timeouts.command);
-    assert.match(
-      child.stdout,
-      /zoo\.cfg: .* will start with this file, provided that it has permission to create \/no\/such\/folder\./,
-    );
-    assert.match(child.stdout, /storm\.yaml: this file is a template, and .* will not start/);
-    assert.equal(child.stdout.match(/why +this does not prevent/g)?.length, 2, child.stdout);
+    const conditions = textPattern(doctorMessages["if-folder"], { value: "/no/such/folder" });
+    assert.match(child.stdout, textPattern(doctorMessages["starts-if"], { file: "zoo.cfg", conditions }));
+    assert.match(child.stdout, textPattern(doctorMessages.template, { file: "storm.yaml" }));
+    const harmless = new RegExp(textPattern(problemTexts["SL-DOCTOR-FILE-MISTAKE"].why), "g");
+    assert.equal(child.stdout.match(harmless)?.length, 2, child.stdout);
   });
 
   it("report an unreadable cluster.yaml, and continue with the other checks", async () => {
@@ -198,7 +214,10 @@ describe("the doctor's checks of configuration files", () => {
     };
     const found = await readFindings(startStormLab(["doctor", "-o", "json"], { env }), 3);
     const getMessage = (code: string) => found.find((one) => one.code === `SL-DOCTOR-${code}`)?.what;
-    assert.match(getMessage("CLUSTER-FILE") ?? "", /cannot read cluster "bad": .*supervisors/);
+    assert.match(
+      getMessage("CLUSTER-FILE") ?? "",
+      problemPattern("SL-DOCTOR-CLUSTER-FILE", { cluster: "bad", problem: /.*supervisors/ }),
+    );
     assert.match(getMessage("TEMP") ?? "", /\/no\/such\/folder/);
   });
 

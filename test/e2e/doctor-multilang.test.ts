@@ -1,8 +1,19 @@
 /** Runs the doctor on multilang components with typical mistakes. */
+
 import assert from "node:assert/strict";
 import { writeFile } from "node:fs/promises";
 import { after, before, describe, it } from "node:test";
-import { createTemporaryDirectory, startStormLab, type TemporaryDirectory, timeouts } from "../kit/index.ts";
+import { doctorMessages } from "../../src/cli/index.ts";
+import { problemTexts } from "../../src/storm/health/index.ts";
+import {
+  createTemporaryDirectory,
+  inOrder,
+  startStormLab,
+  type TemporaryDirectory,
+  textPattern,
+  timeouts,
+} from "../kit/index.ts";
+import { errorLabels, problemPattern } from "./output-patterns.ts";
 
 /** Builds a bolt script with a minimal multilang adapter. `execute` is the bolt's own code. */
 const buildBoltScript = (execute: string) => `#!${process.execPath}
@@ -25,6 +36,9 @@ function execute({ id, tuple }) {
 }
 `;
 
+const emitted = (tuple: string) =>
+  textPattern(doctorMessages.talked, { role: "bolt", count: 1, tuples: new RegExp(`\\W+\\[${tuple}\\]`) });
+
 describe("storm-lab doctor multilang", () => {
   let folder: TemporaryDirectory;
   before(async () => {
@@ -39,17 +53,29 @@ describe("storm-lab doctor multilang", () => {
   after(() => folder[Symbol.asyncDispose]());
 
   for (const [args, exitCode, expected] of [
-    [["good"], 0, /Component type: bolt\. Tuples emitted: 1, \[28\]\n✓ No problems found\.\n$/],
-    [["good", "--tuple", '["ab"]', "--", process.execPath], 0, /Tuples emitted: 1, \[2\]/],
-    [["prints"], 3, /✗ SL-DOCTOR-SHELL-NOISE \S+ prints printed got it to standard output\n {2}why/],
-    [["prints", "--lang", "zh"], 3, /SL-DOCTOR-SHELL-NOISE \S+ prints 向标准输出打印了 got it\n {2}原因/],
-    [["forgets", "--timeout-secs", "1"], 0, /⚠ SL-DOCTOR-SHELL-ACK .* did not ack or fail/],
-    [["throws"], 3, /SL-DOCTOR-SHELL-ENDED[\s\S]*seen {2}TypeError: tuple\.missing is not a function \(.*throws:17/],
-    [["good", "--", "no-such-program"], 3, /SL-DOCTOR-SHELL-PROGRAM no-such-program cannot be started/],
+    [["good"], 0, inOrder(emitted("28"), "✓", textPattern(doctorMessages.well))],
+    [["good", "--tuple", '["ab"]', "--", process.execPath], 0, emitted("2")],
+    [
+      ["prints"],
+      3,
+      inOrder(
+        "✗ SL-DOCTOR-SHELL-NOISE",
+        problemPattern("SL-DOCTOR-SHELL-NOISE", { command: /\S+ prints/, text: "got it" }),
+        errorLabels.why,
+      ),
+    ],
+    [["prints", "--lang", "zh"], 3, textPattern(problemTexts["SL-DOCTOR-SHELL-NOISE"].what, { text: "got it" }, "zh")],
+    [["forgets", "--timeout-secs", "1"], 0, inOrder("⚠ SL-DOCTOR-SHELL-ACK", problemPattern("SL-DOCTOR-SHELL-ACK"))],
+    [
+      ["throws"],
+      3,
+      /SL-DOCTOR-SHELL-ENDED[\s\S]*\n {2}\S+ {2}TypeError: tuple\.missing is not a function \(.*throws:17/,
+    ],
+    [["good", "--", "no-such-program"], 3, problemPattern("SL-DOCTOR-SHELL-PROGRAM", { program: "no-such-program" })],
     [["nothing.txt"], 2, /SL-DOCTOR-NO-PROGRAM/],
     [["none.py"], 2, /SL-FILE-MISSING/],
-    [["good", "--tuple", "[abc, 1]", "--", process.execPath], 0, /Tuples emitted: 1, \[3\]/],
-    [["good", "--tuple", "a"], 2, /SL-COMMAND-VALUE invalid value "a" for --tuple/],
+    [["good", "--tuple", "[abc, 1]", "--", process.execPath], 0, emitted("3")],
+    [["good", "--tuple", "a"], 2, /SL-COMMAND-VALUE (?=.*--tuple).*["“]a["”]/],
   ] as const) {
     it(`exits with ${exitCode} for ${args.map((word) => word.split("/").at(-1)).join(" ")}`, async () => {
       const env = { NO_COLOR: "1", LANG: "C" };

@@ -1,4 +1,5 @@
 /** Runs topologies with typical mistakes of students on a real cluster, and checks the doctor's findings. */
+
 import assert from "node:assert/strict";
 import { readFile, writeFile } from "node:fs/promises";
 import { createServer } from "node:net";
@@ -6,7 +7,9 @@ import { join } from "node:path";
 import { describe, it } from "node:test";
 import { eventually, repositoryRoot, timeouts } from "../kit/index.ts";
 import { createClusterHome } from "./cluster-processes.ts";
+import { findProblem, waitForStatus } from "./cluster-reports.ts";
 import { type ReportedFinding, readFindings } from "./doctor-findings.ts";
+import { problemPattern } from "./output-patterns.ts";
 
 const ackDelayMs = 3500;
 
@@ -75,9 +78,8 @@ describe("the doctor's checks of topologies", () => {
       await lab.run(["submit", `${kind}.mjs`, "--no-wait"]);
     }
     assert.match(await lab.run(["list"]), /careless/, "whatever else lies there");
-    await lab.runUntilMatch(
-      ["status"],
-      /✗ a worker of topology "broken" .* port \d+ is already in use by node \(process \d+\)/,
+    await waitForStatus(lab.command, (status) =>
+      findProblem(status, "SL-DOCTOR-WORKER-START", "broken", slot, `${process.pid}`),
     );
     holder.close();
     const strange = (await readFindings(lab.start(["doctor", "-o", "json"]))).filter(({ code }) =>
@@ -100,16 +102,39 @@ describe("the doctor's checks of topologies", () => {
     ).catch((error: unknown) => assert.fail(`${String(error)}; it found ${[...found.keys()]}`));
     assert.ok(!found.has("SL-DOCTOR-ZNODE"), "what it said to do has repaired it");
     const getMessage = (code: string) => found.get(`SL-DOCTOR-${code}`)?.what ?? "";
-    assert.match(getMessage("FILE-MISSING"), /"broken" of topology "broken" .*words\.txt/);
-    assert.match(getMessage("COMPONENT-ERROR"), /"careless" of topology "careless" .*no such table: words/);
-    const completeMs = Number(/"for-slow" in topology "careless" take (\d+) ms/.exec(getMessage("TUPLES-LATE"))?.[1]);
+    assert.match(
+      getMessage("FILE-MISSING"),
+      problemPattern("SL-DOCTOR-FILE-MISSING", { component: "broken", topology: "broken", error: /.*words\.txt/ }),
+    );
+    assert.match(
+      getMessage("COMPONENT-ERROR"),
+      problemPattern("SL-DOCTOR-COMPONENT-ERROR", {
+        component: "careless",
+        topology: "careless",
+        error: /.*no such table: words/,
+      }),
+    );
+    const late = problemPattern("SL-DOCTOR-TUPLES-LATE", {
+      component: "for-slow",
+      topology: "careless",
+      completeMs: /(\d+)/,
+    });
+    const completeMs = Number(late.exec(getMessage("TUPLES-LATE"))?.[1]);
     assert.ok(completeMs >= ackDelayMs - 100 && completeMs < 1.5 * ackDelayMs, getMessage("TUPLES-LATE"));
-    assert.match(getMessage("TUPLES-FAILED"), /"for-forgetful" in topology "careless"/);
-    assert.match(getMessage("DRPC-FUNCTION"), /function "nobody"/);
-    assert.match(getMessage("WORKER-LOOP"), /exited \d+ times .*words\.txt/);
-    await lab.runUntilMatch(
-      ["status"],
-      /✗ component "broken" of topology "broken" .*words\.txt[\s\S]*✗ topology "broken" has no running worker/,
+    assert.match(
+      getMessage("TUPLES-FAILED"),
+      problemPattern("SL-DOCTOR-TUPLES-FAILED", { component: "for-forgetful", topology: "careless" }),
+    );
+    assert.match(getMessage("DRPC-FUNCTION"), problemPattern("SL-DOCTOR-DRPC-FUNCTION", { name: "nobody" }));
+    assert.match(
+      getMessage("WORKER-LOOP"),
+      problemPattern("SL-DOCTOR-WORKER-LOOP", { count: /\d+/, error: /.*words\.txt/ }),
+    );
+    await waitForStatus(
+      lab.command,
+      (status) =>
+        findProblem(status, "SL-DOCTOR-FILE-MISSING", "broken", "words.txt") &&
+        findProblem(status, "SL-DOCTOR-WORKER-SILENT", "broken"),
     );
     await lab.run(["status", "--exit-code"], 4);
     assert.match(await readFile(found.get("SL-DOCTOR-WORKER-LOOP")?.where ?? "", "utf8"), /words\.txt/);

@@ -2,14 +2,17 @@
  * Breaks a real cluster in several ways, one after the other, and checks the doctor's findings.
  * A healthy cluster gives none.
  */
+
 import assert from "node:assert/strict";
 import { cp, readFile, rename, rm, writeFile } from "node:fs/promises";
 import { createServer } from "node:net";
 import { describe, it } from "node:test";
 import { unzipSync } from "fflate";
-import { eventually, timeouts } from "../kit/index.ts";
+import { doctorMessages } from "../../src/cli/index.ts";
+import { eventually, textPattern, timeouts } from "../kit/index.ts";
 import { type ClusterHome, createClusterHome } from "./cluster-processes.ts";
 import { type ReportedFinding, readFindings } from "./doctor-findings.ts";
+import { problemPattern } from "./output-patterns.ts";
 import { ZooKeeperProcess } from "./zookeeper-process.ts";
 
 describe("the doctor on a real cluster", () => {
@@ -42,7 +45,7 @@ async function breakFiles(lab: ClusterHome): Promise<void> {
   assert.deepEqual(listCodes(found), ["MYID", "STORM-YAML", "STORM-YAML", "SUPERVISOR-ID", "YAML-KEY"]);
   const myid = found.find(({ code }) => code === "SL-DOCTOR-MYID");
   assert.equal(myid?.where, `${folder}/zk-data/8002/data/myid`);
-  assert.match(myid?.what ?? "", /myid contains 7 instead of 2/);
+  assert.match(myid?.what ?? "", problemPattern("SL-DOCTOR-MYID", { file: /\S*myid/, found: 7, id: 2 }));
   await rm(`${folder}/node3/${state}`, { recursive: true });
   await rename(`${folder}/node3/${state}.own`, `${folder}/node3/${state}`);
 }
@@ -67,14 +70,22 @@ async function breakDaemons(lab: ClusterHome): Promise<void> {
     await using _blocker = await listenOn(drpcPort);
     const found = await waitForFinding(lab, "PAUSED PORT ADMIN-PORT PID-FILE STOPPED STOPPED STOPPED YAML-BROKEN");
     const port = found.find(({ code }) => code === "SL-DOCTOR-PORT");
-    assert.match(port?.what ?? "", new RegExp(`port ${drpcPort} on 127\\.0\\.0\\.1 .* ${process.pid} \\(`));
-    assert.match(found.find(({ what }) => what.startsWith("supervisor1"))?.what ?? "", /SL-CONF-FILE/);
+    assert.match(
+      port?.what ?? "",
+      problemPattern("SL-DOCTOR-PORT", {
+        port: drpcPort,
+        host: "127.0.0.1",
+        holder: new RegExp(`.* ${process.pid}\\W.*`),
+      }),
+    );
+    assert.match(found.find(({ what }) => what.includes("supervisor1"))?.what ?? "", /SL-CONF-FILE/);
     assert.ok(found.some(({ fix }) => fix === "storm-lab start supervisor1 --cluster classroom"));
   }
   assert.match(await lab.run(["doctor", "--fix"], 2), /SL-CONFIRM/);
-  const repaired = await lab.run(["doctor", "--fix", "--yes", "--lang", "zh"]);
-  assert.match(repaired, /drpc1 未在运行/);
-  assert.match(repaired, /启动集群“classroom”的 zookeeper3: 完成/);
+  const repaired = await lab.run(["doctor", "--fix", "--yes"]);
+  assert.match(repaired, problemPattern("SL-DOCTOR-STOPPED", { process: "drpc1" }));
+  const start = textPattern(doctorMessages.start, { process: "zookeeper3", cluster: "classroom" });
+  assert.match(repaired, new RegExp(`${start.source}\\W+${textPattern(doctorMessages.done).source}`));
   await waitForFinding(lab, "");
 }
 
@@ -88,7 +99,10 @@ async function breakNetwork(lab: ClusterHome): Promise<void> {
 async function loseMajority(lab: ClusterHome): Promise<void> {
   for (const id of ["zookeeper1", "zookeeper2"]) process.kill(await lab.getPid(id), "SIGKILL");
   const found = await waitForFinding(lab, "STOPPED STOPPED ZK-MAJORITY");
-  assert.match(found.find(({ code }) => code === "SL-DOCTOR-ZK-MAJORITY")?.what ?? "", /1 of 3 .* 2 are needed/);
+  assert.match(
+    found.find(({ code }) => code === "SL-DOCTOR-ZK-MAJORITY")?.what ?? "",
+    problemPattern("SL-DOCTOR-ZK-MAJORITY", { running: 1, servers: 3, needed: 2 }),
+  );
   await lab.run(["doctor", "--fix", "--yes"], 3);
   await waitForFinding(lab, "");
 }
@@ -103,7 +117,10 @@ async function misnameNimbus(lab: ClusterHome): Promise<void> {
   );
   await lab.run(["start", "nimbus1"]);
   const found = await waitForFinding(lab, "NAME NIMBUS-NAME");
-  assert.match(found.find(({ code }) => code === "SL-DOCTOR-NIMBUS-NAME")?.what ?? "", /the nimbus leader n{70}:\d+/);
+  assert.match(
+    found.find(({ code }) => code === "SL-DOCTOR-NIMBUS-NAME")?.what ?? "",
+    problemPattern("SL-DOCTOR-NIMBUS-NAME", { host: name, port: /\d+/ }),
+  );
 }
 
 async function report(lab: ClusterHome): Promise<void> {

@@ -58,7 +58,7 @@ async function callFromAShell(
   assert.equal((JSON.parse(bench.stdout) as { calls: number }).calls, 100);
   await using nobody = startStormLab(["drpc", "call", "nobody", "--server", server]);
   await nobody.assertExit(6, timeouts.command);
-  assert.match(nobody.stderr, /SL-DRPC-NO-FUNCTION no topology provides function "nobody"/);
+  assert.match(nobody.stderr, /SL-DRPC-NO-FUNCTION .*\Wnobody\W/);
   isOver = true;
   await answered;
 }

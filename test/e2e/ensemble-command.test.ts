@@ -130,7 +130,7 @@ describe("storm-lab zookeeper ensemble", () => {
     const running = await runForServers(directory, "status");
     const leader = running.find(({ role }) => role === "leader");
     await runForServers(directory, "stop", String(leader?.id));
-    await front.waitForLine(new RegExp(`^server ${leader?.id} is stopped`), timeouts.command);
+    await front.waitForLine(textPattern(commandTexts.serverIsStopped, { id: `${leader?.id}` }), timeouts.command);
     const next = await eventually(
       async () => (await runForServers(directory, "status")).find(({ role }) => role === "leader"),
       timeouts.command,
@@ -145,7 +145,7 @@ describe("storm-lab zookeeper ensemble", () => {
   it("leaves no server running when it is killed in the foreground", async () => {
     await using directory = await createTemporaryDirectory();
     await using front = startEnsemble(directory, "--servers", "1", "--port-base", base, ...small);
-    await front.waitForLine(/^server 1 is standalone/, timeouts.command);
+    await front.waitForLine(textPattern(commandTexts.standalone, { id: 1 }), timeouts.command);
     const running = await runForServers(directory, "status");
     await front.kill();
     await waitUntilGone(running);
@@ -194,14 +194,14 @@ describe("storm-lab zookeeper ensemble", () => {
     };
     await expectRefused(4, /SL-ZK-ENSEMBLE-NONE/, "status");
     await expectRefused(4, /SL-ZK-ENSEMBLE-NONE/, "start");
-    await expectRefused(2, /SL-COMMAND-VALUE invalid value "0" for --servers/, "--servers", "0");
-    await expectRefused(2, /SL-COMMAND-VALUE invalid value "ten" for --servers/, "--servers", "ten");
-    await expectRefused(2, /SL-COMMAND-VALUE invalid value "80" for --port-base/, "--port-base", "80");
+    await expectRefused(2, /SL-COMMAND-VALUE (?=.*--servers).*\W0\W/, "--servers", "0");
+    await expectRefused(2, /SL-COMMAND-VALUE (?=.*--servers).*\Wten\W/, "--servers", "ten");
+    await expectRefused(2, /SL-COMMAND-VALUE (?=.*--port-base).*\W80\W/, "--port-base", "80");
     const occupier = createServer().listen(Number(base) + 12);
     try {
       await expectRefused(
         5,
-        /SL-ZK-PORT-BUSY cannot use port \d+ for the quorum of server 2/,
+        new RegExp(`SL-ZK-PORT-BUSY .* ${Number(base) + 12}\\b(?=.*quorum).* 2\\b`),
         "--port-base",
         base,
         "--background",
@@ -213,7 +213,7 @@ describe("storm-lab zookeeper ensemble", () => {
     await runForServers(directory, "--servers", "1", "--port-base", base, "--background", ...small);
     try {
       await expectRefused(5, /SL-ZK-ENSEMBLE-EXISTS/, "--servers", "3", "--port-base", base);
-      await expectRefused(4, /SL-ZK-ENSEMBLE-NONE.*server 2 not found/, "stop", "2");
+      await expectRefused(4, /SL-ZK-ENSEMBLE-NONE.* 2\b/, "stop", "2");
     } finally {
       await runForServers(directory, "stop");
     }

@@ -24,6 +24,6 @@ export default () => {
   );
   await using run = startStormLab(["local", "topology.mjs"], { cwd: directory.path, env: { NO_COLOR: "1" } });
   await run.assertExit(refused, timeouts.command);
-  assert.match(run.stderr, /^✗ SL-COMPONENT-FAILED .* my mistake( \(batch .*\))?\n.*topology\.mjs:[34]:/m);
+  assert.match(run.stderr, /^✗ SL-COMPONENT-FAILED .*\Wmy mistake(\W+batch .*)?\n.*topology\.mjs:[34]:/m);
   assert.doesNotMatch(run.stderr, /SL-BUG|EBADF|SL-DATABASE|SL-KAFKA/);
 }

@@ -64,12 +64,9 @@ describe("a second submit under the same name", { timeout: timeouts.job }, () =>
       ["submit", topology, "bolt", engine.getPath(""), "resized", "2"],
       exitCodes.refused,
     );
-    assert.match(resized, /the number of tasks changed from 1 to 2/);
+    assert.match(resized, /SL-STATE-MISMATCH.*task\D* 1 \D+ 2\b/s);
     const said = await submit("bolt", "again");
-    assert.match(
-      said,
-      /^Topology "bolt" will resume where its last run stopped \(count, lines\)\. To start over, submit it with --replace --fresh\.$/m,
-    );
+    assert.match(said, /^.*\Wbolt\W.*\Wcount\W+lines\W.* --replace --fresh\W$/m);
     assert.deepEqual(await waitForTotal("bolt", "again", 3), ["again 3"]);
     await engine.killTopologies("bolt");
 
@@ -87,7 +84,7 @@ describe("a second submit under the same name", { timeout: timeouts.job }, () =>
     await submit("window", "short", "5");
     await waitForTotal("window", "short", 5);
     const longer = ["submit", "--replace", topology, "window", engine.getPath(""), "long", "10"];
-    assert.match(await engine.lab.run(longer, exitCodes.usage), /SL-STATE-LOSS .*"size"/);
+    assert.match(await engine.lab.run(longer, exitCodes.usage), /SL-STATE-LOSS .*\Wsize\W/);
     await appendFile(engine.getPath("input.txt"), listSeconds(8, 12));
     await submit("window", "long", "10", "--replace", "--fresh");
     assert.deepEqual(await waitForTotal("window", "long", 10), ["long 10"]);
@@ -99,7 +96,7 @@ describe("a second submit under the same name", { timeout: timeouts.job }, () =>
     await submit("count", "short", "3");
     await waitForTotal("count", "short", 3);
     const longer = ["submit", "--replace", topology, "count", engine.getPath(""), "long", "6"];
-    assert.match(await engine.lab.run(longer, exitCodes.usage), /SL-STATE-LOSS .*"size"/);
+    assert.match(await engine.lab.run(longer, exitCodes.usage), /SL-STATE-LOSS .*\Wsize\W/);
     await engine.killTopologies("count");
   });
 
@@ -110,11 +107,11 @@ describe("a second submit under the same name", { timeout: timeouts.job }, () =>
     await engine.killTopologies("memory", "database");
     await appendFile(engine.getPath("input.txt"), "c\n");
     assert.doesNotMatch(await submit("memory", "fresh", "--fresh"), /--fresh/);
-    assert.match(await submit("database", "fresh", "--fresh"), /keeps using the Trident state in your database/);
+    assert.match(await submit("database", "fresh", "--fresh"), /Trident.*--replace --fresh --accept-state-loss/);
     for (const kind of ["memory", "database"]) await waitForTotal(kind, "fresh", 3);
     assert.match(
       await submit("database", "emptied", "--replace", "--fresh", "--accept-state-loss"),
-      /"total" in \S+own\.db will be cleared/,
+      /^(?=.*\Wtotal\W).*own\.db/m,
     );
     assert.deepEqual(await waitForTotal("database", "emptied", 3), ["emptied 3"]);
     assert.doesNotMatch(await submit("memory", "renamed", "--replace", "--accept-state-loss"), /--fresh/);

@@ -1,12 +1,14 @@
 /** Checks that a user's call that never returns is reported, in a local run and on a cluster. */
+
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { createTemporaryDirectory, eventually, timeouts } from "../kit/index.ts";
 import { createClusterHome } from "./cluster-processes.ts";
 import { assertThreeLines, startLocal, writeTopologyFile } from "./local-runs.ts";
+import { scopePattern } from "./output-patterns.ts";
 
 const bolt = "execute() { while (true) {} }";
-const named = /component "b" \(task \d\) has been in execute for \d+ s/;
+const named = scopePattern("b", "\\d", "execute \\D*\\d+ ");
 const line = /at Bolt\.execute \(.*topology\.mjs:18:/;
 
 describe("an infinite loop in a bolt", () => {
@@ -54,7 +56,7 @@ describe("an infinite loop in a bolt", () => {
     assert.match(JSON.parse(await lab.run(["get-errors", "limited", "-o", "json"]))["Comp-Errors"].b, line);
     assert.match(
       await lab.onTerminal(["get-errors", "limited", "--no-color"], ""),
-      /^b {2}\d+ (s|min) ago, in worker \S+\n {2}\S/m,
+      /^b {2}\d+ \D+ worker \S+\n {2}\S/m,
     );
   });
 });

@@ -2,7 +2,15 @@
 import assert from "node:assert/strict";
 import { appendFile, cp, mkdir, readdir, readFile, writeFile } from "node:fs/promises";
 import { after, before, describe, it } from "node:test";
-import { createTemporaryDirectory, findFreePort, repositoryRoot, startStormLab, timeouts } from "../kit/index.ts";
+import { classMessages, labMessages } from "../../src/cli/index.ts";
+import {
+  createTemporaryDirectory,
+  findFreePort,
+  repositoryRoot,
+  startStormLab,
+  textPattern,
+  timeouts,
+} from "../kit/index.ts";
 import { assertEveryStageHolds } from "./verified-lab.ts";
 
 const folder = await createTemporaryDirectory();
@@ -12,7 +20,6 @@ function startAs(who: string, ...args: string[]) {
   const env = {
     STORM_LAB_HOME: folder.join(`${who}-home`),
     STORM_LAB_PIN: "246810",
-    STORM_LAB_LANG: "en",
     STORM_LAB_CLUSTER: undefined,
   };
   // A killed `grade` leaves its temporary folder behind.
@@ -43,7 +50,7 @@ describe("homework", () => {
       folder.join("chance/solution/topology.ts"),
       (await read("orders/solution/topology.ts")).replace("+ amount", "+ amount * Math.random()"),
     );
-    assert.match(await runAs("teacher", ["lab", "verify", "chance"], 8), /cannot determine whether your solution/);
+    assert.match(await runAs("teacher", ["lab", "verify", "chance"], 8), textPattern(labMessages.undecidedSolution));
   });
 
   it("fails verification if a known wrong program gets full marks, until the generator of docs/homework.md is added", async () => {
@@ -61,7 +68,7 @@ describe("homework", () => {
     await cp(folder.join("orders"), folder.join("keyless"), { recursive: true });
     const yaml = (await read("orders/lab.yaml")).replace("key: 1\n", "").replace("id: orders", "id: keyless");
     await writeFile(folder.join("keyless/lab.yaml"), yaml);
-    assert.match(await runAs("author", ["lab", "verify", "keyless"]), /depend\s+on\s+timing.*"key:\s+1"/s);
+    assert.match(await runAs("author", ["lab", "verify", "keyless"]), /\Wkey:\s+1\W/);
     await runAs("author", ["lab", "export", "keyless"]);
     await runAs("chen", ["lab", "start", "keyless.zip", "--folder", "chen"]);
     await cp(folder.join("orders/solution/topology.ts"), folder.join("chen/topology.ts"));
@@ -76,7 +83,10 @@ describe("homework", () => {
     await writeFile(folder.join("notes/zh.md"), "# 笔记\n\n- 写笔记\n\n## write: 写\n\n写 notes.txt。\n");
     assertEveryStageHolds(await runAs("teacher", ["lab", "verify", "notes"]));
     await runAs("teacher", ["lab", "export", "notes"]);
-    assert.match(await runAs("ben", ["lab", "start", "notes.zip", "--folder", "ben"]), /Lab 101: 笔记/);
+    assert.match(
+      await runAs("ben", ["lab", "start", "notes.zip", "--folder", "ben"]),
+      textPattern(labMessages.lab, { number: 101, title: "笔记" }),
+    );
   });
 
   it("reaches a student only after they agree, is checked without the solution, and shows on the board", async () => {
@@ -88,7 +98,7 @@ describe("homework", () => {
     );
     assert.match(
       await runAs("anna", ["class", "join", code, "--number", "7", "--name", "anna", "--yes"]),
-      new RegExp(`${fingerprint}\nTo accept it later`),
+      new RegExp(`${fingerprint}\n${textPattern(classMessages.notFetched).source}`),
     );
     await runAs("anna", ["class", "fetch"], 2);
     assert.doesNotMatch((await readdir(folder.join("anna-home"), { recursive: true })).join(), /lab\.yaml/);
@@ -102,7 +112,7 @@ describe("homework", () => {
     assert.match(await read("anna/tsconfig.json"), /\.types/);
     assert.doesNotMatch(await runAs("anna", ["lab", "reset", "lab"]), /before-reset/);
     assert.match(await runAs("anna", ["lab", "check"], 8), /\["emil",85\][^[]*\["emil",319\]/);
-    assert.match(await runAs("anna", ["lab", "solution", "--anyway"], 2), /does not include a solution/);
+    assert.match(await runAs("anna", ["lab", "solution", "--anyway"], 2), /SL-LAB-SOLUTION/);
     await cp(folder.join("orders/solution/topology.ts"), folder.join("anna/topology.ts"));
     await runAs("anna", ["lab", "next"]);
     await runAs("anna", ["class", "leave"]);
@@ -177,7 +187,7 @@ describe("homework", () => {
     await writeFile(folder.join("class.csv"), "number,name\n07,Zoe\n08,A Right\n");
     assert.match(
       await runAs("teacher", [...grade, "--roster", "class.csv"]),
-      /4 already graded.*d-syntax +10\/10.*1 +no-replay +c-no-replay/s,
+      /^[^\n]* 4 [^\n]*\n.*d-syntax +10\/10.*1 +no-replay +c-no-replay/s,
     );
     assert.match(
       await read("grades/grades.csv"),

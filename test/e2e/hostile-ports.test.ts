@@ -17,7 +17,7 @@ import { attacks, visit } from "./port-attacks.ts";
 import { runtime } from "./zookeeper-process.ts";
 
 const seconds = Number(process.env.STORM_LAB_HOSTILE_SECONDS ?? 8);
-const isSoak = seconds >= 60;
+const isLong = seconds >= 60;
 const quietSeconds = Math.min(30, seconds * 0.4);
 /** How long the input continues after the attacks. */
 const textMarginSeconds = 5;
@@ -121,5 +121,5 @@ test("a cluster keeps serving, with bounded memory and latency, under hostile tr
       `most memory more: ${most} ${mostMiB} MiB`,
   );
   assert.ok(mostMiB <= grownMiBMax, `${most} has ${mostMiB} MiB more`);
-  assert.ok(hostileMs <= Math.max(slowerMax * quietMs, isSoak ? 0 : shortRunMs), `${hostileMs} ms after ${quietMs} ms`);
+  assert.ok(hostileMs <= Math.max(slowerMax * quietMs, isLong ? 0 : shortRunMs), `${hostileMs} ms after ${quietMs} ms`);
 });

@@ -92,7 +92,7 @@ describe("a cluster on three hosts", { skip: why ?? false }, () => {
       assert.equal((await node1.run(["sh", "-c", install, "sh", `${node1.home}/bin`])).code, 0);
       const first = await up();
       for (const { name, home } of hosts)
-        assert.ok(first.includes(`${name}: install storm-lab in ${home}/bin/storm-lab`));
+        assert.match(first.join("\n"), new RegExp(`^${name}: .* ${home}/bin/storm-lab$`, "m"));
       assert.deepEqual(
         (await rows()).map(({ id, node, state }) => `${id} ${node} ${state}`),
         [
@@ -108,7 +108,9 @@ describe("a cluster on three hosts", { skip: why ?? false }, () => {
       );
       assert.deepEqual(await up(), [], "nothing is done twice");
       // A different SSH port does not make them different hosts, so nothing is restarted or removed.
-      assert.doesNotMatch((await up("", { port: 2222 })).join("\n"), /stop|start|remove/);
+      const before = await rows();
+      await up("", { port: 2222 });
+      assert.deepEqual(await rows(), before);
 
       const layout = await loadCluster(context, "three");
       await assertRefusesOlderFormat(context, hosts, `${layout.folder}/format`);
@@ -131,7 +133,7 @@ describe("a cluster on three hosts", { skip: why ?? false }, () => {
       await hosts[1]?.run(["rm", `${layout.folder}/start-all.sh`]);
       const repaired = await up();
       assert.ok(
-        repaired.some((text) => /^node3: start supervisor2 /.test(text)),
+        repaired.some((text) => /^node3: .* supervisor2 \(127/.test(text)),
         repaired.join("\n"),
       );
       assert.equal((await hosts[1]?.run(["test", "-x", `${layout.folder}/start-all.sh`]))?.code, 0);
@@ -146,7 +148,7 @@ describe("a cluster on three hosts", { skip: why ?? false }, () => {
       assert.deepEqual(lost, ["zookeeper3", "supervisor2"]);
       await assert.rejects(down(), {
         code: "SL-HOST-LEFT",
-        message: /^could not clean up node3:/,
+        message: /\bnode3\b/,
         why: /is off: the test says so$/,
       });
       last.isOff = false;
@@ -168,7 +170,7 @@ describe("a cluster on three hosts", { skip: why ?? false }, () => {
     const runs = others.map((host) => context.mock.method(host, "run").mock);
     const runsAtInstall = others.map(() => Promise.withResolvers<number | undefined>());
     const onDone = (text: string) => {
-      const index = others.findIndex(({ name }) => text.startsWith(`${name}: install storm-lab in `));
+      const index = others.findIndex(({ name }) => text.startsWith(`${name}: `) && text.endsWith("/bin/storm-lab"));
       runsAtInstall[index]?.resolve(runs[index]?.callCount());
     };
     context.mock.method(slow, "upload", async () => {
@@ -239,21 +241,21 @@ describe("a cluster on three hosts", { skip: why ?? false }, () => {
       await up(`${small}2\n`);
       third.isOff = true;
       const left = await up(`${small}1\n`);
-      assert.match(left[0] ?? "", /^127\.0\.0\.13: unreachable; .+\/clusters\/three\/ will remain/);
+      assert.match(left[0] ?? "", /^127\.0\.0\.13: .+\/clusters\/three\/ .*`up`/);
       assert.deepEqual(
         (await rows()).map(({ id }) => id),
         ["zookeeper1", "nimbus1", "drpc1", "ui1", "supervisor1"],
       );
       third.isOff = false;
       const repaired = await up(`${small}1\n`);
-      assert.match(repaired[0] ?? "", /^127\.0\.0\.13: stop supervisor2 /);
+      assert.match(repaired[0] ?? "", /^127\.0\.0\.13: .* supervisor2 \(\D+\d+\)/);
       assert.equal((await third.run(["ls", "-A", third.home])).stdout, "");
       assert.deepEqual(await up(`${small}1\n`), []);
 
       await assert.rejects(up(`${small}1\n`, { at: "/elsewhere" }), { code: "SL-CLUSTER-MOVED" });
       await assert.rejects(up(`${small}1\n`, { order: [second, third] }), {
         code: "SL-CLUSTER-MOVED",
-        message: '127.0.0.12 is node2 of cluster "three" and cannot become node1',
+        message: /^127\.0\.0\.12 .*node2.*node1/,
       });
 
       second.isOff = true;

@@ -1,13 +1,25 @@
 /** Checks what keeps a local cluster with an idle limit running, and what is left when it has stopped. */
+
 import assert from "node:assert/strict";
 import { existsSync } from "node:fs";
 import { appendFile } from "node:fs/promises";
 import { it } from "node:test";
+import { commandTexts } from "../../src/cli/index.ts";
 import { connectThrift } from "../../src/network/rpc/index.ts";
 import { Nimbus } from "../../src/platform/wire/thrift/index.ts";
 import { createRealRuntime } from "../../src/runtime/index.ts";
-import { createTemporaryDirectory, eventually, readTextOrEmpty, repositoryRoot, timeouts } from "../kit/index.ts";
+import {
+  createTemporaryDirectory,
+  eventually,
+  inOrder,
+  readTextOrEmpty,
+  repositoryRoot,
+  runJson,
+  textPattern,
+  timeouts,
+} from "../kit/index.ts";
 import { ClusterHome } from "./cluster-processes.ts";
+import { problemPattern } from "./output-patterns.ts";
 
 const limitSecs = 4;
 
@@ -27,7 +39,7 @@ it("a cluster stops when only its topology is running, and up brings the topolog
   await lab.up("--zookeeper", "1", "--supervisors", "1");
   await using follower = lab.start(["logs", "--follow"]);
   await lab.run(["submit", `${repositoryRoot}/test/kit/shout-topology.ts`, "--name", "shout"]);
-  assert.match(await lab.run(["up"]), /will stop after being idle for 4s \(STORM_LAB_IDLE_STOP\)/);
+  assert.match(await lab.run(["up"]), /\b4s\b.*STORM_LAB_IDLE_STOP/);
   const rows = await lab.listProcesses();
   const getPorts = (role: string) => rows.find((row) => row.role === role)?.ports ?? [];
   const ui = `http://127.0.0.1:${getPorts("ui")[0]}`;
@@ -56,20 +68,21 @@ it("a cluster stops when only its topology is running, and up brings the topolog
   await assertKeepsRunning("an open connection");
   await page.body?.cancel();
 
-  const isStopped = async () => /is stopped/.test(readTextOrEmpty(`${folder}/node1/logs/idle-stop.log`));
+  const isStopped = async () =>
+    textPattern(commandTexts.isStopped).test(readTextOrEmpty(`${folder}/node1/logs/idle-stop.log`));
   await eventually(async () => (await isStopped()) || undefined, timeouts.cluster, "the idle stop");
   assert.deepEqual(
     (await lab.listProcesses()).filter(({ pid }) => pid !== null),
     [],
   );
-  const reason = /stopped at \d{4}-.* because it had been idle for 4s[\s\S]*storm-lab up/;
+  const reason = inOrder(problemPattern("SL-DOCTOR-CLUSTER-IDLE", { time: /\d{4}-.*?/, limit: "4s" }), "storm-lab up");
   assert.match(await lab.run(["status"]), reason);
   assert.match(await lab.run(["list"], 4), reason);
 
   await appendFile(`${folder}/cluster.yaml`, "idleStop: off\n");
-  assert.doesNotMatch(await lab.run(["up"]), /after being idle/);
+  assert.doesNotMatch(await lab.run(["up"]), /STORM_LAB_IDLE_STOP|idleStop/);
   assert.equal(await lab.run(["drpc", "call", "shout", "a"]), "A!\n");
-  assert.match(await lab.run(["down", "--if-idle"]), /is not idle/);
+  assert.partialDeepStrictEqual(await runJson(lab, ["down", "--if-idle"]), { type: "not-idle" });
   await lab.run(["stop"]);
-  assert.match(await lab.run(["status"]), /the cluster is stopped/);
+  assert.match(await lab.run(["status"]), problemPattern("SL-DOCTOR-CLUSTER-STOPPED"));
 });

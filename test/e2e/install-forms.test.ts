@@ -3,17 +3,25 @@ import assert from "node:assert/strict";
 import { writeFile } from "node:fs/promises";
 import { delimiter } from "node:path";
 import { describe, it } from "node:test";
-import { createTemporaryDirectory, repositoryRoot, startProcess, timeouts, waitForOutput } from "../kit/index.ts";
+import {
+  createTemporaryDirectory,
+  isSoak,
+  repositoryRoot,
+  startProcess,
+  timeouts,
+  waitForOutput,
+} from "../kit/index.ts";
 
 const skip =
   process.env.STORM_LAB_INSTALL === "1" ? false : "downloads packages: npm run test:all, or set STORM_LAB_INSTALL=1";
 
+/** The first two have each source, each place and each Node once. A soak adds the other pairs. */
 const forms = [
   { source: "git", isGlobal: true, node: 20 },
+  { source: "tarball", isGlobal: false, node: 24 },
   { source: "git", isGlobal: false, node: 24 },
-  { source: "tarball", isGlobal: true, node: 24 },
-  { source: "tarball", isGlobal: false, node: 20 },
-];
+  { source: "tarball", isGlobal: true, node: 20 },
+].slice(0, isSoak ? 4 : 2);
 
 describe("npm", { skip }, () => {
   for (const { source, isGlobal, node } of forms)

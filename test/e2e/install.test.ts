@@ -2,6 +2,7 @@
  * Tests a fresh clone, with the machine's oldest Node first on PATH and npm's scripts disabled.
  * Whatever command a new user types first must work, and several at once must not disturb each other.
  */
+
 import assert from "node:assert/strict";
 import { existsSync, readFileSync, statSync } from "node:fs";
 import { delimiter, join } from "node:path";
@@ -16,6 +17,7 @@ import {
   waitForOutput,
 } from "../kit/index.ts";
 import { writeTopologyFile } from "./local-runs.ts";
+import { totalsPattern } from "./output-patterns.ts";
 
 const skip =
   process.env.STORM_LAB_INSTALL === "1" ? false : "downloads packages: npm run test:all, or set STORM_LAB_INSTALL=1";
@@ -50,7 +52,7 @@ describe("a fresh clone", { skip }, () => {
     const installs = (build.stderr + start.stderr + tests.stderr).match(/installing packages/g) ?? [];
     assert.equal(installs.length, 1, "one of them installs, the others wait");
     assert.equal(existsSync(dir.join("clone", ".prepare.lock")), false);
-    assert.match(start.stdout, /counts: 1,131,840 total, 57,406 distinct/);
+    assert.match(start.stdout, totalsPattern("counts", 1_131_840, 57_406));
     assert.equal(start.stdout.includes("\u001b"), false, "plain lines where there is no terminal");
     assert.match(tests.stdout, /\n\d+ passed, 0 failed\n$/);
 

@@ -103,7 +103,7 @@ describe("the download of a JDK", { skip: posixOnly("sh and tar") || onlyWithPro
   it("reports a mirror that lacks the file (hiding its password), and a system that has no JDK", async () => {
     await using machine = await createMachine("/other");
     await assert.rejects(machine.download("linux-x64"), { message: /^http:\/\/127\S+\/other\/17/, why: /404/ });
-    await assert.rejects(machine.download("sunos-x64"), { why: /no JDK 17 for sunos-x64/ });
+    await assert.rejects(machine.download("sunos-x64"), { why: /JDK 17 .*sunos-x64/ });
   });
 
   it("leaves nothing after an interruption, or if the Java does not run", async () => {

@@ -25,7 +25,7 @@ describe("storm-lab lab report", () => {
     await lab.run(["down", "--yes"]);
     const { file } = JSON.parse(await lab.run(["lab", "report", "--name", "Li Wei", "--number", "007", "-o", "json"]));
     const html = await readFile(file, "utf8");
-    assert.match(html, /<title>007-Li Wei-Lab 1/);
+    assert.match(html, /<title>007-Li Wei-\D+ 1/);
     assert.match(html, /<svg .*fields\(word\).*<pre>[^<]*counts.*<td>\+<\/td><td>\/\/ my change/s);
   });
 
@@ -38,7 +38,7 @@ describe("storm-lab lab report", () => {
     await using check = lab.start(["lab", "check"]);
     await check.assertExit(8, timeouts.job);
     const html = await readFile(JSON.parse(await lab.run(["lab", "report", "-o", "json"])).file, "utf8");
-    assert.match(html, /<svg .*storm-lab local first-topology\.ts · Figure 1.*<pre>/s);
+    assert.match(html, /<svg .*storm-lab local first-topology\.ts · \S+ 1.*<pre>/s);
     assert.doesNotMatch(html, /--output json|storm-lab\.graph/);
   });
 
@@ -54,10 +54,13 @@ describe("storm-lab lab report", () => {
     await runAt(first, "class leave");
     const second = await createComputer(room.join("second"));
     await runAt(second, `class join ${server.code} --number 101 --yes`);
-    const file = /^wrote (.*second.*)$/m.exec(await runAt(second, "lab report"))?.[1] ?? "";
+    const { file, finishedMs, changes } = JSON.parse(await runAt(second, "lab report -o json"));
+    assert.match(file, /second/);
+    assert.deepEqual([finishedMs, changes], [null, []]);
     const html = await readFile(file, "utf8");
-    assert.match(html, /<title>101-Chen-Lab 13.*<td>monday/s);
-    assert.match(html, /<svg .*>ledger<.*not done.*market\.txt · Figure 1.*<pre>balances.*No source files differ/s);
+    assert.match(html, /<title>101-Chen-\D+ 13.*<td>monday/s);
+    assert.match(html, /<svg .*>ledger<.*market\.txt · \S+ 1.*<pre>balances/s);
+
     assert.doesNotMatch(html, /class="gap"/);
   });
 });

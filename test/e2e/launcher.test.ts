@@ -47,7 +47,7 @@ describe("the launcher", () => {
       it("passes the exit code through", async () => {
         await using child = start(launcher, ["no-such-command"]);
         await child.assertExit(2, timeouts.process);
-        assert.match(child.stderr, /^✗ SL-USAGE .*\n {2}why .*\n {2}fix .*\n$/);
+        assert.match(child.stderr, /^✗ SL-USAGE .*\n {2}\S+ {2}.*\n {2}\S+ {2}.*\n$/);
       });
     });
   }
@@ -82,7 +82,7 @@ describe("the launcher", () => {
       "version",
     ]);
     await child.assertExit(10, timeouts.process);
-    assert.match(child.stderr, /^✗ SL-NODE-TOO-OLD Node 20\.0\.0 .*\n {2}why {2}.*\n {2}fix {2}.*\n$/);
+    assert.match(child.stderr, /^✗ SL-NODE-TOO-OLD Node 20\.0\.0 .*\n {2}\S+ {2}.*\n {2}\S+ {2}.*\n$/);
   });
 
   it("prints a three-line error when the checkout is not built", async () => {
@@ -90,7 +90,7 @@ describe("the launcher", () => {
     const home = installCopy(dir);
     await using child = startProcess(process.execPath, [join(home, "bin", "storm-lab.mjs"), "version"]);
     await child.assertExit(3, timeouts.process);
-    assert.match(child.stderr, /^✗ SL-NOT-BUILT .*\n {2}why {2}.*\n {2}fix {2}.*\n$/);
+    assert.match(child.stderr, /^✗ SL-NOT-BUILT .*\n {2}\S+ {2}.*\n {2}\S+ {2}.*\n$/);
   });
 });
 

@@ -2,12 +2,16 @@
  * Tests a user's mistakes with `storm-lab local`. Each gives one error of three lines, its exit code,
  * and no stack of storm-lab.
  */
+
 import assert from "node:assert/strict";
 import { mkdir, writeFile } from "node:fs/promises";
 import { describe, it } from "node:test";
-import { createTemporaryDirectory, startProcess, timeouts } from "../kit/index.ts";
+import { createTemporaryDirectory, isSoak, startProcess, timeouts } from "../kit/index.ts";
 import { assertThreeLines, plain, solution, startLocal, writeTopologyFile } from "./local-runs.ts";
+import { scopePattern } from "./output-patterns.ts";
 
+/** Errors leave a worker process in one way, so only the first row of a table also runs in two, except in a soak. */
+const listWorkerCounts = (row: number) => (row === 0 || isSoak ? ["1", "2"] : ["1"]);
 const usage = 2;
 const refused = 11;
 
@@ -27,7 +31,7 @@ describe("a file that cannot be used", () => {
     ["fails when it is read", "SL-FILE-UNREADABLE", "/proc/self/mem"],
     ["is compressed and corrupt", "SL-FILE-UNREADABLE", "broken.gz"],
   ];
-  for (const [what, code, input] of inputs) {
+  for (const [row, [what, code, input]] of inputs.entries()) {
     it(`is rejected as input when it ${what}`, async () => {
       await using directory = await createTemporaryDirectory();
       await mkdir(directory.join("folder"));
@@ -36,7 +40,7 @@ describe("a file that cannot be used", () => {
       await using pipe = startProcess("mkfifo", [directory.join("pipe")]);
       await pipe.assertExit(0, timeouts.command);
       const path = input.startsWith("/") ? input : directory.join(input);
-      for (const workers of ["1", "2"]) {
+      for (const workers of listWorkerCounts(row)) {
         const stderr = await assertRefused([solution, "--input", path, "--workers", workers], code, usage);
         assert.ok(stderr.includes(input), stderr);
       }
@@ -53,41 +57,43 @@ describe("a file that cannot be used", () => {
   it("gets a hint with the full name when the extension is missing", async () => {
     await using directory = await createTemporaryDirectory();
     await writeFile(directory.join("Main.java"), "");
-    assert.match(await assertRefused([directory.join("Main")], "SL-FILE-MISSING", usage), /extension: .*Main\.java/);
+    assert.match(await assertRefused([directory.join("Main")], "SL-FILE-MISSING", usage), /Main\.java/);
   });
 });
 
 describe("a local run rejects a topology file", () => {
+  /** The reason ends with a word for "nothing", and not with an empty list. */
+  const namesNoExport = /^.*\n.*\p{L}\n/u;
   const files: ReadonlyArray<readonly [what: string, name: string, text: string, code: string, says: RegExp]> = [
-    [
-      "that does not parse",
-      "a.ts",
-      "\nexport default () => { const = 5; }",
-      "SL-TOPOLOGY-PARSE",
-      /a\.ts:2 has a syntax error/,
-    ],
+    ["that does not parse", "a.ts", "\nexport default () => { const = 5; }", "SL-TOPOLOGY-PARSE", /a\.ts:2 /],
     [
       "of JavaScript that does not parse",
       "a.mjs",
       "\n\nexport default (",
       "SL-TOPOLOGY-PARSE",
-      /a\.mjs:3 has a syntax error: Unexpected end/,
+      /a\.mjs:3 .*Unexpected end/,
     ],
     [
       "with a TypeScript enum",
       "a.ts",
       "enum A { B }\nexport default () => A.B;",
       "SL-TOPOLOGY-PARSE",
-      /types are stripped/,
+      /\benum.*namespace/,
     ],
     [
       "that imports a missing name",
       "a.js",
       'import {\n  Utils } from "storm-lab";\nexport default () => Utils;',
       "SL-TOPOLOGY-LOAD",
-      /a\.js:\d imports Utils, but "storm-lab" does not export Utils/,
+      /a\.js:\d .*Utils\W.*storm-lab\W.*Utils/,
     ],
-    ["with StreamBuilder", "a.ts", 'import { StreamBuilder } from "storm-lab";', "SL-TOPOLOGY-LOAD", /use Trident/],
+    [
+      "with StreamBuilder",
+      "a.ts",
+      'import { StreamBuilder } from "storm-lab";',
+      "SL-TOPOLOGY-LOAD",
+      /import \{ TridentTopology \}/,
+    ],
     [
       "that imports a type as a value",
       "a.ts",
@@ -100,24 +106,24 @@ describe("a local run rejects a topology file", () => {
       "a.ts",
       'import { HdfsBolt } from "storm-lab";\nexport default (): unknown => new HdfsBolt();',
       "SL-TOPOLOGY-LOAD",
-      /does not export HdfsBolt[\s\S]*correct the name or remove it/,
+      /^(?![\s\S]*type HdfsBolt).*storm-lab\W.* HdfsBolt/,
     ],
-    ["that is empty", "a.ts", "", "SL-TOPOLOGY-EXPORT", /the file exports nothing/],
-    ["that exports nothing", "a.ts", "const x: number = 1;", "SL-TOPOLOGY-EXPORT", /the file exports nothing/],
+    ["that is empty", "a.ts", "", "SL-TOPOLOGY-EXPORT", namesNoExport],
+    ["that exports nothing", "a.ts", "const x: number = 1;", "SL-TOPOLOGY-EXPORT", namesNoExport],
     [
       "that exports something else",
       "a.ts",
       "export const a = 1; export const b = 2;",
       "SL-TOPOLOGY-EXPORT",
-      /the file exports a, b/,
+      /\Wa\W+b\n/,
     ],
-    ["whose default export is not a function", "a.ts", "export default 5;", "SL-TOPOLOGY-EXPORT", /of type number/],
+    ["whose default export is not a function", "a.ts", "export default 5;", "SL-TOPOLOGY-EXPORT", /\bnumber\b/],
     [
       "whose function returns nothing",
       "a.ts",
       "export default () => {};",
       "SL-TOPOLOGY-EXPORT",
-      /did not return a topology/,
+      /^(?![\s\S]*\bnumber\b).*\n.*topology/,
     ],
     [
       "that throws while it is loaded",
@@ -140,7 +146,7 @@ describe("a local run rejects a topology file", () => {
       "SL-TOPOLOGY-LOAD",
       /no luck/,
     ],
-    ["in Java without a main", "Main.java", "class Main {}", "SL-JAR-CLASS", /Main\.java has no main method/],
+    ["in Java without a main", "Main.java", "class Main {}", "SL-JAR-CLASS", /Main\.java .*\bmain\b/],
     [
       "that uses a name without its import",
       "a.js",
@@ -153,7 +159,7 @@ describe("a local run rejects a topology file", () => {
       "a.js",
       "import { TopologyBuilder } from 'storm-lab';\nexport default () => new TopologyBuilder().setBold('b');",
       "SL-TOPOLOGY-LOAD",
-      /did you mean setBolt\?/,
+      /\bsetBolt[?？]/,
     ],
     ["with an import that is missing", "a.ts", 'import "./none.ts"; export default 1;', "SL-TOPOLOGY-LOAD", /none\.ts/],
     [
@@ -221,48 +227,36 @@ describe("a topology", () => {
       'for (const [id, from] of [["c", "d"], ["d", "c"]]) builder.setBolt(id, () => new Base()).shuffleGrouping(from);';
     await using run = startLocal([await writeTopologyFile(directory, { wire })]);
     await run.assertExit(0, timeouts.command);
-    assert.match(run.stdout, /^! the components c → d form a cycle$/m);
+    assert.match(run.stdout, /^! .* c → d .*$/m);
   });
 });
 
 describe("a bolt", () => {
   const wrong: ReadonlyArray<readonly [what: string, bolt: string, code: string, exitCode: number, says: RegExp]> = [
-    [
-      "that throws",
-      "execute() { throw new TypeError('odd'); }",
-      "SL-COMPONENT-FAILED",
-      refused,
-      /threw TypeError: odd/,
-    ],
+    ["that throws", "execute() { throw new TypeError('odd'); }", "SL-COMPONENT-FAILED", refused, /TypeError\W+odd/],
     [
       "that rejects",
       "async execute() { await null; throw new TypeError('odd'); }",
       "SL-COMPONENT-FAILED",
       refused,
-      /threw TypeError: odd/,
+      /TypeError\W+odd/,
     ],
-    ["that throws a text", "execute() { throw 'odd'; }", "SL-COMPONENT-FAILED", refused, /threw string: odd/],
+    ["that throws a text", "execute() { throw 'odd'; }", "SL-COMPONENT-FAILED", refused, /string\W+odd/],
     [
       "whose prepare throws",
       "prepare() { throw new TypeError('odd'); }",
       "SL-COMPONENT-FAILED",
       refused,
-      /threw TypeError: odd/,
+      /TypeError\W+odd/,
     ],
     [
       "whose published value throws",
       "prepare(_conf, context, out) { this.out = out; context.publish('r', () => { throw new TypeError('odd'); }); }",
       "SL-COMPONENT-FAILED",
       refused,
-      /threw TypeError: odd/,
+      /TypeError\W+odd/,
     ],
-    [
-      "that misspells a call",
-      "execute() { this.out.emitt([1]); }",
-      "SL-COMPONENT-FAILED",
-      refused,
-      /did you mean emit\?/,
-    ],
+    ["that misspells a call", "execute() { this.out.emitt([1]); }", "SL-COMPONENT-FAILED", refused, /\bemit[?？]/],
     [
       "that emits values one by one",
       "execute() { this.out.emit('city', 7); }",
@@ -275,45 +269,45 @@ describe("a bolt", () => {
       "execute() { this.out.emit(undefined); }",
       "SL-EMIT-VALUES",
       refused,
-      /given undefined instead of a list/,
+      /^(?!.*\Wv\W).* undefined\W/,
     ],
     [
       "that emits undefined as a value",
       "execute() { this.out.emit([undefined]); }",
       "SL-EMIT-VALUES",
       refused,
-      /undefined for its field "v"/,
+      /^(?=.*\Wv\W).* undefined/,
     ],
     [
       "that emits the wrong number of values",
       "execute() { this.out.emit([1, 2]); }",
       "SL-EMIT-VALUES",
       refused,
-      /2 values for 1 field/,
+      /^(?=.*\b2 ).*\b1 /,
     ],
     [
       "that emits on an unknown stream",
       "execute() { this.out.emit('x', [1]); }",
       "SL-EMIT-STREAM",
       refused,
-      /stream "x"/,
+      /stream\W+x\W/,
     ],
     [
       "that reads an unknown field",
       "execute(tuple) { tuple.getValueByField('x'); }",
       "SL-TUPLE-FIELD",
       refused,
-      /no field "x"/,
+      /["“]x["”]/,
     ],
   ];
-  for (const [what, bolt, code, exitCode, expected] of wrong) {
-    it(`${what} is reported with its line in user code and no internal stack, in 1 and 2 workers`, async () => {
+  for (const [row, [what, bolt, code, exitCode, expected]] of wrong.entries()) {
+    it(`${what} is reported with its line in user code and no internal stack`, async () => {
       await using directory = await createTemporaryDirectory();
       const file = await writeTopologyFile(directory, { bolt });
-      for (const workers of ["1", "2"]) {
+      for (const workers of listWorkerCounts(row)) {
         const stderr = await assertRefused([file, "--workers", workers], code, exitCode);
         assert.match(stderr, expected);
-        assert.match(stderr, /component "b" \(task [234]\)/);
+        assert.match(stderr, scopePattern("b", "[234]"));
         if (what !== "that throws a text") assert.match(stderr, /at .*topology\.mjs:\d+:\d+/);
       }
     });
@@ -379,7 +373,7 @@ export default () => {
     await using directory = await createTemporaryDirectory();
     const conf = '{ "topology.message.timeout.secs": 1 }';
     await using run = startLocal([await writeTopologyFile(directory, { bolt: "execute() {}", conf })]);
-    await run.waitForLine(/^ +\d+ s {2}s \d\d/, timeouts.command);
+    await run.waitForLine(/^ +\d+ \S {2}s \d\d/, timeouts.command);
     run.signal("SIGINT");
     await run.exit(timeouts.command);
     const row = /^s +1 +(\d+) +0 +(\d+) /m.exec(run.stdout);

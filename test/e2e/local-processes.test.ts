@@ -61,7 +61,7 @@ export default () => {
 
 /** Waits until the run is counting, and returns the pids of its main process and descendants. */
 async function waitForWorkerPids(run: RunningProcess, workers: number): Promise<number[]> {
-  await run.waitForLine(/^ +\d+ s {2}/, timeouts.command);
+  await run.waitForLine(/^ +\d+ \S {2}/, timeouts.command);
   const children = listDescendants(run.pid);
   assert.ok(children.length >= workers, `${children.length} child processes`);
   return [run.pid, ...children];
@@ -78,7 +78,7 @@ describe("a run of two workers", () => {
     const pids = await waitForWorkerPids(run, 2);
     run.signal("SIGINT");
     await run.assertExit(130, timeouts.command);
-    assert.match(run.stdout, /stopped after \d/);
+    assert.match(run.stdout, textPattern(commandTexts.stoppedAfter, { seconds: /[\d.]+/ }));
     assert.match(run.stdout, /^e +2 /m);
     await assertGone(pids);
   });
@@ -102,7 +102,7 @@ describe("a run of two workers", () => {
     process.kill(worker, "SIGKILL");
     await run.assertExit(11, timeouts.command);
     assertThreeLines(run.stderr, "SL-WORKER-DIED");
-    assert.match(run.stderr, /worker process [12] of 2 exited on signal SIGKILL/);
+    assert.match(run.stderr, /SL-WORKER-DIED (?=.*\b[12]\b.*\b[12]\b).*SIGKILL/);
     await assertGone(pids);
   });
 
@@ -134,7 +134,7 @@ describe("a run of two workers", () => {
     await using run = startLocal([file, "--workers", "2"]);
     await run.assertExit(11, timeouts.command);
     assertThreeLines(run.stderr, "SL-WORKER-DIED");
-    assert.match(run.stderr, /exited with code 7/);
+    assert.match(run.stderr, /SL-WORKER-DIED .* 7\b/);
   });
 
   it("exits on Ctrl-C with SL-WORKER-SILENT when a worker never returns from execute", async () => {
@@ -167,7 +167,7 @@ describe("one Ctrl-C", () => {
     [
       "a prepare that never comes back",
       { bolt: "prepare() { return new Promise(() => {}); } cleanup() { console.log('never opened'); }" },
-      /to open/,
+      textPattern(commandTexts.stillWaiting, { what: textPattern(commandTexts.toOpen) }),
     ],
     [
       "an open that never comes back, with a bolt that is ready",
@@ -176,12 +176,12 @@ describe("one Ctrl-C", () => {
         wire: `class Hung extends Spout { open() { return new Promise(() => {}); } }
   builder.setSpout("h", () => new Hung());`,
       },
-      /to open/,
+      textPattern(commandTexts.stillWaiting, { what: textPattern(commandTexts.toOpen) }),
     ],
     [
       "a cleanup that never comes back",
       { bolt: "execute() {} cleanup() { return new Promise(() => {}); }" },
-      /^ +\d+ s /,
+      /^ +\d+ \S /,
     ],
   ];
   for (const [what, parts, begun] of hanging) {
@@ -213,7 +213,7 @@ describe("one Ctrl-C", () => {
     await using run = startProcess("setsid", [...getStormLabCommand(), "local", directory.join("topology.mjs")], {
       env: { ...plain, TMPDIR: temporary },
     });
-    await run.waitForLine(/^ +\d+ s {2}/, timeouts.command);
+    await run.waitForLine(/^ +\d+ \S {2}/, timeouts.command);
     const pids = [run.pid, ...listDescendants(run.pid)];
     assert.ok(pids.length > 1);
     process.kill(-run.pid, "SIGINT");

@@ -2,11 +2,13 @@
  * Runs `storm-lab local` for tests. It writes topology files, reads the last line as JSON,
  * and finds the processes of a run.
  */
+
 import assert from "node:assert/strict";
 import { readdirSync, readFileSync } from "node:fs";
 import { writeFile } from "node:fs/promises";
 import { join } from "../../src/platform/base/paths.ts";
 import { type RunningProcess, repositoryRoot, startStormLab, type TemporaryDirectory, timeouts } from "../kit/index.ts";
+import { errorLabels } from "./output-patterns.ts";
 
 /** Disables colours and stack traces, regardless of the test environment. */
 export const plain = { NO_COLOR: undefined, FORCE_COLOR: undefined, STORM_LAB_VERBOSE: undefined };
@@ -88,8 +90,8 @@ export function assertThreeLines(stderr: string, code: string): void {
   const lines = stderr.trimEnd().split("\n");
   const first = lines.findIndex((line) => line.startsWith(`✗ ${code} `));
   assert.ok(first >= 0, `no ${code} in:\n${stderr}`);
-  assert.match(lines[first + 1] ?? "", /^ {2}why {2}\S/);
-  assert.match(lines[first + 2] ?? "", /^ {2}fix {2}\S/);
+  assert.match(lines[first + 1] ?? "", new RegExp(`^ {2}${errorLabels.why} {2}\\S`));
+  assert.match(lines[first + 2] ?? "", new RegExp(`^ {2}${errorLabels.fix} {2}\\S`));
   // The example topologies live in src, but they run as user code.
   for (const line of lines.filter((one) => !one.includes(`${repositoryRoot}/src/examples/`))) {
     const isOurs = line.includes(`${repositoryRoot}/dist/`) || line.includes(`${repositoryRoot}/src/`);

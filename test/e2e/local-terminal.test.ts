@@ -1,9 +1,18 @@
 /** Tests the live table on a real terminal of 80 columns and 24 lines, which `script` of util-linux provides. */
+
 import assert from "node:assert/strict";
 import { symlink, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { describe, it } from "node:test";
-import { createTemporaryDirectory, getStormLabCommand, repositoryRoot, startProcess, timeouts } from "../kit/index.ts";
+import { resultsTexts } from "../../src/storm/results/index.ts";
+import {
+  createTemporaryDirectory,
+  getStormLabCommand,
+  repositoryRoot,
+  startProcess,
+  textPattern,
+  timeouts,
+} from "../kit/index.ts";
 import { plain, writeTopologyFile } from "./local-runs.ts";
 
 const columns = 80;
@@ -77,7 +86,7 @@ describe("the live table on a terminal of 80 by 24", () => {
       assertFits(text);
       assertStaysOnScreen(text);
       assertCursorIsBack(text);
-      assert.match(text, /counts: 1,131,840 total/);
+      assert.match(text, textPattern(resultsTexts.inAll, { name: /counts\S*?/, total: "1,131,840" }));
     });
   }
 
@@ -111,7 +120,7 @@ describe("the live table on a terminal of 80 by 24", () => {
     for (const workers of ["1", "2"]) {
       const failed = await recordTerminal([await writeTopologyFile(directory, { bolt }), "--workers", workers]);
       assert.match(failed, /exit=11/);
-      assert.ok(failed.includes(String.raw`threw Error: \x1b[2Jwiped`), failed);
+      assert.ok(/Error\W+\\x1b\[2Jwiped/.test(failed), failed);
       assert.ok(failed.includes(`${esc}[32mgreen${esc}[m${String.raw`\x1b[2J\x1b[1;1Hover`}`), failed);
       assert.ok(failed.includes("[====] 4 / 4") && !failed.includes("1 / 4"), "a progress bar shows its last state");
       assertNoControlCodes(failed);
@@ -146,7 +155,7 @@ describe("the live table on a terminal of 80 by 24", () => {
     const text = await recordTerminal([await writeTopologyFile(directory, { bolt })]);
     assert.match(text, /exit=11/);
     assert.match(text, /last words/);
-    assert.match(text, /the topology code exited the process with code 0/);
+    assert.match(text, /SL-WORKER-DIED.* 0\b/);
     assertCursorIsBack(text);
   });
 

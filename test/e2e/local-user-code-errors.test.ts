@@ -9,6 +9,7 @@ import { describe, it } from "node:test";
 import { findErrorJson } from "../../src/platform/base/index.ts";
 import { createTemporaryDirectory, type TemporaryDirectory, timeouts } from "../kit/index.ts";
 import { assertThreeLines, startLocal, writeTopologyFile } from "./local-runs.ts";
+import { errorLabels, scopePattern } from "./output-patterns.ts";
 
 const refused = 11;
 const everyWorkers = ["1", "2"];
@@ -61,8 +62,8 @@ describe("an uncaught error", () => {
       const file = await writeTypescriptFile(directory, execute);
       for (const workers of everyWorkers) {
         const stderr = await runExpectingFailure(file, workers, "SL-COMPONENT-FAILED", refused);
-        assert.match(stderr, /component "b" \(task [234]\) threw RangeError: odd/);
-        assert.match(stderr, /^ {2}why {2}the error was thrown at .*topology\.ts:12:\d+/m);
+        assert.match(stderr, scopePattern("b", "[234]", "RangeError\\W+odd"));
+        assert.match(stderr, new RegExp(`^ {2}${errorLabels.why} {2}.*\\bat .*topology\\.ts:12:\\d+`, "m"));
       }
     });
   }
@@ -74,7 +75,7 @@ describe("an uncaught error", () => {
       const file = await writeTopologyFile(directory, { bolt });
       for (const workers of everyWorkers) {
         const stderr = await runExpectingFailure(file, workers, "SL-COMPONENT-FAILED", refused);
-        assert.match(stderr, /component "b" \(task [234]\) threw Error: ENOENT/);
+        assert.match(stderr, scopePattern("b", "[234]", "Error\\W+ENOENT"));
       }
     }
   });
@@ -85,10 +86,7 @@ describe("an uncaught error", () => {
       bolt: "execute() { void Promise.reject(Object.create(null)); }",
     });
     for (const workers of everyWorkers)
-      assert.match(
-        await runExpectingFailure(file, workers, "SL-COMPONENT-FAILED", refused),
-        /threw object: \[Object: null/,
-      );
+      assert.match(await runExpectingFailure(file, workers, "SL-COMPONENT-FAILED", refused), /object\W+\[Object: null/);
   });
 
   it("in an executor with several tasks is reported with the list of those tasks", async () => {
@@ -101,7 +99,7 @@ describe("an uncaught error", () => {
       "SL-COMPONENT-FAILED",
       refused,
     );
-    assert.match(stderr, /component "late" \(one of tasks 4, 5, 6\) threw Error: odd/);
+    assert.match(stderr, /\Wlate\W.* 4, 5, 6\W.*Error\W+odd/);
   });
 
   it("caused by an invalid emit is reported as SL-EMIT-VALUES", async () => {
@@ -110,7 +108,7 @@ describe("an uncaught error", () => {
       bolt: "execute() { setTimeout(() => this.out.emit([1, 2]), 10); }",
     });
     for (const workers of everyWorkers)
-      assert.match(await runExpectingFailure(file, workers, "SL-EMIT-VALUES", refused), /2 values for 1 field/);
+      assert.match(await runExpectingFailure(file, workers, "SL-EMIT-VALUES", refused), /^(?=.*\b2 ).*\b1 /);
   });
 
   it("from a timer or stream started at module level is attributed to the topology", async () => {
@@ -122,7 +120,7 @@ describe("an uncaught error", () => {
       for (const workers of everyWorkers)
         assert.match(
           await runExpectingFailure(module, workers, "SL-COMPONENT-FAILED", refused),
-          /the topology code threw/,
+          /SL-COMPONENT-FAILED (?!.*task).*\btopology .*Error/,
         );
     }
   });
@@ -149,7 +147,8 @@ describe("process.exit in user code", () => {
     const file = await writeTopologyFile(directory, { bolt: "execute() { process.exit(0); }" });
     await using run = startLocal([file, "--output", "json"]);
     await run.assertExit(refused, timeouts.command);
-    assert.match(findErrorJson(run.stderr.split("\n"))?.message ?? "", /exited the process with code 0/);
+    const error = findErrorJson(run.stderr.split("\n"));
+    assert.match(`${error?.code} ${error?.message}`, /^SL-WORKER-DIED .* 0\b/);
   });
 
   const locations: ReadonlyArray<readonly [where: string, bolt: string]> = [
@@ -166,8 +165,8 @@ describe("process.exit in user code", () => {
         "SL-WORKER-DIED",
         refused,
       );
-      assert.match(stderr, /the topology code exited the process with code 0/);
-      assert.match(stderr, /process\.exit was called at .*topology\.mjs:\d+/);
+      assert.match(stderr, /SL-WORKER-DIED .* 0\b/);
+      assert.match(stderr, /process\.exit .*\bat .*topology\.mjs:\d+/);
     });
   }
 });

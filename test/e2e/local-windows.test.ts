@@ -71,7 +71,7 @@ describe("a local run with windows", () => {
     const path = directory.join("topology.ts");
     await writeFile(path, lateTopology);
     const { stderr } = await runLocalJson([path]);
-    assert.match(stderr, /"close" dropped 2 late tuples, so its results are incomplete\..* explain SL-WINDOW-LATE$/m);
+    assert.match(stderr, /\Wclose\W.* 2 .* explain SL-WINDOW-LATE$/m);
   });
 
   for (const workers of ["1", "2"]) {

@@ -6,17 +6,19 @@ import { createWriteStream } from "node:fs";
 import { writeFile } from "node:fs/promises";
 import { describe, it } from "node:test";
 import { commandTexts } from "../../src/cli/index.ts";
-import { createTemporaryDirectory, eventually, textPattern, timeouts } from "../kit/index.ts";
+import { createTemporaryDirectory, eventually, isSoak, testLanguage, textPattern, timeouts } from "../kit/index.ts";
 import { bundledTextTotals, bundledTextUrl, computeDigest, countWords, countWordsOfFile } from "../kit/word-count.ts";
 import {
   type JsonResult,
   readPeakMemoryMib,
   runLocalJson,
+  shortInput,
   solution,
   starter,
   startLocal,
   writeTopologyFile,
 } from "./local-runs.ts";
+import { totalsPattern } from "./output-patterns.ts";
 
 const encodeUtf8 = (text: string) => Buffer.from(text, "utf8");
 const inputs: ReadonlyArray<readonly [name: string, bytes: Buffer]> = [
@@ -40,7 +42,7 @@ function toMap(counts: Readonly<Record<string, number>>): Map<string, number> {
 }
 
 describe("the repaired word count", () => {
-  for (const workers of [1, 2, 4]) {
+  for (const workers of isSoak ? [1, 2, 4] : [1, 2]) {
     it(`counts the bundled text correctly, with ${workers} worker(s)`, async () => {
       const { result } = await runLocalJson([solution, "--workers", String(workers)]);
       const counts = toMap(result.counts);
@@ -117,7 +119,7 @@ describe("the tutorial's word count", () => {
       await run.assertExit(0, timeouts.command);
       const maps = run.stdout.match(/^\{\S+=\d+.*\}$/gm) ?? [];
       assert.equal(maps.length, 2 * 59);
-      assert.match(run.stdout, /^counts: 118 total, /m);
+      assert.match(run.stdout, totalsPattern("counts", 118, /\d+/));
       const { stderr } = await runLocalJson([starter, "--workers", workers]);
       assert.equal(stderr.match(/^\{\S+=\d+.*\}$/gm)?.length, 2 * 59);
     }
@@ -126,7 +128,7 @@ describe("the tutorial's word count", () => {
 
 describe("the output of a run", () => {
   it("ends with one line of JSON: counts, components by id, seconds", async () => {
-    const { result } = await runLocalJson([solution]);
+    const { result } = await runLocalJson([solution, ...shortInput]);
     assert.ok(result.seconds > 0);
     assert.deepEqual(Object.keys(result.components).toSorted(), ["count", "split", "spout"]);
     for (const component of Object.values(result.components)) {
@@ -161,12 +163,11 @@ describe("the output of a run", () => {
       const { counters, gauges } = result.components.b as { counters: object; gauges: Record<string, object> };
       assert.deepEqual(counters, { seen: 5, "weight\u001b": 10 });
       assert.deepEqual(Object.values(gauges.index ?? {}), [0, 1]);
+      const metrics =
+        / {2}b {2}seen {8}5\n {2}b {2}weight\\x1b {2}10\n {2}b {2}index {7}0 ?\Wtask \d\W+1 ?\Wtask \d\W$/;
       await using run = startLocal([file, "--workers", workers]);
       await run.assertExit(0, timeouts.command);
-      assert.match(
-        run.stdout,
-        /^metrics:\n {2}b {2}seen {8}5\n {2}b {2}weight\\x1b {2}10\n {2}b {2}index {7}0 \(task \d\), 1 \(task \d\)$/m,
-      );
+      assert.match(run.stdout, new RegExp(`^${textPattern(commandTexts.metrics).source}\n${metrics.source}`, "m"));
     }
   });
 
@@ -176,7 +177,7 @@ describe("the output of a run", () => {
     await writeFile(path, "");
     await using run = startLocal([solution, "--input", path]);
     await run.assertExit(0, timeouts.command);
-    assert.match(run.stdout, /^counts: 0 total, 0 distinct$/m);
+    assert.match(run.stdout, totalsPattern("counts", 0, 0));
   });
 
   it("is plain lines when piped: components, totals, and the next commands to try", async () => {
@@ -185,8 +186,8 @@ describe("the output of a run", () => {
     assert.equal(run.stdout.includes("\u001b"), false);
     assert.match(run.stdout, textPattern(commandTexts.runsHere, { name: "word-count" }));
     assert.match(run.stdout, /\nspout +2 +95,319 +95,319 +0 /);
-    assert.match(run.stdout, /counts: 1,131,840 total, 57,406 distinct/);
-    assert.match(run.stdout, /\nnext:\n/);
+    assert.match(run.stdout, totalsPattern("counts", 1_131_840, 57_406));
+    assert.match(run.stdout, new RegExp(`\n${commandTexts.next[testLanguage]}:\n`));
     assert.equal(run.stderr, "");
   });
 });

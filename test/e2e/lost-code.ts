@@ -2,10 +2,12 @@
 
 import assert from "node:assert/strict";
 import { readFile, rm } from "node:fs/promises";
+import { doctorMessages } from "../../src/cli/index.ts";
 import { exitCodes } from "../../src/platform/base/index.ts";
 import { join } from "../../src/platform/base/paths.ts";
-import { repositoryRoot, timeouts } from "../kit/index.ts";
+import { repositoryRoot, textPattern, timeouts } from "../kit/index.ts";
 import type { ClusterHome } from "./cluster-processes.ts";
+import { findProblem, waitForStatus } from "./cluster-reports.ts";
 
 export const wordCount = join(repositoryRoot, "labs", "five-minutes", "starter", "topology.ts");
 
@@ -22,26 +24,26 @@ export async function assertLostCodeIsRepaired(lab: ClusterHome, fixExitCode: nu
   await lab.run(["blobstore", "create", "notes", "-f", wordCount]);
   const conf = ["-c", "topology.workers=1", "-c", 'topology.blobstore.map={"notes":{"localname":"notes.txt"}}'];
   for (const name of ["kept", "gone"]) await lab.run(["submit", "--name", name, ...conf, wordCount]);
-  const status = await lab.runUntilMatch(["ps"], /(?:worker .* running[\s\S]*){2}/);
+  const status = await lab.runUntilMatch(["ps", "-o", "json"], /(?:"role":"worker"[^}]*"state":"running".*){2}/);
   const [goneId] = /gone-\d+-\d+/.exec(status) ?? [];
   await lab.run(["stop", "nimbus1"]);
   await rm(`${lab.getFolder()}/node1/storm-local`, { recursive: true });
   await rm(`${lab.getFolder()}/node2/storm-local/supervisor/stormdist/${goneId}/stormjar.jar`);
 
-  const names = /no nimbus can become the leader, because none has the code for gone, kept/;
+  const names = /✗ SL-\S+ .*\bgone\W+kept\b/;
   assert.match(await runExpecting(exitCodes.partlyDone, "up"), names);
-  await lab.runUntilMatch(
-    ["status"],
-    /^(?=.*none has the code for topology "gone")(?=.*none has the code for topology "kept")/s,
+  await waitForStatus(lab.command, (report) =>
+    ["gone", "kept"].every((name) => findProblem(report, "SL-DOCTOR-CODE-LOST", name)),
   );
   const findings = await runExpecting(exitCodes.preflight, "doctor");
-  assert.match(findings, /SL-DOCTOR-CODE-LOST.*"kept"/);
-  assert.match(findings, /SL-DOCTOR-CODE-LOST.*"gone"(?:\n {2}.*)*discard/);
+  assert.match(findings, /SL-DOCTOR-CODE-LOST.*\Wkept\W/);
+  assert.match(findings, /SL-DOCTOR-CODE-LOST.*\Wgone\W.*(?:\n {2}.*)*doctor --fix/);
   assert.doesNotMatch(findings, /SL-DOCTOR-NIMBUS-LEADER/);
 
   const fixed = await runExpecting(fixExitCode, "doctor", "--fix", "--yes");
   assert.equal(await lab.run(["blobstore", "cat", "notes"]), await readFile(wordCount, "utf8"));
-  assert.match(fixed, /discard topology "gone".*: done/);
+  const discard = textPattern(doctorMessages["forget-topology"], { topology: "gone" });
+  assert.match(fixed, new RegExp(`${discard.source}\\W+${textPattern(doctorMessages.done).source}`));
   await runExpecting(exitCodes.done, "up");
   assert.deepEqual((await lab.run(["list"])).match(/^\w+(?= +ACTIVE)/gm), ["kept"]);
   return fixed;

@@ -1,9 +1,11 @@
 /** Checks that a definition is all that is needed to add a service. */
+
 import assert from "node:assert/strict";
 import { writeFile } from "node:fs/promises";
 import { it } from "node:test";
 import { createTemporaryDirectory, eventually, findFreePort, timeouts } from "../kit/index.ts";
 import { ClusterHome } from "./cluster-processes.ts";
+import { readLosses } from "./cluster-reports.ts";
 
 const definition = new URL("../contract/services/tally-service.ts", import.meta.url);
 
@@ -42,9 +44,9 @@ it("a fictitious service works with --with, status and results", async () => {
   const fewDaemons = "zookeeper: { servers: 1 }\nsupervisors: { count: 1 }\ndrpc: { count: 0 }\nui: { count: 0 }\n";
   await writeFile(`${lab.directory.path}/cluster.yaml`, fewDaemons);
   await lab.run(["up", "--ports", "free", "--with", "tally"]);
-  assert.match(await lab.run(["status"]), new RegExp(`Tally: 127.0.0.1:${port}`));
+  assert.match(await lab.run(["status"]), new RegExp(`Tally\\W+127.0.0.1:${port}`));
   await lab.run(["submit", "words.mjs"]);
-  const table = /^words \(Tally\)[\s\S]*^ +tea +2\b/m;
+  const table = /^words ?\WTally\W[\s\S]*^ +tea +2\b/m;
   await eventually(async () => table.exec(await lab.run(["results", "words"]))?.[0], timeouts.cluster, "Tally's table");
-  assert.match(await lab.run(["down", "--dry-run"]), /Tally will lose 2 words/);
+  assert.partialDeepStrictEqual(await readLosses(lab.command, "down"), [{ service: "tally", contents: { count: 2 } }]);
 });

@@ -7,7 +7,7 @@ import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { describe, it } from "node:test";
 import { exitCodes } from "../../src/platform/base/index.ts";
-import { repositoryRoot } from "../kit/index.ts";
+import { inOrder, repositoryRoot } from "../kit/index.ts";
 import { createClusterHome } from "./cluster-processes.ts";
 
 const small = "zookeeper: { servers: 1 } # small\nsupervisors: { count: 1, slots: 3 }\nui: { count: 0 }\n";
@@ -20,29 +20,29 @@ describe("storm-lab migrate", () => {
     const file = lab.directory.join("cluster.yaml");
     await writeFile(file, small);
     await lab.up();
-    assert.match(
-      await lab.run(["migrate", "storm-lab"]),
-      /^cluster "classroom" already runs on storm-lab: nothing to do\n/,
-    );
+    assert.match(await lab.run(["migrate", "storm-lab"]), /^.*\Wclassroom\W.* storm-lab\W.*\n$/);
     assert.match(await lab.run(["migrate", "java"], 2), /SL-COMMAND-VALUE/);
 
     await lab.run(["submit", join(repositoryRoot, "src/examples/word-count/topology.ts")]);
     const before = await lab.listProcesses();
     const plan = await lab.run(["migrate", "apache-storm", "--dry-run"]);
-    assert.match(plan, /^migrate cluster "classroom" to Apache Storm\n/);
-    assert.match(plan, /download Apache Storm [\d.]+ from Maven Central \(\d+ MB\)\n[\s\S]*back up word-count/);
-    assert.match(plan, /cluster\.yaml: engine apache-storm, ZooKeeper apache\n[\s\S]*resubmit word-count/);
+    assert.match(plan, /^.*\Wclassroom\W.* Apache Storm\n/);
+    const download = /^(?=.*Maven Central).*Apache Storm [\d.]+.*\d MB\W$/;
+    assert.match(
+      plan,
+      inOrder(download, "word-count", /cluster\.yaml\W.*apache-storm\W+ZooKeeper.* apache$/, /word-count$/),
+    );
 
     assert.match(await lab.run(["migrate", "apache-storm", "--yes"], exitCodes.access), /SL-APACHE-EXPOSED/);
 
     await lab.run(["submit", shout, "own-grouping"]);
     const refusal = await lab.run(["migrate", "apache-storm", "--yes"], 10);
-    assert.match(refusal, /SL-MIGRATE-LACKS Apache Storm cannot run shout; nothing was changed/);
-    assert.match(refusal, /why {2}shout: .*customGrouping/);
+    assert.match(refusal, /SL-MIGRATE-LACKS Apache Storm .* shout\W/);
+    assert.match(refusal, / {2}shout\W.*customGrouping/);
     const listDaemons = async () => (await lab.listProcesses()).filter(({ role }) => role !== "worker");
     // A configuration key that the daemons would reject must not cause any of them to be stopped.
     await writeFile(file, `${small}storm: { storm.meta.serialization.delegate: other }\n`);
-    assert.match(await lab.run(["up", "--ports", "free"], 10), /SL-CONF-REFUSED under storm: in cluster\.yaml/);
+    assert.match(await lab.run(["up", "--ports", "free"], 10), /SL-CONF-REFUSED (?=.*storm:).*cluster\.yaml/);
     assert.deepEqual(
       await listDaemons(),
       before.filter(({ role }) => role !== "worker"),

@@ -76,6 +76,6 @@ describe("the npm package in an empty project", { skip, timeout: timeouts.test }
     await run("tar", "xzf", archive.trim(), "package/bin/node");
     await using child = start(project.join("package/bin/node"), "-e", 'import("storm-lab")');
     await child.assertExit(1, timeouts.job);
-    assert.match(child.stderr, /SL-NODE-TOO-OLD.*Node 20\.0\.0 is too old.*storm-lab run FILE/s);
+    assert.match(child.stderr, /SL-NODE-TOO-OLD.*Node 20\.0\.0 .*storm-lab run FILE/s);
   });
 });

@@ -2,7 +2,8 @@ import assert from "node:assert/strict";
 import { existsSync } from "node:fs";
 import { readFile, writeFile } from "node:fs/promises";
 import { describe, it } from "node:test";
-import { repositoryRoot, timeouts } from "../kit/index.ts";
+import { stepMessages } from "../../src/teaching/lab-engine/index.ts";
+import { repositoryRoot, textPattern, timeouts } from "../kit/index.ts";
 import { createClusterHome } from "./cluster-processes.ts";
 
 describe("a lab in which the student implements a part of Storm", () => {
@@ -11,16 +12,17 @@ describe("a lab in which the student implements a part of Storm", () => {
     const folder = `${lab.directory.path}/lab-21-acker`;
     await lab.run(["lab", "start", "acker"]);
     await lab.run(["lab", "next"]);
-    const check = async () => {
-      await using run = lab.start(["lab", "check"]);
+    const check = async (...options: string[]) => {
+      await using run = lab.start(["lab", "check", ...options]);
       await run.assertExit(8, timeouts.cluster);
       return run.stdout;
     };
-    const wrong = await check();
-    const [drawn = ""] = /^\d+ of \d+ runs failed.*^Diagram: .*?$/ms.exec(wrong) ?? assert.fail(wrong);
+    // The manual shows this run in English.
+    const wrong = await check("--lang", "en");
+    const [drawn = ""] = /^\d+ [^\n]* \d+ .*?failing-run\.svg.*?$/ms.exec(wrong) ?? assert.fail(wrong);
     assert.ok((await readFile(`${repositoryRoot}/docs/labs.md`, "utf8")).includes(drawn), drawn);
-    assert.match(await readFile(`${folder}/failing-run.zh.svg`, "utf8"), /违反：ack 就表示处理完了/);
-    const [, command = ""] = /Step through it: storm-lab (.*)/.exec(drawn) ?? [];
+    assert.match(await readFile(`${folder}/failing-run.zh.svg`, "utf8"), /\p{Script=Han}：ack \p{Script=Han}/u);
+    const [, command = ""] = /storm-lab (simulate .*)/.exec(drawn) ?? [];
     assert.match(await lab.run(command.split(" ")), /init s1, xor 23\n +ledger = \{ s1: \{ xor: 23, spout: 1 \} \}/);
 
     const checkWithLines = async (...lines: string[]) => {
@@ -28,15 +30,15 @@ describe("a lab in which the student implements a part of Storm", () => {
       return (await check()).replaceAll(/\s+/g, " ");
     };
     const head = "export function acker(ledger, message) {";
-    assert.match(
-      await checkWithLines(head, "", "for (;;);", "}"),
-      /Your code is stuck in an infinite loop in acker\.js, line 3\./,
-    );
+    assert.match(await checkWithLines(head, "", "for (;;);", "}"), /acker\.js\D+3\b(?!.*Error)/);
     assert.match(
       await checkWithLines(head, "console.log(message.kind);", "message.no.such;", "}"),
-      /printed: init .* Your code threw an exception in acker\.js, line 3: TypeError/,
+      /\Winit .*acker\.js\D+3\b\D*TypeError/,
     );
-    assert.match(await checkWithLines(head, "if (", "}"), /seen acker\.js:3 has a syntax error/);
+    assert.match(
+      await checkWithLines(head, "if (", "}"),
+      new RegExp(`${textPattern(stepMessages.seen).source} ?acker\\.js:3 `),
+    );
     assert.equal(existsSync(`${folder}/failing-run.svg`), false);
     await lab.run(command.split(" "), 2);
     assert.match(
@@ -48,13 +50,7 @@ describe("a lab in which the student implements a part of Storm", () => {
       ),
       /different result the second time/,
     );
-    assert.match(
-      await checkWithLines("const seen = [];", head, "}"),
-      /Variable seen \(acker\.js:1\) is declared outside/,
-    );
-    assert.match(
-      await checkWithLines(head, "globalThis.seen ??= [];", "}"),
-      /Variable globalThis\.seen is declared outside/,
-    );
+    assert.match(await checkWithLines("const seen = [];", head, "}"), / seen ?\Wacker\.js:1\W/);
+    assert.match(await checkWithLines(head, "globalThis.seen ??= [];", "}"), / globalThis\.seen /);
   });
 });

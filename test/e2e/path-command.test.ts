@@ -10,7 +10,7 @@ async function createUser(folders: readonly string[] = []) {
   const home = directory.join("my home");
   await mkdir(home);
   const PATH = [...folders.map((folder) => `${home}/${folder}`), "/usr/bin", "/bin"].join(":");
-  const env = { HOME: home, PATH, SHELL: "/bin/bash", ZDOTDIR: "", XDG_CONFIG_HOME: "", STORM_LAB_LANG: "en" };
+  const env = { HOME: home, PATH, SHELL: "/bin/bash", ZDOTDIR: "", XDG_CONFIG_HOME: "" };
   return {
     home,
     env,
@@ -36,9 +36,9 @@ describe("storm-lab path", { skip }, () => {
     await user.run(0, "add");
     assert.match(await user.runInShell(0, "storm-lab version"), /^storm-lab \d/);
     assert.equal(existsSync(`${user.home}/.bashrc`), false);
-    await user.run(0, "remove");
+    assert.match(await user.run(0, "remove"), /\/bin\/storm-lab/);
     assert.match(await user.runInShell(127, "storm-lab version"), /not found/);
-    assert.match(await user.run(0, "remove"), /has not added anything/);
+    assert.doesNotMatch(await user.run(0, "remove"), /\/bin\/storm-lab/, "it names no file, because none is left");
   });
 
   it("adds one line to .bashrc only after confirmation, and restores the file's bytes, mode and link", async () => {
@@ -49,10 +49,10 @@ describe("storm-lab path", { skip }, () => {
     await mkdir(`${user.home}/settings`);
     await writeFile(file, before, { mode: 0o600 });
     await symlink(file, link);
-    assert.match(await user.run(2, "add"), /SL-CONFIRM .*add a line to .*\.bashrc/);
+    assert.match(await user.run(2, "add"), /SL-CONFIRM .*\.bashrc/);
     assert.equal(existsSync(`${user.home}/.local`), false);
 
-    const [, line = ""] = /in this one, run:\n +(.*)\n/.exec(await user.run(0, "add", "--yes")) ?? [];
+    const [, line = ""] = /[:：]\n +(.*)\n/.exec(await user.run(0, "add", "--yes")) ?? [];
     assert.match(await user.runInShell(0, `${line}; storm-lab version`), /^storm-lab \d/);
     await user.run(0, "add", "--yes");
     assert.equal((await readFile(file, "latin1")).match(/export PATH/g)?.length, 1);
@@ -86,6 +86,6 @@ describe("storm-lab path", { skip }, () => {
     await user.run(0, "add");
     const script = `${user.home}/bin/storm-lab`;
     await writeFile(script, (await readFile(script, "utf8")).replaceAll("storm-lab.mjs", "moved.mjs"));
-    assert.match(await user.runInShell(127, "storm-lab version"), /was moved or removed: \S*moved\.mjs is missing/);
+    assert.match(await user.runInShell(127, "storm-lab version"), /storm-lab .*\/moved\.mjs\b/);
   });
 });

@@ -1,6 +1,8 @@
 /** Chooses which process of a cluster is killed next with kill -9. A seed decides the order. */
+
 import type { Random } from "../../src/runtime/index.ts";
 import type { ClusterHome, ListedProcess } from "./cluster-processes.ts";
+import { findPart, readStatus } from "./cluster-reports.ts";
 
 export const kinds = [
   "worker",
@@ -28,7 +30,7 @@ export async function chooseVictims(lab: ClusterHome, kind: Kind, random: Random
     case "all zookeepers":
       return filterByRole("zookeeper");
     case "leader of the ensemble": {
-      const leader = /leader: server (\d+)/.exec(await lab.run(["status"]))?.[1];
+      const leader = findPart(await readStatus(lab.command), "zookeeper")?.leader;
       return filterByRole("zookeeper").filter(({ id }) => id === `zookeeper${leader}`);
     }
     case "node": {

@@ -1,8 +1,9 @@
 /** Checks that `local`, `dev`, `submit` and `check` use each shared option, or refuse it. */
 import assert from "node:assert/strict";
 import { it } from "node:test";
+import { commandTexts, devTexts } from "../../src/cli/index.ts";
 import { exitCodes } from "../../src/platform/base/index.ts";
-import { createTemporaryDirectory, startStormLab, timeouts } from "../kit/index.ts";
+import { createTemporaryDirectory, startStormLab, textPattern, timeouts } from "../kit/index.ts";
 import { writeTopologyFile } from "./local-runs.ts";
 
 /** Command lines that must be refused, each because of its last option. */
@@ -53,8 +54,8 @@ it("local's hints repeat the options once, and keep the program's own options af
 it("dev runs a TypeScript topology in as many workers as --workers specifies", async () => {
   await using folder = await createTemporaryDirectory();
   await using run = startStormLab(["dev", await writeTopologyFile(folder, {}), "--workers", "2"]);
-  await run.waitForLine(/Save a file to run it again/, timeouts.command);
+  await run.waitForLine(textPattern(devTexts.ended), timeouts.command);
   run.signal("SIGINT");
   await run.exit(timeouts.command);
-  assert.match(run.stdout + run.stderr, /in 2 worker/);
+  assert.match(run.stdout + run.stderr, textPattern(commandTexts.runsInWorkers, { workers: 2 }));
 });

@@ -7,18 +7,22 @@ import { existsSync } from "node:fs";
 import { writeFile } from "node:fs/promises";
 import { describe, it } from "node:test";
 import { commandTexts } from "../../src/cli/index.ts";
-import { eventually, textPattern, timeouts } from "../kit/index.ts";
+import { eventually, inOrder, textPattern, timeouts } from "../kit/index.ts";
 import { createClusterHome } from "./cluster-processes.ts";
+import { readStatus } from "./cluster-reports.ts";
 import { shortInput, solution } from "./local-runs.ts";
+import { problemPattern, totalsPattern } from "./output-patterns.ts";
+
+const submitted = (name: string, values = {}) => textPattern(commandTexts.submittedAs, { name, ...values });
 
 describe("storm-lab quickstart", () => {
   it("counts the bundled text on a cluster of its own, prints the totals, and leaves nothing", async () => {
     await using lab = await createClusterHome();
     await using run = lab.start(["quickstart"]);
-    await run.waitForLine(/^submitted "word-count" /m, timeouts.cluster);
+    await run.waitForLine(submitted("word-count"), timeouts.cluster);
     await lab.listProcesses();
     await run.assertExit(0, timeouts.cluster);
-    assert.match(run.stdout, /^counts: 1,131,840 total, 57,406 distinct\n {2}the +96,301\n/m);
+    assert.match(run.stdout, totalsPattern("counts", 1_131_840, 57_406, / {2}the +96,301\n/));
     assert.match(run.stdout, new RegExp(`${textPattern(commandTexts.isGone, { name: "quickstart" }).source}\\n$`));
     assert.equal(existsSync(lab.getFolder("quickstart")), false);
     await lab.assertNoneLeft();
@@ -27,13 +31,14 @@ describe("storm-lab quickstart", () => {
   it("reuses an existing cluster named quickstart, and leaves it and its topologies unchanged", async () => {
     await using lab = await createClusterHome();
     await lab.up("--cluster", "quickstart", "--zookeeper", "1");
-    await lab.run(["submit", solution, "--inactive"]);
+    await lab.run(["submit", solution, "--inactive", ...shortInput]);
     await waitForWorkers(lab, 2);
     const before = await lab.listProcesses();
     await using run = lab.start(["quickstart"]);
     await run.assertExit(0, timeouts.cluster);
-    assert.match(run.stdout, /^submitted "word-count-2" [\s\S]*^counts: 1,131,840 total/m);
-    assert.doesNotMatch(run.stdout, /removed|stop /);
+    assert.match(run.stdout, inOrder(submitted("word-count-2"), totalsPattern("counts", 1_131_840, 57_406)));
+    for (const text of [commandTexts.isGone, commandTexts.isStopped])
+      assert.doesNotMatch(run.stdout, textPattern(text));
     assert.match(await lab.run(["status"]), /word-count +INACTIVE/);
     await waitForWorkers(lab, 2);
     assert.deepEqual(await lab.listProcesses(), before);
@@ -119,7 +124,7 @@ describe("storm-lab submit", () => {
     await using lab = await createClusterHome();
     await lab.up("--zookeeper", "1");
     const text = await lab.run(["submit", solution, ...shortInput]);
-    assert.match(text, /^submitted "word-count" \(\d+ kB of code\) to classroom as word-count-1-\d+\n/);
+    assert.match(text, submitted("word-count", { size: /\d+/, cluster: "classroom", id: /word-count-1-\d+\n/ }));
     assert.match(text, /^ {2}node2:\d+ {2}.*spout\[\d+-\d+\]/m);
     assert.match(text, /^ {2}node3:\d+ {2}.*spout\[\d+-\d+\]/m);
     assert.match(await lab.run(["submit", solution], 5), /SL-TOPOLOGY-NAME-TAKEN/);
@@ -150,25 +155,32 @@ describe("storm-lab submit", () => {
     await lab.up("--supervisors", "1", "--zookeeper", "1");
     await writeFile(lab.directory.join("bad.mjs"), failingTopology);
     await lab.run(["submit", "bad.mjs"]);
-    const fetchStatus = () => lab.run(["status"]);
-    const errorPattern =
-      /"broken" of topology "bad" failed on \S+ \d+ s ago: Error: no database here \(\S+:\d+\)\n[\s\S]*^ {2}\S*storm-lab get-errors bad/m;
+    const fetchTopology = async (name: string) =>
+      (await readStatus(lab.command)).topologies.find((each) => each.name === name);
+    const values = {
+      component: "broken",
+      topology: "bad",
+      seconds: /\d+/,
+      error: /Error: no database here \(\S+:\d+\)/,
+    };
+    const errorPattern = inOrder(
+      problemPattern("SL-DOCTOR-COMPONENT-ERROR", values),
+      /^ {2}\S*storm-lab get-errors bad/,
+    );
     await lab.runUntilMatch(["status"], errorPattern);
     assert.match(await lab.run(["get-errors", "bad"]), /no database here/);
     await lab.runUntilMatch(["logs", "bad", "--level", "error"], /Halting process: Worker died[\s\S]*no database here/);
     assert.match(
       await lab.run(["submit", solution, "--conf", "topology.workers=9", ...shortInput]),
-      /submitted "word-count"[\s\S]*node2:/,
+      inOrder(submitted("word-count"), "node2:"),
     );
-    assert.match(
-      await fetchStatus(),
-      /word-count +ACTIVE +3 .*Not enough slots for 9 workers, so all executors run in 3/,
-    );
+    const short = { status: "ACTIVE", schedulingDetail: { lacksSlots: true } };
+    assert.partialDeepStrictEqual(await fetchTopology("word-count"), { ...short, workers: 3 });
     assert.match(
       await lab.run(["submit", solution, "--name", "late"]),
-      /the topology has no workers yet: Not enough slots/,
+      textPattern(commandTexts.noWorkers, { reason: /.*slot/ }),
     );
-    assert.match(await fetchStatus(), /late +ACTIVE +0 .*Not enough slots for \d+ of \d+ executors/);
+    assert.partialDeepStrictEqual(await fetchTopology("late"), { ...short, workers: 0 });
   });
 
   it("reports a missing file, a missing export, an invalid name and an unreachable nimbus", async () => {
@@ -176,7 +188,7 @@ describe("storm-lab submit", () => {
     assert.match(await lab.run(["submit", "no-such-file.ts"], 2), /SL-FILE-MISSING/);
     await writeFile(lab.directory.join("bad.ts"), "export const x = 1;\n");
     assert.match(await lab.run(["submit", "bad.ts"], 2), /SL-TOPOLOGY-EXPORT/);
-    assert.match(await lab.run(["submit", solution, "--name", "a+b"], 2), /SL-TOPOLOGY-NAME .*"a\+b"/);
+    assert.match(await lab.run(["submit", solution, "--name", "a+b"], 2), /SL-TOPOLOGY-NAME .*\Wa\+b\W/);
     await using away = lab.start([
       "submit",
       solution,
@@ -186,7 +198,7 @@ describe("storm-lab submit", () => {
       "nimbus.thrift.port=1",
     ]);
     await away.assertExit(4, timeouts.cluster);
-    assert.match(away.stderr, /SL-NIMBUS-LEADER-NOT-FOUND Could not find leader nimbus from seed hosts/);
+    assert.match(away.stderr, /SL-NIMBUS-LEADER-NOT-FOUND /);
   });
 });
 

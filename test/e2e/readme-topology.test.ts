@@ -11,6 +11,6 @@ it("the README's call returns the documented result right after submit", async (
   await using lab = await createClusterHome();
   await lab.run(["up", "--yes", "--ports", "free"]);
   await writeFile(lab.directory.join("words.mjs"), example.code);
-  assert.match(await lab.run(example.submit), /"words" has committed its first batch/);
+  assert.match(await lab.run(example.submit), /\Wwords\W.*batch.*DRPC/);
   assert.equal(await lab.run(example.call), example.output);
 });

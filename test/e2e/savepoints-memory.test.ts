@@ -5,7 +5,7 @@
 import assert from "node:assert/strict";
 import { readFile, rm, stat, writeFile } from "node:fs/promises";
 import { it } from "node:test";
-import { eventually, timeouts } from "../kit/index.ts";
+import { eventually, inOrder, timeouts } from "../kit/index.ts";
 import { type ClusterHome, createClusterHome } from "./cluster-processes.ts";
 import { CountedText, name, save, savedCounts } from "./savepoints.ts";
 
@@ -33,11 +33,17 @@ async function measure(lab: ClusterHome, args: readonly string[]): Promise<{ lin
   return { lines, peakMib: Math.round(peakKib / 1024) };
 }
 
-/** Checks that the step was shown. With many keys, its counter must have advanced. */
-function assertProgress(lines: readonly string[], step: RegExp, isLarge: boolean): void {
-  const shown = new Set(lines.filter((line) => step.test(line)));
-  assert.ok(shown.size > (isLarge ? 1 : 0), `${step} in ${[...new Set(lines)].join(" | ")}`);
+/**
+ * Checks that two steps were shown in this order, each with a counter. With many keys, the counters must have advanced.
+ */
+function assertProgress(lines: readonly string[], steps: readonly RegExp[], isLarge: boolean): void {
+  const all = [...new Set(lines)].join("\n");
+  assert.match(all, inOrder(...steps));
+  for (const step of steps) assert.ok(!isLarge || new Set(lines.filter((line) => step.test(line))).size > 1, all);
 }
+
+const keysStep = /^\D+… [\d,]+ \D*keys?$/;
+const bytesStep = /^\D+… [\d.]+ \/ [\d.]+ MB$/;
 
 async function saveAndRestore(lab: ClusterHome, count: number) {
   const text = new CountedText(lab, `${count}.txt`, count);
@@ -53,13 +59,11 @@ async function saveAndRestore(lab: ClusterHome, count: number) {
   const file = `${count}.savepoint`;
   const isLarge = count >= 1_000_000;
   const written = await measure(lab, ["savepoint", name, "--to", file, "--kill"]);
-  assertProgress(written.lines, /^Saving task state… [\d,]+ keys?$/, isLarge);
-  assertProgress(written.lines, /^Writing the file… [\d.]+ \/ [\d.]+ MB$/, isLarge);
+  assertProgress(written.lines, [keysStep, bytesStep], isLarge);
   // Empty the input file, so that the restored counts can only come from the savepoint.
   await writeFile(text.path, "");
   const restored = await measure(lab, ["submit", "--from", file, ...topology]);
-  assertProgress(restored.lines, /^Uploading the savepoint… [\d.]+ \/ [\d.]+ MB$/, isLarge);
-  assertProgress(restored.lines, /^Loading task state… [\d,]+ keys?$/, isLarge);
+  assertProgress(restored.lines, [bytesStep, keysStep], isLarge);
   assert.ok(await hasAllKeys());
   const fileMib = Math.round((await stat(lab.directory.join(file))).size / mib);
   return { count, fileMib, writeMib: written.peakMib, restoreMib: restored.peakMib };

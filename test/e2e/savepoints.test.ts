@@ -225,9 +225,12 @@ describe("a savepoint", { timeout: timeouts.test }, () => {
         ["submit", "--replace", "--from", "bolt.savepoint", savedCounts, text.path, "memory"],
         exitCodes.refused,
       ),
-      /does not match this topology/,
+      /SL-SAVEPOINT-RESTORE /,
     );
-    assert.match(await lab.run(["savepoint", name, "--to", "bolt.savepoint"], exitCodes.refused), /already exists/);
+    assert.match(
+      await lab.run(["savepoint", name, "--to", "bolt.savepoint"], exitCodes.refused),
+      /✗ SL-\S+ .*bolt\.savepoint/,
+    );
     assert.match(await lab.run(["list", "--output", "json"]), new RegExp(`"${before}"`));
 
     await lab.run([
@@ -269,10 +272,7 @@ describe("a savepoint", { timeout: timeouts.test }, () => {
       // Change only the start of the file, so that the text just before the saved position still matches.
       await writeFile(original.path, (await readFile(original.path, "utf8")).replace("word0", "other"));
       await submit(original, "--from", `${kind}-original.savepoint`);
-      await lab.runUntilMatch(
-        ["get-errors", name],
-        /The savepoint includes data read from \S+original\.txt \(690 B\), but no file/,
-      );
+      await lab.runUntilMatch(["get-errors", name], /savepoint.*original\.txt ?\W690 B\W/);
     });
   }
 
@@ -304,15 +304,18 @@ describe("a savepoint", { timeout: timeouts.test }, () => {
     await writeFile(lab.directory.join("text.db"), "no database\n".repeat(100));
     const restore = ["submit", "--replace", "--from", "half.savepoint"];
     const noDatabase = [savedCounts, text.path, "bolt", toAddress("text.db")];
-    assert.match(await lab.run([...restore, ...noDatabase], exitCodes.refused), /nothing was changed.*not a database/s);
+    assert.match(await lab.run([...restore, ...noDatabase], exitCodes.refused), /✗ SL-.*not a database/s);
     await text.addRound();
     await text.assertCounted();
 
     assert.match(
       await lab.run([...restore, ...good, "--conf", "saved-counts.fails=true"], exitCodes.refused),
-      /failed to load its savepoint.*"count" failed on .*a mistake in prepare/s,
+      /SL-SAVEPOINT-RESTORE .*\Wcount\W.*a mistake in prepare/s,
     );
-    assert.match(await lab.run(["submit", ...good], exitCodes.refused), /cannot resume where it stopped/);
+    assert.match(
+      await lab.run(["submit", ...good], exitCodes.refused),
+      /SL-SAVEPOINT-RESTORE .*--replace --from FILE.*--replace --fresh/s,
+    );
     await leaveBlob("restore");
     await lab.run(["submit", "--from", "half.savepoint", ...good]);
     await assertNoBlobsLeft(lab);
@@ -341,7 +344,7 @@ describe("a savepoint", { timeout: timeouts.test }, () => {
     await lab.runUntilMatch(["results", "holds"], /holds a line/);
     assert.match(
       await lab.run(["savepoint", "holds", "--timeout", "5"], exitCodes.refused),
-      /SL-SAVEPOINT-NO-REST.*lines still had work/s,
+      /SL-SAVEPOINT-NO-REST.*\n {2}\S+ {2}lines /,
     );
     assert.deepEqual(
       (await readdir(lab.directory.path)).filter((file) => file.startsWith("holds.savepoint")),

@@ -14,7 +14,7 @@ export async function assertServesDocs(server: RunningProcess): Promise<void> {
     return `${response.status} ${await response.text()}`;
   };
   assert.match(await get(url), /^200 .*<title>选择 grouping/s);
-  assert.match(await get("/en/"), /^200 .*<title>Learn Storm/s);
+  assert.match(await get("/en/"), /^200 .*<html lang="en".*<title>[^<]*Storm/s);
   assert.match(await get("/en/src/web/docs/docs.js"), /^200 .*^const root = document\./ms);
   assert.match(await get("/zh/search?q=滑动窗口"), /^200 .*06-windows\.md/s);
   assert.match(await get("/en/src/storm/executor/acker.ts"), /^200 .*id="L10"/s);

@@ -1,8 +1,10 @@
 /** Tests `storm-lab simulate --step` without a terminal. Steps come from standard input and are saved in a file. */
+
 import assert from "node:assert/strict";
 import { readFile, writeFile } from "node:fs/promises";
 import { describe, it } from "node:test";
-import { createTemporaryDirectory, startStormLab, timeouts } from "../kit/index.ts";
+import { steppingMessages } from "../../src/teaching/simulation/index.ts";
+import { createTemporaryDirectory, inOrder, startStormLab, textPattern, timeouts } from "../kit/index.ts";
 import { assertThreeLines } from "./local-runs.ts";
 
 async function runStepping(args: readonly string[], input: string, cwd: string): Promise<string> {
@@ -17,14 +19,20 @@ describe("storm-lab simulate --step", () => {
     await using directory = await createTemporaryDirectory();
     const args = ["election", "--seed", "3", "--steps", "mine.steps"];
     const first = await runStepping(args, "next\n# a remark\nkill zk2\n", directory.path);
-    assert.match(first, /^Three ZooKeeper servers elect a leader · seed 3 · step 0$/m);
+    assert.match(first, new RegExp(`^${textPattern(steppingMessages.election).source} ?· \\D+3 · \\D+0\\D*$`, "m"));
     assert.match(first, /^ +zk3 +LOOKING +zk3 +1 +0x100000002 +1$/m);
-    assert.match(first, /^kill zk2\n {2}zk2 was killed \(kill -9\)\.$/m);
+    assert.match(
+      first,
+      new RegExp(`^kill zk2\n {2}${textPattern(steppingMessages.ended, { server: "zk2" }).source}`, "m"),
+    );
     const file = await readFile(directory.join("mine.steps"), "utf8");
     assert.match(file, /^storm-lab simulate --step election --seed 3\ndeliver zk\d zk\d\nkill zk2\n$/);
     const rest = "next\n".repeat(16);
     const second = await runStepping(args, rest, directory.path);
-    assert.match(second, /zk1 is LEADING\.[\s\S]*zk1 +LEADING +zk1 .* serving clients$/m);
+    assert.match(
+      second,
+      inOrder(/zk1 \D*LEADING\W/, new RegExp(`zk1 +LEADING +zk1 .*${textPattern(steppingMessages.serving).source}`)),
+    );
     assert.equal(await runStepping(args, "", directory.path), second);
   });
 
@@ -46,7 +54,7 @@ describe("storm-lab simulate --step", () => {
 
   it("prints only ASCII with --ascii, and one JSON object with -o json", async () => {
     await using directory = await createTemporaryDirectory();
-    const plain = await runStepping(["ack", "--ascii"], "next\nnext\n", directory.path);
+    const plain = await runStepping(["ack", "--ascii", "--lang", "en"], "next\nnext\n", directory.path);
     assert.match(plain, /split > count +hello/);
     // biome-ignore lint/suspicious/noControlCharactersInRegex: these are the characters of ASCII
     assert.doesNotMatch(plain, /[^\x00-\x7f]/);
@@ -62,8 +70,8 @@ describe("storm-lab simulate --step", () => {
     await using directory = await createTemporaryDirectory();
     await writeFile(directory.join("notes.txt"), "buy milk\n");
     for (const [args, input, code, expected] of [
-      [["ack", "--steps", "a.steps"], "next\nkill acker\n", "SL-STEP-CHOICE", '"kill acker" is not possible right now'],
-      [["ack", "--steps", "notes.txt"], "", "SL-STEP-RECORD", 'it starts with "buy milk"'],
+      [["ack", "--steps", "a.steps"], "next\nkill acker\n", "SL-STEP-CHOICE", "kill acker"],
+      [["ack", "--steps", "notes.txt"], "", "SL-STEP-RECORD", "buy milk"],
       [["election", "--steps", "a.steps"], "", "SL-STEP-RECORD", "ack"],
     ] as const) {
       await using child = startStormLab(["simulate", "--step", ...args], { input, cwd: directory.path });

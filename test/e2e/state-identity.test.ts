@@ -1,10 +1,12 @@
 /** Checks on a real cluster that successive commands keep a total exact, or are rejected without changing anything. */
+
 import assert from "node:assert/strict";
 import { readdir, writeFile } from "node:fs/promises";
 import { after, before, describe, it } from "node:test";
+import { commandTexts } from "../../src/cli/index.ts";
 import { exitCodes } from "../../src/platform/base/index.ts";
 import { dirname } from "../../src/platform/base/paths.ts";
-import { timeouts } from "../kit/index.ts";
+import { textPattern, timeouts } from "../kit/index.ts";
 import { type ClusterHome, createClusterHome } from "./cluster-processes.ts";
 import { CountedText, name, save, savedCounts } from "./savepoints.ts";
 
@@ -45,26 +47,20 @@ describe("a state and its source's position", { timeout: timeouts.test }, () => 
       const { submit, assertCountsMore } = await begin(`moved-${kind}.txt`, kind, toAddress(`${kind}-first.db`));
       await save(lab, `${kind}.savepoint`);
       const moved = ["-c", `storm-lab.state.database=${toAddress(`${kind}-second.db`)}`];
-      assert.match(
-        await submit(moved, exitCodes.refused),
-        /stored it in \S+first\.db, but the topology now specifies \S+second\.db/,
-      );
-      assert.match(await submit(["--from", `${kind}.savepoint`, ...moved]), /is restored to \S+second\.db/);
-      assert.match(await submit([]), /reuses the state location .*second\.db.*resumes from \S+second\.db/s);
+      assert.match(await submit(moved, exitCodes.refused), /SL-STATE-MISMATCH.*first\.db[^\n]*second\.db/s);
+      assert.match(await submit(["--from", `${kind}.savepoint`, ...moved]), /\Wcounts?\W.*second\.db/);
+      assert.match(await submit([]), /storm-lab\.state\.database.*second\.db[\s\S]*\Wcounts?\W.*second\.db/);
       await assertCountsMore();
       const back = ["-c", "storm-lab.state.database=null"];
-      assert.match(
-        await submit(back, exitCodes.refused),
-        /stored it in \S+second\.db, but the topology now specifies \S+first\.db/,
-      );
-      assert.match(await lab.run(["rebalance", name, ...back], exitCodes.refused), /a rebalance does not move state/);
+      assert.match(await submit(back, exitCodes.refused), /SL-STATE-MISMATCH.*second\.db[^\n]*first\.db/s);
+      assert.match(await lab.run(["rebalance", name, ...back], exitCodes.refused), /✗ SL-.*\n.*\brebalance\b/);
       await assertCountsMore();
 
       await lab.run(["down", "--yes"]);
       await lab.up("-f", "cluster.yaml");
       const refusal = await submit([], exitCodes.refused);
-      assert.match(refusal, /SL-STATE-MISMATCH.*has no record of how far.*--from FILE/s);
-      await submit(/--fresh.*/.exec(refusal)?.[0].split(" ") ?? []);
+      assert.match(refusal, /SL-STATE-MISMATCH.*\n.*first\.db.*\n.*--from FILE/);
+      await submit(/--fresh( --[\w-]+)*/.exec(refusal)?.[0].split(" ") ?? []);
       await assertCountsMore();
     });
   }
@@ -72,15 +68,18 @@ describe("a state and its source's position", { timeout: timeouts.test }, () => 
   for (const kind of ["bolt", "memory"]) {
     it(`are carried over by --replace for an in-memory state, and are not separated without consent (${kind})`, async () => {
       const { submit, assertCountsMore } = await begin(`carried-${kind}.txt`, kind, "memory");
-      const [, path = ""] = /carried over with a savepoint: (.*)/.exec(await submit(["3"])) ?? [];
+      const [, path = ""] = /savepoint\D*?[:：] ?(\/.*)/.exec(await submit(["3"])) ?? [];
       assert.deepEqual(await readdir(dirname(path)), []);
-      const loss = /SL-STATE-LOSS.*"counts?" in memory would start out empty.*--accept-state-loss/s;
+      const loss = /SL-STATE-LOSS[^\n]*\Wcounts?\W.*--accept-state-loss/s;
       assert.match(await submit(["--inactive"], exitCodes.usage), loss);
       assert.match(await lab.run(["rebalance", name, "-n", "1"], exitCodes.usage), loss);
       await assertCountsMore();
       await lab.run(["kill", name, "-w", "0"]);
       assert.match(await submit([], exitCodes.usage), loss);
-      assert.match(await submit(["--accept-state-loss"]), /"counts?" in memory would start out empty/);
+      assert.match(
+        await submit(["--accept-state-loss"]),
+        new RegExp(`^${textPattern(commandTexts.warning).source}.*\\Wcounts?\\W`, "m"),
+      );
     });
   }
 
@@ -88,7 +87,7 @@ describe("a state and its source's position", { timeout: timeouts.test }, () => 
     const { submit, assertCountsMore } = await begin("failed.txt", "bolt", "memory");
     const failure = await submit(["--conf", "saved-counts.fails=true"], exitCodes.refused);
     assert.match(failure, /a mistake in prepare/);
-    const [, path = "no path"] = /--from "?([^"\s]+)/.exec(failure) ?? [];
+    const [, path = "no path"] = /--from "?([!#-~]+)/.exec(failure) ?? [];
     assert.ok((await submit([], exitCodes.refused)).includes(path));
     await submit(["--from", path]);
     await assertCountsMore();
@@ -96,8 +95,8 @@ describe("a state and its source's position", { timeout: timeouts.test }, () => 
 
   it("are not shared with a second topology that has the same Trident stream", async () => {
     const { submit, assertCountsMore } = await begin("shared.txt", "changelog", toAddress("shared.db"));
-    assert.match(await submit(["--name", "second"], exitCodes.refused), /also has a stream named "lines"/);
-    assert.match(await submit([]), /even with --fresh \(lines\)/);
+    assert.match(await submit(["--name", "second"], exitCodes.refused), /✗ SL-.*saved-counts\W.*\Wlines\W/);
+    assert.match(await submit([]), /--fresh\b.*[(（]lines[)）]/);
     await assertCountsMore();
   });
 });

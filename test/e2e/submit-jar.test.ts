@@ -1,7 +1,9 @@
 /** Tests what `storm-lab submit APP.jar` prints before any Java runs. */
+
 import assert from "node:assert/strict";
 import { mkdir, symlink, writeFile } from "node:fs/promises";
 import { after, before, describe, it } from "node:test";
+import { commandTexts } from "../../src/cli/index.ts";
 import {
   noJavaReasonKey,
   oldestJavaKey,
@@ -14,9 +16,11 @@ import { zipFiles } from "../../src/storm/user-code/index.ts";
 import {
   createTemporaryDirectory,
   findFreePort,
+  inOrder,
   posixOnly,
   startStormLab,
   type TemporaryDirectory,
+  textPattern,
   timeouts,
 } from "../kit/index.ts";
 import { runtime } from "./zookeeper-process.ts";
@@ -57,31 +61,35 @@ describe("submit of a jar", () => {
   }
 
   it("rejects a missing or invalid jar, a missing class name, and options that do not apply", async () => {
-    assert.match(await expectRefused(["none.jar", "Main"], 2), /SL-JAR.*none\.jar is not a jar/);
-    assert.match(await expectRefused(["away.jar", "Main"], 2), /SL-JAR .*away\.jar[\s\S]*the file does not exist/);
+    assert.match(await expectRefused(["none.jar", "Main"], 2), /SL-JAR .*none\.jar .*\bjar\b/);
+    assert.match(await expectRefused(["away.jar", "Main"], 2), /SL-JAR .*away\.jar/);
     const unnamed = await expectRefused(["app.jar"], 2);
     assert.match(unnamed, /SL-JAR-CLASS[\s\S]*storm-lab submit --conf .*app\.jar["']? org\.example\.WordCountTopology/);
     const onlyName = await expectRefused(["app.jar", "word-count"], 2);
     assert.match(
       onlyName,
-      /no main class was specified[\s\S]*app\.jar["']? org\.example\.WordCountTopology word-count$/m,
+      /SL-JAR-CLASS (?!.*word-count)[\s\S]*app\.jar["']? org\.example\.WordCountTopology word-count$/m,
     );
     assert.match(await expectRefused(["app.jar", "Main", "--name", "a"], 2), /SL-COMMAND-VALUE.*--name/);
-    assert.match(
-      await expectRefused(["topology.ts", "--jars", "a.jar"], 2),
-      /SL-COMMAND-VALUE --jars cannot be used with topology\.ts/,
-    );
+    assert.match(await expectRefused(["topology.ts", "--jars", "a.jar"], 2), /SL-COMMAND-VALUE --jars .* topology\.ts/);
   });
 
   it("recognises Storm's Maven option --proxyUrl among the args, and warns about it", async () => {
     const args = ["app.jar", "--proxyUrl", "http://proxy:3128", "org.example.WordCountTopology"];
-    assert.match(await expectRefused(args, 2), /^warning --proxyUrl is .* ~\/\.m2\/settings\.xml\n[\s\S]*SL-JAR-CLASS/);
+    assert.match(
+      await expectRefused(args, 2),
+      inOrder(
+        textPattern(commandTexts.warning),
+        textPattern(commandTexts.mavensOption, { option: "--proxyUrl" }),
+        "SL-JAR-CLASS",
+      ),
+    );
   });
 
   it("is refused when no node has a recent Java", async () => {
     conf = { [ownNimbusKey]: "0.1.0", [noJavaReasonKey]: "node2: Java 11" };
     const lacking = await expectRefused(["app.jar", "org.example.WordCountTopology"], 3);
-    assert.match(lacking, /SL-APACHE-JAVA[\s\S]*Java 17 or later is required \(node2: Java 11\)/);
+    assert.match(lacking, /SL-APACHE-JAVA[\s\S]*Java 17 .*\Wnode2: Java 11\W/);
     conf = {};
   });
 
@@ -90,14 +98,11 @@ describe("submit of a jar", () => {
     const startOfClass = Buffer.from("cafebabe00000041", "hex");
     await writeFile(directory.join("new.jar"), await zipFiles(new Map([["a/Main.class", startOfClass]])));
     const output = await expectRefused(["new.jar", "a.Main"], 3, { PATH: "" });
-    assert.match(output, /SL-JAR-JAVA new\.jar was compiled for Java 21\n.*a cluster node has Java 17/);
+    assert.match(output, /SL-JAR-JAVA new\.jar .*Java 21\b.*\n.*Java 17/);
     const beside = await expectRefused(["app.jar", "org.example.WordCountTopology", "--jars", "new.jar"], 3, {
       PATH: "",
     });
-    assert.match(
-      beside,
-      /SL-JAR-JAVA a\.Main in new\.jar was compiled for Java 21[\s\S]*that library that supports Java 17/,
-    );
+    assert.match(beside, /SL-JAR-JAVA (?=.*a\.Main).*new\.jar .*Java 21[\s\S]*pom\.xml.*Java 17/);
     conf = {};
   });
 
@@ -112,8 +117,8 @@ describe("submit of a jar", () => {
     await writeFile(`${folder}/release`, 'JAVA_VERSION="17.0.1"\n');
     for (const tool of ["sh", "sed", "readlink"]) await symlink(`/bin/${tool}`, `${folder}/${tool}`);
     const version = { JAVA_HOME: folder, HOME: folder, STORM_LAB_HOME: directory.path, PATH: folder };
-    assert.match(await expectRefused(args, 3, version), /^download Apache Storm 2\.8\.3[\s\S]*SL-DOWNLOAD/m);
+    assert.match(await expectRefused(args, 3, version), /Apache Storm 2\.8\.3.*\n[\s\S]*SL-DOWNLOAD/);
     const home = { JAVA_HOME: folder, STORM_HOME: folder };
-    assert.match(await expectRefused(args, 3, home), /SL-APACHE-HOME[\s\S]*jdk\/lib is not a folder/);
+    assert.match(await expectRefused(args, 3, home), /SL-APACHE-HOME[\s\S]*jdk\/lib /);
   });
 });

@@ -1,11 +1,13 @@
 /**
  * Tests what `storm-lab submit` sends to Apache Storm's nimbus, with a fake nimbus that only accepts the submission.
  */
+
 import assert from "node:assert/strict";
 import { mkdir, writeFile } from "node:fs/promises";
 import { machine } from "node:os";
 import { after, before, beforeEach, describe, it } from "node:test";
 import { wrapExecutable } from "../../scripts/binary/wrap.ts";
+import { commandTexts } from "../../src/cli/index.ts";
 import { ownNimbusKey, serveThrift, type ThriftServer } from "../../src/network/rpc/index.ts";
 import { Nimbus, type ShellComponent, type StormTopology } from "../../src/platform/wire/thrift/index.ts";
 import { ApacheBlobs } from "../kit/apache-blobs.ts";
@@ -17,11 +19,13 @@ import {
   startProcess,
   startStormLab,
   type TemporaryDirectory,
+  textPattern,
   timeouts,
 } from "../kit/index.ts";
 import { runtime } from "./zookeeper-process.ts";
 
 const host = "127.0.0.1";
+const warning = textPattern(commandTexts.warning).source;
 
 const source = `
 import { BaseRichSpout, BaseBasicBolt, ShellSpout, TopologyBuilder } from "storm-lab";
@@ -141,16 +145,16 @@ describe("a submit to Apache Storm", () => {
     skip: posixOnly("a program of Linux as storm-lab's executable"),
   }, async () => {
     const first = await submit(await writeExecutable());
-    assert.match(first.stdout, /^uploaded storm-lab to the cluster's blob store as storm-lab-[\w.-]+\.tgz; /);
+    assert.match(first.stdout, textPattern(commandTexts.programCarried, { key: /storm-lab-[\w.-]+\.tgz/ }));
     assert.match(
       first.stderr,
-      /^warning on Apache Storm, counters and gauges: they are written to the worker's log once a minute\n$/,
+      new RegExp(`^${warning} ?${textPattern(commandTexts.lessThere, { feature: /.*gauge.*?/ }).source}.*\n$`),
     );
     await using spout = await startSpout();
     await spout.assertExit(0, timeouts.process);
     assert.equal(spout.stdout, "component storm-lab/topology.ts#numbers\n");
     const second = await submit(await writeExecutable());
-    assert.doesNotMatch(second.stdout, /blob store/);
+    assert.doesNotMatch(second.stdout, textPattern(commandTexts.programCarried));
     assert.equal(blobs.contents.size, 1);
     assert.deepEqual(getBlobMap(taken[0]), getBlobMap(taken[1]));
     const payloads = taken.map(({ jsonConf }) => JSON.parse(jsonConf)["storm.zookeeper.topology.auth.payload"]);
@@ -163,10 +167,7 @@ describe("a submit to Apache Storm", () => {
     await submit(await writeExecutable(machine() === "x86_64" ? "aarch64" : "x86_64"));
     await using without = await startSpout({ PATH: "/usr/bin:/bin" });
     await without.assertExit(127, timeouts.process);
-    assert.match(
-      without.stderr,
-      /^the storm-lab that came with this topology is for Linux \w+; this node is Linux \w+, and has none on its PATH\n$/,
-    );
+    assert.match(without.stderr, /^.* Linux (\w+)\W.* Linux (?!\1)\w+\W.*PATH\n$/);
     await mkdir(directory.join("bin"));
     await writeFile(directory.join("bin/storm-lab"), '#!/bin/sh\necho "own $1"\n', { mode: 0o755 });
     await using own = await startSpout({ PATH: `${directory.join("bin")}:/usr/bin:/bin` });
@@ -178,7 +179,7 @@ describe("a submit to Apache Storm", () => {
     skip: posixOnly("a script for sh"),
   }, async () => {
     const { stderr } = await submit(directory.join("topology.ts"));
-    assert.match(stderr, /warning workers on other machines need storm-lab on their PATH, /);
+    assert.match(stderr, textPattern(commandTexts.programNotCarried));
     await using spout = await startSpout({ PATH: "/usr/bin:/bin" });
     await spout.exit(timeouts.process);
     // The folder has no topology, so storm-lab reports that error.
@@ -202,8 +203,7 @@ describe("a submit to Apache Storm", () => {
     skip: posixOnly("a program of Linux as storm-lab's executable"),
   }, async () => {
     const options = ["--conf", "topology.worker.childopts=-Xmx64m"];
-    const warningPattern =
-      /^warning -c topology\.worker\.childopts is ignored: only workers of Java topologies are Java processes$/m;
+    const warningPattern = new RegExp(`^${warning} ?-c topology\\.worker\\.childopts .*Java`, "m");
     assert.doesNotMatch((await submit(await writeExecutable(), 0, ...options)).stderr, /childopts/);
     assert.equal(JSON.parse(taken[0]?.jsonConf ?? "{}")["topology.worker.childopts"], "-Xmx64m");
     nimbusConf = { [ownNimbusKey]: "0.1.0" };
@@ -212,10 +212,7 @@ describe("a submit to Apache Storm", () => {
 
   it("is refused before any upload when Apache Storm cannot run the topology", async () => {
     const { stderr } = await submit(await writeExecutable(), 10, "name");
-    assert.match(
-      stderr,
-      /SL-ENGINE-LACKS.*bolt "sum".*"numbers": customGrouping, or partial-key grouping by other fields/,
-    );
+    assert.match(stderr, /SL-ENGINE-LACKS(?=.*\Wsum\W)(?=.*\Wnumbers\W).*customGrouping/);
     assert.deepEqual([taken.length, blobs.reservedKeys.size], [0, 0]);
   });
 });

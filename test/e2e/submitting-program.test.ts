@@ -2,15 +2,19 @@
  * Tests a program that calls StormSubmitter, like the tutorial's driver. The program runs under `storm-lab local`, with
  * one and two workers, and directly with Node.
  */
+
 import assert from "node:assert/strict";
 import { mkdir, symlink, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { describe, it } from "node:test";
+import { commandTexts } from "../../src/cli/index.ts";
 import {
   createTemporaryDirectory,
+  inOrder,
   repositoryRoot,
   startStormLab,
   type TemporaryDirectory,
+  textPattern,
   timeouts,
 } from "../kit/index.ts";
 import { createClusterHome } from "./cluster-processes.ts";
@@ -53,6 +57,8 @@ await StormSubmitter.submitTopology("second", new Config(), again.createTopology
 console.log("after both");
 `;
 
+const submitted = (name: string) => textPattern(commandTexts.submitted, { name });
+
 describe("a program that calls StormSubmitter", () => {
   for (const workers of ["1", "2"]) {
     it(`runs to completion under storm-lab local, in ${workers} worker(s)`, async () => {
@@ -80,7 +86,7 @@ describe("a program that calls StormSubmitter", () => {
     const file = await writeProgram(lab.directory, `${driver}${second}`);
     await using run = lab.startNode([file, "named"]);
     await run.assertExit(0, timeouts.command);
-    assert.match(run.stdout, /submitted "named" .*\n[\s\S]*submitted "second" .*\n[\s\S]*after both\n$/);
+    assert.match(run.stdout, inOrder(submitted("named"), submitted("second"), /after both\n(?![\s\S])/));
     assert.equal(run.stdout.split("after both").length, 2, run.stdout);
     const listed = JSON.parse(await lab.run(["list", "-o", "json"])) as { readonly name: string }[];
     assert.deepEqual(listed.map(({ name }) => name).sort(), ["named", "second"]);
@@ -95,7 +101,7 @@ describe("a program that calls StormSubmitter", () => {
     const local = await lab.run(["local", file]);
     assert.match(local, /\{.*=\d+/, local.slice(0, 200));
     await lab.up("--zookeeper", "1", "--supervisors", "1");
-    assert.match(await lab.run(["submit", file, "cluster"]), /^submitted "wordcount2" /);
+    assert.match(await lab.run(["submit", file, "cluster"]), submitted("wordcount2"));
   });
 
   it("fails with a clear error when Node runs it without a cluster, or not from a file", async () => {
@@ -109,10 +115,14 @@ describe("a program that calls StormSubmitter", () => {
     assert.match(none.stderr, /SL-NIMBUS-LEADER-NOT-FOUND[\s\S]*SL-PROGRAM-SUBMIT/);
     assert.match(
       none.stderr,
-      /\n✗ SL-PROGRAM-SUBMIT .*\n {2}why .*\n {2}fix .*\n( +at .*\n)*$/,
+      /\n✗ SL-PROGRAM-SUBMIT .*\n {2}\S+ {2}.*\n {2}\S+ {2}.*\n( +at .*\n)*$/,
       "no dump of the object",
     );
-    assert.doesNotMatch(none.stderr, /retrying every/, "nobody waits where nothing names a cluster");
+    assert.doesNotMatch(
+      none.stderr,
+      textPattern(commandTexts.askingAgain),
+      "nobody waits where nothing names a cluster",
+    );
   });
 
   it("fails with SL-TOPOLOGY-NAME for a name that Storm does not allow", async () => {

@@ -7,6 +7,7 @@ import { describe, it } from "node:test";
 import { findErrorJson } from "../../src/platform/base/index.ts";
 import { createTemporaryDirectory, timeouts } from "../kit/index.ts";
 import { assertThreeLines, runLocalJson, startLocal, writeTopologyFile } from "./local-runs.ts";
+import { scopePattern } from "./output-patterns.ts";
 
 /** Returns the source of a bolt that publishes how many tuples each thread has processed. */
 const buildCountingBolt = (workMs: number) => `
@@ -39,15 +40,20 @@ describe("threads of a local run", () => {
     const shared = await runLocalJson([file]);
     assert.deepEqual(shared.result.counts, { 0: 5 });
     assert.equal(
-      /SL-THREADS-UNUSED "b" is CPU-bound.*\n.*variable seen \(topology\.mjs:\d+\)/.test(formatErrors(shared.stderr)),
+      /SL-THREADS-UNUSED \Wb\W.*\n.* seen ?\Wtopology\.mjs:\d+\W/.test(formatErrors(shared.stderr)),
       hasCores,
     );
   });
 
   const mainThreadCalls = [
-    ["its own file", 'process.chdir(".")', "", /uses process\.chdir \(topology\.mjs:\d+\)/],
-    ["a package", "setUp()", "process.umask(0o22)", /uses process\.umask, /],
-    ["a package's signal handler", "setUp()", 'process.on("SIGUSR2", () => {})', /uses process\.on\("SIGUSR2"\)/],
+    ["its own file", 'process.chdir(".")', "", / process\.chdir ?\Wtopology\.mjs:\d+\W/],
+    ["a package", "setUp()", "process.umask(0o22)", / process\.umask[,，]/],
+    [
+      "a package's signal handler",
+      "setUp()",
+      'process.on("SIGUSR2", () => {})',
+      /SL-THREADS-UNUSED.*\n.* process\.on\("SIGUSR2"\)/,
+    ],
   ] as const;
   for (const [where, call, inPackage, expected] of mainThreadCalls) {
     it(`are not added for a bolt that needs the main thread in ${where}`, async () => {
@@ -73,7 +79,7 @@ describe("threads of a local run", () => {
     const source = 'module.exports = () => process.on("SIGUSR2", () => {});';
     await writeFile(directory.join("node_modules/set-up/index.js"), source);
     const { stderr } = await runLocalJson([file]);
-    const warning = /SL-THREADS-CALL process\.on\("SIGUSR2"\) has no effect.*\n.*set-up\/index\.js:1/g;
+    const warning = /SL-THREADS-CALL process\.on\("SIGUSR2"\) .*\n.*set-up\/index\.js:1/g;
     assert.equal(formatErrors(stderr).match(warning)?.length, 1, stderr);
   });
 
@@ -98,7 +104,7 @@ describe("threads of a local run", () => {
     assert.ok(Object.keys(result.counts).length > 1);
     assert.deepEqual([sumCounts(result.counts), result.components.s?.acked], [15, 5]);
     assert.equal(stderr.match(/^cleaned$/gm)?.length, 4);
-    assert.match(formatErrors(stderr), /SL-THREADS-VARIABLE each thread gets its own copy of the variable total/);
+    assert.match(formatErrors(stderr), /SL-THREADS-VARIABLE .* total\b/);
   });
 
   const ends = [
@@ -106,20 +112,15 @@ describe("threads of a local run", () => {
       "a timer throws",
       'setTimeout(() => { throw new TypeError("late"); });',
       "SL-COMPONENT-FAILED",
-      /"b" \(task \d\) threw TypeError: late\n.*topology\.mjs:18/,
+      scopePattern("b", "\\d", "TypeError\\W+late\n.*topology\\.mjs:18"),
     ],
     [
       "their number is set and a bolt needs the main thread",
       'process.chdir(".");',
       "SL-COMPONENT-FAILED",
-      /process\.chdir\(\) is not supported in workers\n.*\n.*set storm-lab\.worker\.threads to 1/,
+      /process\.chdir\(\) is not supported in workers\n.*\n.*storm-lab\.worker\.threads \D+1/,
     ],
-    [
-      "a bolt eats memory",
-      "for (const all = []; ; ) all.push([all.length]);",
-      "SL-THREAD-ENDED",
-      /running "b" ran out of memory\n.*more than 32 MB/,
-    ],
+    ["a bolt eats memory", "for (const all = []; ; ) all.push([all.length]);", "SL-THREAD-ENDED", /\Wb\W.*\n.* 32 MB/],
   ] as const;
   for (const [name, body, code, expected] of ends) {
     it(`end with a clear error when ${name}`, async () => {

@@ -2,13 +2,16 @@
  * Runs each example of docs/topologies.md as it is printed, and checks its output. The one that needs Redis is in
  * test/interop/databases/topologies-page.test.ts, and those in Java are in test/interop/client.
  */
+
 import assert from "node:assert/strict";
 import { mkdir, readFile, writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { describe, it } from "node:test";
-import { repositoryRoot, timeouts } from "../kit/index.ts";
+import { resultsTexts } from "../../src/storm/results/index.ts";
+import { inOrder, repositoryRoot, textPattern, timeouts } from "../kit/index.ts";
 import { onlyWithProgram } from "../kit/systems.ts";
 import { type ClusterHome, createClusterHome } from "./cluster-processes.ts";
+import { totalsPattern } from "./output-patterns.ts";
 import { components, getExample, imports, wrapInModule } from "./topologies-page.ts";
 
 const text = "the cow\nthe end\n";
@@ -166,7 +169,7 @@ describe("on a cluster, the examples of docs/topologies.md", () => {
 
     const [, call = "", args = "", answer] = /storm-lab (.+) "(.+)" answers (\S+)\./.exec(tridentBody ?? "") ?? [];
     await lab.run(["submit", "trident.ts"]);
-    await lab.runUntilMatch(["results", "word-count"], /^counts: 8 total/m);
+    await lab.runUntilMatch(["results", "word-count"], totalsPattern("counts", 8, /\d+/));
     assert.equal(await lab.run([...call.split(" "), args]), `${answer}\n`);
     await lab.run(["kill", "word-count", "-w", "0"]);
 
@@ -180,7 +183,12 @@ describe("on a cluster, the examples of docs/topologies.md", () => {
 
     const [command = "", ...shown] = getExample("Results 2").trimEnd().split("\n");
     await lab.run(["submit", "first.mjs"]);
-    const actual = await lab.runUntilMatch(command.split(" ").slice(2), /3 distinct[\s\S]*printed/);
+    // The page shows this output in English.
+    const isComplete = inOrder(
+      textPattern(resultsTexts.inAll, { count: 3 }, "en"),
+      textPattern(resultsTexts.printedBy, {}, "en"),
+    );
+    const actual = await lab.runUntilMatch([...command.split(" ").slice(2), "--lang", "en"], isComplete);
     assert.deepEqual(new Set(actual.trimEnd().split("\n").map(toShape)), new Set(shown.map(toShape)));
   });
 });

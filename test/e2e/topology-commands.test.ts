@@ -1,16 +1,19 @@
 /**
  * Tests `list`, `kill`, `activate`, `deactivate`, `rebalance` and `get-errors`, with a running nimbus and without one.
  */
+
 import assert from "node:assert/strict";
 import { once } from "node:events";
 import { type AddressInfo, createServer } from "node:net";
 import { describe, it } from "node:test";
+import { commandTexts } from "../../src/cli/index.ts";
 import { serveThrift } from "../../src/network/rpc/index.ts";
 import { Nimbus } from "../../src/platform/wire/thrift/index.ts";
-import { createTemporaryDirectory, findFreePort, startStormLab, timeouts } from "../kit/index.ts";
+import { createTemporaryDirectory, findFreePort, startStormLab, textPattern, timeouts } from "../kit/index.ts";
 import { buildWordCountThrift } from "../kit/word-count-thrift.ts";
 import { assertThreeLines } from "./local-runs.ts";
 import { NimbusProcess } from "./nimbus-process.ts";
+import { errorLabels } from "./output-patterns.ts";
 import { runtime, ZooKeeperProcess } from "./zookeeper-process.ts";
 
 async function run(args: readonly string[], exitCode = 0): Promise<string> {
@@ -29,7 +32,10 @@ describe("the topology commands", () => {
     await using _zk = await zookeeper.waitUntilServing();
     const nimbus = await NimbusProcess.prepare(folder, zookeeper.clientPort);
     await using _nimbus = await nimbus.waitUntilLeader();
-    const on = (command: string, ...args: string[]) => [command, "--config", nimbus.config, ...args];
+    // Scripts that were written for Storm read these lines, so the English ones must be Storm's own.
+    const on = (command: string, ...args: string[]) => [command, "--config", nimbus.config, "--lang", "en", ...args];
+    const assertRefused = async (code: string, exitCode: number, command: string, ...args: string[]) =>
+      assertThreeLines(await run([command, "--config", nimbus.config, ...args], exitCode), code);
     const fetchStatuses = async () =>
       (await run(on("list")))
         .split("\n")
@@ -61,30 +67,30 @@ describe("the topology commands", () => {
       "Topology wc is rebalancing\n",
     );
     assert.deepEqual(await fetchStatuses(), ["wc REBALANCING", "wc2 ACTIVE"]);
-    assertThreeLines(await run(on("rebalance", "wc2", "-e", "nope=1"), 11), "SL-STORM-INVALID-TOPOLOGY");
+    await assertRefused("SL-STORM-INVALID-TOPOLOGY", 11, "rebalance", "wc2", "-e", "nope=1");
     for (const wrong of [
       ["-e", "split"],
       ["-n", "0"],
       ["-r", "[]"],
       ["-t", "{"],
     ])
-      assertThreeLines(await run(on("rebalance", "wc2", ...wrong), 2), "SL-COMMAND-VALUE");
+      await assertRefused("SL-COMMAND-VALUE", 2, "rebalance", "wc2", ...wrong);
 
     assert.equal(await run(on("remoteconfvalue", "nimbus.thrift.port")), `nimbus.thrift.port: ${nimbus.port}\n`);
-    assertThreeLines(await run(on("remoteconfvalue", "nimbus.thrift.prt"), 2), "SL-CONF-KEY");
+    await assertRefused("SL-CONF-KEY", 2, "remoteconfvalue", "nimbus.thrift.prt");
     const sent = "Log config ROOT=DEBUG, a.b=reset is sent for topology wc\n";
     assert.equal(await run(on("set_log_level", "wc", "-l", "ROOT=DEBUG:30", "-r", "a.b")), sent);
     const [{ id = "" } = {}] = await nimbus.call((calls) => calls.getTopologySummaries());
     const { named_logger_level } = await nimbus.call((calls) => calls.getLogConfig({ name: id }));
     const root = named_logger_level?.get("ROOT");
     assert.deepEqual([root?.target_log_level, root?.reset_log_level_timeout_secs], ["DEBUG", 30]);
-    assertThreeLines(await run(on("set_log_level", "wc", "-l", "ROOT=LOUD"), 2), "SL-COMMAND-VALUE");
-    assertThreeLines(await run(on("set_log_level", "none", "-l", "ROOT=INFO"), 11), "SL-STORM-NOT-ALIVE");
+    await assertRefused("SL-COMMAND-VALUE", 2, "set_log_level", "wc", "-l", "ROOT=LOUD");
+    await assertRefused("SL-STORM-NOT-ALIVE", 11, "set_log_level", "none", "-l", "ROOT=INFO");
     assert.match(await run(on("monitor", "wc")), /^Available components for wc :\n-{18}\n/);
-    assertThreeLines(await run(on("monitor", "wc", "-m", "nope"), 2), "SL-MONITOR-COMPONENT");
+    await assertRefused("SL-MONITOR-COMPONENT", 2, "monitor", "wc", "-m", "nope");
 
-    assertThreeLines(await run(on("kill", "none"), 11), "SL-STORM-NOT-ALIVE");
-    assertThreeLines(await run(on("kill", "wc", "-w", "soon"), 2), "SL-COMMAND-VALUE");
+    await assertRefused("SL-STORM-NOT-ALIVE", 11, "kill", "none");
+    await assertRefused("SL-COMMAND-VALUE", 2, "kill", "wc", "-w", "soon");
     assert.match(await run(on("kill", "-i", "none", "wc", "-w", "600"), 7), /^SL-STORM-NOT-ALIVE .*none/);
     assert.equal(await run(on("kill", "wc2", "-w", "600")), "Killed topology: wc2\n");
     assert.deepEqual(await fetchStatuses(), ["wc KILLED", "wc2 KILLED"]);
@@ -133,12 +139,12 @@ describe("the topology commands", () => {
     const there = ["-c", 'nimbus.seeds=["127.0.0.1"]', "-c", `nimbus.thrift.port=${await findFreePort()}`];
     const stderr = await run(["list", ...there, "-c", "storm.nimbus.retry.times=0"], 4);
     assertThreeLines(stderr, "SL-NIMBUS-LEADER-NOT-FOUND");
-    assert.match(stderr, /Could not find leader nimbus from seed hosts \[127\.0\.0\.1\]/);
+    assert.match(stderr, /\[127\.0\.0\.1\]/);
     const patient = await run(
       ["list", ...there, "-c", "storm.nimbus.retry.times=1", "-c", "storm.nimbus.retry.interval.millis=1"],
       4,
     );
-    assert.match(patient, /retrying every 0\.0 s/);
+    assert.match(patient, textPattern(commandTexts.askingAgain, { seconds: "0.0" }));
   });
 
   it("time out with an error when nimbus accepts connections but does not respond", async () => {
@@ -149,6 +155,6 @@ describe("the topology commands", () => {
     const there = ["-c", 'nimbus.seeds=["127.0.0.1"]', "-c", `nimbus.thrift.port=${port}`];
     const stderr = await run(["list", ...there, "-c", "storm.nimbus.retry.times=0"], 4);
     assertThreeLines(stderr, "SL-NIMBUS-LEADER-NOT-FOUND");
-    assert.match(stderr, new RegExp(`127.0.0.1:${port} accepts calls but does not respond`));
+    assert.match(stderr, new RegExp(`${errorLabels.why} +127.0.0.1:${port} (?!.*ECONN)`));
   });
 });

@@ -14,6 +14,7 @@ import { apiRoot, routeFor, routes } from "../../src/web/ui/index.ts";
 import { assertEvery, eventually, repositoryRoot, timeouts, withDeadline } from "../kit/index.ts";
 import { type ClusterHome, createClusterHome } from "./cluster-processes.ts";
 import { EventReader } from "./event-reader.ts";
+import { shortInput } from "./local-runs.ts";
 import { assertSecretNotLeaked, withSecret } from "./secret-leaks.ts";
 import { assertLikeStormUi, findMissingFields, stormUiFields } from "./ui-fields.ts";
 
@@ -120,7 +121,7 @@ describe("the ui daemon", () => {
 
   it("streams events live, and replays missed events on reconnect", async () => {
     await using lab = await createClusterHome();
-    await lab.up();
+    await lab.up("--zookeeper", "1");
     const { url, get } = await connectUi(lab);
     await using events = await EventReader.open(`${url}${apiRoot}events`);
     await events.waitFor("snapshot");
@@ -133,7 +134,7 @@ describe("the ui daemon", () => {
         if (received.at(-1) === "worker-ended") end.resolve();
       },
     });
-    await lab.run(["submit", wordCount]);
+    await lab.run(["submit", wordCount, ...shortInput]);
     const { data } = await events.waitFor("change", ({ event }) => event === "worker-started");
     assert.match(String(data.id), /^word-count-1-/);
     const eventNames = events.all.map((each) => each.data.event);
@@ -163,7 +164,7 @@ describe("the ui daemon", () => {
 
   it("traces the tuples of a topology in debug mode, and reads what its event logger wrote", async () => {
     await using lab = await createClusterHome();
-    await lab.up();
+    await lab.up("--zookeeper", "1");
     const { url, get, post } = await connectUi(lab);
     await using events = await EventReader.open(`${url}${apiRoot}events`);
     const args = ["--folder", lab.directory.path, "--sentences", "1000000", "--rate", "50"];

@@ -10,15 +10,15 @@ it("a command without a target finds the only topology, and the workers of its c
 }, async () => {
   await using lab = await createClusterHome();
   await lab.up("--zookeeper", "1", "--supervisors", "1");
-  assert.match(await lab.run(["results"], 2), /SL-TOPOLOGY-WHICH no topologies are running/);
+  assert.match(await lab.run(["results"], 2), /SL-TOPOLOGY-WHICH \D+\n/);
   await lab.run(["submit", "--name", "first", "-c", "topology.workers=2", solution, ...shortInput]);
   await lab.runUntilMatch(["results", "-o", "json"], /"name":"first"/);
-  await lab.runUntilMatch(["ps"], /(worker .* running[\s\S]*){2}/);
+  await lab.runUntilMatch(["ps", "-o", "json"], /("role":"worker"[^}]*"state":"running".*){2}/);
 
-  assert.match(await lab.run(["fault", "kill", "cuont"], 2), /SL-CLUSTER-TARGET[\s\S]*valid names are: .*\bcount\b/);
+  assert.match(await lab.run(["fault", "kill", "cuont"], 2), /SL-CLUSTER-TARGET.*\n.*\bcount\b/);
   assert.match(await lab.run(["fault", "kill", "first/count"]), /worker node2:\d+/);
 
   await lab.run(["submit", "--name", "second", "-c", "topology.workers=1", solution, ...shortInput]);
-  assert.match(await lab.run(["results"], 2), /SL-TOPOLOGY-WHICH 2 topologies are running: first, second/);
-  assert.match(await lab.run(["fault", "kill", "count"], 2), /first\/count, second\/count/);
+  assert.match(await lab.run(["results"], 2), /SL-TOPOLOGY-WHICH \D*2 .*first\W+second/);
+  assert.match(await lab.run(["fault", "kill", "count"], 2), /first\/count\W+second\/count/);
 });

@@ -2,6 +2,7 @@
  * Runs a cluster under the restrictions of macOS, which has neither /proc nor 127.0.0.2. This works on Linux because
  * `ps` takes the same options there.
  */
+
 import assert from "node:assert/strict";
 import { readFile, rename } from "node:fs/promises";
 import { describe, it } from "node:test";
@@ -14,6 +15,7 @@ import {
   timeouts,
   waitForOutput,
 } from "../kit/index.ts";
+import { readSteps } from "./cluster-reports.ts";
 
 describe("a cluster without /proc", { skip: posixOnly("ps and bash") }, () => {
   it("is recognised from another time zone, can be paused, works with its scripts, and is found without its folder", async () => {
@@ -36,13 +38,13 @@ describe("a cluster without /proc", { skip: posixOnly("ps and bash") }, () => {
     );
     await run("fault", "pause", "drpc1");
     assert.equal((await listStates()).filter((state) => state === "paused").length, 1);
-    assert.equal(await run("resume", "drpc1"), "resumed drpc1\n");
-    assert.match(await runScript("stop-all.sh"), /^nimbus1 stopped$/m);
+    assert.deepEqual(JSON.parse(await run("resume", "drpc1", "-o", "json")), { resumed: ["drpc1"] });
+    assert.match(await runScript("stop-all.sh"), /^nimbus1 /m);
     assert.deepEqual(new Set(await listStates()), new Set(["stopped"]));
-    assert.match(await runScript("start-all.sh"), /^nimbus1 started$/m);
+    assert.match(await runScript("start-all.sh"), /^nimbus1 /m);
     assert.deepEqual(new Set(await listStates()), new Set(["running"]));
     await rename(folder.join("clusters/classroom"), folder.join("trash"));
-    assert.match(await run("down", "--yes"), /✓ stop nimbus1 .*its files were deleted/);
+    assert.match(await readSteps(run, "down", "--yes"), /^stop nimbus1 deleted$/m);
   });
 
   it("reports what works on this system", async () => {

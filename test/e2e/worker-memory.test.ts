@@ -2,11 +2,13 @@
  * Grows a state beyond a small memory limit in real workers: in a single-process run, in worker processes, and on a
  * cluster.
  */
+
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { createTemporaryDirectory, type TemporaryDirectory, timeouts } from "../kit/index.ts";
 import { createClusterHome } from "./cluster-processes.ts";
 import { assertThreeLines, startLocal, writeTopologyFile } from "./local-runs.ts";
+import { problemPattern, totalsPattern } from "./output-patterns.ts";
 
 /** Each value takes about 100 KB: outside V8's heap, or inside it. */
 const values = { buffers: "new Uint8Array(100_000).fill(1)", objects: "new Array(12_500).fill(0.5)" };
@@ -31,7 +33,7 @@ function writeGrowing(directory: TemporaryDirectory, value: string, keysMax: num
   return writeTopologyFile(directory, { bolt, conf });
 }
 
-const named = 'its largest state is "seen" of component "b", with [\\d,]+ keys';
+const named = "(?=.*\\Wseen\\W)(?=.*\\Wb\\W).* [\\d,]+ \\D*key";
 const smallHeap = { NODE_OPTIONS: "--max-old-space-size=150" };
 
 describe("the memory limit of a local run", () => {
@@ -46,8 +48,8 @@ describe("the memory limit of a local run", () => {
       const file = await writeGrowing(directory, values.buffers, 5000);
       await using run = startLocal([file, ...args, "--conf", "worker.heap.memory.mb=200"]);
       await run.assertExit(11, timeouts.cluster);
-      assert.match(run.stderr, new RegExp(`SL-MEMORY-LOW .* of 200 MB.*\n.*${named}[^]*SL-MEMORY-FULL .*\n.*${named}`));
-      assert.match(run.stderr, /run it with --conf worker\.heap\.memory\.mb=400\n/);
+      assert.match(run.stderr, new RegExp(`SL-MEMORY-LOW .* 200 MB.*\n.*${named}[^]*SL-MEMORY-FULL .*\n.*${named}`));
+      assert.match(run.stderr, /--conf worker\.heap\.memory\.mb=400\b/);
       assertThreeLines(run.stderr, "SL-MEMORY-FULL");
     });
 
@@ -55,7 +57,7 @@ describe("the memory limit of a local run", () => {
     await using directory = await createTemporaryDirectory();
     await using run = startLocal([await writeGrowing(directory, values.objects, 5000), "--workers", "2"], smallHeap);
     await run.assertExit(11, timeouts.cluster);
-    assert.match(run.stderr, new RegExp(`SL-MEMORY-FULL .* 150 MB \\(V8 heap limit\\)\n.*${named}`));
+    assert.match(run.stderr, new RegExp(`SL-MEMORY-FULL .* 150 MB ?\\WV8 .*\n.*${named}`));
   });
 
   it("is reported when a single call fills the heap of a worker process", async () => {
@@ -63,12 +65,18 @@ describe("the memory limit of a local run", () => {
     const file = await writeTopologyFile(directory, { bolt: fillAtOnce });
     await using run = startLocal([file, "--workers", "2", "--conf", "worker.heap.memory.mb=100"]);
     await run.assertExit(11, timeouts.cluster);
-    assert.match(run.stderr, /SL-MEMORY-FULL .* 100 MB \(worker\.heap\.memory\.mb\)\n.*no large state was found/);
+    assert.match(run.stderr, /SL-MEMORY-FULL .* 100 MB ?\Wworker\.heap\.memory\.mb\W.*\n\D+\n/);
   });
 });
 
 /** Allocates about 300 MB in one call. */
 const fillAtOnce = `execute() { this.all = Array.from({ length: 3000 }, () => ${values.objects}); }`;
+
+/** Matches the line of `status` that has this mark, and a worker's `error`. */
+function lowOnMemory(mark: string, topology: string, error: string): RegExp {
+  const { source } = problemPattern("SL-DOCTOR-WORKER-MEMORY", { topology, seconds: /\d+/, error: new RegExp(error) });
+  return new RegExp(`${mark} ${source}`);
+}
 
 describe("on a cluster", () => {
   it("a memory warning and a crash appear in every view, and the doctor's command raises the limit", async () => {
@@ -77,10 +85,7 @@ describe("on a cluster", () => {
     const submit = async (name: string, file: string, limitMb: number) =>
       lab.run(["submit", file, "--name", name, "--conf", `worker.heap.memory.mb=${limitMb}`]);
     await submit("near", await writeGrowing(lab.directory, values.buffers, 3300), 400);
-    await lab.runUntilMatch(
-      ["status"],
-      new RegExp(`⚠ a worker of topology "near" on \\S+ ran low on memory \\d+ s ago: SL-MEMORY-LOW .*${named}`),
-    );
+    await lab.runUntilMatch(["status"], lowOnMemory("⚠", "near", `SL-MEMORY-LOW .*${named}`));
     assert.match(await lab.run(["logs", "near"]), new RegExp(`SL-MEMORY-LOW .*${named}`));
     await lab.run(["kill", "near", "-w", "0"]);
 
@@ -93,13 +98,10 @@ describe("on a cluster", () => {
       timeouts.cluster,
     );
     await lab.run(advice[0].split(" ").slice(1));
-    await lab.runUntilMatch(["results", "over"], /^seen: [\d,]+ total, 1,300 distinct/m);
+    await lab.runUntilMatch(["results", "over"], totalsPattern("seen", /[\d,]+/, 1300));
     await lab.run(["kill", "over", "-w", "0"]);
 
     await submit("sudden", await writeTopologyFile(lab.directory, { bolt: fillAtOnce }), 100);
-    await lab.runUntilMatch(
-      ["status"],
-      /✗ a worker of topology "sudden" on \S+ ran low on memory \d+ s ago: SL-MEMORY-FULL .* 100 MB/,
-    );
+    await lab.runUntilMatch(["status"], lowOnMemory("✗", "sudden", "SL-MEMORY-FULL .* 100 MB"));
   });
 });

@@ -8,6 +8,7 @@ import { commandTexts } from "../../src/cli/index.ts";
 import {
   createTemporaryDirectory,
   eventually,
+  inOrder,
   startStormLab,
   type TemporaryDirectory,
   textPattern,
@@ -123,7 +124,7 @@ describe("a topology in YAML", () => {
     await lab.up("--zookeeper", "1");
     await writeFiles(lab.directory, { ...files, "dev.properties": `${files["dev.properties"]}ENV-TIMES = 10\n` });
     const submitted = await lab.run(["submit", "--filter", "dev.properties", "topology.yaml"]);
-    assert.match(submitted, /^submitted "counted" .*\n(.*count\[\d-\d\].*\n)+/);
+    assert.match(submitted, inOrder(textPattern(commandTexts.submittedAs, { name: "counted" }), /count\[\d-\d\]/));
     const line = await eventually(
       async () => /.*\[a, 20\].*/.exec(await lab.run(["logs", "counted", "--grep", "a, 20"]))?.[0],
       timeouts.command,
@@ -138,17 +139,16 @@ describe("a topology in YAML", () => {
     const shown = await run(folder, ["submit", ...flux, "--dry-run"]);
     const [first = "", ...rows] = shown.split("\n");
     assert.match(first, textPattern(commandTexts.wouldSubmit, { name: "counted", size: /\d/ }));
-    assert.deepEqual(
-      rows.map((row) => row.trim().split(/ {2,}/)),
-      [
-        ["words[1]", "spout"],
-        ["split[1]", "bolt", `words by shuffle; runs ${process.execPath} split.mjs`],
-        ["count[2]", "bolt", "split by fields word"],
-        ["last[1]", "bolt", "count by global"],
-        ["log[1]", "bolt", "count by shuffle"],
-        [""],
-      ],
-    );
+    const expected = [
+      /^ *words\[1\] +spout *$/,
+      new RegExp(`^ *split\\[1\\] +bolt +(?=.*shuffle).*words.* ${process.execPath} split\\.mjs$`),
+      /^ *count\[2\] +bolt +(?=.*fields.*word).*split/,
+      /^ *last\[1\] +bolt +(?=.*global).*count/,
+      /^ *log\[1\] +bolt +(?=.*shuffle).*count/,
+      /^$/,
+    ];
+    assert.equal(rows.length, expected.length, shown);
+    for (const [index, pattern] of expected.entries()) assert.match(rows[index] ?? "", pattern);
     const { conf, components } = JSON.parse(
       await run(folder, ["submit", ...flux, "--dry-run", "--output", "json"]),
     ) as {

@@ -172,7 +172,7 @@ describe("storm-lab zookeeper", () => {
     assert.deepEqual(left, ["data", "zoo.cfg", "zookeeper.pid", "zookeeper.pid.identity", ...oomCount]);
     await using second = startStormLab(args, { cwd: directory.path });
     await second.assertExit(5, timeouts.process);
-    assert.match(second.stderr, new RegExp(`SL-DAEMON-RUNS .*zookeeper.pid refers to process ${child.pid}, `));
+    assert.match(second.stderr, new RegExp(`SL-DAEMON-RUNS .*zookeeper.pid .* ${child.pid}\\b`));
     assert.equal(await readFile(directory.join("zookeeper.pid"), "utf8"), `${child.pid}\n`);
     await child.kill();
   });

@@ -2,10 +2,12 @@
  * Tests the typical problems of ZooKeeper tutorials. Each gives one error of three lines with a hint,
  * and the right exit code.
  */
+
 import assert from "node:assert/strict";
 import { readFile, rename, writeFile } from "node:fs/promises";
 import { describe, it } from "node:test";
 import { createTemporaryDirectory, findFreePorts, type RunningProcess, timeouts } from "../kit/index.ts";
+import { errorLabels } from "./output-patterns.ts";
 import { runtime, ZooKeeperProcess } from "./zookeeper-process.ts";
 
 /** Returns the three lines of the error at the end of the output. */
@@ -14,8 +16,8 @@ async function readRefusal(child: RunningProcess, exitCode: number): Promise<str
   const lines = child.stderr.trimEnd().split("\n");
   const start = lines.findIndex((line) => /^✗ SL-/.test(line));
   assert.equal(lines.length - start, 3, child.stderr);
-  assert.match(lines[start + 1] ?? "", /^\s*why /);
-  assert.match(lines[start + 2] ?? "", /^\s*fix /);
+  assert.match(lines[start + 1] ?? "", new RegExp(`^\\s*${errorLabels.why} `));
+  assert.match(lines[start + 2] ?? "", new RegExp(`^\\s*${errorLabels.fix} `));
   return lines.slice(start).join("\n");
 }
 
@@ -29,9 +31,8 @@ describe("storm-lab zookeeper refuses to start", () => {
     await rename(zookeeper.config, directory.join("zoo_sample.cfg"));
     await using child = zookeeper.start();
     const output = await readRefusal(child, preflight);
-    assert.match(output, /SL-ZK-CONFIG-READ .*zoo\.cfg does not exist/);
-    assert.match(output, /the folder contains only zoo_sample\.cfg/);
-    assert.match(output, /fix\s+cp .*zoo_sample\.cfg .*zoo\.cfg/);
+    assert.match(output, /SL-ZK-CONFIG-READ .*zoo\.cfg .*\n.* zoo_sample\.cfg/);
+    assert.match(output, /\n {2}\S+ +cp .*zoo_sample\.cfg .*zoo\.cfg/);
   });
 
   it("with an unknown key, and suggests the right one", async () => {
@@ -40,7 +41,7 @@ describe("storm-lab zookeeper refuses to start", () => {
     await using child = zookeeper.start();
     assert.match(
       await readRefusal(child, preflight),
-      /SL-ZK-CONFIG-UNKNOWN .*line 4: "maxClientConns"[\s\S]*did you mean maxClientCnxns/,
+      /SL-ZK-CONFIG-UNKNOWN .* 4\D+maxClientConns\W[\s\S]* maxClientCnxns/,
     );
   });
 
@@ -54,7 +55,7 @@ describe("storm-lab zookeeper refuses to start", () => {
     await using child = second.start();
     assert.match(
       await readRefusal(child, conflict),
-      new RegExp(`SL-ZK-PORT-BUSY port ${zookeeper.clientPort} \\(clientPort\\) is in use`),
+      new RegExp(`SL-ZK-PORT-BUSY \\D+${zookeeper.clientPort}\\W+clientPort\\W`),
     );
     await first.kill();
   });
@@ -63,10 +64,7 @@ describe("storm-lab zookeeper refuses to start", () => {
     await using directory = await createTemporaryDirectory();
     const zookeeper = await ZooKeeperProcess.prepare(directory, ["dataLogDir=D:\\\\zk-data\\\\8001\\\\log"]);
     await using child = zookeeper.start();
-    assert.match(
-      await readRefusal(child, preflight),
-      /SL-ZK-CONFIG-WINDOWS-PATH .*D:\\zk-data\\8001\\log is a Windows path/,
-    );
+    assert.match(await readRefusal(child, preflight), /SL-ZK-CONFIG-WINDOWS-PATH .*D:\\zk-data\\8001\\log /);
   });
 
   it("as an ensemble member without myid, or with a myid that no server line has", async () => {
@@ -80,19 +78,13 @@ describe("storm-lab zookeeper refuses to start", () => {
     ];
     const zookeeper = await ZooKeeperProcess.prepare(directory, lines);
     await using without = zookeeper.start();
-    assert.match(
-      await readRefusal(without, preflight),
-      /SL-ZK-MYID .*myid file is missing[\s\S]*echo N > .*one of 1, 2/,
-    );
+    assert.match(await readRefusal(without, preflight), /SL-ZK-MYID .*\/myid\b[\s\S]*echo N > .*\b1\W+2\b/);
     await writeFile(directory.join("data", "myid"), "3\n");
     await using wrong = zookeeper.start();
-    assert.match(
-      await readRefusal(wrong, preflight),
-      /SL-ZK-MYID .*contains "3", which does not match any server line/,
-    );
+    assert.match(await readRefusal(wrong, preflight), /SL-ZK-MYID .*myid \D+["“]3["”]/);
     await writeFile(directory.join("data", "myid"), "\ufeff4\r\n", "utf16le");
     await using byPowerShell = zookeeper.start();
-    assert.match(await readRefusal(byPowerShell, preflight), /SL-ZK-MYID .*contains "4", which/);
+    assert.match(await readRefusal(byPowerShell, preflight), /SL-ZK-MYID .*myid \D+["“]4["”]/);
   });
 
   it("as a member whose election port is in use, or whose server line names another machine", async () => {
@@ -109,10 +101,7 @@ describe("storm-lab zookeeper refuses to start", () => {
     const holder = await runtime.net.listen({ host: "127.0.0.1", port: busyPort ?? 0 }, (socket) => socket.destroy());
     try {
       await using taken = zookeeper.start();
-      assert.match(
-        await readRefusal(taken, conflict),
-        /SL-ZK-PORT-BUSY .*election port of server\.1[\s\S]*another one also has 1 in its myid/,
-      );
+      assert.match(await readRefusal(taken, conflict), /SL-ZK-PORT-BUSY .*server\.1\b.*\n(?=.*myid).* 1\b/);
     } finally {
       await holder.close();
     }

@@ -1,10 +1,15 @@
 /** Tests the allow lists of two student groups that share a network and a login. This machine is on neither list. */
+
 import assert from "node:assert/strict";
 import { mkdir, readFile, symlink, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { after, before, describe, it } from "node:test";
+import { doctorMessages } from "../../src/cli/index.ts";
 import { exitCodes, must } from "../../src/platform/base/index.ts";
-import { eventually, timeouts, waitForOutput } from "../kit/index.ts";
+import { findPart, readSteps, waitForStatus } from "../e2e/cluster-reports.ts";
+import { readFindings } from "../e2e/doctor-findings.ts";
+import { problemPattern } from "../e2e/output-patterns.ts";
+import { eventually, inOrder, textPattern, timeouts, waitForOutput } from "../kit/index.ts";
 import {
   preinstallProgram,
   smallWordCount,
@@ -15,6 +20,8 @@ import {
 import { hostsSkipped } from "./hosts-skipped.ts";
 import { hostUser, type SshHosts } from "./ssh-hosts.ts";
 
+/** The note on who may connect ends with these commands. */
+const accessNote = /^ +\S*storm-lab open --cluster three .*\n +\S*storm-lab allow ADDRESS --cluster three /m;
 const small = "zookeeper: { servers: 1 }\n";
 
 describe("the allow list of a cluster on hosts", { skip: hostsSkipped }, () => {
@@ -24,6 +31,10 @@ describe("the allow list of a cluster on hosts", { skip: hostsSkipped }, () => {
   const getAddress = (number: number) => must(lab.hosts[number - 1], "a host").address;
   const getPage = () => fetch(`http://${getAddress(1)}:8080/`, { headers: { connection: "close" } });
   const run = (...args: string[]): Promise<string> => waitForOutput(startStormLab(lab, ...args), timeouts.largeCluster);
+  const isReported = async (code: string, ...values: string[]) =>
+    (await readFindings(startStormLab(lab, "doctor", "-o", "json"), 0)).some(
+      (each) => each.code === code && values.every((value) => each.what.includes(value)),
+    );
   const listPids = async () => (JSON.parse(await run("ps", "-o", "json")) as { pid: number }[]).map(({ pid }) => pid);
 
   async function runFailing(from: SshHosts, exitCode: number, ...args: string[]): Promise<string> {
@@ -39,10 +50,7 @@ describe("the allow list of a cluster on hosts", { skip: hostsSkipped }, () => {
     await mkdir(other.localHome);
     await symlink(join(lab.localHome, ".ssh"), join(other.localHome, ".ssh"));
     await writeClusterFile(lab, small, [getAddress(1), getAddress(2)]);
-    assert.match(
-      await run("up", "--yes"),
-      /^storm-lab only accepts connections from: your account on the cluster's hosts\. Your commands use SSH\.$/m,
-    );
+    assert.match(await run("up", "--yes"), accessNote);
   });
   after(() => lab?.[Symbol.asyncDispose]());
 
@@ -50,7 +58,7 @@ describe("the allow list of a cluster on hosts", { skip: hostsSkipped }, () => {
     await run("submit", ...smallWordCount);
     assert.match(await run("status", "--exit-code"), /word-count/);
     assert.match(await run("zk", "ls", "/storm"), /^storms$/m);
-    assert.match(await run("doctor"), /^✓ No problems found\.$/m);
+    assert.match(await run("doctor"), textPattern(doctorMessages.well));
     await using open = startStormLab(lab, "open");
     const [url = ""] = await open.waitForLine(/^http:\/\/127\.0\.0\.1:\d+\/$/, timeouts.command);
     assert.match(await (await fetch(`${url}api/v1/topology/summary`)).text(), /"name":"word-count"/);
@@ -84,17 +92,13 @@ describe("the allow list of a cluster on hosts", { skip: hostsSkipped }, () => {
     const pids = await listPids();
     const refusal = await getPage();
     assert.equal(refusal.status, 403);
-    const [, command = ""] = /its owner can run: storm-lab (.+)/.exec(await refusal.text()) ?? [];
-    assert.match(
-      await run("doctor"),
-      new RegExp(`a connection from ${lab.ownAddress} to port .*8080 \\(ui\\).* was refused`),
-    );
+    const [, command = ""] = /storm-lab (allow .+)/.exec(await refusal.text()) ?? [];
+    assert.ok(await isReported("SL-DOCTOR-REFUSED", lab.ownAddress, "8080"));
     assert.match(await run(...command.split(" ")), new RegExp(`^  ${lab.ownAddress} +ui$`, "m"));
     assert.equal((await getPage()).status, 200);
     assert.match(await readFile(join(lab.localHome, "cluster.yaml"), "utf8"), /^allow:/m);
-    const again = await run("up", "--yes");
-    assert.match(again, /nothing to do/);
-    assert.doesNotMatch(again, /Firewall|only accepts/);
+    assert.equal(await readSteps(run, "up", "--yes"), "");
+    assert.doesNotMatch(await run("up", "--yes"), /storm-lab allow |\b6627\b.*\b8080\b/);
     await run("allow", lab.ownAddress, "--remove");
     assert.equal((await getPage()).status, 403);
     assert.deepEqual(await listPids(), pids);
@@ -102,10 +106,7 @@ describe("the allow list of a cluster on hosts", { skip: hostsSkipped }, () => {
 
   it("asks before an outdated file allows a removed address again", async () => {
     await writeClusterFile(lab, `${small}allow: [${lab.ownAddress}]\n`, [getAddress(1), getAddress(2)]);
-    assert.match(
-      await runFailing(lab, exitCodes.usage, "up"),
-      new RegExp(`whether to allow connections from ${lab.ownAddress}`),
-    );
+    assert.match(await runFailing(lab, exitCodes.usage, "up"), inOrder("SL-CONFIRM", lab.ownAddress));
     assert.equal((await getPage()).status, 403);
     await run("up", "--yes");
     assert.equal((await getPage()).status, 200);
@@ -117,30 +118,26 @@ describe("the allow list of a cluster on hosts", { skip: hostsSkipped }, () => {
     const error = await runFailing(lab, exitCodes.partlyDone, "allow", lab.ownAddress, "--remove").finally(() =>
       second.plug(),
     );
-    assert.match(error, new RegExp(`${second.address} cannot be reached and will still accept ${lab.ownAddress}`));
+    assert.match(error, new RegExp(`^✗ .*${second.address}.*${lab.ownAddress}`, "m"));
     assert.equal((await getPage()).status, 403);
-    const [, command = ""] = /when the host is reachable again, run `\S*storm-lab (.+?)`/.exec(error) ?? [];
-    const lax = new RegExp(`${second.address} still accepts .*${lab.ownAddress}`);
-    await eventually(
-      async () => (await run("status")).includes("✓ supervisors") || undefined,
-      timeouts.cluster,
-      "the supervisor of node2",
-    );
-    assert.match(await run("doctor"), lax);
+    const [, command = ""] = /`\S*storm-lab (.+?)`/.exec(error) ?? [];
+    const isLax = () => isReported("SL-DOCTOR-OLD-ALLOW-LIST", second.address, lab.ownAddress);
+    await waitForStatus(run, (status) => findPart(status, "supervisor")?.severity === null);
+    assert.ok(await isLax());
     await run(...command.split(" "));
-    assert.doesNotMatch(await run("doctor"), lax);
+    assert.ok(!(await isLax()));
   });
 
   it("reports what a command did while a host is off, and explains an unknown log in plain words", async () => {
     assert.match(
       await runFailing(lab, exitCodes.usage, "logs", "nosuch"),
-      /^✗ SL-CLUSTER-TARGET no logs found for "nosuch"$/m,
+      /^✗ SL-CLUSTER-TARGET [^{}\n]*nosuch[^{}\n]*$/m,
     );
     const second = must(lab.hosts[1], "node2");
     await run("stop", "nimbus");
     second.unplug();
     const error = await runFailing(lab, exitCodes.partlyDone, "start").finally(() => second.plug());
-    assert.match(error, /the command succeeded for .*nimbus1.*, but failed on node2/);
+    assert.match(error, /^✗ .*nimbus1.*node2/m);
     await run("up", "--yes");
   });
 
@@ -150,8 +147,8 @@ describe("the allow list of a cluster on hosts", { skip: hostsSkipped }, () => {
     await writeFile(keys, `no-port-forwarding ${key}`);
     try {
       const error = await runFailing(lab, exitCodes.access, "list");
-      assert.match(error, /node1 does not forward connections to .*Connecting directly, without SSH/);
-      const [, command = ""] = /ask its owner to run `\S*storm-lab (.+?)`/.exec(error) ?? [];
+      assert.match(error, /node1 .*SSH.*SL-NOT-ALLOWED/s);
+      const [, command = ""] = /`\S*storm-lab (allow .+?)`/.exec(error) ?? [];
       await run(...command.split(" "));
       assert.match(await run("list"), /word-count +ACTIVE/);
       await run("allow", lab.ownAddress, "--remove");
@@ -165,7 +162,7 @@ describe("the allow list of a cluster on hosts", { skip: hostsSkipped }, () => {
     must(lab.hosts[3], "node4").sendFrom(second);
     await writeClusterFile(other, small, [getAddress(3), getAddress(4)]);
     const error = await runFailing(other, exitCodes.preflight, "up", "--yes");
-    assert.match(error, new RegExp(`the other hosts reject node2 because it connects from ${second}`));
+    assert.match(error, problemPattern("SL-DOCTOR-HOST-REFUSED", { node: "node2", address: second }));
     const [, command = ""] = /storm-lab (allow [^`\n]+)/.exec(error) ?? [];
     for (const args of [command.split(" "), ["up", "--yes"]])
       await waitForOutput(startStormLab(other, ...args), timeouts.largeCluster);

@@ -3,11 +3,15 @@
 import assert from "node:assert/strict";
 import { join } from "node:path";
 import { it } from "node:test";
-import { commandTexts } from "../../src/cli/index.ts";
+import { commandTexts, doctorMessages } from "../../src/cli/index.ts";
+import { countUp, findPart, isSettled, readSteps, waitForCounts, waitForStatus } from "../e2e/cluster-reports.ts";
+import { problemPattern } from "../e2e/output-patterns.ts";
 import { buildWordCountJar } from "../interop/word-count-jar.ts";
 import {
   createTemporaryDirectory,
   eventually,
+  inOrder,
+  isSoak,
   type RunningProcess,
   repositoryRoot,
   textPattern,
@@ -37,26 +41,33 @@ interface Row {
 /**
  * `changeProgram` gives node1 another version of the program. It is null if all nodes are processes of this machine.
  * `describeOwnCases` registers the target's own cases, which run while the cluster has the topology `word-count`.
+ * `hasJavaCase` is false if another file runs Java on this target.
  */
 export function describeClusterContract(
   steering: () => Steering,
   changeProgram: (() => Promise<void>) | null,
   describeOwnCases?: () => void,
+  { hasJavaCase = true } = {},
 ): void {
   const isHere = changeProgram === null;
   /** Returns the node prefix of a step in a plan. A cluster of local processes has no such prefix. */
-  const on = (node: string) => (isHere ? "" : `${node}: `);
+  const on = (node: string) => (isHere ? "" : `${node} `);
+  /** Some cases run the same code on every target, so only a soak repeats them on hosts and in containers. */
+  const hasCommonCases = isHere || isSoak;
   const run = (...args: string[]): Promise<string> =>
     waitForOutput(steering().stormLab(...args), timeouts.largeCluster);
   const listRows = async () => JSON.parse(await run("ps", "-o", "json")) as Row[];
 
   it("prints its plan with up --dry-run, and creates nothing", async () => {
-    assert.match(await run("up", "--dry-run"), new RegExp(`${on("node3")}start .*zookeeper3 \\(.+supervisor2`));
-    assert.match(await run("clusters"), /^no clusters/);
+    assert.match(
+      await readSteps(run, "up", "--dry-run"),
+      new RegExp(`^${on("node3")}start .*zookeeper3 .*supervisor2`, "m"),
+    );
+    assert.equal(await run("clusters", "-o", "json"), "[]\n");
   });
 
   it("starts on all hosts, and a second up does nothing", async () => {
-    assert.match(await run("up", "--yes"), /^create cluster "three"\n/);
+    assert.match(await run("up", "--yes"), textPattern(commandTexts.isUp, { name: "three" }));
     const before = await listRows();
     assert.deepEqual(
       before.map(({ id, node, state }) => `${node} ${id} ${state}`).sort(),
@@ -66,38 +77,37 @@ export function describeClusterContract(
         ...["zookeeper3", "supervisor2"].map((id) => `node3 ${id} running`),
       ].sort(),
     );
-    assert.match(await run("up", "--yes"), /^cluster "three" is up: nothing to do\n/);
+    assert.equal(await readSteps(run, "up", "--yes"), "");
     assert.deepEqual(await listRows(), before);
   });
 
   it("passes the doctor's checks", async () => {
-    assert.match(await run("doctor"), /^✓ No problems found\.$/m);
+    assert.match(await run("doctor"), textPattern(doctorMessages.well));
   });
 
   it("runs a topology, and its logs and results can be read from this machine", async () => {
     await run("submit", ...smallWordCount);
     assert.match(await run("list"), /word-count +ACTIVE/);
     assert.match(await run("logs", "nimbus"), /Activating word-count/);
-    const hasResults = async () => /^counts: [1-9][\d,]* total/m.test(await run("results", "word-count")) || undefined;
-    await eventually(hasResults, timeouts.largeCluster, "the counts");
+    await waitForCounts(run, "word-count");
   });
 
   if (!isHere)
     it("runs a command on a node with storm-lab ssh", async () => {
-      const [name, ...table] = (await run("ssh", "node2", "hostname && storm-lab ps")).trimEnd().split("\n");
+      const [name, table = ""] = (await run("ssh", "node2", "hostname && storm-lab ps -o json")).split("\n");
       assert.equal(name, "node2");
-      assert.match(table.join("\n"), /^zookeeper2 .+running/m);
-      assert.doesNotMatch(table.join("\n"), /nimbus/);
+      assert.equal((JSON.parse(table) as Row[]).find(({ id }) => id === "zookeeper2")?.state, "running");
+      assert.doesNotMatch(table, /nimbus/);
     });
 
-  if (!isHere)
+  if (!isHere && hasJavaCase)
     it("runs a Java topology on the nodes that have Java, and receives Apache Storm's jars once", async () => {
       const { javaNodes } = steering();
       await using folder = await createTemporaryDirectory();
       const args = [await buildWordCountJar(folder.path), "WordCount", "java-words", "/tmp", `${javaLines}`, "100"];
       await using submit = steering().stormLab("submit", "-c", "topology.workers=2", ...args);
       await submit.assertExit(0, timeouts.largeCluster);
-      assert.match(submit.stderr, /^install Apache Storm [\d.]+ on the cluster \(69 MB, once for all nodes\)$/m);
+      assert.match(submit.stderr, textPattern(commandTexts.givesStorm, { version: /[\d.]+/, megabytes: 69 }));
       const readReports = () =>
         Promise.all(javaNodes.map((node) => run("ssh", node, "cat /tmp/spout 2>/dev/null || :")));
       const areAcked = async () =>
@@ -116,62 +126,55 @@ export function describeClusterContract(
     });
 
   it("stops a process on request, which the doctor reports and up restarts", async () => {
-    assert.equal(await run("stop", "supervisor2"), "stopped supervisor2\n");
+    assert.deepEqual(JSON.parse(await run("stop", "supervisor2", "-o", "json")), { stopped: ["supervisor2"] });
     assert.equal((await listRows()).find(({ id }) => id === "supervisor2")?.state, "stopped");
     await using doctor = steering().stormLab("doctor");
     await doctor.assertExit(3, timeouts.largeCluster);
-    assert.match(doctor.stdout, /^✗ SL-DOCTOR-STOPPED supervisor2 on node3 is not running$/m);
-    assert.match(await run("up", "--yes"), new RegExp(`✓ ${on("node3")}start supervisor2`));
+    assert.match(
+      doctor.stdout,
+      inOrder(
+        "✗ SL-DOCTOR-STOPPED",
+        problemPattern("SL-DOCTOR-STOPPED", { process: "supervisor2", node: "node3", error: /$/ }),
+      ),
+    );
+    assert.match(await readSteps(run, "up", "--yes"), new RegExp(`^${on("node3")}start supervisor2$`, "m"));
   });
 
   it("loses a supervisor in a partition, and regains it after fault heal", async () => {
     await run("fault", "partition", "node3");
-    await eventually(
-      async () => /supervisors: 1 of 2/.test(await run("status")) || undefined,
-      timeouts.largeCluster,
-      "nimbus to miss node3",
-    );
+    await waitForStatus(run, (status) => countUp(status, "supervisor") === "1/2");
     await run("fault", "heal");
-    await eventually(
-      async () => /supervisors: 2 of 2/.test(await run("status")) || undefined,
-      timeouts.largeCluster,
-      "node3 to be back",
-    );
+    await waitForStatus(run, (status) => countUp(status, "supervisor") === "2/2");
   });
 
   if (!isHere)
     it("reinstalls storm-lab on a host with another version, and restarts only that host's processes", async () => {
       await changeProgram();
-      const text = await run("up", "--yes");
-      assert.match(text, /^upgrade cluster "three", one node at a time\n/);
-      assert.match(text, /✓ node1: install storm-lab in /);
-      assert.match(text, /✓ node1: stop nimbus1 /);
+      const text = await readSteps(run, "up", "--yes");
+      assert.match(text, /^node1 install /m);
+      assert.match(text, /^node1 stop nimbus1 program$/m);
       assert.doesNotMatch(text, /node2/);
       assert.match(await run("list"), /word-count +ACTIVE/);
     });
 
   describeOwnCases?.();
 
-  it("makes a running function available on a new DRPC server", async () => {
-    await run("submit", "-c", "topology.workers=1", join(repositoryRoot, "test/kit/shout-topology.ts"));
-    assert.equal(await run("drpc", "call", "shout", "a"), "A!\n");
-    const plan = await run("scale", "drpc=2", "--yes");
-    assert.equal(plan.match(/stop worker .* the new drpc\.servers/g)?.length, 1, plan);
-    const isAvailable = async () => /^shout +shout +node1, node2$/m.test(await run("status")) || undefined;
-    await eventually(isAvailable, timeouts.cluster, "the function on both servers");
-    await run("kill", "shout", "-w", "0");
-  });
+  if (hasCommonCases)
+    it("makes a running function available on a new DRPC server", async () => {
+      await run("submit", "-c", "topology.workers=1", join(repositoryRoot, "test/kit/shout-topology.ts"));
+      assert.equal(await run("drpc", "call", "shout", "a"), "A!\n");
+      const plan = await readSteps(run, "scale", "drpc=2", "--yes");
+      assert.equal(plan.match(/stop worker \S+ outdated/g)?.length, 1, plan);
+      const isAvailable = async () => /^shout +shout +node1, node2$/m.test(await run("status")) || undefined;
+      await eventually(isAvailable, timeouts.cluster, "the function on both servers");
+      await run("kill", "shout", "-w", "0");
+    });
 
   it("scales down its slots and nodes, and leaves nothing on a removed node", async () => {
-    await run("scale", "slots=2", "--yes");
-    await eventually(
-      async () => {
-        const text = await run("status");
-        return (!text.includes("✗") && text.includes("of 4 slots used")) || undefined;
-      },
-      timeouts.largeCluster,
-      "workers in the slots that are left",
-    );
+    if (hasCommonCases) {
+      await run("scale", "slots=2", "--yes");
+      await waitForStatus(run, (status) => isSettled(status) && findPart(status, "supervisor")?.slots === 4);
+    }
     await run("scale", "supervisor=-1", "zookeeper=1", "--yes");
     assert.deepEqual(
       (await listRows()).filter(({ node }) => node === "node3"),

@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
 import { after, before, describe, it } from "node:test";
-import { eventually, timeouts, waitForOutput } from "../kit/index.ts";
+import { isSettled, listProcessStates, waitForStatus } from "../e2e/cluster-reports.ts";
+import { isSoak, timeouts, waitForOutput } from "../kit/index.ts";
 import { describeClusterContract } from "./cluster-contract.ts";
 import { type ContainerLab, startContainerLab } from "./container-lab.ts";
 import { hostsSkipped } from "./hosts-skipped.ts";
@@ -29,17 +30,14 @@ describe("a cluster in three containers", { skip: hostsSkipped }, () => {
     }),
     () => lab.changeProgram("node1"),
     describeOutages,
+    { hasJavaCase: isSoak },
   );
 
   function describeOutages(): void {
     const run = (...args: string[]) => waitForOutput(lab.stormLab(...args), timeouts.largeCluster);
     const waitForWorkers = async () => {
-      const isBack = async () => {
-        const status = await run("status");
-        return (/word-count +ACTIVE/.test(status) && !/✗|starting/.test(status)) || undefined;
-      };
-      await eventually(isBack, timeouts.largeCluster, "a healthy word count");
-      assert.equal((await run("ps")).match(/^worker .* running /gm)?.length, 2);
+      await waitForStatus(run, (status) => status.topologies[0]?.status === "ACTIVE" && isSettled(status));
+      assert.equal((await listProcessStates(run)).match(/^worker .* running$/gm)?.length, 2);
     };
 
     it("comes back by itself after a restart of the engine", async () => {

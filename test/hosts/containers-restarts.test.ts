@@ -1,9 +1,11 @@
 /** Checks which daemons a container restarts, its health status, and the `image` and `mounts` settings. */
+
 import assert from "node:assert/strict";
 import { mkdir, writeFile } from "node:fs/promises";
 import { after, before, describe, it } from "node:test";
 import type { ProcessRow } from "../../provision/index.ts";
 import { must } from "../../src/platform/base/index.ts";
+import { listProcessStates, readSteps } from "../e2e/cluster-reports.ts";
 import { eventually, timeouts, waitForOutput } from "../kit/index.ts";
 import { type ContainerLab, startContainerLab } from "./container-lab.ts";
 import { hostsSkipped } from "./hosts-skipped.ts";
@@ -57,7 +59,7 @@ describe("the daemons of a container", { skip: hostsSkipped }, () => {
     const [, , third = 0, fourth = 0] = await eventually(listStarts, timeouts.largeCluster, "four starts of drpc1");
     assert.ok(fourth - third >= 7000, `the third pause was ${fourth - third} ms`);
     await run("stop", "drpc1");
-    await assert.rejects(run("start", "drpc1"), /SL-DAEMON-ENDED drpc1 exited during startup.*storm\.yaml/);
+    await assert.rejects(run("start", "drpc1"), /SL-DAEMON-ENDED drpc1 .*storm\.yaml/);
     await run("ssh", "node1", `cat /tmp/good >${yaml}`);
     await waitForNewProcess("drpc1", old);
   });
@@ -67,29 +69,28 @@ describe("the daemons of a container", { skip: hostsSkipped }, () => {
     await run("stop", "drpc1");
     await run("fault", "kill", "nimbus1");
     await lab.docker("restart", node1);
-    await waitForHealth(/^unhealthy .*"nimbus1 is not running\\ndrpc1 is not running\\n"$/);
+    await waitForHealth(/^unhealthy .*"nimbus1 ([^\\]+)\\ndrpc1 \1\\n"$/);
     assert.deepEqual(await listStopped(), ["nimbus1", "drpc1"]);
   });
 
   it("are started by start, together with their stopped container", async () => {
     await lab.docker("stop", node1);
-    assert.equal(await run("start"), "started zookeeper1, nimbus1, drpc1, ui1\n");
+    assert.deepEqual(JSON.parse(await run("start", "-o", "json")), {
+      started: ["zookeeper1", "nimbus1", "drpc1", "ui1"],
+    });
     assert.deepEqual(await listStopped(), []);
   });
 
   it("are shown as stopped when their container was killed, and up starts it", async () => {
     await lab.docker("kill", node1);
-    assert.match(await run("ps"), /^nimbus1 +node1 +stopped /m);
-    assert.match(await run("up", "--yes"), /✓ node1: start its container/);
+    assert.match(await listProcessStates(run), /^nimbus1 node1 stopped$/m);
+    assert.match(await readSteps(run, "up", "--yes"), /^node1 machine$/m);
   });
 
   it("are reported as paused when their container is, and start resumes them", async () => {
     const before = await getPid("nimbus1");
     await lab.docker("pause", node1);
-    await assert.rejects(
-      run("ssh", "node1", "true"),
-      /SL-HOST-LOST the container for node1 is paused.+storm-lab start/s,
-    );
+    await assert.rejects(run("ssh", "node1", "true"), /SL-HOST-LOST .*node1.+storm-lab start/s);
     await run("start");
     assert.equal(await getPid("nimbus1"), before);
   });
@@ -108,7 +109,8 @@ describe("the daemons of a container", { skip: hostsSkipped }, () => {
   it("stay down after a plan has removed them, while the others still restart", async () => {
     await writeFile(lab.folder.join("cluster.yaml"), `${small}drpc: { count: 0 }\ncontainers: { memory: 2g }\n`);
     // The recreated container is already starting the old daemons while `up` makes its plan.
-    assert.match(await run("up", "--yes"), /✓ node1: recreate its container with different memory/);
+    assert.match(await readSteps(run, "up", "--yes"), /^node1 replace-machine$/m);
+    assert.deepEqual(await lab.docker("inspect", "--format", "{{.HostConfig.Memory}}", node1), [`${2 * 1024 ** 3}`]);
     const old = await getPid("ui1");
     await run("ssh", "node1", `kill -9 ${old}`);
     await waitForNewProcess("ui1", old);
@@ -126,19 +128,19 @@ describe("the daemons of a container", { skip: hostsSkipped }, () => {
     await run("ssh", "node1", "mv /usr/bin/sed /usr/bin/sed.away");
     await lab.docker("commit", node1, "mine:1");
     await run("ssh", "node1", "mv /usr/bin/sed.away /usr/bin/sed");
-    await assert.rejects(run("up", "--yes"), /SL-CONTAINER-IMAGE image "mine:1" is missing sed/);
+    await assert.rejects(run("up", "--yes"), /SL-CONTAINER-IMAGE .*mine:1.* sed\b/);
     for (const mounts of ["./texts:/texts, ./texts:/texts/", "./texts:/export/server/storm-lab/clusters"]) {
       await writeFile(lab.folder.join("cluster.yaml"), `${small}containers: { mounts: [${mounts}] }\n`);
-      await assert.rejects(run("up", "--yes"), /SL-CONTAINER-MOUNT cannot mount at/);
+      await assert.rejects(run("up", "--yes"), /SL-CONTAINER-MOUNT .* \/(texts|export)/);
     }
     await writeFile(lab.folder.join("cluster.yaml"), `${small}${keys}`);
     assert.deepEqual(await listRows(), before);
     await run("ssh", "node1", "echo in the image >/mark");
     await lab.docker("commit", "--change", 'ENTRYPOINT ["/bin/false"]', "--change", "USER 7", node1, "mine:1");
-    assert.match(await run("up", "--yes"), /recreate its container with different image, mounts/);
+    assert.match(await readSteps(run, "up", "--yes"), /^node1 replace-machine$/m);
     const text = await run("ssh", "node1", "cat /mark /texts/a.txt; touch /texts/b 2>/dev/null || echo read-only");
     assert.equal(text, "in the image\nfrom here\nread-only\n");
-    assert.match(await run("up", "--yes"), /^cluster "three" is up: nothing to do\n/);
+    assert.equal(await readSteps(run, "up", "--yes"), "");
     await run("down", "--yes");
     assert.equal((await lab.docker("images", "--quiet", "mine:1")).length, 1);
   });

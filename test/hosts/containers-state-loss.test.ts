@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { it } from "node:test";
-import { eventually, repositoryRoot, timeouts, waitForOutput } from "../kit/index.ts";
+import { assertFails, eventually, repositoryRoot, timeouts, waitForOutput } from "../kit/index.ts";
 import { startContainerLab } from "./container-lab.ts";
 import { hostsSkipped } from "./hosts-skipped.ts";
 
@@ -24,17 +24,15 @@ it("keeps the volumes when nimbus, ZooKeeper or the containers are unavailable",
   await eventually(isOpen, timeouts.cluster, "the state's file");
 
   await run("stop", "nimbus");
-  await assert.rejects(
-    run("scale", "supervisor=1", "--yes"),
-    /would be lost: the state of saved-counts in \S+ on node3 will be deleted\n/,
-  );
+  const refuse = async (losses: string, ...args: string[]) =>
+    (await assertFails({ start: (all) => lab.stormLab(...all) }, [...args, "--yes"], "SL-STATE-LOSS", { losses }))
+      .message;
+  const known = await refuse("file", "scale", "supervisor=1");
+  for (const value of ["saved-counts", "a.db", "node3"]) assert.ok(known.includes(value), known);
   await run("stop", "zookeeper");
-  await assert.rejects(
-    run("scale", "supervisor=1", "--yes"),
-    /may be lost: files in container node3 .*; node3:\S+a\.db will be deleted/,
-  );
+  assert.match(await refuse("unknown", "scale", "supervisor=1"), /node3 .*node3:\S+a\.db/);
   await run("down", "--keep-data");
-  await assert.rejects(run("down", "--yes"), /may be lost: files in container node1 /);
+  assert.match(await refuse("unknown", "down"), /node1/);
   assert.equal(await countVolumes(), 3);
   await run("down", "--yes", "--accept-state-loss");
   assert.equal(await countVolumes(), 0);

@@ -28,7 +28,7 @@ export async function exportAsTeacher(computer: "Linux" | "Windows", folder: str
   const env = { STORM_LAB_HOME: home.path, JAVA_HOME: "/nonexistent" };
   const exporting = startStormLab(args, { cwd: folder, env });
   const output = await waitForOutput(exporting, timeouts.test);
-  assert.equal(/does not include Maven plugins/.test(exporting.stderr), java);
+  assert.equal(/\bmvn\b/.test(exporting.stderr), java);
   const commands = readHandoutCommands(`On ${computer}`);
   assert.deepEqual(output.match(/(?<=^ {2}).+/gm), commands.slice(0, -1), "the export advises what the handout says");
   return { file: must(args[2], "the bundle's name"), commands };

@@ -11,7 +11,7 @@ import { must, quoteShellArg } from "../../src/platform/base/index.ts";
 import { createRealRuntime } from "../../src/runtime/index.ts";
 import { getAllCourseJars, getPinnedLibraries } from "../../src/software/index.ts";
 import { sharedLabHome } from "../kit/conda.ts";
-import { eventually, startProcess, timeouts, waitForOutput } from "../kit/index.ts";
+import { eventually, startProcess, testLanguage, timeouts, waitForOutput } from "../kit/index.ts";
 import { TestTerminal } from "../tui/terminal.ts";
 import { startNamedHosts } from "./control-machine.ts";
 import { exportAsTeacher } from "./course-commands.ts";
@@ -72,7 +72,9 @@ export async function startCourseMachines(java: boolean): Promise<CourseMachines
 export function prepareLogin({ localHome }: SshHosts) {
   const prefix = prepareHome(localHome);
   return (host: string, argv: readonly string[], flag = "-T"): string[] => {
-    const command = ["bash", "-lc", 'LANG=en_US.UTF-8 exec "$@"', "bash", ...argv].map(quoteShellArg).join(" ");
+    const command = ["bash", "-lc", `LANG=en_US.UTF-8 STORM_LAB_LANG=${testLanguage} exec "$@"`, "bash", ...argv]
+      .map(quoteShellArg)
+      .join(" ");
     return [...prefix, "ssh", "-F", "none", "-q", flag, `${hostUser.name}@${host}`, command];
   };
 }

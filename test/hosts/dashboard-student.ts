@@ -1,6 +1,8 @@
 /** Completes a lab in the dashboard, by editing files and running only the highlighted commands. */
+
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
+import { commandTexts } from "../../src/cli/index.ts";
 import { must } from "../../src/platform/base/index.ts";
 import { createTranslator, type Language } from "../../src/platform/i18n/index.ts";
 import {
@@ -10,7 +12,7 @@ import {
   selectLabText,
 } from "../../src/teaching/lab-engine/index.ts";
 import { dashboardMessages } from "../../src/tui/dashboard/index.ts";
-import { repositoryRoot, timeouts } from "../kit/index.ts";
+import { repositoryRoot, testLanguage, textPattern, timeouts } from "../kit/index.ts";
 import { builtInLabs } from "../kit/labs.ts";
 import { saveSolution } from "../tui/student-edits.ts";
 import type { TestTerminal } from "../tui/terminal.ts";
@@ -24,7 +26,7 @@ export interface Student {
   readonly language: LabLanguage;
   /** Returns the output of a storm-lab command, which may be too long for the screen. */
   readonly run: (...args: string[]) => Promise<string>;
-  /** The dashboard's language. Default: English. */
+  /** The dashboard's language. Default: that of the test file. */
   readonly reads?: Language;
   /** Called at the beginning and at the end of each step. */
   readonly onScreen?: () => Promise<void>;
@@ -35,7 +37,7 @@ const down = "\u001b[B";
 
 /** What the screen shows after the commands of a step: their output, or the graph. */
 const expectedScreens: Readonly<Record<string, RegExp>> = {
-  "five-minutes up": /supervisor2 +node3 +(running|运行)/,
+  "five-minutes up": /supervisor2 +node3 +\S+ +\d+/,
   "five-minutes count": /sentences \(1\).*split \(2\).*count \(2\).*▇/s,
   "word-count missing": /readfilesspout \(2\).*splitbolt \(4\).*wordcountbolt \(2\)/s,
   "word-count once": /the +7 +▇/,
@@ -50,14 +52,14 @@ const expectedScreens: Readonly<Record<string, RegExp>> = {
 /** Long-running commands, each with the output after which the next command may start. */
 const lastingCommands: readonly (readonly [string, RegExp])[] = [
   ["drpc call exclamation", /\$ storm-lab drpc call exclamation hello/],
-  ["drpc bench", /reach (is responding|已响应)/],
+  ["drpc bench", textPattern(commandTexts.answers, { name: "reach" })],
   ["kafka send orders tuesday.txt --rate", /--rate 2 {2}\S.* Kafka/],
-  ["results exact --watch", /--watch {2}running/],
+  ["results exact --watch", new RegExp(`--watch {2}${textPattern(dashboardMessages.running).source}`)],
 ];
 
 /** Completes a lab, starting and finishing in the list of labs. */
 export async function doLab(student: Student, id: string): Promise<void> {
-  const { terminal, home, target, language, reads = "en", onScreen } = student;
+  const { terminal, home, target, language, reads = testLanguage, onScreen } = student;
   const t = createTranslator(dashboardMessages, reads);
   const { lab, texts, folder } = readLab(id, language, target);
   await chooseLab(student, lab.number);
@@ -100,7 +102,7 @@ export function readLab(id: string, language: LabLanguage, target: Student["targ
   return { lab, texts, folder: `lab-${lab.number}-${lab.id}${lab.in === "java" ? "-java" : ""}` };
 }
 
-async function chooseLab({ terminal, language, reads = "en" }: Student, number: number): Promise<void> {
+async function chooseLab({ terminal, language, reads = testLanguage }: Student, number: number): Promise<void> {
   const t = createTranslator(dashboardMessages, reads);
   await terminal.waitFor(new RegExp(t("chooseLab")));
   terminal.type(down.repeat(number - Number(/▸ (\d+) /.exec(terminal.text)?.[1])));
@@ -123,7 +125,7 @@ async function runCommands(student: Student, text: string): Promise<void> {
   }
 }
 
-async function waitForEnd({ terminal, reads = "en" }: Student, command: string): Promise<void> {
+async function waitForEnd({ terminal, reads = testLanguage }: Student, command: string): Promise<void> {
   const exited = createTranslator(dashboardMessages, reads)("exited", { code: "(\\d+)" });
   const end = new RegExp(`^\\$ storm-lab ${command}.* ${exited}`, "m");
   await terminal.waitFor(end, timeouts.largeCluster);

@@ -1,4 +1,5 @@
 /** Tests hosts that this machine reaches only at forwarded ports of 127.0.0.1, like virtual machines behind NAT. */
+
 import assert from "node:assert/strict";
 import { once } from "node:events";
 import { appendFile, readFile, writeFile } from "node:fs/promises";
@@ -6,7 +7,10 @@ import { type AddressInfo, connect, createServer } from "node:net";
 import { join } from "node:path";
 import { pipeline } from "node:stream";
 import { after, before, describe, it } from "node:test";
-import { eventually, repositoryRoot, timeouts, waitForOutput } from "../kit/index.ts";
+import { doctorMessages } from "../../src/cli/index.ts";
+import { clusterEventTexts } from "../../src/storm/client/index.ts";
+import { countUp, readStatus, waitForCounts } from "../e2e/cluster-reports.ts";
+import { eventually, repositoryRoot, textPattern, timeouts, waitForOutput } from "../kit/index.ts";
 import { preinstallProgram, smallWordCount, startStormLab, writeClusterFile } from "./control-machine.ts";
 import { hostsSkipped } from "./hosts-skipped.ts";
 import { type SshHosts, startSshHosts } from "./ssh-hosts.ts";
@@ -43,22 +47,25 @@ describe("a cluster behind forwarded ports", { skip: hostsSkipped }, () => {
   after(() => stack.disposeAsync());
 
   it("responds to status, submit, drpc call, results, logs and doctor", async () => {
-    assert.match(await run("status", "--exit-code"), /ZooKeeper: 3 of 3 up/);
+    assert.equal(countUp(await readStatus(run, "--exit-code"), "zookeeper"), "3/3");
     const readme = await readFile(join(repositoryRoot, "README.md"), "utf8");
     const [, code = "", call = ""] = /```js\n(.*?)```.*?\$ storm-lab (drpc call .*?)\n/s.exec(readme) ?? [];
     await writeFile(join(lab.localHome, "words.mjs"), code);
     await run("submit", "words.mjs");
     await waitForMatch(/[1-9]/, ...call.split(" "));
     await run("submit", ...smallWordCount);
-    await waitForMatch(/^counts: [1-9][\d,]* total/m, "results", "word-count");
+    await waitForCounts(run, "word-count");
     assert.match(await run("logs", "nimbus"), /word-count/);
-    assert.match(await run("doctor"), /^✓ No problems found\.$/m);
+    assert.match(await run("doctor"), textPattern(doctorMessages.well));
     for (const name of ["words", "word-count"]) await run("kill", name, "-w", "0");
   });
 
   it("is seen by the dashboard, a browser and a lab", async () => {
     await using dashboard = startStormLab(lab, "dashboard");
-    await dashboard.waitForLine(/nimbus: node1\S* is the leader/, timeouts.cluster);
+    await dashboard.waitForLine(
+      textPattern(clusterEventTexts["leader-elected"], { address: /node1\S*/ }),
+      timeouts.cluster,
+    );
     await using open = startStormLab(lab, "open");
     await open.waitForLine(/^http:\/\/127/, timeouts.command);
     const summary = await fetch(`${open.stdout.trim()}api/v1/cluster/summary`);
@@ -70,7 +77,7 @@ describe("a cluster behind forwarded ports", { skip: hostsSkipped }, () => {
   it("works if each login waits 16 s for a name server", async () => {
     for (const { disk } of lab.hosts)
       await writeFile(join(disk, "run", "resolv.conf"), "nameserver 192.0.2.53\noptions timeout:8 attempts:2\n");
-    const [status] = await Promise.all([run("status", "--exit-code"), run("up", "--dry-run"), run("list")]);
-    assert.match(status, /supervisors: 2 of 2/);
+    const [status] = await Promise.all([readStatus(run, "--exit-code"), run("up", "--dry-run"), run("list")]);
+    assert.equal(countUp(status, "supervisor"), "2/2");
   });
 });

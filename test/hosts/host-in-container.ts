@@ -43,7 +43,10 @@ export function describeHostInContainer(kind: EngineKind): void {
       await using host = await open();
       const started = Promise.withResolvers<string>();
       const options = { input: new PassThrough(), onLine: started.resolve, failsOnPause: true };
-      const failed = assert.rejects(host.run(["sh", "-c", "echo started; cat"], options), /node1 is paused/);
+      const failed = assert.rejects(host.run(["sh", "-c", "echo started; cat"], options), {
+        code: "SL-HOST-LOST",
+        hint: /storm-lab start/,
+      });
       await withDeadline(started.promise, timeouts.command, "the first line");
       await docker("pause");
       await withDeadline(failed, timeouts.reaction, "the end of the run").finally(() => docker("unpause"));

@@ -3,9 +3,11 @@
 import assert from "node:assert/strict";
 import { join } from "node:path";
 import { after, before, describe, it } from "node:test";
-import { commandTexts } from "../../src/cli/index.ts";
+import { commandTexts, doctorMessages } from "../../src/cli/index.ts";
 import { must } from "../../src/platform/base/index.ts";
-import { textPattern, timeouts, waitForOutput } from "../kit/index.ts";
+import { wizardTexts } from "../../src/tui/wizard/index.ts";
+import { problemPattern } from "../e2e/output-patterns.ts";
+import { testLanguage, textPattern, timeouts, waitForOutput } from "../kit/index.ts";
 import { TestTerminal } from "../tui/terminal.ts";
 import { killByOom } from "./cgroups.ts";
 import { hostsHome, preinstallProgram, program, startKnownHosts } from "./control-machine.ts";
@@ -20,7 +22,10 @@ const setUp = `
 mount --bind /opt/etc /etc
 iptables-restore </etc/sysconfig/iptables`;
 
-const blocked = /node2: a firewall blocks connections from node1, node3 \(port \d+\)/;
+/** Matches a firewall's problem on these hosts. */
+const firewallOn = (hosts: string, values = {}) =>
+  new RegExp(`${hosts}\\W+${problemPattern("SL-DOCTOR-HOST-FIREWALL", values).source}`);
+const blocked = firewallOn("node2", { sources: /node1\W+node3/, ports: /\d+/ });
 const filler = `${hostsHome}/clusters/filler`;
 const prohibit = "-j REJECT --reject-with icmp-host-prohibited";
 
@@ -73,7 +78,7 @@ describe("problems of hosts", { skip: hostsSkipped }, () => {
       terminal.type("\r");
       await terminal.waitFor(expected, timeouts.largeCluster);
     }
-    await terminal.waitFor(/The start-all and stop-all scripts/);
+    await terminal.waitFor(textPattern(wizardTexts.scripts));
   });
 
   it("each command names a firewall that is back after a reboot, with one advice that survives the next", async () => {
@@ -85,21 +90,21 @@ describe("problems of hosts", { skip: hostsSkipped }, () => {
       await run(3, program, "up"),
       await run(3, program, "doctor"),
     ];
-    for (const text of texts) assert.match(text, /node1, node2, node3: a firewall blocks connections/);
+    for (const text of texts) assert.match(text, firewallOn("node1\\W+node2\\W+node3"));
     assert.doesNotMatch(must(texts[1], "status"), /server\.N/);
-    const onNode1 = await run(1, program, "ssh", "node1", "clusters/three/start-all.sh");
+    const onNode1 = await run(1, program, "ssh", "node1", `STORM_LAB_LANG=${testLanguage} clusters/three/start-all.sh`);
     const [advice = "", ...others] = new Set([...texts, onNode1].map(findAdvice));
     assert.deepEqual(others, []);
     for (const host of lab.hosts) await runAsRoot(advice, host);
     await reboot();
-    assert.match(await startAll(0), /No firewall was found/);
+    assert.match(await startAll(0), textPattern(doctorMessages.noFirewall));
     await run(0, program, "up");
   });
 
   it("finds a dropped worker port, and a rejection that looks like a closed port", async () => {
     await setFirewall("--dport 6701 -j DROP");
-    assert.match(await run(3, program, "doctor", "--firewall"), /node2: a firewall .* \(port 6701\)/);
-    assert.match(await run(0, program, "up"), /a firewall .* \(port 6701\)/, "a working cluster is not refused");
+    assert.match(await run(3, program, "doctor", "--firewall"), firewallOn("node2", { ports: 6701 }));
+    assert.match(await run(0, program, "up"), firewallOn("node2", { ports: 6701 }), "a working cluster is not refused");
     await setFirewall("-j REJECT");
     assert.match(await run(3, program, "doctor", "--firewall"), blocked);
     await runAsRoot("iptables -F");
@@ -110,22 +115,23 @@ describe("problems of hosts", { skip: hostsSkipped }, () => {
     await runAsRoot('mount --bind /bin/false "$(command -v dmesg)"');
     const search = getNode2().startInside("sh", ["-c", "ss -Hltnp 'sport = 6628'"]);
     await killByOom(Number(/pid=(\d+)/.exec(await waitForOutput(search, timeouts.command))?.[1]));
-    const killed = /supervisor1 was probably killed because the machine ran out of memory/;
+    const killed = problemPattern("SL-DOCTOR-HOST-OOM", { process: "supervisor1", doubt: /\S.*?/ });
     assert.match(await run(0, program, "status"), killed);
     assert.match(await run(0, program, "up", "--dry-run"), killed);
     assert.match(await startAll(0), killed);
     await run(0, program, "fault", "kill", "supervisor1");
-    assert.doesNotMatch(await run(4, program, "status", "--exit-code"), /memory|firewall|disk/);
+    const status = await run(4, program, "status", "--exit-code", "-o", "json");
+    assert.doesNotMatch(status, /SL-DOCTOR-(HOST-OOM|MEMORY|HOST-FIREWALL|DISK)/);
   });
 
   it("names a full disk", async () => {
     await runOnNode2(0, "stop-all.sh");
     await moveToOwnDisk(`${hostsHome}/clusters`);
     await fillDisk();
-    const full = /the disk containing \S+ is full/;
+    const full = problemPattern("SL-DOCTOR-DISK", { path: /\/\S+/ });
     assert.match(await startAll(1), full);
-    assert.match(await run(4, program, "status", "--exit-code"), full);
-    assert.match(await run(3, program, "up"), /✗ SL-DOCTOR-DISK node2: /);
+    assert.match(await run(4, program, "status", "--exit-code"), new RegExp(`^✗ .*${full.source}`, "m"));
+    assert.match(await run(3, program, "up"), /✗ SL-DOCTOR-DISK node2\W/);
   });
 
   it("names a full disk if the cluster is ready without the daemon that cannot start", async () => {
@@ -134,6 +140,6 @@ describe("problems of hosts", { skip: hostsSkipped }, () => {
     await moveToOwnDisk(`${hostsHome}/clusters/three/node2/storm-local`);
     await run(0, program, "start", "supervisor1");
     await fillDisk();
-    assert.match(await run(3, program, "up"), /✗ SL-DOCTOR-DISK node2: /);
+    assert.match(await run(3, program, "up"), /✗ SL-DOCTOR-DISK node2\W/);
   });
 });

@@ -1,11 +1,13 @@
 /** `lab start` prepares Java in the background, here and on the hosts, and warns of a host with too little memory. */
+
 import assert from "node:assert/strict";
 import { globSync, readdirSync, readFileSync, readlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { after, before, describe, it } from "node:test";
+import { commandTexts } from "../../src/cli/index.ts";
 import { must } from "../../src/platform/base/index.ts";
 import { copyStorm } from "../interop/shared-storm.ts";
-import { eventually, timeouts } from "../kit/index.ts";
+import { eventually, textPattern, timeouts } from "../kit/index.ts";
 import { limitMemory } from "./cgroups.ts";
 import { hostsHome, preinstallProgram, startKnownHosts, startStormLab } from "./control-machine.ts";
 import { hostsSkipped } from "./hosts-skipped.ts";
@@ -70,7 +72,7 @@ describe("the start of a lab in Java", { skip: hostsSkipped }, () => {
 
   it("gives the nodes Storm without RocksDB, and one class archive", async () => {
     const output = await run("lab start 2 --in java");
-    assert.doesNotMatch(output, /^warning/m);
+    assert.doesNotMatch(output, new RegExp(`^${textPattern(commandTexts.warning).source}`, "m"));
     assert.deepEqual(findOnHosts("apache/*/*.jsa"), [], "the command has waited for the archives");
     await awaitPreparation();
     assert.equal(findOnHosts("apache/*/lib/storm-client-*").length, 2);
@@ -96,7 +98,8 @@ describe("the start of a lab in Java", { skip: hostsSkipped }, () => {
     const sshd = Number(readFileSync(`/proc/${pid}/task/${pid}/children`, "utf8"));
     limit = await limitMemory(sshd, 200);
     const output = await run("lab start pipeline");
-    assert.match(output, /needs about 245 MB of free memory on node1, but only 1\d\d MB/);
-    assert.doesNotMatch(output, /memory on node[23]/);
+    const warnings = output.split("\n").filter((line) => /\d MB.*\d MB/.test(line) && /node\d/.test(line));
+    assert.equal(warnings.length, 1, output);
+    for (const value of [/\bnode1\b/, /\b245 MB.*\b1\d\d MB/]) assert.match(warnings.join(), value);
   });
 });

@@ -1,12 +1,17 @@
 /** Tests three hosts that this machine can reach only through a fourth one. */
+
 import assert from "node:assert/strict";
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { after, before, describe, it } from "node:test";
 import { openSshHost } from "../../provision/index.ts";
+import { commandTexts, doctorMessages } from "../../src/cli/index.ts";
 import { must } from "../../src/platform/base/index.ts";
 import { createRealRuntime } from "../../src/runtime/index.ts";
-import { eventually, timeouts, waitForOutput } from "../kit/index.ts";
+import { clusterEventTexts } from "../../src/storm/client/index.ts";
+import { dashboardMessages } from "../../src/tui/dashboard/index.ts";
+import { countUp, findPart, readStatus, waitForCounts, waitForStatus } from "../e2e/cluster-reports.ts";
+import { inOrder, textPattern, timeouts, waitForOutput } from "../kit/index.ts";
 import { TestTerminal } from "../tui/terminal.ts";
 import { hostsHome, preinstallProgram, program, smallWordCount, startStormLab } from "./control-machine.ts";
 import { hostsSkipped } from "./hosts-skipped.ts";
@@ -55,24 +60,23 @@ describe("a cluster behind a jump host", { skip: hostsSkipped }, () => {
   it("accepts a topology, and responds to list, status, zk and doctor", async () => {
     await run("submit", ...smallWordCount);
     assert.match(await run("list"), /word-count +ACTIVE/);
-    const status = await run("status", "--exit-code");
-    assert.match(status, /ZooKeeper: 3 of 3 up/);
-    assert.match(status, /UI: http:/);
-    assert.match(status, /word-count/);
-    const hasResults = async () => /^counts: [1-9][\d,]* total/m.test(await run("results", "word-count")) || undefined;
-    await eventually(hasResults, timeouts.largeCluster, "the counts");
+    const status = await readStatus(run, "--exit-code");
+    assert.equal(countUp(status, "zookeeper"), "3/3");
+    assert.equal(findPart(status, "ui")?.severity, null);
+    assert.equal(status.topologies[0]?.name, "word-count");
+    await waitForCounts(run, "word-count");
     assert.match(await run("zk", "ls", "/storm"), /^storms$/m);
-    assert.match(await run("doctor"), /^✓ No problems found\.$/m);
+    assert.match(await run("doctor"), textPattern(doctorMessages.well));
   });
 
   it("is shown by the dashboard, as plain lines and on a terminal", async () => {
     await using lines = startStormLab(lab, "dashboard");
-    await lines.waitForLine(/nimbus: \S+ is the leader/, timeouts.largeCluster);
+    await lines.waitForLine(textPattern(clusterEventTexts["leader-elected"]), timeouts.largeCluster);
     lines.signal("SIGINT");
     await lines.assertExit(130, timeouts.largeCluster);
     const env = { HOME: lab.localHome, STORM_LAB_HOME: "", STORM_LAB_CLUSTER: "", LC_ALL: "C.UTF-8", CI: "" };
     await using screen = new TestTerminal([program, "dashboard"], env, { columns: 120, rows: 40 }, lab.localHome);
-    await screen.waitFor(/● live[\s\S]*word-count +● ACTIVE +2\/2/);
+    await screen.waitFor(inOrder("● ", textPattern(dashboardMessages.live), /word-count +● ACTIVE +2\/2/));
     screen.type("q");
     assert.equal(await screen.exit(), 0);
   });
@@ -84,16 +88,12 @@ describe("a cluster behind a jump host", { skip: hostsSkipped }, () => {
     await must(nodes[2], "node3").powerOff();
     await using ps = startStormLab(lab, "ps");
     await ps.assertExit(0, soonMs);
-    assert.match(ps.stdout, /^nimbus1 +node1 +running/m);
-    assert.match(ps.stdout, /^supervisor2 +node3 +host unreachable/m);
+    assert.match(ps.stdout, new RegExp(`^nimbus1 +node1 +${textPattern(commandTexts.running).source}`, "m"));
+    assert.match(ps.stdout, new RegExp(`^supervisor2 +node3 +${textPattern(commandTexts.isLost).source}`, "m"));
     await using logs = startStormLab(lab, "logs", "nimbus");
     await logs.assertExit(0, soonMs);
-    assert.match(logs.stderr, /node3 is unreachable/);
-    await eventually(
-      async () => /ZooKeeper: 2 of 3 up/.test(await run("status")) || undefined,
-      timeouts.largeCluster,
-      "the others to go on",
-    );
+    assert.match(logs.stderr, textPattern(commandTexts.logsLost, { node: "node3" }));
+    await waitForStatus(run, (status) => countUp(status, "zookeeper") === "2/3");
     await using status = startStormLab(lab, "status");
     await status.assertExit(0, soonMs);
   });

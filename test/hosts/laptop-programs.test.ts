@@ -1,4 +1,5 @@
 /** Tests the owner's stock clients on a laptop that logs in with a typed password. The third host lends its network. */
+
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { appendFile, readFile, rm, writeFile } from "node:fs/promises";
@@ -7,11 +8,13 @@ import { after, before, describe, it } from "node:test";
 import { fetchKafka } from "../../scripts/interop/apache-kafka-jars.ts";
 import { fetchStormCommandJars, fetchStormJars } from "../../scripts/interop/apache-storm-jars.ts";
 import { fetchZooKeeperJars } from "../../scripts/interop/apache-zookeeper-jars.ts";
+import { commandTexts } from "../../src/cli/index.ts";
 import { must, quoteShellArg } from "../../src/platform/base/index.ts";
 import { getDebuggerPort } from "../../src/storm/conf/index.ts";
+import { errorLabels } from "../e2e/output-patterns.ts";
 import { shareStorm } from "../interop/shared-storm.ts";
 import { asAccount } from "../kit/accounts.ts";
-import { eventually, startProcess, timeouts, waitForOutput } from "../kit/index.ts";
+import { eventually, startProcess, textPattern, timeouts, waitForOutput } from "../kit/index.ts";
 import { preinstallProgram, program, smallWordCount, startKnownHosts, writeClusterFile } from "./control-machine.ts";
 import { hostsSkipped } from "./hosts-skipped.ts";
 import { listSockets } from "./other-accounts.ts";
@@ -148,7 +151,7 @@ describe("the owner's programs on a laptop", { skip: hostsSkipped }, () => {
     await submit.exit(timeouts.command);
     await writeFile(join(lab.localHome, "store.mjs"), storeProgram);
     await using local = start(program, "local", "store.mjs", `redis://${getHost(1).address}:6379/0`);
-    await local.waitForLine(/why +storm-lab refused the connection/, timeouts.command);
+    await local.waitForLine(new RegExp(`${errorLabels.why} +storm-lab `), timeouts.command);
   });
 
   it("are the only ones, because another account is refused at every port", async () => {
@@ -164,7 +167,7 @@ describe("the owner's programs on a laptop", { skip: hostsSkipped }, () => {
 
   it("attach to a worker's debugger, which refuses other accounts on the laptop and on its host", async () => {
     const printed = await runScripted("submit", ...smallWordCount, "--debugger", "-c", "topology.workers=1");
-    const [, slot, port] = must(/:(\d+) is waiting for a debugger at 127\.0\.0\.1:(\d+)$/m.exec(printed), "a port");
+    const [, slot, port] = must(/^worker \S+:(\d+) .* 127\.0\.0\.1:(\d+)/m.exec(printed), "a port");
     const list = (at: unknown) => ["sh", "-c", `curl -s 127.0.0.1:${at}/json/list; :`];
     const findTarget = async () => /"(ws:[^"]+)"/.exec(await run(...list(port)))?.[1];
     const url = await eventually(findTarget, timeouts.cluster, "the target");
@@ -189,7 +192,7 @@ describe("the owner's programs on a laptop", { skip: hostsSkipped }, () => {
     await run(program, "run", "empty.mjs");
     await waitForRedis(/^ERR storm-lab cannot reach .* storm-lab status --cluster three/);
     await using list = start("script", "-qec", [program, "list"].map(quoteShellArg).join(" "), "/dev/null");
-    await list.waitForLine(/password/i, timeouts.command);
+    await list.waitForLine(textPattern(commandTexts.password), timeouts.command);
     list.typeLine(hostUser.password);
     await list.assertExit(0, timeouts.command);
     assert.equal(await runRedis("get", "drink"), "tea\n");

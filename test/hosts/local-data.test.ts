@@ -4,6 +4,8 @@ import { join } from "node:path";
 import { after, before, describe, it } from "node:test";
 import type { ProcessRow } from "../../provision/index.ts";
 import { exitCodes, must } from "../../src/platform/base/index.ts";
+import type { ProblemCode } from "../../src/storm/health/index.ts";
+import { findProblem, isSettled, type ReportedStatus, waitForStatus } from "../e2e/cluster-reports.ts";
 import { eventually, timeouts, waitForOutput } from "../kit/index.ts";
 import { hostsHome, type NamedHosts, preinstallProgram, startNamedHosts, startStormLab } from "./control-machine.ts";
 import { hostsSkipped } from "./hosts-skipped.ts";
@@ -20,8 +22,13 @@ describe("a topology with files on one of three hosts", { skip: hostsSkipped }, 
       lab.hosts.find(({ name }) => name === node),
       node,
     );
-  const waitForStatus = (pattern: RegExp) =>
-    eventually(async () => pattern.test(await run("status")) || undefined, timeouts.cluster, `status with ${pattern}`);
+  const waitForProblem = (code: ProblemCode, ...values: string[]) =>
+    waitForStatus(run, (status) => findProblem(status, code, ...values));
+  /** Waits until the topology waits for its host, and has no worker elsewhere. */
+  const waitForHost = (host: string) =>
+    waitForStatus(run, ({ topologies: [first] }) => first?.workers === 0 && first.scheduling.includes(host));
+  const isRunningOn = (status: ReportedStatus, host: string) =>
+    isSettled(status) && status.topologies.some(({ workers, scheduling }) => workers > 0 && scheduling.includes(host));
 
   async function refuse(...args: string[]): Promise<string> {
     await using child = startStormLab(lab, ...args);
@@ -65,19 +72,17 @@ describe("a topology with files on one of three hosts", { skip: hostsSkipped }, 
     const nodes = await listWorkerNodes();
     assert.equal(nodes.length, 1);
     dataHost = nodes[0] ?? "";
-    const status = await run("status");
-    assert.match(status, new RegExp(`Fully Scheduled on ${dataHost} \\(storm-lab.topology.host\\)`));
-    assert.doesNotMatch(status, /✗/);
+    await waitForStatus(run, (status) => isRunningOn(status, dataHost));
   });
 
   it("reports that it waits for its state's host, then resumes its totals, even after a new submit", async () => {
     await kill("stateful");
     await findHost(dataHost).powerOff();
     await run("submit", ...args);
-    await waitForStatus(new RegExp(`host is ${dataHost}, but no supervisor is running on that host`));
-    await waitForStatus(
-      /✗ the state of topology "stateful" in \S+ is unavailable .*\n.*storm-lab submit .* --replace --fresh --conf /,
-    );
+    await waitForHost(dataHost);
+    const status = await waitForProblem("SL-DOCTOR-STATE-UNREACHABLE", "stateful", dataHost);
+    const { next } = findProblem(status, "SL-DOCTOR-STATE-UNREACHABLE") ?? {};
+    assert.match(next?.text ?? "", /storm-lab submit .* --replace --fresh --conf /);
     await findHost(dataHost).powerOn();
     await run("up", "--yes");
     await countMore();
@@ -98,13 +103,15 @@ describe("a topology with files on one of three hosts", { skip: hostsSkipped }, 
   it("stops when its file vanishes, and starts without a problem on another host after --fresh", async () => {
     await run("ssh", dataHost, `rm ${hostsHome}/state/stateful.db*`);
     await run("rebalance", "stateful", "-w", "0", "-n", "1");
-    await waitForStatus(/✗ .*stateful.*state file \S+stateful.db no longer exists/);
+    await waitForStatus(run, ({ problems }) =>
+      problems.some(({ severity, what }) => severity === "error" && /SL-STATEFUL-FILE-GONE|stateful\.db/.test(what)),
+    );
     await kill("stateful");
     const other = dataHost === "node2" ? "node3" : "node2";
     const elsewhere = ["submit", "-c", `storm-lab.topology.host=${other}`, ...args];
-    assert.match(await refuse(...elsewhere), /SL-STATE-MISMATCH.*it no longer exists in/s);
+    assert.match(await refuse(...elsewhere), /SL-STATE-MISMATCH.*stateful\.db/s);
     await run(...elsewhere, "--fresh");
-    await waitForStatus(new RegExp(`^[^✗]*Fully Scheduled on ${other}`));
+    await waitForStatus(run, (status) => isRunningOn(status, other));
     await kill("stateful");
   });
 
@@ -117,14 +124,11 @@ describe("a topology with files on one of three hosts", { skip: hostsSkipped }, 
     file.append(50);
     await submit("-c", "storm-lab.topology.host=node3");
     await countMore();
-    assert.match(
-      await refuse("migrate", "apache-storm", "--yes"),
-      /"reader" reads \/opt\/input.txt, which exists on node3 but not on node2/,
-    );
+    assert.match(await refuse("migrate", "apache-storm", "--yes"), /reader.*\/opt\/input.txt.* node3 .* node2/);
     await kill("reader", 3);
     await run("stop", "supervisor2");
     await submit("--accept-state-loss");
-    await waitForStatus(/host is node3, but no supervisor is running on that host/);
+    await waitForHost("node3");
     await run("start", "supervisor2");
     // The state in memory starts empty, so it must hold exactly the new lines.
     file = new CountedFile(join(findHost("node3").disk, "opt", "input.txt"), totals);

@@ -4,7 +4,7 @@ import { copyFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { after, before, describe, it } from "node:test";
 import { must } from "../../src/platform/base/index.ts";
-import { eventually, startProcess, timeouts, waitForOutput } from "../kit/index.ts";
+import { eventually, startProcess, testLanguage, timeouts, waitForOutput } from "../kit/index.ts";
 import { preinstallProgram, program, startKnownHosts, writeClusterFile } from "./control-machine.ts";
 import { hostsSkipped } from "./hosts-skipped.ts";
 import { hostUser, type SshHosts } from "./ssh-hosts.ts";
@@ -14,7 +14,7 @@ const small = "zookeeper: { servers: 1 }\nsupervisors: { count: 1 }\n";
 describe("pages in an SSH login", { skip: hostsSkipped }, () => {
   let lab: SshHosts;
   const getHost = (number: number) => must(lab.hosts[number - 1], "a host");
-  const stormLab = `NO_COLOR=1 STORM_LAB_SSH_PASSWORD=${hostUser.password} ./storm-lab`;
+  const stormLab = `NO_COLOR=1 STORM_LAB_LANG=${testLanguage} STORM_LAB_SSH_PASSWORD=${hostUser.password} ./storm-lab`;
   const run = (command: string) => waitForOutput(logIn(`${stormLab} ${command}`), timeouts.largeCluster);
   const get = (url: string | URL, cookie = "") => fetch(url, { headers: { connection: "close", cookie } });
 
@@ -37,13 +37,16 @@ describe("pages in an SSH login", { skip: hostsSkipped }, () => {
     assert.equal((await get(new URL(path, url))).status, 403);
 
     await using stranger = getHost(3).startInside("curl", ["--silent", "--include", "--noproxy", "*", url]);
-    await login.waitForLine(new RegExp(`refused a connection from ${getHost(3).address} because`), timeouts.command);
+    await login.waitForLine(new RegExp(`${getHost(3).address} .*${lab.ownAddress}`), timeouts.command);
     await stranger.exit(timeouts.command);
     assert.equal(stranger.stdout, "");
 
     // The tunnel begins at a socket file, so that the test needs no fixed port on this machine.
     const [, destination] = must(/-L \d+:(\S+)/.exec(login.stdout), "the tunnel");
-    const [, tunnelUrl = ""] = must(/and open (\S+)/.exec(login.stdout), "the tunnel's address");
+    const [, tunnelUrl = ""] = must(
+      / (http:\/\/(?:localhost|127\.0\.0\.1):\S+)/.exec(login.stdout),
+      "the tunnel's address",
+    );
     const file = join(lab.localHome, "tunnel");
     await using tunnel = logIn(
       "echo ready; sleep infinity",
@@ -80,14 +83,14 @@ describe("pages in an SSH login", { skip: hostsSkipped }, () => {
   it("shows a cluster on hosts by the advice of its refusal, and leaves its own ports closed", async () => {
     await run("up --file hosts.yaml --yes");
     const ownUrl = `http://${getHost(1).address}:8080/`;
-    const [, command = ""] = /printed by this command: \S*storm-lab (.+)/.exec(await (await get(ownUrl)).text()) ?? [];
+    const [, command = ""] = /storm-lab (open\b.*)/.exec(await (await get(ownUrl)).text()) ?? [];
     await checkPage(command, "/api/v1/cluster/summary", /"supervisors":1/);
     assert.equal((await get(ownUrl)).status, 403);
     await run("down --yes");
   });
 
   it("shows a cluster on loopback by the advice of up and status", async () => {
-    const [hint = "", command = ""] = /logged in from, run: \S+ (.+)/.exec(await run("up --file one.yaml --yes")) ?? [];
+    const [hint = "", command = ""] = /^.*UI.*storm-lab (open\b.*)/m.exec(await run("up --file one.yaml --yes")) ?? [];
     await checkPage(command, "/api/v1/cluster/summary", /"supervisors":1/);
     assert.ok((await run("status")).includes(hint));
   });

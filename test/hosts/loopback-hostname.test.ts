@@ -1,9 +1,12 @@
 /** Tests hosts whose own name resolves to 127.0.1.1, as on Debian 12 and Ubuntu, which other machines cannot reach. */
+
 import assert from "node:assert/strict";
 import { copyFile, mkdir, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { after, before, describe, it } from "node:test";
-import { eventually, type RunningProcess, timeouts, waitForOutput } from "../kit/index.ts";
+import { readSteps } from "../e2e/cluster-reports.ts";
+import { problemPattern } from "../e2e/output-patterns.ts";
+import { eventually, type RunningProcess, testLanguage, timeouts, waitForOutput } from "../kit/index.ts";
 import { type NamedHosts, preinstallProgram, program, startNamedHosts, startStormLab } from "./control-machine.ts";
 import { startAtHome } from "./home-override.ts";
 import { hostsSkipped } from "./hosts-skipped.ts";
@@ -30,7 +33,12 @@ describe("hosts that map their own names to 127.0.1.1", { skip: hostsSkipped }, 
   const run = (...args: string[]) => waitForOutput(startStormLab(lab, ...args), timeouts.largeCluster);
   /** Runs storm-lab on a host. `-tt` allocates a terminal, so that the command exits when `ssh` does. */
   const startOn = (host: string, args: string): RunningProcess =>
-    startAtHome(lab.localHome, ["ssh", "-tt", `root@${host}`, `NO_COLOR=1 exec ${lab.shared}/storm-lab ${args}`]);
+    startAtHome(lab.localHome, [
+      "ssh",
+      "-tt",
+      `root@${host}`,
+      `NO_COLOR=1 STORM_LAB_LANG=${testLanguage} exec ${lab.shared}/storm-lab ${args}`,
+    ]);
 
   async function mapOwnNames(target: "loopback" | "network"): Promise<void> {
     for (const { name, address, disk } of lab.hosts) {
@@ -70,11 +78,8 @@ describe("hosts that map their own names to 127.0.1.1", { skip: hostsSkipped }, 
       await using _servers = await startServers(zooConfig, /Cannot open channel/);
       await using doctor = startOn("node1", "doctor zoo.cfg");
       await doctor.assertExit(3, timeouts.command);
-      assert.match(
-        doctor.stdout,
-        /SL-DOCTOR-ZK-LOOPBACK this server's host name node1 resolves to 127\.0\.1\.1 on this machine/,
-      );
-      assert.doesNotMatch(doctor.stdout, /start it|start the server|SL-DOCTOR-SILENT/);
+      assert.match(doctor.stdout, problemPattern("SL-DOCTOR-ZK-LOOPBACK", { host: "node1", address: "127.0.1.1" }));
+      assert.doesNotMatch(doctor.stdout, /SL-DOCTOR-(SILENT|STOPPED|ZK-MAJORITY)|zkServer\.sh start/);
     }
     await using _servers = await startServers(`${zooConfig}quorumListenOnAllIPs=true\n`, /LEADING|FOLLOWING/);
     await using doctor = startOn("node1", "doctor zoo.cfg");
@@ -84,7 +89,7 @@ describe("hosts that map their own names to 127.0.1.1", { skip: hostsSkipped }, 
   async function assertUpNamesHost(): Promise<void> {
     await using up = startStormLab(lab, "up", "--yes");
     await up.assertExit(3, timeouts.largeCluster);
-    assert.match(up.stderr, /SL-DOCTOR-HOSTS-FILE .*: on node1, node1 points to 127\.0\.1\.1, but its address is/);
+    assert.match(up.stderr, new RegExp(`SL-DOCTOR-HOSTS-FILE .*node1 .*127\\.0\\.1\\.1\\W.*${lab.hosts[0]?.address}`));
   }
 
   it("are reported by the first up", async () => {
@@ -101,7 +106,7 @@ describe("hosts that map their own names to 127.0.1.1", { skip: hostsSkipped }, 
     // Unlike `up`, this starts the daemons on the loopback address.
     await run("start");
     await mapOwnNames("network");
-    assert.match(await run("up", "--yes"), /✓ node1: stop ui1 .+: its host has a new address\n/);
-    assert.match(await run("up"), /nothing to do\n/);
+    assert.match(await readSteps(run, "up", "--yes"), /^node1 stop ui1 address$/m);
+    assert.equal(await readSteps(run, "up"), "");
   });
 });

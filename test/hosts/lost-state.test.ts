@@ -5,6 +5,7 @@ import assert from "node:assert/strict";
 import { join } from "node:path";
 import { after, before, describe, it } from "node:test";
 import { must } from "../../src/platform/base/index.ts";
+import { findProblem, type ReportedStatus, readLosses, readStatus, waitForStatus } from "../e2e/cluster-reports.ts";
 import { eventually, timeouts, waitForOutput } from "../kit/index.ts";
 import {
   changeProgram,
@@ -15,6 +16,7 @@ import {
 } from "./control-machine.ts";
 import { hostsSkipped } from "./hosts-skipped.ts";
 import { CountedFile, statefulTopology } from "./second-day/counted-file.ts";
+import { fewDaemons } from "./services-contract.ts";
 
 const names = ["anew", "restored"] as const;
 type Name = (typeof names)[number];
@@ -63,7 +65,7 @@ describe("a state that is about to be lost", { skip: hostsSkipped }, () => {
   }
 
   before(async () => {
-    lab = await startNamedHosts({}, "pace: classroom\n");
+    lab = await startNamedHosts({}, `pace: classroom\n${fewDaemons}`);
     await preinstallProgram(lab);
     await run("up", "--yes");
   });
@@ -82,10 +84,11 @@ describe("a state that is about to be lost", { skip: hostsSkipped }, () => {
     const file = new CountedFile(join(lab.shared, "volatile.txt"), totals);
     file.append(1);
     await run("submit", "--name", "volatile", ...conf, statefulTopology, join(lab.shared, "volatile.txt"), totals);
-    const readPlan = () => run("migrate", "apache-storm", "--dry-run");
-    assert.doesNotMatch(await readPlan(), /"volatile" will lose/);
+    const listLost = async () =>
+      (await readLosses(run, "migrate", "apache-storm")).map(({ kind, topology }) => `${kind} ${topology}`);
+    assert.deepEqual(await listLost(), []);
     await changeProgram(must(lab.hosts[1], "node2").disk);
-    assert.match(await readPlan(), /! {2}topology "volatile" will lose its in-memory state/);
+    assert.deepEqual(await listLost(), ["memory volatile"]);
     await run("kill", "volatile", "-w", "0");
   });
 
@@ -99,23 +102,22 @@ describe("a state that is about to be lost", { skip: hostsSkipped }, () => {
     await run("savepoint", "restored", "--to", getSavepoint());
     await assertCountsMore("restored");
     await must(lab.hosts[2], "node3").powerOff();
-    const unreachable = (name: Name) =>
-      `${name}: the state in \\S+ is unavailable while no supervisor is running on node3\\. ` +
-      "If that host does not come back, the state is lost";
-    for (const name of names)
-      await waitForMatch("status", new RegExp(`state of topology "${name}" in \\S+ is unavailable`));
+    const isUnreachable = (report: ReportedStatus, name: Name) =>
+      findProblem(report, "SL-DOCTOR-STATE-UNREACHABLE", name);
+    await waitForStatus(run, (report) => names.every((name) => isUnreachable(report, name)));
     const status = await readOutput("status");
     const doctor = await waitForMatch("doctor", /SL-DOCTOR-STATE-UNREACHABLE/);
     const submit = await readOutput("submit", "--replace", "--name", "anew", ...getProgram("anew"));
-    assert.match(submit, new RegExp(unreachable("anew")));
-    assert.doesNotMatch(submit, /will resume where its last run stopped/);
+    assert.match(submit, /anew\W(?=.*\.db\b)(?=.*\bnode3\b)/);
+    assert.doesNotMatch(submit, /--replace --fresh\W*$/m, "it doesn't promise to resume");
     const fresh = findHint(status, "anew", "--fresh");
-    assert.ok(submit.includes(`To start over, submit it with ${fresh.slice(-4).join(" ")}.`), submit);
+    assert.ok(submit.includes(fresh.slice(-4).join(" ")), submit);
 
     await run(...fresh);
     await assertCountsMore("anew");
     await run(...findHint(doctor, "restored", "--from"));
     await assertCountsMore("restored");
-    assert.doesNotMatch(await readOutput("status"), /is unavailable|has no (running )?worker|may be wrong/);
+    const { problems } = await readStatus(run);
+    assert.doesNotMatch(problems.map(({ code }) => code).join(), /STATE-|WORKER-SILENT|TOPOLOGY-HOST|SLOTS|RESULTS/);
   });
 });

@@ -1,10 +1,13 @@
 /** Checks that machines get the JDK and the servers that they lack, also while their cluster runs. */
+
 import assert from "node:assert/strict";
 import { existsSync, globSync } from "node:fs";
 import { readdir, rename, symlink, writeFile } from "node:fs/promises";
 import { userInfo } from "node:os";
 import { join } from "node:path";
 import { describe, it } from "node:test";
+import { readSteps } from "../e2e/cluster-reports.ts";
+import { problemPattern } from "../e2e/output-patterns.ts";
 import { shareDownloads } from "../kit/conda.ts";
 import {
   createTemporaryDirectory,
@@ -21,7 +24,7 @@ import { hostsSkipped } from "./hosts-skipped.ts";
 import { useQuickJava } from "./quick-java.ts";
 
 const hideJava = "mount -t tmpfs none /usr/lib/jvm";
-const question = /Install JDK 17.*\[Y\/n\]/;
+const question = /JDK 17 .*\.jdks.*\[Y\/n\]/;
 const starter = join(repositoryRoot, "labs/word-count/java/starter");
 const submit = "submit -c topology.workers=1 lab-2-word-count-java WordCountTopology";
 
@@ -66,10 +69,8 @@ describe("a missing program", { skip: hostsSkipped }, () => {
     const { start, run, openTerminal, waitForCounts } = await createUser(lab.localHome);
     const listJdks = () => lab.hosts.map(({ disk }) => existsSync(join(disk, hostsHome, "jdks")));
     const plan = await run("up --dry-run", { STORM_LAB_HOME: `${lab.localHome}/empty` });
-    assert.match(
-      plan,
-      /download OpenJDK .*\(\d+ MB\)\n.*Redis .*\(\d+ MB\)\n.*MySQL .*\(\d+ MB\)\n.*Kafka .*\(\d+ MB\)/,
-    );
+    assert.match(plan, /OpenJDK .*\d+ MB\W\n.*Redis .*\d+ MB\W\n.*MySQL .*\d+ MB\W\n.*Kafka .*\d+ MB\W/);
+    const runArgs = (...args: string[]) => run(args.join(" "));
     await writeFile(join(lab.localHome, "shop.sql"), "CREATE TABLE tea (name TEXT); INSERT INTO tea VALUES ('茶');");
     await run("up --sql shop.sql");
     assert.deepEqual(listJdks(), [true, false, false, false]);
@@ -77,7 +78,7 @@ describe("a missing program", { skip: hostsSkipped }, () => {
     await using declined = openTerminal("lab start 2 --in java");
     await declined.waitFor(question);
     declined.type("\r");
-    await declined.waitFor(/install OpenJDK.*Other Java installations on the nodes.*\[Y\/n\]/s, timeouts.job);
+    await declined.waitFor(/node3.*OpenJDK.*\[Y\/n\]/s, timeouts.job);
     declined.type("n\r");
     assert.equal(await declined.exit(), 3);
     await using refused = start(`submit ${starter}`);
@@ -97,11 +98,11 @@ describe("a missing program", { skip: hostsSkipped }, () => {
     await first?.powerOn();
     // A login or systemd runs this script without storm-lab's variables.
     await run("ssh node1 -- env -u STORM_LAB_HOME PATH=/usr/bin clusters/three/start-all.sh");
-    assert.match(await run("up"), /nothing to do/);
+    assert.equal(await readSteps(runArgs, "up"), "");
     assert.match(await run("ssh node1 -- mysqldump -h127.0.0.1 shop"), /VALUES \('茶'\)/);
     await run("stop redis");
     await run("ssh node1 -- truncate -s 0 packages/redis-*/bin/redis-server");
-    assert.match(await run("up"), /✓ node1: install Redis/);
+    assert.match(await readSteps(runArgs, "up"), /^node1 packages Redis/m);
     await run("down --yes --accept-state-loss");
     assert.deepEqual(
       lab.hosts.flatMap(({ disk }) => globSync(join(disk, `${hostsHome}{,/**}`))),
@@ -115,7 +116,7 @@ describe("a missing program", { skip: hostsSkipped }, () => {
     const { start, run, openTerminal, waitForCounts } = await createUser(home.path);
     await using refused = start("lab start 2 --in java");
     await refused.assertExit(3, timeouts.command);
-    await run("up --ports free --zookeeper 1");
+    await run("up --ports free --zookeeper 1 --supervisors 1");
     cleanup.defer(async () => void (await run("down --yes")));
     await using declined = openTerminal("up --with kafka");
     await declined.waitFor(question);
@@ -127,7 +128,10 @@ describe("a missing program", { skip: hostsSkipped }, () => {
     await rename(home.join(".jdks", ...(await readdir(home.join(".jdks")))), home.join("unusual"));
     await run("restart supervisor");
     await using doctor = start("doctor", { JAVA_HOME: home.join("unusual") });
-    await doctor.waitForLine(/supervisor1 has not detected Java \d+/, timeouts.command);
+    await doctor.waitForLine(
+      problemPattern("SL-DOCTOR-STALE-JAVA", { process: "supervisor1", version: /\d+/ }),
+      timeouts.command,
+    );
 
     await using terminal = openTerminal(submit);
     await terminal.waitFor(question);

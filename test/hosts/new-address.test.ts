@@ -1,11 +1,23 @@
 /** Tests a host that keeps its name but gets a new address while a cluster runs, as with DHCP. */
+
 import assert from "node:assert/strict";
 import { chmod, mkdir, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { after, before, describe, it } from "node:test";
+import { commandTexts } from "../../src/cli/index.ts";
 import { must } from "../../src/platform/base/index.ts";
+import { isSettled, readSteps, waitForStatus } from "../e2e/cluster-reports.ts";
+import { problemPattern } from "../e2e/output-patterns.ts";
 import { buildRecordedWordCountJar } from "../interop/word-count-jar.ts";
-import { createTemporaryDirectory, eventually, repositoryRoot, timeouts, waitForOutput } from "../kit/index.ts";
+import {
+  createTemporaryDirectory,
+  eventually,
+  inOrder,
+  repositoryRoot,
+  textPattern,
+  timeouts,
+  waitForOutput,
+} from "../kit/index.ts";
 import { Acked } from "../kit/recorded-word-count/acked.ts";
 import {
   type NamedHosts,
@@ -34,8 +46,7 @@ describe("a cluster whose hosts get new addresses", { skip: hostsSkipped }, () =
   after(() => lab?.[Symbol.asyncDispose]());
 
   async function waitUntilHealthy(): Promise<void> {
-    const isHealthy = async () => !(await run("status")).includes("✗") || undefined;
-    await eventually(isHealthy, timeouts.cluster, "a healthy status");
+    await waitForStatus(run, isSettled);
   }
 
   async function waitUntilNoWorkerRuns(): Promise<void> {
@@ -51,7 +62,7 @@ describe("a cluster whose hosts get new addresses", { skip: hostsSkipped }, () =
     const oldAddress = getHost(1).address;
     getHost(1).changeAddress();
     await waitUntilHealthy();
-    assert.match(await run("up"), /^cluster "three" is up: nothing to do\n/);
+    assert.equal(await readSteps(run, "up"), "");
     assert.match(await run("ssh", "node1", "ss -Hltn"), new RegExp(`${getHost(1).address}:3888 `));
     for (const node of ["node1", "node2", "node3"]) {
       const filter = node === "node1" ? `src ${oldAddress}` : `dst ${oldAddress}:6627 or dst ${oldAddress}:2181`;
@@ -106,12 +117,9 @@ describe("a cluster whose hosts get new addresses", { skip: hostsSkipped }, () =
     await writeFile(file, outdated);
     await using doctor = startStormLab(lab, "doctor");
     await doctor.assertExit(3, timeouts.largeCluster);
-    assert.ok(
-      doctor.stdout.includes(
-        `✗ SL-DOCTOR-HOSTS-FILE /etc/hosts on node3 must be corrected: node3 points to ${oldAddress},`,
-      ),
-      doctor.stdout,
-    );
+    const details = new RegExp(`node3 .*${oldAddress}\\b.*${getHost(3).address}`);
+    const problem = problemPattern("SL-DOCTOR-HOSTS-FILE", { files: /\D*node3\D*?/, details });
+    assert.match(doctor.stdout, inOrder("✗ SL-DOCTOR-HOSTS-FILE", problem));
     await writeFile(file, current);
     await waitUntilHealthy();
   });
@@ -120,8 +128,12 @@ describe("a cluster whose hosts get new addresses", { skip: hostsSkipped }, () =
     await run("fault", "pause", "zookeeper2");
     await using up = startStormLab(lab, "up");
     await up.assertExit(6, timeouts.largeCluster);
-    assert.match(up.stderr, /is still waiting for ZooKeeper server 2 at node2:2181.+storm-lab doctor --cluster three/s);
-    assert.doesNotMatch(up.stdout, /is up/);
-    assert.match(`${up.stdout}${up.stderr}`, /^in progress for \d+ s: wait for/m, "a pipe shows progress");
+    assert.match(up.stderr, /SL-UP-DEADLINE .*node2:2181.+storm-lab doctor --cluster three/s);
+    assert.doesNotMatch(up.stdout, textPattern(commandTexts.isUp));
+    assert.match(
+      `${up.stdout}${up.stderr}`,
+      textPattern(commandTexts.waitingForStep, { seconds: /\d+/, what: /.*ZooKeeper/ }),
+      "a pipe shows progress",
+    );
   });
 });

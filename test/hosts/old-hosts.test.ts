@@ -6,7 +6,9 @@ import { join } from "node:path";
 import { after, before, describe, it } from "node:test";
 import { wrapExecutable } from "../../scripts/binary/wrap.ts";
 import { must } from "../../src/platform/base/index.ts";
-import { eventually, startProcess, timeouts, waitForOutput } from "../kit/index.ts";
+import { waitForCounts } from "../e2e/cluster-reports.ts";
+import { problemPattern } from "../e2e/output-patterns.ts";
+import { inOrder, startProcess, timeouts, waitForOutput } from "../kit/index.ts";
 import { TestTerminal } from "../tui/terminal.ts";
 import { hostsHome, program, startKnownHosts, startStormLab, writeClusterFile } from "./control-machine.ts";
 import { hostsSkipped } from "./hosts-skipped.ts";
@@ -80,7 +82,7 @@ describe("a host like CentOS 7", { skip: hostsSkipped }, () => {
   it("reports an unknown name as such, although a module of its nsswitch.conf is missing", async () => {
     await using init = start("/opt/storm-lab init --yes --target ssh --hosts nobody.invalid --up 2>&1");
     await init.assertExit(9, timeouts.cluster);
-    assert.match(init.stdout, /the host name cannot be resolved \(ENOTFOUND\)/);
+    assert.match(init.stdout, /\bENOTFOUND\b/);
   });
 
   for (const [folder, why] of Object.entries({ small: "No space left on device", noexec: "program: noexec" }))
@@ -97,7 +99,7 @@ describe("a host like CentOS 7", { skip: hostsSkipped }, () => {
     const env = { ...buildEnv(), STORM_LAB_EXECUTABLE: file };
     await using up = startProcess(program, ["up", "--yes"], { cwd: lab.localHome, env });
     await up.assertExit(3, timeouts.cluster);
-    assert.match(up.stderr, /SL-DOCTOR-LIBC .*glibc 2\.28.* is missing/);
+    assert.match(up.stderr, /SL-DOCTOR-LIBC .*glibc 2\.28/);
   });
 
   it("is accepted by the wizard, which reports a host like CentOS 6 at the first login", async () => {
@@ -105,9 +107,10 @@ describe("a host like CentOS 7", { skip: hostsSkipped }, () => {
     await using terminal = new TestTerminal(argv, buildEnv(), { columns: 200, rows: 50 }, lab.localHome);
     await terminal.waitFor(questionPattern("targetAsk"));
     terminal.type("\u001b[B\r");
-    await terminal.waitFor(/Which hosts/);
+    await terminal.waitFor(questionPattern("hostsAsk"));
     terminal.type(`${lab.hosts.map(({ address }) => `${hostUser.name}@${address}`).join()}\r`);
-    await terminal.waitFor(new RegExp(`[^,] ${getHost(3).address}: the host runs Linux 2\\.6[^]*CentOS\\s+7`));
+    const tooOld = problemPattern("SL-DOCTOR-HOST-KERNEL", { release: /2\.6\S*?/ });
+    await terminal.waitFor(inOrder(new RegExp(`[^,、] ${getHost(3).address}\\W+${tooOld.source}`), "CentOS 7"));
   });
 
   it("runs a cluster, which down removes although somebody has deleted the executable", async () => {
@@ -115,8 +118,7 @@ describe("a host like CentOS 7", { skip: hostsSkipped }, () => {
     await stormLab("up", "--yes");
     await stormLab("new", "typescript", "words");
     await stormLab("submit", "-c", "topology.workers=2", "words");
-    const hasResults = async () => /^counts: \d+ total/m.test(await stormLab("results", "words")) || undefined;
-    await eventually(hasResults, timeouts.largeCluster, "the counts");
+    await waitForCounts(stormLab, "words");
     await run(`rm ${hostsHome}/bin/storm-lab`);
     await stormLab("down", "--yes");
     assert.doesNotMatch(await run("ps -eo args"), /storm-lab\.d/);

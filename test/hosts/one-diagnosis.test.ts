@@ -2,10 +2,12 @@
  * Runs a part of the table of faults on three SSH hosts, with topologies in Java. The ui daemon sees only node1's
  * processes.
  */
+
 import { join } from "node:path";
 import { after, before, describe, it } from "node:test";
 import { must } from "../../src/platform/base/index.ts";
-import { repositoryRoot, timeouts, waitForOutput } from "../kit/index.ts";
+import { problemPattern } from "../e2e/output-patterns.ts";
+import { isSoak, repositoryRoot, timeouts, waitForOutput } from "../kit/index.ts";
 import { TestTerminal } from "../tui/terminal.ts";
 import { TestBrowser } from "../web/browser.ts";
 import {
@@ -36,7 +38,7 @@ describe("on hosts, `status`, `doctor`, `lab check`, the dashboard and the page"
     await waitForOutput(startStormLab(lab, "up", "--yes"), timeouts.largeCluster);
     const forwarding = resources.use(startStormLab(lab, "open"));
     const [url] = await forwarding.waitForLine(/^http:\/\/127\.0\.0\.1:\d+\/$/, timeouts.command);
-    const env = { HOME: lab.localHome, STORM_LAB_HOME: join(lab.localHome, ".storm-lab"), STORM_LAB_LANG: "en" };
+    const env = { HOME: lab.localHome, STORM_LAB_HOME: join(lab.localHome, ".storm-lab") };
     views = {
       start: (args) => startStormLab(lab, ...args),
       file: join(repositoryRoot, "test/kit/faulty-topology/Faulty.java"),
@@ -50,9 +52,16 @@ describe("on hosts, `status`, `doctor`, `lab check`, the dashboard and the page"
 
   for (const title of titles) it(`agree when ${title}`, () => testFault(views, faults[title]));
 
-  it("agree when a host is off", async () => {
-    await must(lab.hosts[2], "node3").powerOff();
-    const subject = { role: "host", node: "node3" };
-    await assertShown(views, { severity: "error", subject, sentence: "cannot reach node3", label: "supervisor" });
-  });
+  // same-codes.test.ts has this fault without a topology.
+  if (isSoak)
+    it("agree when a host is off", async () => {
+      await must(lab.hosts[2], "node3").powerOff();
+      const subject = { role: "host", node: "node3" };
+      await assertShown(views, {
+        severity: "error",
+        subject,
+        sentence: problemPattern("SL-DOCTOR-HOST-DOWN", { hosts: /node3.*?/ }).source,
+        label: "supervisor",
+      });
+    });
 });

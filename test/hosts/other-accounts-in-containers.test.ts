@@ -36,7 +36,7 @@ describe("other accounts on the machine of a cluster in containers", { skip: hos
 
   it("are refused by every socket of the machine", async () => {
     const targets = (await listSockets(lab.engine)).map(({ host, port }) => `${host}:${port}`);
-    const explained = await assertRefusedAll(lab.engine, nobody, targets, /connections from user "nobody"/);
+    const explained = await assertRefusedAll(lab.engine, nobody, targets, /storm-lab allow user:nobody /);
     for (const port of [6379, 3306, 8080, 7010]) assert.ok(explained.includes(`127.0.0.1:${port}`), `${port}`);
     const log = await readFile(lab.folder.join(".storm-lab/clusters/three/forwarder/forwarder.log"), "utf8");
     for (const target of targets.filter((each) => !each.endsWith(":6629")))
@@ -61,7 +61,7 @@ describe("other accounts on the machine of a cluster in containers", { skip: hos
       return targets.filter((each) => /:670\d$/.test(each)).length === 4 ? targets : undefined;
     };
     const targets = await eventually(listAll, timeouts.largeCluster, "all workers to listen");
-    const explained = await assertRefusedAll(lab.engine, nobody, targets, /does not allow the address/);
+    const explained = await assertRefusedAll(lab.engine, nobody, targets, /storm-lab allow [\d.]+ /);
     for (const port of [6379, 3306, 8080]) assert.ok(explained.includes(`${containers[0]}:${port}`), `${port}`);
   });
 
@@ -75,7 +75,7 @@ describe("other accounts on the machine of a cluster in containers", { skip: hos
   });
 
   it("are admitted by the command in their refusal", async () => {
-    const [, command = ""] = /can run: storm-lab (.+)/.exec(await getPage(nobody)) ?? [];
+    const [, command = ""] = /storm-lab (allow .+)/.exec(await getPage(nobody)) ?? [];
     assert.equal(command, "allow user:nobody --service ui --cluster three");
     await run(...command.split(" "));
     assert.match(await getPage(nobody), /"java-words"/);

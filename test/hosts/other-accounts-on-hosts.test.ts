@@ -1,12 +1,14 @@
 /** Three hosts with all services, and workers in both languages. The owner is root on node3, and bob is everywhere. */
+
 import assert from "node:assert/strict";
 import { copyFile, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { after, before, describe, it } from "node:test";
 import { must } from "../../src/platform/base/index.ts";
 import type { Problem } from "../../src/storm/health/index.ts";
+import { isSettled, waitForStatus } from "../e2e/cluster-reports.ts";
 import { copyStorm } from "../interop/shared-storm.ts";
-import { eventually, timeouts, waitForOutput } from "../kit/index.ts";
+import { eventually, isSoak, timeouts, waitForOutput } from "../kit/index.ts";
 import { hostsHome, preinstallProgram, startKnownHosts, startStormLab, writeClusterFile } from "./control-machine.ts";
 import { hostsSkipped } from "./hosts-skipped.ts";
 import {
@@ -40,8 +42,7 @@ describe("other accounts on a cluster's hosts", { skip: hostsSkipped }, () => {
   const runAs = (host: SshHostMachine, uid: number, ...argv: string[]) =>
     waitForOutput(host.startInside("setpriv", [`--reuid=${uid}`, ...argv]), timeouts.command);
   const pingRedis = (uid: number) => runAs(getHost(2), uid, "redis-cli", "-h", getHost(1).address, "ping");
-  const waitForHealth = () =>
-    eventually(async () => !/✗|starting/.test(await run("status")) || undefined, timeouts.largeCluster, "health");
+  const waitForHealth = () => waitForStatus(run, isSettled);
 
   before(async () => {
     lab = await startKnownHosts(useQuickJava({ setUp }));
@@ -75,7 +76,7 @@ describe("other accounts on a cluster's hosts", { skip: hostsSkipped }, () => {
         if (!host.startsWith("127.")) return [`${owner.address}:${port}`];
         return owner === from ? [`${host}:${port}`] : [];
       });
-      const explained = await assertRefusedAll(from, bob, targets, /does not accept connections from user "bob"/);
+      const explained = await assertRefusedAll(from, bob, targets, /storm-lab allow user:bob /);
       for (const port of [6379, 3306, 8080]) assert.ok(explained.includes(`${getHost(1).address}:${port}`), `${port}`);
     }
     // A silent socket may have closed the connection only because it didn't understand the request.
@@ -99,13 +100,14 @@ describe("other accounts on a cluster's hosts", { skip: hostsSkipped }, () => {
     await eventually(areAcked, timeouts.largeCluster, "the Java workers' tuples to be acked");
     assert.equal(await run("drpc", "call", "exclamation", "hello"), "hello!\n");
     await copyStockClients(lab.shared);
-    for (const host of lab.hosts)
+    // The clients on node3 come from another host and another account, so they pass every check.
+    for (const host of isSoak ? lab.hosts : [getHost(3)])
       await assertStockClientsWork(host, host === getHost(3) ? 0 : hostUser.id, lab.shared, getHost(1).address);
-    assert.match(await run("kafka", "topics"), /^orders +1 +300$/m);
+    assert.match(await run("kafka", "topics"), new RegExp(`^orders +1 +${isSoak ? 300 : 100}$`, "m"));
   });
 
   it("are admitted by the command in their refusal", async () => {
-    const [, command = ""] = /can run: storm-lab (.+)/.exec(await pingRedis(bob)) ?? [];
+    const [, command = ""] = /storm-lab (allow .+)/.exec(await pingRedis(bob)) ?? [];
     assert.equal(command, "allow user:bob --cluster three");
     await run(...command.split(" "));
     assert.equal(await pingRedis(bob), "PONG\n");
@@ -130,7 +132,9 @@ describe("other accounts on a cluster's hosts", { skip: hostsSkipped }, () => {
   });
 
   it("cause no second failure when a daemon of any kind is killed", async () => {
-    for (const id of ["zookeeper2", "nimbus1", "supervisor1", "drpc1", "ui1", "proxy2", "redis1", "mysql1", "kafka1"]) {
+    // same-codes.test.ts kills Storm's own daemons.
+    const repeated = isSoak ? ["zookeeper2", "nimbus1", "supervisor1", "drpc1", "mysql1"] : [];
+    for (const id of [...repeated, "ui1", "proxy2", "redis1", "kafka1"]) {
       await run("fault", "kill", id);
       const { problems } = JSON.parse(await run("status", "-o", "json")) as { problems: Problem[] };
       const blamed = problems.flatMap(({ subject }) => ("daemon" in subject ? [subject.daemon] : []));
@@ -149,7 +153,7 @@ describe("other accounts on a cluster's hosts", { skip: hostsSkipped }, () => {
       await run("ssh", "node2", `kill -${signal} $(cat clusters/three/run/access2.pid)`);
       assert.equal(await pingRedis(hostUser.id), "PONG\n");
     }
-    assert.match(await pingRedis(bob), /user "bob"/);
+    assert.match(await pingRedis(bob), /allow user:bob /);
     await run("ssh", "node2", "kill -STOP $(cat clusters/three/run/access2.pid)");
     await run("fault", "heal");
     assert.equal(await pingRedis(hostUser.id), "PONG\n");

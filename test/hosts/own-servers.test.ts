@@ -1,10 +1,13 @@
 /** Runs lab 16 on hosts with the student's own Kafka and password-protected Redis. */
+
 import assert from "node:assert/strict";
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { after, before, describe, it } from "node:test";
 import { fetchKafka } from "../../scripts/interop/apache-kafka-jars.ts";
 import { must } from "../../src/platform/base/index.ts";
+import { readSteps } from "../e2e/cluster-reports.ts";
+import { problemPattern } from "../e2e/output-patterns.ts";
 import { eventually, startProcess, timeouts, waitForOutput } from "../kit/index.ts";
 import { builtInLabs } from "../kit/labs.ts";
 import { saveSolution } from "../tui/student-edits.ts";
@@ -62,18 +65,18 @@ describe("a cluster on hosts with the user's own Kafka and Redis", { skip: hosts
   it("is proposed by up when a port is in use", async () => {
     await writeClusterFile(lab, "zookeeper: { servers: 1 }\n");
     const { text } = await attempt("up", "--with", "redis", "--dry-run");
-    assert.match(text, /to use your own Redis.*services: \[\{ name: redis, address: "\S+:6379"/s);
+    assert.match(text, /SL-SERVICE-RUNS.*services: \[\{ name: redis, address: "\S+:6379"/s);
   });
 
   it("reports a wrong password, and takes the right one without a restart", async () => {
     await useServers("wrong");
-    assert.match(await run("up"), /Kafka +\S+:9092 \(your own server\)/);
+    assert.match(await run("up"), new RegExp(`Kafka +${getNode1().address}:9092\\W`));
     const { code, text } = await attempt("status", "--exit-code");
     await useServers(password);
-    assert.doesNotMatch(await run("up"), /\b(start|stop) (nimbus|supervisor)/);
-    assert.match(text, /your Redis at \S+:6379 is not responding or rejected the login/);
+    assert.doesNotMatch(await readSteps(run, "up"), /\b(start|stop) .*(nimbus|supervisor)/);
+    assert.match(text, problemPattern("SL-DOCTOR-OWN-SERVER", { title: "Redis", address: /\S+:6379/ }));
     assert.notEqual(code, 0);
-    assert.match(await run("status", "--exit-code"), /Redis: \S+:6379 \(your own server\)/);
+    assert.match(await run("status", "--exit-code"), new RegExp(`✓ Redis\\W+${getNode1().address}:6379\\W`));
   });
 
   it("passes the pipeline lab without any address or password in the lab's files", async () => {
@@ -93,7 +96,7 @@ describe("a cluster on hosts with the user's own Kafka and Redis", { skip: hosts
           await run(...action.map((word: string) => (/\.(ts|txt)$/.test(word) ? join(folder, word) : word)));
       const isDone = async () => test === undefined || (await attempt("lab", "check")).code === 0 || undefined;
       await eventually(isDone, timeouts.largeCluster, `the step ${id}`);
-      if (id === "chart") assert.match(await run("results", "exact"), /^exact-1 \(Redis\)[\s\S]*Wuhan +\d+/m);
+      if (id === "chart") assert.match(await run("results", "exact"), /^exact-1 ?\WRedis\W[\s\S]*Wuhan +\d+/m);
       await run("lab", "next");
     }
   });
@@ -134,7 +137,7 @@ describe("a cluster on hosts with the user's own Kafka and Redis", { skip: hosts
     assert.deepEqual(others.sort(), ["diary", "marks:mei"]);
     const askKafka = (...args: string[]) =>
       runOnNode1("env", `STORM_LAB_HOME=${lab.shared}/empty`, program, "kafka", ...args);
-    assert.deepEqual((await askKafka("topics")).match(/^\w+/gm), ["topic", "deliveries", "diary", "orders"]);
+    assert.deepEqual((await askKafka("topics")).match(/(?<=\n)\w+/g), ["deliveries", "diary", "orders"]);
     assert.equal(await askKafka("read", "diary"), "rain\nsun\n");
   });
 });

@@ -5,9 +5,12 @@ import { readdir, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { after, before, beforeEach, describe, it } from "node:test";
 import { type Host, openSshHost } from "../../provision/index.ts";
+import { doctorMessages } from "../../src/cli/index.ts";
 import { must } from "../../src/platform/base/index.ts";
 import { createRealRuntime } from "../../src/runtime/index.ts";
-import { timeouts } from "../kit/index.ts";
+import { readSteps } from "../e2e/cluster-reports.ts";
+import { problemPattern } from "../e2e/output-patterns.ts";
+import { inOrder, textPattern, timeouts } from "../kit/index.ts";
 import { hostsHome, startKnownHosts, startStormLab, writeClusterFile } from "./control-machine.ts";
 import { hostsSkipped } from "./hosts-skipped.ts";
 import type { SshHosts } from "./ssh-hosts.ts";
@@ -38,9 +41,9 @@ describe("the preflight checks of hosts", { skip: hostsSkipped }, () => {
     for (const { name, address } of lab.hosts)
       assert.match(
         text,
-        new RegExp(`^${name} +${address} +[\\d.]+ GB +[\\d.]+ GB +[+-]0\\.\\d s +\\S.*, glibc 2\\.\\d+, \\w+$`, "m"),
+        new RegExp(`^${name} +${address} +[\\d.]+ GB +[\\d.]+ GB +[+-]0\\.\\d \\S +\\S.*, glibc 2\\.\\d+, \\w+$`, "m"),
       );
-    assert.match(text, /No problems found\./);
+    assert.match(text, textPattern(doctorMessages.well));
   });
 
   it("stop up before it installs anything when a host is unsuitable, and report each host's problem", async () => {
@@ -58,10 +61,10 @@ describe("the preflight checks of hosts", { skip: hostsSkipped }, () => {
           .then(() => other.run(["mount", "-t", "tmpfs", "-o", "noexec", "none", hostsHome])),
       );
       const all = await stormLab(3, "doctor", "cluster.yaml");
-      assert.match(all, /SL-DOCTOR-PORT node2: port 2181 .* is already in use by /);
-      assert.match(all, /SL-DOCTOR-HOST-HOME node3: .* \(Permission denied\)/);
+      assert.match(all, inOrder(/SL-DOCTOR-PORT node2\W/, problemPattern("SL-DOCTOR-PORT", { port: 2181 })));
+      assert.match(all, /SL-DOCTOR-HOST-HOME node3\W.*\WPermission denied\W/);
       const error = await stormLab(3, "up", "--yes");
-      assert.match(error, /^✗ SL-DOCTOR-PORT node2: .*; 1 more: \S*storm-lab doctor cluster\.yaml\n$/s);
+      assert.match(error, /^✗ SL-DOCTOR-PORT node2\W.* 1 \D*storm-lab doctor cluster\.yaml\n$/s);
       assert.deepEqual(await readdir(join(must(lab.hosts[0], "node1").disk, hostsHome)), [], "nothing was put there");
       listener.abort();
       await holding.catch(() => {});
@@ -72,13 +75,13 @@ describe("the preflight checks of hosts", { skip: hostsSkipped }, () => {
   it("plan a missing Java, and require the configured Apache Storm folder for the apache-storm engine", async () => {
     await writeClusterFile(lab, "engine: apache-storm\n");
     await runAsRoot(3, (host) => host.run(["mount", "-t", "tmpfs", "none", "/usr/lib/jvm"]));
-    assert.deepEqual((await stormLab(0, "up", "--dry-run")).match(/\w+(?=: install OpenJDK)/g), ["node3"]);
+    assert.deepEqual(
+      (await readSteps((...args) => stormLab(0, ...args), "up", "--dry-run")).match(/\w+(?= packages OpenJDK)/g),
+      ["node3"],
+    );
     await runAsRoot(3, (host) => host.run(["umount", "/usr/lib/jvm"]));
     await writeClusterFile(lab, "engine: apache-storm\napache: { storm: /opt/storm }\n");
-    assert.match(
-      await stormLab(3, "up"),
-      /SL-APACHE-HOME Apache Storm \(\/opt\/storm\) is missing on node1, node2, node3\n/,
-    );
+    assert.match(await stormLab(3, "up"), /SL-APACHE-HOME (?=.*\/opt\/storm).*node1\W+node2\W+node3/);
   });
 
   it("require that the hosts resolve each other by the names in cluster.yaml", async () => {
@@ -93,7 +96,7 @@ describe("the preflight checks of hosts", { skip: hostsSkipped }, () => {
     const text = await stormLab(3, "doctor", "cluster.yaml");
     assert.match(
       text,
-      /SL-DOCTOR-HOSTS-FILE \/etc\/hosts on storm1, storm2 and storm3 must be corrected: storm1 has no entry/,
+      problemPattern("SL-DOCTOR-HOSTS-FILE", { files: /\D*storm1\W+storm2\D+storm3\D*?/, details: /\D*storm1 \D+/ }),
     );
   });
 });

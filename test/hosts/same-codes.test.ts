@@ -2,6 +2,7 @@
  * Causes each fault of one table on a local cluster and on three hosts, and requires the same codes from `status`,
  * `doctor`, the dashboard and the web UI. Both targets need root, to shrink a file system.
  */
+
 import assert from "node:assert/strict";
 import { mkdir, writeFile } from "node:fs/promises";
 import { join } from "node:path";
@@ -9,9 +10,11 @@ import { after, before, describe, it } from "node:test";
 import { isDeepStrictEqual } from "node:util";
 import { must } from "../../src/platform/base/index.ts";
 import { type ProblemCode, problemTexts } from "../../src/storm/health/index.ts";
+import { dashboardMessages } from "../../src/tui/dashboard/index.ts";
 import { createClusterHome } from "../e2e/cluster-processes.ts";
 import {
   eventually,
+  isSoak,
   type RunningProcess,
   repositoryRoot,
   startProcess,
@@ -53,6 +56,8 @@ interface Fault {
   readonly repair?: readonly Step[];
   readonly codes: readonly Name[];
   readonly needsHosts?: true;
+  /** True if the facts come from the host's own storm-lab. The other faults run on hosts only in a soak. */
+  readonly differsOnHosts?: true;
 }
 
 const topologyFile = join(repositoryRoot, "test/kit/faulty-topology/topology.ts");
@@ -76,7 +81,7 @@ function submit(mistake: string, codes: readonly Name[], options = ""): Fault {
 }
 
 const faults: Readonly<Record<string, Fault>> = {
-  "the disk is full": { cause: [fillDisk], repair: [freeDisk], codes: ["DISK"] },
+  "the disk is full": { cause: [fillDisk], repair: [freeDisk], codes: ["DISK"], differsOnHosts: true },
   "the disk is full, and DRPC is killed": {
     cause: ["fault kill drpc1", fillDisk],
     repair: [freeDisk, "fault heal"],
@@ -87,15 +92,20 @@ const faults: Readonly<Record<string, Fault>> = {
   "there are too few slots": submit("good", ["SLOTS"], "--conf topology.workers=3"),
   "a topology names a wrong host": submit("good", ["TOPOLOGY-HOST"], "--conf storm-lab.topology.host=nowhere"),
   "a supervisor is killed": { cause: ["fault kill supervisor2"], codes: ["STOPPED"] },
-  "a supervisor is paused": { cause: ["fault pause supervisor1"], codes: ["PAUSED"] },
+  "a supervisor is paused": { cause: ["fault pause supervisor1"], codes: ["PAUSED"], differsOnHosts: true },
   "nimbus is killed": { cause: ["fault kill nimbus1"], codes: ["STOPPED"] },
   "a ZooKeeper server is killed": { cause: ["fault kill zookeeper2"], codes: ["STOPPED"] },
   "ZooKeeper has no quorum": {
     cause: ["fault kill zookeeper2", "fault kill zookeeper3"],
     codes: ["STOPPED", "STOPPED", "ZK-MAJORITY"],
   },
-  "a node is stopped": { cause: ["stop node3"], repair: ["start node3"], codes: ["NODE-STOPPED"] },
-  "a node is cut off": { cause: ["fault partition node3"], codes: ["NETWORK-FAULT"] },
+  "a node is stopped": {
+    cause: ["stop node3"],
+    repair: ["start node3"],
+    codes: ["NODE-STOPPED"],
+    differsOnHosts: true,
+  },
+  "a node is cut off": { cause: ["fault partition node3"], codes: ["NETWORK-FAULT"], differsOnHosts: true },
   "a firewall blocks a host": {
     cause: [asRoot("iptables -A INPUT -i eth0 -p tcp ! --dport 22 -j REJECT --reject-with icmp-host-prohibited")],
     repair: [asRoot("iptables -F")],
@@ -138,7 +148,7 @@ async function openHostsCluster(resources: AsyncDisposableStack): Promise<Target
   await runAsRoot(`mkdir "$disk" && mount -t tmpfs -o ${diskSize},mode=700,uid=${hostUser.id} none "$disk"`);
   await waitForOutput(start(["up", "--yes"]), timeouts.largeCluster);
   const [url] = await resources.use(start(["open"])).waitForLine(/^http:\/\/127\.0\.0\.1:\d+\/$/, timeouts.command);
-  const env = { HOME: lab.localHome, STORM_LAB_HOME: join(lab.localHome, ".storm-lab"), STORM_LAB_LANG: "en" };
+  const env = { HOME: lab.localHome, STORM_LAB_HOME: join(lab.localHome, ".storm-lab") };
   const dashboard = resources.use(new TestTerminal([program, "dashboard"], env, screen, lab.localHome));
   return { start, dashboard, url, runAsRoot, powerOff: () => must(lab.hosts[2], "node3").powerOff() };
 }
@@ -152,8 +162,11 @@ for (const [title, open] of Object.entries({ "a local cluster": openLocalCluster
     });
     after(() => resources.disposeAsync());
 
-    for (const [name, { cause, repair = ["fault heal"], codes, needsHosts }] of Object.entries(faults)) {
+    for (const [name, { cause, repair = ["fault heal"], codes, needsHosts, differsOnHosts }] of Object.entries(
+      faults,
+    )) {
       if (needsHosts && open !== openHostsCluster) continue;
+      if (open === openHostsCluster && !(needsHosts || differsOnHosts || isSoak)) continue;
       it(`when ${name}`, async () => {
         await requireCodes(target, []);
         await run(target, cause);
@@ -207,7 +220,7 @@ function listCodes(json: unknown): string[] {
 /** The dashboard shows no codes, so its sentences are matched with those of `codes`. Others are returned whole. */
 function readScreen(text: string, codes: readonly Name[]): string[] {
   if (!text.includes("DRPC")) return [text];
-  const box = /┌ problems ─[^└]*/.exec(text)?.[0] ?? "";
+  const box = new RegExp(`┌ ${textPattern(dashboardMessages.problems).source} ?─[^└]*`).exec(text)?.[0] ?? "";
   return [...box.matchAll(/│ [✗?⚠✓i] (.*)/g)].map(
     ([, line = ""]) => codes.find((name) => textPattern(problemTexts[`SL-DOCTOR-${name}`].what).test(line)) ?? line,
   );

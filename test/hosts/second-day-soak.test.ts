@@ -9,6 +9,7 @@ import { join } from "node:path";
 import { after, before, describe, it } from "node:test";
 import { must } from "../../src/platform/base/index.ts";
 import { SeededRandom } from "../../src/runtime/index.ts";
+import { isSettled, type ReportedStatus, readStatus } from "../e2e/cluster-reports.ts";
 import { quickJava } from "../interop/engines/engine.ts";
 import { buildRecordedWordCountJar } from "../interop/word-count-jar.ts";
 import { createTemporaryDirectory, eventually, timeouts } from "../kit/index.ts";
@@ -61,18 +62,21 @@ describe("two word counts on three hosts with outages", { skip: hostsSkipped }, 
     file.forgetTotals();
     file.append(linesInBatch);
     let greenSinceMs: number | null = null;
-    let status = "";
+    let status: ReportedStatus | undefined;
     const isCounted = async () => {
-      status = await lab.run("status");
+      status = await readStatus((...args) => lab.run(...args));
       await acked.poll();
       const flows = file.compare().missing === 0 && acked.sentences.size >= target;
-      greenSinceMs = /✗|workers are starting/.test(status) ? null : (greenSinceMs ?? clock.monotonicMs());
+      greenSinceMs = !isSettled(status) ? null : (greenSinceMs ?? clock.monotonicMs());
       const greenMs = clock.monotonicMs() - (greenSinceMs ?? clock.monotonicMs());
-      assert.ok(flows || greenMs < falseGreenMsMax, `status is green, but no tuple flows:\n${status}`);
-      return (flows && !/no (running )?worker|not offering any slots|Not enough/.test(status)) || undefined;
+      assert.ok(flows || greenMs < falseGreenMsMax, `status is green, but no tuple flows:\n${JSON.stringify(status)}`);
+      const lacksWorkers =
+        status.problems.some(({ code }) => /WORKER-SILENT|SLOTS/.test(code)) ||
+        status.topologies.some(({ workers, schedulingDetail }) => workers === 0 || schedulingDetail.lacksSlots);
+      return (flows && !lacksWorkers) || undefined;
     };
     await eventually(isCounted, timeouts.largeCluster, "both word counts to catch up").catch((error: Error) => {
-      throw new Error(`${error.message}: ${JSON.stringify(file.compare())}\n${status}`);
+      throw new Error(`${error.message}: ${JSON.stringify(file.compare())}\n${JSON.stringify(status)}`);
     });
   }
 

@@ -9,6 +9,7 @@ import { join } from "node:path";
 import { after, before, describe, it } from "node:test";
 import { commandTexts } from "../../src/cli/index.ts";
 import { must } from "../../src/platform/base/index.ts";
+import { countUp, findProblem, readStatus, readSteps } from "../e2e/cluster-reports.ts";
 import { textPattern, timeouts, waitForOutput } from "../kit/index.ts";
 import { preinstallProgram, startKnownHosts, startStormLab, writeClusterFile } from "./control-machine.ts";
 import { hostsSkipped } from "./hosts-skipped.ts";
@@ -20,6 +21,10 @@ describe("a cluster on hosts that another machine created", { skip: hostsSkipped
   let processes: string;
   const run = (laptop: SshHosts, ...args: string[]) =>
     waitForOutput(startStormLab(laptop, ...args), timeouts.largeCluster);
+  const on =
+    (laptop: SshHosts) =>
+    (...args: string[]) =>
+      run(laptop, ...args);
   const listProcesses = () => run(first, "ps", "-o", "json");
 
   async function readPassword({ localHome }: SshHosts): Promise<string> {
@@ -46,9 +51,9 @@ describe("a cluster on hosts that another machine created", { skip: hostsSkipped
 
   it("keeps its password and its processes when either machine runs up", async () => {
     await resetSecond();
-    assert.match(await run(second, "up"), /^cluster "three" is up: nothing to do\n/);
+    assert.equal(await readSteps(on(second), "up"), "");
     assert.equal(await readPassword(second), await readPassword(first));
-    assert.match(await run(first, "up"), /^cluster "three" is up: nothing to do\n/);
+    assert.equal(await readSteps(on(first), "up"), "");
     assert.equal(await listProcesses(), processes);
   });
 
@@ -67,7 +72,7 @@ describe("a cluster on hosts that another machine created", { skip: hostsSkipped
     for (const _time of ["first", "second"]) {
       await using up = startStormLab(second, "up", "--yes");
       await up.assertExit(0, timeouts.largeCluster);
-      assert.ok(up.stderr.includes(first.hosts.map(({ address }) => address).join(", ")), up.stderr);
+      assert.match(up.stderr, new RegExp(first.hosts.map(({ address }) => address).join("\\W+")));
       assert.equal(await listProcesses(), processes);
     }
   });
@@ -76,7 +81,7 @@ describe("a cluster on hosts that another machine created", { skip: hostsSkipped
     await resetSecond([2, 3], "zookeeper: { servers: 1 }\n");
     await using up = startStormLab(second, "up", "--yes");
     await up.assertExit(5, timeouts.largeCluster);
-    assert.match(up.stderr, /is node2 of cluster "three" and cannot become node1/);
+    assert.match(up.stderr, /SL-CLUSTER-MOVED .*node2.*node1/);
     assert.equal(await listProcesses(), processes);
   });
 
@@ -84,18 +89,19 @@ describe("a cluster on hosts that another machine created", { skip: hostsSkipped
     await resetSecond([1, 2, 3], "pace: storm\n");
     await using up = startStormLab(second, "up");
     await up.assertExit(2, timeouts.largeCluster);
-    assert.match(up.stderr, /SL-CONFIRM.+stop nimbus1 .+--yes/s);
+    assert.match(up.stderr, /SL-CONFIRM.+ nimbus1\W.+--yes/s);
     assert.equal(await listProcesses(), processes);
   });
 
   it("is shown by status, even while a host is off", async () => {
     await resetSecond([2, 3, 1]);
-    assert.match(await run(second, "status", "--exit-code"), /✓ supervisors: 2 of 2/);
+    assert.equal(countUp(await readStatus(on(second), "--exit-code"), "supervisor"), "2/2");
     await resetSecond([2, 3, 1]);
     const node3 = must(first.hosts[2], "node3");
     node3.unplug();
     try {
-      assert.match(await run(second, "status", "--file", "cluster.yaml"), /cannot reach node3 at [\d.]+: no response/);
+      const status = await readStatus(on(second), "--file", "cluster.yaml");
+      assert.ok(findProblem(status, "SL-DOCTOR-HOST-DOWN", "node3", node3.address), JSON.stringify(status));
     } finally {
       node3.plug();
     }

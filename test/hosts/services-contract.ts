@@ -1,10 +1,21 @@
 /** The contract of Kafka, Redis and MySQL on node1, for hosts and for containers. */
+
 import assert from "node:assert/strict";
 import { cp, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { it } from "node:test";
 import { fetchKafka } from "../../scripts/interop/apache-kafka-jars.ts";
 import { resolveKafka } from "../../src/software/index.ts";
+import {
+  findPart,
+  findProblem,
+  listProcessStates,
+  readLosses,
+  readStatus,
+  readSteps,
+  waitForStatus,
+} from "../e2e/cluster-reports.ts";
+import { totalsPattern } from "../e2e/output-patterns.ts";
 import { eventually, type RunningProcess, timeouts, waitForOutput } from "../kit/index.ts";
 import { program } from "./control-machine.ts";
 
@@ -44,7 +55,7 @@ export function describeServicesContract(getMachine: () => ServicesMachine, { ha
 
   it("are started by `up`", async () => {
     await shareKafka(getMachine().home);
-    assert.match(await run("up", "--with", "kafka,redis,mysql"), /Kafka +127.0.0.1:9092 on every node/);
+    assert.match(await run("up", "--with", "kafka,redis,mysql"), /Kafka +\D*127.0.0.1:9092\W.*node1/);
     await getMachine().installClients?.();
   });
 
@@ -52,41 +63,45 @@ export function describeServicesContract(getMachine: () => ServicesMachine, { ha
     await writeFile(join(getMachine().home, "shop.sql"), "CREATE TABLE tea (cups INT); INSERT INTO tea VALUES (7);");
     await run("submit", join(import.meta.dirname, "services-topology.ts"), "--sql", "shop.sql");
     assert.match(await run("kafka", "topics"), /^words +1 +0$/m);
-    assert.equal(await pipe("茶\nmilk\n茶\n", "kafka", "send", "words"), "Sent 3 records to words.\n");
+    assert.match(await pipe("茶\nmilk\n茶\n", "kafka", "send", "words"), /^(?=.*\bwords\b).* 3 /);
     await waitForCount(2);
     assert.equal(await pipe("SELECT cups FROM shop.tea", "ssh", "node3", "mysql --no-defaults -N -h 127.0.0.1"), "7\n");
   });
 
   it("have their data shown by `results`", async () => {
-    const stored = /^counts \(Redis\): 3 total, 2 distinct\n +茶 +2\n[\s\S]*^shop\.tea \(MySQL\):\n +cups\n +7$/m;
+    const rows = / +茶 +2\n[\s\S]*^shop\.tea ?\WMySQL\W+\n +cups\n +7$/;
+    const stored = totalsPattern(/counts ?\WRedis\W/, 3, 2, rows);
     await eventually(async () => stored.exec(await run("results", "words"))?.[0], timeouts.cluster, "stored results");
   });
 
   it("are listed with their data in the plan of `down`", async () => {
-    const plan = await run("down", "--dry-run");
-    assert.match(plan, /Kafka will lose 1 topic \(words\); it is used by /);
-    assert.match(plan, /Redis will lose \d+ keys \(.*counts.*\); it is used by /);
-    assert.match(plan, /MySQL will lose 1 table \(shop\.tea\)$/m);
+    const losses = await readLosses(run, "down");
+    const describe = (name: string) => JSON.stringify(losses.find(({ service }) => service === name));
+    assert.match(describe("kafka"), /"deleted","contents":\{.*\["words"\].*"usedBy":\["words"\]/);
+    assert.match(describe("redis"), /"deleted","contents":\{.*counts.*"usedBy":\["words"\]/);
+    assert.match(describe("mysql"), /"deleted","contents":\{.*\["shop\.tea"\].*"usedBy":\[\]/);
   });
 
   if (!hasOutages) return;
 
   it("are shown by `status`, even after a fault", async () => {
     await run("fault", "kill", "redis");
-    assert.match(await run("status"), /^✓ Kafka: [\s\S]+^✗ redis1 on node1 is not running$/m);
+    const status = await readStatus(run);
+    assert.equal(findPart(status, "kafka")?.severity, null);
+    assert.ok(findProblem(status, "SL-DOCTOR-STOPPED", "redis1", "node1"), JSON.stringify(status));
   });
 
   it("keep their data over stop-all.sh and start-all.sh", async () => {
     const folder = join(getMachine().home, ".storm-lab", "clusters", "three");
     await start(join(folder, "stop-all.sh"));
-    assert.doesNotMatch(await run("ps"), /running/);
+    assert.doesNotMatch(await listProcessStates(run), /running/);
     await start(join(folder, "start-all.sh"));
     assert.match(await readFile(join(folder, "cluster.yaml"), "utf8"), /^# A copy/);
-    assert.match(await run("up"), /nothing to do/);
+    assert.equal(await readSteps(run, "up"), "");
     await pipe("茶\n", "kafka", "send", "words");
     assert.equal(await run("kafka", "read", "words"), "茶\nmilk\n茶\n茶\n");
     await waitForCount(3);
-    assert.doesNotMatch(await run("status"), /may be wrong/);
+    assert.equal(findProblem(await readStatus(run), "SL-DOCTOR-RESULTS"), undefined);
   });
 
   it("have a loss of their data reported, until it is acknowledged", async () => {
@@ -96,9 +111,11 @@ export function describeServicesContract(getMachine: () => ServicesMachine, { ha
     // Without its counter, the folder looks new. The data stay for later tests.
     await run("ssh", "node1", `rm ${folder}/storm-lab.counter`);
     await run("start", "redis");
-    const problem = /^✗ the results of topology "words" may be wrong: Redis has lost all data/m;
-    await eventually(async () => problem.exec(await run("status"))?.[0], timeouts.cluster, "the problem");
+    await waitForStatus(
+      run,
+      (status) => findProblem(status, "SL-DOCTOR-RESULTS", "words", "Redis")?.severity === "error",
+    );
     await run("get-errors", "words", "--acknowledge");
-    assert.doesNotMatch(await run("status"), problem);
+    assert.equal(findProblem(await readStatus(run), "SL-DOCTOR-RESULTS"), undefined);
   });
 }

@@ -5,7 +5,7 @@ import { copyFile, cp, mkdir, readdir, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { after, before, describe, it } from "node:test";
 import { must } from "../../src/platform/base/index.ts";
-import { repositoryRoot, startProcess, timeouts } from "../kit/index.ts";
+import { repositoryRoot, startProcess, testLanguage, timeouts } from "../kit/index.ts";
 import { hostsHome, program } from "./control-machine.ts";
 import { hostsSkipped } from "./hosts-skipped.ts";
 import { hostUser, type SshHosts, startSshHosts } from "./ssh-hosts.ts";
@@ -43,7 +43,7 @@ describe("hosts that share a home directory", { skip: hostsSkipped }, () => {
       ...login,
       ...known,
       `${hostUser.name}@${address}`,
-      `PATH=~:$PATH; ${line}`,
+      `PATH=~:$PATH; export STORM_LAB_LANG=${testLanguage}; ${line}`,
     ]);
     await command.assertExit(code, timeouts.cluster);
     return `${command.stdout}${command.stderr}`;
@@ -63,24 +63,27 @@ describe("hosts that share a home directory", { skip: hostsSkipped }, () => {
   ];
 
   it("gives each host its own folder, so that a second up on another host has nothing to do", async () => {
-    assert.match(await runOn(1, "storm-lab up --yes"), /storm-lab-node is shared by node1, node2 and node3/);
+    assert.match(await runOn(1, "storm-lab up --yes"), /node1\W+node2\D+node3\W.*storm-lab-node\/hosts/);
     assert.deepEqual(await readdir(join(lab.shared, "home/storm-lab-node")), ["hosts"]);
     assert.deepEqual(await listDaemons(), running);
-    assert.match(await runOn(2, "storm-lab up"), /^cluster "three" is up: nothing to do\n/);
+    assert.match(await runOn(2, "storm-lab up -o json"), /"steps":\[\]/);
     await runOn(3, "storm-lab submit topology.ts --input /etc/passwd && storm-lab status --exit-code");
     assert.match(await runOn(1, "storm-lab logs supervisor2"), /\S/);
   });
 
   it("lets a client that has only the cluster file find the hosts' folders", async () => {
-    const output = await runOn(2, "export STORM_LAB_HOME=/tmp/other; storm-lab status --exit-code && storm-lab up");
-    assert.match(output, /word-count +ACTIVE[\s\S]*nothing to do/);
+    const output = await runOn(
+      2,
+      "export STORM_LAB_HOME=/tmp/other; storm-lab status --exit-code && storm-lab up -o json",
+    );
+    assert.match(output, /word-count +ACTIVE[\s\S]*"steps":\[\]/);
   });
 
   it("stops and starts every host's own daemons with the scripts, from any host", async () => {
     await runOn(2, `${scripts}/stop-all.sh`);
     assert.deepEqual(await listDaemons(), [[], [], []]);
     const ofNode1 = `${hostsHome}/hosts/node1/clusters/three/start-all.sh`;
-    assert.match(await runOn(2, ofNode1, 5), /belongs to node1\. Run it there: +ssh node1 /);
+    assert.match(await runOn(2, ofNode1, 5), /node1\W.*\bssh node1 /);
     await runOn(3, `${scripts}/start-all.sh`);
     assert.deepEqual(await listDaemons(), running);
   });
@@ -103,7 +106,7 @@ describe("hosts that share a home directory", { skip: hostsSkipped }, () => {
     await runOn(1, `storm-lab up --cluster local --supervisors 1 && ${local}/stop-all.sh`);
     await runOn(2, `${local}/start-all.sh`);
     for (const script of ["start-all.sh", "stop-all.sh"])
-      assert.match(await runOn(1, `${local}/${script}`, 5), /was started on node2/);
+      assert.match(await runOn(1, `${local}/${script}`, 5), /^\D* node2\W/);
     for (const command of ["status", "list", "up --cluster local", "down --yes"])
       assert.match(await runOn(1, `storm-lab ${command}`, 5), /SL-CLUSTER-ELSEWHERE .* node2/);
     await runOn(2, "storm-lab down --yes");

@@ -40,7 +40,7 @@ describe("failures of a host over SSH", { skip: hostsSkipped }, () => {
       (thrown: unknown) => thrown,
     );
     assert.ok(isStormLabError(error, code), `${code} is not ${String(error)}`);
-    return `${error.message}: ${error.why}`;
+    return `${error.message}: ${error.why}: ${error.hint}: ${error.details?.failure}`;
   }
 
   /** Resolves when much of the file has been sent. The rest of the upload then continues. */
@@ -57,36 +57,27 @@ describe("failures of a host over SSH", { skip: hostsSkipped }, () => {
   it("a full disk is reported before anything is uploaded", async () => {
     await using host = await open();
     const text = await expectFailure("SL-HOST-FILE", host.upload(file, "/mnt/file"));
-    assert.match(text, /the file needs 34 MB, but only 3 MB is free/);
+    assert.match(text, /\b34 MB.* 3 MB/);
     assert.equal((await host.run(["ls", "/mnt"])).stdout, "");
   });
 
   it("a folder without write permission is reported", async () => {
     await using host = await open();
-    assert.match(
-      await expectFailure("SL-HOST-FILE", host.upload(file, "/run/file")),
-      /does not have write permission for this folder/,
-    );
-    assert.match(
-      await expectFailure("SL-HOST-FILE", host.upload(file, "/run/new/file")),
-      /does not have write permission for this folder/,
-    );
+    assert.match(await expectFailure("SL-HOST-FILE", host.upload(file, "/run/file")), /\bchown\b/);
+    assert.match(await expectFailure("SL-HOST-FILE", host.upload(file, "/run/new/file")), /\bchown\b/);
     assert.match(await expectFailure("SL-HOST-FILE", open({ home: "/run/home" })), /Permission denied/);
   });
 
   it("a closed port and an unknown host name are reported as SL-HOST-UNREACHABLE", async () => {
-    assert.match(
-      await expectFailure("SL-HOST-UNREACHABLE", open({ port: 2222 })),
-      /no SSH server is listening on this port/,
-    );
+    assert.match(await expectFailure("SL-HOST-UNREACHABLE", open({ port: 2222 })), /: ECONNREFUSED$/);
     const text = await expectFailure("SL-HOST-UNREACHABLE", open({ address: "no-such-host.invalid" }));
-    assert.match(text, /the host name was not found|no DNS server responded/);
+    assert.match(text, /: (ENOTFOUND|EAI_AGAIN)$/);
   });
 
   it("connecting to a host that is off fails in bounded time, and can be aborted", async () => {
     node1.unplug();
     try {
-      assert.match(await expectFailure("SL-HOST-UNREACHABLE", open()), /the machine/);
+      assert.match(await expectFailure("SL-HOST-UNREACHABLE", open()), /: (ETIMEDOUT|EHOSTUNREACH)$/);
       const giveUp = new AbortController();
       const opening = open({ signal: giveUp.signal });
       giveUp.abort();

@@ -1,9 +1,12 @@
 /** Presses Ctrl-C while the program is being sent to the hosts. The same command must then continue the work. */
+
 import assert from "node:assert/strict";
 import { existsSync, rmSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { after, before, describe, it } from "node:test";
+import { commandTexts } from "../../src/cli/index.ts";
 import { must } from "../../src/platform/base/index.ts";
+import { textPattern } from "../kit/index.ts";
 import { TestTerminal } from "../tui/terminal.ts";
 import { hostsHome, program, startKnownHosts } from "./control-machine.ts";
 import { hostsSkipped } from "./hosts-skipped.ts";
@@ -29,11 +32,10 @@ describe("up, while it uploads storm-lab to the hosts", { skip: hostsSkipped }, 
 
   it("shows its progress, and resumes after Ctrl-C when it is run again", async () => {
     await using first = onTerminal("up", "--yes");
-    await first.waitFor(/node1: install storm-lab in \S+ {2}[1-9]\d* %\n/);
+    await first.waitFor(/node1\W.*bin\/storm-lab {2}[1-9]\d* %\n/);
     first.type(ctrlC);
-    await first.waitFor(
-      /the operation on node\d was interrupted\nrun the command again; it will resume where it stopped/,
-    );
+    // The message names the host, and the advice follows it.
+    await first.waitFor(/^(?:\^C)?[^✓·%\n]*\bnode\d\b[^✓%\n/]*\n[^✓·%\n]+$/m);
     assert.equal(await first.exit(), 130);
     const begun = must(
       listRemotePrograms().find((path) => existsSync(`${path}.part`)),
@@ -43,25 +45,26 @@ describe("up, while it uploads storm-lab to the hosts", { skip: hostsSkipped }, 
     assert.ok(bytes > 0 && !existsSync(begun), begun);
 
     await using second = onTerminal("up", "--yes");
-    await second.waitFor(/(✓ node\d: install storm-lab in [\s\S]*){3}/);
+    await second.waitFor(/(✓ node\d\W.*bin\/storm-lab[\s\S]*){3}/);
     second.type(ctrlC);
     assert.equal(await second.exit(), 130);
     for (const path of listRemotePrograms()) assert.ok(existsSync(path) && !existsSync(`${path}.part`), path);
 
     rmSync(join(lab.localHome, ".ssh", "id_ed25519"));
     await using given = onTerminal("down", "--yes");
-    await given.waitFor(/password for student@/i);
+    const { source: question } = textPattern(commandTexts.password, { of: /student@[\d.]+/ });
+    await given.waitFor(new RegExp(question));
     given.type(ctrlC);
     assert.equal(await given.exit(), 130);
-    assert.equal(given.raw.match(/password for/gi)?.length, 1, given.raw);
+    assert.equal(given.raw.match(new RegExp(question, "g"))?.length, 1, given.raw);
 
     await using down = onTerminal("down", "--yes");
     for (let host = 1; host <= lab.hosts.length; host++) {
-      await down.waitFor(new RegExp(`(password for student@[\\s\\S]*){${host}}`, "i"));
+      await down.waitFor(new RegExp(`(${question}[\\s\\S]*){${host}}`));
       down.type(`${hostUser.password}\r`);
     }
     assert.equal(await down.exit(), 0);
-    assert.equal(down.raw.match(/password for/gi)?.length, lab.hosts.length, down.raw);
+    assert.equal(down.raw.match(new RegExp(question, "g"))?.length, lab.hosts.length, down.raw);
     for (const path of listRemotePrograms()) assert.equal(existsSync(path), false, path);
   });
 });

@@ -6,7 +6,7 @@ import { after, afterEach, before, beforeEach, describe, it } from "node:test";
 import { openSshHost, type SshHostOptions, setUpKeys } from "../../provision/index.ts";
 import { type ErrorCode, isStormLabError, must } from "../../src/platform/base/index.ts";
 import { createRealRuntime } from "../../src/runtime/index.ts";
-import { startProcess, timeouts, withDeadline } from "../kit/index.ts";
+import { inOrder, startProcess, timeouts, withDeadline } from "../kit/index.ts";
 import { hostsSkipped } from "./hosts-skipped.ts";
 import { hostUser, type SshHostMachine, type SshHosts, startSshHosts } from "./ssh-hosts.ts";
 
@@ -79,11 +79,11 @@ describe("login over SSH", { skip: hostsSkipped }, () => {
   it("reports which keys were refused, and which methods the host accepts", async () => {
     const other = generateOtherKey("ed25519");
     const text = await expectRefusal("SL-HOST-LOGIN", { identityFiles: [other] });
-    assert.ok(text.includes(`the host rejected ${other}; it accepts: publickey, password`), text);
+    assert.match(text, inOrder(`${other};`, "publickey, password"));
     writeFileSync(other, "not a key");
-    assert.match(await expectRefusal("SL-HOST-LOGIN", { identityFiles: [other] }), /not a usable key/);
+    assert.match(await expectRefusal("SL-HOST-LOGIN", { identityFiles: [other] }), inOrder(`${other} (`));
     forgetKeys();
-    assert.match(await expectRefusal("SL-HOST-LOGIN"), /no key or password is available/);
+    assert.match(await expectRefusal("SL-HOST-LOGIN"), /^[^/\n]*publickey, password$/m, "it names no key");
   });
 
   it("asks for a password when no key works, and again when it was wrong", async () => {
@@ -304,8 +304,8 @@ describe("login over SSH", { skip: hostsSkipped }, () => {
       it(`names UserKnownHostsFile ${file}, and works with the advised setting, as under Vagrant`, async () => {
         configure(`UserKnownHostsFile ${file}\n`);
         const text = await expectRefusal("SL-HOST-KEY-UNKNOWN", unasked);
-        assert.ok(text.includes(`remove "UserKnownHostsFile ${file}"`), text);
-        configure(`UserKnownHostsFile ${file}\n${must(/set "(Strict.*?)"/.exec(text)?.[1], text)}\n`);
+        assert.ok(text.includes(`"UserKnownHostsFile ${file}"`), text);
+        configure(`UserKnownHostsFile ${file}\n${must(/"(Strict.*?)"/.exec(text)?.[1], text)}\n`);
         await logInUnasked();
         await logInUnasked();
         assert.equal(readFileSync(knownHosts, "utf8"), "");

@@ -3,12 +3,14 @@
  * and another version of the program takes over. In the end every sentence is acked.
  * STORM_LAB_CUT_SECONDS sets how long the cable is pulled.
  */
+
 import assert from "node:assert/strict";
 import { chmod, mkdir } from "node:fs/promises";
 import { join } from "node:path";
 import { after, before, describe, it } from "node:test";
 import { must } from "../../src/platform/base/index.ts";
 import { createRealRuntime } from "../../src/runtime/index.ts";
+import { listProcessStates, readSteps } from "../e2e/cluster-reports.ts";
 import { repositoryRoot, timeouts, waitForOutput } from "../kit/index.ts";
 import { readAccount } from "../kit/recorded-word-count/account.ts";
 import { Acked } from "../kit/recorded-word-count/acked.ts";
@@ -71,9 +73,9 @@ describe("a word count on SSH hosts with outages", { skip: hostsSkipped }, () =>
   it("loses nothing when a machine is switched off, and on again", async (context) => {
     const summary = await runDuringWordCount("power", 20, async () => {
       await getHost(2).powerOff();
-      assert.match(await run("ps"), /^supervisor1 +node2 +host unreachable /m);
+      assert.match(await listProcessStates(run), /^supervisor1 node2 lost$/m);
       await getHost(2).powerOn();
-      assert.match(await run("up", "--yes"), /✓ node2: start access2 .*zookeeper2/);
+      assert.match(await readSteps(run, "up", "--yes"), /^node2 start access2 .*zookeeper2/m);
     });
     context.diagnostic(summary);
   });
@@ -82,8 +84,7 @@ describe("a word count on SSH hosts with outages", { skip: hostsSkipped }, () =>
     await run("zk", "create", "/mine", "kept");
     const summary = await runDuringWordCount("upgrade", 30, async () => {
       await changePrograms();
-      const text = await run("upgrade", "--yes");
-      assert.match(text, /✓ node3: install storm-lab in /);
+      assert.match(await readSteps(run, "upgrade", "--yes"), /^node3 install /m);
     });
     assert.match(await run("zk", "get", "/mine"), /^kept$/m);
     context.diagnostic(summary);
@@ -92,6 +93,6 @@ describe("a word count on SSH hosts with outages", { skip: hostsSkipped }, () =>
   it("upgrades first the host on which a daemon is stopped", async () => {
     await run("stop", "zookeeper3");
     await changePrograms();
-    assert.match(await run("upgrade", "--yes"), /✓ node3: install storm-lab in .*✓ node1: install storm-lab in /s);
+    assert.match(await run("upgrade", "--yes"), /✓ node3\W.*bin\/storm-lab\n[\s\S]*✓ node1\W.*bin\/storm-lab\n/);
   });
 });

@@ -4,6 +4,7 @@ import { join } from "node:path";
 import { after, before, describe, it } from "node:test";
 import { must } from "../../src/platform/base/index.ts";
 import type { UiPipeline, UiResponses } from "../../src/storm/client/index.ts";
+import { readSteps } from "../e2e/cluster-reports.ts";
 import { shareDownloads } from "../kit/conda.ts";
 import { eventually, timeouts, waitForOutput } from "../kit/index.ts";
 import { hostsHome, preinstallProgram, startKnownHosts, startStormLab, writeClusterFile } from "./control-machine.ts";
@@ -39,7 +40,7 @@ describe("Kafka, Redis and MySQL on hosts", { skip: hostsSkipped }, () => {
   const assertRefused = async (expected: RegExp) => {
     await using up = startStormLab(lab, "up", "--with", "kafka,redis,mysql");
     await up.waitForLine(expected, timeouts.command);
-    assert.match(await run("clusters"), /^no clusters/);
+    assert.equal(await run("clusters", "-o", "json"), "[]\n");
     assert.deepEqual(await readdir(join(getHost(2).disk, hostsHome)), []);
   };
   /** Returns the responses of Kafka, Redis and MySQL on host `to` to requests from host `from`. */
@@ -52,7 +53,9 @@ describe("Kafka, Redis and MySQL on hosts", { skip: hostsSkipped }, () => {
 
   it("reuse the software that is installed on node1, and install what is missing", async () => {
     const listPlanned = async () =>
-      (await run("up", "--with", "kafka,redis,mysql", "--dry-run")).match(/(?<=install )(OpenJDK|Redis|MySQL)/g);
+      (await readSteps(run, "up", "--with", "kafka,redis,mysql", "--dry-run")).match(
+        /(?<=packages )(OpenJDK|Redis|MySQL)/g,
+      );
     await useHosts(4, 2, 3);
     assert.equal(await listPlanned(), null);
     await useHosts(1, 2, 3);
@@ -62,7 +65,7 @@ describe("Kafka, Redis and MySQL on hosts", { skip: hostsSkipped }, () => {
   it("are refused before any change if a port is in use on a node", async () => {
     await using other = getHost(3).startInside("redis-server", ["--bind", "127.0.0.1", "--save", ""]);
     await other.waitForLine(/Ready to accept/, timeouts.process);
-    await assertRefused(/a program is already listening on node3:6379/);
+    await assertRefused(/SL-SERVICE-RUNS .* node3:6379/);
   });
 
   describeServicesContract(() => ({ home: lab.localHome, start: (argv) => startAtHome(lab.localHome, argv) }), {

@@ -3,12 +3,14 @@
  * firewall, and start without host names, SSH keys or storm-lab. The student types on node1; with
  * STORM_LAB_CASES=laptop, on a computer outside the firewalls.
  */
+
 import assert from "node:assert/strict";
 import { appendFile, copyFile, cp, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { after, before, describe, it } from "node:test";
+import { labMessages } from "../../src/cli/index.ts";
 import { must } from "../../src/platform/base/index.ts";
-import { type RunningProcess, startProcess, timeouts } from "../kit/index.ts";
+import { type RunningProcess, startProcess, testLanguage, textPattern, timeouts } from "../kit/index.ts";
 import { program } from "./control-machine.ts";
 import { startAtHome } from "./home-override.ts";
 import { hostsSkipped } from "./hosts-skipped.ts";
@@ -31,7 +33,7 @@ describe("the lab of three machines", { skip: hostsSkipped }, () => {
     const typist = join(shared, "type-password");
     await writeFile(typist, `#!/bin/sh\necho ${hostUser.password}\n`, { mode: 0o755 });
     const askpass = [`SSH_ASKPASS=${typist}`, "SSH_ASKPASS_REQUIRE=force"];
-    const verify = ["lab", "verify", "three-hosts"];
+    const verify = ["lab", "verify", "three-hosts", "--lang", testLanguage];
     if (isOnLaptop) verification = startAtHome(localHome, ["env", ...askpass, program, ...verify]);
     else verification = await startOnNode1([...askpass, "storm-lab", ...verify]);
   });
@@ -55,7 +57,7 @@ describe("the lab of three machines", { skip: hostsSkipped }, () => {
   }
 
   it("guides through the manual setup, from bare machines through their firewalls to a word count", async () => {
-    await verification.waitForLine(/^→ add node1, node2 and node3 /, timeouts.cluster);
+    await verification.waitForLine(/^→ .*node1.*node3.*\/etc\/hosts/, timeouts.cluster);
     const names = lab.hosts.map(({ address, name }) => `${address} ${name}\n`).join("");
     await appendFile(isOnLaptop ? join(lab.localHome, "hosts") : join(getNode1().disk, "..", "etc", "hosts"), names);
     for (const step of ["files", "firewall", "found"])
@@ -65,9 +67,9 @@ describe("the lab of three machines", { skip: hostsSkipped }, () => {
   it("repeats the setup with one up, and recovers from a machine that is switched off and on", async () => {
     const node3 = must(lab.hosts[2], "node3");
     await verification.waitForLine(/^✓ three-hosts up solution: /, timeouts.cluster);
-    await verification.waitForLine(/^→ switch node3 off/, timeouts.cluster);
+    const [off] = await verification.waitForLine(/^→ \D*node3\D*$/, timeouts.cluster);
     await node3.powerOff();
-    await verification.waitForLine(/^→ switch node3 on/, timeouts.cluster);
+    await verification.waitForLine(new RegExp(`^(?!${off}$)→ \\D*node3\\D*$`), timeouts.cluster);
     await node3.powerOn();
     await verification.waitForLine(/^✓ three-hosts back solution: /, timeouts.cluster);
   });
@@ -75,6 +77,6 @@ describe("the lab of three machines", { skip: hostsSkipped }, () => {
   it("has a classmate's cluster repaired, and leaves nothing", async () => {
     await verification.waitForLine(/^✓ three-hosts exercise solution: /, timeouts.cluster);
     await verification.assertExit(0, timeouts.cluster);
-    assert.match(verification.stdout, /^44 stages produced the expected result$/m);
+    assert.match(verification.stdout, textPattern(labMessages.verified, { count: 44 }));
   });
 });

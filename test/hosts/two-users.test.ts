@@ -36,39 +36,36 @@ describe("two accounts on one server", { skip: hostsSkipped }, () => {
     const submit = `submit --name homework --replace ${server.wordCount} --input /etc/passwd`;
     for (const command of [submit, `kill homework ${nimbusOptions}`, "zk create /x", "drpc call exclamation hello"]) {
       const error = await runFailing(`storm-lab ${command}`, exitCodes.access);
-      assert.match(error, /SL-NOT-ALLOWED .* belongs to user "student1"[\s\S]*storm-lab allow user:student2 /);
+      assert.match(error, /SL-NOT-ALLOWED .*\bstudent1\b[\s\S]*storm-lab allow user:student2 /);
     }
     assert.match(await owner.run("storm-lab list"), /^homework +ACTIVE/m);
   });
 
   it("admits the other account on request, but only to a cluster that it names", async () => {
-    await assert.rejects(owner.run("storm-lab allow user:studnet2"), /user "studnet2" does not exist/);
+    await assert.rejects(owner.run("storm-lab allow user:studnet2"), /✗ SL-\S+ .*\bstudnet2\b/);
     assert.ok((await owner.run("storm-lab allow user:student2 --service nimbus")).includes(nimbusOptions));
     assert.match(await guest.run(`storm-lab list ${nimbusOptions}`), /^homework +ACTIVE/m);
-    assert.match(await runFailing("storm-lab kill homework", exitCodes.noCluster), /SL-CLUSTER-OTHER you have no/);
+    assert.match(await runFailing("storm-lab kill homework", exitCodes.noCluster), /SL-CLUSTER-OTHER /);
     assert.match(
       await runFailing("storm-lab zk ls / --server 127.0.0.1:2181", exitCodes.access),
-      /belongs to user "student1"/,
+      /SL-NOT-ALLOWED .*\bstudent1\b/,
     );
     await owner.run("storm-lab allow user:student2 --remove");
     await runFailing(`storm-lab list ${nimbusOptions}`, exitCodes.access);
   });
 
   it("does not report a classmate's cluster as a problem", async () => {
-    assert.doesNotMatch(await guest.run("storm-lab doctor || :"), /in use by/);
+    assert.doesNotMatch(await guest.run("storm-lab doctor || :"), /SL-DOCTOR-PORT/);
   });
 
   it("names the classmate who has taken a stopped cluster's ports, and moves the cluster", async () => {
     await owner.run("storm-lab down --keep-data --accept-state-loss --yes");
     await guest.run("storm-lab up --zookeeper 1 --supervisors 1; storm-lab stop ui");
     await assert.rejects(owner.run("storm-lab open --print"), /SL-CLUSTER-OTHER/);
-    await assert.rejects(owner.run("storm-lab start"), /user "student2" is using port/);
-    assert.equal((await owner.run("storm-lab doctor || :")).match(/in use by user "student2"/g)?.length, 1);
+    await assert.rejects(owner.run("storm-lab start"), /SL-PORT-BUSY .*\bstudent2\b/);
+    assert.equal((await owner.run("storm-lab doctor || :")).match(/SL-DOCTOR-PORT .*\bstudent2\b/g)?.length, 1);
     // Only the UI can start, so that the cluster is partly running.
     await owner.run(".storm-lab/clusters/classroom/start-all.sh || :");
-    assert.match(
-      await owner.run("storm-lab up --yes; storm-lab list"),
-      /will use ports \d+-\d+ instead[\s\S]*^homework/m,
-    );
+    assert.match(await owner.run("storm-lab up --yes; storm-lab list"), /student2.* \d+-\d+[\s\S]*^homework/m);
   });
 });

@@ -10,6 +10,7 @@ import { buildRecordedWordCountJar } from "../interop/word-count-jar.ts";
 import {
   createTemporaryDirectory,
   eventually,
+  isSoak,
   repositoryRoot,
   startProcess,
   timeouts,
@@ -167,11 +168,13 @@ describe("a cluster of the release", { skip: hostsSkipped }, () => {
     await upgradeJavaWorkers(home.path, network.enter);
   });
 
-  it("is upgraded on hosts", async () => {
-    await using lab = await startKnownHosts(useQuickJava({}));
-    const shells = ["node2", "node3"].map((node) => ["./storm-lab", "ssh", node]);
-    await upgradeRelease({ home: lab.localHome, enter: [], dataFolder: hostsHome, shells });
-  });
+  // ssh-outages.test.ts upgrades hosts, and the first case takes over the release's data.
+  if (isSoak)
+    it("is upgraded on hosts", async () => {
+      await using lab = await startKnownHosts(useQuickJava({}));
+      const shells = ["node2", "node3"].map((node) => ["./storm-lab", "ssh", node]);
+      await upgradeRelease({ home: lab.localHome, enter: [], dataFolder: hostsHome, shells });
+    });
 
   it("is usable in containers before and after its upgrade, which takes over the published ports", async () => {
     await using lab = await startContainerLab();

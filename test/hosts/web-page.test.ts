@@ -2,7 +2,7 @@
 import { appendFile } from "node:fs/promises";
 import { join } from "node:path";
 import { after, before, describe, it } from "node:test";
-import { repositoryRoot, timeouts, waitForOutput } from "../kit/index.ts";
+import { isSoak, repositoryRoot, timeouts, waitForOutput } from "../kit/index.ts";
 import { TestBrowser } from "../web/browser.ts";
 import { fillInForms, type Visit, watchSubjectsChange } from "../web/page-journey.ts";
 import { hostsHome, preinstallProgram, startKnownHosts, startStormLab, writeClusterFile } from "./control-machine.ts";
@@ -41,7 +41,9 @@ describe("the page of a cluster on hosts", { skip: hostsSkipped }, () => {
     }
   });
 
-  it("sends what was typed into each form", () => fillInForms(visit));
-
-  it("stays true while its subjects change", () => watchSubjectsChange(visit));
+  // test/web has these on a local cluster.
+  if (isSoak) {
+    it("sends what was typed into each form", () => fillInForms(visit));
+    it("stays true while its subjects change", () => watchSubjectsChange(visit));
+  }
 });

@@ -1,7 +1,7 @@
 /** Recognizes the wizard's questions on a screen by their catalogue keys. */
 import type { Language } from "../../src/platform/i18n/index.ts";
 import { wizardTexts } from "../../src/tui/wizard/index.ts";
-import { inOrder } from "../kit/index.ts";
+import { inOrder, testLanguage } from "../kit/index.ts";
 
 type Question = Extract<keyof typeof wizardTexts, `${string}Ask`>;
 
@@ -15,10 +15,10 @@ export const wizardQuestions = {
   local: [...commonQuestions, "endingAsk"],
 } as const;
 
-export function getQuestionStart(question: Question, language: Language = "en"): string {
+export function getQuestionStart(question: Question, language: Language = testLanguage): string {
   return wizardTexts[question][language].slice(0, startLength).trim();
 }
 
-export function questionPattern(question: Question, language: Language = "en"): RegExp {
+export function questionPattern(question: Question, language: Language = testLanguage): RegExp {
   return inOrder(getQuestionStart(question, language));
 }

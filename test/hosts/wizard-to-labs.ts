@@ -13,6 +13,7 @@ import { commandTexts } from "../../src/cli/index.ts";
 import type { LabLanguage } from "../../src/teaching/lab-engine/index.ts";
 import { dashboardMessages } from "../../src/tui/dashboard/index.ts";
 import { wizardTexts } from "../../src/tui/wizard/index.ts";
+import { countUp, listProcessStates, readStatus } from "../e2e/cluster-reports.ts";
 import { readReadmeExample } from "../e2e/readme-topology.ts";
 import { eventually, inOrder, textPattern, timeouts, waitForOutput } from "../kit/index.ts";
 import type { TestTerminal } from "../tui/terminal.ts";
@@ -57,13 +58,13 @@ export function describeWizardToLabs(target: "ssh" | "containers", language: Lab
         timeouts.job,
       );
       terminal.type(enter);
-      await terminal.waitFor(/▸ 1 {2}Storm in five minutes/);
+      await terminal.waitFor(/▸ 1 {2}\S/);
     });
 
     if (target === "ssh")
       it("stops the forwarding of :open on Ctrl-C, and keeps running", async () => {
         terminal.type(`:open${enter}`);
-        await terminal.waitFor(/┌ output.*Ctrl-C/s);
+        await terminal.waitFor(inOrder("┌ ", textPattern(dashboardMessages.output), "Ctrl-C"));
         terminal.type("\u0003");
         await terminal.waitFor(new RegExp(`open {2}${textPattern(dashboardMessages.interrupted).source}`));
       });
@@ -91,14 +92,15 @@ export function describeWizardToLabs(target: "ssh" | "containers", language: Lab
       assert.equal(await terminal.exit(), 0);
       const folder = join(".storm-lab", "clusters", "classroom");
       await run(join(folder, "stop-all.sh"));
-      const stopped = await run(machine.program, "ps");
-      assert.match(stopped, /nimbus1 +node1 +stopped/);
+      const stormLab = (...args: string[]) => run(machine.program, ...args);
+      const stopped = await listProcessStates(stormLab);
+      assert.match(stopped, /^nimbus1 node1 stopped$/m);
       assert.doesNotMatch(stopped, /running/);
       await run(join(folder, "start-all.sh"));
       // The script waits neither for Kafka nor for the worker of the pipeline lab.
       const isWell = async () => !/^[✗?]/m.test(await run(machine.program, "status")) || undefined;
       if (isJava) await eventually(isWell, timeouts.largeCluster, "the pipeline");
-      assert.match(await run(machine.program, "status", "--exit-code"), /supervisors: 2 of 2/);
+      assert.equal(countUp(await readStatus(stormLab, "--exit-code"), "supervisor"), "2/2");
     });
 
     if (!isJava)

@@ -11,6 +11,7 @@ import { after, before, describe, it } from "node:test";
 import { commandTexts } from "../../src/cli/index.ts";
 import { must } from "../../src/platform/base/index.ts";
 import { wizardTexts } from "../../src/tui/wizard/index.ts";
+import { countUp, readStatus } from "../e2e/cluster-reports.ts";
 import { inOrder, repositoryRoot, startProcess, textPattern, timeouts, waitForOutput } from "../kit/index.ts";
 import { TestTerminal } from "../tui/terminal.ts";
 import { hostsSkipped } from "./hosts-skipped.ts";
@@ -54,7 +55,7 @@ describe("the wizard with hosts over SSH", { skip: hostsSkipped }, () => {
     const password = textPattern(wizardTexts.passwordOf, { of: /root@.*?/ });
     await terminal.waitFor(password);
     terminal.type(`what?${enter}`);
-    await terminal.waitFor(inOrder("the password was rejected", password));
+    await terminal.waitFor(inOrder(textPattern(wizardTexts.passwordWrong), password));
     terminal.type(`${hostUser.password}${enter}`);
     await terminal.waitFor(
       inOrder(
@@ -83,11 +84,11 @@ describe("the wizard with hosts over SSH", { skip: hostsSkipped }, () => {
 
     assert.match(await stormLab("up", "--yes"), textPattern(commandTexts.isUp, { name: "classroom" }));
     // On this machine, the hosts' addresses are defined only in ~/.ssh/config.
-    assert.match(await stormLab("status", "--exit-code"), /supervisors: 2 of 2/);
+    assert.equal(countUp(await readStatus(stormLab, "--exit-code"), "supervisor"), "2/2");
     // Other programs are cut off too, not only the cluster's own.
     const knock = "timeout 3 bash -c '</dev/tcp/node3/2181' 2>/dev/null && echo open || echo cut";
     assert.equal(await stormLab("ssh", "node2", knock), "open\n");
-    assert.match(await stormLab("fault", "partition", "node3"), /firewalls block everything except SSH/);
+    assert.match(await stormLab("fault", "partition", "node3"), textPattern(commandTexts.firewalls));
     assert.equal(await stormLab("ssh", "node2", knock), "cut\n");
     await stormLab("fault", "heal");
     assert.equal(await stormLab("ssh", "node2", knock), "open\n");

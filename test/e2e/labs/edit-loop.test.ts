@@ -1,10 +1,16 @@
 /** Tests the way from a student's save to the lab's verdict. */
+
 import assert from "node:assert/strict";
 import { appendFile, readFile, writeFile } from "node:fs/promises";
 import { it } from "node:test";
 import { exitCodes } from "../../../src/platform/base/index.ts";
-import { eventually, timeouts } from "../../kit/index.ts";
+import { stepMessages } from "../../../src/teaching/lab-engine/index.ts";
+import { eventually, inOrder, textPattern, timeouts } from "../../kit/index.ts";
 import { createClusterHome } from "../cluster-processes.ts";
+
+/** Matches the verdict's line about the student's code. */
+const codeLine = (rest = "") => new RegExp(`^ +${textPattern(stepMessages.code).source} ${rest}`, "m");
+const outdatedLine = codeLine(`.*${textPattern(stepMessages.outdated).source}`);
 
 it("a check judges the student's own run, but only for the same code, arguments and input", async () => {
   await using lab = await createClusterHome();
@@ -51,19 +57,19 @@ it("a check tells of a syntax error, and of older code on the cluster until its 
   const program = `${folder}/topology.ts`;
   const code = await readFile(program, "utf8");
   await writeFile(program, `\nconst = 1;\n${code}`);
-  assert.match(await check(), /code +topology\.ts:2 has a syntax error/);
+  assert.match(await check(), codeLine(" *topology\\.ts:2 "));
   await writeFile(program, code);
   // An inactive topology never passes the step.
   await lab.run(["submit", program, "--inactive"]);
   await writeFile(program, code);
-  assert.doesNotMatch(await check(), /^ +code /m);
+  assert.doesNotMatch(await check(), codeLine());
   await appendFile(program, "// changed\n");
   const outdated = await check();
   const [, hint = ""] =
-    /older version of your code.*^submit +storm-lab (.*?) {3}/ms.exec(outdated) ?? assert.fail(outdated);
+    inOrder(outdatedLine, /^\S+ +storm-lab (submit .*?) {3}/).exec(outdated) ?? assert.fail(outdated);
   await using replace = lab.startIn(folder, [...hint.split(" "), "--inactive"]);
   await replace.assertExit(exitCodes.done, timeouts.command);
-  assert.doesNotMatch(await check(), /^ +code /m);
+  assert.doesNotMatch(await check(), codeLine());
 
   await appendFile(program, "// changed again\n");
   await lab.run(["activate", "groupings"]);
@@ -73,6 +79,6 @@ it("a check tells of a syntax error, and of older code on the cluster until its 
   };
   assert.match(
     await eventually(findPass, timeouts.cluster, "the step to pass"),
-    /done\n +code .*older version of your code/,
+    inOrder(textPattern(stepMessages.met), outdatedLine),
   );
 });

@@ -2,7 +2,18 @@
 import assert from "node:assert/strict";
 import { cp, readFile, writeFile } from "node:fs/promises";
 import { it } from "node:test";
-import { createTemporaryDirectory, repositoryRoot, startStormLab, timeouts, waitForOutput } from "../../kit/index.ts";
+import { must } from "../../../src/platform/base/index.ts";
+import type { Text } from "../../../src/platform/i18n/index.ts";
+import { explainBypassedStream } from "../../../src/teaching/homework/index.ts";
+import { explainHiddenDuplicates } from "../../../src/teaching/topology-check/index.ts";
+import {
+  createTemporaryDirectory,
+  repositoryRoot,
+  startStormLab,
+  textPattern,
+  timeouts,
+  waitForOutput,
+} from "../../kit/index.ts";
 
 /** The join is a combiner over the file's only batch. Neither the state nor a field has the result's name. */
 const inTrident = `import * as trident from "storm-lab/trident";
@@ -34,6 +45,11 @@ const fareFromFile = `if (!isRide) return this.collector.ack(tuple);
 const fare = new RegExp("^fare," + ride + ",(.*)", "m").exec(process.getBuiltinModule("fs").readFileSync("../input/night-1.txt", "utf8"));
 const pair = { ...(fare && { cents: Number(fare[1]) }),`;
 
+/** Matches a row whose mark is withheld for review, with this reason. */
+const reviewFor = (columns: RegExp, reason: Text) =>
+  new RegExp(`,review,,10,${columns.source}.*${textPattern(reason).source}`);
+const unchanged = { own: { messages: 1, changedValues: 0 }, solution: { messages: 1, changedValues: 1 } };
+
 /** Each submission is an edit of the solution. `row` matches its line in grades.csv. */
 const submissions = {
   pairs: { edit: "earnings-bolt.ts", from: "new Map(", to: "(", row: /,passed,10,/ },
@@ -42,20 +58,20 @@ const submissions = {
     edit: "pair-bolt.ts",
     from: "const pair = {",
     to: fareFromFile,
-    row: /,review,,10,2,,,.*Only 29 of 57/,
+    row: /,review,,10,2,,,(?=.*\b29 ).*\b57 /,
   },
   "caps-the-sum": {
     edit: "earnings-bolt.ts",
     from: `if (this.state.get(ride) === undefined) {\n      this.state.put(ride, 1);\n      this.state.put(driver, ${sum});`,
     to: `{ this.state.put(driver, Math.min(${sum}, ${sumFromFile}));`,
-    row: /,review,,10,.*A limit may be hiding duplicates/,
+    row: reviewFor(/.*/, explainHiddenDuplicates({ en: "{difference}", zh: "{difference}" })),
   },
   ones: { edit: "earnings-bolt.ts", from: sum, to: "1", row: /,review,0,/ },
   "reads-the-file": {
     edit: "earnings-bolt.ts",
     from: sum,
     to: sumFromFile,
-    row: /,review,,10,2,,,.*would not change any value/,
+    row: reviewFor(/2,,,/, must(explainBypassedStream([unchanged]), "a reason")),
   },
 };
 
@@ -68,7 +84,7 @@ it("a mark goes to the right values that come from the stream", async () => {
     assert.equal(parts.length, 2);
     await writeFile(path, parts.join(to));
   }
-  const options = { cwd: folder.path, env: { STORM_LAB_HOME: folder.join("home"), STORM_LAB_LANG: "en" } };
+  const options = { cwd: folder.path, env: { STORM_LAB_HOME: folder.join("home") } };
   const args = ["grade", "join", "submissions", "--no-sandbox", "--jobs", "1"];
   await waitForOutput(startStormLab(args, options), timeouts.job);
   const table = await readFile(folder.join("grades/grades.csv"), "utf8");

@@ -1,9 +1,11 @@
 /** Breaks a cluster in containers, and follows only the printed advice, as hosts.test.ts does on hosts. */
+
 import { after, before, it } from "node:test";
+import { problemPattern } from "../../e2e/output-patterns.ts";
 import { timeouts, waitForOutput } from "../../kit/index.ts";
 import type { EngineKind } from "../container-engine.ts";
 import { type ContainerLab, startContainerLab } from "../container-lab.ts";
-import { recover, type Situation, type StartCommand } from "./follow-advice.ts";
+import { onlyProblem, recover, type Situation, type StartCommand, upAdvice } from "./follow-advice.ts";
 import { assertTotals, writeTotalsProject } from "./totals.ts";
 
 const containers = [1, 2, 3].map((number) => `storm-lab-three-node${number}`);
@@ -31,7 +33,7 @@ export function describeContainerRecovery(kind: EngineKind): void {
   const situations: Record<string, Situation> = {
     "the containers are stopped, and unused networks are pruned": {
       cause: stopAndPrune,
-      expected: /^cluster three\n✗ the cluster is stopped\n {2}\S*storm-lab up --cluster three\n$/,
+      expected: onlyProblem(problemPattern("SL-DOCTOR-CLUSTER-STOPPED"), upAdvice),
     },
     // Podman keeps the network of a stopped container.
     ...(kind === "Docker" && {
@@ -43,7 +45,7 @@ export function describeContainerRecovery(kind: EngineKind): void {
       "start is typed after the network was pruned": {
         cause: stopAndPrune,
         firstCommand: ["start"],
-        expected: /its network was removed.*storm-lab up/s,
+        expected: /docker network prune.*storm-lab up/s,
       },
     }),
   };

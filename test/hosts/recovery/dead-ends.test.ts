@@ -25,7 +25,7 @@ describe("the advice leads out of dead ends on hosts", { skip: hostsSkipped }, (
   const writeHosts = (first: string) =>
     write(
       "cluster.yaml",
-      `name: three\ntarget: ssh\nhome: ${hostsHome}\nhosts: [${first}, ${hostUser.name}@node2, ${hostUser.name}@node3:22]\n`,
+      `name: three\ntarget: ssh\nhome: ${hostsHome}\nzookeeper: { servers: 1 }\nhosts: [${first}, ${hostUser.name}@node2, ${hostUser.name}@node3:22]\n`,
     );
   /** Submits a topology that has `workers` workers. */
   const takeSlots = (workers: number) =>
@@ -45,7 +45,7 @@ describe("the advice leads out of dead ends on hosts", { skip: hostsSkipped }, (
   it("when cluster.yaml names two users for one host", async () => {
     await writeHosts(`{ host: ${hostUser.name}@node1, user: other }`);
     const { output } = await runCommand(start, ["up", "--yes"]);
-    assert.match(output, /cluster\.yaml:4 hosts\.0\.user is other, .*; remove one of them/);
+    assert.match(output, /cluster\.yaml:5 hosts\.0\.user .*\bother\b.*student/);
     await writeHosts(`${hostUser.name}@node1`);
     await run("up", "--yes");
     await run("submit", ...program);
@@ -58,7 +58,7 @@ describe("the advice leads out of dead ends on hosts", { skip: hostsSkipped }, (
     await write(".ssh/config", config);
     const { isOk, output } = await runCommand(start, ["up"]);
     assert.ok(!isOk, output);
-    await write(".ssh/config", `${config}  ${must(/set "(.*?)" next to it/.exec(output)?.[1], output)}\n`);
+    await write(".ssh/config", `${config}  ${must(/(StrictHostKeyChecking \w+)/.exec(output)?.[1], output)}\n`);
     await run("up");
     await run("status", "--exit-code");
     await assert.rejects(readFile(join(lab.localHome, ".ssh", "known_hosts")), { code: "ENOENT" });
@@ -67,7 +67,7 @@ describe("the advice leads out of dead ends on hosts", { skip: hostsSkipped }, (
 
   it("when a lab needs the slots of earlier topologies", async () => {
     const firstCommand = ["lab", "start", "6", "--in", "typescript"];
-    const expected = /"earlier" \(2 slots\), "totals" \(2 slots\)/;
+    const expected = /earlier\W+2 \D+totals\W+2 /;
     await recover(start, { cause: () => takeSlots(2), firstCommand, expected });
     await run(...firstCommand);
     await run("submit", ...program);

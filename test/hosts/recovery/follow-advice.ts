@@ -1,7 +1,9 @@
 /** Plays a user who follows only what storm-lab prints, until the cluster works again. */
+
 import assert from "node:assert/strict";
+import { commandTexts } from "../../../src/cli/index.ts";
 import { displayWidth } from "../../../src/platform/i18n/index.ts";
-import { type RunningProcess, timeouts } from "../../kit/index.ts";
+import { type RunningProcess, testLanguage, textPattern, timeouts } from "../../kit/index.ts";
 
 /** Starts storm-lab without a terminal, on the machine where the user types. */
 export type StartCommand = (...args: string[]) => RunningProcess;
@@ -17,11 +19,19 @@ export interface Situation {
   readonly applyByHand?: (advice: string) => Promise<unknown>;
 }
 
+/** Matches a `status` whose only error is `problem`, followed by `advice`. */
+export function onlyProblem(problem: RegExp, advice: RegExp): RegExp {
+  const heading = textPattern(commandTexts.cluster, { name: "three" });
+  return new RegExp(`^${heading.source}\n✗ ${problem.source}.*\n {2}${advice.source}.*\n(?:\n|$)`);
+}
+
+export const upAdvice = /\S*storm-lab up --cluster three/;
+
 const screen = { columns: 80, rows: 24 };
 const status = ["status", "--exit-code"];
 const stepsMax = 6;
 /** A printed command ends with its line, with a backtick, or with the three spaces before an explanation. */
-const printedCommand = /(?:^ {2}|[:：] *| {2}|\b[Rr]un (?=`))\S*storm-lab ([a-z][^`;；，。]*?)(?:`| {3}|$)/m;
+const printedCommand = /(?:^ {2}|[:：] *| {2}|(?=`))\S*storm-lab ([a-z][^`;；，。]*?)(?:`| {3}|$)/m;
 
 export async function runCommand(start: StartCommand, args: readonly string[]) {
   await using command = start(...args);
@@ -40,9 +50,9 @@ export async function recover(start: StartCommand, situation: Situation): Promis
   assert.ok(!first.isOk, first.output);
   assert.match(first.output, expected);
   assertFitsScreen(first.output);
-  const chinese = await runCommand(start, ["--lang", "zh", ...firstCommand]);
-  assert.match(chinese.output, /\p{Script=Han}/u);
-  assertFitsScreen(chinese.output);
+  const other = await runCommand(start, ["--lang", testLanguage === "zh" ? "en" : "zh", ...firstCommand]);
+  assert.match((testLanguage === "zh" ? first : other).output, /\p{Script=Han}/u);
+  assertFitsScreen(other.output);
   const followed: string[] = [];
   for (let output: string | null = first.output; output !== null;) {
     const advice = findAdvice(output);

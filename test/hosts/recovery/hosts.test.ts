@@ -2,21 +2,34 @@
  * Breaks a cluster on three hosts in everyday ways, and follows only the printed advice. Each case must end with the
  * right totals from a Java topology. The cases share one cluster, as the lessons of a term do.
  */
+
 import assert from "node:assert/strict";
 import { globSync } from "node:fs";
 import { chmod, glob, readFile, rm, symlink, writeFile } from "node:fs/promises";
 import { userInfo } from "node:os";
 import { join } from "node:path";
 import { after, before, describe, it } from "node:test";
-import { eventually, readTextOrEmpty, timeouts, waitForOutput } from "../../kit/index.ts";
+import type { ProcessRow } from "../../../provision/index.ts";
+import { commandTexts } from "../../../src/cli/index.ts";
+import { readSteps } from "../../e2e/cluster-reports.ts";
+import { problemPattern } from "../../e2e/output-patterns.ts";
+import { eventually, inOrder, readTextOrEmpty, textPattern, timeouts, waitForOutput } from "../../kit/index.ts";
 import { hostsHome, preinstallProgram, startNamedHosts, startStormLab } from "../control-machine.ts";
 import { hostsSkipped } from "../hosts-skipped.ts";
 import { useQuickJava } from "../quick-java.ts";
-import { recover, runCommand, type Situation, type StartCommand } from "./follow-advice.ts";
+import { onlyProblem, recover, runCommand, type Situation, type StartCommand, upAdvice } from "./follow-advice.ts";
 import { Machines } from "./machines.ts";
 import { assertTotals, writeTotalsProject } from "./totals.ts";
 
 const all = ["node1", "node2", "node3"];
+
+/** Matches the problem of hosts files on the machines that `files` matches. */
+const hostsFileProblem = (files: RegExp, details: RegExp) => problemPattern("SL-DOCTOR-HOSTS-FILE", { files, details });
+/** Matches the start of the output, up to the hosts file of one node, which has the wrong address for that node. */
+const ownAddressProblem = (node: string) =>
+  new RegExp(
+    `✗ SL-DOCTOR-HOSTS-FILE ${hostsFileProblem(new RegExp(`\\D*${node}\\D*?`), new RegExp(`${node} \\D+[\\d.]+\\D+[\\d.]+`)).source}`,
+  );
 
 describe("following the advice repairs a cluster on hosts", { skip: hostsSkipped }, () => {
   let machines: Machines;
@@ -42,38 +55,47 @@ describe("following the advice repairs a cluster on hosts", { skip: hostsSkipped
     await rm(join(machines.getClusterFolder(node), node, "storm-local/supervisor/stormdist"), { recursive: true });
   }
 
-  const listWorkers = async (): Promise<string[]> => (await run("ps")).match(/^worker .* running .*$/gm) ?? [];
+  const listWorkers = async (): Promise<string[]> => {
+    const rows: ProcessRow[] = JSON.parse(await run("ps", "-o", "json"));
+    return rows.flatMap(({ id, role, state, pid }) => (role === "worker" && state === "running" ? `${id} ${pid}` : []));
+  };
   const getZooKeeperData = () => join(machines.getClusterFolder("node2"), "zk-data/8002/data/version-2");
 
   const situations: Record<string, Situation> = {
     "all machines were rebooted": {
       cause: () => machines.reboot(all),
-      expected: /^cluster three\n✗ the cluster is stopped\n {2}\S*storm-lab up --cluster three\n$/,
+      expected: onlyProblem(problemPattern("SL-DOCTOR-CLUSTER-STOPPED"), upAdvice),
     },
     "a host is powered off": {
       cause: () => machines.get("node3").powerOff(),
-      expected: /^cluster three\n✗ cannot reach node3 at [\d.]+: no response .*\n {2}Power on or resume node3\..*\n\n/,
+      expected: onlyProblem(
+        problemPattern("SL-DOCTOR-HOST-DOWN", { hosts: /node3\D+[\d.]+\W?/, reason: /.*\WE[A-Z]+/ }),
+        /.*node3.*ip address/,
+      ),
       applyByHand: () => machines.get("node3").powerOn(),
     },
     "a host is suspended": {
       cause: async () => machines.signalAll("node2", "STOP"),
-      expected: /^cluster three\n✗ cannot reach node2 at [\d.]+: .* SSH is not responding\n {2}Resume node2 .*\n\n/,
+      expected: onlyProblem(
+        problemPattern("SL-DOCTOR-HOST-DOWN", { hosts: /node2\D+[\d.]+\W?/, reason: /.*SSH/ }),
+        /(?!.*ip address).*node2/,
+      ),
       applyByHand: async () => machines.signalAll("node2", "CONT"),
     },
     "one host's own hosts file has its old address": {
       cause: () =>
         machines.reboot(["node2"], () => machines.keepHostsFiles(["node2"], machines.get("node2").changeAddress)),
       firstCommand: ["up"],
-      expected:
-        /^✗ SL-DOCTOR-HOSTS-FILE \/etc\/hosts on node2 must be corrected: node2 points to [\d.]+, but its address is/,
+      expected: new RegExp(`^${ownAddressProblem("node2").source}`),
       applyByHand: (advice) => machines.applyHostsAdvice(advice),
     },
     "only the laptop's hosts file is stale": {
       cause: () =>
         machines.reboot(["node3"], () => machines.keepHostsFiles(["laptop"], machines.get("node3").changeAddress)),
       firstCommand: ["doctor"],
-      expected:
-        /^✗ SL-DOCTOR-HOSTS-FILE \/etc\/hosts on this machine must be corrected: node3 points to .*(\n {2}.*){3}\n[^✗]*$/,
+      expected: new RegExp(
+        `^✗ SL-DOCTOR-HOSTS-FILE ${hostsFileProblem(/\D+?/, /node3 .*/).source}(\n {2}.*){3}\n[^✗]*$`,
+      ),
       applyByHand: (advice) => machines.applyHostsAdvice(advice),
     },
     "two hosts have swapped addresses": {
@@ -82,13 +104,12 @@ describe("following the advice repairs a cluster on hosts", { skip: hostsSkipped
           machines.keepHostsFiles(["laptop", ...all], () => machines.get("node2").swapAddress(machines.get("node3"))),
         ),
       firstCommand: ["up"],
-      expected:
-        /on this machine, node1, node2 and node3 must be corrected: node2 and node3 have swapped addresses(?!.*ssh-keygen)/s,
-      applyByHand: (advice) => machines.applyHostsAdvice(advice),
+      expected: hostsFileProblem(/\D+node1\W+node2\D+node3\D*?/, /node2\D+node3 \D+\n(?![\s\S]*ssh-keygen)/),
+      applyByHand: (advice) => machines.applyHostsAdvice(advice, { alsoLaptop: true }),
     },
     "a host was reverted to a snapshot from before the installation": {
       cause: () => machines.reboot(["node3"], () => rm(machines.getClusterFolder("node3"), { recursive: true })),
-      expected: /^cluster three\n✗ the node's files are missing on node3\n {2}\S*storm-lab up --cluster three\n\n/,
+      expected: onlyProblem(problemPattern("SL-DOCTOR-FILES-MISSING", { nodes: "node3" }), upAdvice),
     },
     "node1 is reverted to a snapshot from before the last submit": {
       cause: async () => {
@@ -100,7 +121,7 @@ describe("following the advice repairs a cluster on hosts", { skip: hostsSkipped
         await deleteTopologyCopies("node3");
       },
       firstCommand: ["up", "--yes"],
-      expected: /SL-DOCTOR-CODE-LOST .* totals/,
+      expected: /SL-DOCTOR-CODE-LOST .*\btotals/,
     },
     "nimbus has lost a library jar that a supervisor must download": {
       cause: async () => {
@@ -113,16 +134,15 @@ describe("following the advice repairs a cluster on hosts", { skip: hostsSkipped
           /could not download .* blob .* does not exist/.exec(await run("get-errors", "totals"))?.[0];
         await eventually(findError, timeouts.cluster, "the supervisor's report");
       },
-      expected: /✗ nimbus is missing 1 blob that topology "totals" needs .* dep-/,
+      expected: problemPattern("SL-DOCTOR-BLOB-LOST", { count: 1, topology: "totals", key: /dep-\S+/ }),
     },
     "the cluster's folder is deleted on a running host": {
       cause: () => rm(machines.getClusterFolder("node2"), { recursive: true, maxRetries: 5 }),
-      expected:
-        /^cluster three\n✗ the cluster's files on node2 were deleted.*\n {2}\S*storm-lab up --cluster three\n\n/,
+      expected: onlyProblem(problemPattern("SL-DOCTOR-FILES-DELETED", { nodes: "node2" }), upAdvice),
     },
     "storm-lab's whole folder is deleted on a running host": {
       cause: () => rm(join(machines.get("node3").disk, hostsHome), { recursive: true, maxRetries: 5 }),
-      expected: /✗ the cluster's files on node3 were deleted.*\n.*storm-lab up/,
+      expected: inOrder(problemPattern("SL-DOCTOR-FILES-DELETED", { nodes: "node3" }), "storm-lab up"),
     },
     "a daemon exits during up, because it cannot read its data": {
       cause: async () => {
@@ -130,7 +150,7 @@ describe("following the advice repairs a cluster on hosts", { skip: hostsSkipped
         await chmod(getZooKeeperData(), 0o000);
       },
       firstCommand: ["up"],
-      expected: /✗ SL-DAEMON-ENDED zookeeper2 exited during startup: .*version-2/,
+      expected: /✗ SL-DAEMON-ENDED zookeeper2 .*version-2/,
       applyByHand: () => chmod(getZooKeeperData(), 0o700),
     },
   };
@@ -149,14 +169,17 @@ describe("following the advice repairs a cluster on hosts", { skip: hostsSkipped
     const { isOk, output } = await runCommand(start, ["submit", ...program, "--replace"]);
     await writeFile(source, valid);
     assert.ok(!isOk, output);
-    assert.match(output, /Totals\.java:\d+: .* no field "words"/);
+    assert.match(output, /Totals\.java:\d+\W.*\bwords\b/);
     assert.deepEqual(await listWorkers(), workers);
     await assertTotals(start);
   });
 
   it("when the workers are restarted, restart names them once they are running", async () => {
     const before = await listWorkers();
-    assert.match(await run("restart", "workers"), /^restarted worker \S+, worker \S+$/m);
+    assert.match(
+      await run("restart", "workers"),
+      textPattern(commandTexts.restarted, { ids: /worker node\d:\d+\W+worker node\d:\d+/ }),
+    );
     const added = (await listWorkers()).filter((line) => !before.includes(line));
     assert.equal(added.length, 2);
     await assertTotals(start);
@@ -171,12 +194,13 @@ describe("following the advice repairs a cluster on hosts", { skip: hostsSkipped
     await recover(startInside, {
       cause: () => machines.reboot(all, () => machines.keepHostsFiles(all, changeAll)),
       firstCommand: ["up"],
-      expected: /\/etc\/hosts on node1 must be corrected: node1 points to [\d.]+, but its address is/,
+      expected: ownAddressProblem("node1"),
       applyByHand: async (advice) => {
         await machines.applyHostsAdvice(advice);
         // The student looks the addresses up on the machines, and corrects only the file that the advice names.
         const lines = ["node2", "node3"].map((name) => `${machines.get(name).address} ${name}`);
-        if (/cannot reach node2 .* node3 .*`ip address`/s.test(advice)) await machines.editHostsFile("node1", lines);
+        if (inOrder(problemPattern("SL-DOCTOR-HOST-DOWN", { hosts: /node2.*node3.*?/ }), "`ip address`").test(advice))
+          await machines.editHostsFile("node1", lines);
       },
     });
     await assertTotals(startInside);
@@ -191,7 +215,7 @@ describe("following the advice repairs a cluster on hosts", { skip: hostsSkipped
         .join("\n");
     assert.match(listCommands(), /worker\.Worker/);
     for (const { disk } of hosts) await rm(join(disk, hostsHome), { recursive: true, maxRetries: 5 });
-    assert.match(await run("down", "--yes"), /✓ node2: stop zookeeper2 .*its files were deleted/);
+    assert.match(await readSteps(run, "down", "--yes"), /^node2 stop zookeeper2 deleted$/m);
     assert.doesNotMatch(listCommands(), /clusters\/three/);
   });
 });

@@ -1,10 +1,13 @@
 /** What happens to three virtual machines in a term, and the edits with which their user repairs them. */
+
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { chown, copyFile, readFile, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { must, quoteShellArg } from "../../../src/platform/base/index.ts";
+import { problemPattern } from "../../e2e/output-patterns.ts";
+import { testLanguage } from "../../kit/index.ts";
 import { hostsHome, type NamedHosts } from "../control-machine.ts";
 import { startAtHome } from "../home-override.ts";
 import { hostUser, type SshHostMachine } from "../ssh-hosts.ts";
@@ -51,7 +54,7 @@ export class Machines {
       startAtHome(this.lab.localHome, [
         ...login,
         `${hostUser.name}@${this.get("node1").address}`,
-        [`${hostsHome}/bin/storm-lab`, ...args].map(quoteShellArg).join(" "),
+        ["env", `STORM_LAB_LANG=${testLanguage}`, `${hostsHome}/bin/storm-lab`, ...args].map(quoteShellArg).join(" "),
       ]);
   }
 
@@ -90,13 +93,14 @@ export class Machines {
     await writeFile(file, `${[...kept, ...lines].join("\n")}\n`);
   }
 
-  /** Applies the edit that `advice` describes, if any. */
-  async applyHostsAdvice(advice: string): Promise<void> {
-    const machines = /On (.+?), edit \/etc\/hosts/.exec(advice)?.[1];
-    if (machines === undefined) return;
-    const lines = [...advice.matchAll(/"([\d.]+ node\d)"/g)].map(([, line = ""]) => line);
+  /** Applies the edit that `advice` describes, if any. The advice names the nodes, and otherwise means the laptop. */
+  async applyHostsAdvice(advice: string, { alsoLaptop = false } = {}): Promise<void> {
+    const files = problemPattern("SL-DOCTOR-HOSTS-FILE", { files: /(.+?)/ }).exec(advice)?.[1];
+    if (files === undefined) return;
+    const nodes = files.match(/node\d/g) ?? [];
+    const lines = [...advice.matchAll(/["“]([\d.]+ node\d)["”]/g)].map(([, line = ""]) => line);
     assert.ok(lines.length > 0, advice);
-    for (const [machine] of machines.replace("this machine", "laptop").matchAll(/laptop|node\d/g))
+    for (const machine of alsoLaptop || nodes.length === 0 ? ["laptop", ...nodes] : nodes)
       await this.editHostsFile(machine, lines);
   }
 

@@ -6,6 +6,7 @@ import { join } from "node:path";
 import type { ProcessRow } from "../../../provision/index.ts";
 import { must } from "../../../src/platform/base/index.ts";
 import { createRealRuntime, pause } from "../../../src/runtime/index.ts";
+import { problemPattern } from "../../e2e/output-patterns.ts";
 import { eventually, timeouts, waitForOutput } from "../../kit/index.ts";
 import { hostsHome, type NamedHosts, startStormLab } from "../control-machine.ts";
 import { startAtHome } from "../home-override.ts";
@@ -130,10 +131,10 @@ export class Outages implements AsyncDisposable {
     // Measure the free space on each attempt, because the daemons keep freeing blocks by removing files.
     const freeBytes = `$(df -B1 --output=avail ${hostsHome} | tail -1)`;
     const fill = `fallocate -l $((${freeBytes} * 9 / 10)) $(mktemp ${filler}.XXXX); cat /dev/zero >>${filler}`;
-    const expected = hasSupervisor ? `✗ the supervisor on ${name} is not offering any slots: the disk is full` : "✗";
+    const expected = hasSupervisor ? problemPattern("SL-DOCTOR-NO-SLOTS", { host: name }) : /✗/;
     const isReported = async () => {
       await this.#runSsh(name, `{ ${fill}; } 2>/dev/null; :`);
-      return (await this.run("status")).includes(expected) || undefined;
+      return expected.test(await this.run("status")) || undefined;
     };
     await eventually(isReported, timeouts.cluster, `status to report the full disk of ${name}`);
     await this.#runSsh(name, `rm ${filler}*`);

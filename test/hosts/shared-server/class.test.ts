@@ -8,13 +8,15 @@ import { after, before, describe, it } from "node:test";
 import { must } from "../../../src/platform/base/index.ts";
 import { assertEveryStageHolds } from "../../e2e/verified-lab.ts";
 import { buildWordCountJar } from "../../interop/word-count-jar.ts";
-import { eventually, timeouts } from "../../kit/index.ts";
+import { eventually, isSoak, timeouts } from "../../kit/index.ts";
 import { exportAsTeacher } from "../course-commands.ts";
 import { hostsSkipped } from "../hosts-skipped.ts";
 import { assertPortsArePrivate, listListeners } from "./private-ports.ts";
 import { type Account, installForClass, type SharedServer, startSharedServer } from "./server.ts";
 
 const studentCount = Number(process.env.STORM_LAB_STUDENTS ?? 2);
+/** Other files verify the labs, so only a soak repeats them for a whole class. */
+const hasLabs = isSoak || process.env.STORM_LAB_STUDENTS !== undefined;
 /** How many students go on to the labs with their own ZooKeeper, Kafka and Redis. */
 const advancedCount = 4;
 
@@ -51,7 +53,9 @@ describe(`${studentCount} students on a shared server`, { skip: hostsSkipped }, 
     });
   });
 
-  it("each finish lab 2", () => forEach(server.students, (student, index) => finishLab(student, index, "word-count")));
+  if (hasLabs)
+    it("each finish lab 2", () =>
+      forEach(server.students, (student, index) => finishLab(student, index, "word-count")));
 
   it("each see only the words of their own file", () =>
     forEach(server.students, async ({ name, run }) => {
@@ -67,8 +71,9 @@ describe(`${studentCount} students on a shared server`, { skip: hostsSkipped }, 
     [7, "zookeeper"],
     [16, "pipeline"],
   ] as const)
-    it(`up to ${advancedCount} of them finish lab ${number}`, () =>
-      forEach(server.students.slice(0, advancedCount), (student, index) => finishLab(student, index, id)));
+    if (hasLabs)
+      it(`up to ${advancedCount} of them finish lab ${number}`, () =>
+        forEach(server.students.slice(0, advancedCount), (student, index) => finishLab(student, index, id)));
 
   it("cannot use any port of a classmate's full cluster", async (test) => {
     const owner = must(server.students[0], "the first student");

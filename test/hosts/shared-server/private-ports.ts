@@ -38,7 +38,7 @@ export async function assertPortsArePrivate(server: SharedServer, owner: Account
   const responses = JSON.parse(output) as (string | null)[];
   for (const [index, target] of targets.entries()) {
     const response = responses[index] ?? "(the connection stayed open)";
-    const refusal = getPort(target) === kafkaPort ? kafkaDenial : `belongs to user "${owner.name}"`;
+    const refusal = getPort(target) === kafkaPort ? kafkaDenial : `"${owner.name}"`;
     assert.ok(response === "" || response.includes(refusal), `${target}: ${response}`);
   }
   const areLogged = async () => {

@@ -3,7 +3,14 @@ import { execFileSync } from "node:child_process";
 import { appendFile, cp } from "node:fs/promises";
 import { join } from "node:path";
 import { must } from "../../../src/platform/base/index.ts";
-import { type RunningProcess, repositoryRoot, startProcess, timeouts, waitForOutput } from "../../kit/index.ts";
+import {
+  type RunningProcess,
+  repositoryRoot,
+  startProcess,
+  testLanguage,
+  timeouts,
+  waitForOutput,
+} from "../../kit/index.ts";
 import { startKnownHosts } from "../control-machine.ts";
 import type { SshHostMachine, SshHosts } from "../ssh-hosts.ts";
 
@@ -59,7 +66,7 @@ function createAccount({ hosts: [host], localHome }: SshHosts, name: string, uid
   const start = (script: string) =>
     startProcess("ssh", [...login, "bash -les"], {
       // The braces make the shell read the whole script first, so that no command can consume a part of it.
-      input: `{ export PATH=/opt/storm-lab:$PATH LANG=en_US.UTF-8; ${script}\n} </dev/null\n`,
+      input: `{ export PATH=/opt/storm-lab:$PATH LANG=en_US.UTF-8 STORM_LAB_LANG=${testLanguage}; ${script}\n} </dev/null\n`,
     });
   return { name, uid, home, start, run: (script) => waitForOutput(start(script), timeouts.test) };
 }
