@@ -4,7 +4,7 @@
  */
 
 import { pluralize, quoteShellArg } from "../../src/platform/base/index.ts";
-import type { Catalogue, Text } from "../../src/platform/i18n/index.ts";
+import type { Text } from "../../src/platform/i18n/index.ts";
 import { allServices, serviceTitles } from "../../src/services/index.ts";
 import { type DesiredFile, formatSoftwareTitle } from "../../src/software/index.ts";
 import { type ClusterLayout, type Daemon, listAllDaemons } from "../cluster/layout.ts";

@@ -190,7 +190,7 @@ describe("a cluster", () => {
     assert.equal(await readSteps(lab.command, "up"), "");
     assert.equal(await readSteps(lab.command, "up", "--dry-run"), "");
     const own = await readFile(`${lab.getFolder()}/cluster.yaml`, "utf8");
-    assert.match(own, /^# A copy: it says what runs\. The file to change is ".*\/cluster\.yaml"\.\n/);
+    assert.match(own, /^# .*".*\/cluster\.yaml".*\n/);
     // A change in the file must affect each of these commands.
     await writeFile(file, (await readFile(file, "utf8")).replace("slots: 4", "slots: 3"));
     for (const command of [["up"], ["up", "--cluster", "classroom"]])

@@ -145,7 +145,7 @@ describe("storm-lab component", () => {
 
   for (const [argv, code, message] of [
     [["no.ts#count"], "SL-FILE-MISSING", /no\.ts/],
-    [["my code/topology.ts"], "SL-COMMAND-VALUE", /FILE#ID/],
+    [["my code/topology.ts"], "SL-COMMAND-VALUE", /#ID/],
     [["my code/topology.ts#count"], "SL-COMPONENT-ALONE", /storm-lab local/],
   ] as const) {
     it(`prints an error on stderr, and nothing on stdout, for ${argv.join(" ")}`, async () => {

@@ -86,7 +86,7 @@ describe("the doctor's checks of configuration files", () => {
     assert.match(
       await fix(zooKeeper.config, 0),
       inOrder(
-        textPattern(doctorMessages["copy-file"], { from: /\S*zoo_sample\.cfg/, to: /\S*zoo\.cfg/ }),
+        textPattern(doctorMessages["copy-file"], { from: /\S*zoo_sample\.cfg/, path: /\S*zoo\.cfg/ }),
         textPattern(doctorMessages.done),
       ),
     );

@@ -69,7 +69,7 @@ it("a cluster stops when only its topology is running, and up brings the topolog
   await page.body?.cancel();
 
   const isStopped = async () =>
-    textPattern(commandTexts.isStopped).test(readTextOrEmpty(`${folder}/node1/logs/idle-stop.log`));
+    textPattern(commandTexts.isStopped).test(await lab.log("node1/logs/idle-stop.log").catch(() => ""));
   await eventually(async () => (await isStopped()) || undefined, timeouts.cluster, "the idle stop");
   assert.deepEqual(
     (await lab.listProcesses()).filter(({ pid }) => pid !== null),

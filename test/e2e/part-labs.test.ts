@@ -2,8 +2,7 @@ import assert from "node:assert/strict";
 import { existsSync } from "node:fs";
 import { readFile, writeFile } from "node:fs/promises";
 import { describe, it } from "node:test";
-import { stepMessages } from "../../src/teaching/lab-engine/index.ts";
-import { repositoryRoot, textPattern, timeouts } from "../kit/index.ts";
+import { repositoryRoot, testLanguage, timeouts } from "../kit/index.ts";
 import { createClusterHome } from "./cluster-processes.ts";
 
 describe("a lab in which the student implements a part of Storm", () => {
@@ -25,32 +24,23 @@ describe("a lab in which the student implements a part of Storm", () => {
     const [, command = ""] = /storm-lab (simulate .*)/.exec(drawn) ?? [];
     assert.match(await lab.run(command.split(" ")), /init s1, xor 23\n +ledger = \{ s1: \{ xor: 23, spout: 1 \} \}/);
 
+    /** Returns the promise that the code breaks, followed by what the check says about it. */
     const checkWithLines = async (...lines: string[]) => {
       await writeFile(`${folder}/acker.js`, lines.join("\n"));
-      return (await check()).replaceAll(/\s+/g, " ");
+      const { broken, seen } = JSON.parse(await check("-o", "json"));
+      return `${broken} ${seen[testLanguage]}`;
     };
     const head = "export function acker(ledger, message) {";
-    assert.match(await checkWithLines(head, "", "for (;;);", "}"), /acker\.js\D+3\b(?!.*Error)/);
-    assert.match(
-      await checkWithLines(head, "console.log(message.kind);", "message.no.such;", "}"),
-      /\Winit .*acker\.js\D+3\b\D*TypeError/,
-    );
-    assert.match(
-      await checkWithLines(head, "if (", "}"),
-      new RegExp(`${textPattern(stepMessages.seen).source} ?acker\\.js:3 `),
-    );
+    assert.match(await checkWithLines(head, "", "for (;;);", "}"), /^hangs .*acker\.js\D+3\b/);
+    const thrown = await checkWithLines(head, "console.log(message.kind);", "message.no.such;", "}");
+    assert.match(thrown, /^throws .*acker\.js\D+3\b\D*TypeError/);
+    assert.match(await check(), /[:：] ?init$/m, "the drawing has what the code printed");
+    assert.match(await checkWithLines(head, "if (", "}"), /^loads acker\.js:3 /);
     assert.equal(existsSync(`${folder}/failing-run.svg`), false);
     await lab.run(command.split(" "), 2);
-    assert.match(
-      await checkWithLines(
-        head,
-        "if ((acker.calls = (acker.calls ?? 0) + 1) > 50) throw new Error();",
-        "ledger.clear();",
-        "}",
-      ),
-      /different result the second time/,
-    );
-    assert.match(await checkWithLines("const seen = [];", head, "}"), / seen ?\Wacker\.js:1\W/);
-    assert.match(await checkWithLines(head, "globalThis.seen ??= [];", "}"), / globalThis\.seen /);
+    const counting = "if ((acker.calls = (acker.calls ?? 0) + 1) > 50) throw new Error();";
+    assert.match(await checkWithLines(head, counting, "ledger.clear();", "}"), /^repeats /);
+    assert.match(await checkWithLines("const seen = [];", head, "}"), /^apart .* seen ?\Wacker\.js:1\W/);
+    assert.match(await checkWithLines(head, "globalThis.seen ??= [];", "}"), /^apart .* globalThis\.seen /);
   });
 });

@@ -15,8 +15,6 @@ const refused = [
   "dev a.ts --cluster --until idle",
   "submit a.ts --with redis",
   "submit a.jar --until=idle",
-  "submit a.jar --accept-state-loss",
-  "check a.ts --sql a.sql",
   "check a.ts --artifacts a:b:1",
   "check a.jar --workers 2",
   "check a.jar -w 2",

@@ -29,7 +29,7 @@ it("measures a planted duplicate, a slow bolt and its latency", async () => {
   );
   for (const { latency } of loads) assert.ok("percentilesMs" in latency && Number(latency.percentilesMs[50]) >= 20);
   assert.match(await readFile(project.join("report/experiments.csv"), "utf8"), /^accuracy,1,store,.*,0\.5,%/m);
-  assert.match(await readFile(project.join("report/experiments.html"), "utf8"), /&lt;b&gt;\d+&lt;\/b&gt;/);
+  assert.match(await readFile(project.join("report/experiments.html"), "utf8"), /&#60;b&#62;\d+&#60;\/b&#62;/);
 });
 
 it("refuses a project's options for a lab", async () => {

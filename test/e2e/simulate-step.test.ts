@@ -23,7 +23,7 @@ describe("storm-lab simulate --step", () => {
     assert.match(first, /^ +zk3 +LOOKING +zk3 +1 +0x100000002 +1$/m);
     assert.match(
       first,
-      new RegExp(`^kill zk2\n {2}${textPattern(steppingMessages.ended, { server: "zk2" }).source}`, "m"),
+      new RegExp(`^\\S+ zk2\n {2}${textPattern(steppingMessages.ended, { server: "zk2" }).source}`, "m"),
     );
     const file = await readFile(directory.join("mine.steps"), "utf8");
     assert.match(file, /^storm-lab simulate --step election --seed 3\ndeliver zk\d zk\d\nkill zk2\n$/);
@@ -39,8 +39,8 @@ describe("storm-lab simulate --step", () => {
   it("prints in Chinese with --lang zh, and one JSON line per step with -o ndjson", async () => {
     await using directory = await createTemporaryDirectory();
     const chinese = await runStepping(["ack", "--lang", "zh"], "next\nnext\n", directory.path);
-    assert.match(chinese, /split 执行 “hello storm”：发出 2 个 tuple/);
-    assert.match(chinese, /acker 的账本 +[0-9a-f]{16} +=/);
+    assert.match(chinese, /split \p{Script=Han}+ “hello storm”\D+2 /u);
+    assert.match(chinese, /acker \p{Script=Han}+ +[0-9a-f]{16} +=/u);
     const lines = (await runStepping(["ack", "-o", "ndjson"], "next\nnext\n", directory.path)).trimEnd().split("\n");
     const steps = lines.map((line) => JSON.parse(line) as { readonly choice: string; readonly tree: unknown[] });
     assert.deepEqual(

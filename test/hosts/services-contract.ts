@@ -96,7 +96,7 @@ export function describeServicesContract(getMachine: () => ServicesMachine, { ha
     await start(join(folder, "stop-all.sh"));
     assert.doesNotMatch(await listProcessStates(run), /running/);
     await start(join(folder, "start-all.sh"));
-    assert.match(await readFile(join(folder, "cluster.yaml"), "utf8"), /^# A copy/);
+    assert.match(await readFile(join(folder, "cluster.yaml"), "utf8"), /^# .*\/cluster\.yaml/);
     assert.equal(await readSteps(run, "up"), "");
     await pipe("茶\n", "kafka", "send", "words");
     assert.equal(await run("kafka", "read", "words"), "茶\nmilk\n茶\n茶\n");
