@@ -1,7 +1,7 @@
 /** The texts of the steps of a migration. */
 import { type Catalogue, fillText, type Text, type ValueArgs } from "../../src/platform/i18n/index.ts";
 
-const texts = {
+export const migrationTexts = {
   summary: { en: 'migrate cluster "{name}" to {engine}', zh: "将集群“{name}”迁移到 {engine}" },
   goOnSummary: {
     en: 'resume migrating cluster "{name}" to {engine}',
@@ -48,9 +48,9 @@ const texts = {
 } as const satisfies Catalogue;
 
 /** Returns a text in both languages, for steps. */
-export function getMigrateText<Key extends keyof typeof texts>(
+export function getMigrateText<Key extends keyof typeof migrationTexts>(
   key: Key,
-  ...values: ValueArgs<(typeof texts)[Key]>
+  ...values: ValueArgs<(typeof migrationTexts)[Key]>
 ): Text {
-  return fillText(texts[key], ...values);
+  return fillText(migrationTexts[key], ...values);
 }

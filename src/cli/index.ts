@@ -1,11 +1,20 @@
 /** The entry point for scripts and tests. No other module imports this one. */
 export type { CommandSpec, OptionSpec, Terminal } from "./command.ts";
 export { commandTable } from "./command-table.ts";
+export { accessTexts } from "./commands/cluster/access-texts.ts";
 export { doctorMessages } from "./commands/cluster/doctor/doctor-texts.ts";
+export { daemonTexts } from "./commands/shared/daemon-texts.ts";
+export { runServiceTexts } from "./commands/shared/run-services.ts";
 export { commandTexts } from "./commands/shared/texts.ts";
 export { labMessages } from "./commands/students/lab/texts.ts";
 export { classMessages } from "./commands/teachers/class/texts.ts";
+export { gradeMessages } from "./commands/teachers/grade-run.ts";
 export { checkMessages } from "./commands/topology/check/texts.ts";
 export { devTexts } from "./commands/topology/dev/texts.ts";
+export { programServiceTexts } from "./commands/topology/local/program-services.ts";
+export { waitingTexts } from "./commands/topology/local/waiting.ts";
+export { flowTexts } from "./commands/topology/submit/submit-output.ts";
+export { submitServiceTexts } from "./commands/topology/submit/submit-services.ts";
 export { globalOptionSpecs } from "./global-options.ts";
+export { closeWindowText } from "./keep-window-open.ts";
 export { parseCommandLine } from "./program.ts";

@@ -32,7 +32,7 @@ export { listJarClasses } from "./jar-classes.ts";
 export { type JavaSource, jarFailedError, noJavaOnNodesError, submissionBrokenError } from "./jar-errors.ts";
 export { launchJvm, prepareRunFolder, type RunFolder } from "./launch.ts";
 export { checkNeeds, listSqlFiles } from "./needs/check-needs.ts";
-export { type Connection, describeAgentLine, parseConnection } from "./needs/connections.ts";
+export { type Connection, describeAgentLine, failureReasons, parseConnection } from "./needs/connections.ts";
 export type { Needs } from "./needs/find-needs.ts";
 export { hasServers, listMappingOptions, type Mapping } from "./needs/mapping.ts";
 export { openProgram, type Program } from "./program/open-program.ts";

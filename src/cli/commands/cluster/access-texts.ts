@@ -5,7 +5,7 @@ import { findSshLogin } from "../../../runtime/index.ts";
 import { createAdviceTranslator } from "../../advice.ts";
 import type { CommandContext } from "../../command.ts";
 
-const texts = {
+export const accessTexts = {
   title: { en: 'Allowed to connect to cluster "{name}":', zh: "允许连接集群“{name}”的来源：" },
   ownAccount: { en: "your account on this machine", zh: "你在本机的账号" },
   ownAccountOn: { en: "your account on {hosts}", zh: "你在 {hosts} 上的账号" },
@@ -86,7 +86,7 @@ const texts = {
 } as const satisfies Catalogue;
 
 export function getAccessTranslator({ globals }: CommandContext) {
-  return createAdviceTranslator(texts, globals.language);
+  return createAdviceTranslator(accessTexts, globals.language);
 }
 
 /** Returns the line that follows the UI's address in an SSH login. It is empty elsewhere, and without a UI. */

@@ -24,7 +24,7 @@ import { printBuildEvent } from "./java-output.ts";
 import type { ServiceRequest } from "./service-options.ts";
 import { warn } from "./texts.ts";
 
-const texts = {
+export const runServiceTexts = {
   starting: {
     en: "Starting {title} at {address}. It stops when this command exits, and its data is not kept.",
     zh: "正在 {address} 启动 {title}。该服务会在此命令退出时停止，数据不会保留。",
@@ -62,7 +62,7 @@ export async function startRunServices(
   await scope.start(async () => {
     const onEvent = (event: ServiceEvent) => printServiceEvent(context, event);
     const avoided = await listClusterStores(runtime, services);
-    const t = createTranslator(texts, context.globals.language);
+    const t = createTranslator(runServiceTexts, context.globals.language);
     for (const { service, cluster } of avoided)
       context.stderr.write(`${t("avoided", { title: serviceTitles[service], cluster })}\n`);
     await startServices({ runtime, labHome: getLabHome(), onEvent, avoided }, scope, services, context.interrupted);
@@ -83,7 +83,7 @@ export async function stageDatabases(
   databases: readonly string[],
 ): Promise<StagedSql> {
   const staged = await stageSql(client, files, databases);
-  const t = createTranslator(texts, context.globals.language);
+  const t = createTranslator(runServiceTexts, context.globals.language);
   const commit = async () => {
     await staged.commit();
     for (const file of files) {
@@ -123,7 +123,7 @@ export function formatReload(paths: readonly string[]): string {
 }
 
 function printServiceEvent(context: CommandContext, event: ServiceEvent): void {
-  const t = createTranslator(texts, context.globals.language);
+  const t = createTranslator(runServiceTexts, context.globals.language);
   if (event.type === "serviceEnded") warn(context, escapeControls(t("ended", event)));
   else if (event.type === "serviceStarting" || event.type === "serviceFound") {
     const values = { title: serviceTitles[event.service], address: `${serviceHost}:${event.port}` };

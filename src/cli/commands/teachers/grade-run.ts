@@ -35,7 +35,7 @@ import type { gradeCommand } from "./grade.ts";
 /** The default memory limit of a Java submission. */
 const jobMb = 4096;
 
-const messages = {
+export const gradeMessages = {
   start: { en: "{all|submission}, {inputs} hidden {noun}.", zh: "共 {all} 份作业，{inputs} 份隐藏输入。" },
   known: { en: " {known} already graded in an earlier run.", zh: "其中 {known} 份沿用上次的成绩。" },
   solution: { en: "running the reference solution on {input}", zh: "正在用 {input} 运行参考答案" },
@@ -71,7 +71,7 @@ name in each file name.`,
 export async function runGrade(context: CommandContext, input: CommandInput<typeof gradeCommand>): Promise<void> {
   const { args, options } = input;
   const { language } = context.globals;
-  const t = createAdviceTranslator(messages, language);
+  const t = createAdviceTranslator(gradeMessages, language);
   const runtime = context.openRuntime({ name: "grade", level: "warn" });
   const { timeout: timeoutSecs, memory: memoryMb, sandbox, to } = options;
   let shownMinutes = 0;
@@ -139,7 +139,7 @@ function printGrades(
   { homework, grades, keptTable }: GradeResult,
   { to, sandbox }: CommandInput<typeof gradeCommand>["options"],
 ): void {
-  const t = createAdviceTranslator(messages, context.globals.language);
+  const t = createAdviceTranslator(gradeMessages, context.globals.language);
   const causes = groupByCause(grades);
   const causeLines = causes.map(
     ({ cause, students }) =>

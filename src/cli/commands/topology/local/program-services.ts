@@ -15,7 +15,7 @@ import { formatLocalCommand } from "./local-command.ts";
 import type { LocalArgs } from "./run-local.ts";
 import type { Screen } from "./screen.ts";
 
-const texts = {
+export const programServiceTexts = {
   uses: { en: "The program uses {titles}.", zh: "程序用到了 {titles}。" },
   offer: {
     en: "Start {titles} on this machine for this run? Answer no if the program uses its own server.",
@@ -57,7 +57,7 @@ export class ProgramServices implements AsyncDisposable {
 
   async provide({ runtime, screen, needs, folder, onBusy }: ProvisionJob): Promise<Mapping> {
     const { language } = screen.t;
-    const t = createTranslator(texts, language);
+    const t = createTranslator(programServiceTexts, language);
     let { request } = this.#args;
     const unnamed = needs.servers.filter(isService).filter((each) => !request.services.includes(each));
     const stores = await listClusterStores(runtime, unnamed);

@@ -5,7 +5,7 @@ import type { StayEvent } from "../../../../storm/java/local/index.ts";
 import { getShellCommand } from "../../../shell.ts";
 import type { Screen } from "./screen.ts";
 
-const texts = {
+export const waitingTexts = {
   waits: {
     en: "The topology is ready and waiting for records from {topics}. Press Ctrl-C to stop.",
     zh: "topology 已就绪，正在等待 {topics} 中的记录。按 Ctrl-C 停止。",
@@ -30,7 +30,7 @@ const texts = {
  * Prints why the run is still waiting. `isKafkaHere` is true if `storm-lab kafka send` reaches the topology's broker.
  */
 export function printStayEvent(screen: Screen, event: StayEvent, isKafkaHere: boolean): void {
-  const t = createTranslator(texts, screen.t.language);
+  const t = createTranslator(waitingTexts, screen.t.language);
   if (event.type === "held") {
     screen.printNote(t("held"));
     return;

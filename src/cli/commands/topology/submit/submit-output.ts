@@ -17,7 +17,7 @@ import { printStateEvent } from "./submit-state.ts";
 
 const uploadBarColumns = 30;
 
-const flowTexts = {
+export const flowTexts = {
   awaitsTuples: {
     en: 'waiting for Storm to report the first tuples of topology "{name}"; this can take a minute',
     zh: "正在等待 Storm 上报 topology“{name}”的第一批 tuple，可能需要一分钟",

@@ -36,7 +36,7 @@ import { createProvisionContext } from "../../cluster/provision-context.ts";
 import { type ClientContext, findClusterByFile } from "../../shared/storm-conf.ts";
 import { getCommandTranslator, warn } from "../../shared/texts.ts";
 
-const texts = {
+export const submitServiceTexts = {
   add: {
     en: "To add the missing services to the cluster, run `{command}`, then submit again with --replace.",
     zh: "如需为集群添加缺少的服务，请运行 `{command}`，再加上 --replace 重新提交。",
@@ -97,7 +97,7 @@ export async function provideForJava(
   const servers = listKnownServers(layout);
   const { checkNeeds } = await import("../../../../java/index.ts");
   const { language } = context.globals;
-  const t = createTranslator(texts, language);
+  const t = createTranslator(submitServiceTexts, language);
   const print = (line: string) => context.stderr.write(`${escapeControls(line)}\n`);
   const formatTitles = (services: readonly Service[]) => services.map((each) => serviceTitles[each]).join(", ");
   // Files on other machines cannot be checked.
