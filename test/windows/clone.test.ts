@@ -6,7 +6,8 @@ import { cpSync, readdirSync, realpathSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { after, before, describe, it } from "node:test";
 import { nodeKinds } from "../../scripts/test/plan.ts";
-import { timeouts, waitForOutput } from "../kit/index.ts";
+import { resultsTexts } from "../../src/storm/results/index.ts";
+import { textPattern, timeouts, waitForOutput } from "../kit/index.ts";
 import { startWindows, type Windows, windowsNode, windowsSkipped } from "./windows.ts";
 
 /** The Runtime's contract, and the files that branch on the system. */
@@ -39,7 +40,10 @@ describe("a clone on Windows", { skip: windowsSkipped }, () => {
   it("builds itself, and counts the words of a file from Notepad on a cluster", async () => {
     writeFileSync(join(windows.drive, "text.txt"), "a b a\r\nb a\r\n");
     const args = ["quickstart", "--yes", "src\\examples\\word-count\\topology.ts", "--input", "D:\\text.txt"];
-    assert.match(await runScript(["bin/storm-lab.mjs", ...args]), /counts: 5 total, 2 distinct/);
+    assert.match(
+      await runScript(["bin/storm-lab.mjs", ...args]),
+      textPattern(resultsTexts.inAll, { name: "counts", total: 5, count: 2 }),
+    );
     assert.ok(readdirSync(join(windows.drive, "storm-lab/node_modules/.bin")).includes("storm-lab.cmd"));
     assert.deepEqual(await windows.listLeftovers(), []);
   });

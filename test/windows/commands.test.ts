@@ -6,8 +6,11 @@ import { appendFile, mkdir, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { after, before, describe, it } from "node:test";
 import { unzipSync } from "fflate";
+import { daemonTexts } from "../../src/cli/index.ts";
+import { resultsTexts } from "../../src/storm/results/index.ts";
+import { countUp, listProcessStates, readStatus } from "../e2e/cluster-reports.ts";
 import { getQuestionStart } from "../hosts/wizard-questions.ts";
-import { eventually, findFreeBlock, findFreePort, timeouts } from "../kit/index.ts";
+import { eventually, findFreeBlock, findFreePort, inOrder, testLanguage, textPattern, timeouts } from "../kit/index.ts";
 import {
   interrupt,
   startWindows,
@@ -38,20 +41,22 @@ describe("the commands on Windows", { skip: windowsSkipped }, () => {
 function testInstallation(): void {
   it("uses the system's language", async () => {
     const argv = ["cmd", "/c", "set LANG=& set STORM_LAB_LANG=&", ...stormLabCommand, "clusters"];
-    assert.match(await windows.run(argv), /未找到集群/);
+    assert.match(await windows.run(argv), /\p{Script=Han}/u);
   });
 
   it("puts a command on the PATH that cmd finds, and removes it", async () => {
     assert.match(await windows.stormLab("path", "add"), /Roaming\/npm\/storm-lab\.cmd/);
     assert.match(await windows.run(["cmd", "/c", "storm-lab", "version"]), /win32 x64/);
-    assert.match(await windows.stormLab("path", "remove"), /^✓ removed/);
+    const { files } = JSON.parse(await windows.stormLab("path", "remove", "-o", "json"));
+    assert.match(String(files), /Roaming\/npm\/storm-lab\.cmd/);
+    assert.equal(existsSync(join(windows.home, "AppData/Roaming/npm/storm-lab.cmd")), false);
   });
 
   it("looks for the named pipe of a container engine, and names Docker Desktop", async () => {
     await writeFile(join(windows.drive, "containers.yaml"), "target: containers\n");
     await using up = windows.start([...stormLabCommand, "up", "--file", "D:\\containers.yaml"]);
     await up.assertExit(3, timeouts.command);
-    assert.match(up.stdout, /^✗ SL-CONTAINER-ENGINE .+pipe\/docker_engine.+\n.+\n.+start Docker Desktop/);
+    assert.match(up.stdout, /^✗ SL-CONTAINER-ENGINE .+pipe\/docker_engine.+\n.+\n.+Docker Desktop/);
   });
 
   it("reports that everything works here, without the user's name", async () => {
@@ -69,10 +74,11 @@ function testWithoutCluster(): void {
   it("dev runs a topology again after a save", async () => {
     await windows.stormLab("new", "typescript", "words");
     await using dev = windows.openTerminal("dev", "words\\topology.ts");
-    await dev.waitFor(/\d total/);
+    const totals = textPattern(resultsTexts.inAll, { total: /[\d,]+/ });
+    await dev.waitFor(totals);
     await appendFile(join(windows.home, "words/topology.ts"), 'console.log("the second version");\n');
     await eventually(
-      () => /the second version[\s\S]*\d total/.test(dev.raw) || undefined,
+      () => inOrder("the second version", totals).test(dev.raw) || undefined,
       timeouts.command,
       "the second run",
     );
@@ -104,7 +110,7 @@ function testWithoutCluster(): void {
       const lines = ["tickTime=2000", `dataDir=${dataDir}`, `clientPort=${port}`, "admin.enableServer=false", ""];
       await writeFile(join(windows.drive, "zoo.cfg"), lines.join("\r\n"));
       await using server = windows.openTerminal("zookeeper", "--config", "D:\\zoo.cfg");
-      await server.waitFor(/serving clients/);
+      await server.waitFor(textPattern(daemonTexts.serves, { port }));
       if (dataDir.includes("\\")) await zk("create", "/greeting", "你好");
       assert.match(await zk("get", "/greeting"), /^你好$/m);
       await interrupt(server);
@@ -120,7 +126,7 @@ function testWithoutCluster(): void {
     await windows.run([...stormLabCommand, ...args], { env: { STORM_LAB_PIN: "246810" } });
     await windows.stormLab("lab", "start", "simulated", "--manual");
     assert.match(await windows.stormLab("class", "board", "-o", "json"), /"name": ?"韩梅梅"/);
-    assert.match(await windows.stormLab("class", "leave"), /Receipt \w{8}/);
+    assert.match(await windows.stormLab("class", "leave"), / \w{8}\W+simulated\b/);
     await interrupt(serve);
   });
 }
@@ -129,20 +135,22 @@ function testWithCluster(): void {
   it("init asks its questions, and names the .cmd file that starts the cluster", async () => {
     await using wizard = windows.openTerminal("init", "--ports", String(await findFreeBlock()));
     for (const question of ["targetAsk", "nameAsk", "sizesAsk", "paceAsk", "extrasAsk"] as const) {
-      await waitForPrintedText(wizard, getQuestionStart(question));
+      await waitForPrintedText(wizard, getQuestionStart(question, testLanguage));
       wizard.type(enter);
     }
-    await waitForPrintedText(wizard, getQuestionStart("endingAsk"));
+    await waitForPrintedText(wizard, getQuestionStart("endingAsk", testLanguage));
     wizard.type(down + enter);
     assert.equal(await wizard.exit(), 0);
-    assert.match(wizard.text, /or +.*classroom\/start-all\.cmd/);
+    assert.match(wizard.text, /classroom\/start-all\.cmd/);
     await windows.stormLab("up", "--yes", "--cluster", "classroom");
   });
 
   it("DRPC answers, and status, logs, the page and the dashboard show its topology", async () => {
     await windows.stormLab("submit", "D:\\storm-lab\\labs\\drpc\\solution\\exclamation.ts", "exclaim");
     assert.match(await windows.stormLab("drpc", "call", "exclamation", "你好"), /^你好!$/m);
-    assert.match(await windows.stormLab("status"), /3 of 3 up[\s\S]*exclaim +ACTIVE/);
+    const status = await readStatus(windows.stormLab);
+    assert.equal(countUp(status, "zookeeper"), "3/3");
+    assert.partialDeepStrictEqual(status.topologies, [{ name: "exclaim", status: "ACTIVE" }]);
     assert.match(await windows.stormLab("logs", "nimbus", "--grep", "Activating"), /Activating exclaim/);
     // Take the first line, because Wine passes the URL to this machine's xdg-open, which prints more.
     const [url = ""] = (await windows.stormLab("open")).split("\n");
@@ -175,7 +183,7 @@ function testWithCluster(): void {
     const [, identity] = (await readFile(join(run, "ui1.pid.identity"), "utf8")).split(" ");
     await writeFile(join(run, "drpc1.pid"), `${pid}\n`);
     await writeFile(join(run, "drpc1.pid.identity"), `${pid} ${identity}`);
-    assert.match(await windows.stormLab("ps"), /^drpc1 +node1 +stopped/m);
+    assert.match(await listProcessStates(windows.stormLab), /^drpc1 node1 stopped$/m);
     await windows.stormLab("down", "--yes");
     assert.match(await windows.run(["tasklist"]), new RegExp(`^node\\.exe +${pid} `, "m"));
     await windows.run(["taskkill", "/F", "/PID", pid]);

@@ -4,8 +4,9 @@ import assert from "node:assert/strict";
 import { copyFileSync, globSync, rmSync, statSync, truncateSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { after, before, describe, it } from "node:test";
+import { closeWindowText } from "../../src/cli/index.ts";
 import { getQuestionStart } from "../hosts/wizard-questions.ts";
-import { repositoryRoot, timeouts } from "../kit/index.ts";
+import { repositoryRoot, testLanguage, timeouts } from "../kit/index.ts";
 import { startWindows, type Windows, waitForPrintedText, windowsSkipped } from "./windows.ts";
 
 const built = join(repositoryRoot, "dist", "storm-lab.exe");
@@ -46,10 +47,10 @@ describe("storm-lab.exe", { skip: windowsSkipped }, () => {
   // A program that Wine starts in a terminal is alone in its console, as after a double click.
   it("opens the wizard or the dashboard on a double click, and keeps an error on the screen", async () => {
     await using wizard = windows.openTerminal();
-    await waitForPrintedText(wizard, getQuestionStart("targetAsk"));
+    await waitForPrintedText(wizard, getQuestionStart("targetAsk", testLanguage));
     // Ctrl-D, because Wine does not deliver Ctrl-C to a program that reads single keys.
     wizard.type("\u0004");
-    await waitForPrintedText(wizard, "Press Enter to close");
+    await waitForPrintedText(wizard, closeWindowText[testLanguage]);
     wizard.type("\r");
     await wizard.exit();
 
@@ -61,7 +62,7 @@ describe("storm-lab.exe", { skip: windowsSkipped }, () => {
 
     writeFileSync(join(windows.home, ".storm-lab/clusters/classroom/cluster.yaml"), "target: nowhere\n");
     await using failed = windows.openTerminal();
-    await waitForPrintedText(failed, "Press Enter to close");
+    await waitForPrintedText(failed, closeWindowText[testLanguage]);
     assert.match(failed.text, /SL-/);
     failed.type("\r");
     assert.notEqual(await failed.exit(), 0);

@@ -4,6 +4,7 @@ import assert from "node:assert/strict";
 import { copyFileSync, existsSync } from "node:fs";
 import { join } from "node:path";
 import { after, before, describe, it } from "node:test";
+import { waitForCounts } from "../e2e/cluster-reports.ts";
 import { eventually, repositoryRoot, timeouts, withDeadline } from "../kit/index.ts";
 import { startWindows, type Windows, windowsSkipped } from "./windows.ts";
 
@@ -24,8 +25,7 @@ describe("storm-lab on Windows", { skip: windowsSkipped }, () => {
     await windows.stormLab("up", "--yes", "--ports", "free");
     await windows.stormLab("new", "typescript", "words");
     await windows.stormLab("submit", ".\\words\\topology.ts");
-    const hasResults = async () => /^counts: \d+ total/m.test(await windows.stormLab("results", "words")) || undefined;
-    await eventually(hasResults, timeouts.cluster, "the counts");
+    await waitForCounts(windows.stormLab, "words");
   });
 
   it("pauses and resumes a daemon", async () => {

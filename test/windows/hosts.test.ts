@@ -16,7 +16,7 @@ import { exportAsTeacher } from "../hosts/course-commands.ts";
 import { readLab } from "../hosts/dashboard-student.ts";
 import { hostUser, type SshHosts } from "../hosts/ssh-hosts.ts";
 import { getQuestionStart, wizardQuestions } from "../hosts/wizard-questions.ts";
-import { eventually, inOrder, textPattern, timeouts } from "../kit/index.ts";
+import { eventually, inOrder, isSoak, repositoryRoot, testLanguage, textPattern, timeouts } from "../kit/index.ts";
 import { saveSolution } from "../tui/student-edits.ts";
 import { startWindows, type Windows, waitForPrintedText, windowsSkipped } from "./windows.ts";
 
@@ -47,16 +47,19 @@ describe("a laptop with Windows, and three old hosts", { skip: windowsSkipped },
     execFileSync("python3", ["-c", extract, file], { cwd });
     let output = "";
     for (const command of commands) output += await windows.run(["cmd", "/c", ...command.split(" ")], { cwd });
-    assert.match(output, /\d+ of \d+ MB.*JDK: .*课程.storm-lab\.exe" init.*Added storm-lab to your PATH/s);
+    assert.match(
+      output,
+      inOrder(/\d+\D{1,4}\d+ MB/, /JDK\W/, /课程.storm-lab\.exe" init/, /PATH.*storm-lab path remove/),
+    );
   });
 
   it("installs the hosts with the wizard", async () => {
     await using wizard = windows.openTerminal("init");
-    await waitForPrintedText(wizard, getQuestionStart("targetAsk"));
+    await waitForPrintedText(wizard, getQuestionStart("targetAsk", testLanguage));
     wizard.type(down + enter);
     const hosts = machines.hosts.map(({ address }) => `${hostUser.name}@${address}`).join();
     for (const question of wizardQuestions.ssh) {
-      await waitForPrintedText(wizard, getQuestionStart(question));
+      await waitForPrintedText(wizard, getQuestionStart(question, testLanguage));
       wizard.type((question === "hostsAsk" ? hosts : "") + enter);
     }
     await wizard.waitFor(
@@ -67,7 +70,14 @@ describe("a laptop with Windows, and three old hosts", { skip: windowsSkipped },
     assert.equal(await wizard.exit(), 0);
   });
 
-  it("does lab 6 in Java, until the cluster answers a call", () => doLab("drpc", "answer"));
+  // workers.test.ts submits Java from Windows, and test/hosts does the labs on hosts.
+  if (isSoak) it("does lab 6 in Java, until the cluster answers a call", () => doLab("drpc", "answer"));
+  else
+    it("submits a topology, and calls it through SSH", async () => {
+      cpSync(join(repositoryRoot, "labs/drpc/solution/exclamation.ts"), join(windows.home, "exclamation.ts"));
+      await windows.stormLab("submit", "exclamation.ts", "exclamation-drpc", "1");
+      assert.match(await windows.stormLab("drpc", "call", "exclamation", "你好"), /^你好!$/m);
+    });
 
   it("leaves nothing on the hosts or running on the laptop after down", async () => {
     assert.match(await windows.stormLab("logs", "nimbus", "--grep", "Activating"), /Activating exclamation-drpc/);

@@ -1,10 +1,14 @@
 /** Tests the labs whose commands differ on Windows. */
+
 import assert from "node:assert/strict";
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { after, before, describe, it } from "node:test";
+import { commandTexts } from "../../src/cli/index.ts";
+import { fillText } from "../../src/platform/i18n/index.ts";
 import { parseLabText, selectLabText } from "../../src/teaching/lab-engine/index.ts";
-import { repositoryRoot, timeouts } from "../kit/index.ts";
+import { dashboardMessages } from "../../src/tui/dashboard/index.ts";
+import { isSoak, repositoryRoot, testLanguage, timeouts } from "../kit/index.ts";
 import { startWindows, stormLabCommand, type Windows, waitForPrintedText, windowsSkipped } from "./windows.ts";
 
 describe("the labs on Windows", { skip: windowsSkipped }, () => {
@@ -14,7 +18,8 @@ describe("the labs on Windows", { skip: windowsSkipped }, () => {
   });
   after(() => windows?.[Symbol.asyncDispose]());
 
-  for (const lab of ["zeromq", "simulated", "python"])
+  // workers.test.ts runs Python on Windows, and the simulation is the same on every system.
+  for (const lab of isSoak ? ["zeromq", "simulated", "python"] : ["zeromq"])
     it(`verifies lab ${lab}`, async () => {
       await windows.stormLab("lab", "verify", lab);
       assert.deepEqual(await windows.listLeftovers(), []);
@@ -36,11 +41,17 @@ describe("the labs on Windows", { skip: windowsSkipped }, () => {
   it("opens Notepad from the dashboard, and runs a command meanwhile", async () => {
     await windows.stormLab("up", "--yes", "--ports", "free", "--zookeeper", "1", "--supervisors", "1");
     await using dashboard = windows.openTerminal("dashboard");
-    await waitForPrintedText(dashboard, "overview");
+    await waitForPrintedText(dashboard, dashboardMessages.overview[testLanguage]);
     dashboard.type("7:lab start acker\re");
-    await waitForPrintedText(dashboard, "acker.ts is open in notepad");
+    await waitForPrintedText(
+      dashboard,
+      fillText(dashboardMessages.inEditor, { file: "acker.ts", editor: "notepad" })[testLanguage],
+    );
     dashboard.type(":results none --watch\r");
-    await waitForPrintedText(dashboard, 'Topology "none" is not running');
+    await waitForPrintedText(
+      dashboard,
+      fillText(commandTexts.resultsAwaited, { name: "none" })[testLanguage].slice(0, 24),
+    );
     dashboard.type("q");
     assert.equal(await dashboard.exit(), 0);
     await windows.stormLab("down", "--yes");
@@ -49,6 +60,6 @@ describe("the labs on Windows", { skip: windowsSkipped }, () => {
   it("refuses lab three-hosts, and suggests WSL 2", async () => {
     await using started = windows.start([...stormLabCommand, "lab", "start", "three-hosts"]);
     await started.assertExit(3, timeouts.command);
-    assert.match(started.stdout, /lab \d+ does not work on Windows\n.*\n.*WSL 2/);
+    assert.match(started.stdout, /SL-LAB-\S+ .*\d+ .*Windows.*\n.*\n.*WSL 2/);
   });
 });

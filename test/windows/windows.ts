@@ -27,6 +27,7 @@ import {
   type RunningProcess,
   repositoryRoot,
   startProcess,
+  testLanguage,
   timeoutFactor,
   timeouts,
   waitForOutput,
@@ -105,7 +106,7 @@ export async function startWindows({
   }
   const env = {
     ...{ PATH: process.env.PATH ?? "", USER: windowsUser, LOCPATH: join(wine, "locales"), LANG: "zh_CN.UTF-8" },
-    ...{ WINEPREFIX: prefix, WINEDEBUG: "-all", WINEDLLOVERRIDES: "mscoree,mshtml=", STORM_LAB_LANG: "en" },
+    ...{ WINEPREFIX: prefix, WINEDEBUG: "-all", WINEDLLOVERRIDES: "mscoree,mshtml=", STORM_LAB_LANG: testLanguage },
     ...(hasJava ? await addJava(drive, home, path) : {}),
     JAVA_TOOL_OPTIONS: `${ipv4Only} ${quickStart}`,
     WINEPATH: path.join(";"),

@@ -2,35 +2,59 @@
 import { relative } from "node:path";
 import { must } from "../../../src/platform/base/index.ts";
 import type { LabLanguage } from "../../../src/teaching/lab-engine/index.ts";
-import { repositoryRoot } from "../../kit/index.ts";
+import { isSoak, repositoryRoot } from "../../kit/index.ts";
 
 type LabIds = Partial<Record<LabLanguage, readonly string[]>>;
 
-/** The keys are paths below test/, without `.test.ts`. Each file should take at most about five minutes. */
-export const verifications: Readonly<Record<string, LabIds>> = {
-  "e2e/labs/verify-first-labs": { typescript: ["five-minutes", "word-count", "drpc", "daemons"] },
+interface Verification {
+  readonly id: string;
+  readonly language: string;
+}
+
+/**
+ * `test:all` verifies each lab once. Our first users write Java, so the labs that they begin with are verified in Java,
+ * and the others in TypeScript. The keys are paths below test/, without `.test.ts`.
+ */
+const inEveryRun: Readonly<Record<string, LabIds>> = {
+  "e2e/labs/verify-first-labs": { typescript: ["daemons"] },
   "e2e/labs/verify-topologies": { typescript: ["groupings", "parallelism", "python"] },
   "e2e/labs/verify-guarantees": { typescript: ["acking", "exactly-once"] },
   "e2e/labs/verify-parts": { typescript: ["scheduler", "skew", "sink"] },
   "e2e/labs/verify-without-cluster": { typescript: ["zookeeper", "zeromq", "simulated", "acker", "election", "lock"] },
   "e2e/labs/verify-graded": { typescript: ["ledger", "trending", "join"] },
   "interop/labs/verify-first-labs": { java: ["five-minutes", "word-count", "drpc"] },
-  "interop/labs/verify-topologies": { java: ["groupings", "parallelism", "python"] },
-  "interop/labs/verify-guarantees": { java: ["acking", "exactly-once"] },
-  "interop/labs/verify-zookeeper": { java: ["zookeeper", "lock"] },
-  "interop/labs/verify-ledger": { java: ["ledger"] },
-  "interop/labs/verify-trending": { java: ["trending"] },
-  "interop/labs/verify-join": { java: ["join"] },
-  "interop/services/pipeline-lab": { typescript: ["pipeline"], java: ["pipeline"] },
-  "interop/services/access-log-lab": { java: ["access-log"], typescript: ["access-log"] },
+  "interop/services/pipeline-lab": { typescript: ["pipeline"] },
+  "interop/services/access-log-lab": { typescript: ["access-log"] },
   // This lab changes machines, so its file runs the command itself.
   "hosts/three-hosts-lab": { typescript: ["three-hosts"] },
 };
 
-/** Returns the row of the test file with this absolute path. */
-export function listVerifications(file: string): { readonly id: string; readonly language: string }[] {
+/** The soak adds each lab's other language. Each file should take at most about five minutes. */
+const inSoak: Readonly<Record<string, LabIds>> = {
+  "e2e/labs/verify-first-labs": { typescript: ["five-minutes", "word-count", "drpc"] },
+  "interop/labs/verify-topologies-soak": { java: ["groupings", "parallelism", "python"] },
+  "interop/labs/verify-guarantees-soak": { java: ["acking", "exactly-once"] },
+  "interop/labs/verify-zookeeper-soak": { java: ["zookeeper", "lock"] },
+  "interop/labs/verify-ledger-soak": { java: ["ledger"] },
+  "interop/labs/verify-trending-soak": { java: ["trending"] },
+  "interop/labs/verify-join-soak": { java: ["join"] },
+  "interop/services/pipeline-lab": { java: ["pipeline"] },
+  "interop/services/access-log-lab": { java: ["access-log"] },
+};
+
+/** The absolute paths of the test files in the table. */
+export const verificationFiles = Object.keys({ ...inEveryRun, ...inSoak }).map(
+  (name) => `${repositoryRoot}/test/${name}.test.ts`,
+);
+
+/** Returns the labs of the test file with this absolute path. A file of the soak has its labs whenever it runs. */
+export function listVerifications(
+  file: string,
+  includesSoak = isSoak || file.endsWith("-soak.test.ts"),
+): Verification[] {
   const name = relative(`${repositoryRoot}/test`, file).replaceAll("\\", "/").replace(".test.ts", "");
-  return Object.entries(must(verifications[name], `the labs of ${name}`)).flatMap(([language, ids]) =>
-    ids.map((id) => ({ id, language })),
-  );
+  must(inEveryRun[name] ?? inSoak[name], `the labs of ${name}`);
+  return [...(includesSoak ? [inSoak] : []), inEveryRun]
+    .flatMap((table) => Object.entries(table[name] ?? {}))
+    .flatMap(([language, ids]) => ids.map((id) => ({ id, language })));
 }

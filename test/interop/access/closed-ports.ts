@@ -1,6 +1,8 @@
 /** Shared checks for clusters on hosts and in containers: every listening socket rejects unauthorized clients. */
+
 import assert from "node:assert/strict";
 import { join } from "node:path";
+import { problemPattern } from "../../e2e/output-patterns.ts";
 import { eventually, type RunningProcess, repositoryRoot, timeouts, waitForOutput } from "../../kit/index.ts";
 
 export interface ClosedCluster {
@@ -93,7 +95,7 @@ export async function assertRefused(
   const isListed = async () => {
     const lines = (await cluster.run("doctor"))
       .split("\n")
-      .filter((line) => line.includes(`a connection from ${stranger} to port`));
+      .filter((line) => problemPattern("SL-DOCTOR-REFUSED", { address: stranger }).test(line));
     const has = ({ node, port }: OpenSocket) =>
       lines.some((line) => line.includes(node) && new RegExp(` ${port}\\b`).test(line));
     return sockets.every(has) || undefined;

@@ -103,7 +103,7 @@ describe("a cluster on three hosts", { skip: interopSkipped }, () => {
     assert.match(await call(host), /^answer: hello!/m);
     assert.match(await listZnodes(`[${host}]`), /^\[storm, zookeeper\]$/m);
     assert.equal((await fetch(`http://[${host}]:7010/metrics`)).status, 403);
-    assert.match(await call(getAddress("node1")), /does not allow the address/);
+    assert.ok((await call(getAddress("node1"))).includes(`storm-lab allow ${lab.ownAddress} --service drpc`));
   });
 
   it("serves StormSubmitter, zkCli and the DRPC client from an allowed address, without a restart", async () => {

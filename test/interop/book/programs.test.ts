@@ -51,6 +51,7 @@ describe("the Java programs of the book", { skip: interopSkipped }, () => {
   after(() => folder[Symbol.asyncDispose]());
 
   it("print the same output as the TypeScript programs", async () => {
+    // The output is compared with that in the English chapters.
     const options = { cwd: folder.path, env: { STORM_LAB_HOME: folder.join("home"), STORM_LAB_LANG: "en" } };
     const printed: string[] = [];
     for (const main of ["AllPrograms", "Distinct"])

@@ -2,11 +2,11 @@
 
 import assert from "node:assert/strict";
 import { readdir, readFile, writeFile } from "node:fs/promises";
-
 import { join } from "node:path";
 import { after, before, describe, it } from "node:test";
+import { checkMessages } from "../../../src/cli/index.ts";
 import type { CheckReport } from "../../../src/index.ts";
-import { createTemporaryDirectory, eventually, timeouts } from "../../kit/index.ts";
+import { createTemporaryDirectory, eventually, inOrder, textPattern, timeouts } from "../../kit/index.ts";
 import { interopSkipped } from "../interop.ts";
 import { createJavaCheck, type JavaCheck } from "./java-check.ts";
 
@@ -44,8 +44,7 @@ describe("check of a Java program", { skip: interopSkipped }, () => {
     for (const name of names) assert.equal(await readFile(folder.join(name), "utf8"), "old");
   });
 
-  it("says that main has submitted nothing", () =>
-    assertError("SubmitsNothing", /SL-CHECK-JAVA .*did not submit a topology/));
+  it("says that main has submitted nothing", () => assertError("SubmitsNothing", /SL-CHECK-JAVA .*\btopology\b/));
 
   it("calls a DRPC function, and compares its answers in parallel and after a kill", async () => {
     await assertError("CountsLetters", /SL-CHECK-CALLS .*letters/);
@@ -61,16 +60,14 @@ describe("check of a Java program", { skip: interopSkipped }, () => {
     );
     await run.assertExit(8, timeouts.test);
     const [parallel, , lost] = (JSON.parse(run.stdout) as CheckReport).properties;
-    assert.match(
-      parallel?.findings[0]?.sentence.en ?? "",
-      /shuffle .* "[A-Z]\w+": the result for "aaaaaaab" is "3" instead of "2"/,
-    );
+    assert.match(parallel?.findings[0]?.sentence.en ?? "", /shuffle .* "[A-Z]\w+".* "aaaaaaab" .*"3" .*"2"/);
     assert.equal(lost?.verdict, "holds");
   });
 
   it("shows the first finding while it still runs", async () => {
     await using run = check.start("untracked-orders.java");
-    await eventually(() => /Found so far: .*message id/s.exec(run.stderr) ?? undefined, timeouts.job, "a finding");
+    const finding = inOrder(textPattern(checkMessages.firstFinding), /\bid\b/);
+    await eventually(() => finding.exec(run.stderr) ?? undefined, timeouts.job, "a finding");
     assert.equal(run.stdout, "");
     run.signal("SIGINT");
     await run.assertExit(130, timeouts.command);

@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { after, before, describe, it } from "node:test";
 import type { CheckReport } from "../../../src/index.ts";
 import { assertExpectation } from "../../corpus/expectation.ts";
-import { repositoryRoot, timeouts } from "../../kit/index.ts";
+import { isSoak, repositoryRoot, timeouts } from "../../kit/index.ts";
 import { interopSkipped } from "../interop.ts";
 import { createJavaCheck, type JavaCheck } from "./java-check.ts";
 
@@ -17,6 +17,8 @@ const expectations = {
   transaction: "holds exactly-once",
   "storm-jdbc": "holds at-least-once",
 };
+/** TypeScript is the cheapest way to reach the analysis of `steps`. */
+const inJava = Object.entries(expectations).filter(([kind]) => isSoak || kind !== "steps");
 
 describe("check of a pipeline into MySQL", { skip: interopSkipped }, () => {
   let java: JavaCheck;
@@ -44,7 +46,7 @@ describe("check of a pipeline into MySQL", { skip: interopSkipped }, () => {
     return report;
   }
 
-  for (const [kind, expectation] of Object.entries(expectations))
+  for (const [kind, expectation] of inJava)
     it(`${kind}: ${expectation}`, async () => {
       const { notes } = await check(expectation, (port) => [project, kind, `jdbc:mysql://127.0.0.1:${port}/school`]);
       assert.equal(

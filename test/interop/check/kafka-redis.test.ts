@@ -76,6 +76,6 @@ describe("check of a pipeline from Kafka into Redis", { skip: interopSkipped }, 
   it("names the topic and the address at which no Kafka runs", async () => {
     await using run = java.start(join(corpus, "storm-2"), "opaque");
     await run.assertExit(11, timeouts.job);
-    assert.match(run.stderr, /SL-CHECK-TOPIC .*lines from 127\.0\.0\.1:1[\s\S]*--topic lines=FILE/);
+    assert.match(run.stderr, /SL-CHECK-TOPIC (?=.*\blines\b).*127\.0\.0\.1:1\b[\s\S]*--topic lines=FILE/);
   });
 });

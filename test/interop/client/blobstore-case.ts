@@ -35,7 +35,8 @@ export async function checkBlobstoreCommand(
   const assertCopied = async (name: string) => assert.ok(content.equals(await readFile(directory.join(name))), name);
   await writeFile(directory.join("content"), content);
 
-  assert.equal(await runOurs(["create", "ours", "-f", "content"]), 'Created blob "ours" (700000 bytes).\n');
+  const runForJson = async (...args: string[]): Promise<unknown> => JSON.parse(await runOurs([...args, "-o", "json"]));
+  assert.deepEqual(await runForJson("create", "ours", "-f", "content"), { key: "ours", bytes: 700_000 });
   await runStock("cat", "ours", "-f", "read-by-stock");
   await assertCopied("read-by-stock");
   await runStock("create", "stock", "-f", "content", "-a", "u:alice:rw,o::rwa");
@@ -48,14 +49,14 @@ export async function checkBlobstoreCommand(
   await runOurs(["set-acl", "stock", "-s", "u:bob:r,o::rwa"]);
   const [{ version }] = JSON.parse(await runOurs(["list", "stock", "-o", "json"])) as [{ version: number }];
   assert.match(await runStock("list", "stock"), new RegExp(`stock ${version} .*u:bob:r--.*o::rwa`));
-  assert.equal(await runOurs(["replication", "--read", "ours"]), "The replication factor of ours is 1.\n");
+  assert.deepEqual(await runForJson("replication", "--read", "ours"), { key: "ours", replication: 1 });
   assert.match(
     await runOurs(["replication", "--update", "-r", "2", "ours"], { exitCode: usage }),
-    /each nimbus keeps one copy/,
+    /\n.*nimbus.* ours .*HDFS/,
   );
 
   assert.match(await runOurs(["create", "ours"], { exitCode: conflict }), /SL-STORM-KEY-ALREADY-EXISTS/);
-  assert.match(await runOurs(["create", "a/b"], { exitCode: usage }), /letters, digits/);
+  assert.match(await runOurs(["create", "a/b"], { exitCode: usage }), /SL-COMMAND-VALUE .*a\/b/);
   await runOurs(["delete", "ours", "stock"]);
   assert.match(await runOurs(["cat", "ours", "-f", "content"], { exitCode: refused }), /SL-STORM-KEY-NOT-FOUND/);
   await assertCopied("content");

@@ -24,7 +24,7 @@ describe("a one-minute pause at a breakpoint", { skip: interopSkipped, concurren
 
   it("does not end a local run", async () => {
     await using local = engine.lab.start(["local", "--output", "json", "words", "--debugger"]);
-    const [, port = ""] = await local.waitForLine(/debugger at 127\.0\.0\.1:(\d+)$/, timeouts.largeCluster);
+    const [, port = ""] = await local.waitForLine(/^\D* 127\.0\.0\.1:(\d+)\D*$/, timeouts.largeCluster);
     await hold(port, () => local.stderr);
     local.signal("SIGINT");
     await local.exit(timeouts.command);
@@ -49,7 +49,7 @@ describe("a one-minute pause at a breakpoint", { skip: interopSkipped, concurren
   it("restarts no worker of a cluster, and lets no tuple time out in the spout's worker", async () => {
     const printed = await engine.run(["submit", "words", "--debugger"]);
     const [, slot = ""] = /^ +(\S+) .*readfilesspout\[/m.exec(printed) ?? [];
-    const workers = [...printed.matchAll(/^worker (\S+) is waiting for a debugger at 127\.0\.0\.1:(\d+)$/gm)];
+    const workers = [...printed.matchAll(/^worker (\S+) \D*127\.0\.0\.1:(\d+)\D*?$/gm)];
     assert.equal(workers.length, 2, printed);
     const findPort = (hasSpout: boolean) => workers.find(([, name]) => (name === slot) === hasSpout)?.[2] ?? "";
     await using ofSpout = await attach(findPort(true));

@@ -1,13 +1,16 @@
 /** Tests `storm-lab submit APP.jar CLASS` on a real Apache Storm, with a Java word count and with wrong jars. */
+
 import assert from "node:assert/strict";
 import { mkdir, readdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { after, before, describe, test } from "node:test";
 import { apacheStormVersion } from "../../../scripts/interop/apache-storm-jars.ts";
-import { eventually, timeouts } from "../../kit/index.ts";
+import { commandTexts } from "../../../src/cli/index.ts";
+import { eventually, textPattern, timeouts } from "../../kit/index.ts";
 import { ApacheCluster } from "../apache-cluster.ts";
 import { listWorkerPids } from "../apache-workers.ts";
 import { interopSkipped } from "../interop.ts";
+import { submittedPattern } from "../output-patterns.ts";
 import { buildCapitalsJar, buildWordCountJars, capitalsNeed } from "../word-count-jar.ts";
 
 const lines = 70;
@@ -47,12 +50,12 @@ describe("a jar for Apache Storm", { skip: interopSkipped }, () => {
     ];
     const conf = keys.flatMap((key) => ["--conf", key]);
     const { stdout, stderr } = await submit(["--jars", jars.counting, ...args, ...conf]);
-    assert.match(stderr, new RegExp(`^(download|install) Apache Storm ${apacheStormVersion} from .*Maven`, "m"));
-    assert.doesNotMatch(stderr, /is ignored/);
-    assert.match(stdout, /^submitted "words" \(\d+ kB of code\) to \S+ as words-1-\d+$/m);
+    assert.match(stderr, new RegExp(`^(?=.*Maven).* Apache Storm ${apacheStormVersion}`, "m"));
+    assert.doesNotMatch(stderr, /\btopology\.(acker|worker|metrics)\./, "a warning that a setting is ignored");
+    assert.match(stdout, submittedPattern("words", /words-1-\d+/));
     assert.match(stdout, /^ {2}127\.0\.0\.1:\d+ .*__acker\[1-1\] {2}__acker\[2-2\]/m);
     assert.match(stdout, /__metrics_org\.apache\.storm\.metric\.LoggingMetricsConsumer\[/);
-    assert.match(stdout, /next .*storm-lab kill .*words -w 0/);
+    assert.match(stdout, /storm-lab kill .*words -w 0/);
     await waitForCount(results, `storm ${lines}`);
     const workers = await listWorkerPids(cluster.home);
     const commands = await Promise.all(workers.map((pid) => readFile(`/proc/${pid}/cmdline`, "utf8")));
@@ -80,21 +83,21 @@ describe("a jar for Apache Storm", { skip: interopSkipped }, () => {
     );
     const { group, artifact, version } = capitalsNeed;
     const { stderr } = await submit([...args, "--artifacts", `${group}:${artifact}:${version}`]);
-    assert.match(stderr, /^download org\.apache\.commons:commons-text:1\.12\.0 and dependencies with Maven$/m);
+    assert.match(stderr, textPattern(commandTexts.getArtifacts, { names: "org.apache.commons:commons-text:1.12.0" }));
     await waitForCount(results, `Storm ${lines}`);
     await cluster.run(["kill", "Capitals", "-w", "0"]);
     const wrong = await submit([...args, "--artifacts", `${group}:${artifact}:0`], 3);
     assert.match(
       wrong.stderr,
-      /SL-JAR-ARTIFACTS[\s\S]*mvn failed: Could not find artifact org\.apache\.commons:commons-text:jar:0/,
+      /SL-JAR-ARTIFACTS[\s\S]*mvn .*Could not find artifact org\.apache\.commons:commons-text:jar:0/,
     );
   });
 
   test("is reported with a suggested class for a wrong class name, and with the exception when main throws", async () => {
     const wrong = await submit([jars.jar, "org.example.wordcount"], 2);
-    assert.match(wrong.stderr, /SL-JAR-CLASS.*class org\.example\.wordcount was not found/);
+    assert.match(wrong.stderr, /SL-JAR-CLASS.* org\.example\.wordcount\b/);
     assert.match(wrong.stderr, /storm-lab submit .*\.jar WordCount/);
     const failed = await submit(["--jars", jars.counting, jars.jar, "WordCount", "words"], 11);
-    assert.match(failed.stderr, /SL-JAR-FAILED.* threw ArrayIndexOutOfBoundsException.*\n.* received 1 argument/);
+    assert.match(failed.stderr, /SL-JAR-FAILED.* ArrayIndexOutOfBoundsException.*\n(?=.*WordCount\.main).* 1 /);
   });
 });

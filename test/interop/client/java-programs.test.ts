@@ -2,20 +2,24 @@
  * Runs Java programs that fail, or that print their result only at the end.
  * The user's own first error must be the one that is shown.
  */
+
 import assert from "node:assert/strict";
 import { copyFile, mkdir, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { after, before, describe, it } from "node:test";
+import { commandTexts } from "../../../src/cli/index.ts";
 import { type ClusterHome, createClusterHome } from "../../e2e/cluster-processes.ts";
 import { readFindings } from "../../e2e/doctor-findings.ts";
-import { timeouts } from "../../kit/index.ts";
+import { errorLabels } from "../../e2e/output-patterns.ts";
+import { inOrder, testLanguage, textPattern, timeouts } from "../../kit/index.ts";
 import { interopSkipped } from "../interop.ts";
+import { submittedPattern } from "../output-patterns.ts";
 import { warmHome } from "../warm-home.ts";
 import { buildJar, compileJava } from "../word-count-jar.ts";
 
 const refused = 11;
-const watermarkLine =
-  /close: watermark 19\d\d-\S+ \S+, held by times; 1 open window, next closes at \S+0; 2 late tuples dropped/;
+/** The bolt, its watermark, the input that holds it, the open windows, the next one's end, and the late tuples. */
+const watermarkLine = /close\W\D*19\d\d-\S+ [\d:]+\D* times\W\D*1 \D*[\d:]+0\D* 2 \D*tuple/;
 
 describe("a student's Java program", { skip: interopSkipped }, () => {
   let lab: ClusterHome;
@@ -49,7 +53,7 @@ describe("a student's Java program", { skip: interopSkipped }, () => {
   it("ends a local run with the watermark and the late tuples of its window", async () => {
     await using local = lab.start(["local", "LateTimes.java"]);
     await local.assertExit(0, timeouts.largeCluster);
-    assert.match(local.stderr, /a window dropped 2 late tuples.* \d+[13579] \(1970-.* -89999 \(1969-/);
+    assert.match(local.stderr, / 2 \D*tuple.* \d+[13579] \(1970-.* -89999 \(1969-/);
     assert.match(local.stdout + local.stderr, watermarkLine);
   });
 
@@ -80,7 +84,7 @@ describe("a student's Java program", { skip: interopSkipped }, () => {
 
   it("ends a local run when main throws after it has made a LocalCluster", async () => {
     const errors = await lab.run(["local", "app.jar", "Student", "misspelt"], refused);
-    assert.match(errors, /SL-JAVA-MISTAKE \w+\.java:\d+: .* reads from "leters", but that component does not exist/);
+    assert.match(errors, /SL-JAVA-MISTAKE \w+\.java:\d+\W.*\bleters\b.*\bletters\b/);
   });
 
   it("shows no error for a thread that Storm has interrupted, but all other errors", async () => {
@@ -99,26 +103,29 @@ describe("a student's Java program", { skip: interopSkipped }, () => {
 
     it("ends submit when main throws, although another thread is still running", async () => {
       const errors = await lab.run(["submit", "app.jar", "Student", "thread"], refused);
-      assert.match(errors, /threw IllegalStateException: my mistake\n.* thrown at Student\.main\(programs\.java:\d+\)/);
+      assert.match(errors, /SL-JAR-FAILED .* IllegalStateException: my mistake\n.*Student\.main\(programs\.java:\d+\)/);
     });
 
     it("runs its LocalCluster's topology on the cluster, where its LocalDRPC and a client can call it", async () => {
-      assert.match(await lab.run(["submit", "app.jar", "Student", "drpc"]), /^answer tea$.*^submitted "echo" /ms);
+      assert.match(
+        await lab.run(["submit", "app.jar", "Student", "drpc"]),
+        inOrder(/^answer tea$/, submittedPattern("echo")),
+      );
       assert.match(await lab.run(["run", "app.jar", "Student", "client"]), /^answer milk$/m);
       await lab.run(["kill", "echo", "-w", "0"]);
     });
 
     it("that sleeps after submitting to its LocalCluster is ended by `submit`, and refused by `run`", async () => {
-      assert.match(await lab.run(["run", "app.jar", "Student", "sleeper"], refused), /with `local` instead of `run`/);
+      assert.match(await lab.run(["run", "app.jar", "Student", "sleeper"], refused), /`local`.*`run`|`run`.*`local`/);
       await using submit = lab.start(["submit", "app.jar", "Student", "sleeper", "--no-wait"]);
       await submit.assertExit(0, timeouts.command);
-      assert.match(submit.stdout, /^submitted "sleeper" /m);
-      assert.match(submit.stderr, /remaining code in its main method did not run/);
+      assert.match(submit.stdout, submittedPattern("sleeper"));
+      assert.match(submit.stderr, textPattern(commandTexts.idleProgramEnded));
       await lab.run(["kill", "sleeper", "-w", "0"]);
     });
 
     it("gets a usable error for a missing argument, a wrong class and a topology name in use", async () => {
-      assert.match(await lab.run(["submit", "app.jar", "Student"], refused), /received 0 argument/);
+      assert.match(await lab.run(["submit", "app.jar", "Student"], refused), /\n(?=.*Student\.main).* 0 /);
       await lab.runCommandsIn(await lab.run(["submit", "app.jar", "student", "submit", "--no-wait"], 2).then(findHint));
       await lab.runCommandsIn(await lab.run(["submit", "app.jar", "Student", "submit"], refused).then(findHint));
       await lab.runUntilMatch(["list"], /^(?![\s\S]*letters)/);
@@ -127,7 +134,11 @@ describe("a student's Java program", { skip: interopSkipped }, () => {
     it("gets a warning for nimbus.host in its conf, which Apache Storm 2.8.3 ignores", async () => {
       await using submit = lab.start(["submit", "app.jar", "Student", "old-conf", "--no-wait"]);
       await submit.assertExit(0, timeouts.command);
-      assert.deepEqual(submit.stderr.match(/^warning \S+/gm), ["warning nimbus.host"]);
+      const warnings = submit.stderr.split("\n").filter((line) => line.startsWith(commandTexts.warning[testLanguage]));
+      assert.deepEqual(
+        warnings.map((line) => /[a-z]+\.[a-z.]+/.exec(line)?.[0]),
+        ["nimbus.host"],
+      );
       await lab.run(["kill", "old-conf", "-w", "0"]);
     });
 
@@ -154,5 +165,8 @@ describe("a student's Java program", { skip: interopSkipped }, () => {
 });
 
 function findHint(errors: string): string {
-  return /^ {2}fix {2}(?:run `)?(storm-lab [^`\n]*)/m.exec(errors)?.[1] ?? assert.fail(errors);
+  return (
+    new RegExp(`^ +${errorLabels.fix} +(?:[^\`\\n]*\`)?(storm-lab [^\`\\n]*)`, "m").exec(errors)?.[1] ??
+    assert.fail(errors)
+  );
 }

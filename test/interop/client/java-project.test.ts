@@ -2,6 +2,7 @@
  * Tests what a newcomer with Java types first: `storm-lab new java`, Maven, and `storm-lab local` in Apache
  * Storm's own local mode.
  */
+
 import assert from "node:assert/strict";
 import { readdir } from "node:fs/promises";
 import { after, before, describe, it } from "node:test";
@@ -14,6 +15,7 @@ import {
   waitForOutput,
 } from "../../kit/index.ts";
 import { interopSkipped } from "../interop.ts";
+import { exhaustedEnd } from "../output-patterns.ts";
 
 describe("a new Java project", { skip: interopSkipped }, () => {
   let directory: TemporaryDirectory;
@@ -41,7 +43,7 @@ describe("a new Java project", { skip: interopSkipped }, () => {
     const { readfilesspout: spout, splitbolt: split, wordcountbolt: count } = components;
     assert.deepEqual([spout.acked, spout.failed, split.emitted, count.executed, count.tasks], [5, 0, 32, 32, 2]);
     assert.match(run.stderr, /^\{.*\bthe=4\b.*\}$/m);
-    assert.match(run.stderr, /calls to nextTuple emitted nothing/, "it ends without a wait");
+    assert.match(run.stderr, exhaustedEnd, "it ends without a wait");
     assert.doesNotMatch(run.stderr, /\[(INFO|WARN|ERROR)\]/);
     assert.deepEqual((await readdir(directory.path)).sort(), ["counting", "home"], "nothing is left behind");
   });

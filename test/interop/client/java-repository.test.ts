@@ -1,11 +1,14 @@
 /**
  * Runs programs from a repository like those found online: chapters, Storm 0.x, unavailable or undeclared libraries.
  */
+
 import assert from "node:assert/strict";
 import { mkdir, readdir, writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { after, before, describe, it } from "node:test";
+import { commandTexts } from "../../../src/cli/index.ts";
 import { type ClusterHome, createClusterHome } from "../../e2e/cluster-processes.ts";
+import { textPattern } from "../../kit/index.ts";
 import { interopSkipped } from "../interop.ts";
 import { warmHome } from "../warm-home.ts";
 
@@ -62,7 +65,7 @@ describe("a repository with chapters", { skip: interopSkipped }, () => {
     const output = await runChapter("one");
     assert.match(output, /^read \[tea\]$/m);
     assert.match(output, /^package jar$/m);
-    assert.doesNotMatch(output, /dependencies with Maven/);
+    assert.doesNotMatch(output, textPattern(commandTexts.getArtifacts));
   });
 
   it("fetches the available libraries, including undeclared ones, and repeats no work in a second run", async () => {

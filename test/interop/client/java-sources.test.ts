@@ -64,7 +64,7 @@ describe("Java sources", { skip: interopSkipped }, () => {
     await run.assertExit(2, timeouts.largeCluster);
     assert.match(
       run.stderr,
-      /SL-JAVA-COMPILE Typo\.java:9: cannot find method .*\n +why +Typo\.java:9: error: cannot find symbol.*submitTopolgy/,
+      /SL-JAVA-COMPILE Typo\.java:9\W.* submitTopolgy.*\n.* Typo\.java:9: error: cannot find symbol.*submitTopolgy/,
     );
   });
 

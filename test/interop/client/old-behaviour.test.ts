@@ -1,12 +1,14 @@
 /** Runs one jar on the old Storm that it was built for, with Java 8, and with storm-lab. Both must print the same. */
+
 import assert from "node:assert/strict";
 import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { after, before, describe, it } from "node:test";
 import { fetchStormJars } from "../../../scripts/interop/apache-storm-jars.ts";
 import { fetchMavenJars } from "../../../scripts/interop/maven-jars.ts";
+import { commandTexts } from "../../../src/cli/index.ts";
 import { type ClusterHome, createClusterHome } from "../../e2e/cluster-processes.ts";
-import { startStormLab, timeouts } from "../../kit/index.ts";
+import { isSoak, startStormLab, textPattern, timeouts } from "../../kit/index.ts";
 import { interopSkipped } from "../interop.ts";
 import { warmHome } from "../warm-home.ts";
 import { buildOldJar, fetchStorm1, runOnJdk8 } from "./old-storm/old-jars.ts";
@@ -36,7 +38,8 @@ describe("behaviour that changed in Storm 2", { skip: interopSkipped }, () => {
     return local.stdout + local.stderr;
   }
 
-  for (const { version, root, fetch } of storms)
+  // The bridge has one set of old behaviours, and storm-0-programs.test.ts covers the names of Storm 0.x.
+  for (const { version, root, fetch } of isSoak ? storms : storms.slice(1))
     it(`is preserved for a jar that was built against Storm ${version}`, async () => {
       const storm = await fetch();
       const source = lab.directory.join(`${version}.java`);
@@ -48,7 +51,7 @@ describe("behaviour that changed in Storm 2", { skip: interopSkipped }, () => {
       assert.equal(expected.length, 8, "aggregates, a conf, a changed list, an undeclared stream, and four tasks");
       const output = await runLocal(jar, "Behaviour");
       assert.deepEqual(listSeen(output), expected);
-      assert.match(output, /the old behaviour applies/);
+      assert.match(output, textPattern(commandTexts.oldStorm));
     });
 
   it("bounds the tuples and acks of a spout that never returns, and ends its wait at a kill", async () => {
@@ -75,6 +78,6 @@ describe("behaviour that changed in Storm 2", { skip: interopSkipped }, () => {
     const jar = await buildOldJar(lab.directory.join("state"), await fetchStormJars(), [getSource("stateful.java")]);
     const output = await runLocal(jar, "Checkpoints");
     assert.match(output, /^committed$/m);
-    assert.doesNotMatch(output, /old behaviour/);
+    assert.doesNotMatch(output, textPattern(commandTexts.oldStorm));
   });
 });

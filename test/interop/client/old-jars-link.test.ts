@@ -2,16 +2,18 @@
  * Checks whether jars built for older Storm versions link against Apache Storm 2.8.3. docs/java-programs.md lists these
  * cases.
  */
+
 import assert from "node:assert/strict";
 import { existsSync } from "node:fs";
 import { copyFile, mkdir, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { after, before, describe, it } from "node:test";
 import { apacheStormVersion } from "../../../scripts/interop/apache-storm-jars.ts";
+import { commandTexts } from "../../../src/cli/index.ts";
 import { linkJars } from "../../../src/java/index.ts";
 import { createRealRuntime } from "../../../src/runtime/index.ts";
 import { type ClusterHome, createClusterHome } from "../../e2e/cluster-processes.ts";
-import { startStormLab, timeouts } from "../../kit/index.ts";
+import { startStormLab, testLanguage, timeouts } from "../../kit/index.ts";
 import { interopSkipped } from "../interop.ts";
 import { warmHome } from "../warm-home.ts";
 import { buildOldJar, fetchOldStorm, fetchStorm1 } from "./old-storm/old-jars.ts";
@@ -25,21 +27,9 @@ const plain = "class Plain { public static void main(String[] args) { new org.ap
 
 /** The jar, its main class, and what the error says: the version, the cause and the hint. Only one.jar has a pom. */
 const refusals: readonly (readonly [string, string, string, RegExp, RegExp])[] = [
-  ["zero", "Transactional", "1.2 or older", /transactional\.TransactionalTopologyBuilder/, /TridentTopology/],
-  [
-    "one",
-    "Json",
-    "1.1.1",
-    /^Json\.execute uses .*shade\.org\.json\.simple\.JSONValue, which does not exist in this version of Storm$/,
-    /import org\.json\.simple/,
-  ],
-  [
-    "one",
-    "Joda",
-    "1.1.1",
-    /shade\.org\.joda\.time\.DateTime, which does not exist in this version of Storm$/,
-    /java\.time/,
-  ],
+  ["zero", "Transactional", "1.2", /transactional\.TransactionalTopologyBuilder/, /TridentTopology/],
+  ["one", "Json", "1.1.1", /^Json\.execute .*shade\.org\.json\.simple\.JSONValue, [^.]*$/, /import org\.json\.simple/],
+  ["one", "Joda", "1.1.1", /shade\.org\.joda\.time\.DateTime, [^.]*$/, /java\.time/],
   ["one", "Transactional", "1.1.1", /transactional\.TransactionalTopologyBuilder/, /TridentTopology/],
   [
     "one",
@@ -48,21 +38,9 @@ const refusals: readonly (readonly [string, string, string, RegExp, RegExp])[] =
     /new NimbusClient\(Map, String, int\).*new LocalCluster\(Map\)/,
     /port, null.*LocalCluster\.Builder/,
   ],
-  [
-    "one",
-    "Unlisted",
-    "1.1.1",
-    /^Unlisted\$1\.start uses Time\.startSimulating\(\), /,
-    /^use Storm 2\.8\.3 in pom\.xml/,
-  ],
-  ["two", "Json", "2.5 or older", /shade\.org\.json\.simple\.JSONValue/, /import org\.json\.simple/],
-  [
-    "two",
-    "Hook",
-    "2.8.0 or older",
-    /^Hook implements IWorkerHook\.start.*never calls$/,
-    /start\(Map, WorkerUserContext\)/,
-  ],
+  ["one", "Unlisted", "1.1.1", /^Unlisted\$1\.start .*Time\.startSimulating\(\), /, /Storm 2\.8\.3 .*pom\.xml/],
+  ["two", "Json", "2.5", /shade\.org\.json\.simple\.JSONValue/, /import org\.json\.simple/],
+  ["two", "Hook", "2.8.0", /^Hook .*IWorkerHook\.start/, /start\(Map, WorkerUserContext\)/],
 ];
 
 describe("a jar for an older Storm", { skip: interopSkipped }, () => {
@@ -104,7 +82,7 @@ describe("a jar for an older Storm", { skip: interopSkipped }, () => {
 
   for (const [jar, mainClass, version, why, hint] of refusals)
     it(`is refused with its Storm ${version}, the cause and the fix: ${mainClass}`, async () => {
-      const message = `${jar}.jar was built for Storm ${version} and does not work with Storm 2.8.3`;
+      const message = new RegExp(`^${jar}\\.jar .*Storm ${RegExp.escape(version)} .*Storm 2\\.8\\.3$`);
       await assert.rejects(link(jar, mainClass), { code: "SL-JAR-LINK", message, why, hint });
     });
 
@@ -115,7 +93,7 @@ describe("a jar for an older Storm", { skip: interopSkipped }, () => {
 
   it("gets only a warning if the missing class is used by a library, which may never need it", async () => {
     const { warnings } = await link("one", "UsesLibrary");
-    assert.match(warnings.join(), /org\.example\.Library\.log uses .*joda\.time\.DateTime/);
+    assert.match(warnings.join(), /org\.example\.Library\.log .*joda\.time\.DateTime/);
   });
 
   it("adds the current methods to Trident's old emitters", async () => {
@@ -130,10 +108,10 @@ describe("a jar for an older Storm", { skip: interopSkipped }, () => {
   });
 
   it("is refused by the command before Java starts, unless STORM_LAB_LINK_CHECK is warn", async () => {
-    assert.match(await lab.run(["local", "two.jar", "Hook"], 3), /^✗ SL-JAR-LINK two\.jar was built for/);
+    assert.match(await lab.run(["local", "two.jar", "Hook"], 3), /^✗ SL-JAR-LINK two\.jar /);
     const env = { STORM_LAB_HOME: lab.home, STORM_LAB_LINK_CHECK: "warn" };
     await using local = startStormLab(["local", "two.jar", "Hook"], { cwd: lab.directory.path, env });
     await local.assertExit(0, timeouts.command);
-    assert.match(local.stderr, /^warning .*Hook implements IWorkerHook\.start/m);
+    assert.match(local.stderr, new RegExp(`^${commandTexts.warning[testLanguage]}.*Hook .*IWorkerHook\\.start`, "m"));
   });
 });

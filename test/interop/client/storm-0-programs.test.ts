@@ -1,4 +1,5 @@
 /** Runs programs that were built against storm-core 0.9.7 and JStorm, unchanged, on Apache Storm 2.8.3. */
+
 import assert from "node:assert/strict";
 import { execFile } from "node:child_process";
 import { copyFile, writeFile } from "node:fs/promises";
@@ -6,8 +7,9 @@ import { join } from "node:path";
 import { after, before, describe, it } from "node:test";
 import { promisify } from "node:util";
 import { fetchBareMavenJars } from "../../../scripts/interop/maven-jars.ts";
+import { commandTexts } from "../../../src/cli/index.ts";
 import { type ClusterHome, createClusterHome } from "../../e2e/cluster-processes.ts";
-import { timeouts } from "../../kit/index.ts";
+import { textPattern, timeouts } from "../../kit/index.ts";
 import { interopSkipped } from "../interop.ts";
 import { warmHome } from "../warm-home.ts";
 import { buildOldJar, fetchOldStorm } from "./old-storm/old-jars.ts";
@@ -39,7 +41,7 @@ describe("a program for Storm 0.9.7", { skip: interopSkipped }, () => {
   it("counts words in its own LocalCluster, from a jar that contains Storm", async () => {
     const output = await lab.run(["local", "fat.jar", "storm.trident.lesson.Words"]);
     assert.match(output, counts);
-    assert.match(output, /^topology "some words" is running locally/m);
+    assert.match(output, textPattern(commandTexts.runsHere, { name: "some words" }));
   });
 
   it("answers a Trident query", async () => {

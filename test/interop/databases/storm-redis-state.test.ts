@@ -62,7 +62,7 @@ test(
       };
       const errors = await collectErrors();
       assert.equal(errors.length, 1, errors.join("\n"));
-      assert.match(errors.join(), /"count" is starting with an empty state.*storm-redis/);
+      assert.match(errors.join(), /"count".* storm-redis .*count-\*/);
       assert.deepEqual(await collectErrors(), [], "now it has a state of its own");
       assert.equal(await server.call("HGET", "count-7$txid", "commit"), "12");
     }),

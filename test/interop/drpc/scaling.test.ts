@@ -1,4 +1,5 @@
 /** Scales DRPC from one server to three and back under load, and reports how many calls failed meanwhile. */
+
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
@@ -6,8 +7,9 @@ import { type TestContext, test } from "node:test";
 import { parse } from "yaml";
 import { isStormLabError } from "../../../src/platform/base/index.ts";
 import { DRPCClient } from "../../../src/storm/client/index.ts";
+import { readSteps } from "../../e2e/cluster-reports.ts";
 import { runtime } from "../../e2e/zookeeper-process.ts";
-import { timeouts } from "../../kit/index.ts";
+import { isSoak, timeouts } from "../../kit/index.ts";
 import { Engine, quickJava } from "../engines/engine.ts";
 import { interopSkipped } from "../interop.ts";
 import { warmHome } from "../warm-home.ts";
@@ -29,12 +31,14 @@ test("every DRPC server answers after scaling, in TypeScript and in Java", optio
   await scaleUnderLoad(context, engine, ["java-plain", "java-trident", "ts-plain", "ts-trident"]);
 });
 
-test("every DRPC server answers after scaling, on Apache Storm", options, async (context) => {
-  const engine = await Engine.start(`engine: apache-storm\n${plan}`);
-  await using _lab = engine.lab;
-  await submitJava(engine, ["java-plain"]);
-  await scaleUnderLoad(context, engine, ["java-plain"]);
-});
+// The plan is the same for both engines.
+if (isSoak)
+  test("every DRPC server answers after scaling, on Apache Storm", options, async (context) => {
+    const engine = await Engine.start(`engine: apache-storm\n${plan}`);
+    await using _lab = engine.lab;
+    await submitJava(engine, ["java-plain"]);
+    await scaleUnderLoad(context, engine, ["java-plain"]);
+  });
 
 async function submitJava(engine: Engine, names: readonly string[]): Promise<void> {
   const classes = await compileJava(engine.getPath("classes"), [join(import.meta.dirname, "scaled-functions.java")]);
@@ -62,7 +66,7 @@ async function scaleUnderLoad(context: TestContext, engine: Engine, functions: r
     const over = new AbortController();
     const loads = Promise.all(functions.map((name) => callUntil(over.signal, name, port)));
     try {
-      assert.match(await engine.run(["scale", `drpc=${count}`, "--yes"]), /the new drpc\.servers/);
+      assert.match(await engine.run(["scale", `drpc=${count}`, "--yes"]), / worker .* drpc\.servers$/m);
       await assertAvailable(count);
     } finally {
       over.abort();
@@ -74,7 +78,7 @@ async function scaleUnderLoad(context: TestContext, engine: Engine, functions: r
       }
     }
   }
-  assert.match(await engine.run(["up"]), /nothing to do/);
+  assert.equal(await readSteps((...args) => engine.run(args), "up"), "");
 }
 
 /** Calls a function on all three addresses, whether or not their servers exist at the moment. */

@@ -2,17 +2,21 @@
  * Runs Apache's own programs on two hosts that have only Java, with a nimbus on each. Apache's daemons ignore the allow
  * list, so the hosts' firewalls apply it, which needs a login as root.
  */
+
 import assert from "node:assert/strict";
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { after, before, describe, it } from "node:test";
 import { olderApacheStormVersion } from "../../../scripts/interop/apache-storm-jars.ts";
+import { accessTexts } from "../../../src/cli/index.ts";
 import { exitCodes, must } from "../../../src/platform/base/index.ts";
+import { resultsTexts } from "../../../src/storm/results/index.ts";
+import { countUp, findPart, readStatus, readSteps } from "../../e2e/cluster-reports.ts";
 import { wordCount } from "../../e2e/lost-code.ts";
 import { runtime } from "../../e2e/zookeeper-process.ts";
 import { startKnownHosts, startStormLab } from "../../hosts/control-machine.ts";
 import type { SshHosts } from "../../hosts/ssh-hosts.ts";
-import { eventually, timeouts, waitForOutput } from "../../kit/index.ts";
+import { eventually, textPattern, timeouts, waitForOutput } from "../../kit/index.ts";
 import { interopSkipped } from "../interop.ts";
 import { quickJava, waitForCountedWords } from "./engine.ts";
 
@@ -28,6 +32,9 @@ zookeeper: { servers: 1, engine: apache }
 nimbus: { count: 2 }
 supervisors: { count: 1 }
 ${quickJava}`;
+
+/** The warning that the allow list does not protect Apache's ports. */
+const openPorts = /Apache.* 2181, .*6627-6628, 6700-6703 /;
 
 let lab: SshHosts;
 let address: string;
@@ -50,7 +57,7 @@ async function readAllowWarnings(): Promise<string> {
 
 /** Returns `nimbus1`, `nimbus2`, or undefined if neither leads. */
 const findLeader = async (): Promise<string | undefined> => {
-  const [, address] = /nimbus: ([\d.]+):\d+ is the leader/.exec(await run("status")) ?? [];
+  const [address] = String(findPart(await readStatus(run), "nimbus")?.leader).split(":");
   const index = lab.hosts.findIndex((host) => host.address === address);
   return index === -1 ? undefined : `nimbus${index + 1}`;
 };
@@ -69,25 +76,22 @@ describe("Apache's daemons on hosts", { skip: interopSkipped }, () => {
 
   it("are downloaded on this machine, and each host receives only what its daemons need", async () => {
     upOutput = await run("up", "--yes");
-    assert.ok(upOutput.includes(`✓ download Apache Storm ${olderApacheStormVersion} from Maven Central`), upOutput);
-    const given = [...upOutput.matchAll(/✓ (node\d): install (Apache \w+)/g)].map(
+    assert.match(upOutput, new RegExp(`^✓ (?=.*Maven Central).*Apache Storm ${olderApacheStormVersion}`, "m"));
+    const given = [...upOutput.matchAll(/✓ (node\d)\W.*?(Apache \w+).* \/opt\/lab/g)].map(
       ([, node, what]) => `${node} ${what}`,
     );
     assert.deepEqual(given.sort(), ["node1 Apache Storm", "node1 Apache ZooKeeper", "node2 Apache Storm"]);
     // `up` waits for a leader only. The other nimbus may still be starting.
-    const isReady = async () => /is the leader, 1 on standby/.test(await run("status")) || undefined;
+    const isReady = async () => /^. nimbus\W+[\d.]+:\d+\D+ 1 /m.test(await run("status")) || undefined;
     await eventually(isReady, timeouts.largeCluster, "a nimbus that can take over");
-    assert.match(await run("status", "--exit-code"), /✓ supervisors: 1 of 1/);
-    assert.match(await run("up", "--yes"), /nothing to do\n/);
+    assert.equal(countUp(await readStatus(run, "--exit-code"), "supervisor"), "1/1");
+    assert.equal(await readSteps(run, "up", "--yes"), "");
   });
 
   it("stay open until the user accepts the firewall rules that up offers, and work behind them", async () => {
-    assert.match(
-      upOutput,
-      /^Apache's programs ignore the allow list, so anyone who can connect to port 2181, .*6627-6628, 6700-6703 can/m,
-    );
+    assert.match(upOutput, openPorts);
     assert.deepEqual(await listOpen(), [true, true, true]);
-    assert.match(await readAllowWarnings(), /Apache's programs ignore the allow list/);
+    assert.match(await readAllowWarnings(), openPorts);
     const [, command = ""] = /storm-lab (allow --firewall --cluster two)`/.exec(upOutput) ?? [];
     await run(...command.split(" "), "--yes");
     assert.deepEqual(await listOpen(), [false, false, false]);
@@ -95,7 +99,7 @@ describe("Apache's daemons on hosts", { skip: interopSkipped }, () => {
     await run("restart", "supervisor1");
     assert.match(
       await run("up", "--yes"),
-      /The firewall rules in \/opt\/lab\/clusters\/two\/firewall.sh are in effect/,
+      textPattern(accessTexts.firewallApplied, { path: "/opt/lab/clusters/two/firewall.sh" }),
     );
   });
 
@@ -127,7 +131,7 @@ describe("Apache's daemons on hosts", { skip: interopSkipped }, () => {
     assert.match(await run("logs", "second"), /\[INFO\]/);
     assert.match(
       await run("results", "second"),
-      /^Results from .+ cannot be shown, .+\nRun `\S*storm-lab logs second[ `]/,
+      textPattern(resultsTexts.apacheElsewhere, { command: /\S*storm-lab logs second.*/ }),
     );
   });
 

@@ -1,7 +1,9 @@
 /** Tests a host's address change with Apache ZooKeeper 3.9.7, whose election port stays bound to the old address. */
+
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { must } from "../../../src/platform/base/index.ts";
+import { readSteps } from "../../e2e/cluster-reports.ts";
 import { preinstallProgram, startNamedHosts, startStormLab } from "../../hosts/control-machine.ts";
 import { timeouts, waitForOutput } from "../../kit/index.ts";
 import { interopSkipped } from "../interop.ts";
@@ -24,8 +26,7 @@ test("up restarts the Apache ZooKeeper of a host with a new address", { skip: in
   must(lab.hosts[1], "node2").changeAddress();
   await using doctor = startStormLab(lab, "doctor");
   await doctor.assertExit(3, timeouts.largeCluster);
-  assert.match(doctor.stdout, /✗ SL-DOCTOR-OLD-ADDRESS node2: zookeeper2 /);
-  const stops = (await run("up", "--yes")).match(/node\d: stop \w+/g);
-  assert.deepEqual([...(stops ?? [])], ["node2: stop zookeeper2"]);
-  assert.match(await run("up"), /nothing to do\n/);
+  assert.match(doctor.stdout, /✗ SL-DOCTOR-OLD-ADDRESS node2\W+zookeeper2 /);
+  assert.deepEqual((await readSteps(run, "up", "--yes")).match(/node\d stop \w+/g), ["node2 stop zookeeper2"]);
+  assert.equal(await readSteps(run, "up"), "");
 });

@@ -3,19 +3,28 @@ import { checkLostCode, checkScripts } from "./apache-daemon-cases.ts";
 import { quickJava } from "./engine.ts";
 import { describeEngine } from "./engine-contract.ts";
 import { checkFeatures, checkLackingFeature } from "./feature-cases.ts";
+import { checkLabGroupings } from "./grouping-cases.ts";
 import { listSolutionCases } from "./solution-cases.ts";
-import { checkFailedStart } from "./state-cases.ts";
+import { checkEventTime, checkFailedStart } from "./state-cases.ts";
 
 /** Overrides the Apache Storm to test: a version, an archive or a folder, as for `apache.storm` in cluster.yaml. */
 const named = process.env.STORM_LAB_APACHE_STORM;
 const storm = named === undefined ? "" : `apache: { storm: ${JSON.stringify(named)} }\n`;
 const plan = `engine: apache-storm\n${storm}zookeeper: { engine: apache, servers: 1 }\nsupervisors: { count: 1 }\n`;
 
-describeEngine("Apache Storm", `${plan}${quickJava}  topology.component.resources.onheap.memory.mb: 64\n`, {
-  "a submit fails with the error of a bolt that cannot start": checkFailedStart,
-  "every feature that docs/engines.md lists as supported works": checkFeatures,
-  "an unsupported feature is refused at submit with SL-ENGINE-LACKS": checkLackingFeature,
-  ...(await listSolutionCases()),
-  "nimbus gets lost code back from the supervisor": checkLostCode,
-  "the cluster's scripts stop and start it with its topology": checkScripts,
-});
+/** `checkFeatures` has each grouping, and event time reaches Storm in the same way as the rest of Trident. */
+const repeated = [checkLabGroupings, checkEventTime];
+
+describeEngine(
+  "Apache Storm",
+  `${plan}${quickJava}  topology.component.resources.onheap.memory.mb: 64\n`,
+  {
+    "a submit fails with the error of a bolt that cannot start": checkFailedStart,
+    "every feature that docs/engines.md lists as supported works": checkFeatures,
+    "an unsupported feature is refused at submit with SL-ENGINE-LACKS": checkLackingFeature,
+    ...(await listSolutionCases()),
+    "nimbus gets lost code back from the supervisor": checkLostCode,
+    "the cluster's scripts stop and start it with its topology": checkScripts,
+  },
+  (check) => repeated.includes(check),
+);

@@ -1,8 +1,10 @@
 /** The contract of an engine: what every topology can rely on. One suite checks it with storm-lab's own commands. */
+
 import assert from "node:assert/strict";
 import { globSync } from "node:fs";
 import { readFile } from "node:fs/promises";
 import { after, before, describe, test } from "node:test";
+import { isSoak } from "../../kit/index.ts";
 import { interopSkipped } from "../interop.ts";
 import { Engine } from "./engine.ts";
 import { checkDrpcCalls } from "./function-case.ts";
@@ -15,7 +17,7 @@ import { checkWordCount } from "./word-count-case.ts";
 /** Cases by their titles. They run one after another on one cluster. */
 export type EngineCases = Readonly<Record<string, (engine: Engine) => Promise<void>>>;
 
-const cases: EngineCases = {
+const contract: EngineCases = {
   "the word count counts each word, in one task": checkWordCount,
   "each grouping of lab 3 sends its tuples to the right tasks": checkLabGroupings,
   "the other groupings work too, and unsupported ones are refused": checkFurtherGroupings,
@@ -29,8 +31,17 @@ const cases: EngineCases = {
   "a kill with a wait lets in-flight tuples finish": checkEndsAfterWait,
 };
 
-/** Runs all tests on one cluster. `plan` is its cluster.yaml. `further`: engine-specific cases. */
-export function describeEngine(name: string, plan: string, further: EngineCases): void {
+/**
+ * Runs the tests on one cluster. `plan` is its cluster.yaml. `further`: engine-specific cases. `isRepeated` selects the
+ * contract's cases that other tests have for this engine, and that only the soak runs here.
+ */
+export function describeEngine(
+  name: string,
+  plan: string,
+  further: EngineCases,
+  isRepeated: (check: EngineCases[string]) => boolean,
+): void {
+  const cases = Object.entries(contract).filter(([, check]) => isSoak || !isRepeated(check));
   describe(name, { skip: interopSkipped }, () => {
     let engine: Engine;
     before(async () => {
@@ -38,7 +49,7 @@ export function describeEngine(name: string, plan: string, further: EngineCases)
       engine = await Engine.start(plan, plan.includes("engine: apache-storm") ? {} : { installStorm: async () => {} });
     });
     after(() => engine?.lab[Symbol.asyncDispose]());
-    for (const [promise, holds] of Object.entries({ ...cases, ...further })) test(promise, () => holds(engine));
+    for (const [promise, holds] of [...cases, ...Object.entries(further)]) test(promise, () => holds(engine));
     test("no log has the cluster's password", () => checkPassword(engine));
   });
 }

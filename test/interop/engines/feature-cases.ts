@@ -67,5 +67,5 @@ export async function checkFeatures(engine: Engine): Promise<void> {
 export async function checkLackingFeature(engine: Engine): Promise<void> {
   const args = ["submit", allFeatures, "--lacking", "--folder", engine.getPath("refused")];
   const stderr = await engine.run(args, { exitCode: 10 });
-  assert.match(stderr, /SL-ENGINE-LACKS.*bolt "reader" subscribes to "program-spout": customGrouping, or partial-key/);
+  assert.match(stderr, /SL-ENGINE-LACKS.*\breader\b.*\bprogram-spout\b.*customGrouping/);
 }

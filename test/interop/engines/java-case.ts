@@ -2,6 +2,7 @@
  * Runs a Java word count on storm-lab's own cluster: it counts each word once, rejects unauthorized connections, and
  * survives kill -9.
  */
+
 import assert from "node:assert/strict";
 import { mkdir, readdir, readFile, rm } from "node:fs/promises";
 import { join } from "node:path";
@@ -9,6 +10,7 @@ import { fetchStormJars } from "../../../scripts/interop/apache-storm-jars.ts";
 import type { UiTopology } from "../../../src/storm/client/index.ts";
 import { deriveTopologyLogin } from "../../../src/storm/cluster-state/index.ts";
 import { eventually, findListeningSockets, repositoryRoot, startProcess, timeouts } from "../../kit/index.ts";
+import { readSubmittedId } from "../output-patterns.ts";
 import { buildJar, buildWordCountJar, compileJava } from "../word-count-jar.ts";
 import { type Engine, killHard } from "./engine.ts";
 
@@ -68,7 +70,7 @@ export async function checkRejectsLarge(engine: Engine): Promise<void> {
   const jar = await buildJar(engine.getPath("large.jar"), classes, ["."]);
   const listArchives = () => readdir(join(engine.lab.getFolder(), "node1", "storm-local", "nimbus", "inbox"));
   const before = await listArchives();
-  assert.match(await engine.run(["submit", jar, "Large"], { exitCode: 11 }), /too large: .* 1024 kB/);
+  assert.match(await engine.run(["submit", jar, "Large"], { exitCode: 11 }), /SL-\S+ .*\n.*\btopology\b.* 1024 kB/);
   await eventually(
     async () => `${await listArchives()}` === `${before}` || undefined,
     timeouts.largeCluster,
@@ -81,8 +83,8 @@ async function checkShowsJava(engine: Engine, output: string): Promise<void> {
   const status = await engine.run(["status"]);
   assert.match(status, new RegExp(`^${name} +ACTIVE +2 \\(Java\\) `, "m"));
   assert.match(await engine.run(["logs", name]), / \(Java\) \| /);
-  const [, ui = ""] = /UI: (http:\S+)/.exec(status) ?? [];
-  const [, id = ""] = / as (\S+)$/m.exec(output) ?? [];
+  const [, ui = ""] = /UI\W+(http:\S+)/.exec(status) ?? [];
+  const id = readSubmittedId(output);
   const { isJava } = (await (await fetch(`${ui}/api/v1/topology/${id}`)).json()) as UiTopology;
   assert.equal(isJava, true);
 }

@@ -2,13 +2,15 @@
  * Moves word counts with their states to Apache Storm and back, and with a savepoint into a real Redis.
  * Each total must stay exact.
  */
+
 import assert from "node:assert/strict";
 import { mkdir } from "node:fs/promises";
 import { test } from "node:test";
+import { migrationTexts } from "../../../provision/index.ts";
 import { exitCodes } from "../../../src/platform/base/index.ts";
 import { assertNoBlobsLeft, CountedText, name, savedCounts } from "../../e2e/savepoints.ts";
 import { runtime } from "../../e2e/zookeeper-process.ts";
-import { findFreePort, timeouts } from "../../kit/index.ts";
+import { findFreePort, textPattern, timeouts } from "../../kit/index.ts";
 import { RedisServer } from "../databases/redis-server.ts";
 import { interopSkipped } from "../interop.ts";
 import { Engine, quickJava } from "./engine.ts";
@@ -43,13 +45,18 @@ test("states in SQLite and in memory move to Apache Storm and back", {
   await engine.run([...submit, "--name", "in-memory", savedCounts, text.path, "memory", "-", "1", "other-lines"]);
   await assertNextRound();
 
+  const pids = await engine.listWorkerPids();
   const nowhere = `redis://127.0.0.1:${await findFreePort()}/0`;
   assert.match(
     await lab.run(["migrate", "apache-storm", "--yes", "--state", nowhere], exitCodes.refused),
-    /SL-DATABASE-UNREACHABLE.*nothing was changed/s,
+    /SL-DATABASE-UNREACHABLE/,
   );
+  assert.deepEqual(await engine.listWorkerPids(), pids, "nothing was changed");
   const planned = await migrate("apache-storm", "--state", address, "--dry-run");
-  assert.match(planned, /move the state of saved-counts from \S+state\.db on \S+ to redis:/);
+  assert.match(
+    planned,
+    textPattern(migrationTexts.moveState, { names: name, file: /\S+state\.db/, database: /redis:\S+?/ }),
+  );
   await migrate("apache-storm", "--state", address, "--yes");
   await assertNextRound();
   await migrate("storm-lab", "--yes");

@@ -2,14 +2,17 @@
  * Runs mixed.java, a topology in Java, Python and TypeScript, on a storm-lab cluster. Checks that Storm's features for
  * Java topologies and all commands work.
  */
+
 import assert from "node:assert/strict";
 import { cp, readFile, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { zipSync } from "fflate";
+import { commandTexts } from "../../../src/cli/index.ts";
 import { createRealRuntime } from "../../../src/runtime/index.ts";
 import { NimbusClient } from "../../../src/storm/client/index.ts";
 import { readStormConf } from "../../../src/storm/conf/index.ts";
-import { eventually, repositoryRoot, timeoutFactor, timeouts } from "../../kit/index.ts";
+import { eventually, repositoryRoot, textPattern, timeoutFactor, timeouts } from "../../kit/index.ts";
+import { readSubmittedId } from "../output-patterns.ts";
 import { buildJar, compileJava } from "../word-count-jar.ts";
 import type { Engine } from "./engine.ts";
 
@@ -48,7 +51,7 @@ export async function checkMixedTopology(engine: Engine): Promise<void> {
   await engine.run(["rebalance", name, "-w", "0", "-e", "last=2"]);
   await waitForFacts(engine, "last-executor[5, 5]", "last-executor[6, 6]");
   await waitForNewWorker(engine, () => engine.run(["fault", "kill", "worker"]));
-  assert.match(await engine.run(["fault", "pause", "worker"]), /^paused worker /);
+  assert.match(await engine.run(["fault", "pause", "worker"]), textPattern(commandTexts.paused, { ids: /worker \S+/ }));
   await forget(engine);
   await engine.run(["fault", "heal"]);
   await waitForFacts(engine, "acked");
@@ -63,8 +66,8 @@ export async function checkMixedTopology(engine: Engine): Promise<void> {
 
 /** Runs the commands that do not restart the worker. `output` is the output of `submit`. */
 async function isSteered(engine: Engine, output: string): Promise<void> {
-  const [, ui] = /UI: (http:\S+)/.exec(await engine.run(["status"])) ?? [];
-  const topology = `${ui}/api/v1/topology/${/ as (\S+)$/m.exec(output)?.[1]}`;
+  const [, ui] = /UI\W+(http:\S+)/.exec(await engine.run(["status"])) ?? [];
+  const topology = `${ui}/api/v1/topology/${readSubmittedId(output)}`;
   const enableDebug = async () => (await fetch(`${topology}/debug/enable/100`, { method: "POST" })).ok || undefined;
   await eventually(enableDebug, timeouts.largeCluster, "debugging to begin");
   // Once the worker has the new credentials, it is also watching its log levels, which it starts doing earlier.

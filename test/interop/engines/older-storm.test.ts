@@ -2,6 +2,7 @@
  * Tests Apache Storm 2.6, which many clusters still run. storm-lab has not set this cluster up, and is not installed on
  * it, so Storm's ShellSpouts and ShellBolts start the executable that `submit` sends along.
  */
+
 import assert from "node:assert/strict";
 import { existsSync } from "node:fs";
 import { readdir, readFile } from "node:fs/promises";
@@ -9,12 +10,13 @@ import { userInfo } from "node:os";
 import { join } from "node:path";
 import { after, before, describe, test } from "node:test";
 import { olderApacheStormVersion } from "../../../scripts/interop/apache-storm-jars.ts";
+import { commandTexts, daemonTexts } from "../../../src/cli/index.ts";
 import { UiClient } from "../../../src/storm/client/index.ts";
 import { startDRPCProcess } from "../../e2e/drpc-process.ts";
 import { EventReader } from "../../e2e/event-reader.ts";
 import { findMissingFields, stormUiFields } from "../../e2e/ui-fields.ts";
 import { runtime } from "../../e2e/zookeeper-process.ts";
-import { eventually, findFreePorts, repositoryRoot, startStormLab, timeouts } from "../../kit/index.ts";
+import { eventually, findFreePorts, repositoryRoot, startStormLab, textPattern, timeouts } from "../../kit/index.ts";
 import { readAccount } from "../../kit/recorded-word-count/account.ts";
 import { Acked } from "../../kit/recorded-word-count/acked.ts";
 import { ApacheCluster } from "../apache-cluster.ts";
@@ -43,7 +45,9 @@ async function startUi(stack: AsyncDisposableStack, { home, directory }: ApacheC
   const [port = 0, logviewerPort = 0] = await findFreePorts(2);
   const ports = ["--conf", `ui.port=${port}`, "--conf", `logviewer.port=${logviewerPort}`];
   const args = ["ui", "--config", join(home, "conf", "storm.yaml"), ...ports];
-  await stack.use(startStormLab(args, { cwd: directory.path })).waitForLine(/ui is running/, timeouts.cluster);
+  await stack
+    .use(startStormLab(args, { cwd: directory.path }))
+    .waitForLine(textPattern(daemonTexts.daemonRuns, { name: "ui" }), timeouts.cluster);
   return `http://127.0.0.1:${port}`;
 }
 
@@ -71,7 +75,7 @@ describe(`on Apache Storm ${olderApacheStormVersion}`, { skip: interopSkipped },
     const records = cluster.directory.join("records");
     const text = ["--folder", records, "--sentences", `${sentences}`, "--rate", `${sentences}`];
     const { stdout } = await cluster.run(["submit", "--no-wait", "-c", "topology.workers=1", topology, ...text]);
-    assert.match(stdout, /^uploaded storm-lab to the cluster's blob store/);
+    assert.match(stdout, textPattern(commandTexts.programCarried));
     await new Acked(records).reach(sentences, "all sentences to be acked");
     assert.ok((await readAccount(records, sentences)).words > sentences);
     const running = ["count", "count", "split", "split", "split", "spout", "spout"];
@@ -114,7 +118,7 @@ describe(`on Apache Storm ${olderApacheStormVersion}`, { skip: interopSkipped },
     await using drpc = startDRPCProcess(cluster.directory, [...drpcPorts, "drpc.http.port=0"]);
     await drpc.ports;
     const { stdout } = await cluster.run(["submit", "--no-wait", exclamation, "exclamation-drpc", "1"]);
-    assert.doesNotMatch(stdout, /blob store/);
+    assert.doesNotMatch(stdout, textPattern(commandTexts.programCarried));
     const addressArgs = ['drpc.servers=["127.0.0.1"]', ...drpcPorts].flatMap((conf) => ["--conf", conf]);
     // The call waits for the worker to start.
     const call = ["drpc", "call", "exclamation", "hello", "--timeout", `${timeouts.cluster / 1000 - 10}`];

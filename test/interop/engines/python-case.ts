@@ -1,8 +1,10 @@
 /** Runs the splitter of lab 18, a Python program, and kills it with kill -9. */
+
 import assert from "node:assert/strict";
 import { cp } from "node:fs/promises";
 import { join } from "node:path";
-import { eventually, type RunningProcess, repositoryRoot, timeouts } from "../../kit/index.ts";
+import { resultsTexts } from "../../../src/storm/results/index.ts";
+import { eventually, type RunningProcess, repositoryRoot, textPattern, timeouts } from "../../kit/index.ts";
 import { type Engine, killHard, listLogLines } from "./engine.ts";
 
 const lab = join(repositoryRoot, "labs", "python");
@@ -17,7 +19,13 @@ export async function checkPythonSplit(engine: Engine): Promise<void> {
   await using logs = engine.tailLogs("splitting in process|times$");
   await engine.run(["submit", "--no-wait", join(folder, "topology.ts")]);
   const [first] = await waitForCounts(logs, 1);
-  assert.match(await engine.run(["results", name]), /^split\S* printed:\n(?: {2}.*\n)*? {2}splitting in process/m);
+  assert.match(
+    await engine.run(["results", name]),
+    new RegExp(
+      `^${textPattern(resultsTexts.printedBy, { task: /split\S*/ }).source}\\n?(?: {2}.*\\n)*? {2}splitting in process`,
+      "m",
+    ),
+  );
   const { the = 0, cow = 0 } = Object.fromEntries(first?.counts ?? []);
   assert.ok(the >= 2 * cow, `"the" is there three times as often as "cow": ${the}, ${cow}`);
   killHard(first?.pid);

@@ -5,7 +5,7 @@
  */
 import { test } from "node:test";
 import { testSequences } from "../../e2e/sequences/test-sequences.ts";
-import { createTemporaryDirectory } from "../../kit/index.ts";
+import { createTemporaryDirectory, isSoak } from "../../kit/index.ts";
 import { type Part, selectSequences } from "../../kit/sequences/sequence.ts";
 import { interopSkipped } from "../interop.ts";
 import { KafkaBroker } from "../kafka/kafka-broker.ts";
@@ -18,8 +18,11 @@ const known = [
   "containers trident sqlite rows 1 kill scale:in submit",
   "kafka bolt sqlite rows 1 submit:replace:fresh savepoint:kill submit",
 ];
+/** The soak adds a random sequence, and the one that differs only in the kind of state. */
+const usual = isSoak ? ["3", ...known] : known.filter((sequence) => !sequence.startsWith("containers trident"));
+
 const { STORM_LAB_SEQUENCES: selection, STORM_LAB_SEEDS: seeds } = process.env;
-const sequences = await selectSequences(selection ?? (seeds === undefined ? ["3", ...known].join() : `1-${seeds}`));
+const sequences = await selectSequences(selection ?? (seeds === undefined ? usual.join() : `1-${seeds}`));
 const listIn = (part: Part) => sequences.filter((sequence) => sequence.part === part);
 
 // `concurrency` matters only in the soak, whose many sequences mostly wait.

@@ -2,7 +2,7 @@
  * Runs solutions of the labs unchanged. The engine contract already has those of labs 2, 3, 6 and 18 in TypeScript.
  * STORM_LAB_EVERY_LAB=1 runs all solutions.
  */
-import { assertEvery, timeouts, waitForOutput } from "../../kit/index.ts";
+import { assertEvery, isSoak, timeouts, waitForOutput } from "../../kit/index.ts";
 import { readSolution } from "../labs/java-labs.ts";
 import { type JavaSolution, javaSolutions } from "../labs/java-solution-table.ts";
 import { assertJavaSolution } from "../labs/run-java-solution.ts";
@@ -11,7 +11,8 @@ import type { Engine } from "./engine.ts";
 import type { EngineCases } from "./engine-contract.ts";
 
 const runsEveryLab = process.env.STORM_LAB_EVERY_LAB === "1";
-const defaultTitles = ["acking/topology.ts", "trending/topology.ts", "lab drpc in Java (exclamation-drpc)"];
+const javaTitle = "lab drpc in Java (exclamation-drpc)";
+const defaultTitles = isSoak ? ["acking/topology.ts", "trending/topology.ts", javaTitle] : [javaTitle];
 
 export async function listSolutionCases(): Promise<EngineCases> {
   const cases = new Map<string, EngineCases[string]>();

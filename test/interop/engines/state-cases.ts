@@ -2,12 +2,14 @@
  * Checks what a state depends on: keys reach their tasks unchanged, sources resume where they left off, and Trident
  * counts exactly once.
  */
+
 import assert from "node:assert/strict";
 import { appendFile, mkdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
+import { flowTexts } from "../../../src/cli/index.ts";
 import { chooseFieldsTask } from "../../../src/storm/topology/index.ts";
 import { EventFile } from "../../e2e/event-file.ts";
-import { eventually, timeouts } from "../../kit/index.ts";
+import { eventually, textPattern, timeouts } from "../../kit/index.ts";
 import { type Engine, killHard } from "./engine.ts";
 import { keys } from "./keys-topology.ts";
 
@@ -19,7 +21,7 @@ export async function checkKeysAndOffsets(engine: Engine): Promise<void> {
   await mkdir(folder);
   await appendFile(join(folder, "lines.txt"), "first\n");
   const output = await engine.run(["submit", "--fresh", keysTopology, folder]);
-  if (engine.isApacheStorm) assert.match(output, /topology "keys" is processing tuples/);
+  if (engine.isApacheStorm) assert.match(output, textPattern(flowTexts.tuplesFlow, { name: "keys" }));
   const acked = await waitForLines(join(folder, "acked.txt"), keys.length);
   assert.deepEqual(acked.toSorted(), [...keys.keys()].map(String).sort(), "one ack for a tuple that two bolts get");
   const expected = keys.map((key, index) => `${index} ${chooseFieldsTask([key], [0], 3)} true`);
@@ -44,7 +46,7 @@ export async function checkFailedStart(engine: Engine): Promise<void> {
   const output = await engine.run(["submit", "--fresh", "-c", "topology.workers=1", keysTopology, folder, "broken"], {
     exitCode: 11,
   });
-  assert.match(output, /SL-TOPOLOGY-START.*"read".*broken on purpose/s);
+  assert.match(output, /SL-TOPOLOGY-START[^\n]*\Wread\W.*broken on purpose/s);
   await engine.killTopologies("keys");
 }
 

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { writeFile } from "node:fs/promises";
 import { it } from "node:test";
 import { createClusterHome } from "../../e2e/cluster-processes.ts";
-import { eventually, timeouts } from "../../kit/index.ts";
+import { assertEvery, eventually, runJson, timeouts } from "../../kit/index.ts";
 import { interopSkipped } from "../interop.ts";
 import { KafkaBroker } from "./kafka-broker.ts";
 import { toMessages, withAdmin, withProducer } from "./kafka-clients.ts";
@@ -66,7 +66,14 @@ it("a restored KafkaSpout resumes at the savepoint's offsets, whatever its group
   await withProducer(broker.address, (producer) => producer.send(toMessages("words", 0, ["bad"])));
   await submit("first", 2);
   await sendAndCheck("before");
-  assert.match(await lab.run(["savepoint", "records"]), /^ {2}records: source position$/m);
+  const { sections } = await runJson<{ sections: { component: string; kind: string }[] }>(lab, [
+    "savepoint",
+    "records",
+  ]);
+  assertEvery(
+    sections.filter(({ component }) => component === "records"),
+    ({ kind }) => !["bolt", "trident", "window"].includes(kind),
+  );
   await sendAndCheck("after");
   // The group is ahead of the savepoint, and the partitions go to other tasks.
   await submit("first", 3, "--from", "records.savepoint");

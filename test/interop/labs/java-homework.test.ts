@@ -1,8 +1,18 @@
 /** Grades variants of the solution to `new lab --in java`, in the sandbox. */
+
 import assert from "node:assert/strict";
 import { cp, readdir, readFile, writeFile } from "node:fs/promises";
 import { it } from "node:test";
-import { createTemporaryDirectory, startStormLab, timeouts, waitForOutput } from "../../kit/index.ts";
+import { gradeMessages } from "../../../src/cli/index.ts";
+import { identicalHeading } from "../../../src/teaching/homework/grading/index.ts";
+import {
+  createTemporaryDirectory,
+  inOrder,
+  startStormLab,
+  textPattern,
+  timeouts,
+  waitForOutput,
+} from "../../kit/index.ts";
 import { interopSkipped } from "../interop.ts";
 import { linkStorm } from "../shared-storm.ts";
 
@@ -25,7 +35,7 @@ const useLibrary = [
 /** Each edit is a file of the solution, a pattern and its replacement. `row` matches the line in grades.csv. */
 const submissions = {
   "every-second": { edits: [[toPath("SumBolt"), /public void execute[^}]*}/, sendOnTicks]], row: /,passed,10,/ },
-  library: { edits: useLibrary, row: /,unreadable,,.*needs a library .*\(cn\.hutool\.core\.util\).*,library-copy$/ },
+  library: { edits: useLibrary, row: /,unreadable,,.*\bcn\.hutool\.core\.util\b.* lib .*,library-copy$/ },
   "library-copy": { edits: useLibrary, row: /,unreadable,.*,library$/ },
   "no-replay": { edits: [[toPath("OrderSpout"), "waiting.add((Integer) index);", ""]], row: /,partial,6,/ },
   shuffle: { edits: [[toPath("OrderTopology"), /fieldsGrouping.*/, 'shuffleGrouping("parse");']], row: /,failed,0,/ },
@@ -36,7 +46,7 @@ it("homework in Java is marked by its final totals", { skip: interopSkipped }, a
   await linkStorm(folder.join("linked"));
   // The sandbox cannot follow symbolic links that point outside it.
   await cp(folder.join("linked"), folder.join("home"), { recursive: true, dereference: true });
-  const options = { cwd: folder.path, env: { STORM_LAB_HOME: folder.join("home"), STORM_LAB_LANG: "en" } };
+  const options = { cwd: folder.path, env: { STORM_LAB_HOME: folder.join("home") } };
   const run = (...args: string[]) => waitForOutput(startStormLab(args, options), timeouts.job);
   await run("new", "lab", "orders", "--in", "java");
   for (const [name, { edits }] of Object.entries(submissions)) {
@@ -49,7 +59,10 @@ it("homework in Java is marked by its final totals", { skip: interopSkipped }, a
     }
   }
   const output = await run("grade", "orders", "submissions", "--jobs", "2");
-  assert.match(output, /about \d+ minutes? left.*identical changes.*library, library-copy/s);
+  assert.match(
+    output,
+    inOrder(textPattern(gradeMessages.remaining), textPattern(identicalHeading), "library, library-copy"),
+  );
   const rows = (await readFile(folder.join("grades/grades.csv"), "utf8")).split("\r\n");
   for (const [name, { row }] of Object.entries(submissions))
     assert.match(rows.find((each) => each.startsWith(`${name},`)) ?? "", row);

@@ -2,7 +2,14 @@
 import assert from "node:assert/strict";
 import { cp, readFile } from "node:fs/promises";
 import { describe, it } from "node:test";
-import { createTemporaryDirectory, repositoryRoot, startProcess, timeouts, waitForOutput } from "../../kit/index.ts";
+import {
+  createTemporaryDirectory,
+  isSoak,
+  repositoryRoot,
+  startProcess,
+  timeouts,
+  waitForOutput,
+} from "../../kit/index.ts";
 import { interopSkipped } from "../interop.ts";
 import { readSolution, writeFiles } from "./java-labs.ts";
 import { javaSolutions } from "./java-solution-table.ts";
@@ -19,7 +26,8 @@ const programs: Readonly<Record<string, Readonly<Record<string, RegExp | string>
 };
 
 describe("plain java", { skip: interopSkipped }, () => {
-  for (const [lab, classes] of Object.entries(programs))
+  // Outside the soak, java-forms.test.ts compiles each lab from its pom, and one lab runs.
+  for (const [lab, classes] of Object.entries(programs).filter(([id]) => isSoak || id === "word-count"))
     it(`runs the solution of lab ${lab}`, async () => {
       await using directory = await createTemporaryDirectory();
       await writeFiles(await readSolution(lab), directory.path);

@@ -1,10 +1,12 @@
 /** Tests a lab check that runs while the student's own Java program is running. */
+
 import assert from "node:assert/strict";
 import { readdir, writeFile } from "node:fs/promises";
 import { it } from "node:test";
 import { exitCodes } from "../../../src/platform/base/index.ts";
+import { stepMessages } from "../../../src/teaching/lab-engine/index.ts";
 import { createClusterHome } from "../../e2e/cluster-processes.ts";
-import { eventually, timeouts } from "../../kit/index.ts";
+import { eventually, inOrder, textPattern, timeouts } from "../../kit/index.ts";
 import { interopSkipped } from "../interop.ts";
 import { warmHome } from "../warm-home.ts";
 import { readSolution, writeFiles } from "./java-labs.ts";
@@ -40,7 +42,7 @@ it("a lab checks only after the student's own Java run or check has ended", { sk
     else await eventually(findRecord, timeouts.process, "the record of the check");
     await using check = lab.start(["lab", "check"]);
     await check.assertExit(exitCodes.labNotMet, timeouts.command);
-    assert.match(check.stdout, /no result yet.*storm-lab local/s);
+    assert.match(check.stdout, inOrder(textPattern(stepMessages.waiting), "storm-lab local"));
     own.signal("SIGINT");
     await own.exit(timeouts.command);
   }
@@ -48,7 +50,7 @@ it("a lab checks only after the student's own Java run or check has ended", { sk
   await using own = lab.startIn(folder, ["local", ".", "FirstTopology", "--lang", "zh"]);
   await own.assertExit(exitCodes.done, timeouts.cluster);
   // The check's own run would have printed English.
-  const { runs } = JSON.parse(await lab.run(["lab", "check", "-o", "json"]));
+  const { runs } = JSON.parse(await lab.run(["lab", "check", "-o", "json", "--lang", "en"]));
   assert.match(runs[0].output.en, /got: HELLO STORM.*\p{Script=Han}/su);
   await writeFile(`${folder}/src/main/java/org/example/FirstTopology.java`, misspelt);
   await using broken = lab.start(["lab", "check"]);

@@ -2,6 +2,7 @@
  * Watches one busy cluster with third-party tools: a real Prometheus, the queries of Grafana, and the schema of
  * OpenTelemetry.
  */
+
 import assert from "node:assert/strict";
 import { once } from "node:events";
 import { readFile, writeFile } from "node:fs/promises";
@@ -12,14 +13,17 @@ import { after, before, describe, test } from "node:test";
 import { installPythonPackages } from "../../../scripts/interop/python-packages.ts";
 import { exitCodes } from "../../../src/platform/base/index.ts";
 import type { UiCurves } from "../../../src/storm/client/index.ts";
+import { chartTexts } from "../../../src/storm/client/ui-snapshot.ts";
 import { type ClusterHome, createClusterHome } from "../../e2e/cluster-processes.ts";
 import { asAccount } from "../../kit/accounts.ts";
 import {
   assertEvery,
   eventually,
   findFreePorts,
+  inOrder,
   repositoryRoot,
   startProcess,
+  textPattern,
   timeouts,
   waitForOutput,
 } from "../../kit/index.ts";
@@ -205,7 +209,7 @@ async function checkPlots(): Promise<void> {
   );
   const [svg = "", png = ""] = ["a.svg", "a.png"].map((name) => lab.directory.join(name));
   for (const file of [svg, png, png]) await lab.run(["plot", "watched", "--file", file]);
-  assert.match(await readFile(svg, "utf8"), />count<.*>Tuples per second<.*\d\d kill </s);
+  assert.match(await readFile(svg, "utf8"), inOrder(">count<", textPattern(chartTexts.tuplesPerSecond), /\d\d kill </));
   assert.equal((await readFile(png)).toString("latin1", 1, 4), "PNG");
   await writeFile(svg, "mine");
   await using refused = lab.start(["plot", "watched", "--file", svg]);

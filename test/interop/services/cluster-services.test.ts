@@ -1,8 +1,11 @@
 /** Checks that `up --with` runs Kafka, Redis and MySQL as cluster daemons whose data survives a kill. */
+
 import assert from "node:assert/strict";
 import { access, writeFile } from "node:fs/promises";
 import { it } from "node:test";
 import { exitCodes } from "../../../src/platform/base/index.ts";
+import { readLosses } from "../../e2e/cluster-reports.ts";
+import { problemPattern } from "../../e2e/output-patterns.ts";
 import { eventually, timeouts } from "../../kit/index.ts";
 import { interopSkipped } from "../interop.ts";
 import { warmHome } from "../warm-home.ts";
@@ -47,19 +50,23 @@ it("a cluster's services are shown, killed, started with their data, and removed
   await local.kill();
   await access(`${lab.getFolder()}/node1/kafka/data/__consumer_offsets-0`);
   // A run that ends in order commits its offsets, which must not hide the records from the next reader.
-  for (let run = 0; run < 2; run++)
+  for (let round = 0; round < 2; round++)
     assert.match(await lab.run(["local", "reader.mjs", "--with", "kafka", "--until", "idle"]), /\blines\b.* 2\b/);
   await lab.runProgram(["redis-cli", "SET", "word", "kept"]);
-  assert.match(await lab.run(["status"]), /✓ Kafka: 127\.0\.0\.1:9092\n✓ Redis: .*\n✓ MySQL: /);
+  assert.match(await lab.run(["status"]), /✓ Kafka\W+127\.0\.0\.1:9092\n✓ Redis\W.*\n✓ MySQL\W/);
   assert.match(await lab.run(["logs", "kafka", "--grep", "started"]), /KafkaServer id=0\] started/);
   assert.match(await lab.run(["fault", "delay", "node1", "1"]), /fault heal 1/);
 
   await lab.listProcesses();
   for (const service of ["kafka", "redis", "mysql"]) await lab.run(["fault", "kill", service]);
-  assert.match(await lab.run(["status"]), /✗ kafka1 on node1 is not running\n {2}storm-lab start kafka/);
+  const stopped = problemPattern("SL-DOCTOR-STOPPED", { process: "kafka1", node: "node1", error: "" });
+  assert.match(await lab.run(["status"]), new RegExp(`✗ ${stopped.source}\\n {2}storm-lab start kafka`));
   const refusal = await lab.run(["local", "topology.mjs", "--with", "kafka"], exitCodes.conflict);
   assert.match(refusal, /SL-SERVICE-ZOOKEEPER/);
-  assert.match(await lab.run(["down", "--dry-run"]), /Redis will lose all its keys \(not listed/);
+  const run = (...args: string[]) => lab.run(args);
+  assert.partialDeepStrictEqual(await readLosses(run, "down"), [
+    { service: "redis", outcome: "deleted", contents: null },
+  ]);
   await lab.run(["fault", "heal"]);
   assert.equal(await lab.run(["kafka", "read", "lines"]), "one\ntwo\n");
   assert.equal(await lab.runProgram(["redis-cli", "GET", "word"]), "kept\n");
@@ -68,9 +75,15 @@ it("a cluster's services are shown, killed, started with their data, and removed
   await lab.listProcesses();
   await lab.runProgram(["redis-cli", "-n", "2", "HSET", "counts", "a", "1"]);
   await lab.run(["submit", "reader.mjs", "--no-wait"]);
-  const removal = await lab.run(["down", "--yes"]);
-  assert.match(removal, /Kafka will lose 1 topic \(lines\); it is used by reader$/m);
-  assert.match(removal, /Redis will lose 2 keys \(counts \(db2\), word\)$/m);
-  assert.match(removal, /MySQL will lose 1 table \(shop\.words\)$/m);
+  assert.partialDeepStrictEqual(await readLosses(run, "down"), [
+    { service: "kafka", outcome: "deleted", contents: { count: 1, names: ["lines"] }, usedBy: ["reader"] },
+    { service: "redis", outcome: "deleted", contents: { count: 2, names: ["counts (db2)", "word"] } },
+    { service: "mysql", outcome: "deleted", contents: { count: 1, names: ["shop.words"] } },
+  ]);
+  // Only Kafka's line goes on after its contents, with the topology that uses it.
+  assert.match(
+    await lab.run(["down", "--yes"]),
+    /Kafka .*lines.*reader.*\n.*Redis .*counts \(db2\), word.\n.*MySQL .*shop\.words.$/m,
+  );
   assert.deepEqual(await lab.listListeners(), []);
 });

@@ -1,9 +1,12 @@
 /** Tests the detection of a running Java program's connections, in a namespace that has only loopback. */
+
 import assert from "node:assert/strict";
 import { join } from "node:path";
 import { after, before, describe, it } from "node:test";
-import { getStormLabCommand, timeouts } from "../../kit/index.ts";
+import { failureReasons } from "../../../src/java/index.ts";
+import { getStormLabCommand, textPattern, timeouts } from "../../kit/index.ts";
 import { interopSkipped } from "../interop.ts";
+import { redirectPattern } from "../output-patterns.ts";
 import { prepareJavaProjects } from "./java-projects.ts";
 import { createServicesHome, type ServicesHome } from "./services-home.ts";
 
@@ -26,8 +29,9 @@ describe("a program that computes its addresses", { skip: interopSkipped }, () =
   it("reaches MySQL with the right time of day, and no other machine", async () => {
     const output = await runInChina("--with", "mysql", "10.9.0.1", "shop", "far.invalid");
     assert.match(output, /^shop has 2026-03-02 10:00:00/m);
-    assert.match(output, /connects to MySQL at 10\.9\.0\.1:3310, which is redirected to 127\.0\.0\.1/);
-    assert.equal(output.match(/far\.invalid:700\d, but storm-lab blocked the connection/g)?.length, 5, output);
+    assert.match(output, redirectPattern("MySQL", "10.9.0.1:3310"));
+    const blocked = new RegExp(`far\\.invalid:700\\d.*${textPattern(failureReasons.blocked).source}`, "g");
+    assert.equal(output.match(blocked)?.length, 5, output);
     assert.equal(output.match(/^kept here$/gm)?.length, 5, output);
     assert.match(output, /--allow-host far\.invalid( .*)?\n$/);
   });
@@ -41,6 +45,7 @@ describe("a program that computes its addresses", { skip: interopSkipped }, () =
   it("gets a report of an unreachable server without --with, even if it swallows the exception", async () => {
     const output = await runInChina("127.0.0.1", "shop", "127.0.0.1");
     assert.match(output, /local \S+ --with mysql 127/);
-    assert.match(output, /MySQL at 127\.0\.0\.1:3310: nothing is listening at that address.* with --with mysql .*\n$/);
+    const refused = textPattern(failureReasons.refused).source;
+    assert.match(output, new RegExp(`127\\.0\\.0\\.1:3310.*${refused}.* --with mysql .*\\n$`));
   });
 });

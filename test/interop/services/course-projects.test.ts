@@ -2,16 +2,21 @@
  * Checks that course projects with their authors' host names hard-coded run unchanged, and carry a record from Kafka to
  * their last bolt.
  */
+
 import assert from "node:assert/strict";
 import { rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { after, before, describe, it } from "node:test";
+import { submitServiceTexts, waitingTexts } from "../../../src/cli/index.ts";
 import { buildJavaSources, findImpliedLibraries } from "../../../src/java/build/index.ts";
+import { failureReasons } from "../../../src/java/index.ts";
 import { exitCodes } from "../../../src/platform/base/index.ts";
 import { createRealRuntime } from "../../../src/runtime/index.ts";
-import { eventually, type RunningProcess, timeouts } from "../../kit/index.ts";
+import { eventually, type RunningProcess, textPattern, timeouts } from "../../kit/index.ts";
 import { interopSkipped } from "../interop.ts";
+import { redirectPattern } from "../output-patterns.ts";
 import { warmHome } from "../warm-home.ts";
+import { waitForLastingErrors } from "./lasting-errors.ts";
 import { createServicesHome, type ServicesHome } from "./services-home.ts";
 
 const storm0 = join(import.meta.dirname, "projects", "storm-0");
@@ -52,25 +57,20 @@ describe("a course project", { skip: interopSkipped }, () => {
 
   it("has its required services reported, and is not redirected without --with", async () => {
     await using run = lab.start(["local", storm0, "orders"]);
-    await waitFor(run, /could not connect to .*node1\.invalid.* with --with kafka /);
-    assert.match(
-      run.stdout,
-      /^The program connects to ZooKeeper at node1\.invalid, but the host name cannot be resolved/m,
-    );
+    await waitFor(run, /node1\.invalid.* --with kafka /);
+    const unknown = textPattern(failureReasons.unknownHost).source;
+    assert.match(run.stdout, new RegExp(`^(?=.*ZooKeeper)(?!.*--with).*node1\\.invalid.*${unknown}`, "m"));
   });
 
   it("runs with storm-kafka 0.9, and keeps running although its main tries to exit", async () => {
     await using run = lab.start(["local", storm0, "--with", "kafka,redis,mysql", "orders"]);
-    await waitFor(run, /^The program tried to stop its topology/);
+    await waitFor(run, textPattern(waitingTexts.held));
     await waitFor(run, /kafka send orders$/);
     await send("orders", "tea");
     await waitFor(run, /^stored TEA 1 in shop$/);
-    const mapped = run.stdout.match(/(?<=connects to ).*(?=, which is redirected to 127\.0\.0\.1)/g);
-    assert.deepEqual(mapped?.sort(), [
-      "MySQL at db.invalid:3307",
-      "Redis at 192.0.2.5:6380",
-      "ZooKeeper at node1.invalid:2183",
-    ]);
+    const mapped = { MySQL: "db.invalid:3307", Redis: "192.0.2.5:6380", ZooKeeper: "node1.invalid:2183" };
+    for (const [title, address] of Object.entries(mapped)) assert.match(run.stdout, redirectPattern(title, address));
+    assert.equal(run.stdout.match(/^.*[\w.]+:\d+\b.* 127\.0\.0\.1:\d+.$/gm)?.length, 3, run.stdout);
     run.signal("SIGINT");
     await run.assertExit(exitCodes.interrupted, timeouts.command);
     assert.doesNotMatch(run.stderr, /\[(INFO|WARN)\]/);
@@ -79,7 +79,7 @@ describe("a course project", { skip: interopSkipped }, () => {
   it("reads Kafka in each of the usual ways", async () => {
     const topics = ["client", "high-level", "own", "opaque", "transactional"];
     await using run = lab.start(["local", storm1, "--with", "kafka"]);
-    await run.waitForLine(/^The topology is ready/, timeouts.cluster);
+    await run.waitForLine(textPattern(waitingTexts.waits), timeouts.cluster);
     for (const topic of topics) await send(topic, `for ${topic}`);
     for (const topic of topics) await waitFor(run, new RegExp(`^got for ${topic}$`));
   });
@@ -107,7 +107,7 @@ describe("a course project", { skip: interopSkipped }, () => {
     await query("DROP DATABASE IF EXISTS shop");
     for (let run = 0; run < 2; run++) {
       await using dev = lab.start(["dev", storm0, "--sql", "tables.sql", "orders"]);
-      await waitFor(dev, /connects to ZooKeeper/);
+      await waitFor(dev, redirectPattern("ZooKeeper", "node1.invalid"));
       dev.signal("SIGINT");
       await dev.exit(timeouts.command);
       assert.equal(await query("SELECT COUNT(*) FROM shop.loads"), "1\n");
@@ -139,7 +139,7 @@ describe("a course project", { skip: interopSkipped }, () => {
   it("reaches the cluster's services from its workers", async () => {
     await using submit = lab.start(["submit", storm1]);
     await submit.assertExit(0, timeouts.largeCluster);
-    assert.match(submit.stderr, /connections to Kafka are redirected to the cluster/);
+    assert.match(submit.stderr, textPattern(submitServiceTexts.mapped, { titles: "Kafka" }));
     // This spout reads its topic from the start.
     await send("opaque", "in a worker");
     await using logs = lab.start(["logs", "batches", "--follow"]);
@@ -171,7 +171,6 @@ describe("a course project", { skip: interopSkipped }, () => {
     for (const topic of Object.values(topics))
       await rm(`${lab.getFolder()}/node1/kafka/data/${topic}-0`, { recursive: true });
     await lab.run(["start"]);
-    for (const name of Object.keys(topics))
-      await lab.runUntilMatch(["status"], new RegExp(`"${name}" may be wrong: a consumer reset its offset`));
+    for (const name of Object.keys(topics)) await waitForLastingErrors(lab, [[name, "SL-KAFKA-RESET"]]);
   });
 });

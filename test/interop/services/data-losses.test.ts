@@ -1,7 +1,9 @@
 /** The table of losses, with both solutions of lab 16: the total is exact, or a lasting problem is shown. */
+
 import assert from "node:assert/strict";
 import { cp, readFile, rename, rm, writeFile } from "node:fs/promises";
 import { after, before, describe, it } from "node:test";
+import { dataLossError } from "../../../provision/index.ts";
 import { exitCodes } from "../../../src/platform/base/index.ts";
 import { createRealRuntime } from "../../../src/runtime/index.ts";
 import { allServices, serviceTitles } from "../../../src/services/index.ts";
@@ -9,6 +11,7 @@ import { getAllCourseJars } from "../../../src/software/index.ts";
 import { eventually, repositoryRoot, timeouts } from "../../kit/index.ts";
 import { interopSkipped } from "../interop.ts";
 import { warmHome } from "../warm-home.ts";
+import { listProblems, waitForLastingErrors } from "./lasting-errors.ts";
 import { createServicesHome, type ServicesHome } from "./services-home.ts";
 
 const sumInJava = `orders.groupBy(new Fields("city"))
@@ -69,19 +72,23 @@ describe("a pipeline in Java and one in TypeScript", { skip: interopSkipped }, (
     await Promise.all(waits);
   }
 
-  async function waitForProblem(what: string, topologies = names): Promise<void> {
-    for (const name of topologies)
-      await lab.runUntilMatch(
-        ["status"],
-        new RegExp(`^✗ the results of topology "${name}" may be wrong: ${what}`, "m"),
-      );
+  /** Waits until both topologies have this loss of each service. */
+  function waitForLoss(
+    kind: Parameters<typeof dataLossError>[1],
+    services: readonly (typeof allServices)[number][],
+  ): Promise<void> {
+    const messages = services.map((service) => dataLossError(serviceTitles[service], kind).message);
+    return waitForLastingErrors(
+      lab,
+      names.flatMap((name) => messages.map((message) => [name, dataLossError.code, message] as const)),
+    );
   }
 
   async function acknowledge(): Promise<void> {
     await lab.run(["status", "--exit-code"], exitCodes.noCluster);
     for (const name of names) await lab.run(["get-errors", name, "--acknowledge"]);
     await waitForChecks();
-    assert.doesNotMatch(await lab.run(["status"]), /reverted to an earlier copy|lost all data|was emptied/);
+    assert.doesNotMatch(JSON.stringify(await listProblems(lab, "SL-DOCTOR-RESULTS")), /SL-SERVICE-LOSS/);
   }
 
   it("have exact totals and no lasting problem after a restart and a crash", async () => {
@@ -93,7 +100,7 @@ describe("a pipeline in Java and one in TypeScript", { skip: interopSkipped }, (
     await send();
     await waitForTotal(200);
     await waitForChecks();
-    assert.doesNotMatch(await lab.run(["status"]), /may be wrong|could not check/);
+    assert.deepEqual(await listProblems(lab, "SL-DOCTOR-RESULTS", "SL-DOCTOR-UNREAD"), []);
   });
 
   it("report records that have expired before they were read", async () => {
@@ -105,10 +112,12 @@ describe("a pipeline in Java and one in TypeScript", { skip: interopSkipped }, (
     await send();
     await submit();
     await waitForTotal(300);
-    await waitForProblem("a consumer reset its offset in orders-0", ["java"]);
-    await waitForProblem("Kafka deleted", ["typescript"]);
+    await waitForLastingErrors(lab, [
+      ["java", "SL-KAFKA-RESET", "orders-0"],
+      ["typescript", "SL-KAFKA-OFFSET"],
+    ]);
     await acknowledge();
-    assert.doesNotMatch(await lab.run(["status"]), /may be wrong/);
+    assert.deepEqual(await listProblems(lab, "SL-DOCTOR-RESULTS"), []);
   });
 
   it("report each service after node1 is reverted to a copy that was made while it ran", async () => {
@@ -126,12 +135,12 @@ describe("a pipeline in Java and one in TypeScript", { skip: interopSkipped }, (
     await rename(getNode1(), lab.directory.join("discarded"));
     await rename(snapshot, getNode1());
     await lab.run(["start"]);
-    for (const service of allServices) await waitForProblem(`${serviceTitles[service]} has reverted`);
+    await waitForLoss("reverted", allServices);
   });
 
   it("keep the problem through a new submit, until it is acknowledged", async () => {
     await lab.run(["submit", "--no-wait", "--replace", ...mysqlOption, ...programs.java]);
-    await waitForProblem("Redis has reverted");
+    await waitForLoss("reverted", ["redis"]);
     await acknowledge();
   });
 
@@ -139,16 +148,17 @@ describe("a pipeline in Java and one in TypeScript", { skip: interopSkipped }, (
     await lab.runProgram(["redis-cli", "set", "written", "1"]);
     await waitForChecks();
     await lab.runProgram(["redis-cli", "flushall"]);
-    await waitForProblem("Redis was emptied");
+    await waitForLoss("flushed", ["redis"]);
     await acknowledge();
   });
 
-  for (const service of allServices)
-    it(`report that the data folder of ${service} was deleted`, async () => {
+  it("report each service whose data folder was deleted", async () => {
+    for (const service of allServices) {
       await lab.run(["stop", service]);
       await rm(`${getNode1()}/${service}/data`, { recursive: true });
-      await lab.run(["start"]);
-      await waitForProblem(`${serviceTitles[service]} has lost all data`);
-      await acknowledge();
-    });
+    }
+    await lab.run(["start"]);
+    await waitForLoss("wiped", allServices);
+    await acknowledge();
+  });
 });

@@ -1,13 +1,16 @@
 /** Runs a table of Java programs with `local`, `dev`, `submit` and `check`, in a loopback-only namespace. */
+
 import assert from "node:assert/strict";
 import { copyFile } from "node:fs/promises";
 import { join } from "node:path";
 import { after, before, describe, it } from "node:test";
 import { buildJavaSources } from "../../../src/java/build/index.ts";
+import { failureReasons } from "../../../src/java/index.ts";
 import { createRealRuntime } from "../../../src/runtime/index.ts";
 import { getArtifacts } from "../../../src/software/index.ts";
-import { timeouts } from "../../kit/index.ts";
+import { isSoak, textPattern, timeouts } from "../../kit/index.ts";
 import { interopSkipped } from "../interop.ts";
+import { devRunEnd } from "../output-patterns.ts";
 import { warmHome } from "../warm-home.ts";
 import { createServicesHome, type ServicesHome } from "./services-home.ts";
 
@@ -32,15 +35,17 @@ interface Row {
   readonly except?: Partial<Record<Command, Outcome>>;
 }
 
-const resourceInJar = { error: /inside the jar.*getResourceAsStream/s };
+const resourceInJar = { error: /tree\.txt.* jar\b.*getResourceAsStream/s };
 
 const allOthers = ["dev", "submit", "check"] as const;
+/** For rows whose code in these commands is the same as for another row, or as in a test of `client` or `check`. */
+const inSoak = isSoak ? (["submit", "check"] as const) : [];
 
 /** `dev` runs a program as `local` does, so it has only the rows for its options, and one error. */
 const rows: readonly Row[] = [
   { words: "ParsesDate", alsoIn: ["submit", "check"], project: "java-8-dates", outcome: { prints: /hour=9/ } },
   { words: "ReadsConf --conf prefix=saw", alsoIn: allOthers, outcome: { prints: /saw cow/ } },
-  { words: "OwnCluster --conf prefix=given", alsoIn: ["submit", "check"], outcome: { prints: /given cow/ } },
+  { words: "OwnCluster --conf prefix=given", alsoIn: inSoak, outcome: { prints: /given cow/ } },
   { words: "UsesLibrary --jars json.jar", alsoIn: allOthers, outcome: { prints: /5-long cow/ } },
   {
     words: "UsesJedis",
@@ -49,43 +54,47 @@ const rows: readonly Row[] = [
     // `check` also reports the contents of its private Redis.
     except: { check: { prints: /"stored":\{"Redis":.*cow/ } },
   },
-  { words: "NeedsArgument", alsoIn: allOthers, outcome: { error: /received 0 arguments/ } },
+  {
+    words: "NeedsArgument",
+    alsoIn: allOthers,
+    outcome: { error: /ArrayIndexOutOfBounds.*\n(?=.*NeedsArgument\.main).* 0 / },
+  },
   {
     words: "MissesFile",
     alsoIn: ["submit", "check"],
-    outcome: { error: /replace that path with data\/words\.txt/ },
+    outcome: { error: /\n.*\n.* data\/words\.txt/ },
   },
-  { words: "MisspellsSpout", alsoIn: ["submit", "check"], outcome: { error: /SL-JAVA-MISTAKE .*"wrods"/ } },
+  { words: "MisspellsSpout", alsoIn: inSoak, outcome: { error: /SL-JAVA-MISTAKE .*\bwrods\b/ } },
   {
     words: "HidesException",
     alsoIn: ["submit", "check"],
-    outcome: { error: /first exception was NumberFormatException/ },
+    outcome: { error: /\n.* NumberFormatException/ },
   },
   {
     words: "CallsHost",
     alsoIn: ["submit", "check"],
     hasRedis: true,
-    outcome: { error: /(add|with) --allow-host far\.invalid/ },
+    outcome: { error: / --allow-host far\.invalid/ },
   },
   {
     words: "CallsHost --allow-host far.invalid",
     alsoIn: allOthers,
     hasRedis: true,
-    outcome: { error: /the host name cannot be resolved/ },
+    outcome: { error: textPattern(failureReasons.unknownHost) },
   },
   {
     words: "UsesLettuce",
     hasRedis: true,
     outcome: { prints: /lettuce-OK cow/ },
     // The topology runs, but `check` cannot give a verdict without seeing each write.
-    except: { check: { prints: /cannot see the result.*lettuce-OK cow.*only writes made through Jedis/ } },
+    except: { check: { prints: /--result \w+.*lettuce-OK cow.*6379.*Jedis/ } },
   },
   {
     words: "CountsWorkers --workers 2",
     alsoIn: ["dev", "submit"],
     outcome: { prints: /workers=2 cow/ },
     // `check` assigns tasks to workers itself.
-    except: { check: { error: /--workers cannot be used with check/ } },
+    except: { check: { error: /SL-\S+ (?=.*--workers).*check/ } },
   },
   {
     words: "ReadsConf",
@@ -102,7 +111,7 @@ const rows: readonly Row[] = [
   },
   {
     words: "AnswersCalls",
-    outcome: { error: /a local run does not have one.*drpc call/s },
+    outcome: { error: /\n.*DRPC.*\n.*drpc call/ },
     // Only a cluster has a DRPC server. `check` makes only the calls given on its command line.
     except: { submit: { prints: /Activating spout calls/ }, check: { error: /SL-CHECK-CALLS.*--call/s } },
   },
@@ -141,7 +150,7 @@ describe("one program in four commands", { skip: interopSkipped }, () => {
       ...(command === "check" ? [...checkWords, ...format] : []),
     ]);
     if (command === "dev") {
-      await run.waitForLine(/Save a file to run it again/, timeouts.largeCluster);
+      await run.waitForLine(devRunEnd, timeouts.largeCluster);
       run.signal("SIGINT");
     }
     const { code } = await run.exit(timeouts.largeCluster);

@@ -67,10 +67,10 @@ describe("the positions of Java's Kafka spouts", { skip: interopSkipped }, () =>
     await lab.run(["rebalance", "windows", "-w", "0", "-e", "parse=1"]);
     await using refused = lab.start(["submit", "--replace", project, "Windows", "renamed"]);
     assert.notEqual((await refused.exit(timeouts.job)).code, 0);
-    assert.match(refused.stderr, /SL-STATE-LOSS .* 4 .*"counted"/);
+    assert.match(refused.stderr, /SL-STATE-LOSS (?=.* 4 ).*\bcounted\b/);
     await using longer = lab.start(["submit", "--replace", project, "Windows", "counted", "15"]);
     assert.notEqual((await longer.exit(timeouts.job)).code, 0);
-    assert.match(longer.stderr, /SL-STATE-LOSS .*"sliding"/);
+    assert.match(longer.stderr, /SL-STATE-LOSS .*\bsliding\b/);
     await sendNumbers("seconds", 25, 31);
     await assertTotals(31, "seconds", "clock");
     await eventually(async () => Number(await query("llen", "sliding")) >= 6 || undefined, timeouts.job, "the windows");

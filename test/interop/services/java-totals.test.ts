@@ -76,7 +76,10 @@ describe("the totals of Java topologies", { skip: interopSkipped }, () => {
     await assertTotals("first");
     await assertRefused(["rebalance", "first", "-w", "0"], /SL-STATE-LOSS/);
     await lab.run(["kill", "first", "-w", "0"]);
-    await assertRefused(["submit", project, "Batches", "second", "spout1"], /SL-STATE-MISMATCH .*"spout1".*"first"/);
+    await assertRefused(
+      ["submit", project, "Batches", "second", "spout1"],
+      /SL-STATE-MISMATCH (?=.*\bspout1\b).*\bfirst\b/,
+    );
     await lab.run(["submit", project, "Batches", "second", "spout2"]);
     await assertTotals("second");
   });
@@ -91,7 +94,7 @@ describe("the totals of Java topologies", { skip: interopSkipped }, () => {
     await replace("spout3");
     await replace("spout4", "counts", "--accept-state-loss");
     const renamed = ["submit", "--replace", project, "Batches", "second", "spout5", "counts"];
-    await assertRefused(renamed, /SL-STATE-MISMATCH .*"spout4"/);
+    await assertRefused(renamed, /SL-STATE-MISMATCH .*\bspout4\b/);
     await replace("spout5", "new-counts", "--accept-state-loss");
   });
 });

@@ -1,7 +1,9 @@
 /** Runs the projects of `new --pipeline` with their generators, on a cluster without a network. */
+
 import assert from "node:assert/strict";
 import { readFile, writeFile } from "node:fs/promises";
 import { after, before, describe, it } from "node:test";
+import { problemPattern } from "../../e2e/output-patterns.ts";
 import { eventually, timeouts } from "../../kit/index.ts";
 import { interopSkipped } from "../interop.ts";
 import { prepareJavaProjects } from "./java-projects.ts";
@@ -63,6 +65,6 @@ describe("a new pipeline", { skip: interopSkipped }, () => {
     await waitForRides(120);
     const status = await run(["status"]);
     assert.ok(status.includes(brokers));
-    assert.doesNotMatch(status, /share one/);
+    assert.doesNotMatch(status, problemPattern("SL-DOCTOR-SERVER-ADDRESS"));
   });
 });

@@ -1,9 +1,12 @@
 /** Reverts the user's own Redis and MySQL to an earlier copy of their data, as a snapshot of their machine would. */
+
 import assert from "node:assert/strict";
 import { cp, mkdir, rm, writeFile } from "node:fs/promises";
 import { it } from "node:test";
+import { dataLossError } from "../../../provision/index.ts";
 import { eventually, timeouts } from "../../kit/index.ts";
 import { interopSkipped } from "../interop.ts";
+import { waitForLastingErrors } from "./lasting-errors.ts";
 import { createServicesHome } from "./services-home.ts";
 
 const clusterFile = `services:
@@ -69,7 +72,10 @@ it("a revert of your own Redis and MySQL is reported, but a restart is not", { s
   await rm(data, { recursive: true });
   await cp(snapshot, data, { recursive: true });
   await withServers(async () => {
-    for (const report of [/Redis has reverted/, /MySQL has reverted/, /stateful bolts has lost checkpoints/])
-      await lab.runUntilMatch(["status"], report);
+    await waitForLastingErrors(lab, [
+      ["count", dataLossError.code, dataLossError("Redis", "reverted").message],
+      ["count", dataLossError.code, dataLossError("MySQL", "reverted").message],
+      ["count", "SL-STATEFUL-REVERTED"],
+    ]);
   });
 });

@@ -3,8 +3,18 @@
 import assert from "node:assert/strict";
 import { mkdir, readFile, stat, writeFile } from "node:fs/promises";
 import { after, before, describe, it } from "node:test";
+import { wizardTexts } from "../../../src/tui/wizard/index.ts";
+import { problemPattern } from "../../e2e/output-patterns.ts";
 import { questionPattern } from "../../hosts/wizard-questions.ts";
-import { eventually, getStormLabCommand, inOrder, timeouts } from "../../kit/index.ts";
+import {
+  assertFails,
+  eventually,
+  getStormLabCommand,
+  inOrder,
+  testLanguage,
+  textPattern,
+  timeouts,
+} from "../../kit/index.ts";
 import { TestTerminal } from "../../tui/terminal.ts";
 import { interopSkipped } from "../interop.ts";
 import { shareStorm } from "../shared-storm.ts";
@@ -61,14 +71,14 @@ describe("the user's own servers on this machine", { skip: interopSkipped }, () 
       ...sizes,
     ];
     const command = [...lab.enter, ...getStormLabCommand(), "init", "--file", getPath("cluster.yaml"), ...flags];
-    const env = { STORM_LAB_HOME: lab.home, LC_ALL: "C.UTF-8", CI: "", STORM_LAB_LANG: "" };
+    const env = { STORM_LAB_HOME: lab.home, LC_ALL: "C.UTF-8", CI: "" };
     await using terminal = new TestTerminal(command, env, { columns: 160, rows: 60 });
     const second = "\u001b[B\r";
     for (const [question, keys] of [
-      [/What else.*\?/, second],
-      [/Redis is already running at 127.0.0.1:6379/, second],
-      [/Password for Redis/, `${password}\r`],
-      [inOrder(questionPattern("endingAsk"), 'password: "*****"'), second],
+      [questionPattern("extrasAsk", testLanguage), second],
+      [textPattern(wizardTexts.serverAsk, { title: "Redis", address: "127.0.0.1:6379" }), second],
+      [textPattern(wizardTexts.serverPassword, { title: "Redis" }), `${password}\r`],
+      [inOrder(questionPattern("endingAsk", testLanguage), 'password: "*****"'), second],
     ] as const) {
       await terminal.waitFor(question);
       assert.doesNotMatch(terminal.text, /tulip/);
@@ -85,18 +95,23 @@ describe("the user's own servers on this machine", { skip: interopSkipped }, () 
     await writeFile(getPath("cluster.yaml"), text.replace(/^services:\n/m, `$&${entry}`));
     await lab.run(["up"]);
     await writeFile(getPath("idle.mjs"), topology);
-    await assert.rejects(lab.run(["submit", "idle.mjs", "--sql", "shop.sql"]), /your own MySQL client/);
+    const { hints } = await assertFails(lab, ["submit", "idle.mjs", "--sql", "shop.sql"], "SL-USAGE");
+    // The advice is to use a client, instead of a command that would add a second MySQL.
+    assert.deepEqual(
+      hints.map(({ text, commands }) => [/MySQL.*--sql/.test(text), commands]),
+      [[true, []]],
+    );
     await lab.run(["submit", "idle.mjs"]);
-    const table = /^Shop\.tea \(MySQL\)[\s\S]*\b7$/m;
+    const table = /^Shop\.tea\W+MySQL\W[\s\S]*\b7$/m;
     await eventually(async () => table.exec(await lab.run(["results", "idle"]))?.[0], timeouts.cluster, "the table");
-    assert.match(await lab.run(["status"]), /MySQL: 127.0.0.1:3310 \(your own server\)/);
+    assert.match(await lab.run(["status"]), /MySQL\W+127\.0\.0\.1:3310 ?\p{Ps}/u);
   });
 
   it("are reported by `status` if they refuse the login", async () => {
     await lab.runProgram(["redis-cli", "-a", password, "CONFIG", "SET", "requirepass", "rose"]);
     await assert.rejects(
       lab.run(["status", "--exit-code"]),
-      /your Redis at 127.0.0.1:6379 is not responding or rejected/,
+      problemPattern("SL-DOCTOR-OWN-SERVER", { title: "Redis", address: "127.0.0.1:6379" }),
     );
   });
 

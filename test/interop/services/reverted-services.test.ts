@@ -1,4 +1,5 @@
 /** Tests reverting Kafka and Redis to an earlier copy of their data, as when node1 is restored from a snapshot. */
+
 import assert from "node:assert/strict";
 import { cp, rm, writeFile } from "node:fs/promises";
 import { it } from "node:test";
@@ -6,6 +7,7 @@ import { exitCodes } from "../../../src/platform/base/index.ts";
 import { eventually, timeouts } from "../../kit/index.ts";
 import { interopSkipped } from "../interop.ts";
 import { warmHome } from "../warm-home.ts";
+import { waitForLastingErrors } from "./lasting-errors.ts";
 import { createServicesHome } from "./services-home.ts";
 
 const source = `import * as trident from "storm-lab/trident";
@@ -51,9 +53,10 @@ it("a total that may be wrong stays an error through a new submit, until the sta
   await copyData(lab.directory.join("snapshot"), `${lab.getFolder()}/node1`);
   await send();
   await waitForTotal(300);
-  const status = await lab.run(["status"]);
-  assert.match(status, /^✗ the results of topology "cups" may be wrong: .*orders-0/m);
-  assert.match(status, /^✗ the results of topology "cups" may be wrong: state "cups" is missing transactions/m);
+  await waitForLastingErrors(lab, [
+    ["cups", "SL-KAFKA-OFFSET", "orders-0"],
+    ["cups", "SL-TRIDENT-GAP"],
+  ]);
 
   await lab.run(["submit", "cups.mjs", "--replace"]);
   const isOnlyProblem = async () => (await listOpenCodes()) === "SL-DOCTOR-RESULTS" || undefined;

@@ -1,10 +1,12 @@
 /** Checks that `--with` of `local` and `dev` starts the real servers, and `storm-lab kafka` talks to the broker. */
+
 import assert from "node:assert/strict";
 import { readdir, writeFile } from "node:fs/promises";
 import { it } from "node:test";
+import { commandTexts, devTexts, runServiceTexts } from "../../../src/cli/index.ts";
 import { exitCodes } from "../../../src/platform/base/index.ts";
 import { provideMirror } from "../../kit/conda.ts";
-import { getStormLabCommand, timeouts } from "../../kit/index.ts";
+import { getStormLabCommand, runJson, textPattern, timeouts } from "../../kit/index.ts";
 import { interopSkipped } from "../interop.ts";
 import { createServicesHome } from "./services-home.ts";
 
@@ -35,7 +37,7 @@ it("dev keeps Kafka, Redis and MySQL on loopback, and they end even if it is kil
   await writeFile(lab.directory.join("shop.sql"), sql);
   assert.match(await lab.run(["kafka", "topics"], exitCodes.noCluster), /SL-KAFKA-NONE/);
   await using dev = lab.start(["dev", "topology.mjs", "--with", "kafka,redis", "--sql", "shop.sql"]);
-  await dev.waitForLine(/whenever you save/, timeouts.cluster);
+  await dev.waitForLine(textPattern(devTexts.watches), timeouts.cluster);
   const addresses = [2181, 3306, 6379, 9092].map((port) => `127.0.0.1:${port}`);
   assert.deepEqual(await lab.listListeners(), addresses);
   assert.equal(await lab.runProgram([...client, "-e", "SELECT * FROM shop.words"]), "你好\n");
@@ -46,24 +48,21 @@ it("dev keeps Kafka, Redis and MySQL on loopback, and they end even if it is kil
   await using follow = lab.start(["kafka", "read", "lines", "--follow"]);
   await follow.waitForLine(/^你好$/, timeouts.command);
   await writeFile(lab.directory.join("gbk.txt"), Buffer.from([0xd6, 0xd0, 0x0a]));
-  assert.equal(await lab.run(["kafka", "send", "lines", "gbk.txt", "--rate", "100"]), "Sent 1 record to lines.\n");
+  assert.deepEqual(await runJson(lab, ["kafka", "send", "lines", "gbk.txt", "--rate", "100"]), {
+    topic: "lines",
+    records: 1,
+  });
   await follow.waitForLine(/^中$/, timeouts.command);
   assert.equal(await lab.run(["kafka", "read", "lines"]), "a b\n你好\n中\n");
-  assert.match(
-    await lab.run(["kafka", "read", "line"], exitCodes.usage),
-    /topic "line" does not exist\n.*available topics: lines/,
-  );
+  assert.match(await lab.run(["kafka", "read", "line"], exitCodes.usage), /SL-KAFKA-\S+ .*\bline\b.*\n.*\blines$/m);
   const topics = JSON.parse(await lab.run(["kafka", "topics", "-o", "json"])) as unknown;
   assert.deepEqual(topics, [{ topic: "lines", partitions: 1, records: 3 }]);
   await lab.run(["kafka", "send", "a.b", "gbk.txt"]);
-  assert.match(
-    await lab.run(["kafka", "send", "a_b", "gbk.txt"], exitCodes.usage),
-    /topic a_b conflicts with topic a\.b/,
-  );
+  assert.match(await lab.run(["kafka", "send", "a_b", "gbk.txt"], exitCodes.usage), /SL-\S+ .*topic a_b .* a\.b\b/);
 
   await using second = lab.start(["local", "topology.mjs", "--with", "kafka", "--with", "redis"]);
-  await second.waitForLine(/^Kafka is already running/, timeouts.command);
-  await second.waitForLine(/^Redis is already running/, timeouts.command);
+  for (const title of ["Kafka", "Redis"])
+    await second.waitForLine(textPattern(runServiceTexts.found, { title }), timeouts.command);
   await second.assertExit(0, timeouts.command);
   assert.deepEqual(await lab.listListeners(), addresses);
 
@@ -98,9 +97,18 @@ it("a machine without servers gets Redis and MySQL, and a cluster keeps the serv
     await child.assertExit(exitCode, timeouts.job);
     return child.stdout + child.stderr;
   };
-  assert.match(await runBare("local topology.mjs --sql shop.sql"), /install MySQL 5\.7/);
-  const steps = await runBare("up --zookeeper 1 --supervisors 0 --with redis,mysql --sql shop.sql");
-  assert.deepEqual(steps.match(/(?<=✓ )(download|install) \w+/g), ["download Redis", "install Redis"]);
+  assert.match(
+    await runBare("local topology.mjs --sql shop.sql"),
+    textPattern(commandTexts.getServer, { title: /MySQL 5\.7\S*/ }),
+  );
+  const up = "up --zookeeper 1 --supervisors 0 --with redis,mysql --sql shop.sql";
+  const { steps } = JSON.parse(/^.*"type":"up".*/m.exec(await runBare(`${up} -o json`))?.[0] ?? "");
+  assert.deepEqual(
+    (steps as { kind: string; subjects: string[] }[])
+      .filter(({ kind }) => kind === "download" || kind === "packages")
+      .map(({ kind, subjects }) => `${kind} ${subjects[0]?.split(" ")[0]}`),
+    ["download Redis", "packages Redis"],
+  );
   // The second time, the file is tried on a copy, where its view and its trigger exist already.
   const workbench = `up --sql ${import.meta.dirname}/like-mysql/workbench.sql`;
   await runBare(workbench);

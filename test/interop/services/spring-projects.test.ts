@@ -2,15 +2,19 @@
  * Checks that projects with Spring run unchanged, while port 8080 is in use, and their rows arrive in their own
  * databases.
  */
+
 import assert from "node:assert/strict";
 import { join } from "node:path";
 import { after, before, describe, it } from "node:test";
-import { eventually, timeouts } from "../../kit/index.ts";
+import { runServiceTexts } from "../../../src/cli/index.ts";
+import { eventually, isSoak, textPattern, timeouts } from "../../kit/index.ts";
 import { interopSkipped } from "../interop.ts";
 import { prepareJavaProjects } from "./java-projects.ts";
 import { createServicesHome, type ServicesHome } from "./services-home.ts";
 
-const projects = ["boot-in-main", "boot-in-bolt", "spring-modules"];
+/** With its option, boot-in-main starts Spring in a worker too. */
+const onCluster = isSoak ? ["boot-in-main", "boot-in-bolt"] : ["boot-in-main"];
+const projects = [...onCluster, "spring-modules"];
 const getPath = (name: string) => join(import.meta.dirname, "projects", name);
 const tables = ["--sql", getPath("words.sql")];
 
@@ -35,21 +39,20 @@ describe("a project with Spring", { skip: interopSkipped }, () => {
       await using run = lab.start(["local", getPath(name), "--with", "redis,mysql", "--until", "ctrl-c", ...tables]);
       await run.waitForLine(/stored \w+$/, timeouts.largeCluster);
       await waitForRows(database);
-      assert.match(run.stderr, new RegExp(`words.sql into database ${database}\\.`));
-      if (name.startsWith("boot"))
-        assert.match(run.stdout, /is listening on port \d+, because port 8080 is already in use\. The web UI/);
+      assert.match(run.stderr, textPattern(runServiceTexts.loaded, { file: /\S*words\.sql/, names: database }));
+      if (name.startsWith("boot")) assert.match(run.stdout, /^.*\bweb\b.* (?!8080)\d{4,5}\b.* 8080\b.*\bUI\b/im);
       run.signal("SIGINT");
       await run.exit(timeouts.command);
     });
 
-  for (const name of ["boot-in-main", "boot-in-bolt"])
+  for (const name of onCluster)
     it(`${name} stores rows on a cluster`, async () => {
       const database = name.replaceAll("-", "_");
       await query(`DROP DATABASE IF EXISTS ${database}`);
       const options = name === "boot-in-main" ? ["--main-in-worker"] : [];
       await using submit = lab.start(["submit", getPath(name), ...tables, ...options]);
       await submit.assertExit(0, timeouts.largeCluster);
-      assert.equal(submit.stderr.includes("main runs again"), name === "boot-in-main");
+      assert.equal(/\bworker\b.*\bmain\b/.test(submit.stderr), name === "boot-in-main");
       await waitForRows(database);
       await lab.run(["kill", name, "-w", "0"]);
     });

@@ -68,7 +68,8 @@ async function createStudent(network: NetworkNamespace, uid: number, name: strin
 
 /** Sends the student's name, and checks that it is all that the servers at the ports in `output` get. */
 async function assertOwnPipeline(lab: ServicesHome, name: string, output: string): Promise<void> {
-  const findPort = (title: string) => new RegExp(`${title}(?: at)? +127.0.0.1:(\\d+)`).exec(output)?.[1] ?? "";
+  const findPort = (title: string) =>
+    new RegExp(`^(?=.*${title}).*?127\\.0\\.0\\.1:(\\d+)`, "m").exec(output)?.[1] ?? "";
   await lab.run(["kafka", "send", "names", "name.txt"]);
   assert.equal(await lab.run(["kafka", "read", "names"]), `${name}\n`);
   const listKeys = async () => (await lab.runProgram(["redis-cli", "-p", findPort("Redis"), "--scan"])) || undefined;
@@ -91,10 +92,13 @@ it("each account has its own Kafka, Redis and MySQL", { skip: interopSkipped || 
   await assertOwnPipeline(bob, "student_bob", run.stderr);
 
   for (const command of ["kafka send names name.txt", "check copier.mjs --with kafka"])
-    assert.match(await ann.run(command.split(" "), exitCodes.conflict), /127.0.0.1:9092 belongs to user "61002"/);
+    assert.match(
+      await ann.run(command.split(" "), exitCodes.conflict),
+      /SL-SERVICE-ACCOUNT .*127\.0\.0\.1:9092.*\b61002\b/,
+    );
   const tryClient = (command: string) => ann.runProgram(["sh", "-c", `${command} 2>&1 || true`]);
   for (const command of ["redis-cli PING", "mariadb -h127.0.0.1 -e 'SELECT 1'"])
-    assert.match(await tryClient(command), /belongs to user "61002"/);
+    assert.match(await tryClient(command), /\b61002\b/);
 
   const moved = await ann.run(["up", ...services]);
   assert.match(moved, /nimbus +127.0.0.1:6627/);

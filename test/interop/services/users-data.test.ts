@@ -1,17 +1,24 @@
 /** Tests that no redirection reaches the user's own servers, or takes a connection away from them. */
+
 import assert from "node:assert/strict";
 import { mkdir, mkdtemp, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { after, before, describe, it } from "node:test";
-import { getStormLabCommand, timeouts } from "../../kit/index.ts";
+import { programServiceTexts } from "../../../src/cli/index.ts";
+import { failureReasons } from "../../../src/java/index.ts";
+import { problemPattern } from "../../e2e/output-patterns.ts";
+import { getStormLabCommand, textPattern, timeouts } from "../../kit/index.ts";
 import { TestTerminal } from "../../tui/terminal.ts";
 import { interopSkipped } from "../interop.ts";
+import { devRunEnd, redirectPattern } from "../output-patterns.ts";
 import { prepareJavaProjects } from "./java-projects.ts";
 import { createServicesHome, type ServicesHome } from "./services-home.ts";
 
 const path = join(import.meta.dirname, "projects", "writes");
 const authorsUrls = ["redis://cache.invalid:7001", "redis://cache.invalid:7002", "mysql://db.invalid/shop"];
-const sharingWarning = /cache\.invalid:7001 and cache\.invalid:7002 share one Redis/;
+const sharingWarning = /cache\.invalid:7001 \S+ cache\.invalid:7002 .*Redis/;
+
+const notRedirected = textPattern(failureReasons.foreignServer);
 
 describe("the user's own Redis and MySQL", { skip: interopSkipped }, () => {
   let lab: ServicesHome;
@@ -52,7 +59,7 @@ describe("the user's own Redis and MySQL", { skip: interopSkipped }, () => {
   async function runProgram(command: string, ...args: string[]): Promise<string> {
     await using run = lab.start([command, path, ...args]);
     if (command === "dev") {
-      await run.waitForLine(/Save a file to run it again/, timeouts.largeCluster);
+      await run.waitForLine(devRunEnd, timeouts.largeCluster);
       run.signal("SIGINT");
     }
     await run.exit(timeouts.largeCluster);
@@ -63,9 +70,9 @@ describe("the user's own Redis and MySQL", { skip: interopSkipped }, () => {
     await using servers = new AsyncDisposableStack();
     await startRedis(servers);
     const command = [...lab.enter, ...getStormLabCommand(), "local", path, ...authorsUrls];
-    const env = { STORM_LAB_HOME: lab.home, CI: "", STORM_LAB_LANG: "en" };
+    const env = { STORM_LAB_HOME: lab.home, CI: "" };
     await using terminal = new TestTerminal(command, env, { columns: 200, rows: 100 });
-    await terminal.waitFor(/Start MySQL on/, timeouts.largeCluster);
+    await terminal.waitFor(textPattern(programServiceTexts.offer, { titles: "MySQL" }), timeouts.largeCluster);
     terminal.type("\r");
     await terminal.waitFor(/missed redis:[\s\S]*wrote mysql:/, timeouts.largeCluster);
     await terminal.exit();
@@ -77,13 +84,7 @@ describe("the user's own Redis and MySQL", { skip: interopSkipped }, () => {
     await Promise.all([startRedis(servers), startMysql(servers)]);
     for (const command of ["local", "dev"]) {
       const output = await runProgram(command, "--with", "redis,mysql", ...authorsUrls);
-      assert.equal(
-        output.match(
-          /, but the connection is not redirected, because the server on this machine was not started by storm-lab/g,
-        )?.length,
-        3,
-        output,
-      );
+      assert.equal(output.match(new RegExp(notRedirected, "g"))?.length, 3, output);
       await assertNoWrite();
     }
     assert.match(await runProgram("check", "--yes", "--seed", "0", ...authorsUrls), sharingWarning);
@@ -108,18 +109,23 @@ describe("the user's own Redis and MySQL", { skip: interopSkipped }, () => {
   it("get no write from submit or a worker after they take the ports of a cluster's services", async () => {
     await lab.run(["up", "--zookeeper", "1", "--supervisors", "1", "--with", "redis,mysql"]);
     const output = await runProgram("submit", "-c", "topology.tick.tuple.freq.secs=1", ...authorsUrls);
-    assert.match(output, /Redis at cache\.invalid:7001, which is redirected to 127\.0\.0\.1:6379/);
-    await lab.runUntilMatch(["status"], /"writes" was redirected from MySQL at db\.invalid:3306 to 127\.0\.0\.1:3306/);
+    assert.match(output, redirectPattern("Redis", "cache.invalid:7001", "127.0.0.1:6379"));
+    await lab.runUntilMatch(
+      ["status"],
+      problemPattern("SL-DOCTOR-REDIRECTED", {
+        topology: "writes",
+        title: "MySQL",
+        address: "db.invalid:3306",
+        service: "127.0.0.1:3306",
+      }),
+    );
     assert.match(await lab.run(["status", "--exit-code"]), sharingWarning);
 
     for (const daemon of ["redis", "mysql", "proxy"]) await lab.run(["fault", "kill", daemon]);
     await using servers = new AsyncDisposableStack();
     await Promise.all([startRedis(servers), startMysql(servers)]);
     await lab.runUntilMatch(["logs", "writes", "--lines", "1000"], /foreignServer[\s\S]*foreignServer/);
-    assert.match(
-      await runProgram("submit", "--replace", "--no-wait", ...authorsUrls),
-      /the connection is not redirected/,
-    );
+    assert.match(await runProgram("submit", "--replace", "--no-wait", ...authorsUrls), notRedirected);
     await assertNoWrite();
   });
 });

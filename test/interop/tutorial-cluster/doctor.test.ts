@@ -2,13 +2,16 @@
  * Makes typical setup mistakes on real Storm 1.1.1 and ZooKeeper 3.4.14 daemons, and runs the doctor on the machines.
  * Each test repairs its mistake, because they share one cluster.
  */
+
 import assert from "node:assert/strict";
 import { copyFile, readFile, stat, utimes, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { after, before, describe, it } from "node:test";
+import { doctorMessages } from "../../../src/cli/index.ts";
 import { must } from "../../../src/platform/base/index.ts";
 import type { ReportedFinding } from "../../e2e/doctor-findings.ts";
-import { eventually, startProcess, timeouts, waitForOutput } from "../../kit/index.ts";
+import { problemPattern } from "../../e2e/output-patterns.ts";
+import { eventually, inOrder, startProcess, textPattern, timeouts, waitForOutput } from "../../kit/index.ts";
 import { type NodeName, nodeNames, studentHome, TutorialCluster } from "./tutorial-cluster.ts";
 
 const stormYaml = "storm/conf/storm.yaml";
@@ -55,7 +58,7 @@ describe("the doctor on a hand-built Storm 1.1.1 cluster", () => {
 
   /** The command or line that a fix ends with, after its first colon. */
   const getTextToCopy = (finding: ReportedFinding | undefined) =>
-    must(/: (.*)/s.exec(finding?.fix ?? "")?.[1], "a command or a line in the fix");
+    must(/[:：] ?(.*)/s.exec(finding?.fix ?? "")?.[1], "a command or a line in the fix");
   /** Runs the command at the end of a finding's advice. */
   const follow = (node: NodeName, finding: ReportedFinding | undefined) =>
     cluster.runScript(node, `PATH=$PWD/bin:$PATH; ${getTextToCopy(finding)}`);
@@ -75,19 +78,34 @@ describe("the doctor on a hand-built Storm 1.1.1 cluster", () => {
       cluster.startOnLaptop("doctor", join(cluster.lab.localHome, "storm.yaml")),
       timeouts.command,
     );
-    assert.match(output, /Apache Storm 1\.1\.1 will start with this file\.\s+\S No problems found/);
+    assert.match(
+      output,
+      inOrder(textPattern(doctorMessages.starts, { program: "Apache Storm 1.1.1" }), textPattern(doctorMessages.well)),
+    );
   });
 
   it("names the real nimbus if a seed is wrong", async () => {
     await using _edit = await editYaml("node2", /nimbus.seeds: .*/, 'nimbus.seeds: ["node3"]');
     const [finding] = await expectFindings("node2", ["WRONG-SERVER"]);
-    assert.equal(finding?.what, 'nimbus.seeds is ["node3"], but nimbus is running at node1:6627');
+    const setting = /nimbus\.seeds .*\["node3"\]/;
+    assert.match(
+      finding?.what ?? "",
+      problemPattern("SL-DOCTOR-WRONG-SERVER", { setting, daemon: "nimbus", place: "node1:6627" }),
+    );
   });
 
   it("names a setting that differs from that of nimbus", async () => {
     await using _edit = await editYaml("node2", /^/, "storm.zookeeper.port: 2182\n");
     const [finding] = await expectFindings("node2", ["NIMBUS-SETTING"]);
-    assert.match(finding?.what ?? "", /port is 2182 here, but the nimbus on node1 is running with 2181/);
+    assert.match(
+      finding?.what ?? "",
+      problemPattern("SL-DOCTOR-NIMBUS-SETTING", {
+        key: "storm.zookeeper.port",
+        own: 2182,
+        host: "node1",
+        other: 2181,
+      }),
+    );
   });
 
   it("names a firewall", async () => {
@@ -97,16 +115,16 @@ describe("the doctor on a hand-built Storm 1.1.1 cluster", () => {
     await iptables("-A", "INPUT", "-i", "eth0", "-p", "tcp", "--dport", "6627", "-j", "DROP");
     stack.defer(async () => void (await iptables("-F")));
     const [finding] = await expectFindings("node2", ["HOST-FIREWALL"]);
-    assert.match(finding?.what ?? "", /^node1: .* \(port 6627\)/);
+    assert.match(finding?.what ?? "", inOrder(/^node1\W/, problemPattern("SL-DOCTOR-HOST-FIREWALL", { ports: 6627 })));
   });
 
   it("names the myid of a cloned machine, and points to that machine from the others", async () => {
     const restart = "zookeeper/bin/zkServer.sh stop; zookeeper/bin/zkServer.sh start";
     await cluster.runScript("node3", `echo 2 >zookeeper/data/myid; ${restart}`);
     const [finding] = await expectFindings("node3", ["MYID-CLONED"], "zookeeper/conf/zoo.cfg");
-    assert.match(finding?.what ?? "", /server\.2 is another machine \(node2\); this machine is server\.3/);
+    assert.match(finding?.what ?? "", problemPattern("SL-DOCTOR-MYID-CLONED", { found: 2, host: "node2", id: 3 }));
     const [remote] = await expectFindings("node1", ["ZK-ELECTION"], "zookeeper");
-    assert.match(remote?.fix ?? "", /doctor` on node3/);
+    assert.match(remote?.fix ?? "", /^(?=.*doctor`).*node3/);
     await follow("node3", finding);
     await cluster.runScript("node3", restart);
     await expectFindings("node3", []);
@@ -136,7 +154,7 @@ describe("the doctor on a hand-built Storm 1.1.1 cluster", () => {
   it("names the local folder that nimbus has lost, with advice that works", async () => {
     await restartNimbus("rm -r storm/data");
     const [finding] = await expectFindings("node1", ["CODE-LOST"]);
-    assert.match(finding?.what ?? "", /the code for topology "echo-\d+-\d+"/);
+    assert.match(finding?.what ?? "", problemPattern("SL-DOCTOR-CODE-LOST", { topology: /echo-\d+-\d+/ }));
     await follow("node1", finding);
     await restartNimbus();
     await expectFindings("node1", []);
@@ -153,7 +171,7 @@ describe("the doctor on a hand-built Storm 1.1.1 cluster", () => {
     );
     await cluster.startDaemon("node3", "supervisor");
     const [finding] = await expectFindings("node1", ["SUPERVISOR-ID"]);
-    assert.match(finding?.what ?? "", /node2 and node3 have the same id/);
+    assert.match(finding?.what ?? "", problemPattern("SL-DOCTOR-SUPERVISOR-ID", { name: "node2", other: "node3" }));
   });
 
   it("reads from the log why a daemon has failed", async () => {
@@ -176,6 +194,6 @@ describe("the doctor on a hand-built Storm 1.1.1 on one machine", () => {
     await writeFile(cluster.getPath("node1", stormYaml), 'storm.zookeeper.servers: ["node1"]\n');
     await cluster.startEnsemble(["node1"]);
     await Promise.all([cluster.startDaemon("node1", "nimbus"), cluster.startDaemon("node1", "supervisor")]);
-    assert.match(await cluster.runScript("node1", "bin/storm-lab doctor"), /No problems found\.\n$/);
+    assert.match(await cluster.runScript("node1", "bin/storm-lab doctor"), textPattern(doctorMessages.well));
   });
 });

@@ -2,6 +2,7 @@
  * Moves a data folder from storm-lab's server to Apache's and back, in both directions. Every node, number, ACL and
  * session must be there, and a connected client continues its session with the other server.
  */
+
 import assert from "node:assert/strict";
 import { readFile, writeFile } from "node:fs/promises";
 import { test } from "node:test";
@@ -11,6 +12,7 @@ import { tickTimeMs } from "../../contract/zookeeper/contract.ts";
 import { startOurs } from "../../contract/zookeeper/our-servers.ts";
 import { type ContractEnsemble, runtime } from "../../contract/zookeeper/world.ts";
 import { createClusterHome } from "../../e2e/cluster-processes.ts";
+import { readSteps } from "../../e2e/cluster-reports.ts";
 import { createTemporaryDirectory, findFreePort, timeouts } from "../../kit/index.ts";
 import { interopSkipped } from "../interop.ts";
 import { shareZooKeeper } from "../shared-zookeeper.ts";
@@ -132,7 +134,7 @@ test("up keeps the data when cluster.yaml changes ZooKeeper's engine", { skip: i
   const file = `${lab.getFolder()}/cluster.yaml`;
   for (const engine of ["apache", "storm-lab"]) {
     await writeFile(file, (await readFile(file, "utf8")).replace(/engine: [\w-]+/, `engine: ${engine}`));
-    assert.match(await lab.run(["up", "--file", file]), /stop zookeeper1/);
+    assert.match(await readSteps((...args) => lab.run(args), "up", "--file", file), /^stop zookeeper1/m);
     assert.match(await lab.run(["zk", "get", "/kept"]), /yes/);
   }
 });

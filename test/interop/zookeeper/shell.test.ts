@@ -208,6 +208,7 @@ test("storm-lab zk prints what zkCli prints", { skip: interopSkipped }, async ()
   try {
     const theirs = sortOutput(await runZooKeeperMain(first.connectString, commands), commands);
     const input = `${commands.join("\n")}\n`;
+    // The subject is the wording of zkCli, which is English.
     const env = { NO_COLOR: "1", FORCE_COLOR: undefined, STORM_LAB_LANG: "en" };
     await using shell = startStormLab(["zk", "-server", second.connectString], { input, env });
     await shell.assertExit(0, timeouts.command);

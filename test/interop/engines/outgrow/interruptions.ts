@@ -1,16 +1,18 @@
 /** Interrupts `storm-lab migrate` with kill -9 at each step, and reruns it so that it resumes. */
+
 import assert from "node:assert/strict";
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
+import { migrationTexts } from "../../../../provision/index.ts";
 import { runtime } from "../../../e2e/zookeeper-process.ts";
 import { hostsHome, startStormLab } from "../../../hosts/control-machine.ts";
 import type { SshHosts } from "../../../hosts/ssh-hosts.ts";
-import { eventually, timeouts, waitForOutput } from "../../../kit/index.ts";
+import { eventually, textPattern, timeouts, waitForOutput } from "../../../kit/index.ts";
 import { names } from "./word-counts.ts";
 
 export interface Interruption {
-  /** Matches the beginning of the step's text. */
-  readonly step: string;
+  /** Matches the beginning of the step's text, which is English in JSON. */
+  readonly step: RegExp;
   /** An extra condition for killing the command once the step has begun. Default: kill immediately. */
   readonly isDue?: (lab: SshHosts, startedMs: number) => boolean;
 }
@@ -29,31 +31,34 @@ function isLogged({ hosts }: SshHosts, pattern: string, sinceMs: number): boolea
   return [...log.matchAll(new RegExp(pattern, "gi"))].some(([, seconds]) => Number(seconds) * 1000 >= sinceMs);
 }
 
+const matchStep = (key: keyof typeof migrationTexts, topology?: string) =>
+  textPattern(migrationTexts[key], topology === undefined ? {} : { names: topology }, "en");
+
 const submitted = `Activating ${names.stateful}: ${names.stateful}-\\d+-(\\d+)`;
 const activated = `TRANSITION: ${names.trident}-\\d+-(\\d+) .*\\bactivate`;
 
 /** The new engine has the topology, but the positions of its savepoint are not restored yet. */
 export const duringRestore: Interruption = {
-  step: `resubmit ${names.stateful}`,
+  step: matchStep("submit", names.stateful),
   isDue: (lab, startedMs) => isLogged(lab, submitted, startedMs),
 };
 
 /** One interruption for each step, in plan order. */
 export const atEachStep: readonly Interruption[] = [
-  { step: "back up " },
+  { step: matchStep("keep") },
   {
-    step: `save the state and source positions of ${names.stateful}`,
+    step: matchStep("savepoint", names.stateful),
     isDue: (lab) => hasSavepoint(lab, names.stateful),
   },
-  { step: `save the state and source positions of ${names.trident}` },
-  { step: `stop [^"]+: stop the spouts first` },
-  { step: "stop nimbus and the supervisors" },
-  { step: "node1: stop zookeeper1" },
-  { step: "wait for ZooKeeper" },
+  { step: matchStep("savepoint", names.trident) },
+  { step: matchStep("stop") },
+  { step: matchStep("daemons") },
+  { step: /node1: \w+ zookeeper1 \(\D/ },
+  { step: /[^"]*ZooKeeper, nimbus/ },
   duringRestore,
-  { step: `resubmit ${names.java}` },
+  { step: matchStep("submit", names.java) },
   {
-    step: `resubmit ${names.trident}`,
+    step: matchStep("submit", names.trident),
     isDue: (lab, startedMs) => isLogged(lab, activated, startedMs),
   },
 ];
@@ -68,7 +73,7 @@ export async function migrateWithInterruptions(
   for (const { step, isDue = () => true } of interruptions) {
     const startedMs = runtime.clock.nowMs();
     await using command = start();
-    await command.waitForLine(new RegExp(`^(?=.*"state":"begin").*"text":"${step}`), timeouts.job);
+    await command.waitForLine(new RegExp(`^(?=.*"state":"begin").*"text":"${step.source}`), timeouts.job);
     await eventually(() => isDue(lab, startedMs) || undefined, timeouts.job, `the moment to interrupt "${step}"`);
     await command.kill();
     assert.equal((await command.ended).signal, "SIGKILL", `migrate had ended before it was killed at "${step}"`);

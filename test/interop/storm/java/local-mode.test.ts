@@ -2,6 +2,7 @@
  * Tests Java programs under `storm-lab local`: other machines cannot reach their LocalCluster,
  * and a run does not end too early.
  */
+
 import assert from "node:assert/strict";
 import { existsSync } from "node:fs";
 import { mkdir, symlink } from "node:fs/promises";
@@ -12,16 +13,22 @@ import {
   fetchStormJars,
   olderApacheStormVersion,
 } from "../../../../scripts/interop/apache-storm-jars.ts";
+import { commandTexts } from "../../../../src/cli/index.ts";
+import { failureReasons } from "../../../../src/java/index.ts";
 import { exitCodes } from "../../../../src/platform/base/index.ts";
 import {
   createTemporaryDirectory,
   findFreePort,
   findListeningSockets,
+  inOrder,
+  isSoak,
   startStormLab,
   type TemporaryDirectory,
+  textPattern,
   timeouts,
 } from "../../../kit/index.ts";
 import { interopSkipped } from "../../interop.ts";
+import { exhaustedEnd } from "../../output-patterns.ts";
 import { warmHome } from "../../warm-home.ts";
 import { buildJar, compileJava } from "../../word-count-jar.ts";
 
@@ -59,7 +66,7 @@ for (const version of [apacheStormVersion, olderApacheStormVersion])
       [true, true, true, true],
       `ZooKeeper, nimbus and two workers: ${JSON.stringify(sockets)}`,
     );
-    assert.doesNotMatch(local.stdout + local.stderr, /reachable from other machines/);
+    assert.doesNotMatch(local.stdout + local.stderr, textPattern(commandTexts.opensZooKeeper));
   });
 
 it("a local run waits for spouts and bolts that start slowly", { skip: interopSkipped }, async () => {
@@ -68,7 +75,8 @@ it("a local run waits for spouts and bolts that start slowly", { skip: interopSk
   await local.assertExit(0, timeouts.process);
 });
 
-for (const version of [apacheStormVersion, olderApacheStormVersion])
+// The test of the sockets shows that the hooks fit the older version too.
+for (const version of isSoak ? [apacheStormVersion, olderApacheStormVersion] : [apacheStormVersion])
   it(`a local run on Storm ${version} ends with a tick for each bolt, in graph order`, {
     skip: interopSkipped,
   }, async () => {
@@ -94,13 +102,13 @@ it("a run that emits no tuple fails, and shows the first warning of its log", { 
   await using local = await shortRun("--conf", "words=0");
   await local.assertExit(exitCodes.refused, timeouts.largeCluster);
   assert.match(local.stderr, /SL-JAR-NO-TUPLES.*\n.*Client \[WARN\] no broker/);
-  assert.doesNotMatch(local.stdout, /done in/);
+  assert.doesNotMatch(local.stdout, textPattern(commandTexts.doneIn));
 });
 
 it("a run fails when its worker dies after main has returned", { skip: interopSkipped }, async () => {
   await using local = await shortRun("returns", "--conf", "words=-1");
   await local.assertExit(exitCodes.refused, timeouts.largeCluster);
-  assert.match(local.stderr, /SL-JAR-FAILED.*no input\n.*thrown at org\.apache\.storm\.example\.ShortRun/);
+  assert.match(local.stderr, /SL-JAR-FAILED.*no input\n.*org\.apache\.storm\.example\.ShortRun/);
 });
 
 it("a local run ends although a bolt emits at every tick, and the slow downstream bolt finishes", {
@@ -122,22 +130,30 @@ for (const [title, argv, exitCode, pattern] of [
     "ends at once, but only after a sparse spout and a slow bolt",
     ["Endings", "one", "two"],
     0,
-    /calls to nextTuple emitted nothing.*^slow +3 +0 +9 /ms,
+    inOrder(exhaustedEnd, /^slow +3 +0 +9 /),
   ],
-  ["ends although Trident goes on with empty batches", ["EmptyBatches"], 0, /^total 3$.*no data has flowed/ms],
+  [
+    "ends although Trident goes on with empty batches",
+    ["EmptyBatches"],
+    0,
+    inOrder(/^total 3$/, /\d.* --until ctrl-c$/),
+  ],
   [
     "names a refused connection that was only logged for debugging, and shows a repeated trace once",
     ["Troubles", "connect"],
     exitCodes.refused,
-    /^(?!.*(Source\.connect.*){2}).*Source\.connect.*SL-JAR-NO-TUPLES.*connect to 127\.0\.0\.1:1: nothing is listening/s,
+    new RegExp(
+      `^(?!.*(Source\\.connect.*){2}).*Source\\.connect.*SL-JAR-NO-TUPLES.* 127\\.0\\.0\\.1:1\\W+${textPattern(failureReasons.refused).source}`,
+      "s",
+    ),
   ],
   [
     "names the close that throws at its end",
     ["Troubles", "close"],
     exitCodes.refused,
-    /SL-JAR-FAILED.*not closed\n.*thrown at Troubles\$Source\.close/,
+    /SL-JAR-FAILED.*not closed\n.*Troubles\$Source\.close/,
   ],
-  ["says that main has submitted nothing", ["Endings"], 0, /^! Endings did not submit a topology/m],
+  ["says that main has submitted nothing", ["Endings"], 0, /^! Endings .*storm-lab run\b/m],
   [
     "fails if only ticks have moved",
     ["Endings", "silent", "--conf", "topology.tick.tuple.freq.secs=2"],

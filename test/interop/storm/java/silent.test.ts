@@ -18,7 +18,9 @@ const expected = readFileSync(source, "utf8")
 
 function listNamed(output: string): Set<string> {
   return new Set(
-    [...output.matchAll(/silent\.java:(\d+): component "([\w-]+)"/g)].map(([, line, id]) => `${id} ${line}`),
+    [...output.matchAll(/silent\.java:(\d+)\W\D{1,11}?\p{Quotation_Mark}([\w-]+)\p{Quotation_Mark}/gu)].map(
+      ([, line, id]) => `${id} ${line}`,
+    ),
   );
 }
 
@@ -45,7 +47,10 @@ describe("mistakes that throw nothing in Java", { skip: interopSkipped }, () => 
 
   it("are named in the status of a cluster", async () => {
     await engine.run(["submit", "--no-wait", ...program, "endless"]);
-    const status = await engine.lab.runUntilMatch(["status"], /^(?=.*component "waiting")(?=.*component "count")/s);
+    const status = await engine.lab.runUntilMatch(
+      ["status"],
+      /^(?=.*silent\.java[^\n]*\bwaiting\b)(?=.*silent\.java[^\n]*\Wcount\W)/s,
+    );
     // A cluster does not inspect deliveries, and a constant timestamp counts only while tuples keep arriving.
     const named = listNamed(status);
     for (const each of named) assert.ok(expected.includes(each), `${each}\n${status}`);

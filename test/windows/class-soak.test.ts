@@ -9,6 +9,6 @@ it("a student on Windows keeps steps and files through a short course term", { s
   await using root = await createTemporaryDirectory();
   await playShortTerm(root.path, {
     folder: windows.home,
-    start: (args, env) => windows.start([...stormLabCommand, ...args], { env: { ...env, STORM_LAB_LANG: "en" } }),
+    start: (args, env) => windows.start([...stormLabCommand, ...args], { env: { ...env } }),
   });
 });

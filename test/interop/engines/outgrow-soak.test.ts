@@ -2,12 +2,14 @@
  * Three word counts on three hosts move to Apache Storm with a real Redis, and come back. With STORM_LAB_EVERY_STEP=1,
  * both migrations are interrupted at each step, and the topologies lose workers and a host on Apache Storm.
  */
+
 import assert from "node:assert/strict";
 import { mkdir, readdir } from "node:fs/promises";
 import { join } from "node:path";
 import { after, before, describe, it } from "node:test";
 import type { ProcessRow } from "../../../provision/index.ts";
 import { exitCodes, must } from "../../../src/platform/base/index.ts";
+import { readSteps } from "../../e2e/cluster-reports.ts";
 import { preinstallProgram, startKnownHosts, startStormLab, writeClusterFile } from "../../hosts/control-machine.ts";
 import { hostUser, type SshHosts } from "../../hosts/ssh-hosts.ts";
 import { eventually, findFreePort, timeouts, waitForOutput } from "../../kit/index.ts";
@@ -76,8 +78,8 @@ async function killWorkers(): Promise<void> {
  * Asserts that the migration is complete: the cluster matches the user's cluster.yaml, and no savepoint blob is left.
  */
 async function assertFinished(engine: string): Promise<void> {
-  assert.match(await run("migrate", engine, "--yes"), /nothing to do\n/);
-  assert.match(await run("up", "--yes"), /nothing to do\n/);
+  assert.equal(JSON.parse(await run("migrate", engine, "--yes", "-o", "json")).changed, false);
+  assert.equal(await readSteps(run, "up", "--yes"), "");
   assert.doesNotMatch(await run("blobstore", "list"), /savepoint/);
 }
 
@@ -93,12 +95,9 @@ describe("three word counts on three hosts", { skip: interopSkipped }, () => {
     const pids = await listPids();
     await using command = startStormLab(lab, "migrate", "apache-storm", "--yes");
     await command.assertExit(exitCodes.refused, timeouts.job);
-    assert.match(
-      command.stderr,
-      /(bolt, trident|trident, bolt) must be moved from SQLite to Redis; nothing was changed/,
-    );
+    assert.match(command.stderr, /SL-MIGRATE-STATE (bolt, trident|trident, bolt) .*SQLite.*Redis/);
     assert.deepEqual(await listPids(), pids);
-    assert.match(await run("up", "--yes"), /nothing to do\n/);
+    assert.equal(await readSteps(run, "up", "--yes"), "");
   });
 
   it("move to Apache Storm and into Redis through interruptions, with exact totals", async (context) => {

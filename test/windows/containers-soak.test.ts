@@ -4,15 +4,26 @@ import assert from "node:assert/strict";
 import { cpSync, existsSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { after, before, describe, it } from "node:test";
+import { wizardTexts } from "../../src/tui/wizard/index.ts";
+import { countUp, listProcessStates, readStatus, readSteps } from "../e2e/cluster-reports.ts";
 import { startContainerEngine } from "../hosts/container-engine.ts";
 import { questionPattern } from "../hosts/wizard-questions.ts";
 import { provideMirror, shareDownloads } from "../kit/conda.ts";
-import { eventually, type RunningProcess, repositoryRoot, startProcess, timeouts } from "../kit/index.ts";
+import {
+  eventually,
+  type RunningProcess,
+  repositoryRoot,
+  startProcess,
+  testLanguage,
+  textPattern,
+  timeouts,
+} from "../kit/index.ts";
 import { startWindows, type Windows, windowsNode, windowsSkipped } from "./windows.ts";
 
 const enter = "\r";
 const down = "\u001b[B";
 const relay = join(import.meta.dirname, "desktop-relay.ts");
+const numberPattern = (number: number) => textPattern(wizardTexts.progress, { number });
 const env = { DOCKER_HOST: "tcp://127.0.0.1:2375" };
 
 describe("containers from a laptop with Windows", { skip: windowsSkipped }, () => {
@@ -38,32 +49,37 @@ describe("containers from a laptop with Windows", { skip: windowsSkipped }, () =
 
   it("finds the engine at Docker's named pipe in the wizard", async () => {
     await using wizard = windows.openTerminal("init");
-    await wizard.waitFor(questionPattern("targetAsk"));
+    await wizard.waitFor(questionPattern("targetAsk", testLanguage));
     wizard.type(down + down + enter);
     // Wine's console overwrites the titles of some questions.
-    const questions = (["nameAsk", "sizesAsk", "paceAsk"] as const).map((question) => questionPattern(question));
+    const questions = (["nameAsk", "sizesAsk", "paceAsk"] as const).map((question) =>
+      questionPattern(question, testLanguage),
+    );
     for (const question of [
       ...questions,
-      /question 5/,
-      new RegExp(`${questionPattern("extrasAsk").source}|question 6`),
+      numberPattern(5),
+      new RegExp(`${questionPattern("extrasAsk", testLanguage).source}|${numberPattern(6).source}`),
     ]) {
       await wizard.waitFor(question);
       wizard.type(enter);
     }
-    await wizard.waitFor(new RegExp(`${questionPattern("endingAsk").source}|question 7`));
+    await wizard.waitFor(new RegExp(`${questionPattern("endingAsk", testLanguage).source}|${numberPattern(7).source}`));
     wizard.type(down + enter);
     assert.equal(await wizard.exit(), 0);
   });
 
   it("shows the download of the image in the plan", async () => {
-    assert.match(await run("up", "--dry-run"), /download .*\d+ MB.*create its container/s);
+    assert.match(await readSteps(run, "up", "--dry-run"), /^download .*^node1 machine$/ms);
+    assert.match(await run("up", "--dry-run"), /conda-forge.*\d+ MB/);
   });
 
   it("makes the image, and starts the cluster", async () => {
     await provideMirror(["image", "redis"]);
     shareDownloads(join(windows.home, ".storm-lab"));
-    assert.match(await run("up", "--yes", "--file", "cluster.yaml"), /create its container.*127\.0\.0\.1:2183/s);
-    assert.match(await run("status", "--exit-code"), /supervisors: 2 of 2/);
+    const output = await run("up", "--yes", "--file", "cluster.yaml", "-o", "json");
+    assert.partialDeepStrictEqual(JSON.parse(output).steps, [{ node: "node1", kind: "machine" }]);
+    assert.match(output, /127\.0\.0\.1:2183/);
+    assert.equal(countUp(await readStatus(run, "--exit-code"), "supervisor"), "2/2");
   });
 
   it("runs a topology, and calls it at the published port", async () => {
@@ -73,12 +89,12 @@ describe("containers from a laptop with Windows", { skip: windowsSkipped }, () =
   });
 
   it("gives node1 a Redis, which the laptop lacks", async () => {
-    assert.doesNotMatch(await run("up", "--yes", "--with", "redis"), /recreate its container/);
+    assert.doesNotMatch(await readSteps(run, "up", "--yes", "--with", "redis"), /replace-machine/);
     assert.equal(await run("ssh", "node1", "redis-cli", "ping"), "PONG\n");
   });
 
   it("calls the nodes through the named pipe, too", async () => {
-    assert.match(await windows.stormLab("ps"), /nimbus1 +node1 +running/);
+    assert.match(await listProcessStates(windows.stormLab), /^nimbus1 node1 running$/m);
   });
 
   it("removes the cluster, and leaves no process", async () => {

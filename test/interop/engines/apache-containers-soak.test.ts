@@ -1,11 +1,14 @@
 /** Runs Apache's own programs in containers. Their image has the libraries that the pinned JDK and RocksDB need. */
+
 import assert from "node:assert/strict";
 import { writeFile } from "node:fs/promises";
 import { after, before, describe, it } from "node:test";
 import type { ProcessRow } from "../../../provision/index.ts";
+import { migrationTexts } from "../../../provision/index.ts";
+import { readSteps } from "../../e2e/cluster-reports.ts";
 import { wordCount } from "../../e2e/lost-code.ts";
 import { type ContainerLab, startContainerLab } from "../../hosts/container-lab.ts";
-import { eventually, timeouts, waitForOutput } from "../../kit/index.ts";
+import { eventually, inOrder, textPattern, timeouts, waitForOutput } from "../../kit/index.ts";
 import { interopSkipped } from "../interop.ts";
 import { shareZooKeeper } from "../shared-zookeeper.ts";
 import { quickJava, waitForCountedWords } from "./engine.ts";
@@ -36,7 +39,7 @@ describe("Apache's daemons in containers", { skip: interopSkipped }, () => {
     await run("submit", "-c", "topology.workers=1", wordCount);
     assert.match(
       await run("migrate", "apache-storm", "--expose-apache", "--yes", "-w", "1"),
-      /✓ resubmit five-minutes\n/,
+      inOrder("✓ ", textPattern(migrationTexts.submit, { names: "five-minutes" })),
     );
     await waitForCountedWords((command) => run("ssh", "node2", command), "five-minutes");
     await run("kill", "five-minutes", "-w", "0");
@@ -52,7 +55,7 @@ describe("Apache's daemons in containers", { skip: interopSkipped }, () => {
       timeouts.job,
       "another supervisor",
     );
-    assert.match(await run("up", "--yes"), /nothing to do\n/);
+    assert.equal(await readSteps(run, "up", "--yes"), "");
   });
 
   it("are removed by down, with all containers and images", async () => {
