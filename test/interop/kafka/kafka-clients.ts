@@ -1,6 +1,7 @@
 /** Kafka test helpers that create topics, send records, and collect a spout's tuples and errors. */
 import { Admin, Producer, stringSerializers } from "@platformatic/kafka";
 import { KafkaBolt, KafkaSpout, type KafkaSpoutConfig, LocalCluster, TopologyBuilder } from "../../../src/index.ts";
+import { isStormLabError } from "../../../src/platform/base/index.ts";
 import {
   type KafkaTridentSpoutConfig,
   KafkaTridentSpoutOpaque,
@@ -52,6 +53,10 @@ export function toMessages(topic: string, partition: number, values: readonly st
   return { messages: values.map((value) => ({ topic, partition, key: "", value })) };
 }
 
+function formatError(error: Error): string {
+  return isStormLabError(error) ? `${error.code} ${error.message}` : error.message;
+}
+
 /** Runs a KafkaSpout on a LocalCluster. `waitForEnd` rejects if the spout does not open. */
 export async function startSpout(config: KafkaSpoutConfig) {
   const values: string[] = [];
@@ -60,7 +65,7 @@ export async function startSpout(config: KafkaSpoutConfig) {
   builder.setSpout("records", new KafkaSpout({ offsetCommitPeriodMs: 200, ...config }));
   const collect = basicBolt({ execute: (tuple) => void values.push(tuple.getStringByField("value")) });
   builder.setBolt("collect", collect).shuffleGrouping("records");
-  const cluster = new LocalCluster({ onError: ({ message }) => errors.push(message) });
+  const cluster = new LocalCluster({ onError: (error) => errors.push(formatError(error)) });
   const running = await cluster.submitTopology("read", {}, builder.createTopology());
   return {
     values,
@@ -121,7 +126,7 @@ export async function writeWithBolt(bootstrapServers: string, topic: string, tup
   const builder = new TopologyBuilder();
   builder.setSpout("tuples", listSpout(tuples, record, { fields: ["key", "message"], replay: false }));
   builder.setBolt("write", new KafkaBolt({ bootstrapServers, topic })).shuffleGrouping("tuples");
-  await using cluster = new LocalCluster({ onError: ({ message }) => errors.push(message) });
+  await using cluster = new LocalCluster({ onError: (error) => errors.push(formatError(error)) });
   await (await cluster.submitTopology("write", {}, builder.createTopology())).waitForCompletion(timeouts.cluster);
   return { failed: record.fails, errors };
 }

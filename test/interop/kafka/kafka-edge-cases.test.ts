@@ -60,7 +60,7 @@ function readLags(config: KafkaSpoutConfig): Promise<number[]> {
     if (lag !== null && "spoutLagResult" in lag)
       return Object.values(lag.spoutLagResult).flatMap((topic) => Object.values(topic).map((each) => each.lag));
     // Retry after a timeout, because the broker can be slow on a busy machine.
-    assert.match(lag?.errorInfo ?? "", /did not respond within/);
+    assert.match(lag?.errorInfo ?? "", / \d+ ms\b/);
     return undefined;
   };
   return eventually(read, timeouts.cluster, "the lag");
@@ -154,7 +154,7 @@ describe("the connectors for Kafka in edge cases", { skip: interopSkipped }, () 
     const { values, errors } = await readToEnd(config);
     assert.deepEqual(values, ["commit 0", "commit 2", "kept"]);
     assert.equal(errors.length, 1);
-    assert.match(errors.join(), /deleted offsets 0 to 1 of mixed-0/);
+    assert.match(errors.join(), /^SL-KAFKA-OFFSET \D* 0\D+1\D+mixed-0/);
   });
 
   it("the lag of a partition without a committed offset is the number of its existing records", async () => {
@@ -166,7 +166,7 @@ describe("the connectors for Kafka in edge cases", { skip: interopSkipped }, () 
   it("KafkaSpout refuses to start in a consumer group that is in use, and does not join it", async () => {
     const config = await createTopic("taken", ["a"]);
     await using _member = await joinGroup("taken");
-    await assert.rejects(readToEnd(config), { message: /other consumers are using group taken/ });
+    await assert.rejects(readToEnd(config), { message: /\bgroup taken\b/ });
     await assertOneMember("taken");
   });
 
@@ -181,7 +181,7 @@ describe("the connectors for Kafka in edge cases", { skip: interopSkipped }, () 
     }
     await eventually(async () => (await readLags(config))[0] === 0 || undefined, timeouts.command, "the commit");
     assert.equal(spout.errors.length, 1);
-    assert.match(spout.errors.join(), /other consumers are using group shared/);
+    assert.match(spout.errors.join(), /^SL-KAFKA-GROUP .*\bshared\b/);
   });
 
   it("KafkaSpout reports a missing topic, reads the others, and reads that topic once it exists", async () => {
@@ -192,12 +192,12 @@ describe("the connectors for Kafka in edge cases", { skip: interopSkipped }, () 
     await spout.waitForValue("late");
     assert.deepEqual(spout.values, ["present", "late"]);
     assert.equal(spout.errors.length, 1);
-    assert.match(spout.errors.join(), /topic not found: z-late\b/);
+    assert.match(spout.errors.join(), /^SL-KAFKA-TOPIC (?!.*a-present).* z-late\b/);
   });
 
   it("KafkaSpout does not start if none of its topics exists", async () => {
     const config = { bootstrapServers: servers, topics: ["misspelt"], groupId: "misspelt" };
-    await assert.rejects(readToEnd(config), { message: /topic not found: misspelt\b/ });
+    await assert.rejects(readToEnd(config), { message: /\btopic .* misspelt\b/ });
   });
 
   it("KafkaBolt writes each key to the partition that Java's producer chooses", async () => {
@@ -221,7 +221,7 @@ describe("the connectors for Kafka in edge cases", { skip: interopSkipped }, () 
       values.map((value) => [null, value]),
     );
     assert.deepEqual(failed, [2]);
-    assert.match(errors.join(), /did not accept records for topic written.*larger than/s);
+    assert.match(errors.join(), /^SL-KAFKA-WRITE .* written\b.*larger than/s);
     const written = ["text", "7", null, '{"a":[1]}'].map((value) => [0, null, value]);
     assert.deepEqual(await readWithTrident({ bootstrapServers: servers, topics: ["written"] }), written);
   });
@@ -240,7 +240,7 @@ describe("the connectors for Kafka in edge cases", { skip: interopSkipped }, () 
     await createTopic("anew", ["b0", "b1", "b2"]);
     await spout.waitForValue("b2");
     assert.deepEqual(spout.values, ["a0", "a1", "b0", "b1", "b2"]);
-    assert.match(spout.errors.join(), /anew-0 was recreated/);
+    assert.match(spout.errors.join(), /^SL-KAFKA-NEW-TOPIC .* anew-0\b/);
   });
 
   // The spout emits no timestamps yet. If it ever does, it must use maxTimestamp for LogAppendTime topics, because the

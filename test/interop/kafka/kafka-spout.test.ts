@@ -88,7 +88,7 @@ async function assertLag(config: KafkaSpoutConfig, behind: number): Promise<void
       typeof lagShape
     >;
     // Retry after a timeout, because the broker can be slow on a busy machine.
-    return response.words?.errorInfo?.includes("did not respond within") === true ? undefined : response;
+    return / \d+ ms\b/.test(response.words?.errorInfo ?? "") ? undefined : response;
   };
   const answer = await eventually(fetchLag, timeouts.largeCluster, "the lag");
   assert.equal(findSchemaError(lagShape, answer, "lag"), null);

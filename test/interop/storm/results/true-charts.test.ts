@@ -166,7 +166,7 @@ describe("a chart of MySQL", { skip: interopSkipped }, () => {
         "shop.calls_by_tag (MySQL): a in=5,6 a out=1,2",
         "shop.top_words (MySQL): b,2 #; a,1 #",
       ]);
-      assert.match(String(after.notes?.map(({ en }) => en)), /^shop\.broken \(MySQL\) cannot be read: View .*$/);
+      assert.match(String(after.notes?.map(({ en }) => en)), /^shop\.broken \(MySQL\) .*: View .*$/);
     }));
 });
 
