@@ -4,7 +4,7 @@ import { writeFile } from "node:fs/promises";
 import { after, before, describe, it } from "node:test";
 import { buildOldPrograms, listAnswers, readStorm1Answers } from "../../differential/storm-1/reference.ts";
 import { type ClusterHome, createClusterHome } from "../../e2e/cluster-processes.ts";
-import { startStormLab, timeouts } from "../../kit/index.ts";
+import { isSoak, startStormLab, timeouts } from "../../kit/index.ts";
 import { interopSkipped } from "../interop.ts";
 import { warmHome } from "../warm-home.ts";
 
@@ -24,15 +24,17 @@ describe("old programs with a backlog", { skip: interopSkipped }, () => {
     assert.deepEqual(listAnswers(local.stdout), readStorm1Answers());
   });
 
-  it("give Storm 1's answers on a cluster", async () => {
-    await writeFile(lab.directory.join("small.yaml"), "zookeeper: { servers: 1 }\nsupervisors: { count: 1 }\n");
-    await lab.up("--file", "small.yaml");
-    for (const name of ["polling-two-workers", "rules"]) {
-      const isOfProgram = (line: string) => line.startsWith(`answer ${name}:`);
-      await lab.run(["submit", jar, "OldPrograms", name]);
-      const output = await lab.runUntilMatch(["results", name], /answer /);
-      assert.deepEqual(listAnswers(output), readStorm1Answers().filter(isOfProgram));
-      await lab.run(["kill", name, "-w", "0"]);
-    }
-  });
+  // client/old-values.test.ts shows that the workers of a cluster keep the old behaviour too.
+  if (isSoak)
+    it("give Storm 1's answers on a cluster", async () => {
+      await writeFile(lab.directory.join("small.yaml"), "zookeeper: { servers: 1 }\nsupervisors: { count: 1 }\n");
+      await lab.up("--file", "small.yaml");
+      for (const name of ["polling-two-workers", "rules"]) {
+        const isOfProgram = (line: string) => line.startsWith(`answer ${name}:`);
+        await lab.run(["submit", jar, "OldPrograms", name]);
+        const output = await lab.runUntilMatch(["results", name], /answer /);
+        assert.deepEqual(listAnswers(output), readStorm1Answers().filter(isOfProgram));
+        await lab.run(["kill", name, "-w", "0"]);
+      }
+    });
 });

@@ -6,7 +6,7 @@ import { after, before, describe, it } from "node:test";
 import { fetchStormJars } from "../../../scripts/interop/apache-storm-jars.ts";
 import { javaTuningKey } from "../../../src/storm/conf/index.ts";
 import { killProcesses } from "../../e2e/process-faults.ts";
-import { eventually, readTextOrEmpty, timeouts } from "../../kit/index.ts";
+import { eventually, isSoak, readTextOrEmpty, timeouts } from "../../kit/index.ts";
 import { assertAllKindsBatched, batchLogArgs, listBatchRoutes } from "../batch-routes.ts";
 import { buildOldJar, fetchStorm1 } from "../client/old-storm/old-jars.ts";
 import { interopSkipped } from "../interop.ts";
@@ -53,12 +53,14 @@ describe("busy Java workers", { skip: interopSkipped }, () => {
     assert.notDeepEqual(listReceivers("bolt1"), [], "the last step of the DRPC function");
   };
 
-  it("give a program for Storm 1 the right acks and fails, DRPC results and Trident counts", async () => {
-    await submit("old", await fetchStorm1());
-    await assertRightResults("old").finally(() => engine.killTopologies("old"));
-  });
+  // The next test has the same program and the same checks, for Storm 2.
+  if (isSoak)
+    it("give a program for Storm 1 the right acks and fails, DRPC results and Trident counts", async () => {
+      await submit("old", await fetchStorm1());
+      await assertRightResults("old").finally(() => engine.killTopologies("old"));
+    });
 
-  it("do so for Storm 2, and lose no ack when one of them comes back without batches", async () => {
+  it("give a program for Storm 2 the right results, and lose no ack when one of them comes back without batches", async () => {
     await submit("new", await fetchStormJars());
     await assertRightResults("new");
 
