@@ -10,7 +10,7 @@ import { daemonTexts } from "../../src/cli/index.ts";
 import { resultsTexts } from "../../src/storm/results/index.ts";
 import { countUp, listProcessStates, readStatus } from "../e2e/cluster-reports.ts";
 import { getQuestionStart } from "../hosts/wizard-questions.ts";
-import { eventually, findFreeBlock, findFreePort, inOrder, testLanguage, textPattern, timeouts } from "../kit/index.ts";
+import { eventually, findFreeBlock, findFreePort, inOrder, textPattern, timeouts } from "../kit/index.ts";
 import {
   interrupt,
   startWindows,
@@ -135,10 +135,10 @@ function testWithCluster(): void {
   it("init asks its questions, and names the .cmd file that starts the cluster", async () => {
     await using wizard = windows.openTerminal("init", "--ports", String(await findFreeBlock()));
     for (const question of ["targetAsk", "nameAsk", "sizesAsk", "paceAsk", "extrasAsk"] as const) {
-      await waitForPrintedText(wizard, getQuestionStart(question, testLanguage));
+      await waitForPrintedText(wizard, getQuestionStart(question));
       wizard.type(enter);
     }
-    await waitForPrintedText(wizard, getQuestionStart("endingAsk", testLanguage));
+    await waitForPrintedText(wizard, getQuestionStart("endingAsk"));
     wizard.type(down + enter);
     assert.equal(await wizard.exit(), 0);
     assert.match(wizard.text, /classroom\/start-all\.cmd/);

@@ -9,15 +9,7 @@ import { countUp, listProcessStates, readStatus, readSteps } from "../e2e/cluste
 import { startContainerEngine } from "../hosts/container-engine.ts";
 import { questionPattern } from "../hosts/wizard-questions.ts";
 import { provideMirror, shareDownloads } from "../kit/conda.ts";
-import {
-  eventually,
-  type RunningProcess,
-  repositoryRoot,
-  startProcess,
-  testLanguage,
-  textPattern,
-  timeouts,
-} from "../kit/index.ts";
+import { eventually, type RunningProcess, repositoryRoot, startProcess, textPattern, timeouts } from "../kit/index.ts";
 import { startWindows, type Windows, windowsNode, windowsSkipped } from "./windows.ts";
 
 const enter = "\r";
@@ -49,21 +41,19 @@ describe("containers from a laptop with Windows", { skip: windowsSkipped }, () =
 
   it("finds the engine at Docker's named pipe in the wizard", async () => {
     await using wizard = windows.openTerminal("init");
-    await wizard.waitFor(questionPattern("targetAsk", testLanguage));
+    await wizard.waitFor(questionPattern("targetAsk"));
     wizard.type(down + down + enter);
     // Wine's console overwrites the titles of some questions.
-    const questions = (["nameAsk", "sizesAsk", "paceAsk"] as const).map((question) =>
-      questionPattern(question, testLanguage),
-    );
+    const questions = (["nameAsk", "sizesAsk", "paceAsk"] as const).map((question) => questionPattern(question));
     for (const question of [
       ...questions,
       numberPattern(5),
-      new RegExp(`${questionPattern("extrasAsk", testLanguage).source}|${numberPattern(6).source}`),
+      new RegExp(`${questionPattern("extrasAsk").source}|${numberPattern(6).source}`),
     ]) {
       await wizard.waitFor(question);
       wizard.type(enter);
     }
-    await wizard.waitFor(new RegExp(`${questionPattern("endingAsk", testLanguage).source}|${numberPattern(7).source}`));
+    await wizard.waitFor(new RegExp(`${questionPattern("endingAsk").source}|${numberPattern(7).source}`));
     wizard.type(down + enter);
     assert.equal(await wizard.exit(), 0);
   });

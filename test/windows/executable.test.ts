@@ -47,7 +47,7 @@ describe("storm-lab.exe", { skip: windowsSkipped }, () => {
   // A program that Wine starts in a terminal is alone in its console, as after a double click.
   it("opens the wizard or the dashboard on a double click, and keeps an error on the screen", async () => {
     await using wizard = windows.openTerminal();
-    await waitForPrintedText(wizard, getQuestionStart("targetAsk", testLanguage));
+    await waitForPrintedText(wizard, getQuestionStart("targetAsk"));
     // Ctrl-D, because Wine does not deliver Ctrl-C to a program that reads single keys.
     wizard.type("\u0004");
     await waitForPrintedText(wizard, closeWindowText[testLanguage]);

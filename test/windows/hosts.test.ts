@@ -16,7 +16,7 @@ import { exportAsTeacher } from "../hosts/course-commands.ts";
 import { readLab } from "../hosts/dashboard-student.ts";
 import { hostUser, type SshHosts } from "../hosts/ssh-hosts.ts";
 import { getQuestionStart, wizardQuestions } from "../hosts/wizard-questions.ts";
-import { eventually, inOrder, isSoak, repositoryRoot, testLanguage, textPattern, timeouts } from "../kit/index.ts";
+import { eventually, inOrder, isSoak, repositoryRoot, textPattern, timeouts } from "../kit/index.ts";
 import { saveSolution } from "../tui/student-edits.ts";
 import { startWindows, type Windows, waitForPrintedText, windowsSkipped } from "./windows.ts";
 
@@ -55,11 +55,11 @@ describe("a laptop with Windows, and three old hosts", { skip: windowsSkipped },
 
   it("installs the hosts with the wizard", async () => {
     await using wizard = windows.openTerminal("init");
-    await waitForPrintedText(wizard, getQuestionStart("targetAsk", testLanguage));
+    await waitForPrintedText(wizard, getQuestionStart("targetAsk"));
     wizard.type(down + enter);
     const hosts = machines.hosts.map(({ address }) => `${hostUser.name}@${address}`).join();
     for (const question of wizardQuestions.ssh) {
-      await waitForPrintedText(wizard, getQuestionStart(question, testLanguage));
+      await waitForPrintedText(wizard, getQuestionStart(question));
       wizard.type((question === "hostsAsk" ? hosts : "") + enter);
     }
     await wizard.waitFor(

@@ -6,15 +6,7 @@ import { after, before, describe, it } from "node:test";
 import { wizardTexts } from "../../../src/tui/wizard/index.ts";
 import { problemPattern } from "../../e2e/output-patterns.ts";
 import { questionPattern } from "../../hosts/wizard-questions.ts";
-import {
-  assertFails,
-  eventually,
-  getStormLabCommand,
-  inOrder,
-  testLanguage,
-  textPattern,
-  timeouts,
-} from "../../kit/index.ts";
+import { assertFails, eventually, getStormLabCommand, inOrder, textPattern, timeouts } from "../../kit/index.ts";
 import { TestTerminal } from "../../tui/terminal.ts";
 import { interopSkipped } from "../interop.ts";
 import { shareStorm } from "../shared-storm.ts";
@@ -75,10 +67,10 @@ describe("the user's own servers on this machine", { skip: interopSkipped }, () 
     await using terminal = new TestTerminal(command, env, { columns: 160, rows: 60 });
     const second = "\u001b[B\r";
     for (const [question, keys] of [
-      [questionPattern("extrasAsk", testLanguage), second],
+      [questionPattern("extrasAsk"), second],
       [textPattern(wizardTexts.serverAsk, { title: "Redis", address: "127.0.0.1:6379" }), second],
       [textPattern(wizardTexts.serverPassword, { title: "Redis" }), `${password}\r`],
-      [inOrder(questionPattern("endingAsk", testLanguage), 'password: "*****"'), second],
+      [inOrder(questionPattern("endingAsk"), 'password: "*****"'), second],
     ] as const) {
       await terminal.waitFor(question);
       assert.doesNotMatch(terminal.text, /tulip/);
