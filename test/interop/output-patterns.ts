@@ -14,8 +14,13 @@ export function redirectPattern(title: string, address: string, target = "127.0.
   return new RegExp(`^(?=.*${title}).*${RegExp.escape(address)}\\b.* ${RegExp.escape(target)}`, "m");
 }
 
-export function submittedPattern(name: string, id: RegExp = /\S+-\d+-\d+/): RegExp {
-  return new RegExp(`^${textPattern(commandTexts.submittedAs, { name, id }).source}$`, "m");
+/** Without `id`, it also matches the line of a command that does not wait for the topology's id. */
+export function submittedPattern(name: string, id?: RegExp): RegExp {
+  const { source } =
+    id === undefined
+      ? textPattern(commandTexts.submitted, { name })
+      : textPattern(commandTexts.submittedAs, { name, id });
+  return new RegExp(`^${source}$`, "m");
 }
 
 /** Returns the topology's id from the output of `submit`. */

@@ -66,7 +66,7 @@ describe("check of a Java program", { skip: interopSkipped }, () => {
 
   it("shows the first finding while it still runs", async () => {
     await using run = check.start("untracked-orders.java");
-    const finding = inOrder(textPattern(checkMessages.firstFinding), /\bid\b/);
+    const finding = inOrder(textPattern(checkMessages.firstFinding), "message id");
     await eventually(() => finding.exec(run.stderr) ?? undefined, timeouts.job, "a finding");
     assert.equal(run.stdout, "");
     run.signal("SIGINT");

@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { after, before, describe, test } from "node:test";
 import { apacheStormVersion } from "../../../scripts/interop/apache-storm-jars.ts";
 import { commandTexts } from "../../../src/cli/index.ts";
-import { eventually, textPattern, timeouts } from "../../kit/index.ts";
+import { eventually, testLanguage, textPattern, timeouts } from "../../kit/index.ts";
 import { ApacheCluster } from "../apache-cluster.ts";
 import { listWorkerPids } from "../apache-workers.ts";
 import { interopSkipped } from "../interop.ts";
@@ -51,7 +51,11 @@ describe("a jar for Apache Storm", { skip: interopSkipped }, () => {
     const conf = keys.flatMap((key) => ["--conf", key]);
     const { stdout, stderr } = await submit(["--jars", jars.counting, ...args, ...conf]);
     assert.match(stderr, new RegExp(`^(?=.*Maven).* Apache Storm ${apacheStormVersion}`, "m"));
-    assert.doesNotMatch(stderr, /\btopology\.(acker|worker|metrics)\./, "a warning that a setting is ignored");
+    assert.doesNotMatch(
+      stderr,
+      new RegExp(`^${commandTexts.warning[testLanguage]} .*\\w\\.\\w`, "m"),
+      "no setting is ignored",
+    );
     assert.match(stdout, submittedPattern("words", /words-1-\d+/));
     assert.match(stdout, /^ {2}127\.0\.0\.1:\d+ .*__acker\[1-1\] {2}__acker\[2-2\]/m);
     assert.match(stdout, /__metrics_org\.apache\.storm\.metric\.LoggingMetricsConsumer\[/);

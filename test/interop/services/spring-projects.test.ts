@@ -40,7 +40,7 @@ describe("a project with Spring", { skip: interopSkipped }, () => {
       await run.waitForLine(/stored \w+$/, timeouts.largeCluster);
       await waitForRows(database);
       assert.match(run.stderr, textPattern(runServiceTexts.loaded, { file: /\S*words\.sql/, names: database }));
-      if (name.startsWith("boot")) assert.match(run.stdout, /^.*\bweb\b.* (?!8080)\d{4,5}\b.* 8080\b.*\bUI\b/im);
+      if (name.startsWith("boot")) assert.match(run.stdout, /^.*\bweb\b.* (?!8080)\d{4,5}\b.* 8080\b.*storm-lab /im);
       run.signal("SIGINT");
       await run.exit(timeouts.command);
     });

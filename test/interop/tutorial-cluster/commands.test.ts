@@ -9,7 +9,15 @@ import { countUp, readStatus } from "../../e2e/cluster-reports.ts";
 import { problemPattern } from "../../e2e/output-patterns.ts";
 import { prepareLogin } from "../../hosts/course-machines.ts";
 import { hostUser } from "../../hosts/ssh-hosts.ts";
-import { eventually, inOrder, repositoryRoot, testLanguage, timeouts, waitForOutput } from "../../kit/index.ts";
+import {
+  eventually,
+  inOrder,
+  repositoryRoot,
+  testLanguage,
+  textPattern,
+  timeouts,
+  waitForOutput,
+} from "../../kit/index.ts";
 import { TestTerminal } from "../../tui/terminal.ts";
 import { submittedPattern } from "../output-patterns.ts";
 import { nodeNames, studentHome, TutorialCluster } from "./tutorial-cluster.ts";
@@ -69,7 +77,11 @@ describe("commands on a hand-built Storm 1.1.1 cluster", () => {
       { columns: 120, rows: 40 },
     );
     await terminal.waitFor(
-      inOrder(/numbers +● ACTIVE +1\/1 /, / \d+(\.\d)?\/s/, dashboardMessages.handBuiltLogs[testLanguage].slice(0, 11)),
+      inOrder(
+        /numbers +● ACTIVE +1\/1 /,
+        textPattern(dashboardMessages.perSecond, { rate: / \d+(\.\d)?/ }),
+        dashboardMessages.handBuiltLogs[testLanguage].slice(0, 11),
+      ),
       timeouts.largeCluster,
     );
     terminal.type(":deactivate numbers\r");
