@@ -64,7 +64,7 @@ describe("the preflight checks of hosts", { skip: hostsSkipped }, () => {
       assert.match(all, inOrder(/SL-DOCTOR-PORT node2\W/, problemPattern("SL-DOCTOR-PORT", { port: 2181 })));
       assert.match(all, /SL-DOCTOR-HOST-HOME node3\W.*\WPermission denied\W/);
       const error = await stormLab(3, "up", "--yes");
-      assert.match(error, /^✗ SL-DOCTOR-PORT node2\W.* 1 \D*storm-lab doctor cluster\.yaml\n$/s);
+      assert.match(error, /^✗ SL-DOCTOR-PORT node2\W.* 1 [^\n]*storm-lab doctor cluster\.yaml\n$/s);
       assert.deepEqual(await readdir(join(must(lab.hosts[0], "node1").disk, hostsHome)), [], "nothing was put there");
       listener.abort();
       await holding.catch(() => {});

@@ -18,6 +18,7 @@ import {
   type RunningProcess,
   repositoryRoot,
   startProcess,
+  testLanguage,
   textPattern,
   timeouts,
   waitForOutput,
@@ -131,7 +132,7 @@ async function openLocalCluster(resources: AsyncDisposableStack): Promise<Target
   const [url] = must(/http:\S+/.exec(await lab.run(["status"])), "the address of the page");
   return {
     start: (args) => lab.start(args),
-    dashboard: resources.use(openDashboard(lab, [], { size: screen })),
+    dashboard: resources.use(openDashboard(lab, [], { size: screen, env: { STORM_LAB_LANG: testLanguage } })),
     url,
     runAsRoot,
   };
