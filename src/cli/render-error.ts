@@ -54,6 +54,7 @@ function formatErrorJson(
     message: localize(language, known.messages.what),
     why: localize(language, known.messages.why),
     hints: [{ text: hint[language], commands: hint.commands }],
+    ...(Object.keys(known.details).length > 0 && { details: known.details }),
     retriable: known.retriable,
     trace: [...known.trace, ...(verbose ? collectStacks(error).slice(1) : [])],
   };

@@ -7,6 +7,8 @@ export interface ErrorJson {
   readonly message: string;
   readonly why: string;
   readonly hints: readonly { readonly text: string; readonly commands: readonly string[] }[];
+  /** Values that tell apart the cases of one code. Omitted if there are none. */
+  readonly details?: Readonly<Record<string, string>>;
   readonly retriable: boolean;
   readonly trace: readonly string[];
 }
