@@ -66,6 +66,6 @@ describe("two accounts on one server", { skip: hostsSkipped }, () => {
     assert.equal((await owner.run("storm-lab doctor || :")).match(/SL-DOCTOR-PORT .*\bstudent2\b/g)?.length, 1);
     // Only the UI can start, so that the cluster is partly running.
     await owner.run(".storm-lab/clusters/classroom/start-all.sh || :");
-    assert.match(await owner.run("storm-lab up --yes; storm-lab list"), /student2.* \d+-\d+[\s\S]*^homework/m);
+    assert.match(await owner.run("storm-lab up --yes; storm-lab list"), / 2181\b.* \d+-\d+[\s\S]*^homework/m);
   });
 });
