@@ -2,8 +2,8 @@
  * Runs the checks of the whole repository. No test may be skipped, and missing programs are installed with apt-get. The
  * last line is `N passed, N failed`.
  *
- *   .ci/run                           the gate: npm test, lint, slower tests, and a short real run of each kind
- *   npm run test:all                  every test file
+ *   .ci/run                           the gate: npm test, lint, slower tests, a short run of each kind, changed labs
+ *   npm run test:all                  every test file but those of the soak
  *   npm run test:all -- --shard 2/6   the second of six parts; the first also has the JUnit tests
  *   npm run test:all -- --record      also updates test/durations.json
  *   npm run test:all -- --lang 7      the seed that gives each slow file its language; the default is today's
@@ -11,6 +11,7 @@
 import { execFileSync } from "node:child_process";
 import { join } from "node:path";
 import { parseArgs } from "node:util";
+import { listChangedLabs, planLabVerification } from "./ci/changed-labs.ts";
 import { installMissing } from "./ci/packages.ts";
 import { type Command, runStep, type StepResult } from "./ci/steps.ts";
 import { describeCommit } from "./release/commit.ts";
@@ -30,11 +31,19 @@ const { values } = parseArgs({
 const npmTest: Command = ["npm", "test", "--", "--forbid-skips", ...(values.record ? ["--record"] : [])];
 const javaTests: Command = ["npm", "run", "java"];
 const allTests: Command = [...npmTest, "--all", "--shard", values.shard, "--lang", values.lang];
+const changedLabs = listChangedLabs(root);
 const steps: readonly Command[] = values.all
   ? [...(values.shard.startsWith("1/") ? [javaTests] : []), allTests]
-  : [npmTest, ["npm", "run", "lint"], javaTests, [...npmTest, "--gate"]];
+  : [
+      npmTest,
+      ["npm", "run", "lint"],
+      javaTests,
+      [...npmTest, "--gate"],
+      ...planLabVerification(root, changedLabs ?? []),
+    ];
 
 write(`== commit ${describeCommit()}\n`);
+if (changedLabs === null && !values.all) write("git has no earlier commit here, so no changed lab is verified\n");
 installMissing();
 // A release includes these jars. The gate runs without them, as a clone does.
 if (values.all) execFileSync("npm", ["run", "build:java"], { cwd: root, stdio: "inherit" });

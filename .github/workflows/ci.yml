@@ -28,6 +28,9 @@ jobs:
       options: --privileged --init
     steps:
       - uses: actions/checkout@v5
+        with:
+          # The gate compares the commit with earlier ones, to find the labs that it changes.
+          fetch-depth: 0
       - name: Let git read the checkout, which belongs to the runner's user
         run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - name: Install micromamba, which fetches the JDK for Windows

@@ -1,5 +1,19 @@
 /** Finds the labs that a change touches, so that the gate can verify them. */
 import { spawnSync } from "node:child_process";
+import { relative } from "node:path";
+import { listVerifications, verificationFiles } from "../../test/e2e/labs/verification-table.ts";
+import { getKind } from "../test/plan.ts";
+import type { Command } from "./steps.ts";
+
+/** Returns the step that runs `lab verify` for these labs in each of their languages, or none if there is no such lab. */
+export function planLabVerification(root: string, ids: readonly string[]): Command[] {
+  const files = verificationFiles
+    .filter((file) => listVerifications(file, true).some(({ id }) => ids.includes(id)))
+    .map((file) => relative(root, file));
+  if (files.length === 0) return [];
+  const kinds = [...new Set(files.map(getKind))].join(",");
+  return [["env", `STORM_LAB_CHANGED_LABS=${ids.join(",")}`, "npm", "test", "--", "--kinds", kinds, ...files]];
+}
 
 /**
  * Returns the ids of the labs whose files differ from `origin/main`, or from the last commit's parent if that branch

@@ -47,14 +47,18 @@ export const verificationFiles = Object.keys({ ...inEveryRun, ...inSoak }).map(
   (name) => `${repositoryRoot}/test/${name}.test.ts`,
 );
 
+/** The labs that the gate verifies because a change has touched them, or undefined in any other run. */
+const changedLabs = process.env.STORM_LAB_CHANGED_LABS?.split(",");
+
 /** Returns the labs of the test file with this absolute path. A file of the soak has its labs whenever it runs. */
 export function listVerifications(
   file: string,
-  includesSoak = isSoak || file.endsWith("-soak.test.ts"),
+  includesSoak = isSoak || changedLabs !== undefined || file.endsWith("-soak.test.ts"),
 ): Verification[] {
   const name = relative(`${repositoryRoot}/test`, file).replaceAll("\\", "/").replace(".test.ts", "");
   must(inEveryRun[name] ?? inSoak[name], `the labs of ${name}`);
   return [...(includesSoak ? [inSoak] : []), inEveryRun]
     .flatMap((table) => Object.entries(table[name] ?? {}))
-    .flatMap(([language, ids]) => ids.map((id) => ({ id, language })));
+    .flatMap(([language, ids]) => ids.map((id) => ({ id, language })))
+    .filter(({ id }) => changedLabs?.includes(id) ?? true);
 }

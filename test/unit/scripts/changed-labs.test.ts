@@ -4,8 +4,8 @@ import { execFileSync } from "node:child_process";
 import { mkdirSync, writeFileSync } from "node:fs";
 import { dirname } from "node:path";
 import { it } from "node:test";
-import { listChangedLabs } from "../../../scripts/ci/changed-labs.ts";
-import { createTemporaryDirectory, onlyWithProgram } from "../../kit/index.ts";
+import { listChangedLabs, planLabVerification } from "../../../scripts/ci/changed-labs.ts";
+import { createTemporaryDirectory, onlyWithProgram, posixOnly, repositoryRoot } from "../../kit/index.ts";
 
 it("lists the labs of a branch, or of the last commit, and those with new files", {
   skip: onlyWithProgram("git"),
@@ -31,4 +31,14 @@ it("lists the labs of a branch, or of the last commit, and those with new files"
   git("update-ref", "refs/remotes/origin/main", "HEAD");
   write("labs/lock/new.ts");
   assert.deepEqual(listChangedLabs(folder.path), ["join", "lock"]);
+});
+
+it("verifies a changed lab in both languages, and nothing for a removed one", { skip: posixOnly("env") }, () => {
+  const [command = []] = planLabVerification(repositoryRoot, ["join"]);
+  assert.deepEqual(command.slice(-3), [
+    "e2e,interop",
+    "test/e2e/labs/verify-graded.test.ts",
+    "test/interop/labs/verify-join-soak.test.ts",
+  ]);
+  assert.deepEqual(planLabVerification(repositoryRoot, ["removed"]), []);
 });
