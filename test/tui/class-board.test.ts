@@ -5,10 +5,10 @@
 
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import { getClassTranslator } from "../../src/cli/commands/teachers/class/texts.ts";
-import { labMessages } from "../../src/cli/index.ts";
+import { classMessages, labMessages } from "../../src/cli/index.ts";
+import { createTranslator } from "../../src/platform/i18n/index.ts";
 import { problemTexts } from "../../src/storm/health/index.ts";
-import { describeSignedOut } from "../../src/teaching/classroom/delivery-text.ts";
+import { deliveryMessages } from "../../src/teaching/classroom/index.ts";
 import { getBoardTranslator } from "../../src/tui/class/index.ts";
 import { dashboardMessages as texts } from "../../src/tui/dashboard/index.ts";
 import { createClusterHome } from "../e2e/cluster-processes.ts";
@@ -26,7 +26,7 @@ import { large, openDashboard } from "./dashboard-terminal.ts";
 import { TestTerminal, tuiSkipped } from "./terminal.ts";
 
 const boardText = getBoardTranslator(testLanguage);
-const classText = getClassTranslator(testLanguage);
+const classText = createTranslator(classMessages, testLanguage);
 
 describe("the class board", { skip: tuiSkipped }, () => {
   it("shows a student's progress, sends a message, reports a dead server, and restores the terminal", async () => {
@@ -95,15 +95,14 @@ describe("the class board", { skip: tuiSkipped }, () => {
       assert.doesNotMatch(dashboard.text, /246810/);
       dashboard.type(`${answer}\r`);
     }
-    await dashboard.waitFor(/✓ 7 Anna/);
+    await dashboard.waitFor(pattern`✓ ${textPattern(deliveryMessages.complete, { who: "7 Anna" })}`);
     await board.waitFor(
       pattern`Anna .*✗ ${textPattern(problemTexts["SL-DOCTOR-STOPPED"].what, { process: "drpc1", node: "node1" }, "zh")}`,
     );
     await anna.run(["start"]);
     await board.waitFor(/Anna [^✗\n]*\n/);
     await teacher.run(["class", "broadcast", "--dismiss"]);
-    const signedOut = describeSignedOut({ number: "7", name: "Anna" }, [], testLanguage).text;
     // The dashboard shortens the sentence to fit its line.
-    await dashboard.waitFor(textPattern(signedOut.slice(0, 20)));
+    await dashboard.waitFor(textPattern(deliveryMessages.nobody[testLanguage].slice(0, 20)));
   });
 });

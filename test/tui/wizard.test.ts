@@ -154,9 +154,8 @@ describe("storm-lab init on a terminal", { skip: tuiSkipped }, () => {
       terminal.type(enter);
       await terminal.waitFor(textPattern(wizardTexts.portsTyped));
       terminal.type(`${ownBlock}${enter}`);
-      await terminal.waitFor(
-        pattern`x (?=.*[zZ]oo[kK]eeper\D*1)${textPattern(wizardTexts.portBusyByOther, { port: ownBlock + 1, pid: process.pid, command: /[\s\S]*?/ })}`,
-      );
+      const holder = { port: ownBlock + 1, pid: process.pid, command: /[\s\S]*?/ };
+      await terminal.waitFor(pattern`x (?=.*[zZ]oo[kK]eeper\D*1)${textPattern(wizardTexts.portBusyByOther, holder)}`);
       // biome-ignore lint/suspicious/noControlCharactersInRegex: colours are control characters
       assert.doesNotMatch(terminal.raw, /[✗✓◆❯│…]|\u001b\[3[0-9]m/);
       terminal.type(ctrlC);

@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { after, before, describe, it } from "node:test";
-import { texts } from "../../src/web/docs/texts.ts";
+import { docsTexts as texts } from "../../src/web/docs/index.ts";
 import { assertEvery, isSoak, type RunningProcess, startStormLab, timeouts } from "../kit/index.ts";
 import { assertAccessible, type Page, TestBrowser, webSkipped } from "./browser.ts";
 

@@ -4,9 +4,8 @@ import assert from "node:assert/strict";
 import { join } from "node:path";
 import { isDeepStrictEqual } from "node:util";
 import type { Language } from "../../src/platform/i18n/index.ts";
-import { problemTexts } from "../../src/storm/health/index.ts";
+import { causeTexts, problemTexts } from "../../src/storm/health/index.ts";
 import { type Severity, type Subject, severityMarks } from "../../src/storm/health/report.ts";
-import { causeTexts } from "../../src/storm/health/texts/cause-texts.ts";
 import { dashboardMessages } from "../../src/tui/dashboard/index.ts";
 import {
   eventually,

@@ -283,7 +283,7 @@ describe("the page", { skip: webSkipped }, () => {
     await page.locator(".curves .legend", { hasText: "PartialUniquer" }).waitFor();
     await lab.run(["rebalance", "reach", "-w", "0", "-e", "PartialUniquer=2"]);
     await openTab(page, t("overview"));
-    await page.getByRole("link", { name: matchBolt("PartialUniquer", 2, ) }).waitFor();
+    await page.getByRole("link", { name: matchBolt("PartialUniquer", 2, 4) }).waitFor();
     await lab.run(["kill", "reach", "-w", "0"]);
   });
 

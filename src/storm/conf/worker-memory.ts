@@ -10,7 +10,6 @@ import {
   translateHeadline,
 } from "../../platform/base/index.ts";
 import type { Text } from "../../platform/i18n/index.ts";
-import type { ErrorInfo } from "../../platform/wire/thrift/index.ts";
 import type { Conf } from "../topology/index.ts";
 import { knownKeys } from "./known-keys.ts";
 
@@ -176,7 +175,7 @@ export function javaHeapError(heapMb: number, component: string | null, topology
 }
 
 /** Formats a memory error for the topology's error list. The text begins with the error code. */
-export function formatMemoryError(thrown: StormLabError): Pick<ErrorInfo, "error" | "headline_zh"> {
+export function formatMemoryError(thrown: StormLabError): { error: string; headline_zh?: string } {
   const { code, message, why, hint } = thrown;
   return { error: `${code} ${message}; ${why}\n${hint}`, ...translateHeadline(thrown) };
 }

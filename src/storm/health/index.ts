@@ -42,5 +42,6 @@ export { slotsPerSupervisorMax } from "./slot-advice.ts";
 export { createHandBuiltSource, getRoleTitle, type HealthSource, listForeignDaemons } from "./source.ts";
 export { findOwnReport, hasHostName } from "./stale-addresses.ts";
 export { awaitStateQuery, queryTransactional } from "./state-query.ts";
+export { causeTexts } from "./texts/cause-texts.ts";
 export type { ProblemText } from "./texts/problem-text.ts";
 export { problemTexts } from "./texts/problem-texts.ts";

@@ -3,3 +3,4 @@ export { collectDocumentFiles } from "./collect-files.ts";
 export { Documents } from "./documents.ts";
 export { listNavigationPaths } from "./navigation.ts";
 export { findPageUrl, serveDocuments } from "./serve.ts";
+export { texts as docsTexts } from "./texts.ts";
