@@ -144,7 +144,7 @@ describe("the playground", { skip: webSkipped }, () => {
     await press(page, messages.otherLanguage[other]);
     await press(page, t("finish"));
     await findVerdict(page).waitFor({ timeout: timeouts.largeCluster });
-    await page.getByText(matchEvent({ ...killed, victim: "worker" })).click();
+    await page.getByText(matchEvent({ ...killed, victim: "worker", port: 6700 })).click();
     await findVerdict(page).waitFor({ state: "detached" });
     await press(page, t("submit"));
     await page.waitForURL(({ hash }) => !hash.includes("finish"));
