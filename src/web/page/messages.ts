@@ -91,8 +91,8 @@ const texts = {
   legend: { en: "Legend", zh: "图例" },
   legendArrow: { en: "approximate tuples per second, and the grouping", zh: "每秒大约的 tuple 数，以及 grouping" },
   legendCapacity: {
-    en: "Capacity (time in finished calls ÷ the last 10 min):",
-    zh: "负载（最近 10 分钟内，已返回的调用的耗时占比）：",
+    en: "Capacity (busy share, over up to 10 min):",
+    zh: "负载（忙碌时间的占比，最多统计最近 10 分钟）：",
   },
   legendGood: { en: "below 0.5", zh: "低于 0.5" },
   legendWarn: { en: "0.5 or more", zh: "0.5 及以上" },
@@ -145,6 +145,8 @@ const texts = {
     zh: "来自 {workers} 的数据已过时：{time} 之后没有上报",
   },
   staleSince: { en: "Out of date: last updated at {time}", zh: "已过时：最后更新于 {time}" },
+  diagnosedAt: { en: "These problems were found at {time}", zh: "以上问题的诊断时间为 {time}" },
+  noCalls: { en: "No calls yet.", zh: "还没有调用。" },
   unavailable: { en: "Not available", zh: "暂时无法获取" },
   topologyGone: {
     en: "This topology is not running. If you submit it again with `storm-lab submit`, this page will show it.",
@@ -235,7 +237,7 @@ const texts = {
   followStop: { en: "Stop", zh: "停止" },
   followWaits: { en: "Waiting for a tuple with a message id …", zh: "正在等待带消息 id 的 tuple……" },
   followPick: { en: "Traced tuples, newest first", zh: "被跟踪的 tuple，最新的在前" },
-  underWay: { en: "in progress", zh: "处理中" },
+  unsettled: { en: "no ack or fail recorded", zh: "未记录到 ack 或 fail" },
   task: { en: "task {task}", zh: "task {task}" },
   messageId: { en: "message id", zh: "消息 id" },
   tupleTree: { en: "Tuple tree", zh: "tuple 树" },

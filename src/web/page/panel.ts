@@ -31,7 +31,7 @@ export function renderPanel<T>(
   );
 }
 
-export function renderStaleSince(t: Translate, updatedMs: number): View {
+function renderStaleSince(t: Translate, updatedMs: number): View {
   return h("p", { class: "stale-since" }, t("staleSince", { time: formatClockTime(updatedMs) }));
 }
 

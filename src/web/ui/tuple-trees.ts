@@ -12,8 +12,11 @@ export interface WorkerSteps {
 /** The maximum number of trees that the web UI shows. */
 const treesMax = 50;
 
-/** Builds the trees, newest first. Omits a tree whose first steps are no longer in the files. */
-export function buildTrees(all: readonly WorkerSteps[]): UiTupleTree[] {
+/**
+ * Builds the newest trees, newest first, and the one with `chosenRoot` however old it is. Omits a tree whose first steps
+ * are no longer in the files.
+ */
+export function buildTrees(all: readonly WorkerSteps[], chosenRoot?: string): UiTupleTree[] {
   const found = new Map<string, { worker: string; step: TupleStep }[]>();
   for (const { worker, steps } of all) {
     for (const step of steps) {
@@ -25,7 +28,7 @@ export function buildTrees(all: readonly WorkerSteps[]): UiTupleTree[] {
   return [...found.values()]
     .flatMap((steps) => buildTree(steps) ?? [])
     .sort((a, b) => b.startMs - a.startMs)
-    .slice(0, treesMax);
+    .filter(({ root }, index) => index < treesMax || root === chosenRoot);
 }
 
 function buildTree(all: readonly { readonly worker: string; readonly step: TupleStep }[]): UiTupleTree | null {
@@ -66,6 +69,7 @@ function buildTree(all: readonly { readonly worker: string; readonly step: Tuple
 export async function readTrees(
   logs: Pick<LogViewer, "listWorkerLogs" | "readText">,
   topologyId: string,
+  chosenRoot?: string,
 ): Promise<UiTupleTree[]> {
   const files = (await logs.listWorkerLogs(topologyId)).filter(({ name }) => name.includes(`/${tupleStepsFile}`));
   const read = files.map(async ({ host, name }): Promise<WorkerSteps> => {
@@ -75,5 +79,5 @@ export async function readTrees(
       steps: text.split("\n").flatMap((line) => (line === "" ? [] : (parseTupleStep(line) ?? []))),
     };
   });
-  return buildTrees(await Promise.all(read));
+  return buildTrees(await Promise.all(read), chosenRoot);
 }

@@ -162,7 +162,7 @@ function openServices(
     links,
     listNodes: () => listNodeNames(runtime, settings),
     listLogs: () => logs.listAll(),
-    readTupleTrees: (topologyId) => readTrees(logs, topologyId),
+    readTupleTrees: (topologyId, root) => readTrees(logs, topologyId, root),
     names,
     findCurves: (topology) => curves.find(topology),
     // Omit the watermarks here, because the graph shows them.

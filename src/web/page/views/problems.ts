@@ -1,9 +1,10 @@
 /** Shows the problems that the ui daemon has found, each with its next step. */
 import type { UiSnapshot } from "../../../storm/client/index.ts";
+import { formatClockTime } from "../../../storm/client/ui-snapshot.ts";
 import { type DescribedProblem, severityMarks, type UiHealthReport } from "../../../storm/health/report.ts";
 import { type QueryResult, useQuery } from "../client.ts";
 import type { Translate } from "../messages.ts";
-import { renderFailure, renderStaleSince } from "../panel.ts";
+import { renderFailure } from "../panel.ts";
 import { formatRoute } from "../route.ts";
 import { h, type View } from "../view.ts";
 import { renderCode } from "../widgets.ts";
@@ -56,7 +57,7 @@ export function renderProblems(
     "section",
     { key, class: "problems", "aria-label": t("problems") },
     renderList(problems.slice(0, unfoldedMax)),
-    isLate ? renderStaleSince(t, updatedMs) : null,
+    isLate ? h("p", { class: "note" }, t("diagnosedAt", { time: formatClockTime(updatedMs) })) : null,
     folded.length === 0
       ? null
       : h("details", null, h("summary", null, t("moreProblems", { count: folded.length })), renderList(folded)),

@@ -24,7 +24,12 @@ export function TuplesView({ t, page, names }: TuplesProps): View {
   const [chosen, setChosen] = useState<UiTupleTree | null>(null);
   const [failure, setFailure] = useState<Failure | null>(null);
   const path = `topology/${encodePathPart(page.id)}`;
-  const result = useQuery<{ trees: readonly UiTupleTree[] }>(page.debug ? `storm-lab/${path}/tuples` : null, everyMs);
+  // The chosen tuple may end long after newer ones have displaced it, or after tracing has stopped.
+  const treesPath = `storm-lab/${path}/tuples${chosen === null ? "" : `?root=${encodePathPart(chosen.root)}`}`;
+  const isWatched = page.debug || chosen !== null;
+  const result = useQuery<{ trees: readonly UiTupleTree[] }>(isWatched ? treesPath : null, everyMs, {
+    keepsValue: true,
+  });
   const trees = result.value?.trees ?? [];
   const shown = trees.find(({ root }) => root === chosen?.root) ?? chosen;
   const change = (action: "enable" | "disable", percent: number): void => {
@@ -84,7 +89,8 @@ function renderPicker(
 function renderState(t: Translate, tree: UiTupleTree): View {
   if (tree.end === "completed") return renderBadge("good", `${t("acked")} ${formatSinceStart(tree, tree.endMs)}`);
   if (tree.end === "tree-failed") return renderBadge("bad", `${t("failed")} ${formatSinceStart(tree, tree.endMs)}`);
-  return renderBadge("idle", t("underWay"));
+  // The tree may be in progress, or its spout's worker may have ended.
+  return renderBadge("idle", t("unsettled"));
 }
 
 function renderTree(t: Translate, tree: UiTupleTree, names: ComponentNames): View {

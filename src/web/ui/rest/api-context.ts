@@ -42,7 +42,7 @@ export interface ApiContext {
   /** Returns all logs that this daemon serves. */
   listLogs(): Promise<LogListing>;
   /** Returns the traced tuples of a topology, newest first. */
-  readTupleTrees(topologyId: string): Promise<readonly UiTupleTree[]>;
+  readTupleTrees(topologyId: string, chosenRoot?: string): Promise<readonly UiTupleTree[]>;
   /** Takes an id or a name. Returns null if no such topology has run within the last hour. */
   findCurves(topology: string): UiCurves | null;
   /** Returns what a topology has published, stored and printed. Rejects with NotAliveException. */

@@ -55,7 +55,10 @@ export const ownRoutes: readonly Route[] = [
     "storm-lab/topology/{id}/tuples",
     "the traced tuple trees of a topology in debug mode, newest first",
     treesShape,
-    async ({ readTupleTrees }, { params: { id = "" } }) => ({ trees: await readTupleTrees(id) }),
+    async ({ readTupleTrees }, { params: { id = "" }, query }) => ({
+      trees: await readTupleTrees(id, query.get("root") ?? undefined),
+    }),
+    ["root"],
   ),
   get(
     "storm-lab/topology/{id}/curves",

@@ -76,3 +76,13 @@ it("tuple trees are listed newest first, and one without its root is omitted", (
   );
   assert.deepEqual(buildTrees([{ worker: "n2:6701", steps: boltSide }]), []);
 });
+
+it("a chosen tree is listed even after newer ones have displaced it", () => {
+  const newer = Array.from({ length: 60 }, (_, at) => ({
+    ...createRootStep("tree-started", 200 + at),
+    root: `n${at}`,
+  }));
+  const all = [{ worker: "node1:6700", steps: [...spoutSide, ...newer] }];
+  const findLast = (chosen?: string) => buildTrees(all, chosen).at(-1)?.root;
+  assert.deepEqual([findLast(), findLast(root)], ["n10", root]);
+});
