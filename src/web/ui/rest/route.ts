@@ -36,6 +36,7 @@ export const queryShapes = {
   name: patternString(/^.{1,256}$/, "the name of a topology"),
   rows: patternString(/^[1-9]\d{0,2}$/, "the number of rows of each result, from 1 to 999"),
   path: patternString(/^\/.{0,4096}$/, "the absolute path of a node"),
+  root: patternString(/^.{1,64}$/, "the root id of a traced tuple, which is returned however old it is"),
 } as const;
 
 export type QueryName = keyof typeof queryShapes;
