@@ -220,7 +220,6 @@ export { listListeners, listProxiedServices } from "./hosts/listeners.ts";
 export { fileSystemScript } from "./hosts/preflight/probe-script.ts";
 export { javaFrame } from "./machine/exit-reason.ts";
 export { getLaunchFilePath } from "./machine/managed-process.ts";
-export { migrationTexts } from "./migrate/texts.ts";
 export { listPermissiveHosts } from "./operations/change-allow-list.ts";
 export { findMemoryShortages } from "./operations/memory-shortages.ts";
 export { restartProcesses } from "./operations/restart.ts";

@@ -2,3 +2,4 @@
 export { type MigrateOptions, migrateCluster } from "./migrate.ts";
 export { type Engine, titles } from "./migration.ts";
 export type { MigrationPlan } from "./plan.ts";
+export { migrationTexts } from "./texts.ts";

@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { writeFile } from "node:fs/promises";
 import { after, before, describe, it } from "node:test";
 import type { ProcessRow } from "../../../provision/index.ts";
-import { migrationTexts } from "../../../provision/index.ts";
+import { migrationTexts } from "../../../provision/migrate/index.ts";
 import { readSteps } from "../../e2e/cluster-reports.ts";
 import { wordCount } from "../../e2e/lost-code.ts";
 import { type ContainerLab, startContainerLab } from "../../hosts/container-lab.ts";

@@ -6,7 +6,7 @@
 import assert from "node:assert/strict";
 import { mkdir } from "node:fs/promises";
 import { test } from "node:test";
-import { migrationTexts } from "../../../provision/index.ts";
+import { migrationTexts } from "../../../provision/migrate/index.ts";
 import { exitCodes } from "../../../src/platform/base/index.ts";
 import { assertNoBlobsLeft, CountedText, name, savedCounts } from "../../e2e/savepoints.ts";
 import { runtime } from "../../e2e/zookeeper-process.ts";

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { migrationTexts } from "../../../../provision/index.ts";
+import { migrationTexts } from "../../../../provision/migrate/index.ts";
 import { runtime } from "../../../e2e/zookeeper-process.ts";
 import { hostsHome, startStormLab } from "../../../hosts/control-machine.ts";
 import type { SshHosts } from "../../../hosts/ssh-hosts.ts";

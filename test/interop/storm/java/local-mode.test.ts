@@ -32,6 +32,8 @@ import { exhaustedEnd } from "../../output-patterns.ts";
 import { warmHome } from "../../warm-home.ts";
 import { buildJar, compileJava } from "../../word-count-jar.ts";
 
+const refused = textPattern(failureReasons.refused).source;
+
 let folder: TemporaryDirectory;
 before(async () => {
   if (interopSkipped) return;
@@ -143,7 +145,7 @@ for (const [title, argv, exitCode, pattern] of [
     ["Troubles", "connect"],
     exitCodes.refused,
     new RegExp(
-      `^(?!.*(Source\\.connect.*){2}).*Source\\.connect.*SL-JAR-NO-TUPLES.* 127\\.0\\.0\\.1:1\\W+${textPattern(failureReasons.refused).source}`,
+      `^(?!.*(Source\\.connect.*){2}).*Source\\.connect.*SL-JAR-NO-TUPLES.* 127\\.0\\.0\\.1:1\\W+${refused}`,
       "s",
     ),
   ],
