@@ -30,7 +30,7 @@ describe("a program that computes its addresses", { skip: interopSkipped }, () =
     const output = await runInChina("--with", "mysql", "10.9.0.1", "shop", "far.invalid");
     assert.match(output, /^shop has 2026-03-02 10:00:00/m);
     assert.match(output, redirectPattern("MySQL", "10.9.0.1:3310"));
-    const blocked = new RegExp(`far\\.invalid:700\\d.*${textPattern(failureReasons.blocked).source}`, "g");
+    const blocked = new RegExp(`far\\.invalid:700\\d.*${textPattern(failureReasons.blocked).source}\\S$`, "gm");
     assert.equal(output.match(blocked)?.length, 5, output);
     assert.equal(output.match(/^kept here$/gm)?.length, 5, output);
     assert.match(output, /--allow-host far\.invalid( .*)?\n$/);

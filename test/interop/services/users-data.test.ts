@@ -84,7 +84,7 @@ describe("the user's own Redis and MySQL", { skip: interopSkipped }, () => {
     await Promise.all([startRedis(servers), startMysql(servers)]);
     for (const command of ["local", "dev"]) {
       const output = await runProgram(command, "--with", "redis,mysql", ...authorsUrls);
-      assert.equal(output.match(new RegExp(notRedirected, "g"))?.length, 3, output);
+      assert.equal(output.match(new RegExp(`${notRedirected.source}\\S$`, "gm"))?.length, 3, output);
       await assertNoWrite();
     }
     assert.match(await runProgram("check", "--yes", "--seed", "0", ...authorsUrls), sharingWarning);
