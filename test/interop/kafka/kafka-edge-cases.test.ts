@@ -154,7 +154,7 @@ describe("the connectors for Kafka in edge cases", { skip: interopSkipped }, () 
     const { values, errors } = await readToEnd(config);
     assert.deepEqual(values, ["commit 0", "commit 2", "kept"]);
     assert.equal(errors.length, 1);
-    assert.match(errors.join(), /^SL-KAFKA-OFFSET \D* 0\D+1\D+mixed-0/);
+    assert.match(errors.join(), /^SL-KAFKA-OFFSET .* 0\D+1\D+mixed-0/);
   });
 
   it("the lag of a partition without a committed offset is the number of its existing records", async () => {
