@@ -146,13 +146,10 @@ export function submissionBrokenError(callBytesMax: number): StormLabError {
       en: `the topology is probably too large: its spouts, bolts and configuration are limited to ${limit}`,
       zh: `topology 很可能太大：它的 spout、bolt 和配置最多只能占 ${limit}`,
     },
-    hint: suggest(
-      {
-        en: "load large data in open or prepare, not in a constructor; run `{0}` to see the size",
-        zh: "请在 open 或 prepare 中加载大量数据，不要在构造函数中加载；运行 `{0}` 查看大小",
-      },
-      "storm-lab logs nimbus",
-    ),
+    hint: {
+      en: "load large data in open or prepare, not in a constructor",
+      zh: "请在 open 或 prepare 中加载大量数据，不要在构造函数中加载",
+    },
   });
 }
 
