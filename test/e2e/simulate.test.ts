@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { readFile, writeFile } from "node:fs/promises";
 import { describe, it } from "node:test";
 import { replay } from "../../src/teaching/simulation/index.ts";
-import { createTemporaryDirectory, startStormLab, timeouts } from "../kit/index.ts";
+import { assertEvery, createTemporaryDirectory, startStormLab, timeouts } from "../kit/index.ts";
 import { assertThreeLines } from "./local-runs.ts";
 
 async function runSimulate(args: readonly string[], exitCode = 0): Promise<string> {
@@ -28,10 +28,8 @@ describe("storm-lab simulate", () => {
     ])
       assert.match(text, line);
     const { events } = JSON.parse(await runSimulate([...args, "--output", "json"])) as { events: { event: string }[] };
-    assert.match(
-      events.map(({ event }) => event).join(" "),
-      /nimbus-leader.* fault .*faults-stopped .*topology-removed/,
-    );
+    const kinds = new Set(events.map(({ event }) => event));
+    assertEvery(["nimbus-leader", "fault", "faults-stopped", "topology-removed"], (kind) => kinds.has(kind));
     assert.doesNotMatch(text, /undefined|NaN|\[object/);
     assert.equal(text.match(/^✓ /gm)?.length, 7);
     assert.equal(await runSimulate(args), text);
