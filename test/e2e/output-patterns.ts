@@ -28,7 +28,7 @@ export function totalsPattern(
   return new RegExp(`^${source}\\s*\\n${rows.source}`, "m");
 }
 
-/** Returns what start-all.sh or stop-all.sh has printed after the name of each of `ids`. It must be the same for all. */
+/** Returns what start-all.sh or stop-all.sh has printed after each of `ids`. It must be the same for all. */
 export function readScriptOutcome(output: string, ids: readonly string[]): string {
   const [outcome, ...others] = new Set(ids.map((id) => new RegExp(`^${id} (.+)$`, "m").exec(output)?.[1]));
   assert.ok(outcome !== undefined && others.length === 0, output);

@@ -59,7 +59,7 @@ describe("a state and its source's position", { timeout: timeouts.test }, () => 
       await lab.run(["down", "--yes"]);
       await lab.up("-f", "cluster.yaml");
       const refusal = await submit([], exitCodes.refused);
-      assert.match(refusal, /SL-STATE-MISMATCH.*\n.*first\.db.*\n.*--from FILE/);
+      assert.match(refusal, /SL-STATE-MISMATCH (?!.*second\.db).*first\.db.*\n.*\n.*--from FILE/);
       await submit(/--fresh( --[\w-]+)*/.exec(refusal)?.[0].split(" ") ?? []);
       await assertCountsMore();
     });

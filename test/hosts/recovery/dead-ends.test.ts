@@ -25,7 +25,8 @@ describe("the advice leads out of dead ends on hosts", { skip: hostsSkipped }, (
   const writeHosts = (first: string) =>
     write(
       "cluster.yaml",
-      `name: three\ntarget: ssh\nhome: ${hostsHome}\nzookeeper: { servers: 1 }\nhosts: [${first}, ${hostUser.name}@node2, ${hostUser.name}@node3:22]\n`,
+      `name: three\ntarget: ssh\nhome: ${hostsHome}\nzookeeper: { servers: 1 }\n` +
+        `hosts: [${first}, ${hostUser.name}@node2, ${hostUser.name}@node3:22]\n`,
     );
   /** Submits a topology that has `workers` workers. */
   const takeSlots = (workers: number) =>
