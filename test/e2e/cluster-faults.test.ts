@@ -1,6 +1,5 @@
 /** Injects, lists and heals faults on a cluster of real processes. */
 import assert from "node:assert/strict";
-import { join } from "node:path";
 import { describe, it } from "node:test";
 import { commandTexts } from "../../src/cli/index.ts";
 import { testLanguage, textPattern } from "../kit/index.ts";
