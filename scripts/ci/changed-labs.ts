@@ -5,7 +5,7 @@ import { listVerifications, verificationFiles } from "../../test/e2e/labs/verifi
 import { getKind } from "../test/plan.ts";
 import type { Command } from "./steps.ts";
 
-/** Returns the step that runs `lab verify` for these labs in each of their languages, or none if there is no such lab. */
+/** Returns the step that runs `lab verify` for these labs in each of their languages, or none for no labs. */
 export function planLabVerification(root: string, ids: readonly string[]): Command[] {
   const files = verificationFiles
     .filter((file) => listVerifications(file, true).some(({ id }) => ids.includes(id)))

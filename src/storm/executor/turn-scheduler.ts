@@ -24,8 +24,8 @@ const sendingTurnMsMax = 0.5;
  */
 const resumesMax = 4096;
 /**
- * A whole step of a component that blocks in each call would hold up the worker's heartbeats for minutes. So an executor
- * gets only this long in the first steps, and in those that follow a longer one. Other steps don't read the clock.
+ * A whole step of a component that blocks in each call would hold up the worker's heartbeats for minutes. So an
+ * executor gets only this long in the first steps, and in those that follow a longer one. Others don't read the clock.
  */
 const slowStepMs = 100;
 const limitedStepsMax = 64;

@@ -13,8 +13,8 @@ export interface WorkerSteps {
 const treesMax = 50;
 
 /**
- * Builds the newest trees, newest first, and the one with `chosenRoot` however old it is. Omits a tree whose first steps
- * are no longer in the files.
+ * Builds the newest trees, newest first, and the one with `chosenRoot` however old it is. Omits a tree whose first
+ * steps are no longer in the files.
  */
 export function buildTrees(all: readonly WorkerSteps[], chosenRoot?: string): UiTupleTree[] {
   const found = new Map<string, { worker: string; step: TupleStep }[]>();

@@ -6,7 +6,7 @@
 import { type HttpHandler, serveHttp } from "../../network/http/index.ts";
 import { createMetricsPage } from "../../network/metrics/index.ts";
 import { type RunningDaemon, type Runtime, Scope } from "../../runtime/index.ts";
-import { ComponentNameCache, NimbusClient, type UiMember, type UiNode } from "../../storm/client/index.ts";
+import { ComponentNameCache, NimbusClient, type UiMember, type UiResults } from "../../storm/client/index.ts";
 import { createUuid, openClusterState, TransactionalZnodes } from "../../storm/cluster-state/index.ts";
 import { getTransactionalSettings, getZooKeeperSettings, type StormConf } from "../../storm/conf/index.ts";
 import type { AgedHealthReport } from "../../storm/health/index.ts";
@@ -140,8 +140,8 @@ function openServices(
     }),
     getUrl: ({ host, name, isDaemon }) => links.getFileLink(host, name, isDaemon),
   });
-  const tuples = watchTuples(runtime, watch, (topologyId) => readTrees(logs, topologyId));
-  scope.defer(() => tuples.cancel());
+  const readTupleTrees = (topologyId: string, root?: string) => readTrees(logs, topologyId, root);
+  scope.own(watchTuples(runtime, watch, readTupleTrees), (timer) => timer.cancel());
   const curves = scope.own(new CurveWatcher(runtime, nimbus.calls, watch, names), (watcher) => watcher.stop());
   const znodes = scope.use(new Znodes(runtime, memory));
   const drpc = scope.use(createDrpcCaller(runtime, conf));
@@ -153,7 +153,7 @@ function openServices(
     pipelines ??= new loaded.PipelineReader({ runtime, nimbus: nimbus.calls, results, store });
     return pipelines;
   };
-  const withNodeNames = async (found: TopologyResults) => nameWorkers(found, await listNodeNames(runtime, settings));
+  const withNodeNames = createWorkerNamer(runtime, settings);
   const api = new Api(runtime, {
     readZnode: (path) => znodes.read(path),
     callFunction: (name, args) => drpc.call(name, args),
@@ -162,12 +162,10 @@ function openServices(
     links,
     listNodes: () => listNodeNames(runtime, settings),
     listLogs: () => logs.listAll(),
-    readTupleTrees: (topologyId, root) => readTrees(logs, topologyId, root),
+    readTupleTrees,
     names,
     findCurves: (topology) => curves.find(topology),
-    // Omit the watermarks here, because the graph shows them.
-    fetchResults: async (topologyId, rowsMax) =>
-      buildResultsView({ ...(await withNodeNames(await results.fetchById(topologyId))), watermarks: [] }, rowsMax),
+    fetchResults: async (id, rowsMax) => buildPageResults(await withNodeNames(await results.fetchById(id)), rowsMax),
     fetchBoard: createBoardReader({ runtime, calls: nimbus.calls, findLogDir, services }, withNodeNames),
     displaysResources: conf.getBoolean("scheduler.display.resource"),
     fetchEnsemble: () => fetchEnsemble(getObserver(), servers),
@@ -214,8 +212,19 @@ function parseMember(server: string, text: string | null): UiMember {
   };
 }
 
-/** Names the workers' hosts as the rest of the page does. */
-function nameWorkers(results: TopologyResults, nodes: readonly UiNode[]): TopologyResults {
-  const getName = (address: string) => nodes.find(({ host }) => host === address)?.name ?? address;
-  return { ...results, workers: results.workers.map((worker) => ({ ...worker, host: getName(worker.host) })) };
+/** The returned function names the workers' hosts as the rest of the page does. */
+function createWorkerNamer(
+  runtime: Runtime,
+  settings: UiSettings,
+): (results: TopologyResults) => Promise<TopologyResults> {
+  return async (results) => {
+    const nodes = await listNodeNames(runtime, settings);
+    const getName = (address: string) => nodes.find(({ host }) => host === address)?.name ?? address;
+    return { ...results, workers: results.workers.map((worker) => ({ ...worker, host: getName(worker.host) })) };
+  };
+}
+
+/** Omits the watermarks, because the graph shows them. */
+function buildPageResults(results: TopologyResults, rowsMax: number): UiResults {
+  return buildResultsView({ ...results, watermarks: [] }, rowsMax);
 }
