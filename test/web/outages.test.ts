@@ -115,7 +115,7 @@ describe("a page during an outage", { skip: webSkipped }, () => {
     await page.locator(".problem", { hasText }).waitFor();
     await page.locator(".slot.unknown").first().waitFor();
     assert.equal(await page.locator(".slot.used").count(), 0);
-    await board.getByText(textPattern(problemTexts["SL-DOCTOR-NODE-STOPPED"].what, { nodes: "node3" })).waitFor();
+    await board.getByText(hasText).waitFor();
     await page.goto(`${url}#/events`);
     await page.locator(".reigns li:first-child .over").waitFor();
     await lab.run(["fault", "heal"]);

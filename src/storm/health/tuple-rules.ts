@@ -21,7 +21,7 @@ import {
 } from "./failure-cause.ts";
 import { createProblem, type Problem } from "./problem.ts";
 import type { Severity } from "./report.ts";
-import { causeTexts, lastFailureText, periodTexts, shareText } from "./texts/cause-texts.ts";
+import { causeTexts, lastFailureText, periodTexts, sampledText, shareText } from "./texts/cause-texts.ts";
 import { countExecutor, countTuples, listDownstream, type TupleCounts } from "./tuple-counts.ts";
 
 /** A spout is stuck if it has had only failures for this long. After a single worker loss, acks resume sooner. */
@@ -82,7 +82,8 @@ function reportFailures(
   const percent = Math.min(Math.round(100 * getFailedShare(spout)), spout.acked === 0 ? 100 : 99) || "<1";
   // A restarted worker's counters begin at zero, so they may not cover the window yet.
   const period = periodTexts[spout.seconds < Number(spout.window) ? ":all-time" : spout.window];
-  const values = { topology: info.name, percent, failed: spout.failed, period };
+  const failed = info.is_java === true ? fillText(sampledText, { count: spout.failed }) : spout.failed;
+  const values = { topology: info.name, percent, failed, period };
   if (isBatchCoordinatorId(spout.id)) {
     const text = {
       en: "run `{0}` to see the errors; if there are none, use smaller batches or increase the timeout",

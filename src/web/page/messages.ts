@@ -175,6 +175,10 @@ const texts = {
     en: "Rebalance {name}? Restarted workers lose their in-memory data. Each needs a slot and an executor, so you may get fewer.",
     zh: "重新平衡 {name}？重启的 worker 会丢失内存中的数据。每个 worker 需要一个 slot 和一个 executor，因此实际数量可能更少。",
   },
+  actionFailed: {
+    en: "Your request at {time} failed with this error:",
+    zh: "你在 {time} 发出的请求失败，当时的错误是：",
+  },
   accepted: { en: "Accepted: {what}", zh: "已受理：{what}" },
   light: { en: "Light", zh: "浅色" },
   dark: { en: "Dark", zh: "深色" },

@@ -6,6 +6,9 @@ export const periodTexts = {
   ":all-time": { en: "since the worker started", zh: "worker 启动以来" },
 } as const;
 
+/** A count of a Java worker, which samples its tuples. */
+export const sampledText = { en: "an estimated {count}", zh: "估计有 {count}" } as const;
+
 /** Added to a cause if the failures have stopped. */
 export const lastFailureText = {
   en: "{cause}; the last failure was {seconds} s ago",

@@ -24,9 +24,12 @@ function renderApp(): View {
   const updatedMs = useMemo(Date.now, [value]);
   const health = useQuery<HealthReport>(failure === null ? null : "storm-lab/health", everyMs);
   const failures = (health.failure === null ? health.value?.problems.filter(isDaemonFailure) : null) ?? [];
-  // The board's data comes through nimbus, so its failure goes before that of another node.
+  // The board's data comes through nimbus, which needs a quorum, so these failures go before that of another node.
   const cause =
-    failures.find(({ subject }) => "role" in subject && subject.role === "nimbus") ?? failures[0] ?? failure;
+    failures.find(({ code }) => code === "SL-DOCTOR-ZK-MAJORITY") ??
+    failures.find(({ subject }) => "role" in subject && subject.role === "nimbus") ??
+    failures[0] ??
+    failure;
   const t = createTranslator(texts, settings.language);
   const board = value?.board ?? null;
   const title = board?.title ?? (name || t("board"));

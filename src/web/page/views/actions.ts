@@ -1,5 +1,6 @@
 /** The buttons that act on a topology. Destructive actions ask for confirmation. */
 import type { UiTopology } from "../../../storm/client/index.ts";
+import { formatClockTime } from "../../../storm/client/ui-snapshot.ts";
 import { encodePathPart, postAction } from "../client.ts";
 import { type Failure, toFailure } from "../failure.ts";
 import type { Translate } from "../messages.ts";
@@ -21,7 +22,9 @@ interface ActionProps {
 export function ActionBar({ t, page, isStale }: ActionProps): View {
   const [asking, setAsking] = useState<"kill" | "rebalance" | null>(null);
   const [outcome, setOutcome] = useState<Action | Failure | "pending" | null>(null);
+  const [sentMs, setSentMs] = useState(0);
   const run: Run = (action, path, body) => {
+    setSentMs(Date.now());
     setAsking(null);
     setOutcome("pending");
     postAction(`topology/${encodePathPart(page.id)}/${path}`, body).then(
@@ -47,7 +50,9 @@ export function ActionBar({ t, page, isStale }: ActionProps): View {
     renderButton("rebalance", () => setAsking("rebalance")),
     renderButton("kill", () => setAsking("kill")),
     h("span", { role: "status", class: "note" }, isAccepted ? t("accepted", { what: t(outcome) }) : ""),
-    typeof outcome === "object" && outcome !== null ? renderFailure(t, outcome) : null,
+    typeof outcome === "object" && outcome !== null
+      ? [h("span", { class: "note" }, t("actionFailed", { time: formatClockTime(sentMs) })), renderFailure(t, outcome)]
+      : null,
     asking === null ? null : mount(Confirmation, { t, page, asking, run, cancel: () => setAsking(null) }, asking),
   );
 }
