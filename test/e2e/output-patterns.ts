@@ -12,8 +12,12 @@ export const errorLabels = {
 };
 
 /** Matches the message of a problem, as `status`, `up` and `doctor` print it. */
-export function problemPattern(code: ProblemCode, values: Parameters<typeof textPattern>[1] = {}): RegExp {
-  return textPattern(problemTexts[code].what, values);
+export function problemPattern(
+  code: ProblemCode,
+  values: Parameters<typeof textPattern>[1] = {},
+  language = testLanguage,
+): RegExp {
+  return textPattern(problemTexts[code].what, values, language);
 }
 
 /** Matches the heading of a table of counts. `rows` matches the lines that follow it. */

@@ -7,11 +7,11 @@ import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { classMessages, labMessages } from "../../src/cli/index.ts";
 import { createTranslator } from "../../src/platform/i18n/index.ts";
-import { problemTexts } from "../../src/storm/health/index.ts";
 import { deliveryMessages } from "../../src/teaching/classroom/index.ts";
 import { getBoardTranslator } from "../../src/tui/class/index.ts";
 import { dashboardMessages as texts } from "../../src/tui/dashboard/index.ts";
 import { createClusterHome } from "../e2e/cluster-processes.ts";
+import { problemPattern } from "../e2e/output-patterns.ts";
 import {
   eventually,
   findFreePort,
@@ -97,7 +97,7 @@ describe("the class board", { skip: tuiSkipped }, () => {
     }
     await dashboard.waitFor(pattern`✓ ${textPattern(deliveryMessages.complete, { who: "7 Anna" })}`);
     await board.waitFor(
-      pattern`Anna .*✗ ${textPattern(problemTexts["SL-DOCTOR-STOPPED"].what, { process: "drpc1", node: "node1" }, "zh")}`,
+      pattern`Anna .*✗ ${problemPattern("SL-DOCTOR-STOPPED", { process: "drpc1", node: "node1" }, "zh")}`,
     );
     await anna.run(["start"]);
     await board.waitFor(/Anna [^✗\n]*\n/);

@@ -4,9 +4,9 @@ import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { describe, it } from "node:test";
 import { clusterEventTexts } from "../../src/storm/client/ui-snapshot.ts";
-import { problemTexts } from "../../src/storm/health/index.ts";
 import { dashboardMessages as texts } from "../../src/tui/dashboard/index.ts";
 import { createClusterHome } from "../e2e/cluster-processes.ts";
+import { problemPattern } from "../e2e/output-patterns.ts";
 import { inOrder, pattern, repositoryRoot, textPattern } from "../kit/index.ts";
 import { large, openDashboard } from "./dashboard-terminal.ts";
 import { tuiSkipped } from "./terminal.ts";
@@ -67,7 +67,7 @@ describe("the dashboard, while the cluster changes", { skip: tuiSkipped }, () =>
     terminal.type("/faulty\r\r");
     await terminal.waitFor(
       inOrder(
-        pattern`✗ ${textPattern(problemTexts["SL-DOCTOR-COMPONENT-ERROR"].what, { component: "faulty", topology: "faulty", error })}`,
+        pattern`✗ ${problemPattern("SL-DOCTOR-COMPONENT-ERROR", { component: "faulty", topology: "faulty", error })}`,
         /✗ faulty +1 +0 +[\d.]+ +[\d.]+ +[1-9]\d* /,
       ),
     );

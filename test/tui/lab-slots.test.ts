@@ -4,9 +4,9 @@ import assert from "node:assert/strict";
 import { after, before, describe, it } from "node:test";
 import { commandTexts } from "../../src/cli/index.ts";
 import { must } from "../../src/platform/base/index.ts";
-import { problemTexts } from "../../src/storm/health/index.ts";
 import { dashboardMessages as texts } from "../../src/tui/dashboard/index.ts";
 import { type ClusterHome, createClusterHome } from "../e2e/cluster-processes.ts";
+import { problemPattern } from "../e2e/output-patterns.ts";
 import { inOrder, pattern, repositoryRoot, textPattern } from "../kit/index.ts";
 import { live, openDashboard } from "./dashboard-terminal.ts";
 import { tuiSkipped } from "./terminal.ts";
@@ -60,7 +60,7 @@ describe("a lab without enough free slots", { skip: tuiSkipped }, () => {
     assert.match(await submit("third"), textPattern(commandTexts.waitsForSlots));
     const status = await lab.runUntilMatch(
       ["status"],
-      textPattern(problemTexts["SL-DOCTOR-SLOTS"].what, { topology: "third", workers: 0, wanted: 2 }),
+      problemPattern("SL-DOCTOR-SLOTS", { topology: "third", workers: 0, wanted: 2 }),
     );
     await lab.runCommandsIn(must(/storm-lab kill first -w 0/.exec(status)?.[0], status));
     await lab.runUntilMatch(["list"], /^(?![\s\S]*first)[\s\S]*third +ACTIVE +\d+ +2 /);

@@ -4,9 +4,10 @@ import assert from "node:assert/strict";
 import { join } from "node:path";
 import { isDeepStrictEqual } from "node:util";
 import type { Language } from "../../src/platform/i18n/index.ts";
-import { causeTexts, problemTexts } from "../../src/storm/health/index.ts";
+import { causeTexts, type ProblemCode } from "../../src/storm/health/index.ts";
 import { type Severity, type Subject, severityMarks } from "../../src/storm/health/report.ts";
 import { dashboardMessages } from "../../src/tui/dashboard/index.ts";
+import { problemPattern } from "../e2e/output-patterns.ts";
 import {
   eventually,
   pattern,
@@ -48,8 +49,8 @@ const problemsTitle = pattern`┌ ${dashboardMessages.problems} ─`;
 export const dashboardSize = { columns: 240, rows: 60 };
 
 /** Matches the sentence of a problem. */
-export function matchProblem(code: keyof typeof problemTexts, values: Parameters<typeof textPattern>[1]): Sentence {
-  return (language) => textPattern(problemTexts[code].what, values, language);
+export function matchProblem(code: ProblemCode, values: Parameters<typeof textPattern>[1]): Sentence {
+  return (language) => problemPattern(code, values, language);
 }
 
 function matchFailures(kind: keyof typeof causeTexts, percent: number | RegExp): Sentence {

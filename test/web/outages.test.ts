@@ -4,9 +4,8 @@ import assert from "node:assert/strict";
 import { writeFile } from "node:fs/promises";
 import { after, before, describe, it } from "node:test";
 import { emptyUiSnapshot } from "../../src/storm/client/ui-snapshot.ts";
-import { problemTexts } from "../../src/storm/health/index.ts";
 import { type ClusterHome, createClusterHome } from "../e2e/cluster-processes.ts";
-import { textPattern } from "../kit/index.ts";
+import { problemPattern } from "../e2e/output-patterns.ts";
 import { TestBrowser, t, webSkipped } from "./browser.ts";
 import { runSteady } from "./steady-topology.ts";
 
@@ -73,7 +72,7 @@ describe("a page during an outage", { skip: webSkipped }, () => {
 
   it("doesn't blame a new failure of the board on an outage that is over", async () => {
     await using board = await browser.open(`${url}board`);
-    const note = board.getByText(textPattern(problemTexts["SL-DOCTOR-STOPPED"].what, { process: "nimbus1" }));
+    const note = board.getByText(problemPattern("SL-DOCTOR-STOPPED", { process: "nimbus1" }));
     for (const daemon of ["nimbus1", "nimbus2"]) await lab.run(["fault", "kill", daemon]);
     await note.waitFor();
     await lab.run(["fault", "heal"]);
@@ -96,7 +95,7 @@ describe("a page during an outage", { skip: webSkipped }, () => {
   it("names a partition of its own node, and sees the ensemble across it", async () => {
     await using page = await browser.open(url);
     await lab.run(["fault", "partition", "node1"]);
-    const hasText = textPattern(problemTexts["SL-DOCTOR-NETWORK-FAULT"].what, { a: "node1" });
+    const hasText = problemPattern("SL-DOCTOR-NETWORK-FAULT", { a: "node1" });
     await page.locator(".problem.error", { hasText }).waitFor();
     await page.locator(".slot.unknown").first().waitFor();
     await page.locator(".ensemble .badge.warn").waitFor();
@@ -111,7 +110,7 @@ describe("a page during an outage", { skip: webSkipped }, () => {
     await page.locator(".slot.used").first().waitFor();
     await lab.run(["fault", "kill", "zookeeper1"]);
     await lab.run(["stop", "node3"]);
-    const hasText = textPattern(problemTexts["SL-DOCTOR-ZK-MAJORITY"].what, { running: 1 });
+    const hasText = problemPattern("SL-DOCTOR-ZK-MAJORITY", { running: 1 });
     await page.locator(".problem", { hasText }).waitFor();
     await page.locator(".slot.unknown").first().waitFor();
     assert.equal(await page.locator(".slot.used").count(), 0);

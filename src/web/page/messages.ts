@@ -299,13 +299,16 @@ export type MessageKey = TextKey<typeof texts>;
 export type Translate = Translator<typeof texts> & {
   /** Formats an address as `storm-lab ps` does, such as `node2:6700`. Falls back to the host if it has no node name. */
   readonly formatAddress: (host: string, port?: number | null) => string;
+  /** Does the same for a worker's `host:port`. */
+  readonly formatWorker: (worker: string) => string;
 };
 
 export function createPageTranslator(language: Language, nodes: readonly UiNode[] = []): Translate {
   const names = new Map(nodes.map(({ host, name }) => [host, name]));
   const formatAddress = (host: string, port: number | null = null) =>
     `${names.get(host) ?? host}${port === null ? "" : `:${port}`}`;
-  return Object.assign(createTranslator(texts, language), { formatAddress });
+  const formatWorker = (worker: string) => worker.replace(/^.*(?=:)/, (host) => formatAddress(host));
+  return Object.assign(createTranslator(texts, language), { formatAddress, formatWorker });
 }
 
 export function translateEventName(event: string, language: Language): string {

@@ -49,7 +49,10 @@ export function parseRoute(hash: string): Route {
 export function formatRoute(route: Route): string {
   if (route.view === "log") {
     const { host, kind, name, find, atMs } = route;
-    return `#/log/${[host, kind, name, ...(find ? [find, ...(atMs ? [atMs] : [])] : [])].map(encodeURIComponent).join("/")}`;
+    const parts: (string | number)[] = [host, kind, name];
+    if (find) parts.push(find);
+    if (find && atMs) parts.push(atMs);
+    return `#/log/${parts.map(encodeURIComponent).join("/")}`;
   }
   if (route.view === "zookeeper") return `#/zookeeper/${encodeURIComponent(route.path)}`;
   const id = "id" in route ? `/${encodeURIComponent(route.id)}` : "";

@@ -33,7 +33,7 @@ function renderCharts(t: Translate, curves: UiCurves): View {
     h("figure", null, h("figcaption", null, t(title)), renderChart(t(title), shapes)),
   );
   const marks = curves.marks.slice(-listedMax).map(({ atMs, kind, text }) => {
-    const subject = kind === "worker-ended" ? text.replace(/^.*(?=:)/, (host) => t.formatAddress(host)) : text;
+    const subject = kind === "worker-ended" ? t.formatWorker(text) : text;
     return h("li", null, `${formatClockTime(atMs)} ${t(`${kind}-mark`)} ${subject}`);
   });
   return [

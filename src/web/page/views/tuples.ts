@@ -102,7 +102,7 @@ function renderTree(t: Translate, tree: UiTupleTree, names: ComponentNames): Vie
       null,
       h("strong", null, names.getName(tree.component)),
       ` ${t("task", { task: tree.task })} · `,
-      h("code", null, formatWorker(t, tree.worker)),
+      h("code", null, t.formatWorker(tree.worker)),
       ` · ${t("messageId")} `,
       h("code", null, tree.messageId),
       " · ",
@@ -117,7 +117,7 @@ function renderTree(t: Translate, tree: UiTupleTree, names: ComponentNames): Vie
         { title: t("goesTo"), cell: ({ tuple }) => `${names.getName(tuple.toComponent)} ${tuple.toTask}` },
         {
           title: t("worker"),
-          cell: ({ tuple }) => h("code", null, tuple.worker === null ? "–" : formatWorker(t, tuple.worker)),
+          cell: ({ tuple }) => h("code", null, tuple.worker === null ? "–" : t.formatWorker(tuple.worker)),
         },
         { title: t("emitted"), cell: ({ tuple }) => formatSinceStart(tree, tuple.emittedMs), isNumber: true },
         { title: t("executed"), cell: ({ tuple }) => formatSinceStart(tree, tuple.executedMs), isNumber: true },
@@ -146,9 +146,4 @@ function renderSettledCell(
 ): View {
   if (settled === null) return renderBadge("idle", "–");
   return renderBadge(settled === "acked" ? "good" : "bad", `${t(settled)} ${formatSinceStart(tree, settledMs)}`);
-}
-
-/** Formats a worker's `host:port` for display. */
-function formatWorker(t: Translate, worker: string): string {
-  return worker.replace(/^.*(?=:)/, (host) => t.formatAddress(host));
 }
