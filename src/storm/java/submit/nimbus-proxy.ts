@@ -37,6 +37,8 @@ interface NimbusProxy extends AsyncDisposable {
 }
 
 const host = "127.0.0.1";
+/** Far above nimbus's default, so that nimbus applies its own limit, and discards the upload of a call it refuses. */
+const frameBytesMin = 32 * 1024 * 1024;
 
 /** Overriding these keys would make the program bypass the proxy. */
 const addressOverride = /^nimbus\.(seeds|thrift\.port)=/;
@@ -65,7 +67,7 @@ export async function openNimbusProxy(
     submitTopologyWithOpts: (args) => gate.submit(args, calls.submitTopologyWithOpts),
     getLeader: async () => ({ ...(await calls.getLeader()), host, port: server.port }),
   };
-  const limits = { maxFrameBytes: conf.getNumber("nimbus.thrift.max_buffer_size") };
+  const limits = { maxFrameBytes: Math.max(frameBytesMin, conf.getNumber("nimbus.thrift.max_buffer_size")) };
   const server = await serveThrift({ runtime, host, port: 0, service: Nimbus, handlers, limits });
   const config = `${labHome}/submit-${runtime.processes.pid}.yaml`;
   // Appending works because the last duplicate key wins.

@@ -1,5 +1,6 @@
 /** Stands between a Java program's submissions and nimbus, because only the program knows its topologies. */
 import type { Connection } from "../../../java/index.ts";
+import { isStormLabError } from "../../../platform/base/index.ts";
 import { serviceTitles } from "../../../services/index.ts";
 import { fetchClusterConf } from "../../client/index.ts";
 import {
@@ -36,6 +37,7 @@ export class SubmissionGate {
   /** Null once it is committed. */
   #provision: JavaProvision | null;
   #hasUsedMysql = false;
+  #wasDropped = false;
   #failure: { readonly error: unknown } | null = null;
 
   constructor(context: GateContext, options: GateOptions, provision: JavaProvision | null, usesKafka = false) {
@@ -49,6 +51,11 @@ export class SubmissionGate {
   get isNeeded(): boolean {
     const hasChecks = this.#usesKafka || this.#context.savepoints !== undefined;
     return this.#options.replace !== undefined || this.#provision !== null || hasChecks;
+  }
+
+  /** True if nimbus closed the connection during a submission. The program has only seen an exception of the proxy. */
+  get wasDropped(): boolean {
+    return this.#wasDropped;
   }
 
   noteConnection({ server, failure }: Connection): void {
@@ -91,7 +98,10 @@ export class SubmissionGate {
       this.#failure = { error };
       throw error;
     }
-    await send({ ...submitted, jsonConf: plan.jsonConf });
+    await send({ ...submitted, jsonConf: plan.jsonConf }).catch((error: unknown) => {
+      this.#wasDropped = isStormLabError(error, "SL-RPC-LOST");
+      throw error;
+    });
     for (const [path, text] of plan.records) await checked?.transactional.set(path, text);
   }
 

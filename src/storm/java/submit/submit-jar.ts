@@ -106,8 +106,10 @@ export async function submitJar(context: SubmitJarContext, options: SubmitJarOpt
     return { status: "interrupted" };
   }
   gate.throwFailure();
-  if (end.exitCode !== 0)
-    throw brokenSubmission.test(end.errors) ? submissionBrokenError(callBytesMax) : await program.explain(end);
+  if (end.exitCode !== 0) {
+    const wasDropped = gate.wasDropped || brokenSubmission.test(end.errors);
+    throw wasDropped ? submissionBrokenError(callBytesMax) : await program.explain(end);
+  }
   await gate.keepNewTables();
   if (end.need !== null) onEvent({ type: "jarWarning", text: await program.describeNeed(end.need) });
   const inspect = (name: string, conf: Conf) => {
