@@ -11,9 +11,20 @@ import { join } from "node:path";
 import { after, before, describe, it } from "node:test";
 import type { ProcessRow } from "../../../provision/index.ts";
 import { commandTexts } from "../../../src/cli/index.ts";
+import { joinNames, type Text } from "../../../src/platform/i18n/index.ts";
+import { addressPhrases, connectionFailures } from "../../../src/storm/health/index.ts";
 import { readSteps } from "../../e2e/cluster-reports.ts";
 import { problemPattern } from "../../e2e/output-patterns.ts";
-import { eventually, inOrder, readTextOrEmpty, textPattern, timeouts, waitForOutput } from "../../kit/index.ts";
+import {
+  eventually,
+  inOrder,
+  pattern,
+  readTextOrEmpty,
+  testLanguage,
+  textPattern,
+  timeouts,
+  waitForOutput,
+} from "../../kit/index.ts";
 import { hostsHome, preinstallProgram, startNamedHosts, startStormLab } from "../control-machine.ts";
 import { hostsSkipped } from "../hosts-skipped.ts";
 import { useQuickJava } from "../quick-java.ts";
@@ -23,13 +34,22 @@ import { assertTotals, writeTotalsProject } from "./totals.ts";
 
 const all = ["node1", "node2", "node3"];
 
-/** Matches the problem of hosts files on the machines that `files` matches. */
-const hostsFileProblem = (files: RegExp, details: RegExp) => problemPattern("SL-DOCTOR-HOSTS-FILE", { files, details });
-/** Matches the start of the output, up to the hosts file of one node, which has the wrong address for that node. */
-const ownAddressProblem = (node: string) =>
-  new RegExp(
-    `✗ SL-DOCTOR-HOSTS-FILE ${hostsFileProblem(new RegExp(`\\D*${node}\\D*?`), new RegExp(`${node} \\D+[\\d.]+\\D+[\\d.]+`)).source}`,
-  );
+const address = /[\d.]+/;
+
+/** Matches the problem of the hosts files on `machines`. */
+function hostsFileProblem(machines: readonly (string | Text)[], details: RegExp): RegExp {
+  const files = textPattern(addressPhrases.fileOn, { file: "/etc/hosts", machines: joinNames(machines)[testLanguage] });
+  return pattern`✗ SL-DOCTOR-HOSTS-FILE ${problemPattern("SL-DOCTOR-HOSTS-FILE", { files, details })}`;
+}
+
+const staleEntry = (host: string) => textPattern(addressPhrases.stale, { host, stale: address, real: address });
+
+/** Matches a `status` whose only error is that `host` cannot be reached in this way. */
+function hostDown(host: string, { reason, advice }: { reason: Text; advice: Text }): RegExp {
+  const hosts = textPattern(addressPhrases.hostAt, { title: host, address });
+  const problem = problemPattern("SL-DOCTOR-HOST-DOWN", { hosts, reason: textPattern(reason) });
+  return onlyProblem(problem, textPattern(advice, { hosts: host }));
+}
 
 describe("following the advice repairs a cluster on hosts", { skip: hostsSkipped }, () => {
   let machines: Machines;
@@ -68,25 +88,19 @@ describe("following the advice repairs a cluster on hosts", { skip: hostsSkipped
     },
     "a host is powered off": {
       cause: () => machines.get("node3").powerOff(),
-      expected: onlyProblem(
-        problemPattern("SL-DOCTOR-HOST-DOWN", { hosts: /node3\D+[\d.]+\W?/, reason: /.*\WE[A-Z]+/ }),
-        /.*node3.*ip address/,
-      ),
+      expected: hostDown("node3", connectionFailures.silent),
       applyByHand: () => machines.get("node3").powerOn(),
     },
     "a host is suspended": {
       cause: async () => machines.signalAll("node2", "STOP"),
-      expected: onlyProblem(
-        problemPattern("SL-DOCTOR-HOST-DOWN", { hosts: /node2\D+[\d.]+\W?/, reason: /.*SSH/ }),
-        /(?!.*ip address).*node2/,
-      ),
+      expected: hostDown("node2", connectionFailures.frozen),
       applyByHand: async () => machines.signalAll("node2", "CONT"),
     },
     "one host's own hosts file has its old address": {
       cause: () =>
         machines.reboot(["node2"], () => machines.keepHostsFiles(["node2"], machines.get("node2").changeAddress)),
       firstCommand: ["up"],
-      expected: new RegExp(`^${ownAddressProblem("node2").source}`),
+      expected: new RegExp(`^${hostsFileProblem(["node2"], staleEntry("node2")).source}`),
       applyByHand: (advice) => machines.applyHostsAdvice(advice),
     },
     "only the laptop's hosts file is stale": {
@@ -94,7 +108,7 @@ describe("following the advice repairs a cluster on hosts", { skip: hostsSkipped
         machines.reboot(["node3"], () => machines.keepHostsFiles(["laptop"], machines.get("node3").changeAddress)),
       firstCommand: ["doctor"],
       expected: new RegExp(
-        `^✗ SL-DOCTOR-HOSTS-FILE ${hostsFileProblem(/\D+?/, /node3 .*/).source}(\n {2}.*){3}\n[^✗]*$`,
+        `^${hostsFileProblem([addressPhrases.thisMachine], staleEntry("node3")).source}.*(\n {2}.*){3}\n[^✗]*$`,
       ),
       applyByHand: (advice) => machines.applyHostsAdvice(advice),
     },
@@ -104,8 +118,11 @@ describe("following the advice repairs a cluster on hosts", { skip: hostsSkipped
           machines.keepHostsFiles(["laptop", ...all], () => machines.get("node2").swapAddress(machines.get("node3"))),
         ),
       firstCommand: ["up"],
-      expected: hostsFileProblem(/\D+node1\W+node2\D+node3\D*?/, /node2\D+node3 \D+\n(?![\s\S]*ssh-keygen)/),
-      applyByHand: (advice) => machines.applyHostsAdvice(advice, { alsoLaptop: true }),
+      expected: hostsFileProblem(
+        [addressPhrases.thisMachine, ...all],
+        pattern`${textPattern(addressPhrases.swapped, { hosts: joinNames(["node2", "node3"])[testLanguage] })}(?![^]*ssh-keygen)`,
+      ),
+      applyByHand: (advice) => machines.applyHostsAdvice(advice),
     },
     "a host was reverted to a snapshot from before the installation": {
       cause: () => machines.reboot(["node3"], () => rm(machines.getClusterFolder("node3"), { recursive: true })),
@@ -194,7 +211,7 @@ describe("following the advice repairs a cluster on hosts", { skip: hostsSkipped
     await recover(startInside, {
       cause: () => machines.reboot(all, () => machines.keepHostsFiles(all, changeAll)),
       firstCommand: ["up"],
-      expected: ownAddressProblem("node1"),
+      expected: hostsFileProblem(["node1"], staleEntry("node1")),
       applyByHand: async (advice) => {
         await machines.applyHostsAdvice(advice);
         // The student looks the addresses up on the machines, and corrects only the file that the advice names.

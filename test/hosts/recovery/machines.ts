@@ -6,6 +6,7 @@ import { readFileSync } from "node:fs";
 import { chown, copyFile, readFile, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { must, quoteShellArg } from "../../../src/platform/base/index.ts";
+import { addressPhrases } from "../../../src/storm/health/index.ts";
 import { problemPattern } from "../../e2e/output-patterns.ts";
 import { testLanguage } from "../../kit/index.ts";
 import { hostsHome, type NamedHosts } from "../control-machine.ts";
@@ -93,15 +94,15 @@ export class Machines {
     await writeFile(file, `${[...kept, ...lines].join("\n")}\n`);
   }
 
-  /** Applies the edit that `advice` describes, if any. The advice names the nodes, and otherwise means the laptop. */
-  async applyHostsAdvice(advice: string, { alsoLaptop = false } = {}): Promise<void> {
+  /** Applies the edit that `advice` describes, if any. */
+  async applyHostsAdvice(advice: string): Promise<void> {
     const files = problemPattern("SL-DOCTOR-HOSTS-FILE", { files: /(.+?)/ }).exec(advice)?.[1];
     if (files === undefined) return;
     const nodes = files.match(/node\d/g) ?? [];
     const lines = [...advice.matchAll(/["“]([\d.]+ node\d)["”]/g)].map(([, line = ""]) => line);
     assert.ok(lines.length > 0, advice);
-    for (const machine of alsoLaptop || nodes.length === 0 ? ["laptop", ...nodes] : nodes)
-      await this.editHostsFile(machine, lines);
+    const laptop = files.includes(addressPhrases.thisMachine[testLanguage]) ? ["laptop"] : [];
+    for (const machine of [...laptop, ...nodes]) await this.editHostsFile(machine, lines);
   }
 
   /** `machine` is a host's name, or `laptop` for the machine that manages the cluster. */
