@@ -1,4 +1,4 @@
-/** Tests what the pages say while they cannot see the cluster, and afterwards. */
+/** Tests what the pages say about things that they cannot see or measure, and after an outage. */
 
 import assert from "node:assert/strict";
 import { writeFile } from "node:fs/promises";
@@ -6,7 +6,7 @@ import { after, before, describe, it } from "node:test";
 import { emptyUiSnapshot } from "../../src/storm/client/ui-snapshot.ts";
 import { type ClusterHome, createClusterHome } from "../e2e/cluster-processes.ts";
 import { problemPattern } from "../e2e/output-patterns.ts";
-import { TestBrowser, t, webSkipped } from "./browser.ts";
+import { type Page, TestBrowser, t, webSkipped } from "./browser.ts";
 import { runSteady } from "./steady-topology.ts";
 
 describe("a page during an outage", { skip: webSkipped }, () => {
@@ -26,6 +26,13 @@ describe("a page during an outage", { skip: webSkipped }, () => {
     await lab?.[Symbol.asyncDispose]();
     assert.deepEqual(browser.complaints, []);
   });
+
+  async function openTopology(): Promise<Page> {
+    const page = await browser.open(url);
+    await page.locator("td a").first().click();
+    await page.locator(".graph svg").waitFor();
+    return page;
+  }
 
   it("says that there are no events only once it has loaded them", async () => {
     await using page = await browser.open("about:blank");
@@ -52,10 +59,47 @@ describe("a page during an outage", { skip: webSkipped }, () => {
     await page.locator(".stale .nodes").waitFor({ state: "detached" });
   });
 
+  it("dates the error of an action, which outlasts its cause", async () => {
+    await using page = await openTopology();
+    await page.route(/\/deactivate$/, (route) => route.abort());
+    await page.getByRole("button", { name: t("deactivate"), exact: true }).click();
+    await page.locator(".actions .failure").waitFor();
+    assert.match(
+      await page.locator(".actions").innerText(),
+      RegExp(t("actionFailed", { time: "\\d\\d:\\d\\d:\\d\\d" })),
+    );
+  });
+
+  it("gives no capacity for a bolt that is stuck in a call", async () => {
+    await using page = await openTopology();
+    const report = await (await fetch(`${url}api/v1/storm-lab/health`)).json();
+    const subject = { topology: "recorded-word-count", component: "split" };
+    const stuck = { code: "SL-DOCTOR-TUPLES-STUCK", severity: "error", subject, what: { en: "", zh: "" }, next: null };
+    await page.route(/storm-lab\/health/, (route) =>
+      route.fulfill({ json: { ...(report as object), problems: [stuck] } }),
+    );
+    const unknown = page.locator(".component", { hasText: t("nodeCapacity", { capacity: "?" }) });
+    assert.match((await unknown.textContent()) ?? "", /\bsplit\b/);
+  });
+
+  it("calls a Java worker's counts estimates, and shows system streams only on request", async () => {
+    await using page = await openTopology();
+    await page.route(/\/topology\/[^/?]+$/, async (route) => {
+      const topology = await (await route.fetch()).json();
+      await route.fulfill({
+        json: { ...topology, isJava: true, configuration: { "topology.stats.sample.rate": 0.1 } },
+      });
+    });
+    await Promise.all([page.waitForRequest(/\/component\/.*sys=false/), page.locator(".component.spout").click()]);
+    await page.getByText(t("sampled", { tuples: 10 })).waitFor();
+    const systemStreams = page.getByRole("cell", { name: /^__/ });
+    assert.equal(await systemStreams.count(), 0);
+    await page.getByLabel(t("systemStreamsToo")).check();
+    await systemStreams.first().waitFor();
+  });
+
   it("marks a topology's figures while a worker cannot report them", async () => {
-    await using page = await browser.open(url);
-    await page.locator("td a").first().click();
-    await page.locator(".graph svg").waitFor();
+    await using page = await openTopology();
     await lab.run(["fault", "delay", "node3", "800"]);
     await page.locator(".overdue").waitFor();
     await lab.run(["fault", "heal"]);

@@ -3,10 +3,9 @@
 import {
   defineError,
   exitCodes,
-  getErrorMessage,
   type StormLabError,
   suggest,
-  verbatim,
+  translateErrorMessage,
 } from "../../platform/base/index.ts";
 import type { Text } from "../../platform/i18n/index.ts";
 import { DRPCExecutionException } from "../../platform/wire/thrift/index.ts";
@@ -29,15 +28,16 @@ const drpcNoServerError = defineError({
 });
 
 export function noDRPCServerError(functionName: string, failures: readonly ServerFailure[]): StormLabError {
-  const reasons = new Map(
-    failures.map(({ server, error }) => [`${server.host}:${server.port}`, getErrorMessage(error)]),
-  );
+  const errors = new Map(failures.map(({ server, error }) => [`${server.host}:${server.port}`, error]));
+  const addresses = [...errors.keys()].join(", ");
+  const describe = (language: keyof Text) =>
+    [...errors.values()].map((error) => translateErrorMessage(error, language));
   return drpcNoServerError({
     what: {
-      en: `no DRPC server responded to the call to "${functionName}" (${[...reasons.keys()].join(", ")})`,
-      zh: `没有 DRPC 服务器响应对“${functionName}”的调用（${[...reasons.keys()].join(", ")}）`,
+      en: `no DRPC server responded to the call to "${functionName}" (${addresses})`,
+      zh: `没有 DRPC 服务器响应对“${functionName}”的调用（${addresses}）`,
     },
-    why: verbatim([...reasons.values()].join("; ")),
+    why: { en: describe("en").join("; "), zh: describe("zh").join("；") },
     hint: suggest(
       {
         en: `run \`{0}\` to start a stopped server, \`{1}\` to add one to the cluster, or \`{2}\` to run one without a \
@@ -103,8 +103,13 @@ export function withFunction(functionName: string, error: unknown): unknown {
     en: `This is the reason that the DRPC server or the topology gave for failing the call to ${functionName}.`,
     zh: `这是 DRPC 服务器或 topology 给出的 ${functionName} 调用失败的原因`,
   };
-  return DRPCExecutionException.error(error.value, { why });
+  return DRPCExecutionException.error(error.value, { what: { en: msg, zh: chineseMessages.get(msg) ?? msg }, why });
 }
+
+const chineseMessages: ReadonlyMap<string, string> = new Map([
+  ["Timed Out", "调用超时（Timed Out）"],
+  ["Request failed", "调用失败（Request failed）"],
+]);
 
 export const drpcTimeoutError = defineError({
   code: "SL-DRPC-DEADLINE",

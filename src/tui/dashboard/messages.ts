@@ -149,8 +149,8 @@ export const dashboardMessages = {
     zh: "要结束哪条命令？按 Enter 或 Ctrl-C 确认",
   },
   bye: {
-    en: 'Cluster "{name}" is still running; use `storm-lab down` to remove it.',
-    zh: "集群“{name}”仍在运行；可用 `storm-lab down` 删除。",
+    en: 'Cluster "{name}" stays as it is; use `storm-lab down --cluster {name}` to remove it.',
+    zh: "集群“{name}”保持原样；可用 `storm-lab down --cluster {name}` 删除。",
   },
   faults: {
     en: "Inject a fault: choose one, edit the command and press Enter",

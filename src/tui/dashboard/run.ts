@@ -85,10 +85,11 @@ const classMs = 1000;
 /** The rows of the screen that do not belong to a view's table. */
 const reservedPageRows = 8;
 
-/** Resolves with a final message when the user quits. */
-export async function runDashboard(options: DashboardOptions): Promise<string> {
+/** Resolves when the user quits, with a final message unless `down` cannot remove the cluster. */
+export async function runDashboard(options: DashboardOptions): Promise<string | null> {
   using dashboard = new Dashboard(options);
   await dashboard.run();
+  if (options.withConfigOption !== undefined) return null;
   return createTranslator(dashboardMessages, options.language)("bye", { name: options.cluster });
 }
 

@@ -91,8 +91,8 @@ const texts = {
   legend: { en: "Legend", zh: "图例" },
   legendArrow: { en: "approximate tuples per second, and the grouping", zh: "每秒大约的 tuple 数，以及 grouping" },
   legendCapacity: {
-    en: "Capacity (busy share, over up to 10 min):",
-    zh: "负载（忙碌时间的占比，最多统计最近 10 分钟）：",
+    en: "Capacity (share of time in finished calls, over up to 10 min):",
+    zh: "负载（已结束的调用所占的时间比例，最多统计最近 10 分钟）：",
   },
   legendGood: { en: "below 0.5", zh: "低于 0.5" },
   legendWarn: { en: "0.5 or more", zh: "0.5 及以上" },

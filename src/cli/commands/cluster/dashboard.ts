@@ -100,7 +100,7 @@ export async function showDashboard(
     signal: context.interrupted,
     onOpen: createRestoreHook(context),
   });
-  context.stdout.write(`${exitMessage}\n`);
+  if (exitMessage !== null) context.stdout.write(`${exitMessage}\n`);
   if (cluster.layout === null || !(await hasJoinedClass(provisionContext.runtime))) return;
   const { openLabContext } = await import("../students/lab/lab-context.ts");
   const { getClassTranslator } = await import("../teachers/class/texts.ts");

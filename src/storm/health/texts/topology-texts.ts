@@ -3,7 +3,7 @@ import { failedInputHint } from "../../../platform/base/index.ts";
 import type { ProblemText } from "./problem-text.ts";
 
 const componentFailed = {
-  en: 'component "{component}" of topology "{topology}" failed on {host} {seconds} s ago: {error}',
+  en: 'component "{component}" of topology "{topology}" had an error on {host} {seconds} s ago: {error}',
   zh: "topology“{topology}”的组件“{component}”{seconds} 秒前在 {host} 上出错：{error}",
 } as const;
 
@@ -155,8 +155,8 @@ to run again, submit with --replace --main-in-worker`,
   "SL-DOCTOR-COMPONENT-ERROR": {
     what: componentFailed,
     why: {
-      en: "the topology's code threw an error, which fails the tuple or crashes the worker",
-      zh: "topology 的代码抛出了错误，会导致 tuple 失败或 worker 退出",
+      en: "the topology's code called reportError, or threw an error, which fails the tuple or crashes the worker",
+      zh: "topology 的代码调用了 reportError，或者抛出了错误；抛出的错误会导致 tuple 失败或 worker 退出",
     },
     hint: {
       en: "run `storm-lab get-errors TOPOLOGY` or `storm-lab logs TOPOLOGY` to see the full error",

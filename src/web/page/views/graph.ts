@@ -9,7 +9,7 @@ import {
   findLatencyMs,
   formatShortNumber,
 } from "../../../storm/client/ui-snapshot.ts";
-import { type DescribedProblem, findSeverity, severityMarks } from "../../../storm/health/report.ts";
+import { type DescribedProblem, findSeverity, selectProblems, severityMarks } from "../../../storm/health/report.ts";
 import {
   computeScale,
   fitGraph,
@@ -169,12 +169,15 @@ function renderNode(
   const level = severity === null ? getCapacityLevel(capacity) : getProblemLevel(severity);
   const { executors = 0, tasks = 0 } = numbers ?? {};
   const latencyMs = findLatencyMs(numbers ?? {});
+  // Storm measures a call only when it returns, so a bolt that is stuck in one would look idle.
+  const isStuck = selectProblems(problems, { component: id }).some(({ code }) => stuckCodes.includes(code));
+  const shown = isStuck ? "?" : capacity.toFixed(2);
   let below = "";
   if (bolt !== undefined)
-    below = `${marks[getCapacityLevel(capacity)]} ${t("nodeCapacity", { capacity: capacity.toFixed(2) })}`;
+    below = `${marks[isStuck ? "bad" : getCapacityLevel(capacity)]} ${t("nodeCapacity", { capacity: shown })}`;
   else if (latencyMs !== null) below = t("nodeLatency", { ms: latencyMs.toFixed(1) });
   const name = severity === null ? title : `${severityMarks[severity]} ${title}`;
-  const label = t("nodeLabel", { type, id: title, executors, tasks, capacity: capacity.toFixed(2) });
+  const label = t("nodeLabel", { type, id: title, executors, tasks, capacity: shown });
   const renderLine = (dy: number, kind: string, text: string) =>
     h("text", { x, y: y + dy - (details.length * detailHeight) / 2, class: kind, "aria-hidden": "true" }, text);
   return h(
@@ -193,6 +196,7 @@ function renderNode(
 }
 
 const detailHeight = 17;
+const stuckCodes: readonly string[] = ["SL-DOCTOR-TUPLES-STUCK", "SL-DOCTOR-CALL-ENDLESS"];
 
 type Level = "good" | "warn" | "bad";
 const marks: Readonly<Record<Level, string>> = { good: "○", warn: "◐", bad: "●" };
