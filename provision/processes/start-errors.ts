@@ -47,7 +47,7 @@ export async function requireFreePorts(
       if (!isPortTaken(problem)) throw cannotListenError(id, `${host}:${port}`, problem);
       const account = await findOtherAccount(runtime, { host, port });
       if (account !== null) throw otherAccountsPortError(id, port, account);
-      throw takenPortError({ host, port, use, daemon: id }, await portHolder(host, port), problem);
+      throw takenPortError({ host, port, use }, await portHolder(host, port), problem);
     }
   }
 }
@@ -97,22 +97,18 @@ const portBusyError = defineError({
   exitCode: exitCodes.conflict,
 });
 
-function takenPortError(
-  { host, port, use, daemon }: PlannedPort & { readonly daemon: string },
-  holder: PortHolder | null,
-  cause: NetError,
-): StormLabError {
+function takenPortError({ host, port, use }: PlannedPort, holder: PortHolder | null, cause: NetError): StormLabError {
   const by = holder === null ? null : `${holder.pid} (${holder.command.slice(0, commandMax)})`;
   return portBusyError({
     what:
       by === null
         ? {
             en: `cannot use port ${port} on ${host} for ${use.en} (${cause.code})`,
-            zh: `${daemon} 的端口 ${port}（${host}）无法监听（${cause.code}）`,
+            zh: `无法监听 ${host} 的端口 ${port}（用于 ${use.zh}）：${cause.code}`,
           }
         : {
             en: `port ${port} on ${host}, needed for ${use.en}, is in use by process ${by}`,
-            zh: `${daemon} 的端口 ${port}（${host}）已被进程 ${by} 占用`,
+            zh: `${host} 的端口 ${port}（用于 ${use.zh}）已被进程 ${by} 占用`,
           },
     why: describeListenFailure(cause),
     cause,

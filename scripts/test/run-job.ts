@@ -21,7 +21,11 @@ export interface JobOptions {
 export async function runJob(files: readonly string[], options: JobOptions): Promise<Duration> {
   const { root, tally, timeoutMs, measuresCpu, language } = options;
   await using cgroup = measuresCpu ? createCgroup() : undefined;
-  const execArgv = cgroup === undefined ? testExecArgv : [cgroup.nodeOption, ...testExecArgv];
+  const execArgv = [
+    ...(cgroup === undefined ? [] : [cgroup.nodeOption]),
+    ...(process.env.STORM_LAB_REWRITE === "1" ? ["--test-update-snapshots"] : []),
+    ...testExecArgv,
+  ];
   const common = { files: files.map((file) => join(root, file)), cwd: root, execArgv };
   const env = language === "en" ? process.env : { ...process.env, STORM_LAB_LANG: language };
   const startMs = performance.now();

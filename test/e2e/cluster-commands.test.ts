@@ -9,6 +9,7 @@ import { describe, it } from "node:test";
 import { commandTexts } from "../../src/cli/index.ts";
 import {
   assertEvery,
+  assertMessage,
   findFreeBlock,
   findListeningSockets,
   inOrder,
@@ -198,7 +199,7 @@ describe("a cluster", () => {
     assert.match(await readSteps(lab.command, "up", "--dry-run"), /^file .*classroom\/cluster\.yaml$/m);
   });
 
-  it("is stopped and started by stop-all.sh and start-all.sh, and up recognises those processes", async () => {
+  it("is stopped and started by stop-all.sh and start-all.sh, and up recognises those processes", async (t) => {
     await using lab = await createClusterHome();
     await lab.up("--supervisors", "1", "--zookeeper", "1");
     const ids = (await lab.listProcesses()).map(({ id }) => id);
@@ -218,6 +219,7 @@ describe("a cluster", () => {
     await using again = startProcess(`${lab.getFolder()}/start-all.sh`, [], { cwd: "/" });
     await again.assertExit(0, timeouts.cluster);
     assert.notEqual(readScriptOutcome(again.stdout, ids), started);
+    for (const { stdout } of [stop, start, again]) assertMessage(t, stdout, /^nimbus1 .*/m);
   });
 
   it("is not stopped for a restart that cannot succeed, and start-all.sh reports a daemon that exits", async () => {
@@ -258,7 +260,7 @@ describe("a failing up", () => {
     const first = await findFreeBlock();
     await using _blocker = await listenOn("127.0.0.1", first + 31);
     const stderr = await lab.run(["up", "--ports", `${first}`], 5);
-    assert.match(stderr, new RegExp(`SL-PORT-BUSY (?=.* ${first + 31}\\b)(?=.*127\\.0\\.0\\.1).*nimbus`));
+    assert.match(stderr, new RegExp(`SL-PORT-BUSY (?=.* ${first + 31}\\b)(?=.*127\\.0\\.0\\.1)(?=.*node1).*nimbus`));
     assert.equal(existsSync(lab.getFolder()), false);
   });
 

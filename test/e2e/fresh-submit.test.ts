@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { after, before, describe, it } from "node:test";
 import { exitCodes } from "../../src/platform/base/index.ts";
 import { Engine } from "../interop/engines/engine.ts";
-import { eventually, timeouts } from "../kit/index.ts";
+import { assertMessage, eventually, timeouts } from "../kit/index.ts";
 
 const topology = join(import.meta.dirname, "fresh-submit-topology.ts");
 
@@ -49,7 +49,7 @@ describe("a second submit under the same name", { timeout: timeouts.job }, () =>
     );
   const kill = (...names: string[]) => engine.run(["kill", ...names, "-w", "0"]);
 
-  it("resumes offsets and states and reports that; --fresh starts over while the old worker exits", async () => {
+  it("resumes offsets and states and reports that; --fresh starts over while the old worker exits", async (t) => {
     await writeFile(engine.getPath("input.txt"), "a\nb\n");
     assert.doesNotMatch(await submit("bolt", "first"), /--fresh/);
     await waitForOffset(4);
@@ -64,9 +64,9 @@ describe("a second submit under the same name", { timeout: timeouts.job }, () =>
       ["submit", topology, "bolt", engine.getPath(""), "resized", "2"],
       exitCodes.refused,
     );
-    assert.match(resized, /SL-STATE-MISMATCH.*task\D* 1 \D+ 2\b/s);
+    assertMessage(t, resized, /SL-STATE-MISMATCH.*task\D* 1 \D+ 2\b/s);
     const said = await submit("bolt", "again");
-    assert.match(said, /^.*\Wbolt\W.*\Wcount\W+lines\W.* --replace --fresh\W$/m);
+    assertMessage(t, said, /^.*\Wbolt\W.*\Wcount\W+lines\W.* --replace --fresh\W$/m);
     assert.deepEqual(await waitForTotal("bolt", "again", 3), ["again 3"]);
     await engine.killTopologies("bolt");
 
@@ -100,16 +100,17 @@ describe("a second submit under the same name", { timeout: timeouts.job }, () =>
     await engine.killTopologies("count");
   });
 
-  it("starts a Trident stream from scratch with --fresh, unless the user's database has its state", async () => {
+  it("starts a Trident stream from scratch with --fresh, unless the user's database has its state", async (t) => {
     await writeFile(engine.getPath("input.txt"), "a\nb\n");
     for (const kind of ["memory", "database"]) assert.doesNotMatch(await submit(kind, "first"), /--fresh/);
     for (const kind of ["memory", "database"]) await waitForTotal(kind, "first", 2);
     await engine.killTopologies("memory", "database");
     await appendFile(engine.getPath("input.txt"), "c\n");
     assert.doesNotMatch(await submit("memory", "fresh", "--fresh"), /--fresh/);
-    assert.match(await submit("database", "fresh", "--fresh"), /Trident.*--replace --fresh --accept-state-loss/);
+    assertMessage(t, await submit("database", "fresh", "--fresh"), /Trident.*--replace --fresh --accept-state-loss/);
     for (const kind of ["memory", "database"]) await waitForTotal(kind, "fresh", 3);
-    assert.match(
+    assertMessage(
+      t,
       await submit("database", "emptied", "--replace", "--fresh", "--accept-state-loss"),
       /^(?=.*\Wtotal\W).*own\.db/m,
     );

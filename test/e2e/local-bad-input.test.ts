@@ -6,7 +6,7 @@
 import assert from "node:assert/strict";
 import { mkdir, writeFile } from "node:fs/promises";
 import { describe, it } from "node:test";
-import { createTemporaryDirectory, isSoak, startProcess, timeouts } from "../kit/index.ts";
+import { assertMessage, createTemporaryDirectory, isSoak, startProcess, timeouts } from "../kit/index.ts";
 import { assertThreeLines, plain, solution, startLocal, writeTopologyFile } from "./local-runs.ts";
 import { scopePattern } from "./output-patterns.ts";
 
@@ -54,10 +54,10 @@ describe("a file that cannot be used", () => {
     await assertRefused(["/proc/self/mem"], "SL-FILE-UNREADABLE", usage);
   });
 
-  it("gets a hint with the full name when the extension is missing", async () => {
+  it("gets a hint with the full name when the extension is missing", async (t) => {
     await using directory = await createTemporaryDirectory();
     await writeFile(directory.join("Main.java"), "");
-    assert.match(await assertRefused([directory.join("Main")], "SL-FILE-MISSING", usage), /Main\.java/);
+    assertMessage(t, await assertRefused([directory.join("Main")], "SL-FILE-MISSING", usage), /Main\.java/);
   });
 });
 
@@ -171,10 +171,10 @@ describe("a local run rejects a topology file", () => {
     ],
   ];
   for (const [what, name, text, code, expected] of files) {
-    it(what, async () => {
+    it(what, async (t) => {
       await using directory = await createTemporaryDirectory();
       await writeFile(directory.join(name), text);
-      assert.match(await assertRefused([directory.join(name)], code, usage), expected);
+      assertMessage(t, await assertRefused([directory.join(name)], code, usage), expected);
     });
   }
 });
@@ -221,13 +221,13 @@ describe("a topology", () => {
     await assertRefused([await writeTopologyFile(directory, { conf })], "SL-CONF-VALUE", usage);
   });
 
-  it("with a cycle gets a warning, but still runs", async () => {
+  it("with a cycle gets a warning, but still runs", async (t) => {
     await using directory = await createTemporaryDirectory();
     const wire =
       'for (const [id, from] of [["c", "d"], ["d", "c"]]) builder.setBolt(id, () => new Base()).shuffleGrouping(from);';
     await using run = startLocal([await writeTopologyFile(directory, { wire })]);
     await run.assertExit(0, timeouts.command);
-    assert.match(run.stdout, /^! .* c → d .*$/m);
+    assertMessage(t, run.stdout, /^! .* c → d .*$/m);
   });
 });
 
@@ -301,12 +301,13 @@ describe("a bolt", () => {
     ],
   ];
   for (const [row, [what, bolt, code, exitCode, expected]] of wrong.entries()) {
-    it(`${what} is reported with its line in user code and no internal stack`, async () => {
+    it(`${what} is reported with its line in user code and no internal stack`, async (t) => {
       await using directory = await createTemporaryDirectory();
       const file = await writeTopologyFile(directory, { bolt });
       for (const workers of listWorkerCounts(row)) {
         const stderr = await assertRefused([file, "--workers", workers], code, exitCode);
-        assert.match(stderr, expected);
+        if (workers === "1") assertMessage(t, stderr, expected);
+        else assert.match(stderr, expected);
         assert.match(stderr, scopePattern("b", "[234]"));
         if (what !== "that throws a text") assert.match(stderr, /at .*topology\.mjs:\d+:\d+/);
       }

@@ -9,7 +9,7 @@ import { after, before, describe, it } from "node:test";
 import { exitCodes } from "../../src/platform/base/index.ts";
 import { createRealRuntime } from "../../src/runtime/index.ts";
 import { toBlobKey } from "../../src/storm/savepoint/index.ts";
-import { eventually, timeouts } from "../kit/index.ts";
+import { assertMessage, eventually, timeouts } from "../kit/index.ts";
 import { type ClusterHome, createClusterHome } from "./cluster-processes.ts";
 import { assertNoBlobsLeft, CountedText, name, save, savedCounts } from "./savepoints.ts";
 
@@ -194,7 +194,7 @@ describe("a savepoint", { timeout: timeouts.test }, () => {
       await lab.run(["kill", "windowed", "-w", "0"]);
     });
 
-  it("moves a stateful bolt's state and offset to more tasks, and a mismatched restore stops nothing", async () => {
+  it("moves a stateful bolt's state and offset to more tasks, and a mismatched restore stops nothing", async (t) => {
     const text = new CountedText(lab, "bolt.txt", words);
     await text.addRound();
     await lab.run([
@@ -220,14 +220,16 @@ describe("a savepoint", { timeout: timeouts.test }, () => {
       await lab.run(["submit", "--replace", "--from", "cut.savepoint", ...second], exitCodes.refused),
       /SL-SAVEPOINT-FILE/,
     );
-    assert.match(
+    assertMessage(
+      t,
       await lab.run(
         ["submit", "--replace", "--from", "bolt.savepoint", savedCounts, text.path, "memory"],
         exitCodes.refused,
       ),
-      /SL-SAVEPOINT-RESTORE /,
+      /SL-SAVEPOINT-RESTORE .*\n.*/,
     );
-    assert.match(
+    assertMessage(
+      t,
       await lab.run(["savepoint", name, "--to", "bolt.savepoint"], exitCodes.refused),
       /✗ SL-\S+ .*bolt\.savepoint/,
     );
@@ -289,7 +291,7 @@ describe("a savepoint", { timeout: timeouts.test }, () => {
     await text.assertCounted();
   });
 
-  it("leaves no partly restored topology running, and no blobs", async () => {
+  it("leaves no partly restored topology running, and no blobs", async (t) => {
     const text = new CountedText(lab, "half.txt", 10);
     const good = [savedCounts, text.path, "bolt", toAddress("half.db")];
     await text.addRound();
@@ -304,15 +306,17 @@ describe("a savepoint", { timeout: timeouts.test }, () => {
     await writeFile(lab.directory.join("text.db"), "no database\n".repeat(100));
     const restore = ["submit", "--replace", "--from", "half.savepoint"];
     const noDatabase = [savedCounts, text.path, "bolt", toAddress("text.db")];
-    assert.match(await lab.run([...restore, ...noDatabase], exitCodes.refused), /✗ SL-.*not a database/s);
+    assertMessage(t, await lab.run([...restore, ...noDatabase], exitCodes.refused), /✗ SL-.*not a database/s);
     await text.addRound();
     await text.assertCounted();
 
-    assert.match(
+    assertMessage(
+      t,
       await lab.run([...restore, ...good, "--conf", "saved-counts.fails=true"], exitCodes.refused),
       /SL-SAVEPOINT-RESTORE .*\Wcount\W.*a mistake in prepare/s,
     );
-    assert.match(
+    assertMessage(
+      t,
       await lab.run(["submit", ...good], exitCodes.refused),
       /SL-SAVEPOINT-RESTORE .*--replace --from FILE.*--replace --fresh/s,
     );
@@ -337,12 +341,13 @@ describe("a savepoint", { timeout: timeouts.test }, () => {
     assert.match(await lab.run(["savepoint", name, "--timeout", "1"], exitCodes.refused), /storm-lab activate/);
   });
 
-  it("is not written for a topology that does not come to rest", async () => {
+  it("is not written for a topology that does not come to rest", async (t) => {
     await writeFile(lab.directory.join("holds.mjs"), neverAcks);
     await writeFile(lab.directory.join("held.txt"), "a line\n");
     await lab.run(["submit", "holds.mjs", lab.directory.join("held.txt")]);
     await lab.runUntilMatch(["results", "holds"], /holds a line/);
-    assert.match(
+    assertMessage(
+      t,
       await lab.run(["savepoint", "holds", "--timeout", "5"], exitCodes.refused),
       /SL-SAVEPOINT-NO-REST.*\n {2}\S+ {2}lines /,
     );

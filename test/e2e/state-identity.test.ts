@@ -6,7 +6,7 @@ import { after, before, describe, it } from "node:test";
 import { commandTexts } from "../../src/cli/index.ts";
 import { exitCodes } from "../../src/platform/base/index.ts";
 import { dirname } from "../../src/platform/base/paths.ts";
-import { textPattern, timeouts } from "../kit/index.ts";
+import { assertMessage, textPattern, timeouts } from "../kit/index.ts";
 import { type ClusterHome, createClusterHome } from "./cluster-processes.ts";
 import { CountedText, name, save, savedCounts } from "./savepoints.ts";
 
@@ -43,40 +43,41 @@ describe("a state and its source's position", { timeout: timeouts.test }, () => 
   after(() => lab[Symbol.asyncDispose]());
 
   for (const kind of ["bolt", "changelog"]) {
-    it(`stay together after a move to another database, and after down and up (${kind})`, async () => {
+    it(`stay together after a move to another database, and after down and up (${kind})`, async (t) => {
       const { submit, assertCountsMore } = await begin(`moved-${kind}.txt`, kind, toAddress(`${kind}-first.db`));
       await save(lab, `${kind}.savepoint`);
       const moved = ["-c", `storm-lab.state.database=${toAddress(`${kind}-second.db`)}`];
-      assert.match(await submit(moved, exitCodes.refused), /SL-STATE-MISMATCH.*first\.db[^\n]*second\.db/s);
-      assert.match(await submit(["--from", `${kind}.savepoint`, ...moved]), /\Wcounts?\W.*second\.db/);
-      assert.match(await submit([]), /storm-lab\.state\.database.*second\.db[\s\S]*\Wcounts?\W.*second\.db/);
+      assertMessage(t, await submit(moved, exitCodes.refused), /SL-STATE-MISMATCH.*first\.db[^\n]*second\.db/s);
+      assertMessage(t, await submit(["--from", `${kind}.savepoint`, ...moved]), /\Wcounts?\W.*second\.db/);
+      assertMessage(t, await submit([]), /storm-lab\.state\.database.*second\.db[\s\S]*\Wcounts?\W.*second\.db/);
       await assertCountsMore();
       const back = ["-c", "storm-lab.state.database=null"];
       assert.match(await submit(back, exitCodes.refused), /SL-STATE-MISMATCH.*second\.db[^\n]*first\.db/s);
-      assert.match(await lab.run(["rebalance", name, ...back], exitCodes.refused), /✗ SL-.*\n.*\brebalance\b/);
+      assertMessage(t, await lab.run(["rebalance", name, ...back], exitCodes.refused), /✗ SL-.*\n.*\brebalance\b/);
       await assertCountsMore();
 
       await lab.run(["down", "--yes"]);
       await lab.up("-f", "cluster.yaml");
       const refusal = await submit([], exitCodes.refused);
-      assert.match(refusal, /SL-STATE-MISMATCH (?!.*second\.db).*first\.db.*\n.*\n.*--from FILE/);
+      assertMessage(t, refusal, /SL-STATE-MISMATCH (?!.*second\.db).*first\.db.*\n.*\n.*--from FILE/);
       await submit(/--fresh( --[\w-]+)*/.exec(refusal)?.[0].split(" ") ?? []);
       await assertCountsMore();
     });
   }
 
   for (const kind of ["bolt", "memory"]) {
-    it(`are carried over by --replace for an in-memory state, and are not separated without consent (${kind})`, async () => {
+    it(`are carried over by --replace for an in-memory state, and are not separated without consent (${kind})`, async (t) => {
       const { submit, assertCountsMore } = await begin(`carried-${kind}.txt`, kind, "memory");
       const [, path = ""] = /savepoint\D*?[:：] ?(\/.*)/.exec(await submit(["3"])) ?? [];
       assert.deepEqual(await readdir(dirname(path)), []);
       const loss = /SL-STATE-LOSS[^\n]*\Wcounts?\W.*--accept-state-loss/s;
-      assert.match(await submit(["--inactive"], exitCodes.usage), loss);
+      assertMessage(t, await submit(["--inactive"], exitCodes.usage), loss);
       assert.match(await lab.run(["rebalance", name, "-n", "1"], exitCodes.usage), loss);
       await assertCountsMore();
       await lab.run(["kill", name, "-w", "0"]);
       assert.match(await submit([], exitCodes.usage), loss);
-      assert.match(
+      assertMessage(
+        t,
         await submit(["--accept-state-loss"]),
         new RegExp(`^${textPattern(commandTexts.warning).source}.*\\Wcounts?\\W`, "m"),
       );
@@ -93,10 +94,10 @@ describe("a state and its source's position", { timeout: timeouts.test }, () => 
     await assertCountsMore();
   });
 
-  it("are not shared with a second topology that has the same Trident stream", async () => {
+  it("are not shared with a second topology that has the same Trident stream", async (t) => {
     const { submit, assertCountsMore } = await begin("shared.txt", "changelog", toAddress("shared.db"));
-    assert.match(await submit(["--name", "second"], exitCodes.refused), /✗ SL-.*saved-counts\W.*\Wlines\W/);
-    assert.match(await submit([]), /--fresh\b.*[(（]lines[)）]/);
+    assertMessage(t, await submit(["--name", "second"], exitCodes.refused), /✗ SL-.*saved-counts\W.*\Wlines\W/);
+    assertMessage(t, await submit([]), /--fresh\b.*[(（]lines[)）]/);
     await assertCountsMore();
   });
 });

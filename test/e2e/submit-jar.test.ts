@@ -14,6 +14,7 @@ import {
 import { Nimbus } from "../../src/platform/wire/thrift/index.ts";
 import { zipFiles } from "../../src/storm/user-code/index.ts";
 import {
+  assertMessage,
   createTemporaryDirectory,
   findFreePort,
   inOrder,
@@ -60,18 +61,23 @@ describe("submit of a jar", () => {
     return child.stderr;
   }
 
-  it("rejects a missing or invalid jar, a missing class name, and options that do not apply", async () => {
-    assert.match(await expectRefused(["none.jar", "Main"], 2), /SL-JAR .*none\.jar .*\bjar\b/);
-    assert.match(await expectRefused(["away.jar", "Main"], 2), /SL-JAR .*away\.jar/);
+  it("rejects a missing or invalid jar, a missing class name, and options that do not apply", async (t) => {
+    assertMessage(t, await expectRefused(["none.jar", "Main"], 2), /SL-JAR .*none\.jar .*\bjar\b/);
+    assertMessage(t, await expectRefused(["away.jar", "Main"], 2), /SL-JAR .*away\.jar.*\n.*/);
     const unnamed = await expectRefused(["app.jar"], 2);
     assert.match(unnamed, /SL-JAR-CLASS[\s\S]*storm-lab submit --conf .*app\.jar["']? org\.example\.WordCountTopology/);
     const onlyName = await expectRefused(["app.jar", "word-count"], 2);
-    assert.match(
+    assertMessage(
+      t,
       onlyName,
       /SL-JAR-CLASS (?!.*word-count)[\s\S]*app\.jar["']? org\.example\.WordCountTopology word-count$/m,
     );
     assert.match(await expectRefused(["app.jar", "Main", "--name", "a"], 2), /SL-COMMAND-VALUE.*--name/);
-    assert.match(await expectRefused(["topology.ts", "--jars", "a.jar"], 2), /SL-COMMAND-VALUE --jars .* topology\.ts/);
+    assertMessage(
+      t,
+      await expectRefused(["topology.ts", "--jars", "a.jar"], 2),
+      /SL-COMMAND-VALUE --jars .* topology\.ts/,
+    );
   });
 
   it("recognises Storm's Maven option --proxyUrl among the args, and warns about it", async () => {
@@ -86,23 +92,23 @@ describe("submit of a jar", () => {
     );
   });
 
-  it("is refused when no node has a recent Java", async () => {
+  it("is refused when no node has a recent Java", async (t) => {
     conf = { [ownNimbusKey]: "0.1.0", [noJavaReasonKey]: "node2: Java 11" };
     const lacking = await expectRefused(["app.jar", "org.example.WordCountTopology"], 3);
-    assert.match(lacking, /SL-APACHE-JAVA[\s\S]*Java 17 .*\Wnode2: Java 11\W/);
+    assertMessage(t, lacking, /SL-APACHE-JAVA[\s\S]*Java 17 .*\Wnode2: Java 11\W/);
     conf = {};
   });
 
-  it("is refused when a class is compiled for a newer Java than the nodes have", async () => {
+  it("is refused when a class is compiled for a newer Java than the nodes have", async (t) => {
     conf = { [ownNimbusKey]: "0.1.0", [oldestJavaKey]: 17 };
     const startOfClass = Buffer.from("cafebabe00000041", "hex");
     await writeFile(directory.join("new.jar"), await zipFiles(new Map([["a/Main.class", startOfClass]])));
     const output = await expectRefused(["new.jar", "a.Main"], 3, { PATH: "" });
-    assert.match(output, /SL-JAR-JAVA new\.jar .*Java 21\b.*\n.*Java 17/);
+    assertMessage(t, output, /SL-JAR-JAVA new\.jar .*Java 21\b.*\n.*Java 17/);
     const beside = await expectRefused(["app.jar", "org.example.WordCountTopology", "--jars", "new.jar"], 3, {
       PATH: "",
     });
-    assert.match(beside, /SL-JAR-JAVA (?=.*a\.Main).*new\.jar .*Java 21[\s\S]*pom\.xml.*Java 17/);
+    assertMessage(t, beside, /SL-JAR-JAVA (?=.*a\.Main).*new\.jar .*Java 21[\s\S]*pom\.xml.*Java 17/);
     conf = {};
   });
 
@@ -119,6 +125,6 @@ describe("submit of a jar", () => {
     const version = { JAVA_HOME: folder, HOME: folder, STORM_LAB_HOME: directory.path, PATH: folder };
     assert.match(await expectRefused(args, 3, version), /Apache Storm 2\.8\.3.*\n[\s\S]*SL-DOWNLOAD/);
     const home = { JAVA_HOME: folder, STORM_HOME: folder };
-    assert.match(await expectRefused(args, 3, home), /SL-APACHE-HOME[\s\S]*jdk\/lib /);
+    assertMessage(t, await expectRefused(args, 3, home), /SL-APACHE-HOME[\s\S]*jdk\/lib /);
   });
 });

@@ -23,3 +23,4 @@ export { createTemporaryDirectory, type TemporaryDirectory } from "./temporary.t
 export { inOrder, pattern, textPattern } from "./text-pattern.ts";
 export { holdTimes, timeoutFactor, timeouts } from "./timeouts.ts";
 export { type Counted, eventually, mustCall, withDeadline } from "./waiting.ts";
+export { assertMessage } from "./wording.ts";
