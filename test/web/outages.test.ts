@@ -9,6 +9,15 @@ import { problemPattern } from "../e2e/output-patterns.ts";
 import { type Page, TestBrowser, t, webSkipped } from "./browser.ts";
 import { runSteady } from "./steady-topology.ts";
 
+/** Replaces `fields` in each response to `path`. */
+async function amend(page: Page, path: RegExp, fields: object): Promise<void> {
+  await page.route(path, async (route) => {
+    const original = await (await fetch(route.request().url())).json();
+    // The page may have closed meanwhile.
+    await route.fulfill({ json: { ...(original as object), ...fields } }).catch(() => {});
+  });
+}
+
 describe("a page during an outage", { skip: webSkipped }, () => {
   let lab: ClusterHome;
   let browser: TestBrowser;
@@ -52,8 +61,7 @@ describe("a page during an outage", { skip: webSkipped }, () => {
 
   it("marks the nodes as stale while the diagnosis is late", async () => {
     await using page = await browser.open(url);
-    const report = await (await fetch(`${url}api/v1/storm-lab/health`)).json();
-    await page.route(/storm-lab\/health/, (route) => route.fulfill({ json: { ...(report as object), ageMs: 20_000 } }));
+    await amend(page, /storm-lab\/health/, { ageMs: 20_000 });
     await page.locator(".stale .nodes").waitFor();
     await page.unrouteAll();
     await page.locator(".stale .nodes").waitFor({ state: "detached" });
@@ -72,30 +80,23 @@ describe("a page during an outage", { skip: webSkipped }, () => {
 
   it("gives no capacity for a bolt that is stuck in a call", async () => {
     await using page = await openTopology();
-    const report = await (await fetch(`${url}api/v1/storm-lab/health`)).json();
     const subject = { topology: "recorded-word-count", component: "split" };
     const stuck = { code: "SL-DOCTOR-TUPLES-STUCK", severity: "error", subject, what: { en: "", zh: "" }, next: null };
-    await page.route(/storm-lab\/health/, (route) =>
-      route.fulfill({ json: { ...(report as object), problems: [stuck] } }),
-    );
+    await amend(page, /storm-lab\/health/, { problems: [stuck] });
     const unknown = page.locator(".component", { hasText: t("nodeCapacity", { capacity: "?" }) });
     assert.match((await unknown.textContent()) ?? "", /\bsplit\b/);
   });
 
   it("calls a Java worker's counts estimates, and shows system streams only on request", async () => {
     await using page = await openTopology();
-    await page.route(/\/topology\/[^/?]+$/, async (route) => {
-      const topology = await (await route.fetch()).json();
-      await route.fulfill({
-        json: { ...topology, isJava: true, configuration: { "topology.stats.sample.rate": 0.1 } },
-      });
-    });
+    await amend(page, /\/topology\/[^/?]+$/, { isJava: true, configuration: { "topology.stats.sample.rate": 0.1 } });
+    await amend(page, /\/component\//, { outputStats: [{ stream: "__ack_init", emitted: 1, transferred: 1 }] });
     await Promise.all([page.waitForRequest(/\/component\/.*sys=false/), page.locator(".component.spout").click()]);
     await page.getByText(t("sampled", { tuples: 10 })).waitFor();
     const systemStreams = page.getByRole("cell", { name: /^__/ });
     assert.equal(await systemStreams.count(), 0);
-    await page.getByLabel(t("systemStreamsToo")).check();
-    await systemStreams.first().waitFor();
+    await Promise.all([page.waitForRequest(/\/component\/.*sys=true/), page.getByLabel(t("systemStreamsToo")).check()]);
+    await systemStreams.waitFor();
   });
 
   it("marks a topology's figures while a worker cannot report them", async () => {
