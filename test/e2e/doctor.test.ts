@@ -75,7 +75,7 @@ async function breakDaemons(lab: ClusterHome): Promise<void> {
       problemPattern("SL-DOCTOR-PORT", {
         port: drpcPort,
         host: "127.0.0.1",
-        holder: new RegExp(`.* ${process.pid}\\W.*`),
+        holder: new RegExp(`${process.pid} .*`),
       }),
     );
     assert.match(found.find(({ what }) => what.includes("supervisor1"))?.what ?? "", /SL-CONF-FILE/);

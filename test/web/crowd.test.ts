@@ -114,6 +114,9 @@ async function onPhone(browser: TestBrowser, url: string): Promise<void> {
 async function checkFewRequests(page: Page): Promise<void> {
   const requestCounts = countRequests(page);
   await waitForRequests(page, "/supervisor/summary", 3);
+  const most = Math.max(...requestCounts.values());
+  // A diagnosis of so many daemons can outlast these refreshes.
+  if (!requestCounts.has("/api/v1/storm-lab/health")) await page.waitForRequest(/storm-lab\/health/);
   // The page asks for the nodes again whenever it reconnects, as it may on a busy machine.
   const polled = [...requestCounts.keys()].filter((path) => !path.endsWith("/nodes"));
   assert.deepEqual(polled.sort(), [
@@ -125,7 +128,6 @@ async function checkFewRequests(page: Page): Promise<void> {
     "/api/v1/supervisor/summary",
     "/api/v1/topology/summary",
   ]);
-  const most = Math.max(...requestCounts.values());
   // Allow more than three, because the page keeps refreshing fast requests while it waits for a slow one.
   assert.ok(most <= 15, `${most} times the same in three refreshes`);
 }

@@ -79,11 +79,16 @@ async function move(from: Start, to: Start, config: readonly string[]): Promise<
   await using directory = await createTemporaryDirectory();
   const port = await findFreePort();
   // The session must survive both restarts, however slow the machine is.
-  const options = { folder: directory.path, clientPorts: [port], config: [...config, "maxSessionTimeout=60000"] };
+  const sessionTimeoutMs = timeouts.cluster;
+  const options = {
+    folder: directory.path,
+    clientPorts: [port],
+    config: [...config, `maxSessionTimeout=${sessionTimeoutMs}`],
+  };
   const auth = [{ scheme: "digest", auth: Buffer.from("ada:pw") }];
   const client = openZooKeeper(runtime, {
     servers: `127.0.0.1:${port}`,
-    sessionTimeoutMs: 30_000,
+    sessionTimeoutMs,
     connectionTimeoutMs: timeouts.response,
     auth,
   });
