@@ -49,8 +49,12 @@ export interface DescribedProblem {
 /** `ageMs` is the time since the daemons were asked. It is long if the diagnosis has waited for a silent one. */
 export type AgedHealthReport = HealthReport & { readonly ageMs: number };
 
-/** `isWatching` is false while the ui daemon cannot read ZooKeeper, so that its events and snapshot are out of date. */
-export type UiHealthReport = AgedHealthReport & { readonly isWatching: boolean };
+export type UiHealthReport = AgedHealthReport & {
+  /** False while the ui daemon cannot read ZooKeeper, so that its events and snapshot are out of date. */
+  readonly isWatching: boolean;
+  /** The snapshot's live workers that have sent no heartbeat since then, as `host:port`. */
+  readonly unconfirmedWorkers: readonly string[];
+};
 
 export interface DescribedDaemon {
   readonly id: string;

@@ -43,6 +43,10 @@ export const texts = {
     en: 'Component "{component}" reported an error ({age}): {error}\nRun `{command}` to see the full error.',
     zh: "组件“{component}”报告了错误（{age}）：{error}\n运行 `{command}` 查看完整内容。",
   },
+  workerError: {
+    en: "A worker had an error ({age}): {error}\nRun `{command}` to see the full error.",
+    zh: "有 worker 出错（{age}）：{error}\n运行 `{command}` 查看完整内容。",
+  },
   withinMinute: { en: "less than a minute ago", zh: "不到 1 分钟前" },
   silent: {
     en: "No response from the worker at {workers}. Any values from it are the last that it saved.\nRun `{command}` to see its log.",
@@ -110,6 +114,7 @@ export function listNoteCommands(name: string): NoteCommands {
   return {
     listAll: `storm-lab results ${name} --all`,
     error: `storm-lab get-errors ${name} --verbose`,
+    workerError: `storm-lab get-errors ${name} --verbose`,
     silent: `storm-lab logs ${name}`,
     storedScanning: `storm-lab results ${name} --watch`,
     storedUnread: "storm-lab status",

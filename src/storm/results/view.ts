@@ -90,7 +90,8 @@ function listNotes(results: TopologyResults): Note[] {
     ...results.errors.map(({ component, secondsAgo, ...reported }) => {
       const { en, zh } = describeReportedError(reported);
       const age = secondsAgo === 0 ? texts.withinMinute : describeAge(secondsAgo);
-      return note("error", { component, age, error: { en: shorten(en), zh: shorten(zh) } });
+      const values = { age, error: { en: shorten(en), zh: shorten(zh) } };
+      return component === "__system" ? note("workerError", values) : note("error", { component, ...values });
     }),
     ...(results.watermarks ?? []).map((status) => ({ ...describeWatermark(status.component, status), commands: [] })),
   ];

@@ -21,7 +21,7 @@ import {
   type UiZnode,
 } from "../../storm/client/index.ts";
 import { ComponentNames, isCoordinationId } from "../../storm/client/ui-snapshot.ts";
-import type { HealthReport } from "../../storm/health/report.ts";
+import type { HealthReport, UiHealthReport } from "../../storm/health/report.ts";
 import type { LabSnapshot } from "./lab/snapshot.ts";
 import type { DashboardTranslator } from "./messages.ts";
 import type { ClassViews } from "./view.ts";
@@ -96,7 +96,7 @@ export interface ClusterModel {
   /** Newest first. */
   readonly events: readonly UiClusterEvent[];
   readonly commands: readonly CommandRun[];
-  readonly health: HealthReport;
+  readonly health: HealthReport & Partial<Pick<UiHealthReport, "unconfirmedWorkers">>;
   /** Who made `health`: the ui daemon or the dashboard. `none` means that it is outdated, and a new one is pending. */
   readonly healthSource: "ui" | "own" | "none";
   /** Why neither could diagnose the cluster, or null. */

@@ -163,13 +163,16 @@ export function renderSlotsCell(model: ClusterModel, host: string): Span {
 export function listSlots({ snapshot, health }: ClusterModel, host: string) {
   const total = snapshot.supervisors.filter((each) => each.host === host).reduce((sum, { slots }) => sum + slots, 0);
   const getSilentMark = (topology: string) => (findSeverity(health.problems, { topology }) === "error" ? "✗" : "◐");
+  const getLiveMark = (port: number) => (health.unconfirmedWorkers?.includes(`${host}:${port}`) ? "?" : "■");
   const used = snapshot.topologies.flatMap(({ name: topology, slots, liveWorkers }) =>
     slots
       .filter((slot) => slot.host === host)
       .map(({ port }) => ({
         port,
         topology,
-        mark: liveWorkers.some((each) => each.host === host && each.port === port) ? "■" : getSilentMark(topology),
+        mark: liveWorkers.some((each) => each.host === host && each.port === port)
+          ? getLiveMark(port)
+          : getSilentMark(topology),
       })),
   );
   return { used: used.sort((a, b) => a.port - b.port), free: Math.max(0, total - used.length) };

@@ -51,8 +51,8 @@ const texts = {
   slotDead: { en: "port {port}: {name}, worker is not sending heartbeats", zh: "端口 {port}：{name}，worker 没有心跳" },
   blacklisted: { en: "blacklisted", zh: "已列入黑名单" },
   blacklistedNote: {
-    en: "It has failed several times, so nimbus uses it only if other slots are short.",
-    zh: "该节点多次出现故障，nimbus 只在其他 slot 不够时才使用它。",
+    en: "It or its slots were recently missing, so nimbus uses it only if other slots are short.",
+    zh: "该节点或其 slot 最近曾离线，nimbus 只在其他 slot 不够时才使用它。",
   },
   zookeeper: { en: "ZooKeeper", zh: "ZooKeeper" },
   executors: { en: "Executors", zh: "executor" },
@@ -196,7 +196,7 @@ const texts = {
     zh: "没有正在运行的 topology。用 `storm-lab submit FILE` 提交一个。",
   },
   asking: { en: "Querying the cluster …", zh: "正在查询集群……" },
-  connected: { en: "live", zh: "实时" },
+  connected: { en: "connected", zh: "已连接" },
   disconnected: { en: "disconnected, retrying", zh: "未连接，正在重试" },
   key: { en: "Key", zh: "键" },
   value: { en: "Value", zh: "值" },
@@ -206,6 +206,10 @@ const texts = {
   termAfter: { en: "after {time}", zh: "{time} 之后" },
   happened: { en: "Event log", zh: "事件记录" },
   nothingHappened: { en: "No events since the UI started.", zh: "自 UI 启动以来没有任何事件。" },
+  eventGap: {
+    en: "Events may be missing here, because the page had lost the UI daemon.",
+    zh: "页面曾与 UI 守护进程断开，此处可能缺少事件。",
+  },
   drpc: { en: "DRPC", zh: "DRPC" },
   drpcNote: {
     en: "Call a function provided by a running topology.",

@@ -177,7 +177,8 @@ function openServices(
       healthReader ??= import("./health-reader.ts").then(({ createHealthReader }) =>
         createHealthReader(getObserver(), conf, store, openHealthSource),
       );
-      return { ...(await (await healthReader)()), isWatching: watch.isCurrent };
+      const report = await (await healthReader)();
+      return { ...report, isWatching: watch.isCurrent, unconfirmedWorkers: watch.unconfirmedWorkers.slots };
     },
     nowMs: () => runtime.clock.nowMs(),
   });

@@ -6,6 +6,7 @@ const text = { en: z.string(), zh: z.string() };
 export const healthShape = z.strictObject({
   ageMs: z.number(),
   isWatching: z.boolean(),
+  unconfirmedWorkers: z.array(z.string()),
   starting: z.array(z.string()),
   drpcFunctions: z.array(
     z.strictObject({ name: z.string(), topologies: z.array(z.string()), servers: z.array(z.string()).nullable() }),

@@ -345,8 +345,8 @@ cannot start a worker`,
   },
   "SL-DOCTOR-RECOVERED": {
     what: {
-      en: 'component "{component}" of topology "{topology}" had its last error {seconds} s ago: {error}',
-      zh: "{topology} 的 {component} 最近一次出错是在 {seconds} 秒前：{error}",
+      en: 'component "{component}" of topology "{topology}" had its last recorded error {seconds} s ago: {error}',
+      zh: "{topology} 的 {component} 最近一次记录的错误在 {seconds} 秒前：{error}",
     },
     why: { en: "the error has not recurred, and the topology is running", zh: "这个错误没有再出现，topology 仍在运行" },
     hint: { en: "no action is needed", zh: "无需处理" },

@@ -28,6 +28,7 @@ export function drawResult(table: UiResultTable, layout: BoardPanelLayout): Draw
   if (text !== null) return { content: { chart: "number", text: formatStoredCell(text, layout.decimals) }, note: null };
   const readings = toReadings(table, layout);
   if (isCountable && readings === texts.noNumbers) return drawCount(table);
+  if (readings === texts.noNumbers && table.text === null && table.size === 0) return drawTable(table, layout);
   if (!("rows" in readings)) return { ...drawTable(table, layout), note: readings };
   const drawn = drawChart(chart, readings, table, layout);
   return "content" in drawn ? noteSkipped(drawn, readings) : { ...drawTable(table, layout), note: drawn };

@@ -27,6 +27,8 @@ interface LineProps {
   readonly series: readonly LineSeries[];
   readonly isWallClock: boolean;
   readonly language: Language;
+  /** Points that are further apart are not joined. Default: all are. */
+  readonly gapMs?: number;
 }
 
 interface PieProps {
@@ -47,7 +49,7 @@ export function getColour(index: number): string {
   return colours.at(index % colours.length) ?? "";
 }
 
-export function LineChart({ title, series, isWallClock, language }: LineProps): View {
+export function LineChart({ title, series, isWallClock, language, gapMs }: LineProps): View {
   const times = series.flatMap(({ points }) => points.map(({ x }) => x));
   const min = Math.min(...times);
   const max = Math.max(...times, min + 1000);
@@ -63,6 +65,7 @@ export function LineChart({ title, series, isWallClock, language }: LineProps): 
           label: name,
           data: [...points],
           clip: false,
+          spanGaps: gapMs ?? false,
           borderColor: getColour(at),
           backgroundColor: getColour(at),
           borderWidth: size / 6,

@@ -15,6 +15,8 @@ interface PanelProps {
 }
 
 const historyMs = 5 * 60_000;
+/** A hidden tab polls every five seconds, so a longer pause is an outage. */
+const historyGapMs = 10_000;
 /** The room for a bar and the gaps around it. */
 const barDigitsMin = 10;
 
@@ -151,7 +153,7 @@ function HistoryView(props: Omit<PanelProps, "panel"> & { title: string; content
       .sort((a, b) => a.name.localeCompare(b.name));
     return history.current;
   }, [updatedMs]);
-  return mount(LineChart, { title, series, isWallClock: false, language: t.language });
+  return mount(LineChart, { title, series, isWallClock: false, language: t.language, gapMs: historyGapMs });
 }
 
 function renderTable(content: Content<"table">, room: Room): View {

@@ -37,13 +37,8 @@ const newestMax = 8;
 /** The diagnosis, or else the tiles, name the cause of a failure once. */
 const explained = { isExplained: true };
 
-export function ClusterView({
-  t,
-  live: { snapshot, events, hasHistory },
-}: {
-  readonly t: Translate;
-  readonly live: LiveState;
-}): View {
+export function ClusterView({ t, live }: { readonly t: Translate; readonly live: LiveState }): View {
+  const { snapshot, events } = live;
   const health = useHealth();
   const supervisors = useQuery<{ supervisors: readonly UiSupervisor[] }>("supervisor/summary", everyMs).value
     ?.supervisors;
@@ -80,7 +75,7 @@ export function ClusterView({
       ),
     ),
     h("section", null, mount(topologyTable, { t, severities })),
-    h("section", null, renderHeading(t("happened")), renderEventList(t, newest, hasHistory)),
+    h("section", null, renderHeading(t("happened")), renderEventList(t, newest, live)),
   );
 }
 

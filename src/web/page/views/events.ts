@@ -31,22 +31,25 @@ export function EventsView({ t, live }: { readonly t: Translate; readonly live: 
       h("option", { value: "" }, t("allButTuples")),
       kinds.map((each) => h("option", { key: each, value: each }, translateEventName(each, t.language))),
     ),
-    renderEventList(t, shown, live.hasHistory),
+    renderEventList(t, shown, live),
   );
 }
 
-export function renderEventList(t: Translate, events: readonly UiClusterEvent[], isComplete: boolean): View {
-  if (events.length === 0) return h("p", { class: "note" }, t(isComplete ? "nothingHappened" : "asking"));
-  return mount(list, { t, events });
+export function renderEventList(
+  t: Translate,
+  events: readonly UiClusterEvent[],
+  { hasHistory, gapMs }: LiveState,
+): View {
+  if (events.length === 0) return h("p", { class: "note" }, t(hasHistory ? "nothingHappened" : "asking"));
+  return mount(list, { t, events, gapMs });
 }
 
-function list({ t, events }: { readonly t: Translate; readonly events: readonly UiClusterEvent[] }): View {
+function list({ t, events, gapMs }: { readonly t: Translate } & Pick<LiveState, "events" | "gapMs">): View {
   const drawn = useGrowing(events.length);
-  return h(
-    "ol",
-    { class: "event-list" },
-    events.slice(0, drawn).map((each) => mount(item, { t, event: each }, `${each.seq} ${each.atMs}`)),
-  );
+  const items = events.slice(0, drawn).map((each) => mount(item, { t, event: each }, `${each.seq} ${each.atMs}`));
+  const gapAt = events.findIndex(({ atMs }) => atMs <= gapMs);
+  if (gapAt >= 0) items.splice(gapAt, 0, h("li", { key: "gap", class: "note" }, t("eventGap")));
+  return h("ol", { class: "event-list" }, items);
 }
 
 const item = memo(({ t, event }: { readonly t: Translate; readonly event: UiClusterEvent }) =>

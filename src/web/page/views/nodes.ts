@@ -71,8 +71,8 @@ interface UsedSlot {
   readonly id: string;
   /**
    * A worker without heartbeats is shown as `starting`, or as `dead` if its topology has an error. Heartbeats are read
-   * from ZooKeeper, so all workers are `unknown` without it. So is a worker without a supervisor while nimbus or a
-   * whole node is down, because nobody may have removed its last heartbeat.
+   * from ZooKeeper, so all workers are `unknown` without it, and until their next one. So is a worker without a
+   * supervisor while nimbus or a whole node is down, because nobody may have removed its last heartbeat.
    */
   readonly state: keyof typeof slotLabels;
   readonly colour: number;
@@ -81,7 +81,7 @@ interface UsedSlot {
 /** Groups the slots in a single pass over the snapshot. */
 function groupSlotsByHost(
   { topologies }: UiSnapshot,
-  { problems, daemons, isWatching }: UiHealthReport,
+  { problems, daemons, isWatching, unconfirmedWorkers }: UiHealthReport,
 ): Map<string, UsedSlot[]> {
   const hasZooKeeper =
     isWatching && daemons.some(({ role, mode }) => role === "zookeeper" && mode !== null && mode !== "looking");
@@ -98,7 +98,7 @@ function groupSlotsByHost(
         port,
         name,
         id,
-        state: hasZooKeeper && isMonitored(host) ? known : "unknown",
+        state: hasZooKeeper && isMonitored(host) && !unconfirmedWorkers.includes(`${host}:${port}`) ? known : "unknown",
         colour: index % colours,
       };
       byHost.set(host, [...(byHost.get(host) ?? []), slot]);

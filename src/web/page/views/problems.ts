@@ -23,6 +23,7 @@ const noReport: UiHealthReport = {
   drpcFunctions: [],
   ageMs: 0,
   isWatching: true,
+  unconfirmedWorkers: [],
 };
 
 export function useHealth(): Health {

@@ -8,6 +8,7 @@ import { type ClusterState, watchZnodes, type ZnodeWatcher } from "../../../stor
 import { type ClusterSnapshot, emptySnapshot, takeSnapshot } from "./cluster-snapshot.ts";
 import { diffSnapshots } from "./diff-snapshots.ts";
 import { EventLog, type NewEvent } from "./event-log.ts";
+import { UnconfirmedWorkers } from "./unconfirmed-workers.ts";
 
 const pollIntervalMs = 1000;
 /** A longer gap between two snapshots means that ZooKeeper was unavailable. */
@@ -36,6 +37,7 @@ interface Outage {
 
 export class ClusterWatcher {
   readonly log: EventLog;
+  readonly unconfirmedWorkers = new UnconfirmedWorkers();
   #snapshot: ClusterSnapshot = emptySnapshot;
   #snapshotAtMs = 0;
   #outage: Outage | null = null;
@@ -100,13 +102,19 @@ export class ClusterWatcher {
     this.#snapshot = this.#outage !== null && hasDoubtfulLeader(read, this.#outage) ? { ...read, leader: null } : read;
     this.#snapshotAtMs = nowMs;
     this.#waiting = null;
-    const addSpan = (event: NewEvent): NewEvent =>
-      outage !== null && (isAfterGap || sessionEvents.includes(event.event))
-        ? { ...event, sinceMs: outage.sinceMs }
-        : event;
+    const findSinceMs = ({ event, slot }: NewEvent): number | undefined => {
+      const ended =
+        event === "worker-ended" ? this.unconfirmedWorkers.findSinceMs(`${slot?.host}:${slot?.port}`) : undefined;
+      return ended ?? (isAfterGap || sessionEvents.includes(event) ? outage?.sinceMs : undefined);
+    };
     // The initial snapshot produces no events.
-    if (waiting === null) this.log.add(diffSnapshots(before, this.#snapshot).map(addSpan));
-    else for (const callback of waiting) callback();
+    const events = (waiting === null ? diffSnapshots(before, this.#snapshot) : []).map((event) => {
+      const sinceMs = findSinceMs(event);
+      return sinceMs === undefined ? event : { ...event, sinceMs };
+    });
+    this.unconfirmedWorkers.update(read, isAfterGap ? outage?.sinceMs : undefined);
+    this.log.add(events);
+    for (const callback of waiting ?? []) callback();
   }
 }
 

@@ -128,6 +128,31 @@ describe("the event stream", () => {
     assert.ok(Math.abs(sinceMs - cutMs) <= 1500 && atMs > cutMs + 20_000, JSON.stringify({ cutMs, sinceMs, atMs }));
   });
 
+  it("trusts no heartbeat from before an outage, and says since when its worker may have been gone", async () => {
+    const { world, zooKeeperHosts, finish, lead, watch, until } = await createFixture();
+    const { process, state, writes } = await lead("nimbus1");
+    await finish(writes.setupTopology(id));
+    await finish(writes.createStorm(id, base));
+    await finish(writes.setAssignment(id, assignment));
+    await finish(sendHeartbeat(state, 100));
+    await world.until(() => watch.snapshot.topologies.get(id)?.liveWorkers.size === 1, { what: "the worker" });
+    assert.deepEqual(watch.unconfirmedWorkers.slots, []);
+    const cutMs = process.runtime.clock.nowMs();
+    world.partition(["ui"], zooKeeperHosts);
+    await world.run({ forMs: 20_000 });
+    world.heal();
+    await world.run({ forMs: 4 * sessionTimeoutMs });
+    assert.deepEqual(watch.unconfirmedWorkers.slots, ["node1:6700"]);
+    await finish(sendHeartbeat(state, 200));
+    await until("worker-ended");
+    const [ended, started] = watch.log.listAfter(0)?.slice(-2) ?? [];
+    assert.ok(Math.abs((ended?.sinceMs ?? 0) - cutMs) <= 1500, JSON.stringify({ cutMs, ended }));
+    assert.deepEqual(
+      [started?.event, started?.sinceMs, watch.unconfirmedWorkers.slots],
+      ["worker-started", undefined, []],
+    );
+  });
+
   it("ends a leader's term at a lost quorum, and gives none to an abandoned znode", async () => {
     const { world, zooKeeper, daemon, lead, watch, until } = await createFixture();
     const first = await lead("nimbus1");
