@@ -22,11 +22,14 @@ export function fetchMavenJars(name: string, artifacts: readonly Artifact[]): Pr
   });
 }
 
+/** The plugin's current versions fail if they cannot read an artifact's POM. */
+const copyWithoutPom = "org.apache.maven.plugins:maven-dependency-plugin:2.8:copy";
+
 /** Fetches artifacts without their dependencies, for artifacts whose POMs name parents that no registry has. */
 export function fetchBareMavenJars(name: string, artifacts: readonly Artifact[]): Promise<string> {
   return fetchOnce(name, artifacts, async (work) => {
     for (const { group, artifact, version } of artifacts)
-      await runMaven(["dependency:copy", `-Dartifact=${group}:${artifact}:${version}`], work);
+      await runMaven([copyWithoutPom, `-Dartifact=${group}:${artifact}:${version}`], work);
   });
 }
 

@@ -21,7 +21,7 @@ import {
   timeouts,
 } from "../kit/index.ts";
 import { createClusterHome } from "./cluster-processes.ts";
-import { countUp, readStatus, readSteps } from "./cluster-reports.ts";
+import { countUp, isSettled, readStatus, readSteps, waitForStatus } from "./cluster-reports.ts";
 import { assertCommandsNeedClusterName } from "./cluster-selection.ts";
 import { assertNimbusFailover } from "./nimbus-failover.ts";
 import { errorLabels, readScriptOutcome } from "./output-patterns.ts";
@@ -182,6 +182,8 @@ describe("a cluster", () => {
     await lab.up();
     assert.match(await readFile(file, "utf8"), /^ports: free$/m);
     await lab.run(["submit", join(repositoryRoot, "src/examples/word-count/topology.ts"), "--inactive"]);
+    // A worker that starts during the scaling could read the old configuration, and the next `up` would restart it.
+    await waitForStatus(lab.command, isSettled);
     // Scaling also restarts the first nimbus, so the second may be elected before it has the topology's code.
     await lab.run(["scale", "nimbus=2"]);
     assert.match(await readFile(file, "utf8"), /^nimbus:\n {2}# .+\n {2}count: 2$/m);

@@ -87,7 +87,8 @@ describe("a topology in TypeScript with --debugger", { concurrency: true }, () =
 });
 
 function listPorts(printed: string): string[] {
-  return [...printed.matchAll(portLine)].map(([, port = ""]) => port);
+  // Each port is also in the command that attaches to it.
+  return [...new Set([...printed.matchAll(portLine)].map(([, port = ""]) => port))];
 }
 
 async function createHome(): Promise<ClusterHome> {

@@ -89,7 +89,7 @@ function findExistingAncestor(path: string): string {
 
 /** Returns the glibc version on Linux only, because under Wine, Node's diagnostic report blocks for seconds. */
 function getGlibcVersion(): string | null {
-  if (platform !== "linux") return null;
+  if (type() !== "Linux") return null;
   const { header } = process.report.getReport() as { header: { glibcVersionRuntime?: string } };
   return header.glibcVersionRuntime ?? null;
 }

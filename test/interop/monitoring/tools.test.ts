@@ -21,6 +21,7 @@ import {
   eventually,
   findFreePorts,
   inOrder,
+  pattern,
   repositoryRoot,
   startProcess,
   textPattern,
@@ -209,7 +210,10 @@ async function checkPlots(): Promise<void> {
   );
   const [svg = "", png = ""] = ["a.svg", "a.png"].map((name) => lab.directory.join(name));
   for (const file of [svg, png, png]) await lab.run(["plot", "watched", "--file", file]);
-  assert.match(await readFile(svg, "utf8"), inOrder(">count<", textPattern(chartTexts.tuplesPerSecond), /\d\d kill </));
+  assert.match(
+    await readFile(svg, "utf8"),
+    inOrder(">count<", textPattern(chartTexts.tuplesPerSecond), pattern`\d\d ${chartTexts["kill-mark"]} <`),
+  );
   assert.equal((await readFile(png)).toString("latin1", 1, 4), "PNG");
   await writeFile(svg, "mine");
   await using refused = lab.start(["plot", "watched", "--file", svg]);

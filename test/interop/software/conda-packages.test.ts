@@ -3,8 +3,7 @@
  * all of them.
  */
 import assert from "node:assert/strict";
-import { lstat, readdir, readFile, readlink } from "node:fs/promises";
-import { join, relative } from "node:path";
+import { lstat, readFile, readlink } from "node:fs/promises";
 import { Readable } from "node:stream";
 import { buffer } from "node:stream/consumers";
 import { describe, it } from "node:test";
@@ -37,9 +36,9 @@ describe("a pinned package has the files that micromamba finds", { skip: onlyWit
         else if ((await lstat(unpacked)).isSymbolicLink())
           assert.deepEqual(content, { kind: "link", to: await readlink(unpacked) });
       }
-      const expected = (await readdir(folder.path, { recursive: true, withFileTypes: true }))
-        .filter((entry) => !entry.isDirectory())
-        .flatMap(({ parentPath, name }) => skipMetadata(relative(folder.path, join(parentPath, name))) ?? []);
+      // Unlike `readdir`, `find` doesn't follow a link to a folder.
+      const find = startProcess("find", [folder.path, "!", "-type", "d", "-printf", "%P\\n"]);
+      const expected = (await waitForOutput(find, timeouts.command)).match(/.+/g)?.filter(skipMetadata) ?? [];
       assert.deepEqual(paths.sort(), expected.sort());
     });
 });
