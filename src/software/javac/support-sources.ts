@@ -7,14 +7,7 @@ export const supportSourceFolder = "src/java/agent/src/main/java";
 export const supportCacheFolder = "apache/support";
 
 const launcher = ["stormlab/reflect", "stormlab/channel", "stormlab/launcher"];
-const local = [
-  "stormlab/local",
-  "stormlab/stalls",
-  "stormlab/watermarks",
-  "stormlab/waits",
-  "stormlab/acks/AckBatch.java",
-  "stormlab/standby/ClassPath.java",
-];
+const local = ["stormlab/local", "stormlab/stalls", "stormlab/watermarks", "stormlab/standby/ClassPath.java"];
 const localCluster = "org/apache/storm/LocalCluster.java";
 const transactionalState = "org/apache/storm/trident/topology/state/TransactionalState.java";
 
@@ -38,7 +31,15 @@ export const supportJars = {
   rewriter: ["stormlab/rewriter", "stormlab/bytecode"],
   "kafka-authorizer": ["stormlab/kafka", "stormlab/accounts"],
   extension: ["stormlab/listening", "stormlab/accounts", "stormlab/stalls", "stormlab/reflect"],
-  "local-mode": ["stormlab/localcluster", ...local, "stormlab/standins", localCluster, ...launcher],
+  "local-mode": [
+    "stormlab/localcluster",
+    ...local,
+    "stormlab/waits",
+    "stormlab/acks/AckBatch.java",
+    "stormlab/standins",
+    localCluster,
+    ...launcher,
+  ],
   submitter: [
     "stormlab/submit",
     "stormlab/standby",

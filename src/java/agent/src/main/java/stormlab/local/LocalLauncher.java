@@ -66,7 +66,7 @@ public final class LocalLauncher {
                 Message message = Channel.receive();
                 switch (message.getMethod()) {
                     case "pollSpouts":
-                        SpoutWaitStrategy.skipPauses(message.getInt(0));
+                        PauseSkips.request(message.getInt(0));
                         break;
                     case "sendLastTicks":
                         lastTicks.start(message.getArgument(0), message.getArgument(1));

@@ -45,7 +45,6 @@ import stormlab.launcher.Launcher;
 import stormlab.local.LocalLauncher;
 import stormlab.local.LocalWorkers;
 import stormlab.local.Monitor;
-import stormlab.local.SpoutWaitStrategy;
 import stormlab.reflect.Reflection;
 import stormlab.standins.NimbusStandIn;
 import stormlab.standins.SupervisorStandIn;

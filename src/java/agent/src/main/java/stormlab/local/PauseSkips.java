@@ -1,10 +1,9 @@
 package stormlab.local;
 
 import java.util.concurrent.atomic.AtomicInteger;
-import stormlab.waits.SpoutWait;
 
-/** A wait strategy that can skip Storm's one-millisecond pause after a {@code nextTuple} call that emits nothing. */
-public final class SpoutWaitStrategy extends SpoutWait {
+/** The pauses that one spout may skip. It's apart from the wait strategy, which fits only one version of Storm. */
+public final class PauseSkips {
     private static final AtomicInteger REQUESTS = new AtomicInteger();
     private static volatile int requestedSkips;
 
@@ -12,21 +11,21 @@ public final class SpoutWaitStrategy extends SpoutWait {
     private int skipsLeft;
 
     /** Lets each running spout skip its next pauses. */
-    static void skipPauses(int count) {
+    static void request(int count) {
         requestedSkips = count;
         REQUESTS.incrementAndGet();
     }
 
-    @Override
-    public int idle(int count) throws InterruptedException {
+    /** Returns true if the spout skips this pause. */
+    public boolean take() {
         if (seenRequests != REQUESTS.get()) {
             seenRequests = REQUESTS.get();
             skipsLeft = requestedSkips;
         }
         if (skipsLeft == 0) {
-            return super.idle(count);
+            return false;
         }
         skipsLeft--;
-        return count;
+        return true;
     }
 }
