@@ -114,7 +114,7 @@ describe("submit of a jar", () => {
 
   it("requires a local Java, and Storm's client in the cluster's version", {
     skip: posixOnly("sh and symbolic links"),
-  }, async () => {
+  }, async (t) => {
     const args = ["app.jar", "org.example.WordCountTopology"];
     const folder = directory.join("jdk");
     assert.match(await expectRefused(args, 3, { PATH: folder }), /SL-APACHE-JAVA/);
