@@ -106,7 +106,7 @@ describe("a local run rejects a topology file", () => {
       "a.ts",
       'import { HdfsBolt } from "storm-lab";\nexport default (): unknown => new HdfsBolt();',
       "SL-TOPOLOGY-LOAD",
-      /^(?![\s\S]*type HdfsBolt).*storm-lab\W.* HdfsBolt/,
+      /^(?![\s\S]*type HdfsBolt).*storm-lab\W.* HdfsBolt.*\n.*\n.*/,
     ],
     ["that is empty", "a.ts", "", "SL-TOPOLOGY-EXPORT", namesNoExport],
     ["that exports nothing", "a.ts", "const x: number = 1;", "SL-TOPOLOGY-EXPORT", namesNoExport],

@@ -231,7 +231,7 @@ describe("a savepoint", { timeout: timeouts.test }, () => {
     assertMessage(
       t,
       await lab.run(["savepoint", name, "--to", "bolt.savepoint"], exitCodes.refused),
-      /✗ SL-\S+ .*bolt\.savepoint/,
+      /✗ SL-\S+ .*bolt\.savepoint.*\n.*/,
     );
     assert.match(await lab.run(["list", "--output", "json"]), new RegExp(`"${before}"`));
 

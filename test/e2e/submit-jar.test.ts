@@ -67,11 +67,8 @@ describe("submit of a jar", () => {
     const unnamed = await expectRefused(["app.jar"], 2);
     assert.match(unnamed, /SL-JAR-CLASS[\s\S]*storm-lab submit --conf .*app\.jar["']? org\.example\.WordCountTopology/);
     const onlyName = await expectRefused(["app.jar", "word-count"], 2);
-    assertMessage(
-      t,
-      onlyName,
-      /SL-JAR-CLASS (?!.*word-count)[\s\S]*app\.jar["']? org\.example\.WordCountTopology word-count$/m,
-    );
+    assertMessage(t, onlyName, /SL-JAR-CLASS (?!.*word-count)/);
+    assert.match(onlyName, /app\.jar["']? org\.example\.WordCountTopology word-count$/m);
     assert.match(await expectRefused(["app.jar", "Main", "--name", "a"], 2), /SL-COMMAND-VALUE.*--name/);
     assertMessage(
       t,
