@@ -8,7 +8,6 @@ import { join } from "node:path";
 import { pipeline } from "node:stream";
 import { after, before, describe, it } from "node:test";
 import { doctorMessages } from "../../src/cli/index.ts";
-import { clusterEventTexts } from "../../src/storm/client/index.ts";
 import { countUp, readStatus, waitForCounts } from "../e2e/cluster-reports.ts";
 import { eventually, repositoryRoot, textPattern, timeouts, waitForOutput } from "../kit/index.ts";
 import { preinstallProgram, smallWordCount, startStormLab, writeClusterFile } from "./control-machine.ts";
@@ -62,10 +61,7 @@ describe("a cluster behind forwarded ports", { skip: hostsSkipped }, () => {
 
   it("is seen by the dashboard, a browser and a lab", async () => {
     await using dashboard = startStormLab(lab, "dashboard");
-    await dashboard.waitForLine(
-      textPattern(clusterEventTexts["leader-elected"], { address: /node1\S*/ }),
-      timeouts.cluster,
-    );
+    await dashboard.waitForLine(/^✓ nimbus\W+node1\S* .*leader/, timeouts.cluster);
     await using open = startStormLab(lab, "open");
     await open.waitForLine(/^http:\/\/127/, timeouts.command);
     const summary = await fetch(`${open.stdout.trim()}api/v1/cluster/summary`);

@@ -8,7 +8,6 @@ import { openSshHost } from "../../provision/index.ts";
 import { commandTexts, doctorMessages } from "../../src/cli/index.ts";
 import { must } from "../../src/platform/base/index.ts";
 import { createRealRuntime } from "../../src/runtime/index.ts";
-import { clusterEventTexts } from "../../src/storm/client/index.ts";
 import { dashboardMessages } from "../../src/tui/dashboard/index.ts";
 import { countUp, findPart, readStatus, waitForCounts, waitForStatus } from "../e2e/cluster-reports.ts";
 import { inOrder, textPattern, timeouts, waitForOutput } from "../kit/index.ts";
@@ -71,7 +70,7 @@ describe("a cluster behind a jump host", { skip: hostsSkipped }, () => {
 
   it("is shown by the dashboard, as plain lines and on a terminal", async () => {
     await using lines = startStormLab(lab, "dashboard");
-    await lines.waitForLine(textPattern(clusterEventTexts["leader-elected"]), timeouts.largeCluster);
+    await lines.waitForLine(/^✓ nimbus\W.*leader/, timeouts.largeCluster);
     lines.signal("SIGINT");
     await lines.assertExit(130, timeouts.largeCluster);
     const env = { HOME: lab.localHome, STORM_LAB_HOME: "", STORM_LAB_CLUSTER: "", LC_ALL: "C.UTF-8", CI: "" };

@@ -160,6 +160,9 @@ describe("a page during an outage", { skip: webSkipped }, () => {
     await page.locator(".slot.unknown").first().waitFor();
     assert.equal(await page.locator(".slot.used").count(), 0);
     await board.getByText(hasText).waitFor();
+    await page.goto(`${url}#/zookeeper/%2Fstorm`);
+    await page.getByRole("heading", { name: t("watches") }).waitFor();
+    assert.equal(await page.getByText(t("noWatchFired")).count(), 0);
     await page.goto(`${url}#/events`);
     await page.locator(".reigns li:first-child .over").waitFor();
     await lab.run(["fault", "heal"]);

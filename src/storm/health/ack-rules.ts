@@ -5,13 +5,13 @@
 import type { ExecutorSummary } from "../../platform/wire/thrift/index.ts";
 import type { TopologyFacts } from "./facts.ts";
 import { createProblem, type Problem } from "./problem.ts";
+import { samplingNote } from "./texts/cause-texts.ts";
 import { listDownstream, type TupleCounts } from "./tuple-counts.ts";
 
 /** A bolt that has only just started may still be waiting for its first asynchronous result. */
 const uptimeSecsMin = 2;
 /** Java samples each counter separately, so one can have this many samples before another has its first. */
 const chanceSamplesMax = 2;
-const samplingNote = { en: " (according to Storm's sampled counts)", zh: "（根据 Storm 的抽样统计）" };
 
 /** `all` has the counts of every component. A bolt is reported once, even if several spouts send it tuples. */
 export function findUnackedTuples(all: readonly TupleCounts[], topology: TopologyFacts): Problem[] {

@@ -1,6 +1,7 @@
 /** Finds the line at which a bolt leaves tuples without an ack, or fails all of them. This code is pure. */
 import type { AckEvidence, TaskEvidence } from "../topology/task-evidence.ts";
 import { type ComponentEvidence, hasMark, type Mistake } from "./mistake.ts";
+import { samplingNote } from "./texts/cause-texts.ts";
 
 /** A spout that is this quiet, as are all bolts, is not just waiting for tuples that are on their way. */
 const stalledSecs = 3;
@@ -15,7 +16,7 @@ export function findAckMistake({ first, tasks, all, received }: ComponentEvidenc
   const marks = first.code?.marks;
   if (marks === undefined || received === 0) return undefined;
   const { acked, failed, open, error } = addUp(tasks);
-  const values = { received, count: open };
+  const values = { received, count: open, sampling: error > 0 ? samplingNote : "" };
   if (hasMark(first, "fails") && failed >= Math.max(failedTuplesMin, received - error, error)) {
     const site = marks.fails ?? first.site;
     return { cause: acked > error ? "acked-and-failed" : "all-failed", site, values, isNote: acked <= error };

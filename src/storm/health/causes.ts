@@ -68,7 +68,7 @@ const table: readonly Row[] = [
 
   // Topologies. The line that lacks an ack says more than the counts do.
   [["ACK-WRONG"], ["TUPLES-UNACKED"], ofSameSubject],
-  [["ACK-WRONG", "CALL-ENDLESS", "PAUSED"], ["TUPLES-FAILED"], replacesUnknownCause],
+  [["ACK-WRONG", "CALL-ENDLESS", "TUPLES-STUCK", "PAUSED"], ["TUPLES-FAILED"], replacesUnknownCause],
   [["TUPLES-STUCK"], ["CALL-ENDLESS"], ofSameSubject],
   [["WORKER-LOOP"], ["STARTING"]],
 

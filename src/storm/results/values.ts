@@ -41,7 +41,8 @@ export function toResultValue(value: unknown): ResultValue {
   }
   if (Array.isArray(value)) return value.map(toResultValue);
   if (typeof value === "bigint") return Number.isSafeInteger(Number(value)) ? Number(value) : String(value);
-  if (typeof value === "number" || typeof value === "string" || typeof value === "boolean") return value;
+  if (typeof value === "number") return Number.isFinite(value) ? value : String(value);
+  if (typeof value === "string" || typeof value === "boolean") return value;
   // A value that JSON cannot hold becomes null, as JSON.stringify does in lists.
   if (typeof value !== "object" || value === null) return null;
   const object = copyObject({});
@@ -132,8 +133,13 @@ function mergeInto(object: ResultObject, key: string, value: ResultValue, copies
 }
 
 /** Adds numbers, joins lists, and merges objects key by key. For everything else the later value wins. */
+/** Includes the numbers that `toResultValue` spells out, so that one task's NaN spoils the total. */
+function isNumber(value: ResultValue): boolean {
+  return typeof value === "number" || value === "NaN" || value === "Infinity" || value === "-Infinity";
+}
+
 function mergeValues(a: ResultValue, b: ResultValue, copies: Set<ResultObject>): ResultValue {
-  if (typeof a === "number" && typeof b === "number") return a + b;
+  if (isNumber(a) && isNumber(b)) return toResultValue(Number(a) + Number(b));
   if (Array.isArray(a) && Array.isArray(b)) return [...a, ...b];
   if (!isObject(a) || !isObject(b)) return b;
   const merged = copies.has(a) ? a : copyObject(a);

@@ -89,7 +89,10 @@ const texts = {
   nodeCapacity: { en: "capacity {capacity}", zh: "负载 {capacity}" },
   nodeLatency: { en: "latency {ms} ms", zh: "延迟 {ms} ms" },
   legend: { en: "Legend", zh: "图例" },
-  legendArrow: { en: "approximate tuples per second, and the grouping", zh: "每秒大约的 tuple 数，以及 grouping" },
+  legendArrow: {
+    en: "approximate tuples processed per second, and the grouping",
+    zh: "每秒大约处理的 tuple 数，以及 grouping",
+  },
   legendCapacity: {
     en: "Capacity (share of time in finished calls, over up to 10 min):",
     zh: "负载（已结束的调用所占的时间比例，最多统计最近 10 分钟）：",
@@ -117,6 +120,10 @@ const texts = {
   sampled: {
     en: "These counts are estimates: a Java worker samples one tuple in {tuples}, and counts it {tuples} times.",
     zh: "以下计数为估算值：Java worker 每 {tuples} 个 tuple 采样一个，并按 {tuples} 个计数。",
+  },
+  figuresScope: {
+    en: "Figures start again with each worker. They leave out unfinished calls, and complete latency covers only acked tuples.",
+    zh: "worker 重启后会重新统计。数据不包括未结束的调用，完成延迟只统计已 ack 的 tuple。",
   },
   executorsSilent: {
     en: "Executors that are not reporting: {count} of {total}. Their figures are missing below.",

@@ -8,6 +8,7 @@ export const periodTexts = {
 
 /** A count of a Java worker, which samples its tuples. */
 export const sampledText = { en: "an estimated {count}", zh: "估计有 {count}" } as const;
+export const samplingNote = { en: " (estimated from Storm's samples)", zh: "（根据 Storm 的抽样估算）" } as const;
 
 /** Added to a cause if the failures have stopped. */
 export const lastFailureText = {

@@ -70,9 +70,9 @@ whole totals, use fieldsGrouping on the key, or globalGrouping`,
   "ack-skipped": {
     code: "SL-DOCTOR-ACK-WRONG",
     what: {
-      en: `can leave execute without ack or fail, and has left {count} of {received} tuples that way, so the \
-spout waits for them in vain`,
-      zh: "的 execute 可以不调用 ack 或 fail 就返回，{received} 个 tuple 中已有 {count} 个如此，spout 一直等不到它们的结果",
+      en: `can leave execute without ack or fail, and has left {count} of {received} tuples that way{sampling}, \
+so the spout waits for them in vain`,
+      zh: "的 execute 可以不调用 ack 或 fail 就返回，{received} 个 tuple 中已有 {count} 个如此{sampling}，spout 一直等不到它们的结果",
     },
     next: {
       en: "ack the tuples that you skip, too, or extend BaseBasicBolt, which acks for you",
@@ -82,8 +82,8 @@ spout waits for them in vain`,
   "no-ack": {
     code: "SL-DOCTOR-ACK-WRONG",
     what: {
-      en: "never calls ack, so the spout waits in vain for the {count|tuple} that it has received",
-      zh: "从不调用 ack，所以 spout 一直等不到它收到的 {count} 个 tuple 的结果",
+      en: "never calls ack, so the spout waits in vain for the {count|tuple} that it has received{sampling}",
+      zh: "从不调用 ack，所以 spout 一直等不到它收到的 {count} 个 tuple 的结果{sampling}",
     },
     next: {
       en: "call collector.ack at the end of execute, or extend BaseBasicBolt, which acks for you",
@@ -93,9 +93,9 @@ spout waits for them in vain`,
   "all-failed": {
     code: "SL-DOCTOR-ACK-WRONG",
     what: {
-      en: `has called fail for all of its {received} tuples and acked none. If they are valid, check the condition \
-or the catch around this call`,
-      zh: "对收到的 {received} 个 tuple 全都调用了 fail，没有 ack 任何一个。如果这些 tuple 没有问题，请检查这次调用所在的条件或 catch",
+      en: `has called fail for all of its {received} tuples and acked none{sampling}. If they are valid, check the \
+condition or the catch around this call`,
+      zh: "对收到的 {received} 个 tuple 全都调用了 fail，没有 ack 任何一个{sampling}。如果这些 tuple 没有问题，请检查这次调用所在的条件或 catch",
     },
   },
   "acked-and-failed": {

@@ -7,7 +7,10 @@ export const texts = {
   inactive: { en: "Not active", zh: "未激活" },
   stale: { en: "Last updated {time}", zh: "最后更新于 {time}" },
   failed: { en: "Can't update the board: {why}", zh: "无法更新看板：{why}" },
-  notRunning: { en: 'Topology "{name}" is not running.', zh: "topology“{name}”未在运行。" },
+  notRunning: {
+    en: 'Topology "{name}" is not running, or has been killed.',
+    zh: "topology“{name}”未在运行，或已被终止。",
+  },
   noTopologies: { en: "No topologies are running.", zh: "没有正在运行的 topology。" },
   choose: { en: "Choose a topology:", zh: "请选择 topology：" },
   loading: { en: "Loading…", zh: "正在加载…" },

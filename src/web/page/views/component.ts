@@ -75,7 +75,7 @@ function ComponentPage({ t, id, page, names, topology, health, withSystem, setWi
     silent > 0 ? h("p", { class: "warn" }, t("executorsSilent", { count: silent, total: page.executors })) : null,
     topology && renderSamplingNote(t, topology),
     renderCheckbox(t("systemStreamsToo"), withSystem, setWithSystem),
-    h("section", null, renderWindowTable(t, page)),
+    h("section", null, renderWindowTable(t, page), h("p", { class: "note" }, t("figuresScope"))),
     h("section", null, renderHeading(t("latencies")), renderLatencyBars(t, page.executorStats)),
     h("section", null, renderExecutorTable(t, page.executorStats)),
     h(

@@ -55,7 +55,7 @@ export function DrpcView({ t }: { readonly t: Translate }): View {
       "ol",
       { class: "event-list", "aria-live": "polite" },
       calls.map((each) => renderCall(t, each)),
-      calls.length === 0 ? h("li", { class: "note" }, t("noCalls")) : null,
+      calls.length + waits === 0 ? h("li", { class: "note" }, t("noCalls")) : null,
     ),
   );
 }

@@ -102,6 +102,7 @@ export function TopologyView({ t, id, tab }: TopologyProps): View {
       renderSpoutTable(t, page, names),
       renderBoltTable(t, page, names, withSystem),
       renderWindowTable(t, page, window, setWindow),
+      h("p", { class: "note" }, t("figuresScope")),
     ],
     charts: () => [renderSamplingNote(t, page), mount(CurvesView, { t, id })],
     workers: () => [

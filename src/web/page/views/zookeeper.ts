@@ -42,7 +42,7 @@ export function ZooKeeperView({ t, path }: { readonly t: Translate; readonly pat
     renderPanel(t, query, draw, { isExplained: explainsFailures({ ...health, problems }) }),
     renderHeading(t("watches")),
     firings.length === 0
-      ? h("p", { class: "note" }, t("noWatchFired"))
+      ? h("p", { class: "note" }, t(znode !== undefined && query.failure === null ? "noWatchFired" : "unavailable"))
       : h(
           "ol",
           { class: "event-list", "aria-live": "polite" },
