@@ -4,13 +4,14 @@ import { must } from "../../../../src/platform/base/index.ts";
 import { fillText } from "../../../../src/platform/i18n/index.ts";
 import type { ExecutorSummary } from "../../../../src/platform/wire/thrift/index.ts";
 import { buildHealthReport, type HealthFacts, problemTexts } from "../../../../src/storm/health/index.ts";
+import { samplingNote } from "../../../../src/storm/health/texts/cause-texts.ts";
 import { createBolt, createSpout, withTopology } from "../../../kit/health-facts.ts";
 import { textPattern } from "../../../kit/index.ts";
 
 const waiting = createSpout({ acked: 0 }, { pending: 7 });
 const silent = createBolt({ executed: 7, acked: 0 });
 const unacked = problemTexts["SL-DOCTOR-TUPLES-UNACKED"].what;
-const reported = { bolt: "Split", topology: "wc", executed: 7, sampling: "", spout: "lines" };
+const reported = { bolt: "Split", topology: "wc", executed: 7, sampling: samplingNote.en };
 
 function diagnose(executors: ExecutorSummary[], more: Partial<HealthFacts["topologies"][number]> = {}): string {
   return buildHealthReport(withTopology({ executors }, more), "")
