@@ -11,7 +11,7 @@ import { textPattern } from "../../../kit/index.ts";
 const waiting = createSpout({ acked: 0 }, { pending: 7 });
 const silent = createBolt({ executed: 7, acked: 0 });
 const unacked = problemTexts["SL-DOCTOR-TUPLES-UNACKED"].what;
-const reported = { bolt: "Split", topology: "wc", executed: 7, sampling: samplingNote.en };
+const reported = { bolt: "Split", topology: "wc", executed: 7, sampling: "" };
 
 function diagnose(executors: ExecutorSummary[], more: Partial<HealthFacts["topologies"][number]> = {}): string {
   return buildHealthReport(withTopology({ executors }, more), "")
@@ -49,7 +49,7 @@ it("a bolt is not reported if it may be waiting for a window, a tick or a checkp
 });
 
 it("sampled counts are reported as such, and only when chance cannot explain them", () => {
-  assert.match(diagnoseSampled(60, 60), textPattern(unacked, { executed: 60, sampling: / \(.*sampled.*\)/ }));
+  assert.match(diagnoseSampled(60, 60), textPattern(unacked, { executed: 60, sampling: samplingNote.en }));
   assert.equal(diagnoseSampled(60, 40), "");
   assert.equal(diagnoseSampled(40, 400), "");
 });
