@@ -33,7 +33,9 @@ describe("a cluster behind forwarded ports", { skip: hostsSkipped }, () => {
   before(async () => {
     lab = stack.use(await startSshHosts(3, { setUp }));
     for (const { name, address, hostKey } of lab.hosts) {
-      const nat = stack.use(createServer((socket) => pipeline(socket, connect(22, address), socket, () => {})));
+      const nat = createServer((socket) => pipeline(socket, connect(22, address), socket, () => {}));
+      // Disposal would wait for the forwarder's connection, which ends only with the hosts.
+      stack.defer(() => void nat.close());
       await once(nat.listen(0, "127.0.0.1"), "listening");
       const { port } = nat.address() as AddressInfo;
       await appendFile(join(lab.localHome, ".ssh", "config"), `Host ${name}\nHostName 127.0.0.1\nPort ${port}\n`);
