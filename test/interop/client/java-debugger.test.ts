@@ -28,6 +28,7 @@ describe("a one-minute pause at a breakpoint", { skip: interopSkipped, concurren
     await hold(port, () => local.stderr);
     local.signal("SIGINT");
     await local.exit(timeouts.command);
+    assert.notEqual(local.stdout, "", local.stderr);
     const { emitted, failed } = JSON.parse(local.stdout).components.readfilesspout;
     assert.deepEqual([emitted, failed, countWords(local.stderr)], [5, 0, words]);
   });

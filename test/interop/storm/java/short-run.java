@@ -1,6 +1,7 @@
 package org.apache.storm.example;
 
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.storm.Config;
 import org.apache.storm.LocalCluster;
 import org.apache.storm.spout.SpoutOutputCollector;
@@ -17,6 +18,9 @@ import org.slf4j.LoggerFactory;
 
 /** Ends its cluster after a second, as a book's first example does. The conf's key `words` says how many tuples it emits; -1 fails. */
 class ShortRun {
+    /** A second may not be enough on a busy machine. */
+    private static final AtomicInteger UNCOUNTED = new AtomicInteger();
+
     public static class Words extends BaseRichSpout {
         private SpoutOutputCollector collector;
         private int left;
@@ -24,6 +28,7 @@ class ShortRun {
         public void open(Map<String, Object> conf, TopologyContext context, SpoutOutputCollector collector) {
             this.collector = collector;
             left = ((Number) conf.get("words")).intValue();
+            UNCOUNTED.set(left);
             if (left < 0) throw new IllegalStateException("no input");
             if (left == 0) LoggerFactory.getLogger("org.apache.kafka.Client").warn("no broker");
         }
@@ -42,6 +47,7 @@ class ShortRun {
 
         public void execute(Tuple tuple, BasicOutputCollector collector) {
             count++;
+            UNCOUNTED.decrementAndGet();
         }
 
         public void cleanup() {
@@ -61,7 +67,9 @@ class ShortRun {
         LocalCluster cluster = new LocalCluster();
         cluster.submitTopology("short", conf, builder.createTopology());
         if (args.length > 0) return;
-        Thread.sleep(1000);
+        do {
+            Thread.sleep(1000);
+        } while (UNCOUNTED.get() > 0);
         cluster.killTopology("short");
         cluster.shutdown();
     }
