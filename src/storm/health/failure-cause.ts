@@ -85,7 +85,7 @@ export function findCause(
   if (pause !== undefined && followsPause(spout, pause, topology)) return { kind: "pause" };
   if (lostNode !== undefined && followsOutage(spout, topology)) return { kind: "lostNode" };
   if (followsRestart(spout, topology)) return { kind: "restart" };
-  const slow = plain.findLast((bolt) => bolt.capacity >= fullCapacity || isNearTimeout(bolt, topology));
+  const slow = findSlowest(plain, topology);
   const windowed = findWindow(bolts, topology);
   // A limit on pending tuples would starve a window.
   if (slow !== undefined) return { kind: windowed === undefined ? "slow" : "slowWithWindow", bolt: slow };
@@ -96,6 +96,13 @@ export function findCause(
   if (windowed !== undefined) return { kind: "window", bolt: windowed };
   // Only the tuples that did complete can show that tuples wait, and an outage inflates their latency too.
   return { kind: (pause ?? lostNode) === undefined && isNearTimeout(spout, topology) ? "timeout" : "unknown" };
+}
+
+/** Returns the busiest of the slow bolts. One that feeds another slow bolt may only be waiting for its queue. */
+function findSlowest(bolts: readonly TupleCounts[], topology: TopologyFacts): TupleCounts | undefined {
+  const slow = bolts.filter((bolt) => bolt.capacity >= fullCapacity || isNearTimeout(bolt, topology));
+  const last = slow.filter(({ id }) => !slow.some(({ inputs }) => inputs.includes(id)));
+  return last.toSorted((a, b) => a.capacity - b.capacity).at(-1) ?? slow.at(-1);
 }
 
 /** A windowed bolt without counted inputs, as in a worker that has just started, may be downstream too. */

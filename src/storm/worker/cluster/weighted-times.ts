@@ -7,15 +7,20 @@ import type { Samples, TaskCounters } from "../../executor/index.ts";
 
 const noSamples: Samples = { count: 0, totalUs: 0 };
 
+interface Estimate {
+  readonly sampled: Samples;
+  /** The mean of the newest samples. */
+  readonly meanUs: number;
+  /** The tuples that were not measured, and the time that is assumed for them. */
+  readonly assumed: Samples;
+}
+
 export class WeightedTimes {
-  readonly #last = new Map<
-    string,
-    { readonly sampled: Samples; readonly weighted: Samples; readonly meanUs: number }
-  >();
+  readonly #last = new Map<string, Estimate>();
 
   /**
-   * Extrapolates the sampled times to all tuples. Each new tuple gets the mean of the newest samples, and keeps it, so
-   * the total never grows by a time that was not measured.
+   * Extrapolates the sampled times to all tuples. Each unmeasured tuple gets the mean of the newest samples, and keeps
+   * it, so the total never grows by a time that was not measured.
    */
   apply(tasks: readonly TaskCounters[]): TaskCounters[] {
     return tasks.map((task) => {
@@ -35,12 +40,15 @@ export class WeightedTimes {
   }
 
   #weigh(key: string, sampled: Samples, tuples: number): Samples {
-    const last = this.#last.get(key) ?? { sampled: noSamples, weighted: noSamples, meanUs: 0 };
+    const last = this.#last.get(key) ?? { sampled: noSamples, assumed: noSamples, meanUs: 0 };
     if (sampled.count === 0) return noSamples;
     const newCount = sampled.count - last.sampled.count;
     const meanUs = newCount > 0 ? (sampled.totalUs - last.sampled.totalUs) / newCount : last.meanUs;
-    const weighted = { count: tuples, totalUs: last.weighted.totalUs + meanUs * (tuples - last.weighted.count) };
-    this.#last.set(key, { sampled, weighted, meanUs });
-    return weighted;
+    // A tuple counts as executed before its time is known, so a lone one may be measured yet.
+    const unmeasured = tuples - sampled.count;
+    const count = unmeasured > 1 ? Math.max(unmeasured, last.assumed.count) : last.assumed.count;
+    const assumed = { count, totalUs: last.assumed.totalUs + meanUs * (count - last.assumed.count) };
+    this.#last.set(key, { sampled, assumed, meanUs });
+    return { count: tuples, totalUs: sampled.totalUs + assumed.totalUs };
   }
 }

@@ -72,6 +72,11 @@ export const tupleCases: readonly Case[] = [
     textPattern(causeTexts.slow.what, { bolt: "Split" }),
   ],
   [
+    "the busier of two slow bolts side by side is blamed",
+    run(createSpout(tenth), createBolt({ id: "customs", ms: 99 }), createBolt({ id: "scale", ms: 85 })),
+    "error TUPLES-FAILED wc/customs",
+  ],
+  [
     "most tuples have timed out before the restart",
     run(createSpout(tenth, { failure_age_secs: 10, median_failure_age_secs: 100 }), newBolt),
     "warning TUPLES-FAILED wc/lines",

@@ -121,3 +121,13 @@ it("a mean latency weights each tuple equally, however many were sampled", () =>
   assert.deepEqual(getStatsAfter(10_020, 11, 510), { count: 10_020, totalUs: 10_005 + 15 * 500 });
   assert.deepEqual(getStatsAfter(10_030, 11, 510), { count: 10_030, totalUs: 10_005 + 25 * 500 }, "no new sample");
 });
+
+it("counts the whole time of a call that ends after the report in which it began", () => {
+  const times = new WeightedTimes();
+  const getTotalUs = (executed: number, count: number, totalUs: number) => {
+    const task = bolt(1, executed);
+    const inputs = task.inputs.map((each) => ({ ...each, execute: { count, totalUs } }));
+    return times.apply([{ ...task, inputs }])[0]?.inputs[0]?.execute.totalUs;
+  };
+  assert.deepEqual([getTotalUs(2, 1, 1), getTotalUs(2, 2, 2201), getTotalUs(3, 2, 2201)], [1, 2201, 2201]);
+});
