@@ -33,11 +33,11 @@ public class Probe extends org.apache.storm.testing.TestWordSpout {
   }
 }`;
 
-/** The background process is the only one that works in storm-lab's home folder. */
+/** The forwarder works in storm-lab's home folder too. */
 function isPreparing(home: string): boolean {
   return readdirSync("/proc").some((pid) => {
     try {
-      return readlinkSync(`/proc/${pid}/cwd`) === home;
+      return readlinkSync(`/proc/${pid}/cwd`) === home && readFileSync(`/proc/${pid}/cmdline`).includes("lab-prepare");
     } catch {
       // This entry is no process, or not a live one of ours.
       return false;

@@ -67,7 +67,7 @@ describe("a student's Java program", { skip: interopSkipped }, () => {
     const yaml = "name: letters\nspouts: [{ id: s, className: org.apache.storm.testing.TestWordSpout }]\n";
     await writeFile(lab.directory.join("flux/words.yaml"), yaml);
     await using local = lab.start(["local", "flux", "words.yaml"]);
-    await local.waitForLine(/ s {2}s [1-9]/, timeouts.largeCluster);
+    await local.waitForLine(/\d \S {2}s [1-9]/, timeouts.largeCluster);
     local.signal("SIGINT");
     await local.exit(timeouts.command);
   });

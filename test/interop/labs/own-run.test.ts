@@ -55,5 +55,5 @@ it("a lab checks only after the student's own Java run or check has ended", { sk
   await writeFile(`${folder}/src/main/java/org/example/FirstTopology.java`, misspelt);
   await using broken = lab.start(["lab", "check"]);
   await broken.assertExit(exitCodes.labNotMet, timeouts.cluster);
-  assert.match(broken.stdout, /FirstTopology\.java:3:.*missing\(\)/s);
+  assert.match(broken.stdout, /FirstTopology\.java:3[:：].*missing\(\)/s);
 });
