@@ -31,8 +31,9 @@ export async function waitForDebugger(
   for (const wanted of ports) {
     const port = await relay.call.open(url, wanted);
     if (port === null) continue;
-    onListening(port);
+    // This comes first, because a listener would swallow a Ctrl-C that follows the announcement at once.
     suspendSignalListeners(timers);
+    onListening(port);
     return waitForInspector();
   }
   throw debuggerPortError(ports[0]);
