@@ -148,7 +148,7 @@ describe("following the advice repairs a cluster on hosts", { skip: hostsSkipped
         await deleteTopologyCopies("node3");
         await run("up", "--yes");
         const findError = async () =>
-          /could not download .* blob .* does not exist/.exec(await run("get-errors", "totals"))?.[0];
+          /supervisor .* topology.* blob .* does not exist/.exec(await run("get-errors", "totals"))?.[0];
         await eventually(findError, timeouts.cluster, "the supervisor's report");
       },
       expected: problemPattern("SL-DOCTOR-BLOB-LOST", { count: 1, topology: "totals", key: /dep-\S+/ }),
