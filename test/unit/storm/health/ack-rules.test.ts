@@ -11,7 +11,7 @@ import { textPattern } from "../../../kit/index.ts";
 const waiting = createSpout({ acked: 0 }, { pending: 7 });
 const silent = createBolt({ executed: 7, acked: 0 });
 const unacked = problemTexts["SL-DOCTOR-TUPLES-UNACKED"].what;
-const reported = { bolt: "Split", topology: "wc", executed: 7, sampling: "" };
+const reported = { bolt: "Split", topology: "wc", executed: 7, sampling: "", spout: "lines" };
 
 function diagnose(executors: ExecutorSummary[], more: Partial<HealthFacts["topologies"][number]> = {}): string {
   return buildHealthReport(withTopology({ executors }, more), "")
