@@ -58,8 +58,6 @@ function toSource(value: string | number | RegExp): string {
     .replaceAll(/[$()*+.?[\\\]^{|}]/g, "\\$&")
     .replaceAll(/\s+/g, "\\s+")
     // Chinese wraps on either side of any character.
-    .replaceAll(/[\u2014-\u201d\u3000-\u9fff\uff00-\uffef]+/g, (run) => `\\s*${[...run].join("\\s*")}\\s*`)
-    // A template's space is dropped between a Chinese character and a Chinese value.
-    .replaceAll(/(?:\\s\+)?\\s\*(?:\\s\+)?/g, "\\s*");
+    .replaceAll(/[\u2014-\u201d\u3000-\u9fff\uff00-\uffef]+/g, (run) => `\\s*${[...run].join("\\s*")}\\s*`);
   return typeof value === "number" ? `(?<!\\d)${source}(?!\\d)` : source;
 }

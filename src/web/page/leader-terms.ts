@@ -15,8 +15,8 @@ export interface LeaderTerm extends UiAddress {
 }
 
 /**
- * Both the events and the terms are newest first. Events up to `gapMs` are left out, because a term from before a gap
- * may have ended unseen, even if the same nimbus leads again.
+ * Both the events and the terms are newest first. Events up to `gapMs` are left out, because nobody saw whether the
+ * leader changed during a gap.
  */
 export function listLeaderTerms(events: readonly UiClusterEvent[], gapMs = 0): LeaderTerm[] {
   const terms: LeaderTerm[] = [];

@@ -11,8 +11,9 @@ import { join } from "node:path";
 import { after, before, describe, it } from "node:test";
 import type { ProcessRow } from "../../../provision/index.ts";
 import { commandTexts } from "../../../src/cli/index.ts";
-import { joinNames, type Text } from "../../../src/platform/i18n/index.ts";
+import { fillText, joinNames, type Text } from "../../../src/platform/i18n/index.ts";
 import { addressPhrases, connectionFailures } from "../../../src/storm/health/index.ts";
+import { tighten } from "../../../src/storm/health/texts/host-texts.ts";
 import { readSteps } from "../../e2e/cluster-reports.ts";
 import { problemPattern } from "../../e2e/output-patterns.ts";
 import {
@@ -36,9 +37,12 @@ const all = ["node1", "node2", "node3"];
 
 const address = /[\d.]+/;
 
+const hostsFileOn = (machines: readonly (string | Text)[]) =>
+  fillText(addressPhrases.fileOn, { file: "/etc/hosts", machines: joinNames(machines) });
+
 /** Matches the problem of the hosts files on `machines`. */
 function hostsFileProblem(machines: readonly (string | Text)[], details: RegExp): RegExp {
-  const files = textPattern(addressPhrases.fileOn, { file: "/etc/hosts", machines: joinNames(machines)[testLanguage] });
+  const files = textPattern(tighten(hostsFileOn(machines)));
   return pattern`✗ SL-DOCTOR-HOSTS-FILE ${problemPattern("SL-DOCTOR-HOSTS-FILE", { files, details })}`;
 }
 
@@ -48,7 +52,8 @@ const staleEntry = (host: string) => textPattern(addressPhrases.stale, { host, s
 function hostDown(host: string, { reason, advice }: { reason: Text; advice: Text }): RegExp {
   const hosts = textPattern(addressPhrases.hostAt, { title: host, address });
   const problem = problemPattern("SL-DOCTOR-HOST-DOWN", { hosts, reason: textPattern(reason) });
-  return onlyProblem(problem, textPattern(advice, { hosts: host }));
+  const file = hostsFileOn([addressPhrases.thisMachine]);
+  return onlyProblem(problem, textPattern(tighten(fillText(advice, { hosts: host, file }))));
 }
 
 describe("following the advice repairs a cluster on hosts", { skip: hostsSkipped }, () => {

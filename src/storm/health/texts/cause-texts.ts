@@ -6,7 +6,7 @@ export const periodTexts = {
   ":all-time": { en: "since the worker started", zh: "worker 启动以来" },
 } as const;
 
-/** A count of a Java worker, which samples its tuples. */
+/** A Java worker samples its tuples. The first form marks a count inside parentheses, and the second a whole clause. */
 export const sampledText = { en: "an estimated {count}", zh: "估计有 {count}" } as const;
 export const samplingNote = { en: " (estimated from Storm's samples)", zh: "（根据 Storm 的抽样估算）" } as const;
 

@@ -26,6 +26,7 @@ export class UnconfirmedWorkers {
 
   /** Records a snapshot. `outageMs` is the start of an outage that has ended with it. */
   update(snapshot: ClusterSnapshot, outageMs?: number): void {
+    if (this.#heartbeats.length === 0 && outageMs === undefined) return;
     const earlier = new Map(this.#heartbeats.map(({ key, sinceMs }) => [key, sinceMs]));
     this.#heartbeats = listHeartbeats(snapshot).flatMap((heartbeat) => {
       const sinceMs = earlier.get(heartbeat.key) ?? outageMs;
