@@ -11,7 +11,7 @@ import { join } from "node:path";
 import { after, before, describe, it } from "node:test";
 import type { ProcessRow } from "../../../provision/index.ts";
 import { commandTexts } from "../../../src/cli/index.ts";
-import { fillText, joinNames, type Text } from "../../../src/platform/i18n/index.ts";
+import { fillStoredText, fillText, joinNames, type Text } from "../../../src/platform/i18n/index.ts";
 import { addressPhrases, connectionFailures } from "../../../src/storm/health/index.ts";
 import { tighten } from "../../../src/storm/health/texts/host-texts.ts";
 import { readSteps } from "../../e2e/cluster-reports.ts";
@@ -53,7 +53,7 @@ function hostDown(host: string, { reason, advice }: { reason: Text; advice: Text
   const hosts = textPattern(addressPhrases.hostAt, { title: host, address });
   const problem = problemPattern("SL-DOCTOR-HOST-DOWN", { hosts, reason: textPattern(reason) });
   const file = hostsFileOn([addressPhrases.thisMachine]);
-  return onlyProblem(problem, textPattern(tighten(fillText(advice, { hosts: host, file }))));
+  return onlyProblem(problem, textPattern(tighten(fillStoredText(advice, { hosts: host, file }))));
 }
 
 describe("following the advice repairs a cluster on hosts", { skip: hostsSkipped }, () => {
