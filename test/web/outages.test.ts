@@ -3,9 +3,12 @@
 import assert from "node:assert/strict";
 import { writeFile } from "node:fs/promises";
 import { after, before, describe, it } from "node:test";
+import type { Route } from "playwright-core";
 import { emptyUiSnapshot } from "../../src/storm/client/ui-snapshot.ts";
+import { texts as boardTexts } from "../../src/web/page/board/messages.ts";
 import { type ClusterHome, createClusterHome } from "../e2e/cluster-processes.ts";
 import { problemPattern } from "../e2e/output-patterns.ts";
+import { textPattern } from "../kit/index.ts";
 import { type Page, TestBrowser, t, webSkipped } from "./browser.ts";
 import { runSteady } from "./steady-topology.ts";
 
@@ -57,6 +60,23 @@ describe("a page during an outage", { skip: webSkipped }, () => {
     await page.getByText(t("asking")).waitFor();
     held.resolve();
     await page.getByText(t("nothingHappened")).waitFor();
+  });
+
+  it("marks where events may be missing, because the ui daemon has started again", async () => {
+    await using page = await browser.open("about:blank");
+    const event = { seq: 1, atMs: 1000, event: "nimbus-joined", host: "node1", port: 6627 };
+    const restarted = Promise.withResolvers<void>();
+    const body = `retry: 10\nevent: snapshot\ndata: ${JSON.stringify(emptyUiSnapshot)}\n\n`;
+    const respond = (route: Route) => route.fulfill({ contentType: "text/event-stream", body });
+    await page.route(/storm-lab\/events$/, (route) => route.fulfill({ json: { events: [event] } }));
+    await page.route(/events\?wait=false/, (route) => restarted.promise.then(() => respond(route)));
+    await page.route(/events\?wait=false/, respond, { times: 1 });
+    await page.goto(`${url}#/events`);
+    await page.locator(".event").waitFor();
+    assert.equal(await page.getByText(t("eventGap")).count(), 0);
+    restarted.resolve();
+    await page.locator("li:has(+ .event)", { hasText: t("eventGap") }).waitFor();
+    await page.unrouteAll({ behavior: "ignoreErrors" });
   });
 
   it("marks the nodes as stale while the diagnosis is late", async () => {
@@ -112,6 +132,15 @@ describe("a page during an outage", { skip: webSkipped }, () => {
     await page.locator(".slot.used").first().waitFor();
     for (const daemon of ["nimbus1", "nimbus2", "supervisor2"]) await lab.run(["fault", "kill", daemon]);
     await page.locator(".node", { hasText: "node3" }).locator(".slot.unknown").first().waitFor();
+    await page.locator(".stale td .badge", { hasText: t("unobserved") }).waitFor();
+    await lab.run(["fault", "heal"]);
+  });
+
+  it("doesn't call a board live while it lacks a worker's results", async () => {
+    await using board = await browser.open(`${url}board`);
+    await board.locator(".state.current").waitFor();
+    await lab.run(["fault", "kill", "supervisor2"]);
+    await board.locator(".state.stale", { hasText: textPattern(boardTexts.lacksWorkers) }).waitFor();
     await lab.run(["fault", "heal"]);
   });
 

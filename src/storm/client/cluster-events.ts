@@ -6,14 +6,14 @@ import type { UiClusterEvent } from "./ui-responses.ts";
 
 export const clusterEventTexts = {
   "nimbus-joined": { en: "nimbus {address} joined", zh: "nimbus {address} 加入" },
-  "nimbus-lost": { en: "nimbus {address} went offline", zh: "nimbus {address} 离线" },
-  "leader-elected": { en: "nimbus {address} is the leader", zh: "nimbus {address} 成为 leader" },
+  "nimbus-lost": { en: "nimbus {address} left the cluster", zh: "nimbus {address} 离开集群" },
+  "leader-elected": { en: "nimbus {address} became the leader", zh: "nimbus {address} 成为 leader" },
   "leader-lost": { en: "nimbus {address} is no longer the leader", zh: "nimbus {address} 不再是 leader" },
   "supervisor-joined": {
     en: "supervisor {address} joined with {slots|slot}",
     zh: "supervisor {address} 加入，有 {slots} 个 slot",
   },
-  "supervisor-lost": { en: "supervisor {address} went offline", zh: "supervisor {address} 离线" },
+  "supervisor-lost": { en: "supervisor {address} left the cluster", zh: "supervisor {address} 离开集群" },
   "topology-submitted": { en: "{name} was submitted", zh: "{name} 已提交" },
   "topology-status": { en: "{name}: {from} to {status}", zh: "{name}：{from} 变为 {status}" },
   "topology-removed": { en: "{name} was removed", zh: "{name} 已移除" },

@@ -94,8 +94,8 @@ const texts = {
     zh: "每秒大约处理的 tuple 数，以及 grouping",
   },
   legendCapacity: {
-    en: "Capacity (share of time in finished calls, over up to 10 min):",
-    zh: "负载（已结束的调用所占的时间比例，最多统计最近 10 分钟）：",
+    en: "Capacity (share of time in finished calls over up to 10 min; overlapping calls add up):",
+    zh: "负载（已结束的调用所占的时间比例，最多统计最近 10 分钟，重叠的调用会累加）：",
   },
   legendGood: { en: "below 0.5", zh: "低于 0.5" },
   legendWarn: { en: "0.5 or more", zh: "0.5 及以上" },
@@ -161,6 +161,7 @@ const texts = {
   },
   logsRemain: { en: "Show the logs", zh: "查看日志" },
   showInLog: { en: "Show in the log", zh: "在日志中查看" },
+  notResponding: { en: "not responding", zh: "无响应" },
   notServing: { en: "no quorum", zh: "未达到法定人数" },
   zooKeeperLeader: { en: "{server} is the new leader", zh: "{server} 当选 leader" },
   noZooKeeperLeader: { en: "no leader", zh: "没有 leader" },
@@ -285,11 +286,11 @@ const texts = {
 /** The Chinese names of the event kinds. English uses the names from the REST API. */
 const chineseEvents: Readonly<Record<string, string>> = {
   "nimbus-joined": "nimbus 加入",
-  "nimbus-lost": "nimbus 离线",
+  "nimbus-lost": "nimbus 离开",
   "leader-elected": "选出 leader",
   "leader-lost": "失去 leader",
   "supervisor-joined": "supervisor 加入",
-  "supervisor-lost": "supervisor 离线",
+  "supervisor-lost": "supervisor 离开",
   "topology-submitted": "提交 topology",
   "topology-status": "topology 状态变化",
   "topology-removed": "移除 topology",

@@ -211,7 +211,7 @@ const changes: readonly (readonly [key: string, seen: RegExp, change: (model: Cl
   ],
   [
     "9",
-    /supervisor 127\.0\.0\.9 went offline/,
+    /supervisor 127\.0\.0\.9 left the cluster/,
     (model) => ({ ...model, events: [{ seq: 9, atMs: 1, event: "supervisor-lost", host: "127.0.0.9" }] }),
   ],
   [

@@ -72,6 +72,8 @@ export const boardShape = z.strictObject({
       id: z.string(),
       title: z.string(),
       isActive: z.boolean(),
+      /** True if a worker has not responded, so that its published results are missing. */
+      lacksWorkers: z.boolean(),
       panels: z.array(
         z.strictObject({
           title: z.string(),

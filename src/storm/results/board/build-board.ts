@@ -32,7 +32,11 @@ export function buildBoard(results: TopologyResults, layout: BoardLayout): NonNu
   );
   const tables = [...published, ...stored.flatMap((source) => source.tables)];
   // Watermarks and advice on single tables are for the author, not for the audience.
-  const { notes, printed } = buildResultsView(
+  const {
+    notes,
+    printed,
+    lacksWorkers = false,
+  } = buildResultsView(
     {
       ...results,
       watermarks: [],
@@ -48,6 +52,8 @@ export function buildBoard(results: TopologyResults, layout: BoardLayout): NonNu
     id: results.id,
     title: layout.title ?? results.name,
     isActive: results.status === "ACTIVE",
+    // Stored results are complete without the workers.
+    lacksWorkers: lacksWorkers && (published.length > 0 || stored.length === 0),
     panels: panels.slice(0, boardLimits.panels),
     notes: [
       // The further lines of a note name commands.

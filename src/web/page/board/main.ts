@@ -78,10 +78,11 @@ function readName(): string {
   return decodePart(location.hash.slice(1));
 }
 
-function renderState(t: Translate, { isActive }: Board, isStale: boolean, updatedMs: number): View {
+function renderState(t: Translate, { isActive, lacksWorkers }: Board, isStale: boolean, updatedMs: number): View {
   const time = formatClockTime(updatedMs);
   if (isStale) return h("p", { class: "state stale" }, t("stale", { time }));
-  return h("p", { class: isActive ? "state current" : "state stale" }, `${t(isActive ? "live" : "inactive")} ${time}`);
+  if (isActive && !lacksWorkers) return h("p", { class: "state current" }, `${t("live")} ${time}`);
+  return h("p", { class: "state stale" }, `${t(isActive ? "lacksWorkers" : "inactive")} ${time}`);
 }
 
 function renderButtons(t: Translate, settings: Settings, change: (part: Partial<Settings>) => void): View {

@@ -144,7 +144,7 @@ interface TopologyTableProps extends TranslatedProps {
   readonly severities: Readonly<Record<string, Severity | null>>;
 }
 
-type TopologyRow = UiTopologySummary & { readonly severity: Severity | null };
+type TopologyRow = UiTopologySummary & { readonly severity: Severity | null; readonly isStale: boolean };
 
 const topologyTable = memo(
   ({ t, severities }: TopologyTableProps) => {
@@ -156,7 +156,8 @@ const topologyTable = memo(
         return [renderHeading(t("topologies")), h("p", { class: "note" }, renderCode(t("noTopologies")))];
       const shown = topologies.filter(({ name, id, status }) => has(filter, name, id, status));
       const found = [shown.length, topologies.length] as const;
-      const rows = shown.map((each) => ({ ...each, severity: severities[each.id] ?? null }));
+      const isStale = query.failure !== null;
+      const rows = shown.map((each) => ({ ...each, severity: severities[each.id] ?? null, isStale }));
       return [
         topologies.length > searchableFrom
           ? search(t, filter, setFilter, { description: t("topologies"), found })
@@ -186,7 +187,8 @@ function createTopologyColumns(t: Translate): Column<TopologyRow>[] {
     { title: t("name"), cell: renderLink, sortBy: ({ name }) => name },
     {
       title: t("status"),
-      cell: ({ status, severity }) => renderStatusBadge(status, severity),
+      cell: ({ status, severity, isStale }) =>
+        isStale ? renderBadge("idle", t("unobserved")) : renderStatusBadge(status, severity),
       sortBy: ({ status }) => status,
     },
     {

@@ -78,5 +78,5 @@ function renderMode(t: Translate, mode: UiMember["mode"]): View {
   if (mode === "leader") return renderBadge("good", mode);
   if (mode === "standalone") return renderBadge("good", t(mode));
   if (mode === "follower" || mode === "observer") return renderBadge("idle", mode);
-  return mode === "not serving" ? renderBadge("warn", t("notServing")) : renderBadge("bad", t("offline"));
+  return mode === "not serving" ? renderBadge("warn", t("notServing")) : renderBadge("bad", t("notResponding"));
 }
