@@ -132,7 +132,8 @@ class ReportingSpout extends FileSpout {
   }
 
   override nextTuple(): void | Promise<void> {
-    if (this.ackedBytes !== null && (this as unknown as { files: { isStored: boolean } }).files.isStored) {
+    // biome-ignore lint/complexity/useLiteralKeys: brackets reach private members, and the compiler still checks them
+    if (this.ackedBytes !== null && this["files"]["tracker"].isStored) {
       report(this.folder, { storedBytes: this.ackedBytes });
       this.ackedBytes = null;
     }
