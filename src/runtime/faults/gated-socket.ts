@@ -6,7 +6,7 @@ import { ForwardingSocket } from "../forwarding-socket.ts";
 import type { NetError, Socket, SocketHandlers, Timer, Timers } from "../runtime.ts";
 import type { Gate } from "./gates.ts";
 
-/** Above this size `write` asks its caller to wait. */
+/** Above this size, `write` asks its caller to wait, and reading pauses. */
 const queuedBytesMax = 64 * 1024;
 
 interface DelayedItem {
@@ -33,14 +33,10 @@ class DelayQueue {
     this.#moved = moved;
   }
 
-  get isEmpty(): boolean {
-    return this.#waiting.length === 0;
-  }
-
   /** Queues a delivery, or performs it immediately if there is no fault and the queue is empty. */
   enqueue(bytes: number, deliver: () => void): void {
     const { cut, delayMs } = this.#gate.state;
-    if (!cut && delayMs === 0 && this.isEmpty) {
+    if (!cut && delayMs === 0 && this.#waiting.length === 0) {
       deliver();
       return;
     }
@@ -159,7 +155,7 @@ export class GatedSocket extends ForwardingSocket {
 
   /** Pauses reading while the queue is full, to limit memory use. */
   #updateReading(): void {
-    if (this.#paused || !this.#in.isEmpty) this.behind.pause();
+    if (this.#paused || this.#in.bytes > queuedBytesMax) this.behind.pause();
     else this.behind.resume();
   }
 

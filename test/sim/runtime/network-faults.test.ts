@@ -188,6 +188,20 @@ describe("a delay", () => {
     });
   });
 
+  it("is the same for each of many responses", async () => {
+    const machine = new Machine();
+    await machine.run(async () => {
+      const { client, server } = await openConversation(machine.process("node2"), machine.process("node1"), 1001);
+      await machine.setFaults([{ ...partition, kind: "delay", delayMs: 300 }]);
+      for (let i = 0; i < 40; i++) {
+        server.socket.write(toBytes("x"));
+        await machine.pause(50);
+      }
+      await machine.pause(300);
+      assert.equal(client.text.length, 40);
+    });
+  });
+
   it("does not limit a link's throughput", async () => {
     const machine = new Machine();
     await machine.run(async () => {
