@@ -1,4 +1,5 @@
 /** Acks a tuple when its bolt has executed it, and fails it when the bolt has thrown a FailedException. */
+import { isPromise } from "../../platform/base/index.ts";
 import { isFailedException, type OutputCollector, type Tuple } from "../topology/index.ts";
 
 export function ackWhenExecuted(
@@ -6,7 +7,7 @@ export function ackWhenExecuted(
   tuple: Tuple,
   executed: void | Promise<void>,
 ): void | Promise<void> {
-  if (executed === undefined) {
+  if (!isPromise(executed)) {
     collector.ack(tuple);
     return undefined;
   }

@@ -3,6 +3,7 @@
  * Upstream tasks report on a direct stream how many tuples they sent to each task. Once all have arrived, it calls
  * `finishedId` on the wrapped bolt and reports its own counts downstream. Source: CoordinatedBolt of Storm 2.8.
  */
+import { isPromise } from "../../platform/base/index.ts";
 import {
   type Conf,
   type EmitInfo,
@@ -180,7 +181,7 @@ export class CoordinatedBolt extends WrappingBolt {
     const { bolt } = this;
     try {
       const finished = hasFinishedCallback(bolt) ? bolt.finishedId(id) : undefined;
-      if (finished === undefined) {
+      if (!isPromise(finished)) {
         this.finish(id, tracking, anchor);
         return undefined;
       }

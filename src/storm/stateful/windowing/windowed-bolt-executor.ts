@@ -3,7 +3,7 @@
  * window needs. Source: WindowedBoltExecutor of Storm 2.8.
  */
 
-import { findMin } from "../../../platform/base/index.ts";
+import { findMin, isPromise } from "../../../platform/base/index.ts";
 import type { Timer } from "../../../runtime/index.ts";
 import { WrappingBolt } from "../../coordination/index.ts";
 import {
@@ -276,7 +276,7 @@ export class WindowedBoltExecutor<B extends IWindowedBolt = IWindowedBolt>
         const given = this.toTupleWindow(window);
         this.processed++;
         const executed = this.bolt.execute(given);
-        if (executed !== undefined) {
+        if (isPromise(executed)) {
           this.await(executed);
           return;
         }

@@ -1,8 +1,10 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import {
+  BaseBatchBolt,
   BaseRichBolt,
   type BasicOutputCollector,
+  type BatchOutputCollector,
   type Conf,
   KeyedFairBolt,
   LinearDRPCTopologyBuilder,
@@ -55,6 +57,35 @@ describe("a linear DRPC topology (Storm, Distributed RPC)", () => {
       "0.5": "0.5",
     };
     for (const [value, text] of Object.entries(answers)) assert.equal(await call("value", value), text);
+  });
+
+  it("ignores a value that `execute` or `finishBatch` returns by accident", async () => {
+    class Returning extends ExclaimBolt {
+      override execute(tuple: Tuple, collector: BasicOutputCollector) {
+        return collector.emit([tuple.getValue(0), "a"]) as never;
+      }
+    }
+    class Finishing extends BaseBatchBolt {
+      private finish!: () => unknown;
+      override declareOutputFields(declarer: OutputFieldsDeclarer) {
+        return declarer.declare(["id", "result"]);
+      }
+      override prepare(_conf: Conf, _context: TopologyContext, collector: BatchOutputCollector, id: unknown): void {
+        this.finish = () => collector.emit([id, "b"]);
+      }
+      override execute() {
+        return 1 as never;
+      }
+      override finishBatch() {
+        return this.finish() as never;
+      }
+    }
+    const { submit, call } = createFixture();
+    const builder = new LinearDRPCTopologyBuilder("value");
+    builder.addBolt(new Returning());
+    builder.addBolt(new Finishing());
+    await submit(builder);
+    assert.equal(await call("value"), "b");
   });
 
   it("rejects only the call that failed", async () => {

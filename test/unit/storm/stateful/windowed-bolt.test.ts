@@ -25,6 +25,20 @@ describe("a windowed bolt", () => {
     assert.ok(cluster.runtime.clock.monotonicMs() - beganMs < 1000, "nobody waits for tuples that will not come");
   });
 
+  it("may return a value by accident", async () => {
+    class Returning extends Join {
+      override execute(window: TupleWindow) {
+        super.execute(window);
+        return [3] as never;
+      }
+    }
+    const builder = new TopologyBuilder();
+    builder.setSpout("numbers", listSpout(numberTuples(4), new ListRecord()));
+    builder.setBolt("join", new Returning().withTumblingWindow(Count.of(2))).shuffleGrouping("numbers");
+    const { components } = await new VirtualCluster().complete(builder.createTopology());
+    assert.deepEqual([components.join?.emitted, components.join?.acked], [2, 4]);
+  });
+
   it("gets time windows when they end, even when no more tuples arrive", async () => {
     const cluster = new VirtualCluster();
     const seen = new Seen();
