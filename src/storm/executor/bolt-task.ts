@@ -208,20 +208,22 @@ export class BoltTask {
     if (this.#ackedWithin) stats.process.record(elapsedUsSince(this.environment, tuple.sampledUs));
     this.#ackedWithin = false;
     this.#sampled = null;
+    stats.unfinished++;
     promise.then(
       () => {
         if (tuple.sampledUs !== 0) this.#measure(tuple, stats);
-        this.#onFinished();
+        this.#onFinished(stats);
       },
       (thrown: unknown) => {
-        this.#onFinished();
+        this.#onFinished(stats);
         const { thisComponentId: componentId, thisTaskId: taskId } = this.context;
         this.environment.fail({ componentId, taskId, thrown });
       },
     );
   }
 
-  #onFinished(): void {
+  #onFinished(stats: InputStats): void {
+    stats.unfinished--;
     this.settled++;
     if (this.inFlight-- === this.#inFlightMax) this.fullChanged(false);
     this.environment.wake();

@@ -87,6 +87,8 @@ function toSparse(buckets: Uint32Array): Record<number, number> {
 /** A bolt task's counters for one input stream. */
 export class InputStats {
   executed = 0;
+  /** The executed tuples whose `execute` has returned a promise that is still pending. */
+  unfinished = 0;
   acked = 0;
   failed = 0;
   readonly execute = new Latency();

@@ -30,9 +30,11 @@ export class WeightedTimes {
         ...each,
         complete: weigh(each.complete, each.acked, each.streamId),
       }));
-      const inputs = task.inputs.map((each) => ({
+      // As in Storm, a tuple counts as executed once its call has ended.
+      const inputs = task.inputs.map(({ unfinished = 0, ...each }) => ({
         ...each,
-        execute: weigh(each.execute, each.executed, each.componentId, each.streamId, "execute"),
+        executed: each.executed - unfinished,
+        execute: weigh(each.execute, each.executed - unfinished, each.componentId, each.streamId, "execute"),
         process: weigh(each.process, each.acked, each.componentId, each.streamId, "process"),
       }));
       return { ...task, outputs, inputs };
@@ -44,9 +46,7 @@ export class WeightedTimes {
     if (sampled.count === 0) return noSamples;
     const newCount = sampled.count - last.sampled.count;
     const meanUs = newCount > 0 ? (sampled.totalUs - last.sampled.totalUs) / newCount : last.meanUs;
-    // A tuple counts as executed before its time is known, so a lone one may be measured yet.
-    const unmeasured = tuples - sampled.count;
-    const count = unmeasured > 1 ? Math.max(unmeasured, last.assumed.count) : last.assumed.count;
+    const count = Math.max(tuples - sampled.count, last.assumed.count);
     const assumed = { count, totalUs: last.assumed.totalUs + meanUs * (count - last.assumed.count) };
     this.#last.set(key, { sampled, assumed, meanUs });
     return { count: tuples, totalUs: sampled.totalUs + assumed.totalUs };
