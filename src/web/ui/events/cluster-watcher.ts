@@ -7,6 +7,7 @@ import type { ComponentNameCache } from "../../../storm/client/index.ts";
 import { type ClusterState, watchZnodes, type ZnodeWatcher } from "../../../storm/cluster-state/index.ts";
 import { type ClusterSnapshot, emptySnapshot, takeSnapshot } from "./cluster-snapshot.ts";
 import { diffSnapshots } from "./diff-snapshots.ts";
+import { EndedWorkers } from "./ended-workers.ts";
 import { EventLog, type NewEvent } from "./event-log.ts";
 import { UnconfirmedWorkers } from "./unconfirmed-workers.ts";
 
@@ -38,6 +39,7 @@ interface Outage {
 export class ClusterWatcher {
   readonly log: EventLog;
   readonly unconfirmedWorkers = new UnconfirmedWorkers();
+  readonly #endedWorkers = new EndedWorkers();
   #snapshot: ClusterSnapshot = emptySnapshot;
   #snapshotAtMs = 0;
   #outage: Outage | null = null;
@@ -58,7 +60,7 @@ export class ClusterWatcher {
       onValue: (snapshot) => {
         // Prefetch the names, because recording an event must not wait for nimbus.
         if (snapshot.leader !== null) for (const id of snapshot.topologies.keys()) void names?.fetch(id);
-        this.#onSnapshot(snapshot, runtime.clock.nowMs());
+        this.#onSnapshot(this.#endedWorkers.omit(this.#snapshot, snapshot), runtime.clock.nowMs());
       },
     });
   }

@@ -153,6 +153,24 @@ describe("the event stream", () => {
     );
   });
 
+  it("takes a worker's last heartbeat for no new worker, if its slot is assigned again", async () => {
+    const { world, finish, lead, watch, until } = await createFixture();
+    const { state, writes } = await lead("nimbus1");
+    const countWorkers = () => watch.snapshot.topologies.get(id)?.liveWorkers.size;
+    await finish(writes.setupTopology(id));
+    await finish(writes.createStorm(id, base));
+    await finish(writes.setAssignment(id, assignment));
+    await finish(sendHeartbeat(state, 100));
+    await world.until(() => countWorkers() === 1, { what: "the worker" });
+    await finish(writes.setAssignment(id, { ...assignment, executor_node_port: [], executor_start_time_secs: [] }));
+    await until("worker-ended");
+    await finish(writes.setAssignment(id, assignment));
+    await world.run({ forMs: 3000 });
+    assert.deepEqual([watch.snapshot.topologies.get(id)?.slots.size, countWorkers()], [1, 0]);
+    await finish(sendHeartbeat(state, 200));
+    await world.until(() => countWorkers() === 1, { what: "the new worker" });
+  });
+
   it("ends a leader's term at a lost quorum, and gives none to an abandoned znode", async () => {
     const { world, zooKeeper, daemon, lead, watch, until } = await createFixture();
     const first = await lead("nimbus1");
