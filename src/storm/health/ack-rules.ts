@@ -12,6 +12,8 @@ import { listDownstream, type TupleCounts } from "./tuple-counts.ts";
 const uptimeSecsMin = 2;
 /** Java samples each counter separately, so one can have this many samples before another has its first. */
 const chanceSamplesMax = 2;
+/** This bolt of a DRPC topology holds each request until its result arrives, and is not the user's code. */
+const drpcJoinName = "JoinResult";
 
 /** `all` has the counts of every component. A bolt is reported once, even if several spouts send it tuples. */
 export function findUnackedTuples(all: readonly TupleCounts[], topology: TopologyFacts): Problem[] {
@@ -28,7 +30,9 @@ function awaitsFirstAck(counts: TupleCounts): boolean {
 
 function findSilentBolt(spout: TupleCounts, all: readonly TupleCounts[], topology: TopologyFacts): Problem[] {
   const { info, names, windowedBolts, tickedBolts } = topology;
-  const silent = listDownstream(spout, all).filter(({ acked, failed }) => acked + failed === 0);
+  const silent = listDownstream(spout, all).filter(
+    ({ id, acked, failed }) => acked + failed === 0 && names.get(id) !== drpcJoinName,
+  );
   if (silent.some(({ id }) => windowedBolts.includes(id) || tickedBolts.includes(id))) return [];
   const bolt = silent.find((each) => each.executed > getSamplingError(each) && each.seconds >= uptimeSecsMin);
   if (bolt === undefined) return [];

@@ -42,7 +42,8 @@ it("a bolt is not reported if no tuple is tracked, or if it has only just starte
   assert.equal(diagnose([waiting, { ...silent, uptime_secs: 1 }]), "");
 });
 
-it("a bolt is not reported if it may be waiting for a window, a tick or a checkpoint", () => {
+it("a bolt is not reported if it may be waiting for a window, a tick, a checkpoint or a DRPC result", () => {
+  assert.equal(diagnose([waiting, silent], { names: new Map([["b-0", "JoinResult"]]) }), "");
   assert.equal(diagnose([waiting, silent], { windowedBolts: ["b-0"] }), "");
   assert.equal(diagnose([waiting, silent], { tickedBolts: ["b-0"] }), "");
   assert.equal(diagnose([waiting, silent, { ...createSpout(), component_id: "$checkpointspout" }]), "");
