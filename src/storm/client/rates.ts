@@ -30,6 +30,7 @@ const spanMsMin = 3000;
 
 export class Rates {
   readonly #seen = new Map<string, Sample>();
+  readonly #polledMs = new Map<string, number>();
 
   /**
    * Records a counter's current value, and returns its rate. Returns null until a full interval between two increases
@@ -37,7 +38,10 @@ export class Rates {
    */
   add(key: string, value: number, nowMs: number): number | null {
     const before = this.#seen.get(key);
-    if (before === undefined || value < before.value) {
+    // An average over an outage would not be the current rate.
+    const isAfterOutage = nowMs - (this.#polledMs.get(key) ?? nowMs) > stillMsMax;
+    this.#polledMs.set(key, nowMs);
+    if (before === undefined || value < before.value || isAfterOutage) {
       this.#seen.set(key, { value, atMs: nowMs, isFirst: true, rate: null, earlier: [] });
       return null;
     }

@@ -274,6 +274,7 @@ const texts = {
   download: { en: "Download", zh: "下载" },
   found: { en: "{count} found", zh: "找到 {count} 处" },
   foundSoFar: { en: "{count} found so far", zh: "目前找到 {count} 处" },
+  searchedAt: { en: "(searched at {time})", zh: "（搜索于 {time}）" },
   findMore: { en: "Search on", zh: "继续查找" },
   atByte: { en: "at byte {at}", zh: "字节 {at} 处" },
   logsUnreachable: {

@@ -1,6 +1,6 @@
 /** The board's entry point: a full-screen page with one topology's results. It sends only GET requests. */
 import { createTranslator } from "../../../platform/i18n/index.ts";
-import type { UiBoard, UiBoardPanel } from "../../../storm/client/index.ts";
+import type { UiBoard } from "../../../storm/client/index.ts";
 import { formatClockTime } from "../../../storm/client/ui-snapshot.ts";
 import { type HealthReport, isDaemonFailure } from "../../../storm/health/report.ts";
 import { encodePathPart, useQuery } from "../client.ts";
@@ -63,7 +63,7 @@ function renderApp(): View {
       board && renderState(t, board, isStale, updatedMs),
     ),
     hasPanels
-      ? h("main", { key: board.id }, renderPanels(t, board.panels, updatedMs))
+      ? h("main", { key: board.id, class: board.lacksWorkers ? "partial" : null }, renderPanels(t, board, updatedMs))
       : h(
           "main",
           { class: "empty" },
@@ -100,11 +100,11 @@ function renderButtons(t: Translate, settings: Settings, change: (part: Partial<
 }
 
 /** The numbers share a row at the top, and the charts share the rest of the screen. */
-function renderPanels(t: Translate, panels: readonly UiBoardPanel[], updatedMs: number): View {
+function renderPanels(t: Translate, { panels, lacksWorkers }: Board, updatedMs: number): View {
   const renderGroup = (kind: "numbers" | "charts") => {
     const own = panels.flatMap((panel, at) =>
       (panel.content.chart === "number") === (kind === "numbers")
-        ? [mount(PanelView, { t, panel, updatedMs }, `${at} ${panel.title}`)]
+        ? [mount(PanelView, { t, panel, updatedMs, lacksWorkers }, `${at} ${panel.title}`)]
         : [],
     );
     const rows = kind === "numbers" ? Math.ceil(own.length / numbersPerRowMax) : Math.round(Math.sqrt(own.length));

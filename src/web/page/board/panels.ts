@@ -12,6 +12,8 @@ interface PanelProps {
   readonly panel: UiBoardPanel;
   /** When the panel's values arrived. */
   readonly updatedMs: number;
+  /** True if the values lack those of a worker. */
+  readonly lacksWorkers: boolean;
 }
 
 const historyMs = 5 * 60_000;
@@ -55,7 +57,7 @@ function fitRows({ head, rows }: Content<"table">, { lines }: Room) {
   return rows.slice(0, lines - Math.sign(head.length));
 }
 
-function renderContent({ t, panel: { title, unit, content }, updatedMs }: PanelProps, room: Room): View {
+function renderContent({ t, panel: { title, unit, content }, ...reading }: PanelProps, room: Room): View {
   switch (content.chart) {
     case "number":
       return renderFigure(content, unit);
@@ -72,7 +74,7 @@ function renderContent({ t, panel: { title, unit, content }, updatedMs }: PanelP
       return mount(LineChart, { title, series, isWallClock, language: t.language });
     }
     case "history":
-      return mount(HistoryView, { t, title, content, updatedMs });
+      return mount(HistoryView, { t, title, content, ...reading });
     case "table":
       return renderTable(content, room);
     default:
@@ -142,9 +144,11 @@ function renderPie(t: Translate, title: string, content: Content<"pie">, { lines
 
 /** Plots the values that this page has received, for a result that has no times of its own. */
 function HistoryView(props: Omit<PanelProps, "panel"> & { title: string; content: Content<"history"> }): View {
-  const { t, title, content, updatedMs } = props;
+  const { t, title, content, updatedMs, lacksWorkers } = props;
   const history = useRef<readonly LineSeries[]>([]);
   const series = useMemo(() => {
+    // A partial total would stay in the chart as a drop that never happened.
+    if (lacksWorkers) return history.current;
     history.current = content.entries
       .map(({ label: name, value }) => {
         const earlier = history.current.find((each) => each.name === name)?.points ?? [];

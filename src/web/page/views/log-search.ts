@@ -1,5 +1,6 @@
 /** Searches one log and lists the matches, or finds the logs that contain a text. */
 import type { UiLog, UiLogMatch } from "../../../storm/client/index.ts";
+import { formatClockTime } from "../../../storm/client/ui-snapshot.ts";
 import { encodePathPart, fetchOnce } from "../client.ts";
 import { type Failure, toFailure } from "../failure.ts";
 import type { Translate } from "../messages.ts";
@@ -20,8 +21,11 @@ interface Found {
   readonly nextByteOffset?: number | undefined;
 }
 
+/** The log may have grown since `atMs`. */
+type DatedFound = Found & { readonly atMs: number };
+
 export interface LogSearch {
-  readonly found: Found | null;
+  readonly found: DatedFound | null;
   readonly failure: Failure | null;
   /** Jumps to the match that `choose` returns. Default: the first. */
   find(text: string, choose?: Choice): void;
@@ -40,7 +44,7 @@ export function useLogSearch(log: LogName, jump: Jump): LogSearch {
     search.then(
       (found) => {
         if (latest.current !== search) return;
-        setState({ found, failure: null });
+        setState({ found: { ...found, atMs: Date.now() }, failure: null });
         const match = choose(found.matches);
         if (match !== undefined) jump(match.byteOffset, found.text);
       },
@@ -104,7 +108,7 @@ async function fetchMore(
 
 export function renderMatches(t: Translate, { found, findMore }: LogSearch, jump: Jump): View {
   if (found === null) return null;
-  const { text, matches, nextByteOffset } = found;
+  const { text, matches, nextByteOffset, atMs } = found;
   const isWhole = nextByteOffset === undefined;
   const renderMatch = ({ byteOffset, beforeString, matchString, afterString }: UiLogMatch) =>
     h(
@@ -125,6 +129,7 @@ export function renderMatches(t: Translate, { found, findMore }: LogSearch, jump
     null,
     h("span", { role: "status", class: "note" }, t(isWhole ? "found" : "foundSoFar", { count: count(matches.length) })),
     " ",
+    h("span", { class: "note" }, t("searchedAt", { time: formatClockTime(atMs) }), " "),
     isWhole ? null : h("button", { type: "button", onClick: findMore }, t("findMore")),
     matches.length === 0 ? null : h("ol", { class: "event-list matches" }, matches.map(renderMatch)),
   );

@@ -89,6 +89,12 @@ describe("a rate", () => {
     assert.deepEqual([rates.add("k", 2000, 31_900), rates.add("k", 2000, 32_100)], [100, 0]);
   });
 
+  it("is unknown after an outage, instead of an average over it", () => {
+    const rates = new Rates();
+    const found = [0, 3, 6, 30].map((secs) => rates.add("k", Math.min(secs, 9) * 20, secs * 1000));
+    assert.deepEqual(found, [null, null, 20, null]);
+  });
+
   it("does not depend on when polling began, since the first count may be of any age", () => {
     for (const firstMs of [9400, 5000]) {
       const rates = new Rates();
