@@ -153,7 +153,11 @@ const texts = {
   },
   staleSince: { en: "Out of date: last updated at {time}", zh: "已过时：最后更新于 {time}" },
   diagnosedAt: { en: "These problems were found at {time}", zh: "以上问题的诊断时间为 {time}" },
-  noCalls: { en: "No calls yet.", zh: "还没有调用。" },
+  noCalls: { en: "The calls that you make on this page will appear here.", zh: "你在本页发起的调用会显示在这里。" },
+  asSubmitted: {
+    en: "These are the settings as submitted. The overview has the current number of workers.",
+    zh: "以下是提交时的配置。当前的 worker 数见概览。",
+  },
   unavailable: { en: "Not available", zh: "暂时无法获取" },
   topologyGone: {
     en: "This topology is not running. If you submit it again with `storm-lab submit`, this page will show it.",

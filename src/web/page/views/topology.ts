@@ -110,7 +110,7 @@ export function TopologyView({ t, id, tab }: TopologyProps): View {
       metrics?.threads.length ? renderThreadTable(t, metrics, names) : null,
     ],
     tuples: () => mount(TuplesView, { t, page, names }),
-    configuration: () => renderConfigurationTable(t, page.configuration),
+    configuration: () => [h("p", { class: "note" }, t("asSubmitted")), renderConfigurationTable(t, page.configuration)],
   };
   const draw = () => [
     renderOverdue(t, overdue),
