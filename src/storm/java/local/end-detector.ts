@@ -191,7 +191,7 @@ function giveUp(afterMs: number, { en, zh }: Text): Ending {
   const seconds = afterMs / 1000;
   const reason = {
     en: `ending the run after ${seconds} s of inactivity, although ${en}`,
-    zh: `已有 ${seconds} 秒没有数据流动，运行结束，但是${zh}`,
+    zh: `已有 ${seconds} 秒没有数据流动，运行结束；不过，${zh}`,
   };
   return { kind: "end", isComplete: false, isTimeLimit: true, reason };
 }

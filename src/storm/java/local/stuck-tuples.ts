@@ -21,7 +21,10 @@ export interface StalledCall {
   readonly error: StormLabError;
 }
 
-/** Returns the calls that hold up tuples or acks. Bolts come first, because a stuck bolt fills the queues before it. */
+/**
+ * Returns the calls that hold up tuples or acks. Bolts come first, because a stuck bolt fills the queues before it.
+ * An overdue call comes before one that may only be slow.
+ */
 export function listStalledCalls({ topologies }: Pick<RunStatus, "topologies">): StalledCall[] {
   return topologies
     .flatMap(({ executors }) => executors)
@@ -39,7 +42,7 @@ export function listStalledCalls({ topologies }: Pick<RunStatus, "topologies">):
       const error = stuckTuplesError({ what: named, ...advice });
       return { componentId, isSpout: stats.specific.spout !== undefined, isOverdue, holdsOnlyAcks, error };
     })
-    .sort((a, b) => Number(a.isSpout) - Number(b.isSpout));
+    .sort((a, b) => Number(a.isSpout) - Number(b.isSpout) || Number(b.isOverdue) - Number(a.isOverdue));
 }
 
 /**
