@@ -108,12 +108,11 @@ const laterCompilers = [
  */
 const interpretedLoop = ["-XX:CompileCommand=quiet", "-XX:CompileCommand=exclude,org.apache.storm.utils.Utils$1::run"];
 /**
- * The collector options for a small heap. An even smaller young generation would cost throughput, because each
- * collection copies the tuples in flight (docs/design/java.md). Without its maximum, a third of the heap would be
- * reserved for it, which a large array cannot use.
+ * A smaller young generation costs throughput, because each collection copies the tuples in flight
+ * (docs/design/java.md). But a large array cannot use it, so it gets only a small share of the heap.
  */
-const smallHeap = [serialCollector, "-Xms96m", "-XX:NewSize=64m", "-XX:MaxNewSize=64m"];
-/** The heap sizes that use `smallHeap`. In a larger heap, a GC pause could reach the classroom timeout of 5 s. */
+const youngMax = { mb: 64, share: 1 / 8 };
+/** The heap sizes for the serial collector. In a larger heap, a GC pause could reach the classroom timeout of 5 s. */
 const smallHeapRangeMb = { min: 256, max: 1024 };
 
 /**
@@ -124,6 +123,8 @@ export function listWorkerTuning(childOptions: readonly string[], env: Environme
   const given = listGivenOptions(env, childOptions);
   const heapMb = readHeapMb(given);
   const isSmall = heapMb >= smallHeapRangeMb.min && heapMb <= smallHeapRangeMb.max;
+  const youngMb = Math.min(youngMax.mb, Math.floor(heapMb * youngMax.share));
+  const smallHeap = [serialCollector, "-Xms96m", `-XX:NewSize=${youngMb}m`, `-XX:MaxNewSize=${youngMb}m`];
   return [
     ...(isSmall && !hasCollectorOption(env, childOptions) ? smallHeap : []),
     ...(given.some((option) => /^-XX:(Tier\d|CompileThreshold)/.test(option)) ? [] : laterCompilers),

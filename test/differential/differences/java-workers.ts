@@ -208,9 +208,9 @@ to batch. There are no batches under \`topology.debug\`, with Storm's own batch 
       },
       stormLab: {
         en:
-          "It uses the serial collector, a small initial heap and a 64 MB young generation, unless your options specify a " +
-          "collector or one of these sizes.",
-        zh: "使用串行收集器、较小的初始堆和 64 MB 的新生代，除非你的选项指定了收集器或这类大小。",
+          "It uses the serial collector, a small initial heap and a young generation of up to 64 MB, unless your options " +
+          "specify a collector or one of these sizes.",
+        zh: "使用串行收集器、较小的初始堆和最多 64 MB 的新生代，除非你的选项指定了收集器或这类大小。",
       },
       reason: { en: "Students' virtual machines have little memory.", zh: "学生的虚拟机内存很少。" },
     },

@@ -115,6 +115,11 @@ describe("a tuned Java worker", () => {
     assert.doesNotMatch(buildJavaCommand(worker).args.join(" "), /UseSerialGC|-Xms|Tier4|rewritten/);
   });
 
+  it("leaves most of a small heap to large arrays", () => {
+    assert.match(formatCommand("-Xmx768m"), /MaxNewSize=64m/);
+    assert.match(formatCommand("-Xmx256m"), /MaxNewSize=32m/);
+  });
+
   it("keeps the user's garbage collector, sizes and thresholds", () => {
     for (const option of ["-XX:+UseG1GC", "-Xms512m", "-Xmn8m", "-XX:NewRatio=3", "-Xmx64m", "-Xmx2g", "@options"])
       assert.doesNotMatch(formatCommand(option), /UseSerialGC|NewSize/, option);
