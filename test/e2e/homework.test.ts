@@ -2,10 +2,11 @@
 import assert from "node:assert/strict";
 import { appendFile, cp, mkdir, readdir, readFile, writeFile } from "node:fs/promises";
 import { after, before, describe, it } from "node:test";
-import { classMessages, labMessages } from "../../src/cli/index.ts";
+import { classMessages, gradeMessages, labMessages } from "../../src/cli/index.ts";
 import {
   createTemporaryDirectory,
   findFreePort,
+  inOrder,
   repositoryRoot,
   startStormLab,
   textPattern,
@@ -187,7 +188,7 @@ describe("homework", () => {
     await writeFile(folder.join("class.csv"), "number,name\n07,Zoe\n08,A Right\n");
     assert.match(
       await runAs("teacher", [...grade, "--roster", "class.csv"]),
-      /^[^\n]* 4 [^\n]*\n.*d-syntax +10\/10.*1 +no-replay +c-no-replay/s,
+      inOrder(textPattern(gradeMessages.known, { known: 4 }), /d-syntax +10\/10/, /1 +no-replay +c-no-replay/),
     );
     assert.match(
       await read("grades/grades.csv"),
