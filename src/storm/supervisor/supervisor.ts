@@ -367,7 +367,10 @@ class SupervisorDaemon {
     this.#stepAll();
     if (this.#watcher === null) return;
     if (this.#java.length > 0) await this.#monitorJavaWorkers();
-    const used = new Set<string>();
+    // While a topology has no slots, as after a slow `stop`, this may be the only copy from which to restore its code.
+    const used = new Set(
+      [...this.#assignments].flatMap(([id, each]) => (each.executor_node_port.length === 0 ? id : [])),
+    );
     for (const { desired, worker } of this.#slots.values()) {
       if (desired !== null) used.add(desired.topology_id);
       if (worker !== null) used.add(worker.assignment.topology_id);

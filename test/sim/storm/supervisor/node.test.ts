@@ -22,6 +22,15 @@ const javaNode = { options: { java }, topology: buildJavaWordCountThrift() };
 const needsLinks = { skip: posixOnly("symbolic links") };
 
 describe("a topology's code", () => {
+  it("stays while the topology has no slots, because nimbus may need this copy", async () => {
+    const node = await startNode();
+    await node.waitForWorker();
+    await node.finish(node.fixture.assign(topologyId, []));
+    await node.run(10_000);
+    assert.deepEqual(node.fixture.listWorkers(), []);
+    assert.notDeepEqual(await node.list(codeFolder), []);
+  });
+
   it("is unpacked with its dependencies, and is removed only after its last worker", async () => {
     const node = await startNode({
       topology: { ...buildWordCountThrift(), dependency_jars: ["a.jar"], dependency_artifacts: ["b.jar"] },
