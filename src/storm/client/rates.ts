@@ -17,6 +17,13 @@ interface Sample extends Step {
   readonly earlier: readonly Step[];
 }
 
+interface Poll {
+  readonly atMs: number;
+  readonly reportMs: number;
+  /** When this report was first seen. */
+  readonly sinceMs: number;
+}
+
 /** Longer than the 10 s between two updates of Storm 1's nimbus, which follows `nimbus.monitor.freq.secs`. */
 const stillMsMax = 12_000;
 /** Increases within this time of each other count as one step. */
@@ -30,18 +37,25 @@ const spanMsMin = 3000;
 
 export class Rates {
   readonly #seen = new Map<string, Sample>();
-  readonly #polledMs = new Map<string, number>();
+  readonly #polls = new Map<string, Poll>();
 
   /**
    * Records a counter's current value, and returns its rate. Returns null until a full interval between two increases
-   * has been observed.
+   * has been observed, and while no new report arrives. `reportMs` is the time of the value on its worker's clock, so
+   * that a late report doesn't pass for a slow bolt.
    */
-  add(key: string, value: number, nowMs: number): number | null {
+  add(key: string, value: number, nowMs: number, reportMs = nowMs): number | null {
+    const last = this.#polls.get(key);
+    const sinceMs = last?.reportMs === reportMs ? last.sinceMs : nowMs;
+    this.#polls.set(key, { atMs: nowMs, reportMs, sinceMs });
+    // An average over an outage would not be the current rate, and a restarted worker has a new clock.
+    if (last !== undefined && (nowMs - last.atMs > stillMsMax || reportMs < last.reportMs)) this.#seen.delete(key);
+    return nowMs - sinceMs > stillMsMax ? null : this.#measure(key, value, reportMs);
+  }
+
+  #measure(key: string, value: number, nowMs: number): number | null {
     const before = this.#seen.get(key);
-    // An average over an outage would not be the current rate.
-    const isAfterOutage = nowMs - (this.#polledMs.get(key) ?? nowMs) > stillMsMax;
-    this.#polledMs.set(key, nowMs);
-    if (before === undefined || value < before.value || isAfterOutage) {
+    if (before === undefined || value < before.value) {
       this.#seen.set(key, { value, atMs: nowMs, isFirst: true, rate: null, earlier: [] });
       return null;
     }

@@ -89,6 +89,14 @@ describe("a rate", () => {
     assert.deepEqual([rates.add("k", 2000, 31_900), rates.add("k", 2000, 32_100)], [100, 0]);
   });
 
+  it("is not changed by late reports, and is unknown once they have stopped", () => {
+    const rates = new Rates();
+    const add = (nowSecs: number, reportSecs: number) =>
+      rates.add("k", reportSecs * 20, nowSecs * 1000, reportSecs * 1000);
+    for (const secs of [0, 2, 4, 6]) add(secs, secs);
+    assert.deepEqual([add(14, 6), add(15, 8), add(16, 16), add(26, 16), add(30, 16)], [20, 20, 20, 20, null]);
+  });
+
   it("is unknown after an outage, instead of an average over it", () => {
     const rates = new Rates();
     const found = [0, 3, 6, 30].map((secs) => rates.add("k", Math.min(secs, 9) * 20, secs * 1000));
