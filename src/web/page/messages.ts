@@ -22,7 +22,10 @@ const texts = {
   moreRows: { en: "Show up to {count} rows", zh: "最多显示 {count} 行" },
   resultRows: { en: "first {shown} of {count}", zh: "{count} 项中的前 {shown} 项" },
   printedBy: { en: "Output of {task}", zh: "{task} 的输出" },
-  printedLast: { en: "last line at {time}, in the worker's time zone", zh: "最后一行输出于 {time}（worker 的时区）" },
+  printedLast: {
+    en: "last line in its current worker's log: {time}, in the worker's time zone",
+    zh: "其当前 worker 日志中的最后一行：{time}（worker 的时区）",
+  },
   printedOutside: { en: "Output outside tasks", zh: "task 之外的输出" },
   curves: { en: "Last hour", zh: "最近一小时" },
   noCurves: { en: "The charts appear once the workers report metrics.", zh: "worker 上报指标后将显示曲线。" },

@@ -97,7 +97,10 @@ export const daemonTexts = {
       en: "without a quorum, ZooKeeper cannot serve requests, so topologies cannot be started or killed",
       zh: "运行的服务器未过半时，ZooKeeper 无法处理请求，因此无法启动或终止 topology",
     },
-    hint: { en: "start servers until more than half of them are running", zh: "启动服务器，直到超过半数在运行" },
+    hint: {
+      en: "start or resume servers until more than half of them are running",
+      zh: "启动或恢复服务器，直到超过半数在运行",
+    },
   },
   "SL-DOCTOR-ZK-APART": {
     what: {

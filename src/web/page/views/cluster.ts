@@ -95,6 +95,7 @@ function Tiles({ t, snapshot: { topologies }, supervisors, isExplained }: TilesP
   const used = topologies
     .flatMap(({ slots }) => slots)
     .filter(({ host }) => supervisors?.some((each) => each.host === host) ?? true).length;
+  const total = supervisors?.reduce((sum, { slotsTotal }) => sum + slotsTotal, 0);
   const renderTile = (label: string, value: string) =>
     h("div", { class: "tile" }, h("dt", null, label), h("dd", null, value));
   const draw = (summary: UiClusterSummary) =>
@@ -102,7 +103,7 @@ function Tiles({ t, snapshot: { topologies }, supervisors, isExplained }: TilesP
       "dl",
       { class: "tiles" },
       renderTile(t("supervisors"), count(summary.supervisors)),
-      renderTile(t("slots"), `${count(used)} / ${count(summary.slotsTotal)}`),
+      renderTile(t("slots"), `${count(used)} / ${count(total ?? summary.slotsTotal)}`),
       renderTile(t("topologies"), count(summary.topologies)),
       renderTile(t("executors"), count(summary.executorsTotal)),
       renderTile(t("tasks"), count(summary.tasksTotal)),

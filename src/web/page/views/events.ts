@@ -74,19 +74,20 @@ function renderElections(
   if (terms.length === 0) return h("p", { class: "note" }, t("none"));
   // Events come from ZooKeeper, so none reports that a leader has lost its quorum.
   const isConfirmed = isWatching && (daemons.length === 0 || hasLeaderNimbus(daemons));
-  const format = (bound: TermBound | "unknown", inexact: "termBy" | "termAfter") => {
-    if (bound === "unknown") return "?";
-    const time = formatClockTime(bound.ms);
-    return bound.isExact ? time : t(inexact, { time });
+  const formatStart = (from: TermBound | "unknown") => {
+    if (from === "unknown") return t("termEarlier");
+    return from.isExact ? formatClockTime(from.ms) : t("termBy", { time: formatClockTime(from.ms) });
   };
+  // A nimbus gives up its leadership some time before its session expires, which is all that ZooKeeper shows.
+  const formatEnd = (to: TermBound | "unknown") =>
+    to === "unknown" ? "?" : t(to.isExact ? "termBy" : "termAfter", { time: formatClockTime(to.ms) });
   const renderTerm = ({ host, port, from, to }: LeaderTerm) => {
     const isCurrent = to === null && isConfirmed;
-    const start = from === "unknown" ? t("termEarlier") : format(from, "termBy");
     return h(
       "li",
       null,
       h("span", { class: isCurrent ? "reign" : "reign over" }, t.formatAddress(host, port)),
-      ` ${start} – ${isCurrent ? "" : format(to ?? "unknown", "termAfter")}`,
+      ` ${formatStart(from)} – ${isCurrent ? "" : formatEnd(to ?? "unknown")}`,
     );
   };
   return h("ol", { class: "reigns" }, terms.map(renderTerm));
