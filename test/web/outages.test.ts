@@ -121,9 +121,11 @@ describe("a page during an outage", { skip: webSkipped }, () => {
 
   it("marks a topology's figures while a worker cannot report them", async () => {
     await using page = await openTopology();
-    await lab.run(["fault", "delay", "node3", "800"]);
+    const path = /\/topology\/[^/?]+\?window/;
+    const { workers } = await (await page.waitForResponse(path)).json();
+    await amend(page, path, { workers });
     await page.locator(".overdue").waitFor();
-    await lab.run(["fault", "heal"]);
+    await page.unrouteAll();
     await page.locator(".overdue").waitFor({ state: "detached" });
   });
 

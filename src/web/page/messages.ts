@@ -97,8 +97,8 @@ const texts = {
     zh: "每秒大约处理的 tuple 数，以及 grouping",
   },
   legendCapacity: {
-    en: "Capacity (share of time in finished calls over up to 10 min; overlapping calls add up):",
-    zh: "负载（已结束的调用所占的时间比例，最多统计最近 10 分钟，重叠的调用会累加）：",
+    en: "Capacity (share of time in finished calls, over up to 10 min):",
+    zh: "负载（已结束的调用所占的时间比例，最多统计最近 10 分钟）：",
   },
   legendGood: { en: "below 0.5", zh: "低于 0.5" },
   legendWarn: { en: "0.5 or more", zh: "0.5 及以上" },
