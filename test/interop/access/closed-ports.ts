@@ -28,6 +28,8 @@ export interface OpenSocket {
 
 const nodes = ["node1", "node2", "node3"];
 const sshPort = 22;
+/** The access daemon asks for the cluster's key instead of applying the allow list. */
+const accessPort = 6629;
 
 /** Submits a topology in TypeScript with two workers, which answers DRPC. */
 export async function startDrpcTopology({ run }: ClosedCluster): Promise<void> {
@@ -89,7 +91,8 @@ export async function assertRefused(
     const answer = answers[index];
     const service = explained.get(port);
     const command = `storm-lab allow ${stranger}${service === null ? "" : ` --service ${service}`} --cluster three`;
-    if (service === undefined) assert.equal(answer, "", targets[index]);
+    if (port === accessPort) assert.match(String(answer), /^storm-lab-access [0-9a-f]{32}\n$/, targets[index]);
+    else if (service === undefined) assert.equal(answer, "", targets[index]);
     else assert.ok(String(answer).includes(command), `${targets[index]}: ${answer}`);
   }
   const isListed = async () => {
@@ -98,7 +101,7 @@ export async function assertRefused(
       .filter((line) => problemPattern("SL-DOCTOR-REFUSED", { address: stranger }).test(line));
     const has = ({ node, port }: OpenSocket) =>
       lines.some((line) => line.includes(node) && new RegExp(` ${port}\\b`).test(line));
-    return sockets.every(has) || undefined;
+    return sockets.filter(({ port }) => port !== accessPort).every(has) || undefined;
   };
   await eventually(isListed, timeouts.largeCluster, "the doctor to list every port");
 }

@@ -101,7 +101,7 @@ describe("a cluster on three hosts", { skip: interopSkipped }, () => {
     await run("allow", `${lab.toIpv6(lab.ownAddress)}/64`, "--service", "drpc", "--service", "zookeeper");
     const host = lab.toIpv6(getAddress("node1"));
     assert.match(await call(host), /^answer: hello!/m);
-    assert.match(await listZnodes(`[${host}]`), /^\[storm, zookeeper\]$/m);
+    assert.match(await listZnodes(`[${host}]`), /^\[storm, transactional, zookeeper\]$/m);
     assert.equal((await fetch(`http://[${host}]:7010/metrics`)).status, 403);
     assert.ok((await call(getAddress("node1"))).includes(`storm-lab allow ${lab.ownAddress} --service drpc`));
   });
@@ -112,7 +112,7 @@ describe("a cluster on three hosts", { skip: interopSkipped }, () => {
     await run("allow", lab.ownAddress, ...["nimbus", "zookeeper", "drpc"].flatMap((name) => ["--service", name]));
     assert.deepEqual(await listPids(), pids);
     assert.match(await call(getAddress("node1")), /^answer: hello!/m);
-    assert.match(await listZnodes(getAddress("node2")), /^\[storm, zookeeper\]$/m);
+    assert.match(await listZnodes(getAddress("node2")), /^\[storm, transactional, zookeeper\]$/m);
     const output = await submit("guest");
     assert.match(await run("list"), /^guest +ACTIVE/m, output);
   });
