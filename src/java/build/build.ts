@@ -1,7 +1,7 @@
 /** Compiles Java sources into a jar, which is cached under a checksum of all its inputs. */
 
 import { createHash } from "node:crypto";
-import type { StormLabError } from "../../platform/base/index.ts";
+import { StormLabError, toErrorData } from "../../platform/base/index.ts";
 import { basename, dirname, resolve } from "../../platform/base/paths.ts";
 import { zip } from "../../platform/base/zip.ts";
 import { type FileSystem, listFolderIfExists, replaceFile } from "../../runtime/index.ts";
@@ -123,7 +123,10 @@ async function reportErrors(
   if (failure !== null && missing.length > 0 && !(hasDeclared && advice !== undefined)) {
     // The code may be correct, so the compiler's errors would only mislead.
     context.onEvent({ type: "jarWarning", text: describeMissingPackages(missing) });
-    return failure;
+    return new StormLabError({
+      ...toErrorData(failure),
+      details: { ...failure.details, packages: missing.join(", ") },
+    });
   }
   printLines(context, [...formatCompileErrors(folder, errors), ...(advice?.lines ?? [])]);
   return compileFailedError(folder, errors, advice?.hint);

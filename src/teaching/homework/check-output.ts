@@ -114,7 +114,7 @@ export function parseCheckOutput({ exceeded, stdout, stderr }: LimitedRun, limit
     const sentence = { en: "The check exited without producing a report.", zh: "检查已结束，但未生成报告。" };
     return { kind: "error", sentence, output: stderr.map(shorten) };
   }
-  if (error.code === "SL-JAR-ARTIFACTS") return describeMissingLibrary(stderr);
+  if (error.code === "SL-JAR-ARTIFACTS") return describeMissingLibrary(shorten(error.details?.packages ?? "pom.xml"));
   const what = shorten(`${error.code} ${error.message}`);
   if (missingInput.test(error.message)) return { kind: "error", sentence: hardCodedInput, output: [what] };
   const why = shorten(error.why);
@@ -123,16 +123,13 @@ export function parseCheckOutput({ exceeded, stdout, stderr }: LimitedRun, limit
   return { kind, sentence: { en: `${what}: ${why}`, zh: `${what}：${why}` }, output: [what, why, ...rest] };
 }
 
-/** Names the missing packages, based on the compiler's errors. Maven cannot download libraries in the sandbox. */
-function describeMissingLibrary(stderr: readonly string[]): Failure {
-  const output = stderr.filter((each) => /^[^{]*\.java:\d+: error: /.test(each)).map(shorten);
-  const packages = new Set(output.flatMap((each) => /package (\S+) does not exist/.exec(each)?.[1] ?? []));
-  const names = [...packages].join(", ") || (output[0] ?? "pom.xml");
+/** Maven cannot download libraries in the sandbox. */
+function describeMissingLibrary(names: string): Failure {
   const sentence = {
     en: `The code needs a library that cannot be downloaded here (${names}). Put its jar in a lib folder next to pom.xml.`,
     zh: `代码需要一个在这里无法下载的库（${names}）：请把它的 jar 放进 pom.xml 旁边的 lib 文件夹。`,
   };
-  return { kind: "files", sentence, output };
+  return { kind: "files", sentence, output: [] };
 }
 
 function toFailureKind(code: string): Failure["kind"] {
