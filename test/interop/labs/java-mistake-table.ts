@@ -229,8 +229,8 @@ export const javaMistakes: readonly JavaMistake[] = [
       ["new PrintBolt()", "new PrintBolt().withTumblingWindow(PrintBolt.Duration.minutes(1))"],
     ],
     cause: /窗口长度加上滑动间隔超过了 topology\.message\.timeout\.secs/,
-    foundBy: "status",
-    clusterCause: /print.*窗口长度加上滑动间隔超过了/,
+    foundBy: "submit",
+    clusterCause: /^✗ SL-WINDOW-LIMIT .* 120 s.* 30 s/,
   },
   {
     name: "a collection that changes during a loop",

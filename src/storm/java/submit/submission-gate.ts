@@ -1,6 +1,7 @@
 /** Stands between a Java program's submissions and nimbus, because only the program knows its topologies. */
 import type { Connection } from "../../../java/index.ts";
-import { isStormLabError } from "../../../platform/base/index.ts";
+import { getErrorMessage, isStormLabError } from "../../../platform/base/index.ts";
+import { applicationError } from "../../../platform/wire/thrift/index.ts";
 import { serviceTitles } from "../../../services/index.ts";
 import { fetchClusterConf } from "../../client/index.ts";
 import {
@@ -58,6 +59,11 @@ export class SubmissionGate {
     return this.#wasDropped;
   }
 
+  /** True once `throwFailure` has an error to throw. */
+  get hasRefused(): boolean {
+    return this.#failure !== null;
+  }
+
   noteConnection({ server, failure }: Connection): void {
     this.#hasUsedMysql ||= server === serviceTitles.mysql && failure === null;
   }
@@ -96,7 +102,7 @@ export class SubmissionGate {
       for (const path of removals) await checked?.transactional.remove(path);
     } catch (error) {
       this.#failure = { error };
-      throw error;
+      throw applicationError("INTERNAL_ERROR", getErrorMessage(error));
     }
     await send({ ...submitted, jsonConf: plan.jsonConf }).catch((error: unknown) => {
       this.#wasDropped = isStormLabError(error, "SL-RPC-LOST");

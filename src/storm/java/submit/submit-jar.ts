@@ -86,7 +86,11 @@ export async function submitJar(context: SubmitJarContext, options: SubmitJarOpt
   // On Apache's engine too, because `migrate` may move the topology to ours.
   const complete = isLocal ? program : await addOmittedArtifacts(program);
   onEvent({ type: "mainStarted" });
-  const end = await runProgram(context, complete, {
+  // The program's stack trace of a refusal would only repeat the gate's error.
+  const onProgramEvent: typeof onEvent = (event) => {
+    if (!(gate.hasRefused && event.type === "output" && event.stream === "stderr")) onEvent(event);
+  };
+  const end = await runProgram({ ...context, onEvent: onProgramEvent }, complete, {
     config: proxy.config,
     overrides: [
       ...(program.linked.isForJava8 ? [`${localeOptionKey}=${JSON.stringify(java8LocaleOption)}`] : []),
