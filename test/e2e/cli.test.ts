@@ -19,7 +19,7 @@ const plain = { NO_COLOR: undefined, FORCE_COLOR: undefined, STORM_LAB_VERBOSE: 
 
 describe("the command in a shell", () => {
   it("lists its commands", async () => {
-    await using child = startStormLab(["help"]);
+    await using child = startStormLab(["help", "--lang", "en"]);
     await child.assertExit(0, timeouts.process);
     assert.match(child.stdout, /Usage: storm-lab/);
     assert.equal(child.stderr, "");
@@ -50,7 +50,7 @@ describe("the command in a shell", () => {
 
   it("uses its full path in hints when npm has started it and storm-lab is not on the PATH", async () => {
     for (const npm_command of ["exec", "start"]) {
-      await using child = startStormLab(["explain", "SL-NONE"], {
+      await using child = startStormLab(["explain", "SL-NONE", "--lang", "en"], {
         env: { ...plain, npm_command, PATH: "/usr/bin:/bin" },
       });
       await child.assertExit(2, timeouts.process);
