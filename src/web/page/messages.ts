@@ -158,8 +158,8 @@ const texts = {
   diagnosedAt: { en: "These problems were found at {time}", zh: "以上问题的诊断时间为 {time}" },
   noCalls: { en: "The calls that you make on this page will appear here.", zh: "你在本页发起的调用会显示在这里。" },
   asSubmitted: {
-    en: "These are the settings as submitted. The overview has the current number of workers.",
-    zh: "以下是提交时的配置。当前的 worker 数见概览。",
+    en: "topology.workers is the number that was submitted. The overview has the current number of workers.",
+    zh: "topology.workers 是提交时的值。当前的 worker 数见概览。",
   },
   unavailable: { en: "Not available", zh: "暂时无法获取" },
   topologyGone: {
