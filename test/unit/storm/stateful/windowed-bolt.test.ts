@@ -28,7 +28,7 @@ describe("a windowed bolt", () => {
   it("may return a value by accident", async () => {
     class Returning extends Join {
       override execute(window: TupleWindow) {
-        super.execute(window);
+        void super.execute(window);
         return [3] as never;
       }
     }
