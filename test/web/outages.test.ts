@@ -5,10 +5,8 @@ import { writeFile } from "node:fs/promises";
 import { after, before, describe, it } from "node:test";
 import type { Route } from "playwright-core";
 import { emptyUiSnapshot } from "../../src/storm/client/ui-snapshot.ts";
-import { texts as boardTexts } from "../../src/web/page/board/messages.ts";
 import { type ClusterHome, createClusterHome } from "../e2e/cluster-processes.ts";
 import { problemPattern } from "../e2e/output-patterns.ts";
-import { textPattern } from "../kit/index.ts";
 import { type Page, TestBrowser, t, webSkipped } from "./browser.ts";
 import { runSteady } from "./steady-topology.ts";
 
@@ -142,7 +140,7 @@ describe("a page during an outage", { skip: webSkipped }, () => {
     await using board = await browser.open(`${url}board`);
     await board.locator(".state.current").waitFor();
     await lab.run(["fault", "kill", "supervisor2"]);
-    await board.locator(".state.stale", { hasText: textPattern(boardTexts.lacksWorkers) }).waitFor();
+    await board.locator(".board:has(.state.stale) main.partial").waitFor();
     await lab.run(["fault", "heal"]);
   });
 

@@ -43,6 +43,6 @@ export { createHandBuiltSource, getRoleTitle, type HealthSource, listForeignDaem
 export { findOwnReport, hasHostName } from "./stale-addresses.ts";
 export { awaitStateQuery, queryTransactional } from "./state-query.ts";
 export { causeTexts } from "./texts/cause-texts.ts";
-export { addressPhrases, connectionFailures } from "./texts/host-texts.ts";
+export { addressPhrases, connectionFailures, tighten } from "./texts/host-texts.ts";
 export type { ProblemText } from "./texts/problem-text.ts";
 export { problemTexts } from "./texts/problem-texts.ts";

@@ -12,8 +12,7 @@ import { after, before, describe, it } from "node:test";
 import type { ProcessRow } from "../../../provision/index.ts";
 import { commandTexts } from "../../../src/cli/index.ts";
 import { fillStoredText, fillText, joinNames, type Text } from "../../../src/platform/i18n/index.ts";
-import { addressPhrases, connectionFailures } from "../../../src/storm/health/index.ts";
-import { tighten } from "../../../src/storm/health/texts/host-texts.ts";
+import { addressPhrases, connectionFailures, tighten } from "../../../src/storm/health/index.ts";
 import { readSteps } from "../../e2e/cluster-reports.ts";
 import { problemPattern } from "../../e2e/output-patterns.ts";
 import {
