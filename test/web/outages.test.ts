@@ -140,7 +140,7 @@ describe("a page during an outage", { skip: webSkipped }, () => {
     await using board = await browser.open(`${url}board`);
     await board.locator(".state.current").waitFor();
     await lab.run(["fault", "kill", "supervisor2"]);
-    await board.locator(".board:has(.state.stale) main.partial").waitFor();
+    await board.locator(".state.stale", { hasText: "worker" }).waitFor();
     await lab.run(["fault", "heal"]);
   });
 
