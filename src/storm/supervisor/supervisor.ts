@@ -125,6 +125,7 @@ class SupervisorDaemon {
   #watcher: ZnodeWatcher | null = null;
   #javaRoutes: JavaRoutes | null = null;
   #assignments: ReadonlyMap<string, Assignment> = new Map();
+  #hasReadAssignments = false;
   #refreshing = false;
   #registration: PersistentNode | null = null;
   /** The metadata about this node's Java that is reported to nimbus. */
@@ -347,6 +348,7 @@ class SupervisorDaemon {
 
   async #onAssignments(assignments: ReadonlyMap<string, Assignment>): Promise<void> {
     this.#assignments = assignments;
+    this.#hasReadAssignments = true;
     const desired =
       this.#settings.enabled && this.#health.passesScripts ? computeAssignedSlots(this.#id, assignments) : new Map();
     let changed = false;
@@ -365,7 +367,7 @@ class SupervisorDaemon {
 
   async #monitor(): Promise<void> {
     this.#stepAll();
-    if (this.#watcher === null) return;
+    if (!this.#hasReadAssignments) return;
     if (this.#java.length > 0) await this.#monitorJavaWorkers();
     // While a topology has no slots, as after a slow `stop`, this may be the only copy from which to restore its code.
     const used = new Set(
@@ -418,7 +420,7 @@ class SupervisorDaemon {
   #onHealthChange(): void {
     const changed = Promise.all([
       this.#registration?.refresh(),
-      this.#watcher && this.#onAssignments(this.#assignments),
+      this.#hasReadAssignments && this.#onAssignments(this.#assignments),
     ]);
     changed.catch((error: unknown) =>
       this.#runtime.log.warn(`Could not apply a change in node health: ${getErrorMessage(error)}`),
