@@ -30,9 +30,8 @@ export interface OutputCounters<S extends Samples = Samples> {
 export interface InputCounters<S extends Samples = Samples> {
   readonly componentId: string;
   readonly streamId: string;
+  /** As in Storm, a tuple counts as executed once its call has ended. */
   readonly executed: number;
-  /** How many of the executed tuples are still in an asynchronous `execute`. Default: 0. */
-  readonly unfinished?: number;
   readonly acked: number;
   readonly failed: number;
   readonly execute: S;
@@ -67,10 +66,11 @@ export function snapshotBolt(task: BoltTask, streams: readonly StreamInfo[]): Ta
     const stream = streams[Number(index)];
     if (stream === undefined) continue;
     const { componentId, streamId } = stream;
-    const { executed, unfinished, acked, failed } = stats;
+    const { acked, failed } = stats;
+    const executed = stats.executed - stats.unfinished;
     const execute = stats.execute.snapshot();
     const process = stats.process.snapshot();
-    inputs.push({ componentId, streamId, executed, unfinished, acked, failed, execute, process });
+    inputs.push({ componentId, streamId, executed, acked, failed, execute, process });
   }
   return { ...snapshotOutputs(task), kind: "bolt", inputs, pending: 0 };
 }

@@ -61,7 +61,7 @@ export interface ComponentMetrics {
 /** Adds up a task's streams. `userMetrics` are the counters and gauges that the task has registered. */
 export function summarizeTask(snapshot: TaskSnapshot, userMetrics: UserMetrics): TaskMetrics {
   const { taskId, componentId, kind, outputs, pending } = snapshot;
-  const inputs = snapshot.inputs.filter(({ executed }) => executed > 0);
+  const inputs = snapshot.inputs.filter(({ executed, acked, failed }) => executed + acked + failed > 0);
   // A spout's acks are counted by the stream that it emits, and a bolt's by the stream that it executes.
   const settled = kind === "spout" ? outputs : inputs;
   return {

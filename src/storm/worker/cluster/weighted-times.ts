@@ -30,11 +30,9 @@ export class WeightedTimes {
         ...each,
         complete: weigh(each.complete, each.acked, each.streamId),
       }));
-      // As in Storm, a tuple counts as executed once its call has ended.
-      const inputs = task.inputs.map(({ unfinished = 0, ...each }) => ({
+      const inputs = task.inputs.map((each) => ({
         ...each,
-        executed: each.executed - unfinished,
-        execute: weigh(each.execute, each.executed - unfinished, each.componentId, each.streamId, "execute"),
+        execute: weigh(each.execute, each.executed, each.componentId, each.streamId, "execute"),
         process: weigh(each.process, each.acked, each.componentId, each.streamId, "process"),
       }));
       return { ...task, outputs, inputs };

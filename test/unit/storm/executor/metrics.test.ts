@@ -45,6 +45,30 @@ describe("the metrics of a run", () => {
     }
   });
 
+  it("count an asynchronous call as executed only once it has ended", async () => {
+    const cluster = new VirtualCluster();
+    const builder = new TopologyBuilder();
+    builder.setSpout("s", listSpout(numberTuples(1), new ListRecord()));
+    const { promise, resolve } = Promise.withResolvers<void>();
+    const waiting = bolt({
+      execute: (tuple, out) => {
+        out.ack(tuple);
+        return promise;
+      },
+    });
+    builder.setBolt("b", waiting).shuffleGrouping("s");
+    const running = await cluster.submit(builder.createTopology(), {});
+    const readCounts = async () => {
+      await cluster.world.run({ forMs: 100 });
+      const { b } = running.report().components;
+      return [b?.executed, b?.acked];
+    };
+    assert.deepEqual(await readCounts(), [0, 1]);
+    resolve();
+    assert.deepEqual(await readCounts(), [1, 1]);
+    await cluster.finish(running.kill(), "killed");
+  });
+
   it("report the execute, process and complete latencies, and the capacity", async () => {
     const cluster = new VirtualCluster();
     const builder = new TopologyBuilder();
