@@ -1,6 +1,6 @@
 /**
- * Finds the last lines of each task in a worker's log. storm-lab's workers and Apache Storm's write the same form:
- * `2026-01-31 12:00:00.000 LOGGER count-executor[3, 4] [INFO] text`. This code is pure.
+ * Finds the last lines that each task has printed since its worker started. storm-lab's workers and Apache Storm's log
+ * in the same form: `2026-01-31 12:00:00.000 LOGGER count-executor[3, 4] [INFO] text`. This code is pure.
  */
 import { compareText, truncateText } from "../../platform/base/index.ts";
 import type { TaskOutput } from "./types.ts";
@@ -10,6 +10,7 @@ const lineCharactersMax = 500;
 const outputsMax = 64;
 
 const head = /^(\d{4}-\d\d-\d\d \d\d:\d\d:\d\d\.\d{3}) (\S+) (.{1,300}?) \[(TRACE|DEBUG|INFO|WARN|ERROR)\] ?/;
+const workerStart = "Launching worker for ";
 const executor = /-executor\[(\d+), (\d+)\]$/;
 /** The prefix that both kinds of worker add to the log lines of a multilang component. */
 const shellLog = /^ShellLog pid:\d+, name:(\S+)(?: exitCode:-?\d+, errorString:\S*)? ?/;
@@ -41,6 +42,8 @@ export class PrintedLines {
       const [, first, last] = executor.exec(thread) ?? [];
       const tasks = first === undefined ? null : ([Number(first), Number(last)] as const);
       const isPrinted = component !== null || isUserOutput(logger, level, tasks !== null);
+      // A task that returns to this slot has printed later lines elsewhere.
+      if (!isPrinted && line.startsWith(workerStart, prefix.length)) this.#outputs.clear();
       const output = isPrinted ? this.#getOutput(component, tasks) : null;
       this.#open = output === null ? null : { output, time };
       text = line.slice(prefix.length + shellPrefix.length);

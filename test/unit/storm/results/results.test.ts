@@ -80,6 +80,21 @@ describe("printed lines", () => {
     return printed.list().map(({ component, tasks, lines }) => [component, tasks, lines.map(({ text }) => text)]);
   };
 
+  it("start again with each worker in a slot", () => {
+    const start = "Launching worker for wc-1-1 on n:6700 with id w";
+    assert.deepEqual(
+      parse(
+        "@worker split-executor[3, 3] [INFO] from the first worker",
+        `@o.a.s.d.w.Worker main [INFO] ${start}`,
+        "@worker count-executor[8, 8] [INFO] from the second worker",
+        `@worker main [INFO] ${start}`,
+        "@worker count-executor[8, 8] [INFO] from the third worker",
+        `@worker count-executor[8, 8] [INFO] ${start}`,
+      ),
+      [[null, [8, 8], ["from the third worker", start]]],
+    );
+  });
+
   it("are told apart from Apache Storm 2.8.3's log lines in a Java program's output", () => {
     assert.deepEqual(
       parse(
