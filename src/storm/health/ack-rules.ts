@@ -3,6 +3,7 @@
  * may still ack, so this is only a warning that states the counts. This code is pure.
  */
 import type { ExecutorSummary } from "../../platform/wire/thrift/index.ts";
+import { drpcJoinLabel } from "../topology/component-names.ts";
 import type { TopologyFacts } from "./facts.ts";
 import { createProblem, type Problem } from "./problem.ts";
 import { samplingNote } from "./texts/cause-texts.ts";
@@ -12,8 +13,6 @@ import { listDownstream, type TupleCounts } from "./tuple-counts.ts";
 const uptimeSecsMin = 2;
 /** Java samples each counter separately, so one can have this many samples before another has its first. */
 const chanceSamplesMax = 2;
-/** This bolt of a DRPC topology holds each request until its result arrives, and is not the user's code. */
-const drpcJoinName = "JoinResult";
 
 /** `all` has the counts of every component. A bolt is reported once, even if several spouts send it tuples. */
 export function findUnackedTuples(all: readonly TupleCounts[], topology: TopologyFacts): Problem[] {
@@ -31,7 +30,7 @@ function awaitsFirstAck(counts: TupleCounts): boolean {
 function findSilentBolt(spout: TupleCounts, all: readonly TupleCounts[], topology: TopologyFacts): Problem[] {
   const { info, names, windowedBolts, tickedBolts } = topology;
   const silent = listDownstream(spout, all).filter(
-    ({ id, acked, failed }) => acked + failed === 0 && names.get(id) !== drpcJoinName,
+    ({ id, acked, failed }) => acked + failed === 0 && names.get(id) !== drpcJoinLabel,
   );
   if (silent.some(({ id }) => windowedBolts.includes(id) || tickedBolts.includes(id))) return [];
   const bolt = silent.find((each) => each.executed > getSamplingError(each) && each.seconds >= uptimeSecsMin);

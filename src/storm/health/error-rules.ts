@@ -202,7 +202,7 @@ function isOnWorker({ host, port }: ExecutorSummary, worker: string): boolean {
   return `${host}:${port}` === worker;
 }
 
-function isOver({ worker, secondsAgo, headline }: RecentError, topology: TopologyFacts): boolean {
+function isOver({ component, worker, secondsAgo, headline }: RecentError, topology: TopologyFacts): boolean {
   const { executors } = topology.info;
   if (executors.length === 0 || isFailingSince(secondsAgo, topology)) return false;
   // A crash loop restarts the error's own worker, unless nimbus has moved its executors to another slot.
@@ -210,5 +210,19 @@ function isOver({ worker, secondsAgo, headline }: RecentError, topology: Topolog
   const hasJustStarted = (own.length > 0 ? own : executors).some(({ uptime_secs }) => uptime_secs < recoveredSecs);
   // A call that blocks a Node worker is reported again when its time has doubled, or after a minute.
   const hangSecs = Number(/ has been in .* for (\d+) s\b/.exec(headline.en)?.[1] ?? 0);
-  return secondsAgo - Math.min(hangSecs, 60) >= (hasJustStarted ? restartSecs : recoveredSecs);
+  const periodSecs = findPeriodSecs(topology.info.errors.get(component ?? "") ?? []);
+  return (
+    secondsAgo - Math.min(hangSecs, 60) >= Math.max(hasJustStarted ? restartSecs : recoveredSecs, 1.5 * periodSecs)
+  );
+}
+
+/**
+ * Returns the shorter of the last two pauses of an error that keeps coming back within a minute, or else 0. `errors` are
+ * those of one component, newest first.
+ */
+function findPeriodSecs(errors: readonly ErrorInfo[]): number {
+  const times = [...new Set(errors.map(({ error_time_secs }) => error_time_secs))];
+  const [last = 0, second = 0, third] = times;
+  const periodSecs = third === undefined ? 0 : Math.min(last - second, second - third);
+  return periodSecs <= restartSecs ? periodSecs : 0;
 }

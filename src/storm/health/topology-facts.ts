@@ -1,7 +1,9 @@
 /**
  * Fetches the health facts of one topology from nimbus and ZooKeeper. A healthy, stateless topology takes two requests.
  */
+
 import { isSubprocessEnd } from "../../platform/base/index.ts";
+import { freshErrorSecs } from "../../platform/i18n/storm-texts.ts";
 import {
   type ClusterSummary,
   findBottlenecks,
@@ -88,10 +90,16 @@ async function fetchCodeKeys(calls: NimbusCalls, id: string): Promise<string[]> 
   return [...Object.values(getTopologyBlobKeys(id)), ...listDependencyKeys(await calls.getUserTopology({ id }))];
 }
 
-/** Storm reports the end of a subprocess after the subprocess's own error, so the newest error is not enough then. */
+/**
+ * The newest error is not enough to see whether a recent one recurs, or why a subprocess has ended: Storm reports that
+ * end after the subprocess's own error.
+ */
 async function fetchInfo(calls: NimbusCalls, id: string): Promise<TopologyFacts["info"]> {
   const info = await calls.getTopologyInfoWithOpts({ id, options: { num_err_choice: "ONE" } });
-  const needsAll = [...info.errors.values()].flat().some(({ error }) => isSubprocessEnd(error));
+  const isRecent = (secs: number) => (info.now_secs ?? Infinity) - secs < freshErrorSecs;
+  const needsAll = [...info.errors.values()]
+    .flat()
+    .some(({ error, error_time_secs }) => isRecent(error_time_secs) || isSubprocessEnd(error));
   return needsAll ? calls.getTopologyInfoWithOpts({ id, options: { num_err_choice: "ALL" } }) : info;
 }
 

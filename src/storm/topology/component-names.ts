@@ -10,6 +10,9 @@ export const componentLabelKey = "storm-lab.component.label";
 /** The component conf key for the DRPC function whose calls a spout emits. */
 export const drpcFunctionKey = "storm-lab.drpc.function";
 
+/** The label of the bolt that holds each request of a DRPC topology until its result arrives. */
+export const drpcJoinLabel = "JoinResult";
+
 export interface LabelledComponent {
   readonly id: string;
   /** The preferred name, which need not be unique. If it is absent or empty, the id is used. */

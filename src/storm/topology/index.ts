@@ -9,6 +9,7 @@ export {
   ComponentNames,
   componentLabelKey,
   drpcFunctionKey,
+  drpcJoinLabel,
   nameComponentSpecs,
   readComponentLabel,
 } from "./component-names.ts";

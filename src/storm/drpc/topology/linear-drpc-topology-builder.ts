@@ -20,6 +20,7 @@ import {
   type ConfLike,
   type CustomStreamGrouping,
   componentLabelKey,
+  drpcJoinLabel,
   type FieldList,
   type IBasicBolt,
   type IRichBolt,
@@ -128,7 +129,7 @@ export class LinearDRPCTopologyBuilder {
     const count = this.drafts.length;
     builder
       .setBolt(formatBoltId(count), new JoinResult(prepareId))
-      .addConfiguration(componentLabelKey, "JoinResult")
+      .addConfiguration(componentLabelKey, drpcJoinLabel)
       .fieldsGrouping(formatBoltId(count - 1), result.streamId, [result.requestField])
       .fieldsGrouping(prepareId, prepareStreams.return, ["request"]);
     builder

@@ -173,6 +173,9 @@ function report(component: string, secondsAgo: number, more: Partial<ErrorInfo> 
   const error = { error: "boom\n at x", error_time_secs: nowSecs - secondsAgo, host: "node2", port: 6700, ...more };
   return { errors: new Map([[component, [error]]]) };
 }
+function reportEach(...ages: number[]) {
+  return { errors: new Map([["b-0", ages.flatMap((age) => report("b-0", age).errors.get("b-0") ?? [])]]) };
+}
 function withNull(field: string) {
   const error = `java.lang.NullPointerException: Cannot invoke "java.util.Map.get(Object)" because "${field}" is null`;
   return withTopology(report("b-0", 2, { error }));
@@ -216,6 +219,9 @@ const errorCases: readonly Case[] = [
     { ...withTopology(report("b-0", 8)), nowSecs: nowSecs + 28_800 },
     "error COMPONENT-ERROR wc/b-0",
   ],
+  ["an error comes back every 30 s", withTopology(reportEach(20, 50, 80)), "error COMPONENT-ERROR wc/b-0"],
+  ["it has missed its turn", withTopology(reportEach(46, 76, 106)), "resolved RECOVERED wc/b-0"],
+  ["a burst of errors has ended", withTopology(reportEach(20, 22, 60)), "resolved RECOVERED wc/b-0"],
   ["an error has not recurred", withTopology(report("b-0", 40)), "resolved RECOVERED wc/b-0"],
   [
     "its worker has only just started",
