@@ -5,8 +5,10 @@ import { writeFile } from "node:fs/promises";
 import { after, before, describe, it } from "node:test";
 import type { Route } from "playwright-core";
 import { emptyUiSnapshot } from "../../src/storm/client/ui-snapshot.ts";
+import { texts as boardTexts } from "../../src/web/page/board/messages.ts";
 import { type ClusterHome, createClusterHome } from "../e2e/cluster-processes.ts";
 import { problemPattern } from "../e2e/output-patterns.ts";
+import { testLanguage } from "../kit/index.ts";
 import { type Page, TestBrowser, t, webSkipped } from "./browser.ts";
 import { runSteady } from "./steady-topology.ts";
 
@@ -140,7 +142,7 @@ describe("a page during an outage", { skip: webSkipped }, () => {
     await using board = await browser.open(`${url}board`);
     await board.locator(".state.current").waitFor();
     await lab.run(["fault", "kill", "supervisor2"]);
-    await board.locator(".state.stale", { hasText: "worker" }).waitFor();
+    await board.locator(".state.stale", { hasText: boardTexts.lacksWorkers[testLanguage] }).waitFor();
     await lab.run(["fault", "heal"]);
   });
 

@@ -29,6 +29,10 @@ export const clusterEventTexts = {
     zh: "{name}：{component} 发出 {values}，正在跟踪",
   },
   error: { en: "{name}: {component} failed: {error}", zh: "{name}：{component} 出错：{errorZh}" },
+  workerError: {
+    en: "{name}: worker on {address} had an error: {error}",
+    zh: "{name}：{address} 上的 worker 出错：{errorZh}",
+  },
   errorAtStart: {
     en: "{name}: {component} failed in a new worker on {address}: {error}",
     zh: "{name}：{component} 在 {address} 上新启动的 worker 中出错：{errorZh}",
@@ -63,8 +67,12 @@ export function formatClusterEvent(
     addedSlots: addedSlots.length,
     removedSlots: removedSlots.length,
   };
-  const key = clusterEvent.isAtStart ? "errorAtStart" : (event as keyof typeof clusterEventTexts);
-  return t(key, { ...fields, address: formatAddress(host, port) });
+  return t(getTextKey(clusterEvent), { ...fields, address: formatAddress(host, port) });
+}
+
+function getTextKey({ event, component, isAtStart }: UiClusterEvent): keyof typeof clusterEventTexts {
+  if (event === "error" && component === "__system") return "workerError";
+  return isAtStart ? "errorAtStart" : (event as keyof typeof clusterEventTexts);
 }
 
 /** A traced topology reports a tuple every second, which would push the other events out of any list. */

@@ -23,8 +23,8 @@ const texts = {
   resultRows: { en: "first {shown} of {count}", zh: "{count} 项中的前 {shown} 项" },
   printedBy: { en: "Output of {task}", zh: "{task} 的输出" },
   printedLast: {
-    en: "last line in its current worker's log: {time}, in the worker's time zone",
-    zh: "其当前 worker 日志中的最后一行：{time}（worker 的时区）",
+    en: "last line: {time}, in the worker's time zone",
+    zh: "最后一行：{time}（worker 的时区）",
   },
   printedOutside: { en: "Output outside tasks", zh: "task 之外的输出" },
   curves: { en: "Last hour", zh: "最近一小时" },
@@ -307,7 +307,7 @@ const chineseEvents: Readonly<Record<string, string>> = {
   "worker-ended": "worker 离线",
   "tuple-sampled": "跟踪 tuple",
   error: "错误",
-} satisfies Record<Exclude<keyof typeof clusterEventTexts, "errorAtStart">, string>;
+} satisfies Record<Exclude<keyof typeof clusterEventTexts, "errorAtStart" | "workerError">, string>;
 
 /** The Chinese names of znode data encodings. Format names such as `thrift` are not translated. */
 const chineseEncodings: Readonly<Record<string, string>> = {

@@ -21,7 +21,8 @@ export function renderProblemBadge(severity: Severity, text: string): View {
 }
 
 /** Renders a topology's status. `severity` is that of its worst problem, or null. */
-export function renderStatusBadge(status: string, severity: Severity | null = null): View {
+export function renderStatusBadge(t: Translate, status: string, severity: Severity | null, isStale: boolean): View {
+  if (isStale) return renderBadge("idle", t("unobserved"));
   if (severity !== null) return renderProblemBadge(severity, status);
   if (status === "ACTIVE") return renderBadge("good", status);
   return renderBadge(status === "INACTIVE" ? "idle" : "warn", status);

@@ -12,15 +12,10 @@ import {
 } from "chart.js";
 import type { Language } from "../../../platform/i18n/index.ts";
 import { h, useEffect, useRef, type View } from "../view.ts";
+import type { LineSeries } from "./history.ts";
 import { layOutTimeAxis } from "./time-axis.ts";
 
 Chart.register(ArcElement, DoughnutController, LinearScale, LineController, LineElement, PointElement, Tooltip);
-
-export interface LineSeries {
-  readonly name: string;
-  /** Oldest first. `x` is in Unix ms. */
-  readonly points: readonly { readonly x: number; readonly y: number }[];
-}
 
 interface LineProps {
   readonly title: string;

@@ -49,7 +49,9 @@ function renderApp(): View {
   const isStale = failure !== null || nowMs - updatedMs > staleMs;
   const notes = [
     ...(cause === null ? [] : [t("failed", { why: cause.what[t.language] })]),
-    ...(board?.notes.map((note) => note[t.language]) ?? []),
+    ...(board?.notes ?? []).map(({ [t.language]: note }) =>
+      isStale ? t("staleNote", { time: formatClockTime(updatedMs), note }) : note,
+    ),
   ];
   const hasPanels = board !== null && board.panels.length > 0;
   return h(

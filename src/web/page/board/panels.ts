@@ -1,8 +1,9 @@
 /** Draws one panel of the board. Names and values are text nodes or canvas text, never HTML. */
 import type { UiBoardPanel } from "../../../storm/client/index.ts";
 import { h, mount, useMemo, useRef, type View } from "../view.ts";
-import { getColour, LineChart, type LineSeries, PieChart } from "./charts.ts";
+import { getColour, LineChart, PieChart } from "./charts.ts";
 import { countDigitWidths, type Room, useRoom } from "./fit.ts";
+import { extendHistory, type LineSeries } from "./history.ts";
 import type { Translate } from "./messages.ts";
 
 type Content<Chart> = Extract<UiBoardPanel["content"], { chart: Chart }>;
@@ -16,7 +17,6 @@ interface PanelProps {
   readonly lacksWorkers: boolean;
 }
 
-const historyMs = 5 * 60_000;
 /** A hidden tab polls every five seconds, so a longer pause is an outage. */
 const historyGapMs = 10_000;
 /** The room for a bar and the gaps around it. */
@@ -25,6 +25,7 @@ const barDigitsMin = 10;
 export function PanelView(props: PanelProps): View {
   const { title, unit, note, content } = props.panel;
   const { ref, room } = useRoom();
+  const history = useHistory(props);
   const remarks = [note?.[props.t.language], ...describePart(props.t, content, room)].filter(Boolean).join(" · ");
   const remark = remarks === "" ? null : h("p", { class: "remark" }, remarks);
   const heading = h("h2", null, title, unit === "" || content.chart === "number" ? null : h("small", null, unit));
@@ -33,7 +34,7 @@ export function PanelView(props: PanelProps): View {
     "section",
     { class: `tile ${content.chart}-tile` },
     h("div", { class: "caption" }, heading, isEmpty ? null : remark),
-    h("div", { class: "content", ref }, isEmpty ? remark : renderContent(props, room)),
+    h("div", { class: "content", ref }, isEmpty ? remark : renderContent(props, room, history)),
   );
 }
 
@@ -57,7 +58,11 @@ function fitRows({ head, rows }: Content<"table">, { lines }: Room) {
   return rows.slice(0, lines - Math.sign(head.length));
 }
 
-function renderContent({ t, panel: { title, unit, content }, ...reading }: PanelProps, room: Room): View {
+function renderContent(
+  { t, panel: { title, unit, content } }: PanelProps,
+  room: Room,
+  history: readonly LineSeries[],
+): View {
   switch (content.chart) {
     case "number":
       return renderFigure(content, unit);
@@ -74,7 +79,13 @@ function renderContent({ t, panel: { title, unit, content }, ...reading }: Panel
       return mount(LineChart, { title, series, isWallClock, language: t.language });
     }
     case "history":
-      return mount(HistoryView, { t, title, content, ...reading });
+      return mount(LineChart, {
+        title,
+        series: history,
+        isWallClock: false,
+        language: t.language,
+        gapMs: historyGapMs,
+      });
     case "table":
       return renderTable(content, room);
     default:
@@ -142,22 +153,14 @@ function renderPie(t: Translate, title: string, content: Content<"pie">, { lines
   return [mount(PieChart, { title, slices }), h("ul", { class: "slices" }, rows)];
 }
 
-/** Plots the values that this page has received, for a result that has no times of its own. */
-function HistoryView(props: Omit<PanelProps, "panel"> & { title: string; content: Content<"history"> }): View {
-  const { t, title, content, updatedMs, lacksWorkers } = props;
+/** The history outlasts a moment without values, as when the only worker restarts. */
+function useHistory({ panel: { content }, updatedMs, lacksWorkers }: PanelProps): readonly LineSeries[] {
   const history = useRef<readonly LineSeries[]>([]);
-  const series = useMemo(() => {
-    // A partial total would stay in the chart as a drop that never happened.
-    if (lacksWorkers) return history.current;
-    history.current = content.entries
-      .map(({ label: name, value }) => {
-        const earlier = history.current.find((each) => each.name === name)?.points ?? [];
-        return { name, points: [...earlier.filter(({ x }) => x > updatedMs - historyMs), { x: updatedMs, y: value }] };
-      })
-      .sort((a, b) => a.name.localeCompare(b.name));
+  return useMemo(() => {
+    const entries = content.chart === "history" ? content.entries : [];
+    history.current = extendHistory(history.current, { entries, updatedMs, lacksWorkers });
     return history.current;
   }, [updatedMs]);
-  return mount(LineChart, { title, series, isWallClock: false, language: t.language, gapMs: historyGapMs });
 }
 
 function renderTable(content: Content<"table">, room: Room): View {

@@ -188,8 +188,7 @@ function createTopologyColumns(t: Translate): Column<TopologyRow>[] {
     { title: t("name"), cell: renderLink, sortBy: ({ name }) => name },
     {
       title: t("status"),
-      cell: ({ status, severity, isStale }) =>
-        isStale ? renderBadge("idle", t("unobserved")) : renderStatusBadge(status, severity),
+      cell: ({ status, severity, isStale }) => renderStatusBadge(t, status, severity, isStale),
       sortBy: ({ status }) => status,
     },
     {

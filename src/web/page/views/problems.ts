@@ -22,7 +22,7 @@ const noReport: UiHealthReport = {
   starting: [],
   drpcFunctions: [],
   ageMs: 0,
-  isWatching: true,
+  isWatching: false,
   unconfirmedWorkers: [],
 };
 

@@ -18,7 +18,7 @@ import { renderPanel } from "../panel.ts";
 import { formatRoute, type TopologyTab, topologyTabs } from "../route.ts";
 import { renderTabs } from "../tabs.ts";
 import { h, mount, useRef, useState, type View } from "../view.ts";
-import { count, renderBadge, renderCheckbox, renderHeading, renderStatusBadge } from "../widgets.ts";
+import { count, renderCheckbox, renderHeading, renderStatusBadge } from "../widgets.ts";
 import { ActionBar } from "./actions.ts";
 import { renderConfigurationTable } from "./configuration.ts";
 import { CurvesView } from "./curves.ts";
@@ -106,6 +106,7 @@ export function TopologyView({ t, id, tab }: TopologyProps): View {
     ],
     charts: () => [renderSamplingNote(t, page), mount(CurvesView, { t, id })],
     workers: () => [
+      systemBox,
       renderWorkerTable(t, page, names),
       metrics?.threads.length ? renderThreadTable(t, metrics, names) : null,
     ],
@@ -129,9 +130,7 @@ function renderTitle(t: Translate, page: UiTopology, problems: readonly Describe
       { class: "title" },
       page.name,
       " ",
-      isStale
-        ? renderBadge("idle", t("unobserved"))
-        : renderStatusBadge(page.status, findSeverity(problems, { topology: page.name })),
+      renderStatusBadge(t, page.status, findSeverity(problems, { topology: page.name }), isStale),
     ),
     mount(ActionBar, { t, page, isStale }),
   );

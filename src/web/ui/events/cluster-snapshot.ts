@@ -13,6 +13,11 @@ export interface WorkerSnapshot extends UiAddress {
   readonly uptimeSecs: number;
 }
 
+/** Returns a text that differs between any two heartbeats from one slot. */
+export function identifyHeartbeat({ startedSecs, uptimeSecs }: WorkerSnapshot): string {
+  return `${startedSecs} ${uptimeSecs}`;
+}
+
 export interface ErrorSnapshot {
   readonly error: string;
   /** Set if `error` has a translation. */

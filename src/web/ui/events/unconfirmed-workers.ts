@@ -2,7 +2,7 @@
  * Tracks the workers whose last heartbeat may predate an outage of ZooKeeper. Nobody can remove the heartbeat of a
  * worker that exits meanwhile, so only a new one shows that it still runs. This code is pure.
  */
-import type { ClusterSnapshot } from "./cluster-snapshot.ts";
+import { type ClusterSnapshot, identifyHeartbeat } from "./cluster-snapshot.ts";
 
 interface Heartbeat {
   /** The worker's `host:port`. */
@@ -37,9 +37,6 @@ export class UnconfirmedWorkers {
 
 function listHeartbeats({ topologies }: ClusterSnapshot): Heartbeat[] {
   return [...topologies.values()].flatMap(({ liveWorkers }) =>
-    [...liveWorkers].map(([slot, { startedSecs, uptimeSecs }]) => ({
-      slot,
-      key: `${slot} ${startedSecs} ${uptimeSecs}`,
-    })),
+    [...liveWorkers].map(([slot, worker]) => ({ slot, key: `${slot} ${identifyHeartbeat(worker)}` })),
   );
 }
