@@ -64,15 +64,20 @@ describe("a missing program", { skip: hostsSkipped }, () => {
   it("is installed on hosts like CentOS 7, found by their scripts, and removed with the cluster", async () => {
     await using lab = await startKnownHosts(useQuickJava({ system: "centos7" }), 4);
     const addresses = lab.hosts.map(({ address }) => address);
-    const settings = "zookeeper: { servers: 1 }\ndrpc: { count: 0 }\nservices: [kafka, redis, mysql]\n";
-    await writeClusterFile(lab, settings, addresses.slice(0, 3));
+    const daemons = "zookeeper: { servers: 1 }\ndrpc: { count: 0 }\n";
+    const settings = `${daemons}services: [kafka, redis, mysql]\n`;
     const { start, run, openTerminal, waitForCounts } = await createUser(lab.localHome);
     const listJdks = () => lab.hosts.map(({ disk }) => existsSync(join(disk, hostsHome, "jdks")));
+    await writeClusterFile(lab, settings, addresses.slice(0, 3));
     const plan = await run("up --dry-run", { STORM_LAB_HOME: `${lab.localHome}/empty` });
     assert.match(plan, /OpenJDK .*\d+ MB\W\n.*Redis .*\d+ MB\W\n.*MySQL .*\d+ MB\W\n.*Kafka .*\d+ MB\W/);
     const runArgs = (...args: string[]) => run(args.join(" "));
     await writeFile(join(lab.localHome, "shop.sql"), "CREATE TABLE tea (name TEXT); INSERT INTO tea VALUES ('茶');");
-    await run("up --sql shop.sql");
+    // The services come later, because all hosts of a new cluster get a JDK that is in the shared downloads.
+    await writeClusterFile(lab, daemons, addresses.slice(0, 3));
+    await run("up");
+    await writeClusterFile(lab, settings, addresses.slice(0, 3));
+    await run("up --yes --sql shop.sql");
     assert.deepEqual(listJdks(), [true, false, false, false]);
 
     await using declined = openTerminal("lab start 2 --in java");
@@ -116,7 +121,7 @@ describe("a missing program", { skip: hostsSkipped }, () => {
     const { start, run, openTerminal, waitForCounts } = await createUser(home.path);
     await using refused = start("lab start 2 --in java");
     await refused.assertExit(3, timeouts.command);
-    await run("up --ports free --zookeeper 1 --supervisors 1");
+    await run("up --ports free --zookeeper 1 --supervisors 2");
     cleanup.defer(async () => void (await run("down --yes")));
     await using declined = openTerminal("up --with kafka");
     await declined.waitFor(question);
