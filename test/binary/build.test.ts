@@ -26,6 +26,6 @@ it("a build without the libraries makes an executable for newer systems, and rep
   const argv = [script, "--output", file];
   await using build = startProcess(process.execPath, argv, { env });
   await build.assertExit(0, timeouts.cluster);
-  assert.match(build.stderr, /only on systems with glibc 2\.28 or newer.*STORM_LAB_CONDA_MIRROR/s);
+  assert.match(build.stderr, /glibc 2\.28 .*CentOS 7.*STORM_LAB_CONDA_MIRROR/s);
   assert.match(await waitForOutput(startProcess(file, ["--version"]), timeouts.command), /^storm-lab \d/);
 });

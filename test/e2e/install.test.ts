@@ -49,7 +49,8 @@ describe("a fresh clone", { skip }, () => {
     await using start = startNpm(dir, ["start"]);
     await using tests = startNpm(dir, ["test", "--", "test/unit/kit"]);
     await Promise.all([build, start, tests].map((each) => each.assertExit(0, timeouts.job)));
-    const installs = (build.stderr + start.stderr + tests.stderr).match(/installing packages/g) ?? [];
+    // The launcher has its own texts, because it runs before any package is installed.
+    const installs = (build.stderr + start.stderr + tests.stderr).match(/installing packages|正在安装依赖包/g) ?? [];
     assert.equal(installs.length, 1, "one of them installs, the others wait");
     assert.equal(existsSync(dir.join("clone", ".prepare.lock")), false);
     assert.match(start.stdout, totalsPattern("counts", 1_131_840, 57_406));

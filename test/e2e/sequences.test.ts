@@ -1,4 +1,4 @@
-/** A short form of the `sequences` soak that needs only Node. test/interop/engines/sequences.test.ts has the rest. */
+/** A short form of the `sequences` soak that needs only Node. interop/engines/sequences-soak.test.ts has the rest. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { parseSequence } from "../kit/sequences/sequence.ts";

@@ -162,19 +162,20 @@ describe("a cluster of the release", { skip: hostsSkipped }, () => {
     await upgradeRelease({ home: home.path, enter: network.enter, dataFolder: home.path, shells: [["sh", "-c"]] });
   });
 
+  // The first case takes over the release's data, and ssh-outages.test.ts upgrades hosts.
+  if (!isSoak) return;
+
   it("is upgraded under a busy Java topology, whose new workers then batch their acks", async () => {
     await using home = await createTemporaryDirectory();
     await using network = await createNetworkNamespace();
     await upgradeJavaWorkers(home.path, network.enter);
   });
 
-  // ssh-outages.test.ts upgrades hosts, and the first case takes over the release's data.
-  if (isSoak)
-    it("is upgraded on hosts", async () => {
-      await using lab = await startKnownHosts(useQuickJava({}));
-      const shells = ["node2", "node3"].map((node) => ["./storm-lab", "ssh", node]);
-      await upgradeRelease({ home: lab.localHome, enter: [], dataFolder: hostsHome, shells });
-    });
+  it("is upgraded on hosts", async () => {
+    await using lab = await startKnownHosts(useQuickJava({}));
+    const shells = ["node2", "node3"].map((node) => ["./storm-lab", "ssh", node]);
+    await upgradeRelease({ home: lab.localHome, enter: [], dataFolder: hostsHome, shells });
+  });
 
   it("is usable in containers before and after its upgrade, which takes over the published ports", async () => {
     await using lab = await startContainerLab();

@@ -32,6 +32,9 @@ const offline = {
 };
 const axe = readFileSync(createRequire(import.meta.url).resolve("axe-core/axe.min.js"), "utf8");
 
+/** The option of `open` for a test of animations. */
+export const animated = { reducedMotion: "no-preference" } as const;
+
 export class TestBrowser implements AsyncDisposable {
   readonly #browser: Browser;
   /** The errors that pages have reported. */
@@ -51,7 +54,8 @@ export class TestBrowser implements AsyncDisposable {
   /** Playwright drives a stock Firefox through WebDriver BiDi. */
   static async launchFirefox(): Promise<TestBrowser> {
     const { FIREFOX: executablePath = "/usr/bin/firefox-esr" } = process.env;
-    const browser = await firefox.launch({ channel: "moz-firefox", executablePath, firefoxUserPrefs: offline });
+    const firefoxUserPrefs = { ...offline, "ui.prefersReducedMotion": 1 };
+    const browser = await firefox.launch({ channel: "moz-firefox", executablePath, firefoxUserPrefs });
     skipMediaEmulation(browser);
     return new TestBrowser(browser);
   }
@@ -60,6 +64,8 @@ export class TestBrowser implements AsyncDisposable {
     const context = await this.#browser.newContext({
       viewport: { width: 1280, height: 720 },
       locale: testLanguage === "zh" ? "zh-CN" : "en-US",
+      // Animations take much of a core without a GPU.
+      reducedMotion: "reduce",
       ...options,
     });
     const page = await context.newPage();

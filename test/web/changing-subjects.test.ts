@@ -10,8 +10,6 @@ import { assertAccessible, TestBrowser, t, webSkipped } from "./browser.ts";
 import { fillInForms, shout, type Visit, waitForPolls, watchSubjectsChange } from "./page-journey.ts";
 import { runSteady } from "./steady-topology.ts";
 
-const still = { reducedMotion: "reduce" } as const;
-
 describe("a page whose subject changes", { skip: webSkipped }, () => {
   let lab: ClusterHome;
   let browser: TestBrowser;
@@ -33,7 +31,7 @@ describe("a page whose subject changes", { skip: webSkipped }, () => {
   if (isSoak) it("sends what was typed into each form", () => fillInForms(visit));
 
   it("stays live in more tabs than a browser has connections", async () => {
-    await using first = await browser.open(url, still);
+    await using first = await browser.open(url);
     for (let tab = 0; tab < 7; tab++) {
       const page = await first.context().newPage();
       await page.goto(`${url}#/events`);
@@ -51,7 +49,7 @@ describe("a page whose subject changes", { skip: webSkipped }, () => {
   });
 
   it("follows a log's tail, counts all matches in any case, and marks the chosen one", async () => {
-    await using page = await browser.open(`${url}#/logs`, still);
+    await using page = await browser.open(`${url}#/logs`);
     await page.getByRole("link", { name: "nimbus.log" }).click();
     const lines = Array.from({ length: 1500 }, (_, at) => `2027-01-01 main [ERROR] 第 ${at} 个 Needle\n`);
     await appendFile(`${lab.getFolder()}/node1/logs/nimbus.log`, lines.join(""));
@@ -81,8 +79,8 @@ describe("a page whose subject changes", { skip: webSkipped }, () => {
   });
 
   it("marks data as stale while its request hangs, also if the path has just changed", async () => {
-    await using page = await browser.open(url, still);
-    await using znode = await browser.open(`${url}#/zookeeper`, still);
+    await using page = await browser.open(url);
+    await using znode = await browser.open(`${url}#/zookeeper`);
     await page.locator(".tiles").waitFor();
     await znode.getByRole("link", { name: "storm", exact: true }).waitFor();
     await page.route(/cluster\/summary/, () => {});
@@ -102,7 +100,7 @@ describe("a page whose subject changes", { skip: webSkipped }, () => {
   });
 
   it("names ZooKeeper's new leader on a projector, as the fault command does", async () => {
-    await using page = await browser.open(`${url}#/zookeeper`, still);
+    await using page = await browser.open(`${url}#/zookeeper`);
     await page.getByRole("button", { name: t("projector") }).click();
     const leader = page.locator("li:has(> code):has(.badge.good)").first().locator("code");
     await leader.filter({ hasNotText: ":" }).waitFor();
@@ -119,7 +117,7 @@ describe("a page whose subject changes", { skip: webSkipped }, () => {
   it("shows no rate of zero for want of counts, and counts only the slots of live supervisors", async () => {
     await runSteady(lab);
     const [{ id }] = JSON.parse(await lab.run(["list", "-o", "json"])) as [{ id: string }];
-    await using page = await browser.open(`${url}#/topology/${id}`, still);
+    await using page = await browser.open(`${url}#/topology/${id}`);
     const rate = page.locator(".graph .rate").first();
     assert.equal(await rate.textContent(), t("perSecond", { rate: "?" }));
     await rate.filter({ hasText: /^[1-9]/ }).waitFor();
@@ -149,7 +147,7 @@ describe("a page whose subject changes", { skip: webSkipped }, () => {
     });
 
   it("shows nothing as healthy without nimbus or without the daemon, and says why in Chinese", async () => {
-    await using page = await browser.open(url, { ...still, locale: "zh-CN" });
+    await using page = await browser.open(url, { locale: "zh-CN" });
     await page.locator(".tiles").waitFor();
     await page.locator(".badge.good", { hasText: "leader" }).nth(1).waitFor();
     await lab.run(["fault", "kill", "nimbus"]);

@@ -11,7 +11,7 @@ import { describe, it } from "node:test";
 import { clusterEventTexts } from "../../src/storm/client/ui-snapshot.ts";
 import { createPageTranslator } from "../../src/web/page/messages.ts";
 import { type RunningProcess, repositoryRoot, startProcess, textPattern, timeouts } from "../kit/index.ts";
-import { assertAccessible, type Page, TestBrowser, t, takeScreenshot, webSkipped } from "./browser.ts";
+import { animated, assertAccessible, type Page, TestBrowser, t, takeScreenshot, webSkipped } from "./browser.ts";
 import { measureMemory, watchFrames } from "./cost.ts";
 
 const isFullSize = process.env.STORM_LAB_CROWD_ROUNDS !== undefined || process.env.STORM_LAB_SCREENSHOTS === "1";
@@ -52,7 +52,7 @@ describe("the page of a large cluster", { skip: webSkipped }, () => {
     await using crowd = startCrowd();
     const [url = ""] = await crowd.waitForLine(/http:\S+/, timeouts.largeCluster);
     await using browser = await TestBrowser.launch();
-    const page = await browser.open(url);
+    const page = await browser.open(url, animated);
     const frames = await watchFrames(page);
     const measurements: string[] = [];
     const measureFrames = async (what: string): Promise<void> => {

@@ -10,14 +10,11 @@ import { createPageTranslator } from "../../src/web/page/messages.ts";
 import { type ClusterHome, createClusterHome } from "../e2e/cluster-processes.ts";
 import { findEnglishWords } from "../kit/english-words.ts";
 import { pattern, repositoryRoot, textPattern } from "../kit/index.ts";
-import { assertAccessible, openTab, TestBrowser, t, takeScreenshot, webSkipped } from "./browser.ts";
+import { animated, assertAccessible, openTab, TestBrowser, t, takeScreenshot, webSkipped } from "./browser.ts";
 import { runSteady } from "./steady-topology.ts";
 
 const zh = createPageTranslator("zh");
 const hostile = join(repositoryRoot, "test", "web", "hostile-topology.ts");
-
-/** Disables animations, which take much of a core without a GPU. One test covers them. */
-const still = { reducedMotion: "reduce" } as const;
 
 /** Collects the page's texts and labels. Code, logs and data are left out, and so are hexadecimal numbers. */
 const visibleTextScript = `(() => {
@@ -49,7 +46,7 @@ describe("the page", { skip: webSkipped }, () => {
   it("shows no English text in any view when the language is Chinese", async () => {
     await runSteady(lab);
     await using browser = await TestBrowser.launch();
-    const page = await browser.open(url, { ...still, locale: "zh-CN" });
+    const page = await browser.open(url, { locale: "zh-CN" });
     // Names of nodes, of the topology, of Storm's states and groupings, of commands and of formats are the
     // same in both languages.
     const names =
@@ -95,7 +92,7 @@ describe("the page", { skip: webSkipped }, () => {
   it("animates tuple flow, and navigates from the graph to a component", async () => {
     await runSteady(lab);
     await using browser = await TestBrowser.launch();
-    const page = await browser.open(url);
+    const page = await browser.open(url, animated);
     await page.locator("td a", { hasText: "recorded-word-count" }).click();
     await page.locator(".edge.moving").nth(1).waitFor();
     const edge = t("edgeLabel", { from: "spout", to: "split", grouping: "shuffle", rate: "{rate}" });
@@ -141,7 +138,7 @@ describe("the page", { skip: webSkipped }, () => {
   it("traces a tuple from the spout to its ack", async () => {
     await runSteady(lab);
     await using browser = await TestBrowser.launch();
-    const page = await browser.open(url, still);
+    const page = await browser.open(url);
     await page.locator("td a", { hasText: "recorded-word-count" }).click();
     await openTab(page, t("followTuple"));
     await page.getByRole("button", { name: t("followStart") }).click();
@@ -233,7 +230,7 @@ describe("the page", { skip: webSkipped }, () => {
   it("kills a topology only after confirmation", async () => {
     await runSteady(lab);
     await using browser = await TestBrowser.launch();
-    const page = await browser.open(url, still);
+    const page = await browser.open(url);
     await page.locator("td a", { hasText: "recorded-word-count" }).click();
     await page.getByRole("button", { name: t("kill") }).click();
     await page.getByRole("button", { name: t("cancel") }).click();
@@ -263,7 +260,7 @@ describe("the page", { skip: webSkipped }, () => {
   it("fits the reach topology with its class names on a laptop screen, and keeps the tab in the URL", async () => {
     await lab.run(["submit", join(repositoryRoot, "labs", "drpc", "solution", "reach-topology.ts"), "--name", "reach"]);
     await using browser = await TestBrowser.launch();
-    const page = await browser.open(url, { ...still, viewport: { width: 1366, height: 768 } });
+    const page = await browser.open(url, { viewport: { width: 1366, height: 768 } });
     await page.locator("td a", { hasText: "reach" }).click();
     await page.locator(".graph text", { hasText: "PartialUniquer" }).waitFor();
     assert.equal(await page.locator(".edge .grouping", { hasText: "direct" }).count(), 0, "no coordination stream");
@@ -290,7 +287,7 @@ describe("the page", { skip: webSkipped }, () => {
   it("shows HTML and scripts from a cluster as text, and never runs them", async () => {
     await lab.run(["submit", hostile]);
     await using browser = await TestBrowser.launch();
-    const page = await browser.open(url, still);
+    const page = await browser.open(url);
     const trouble = page.locator(".problem").filter({ hasText: "<script>hacked" });
     await trouble.first().waitFor();
     await page.locator("td a", { hasText: "hostile" }).click();

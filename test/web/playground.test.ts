@@ -21,7 +21,7 @@ import {
   timeouts,
 } from "../kit/index.ts";
 import { generateSeeds } from "../kit/seeds.ts";
-import { assertAccessible, type Page, TestBrowser, takeScreenshot, webSkipped } from "./browser.ts";
+import { animated, assertAccessible, type Page, TestBrowser, takeScreenshot, webSkipped } from "./browser.ts";
 import { watchFrames } from "./cost.ts";
 
 /** A virtual time by which every run has ended. */
@@ -201,7 +201,7 @@ describe("the playground", { skip: webSkipped }, () => {
   });
 
   it("draws a running cluster of twelve nodes", async (test) => {
-    await using page = await browser.open(`${url}#nodes=12&faults=random`);
+    await using page = await browser.open(`${url}#nodes=12&faults=random`, animated);
     await page.locator(".host").first().waitFor();
     const firstMs = await page.evaluate<number>("performance.now()");
     await page.getByText(flowing).first().waitFor();

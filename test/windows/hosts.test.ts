@@ -74,7 +74,7 @@ describe("a laptop with Windows, and three old hosts", { skip: windowsSkipped },
   if (isSoak) it("does lab 6 in Java, until the cluster answers a call", () => doLab("drpc", "answer"));
   else
     it("submits a topology, and calls it through SSH", async () => {
-      cpSync(join(repositoryRoot, "labs/drpc/solution/exclamation.ts"), join(windows.home, "exclamation.ts"));
+      cpSync(join(repositoryRoot, "labs/drpc/solution"), windows.home, { recursive: true });
       await windows.stormLab("submit", "exclamation.ts", "exclamation-drpc", "1");
       assert.match(await windows.stormLab("drpc", "call", "exclamation", "你好"), /^你好!$/m);
     });

@@ -18,6 +18,7 @@ import { problemPattern } from "../../e2e/output-patterns.ts";
 import {
   eventually,
   inOrder,
+  isSoak,
   pattern,
   readTextOrEmpty,
   testLanguage,
@@ -176,7 +177,9 @@ describe("following the advice repairs a cluster on hosts", { skip: hostsSkipped
     },
   };
 
-  for (const [title, situation] of Object.entries(situations))
+  // The others vary these, or are in same-codes.test.ts and e2e/deleted-folder.test.ts without the Java topology.
+  const inEveryRun = /were rebooted|swapped addresses|before the last submit|lost a library jar|exits during up/;
+  for (const [title, situation] of Object.entries(situations).filter(([each]) => isSoak || inEveryRun.test(each)))
     it(`when ${title}`, async () => {
       await recover(start, situation);
       await assertTotals(start);
@@ -206,26 +209,27 @@ describe("following the advice repairs a cluster on hosts", { skip: hostsSkipped
     await assertTotals(start);
   });
 
-  it("when all hosts have new addresses, and the student types inside node1", async () => {
-    const startInside = await machines.installInsideNode1();
-    await waitForOutput(startInside("status"), timeouts.largeCluster);
-    const changeAll = () => {
-      for (const name of all) machines.get(name).changeAddress();
-    };
-    await recover(startInside, {
-      cause: () => machines.reboot(all, () => machines.keepHostsFiles(all, changeAll)),
-      firstCommand: ["up"],
-      expected: hostsFileProblem(["node1"], staleEntry("node1")),
-      applyByHand: async (advice) => {
-        await machines.applyHostsAdvice(advice);
-        // The student looks the addresses up on the machines, and corrects only the file that the advice names.
-        const lines = ["node2", "node3"].map((name) => `${machines.get(name).address} ${name}`);
-        if (inOrder(problemPattern("SL-DOCTOR-HOST-DOWN", { hosts: /node2.*node3.*?/ }), "`ip address`").test(advice))
-          await machines.editHostsFile("node1", lines);
-      },
+  if (isSoak)
+    it("when all hosts have new addresses, and the student types inside node1", async () => {
+      const startInside = await machines.installInsideNode1();
+      await waitForOutput(startInside("status"), timeouts.largeCluster);
+      const changeAll = () => {
+        for (const name of all) machines.get(name).changeAddress();
+      };
+      await recover(startInside, {
+        cause: () => machines.reboot(all, () => machines.keepHostsFiles(all, changeAll)),
+        firstCommand: ["up"],
+        expected: hostsFileProblem(["node1"], staleEntry("node1")),
+        applyByHand: async (advice) => {
+          await machines.applyHostsAdvice(advice);
+          // The student looks the addresses up on the machines, and corrects only the file that the advice names.
+          const lines = ["node2", "node3"].map((name) => `${machines.get(name).address} ${name}`);
+          if (inOrder(problemPattern("SL-DOCTOR-HOST-DOWN", { hosts: /node2.*node3.*?/ }), "`ip address`").test(advice))
+            await machines.editHostsFile("node1", lines);
+        },
+      });
+      await assertTotals(startInside);
     });
-    await assertTotals(startInside);
-  });
 
   // This case removes the cluster, so it comes last.
   it("and down leaves no process on hosts that have lost storm-lab's folder", async () => {

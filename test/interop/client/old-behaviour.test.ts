@@ -38,7 +38,7 @@ describe("behaviour that changed in Storm 2", { skip: interopSkipped }, () => {
     return local.stdout + local.stderr;
   }
 
-  // The bridge has one set of old behaviours, and storm-0-programs.test.ts covers the names of Storm 0.x.
+  // The bridge has one set of old behaviours, and storm-0-programs-soak.test.ts covers the names of Storm 0.x.
   for (const { version, root, fetch } of isSoak ? storms : storms.slice(1))
     it(`is preserved for a jar that was built against Storm ${version}`, async () => {
       const storm = await fetch();

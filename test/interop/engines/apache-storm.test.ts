@@ -3,9 +3,11 @@ import { checkLostCode, checkScripts } from "./apache-daemon-cases.ts";
 import { quickJava } from "./engine.ts";
 import { describeEngine } from "./engine-contract.ts";
 import { checkFeatures, checkLackingFeature } from "./feature-cases.ts";
-import { checkLabGroupings } from "./grouping-cases.ts";
+import { checkFurtherGroupings, checkLabGroupings } from "./grouping-cases.ts";
+import { checkPythonSplit } from "./python-case.ts";
 import { listSolutionCases } from "./solution-cases.ts";
 import { checkEventTime, checkFailedStart } from "./state-cases.ts";
+import { checkEndsAfterWait, checkSurvivesKills, isRebalanced } from "./tracked-cases.ts";
 
 /** Overrides the Apache Storm to test: a version, an archive or a folder, as for `apache.storm` in cluster.yaml. */
 const named = process.env.STORM_LAB_APACHE_STORM;
@@ -14,6 +16,8 @@ const plan = `engine: apache-storm\n${storm}zookeeper: { engine: apache, servers
 
 /** `checkFeatures` has each grouping, and event time reaches Storm in the same way as the rest of Trident. */
 const repeated = [checkLabGroupings, checkEventTime];
+/** Apache's own daemons and workers decide the outcome of these cases, so they change only with its version. */
+const ofApache = [checkFurtherGroupings, checkPythonSplit, checkSurvivesKills, isRebalanced, checkEndsAfterWait];
 
 describeEngine(
   "Apache Storm",
@@ -26,5 +30,5 @@ describeEngine(
     "nimbus gets lost code back from the supervisor": checkLostCode,
     "the cluster's scripts stop and start it with its topology": checkScripts,
   },
-  (check) => repeated.includes(check),
+  (check) => [...repeated, ...ofApache].includes(check),
 );

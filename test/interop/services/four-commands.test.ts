@@ -43,7 +43,7 @@ const inSoak = isSoak ? (["submit", "check"] as const) : [];
 
 /** `dev` runs a program as `local` does, so it has only the rows for its options, and one error. */
 const rows: readonly Row[] = [
-  { words: "ParsesDate", alsoIn: ["submit", "check"], project: "java-8-dates", outcome: { prints: /hour=9/ } },
+  { words: "ParsesDate", alsoIn: inSoak, project: "java-8-dates", outcome: { prints: /hour=9/ } },
   { words: "ReadsConf --conf prefix=saw", alsoIn: allOthers, outcome: { prints: /saw cow/ } },
   { words: "OwnCluster --conf prefix=given", alsoIn: inSoak, outcome: { prints: /given cow/ } },
   { words: "UsesLibrary --jars json.jar", alsoIn: allOthers, outcome: { prints: /5-long cow/ } },
@@ -61,13 +61,13 @@ const rows: readonly Row[] = [
   },
   {
     words: "MissesFile",
-    alsoIn: ["submit", "check"],
+    alsoIn: inSoak,
     outcome: { error: /\n.*\n.* data\/words\.txt/ },
   },
   { words: "MisspellsSpout", alsoIn: inSoak, outcome: { error: /SL-JAVA-MISTAKE .*\bwrods\b/ } },
   {
     words: "HidesException",
-    alsoIn: ["submit", "check"],
+    alsoIn: inSoak,
     outcome: { error: /\n.* NumberFormatException/ },
   },
   {

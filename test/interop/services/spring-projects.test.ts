@@ -14,7 +14,8 @@ import { createServicesHome, type ServicesHome } from "./services-home.ts";
 
 /** With its option, boot-in-main starts Spring in a worker too. */
 const onCluster = isSoak ? ["boot-in-main", "boot-in-bolt"] : ["boot-in-main"];
-const projects = [...onCluster, "spring-modules"];
+const inLocalRuns = isSoak ? ["boot-in-main", "spring-modules"] : ["boot-in-main"];
+const projects = [...new Set([...onCluster, ...inLocalRuns])];
 const getPath = (name: string) => join(import.meta.dirname, "projects", name);
 const tables = ["--sql", getPath("words.sql")];
 
@@ -33,7 +34,7 @@ describe("a project with Spring", { skip: interopSkipped }, () => {
     return eventually(hasRows, timeouts.largeCluster, "rows");
   };
 
-  for (const name of ["boot-in-main", "spring-modules"])
+  for (const name of inLocalRuns)
     it(`${name} stores rows in a local run`, async () => {
       const database = name.replaceAll("-", "_");
       await using run = lab.start(["local", getPath(name), "--with", "redis,mysql", "--until", "ctrl-c", ...tables]);

@@ -1,4 +1,4 @@
-/** Tests how a service's lost data are noticed. test/interop/services/data-losses.test.ts uses the real servers. */
+/** Tests how a service's lost data are noticed. interop/services/data-losses-soak.test.ts uses real servers. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { checkService } from "../../../provision/data-loss/check-service.ts";

@@ -1,6 +1,6 @@
 /**
  * A class works on one server, and every step is done by all students at the same moment. By default there are two
- * students; `npm run soak -- shared-server` has sixteen.
+ * students; `npm run soak -- shared-server` has sixteen. `test:all` has test/hosts/two-users.test.ts instead.
  */
 import assert from "node:assert/strict";
 import { join } from "node:path";
@@ -8,15 +8,13 @@ import { after, before, describe, it } from "node:test";
 import { must } from "../../../src/platform/base/index.ts";
 import { assertEveryStageHolds } from "../../e2e/verified-lab.ts";
 import { buildWordCountJar } from "../../interop/word-count-jar.ts";
-import { eventually, isSoak, timeouts } from "../../kit/index.ts";
+import { eventually, timeouts } from "../../kit/index.ts";
 import { exportAsTeacher } from "../course-commands.ts";
 import { hostsSkipped } from "../hosts-skipped.ts";
 import { assertPortsArePrivate, listListeners } from "./private-ports.ts";
 import { type Account, installForClass, type SharedServer, startSharedServer } from "./server.ts";
 
 const studentCount = Number(process.env.STORM_LAB_STUDENTS ?? 2);
-/** Other files verify the labs, so only a soak repeats them for a whole class. */
-const hasLabs = isSoak || process.env.STORM_LAB_STUDENTS !== undefined;
 /** How many students go on to the labs with their own ZooKeeper, Kafka and Redis. */
 const advancedCount = 4;
 
@@ -53,9 +51,7 @@ describe(`${studentCount} students on a shared server`, { skip: hostsSkipped }, 
     });
   });
 
-  if (hasLabs)
-    it("each finish lab 2", () =>
-      forEach(server.students, (student, index) => finishLab(student, index, "word-count")));
+  it("each finish lab 2", () => forEach(server.students, (student, index) => finishLab(student, index, "word-count")));
 
   it("each see only the words of their own file", () =>
     forEach(server.students, async ({ name, run }) => {
@@ -71,9 +67,8 @@ describe(`${studentCount} students on a shared server`, { skip: hostsSkipped }, 
     [7, "zookeeper"],
     [16, "pipeline"],
   ] as const)
-    if (hasLabs)
-      it(`up to ${advancedCount} of them finish lab ${number}`, () =>
-        forEach(server.students.slice(0, advancedCount), (student, index) => finishLab(student, index, id)));
+    it(`up to ${advancedCount} of them finish lab ${number}`, () =>
+      forEach(server.students.slice(0, advancedCount), (student, index) => finishLab(student, index, id)));
 
   it("cannot use any port of a classmate's full cluster", async (test) => {
     const owner = must(server.students[0], "the first student");

@@ -1,4 +1,7 @@
-/** Runs lab 16 on hosts with the student's own Kafka and password-protected Redis. */
+/**
+ * Runs lab 16 on hosts with the student's own Kafka and password-protected Redis. `test:all` has
+ * test/interop/services/own-servers.test.ts instead.
+ */
 
 import assert from "node:assert/strict";
 import { writeFile } from "node:fs/promises";

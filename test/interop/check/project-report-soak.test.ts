@@ -1,4 +1,4 @@
-/** Runs `lab report` on a Java program. */
+/** Runs `lab report` on a Java program. `test:all` has test/e2e/project-report.test.ts instead. */
 import assert from "node:assert/strict";
 import { copyFile, readdir } from "node:fs/promises";
 import { join } from "node:path";

@@ -1,4 +1,7 @@
-/** A Java topology gets each of Kafka's records once, after a local run, and although its windows are open. */
+/**
+ * A Java topology gets each of Kafka's records once, after a local run, and although its windows are open. `test:all`
+ * has test/interop/services/java-totals.test.ts instead.
+ */
 import assert from "node:assert/strict";
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";

@@ -1,4 +1,4 @@
-/** Tests the labs whose commands differ on Windows. */
+/** Tests the labs whose commands differ on Windows. `test:all` has test/e2e/labs/commands.test.ts instead. */
 
 import assert from "node:assert/strict";
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
@@ -8,7 +8,7 @@ import { commandTexts } from "../../src/cli/index.ts";
 import { fillText } from "../../src/platform/i18n/index.ts";
 import { parseLabText, selectLabText } from "../../src/teaching/lab-engine/index.ts";
 import { dashboardMessages } from "../../src/tui/dashboard/index.ts";
-import { isSoak, repositoryRoot, testLanguage, timeouts } from "../kit/index.ts";
+import { repositoryRoot, testLanguage, timeouts } from "../kit/index.ts";
 import { startWindows, stormLabCommand, type Windows, waitForPrintedText, windowsSkipped } from "./windows.ts";
 
 describe("the labs on Windows", { skip: windowsSkipped }, () => {
@@ -18,8 +18,7 @@ describe("the labs on Windows", { skip: windowsSkipped }, () => {
   });
   after(() => windows?.[Symbol.asyncDispose]());
 
-  // workers.test.ts runs Python on Windows, and the simulation is the same on every system.
-  for (const lab of isSoak ? ["zeromq", "simulated", "python"] : ["zeromq"])
+  for (const lab of ["zeromq", "simulated", "python"])
     it(`verifies lab ${lab}`, async () => {
       await windows.stormLab("lab", "verify", lab);
       assert.deepEqual(await windows.listLeftovers(), []);

@@ -1,4 +1,7 @@
-/** Checks pipelines from a topic into MySQL. The user's server must get no connection. */
+/**
+ * Checks pipelines from a topic into MySQL. The user's server must get no connection. `test:all` has
+ * test/interop/check/kafka-redis.test.ts instead.
+ */
 import assert from "node:assert/strict";
 import { once } from "node:events";
 import { type AddressInfo, createServer } from "node:net";
@@ -6,7 +9,7 @@ import { join } from "node:path";
 import { after, before, describe, it } from "node:test";
 import type { CheckReport } from "../../../src/index.ts";
 import { assertExpectation } from "../../corpus/expectation.ts";
-import { isSoak, repositoryRoot, timeouts } from "../../kit/index.ts";
+import { repositoryRoot, timeouts } from "../../kit/index.ts";
 import { interopSkipped } from "../interop.ts";
 import { createJavaCheck, type JavaCheck } from "./java-check.ts";
 
@@ -17,8 +20,6 @@ const expectations = {
   transaction: "holds exactly-once",
   "storm-jdbc": "holds at-least-once",
 };
-/** TypeScript is the cheapest way to reach the analysis of `steps`. */
-const inJava = Object.entries(expectations).filter(([kind]) => isSoak || kind !== "steps");
 
 describe("check of a pipeline into MySQL", { skip: interopSkipped }, () => {
   let java: JavaCheck;
@@ -46,7 +47,7 @@ describe("check of a pipeline into MySQL", { skip: interopSkipped }, () => {
     return report;
   }
 
-  for (const [kind, expectation] of inJava)
+  for (const [kind, expectation] of Object.entries(expectations))
     it(`${kind}: ${expectation}`, async () => {
       const { notes } = await check(expectation, (port) => [project, kind, `jdbc:mysql://127.0.0.1:${port}/school`]);
       assert.equal(

@@ -1,4 +1,7 @@
-/** Tests a host's address change with Apache ZooKeeper 3.9.7, whose election port stays bound to the old address. */
+/**
+ * Tests a host's address change with Apache ZooKeeper 3.9.7, whose election port stays bound to the old address.
+ * `test:all` has test/hosts/new-address.test.ts instead.
+ */
 
 import assert from "node:assert/strict";
 import { test } from "node:test";

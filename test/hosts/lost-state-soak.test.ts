@@ -1,5 +1,6 @@
 /**
  * Checks that commands report which states are lost with a host or its processes, and that the suggested commands work.
+ * `test:all` has test/e2e/state-loss.test.ts instead.
  */
 import assert from "node:assert/strict";
 import { join } from "node:path";

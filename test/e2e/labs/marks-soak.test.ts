@@ -1,4 +1,7 @@
-/** Grades programs for lab 15 that have another design, or aim at points without the work. */
+/**
+ * Grades programs for lab 15 that have another design, or aim at points without the work. `test:all` has
+ * test/e2e/homework.test.ts instead.
+ */
 import assert from "node:assert/strict";
 import { cp, readFile, writeFile } from "node:fs/promises";
 import { it } from "node:test";

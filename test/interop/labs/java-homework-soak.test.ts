@@ -1,4 +1,7 @@
-/** Grades variants of the solution to `new lab --in java`, in the sandbox. */
+/**
+ * Grades variants of the solution to `new lab --in java`, in the sandbox. `test:all` has test/e2e/homework.test.ts
+ * instead.
+ */
 
 import assert from "node:assert/strict";
 import { cp, readdir, readFile, writeFile } from "node:fs/promises";

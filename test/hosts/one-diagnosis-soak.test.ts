@@ -1,12 +1,12 @@
 /**
  * Runs a part of the table of faults on three SSH hosts, with topologies in Java. The ui daemon sees only node1's
- * processes.
+ * processes. `test:all` has test/hosts/same-codes.test.ts instead.
  */
 
 import { join } from "node:path";
 import { after, before, describe, it } from "node:test";
 import { must } from "../../src/platform/base/index.ts";
-import { isSoak, repositoryRoot, timeouts, waitForOutput } from "../kit/index.ts";
+import { repositoryRoot, timeouts, waitForOutput } from "../kit/index.ts";
 import { TestTerminal } from "../tui/terminal.ts";
 import { TestBrowser } from "../web/browser.ts";
 import {
@@ -52,16 +52,14 @@ describe("on hosts, `status`, `doctor`, `lab check`, the dashboard and the page"
 
   for (const title of titles) it(`agree when ${title}`, () => testFault(views, faults[title]));
 
-  // same-codes.test.ts has this fault without a topology.
-  if (isSoak)
-    it("agree when a host is off", async () => {
-      await must(lab.hosts[2], "node3").powerOff();
-      const subject = { role: "host", node: "node3" };
-      await assertShown(views, {
-        severity: "error",
-        subject,
-        sentence: matchProblem("SL-DOCTOR-HOST-DOWN", { hosts: /node3.*?/ }),
-        label: "supervisor",
-      });
+  it("agree when a host is off", async () => {
+    await must(lab.hosts[2], "node3").powerOff();
+    const subject = { role: "host", node: "node3" };
+    await assertShown(views, {
+      severity: "error",
+      subject,
+      sentence: matchProblem("SL-DOCTOR-HOST-DOWN", { hosts: /node3.*?/ }),
+      label: "supervisor",
     });
+  });
 });

@@ -1,3 +1,4 @@
+/** `test:all` has test/hosts/missing-programs.test.ts instead. */
 import assert from "node:assert/strict";
 import { readdir } from "node:fs/promises";
 import { join } from "node:path";

@@ -1,4 +1,7 @@
-/** Checks that no plan deletes a volume with a state without consent, whichever part of the cluster is stopped. */
+/**
+ * Checks that no plan deletes a volume with a state without consent, whichever part of the cluster is stopped.
+ * `test:all` has test/e2e/state-loss.test.ts instead.
+ */
 import assert from "node:assert/strict";
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";

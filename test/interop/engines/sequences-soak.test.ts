@@ -1,11 +1,11 @@
 /**
  * Checks that the total stays correct through sequences of commands, with a real Redis: on processes, in containers,
  * and with Kafka as the source. The soak draws random ones, also through Apache Storm. STORM_LAB_SEQUENCES selects
- * seeds, or repeats a sequence that has failed (docs/hacking.md).
+ * seeds, or repeats a sequence that has failed (docs/hacking.md). `test:all` has test/e2e/sequences.test.ts instead.
  */
 import { test } from "node:test";
 import { testSequences } from "../../e2e/sequences/test-sequences.ts";
-import { createTemporaryDirectory, isSoak } from "../../kit/index.ts";
+import { createTemporaryDirectory } from "../../kit/index.ts";
 import { type Part, selectSequences } from "../../kit/sequences/sequence.ts";
 import { interopSkipped } from "../interop.ts";
 import { KafkaBroker } from "../kafka/kafka-broker.ts";
@@ -18,8 +18,8 @@ const known = [
   "containers trident sqlite rows 1 kill scale:in submit",
   "kafka bolt sqlite rows 1 submit:replace:fresh savepoint:kill submit",
 ];
-/** The soak adds a random sequence, and the one that differs only in the kind of state. */
-const usual = isSoak ? ["3", ...known] : known.filter((sequence) => !sequence.startsWith("containers trident"));
+/** Seed 3 adds a random sequence. */
+const usual = ["3", ...known];
 
 const { STORM_LAB_SEQUENCES: selection, STORM_LAB_SEEDS: seeds } = process.env;
 const sequences = await selectSequences(selection ?? (seeds === undefined ? usual.join() : `1-${seeds}`));

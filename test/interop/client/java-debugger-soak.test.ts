@@ -1,4 +1,7 @@
-/** Uses jdb to pause a bolt of the `new java` project for a minute. With `--debugger`, the counts must stay exact. */
+/**
+ * Uses jdb to pause a bolt of the `new java` project for a minute. With `--debugger`, the counts must stay exact.
+ * `test:all` has test/e2e/debugger.test.ts instead.
+ */
 import assert from "node:assert/strict";
 import { globSync, readFileSync } from "node:fs";
 import { join } from "node:path";

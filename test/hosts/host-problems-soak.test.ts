@@ -1,4 +1,7 @@
-/** Commands name a real packet filter, a real out-of-memory kill and a full disk to a user who is not root. */
+/**
+ * Commands name a real packet filter, a real out-of-memory kill and a full disk to a user who is not root. `test:all`
+ * has test/hosts/same-codes.test.ts instead.
+ */
 
 import assert from "node:assert/strict";
 import { join } from "node:path";

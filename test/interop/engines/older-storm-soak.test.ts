@@ -1,6 +1,7 @@
 /**
  * Tests Apache Storm 2.6, which many clusters still run. storm-lab has not set this cluster up, and is not installed on
- * it, so Storm's ShellSpouts and ShellBolts start the executable that `submit` sends along.
+ * it, so Storm's ShellSpouts and ShellBolts start the executable that `submit` sends along. `test:all` has
+ * test/interop/engines/apache-storm.test.ts instead.
  */
 
 import assert from "node:assert/strict";

@@ -1,4 +1,7 @@
-/** Runs programs that were built against storm-core 0.9.7 and JStorm, unchanged, on Apache Storm 2.8.3. */
+/**
+ * Runs programs that were built against storm-core 0.9.7 and JStorm, unchanged, on Apache Storm 2.8.3. `test:all` has
+ * test/interop/client/storm-1-programs.test.ts instead.
+ */
 
 import assert from "node:assert/strict";
 import { execFile } from "node:child_process";

@@ -1,6 +1,7 @@
 /**
  * Follows the advice for mistakes in how a user names and reaches hosts, and for missing slots. The cluster's file uses
  * `user@host`, and its SSH configuration is Vagrant's. Each case ends with the right totals from a Java topology.
+ * `test:all` has test/hosts/recovery/hosts.test.ts instead.
  */
 import assert from "node:assert/strict";
 import { readFile, rm, symlink, writeFile } from "node:fs/promises";

@@ -1,4 +1,7 @@
-/** Builds storm-lab.exe, and with it the executable for Linux, in a clone on Windows. */
+/**
+ * Builds storm-lab.exe, and with it the executable for Linux, in a clone on Windows. `test:all` has
+ * test/binary/build.test.ts instead.
+ */
 import assert from "node:assert/strict";
 import { cpSync, readFileSync } from "node:fs";
 import { join } from "node:path";

@@ -1,6 +1,6 @@
 /**
  * Checks that a cluster on three hosts refuses this machine on every port, over IPv4 and IPv6. Once it is allowed,
- * Apache's own clients work.
+ * Apache's own clients work. `test:all` has test/hosts/allow-list.test.ts instead.
  */
 import assert from "node:assert/strict";
 import { writeFile } from "node:fs/promises";

@@ -1,4 +1,7 @@
-/** The table of losses, with both solutions of lab 16: the total is exact, or a lasting problem is shown. */
+/**
+ * The table of losses, with both solutions of lab 16: the total is exact, or a lasting problem is shown. `test:all` has
+ * test/interop/services/reverted-services.test.ts instead.
+ */
 
 import assert from "node:assert/strict";
 import { cp, readFile, rename, rm, writeFile } from "node:fs/promises";
