@@ -15,20 +15,21 @@ export interface LivenessRules {
   readonly launchSecs: number;
 }
 
-interface LastHeartbeat {
-  /** The arrival time on the monotonic clock. */
-  readonly atMs: number;
-  readonly node: string | null;
-}
+/**
+ * When an executor's last heartbeats arrived on the monotonic clock, by the node that forwarded them. A replaced worker
+ * that comes back after a partition must not displace those of its successor.
+ */
+type LastHeartbeats = Map<string | null, number>;
 
 /** Limits memory use, because any client can send heartbeats for unknown topologies. */
 const topologiesMax = 10_000;
 const executorsMax = 100_000;
+const nodesMax = 4;
 
 export class HeartbeatCache {
   readonly #clock: Clock;
-  /** The last heartbeat of each executor, by topology. */
-  readonly #lastHeartbeats = new Map<string, Map<string, LastHeartbeat>>();
+  /** By topology, and then by executor. */
+  readonly #lastHeartbeats = new Map<string, Map<string, LastHeartbeats>>();
   /** When this nimbus became the leader. Every executor is treated as having sent a heartbeat at that time. */
   #sinceMs = Number.NEGATIVE_INFINITY;
 
@@ -61,12 +62,14 @@ export class HeartbeatCache {
   record({ storm_id, executors }: SupervisorWorkerHeartbeat, node: string | null): void {
     const known = this.#lastHeartbeats.get(storm_id);
     if (known === undefined && this.#lastHeartbeats.size >= topologiesMax) return;
-    const heartbeats = known ?? new Map<string, LastHeartbeat>();
+    const heartbeats = known ?? new Map<string, LastHeartbeats>();
     this.#lastHeartbeats.set(storm_id, heartbeats);
     const atMs = this.#clock.monotonicMs();
     for (const { task_start, task_end } of executors) {
       const name = formatExecutor([task_start, task_end]);
-      if (heartbeats.has(name) || heartbeats.size < executorsMax) heartbeats.set(name, { atMs, node });
+      if (!heartbeats.has(name) && heartbeats.size >= executorsMax) continue;
+      const others = [...(heartbeats.get(name) ?? [])].filter(([sender]) => sender !== node);
+      heartbeats.set(name, new Map([...others.slice(1 - nodesMax), [node, atMs]]));
     }
   }
 
@@ -111,9 +114,8 @@ export class HeartbeatCache {
   }
 
   /** Ignores heartbeats from a worker that still runs on the executor's previous node. */
-  #getLastMs(heartbeat: LastHeartbeat | undefined, node: string | undefined): number {
-    const counts = heartbeat !== undefined && (heartbeat.node === null || heartbeat.node === node);
-    return counts ? Math.max(heartbeat.atMs, this.#sinceMs) : this.#sinceMs;
+  #getLastMs(heartbeats: LastHeartbeats | undefined, node: string | undefined): number {
+    return Math.max(this.#sinceMs, ...[null, node ?? null].flatMap((sender) => heartbeats?.get(sender) ?? []));
   }
 
   forget(id: string): void {

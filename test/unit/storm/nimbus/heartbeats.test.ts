@@ -91,6 +91,13 @@ describe("executors, as nimbus sees them,", () => {
     assert.equal(alive({ executor_start_time_secs: [[[1, 2], 1000]] }), 1);
   });
 
+  it("stay alive when the worker that they have left comes back after a partition", () => {
+    const { clock, sendHeartbeat, alive } = createFixture();
+    clock.ms = 200_000;
+    for (const node of ["n1", "n2", "n2", "n2", "n2"]) sendHeartbeat(node);
+    assert.equal(alive(), 2);
+  });
+
   it("have their heartbeats cached for at most 10,000 topologies", () => {
     const { cache } = createFixture();
     for (let each = 0; each < 10_100; each++) cache.record({ storm_id: `t${each}`, time_secs: 0, executors: [] }, "n");
