@@ -1,7 +1,8 @@
 /** Compares the DRPC functions that topologies have with those that the servers offer. This code is pure. */
+import { quoteTypedArg } from "../../platform/base/index.ts";
 import { isServed } from "../client/index.ts";
 import type { DaemonFacts, HealthFacts, TopologyFacts } from "./facts.ts";
-import { createProblem, type Problem } from "./problem.ts";
+import { createProblem, type NextStep, type Problem } from "./problem.ts";
 import type { DescribedFunction } from "./report.ts";
 import { isStarting, listOutdatedWorkers, listSilentSlots } from "./worker-rules.ts";
 
@@ -67,6 +68,23 @@ function findWaitingCalls(facts: HealthFacts): Problem[] {
     (drpc?.functions ?? [])
       .map(({ name, queued_ms }) => ({ name, seconds: Math.round(queued_ms / 1000) }))
       .filter(({ seconds }) => seconds >= callWaitSecsMax)
-      .map((call) => createProblem("warning", "SL-DOCTOR-DRPC-FUNCTION", { role, daemon: id, node }, call)),
+      .map((call) => {
+        const next = adviseOnOwner(call.name, facts);
+        return createProblem("warning", "SL-DOCTOR-DRPC-FUNCTION", { role, daemon: id, node }, call, next);
+      }),
   );
+}
+
+/** Returns undefined if no topology is known to have the function. */
+function adviseOnOwner(name: string, { topologies }: HealthFacts): NextStep | string | undefined {
+  const owners = topologies.filter(({ drpcFunctions }) => drpcFunctions?.includes(name));
+  const owner = owners.map(({ summary }) => summary).find(({ status }) => status !== "KILLED");
+  if (owner === undefined) return undefined;
+  const topology = quoteTypedArg(owner.name);
+  if (owner.status === "INACTIVE") return `activate ${topology}`;
+  const text = {
+    en: "a topology has this function, so check that its workers are running; `{0}` shows their logs",
+    zh: "已有 topology 提供该函数，请检查其 worker 是否在运行；`{0}` 可显示它们的日志",
+  };
+  return { text, commands: [`logs ${topology}`] };
 }

@@ -91,6 +91,14 @@ export function hasLeaderNimbus(daemons: readonly DescribedDaemon[]): boolean {
   return daemons.some(({ role, mode }) => role === "nimbus" && mode === "leader");
 }
 
+/** Returns the problem for which no nimbus can answer, if there is one. Other daemons' failures don't explain that. */
+export function findNimbusOutage({ daemons, problems }: HealthReport): DescribedProblem | undefined {
+  const failures = problems.filter(isDaemonFailure);
+  const ofNimbus = failures.find(({ subject }) => "role" in subject && subject.role === "nimbus");
+  const ofQuorum = failures.find(({ code }) => code === "SL-DOCTOR-ZK-MAJORITY" || code === "SL-DOCTOR-ZK-APART");
+  return ofQuorum ?? (hasLeaderNimbus(daemons) ? undefined : ofNimbus);
+}
+
 /** Says where a function is available. */
 export function describeFunctionServers({ servers }: DescribedFunction): Text {
   if (servers === null) return { en: "not reported by Apache Storm", zh: "Apache Storm 不提供此信息" };

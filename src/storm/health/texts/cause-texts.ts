@@ -20,7 +20,7 @@ export const lastFailureText = {
 export const shareText = { en: "{cause} ({count} of them)", zh: "{cause}（指其中 {count} 个）" } as const;
 
 const tooSlow = {
-  en: 'bolt "{bolt}" is probably too slow, so they time out',
+  en: 'bolt "{bolt}" was probably too slow, so they timed out',
   zh: "很可能是 {bolt} 处理太慢，导致 tuple 超时",
 } as const;
 /** A shuffle grouping keeps to the sender's worker until a queue is nearly full, which may outlast the timeout. */
@@ -47,7 +47,7 @@ export const causeTexts = {
     },
   },
   unacked: {
-    what: { en: 'bolt "{bolt}" is probably not acking them', zh: "很可能是 {bolt} 没有 ack 这些 tuple" },
+    what: { en: 'bolt "{bolt}" probably did not ack them', zh: "很可能是 {bolt} 没有 ack 这些 tuple" },
     next: {
       en: "call collector.ack(tuple) for every tuple in {bolt}, or extend BaseBasicBolt",
       zh: "在 {bolt} 里对每个 tuple 调用 collector.ack(tuple)，或者改为继承 BaseBasicBolt",
@@ -80,7 +80,7 @@ export const causeTexts = {
   },
   window: {
     what: {
-      en: 'they are probably timing out in a window of bolt "{bolt}"',
+      en: 'they probably timed out in a window of bolt "{bolt}"',
       zh: "很可能是 tuple 在 {bolt} 的窗口中等待超时",
     },
     next: {
@@ -120,7 +120,7 @@ export const causeTexts = {
     },
   },
   timeout: {
-    what: { en: "they are probably timing out while waiting in a queue", zh: "很可能是 tuple 在队列中等待超时" },
+    what: { en: "they probably timed out while waiting in a queue", zh: "很可能是 tuple 在队列中等待超时" },
     next: {
       en: "set topology.max.spout.pending to {pending}, or raise topology.message.timeout.secs",
       zh: "把 topology.max.spout.pending 设为 {pending}，或者调大 topology.message.timeout.secs",

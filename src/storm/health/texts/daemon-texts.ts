@@ -66,12 +66,12 @@ export const daemonTexts = {
       zh: "对函数“{name}”的调用已等待 {seconds} 秒，仍没有 topology 接收",
     },
     why: {
-      en: "no running topology provides this function, or its name is spelt differently there, so the call hangs until it times out",
-      zh: "提供该函数的 topology 未在运行，或函数名拼写不一致，调用会一直等待直至超时",
+      en: "no active worker provides this function, or its name is spelt differently there, so the call hangs until it times out",
+      zh: "没有正在工作的 worker 提供该函数，或函数名拼写不一致，调用会一直等待直至超时",
     },
     hint: {
-      en: "submit the topology, or call the function name passed to its LinearDRPCTopologyBuilder",
-      zh: "请提交该 topology，或使用其 LinearDRPCTopologyBuilder 中指定的函数名",
+      en: "if the topology is not listed by `storm-lab list`, submit it; otherwise check the name of the function",
+      zh: "如果 `storm-lab list` 中没有该 topology，请先提交；否则请核对函数名",
     },
   },
   "SL-DOCTOR-ZK-DOWN": {

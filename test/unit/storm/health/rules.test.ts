@@ -32,6 +32,9 @@ const noLeader = withDaemons(/nimbus/, { responds: true, mode: "looking" }, noNi
 
 const unserved = withDaemons(/drpc/, drpcStates.empty, withTopology({}, { drpcFunctions: ["f"] }));
 
+const waitingFor = (status: string) =>
+  withDaemons(/drpc/, drpcStates.waiting, withTopology({ status }, { drpcFunctions: ["f"] }));
+
 const partition = { id: 2, kind: "partition", a: ["node2"], b: ["node1", "node3"], delayMs: 0 } as const;
 const noSupervisor = withDaemons(/supervisor/, { responds: false });
 
@@ -80,6 +83,13 @@ const daemonCases: readonly Case[] = [
   ["nimbus has lost its disk", { ...noLeader, lostCode: [{ id: "wc-1-1", name: "wc" }] }, "error CODE-LOST nimbus"],
   ["another cluster answers", { ...noNimbus, otherNimbus: "node1:6627" }, "error OTHER-CLUSTER nimbus"],
   ["nobody fetches a call", withDaemons(/drpc/, drpcStates.waiting), "warning DRPC-FUNCTION drpc1"],
+  [
+    "its topology is submitted",
+    waitingFor("ACTIVE"),
+    "warning DRPC-UNSERVED wc, warning DRPC-FUNCTION drpc1",
+    /storm-lab logs wc/,
+  ],
+  ["its topology is deactivated", waitingFor("INACTIVE"), "warning DRPC-FUNCTION drpc1", /storm-lab activate wc/],
   ["a server lacks a function", unserved, "warning DRPC-UNSERVED wc", /"f" .* node1/],
 ];
 
