@@ -29,7 +29,7 @@ export function buildResultsView(results: TopologyResults, rowsMax: number): UiR
       lines: output.lines.map(({ text }) => text),
       lastTime: output.lines.at(-1)?.time.replace(/\.\d+$/, ""),
     })),
-    ...(results.workers.some(({ state }) => state !== "running") && {
+    ...((results.workers.length === 0 || results.workers.some(({ state }) => state !== "running")) && {
       lacksWorkers: true,
     }),
     notes: listNotes({ ...results, errors: results.errors.filter(({ secondsAgo }) => secondsAgo < freshErrorSecs) }),

@@ -31,10 +31,11 @@ function renderApp(): View {
       removeEventListener("keydown", toSearch);
     };
   }, []);
-  useEffect(() => {
-    keepSettings(settings);
-    showSettings(settings);
-  }, [settings]);
+  useEffect(() => showSettings(settings), [settings]);
+  const changeSettings = (changes: Partial<Settings>): void => {
+    keepSettings(changes);
+    setSettings({ ...settings, ...changes });
+  };
   const nodes = useNodes(live);
   const t = useMemo(() => createPageTranslator(settings.language, nodes), [settings.language, nodes]);
   useEffect(() => {
@@ -44,7 +45,7 @@ function renderApp(): View {
     "div",
     null,
     h("a", { href: "#content", class: "skip", onClick: toContent }, t("skip")),
-    renderHeader(t, route, live, settings, (change) => setSettings((before) => ({ ...before, ...change }))),
+    renderHeader(t, route, live, settings, changeSettings),
     h("main", { id: "content", tabindex: -1 }, renderRoute(t, route, live)),
   );
 }

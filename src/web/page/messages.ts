@@ -90,6 +90,7 @@ const texts = {
   },
   nodeSize: { en: "{executors|executor}, {tasks|task}", zh: "{executors} executor，{tasks} task" },
   nodeCapacity: { en: "capacity {capacity}", zh: "负载 {capacity}" },
+  nodeUnassigned: { en: "no worker", zh: "无 worker" },
   nodeLatency: { en: "latency {ms} ms", zh: "延迟 {ms} ms" },
   legend: { en: "Legend", zh: "图例" },
   legendArrow: {
@@ -220,6 +221,10 @@ const texts = {
   termBy: { en: "by {time}", zh: "不晚于 {time}" },
   termAfter: { en: "after {time}", zh: "{time} 之后" },
   happened: { en: "Event log", zh: "事件记录" },
+  eventTimes: {
+    en: "Each time is when the change was noticed. For a process that has died, that can be some seconds later.",
+    zh: "所示时间是发现变化的时间；进程异常退出后，可能要过几秒才会被发现。",
+  },
   nothingHappened: { en: "No events since the UI started.", zh: "自 UI 启动以来没有任何事件。" },
   eventGap: {
     en: "Events may be missing here, because the page had lost the UI daemon.",

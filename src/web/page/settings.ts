@@ -29,9 +29,10 @@ export function readSettings(): Settings {
   }
 }
 
-export function keepSettings(settings: Settings): void {
+/** Stores only the changes, because another tab may have changed the other settings. */
+export function keepSettings(changes: Partial<Settings>): void {
   try {
-    localStorage.setItem(storageKey, JSON.stringify(settings));
+    localStorage.setItem(storageKey, JSON.stringify({ ...readSettings(), ...changes }));
   } catch {
     // The page also works if local storage is unavailable.
   }

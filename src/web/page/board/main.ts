@@ -2,7 +2,7 @@
 import { createTranslator } from "../../../platform/i18n/index.ts";
 import type { UiBoard } from "../../../storm/client/index.ts";
 import { formatClockTime } from "../../../storm/client/ui-snapshot.ts";
-import { type HealthReport, isDaemonFailure } from "../../../storm/health/report.ts";
+import { findNimbusOutage, type HealthReport } from "../../../storm/health/report.ts";
 import { encodePathPart, useQuery } from "../client.ts";
 import { decodePart } from "../route.ts";
 import { isDarkTheme, keepSettings, readSettings, type Settings, showSettings } from "../settings.ts";
@@ -23,13 +23,7 @@ function renderApp(): View {
   const { value, failure } = useQuery<UiBoard>(`storm-lab/board?name=${encodePathPart(name)}`, everyMs);
   const updatedMs = useMemo(Date.now, [value]);
   const health = useQuery<HealthReport>(failure === null ? null : "storm-lab/health", everyMs);
-  const failures = (health.failure === null ? health.value?.problems.filter(isDaemonFailure) : null) ?? [];
-  // The board's data comes through nimbus, which needs a quorum, so these failures go before that of another node.
-  const cause =
-    failures.find(({ code }) => code === "SL-DOCTOR-ZK-MAJORITY") ??
-    failures.find(({ subject }) => "role" in subject && subject.role === "nimbus") ??
-    failures[0] ??
-    failure;
+  const cause = (health.failure === null && health.value ? findNimbusOutage(health.value) : undefined) ?? failure;
   const t = createTranslator(texts, settings.language);
   const board = value?.board ?? null;
   const title = board?.title ?? (name || t("board"));
@@ -42,7 +36,7 @@ function renderApp(): View {
   }, [title]);
   const change = (part: Partial<Settings>): void => {
     const next = { ...settings, ...part };
-    keepSettings(next);
+    keepSettings(part);
     showSettings(next);
     setSettings(next);
   };

@@ -16,7 +16,7 @@ function Playground(): View {
   const { language, projector } = settings;
   const t = useMemo(() => createTranslator(messages, language), [language]);
   const change = (changes: Partial<Settings>) => {
-    keepSettings({ ...settings, ...changes });
+    keepSettings(changes);
     setSettings({ ...settings, ...changes });
   };
   const begin = (next: PlaygroundRoute) => {

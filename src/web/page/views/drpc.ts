@@ -1,4 +1,5 @@
 /** The view that lists the DRPC functions, and lets the user call them. */
+import { formatClockTime } from "../../../storm/client/ui-snapshot.ts";
 import { type DescribedFunction, describeFunctionServers, isDaemonFailure } from "../../../storm/health/report.ts";
 import { call } from "../client.ts";
 import { type Failure, toFailure } from "../failure.ts";
@@ -12,6 +13,8 @@ import { renderProblems, useHealth } from "./problems.ts";
 interface CallRecord {
   readonly number: number;
   readonly call: string;
+  /** When the outcome arrived. */
+  readonly atMs: number;
   readonly outcome: Awaited<ReturnType<typeof call>> | Failure;
 }
 
@@ -29,7 +32,7 @@ export function DrpcView({ t }: { readonly t: Translate }): View {
     const recordResult = (outcome: CallRecord["outcome"]): void => {
       const what = `${functionName}(${JSON.stringify(args)})`;
       setCalls((before) =>
-        [{ number: (before[0]?.number ?? 0) + 1, call: what, outcome }, ...before].slice(0, keptMax),
+        [{ number: (before[0]?.number ?? 0) + 1, call: what, atMs: Date.now(), outcome }, ...before].slice(0, keptMax),
       );
       setWaits((before) => before - 1);
     };
@@ -60,13 +63,13 @@ export function DrpcView({ t }: { readonly t: Translate }): View {
   );
 }
 
-function renderCall(t: Translate, { number, call, outcome }: CallRecord): View {
+function renderCall(t: Translate, { number, call, atMs, outcome }: CallRecord): View {
   const answer =
     "result" in outcome
       ? [h("span", { class: "note" }, ` ${outcome.ms.toFixed(1)} ms`), h("pre", { class: "answer" }, outcome.result)]
       : // Hints are written for `drpc call`, whose options this form lacks.
         renderFailure(t, { ...outcome, hint: undefined });
-  return h("li", { key: number }, h("code", null, call), answer);
+  return h("li", { key: number }, h("time", null, formatClockTime(atMs)), " ", h("code", null, call), answer);
 }
 
 function renderFunctions(t: Translate, functions: readonly DescribedFunction[]): View {

@@ -21,6 +21,7 @@ export function EventsView({ t, live }: { readonly t: Translate; readonly live: 
     renderHeading(t("elections")),
     renderElections(t, live, health),
     renderHeading(t("happened")),
+    h("p", { class: "note" }, t("eventTimes")),
     h(
       "select",
       {

@@ -166,14 +166,17 @@ function renderNode(
   const numbers: UiSpoutNumbers | UiBoltNumbers | undefined = bolt ?? page.spouts.find(({ spoutId }) => spoutId === id);
   const capacity = Number(bolt?.capacity ?? 0);
   const severity = findSeverity(problems, { component: id });
-  const level = severity === null ? getCapacityLevel(capacity) : getProblemLevel(severity);
+  const isRunning = page.workersTotal > 0;
+  const ownLevel = isRunning ? getCapacityLevel(capacity) : "idle";
+  const level = severity === null ? ownLevel : getProblemLevel(severity);
   const { executors = 0, tasks = 0 } = numbers ?? {};
   const latencyMs = findLatencyMs(numbers ?? {});
   // Storm measures a call only when it returns, so a bolt that is stuck in one would look idle.
   const isStuck = selectProblems(problems, { component: id }).some(({ code }) => stuckCodes.includes(code));
-  const shown = isStuck ? "?" : capacity.toFixed(2);
+  const shown = isStuck || !isRunning ? "?" : capacity.toFixed(2);
   let below = "";
-  if (bolt !== undefined)
+  if (!isRunning) below = t("nodeUnassigned");
+  else if (bolt !== undefined)
     below = `${marks[isStuck ? "bad" : getCapacityLevel(capacity)]} ${t("nodeCapacity", { capacity: shown })}`;
   else if (latencyMs !== null) below = t("nodeLatency", { ms: latencyMs.toFixed(1) });
   const name = severity === null ? title : `${severityMarks[severity]} ${title}`;

@@ -7,7 +7,7 @@ import type { Translate } from "../messages.ts";
 import { renderFailure } from "../panel.ts";
 import { renderTable } from "../table.ts";
 import { buildRows, formatSinceStart, type TupleRow } from "../tuple-rows.ts";
-import { h, useState, type View } from "../view.ts";
+import { h, mount, useState, type View } from "../view.ts";
 import { renderBadge, renderHeading } from "../widgets.ts";
 
 const everyMs = 1000;
@@ -51,21 +51,31 @@ export function TuplesView({ t, page, names }: TuplesProps): View {
       h("span", { role: "status", class: "note" }, page.debug && trees.length === 0 ? t("followWaits") : ""),
       failure && renderFailure(t, failure),
     ),
-    trees.length === 0 ? null : renderPicker(t, trees, shown, setChosen),
+    trees.length === 0 ? null : mount(Picker, { t, trees, shown, choose: setChosen }),
     shown === null ? null : renderTree(t, shown, names),
   );
 }
 
-function renderPicker(
-  t: Translate,
-  trees: readonly UiTupleTree[],
-  shown: UiTupleTree | null,
-  choose: (tree: UiTupleTree) => void,
-): View {
+interface PickerProps {
+  readonly t: Translate;
+  readonly trees: readonly UiTupleTree[];
+  readonly shown: UiTupleTree | null;
+  readonly choose: (tree: UiTupleTree) => void;
+}
+
+/** The list takes no new tuples while the pointer is on it, so that a click hits the tuple that it was aimed at. */
+function Picker({ t, trees, shown, choose }: PickerProps): View {
+  const [held, setHeld] = useState<readonly UiTupleTree[] | null>(null);
+  const listed = held?.map((tree) => trees.find(({ root }) => root === tree.root) ?? tree) ?? trees.slice(0, listedMax);
   return h(
     "ul",
-    { class: "event-list", "aria-label": t("followPick") },
-    trees.slice(0, listedMax).map((tree) =>
+    {
+      class: "event-list picker",
+      "aria-label": t("followPick"),
+      onPointerEnter: () => setHeld(listed),
+      onPointerLeave: () => setHeld(null),
+    },
+    listed.map((tree) =>
       h(
         "li",
         { key: tree.root },
