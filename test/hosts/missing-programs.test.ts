@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { existsSync, globSync } from "node:fs";
-import { readdir, rename, symlink, writeFile } from "node:fs/promises";
+import { readdir, rename, symlink, truncate, writeFile } from "node:fs/promises";
 import { userInfo } from "node:os";
 import { join } from "node:path";
 import { describe, it } from "node:test";
@@ -106,7 +106,7 @@ describe("a missing program", { skip: hostsSkipped }, () => {
     assert.equal(await readSteps(runArgs, "up"), "");
     assert.match(await run("ssh node1 -- mysqldump -h127.0.0.1 shop"), /VALUES \('茶'\)/);
     await run("stop redis");
-    await run("ssh node1 -- truncate -s 0 packages/redis-*/bin/redis-server");
+    await truncate(globSync(join(first?.disk ?? "", hostsHome, "packages/redis-*/bin/redis-server"))[0] ?? "");
     assert.match(await readSteps(runArgs, "up"), /^node1 packages Redis/m);
     await run("down --yes --accept-state-loss");
     assert.deepEqual(
