@@ -107,7 +107,7 @@ describe("a course project", { skip: interopSkipped }, () => {
     await query("DROP DATABASE IF EXISTS shop");
     for (let run = 0; run < 2; run++) {
       await using dev = lab.start(["dev", storm0, "--sql", "tables.sql", "orders"]);
-      await waitFor(dev, redirectPattern("ZooKeeper", "node1.invalid"));
+      await waitFor(dev, /^(?=.*ZooKeeper).*node1\.invalid:2183/);
       dev.signal("SIGINT");
       await dev.exit(timeouts.command);
       assert.equal(await query("SELECT COUNT(*) FROM shop.loads"), "1\n");
