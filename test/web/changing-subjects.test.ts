@@ -63,7 +63,8 @@ describe("a page whose subject changes", { skip: webSkipped }, () => {
     await assertInView("pre.log .bad", "第 1499 个");
     await page.getByRole("searchbox").fill("nEEDLE");
     await page.getByRole("searchbox").press("Enter");
-    await page.getByRole("status").filter({ hasText: "1,000" }).locator("+ button").click();
+    await page.getByRole("status").filter({ hasText: "1,000" }).waitFor();
+    await page.getByRole("button", { name: t("findMore") }).click();
     await page.getByRole("status").filter({ hasText: "1,500" }).waitFor();
     await page.locator(".matches button").nth(700).click();
     await assertInView("pre.log .chosen", "第 700 个");
