@@ -56,7 +56,7 @@ describe("a cluster in three containers", { skip: interopSkipped }, () => {
     const zkCli = ["-cp", (await fetchZooKeeperJars()).classPath, "org.apache.zookeeper.ZooKeeperMain"];
     // Without -waitforconnection, another thread of zkCli prints the connection's event into the list.
     const list = ["-waitforconnection", "-server", "127.0.0.1:2181", "ls", "/"];
-    assert.match(await runOutside("java", ...zkCli, ...list), /^\[storm, (transactional, )?zookeeper\]$/m);
+    assert.match(await runOutside("java", ...zkCli, ...list), /^\[storm, transactional, zookeeper\]$/m);
     const hostsFile = lab.folder.join("java-hosts");
     await writeFile(hostsFile, `127.0.0.1 localhost ${hostname()}\n`);
     const options = [`-Djdk.net.hosts.file=${hostsFile}`, `-Dstorm.jar=${jar}`];
