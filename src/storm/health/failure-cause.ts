@@ -143,6 +143,8 @@ function isWindowed({ id }: TupleCounts, { windowedBolts }: TopologyFacts): bool
  * two message timeouts of the restart.
  */
 function followsRestart(spout: TupleCounts, topology: TopologyFacts): boolean {
+  // An executor without statistics may be dead, and not restarted yet.
+  if (topology.info.executors.some(({ stats }) => stats === undefined)) return false;
   const restartSecs = Math.min(...topology.info.executors.map(getStartAgeSecs));
   if (spout.acked === 0 || restartSecs + sameStartSecs >= spout.seconds || !precedesFailures(restartSecs, spout))
     return false;

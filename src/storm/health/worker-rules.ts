@@ -94,11 +94,15 @@ export function isStarting(topology: TopologyFacts, facts: HealthFacts): boolean
   const hasFailed = [...info.errors.values()]
     .flat()
     .some(({ host, port, error_time_secs }) => slots.includes(`${host}:${port}`) && isConclusive(error_time_secs));
-  // A worker whose heartbeats stopped has died, unless a rebalance or a new supervisor is about to replace it.
+  // A worker has died if its heartbeats have stopped, or if no supervisor could be launching it, unless a rebalance or a
+  // new supervisor is about to replace it.
+  const isSupervised = (host: string) => facts.summary?.supervisors.some((each) => each.host === host) !== false;
   const hasDied =
     info.rebalance_age_secs === undefined &&
     getRestartAgeSecs(facts) >= Math.min(info.uptime_secs, schedulingSecsMax) &&
-    info.executors.some(({ host, port, stats }) => stats !== undefined && slots.includes(`${host}:${port}`));
+    info.executors.some(
+      ({ host, port, stats }) => (stats !== undefined || !isSupervised(host)) && slots.includes(`${host}:${port}`),
+    );
   return slots.length > 0 && ageSecs < javaStartSecs && !hasFailed && !hasDied;
 }
 

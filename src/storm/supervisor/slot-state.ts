@@ -147,7 +147,7 @@ function handleRunning(worker: SlotWorker, facts: SlotFacts): SlotStep {
   if (facts.isStale) return startKill("KILL_AND_RELAUNCH", worker, facts, stale);
   const ageMs = facts.heartbeatAgeMs ?? facts.nowMs - worker.sinceMs;
   if (ageMs <= facts.heartbeatAgeMsMax) return { state: { name: "RUNNING", worker }, actions: [] };
-  const why = `its last heartbeat is ${Math.round(ageMs / 1000)} s old`;
+  const why = `its last heartbeat was ${Math.round(ageMs / 1000)} s old`;
   return startKill("KILL_AND_RELAUNCH", worker, facts, { reason: "hb-timeout", why });
 }
 

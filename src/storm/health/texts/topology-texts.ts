@@ -241,8 +241,9 @@ has received no acks`,
   },
   "SL-DOCTOR-TUPLES-LATE": {
     what: {
-      en: 'tuples from "{component}" in topology "{topology}" take {completeMs} ms to be acked, and time out after {messageSecs} s',
-      zh: "{topology} 中 {component} 的 tuple 需要 {completeMs} ms 才被 ack，超过 {messageSecs} 秒即会失败",
+      en: `tuples from "{component}" in topology "{topology}" have taken {completeMs} ms on average to be acked, and \
+time out after {messageSecs} s`,
+      zh: "{topology} 中 {component} 的 tuple 此前平均需要 {completeMs} ms 才被 ack，超过 {messageSecs} 秒即会失败",
     },
     why: {
       en: "a bolt is slow, or too many tuples are waiting in its queue; tuples that time out are replayed",

@@ -114,6 +114,11 @@ const noWorkerProcess = { processes: [{ id: "supervisor1", host: "node2", state:
 const workerCases: readonly Case[] = [
   ["nimbus has not scheduled yet", withTopology({ executors: [], uptime_secs: 5 }), ""],
   ["a worker starts after the submit", withTopology({ ...silent, uptime_secs: 119 }), ""],
+  [
+    "it cannot, because its supervisor is gone",
+    withTopology({ executors: [{ ...silentExecutor, host: "node3" }], uptime_secs: 40 }),
+    "error WORKER-SILENT wc",
+  ],
   ["a worker starts after a reboot", withTopology(silent, {}, { uptime_secs: 20 }), ""],
   [
     "its last heartbeat is from before the reboot",

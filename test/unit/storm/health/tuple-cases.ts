@@ -1,7 +1,7 @@
 /** The cases of rules.test.ts in which tuples fail or are late. */
 import type { ExecutorSummary } from "../../../../src/platform/wire/thrift/index.ts";
 import { causeTexts, lastFailureText } from "../../../../src/storm/health/texts/cause-texts.ts";
-import { createBolt, createSpout, withTopology } from "../../../kit/health-facts.ts";
+import { createBolt, createSpout, silentExecutor, withTopology } from "../../../kit/health-facts.ts";
 import { inOrder, textPattern } from "../../../kit/index.ts";
 import type { Case } from "./rule-case.ts";
 
@@ -55,6 +55,12 @@ export const tupleCases: readonly Case[] = [
     "a rebalance has moved a bolt",
     run(createSpout(tenth, { failure_age_secs: 10 }), newBolt),
     "resolved TUPLES-FAILED wc/lines",
+  ],
+  [
+    "that bolt's worker is dead, and has no successor yet",
+    run(createSpout(tenth, { failure_age_secs: 10 }), silentExecutor),
+    "error WORKER-SILENT wc, warning TUPLES-FAILED wc/lines",
+    textPattern(causeTexts.missing.what),
   ],
   [
     "a bolt has failed tuples before its restart, and now forgets acks",
