@@ -62,12 +62,9 @@ export function computeEdgeRates(
       const records = pipeline?.records.find((each) => each.component === from && each.stream === stream);
       const count =
         records?.count ?? executed.find((each) => each.component_id === from && each.stream_id === stream)?.value;
-      const rate = rates.add(
-        `${id} ${records ? "records" : "tuples"} ${key}`,
-        count ?? 0,
-        nowMs,
-        records ? nowMs : uptimeMs,
-      );
+      const reportMs = records ? nowMs : uptimeMs;
+      if (reportMs === null) continue;
+      const rate = rates.add(`${id} ${records ? "records" : "tuples"} ${key}`, count ?? 0, nowMs, reportMs);
       if (rate !== null) byEdge.set(key, rate);
     }
   return byEdge;

@@ -31,7 +31,11 @@ export function drawResult(table: UiResultTable, layout: BoardPanelLayout): Draw
   if (readings === texts.noNumbers && table.text === null && table.size === 0) return drawTable(table, layout);
   if (!("rows" in readings)) return { ...drawTable(table, layout), note: readings };
   const drawn = drawChart(chart, readings, table, layout);
-  return "content" in drawn ? noteSkipped(drawn, readings) : { ...drawTable(table, layout), note: drawn };
+  if ("content" in drawn) return noteSkipped(drawn, readings);
+  return {
+    ...drawTable(table, layout),
+    note: layout.chart === undefined && drawn === texts.repeatedKeys ? null : drawn,
+  };
 }
 
 /** Says how many entries a chart lacks because they aren't numbers. Those older than what it shows don't count. */

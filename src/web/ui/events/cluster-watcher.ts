@@ -91,11 +91,12 @@ export class ClusterWatcher {
   #onSnapshot(read: ClusterSnapshot, nowMs: number): void {
     const before = this.#snapshot;
     const waiting = this.#waiting;
+    const beforeMs = waiting === null ? this.#snapshotAtMs : nowMs;
     const isAfterGap = waiting === null && !this.isCurrent;
     if (isAfterGap)
       this.#outage = {
         before,
-        sinceMs: this.#snapshotAtMs,
+        sinceMs: beforeMs,
         ...this.#outage,
         settledMs: nowMs + this.#sessionTimeoutMs + gapMsMax,
       };
@@ -114,7 +115,7 @@ export class ClusterWatcher {
       const sinceMs = findSinceMs(event);
       return sinceMs === undefined ? event : { ...event, sinceMs };
     });
-    this.unconfirmedWorkers.update(read, isAfterGap ? outage?.sinceMs : undefined);
+    this.unconfirmedWorkers.update(before, beforeMs, read, isAfterGap);
     this.log.add(events);
     for (const callback of waiting ?? []) callback();
   }

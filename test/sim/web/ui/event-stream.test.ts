@@ -153,6 +153,22 @@ describe("the event stream", () => {
     );
   });
 
+  it("trusts no heartbeat from a time when its worker had neither a supervisor nor a nimbus", async () => {
+    const { world, finish, lead, watch } = await createFixture();
+    const { process, state, writes } = await lead("nimbus1");
+    await finish(writes.setupTopology(id));
+    await finish(writes.createStorm(id, base));
+    await finish(writes.setAssignment(id, assignment));
+    await finish(sendHeartbeat(state, 100));
+    world.kill(process.pid);
+    const successor = await lead("nimbus2");
+    await world.run({ forMs: 3000 });
+    assert.deepEqual(watch.unconfirmedWorkers.slots, ["node1:6700"]);
+    await finish(sendHeartbeat(successor.state, 101));
+    await world.run({ forMs: 3000 });
+    assert.deepEqual(watch.unconfirmedWorkers.slots, []);
+  });
+
   it("takes a worker's last heartbeat for no new worker, if its slot is assigned again", async () => {
     const { world, finish, lead, watch, until } = await createFixture();
     const { state, writes } = await lead("nimbus1");

@@ -3,8 +3,8 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { it } from "node:test";
 import { gunzipSync } from "node:zlib";
-import { StormTopology } from "../../../../src/platform/wire/thrift/index.ts";
-import type { NimbusCalls, UiTopologyMetrics } from "../../../../src/storm/client/index.ts";
+import { type ExecutorSummary, StormTopology, type TopologyInfo } from "../../../../src/platform/wire/thrift/index.ts";
+import type { NimbusCalls, UiGraph, UiTopologyMetrics } from "../../../../src/storm/client/index.ts";
 import { computeEdgeRates, Rates, toUserGraph } from "../../../../src/storm/client/ui-snapshot.ts";
 import { ResultsClient } from "../../../../src/storm/results/index.ts";
 import { type SystemContext, toSystemContext } from "../../../../src/storm/topology/index.ts";
@@ -20,7 +20,9 @@ import {
 import { outlineTopology } from "../../../../src/web/ui/pipeline/outline.ts";
 import { PipelineReader } from "../../../../src/web/ui/pipeline/pipeline-reader.ts";
 import type { OffsetStore } from "../../../../src/web/ui/pipeline/trident-offsets.ts";
+import { buildTopologyMetrics } from "../../../../src/web/ui/rest/responses/topology-metrics.ts";
 import { buildVisualization, type VisualizationInput } from "../../../../src/web/ui/rest/responses/visualization.ts";
+import { createBolt, silentExecutor } from "../../../kit/health-facts.ts";
 import { VirtualCluster } from "../../../kit/virtual-cluster.ts";
 
 /**
@@ -133,6 +135,23 @@ it("an edge that carries partial aggregates shows the number of original records
   measure(multiply(0), 0);
   measure(records, 4000);
   assert.deepEqual(measure(multiply(2), 8000), [25]);
+});
+
+it("an edge has no rate while an executor of its bolt does not report", () => {
+  const graph = { b: { ":inputs": [{ ":component": "s", ":stream": "default" }] } } as unknown as UiGraph;
+  const topology = { spouts: new Map(), bolts: new Map([["b", {}]]) } as unknown as StormTopology;
+  const measure = (...others: ExecutorSummary[]) => {
+    const rates = new Rates();
+    const poll = (secs: number) => {
+      const own = { ...createBolt({ id: "b", input: "s", executed: 10 * secs }), uptime_secs: secs };
+      const info = { executors: [own, ...others] } as unknown as TopologyInfo;
+      const metrics = buildTopologyMetrics(info, topology, "600", true);
+      return [...computeEdgeRates(rates, { id: "t", metrics, pipeline: null }, graph, secs * 1000).values()];
+    };
+    return [10, 14, 18].map(poll).at(-1);
+  };
+  assert.deepEqual(measure(), [10]);
+  assert.deepEqual(measure({ ...silentExecutor, component_id: "b" }), []);
 });
 
 it("progress is requested from the workers, without reading a database", async () => {

@@ -62,7 +62,8 @@ export function buildTopologyMetrics(
   };
 }
 
-function computeMeanUptimeMs(executors: readonly ExecutorSummary[]): number {
+function computeMeanUptimeMs(executors: readonly ExecutorSummary[]): number | null {
+  if (executors.some(({ stats }) => stats === undefined)) return null;
   const totalSecs = executors.reduce((sum, { uptime_secs }) => sum + uptime_secs, 0);
   return Math.round((1000 * totalSecs) / Math.max(1, executors.length));
 }
