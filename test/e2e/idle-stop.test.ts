@@ -12,6 +12,7 @@ import {
   createTemporaryDirectory,
   eventually,
   inOrder,
+  linuxOnly,
   readTextOrEmpty,
   repositoryRoot,
   runJson,
@@ -31,7 +32,7 @@ class ClassHome extends ClusterHome {
 
 it("a cluster stops when only its topology is running, and up brings the topology back", {
   timeout: timeouts.job,
-  skip: process.platform !== "linux",
+  skip: linuxOnly("the idle limit of a shared server"),
 }, async () => {
   await using lab = new ClassHome(await createTemporaryDirectory());
   const folder = lab.getFolder();

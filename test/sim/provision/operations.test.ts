@@ -26,7 +26,7 @@ import type { LogQuery } from "../../../provision/processes/read-local-logs.ts";
 import { readTextIfExists } from "../../../src/runtime/index.ts";
 import { quietMachine } from "../../kit/doctor-machine.ts";
 import { createSpout } from "../../kit/health-facts.ts";
-import { isWindows } from "../../kit/systems.ts";
+import { isWindows, posixOnly } from "../../kit/systems.ts";
 // Preload this lazily imported module, because virtual time does not wait for imports.
 import "../../../src/storm/cluster-state/index.ts";
 import { loadZooKeeperServer } from "../../../src/zookeeper/index.ts";
@@ -185,7 +185,9 @@ describe("a cluster", () => {
     await assert.rejects(plan({}), { code: isWindows ? "SL-CLUSTER-SYSTEM" : "SL-CLUSTER-MOVED" });
   });
 
-  it("starts Apache's daemons only with a consent, which `--yes` does not give", { skip: isWindows }, async () => {
+  it("starts Apache's daemons only with a consent, which `--yes` does not give", {
+    skip: posixOnly("Apache Storm's daemons"),
+  }, async () => {
     const machine = new SimulatedMachine();
     const mine = "# mine\nname: c\nzookeeper: apache\n";
     await machine.write("/c.yaml", mine);
