@@ -304,7 +304,10 @@ export const modules: readonly Module[] = [
     path: "src/web/page",
     job: "the web page's browser code; talks to the ui daemon by HTTP only; the playground (`playground/`) uses a simulated world instead",
     mayImport: ["base", "client", "i18n", "simulation", "health"],
-    entryPoints: ["board/messages.ts", "graph-layout.ts", "leader-terms.ts", "messages.ts", "overdue-workers.ts", "playground/messages.ts", "route.ts"],
+    entryPoints: [
+      ...["graph-layout.ts", "leader-terms.ts", "overdue-workers.ts", "route.ts"],
+      ...["messages.ts", "board/messages.ts", "playground/messages.ts"],
+    ],
   },
   {
     path: "src/web/lab-report",

@@ -217,8 +217,8 @@ function isOver({ component, worker, secondsAgo, headline }: RecentError, topolo
 }
 
 /**
- * Returns the shorter of the last two pauses of an error that keeps coming back within a minute, or else 0. `errors` are
- * those of one component, newest first.
+ * Returns the shorter of the last two pauses of an error that keeps coming back within a minute, or else 0. `errors`
+ * are those of one component, newest first.
  */
 function findPeriodSecs(errors: readonly ErrorInfo[]): number {
   const times = [...new Set(errors.map(({ error_time_secs }) => error_time_secs))];

@@ -94,8 +94,8 @@ export function isStarting(topology: TopologyFacts, facts: HealthFacts): boolean
   const hasFailed = [...info.errors.values()]
     .flat()
     .some(({ host, port, error_time_secs }) => slots.includes(`${host}:${port}`) && isConclusive(error_time_secs));
-  // A worker has died if its heartbeats have stopped, or if no supervisor could be launching it, unless a rebalance or a
-  // new supervisor is about to replace it.
+  // A worker has died if its heartbeats have stopped, or if no supervisor could be launching it, unless a rebalance or
+  // a new supervisor is about to replace it.
   const isSupervised = (host: string) => facts.summary?.supervisors.some((each) => each.host === host) !== false;
   const hasDied =
     info.rebalance_age_secs === undefined &&
