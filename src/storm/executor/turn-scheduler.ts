@@ -89,7 +89,15 @@ export class TurnScheduler {
    */
   resume(executor: Pick<BoltExecutor, "step">): void {
     if (this.#ended || this.#resumes++ >= resumesMax) return;
-    if (this.#options.clock.monotonicMs() - this.stepMs < turnMsMax) executor.step(stepTuplesMax);
+    const { clock } = this.#options;
+    const startMs = clock.monotonicMs();
+    if (startMs - this.stepMs >= turnMsMax) return;
+    executor.step(stepTuplesMax);
+    // A call may block without using the processor. Timing it is worth a clock read only while steps are slow.
+    if (this.#limitedSteps === 0) return;
+    const tookMs = clock.monotonicMs() - startMs;
+    this.#busyMs += tookMs;
+    this.#asyncMs -= tookMs;
   }
 
   /** Stops scheduling executors, including in the current turn. */

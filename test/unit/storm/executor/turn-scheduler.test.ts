@@ -80,6 +80,14 @@ describe("a turn of the executor loop", () => {
       return turns.takeBusyMs(cpuMs);
     };
     assert.deepEqual([measure(3), measure(200)], [3, 180]);
+    turns.resume({
+      step: () => {
+        nowMs += 300;
+        return true;
+      },
+    });
+    turns.take();
+    assert.equal(turns.takeBusyMs(3), 300, "a resumed call that blocks is no wait");
   });
 
   it("takes no step after a failure", () => {
