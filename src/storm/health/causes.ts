@@ -102,7 +102,10 @@ export function withoutSymptoms(problems: readonly Problem[]): Problem[] {
     problems.some((cause, other) => explains(cause, problem) && (other < index || !explains(problem, cause)));
   const addSymptoms = (cause: Problem): Problem => {
     if (cause.symptoms === undefined) return cause;
-    const found = problems.filter((each) => explains(cause, each)).map(({ code, subject }) => ({ code, subject }));
+    // A symptom's subject is marked as failed, but the DRPC server at which a call waits is working.
+    const found = problems
+      .filter((each) => explains(cause, each) && !isAmong(["DRPC-FUNCTION"], each))
+      .map(({ code, subject }) => ({ code, subject }));
     return { ...cause, symptoms: [...cause.symptoms, ...found] };
   };
   return problems

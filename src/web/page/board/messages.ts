@@ -5,7 +5,7 @@ export const texts = {
   board: { en: "Board", zh: "看板" },
   live: { en: "Live", zh: "实时" },
   inactive: { en: "Not active", zh: "未激活" },
-  lacksWorkers: { en: "No data from some workers", zh: "部分 worker 无数据" },
+  lacksWorkers: { en: "Data from workers is missing", zh: "缺少 worker 的数据" },
   stale: { en: "Last updated {time}", zh: "最后更新于 {time}" },
   staleNote: { en: "As of {time}: {note}", zh: "截至 {time}：{note}" },
   failed: { en: "Can't update the board: {why}", zh: "无法更新看板：{why}" },

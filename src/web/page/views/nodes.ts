@@ -7,6 +7,7 @@ import {
   findSeverity,
   hasLeaderNimbus,
   type Severity,
+  selectProblems,
   type UiHealthReport,
 } from "../../../storm/health/report.ts";
 import type { Translate } from "../messages.ts";
@@ -86,12 +87,16 @@ function groupSlotsByHost(
   const hasZooKeeper =
     isWatching && daemons.some(({ role, mode }) => role === "zookeeper" && mode !== null && mode !== "looking");
   const isNimbusSure = hasLeaderNimbus(daemons) && findRootCause(problems) === undefined;
-  const isMonitored = (host: string) =>
-    isNimbusSure || daemons.some((each) => each.role === "supervisor" && each.host === host && each.isUp);
+  // Nimbus takes some seconds to notice what the diagnosis may know already.
+  const hasSilentWorker = (topology: string) =>
+    selectProblems(problems, { topology }).some(({ code }) => code === "SL-DOCTOR-WORKER-SILENT");
+  const isSupervised = (host: string) =>
+    daemons.some((each) => each.role === "supervisor" && each.host === host && each.isUp);
   const byHost = new Map<string, UsedSlot[]>();
   for (const [index, { id, name, slots, liveWorkers }] of topologies.entries()) {
     const alive = new Set(liveWorkers.map(({ host, port }) => `${host} ${port}`));
     const silent = findSeverity(problems, { topology: name }) === "error" ? "dead" : "starting";
+    const isMonitored = (host: string) => (isNimbusSure && !hasSilentWorker(name)) || isSupervised(host);
     for (const { host, port } of slots) {
       const known = alive.has(`${host} ${port}`) ? "used" : silent;
       const slot: UsedSlot = {

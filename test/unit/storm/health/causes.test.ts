@@ -46,3 +46,11 @@ it("calls the cause of failed tuples unknown only while no problem of that topol
   assert.deepEqual(withoutSymptoms([...kept, failed("a", "unknown")]), kept);
   assert.equal(withoutSymptoms([{ ...noAck, severity: "info" }, failed("a", "unknown")]).length, 2);
 });
+
+it("a root cause hides a waiting DRPC call, but does not mark its server as failed", () => {
+  const subject = { role: "host", node: "node2" };
+  const root: Problem = { code: "SL-DOCTOR-NODE-STOPPED", severity: "error", subject, values: {}, symptoms: [] };
+  const server = { role: "drpc", daemon: "drpc1", node: "node1" };
+  const call: Problem = { code: "SL-DOCTOR-DRPC-FUNCTION", severity: "warning", subject: server, values: {} };
+  assert.deepEqual(withoutSymptoms([root, call]), [root]);
+});
