@@ -71,11 +71,11 @@ Run \`{command}\` to see what the tasks print.`,
     zh: "没有 {workers} 的结果：只有 topology 处于激活状态时，worker 才会启动其 task。",
   },
   noWorkers: {
-    en: "No results yet: the topology has no workers. {scheduling}\nRun `{command}` to see the free slots.",
+    en: "No results: the topology has no workers. {scheduling}\nRun `{command}` to see the free slots.",
     zh: "暂无结果：该 topology 没有 worker。{scheduling}\n运行 `{command}` 查看空闲的 slot。",
   },
   inactive: {
-    en: "No results yet: the topology is not active.\nRun `{command}` to start its spouts.",
+    en: "No results: the topology is not active.\nRun `{command}` to start its spouts.",
     zh: "暂无结果：该 topology 未激活。\n运行 `{command}` 启动其 spout。",
   },
   starting: {

@@ -94,8 +94,8 @@ const texts = {
   nodeLatency: { en: "latency {ms} ms", zh: "延迟 {ms} ms" },
   legend: { en: "Legend", zh: "图例" },
   legendArrow: {
-    en: "approximate tuples processed per second, and the grouping",
-    zh: "每秒大约处理的 tuple 数，以及 grouping",
+    en: "tuples processed per second in about the last 10 s, and the grouping",
+    zh: "最近约 10 秒内每秒处理的 tuple 数，以及 grouping",
   },
   legendCapacity: {
     en: "Capacity (share of time in finished calls, over up to 10 min):",

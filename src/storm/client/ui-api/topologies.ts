@@ -284,6 +284,8 @@ export const curvesShape = z.strictObject({
           atMs: z.number(),
           kind: z.enum(["worker-ended", "rebalance", "kill", "error"]),
           text: z.string(),
+          /** Set if `text` has a translation. */
+          textZh: z.string().exactOptional(),
         }),
       ),
     })

@@ -32,8 +32,8 @@ function renderCharts(t: Translate, curves: UiCurves): View {
   const figures = buildCharts(curves).map(({ title, shapes }) =>
     h("figure", null, h("figcaption", null, t(title)), renderChart(t(title), shapes)),
   );
-  const marks = curves.marks.slice(-listedMax).map(({ atMs, kind, text }) => {
-    const subject = kind === "worker-ended" ? t.formatWorker(text) : text;
+  const marks = curves.marks.slice(-listedMax).map(({ atMs, kind, text, textZh = text }) => {
+    const subject = kind === "worker-ended" ? t.formatWorker(text) : { en: text, zh: textZh }[t.language];
     return h("li", null, `${formatClockTime(atMs)} ${t(`${kind}-mark`)} ${subject}`);
   });
   return [

@@ -115,9 +115,13 @@ function toMark({
   component,
   componentName = component,
   error,
+  errorZh,
 }: UiClusterEvent): Mark | null {
   if (event === "worker-ended") return { atMs, kind: "worker-ended", text: `${slot?.host}:${slot?.port}` };
-  if (event === "error") return { atMs, kind: "error", text: `${componentName}: ${error}` };
+  if (event === "error") {
+    const subject = component === "__system" ? "worker" : componentName;
+    return { atMs, kind: "error", text: `${subject}: ${error}`, ...(errorZh && { textZh: `${subject}：${errorZh}` }) };
+  }
   if (event !== "topology-status") return null;
   if (status === "REBALANCING") return { atMs, kind: "rebalance", text: "" };
   return status === "KILLED" ? { atMs, kind: "kill", text: "" } : null;
