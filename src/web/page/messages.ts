@@ -222,7 +222,7 @@ const texts = {
   termAfter: { en: "after {time}", zh: "{time} 之后" },
   happened: { en: "Event log", zh: "事件记录" },
   eventTimes: {
-    en: "Each time is when the change was noticed. For a process that has died, that can be some seconds later.",
+    en: "Times show when a change was detected. Detecting a dead process can take several seconds.",
     zh: "所示时间是发现变化的时间；进程异常退出后，可能要过几秒才会被发现。",
   },
   nothingHappened: { en: "No events since the UI started.", zh: "自 UI 启动以来没有任何事件。" },

@@ -87,16 +87,17 @@ function groupSlotsByHost(
   const hasZooKeeper =
     isWatching && daemons.some(({ role, mode }) => role === "zookeeper" && mode !== null && mode !== "looking");
   const isNimbusSure = hasLeaderNimbus(daemons) && findRootCause(problems) === undefined;
-  // Nimbus takes some seconds to notice what the diagnosis may know already.
-  const hasSilentWorker = (topology: string) =>
-    selectProblems(problems, { topology }).some(({ code }) => code === "SL-DOCTOR-WORKER-SILENT");
   const isSupervised = (host: string) =>
     daemons.some((each) => each.role === "supervisor" && each.host === host && each.isUp);
   const byHost = new Map<string, UsedSlot[]>();
   for (const [index, { id, name, slots, liveWorkers }] of topologies.entries()) {
     const alive = new Set(liveWorkers.map(({ host, port }) => `${host} ${port}`));
     const silent = findSeverity(problems, { topology: name }) === "error" ? "dead" : "starting";
-    const isMonitored = (host: string) => (isNimbusSure && !hasSilentWorker(name)) || isSupervised(host);
+    // The diagnosis may detect a dead worker a few seconds before nimbus does.
+    const hasSilentWorker = selectProblems(problems, { topology: name }).some(
+      ({ code }) => code === "SL-DOCTOR-WORKER-SILENT",
+    );
+    const isMonitored = (host: string) => (isNimbusSure && !hasSilentWorker) || isSupervised(host);
     for (const { host, port } of slots) {
       const known = alive.has(`${host} ${port}`) ? "used" : silent;
       const slot: UsedSlot = {
