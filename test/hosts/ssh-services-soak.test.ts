@@ -1,4 +1,4 @@
-/** `test:all` has test/hosts/missing-programs.test.ts instead. */
+/** Tests the services on SSH hosts. `test:all` has test/hosts/missing-programs.test.ts instead. */
 import assert from "node:assert/strict";
 import { readdir } from "node:fs/promises";
 import { join } from "node:path";

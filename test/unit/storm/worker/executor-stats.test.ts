@@ -121,3 +121,17 @@ it("a mean latency weights each tuple equally, however many were sampled", () =>
   assert.deepEqual(getStatsAfter(10_020, 11, 510), { count: 10_020, totalUs: 10_005 + 15 * 500 });
   assert.deepEqual(getStatsAfter(10_030, 11, 510), { count: 10_030, totalUs: 10_005 + 25 * 500 }, "no new sample");
 });
+
+it("counts the whole time of a long call in the report after its end", () => {
+  const times = new WeightedTimes();
+  const report = (count: number, totalUs: number) => {
+    const task = bolt(1, count);
+    const inputs = task.inputs.map((each) => ({ ...each, execute: { count, totalUs } }));
+    const input = times.apply([{ ...task, inputs }])[0]?.inputs[0];
+    return `${input?.executed} ${input?.execute.count} ${input?.execute.totalUs}`;
+  };
+  assert.deepEqual(
+    [report(0, 0), report(1, 1), report(2, 2201), report(2, 2201)],
+    ["0 0 0", "1 1 1", "2 2 2201", "2 2 2201"],
+  );
+});
