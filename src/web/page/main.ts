@@ -4,7 +4,7 @@
 import { type LiveState, useLive, useNodes } from "./live.ts";
 import { createPageTranslator, type Translate } from "./messages.ts";
 import { formatRoute, parseRoute, type Route } from "./route.ts";
-import { isDarkTheme, keepSettings, readSettings, type Settings, showSettings } from "./settings.ts";
+import { isDarkTheme, type Settings, useSettings } from "./settings.ts";
 import { h, mount, render, useEffect, useMemo, useState, type View } from "./view.ts";
 import { ClusterView } from "./views/cluster.ts";
 import { ComponentView } from "./views/component.ts";
@@ -19,7 +19,7 @@ import { ZooKeeperView } from "./views/zookeeper.ts";
 import { renderBadge } from "./widgets.ts";
 
 function renderApp(): View {
-  const [settings, setSettings] = useState(readSettings);
+  const [settings, changeSettings] = useSettings();
   const [route, setRoute] = useState(() => parseRoute(location.hash));
   const live = useLive();
   useEffect(() => {
@@ -31,11 +31,6 @@ function renderApp(): View {
       removeEventListener("keydown", toSearch);
     };
   }, []);
-  useEffect(() => showSettings(settings), [settings]);
-  const changeSettings = (changes: Partial<Settings>): void => {
-    keepSettings(changes);
-    setSettings({ ...settings, ...changes });
-  };
   const nodes = useNodes(live);
   const t = useMemo(() => createPageTranslator(settings.language, nodes), [settings.language, nodes]);
   useEffect(() => {
@@ -156,6 +151,5 @@ function toSearch(event: KeyboardEvent): void {
   box.select();
 }
 
-showSettings(readSettings());
 const root = document.getElementById("root");
 if (root !== null) render(mount(renderApp, {}) as never, root);

@@ -1,5 +1,6 @@
 /** The settings that this browser remembers: language, theme and size. */
 import type { Language } from "../../platform/i18n/index.ts";
+import { useState } from "./view.ts";
 
 export interface Settings {
   readonly language: Language;
@@ -11,7 +12,17 @@ export interface Settings {
 
 const storageKey = "storm-lab.settings";
 
-export function readSettings(): Settings {
+/** Returns the settings, which it applies to the document, and the function that changes and stores some of them. */
+export function useSettings(): [Settings, (changes: Partial<Settings>) => void] {
+  const [settings, setSettings] = useState(() => showSettings(readSettings()));
+  const change = (changes: Partial<Settings>): void => {
+    keepSettings(changes);
+    setSettings(showSettings({ ...settings, ...changes }));
+  };
+  return [settings, change];
+}
+
+function readSettings(): Settings {
   const byDefault: Settings = {
     language: navigator.language.toLowerCase().startsWith("zh") ? "zh" : "en",
     theme: "auto",
@@ -30,7 +41,7 @@ export function readSettings(): Settings {
 }
 
 /** Stores only the changes, because another tab may have changed the other settings. */
-export function keepSettings(changes: Partial<Settings>): void {
+function keepSettings(changes: Partial<Settings>): void {
   try {
     localStorage.setItem(storageKey, JSON.stringify({ ...readSettings(), ...changes }));
   } catch {
@@ -42,9 +53,10 @@ export function isDarkTheme({ theme }: Settings): boolean {
   return theme === "dark" || (theme === "auto" && matchMedia("(prefers-color-scheme: dark)").matches);
 }
 
-export function showSettings({ language, theme, projector }: Settings): void {
+function showSettings(settings: Settings): Settings {
   const { documentElement: root } = document;
-  root.lang = language === "zh" ? "zh-CN" : "en";
-  root.dataset.theme = theme;
-  root.dataset.size = projector ? "projector" : "usual";
+  root.lang = settings.language === "zh" ? "zh-CN" : "en";
+  root.dataset.theme = settings.theme;
+  root.dataset.size = settings.projector ? "projector" : "usual";
+  return settings;
 }

@@ -5,7 +5,7 @@ import { formatClockTime } from "../../../storm/client/ui-snapshot.ts";
 import { findNimbusOutage, type HealthReport } from "../../../storm/health/report.ts";
 import { encodePathPart, useQuery } from "../client.ts";
 import { decodePart } from "../route.ts";
-import { isDarkTheme, keepSettings, readSettings, type Settings, showSettings } from "../settings.ts";
+import { isDarkTheme, type Settings, useSettings } from "../settings.ts";
 import { h, mount, render, useEffect, useMemo, useState, type View } from "../view.ts";
 import { type Translate, texts } from "./messages.ts";
 import { PanelView } from "./panels.ts";
@@ -17,7 +17,7 @@ const everyMs = 1000;
 const staleMs = 5000;
 
 function renderApp(): View {
-  const [settings, setSettings] = useState(readSettings);
+  const [settings, change] = useSettings();
   const [name, setName] = useState(readName);
   const [nowMs, setNowMs] = useState(Date.now);
   const { value, failure } = useQuery<UiBoard>(`storm-lab/board?name=${encodePathPart(name)}`, everyMs);
@@ -34,12 +34,6 @@ function renderApp(): View {
   useEffect(() => {
     document.title = title;
   }, [title]);
-  const change = (part: Partial<Settings>): void => {
-    const next = { ...settings, ...part };
-    keepSettings(part);
-    showSettings(next);
-    setSettings(next);
-  };
   const isStale = failure !== null || nowMs - updatedMs > staleMs;
   const notes = [
     ...(cause === null ? [] : [t("failed", { why: cause.what[t.language] })]),
@@ -127,6 +121,5 @@ function renderNotes(notes: readonly string[]): View {
   return notes.map((note) => h("p", null, note));
 }
 
-showSettings(readSettings());
 const root = document.getElementById("root");
 if (root !== null) render(mount(renderApp, {}) as never, root);

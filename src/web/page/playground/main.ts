@@ -1,6 +1,6 @@
 /** The playground's entry point: a page with an embedded simulated cluster. The URL selects the scene. */
 import { createTranslator } from "../../../platform/i18n/index.ts";
-import { keepSettings, readSettings, type Settings, showSettings } from "../settings.ts";
+import { useSettings } from "../settings.ts";
 import { h, mount, render, useEffect, useMemo, useState, type View } from "../view.ts";
 import { ClusterScene } from "./cluster.ts";
 import { messages, type PlaygroundTranslator } from "./messages.ts";
@@ -8,17 +8,12 @@ import { formatRoute, getDefaultSecs, nodesMax, type PlaygroundRoute, parseRoute
 import { WalkScene } from "./walk.ts";
 
 function Playground(): View {
-  const [settings, setSettings] = useState(readSettings);
+  const [settings, change] = useSettings();
   const [{ route, count }, setOpened] = useState({ route: parseRoute(location.hash), count: 0 });
   const reopen = () => setOpened((last) => ({ route: parseRoute(location.hash), count: last.count + 1 }));
   useEffect(() => addEventListener("hashchange", reopen), []);
-  useEffect(() => showSettings(settings), [settings]);
   const { language, projector } = settings;
   const t = useMemo(() => createTranslator(messages, language), [language]);
-  const change = (changes: Partial<Settings>) => {
-    keepSettings(changes);
-    setSettings({ ...settings, ...changes });
-  };
   const begin = (next: PlaygroundRoute) => {
     history.pushState(null, "", formatRoute(next));
     reopen();
