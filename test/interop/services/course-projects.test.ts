@@ -93,13 +93,7 @@ describe("a course project", { skip: interopSkipped }, () => {
     assert.match(await lab.run(["local", "typed.mjs", "--until", "idle"]), /^got milk$/m);
   });
 
-  it("gets its topics created by `submit` if it is in TypeScript", async () => {
-    await writeFile(lab.directory.join("submitted.mjs"), topology.replaceAll('"typed"', '"submitted"'));
-    await lab.run(["submit", "submitted.mjs", "--no-wait"]);
-    assert.match(await lab.run(["kafka", "topics"]), /^submitted /m);
-    await lab.run(["kill", "submitted", "-w", "0"]);
-  });
-
+  // This comes before any other submit: while a supervisor has a topology's code, `dev` starts a MySQL of its own.
   it("gets the tables of --sql in its own database, once with `dev`, and again only if the file names it", async () => {
     const query = (sql: string) => lab.runProgram(["mariadb", "-h127.0.0.1", "-Ne", sql]);
     const tables = "CREATE TABLE IF NOT EXISTS loads (one int); INSERT INTO loads VALUES (1);";
@@ -118,6 +112,13 @@ describe("a course project", { skip: interopSkipped }, () => {
     await submit.assertExit(0, timeouts.largeCluster);
     assert.equal(await query("SELECT COUNT(*) FROM shop.loads"), "2\n");
     await lab.run(["kill", "orders", "-w", "0"]);
+  });
+
+  it("gets its topics created by `submit` if it is in TypeScript", async () => {
+    await writeFile(lab.directory.join("submitted.mjs"), topology.replaceAll('"typed"', '"submitted"'));
+    await lab.run(["submit", "submitted.mjs", "--no-wait"]);
+    assert.match(await lab.run(["kafka", "topics"]), /^submitted /m);
+    await lab.run(["kill", "submitted", "-w", "0"]);
   });
 
   it("gets json-simple for storm-kafka 0.9 even as a prebuilt jar", async () => {
