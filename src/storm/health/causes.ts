@@ -3,7 +3,7 @@
  * explains, because the advice for a symptom would mislead. This code is pure.
  */
 import type { Problem, ProblemCode } from "./problem.ts";
-import { compareSeverity, selectProblems } from "./report.ts";
+import { compareSeverity, type Severity, selectProblems, severities } from "./report.ts";
 
 /** A code without its prefix. */
 type Name<Code = ProblemCode> = Code extends `SL-DOCTOR-${infer Rest}` ? Rest : never;
@@ -102,10 +102,9 @@ export function withoutSymptoms(problems: readonly Problem[]): Problem[] {
     problems.some((cause, other) => explains(cause, problem) && (other < index || !explains(problem, cause)));
   const addSymptoms = (cause: Problem): Problem => {
     if (cause.symptoms === undefined) return cause;
-    // A symptom's subject is marked as failed, but the DRPC server at which a call waits is working.
     const found = problems
-      .filter((each) => explains(cause, each) && !isAmong(["DRPC-FUNCTION"], each))
-      .map(({ code, subject }) => ({ code, subject }));
+      .filter((each) => explains(cause, each))
+      .map(({ code, severity, subject }) => ({ code, severity: chooseMilder(severity, cause.severity), subject }));
     return { ...cause, symptoms: [...cause.symptoms, ...found] };
   };
   return problems
@@ -148,6 +147,10 @@ function explains(cause: Problem, symptom: Problem): boolean {
 function getRank(problem: Problem): number {
   if (isDiskFull(problem)) return 2;
   return isRoot(problem) ? 1 : -Number(isAmong(["FILE-CHANGED"], problem));
+}
+
+function chooseMilder(a: Severity, b: Severity): Severity {
+  return severities.indexOf(a) > severities.indexOf(b) ? a : b;
 }
 
 function isRoot({ symptoms }: Problem): boolean {

@@ -42,8 +42,11 @@ export interface DescribedProblem {
   readonly what: Text;
   /** The next step, with the commands that its text contains. Null means that nothing needs to be done. */
   readonly next: (Text & { readonly commands: readonly string[] }) | null;
-  /** Set only on a root cause, such as a stopped cluster: the problems that it explains, and that are not listed. */
-  readonly symptoms?: readonly Pick<DescribedProblem, "code" | "subject">[] | undefined;
+  /**
+   * Set only on a root cause, such as a stopped cluster: the problems that it explains, and that are not listed. None
+   * is more severe than the cause.
+   */
+  readonly symptoms?: readonly Pick<DescribedProblem, "code" | "severity" | "subject">[] | undefined;
 }
 
 /** `ageMs` is the time since the daemons were asked. It is long if the diagnosis has waited for a silent one. */
@@ -137,9 +140,10 @@ export function compareSeverity(a: Rated, b: Rated): number {
   return rank(a) - rank(b);
 }
 
-/** Returns the worst severity of the selected problems that need attention, or null if there is none. */
+/** Returns the worst severity of the selected problems and symptoms that need attention, or null if there is none. */
 export function findSeverity(problems: readonly Rated[], selector: Selector = {}): OpenSeverity | null {
-  const found = selectProblems(problems, selector).map(({ severity }) => severity);
+  const all = problems.flatMap(({ severity, subject, symptoms = [] }) => [{ severity, subject }, ...symptoms]);
+  const found = selectProblems(all, selector).map(({ severity }) => severity);
   return severities.filter(needsAttention).find((severity) => found.includes(severity)) ?? null;
 }
 

@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { it } from "node:test";
 import { type Problem, withoutSymptoms } from "../../../../src/storm/health/index.ts";
+import { findSeverity } from "../../../../src/storm/health/report.ts";
 
 function create(code: Problem["code"], more: Partial<Problem> = {}): Problem {
   return { code, severity: "error", subject: { role: "host" }, values: {}, ...more };
@@ -25,7 +26,7 @@ it("lets a root cause explain only the problems of its own cluster", () => {
   const [own, other] = ["a", "b"].map((name) => create("SL-DOCTOR-SILENT", { clusterOption: `--cluster ${name}` }));
   assert.ok(own !== undefined && other !== undefined);
   const root = create("SL-DOCTOR-HOST-DOWN", { symptoms: [], clusterOption: own.clusterOption });
-  const symptoms = [{ code: own.code, subject: own.subject }];
+  const symptoms = [{ code: own.code, severity: own.severity, subject: own.subject }];
   assert.deepEqual(withoutSymptoms([own, other, root]), [{ ...root, symptoms }, other]);
 });
 
@@ -47,10 +48,13 @@ it("calls the cause of failed tuples unknown only while no problem of that topol
   assert.equal(withoutSymptoms([{ ...noAck, severity: "info" }, failed("a", "unknown")]).length, 2);
 });
 
-it("a root cause hides a waiting DRPC call, but does not mark its server as failed", () => {
+it("marks the subject of a symptom no worse than the symptom itself, or than its root cause", () => {
   const subject = { role: "host", node: "node2" };
   const root: Problem = { code: "SL-DOCTOR-NODE-STOPPED", severity: "error", subject, values: {}, symptoms: [] };
   const server = { role: "drpc", daemon: "drpc1", node: "node1" };
   const call: Problem = { code: "SL-DOCTOR-DRPC-FUNCTION", severity: "warning", subject: server, values: {} };
-  assert.deepEqual(withoutSymptoms([root, call]), [root]);
+  const mark = (...problems: Problem[]) => findSeverity(withoutSymptoms(problems), { daemon: "drpc1" });
+  assert.equal(withoutSymptoms([root, call]).length, 1);
+  assert.equal(mark(root, call), "warning");
+  assert.equal(mark({ ...root, severity: "unknown" }, { ...call, severity: "error" }), "unknown");
 });
