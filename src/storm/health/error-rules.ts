@@ -34,6 +34,8 @@ interface RecentError extends Pick<ErrorInfo, "error" | "kind"> {
 const recoveredSecs = 15;
 /** A worker in a crash loop reports its error at least this often. */
 const restartSecs = 60;
+/** For an error older than this, its earlier occurrences no longer decide whether it is over. */
+export const recurrenceSecs = 2.5 * restartSecs;
 /** The daemons of one node start within about this time of each other. */
 const daemonStartSecs = 5;
 /** The codes and classes by which Node, Java and Python report a missing file or program. */

@@ -3,7 +3,6 @@
  */
 
 import { isSubprocessEnd } from "../../platform/base/index.ts";
-import { freshErrorSecs } from "../../platform/i18n/storm-texts.ts";
 import {
   type ClusterSummary,
   findBottlenecks,
@@ -16,6 +15,7 @@ import { mainRoutesKey } from "../../services/routes.ts";
 import { listDrpcFunctions, listMissingBlobs, type NimbusCalls, nameComponents } from "../client/index.ts";
 import { listMappedBlobs } from "../conf/index.ts";
 import { type Conf, readLastingRecords, savepointKeys, stateKeys, topologyHostKey } from "../topology/states.ts";
+import { recurrenceSecs } from "./error-rules.ts";
 import { isFromApacheNimbus, type TopologyFacts } from "./facts.ts";
 import { findLastingProblems } from "./result-rules.ts";
 import type { StateQuery } from "./source.ts";
@@ -96,7 +96,7 @@ async function fetchCodeKeys(calls: NimbusCalls, id: string): Promise<string[]> 
  */
 async function fetchInfo(calls: NimbusCalls, id: string): Promise<TopologyFacts["info"]> {
   const info = await calls.getTopologyInfoWithOpts({ id, options: { num_err_choice: "ONE" } });
-  const isRecent = (secs: number) => (info.now_secs ?? Infinity) - secs < freshErrorSecs;
+  const isRecent = (secs: number) => (info.now_secs ?? Infinity) - secs < recurrenceSecs;
   const needsAll = [...info.errors.values()]
     .flat()
     .some(({ error, error_time_secs }) => isRecent(error_time_secs) || isSubprocessEnd(error));
