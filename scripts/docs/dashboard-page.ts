@@ -51,7 +51,8 @@ an error (\`e\`).
 - \`✗\` means gone, unresponsive or failing.
 
 In the overview, \`■6700\` is a slot whose worker is sending heartbeats, \`◐6700\` is one whose worker is starting, \`✗6700\` is one whose
-worker is not sending heartbeats, and \`□\` is a free slot. If there are many slots, the overview shows counts instead: \`■×48 □×12\`.
+worker is not sending heartbeats, \`?6700\` is one whose state is unknown because a daemon is down, and \`□\` is a free slot.
+If there are many slots, the overview shows counts instead: \`■×48 □×12\`.
 
 ## Keys
 

@@ -4,12 +4,8 @@
  */
 
 import { escapeControls } from "../../platform/base/index.ts";
-import {
-  type DescribedDaemon,
-  describeFunctionServers,
-  findDaemonSeverity,
-  findSeverity,
-} from "../../storm/health/report.ts";
+import { type DescribedDaemon, describeFunctionServers, findDaemonSeverity } from "../../storm/health/report.ts";
+import { listSlotStates } from "../../storm/health/slot-states.ts";
 import { type Line, type Span, span } from "../cells.ts";
 import { renderEvent } from "./events-view.ts";
 import type { DashboardTranslator } from "./messages.ts";
@@ -156,27 +152,22 @@ export function renderSlotsCell(model: ClusterModel, host: string): Span {
   }
   const named = silent.slice(0, silentShown).map(({ port }) => `✗${port}`);
   const more = silent.length > silentShown ? [`✗×${silent.length}`] : named;
-  return cell([...more, `■×${used.length - silent.length}`, `□×${free}`].join(" "), style);
+  const unknown = used.filter(({ mark }) => mark === "?").length;
+  const counts = [...(unknown > 0 ? [`?×${unknown}`] : []), `■×${used.length - silent.length - unknown}`, `□×${free}`];
+  return cell([...more, ...counts].join(" "), style);
 }
 
-/** Returns the used slots of a host, and the number of its free ones. `◐`: the worker is starting. */
+/** Returns the used slots of a host, and the number of its free ones. */
 export function listSlots({ snapshot, health }: ClusterModel, host: string) {
   const total = snapshot.supervisors.filter((each) => each.host === host).reduce((sum, { slots }) => sum + slots, 0);
-  const getSilentMark = (topology: string) => (findSeverity(health.problems, { topology }) === "error" ? "✗" : "◐");
-  const getLiveMark = (port: number) => (health.unconfirmedWorkers?.includes(`${host}:${port}`) ? "?" : "■");
-  const used = snapshot.topologies.flatMap(({ name: topology, slots, liveWorkers }) =>
-    slots
-      .filter((slot) => slot.host === host)
-      .map(({ port }) => ({
-        port,
-        topology,
-        mark: liveWorkers.some((each) => each.host === host && each.port === port)
-          ? getLiveMark(port)
-          : getSilentMark(topology),
-      })),
+  const used = snapshot.topologies.flatMap((topology) =>
+    listSlotStates({ ...topology, slots: topology.slots.filter((slot) => slot.host === host) }, health).map(
+      ({ port, state }) => ({ port, topology: topology.name, mark: slotMarks[state] }),
+    ),
   );
   return { used: used.sort((a, b) => a.port - b.port), free: Math.max(0, total - used.length) };
 }
 
+const slotMarks = { used: "■", starting: "◐", dead: "✗", unknown: "?" } as const;
 const slotsShown = 4;
 const silentShown = 2;

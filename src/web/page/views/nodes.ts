@@ -3,13 +3,10 @@ import type { UiSnapshot, UiSupervisor } from "../../../storm/client/index.ts";
 import {
   type DescribedDaemon,
   findDaemonSeverity,
-  findRootCause,
-  findSeverity,
-  hasLeaderNimbus,
   type Severity,
-  selectProblems,
   type UiHealthReport,
 } from "../../../storm/health/report.ts";
+import { listSlotStates, type SlotState } from "../../../storm/health/slot-states.ts";
 import type { Translate } from "../messages.ts";
 import { formatRoute } from "../route.ts";
 import { inOrder } from "../table.ts";
@@ -70,46 +67,18 @@ interface UsedSlot {
   readonly port: number;
   readonly name: string;
   readonly id: string;
-  /**
-   * A worker without heartbeats is shown as `starting`, or as `dead` if its topology has an error. Heartbeats are read
-   * from ZooKeeper, so all workers are `unknown` without it, and until their next one. So is a worker without a
-   * supervisor while nimbus or a whole node is down, because nobody may have removed its last heartbeat.
-   */
-  readonly state: keyof typeof slotLabels;
+  readonly state: SlotState;
   readonly colour: number;
 }
 
 /** Groups the slots in a single pass over the snapshot. */
-function groupSlotsByHost(
-  { topologies }: UiSnapshot,
-  { problems, daemons, isWatching, unconfirmedWorkers }: UiHealthReport,
-): Map<string, UsedSlot[]> {
-  const hasZooKeeper =
-    isWatching && daemons.some(({ role, mode }) => role === "zookeeper" && mode !== null && mode !== "looking");
-  const isNimbusSure = hasLeaderNimbus(daemons) && findRootCause(problems) === undefined;
-  const isSupervised = (host: string) =>
-    daemons.some((each) => each.role === "supervisor" && each.host === host && each.isUp);
+function groupSlotsByHost({ topologies }: UiSnapshot, health: UiHealthReport): Map<string, UsedSlot[]> {
   const byHost = new Map<string, UsedSlot[]>();
-  for (const [index, { id, name, slots, liveWorkers }] of topologies.entries()) {
-    const alive = new Set(liveWorkers.map(({ host, port }) => `${host} ${port}`));
-    const silent = findSeverity(problems, { topology: name }) === "error" ? "dead" : "starting";
-    // The diagnosis may detect a dead worker a few seconds before nimbus does.
-    const hasSilentWorker = selectProblems(problems, { topology: name }).some(
-      ({ code }) => code === "SL-DOCTOR-WORKER-SILENT",
-    );
-    const isMonitored = (host: string) => (isNimbusSure && !hasSilentWorker) || isSupervised(host);
-    for (const { host, port } of slots) {
-      const known = alive.has(`${host} ${port}`) ? "used" : silent;
-      const slot: UsedSlot = {
-        port,
-        name,
-        id,
-        state: hasZooKeeper && isMonitored(host) && !unconfirmedWorkers.includes(`${host}:${port}`) ? known : "unknown",
-        colour: index % colours,
-      };
+  for (const [index, topology] of topologies.entries())
+    for (const { host, port, state } of listSlotStates(topology, health)) {
+      const slot = { port, name: topology.name, id: topology.id, state, colour: index % colours };
       byHost.set(host, [...(byHost.get(host) ?? []), slot]);
     }
-  }
   return byHost;
 }
 
