@@ -7,7 +7,7 @@ export const texts = {
     en: 'No data in "{name}". Results with data: {names}',
     zh: "“{name}”暂无数据。有数据的结果：{names}",
   },
-  noKey: { en: 'No entry named "{name}" yet.', zh: "还没有名为“{name}”的条目。" },
+  noKey: { en: 'No data for the entry "{name}".', zh: "条目“{name}”暂无数据。" },
   unreadKey: { en: '"{name}" is not in the first {count} rows.', zh: "前 {count} 行中没有“{name}”。" },
   noColumn: { en: 'No column named "{name}".', zh: "没有名为“{name}”的列。" },
   whichColumn: {
