@@ -10,6 +10,7 @@ import {
   selectProblems,
   severityMarks,
 } from "../../storm/health/report.ts";
+import { listSlotStates } from "../../storm/health/slot-states.ts";
 import { type Line, type Style, span } from "../cells.ts";
 import type { DashboardTranslator } from "./messages.ts";
 import type { ClusterModel } from "./model.ts";
@@ -32,14 +33,18 @@ export function findProblemMark(
   return severity === null ? null : toMark(severity);
 }
 
-/** `◐` marks a topology without a problem that is not active, or whose workers are starting. */
+/** Without a problem, `?` marks workers of unknown state, and `◐` a topology that is inactive or starting. */
 export function getTopologyMark(
   model: ClusterModel,
   { name, status }: Pick<UiSnapshotTopology, "name" | "status">,
 ): Mark {
-  const { liveWorkers = [], slots = [] } = model.snapshot.topologies.find((each) => each.name === name) ?? {};
-  const runs = status === "ACTIVE" && slots.length > 0 && liveWorkers.length === slots.length;
-  return findProblemMark(model, { topology: name }) ?? (runs ? ["●", "good"] : ["◐", "warn"]);
+  const mark = findProblemMark(model, { topology: name });
+  if (mark !== null) return mark;
+  const topology = model.snapshot.topologies.find((each) => each.name === name);
+  const states = topology === undefined ? [] : listSlotStates(topology, model.health).map(({ state }) => state);
+  if (states.includes("unknown")) return toMark("unknown");
+  const runs = status === "ACTIVE" && states.length > 0 && states.every((state) => state === "used");
+  return runs ? ["●", "good"] : ["◐", "warn"];
 }
 
 /** Returns Storm's status with a note if the workers are still starting, because that status is already ACTIVE. */

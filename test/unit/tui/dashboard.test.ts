@@ -88,6 +88,7 @@ describe("the dashboard's screen", () => {
 const changes: readonly (readonly [key: string, seen: RegExp, change: (model: ClusterModel) => ClusterModel])[] = [
   ["1", /◐6700/, (model) => withTopology(model, { liveWorkers: [] })],
   ["1", /word-count +◐ ACTIVE +0\/2/, (model) => withTopology(model, { liveWorkers: [] })],
+  ["1", /\?6700[\s\S]*word-count +\? ACTIVE/, (model) => withDaemons(model, { mode: "looking" })],
   ["1", /✗6700/, (model) => withProblem(withTopology(model, { liveWorkers: [] }), { topology: "word-count" })],
   [
     "1",
