@@ -6,9 +6,11 @@
  *   npm run test:all                  every test file but those of the soak
  *   npm run test:all -- --shard 2/6   the second of six parts; the first also has the JUnit tests
  *   npm run test:all -- --record      also updates test/durations.json
+ *   npm run test:all -- --cores 3     as many files at once as this many cores would take
  *   npm run test:all -- --lang 7      the seed that gives each slow file its language; the default is today's
  */
 import { execFileSync } from "node:child_process";
+import { availableParallelism } from "node:os";
 import { join } from "node:path";
 import { parseArgs } from "node:util";
 import { listChangedLabs, planLabVerification } from "./ci/changed-labs.ts";
@@ -24,13 +26,23 @@ const { values } = parseArgs({
     all: { type: "boolean", default: false },
     shard: { type: "string", default: "1/1" },
     lang: { type: "string", default: String(Math.floor(Date.now() / dayMs)) },
+    cores: { type: "string", default: String(availableParallelism()) },
     record: { type: "boolean", default: false },
   },
 });
 
 const npmTest: Command = ["npm", "test", "--", "--forbid-skips", ...(values.record ? ["--record"] : [])];
 const javaTests: Command = ["npm", "run", "java"];
-const allTests: Command = [...npmTest, "--all", "--shard", values.shard, "--lang", values.lang];
+const allTests: Command = [
+  ...npmTest,
+  "--all",
+  "--shard",
+  values.shard,
+  "--lang",
+  values.lang,
+  "--cores",
+  values.cores,
+];
 const changedLabs = listChangedLabs(root);
 const steps: readonly Command[] = values.all
   ? [...(values.shard.startsWith("1/") ? [javaTests] : []), allTests]
