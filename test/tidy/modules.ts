@@ -141,7 +141,7 @@ export const modules: readonly Module[] = [
   },
   {
     path: "src/storm/health",
-    job: "the cluster diagnosis that all views share: collects facts from daemons and finds problems; `report.ts` and `slot-states.ts` run in a browser too",
+    job: "the cluster diagnosis that all views share: finds problems in the daemons' facts; its reports load in a browser too",
     mayImport: ["base", "runtime", "i18n", "wire", "rpc", "zookeeper", "services", "topology", "conf", "cluster-state", "client", "java"],
     entryPoints: ["index.ts", "report.ts", "slot-states.ts", "mistake-rules.ts"],
   },
