@@ -54,7 +54,9 @@ export function describeReportedError({ error, headline_zh }: ReportedError): { 
 
 /** Returns the field that carries a storm-lab error's Chinese headline to the views. Other errors have none. */
 export function translateHeadline(thrown: unknown): { headline_zh?: string } {
-  return isStormLabError(thrown) ? { headline_zh: `${thrown.messages.what.zh}：${thrown.messages.why.zh}` } : {};
+  if (!isStormLabError(thrown)) return {};
+  const { code, messages } = thrown;
+  return { headline_zh: `${code} ${messages.what.zh}：${messages.why.zh}` };
 }
 
 /** Returns true for the exception with which Apache Storm notices that the subprocess of a component has ended. */

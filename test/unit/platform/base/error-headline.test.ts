@@ -1,6 +1,11 @@
 import assert from "node:assert/strict";
 import { it } from "node:test";
-import { getErrorHeadline } from "../../../../src/platform/base/index.ts";
+import {
+  confValueError,
+  describeReportedError,
+  getErrorHeadline,
+  translateHeadline,
+} from "../../../../src/platform/base/index.ts";
 
 it("an error's headline is its first line, or the component's own error inside a Java exception", () => {
   const message = `component "spout" (task 4) threw Error: ENOENT: no such file or directory, open '/no'`;
@@ -40,4 +45,10 @@ it("an error's headline names the user's line, not a library's", () => {
   };
   for (const [location, frames] of Object.entries(stacks))
     assert.equal(getErrorHeadline(["Error: no", ...frames].join("\n\tat ")), `Error: no (${location})`);
+});
+
+it("the Chinese headline of storm-lab's own error begins with its code, as the English one does", () => {
+  const text = { en: "wrong", zh: "有误" };
+  const thrown = confValueError({ what: text, why: text, hint: text });
+  assert.equal(describeReportedError({ error: "", ...translateHeadline(thrown) }).zh, "SL-CONF-VALUE 有误：有误");
 });
