@@ -3,7 +3,7 @@
  * go to `remote`.
  */
 
-import { must } from "../../platform/base/index.ts";
+import { isStormLabError, must } from "../../platform/base/index.ts";
 import type { Runtime } from "../../runtime/index.ts";
 import type { IRichSpout, StormTopology, TaskHook } from "../topology/index.ts";
 import { AckBatcher, findAckStreams } from "./ack-batcher.ts";
@@ -154,7 +154,10 @@ export class TaskRunner {
         this.loop.wake();
       },
       wakeAfter: (delayMs) => this.loop.wakeAfter(delayMs),
-      fail: (failure) => this.#fail(failure),
+      // `stop` does not wait for an asynchronous call, whose emit is then no mistake of the component.
+      fail: (failure) => {
+        if (!isStormLabError(failure.thrown, "SL-EMIT-CLOSED")) this.#fail(failure);
+      },
     };
     const mine = new Set(options.threadTasks ?? options.worker.tasks);
     const executors = plan.executors.filter((executor) => executor.tasks.every((taskId) => mine.has(taskId)));

@@ -282,3 +282,28 @@ describe("emit", () => {
     }
   });
 });
+
+it("does not blame a component whose asynchronous call emits after its worker has stopped", async () => {
+  const cluster = new VirtualCluster();
+  const stopped = Promise.withResolvers<void>();
+  const calls: Promise<unknown>[] = [];
+  const emitLate = (emit: () => unknown) => {
+    const call = stopped.promise.then(() => void emit());
+    calls.push(call);
+    return call;
+  };
+  const builder = new TopologyBuilder();
+  const nextTuple = (out: SpoutOutputCollector) => {
+    out.emit([1]);
+    return emitLate(() => out.emit([2]));
+  };
+  builder.setSpout("s", spout({ declares: ["v"], nextTuple }));
+  const late = bolt({ declares: ["v"], execute: (_, out) => emitLate(() => out.emit([1])) });
+  builder.setBolt("b", late).shuffleGrouping("s");
+  const running = await cluster.submit(builder.createTopology());
+  await cluster.runUntil(() => calls.length === 2, "both components are waiting");
+  await cluster.finish(running.kill(), "the topology is killed");
+  stopped.resolve();
+  for (const call of calls) await assert.rejects(call, withCode("SL-EMIT-CLOSED"));
+  assert.deepEqual(cluster.errors, []);
+});
