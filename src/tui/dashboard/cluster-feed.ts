@@ -28,6 +28,11 @@ const loadsMs = 5000;
 const resultsMs = 2000;
 const logBytes = 65_536;
 /** The views that draw a topology's graph. */
+const slowAnswer = {
+  en: "the ui daemon is running, but has not delivered the cluster's data in time",
+  zh: "ui 守护进程正在运行，但没有及时返回集群的数据",
+};
+const isUnreachable = (error: unknown): boolean => isStormLabError(error, "SL-UI-UNREACHABLE");
 const graphViews = ["overview", "topologies", "graph", "results", "lab"];
 const noTopology = { topology: null, graph: null };
 
@@ -145,9 +150,12 @@ export class ClusterFeed {
       const answers = await this.#fetchViewData(focus);
       this.patch({ ...answers, connection: this.#stream, failure: null, lastReceivedMs: this.#runtime.clock.nowMs() });
     } catch (error) {
-      const failure = describeFailedRequest(error);
+      // The daemon may be waiting for a nimbus that is cut off. It needs no other daemon to list the nodes.
+      const isGone =
+        isUnreachable(error) && (await this.#client.get("storm-lab/nodes").then(() => false, isUnreachable));
+      const failure = isUnreachable(error) && !isGone ? slowAnswer : describeFailedRequest(error);
       // An unreachable daemon is shown as the connection state, not as a request error.
-      this.patch({ connection: isStormLabError(error, "SL-UI-UNREACHABLE") ? "disconnected" : this.#stream, failure });
+      this.patch({ connection: isGone ? "disconnected" : this.#stream, failure });
     }
   }
 

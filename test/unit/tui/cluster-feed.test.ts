@@ -44,12 +44,13 @@ for (const view of ["graph", "component", "results"] as const) {
   });
 }
 
-it("is live again when requests succeed, if the event stream has stayed open", async () => {
+/** Returns the states of the connection, if the requests that `fails` selects time out until the model has a failure. */
+async function listConnections(fails: (path: string) => boolean): Promise<string[]> {
   const closed = new UiClient({ runtime, url: "http://127.0.0.1:1" });
   const states: string[] = [];
   const client = {
-    get: async () =>
-      states.includes("disconnected") ? { topologies: [], problems: [] } : closed.get("topology/summary"),
+    get: async (path: string) =>
+      feed.model.failure === null && fails(path) ? closed.get("topology/summary") : { topologies: [], problems: [] },
     subscribe: (_name: string, { onConnected }: { onConnected: () => void }) => {
       onConnected();
       return { stop: async () => {} };
@@ -68,5 +69,13 @@ it("is live again when requests succeed, if the event stream has stayed open", a
     },
   });
   await feed.run(ended.signal);
-  assert.deepEqual(states, ["live", "disconnected", "live"]);
+  return states;
+}
+
+it("is live again when requests succeed, if the event stream has stayed open", async () => {
+  assert.deepEqual(await listConnections(() => true), ["live", "disconnected", "live"]);
+});
+
+it("stays connected while only the requests that need nimbus time out", async () => {
+  assert.deepEqual(await listConnections((path) => path === "topology/summary"), ["live"]);
 });
