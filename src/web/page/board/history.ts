@@ -16,14 +16,23 @@ interface Reading {
 
 const historyMs = 5 * 60_000;
 
-/** Returns a series for each entry. A partial total would stay in the chart as a drop that never happened. */
+/**
+ * Adds a point for each entry. A partial total would stay in the chart as a drop that never happened. An entry that is
+ * missing keeps its points, because it may return.
+ */
 export function extendHistory(history: readonly LineSeries[], reading: Reading): readonly LineSeries[] {
   const { entries, updatedMs, lacksWorkers } = reading;
   if (lacksWorkers || entries.length === 0) return history;
-  return entries
-    .map(({ label: name, value }) => {
-      const earlier = history.find((each) => each.name === name)?.points ?? [];
-      return { name, points: [...earlier.filter(({ x }) => x > updatedMs - historyMs), { x: updatedMs, y: value }] };
-    })
+  const kept = new Map(history.map(({ name, points }) => [name, points.filter(({ x }) => x > updatedMs - historyMs)]));
+  for (const { label, value } of entries) kept.set(label, [...(kept.get(label) ?? []), { x: updatedMs, y: value }]);
+  return [...kept]
+    .flatMap(([name, points]) => (points.length > 0 ? { name, points } : []))
     .sort((a, b) => a.name.localeCompare(b.name));
+}
+
+/** Returns the series of the entries in the newest reading. */
+export function listCurrentSeries(history: readonly LineSeries[]): LineSeries[] {
+  const getEndMs = ({ points }: LineSeries) => points.at(-1)?.x ?? 0;
+  const newestMs = Math.max(...history.map(getEndMs));
+  return history.filter((series) => getEndMs(series) === newestMs);
 }

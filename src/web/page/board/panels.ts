@@ -3,7 +3,7 @@ import type { UiBoardPanel } from "../../../storm/client/index.ts";
 import { h, mount, useMemo, useRef, type View } from "../view.ts";
 import { getColour, LineChart, PieChart } from "./charts.ts";
 import { countDigitWidths, type Room, useRoom } from "./fit.ts";
-import { extendHistory, type LineSeries } from "./history.ts";
+import { extendHistory, type LineSeries, listCurrentSeries } from "./history.ts";
 import type { Translate } from "./messages.ts";
 
 type Content<Chart> = Extract<UiBoardPanel["content"], { chart: Chart }>;
@@ -159,7 +159,7 @@ function useHistory({ panel: { content }, updatedMs, lacksWorkers }: PanelProps)
   return useMemo(() => {
     const entries = content.chart === "history" ? content.entries : [];
     history.current = extendHistory(history.current, { entries, updatedMs, lacksWorkers });
-    return history.current;
+    return listCurrentSeries(history.current);
   }, [updatedMs]);
 }
 

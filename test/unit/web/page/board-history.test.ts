@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { it } from "node:test";
-import { extendHistory } from "../../../../src/web/page/board/history.ts";
+import { extendHistory, listCurrentSeries } from "../../../../src/web/page/board/history.ts";
 
 function plot(...readings: [updatedMs: number, total: number | null, lacksWorkers?: boolean][]) {
   const history = readings
@@ -25,4 +25,19 @@ it("keeps the line while its result is missing", () => {
 
 it("keeps five minutes", () => {
   assert.deepEqual(plot([1000, 10], [2000, 11], [301_000, 12]), [11, 12]);
+});
+
+it("hides the line of a missing entry, and shows all of it when the entry returns", () => {
+  const readings = [["a", "b"], ["b"], ["a", "b"]].map((labels, second) => ({
+    updatedMs: 1000 * second,
+    lacksWorkers: false,
+    entries: labels.map((label) => ({ label, value: second })),
+  }));
+  const show = (count: number) =>
+    listCurrentSeries(readings.slice(0, count).reduce(extendHistory, [])).map(({ points }) => points.map(({ y }) => y));
+  assert.deepEqual(show(2), [[0, 1]]);
+  assert.deepEqual(show(3), [
+    [0, 2],
+    [0, 1, 2],
+  ]);
 });
