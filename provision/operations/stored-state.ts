@@ -29,7 +29,8 @@ export async function withClusterState(
 ): Promise<void> {
   // Imported lazily, because few commands need it.
   const { openClusterState } = await import("../../src/storm/cluster-state/index.ts");
-  const state = openClusterState(runtime, { ...getZooKeeperSettings(conf), connectionTimeoutMs: timeoutMs });
+  const settings = { ...getZooKeeperSettings(conf), connectionTimeoutMs: timeoutMs, skipsSlowServers: true };
+  const state = openClusterState(runtime, settings);
   await work(state).finally(() => state.close());
 }
 

@@ -27,7 +27,7 @@ export async function fetchLastingProblems({ runtime, conf, calls }: ClusterClie
  */
 export async function acknowledgeProblems({ runtime, conf, calls }: ClusterClient, name: string): Promise<Problem[]> {
   const { TransactionalZnodes } = await import("../cluster-state/index.ts");
-  const state = new TransactionalZnodes(runtime, getTransactionalSettings(conf));
+  const state = new TransactionalZnodes(runtime, { ...getTransactionalSettings(conf), skipsSlowServers: true });
   try {
     const facts = await fetchTopologyFacts(
       calls,

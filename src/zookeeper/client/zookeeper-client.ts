@@ -80,7 +80,7 @@ class SessionLoop {
   #outstanding = 0;
   #returned: QueuedRequest[] = [];
   #lastZxid = 0;
-  #lastFailure = "no server has been tried yet";
+  #lastFailure = "the first server has not answered yet";
   #ended: { readonly error: () => Error } | null = null;
   #closing: Promise<void> | null = null;
 

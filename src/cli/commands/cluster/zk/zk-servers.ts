@@ -48,7 +48,8 @@ export function toClientOptions(
   auth: readonly AuthInfo[],
   { options }: ConnectionInput,
 ): ZooKeeperClientOptions {
-  return { servers, auth, sessionTimeoutMs: options.timeout ?? sessionTimeoutMs, connectionTimeoutMs: timeoutMs };
+  const timeouts = { sessionTimeoutMs: options.timeout ?? sessionTimeoutMs, connectionTimeoutMs: timeoutMs };
+  return { servers, auth, ...timeouts, skipsSlowServers: true };
 }
 
 /** Returns a more specific error if no server accepted a session. Other errors are returned unchanged. */
