@@ -27,10 +27,12 @@ const wholeEntriesMax = 10_000;
  */
 export function readPublished(source: PublishedSource, entriesMax: number): PublishedPart {
   if (typeof source !== "object" || source === null) return { value: source, omission: null };
+  if (source instanceof Date) return { value: source, omission: null };
   const entries = toStateEntries(source);
   if (entriesMax === Number.POSITIVE_INFINITY)
     return { value: entries === null ? (source as Published) : copyEntries(entries), omission: null };
   if (Array.isArray(source)) return readList(source, entriesMax);
+  if (source instanceof Set) return readList([...source], entriesMax);
   return readMap(entries ?? toMapEntries(source), entriesMax);
 }
 

@@ -39,7 +39,8 @@ export function toResultValue(value: unknown): ResultValue {
     for (const [key, item] of value) object[key] = toResultValue(item);
     return object;
   }
-  if (Array.isArray(value)) return value.map(toResultValue);
+  if (Array.isArray(value) || value instanceof Set) return [...value].map(toResultValue);
+  if (value instanceof Date) return value.toJSON();
   if (typeof value === "bigint") return Number.isSafeInteger(Number(value)) ? Number(value) : String(value);
   if (typeof value === "number") return Number.isFinite(value) ? value : String(value);
   if (typeof value === "string" || typeof value === "boolean") return value;
@@ -132,12 +133,12 @@ function mergeInto(object: ResultObject, key: string, value: ResultValue, copies
   object[key] = Object.hasOwn(object, key) ? mergeValues(object[key] as ResultValue, value, copies) : value;
 }
 
-/** Adds numbers, joins lists, and merges objects key by key. For everything else the later value wins. */
 /** Includes the numbers that `toResultValue` spells out, so that one task's NaN spoils the total. */
 function isNumber(value: ResultValue): boolean {
   return typeof value === "number" || value === "NaN" || value === "Infinity" || value === "-Infinity";
 }
 
+/** Adds numbers, joins lists, and merges objects key by key. For everything else the later value wins. */
 function mergeValues(a: ResultValue, b: ResultValue, copies: Set<ResultObject>): ResultValue {
   if (isNumber(a) && isNumber(b)) return toResultValue(Number(a) + Number(b));
   if (Array.isArray(a) && Array.isArray(b)) return [...a, ...b];

@@ -52,13 +52,15 @@ export interface WorkerTopologyContext {
   getTargets(componentId: string): ReadonlyMap<string, ReadonlyMap<string, GroupingSpec>>;
 }
 
-/** A value that `publish` takes: any JSON value, or a `Map`, which becomes an object in the result. */
+/** A value that `publish` takes. In the result, a `Map` becomes an object, a `Set` a list, and a `Date` ISO text. */
 export type Published =
   | null
   | boolean
   | number
   | string
+  | Date
   | readonly Published[]
+  | ReadonlySet<Published>
   | ReadonlyMap<string, Published>
   | { readonly [key: string]: Published };
 

@@ -10,6 +10,10 @@ const createCounts = (size: number, count: (index: number) => number) =>
 const add = (numbers: readonly number[]) => numbers.reduce((sum, number) => sum + number, 0);
 
 describe("a published value", () => {
+  it("keeps the members of a set and the time of a date", () => {
+    assert.deepEqual(readPublished([new Set(["x", "y"]), new Date(0)], 3).value, [["x", "y"], new Date(0)]);
+  });
+
   it("is kept in full up to 10,000 entries, whatever the limit", () => {
     const counts = createCounts(10_000, (index) => index);
     assert.deepEqual(readPublished(counts, 3), { value: counts, omission: null });

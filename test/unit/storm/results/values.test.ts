@@ -10,3 +10,7 @@ it("keeps a NaN or an infinity through JSON, and in a total with other tasks' va
   const { totals } = mergeByName([{ totals: JSON.parse(JSON.stringify(tasks)) }]);
   assert.deepEqual({ ...(totals as object) }, { a: "NaN", b: "-Infinity", c: 3 });
 });
+
+it("turns a set into a list, and a date into its time in UTC", () => {
+  assert.deepEqual(toResultValue([new Set(["x", "y"]), new Date(0)]), [["x", "y"], "1970-01-01T00:00:00.000Z"]);
+});
