@@ -42,10 +42,6 @@ export class HostRotation {
     this.#random = random;
   }
 
-  get count(): number {
-    return this.#hosts.length;
-  }
-
   /** Returns the server to try, and how long to wait before that. */
   next(): { readonly host: Host; readonly delayMs: number } {
     const round = Math.floor(this.#fruitless / this.#hosts.length);

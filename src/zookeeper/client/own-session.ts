@@ -13,7 +13,7 @@ import {
 } from "../../platform/wire/zookeeper/index.ts";
 import type { Runtime, Timer } from "../../runtime/index.ts";
 import { formatHost, type Host, HostRotation } from "./connect-string.ts";
-import { connectTimeoutFor, shortConnectTimeoutMs } from "./connect-timeout.ts";
+import { createConnectTimeouts } from "./connect-timeout.ts";
 import { Connection } from "./connection.ts";
 import type {
   AuthInfo,
@@ -38,8 +38,7 @@ class OwnSession implements ProtocolSession {
   readonly #rotation: HostRotation;
   readonly #auth: AuthInfo[];
   #timeoutMs: number;
-  /** The number of remaining attempts that use `shortConnectTimeoutMs`. */
-  #shortAttempts: number;
+  readonly #takeConnectTimeoutMs: (sessionMs: number) => number;
   #sessionId = 0n;
   #password: Buffer = Buffer.alloc(passwordBytes);
   #lastZxid = 0;
@@ -61,7 +60,7 @@ class OwnSession implements ProtocolSession {
     this.#rotation = new HostRotation(options.hosts, runtime.random);
     this.#auth = [...options.auth];
     this.#timeoutMs = options.timeoutMs;
-    this.#shortAttempts = options.skipsSlowServers === true ? Math.floor((options.hosts.length - 1) / 2) : 0;
+    this.#takeConnectTimeoutMs = createConnectTimeouts(options);
     this.#lifetime = new SessionLifetime(runtime.clock);
     this.#connectNext();
   }
@@ -100,8 +99,7 @@ class OwnSession implements ProtocolSession {
   }
 
   #connect(host: Host): void {
-    const limitMs = this.#shortAttempts-- > 0 ? shortConnectTimeoutMs : Number.POSITIVE_INFINITY;
-    const connectTimeoutMs = Math.min(limitMs, connectTimeoutFor(this.#timeoutMs, this.#rotation.count));
+    const connectTimeoutMs = this.#takeConnectTimeoutMs(this.#timeoutMs);
     this.#connection = new Connection(
       this.#runtime,
       {

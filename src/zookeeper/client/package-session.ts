@@ -7,7 +7,7 @@
 import { type ClientRequest, errorCode, eventType } from "../../platform/wire/zookeeper/index.ts";
 import type { Runtime, Timer } from "../../runtime/index.ts";
 import { formatHost } from "./connect-string.ts";
-import { connectTimeoutFor } from "./connect-timeout.ts";
+import { createConnectTimeouts } from "./connect-timeout.ts";
 import { createClient, type PackageClient, State } from "./package-library.ts";
 import { getErrorCode, type OutcomeCallback, readLong, sendThroughPackage } from "./package-requests.ts";
 import type {
@@ -38,9 +38,8 @@ class PackageSession implements ProtocolSession {
   #began = false;
   #probing = false;
   #probes: Timer | null = null;
-  readonly #attempts: Timer;
-  /** The connection whose handshake was still pending at the last check. */
-  #unanswered: object | null = null;
+  /** Ends the current connection attempt, because the package has no handshake timeout. */
+  #handshake: Timer | null = null;
   #disconnectedAtMs: number;
   readonly #lifetime: SessionLifetime;
   #closed: (() => void) | null = null;
@@ -61,10 +60,14 @@ class PackageSession implements ProtocolSession {
     this.#client.on("state", (state: object) => this.#onStateChange(state));
     const { connectionManager } = this.#client;
     const { findNextServer, onSocketError } = connectionManager;
-    // Stop the package from opening another connection after the session has ended.
+    const takeConnectTimeoutMs = createConnectTimeouts(options);
     connectionManager.findNextServer = (connect) =>
       findNextServer.call(connectionManager, (server) => {
-        if (this.#listener !== null) connect(server);
+        // Stop the package from opening another connection after the session has ended.
+        if (this.#listener === null) return;
+        this.#handshake?.cancel();
+        this.#handshake = runtime.timers.after(takeConnectTimeoutMs(options.timeoutMs), () => this.#drop());
+        connect(server);
       });
     // The package does not report why a server could not be reached.
     connectionManager.onSocketError = (error) => {
@@ -76,9 +79,6 @@ class PackageSession implements ProtocolSession {
       if (state === managerDisconnected) connectionManager.pendingBuffer = null;
     });
     this.#client.connect();
-    // The package has no handshake timeout, so close a connection that is still pending at two consecutive checks.
-    const attemptTimeoutMs = connectTimeoutFor(options.timeoutMs, options.hosts.length) / 2;
-    this.#attempts = runtime.timers.every(attemptTimeoutMs, () => this.#checkAttempt());
   }
 
   isReady(): boolean {
@@ -117,7 +117,7 @@ class PackageSession implements ProtocolSession {
 
   close(deadlineMs: number): Promise<void> {
     this.#listener = null;
-    this.#attempts.cancel();
+    this.#handshake?.cancel();
     this.#probes?.cancel();
     if (!this.#connected) {
       this.#drop();
@@ -150,7 +150,7 @@ class PackageSession implements ProtocolSession {
     } else if (state === EXPIRED || state === AUTH_FAILED) {
       this.#connected = false;
       this.#probes?.cancel();
-      this.#attempts.cancel();
+      this.#handshake?.cancel();
       const listener = this.#listener;
       this.#listener = null;
       this.#drop();
@@ -159,6 +159,7 @@ class PackageSession implements ProtocolSession {
   }
 
   #onConnect(): void {
+    this.#handshake?.cancel();
     this.#connected = true;
     const timeoutMs = this.#client.getSessionTimeout();
     this.#probing = false;
@@ -187,12 +188,6 @@ class PackageSession implements ProtocolSession {
     this.send({ op: "exists", path: "/", watch: false }, () => {
       this.#probing = false;
     });
-  }
-
-  #checkAttempt(): void {
-    const socket = this.#announced ? null : (this.#client.connectionManager.socket ?? null);
-    if (socket !== null && socket === this.#unanswered) this.#drop();
-    this.#unanswered = socket;
   }
 
   /**
