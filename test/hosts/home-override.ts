@@ -16,7 +16,9 @@ export function startAtHome(home: string, args: readonly string[]): RunningProce
 export function prepareHome(home: string): string[] {
   const users = join(home, "passwd");
   const hosts = join(home, "hosts");
-  writeFileSync(users, readFileSync("/etc/passwd", "utf8").replace(/^(root(?::[^:]*){4}):[^:]*:/m, `$1:${home}:`));
+  const lines = readFileSync("/etc/passwd", "utf8").replace(/^(root(?::[^:]*){4}):[^:]*:/m, `$1:${home}:`);
+  // An earlier program may be reading the file, which is empty for a moment while it is written.
+  if (!existsSync(users) || readFileSync(users, "utf8") !== lines) writeFileSync(users, lines);
   if (!existsSync(hosts)) writeFileSync(hosts, readFileSync("/etc/hosts"));
   return ["unshare", "--mount", "sh", "-ec", script, "sh", users, hosts];
 }
