@@ -12,7 +12,15 @@ import { commandTexts } from "../../src/cli/index.ts";
 import { must } from "../../src/platform/base/index.ts";
 import { wizardTexts } from "../../src/tui/wizard/index.ts";
 import { countUp, readStatus } from "../e2e/cluster-reports.ts";
-import { inOrder, repositoryRoot, startProcess, textPattern, timeouts, waitForOutput } from "../kit/index.ts";
+import {
+  inOrder,
+  repositoryRoot,
+  startProcess,
+  testLanguage,
+  textPattern,
+  timeouts,
+  waitForOutput,
+} from "../kit/index.ts";
 import { TestTerminal } from "../tui/terminal.ts";
 import { hostsSkipped } from "./hosts-skipped.ts";
 import { hostUser, type SshHosts, startSshHosts } from "./ssh-hosts.ts";
@@ -55,7 +63,9 @@ describe("the wizard with hosts over SSH", { skip: hostsSkipped }, () => {
     const password = textPattern(wizardTexts.passwordOf, { of: /root@.*?/ });
     await terminal.waitFor(password);
     terminal.type(`what?${enter}`);
-    await terminal.waitFor(inOrder(textPattern(wizardTexts.passwordWrong), password));
+    // The second sentence wraps, with a side pane between its lines.
+    const [rejected = ""] = wizardTexts.passwordWrong[testLanguage].split(/[.。]/);
+    await terminal.waitFor(inOrder(rejected, password));
     terminal.type(`${hostUser.password}${enter}`);
     await terminal.waitFor(
       inOrder(
