@@ -16,12 +16,11 @@ const expected = readFileSync(source, "utf8")
     (/[;}] \/\/ ([a-z ]+)$/.exec(line)?.[1]?.split(" ") ?? []).map((id) => `${id} ${index + 1}`),
   );
 
+const formatNamed = (id: string) =>
+  String.raw`silent\.java:(\d+)\W\D{1,11}?\p{Quotation_Mark}(${id})\p{Quotation_Mark}`;
+
 function listNamed(output: string): Set<string> {
-  return new Set(
-    [...output.matchAll(/silent\.java:(\d+)\W\D{1,11}?\p{Quotation_Mark}([\w-]+)\p{Quotation_Mark}/gu)].map(
-      ([, line, id]) => `${id} ${line}`,
-    ),
-  );
+  return new Set([...output.matchAll(new RegExp(formatNamed("[\\w-]+"), "gu"))].map(([, line, id]) => `${id} ${line}`));
 }
 
 function omit(...ids: readonly string[]): Set<string> {
@@ -47,10 +46,8 @@ describe("mistakes that throw nothing in Java", { skip: interopSkipped }, () => 
 
   it("are named in the status of a cluster", async () => {
     await engine.run(["submit", "--no-wait", ...program, "endless"]);
-    const status = await engine.lab.runUntilMatch(
-      ["status"],
-      /^(?=.*silent\.java[^\n]*\bwaiting\b)(?=.*silent\.java[^\n]*\Wcount\W)/s,
-    );
+    const slowest = ["waiting", "count"].map((id) => `(?=.*${formatNamed(id)})`);
+    const status = await engine.lab.runUntilMatch(["status"], new RegExp(`^${slowest.join("")}`, "su"));
     // A cluster does not inspect deliveries, and a constant timestamp counts only while tuples keep arriving.
     const named = listNamed(status);
     for (const each of named) assert.ok(expected.includes(each), `${each}\n${status}`);
