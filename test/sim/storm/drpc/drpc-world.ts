@@ -12,6 +12,7 @@ import {
 import { type Runtime, SeededRandom } from "../../../../src/runtime/index.ts";
 import { SimulatedWorld } from "../../../../src/runtime/simulated/index.ts";
 import { DRPCClient } from "../../../../src/storm/client/index.ts";
+import { tooManyDeliveriesError } from "../../../../src/storm/drpc/failures.ts";
 import { createServerProgram, requestTimeoutMs, type ServerKind } from "./server-kinds.ts";
 
 export interface Sight {
@@ -152,7 +153,7 @@ async function executeAndRecord(client: DRPCClient, args: string, watch: Watch):
       const isItsOwn = msg === args && args.endsWith(failing);
       const isLate = type === "SERVER_TIMEOUT" && msg === "Timed Out" && args.endsWith(silent);
       if (isLate) watch.timedOut++;
-      const isOfSpouts = type === "FAILED_REQUEST" && msg.includes("spouts");
+      const isOfSpouts = type === "FAILED_REQUEST" && msg === tooManyDeliveriesError(3).value.msg;
       if (!isItsOwn && !isLate && !isOfSpouts) watch.faults.push(`${args} failed: ${type} ${msg}`);
     } else if (!watch.serverWasKilled || !isStormLabError(error, "SL-DRPC-NO-SERVER"))
       watch.faults.push(`${args} failed: ${String(error)}`);
