@@ -44,7 +44,7 @@ for (const view of ["graph", "component", "results"] as const) {
   });
 }
 
-/** Returns the states of the connection, if the requests that `fails` selects time out until the model has a failure. */
+/** Returns the states of the connection. The requests that `fails` selects fail until the model has noticed it. */
 async function listConnections(fails: (path: string) => boolean): Promise<string[]> {
   const closed = new UiClient({ runtime, url: "http://127.0.0.1:1" });
   const states: string[] = [];
