@@ -195,7 +195,10 @@ export function formatUptime(uptime: string): string {
 
 export function formatSlotUse({ snapshot }: ClusterModel, t: DashboardTranslator): string {
   const total = snapshot.supervisors.reduce((sum, { slots }) => sum + slots, 0);
-  return t("used", { used: snapshot.topologies.reduce((sum, { slots }) => sum + slots.length, 0), total });
+  // A worker may outlive its supervisor, whose slots are not in the total.
+  const hosts = new Set(snapshot.supervisors.map(({ host }) => host));
+  const used = snapshot.topologies.flatMap(({ slots }) => slots).filter(({ host }) => hosts.has(host)).length;
+  return t("used", { used, total });
 }
 
 /** The maximum number of topologies in the overview. View 2 lists all of them. */

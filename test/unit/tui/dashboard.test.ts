@@ -100,7 +100,7 @@ const changes: readonly (readonly [key: string, seen: RegExp, change: (model: Cl
   ["1", /node1 .*\n ○ nimbus standby/, (model) => withDaemons(model, { mode: "standby" })],
   [
     "1",
-    /2 of 4 slots used/,
+    /1 of 4 slots used/,
     (model) => ({ ...model, snapshot: { ...model.snapshot, supervisors: model.snapshot.supervisors.slice(1) } }),
   ],
   ["1", /✗ ZooKeeper no reply/, (model) => withProblem(withDaemons(model, { isUp: false }), { role: "zookeeper" })],
