@@ -56,15 +56,15 @@ export function computeEdgeRates(
   nowMs: number,
 ): Map<string, number> {
   const byEdge = new Map<string, number>();
-  for (const { id: to, executed, uptimeMs } of metrics.bolts)
+  for (const { id: to, executed, uptimesMs } of metrics.bolts)
     for (const { ":component": from, ":stream": stream } of graph[to]?.[":inputs"] ?? []) {
       const key = getEdgeKey(from, stream, to);
       const records = pipeline?.records.find((each) => each.component === from && each.stream === stream);
       const count =
         records?.count ?? executed.find((each) => each.component_id === from && each.stream_id === stream)?.value;
-      const reportMs = records ? nowMs : uptimeMs;
-      if (reportMs === null) continue;
-      const rate = rates.add(`${id} ${records ? "records" : "tuples"} ${key}`, count ?? 0, nowMs, reportMs);
+      const reportsMs = records ? [nowMs] : uptimesMs;
+      if (reportsMs === null) continue;
+      const rate = rates.add(`${id} ${records ? "records" : "tuples"} ${key}`, count ?? 0, nowMs, reportsMs);
       if (rate !== null) byEdge.set(key, rate);
     }
   return byEdge;

@@ -22,6 +22,15 @@ interface Poll {
   readonly reportMs: number;
   /** When this report was first seen. */
   readonly sinceMs: number;
+  readonly reporters: readonly Reporter[];
+}
+
+/** One of the executors whose counts make up a counter. */
+interface Reporter {
+  readonly reportMs: number;
+  /** When its newest report was first seen, and the one before. */
+  readonly seenMs: number;
+  readonly previousSeenMs: number;
 }
 
 /** Longer than the 10 s between two updates of Storm 1's nimbus, which follows `nimbus.monitor.freq.secs`. */
@@ -41,15 +50,18 @@ export class Rates {
 
   /**
    * Records a counter's current value, and returns its rate. Returns null until a full interval between two increases
-   * has been observed, and while no new report arrives. `reportMs` is the time of the value on its worker's clock, so
-   * that a late report doesn't pass for a slow bolt.
+   * has been observed, and while no new report arrives. `reportsMs` are the times of the value's parts on their
+   * workers' clocks, so that a late report doesn't pass for a slow bolt.
    */
-  add(key: string, value: number, nowMs: number, reportMs = nowMs): number | null {
+  add(key: string, value: number, nowMs: number, reportsMs: readonly number[] = [nowMs]): number | null {
     const last = this.#polls.get(key);
+    const reporters = reportsMs.map((each, index) => updateReporter(last?.reporters[index], each, nowMs));
+    const reportMs = reportsMs.reduce((sum, each) => sum + each, 0) / reportsMs.length;
     const sinceMs = last?.reportMs === reportMs ? last.sinceMs : nowMs;
-    this.#polls.set(key, { atMs: nowMs, reportMs, sinceMs });
+    this.#polls.set(key, { atMs: nowMs, reportMs, sinceMs, reporters });
     // An average over an outage would not be the current rate, and a restarted worker has a new clock.
-    if (last !== undefined && (nowMs - last.atMs > stillMsMax || reportMs < last.reportMs)) this.#seen.delete(key);
+    const isInterrupted = last !== undefined && (nowMs - last.atMs > stillMsMax || reportMs < last.reportMs);
+    if (isInterrupted || hasStalled(reporters)) this.#seen.delete(key);
     return nowMs - sinceMs > stillMsMax ? null : this.#measure(key, value, reportMs);
   }
 
@@ -74,6 +86,19 @@ export class Rates {
     this.#seen.set(key, { value, atMs: nowMs, rate, earlier });
     return rate;
   }
+}
+
+function updateReporter(last: Reporter | undefined, reportMs: number, nowMs: number): Reporter {
+  return last?.reportMs === reportMs ? last : { reportMs, seenMs: nowMs, previousSeenMs: last?.seenMs ?? -Infinity };
+}
+
+/**
+ * Returns true if one executor has reported twice since another's last report. The others take over the tuples of a
+ * frozen one while its clock stands still, which would inflate the rate.
+ */
+function hasStalled(reporters: readonly Reporter[]): boolean {
+  const oldestMs = Math.min(...reporters.map(({ seenMs }) => seenMs));
+  return reporters.some(({ previousSeenMs }) => previousSeenMs > oldestMs);
 }
 
 /** Returns how long a count must stay the same for its rate to be 0: until it has missed two of its usual steps. */

@@ -197,8 +197,8 @@ export const topologyMetricsShape = z.strictObject({
       process_ms_avg: byInput(z.string()),
       executed: byInput(integer),
       executed_ms_avg: byInput(z.string()),
-      /** The mean uptime of the bolt's executors when they reported these counts. Null if one has not reported. */
-      uptimeMs: integer.nullable(),
+      /** The uptimes of the bolt's executors when they reported these counts. Null if one has not reported. */
+      uptimesMs: z.array(integer).nullable(),
     }),
   ),
   /** `executors` is the number of executors of each component. */

@@ -92,9 +92,27 @@ describe("a rate", () => {
   it("is not changed by late reports, and is unknown once they have stopped", () => {
     const rates = new Rates();
     const add = (nowSecs: number, reportSecs: number) =>
-      rates.add("k", reportSecs * 20, nowSecs * 1000, reportSecs * 1000);
+      rates.add("k", reportSecs * 20, nowSecs * 1000, [reportSecs * 1000]);
     for (const secs of [0, 2, 4, 6]) add(secs, secs);
     assert.deepEqual([add(14, 6), add(15, 8), add(16, 16), add(26, 16), add(30, 16)], [20, 20, 20, 20, null]);
+  });
+
+  it("is unknown once one executor has missed a report of the other, but not while they take turns", () => {
+    const measure = (frozenSecs: number) => {
+      const rates = new Rates();
+      const found = Array.from({ length: 15 }, (_, secs) => {
+        const reportsSecs = [secs - (secs % 2), Math.min(frozenSecs, secs - ((secs + 1) % 2))];
+        const count = reportsSecs.reduce((sum, each) => sum + 5 * each, 0);
+        return rates.add(
+          "k",
+          count,
+          secs * 1000,
+          reportsSecs.map((each) => each * 1000),
+        );
+      });
+      return found.at(-1);
+    };
+    assert.deepEqual([measure(Infinity), measure(11)], [10, null]);
   });
 
   it("is unknown after an outage, instead of an average over it", () => {

@@ -56,16 +56,15 @@ export function buildTopologyMetrics(
         process_ms_avg: toInputs(bolt.processMs).map(formatValue),
         executed: toInputs(bolt.executed),
         executed_ms_avg: toInputs(bolt.executeMs).map(formatValue),
-        uptimeMs: computeMeanUptimeMs(filterExecutors(info.executors, id)),
+        uptimesMs: listUptimesMs(filterExecutors(info.executors, id)),
       };
     }),
   };
 }
 
-function computeMeanUptimeMs(executors: readonly ExecutorSummary[]): number | null {
-  if (executors.some(({ stats }) => stats === undefined)) return null;
-  const totalSecs = executors.reduce((sum, { uptime_secs }) => sum + uptime_secs, 0);
-  return Math.round((1000 * totalSecs) / Math.max(1, executors.length));
+function listUptimesMs(executors: readonly ExecutorSummary[]): number[] | null {
+  if (executors.length === 0 || executors.some(({ stats }) => stats === undefined)) return null;
+  return executors.map(({ uptime_secs }) => 1000 * uptime_secs);
 }
 
 export function filterExecutors(executors: readonly ExecutorSummary[], component: string): ExecutorSummary[] {
