@@ -39,7 +39,8 @@ export function toResultValue(value: unknown): ResultValue {
     for (const [key, item] of value) object[key] = toResultValue(item);
     return object;
   }
-  if (Array.isArray(value) || value instanceof Set) return [...value].map(toResultValue);
+  if (Array.isArray(value)) return value.map(toResultValue);
+  if (value instanceof Set) return Array.from(value, toResultValue);
   if (value instanceof Date) return value.toJSON();
   if (typeof value === "bigint") return Number.isSafeInteger(Number(value)) ? Number(value) : String(value);
   if (typeof value === "number") return Number.isFinite(value) ? value : String(value);
