@@ -27,12 +27,12 @@ const eventsMax = 500;
 const loadsMs = 5000;
 const resultsMs = 2000;
 const logBytes = 65_536;
-/** The views that draw a topology's graph. */
 const slowAnswer = {
   en: "the ui daemon is running, but has not delivered the cluster's data in time",
   zh: "ui 守护进程正在运行，但没有及时返回集群的数据",
 };
 const isUnreachable = (error: unknown): boolean => isStormLabError(error, "SL-UI-UNREACHABLE");
+/** The views that draw a topology's graph. */
 const graphViews = ["overview", "topologies", "graph", "results", "lab"];
 const noTopology = { topology: null, graph: null };
 
