@@ -93,3 +93,9 @@ function isSame(a: UiAddress, b: UiAddress): boolean {
 function removeAddress(addresses: readonly UiAddress[], address: UiAddress): UiAddress[] {
   return addresses.filter((each) => !isSame(each, address));
 }
+
+/** Counts the assigned slots of these supervisors, because a worker may outlive its own. Without a list, all count. */
+export function countUsedSlots({ topologies }: UiSnapshot, supervisors?: readonly { readonly host: string }[]): number {
+  const hosts = supervisors && new Set(supervisors.map(({ host }) => host));
+  return topologies.flatMap(({ slots }) => slots).filter(({ host }) => hosts?.has(host) ?? true).length;
+}

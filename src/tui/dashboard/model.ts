@@ -20,7 +20,7 @@ import {
   type UiTopologySummary,
   type UiZnode,
 } from "../../storm/client/index.ts";
-import { ComponentNames, isCoordinationId } from "../../storm/client/ui-snapshot.ts";
+import { ComponentNames, countUsedSlots, isCoordinationId } from "../../storm/client/ui-snapshot.ts";
 import type { HealthReport, UiHealthReport } from "../../storm/health/report.ts";
 import type { LabSnapshot } from "./lab/snapshot.ts";
 import type { DashboardTranslator } from "./messages.ts";
@@ -195,10 +195,7 @@ export function formatUptime(uptime: string): string {
 
 export function formatSlotUse({ snapshot }: ClusterModel, t: DashboardTranslator): string {
   const total = snapshot.supervisors.reduce((sum, { slots }) => sum + slots, 0);
-  // A worker may outlive its supervisor, whose slots are not in the total.
-  const hosts = new Set(snapshot.supervisors.map(({ host }) => host));
-  const used = snapshot.topologies.flatMap(({ slots }) => slots).filter(({ host }) => hosts.has(host)).length;
-  return t("used", { used, total });
+  return t("used", { used: countUsedSlots(snapshot, snapshot.supervisors), total });
 }
 
 /** The maximum number of topologies in the overview. View 2 lists all of them. */

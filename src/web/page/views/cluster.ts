@@ -11,7 +11,7 @@ import type {
   UiSupervisor,
   UiTopologySummary,
 } from "../../../storm/client/index.ts";
-import { isClusterChange } from "../../../storm/client/ui-snapshot.ts";
+import { countUsedSlots, isClusterChange } from "../../../storm/client/ui-snapshot.ts";
 import { findSeverity, type Severity } from "../../../storm/health/report.ts";
 import { useQuery } from "../client.ts";
 import type { LiveState } from "../live.ts";
@@ -90,11 +90,9 @@ interface TilesProps extends TranslatedProps {
  * The summary tiles. A slot counts as used once it is assigned, whereas nimbus waits for the next heartbeat. The slots
  * of a supervisor that is down count on neither side.
  */
-function Tiles({ t, snapshot: { topologies }, supervisors, isExplained }: TilesProps): View {
+function Tiles({ t, snapshot, supervisors, isExplained }: TilesProps): View {
   const query = useQuery<UiClusterSummary>("cluster/summary", everyMs);
-  const used = topologies
-    .flatMap(({ slots }) => slots)
-    .filter(({ host }) => supervisors?.some((each) => each.host === host) ?? true).length;
+  const used = countUsedSlots(snapshot, supervisors);
   const total = supervisors?.reduce((sum, { slotsTotal }) => sum + slotsTotal, 0);
   const renderTile = (label: string, value: string) =>
     h("div", { class: "tile" }, h("dt", null, label), h("dd", null, value));
