@@ -12,17 +12,17 @@ interface Verification {
 }
 
 /**
- * `test:all` verifies each lab once. Our first users write Java, so the labs that they begin with are verified in Java,
- * and the others in TypeScript. The keys are paths below test/, without `.test.ts`.
+ * `test:all` verifies each lab once: the word count in Java, which our first users write, and the others in TypeScript,
+ * which is cheaper. The keys are paths below test/, without `.test.ts`.
  */
 const inEveryRun: Readonly<Record<string, LabIds>> = {
-  "e2e/labs/verify-first-labs": { typescript: ["daemons"] },
+  "e2e/labs/verify-first-labs": { typescript: ["five-minutes", "drpc", "daemons"] },
   "e2e/labs/verify-topologies": { typescript: ["groupings", "parallelism", "python"] },
   "e2e/labs/verify-guarantees": { typescript: ["acking", "exactly-once"] },
   "e2e/labs/verify-parts": { typescript: ["scheduler", "skew", "sink"] },
   "e2e/labs/verify-without-cluster": { typescript: ["zookeeper", "zeromq", "simulated", "acker", "election", "lock"] },
   "e2e/labs/verify-graded": { typescript: ["ledger", "trending", "join"] },
-  "interop/labs/verify-first-labs": { java: ["five-minutes", "word-count", "drpc"] },
+  "interop/labs/verify-first-labs": { java: ["word-count"] },
   "interop/services/pipeline-lab": { typescript: ["pipeline"] },
   "interop/services/access-log-lab": { typescript: ["access-log"] },
   // This lab changes machines, so its file runs the command itself.
@@ -31,7 +31,8 @@ const inEveryRun: Readonly<Record<string, LabIds>> = {
 
 /** The soak adds each lab's other language. Each file should take at most about five minutes. */
 const inSoak: Readonly<Record<string, LabIds>> = {
-  "e2e/labs/verify-first-labs": { typescript: ["five-minutes", "word-count", "drpc"] },
+  "e2e/labs/verify-first-labs": { typescript: ["word-count"] },
+  "interop/labs/verify-first-labs": { java: ["five-minutes", "drpc"] },
   "interop/labs/verify-topologies-soak": { java: ["groupings", "parallelism", "python"] },
   "interop/labs/verify-guarantees-soak": { java: ["acking", "exactly-once"] },
   "interop/labs/verify-zookeeper-soak": { java: ["zookeeper", "lock"] },

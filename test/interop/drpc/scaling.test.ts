@@ -21,14 +21,16 @@ const hosts = ["127.0.0.1", "127.0.0.2", "127.0.0.3"];
 const callersPerFunction = 2;
 /** A client stays with one server, so the callers take a new client after this many calls. */
 const callsPerClient = 20;
+/** Each language and each API once. A soak adds the other two pairs. */
+const inJava = isSoak ? ["java-plain", "java-trident"] : ["java-plain"];
+const inTypeScript = isSoak ? ["ts-plain", "ts-trident"] : ["ts-trident"];
 
 test("every DRPC server answers after scaling, in TypeScript and in Java", options, async (context) => {
   const engine = await Engine.start(plan, { installStorm: warmHome });
   await using _lab = engine.lab;
-  for (const name of ["ts-plain", "ts-trident"])
-    await engine.run(["submit", join(import.meta.dirname, "scaled-topology.ts"), name]);
-  await submitJava(engine, ["java-plain", "java-trident"]);
-  await scaleUnderLoad(context, engine, ["java-plain", "java-trident", "ts-plain", "ts-trident"]);
+  for (const name of inTypeScript) await engine.run(["submit", join(import.meta.dirname, "scaled-topology.ts"), name]);
+  await submitJava(engine, inJava);
+  await scaleUnderLoad(context, engine, [...inJava, ...inTypeScript]);
 });
 
 // The plan is the same for both engines.
