@@ -7,8 +7,6 @@ import { listVerifications, verificationFiles } from "../e2e/labs/verification-t
 
 import { builtInLabs } from "../kit/labs.ts";
 
-const javaFirst = ["five-minutes", "word-count", "drpc"];
-
 function listVerified(files: readonly string[], includesSoak: boolean): string[] {
   return files
     .flatMap((file) => listVerifications(file, includesSoak))
@@ -16,8 +14,8 @@ function listVerified(files: readonly string[], includesSoak: boolean): string[]
     .sort();
 }
 
-it("test:all verifies each lab once: the first ones in Java, and the others in TypeScript", () => {
-  const expected = builtInLabs.map(({ id }) => `${id} ${javaFirst.includes(id) ? "java" : "typescript"}`);
+it("test:all verifies each lab once: the word count in Java, and the others in TypeScript", () => {
+  const expected = builtInLabs.map(({ id }) => `${id} ${id === "word-count" ? "java" : "typescript"}`);
   const files = verificationFiles.filter((file) => getTier(file) !== "soak");
   assert.deepEqual(listVerified(files, false), expected.sort());
 });
