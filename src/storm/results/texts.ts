@@ -49,7 +49,7 @@ export const texts = {
   },
   withinMinute: { en: "less than a minute ago", zh: "不到 1 分钟前" },
   silent: {
-    en: "No response from the worker at {workers}. Any values from it are the last that it saved.\nRun `{command}` to see its log.",
+    en: "No worker responds at {workers}. Any values from there are the last that were saved.\nRun `{command}` to see the log.",
     zh: "{workers} 上的 worker 无响应，来自它的值（如果有）是其最后保存的。\n运行 `{command}` 查看其日志。",
   },
   unreachable: {
