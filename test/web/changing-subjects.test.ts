@@ -72,8 +72,12 @@ describe("a page whose subject changes", { skip: webSkipped }, () => {
     await page.goto(`${url}#/logs`);
     await page.locator("td a").first().waitFor();
     const total = await page.locator("td a").count();
+    const release = Promise.withResolvers<void>();
+    await page.route(/\/search\?/, (route) => release.promise.then(() => route.continue()));
     await page.getByRole("searchbox").fill("第 12 个 needle");
     await page.getByRole("searchbox").press("Enter");
+    await page.getByText(t("searchingLogs", { text: "第 12 个 needle", count: 0, searched: 0, total })).waitFor();
+    release.resolve();
     await page.getByText(t("foundInLogs", { text: "第 12 个 needle", count: 1, searched: total, total })).waitFor();
     await page.locator("td a").click();
     await assertInView("pre.log .chosen", "第 12 个");
@@ -138,6 +142,15 @@ describe("a page whose subject changes", { skip: webSkipped }, () => {
     const [used, total] = (await page.locator(".node .note").innerText()).match(/\d+/g) ?? [];
     await page.locator(".tile", { hasText: `${used} / ${total}` }).waitFor();
     await lab.run(["fault", "heal"]);
+  });
+
+  it("shows the kill of that topology before nimbus' summary has it", async () => {
+    await using page = await browser.open(url);
+    const json = await (await fetch(new URL("/api/v1/topology/summary", url))).json();
+    await page.route(/topology\/summary/, (route) => route.fulfill({ json }));
+    await page.locator("td .badge", { hasText: "ACTIVE" }).waitFor();
+    await lab.run(["kill", "recorded-word-count", "-w", "600"]);
+    await page.locator("td .badge", { hasText: "KILLED" }).waitFor();
     await lab.run(["kill", "recorded-word-count", "-w", "0"]);
   });
 

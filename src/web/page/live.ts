@@ -52,7 +52,14 @@ export function useLive(): LiveState {
     let silence = 0;
     const setConnected = (isConnected: boolean) =>
       setLive((before) => (before.isConnected === isConnected ? before : { ...before, isConnected }));
+    // The end of a response is an error too, so only an error without a response shows that the daemon is gone.
+    let hasResponse = false;
+    source.onerror = () => {
+      if (!hasResponse) setConnected(false);
+      hasResponse = false;
+    };
     source.onopen = () => {
+      hasResponse = true;
       setConnected(true);
       window.clearTimeout(silence);
       silence = window.setTimeout(() => setConnected(false), silenceMsMax);

@@ -104,6 +104,7 @@ const texts = {
   legendGood: { en: "below 0.5", zh: "低于 0.5" },
   legendWarn: { en: "0.5 or more", zh: "0.5 及以上" },
   legendBad: { en: "0.8 or more", zh: "0.8 及以上" },
+  legendWarning: { en: "has a warning", zh: "存在警告" },
   legendError: { en: "has a problem", zh: "存在问题" },
   edgeLabel: {
     en: "{from} to {to}, {grouping}: {rate} tuples per second",
@@ -117,6 +118,10 @@ const texts = {
   systemStreamsToo: { en: "Show system and coordination streams", zh: "包括系统 stream 和协调 stream" },
   unobserved: { en: "unknown", zh: "未知" },
   systemToo: { en: "Show system components", zh: "包括系统组件" },
+  totalsWithSystem: {
+    en: "The totals of executors and tasks include those of system components, such as ackers.",
+    zh: "executor 和 task 的总数包含 acker 等系统组件。",
+  },
   inputs: { en: "Input streams", zh: "输入 stream" },
   outputs: { en: "Output streams", zh: "输出 stream" },
   stream: { en: "Stream", zh: "stream" },
@@ -278,6 +283,10 @@ const texts = {
   find: { en: "Find", zh: "查找" },
   logNames: { en: "names of logs", zh: "日志名称" },
   findInLogs: { en: "Search their contents", zh: "搜索日志内容" },
+  searchingLogs: {
+    en: 'Still searching for "{text}" … Logs found so far: {count} ({searched} of {total} searched)',
+    zh: "正在搜索“{text}”……目前找到 {count} 个日志（已搜索 {searched} / {total}）",
+  },
   foundInLogs: {
     en: 'Logs that contain "{text}": {count} ({searched} of {total} searched)',
     zh: "{count} 个日志包含“{text}”（已搜索 {searched} / {total}）",

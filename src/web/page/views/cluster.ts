@@ -46,6 +46,7 @@ export function ClusterView({ t, live }: { readonly t: Translate; readonly live:
   const severities = Object.fromEntries(
     snapshot.topologies.map(({ id, name }) => [id, findSeverity(health.problems, { topology: name })]),
   );
+  const killed = snapshot.topologies.filter(({ status }) => status === "KILLED").map(({ id }) => id);
   return h(
     "div",
     null,
@@ -74,7 +75,7 @@ export function ClusterView({ t, live }: { readonly t: Translate; readonly live:
         mount(nimbusList, { t }),
       ),
     ),
-    h("section", null, mount(topologyTable, { t, severities })),
+    h("section", null, mount(topologyTable, { t, severities, killed })),
     h("section", null, renderHeading(t("happened")), renderEventList(t, newest, live)),
   );
 }
@@ -141,19 +142,23 @@ function renderNimbusBadge(t: Translate, status: UiNimbus["status"]): View {
 interface TopologyTableProps extends TranslatedProps {
   /** The worst problem of each topology, by its id. */
   readonly severities: Readonly<Record<string, Severity | null>>;
+  /** The ids that an event has reported as killed. Their problems end before nimbus' summary has the new status. */
+  readonly killed: readonly string[];
 }
 
 type TopologyRow = UiTopologySummary & { readonly severity: Severity | null; readonly isStale: boolean };
 
 const topologyTable = memo(
-  ({ t, severities }: TopologyTableProps) => {
+  ({ t, severities, killed }: TopologyTableProps) => {
     const [filter, setFilter] = useState("");
     const query = useQuery<{ topologies: readonly UiTopologySummary[] }>("topology/summary", everyMs);
     const columns = useMemo(() => createTopologyColumns(t), [t]);
     const draw = ({ topologies }: { readonly topologies: readonly UiTopologySummary[] }) => {
       if (topologies.length === 0)
         return [renderHeading(t("topologies")), h("p", { class: "note" }, renderCode(t("noTopologies")))];
-      const shown = topologies.filter(({ name, id, status }) => has(filter, name, id, status));
+      const shown = topologies
+        .map((each) => (killed.includes(each.id) ? { ...each, status: "KILLED" } : each))
+        .filter(({ name, id, status }) => has(filter, name, id, status));
       const found = [shown.length, topologies.length] as const;
       const isStale = query.failure !== null;
       const rows = shown.map((each) => ({ ...each, severity: severities[each.id] ?? null, isStale }));
@@ -171,7 +176,7 @@ const topologyTable = memo(
     };
     return renderPanel(t, query, draw, explained);
   },
-  ["severities"],
+  ["severities", "killed"],
 );
 
 function createTopologyColumns(t: Translate): Column<TopologyRow>[] {

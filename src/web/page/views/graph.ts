@@ -120,7 +120,12 @@ function renderLegend(t: Translate): View {
       renderMark("warn", marks.warn, t("legendWarn")),
       renderMark("bad", marks.bad, t("legendBad")),
     ),
-    h("li", null, renderMark("bad", severityMarks.error, t("legendError"))),
+    h(
+      "li",
+      null,
+      renderMark("warn", severityMarks.warning, t("legendWarning")),
+      renderMark("bad", severityMarks.error, t("legendError")),
+    ),
   );
 }
 

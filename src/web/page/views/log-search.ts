@@ -65,11 +65,13 @@ export interface LogsSearch {
   readonly searched: number;
   /** Why a log could not be read. */
   readonly failure: Failure | null;
+  /** True once every log has been tried. */
+  readonly isDone: boolean;
 }
 
 /** Searches `logs` one after the other, and starts again when `request` changes. */
 export function useLogsSearch(request: { readonly text: string; readonly logs: readonly UiLog[] }): LogsSearch {
-  const unsearched: LogsSearch = { found: [], searched: 0, failure: null };
+  const unsearched: LogsSearch = { found: [], searched: 0, failure: null, isDone: request.logs.length === 0 };
   const [state, setState] = useState(unsearched);
   useEffect(() => {
     let isOver = false;
@@ -83,7 +85,7 @@ export function useLogsSearch(request: { readonly text: string; readonly logs: r
           now = { ...now, failure: toFailure(error) };
         }
         if (isOver) return;
-        setState(now);
+        setState({ ...now, isDone: log === request.logs.at(-1) });
       }
     };
     setState(unsearched);

@@ -24,7 +24,7 @@ export function LogsView({ t }: { readonly t: Translate }): View {
 function LogTable({ t, value }: { readonly t: Translate; readonly value: LogListing }): View {
   const [filter, setFilter] = useState("");
   const [request, setRequest] = useState(noRequest);
-  const { found, searched, failure } = useLogsSearch(request);
+  const { found, searched, failure, isDone } = useLogsSearch(request);
   const { text, logs } = request;
   const shown = value.logs.filter(({ host, name }) =>
     text === ""
@@ -53,7 +53,11 @@ function LogTable({ t, value }: { readonly t: Translate; readonly value: LogList
     ),
     text === ""
       ? null
-      : h("p", { role: "status" }, t("foundInLogs", { text, count: found.length, searched, total: logs.length })),
+      : h(
+          "p",
+          { role: "status" },
+          t(isDone ? "foundInLogs" : "searchingLogs", { text, count: found.length, searched, total: logs.length }),
+        ),
     failure && renderFailure(t, failure),
     value.unreachable.length === 0
       ? null

@@ -76,6 +76,7 @@ export function TopologyView({ t, id, tab }: TopologyProps): View {
   // An overdue worker's counts stand still, which would pass for a rate of 0.
   const rates = measured !== null && overdue.length > 0 ? new Map<string, number>() : measured;
   const systemBox = renderCheckbox(t("systemToo"), withSystem, setWithSystem);
+  const totalsNote = withSystem ? null : h("p", { class: "note" }, t("totalsWithSystem"));
   const renderGraph = () =>
     h(
       "section",
@@ -95,6 +96,7 @@ export function TopologyView({ t, id, tab }: TopologyProps): View {
         mount(ResultsView, { t, id, name: page.name, isExplained: isStale }),
       ),
       renderFacts(t, page),
+      totalsNote,
     ],
     components: () => [
       systemBox,
@@ -109,6 +111,7 @@ export function TopologyView({ t, id, tab }: TopologyProps): View {
       systemBox,
       renderWorkerTable(t, page, names),
       metrics?.threads.length ? renderThreadTable(t, metrics, names) : null,
+      totalsNote,
     ],
     tuples: () => mount(TuplesView, { t, page, names }),
     configuration: () => [h("p", { class: "note" }, t("asSubmitted")), renderConfigurationTable(t, page.configuration)],
