@@ -1,7 +1,7 @@
 /** Parses a class list as schools and course sites export it. A doubtful row is an error. This code is pure. */
 import { escapeControls, type StormLabError } from "../../../platform/base/index.ts";
 import type { Text } from "../../../platform/i18n/index.ts";
-import { type RosterEntry, rosterError } from "./roster.ts";
+import { isDistinctive, type RosterEntry, rosterError } from "./roster.ts";
 
 /** The columns of one student. An attendance sheet has several such blocks side by side. */
 interface Block {
@@ -20,8 +20,8 @@ const cellLengthMax = 1000;
 const siteIdHead = /^(id|identifier)$/i;
 /** The recognized headers of the student numbers and of the names, each in order of preference. */
 const numberHeads = [
-  /^(学生)?学号$/,
-  /^学号|^(student[ _]?(number|id|no\.?)|id number|sis user id)$/i,
+  /^(学生)?学号$|^(學生)?學號$/,
+  /^(学工?号|學工?號)|^(student[ _]?(number|id|no\.?)|id number|sis user id)$/i,
   /^number$/i,
   siteIdHead,
 ];
@@ -67,6 +67,7 @@ export function parseRoster(
       if (!hasHeader && (isWide || !/\d/.test(entry.number))) throw fail(noHeader);
       const problem = isWide ? tooWide : findProblem(entry, columns, isNumber);
       if (problem !== null) throw fail(problem);
+      if (siteIdHead.test(heads[columns.number] ?? "") && hasLikelierNumber(cells, entry)) throw fail(unclearNumber);
       const key = entry.number.toUpperCase().replace(/^0+/, "");
       const first = found.get(key)?.row;
       if (first !== undefined)
@@ -101,6 +102,11 @@ const noHeader: RowProblem = {
 const unclearNames: RowProblem = {
   en: "does not have one name column for each number column",
   zh: "的姓名列和学号列不能一一对应",
+  hint: nameColumns,
+};
+const unclearNumber: RowProblem = {
+  en: "has a short ID and a longer number, so it is unclear which one is the student number",
+  zh: "既有较短的 ID，又有较长的编号，无法确定哪个是学号",
   hint: nameColumns,
 };
 const tooLong: RowProblem = {
@@ -156,6 +162,11 @@ function hasExtraCells(cells: readonly string[], heads: readonly string[], { num
   return cells.some((cell, column) =>
     column >= heads.length ? cell !== "" : heads[column] === "" && isLikeNumber(cell),
   );
+}
+
+/** A column named "ID" often only counts the rows, while the student numbers have a header that we don't know. */
+function hasLikelierNumber(cells: readonly string[], { number }: RosterEntry): boolean {
+  return !isDistinctive(number) && cells.some((cell) => /^[A-Z]*\d{5,}[A-Z]?$/i.test(cell));
 }
 
 /** Returns null for an empty block, a remark or a subheading. */

@@ -59,23 +59,43 @@ export const rosterError = defineError({
  */
 function findEntry(roster: readonly RosterEntry[], submission: string): RosterEntry | null {
   const words = listWords(submission);
-  const hasId = (id: string) => id !== "" && ` ${words.join(" ")} `.includes(` ${listWords(id).join(" ")} `);
-  const byNumber = roster.filter(({ number, siteId }) => hasId(number) || hasId(siteId));
   const byName = roster.filter(({ name }) => {
     const parts = listWords(name);
     return parts.length > 0 && (words.includes(parts.join("")) || parts.every((part) => words.includes(part)));
   });
+  const nameWords = byName.flatMap(({ name }) => [...listWords(name), listWords(name).join("")]);
+  const rest = words.filter((word) => !nameWords.includes(word));
+  // A short number could be that of a lab, a group or a version, so it counts only if the file name has no other words.
+  const byNumber = roster.filter(
+    ({ number, siteId }) =>
+      hasDistinctiveId(words, number) ||
+      isId(rest, number) ||
+      (isDistinctive(siteId) && hasDistinctiveId(words, siteId)) ||
+      (byName.length > 0 && isId(rest, siteId)),
+  );
   const hasBoth = byNumber.length > 0 && byName.length > 0;
   const found = hasBoth ? byNumber.filter((entry) => byName.includes(entry)) : [...byNumber, ...byName];
   return found.length === 1 ? (found[0] ?? null) : null;
 }
 
-/** Splits a text into lowercase words and numbers. Removes leading zeros, because spreadsheets drop them. */
+/** Whether a text is unlikely to be in a file name by chance: it has at least four characters, and isn't a year. */
+export function isDistinctive(text: string): boolean {
+  return text.length >= 4 && !/^20\d\d$/.test(text);
+}
+
+function hasDistinctiveId(words: readonly string[], id: string): boolean {
+  const { length } = listWords(id);
+  return words.map((_, at) => words.slice(at, at + length)).some((run) => isDistinctive(run.join("")) && isId(run, id));
+}
+
+/** Ignores leading zeros, because spreadsheets drop them. */
+function isId(words: readonly string[], id: string): boolean {
+  const format = (parts: readonly string[]): string => parts.map((part) => part.replace(/^0+(?=\d)/, "")).join(" ");
+  return words.length > 0 && format(words) === format(listWords(id));
+}
+
+/** Splits a text into lowercase words and numbers. */
 function listWords(text: string): string[] {
-  const words =
-    text
-      .normalize("NFKC")
-      .toLowerCase()
-      .match(/\d+|\p{L}+/gu) ?? [];
-  return words.map((word) => word.replace(/^0+(?=\d)/, ""));
+  const normalized = text.normalize("NFKC").toLowerCase();
+  return normalized.match(/\d+|\p{L}+/gu) ?? [];
 }

@@ -116,6 +116,29 @@ describe("a roster", () => {
     ]);
   });
 
+  it("takes the student numbers from their own column, and never from a row counter beside it", async () => {
+    const rows = "\n1,张三,2023010101\n2,李四,2023010102";
+    for (const head of ["学工号", "學號"])
+      assert.deepEqual(await match(`ID,姓名,${head}${rows}`, "2023010101_lab2", "2.zip", "李四_lab1"), [
+        "2023010101:2023010101_lab2",
+        "2023010102:李四_lab1",
+        "?:2.zip",
+      ]);
+    await assert.rejects(parse(`ID,姓名,账号${rows}`), { code: "SL-GRADE-ROSTER" });
+  });
+
+  it("accepts a short number or a year only if the file name has nothing else but the student's name", async () => {
+    const roster = "1,张三\n2,李四\n3,李四\n2027,赵六";
+    assert.deepEqual(await match(roster, "01.zip", "3-李四.zip", "2027.ts"), [
+      "1:01.zip",
+      "2:",
+      "3:3-李四.zip",
+      "2027:2027.ts",
+    ]);
+    for (const entry of ["lab2", "2023010101_lab2", "2班王五", "王五-2", "李四_lab_2", "王五_2027"])
+      assert.equal((await match(roster, entry)).at(-1), `?:${entry}`);
+  });
+
   it("does not assign a submission that could belong to another student", async () => {
     assert.deepEqual(await match("1,anna\n2,ben\n3,ben", "2-anna.zip", "ben.zip"), [
       "1:",
