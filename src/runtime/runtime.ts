@@ -275,6 +275,8 @@ export interface FileSystem {
    * null if the folder cannot be watched. Some drives report nothing, and the simulated world lacks this method.
    */
   watch?(folder: string, onChange: (name: string | null) => void): { close(): void } | null;
+  /** Sets the permission bits of an existing file or folder. The simulated world lacks this method. */
+  setMode?(path: string, mode: number): Promise<void>;
   /** Sees only the processes that this one may inspect, and only on Linux. The simulated world lacks this method. */
   isOpenForWriting?(path: string): Promise<boolean>;
 }

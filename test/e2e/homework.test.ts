@@ -1,8 +1,9 @@
 /** Follows docs/homework.md: sets a task, hands it out, and marks submissions, some of them broken. */
 import assert from "node:assert/strict";
-import { appendFile, cp, mkdir, readdir, readFile, writeFile } from "node:fs/promises";
+import { appendFile, cp, mkdir, readdir, readFile, stat, writeFile } from "node:fs/promises";
 import { after, before, describe, it } from "node:test";
 import { classMessages, gradeMessages, labMessages } from "../../src/cli/index.ts";
+import { isWindows } from "../../src/platform/base/index.ts";
 import {
   createTemporaryDirectory,
   findFreePort,
@@ -182,6 +183,9 @@ describe("homework", () => {
         "f-damaged unreadable ",
       ],
     );
+    if (!isWindows)
+      for (const path of ["grades.csv", "index.html", "students/c-no-replay.html"])
+        assert.equal((await stat(folder.join(`grades/${path}`))).mode & 0o777, 0o600, path);
     assert.match(await read("grades/students/c-no-replay.html"), /<svg /);
     assert.match(await read("grades/students/d-syntax.html"), /SL-TOPOLOGY-PARSE topology\.ts/);
     await writeFile(folder.join("submissions/d-syntax.ts"), solution);

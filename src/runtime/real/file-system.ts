@@ -57,6 +57,7 @@ function createFileSystem(rights: { readonly file: number; readonly folder: numb
     stat,
     realPath,
     watch: watchFolder,
+    setMode: (path, mode) => call(path, (done) => fs.chmod(toRawPath(path), mode, done)),
     isOpenForWriting,
     checkWritable: (path) => call(path, (done) => fs.access(path, fs.constants.W_OK, done)),
     syncDirectory: async (path) => {

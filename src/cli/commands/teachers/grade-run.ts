@@ -72,7 +72,7 @@ export async function runGrade(context: CommandContext, input: CommandInput<type
   const { args, options } = input;
   const { language } = context.globals;
   const t = createAdviceTranslator(gradeMessages, language);
-  const runtime = context.openRuntime({ name: "grade", level: "warn" });
+  const runtime = context.openRuntime({ name: "grade", level: "warn", keepsFilesPrivate: true });
   const { timeout: timeoutSecs, memory: memoryMb, sandbox, to } = options;
   let shownMinutes = 0;
   const lab = await (await openLabCatalog(runtime)).resolve(args.lab);

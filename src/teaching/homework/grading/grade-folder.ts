@@ -20,13 +20,18 @@ export class GradeFolder {
     this.#path = path;
   }
 
-  /** Opens the output folder, which must be new, empty, or contain grades of the same lab. Throws SL-GRADE-FOLDER. */
+  /**
+   * Opens the output folder, which must be new, empty, or contain grades of the same lab, and closes it to other
+   * accounts. Throws SL-GRADE-FOLDER.
+   */
   static async open(fs: FileSystem, path: string, labId: string): Promise<GradeFolder> {
     const marker = join(path, stateFolder, "lab");
     const isFile = ((await fs.stat(path))?.kind ?? "directory") !== "directory";
     const isUsed = isFile || (await listFolderIfExists(fs, path)).some((name) => !name.startsWith("."));
     if (isFile || (isUsed && (await readTextIfExists(fs, marker)) !== labId)) throw usedFolderError(path, labId);
     await fs.makeDirectory(join(path, stateFolder));
+    // Best effort: a FAT drive has no permissions, and only its owner can close a shared folder. New files are private.
+    await fs.setMode?.(path, 0o700).catch(() => {});
     await replaceFile(fs, marker, Buffer.from(labId));
     return new GradeFolder(fs, path);
   }
@@ -54,7 +59,7 @@ export class GradeFolder {
     await replaceFile(fs, listPath, Buffer.from(JSON.stringify(graded.map(({ student }) => student))));
     for (const grade of graded)
       await fs.writeFile(join(students, `${grade.student}.html`), Buffer.from(renderStudentPage(context, grade)));
-    await fs.writeFile(join(this.#path, "index.html"), Buffer.from(renderTablePage(context, grades, isolation)));
+    await replaceFile(fs, join(this.#path, "index.html"), Buffer.from(renderTablePage(context, grades, isolation)));
     const kept = await this.#keepEditedTable();
     const table = Buffer.from(renderCsv(context, grades));
     await replaceFile(fs, join(this.#path, stateFolder, "grades.csv"), table);

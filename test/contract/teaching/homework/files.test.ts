@@ -1,6 +1,6 @@
 /** Reads labs and submissions from real folders. */
 import assert from "node:assert/strict";
-import { symlink } from "node:fs/promises";
+import { chmod, symlink } from "node:fs/promises";
 import { after, describe, it } from "node:test";
 import { gzipSync } from "node:zlib";
 import { Pax } from "tar/core/raw";
@@ -288,6 +288,13 @@ describe("the grades folder", () => {
       zh: "",
     });
     await assert.rejects(GradeFolder.open(fs, folder, "more"), { code: "SL-GRADE-FOLDER" });
+  });
+
+  it("is closed to other accounts, even if it was open before", { skip: posixOnly("modes") }, async () => {
+    const folder = await write({});
+    await chmod(folder, 0o755);
+    await GradeFolder.open(fs, folder, "sums");
+    assert.equal((await fs.stat(folder))?.mode, 0o700);
   });
 
   it("keeps a table that the teacher has edited", async () => {

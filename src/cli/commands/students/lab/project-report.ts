@@ -14,7 +14,7 @@ import { ProgressLine } from "../../topology/check/progress-line.ts";
 import { readTrial, type Trial, type TrialInput } from "../../topology/check/read-trial.ts";
 import { checkMessages } from "../../topology/check/texts.ts";
 import { type LabContext, printLabResult } from "./lab-context.ts";
-import { listReportLines } from "./report-lines.ts";
+import { listReportLines, openReportRuntime } from "./report-output.ts";
 
 const texts = {
   start: {
@@ -48,7 +48,8 @@ export async function runProjectReport(
   if (results === null) return exitCodes.interrupted;
   const isFolder = (await runtime.fs.stat(path))?.kind === "directory";
   const report = { ...results, student, version, language, machine: describeMachine(), atMs: runtime.clock.nowMs() };
-  const { files, kept } = await writeProjectReport(runtime, report, resolve(isFolder ? path : dirname(path)));
+  const folder = resolve(isFolder ? path : dirname(path));
+  const { files, kept } = await writeProjectReport(openReportRuntime(context), report, folder);
   const lines = [
     ...summarizeExperiments(report).map(escapeControls),
     "",

@@ -19,7 +19,7 @@ import {
   loadLabTexts,
   printLabResult,
 } from "./lab-context.ts";
-import { listReportLines } from "./report-lines.ts";
+import { listReportLines, openReportRuntime } from "./report-output.ts";
 
 const texts = {
   addSummary: {
@@ -49,7 +49,8 @@ export async function runReport(labContext: LabContext, input: ReportInput): Pro
   const text = (await loadLabTexts(labContext, lab))[language];
   const report = await collectLabReport(runtime, { lab, text, progress, student, version, language });
   const hasFolder = report.changes !== null;
-  const { file, kept } = await writeLabReport(runtime, report, hasFolder ? progress.folder : resolve());
+  const folder = hasFolder ? progress.folder : resolve();
+  const { file, kept } = await writeLabReport(openReportRuntime(context), report, folder);
   for (const gap of listGaps(report)) warn(context, gap);
   const t = createTranslator(texts, language);
   const lines = [

@@ -1,7 +1,8 @@
-/** The lines that `lab report` prints after it has written a report. */
+/** What the two kinds of `lab report` share: how they write a report, and the lines that they print afterwards. */
 import { type Catalogue, createTranslator } from "../../../../platform/i18n/index.ts";
-import { findSshLogin } from "../../../../runtime/index.ts";
+import { findSshLogin, type Runtime } from "../../../../runtime/index.ts";
 import type { Student } from "../../../../web/lab-report/index.ts";
+import type { CommandContext } from "../../../command.ts";
 import { getCommandTranslator } from "../../shared/texts.ts";
 import type { LabContext } from "./lab-context.ts";
 
@@ -15,6 +16,11 @@ const texts = {
     zh: "加上 --name 和 --number，可以填入你的姓名和学号。",
   },
 } as const satisfies Catalogue;
+
+/** A report has the student's name and answers, so other accounts cannot read it, unlike the lab's other files. */
+export function openReportRuntime(context: CommandContext): Runtime {
+  return context.openRuntime({ name: "report", level: "error", keepsFilesPrivate: true });
+}
 
 /** The page is the last of `files`. `kept` has the earlier files that were moved aside. */
 export function listReportLines(
