@@ -12,7 +12,7 @@ import {
   type TopologyContext,
   toSystemContext,
 } from "../storm/topology/index.ts";
-import { FileOffsets } from "./files/file-offsets.ts";
+import { FileOffsets, findTaskIndex } from "./files/file-offsets.ts";
 import { checkFileOptions, type FileSpoutOptions } from "./files/file-options.ts";
 import { FileTailer, type ReadLines } from "./files/file-tailer.ts";
 import { FileTracker } from "./files/file-tracker.ts";
@@ -97,8 +97,8 @@ export class FileSpout extends BaseRichSpout {
     this.unacked = new Unacked(createInFlightLimit(conf, this.context));
     const { runtime, thisTaskIndex, thisComponentId } = this.context;
     this.backoff = new RetryBackoff(runtime.timers);
-    const tasks = BigInt(context.getComponentTasks(thisComponentId).length);
-    const isMine = (inode: string) => BigInt(inode) % tasks === BigInt(thisTaskIndex);
+    const tasks = context.getComponentTasks(thisComponentId).length;
+    const isMine = (key: string) => findTaskIndex(key, tasks) === thisTaskIndex;
     const path = resolveStatePath(context, `${getFileOffsetsPath(context.topologyName)}/${thisComponentId}`);
     const offsets = new FileOffsets(this.context.transactional, path, this.context.host);
     const restored = this.context.savepoints.findRestored("files");
@@ -107,7 +107,7 @@ export class FileSpout extends BaseRichSpout {
     await requireFilesHost(this.context, kept);
     const missing = thisTaskIndex === 0 ? new MissingFiles(this.context, this.pattern) : null;
     const { pattern, options } = this;
-    const share = tasks > 1n ? { isMine } : {};
+    const share = tasks > 1 ? { isMine } : {};
     const tracker = new FileTracker({ context: this.context, pattern, options, offsets, ...share }, kept);
     this.files = new FileTailer(runtime, tracker, (count) => missing?.check(count));
     this.context.addFailureCleanup(() => this.close());
@@ -116,8 +116,8 @@ export class FileSpout extends BaseRichSpout {
     this.context.savepoints.add({
       isAtRest: () => tracker.isStored,
       save: async () => {
-        const own = (await offsets.load()).filter(({ inode }) => isMine(inode));
-        return this.files.findRefusal() ?? { kind: "files", entries: saveFiles(runtime.fs, this.pattern, own) };
+        const own = (await offsets.load()).filter(({ key }) => isMine(key));
+        return this.files.findRefusal() ?? { kind: "files", entries: saveFiles(runtime, this.pattern, own) };
       },
     });
   }

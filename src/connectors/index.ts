@@ -25,7 +25,7 @@ export { compareAge, type FoundFile, findFiles, openFound, quietMs } from "./fil
 export { countLines, decodeBlock } from "./files/lines.ts";
 export { followRules } from "./files/match-files.ts";
 export { MissingFiles } from "./files/missing-files.ts";
-export type { ReadPart } from "./files/read-part.ts";
+export { pickReadPart, type ReadPart } from "./files/read-part.ts";
 export { reopenFile } from "./files/reopen-file.ts";
 export { restoreFiles, saveFiles } from "./files/saved-files.ts";
 export type { TrackedFile } from "./files/tracked-file.ts";

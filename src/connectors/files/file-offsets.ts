@@ -4,44 +4,28 @@ import type { AckedPosition } from "../acked-ranges.ts";
 import type { ReadPart } from "./read-part.ts";
 
 export interface Offset extends AckedPosition, ReadPart {
+  /** The name of the offset's znode. It never changes, and begins with the number that selects the task. */
+  readonly key: string;
+  /** The last known inode and path of the file. */
   readonly inode: string;
-  /** The last known path of the file. */
   readonly path: string;
   /** The last path at which a pattern found the file. It differs from `path` after a rotation out of the pattern. */
   readonly matchedPath?: string | undefined;
   /** The host that has read the file. It is absent in a local run. */
   readonly host?: string | undefined;
-  /** The time since which no file has had this content. */
+  /** The time since which the spout has not found the file. */
   readonly missingMs?: number | undefined;
-  /** True if the file is missing only because the pattern has changed. The offset is kept for a later pattern. */
-  readonly isExcluded?: boolean | undefined;
-  /** True if another task has read the content in another file, and the task of this inode has yet to take over. */
-  readonly isHandedOver?: boolean | undefined;
 }
 
-type Key = Pick<Offset, "inode" | "isHandedOver">;
-
-/** An offset that is handed over has its own znode, so that each znode has one writer. */
-function toName({ inode, isHandedOver }: Key): string {
-  return isHandedOver ? `${inode}.handed-over` : inode;
+/** Returns the index of the task that reads the file with this key or inode. */
+export function findTaskIndex(key: string, tasks: number): number {
+  return Number(BigInt(key.replace(/\D.*/, "")) % BigInt(tasks));
 }
 
-function toInode(name: string): string {
-  return name.replace(/\..*/, "");
-}
-
-/**
- * Returns a key for an offset whose inode may belong to another file by now. No file has an inode with leading zeros,
- * and they leave the offset with the same task.
- */
-export function findFreeInode(inode: string, taken: ReadonlySet<string>): string {
-  return taken.has(inode) ? findFreeInode(`0${inode}`, taken) : inode;
-}
-
-/** Parses an offset. Without an `end`, its mark belongs to the acked position. */
-export function parseOffset<T extends Offset>(text: string): T {
+/** Parses an offset. Older ones may have their inode only as their key, and their mark at the acked position. */
+export function parseOffset<T extends Offset>(key: string, text: string): T {
   const offset = JSON.parse(text) as T;
-  return { ...offset, end: offset.end ?? offset.position };
+  return { ...offset, key, inode: offset.inode ?? key, end: offset.end ?? offset.position };
 }
 
 export class FileOffsets {
@@ -57,33 +41,24 @@ export class FileOffsets {
   }
 
   async load(): Promise<Offset[]> {
-    const offsets = new Map<string, Offset>();
-    const loadOne = async (name: string) => {
-      const text = await this.state.get(`${this.folder}/${name}`);
-      if (text !== null) offsets.set(name, { ...parseOffset(text), inode: toInode(name) });
+    const loadOne = async (key: string): Promise<Offset[]> => {
+      const text = await this.state.get(`${this.folder}/${key}`);
+      return text === null ? [] : [parseOffset(key, text)];
     };
-    await Promise.all((await this.state.list(this.folder)).map(loadOne));
-    // Meanwhile, another task may have moved an offset to a new name.
-    await Promise.all((await this.state.list(this.folder)).filter((name) => !offsets.has(name)).map(loadOne));
-    return [...offsets.values()];
-  }
-
-  /** Returns the inodes of the offsets that are handed over. */
-  async listHandedOver(): Promise<string[]> {
-    return (await this.state.list(this.folder)).filter((name) => name !== toInode(name)).map(toInode);
+    return (await Promise.all((await this.state.list(this.folder)).map(loadOne))).flat();
   }
 
   keep(offset: Offset): Promise<void> {
-    return this.state.set(`${this.folder}/${toName(offset)}`, JSON.stringify({ ...offset, host: this.host }));
+    return this.state.set(`${this.folder}/${offset.key}`, JSON.stringify({ ...offset, host: this.host }));
   }
 
-  /** Replaces the stored offsets of the files that `isMine` chooses by inode. */
-  async replace(offsets: readonly Offset[], isMine: (inode: string) => boolean = () => true): Promise<void> {
-    for (const offset of await this.load()) if (isMine(offset.inode)) await this.forget(offset);
-    for (const offset of offsets) if (isMine(offset.inode)) await this.keep(offset);
+  /** Replaces the stored offsets that `isMine` chooses by key. */
+  async replace(offsets: readonly Offset[], isMine: (key: string) => boolean = () => true): Promise<void> {
+    for (const key of await this.state.list(this.folder)) if (isMine(key)) await this.forget(key);
+    for (const offset of offsets) if (isMine(offset.key)) await this.keep(offset);
   }
 
-  forget(key: Key): Promise<void> {
-    return this.state.remove(`${this.folder}/${toName(key)}`);
+  forget(key: string): Promise<void> {
+    return this.state.remove(`${this.folder}/${key}`);
   }
 }

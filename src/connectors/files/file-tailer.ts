@@ -45,7 +45,7 @@ export class FileTailer {
 
   /** Returns why a savepoint cannot hold the file offsets, or null if it can. */
   findRefusal(): SavedContent | null {
-    const files = [...this.tracker.files];
+    const files = [...this.tracker.files.values()];
     return files.flatMap(({ path, acked }) => acked.findRefusal(`${path}:${acked.position}`) ?? [])[0] ?? null;
   }
 
@@ -103,13 +103,13 @@ export class FileTailer {
     try {
       await this.tracker.scan(listed);
     } finally {
-      const inodes = new Set([...this.tracker.files].map(({ found }) => found?.inode));
+      const inodes = new Set([...this.tracker.files.values()].map(({ found }) => found?.inode));
       for (const [file, { inode }] of this.open) {
         const isSuperseded = file.found === null && inodes.has(inode);
-        if (isSuperseded || file.isHandedOver || file.inode !== inode) await this.release(file);
+        if (isSuperseded || file.isEdited || file.inode !== inode) await this.release(file);
       }
     }
-    const unopened = [...this.tracker.files].filter((file) => !this.open.has(file));
+    const unopened = [...this.tracker.files.values()].filter((file) => !this.open.has(file));
     for (const file of unopened) if (file.found !== null) await this.tail(file, file.found);
   }
 

@@ -23,14 +23,20 @@ export const quietMs = 5000;
 /** How long to keep following a renamed file, because its writer may not reopen the path immediately. */
 export const leftMs = 60_000;
 
-/** Compressed logs and the backups of editors are skipped, because their lines were read under another name. */
-const copies = /\.(gz|bz2|xz|zst|zip)$|~$|___jb_\w+___$/;
-/** These backups are found by a pattern with the same ending, such as `*.bak`. */
-const backups = /\.(bak|orig)$/i;
+/** Compressed files are found only by their own names. */
+const compressed = /\.(gz|bz2|xz|zst|zip)$/;
+/**
+ * The names of hidden files, of backups, and of what editors, `sed -i` and downloads write on the way to a file.
+ * A wildcard finds them only if it has the same form, such as `*.bak`.
+ */
+const sideFiles = [
+  /^\./,
+  /^#.*#$|^~\$|~$|___jb_\w+___$|^sed(?![a-z]+$)[A-Za-z\d]{6}$/,
+  /\.(bak|orig|te?mp|swp|part|partial|filepart|crdownload|crswap|download)$/i,
+];
 
 /**
  * Returns each file once, the oldest first. For a folder, returns the files directly in it.
- * Hidden files are found only by a pattern with the dot, and compressed files and backups only by their own names.
  */
 export async function findFiles(fs: FileSystem, pattern: string): Promise<FoundFile[]> {
   const isFolder = (await fs.stat(pattern))?.kind === "directory";
@@ -63,12 +69,6 @@ export function matchesPattern(pattern: string, path: string): boolean {
 /** Sorts the oldest file first. */
 export function compareAge(a: FoundFile, b: FoundFile): number {
   return a.modifiedMs - b.modifiedMs || (a.path < b.path ? -1 : 1);
-}
-
-/** Finds a renamed file, which is most likely still in its folder. */
-export async function findRenamed(fs: FileSystem, path: string, inode: string): Promise<FoundFile | undefined> {
-  const others = await findFiles(fs, dirname(path));
-  return others.find((other) => other.inode === inode);
 }
 
 /** Opens the file. Returns null if the path no longer exists or now refers to another file. */
@@ -126,9 +126,8 @@ function matchesName(part: string, name: string): boolean {
   if (!/[*?]/.test(part)) return part === name;
   return (
     wildcardsToRegExp(part).test(name) &&
-    (part.startsWith(".") || !name.startsWith(".")) &&
-    !copies.test(name) &&
-    (backups.test(part) || !backups.test(name))
+    !compressed.test(name) &&
+    sideFiles.every((form) => form.test(part) || !form.test(name))
   );
 }
 

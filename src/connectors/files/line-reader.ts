@@ -17,7 +17,7 @@ import { isLocalRun } from "../../storm/topology/index.ts";
 import { defaultEncoding, resolveEncoding } from "../encoding.ts";
 import { type ErrorContext, OngoingError } from "../ongoing-error.ts";
 import type { FileSpoutOptions } from "./file-options.ts";
-import { countLines, readWholeLines } from "./lines.ts";
+import { countLines, decodeBlock, readWholeLines } from "./lines.ts";
 
 /** The longest line, which leaves room below the limit of a tuple. */
 const lineMegabytesMax = 16;
@@ -42,7 +42,7 @@ export interface ReadPlace {
 export class LineReader {
   readonly #context: ErrorContext;
   readonly #stated: string | undefined;
-  readonly #error: OngoingError;
+  readonly #error: OngoingError | null;
   /** Undefined as long as every line was ASCII, which is the same in UTF-8 and GBK. */
   #encoding: string | undefined;
   /** Whether the first line ends with a lone CR. In other files, a CR within a line is part of it. */
@@ -52,10 +52,11 @@ export class LineReader {
   /** The line at which reading has stopped. It is read again only when the file's size changes. */
   #stop: { from: number; size: number; line: number; error: ReportableError } | null = null;
 
-  constructor(context: ErrorContext, { encoding }: FileSpoutOptions) {
+  /** With `isQuiet`, a refused line is no error. */
+  constructor(context: ErrorContext, { encoding }: FileSpoutOptions, isQuiet = false) {
     this.#context = context;
     this.#stated = encoding === undefined ? undefined : resolveEncoding(encoding);
-    this.#error = new OngoingError(context);
+    this.#error = isQuiet ? null : new OngoingError(context);
   }
 
   /**
@@ -95,6 +96,19 @@ export class LineReader {
     const error = block === null ? longLineError(path, line) : undecodableLineError(path, line, encoding);
     this.#stop = { from, size, line, error };
     return this.#refuse(error);
+  }
+
+  /** Yields the lines from the start of the file that end at or before `end`, up to one that is refused. */
+  async *readAll(file: FileHandle, path: string, end: number): AsyncGenerator<EncodedText> {
+    for (let from = 0; from < end;) {
+      const block = await this.read(file, { path, from, takesRest: true });
+      if (block === null) return;
+      from = block.from + block.bytes.length;
+      const lines = from <= end ? null : decodeBlock(block).filter(({ to }) => to <= end);
+      yield lines === null
+        ? block
+        : { ...block, bytes: block.bytes.subarray(0, (lines.at(-1)?.to ?? block.from) - block.from) };
+    }
   }
 
   get #unitBytes(): number {
@@ -158,6 +172,7 @@ export class LineReader {
   }
 
   #refuse(error: ReportableError): null {
+    if (this.#error === null) return null;
     if (isLocalRun(this.#context)) throw error;
     this.#error.report(error);
     return null;

@@ -2,10 +2,10 @@
  * Decides which file continues content that was read before (docs/design/connectors.md). Content alone never decides,
  * because a student may copy a file to get more input: the inode or the name must agree as well.
  */
-import { basename, dirname } from "../../platform/base/paths.ts";
+import { basename, dirname, join } from "../../platform/base/paths.ts";
 import type { FileSystem } from "../../runtime/index.ts";
 import type { Offset } from "./file-offsets.ts";
-import { type FoundFile, findFiles } from "./find-files.ts";
+import { type FoundFile, findFiles, matchesPattern } from "./find-files.ts";
 
 /** Returns whether a file is a candidate for an offset, judging by anything but its content. */
 export type MatchRule<T extends Offset = Offset> = (offset: T, found: FoundFile) => boolean;
@@ -45,14 +45,10 @@ export function isRotation(from: string, to: string): boolean {
   return dot > 0 && to.startsWith(from.slice(0, dot)) && Number(to.slice(dot)) > Number(from.slice(dot));
 }
 
-/** The file was kept or renamed. Once it has disappeared, the system may have given its inode to another file. */
-const hasInode: MatchRule = ({ inode, path, missingMs, isExcluded = false }, found) =>
-  inode === found.inode &&
-  (missingMs === undefined || isExcluded || found.path.startsWith(path) || path.startsWith(found.path));
-
 /** The rules for a running spout. */
 export const followRules: readonly MatchRule[] = [
-  hasInode,
+  // The file was kept or renamed. If it is newer than its disappearance, another file may have got the inode.
+  ({ inode, missingMs }, found) => inode === found.inode && found.modifiedMs <= (missingMs ?? found.modifiedMs),
   // An editor has saved the file, or it was regenerated or restored.
   ({ path }, found) => path === found.path,
   // The topology was submitted from a copy of its folder.
@@ -66,14 +62,23 @@ export function isRelated(offset: Offset, found: FoundFile): boolean {
   return followRules.some((rule) => rule(offset, found));
 }
 
+/** Returns whether the pattern matches neither the file's path nor the one that it was rotated from. */
+export function isExcluded(pattern: string, { path, matchedPath }: Pick<Offset, "path" | "matchedPath">): boolean {
+  const name = basename(path);
+  // Older offsets have only the current path, so a suffix such as `.1` or `-old` is taken for a rotation.
+  const stems = Array.from(name.matchAll(/(?<=.)[._-]/g), ({ index }) => join(dirname(path), name.slice(0, index)));
+  return ![path, ...(matchedPath === undefined ? stems : [matchedPath])].some((each) => matchesPattern(pattern, each));
+}
+
 /** Finds the files to which the offsets' files were rotated outside the pattern. They must still be read to the end. */
 export async function findOutside(
   fs: FileSystem,
+  pattern: string,
   offsets: readonly Offset[],
   listed: readonly FoundFile[],
 ): Promise<Set<FoundFile>> {
   const sizes = new Map(listed.map(({ inode, size }) => [inode, size]));
-  const left = offsets.filter(({ inode, end }) => (sizes.get(inode) ?? -1) < end);
+  const left = offsets.filter((offset) => (sizes.get(offset.inode) ?? -1) < offset.end && !isExcluded(pattern, offset));
   const outside = new Set<FoundFile>();
   for (const [folder, own] of Map.groupBy(left, ({ path }) => dirname(path))) {
     // A file that is still listed was truncated, so its content can only be in a copy.

@@ -34,6 +34,7 @@ export class MissingFiles {
 
 /** Returns the pattern with `**` before its last segment if that would find a file, and otherwise null. */
 async function findDeeperPattern(fs: FileSystem, pattern: string): Promise<string | null> {
+  if ((await fs.stat(pattern))?.kind === "directory") return findDeeperPattern(fs, join(pattern, "*"));
   const name = basename(pattern);
   if (!/[*?]/.test(name) || pattern.includes("**")) return null;
   const orNone = <T>(list: Promise<T[]>) => list.catch((error: unknown) => ignoreDenied<T[]>(error, []));

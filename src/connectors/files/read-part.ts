@@ -3,7 +3,8 @@ import { createHash } from "node:crypto";
 import { crc32 } from "node:zlib";
 import { type EncodedText, findLineEnd } from "../../platform/base/index.ts";
 import { type FileHandle, readBytes } from "../../runtime/index.ts";
-import { countLines, decodeBlock } from "./lines.ts";
+import type { LineReader } from "./line-reader.ts";
+import { decodeBlock, type Line } from "./lines.ts";
 
 /** The optional fields are absent in what an earlier version has stored. */
 export interface ReadPart {
@@ -15,22 +16,24 @@ export interface ReadPart {
   readonly checksum?: number | undefined;
   /** The length and the CRC-32 of the first line. */
   readonly head?: readonly [length: number, checksum: number] | undefined;
-  /** The hashes of the first and the last few distinct lines, from `hashLines`. */
+  readonly lineCount?: number | undefined;
+  /** The hashes of evenly spaced lines. Without `lineCount`, they are those of the first and the last few lines. */
   readonly samples?: readonly number[] | undefined;
+  /** The hashes of the last two lines. */
+  readonly tail?: readonly number[] | undefined;
 }
 
 /** The number of bytes before a position that a mark covers. */
 const markBytes = 64;
-/** The number of lines that are sampled at each end, and the number of bytes in which the last ones are sought. */
-const sampledLines = 4;
-const tailBytes = 4096;
+/** A part has at least half this number of samples, if it has enough lines. */
+const samplesMax = 16;
 const checksumBlockBytes = 1024 * 1024;
 
-export const nothingRead: ReadPart = { end: 0, mark: toMark(Buffer.alloc(0)), checksum: 0, samples: [] };
+export const nothingRead: ReadPart = { end: 0, mark: toMark(Buffer.alloc(0)), checksum: 0, lineCount: 0 };
 
 /** Copies the fields of a `ReadPart` out of a larger object. */
-export function pickReadPart({ end, mark, checksum, head, samples }: ReadPart): ReadPart {
-  return { end, mark, checksum, head, samples };
+export function pickReadPart({ end, mark, checksum, head, lineCount, samples, tail }: ReadPart): ReadPart {
+  return { end, mark, checksum, head, lineCount, samples, tail };
 }
 
 /** Returns the part that ends with `block`, which has just been read from `file`. */
@@ -44,12 +47,19 @@ export async function extendReadPart(file: FileHandle, part: ReadPart, block: En
   const added = [lead.subarray(part.end - leadFrom), bytes.subarray(Math.max(0, part.end - from))];
   const firstLine = bytes.subarray(0, from === 0 ? findLineEnd(block, 0) : 0);
   return {
+    ...sampleLines(part, { ...block, from: Math.max(from, part.end), bytes: added[1] as Buffer }),
     end,
     mark: toMark(Buffer.concat([lead, bytes.subarray(-markBytes)]).subarray(-markBytes)),
     checksum: part.checksum === undefined ? undefined : added.reduce(addToChecksum, part.checksum),
     head: from === 0 ? [firstLine.length, crc32(firstLine)] : part.head,
-    samples: part.samples && addSamples(part.samples, block),
   };
+}
+
+/** Summarizes the lines of a file that end at or before `end`. */
+export async function summarize(reader: LineReader, file: FileHandle, path: string, end: number): Promise<ReadPart> {
+  let part = nothingRead;
+  for await (const block of reader.readAll(file, path, end)) part = await extendReadPart(file, part, block);
+  return part;
 }
 
 /** Returns whether the file begins with the whole part. */
@@ -81,19 +91,30 @@ export async function computeChecksum(file: FileHandle, end: number): Promise<nu
   return checksum;
 }
 
-/** Hashes the lines that aren't empty. The hashes depend neither on the encoding nor on the line ending. */
-export function hashLines(block: EncodedText): number[] {
-  return decodeBlock(block).flatMap(({ text }) => (text.length === 0 ? [] : crc32(text)));
+/** The hash depends neither on the encoding nor on the line ending. */
+export function hashLine({ text }: Line): number {
+  return text.length === 0 ? 0 : crc32(text);
 }
 
-function addSamples(samples: readonly number[], block: EncodedText): number[] {
-  const { from, bytes } = block;
-  const headEnd = countLines(block, sampledLines).to - from;
-  const tailStart = Math.max(headEnd, findLineEnd(block, Math.max(0, bytes.length - tailBytes)));
-  const head = hashLines({ ...block, bytes: bytes.subarray(0, headEnd) });
-  const tail = hashLines({ ...block, from: from + tailStart, bytes: bytes.subarray(tailStart) });
-  const distinct = [...new Set([...samples, ...head, ...tail])];
-  return distinct.filter((_, index) => index < sampledLines || index >= distinct.length - sampledLines);
+/** Samples every line, and then every second one, every fourth one and so on, as the part grows. */
+function sampleLines(part: ReadPart, added: EncodedText): Pick<ReadPart, "lineCount" | "samples" | "tail"> {
+  let { lineCount, samples = [] } = part;
+  if (lineCount === undefined) return { samples: part.samples };
+  const hashRange = (start: number, end: number): number[] =>
+    decodeBlock({ ...added, from: added.from + start, bytes: added.bytes.subarray(start, end) }).map(hashLine);
+  let stride = 2 ** Math.max(0, Math.floor(Math.log2((2 * lineCount) / samplesMax)));
+  let previous = 0;
+  let start = 0;
+  for (let end = 0; end < added.bytes.length;) {
+    previous = start;
+    start = end;
+    end = findLineEnd(added, start);
+    if (++lineCount % stride === 0) samples = [...samples, ...hashRange(start, end)];
+    if (samples.length < samplesMax) continue;
+    samples = samples.filter((_, index) => index % 2 === 1);
+    stride *= 2;
+  }
+  return { lineCount, samples, tail: [...(part.tail ?? []), ...hashRange(previous, added.bytes.length)].slice(-2) };
 }
 
 /** zlib returns the initial value, 0, for a buffer without memory. */

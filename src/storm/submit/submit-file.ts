@@ -8,11 +8,11 @@ import type { SavepointFile } from "../savepoint/index.ts";
 import {
   type Conf,
   type ConfLike,
-  findSubfolderError,
   getStateKind,
   type KafkaSource,
   listKafkaSources,
   nameComponentSpecs,
+  requireValidPattern,
   type StormTopology,
   stateKeys,
   toConf,
@@ -149,7 +149,8 @@ async function submitTopology(
   validateConf(conf, confTitle);
   const thrift = topologyToThrift(description, entry);
   validateJsonConf(conf, confTitle);
-  await requireNoSubfolders(context, topology);
+  for (const each of description.components)
+    ((each.conf[stateKeys.files] ?? []) as string[]).forEach(requireValidPattern);
   for (const text of description.warnings) onEvent({ type: "warning", text });
   for (const packageName of incomplete) onEvent({ type: "packageIncomplete", packageName });
   if (options.dryRun === true) {
@@ -209,14 +210,6 @@ async function submitTopology(
   const hasSlots = info !== null && info.executors.length > 0;
   if (hasSlots && !isInactive) await reportFirstWork(context, name, topology, isApache);
   return { name, codeBytes, info, topology };
-}
-
-/** Throws SL-FILES-PATTERN and SL-FILES-SUBFOLDER. A folder that only the hosts have is checked by its spout. */
-async function requireNoSubfolders({ runtime }: SubmitContext, { description }: StormTopology): Promise<void> {
-  for (const pattern of description.components.flatMap(({ conf }) => (conf[stateKeys.files] ?? []) as string[])) {
-    const error = await findSubfolderError(runtime.fs, pattern);
-    if (error !== null) throw error;
-  }
 }
 
 async function reportFirstWork(

@@ -71,7 +71,7 @@ export { type FieldList, Fields, toFieldNames, Values } from "./fields.ts";
 export type { GroupingSpec, StreamId } from "./groupings.ts";
 export { groupingProperties, isKeyedGrouping, listGroupingFields } from "./groupings.ts";
 export type { BoltAckInfo, BoltExecuteInfo, BoltFailInfo, EmitInfo, SpoutAckInfo, SpoutFailInfo } from "./hooks.ts";
-export { findSubfolderError, isDataName, listDataFolders } from "./input-folders.ts";
+export { isDataName, listDataFolders, requireValidPattern } from "./input-folders.ts";
 export { formatGroupings, listUpstreamIds } from "./inputs.ts";
 export { chooseFieldsTask, hashString, javaHashCode } from "./java-hash.ts";
 export {

@@ -1,40 +1,12 @@
-/** Finds the subfolders of a file spout's folder, which must not be skipped unless the pattern says so. */
+/** Decides which subfolders `**` in a file spout's pattern stands for, and where it may be written. */
 import { defineError, exitCodes } from "../../platform/base/index.ts";
 import { join } from "../../platform/base/paths.ts";
-import { type FileSystem, ignoreDenied, listFolderIfExists } from "../../runtime/index.ts";
+import { type FileSystem, listFolderIfExists } from "../../runtime/index.ts";
 
 /** Hidden folders, and those that npm and macOS's archiver create, never hold a user's input. */
 const foreignNames = /^(\.|node_modules$|__MACOSX$)/;
 /** The path segments that have `**` and something else. */
 const partialGlobstars = /(?<=^|\/)(?!\*\*(?:\/|$))[^/]*\*\*[^/]*/g;
-
-const subfolderError = defineError({
-  code: "SL-FILES-SUBFOLDER",
-  canHeal: true,
-  meaning: {
-    en: "The folder of a FileSpout or FileBatchSpout has a subfolder, whose files the spout would skip.",
-    zh: "FileSpout 或 FileBatchSpout 的文件夹中有子文件夹，spout 会跳过其中的文件。",
-  },
-  hint: {
-    en: "End the path with /** to read the subfolders too, or with /* to read only the files in the folder itself.",
-    zh: "如需同时读取子文件夹，请在路径末尾加上 /**；如果只读取该文件夹本身的文件，请加上 /*。",
-  },
-  exitCode: exitCodes.usage,
-  describe: (folder: string, subfolder: string) => ({
-    what: {
-      en: `the file spout for ${folder} does not read the subfolder ${subfolder}`,
-      zh: `读取 ${folder} 的文件 spout 不会读取子文件夹 ${subfolder}`,
-    },
-    why: {
-      en: "a folder's path doesn't say whether its subfolders are input too",
-      zh: "仅凭文件夹的路径，无法确定其子文件夹是否也属于输入",
-    },
-    hint: {
-      en: `give the spout "${join(folder, "**")}" to read all subfolders, or "${join(folder, "*")}" to skip them`,
-      zh: `如需读取所有子文件夹，请给 spout 传入 "${join(folder, "**")}"；如需跳过它们，请传入 "${join(folder, "*")}"`,
-    },
-  }),
-});
 
 const patternError = defineError({
   code: "SL-FILES-PATTERN",
@@ -72,26 +44,14 @@ export function isDataName(name: string): boolean {
 
 /** Returns the paths of the direct subfolders that may hold input. */
 export async function listDataFolders(fs: FileSystem, folder: string): Promise<string[]> {
-  const paths = (await listOwnNames(fs, folder)).map((name) => join(folder, name));
+  const paths = (await listFolderIfExists(fs, folder)).filter(isDataName).map((name) => join(folder, name));
   const stats = await Promise.all(paths.map((path) => fs.stat(path)));
   return paths.filter((_, index) => stats[index]?.kind === "directory");
 }
 
-/**
- * Returns SL-FILES-PATTERN for a `**` inside a name, SL-FILES-SUBFOLDER if the pattern is a folder with a subfolder
- * that isn't empty, and otherwise null.
- */
-export async function findSubfolderError(fs: FileSystem, pattern: string) {
-  if (pattern.match(partialGlobstars) !== null) return patternError(pattern);
-  // An account may lack access to a folder that only the workers read, or to one such as lost+found.
-  const orNone = (names: Promise<string[]>) => names.catch((error: unknown) => ignoreDenied(error, []));
-  for (const subfolder of /[*?]/.test(pattern) ? [] : await orNone(listDataFolders(fs, pattern)))
-    if ((await orNone(listOwnNames(fs, subfolder))).length > 0) return subfolderError(pattern, subfolder);
-  return null;
-}
-
-async function listOwnNames(fs: FileSystem, folder: string): Promise<string[]> {
-  return (await listFolderIfExists(fs, folder)).filter(isDataName);
+/** Throws SL-FILES-PATTERN for a `**` inside a name. */
+export function requireValidPattern(pattern: string): void {
+  if (pattern.match(partialGlobstars) !== null) throw patternError(pattern);
 }
 
 function collapseStars(segment: string): string {

@@ -12,6 +12,7 @@ import {
   MissingFiles,
   type Offset,
   openFound,
+  pickReadPart,
   quietMs,
   type ReadPart,
   requireFilesHost,
@@ -25,6 +26,8 @@ import type { BatchCoordinator } from "./spout.ts";
 
 /** Whole lines of a file, for one task to read, and a summary of the file up to their end. */
 export interface FileRange extends Omit<ReadPart, "end"> {
+  /** The key of the file's offset. Default: the inode. */
+  readonly key?: string;
   readonly inode: string;
   readonly path: string;
   readonly from: number;
@@ -104,7 +107,7 @@ export class FileBatches implements BatchCoordinator<readonly FileRange[]> {
 
   /** Lists the file offsets for a savepoint. `previous`: the last committed batch. */
   async *save(previous: readonly FileRange[] | null): SavedEntries {
-    yield* saveFiles(this.#runtime.fs, this.#pattern, await this.#loadOffsets(previous ?? []));
+    yield* saveFiles(this.#runtime, this.#pattern, await this.#loadOffsets(previous ?? []));
   }
 
   /**
@@ -117,10 +120,10 @@ export class FileBatches implements BatchCoordinator<readonly FileRange[]> {
 
   /** Continues where the last coordinator stopped. */
   async #loadOffsets(previous: readonly FileRange[]): Promise<Offset[]> {
-    const byInode = new Map((await this.#offsets.load()).map((offset) => [offset.inode, offset]));
-    for (const range of keepFileRanges(previous))
-      byInode.set(range.inode, { ...toEndOffset(range), matchedPath: byInode.get(range.inode)?.matchedPath });
-    const offsets = [...byInode.values()];
+    const byKey = new Map((await this.#offsets.load()).map((offset) => [offset.key, offset]));
+    for (const offset of keepFileRanges(previous).map(toEndOffset))
+      byKey.set(offset.key, { ...offset, matchedPath: byKey.get(offset.key)?.matchedPath });
+    const offsets = [...byKey.values()];
     await requireFilesHost(this.#context, offsets);
     return offsets;
   }
@@ -135,7 +138,9 @@ export class FileBatches implements BatchCoordinator<readonly FileRange[]> {
     this.#isAllRead = !tracker.isWaiting;
     this.#backlogs = new Map();
     const left = { records: limit.records, bytes: Math.min(limit.bytes, bytesMax) };
-    const present = [...tracker.files].flatMap((file) => (file.found === null ? [] : { file, found: file.found }));
+    const present = [...tracker.files.values()].flatMap((file) =>
+      file.found === null ? [] : { file, found: file.found },
+    );
     for (const { file, found } of present.sort((a, b) => compareAge(a.found, b.found))) {
       this.#backlogs.set(found.path, false);
       while (file.position < found.size) {
@@ -172,6 +177,7 @@ export class FileBatches implements BatchCoordinator<readonly FileRange[]> {
       const { end: _end, ...summary } = file.read;
       const { host } = this.#context;
       return {
+        key: file.key,
         inode,
         path,
         from,
@@ -193,6 +199,7 @@ export function keepFileRanges(metadata: readonly (FileRange | string | null)[])
   return metadata.filter((each) => each !== null && typeof each === "object");
 }
 
-export function toEndOffset({ inode, path, to, host, mark, checksum, head, samples }: FileRange): Offset {
-  return { inode, path, host, position: to, end: to, mark, checksum, head, samples };
+export function toEndOffset(range: FileRange): Offset {
+  const { inode, key = inode, path, to, host } = range;
+  return { key, inode, path, host, position: to, ...pickReadPart({ ...range, end: to }) };
 }

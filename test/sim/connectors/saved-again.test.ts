@@ -12,6 +12,7 @@ import { VirtualCluster } from "../../kit/virtual-cluster.ts";
 
 const path = "/in/data.txt";
 const rewritten = "SL-FILE-REWRITTEN";
+const hundred = String.fromCodePoint(...Array.from({ length: 100 }, (_, index) => 0x4e00 + index));
 
 /** `share` gives a task the ZooKeeper that outlives the topology. */
 type Build = (
@@ -92,18 +93,21 @@ async function start(build: Build, letters = "abc", pattern = "/in") {
       running = await submit();
       return step();
     },
-    /** Leaves only the fields that 92f5a384b has stored. */
+    /** Stores the offsets under their inodes, with only the fields that 92f5a384b has stored. */
     downgrade: async () => {
       const { texts } = transactional as unknown as { texts: Map<string, string> };
-      const newer = ["inode", "end", "checksum", "head", "samples", "matchedPath"];
+      const newer = ["key", "inode", "end", "checksum", "head", "lineCount", "samples", "tail", "matchedPath"];
       const strip = (_key: string, value: Record<string, unknown> | null) =>
         value?.mark === undefined
           ? value
           : Object.fromEntries(
               Object.entries(value).filter(([key]) => !newer.includes(key) || (key === "inode" && "to" in value)),
             );
-      for (const [key, text] of texts)
-        if (text.includes('"mark"')) texts.set(key, JSON.stringify(JSON.parse(text), strip));
+      for (const [key, text] of [...texts].filter(([, each]) => each.includes('"mark"'))) {
+        const stored = JSON.parse(text) as { inode?: string };
+        texts.delete(key);
+        texts.set(stored.inode ? `${dirname(key)}/${stored.inode}` : key, JSON.stringify(stored, strip));
+      }
     },
   };
 }
@@ -122,13 +126,37 @@ for (const [name, build] of Object.entries({
       assert.deepEqual(await step(write("abcde", `${path}.bak`), write("abcdef")), ["f"]);
     });
 
-    it("reads and reports a file in which a line was changed, even far from the end and at the same size", async () => {
-      const rest = "z".repeat(100);
-      const { step, write, move, whileKilled } = await start(build, `abc${rest}`);
-      assert.deepEqual(await step(write(`abd${rest}`)), [`abd${rest}`, rewritten]);
-      assert.deepEqual(await step(move(path, `${path}~`), write(`abe${rest}`)), [`abe${rest}`, rewritten]);
-      assert.deepEqual(await step(write(`abf${rest}y`)), [`abfy${rest}`, rewritten]);
-      assert.deepEqual(await whileKilled(write(`abg${rest}y`)), [`abgy${rest}`, rewritten]);
+    it("doesn't count an editor's temporary file", async () => {
+      const { step, write, move } = await start(build);
+      assert.deepEqual(await step(write("abc", "/in/#data.txt#"), write("abcd", `${path}.tmp`)), [""]);
+      assert.deepEqual(await step(move(`${path}.tmp`, path)), ["d"]);
+    });
+
+    it("reports a changed line and reads only the added ones, even far from the end and at the same size", async () => {
+      const { step, write, move, whileKilled } = await start(build, `abc${hundred}`);
+      assert.deepEqual(await step(write(`abd${hundred}`)), ["", rewritten]);
+      assert.deepEqual(await step(write(`abe${hundred}`, "/in/sed4Xk9pQ"), move("/in/sed4Xk9pQ", path)), [
+        "",
+        rewritten,
+      ]);
+      assert.deepEqual(await step(write(`abe${hundred}x`)), ["x"]);
+      assert.deepEqual(await step(write(`abf${hundred}xy`)), ["y", rewritten]);
+      assert.deepEqual(await whileKilled(write(`abg${hundred}xyz`)), ["z", rewritten]);
+    });
+
+    it("keeps its place when lines are inserted, deleted or sorted", async () => {
+      const { step, write } = await start(build, hundred);
+      const reversed = [...`${hundred.slice(60)}xy`].reverse().join("");
+      assert.deepEqual(await step(write(`abc${hundred}x`)), ["x", rewritten]);
+      assert.deepEqual(await step(write(`${hundred.slice(60)}xy`)), ["y", rewritten]);
+      assert.deepEqual(await step(write(reversed)), ["", rewritten]);
+      assert.deepEqual(await step(write(reversed.slice(0, 20))), ["", rewritten]);
+      assert.deepEqual(await step(write(`${reversed.slice(0, 20)}z`)), ["z"]);
+    });
+
+    it("reads a file with a long header of the same lines from its start", async () => {
+      const { step, write } = await start(build, `abcdef${hundred.slice(0, 50)}`);
+      assert.deepEqual(await step(write(`abcdef${hundred.slice(50)}`)), [`abcdef${hundred.slice(50)}`]);
     });
 
     it("reads a file with other lines without a report, even if it has the same header", async () => {
@@ -169,9 +197,28 @@ for (const [name, build] of Object.entries({
       assert.deepEqual(await step(move("/away", path), write("abcde")), ["e"]);
     });
 
+    it("continues 300 files that were moved away and back, also as copies", async () => {
+      const { step, write, move, remove } = await start(build);
+      const names = Array.from({ length: 300 }, (_, index) => `/in/${index}.txt`);
+      assert.deepEqual(await step(...names.map((name) => write("x", name))), ["x".repeat(300)]);
+      assert.deepEqual(await step(move("/in", "/away")), [""]);
+      assert.deepEqual(await step(move("/away", "/in")), [""]);
+      assert.deepEqual(await step(...names.map(remove)), [""]);
+      assert.deepEqual(await step(...names.map((name) => write("x", name))), [""]);
+    });
+
+    it("continues a file that comes back under another name, or after its inode went to another file", async () => {
+      const { step, write, move } = await start(build);
+      assert.deepEqual(await step(move(path, "/away")), [""]);
+      assert.deepEqual(await step(move("/away", "/in/back.txt")), [""]);
+      assert.deepEqual(await step(move("/in/back.txt", "/away"), write("yz", "/away"), move("/away", path)), ["yz"]);
+      assert.deepEqual(await step(write("abcd", "/in/back.txt")), ["d"]);
+    });
+
     it("continues the files of a folder that was restored and rotated", async () => {
       const { step, write, remove, whileKilled } = await start(build);
-      await step(write("de", `${path}.1`), write("ssss", "/in/same.txt"), write("ss", "/in/same.txt.1"));
+      const first = [write("de", `${path}.1`), write("ssss", "/in/same.txt"), write("ss", "/in/same.txt.1")];
+      assert.deepEqual(await step(...first), ["dessssss"]);
       const old = [path, `${path}.1`, "/in/same.txt", "/in/same.txt.1"].map(remove);
       const logs = [write("de", `${path}.2`), write("abcf", `${path}.1`), write("g")];
       const same = [write("ss", "/in/same.txt.1"), write("sssss", "/in/same.txt")];
@@ -249,9 +296,8 @@ for (const [name, build] of Object.entries({
     });
 
     it("resumes from an offset without a checksum, and then notices a change", async () => {
-      const rest = "z".repeat(100);
-      const { step, write, whileKilled, downgrade } = await start(build, `a${rest}`);
-      assert.deepEqual(await whileKilled(downgrade, write(`a${rest}b`)), ["b"]);
-      assert.deepEqual(await step(write(`c${rest}b`)), [`bc${rest}`, rewritten]);
+      const { step, write, whileKilled, downgrade } = await start(build, `a${hundred}`);
+      assert.deepEqual(await whileKilled(downgrade, write(`a${hundred}b`)), ["b"]);
+      assert.deepEqual(await step(write(`c${hundred}bd`)), ["d", rewritten]);
     });
   });

@@ -95,24 +95,22 @@ describe("FileSpout", () => {
     return reading;
   }
 
-  it("refuses a folder with subfolders before it emits anything", async () => {
-    const reading = await writeTree();
-    await assert.rejects(
-      reading.begin("/logs").then(() => reading.end()),
-      /\/logs\/may/,
-    );
-    assert.deepEqual(reading.lines, []);
-  });
-
-  for (const [pattern, expected] of Object.entries({ "/logs/*": "ab", "/logs/**": "abcd", "/logs/**/*.log": "acd" }))
+  for (const [pattern, expected] of Object.entries({
+    "/logs": "ab",
+    "/logs/*": "ab",
+    "/logs/**": "abcd",
+    "/logs/**/*.log": "acd",
+  }))
     it(`reads the files of ${pattern}`, async () => {
       const reading = await writeTree();
       await reading.begin(pattern);
       await reading.end();
       assert.equal(reading.lines.toSorted().join(""), expected);
+      assert.deepEqual(reading.cluster.errors, []);
     });
 
   for (const [pattern, advice] of Object.entries({
+    "/logs": "/logs/**",
     "/logs/*": "/logs/**",
     "/logs/*.log": "/logs/**/*.log",
     "/logs/*.csv": undefined,

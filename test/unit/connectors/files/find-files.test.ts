@@ -44,3 +44,14 @@ for (const side of bothSides.slice(-2)) {
       }));
   });
 }
+
+it("a wildcard skips temporary files and backups unless it has their form", () => {
+  const editors = ["#a.txt#", ".#a.txt", ".a.txt.swp", "a.txt~", "a.txt___jb_tmp___", "sedXk3p9Q", "~$a.xlsx", "a.bak"];
+  const downloads = ["a.txt.tmp", "A1.TMP", "a.txt.part", "Unconfirmed 1.crdownload", "a.txt.filepart"];
+  const data = ["a - Copy.txt", "#1.txt", "~a.txt", "sediments", "part-00000", "a.part1.csv", "_a.txt", "【a】.txt"];
+  const select = (pattern: string) =>
+    [...editors, ...downloads, ...data].filter((name) => matchesPattern(pattern, `/in/${name}`));
+  assert.deepEqual(select("/in"), data);
+  assert.deepEqual(select("/in/*.tmp"), ["a.txt.tmp"]);
+  assert.deepEqual(select("/in/#*#"), ["#a.txt#"]);
+});

@@ -1,4 +1,4 @@
-/** Submits a topology whose file spout would skip subfolders. A dry run has the same checks, and needs no nimbus. */
+/** Submits a topology whose file pattern has a misplaced `**`. A dry run has the same checks, and needs no nimbus. */
 import assert from "node:assert/strict";
 import { mkdir, writeFile } from "node:fs/promises";
 import { it } from "node:test";
@@ -19,7 +19,7 @@ export default ([kind, pattern]) => {
 `;
 
 for (const kind of ["FileSpout", "FileBatchSpout"])
-  it(`submit refuses a ${kind} that would skip subfolders, and accepts the patterns that it suggests`, async () => {
+  it(`submit refuses a ${kind} with ** inside a name, and accepts the patterns that it suggests`, async () => {
     await using directory = await createTemporaryDirectory();
     const logs = toSlashes(directory.join("logs"));
     const path = directory.join("topology.mjs");
@@ -30,8 +30,8 @@ for (const kind of ["FileSpout", "FileBatchSpout"])
     const context = { runtime, onEvent: () => {} } as unknown as SubmitContext;
     const options = { path, workingDirectory: directory.join("."), dryRun: true, executable: null };
     const submit = (ending: string) => submitFile(context, { ...options, args: [kind, logs + ending] });
+    assert.equal((await submit("")).length, 1);
     for (const [ending, code, ...advice] of [
-      ["", "SL-FILES-SUBFOLDER", "/**", "/*"],
       ["/**.csv", "SL-FILES-PATTERN", "/**/*.csv", "/*.csv"],
       ["/may**", "SL-FILES-PATTERN", "/may*/**", "/may*"],
     ] as const) {
