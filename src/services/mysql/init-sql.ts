@@ -11,9 +11,21 @@ import { isMariaDb } from "./server-args.ts";
 const numberAllCollations = `BEGIN NOT ATOMIC DECLARE CONTINUE HANDLER FOR SQLEXCEPTION BEGIN END;
   SET GLOBAL old_mode = CONCAT(@@old_mode, ',NO_NULL_COLLATION_IDS'); END`;
 
+/**
+ * A server with the old TIMESTAMP rules gave a table's second such column the zero date as its default. MySQL 8's mode
+ * would refuse every insert that omits that column, so zero dates stay allowed while there is such a table.
+ */
+const keepOldTablesWritable = `SET GLOBAL sql_mode = IF(
+  EXISTS (SELECT 1 FROM information_schema.columns
+    WHERE table_schema NOT IN ('mysql', 'sys', 'information_schema', 'performance_schema')
+    AND column_default LIKE '%0000-00-00%'),
+  REPLACE(@@GLOBAL.sql_mode, 'NO_ZERO_DATE,', ''), @@GLOBAL.sql_mode)`;
+
 /** Returns the text for `--init-file`, which takes one statement a line. `program`: the path of the server. */
 export async function buildInitSql(fs: FileSystem, program: string): Promise<string> {
   const statements = [
+    // MariaDB's own definition of mysql.proc has a zero date.
+    "SET SESSION sql_mode = ''",
     "CREATE DATABASE IF NOT EXISTS mysql",
     (await readRoutinesTable(fs, program)) ?? formatRoutinesTable(isMariaDb(program)),
     // DROP FUNCTION needs this table, because it also searches the native functions listed there.
@@ -21,6 +33,7 @@ export async function buildInitSql(fs: FileSystem, program: string): Promise<str
       type ENUM('function', 'aggregate') NOT NULL) ENGINE = MyISAM COLLATE = utf8_bin`,
     // Set this in SQL. A command-line option would change the handshake, so old Connector/J would not detect utf8mb4.
     `SET GLOBAL collation_server = ${defaultCollation}`,
+    keepOldTablesWritable,
     // Connector/J 5.1.27 cannot connect if SHOW COLLATION has a row without an id.
     ...(isMariaDb(program) ? [numberAllCollations] : []),
   ];

@@ -3,7 +3,21 @@ import { basename, dirname } from "../../platform/base/paths.ts";
 import { getSocketPath, serverMark, serviceHost } from "../endpoint.ts";
 import type { ServerOptions } from "../service-definition.ts";
 
-const sqlMode = "STRICT_TRANS_TABLES,ERROR_FOR_DIVISION_BY_ZERO,NO_ENGINE_SUBSTITUTION";
+/**
+ * MySQL 8's mode without ONLY_FULL_GROUP_BY, which changes no result. On MariaDB it would refuse queries that MySQL 8
+ * accepts, such as one that groups by the primary key.
+ */
+const sqlMode = "STRICT_TRANS_TABLES,NO_ZERO_IN_DATE,NO_ZERO_DATE,ERROR_FOR_DIVISION_BY_ZERO,NO_ENGINE_SUBSTITUTION";
+
+/** The other defaults of MySQL 8.4 that affect results, and that MySQL 5.7 or a release of MariaDB doesn't share. */
+const mysql8Defaults = [
+  // Otherwise every update of a row overwrites its first TIMESTAMP column, and NULL is stored as the current time.
+  "--explicit-defaults-for-timestamp=ON",
+  // A string function returns NULL in place of a longer result.
+  "--max-allowed-packet=64M",
+  "--group-concat-max-len=1024",
+  "--max-error-count=1024",
+];
 
 const mariaDbArgs = [
   // Report version 5.7.19. With MariaDB 10's default of 5.5.5, Connector/J drops milliseconds. From 5.7.20 on, it
@@ -11,6 +25,8 @@ const mariaDbArgs = [
   "--version=5.7.19-MariaDB",
   // Round fractional seconds as MySQL does. By default, MariaDB truncates them.
   `--sql-mode=${sqlMode},TIME_ROUND_FRACTIONAL`,
+  // From 11.6 on, MariaDB would refuse to update a row that has changed since the transaction's first read.
+  "--loose-innodb-snapshot-isolation=OFF",
   // These caches default to 128 MB each, and InnoDB tables do not use them.
   ...["--key-buffer-size=8M", "--aria-pagecache-buffer-size=8M"],
 ];
@@ -39,6 +55,7 @@ export function listMysqlArgs(program: string, options: ServerOptions, nowMs: nu
     `--default-time-zone=${formatOffset(-new Date(nowMs).getTimezoneOffset())}`,
     ...["--innodb-buffer-pool-size=32M", "--innodb-log-file-size=8M"],
     ...(isDurable ? [] : ["--innodb-flush-log-at-trx-commit=0", "--sync-frm=0"]),
+    ...mysql8Defaults,
     ...(isMariaDb(program) ? mariaDbArgs : listPinnedMysqlArgs(dirname(dirname(program)))),
   ];
 }
@@ -52,8 +69,7 @@ function listPinnedMysqlArgs(home: string): string[] {
     ...["--performance-schema=OFF", "--show-compatibility-56=ON"],
     // Informational messages would push the cause of a failure out of the last lines of the log.
     "--log-error-verbosity=2",
-    // Match MariaDB's settings, so that the same statements work on both servers.
-    ...["--max-allowed-packet=16M", `--sql-mode=${sqlMode}`],
+    `--sql-mode=${sqlMode}`,
   ];
 }
 

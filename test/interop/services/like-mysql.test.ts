@@ -39,6 +39,16 @@ const readAll = `SELECT * FROM canteen.top ORDER BY HEX(word); SELECT canteen.tw
   SELECT * FROM plain JOIN with_charset USING (word) JOIN canteen.words USING (word);
   SELECT routine_name, routine_type FROM information_schema.routines WHERE routine_schema <> 'sys' ORDER BY 1;`;
 
+/** Statements whose results depend on the server's defaults, with the results on all three servers. */
+const defaults = {
+  [`USE shop; CREATE TEMPORARY TABLE views (minute TIMESTAMP PRIMARY KEY, seen TIMESTAMP, n INT);
+    INSERT INTO views (minute, n) VALUES ('2026-12-01 08:00', 1), ('2026-12-01 08:00', 1), ('2026-12-01 08:00', 1)
+      ON DUPLICATE KEY UPDATE n = n + 1;
+    SELECT HOUR(minute), ISNULL(seen), n FROM views`]: "8,1,3",
+  "SELECT ISNULL(STR_TO_DATE('2026-12', '%Y-%m')), ISNULL(CAST('0000-00-00' AS DATE))": "1,1",
+  "SELECT LENGTH(REPEAT('x', 20000000)), LENGTH(GROUP_CONCAT(REPEAT('x', 2000)))": "20000000,1024",
+};
+
 /** The known differences (see docs/services.md), with the results on MySQL 8, MariaDB 10.11 and MySQL 5.7. */
 const differences = {
   "SELECT COUNT(*) FROM canteen.words WHERE word = 'tea '": ["0", "1", "1"],
@@ -55,12 +65,15 @@ const differences = {
   "BEGIN; INSERT INTO shop.plain VALUES ('a') AS t ON DUPLICATE KEY UPDATE word = t.word": ["", "error", "error"],
   "SELECT word, COUNT(*) FROM canteen.log": ["error", "茶,1", "茶,1"],
   "SELECT * FROM canteen.LOG": ["error", "茶", "茶"],
+  "USE shop; CREATE TEMPORARY TABLE c (n INT CHECK (n > 0)); INSERT INTO c VALUES (0)": ["error", "error", ""],
+  "SELECT ISNULL(DATE('2026-00-10'))": ["1", "1", "0"],
   "SELECT @@event_scheduler = 'ON'": ["1", "0", "0"],
 };
 
 const query = (port: number, sql: string) => createMysqlQuery(real, { host, port })(sql);
 
 async function assertDifferences(port: number, column: number): Promise<void> {
+  for (const [sql, answer] of Object.entries(defaults)) assert.equal(String(await query(port, sql)), answer, sql);
   for (const [sql, answers] of Object.entries(differences))
     assert.equal(await query(port, sql).then(String, () => "error"), answers[column], sql);
 }
@@ -162,15 +175,23 @@ describe("the service behaves like MySQL 8", { skip: interopSkipped }, () => {
       const port = await findFreePort();
       const prepare = () => prepareServer(runtime, "mysql", { folder: folder.path, port, signal, isDurable: true });
       const { program, args } = await prepare();
-      const earlier = { program, args: args.filter((arg) => !/^--(init-file|version)=/.test(arg)) };
+      const earlier = {
+        program,
+        args: args.filter((arg) => !/^--(init-file|version|sql-mode|explicit-.*)=/.test(arg)),
+      };
       await withServer(earlier, folder.path, port, () =>
-        query(port, "CREATE DATABASE old; CREATE TABLE old.t SELECT 'kept' word"),
+        query(
+          port,
+          `CREATE DATABASE old; CREATE TABLE old.t SELECT 'kept' word; SET sql_mode = '';
+          CREATE TABLE old.times (n INT, changed TIMESTAMP, seen TIMESTAMP NOT NULL DEFAULT 0)`,
+        ),
       );
       await withServer(await prepare(), folder.path, port, async () => {
         for (const file of files) assert.deepEqual(await loadSql(runtime, { host, port }, file, "shop"), []);
       });
       await withServer(await prepare(), folder.path, port, async () => {
         assert.deepEqual(await query(port, "SELECT canteen.twice(word) FROM old.t"), [["keptkept"]]);
+        assert.deepEqual(await query(port, "INSERT INTO old.times (n) VALUES (1); SELECT n FROM old.times"), [["1"]]);
         assert.deepEqual(await query(port, readAll), expectedRows);
         assert.deepEqual(await runDrivers(port), expectedLines);
       });
