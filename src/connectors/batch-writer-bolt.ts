@@ -2,6 +2,7 @@
  * A bolt that writes tuples to a sink in batches. The next batch accumulates during each write, so batches grow when
  * the sink is slow, and no tuple waits for a batch to fill.
  */
+import { asyncCodeError } from "../platform/base/index.ts";
 import {
   BaseRichBolt,
   type Conf,
@@ -60,6 +61,8 @@ export abstract class BatchWriterBolt<T> extends BaseRichBolt {
     try {
       this.gathered.push({ tuple, data: this.convert(tuple) });
     } catch (error) {
+      // A replay would meet the same mistake in the program.
+      if (asyncCodeError.is(error)) throw error;
       this.fail([{ tuple }], error);
       return;
     }

@@ -1,4 +1,5 @@
 /** Writes tuples into Redis. Source: RedisStoreBolt and its mapper of storm-redis 2.8. */
+import { requireSync } from "../platform/base/index.ts";
 import type { Statement } from "../runtime/index.ts";
 import type { Tuple } from "../storm/topology/index.ts";
 import { missingAdditionalKeyError } from "./errors.ts";
@@ -71,9 +72,9 @@ export class RedisStoreBolt extends DatabaseWriterBolt {
   }
 
   protected override convert(tuple: Tuple): readonly Statement[] {
-    const { dataType, additionalKey } = this.mapper.getDataTypeDescription();
-    const key = this.mapper.getKeyFromTuple(tuple);
-    const value = this.mapper.getValueFromTuple(tuple);
+    const { dataType, additionalKey } = requireSync(this.mapper.getDataTypeDescription(), "getDataTypeDescription");
+    const key = requireSync(this.mapper.getKeyFromTuple(tuple), "getKeyFromTuple");
+    const value = requireSync(this.mapper.getValueFromTuple(tuple), "getValueFromTuple");
     switch (dataType) {
       case "STRING":
         return [["SET", key, value]];

@@ -1,4 +1,5 @@
 /** Adds aggregations to a stream. If partial results can be combined, each partition aggregates locally first. */
+import { requireSync } from "../platform/base/index.ts";
 import { addOperation, addPassThrough, copyForTask, type Flow, select, withFields, withRepartition } from "./flow.ts";
 import { type AnyAggregator, type CombinerAggregator, isCombiner } from "./operations.ts";
 import type { Repartition } from "./plan/node.ts";
@@ -93,7 +94,8 @@ export function toPartialCombiner<T>(aggregator: CombinerAggregator<T>): Combine
     init: (tuple) => tuple.getValue(0) as T,
     combine: (first, second) => {
       if (first === null) return second;
-      return second === null && aggregator.zero() === null ? first : aggregator.combine(first, second);
+      if (second === null && aggregator.zero() === null) return first;
+      return requireSync(aggregator.combine(first, second), "CombinerAggregator.combine");
     },
     zero: () => aggregator.zero(),
   };

@@ -23,7 +23,7 @@
  * way. Source: MasterBatchCoordinator and TridentSpoutCoordinator of Storm 2.8. docs/book/04-exactly-once.md explains
  * it.
  */
-import { assert } from "../platform/base/index.ts";
+import { assert, requireSync } from "../platform/base/index.ts";
 import { pause } from "../runtime/index.ts";
 import {
   BaseRichSpout,
@@ -243,7 +243,7 @@ export class MasterBatchCoordinator extends BaseRichSpout {
   }
 
   private get isOver(): boolean {
-    return this.sources.every(({ coordinator }) => coordinator.isExhausted?.() === true);
+    return this.sources.every(({ coordinator }) => requireSync(coordinator.isExhausted?.(), "isExhausted") === true);
   }
 
   /** Waits for the next batch with a timer, which is cheaper and more precise than the executor's polling. */
@@ -349,7 +349,7 @@ export class MasterBatchCoordinator extends BaseRichSpout {
     for (const { streamId, coordinator } of asked) {
       const previous = this.getPrevious(txid, streamId);
       metadata[streamId] = await this.callSource(() => coordinator.initializeTransaction(txid, previous, limit));
-      sources[streamId] = coordinator.describeBatch?.(metadata[streamId], txid) ?? {};
+      sources[streamId] = requireSync(coordinator.describeBatch?.(metadata[streamId], txid), "describeBatch") ?? {};
     }
     const plan = { processingMs: this.processingTime.advance(), recordsMax: limit.records, sources };
     this.transactions.plan(txid, { metadata, plan });

@@ -1,4 +1,5 @@
 /** Trident's internal groupings. Source: IdentityGrouping and IndexHashGrouping of Storm 2.8. */
+import { requireSync } from "../platform/base/index.ts";
 import type { CustomStreamGrouping } from "../storm/topology/index.ts";
 
 /** Keeps tuples in their partition: the first task sends to the first task, the second to the second, and so on. */
@@ -35,7 +36,7 @@ export function chooseBatchPartition(txid: number, partitions: number): number {
  * Wraps a custom grouping so that it receives Storm's value layout: the transaction attempt, then the stream's fields.
  */
 export function adaptCustomGrouping(grouping: CustomStreamGrouping): CustomStreamGrouping {
-  const { refreshLoad } = grouping;
+  const { refreshLoad } = requireSync(grouping, "partition(…)");
   return {
     prepare: (context, stream, targetTasks) => grouping.prepare(context, stream, targetTasks),
     chooseTasks: (taskId, values) => {

@@ -36,13 +36,13 @@ export interface TridentFunction extends Operation {
 
 /** Decides which tuples stay in the stream. */
 export interface Filter extends Operation {
-  /** Returns true to keep the tuple, and false to drop it. */
-  isKeep(tuple: TridentTuple): boolean;
+  /** Returns true to keep the tuple, and false to drop it. A promise is awaited at the end of the batch. */
+  isKeep(tuple: TridentTuple): MaybeAsync<boolean>;
 }
 
 /**
  * Maps each tuple to a value, and combines two values into one. Each partition combines its own values before it sends
- * anything.
+ * anything. A method that returns a promise causes SL-CODE-ASYNC.
  */
 export interface CombinerAggregator<T> {
   /** Returns the value of a single tuple, such as 1 for a count. */
@@ -56,7 +56,10 @@ export interface CombinerAggregator<T> {
   zero(): T;
 }
 
-/** Folds tuples into a value, one at a time. All tuples are sent to a single task. */
+/**
+ * Folds tuples into a value, one at a time. All tuples are sent to a single task. A method that returns a promise
+ * causes SL-CODE-ASYNC.
+ */
 export interface ReducerAggregator<T> {
   /** Returns the value before the first tuple. */
   init(): T;
@@ -67,7 +70,10 @@ export interface ReducerAggregator<T> {
   reduce(before: T, tuple: TridentTuple): T;
 }
 
-/** An aggregator that may emit any number of tuples at any time. */
+/**
+ * An aggregator that may emit any number of tuples at any time. Only `prepare` and `cleanup` may return a promise; from
+ * another method, it causes SL-CODE-ASYNC.
+ */
 export interface Aggregator<S> extends Operation {
   /** Returns a new state for the batch `txid`, or for one group of it. The other two methods get that state. */
   init(txid: number, collector: TridentCollector): S;

@@ -1,6 +1,13 @@
 /** The builder of Trident topologies. Source: TridentTopology of Storm 2.8. */
 
-import { defineError, exitCodes, pluralize, requireKnownOptions, type StormLabError } from "../platform/base/index.ts";
+import {
+  defineError,
+  exitCodes,
+  pluralize,
+  requireKnownOptions,
+  requireSync,
+  type StormLabError,
+} from "../platform/base/index.ts";
 import type { Text } from "../platform/i18n/index.ts";
 import type { LocalDRPC } from "../storm/drpc/topology/index.ts";
 import { type FieldList, type IRichSpout, type StormTopology, toFieldNames } from "../storm/topology/index.ts";
@@ -62,7 +69,8 @@ export class TridentTopology {
       throw badStreamIdError(streamId);
     const own = toBatchSpout(spout) as ITridentSpout<unknown>;
     const make = () => new SourceStep(streamId, own);
-    const fields = toFieldNames(own.getOutputFields());
+    requireSync(own.getComponentConfiguration?.(), "getComponentConfiguration");
+    const fields = toFieldNames(requireSync(own.getOutputFields(), "getOutputFields"));
     return new Stream(begin(this.nodes, { fields, make, source: { streamId, spout: own }, name: streamId }));
   }
 

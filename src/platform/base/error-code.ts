@@ -53,6 +53,7 @@ export type ErrorCode =
   | "SL-CLUSTER-TARGET"
   | "SL-CLUSTER-WHICH"
   | "SL-CODE-ARCHIVE"
+  | "SL-CODE-ASYNC"
   | "SL-CODE-DIFFERS"
   | "SL-CODE-RESERVED"
   | "SL-CODE-TOO-LARGE"

@@ -84,7 +84,7 @@ export { splitInputLines, splitLines } from "./lines.ts";
 export { compareText, findMax, findMin, pushAll } from "./lists.ts";
 export { formatLocalTime } from "./local-time.ts";
 export { LongMap } from "./long-map.ts";
-export { isPromise, type MaybeAsync } from "./maybe-async.ts";
+export { asyncCodeError, isPromise, type MaybeAsync, markHandled, requireSync } from "./maybe-async.ts";
 export { findNearest } from "./nearest.ts";
 export { formatOfferLine, type Offer, parseOfferLine } from "./offer-line.ts";
 export { formatPayload, type Payload, readPayload, toBytes } from "./payload.ts";

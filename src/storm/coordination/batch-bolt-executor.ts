@@ -1,6 +1,7 @@
 /**
  * Runs a batch bolt inside a CoordinatedBolt, with a new object for each id. Source: BatchBoltExecutor of Storm 2.8.
  */
+import { isPromise, type MaybeAsync } from "../../platform/base/index.ts";
 import {
   type Conf,
   copyComponent,
@@ -20,8 +21,9 @@ import type { FinishedCallback, TimeoutCallback } from "./callbacks.ts";
 export class BatchBoltExecutor implements IRichBolt, FinishedCallback, TimeoutCallback {
   /** The bolt that is copied for each batch, or a function that creates a bolt. */
   private readonly bolt: IBatchBolt | (() => IBatchBolt);
-  private open!: Map<MapKey, IBatchBolt>;
-  private begin!: (id: unknown) => IBatchBolt;
+  /** A bolt is a promise if its `prepare` has returned one. */
+  private open!: Map<MapKey, MaybeAsync<IBatchBolt>>;
+  private begin!: (id: unknown) => MaybeAsync<IBatchBolt>;
   private collector!: OutputCollector;
 
   constructor(bolt: IBatchBolt | (() => IBatchBolt)) {
@@ -46,9 +48,10 @@ export class BatchBoltExecutor implements IRichBolt, FinishedCallback, TimeoutCa
     const { bolt } = this;
     this.begin = (id) => {
       const begun = typeof bolt === "function" ? bolt() : copyComponent(bolt, context.thisComponentId);
-      begun.prepare(conf, context, collector as BatchOutputCollector, id);
-      this.open.set(toMapKey(id), begun);
-      return begun;
+      const prepared = begun.prepare(conf, context, collector as BatchOutputCollector, id);
+      const ready = isPromise(prepared) ? prepared.then(() => begun) : begun;
+      this.open.set(toMapKey(id), ready);
+      return ready;
     };
   }
 
@@ -56,7 +59,9 @@ export class BatchBoltExecutor implements IRichBolt, FinishedCallback, TimeoutCa
     if (isTick(tuple)) return;
     const id = tuple.getValue(0);
     try {
-      return ackWhenExecuted(this.collector, tuple, (this.open.get(toMapKey(id)) ?? this.begin(id)).execute(tuple));
+      const bolt = this.open.get(toMapKey(id)) ?? this.begin(id);
+      const executed = isPromise(bolt) ? bolt.then((ready) => ready.execute(tuple)) : bolt.execute(tuple);
+      return ackWhenExecuted(this.collector, tuple, executed);
     } catch (thrown) {
       failTuple(this.collector, tuple, thrown);
       return undefined;
@@ -67,7 +72,7 @@ export class BatchBoltExecutor implements IRichBolt, FinishedCallback, TimeoutCa
   finishedId(id: unknown): void | Promise<void> {
     const bolt = this.open.get(toMapKey(id)) ?? this.begin(id);
     this.open.delete(toMapKey(id));
-    return bolt.finishBatch();
+    return isPromise(bolt) ? bolt.then((ready) => ready.finishBatch()) : bolt.finishBatch();
   }
 
   timeoutId(id: unknown): void {

@@ -37,8 +37,9 @@ export interface IBatchBolt {
   getComponentConfiguration?(): Conf | null;
   /**
    * Starts a batch. The batch's `id` is the first value of each input tuple, and must be that of each emitted tuple.
+   * If it returns a promise, the batch waits for it.
    */
-  prepare(conf: Conf, context: TopologyContext, collector: BatchOutputCollector, id: unknown): void;
+  prepare(conf: Conf, context: TopologyContext, collector: BatchOutputCollector, id: unknown): MaybeAsync;
   /** Processes a tuple, which is acked when this method returns. A `FailedException` fails the batch. */
   execute(tuple: Tuple): MaybeAsync;
   /** Called when the batch has no more tuples. */
@@ -76,7 +77,7 @@ export abstract class BaseBatchBolt implements IBatchBolt {
   declareOutputFields(_declarer: OutputFieldsDeclarer): unknown {
     return undefined;
   }
-  abstract prepare(conf: Conf, context: TopologyContext, collector: BatchOutputCollector, id: unknown): void;
+  abstract prepare(conf: Conf, context: TopologyContext, collector: BatchOutputCollector, id: unknown): MaybeAsync;
   abstract execute(tuple: Tuple): MaybeAsync;
   abstract finishBatch(): MaybeAsync;
 }

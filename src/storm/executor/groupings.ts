@@ -4,6 +4,7 @@
  * Source of each rule: Storm, Concepts, "Stream groupings". The hash of fields grouping is in ../topology/java-hash.ts.
  */
 
+import { requireSync } from "../../platform/base/index.ts";
 import { type CustomStreamGrouping, chooseFieldsTask, hashString, javaHashCode } from "../topology/index.ts";
 import type { EdgeIds } from "./edge-ids.ts";
 import type { ExecutorQueue } from "./executor-queue.ts";
@@ -155,7 +156,8 @@ export class CustomRoute extends Route {
   }
 
   pick(values: readonly unknown[]): number {
-    this.picked = this.#grouping.chooseTasks(this.#taskId, values).map((taskId) => {
+    const chosen = requireSync(this.#grouping.chooseTasks(this.#taskId, values), "CustomStreamGrouping.chooseTasks");
+    this.picked = chosen.map((taskId) => {
       const index = this.#indexByTask.get(taskId);
       if (index === undefined)
         throw new RangeError(`the custom grouping chose task ${taskId}, which is not a target of the stream`);

@@ -1,5 +1,11 @@
 /** Implements `TopologyContext` on top of the topology plan. */
-import { componentUnknownError, exitCodes, must, type ReportableError } from "../../platform/base/index.ts";
+import {
+  componentUnknownError,
+  exitCodes,
+  must,
+  type ReportableError,
+  requireSync,
+} from "../../platform/base/index.ts";
 import type { Runtime } from "../../runtime/index.ts";
 import { TaskAgent, takesPart } from "../savepoint/index.ts";
 import {
@@ -209,9 +215,9 @@ export class TaskContext implements SystemContext {
 
   /** Like `results`, with at most `entriesMax` entries of a large value. */
   readResults(entriesMax: number): Map<string, PublishedPart> {
-    const read = (source: PublishedSource | (() => PublishedSource)) =>
-      readPublished(typeof source === "function" ? source() : source, entriesMax);
-    return new Map([...this.#published].map(([name, source]) => [name, read(source)]));
+    const read = (name: string, source: PublishedSource | (() => PublishedSource)): PublishedPart =>
+      readPublished(requireSync(typeof source === "function" ? source() : source, `publish("${name}", …)`), entriesMax);
+    return new Map([...this.#published].map(([name, source]) => [name, read(name, source)]));
   }
 
   /** Returns the sizes of the registered states, and of the published maps and lists. It calls no user code. */
@@ -225,7 +231,10 @@ export class TaskContext implements SystemContext {
   }
 
   userMetrics(): UserMetrics {
-    const gauges = [...this.#gauges].map(([name, read]): [string, number] => [name, Number(read())]);
+    const gauges = [...this.#gauges].map(([name, read]): [string, number] => [
+      name,
+      Number(requireSync(read(), `registerGauge("${name}", …)`)),
+    ]);
     return {
       counters: Object.fromEntries(this.#counters),
       gauges: Object.fromEntries(gauges),

@@ -1,5 +1,5 @@
 /** Builds the routes from each task of this worker to the local queues and remote tasks that it sends to. */
-import { AssertionFailure, pushAll } from "../../platform/base/index.ts";
+import { AssertionFailure, pushAll, requireSync } from "../../platform/base/index.ts";
 import { findCycles, groupingProperties, type InputSpec, type StormTopology } from "../topology/index.ts";
 import type { EdgeIds } from "./edge-ids.ts";
 import type { Executor } from "./executor.ts";
@@ -173,7 +173,8 @@ export class Wiring {
         return this.#createShuffleRoute(local.length > 0 ? local : targets, context);
       case "custom": {
         const custom = topology.makeGrouping(consumer.id, inputIndex);
-        custom.prepare(context, { componentId: info.componentId, streamId: info.streamId }, consumer.tasks);
+        const stream = { componentId: info.componentId, streamId: info.streamId };
+        requireSync(custom.prepare(context, stream, consumer.tasks), "CustomStreamGrouping.prepare");
         return new CustomRoute(targets, custom, context.thisTaskId);
       }
       case "shuffle":

@@ -2,7 +2,7 @@
  * Creates objects from their definitions, as Flux does. Source: Storm's FluxBuilder (buildObject, applyProperties and
  * others), 2.8.
  */
-import { findNearest, verbatim } from "../../platform/base/index.ts";
+import { findNearest, requireSync, verbatim } from "../../platform/base/index.ts";
 import type { Text } from "../../platform/i18n/index.ts";
 import { parseModuleClass } from "./class-names.ts";
 import type { BeanDef, ObjectDef } from "./definition.ts";
@@ -82,7 +82,7 @@ export class ObjectFactory {
       throw noSuchMemberError(location, className, { en: `method ${name}`, zh: `方法 ${name}` });
     const resolved = this.#resolveArgs(args);
     checkCall(className, name, resolved, location);
-    return method.apply(on, resolved) as unknown;
+    return requireSync(method.apply(on, resolved) as unknown, `${className}.${name}`);
   }
 
   #setProperty(on: Members, name: string, value: unknown, part: object): void {

@@ -1,5 +1,6 @@
 /** Storm's `TopologyBuilder`. It collects components, their parallelism and their groupings. */
 
+import { requireSync } from "../../platform/base/index.ts";
 import type { Text } from "../../platform/i18n/index.ts";
 import { copyComponent } from "./component-copy.ts";
 import type { AnyComponent, BoltComponent, HostedBolt, SpoutComponent } from "./components.ts";
@@ -124,7 +125,7 @@ export class TopologyBuilder {
   ): Draft {
     const given = typeof component === "function" ? component : undefined;
     if (given !== undefined && isClass(given)) throw classNotInstanceError(call, id, given.name);
-    const make = given === undefined ? undefined : () => toTaskComponent(given());
+    const make = given === undefined ? undefined : () => toTaskComponent(requireSync(given(), `${call}("${id}", …)`));
     const draft = createDraft(call, id, make ?? toTaskComponent(component as ComponentArg), hint);
     this.drafts.push(draft);
     addDeclaration(id, { site: locateDeclaration() });
@@ -158,7 +159,10 @@ type ComponentArg = AnyComponent | HostedBolt;
  */
 function toTaskComponent(component: ComponentArg): AnyComponent {
   const isHosted = (component as ComponentArg | null | undefined)?.componentKind === "hosted-bolt";
-  return isHosted ? (component as HostedBolt).executor() : (component as AnyComponent);
+  if (!isHosted) return component as AnyComponent;
+  // The executor merges this conf into its own, where the topology's validation could no longer see a promise.
+  requireSync((component as HostedBolt).getComponentConfiguration?.(), "getComponentConfiguration");
+  return (component as HostedBolt).executor();
 }
 
 /** Returns the original object first, and copies afterwards, so a component with one task need not be copyable. */
@@ -386,7 +390,7 @@ export class BoltDeclarer<S extends StreamFields> extends ComponentDeclarer<S> {
     grouping: CustomStreamGrouping | (() => CustomStreamGrouping),
     streamId?: StreamOf<T>,
   ): this {
-    const example = typeof grouping === "function" ? grouping() : grouping;
+    const example = typeof grouping === "function" ? requireSync(grouping(), "customGrouping(…)") : grouping;
     return this.subscribe(source, streamId, { type: "custom", className: example.constructor.name }, grouping);
   }
 

@@ -1,6 +1,6 @@
 /** Checks a topology before anything runs. Source: Storm's topology validation and Concepts. */
 
-import { componentUnknownError, exitCodes, type StormLabError } from "../../platform/base/index.ts";
+import { componentUnknownError, exitCodes, requireSync, type StormLabError } from "../../platform/base/index.ts";
 import type { Text } from "../../platform/i18n/index.ts";
 import type { AnyComponent } from "./components.ts";
 import { type Conf, Config, isComponentKey, mergeConf, toConf, validateConf } from "./config.ts";
@@ -100,14 +100,15 @@ export function validateTopologyName(name: unknown): asserts name is string {
 function describeComponent(draft: DraftComponent): ComponentSpec {
   validateId(draft.id);
   validateKind(draft);
-  const conf = mergeConf(toConf(draft.component.getComponentConfiguration?.()), draft.conf);
+  const own = requireSync(draft.component.getComponentConfiguration?.(), "getComponentConfiguration");
+  const conf = mergeConf(toConf(own), draft.conf);
   validateConf(conf, { en: `the configuration of component "${draft.id}"`, zh: `组件“${draft.id}”的配置` });
   validateParallelism(draft.id, { en: "parallelism", zh: "并行度" }, draft.parallelismHint);
   const tasks = conf["topology.tasks"];
   if (tasks !== undefined && tasks !== null)
     validateParallelism(draft.id, { en: "number of tasks", zh: " task 数量" }, tasks);
   const collector = new StreamCollector();
-  draft.component.declareOutputFields(collector);
+  requireSync(draft.component.declareOutputFields(collector), "declareOutputFields");
   const { shellCommand } = draft.component;
   const isStartedByUs = "shellCommand" in draft.component && shellCommand === undefined;
   return Object.freeze({

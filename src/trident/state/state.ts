@@ -67,6 +67,6 @@ export interface StateUpdater<S> extends Operation {
 export interface QueryFunction<S, T> extends Operation {
   /** Looks up all tuples of a batch at once. It must return one result for each tuple, in their order. */
   batchRetrieve(state: S, tuples: readonly TridentTuple[]): MaybeAsync<readonly T[]>;
-  /** Emits the output fields for one tuple and its result. */
-  execute(tuple: TridentTuple, result: T, collector: TridentCollector): void;
+  /** Emits the output fields for one tuple and its result. A promise is awaited before the next tuple. */
+  execute(tuple: TridentTuple, result: T, collector: TridentCollector): unknown;
 }

@@ -3,6 +3,7 @@
  * then. The step keeps only the reducer's fields, and no object per tuple. Source: MapReducerAggStateUpdater of Storm
  * 2.8.
  */
+import { requireSync } from "../../platform/base/index.ts";
 import { KeyTable } from "../../storm/stateful/index.ts";
 import { toSystemContext, type Values } from "../../storm/topology/index.ts";
 import { copyValue } from "../copy-value.ts";
@@ -36,7 +37,7 @@ export class ReducePersistStep extends MapPersistStep {
     super(node);
     this.layout = layout;
     this.input = input;
-    this.reduceGroup = specialize(createReducing, input)(reducer, input, TridentTuple, copyValue);
+    this.reduceGroup = specialize(createReducing, input)(reducer, input, TridentTuple, copyValue, requireSync);
   }
 
   execute(batch: Batch, values: Values, input: number): void {
@@ -79,13 +80,16 @@ function createReducing(
   { fields, indexes }: Selection,
   Tuple: typeof TridentTuple,
   copy: typeof copyValue,
+  sync: typeof requireSync,
 ): (stored: unknown, group: Group) => unknown {
   const width = indexes.length;
   return (stored, { runs }) => {
-    let value: unknown = stored ?? copy(reducer.init());
+    let value: unknown = stored ?? copy(sync(reducer.init(), "ReducerAggregator.init"));
     for (let at = 1; at <= runs.length; at += 1 + width)
-      for (let count = runs[at - 1] as number; count > 0; count--)
-        value = reducer.reduce(value, new Tuple(width === 1 ? [runs[at]] : runs.slice(at, at + width), fields));
+      for (let count = runs[at - 1] as number; count > 0; count--) {
+        const tuple = new Tuple(width === 1 ? [runs[at]] : runs.slice(at, at + width), fields);
+        value = sync(reducer.reduce(value, tuple), "ReducerAggregator.reduce");
+      }
     return value;
   };
 }

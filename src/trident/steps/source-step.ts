@@ -1,5 +1,5 @@
 /** Begins a stream: emits this task's part of each batch, as the coordinator has decided. */
-import { type MaybeAsync, must } from "../../platform/base/index.ts";
+import { type MaybeAsync, must, requireSync } from "../../platform/base/index.ts";
 import { FailedException, readMessageTimeoutMs, toSystemContext, type Values } from "../../storm/topology/index.ts";
 import { timeoutsPerBatch } from "../batch-group.ts";
 import type { TridentCollector } from "../operations.ts";
@@ -47,7 +47,7 @@ export class SourceStep extends Step {
     const { clock } = toSystemContext(context).runtime;
     const timeoutMs = this.spout.guarantee === "opaque" ? readMessageTimeoutMs(conf) : Number.POSITIVE_INFINITY;
     const deadlineMs = clock.monotonicMs() + timeoutsPerBatch * timeoutMs;
-    const source = this.emitter.trackPartitions?.() ?? { partition: "" };
+    const source = requireSync(this.emitter.trackPartitions?.(), "trackPartitions") ?? { partition: "" };
     let noted: string | null = null;
     let untilClockRead = tuplesPerClockRead;
     const look = () => {

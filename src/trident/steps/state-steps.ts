@@ -1,4 +1,5 @@
 /** Updates a state when a batch is committed, and answers queries from a state. */
+import { isPromise } from "../../platform/base/index.ts";
 import type { Values } from "../../storm/topology/index.ts";
 import type { Operation } from "../operations.ts";
 import type { QueryFunction, State, StateUpdater } from "../state/state.ts";
@@ -66,10 +67,11 @@ export class QueryStep extends StateStep<QueryFunction<unknown, unknown>, unknow
     const results = await this.operation.batchRetrieve(this.state, tuples);
     for (const [index, tuple] of tuples.entries()) {
       const before = queried[index] as Values;
-      this.operation.execute(tuple, results[index], {
+      const executed = this.operation.execute(tuple, results[index], {
         emit: (values) => this.step.next(batch, [...before, ...values]),
         reportError: this.step.report,
       });
+      if (isPromise(executed)) await executed;
     }
   }
 }

@@ -1,6 +1,6 @@
 /** Loads a topology from a module, a program or a YAML file. Each task gets new component instances. */
 
-import { must } from "../../../platform/base/index.ts";
+import { isPromise, must } from "../../../platform/base/index.ts";
 import { dirname, resolve } from "../../../platform/base/paths.ts";
 import type { Runtime } from "../../../runtime/index.ts";
 import {
@@ -14,7 +14,7 @@ import {
 } from "../../topology/index.ts";
 import type { Submission } from "../submit/submission-receiver.ts";
 import { checkModuleFile } from "./module-file.ts";
-import { isPromise, type SubmissionArguments } from "./submission-arguments.ts";
+import type { SubmissionArguments } from "./submission-arguments.ts";
 import { defineTopology, openModule } from "./user-module.ts";
 
 export type LoadedTopology = Awaited<ReturnType<typeof loadTopology>>;

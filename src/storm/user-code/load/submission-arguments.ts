@@ -2,6 +2,7 @@
  * Gives user code the arguments and the working folder of the submission while it builds a topology, so that relative
  * paths in the arguments resolve the same way on a worker.
  */
+import { isPromise } from "../../../platform/base/index.ts";
 
 export interface SubmissionArguments {
   /** The module's path, which `process.argv` shows as the running program. */
@@ -49,8 +50,4 @@ export function withArguments<T>(given: SubmissionArguments, work: () => T | Pro
   if (isPromise(result)) return Promise.resolve(result).finally(leave);
   leave();
   return result;
-}
-
-export function isPromise<T>(result: T | Promise<T>): result is Promise<T> {
-  return typeof (result as Partial<Promise<T>> | null | undefined)?.then === "function";
 }

@@ -7,6 +7,7 @@ import {
   decodeDamagedText,
   defineError,
   exitCodes,
+  isPromise,
   isStormLabError,
   quoteTypedArg,
   requireKnownOptions,
@@ -20,7 +21,7 @@ import { LocalRunWatch } from "../submit/local-runs.ts";
 import { receiveSubmissions, type Submission } from "../submit/submission-receiver.ts";
 import { importModule, loadError, type ModuleExports } from "./module-file.ts";
 import { resolvePackageToThisProgram } from "./program-package.ts";
-import { isPromise, type SubmissionArguments, useArguments, withArguments } from "./submission-arguments.ts";
+import { type SubmissionArguments, useArguments, withArguments } from "./submission-arguments.ts";
 import { isYaml, openYaml } from "./yaml-topology.ts";
 
 export interface OpenOptions {

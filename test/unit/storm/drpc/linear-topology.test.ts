@@ -88,6 +88,31 @@ describe("a linear DRPC topology (Storm, Distributed RPC)", () => {
     assert.equal(await call("value"), "b");
   });
 
+  it("waits for the asynchronous prepare of a batch bolt", async () => {
+    class Loading extends BaseBatchBolt {
+      private finish!: () => unknown;
+      private seen = "not prepared";
+      override declareOutputFields(declarer: OutputFieldsDeclarer) {
+        return declarer.declare(["id", "result"]);
+      }
+      override async prepare(_conf: Conf, _context: TopologyContext, collector: BatchOutputCollector, id: unknown) {
+        this.seen = await Promise.resolve("prepared");
+        this.finish = () => collector.emit([id, this.seen]);
+      }
+      override execute(tuple: Tuple): void {
+        this.seen += ` ${tuple.getString(1)}`;
+      }
+      override finishBatch(): void {
+        this.finish();
+      }
+    }
+    const { submit, call } = createFixture();
+    const builder = new LinearDRPCTopologyBuilder("value");
+    builder.addBolt(new Loading());
+    await submit(builder);
+    assert.equal(await call("value", "a"), "prepared a");
+  });
+
   it("rejects only the call that failed", async () => {
     const { cluster, drpc, submit, call } = createFixture();
     await submit(buildExclamation());
