@@ -1,17 +1,22 @@
 /** Writes a text as users' editors and shells save it. */
 
-let gbkBytes: Map<string, number[]> | undefined;
+const bytesByEncoding = new Map<string, Map<string, number[]>>();
 
-/** Node only decodes GBK, so this inverts its table. */
 export function encodeGbk(text: string): Buffer {
-  if (gbkBytes === undefined) {
-    const decoder = new TextDecoder("gbk");
-    gbkBytes = new Map();
+  return encodeDoubleBytes(text, "gbk");
+}
+
+/** Node only decodes these encodings, so this inverts their tables. */
+export function encodeDoubleBytes(text: string, encoding: "gbk" | "big5" | "euc-kr"): Buffer {
+  const table = bytesByEncoding.get(encoding) ?? new Map<string, number[]>();
+  if (table.size === 0) {
+    const decoder = new TextDecoder(encoding);
     for (let lead = 0x81; lead < 0xff; lead++)
       for (let trail = 0x40; trail < 0xff; trail++)
-        gbkBytes.set(decoder.decode(Uint8Array.of(lead, trail)), [lead, trail]);
+        table.set(decoder.decode(Uint8Array.of(lead, trail)), [lead, trail]);
+    bytesByEncoding.set(encoding, table);
   }
-  return Buffer.from([...text].flatMap((character) => gbkBytes?.get(character) ?? character.charCodeAt(0)));
+  return Buffer.from([...text].flatMap((character) => table.get(character) ?? character.charCodeAt(0)));
 }
 
 /** Returns the bytes of `text`, whose lines end with LF, by the name of each form. The first is the clean file. */

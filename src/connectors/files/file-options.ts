@@ -6,7 +6,7 @@ import { resolveEncoding } from "../encoding.ts";
 export interface FileSpoutOptions {
   /**
    * The encoding of the files, such as `gbk`. With `bytes`, each line is a `Uint8Array`. The spout stops with
-   * SL-FILE-ENCODING before a line that isn't valid in it. Default: UTF-8, GBK or UTF-16, detected for each file.
+   * SL-FILE-ENCODING before a line that isn't valid in it. Default: detected for each file, as in `decodeText`.
    */
   readonly encoding?: string;
 }

@@ -22,6 +22,8 @@ export interface Needs {
   readonly files: readonly FileNeed[];
   /** The data files or folders that the program probably decodes in Java's default charset. Paths may be relative. */
   readonly defaultCharsetFiles: readonly string[];
+  /** The data files that the program may read as GBK, as the templates' `TextFile` does if they aren't UTF-8. */
+  readonly gbkFiles: readonly string[];
   /** The names of services that storm-lab does not provide. */
   readonly others: readonly string[];
 }
@@ -49,7 +51,10 @@ const writingCall =
 const defaultCharsetCall =
   /^java\/(io\/(File|InputStream)Reader|util\/Scanner)\.<init>:\(Ljava\/(io\/\w+|nio\/file\/Path|(?<=FileReader.*)lang\/String);\)/;
 /** A program that names such a charset is assumed to know the encoding of its files. */
-const otherCharset = /^(gbk|gb_?2312|gb18030|(cp|ms|windows-)936|utf-?16.*|unicode)$/i;
+const otherCharset = /^(utf-?16.*|unicode)$/i;
+const gbkCharset = /^(gbk|gb_?2312|gb18030|(cp|ms|windows-)936)$/i;
+/** Texts in these charsets are usually valid GBK too, so a program that tries GBK reads them without an error. */
+const charsetLikeGbk = /^(big5.*|euc-?kr|(cp|ms|windows-)(949|950))$/i;
 const listingCall = /^java\/(io\/File\.list|nio\/file\/Files\.(list|walk|newDirectoryStream))|FileUtils\.list/;
 /** Excludes separators such as "." and "/", which would name a folder by accident. */
 const dataFileOrFolder = /^[^\p{Cc}*?]*[\p{L}\d][^\p{Cc}*?]*$/u;
@@ -57,6 +62,11 @@ export const dataFile = /^[^\p{Cc}*?]+\.(txt|csv|tsv|log|dat|data|json)$/iu;
 
 export function findNeeds({ calls, constants, readSettings, hasMysqlDriver }: ProgramFacts): Needs {
   const names = calls.map((call) => call.replaceAll("/", "."));
+  const isNamed = (charset: RegExp): boolean => strings.some((text) => charset.test(text));
+  const dataFiles = listDataFiles(
+    constants,
+    calls.some((call) => listingCall.test(call)) ? dataFileOrFolder : dataFile,
+  );
   const uses = (client: RegExp) => names.some((name) => client.test(name));
   const strings = constants.flatMap(({ values }) => values);
   // Spring can connect using only its settings, with no JDBC call in the program.
@@ -72,9 +82,10 @@ export function findNeeds({ calls, constants, readSettings, hasMysqlDriver }: Pr
     databases: [...new Set(mysqlUrls.flatMap(([, name]) => name ?? []))],
     files: [...new Map(constants.flatMap(listFiles).map((file) => [file.path, file])).values()],
     defaultCharsetFiles:
-      calls.some((call) => defaultCharsetCall.test(call)) && !strings.some((text) => otherCharset.test(text))
-        ? listDataFiles(constants, calls.some((call) => listingCall.test(call)) ? dataFileOrFolder : dataFile)
+      calls.some((call) => defaultCharsetCall.test(call)) && ![otherCharset, gbkCharset, charsetLikeGbk].some(isNamed)
+        ? dataFiles
         : [],
+    gbkFiles: isNamed(gbkCharset) && !isNamed(charsetLikeGbk) ? dataFiles : [],
     others: [...new Set(signs.flatMap((sign) => findOtherService(sign) ?? []))],
   };
 }

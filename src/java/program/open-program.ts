@@ -121,7 +121,7 @@ export async function openProgram(context: JavaContext<BuildEvent>, request: Pro
     if (text !== null) context.onEvent({ type: "jarWarning", text });
     const args = argv.slice(1);
     const needs = await code.findNeeds(fs, args, workingFolder ?? ".");
-    await code.requireUtf8Data(fs, needs, workingFolder ?? ".");
+    await code.requireReadableData(fs, needs, workingFolder ?? ".");
     const visible = cluster?.isLocal === false ? { ...needs, files: [] } : needs;
     const warnings = await listNeedWarnings(runtime, visible, workingFolder);
     const run: ProgramRun = {

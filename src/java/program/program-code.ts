@@ -12,7 +12,7 @@ import { isLibrary, type LinkedJars, openStormJars } from "../bridge/link-jars.t
 import { findReachable } from "../bridge/reachability.ts";
 import { isClientClass } from "../needs/clients.ts";
 import { listClassConstants, settingsFile } from "../needs/constants.ts";
-import { requireUtf8Data } from "../needs/data-encoding.ts";
+import { requireReadableData } from "../needs/data-encoding.ts";
 import { findNeeds, type Needs } from "../needs/find-needs.ts";
 import { resolveSettings } from "../needs/settings.ts";
 import { type CallRedirects, findRewriter, formatCall, hasCall, rewriteClasses } from "../rewriter/rewrite-classes.ts";
@@ -153,8 +153,8 @@ export class ProgramCode {
   }
 
   /** Throws SL-JAVA-DATA-ENCODING. `folder` is the program's working directory. */
-  requireUtf8Data(fs: FileSystem, { defaultCharsetFiles }: Needs, folder: string): Promise<void> {
-    return requireUtf8Data(fs, defaultCharsetFiles, folder, this.#jar);
+  requireReadableData(fs: FileSystem, needs: Needs, folder: string): Promise<void> {
+    return requireReadableData(fs, needs, folder, this.#jar);
   }
 
   /** Returns true if one of the program's jars has this class, whose name has slashes. */

@@ -9,7 +9,7 @@ const lineBytesMax = 256 * 1024 * 1024;
 const lineFeed = 10;
 
 /**
- * Yields a text that is in UTF-8, GBK or UTF-16 as UTF-8 without a byte order mark. Each piece but the last ends with a
+ * Yields a text in any encoding of `decodeText` as UTF-8 without a byte order mark. Each piece but the last ends with a
  * line. The first lines that aren't ASCII decide the encoding. `name` names the text in errors. Throws
  * SL-TEXT-ENCODING, and a RangeError for a line of more than 256 MB.
  *
@@ -52,6 +52,6 @@ export async function* convertToUtf8(chunks: AsyncIterable<Uint8Array>, name: st
 /** Returns null if the bytes aren't valid. */
 function toUtf8(bytes: Buffer, encoding: string): Buffer | null {
   if (encoding === "utf-8") return isUtf8(bytes) ? bytes : null;
-  const text = decodeLines(bytes, encoding, true);
+  const text = decodeLines(bytes, encoding);
   return text === null ? null : Buffer.from(text);
 }

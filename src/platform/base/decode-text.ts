@@ -1,4 +1,4 @@
-/** Decodes the files that users write or save: in UTF-8, in UTF-16, or in GB 18030, the superset of Windows' GBK. */
+/** Decodes the files that users write or save: in UTF-8, UTF-16, GB 18030 (the superset of GBK), Big5 or EUC-KR. */
 
 import { isUtf8 } from "node:buffer";
 import { defineError } from "./define-error.ts";
@@ -12,16 +12,21 @@ const byteOrderMarks = { efbbbf: "utf-8", fffe: "utf-16le", feff: "utf-16be" };
 /** `TextDecoder`'s names for jschardet's results, other than UTF-8. */
 const decoderNames: Readonly<Record<string, string>> = {
   GB18030: "gb18030",
+  Big5: "big5",
+  "EUC-KR": "euc-kr",
   "utf-16-le": "utf-16le",
   "utf-16-be": "utf-16be",
 };
 
-/** How many bytes decide the encoding, from the first one that isn't ASCII. */
-const encodingSampleBytes = 64 * 1024;
+/**
+ * With less confidence than this, a text is read as GBK, which most users have. jschardet has no option for such a
+ * preference. These are about the lowest values that it gives to a short roster in each encoding.
+ */
+const confidencesMin: Readonly<Record<string, number>> = { big5: 0.05, "euc-kr": 0.13 };
 
 /**
- * Decodes a file that is in UTF-8, GBK or UTF-16, and drops its byte order mark. `file` names it in the error. A stated
- * `encoding` replaces the detection. Throws SL-TEXT-ENCODING.
+ * Decodes a file that is in UTF-8, UTF-16, GBK, Big5 or EUC-KR, and drops its byte order mark. `file` names it in the
+ * error. A stated `encoding` replaces the detection. Throws SL-TEXT-ENCODING.
  *
  * @example
  * const { readFileSync } = await import("node:fs");
@@ -43,12 +48,8 @@ export function decodeDamagedText(bytes: Uint8Array): string {
   return new TextDecoder(detectEncoding(bytes)).decode(bytes);
 }
 
-/**
- * Decodes some lines of a longer text, and keeps a byte order mark. Returns null if they aren't valid, or if the text
- * was detected as GB 18030 and continues in UTF-8.
- */
-export function decodeLines(bytes: Uint8Array, encoding: string, isDetected: boolean): string | null {
-  if (isDetected && encoding === "gb18030" && hasChineseUtf8Line(bytes)) return null;
+/** Decodes some lines of a longer text, and keeps a byte order mark. Returns null if they aren't valid. */
+export function decodeLines(bytes: Uint8Array, encoding: string): string | null {
   try {
     return new TextDecoder(encoding, { fatal: true, ignoreBOM: true }).decode(bytes);
   } catch {
@@ -76,40 +77,22 @@ export function findWideEncoding(head: Uint8Array): string | undefined {
 export function detectEncoding(bytes: Uint8Array): string {
   const marked = findMarkedEncoding(bytes);
   if (marked !== undefined) return marked;
-  // UTF-16 has zero bytes, and can be valid UTF-8 as well. Other clean files don't wait 100 ms for the library.
-  const isWide = bytes.includes(0);
-  if (!isWide && (isUtf8(bytes) || hasChineseUtf8Line(bytes))) return "utf-8";
-  const { encoding } = loadJschardet().chardet.detect(isWide ? bytes : sampleWords(bytes), {
-    includeEncodings: ["ascii", "utf-8", "gb18030", ...(isWide ? ["utf-16-le", "utf-16-be"] : [])],
+  // Plain UTF-8 doesn't wait 100 ms for the library. UTF-16 can be valid UTF-8 as well, but has zero bytes.
+  if (isUtf8(bytes) && !bytes.includes(0)) return "utf-8";
+  const { encoding, confidence } = loadJschardet().chardet.detect(bytes, {
+    includeEncodings: ["ascii", "utf-8", "utf-16-le", "utf-16-be", "gb18030", "big5", "euc-kr"],
     noMatchEncoding: "utf-8",
+    maxBytes: bytes.length,
   });
-  return decoderNames[encoding ?? ""] ?? "utf-8";
-}
-
-/** Chinese in UTF-8 is often valid GB 18030 too, so a damaged or mixed file would be garbled instead of refused. */
-function hasChineseUtf8Line(bytes: Uint8Array): boolean {
-  const lines = new TextDecoder().decode(bytes).split("\n");
-  return lines.some((line) => !line.includes("\uFFFD") && /[\u4e00-\u9fff]{2}/.test(line));
-}
-
-/**
- * Returns the distinct words that aren't ASCII, one on each line. jschardet reads only the start of its input, takes a
- * text that begins with "MZ" or "ID3" for a binary file, and doesn't recognize one that repeats a few words.
- */
-function sampleWords(bytes: Uint8Array): Uint8Array {
-  const start = bytes.findIndex((byte) => byte >= 0x80);
-  const text = Buffer.from(bytes.subarray(start, start + encodingSampleBytes)).toString("latin1");
-  const words = text.match(/(?:[\x80-\xff].?)+/g) ?? [];
-  // The end of a full sample may cut a character.
-  if (text.length === encodingSampleBytes && words.length > 1) words.pop();
-  return Buffer.from(`${[...new Set(words)].join("\n")}\n`, "latin1");
+  const name = decoderNames[encoding ?? ""] ?? "utf-8";
+  return confidence < (confidencesMin[name] ?? 0) ? "gb18030" : name;
 }
 
 export const textEncodingError = defineError({
   code: "SL-TEXT-ENCODING",
   meaning: {
-    en: "A file can't be read as text. storm-lab reads UTF-8, GBK (GB 18030) and UTF-16, with one encoding in each file.",
-    zh: "无法把文件作为文本读取。storm-lab 支持 UTF-8、GBK（GB 18030）和 UTF-16，同一个文件只能使用一种编码。",
+    en: "A file can't be read as text. storm-lab reads UTF-8, UTF-16, GBK (GB 18030), Big5 and EUC-KR, one in each file.",
+    zh: "无法把文件作为文本读取。storm-lab 支持 UTF-8、UTF-16、GBK（GB 18030）、Big5 和 EUC-KR，同一个文件只能使用一种编码。",
   },
   hint: {
     en: "open the file in an editor, correct that line, and save the file as UTF-8",
@@ -129,8 +112,8 @@ export const textEncodingError = defineError({
         zh: `${file} 的第 ${line} 行不是有效的 ${encoding.toUpperCase()}`,
       },
       why: {
-        en: "the file is damaged, mixes encodings, or wasn't recognized as UTF-8, GBK or UTF-16",
-        zh: "文件已损坏、混用了多种编码，或者无法识别为 UTF-8、GBK 或 UTF-16",
+        en: "the file is damaged, mixes encodings, or is in an encoding that wasn't recognized",
+        zh: "文件已损坏、混用了多种编码，或者使用了无法识别的编码",
       },
       details: { file, line: String(line), encoding },
     };
