@@ -9,6 +9,8 @@ export interface Offset extends AckedPosition, ReadPart {
   /** The last known inode and path of the file. */
   readonly inode: string;
   readonly path: string;
+  /** How often the offset has moved to another inode or to other content. Default: 0. */
+  readonly moves?: number | undefined;
   /** The last path at which a pattern found the file. It differs from `path` after a rotation out of the pattern. */
   readonly matchedPath?: string | undefined;
   /** The host that has read the file. It is absent in a local run. */

@@ -174,11 +174,13 @@ export class FileTracker {
     if (!this.#isMine(replaced?.key ?? inode)) return true;
     // The listing may have missed the new place of the content, so an offset gets a second scan.
     if (related.some(({ missingMs }) => missingMs === undefined || found.size === 0)) return false;
+    if (await this.#mayBeRotating(found, listed)) return false;
     const start = replaced?.file ? await this.#findStart(found, replaced.file) : { ...nothingRead, position: 0 };
-    if (start === null || (replaced === undefined && (await this.#mayBeRotating(found, listed)))) return false;
+    if (start === null) return false;
     let key = replaced?.key ?? inode;
     while (replaced === undefined && this.files.has(key)) key = `${inode}-${context.runtime.random.below(2 ** 30)}`;
-    const file = new TrackedFile(context, options, { ...start, key, inode, path });
+    const moves = replaced === undefined ? 0 : (replaced.moves ?? 0) + 1;
+    const file = new TrackedFile(context, options, { ...start, key, inode, path, moves });
     file.moveTo(found);
     this.files.set(key, file);
     if (replaced?.file !== undefined && start.end > 0) {

@@ -10,7 +10,7 @@ import {
 import { unmatchedFilesError } from "../errors.ts";
 import { type Offset, parseOffset } from "./file-offsets.ts";
 import { type FoundFile, findFiles, inspectFile, matchesPattern } from "./find-files.ts";
-import { type MatchRule, matchFiles } from "./match-files.ts";
+import { followRules, type MatchRule, matchFiles } from "./match-files.ts";
 import { beginsWith } from "./read-part.ts";
 import { reopenFile } from "./reopen-file.ts";
 
@@ -24,7 +24,8 @@ interface SavedFile extends Offset {
 /** Yields the savepoint entries for `offsets`. */
 export async function* saveFiles({ fs, clock }: Runtime, pattern: string, offsets: readonly Offset[]): SavedEntries {
   for (const offset of offsets.filter(({ position }) => position > 0)) {
-    const size = offset.missingMs === undefined ? await reopenFile(fs, offset, (file) => file.size()) : null;
+    const size =
+      offset.missingMs === undefined ? await reopenFile(fs, offset, (file) => file.size(), followRules) : null;
     const isRead = offset.gaps === undefined && size === offset.position;
     const saved: SavedFile =
       size === null

@@ -26,6 +26,8 @@ export class TrackedFile {
   readonly key: string;
   inode: string;
   path: string;
+  /** See `Offset.moves`. */
+  moves: number;
   /** See `Offset.matchedPath`. */
   matchedPath: string | undefined;
   /** The file at the last scan, or null if no file had the content. */
@@ -50,6 +52,7 @@ export class TrackedFile {
     this.key = offset.key;
     this.inode = offset.inode;
     this.path = offset.path;
+    this.moves = offset.moves ?? 0;
     this.matchedPath = offset.matchedPath;
     this.missingMs = offset.missingMs;
     this.read = pickReadPart(offset);
@@ -60,12 +63,13 @@ export class TrackedFile {
   }
 
   toOffset(): Offset {
-    const { key, inode, path, matchedPath, missingMs } = this;
-    return { key, inode, path, matchedPath, missingMs, ...this.acked.toStored(), ...this.read };
+    const { key, inode, path, moves, matchedPath, missingMs } = this;
+    return { key, inode, path, moves, matchedPath, missingMs, ...this.acked.toStored(), ...this.read };
   }
 
   /** Notes that the content is now in `found`, inside or outside the pattern. The caller has verified that. */
   moveTo(found: FoundFile, isOutside = false): void {
+    if (found.inode !== this.inode) this.moves++;
     Object.assign(this, { found, inode: found.inode, path: found.path, missingMs: undefined });
     if (!isOutside) this.matchedPath = found.path;
     this.#compared = { ...this.#compared, version: toVersion(found), isIntact: true };

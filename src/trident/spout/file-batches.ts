@@ -28,6 +28,8 @@ import type { BatchCoordinator } from "./spout.ts";
 export interface FileRange extends Omit<ReadPart, "end"> {
   /** The key of the file's offset. Default: the inode. */
   readonly key?: string;
+  /** See `Offset.moves`. */
+  readonly moves?: number;
   readonly inode: string;
   readonly path: string;
   readonly from: number;
@@ -121,8 +123,11 @@ export class FileBatches implements BatchCoordinator<readonly FileRange[]> {
   /** Continues where the last coordinator stopped. */
   async #loadOffsets(previous: readonly FileRange[]): Promise<Offset[]> {
     const byKey = new Map((await this.#offsets.load()).map((offset) => [offset.key, offset]));
-    for (const offset of keepFileRanges(previous).map(toEndOffset))
-      byKey.set(offset.key, { ...offset, matchedPath: byKey.get(offset.key)?.matchedPath });
+    for (const offset of keepFileRanges(previous).map(toEndOffset)) {
+      const stored = byKey.get(offset.key);
+      const isNewer = (stored?.moves ?? 0) > (offset.moves ?? 0);
+      if (!isNewer) byKey.set(offset.key, { ...offset, matchedPath: stored?.matchedPath });
+    }
     const offsets = [...byKey.values()];
     await requireFilesHost(this.#context, offsets);
     return offsets;
@@ -178,6 +183,7 @@ export class FileBatches implements BatchCoordinator<readonly FileRange[]> {
       const { host } = this.#context;
       return {
         key: file.key,
+        moves: file.moves,
         inode,
         path,
         from,
@@ -200,6 +206,6 @@ export function keepFileRanges(metadata: readonly (FileRange | string | null)[])
 }
 
 export function toEndOffset(range: FileRange): Offset {
-  const { inode, key = inode, path, to, host } = range;
-  return { key, inode, path, host, position: to, ...pickReadPart({ ...range, end: to }) };
+  const { inode, key = inode, moves, path, to, host } = range;
+  return { key, inode, moves, path, host, position: to, ...pickReadPart({ ...range, end: to }) };
 }

@@ -96,7 +96,7 @@ async function start(build: Build, letters = "abc", pattern = "/in") {
     /** Stores the offsets under their inodes, with only the fields that 92f5a384b has stored. */
     downgrade: async () => {
       const { texts } = transactional as unknown as { texts: Map<string, string> };
-      const newer = ["key", "inode", "end", "checksum", "head", "lineCount", "samples", "tail", "matchedPath"];
+      const newer = ["key", "moves", "inode", "end", "checksum", "head", "lineCount", "samples", "tail", "matchedPath"];
       const strip = (_key: string, value: Record<string, unknown> | null) =>
         value?.mark === undefined
           ? value
@@ -144,6 +144,14 @@ for (const [name, build] of Object.entries({
       assert.deepEqual(await whileKilled(write(`abg${hundred}xyz`)), ["z", rewritten]);
     });
 
+    it("keeps its place in an edited file after a restart", async () => {
+      const { step, write, move, whileKilled } = await start(build, hundred);
+      assert.deepEqual(await step(write(hundred.slice(0, 90), "/away"), move("/away", path)), ["", rewritten]);
+      assert.deepEqual(await whileKilled(write(`${hundred.slice(0, 90)}x`)), ["x"]);
+      assert.deepEqual(await step(write(hundred.slice(0, 80))), ["", rewritten]);
+      assert.deepEqual(await whileKilled(write(`${hundred.slice(0, 80)}y`)), ["y"]);
+    });
+
     it("keeps its place when lines are inserted, deleted or sorted", async () => {
       const { step, write } = await start(build, hundred);
       const reversed = [...`${hundred.slice(60)}xy`].reverse().join("");
@@ -176,11 +184,12 @@ for (const [name, build] of Object.entries({
 
     for (const pattern of ["/in", path])
       it(`follows a log that is copied and truncated, with the pattern ${pattern}`, async () => {
-        const { step, write, move, wait } = await start(build, "abc", pattern);
+        const { step, write, move, remove, wait } = await start(build, "abc", pattern);
         assert.deepEqual(await step(write("abcde"), write("abcde", `${path}.1`), write("fg")), ["defg"]);
         const slowly = [write("f", `${path}.1`), wait(2000), write("fg", `${path}.1`), wait(2000), write("")];
         assert.deepEqual(await step(move(`${path}.1`, `${path}.2`), ...slowly), [""]);
-        assert.deepEqual(await step(write("h")), ["h"]);
+        assert.deepEqual(await step(write("h"), remove(`${path}.1`)), ["h"]);
+        assert.deepEqual(await step(write("h", `${path}.1`), wait(3000), write("i")), ["i"]);
       });
 
     it("reads only the added lines of a file that is slowly generated again", async () => {
