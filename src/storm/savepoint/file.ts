@@ -5,7 +5,9 @@
 import { createHash } from "node:crypto";
 import type { StormLabError } from "../../platform/base/index.ts";
 import { dirname } from "../../platform/base/paths.ts";
+import type { Text } from "../../platform/i18n/index.ts";
 import { dataFormats, type FileHandle, type FileSystem, requireDataFormat } from "../../runtime/index.ts";
+import { areSections, findBadEntry } from "./check-contents.ts";
 import { savepointFileError } from "./errors.ts";
 import type { Section } from "./protocol.ts";
 
@@ -65,9 +67,10 @@ export async function writeSavepointFile(
   return size + checksumBytes;
 }
 
-/** Reads the whole file once, to check it. Throws SL-SAVEPOINT-FILE. */
+/** Checks the whole file, including each of its entries. Throws SL-SAVEPOINT-FILE. */
 export async function openSavepointFile(fs: FileSystem, path: string): Promise<SavepointFile> {
-  if ((await fs.stat(path))?.kind !== "file") throw badFileError(path, reasons.missing);
+  const stat = await fs.stat(path);
+  if (stat?.kind !== "file") throw badFileError(path, stat === null ? reasons.missing : reasons.noFile);
   const handle = await fs.open(path, "read");
   try {
     const { header, headerBytes } = await verify(handle, path);
@@ -75,6 +78,10 @@ export async function openSavepointFile(fs: FileSystem, path: string): Promise<S
       const start = header.sections.slice(0, index).reduce((sum, { bytes }) => sum + bytes, headerBytes);
       return readRange(handle, start, start + (header.sections[index]?.bytes ?? 0));
     };
+    for (const [index, section] of header.sections.entries()) {
+      const entry = await findBadEntry(section, readSection(index));
+      if (entry !== null) throw badContentsError(path, describeBadEntry(section, entry));
+    }
     return { ...header, readSection, [Symbol.asyncDispose]: () => handle.close() };
   } catch (error) {
     await handle.close();
@@ -98,6 +105,7 @@ async function verify(handle: FileHandle, path: string): Promise<{ header: Savep
   if ((await readText(handle, end, size)) !== `${hash.digest("hex")}\n`) throw badFileError(path, reasons.damaged);
   const header = JSON.parse(await readText(handle, 0, headerBytes)) as SavepointHeader & { readonly version: number };
   requireDataFormat("savepoint", header.version, path);
+  if (!areSections(header.sections, end - headerBytes)) throw badContentsError(path, reasons.sections);
   return { header, headerBytes };
 }
 
@@ -119,11 +127,29 @@ async function readText(handle: FileHandle, start: number, end: number): Promise
 
 const reasons = {
   missing: { en: "the file does not exist", zh: "文件不存在" },
+  noFile: { en: "it is not a regular file", zh: "它不是普通文件" },
+  sections: { en: "the list of sections in its header is invalid", zh: "文件头中的分段列表无效" },
   other: { en: "the file does not start with a savepoint header", zh: "文件头不是 savepoint 格式" },
   damaged: { en: "the file is truncated or damaged (checksum mismatch)", zh: "文件不完整或已损坏（校验和不匹配）" },
 } as const;
 
-function badFileError(path: string, why: (typeof reasons)[keyof typeof reasons]): StormLabError {
+function describeBadEntry({ kind, component }: Section, entry: number): Text {
+  return {
+    en: `entry ${entry} in the ${kind} section of "${component}" is invalid or missing`,
+    zh: `“${component}”的 ${kind} 分段中，第 ${entry} 条记录无效或缺失`,
+  };
+}
+
+/** The checksum is right, so another copy of the file would not help. */
+function badContentsError(path: string, why: Text): StormLabError {
+  return savepointFileError({
+    what: { en: `cannot restore ${path}`, zh: `无法恢复 ${path}` },
+    why,
+    hint: { en: "no changes were made; use another savepoint", zh: "未做任何更改；请改用其他 savepoint" },
+  });
+}
+
+function badFileError(path: string, why: Text): StormLabError {
   return savepointFileError({
     what: { en: `cannot restore ${path}`, zh: `无法恢复 ${path}` },
     why,

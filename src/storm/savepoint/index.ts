@@ -14,6 +14,7 @@ export {
   hasState,
   isSavepointBlob,
   parseEntries,
+  parsePosition,
   type RestorePlan,
   type SavepointRequest,
   type Section,

@@ -139,6 +139,13 @@ export async function* parseEntries(chunks: AsyncIterable<Uint8Array>): AsyncGen
   }
 }
 
+/** Returns the path and the text of a znode in a `positions` section. An empty text means that it has no data. */
+export function parsePosition([key, value]: SavedEntry): { readonly path: string; readonly text: string } {
+  const text = JSON.parse(value) as string;
+  // Older savepoints have the byte that marks a znode as a mere parent, which `TransactionalState` reads as no text.
+  return { path: JSON.parse(key) as string, text: text === "\u0007" ? "" : text };
+}
+
 /**
  * Returns the index of the task to which a fields grouping routes a saved key. With one grouping field, the key is its
  * value. With several, the key must be a list of their values, or the result is null.

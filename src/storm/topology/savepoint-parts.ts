@@ -12,6 +12,8 @@ export const savepointKeys = {
   stateNames: "storm-lab.savepoint.state.names",
   /** In the conf of a Trident coordinator: the names of its streams. */
   streams: "storm-lab.savepoint.streams",
+  /** In the conf of a Trident coordinator: the names of its streams that read files. */
+  fileStreams: "storm-lab.savepoint.file.streams",
   /** In the conf of a task that runs as a process: true if any component of its topology has state. */
   isEnabled: "storm-lab.savepoint.enabled",
   /** In a topology's conf: the id of the plan that its tasks restore. */
@@ -34,7 +36,7 @@ export type SavedContent =
   | { readonly kind: "window"; readonly entries: SavedEntries }
   /** The positions of a KafkaSpout, by partition. */
   | { readonly kind: "kafka"; readonly entries: SavedEntries }
-  /** The read offsets of files, by inode. `name` is the id of a Trident stream. */
+  /** The read offsets of files, by key. `name` is the id of a Trident stream. */
   | { readonly kind: "files"; readonly name?: string; readonly entries: SavedEntries }
   /** The `TransactionalState` subtrees at these paths (see `resolveStatePath`). `name` is set only for Trident. */
   | { readonly kind: "positions"; readonly name?: string; readonly paths: readonly string[] }

@@ -30,7 +30,14 @@ import { listQueryWarnings } from "./query-warnings.ts";
 import type { GroupPlan, Reporter, SegmentPlan, StepPlan } from "./segment-plan.ts";
 import { assignBatchGroups, buildSegments, type Segment } from "./segments.ts";
 import { listSourceWarnings } from "./source-warnings.ts";
-import { createSourceConf, createStatesConf, describeSinks, describeStates, writesDatabase } from "./state-conf.ts";
+import {
+  createSourceConf,
+  createStatesConf,
+  describeSinks,
+  describeStates,
+  readsFiles,
+  writesDatabase,
+} from "./state-conf.ts";
 
 /** A stream from one component to another. */
 interface Link {
@@ -72,6 +79,7 @@ export function assemble(nodes: readonly Node[]): StormTopology {
           ...generation,
           [stateKeys.kind]: hasDatabase ? "database" : "position",
           [savepointKeys.streams]: sources.map(({ streamId }) => streamId),
+          [savepointKeys.fileStreams]: sources.filter(({ spout }) => readsFiles(spout)).map(({ streamId }) => streamId),
         });
   }
   const states = describeStates(nodes, (node) => blueprint.getGroup(node));

@@ -20,6 +20,10 @@ export function writesDatabase({ isPersisting, state }: Node): boolean {
   return isPersisting === true && !(state?.factory instanceof MemoryMapStateFactory);
 }
 
+export function readsFiles(spout: { getComponentConfiguration?(): Conf | null }): boolean {
+  return stateKeys.files in (spout.getComponentConfiguration?.() ?? {});
+}
+
 /** Returns the conf that tells savepoints and `submit` that a wrapped ordinary spout stores its own position. */
 export function createSourceConf({ nodes }: Segment, hasDatabase: boolean): Conf {
   const confs = nodes.map(({ source }) => source?.spout.getComponentConfiguration?.() ?? {});

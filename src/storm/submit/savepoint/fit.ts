@@ -12,6 +12,7 @@ import {
   type TopologyDescription,
 } from "../../topology/index.ts";
 import {
+  changedSourceError,
   missingComponentError,
   missingNameError,
   regroupedBoltError,
@@ -36,6 +37,8 @@ type Component = TopologyDescription["components"][number];
 export function fitSections(sections: readonly Section[], { description, conf }: RestoredTopology): Section[] {
   return sections.map((section) => {
     const component = findComponent(section, sections, description.components);
+    if (section.kind === "files" && !readsFiles(component, section))
+      throw changedSourceError(section.name ?? component.id);
     const tasks = countTasks(component.parallelismHint, { ...conf, ...component.conf });
     // With one task before or afterwards, the grouping has not separated any keys, or will not.
     if (tasks > 1 && section.tasks > 1 && isRenamed(section.groupings ?? [], formatGroupings(component)))
@@ -65,6 +68,12 @@ export function requireOwnStreams(topology: RestoredTopology, others: readonly R
     const shared = listStreamPaths(other).find((path) => paths.includes(path));
     if (shared !== undefined) throw sharedStreamError(shared, other.name);
   }
+}
+
+/** A description that an older release has submitted doesn't say which of its streams read files. */
+function readsFiles({ conf }: Component, { name }: Section): boolean {
+  const streams = conf[savepointKeys.fileStreams] as string[] | undefined;
+  return name === undefined || streams === undefined || streams.includes(name);
 }
 
 /** Returns null if not all inputs of the bolt are grouped by the same number of fields. */

@@ -29,6 +29,19 @@ export function changedInputError(id: string): StormLabError {
   );
 }
 
+export function changedSourceError(name: string): StormLabError {
+  return misfitError(
+    {
+      en: `the savepoint contains file positions of "${name}", which doesn't read files in this topology`,
+      zh: `savepoint 中包含“${name}”的文件读取位置，但在这个 topology 中它不读取文件`,
+    },
+    {
+      en: `restore the file spout of "${name}", or start from scratch with --fresh instead of --from`,
+      zh: `请恢复“${name}”原来的文件 spout，或者用 --fresh 代替 --from，从头开始`,
+    },
+  );
+}
+
 export function missingNameError(kind: "state" | "stream", name: string): StormLabError {
   return misfitError(
     {

@@ -12,6 +12,7 @@ import {
   getRestorePath,
   getUnfinishedPath,
   parseEntries,
+  parsePosition,
   type RestorePlan,
   type SavepointFile,
   type Section,
@@ -236,16 +237,18 @@ export class Restore {
   async #writePositions(submittedConf: Conf): Promise<void> {
     const { transactional, runtime } = this.#context;
     const nodes = await this.#readPositions(submittedConf);
+    let changed: string | undefined;
     for (let attempt = 0; attempt < settleAttemptsMax; attempt++) {
       for (const path of nodes.keys()) await transactional.remove(path);
       for (const [path, text] of nodes) if (text !== "") await transactional.set(path, text);
       await pause(runtime.timers, settleMs);
       const found = await Promise.all([...nodes.keys()].map(async (path) => (await transactional.get(path)) ?? ""));
-      if ([...nodes.values()].every((text, index) => text === found[index])) return;
+      changed = [...nodes].find(([, text], index) => text !== found[index])?.[0];
+      if (changed === undefined) return;
     }
     throw notRestoredError(this.#topology.name, {
-      en: "another topology is writing the positions of its streams",
-      zh: "另一个 topology 正在写入其 stream 的位置",
+      en: `the position at ${changed} in ZooKeeper differed from the savepoint's after ${settleAttemptsMax} attempts to write it`,
+      zh: `尝试写入 ${settleAttemptsMax} 次之后，ZooKeeper 中 ${changed} 处的位置仍与 savepoint 中的不一致`,
     });
   }
 
@@ -257,10 +260,8 @@ export class Restore {
       if (kind !== "positions") continue;
       const conf = { ...submittedConf, ...description.components.find(({ id }) => id === component)?.conf };
       for await (const entries of parseEntries(this.#file.readSection(index))) {
-        for (const [key, value] of entries) {
-          const path = JSON.parse(key) as string;
-          nodes.set(resolveStatePath({ conf, topologyName: name }, path), JSON.parse(value) as string);
-        }
+        for (const { path, text } of entries.map(parsePosition))
+          nodes.set(resolveStatePath({ conf, topologyName: name }, path), text);
       }
     }
     return nodes;

@@ -66,6 +66,37 @@ describe("a savepoint file", () => {
     }
   });
 
+  it("is refused if a task could not load it, although its checksum is right", async () => {
+    await using directory = await createTemporaryDirectory();
+    const path = directory.join("words.savepoint");
+    const progress = JSON.stringify(JSON.stringify({ currtx: 2, metadata: { 1: {} }, plans: {} }));
+    const cases: readonly (readonly [change: object, entry: SavedEntry])[] = [
+      [{ kind: "bolt" }, ['"a"', "{"]],
+      [{ kind: "trident" }, ['"a"', "1"]],
+      [{ kind: "window" }, ["{}", "[]"]],
+      [{ kind: "kafka" }, ['"lines-0"', "{}"]],
+      [{ kind: "files" }, ['"12"', '{"position":1}']],
+      [{ kind: "positions" }, ['"lines/coordinator"', progress]],
+      [{ kind: "other" }, ['"a"', "1"]],
+      [{ entries: 2 }, ['"a"', "1"]],
+      [{ bytes: 1 }, ['"a"', "1"]],
+      [{ taskIndex: 1 }, ['"a"', "1"]],
+    ];
+    for (const [change, entry] of cases) {
+      const text = formatEntries([entry]);
+      const section = {
+        kind: "bolt",
+        component: "count",
+        taskIndex: 0,
+        tasks: 1,
+        entries: 1,
+        bytes: text.length,
+      } as const;
+      await writeSavepointFile(fs, path, { ...header, sections: [{ ...section, ...change }] }, () => split([text]));
+      await assert.rejects(openSavepointFile(fs, path), { code: "SL-SAVEPOINT-FILE" }, JSON.stringify(change));
+    }
+  });
+
   it("does not exist if a section fails", async () => {
     await using directory = await createTemporaryDirectory();
     const fail = (index: number) => (index === 2 ? assert.fail("nimbus is away") : readSection(index));

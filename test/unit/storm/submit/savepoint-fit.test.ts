@@ -14,6 +14,7 @@ import {
   Count,
   DatabaseMapStateFactory,
   FileBatchSpout,
+  FixedBatchSpout,
   type MapState,
   MemoryMapStateFactory,
   type StateFactory,
@@ -55,6 +56,18 @@ describe("the sections of a savepoint", () => {
 
   it("do not fit a renamed stream, which would count its files again", () => {
     assert.throws(() => listIds(countInto("other", inMemory("counts"))), refusal(/stream "lines".* no stream/));
+  });
+
+  it("do not fit a stream that no longer reads the saved files", () => {
+    const files: Section = { kind: "files", component: "$mastercoord-bg0", name: "lines", ...sizes };
+    const other = new TridentTopology();
+    other.newStream("lines", new FixedBatchSpout(["line"], 1, ["a"])).peek(() => {});
+    const topology = countInto("lines", inMemory("counts"));
+    assert.deepEqual(fitSections([files], topology), [files]);
+    assert.throws(
+      () => fitSections([files], { ...topology, description: other.build().description }),
+      refusal(/"lines"/),
+    );
   });
 
   it("do not fit a renamed state", () => {
