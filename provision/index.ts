@@ -143,7 +143,7 @@ export { prepareClient } from "./operations/stored-state.ts";
 export { requireReachableHosts, surveyHosts } from "./operations/survey-hosts.ts";
 export { prepareChange, prepareUp } from "./operations/up.ts";
 export { listSteps, type Plan, type PlanStep } from "./plan/actions.ts";
-export { describePlannedLoss, type Loss, needsConsent, requireConsent } from "./plan/loss.ts";
+export { confirmLosses, describePlannedLoss, type Loss, needsConsent } from "./plan/loss.ts";
 export { listKeptComponents, listMemoryLoss } from "./plan/losses.ts";
 export { callAnyNimbus } from "./processes/call-nimbus.ts";
 export { readNetworkFaults } from "./processes/fault-file.ts";

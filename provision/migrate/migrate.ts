@@ -4,6 +4,7 @@
 import { dirname } from "../../src/platform/base/paths.ts";
 import { requireOwnKeys } from "../doctor/preflight.ts";
 import {
+  confirmLosses,
   createSite,
   describeUnagreedExposure,
   editClusterFile,
@@ -16,7 +17,6 @@ import {
   readDeployedEngine,
   readEditableFile,
   readRunningFile,
-  requireConsent,
   resolveClusterLayout,
   withClusterLock,
   withExposureAgreed,
@@ -99,7 +99,8 @@ async function migrate(
   const copy = await updateUserFile(migration);
   if (options.dryRun === true)
     return { outcome: "planned", plan: await describeMigration(migration, running ?? [], copy) };
-  requireConsent(migration.name, findMigrationLosses(migration, running ?? []), migration.acceptsStateLoss);
+  const consent = { isGiven: migration.acceptsStateLoss, ask: callbacks.up.askAboutLoss };
+  await confirmLosses(migration.name, findMigrationLosses(migration, running ?? []), consent);
   const exposure = describeUnagreedExposure({
     ...desiredLayout.spec,
     exposeApache: await hasAgreed(migration, options),

@@ -10,7 +10,7 @@ import {
   isSoftwareInstalled,
   resolveSoftware,
 } from "../../src/software/index.ts";
-import { canSave } from "../../src/storm/submit/index.ts";
+import { canSave } from "../../src/storm/drain/index.ts";
 import { topologyFromThrift } from "../../src/storm/user-code/index.ts";
 import {
   createSite,

@@ -1,6 +1,8 @@
 /** Checks that the topologies' databases and source files will be reachable from the target engine. */
+
+import { canSave } from "../../src/storm/drain/index.ts";
 import { listStates } from "../../src/storm/stateful/identity/index.ts";
-import { canSave, probeState, requireSourceFiles, resolveComponents } from "../../src/storm/submit/index.ts";
+import { probeState, requireSourceFiles, resolveComponents } from "../../src/storm/submit/index.ts";
 import { type DataProbe, stateKeys } from "../../src/storm/topology/index.ts";
 import { topologyFromThrift } from "../../src/storm/user-code/index.ts";
 import { createSite } from "../index.ts";

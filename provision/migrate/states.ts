@@ -1,6 +1,6 @@
 /** Determines what happens to the topologies' states in a migration, before anything is changed. */
-import type { SavepointContext } from "../../src/storm/submit/index.ts";
-import { canSave } from "../../src/storm/submit/index.ts";
+import type { SavepointContext } from "../../src/storm/drain/index.ts";
+import { canSave } from "../../src/storm/drain/index.ts";
 import { type Conf, savepointKeys, stateKeys, topologyHostKey } from "../../src/storm/topology/index.ts";
 import { topologyFromThrift } from "../../src/storm/user-code/index.ts";
 import { createSite, type Loss, listKeptComponents, listMemoryLoss } from "../index.ts";
@@ -31,7 +31,7 @@ export function findMigrationLosses(
 ): Loss[] {
   return running
     .filter((one) => !usesSavepoint(migration, one))
-    .flatMap(({ base, topology, conf }) => listMemoryLoss(base.name, listKeptComponents(topology, conf)));
+    .flatMap(({ base, topology, conf }) => listMemoryLoss(base.name, listKeptComponents(topology, conf), false));
 }
 
 /**

@@ -2,6 +2,7 @@
 
 import type { Text } from "../../src/platform/i18n/index.ts";
 import { platform, Scope } from "../../src/runtime/index.ts";
+import type { Consent } from "../../src/storm/topology/states.ts";
 import { describeUnagreedExposure, withExposureAgreed } from "../access/apache-consent.ts";
 import { describeOpening } from "../access/opening.ts";
 import type { ClusterSpec } from "../cluster/cluster-spec.ts";
@@ -20,7 +21,7 @@ import {
   type PlanStep,
   stopsOrphan,
 } from "../plan/actions.ts";
-import { requireConsent } from "../plan/loss.ts";
+import { confirmLosses } from "../plan/loss.ts";
 import { verifyText } from "../plan/make-plan.ts";
 import {
   getClusterFilePath,
@@ -85,6 +86,8 @@ export interface StoppedTopologies {
   readonly runtime: ProvisionContext["runtime"];
   readonly layout: ClusterLayout;
   readonly topologyIds: readonly string[];
+  /** Decides about a state in memory that the drain could not save. */
+  readonly consent: Consent;
 }
 
 export interface UpCallbacks {
@@ -103,6 +106,8 @@ export interface UpCallbacks {
   confirmOpening(action: Text, isAgreed: boolean): Promise<void>;
   /** Asks whether Apache's daemons may start despite `exposure`; rejecting cancels the plan. */
   confirmExposure(exposure: Text): Promise<void>;
+  /** See `Consent`. */
+  readonly askAboutLoss?: Consent["ask"];
   /** Calls `apply` while the topologies, whose workers it stops, have no pending tuples. Default: just calls it. */
   withDrained?(stopped: StoppedTopologies, apply: () => Promise<void>): Promise<void>;
   /** Called with one line that explains why the cluster gets a block instead of the default or its previous ports. */
@@ -219,7 +224,8 @@ async function convergeOnPorts(
   if (options.dryRun === true) return finish("planned");
   const steps = listSteps(plan);
   if (options.skipIfUnchanged === true && steps.length === 0) return finish("skipped");
-  requireConsent(name, plan.losses ?? [], options.acceptStateLoss);
+  const consent = { isGiven: options.acceptStateLoss === true, ask: callbacks.askAboutLoss };
+  await confirmLosses(name, plan.losses ?? [], consent, options.acceptStateLoss !== undefined);
   if (exposure !== null) await callbacks.confirmExposure(exposure).then(() => recordExposure(context, file));
   const site = createSite(context, layout);
   // Verify the cluster even if nothing changes, because running daemons are not necessarily healthy.
@@ -246,7 +252,8 @@ async function convergeOnPorts(
     await waits.watch(plan.summary, updateStoredSettings(context, plan, layout, { onStep, interrupted: signal }));
   };
   try {
-    const stopped = { runtime: context.runtime, layout, topologyIds: listStoppedTopologies(plan) };
+    const topologyIds = [...listStoppedTopologies(plan), ...(plan.restartedIds ?? [])];
+    const stopped = { runtime: context.runtime, layout, topologyIds, consent };
     await (callbacks.withDrained?.(stopped, apply) ?? apply()).finally(() => forwarderStart);
   } catch (error) {
     callbacks.onStepsEnd(error);

@@ -1,9 +1,10 @@
 /** Stops a cluster, or removes it with everything that belongs to it. */
 import { getErrorMessage, isStormLabError } from "../../src/platform/base/index.ts";
 import type { Text } from "../../src/platform/i18n/index.ts";
+import type { Consent } from "../../src/storm/topology/states.ts";
 import { getZooKeeperRoot } from "../cluster/storm-yaml.ts";
-import type { Plan, PlanStep } from "../plan/actions.ts";
-import { requireConsent } from "../plan/loss.ts";
+import { listStoppedTopologies, type Plan, type PlanStep } from "../plan/actions.ts";
+import { confirmLosses } from "../plan/loss.ts";
 import { loadCluster, type ProvisionContext, requireCluster } from "../site/provision-context.ts";
 import { adoptBeforeDown } from "./adopt-from-file.ts";
 import { ignoreBrokenCluster, loadSiteForRemoval } from "./create-site.ts";
@@ -22,8 +23,8 @@ export interface DownOptions {
   readonly dryRun?: boolean;
   /** True means that `confirmRemoval` is not called. Default: false. */
   readonly yes?: boolean;
-  /** True means that a running topology may lose its state. Default: false. */
-  readonly acceptStateLoss?: boolean;
+  /** With `keepData`, decides whether a running topology may lose its state. Default: it may not. */
+  readonly consent?: Consent;
 }
 
 export interface DownCallbacks {
@@ -33,6 +34,8 @@ export interface DownCallbacks {
    * Opens connections that outlive those to the cluster's hosts. Called only for a cluster with an external ZooKeeper.
    */
   openClientContext(): ProvisionContext;
+  /** With `keepData`, drains the topologies and stops their workers. Default: the plan stops them at once. */
+  stopDrained?(): Promise<void>;
   /** Called before the first step, unless `confirmRemoval` was already given the plan. */
   onPlan(plan: Plan): void;
   onStep(step: PlanStep): void;
@@ -53,7 +56,7 @@ export async function down(
   options: DownOptions,
   callbacks: DownCallbacks,
 ): Promise<Plan> {
-  const { keepData = false, forget = false, dryRun = false, yes = false, acceptStateLoss = false } = options;
+  const { keepData = false, forget = false, dryRun = false, yes = false, consent = { isGiven: false } } = options;
   await requireCluster(context, name).catch((error: unknown) => {
     if (!isStormLabError(error, "SL-CLUSTER-DELETED")) throw error;
   });
@@ -62,7 +65,8 @@ export async function down(
     const site = await loadSiteForRemoval(context, name);
     const plan = await withDownLosses(context, name, await site.planDown(keepData), keepData);
     if (dryRun) return plan;
-    requireConsent(name, plan.losses ?? [], acceptStateLoss);
+    await confirmLosses(name, plan.losses ?? [], consent);
+    if (keepData && listStoppedTopologies(plan).length > 0) await callbacks.stopDrained?.();
     if (keepData || yes) callbacks.onPlan(plan);
     else await callbacks.confirmRemoval(plan);
     // This comes first, because a preparation uses nimbus and the hosts while it cleans up.

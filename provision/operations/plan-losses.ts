@@ -8,7 +8,7 @@ import type { ClusterLayout } from "../cluster/layout.ts";
 import { getTraits } from "../cluster/target-traits.ts";
 import { listDestructiveSteps, listSteps, type Plan } from "../plan/actions.ts";
 import { type Loss, needsConsent } from "../plan/loss.ts";
-import { type ClusterChange, findLosses } from "../plan/losses.ts";
+import { type ClusterChange, findLosses, type StateFacts, stopsWorker } from "../plan/losses.ts";
 import {
   loadCluster,
   type ProvisionContext,
@@ -29,8 +29,11 @@ export async function withUpLosses(context: ProvisionContext, plan: Plan, after:
   if (listDestructiveSteps(plan).all.length === 0 && !isLeaving) return plan;
   const before = (await loadDeployedLayout(context, after.spec.name)) ?? after;
   const isCalled = !getTraits(after.spec).sharesMachine || hasStops(plan);
-  const losses = await fetchLosses(context, { plan, before, after }, isCalled);
-  return losses === null && !isCalled ? plan : { ...plan, losses };
+  const change = { plan, before, after };
+  const facts = await fetchFacts(context, change, isCalled);
+  const losses = await fetchLosses(context, change, facts);
+  const restartedIds = facts.topologies.filter((each) => stopsWorker(each, change)).map(({ id }) => id);
+  return losses === null && !isCalled ? plan : { ...plan, losses, restartedIds };
 }
 
 /** Adds the losses to a plan that stops or removes the cluster. A stopped cluster is not queried. */
@@ -42,10 +45,9 @@ export async function withDownLosses(
 ): Promise<Plan> {
   if (keepData && !hasStops(plan)) return plan;
   const before = (await loadDeployedLayout(context, name)) ?? (await loadLayoutForRemoval(context, name));
-  return {
-    ...plan,
-    losses: await fetchLosses(context, { plan, before, after: keepData ? before : null }, hasStops(plan)),
-  };
+  const change = { plan, before, after: keepData ? before : null };
+  const losses = await fetchLosses(context, change, await fetchFacts(context, change, hasStops(plan)));
+  return { ...plan, losses: keepData ? losses : (losses?.map((loss) => ({ ...loss, withCluster: true })) ?? null) };
 }
 
 /** Records deleted files in ZooKeeper, so that later commands report them as "lost" instead of "unreachable". */
@@ -62,14 +64,21 @@ export async function recordLostFiles(
   });
 }
 
+async function fetchFacts(
+  context: ProvisionContext,
+  { plan, before }: ClusterChange,
+  isCalled: boolean,
+): Promise<StateFacts> {
+  return isCalled ? fetchStateFacts(context, before, plan) : { topologies: [], files: null };
+}
+
 /** Returns what the change would lose, or null if ZooKeeper could not be queried and no loss was found otherwise. */
 async function fetchLosses(
   context: ProvisionContext,
   change: ClusterChange,
-  isCalled: boolean,
+  facts: StateFacts,
 ): Promise<Loss[] | null> {
   const { plan, before } = change;
-  const facts = isCalled ? await fetchStateFacts(context, before, plan) : { topologies: [], files: null };
   const found = findLosses(facts, change);
   const ofServices = await fetchServiceLosses(context, change, facts);
   if (facts.files !== null) return [...found, ...ofServices];

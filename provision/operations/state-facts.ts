@@ -70,13 +70,17 @@ export async function fetchWorkerLosses(
     const name = parseTopologyName(id);
     const code = await readCode(context, layout, node, id).catch(() => null);
     if (code === null) losses.set(id, { kind: "unknown", location: "workers", name, topology: null });
-    else for (const loss of listMemoryLoss(name, listKeptComponents(code.topology, code.conf))) losses.set(id, loss);
+    else
+      for (const loss of listMemoryLoss(name, listKeptComponents(code.topology, code.conf), false))
+        losses.set(id, loss);
   }
   if (losses.size === 0) return [];
   // Leave out killed topologies, because their workers are about to stop anyway.
   await waitForResponse(context.runtime, context.hosts.enter(layout.spec));
   const running = await fetchPlacements(context.runtime, layout);
-  return running === null ? [...losses.values()] : running.flatMap(({ id }) => losses.get(id) ?? []);
+  const found = running === null ? [...losses.values()] : running.flatMap(({ id }) => losses.get(id) ?? []);
+  const canDrain = await isNimbusResponding(context.runtime, layout);
+  return found.filter((loss) => !canDrain || loss.kind !== "memory" || loss.isJava === true);
 }
 
 /** True if a nimbus is the leader, and responds in time. */
@@ -105,7 +109,7 @@ async function fetchTopology(calls: NimbusCalls, { id, name }: TopologySummary):
     calls.getTopologyInfoWithOpts({ id, options: { num_err_choice: "NONE" } }),
   ]);
   const slots = executors.map(({ host, port }) => ({ host, port }));
-  return { id, name, slots, ...listKeptComponents(topology, JSON.parse(conf) as Conf) };
+  return { id, name, slots, canDrain: true, ...listKeptComponents(topology, JSON.parse(conf) as Conf) };
 }
 
 /** Reads where each topology's workers run. Returns null if ZooKeeper does not respond. */

@@ -84,6 +84,8 @@ export interface Plan {
    * otherwise. Default: none.
    */
   readonly losses?: readonly Loss[] | null;
+  /** The topologies that lose a worker, also along with its container or slot. Default: unknown. */
+  readonly restartedIds?: readonly string[];
 }
 
 /** One line of a plan. */

@@ -1,16 +1,12 @@
 /** Defines what a plan may lose, describes it, and decides which loss needs the user's consent. This code is pure. */
-import {
-  escapeControls,
-  pluralize,
-  quoteTypedArg,
-  type StormLabError,
-  wouldLoseStateError,
-} from "../../src/platform/base/index.ts";
+import { escapeControls, pluralize, quoteTypedArg } from "../../src/platform/base/index.ts";
 import type { Text } from "../../src/platform/i18n/index.ts";
 import type { ServiceContents } from "../../src/services/index.ts";
 import { getService, type Service, serviceTitles } from "../../src/services/index.ts";
+import { type Consent, describeMemoryLoss, requireConsent } from "../../src/storm/topology/states.ts";
 
-export type Loss =
+/** `withCluster` is true if the whole cluster is removed, which the user confirms anyway. */
+export type Loss = { readonly withCluster?: true } & (
   | { readonly kind: "topology"; readonly topology: string }
   /** The loss of these spouts' read `position`, or of the state that these bolts keep in `memory`. */
   | {
@@ -22,7 +18,8 @@ export type Loss =
     }
   | FileLoss
   | ServiceLoss
-  | UnknownLoss;
+  | UnknownLoss
+);
 
 /** The topics of Kafka, the keys of Redis, or the tables of MySQL. */
 export interface ServiceLoss {
@@ -66,6 +63,7 @@ export interface FileLoss {
 
 /** True means that a running topology loses a state, or may lose one. */
 export function needsConsent(loss: Loss): boolean {
+  if (loss.withCluster === true) return false;
   return (
     loss.kind === "memory" ||
     loss.kind === "unknown" ||
@@ -87,10 +85,7 @@ function describeOtherLoss(loss: Exclude<Loss, FileLoss>): Text {
     return { en: `topology "${topology}" will be killed`, zh: `topology“${topology}”将被终止` };
   const names = loss.components.join(", ");
   return loss.kind === "memory"
-    ? {
-        en: `topology "${topology}" will lose its in-memory state (${names})`,
-        zh: `topology“${topology}”将丢失内存中的状态（${names}）`,
-      }
+    ? describeMemoryLoss(topology, loss.components)
     : {
         en: `topology "${topology}" will lose its source position (${names}), so it cannot resume from there when resubmitted`,
         zh: `topology“${topology}”将丢失读取位置（${names}），重新提交后无法从该位置继续`,
@@ -174,79 +169,41 @@ function describeFileLoss({ outcome, topology, path, host }: FileLoss): Text {
 }
 
 /**
- * Throws SL-STATE-LOSS if a running topology would or may lose a state. `isAccepted` is the value of
- * `--accept-state-loss`, or undefined if the command lacks that option, in which case the error suggests `up`.
+ * Asks before a running topology would or may lose a state. Throws SL-STATE-LOSS. `hasOption` is false if the command
+ * lacks `--accept-state-loss`, in which case the error suggests `up`.
  */
-export function requireConsent(cluster: string, losses: readonly Loss[], isAccepted: boolean | undefined): void {
-  const refused = losses.filter(needsConsent);
-  if (isAccepted === true || refused.length === 0) return;
-  if (refused.some(({ kind }) => kind === "unknown"))
-    throw unknownLossError(cluster, refused, isAccepted !== undefined);
-  const texts = refused.map(describePlannedLoss);
-  const names = [...new Set(refused.flatMap((loss) => ("isJava" in loss ? [] : (loss.topology ?? []))))];
-  const savepoints = names.map((name) => `storm-lab savepoint ${quoteTypedArg(name)} --cluster ${cluster}`);
+export function confirmLosses(
+  cluster: string,
+  losses: readonly Loss[],
+  consent: Consent,
+  hasOption = true,
+): Promise<void> {
+  const asked = losses.filter(needsConsent);
   const up = `storm-lab up --cluster ${cluster} --accept-state-loss`;
-  const accept =
-    isAccepted === undefined
-      ? { en: `then run: ${up}`, zh: `然后运行：${up}` }
-      : {
-          en: "then run the command again with --accept-state-loss",
-          zh: "然后加上 --accept-state-loss 重新运行此命令",
-        };
+  const accept = hasOption
+    ? { en: "add --accept-state-loss", zh: "加上 --accept-state-loss" }
+    : { en: `run \`${up}\``, zh: `运行 \`${up}\`` };
+  const commands = listPrecautions(cluster, asked);
+  const quoted = commands.map((command) => `\`${command}\``);
   const first =
-    names.length === 0
-      ? {
-          en: "a Java topology's state can't be saved; note down its results",
-          zh: "Java topology 的状态无法保存；请先记下其结果",
-        }
-      : {
-          en: `save the state to a file with \`${savepoints.join("`, `")}\``,
-          zh: `请先运行 \`${savepoints.join("`、`")}\` 将状态保存到文件`,
-        };
-  throw wouldLoseStateError({
-    what: {
-      en: `nothing was changed because state would be lost: ${texts.map(({ en }) => en).join("; ")}`,
-      zh: `未做任何更改，因为会丢失状态：${texts.map(({ zh }) => zh).join("；")}`,
-    },
-    why: {
-      en: "--yes alone is not enough to confirm losing the state of a running topology",
-      zh: "仅指定 --yes 不足以确认丢弃运行中 topology 的状态",
-    },
+    commands.length === 0
+      ? { en: "", zh: "" }
+      : { en: `first run ${quoted.join(", ")}; `, zh: `请先运行 ${quoted.join("、")}；` };
+  return requireConsent(consent, {
+    consequences: asked.map(describePlannedLoss),
     hint: {
-      en: `${first.en}, ${accept.en}`,
-      zh: `${first.zh}，${accept.zh}`,
-      commands: isAccepted === undefined ? [...savepoints, up] : savepoints,
+      en: `${first.en}to continue anyway, ${accept.en}`,
+      zh: `${first.zh}如仍要继续，请${accept.zh}`,
+      commands: hasOption ? commands : [...commands, up],
     },
-
-    details: { losses: listKinds(refused) },
+    details: { losses: [...new Set(asked.map(({ kind }) => kind))].sort().join() },
   });
 }
 
-function listKinds(losses: readonly Loss[]): string {
-  return [...new Set(losses.map(({ kind }) => kind))].sort().join();
-}
-
-function unknownLossError(cluster: string, losses: readonly Loss[], hasOption: boolean): StormLabError {
-  const texts = losses.map(describePlannedLoss);
-  const start = `storm-lab start --cluster ${cluster}`;
-  const up = `storm-lab up --cluster ${cluster}`;
-  const accept = hasOption ? "--accept-state-loss" : `${up} --accept-state-loss`;
-  return wouldLoseStateError({
-    details: { losses: listKinds(losses) },
-    what: {
-      en: `nothing was changed because state may be lost: ${texts.map(({ en }) => en).join("; ")}`,
-      zh: `未做任何更改，因为可能会丢失状态：${texts.map(({ zh }) => zh).join("；")}`,
-    },
-    why: {
-      en: "the cluster is stopped or not responding, so its state cannot be listed",
-      zh: "集群已停止或无响应，无法列出其状态",
-    },
-    hint: {
-      en:
-        `run \`${start}\` to start its daemons, or \`${up}\` to also create missing containers; if you do not need the ` +
-        `state, use \`${accept}\``,
-      zh: `运行 \`${start}\` 启动守护进程，或运行 \`${up}\` 同时创建缺少的容器；如果不需要任何状态，请使用 \`${accept}\``,
-      commands: hasOption ? [start, up] : [start, up, accept],
-    },
-  });
+/** A cluster that responds can list its states, and save those in memory by itself. A file needs a savepoint. */
+function listPrecautions(cluster: string, losses: readonly Loss[]): string[] {
+  if (losses.some((loss) => loss.kind === "unknown" || (loss.kind === "memory" && loss.isJava !== true)))
+    return [`storm-lab start --cluster ${cluster}`];
+  const names = new Set(losses.flatMap((loss) => (loss.kind === "file" ? (loss.topology ?? []) : [])));
+  return [...names].map((name) => `storm-lab savepoint ${quoteTypedArg(name)} --cluster ${cluster}`);
 }

@@ -33,6 +33,8 @@ export interface TopologyStates extends KeptComponents {
   readonly name: string;
   /** True means that the topology's components could not be read, so their lists are empty. Default: false. */
   readonly isUnknown?: boolean;
+  /** True if nimbus responds, so that the topology can be drained. Default: false. */
+  readonly canDrain?: boolean;
   /** The slots of the topology's workers. */
   readonly slots: readonly { readonly host: string; readonly port: number }[];
 }
@@ -109,12 +111,14 @@ function findTopologyLosses(states: TopologyStates, change: ClusterChange): Loss
     losses.push({ kind: "position", topology, components: withPosition });
   if (!ends && !stopsWorker(states, change)) return losses;
   if (states.isUnknown === true) losses.push({ kind: "unknown", location: "workers", name: topology, topology: null });
-  return [...losses, ...listMemoryLoss(topology, states)];
+  return [...losses, ...listMemoryLoss(topology, states, states.canDrain === true && !ends)];
 }
 
-/** Returns the loss of the topology's states in memory, if it has any. */
-export function listMemoryLoss(topology: string, { inMemory, isJava }: KeptComponents): Loss[] {
-  return inMemory.length === 0 ? [] : [{ kind: "memory", topology, components: inMemory, ...(isJava && { isJava }) }];
+/** Returns the loss of the topology's states in memory, if it has any. A drain saves them, except in Java. */
+export function listMemoryLoss(topology: string, { inMemory, isJava }: KeptComponents, isDrained: boolean): Loss[] {
+  return inMemory.length === 0 || (isDrained && !isJava)
+    ? []
+    : [{ kind: "memory", topology, components: inMemory, ...(isJava && { isJava }) }];
 }
 
 /** Returns true if the cluster is removed, or switches to another ensemble. */
@@ -126,7 +130,7 @@ function leavesZooKeeper({ before, after }: ClusterChange): boolean {
 }
 
 /** Returns true if any worker of the topology stops, because nimbus may then reassign and restart the other workers. */
-function stopsWorker({ id, name, slots }: TopologyStates, change: ClusterChange): boolean {
+export function stopsWorker({ id, name, slots }: TopologyStates, change: ClusterChange): boolean {
   const isStopped = listSteps(change.plan).some(({ action }) =>
     action.kind === "rebalance"
       ? (action.topologies?.includes(name) ?? true)

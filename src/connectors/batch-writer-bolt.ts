@@ -14,9 +14,6 @@ import {
   toSystemContext,
 } from "../storm/topology/index.ts";
 
-/** The conf key for the address that a bolt writes to. Plans use it to list the topologies that depend on a service. */
-export const sinkAddressKey = "storm-lab.sink.address";
-
 /** The maximum number of tuples in a batch, and in the queue for the next batch. Larger batches are barely faster. */
 const batchMax = 1000;
 

@@ -15,7 +15,6 @@ export {
 export { MysqlConnection, type MysqlOptions } from "../services/mysql/query.ts";
 export type { MysqlValue } from "../services/mysql/session.ts";
 export type { BatchDescription, BatchLimit, SourcePartition } from "./batch-description.ts";
-export { sinkAddressKey } from "./batch-writer-bolt.ts";
 export { FileSpout } from "./file-spout.ts";
 export { FileOffsets, type Offset } from "./files/file-offsets.ts";
 export { checkFileOptions, type FileSpoutOptions } from "./files/file-options.ts";

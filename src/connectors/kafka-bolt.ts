@@ -4,7 +4,8 @@ import { type Payload, requireKnownOptions, writeJson } from "../platform/base/i
 import type { KafkaWriter, ProducerRecord } from "../services/kafka/client/index.ts";
 import { notWrittenError } from "../services/kafka/client/index.ts";
 import type { Conf, SystemContext, Tuple } from "../storm/topology/index.ts";
-import { BatchWriterBolt, type Entry, sinkAddressKey } from "./batch-writer-bolt.ts";
+import { sinkAddressKey } from "../storm/topology/index.ts";
+import { BatchWriterBolt, type Entry } from "./batch-writer-bolt.ts";
 import { getKafkaClients } from "./kafka/clients.ts";
 
 /** Where a KafkaBolt writes, and which fields. */

@@ -1,8 +1,8 @@
 /** A bolt that writes tuples to a database. */
 import { isStormLabError } from "../platform/base/index.ts";
 import { type Database, findRefusedStatements, type Statement } from "../runtime/index.ts";
-import { type Conf, hidePassword, type SystemContext } from "../storm/topology/index.ts";
-import { BatchWriterBolt, type Entry, sinkAddressKey } from "./batch-writer-bolt.ts";
+import { type Conf, hidePassword, type SystemContext, sinkAddressKey } from "../storm/topology/index.ts";
+import { BatchWriterBolt, type Entry } from "./batch-writer-bolt.ts";
 
 type Batch = readonly Entry<readonly Statement[]>[];
 

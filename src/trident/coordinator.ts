@@ -24,7 +24,7 @@
  * it.
  */
 import { assert, requireSync } from "../platform/base/index.ts";
-import { pause } from "../runtime/index.ts";
+import { pause, type Timer } from "../runtime/index.ts";
 import {
   BaseRichSpout,
   type Conf,
@@ -33,6 +33,7 @@ import {
   listStreamPositionPaths,
   type OutputFieldsDeclarer,
   resolveStatePath,
+  retryDuringOutage,
   type SpoutOutputCollector,
   type SystemContext,
   type TopologyContext,
@@ -48,7 +49,6 @@ import { ProcessingTime } from "./processing-time.ts";
 import { FileBatches, type FileRange } from "./spout/file-batches.ts";
 import type { BatchCoordinator, TransactionAttempt } from "./spout/spout.ts";
 import { type BatchMetadata, type StoredProgress, TransactionLog } from "./transaction-log.ts";
-import { retryDuringOutage } from "./zookeeper-outage.ts";
 
 /** The capabilities of the states that the batches are written to. */
 export interface Sinks {
@@ -95,6 +95,8 @@ export class MasterBatchCoordinator extends BaseRichSpout {
   private readonly active = new Map<number, ActiveBatch>();
   /** A transaction that is committed but not yet recorded in ZooKeeper. */
   private committed: TransactionAttempt | null = null;
+  private isStepping = false;
+  private inactive: Timer | null = null;
 
   /** `group`: the name of the batch group (a set of connected streams). `passed`: the windows on those streams. */
   constructor(group: string, sources: readonly CoordinatedSource[], passed: PassedWindows, sinks: Sinks) {
@@ -134,6 +136,7 @@ export class MasterBatchCoordinator extends BaseRichSpout {
         coordinator: await spout.getCoordinator(streamId, conf, context),
       })),
     );
+    this.context.addFailureCleanup(async () => this.inactive?.cancel());
     this.joinSavepoints();
     this.text = await this.context.transactional.get(this.path);
     if (this.text !== null) this.loadProgress(JSON.parse(this.text) as StoredProgress);
@@ -153,6 +156,7 @@ export class MasterBatchCoordinator extends BaseRichSpout {
   }
 
   override nextTuple(): void | Promise<void> {
+    if (this.isStepping) return undefined;
     if (this.committed !== null) return this.step(null);
     const next = this.active.get(this.current);
     if (next?.phase === "processed") {
@@ -192,7 +196,23 @@ export class MasterBatchCoordinator extends BaseRichSpout {
     this.dueMs = Math.max(this.dueMs, batch.startedMs + (this.conf[emitIntervalKey] as number));
   }
 
+  override activate(): void {
+    this.inactive?.cancel();
+  }
+
+  /** An inactive spout gets no calls, but a drain needs the batches under way to be committed. */
+  override deactivate(): void {
+    const { runtime, savepoints, defersTaskIds } = this.context;
+    // Apache Storm doesn't listen to an inactive subprocess.
+    if (defersTaskIds) return;
+    this.inactive = runtime.timers.every(waitMsMax, () => {
+      if (savepoints.phase === "none") return;
+      Promise.resolve(this.nextTuple()).catch((thrown: unknown) => this.context.fail(thrown));
+    });
+  }
+
   override async close(): Promise<void> {
+    this.inactive?.cancel();
     for (const { coordinator } of this.sources) await coordinator.close?.();
   }
 
@@ -262,8 +282,18 @@ export class MasterBatchCoordinator extends BaseRichSpout {
     return isPaused ? null : txid;
   }
 
-  /** Records a commit, begins a batch, or does both in one write. No task is told before the write is done. */
+  /** The timer of an inactive coordinator and the executor both call `nextTuple`, but steps must not overlap. */
   private async step(requestedTxid: number | null): Promise<void> {
+    this.isStepping = true;
+    try {
+      await this.commitAndBegin(requestedTxid);
+    } finally {
+      this.isStepping = false;
+    }
+  }
+
+  /** Records a commit, begins a batch, or does both in one write. No task is told before the write is done. */
+  private async commitAndBegin(requestedTxid: number | null): Promise<void> {
     const { committed } = this;
     const committedKind = committed === null ? undefined : this.transactions.get(committed.txid)?.empty;
     if (committed !== null) this.recordCommit(committed.txid);

@@ -163,7 +163,7 @@ export const modules: readonly Module[] = [
     path: "src/storm/nimbus",
     job: "the daemon that accepts and schedules topologies, stores their code and serves Storm's clients",
     mayImport: [
-      "base", "runtime", "i18n", "topology", "conf", "wire", "rpc", "cluster-state", "user-code", "scheduler", "metrics", "http", "results",
+      "base", "runtime", "i18n", "topology", "conf", "wire", "rpc", "cluster-state", "user-code", "scheduler", "metrics", "http", "results", "client", "drain",
     ],
     entryPoints: ["index.ts"],
   },
@@ -209,12 +209,18 @@ export const modules: readonly Module[] = [
     entryPoints: ["index.ts"],
   },
   {
+    path: "src/storm/drain",
+    job: "brings a running topology to rest and saves its states in memory, for nimbus and for the commands that end workers",
+    mayImport: ["base", "runtime", "i18n", "topology", "conf", "wire", "client", "cluster-state", "savepoint", "user-code", "software", "stateful"],
+    entryPoints: ["index.ts"],
+  },
+  {
     path: "src/storm/submit",
     job: "submits a topology file to a cluster of either engine, with extra steps for Apache Storm (`apache.ts`); checks the topology's " +
       "states first (`states/`); takes and restores savepoints (`savepoint/`)",
     mayImport: [
       "base", "runtime", "i18n", "topology", "conf", "wire", "client", "cluster-state", "savepoint", "user-code", "software", "stateful",
-      "health", "nimbus",
+      "health", "nimbus", "drain",
     ],
     entryPoints: ["index.ts", "apache.ts"],
   },
@@ -230,7 +236,7 @@ export const modules: readonly Module[] = [
     job: "Java topologies: submits a jar (`submit/`), runs it in local mode (`local/`), and builds the command lines of Java workers " +
       "(`worker/`) and of Apache's daemons (`daemon/`)",
     mayImport: [
-      "base", "runtime", "i18n", "topology", "conf", "wire", "rpc", "zookeeper", "cluster-state", "client", "nimbus", "local", "submit",
+      "base", "runtime", "i18n", "topology", "conf", "wire", "rpc", "zookeeper", "cluster-state", "client", "nimbus", "local", "submit", "drain",
       "user-code", "software", "services", "java", "stateful",
     ],
     entryPoints: ["index.ts", "local/index.ts", "worker/index.ts", "daemon/index.ts"],
@@ -331,7 +337,7 @@ export const modules: readonly Module[] = [
     path: "provision/migrate",
     job: "migrates a cluster to the other engine: saves its topologies, replaces the daemons, and resubmits the topologies",
     mayImport: [
-      "base", "runtime", "i18n", "topology", "conf", "wire", "cluster-state", "client", "user-code", "nimbus", "savepoint", "submit",
+      "base", "runtime", "i18n", "topology", "conf", "wire", "cluster-state", "client", "user-code", "nimbus", "savepoint", "submit", "drain",
       "java", "storm/java", "software", "provision", "doctor", "stateful", "services",
     ],
     entryPoints: ["index.ts"],
@@ -450,7 +456,7 @@ export const modules: readonly Module[] = [
     mayImport: [
       "base", "runtime", "topology", "conf", "wire", "rpc", "http", "zookeeper", "cluster-state", "client", "results", "scheduler",
       "flux", "user-code", "nimbus", "drpc", "ui", "transport", "executor", "multilang", "worker", "local", "stateful", "connectors",
-      "trident", "savepoint", "submit", "dev", "java", "supervisor", "simulation", "scenarios", "software", "provision", "bundle",
+      "trident", "savepoint", "submit", "drain", "dev", "java", "supervisor", "simulation", "scenarios", "software", "provision", "bundle",
       "services", "migrate", "doctor", "i18n", "tui", "plot", "docs", "lab-engine", "homework", "classroom", "topology-check",
       "labs", "lab-report", "health", "storm/java", "debugger",
     ],

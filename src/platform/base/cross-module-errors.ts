@@ -31,12 +31,12 @@ export const hostFileError = defineError({
 export const wouldLoseStateError = defineError({
   code: "SL-STATE-LOSS",
   meaning: {
-    en: "The command would or might lose the state of a running topology, or leave it behind on a host. No changes were made.",
-    zh: "该命令将会或可能会丢失运行中 topology 的状态，或将状态遗留在某台主机上。未做任何更改。",
+    en: "The command would delete or lose stored data, or write to an outside store again, and that was not confirmed. No changes were made.",
+    zh: "该命令会删除或丢失已存储的数据，或再次写入外部存储，而这一点未经确认。未做任何更改。",
   },
   hint: {
-    en: "Save the state with `storm-lab savepoint NAME`. Then add --accept-state-loss to the command.",
-    zh: "用 `storm-lab savepoint NAME` 保存状态，然后在命令后加上 --accept-state-loss。",
+    en: "Follow the hint in the error message, or run the command in a terminal and answer its question.",
+    zh: "按错误信息的提示操作，或在终端中运行该命令并回答提问。",
   },
   exitCode: exitCodes.usage,
 });

@@ -81,7 +81,11 @@ export class SpoutTask {
 
   async open(): Promise<void> {
     const { conf } = this.context;
-    const part = { isAtRest: () => this.pendingCount === 0 && !this.awaiting, countChanges: () => this.#emits };
+    const part = {
+      isAtRest: () => this.pendingCount === 0 && !this.awaiting,
+      countPending: () => this.pendingCount,
+      countChanges: () => this.#emits,
+    };
     await this.context.savepoints.open(() => this.#spout.open(conf, this.context, this.#createCollector()), part);
     if (this.context.hooks.length === 0) return;
     this.outputs.setHooks(this.context.hooks);
@@ -212,6 +216,7 @@ export class SpoutTask {
       reportError: (thrown: Error) => this.#report(thrown),
       exhausted: () => {
         this.exhausted = true;
+        this.context.savepoints.noteForgetful();
       },
     };
   }

@@ -7,7 +7,7 @@ import {
   requireSync,
 } from "../../platform/base/index.ts";
 import type { Runtime } from "../../runtime/index.ts";
-import { TaskAgent, takesPart } from "../savepoint/index.ts";
+import { TaskAgent } from "../savepoint/index.ts";
 import {
   type Conf,
   type Counter,
@@ -132,11 +132,7 @@ export class TaskContext implements SystemContext {
     this.thisComponentId = component.id;
     this.thisTaskIndex = component.tasks.indexOf(taskId);
     this.conf = component.conf;
-    const isOnCluster = worker.host !== null;
-    this.savepoints = new TaskAgent(
-      this,
-      isOnCluster && takesPart(component.kind === "spout", component.conf) && keepsState(plan),
-    );
+    this.savepoints = new TaskAgent(this, component.kind === "spout", worker.host !== null && keepsState(plan));
   }
 
   getComponentIds(): readonly string[] {
@@ -185,6 +181,7 @@ export class TaskContext implements SystemContext {
 
   publish(name: string, value: Published | PublishedState | (() => Published | PublishedState)): void {
     this.#published.set(name, value);
+    if (!this.savepoints.isEnabled) this.savepoints.noteForgetful();
   }
 
   publishEntries<Handle>(name: string, entries: PublishedEntries<Handle>): void {

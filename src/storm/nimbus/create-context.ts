@@ -9,6 +9,7 @@ import {
   stormVersion,
 } from "../cluster-state/index.ts";
 import { findSchedulerFile, hasDebugger } from "../conf/index.ts";
+import { keepsProgress } from "../drain/index.ts";
 import { BlacklistScheduler, createScheduler, readBlacklistRules, type Schedule } from "../scheduler/index.ts";
 import { BlobFiles } from "./blobs/blob-files.ts";
 import { BlobStore } from "./blobs/blob-store.ts";
@@ -19,6 +20,7 @@ import { TopologyHistory } from "./history.ts";
 import { Inbox } from "./inbox.ts";
 import type { LeaderRole } from "./leader-role.ts";
 import type { NimbusContext, NimbusOptions } from "./nimbus-context.ts";
+import { drainInNimbus } from "./own-drain.ts";
 import { updateTopology } from "./rebalance-blobs.ts";
 import type { AssignmentPush } from "./scheduling/assignment-push.ts";
 import { SchedulerFile } from "./scheduling/scheduler-file.ts";
@@ -68,6 +70,11 @@ export function createNimbusContext({
       // Ignore the debugger's very long message timeout, which would delay a kill.
       return getConfNumber(hasDebugger(own) ? {} : own, "topology.message.timeout.secs", settings.messageTimeoutSecs);
     },
+    needsDrain: async (id) => {
+      const stored = await store.read(id);
+      return stored !== null && keepsProgress(stored.topology) && !hasDebugger(stored.conf);
+    },
+    drain: (id, signal) => drainInNimbus({ runtime, conf, info, signal }, id),
     updateBlobs: (id, rebalance, term) => updateTopology(store, id, rebalance, term),
     rescheduleFromScratch: (id) => scheduling.rescheduleFromScratch(id),
     removed: (id, before) => {

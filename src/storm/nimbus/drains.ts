@@ -6,12 +6,10 @@ import { getErrorMessage } from "../../platform/base/index.ts";
 import type { StormBase } from "../../platform/wire/thrift/index.ts";
 import { type Runtime, stretchTimeout, type Timer } from "../../runtime/index.ts";
 import type { ClusterState } from "../cluster-state/index.ts";
+import { drainLeaseMs } from "../drain/index.ts";
 import type { Term } from "./leader-role.ts";
 import type { TopologyActions } from "./topology-actions.ts";
 import { readTopologyBases } from "./topology-names.ts";
-
-/** Long enough for a busy command to miss several renewals, or to find a new leader. */
-export const drainLeaseMs = 15_000;
 
 export class Drains {
   readonly #runtime: Runtime;

@@ -1,9 +1,7 @@
 /** The nimbus daemon accepts and schedules topologies, stores their code and serves Storm's clients. */
 
-export { drainLeaseMs } from "./drains.ts";
 export { type RunningNimbus, startNimbus } from "./nimbus.ts";
 export { mapSubmittedTasks } from "./normalize.ts";
 export type { SchedulerListener, SchedulerRequest, SchedulerThread } from "./scheduling/scheduler-file.ts";
 export { aggregateTopologyStats } from "./stats/topology-stats.ts";
-export { oldWorkersExitMs } from "./topology-actions.ts";
 export { invalidTopologyError, validateSubmission, validateTopology } from "./validate-topology.ts";

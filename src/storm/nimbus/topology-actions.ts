@@ -12,6 +12,7 @@ import {
 } from "../../platform/wire/thrift/index.ts";
 import { pause, type Runtime } from "../../runtime/index.ts";
 import type { ClusterState, Versioned } from "../cluster-state/index.ts";
+import { oldWorkersExitMs } from "../drain/index.ts";
 import { createEventDelay, type Delay } from "./delayed-events.ts";
 import type { Term } from "./leader-role.ts";
 import { type TopologyEvent, type Transition, transitions } from "./topology-states.ts";
@@ -19,6 +20,10 @@ import { type TopologyEvent, type Transition, transitions } from "./topology-sta
 export interface TopologyActionsOptions {
   /** Returns `topology.message.timeout.secs`, the default delay of a kill or rebalance. */
   readonly messageTimeoutSecs: (id: string) => Promise<number>;
+  /** Returns true if the topology keeps progress, so that it is drained before a kill or a rebalance. */
+  readonly needsDrain: (id: string) => Promise<boolean>;
+  /** Never rejects. Resolves with a function that waits until the workers that have moved since are running. */
+  readonly drain: (id: string, signal: AbortSignal) => Promise<() => Promise<void>>;
   /** Writes the new conf and resources of a rebalance into the blobs. */
   readonly updateBlobs: (id: string, options: RebalanceOptions, term: Term) => Promise<void>;
   /** Reschedules the topology, and resolves once the assignment is written. */
@@ -30,13 +35,10 @@ export interface TopologyActionsOptions {
 /** The options that a user gives with KILL and REBALANCE. */
 export type EventOptions = { readonly kill: KillOptions } | { readonly rebalance: RebalanceOptions } | null;
 
+type DelayedEvent = "REMOVE" | "DO_REBALANCE" | "GAIN_LEADERSHIP";
+
 /** The retry delay for a delayed event that failed, for example because ZooKeeper was briefly unavailable. */
 const retryMs = 1000;
-/**
- * How long a drained topology stays deactivated after its new assignment. Its old workers would otherwise emit again
- * just before they are stopped, and those tuples would be processed twice.
- */
-export const oldWorkersExitMs = 2000;
 
 export class TopologyActions {
   readonly #runtime: Runtime;
@@ -45,6 +47,8 @@ export class TopologyActions {
   readonly #queue = new SerialQueue();
   /** The monotonic time of the last rebalance, by topology id. */
   readonly #rebalancedMs = new Map<string, number>();
+  /** The drain of each topology that is being killed or rebalanced. */
+  readonly #drains = new Map<string, Promise<() => Promise<void>>>();
   #delayed: { readonly term: Term; readonly delay: Delay } | null = null;
 
   constructor(runtime: Runtime, state: ClusterState, options: TopologyActionsOptions) {
@@ -55,6 +59,7 @@ export class TopologyActions {
 
   /** Restarts the previous leader's pending delays from the beginning. */
   async begin(term: Term): Promise<void> {
+    this.#drains.clear();
     this.#delayed = { term, delay: createEventDelay(this.#runtime, term.over) };
     for (const id of await this.#state.listTopologyIds()) await this.#apply(term, id, "GAIN_LEADERSHIP", null, false);
   }
@@ -125,17 +130,16 @@ export class TopologyActions {
         break;
       }
       case "kill": {
-        const requested = options !== null && "kill" in options ? options.kill.wait_secs : undefined;
-        const wait_secs = requested ?? (await this.#options.messageTimeoutSecs(id));
-        const topology_action_options = { kill_options: { wait_secs } };
+        const kill_options = await this.#addWait(id, options !== null && "kill" in options ? options.kill : {});
+        const topology_action_options = { kill_options };
         await replaceStormBase(term, id, { ...base, status: "KILLED", topology_action_options }, version);
-        this.#arm(term, id, "REMOVE", wait_secs);
+        await this.#armDrained(term, id, "REMOVE", kill_options);
         break;
       }
       case "rebalance": {
         const requested = options !== null && "rebalance" in options ? options.rebalance : {};
-        const wait_secs = requested.wait_secs ?? (await this.#options.messageTimeoutSecs(id));
-        const topology_action_options = { rebalance_options: { ...requested, wait_secs } };
+        const rebalance_options = await this.#addWait(id, requested);
+        const topology_action_options = { rebalance_options };
         const prev_status = base.status;
         await replaceStormBase(
           term,
@@ -143,15 +147,13 @@ export class TopologyActions {
           { ...base, status: "REBALANCING", prev_status, topology_action_options },
           version,
         );
-        this.#arm(term, id, "DO_REBALANCE", wait_secs);
+        await this.#armDrained(term, id, "DO_REBALANCE", rebalance_options);
         break;
       }
       case "delay-remove":
-        this.#arm(term, id, "REMOVE", base.topology_action_options?.kill_options?.wait_secs ?? 0);
-        return;
+        return this.#armDrained(term, id, "REMOVE", base.topology_action_options?.kill_options ?? {});
       case "delay-do-rebalance":
-        this.#arm(term, id, "DO_REBALANCE", base.topology_action_options?.rebalance_options?.wait_secs ?? 0);
-        return;
+        return this.#armDrained(term, id, "DO_REBALANCE", base.topology_action_options?.rebalance_options ?? {});
       case "do-rebalance":
         await this.#rebalance(term, id, read);
         break;
@@ -163,10 +165,28 @@ export class TopologyActions {
     this.#runtime.log.info(`TRANSITION: ${id} ${base.status} ${transition}`);
   }
 
+  /** Storm's default wait only gives the pending tuples time to finish, so a drain takes its place. */
+  async #addWait<T extends KillOptions>(id: string, options: T): Promise<T> {
+    if (options.wait_secs !== undefined) return options;
+    return {
+      ...options,
+      wait_secs: (await this.#options.needsDrain(id)) ? 0 : await this.#options.messageTimeoutSecs(id),
+    };
+  }
+
+  /** Sends the event once the wait has passed and the topology is drained. */
+  async #armDrained(term: Term, id: string, event: "REMOVE" | "DO_REBALANCE", options: KillOptions): Promise<void> {
+    const skips = options.skips_drain === true;
+    if (!skips && !this.#drains.has(id) && (await this.#options.needsDrain(id)))
+      this.#drains.set(id, this.#options.drain(id, term.over));
+    this.#arm(term, id, event, options.wait_secs ?? 0, skips ? undefined : this.#drains.get(id));
+  }
+
   async #remove(term: Term, id: string): Promise<void> {
     const before = await this.#state.getAssignment(id);
     await term.writes.removeStorm(id);
     this.#rebalancedMs.delete(id);
+    this.#drains.delete(id);
     this.#options.removed(id, before);
   }
 
@@ -182,21 +202,40 @@ export class TopologyActions {
     await replaceStormBase(term, id, renewed, version);
     await this.#options.rescheduleFromScratch(id);
     this.#rebalancedMs.set(id, this.#runtime.clock.monotonicMs());
-    const { topology_action_options: _, prev_status: status = "ACTIVE", ...rest } = renewed;
-    if (status === "ACTIVE" && (options.wait_secs ?? 0) > 0) await pause(this.#runtime.timers, oldWorkersExitMs);
-    await replaceStormBase(term, id, { ...rest, status }, version + 1);
+    const drain = this.#drains.get(id);
+    if (drain === undefined && (base.prev_status === "INACTIVE" || (options.wait_secs ?? 0) === 0))
+      return replaceStormBase(term, id, endRebalance(renewed), version + 1);
+    // Other topologies must not wait for these workers, so this runs outside the queue.
+    void (drain?.then((waitForMoves) => waitForMoves()) ?? pause(this.#runtime.timers, oldWorkersExitMs, term.over))
+      .then(async () => {
+        if (term.over.aborted) return;
+        await this.change(term, id, (now) => {
+          if (now.status !== "REBALANCING") return now;
+          this.#drains.delete(id);
+          return endRebalance(now);
+        });
+      })
+      .catch((error: unknown) => this.#retry(term, id, "DO_REBALANCE", error));
   }
 
-  #arm(term: Term, id: string, event: "REMOVE" | "DO_REBALANCE" | "GAIN_LEADERSHIP", delaySecs: number): void {
+  #arm(term: Term, id: string, event: DelayedEvent, delaySecs: number, drain?: Promise<unknown>): void {
     if (this.#delayed?.term !== term || term.over.aborted) return;
-    this.#delayed.delay(id, event, delaySecs, () => {
-      this.#apply(term, id, event, null, false).catch((error: unknown) => {
-        if (term.over.aborted) return;
-        this.#runtime.log.warn(`Could not ${event} ${id}, trying again: ${getErrorMessage(error)}`);
-        this.#arm(term, id, event, retryMs / 1000);
-      });
-    });
+    const send = () => {
+      if (!term.over.aborted)
+        this.#apply(term, id, event, null, false).catch((error: unknown) => this.#retry(term, id, event, error));
+    };
+    this.#delayed.delay(id, event, delaySecs, () => (drain === undefined ? send() : void drain.then(send)));
   }
+
+  #retry(term: Term, id: string, event: DelayedEvent, error: unknown): void {
+    if (term.over.aborted) return;
+    this.#runtime.log.warn(`Could not ${event} ${id}, trying again: ${getErrorMessage(error)}`);
+    this.#arm(term, id, event, retryMs / 1000);
+  }
+}
+
+function endRebalance({ topology_action_options: _, prev_status: status = "ACTIVE", ...base }: StormBase): StormBase {
+  return { ...base, status };
 }
 
 async function replaceStormBase(term: Term, id: string, base: StormBase, version: number): Promise<void> {

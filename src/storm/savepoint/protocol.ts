@@ -28,6 +28,8 @@ export interface SavepointRequest {
   readonly id: string;
   /** `stopped`: the topology is killed, so its spouts stay paused. */
   readonly phase: "pausing" | "writing" | "stopped";
+  /** True in a drain, where only states in memory are saved. Default: false. */
+  readonly isDrain?: boolean;
   /** Incremented on each renewal. */
   readonly round: number;
 }
@@ -64,6 +66,8 @@ export interface TaskReport {
   readonly isAtRest: boolean;
   /** Changes whenever the task's data changes, or the task restarts or resumes. */
   readonly version: string;
+  /** The number of tuples that a spout waits for. Default: 0. */
+  readonly pending?: number;
   /** The number of entries that the task has uploaded so far. */
   readonly entries: number;
   /** Absent until all sections are uploaded. */

@@ -1,7 +1,16 @@
 /** Handles savepoint requests for one task, and restores a savepoint when the task opens. See protocol.ts. */
 import { getErrorMessage, verbatim } from "../../platform/base/index.ts";
 import { Scope, withTimeout } from "../../runtime/index.ts";
-import type { RestoredContent, SavepointPart, SystemContext, TaskSavepoints } from "../topology/index.ts";
+import {
+  forgetfulMark,
+  getComponentsPath,
+  isWindowed,
+  type RestoredContent,
+  resolveStatePath,
+  type SavepointPart,
+  type SystemContext,
+  type TaskSavepoints,
+} from "../topology/index.ts";
 import {
   getReportsPath,
   getRequestPath,
@@ -10,6 +19,7 @@ import {
   type SavepointRequest,
   type StoredSection,
   type TaskReport,
+  takesPart,
   toBlobKey,
 } from "./protocol.ts";
 import { TaskRestore } from "./task-restore.ts";
@@ -36,6 +46,7 @@ interface Session {
 export class TaskAgent implements TaskSavepoints {
   phase: TaskSavepoints["phase"] = "none";
   isDrained = false;
+  #isActive = true;
   /** True if the spout's `nextTuple` must not be called. */
   isPaused = false;
   /** True if the task runs on a cluster, and takes part in savepoints. */
@@ -46,9 +57,15 @@ export class TaskAgent implements TaskSavepoints {
   #session: Session | null = null;
   readonly #scope: Scope;
 
-  constructor(context: SystemContext, isEnabled: boolean) {
+  readonly #hasProgress: boolean;
+  #isNoted: boolean;
+
+  /** `hasProgress` is true if the task runs on a cluster, in a topology with states or positions. */
+  constructor(context: SystemContext, isSpout: boolean, hasProgress: boolean) {
     this.#context = context;
-    this.isEnabled = isEnabled;
+    this.#hasProgress = hasProgress;
+    this.#isNoted = takesPart(false, context.conf) || context.thisComponentId.startsWith("$");
+    this.isEnabled = hasProgress && takesPart(isSpout, context.conf);
     this.#scope = new Scope(context.runtime);
   }
 
@@ -73,7 +90,22 @@ export class TaskAgent implements TaskSavepoints {
   }
 
   noteActivation(isActive: boolean): void {
-    this.isDrained = !isActive && (this.isDrained || this.phase !== "none");
+    this.#isActive = isActive;
+    this.#setPhase(this.phase);
+  }
+
+  /** Records that the task keeps progress of its own, which the next run of the topology will lack. */
+  noteForgetful(): void {
+    if (!this.#hasProgress || this.#isNoted) return;
+    this.#isNoted = true;
+    // Best effort: without the mark, the next run continues.
+    this.#noteComponent(forgetfulMark).catch(() => {});
+  }
+
+  #noteComponent(text: string): Promise<void> {
+    const { transactional, topologyName, thisComponentId } = this.#context;
+    const path = `${getComponentsPath(topologyName)}/${encodeURIComponent(thisComponentId)}`;
+    return transactional.set(resolveStatePath(this.#context, path), text);
   }
 
   /** Stops polling ZooKeeper. */
@@ -83,6 +115,7 @@ export class TaskAgent implements TaskSavepoints {
 
   async #openEnabled(openComponent: () => void | Promise<void>, spout: SavepointPart | undefined): Promise<void> {
     this.#restore = await TaskRestore.open(this.#context);
+    if (isWindowed(this.#context.conf)) await this.#noteComponent("");
     await openComponent();
     await this.#restore?.finish();
     this.#restore = null;
@@ -137,7 +170,7 @@ export class TaskAgent implements TaskSavepoints {
     return request === null || (request.id === id && request.round === round);
   }
 
-  async #respond({ id, round }: SavepointRequest, phase: "pausing" | "writing"): Promise<void> {
+  async #respond({ id, round, isDrain = false }: SavepointRequest, phase: "pausing" | "writing"): Promise<void> {
     const { transactional, runtime } = this.#context;
     const renewedAtMs = runtime.clock.monotonicMs();
     const nonce = this.#session?.nonce ?? runtime.random.uint32();
@@ -147,15 +180,16 @@ export class TaskAgent implements TaskSavepoints {
     session.round = round;
     session.renewedAtMs = renewedAtMs;
     this.#setPhase(phase);
-    if (phase === "writing") session.upload ??= this.#upload(session);
+    if (phase === "writing") session.upload ??= this.#upload(session, isDrain);
     const isAtRest = this.#parts.every((part) => part.isAtRest?.() !== false);
     const version = [nonce, ...this.#parts.map((part) => part.countChanges?.() ?? 0)].join();
-    const report: TaskReport = { id, round, isAtRest, version, ...session.progress };
+    const pending = this.#parts.reduce((sum, part) => sum + (part.countPending?.() ?? 0), 0);
+    const report: TaskReport = { id, round, isAtRest, version, pending, ...session.progress };
     await transactional.set(this.#reportPath, JSON.stringify(report));
   }
 
   /** Never rejects. An error is written to the task's report instead. */
-  async #upload(session: Session): Promise<void> {
+  async #upload(session: Session, isDrain: boolean): Promise<void> {
     const onEntries = (count: number): void => {
       if (this.#session !== session || this.#scope.signal.aborted) throw new Error("the savepoint was aborted");
       session.progress = { entries: session.progress.entries + count };
@@ -164,6 +198,7 @@ export class TaskAgent implements TaskSavepoints {
       const sections: StoredSection[] = [];
       let hasForeignState = false;
       for (const part of this.#parts) {
+        if (isDrain && part.isInMemory !== true) continue;
         const content = (await part.save?.()) ?? null;
         if (content?.kind === "refused") {
           session.progress = { ...session.progress, error: content.why };
@@ -195,6 +230,7 @@ export class TaskAgent implements TaskSavepoints {
 
   #setPhase(phase: TaskSavepoints["phase"]): void {
     this.phase = phase;
+    this.isDrained = !this.#isActive && (this.isDrained || phase !== "none");
     this.isPaused = phase !== "none" && !this.#keepsRunning;
   }
 }

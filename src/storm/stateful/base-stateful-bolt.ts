@@ -12,8 +12,8 @@ import type { AnyState, IStatefulBolt } from "./stateful-bolt.ts";
 import { StatefulBoltExecutor } from "./stateful-bolt-executor.ts";
 
 /**
- * A bolt that keeps a state. Checkpoints save it, so it survives `kill -9` of its worker. States are in memory unless
- * `topology.state.provider` names SQLite or Redis; in memory they live as long as the worker.
+ * A bolt that keeps a state. Checkpoints save it with the cluster, so it survives `kill -9` of its worker.
+ * `topology.state.provider` can choose SQLite, Redis or memory instead.
  *
  * @example
  * class WordCount extends BaseStatefulBolt<KeyValueState<string, number>> {

@@ -82,6 +82,7 @@ export class ChangelogState<V> implements CheckpointedState<V> {
   async load(): Promise<void> {}
 
   async prepare(txid: number): Promise<void> {
+    if (this.#changed.size === 0 && this.#prepared.size === 0 && this.#log.txid === null) return;
     if (this.#prepared.size === 0) this.#prepared = this.#changed;
     else for (const [mapKey, value] of this.#changed) this.#prepared.set(mapKey, value);
     this.#changed = new Map();

@@ -37,9 +37,8 @@ import {
 } from "../topology/index.ts";
 import { checkpointStreamId, declareCheckpoints } from "./checkpoint-markers.ts";
 import { type CheckpointStep, firstStep, getAction, stepAfter } from "./checkpoint-steps.ts";
-import { getStateAddress, homeVariable } from "./identity/state-address.ts";
 import { RevertWatch } from "./revert-watch.ts";
-import { findState, openStateStore } from "./state-provider.ts";
+import { openTaskStore } from "./state-provider.ts";
 import type { StateStore } from "./state-store.ts";
 
 /** The same id as in Storm. */
@@ -87,12 +86,11 @@ export class CheckpointSpout extends BaseRichSpout {
     // Keep running during a savepoint, because stateful bolts need checkpoints to ack their tuples.
     this.context.savepoints.add({ keepsRunning: true });
     this.intervalMs = Math.max(intervalMsMin, conf["topology.state.checkpoint.interval.ms"] as number);
-    this.store = await openStateStore(conf, this.context);
+    const { kind, store, name } = await openTaskStore(conf, this.context);
+    this.store = store;
     this.context.addFailureCleanup(() => this.close());
-    const name = await findState(this.store, this.context);
     this.storedAt = `${name}/step`;
-    if (getStateAddress(conf, homeVariable, context.topologyName) !== null)
-      this.revertWatch = await RevertWatch.open(this.context, this.store, `${name}/counter`);
+    if (kind === "database") this.revertWatch = await RevertWatch.open(this.context, store, `${name}/counter`);
     const [text] = await this.store.get([this.storedAt]);
     if (text !== undefined) this.step = JSON.parse(text) as CheckpointStep;
   }

@@ -7,6 +7,7 @@ export { Changes, ValueTable } from "./changelog/value-table.ts";
 export { ChangelogState } from "./changelog-state.ts";
 export { fencedError, fenceStore } from "./fenced-store.ts";
 export { claimState, listOwnStates } from "./identity/claim.ts";
+export { type OpenedState, withoutSnapshot } from "./identity/memory-snapshot.ts";
 export { JoinBolt } from "./joins/join-bolt.ts";
 export type { KeyValueState, StateKey } from "./key-value-state.ts";
 export { toSavedEntries } from "./saved-entries.ts";

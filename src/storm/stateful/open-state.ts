@@ -5,26 +5,27 @@ import { readHeads } from "./changelog/stored-log.ts";
 import { ChangelogState } from "./changelog-state.ts";
 import { fenceStore } from "./fenced-store.ts";
 import type { CheckpointedState } from "./key-value-state.ts";
-import { findState } from "./state-provider.ts";
-import type { StateStore } from "./state-store.ts";
+import type { TaskStore } from "./state-provider.ts";
 import { StoredState } from "./stored-state.ts";
 
 const changelogKey = stateKeys.changelog;
+/** Keeps the index of the default store at a few kilobytes. */
+const roundRecordsMax = 128;
 
 /**
  * Makes this task the state's only writer.
  * Throws SL-STATEFUL-FORMAT, SL-STATEFUL-CHANGELOG and the errors of `fenceStore`.
  */
 export async function openState(
-  unfenced: StateStore,
+  { kind, store: unfenced, name }: TaskStore,
   conf: Conf,
   context: SystemContext,
 ): Promise<CheckpointedState<unknown>> {
-  const name = await findState(unfenced, context);
   const store = await fenceStore(unfenced, { name, epochKey: `${name}/epoch` });
   const prefix = `${name}/changelog`;
   const [head] = await readHeads(store, [prefix]);
   const { timers, random } = context.runtime;
+  if (kind === "default") return ChangelogState.open({ store, prefix, timers, roundRecordsMax }, random.uint32());
   if (conf[changelogKey] !== true) {
     if (head != null && head.end > 0) throw otherFormatError(context, true);
     return new StoredState(store, name, random.uint32());

@@ -32,8 +32,11 @@ export async function openStateDatabase(context: SystemContext, given: string): 
   await transactional.replace(`${node}/host`, null, host);
   const dataHost = (await transactional.get(`${node}/host`)) ?? host;
   const lastTopologyId = await transactional.get(`${node}/topology`);
-  if (!isSameMachine(dataHost, host)) requireStateHost(context, parsed.path, dataHost);
-  else if (lastTopologyId !== null && (await runtime.fs.stat(parsed.path)) === null) {
+  const isLost = lastTopologyId !== null && (await transactional.get(`${node}/lost`)) === lastTopologyId;
+  if (!isSameMachine(dataHost, host)) {
+    // A topology that starts over need not wait for a host that was removed together with its file.
+    if (!isLost || !replacesState(context.conf)) requireStateHost(context, parsed.path, dataHost);
+  } else if (lastTopologyId !== null && (await runtime.fs.stat(parsed.path)) === null) {
     if (lastTopologyId === topologyId) throw fileGoneError(parsed.path, host);
     if (!replacesState(context.conf)) context.reportError(fileGoneError(parsed.path, host));
   }

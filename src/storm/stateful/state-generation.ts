@@ -1,6 +1,6 @@
 /** Chooses the generation of a topology's states in a store, and removes the older ones (docs/design/state.md). */
 import { getStateGeneration, isLocalRun, type SystemContext } from "../topology/index.ts";
-import { requireNoClusterState } from "./identity/claim.ts";
+import { findLocalGeneration } from "./identity/claim.ts";
 import type { StateStore } from "./state-store.ts";
 
 /** Matches the part after `TOPOLOGY/` in storm-lab's keys. All other keys belong to the user and are never deleted. */
@@ -9,19 +9,14 @@ const ownKey = /^(?:__(?<generation>\d+)\/)?[^/]+#\d+\/(?:value\/|changelog\/|pr
 type Task = Pick<SystemContext, "conf" | "topologyName" | "topologyId" | "host" | "defersTaskIds">;
 
 /**
- * Returns the task's generation and the store's newest generation, which is kept in the store because it outlives
- * ZooKeeper's data. A late-starting worker of a replaced topology stays in its own generation.
+ * Returns the task's generation and its key prefix. The store has its newest generation too, because it outlives
+ * ZooKeeper's data. A late-starting worker of a replaced topology stays in its own generation. Throws SL-STATE-MISMATCH.
  */
-export async function findGeneration(store: StateStore, task: Task): Promise<{ generation: number; newest: number }> {
-  const newest = Number((await store.get([toNewestKey(task)]))[0] ?? 0);
-  return { generation: Math.max(getStateGeneration(task.conf), newest < getSubmitTimeMs(task) ? newest : 0), newest };
-}
-
-/** Returns the key prefix of the task's generation. Throws SL-STATE-MISMATCH. */
-export async function enterGeneration(store: StateStore, task: Task): Promise<string> {
-  if (isLocalRun(task)) await requireNoClusterState(store, task.topologyName);
+export async function enterGeneration(store: StateStore, task: Task): Promise<{ generation: number; prefix: string }> {
   const root = `${task.topologyName}/`;
-  const { generation, newest } = await findGeneration(store, task);
+  const own = isLocalRun(task) ? await findLocalGeneration(store, task) : 0;
+  const newest = Number((await store.get([toNewestKey(task)]))[0] ?? 0);
+  const generation = Math.max(own, getStateGeneration(task.conf), newest < getSubmitTimeMs(task) ? newest : 0);
   if (generation > newest) {
     const isOlder = (key: string) => {
       const match = ownKey.exec(key.slice(root.length));
@@ -31,7 +26,7 @@ export async function enterGeneration(store: StateStore, task: Task): Promise<st
     const changes = new Map<string, string | undefined>(older.map((key) => [key, undefined]));
     await store.write(changes.set(toNewestKey(task), String(generation)));
   }
-  return generation === 0 ? root : `${root}__${generation}/`;
+  return { generation, prefix: generation === 0 ? root : `${root}__${generation}/` };
 }
 
 function toNewestKey({ topologyName }: Task): string {

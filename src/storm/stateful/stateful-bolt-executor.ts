@@ -25,11 +25,11 @@ import { checkpointFrame } from "./checkpoint-frame.ts";
 import { CheckpointMarkers, declareCheckpoints, isMarker } from "./checkpoint-markers.ts";
 import { type CheckpointAction, firstStep } from "./checkpoint-steps.ts";
 import { claimState, listOwnStates } from "./identity/claim.ts";
+import { type OpenedState, withoutSnapshot } from "./identity/memory-snapshot.ts";
 import type { CheckpointedState, StateKey } from "./key-value-state.ts";
 import { openState } from "./open-state.ts";
 import { toSavedEntries } from "./saved-entries.ts";
-import { findGeneration } from "./state-generation.ts";
-import { openStateStore } from "./state-provider.ts";
+import { openTaskStore } from "./state-provider.ts";
 import type { StateStore } from "./state-store.ts";
 import type { IStatefulBolt } from "./stateful-bolt.ts";
 import { checkStormRedisState } from "./storm-redis-state.ts";
@@ -40,9 +40,11 @@ export class StatefulBoltExecutor extends WrappingBolt<Omit<IStatefulBolt, "comp
   private store!: StateStore;
   private state!: CheckpointedState<unknown>;
   private savepoints!: TaskSavepoints;
+  private opened: OpenedState = withoutSnapshot;
   private hasState = false;
   /** The number of tuples and rollbacks so far, without ticks. */
   private changes = 0;
+  private preparedChanges = 0;
   /** A warning about an existing storm-redis state, reported if this task's own state is empty. */
   private foreignStateError: ReportableError | null = null;
   /** Tuples that arrived before the state was loaded. */
@@ -76,14 +78,15 @@ export class StatefulBoltExecutor extends WrappingBolt<Omit<IStatefulBolt, "comp
     this.createAckGroup = () => system.createAckGroup(collector);
     this.acked = this.createAckGroup();
     this.markers = new CheckpointMarkers(context, collector, (action, txid) => this.take(action, txid));
-    this.store = await openStateStore(conf, system);
-    const { generation } = await findGeneration(this.store, system);
+    const found = await openTaskStore(conf, system);
+    this.store = found.store;
     for (const own of listOwnStates(system))
-      await claimState(system, own, own.database === null ? null : this.store, generation);
-    this.state = await openState(this.store, conf, system);
+      this.opened = await claimState(system, own, found.kind === "database" ? found.store : null, found.generation);
+    this.state = await openState(found, conf, system);
     system.registerState({ name: null, countKeys: () => this.state.size });
     this.savepoints = system.savepoints;
     await this.restore();
+    if (found.kind === "default") await this.opened.beforeChange();
     this.foreignStateError = await checkStormRedisState(conf, this.store, context.thisComponentId);
     // Ack ticks immediately: no spout waits for them, and holding them could keep a local run from ever finishing.
     const onAck = (tuple: Tuple) => (isTick(tuple) ? collector.ack(tuple) : this.acked.add(tuple));
@@ -93,7 +96,11 @@ export class StatefulBoltExecutor extends WrappingBolt<Omit<IStatefulBolt, "comp
     this.savepoints.add({
       isAtRest: () => this.hasState && countHeld() === 0,
       countChanges: () => this.changes,
-      save: async () => ({ kind: "bolt", entries: toSavedEntries(this.state) }),
+      isInMemory: found.kind === "memory",
+      save: async () => {
+        this.opened.noteSaved();
+        return { kind: "bolt", entries: toSavedEntries(this.state) };
+      },
     });
     // The next checkpoint acks these tuples.
     system.holder = {
@@ -130,6 +137,8 @@ export class StatefulBoltExecutor extends WrappingBolt<Omit<IStatefulBolt, "comp
         if (!this.hasState) return false;
         await this.bolt.prePrepare(txid);
         this.moveAckedToPrepared();
+        if (this.changes !== this.preparedChanges) await this.opened.beforeChange();
+        this.preparedChanges = this.changes;
         await this.state.prepare(txid);
         return true;
       case "COMMIT":
@@ -153,11 +162,11 @@ export class StatefulBoltExecutor extends WrappingBolt<Omit<IStatefulBolt, "comp
   }
 
   /**
-   * Loads the task's savepoint entries, if any. The state need not be cleared first: a restore starts a new generation,
-   * so it is either empty or holds part of the same savepoint.
+   * Loads the task's entries of a savepoint or a snapshot, if any. The state need not be cleared first, because it is
+   * either empty or holds a part of the same entries.
    */
   private async restore(): Promise<void> {
-    const restored = this.savepoints.findRestored("bolt");
+    const restored = this.savepoints.findRestored("bolt") ?? this.opened.initial;
     if (restored === null) return;
     await this.state.load();
     for await (const entries of restored.entries) {

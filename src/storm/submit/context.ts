@@ -4,38 +4,35 @@ import type { Text } from "../../platform/i18n/index.ts";
 import type { TopologyInfo } from "../../platform/wire/thrift/index.ts";
 import type { Runtime } from "../../runtime/index.ts";
 import type { NimbusClient } from "../client/index.ts";
-import type { StateSpec } from "../stateful/identity/index.ts";
+import type { DrainEvent, SavepointContext } from "../drain/index.ts";
 import type { ComponentNames, Conf, DataProbe, TopologyDescription } from "../topology/index.ts";
+import type { SqliteFileRecord } from "../topology/states.ts";
 import type { ForeignAddon } from "../user-code/index.ts";
-import type { MissingState } from "./missing-state.ts";
-import type { SavepointContext } from "./savepoint/context.ts";
-import type { StateLoss } from "./states/errors.ts";
 
-/** The string lists contain component ids or Trident stream names. */
-export interface StateNotice extends StateOutcome {
-  /** The components that resume from an earlier run under this name. */
-  readonly resumed: readonly string[];
-  /** The sources that resume from the offsets of their Kafka consumer group. */
-  readonly kafka: readonly string[];
-  /** The Trident streams that resume even after a fresh submit, because they write to the user's database. */
-  readonly database: readonly string[];
-  /** The files from the last run that the topology cannot use. If there are any, no component counts as resumed. */
-  readonly missing: readonly MissingState[];
-}
+/** How a topology with states or positions has started. */
+export type StateNotice =
+  | { readonly start: "restored" }
+  /** `why` is null if the user knows, or the progress was another topology's. */
+  | { readonly start: "over"; readonly why: Text | null; readonly canGoBack: boolean }
+  | {
+      /** The generation that it continues. */
+      readonly start: "current" | "previous";
+      /** The names of the sources and states that have stored progress. */
+      readonly resumed: readonly string[];
+      readonly hasRunBefore: boolean;
+      /** True if `--fresh` has not cleared a Trident state in a database. */
+      readonly ignoresFresh: boolean;
+      /** These spouts feed a continued state, but storm-lab cannot tell where they resume reading. */
+      readonly spoutsWithoutPosition: readonly string[];
+      /** What the user has agreed to continue without. */
+      readonly losses: readonly Text[];
+    };
 
 /**
  * `idle`: all executors run without an error, but no bolt has reported a tuple.
  * `unknown`: the time ran out before they had reported.
  */
 export type TupleFlow = "flowing" | "idle" | "unknown";
-
-export interface StateOutcome {
-  readonly start: "continued" | "restored" | "reset";
-  /** The states that this outcome applies to. `database` has no password, and is null for an in-memory state. */
-  readonly states: readonly Pick<StateSpec, "name" | "database">[];
-  /** The state losses that the user accepted. */
-  readonly losses: readonly StateLoss[];
-}
 
 export interface SubmitContext<Event = SubmitEvent> {
   readonly runtime: Runtime;
@@ -53,8 +50,6 @@ export interface SubmitContext<Event = SubmitEvent> {
 export interface StateAccess {
   readonly savepoints: SavepointContext;
   readonly probe: DataProbe;
-  /** The folder for the temporary savepoint that carries in-memory state over to a new topology. */
-  readonly savepointFolder: string;
 }
 
 export interface SubmittedTopology {
@@ -80,14 +75,9 @@ export type NameEvent = Extract<
 >;
 
 export type SubmitEvent =
-  /** The topology is valid, but probably not what the user meant. */
-  | { readonly type: "warning"; readonly text: Text }
+  | DrainEvent
   /** The code uses a feature that is limited on Apache Storm. */
   | { readonly type: "featureLimited"; readonly feature: Text; readonly reason: Text }
-  /** The topology is finishing its pending tuples before its workers are stopped. */
-  | { readonly type: "draining"; readonly name: string; readonly timeoutSecs: number }
-  /** It still had pending tuples when that time ran out. */
-  | { readonly type: "undrained"; readonly name: string }
   /** The topology with this name was killed, because the new one replaces it. */
   | { readonly type: "killed"; readonly name: string }
   /** An npm package is too large to include completely, so only its imported files are in the archive. */
@@ -113,10 +103,13 @@ export type StateEvent =
   | { readonly type: "confInherited"; readonly name: string; readonly conf: Conf }
   /** ZooKeeper did not respond, so only the tasks compare the states with their positions. */
   | { readonly type: "statesUnchecked"; readonly name: string }
-  /** The running topology's in-memory state is being carried over through this savepoint file. */
-  | { readonly type: "carryingOver"; readonly name: string; readonly path: string }
-  /** These spouts feed a continued or restored state, but storm-lab cannot tell where they resume reading. */
-  | { readonly type: "positionUnknown"; readonly spouts: readonly string[] }
+  /** The topology waits for the host of this file, which has no supervisor. */
+  | {
+      readonly type: "hostAwaited";
+      readonly name: string;
+      readonly file: SqliteFileRecord;
+      readonly supervisorHosts: readonly string[];
+    }
   /** These components are stateful, but the savepoint has no data for them. */
   | { readonly type: "notInSavepoint"; readonly components: readonly string[] }
   /** These bolts had one task, and their keys are now distributed over several tasks by their groupings. */

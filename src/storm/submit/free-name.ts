@@ -5,10 +5,10 @@ import { computePollMs } from "./assignment.ts";
 import type { NameEvent, SubmitContext } from "./context.ts";
 
 /**
- * How long to wait for a killed topology to disappear. By default it drains its tuples for
- * `topology.message.timeout.secs`, and nimbus then needs a few more seconds.
+ * How long to wait for a killed topology to disappear. Its drain lasts for as long as it finishes tuples, and then for
+ * up to `topology.message.timeout.secs`.
  */
-const goneWithinMs = 60_000;
+const goneWithinMs = 180_000;
 /** The delay before the user is told that the command is waiting. */
 const silentMs = 1000;
 
@@ -23,7 +23,7 @@ export async function requireFreeName(
     if (await calls.isTopologyNameAllowed({ name })) return true;
     const { topologies } = await calls.getClusterInfo();
     const old = topologies.find((topology) => topology.name === name);
-    if (old?.status === "ACTIVE" || old?.status === "INACTIVE") throw nameTakenError(name);
+    if (old !== undefined && old.status !== "KILLED") throw nameTakenError(name);
     if (!isReported && waitedMs > silentMs) {
       onEvent({ type: "waitingForName", name });
       isReported = true;

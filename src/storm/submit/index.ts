@@ -13,13 +13,9 @@ export type {
   SubmittedTopology,
   TupleFlow,
 } from "./context.ts";
-export { drainTopology } from "./drain.ts";
-export { DrainLease } from "./drain-lease.ts";
 export { requireFreeName } from "./free-name.ts";
-export { javaWindowsKey, readSavedHeaders } from "./java-windows.ts";
 export { overwrittenRowsError } from "./overwritten-rows.ts";
-export { type Provision, prepareCluster } from "./provision.ts";
-export { rebalanceTopology } from "./rebalance.ts";
+export { type Provision, prepareCluster, shieldFromInterruption } from "./provision.ts";
 export {
   canReplace,
   killMatching,
@@ -27,14 +23,13 @@ export {
   type ReplaceFilter,
   removeMatching,
 } from "./replace.ts";
-export { openSavepointContext, type SavepointContext, type SavepointProgress } from "./savepoint/context.ts";
 export { abandonRestore, Restore } from "./savepoint/restore.ts";
-export { canSave, type TakenSavepoint, takeSavepoint } from "./savepoint/take-savepoint.ts";
+export { type TakenSavepoint, takeSavepoint } from "./savepoint/take-savepoint.ts";
 export { requireOwnGroups } from "./shared-group.ts";
-export { createFreshConf } from "./state-notice.ts";
 export { checkRebalance } from "./states/check-rebalance.ts";
-export { fetchRunningTopology, resolveComponents } from "./states/components.ts";
-export { describeStateLoss, releasedTuples } from "./states/errors.ts";
+export { resolveComponents } from "./states/components.ts";
+export { describeResizedWindows } from "./states/errors.ts";
+export { createFreshConf } from "./states/fresh-conf.ts";
 export { probeState, requireSourceFiles } from "./states/probe-hosts.ts";
 export { type SubmittedFromFile, submitFile } from "./submit-file.ts";
 export { waitForTuples } from "./tuple-flow.ts";

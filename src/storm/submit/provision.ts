@@ -1,7 +1,8 @@
 /** Changes a cluster's services for a topology once it has passed every check, so that a rejection changes nothing. */
 import { waitFor } from "../../runtime/index.ts";
 import type { NimbusCalls } from "../client/index.ts";
-import { type DrainContext, drainTopology } from "./drain.ts";
+import type { SavepointContext } from "../drain/index.ts";
+import type { NameEvent, SubmitContext } from "./context.ts";
 import type { OverwrittenRows } from "./overwritten-rows.ts";
 import { killForReplacement } from "./replace.ts";
 
@@ -19,34 +20,24 @@ const pollIntervalMs = 250;
 /** A supervisor kills a worker that does not exit, and reports it within seconds. */
 const exitTimeoutMs = 60_000;
 
-interface Succession {
-  readonly name: string;
-  /** True if a running topology of this name is to be killed. */
-  readonly replaces: boolean;
-  /** True if the new topology's positions are written where the old one keeps its own. Default: false. */
-  readonly sharesPositions?: boolean;
-  /** True if the new topology starts over or from a savepoint, so the old one need not be drained. Default: false. */
-  readonly discardsPending?: boolean;
-  /** Checks what draining has stored. If it rejects, the old topology resumes. */
-  readonly checkDrained?: (() => Promise<void>) | undefined;
+/** How a topology takes over from the one of the same name. */
+export interface Handover {
+  /** True if the old topology is drained already, or its pending tuples don't matter. */
+  readonly skipsDrain: boolean;
+  /** True if the new topology continues from positions that the old workers may still write. */
+  readonly waitsForExit: boolean;
 }
 
-/** Kills the topology that is replaced, and commits the provision. Call it right before the submit. */
+/** Kills the topology if `replaces` is true, and commits the provision. Call it right before the submit. */
 export async function prepareCluster(
-  context: DrainContext,
-  { name, replaces, sharesPositions = false, discardsPending = false, checkDrained }: Succession,
+  context: SubmitContext<NameEvent>,
+  { name, replaces, skipsDrain, waitsForExit }: Handover & { readonly name: string; readonly replaces: boolean },
   provision: Provision | null,
 ): Promise<void> {
   const { runtime, client } = context;
   const stopOld = async () => {
-    using lease = replaces && !discardsPending ? await drainTopology(context, name) : null;
-    if (lease !== null)
-      await checkDrained?.().catch(async (error: unknown) => {
-        await lease.release();
-        throw error;
-      });
-    if (replaces) await killForReplacement(context, name);
-    if (lease === null && !sharesPositions && provision?.changesTables !== true) return;
+    if (replaces) await killForReplacement(context, name, skipsDrain);
+    if (!waitsForExit && provision?.changesTables !== true) return;
     // The last writes of a killed topology would otherwise reach the new tables, or come too late for its successor.
     const wait = { what: "the old workers' exit", intervalMs: pollIntervalMs, timeoutMs: exitTimeoutMs };
     await waitFor(runtime, wait, async () => !(await hasUnassignedWorkers(client.calls)));
@@ -60,4 +51,18 @@ async function hasUnassignedWorkers(calls: NimbusCalls): Promise<boolean> {
     if (running > assigned.length) return true;
   }
   return false;
+}
+
+/**
+ * Throws if the command has been interrupted, and otherwise returns a context that ignores later interruptions, so that
+ * a killed topology always gets its successor. `savepoints` has a client that outlives them.
+ */
+export function shieldFromInterruption<Event>(
+  context: SubmitContext<Event>,
+  savepoints: SavepointContext | undefined,
+): SubmitContext<Event> {
+  context.signal.throwIfAborted();
+  return savepoints === undefined
+    ? context
+    : { ...context, client: savepoints.client, signal: new AbortController().signal };
 }

@@ -80,19 +80,23 @@ async function matchesFilter({ calls }: Client, id: string, filter: ReplaceFilte
 }
 
 /**
- * Kills the topology without waiting for its pending tuples, and waits until its name is free. Call it after the new
+ * Kills the topology, and waits until its name is free. Call it after the new
  * code is uploaded and `validateReplacement` has passed, so that a failure leaves the old topology running. Throws
  * SL-TOPOLOGY-NAME-TAKEN.
  */
-export async function killForReplacement(context: SubmitContext<NameEvent>, name: string): Promise<void> {
-  await killWithoutWait(context.client, name);
+export async function killForReplacement(
+  context: SubmitContext<NameEvent>,
+  name: string,
+  skipsDrain: boolean,
+): Promise<void> {
+  await killWithoutWait(context.client, name, skipsDrain);
   context.onEvent({ type: "killed", name });
   await requireFreeName(context, name);
 }
 
 /** Does nothing if the topology has ended meanwhile. */
-export async function killWithoutWait({ calls }: Client, name: string): Promise<void> {
-  await calls.killTopologyWithOpts({ name, options: { wait_secs: 0 } }).catch(ignoreNotAlive);
+export async function killWithoutWait({ calls }: Client, name: string, skipsDrain = true): Promise<void> {
+  await calls.killTopologyWithOpts({ name, options: { wait_secs: 0, skips_drain: skipsDrain } }).catch(ignoreNotAlive);
 }
 
 /** Ignores NotAliveException, because a topology can disappear at any time. */

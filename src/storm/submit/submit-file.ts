@@ -8,7 +8,7 @@ import type { SavepointFile } from "../savepoint/index.ts";
 import {
   type Conf,
   type ConfLike,
-  getStateKind,
+  type Consent,
   type KafkaSource,
   listKafkaSources,
   nameComponentSpecs,
@@ -38,12 +38,11 @@ import { waitForAssignment } from "./assignment.ts";
 import type { SubmitContext, SubmittedTopology } from "./context.ts";
 import { hasBatchesAndCalls, waitForFirstBatch } from "./first-batch.ts";
 import { requireFreeName } from "./free-name.ts";
-import { type Provision, prepareCluster } from "./provision.ts";
+import { type Provision, prepareCluster, shieldFromInterruption } from "./provision.ts";
 import { canReplace, type ReplaceFilter } from "./replace.ts";
 import { listUnsavedComponents, type RestoredTopology } from "./savepoint/fit.ts";
 import { fitSavepoint } from "./savepoint/fit-savepoint.ts";
 import { requireOwnGroups } from "./shared-group.ts";
-import { createFreshConf, reportState } from "./state-notice.ts";
 import { type Send, submitWithStates } from "./states/submit-states.ts";
 import { waitForTuples } from "./tuple-flow.ts";
 import { validateReplacement } from "./validate-replacement.ts";
@@ -61,8 +60,8 @@ export interface SubmitFileOptions extends SubmissionArguments {
   readonly fresh?: boolean;
   /** The savepoint to restore states and positions from. Requires `states` in the context. */
   readonly from?: SavepointFile | undefined;
-  /** True if a state may begin empty, or be dropped. Default: such a submit is refused with SL-STATE-LOSS. */
-  readonly acceptStateLoss?: boolean;
+  /** Default: a submit that needs it is refused. */
+  readonly consent?: Consent;
   /**
    * Whether to wait until the topology has slots. On Apache Storm this also waits for tuples to flow, and for Trident
    * with DRPC for the first batch. Default: true.
@@ -131,7 +130,8 @@ export async function submitFile(context: SubmitContext, options: SubmitFileOpti
   return submitted;
 }
 
-async function submitTopology(
+/** Submits one topology whose code is packed. Throws like `submitFile`. */
+export async function submitTopology(
   context: SubmitContext,
   options: SubmitFileOptions,
   submission: Submission,
@@ -178,17 +178,12 @@ async function submitTopology(
     const uploadedJarLocation = await uploadFile(client, archive, (sentBytes, totalBytes) =>
       onEvent({ type: "uploadProgress", sentBytes, totalBytes }),
     );
-    return async (restore, checkDrained) => {
-      const kinds = description.components.flatMap((each) => getStateKind(each.conf) ?? []);
-      // A stream that writes to a database has no generations (docs/design/state.md).
-      const sharesPositions = restore !== null ? kinds.includes("database") : replaces && !isFresh && kinds.length > 0;
-      const discardsPending = isFresh || restore !== null;
-      const succession = { name, replaces, sharesPositions, discardsPending, checkDrained };
-      await prepareCluster({ ...context, savepoints: context.states?.savepoints }, succession, provision);
-      const added = isFresh || restore ? { ...createFreshConf(context, isApache, isFresh), ...restore?.conf } : {};
+    return async (added, isPaused, handover) => {
+      const shielded = shieldFromInterruption(context, context.states?.savepoints);
+      await prepareCluster(shielded, { name, replaces, ...handover }, provision);
       const jsonConf = confToJson({ ...confFromJson(sent.jsonConf, confTitle), ...added }, confTitle);
-      const initial_status = isInactive || restore !== null ? "INACTIVE" : "ACTIVE";
-      await client.calls.submitTopologyWithOpts({
+      const initial_status = isPaused ? "INACTIVE" : "ACTIVE";
+      await shielded.client.calls.submitTopologyWithOpts({
         name,
         uploadedJarLocation,
         ...sent,
@@ -197,16 +192,17 @@ async function submitTopology(
       });
     };
   };
-  const { from, acceptStateLoss: acceptsLoss = false } = options;
-  const outcome = await submitWithStates(context, {
+  const { from, consent = { isGiven: false } } = options;
+  const notice = await submitWithStates(context, {
     topology: { name, description, conf },
+    sources: packed.sources,
     overwritten: provision?.overwritten ?? null,
-    ...{ isApache, isFresh, isInactive, acceptsLoss, from, upload },
+    ...{ isApache, replaces, isFresh, isInactive, consent, from, upload },
   });
   const info = options.wait === false ? null : await waitForAssignment(context, name);
   const names = nameComponentSpecs(description.components);
   onEvent({ type: "submitted", topology: { name, codeBytes, info }, names });
-  await reportState(context, name, description, { ...outcome, isFresh });
+  if (notice !== null) onEvent({ type: "state", name, notice });
   const hasSlots = info !== null && info.executors.length > 0;
   if (hasSlots && !isInactive) await reportFirstWork(context, name, topology, isApache);
   return { name, codeBytes, info, topology };

@@ -44,6 +44,14 @@ export {
   topologyRules,
   validateConf,
 } from "./config.ts";
+export {
+  acceptLossHint,
+  type Consent,
+  describeMemoryLoss,
+  joinClauses,
+  type LossQuestion,
+  requireConsent,
+} from "./consent.ts";
 export type {
   Counter,
   Published,
@@ -110,7 +118,10 @@ export {
   stuckTuplesError,
 } from "./stalls.ts";
 export {
+  forgetfulMark,
+  type Generation,
   type GenerationRecord,
+  getComponentsPath,
   getFileOffsetsPath,
   getGenerationsPath,
   getGroupPositionsPath,
@@ -119,10 +130,12 @@ export {
   getStateIdentitiesPath,
   getStateKind,
   getWindowsPath,
+  isInMemory,
   javaWindowsPrefix,
   parseGenerationRecord,
   replacesState,
   resolveStatePath,
+  sinkAddressKey,
   stateKeys,
 } from "./state-generation.ts";
 export type { PublishedEntries, RegisteredState } from "./state-reports.ts";
@@ -202,3 +215,5 @@ export {
   type TaskProgress,
   type WatermarkStatus,
 } from "./watermark-status.ts";
+export { ZnodeStore } from "./znode-store.ts";
+export { retryDuringOutage } from "./zookeeper-outage.ts";

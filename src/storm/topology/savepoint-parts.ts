@@ -51,6 +51,10 @@ export interface SavepointPart {
    * If true, the spout is not paused, because it needs `nextTuple` to come to rest or changes no state. Default: false.
    */
   readonly keepsRunning?: boolean;
+  /** If true, a drain saves the part's data too. Default: false. */
+  readonly isInMemory?: boolean | undefined;
+  /** Returns the number of tuples that the part waits for. While it falls, a drain doesn't time out. Default: 0. */
+  countPending?(): number;
   /** Returns false while the part has unsaved work. By default it is always at rest. */
   isAtRest?(): boolean;
   /** Returns a number that changes whenever the part's data may have changed. By default it is constant. */
@@ -73,7 +77,7 @@ export interface TaskSavepoints {
   /** `pausing`: spouts must not start new work. `writing`: the topology is at rest and must remain so. */
   readonly phase: "none" | "pausing" | "writing";
   /**
-   * True from a deactivation during a pause until the next activation. A command has then brought the topology to rest,
+   * True from a pause of an inactive topology until the next activation. A command has then brought the topology to rest,
    * and is about to stop its workers, so a task must begin nothing that it couldn't finish.
    */
   readonly isDrained: boolean;

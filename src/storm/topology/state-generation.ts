@@ -14,6 +14,11 @@ export const stateKeys = {
   inMemory: "storm-lab.state.in.memory",
   /** In a submitted conf: true asks nimbus for a new generation. Nimbus does not store it. */
   fresh: "storm-lab.state.fresh",
+  /**
+   * In a submitted conf: `keep` asks nimbus to keep the generation that `fresh` ends, and `resume` to go back to that
+   * one. Nimbus does not store it.
+   */
+  previous: "storm-lab.state.previous",
   /** The time of the last fresh submit, in milliseconds since 1970. Absent or 0: there was none. */
   generation: "storm-lab.state.generation",
   /** In a topology's conf: the address of a database that takes the place of each SQLite file of its states. */
@@ -24,11 +29,14 @@ export const stateKeys = {
   tridentStates: "storm-lab.state.trident",
   /** In a component's conf: the patterns of the files that it reads. */
   files: "storm-lab.state.files",
-  /** True if the user passed `--fresh`, which also resets Kafka offsets. A restore keeps the Kafka consumer group. */
+  /** True if the topology starts over, which also resets Kafka offsets. A restore keeps the Kafka consumer group. */
   resetsOffsets: "storm-lab.state.resets.offsets",
   /** Set by nimbus: the ids of the components that have run in this generation before. */
   earlierComponents: "storm-lab.state.earlier.components",
 } as const;
+
+/** The conf key for the address that a bolt writes to. Plans use it to list the topologies that depend on a service. */
+export const sinkAddressKey = "storm-lab.sink.address";
 
 /**
  * The kinds of state that outlive a topology:
@@ -39,15 +47,15 @@ export const stateKeys = {
  */
 type StateKind = "position" | "keyed" | "kafka" | "database";
 
-/** `conf` is the component's effective conf. Returns null if the component has no persistent state. */
+/** `conf` is the component's conf. Returns null if the component keeps nothing. */
 export function getStateKind(conf: Conf): StateKind | null {
-  const kind = (conf[stateKeys.kind] ?? null) as StateKind | null;
-  return kind === "keyed" && /memory/i.test(String(conf["topology.state.provider"] ?? "memory")) ? null : kind;
+  return (conf[stateKeys.kind] ?? null) as StateKind | null;
 }
 
-/** Returns true if the component has a state that is lost with its worker. `conf` is the component's effective conf. */
+/** Returns true if the component has a state that a crash would lose. `conf` is the component's effective conf. */
 export function isInMemory(conf: Conf): boolean {
-  return conf[stateKeys.inMemory] === true || (conf[stateKeys.kind] === "keyed" && getStateKind(conf) === null);
+  const isMemoryBolt = getStateKind(conf) === "keyed" && conf["topology.state.provider"] === "memory";
+  return isMemoryBolt || conf[stateKeys.inMemory] === true;
 }
 
 /** Returns true if the submission reset the state or restored a savepoint, so that earlier data is not needed. */
@@ -67,7 +75,12 @@ export function getGenerationsPath(topologyName: string): string {
 }
 
 /** The JSON content of the znode at `getGenerationsPath`. */
-export interface GenerationRecord {
+export interface GenerationRecord extends Generation {
+  /** The generation that was left when a changed program started over. Default: none. */
+  readonly previous?: Generation | undefined;
+}
+
+export interface Generation {
   readonly generation: number;
   /** The ids of the components that have stored state in this generation. */
   readonly components: readonly string[];
@@ -105,6 +118,16 @@ export const javaWindowsPrefix = "__java-windows-";
 export function getStateIdentitiesPath(topologyName: string): string {
   return `__states/${topologyName}`;
 }
+
+/**
+ * Returns the znode whose children are named after components: the windowed bolts that have run, and, with the content
+ * `forgetfulMark`, those whose progress is lost with their worker.
+ */
+export function getComponentsPath(topologyName: string): string {
+  return `__components/${topologyName}`;
+}
+
+export const forgetfulMark = "forgetful";
 
 /** Resolves `path` to its location in the `TransactionalState` for the task's generation. */
 export function resolveStatePath(

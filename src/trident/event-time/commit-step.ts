@@ -9,6 +9,7 @@ import {
   countBatchLoss,
   LossCounter,
   mergeWatermarks,
+  retryDuringOutage,
   toSystemContext,
   type Values,
   type WatermarkStatus,
@@ -16,7 +17,6 @@ import {
 import { KeyedMapState } from "../state/map-state.ts";
 import type { MapState } from "../state/state.ts";
 import { type Batch, type StateNode, Step, type StepContext } from "../steps/step.ts";
-import { retryDuringOutage } from "../zookeeper-outage.ts";
 import { type Cells, keepCellsFrom, keyGroups, type Operator, type SentCells, SnapshotWriter } from "./cells.ts";
 import { missingEntryError, otherShapeError } from "./errors.ts";
 import { type InputSources, listInputPartitions } from "./input-partitions.ts";

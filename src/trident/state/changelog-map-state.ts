@@ -48,7 +48,7 @@ export class ChangelogMapStateFactory<T> implements StateFactory<MapState<T>> {
     const database = await openStateDatabase(system, this.database);
     const close = () => database.close();
     system.addFailureCleanup(close);
-    await claimTridentState(system, name, { address: this.database, store: database });
+    const opened = await claimTridentState(system, name, { address: this.database, store: database });
     const { table, ...loaded } = await openPartition<T>({
       store: database,
       name,
@@ -58,7 +58,7 @@ export class ChangelogMapStateFactory<T> implements StateFactory<MapState<T>> {
       timers: system.runtime.timers,
     });
     const durable = { ...loaded, isLocal: isLocalRun(system), onGap: system.reportError, close };
-    const state = new TableMapState({ name, table, durable });
+    const state = new TableMapState({ name, opened, table, durable });
     await state.register(system);
     return state;
   }

@@ -60,7 +60,7 @@ export class DatabaseMapStateFactory<T> implements StateFactory<MapState<T>> {
     const system = toSystemContext(context);
     const database = await openStateDatabase(system, this.database);
     system.addFailureCleanup(() => database.close());
-    await claimTridentState(system, name, { address: this.database, store: database });
+    const opened = await claimTridentState(system, name, { address: this.database, store: database });
     let store: StateStore = database;
     const hasCommits = isWriter && guarantee !== "none";
     if (hasCommits) {
@@ -79,7 +79,7 @@ export class DatabaseMapStateFactory<T> implements StateFactory<MapState<T>> {
       partitions,
       hasCommits,
     });
-    if (isWriter) await joinSavepoints(system, name, rows);
+    if (isWriter) await joinSavepoints(system, name, rows, opened);
     const state = await KeyedMapState.open<T>({
       name,
       guarantee,

@@ -1,4 +1,4 @@
-/** Keeps a state in the worker's memory. It is fast, and lost with the worker. Source: MemoryMapState of Storm 2.8. */
+/** Keeps a state in the worker's memory. Source: MemoryMapState of Storm 2.8. */
 
 import { ValueTable } from "../../storm/stateful/index.ts";
 import { type Conf, type TopologyContext, toSystemContext } from "../../storm/topology/index.ts";
@@ -7,7 +7,7 @@ import { claimTridentState } from "./state-identity.ts";
 import { TableMapState } from "./table-map-state.ts";
 
 /**
- * Keeps a state in the worker's memory. It is fast, and lost with the worker.
+ * Keeps a state in the worker's memory. It is fast and survives planned restarts, but is lost if the worker crashes.
  * The topology's results show it under its name.
  *
  * @example
@@ -27,8 +27,12 @@ export class MemoryMapStateFactory<T> implements StateFactory<MapState<T>> {
   /** Makes the state of one task, and publishes its contents under the factory's name. */
   async makeState(_conf: Conf, context: TopologyContext): Promise<MapState<T>> {
     const system = toSystemContext(context);
-    await claimTridentState(system, this.name, null);
-    const state = new TableMapState<T>({ name: this.name, table: new ValueTable(system.runtime.random.uint32()) });
+    const opened = await claimTridentState(system, this.name, null);
+    const state = new TableMapState<T>({
+      name: this.name,
+      opened,
+      table: new ValueTable(system.runtime.random.uint32()),
+    });
     await state.register(system);
     return state;
   }

@@ -1,4 +1,5 @@
 /** Lets storm-lab's own Trident states take part in savepoints. */
+import type { OpenedState } from "../../storm/stateful/index.ts";
 import { decodeKey, type SavedEntries, type SystemContext, type Values } from "../../storm/topology/index.ts";
 import { choosePartition } from "./state-key.ts";
 
@@ -6,6 +7,8 @@ import { choosePartition } from "./state-key.ts";
 export type RestoredValues = AsyncIterable<readonly (readonly [key: Values, text: string])[]>;
 
 export interface SavableState {
+  /** Default: false. */
+  readonly isInMemory?: boolean;
   /** The last committed transaction, or 0 if there is none. */
   readonly txid: number;
   /** Lists the state's entries, or returns null if another task lists them. */
@@ -16,10 +19,15 @@ export interface SavableState {
 
 const countByContext = new WeakMap<object, number>();
 
-/** Loads the state from the savepoint that the topology was submitted with, if any, and adds it to later savepoints. */
-export async function joinSavepoints(context: SystemContext, name: string, state: SavableState): Promise<void> {
+/** Loads the state from a savepoint or a snapshot, if there is one, and adds it to later ones. */
+export async function joinSavepoints(
+  context: SystemContext,
+  name: string,
+  state: SavableState,
+  opened: OpenedState,
+): Promise<void> {
   const { savepoints, thisTaskIndex } = context;
-  const restored = savepoints.findRestored("trident", name);
+  const restored = savepoints.findRestored("trident", name) ?? opened.initial;
   const partitions = context.getComponentTasks(context.thisComponentId).length;
   async function* listOwnValues(entries: SavedEntries, isOwn: boolean): RestoredValues {
     for await (const part of entries) {
@@ -31,7 +39,9 @@ export async function joinSavepoints(context: SystemContext, name: string, state
   countByContext.set(context, countSavedStates(context) + 1);
   savepoints.add({
     countChanges: () => state.txid,
+    isInMemory: state.isInMemory,
     save: async () => {
+      opened.noteSaved();
       const entries = state.listEntries();
       return entries === null ? null : { kind: "trident", name, txid: state.txid, entries };
     },

@@ -4,7 +4,14 @@
  * committed values.
  */
 import { type ReportableError, readTaggedJson, writeJson } from "../../platform/base/index.ts";
-import { type Changelog, Changes, toSavedEntries, type ValueTable } from "../../storm/stateful/index.ts";
+import {
+  type Changelog,
+  Changes,
+  type OpenedState,
+  toSavedEntries,
+  type ValueTable,
+  withoutSnapshot,
+} from "../../storm/stateful/index.ts";
 import { encodeKey, type SavedEntries, type SystemContext, type Values } from "../../storm/topology/index.ts";
 import { copyValue } from "../copy-value.ts";
 import { earlierRunError, missingBatchesError, stateAheadError, toWriteFailure } from "./commit-errors.ts";
@@ -15,6 +22,8 @@ import { getStateUse } from "./state-use.ts";
 
 export interface TableStateOptions<T> {
   readonly name: string;
+  /** Default: the state has no snapshot. */
+  readonly opened?: OpenedState;
   /** The values, excluding the changes of the log's open transaction. */
   readonly table: ValueTable<T>;
   /** The state's changelog. Default: the state is only in memory. */
@@ -61,8 +70,8 @@ export class TableMapState<T> implements MapState<T>, SavableState {
   /** Registers the state for savepoints, for the memory warning and, unless it holds open windows, as a result. */
   async register(context: SystemContext): Promise<void> {
     const { table } = this;
-    const { name } = this.#options;
-    await joinSavepoints(context, name, this);
+    const { name, opened = withoutSnapshot } = this.#options;
+    await joinSavepoints(context, name, this, opened);
     context.registerState({ name, countKeys: () => table.size });
     const use = getStateUse(context);
     if (use === "window" || use === "journal") return;
@@ -70,6 +79,10 @@ export class TableMapState<T> implements MapState<T>, SavableState {
       forEach: (visit) => table.forEach(visit),
       formatKey: (number) => formatKey(fromTableKey(table.keys.getKey(number))),
     });
+  }
+
+  get isInMemory(): boolean {
+    return this.#options.durable === undefined;
   }
 
   get txid(): number {
@@ -138,6 +151,7 @@ export class TableMapState<T> implements MapState<T>, SavableState {
   }
 
   async commit(txid: number): Promise<void> {
+    await this.#options.opened?.beforeChange();
     await this.#write(txid);
     this.#apply(txid);
   }

@@ -57,7 +57,7 @@ async function setUp() {
     site: createSite(context, layout),
     listRoles: () => hosts.map(({ roles }) => roles),
     runDown: (options: DownOptions = {}) =>
-      finish(down(context, "c", { acceptStateLoss: true, ...options }, callbacks)),
+      finish(down(context, "c", { consent: { isGiven: true }, ...options }, callbacks)),
   };
 }
 

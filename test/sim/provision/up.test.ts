@@ -172,7 +172,7 @@ describe("down", () => {
       machine.finish(down(context, "c", { yes: true }, callbacks)),
       /node1\/counts will be deleted, and may contain state/,
     );
-    await machine.finish(down(context, "c", { yes: true, acceptStateLoss: true }, callbacks));
+    await machine.finish(down(context, "c", { yes: true, consent: { isGiven: true } }, callbacks));
   });
 
   it("stops the background preparation of Java, unless it is for another cluster", async () => {

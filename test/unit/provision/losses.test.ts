@@ -6,7 +6,7 @@ import { layoutCluster } from "../../../provision/cluster/compute-layout.ts";
 import type { ClusterLayout } from "../../../provision/cluster/layout.ts";
 import { listClusterParts } from "../../../provision/cluster/node-part.ts";
 import type { Action } from "../../../provision/plan/actions.ts";
-import { describePlannedLoss, type Loss, needsConsent, requireConsent } from "../../../provision/plan/loss.ts";
+import { confirmLosses, describePlannedLoss, type Loss, needsConsent } from "../../../provision/plan/loss.ts";
 import { findLosses, listKeptComponents, type StateFacts } from "../../../provision/plan/losses.ts";
 import { planDown, planUpgrade } from "../../../provision/plan/make-plan.ts";
 import { findAffectedServices, listUsedServices } from "../../../provision/plan/service-losses.ts";
@@ -57,7 +57,7 @@ function listLines(
 }
 
 const state = "the state of words in /lab/state/words.db";
-const memoryLost = '! topology "words" will lose its in-memory state (count)';
+const memoryLost = '! topology "words" would lose its in-memory state (count)';
 const ended = [
   'topology "words" will be killed',
   'topology "words" will lose its source position (lines), so it cannot resume from there when resubmitted',
@@ -224,29 +224,45 @@ describe("down --keep-data in containers", () => {
   });
 });
 
-describe("requireConsent", () => {
+describe("confirmLosses", () => {
   const memory: Loss = { kind: "memory", topology: "words", components: ["count"] };
+  const file: Loss = {
+    kind: "file",
+    outcome: "deleted",
+    topology: "words",
+    key: "/a.db",
+    path: "/a.db",
+    host: "node1",
+  };
+  const refused = { isGiven: false };
   const hasHint = (pattern: RegExp) => (error: unknown) =>
     error instanceof StormLabError && error.code === "SL-STATE-LOSS" && pattern.test(error.hint);
 
-  it("suggests a savepoint, and --accept-state-loss on this command or on one that supports it", () => {
+  it("suggests how to keep the state, and --accept-state-loss on this command or on one that supports it", async () => {
     const savepoint = /`storm-lab savepoint words --cluster c`.* --accept-state-loss$/;
-    assert.throws(() => requireConsent("c", [memory], false), hasHint(savepoint));
-    assert.throws(
-      () => requireConsent("c", [memory], undefined),
-      hasHint(/storm-lab up --cluster c --accept-state-loss$/),
-    );
+    await assert.rejects(confirmLosses("c", [file], refused), hasHint(savepoint));
+    const start = /`storm-lab start --cluster c`.*`storm-lab up --cluster c --accept-state-loss`$/;
+    await assert.rejects(confirmLosses("c", [memory], refused, false), hasHint(start));
   });
 
-  it("passes with --accept-state-loss, or if only a source position would be lost", () => {
-    requireConsent("c", [memory], true);
-    requireConsent(
+  it("asks once for all losses, and goes by the answer", async (t) => {
+    const ask = t.mock.fn(async () => true);
+    await confirmLosses("c", [memory, file], { ...refused, ask });
+    assert.equal(ask.mock.callCount(), 1);
+    await assert.rejects(confirmLosses("c", [memory], { ...refused, ask: async () => false }), {
+      code: "SL-STATE-LOSS",
+    });
+  });
+
+  it("passes with --accept-state-loss, with the cluster's removal, or if only a position would be lost", async () => {
+    await confirmLosses("c", [memory], { isGiven: true });
+    await confirmLosses(
       "c",
       [
-        { kind: "topology", topology: "words" },
+        { ...memory, withCluster: true },
         { ...memory, kind: "position" },
       ],
-      false,
+      refused,
     );
   });
 });

@@ -2,11 +2,13 @@
 
 import { createInterface } from "node:readline/promises";
 import { PassThrough, Writable } from "node:stream";
-import type { StormLabError } from "../../../platform/base/index.ts";
+import { escapeControls, type StormLabError } from "../../../platform/base/index.ts";
 import type { Text } from "../../../platform/i18n/index.ts";
 import { raiseSignal } from "../../../runtime/index.ts";
+import type { Consent } from "../../../storm/topology/states.ts";
 import type { CommandContext } from "../../command.ts";
 import { confirmError } from "../shared/errors.ts";
+import { getCommandTranslator, warn } from "../shared/texts.ts";
 
 /** Returns true if a user reads the output on a terminal. */
 export function canPrompt({ globals, stdout }: CommandContext): boolean {
@@ -22,6 +24,16 @@ export function canPromptAtKeyboard(context: CommandContext): boolean {
 export async function confirm(context: CommandContext, question: string, usual = false): Promise<boolean> {
   const answer = (await readAnswer(context, `${question} ${usual ? "[Y/n]" : "[y/N]"} `))?.trim();
   return answer === "" ? usual : /^y(es)?$/i.test(answer ?? "");
+}
+
+/** `isGiven` is the value of `--accept-state-loss`. Without it, a user at a keyboard is asked. */
+export function createConsent(context: CommandContext, isGiven: boolean): Consent {
+  const ask = (consequences: Text) => {
+    context.status.end();
+    warn(context, escapeControls(consequences[context.globals.language]));
+    return confirm(context, getCommandTranslator(context)("confirmContinue"));
+  };
+  return { isGiven, ask: canPromptAtKeyboard(context) ? ask : undefined };
 }
 
 /** Returns `usual` if nothing is typed, and null if the command is interrupted. */

@@ -7,7 +7,7 @@ import { listFolderIfExists } from "../../../runtime/index.ts";
 import type { CommandContext } from "../../command.ts";
 import { type CommandInput, defineCommand } from "../../define-command.ts";
 import { getCommandTranslator, printResult, printText, warn } from "../shared/texts.ts";
-import { canPrompt, confirm, needsYesError, notConfirmedError } from "./confirm.ts";
+import { canPrompt, confirm, createConsent, needsYesError, notConfirmedError } from "./confirm.ts";
 import {
   acceptStateLossOption,
   clusterOption,
@@ -67,7 +67,7 @@ async function run(context: CommandContext, input: CommandInput<typeof downComma
   const { all, file, keepData, forget, dryRun, yes, acceptStateLoss } = input.options;
   // Stopping a cluster is not use, and must not reset the time that `--if-idle` looks at.
   const provisionContext = { ...openProvisionContext(context, "down"), onUse: undefined };
-  const options = { keepData, forget, dryRun, yes, acceptStateLoss };
+  const options = { keepData, forget, dryRun, yes, consent: createConsent(context, acceptStateLoss) };
   const names = all
     ? [...(await listClusterNames(provisionContext)), ...(await listDeletedClusters(provisionContext))]
     : [await resolveTargetCluster(provisionContext, input, file)];
@@ -83,7 +83,7 @@ async function takeDownIfIdle(
   dryRun: boolean,
 ): Promise<void> {
   const { stopIfIdle } = await import("../../../../provision/index.ts");
-  const stop = () => takeDown(context, { keepData: true, acceptStateLoss: true, dryRun }, provisionContext, name);
+  const stop = () => takeDown(context, { keepData: true, consent: { isGiven: true }, dryRun }, provisionContext, name);
   if (await stopIfIdle(provisionContext, name, stop, dryRun)) return;
   const text = {
     en: `Cluster "${name}" is not idle, so nothing was stopped.`,
@@ -100,7 +100,7 @@ export async function removeCluster(
 ): Promise<void> {
   const { listClusterNames } = await import("../../../../provision/index.ts");
   if ((await listClusterNames(provisionContext)).includes(name))
-    await takeDown(context, { yes: true, acceptStateLoss: true }, provisionContext, name, false);
+    await takeDown(context, { yes: true }, provisionContext, name, false);
 }
 
 async function takeDown(
@@ -118,6 +118,13 @@ async function takeDown(
   const plan = await down(provisionContext, name, options, {
     confirmRemoval: (planned) => confirmRemoval(context, planned, name),
     openClientContext: () => openProvisionContext(context, "down", { isReadOnly: true }),
+    stopDrained: async () => {
+      const { selectProcesses, stopDrainedWorkers } = await import("./stop-processes.ts");
+      const consent = options.consent ?? { isGiven: false };
+      // Best effort: a cluster whose file is broken, or whose host is off, must still be able to stop.
+      const selection = await selectProcesses(context, provisionContext, name, { consent }).catch(() => null);
+      if (selection !== null) await stopDrainedWorkers(selection);
+    },
     onPlan: ({ losses = [] }) => {
       if (listsLosses) printText(context, formatLosses(context.globals.language, losses, false));
     },

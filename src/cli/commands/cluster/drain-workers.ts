@@ -1,10 +1,13 @@
 /** Drains the topologies whose workers a command is about to stop, and activates them again afterwards. */
 import { isNimbusResponding, type StoppedTopologies, toInternalLayout } from "../../../../provision/index.ts";
+import type { Text } from "../../../platform/i18n/index.ts";
 import type { ExecutorSummary } from "../../../platform/wire/thrift/index.ts";
 import { waitFor } from "../../../runtime/index.ts";
 import { NimbusClient } from "../../../storm/client/index.ts";
 import { readStormConf, type StormConf } from "../../../storm/conf/index.ts";
-import { type DrainLease, drainTopology, openSavepointContext, type SubmitEvent } from "../../../storm/submit/index.ts";
+import { type DrainLease, drainTopology, listUnsavedStates, openSavepointContext } from "../../../storm/drain/index.ts";
+import type { SubmitEvent } from "../../../storm/submit/index.ts";
+import { describeMemoryLoss, requireConsent } from "../../../storm/topology/states.ts";
 import { parseTopologyName } from "../../../storm/topology/topology-id.ts";
 import type { CommandContext } from "../../command.ts";
 import { warn } from "../shared/texts.ts";
@@ -39,19 +42,28 @@ async function drainAll(
   client: NimbusClient,
   drained: DrainLease[],
 ): Promise<void> {
-  const { runtime, layout, topologyIds } = stopped;
+  const { runtime, layout, topologyIds, consent } = stopped;
   const signal = context.interrupted;
   await using savepoints = openSavepointContext({ runtime, client, signal, onProgress: () => {} }, client.conf);
   const onEvent = (event: SubmitEvent) => printSubmitEvent(context, layout.spec.name, event, []);
+  const consequences: Text[] = [];
   for (const name of new Set(topologyIds.map(parseTopologyName))) {
     const lease = await drainTopology({ runtime, client, savepoints, signal, onEvent }, name);
-    if (lease !== null) drained.push(lease);
+    if (lease === null) continue;
+    drained.push(lease);
+    const unsaved = await listUnsavedStates(savepoints, lease.topology.id, name);
+    if (unsaved.length > 0) consequences.push(describeMemoryLoss(name, unsaved));
   }
+  const why = {
+    en: "the state can be saved only when no tuples are pending",
+    zh: "只有没有在途的 tuple 时才能保存状态",
+  };
+  await requireConsent(consent, { consequences, why, details: { losses: "memory" } });
 }
 
 /** At most warns of a failure, which would otherwise hide the error that has left nimbus down. */
 async function activate(context: CommandContext, stopped: StoppedTopologies, lease: DrainLease): Promise<void> {
-  const { name } = lease;
+  const { name } = lease.topology;
   try {
     await using client = new NimbusClient({ runtime: stopped.runtime, conf: await readClientConf(stopped) });
     await lease.release(client.calls);

@@ -3,8 +3,8 @@
  * All files are kept.
  */
 
-import type { ProcessRow, Site, StoppedTopologies } from "../../../../provision/index.ts";
-import type { CommandContext, CommandSpec } from "../../command.ts";
+import type { ProcessRow } from "../../../../provision/index.ts";
+import type { CommandSpec } from "../../command.ts";
 import { defineCommand } from "../../define-command.ts";
 import { type CommandTextKey, getCommandTranslator, printResult } from "../shared/texts.ts";
 import {
@@ -13,17 +13,9 @@ import {
   openProvisionContext,
   resolveTargetCluster,
 } from "./provision-context.ts";
+import type { Selection } from "./stop-processes.ts";
 
 type MessageKey = CommandTextKey<"ids">;
-
-/** The processes that the user has chosen. */
-interface Selection extends StoppedTopologies {
-  readonly context: CommandContext;
-  readonly rows: readonly ProcessRow[];
-  readonly site: Site;
-  /** A node, a role or a process. Undefined means the whole cluster. */
-  readonly selector: string | undefined;
-}
 
 interface Lifecycle extends Pick<CommandSpec, "name" | "summary" | "examples" | "hidden"> {
   /** The success message, and the message for when no process matched, if any. */
@@ -62,7 +54,7 @@ export const lifecycleCommands: readonly CommandSpec[] = [
     ],
     messageKeys: ["stopped", "nothingToStop"],
     endsProcesses: true,
-    action: drainAndStop,
+    action: async (selection) => (await import("./stop-processes.ts")).drainAndStop(selection),
   }),
   createLifecycleCommand({
     name: "restart",
@@ -93,40 +85,9 @@ export const lifecycleCommands: readonly CommandSpec[] = [
       zh: "供 stop-all.sh 使用：让各 topology 处理完剩余的 tuple，再停止其 worker",
     },
     messageKeys: ["stopped"],
-    action: async (selection) => (await stopDrainedWorkers(selection)) ?? [],
+    action: async (selection) => (await (await import("./stop-processes.ts")).stopDrainedWorkers(selection)) ?? [],
   }),
 ];
-
-async function drainAndStop(selection: Selection): Promise<string[]> {
-  const stopped = await stopDrainedWorkers(selection);
-  if (stopped === null) return stopProcesses(selection);
-  return [...stopped, ...(await selection.site.stop(selection.rows.filter((row) => !runsTopologies(row))))];
-}
-
-/**
- * The workers of a drained topology stop first, because nimbus must activate it again for the next `start`. Stops
- * nothing and returns null if no topology needs draining.
- */
-async function stopDrainedWorkers(selection: Selection): Promise<string[] | null> {
-  const { withDrainedWorkers } = await import("./drain-workers.ts");
-  return withDrainedWorkers(selection.context, selection, async (isDrained) =>
-    isDrained ? stopProcesses({ ...selection, rows: selection.rows.filter(runsTopologies) }) : null,
-  );
-}
-
-function runsTopologies({ role }: ProcessRow): boolean {
-  return role === "worker" || role === "supervisor";
-}
-
-async function stopProcesses({ site, rows, selector }: Selection): Promise<string[]> {
-  const ids = await site.stop(rows);
-  if (!rows.some(({ role }) => role === "supervisor")) return ids;
-  // A supervisor may have launched a worker just before it stopped.
-  const late = (await site.list()).filter(
-    ({ role, node }) => role === "worker" && (selector === undefined || node === selector),
-  );
-  return [...ids, ...(await site.stop(late))];
-}
 
 /** Throws SL-APACHE-EXPOSED if one of the processes is Apache's, and cluster.yaml lacks the consent. */
 async function requireApacheConsent({ layout, rows }: Selection): Promise<void> {
@@ -161,33 +122,22 @@ function createLifecycleCommand({
     ],
     options: [clusterOption, ...(endsProcesses ? [acceptStateLossOption] : [])],
     run: async (context, input) => {
-      const {
-        chooseProcesses,
-        loadCluster,
-        createSite,
-        fetchWorkerLosses,
-        requireConsent,
-        getTraits,
-        startForwarder,
-        stopForwarder,
-        toNodeName,
-        withClusterLock,
-      } = await import("../../../../provision/index.ts");
+      const { fetchWorkerLosses, confirmLosses, getTraits, startForwarder, stopForwarder, withClusterLock } =
+        await import("../../../../provision/index.ts");
+      const { createConsent } = await import("./confirm.ts");
+      const { selectProcesses } = await import("./stop-processes.ts");
       const provisionContext = openProvisionContext(context, spec.name);
       const name = await resolveTargetCluster(provisionContext, input);
-      const layout = await loadCluster(provisionContext, name);
-      const site = createSite(provisionContext, layout);
+      // stop-all.sh never asks.
+      const consent = createConsent(context, !endsProcesses || input.options.acceptStateLoss);
       return withClusterLock(provisionContext, name, async () => {
-        const { what } = input.args;
-        const selector = what === undefined ? undefined : toNodeName(layout.spec, what);
-        const rows = chooseProcesses(await site.list(), selector);
-        const topologyIds = rows.flatMap(({ topology, state }) => (state === "running" ? (topology ?? []) : []));
-        const selection = { context, runtime: provisionContext.runtime, layout, site, selector, rows, topologyIds };
+        const selection = await selectProcesses(context, provisionContext, name, { what: input.args.what, consent });
+        const { layout, selector, rows } = selection;
         const isStart = spec.name === "start" || spec.name === "restart";
         if (isStart) await requireApacheConsent(selection);
         await validate?.(selection);
-        if (endsProcesses && !input.options.acceptStateLoss)
-          requireConsent(name, await fetchWorkerLosses(provisionContext, layout, rows), false);
+        if (!consent.isGiven)
+          await confirmLosses(name, await fetchWorkerLosses(provisionContext, layout, rows), consent);
         const endsForwarder = spec.name === "stop" && selector === undefined && getTraits(layout.spec).usesHostList;
         // The forwarder also ends if one of the hosts is off.
         const ids = await action(selection).finally(() => endsForwarder && stopForwarder(provisionContext, name));

@@ -11,8 +11,8 @@ const texts = {
     zh: "集群已停止或没有应答，所以没有列出它的 topology。storm-lab 没有发现会丢失的状态。",
   },
   consent: {
-    en: "Lines marked with ! require --accept-state-loss. Save their state first with `storm-lab savepoint NAME`.",
-    zh: "标有 ! 的行需要 --accept-state-loss。请先用 `storm-lab savepoint NAME` 保存这些状态。",
+    en: "Lines marked with ! need your confirmation, or --accept-state-loss.",
+    zh: "标有 ! 的行需要你确认，或加上 --accept-state-loss。",
   },
 } as const satisfies Catalogue;
 

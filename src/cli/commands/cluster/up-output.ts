@@ -31,7 +31,7 @@ import { adaptAdvice } from "../../advice.ts";
 import type { CommandContext } from "../../command.ts";
 import { getCommandTranslator, printResult, printText, warn } from "../shared/texts.ts";
 import { formatLoginHint, getAccessTranslator } from "./access-texts.ts";
-import { canPrompt, canPromptAtKeyboard, confirm, needsYesError, notConfirmedError } from "./confirm.ts";
+import { canPrompt, canPromptAtKeyboard, confirm, createConsent, needsYesError, notConfirmedError } from "./confirm.ts";
 import { formatForwarded, listForwardedAddresses } from "./forwarder-output.ts";
 import { formatLosses } from "./loss-output.ts";
 import { formatClusterCommand } from "./provision-context.ts";
@@ -62,6 +62,7 @@ export function createUpCallbacks(context: CommandContext): UpCallbacks {
       warn(context, exposure);
       if (!(await confirm(context, getAccessTranslator(context)("exposeApache")))) throw notConfirmedError();
     },
+    askAboutLoss: createConsent(context, false).ask,
     withDrained: async (stopped, apply) => {
       if (stopped.topologyIds.length === 0) return apply();
       const { waitForReassignment, withDrainedWorkers } = await import("./drain-workers.ts");

@@ -211,8 +211,8 @@ export const commandTexts = {
   },
   killedOld: { en: 'Killed the previous topology "{name}".', zh: "已终止原有的 topology“{name}”。" },
   awaitsEnd: {
-    en: 'waiting for the previous topology "{name}" to stop; run `{command}` to stop it immediately',
-    zh: "正在等待原有的 topology“{name}”停止；运行 `{command}` 可立即停止",
+    en: 'waiting for the previous topology "{name}" to stop',
+    zh: "正在等待原有的 topology“{name}”停止",
   },
   noComponentErrors: {
     en: 'No component errors reported for topology "{name}".',
@@ -378,8 +378,8 @@ export const commandTexts = {
     zh: "topology“{name}”未能按时处理完剩余的 tuple；被 spout 重发的那些可能会处理两次",
   },
   draining: {
-    en: 'waiting up to {seconds} s for topology "{name}" to finish its pending tuples',
-    zh: "正在等待 topology“{name}”处理完剩余的 tuple，最多 {seconds} 秒",
+    en: 'waiting for topology "{name}" to finish its pending tuples',
+    zh: "正在等待 topology“{name}”处理完剩余的 tuple",
   },
   waitingForJava: {
     en: "waiting for the cluster to detect the new JDK; this can take 30 seconds",

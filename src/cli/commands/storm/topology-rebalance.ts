@@ -6,13 +6,12 @@
 import { getErrorMessage, isRecord, readJson, verbatim, writeJson } from "../../../platform/base/index.ts";
 import type { RebalanceOptions } from "../../../platform/wire/thrift/index.ts";
 import type { NimbusCalls } from "../../../storm/client/index.ts";
-import type { SubmitEvent } from "../../../storm/submit/index.ts";
 import { type CommandInput, defineCommand } from "../../define-command.ts";
 import { acceptStateLossOption } from "../cluster/provision-context.ts";
 import { checkNames, withNimbus } from "../shared/nimbus-call.ts";
 import { badOptionError, integer } from "../shared/option-values.ts";
 import { clientOptions } from "../shared/storm-conf.ts";
-import { printResult, warn } from "../shared/texts.ts";
+import { printResult } from "../shared/texts.ts";
 
 export const rebalanceCommand = defineCommand({
   name: "rebalance",
@@ -25,11 +24,10 @@ export const rebalanceCommand = defineCommand({
     zh: "在集群上重新分配 topology，或改变它的 worker 数和 executor 数",
   },
   description: {
-    en: `The topology finishes its pending tuples, and is then rescheduled. A TypeScript topology with states or \
-positions, or a Java topology with windows over Kafka, is watched until it's at rest; any other gets the wait time. \
-Like --topology-conf, -c sets keys in the topology configuration.`,
-    zh: `topology 会先处理完剩余的 tuple，再重新调度。对于带有状态或读取位置的 TypeScript topology，\
-以及对 Kafka 数据使用窗口的 Java topology，命令会等到它静止；其他 topology 则等待设定的时间。-c 用于设置 topology 的配置项，与 --topology-conf 相同。`,
+    en: `The topology finishes its pending tuples, and is then rescheduled. One with states or stored positions is \
+watched until it's at rest; any other gets the wait time. Like --topology-conf, -c sets keys in the topology configuration.`,
+    zh: `topology 会先处理完剩余的 tuple，再重新调度。带有状态或读取位置的 topology 会等到静止为止；\
+其他 topology 则等待设定的时间。-c 用于设置 topology 的配置项，与 --topology-conf 相同。`,
   },
   args: [{ name: "<name>", summary: { en: "topology name", zh: "topology 名称" }, completes: "topology" }],
   options: [
@@ -73,23 +71,25 @@ Like --topology-conf, -c sets keys in the topology configuration.`,
     await checkNames([name]);
     const options = await parseRebalanceOptions(input);
     await withNimbus(context, input, "rebalance", async (calls, runtime, client, opened) => {
-      const submit = await import("../../../storm/submit/index.ts");
-      const { printSubmitEvent } = await import("../topology/submit/submit-output.ts");
+      const { checkRebalance } = await import("../../../storm/submit/index.ts");
+      const { waitForMoves } = await import("../../../storm/drain/index.ts");
+      const { createConsent } = await import("../cluster/confirm.ts");
+      const { withDrainOnApache } = await import("./apache-drain.ts");
       const conf = parseJsonOption(options.topology_conf_overrides ?? "{}", "--topology-conf");
       // With `-c`, the address of nimbus becomes part of the conf, but the user does not mean to change the topology.
       if (options.topology_resources_overrides || Object.keys(conf).some((key) => !key.startsWith("nimbus.")))
         await client.require(changingSettings);
-      const running = await submit.fetchRunningTopology(calls, name);
-      const losses = running === null ? [] : submit.checkRebalance(running, conf, input.options.acceptStateLoss);
+      await checkRebalance(calls, name, conf, createConsent(context, input.options.acceptStateLoss));
       const resolved = await resolveComponentNames(calls, name, options);
-      const { NimbusClient } = await import("../../../storm/client/index.ts");
-      // Unlike `client`, this one outlives Ctrl-C, after which a drained topology must be activated again.
-      await using lasting = new NimbusClient({ runtime, conf: opened.conf });
-      const common = { runtime, client: lasting, signal: context.interrupted };
-      await using savepoints = submit.openSavepointContext({ ...common, onProgress: () => {} }, opened.conf);
-      const onEvent = (event: SubmitEvent) => printSubmitEvent(context, "", event);
-      await submit.rebalanceTopology({ ...common, savepoints, onEvent }, name, resolved);
-      for (const loss of losses) warn(context, submit.describeStateLoss(loss));
+      await withDrainOnApache(context, opened, client, name, async (lease) => {
+        if (lease === null) return calls.rebalance({ name, options: resolved });
+        try {
+          await calls.rebalance({ name, options: { ...resolved, wait_secs: 0 } });
+          await waitForMoves({ runtime, client, signal: context.interrupted }, lease.topology);
+        } finally {
+          await lease.release();
+        }
+      });
     });
     const text = { en: `Topology ${name} is rebalancing\n`, zh: `topology ${name} 正在 rebalance\n` };
     printResult(context, { rebalance: name }, text[context.globals.language]);

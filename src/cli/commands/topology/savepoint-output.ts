@@ -1,6 +1,6 @@
 /** Prints the progress of writing or restoring a savepoint. */
 import type { Text } from "../../../platform/i18n/index.ts";
-import type { SavepointProgress } from "../../../storm/submit/index.ts";
+import type { SavepointProgress } from "../../../storm/drain/index.ts";
 import type { CommandContext } from "../../command.ts";
 
 const megabyte = 1024 * 1024;

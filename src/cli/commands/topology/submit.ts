@@ -79,8 +79,8 @@ sources, or a folder`,
     {
       flags: "--replace",
       summary: {
-        en: "kill a running topology of the same name and keep its state",
-        zh: "终止正在运行的同名 topology，并沿用其状态",
+        en: "take the place of a running topology of the same name",
+        zh: "替换正在运行的同名 topology",
       },
     },
     {

@@ -10,16 +10,16 @@ import { printText } from "../shared/texts.ts";
 export const killCommand = defineCommand({
   name: "kill",
   examples: [
-    ["kill word-count", { en: "kill after the message timeout", zh: "等待消息超时后终止" }],
-    ["kill word-count -w 0", { en: "kill immediately", zh: "立即终止" }],
+    ["kill word-count", { en: "kill once the pending tuples have had their time", zh: "等在途的 tuple 处理完后终止" }],
+    ["kill word-count -w 0", { en: "kill as soon as possible", zh: "尽快终止" }],
   ],
   summary: {
     en: "kill topologies: stop the spouts, wait for pending tuples, then stop the workers",
     zh: "终止 topology：先停止 spout，等待在途的 tuple 处理完，再停止 worker",
   },
   description: {
-    en: "Without --wait-time-secs, waits for the topology's message timeout.",
-    zh: "没有 --wait-time-secs 时，等待时间为 topology 的消息超时。",
+    en: "A topology with states or stored positions is always watched until it's at rest, so a later submit continues exactly there. Without --wait-time-secs, any other gets its message timeout.",
+    zh: "带有状态或读取位置的 topology 总会等到静止为止，因此再次提交时能准确地从该处继续。没有 --wait-time-secs 时，其他 topology 的等待时间为其消息超时。",
   },
   args: [{ name: "<names...>", summary: { en: "topology names", zh: "topology 名称" }, completes: "topology" }],
   options: [
@@ -45,10 +45,13 @@ export const killCommand = defineCommand({
     await checkNames(names);
     const wait = input.options.waitTimeSecs;
     const killed: string[] = [];
-    await withNimbus(context, input, "kill", async (calls) => {
+    await withNimbus(context, input, "kill", async (calls, _runtime, client, opened) => {
+      const { withDrainOnApache } = await import("../storm/apache-drain.ts");
       for (const name of names) {
         try {
-          await calls.killTopologyWithOpts({ name, options: { wait_secs: wait } });
+          await withDrainOnApache(context, opened, client, name, (lease) =>
+            calls.killTopologyWithOpts({ name, options: { wait_secs: wait ?? (lease === null ? undefined : 0) } }),
+          );
           killed.push(name);
           printText(
             context,

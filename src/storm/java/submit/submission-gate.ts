@@ -4,6 +4,7 @@ import { getErrorMessage, isStormLabError } from "../../../platform/base/index.t
 import { applicationError } from "../../../platform/wire/thrift/index.ts";
 import { serviceTitles } from "../../../services/index.ts";
 import { fetchClusterConf } from "../../client/index.ts";
+import { drainTopology, type SavepointContext } from "../../drain/index.ts";
 import {
   canReplace,
   overwrittenRowsError,
@@ -11,7 +12,6 @@ import {
   type ReplaceFilter,
   type Replacement,
   requireOwnGroups,
-  type SavepointContext,
   type SubmitContext,
   validateReplacement,
 } from "../../submit/index.ts";
@@ -91,15 +91,19 @@ export class SubmissionGate {
       if (provision?.changesTables === true && this.#hasUsedMysql) throw provision.usedByMainError();
       if (provision?.overwritten && this.#mayResume(submitted))
         throw overwrittenRowsError(provision.overwritten, "java");
-      if (checked !== undefined) plan = await planStates(checked, submitted, this.#options);
-      this.#provision = null;
-      const removals = new Set(plan.removals);
-      const checkDrained = async () => {
-        for (const path of (await plan.checkWindows?.()) ?? []) removals.add(path);
-      };
-      const succession = { name, replaces, sharesPositions: removals.size > 0, checkDrained };
-      await prepareCluster(this.#context, succession, provision);
-      for (const path of removals) await checked?.transactional.remove(path);
+      // The drain comes first, because it adds to the saved windows.
+      using lease = replaces ? await drainTopology(this.#context, name) : null;
+      try {
+        if (checked !== undefined) plan = await planStates(checked, submitted, this.#options);
+        this.#provision = null;
+        const handover = { skipsDrain: true, waitsForExit: lease !== null || plan.removals.length > 0 };
+        await prepareCluster(this.#context, { name, replaces, ...handover }, provision);
+      } catch (error) {
+        // Best effort: the old topology may be gone, and the lease lapses anyway.
+        await lease?.release().catch(() => {});
+        throw error;
+      }
+      for (const path of plan.removals) await checked?.transactional.remove(path);
     } catch (error) {
       this.#failure = { error };
       throw applicationError("INTERNAL_ERROR", getErrorMessage(error));

@@ -38,7 +38,6 @@ const removalsMax = 64;
 /** The effect of the open transaction on the compaction round, applied when the transaction becomes final. */
 interface OpenWrite {
   readonly changedNumbers: Int32Array;
-  readonly entries: number;
   readonly cursor: number;
   readonly endsRound: boolean;
 }
@@ -83,7 +82,7 @@ export class Changelog<V> {
     await readRecords<V>(this.#place, head, ({ packedKeys, values }, recordNumber) => {
       const isOpen = recordNumber >= head.open;
       const isInRound = !isOpen && recordNumber >= head.round;
-      if (isInRound) this.#roundEntries += Math.max(writeEntriesMin, values.length);
+      if (isInRound) this.#roundEntries += this.#weigh(values.length);
       table.keys.addPacked(packedKeys, (number, index) => {
         const value = index < values.length ? values[index] : undefined;
         if (isOpen) open.set(number, value);
@@ -125,7 +124,7 @@ export class Changelog<V> {
       this.#forgetMarks();
     } else {
       for (const number of open.changedNumbers) this.#mark(number);
-      this.#roundEntries += open.entries;
+      this.#roundEntries += this.#weigh(open.changedNumbers.length);
       this.#cursor = open.cursor;
     }
     if (this.#table.compact()) this.#forgetMarks();
@@ -171,6 +170,12 @@ export class Changelog<V> {
     this.#savedEnd = head.end;
   }
 
+  /** Returns the number of entries that a write counts as. */
+  #weigh(entries: number): number {
+    const share = Math.ceil(this.#table.size / (this.#place.roundRecordsMax ?? Number.POSITIVE_INFINITY));
+    return entries === 0 ? 0 : Math.max(writeEntriesMin, share, entries);
+  }
+
   #isCopying(changed: number): boolean {
     return changed > 0 && this.#roundEntries >= this.#table.size;
   }
@@ -181,7 +186,7 @@ export class Changelog<V> {
     const isInRound = this.#isInRound;
     const numbers: number[] = [];
     const values: V[] = [];
-    const copiesMax = this.#isCopying(changed) ? Math.max(writeEntriesMin, changed) : 0;
+    const copiesMax = this.#isCopying(changed) ? this.#weigh(changed) : 0;
     const end = Math.min(table.keys.size, this.#cursor + visitsPerCopy * copiesMax);
     let cursor = this.#cursor;
     for (; cursor < end && numbers.length < copiesMax; cursor++) {
@@ -211,5 +216,5 @@ export class Changelog<V> {
 function describeWrite({ size, numbers }: Entries<unknown>, cursor: number, endsRound: boolean): OpenWrite {
   const changedNumbers = new Int32Array(size);
   for (let i = 0; i < size; i++) changedNumbers[i] = numbers[i] as number;
-  return { changedNumbers, entries: size === 0 ? 0 : Math.max(writeEntriesMin, size), cursor, endsRound };
+  return { changedNumbers, cursor, endsRound };
 }

@@ -36,6 +36,8 @@ export interface LogPlace {
   readonly prefix: string;
   /** If set, a long read periodically yields to the event loop. */
   readonly timers?: Timers;
+  /** The number of small writes after which compaction begins at the latest. Default: unlimited. */
+  readonly roundRecordsMax?: number;
 }
 
 export function toHeadKey(prefix: string): string {

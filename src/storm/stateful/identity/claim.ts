@@ -1,10 +1,10 @@
 /** A task compares the two copies of its state's identity before it uses the state, and then updates both. */
 import { dataFormats } from "../../../runtime/index.ts";
-import { hidePassword, resolveStatePath, type SystemContext } from "../../topology/index.ts";
+import { hidePassword, resolveStatePath, type SavedEntries, type SystemContext } from "../../topology/index.ts";
 import type { StateStore } from "../state-store.ts";
 import { compareIdentities, listGroups, listPositions, parseIdentity, type StateIdentity } from "./compare.ts";
-import { reportMemoryLoss } from "./memory-loss.ts";
-import { clusterStateError, countedAgainError, stateMismatchError } from "./mismatch-error.ts";
+import { type OpenedState, openSnapshot, withoutSnapshot } from "./memory-snapshot.ts";
+import { clusterStateError, stateMismatchError } from "./mismatch-error.ts";
 import { getIdentityPrefix, listStates, type StateSpec } from "./state-spec.ts";
 
 /** Returns the states of the task's component. */
@@ -14,7 +14,8 @@ export function listOwnStates({ topologyName, components, thisComponentId, conf 
 }
 
 /**
- * Verifies and records the state's identity. Call it before any other write. `store` is null for an in-memory state.
+ * Verifies and records the state's identity. Call it before any other write. `store` is null for a state without a
+ * database.
  * Throws SL-STATE-MISMATCH, and the errors of ZooKeeper and the database.
  */
 export async function claimState(
@@ -22,10 +23,10 @@ export async function claimState(
   state: StateSpec,
   store: StateStore | null,
   generation: number,
-): Promise<void> {
+): Promise<OpenedState> {
   const { transactional, topologyId, savepoints } = context;
   const own = createIdentity(context, state, generation);
-  if (own.isLocal) return store === null ? undefined : claimLocally(state, store, own);
+  if (own.isLocal) return store === null ? withoutSnapshot : claimLocally(state, store, own);
   const path = resolveStatePath(context, state.identityPath);
   // Read ZooKeeper first. Tasks write the database first, so `stored` cannot then appear older than `recorded`.
   const recorded = parseIdentity(await transactional.get(path));
@@ -37,39 +38,52 @@ export async function claimState(
     if (verdict.outcome === "mismatch") throw stateMismatchError(context.topologyName, state, own.tasks, verdict);
   }
   // A worker of a replaced topology may start late. It must not overwrite the newer topology's identity.
-  if (stored !== null && (stored.generation > generation || (!isClaimed && stored.previousId === topologyId))) return;
+  if (stored !== null && (stored.generation > generation || (!isClaimed && stored.previousId === topologyId)))
+    return withoutSnapshot;
   // For a new state, first write a placeholder to ZooKeeper. Otherwise a crash after the database write would leave a
   // state that appears to have lost its source positions.
   if (recorded === null && store !== null && (stored === null || stored.generation < generation))
     await transactional.replace(path, null, JSON.stringify({ ...own, address: null, database: null }));
   const text = JSON.stringify({ ...own, previousId: isReplaced ? null : (recorded?.topologyId ?? topologyId) });
   if (!isClaimed) await store?.write(new Map([[state.identityKey, text]]));
-  if (recorded?.topologyId !== topologyId || recorded.database !== own.database) await transactional.set(path, text);
-  if (store === null && state.sources.length > 0) await reportMemoryLoss(context, state, isReplaced);
+  const isRecorded = recorded?.topologyId === topologyId && recorded.database === own.database;
+  if (!isRecorded || recorded.isInZooKeeper !== own.isInZooKeeper) await transactional.set(path, text);
+  return store === null ? openSnapshot(context, state, path, isReplaced) : withoutSnapshot;
 }
 
 /**
- * Records the identity in a local run. Such a run reads its sources from the start, so a bolt that finds state from an
- * earlier run would count tuples again, and throws SL-STATE-MISMATCH. Trident has its own check for this.
+ * Records the identity in a local run. Such a run reads its sources from the start, so it empties a Trident state that
+ * an earlier one has left. A bolt's state gets a new generation instead.
  */
-async function claimLocally(state: StateSpec, store: StateStore, own: StateIdentity) {
+async function claimLocally(state: StateSpec, store: StateStore, own: StateIdentity): Promise<OpenedState> {
   const stored = await readStored(store, state);
   if (stored?.isLocal === false) throw clusterStateError(state);
-  if (stored === null || stored.generation < own.generation)
-    return store.write(new Map([[state.identityKey, JSON.stringify(own)]]));
-  const readsAgain = stored.positions.length > 0 || listGroups(state).length > 0;
-  if (state.kind !== "bolt" || !readsAgain || stored.topologyId === own.topologyId) return;
-  throw countedAgainError(state);
+  const isClaimed = stored?.topologyId === own.topologyId;
+  const previousId = isClaimed ? stored.previousId : (stored?.topologyId ?? null);
+  if (!isClaimed) await store.write(new Map([[state.identityKey, JSON.stringify({ ...own, previousId })]]));
+  if (state.kind === "bolt" || previousId === null) return withoutSnapshot;
+  return { ...withoutSnapshot, initial: { txid: 0, isOwn: true, entries: listNothing() } };
 }
 
+async function* listNothing(): SavedEntries {}
+
 /**
- * Call before a local run writes its state. Throws SL-STATE-MISMATCH if a cluster has bolt state under the same name.
+ * Returns the first generation that a local run may use for its bolts' states, which is past those of the earlier runs
+ * whose input it reads again. Throws SL-STATE-MISMATCH if a cluster has bolt state under the same name.
  */
-export async function requireNoClusterState(store: StateStore, topologyName: string): Promise<void> {
+export async function findLocalGeneration(
+  store: StateStore,
+  { topologyName, topologyId }: Pick<SystemContext, "topologyName" | "topologyId">,
+): Promise<number> {
+  let generation = 0;
   for (const text of (await store.scan(getIdentityPrefix(topologyName))).values()) {
     const identity = parseIdentity(text);
-    if (identity?.isLocal === false) throw clusterStateError({ ...identity, kind: "bolt" });
+    if (identity?.isLocal === false) throw clusterStateError(identity);
+    if (identity === null || identity.topologyId === topologyId) continue;
+    const isReadAgain = identity.positions.length > 0 || (identity.groups ?? []).length > 0;
+    if (isReadAgain) generation = Math.max(generation, identity.generation + 1);
   }
+  return generation;
 }
 
 async function readStored(store: StateStore | null, { identityKey }: StateSpec): Promise<StateIdentity | null> {
@@ -86,6 +100,7 @@ function createIdentity(context: SystemContext, state: StateSpec, generation: nu
     generation,
     address: hidePassword(state.address),
     database: hidePassword(state.database),
+    ...(state.database === null && !state.isInMemory && { isInZooKeeper: true }),
     form: state.form,
     tasks: context.getComponentTasks(context.thisComponentId).length,
     positions: listPositions(state),

@@ -16,6 +16,8 @@
  * | `down` has removed ZooKeeper's data       | none     | wc-2                 | no-position |
  * | `submit --fresh`                          | none     | an older generation  | empty       |
  *
+ * A state without a database is in ZooKeeper itself, so `recorded` is its only copy.
+ *
  * Copies that agree must also fit the new topology: its form of state, its sources, and a bolt's tasks and groupings.
  *
  * Invariants:
@@ -45,6 +47,8 @@ export interface StateIdentity {
   /** `address` and `database` are copied from `StateSpec`, with passwords redacted. */
   readonly address: string | null;
   readonly database: string | null;
+  /** True if the state is in the default store. Default: it is in memory, unless it has a `database`. */
+  readonly isInZooKeeper?: boolean;
   readonly form: StateForm;
   readonly tasks: number;
   /** The znodes that store the positions of the state's sources. */
@@ -59,7 +63,7 @@ export interface StateIdentity {
 
 /** The information available about a state that is about to be opened. */
 export interface StateFacts {
-  readonly state: Pick<StateSpec, "kind" | "form" | "sources" | "groupings" | "shape">;
+  readonly state: Pick<StateSpec, "kind" | "database" | "isInMemory" | "form" | "sources" | "groupings" | "shape">;
   readonly tasks: number;
   readonly generation: number;
   /** The identity in ZooKeeper, and the one in the state's database, or null if there is none. */
@@ -93,9 +97,12 @@ export interface StateMismatch {
 export type StateVerdict = { readonly outcome: "continues" | "empty" } | StateMismatch;
 
 export function compareIdentities({ state, tasks, generation, recorded, stored }: StateFacts): StateVerdict {
-  // This also applies to a state in memory, because `--replace` gives each task the keys that it had before.
   if (tasks > 1 && recorded?.tasks === tasks && isRenamed(recorded.groupings ?? [], state.groupings))
     return toMismatch("groupings", recorded);
+  if (state.database === null && recorded?.database === null)
+    return state.isInMemory && recorded.isInZooKeeper
+      ? toMismatch("missing", recorded)
+      : compareShape(state, tasks, recorded);
   // A state from an older generation counts as absent, because the first task of a new generation deletes it.
   if (stored === null || stored.generation < generation)
     return recorded?.database == null ? { outcome: "empty" } : toMismatch("missing", recorded);
@@ -105,12 +112,20 @@ export function compareIdentities({ state, tasks, generation, recorded, stored }
       return toMismatch("no-position", stored);
   } else if (recorded.topologyId !== stored.topologyId && recorded.topologyId !== stored.previousId)
     return toMismatch("other", recorded);
-  if (stored.form !== state.form) return toMismatch("form", stored);
+  return stored.form === state.form ? compareShape(state, tasks, stored) : toMismatch("form", stored);
+}
+
+function compareShape(state: StateFacts["state"], tasks: number, stored: StateIdentity): StateVerdict {
   if (stored.shape !== undefined && stored.shape !== state.shape) return toMismatch("shape", stored);
   // Only bolts need this check, because Trident redistributes its keys automatically.
   if (state.kind === "bolt" && stored.tasks !== tasks) return toMismatch("tasks", stored);
   if (isRenamed(stored.groups ?? [], listGroups(state))) return toMismatch("groups", stored);
   return isRenamed(stored.positions, listPositions(state)) ? toMismatch("sources", stored) : { outcome: "continues" };
+}
+
+/** Returns true if the state was in memory when it last ran. */
+export function ranInMemory({ database, isInZooKeeper }: StateIdentity): boolean {
+  return database === null && isInZooKeeper !== true;
 }
 
 export function listPositions({ sources }: Pick<StateSpec, "sources">): string[] {

@@ -12,9 +12,17 @@ export {
   listWindowInputs,
   type RecordHeader,
 } from "../windowing/window-records.ts";
-export { compareIdentities, isRenamed, parseIdentity, type StateIdentity, type StateVerdict } from "./compare.ts";
+export {
+  compareIdentities,
+  isRenamed,
+  parseIdentity,
+  ranInMemory,
+  type StateIdentity,
+  type StateVerdict,
+} from "./compare.ts";
 export { inheritStateConf } from "./inherit.ts";
-export { stateMismatchError } from "./mismatch-error.ts";
+export { clearMarks, hasMarks, MemorySnapshot } from "./memory-snapshot.ts";
+export { explainMismatch, stateMismatchError } from "./mismatch-error.ts";
 export { formatDatabase, homeVariable, resolveHome, toSqliteFileKey } from "./state-address.ts";
 export {
   getStreamName,

@@ -3,20 +3,10 @@ import { exitCodes, incompatibleStateError, type StormLabError } from "../../../
 import type { Text } from "../../../platform/i18n/index.ts";
 import { hidePassword } from "../../topology/index.ts";
 import type { StateMismatch } from "./compare.ts";
-import { formatDatabase, providerKey } from "./state-address.ts";
+import { formatDatabase } from "./state-address.ts";
 import type { StateSpec } from "./state-spec.ts";
 
 const forms = { rows: { en: "rows", zh: "每个 key 一行" }, changelog: { en: "a changelog", zh: "changelog" } } as const;
-
-const useMemory: Text = {
-  en: `to start with an empty state, add --conf ${providerKey}=memory`,
-  zh: `要从空状态开始，请加上 --conf ${providerKey}=memory`,
-};
-
-const useOtherDatabase: Text = {
-  en: "use a different database or state name for the local run",
-  zh: "请为本地运行改用其他数据库或其他状态名称",
-};
 
 /** `tasks` is the component's current number of tasks. */
 export function stateMismatchError(
@@ -29,20 +19,6 @@ export function stateMismatchError(
   // Other programs may read a Trident state, so emptying one also requires `--accept-state-loss`.
   const fresh = kind === "trident" && mismatch.reason !== "missing" ? "--fresh --accept-state-loss" : "--fresh";
   const why = explainMismatch(state, tasks, mismatch);
-  const undo = isChangedByUser(state, mismatch)
-    ? {
-        en: "to keep the state, undo that change, or first take a savepoint of the old topology; ",
-        zh: "要保留状态，请撤销这个改动，或者先给旧的 topology 做 savepoint；",
-      }
-    : { en: "", zh: "" };
-  // A savepoint doesn't help with these, because each task gets the same keys and contents back.
-  const keep =
-    mismatch.reason === "groupings" || mismatch.reason === "shape"
-      ? { en: "to keep the state, undo that change; ", zh: "要保留状态，请撤销这个改动；" }
-      : {
-          en: `${undo.en}to restore a savepoint, submit with --replace --from FILE; `,
-          zh: `${undo.zh}要恢复 savepoint，请在提交时加上 --replace --from FILE；`,
-        };
   return incompatibleStateError({
     // Include the reason here, because `status` shows only the first line of a task's error.
     what: {
@@ -54,23 +30,14 @@ export function stateMismatchError(
       zh: "状态和数据源的位置必须对应；否则 tuple 会丢失，或被重复统计",
     },
     hint: {
-      en: `${keep.en}to clear the state and start from scratch, submit with --replace ${fresh}`,
-      zh: `${keep.zh}要清空状态并从头开始，请加上 --replace ${fresh}`,
+      en: `to start over, submit with --replace ${fresh}; to restore a savepoint, submit with --replace --from FILE`,
+      zh: `如需从头开始，请在提交时加上 --replace ${fresh}；如需恢复 savepoint，请加上 --replace --from FILE`,
     },
     exitCode: exitCodes.refused,
   });
 }
 
-/**
- * Returns whether the state is intact, and the new topology only asks for a different location, format or number of
- * tasks.
- */
-function isChangedByUser({ database }: StateSpec, { reason, identity }: StateMismatch): boolean {
-  if (reason === "missing" || reason === "other") return hidePassword(database) !== identity.database;
-  return reason === "form" || reason === "tasks" || reason === "groups";
-}
-
-function explainMismatch(state: StateSpec, tasks: number, { reason, identity }: StateMismatch): Text {
+export function explainMismatch(state: StateSpec, tasks: number, { reason, identity }: StateMismatch): Text {
   const now = formatDatabase(state.database);
   const before = formatDatabase(identity.database);
   const isSamePlace = hidePassword(state.database) === identity.database;
@@ -80,6 +47,7 @@ function explainMismatch(state: StateSpec, tasks: number, { reason, identity }: 
   };
   switch (reason) {
     case "missing":
+      if (state.isInMemory) return { en: "it is now kept in memory", zh: "它现在改为保存在内存中" };
       return isSamePlace ? { en: `it no longer exists in ${now.en}`, zh: `${now.zh} 中已不存在该状态` } : elsewhere;
     case "other":
       if (!isSamePlace) return elsewhere;
@@ -129,11 +97,7 @@ function explainMismatch(state: StateSpec, tasks: number, { reason, identity }: 
   }
 }
 
-export function clusterStateError({
-  kind,
-  name,
-  database,
-}: Pick<StateSpec, "kind" | "name" | "database">): StormLabError {
+export function clusterStateError({ name, database }: Pick<StateSpec, "name" | "database">): StormLabError {
   const place = formatDatabase(database);
   return incompatibleStateError({
     what: {
@@ -144,23 +108,7 @@ export function clusterStateError({
       en: "a local run would clear that state or count the same tuples again",
       zh: "本地运行会清空那个状态，或者把同样的 tuple 再统计一次",
     },
-    hint: kind === "bolt" ? useMemory : useOtherDatabase,
+    hint: { en: "use a different database for the local run", zh: "请为本地运行改用其他数据库" },
     exitCode: exitCodes.refused,
-  });
-}
-
-export function countedAgainError({ name, database }: StateSpec): StormLabError {
-  const place = formatDatabase(database);
-  return incompatibleStateError({
-    what: {
-      en: `${place.en} already has state "${name}" from an earlier local run`,
-      zh: `${place.zh} 中已有之前的本地运行留下的状态“${name}”`,
-    },
-    why: {
-      en: "a local run always reads from the beginning, so it would count the same tuples again",
-      zh: "本地运行总是从头读取，会把同样的 tuple 再统计一次",
-    },
-    exitCode: exitCodes.refused,
-    hint: useMemory,
   });
 }

@@ -13,23 +13,24 @@ export const homeVariable = "$STORM_LAB_HOME";
 export const providerKey = "topology.state.provider";
 export const configKey = "topology.state.provider.config";
 
-type Provider = "memory" | "sqlite" | "redis";
+type Provider = "default" | "memory" | "sqlite" | "redis";
 
-/** Storm's class names and their short aliases. */
+/** Storm's class names and their short aliases. Storm's default class selects our default store. */
 const providers: Readonly<Record<string, Provider>> = {
   memory: "memory",
   sqlite: "sqlite",
   redis: "redis",
-  "org.apache.storm.state.InMemoryKeyValueStateProvider": "memory",
+  "org.apache.storm.state.InMemoryKeyValueStateProvider": "default",
   "org.apache.storm.redis.state.RedisKeyValueStateProvider": "redis",
 };
 
-/** Returns null for states in memory. `home`: storm-lab's folder. */
+/** Returns null if the states are in the default store or in memory. `home`: storm-lab's folder. */
 export function getStateAddress(conf: Conf, home: string, topologyName: string): string | null {
   const named = String(conf[providerKey] ?? "memory");
   const provider = Object.hasOwn(providers, named) ? providers[named] : undefined;
   const config = String(conf[configKey] ?? "");
   switch (provider) {
+    case "default":
     case "memory":
       return null;
     case "sqlite":
@@ -67,10 +68,10 @@ export function toSqliteFileKey(address: string, topologyName: string): string |
   return parsed.kind === "sqlite" ? parsed.path : null;
 }
 
-/** Formats a state's location for display, without a password. A null `address` means memory. */
+/** Formats a state's location for display, without a password. A null `address` means no database. */
 export function formatDatabase(address: string | null): Text {
   const shown = hidePassword(address);
-  return { en: shown ?? "memory", zh: shown ?? "worker 的内存" };
+  return { en: shown ?? "the cluster", zh: shown ?? "集群" };
 }
 
 /** Reads the address from the JSON text that Storm's own provider uses. */
@@ -128,10 +129,13 @@ function unknownProviderError(named: string): StormLabError {
       zh: `storm-lab 不支持 ${providerKey} 指定的 provider ${named}`,
     },
     why: {
-      en: "storm-lab can store state in memory, SQLite or Redis",
-      zh: "storm-lab 可以把状态保存在内存、SQLite 或 Redis 里",
+      en: "storm-lab stores state with the cluster, or else in memory, SQLite or Redis",
+      zh: "storm-lab 默认把状态保存在集群中，也可以保存在内存、SQLite 或 Redis 里",
     },
-    hint: { en: `set ${providerKey} to memory, sqlite or redis`, zh: `把 ${providerKey} 设为 memory、sqlite 或 redis` },
+    hint: {
+      en: `remove ${providerKey}, or set it to memory, sqlite or redis`,
+      zh: `删除 ${providerKey}，或把它设为 memory、sqlite 或 redis`,
+    },
   });
 }
 

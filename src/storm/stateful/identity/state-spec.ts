@@ -6,6 +6,7 @@ import {
   getFileOffsetsPath,
   getGroupPositionsPath,
   getStateIdentitiesPath,
+  isInMemory,
   kafkaGroupKey,
   listStreamPositionPaths,
   listTridentStates,
@@ -37,12 +38,14 @@ export interface StateSpec extends Pick<TridentStateSpec, "isPerTask" | "shape">
   /** The id of a stateful bolt, or the name of a Trident state. */
   readonly name: string;
   readonly component: Component;
-  /** The configured database address, which may contain a password or `homeVariable`. Null for an in-memory state. */
+  /** The configured database address, which may contain a password or `homeVariable`. Null if there is none. */
   readonly address: string | null;
   /**
    * The database that is actually used. It differs from `address` if `storm-lab.state.database` replaces a SQLite file.
    */
   readonly database: string | null;
+  /** False if a state without a database is in the default store. */
+  readonly isInMemory: boolean;
   readonly form: StateForm;
   readonly sources: readonly Source[];
   /** See `StateIdentity`. Empty for Trident, which redistributes its keys. */
@@ -125,6 +128,7 @@ function describeBoltState(topologyName: string, component: Component, sources: 
     component,
     address,
     database: address === null ? null : replaceSqliteAddress(address, conf),
+    isInMemory: isInMemory(conf),
     form: conf[stateKeys.changelog] === true ? "changelog" : "rows",
     sources,
     groupings: formatGroupings(component),
@@ -141,6 +145,7 @@ function describeTridentState(state: TridentStateSpec, component: Component, ups
     component,
     address,
     database: address === null ? null : replaceSqliteAddress(address, component.conf),
+    isInMemory: address === null,
     form,
     // Keep only the stream that writes the state. Any other upstream Trident stream just queries it.
     sources: upstream.filter((source) => (getStreamName(source.component) ?? stream) === stream),

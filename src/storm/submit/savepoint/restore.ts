@@ -7,6 +7,7 @@ import { getErrorMessage, isStormLabError } from "../../../platform/base/index.t
 import { AuthorizationException, NotAliveException } from "../../../platform/wire/thrift/index.ts";
 import { pause } from "../../../runtime/index.ts";
 import { discardBlobs, openBlobMeta, writeBlob } from "../../client/index.ts";
+import { canSave, discardLeftoverBlobs, type SavepointContext } from "../../drain/index.ts";
 import {
   getPendingPath,
   getRestorePath,
@@ -20,17 +21,13 @@ import {
   toBlobKey,
   toBlobPrefix,
 } from "../../savepoint/index.ts";
-import type { StateSpec } from "../../stateful/identity/index.ts";
 import { type Conf, countTasks, resolveStatePath, savepointKeys } from "../../topology/index.ts";
 import { topologyFromThrift } from "../../user-code/index.ts";
 import { waitForAssignment } from "../assignment.ts";
 import { killWithoutWait } from "../replace.ts";
-import type { SavepointContext } from "./context.ts";
 import { notRestoredError } from "./errors.ts";
 import { listUnsavedComponents, type RestoredTopology, requireOwnStreams } from "./fit.ts";
 import { fitSavepoint } from "./fit-savepoint.ts";
-import { discardLeftoverBlobs } from "./leftover-blobs.ts";
-import { canSave } from "./take-savepoint.ts";
 import { waitUntilLoaded } from "./wait-until-loaded.ts";
 
 /** How long the restored positions must stay unchanged, because old workers may still be overwriting them. */
@@ -75,6 +72,17 @@ async function removePlan(
     sections.map(({ blobKey }) => blobKey),
   );
   await transactional.remove(getRestorePath(id));
+}
+
+/** Removes what a failed restore has left. Call it once the topology has left that generation. */
+export async function forgetUnfinishedRestore(
+  { client, transactional }: SavepointContext,
+  name: string,
+): Promise<void> {
+  const id = await transactional.get(getUnfinishedPath(name));
+  if (id) await transactional.remove(getRestorePath(id));
+  await transactional.remove(getUnfinishedPath(name));
+  await discardLeftoverBlobs(client, toBlobPrefix(name, "restore"));
 }
 
 /** Throws SL-STATE-MISMATCH if another topology runs with one of the Trident streams that write to a database. */
@@ -145,12 +153,6 @@ export class Restore {
     return this.#fitted
       .filter((each) => each.groupingFields !== undefined && each.tasks === 1 && each.entries > 0)
       .map(({ component }) => component);
-  }
-
-  hasState({ kind, name, component }: StateSpec): boolean {
-    return this.#fitted.some(
-      (each) => each.kind === kind && each.component === component.id && (each.name ?? name) === name,
-    );
   }
 
   /**

@@ -4,10 +4,10 @@
 import type { Text } from "../../../platform/i18n/index.ts";
 import type { TopologyInfo } from "../../../platform/wire/thrift/index.ts";
 import { waitFor } from "../../../runtime/index.ts";
+import { interrupted, type SavepointContext } from "../../drain/index.ts";
 import { getRestorePath } from "../../savepoint/index.ts";
 import { listTaskErrors, type TaskError } from "../task-errors.ts";
-import type { SavepointContext } from "./context.ts";
-import { interrupted, notRestoredError } from "./errors.ts";
+import { notRestoredError } from "./errors.ts";
 
 const pollMs = 250;
 /** An error fails the restore only after this long without progress, because open tasks may report unrelated errors. */

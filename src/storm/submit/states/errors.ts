@@ -6,127 +6,18 @@ import {
   quoteTypedArg,
   StormLabError,
   suggest,
-  wouldLoseStateError,
 } from "../../../platform/base/index.ts";
 import type { Text } from "../../../platform/i18n/index.ts";
 import { savepointRestoreError } from "../../savepoint/index.ts";
-import { formatDatabase, type StateSpec } from "../../stateful/identity/index.ts";
+import type { StateSpec } from "../../stateful/identity/index.ts";
 import { dataOnOtherHostError, topologyHostKey } from "../../topology/index.ts";
 import type { Placement } from "./placement.ts";
 
-export interface StateLoss {
-  /**
-   * - `empty`: the state starts empty, losing its data or the input that its sources have already read.
-   * - `dropped`: the new topology no longer has the state.
-   * - `emptied`: `--fresh` removes a Trident state from its database.
-   * - `unknown`: the state could not be checked against its source positions.
-   * - `untried`: the database that a savepoint is restored into could not be tested.
-   * - `windows`: the new topology lacks the bolt whose open windows were saved, or its input has changed.
-   * - `resized`: a bolt's new windows reach back to tuples that its old ones have released.
-   * - `shrunk`: a Trident window has fewer tasks than before.
-   */
-  readonly kind: "empty" | "dropped" | "emptied" | "unknown" | "untried" | "windows" | "resized" | "shrunk";
-  readonly name: string;
-  /** Null for an in-memory state. */
-  readonly database: string | null;
-}
-
-export const perTaskWindows: Text = {
-  en: "a count or processing-time window belongs to one task, so it needs at least as many tasks as before",
-  zh: "按数量或处理时间划分的窗口固定属于一个 task，因此 task 数不能少于原来",
-};
-
-export const releasedTuples: Text = {
-  en: "the new windows reach back to tuples that the old ones have already released, and the spout doesn't read them again",
-  zh: "新窗口会覆盖到旧窗口已经释放的 tuple，而 spout 不会重新读取它们",
-};
-
-/** `verb` is "would" in a refusal. */
-export function describeStateLoss({ kind, name, database }: StateLoss, verb: "will" | "would" = "will"): Text {
-  const place = formatDatabase(database);
-  const en = `state "${name}" in ${place.en}`;
-  const zh = `状态 "${name}"（${place.zh}）`;
-  switch (kind) {
-    case "empty":
-      return { en: `${en} ${verb} start out empty`, zh: `${zh}的初始内容将为空` };
-    case "dropped":
-      return {
-        en: `${en} ${verb} be dropped, because the new topology does not have it`,
-        zh: `${zh}会被丢弃，因为新的 topology 不包含该状态`,
-      };
-    case "emptied":
-      return { en: `${en} ${verb} be cleared`, zh: `${zh}会被清空` };
-    case "untried":
-      return {
-        en: `${en} may fail to load, because its database could not be tested`,
-        zh: `${zh}可能无法加载，因为未能预先测试其数据库`,
-      };
-    case "windows":
-      return {
-        en: `the open windows of "${name}" ${verb} be dropped, because that bolt is missing, or its input or spout has changed`,
-        zh: `“${name}”未关闭的窗口会被丢弃，因为该 bolt 已不存在，或其输入或 spout 已改变`,
-      };
-    case "resized":
-      return {
-        en: `the first windows of "${name}" may be incomplete, because their length or slide has changed`,
-        zh: `“${name}”的窗口长度或滑动间隔已改变，最初的几个窗口可能不完整`,
-      };
-    case "shrunk":
-      return {
-        en: `the open windows of the removed tasks ${verb} be dropped from ${en}`,
-        zh: `${zh}中，被移除的 task 上未关闭的窗口会被丢弃`,
-      };
-    case "unknown":
-      return { en: `${en} may not match the new topology`, zh: `${zh}可能与新的 topology 不匹配` };
-  }
-}
-
-export function stateLossError(topologyName: string, losses: readonly StateLoss[], why: Text): StormLabError {
-  const accept = {
-    en: "to accept the loss, add --accept-state-loss",
-    zh: "如确认丢弃状态，请加上 --accept-state-loss",
+export function describeResizedWindows(bolt: string): Text {
+  return {
+    en: `the first windows of "${bolt}" would be incomplete, because their length or slide has changed`,
+    zh: `“${bolt}”的窗口长度或滑动间隔已改变，最初的几个窗口会不完整`,
   };
-  const others = {
-    en: `to start from scratch, add --fresh; to restore a savepoint, add --from FILE; ${accept.en}`,
-    zh: `如需从头开始，请加上 --fresh；如需从 savepoint 恢复，请加上 --from FILE；${accept.zh}`,
-  };
-  return wouldLoseStateError({
-    what: describeRefusal(topologyName, losses),
-    why,
-    hint: losses.some(({ kind }) => ["emptied", "untried", "shrunk"].includes(kind)) ? accept : others,
-  });
-}
-
-export function inactiveLossError(topologyName: string, losses: readonly StateLoss[]): StormLabError {
-  return wouldLoseStateError({
-    what: describeRefusal(topologyName, losses),
-    why: {
-      en: "in-memory state is carried over with a savepoint, but an inactive topology cannot load one",
-      zh: "内存中的状态需通过 savepoint 保留，但未激活的 topology 无法加载 savepoint",
-    },
-    hint: {
-      en: "to keep the state, omit --inactive; to accept the loss, add --accept-state-loss",
-      zh: "如需保留状态，请去掉 --inactive；如确认丢弃状态，请加上 --accept-state-loss",
-    },
-    exitCode: exitCodes.usage,
-  });
-}
-
-export function rebalanceLossError(topologyName: string, losses: readonly StateLoss[], isJava: boolean): StormLabError {
-  const keep = isJava
-    ? { en: "", zh: "" }
-    : {
-        en: "to keep the state, submit the changed topology with --replace; ",
-        zh: "如需保留状态，请用 --replace 提交修改后的 topology；",
-      };
-  return wouldLoseStateError({
-    what: describeRefusal(topologyName, losses),
-    why: { en: "a rebalance may restart the workers", zh: "rebalance 可能会重启 worker" },
-    hint: {
-      en: `${keep.en}to accept the loss, add --accept-state-loss`,
-      zh: `${keep.zh}如确认丢弃状态，请加上 --accept-state-loss`,
-    },
-  });
 }
 
 export function rebalanceMoveError(topologyName: string, { name }: StateSpec): StormLabError {
@@ -145,14 +36,6 @@ export function rebalanceMoveError(topologyName: string, { name }: StateSpec): S
     ),
     exitCode: exitCodes.refused,
   });
-}
-
-function describeRefusal(topologyName: string, losses: readonly StateLoss[]): Text {
-  const texts = losses.map((loss) => describeStateLoss(loss, "would"));
-  return {
-    en: `nothing was changed because topology "${topologyName}" would lose state: ${texts.map(({ en }) => en).join("; ")}`,
-    zh: `未做任何更改，因为 topology“${topologyName}”会丢失状态：${texts.map(({ zh }) => zh).join("；")}`,
-  };
 }
 
 /** The password in `address` is redacted. */
@@ -246,8 +129,8 @@ export function noSupervisorError({ topologyName, hosts }: Placement, host: stri
 export function inactiveResetError(): StormLabError {
   return commandValueError({
     what: {
-      en: "--fresh cannot reset Trident state in a database when used with --inactive",
-      zh: "与 --inactive 同时使用时，--fresh 无法重置数据库中的 Trident 状态",
+      en: "a Trident state in a database cannot be cleared with --inactive",
+      zh: "使用 --inactive 时，无法清空数据库中的 Trident 状态",
     },
     why: {
       en: "tasks only clear state while their topology is active",

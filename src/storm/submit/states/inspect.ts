@@ -2,46 +2,59 @@
 import { hiddenText, isStormLabError } from "../../../platform/base/index.ts";
 import { stretchTimeout, withTimeout } from "../../../runtime/index.ts";
 import { fetchClusterConf } from "../../client/index.ts";
-import { inheritStateConf, listSources, listStates } from "../../stateful/identity/index.ts";
-import { type ComponentSpec, type Conf, countTasks, stateKeys, topologyHostKey } from "../../topology/index.ts";
+import { inheritStateConf, listStates } from "../../stateful/identity/index.ts";
+import {
+  type ComponentSpec,
+  type Conf,
+  countTasks,
+  nameComponentSpecs,
+  savepointKeys,
+  sinkAddressKey,
+  stateKeys,
+  topologyHostKey,
+} from "../../topology/index.ts";
 import type { StateAccess, SubmitContext } from "../context.ts";
 import type { RestoredTopology } from "../savepoint/fit.ts";
-import { fetchRunningTopology, resolveComponents, toRunningStates } from "./components.ts";
-import type { InspectedState, SubmitFacts } from "./decide.ts";
+import { resolveComponents } from "./components.ts";
 import { passwordNeededError } from "./errors.ts";
+import type { InspectedState, Program } from "./misfits.ts";
 import type { Placement } from "./placement.ts";
 import { type ProbedState, probeState } from "./probe-hosts.ts";
-import { readStateRecords, type StateRecords } from "./records.ts";
+import { readStoredProgress, type StateRecords, type StoredProgress } from "./records.ts";
 
-export interface Inspection extends SubmitFacts {
-  /** The topology's conf, with the keys that it inherits. */
-  readonly conf: Conf;
-  readonly components: readonly ComponentSpec[];
+export interface Inspection extends Program {
+  /** The settings that the topology takes over from its last run. */
+  readonly inherited: Conf;
+  /** Null if the topology keeps nothing, or ZooKeeper could not be read. */
+  readonly progress: StoredProgress | null;
   readonly placement: Placement;
   readonly states: readonly (InspectedState & ProbedState)[];
 }
 
+interface Inspected {
+  readonly topology: RestoredTopology;
+  /** The user's source texts. */
+  readonly sources: readonly string[];
+  readonly isApache: boolean;
+}
+
+/** Finds the clients with which a bolt of the user's may write to a database. */
+const clientPattern =
+  /\b(MysqlConnection|KafkaProducer)\b|(?:from|require\(|import\()\s*["'](node:sqlite|better-sqlite3|mysql2?|pg|ioredis|redis|mongodb|kafkajs)["'/]/g;
 /** The timeout for reading from ZooKeeper, which a client may be unable to reach even though it reaches nimbus. */
 const recordsTimeoutMs = 10_000;
 
 /** Read-only. Throws SL-STATE-MISMATCH, SL-STATEFUL-PROVIDER, SL-DATABASE-ADDRESS and the errors of nimbus. */
 export async function inspectStates(
-  { client: { calls }, onEvent }: SubmitContext,
+  { client: { calls } }: SubmitContext,
   access: StateAccess,
-  topology: RestoredTopology,
-  isApache: boolean,
+  { topology, sources, isApache }: Inspected,
 ): Promise<Inspection> {
   const { name, description } = topology;
-  const [clusterConf, running, { supervisors }] = await Promise.all([
-    fetchClusterConf(calls),
-    fetchRunningTopology(calls, name).then(toRunningStates),
-    calls.getClusterInfo(),
-  ]);
-  const keepsSomething =
-    description.components.some(({ conf }) => stateKeys.kind in conf) || (running?.states.length ?? 0) > 0;
-  const records = keepsSomething ? await tryReadRecords(access, topology) : null;
-  const inherited = records === null ? {} : findInheritedConf(topology, clusterConf, records);
-  if (Object.keys(inherited).length > 0) onEvent({ type: "confInherited", name, conf: inherited });
+  const [clusterConf, { supervisors }] = await Promise.all([fetchClusterConf(calls), calls.getClusterInfo()]);
+  const keepsSomething = description.components.some(({ conf }) => stateKeys.kind in conf);
+  const progress = keepsSomething ? await tryReadProgress(access, topology) : null;
+  const inherited = progress === null ? {} : findInheritedConf(topology, clusterConf, progress.current);
   const conf = { ...inherited, ...topology.conf };
   const components = resolveComponents(description, { ...clusterConf, ...conf });
   const chosenHost = conf[topologyHostKey];
@@ -52,27 +65,36 @@ export async function inspectStates(
     followsFiles: !isApache,
   };
   const tasks = new Map(components.map((each) => [each.id, countTasks(each.parallelismHint, each.conf)]));
-  const states = listStates(name, components).map(async (state) => ({
+  const specs = listStates(name, components);
+  const states = specs.map(async (state) => ({
     state,
     tasks: tasks.get(state.component.id) ?? 1,
-    ...(await probeState(access.probe, placement, state, records?.files ?? [])),
+    ...(await probeState(access.probe, placement, state, progress?.current.files ?? [])),
   }));
   return {
-    name,
-    conf,
-    components,
-    placement,
-    records,
-    running,
+    ...{ name, inherited, components, placement, progress },
     states: await Promise.all(states),
-    positions: listSources(name, components).flatMap(({ path }) => path ?? []),
+    outsideStores: listOutsideStores(components, sources),
     hasDatabaseStream: components.some((each) => each.conf[stateKeys.kind] === "database"),
   };
 }
 
+/** Names each by its address, its client, or the component that writes a Trident state of the user's own class. */
+function listOutsideStores(components: readonly ComponentSpec[], sources: readonly string[]): string[] {
+  const sinks = components.flatMap(({ conf }) => (conf[sinkAddressKey] ?? []) as string);
+  const clients = sources.flatMap((text) =>
+    [...text.matchAll(clientPattern)].map(([, own, other]) => own ?? other ?? ""),
+  );
+  const custom = components.filter(({ conf }) => savepointKeys.states in conf && !(savepointKeys.stateNames in conf));
+  return [...new Set([...sinks, ...clients, ...custom.map(({ id }) => nameComponentSpecs(components).getName(id))])];
+}
+
 /** Returns null if ZooKeeper does not respond, or does not let this client read. */
-async function tryReadRecords({ savepoints }: StateAccess, topology: RestoredTopology): Promise<StateRecords | null> {
-  const reading = readStateRecords(savepoints.transactional, topology).catch((error: unknown) => {
+async function tryReadProgress(
+  { savepoints }: StateAccess,
+  topology: RestoredTopology,
+): Promise<StoredProgress | null> {
+  const reading = readStoredProgress(savepoints.transactional, topology).catch((error: unknown) => {
     if (isStormLabError(error) && error.code.startsWith("SL-ZK-")) return null;
     throw error;
   });

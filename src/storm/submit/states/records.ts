@@ -3,16 +3,22 @@ import { getUnfinishedPath } from "../../savepoint/index.ts";
 import {
   findResizedWindows,
   findUnfitRecords,
+  hasMarks,
   hasStoredPosition,
   listIdentityFolders,
   listSources,
   listStates,
   parseIdentity,
+  ranInMemory,
   type StateIdentity,
 } from "../../stateful/identity/index.ts";
 import {
   type Conf,
+  forgetfulMark,
+  type Generation,
+  getComponentsPath,
   getGenerationsPath,
+  getWindowsPath,
   parseGenerationRecord,
   resolveStatePath,
   stateKeys,
@@ -26,10 +32,11 @@ export interface RecordedState {
   /** The record's path in the `TransactionalState`. */
   readonly node: string;
   readonly identity: StateIdentity;
+  /** True if it is in memory, and has changed since its last snapshot. */
+  readonly isUnsaved: boolean;
 }
 
-export interface StateRecords {
-  readonly generation: number;
+export interface StateRecords extends Generation {
   /** The topology's states, and the others that its sources have fed, by their `identityPath`. */
   readonly states: ReadonlyMap<string, RecordedState>;
   /** The names of the sources that have a stored position to resume from. */
@@ -41,13 +48,34 @@ export interface StateRecords {
   readonly unfitWindows: ReadonlyMap<string, string>;
   /** The ids of the other bolts with saved windows whose first windows would be incomplete. */
   readonly resizedWindows: readonly string[];
+  /** The ids of the windowed bolts that have run. */
+  readonly windowedBolts: ReadonlySet<string>;
+  /** The ids of the components whose progress was lost with their workers. */
+  readonly forgetful: ReadonlySet<string>;
 }
 
-export async function readStateRecords(
+export interface StoredProgress {
+  readonly current: StateRecords;
+  /** The generation that the topology left when it last started over, or null. */
+  readonly previous: StateRecords | null;
+}
+
+export async function readStoredProgress(
+  state: TransactionalState,
+  topology: RestoredTopology,
+): Promise<StoredProgress> {
+  const record = parseGenerationRecord(await state.get(getGenerationsPath(topology.name)));
+  const current = await readGeneration(state, topology, record ?? { generation: 0, components: [] });
+  const hasUnfinishedRestore = (await state.get(getUnfinishedPath(topology.name))) !== null;
+  const previous = record?.previous === undefined ? null : await readGeneration(state, topology, record.previous);
+  return { current: { ...current, hasUnfinishedRestore }, previous };
+}
+
+async function readGeneration(
   state: TransactionalState,
   { name, description, conf }: RestoredTopology,
+  { generation, components: earlier }: Generation,
 ): Promise<StateRecords> {
-  const generation = parseGenerationRecord(await state.get(getGenerationsPath(name)))?.generation ?? 0;
   const components = resolveComponents(description, { ...conf, [stateKeys.generation]: generation });
   const sources = listSources(name, components);
   const resolve = (own: Conf, path: string) => resolveStatePath({ conf: own, topologyName: name }, path);
@@ -61,14 +89,24 @@ export async function readStateRecords(
   const states = new Map<string, RecordedState>();
   for (const [path, node] of nodes) {
     const identity = parseIdentity(await state.get(node));
-    if (identity !== null) states.set(path, { node, identity });
+    if (identity !== null)
+      states.set(path, { node, identity, isUnsaved: ranInMemory(identity) && (await hasMarks(state, node)) });
   }
   const started = new Set<string>();
   for (const source of sources) if (await hasStoredPosition(state, name, source)) started.add(source.name);
-  const hasUnfinishedRestore = (await state.get(getUnfinishedPath(name))) !== null;
   const topology = { conf: { [stateKeys.generation]: generation }, topologyName: name };
   const unfitWindows = await findUnfitRecords(state, topology, components);
   const resizedWindows = (await findResizedWindows(state, topology, components)).filter((id) => !unfitWindows.has(id));
-  const files = await listAllSqliteFiles(state);
-  return { generation, states, started, hasUnfinishedRestore, unfitWindows, resizedWindows, files };
+  const marksPath = resolve(topology.conf, getComponentsPath(name));
+  const marked = await state.list(marksPath);
+  const marks = await Promise.all(marked.map((child) => state.get(`${marksPath}/${child}`)));
+  const forgetful = marked.filter((_, index) => marks[index] === forgetfulMark);
+  const windowed = marked.filter((_, index) => marks[index] !== forgetfulMark);
+  const withRecords = await state.list(resolve(topology.conf, getWindowsPath(name)));
+  return {
+    ...{ generation, components: earlier, states, started, unfitWindows, resizedWindows, hasUnfinishedRestore: false },
+    windowedBolts: new Set([...windowed, ...withRecords].map(decodeURIComponent)),
+    forgetful: new Set(forgetful.map(decodeURIComponent)),
+    files: await listAllSqliteFiles(state),
+  };
 }

@@ -28,6 +28,7 @@ export async function moveToHost(
     if (isMoving) return true;
     const options = {
       wait_secs: 0,
+      skips_drain: true,
       topology_conf_overrides: JSON.stringify({ [topologyHostKey]: host, [automaticHostKey]: host }),
     };
     await nimbus.calls.rebalance({ name, options }, { timeoutMs });

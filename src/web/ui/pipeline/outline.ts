@@ -1,6 +1,6 @@
 /** Describes each component of a topology in the user's terms, and locates its Kafka offsets. */
 
-import { type LagSource, type OffsetReader, readLagConf, sinkAddressKey } from "../../../connectors/index.ts";
+import { type LagSource, type OffsetReader, readLagConf } from "../../../connectors/index.ts";
 import { getComponentConf, type StormTopology } from "../../../platform/wire/thrift/index.ts";
 import { isLoopback } from "../../../runtime/index.ts";
 import { parseRoute } from "../../../services/routes.ts";
@@ -13,6 +13,7 @@ import {
   listTridentStates,
   resolveStatePath,
   savepointKeys,
+  sinkAddressKey,
   type TridentOutline,
   tridentOutlineKey,
 } from "../../../storm/topology/index.ts";

@@ -4,8 +4,7 @@ import { describe, it } from "node:test";
 import { must } from "../../../../src/platform/base/index.ts";
 import { NimbusClient } from "../../../../src/storm/client/index.ts";
 import { StormConf } from "../../../../src/storm/conf/index.ts";
-import { drainLeaseMs } from "../../../../src/storm/nimbus/index.ts";
-import { DrainLease } from "../../../../src/storm/submit/index.ts";
+import { DrainLease, drainLeaseMs } from "../../../../src/storm/drain/index.ts";
 import { buildWordCountThrift } from "../../../kit/word-count-thrift.ts";
 import { NimbusFixture } from "./nimbus-fixture.ts";
 
@@ -20,7 +19,7 @@ async function startDrain() {
   const { runtime, pid } = fixture.world.start({ host: "laptop", name: "stop" });
   const command = { kill: () => fixture.world.kill(pid) };
   const { calls } = new NimbusClient({ runtime, conf: new StormConf({ "nimbus.seeds": ["n1"] }) });
-  const lease = new DrainLease(runtime, calls, { id, name: "wc" });
+  const lease = new DrainLease(runtime, calls, await fixture.finish(calls.getTopologyInfo({ id })));
   await fixture.finish(lease.deactivate());
   const readStatus = async (afterMs = 2 * drainLeaseMs) => {
     await fixture.world.run({ forMs: afterMs });

@@ -9,7 +9,7 @@ import { MemoryTransactionalState } from "../../../../src/storm/topology/index.t
 it("saved windows stay open from a drain until the next activation", async () => {
   const world = new SimulatedWorld({ seed: 1 });
   const { runtime } = world.start({ host: "node1", name: "worker" });
-  const savepoints = new TaskAgent({ runtime } as never, false);
+  const savepoints = new TaskAgent({ runtime, conf: {}, thisComponentId: "window" } as never, false, false);
   const context = {
     ...{ runtime, savepoints, transactional: new MemoryTransactionalState(), conf: {}, components: [] },
     ...{ topologyName: "words", thisComponentId: "window", thisTaskIndex: 0, getComponentTasks: () => [1] },

@@ -30,7 +30,7 @@ async function waitForName(status: string, goneAfterMs: number) {
       () => "free",
       ({ code }) => code,
     ),
-    { what: "the name", deadlineMs: 120_000 },
+    { what: "the name", deadlineMs: 240_000 },
   );
   return { outcome, seconds: Math.floor((world.nowMs - startMs) / 1000), events };
 }
@@ -48,8 +48,8 @@ describe("requireFreeName", () => {
     assert.deepEqual(await waitForName("KILLED", 5000), { outcome: "free", seconds: 5, events: ["waitingForName"] });
   });
 
-  it("gives up after 60 s", async () => {
+  it("gives up after three minutes", async () => {
     const { outcome, seconds } = await waitForName("KILLED", Infinity);
-    assert.deepEqual([outcome, seconds], ["SL-TOPOLOGY-NAME-TAKEN", 60]);
+    assert.deepEqual([outcome, seconds], ["SL-TOPOLOGY-NAME-TAKEN", 180]);
   });
 });

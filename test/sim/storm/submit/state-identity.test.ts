@@ -4,12 +4,13 @@
  */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
+import { must } from "../../../../src/platform/base/index.ts";
 import { SimulatedWorld } from "../../../../src/runtime/simulated/index.ts";
 import { listSources, listSpoutsWithoutPosition, listStates } from "../../../../src/storm/stateful/identity/index.ts";
 import { claimState, listOwnStates, MemoryStore } from "../../../../src/storm/stateful/index.ts";
 import type { StateAccess, SubmitContext } from "../../../../src/storm/submit/context.ts";
 import { resolveComponents } from "../../../../src/storm/submit/index.ts";
-import { decideStates } from "../../../../src/storm/submit/states/decide.ts";
+import { decideStart } from "../../../../src/storm/submit/states/decide.ts";
 import { inspectStates } from "../../../../src/storm/submit/states/inspect.ts";
 import {
   type Conf,
@@ -49,7 +50,11 @@ const inRedis = (address: string) => ({
   "topology.state.provider.config": address,
 });
 
+const inMemory = { "topology.state.provider": "memory" };
+const { runtime } = new SimulatedWorld({ seed: 1 }).start({ host: "laptop", name: "submit" });
+
 class Cluster {
+  sources: string[] = [];
   transactional = new MemoryTransactionalState();
   readonly databases = new Map<string, MemoryStore>();
   readonly reported: unknown[] = [];
@@ -65,7 +70,14 @@ class Cluster {
   async run(description: TopologyDescription, topologyConf: Conf = {}, host: string | null = "node1"): Promise<void> {
     const components = resolveComponents(description, topologyConf);
     const transactional = host === null ? new MemoryTransactionalState() : this.transactional;
-    const topology = { topologyName: "words", topologyId: `words-${++this.runs}-1`, components, host, transactional };
+    const topology = {
+      runtime,
+      topologyName: "words",
+      topologyId: `words-${++this.runs}-1`,
+      components,
+      host,
+      transactional,
+    };
     for (const { id, conf, parallelismHint } of components) {
       const tasks = Array.from({ length: parallelismHint }, (_, index) => index);
       const contexts = tasks.map((thisTaskIndex) => ({
@@ -79,17 +91,18 @@ class Cluster {
       }));
       for (const context of contexts as unknown as SystemContext[])
         for (const state of listOwnStates(context))
-          await claimState(context, state, state.database === null ? null : this.getDatabase(state.database), 0);
+          await (
+            await claimState(context, state, state.database === null ? null : this.getDatabase(state.database), 0)
+          ).beforeChange();
     }
     for (const { path, group = "" } of listSources("words", components))
       await transactional.set(path ?? `${getGroupPositionsPath("words", group)}/t-0`, "1");
   }
 
+  /** `outcome` is `continues`, `starts over` or `asks`. */
   async decide(description: TopologyDescription, conf: Conf = {}, { isFresh = false, acceptsLoss = false } = {}) {
-    const { runtime } = new SimulatedWorld({ seed: 1 }).start({ host: "laptop", name: "submit" });
     const calls = {
       getNimbusConf: async () => "{}",
-      getTopologySummaries: async () => [],
       getClusterInfo: async () => ({ supervisors: [{ host: "node1" }] }),
     };
     const probe: DataProbe = async (_host, { databases }) => {
@@ -98,21 +111,29 @@ class Cluster {
       }));
       return { databases: await Promise.all(values), hasFiles: [] };
     };
-    const context = { client: { calls }, onEvent: () => {} } as unknown as SubmitContext;
+    const context = { client: { calls } } as unknown as SubmitContext;
     const access = { probe, savepoints: { runtime, transactional: this.transactional } } as unknown as StateAccess;
-    const inspection = await inspectStates(context, access, { name: "words", description, conf }, false);
-    const { action, losses, continuing } = decideStates(inspection, { isFresh, acceptsLoss });
-    const outcome = [
-      action,
-      ...losses.map(({ kind, name }) => `${kind} ${name}`),
-      ...continuing.map(({ name }) => `continues ${name}`),
-    ];
-    return { conf: inspection.conf, outcome: outcome.join(", ") };
+    const topology = { name: "words", description, conf };
+    const inspection = await inspectStates(context, access, { topology, sources: this.sources, isApache: false });
+    const progress = must(inspection.progress, "the progress");
+    const { start, misfits, question } = decideStart(inspection, progress, { isFresh, acceptsLoss });
+    const over = (question?.consequences.length ?? 0) > 0 ? "asks" : "starts over";
+    return {
+      inherited: inspection.inherited,
+      outcome: start === "over" ? over : "continues",
+      kinds: misfits.map(({ kind }) => kind),
+    };
   }
 
-  /** Asserts that the command rejects the topology, and that a task does too if that check is bypassed. */
-  async assertRefused(description: TopologyDescription, conf: Conf, message: RegExp): Promise<void> {
-    await assert.rejects(this.decide(description, conf), { code: "SL-STATE-MISMATCH", message });
+  /** Asserts that the command doesn't continue the state, and that a task doesn't either if that check is bypassed. */
+  async assertMismatch(
+    description: TopologyDescription,
+    conf: Conf,
+    message: RegExp,
+    outcome = "starts over",
+  ): Promise<void> {
+    const decided = await this.decide(description, conf);
+    assert.deepEqual([decided.outcome, decided.kinds[0]], [outcome, "mismatch"]);
     await assert.rejects(this.run(description, conf), { code: "SL-STATE-MISMATCH", message });
   }
 }
@@ -125,16 +146,20 @@ async function startWith(...args: Parameters<Cluster["run"]>): Promise<Cluster> 
 
 describe("the state of a stateful bolt", () => {
   it("is created without a prompt, and is resumed in later runs", async () => {
-    assert.equal((await new Cluster().decide(bolt, inSqlite)).outcome, "submit");
+    assert.equal((await new Cluster().decide(bolt, inSqlite)).outcome, "continues");
     const cluster = await startWith(bolt, inSqlite);
     await cluster.run(bolt, inSqlite);
-    assert.equal((await cluster.decide(bolt, inSqlite)).outcome, "submit, continues count");
+    assert.equal((await cluster.decide(bolt, inSqlite)).outcome, "continues");
   });
 
   it("keeps its location and format when a submit specifies neither", async () => {
     const moved = { ...inSqlite, "storm-lab.state.database": "redis://db/1", "storm-lab.state.changelog": true };
     for (const conf of [inSqlite, inRedis("redis://db/2"), moved])
-      assert.deepEqual(await (await startWith(bolt, conf)).decide(bolt), { conf, outcome: "submit, continues count" });
+      assert.deepEqual(await (await startWith(bolt, conf)).decide(bolt), {
+        inherited: conf,
+        outcome: "continues",
+        kinds: [],
+      });
   });
 
   it("needs its password again, which is recorded nowhere", async () => {
@@ -142,31 +167,35 @@ describe("the state of a stateful bolt", () => {
     const cluster = await startWith(bolt, conf);
     assert.doesNotMatch((await cluster.transactional.get("__states/words/count")) ?? "sesame", /sesame/);
     await assert.rejects(cluster.decide(bolt), { code: "SL-STATE-MISMATCH", message: /a password/ });
-    assert.equal((await cluster.decide(bolt, conf)).outcome, "submit, continues count");
+    assert.equal((await cluster.decide(bolt, conf)).outcome, "continues");
   });
 
-  it("is refused with a different location, format, task count or source, and remains usable afterwards", async () => {
+  it("is not continued with a different location, format, task count or source, and remains usable afterwards", async () => {
     const cluster = await startWith(bolt, inSqlite);
-    await cluster.assertRefused(bolt, inRedis("redis://db/0"), /now specifies redis/);
-    await cluster.assertRefused(bolt, { "topology.state.provider": "memory" }, /now specifies memory/);
-    await cluster.assertRefused(bolt, { ...inSqlite, "storm-lab.state.changelog": true }, /saved as rows/);
-    await cluster.assertRefused(describeCount("bolt", "", "3"), inSqlite, /tasks .* 2 to 3/);
-    await cluster.assertRefused(rename(bolt, "lines", "text"), inSqlite, /a new id/);
-    assert.equal((await cluster.decide(bolt)).outcome, "submit, continues count");
+    await cluster.assertMismatch(bolt, inRedis("redis://db/0"), /now specifies redis/);
+    await cluster.assertMismatch(bolt, inMemory, /in memory/);
+    await cluster.assertMismatch(bolt, { ...inSqlite, "storm-lab.state.changelog": true }, /saved as rows/, "asks");
+    await cluster.assertMismatch(describeCount("bolt", "", "3"), inSqlite, /tasks .* 2 to 3/, "asks");
+    await cluster.assertMismatch(rename(bolt, "lines", "text"), inSqlite, /a new id/, "asks");
+    assert.equal((await cluster.decide(bolt)).outcome, "continues");
   });
 
-  it("is refused with another grouping, also in memory, unless the submit is fresh", async () => {
+  it("is not continued with another grouping, and only a database that would be cleared needs consent", async () => {
     const regrouped = rename(bolt, "word", "line");
-    for (const conf of [inSqlite, {}]) {
+    for (const [conf, outcome] of [
+      [inSqlite, "asks"],
+      [{}, "starts over"],
+    ] as const) {
       const cluster = await startWith(bolt, conf);
-      await cluster.assertRefused(regrouped, conf, /from fields\(word\)/);
-      assert.equal((await cluster.decide(regrouped, conf, { isFresh: true })).outcome, "submit");
+      await cluster.assertMismatch(regrouped, conf, /from fields\(word\)/, outcome);
+      assert.equal((await cluster.decide(regrouped, conf, { isFresh: true })).outcome, "starts over");
     }
   });
 
   it("is reported as emptied if it is in memory and its worker restarts", async () => {
     for (const [description, conf, codes] of [
-      [bolt, {}, ["SL-STATEFUL-EMPTIED"]],
+      [bolt, {}, []],
+      [bolt, inMemory, ["SL-STATEFUL-EMPTIED"]],
       [describeCount("memory"), {}, ["SL-STATEFUL-EMPTIED"]],
       [bolt, inSqlite, []],
     ] as const) {
@@ -178,42 +207,37 @@ describe("the state of a stateful bolt", () => {
     }
   });
 
-  it("is refused if its KafkaSpout has another consumer group, or a new cluster", async () => {
+  it("is not continued if its KafkaSpout has another consumer group, or a new cluster", async () => {
     const cluster = await startWith(inGroup("first"), inSqlite);
-    await cluster.assertRefused(inGroup("second"), inSqlite, /group first/);
-    assert.equal((await cluster.decide(inGroup("first"))).outcome, "submit, continues count");
+    await cluster.assertMismatch(inGroup("second"), inSqlite, /group first/, "asks");
+    assert.equal((await cluster.decide(inGroup("first"))).outcome, "continues");
     cluster.transactional = new MemoryTransactionalState();
-    await cluster.assertRefused(inGroup("first"), inSqlite, /no record of how far/);
+    await cluster.assertMismatch(inGroup("first"), inSqlite, /no record of how far/);
   });
 
-  it("needs consent if it is added behind a KafkaSpout that has read records", async () => {
+  it("starts over if it is added behind a KafkaSpout that has read records", async () => {
     const added = inGroup("first");
     const cluster = await startWith({ ...added, components: added.components.filter(({ id }) => id !== "count") });
-    assert.equal((await cluster.decide(added, inSqlite)).outcome, "submit, empty count");
-    assert.equal((await cluster.decide(inGroup("second"), inSqlite)).outcome, "submit");
+    assert.equal((await cluster.decide(added, inSqlite)).outcome, "starts over");
+    assert.equal((await cluster.decide(inGroup("second"), inSqlite)).outcome, "continues");
   });
 
-  it("is refused in a second local run that reads Kafka", async () => {
-    const cluster = await startWith(inGroup("first"), inSqlite, null);
-    await assert.rejects(cluster.run(inGroup("first"), inSqlite, null), { code: "SL-STATE-MISMATCH" });
-  });
-
-  it("is refused if either the state or its source's position is missing, unless the submit is fresh", async () => {
+  it("starts over if either the state or its source's position is missing", async () => {
     const down = await startWith(bolt, inSqlite);
     down.transactional = new MemoryTransactionalState();
-    await down.assertRefused(bolt, inSqlite, /no record of how far/);
+    await down.assertMismatch(bolt, inSqlite, /no record of how far/);
     const emptied = await startWith(bolt, inSqlite);
     emptied.databases.clear();
-    await emptied.assertRefused(bolt, inSqlite, /no longer exists in/);
+    await emptied.assertMismatch(bolt, inSqlite, /no longer exists in/);
     for (const cluster of [down, emptied])
-      assert.equal((await cluster.decide(bolt, inSqlite, { isFresh: true })).outcome, "submit");
+      assert.equal((await cluster.decide(bolt, inSqlite, { isFresh: true })).outcome, "starts over");
   });
 
   it("can be resumed from a copy of its database, and then no longer from the original", async () => {
     const cluster = await startWith(bolt, inRedis("redis://old/0"));
     await cluster.getDatabase("redis://new/0").write(await cluster.getDatabase("redis://old/0").scan(""));
     await cluster.run(bolt, inRedis("redis://new/0"));
-    await cluster.assertRefused(bolt, inRedis("redis://old/0"), /stored it in redis:\/\/new/);
+    await cluster.assertMismatch(bolt, inRedis("redis://old/0"), /stored it in redis:\/\/new/, "asks");
   });
 
   it("is resumed after a task dies between writing its identity to the database and to ZooKeeper", async (t) => {
@@ -231,24 +255,35 @@ describe("the state of a stateful bolt", () => {
       );
       for (let run = 0; run < 2; run++) await assert.rejects(cluster.run(bolt, inSqlite), /killed/);
       await cluster.run(bolt, inSqlite);
-      assert.equal((await cluster.decide(bolt)).outcome, "submit, continues count");
+      assert.equal((await cluster.decide(bolt)).outcome, "continues");
     }
   });
 
-  it("is reported as lost if it was in memory or its bolt is renamed, because its source resumes", async () => {
-    assert.equal((await (await startWith(bolt)).decide(bolt)).outcome, "submit, empty count");
-    const renamed = await (await startWith(bolt, inSqlite)).decide(rename(bolt, "count", "sum"), inSqlite);
-    assert.equal(renamed.outcome, "submit, empty sum, dropped count");
+  it("starts over if it was lost from memory or its bolt is renamed, because its source resumes", async () => {
+    const lost = await (await startWith(bolt, inMemory)).decide(bolt, inMemory);
+    assert.deepEqual([lost.outcome, lost.kinds], ["starts over", ["lost"]]);
+    const renamed = rename(bolt, "count", "sum");
+    assert.equal((await (await startWith(bolt)).decide(renamed)).outcome, "starts over");
+    assert.equal((await (await startWith(bolt, inSqlite)).decide(renamed, inSqlite)).outcome, "asks");
   });
 
-  it("is not shared between a local run and a cluster, or between two local runs", async () => {
+  it("starts over only with consent if the program writes to a database, or continues without the state", async () => {
+    const cluster = await startWith(bolt);
+    cluster.sources = ['import { MysqlConnection } from "storm-lab";'];
+    const renamed = rename(bolt, "count", "sum");
+    assert.equal((await cluster.decide(bolt)).outcome, "continues");
+    assert.equal((await cluster.decide(renamed)).outcome, "asks");
+    assert.equal((await cluster.decide(renamed, {}, { isFresh: true })).outcome, "starts over");
+    assert.equal((await cluster.decide(renamed, {}, { acceptsLoss: true })).outcome, "continues");
+  });
+
+  it("is not shared between a local run and a cluster", async () => {
     await assert.rejects(
       (await startWith(bolt, inSqlite)).run(bolt, inSqlite, null),
       /belongs to a topology on a cluster/,
     );
     const cluster = await startWith(bolt, inSqlite, null);
-    await cluster.assertRefused(bolt, inSqlite, /the state of a local run/);
-    await assert.rejects(cluster.run(bolt, inSqlite, null), { code: "SL-STATE-MISMATCH" });
+    await cluster.assertMismatch(bolt, inSqlite, /the state of a local run/);
   });
 
   it("has a position for a file spout, but none for a spout of the user's own", () => {
@@ -266,15 +301,12 @@ describe("the state of a stateful bolt", () => {
 describe("a Trident state in a database", () => {
   it("is resumed with a different task count, but not with a different stream or format", async () => {
     const cluster = await startWith(rows);
-    assert.equal(
-      (await cluster.decide(describeCount("rows", "sqlite:/a.db", "3"))).outcome,
-      "submit, continues counts",
-    );
-    await cluster.assertRefused(rename(rows, "lines", "text"), {}, /no record of how far/);
-    await cluster.assertRefused(describeCount("changelog", "sqlite:/a.db"), {}, /saved as rows/);
+    assert.equal((await cluster.decide(describeCount("rows", "sqlite:/a.db", "3"))).outcome, "continues");
+    await cluster.assertMismatch(rename(rows, "lines", "text"), {}, /no record of how far/, "asks");
+    await cluster.assertMismatch(describeCount("changelog", "sqlite:/a.db"), {}, /saved as rows/, "asks");
   });
 
-  it("needs consent for a count window with fewer tasks, and is refused with other event-time windows", async () => {
+  it("needs consent for a count window with fewer tasks, or other event-time windows", async () => {
     const describeWindow = (tasks: number, seconds?: number) => {
       const topology = new TridentTopology();
       const stream = topology.newStream("lines", new FileBatchSpout("/words.txt"));
@@ -289,11 +321,11 @@ describe("a Trident state in a database", () => {
       return topology.build().description;
     };
     const counted = await startWith(describeWindow(3));
-    assert.equal((await counted.decide(describeWindow(2))).outcome, "submit, shrunk open, continues open");
-    assert.equal((await counted.decide(describeWindow(4))).outcome, "submit, continues open");
+    assert.equal((await counted.decide(describeWindow(2))).outcome, "asks");
+    assert.equal((await counted.decide(describeWindow(4))).outcome, "continues");
     const timed = await startWith(describeWindow(3, 10));
-    assert.equal((await timed.decide(describeWindow(2, 10))).outcome, "submit, continues open");
-    await timed.assertRefused(describeWindow(3, 5), {}, /10000.*5000/);
+    assert.equal((await timed.decide(describeWindow(2, 10))).outcome, "continues");
+    await timed.assertMismatch(describeWindow(3, 5), {}, /10000.*5000/, "asks");
   });
 
   it("is refused by the command and by its tasks if it has an unknown format", async () => {
@@ -311,7 +343,7 @@ describe("a Trident state in a database", () => {
   it("starts empty without a prompt if the stream and the state have new names", async () => {
     assert.equal(
       (await (await startWith(rows)).decide(rename(rename(rows, "lines", "text"), "counts", "sums"))).outcome,
-      "submit",
+      "continues",
     );
   });
 
@@ -319,10 +351,10 @@ describe("a Trident state in a database", () => {
     const cluster = await startWith(rows);
     const decide = async (description: TopologyDescription, acceptsLoss = false) =>
       (await cluster.decide(description, {}, { isFresh: true, acceptsLoss })).outcome;
-    assert.equal(await decide(rows), "submit, continues counts");
-    assert.equal(await decide(rows, true), "reset, emptied counts");
-    assert.equal(await decide(describeCount("changelog", "sqlite:/a.db")), "reset, emptied counts");
-    assert.equal(await decide(describeCount("rows", "sqlite:/new.db")), "reset");
+    assert.equal(await decide(rows), "continues");
+    assert.equal(await decide(rows, true), "asks");
+    assert.equal(await decide(describeCount("changelog", "sqlite:/a.db")), "asks");
+    assert.equal(await decide(describeCount("rows", "sqlite:/new.db")), "starts over");
   });
 
   it("does not send its password to nimbus", () => {

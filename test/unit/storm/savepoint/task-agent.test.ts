@@ -20,10 +20,11 @@ async function standStill(lastRound: number): Promise<boolean> {
     conf: {},
     topologyId: "a-1-1",
     thisTaskId: 1,
+    thisComponentId: "lines",
     addFailureCleanup() {},
     wakeUp() {},
   };
-  const agent = new TaskAgent(context as unknown as SystemContext, true);
+  const agent = new TaskAgent(context as unknown as SystemContext, true, true);
   const request = (round: number) =>
     transactional.set(getRequestPath(context.topologyId), JSON.stringify({ id: "x", phase: "pausing", round }));
   await agent.open(() => {});

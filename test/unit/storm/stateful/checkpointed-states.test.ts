@@ -26,7 +26,11 @@ const context = {
 } as unknown as SystemContext;
 
 const open = (store: StateStore, isChangelog: boolean) =>
-  openState(store, { "storm-lab.state.changelog": isChangelog }, context);
+  openState(
+    { kind: "database", store, name: "topology/count#0", generation: 0 },
+    { "storm-lab.state.changelog": isChangelog },
+    context,
+  );
 
 async function load(store: StateStore, isChangelog: boolean): Promise<State> {
   const state = await open(store, isChangelog);

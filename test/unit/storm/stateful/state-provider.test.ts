@@ -4,7 +4,6 @@ import { inspect } from "node:util";
 import { redactSecrets } from "../../../../src/platform/base/index.ts";
 import { getStateAddress } from "../../../../src/storm/stateful/identity/state-address.ts";
 import { enterGeneration } from "../../../../src/storm/stateful/state-generation.ts";
-import { findState } from "../../../../src/storm/stateful/state-provider.ts";
 import { MemoryStore } from "../../../../src/storm/stateful/state-store.ts";
 import { type Conf, type SystemContext, topologyDefaults } from "../../../../src/storm/topology/index.ts";
 
@@ -15,7 +14,7 @@ function getAddress(provider?: string, config?: string): string | null {
 }
 
 describe("the state provider", () => {
-  it("is memory by default", () => {
+  it("is no database by default", () => {
     assert.equal(getAddress(), null);
     assert.equal(getAddress("memory"), null);
   });
@@ -57,6 +56,8 @@ describe("the generations of a state", () => {
     const topology = { topologyName: "wc", topologyId: `wc-1-${second}`, host: "node1" };
     return { ...topology, conf, thisComponentId: "count", thisTaskId: 3, thisTaskIndex: 0 } as SystemContext;
   };
+  const findState = async (store: MemoryStore, context: SystemContext) =>
+    `${(await enterGeneration(store, context)).prefix}count#0`;
   const put = async (store: MemoryStore, context: SystemContext, text: string) =>
     store.write(new Map([[`${await findState(store, context)}/value/a`, text]]));
   const get = async (store: MemoryStore, context: SystemContext) =>

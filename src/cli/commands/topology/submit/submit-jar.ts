@@ -12,11 +12,13 @@ import { exitCodes, suggest } from "../../../../platform/base/index.ts";
 import { getLabHome } from "../../../../runtime/index.ts";
 import { listLabOverrides } from "../../../../software/lab-folders.ts";
 import { NimbusClient, stormSupports } from "../../../../storm/client/index.ts";
+import { openSavepointContext } from "../../../../storm/drain/index.ts";
 import { type SubmitJarOptions, submitJar, submitToStorm1 } from "../../../../storm/java/index.ts";
 import { listBoardOverrides } from "../../../../storm/results/board/find-board-file.ts";
-import { openSavepointContext, type SubmittedTopology } from "../../../../storm/submit/index.ts";
+import type { SubmittedTopology } from "../../../../storm/submit/index.ts";
 import type { CommandContext } from "../../../command.ts";
 import type { CommandInput } from "../../../define-command.ts";
+import { createConsent } from "../../cluster/confirm.ts";
 import { createProvisionContext } from "../../cluster/provision-context.ts";
 import { createRetryReporter } from "../../shared/nimbus-call.ts";
 import { offerJdkIfMissing } from "../../shared/node-jdk-offer.ts";
@@ -79,7 +81,7 @@ export async function runSubmitJar(
     wait: options.wait,
     replace: options.replace ? () => true : undefined,
     startsOver: labOverrides.length > 0,
-    acceptStateLoss: options.acceptStateLoss,
+    consent: createConsent(context, options.acceptStateLoss),
     fetchJdk: options.fetchJdk,
     sqlFiles: options.sql,
     allowedHosts: options.allowHost,
@@ -98,7 +100,7 @@ export interface JavaSubmission
   extends Omit<BuildOptions, "command">,
     Pick<
       SubmitJarOptions,
-      "overrides" | "replace" | "startsOver" | "acceptStateLoss" | "wait" | "runsMainInWorker" | "standby"
+      "overrides" | "replace" | "startsOver" | "consent" | "wait" | "runsMainInWorker" | "standby"
     > {
   /** SQL files to load into the cluster's MySQL. Default: none. */
   readonly sqlFiles?: readonly string[];

@@ -71,13 +71,13 @@ export function printSubmitEvent(
       warnAboutAddons(context, event.addons);
       break;
     case "draining":
-      context.stderr.write(`${translate("draining", { name: event.name, seconds: event.timeoutSecs })}\n`);
+      context.stderr.write(`${translate("draining", { name: event.name })}\n`);
       break;
     case "undrained":
       warn(context, translate("undrained", { name: event.name }));
       break;
     case "waitingForName":
-      context.stderr.write(`${describeWaitForName(context, event.name)}\n`);
+      context.stderr.write(`${translate("awaitsEnd", { name: event.name })}\n`);
       break;
     case "uploadProgress":
       drawUploadBar(context, event.sentBytes, event.totalBytes);
@@ -183,12 +183,6 @@ export function printNextCommands(context: CommandContext, topology: string, has
   printText(context, `${t("boardHint", { command: board })}\n`);
   const command = context.formatCommand(`storm-lab results ${quoteTypedArg(topology)} --watch`);
   printText(context, `${t("resultsHint", { command })}\n`);
-}
-
-function describeWaitForName(context: CommandContext, topology: string): string {
-  const name = quoteTypedArg(topology);
-  const command = context.formatCommand(`storm-lab kill ${name} -w 0`);
-  return getCommandTranslator(context)("awaitsEnd", { name, command });
 }
 
 export function renderBar({ globals }: CommandContext, done: number, total: number): string {

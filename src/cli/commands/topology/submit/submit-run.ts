@@ -6,18 +6,15 @@ import { getLabHome } from "../../../../runtime/index.ts";
 import { listLabOverrides } from "../../../../software/lab-folders.ts";
 import { NimbusClient } from "../../../../storm/client/index.ts";
 import { allowSubmitKeys, parseOverrides } from "../../../../storm/conf/index.ts";
+import { openSavepointContext, type SavepointProgress } from "../../../../storm/drain/index.ts";
 import { listBoardOverrides } from "../../../../storm/results/board/find-board-file.ts";
 import { openSavepointFile } from "../../../../storm/savepoint/index.ts";
-import {
-  openSavepointContext,
-  type SavepointProgress,
-  type SubmitEvent,
-  submitFile,
-} from "../../../../storm/submit/index.ts";
+import { type SubmitEvent, submitFile } from "../../../../storm/submit/index.ts";
 import type { CommandContext } from "../../../command.ts";
 import type { CommandInput } from "../../../define-command.ts";
 import { exitAtHangup } from "../../../interruption.ts";
 import { phases } from "../../../phases.ts";
+import { createConsent } from "../../cluster/confirm.ts";
 import { findOwnExecutable } from "../../cluster/own-executable.ts";
 import { checkConfForEngine, createRetryReporter } from "../../shared/nimbus-call.ts";
 import { loadNamedNodes } from "../../shared/node-names.ts";
@@ -66,7 +63,7 @@ export async function runSubmit(context: CommandContext, input: CommandInput<typ
     if (event.type === "uploadProgress") context.status.setPhase(phases.nimbus);
     printSubmitEvent(context, cluster, event, nodes);
   };
-  const states = { savepoints, probe: createDataProbe(context, opened), savepointFolder: `${getLabHome()}/savepoints` };
+  const states = { savepoints, probe: createDataProbe(context, opened) };
   const labOverrides = await listLabOverrides(runtime.fs, getLabHome(), path);
   const topologies = await submitFile(
     { runtime, client, signal, onEvent, states },
@@ -80,7 +77,7 @@ export async function runSubmit(context: CommandContext, input: CommandInput<typ
       inactive: options.inactive,
       fresh: options.fresh,
       from: savepoint ?? undefined,
-      acceptStateLoss: options.acceptStateLoss,
+      consent: createConsent(context, options.acceptStateLoss),
       wait: options.wait,
       dryRun,
       checkCluster,

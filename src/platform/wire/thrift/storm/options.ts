@@ -1,9 +1,12 @@
 /** The options of commands: how to kill, rebalance and submit, who may do what, what to log and what to profile. */
 import { map, set } from "../containers.ts";
 import { optional, required, struct } from "../struct.ts";
-import { double, enumeration, i32, i64, string, type TypeOf } from "../types.ts";
+import { bool, double, enumeration, i32, i64, string, type TypeOf } from "../types.ts";
 
-export const KillOptions = struct("KillOptions", { wait_secs: optional(1, i32) });
+/** Only storm-lab has this field. It is true if nimbus need not drain the topology first. */
+const skipsDrain = optional(1000, bool);
+
+export const KillOptions = struct("KillOptions", { wait_secs: optional(1, i32), skips_drain: skipsDrain });
 export type KillOptions = TypeOf<typeof KillOptions>;
 
 /** `topology_conf_overrides` is JSON. Only nimbus sets `principal`; clients' values are ignored. */
@@ -14,6 +17,7 @@ export const RebalanceOptions = struct("RebalanceOptions", {
   topology_resources_overrides: optional(4, map(string, map(string, double))),
   topology_conf_overrides: optional(5, string),
   principal: optional(6, string),
+  skips_drain: skipsDrain,
 });
 export type RebalanceOptions = TypeOf<typeof RebalanceOptions>;
 

@@ -3,7 +3,6 @@
  * ids shift whenever a component is added, renamed or resized. This code is pure.
  */
 
-import { incompatibleStateError, wouldLoseStateError } from "../../../../platform/base/index.ts";
 import {
   getGroupingName,
   javaMemoryProvider,
@@ -13,6 +12,7 @@ import {
 import { mapSubmittedTasks } from "../../../nimbus/index.ts";
 import { isRenamed } from "../../../stateful/identity/index.ts";
 import type { Conf } from "../../../topology/index.ts";
+import type { JavaLoss } from "./java-loss.ts";
 
 /** The task ids in the names of a bolt's states. */
 export interface StoredBolt {
@@ -38,7 +38,6 @@ export interface BoltFacts {
   readonly submitted: BoltRecord | null;
   /** The records of all topology names, including this one. */
   readonly records: ReadonlyMap<string, BoltRecord>;
-  readonly acceptsLoss: boolean;
 }
 
 const providerKey = "topology.state.provider";
@@ -61,10 +60,12 @@ export function describeBolts(topology: StormTopology, conf: Conf): BoltRecord |
 
 /**
  * Returns the topology's new record, and the settings for PinnedStateProvider.java if any id has shifted. Returns null
- * if the topology stores no state. Throws SL-STATE-LOSS and SL-STATE-MISMATCH.
+ * if the topology stores no state. Each of `losses` is a bolt that starts empty.
  */
-export function pinBolts(facts: BoltFacts): { readonly record: BoltRecord; readonly conf: Conf } | null {
-  const { name, submitted, records, acceptsLoss } = facts;
+export function pinBolts(
+  facts: BoltFacts,
+): { readonly record: BoltRecord; readonly conf: Conf; readonly losses: JavaLoss[] } | null {
+  const { name, submitted, records } = facts;
   if (submitted === null) return null;
   const { provider } = submitted;
   const sameStore = [...records].filter(([, record]) => record.provider === provider);
@@ -72,8 +73,9 @@ export function pinBolts(facts: BoltFacts): { readonly record: BoltRecord; reado
   const findNext = (old: StoredBolt) => submitted.bolts.find(({ id }) => id === old.id);
   const continues = (old: StoredBolt) =>
     old.isDropped !== true && findNext(old)?.tasks === old.tasks && !isRegrouped(old, findNext(old));
-  const lost = stored.find((old) => old.isDropped !== true && !continues(old));
-  if (lost !== undefined && !acceptsLoss) throw lostStateError(name, lost, findNext(lost));
+  const losses = stored
+    .filter((old) => old.isDropped !== true && !continues(old))
+    .map((old) => describeLostState(old, findNext(old)));
   const bolts = submitted.bolts.map((bolt) => {
     const old = stored.find((each) => each.id === bolt.id && continues(each));
     if (old !== undefined) return { ...bolt, firstTask: old.firstTask };
@@ -82,7 +84,7 @@ export function pinBolts(facts: BoltFacts): { readonly record: BoltRecord; reado
     );
     const shared = taken.find((each) => overlaps(each, bolt));
     if (shared === undefined) return bolt;
-    if (shared.owner !== name && !acceptsLoss) throw sharedStateError(name, bolt.id, shared.owner);
+    if (shared.owner !== name) losses.push(describeSharedState(bolt.id, shared.owner));
     return { ...bolt, firstTask: taken.reduce((end, each) => Math.max(end, each.firstTask + each.tasks), 0) };
   });
   const dropped = stored.filter((old) => !continues(old)).map((old) => ({ ...old, isDropped: true }));
@@ -92,7 +94,7 @@ export function pinBolts(facts: BoltFacts): { readonly record: BoltRecord; reado
     "storm-lab.state.provider": provider,
     "storm-lab.state.first.tasks": Object.fromEntries(shifted.map(({ id, firstTask }) => [id, firstTask])),
   };
-  return { record: { provider, bolts: [...bolts, ...dropped] }, conf: shifted.length === 0 ? {} : conf };
+  return { record: { provider, bolts: [...bolts, ...dropped] }, conf: shifted.length === 0 ? {} : conf, losses };
 }
 
 function listGroupings({ bolts }: StormTopology, id: string): string[] {
@@ -109,60 +111,34 @@ function overlaps(a: StoredBolt, b: StoredBolt): boolean {
   return a.firstTask < b.firstTask + b.tasks && b.firstTask < a.firstTask + a.tasks;
 }
 
-const startEmpty = {
-  en: "to start with an empty state, add --accept-state-loss",
-  zh: "如需从空状态开始，请加上 --accept-state-loss",
-};
-
-function lostStateError(name: string, { id, tasks, groupings }: StoredBolt, next: StoredBolt | undefined) {
-  const what = {
-    en: `topology "${name}" was not submitted, because the state of bolt "${id}" would be lost`,
-    zh: `未提交 topology“${name}”，因为 bolt“${id}”的状态会丢失`,
-  };
+function describeLostState({ id, tasks, groupings }: StoredBolt, next: StoredBolt | undefined): JavaLoss {
+  const what = { en: `the state of bolt "${id}" would be lost`, zh: `bolt“${id}”的状态会丢失` };
   if (next === undefined)
-    return wouldLoseStateError({
-      what,
-      why: {
-        en: "the state is stored under the bolt's name, and the new topology has no stateful bolt of that name",
-        zh: "状态按 bolt 的名称存储，而新的 topology 中没有这个名称的有状态 bolt",
-      },
-      hint: { en: `keep the name "${id}"; ${startEmpty.en}`, zh: `请保留名称“${id}”；${startEmpty.zh}` },
-    });
-  if (next.tasks === tasks)
-    return wouldLoseStateError({
-      what,
-      why: {
-        en: `each task has its own state, and the grouping would change from ${groupings?.join(", ")}`,
-        zh: `每个 task 有各自的状态，而 grouping 将不再是 ${groupings?.join("、")}`,
-      },
-      hint: { en: `restore the grouping; ${startEmpty.en}`, zh: `请恢复原来的 grouping；${startEmpty.zh}` },
-    });
-  return wouldLoseStateError({
-    what,
-    why: {
-      en: `each task has its own state, and the number of tasks would change from ${tasks} to ${next.tasks}`,
-      zh: `每个 task 有各自的状态，而 task 数将从 ${tasks} 变为 ${next.tasks}`,
-    },
-    hint: {
-      en: `call setNumTasks(${tasks}) on the bolt; ${startEmpty.en}`,
-      zh: `请对该 bolt 调用 setNumTasks(${tasks})；${startEmpty.zh}`,
-    },
-  });
+    return { what, advice: { en: `to keep it, keep the name "${id}"`, zh: `如需保留，请保留名称“${id}”` } };
+  const advice =
+    next.tasks === tasks
+      ? {
+          en: `to keep it, restore the grouping ${groupings?.join(", ")}`,
+          zh: `如需保留，请恢复原来的 grouping ${groupings?.join("、")}`,
+        }
+      : {
+          en: `to keep it, call setNumTasks(${tasks}) on the bolt`,
+          zh: `如需保留，请对该 bolt 调用 setNumTasks(${tasks})`,
+        };
+  return { what, advice };
 }
 
-function sharedStateError(name: string, id: string, owner: string) {
-  return incompatibleStateError({
+/** Storm stores a state under the bolt's name and task id, without the topology's name. */
+function describeSharedState(id: string, owner: string): JavaLoss {
+  return {
     what: {
-      en: `topology "${name}" was not submitted, because bolt "${id}" would use the state of topology "${owner}"`,
-      zh: `未提交 topology“${name}”，因为 bolt“${id}”会用到 topology“${owner}”的状态`,
+      en: `bolt "${id}" would start empty, although topology "${owner}" has stored a state under that name`,
+      zh: `bolt“${id}”将从空状态开始，而 topology“${owner}”已用该名称保存过状态`,
     },
-    why: {
-      en: "Storm stores a state under the bolt's name and task id, without the topology's name",
-      zh: "Storm 按 bolt 名称和 task id 存储状态，不区分 topology",
+    advice: {
+      en: `to continue that state, name the topology "${owner}"`,
+      zh: `如需沿用该状态，请把 topology 命名为“${owner}”`,
     },
-    hint: {
-      en: `to continue that state, name the topology "${owner}"; ${startEmpty.en}`,
-      zh: `如需沿用该状态，请把 topology 命名为“${owner}”；${startEmpty.zh}`,
-    },
-  });
+    isMismatch: true,
+  };
 }

@@ -1,40 +1,30 @@
-/** Refuses a Java bolt whose state in memory would begin empty, while its Kafka spout resumes. This code is pure. */
-
-import { wouldLoseStateError } from "../../../../platform/base/index.ts";
+/** Finds a Java bolt whose state in memory would begin empty, while its Kafka spout resumes. This code is pure. */
 import { listKafkaPositions, listMemoryBolts, type StormTopology } from "../../../../platform/wire/thrift/index.ts";
 import type { Conf } from "../../../topology/index.ts";
+import { type JavaLoss, newGroupAdvice } from "./java-loss.ts";
 
 export interface MemoryFacts {
-  readonly name: string;
   readonly topology: StormTopology;
   readonly conf: Conf;
   /** The positions from which topologies of this name have read. See `listKafkaPositions`. */
   readonly used: readonly string[];
-  readonly acceptsLoss: boolean;
 }
 
-/** Returns the positions to record as used. Throws SL-STATE-LOSS. */
-export function checkMemoryBolts({ name, topology, conf, used, acceptsLoss }: MemoryFacts): string[] {
-  const [bolt] = listMemoryBolts(topology, conf);
-  if (bolt === undefined) return [];
-  const positions = listKafkaPositions(topology);
-  if (!acceptsLoss && positions.some((each) => used.includes(each))) throw emptyBoltError(name, bolt);
-  return [...new Set([...used, ...positions])];
+/** `positions` are those to record as used. */
+export function checkMemoryBolts({ topology, conf, used }: MemoryFacts): { positions: string[]; losses: JavaLoss[] } {
+  const bolts = listMemoryBolts(topology, conf);
+  if (bolts.length === 0) return { positions: [], losses: [] };
+  const own = listKafkaPositions(topology);
+  const losses = own.some((each) => used.includes(each)) ? bolts.map(describeEmptyBolt) : [];
+  return { positions: [...new Set([...used, ...own])], losses };
 }
 
-function emptyBoltError(name: string, bolt: string) {
-  return wouldLoseStateError({
+function describeEmptyBolt(bolt: string): JavaLoss {
+  return {
     what: {
-      en: `topology "${name}" was not submitted, because the in-memory state of bolt "${bolt}" would start out empty`,
-      zh: `未提交 topology“${name}”，因为 bolt“${bolt}”在内存中的状态的初始内容将为空`,
+      en: `the in-memory state of bolt "${bolt}" would start out empty, while its Kafka spout resumes`,
+      zh: `bolt“${bolt}”在内存中的状态将从空开始，而其 Kafka spout 会从上次的位置继续`,
     },
-    why: {
-      en: "its Kafka spout resumes where it stopped and does not reread earlier records",
-      zh: "其 Kafka spout 会从上次停止的位置继续，不会重新读取之前的记录",
-    },
-    hint: {
-      en: "to count from the beginning, give the spout a new group id; to resume with an empty state, add --accept-state-loss",
-      zh: "如需从头统计，请给 spout 换一个新的 group id；如需以空状态继续，请加上 --accept-state-loss",
-    },
-  });
+    advice: newGroupAdvice,
+  };
 }

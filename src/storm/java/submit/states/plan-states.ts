@@ -9,9 +9,11 @@ import {
 } from "../../../../platform/wire/thrift/index.ts";
 import { stretchTimeout, withTimeout } from "../../../../runtime/index.ts";
 import { fetchClusterConf } from "../../../client/index.ts";
-import { javaWindowsKey, type Replacement, type SavepointContext } from "../../../submit/index.ts";
-import type { Conf, TransactionalState } from "../../../topology/index.ts";
+import { javaWindowsKey, type SavepointContext } from "../../../drain/index.ts";
+import type { Replacement } from "../../../submit/index.ts";
+import { type Conf, type Consent, requireConsent, type TransactionalState } from "../../../topology/index.ts";
 import { type BoltRecord, describeBolts, pinBolts } from "./bolt-states.ts";
+import { toQuestion } from "./java-loss.ts";
 import { checkMemoryBolts } from "./memory-bolts.ts";
 import { checkSavedWindows, mapWindowPaths } from "./saved-windows.ts";
 import { checkStreams, findDroppedStreams, getOwnerPath, listStreams, readStream } from "./trident-streams.ts";
@@ -22,8 +24,8 @@ export interface StateOptions {
    * beginning, and a bolt whose state doesn't fit begins empty. Default: false.
    */
   readonly startsOver?: boolean;
-  /** True if a state may begin empty although its sources resume. Default: such a submit is refused. */
-  readonly acceptStateLoss?: boolean;
+  /** Decides whether a state may begin empty although its sources resume. Default: such a submit is refused. */
+  readonly consent?: Consent;
 }
 
 export interface StatePlan {
@@ -31,8 +33,6 @@ export interface StatePlan {
   readonly jsonConf: string;
   /** The znodes to delete once the old workers have exited. */
   readonly removals: readonly string[];
-  /** Checks the saved windows again, to which draining may have added. Returns further znodes to delete. */
-  readonly checkWindows?: () => Promise<string[]>;
   /** The znodes to write once nimbus has accepted the topology. */
   readonly records: ReadonlyMap<string, string>;
 }
@@ -49,7 +49,7 @@ export function mayStoreState(topology: StormTopology): boolean {
 export async function planStates(
   { runtime: { timers }, client: { calls }, transactional }: SavepointContext,
   { name, topology, jsonConf }: Replacement,
-  { startsOver = false, acceptStateLoss: acceptsLoss = false }: StateOptions,
+  { startsOver = false, consent = { isGiven: false } }: StateOptions,
 ): Promise<StatePlan> {
   const own = JSON.parse(jsonConf) as Conf;
   const cluster = await fetchClusterConf(calls);
@@ -59,17 +59,16 @@ export async function planStates(
   if (submitted === null && names.length === 0 && listKafkaSpouts(topology).length === 0)
     return { jsonConf, removals: [], records: new Map() };
   const positionsPath = `${positionsFolder}/${name}`;
-  const checkWindows = () => checkSavedWindows(transactional, { name, topology, conf }, acceptsLoss || startsOver);
   const reads = Promise.all([
     readRecords(transactional),
     Promise.all(names.map((each) => readStream(transactional, each))),
     transactional.get(positionsPath),
-    checkWindows(),
+    checkSavedWindows(transactional, { name, topology, conf }),
     findDroppedStreams(transactional, name, names),
   ]);
   const stored = await withTimeout(timers, stretchTimeout(timers, readTimeoutMs), reads, () => null);
   if (stored === null) throw noZooKeeperError(name);
-  const [records, streams, recordedPositions, unfitWindows, dropped] = stored;
+  const [records, streams, recordedPositions, windows, dropped] = stored;
   const summaries = await calls.getTopologySummaries();
   const running = summaries.filter(({ status }) => status !== "KILLED").map((each) => each.name);
   const old = summaries.find((each) => each.name === name);
@@ -80,22 +79,22 @@ export async function planStates(
     const unrecorded = describeBolts(oldTopology, { ...cluster, ...oldConf });
     if (unrecorded !== null) records.set(name, unrecorded);
   }
-  const removals = [
-    ...checkStreams({ name, topology, streams, dropped, running, startsOver, acceptsLoss }),
-    ...unfitWindows,
-  ];
+  const trident = checkStreams({ name, topology, streams, dropped, running, startsOver });
   const used = [
     ...(JSON.parse(recordedPositions ?? "[]") as string[]),
     ...(oldTopology === undefined ? [] : listKafkaPositions(oldTopology)),
   ];
-  const positions = checkMemoryBolts({ name, topology, conf, used, acceptsLoss: acceptsLoss || startsOver });
-  const pinned = pinBolts({ name, submitted, records, acceptsLoss: acceptsLoss || startsOver });
+  const { positions, losses: emptied } = checkMemoryBolts({ topology, conf, used });
+  const pinned = pinBolts({ name, submitted, records });
+  const ofBolts = startsOver ? [] : [...windows.losses, ...emptied, ...(pinned?.losses ?? [])];
+  await requireConsent(consent, toQuestion([...trident.losses, ...ofBolts]));
+  const removals = [...trident.removals, ...windows.removals];
   const written = new Map(names.map((each) => [getOwnerPath(each), name]));
   if (positions.length > 0) written.set(positionsPath, JSON.stringify(positions));
   if (pinned !== null) written.set(`${recordsFolder}/${name}`, JSON.stringify(pinned.record));
   const paths = mapWindowPaths({ name, topology, conf });
   const added = { ...pinned?.conf, ...(Object.keys(paths).length > 0 && { [javaWindowsKey]: paths }) };
-  return { jsonConf: rewriteJson({ ...own, ...added }, jsonConf), removals, checkWindows, records: written };
+  return { jsonConf: rewriteJson({ ...own, ...added }, jsonConf), removals, records: written };
 }
 
 async function readRecords(state: TransactionalState): Promise<Map<string, BoltRecord>> {

@@ -1,14 +1,15 @@
 /**
- * Decides where a Java topology's windowed bolts save their open windows, and refuses a topology that would skip saved
- * tuples. A znode's name says what its tuples depend on, so a bolt only ever finds those that fit it.
+ * Decides where a Java topology's windowed bolts save their open windows, and finds the saved tuples that it would
+ * skip. A znode's name says what its tuples depend on, so a bolt only ever finds those that fit it.
  */
 import { createHash } from "node:crypto";
-import { wouldLoseStateError } from "../../../../platform/base/index.ts";
 import { getComponentConf, listKafkaSpouts, type StormTopology } from "../../../../platform/wire/thrift/index.ts";
+import { readSavedHeaders } from "../../../drain/index.ts";
 import { mapSubmittedTasks } from "../../../nimbus/index.ts";
 import { needsReleasedTuples, readWindowShape } from "../../../stateful/identity/index.ts";
-import { describeStateLoss, readSavedHeaders, releasedTuples } from "../../../submit/index.ts";
+import { describeResizedWindows } from "../../../submit/index.ts";
 import { type Conf, isWindowed, javaWindowsPrefix, type TransactionalState } from "../../../topology/index.ts";
+import { type JavaLoss, newGroupAdvice } from "./java-loss.ts";
 
 /** `positions` are those of the bolt's spouts. `shape` is a digest of its inputs and its number of tasks. */
 type WindowKey = readonly [bolt: string, positions: readonly string[], shape: string];
@@ -39,38 +40,39 @@ export function mapWindowPaths({ name, topology, conf }: WindowFacts): Record<st
 
 /**
  * Returns the znodes to delete, because the topology moves their positions and does not restore them. Those of other
- * positions stay. Throws SL-STATE-LOSS and ZooKeeper's errors.
+ * positions stay. Throws ZooKeeper's errors.
  */
 export async function checkSavedWindows(
   state: TransactionalState,
   facts: WindowFacts,
-  acceptsLoss: boolean,
-): Promise<string[]> {
+): Promise<{ removals: string[]; losses: JavaLoss[] }> {
   const restored = Object.values(mapWindowPaths(facts));
   const spouts = listKafkaSpouts(facts.topology);
   const removals: string[] = [];
+  const losses: JavaLoss[] = [];
   for (const folder of (await state.list("")).filter((each) => each.startsWith(javaWindowsPrefix)))
     for (const child of await state.list(folder)) {
       const path = `${folder}/${child}`;
       const [bolt, positions] = JSON.parse(decodeURIComponent(child)) as WindowKey;
       const readers = spouts.filter(({ position }) => positions.includes(position));
-      const headers = readers.some(({ resumes }) => resumes) && !acceptsLoss ? await readSavedHeaders(state, path) : [];
-      if (restored.includes(path)) for (const { window } of headers) requireWholeWindows(facts, bolt, window);
+      const headers = readers.some(({ resumes }) => resumes) ? await readSavedHeaders(state, path) : [];
+      if (restored.includes(path) && headers.some(({ window }) => isResized(facts, bolt, window)))
+        losses.push({ what: describeResizedWindows(bolt), advice: newGroupAdvice });
       if (restored.includes(path) || readers.length === 0) continue;
       const tuples = headers.reduce((sum, header) => sum + header.tuples, 0);
-      if (tuples > 0) throw unfitWindowsError(facts.name, folder.slice(javaWindowsPrefix.length), bolt, tuples);
+      if (tuples > 0)
+        losses.push(describeUnfitWindows(facts.name, folder.slice(javaWindowsPrefix.length), bolt, tuples));
       removals.push(path);
     }
-  return removals;
+  return { removals, losses };
 }
 
-function requireWholeWindows({ name, topology, conf }: WindowFacts, id: string, saved: Conf | undefined): void {
+function isResized({ topology, conf }: WindowFacts, id: string, saved: Conf | undefined): boolean {
   const bolt = topology.bolts.get(id);
-  if (saved === undefined || bolt === undefined) return;
+  if (saved === undefined || bolt === undefined) return false;
   // Without the limits, which don't apply to every window and are checked elsewhere.
   const own = Object.entries({ ...conf, ...getComponentConf(bolt) }).filter(([key]) => key.startsWith(windowPrefix));
-  if (needsReleasedTuples(readWindowShape(saved), readWindowShape(Object.fromEntries(own)), false))
-    throw resizedWindowsError(name, id);
+  return needsReleasedTuples(readWindowShape(saved), readWindowShape(Object.fromEntries(own)), false);
 }
 
 function listInputs({ bolts }: StormTopology, id: string) {
@@ -93,19 +95,7 @@ function describeInputs(topology: StormTopology, bolt: string): string[] {
   return inputs.toSorted();
 }
 
-function resizedWindowsError(name: string, bolt: string) {
-  const loss = describeStateLoss({ kind: "resized", name: bolt, database: null });
-  return wouldLoseStateError({
-    what: { en: `topology "${name}" was not submitted: ${loss.en}`, zh: `未提交 topology“${name}”：${loss.zh}` },
-    why: releasedTuples,
-    hint: {
-      en: "to read from the beginning, give the spout a new group id; to accept incomplete windows, add --accept-state-loss",
-      zh: "如需从头读取，请给 spout 换一个新的 group id；如可接受不完整的窗口，请加上 --accept-state-loss",
-    },
-  });
-}
-
-function unfitWindowsError(name: string, owner: string, bolt: string, tuples: number) {
+function describeUnfitWindows(name: string, owner: string, bolt: string, tuples: number): JavaLoss {
   const keep =
     owner === name
       ? {
@@ -113,18 +103,11 @@ function unfitWindowsError(name: string, owner: string, bolt: string, tuples: nu
           zh: "请保持该 bolt 的名称、task 数、输入及其字段不变",
         }
       : { en: `name the topology "${owner}"`, zh: `请把 topology 命名为“${owner}”` };
-  return wouldLoseStateError({
+  return {
     what: {
-      en: `topology "${name}" was not submitted, because ${tuples} tuples in the open windows of bolt "${bolt}" would be lost`,
-      zh: `未提交 topology“${name}”，因为 bolt“${bolt}”未关闭的窗口中的 ${tuples} 个 tuple 会丢失`,
+      en: `${tuples} tuples in the open windows of bolt "${bolt}" would be lost`,
+      zh: `bolt“${bolt}”未关闭的窗口中的 ${tuples} 个 tuple 会丢失`,
     },
-    why: {
-      en: "the Kafka spout resumes after these tuples, and the new topology has no bolt that can take them over",
-      zh: "Kafka spout 会从这些 tuple 之后继续读取，而新的 topology 中没有能接管它们的 bolt",
-    },
-    hint: {
-      en: `${keep.en}; to read from the beginning, give the spout a new group id; to drop the tuples, add --accept-state-loss`,
-      zh: `${keep.zh}；如需从头读取，请给 spout 换一个新的 group id；如需丢弃这些 tuple，请加上 --accept-state-loss`,
-    },
-  });
+    advice: { en: `to keep them, ${keep.en}; ${newGroupAdvice.en}`, zh: `如需保留，${keep.zh}；${newGroupAdvice.zh}` },
+  };
 }

@@ -3,13 +3,15 @@
  * for ever, so a new topology with a tutorial's "spout1" would resume where an unrelated one has stopped.
  */
 
-import { incompatibleStateError, wouldLoseStateError } from "../../../../platform/base/index.ts";
+import { incompatibleStateError } from "../../../../platform/base/index.ts";
+import type { Text } from "../../../../platform/i18n/index.ts";
 import {
   hasLastingTridentState,
   listMemoryMapStates,
   type StormTopology,
 } from "../../../../platform/wire/thrift/index.ts";
 import type { TransactionalState } from "../../../topology/index.ts";
+import type { JavaLoss } from "./java-loss.ts";
 
 export interface StoredStream {
   readonly name: string;
@@ -27,7 +29,6 @@ export interface StreamFacts {
   /** The names of the cluster's topologies. */
   readonly running: readonly string[];
   readonly startsOver: boolean;
-  readonly acceptsLoss: boolean;
 }
 
 /** Source: TridentTopology.genSpoutIds and TridentTopologyBuilder.spoutCoordinator. */
@@ -65,25 +66,25 @@ export async function findDroppedStreams(
   return streams.filter(({ hasPosition }) => hasPosition).map((stream) => stream.name);
 }
 
-/** Returns the streams whose positions must be deleted. Throws SL-STATE-MISMATCH and SL-STATE-LOSS. */
-export function checkStreams(facts: StreamFacts): string[] {
-  const { name, topology, streams, dropped, running, startsOver, acceptsLoss } = facts;
+/** `removals` are the streams whose positions must be deleted. Throws SL-STATE-MISMATCH for a stream that is in use. */
+export function checkStreams(facts: StreamFacts): { removals: string[]; losses: JavaLoss[] } {
+  const { name, topology, streams, dropped, running, startsOver } = facts;
   const isLasting = hasLastingTridentState(topology);
   const isInMemory = listMemoryMapStates(topology).length > 0;
-  const resets = isInMemory && startsOver;
   const started = streams.filter(({ hasPosition }) => hasPosition);
-  for (const stream of started) {
+  const losses = started.flatMap((stream): JavaLoss[] => {
     const owner = stream.owner ?? name;
-    const isForeign = owner !== name;
-    if (isForeign && running.includes(owner)) throw foreignStreamError(name, stream.name, owner, false, isLasting);
-    if (resets || acceptsLoss) continue;
-    if (isForeign) throw foreignStreamError(name, stream.name, owner, !startsOver, isLasting);
-    if (isInMemory) throw emptyStateError(name, stream.name, isLasting);
-  }
+    const advice = adviseRename(stream.name, isLasting);
+    if (owner === name) return isInMemory ? [{ what: describeEmptyState(stream.name), advice }] : [];
+    const what = describeForeignStream(stream.name, owner);
+    if (running.includes(owner)) throw incompatibleStateError({ what, why: sharedNames, hint: advice });
+    return [{ what, advice, isMismatch: true }];
+  });
+  if (isInMemory && startsOver) return { removals: started.map((stream) => stream.name), losses: [] };
   const added = streams.find(({ owner, hasPosition }) => owner !== name && !hasPosition);
-  if (added !== undefined && dropped.length > 0 && isLasting && !startsOver && !acceptsLoss)
-    throw renamedStreamError(name, dropped, added.name);
-  return resets ? started.map((stream) => stream.name) : [];
+  if (added !== undefined && dropped.length > 0 && isLasting && !startsOver)
+    losses.push(describeRenamedStream(dropped, added.name));
+  return { removals: [], losses };
 }
 
 /** A state in a database must start over with its stream, because it holds the old stream's transaction ids. */
@@ -92,7 +93,7 @@ const emptyState = {
   zh: "把状态存到新的 key 或空表中，并加上 --accept-state-loss",
 };
 
-function adviseRename(stream: string, isLasting: boolean) {
+function adviseRename(stream: string, isLasting: boolean): Text {
   const state = isLasting ? { en: `, ${emptyState.en}`, zh: `，${emptyState.zh}` } : { en: "", zh: "" };
   return {
     en: `to read from the beginning, give newStream("${stream}", …) a name that you haven't used before${state.en}`,
@@ -100,55 +101,36 @@ function adviseRename(stream: string, isLasting: boolean) {
   };
 }
 
-const resume = {
-  en: "to resume from the stored position, only add --accept-state-loss",
-  zh: "如需从已保存的位置继续，只需加上 --accept-state-loss",
+const sharedNames: Text = {
+  en: "Trident stores a stream's position in ZooKeeper under the stream's name, without the topology's name",
+  zh: "Trident 在 ZooKeeper 中按流的名称保存读取位置，不区分 topology",
 };
 
-function foreignStreamError(name: string, stream: string, owner: string, canResume: boolean, isLasting: boolean) {
-  const rename = adviseRename(stream, isLasting);
-  return incompatibleStateError({
-    what: {
-      en: `topology "${name}" was not submitted, because stream "${stream}" would skip what topology "${owner}" has read`,
-      zh: `未提交 topology“${name}”，因为流“${stream}”会跳过 topology“${owner}”已读取的数据`,
-    },
-    why: {
-      en: "Trident stores a stream's position in ZooKeeper under the stream's name, without the topology's name",
-      zh: "Trident 在 ZooKeeper 中按流的名称保存读取位置，不区分 topology",
-    },
-    hint: canResume ? { en: `${rename.en}; ${resume.en}`, zh: `${rename.zh}；${resume.zh}` } : rename,
-  });
+function describeForeignStream(stream: string, owner: string): Text {
+  return {
+    en: `stream "${stream}" would skip what topology "${owner}" has read`,
+    zh: `流“${stream}”会跳过 topology“${owner}”已读取的数据`,
+  };
 }
 
-function renamedStreamError(name: string, dropped: readonly string[], stream: string) {
+function describeEmptyState(stream: string): Text {
+  return {
+    en: `a MemoryMapState would start out empty, while stream "${stream}" resumes`,
+    zh: `MemoryMapState 将从空开始，而流“${stream}”会从上次的位置继续`,
+  };
+}
+
+function describeRenamedStream(dropped: readonly string[], stream: string): JavaLoss {
   const earlier = dropped.map((each) => `"${each}"`);
-  return incompatibleStateError({
+  return {
     what: {
-      en: `topology "${name}" was not submitted, because its state may still hold the results of stream ${earlier.join(" or ")}`,
-      zh: `未提交 topology“${name}”，因为其状态中可能还保存着流 ${earlier.join(" 或 ")} 的结果`,
+      en: `stream "${stream}" would start at batch 1, although its state may hold the results of stream ${earlier.join(" or ")}`,
+      zh: `流“${stream}”会从第 1 个批次开始，而其状态中可能还保存着流 ${earlier.join(" 或 ")} 的结果`,
     },
-    why: {
-      en: `the new stream "${stream}" starts again at batch 1, so such a state would count the input twice or crash the worker`,
-      zh: `新的流“${stream}”会从第 1 个批次重新开始，这样的状态会重复计数，或导致 worker 崩溃`,
-    },
-    hint: {
+    advice: {
       en: `to resume, keep the stream's name; to start over, ${emptyState.en}`,
       zh: `如需继续，请保留流原来的名称；如需从头开始，请${emptyState.zh}`,
     },
-  });
-}
-
-function emptyStateError(name: string, stream: string, isLasting: boolean) {
-  const rename = adviseRename(stream, isLasting);
-  return wouldLoseStateError({
-    what: {
-      en: `topology "${name}" was not submitted, because its MemoryMapState would start out empty`,
-      zh: `未提交 topology“${name}”，因为其 MemoryMapState 的初始内容将为空`,
-    },
-    why: {
-      en: `stream "${stream}" resumes where it stopped and does not reread earlier tuples`,
-      zh: `流“${stream}”会从上次停止的位置继续，不会重新读取之前的 tuple`,
-    },
-    hint: { en: `${rename.en}; ${resume.en}`, zh: `${rename.zh}；${resume.zh}` },
-  });
+    isMismatch: true,
+  };
 }

@@ -1,9 +1,26 @@
-/** Defines the context and the progress events for taking and restoring a savepoint. */
-import type { Runtime } from "../../../runtime/index.ts";
-import type { NimbusClient } from "../../client/index.ts";
-import { TransactionalZnodes } from "../../cluster-state/index.ts";
-import { getTransactionalSettings, type StormConf } from "../../conf/index.ts";
-import type { TransactionalState } from "../../topology/index.ts";
+/** Defines the contexts and the events of drains and savepoints. */
+import type { Text } from "../../platform/i18n/index.ts";
+import type { Runtime } from "../../runtime/index.ts";
+import type { NimbusClient } from "../client/index.ts";
+import { TransactionalZnodes } from "../cluster-state/index.ts";
+import { getTransactionalSettings, type StormConf } from "../conf/index.ts";
+import type { TransactionalState } from "../topology/index.ts";
+
+export interface DrainContext {
+  readonly runtime: Runtime;
+  readonly client: NimbusClient;
+  /** Without it, a TypeScript topology is judged by its statistics, like a Java topology. */
+  readonly savepoints?: SavepointContext | undefined;
+  readonly signal: AbortSignal;
+  readonly onEvent: (event: DrainEvent) => void;
+}
+
+export type DrainEvent =
+  /** The topology is finishing its pending tuples before its workers are stopped. */
+  | { readonly type: "draining"; readonly name: string }
+  /** It still had pending tuples when that time ran out. */
+  | { readonly type: "undrained"; readonly name: string }
+  | { readonly type: "warning"; readonly text: Text };
 
 export interface SavepointContext {
   readonly runtime: Runtime;

@@ -1,12 +1,12 @@
 /** Holds the request for a savepoint in ZooKeeper, renews it, and collects the tasks' reports. */
-import { pause, waitFor } from "../../../runtime/index.ts";
+import { pause, waitFor } from "../../runtime/index.ts";
 import {
   getReportsPath,
   getRequestPath,
   getTopologyPath,
   type SavepointRequest,
   type TaskReport,
-} from "../../savepoint/index.ts";
+} from "../savepoint/index.ts";
 import type { SavepointContext } from "./context.ts";
 import { interrupted, savepointFailedError } from "./errors.ts";
 
@@ -23,14 +23,23 @@ export class Request {
   #request: SavepointRequest;
   #text: string | null = null;
 
-  constructor(context: SavepointContext, topology: { readonly id: string; readonly name: string }) {
+  constructor(context: SavepointContext, topology: { readonly id: string; readonly name: string }, isDrain = false) {
     this.#context = context;
     this.#topology = topology;
-    this.#request = { id: Buffer.from(context.runtime.random.bytes(8)).toString("hex"), phase: "pausing", round: 0 };
+    this.#request = {
+      id: Buffer.from(context.runtime.random.bytes(8)).toString("hex"),
+      phase: "pausing",
+      isDrain,
+      round: 0,
+    };
   }
 
   get id(): string {
     return this.#request.id;
+  }
+
+  get isDrain(): boolean {
+    return this.#request.isDrain === true;
   }
 
   /** The round of the last renewal. */
@@ -38,11 +47,20 @@ export class Request {
     return this.#request.round;
   }
 
-  /** Writes the request, replacing an abandoned one. Throws SL-SAVEPOINT-FAILED if another savepoint is in progress. */
+  /**
+   * Writes the request, replacing an abandoned one. If another one is in progress, a drain waits for its end, and a
+   * savepoint throws SL-SAVEPOINT-FAILED.
+   */
   async begin(): Promise<void> {
     const { transactional, runtime, signal } = this.#context;
-    const other = await transactional.get(getRequestPath(this.#topology.id));
-    if (other !== null) await pause(runtime.timers, abandonedMs, signal);
+    let other: string | null = null;
+    const wait = { what: "another request to end", intervalMs: abandonedMs, isExact: true, signal };
+    await waitFor(runtime, { ...wait, timeoutMs: this.isDrain ? Infinity : 0 }, async () => {
+      const before = other;
+      other = await transactional.get(getRequestPath(this.#topology.id));
+      return other === null || other === before;
+    });
+    if (other !== null && !this.isDrain) await pause(runtime.timers, abandonedMs, signal);
     await this.#write(other, this.#request);
   }
 

@@ -1,8 +1,6 @@
-/**
- * Lets a Trident task wait out a ZooKeeper outage, because an error would make the worker lose its in-memory states.
- */
-import { isStormLabError } from "../platform/base/index.ts";
-import { pause, type Runtime } from "../runtime/index.ts";
+/** Lets a task wait out a ZooKeeper outage, because an error would end its worker. */
+import { isStormLabError } from "../../platform/base/index.ts";
+import { pause, type Runtime } from "../../runtime/index.ts";
 
 /** The maximum outage to wait for: long enough to reboot the ZooKeeper machines. */
 const outageMsMax = 600_000;
@@ -23,7 +21,7 @@ export async function retryDuringOutage<T>(
     } catch (error) {
       const isOutage = isStormLabError(error) && error.retriable && error.code.startsWith("SL-ZK-");
       if (!isOutage || clock.monotonicMs() >= endMs) throw error;
-      if (!isRetry) log.warn(`Trident will not start any batches until ZooKeeper responds: ${error.message}`);
+      if (!isRetry) log.warn(`Waiting until ZooKeeper responds: ${error.message}`);
     }
     await pause(timers, retryMs);
   }
