@@ -56,7 +56,7 @@ export const rewrittenFileError = defineError({
     zh: "spout 已经读过的行被改动了。它会从这些行之后继续读取，因此结果中不包含这次改动。",
   },
   hint: {
-    en: "To count the new version instead, submit again with --replace --fresh. To count it as well, copy it to a new name that the spout reads.",
+    en: "To count only the new version, submit with --replace --fresh. To count both, copy it to a new name in the input.",
     zh: "如需改为统计新版本，请用 --replace --fresh 重新提交。如需把新版本也统计进去，请把它复制为 spout 会读取的另一个文件名。",
   },
   describe: (path: string, line: number) => ({

@@ -1,7 +1,7 @@
 /** Summarizes the part of a file that a spout has read, so that the same content is recognized in any file. */
 import { createHash } from "node:crypto";
 import { crc32 } from "node:zlib";
-import { type EncodedText, findLineEnd } from "../../platform/base/index.ts";
+import { type EncodedText, findLineEnd, isWideEncoding } from "../../platform/base/index.ts";
 import { type FileHandle, readBytes } from "../../runtime/index.ts";
 import type { LineReader } from "./line-reader.ts";
 import { decodeBlock, type Line } from "./lines.ts";
@@ -103,12 +103,14 @@ function sampleLines(part: ReadPart, added: EncodedText): Pick<ReadPart, "lineCo
   const hashRange = (start: number, end: number): number[] =>
     decodeBlock({ ...added, from: added.from + start, bytes: added.bytes.subarray(start, end) }).map(hashLine);
   let stride = 2 ** Math.max(0, Math.floor(Math.log2((2 * lineCount) / samplesMax)));
+  // Searching a string is several times as fast as searching a buffer.
+  const text = added.endsAtCr || isWideEncoding(added.encoding) ? null : added.bytes.toString("latin1");
   let previous = 0;
   let start = 0;
   for (let end = 0; end < added.bytes.length;) {
     previous = start;
     start = end;
-    end = findLineEnd(added, start);
+    end = text === null ? findLineEnd(added, start) : text.indexOf("\n", start) + 1 || text.length;
     if (++lineCount % stride === 0) samples = [...samples, ...hashRange(start, end)];
     if (samples.length < samplesMax) continue;
     samples = samples.filter((_, index) => index % 2 === 1);
