@@ -1,4 +1,4 @@
-/** Finds what a task or the command could not load from a savepoint, so that a restore fails before it kills anything. */
+/** Finds what could not be loaded from a savepoint, so that a restore fails before it kills anything. */
 import { readTaggedJson } from "../../platform/base/index.ts";
 import { parseEntries, type Section } from "./protocol.ts";
 
