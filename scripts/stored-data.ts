@@ -1,16 +1,22 @@
 /**
- * Writes the zip that the tests of stored data open, by running the commands of a release. It runs them in namespaces
- * of their own, so that the data has no path, host name or port of this machine. Needs root, Java and Redis.
+ * Writes a zip that the tests of stored data open, by running the commands of a release. The argument is the zip's
+ * name, which begins with the release's commit. The commands run in namespaces of their own, so that the data has no
+ * path, host name or port of this machine. Needs root, Java and Redis.
  */
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
-import { cpSync, readdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
+import { appendFileSync, cpSync, existsSync, readdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { zip } from "../src/platform/base/zip.ts";
 import { resolveKafka } from "../src/software/index.ts";
 import { eventually, repositoryRoot, startProcess, timeouts } from "../test/kit/index.ts";
 import { buildRelease } from "../test/kit/release.ts";
-import { storedRoot as root, storedDataZip, storedLines, storedTopologies } from "../test/kit/stored-data/contents.ts";
+import {
+  getStoredZipPath,
+  storedRoot as root,
+  storedLines,
+  storedTopologies,
+} from "../test/kit/stored-data/contents.ts";
 import { fetchKafka } from "./interop/apache-kafka-jars.ts";
 
 const program = `${root}/bin/storm-lab`;
@@ -21,9 +27,23 @@ const leftOut = [
   /\.(sh|pid.*|db-shm)$/,
 ];
 
-const [release, kafka] = process.argv.slice(2);
+const [zipName = "", release, kafka] = process.argv.slice(2);
+const zipPath = getStoredZipPath(zipName);
+assert.match(
+  zipName,
+  /^[0-9a-f]{9}(-|$)/,
+  "name the zip after a release's commit, such as a2452e1bf or a2452e1bf-more",
+);
+assert.ok(!existsSync(zipPath), `${zipPath} must never be replaced, so add a suffix to the name`);
 if (release === undefined || kafka === undefined) {
-  const self = [process.execPath, ...process.execArgv, import.meta.filename, buildRelease(), await fetchKafka()];
+  const self = [
+    process.execPath,
+    ...process.execArgv,
+    import.meta.filename,
+    zipName,
+    buildRelease(zipName.slice(0, 9)),
+    await fetchKafka(),
+  ];
   const script = 'ip link set lo up && hostname classroom && mount -t tmpfs none /srv && "$@"';
   const namespaces = ["--mount", "--net", "--uts", "--pid", "--fork", "--mount-proc"];
   execFileSync("unshare", [...namespaces, "sh", "-c", script, "sh", ...self], { stdio: "inherit" });
@@ -57,23 +77,18 @@ function run(home: string, args: readonly string[], input = ""): string {
 
 async function writeCluster(): Promise<void> {
   const lab = (...args: string[]) => run("cluster", args);
-  const submit = async (name: string, args: readonly string[]) => {
-    lab("submit", "counts.ts", ...args);
-    await eventually(
-      () => lab("results", name).includes("茶=2") || undefined,
-      timeouts.cluster,
-      `the counts of ${name}`,
-    );
-    // A savepoint waits until everything is acked.
-    lab("savepoint", name, "--to", `${name}.savepoint`);
-  };
   cpSync(join(repositoryRoot, "test/kit/stored-data/topology.ts"), `${root}/counts.ts`);
-  writeFileSync(`${root}/lines.txt`, storedLines);
   lab("up", "--ports", "classic", "--zookeeper", "1", "--supervisors", "1", "--with", "kafka,redis");
-  lab("kafka", "send", "lines", "lines.txt");
-  await submit("kafka-bolt-rows", ["bolt-rows", "lines", `sqlite:${root}/kafka.db`]);
-  lab("kill", "kafka-bolt-rows", "-w", "0");
-  for (const [name, args] of Object.entries(storedTopologies)) await submit(name, args);
+  const kafkaTopologies = {
+    "kafka-bolt-rows": ["bolt-rows", "lines", `sqlite:${root}/kafka.db`],
+    "kafka-trident-rows": ["trident-rows", "lines", `sqlite:${root}/kafka-trident.db`],
+  };
+  await countInBatches(kafkaTopologies, (line) => {
+    writeFileSync(`${root}/record.txt`, line);
+    lab("kafka", "send", "lines", "record.txt");
+  });
+  for (const name of Object.keys(kafkaTopologies)) lab("kill", name, "-w", "0");
+  await countInBatches(storedTopologies, (line) => appendFileSync(`${root}/lines.txt`, line));
   // Workers store their last positions when they stop, so Redis is read after a stop of the workers alone.
   lab("stop", "nimbus");
   lab("stop", "supervisor1");
@@ -86,6 +101,22 @@ async function writeCluster(): Promise<void> {
   );
   lab("down", "--keep-data", "--yes");
   writeFileSync(`${root}/lines.inode`, `${statSync(`${root}/lines.txt`).ino}`);
+}
+
+/** Adds each line once the one before it is counted, because some data is stored only from the second batch on. */
+async function countInBatches(topologies: typeof storedTopologies, add: (line: string) => void): Promise<void> {
+  const lines = storedLines.split(/(?<=\n)/);
+  for (const [index, line] of lines.entries()) {
+    add(line);
+    const count = `${line.trim()}=${lines.slice(0, index + 1).filter((each) => each === line).length}`;
+    for (const [name, args] of Object.entries(topologies)) {
+      if (index === 0) run("cluster", ["submit", "counts.ts", ...args]);
+      const isCounted = () => run("cluster", ["results", name]).includes(count) || undefined;
+      await eventually(isCounted, timeouts.cluster, `${count} in ${name}`);
+    }
+  }
+  // A savepoint waits until everything is acked.
+  for (const name of Object.keys(topologies)) run("cluster", ["savepoint", name, "--to", `${name}.savepoint`]);
 }
 
 async function writeClass(): Promise<void> {
@@ -125,5 +156,5 @@ function writeZip(): void {
     .sort();
   const files = new Map(paths.map((path) => [path, readFileSync(`${root}/${path}`)]));
   for (const [path, bytes] of files) assert.ok(!bytes.includes(repositoryRoot), `${path} names this checkout`);
-  writeFileSync(storedDataZip, zip(files));
+  writeFileSync(zipPath, zip(files));
 }

@@ -1,9 +1,15 @@
-/** Describes the zip of stored data that `scripts/stored-data.ts` writes with a release. */
+/** Describes the zips of stored data that `scripts/stored-data.ts` writes with releases. */
 import { join } from "node:path";
 
-/** The release whose stored data and running clusters this checkout must take over. */
+/** The oldest release whose running clusters this checkout must take over. */
 export const releaseCommit = "92f5a384b";
-export const storedDataZip = join(import.meta.dirname, `${releaseCommit}.zip`);
+
+/** A zip's name begins with the commit that has written it. The topologies in the first one ran only one batch. */
+export const storedZips = ["92f5a384b", "92f5a384b-batches", "a2452e1bf"] as const;
+
+export function getStoredZipPath(name: string): string {
+  return join(import.meta.dirname, `${name}.zip`);
+}
 
 /** The folder in which the release ran. The zip's paths are relative to it. */
 export const storedRoot = "/srv/storm-lab";

@@ -1,11 +1,11 @@
-/** Starts this checkout's ZooKeeper and nimbus on the release's cluster folder, in the simulation. */
+/** Starts this checkout's ZooKeeper and nimbus on a release's cluster folder, in the simulation. */
 import type { Runtime } from "../../../src/runtime/index.ts";
 import { NimbusClient } from "../../../src/storm/client/index.ts";
 import { readStormConf } from "../../../src/storm/conf/index.ts";
 import { startNimbus } from "../../../src/storm/nimbus/index.ts";
 import { loadZooKeeperServer } from "../../../src/zookeeper/index.ts";
 import { storedRoot } from "./contents.ts";
-import { createStoredMachine } from "./unpack.ts";
+import { createStoredMachine, type StoredData } from "./unpack.ts";
 
 const folder = `${storedRoot}/cluster/clusters/classroom`;
 const { readZooConfig, startServer } = await loadZooKeeperServer();
@@ -15,8 +15,8 @@ export const readStoredConf = async (runtime: Runtime, node: string) =>
   (await readStormConf(runtime, { file: `${folder}/${node}conf/storm.yaml`, candidates: [], overrides: [] })).conf;
 
 /** Starts ZooKeeper and nimbus with their own files. */
-export async function startMasters() {
-  const machine = await createStoredMachine();
+export async function startMasters(stored: StoredData) {
+  const machine = await createStoredMachine(stored);
   const { world, host, runtime, finish } = machine;
   const zooKeeper = world.start({ host }).runtime;
   await finish(
