@@ -19,10 +19,14 @@ const decoderNames: Readonly<Record<string, string>> = {
 };
 
 /**
- * With less confidence than this, a text is read as GBK, which most users have. jschardet has no option for such a
- * preference. These are about the lowest values that it gives to a short roster in each encoding.
+ * With less evidence than this, a text is read as GBK, which most users have. jschardet has no option for such a
+ * preference. The evidence is its confidence times the bytes of the sample, because a word or two prove little. These
+ * values lie between the highest for a few GBK words, and the lowest for a short roster in each encoding.
  */
-const confidencesMin: Readonly<Record<string, number>> = { big5: 0.05, "euc-kr": 0.13 };
+const evidenceMin: Readonly<Record<string, number>> = { big5: 0.5, "euc-kr": 3 };
+
+/** This many bytes decide the encoding, from the first one that isn't ASCII. */
+const encodingSampleBytes = 64 * 1024;
 
 /**
  * Decodes a file that is in UTF-8, UTF-16, GBK, Big5 or EUC-KR, and drops its byte order mark. `file` names it in the
@@ -48,8 +52,12 @@ export function decodeDamagedText(bytes: Uint8Array): string {
   return new TextDecoder(detectEncoding(bytes)).decode(bytes);
 }
 
-/** Decodes some lines of a longer text, and keeps a byte order mark. Returns null if they aren't valid. */
+/**
+ * Decodes some lines of a longer text, and keeps a byte order mark. Returns null if they aren't valid, or if a text in
+ * GB 18030 continues in UTF-8.
+ */
 export function decodeLines(bytes: Uint8Array, encoding: string): string | null {
+  if (encoding === "gb18030" && hasChineseUtf8Line(bytes)) return null;
   try {
     return new TextDecoder(encoding, { fatal: true, ignoreBOM: true }).decode(bytes);
   } catch {
@@ -78,14 +86,34 @@ export function detectEncoding(bytes: Uint8Array): string {
   const marked = findMarkedEncoding(bytes);
   if (marked !== undefined) return marked;
   // Plain UTF-8 doesn't wait 100 ms for the library. UTF-16 can be valid UTF-8 as well, but has zero bytes.
-  if (isUtf8(bytes) && !bytes.includes(0)) return "utf-8";
-  const { encoding, confidence } = loadJschardet().chardet.detect(bytes, {
-    includeEncodings: ["ascii", "utf-8", "utf-16-le", "utf-16-be", "gb18030", "big5", "euc-kr"],
+  const isWide = bytes.includes(0);
+  if (!isWide && (isUtf8(bytes) || hasChineseUtf8Line(bytes))) return "utf-8";
+  const sample = isWide ? bytes : sampleWords(bytes);
+  const { encoding, confidence } = loadJschardet().chardet.detect(sample, {
+    includeEncodings: ["ascii", "utf-8", "gb18030", "big5", "euc-kr", ...(isWide ? ["utf-16-le", "utf-16-be"] : [])],
     noMatchEncoding: "utf-8",
-    maxBytes: bytes.length,
   });
   const name = decoderNames[encoding ?? ""] ?? "utf-8";
-  return confidence < (confidencesMin[name] ?? 0) ? "gb18030" : name;
+  return confidence * sample.length < (evidenceMin[name] ?? 0) ? "gb18030" : name;
+}
+
+/** Chinese in UTF-8 is often valid GB 18030 too, so a damaged or mixed file would be garbled instead of refused. */
+function hasChineseUtf8Line(bytes: Uint8Array): boolean {
+  const lines = new TextDecoder().decode(bytes).split("\n");
+  return lines.some((line) => !line.includes("\uFFFD") && /[\u4e00-\u9fff]{2}/.test(line));
+}
+
+/**
+ * Returns the distinct words that aren't ASCII, one on each line. jschardet reads only the start of its input, takes a
+ * text that begins with "MZ" or "ID3" for a binary file, and doesn't recognize one that repeats a few words.
+ */
+function sampleWords(bytes: Uint8Array): Uint8Array {
+  const start = bytes.findIndex((byte) => byte >= 0x80);
+  const text = Buffer.from(bytes.subarray(start, start + encodingSampleBytes)).toString("latin1");
+  const words = text.match(/(?:[\x80-\xff].?)+/g) ?? [];
+  // The end of a full sample may cut a character.
+  if (text.length === encodingSampleBytes && words.length > 1) words.pop();
+  return Buffer.from(`${[...new Set(words)].join("\n")}\n`, "latin1");
 }
 
 export const textEncodingError = defineError({

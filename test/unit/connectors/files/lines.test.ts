@@ -145,7 +145,7 @@ describe("lines of a file", () => {
     }));
 
   it("stop before a line that is too long, damaged or in another encoding, and name it", async () => {
-    const start = Buffer.from("one\n北京市\n");
+    const start = Buffer.from("one\n北京\n");
     for (const [code, line] of [
       ["SL-FILE-LINE", Buffer.alloc(16 * mebibyte + 1, "a")],
       ["SL-FILE-ENCODING", Buffer.of(0xff)],
@@ -153,7 +153,7 @@ describe("lines of a file", () => {
     ] as const)
       await withFile(Buffer.concat([start, line, Buffer.from("\nlast\n")]), async (file, runtime) => {
         const reading = new Reading(runtime, file);
-        assert.deepEqual(await reading.readTexts(), ["one", "北京市"]);
+        assert.deepEqual(await reading.readTexts(), ["one", "北京"]);
         assert.deepEqual(
           reading.errors.map(({ code, details }) => [code, details.file, details.line]),
           [[code, "/file", "3"]],
@@ -165,7 +165,7 @@ describe("lines of a file", () => {
     withFile(encodeGbk("北京\n"), async (file, runtime) => {
       const reading = new Reading(runtime, file);
       assert.deepEqual(await reading.readTexts(), ["北京"]);
-      await (await runtime.fs.open("/file", "append")).write(Buffer.from("上海市\n"), 5);
+      await (await runtime.fs.open("/file", "append")).write(Buffer.from("上海\n"), 5);
       assert.deepEqual([await reading.readTexts(), reading.errors[0]?.code], [[], "SL-FILE-ENCODING"]);
     }));
 

@@ -13,13 +13,17 @@ async function readStream(chunks: readonly Uint8Array[]): Promise<string[]> {
 }
 
 it("a text is the same however it was saved", () => {
-  const long = "word\n".repeat(10_000);
+  const long = "word\n".repeat(100_000);
   for (const text of [
     "plain text\n",
     "南京市 联通\n",
     `${long}北京\n`,
+    "北京\n".repeat(50_000),
+    "MZ001,张三\nMZ002,李四\n",
     "北京 上海\n".repeat(50_000),
     "red 北京\n",
+    "// 单词\n",
+    "// 诀窍\n",
     "number,name\n1,张三\n2,李四\n",
   ])
     for (const [form, bytes] of savedForms(text))
@@ -49,7 +53,7 @@ it("a stated encoding wins, also for bytes that are valid UTF-8", () => {
 
 it("a damaged, mixed or Western text is refused with its file and line, but can be shown", () => {
   const cut = Buffer.from("北京 1\n北").subarray(0, -1);
-  const mixed = Buffer.concat([Buffer.from("北京市\n"), encodeGbk("上海\n")]);
+  const mixed = Buffer.concat([Buffer.from("北京\n"), encodeGbk("上海\n")]);
   for (const bytes of [cut, mixed, Buffer.from("a\nM\xfcller\n", "latin1")])
     assert.throws(() => decodeText(bytes, "a.txt"), {
       code: "SL-TEXT-ENCODING",
@@ -69,7 +73,7 @@ it("a stream gives the same lines wherever its chunks end", async () => {
 });
 
 it("a stream that changes its encoding is refused", async () => {
-  const lines = [encodeGbk("北京\n"), Buffer.from("上海市\n")];
+  const lines = [encodeGbk("北京\n"), Buffer.from("上海\n")];
   for (const chunks of [lines, lines.toReversed()])
     await assert.rejects(readStream(chunks), { code: "SL-TEXT-ENCODING" });
 });
