@@ -111,7 +111,8 @@ function sampleLines(part: ReadPart, added: EncodedText): Pick<ReadPart, "lineCo
     previous = start;
     start = end;
     end = text === null ? findLineEnd(added, start) : text.indexOf("\n", start) + 1 || text.length;
-    if (++lineCount % stride === 0) samples = [...samples, ...hashRange(start, end)];
+    if (++lineCount < (samples.length + 1) * stride) continue;
+    samples = [...samples, ...hashRange(start, end)];
     if (samples.length < samplesMax) continue;
     samples = samples.filter((_, index) => index % 2 === 1);
     stride *= 2;
