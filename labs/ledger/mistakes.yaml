@@ -19,8 +19,8 @@ at-least-once:
     fails: no-replay
   - name: keeps the state in memory
     edit: topology.ts
-    from: '"sqlite"'
-    to: '"memory"'
+    from: "topology: builder"
+    to: 'conf: { "topology.state.provider": "memory" }, topology: builder'
     fails: state-in-memory
 exactly-once:
   - name: does not remember the IDs

@@ -30,8 +30,8 @@ at-least-once:
     fails: late-replay
   - name: keeps the state in memory
     edit: topology.ts
-    from: '"sqlite"'
-    to: '"memory"'
+    from: "topology: builder"
+    to: 'conf: { "topology.state.provider": "memory" }, topology: builder'
     fails: state-in-memory
 exactly-once:
   - name: keeps an id twice

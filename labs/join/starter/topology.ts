@@ -17,5 +17,5 @@ export default ([file = "inputs/morning.txt"]: readonly string[]): TopologyDefin
   builder.setSpout("fares", new TaxiSpout(file, "fare"));
   builder.setBolt("join", join, 2).fieldsGrouping("rides", ["ride"]).fieldsGrouping("fares", ["ride"]);
   builder.setBolt("earnings", new EarningsBolt(), 2).fieldsGrouping("join", ["driver"]);
-  return { name: "taxis", conf: { "topology.state.provider": "sqlite" }, topology: builder.createTopology() };
+  return { name: "taxis", topology: builder.createTopology() };
 };

@@ -12,5 +12,5 @@ export default ([file = "inputs/market.txt"]: readonly string[]): TopologyDefini
   builder.setSpout("payments", new PaymentSpout(file));
   builder.setBolt("parse", new ParseBolt(), 2).shuffleGrouping("payments");
   builder.setBolt("ledger", new LedgerBolt(), 2).shuffleGrouping("parse");
-  return { name: "ledger", conf: {}, topology: builder.createTopology() };
+  return { name: "ledger", topology: builder.createTopology() };
 };

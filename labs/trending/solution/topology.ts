@@ -16,5 +16,5 @@ export default ([file = "inputs/final.txt"]: readonly string[]): TopologyDefinit
   builder.setBolt("window", windowBolt, 2).fieldsGrouping("posts", ["tag"]);
   builder.setBolt("late", new LateBolt(), 2).shuffleGrouping("window", "late");
   builder.setBolt("board", new BoardBolt(), 2).fieldsGrouping("window", ["tag"]).fieldsGrouping("late", ["tag"]);
-  return { name: "trending", conf: { "topology.state.provider": "sqlite" }, topology: builder.createTopology() };
+  return { name: "trending", topology: builder.createTopology() };
 };

@@ -13,5 +13,5 @@ export default ([file = "inputs/final.txt"]: readonly string[]): TopologyDefinit
   builder.setSpout("posts", new PostSpout(file));
   builder.setBolt("window", windowBolt, 2).fieldsGrouping("posts", ["tag"]);
   builder.setBolt("board", new BoardBolt(), 2).fieldsGrouping("window", ["tag"]);
-  return { name: "trending", conf: { "topology.state.provider": "sqlite" }, topology: builder.createTopology() };
+  return { name: "trending", topology: builder.createTopology() };
 };
