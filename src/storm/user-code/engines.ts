@@ -109,11 +109,14 @@ export const features = {
   },
   windows: { name: { en: "windowed bolts", zh: "窗口 bolt" }, onApacheStorm: "yes" },
   states: {
-    name: { en: "stateful bolts, saved in SQLite or Redis", zh: "带状态的 bolt，状态保存在 SQLite 或 Redis" },
+    name: {
+      en: "stateful bolts, saved in ZooKeeper, SQLite or Redis",
+      zh: "带状态的 bolt，状态保存在 ZooKeeper、SQLite 或 Redis",
+    },
     onApacheStorm: "less",
     why: {
-      en: "with SQLite, a task that moves to another host stops with an error (SL-DATA-ELSEWHERE); use Redis on several hosts",
-      zh: "使用 SQLite 时，task 换到另一台主机后会报错并停止（SL-DATA-ELSEWHERE）；多台主机请使用 Redis",
+      en: "with SQLite, a task that moves to another host stops with an error (SL-DATA-ELSEWHERE); use the default or Redis on several hosts",
+      zh: "使用 SQLite 时，task 换到另一台主机后会报错并停止（SL-DATA-ELSEWHERE）；多台主机请使用默认存储或 Redis",
     },
     pattern: /(state\.provider|STATE_PROVIDER)\W+sqlite/,
   },

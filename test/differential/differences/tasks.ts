@@ -54,6 +54,36 @@ export const taskDifferences: DifferenceGroup = {
       reason: { en: "A result should not depend on the names of the bolts.", zh: "结果不应取决于 bolt 的名字。" },
     },
     {
+      id: "default-state",
+      when: {
+        en: "The worker of a stateful bolt restarts, and no state provider is set.",
+        zh: "有状态 bolt 的 worker 重启，且没有设置 state provider。",
+      },
+      storm: { en: "The state was only in memory, so it's lost.", zh: "状态只在内存里，因此会丢失。" },
+      stormLab: { en: "It loads the state from ZooKeeper.", zh: "从 ZooKeeper 加载状态。" },
+      reason: {
+        en: "The sources keep their positions, so an empty state would give totals that are too low.",
+        zh: "数据源保留着读取位置，状态如果从空开始，总数就会偏小。",
+      },
+      isTrap: true,
+    },
+    {
+      id: "drain",
+      when: {
+        en: "A topology with a state or a stored position is killed or rebalanced.",
+        zh: "带有状态或读取位置的 topology 被终止或 rebalance。",
+      },
+      storm: { en: "It stops the workers after the wait time.", zh: "等待时间一过就停止 worker。" },
+      stormLab: {
+        en: "It first lets the pending tuples finish, even if the wait time is 0.",
+        zh: "先等剩余的 tuple 处理完，即使等待时间是 0。",
+      },
+      reason: {
+        en: "The next workers would process those tuples again.",
+        zh: "否则之后的 worker 会再次处理这些 tuple。",
+      },
+    },
+    {
       id: "rebalance-activate",
       when: { en: "A topology is rebalanced.", zh: "topology 被 rebalance。" },
       storm: { en: "It reactivates the old spout before closing it.", zh: "关闭旧的 spout 之前会再激活它一次。" },

@@ -61,8 +61,8 @@ const advice: Readonly<Record<Cause, Text>> = {
     zh: "用追加方式打开文件，启动时不要清空它。",
   },
   "state-in-memory": {
-    en: "Keep the state outside the worker by using a stateful bolt or Trident with a database.",
-    zh: "把状态放在 worker 之外：使用有状态的 bolt 或 Trident，并配上数据库。",
+    en: "Keep the state outside the worker: use a stateful bolt whose provider isn't in memory, or Trident with a database.",
+    zh: "把状态放在 worker 之外：使用有状态的 bolt（provider 不能是内存），或使用 Trident 并配上数据库。",
   },
   "state-not-put": { en: "Call put every time you change a value.", zh: "每次修改值之后都调用 put。" },
   "replay-counted": {
