@@ -1,14 +1,15 @@
 /** Checks on a real cluster that successive commands keep a total exact, or are rejected without changing anything. */
 
 import assert from "node:assert/strict";
-import { readdir, writeFile } from "node:fs/promises";
+import { writeFile } from "node:fs/promises";
 import { after, before, describe, it } from "node:test";
-import { commandTexts } from "../../src/cli/index.ts";
 import { exitCodes } from "../../src/platform/base/index.ts";
-import { dirname } from "../../src/platform/base/paths.ts";
-import { assertMessage, textPattern, timeouts } from "../kit/index.ts";
+import { assertMessage, timeouts } from "../kit/index.ts";
 import { type ClusterHome, createClusterHome } from "./cluster-processes.ts";
 import { CountedText, name, save, savedCounts } from "./savepoints.ts";
+
+/** `submit` says how to start over only if the topology continues. */
+const continues = /\Wcounts?\W.* --replace --fresh/;
 
 describe("a state and its source's position", { timeout: timeouts.test }, () => {
   let lab: ClusterHome;
@@ -47,12 +48,16 @@ describe("a state and its source's position", { timeout: timeouts.test }, () => 
       const { submit, assertCountsMore } = await begin(`moved-${kind}.txt`, kind, toAddress(`${kind}-first.db`));
       await save(lab, `${kind}.savepoint`);
       const moved = ["-c", `storm-lab.state.database=${toAddress(`${kind}-second.db`)}`];
-      assertMessage(t, await submit(moved, exitCodes.refused), /SL-STATE-MISMATCH.*first\.db[^\n]*second\.db/s);
-      assertMessage(t, await submit(["--from", `${kind}.savepoint`, ...moved]), /\Wcounts?\W.*second\.db/);
-      assertMessage(t, await submit([]), /storm-lab\.state\.database.*second\.db[\s\S]*\Wcounts?\W.*second\.db/);
+      const empty = ["-c", `storm-lab.state.database=${toAddress(`${kind}-empty.db`)}`];
+      assertMessage(t, await submit(empty), /^.*\Wcounts?\W.*first\.db.*empty\.db.*/m);
+      await assertCountsMore();
+      await submit(["--from", `${kind}.savepoint`, ...moved]);
+      const said = await submit([]);
+      assertMessage(t, said, /storm-lab\.state\.database.*second\.db/);
+      assert.match(said, continues);
       await assertCountsMore();
       const back = ["-c", "storm-lab.state.database=null"];
-      assert.match(await submit(back, exitCodes.refused), /SL-STATE-MISMATCH.*second\.db[^\n]*first\.db/s);
+      assert.match(await submit(back, exitCodes.refused), /SL-STATE-MISMATCH .*first\.db.*\n.*second\.db/);
       assertMessage(t, await lab.run(["rebalance", name, ...back], exitCodes.refused), /✗ SL-.*\n.*\brebalance\b/);
       await assertCountsMore();
 
@@ -66,38 +71,33 @@ describe("a state and its source's position", { timeout: timeouts.test }, () => 
   }
 
   for (const kind of ["bolt", "memory"]) {
-    it(`are carried over by --replace for an in-memory state, and are not separated without consent (${kind})`, async (t) => {
+    it(`stay together through planned operations if the state is in memory (${kind})`, async () => {
       const { submit, assertCountsMore } = await begin(`carried-${kind}.txt`, kind, "memory");
-      const [, path = ""] = /savepoint\D*?[:：] ?(\/.*)/.exec(await submit(["3"])) ?? [];
-      assert.deepEqual(await readdir(dirname(path)), []);
-      const loss = /SL-STATE-LOSS[^\n]*\Wcounts?\W.*--accept-state-loss/s;
-      assertMessage(t, await submit(["--inactive"], exitCodes.usage), loss);
-      assert.match(await lab.run(["rebalance", name, "-n", "1"], exitCodes.usage), loss);
+      assert.match(await submit(["--inactive"]), continues);
+      await lab.run(["activate", name]);
+      await assertCountsMore();
+      await lab.run(["rebalance", name, "-n", "1"]);
       await assertCountsMore();
       await lab.run(["kill", name, "-w", "0"]);
-      assert.match(await submit([], exitCodes.usage), loss);
-      assertMessage(
-        t,
-        await submit(["--accept-state-loss"]),
-        new RegExp(`^${textPattern(commandTexts.warning).source}.*\\Wcounts?\\W`, "m"),
-      );
+      assert.match(await submit([]), continues);
+      await assertCountsMore();
+      await submit(["3"]);
+      await assertCountsMore();
     });
   }
 
-  it("are kept in a file if the topology that replaces a state in memory does not start", async () => {
+  it("are kept if the topology that replaces a state in memory does not start", async () => {
     const { submit, assertCountsMore } = await begin("failed.txt", "bolt", "memory");
-    const failure = await submit(["--conf", "saved-counts.fails=true"], exitCodes.refused);
-    assert.match(failure, /a mistake in prepare/);
-    const [, path = "no path"] = /--from "?([!#-~]+)/.exec(failure) ?? [];
-    assert.ok((await submit([], exitCodes.refused)).includes(path));
-    await submit(["--from", path]);
+    await submit(["--no-wait", "--conf", "saved-counts.fails=true"]);
+    await lab.runUntilMatch(["get-errors", name], /a mistake in prepare/);
+    assert.match(await submit([]), continues);
     await assertCountsMore();
   });
 
   it("are not shared with a second topology that has the same Trident stream", async (t) => {
     const { submit, assertCountsMore } = await begin("shared.txt", "changelog", toAddress("shared.db"));
     assertMessage(t, await submit(["--name", "second"], exitCodes.refused), /✗ SL-.*saved-counts\W.*\Wlines\W/);
-    assertMessage(t, await submit([]), /--fresh\b.*[(（]lines[)）]/);
+    assert.match(await submit([]), continues);
     await assertCountsMore();
   });
 });
