@@ -4,8 +4,11 @@ import {
   BaseRichSpout,
   type Conf,
   getFileOffsetsPath,
+  isLocalRun,
   type OutputFieldsDeclarer,
+  type PartitionStatus,
   resolveStatePath,
+  type SourceFlow,
   type SpoutOutputCollector,
   type SystemContext,
   stateKeys,
@@ -23,10 +26,14 @@ import { restoreFiles, saveFiles } from "./files/saved-files.ts";
 import type { TrackedFile } from "./files/tracked-file.ts";
 import { createInFlightLimit } from "./in-flight-limit.ts";
 import { RetryBackoff } from "./retry-backoff.ts";
+import { findPartitionFilter, type PartitionFilter, SetAside } from "./set-aside.ts";
 import { Unacked } from "./unacked.ts";
 
 /** When nothing is left to read, the files are checked again after this time. */
 const pollIntervalMs = 100;
+/** Stands for the files that the spout has found but not yet opened. */
+const unknownFile: PartitionStatus = ["new", "backlog", ""];
+
 /** An emitted line. It is the message id, which debugging shows as `app.log:1234`. */
 class EmittedLine {
   readonly file: TrackedFile;
@@ -37,6 +44,14 @@ class EmittedLine {
   constructor(file: TrackedFile, line: Line) {
     this.file = file;
     this.line = line;
+  }
+
+  get partitionId(): string {
+    return this.file.key;
+  }
+
+  get position(): number {
+    return this.line.from;
   }
 
   get bytes(): number {
@@ -70,6 +85,7 @@ export class FileSpout extends BaseRichSpout {
   private backoff!: RetryBackoff;
   private read: ReadLines | null = null;
   private nextLine = 0;
+  private readonly aside = new SetAside<EmittedLine>();
   private unacked!: Unacked<EmittedLine>;
   private nextPollMs = 0;
 
@@ -112,6 +128,11 @@ export class FileSpout extends BaseRichSpout {
     this.files = new FileTailer(runtime, tracker, (count) => missing?.check(count));
     this.context.addFailureCleanup(() => this.close());
     await this.files.begin();
+    const flow = this.context.sourceFlow;
+    flow?.describe({
+      list: () => [...this.listPartitions(flow), ...(tracker.isWaiting ? [unknownFile] : [])],
+      locate: (messageId) => (messageId instanceof EmittedLine ? messageId : null),
+    });
     // A savepoint waits until the task has stored its offsets, which it does once a second.
     this.context.savepoints.add({
       isAtRest: () => tracker.isStored,
@@ -125,11 +146,11 @@ export class FileSpout extends BaseRichSpout {
   override nextTuple(): void | Promise<void> {
     const failed = this.unacked.next();
     if (failed !== undefined) this.emit(failed);
-    else if (!this.unacked.isFull) {
-      const { read } = this;
-      const line = read?.lines[this.nextLine++];
-      if (read === null || line === undefined) return this.readOn();
-      const emitted = new EmittedLine(read.file, line);
+    else {
+      const filter = findPartitionFilter(this.context.sourceFlow, this.unacked.isFull);
+      if (filter === null) return;
+      const emitted = this.takeLine(filter);
+      if (emitted === undefined) return this.readOn(filter);
       this.unacked.add(emitted);
       this.emit(emitted);
     }
@@ -162,10 +183,35 @@ export class FileSpout extends BaseRichSpout {
     this.collector.emit([emitted.line.text, emitted.file.path], emitted);
   }
 
-  private async readOn(): Promise<void> {
+  private takeLine(filter: PartitionFilter): EmittedLine | undefined {
+    const { read, aside } = this;
+    const earlier = aside.take(filter);
+    if (earlier !== undefined || read === null) return earlier;
+    const { file, lines } = read;
+    const isWanted = filter(file.key);
+    while (this.nextLine < lines.length) {
+      const emitted = new EmittedLine(file, lines[this.nextLine++] as Line);
+      if (isWanted) return emitted;
+      aside.add(file.key, emitted);
+    }
+    return undefined;
+  }
+
+  /** At a limit, the spout does not wait for each old file to become idle, which would take a minute per file. */
+  private listPartitions(flow: SourceFlow): PartitionStatus[] {
+    const { read, aside } = this;
+    const isAtLimit = flow.isAtLimit || this.unacked.isFull;
+    return this.files.listOpen().map(([file, { hasUnread, isAbandoned }]) => {
+      const isEmitting = aside.has(file.key) || (read?.file === file && this.nextLine < read.lines.length);
+      if (hasUnread || isEmitting) return [file.key, "backlog", file.path];
+      return [file.key, isAtLimit && (isAbandoned || isLocalRun(this.context)) ? "finished" : "read", file.path];
+    });
+  }
+
+  private async readOn(filter: PartitionFilter): Promise<void> {
     const { clock } = this.context.runtime;
     if (clock.monotonicMs() < this.nextPollMs) return;
-    const next = await this.files.next();
+    const next = await this.files.next(filter);
     if (typeof next === "object") {
       this.read = next;
       this.nextLine = 0;
@@ -176,6 +222,6 @@ export class FileSpout extends BaseRichSpout {
     }
     this.read = null;
     this.nextPollMs = clock.monotonicMs() + pollIntervalMs;
-    if (next === "read" && this.backoff.isEmpty) this.collector.exhausted();
+    if (next === "read" && this.backoff.isEmpty && this.aside.isEmpty) this.collector.exhausted();
   }
 }

@@ -27,6 +27,7 @@ import { checkSourceConfig, type KafkaSourceConfig, sourceConfigKeys } from "./k
 import { type FetchedRecord, TopicConsumer } from "./kafka/topic-consumer.ts";
 import { OngoingError } from "./ongoing-error.ts";
 import { RetryBackoff } from "./retry-backoff.ts";
+import { findPartitionFilter } from "./set-aside.ts";
 import { Unacked } from "./unacked.ts";
 
 /** Where a KafkaSpout reads, and how it keeps its progress. */
@@ -53,6 +54,14 @@ class EmittedRecord {
   constructor(fetched: FetchedRecord, values: readonly unknown[]) {
     this.values = values;
     this.fetched = fetched;
+  }
+
+  get partitionId(): string {
+    return this.fetched.source.name;
+  }
+
+  get position(): number {
+    return this.fetched.record.offset;
   }
 
   get bytes(): number {
@@ -140,6 +149,10 @@ export class KafkaSpout extends BaseRichSpout {
       context: this.context,
     });
     this.topics = consumer;
+    this.context.sourceFlow?.describe({
+      list: () => consumer.listPartitions(),
+      locate: (messageId) => (messageId instanceof EmittedRecord ? messageId : null),
+    });
     this.context.savepoints.add({
       save: async () => {
         // Commit now, because after `savepoint --kill`, a plain `submit` resumes from the group's offsets.
@@ -160,8 +173,10 @@ export class KafkaSpout extends BaseRichSpout {
     const failed = this.unacked.next();
     if (failed !== undefined) this.emit(failed);
     else if (this.reportStop !== null) this.reportStop();
-    else if (!this.unacked.isFull) {
-      const fetched = this.topics?.take();
+    else {
+      const filter = findPartitionFilter(this.context.sourceFlow, this.unacked.isFull);
+      if (filter === null) return;
+      const fetched = this.topics?.take(filter);
       if (fetched !== undefined) this.emitNew(fetched);
       else if (this.topics?.isAtEnd === true && this.backoff.isEmpty) this.collector.exhausted();
     }

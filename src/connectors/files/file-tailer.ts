@@ -2,6 +2,7 @@
 import { getErrorMessage, type MaybeAsync, SerialQueue } from "../../platform/base/index.ts";
 import type { Runtime, Timer } from "../../runtime/index.ts";
 import type { SavedContent } from "../../storm/topology/index.ts";
+import type { PartitionFilter } from "../set-aside.ts";
 import type { FileTracker } from "./file-tracker.ts";
 import { type FoundFile, openFound } from "./find-files.ts";
 import type { Line } from "./lines.ts";
@@ -49,12 +50,16 @@ export class FileTailer {
     return files.flatMap(({ path, acked }) => acked.findRefusal(`${path}:${acked.position}`) ?? [])[0] ?? null;
   }
 
+  listOpen(): [TrackedFile, TailedFile][] {
+    return [...this.open];
+  }
+
   /** Returns the next lines of one file. Returns "read" if all files are read to the end, and otherwise "later". */
-  next(): Promise<ReadLines | "read" | "later"> {
+  next(filter: PartitionFilter = () => true): Promise<ReadLines | "read" | "later"> {
     return this.turns.run(async () => {
       let isAllRead = !this.tracker.isWaiting;
       for (const [file, tailed] of this.open) {
-        const answer = await tailed.poll();
+        const answer = filter(file.key) ? await tailed.poll() : "skipped";
         if (typeof answer === "object") {
           this.open.delete(file);
           this.open.set(file, tailed);

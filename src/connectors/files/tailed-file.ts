@@ -56,6 +56,10 @@ export class TailedFile {
     return { lines: unacked };
   }
 
+  get hasUnread(): boolean {
+    return Math.max(this.size ?? 0, this.file.found?.size ?? 0) > this.file.position;
+  }
+
   /** Whether the file has not changed for so long that its writer must have moved on. */
   get isAbandoned(): boolean {
     return this.clock.monotonicMs() - this.changedMs >= leftMs;

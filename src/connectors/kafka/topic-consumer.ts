@@ -16,9 +16,10 @@ import {
   type PartitionOffset,
   type RecordsResult,
 } from "../../services/kafka/client/index.ts";
-import type { SavedContent } from "../../storm/topology/index.ts";
+import type { PartitionStatus, SavedContent } from "../../storm/topology/index.ts";
 import { type AckedPosition, AckedRanges } from "../acked-ranges.ts";
 import { type ErrorContext, OngoingError } from "../ongoing-error.ts";
+import { type PartitionFilter, SetAside } from "../set-aside.ts";
 import type { DeletedRecords } from "./deleted-records.ts";
 import { offsetOutOfRangeError, topicRecreatedError } from "./errors.ts";
 import type { GroupPositions, KafkaPosition, KafkaPositions } from "./group-positions.ts";
@@ -34,11 +35,17 @@ const retryMs = 1000;
  * A partition is logged once it has been unreadable for this long. Transactions and elections usually take much less.
  */
 const stalledMs = 10_000;
+/** A partition may have new records if its broker has not answered a fetch for this long. It answers twice a second. */
+const staleMs = 3000;
 
 /** Where a KafkaSpout starts reading. The `UNCOMMITTED_…` values apply only if the group has no committed offset. */
 export type FirstPollOffsetStrategy = "UNCOMMITTED_EARLIEST" | "UNCOMMITTED_LATEST";
 
 interface AssignedPartition extends PartitionInfo {
+  /** Such as `words-0`. */
+  readonly name: string;
+  /** The number of fetched records that have not been taken. */
+  waiting: number;
   /** The offset of the next fetch. */
   next: number;
   readonly acked: AckedRanges;
@@ -87,6 +94,7 @@ export class TopicConsumer {
   private next = 0;
   /** Records that were fetched ahead. */
   private ready: FetchedRecord[] = [];
+  private readonly aside = new SetAside<FetchedRecord>();
   private leaders: ReadonlySet<number> = new Set();
   /** The brokers with a fetch in flight. Brokers are fetched independently, so an idle one does not delay the rest. */
   private readonly fetching = new Set<number>();
@@ -129,8 +137,24 @@ export class TopicConsumer {
     ];
   }
 
-  /** Returns the next fetched record, or undefined while more are being fetched. */
-  take(): FetchedRecord | undefined {
+  /** Returns the next fetched record that passes the filter, or undefined while more are being fetched. */
+  take(filter: PartitionFilter): FetchedRecord | undefined {
+    let record = this.aside.take(filter) ?? this.takeNext();
+    for (; record !== undefined && !filter(record.source.name); record = this.takeNext())
+      this.aside.add(record.source.name, record);
+    if (record !== undefined) record.source.waiting--;
+    return record;
+  }
+
+  listPartitions(): PartitionStatus[] {
+    const nowMs = this.options.runtime.clock.monotonicMs();
+    return Array.from(this.partitions.values(), ({ name, waiting, isAtEnd, leader }) => {
+      const isFresh = leader !== null && nowMs - (this.answeredMs.get(leader) ?? -Infinity) < staleMs;
+      return [name, isAtEnd && isFresh && waiting === 0 ? "read" : "backlog", name];
+    });
+  }
+
+  private takeNext(): FetchedRecord | undefined {
     if (this.next === this.records.length) {
       this.records = this.ready;
       this.ready = [];
@@ -145,7 +169,7 @@ export class TopicConsumer {
 
   /** Whether all records available at the last fetch have been taken. */
   get isAtEnd(): boolean {
-    if (this.next < this.records.length || this.ready.length > 0) return false;
+    if (this.next < this.records.length || this.ready.length > 0 || !this.aside.isEmpty) return false;
     return [...this.partitions.values()].every(({ isAtEnd }) => isAtEnd);
   }
 
@@ -181,7 +205,9 @@ export class TopicConsumer {
 
   private async fetch(leader: number): Promise<void> {
     this.fetching.add(leader);
-    const sources = new Map([...this.partitions].filter(([, source]) => source.leader === leader));
+    const sources = new Map(
+      [...this.partitions].filter(([name, source]) => source.leader === leader && !this.aside.has(name)),
+    );
     // Kafka fills its response in the order of the request, so the partitions that have waited longest come first.
     const positions = [...sources.values()]
       .sort((a, b) => a.servedAt - b.servedAt)
@@ -230,7 +256,10 @@ export class TopicConsumer {
     for (const record of fetched.records) {
       const to = record.offset + 1;
       if (source.acked.wasAcked(record.offset, to)) source.acked.add(source.next, to);
-      else this.ready.push({ source, record, from: source.next, to });
+      else {
+        this.ready.push({ source, record, from: source.next, to });
+        source.waiting++;
+      }
       source.next = to;
     }
     if (fetched.next > source.next) source.acked.add(source.next, fetched.next);
@@ -311,7 +340,8 @@ export class TopicConsumer {
   private startPartition(partition: PartitionInfo, start: AckedPosition): void {
     const acked = new AckedRanges(start);
     const source = { ...partition, acked, next: acked.position, committed: null, isAtEnd: false, stall: null };
-    this.partitions.set(formatPartition(source), { ...source, servedAt: 0 });
+    const name = formatPartition(source);
+    this.partitions.set(name, { ...source, name, waiting: 0, servedAt: 0 });
   }
 
   private isCurrent(source: AssignedPartition): boolean {

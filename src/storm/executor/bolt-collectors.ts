@@ -8,6 +8,7 @@ import { TaskTuple } from "./tuple.ts";
 interface CollectingTask {
   readonly outputs: TaskOutputs;
   readonly sharedAnchors: SharedAnchors | null;
+  readonly results: { resolve(anchors: readonly TaskTuple[]): readonly TaskTuple[] | null } | null;
   ack(tuple: TaskTuple): void;
   failTuple(tuple: TaskTuple): void;
   resetTimeout(tuple: TaskTuple): void;
@@ -89,7 +90,7 @@ export class BoltCollector implements OutputCollector {
   #listAnchors(anchors: Anchors): readonly TaskTuple[] {
     if (anchors instanceof TaskTuple) return [anchors];
     const list = anchors as readonly TaskTuple[];
-    return this.#task.sharedAnchors?.resolve(list) ?? list;
+    return this.#task.results?.resolve(list) ?? this.#task.sharedAnchors?.resolve(list) ?? list;
   }
 }
 

@@ -10,6 +10,8 @@ import {
 import { BasicCollector, BoltCollector } from "./bolt-collectors.ts";
 import { DeferredAcks } from "./deferred-acks.ts";
 import { elapsedUsSince, nowUs, type TaskEnvironment } from "./environment.ts";
+import type { ResultTrees } from "./event-time/result-trees.ts";
+import type { SourceRounds } from "./event-time/source-rounds.ts";
 import type { TaskOutputs } from "./outputs.ts";
 import { ackProbe, type StreamInfo } from "./plan.ts";
 import { ProbeGate } from "./queue-probes.ts";
@@ -23,6 +25,9 @@ export class BoltTask {
   readonly outputs: TaskOutputs;
   /** Null if the bolt has no window. */
   readonly sharedAnchors: SharedAnchors | null;
+  /** Both are null unless this is a `WindowBoltTask`. */
+  readonly rounds: SourceRounds | null = null;
+  readonly results: ResultTrees | null = null;
   /** Counters indexed by input stream number. An entry is created when the stream's first tuple arrives. */
   readonly inputs: InputStats[] = [];
   /** The number of executions that have returned a promise which has not settled. */
@@ -109,7 +114,7 @@ export class BoltTask {
     const { tracer } = this.outputs;
     if (tracer !== null && tuple.root !== null && (tuple.root.isMarked || tuple.more !== null))
       tracer.traceTuple("executed", tuple);
-    const returned = this.#rich !== null ? this.#rich.execute(tuple) : this.#executeBasic(tuple);
+    const returned = this.call(tuple);
     if (returned !== undefined && isPromise(returned)) this.#await(returned, tuple, stats);
     else if (measured) this.#measure(tuple, stats);
   }
@@ -148,6 +153,10 @@ export class BoltTask {
     this.environment.listener.onReportedError({ componentId, taskId, thrown });
   }
 
+  protected call(tuple: TaskTuple): void | Promise<void> {
+    return this.#rich !== null ? this.#rich.execute(tuple) : this.#executeBasic(tuple);
+  }
+
   /** Handles an ack message that is meant for this task itself. Returns false if it is for the bolt, an acker. */
   #intercept(tuple: TaskTuple): boolean {
     if (tuple.stream.streamId === ackProbe) this.#answerProbe(tuple.sourceTask, tuple.values[0] as number);
@@ -155,6 +164,7 @@ export class BoltTask {
     else {
       this.sharedAnchors.receive(tuple);
       this.context.trees?.receive(tuple);
+      this.results?.receive(tuple);
     }
     return true;
   }

@@ -22,6 +22,7 @@ export class HeldTuples {
       for (const task of tasks) {
         const { holder, trees, conf } = task.context;
         trees?.renew();
+        task.results?.onSecond();
         if (holder?.listTuples === undefined) continue;
         const intervalSecs = Math.max(1, Math.floor(readMessageTimeoutMs(conf) / 1000 / looksPerTimeout));
         if (this.#seconds % intervalSecs !== 0) continue;

@@ -160,7 +160,7 @@ export class TaskOutputs {
     out.emitted++;
     if (sole !== null) {
       const target = sole.targets[sole.pick(values)] as Target;
-      this.#deliver(target, new TaskTuple(values, out.info, this.taskId, target.taskId, null, 0, 0));
+      this.deliver(target, new TaskTuple(values, out.info, this.taskId, target.taskId, null, 0, 0));
       return target.only;
     }
     return this.#toEach(
@@ -178,7 +178,7 @@ export class TaskOutputs {
     out.emitted++;
     if (sole !== null) {
       const target = sole.targets[sole.pick(values)] as Target;
-      this.#deliver(target, this.#createRootTuple(out, values, root, target));
+      this.deliver(target, this.#createRootTuple(out, values, root, target));
       return target.only;
     }
     return this.#toEach(out, values, (target) => this.#createRootTuple(out, values, root, target));
@@ -186,7 +186,7 @@ export class TaskOutputs {
 
   emitRootTo(out: OutStream, values: readonly unknown[], root: Root, target: Target): void {
     out.emitted++;
-    this.#deliver(target, this.#createRootTuple(out, values, root, target));
+    this.deliver(target, this.#createRootTuple(out, values, root, target));
     this.#notifyEmit(out, values, target.only);
   }
 
@@ -196,7 +196,7 @@ export class TaskOutputs {
     out.emitted++;
     if (sole !== null) {
       const target = sole.targets[sole.pick(values)] as Target;
-      this.#deliver(target, this.#createChild(out, values, anchor, target));
+      this.deliver(target, this.#createChild(out, values, anchor, target));
       return target.only;
     }
     return this.#toEach(out, values, (target) => this.#createChild(out, values, anchor, target));
@@ -209,13 +209,13 @@ export class TaskOutputs {
 
   emitDirectUntracked(out: OutStream, values: readonly unknown[], target: Target): void {
     out.emitted++;
-    this.#deliver(target, new TaskTuple(values, out.info, this.taskId, target.taskId, null, 0, 0));
+    this.deliver(target, new TaskTuple(values, out.info, this.taskId, target.taskId, null, 0, 0));
     this.#notifyEmit(out, values, target.only);
   }
 
   emitDirect(out: OutStream, values: readonly unknown[], anchors: readonly TaskTuple[], target: Target): void {
     out.emitted++;
-    this.#deliver(target, this.createMultiChild(out.info, values, anchors, target.taskId));
+    this.deliver(target, this.createMultiChild(out.info, values, anchors, target.taskId));
     this.#notifyEmit(out, values, target.only);
   }
 
@@ -233,7 +233,7 @@ export class TaskOutputs {
     return stream;
   }
 
-  #deliver(target: Target, tuple: TaskTuple): void {
+  protected deliver(target: Target, tuple: TaskTuple): void {
     if (target.queue !== null) {
       target.queue.push(tuple);
       return;
@@ -306,7 +306,7 @@ export class TaskOutputs {
       const picked = index >= 0 ? [index] : route.picked;
       for (const each of picked) {
         const target = route.targets[each] as Target;
-        this.#deliver(target, make(target));
+        this.deliver(target, make(target));
         if (tasks === null) tasks = [target.taskId];
         else tasks.push(target.taskId);
       }

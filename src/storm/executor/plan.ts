@@ -22,6 +22,7 @@ import {
   type TopologyDescription,
   topologyDefaults,
 } from "../topology/index.ts";
+import { type EventTimePaths, findEventTimePaths } from "./event-time/paths.ts";
 
 export const ackerId = "__acker";
 export const eventLoggerId = "__eventlogger";
@@ -49,6 +50,8 @@ export class StreamInfo {
   readonly system: boolean;
   /** True if the stream carries acks. All its values are integers, and the two halves of the root come first. */
   readonly acks: boolean;
+  /** True if the stream leads to an event-time window. */
+  hasOrigins = false;
 
   constructor(index: number, componentId: string, streamId: string, fields: readonly string[], direct: boolean) {
     this.index = index;
@@ -87,6 +90,13 @@ export interface TopologyPlan {
   readonly executors: readonly ExecutorPlan[];
   readonly ackerTasks: readonly number[];
   readonly tick: StreamInfo;
+  /** Absent if the topology has no event-time window, and in a subprocess. */
+  readonly eventTime?: EventTimePlan;
+}
+
+export interface EventTimePlan extends EventTimePaths {
+  /** The stream of event-time/messages.ts, which Storm does not have. */
+  readonly stream: StreamInfo;
 }
 
 /** The first and the last task of an executor. */
@@ -138,7 +148,22 @@ export function planTopology(
     executors: ranges === undefined ? executors : ranges.map((range) => planExecutor(range, componentOfTask)),
     ackerTasks,
     tick,
+    ...planEventTime([...components.values()], streams),
   };
+}
+
+function planEventTime(
+  components: readonly PlannedComponent[],
+  streams: StreamNumbers,
+): Pick<TopologyPlan, "eventTime"> {
+  const paths = findEventTimePaths(components);
+  if (paths === null) return {};
+  for (const stream of streams.all)
+    stream.hasOrigins = paths.edges.some(
+      ({ from, streamId }) => from === stream.componentId && streamId === stream.streamId,
+    );
+  const stream = streams.next(Constants.SYSTEM_COMPONENT_ID, "__event_time", ["message"], true);
+  return { eventTime: { ...paths, stream } };
 }
 
 function planExecutor([first, last]: ExecutorRange, componentOfTask: readonly string[]): ExecutorPlan {

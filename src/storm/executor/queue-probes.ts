@@ -54,6 +54,10 @@ export class QueueProbes {
     return this.#awaited.size > 0 && this.#polls > this.#startPoll;
   }
 
+  isProbed(taskId: number): boolean {
+    return this.#levels.some((level) => level.includes(taskId));
+  }
+
   /** Starts a sweep, or repeats the unanswered probes, which a crash may have lost. */
   poll(hasPending: boolean): void {
     this.#polls++;

@@ -5,11 +5,12 @@
 
 import { isStormLabError, must } from "../../platform/base/index.ts";
 import type { Runtime } from "../../runtime/index.ts";
-import type { IRichSpout, StormTopology, TaskHook } from "../topology/index.ts";
+import type { StormTopology, TaskHook } from "../topology/index.ts";
 import { AckBatcher, findAckStreams } from "./ack-batcher.ts";
 import { Acker, type PendingRoot } from "./acker.ts";
-import { BoltTask } from "./bolt-task.ts";
+import type { BoltTask } from "./bolt-task.ts";
 import { snapshotBolt, snapshotSpout, type TaskCounters, type TaskSnapshot } from "./counters.ts";
+import { createTask } from "./create-task.ts";
 import { DebugSampler, type DebugSink } from "./debug-sampler.ts";
 import { EdgeIds } from "./edge-ids.ts";
 import type { Locate } from "./emit-watch.ts";
@@ -22,8 +23,7 @@ import { IdleCheck } from "./idle-check.ts";
 import { LoadMonitor } from "./load-monitor.ts";
 import { Loop } from "./loop.ts";
 import { summarizeTask, type TaskMetrics } from "./metrics.ts";
-import { type RemoteOutlet, TaskOutputs } from "./outputs.ts";
-import { OwnTrees } from "./own-trees.ts";
+import type { RemoteOutlet } from "./outputs.ts";
 import {
   computeDepths,
   type ExecutorPlan,
@@ -31,12 +31,10 @@ import {
   getProbeStream,
   isSystemKind,
   type PlannedComponent,
-  sharesAnchors,
   type TopologyPlan,
 } from "./plan.ts";
 import type { PublishedPart } from "./published-values.ts";
-import { SharedAnchors } from "./shared-anchors.ts";
-import { SpoutTask } from "./spout-task.ts";
+import type { SpoutTask } from "./spout-task.ts";
 import { StallWatch } from "./stall-watch.ts";
 import { TaskCalls } from "./task-calls.ts";
 import { TaskContext, type WorkerIdentity } from "./task-context.ts";
@@ -252,6 +250,7 @@ export class TaskRunner {
       const tickSecs = conf["topology.tick.tuple.freq.secs"];
       if (typeof tickSecs === "number" && this.#bolts.includes(executor as BoltExecutor))
         executor.startTicks(runtime.timers, plan.tick, tickSecs);
+      for (const { rounds } of executor.tasks) rounds?.start(runtime.timers);
     }
     this.#loads.start(() => this.executors);
     if (active) this.activate();
@@ -383,7 +382,7 @@ export class TaskRunner {
   }
 
   #makeTask(component: PlannedComponent, taskId: number): SpoutTask | BoltTask {
-    const { plan, topology, worker, remote } = this.#options;
+    const { plan, topology, worker } = this.#options;
     const context = new TaskContext(plan, worker, taskId, {
       runtime: this.#options.runtime,
       wakeUp: () => this.#executorOfTask.get(taskId)?.wakeUp(),
@@ -394,28 +393,12 @@ export class TaskRunner {
       addFailureCleanup: (cleanup) => this.#cleanups.add(cleanup),
     });
     if (!isSystemKind(component.kind)) for (const hook of this.#options.hooks) context.addTaskHook(hook);
-    const outputs = new TaskOutputs(taskId, remote, this.#ids, this.loop);
     this.#environment.acks.addTask(taskId, findAckStreams(component.streams));
     const made = isSystemKind(component.kind)
       ? this.#makeSystemBolt(component.kind)
       : this.#calls.runSync(context, () => topology.makeComponent(component.id));
     this.#watches.add(taskId, component, made);
-    if (made.componentKind !== "spout") {
-      const shared = sharesAnchors(component)
-        ? new SharedAnchors(context, outputs, this.#ids, this.#environment)
-        : null;
-      if (shared !== null && context.savepoints.isEnabled && plan.ackerTasks.length > 0)
-        context.trees = new OwnTrees(context, plan, this.#ids, this.#environment);
-      return new BoltTask(made, context, outputs, this.#environment, shared);
-    }
-    return new SpoutTask(
-      made as IRichSpout,
-      context,
-      outputs,
-      plan.ackerTasks.length > 0,
-      this.#ids,
-      this.#environment,
-    );
+    return createTask(made, context, { plan, ids: this.#ids, loop: this.loop, environment: this.#environment });
   }
 
   #makeSystemBolt(kind: "acker" | "event-logger"): Acker | EventLogger {
@@ -437,7 +420,11 @@ export class TaskRunner {
   }
 
   #setActive(active: boolean): void {
-    for (const { tasks } of this.executors) for (const { context } of tasks) context.savepoints.noteActivation(active);
+    for (const { tasks } of this.executors)
+      for (const { context, rounds } of tasks) {
+        context.savepoints.noteActivation(active);
+        if (rounds !== null) rounds.isActive = active;
+      }
     this.#setSpoutsActive(active);
   }
 

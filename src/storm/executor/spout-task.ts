@@ -3,6 +3,7 @@ import { isPromise, RotatingMap } from "../../platform/base/index.ts";
 import { type IRichSpout, isLocalRun, type SpoutOutputCollector } from "../topology/index.ts";
 import type { EdgeIds } from "./edge-ids.ts";
 import { elapsedUsSince, nowUs, type TaskEnvironment } from "./environment.ts";
+import type { SourceRounds } from "./event-time/source-rounds.ts";
 import type { OutStream, TaskOutputs } from "./outputs.ts";
 import { ackAck, ackFail, ackProbe, ackResetTimeout, tickStream } from "./plan.ts";
 import type { QueueProbes } from "./queue-probes.ts";
@@ -52,6 +53,8 @@ export class SpoutTask {
   tracePercent = 0;
   /** Null unless the task waits for slow bolts. */
   probes: QueueProbes | null = null;
+  /** Null unless this is a `SourceSpoutTask`. */
+  readonly rounds: SourceRounds | null = null;
   readonly #tracked: boolean;
   #pending = new RotatingMap<Pending>(pendingBuckets);
   #deferred: Deferred[] = [];
@@ -187,6 +190,7 @@ export class SpoutTask {
     const entry = this.#pending.get(hi, lo);
     if (entry === undefined) return;
     entry.period = this.probes?.period ?? 0;
+    this.rounds?.onRenewed(entry.messageId);
     this.#pending.renew(hi, lo);
   }
 
@@ -222,7 +226,7 @@ export class SpoutTask {
   }
 
   #emit(streamId: string | null, values: readonly unknown[], messageId: unknown): readonly number[] {
-    const out = this.#begin(streamId, values, messageId);
+    const out = this.begin(streamId, values, messageId);
     // Validate first, so that a rejected emit does not create a root.
     out.checkNotDirect();
     if (messageId === undefined) return this.outputs.emitUntracked(out, values);
@@ -235,7 +239,7 @@ export class SpoutTask {
   }
 
   #emitDirect(taskId: number, streamId: string | null, values: readonly unknown[], messageId: unknown): void {
-    const out = this.#begin(streamId, values, messageId);
+    const out = this.begin(streamId, values, messageId);
     const target = this.outputs.getDirectTarget(out, taskId);
     if (messageId !== undefined && this.#tracked) {
       this.outputs.emitRootTo(out, values, this.#createRoot(out, messageId), target);
@@ -245,7 +249,7 @@ export class SpoutTask {
     if (messageId !== undefined) this.#onAcked({ messageId, out, startUs: 0, period: 0 }, 0, 0);
   }
 
-  #begin(streamId: string | null, values: readonly unknown[], messageId: unknown): OutStream {
+  protected begin(streamId: string | null, values: readonly unknown[], messageId: unknown): OutStream {
     const out = this.outputs.stream(streamId);
     out.check(values);
     if (this.outputs.sampled) this.outputs.messageId = messageId;
@@ -283,6 +287,7 @@ export class SpoutTask {
     const stats = entry.out.tracked;
     stats.acked++;
     if (latencyUs !== undefined) stats.complete.record(latencyUs);
+    this.rounds?.onAcked(entry.messageId);
     this.#spout.ack(entry.messageId);
     if (this.context.hooks.length === 0) return;
     const completeLatencyMs = latencyUs === undefined ? undefined : latencyUs / 1000;

@@ -92,6 +92,8 @@ export class TaskContext implements SystemContext {
   isHeldUp = (): boolean => false;
   holder: TupleHolder | null = null;
   trees: OwnTrees | null = null;
+  sourceFlow: SystemContext["sourceFlow"] = null;
+  windowFlow: SystemContext["windowFlow"] = null;
   readProgress: SystemContext["readProgress"] = null;
   /** A no-op in a subprocess, where the parent worker manages the tuple trees. */
   shareAnchors: SystemContext["shareAnchors"] = () => {};

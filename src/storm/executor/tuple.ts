@@ -3,7 +3,7 @@
  * values are shared. Ids have 64 bits, held as two 32-bit integers.
  */
 import type { Text } from "../../platform/i18n/index.ts";
-import { type Fields, isTick, NamedValues, type Tuple } from "../topology/index.ts";
+import { type Fields, isTick, NamedValues, type Origin, type Tuple } from "../topology/index.ts";
 import type { StreamInfo } from "./plan.ts";
 import { isMarked } from "./root-mark.ts";
 
@@ -83,6 +83,8 @@ export class TaskTuple implements Tuple {
   declare settled: boolean;
   /** The worker's clock in microseconds when the tuple was received, if it is sampled. Else 0. */
   declare sampledUs: number;
+  /** Exists only if the stream `hasOrigins`, so that other tuples don't grow. */
+  declare origin?: Origin | undefined;
 
   constructor(
     values: readonly unknown[],

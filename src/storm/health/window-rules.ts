@@ -42,6 +42,7 @@ function findWrongUnit({ window, site: own }: WindowedTask, component: Component
 }
 
 function findLaggingInput({ window, site }: WindowedTask, component: ComponentEvidence): Mistake | undefined {
+  if (window.skipsIdleInputs === true) return undefined;
   const [slowest, ...others] = window.inputs.toSorted((a, b) => (a.latestMs ?? -1) - (b.latestMs ?? -1));
   const leader = others.at(-1);
   if (slowest === undefined || leader?.latestMs == null || !component.hasRunFor(stillSecsMin)) return undefined;

@@ -6,7 +6,7 @@ import type { OutputCollector, Tuple } from "../topology/index.ts";
 
 /** Any signature of `emit` and `emitDirect`. */
 export type Emit = (first: unknown, second?: unknown, third?: unknown) => readonly number[];
-export type EmitDirect = (taskId: number, first: unknown, second?: unknown, third?: unknown) => void;
+type EmitDirect = (taskId: number, first: unknown, second?: unknown, third?: unknown) => void;
 
 /** Emits without an anchor throw SL-STATEFUL-ANCHOR. `ack` replaces the collector's `ack` method. */
 export function createAnchoringCollector(collector: OutputCollector, ack: (tuple: Tuple) => void): OutputCollector {

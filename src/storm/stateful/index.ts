@@ -17,6 +17,18 @@ export { MemoryStore, type StateStore } from "./state-store.ts";
 export type { IStatefulBolt } from "./stateful-bolt.ts";
 export { BaseWindowedBolt } from "./windowing/base-windowed-bolt.ts";
 export { BaseStatefulWindowedBolt } from "./windowing/stateful-windowed-bolt.ts";
-export { computeOutlierMs, listTrustedTimes, StreamTime } from "./windowing/stream-time.ts";
+export { StreamTime } from "./windowing/stream-time.ts";
+export {
+  advanceWatermark,
+  createWatermarkRule,
+  type InputPartitions,
+  noWatermark,
+  type PartitionTime,
+  raiseWatermark,
+  rewindWatermark,
+  toKnownTime,
+  type Watermark,
+  type WatermarkRule,
+} from "./windowing/watermark.ts";
 export { Count, Duration } from "./windowing/window-length.ts";
 export type { IWindowedBolt, TimestampExtractor, TupleWindow } from "./windowing/windowed-bolt.ts";

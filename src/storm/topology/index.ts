@@ -75,6 +75,20 @@ export type { DataProbe, ProbedDatabase, ProbeRequest, ProbeResponse } from "./d
 export { addDeclaration, type Declaration, findOrigin, locateDeclaration, recordDeclarations } from "./declarations.ts";
 export type { ComponentKind, ComponentSpec, InputSpec, TopologyDescription } from "./description.ts";
 export { emitIntervalKey, isEmitIntervalSet, markEmitInterval, omitDefaultEmitInterval } from "./emit-interval.ts";
+export {
+  eventTimeKey,
+  hasEventTime,
+  noRun,
+  type Origin,
+  type PartitionStatus,
+  type Partitions,
+  readWatermarkIntervalMs,
+  type SourceFlow,
+  type SourceReport,
+  type WindowFlow,
+  type WindowListener,
+  watermarkIntervalKey,
+} from "./event-time-flow.ts";
 export { type FieldList, Fields, toFieldNames, Values } from "./fields.ts";
 export type { GroupingSpec, StreamId } from "./groupings.ts";
 export { groupingProperties, isKeyedGrouping, listGroupingFields } from "./groupings.ts";

@@ -40,26 +40,24 @@ export const lateTuplesError = defineError({
   code: "SL-WINDOW-LATE",
   canHeal: false,
   meaning: {
-    en:
-      "An event-time window dropped tuples because they arrived after the watermark had passed their timestamps. As in " +
-      "Storm, a windowed bolt tracks one timestamp per input stream, so with several spout tasks, a faster task can " +
-      "make a slower task's tuples late.",
-    zh:
-      "事件时间窗口丢弃了一些 tuple，因为它们到达时，水位线已经越过了它们的时间。" +
-      "和 Storm 一样，窗口 bolt 为每个输入 stream 只记一个时间。所以 spout 有多个 task 时，快的 task 会让慢的 task 的 tuple 迟到。",
+    en: `An event-time window dropped tuples because they arrived after the watermark had passed their timestamps. They \
+were out of order within their file or partition, or it had been idle. In Java and on Apache Storm, a faster partition \
+or task can also make a slower one's tuples late.`,
+    zh: `事件时间窗口丢弃了一些 tuple，因为它们到达时，水位线已经越过了它们的时间。这些 tuple 在所属的文件或分区内是乱序的，或者该分区此前已空闲。\
+在 Java 程序中和 Apache Storm 上，较快的分区或 task 也会让较慢的 tuple 迟到。`,
   },
   hint: {
     en:
-      "Increase the window lag (allowedLateness in Trident), or consume the late tuple stream. For a windowed bolt, " +
-      "using a single spout task also helps. Filter out timestamps far in the future, because two in a row, or just one " +
+      "Increase the window lag (allowedLateness in Trident), or consume the late tuple stream. " +
+      "Filter out timestamps far in the future, because two in a row, or just one " +
       "in Java, can make all later tuples late. If that happens in Trident, use the rewindTo option to move the " +
-      "watermark back; get-errors shows the date. A Java window keeps its watermark when it is replaced, so also " +
-      "give its Kafka spout a new group id.",
+      "watermark back; get-errors shows the date. A windowed bolt keeps its watermark when it is replaced, so " +
+      "submit it with --fresh, or in Java give its Kafka spout a new group id.",
     zh:
       "给窗口设置更长的 lag（Trident 里是 allowedLateness），或者读取迟到 tuple 的 stream。" +
-      "对窗口 bolt 来说，只用一个 spout task 也有帮助。请过滤掉远在未来的时间：连续出现两个（在 Java 里只要一个），之后的 tuple 就可能全部迟到。" +
+      "请过滤掉远在未来的时间：连续出现两个（在 Java 里只要一个），之后的 tuple 就可能全部迟到。" +
       "这时在 Trident 里可以用选项 rewindTo 让水位线退回；get-errors 会给出日期。" +
-      "Java 的窗口在替换后仍保留水位线，因此还需要给它的 Kafka spout 换一个新的 group id。",
+      "窗口 bolt 在替换后仍保留水位线，因此需要加上 --fresh 提交；Java 程序则要给 Kafka spout 换一个新的 group id。",
   },
   describe: (loss: Loss) => ({
     what: describeLoss(loss),

@@ -5,6 +5,7 @@ import type { Runtime } from "../../runtime/index.ts";
 import type { OutputCollector } from "./collectors.ts";
 import type { TopologyContext } from "./context.ts";
 import type { ComponentSpec } from "./description.ts";
+import type { SourceFlow, WindowFlow } from "./event-time-flow.ts";
 import type { StreamId } from "./groupings.ts";
 import type { LossStore } from "./loss-store.ts";
 import type { TaskSavepoints } from "./savepoint-parts.ts";
@@ -60,6 +61,10 @@ export interface SystemContext extends TopologyContext {
   holder: TupleHolder | null;
   /** Null unless this is a windowed bolt of a topology with state and ackers, in a worker of storm-lab's cluster. */
   readonly trees: TaskTrees | null;
+  /** Null unless this is a spout that feeds event-time windows, outside a subprocess. */
+  readonly sourceFlow: SourceFlow | null;
+  /** Null unless this is a bolt with event-time windows, outside a subprocess. */
+  readonly windowFlow: WindowFlow | null;
   /** Set by a component that has a watermark or partial results. It is called when the metrics are read. */
   readProgress: (() => TaskProgress) | null;
   /**

@@ -147,6 +147,8 @@ export interface WindowEvidence {
   readonly held?: number;
   /** The earliest timestamp of the first tuples. */
   readonly earliestMs?: number | null;
+  /** True if a silent input holds the watermark back only until it counts as idle. */
+  readonly skipsIdleInputs?: boolean;
   /** Empty unless the windows are in event time. */
   readonly inputs: readonly WindowInput[];
 }

@@ -14,6 +14,7 @@ import {
   TaskTuple,
   type TopologyPlan,
 } from "../executor/index.ts";
+import type { Origin } from "../topology/index.ts";
 import type { AddressedTuple, Endpoint, TransportHandlers } from "../transport/index.ts";
 import type { TasksByWorker } from "./tasks-by-worker.ts";
 import type { WorkerListener } from "./worker-options.ts";
@@ -107,7 +108,7 @@ export class Peers implements RemoteOutlet, TransportHandlers {
       edgeHi: tuple.edgeHi,
       edgeLo: tuple.edgeLo,
       more: tuple.more === null ? null : flatten(tuple.more),
-      values: tuple.values,
+      values: tuple.stream.hasOrigins ? [...tuple.values, tuple.origin ?? null] : tuple.values,
     });
   }
 
@@ -129,6 +130,7 @@ export class Peers implements RemoteOutlet, TransportHandlers {
     const tuple = info.acks
       ? new TaskTuple([rootHi, rootLo, edgeHi, edgeLo, sourceTask], info, sourceTask, targetTask, null, 0, 0)
       : new TaskTuple(values, info, sourceTask, targetTask, root, edgeHi, edgeLo);
+    if (info.hasOrigins) tuple.origin = ((values as unknown[]).pop() as Origin | null) ?? undefined;
     if (more !== null) tuple.more = unflatten(more);
     if (!this.#runner().receive(tuple)) this.#forward(tuple);
   }

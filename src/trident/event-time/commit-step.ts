@@ -6,6 +6,15 @@
 
 import { pushAll } from "../../platform/base/index.ts";
 import {
+  advanceWatermark,
+  noWatermark,
+  type PartitionTime,
+  raiseWatermark,
+  rewindWatermark,
+  type Watermark,
+  type WatermarkRule,
+} from "../../storm/stateful/index.ts";
+import {
   countBatchLoss,
   LossCounter,
   mergeWatermarks,
@@ -19,19 +28,10 @@ import type { MapState } from "../state/state.ts";
 import { type Batch, type StateNode, Step, type StepContext } from "../steps/step.ts";
 import { type Cells, keepCellsFrom, keyGroups, type Operator, type SentCells, SnapshotWriter } from "./cells.ts";
 import { missingEntryError, otherShapeError } from "./errors.ts";
-import { type InputSources, listInputPartitions } from "./input-partitions.ts";
+import { formatPartitionName, type InputSources, listInputPartitions } from "./input-partitions.ts";
 import { Journal, type JournalChanges, type JournalHead, type JournalValue, toHeadKey } from "./journal.ts";
-import { findClosedMs, findExpiredMs, findFinalWatermarkMs, type TimeRule, type WatermarkRule } from "./options.ts";
+import { findClosedMs, findExpiredMs, findFinalWatermarkMs, type TimeRule } from "./options.ts";
 import { allGroups } from "./send-steps.ts";
-import {
-  advanceWatermark,
-  formatPartitionName,
-  noWatermark,
-  type PartitionTime,
-  raiseWatermark,
-  rewindWatermark,
-  type Watermark,
-} from "./watermark.ts";
 import { diagnoseJump } from "./watermark-jump.ts";
 
 export interface CommitOptions {

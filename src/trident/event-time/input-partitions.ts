@@ -3,7 +3,8 @@
  */
 
 import type { BatchDescription } from "../../connectors/index.ts";
-import { encodeKey } from "../../storm/topology/index.ts";
+import type { InputPartitions } from "../../storm/stateful/index.ts";
+import { decodeKey, encodeKey } from "../../storm/topology/index.ts";
 import type { Batch } from "../steps/step.ts";
 
 /** Where the tuples of an input come from. */
@@ -17,13 +18,9 @@ export interface InputSources {
   readonly hasOneTime: boolean;
 }
 
-export interface InputPartitions {
-  /** The partitions that the sources identify by fields, each mapped to whether it has unread records. */
-  readonly named: ReadonlyMap<string, boolean>;
-  /** The number of other partitions, whose names are known only from their tuples. */
-  readonly unnamed: number;
-  /** Whether an unnamed partition may have unread records. */
-  readonly hasBacklog: boolean;
+/** Returns a partition's display name, such as `shop-0`. It may be empty. */
+export function formatPartitionName(name = ""): string {
+  return name === "" ? "" : (decodeKey(name) as unknown[]).join("-");
 }
 
 /** `arrived`: the partitions from which the operation received tuples in this batch. */

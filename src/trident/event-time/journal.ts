@@ -26,11 +26,11 @@
  *   entry.
  */
 import { findMax } from "../../platform/base/index.ts";
+import type { Watermark } from "../../storm/stateful/index.ts";
 import type { Values } from "../../storm/topology/index.ts";
 import { markImmutable } from "../copy-value.ts";
 import { toTaskKey } from "../state/state-key.ts";
 import { type Cells, type Operator, SnapshotWriter } from "./cells.ts";
-import type { Watermark } from "./watermark.ts";
 
 export interface JournalHead {
   /** A description of the operation that wrote the journal. */

@@ -1,5 +1,5 @@
 /** The options of windows and joins in event time, and the time rules derived from them. This code is pure. */
-import { computeOutlierMs, type Duration } from "../../storm/stateful/index.ts";
+import { createWatermarkRule, type Duration, type WatermarkRule } from "../../storm/stateful/index.ts";
 import type { FieldList } from "../../storm/topology/index.ts";
 import { badDateError, badOptionError, mixedOptionsError } from "./errors.ts";
 
@@ -87,23 +87,6 @@ export interface SessionRule {
   readonly gapMs: number;
 }
 
-export interface WatermarkRule {
-  readonly latenessMs: number;
-  readonly idleMs: number;
-  /** The idle timeout of a partition that has never had a tuple. */
-  readonly firstTupleMs: number;
-  /** If consecutive event times differ by more than this, one of them may be wrong. */
-  readonly jumpMs: number;
-  /** A timestamp further ahead than this needs a confirmation; see `StreamTime`. */
-  readonly outlierMs: number;
-  readonly rewindToMs: number | null;
-}
-
-const idleMsDefault = 60_000;
-/** The default of `firstTupleMs`. It is short, so that an empty partition does not delay the first result for long. */
-const firstTupleMsDefault = 15_000;
-/** The minimum of `jumpMs`. It is less than an hour, so that timestamps in a wrong time zone are detected. */
-const jumpMsMin = 1_800_000;
 /**
  * The number of slices per session gap. More slices mean more cells, but less delay: a session is emitted up to one
  * slice late. See `getSliceMs`.
@@ -138,13 +121,10 @@ function readTimeWindows({ length, slide, offset }: TimeWindows): WindowRule {
 export function readWatermarkRule(options: EventTime | null, isJoin: boolean): WatermarkRule {
   const { allowedLateness, idleTimeout, rewindTo } = options ?? {};
   const latenessMs = allowedLateness === undefined ? 0 : readMs("allowedLateness", allowedLateness, 0);
-  const idleMs = idleTimeout === undefined ? idleMsDefault : readMs("idleTimeout", idleTimeout, 0);
-  // A join needs no shorter first timeout, because its results do not wait for the watermark.
-  const firstTupleMs = idleTimeout === undefined && !isJoin ? firstTupleMsDefault : idleMs;
+  const idleMs = idleTimeout === undefined ? undefined : readMs("idleTimeout", idleTimeout, 0);
   const rewindToMs = rewindTo === undefined ? null : Date.parse(rewindTo);
   if (Number.isNaN(rewindToMs)) throw badDateError(String(rewindTo));
-  const outlierMs = computeOutlierMs(latenessMs);
-  return { latenessMs, idleMs, firstTupleMs, jumpMs: jumpMsMin + latenessMs, outlierMs, rewindToMs };
+  return { ...createWatermarkRule(latenessMs, isJoin, idleMs), rewindToMs };
 }
 
 /**

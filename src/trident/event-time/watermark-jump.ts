@@ -1,7 +1,8 @@
 /** Recognizes a watermark that a wrong time has pushed into the future. This code is pure. */
 import { defineError, findMax, type ReportableError, type StormLabError } from "../../platform/base/index.ts";
-import { findClosedMs, findFinalWatermarkMs, type TimeRule, type WatermarkRule } from "./options.ts";
-import { formatPartitionName, type PartitionTime, type Watermark } from "./watermark.ts";
+import type { PartitionTime, Watermark, WatermarkRule } from "../../storm/stateful/index.ts";
+import { formatPartitionName } from "./input-partitions.ts";
+import { findClosedMs, findFinalWatermarkMs, type TimeRule } from "./options.ts";
 
 /**
  * The first watermark has no predecessor, so it is treated as a jump of one year. If a tuple is older than that, its

@@ -21,6 +21,37 @@ export const windowDifferences: DifferenceGroup = {
       isTrap: true,
     },
     {
+      id: "slowest-partition",
+      when: {
+        en: "The tuples of an event-time window come from several files, partitions or tasks, each of them in order.",
+        zh: "事件时间窗口的 tuple 来自多个文件、分区或 task，各自都是有序的。",
+      },
+      storm: {
+        en: "The watermark follows the fastest of them, so the tuples of the others are dropped as late. A silent input stream stops it.",
+        zh: "watermark 跟随其中最快的一个，其余的 tuple 因迟到被丢弃。某个输入 stream 没有数据时，watermark 会停住。",
+      },
+      stormLab: {
+        en: "The watermark follows the slowest one that is not idle.",
+        zh: "watermark 跟随未空闲的分区中最慢的一个。",
+      },
+      reason: { en: "Parallelism should not change a result.", zh: "并行度不应改变结果。" },
+      isTrap: true,
+    },
+    {
+      id: "failed-result",
+      when: { en: "A result of an event-time window fails.", zh: "事件时间窗口的某个结果处理失败。" },
+      storm: {
+        en: "The window's tuples fail. Their replays are late, so the result is lost.",
+        zh: "窗口里的 tuple 全部失败。它们重发时已经迟到，所以这个结果丢失。",
+      },
+      stormLab: {
+        en: "The windowed bolt emits the result again, and its tuples don't fail.",
+        zh: "窗口 bolt 再次发出这个结果，窗口里的 tuple 不会失败。",
+      },
+      reason: { en: "One failure in a sink should not lose a window.", zh: "下游的一次失败不应导致整个窗口丢失。" },
+      isTrap: true,
+    },
+    {
       id: "lone-future-timestamp",
       when: {
         en: "One timestamp is ahead of all others by more than a minute plus the lag, or is the only one so far.",

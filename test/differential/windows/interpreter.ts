@@ -146,6 +146,8 @@ function listNames(tuples: readonly Tuple[]): string[] {
 
 function createSink(description: WindowsDescription, log: Log) {
   const failedName = getFailedName(description);
+  // A result that is emitted again has the same list of values.
+  const seen = new WeakSet<readonly unknown[]>();
   return bolt({
     execute: (tuple, collector) => {
       if (tuple.getSourceStreamId() === "late") {
@@ -153,6 +155,8 @@ function createSink(description: WindowsDescription, log: Log) {
         log.late.push({ row: late.name, isTuple: "getValues" in late });
         return collector.ack(tuple);
       }
+      if (seen.has(tuple.getValues())) return collector.ack(tuple);
+      seen.add(tuple.getValues());
       log.results.push(tuple.getValues().map(encodeValue));
       log.fields = [...tuple.getFields().names];
       if (tuple.getValues().flat().includes(failedName)) collector.fail(tuple);

@@ -17,7 +17,8 @@ export function predictResult(description: WindowsDescription, switches: Switche
   );
   const failedName = getFailedName(description);
   const failedResults = results.filter(({ values }) => values.flat().some((value) => value === failedName));
-  const failed = new Set(failedResults.flatMap(({ anchors }) => anchors));
+  const isResent = eventTime !== null && !switches.has("failed-result");
+  const failed = new Set(isResent ? [] : failedResults.flatMap(({ anchors }) => anchors));
   const fields = join === null ? ["names"] : join.select.split(",").map((field) => field.trim());
   const late = eventTime?.hasLateStream ? model.late : [];
   return {

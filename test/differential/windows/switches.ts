@@ -14,6 +14,7 @@ export const modelledDifferences = [
   "expired-after-pause",
   "window-ack-time",
   "late-tuple-form",
+  "failed-result",
 ] as const;
 
 export type Switches = ReadonlySet<(typeof modelledDifferences)[number]>;

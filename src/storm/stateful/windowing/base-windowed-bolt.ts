@@ -85,7 +85,7 @@ export abstract class BaseWindowedBolt implements IWindowedBolt {
   }
 
   /**
-   * Sets how far a tuple's timestamp may lag behind the latest one in its stream. A tuple that lags further is late
+   * Sets how far a tuple's timestamp may lag behind the latest one in its partition. A tuple that lags further is late
    * only if the watermark has advanced in the meantime, which depends on timing. Default: 0. Requires event time.
    */
   withLag(lag: Duration): this {

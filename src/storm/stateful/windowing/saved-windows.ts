@@ -5,12 +5,13 @@
  */
 import { getErrorMessage } from "../../../platform/base/index.ts";
 import type { Timer } from "../../../runtime/index.ts";
-import { type SavedEntries, type SystemContext, stateKeys, type TaskTrees, type Tuple } from "../../topology/index.ts";
+import type { SavedEntries, SystemContext, TaskTrees, Tuple } from "../../topology/index.ts";
 import { unfitWindowsError } from "../errors.ts";
 import { listInputs, toRecord, toReplayed, type WindowSnapshot } from "./record-tuples.ts";
+import type { TaskProgressEntry, WindowProgress } from "./window-progress.ts";
 import {
   fitsInputs,
-  listUpstreamSpouts,
+  hasResumingSources,
   type RecordHeader,
   type WindowRecord,
   WindowRecords,
@@ -22,8 +23,12 @@ export interface OpenWindows {
   readonly received: number;
   /** Returns null while a window is being processed, or its effects may still be rolled back. */
   takeSnapshot(): WindowSnapshot | null;
-  /** Announces the tuples of a snapshot, which are about to arrive. */
-  resume(snapshot: WindowSnapshot): void;
+  /** Announces the tuples of a snapshot, which are about to arrive. `ownTuples` are those for this task. */
+  resume(snapshot: WindowSnapshot, ownTuples: readonly Tuple[]): void;
+  /** How far the event-time windows are finished, if any is. */
+  readonly progress: WindowProgress | null;
+  /** Continues from the progress in a savepoint's records. Throws ZooKeeper's errors. */
+  restoreProgress(entries: readonly TaskProgressEntry[]): Promise<void>;
 }
 
 const lookIntervalMs = 250;
@@ -59,7 +64,12 @@ export class SavedWindows {
     this.#trees = trees;
     this.#windows = windows;
     this.#records = new WindowRecords(context.transactional, context, thisComponentId);
-    this.#sourcesResume = listUpstreamSpouts(components, thisComponentId).every(({ conf }) => stateKeys.kind in conf);
+    this.#sourcesResume = hasResumingSources(components, thisComponentId);
+  }
+
+  /** Returns true if the tuple is in a record, which is replayed if the tuple fails. */
+  owns(tuple: Tuple): boolean {
+    return this.#owned.has(tuple);
   }
 
   /** Replays what earlier workers or a savepoint have saved. Throws ZooKeeper's errors. */
@@ -73,7 +83,9 @@ export class SavedWindows {
       save: async () => {
         const [name] = this.#states.keys();
         const record = name === undefined ? null : await this.#records.read(name);
-        return record === null ? null : { kind: "window", entries: toEntries(record) };
+        if (record === null) return null;
+        const header = { ...record.header, progress: this.#windows.progress ?? undefined };
+        return { kind: "window", entries: toEntries({ ...record, header }) };
       },
     });
     this.#timer = runtime.timers.every(lookIntervalMs, () => void this.#look());
@@ -84,12 +96,15 @@ export class SavedWindows {
   }
 
   async #restore(restored: SavedEntries | readonly never[]): Promise<void> {
+    const progresses: TaskProgressEntry[] = [];
     for await (const entries of restored)
       for (const [key, text] of entries) {
-        const header = JSON.parse(key) as RecordHeader;
+        const { progress, ...header } = JSON.parse(key) as RecordHeader;
+        if (progress !== undefined) progresses.push({ taskIndex: header.taskIndex, tasks: header.tasks, progress });
         const name = `restored-${header.taskIndex}`;
         if (this.#isOwn(name)) await this.#records.write(name, { header, text });
       }
+    if (progresses.length > 0) await this.#windows.restoreProgress(progresses);
   }
 
   /** A name ends with a task index. If the number of tasks has changed, the remaining tasks divide the records. */
@@ -191,10 +206,12 @@ export class SavedWindows {
       this.#states.set(name, "complete");
       return;
     }
-    const tuples = this.#trees.replay(toReplayed(context, record), this.#track(name));
+    const replayed = toReplayed(context, record);
+    const tuples = this.#trees.replay(replayed, this.#track(name));
     for (const tuple of tuples) this.#owned.add(tuple);
     const { seen, expired, endMs } = record.header;
-    this.#windows.resume({ tuples, seen, expired, endMs });
+    const ownTuples = tuples.filter((_, index) => replayed[index]?.targetTask === context.thisTaskId);
+    this.#windows.resume({ tuples, seen, expired, endMs }, ownTuples);
   }
 
   /** Returns the listener for the end of the record's tuple tree. */

@@ -2,7 +2,7 @@
  * Reads a component's windows from its conf, under Storm's keys. Source of the rules:
  * WindowedBoltExecutor of Storm 2.8.
  */
-import type { Conf } from "../../topology/index.ts";
+import { type Conf, readWatermarkIntervalMs, watermarkIntervalKey } from "../../topology/index.ts";
 import { invalidWindowError, windowLimitError } from "../errors.ts";
 import { Count, Duration } from "./window-length.ts";
 import type { WindowShape } from "./windows.ts";
@@ -14,11 +14,10 @@ export const windowKeys = {
   slideMs: "topology.bolts.window.sliding.interval.duration.ms",
   lateStream: "topology.bolts.late.tuple.stream",
   lagMs: "topology.bolts.tuple.timestamp.max.lag.ms",
-  watermarkMs: "topology.bolts.watermark.event.interval.ms",
+  watermarkMs: watermarkIntervalKey,
 } as const;
 
-/** Storm's defaults. */
-const watermarkMsDefault = 1000;
+/** Storm's default. */
 const lagMsDefault = 0;
 
 const timeOutKey = "topology.message.timeout.secs";
@@ -47,7 +46,7 @@ export function readWindowShape(conf: Conf): WindowShape {
 export function readEventTimeConf(conf: Conf) {
   return {
     lagMs: (conf[windowKeys.lagMs] as number | null | undefined) ?? lagMsDefault,
-    watermarkMs: (conf[windowKeys.watermarkMs] as number | null | undefined) ?? watermarkMsDefault,
+    watermarkMs: readWatermarkIntervalMs(conf),
   };
 }
 

@@ -18,6 +18,7 @@ import {
 import { isRenamed } from "../identity/compare.ts";
 import { needsReleasedTuples } from "./window-change.ts";
 import { readWindowShape } from "./window-conf.ts";
+import type { WindowProgress } from "./window-progress.ts";
 import type { WindowShape } from "./windows.ts";
 
 /** Half of ZooKeeper's default limit for a znode. */
@@ -47,6 +48,8 @@ export interface RecordHeader {
   readonly endMs: number | null;
   /** The length and slide. Absent if unknown, or if the length is in processing time, which starts anew anyway. */
   readonly shape?: WindowShape | undefined;
+  /** Only in a savepoint. In ZooKeeper it has a znode of its own, because it is stored with every window. */
+  readonly progress?: WindowProgress | undefined;
 }
 
 /** `stream` is an index into the header's streams, and `sourceIndex` into the tasks of that stream's component. */
@@ -76,10 +79,15 @@ export function listWindowInputs(components: readonly ComponentSpec[], boltId: s
 }
 
 /** Returns the user's spouts whose tuples reach the bolt. */
-export function listUpstreamSpouts(components: readonly Component[], boltId: string): Component[] {
+function listUpstreamSpouts(components: readonly Component[], boltId: string): Component[] {
   const bolt = components.find(({ id }) => id === boltId);
   const upstream = bolt === undefined ? new Set() : listUpstreamIds(bolt, components);
   return components.filter(({ id, inputs }) => upstream.has(id) && inputs.length === 0 && !id.startsWith("$"));
+}
+
+/** Returns true if all of the bolt's spouts continue from stored positions after a restart. */
+export function hasResumingSources(components: readonly Component[], boltId: string): boolean {
+  return listUpstreamSpouts(components, boltId).every(({ conf }) => stateKeys.kind in conf);
 }
 
 /** Names the positions of the bolt's spouts. A spout with another one would read the saved tuples again. */

@@ -3,11 +3,12 @@
  * window needs. Source: WindowedBoltExecutor of Storm 2.8.
  */
 
-import { findMin, isPromise } from "../../../platform/base/index.ts";
+import { isPromise } from "../../../platform/base/index.ts";
 import type { Timer } from "../../../runtime/index.ts";
 import { WrappingBolt } from "../../coordination/index.ts";
 import {
   type Conf,
+  eventTimeKey,
   isTick,
   type OutputCollector,
   type OutputFieldsDeclarer,
@@ -20,12 +21,16 @@ import {
 } from "../../topology/index.ts";
 import { checkpointStreamId } from "../checkpoint-markers.ts";
 import { invalidTimestampError, lateWithoutTimeError } from "../errors.ts";
-import { EventTime, type Timed } from "./event-time.ts";
-import { ExpiredTime } from "./expired-time.ts";
+import { EarlierProgress } from "./earlier-progress.ts";
+import { EventTimeInput } from "./event-time-input.ts";
+import { FinishedWindows } from "./finished-windows.ts";
 import { LateTuples } from "./late-tuples.ts";
 import { listInputs, type WindowSnapshot } from "./record-tuples.ts";
 import { type OpenWindows, SavedWindows } from "./saved-windows.ts";
+import { toKnownTime } from "./watermark.ts";
 import { readEventTimeConf, readWindowShape, windowKeys } from "./window-conf.ts";
+import { chooseProgress, ProgressStore, type TaskProgressEntry, type WindowProgress } from "./window-progress.ts";
+import { hasResumingSources } from "./window-records.ts";
 import type { IWindowedBolt, TimestampExtractor, TupleWindow } from "./windowed-bolt.ts";
 import { WindowedCollector } from "./windowed-collector.ts";
 import { type WindowContents, Windows } from "./windows.ts";
@@ -52,7 +57,17 @@ export class WindowedBoltExecutor<B extends IWindowedBolt = IWindowedBolt>
   private collector!: WindowedCollector;
   private windows!: Windows<Tuple>;
   private timestampExtractor: TimestampExtractor | null = null;
-  private eventTime: EventTime<Tuple> | null = null;
+  /** Both are null for windows in processing time. */
+  private eventTime: EventTimeInput | null = null;
+  protected finished: FinishedWindows | null = null;
+  /** The end of the last window that the bolt has been given. */
+  private lastEndMs = Number.NEGATIVE_INFINITY;
+  /** The saved tuples that are on their way to this task. */
+  private readonly dueTuples = new Set<Tuple>();
+  /** True from a rollback until the saved tuples are replayed. */
+  private isRecordDue = false;
+  /** Emits without `finished`. */
+  private plainCollector!: OutputCollector;
   /** The wall clock's time when the monotonic clock was 0. */
   private epochMs = 0;
   private clockChangeMs = 0;
@@ -66,10 +81,6 @@ export class WindowedBoltExecutor<B extends IWindowedBolt = IWindowedBolt>
   private isLast = false;
   private isStopped = false;
   private late!: LateTuples;
-  /** Only for event-time windows that overlap. */
-  private expired: ExpiredTime | null = null;
-  /** The timestamp of the first tuple that the watermark has passed. */
-  private oldestMs: number | undefined;
   private saved: SavedWindows | null = null;
   private resumed: Resumed | null = null;
   /** True once the bolt has called `getExpired`, here or in an earlier worker. It then keeps a running aggregate. */
@@ -79,6 +90,13 @@ export class WindowedBoltExecutor<B extends IWindowedBolt = IWindowedBolt>
   received = 0;
   /** The number of windows that the bolt has been given. */
   protected processed = 0;
+  /** The value of `processed` at the last committed checkpoint. */
+  protected committed = Number.POSITIVE_INFINITY;
+
+  override getComponentConfiguration(): Conf | null {
+    const conf = super.getComponentConfiguration();
+    return this.bolt.getTimestampExtractor() === null ? conf : { ...conf, [eventTimeKey]: true };
+  }
 
   override declareOutputFields(declarer: OutputFieldsDeclarer): unknown {
     const { lateStream } = this;
@@ -91,33 +109,22 @@ export class WindowedBoltExecutor<B extends IWindowedBolt = IWindowedBolt>
     // Merge the component's own conf back in, because Apache Storm drops some of its keys.
     this.settings = { ...this.getComponentConfiguration(), ...conf };
     this.context = toSystemContext(context);
+    this.plainCollector = collector;
     this.collector = new WindowedCollector(collector, this.context);
     this.late = new LateTuples(this.context, (tuple) => this.collector.ack(tuple));
     const { clock } = this.context.runtime;
     this.epochMs = Math.round(clock.nowMs() - clock.monotonicMs());
     this.timestampExtractor = this.bolt.getTimestampExtractor();
     if (this.timestampExtractor === null && this.lateStream !== null) throw lateWithoutTimeError();
-    this.begin();
-    if (this.eventTime !== null) {
-      const { watermarkMs } = readEventTimeConf(this.settings);
-      const { length, slide } = readWindowShape(this.settings);
-      if (length.unit !== "tuples" && slide.unit !== "tuples" && slide.value < length.value) {
-        this.expired = new ExpiredTime(this.context);
-        await this.expired.load();
-      }
-      this.watermarks = this.context.runtime.timers.every(watermarkMs, () => {
-        void this.late.store();
-        this.take(this.eventTime?.advance() ?? []);
-        void this.expired?.store(this.windows.expiredMs);
-      });
-    }
-    const countHeld = () => this.size;
+    if (this.timestampExtractor === null) this.begin(null);
+    else await this.openEventTime();
+    const countHeld = () => this.size + (this.finished?.uncommitted ?? 0);
     this.context.holder = {
       get size() {
         return countHeld();
       },
       releaseHeld: () => this.releaseHeld(),
-      listTuples: () => this.listTuples(),
+      listTuples: () => this.listHeld(),
     };
     this.context.addFailureCleanup(async () => this.stop());
     await this.bolt.prepare(conf, context, this.collector);
@@ -130,12 +137,12 @@ export class WindowedBoltExecutor<B extends IWindowedBolt = IWindowedBolt>
     if (isTick(tuple)) return;
     this.received++;
     const { eventTime, timestampExtractor } = this;
+    const isSaved = this.dueTuples.size > 0 && this.dueTuples.delete(tuple);
     if (this.resumed?.expired.has(tuple) === true) this.windows.addExpired(tuple);
     else if (eventTime !== null && timestampExtractor !== null) {
       const atMs: unknown = timestampExtractor(tuple);
       if (!Number.isFinite(atMs)) throw invalidTimestampError(tuple.getSourceComponent(), atMs);
-      if (!eventTime.add(tuple, tuple.getSourceComponent(), tuple.getSourceStreamId(), atMs as number))
-        this.handleLateTuple(tuple);
+      eventTime.add(tuple, atMs as number, isSaved);
     } else {
       this.windows.add(tuple, this.nowMs());
       this.processWindows();
@@ -144,7 +151,7 @@ export class WindowedBoltExecutor<B extends IWindowedBolt = IWindowedBolt>
   }
 
   get size(): number {
-    return this.windows.held.length + this.windows.size + (this.eventTime?.size ?? 0);
+    return this.windows.held.length + this.windows.size + (this.eventTime?.buffer.size ?? 0);
   }
 
   /** Called by the task's watch, which fills in `stillSecs`. Returns null before `prepare`. */
@@ -152,24 +159,24 @@ export class WindowedBoltExecutor<B extends IWindowedBolt = IWindowedBolt>
     if (this.windows === undefined) return null;
     const { eventTime, settings } = this;
     const { length, slide } = readWindowShape(settings);
-    const inputs = this.listDataInputs().flatMap(({ componentId, streamId }) =>
-      eventTime === null
-        ? []
-        : { componentId, streamId, latestMs: eventTime.findLatestMs({ componentId, streamId }), stillSecs: 0 },
-    );
+    const inputs = (eventTime === null ? [] : this.listDataInputs()).map(({ componentId, streamId }, index) => {
+      const latestMs = toKnownTime(eventTime?.times.streams[index]?.claimedMs ?? Number.NEGATIVE_INFINITY);
+      return { componentId, streamId, latestMs, stillSecs: 0 };
+    });
     return {
       hasClosed: this.processed > 0,
       ...(slide.unit === "tuples" ? { slideCount: slide.value } : { slideMs: slide.value }),
       ...(length.unit === "tuples" ? { lengthCount: length.value } : { lengthMs: length.value }),
       lagMs: readEventTimeConf(settings).lagMs,
       held: this.size,
-      earliestMs: this.oldestMs ?? (eventTime?.size ? findMin(eventTime.times) : null),
+      earliestMs: eventTime?.earliestMs ?? null,
+      skipsIdleInputs: this.context.windowFlow !== null,
       inputs,
     };
   }
 
   takeSnapshot(): WindowSnapshot | null {
-    if (this.working !== null) return null;
+    if (this.working !== null || this.finished?.isEmpty === false) return null;
     const { windows, resumed } = this;
     const tuples = this.listTuples();
     // Replayed tuples may still be waiting for the watermark.
@@ -181,7 +188,23 @@ export class WindowedBoltExecutor<B extends IWindowedBolt = IWindowedBolt>
     return { tuples, seen, expired, endMs, ...((this.eventTime !== null || shape.length.unit !== "ms") && { shape }) };
   }
 
-  resume({ tuples, seen, expired, endMs }: WindowSnapshot): void {
+  get progress(): WindowProgress | null {
+    return this.finished?.stored ?? null;
+  }
+
+  async restoreProgress(entries: readonly TaskProgressEntry[]): Promise<void> {
+    const store = new ProgressStore(this.context);
+    const progress = chooseProgress(entries, store.place);
+    if (progress === null || this.finished === null) return;
+    await store.store(progress);
+    this.finished.stored = progress;
+    this.begin(progress);
+  }
+
+  resume({ tuples, seen, expired, endMs }: WindowSnapshot, ownTuples: readonly Tuple[]): void {
+    this.isRecordDue = false;
+    for (const tuple of ownTuples) this.dueTuples.add(tuple);
+    this.inferProgress(endMs);
     this.resumed = {
       seen: new WeakSet(tuples.slice(0, seen)),
       expired: new WeakSet(tuples.slice(0, expired ?? 0)),
@@ -199,8 +222,10 @@ export class WindowedBoltExecutor<B extends IWindowedBolt = IWindowedBolt>
   /** Discards all windows and fails their tuples, so that they are replayed. */
   async resetWindows(): Promise<void> {
     await this.waitUntilIdle();
-    const tuples = this.listTuples();
-    this.begin();
+    const undone = this.finished?.rollBack();
+    const tuples = [...(undone?.tuples ?? []), ...this.listTuples()];
+    this.begin(undone?.progress ?? null);
+    this.isRecordDue ||= tuples.some((tuple) => this.saved?.owns(tuple));
     for (const tuple of tuples) this.collector.fail(tuple);
   }
 
@@ -214,7 +239,11 @@ export class WindowedBoltExecutor<B extends IWindowedBolt = IWindowedBolt>
   }
 
   private listTuples(): readonly Tuple[] {
-    return [...this.windows.held, ...this.windows.items, ...(this.eventTime?.items ?? [])];
+    return [...this.windows.held, ...this.windows.items, ...(this.eventTime?.buffer.items ?? [])];
+  }
+
+  private listHeld(): readonly Tuple[] {
+    return [...(this.finished?.tuples ?? []), ...this.listTuples()];
   }
 
   /** Checkpoint markers are not the user's tuples. */
@@ -234,30 +263,79 @@ export class WindowedBoltExecutor<B extends IWindowedBolt = IWindowedBolt>
     return this.clockChangeMs;
   }
 
-  private begin(): void {
-    const { context, settings } = this;
-    const isEventTime = this.timestampExtractor !== null;
+  private async openEventTime(): Promise<void> {
+    const { context, collector, settings } = this;
+    const store = new ProgressStore(context);
+    const sourcesResume = hasResumingSources(context.components, context.thisComponentId);
+    const finished = new FinishedWindows({
+      context,
+      collector,
+      store,
+      sourcesResume,
+      countCommitted: () => this.committed,
+    });
+    finished.stored = await store.load(readWindowShape(settings).length.value);
+    this.finished = finished;
+    collector.finished = finished;
+    this.begin(finished.stored);
+    this.watermarks = context.runtime.timers.every(readEventTimeConf(settings).watermarkMs, () => {
+      void this.late.store();
+      void finished.finish();
+      if (context.windowFlow === null) this.eventTime?.advance();
+    });
+  }
+
+  private begin(progress: WindowProgress | null): void {
+    const { context, settings, finished, collector } = this;
+    const shape = readWindowShape(settings);
     // Subtract 1 so that tuples from the current millisecond fall into the first window, not one that ends now.
-    const originMs = isEventTime ? 0 : this.nowMs() - 1;
-    this.windows = new Windows(readWindowShape(settings), originMs, (tuple) => this.collector.ack(tuple));
+    if (finished === null) this.windows = new Windows(shape, this.nowMs() - 1, (tuple) => collector.ack(tuple));
+    else this.windows = new Windows(shape, 0, (tuple) => finished.release(tuple));
     this.windows.resumed = this.resumed;
     this.windows.holdsExpired = this.readsExpired && this.hasState;
-    if (!isEventTime) return;
-    const inputs = this.listDataInputs();
-    const eventTime = new EventTime<Tuple>(inputs.length, readEventTimeConf(settings).lagMs);
+    if (finished === null) return;
+    this.lastEndMs = Number.NEGATIVE_INFINITY;
+    const eventTime = new EventTimeInput(
+      {
+        context,
+        inputs: this.listDataInputs(),
+        shape,
+        ...readEventTimeConf(settings),
+        sourcesResume: hasResumingSources(context.components, context.thisComponentId),
+        awaitsSaved: () => this.dueTuples.size > 0 || this.isRecordDue,
+        onPassed: (passed) => {
+          for (const { item, atMs } of passed) this.windows.add(item, atMs);
+          this.processWindows();
+        },
+        onLate: (tuple, isReplay) => this.handleLateTuple(tuple, isReplay),
+        renewHeld: () => {
+          for (const tuple of this.listHeld()) collector.resetTimeout(tuple);
+        },
+      },
+      progress,
+    );
     this.eventTime = eventTime;
     context.readProgress = () => {
-      const atMs = Number.isFinite(eventTime.markMs) ? eventTime.markMs : null;
-      const heldBy = eventTime.findSlowest(inputs)?.componentId ?? "";
-      return { watermarks: [{ atMs, heldBy, endsMs: this.windows.listOpenEnds(eventTime.times) }] };
+      const { buffer, times } = eventTime;
+      const endsMs = this.windows.listOpenEnds(buffer.times);
+      return { watermarks: [{ atMs: toKnownTime(buffer.markMs), heldBy: times.heldBy, endsMs }] };
     };
   }
 
-  /** Adds the tuples that the watermark has passed. */
-  private take(passed: readonly Timed<Tuple>[]): void {
-    this.oldestMs ??= passed[0]?.atMs;
-    for (const { item, atMs } of passed) this.windows.add(item, atMs);
-    this.processWindows();
+  /** A record of the earlier format has no stored progress, but says which window comes next. */
+  private inferProgress(nextEndMs: number | null): void {
+    const shape = readWindowShape(this.settings);
+    if (nextEndMs === null || this.eventTime?.earlier.progress !== null) return;
+    const endMs = nextEndMs - shape.slide.value;
+    this.eventTime.earlier = new EarlierProgress({ markMs: endMs + 1, endMs: null, releasedMs: null }, shape);
+  }
+
+  private closeStep(): void {
+    const { eventTime } = this;
+    if (eventTime !== null)
+      this.finished?.closeStep(this.processed, () =>
+        eventTime.describeProgress(this.lastEndMs, this.windows.releasedMs),
+      );
   }
 
   /** Gives the bolt its finished windows, one after the other. */
@@ -267,11 +345,13 @@ export class WindowedBoltExecutor<B extends IWindowedBolt = IWindowedBolt>
       while (!this.context.isBlocked() && this.saved?.isFrozen !== true) {
         const window = this.nextWindow();
         if (window === null) {
+          this.closeStep();
           const { dueMs } = this.windows;
           if (this.eventTime === null && dueMs !== null) this.scheduleWake(dueMs);
           return;
         }
-        if (this.expired?.isProcessed(window, this.oldestMs ?? 0) === true) continue;
+        if (this.eventTime?.earlier.isFinished(window.endMs) === true) continue;
+        this.lastEndMs = window.endMs;
         this.collector.hold(window);
         const given = this.toTupleWindow(window);
         this.processed++;
@@ -282,6 +362,7 @@ export class WindowedBoltExecutor<B extends IWindowedBolt = IWindowedBolt>
         }
         this.collector.finish();
       }
+      this.closeStep();
       this.scheduleWake(this.nowMs() + blockedRetryMs);
     } catch (thrown) {
       this.context.fail(thrown);
@@ -310,7 +391,7 @@ export class WindowedBoltExecutor<B extends IWindowedBolt = IWindowedBolt>
   }
 
   private nextWindow(): WindowContents<Tuple> | null {
-    if (!this.isLast) return this.windows.next(this.eventTime?.markMs ?? this.nowMs());
+    if (!this.isLast) return this.windows.next(this.eventTime?.buffer.markMs ?? this.nowMs());
     const window = this.windows.takeLast();
     this.isLast = window !== null;
     return window;
@@ -323,6 +404,7 @@ export class WindowedBoltExecutor<B extends IWindowedBolt = IWindowedBolt>
         this.context.unfinished--;
         this.working = null;
         this.collector.finish();
+        this.closeStep();
         this.processWindows();
         return this.working ?? undefined;
       },
@@ -342,16 +424,20 @@ export class WindowedBoltExecutor<B extends IWindowedBolt = IWindowedBolt>
 
   private releaseHeld(): void {
     this.isLast = true;
-    this.take(this.eventTime?.finish() ?? []);
+    if (this.eventTime === null) this.processWindows();
+    else this.eventTime.finish();
   }
 
-  private handleLateTuple(tuple: Tuple): void {
+  private handleLateTuple(tuple: Tuple, isReplay: boolean): void {
     const { lateStream } = this;
-    if (lateStream === null) this.late.add(tuple);
+    // The first delivery of a replayed tuple may have been late too, and lost on the late stream.
+    if (isReplay && (lateStream === null || this.context.windowFlow?.getOrigin(tuple) === undefined))
+      this.collector.ack(tuple);
+    else if (lateStream === null) this.late.add(tuple);
     else {
       const names = tuple.getFields().names;
       const late = Object.fromEntries(names.map((name, index) => [name, tuple.getValue(index)]));
-      this.collector.emit(lateStream, tuple, [late]);
+      this.plainCollector.emit(lateStream, tuple, [late]);
       this.collector.ack(tuple);
     }
   }

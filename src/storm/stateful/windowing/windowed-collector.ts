@@ -1,9 +1,14 @@
 /** The collector of a windowed bolt anchors emits to all tuples of the current window. */
 import type { Anchors, OutputCollector, SystemContext, Tuple, Values } from "../../topology/index.ts";
-import type { Emit, EmitDirect } from "../anchoring-collector.ts";
+import type { Emit } from "../anchoring-collector.ts";
+import type { FinishedWindows } from "./finished-windows.ts";
 import type { WindowContents } from "./windows.ts";
 
+type EmitDirect = (taskId: number, stream: string, anchors: Anchors, values: unknown) => void;
+
 export class WindowedCollector implements OutputCollector {
+  /** Set for event-time windows, whose results are emitted again if they fail. */
+  finished: FinishedWindows | null = null;
   private readonly collector: OutputCollector;
   private readonly forward: Emit;
   private readonly forwardDirect: EmitDirect;
@@ -46,17 +51,21 @@ export class WindowedCollector implements OutputCollector {
 
   /** Takes `(values)` or `(stream, values)`, or the user's own anchors as in OutputCollector. */
   emit(first: string | Anchors | Values, second?: Anchors | Values, third?: Values): readonly number[] {
-    if (typeof first !== "string")
-      return second === undefined ? this.forward(this.anchors, first) : this.forward(first, second);
-    return third === undefined ? this.forward(first, this.anchors, second) : this.forward(first, second, third);
+    const [stream, anchors, values] = this.readArguments(first, second, third);
+    if (this.finished === null) return this.forward(stream, anchors, values);
+    return this.finished.sendResult(anchors, () => this.forward(stream, toList(anchors), values));
   }
 
   emitDirect(taskId: number, first: string | Anchors | Values, second?: Anchors | Values, third?: Values): void {
-    if (typeof first !== "string") {
-      if (second === undefined) this.forwardDirect(taskId, this.anchors, first);
-      else this.forwardDirect(taskId, first, second);
-    } else if (third === undefined) this.forwardDirect(taskId, first, this.anchors, second);
-    else this.forwardDirect(taskId, first, second, third);
+    const [stream, anchors, values] = this.readArguments(first, second, third);
+    if (this.finished === null) this.forwardDirect(taskId, stream, anchors, values);
+    else this.finished.sendResult(anchors, () => this.forwardDirect(taskId, stream, toList(anchors), values));
+  }
+
+  private readArguments(first: unknown, second: unknown, third: unknown): [string, Anchors, unknown] {
+    if (typeof first !== "string")
+      return second === undefined ? ["default", this.anchors, first] : ["default", first as Anchors, second];
+    return third === undefined ? [first, this.anchors, second] : [first, second as Anchors, third];
   }
 
   ack(tuple: Tuple): void {
@@ -74,4 +83,9 @@ export class WindowedCollector implements OutputCollector {
   reportError(error: Error): void {
     this.collector.reportError(error);
   }
+}
+
+/** The engine replaces only anchors that come as a list. */
+function toList(anchors: Anchors): readonly Tuple[] {
+  return Array.isArray(anchors) ? anchors : [anchors as Tuple];
 }

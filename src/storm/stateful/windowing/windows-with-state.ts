@@ -6,9 +6,9 @@ import { WindowedBoltExecutor } from "./windowed-bolt-executor.ts";
 
 export class WindowsWithState extends WindowedBoltExecutor<IWindowedBolt & StateHooks> implements StateHooks {
   protected override readonly hasState = true;
-  /** The values of `processed` at the last checkpoint that was prepared, and at the last that was committed. */
+  /** The value of `processed` at the last checkpoint that was prepared. */
   private prepared = 0;
-  private committed = 0;
+  protected override committed = 0;
 
   override takeSnapshot(): WindowSnapshot | null {
     return this.processed === this.committed ? super.takeSnapshot() : null;
@@ -27,6 +27,7 @@ export class WindowsWithState extends WindowedBoltExecutor<IWindowedBolt & State
 
   preCommit(txid: number): void | Promise<void> {
     this.committed = this.prepared;
+    void this.finished?.finish();
     return this.bolt.preCommit(txid);
   }
 

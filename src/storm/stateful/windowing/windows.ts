@@ -81,8 +81,9 @@ export class Windows<T> {
   /** True if `left` is called only once a window has reported the item. It must not become false again. */
   holdsExpired = false;
   #held: T[] = [];
-  /** The time of the newest item that has expired. */
-  expiredMs = Number.NEGATIVE_INFINITY;
+  /** The time of the newest item that has expired, and of the newest for which `left` was called. */
+  #expiredMs = Number.NEGATIVE_INFINITY;
+  releasedMs = Number.NEGATIVE_INFINITY;
 
   /** Time-based windows end at `originMs` plus a multiple of the slide. `left` is called for each item that expires. */
   constructor({ length, slide }: WindowShape, originMs: number, left: (item: T) => void) {
@@ -249,7 +250,8 @@ export class Windows<T> {
 
   #dropUntil(until: number): void {
     const end = Math.min(until, this.#entered);
-    if (this.#first < end) this.expiredMs = this.#times[end - 1] as number;
+    if (this.#first < end) this.#expiredMs = this.#times[end - 1] as number;
+    if (!this.holdsExpired) this.releasedMs = this.#expiredMs;
     for (; this.#first < end; this.#first++) {
       const item = this.#items[this.#first] as T;
       this.#expired.push(item);
@@ -259,6 +261,7 @@ export class Windows<T> {
   }
 
   #releaseHeld(): void {
+    this.releasedMs = this.#expiredMs;
     if (this.#held.length > 0) for (const item of this.#held.splice(0)) this.#left(item);
   }
 

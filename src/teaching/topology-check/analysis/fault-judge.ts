@@ -45,7 +45,7 @@ import {
 } from "./loss-causes.ts";
 import { isDuplicate, lacksReplayedMessages, provesLoss } from "./loss-or-duplicate.ts";
 import { differsOnlyInSummaries } from "./parallel-causes.ts";
-import { hasChangedReplays, hasDeliveredAll, hasFirstAttemptArrived, hasMoreEmits, listReplays } from "./replays.ts";
+import { hasDeliveredAll, hasFirstAttemptArrived, hasMoreEmits, hasOddReplays, listReplays } from "./replays.ts";
 import type { RunSummary } from "./run-summary.ts";
 import { describeDifference, describeDropped, describeRepeat, describeReplay, explainLostTuple } from "./sentences.ts";
 import { getTrace } from "./trace.ts";
@@ -172,9 +172,9 @@ class FaultJudge {
     if (totals !== null) return this.#addLoss(totals, shown);
     if (provesLoss(unexplained, differences, view.trend) || (await this.#lacksReplayedMessages(view, unexplained)))
       return this.#addLoss(this.#explainLoss(shown), shown);
-    // The fault-free second run misses duplicates that arise when a kill erases a bolt's deduplication state, or when a
-    // replay gets a new id.
-    const isRecognized = this.#listDead(view).length === 0 && !hasChangedReplays(this.#run);
+    // The fault-free second run misses duplicates that arise when a kill erases a bolt's deduplication state, when a
+    // replay gets a new id, or when a window emits a result again.
+    const isRecognized = this.#listDead(view).length === 0 && !hasOddReplays(this.#baseline.reference, this.#run);
     if (!isRecognized || !areEqual(second, view.expected)) return this.#addDuplicates(differences);
     this.#doubt(explainUnknownDifference(describeDifference(shown)), "nothing-lost", "nothing-twice");
   }

@@ -1,9 +1,10 @@
 /** Finds the messages that a run replayed. */
-import { listSpouts } from "../graph.ts";
+import { isWindowed, listSpouts } from "../graph.ts";
 import type { MessageRef } from "../runner.ts";
 import { compareEntries, countItems, formatValue, isMissing } from "./entries.ts";
 import type { RunSummary } from "./run-summary.ts";
-import { getTrace } from "./trace.ts";
+import { getTrace, listPath } from "./trace.ts";
+import type { Emit } from "./trace-records.ts";
 
 /** Lists the message of each replay that does not occur in the reference run, in replay order. */
 export function listReplays(reference: RunSummary, run: RunSummary): MessageRef[] {
@@ -15,11 +16,41 @@ export function listReplays(reference: RunSummary, run: RunSummary): MessageRef[
     const usual = (isSingle ? getTrace(reference).findMessage(ref)?.emits.length : undefined) ?? 1;
     return emits.slice(usual).map(({ at }) => ({ ref, at }));
   });
-  return replays.sort((a, b) => a.at - b.at).map(({ ref }) => ref);
+  const resent = listResentResults(reference, run).flatMap(({ at, parents }) =>
+    parents.flatMap(({ emit }) => {
+      const message = emit === null ? null : listPath(emit)[0]?.message;
+      if (message == null) return [];
+      return [{ ref: { component: message.component, taskIndex: message.taskIndex, index: message.index }, at }];
+    }),
+  );
+  return [...replays, ...resent].sort((a, b) => a.at - b.at).map(({ ref }) => ref);
+}
+
+/** Lists the results that an event-time window has emitted again after a failure, in place of a spout's replay. */
+function listResentResults(reference: RunSummary, run: RunSummary): Emit[] {
+  // A bolt may also emit equal results by itself.
+  const repeating = new Set(listRepeatedResults(reference).map(({ component }) => component));
+  return listRepeatedResults(run).filter(({ component }) => !repeating.has(component));
+}
+
+function listRepeatedResults(run: RunSummary): Emit[] {
+  const seen = new Set<string>();
+  return getTrace(run).emits.filter(({ component, parents, event: { stream, values } }) => {
+    if (!isWindowed(run.nodes, component)) return false;
+    const key = `${stream} ${formatValue(values)} ${parents[0]?.at} ${parents.at(-1)?.at}`;
+    const isKnown = seen.has(key);
+    seen.add(key);
+    return isKnown;
+  });
+}
+
+/** Returns true if the run has replays that a run without faults cannot imitate. */
+export function hasOddReplays(reference: RunSummary, run: RunSummary): boolean {
+  return hasChangedReplays(run) || listResentResults(reference, run).length > 0;
 }
 
 /** Returns true if a replay's values differ from those of the original emit. */
-export function hasChangedReplays(run: RunSummary): boolean {
+function hasChangedReplays(run: RunSummary): boolean {
   return getTrace(run).messages.some(
     ({ emits }) => new Set(emits.map(({ event }) => formatValue(event.values))).size > 1,
   );

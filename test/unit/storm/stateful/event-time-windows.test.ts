@@ -46,13 +46,9 @@ describe("event-time windows", () => {
 
   it("that slide are not emitted again with only the tuples that a restart replays", async (t) => {
     // Both runs share one ZooKeeper.
-    const stored = new Map<string, string>();
-    t.mock.method(MemoryTransactionalState.prototype, "get", async (path: string) => stored.get(path) ?? null);
-    t.mock.method(
-      MemoryTransactionalState.prototype,
-      "set",
-      async (path: string, text: string) => void stored.set(path, text),
-    );
+    const shared = new MemoryTransactionalState();
+    for (const name of ["get", "set", "list"] as const)
+      t.mock.method(MemoryTransactionalState.prototype, name, shared[name].bind(shared));
     const run = async (...seconds: number[]) => {
       const cluster = new VirtualCluster();
       const seen = new Seen();
@@ -68,6 +64,7 @@ describe("event-time windows", () => {
     };
     assert.equal((await run(1, 2, 3, 4, 5)).at(-1), "at 2 at 3 at 4");
     assert.deepEqual(await run(3, 4, 5, 6, 7), ["at 3 at 4 at 5", "at 4 at 5 at 6"]);
+    assert.deepEqual(await run(1, 2, 3), ["at 1", "at 1 at 2"], "a spout that starts over gets all windows again");
   });
 
   it("count the late tuples that they drop", async () => {

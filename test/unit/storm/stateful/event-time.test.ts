@@ -2,12 +2,38 @@ import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import * as fc from "fast-check";
 import { EventTime } from "../../../../src/storm/stateful/windowing/event-time.ts";
+import { PartitionTimes } from "../../../../src/storm/stateful/windowing/partition-times.ts";
+import { createWatermarkRule } from "../../../../src/storm/stateful/windowing/watermark.ts";
 import { Count, Duration } from "../../../../src/storm/stateful/windowing/window-length.ts";
 import { type WindowContents, Windows } from "../../../../src/storm/stateful/windowing/windows.ts";
+import { noRun } from "../../../../src/storm/topology/index.ts";
 import { type Came, computeWindowsNaively } from "./naive-windows.ts";
 
 /** A tuple, or a check of the watermark. */
 type Move = { readonly stream: string; readonly atMs: number } | "look";
+
+/** Event time for whole input streams, as on Apache Storm, where no source reports its partitions. */
+class StreamsTime<T> extends EventTime<T> {
+  readonly #streams: readonly string[];
+  readonly #times: PartitionTimes;
+
+  constructor(streams: readonly string[], lagMs: number) {
+    super();
+    const inputs = streams.map((componentId) => ({ componentId, tasks: 1, sources: [] }));
+    this.#streams = streams;
+    this.#times = new PartitionTimes(inputs, createWatermarkRule(lagMs, false));
+  }
+
+  receive(item: T, stream: string, atMs: number): boolean {
+    this.#times.add(this.#streams.indexOf(stream), [noRun, 0, stream, null], atMs);
+    return this.add(item, atMs);
+  }
+
+  look() {
+    this.#times.advance(1000);
+    return this.advance(this.#times.markMs);
+  }
+}
 
 /** Finds the late tuples directly from the definition. */
 function findLateNaively(moves: readonly Move[], streams: number, lagMs: number): Set<number> {
@@ -30,16 +56,13 @@ function findLateNaively(moves: readonly Move[], streams: number, lagMs: number)
 
 describe("event time", () => {
   it("advances the watermark to the slowest input stream's time minus the lag", () => {
-    const time = new EventTime<string>(2, 10);
-    time.add("a", "left", "default", 100);
-    assert.deepEqual([time.advance(), time.size], [[], 1]);
-    time.add("b", "right", "default", 50);
-    time.add("c", "right", "default", 30);
-    assert.deepEqual(time.advance(), [{ item: "c", atMs: 30 }]);
-    assert.deepEqual(
-      [time.markMs, time.add("d", "right", "default", 40), time.add("e", "left", "default", 39)],
-      [40, true, false],
-    );
+    const time = new StreamsTime<string>(["left", "right"], 10);
+    time.receive("a", "left", 100);
+    assert.deepEqual([time.look(), time.size], [[], 1]);
+    time.receive("b", "right", 50);
+    time.receive("c", "right", 30);
+    assert.deepEqual(time.look(), [{ item: "c", atMs: 30 }]);
+    assert.deepEqual([time.markMs, time.receive("d", "right", 40), time.receive("e", "left", 39)], [40, true, false]);
     assert.deepEqual(
       time.finish().map(({ item }) => item),
       ["d", "b", "a"],
@@ -60,19 +83,19 @@ describe("event time", () => {
     ["follows a sparse stream one tuple later", [1, 2, yearMs, 2 * yearMs, 3 * yearMs], 2 * yearMs],
   ] as const)
     it(what, () => {
-      const time = new EventTime<number>(1, 0);
+      const time = new StreamsTime<number>(["a"], 0);
       for (const atMs of times) {
-        assert.ok(time.add(atMs, "a", "default", atMs), `${atMs} is not late`);
-        time.advance();
+        assert.ok(time.receive(atMs, "a", atMs), `${atMs} is not late`);
+        time.look();
       }
       assert.equal(time.markMs, markMs);
     });
 
   it("does not let an outlier of the slower input hand the watermark to the faster one", () => {
-    const time = new EventTime<number>(2, 0);
-    for (const atMs of [9000, 9001]) time.add(atMs, "fast", "default", atMs);
-    for (const atMs of [1, 2, yearMs]) time.add(atMs, "slow", "default", atMs);
-    time.advance();
+    const time = new StreamsTime<number>(["fast", "slow"], 0);
+    for (const atMs of [9000, 9001]) time.receive(atMs, "fast", atMs);
+    for (const atMs of [1, 2, yearMs]) time.receive(atMs, "slow", atMs);
+    time.look();
     assert.equal(time.markMs, 2);
   });
 
@@ -89,7 +112,7 @@ describe("event time", () => {
           latestMs += step.ahead;
           return { stream: step.stream, atMs: latestMs - step.behind };
         });
-        const time = new EventTime<number>(2, lagMs);
+        const time = new StreamsTime<number>(["a", "b"], lagMs);
         const made = new Windows<number>({ length, slide }, 0, () => {});
         const late = new Set<number>();
         const windows: WindowContents<number>[] = [];
@@ -98,8 +121,8 @@ describe("event time", () => {
           for (let window = next(); window !== null; window = next()) windows.push(window);
         };
         for (const [item, move] of moves.entries()) {
-          if (move === "look") take(time.advance(), () => made.next(time.markMs));
-          else if (!time.add(item, move.stream, "default", move.atMs)) late.add(item);
+          if (move === "look") take(time.look(), () => made.next(time.markMs));
+          else if (!time.receive(item, move.stream, move.atMs)) late.add(item);
         }
         take(time.finish(), () => made.takeLast());
         assert.deepEqual(late, findLateNaively(moves, 2, lagMs));
@@ -117,12 +140,12 @@ describe("event time", () => {
     const steps = fc.array(fc.record({ ahead: fc.nat(9), behind: fc.nat(20) }), { maxLength: 60 });
     await fc.assert(
       fc.property(steps, (all) => {
-        const time = new EventTime<number>(1, 20);
+        const time = new StreamsTime<number>(["a"], 20);
         let latestMs = 0;
         for (const [item, { ahead, behind }] of all.entries()) {
           latestMs += ahead;
-          assert.ok(time.add(item, "a", "default", latestMs - behind));
-          time.advance();
+          assert.ok(time.receive(item, "a", latestMs - behind));
+          time.look();
         }
       }),
     );

@@ -1,7 +1,8 @@
 /**
- * Advances the watermark with each batch. The watermark is the time of the slowest partition that is not idle. A
- * partition is idle if its source has nothing unread, and it has had no tuple for the idle timeout, in processing time.
- * Both facts are recorded with the batch, so a replay closes the same windows. This code is pure.
+ * Advances the watermark with each batch: one of Trident, or the rounds that the sources of a windowed bolt have
+ * completed. The watermark is the time of the slowest partition that is not idle. A partition is idle if its source has
+ * nothing unread, and it has had no tuple for the idle timeout, in processing time. Trident records both facts with the
+ * batch, so a replay closes the same windows. This code is pure.
  *
  * Two partitions, with an idle timeout of 60 s. A filter drops all of b, apart from one tuple:
  *
@@ -16,11 +17,29 @@
  * | 960 s           |          |          | no              | 12:00     | all are idle, so the fastest one counts |
  */
 import { isDeepStrictEqual } from "node:util";
-import { findMax } from "../../platform/base/index.ts";
-import { listTrustedTimes, StreamTime } from "../../storm/stateful/index.ts";
-import { decodeKey } from "../../storm/topology/index.ts";
-import type { InputPartitions } from "./input-partitions.ts";
-import type { WatermarkRule } from "./options.ts";
+import { findMax } from "../../../platform/base/index.ts";
+import { computeOutlierMs, listTrustedTimes, StreamTime } from "./stream-time.ts";
+
+export interface WatermarkRule {
+  readonly latenessMs: number;
+  readonly idleMs: number;
+  /** The idle timeout of a partition that has never had a tuple. */
+  readonly firstTupleMs: number;
+  /** If consecutive event times differ by more than this, one of them may be wrong. */
+  readonly jumpMs: number;
+  /** A timestamp further ahead than this needs a confirmation; see `StreamTime`. */
+  readonly outlierMs: number;
+  readonly rewindToMs: number | null;
+}
+
+export interface InputPartitions {
+  /** The partitions that the sources have listed, each mapped to whether it has unread records. */
+  readonly named: ReadonlyMap<string, boolean>;
+  /** The number of other partitions, whose names are known only from their tuples. */
+  readonly unnamed: number;
+  /** Whether an unnamed partition may have unread records. */
+  readonly hasBacklog: boolean;
+}
 
 /**
  * The event times of one partition in a batch. `input`: the side of a join. `atMs` and `confirmedMs`: the claimed and
@@ -75,6 +94,20 @@ export const noWatermark: Watermark = { atMs: null, latestMs: null, partitions: 
 /** The placeholder name for an input's partitions that have not appeared in any tuple yet. */
 const unseen = "";
 
+const idleMsDefault = 60_000;
+/** The default of `firstTupleMs`. It is short, so that an empty partition does not delay the first result for long. */
+const firstTupleMsDefault = 15_000;
+/** The minimum of `jumpMs`. It is less than an hour, so that timestamps in a wrong time zone are detected. */
+const jumpMsMin = 1_800_000;
+
+/** With `expectsAll`, as in a join, a partition has the whole idle timeout for its first tuple. */
+export function createWatermarkRule(latenessMs: number, expectsAll: boolean, idleTimeoutMs?: number): WatermarkRule {
+  const idleMs = idleTimeoutMs ?? idleMsDefault;
+  const firstTupleMs = idleTimeoutMs === undefined && !expectsAll ? firstTupleMsDefault : idleMs;
+  const outlierMs = computeOutlierMs(latenessMs);
+  return { latenessMs, idleMs, firstTupleMs, jumpMs: jumpMsMin + latenessMs, outlierMs, rewindToMs: null };
+}
+
 /** Converts a time of `StreamTimes` for storage. */
 export function toKnownTime(atMs: number): number | null {
   return Number.isFinite(atMs) ? atMs : null;
@@ -116,11 +149,6 @@ export function advanceWatermark(before: Watermark, batch: BatchTimes, rule: Wat
   );
   const after = moveTo({ ...before, latestMs, partitions, activeMs, heldBy: deciding?.[1] ?? unseen }, deciding, rule);
   return times.length === 0 && isDeepStrictEqual(after, before) ? before : after;
-}
-
-/** Returns a partition's display name, such as `shop-0`. It may be empty. */
-export function formatPartitionName(name = unseen): string {
-  return name === unseen ? "" : (decodeKey(name) as unknown[]).join("-");
 }
 
 export function raiseWatermark(watermark: Watermark, atMs: number): Watermark {
