@@ -60,13 +60,14 @@ describe("a second submit under the same name", { timeout: timeouts.job }, () =>
     await engine.killTopologies("bolt");
 
     await appendFile(engine.getPath("input.txt"), "c\n");
+    // Another task count would start over, and so delete the state from the user's database.
     const resized = await engine.lab.run(
       ["submit", topology, "bolt", engine.getPath(""), "resized", "2"],
       exitCodes.refused,
     );
     assertMessage(t, resized, /SL-STATE-MISMATCH.*task\D* 1 \D+ 2\b/s);
     const said = await submit("bolt", "again");
-    assertMessage(t, said, /^.*\Wbolt\W.*\Wcount\W+lines\W.* --replace --fresh\W$/m);
+    assertMessage(t, said, /^.*\Wbolt\W.*\Wlines\W+count\W.* --replace --fresh\W$/m);
     assert.deepEqual(await waitForTotal("bolt", "again", 3), ["again 3"]);
     await engine.killTopologies("bolt");
 
@@ -77,26 +78,25 @@ describe("a second submit under the same name", { timeout: timeouts.job }, () =>
     await kill("bolt");
   });
 
-  it("refuses to lengthen an event-time window, whose first total would be too low", async () => {
+  it("starts over for a longer event-time window, whose first total would be too low", async () => {
     const listSeconds = (first: number, last: number) =>
       Array.from({ length: last - first + 1 }, (_, index) => `${first + index}\n`).join("");
     await writeFile(engine.getPath("input.txt"), listSeconds(1, 7));
     await submit("window", "short", "5");
     await waitForTotal("window", "short", 5);
-    const longer = ["submit", "--replace", topology, "window", engine.getPath(""), "long", "10"];
-    assert.match(await engine.lab.run(longer, exitCodes.usage), /SL-STATE-LOSS .*\Wsize\W/);
     await appendFile(engine.getPath("input.txt"), listSeconds(8, 12));
-    await submit("window", "long", "10", "--replace", "--fresh");
+    assert.match(await submit("window", "long", "10", "--replace"), /\Wsize\W/);
     assert.deepEqual(await waitForTotal("window", "long", 10), ["long 10"]);
     await engine.killTopologies("window");
   });
 
-  it("refuses to lengthen a count window that is empty", async () => {
+  it("starts over for a longer count window that is empty", async () => {
     await writeFile(engine.getPath("input.txt"), "a\nb\nc\n");
     await submit("count", "short", "3");
     await waitForTotal("count", "short", 3);
-    const longer = ["submit", "--replace", topology, "count", engine.getPath(""), "long", "6"];
-    assert.match(await engine.lab.run(longer, exitCodes.usage), /SL-STATE-LOSS .*\Wsize\W/);
+    assert.match(await submit("count", "long", "6", "--replace"), /\Wsize\W/);
+    await appendFile(engine.getPath("input.txt"), "d\ne\nf\n");
+    assert.deepEqual(await waitForTotal("count", "long", 6), ["long 3", "long 6"]);
     await engine.killTopologies("count");
   });
 
@@ -107,14 +107,15 @@ describe("a second submit under the same name", { timeout: timeouts.job }, () =>
     await engine.killTopologies("memory", "database");
     await appendFile(engine.getPath("input.txt"), "c\n");
     assert.doesNotMatch(await submit("memory", "fresh", "--fresh"), /--fresh/);
-    assertMessage(t, await submit("database", "fresh", "--fresh"), /Trident.*--replace --fresh --accept-state-loss/);
-    for (const kind of ["memory", "database"]) await waitForTotal(kind, "fresh", 3);
     assertMessage(
       t,
-      await submit("database", "emptied", "--replace", "--fresh", "--accept-state-loss"),
-      /^(?=.*\Wtotal\W).*own\.db/m,
+      await submit("database", "fresh", "--fresh"),
+      /^.*\Wtotal\W.*--replace --fresh --accept-state-loss.*/m,
     );
+    for (const kind of ["memory", "database"]) await waitForTotal(kind, "fresh", 3);
+    await submit("database", "emptied", "--replace", "--fresh", "--accept-state-loss");
     assert.deepEqual(await waitForTotal("database", "emptied", 3), ["emptied 3"]);
-    assert.doesNotMatch(await submit("memory", "renamed", "--replace", "--accept-state-loss"), /--fresh/);
+    assert.doesNotMatch(await submit("memory", "renamed", "--replace"), /--fresh/);
+    assert.deepEqual(await waitForTotal("memory", "renamed", 3), ["renamed 3"]);
   });
 });

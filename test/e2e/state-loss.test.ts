@@ -1,4 +1,4 @@
-/** Checks on a real cluster that plans list the states they would lose, and that --yes alone does not permit that. */
+/** Checks on a real cluster that plans list the states they would lose, and ask if they can't save one. */
 
 import assert from "node:assert/strict";
 import { writeFile } from "node:fs/promises";
@@ -12,7 +12,7 @@ import { readLosses } from "./cluster-reports.ts";
 const topology = join(repositoryRoot, "test/kit/saved-counts/topology.ts");
 const small = "zookeeper: { servers: 1 }\nsupervisors: { count: 1, slots: 2 }\ndrpc: { count: 0 }\nui: { count: 0 }\n";
 
-it("commands report each state loss, and lose a state only with --accept-state-loss", {
+it("commands report each state loss, and lose a state that they can't save only with --accept-state-loss", {
   timeout: timeouts.job,
 }, async () => {
   const engine = await Engine.start(small);
@@ -33,41 +33,33 @@ it("commands report each state loss, and lose a state only with --accept-state-l
     { kind: "file", outcome: "kept", topology: "stored", path: engine.getPath("state.db"), needsConsent: false },
     { kind: "topology", topology: "stored", needsConsent: false },
     { kind: "position", topology: "stored", components: ["lines"], needsConsent: false },
-    { kind: "memory", topology: "volatile", needsConsent: true },
+    { kind: "memory", topology: "volatile", needsConsent: false },
   ])
     assert.partialDeepStrictEqual(plan, [loss]);
-  assert.match(await lab.run(["down", "--dry-run"]), /^(?=[\s\S]*- {2}.*\Wstored\W)[\s\S]*! {2}.*\Wvolatile\W/);
+  assert.match(await lab.run(["down", "--dry-run"]), /^(?=[\s\S]*- {2}.*\Wstored\W)[\s\S]*- {2}.*\Wvolatile\W/);
   const assertRefused = async (...args: string[]) =>
     assert.match((await assertFails(lab, args, "SL-STATE-LOSS", { losses: "memory" })).message, /\Wvolatile\W/);
   const { losses } = JSON.parse(await lab.run(["upgrade", "--dry-run", "-o", "json"]));
-  assert.deepEqual(
-    (losses as Record<string, unknown>[]).map(({ kind, topology: name, needsConsent }) => [kind, name, needsConsent]),
-    [["memory", "volatile", true]],
-  );
+  assert.deepEqual(losses, []);
 
-  await assertRefused("upgrade", "--yes");
-  const refusal = await lab.run(["down", "--yes"], 2);
-  assert.match(refusal, /--accept-state-loss/);
-  const [, offered = ""] = /storm-lab (savepoint .*?)`/.exec(refusal) ?? [];
-  await lab.run([...offered.split(" "), "--to", engine.getPath("volatile.savepoint")]);
-
+  // Without nimbus, the state in memory can't be saved.
   for (const role of ["nimbus", "zookeeper"]) {
     await lab.run(["stop", role]);
     for (const command of [["stop"], ["restart", "workers"]]) await assertRefused(...command);
-    for (const command of [["upgrade"], ["down"], ["scale", "supervisor=0"]]) await assertRefused(...command, "--yes");
+    for (const command of [["upgrade"], ["scale", "supervisor=0"]]) await assertRefused(...command, "--yes");
   }
   await lab.run(["start"]);
   // This loses no state, because workers keep running while their supervisor restarts.
   await lab.run(["stop", "supervisor"]);
-  const restart = await lab.run(["restart", "workers", "--accept-state-loss"], 11);
+  const restart = await lab.run(["restart", "workers"], 11);
   assert.match(restart, /SL-WORKER-RESTART [\s\S]*storm-lab start supervisor\d/);
   await lab.run(["restart", "supervisor"]);
   assert.match(
-    await lab.run(["stop", "workers", "--accept-state-loss"]),
+    await lab.run(["stop", "workers"]),
     textPattern(commandTexts.stopped, { ids: /worker node\d:\d+\W+worker / }),
   );
 
-  const removed = await lab.run(["down", "--yes", "--accept-state-loss"]);
+  const removed = await lab.run(["down", "--yes"]);
   const kept = textPattern(commandTexts.stateFilesStay, { files: /\S+state\.db \(\S+\)/ });
   assert.match(removed, inOrder(textPattern(commandTexts.isGone), kept, textPattern(commandTexts.stateNeedsPosition)));
 });
