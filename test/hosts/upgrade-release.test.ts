@@ -3,7 +3,9 @@ import assert from "node:assert/strict";
 import { appendFile, copyFile, rename, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { before, describe, it } from "node:test";
+import { must } from "../../src/platform/base/index.ts";
 import type { ListedProcess } from "../e2e/cluster-processes.ts";
+import { savedCounts } from "../e2e/savepoints.ts";
 import { assertAllKindsBatched, batchLogArgs, listBatchRoutes } from "../interop/batch-routes.ts";
 import { linkStorm } from "../interop/shared-storm.ts";
 import { buildRecordedWordCountJar } from "../interop/word-count-jar.ts";
@@ -19,6 +21,7 @@ import {
 import { createNetworkNamespace } from "../kit/network-namespace.ts";
 import { Acked } from "../kit/recorded-word-count/acked.ts";
 import { buildRelease } from "../kit/release.ts";
+import { releaseCommit } from "../kit/stored-data/contents.ts";
 import { startContainerLab } from "./container-lab.ts";
 import { hostsHome, program, startKnownHosts } from "./control-machine.ts";
 import { hostsSkipped } from "./hosts-skipped.ts";
@@ -112,7 +115,51 @@ async function upgradeRelease({ home, enter, dataFolder, shells }: Target): Prom
     const query = `mysql --no-defaults -N -h 127.0.0.1 -P ${now.find(({ role }) => role === "mysql")?.ports[0]}`;
     assert.equal(await run([...(shells[0] ?? []), query], "SELECT cups FROM shop.tea"), "7\n");
   } finally {
-    await lab("down", "--yes", "--accept-state-loss");
+    await lab("down", "--yes");
+  }
+}
+
+/** The release keeps a stateful bolt's default state only in memory, like that of a `MemoryMapStateFactory`. */
+async function upgradeMemoryStates(commit: string, home: string, enter: readonly string[]): Promise<void> {
+  const { lab, install } = openHome(home, enter);
+  const file = join(home, "lines.txt");
+  const topologies = {
+    totals: [join(repositoryRoot, "test/e2e/totals-topology.ts"), file, "state"],
+    "saved-counts": ["-c", "topology.workers=1", savedCounts, file, "memory"],
+  };
+  let cups = 0;
+  const assertCountsMore = async (more: number) => {
+    await appendFile(file, tea(more));
+    cups += more;
+    for (const name of Object.keys(topologies)) {
+      const look = async () => {
+        const { values } = JSON.parse(await lab("results", name, "-o", "json"));
+        const total = values?.total ?? values?.counts?.茶;
+        return total >= cups ? total : undefined;
+      };
+      assert.equal(await eventually(look, timeouts.largeCluster, `${name} to count ${cups} lines`), cups);
+    }
+  };
+  await install(buildRelease(commit));
+  await writeFile(file, "");
+  try {
+    await lab("up", "--zookeeper", "1", "--supervisors", "1", "--yes");
+    for (const args of Object.values(topologies)) await lab("submit", ...args);
+    await assertCountsMore(100);
+
+    await install(program);
+    await lab("upgrade", "--yes");
+    await assertCountsMore(5);
+
+    // A crash repeats the pending tuples. A savepoint waits until there are none.
+    await lab("savepoint", "totals", "--to", "totals.savepoint");
+    const rows = JSON.parse(await lab("ps", "-o", "json")) as ListedProcess[];
+    const worker = rows.find(({ topology, state }) => state === "running" && topology?.startsWith("totals"));
+    process.kill(must(worker?.pid, "the bolt's worker"), "SIGKILL");
+    await assertCountsMore(5);
+  } finally {
+    await install(program);
+    await lab("down", "--yes");
   }
 }
 
@@ -140,16 +187,16 @@ async function upgradeJavaWorkers(home: string, enter: readonly string[]): Promi
     assert.deepEqual(listBatchRoutes(await lab(...batchLogArgs)), []);
 
     await install(program);
-    await lab("restart", "node2", "--accept-state-loss");
+    await lab("restart", "node2");
     await eventually(hasBatches, timeouts.largeCluster, "batches from the new worker");
     await waitForMoreAcks();
 
-    await lab("upgrade", "--yes", "--accept-state-loss");
+    await lab("upgrade", "--yes");
     await waitForMoreAcks();
     assertAllKindsBatched(listBatchRoutes(await lab(...batchLogArgs)));
     assert.doesNotMatch(await lab("logs", "-n", "100000"), /Async loop died/);
   } finally {
-    await lab("down", "--yes", "--accept-state-loss");
+    await lab("down", "--yes");
   }
 }
 
@@ -162,7 +209,14 @@ describe("a cluster of the release", { skip: hostsSkipped }, () => {
     await upgradeRelease({ home: home.path, enter: network.enter, dataFolder: home.path, shells: [["sh", "-c"]] });
   });
 
-  // The first case takes over the release's data, and ssh-outages.test.ts upgrades hosts.
+  for (const commit of [releaseCommit, "a2452e1bf"])
+    it(`keeps the states that ${commit} has in memory through its upgrade`, async () => {
+      await using home = await createTemporaryDirectory();
+      await using network = await createNetworkNamespace();
+      await upgradeMemoryStates(commit, home.path, network.enter);
+    });
+
+  // The first cases take over the release's data, and ssh-outages.test.ts upgrades hosts.
   if (!isSoak) return;
 
   it("is upgraded under a busy Java topology, whose new workers then batch their acks", async () => {
@@ -189,6 +243,6 @@ describe("a cluster of the release", { skip: hostsSkipped }, () => {
     assert.equal(await run(program, "drpc", "call", "shout", "b"), "B!\n");
     const published = (await lab.docker("ps", "--format", "{{.Ports}}")).sort();
     assert.deepEqual(published, ["127.0.0.1:6629->6629/tcp", "127.0.0.2:6629->6629/tcp"]);
-    await run(program, "down", "--yes", "--accept-state-loss");
+    await run(program, "down", "--yes");
   });
 });

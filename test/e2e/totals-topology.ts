@@ -1,0 +1,75 @@
+/**
+ * Counts the lines of a file. The arguments are the file, `field` or `state` for where the total is kept, and the id of
+ * the bolt. With a fourth argument, a sink copies the lines to that file, but only while the file exists.
+ */
+import { appendFileSync, existsSync } from "node:fs";
+import { setTimeout } from "node:timers/promises";
+import {
+  BaseBasicBolt,
+  BaseStatefulBolt,
+  type Conf,
+  FileSpout,
+  type KeyValueState,
+  type OutputCollector,
+  TopologyBuilder,
+  type TopologyContext,
+  type TopologyDefinition,
+  type Tuple,
+} from "storm-lab";
+
+type Totals = KeyValueState<string, number>;
+
+export default function totals([file = "", kind, id = "count", copy]: readonly string[]): TopologyDefinition {
+  const builder = new TopologyBuilder();
+  builder.setSpout("lines", new FileSpout(file));
+  builder.setBolt(id, () => (kind === "field" ? new FieldBolt() : new StateBolt())).fieldsGrouping("lines", ["line"]);
+  if (copy !== undefined) builder.setBolt("sink", () => new CopyBolt(copy)).shuffleGrouping("lines");
+  // The sink may hold its tuples for long, and a timeout would repeat them.
+  const conf = { "topology.workers": 1, "topology.message.timeout.secs": 600 };
+  return { name: "totals", conf, topology: builder.createTopology() };
+}
+
+class FieldBolt extends BaseBasicBolt {
+  #total = 0;
+
+  override prepare(_conf: Conf, context: TopologyContext): void {
+    context.publish("total", () => this.#total);
+  }
+
+  override execute(): void {
+    this.#total++;
+  }
+}
+
+class StateBolt extends BaseStatefulBolt<Totals> {
+  #collector!: OutputCollector;
+  #totals: Totals | undefined;
+
+  override prepare(_conf: Conf, context: TopologyContext, collector: OutputCollector): void {
+    this.#collector = collector;
+    context.publish("total", () => this.#totals?.get("lines", 0) ?? 0);
+  }
+
+  override initState(state: Totals): void {
+    this.#totals = state;
+  }
+
+  override execute(tuple: Tuple): void {
+    this.#totals?.put("lines", this.#totals.get("lines", 0) + 1);
+    this.#collector.ack(tuple);
+  }
+}
+
+class CopyBolt extends BaseBasicBolt {
+  readonly #path: string;
+
+  constructor(path: string) {
+    super();
+    this.#path = path;
+  }
+
+  override async execute(tuple: Tuple): Promise<void> {
+    while (!existsSync(this.#path)) await setTimeout(20);
+    appendFileSync(this.#path, `${tuple.getString(0)}\n`);
+  }
+}
