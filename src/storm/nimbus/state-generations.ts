@@ -35,7 +35,7 @@ export async function assignStateGeneration(
   topology: StormTopology,
 ): Promise<ConfObject> {
   const { [stateKeys.fresh]: fresh, [stateKeys.previous]: previous, [stateKeys.earlierComponents]: _, ...rest } = conf;
-  const components = listStatefulComponents(topology);
+  const components = listStatefulComponents(conf, topology);
   if (fresh !== true && components.length === 0) return rest;
   const state = new TransactionalZnodes(runtime, getTransactionalSettings(cluster));
   try {
@@ -49,7 +49,9 @@ export async function assignStateGeneration(
     const record: GenerationRecord = { ...next, components: [...new Set([...next.components, ...components])] };
     await state.set(path, JSON.stringify(record));
     if (fresh === true) {
-      const positions = hasDatabaseStream(topology) ? [] : [getFileOffsetsPath(name), getKafkaPositionsPath(name)];
+      const positions = hasDatabaseStream(conf, topology)
+        ? []
+        : [getFileOffsetsPath(name), getKafkaPositionsPath(name)];
       const first = [...positions, getStateIdentitiesPath(name), getWindowsPath(name), getComponentsPath(name)];
       const kept = next.previous?.generation;
       const later = (await state.list(path)).flatMap((child) => (Number(child) === kept ? [] : `${path}/${child}`));
@@ -75,12 +77,14 @@ function swapGenerations({ previous, ...current }: GenerationRecord): Generation
  * Returns true if a Trident stream writes to a database. Such a topology stays in generation 0, so that its offsets are
  * reset only by a restore, together with its states.
  */
-function hasDatabaseStream(topology: StormTopology): boolean {
-  return [...getAllComponents(topology)].some(([, each]) => getStateKind(getComponentConf(each)) === "database");
+function hasDatabaseStream(conf: ConfObject, topology: StormTopology): boolean {
+  return [...getAllComponents(topology)].some(
+    ([, each]) => getStateKind({ ...conf, ...getComponentConf(each) }) === "database",
+  );
 }
 
-function listStatefulComponents(topology: StormTopology): string[] {
+function listStatefulComponents(topologyConf: ConfObject, topology: StormTopology): string[] {
   return [...getAllComponents(topology)]
-    .filter(([, component]) => getStateKind(getComponentConf(component)) !== null)
+    .filter(([, component]) => getStateKind({ ...topologyConf, ...getComponentConf(component) }) !== null)
     .map(([id]) => id);
 }

@@ -31,6 +31,7 @@ export { resolveComponents } from "./states/components.ts";
 export { describeResizedWindows } from "./states/errors.ts";
 export { createFreshConf } from "./states/fresh-conf.ts";
 export { probeState, requireSourceFiles } from "./states/probe-hosts.ts";
-export { type SubmittedFromFile, submitFile } from "./submit-file.ts";
+export { submitFile } from "./submit-file.ts";
+export type { SubmittedFromFile } from "./submit-topology.ts";
 export { waitForTuples } from "./tuple-flow.ts";
 export { type Replacement, validateReplacement } from "./validate-replacement.ts";

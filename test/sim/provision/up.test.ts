@@ -160,7 +160,7 @@ describe("down", () => {
     assert.ok((await timeDryRun()) < 500);
   });
 
-  it("needs consent for a SQLite file in the folder of a stopped cluster", async () => {
+  it("lists a SQLite file in the folder of a stopped cluster, and needs no second consent", async () => {
     const { machine, runUp } = await setUp();
     await runUp();
     const { context, callbacks } = machine;
@@ -168,11 +168,9 @@ describe("down", () => {
     await machine.finish(
       context.runtime.fs.writeFile("/labs/clusters/c/node1/counts", Buffer.from("SQLite format 3\0")),
     );
-    await assert.rejects(
-      machine.finish(down(context, "c", { yes: true }, callbacks)),
-      /node1\/counts will be deleted, and may contain state/,
-    );
-    await machine.finish(down(context, "c", { yes: true, consent: { isGiven: true } }, callbacks));
+    const { losses } = await machine.finish(down(context, "c", { yes: true }, callbacks));
+    const name = "/labs/clusters/c/node1/counts";
+    assert.deepEqual(losses, [{ kind: "unknown", location: "path", name, topology: null, withCluster: true }]);
   });
 
   it("stops the background preparation of Java, unless it is for another cluster", async () => {

@@ -3,7 +3,6 @@ import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { FailedException } from "../../../src/index.ts";
 import { SeededRandom } from "../../../src/runtime/index.ts";
-import { MemoryStore } from "../../../src/storm/stateful/index.ts";
 import type { Values } from "../../../src/storm/topology/index.ts";
 import {
   type CombinerAggregator,
@@ -141,27 +140,24 @@ describe("a local run in event time", () => {
   describe("a window with its state in a database", () => {
     const run = (cluster: VirtualCluster, aggregator: CombinerAggregator<unknown>, field: string) => {
       const topology = new TridentTopology();
-      const state = new DatabaseMapStateFactory("redis://db/0", "open");
+      const state = new DatabaseMapStateFactory("sqlite:/open.db", "open");
       addTimes(topology, 1).groupBy([]).windowAggregate(tens, state, ["time"], aggregator, [field]);
       return cluster.complete(topology.build(), quick);
-    };
-    const createCluster = () => {
-      const cluster = new VirtualCluster();
-      const store = new MemoryStore();
-      Object.assign(cluster.runtime.databases, { open: async () => store });
-      return cluster;
     };
 
     it("rejects a class instance, which a replay would read back as a plain object", () => {
       class Mean {}
       const mean = { init: () => new Mean(), combine: () => new Mean(), zero: () => null };
-      return assert.rejects(run(createCluster(), mean, "mean"), { code: "SL-STATEFUL-VALUE", message: /is a Mean/ });
+      return assert.rejects(run(new VirtualCluster(), mean, "mean"), {
+        code: "SL-STATEFUL-VALUE",
+        message: /is a Mean/,
+      });
     });
 
-    it("refuses a state that was written by an aggregate with a different name", async () => {
-      const cluster = createCluster();
+    it("replaces a state that an earlier local run has written with another aggregate", async () => {
+      const cluster = new VirtualCluster();
       await run(cluster, new Count(), "count");
-      await assert.rejects(run(cluster, new Sum(), "sum"), { code: "SL-TRIDENT-JOURNAL" });
+      await assert.doesNotReject(run(cluster, new Sum(), "sum"));
     });
   });
 

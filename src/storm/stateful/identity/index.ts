@@ -21,7 +21,7 @@ export {
   type StateVerdict,
 } from "./compare.ts";
 export { inheritStateConf } from "./inherit.ts";
-export { clearMarks, hasMarks, MemorySnapshot } from "./memory-snapshot.ts";
+export { clearMarks, forgetLoss, hasMarks, MemorySnapshot, wasLost } from "./memory-snapshot.ts";
 export { explainMismatch, stateMismatchError } from "./mismatch-error.ts";
 export { formatDatabase, homeVariable, resolveHome, toSqliteFileKey } from "./state-address.ts";
 export {

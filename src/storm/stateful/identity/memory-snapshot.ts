@@ -31,6 +31,8 @@ const partsKey = "parts";
 const markPrefix = "task-";
 /** The mark of a task that has moved its part into the default store, so that nothing is lost with its worker. */
 const movedMark = "moved";
+/** The znode that records a loss. It outlasts later snapshots, which only have the input since. */
+const lossName = "lost";
 
 export class MemorySnapshot {
   readonly #store: ZnodeStore;
@@ -88,6 +90,17 @@ export async function clearMarks(state: TransactionalState, path: string): Promi
   for (const name of await listMarks(state, path)) await state.remove(`${path}/${name}`);
 }
 
+/** Returns true if a task has found its part of the state lost. `path` is the znode of the state's identity. */
+export async function wasLost(state: TransactionalState, path: string): Promise<boolean> {
+  return (await state.get(`${path}/${lossName}`)) !== null;
+}
+
+/** Call it once the user has agreed to continue with what is left of the state. */
+export async function forgetLoss(state: TransactionalState, path: string): Promise<void> {
+  await clearMarks(state, path);
+  await state.remove(`${path}/${lossName}`);
+}
+
 async function listMarks(state: TransactionalState, path: string): Promise<string[]> {
   return (await state.list(path)).filter((name) => name.startsWith(markPrefix));
 }
@@ -119,7 +132,11 @@ export async function openSnapshot(
   const isCurrent = mark === null && !isRestoring;
   const initial = isCurrent ? await new MemorySnapshot(runtime, transactional, path).read(thisTaskIndex, tasks) : null;
   const isLost = mark !== null && mark !== movedMark && !isRestoring;
-  if (isLost && state.sources.length > 0) context.reportError(emptiedStateError(state.name));
+  if (isRestoring) await transactional.remove(`${path}/${lossName}`);
+  if (isLost && state.sources.length > 0) {
+    await transactional.set(`${path}/${lossName}`, topologyId);
+    context.reportError(emptiedStateError(state.name));
+  }
   if (!state.isInMemory && initial === null && !isLost) return withoutSnapshot;
   let isMarked = false;
   const opened: OpenedState = {
@@ -145,8 +162,8 @@ const emptiedStateError = defineError({
     zh: "worker 崩溃或被杀掉了，内存中的状态已被清空，但数据源并没有回到起点。",
   },
   hint: {
-    en: "To count everything again, submit with --replace --fresh. To survive a crash, use a state that is not in memory.",
-    zh: "如需全部重新统计，请用 --replace --fresh 提交。要让状态在崩溃后保留，请改用不在内存中的状态。",
+    en: "To count everything again, submit with --replace. To survive a crash, use a state that is not in memory.",
+    zh: "如需全部重新统计，请用 --replace 提交。要让状态在崩溃后保留，请改用不在内存中的状态。",
   },
   describe: (name: string) => ({
     what: {

@@ -76,7 +76,7 @@ export function listDroppedStates({ name, components, states }: Program, records
 /** A database that could not be inspected is assumed to be unchanged. The tasks check it again. */
 function compareState({ state, tasks, stored }: InspectedState, records: StateRecords): Misfit[] {
   const { name } = state;
-  const { identity: recorded = null, isUnsaved = false } = records.states.get(state.identityPath) ?? {};
+  const { identity: recorded = null, isLost = false } = records.states.get(state.identityPath) ?? {};
   const expected = recorded?.database === hidePassword(state.database) ? recorded : null;
   const generation = state.kind === "bolt" ? records.generation : 0;
   const verdict = compareIdentities({
@@ -90,9 +90,13 @@ function compareState({ state, tasks, stored }: InspectedState, records: StateRe
     const { en, zh } = explainMismatch(state, tasks, verdict);
     return [toMisfit("mismatch", `state "${name}" can't be continued: ${en}`, `状态“${name}”无法沿用：${zh}`)];
   }
-  if (isUnsaved)
+  if (isLost)
     return [
-      toMisfit("lost", `state "${name}" was in memory and could not be saved`, `状态“${name}”在内存中，未能保存`),
+      toMisfit(
+        "lost",
+        `state "${name}" was lost with the memory of its worker`,
+        `状态“${name}”已随 worker 的内存一起丢失`,
+      ),
     ];
   const hasInput = recorded !== null || state.sources.some((source) => records.started.has(source.name));
   if (verdict.outcome === "empty" && hasInput)

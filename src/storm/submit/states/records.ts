@@ -11,6 +11,7 @@ import {
   parseIdentity,
   ranInMemory,
   type StateIdentity,
+  wasLost,
 } from "../../stateful/identity/index.ts";
 import {
   type Conf,
@@ -32,8 +33,8 @@ export interface RecordedState {
   /** The record's path in the `TransactionalState`. */
   readonly node: string;
   readonly identity: StateIdentity;
-  /** True if it is in memory, and has changed since its last snapshot. */
-  readonly isUnsaved: boolean;
+  /** True if it was in the memory of a worker that ended without a drain. */
+  readonly isLost: boolean;
 }
 
 export interface StateRecords extends Generation {
@@ -89,8 +90,9 @@ async function readGeneration(
   const states = new Map<string, RecordedState>();
   for (const [path, node] of nodes) {
     const identity = parseIdentity(await state.get(node));
-    if (identity !== null)
-      states.set(path, { node, identity, isUnsaved: ranInMemory(identity) && (await hasMarks(state, node)) });
+    if (identity === null) continue;
+    const isUnsaved = ranInMemory(identity) && (await hasMarks(state, node));
+    states.set(path, { node, identity, isLost: isUnsaved || (await wasLost(state, node)) });
   }
   const started = new Set<string>();
   for (const source of sources) if (await hasStoredPosition(state, name, source)) started.add(source.name);

@@ -6,7 +6,7 @@ import { must } from "../../../platform/base/index.ts";
 import { drainTopology } from "../../drain/index.ts";
 import { awaitStateQuery } from "../../health/index.ts";
 import type { SavepointFile } from "../../savepoint/index.ts";
-import { listSpoutsWithoutPosition, readWindowShape } from "../../stateful/identity/index.ts";
+import { forgetLoss, listSpoutsWithoutPosition, readWindowShape } from "../../stateful/identity/index.ts";
 import {
   type Conf,
   type Consent,
@@ -182,8 +182,8 @@ async function start(submit: Submit, send: Send, handover: Handover): Promise<St
 /** Removes what the user has agreed to continue without, so that no later topology takes it for current. */
 async function abandonMisfits({ access, inspection }: Submit, records: StateRecords): Promise<void> {
   const { transactional } = access.savepoints;
-  const unsaved = [...records.states.values()].filter(({ isUnsaved }) => isUnsaved);
-  for (const { node } of [...listDroppedStates(inspection, records), ...unsaved]) await transactional.remove(node);
+  for (const { node, isLost } of records.states.values()) if (isLost) await forgetLoss(transactional, node);
+  for (const { node } of listDroppedStates(inspection, records)) await transactional.remove(node);
   for (const node of records.unfitWindows.values()) await transactional.remove(node);
 }
 

@@ -10,7 +10,7 @@ import { MemoryTransactionalState } from "../../../../src/storm/topology/index.t
 async function deactivate(isDrained: boolean) {
   const world = new SimulatedWorld({ seed: 1 });
   const { runtime } = world.start({ host: "node1", name: "worker" });
-  const conf = { "topology.state.checkpoint.interval.ms": 1000 };
+  const conf = { "topology.state.checkpoint.interval.ms": 1000, "topology.state.provider": "memory" };
   const savepoints = { phase: "none", isDrained, add: () => {} };
   const transactional = new MemoryTransactionalState();
   const context = { runtime, conf, savepoints, transactional, topologyName: "words", addFailureCleanup: () => {} };

@@ -105,20 +105,16 @@ it("a Redis cluster in Storm's JSON is refused, instead of using 127.0.0.1", () 
   });
 });
 
-it("a fresh local run empties the state of a local run, but not that of a cluster", async () => {
-  const conf = { "storm-lab.state.generation": 5 };
-  const task = { conf, topologyName: "words", topologyId: "words-1-1", host: null, defersTaskIds: false };
+it("a local run empties the state of a local run whose input it reads again, but not that of a cluster", async () => {
+  const task = { conf: {}, topologyName: "words", topologyId: "words-1-2", host: null, defersTaskIds: false };
   const store = new MemoryStore();
   const key = "words/count#0/value/a";
+  const identity = { format: 2, name: "count", topologyId: "words-1-1", generation: 0, database: "sqlite:/a.db" };
   const writeIdentity = (isLocal: boolean) =>
-    store.write(
-      new Map([
-        ["words/__identity/count", JSON.stringify({ format: 2, name: "count", database: "sqlite:/a.db", isLocal })],
-      ]),
-    );
+    store.write(new Map([["words/__identity/count", JSON.stringify({ ...identity, positions: ["files"], isLocal })]]));
   await store.write(new Map([[key, "1"]]));
   await writeIdentity(false);
-  await assert.rejects(enterGeneration(store, task), /belongs to a topology on a cluster/);
+  await assert.rejects(enterGeneration(store, task), { code: "SL-STATE-MISMATCH" });
   assert.deepEqual(await store.get([key]), ["1"]);
   await writeIdentity(true);
   await enterGeneration(store, task);

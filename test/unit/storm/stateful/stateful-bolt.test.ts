@@ -102,7 +102,11 @@ describe("a stateful bolt", () => {
       const builder = new TopologyBuilder();
       const source = builder.setSpout("words", listSpout(words, new ListRecord(), { fields: ["word"] }));
       builder.setBolt("count", () => new WordCount(), 2).fieldsGrouping(source, ["word"]);
-      const conf = { "topology.workers": workers, "topology.state.provider": "sqlite" };
+      const conf = {
+        "topology.workers": workers,
+        "topology.state.provider": "sqlite",
+        "topology.state.provider.config": "sqlite:/counts.db",
+      };
       return { ...((await cluster.complete(builder.createTopology(), conf)).results.count as object) };
     };
     assert.deepEqual(await countOn(1), { a: 3, b: 2, c: 1 });
