@@ -255,6 +255,11 @@ export const soaks: Readonly<Record<string, Soak>> = {
     measure: "seeds 1 to 3, pauses of 180 seconds",
     env: { STORM_LAB_SEEDS: "3", STORM_LAB_PAUSE_SECONDS: "180" },
   },
+  progress: createSeedSoak(
+    "totals and windows after each of eight random operations and edits",
+    "sim/storm/submit/progress-seeds",
+    300,
+  ),
   sequences: {
     what: "the total after each of ten random commands, on processes, in containers, through Apache Storm and from Kafka",
     kind: "interop",

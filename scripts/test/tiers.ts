@@ -39,7 +39,7 @@ const tiers: readonly (readonly [Tier, readonly Pattern[]])[] = [
   ["gate", inFolder("unit", "labs/word-count-run storm/stateful/checkpointed-states")],
   ["gate", ["unit/web/logviewer/compressed-logs", "unit/scripts/tally", "unit/scripts/launcher", "e2e/run-job"]],
   ["gate", inFolder("sim", "trident/files platform/wire/hostile-decoders provision/zookeeper-purge")],
-  ["gate", ["sim/connectors/sink-pace"]],
+  ["gate", ["sim/connectors/sink-pace", "sim/storm/submit/progress-seeds"]],
   ["gate", inFolder("sim/storm", "multilang/shell-bolt transport/link-faults")],
   ["gate", inFolder("sim/storm/worker", "cluster-worker threads")],
   ["gate", inFolder("sim/teaching/simulation", "full-disk stepping")],

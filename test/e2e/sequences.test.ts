@@ -7,9 +7,8 @@ import { testSequences } from "./sequences/test-sequences.ts";
 
 /** Regression cases: sequences that once produced a wrong total or a failed command. */
 const known = [
-  "processes bolt memory rows 1 submit:replace stop",
-  "processes trident memory rows 1 submit:replace rebalance",
-  "processes bolt sqlite rows 1 down up submit",
+  "processes bolt memory rows 1 stop:nimbus1 stop",
+  "processes bolt sqlite rows 1 down up submit submit:replace:tasks",
   "processes trident sqlite rows 1 scale:zookeeper stop:supervisor1 upgrade",
 ].map(parseSequence);
 

@@ -2,19 +2,10 @@
  * The modules of the code, and which modules each may import.
  * `npm run docs` writes this table into docs/design/modules.md.
  */
+import type { Module } from "./module.ts";
+import { teachingModules } from "./teaching-modules.ts";
 
-export interface Module {
-  /** A folder, or a file if the module has only one. */
-  readonly path: string;
-  /** The module's name in `mayImport`. Default: the last part of its path. */
-  readonly name?: string;
-  /** The module's purpose, in Markdown. */
-  readonly job: string;
-  /** The modules that it may import, by name. */
-  readonly mayImport: readonly string[];
-  /** The files that other modules may import. */
-  readonly entryPoints: readonly string[];
-}
+export type { Module };
 
 // biome-ignore format: a line for each name would make this file too long
 export const modules: readonly Module[] = [
@@ -163,7 +154,8 @@ export const modules: readonly Module[] = [
     path: "src/storm/nimbus",
     job: "the daemon that accepts and schedules topologies, stores their code and serves Storm's clients",
     mayImport: [
-      "base", "runtime", "i18n", "topology", "conf", "wire", "rpc", "cluster-state", "user-code", "scheduler", "metrics", "http", "results", "client", "drain",
+      "base", "runtime", "i18n", "topology", "conf", "wire", "rpc", "cluster-state", "user-code", "scheduler", "metrics", "http", "results",
+      "client", "drain",
     ],
     entryPoints: ["index.ts"],
   },
@@ -211,7 +203,9 @@ export const modules: readonly Module[] = [
   {
     path: "src/storm/drain",
     job: "brings a running topology to rest and saves its states in memory, for nimbus and for the commands that end workers",
-    mayImport: ["base", "runtime", "i18n", "topology", "conf", "wire", "client", "cluster-state", "savepoint", "user-code", "software", "stateful"],
+    mayImport: [
+      "base", "runtime", "i18n", "topology", "conf", "wire", "client", "cluster-state", "savepoint", "user-code", "software", "stateful",
+    ],
     entryPoints: ["index.ts"],
   },
   {
@@ -236,8 +230,8 @@ export const modules: readonly Module[] = [
     job: "Java topologies: submits a jar (`submit/`), runs it in local mode (`local/`), and builds the command lines of Java workers " +
       "(`worker/`) and of Apache's daemons (`daemon/`)",
     mayImport: [
-      "base", "runtime", "i18n", "topology", "conf", "wire", "rpc", "zookeeper", "cluster-state", "client", "nimbus", "local", "submit", "drain",
-      "user-code", "software", "services", "java", "stateful",
+      "base", "runtime", "i18n", "topology", "conf", "wire", "rpc", "zookeeper", "cluster-state", "client", "nimbus", "local", "submit",
+      "drain", "user-code", "software", "services", "java", "stateful",
     ],
     entryPoints: ["index.ts", "local/index.ts", "worker/index.ts", "daemon/index.ts"],
   },
@@ -337,8 +331,8 @@ export const modules: readonly Module[] = [
     path: "provision/migrate",
     job: "migrates a cluster to the other engine: saves its topologies, replaces the daemons, and resubmits the topologies",
     mayImport: [
-      "base", "runtime", "i18n", "topology", "conf", "wire", "cluster-state", "client", "user-code", "nimbus", "savepoint", "submit", "drain",
-      "java", "storm/java", "software", "provision", "doctor", "stateful", "services",
+      "base", "runtime", "i18n", "topology", "conf", "wire", "cluster-state", "client", "user-code", "nimbus", "savepoint", "submit",
+      "drain", "java", "storm/java", "software", "provision", "doctor", "stateful", "services",
     ],
     entryPoints: ["index.ts"],
   },
@@ -370,53 +364,7 @@ export const modules: readonly Module[] = [
       "data-loss/watch-services.ts", "idle/track-use.ts", "machine/managed-process.ts", "processes/probe-data.ts",
     ],
   },
-  {
-    path: "src/teaching/simulation",
-    job: "whole clusters of the real daemons in a simulated world, under faults, with a timeline and checks; runs that are stepped " +
-      "by hand (`stepping/`); the world behind the playground (`playground/`)",
-    mayImport: [
-      "base", "runtime", "i18n", "topology", "conf", "wire", "zookeeper", "client", "user-code", "nimbus", "transport", "executor",
-      "worker", "supervisor",
-    ],
-    entryPoints: ["index.ts", "playground/messages.ts", "lab-replays.ts"],
-  },
-  {
-    path: "src/teaching/scenarios",
-    job: "the example runs of [the book](../book/README.md): runs real topologies and servers in a simulated world, and prints text",
-    mayImport: ["base", "runtime", "i18n", "topology", "wire", "zookeeper", "local", "coordination", "drpc", "trident", "simulation"],
-    entryPoints: ["index.ts"],
-  },
-  {
-    path: "src/teaching/lab-engine",
-    job: "lab definitions, student progress, and checks against the live cluster; loads, starts, resets and verifies " +
-      "labs; tests a part that a student has written with many seeds, and draws its shortest failing run (`parts/`)",
-    mayImport: ["base", "runtime", "i18n", "topology", "conf", "wire", "client", "results", "user-code", "software", "provision",
-      "services", "health", "java", "zookeeper"],
-    entryPoints: ["index.ts", "new-project.ts", "parts/index.ts"],
-  },
-  {
-    path: "src/teaching/classroom",
-    job: "a class: students' identities, progress, files and marks, and the teacher's board",
-    mayImport: ["base", "runtime", "i18n", "lab-engine", "homework", "health"],
-    entryPoints: ["index.ts"],
-  },
-  {
-    path: "src/teaching/topology-check",
-    job: "finds out which guarantee a user's topology has: runs it in parallel and with faults (`stages/`, on the runners in `node/`" +
-      " and `java/`), and names the cause of each difference (`analysis/`)",
-    mayImport: [
-      "stateful", "base", "runtime", "i18n", "topology", "results", "user-code", "transport", "executor", "worker", "drpc", "local",
-      "java", "software", "lab-engine", "trident", "connectors", "zookeeper", "services", "wire", "client",
-    ],
-    entryPoints: ["index.ts", "published.ts", "node/check-process.ts", "java/index.ts", "final-values.ts"],
-  },
-  {
-    path: "src/teaching/homework",
-    job: "turns a `lab.yaml` into a lab, evaluates a topology against it, and packs a lab's copy for students; grades " +
-      "submissions in a sandbox (`grading/`)",
-    mayImport: ["base", "runtime", "i18n", "conf", "results", "user-code", "software", "bundle", "lab-engine", "topology-check"],
-    entryPoints: ["index.ts", "grading/index.ts"],
-  },
+  ...teachingModules,
   {
     path: "src/lab.ts",
     job: "the published package `storm-lab/lab`, which a lab's `lab.ts` imports",

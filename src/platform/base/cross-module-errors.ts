@@ -31,8 +31,8 @@ export const hostFileError = defineError({
 export const wouldLoseStateError = defineError({
   code: "SL-STATE-LOSS",
   meaning: {
-    en: "The command would delete or lose stored data, or write to an outside store again, and that was not confirmed. No changes were made.",
-    zh: "该命令会删除或丢失已存储的数据，或再次写入外部存储，而这一点未经确认。未做任何更改。",
+    en: "The command would lose stored data, or write to an outside store again, which was not confirmed. Nothing was changed.",
+    zh: "该命令会丢失已存储的数据，或再次写入外部存储，而这一点未经确认。未做任何更改。",
   },
   hint: {
     en: "Follow the hint in the error message, or run the command in a terminal and answer its question.",

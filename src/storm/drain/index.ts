@@ -1,6 +1,5 @@
 /** Brings a running topology to rest, before its workers end or for a savepoint. Nimbus and the commands share it. */
 export {
-  type DrainContext,
   type DrainEvent,
   openSavepointContext,
   type SavepointContext,

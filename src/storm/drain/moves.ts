@@ -9,7 +9,7 @@ import type { DrainContext } from "./context.ts";
  */
 export const oldWorkersExitMs = 2000;
 
-/** `before` describes the topology before its rebalance. Gives up silently, because `status` explains a missing worker. */
+/** `before` describes the topology before its rebalance. Gives up silently, because `status` explains why. */
 export async function waitForMoves(
   { runtime, client, signal }: Pick<DrainContext, "runtime" | "client" | "signal">,
   before: TopologyInfo,

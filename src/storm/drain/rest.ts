@@ -1,6 +1,6 @@
 /**
- * Brings a TypeScript topology to rest, and has its tasks upload their data. `src/storm/savepoint/protocol.ts` describes
- * the exchange.
+ * Brings a TypeScript topology to rest, and has its tasks upload their data. `src/storm/savepoint/protocol.ts`
+ * describes the exchange.
  */
 import { isJavaTopology, type StormTopology, type TopologyInfo } from "../../platform/wire/thrift/index.ts";
 import { stretchTimeout, waitFor } from "../../runtime/index.ts";

@@ -10,7 +10,8 @@ type Task = Pick<SystemContext, "conf" | "topologyName" | "topologyId" | "host" 
 
 /**
  * Returns the task's generation and its key prefix. The store has its newest generation too, because it outlives
- * ZooKeeper's data. A late-starting worker of a replaced topology stays in its own generation. Throws SL-STATE-MISMATCH.
+ * ZooKeeper's data. A late-starting worker of a replaced topology stays in its own generation.
+ * Throws SL-STATE-MISMATCH.
  */
 export async function enterGeneration(store: StateStore, task: Task): Promise<{ generation: number; prefix: string }> {
   const root = `${task.topologyName}/`;

@@ -15,7 +15,7 @@ export type {
 } from "./context.ts";
 export { requireFreeName } from "./free-name.ts";
 export { overwrittenRowsError } from "./overwritten-rows.ts";
-export { type Provision, prepareCluster, shieldFromInterruption } from "./provision.ts";
+export { type Provision, prepareCluster } from "./provision.ts";
 export {
   canReplace,
   killMatching,

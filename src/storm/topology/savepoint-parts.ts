@@ -77,8 +77,8 @@ export interface TaskSavepoints {
   /** `pausing`: spouts must not start new work. `writing`: the topology is at rest and must remain so. */
   readonly phase: "none" | "pausing" | "writing";
   /**
-   * True from a pause of an inactive topology until the next activation. A command has then brought the topology to rest,
-   * and is about to stop its workers, so a task must begin nothing that it couldn't finish.
+   * True from a pause of an inactive topology until the next activation. The topology has then been drained, and its
+   * workers are about to stop, so a task must begin nothing that it couldn't finish.
    */
   readonly isDrained: boolean;
   /** Registers a part. Call it from `open` or `prepare`. */

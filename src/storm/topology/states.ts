@@ -1,6 +1,6 @@
 /** A lightweight entry point for commands that need only the state helpers, so that they start quickly. */
 export type { Conf } from "./config.ts";
-export { acceptLossHint, type Consent, describeMemoryLoss, type LossQuestion, requireConsent } from "./consent.ts";
+export { type Consent, describeMemoryLoss, requireConsent } from "./consent.ts";
 export { topologyHostKey } from "./data-host.ts";
 export {
   clearLastingErrors,

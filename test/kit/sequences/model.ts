@@ -21,6 +21,8 @@ export interface Model {
   readonly isFileDeleted: boolean;
   /** Whether workers may have ended since the last check. */
   readonly isInterrupted: boolean;
+  /** Whether a state in memory may have been lost, so that the next submit starts over. */
+  readonly mayLackMemory: boolean;
   readonly expected: Expectation;
   /** The expected state after restoring the last savepoint. */
   readonly saved: Expectation | null;
@@ -49,6 +51,7 @@ export function createModel({ part, program }: Sequence): Model {
     isMoved: false,
     isFileDeleted: false,
     isInterrupted: false,
+    mayLackMemory: false,
     expected: expectExact(),
     saved: null,
     savepoints: 0,
@@ -170,14 +173,20 @@ export function applyCommand(before: Model, command: Command): Model {
   }
 }
 
-/** Accepting state loss applies only to in-memory state. State in a database must survive. */
+/** True if a command can end workers only without a drain. */
+export function cannotDrain(model: Model): boolean {
+  return isStopped(model, "nimbus1", "zookeeper");
+}
+
+/** Only a crash, or a command that cannot drain the topology, may repeat lines or lose a state in memory. */
 function interrupt(model: Model, { name, variants }: Command): Model {
   if (model.topology !== "running") return model;
+  if (name !== "kill-9" && !cannotDrain(model)) return { ...model, isInterrupted: true };
   let { loss } = model.expected;
   if (runsInMemory(model) && variants.includes("accept")) loss = "accepted loss";
   if (runsInMemory(model) && name === "kill-9") loss = "memory lost by kill -9";
   const expected = { ...model.expected, mayRepeat: model.program.kind === "bolt", loss };
-  return { ...model, isInterrupted: true, expected };
+  return { ...model, isInterrupted: true, mayLackMemory: runsInMemory(model), expected };
 }
 
 function applySubmit(model: Model, command: Command): Model {
@@ -189,6 +198,7 @@ function applySubmit(model: Model, command: Command): Model {
     topology: "running",
     isMoved,
     isFileDeleted: false,
+    mayLackMemory: false,
     expected: expectAfterSubmit(model, command),
   };
 }
@@ -200,9 +210,6 @@ function expectAfterSubmit(model: Model, command: Command): Expectation {
   const goesOn = kind === "trident" && store !== "memory" && fitsState(model, command) && !variants.includes("accept");
   if (variants.includes("fresh") && !goesOn) return expectExact();
   if (variants.includes("from") && model.saved !== null) return model.saved;
-  if (store !== "memory") return interrupt(model, command).expected;
-  // Without `--accept-state-loss`, a savepoint carries the state over, so no line is replayed.
-  return variants.includes("accept")
-    ? { ...interrupt(model, command).expected, loss: "accepted loss" }
-    : model.expected;
+  if (model.mayLackMemory) return { ...expectExact(), mayRepeat: kind === "bolt" };
+  return fitsState(model, command) ? model.expected : expectExact();
 }

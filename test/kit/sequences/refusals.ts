@@ -5,6 +5,7 @@
 import type { ErrorCode } from "../../../src/platform/base/index.ts";
 import {
   type Command,
+  cannotDrain,
   deletesFile,
   editProgram,
   endsWorkers,
@@ -61,8 +62,10 @@ export function followAdvice(model: Model, command: Command, code: ErrorCode): {
       return retryWith("replace");
     case "SL-STATE-MISMATCH":
       return retryWith(chooseRecovery(model));
-    case "SL-STATE-LOSS":
-      return retryWith("accept");
+    case "SL-STATE-LOSS": {
+      const startsOver = command.name === "submit" && !command.variants.includes("fresh");
+      return retryWith(startsOver ? "fresh" : "accept");
+    }
     default:
       return { offer: "", next: [] };
   }
@@ -75,18 +78,22 @@ export function chooseRecovery({ saved }: Model): "from" | "fresh" {
 function mayMismatch(model: Model, command: Command): boolean {
   const { variants } = command;
   if (variants.includes("from") || variants.includes("fresh") || model.topology === "new") return false;
-  return model.topology === "removed" ? editProgram(model, command).store !== "memory" : !fitsState(model, command);
+  return mayClearDatabase(model, command);
+}
+
+/** Starting over needs consent only if it deletes a state from a database. */
+function mayClearDatabase(model: Model, command: Command): boolean {
+  return editProgram(model, command).store !== "memory" && !fitsState(model, command);
 }
 
 function mayLose(model: Model, command: Command): boolean {
   const { name, variants } = command;
   if (name === "submit") {
-    const { kind, store } = editProgram(model, command);
-    if (variants.includes("fresh")) return kind === "trident" && store !== "memory" && !fitsState(model, command);
-    if (variants.includes("from") || model.program.store !== "memory") return false;
-    return model.topology === "killed" || (model.topology === "running" && variants.includes("inactive"));
+    if (variants.includes("from") || (variants.includes("fresh") && model.program.kind === "bolt")) return false;
+    return mayClearDatabase(model, command);
   }
+  if (name === "down" && !variants.includes("keep-data")) return false;
   if (name === "kill" || name === "kill-9" || !endsWorkers(model, command)) return false;
   // While ZooKeeper is down, the command cannot determine which state would be lost.
-  return runsInMemory(model) || deletesFile(model, command) || isStopped(model, "zookeeper");
+  return (runsInMemory(model) && cannotDrain(model)) || deletesFile(model, command) || isStopped(model, "zookeeper");
 }

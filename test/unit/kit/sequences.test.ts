@@ -35,8 +35,9 @@ describe("the oracle for command sequences", () => {
     ["bolt memory", "submit:replace", [1, 2, 2], /too often/],
     ["bolt memory", "kill submit", [2], /missing/],
     ["bolt memory", "stop start", [2], /missing/],
-    ["bolt memory", "kill submit:accept", [2], "accepted loss"],
-    ["trident memory", "rebalance:accept", [2, 2], /too often/],
+    ["bolt sqlite", "rebalance", [1, 2, 2], /too often/],
+    ["bolt memory", "stop:nimbus1 stop:accept", [2], "accepted loss"],
+    ["trident memory", "rebalance", [2], /missing/],
     ["trident memory", "kill-9:worker", [2], "memory lost by kill -9"],
   ];
   for (const [program, steps, rounds, verdict] of cases)

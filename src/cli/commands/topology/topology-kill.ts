@@ -18,8 +18,9 @@ export const killCommand = defineCommand({
     zh: "终止 topology：先停止 spout，等待在途的 tuple 处理完，再停止 worker",
   },
   description: {
-    en: "A topology with states or stored positions is always watched until it's at rest, so a later submit continues exactly there. Without --wait-time-secs, any other gets its message timeout.",
-    zh: "带有状态或读取位置的 topology 总会等到静止为止，因此再次提交时能准确地从该处继续。没有 --wait-time-secs 时，其他 topology 的等待时间为其消息超时。",
+    en: `A topology with states or stored positions is always drained, so a later submit continues exactly there. \
+Without --wait-time-secs, any other gets its message timeout.`,
+    zh: "带有状态或读取位置的 topology 总会先被排空，因此再次提交时能准确地从该处继续。没有 --wait-time-secs 时，其他 topology 的等待时间为其消息超时。",
   },
   args: [{ name: "<names...>", summary: { en: "topology names", zh: "topology 名称" }, completes: "topology" }],
   options: [

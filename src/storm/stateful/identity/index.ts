@@ -18,11 +18,10 @@ export {
   parseIdentity,
   ranInMemory,
   type StateIdentity,
-  type StateVerdict,
 } from "./compare.ts";
 export { inheritStateConf } from "./inherit.ts";
 export { clearMarks, forgetLoss, hasMarks, MemorySnapshot, wasLost } from "./memory-snapshot.ts";
-export { explainMismatch, stateMismatchError } from "./mismatch-error.ts";
+export { explainMismatch } from "./mismatch-error.ts";
 export { formatDatabase, homeVariable, resolveHome, toSqliteFileKey } from "./state-address.ts";
 export {
   getStreamName,

@@ -39,8 +39,12 @@ interface Inspected {
 }
 
 /** Finds the clients with which a bolt of the user's may write to a database. */
-const clientPattern =
-  /\b(MysqlConnection|KafkaProducer)\b|(?:from|require\(|import\()\s*["'](node:sqlite|better-sqlite3|mysql2?|pg|ioredis|redis|mongodb|kafkajs)["'/]/g;
+const clientPackages = "node:sqlite|better-sqlite3|mysql2?|pg|ioredis|redis|mongodb|kafkajs";
+const clientPattern = new RegExp(
+  String.raw`\b(MysqlConnection|KafkaProducer)\b|(?:from|require\(|import\()\s*["'](${clientPackages})["'/]`,
+  "g",
+);
+
 /** The timeout for reading from ZooKeeper, which a client may be unable to reach even though it reaches nimbus. */
 const recordsTimeoutMs = 10_000;
 
