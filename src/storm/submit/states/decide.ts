@@ -4,7 +4,7 @@
  */
 import type { Text } from "../../../platform/i18n/index.ts";
 import { homeVariable } from "../../stateful/identity/index.ts";
-import { hidePassword, type LossQuestion, parseTopologyName } from "../../topology/index.ts";
+import { hidePassword, type LossQuestion, listKafkaSources, parseTopologyName } from "../../topology/index.ts";
 import { findMisfits, listDroppedStates, type Misfit, type Program } from "./misfits.ts";
 import type { StateRecords, StoredProgress } from "./records.ts";
 
@@ -58,8 +58,10 @@ export function decideStart(
 }
 
 /** True if the topology's progress is all in ZooKeeper, where the previous generation is kept. */
-export function canGoBack({ states, outsideStores }: Program): boolean {
-  return outsideStores.length === 0 && states.every(({ state }) => state.database === null);
+export function canGoBack({ components, states, outsideStores }: Program): boolean {
+  // A Kafka spout follows its consumer group, unless it feeds a state.
+  const followsGroup = states.length === 0 && listKafkaSources(components).length > 0;
+  return !followsGroup && outsideStores.length === 0 && states.every(({ state }) => state.database === null);
 }
 
 /** Trident stores the first generation of a stream under the stream's name, which another topology may have used. */
