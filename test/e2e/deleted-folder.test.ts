@@ -2,13 +2,13 @@
 
 import assert from "node:assert/strict";
 import { mkdir, rename, rm } from "node:fs/promises";
-import { join } from "node:path";
 import { describe, it } from "node:test";
 import { commandTexts } from "../../src/cli/index.ts";
-import { posixOnly, repositoryRoot, startProcess, textPattern, timeouts } from "../kit/index.ts";
+import { posixOnly, startProcess, textPattern, timeouts } from "../kit/index.ts";
 import { createClusterHome } from "./cluster-processes.ts";
 import { readSteps } from "./cluster-reports.ts";
 import { solution } from "./local-runs.ts";
+import { CountedText, savedCounts } from "./savepoints.ts";
 
 const small = ["--zookeeper", "1", "--supervisors", "1"];
 
@@ -36,15 +36,19 @@ describe("a cluster whose files were deleted", { skip: posixOnly("the environmen
     await other.run(["status", "--exit-code"]);
   });
 
-  it("is not restarted by up without consent while a worker has a state in memory", {
+  it("keeps a state in memory when up restarts its worker", {
     timeout: timeouts.job,
   }, async () => {
     await using lab = await createClusterHome();
     await lab.up(...small);
-    await lab.run(["submit", join(repositoryRoot, "docs/book/programs/exact-count.ts")]);
+    const text = new CountedText(lab, "text.txt", 10);
+    await text.addRound();
+    await lab.run(["submit", "-c", "topology.workers=1", savedCounts, text.path, "memory"]);
+    await text.assertCounted();
     await rm(`${lab.getFolder()}/run`, { recursive: true });
-    assert.match(await lab.run(["up"], 2), /SL-STATE-LOSS/);
-    assert.match(await readSteps(lab.command, "up", "--accept-state-loss"), /^stop worker \S+ deleted$/m);
+    assert.match(await readSteps(lab.command, "up"), /^stop worker \S+ deleted$/m);
+    await text.addRound();
+    await text.assertCounted();
   });
 
   it("is not assumed while the pid files remain, so upgrade restarts every daemon", {

@@ -94,7 +94,6 @@ describe("a savepoint", { timeout: timeouts.test }, () => {
   });
   after(() => lab[Symbol.asyncDispose]());
 
-  // This comes first, because later tests leave states in memory, which a restart would lose.
   it("counts each line once if the topology is replaced, restarted or upgraded while lines keep coming", async () => {
     const path = lab.directory.join("flowing.txt");
     await writeFile(lab.directory.join("windowed.mjs"), windowedCounts);
@@ -116,6 +115,7 @@ describe("a savepoint", { timeout: timeouts.test }, () => {
     const writer = timers.every(50, () => appendFileSync(path, `${++lines} 1\n`));
     try {
       await waitForLines(1);
+      // A renamed window would start over, and so delete the counts from their database.
       await assert.rejects(lab.run(submit("renamed")), /SL-STATE-LOSS/);
       await assert.rejects(lab.run([...submit("window"), "-c", "topology.message.timeout.secs=5"]), /SL-WINDOW-LIMIT/);
       for (const command of [submit("window"), ["restart"], ["upgrade", "--yes"]]) {
@@ -186,11 +186,14 @@ describe("a savepoint", { timeout: timeouts.test }, () => {
       await lab.run([...submit("window", "1"), "--fresh"]);
       await assertCounted(17, 10);
       await lab.run(["savepoint", "windowed", "--to", `${provider}-windows.savepoint`]);
-      await assert.rejects(lab.run(submit("renamed", "1")), /SL-STATE-LOSS/);
       await lab.run(submit("window", "3"));
       await assertCounted(25, 20);
       await lab.run([...submit("window", "2"), "--from", `${provider}-windows.savepoint`]);
       await assertCounted(31, 30);
+      if (provider === "memory") {
+        await lab.run(submit("renamed", "1"));
+        await assertCounted(42, 40);
+      }
       await lab.run(["kill", "windowed", "-w", "0"]);
     });
 
@@ -318,7 +321,7 @@ describe("a savepoint", { timeout: timeouts.test }, () => {
     assertMessage(
       t,
       await lab.run(["submit", ...good], exitCodes.refused),
-      /SL-SAVEPOINT-RESTORE .*--replace --from FILE.*--replace --fresh/s,
+      /SL-STATE-MISMATCH .*half\.db.*--fresh.*--from FILE/s,
     );
     await leaveBlob("restore");
     await lab.run(["submit", "--from", "half.savepoint", ...good]);

@@ -54,8 +54,9 @@ it("commands report each state loss, and lose a state that they can't save only 
   const restart = await lab.run(["restart", "workers"], 11);
   assert.match(restart, /SL-WORKER-RESTART [\s\S]*storm-lab start supervisor\d/);
   await lab.run(["restart", "supervisor"]);
+  await lab.run(["stop", "nimbus"]);
   assert.match(
-    await lab.run(["stop", "workers"]),
+    await lab.run(["stop", "workers", "--accept-state-loss"]),
     textPattern(commandTexts.stopped, { ids: /worker node\d:\d+\W+worker / }),
   );
 
