@@ -41,13 +41,14 @@ class FieldBolt extends BaseBasicBolt {
   }
 }
 
+/** Each line has its own key, so a store that has only the recently changed keys gives a wrong total. */
 class StateBolt extends BaseStatefulBolt<Totals> {
   #collector!: OutputCollector;
   #totals: Totals | undefined;
 
   override prepare(_conf: Conf, context: TopologyContext, collector: OutputCollector): void {
     this.#collector = collector;
-    context.publish("total", () => this.#totals?.get("lines", 0) ?? 0);
+    context.publish("total", () => [...(this.#totals ?? [])].reduce((sum, [, count]) => sum + count, 0));
   }
 
   override initState(state: Totals): void {
@@ -55,7 +56,8 @@ class StateBolt extends BaseStatefulBolt<Totals> {
   }
 
   override execute(tuple: Tuple): void {
-    this.#totals?.put("lines", this.#totals.get("lines", 0) + 1);
+    const line = tuple.getString(0);
+    this.#totals?.put(line, this.#totals.get(line, 0) + 1);
     this.#collector.ack(tuple);
   }
 }

@@ -129,8 +129,7 @@ async function upgradeMemoryStates(commit: string, home: string, enter: readonly
   };
   let cups = 0;
   const assertCountsMore = async (more: number) => {
-    await appendFile(file, tea(more));
-    cups += more;
+    await appendFile(file, Array.from({ length: more }, () => `茶 ${++cups}\n`).join(""));
     for (const name of Object.keys(topologies)) {
       const look = async () => {
         const { values } = JSON.parse(await lab("results", name, "-o", "json"));
