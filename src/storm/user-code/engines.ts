@@ -115,8 +115,8 @@ export const features = {
     },
     onApacheStorm: "less",
     why: {
-      en: "with SQLite, a task that moves to another host stops with an error (SL-DATA-ELSEWHERE); use the default or Redis on several hosts",
-      zh: "使用 SQLite 时，task 换到另一台主机后会报错并停止（SL-DATA-ELSEWHERE）；多台主机请使用默认存储或 Redis",
+      en: "with SQLite, a task that moves to another host stops with an error (SL-DATA-ELSEWHERE); avoid it on several hosts",
+      zh: "使用 SQLite 时，task 换到另一台主机后会报错并停止（SL-DATA-ELSEWHERE）；多台主机时请不要使用 SQLite",
     },
     pattern: /(state\.provider|STATE_PROVIDER)\W+sqlite/,
   },

@@ -193,8 +193,8 @@ const texts = {
     zh: "终止 {name}？spout 会立即停止，等待时间过后 worker 结束。",
   },
   rebalanceQuestion: {
-    en: "Rebalance {name}? Restarted workers lose the data in their bolts' fields, and Java's in-memory states. Each needs a slot and an executor, so you may get fewer.",
-    zh: "重新平衡 {name}？重启的 worker 会丢失 bolt 字段中的数据，以及 Java 的内存状态。每个 worker 需要一个 slot 和一个 executor，因此实际数量可能更少。",
+    en: "Rebalance {name}? Restarted workers lose their unsaved data. Each needs a slot and an executor, so you may get fewer.",
+    zh: "重新平衡 {name}？重启的 worker 会丢失未保存的数据。每个 worker 需要一个 slot 和一个 executor，因此实际数量可能更少。",
   },
   actionFailed: {
     en: "Your request at {time} failed with this error:",

@@ -96,7 +96,7 @@ export const topologyMeanings: Readonly<Record<string, Text>> = {
     zh: "有状态 bolt 的 checkpoint 间隔（毫秒）",
   },
   "topology.state.provider": {
-    en: "where stateful bolts store their state: sqlite, redis or memory, or a class in Java. The default means ZooKeeper, but memory in Java",
+    en: "the store of stateful bolts: sqlite, redis or memory, or a class in Java; by default ZooKeeper, but memory in Java",
     zh: "有状态 bolt 的状态存放位置：sqlite、redis、memory，Java 中为类名。默认值表示 ZooKeeper，在 Java 中则表示内存",
   },
   "topology.state.provider.config": {
