@@ -2,8 +2,9 @@
  * Counts the lines of a file. The arguments are the file, `field` or `state` for where the total is kept, and the id of
  * the bolt. With a fourth argument, a sink copies the lines to that file, but only while the file exists.
  */
-import { appendFileSync, existsSync } from "node:fs";
-import { setTimeout } from "node:timers/promises";
+import { once } from "node:events";
+import { appendFileSync, existsSync, watch } from "node:fs";
+import { dirname } from "node:path";
 import {
   BaseBasicBolt,
   BaseStatefulBolt,
@@ -71,7 +72,9 @@ class CopyBolt extends BaseBasicBolt {
   }
 
   override async execute(tuple: Tuple): Promise<void> {
-    while (!existsSync(this.#path)) await setTimeout(20);
+    const watcher = watch(dirname(this.#path));
+    while (!existsSync(this.#path)) await once(watcher, "change");
+    watcher.close();
     appendFileSync(this.#path, `${tuple.getString(0)}\n`);
   }
 }
