@@ -100,7 +100,7 @@ describe("a topology with files on one of three hosts", { skip: hostsSkipped }, 
     assert.deepEqual(await listWorkerNodes(), [dataHost]);
   });
 
-  it("stops when its file vanishes, and starts without a problem on another host after --fresh", async () => {
+  it("stops when its file vanishes, and starts over without a problem on another host", async () => {
     await run("ssh", dataHost, `rm ${hostsHome}/state/stateful.db*`);
     await run("rebalance", "stateful", "-w", "0", "-n", "1");
     await waitForStatus(run, ({ problems }) =>
@@ -108,9 +108,9 @@ describe("a topology with files on one of three hosts", { skip: hostsSkipped }, 
     );
     await kill("stateful");
     const other = dataHost === "node2" ? "node3" : "node2";
-    const elsewhere = ["submit", "-c", `storm-lab.topology.host=${other}`, ...args];
-    assert.match(await refuse(...elsewhere), /SL-STATE-MISMATCH.*stateful\.db/s);
-    await run(...elsewhere, "--fresh");
+    await using elsewhere = startStormLab(lab, "submit", "-c", `storm-lab.topology.host=${other}`, ...args);
+    await elsewhere.assertExit(0, timeouts.largeCluster);
+    assert.match(elsewhere.stderr, /\Wcount\W.*stateful\.db/);
     await waitForStatus(run, (status) => isRunningOn(status, other));
     await kill("stateful");
   });
@@ -127,11 +127,9 @@ describe("a topology with files on one of three hosts", { skip: hostsSkipped }, 
     assert.match(await refuse("migrate", "apache-storm", "--yes"), /reader.*\/opt\/input.txt.* node3 .* node2/);
     await kill("reader", 3);
     await run("stop", "supervisor2");
-    await submit("--accept-state-loss");
+    await submit();
     await waitForHost("node3");
     await run("start", "supervisor2");
-    // The state in memory starts empty, so it must hold exactly the new lines.
-    file = new CountedFile(join(findHost("node3").disk, "opt", "input.txt"), totals);
     await countMore();
     assert.equal(file.compare().surplus, 0);
   });
