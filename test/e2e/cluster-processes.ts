@@ -205,7 +205,7 @@ export class ClusterHome implements AsyncDisposable {
 
   async [Symbol.asyncDispose](): Promise<void> {
     using _blocks = this.#blocks;
-    await using child = this.start(["down", "--all", "--yes", "--accept-state-loss"]);
+    await using child = this.start(["down", "--all", "--yes"]);
     await child.exit(timeouts.cluster);
     await this.assertNoneLeft();
     await this.directory[Symbol.asyncDispose]();

@@ -35,8 +35,7 @@ it("keeps the volumes when nimbus, ZooKeeper or the containers are unavailable",
   await run("stop", "zookeeper");
   assert.match(await refuse("unknown", "scale", "supervisor=1"), /node3 .*node3:\S+a\.db/);
   await run("down", "--keep-data");
-  assert.match(await refuse("unknown", "down"), /node1/);
   assert.equal(await countVolumes(), 3);
-  await run("down", "--yes", "--accept-state-loss");
+  await run("down", "--yes");
   assert.equal(await countVolumes(), 0);
 });

@@ -52,7 +52,7 @@ for (const { name, target, flags, labs } of clusters) {
     });
     after(async () => {
       await using _ = machine;
-      await run("down", "--yes", "--accept-state-loss");
+      await run("down", "--yes");
     });
     /**
      * Installs the labs' libraries, because the container machine has no network. Removes a cluster that
@@ -62,7 +62,7 @@ for (const { name, target, flags, labs } of clusters) {
       await shareKafka(machine.home);
       await getAllCourseJars(runtime, join(machine.home, ".storm-lab"));
       if (!(await run("ps")).includes("kafka")) return;
-      await run("down", "--yes", "--accept-state-loss");
+      await run("down", "--yes");
       await rm(join(machine.home, "cluster.yaml"));
       await init();
     };

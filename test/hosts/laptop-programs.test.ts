@@ -221,7 +221,7 @@ describe("the owner's programs on a laptop", { skip: hostsSkipped }, () => {
     assert.deepEqual(await listPorts(), []);
     await runScripted("start");
     assert.deepEqual(JSON.parse(await runScripted("status", "-o", "json")).forwarded, addresses);
-    await runScripted("down", "--yes", "--accept-state-loss");
+    await runScripted("down", "--yes");
     assert.deepEqual(await listPorts(), []);
   });
 

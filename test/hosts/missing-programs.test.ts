@@ -108,7 +108,7 @@ describe("a missing program", { skip: hostsSkipped }, () => {
     await run("stop redis");
     await truncate(globSync(join(first?.disk ?? "", hostsHome, "packages/redis-*/bin/redis-server"))[0] ?? "");
     assert.match(await readSteps(runArgs, "up"), /^node1 packages Redis/m);
-    await run("down --yes --accept-state-loss");
+    await run("down --yes");
     assert.deepEqual(
       lab.hosts.flatMap(({ disk }) => globSync(join(disk, `${hostsHome}{,/**}`))),
       [],

@@ -32,7 +32,7 @@ describe("other accounts on the machine of a cluster in containers", { skip: hos
     await run("up", "--with", "kafka,redis,mysql", "--pace", "storm", "--yes");
     await submitBothLanguages(run, lab.folder.path);
   });
-  after(() => run("down", "--yes", "--accept-state-loss").finally(() => lab?.[Symbol.asyncDispose]()));
+  after(() => run("down", "--yes").finally(() => lab?.[Symbol.asyncDispose]()));
 
   it("are refused by every socket of the machine", async () => {
     const targets = (await listSockets(lab.engine)).map(({ host, port }) => `${host}:${port}`);

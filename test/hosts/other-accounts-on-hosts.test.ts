@@ -56,7 +56,7 @@ describe("other accounts on a cluster's hosts", { skip: hostsSkipped }, () => {
   });
   after(async () => {
     // This also ends the forwarder on this machine.
-    await run("down", "--yes", "--accept-state-loss").finally(() => lab?.[Symbol.asyncDispose]());
+    await run("down", "--yes").finally(() => lab?.[Symbol.asyncDispose]());
   });
 
   it("are refused by every socket of every host", async () => {

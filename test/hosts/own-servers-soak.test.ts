@@ -131,7 +131,7 @@ describe("a cluster on hosts with the user's own Kafka and Redis", { skip: hosts
   });
 
   it("leaves the servers running, with their other topics and keys", async () => {
-    await run("down", "--yes", "--accept-state-loss");
+    await run("down", "--yes");
     assert.equal(await askRedis("MGET", "diary", "marks:mei"), "monday\n97\n");
     const others = (await askRedis("KEYS", "*"))
       .trim()

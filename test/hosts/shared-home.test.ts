@@ -96,7 +96,7 @@ describe("hosts that share a home directory", { skip: hostsSkipped }, () => {
   });
 
   it("leaves no process and no folder after down", async () => {
-    await runOn(3, "storm-lab down --yes --accept-state-loss");
+    await runOn(3, "storm-lab down --yes");
     assert.deepEqual(await listDaemons(), [[], [], []]);
     await assert.rejects(readdir(join(lab.shared, "home/storm-lab-node")), { code: "ENOENT" });
   });

@@ -123,7 +123,7 @@ describe("Kafka, Redis and MySQL on hosts", { skip: hostsSkipped }, () => {
   });
 
   it("are stopped by `down`", async () => {
-    await run("down", "--yes", "--accept-state-loss");
+    await run("down", "--yes");
     for (const host of lab.hosts)
       assert.doesNotMatch(
         await waitForOutput(host.startInside("ss", ["-ltn"]), timeouts.process),

@@ -59,7 +59,7 @@ describe("two accounts on one server", { skip: hostsSkipped }, () => {
   });
 
   it("names the classmate who has taken a stopped cluster's ports, and moves the cluster", async () => {
-    await owner.run("storm-lab down --keep-data --accept-state-loss --yes");
+    await owner.run("storm-lab down --keep-data --yes");
     await guest.run("storm-lab up --zookeeper 1 --supervisors 1; storm-lab stop ui");
     await assert.rejects(owner.run("storm-lab open --print"), /SL-CLUSTER-OTHER/);
     await assert.rejects(owner.run("storm-lab start"), /SL-PORT-BUSY .*\bstudent2\b/);

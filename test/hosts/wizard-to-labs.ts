@@ -124,7 +124,7 @@ export function describeWizardToLabs(target: "ssh" | "containers", language: Lab
     if (target === "ssh")
       it("leaves the user's JDK 8, profile and ZooKeeper untouched, even after down", async () => {
         await course.assertUntouched();
-        await run(machine.program, "down", "--yes", "--accept-state-loss");
+        await run(machine.program, "down", "--yes");
         await course.assertUntouched();
       });
   });

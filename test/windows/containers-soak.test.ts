@@ -88,7 +88,7 @@ describe("containers from a laptop with Windows", { skip: windowsSkipped }, () =
   });
 
   it("removes the cluster, and leaves no process", async () => {
-    await run("down", "--yes", "--accept-state-loss");
+    await run("down", "--yes");
     // The relay must exit by itself: after taskkill, Wine's exit code is sometimes 0 and sometimes 1.
     rmSync(join(windows.drive, "run"));
     await pipe.assertExit(0, timeouts.command);

@@ -143,7 +143,7 @@ describe("three word counts on three hosts", { skip: interopSkipped }, () => {
   });
 
   it("are removed by down, which leaves none of Apache's files on the hosts", async () => {
-    await run("down", "--yes", "--accept-state-loss");
+    await run("down", "--yes");
     const left = await Promise.all(
       lab.hosts.map(({ disk }) => readdir(join(disk, "home", hostUser.name), { recursive: true })),
     );
