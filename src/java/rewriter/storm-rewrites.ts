@@ -312,6 +312,28 @@ export const stormRewrites: Readonly<Record<RewriteGroup, readonly StormRewrite[
       path: "executor/bolt/BoltExecutor",
       calls: [redirectMethod(`${storm}/task/IBolt.execute`, `(L${storm}/tuple/Tuple;)V`, "evidence/Hooks.deliver")],
     },
+    {
+      jar: "storm-client",
+      path: "spout/SpoutOutputCollector",
+      calls: [
+        redirectMethod(
+          `${storm}/spout/ISpoutOutputCollector.emit`,
+          "(Ljava/lang/String;Ljava/util/List;Ljava/lang/Object;)Ljava/util/List;",
+          "evidence/Hooks.emit",
+        ),
+      ],
+    },
+    {
+      jar: "storm-client",
+      path: "topology/WindowedBoltExecutor",
+      calls: [
+        redirectMethod(
+          `${storm}/windowing/WaterMarkEventGenerator.track`,
+          `(L${storm}/generated/GlobalStreamId;J)Z`,
+          "evidence/Hooks.track",
+        ),
+      ],
+    },
   ],
   /**
    * Makes Storm's own LocalCluster listen only on loopback. loopback-jar.ts tries these rows on other versions, too.

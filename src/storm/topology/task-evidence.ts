@@ -147,6 +147,8 @@ export interface WindowEvidence {
   readonly held?: number;
   /** The earliest timestamp of the first tuples. */
   readonly earliestMs?: number | null;
+  /** Only in a local Java run. */
+  readonly overtaken?: OvertakenTuples | null;
   /** True if a silent input holds the watermark back only until it counts as idle. */
   readonly skipsIdleInputs?: boolean;
   /** Empty unless the windows are in event time. */
@@ -165,4 +167,13 @@ export interface WindowInput {
 /** Reads the field `evidence` of an executor's statistics. */
 export function parseEvidence(stats: { readonly evidence?: string | undefined } | undefined): TaskEvidence[] {
   return JSON.parse(stats?.evidence ?? "[]") as TaskEvidence[];
+}
+
+/** The tuples that a window has dropped although they were in order within their partition. */
+interface OvertakenTuples {
+  readonly count: number;
+  /** For the one that was furthest behind: by how much, its partition, and that of the stream's latest timestamp. */
+  readonly behindMs: number;
+  readonly partition: string;
+  readonly leader: string;
 }

@@ -30,6 +30,7 @@ describe("a student's Java program", { skip: interopSkipped }, () => {
     await writeFile(join(classes, "tree.txt"), "oak");
     await buildJar(lab.directory.join("app.jar"), classes, ["."]);
     await copyFile(join(import.meta.dirname, "late-times.java"), lab.directory.join("LateTimes.java"));
+    await copyFile(join(import.meta.dirname, "overtaken-times.java"), lab.directory.join("OvertakenTimes.java"));
     await copyFile(join(import.meta.dirname, "busy-cleanup.java"), lab.directory.join("BusyCleanup.java"));
   });
   after(() => lab?.[Symbol.asyncDispose]());
@@ -49,6 +50,17 @@ describe("a student's Java program", { skip: interopSkipped }, () => {
   it("stops a busy bolt after its current tuple, and only then calls cleanup()", async () => {
     assert.match(await lab.run(["local", "BusyCleanup.java"]), /^begun 3, finished 3$/m);
   });
+
+  for (const [cause, tasks, names] of [
+    ["another spout task", ["2", "1"], /times\[1\].*times\[0\]|times\[0\].*times\[1\]/],
+    ["a parallel bolt", ["1", "3"], /"parse"/],
+  ] as const)
+    it(`fails a local run in which ${cause} makes ordered records late`, async () => {
+      await using local = lab.start(["local", "OvertakenTimes.java", ...tasks]);
+      await local.assertExit(11, timeouts.largeCluster);
+      assert.match(local.stderr, /SL-WINDOW-OVERTAKEN/);
+      assert.match(local.stderr, names);
+    });
 
   it("ends a local run with the watermark and the late tuples of its window", async () => {
     await using local = lab.start(["local", "LateTimes.java"]);

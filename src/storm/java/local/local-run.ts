@@ -45,6 +45,7 @@ import type { LocalProgram } from "./local-command.ts";
 import { LocalLog, logging, mark } from "./local-log.ts";
 import { describeNoTopology, listUnconnectedBolts, noTuplesError } from "./no-tuples.ts";
 import { listSlides, OpenWindows } from "./open-windows.ts";
+import { requireNoneOvertaken } from "./overtaken-tuples.ts";
 import {
   buildReport,
   decodeStatus,
@@ -184,6 +185,11 @@ export class JavaProgram {
     return { kind: "late-tuples", count: this.#log.lateTuples, jump: findTimestampJump(tasks, this.#log.lastLateMs) };
   }
 
+  /** Throws SL-WINDOW-OVERTAKEN. */
+  checkWindows(): void {
+    for (const topology of this.#status?.topologies ?? []) requireNoneOvertaken(listEvidence(topology));
+  }
+
   /**
    * Describes the first missing server or file in the program's output, or else its first exception. Null if neither.
    */
@@ -298,6 +304,7 @@ export class JavaProgram {
     if (!hasTuples)
       throw noTuplesError(this.#log.firstWarning, await this.#findUnmetNeed(), this.#program.run.foreseen);
     if (stuck !== null) throw stuck;
+    this.checkWindows();
     this.#warnOfStalls(calls);
   }
 

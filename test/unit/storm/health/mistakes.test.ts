@@ -208,8 +208,6 @@ it("names the cause and the line of each mistake, and warns of nothing else", as
       secs: "warning time-in-seconds",
       us: "warning time-too-large",
       fixed: "warning time-constant",
-      "with-empty": "warning input-silent",
-      "with-brief": "warning input-behind",
       count: "info too-few-tuples",
       short: "info too-little-time",
     },
@@ -224,6 +222,14 @@ it("names the cause and the line of each mistake, and warns of nothing else", as
 });
 
 const keyed = { id: "default", fields: ["key"], readers: ["count"], isFed: true };
+function describeInputs(latestMs: number | null): Partial<TaskEvidence> {
+  const inputs = [
+    { componentId: "fast", streamId: "default", latestMs: 100_000, stillSecs: 0 },
+    { componentId: "slow", streamId: "default", latestMs, stillSecs: 20 },
+  ];
+  return { activeSecs: 20, window: { hasClosed: false, slideMs: 1000, lagMs: 0, inputs } };
+}
+
 const onlyInJava: Readonly<Record<string, Partial<TaskEvidence>>> = {
   "warning endless-start": {
     call: { method: "open", seconds: 20, site: "S.java:9", isEmitting: false, holdsAcks: false },
@@ -235,6 +241,8 @@ const onlyInJava: Readonly<Record<string, Partial<TaskEvidence>>> = {
     call: { method: "nextTuple", seconds: 20, site: "S.java:9", isEmitting: false, holdsAcks: true },
   },
   "warning identity-key": { streams: [{ ...keyed, identityKey: { type: "Order", reader: "count" } }] },
+  "warning input-silent": describeInputs(null),
+  "warning input-behind": describeInputs(1000),
   "warning stray-task": { streams: [{ ...keyed, strayTask: 0, site: "S.java:9" }] },
 };
 

@@ -150,6 +150,8 @@ async function printLastWarnings(
   { transcript }: LocalArgs,
   program: JavaProgram | null,
 ): Promise<void> {
+  // A run that Ctrl-C has ended has not checked its windows yet.
+  program?.checkWindows();
   if (program !== null) warnOfLoss(context, program.lateLoss);
   // Repeat the first warning, because it may have scrolled off the screen.
   const problem = await program?.describeFirstProblem();

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import org.apache.storm.Config;
 import org.apache.storm.generated.GlobalStreamId;
 import org.apache.storm.topology.WindowedBoltExecutor;
 import org.apache.storm.windowing.Event;
@@ -69,6 +70,11 @@ final class WindowWatch {
                     .ifPresent(timeMs -> earliestMs = (double) timeMs);
         }
         window.putAll(Json.object("earliestMs", earliestMs, "held", hasClosed ? null : events.size()));
+        Object generator = Reflection.findValue(executor, "waterMarkEventGenerator");
+        OrderWatch order = generator == null ? null : OrderWatch.ALL.get(generator);
+        if (order != null && conf.get(Config.TOPOLOGY_BOLTS_LATE_TUPLE_STREAM) == null) {
+            window.put("overtaken", order.describe());
+        }
         return window;
     }
 
