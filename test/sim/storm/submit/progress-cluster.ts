@@ -1,4 +1,5 @@
 /** Runs the operations of the test of progress on storm-lab's own daemons in a simulated world. */
+import assert from "node:assert/strict";
 import { must } from "../../../../src/platform/base/index.ts";
 import type { Runtime } from "../../../../src/runtime/index.ts";
 import { pause } from "../../../../src/runtime/index.ts";
@@ -20,6 +21,8 @@ const replaceMs = 6000;
 export class SimulatedProgressCluster implements Cluster {
   readonly #cluster: SimulatedCluster;
   readonly #outputs: Output[] = [];
+  #hasCrashed = false;
+  readonly #workerPids = new Set<number>();
   /** The user's shell. It is on the node, because the input is there. */
   readonly #runtime: Runtime;
 
@@ -95,6 +98,7 @@ export class SimulatedProgressCluster implements Cluster {
   }
 
   async crashWorker(): Promise<void> {
+    this.#hasCrashed = true;
     this.#cluster.world.kill(must(this.#workers.at(-1), "a worker").pid);
   }
 
@@ -134,11 +138,11 @@ export class SimulatedProgressCluster implements Cluster {
     );
   }
 
-  readonly #workerPids = new Set<number>();
-
   async #startDaemons(): Promise<void> {
     const cluster = this.#cluster;
     for (const host of ["nimbus1", "node1"]) cluster.start(host);
+    // The new nimbus must have begun, because the old one still counts as the leader until then.
+    await cluster.world.run({ forMs: 100 });
     await cluster.world.until(() => cluster.leaders.length > 0, { what: "a leader", deadlineMs });
   }
 
@@ -163,7 +167,9 @@ export class SimulatedProgressCluster implements Cluster {
     await using lasting = new NimbusClient({ runtime, conf });
     await using savepoints = openSavepointContext({ runtime, client: lasting, signal, onProgress: () => {} }, conf);
     const probe = async () => ({ databases: [], hasFiles: [] });
-    const onEvent = (_event: SubmitEvent) => {};
+    const onEvent = ({ type }: SubmitEvent) => {
+      assert.ok(this.#hasCrashed || (type !== "undrained" && type !== "warning"), type);
+    };
     await work({ runtime, client, signal, onEvent, states: { savepoints, probe } });
   }
 
