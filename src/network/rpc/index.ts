@@ -6,6 +6,7 @@ export { type Calls, connectThrift, type ThriftClient } from "./connect.ts";
 export type { CallerConnection } from "./incoming-call.ts";
 export {
   hostsWithoutJavaKey,
+  keepsProgressKey,
   newestOlderJavaKey,
   nodeSystemsKey,
   noJavaReasonKey,

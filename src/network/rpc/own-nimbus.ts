@@ -4,6 +4,9 @@
  */
 export const ownNimbusKey = "storm-lab.version";
 
+/** Present if the cluster's workers load the snapshots of states in memory. */
+export const keepsProgressKey = "storm-lab.keeps.progress";
+
 /** The key that describes the nodes' Java if no node can run Java topologies. */
 export const noJavaReasonKey = "storm-lab.no.java";
 

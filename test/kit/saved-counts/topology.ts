@@ -3,7 +3,7 @@
  * tasks. The kinds are `bolt` for a stateful bolt, and `memory`, `changelog` and `rows` for Trident. Each publishes its
  * counts, except `rows`. `file-spout` is like `memory`, with a `FileSpout` as the source. If the conf sets
  * `saved-counts.fails`, the bolt fails to start. A fifth argument is the id of Trident's stream, which must differ
- * between the topologies of a cluster.
+ * between the topologies that write to a database.
  */
 import {
   BaseBasicBolt,

@@ -5,6 +5,7 @@
 import packageFile from "../../../../package.json" with { type: "json" };
 import {
   hostsWithoutJavaKey,
+  keepsProgressKey,
   newestOlderJavaKey,
   nodeSystemsKey,
   noJavaReasonKey,
@@ -50,7 +51,7 @@ import { optionalField, readTopologyView, type TopologyView } from "./topology-v
 
 export function createQueryCalls(context: NimbusContext) {
   const { state, conf, submissions, history } = context;
-  const publicConf = { ...redactConf(conf.values), [ownNimbusKey]: packageFile.version };
+  const publicConf = { ...redactConf(conf.values), [ownNimbusKey]: packageFile.version, [keepsProgressKey]: true };
   const readInfo = async (id: string, choice: NumErrorsChoice = "ALL") =>
     buildTopologyInfo(context, await readTopologyView(context, id), choice);
   const readSummary = async (id: string, requested: string) => {

@@ -3,14 +3,14 @@
  * (docs/design/state.md). This code is pure.
  */
 import type { Text } from "../../../platform/i18n/index.ts";
-import { homeVariable } from "../../stateful/identity/index.ts";
+import { getStreamName, homeVariable } from "../../stateful/identity/index.ts";
 import { hidePassword, type LossQuestion, listKafkaSources, parseTopologyName } from "../../topology/index.ts";
 import { findMisfits, listDroppedStates, type Misfit, type Program } from "./misfits.ts";
 import type { StateRecords, StoredProgress } from "./records.ts";
 
 export interface StartDecision {
-  /** `previous` goes back to the previous generation. */
-  readonly start: "current" | "previous" | "over";
+  /** `previous` goes back to the previous generation, and `first` begins one without anything to leave behind. */
+  readonly start: "current" | "previous" | "over" | "first";
   /** Why the topology starts over, or what the user has agreed to continue without. */
   readonly misfits: readonly Misfit[];
   /** What to ask first, or null. */
@@ -31,7 +31,8 @@ export function decideStart(
   { isFresh, acceptsLoss }: StartOptions,
 ): StartDecision {
   const { hasDatabaseStream, states, outsideStores } = program;
-  if (!hasDatabaseStream && (isFresh || belongsToOther(program, current))) return startsOver;
+  if (!hasDatabaseStream && isFresh) return startsOver;
+  if (!hasDatabaseStream && needsOwnGeneration(program, current)) return { ...continues, start: "first" };
   const misfits = findMisfits(program, current);
   const deleted = listDeletedStates(program, current);
   if (isFresh) {
@@ -64,9 +65,11 @@ export function canGoBack({ components, states, outsideStores }: Program): boole
   return !followsGroup && outsideStores.length === 0 && states.every(({ state }) => state.database === null);
 }
 
-/** Trident stores the first generation of a stream under the stream's name, which another topology may have used. */
-function belongsToOther({ name }: Program, { states }: StateRecords): boolean {
-  return [...states.values()].some(({ identity }) => parseTopologyName(identity.topologyId) !== name);
+/** In generation 0, a Trident stream is stored under its own name, which any other topology may use too. */
+function needsOwnGeneration({ name, components }: Program, records: StateRecords): boolean {
+  const owners = [...records.states.values()].map(({ identity }) => parseTopologyName(identity.topologyId));
+  const isUnused = records.components.length + records.started.size + owners.length === 0;
+  return isUnused ? components.some((each) => getStreamName(each) !== undefined) : owners.some((each) => each !== name);
 }
 
 /** Leaves out what a local run has written, and a state in storm-lab's own SQLite file whose positions are gone. */

@@ -142,3 +142,15 @@ export function inactiveResetError(): StormLabError {
     },
   });
 }
+
+export function outdatedClusterError(topologyName: string): StormLabError {
+  return incompatibleStateError({
+    what: {
+      en: `nothing was changed because "${topologyName}" can't keep its progress on this cluster`,
+      zh: `未做任何更改，因为“${topologyName}”在此集群上无法保留进度`,
+    },
+    why: { en: "the cluster runs an earlier version of storm-lab", zh: "集群运行的是旧版本的 storm-lab" },
+    hint: suggest({ en: "run `{0}` first", zh: "请先运行 `{0}`" }, "storm-lab upgrade"),
+    exitCode: exitCodes.refused,
+  });
+}

@@ -1,4 +1,5 @@
 /** Collects information about a topology's states from nimbus, ZooKeeper and the hosts before it is submitted. */
+import { keepsProgressKey } from "../../../network/rpc/index.ts";
 import { hiddenText, isStormLabError } from "../../../platform/base/index.ts";
 import { stretchTimeout, withTimeout } from "../../../runtime/index.ts";
 import { fetchClusterConf } from "../../client/index.ts";
@@ -27,6 +28,8 @@ export interface Inspection extends Program {
   readonly inherited: Conf;
   /** Null if the topology keeps nothing, or ZooKeeper could not be read. */
   readonly progress: StoredProgress | null;
+  /** True if the cluster runs an earlier storm-lab, whose workers would not load all of the progress. */
+  readonly isOutdated: boolean;
   readonly placement: Placement;
   readonly states: readonly (InspectedState & ProbedState)[];
 }
@@ -77,6 +80,7 @@ export async function inspectStates(
   }));
   return {
     ...{ name, inherited, components, placement, progress },
+    isOutdated: !isApache && !(keepsProgressKey in clusterConf),
     states: await Promise.all(states),
     outsideStores: listOutsideStores(components, sources),
     hasDatabaseStream: components.some((each) => each.conf[stateKeys.kind] === "database"),

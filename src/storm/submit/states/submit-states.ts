@@ -29,7 +29,7 @@ import { createEmptySavepoint } from "../savepoint/empty-savepoint.ts";
 import type { RestoredTopology } from "../savepoint/fit.ts";
 import { forgetUnfinishedRestore, requireUnsharedStreams } from "../savepoint/restore.ts";
 import { canGoBack, decideStart, type StartDecision } from "./decide.ts";
-import { inactiveResetError } from "./errors.ts";
+import { inactiveResetError, outdatedClusterError } from "./errors.ts";
 import { createFreshConf } from "./fresh-conf.ts";
 import { type Inspection, inspectStates } from "./inspect.ts";
 import { listDroppedStates } from "./misfits.ts";
@@ -128,7 +128,7 @@ async function restoreFile(submit: Submit, file: SavepointFile): Promise<StateNo
   const components = restore.unsavedComponents;
   if (components.length > 0) submit.context.onEvent({ type: "notInSavepoint", components });
   const send = await submit.upload(submit.topology.conf);
-  const added = { ...createFreshConf(submit.context, submit.isApache), [stateKeys.previous]: "keep", ...restore.conf };
+  const added = { ...createFreshConf(submit.context, submit.isApache), ...restore.conf };
   await restore.run(() => send(added, true, { skipsDrain: true, waitsForExit: submit.inspection.hasDatabaseStream }));
   return { start: "restored" };
 }
@@ -136,7 +136,9 @@ async function restoreFile(submit: Submit, file: SavepointFile): Promise<StateNo
 async function submitWithoutFile(first: Submit): Promise<StateNotice> {
   const { context, access, topology, replaces, isFresh } = first;
   const { savepoints } = access;
-  const { hasDatabaseStream } = first.inspection;
+  const { hasDatabaseStream, isOutdated, progress } = first.inspection;
+  if (isOutdated && !isFresh && (progress?.current.components.length ?? 0) > 0)
+    throw outdatedClusterError(topology.name);
   if (hasDatabaseStream) await requireUnsharedStreams(savepoints, topology);
   const send = await first.upload(topology.conf);
   const mayContinue = replaces && (!isFresh || hasDatabaseStream);
@@ -163,13 +165,18 @@ async function start(submit: Submit, send: Send, handover: Handover): Promise<St
     const restore = await prepareRestore(submit, createEmptySavepoint(topology.name, inspection.components));
     await restore.run(() => send({ ...createFreshConf(context, isApache, true), ...restore.conf }, true, handover));
   } else if (decision.start === "over") {
-    const kept = isFresh ? {} : { [stateKeys.previous]: "keep" };
+    const kept = isFresh || progress.current.hasUnfinishedRestore ? {} : { [stateKeys.previous]: "keep" };
     await send({ ...createFreshConf(context, isApache, true), ...kept }, isInactive, handover);
   } else {
     if (progress.current.started.size > 0 || listKafkaSources(inspection.components).length > 0)
       requireRowsKept(submit);
     if (decision.misfits.length > 0) await abandonMisfits(submit, progress.current);
-    await send(decision.start === "previous" ? { [stateKeys.previous]: "resume" } : {}, isInactive, handover);
+    const added = {
+      first: createFreshConf(context, isApache),
+      previous: { [stateKeys.previous]: "resume" },
+      current: {},
+    };
+    await send(added[decision.start], isInactive, handover);
   }
   if (progress.current.hasUnfinishedRestore) await forgetUnfinishedRestore(access.savepoints, topology.name);
   return toNotice(
@@ -195,12 +202,13 @@ function toNotice(
   const isWhole = misfits.every(({ kind }) => kind !== "lost") && !records.hasUnfinishedRestore;
   if (start === "over")
     return { start, why: misfits[0]?.why ?? null, canGoBack: isWhole && !isApache && canGoBack(inspection) };
+  const isFirst = start === "first";
   const states = inspection.states.flatMap(({ state, stored }) =>
     stored != null || records.states.has(state.identityPath) ? [state] : [],
   );
   return {
-    start,
-    resumed: [...new Set([...records.started, ...states.map(({ name }) => name)])],
+    start: isFirst ? "current" : start,
+    resumed: isFirst ? [] : [...new Set([...records.started, ...states.map(({ name }) => name)])],
     hasRunBefore: records.components.length > 0,
     ignoresFresh: isFresh,
     spoutsWithoutPosition: listSpoutsWithoutPosition(states, inspection.components),

@@ -99,7 +99,7 @@ class Cluster {
       await transactional.set(path ?? `${getGroupPositionsPath("words", group)}/t-0`, "1");
   }
 
-  /** `outcome` is `continues`, `starts over` or `asks`. */
+  /** `outcome` is `begins`, `continues`, `starts over` or `asks`. */
   async decide(description: TopologyDescription, conf: Conf = {}, { isFresh = false, acceptsLoss = false } = {}) {
     const calls = {
       getNimbusConf: async () => "{}",
@@ -120,7 +120,7 @@ class Cluster {
     const over = (question?.consequences.length ?? 0) > 0 ? "asks" : "starts over";
     return {
       inherited: inspection.inherited,
-      outcome: start === "over" ? over : "continues",
+      outcome: { over, first: "begins", current: "continues", previous: "continues" }[start],
       kinds: misfits.map(({ kind }) => kind),
     };
   }
@@ -296,6 +296,11 @@ describe("the state of a stateful bolt", () => {
     const calls = { [drpcFunctionKey]: "count" };
     assert.deepEqual(list(bolt.components.map((each) => (each.id === "lines" ? { ...each, conf: calls } : each))), []);
   });
+});
+
+it("a Trident stream without a database doesn't share its progress with another topology's", async () => {
+  assert.equal((await new Cluster().decide(describeCount("memory"))).outcome, "begins");
+  assert.equal((await new Cluster().decide(rows)).outcome, "continues");
 });
 
 describe("a Trident state in a database", () => {
