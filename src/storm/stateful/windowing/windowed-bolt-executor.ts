@@ -164,7 +164,7 @@ export class WindowedBoltExecutor<B extends IWindowedBolt = IWindowedBolt>
       return { componentId, streamId, latestMs, stillSecs: 0 };
     });
     return {
-      hasClosed: this.processed > 0,
+      hasClosed: this.processed > 0 || this.progress?.endMs != null,
       ...(slide.unit === "tuples" ? { slideCount: slide.value } : { slideMs: slide.value }),
       ...(length.unit === "tuples" ? { lengthCount: length.value } : { lengthMs: length.value }),
       lagMs: readEventTimeConf(settings).lagMs,
