@@ -13,28 +13,29 @@ export function findPartitionFilter(flow: SourceFlow | null, isFull: boolean): P
 }
 
 export class SetAside<T> {
-  readonly #queues = new Map<string, { readonly items: T[]; next: number }>();
+  /** Not a `#` member, because each task gets a copy of its spout. */
+  private readonly queues = new Map<string, { readonly items: T[]; next: number }>();
 
   get isEmpty(): boolean {
-    return this.#queues.size === 0;
+    return this.queues.size === 0;
   }
 
   has(partitionId: string): boolean {
-    return this.#queues.has(partitionId);
+    return this.queues.has(partitionId);
   }
 
   add(partitionId: string, item: T): void {
-    const queue = this.#queues.get(partitionId);
-    if (queue === undefined) this.#queues.set(partitionId, { items: [item], next: 0 });
+    const queue = this.queues.get(partitionId);
+    if (queue === undefined) this.queues.set(partitionId, { items: [item], next: 0 });
     else queue.items.push(item);
   }
 
   /** Returns the oldest record of a partition that passes the filter. */
   take(filter: PartitionFilter): T | undefined {
     if (this.isEmpty) return undefined;
-    for (const [partitionId, queue] of this.#queues) {
+    for (const [partitionId, queue] of this.queues) {
       if (!filter(partitionId)) continue;
-      if (queue.next + 1 === queue.items.length) this.#queues.delete(partitionId);
+      if (queue.next + 1 === queue.items.length) this.queues.delete(partitionId);
       return queue.items[queue.next++];
     }
     return undefined;
