@@ -17,6 +17,8 @@ export interface ListedSubmission extends Submission {
 }
 
 const namesShown = 3;
+/** A shorter number among other words could be that of a lab, a course, a photo or a date. */
+const longIdLengthMin = 5;
 
 /** Returns the count and the first students, so that a teacher can recognize a list. */
 export function describeStudents(students: readonly Pick<RosterEntry, "number" | "name">[]): Text {
@@ -30,7 +32,7 @@ export function describeStudents(students: readonly Pick<RosterEntry, "number" |
 
 /** Returns one submission for each roster entry, in roster order, followed by the submissions that match no entry. */
 export function applyRoster(roster: readonly RosterEntry[], submissions: readonly Submission[]): ListedSubmission[] {
-  const groups = Map.groupBy(submissions, ({ student }) => findEntry(roster, student));
+  const groups = Map.groupBy(submissions, (submission) => findEntry(roster, submission));
   const listed = roster.map((rosterEntry) => {
     const own = groups.get(rosterEntry) ?? [];
     return { student: own[0]?.student ?? rosterEntry.number, parts: own.flatMap(({ parts }) => parts), rosterEntry };
@@ -57,35 +59,60 @@ export const rosterError = defineError({
  * Finds the roster entry that a submission's file name refers to. If it contains both a known number and a known name,
  * they must agree, so that a mistyped number cannot give one student another's points.
  */
-function findEntry(roster: readonly RosterEntry[], submission: string): RosterEntry | null {
-  const words = listWords(submission);
-  const byName = roster.filter(({ name }) => {
-    const parts = listWords(name);
-    return parts.length > 0 && (words.includes(parts.join("")) || parts.every((part) => words.includes(part)));
-  });
-  const nameWords = byName.flatMap(({ name }) => [...listWords(name), listWords(name).join("")]);
-  const rest = words.filter((word) => !nameWords.includes(word));
-  // A short number could be that of a lab, a group or a version, so it counts only if the file name has no other words.
-  const byNumber = roster.filter(
-    ({ number, siteId }) =>
-      hasDistinctiveId(words, number) ||
-      isId(rest, number) ||
-      (isDistinctive(siteId) && hasDistinctiveId(words, siteId)) ||
-      (byName.length > 0 && isId(rest, siteId)),
+function findEntry(roster: readonly RosterEntry[], { student, parts }: Submission): RosterEntry | null {
+  // Browsers and file managers add "(2)" to the name of a copy.
+  const words = listWords(student.normalize("NFKC").replaceAll(/\(\d\d?\)/g, " "));
+  const runs = new Set(
+    words.flatMap((_, from) => words.slice(from).map((_, at) => words.slice(from, from + at + 1).join(""))),
   );
-  const hasBoth = byNumber.length > 0 && byName.length > 0;
-  const found = hasBoth ? byNumber.filter((entry) => byName.includes(entry)) : [...byNumber, ...byName];
+  const byName = roster.filter(({ name }) => listSpellings(name).some((spelling) => runs.has(spelling)));
+  const rest = words.filter((word) => !byName.some(({ name }) => joinWords(name).includes(word)));
+  // Only a course site's own file names end with its id. A short one may be a row counter, so it needs the name too.
+  const writtenId = parts.every(({ entry, name }) => entry !== name) ? words.slice(-1) : [];
+  const byNumber = roster.filter(
+    (entry) =>
+      hasLongId(words, entry.number) ||
+      hasLongId(words, entry.siteId) ||
+      isId(rest, entry.number) ||
+      (isId(writtenId, entry.siteId) && (isDistinctive(entry.siteId) || byName.includes(entry))),
+  );
+  const mentioned = listMentioned(roster, byName, words);
+  const found =
+    byNumber.length === 0 ? byName : byNumber.filter((entry) => mentioned.length === 0 || mentioned.includes(entry));
   return found.length === 1 ? (found[0] ?? null) : null;
 }
 
-/** Whether a text is unlikely to be in a file name by chance: it has at least four characters, and isn't a year. */
+/** Returns a name without its spaces, beginning at each of its words, because the family name may come first or last. */
+function listSpellings(name: string): string[] {
+  const words = listWords(name);
+  return words.map((_, at) => [...words.slice(at), ...words.slice(0, at)].join(""));
+}
+
+/** Adds the Chinese names that are part of a longer word, and drops the names that are only part of another one. */
+function listMentioned(
+  roster: readonly RosterEntry[],
+  byName: readonly RosterEntry[],
+  words: readonly string[],
+): RosterEntry[] {
+  const isInWord = (name: string) => /^\p{sc=Han}{2,}$/u.test(name) && words.some((word) => word.includes(name));
+  const all = roster.filter((entry) => byName.includes(entry) || isInWord(entry.name));
+  const names = all.map(({ name }) => joinWords(name));
+  return all.filter(({ name }) => !names.some((other) => other !== joinWords(name) && other.includes(joinWords(name))));
+}
+
+/** Whether an id is neither a row counter nor a year. */
 export function isDistinctive(text: string): boolean {
   return text.length >= 4 && !/^20\d\d$/.test(text);
 }
 
-function hasDistinctiveId(words: readonly string[], id: string): boolean {
+function hasLongId(words: readonly string[], id: string): boolean {
   const { length } = listWords(id);
-  return words.map((_, at) => words.slice(at, at + length)).some((run) => isDistinctive(run.join("")) && isId(run, id));
+  const isWritten = (run: readonly string[]) => run.join("").length >= longIdLengthMin && isId(run, id);
+  return id.length >= longIdLengthMin && words.some((_, at) => isWritten(words.slice(at, at + length)));
+}
+
+function joinWords(text: string): string {
+  return listWords(text).join("");
 }
 
 /** Ignores leading zeros, because spreadsheets drop them. */

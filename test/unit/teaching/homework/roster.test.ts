@@ -107,8 +107,8 @@ describe("a roster", () => {
 
   it("finds a student by number, by name, or by the id of the course site", async () => {
     assert.deepEqual(
-      await match("71,张三\n711,张三丰\n72,李四", "0071作业.zip", "0071.pdf", "张三丰_9_assignsubmission_file_"),
-      ["71:0071.pdf,0071作业.zip", "711:张三丰_9_assignsubmission_file_", "72:"],
+      await match("71,张三\n711,张三丰\n72,李四", "0071张三.zip", "0071", "张三丰_9_assignsubmission_file_"),
+      ["71:0071,0071张三.zip", "711:张三丰_9_assignsubmission_file_", "72:"],
     );
     assert.deepEqual(await match('Student,ID,SIS User ID\n"Li, Bo",501,S1\n"Li, Bo",502,S2', "libo_502_900_a.ts"), [
       "S1:",
@@ -137,6 +137,41 @@ describe("a roster", () => {
     ]);
     for (const entry of ["lab2", "2023010101_lab2", "2班王五", "王五-2", "李四_lab_2", "王五_2027"])
       assert.equal((await match(roster, entry)).at(-1), `?:${entry}`);
+  });
+
+  it("identifies a student only by a strong match", async () => {
+    const cases: Record<string, Record<string, string>> = {
+      "ID,学号,姓名\n1,2023001,张三\n2,2023002,王伟\n3,2023003,王伟\n4,2023004,张三丰": {
+        "王伟 (2).zip": "?",
+        "王伟_3.zip": "?",
+        "张三 (2).zip": "2023001",
+        "张三-2.zip": "2023001",
+        张三_2_assignsubmission_file_: "2023001",
+        "2023002张三实验二.zip": "?",
+        "2023001张三丰实验二.zip": "?",
+        "2023001张三实验二.zip": "2023001",
+        "s02023002_lab1.zip": "2023002",
+      },
+      "1,张三\n2,王伟\n3,王伟": { "IMG_0002.zip": "?", "DSC00002.zip": "?", "王伟（2）.zip": "?", "张三 (2).zip": "1" },
+      "1001,Ann Lee\n1101,Cy Fox": {
+        "CS1101_lab2_annl.zip": "?",
+        "lab 2026-1101.zip": "?",
+        "CS1101_Lee_Ann.zip": "1001",
+        "1101.zip": "1101",
+      },
+      "2023001,Li Ming\n2023002,Li Minghua\n2023003,Xiaoming Li": {
+        "li_ming_hua.zip": "?",
+        "2023002_li_ming_hua.zip": "2023002",
+        "li_xiao_ming.zip": "2023003",
+        "li_da_ming.zip": "?",
+      },
+    };
+    for (const [roster, files] of Object.entries(cases))
+      for (const [file, number] of Object.entries(files))
+        assert.equal(
+          (await match(roster, file)).find((row) => row.endsWith(file)),
+          `${number}:${file}`,
+        );
   });
 
   it("does not assign a submission that could belong to another student", async () => {
