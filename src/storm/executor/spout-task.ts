@@ -1,10 +1,12 @@
 /** Runs one instance of a spout: its loop step, its pending tuples, and their acks and fails. */
+
 import { isPromise, RotatingMap } from "../../platform/base/index.ts";
 import { type IRichSpout, isLocalRun, type SpoutOutputCollector } from "../topology/index.ts";
 import type { EdgeIds } from "./edge-ids.ts";
 import { elapsedUsSince, nowUs, type TaskEnvironment } from "./environment.ts";
 import type { SourceRounds } from "./event-time/source-rounds.ts";
 import type { OutStream, TaskOutputs } from "./outputs.ts";
+import { OwnPosition } from "./own-position.ts";
 import { ackAck, ackFail, ackProbe, ackResetTimeout, tickStream } from "./plan.ts";
 import type { QueueProbes } from "./queue-probes.ts";
 import { Sampler } from "./stats.ts";
@@ -59,6 +61,7 @@ export class SpoutTask {
   #pending = new RotatingMap<Pending>(pendingBuckets);
   #deferred: Deferred[] = [];
   #emits = 0;
+  #position: OwnPosition | null = null;
 
   constructor(
     spout: IRichSpout,
@@ -88,7 +91,10 @@ export class SpoutTask {
       isAtRest: () => this.pendingCount === 0 && !this.awaiting,
       countPending: () => this.pendingCount,
       countChanges: () => this.#emits,
+      noteDrained: async () => (this.exhausted ? this.#position?.store() : undefined),
     };
+    this.#position = OwnPosition.create(this.context);
+    if (this.#position !== null) await this.#position.load();
     await this.context.savepoints.open(() => this.#spout.open(conf, this.context, this.#createCollector()), part);
     if (this.context.hooks.length === 0) return;
     this.outputs.setHooks(this.context.hooks);
@@ -227,6 +233,7 @@ export class SpoutTask {
 
   #emit(streamId: string | null, values: readonly unknown[], messageId: unknown): readonly number[] {
     const out = this.begin(streamId, values, messageId);
+    if (this.#position?.isNew(values, messageId) === false) return this.#skip(messageId);
     // Validate first, so that a rejected emit does not create a root.
     out.checkNotDirect();
     if (messageId === undefined) return this.outputs.emitUntracked(out, values);
@@ -240,6 +247,7 @@ export class SpoutTask {
 
   #emitDirect(taskId: number, streamId: string | null, values: readonly unknown[], messageId: unknown): void {
     const out = this.begin(streamId, values, messageId);
+    if (this.#position?.isNew(values, messageId) === false) return void this.#skip(messageId);
     const target = this.outputs.getDirectTarget(out, taskId);
     if (messageId !== undefined && this.#tracked) {
       this.outputs.emitRootTo(out, values, this.#createRoot(out, messageId), target);
@@ -247,6 +255,11 @@ export class SpoutTask {
     }
     this.outputs.emitDirectUntracked(out, values, target);
     if (messageId !== undefined) this.#onAcked({ messageId, out, startUs: 0, period: 0 }, 0, 0);
+  }
+
+  #skip(messageId: unknown): readonly number[] {
+    if (messageId !== undefined) this.#spout.ack(messageId);
+    return [];
   }
 
   protected begin(streamId: string | null, values: readonly unknown[], messageId: unknown): OutStream {
@@ -300,6 +313,7 @@ export class SpoutTask {
     entry.out.tracked.failed++;
     if (outcome === "timed-out") entry.out.tracked.timedOut++;
     this.exhausted = false;
+    this.#position?.noteFailure();
     this.#spout.fail(entry.messageId);
     if (this.context.hooks.length === 0) return;
     const failLatencyMs = latencyUs === undefined ? undefined : latencyUs / 1000;

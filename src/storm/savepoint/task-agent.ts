@@ -184,6 +184,7 @@ export class TaskAgent implements TaskSavepoints {
     const isAtRest = this.#parts.every((part) => part.isAtRest?.() !== false);
     const version = [nonce, ...this.#parts.map((part) => part.countChanges?.() ?? 0)].join();
     const pending = this.#parts.reduce((sum, part) => sum + (part.countPending?.() ?? 0), 0);
+    if (isDrain && isAtRest) for (const part of this.#parts) await part.noteDrained?.();
     const report: TaskReport = { id, round, isAtRest, version, pending, ...session.progress };
     await transactional.set(this.#reportPath, JSON.stringify(report));
   }

@@ -38,7 +38,8 @@ export interface SpoutOutputCollector {
   /**
    * Signals that the spout has nothing left to emit. Call it from a `nextTuple` that emits nothing. It remains in
    * effect until the spout emits again or one of its tuples fails. `storm-lab local` ends when every spout task is
-   * exhausted and nothing is pending. On a cluster it has no effect.
+   * exhausted and nothing is pending. On a cluster, a state then doesn't count the same tuples again after a planned
+   * restart.
    */
   exhausted(): void;
 }

@@ -59,6 +59,8 @@ export interface SavepointPart {
   isAtRest?(): boolean;
   /** Returns a number that changes whenever the part's data may have changed. By default it is constant. */
   countChanges?(): number;
+  /** Called in each round of a drain that finds the task at rest, before the task says so. */
+  noteDrained?(): Promise<void>;
   /** Returns the data to save, or null if there is none. Called while the whole topology is at rest. */
   save?(): Promise<SavedContent | null>;
 }
