@@ -7,6 +7,7 @@ export { readWindowShape } from "../windowing/window-conf.ts";
 export {
   findResizedWindows,
   findUnfitRecords,
+  findWindowsWithNewSpout,
   fitsInputs,
   isResized,
   listWindowInputs,

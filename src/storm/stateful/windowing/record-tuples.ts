@@ -1,6 +1,12 @@
 /** Converts between a window's tuples and their record, which another task or a changed topology may read. */
 import { must, readTaggedJson } from "../../../platform/base/index.ts";
-import { chooseFieldsTask, type ReplayedTuple, type SystemContext, type Tuple } from "../../topology/index.ts";
+import {
+  chooseFieldsTask,
+  formatGroupings,
+  type ReplayedTuple,
+  type SystemContext,
+  type Tuple,
+} from "../../topology/index.ts";
 import { serializeValue } from "../state-serializer.ts";
 import {
   findStream,
@@ -36,8 +42,9 @@ export function toRecord(context: SystemContext, { tuples, ...progress }: Window
   });
   const tasks = context.getComponentTasks(context.thisComponentId).length;
   const sources = listWindowSources(context.components, context.thisComponentId);
+  const groupings = context.components.filter(({ id }) => id === context.thisComponentId).flatMap(formatGroupings);
   return {
-    header: { taskIndex: context.thisTaskIndex, tasks, streams, sources, ...progress },
+    header: { taskIndex: context.thisTaskIndex, tasks, groupings, streams, sources, ...progress },
     text: serializeValue(saved),
   };
 }

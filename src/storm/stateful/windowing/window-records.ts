@@ -5,6 +5,9 @@
 import { gunzipSync, gzipSync } from "node:zlib";
 import {
   type ComponentSpec,
+  countTasks,
+  eventTimeKey,
+  formatGroupings,
   getWindowsPath,
   isWindowed,
   kafkaGroupKey,
@@ -34,6 +37,8 @@ export interface RecordHeader {
   /** The index of the task that saved the record, and the number of the bolt's tasks. */
   readonly taskIndex: number;
   readonly tasks: number;
+  /** See `formatGroupings`. Default: unknown. */
+  readonly groupings?: readonly string[];
   readonly streams: readonly SavedStream[];
   /** See `listWindowSources`. Default: unknown. */
   readonly sources?: readonly string[];
@@ -117,7 +122,7 @@ export async function findUnfitRecords(
 export async function findResizedWindows(
   state: TransactionalState,
   topology: Topology,
-  components: readonly Component[],
+  components: readonly ComponentSpec[],
 ): Promise<string[]> {
   return (await readAllHeaders(state, topology))
     .filter(({ boltId, headers, lastRun }) => {
@@ -127,10 +132,32 @@ export async function findResizedWindows(
     .map(({ boltId }) => boltId);
 }
 
-/** Returns true if the bolt's length or slide has changed so that its first windows would be incomplete. */
-export function isResized({ shape }: RecordHeader, components: readonly Component[], boltId: string): boolean {
+/**
+ * Returns the ids of the event-time bolts that have a spout more than in their last run. Its records would be late.
+ * Throws ZooKeeper's errors.
+ */
+export async function findWindowsWithNewSpout(
+  state: TransactionalState,
+  topology: Topology,
+  components: readonly Component[],
+): Promise<string[]> {
+  const isAdded = (boltId: string, known: readonly string[] | undefined) =>
+    known !== undefined && listWindowSources(components, boltId).some((source) => !known.includes(source));
+  return (await readAllHeaders(state, topology))
+    .filter(({ boltId }) => components.some(({ id, conf }) => id === boltId && eventTimeKey in conf))
+    .filter(({ boltId, lastRun }) => isAdded(boltId, lastRun?.sources))
+    .map(({ boltId }) => boltId);
+}
+
+/** Returns true if the bolt's length, slide or tasks have changed so that its first windows would be incomplete. */
+export function isResized(header: RecordHeader, components: readonly ComponentSpec[], boltId: string): boolean {
+  const { shape, tasks, groupings = [] } = header;
   const bolt = components.find(({ id, conf }) => id === boltId && isWindowed(conf));
-  return shape !== undefined && bolt !== undefined && needsReleasedTuples(shape, readWindowShape(bolt.conf), true);
+  if (shape === undefined || bolt === undefined) return false;
+  // Each task has its own watermark, so the one that took over the tuples could repeat or skip their windows.
+  const isMoved = tasks !== countTasks(bolt.parallelismHint, bolt.conf) || isRenamed(groupings, formatGroupings(bolt));
+  if (isMoved && tasks > 1 && eventTimeKey in bolt.conf) return true;
+  return needsReleasedTuples(shape, readWindowShape(bolt.conf), true);
 }
 
 export function findStream(streams: readonly SavedStream[], { componentId, streamId }: StreamId) {

@@ -15,8 +15,8 @@ import type { Placement } from "./placement.ts";
 
 export function describeResizedWindows(bolt: string): Text {
   return {
-    en: `the first windows of "${bolt}" would be incomplete, because their length or slide has changed`,
-    zh: `“${bolt}”的窗口长度或滑动间隔已改变，最初的几个窗口会不完整`,
+    en: `the first windows of "${bolt}" would be incomplete, because their length, slide or tasks have changed`,
+    zh: `“${bolt}”的窗口长度、滑动间隔或 task 已改变，最初的几个窗口会不完整`,
   };
 }
 

@@ -98,12 +98,21 @@ function compareState({ state, tasks, stored }: InspectedState, records: StateRe
         `状态“${name}”已随 worker 的内存一起丢失`,
       ),
     ];
-  const hasInput = recorded !== null || state.sources.some((source) => records.started.has(source.name));
-  if (verdict.outcome === "empty" && hasInput)
+  const started = state.sources.filter((source) => records.started.has(source.name));
+  const lacksInput =
+    verdict.outcome === "empty"
+      ? recorded !== null || started.length > 0
+      : started.some((each) => isNewTo(recorded, each));
+  if (lacksInput)
     return [toMisfit("changed", `state "${name}" lacks the earlier input`, `状态“${name}”缺少之前的输入`)];
   if (state.isPerTask === true && tasks < (recorded?.tasks ?? 0))
     return [toMisfit("changed", `the windows in "${name}" have fewer tasks`, `“${name}”中窗口的 task 数减少了`)];
   return [];
+}
+
+/** An identity without `groups` may have had any. */
+function isNewTo(identity: StateIdentity | null, { path, group }: StateSpec["sources"][number]): boolean {
+  return (path == null ? identity?.groups : identity?.positions)?.includes(path ?? group ?? "") === false;
 }
 
 function compareWindows({ name: topologyName, components }: Program, records: StateRecords): Misfit[] {
@@ -123,7 +132,11 @@ function compareWindows({ name: topologyName, components }: Program, records: St
       ),
     ),
     ...records.resizedWindows.map((id) =>
-      toMisfit("changed", `the windows of "${id}" have another length or slide`, `“${id}”的窗口长度或滑动间隔已改变`),
+      toMisfit(
+        "changed",
+        `the windows of "${id}" have another length, slide or set of tasks`,
+        `“${id}”的窗口长度、滑动间隔或 task 已改变`,
+      ),
     ),
   ];
 }

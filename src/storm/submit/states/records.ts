@@ -3,6 +3,7 @@ import { getUnfinishedPath } from "../../savepoint/index.ts";
 import {
   findResizedWindows,
   findUnfitRecords,
+  findWindowsWithNewSpout,
   hasMarks,
   hasStoredPosition,
   listIdentityFolders,
@@ -49,7 +50,7 @@ export interface StateRecords extends Generation {
   readonly unfitWindows: ReadonlyMap<string, string>;
   /** The ids of the other bolts with saved windows whose first windows would be incomplete. */
   readonly resizedWindows: readonly string[];
-  /** The ids of the windowed bolts that have run. */
+  /** The ids of the windowed bolts that have run, and have not got another spout in event time. */
   readonly windowedBolts: ReadonlySet<string>;
   /** The ids of the components whose progress was lost with their workers. */
   readonly forgetful: ReadonlySet<string>;
@@ -104,10 +105,11 @@ async function readGeneration(
   const marks = await Promise.all(marked.map((child) => state.get(`${marksPath}/${child}`)));
   const forgetful = marked.filter((_, index) => marks[index] === forgetfulMark);
   const windowed = marked.filter((_, index) => marks[index] !== forgetfulMark);
+  const widened = new Set(await findWindowsWithNewSpout(state, topology, components));
   const withRecords = await state.list(resolve(topology.conf, getWindowsPath(name)));
   return {
     ...{ generation, components: earlier, states, started, unfitWindows, resizedWindows, hasUnfinishedRestore: false },
-    windowedBolts: new Set([...windowed, ...withRecords].map(decodeURIComponent)),
+    windowedBolts: new Set([...windowed, ...withRecords].map(decodeURIComponent)).difference(widened),
     forgetful: new Set(forgetful.map(decodeURIComponent)),
     files: await listAllSqliteFiles(state),
   };

@@ -222,6 +222,25 @@ describe("the state of a stateful bolt", () => {
     assert.equal((await cluster.decide(inGroup("second"), inSqlite)).outcome, "continues");
   });
 
+  it("starts over if it is connected to a spout that has already read, but not to a new one", async () => {
+    const spout = {
+      ...must(
+        bolt.components.find(({ id }) => id === "lines"),
+        "the spout",
+      ),
+      id: "more",
+    };
+    const connect = (each: typeof spout) => ({
+      ...each,
+      inputs: [...each.inputs, { ...each.inputs[0]!, componentId: "more" }],
+    });
+    const connected = bolt.components.map((each) => (each.id === "split" ? connect(each) : each));
+    const next = { ...bolt, components: [...connected, spout] };
+    const unconnected = await startWith({ ...bolt, components: [...bolt.components, spout] });
+    assert.equal((await unconnected.decide(next)).outcome, "starts over");
+    assert.equal((await (await startWith(bolt)).decide(next)).outcome, "continues");
+  });
+
   it("starts over if either the state or its source's position is missing", async () => {
     const down = await startWith(bolt, inSqlite);
     down.transactional = new MemoryTransactionalState();

@@ -1,8 +1,10 @@
 import assert from "node:assert/strict";
 import { it } from "node:test";
-import { BaseWindowedBolt, Count, FileSpout, TopologyBuilder } from "../../../../src/index.ts";
+import { BaseWindowedBolt, Count, Duration, FileSpout, TopologyBuilder } from "../../../../src/index.ts";
 import {
+  findResizedWindows,
   findUnfitRecords,
+  findWindowsWithNewSpout,
   listWindowInputs,
   listWindowSources,
   WindowRecords,
@@ -31,6 +33,27 @@ it("saved windows do not fit a spout with another name, which would read their t
   await new WindowRecords(state, topology, "window").write("1-1-0", { header, text: "[]" });
   assert.equal((await findUnfitRecords(state, topology, before)).size, 0);
   assert.deepEqual([...(await findUnfitRecords(state, topology, after)).keys()], ["window"]);
+});
+
+it("event-time windows don't continue with other tasks, another grouping or one more spout", async () => {
+  const listComponents = ({ tasks = 2, spouts = ["a"], field = "line" as "line" | "file" }) => {
+    const builder = new TopologyBuilder();
+    const window = () => new Window().withTumblingWindow(Duration.seconds(10)).withTimestampField("line");
+    const bolt = builder.setBolt("window", window, tasks);
+    for (const id of spouts) bolt.fieldsGrouping(builder.setSpout(id, new FileSpout(`/${id}.txt`)), [field]);
+    return builder.createTopology().description.components;
+  };
+  const state = new MemoryTransactionalState();
+  const topology = { conf: {}, topologyName: "words" };
+  const shape = { length: Duration.seconds(10), slide: Duration.seconds(10) };
+  const header = { taskIndex: 0, tasks: 2, groupings: ["fields(line)"], streams: [], seen: 0, endMs: null };
+  await new WindowRecords(state, topology, "window").writeLastRun({ ...header, sources: ["a"], shape });
+  const countMisfits = async (program: Parameters<typeof listComponents>[0]) => {
+    const finds = [findResizedWindows, findWindowsWithNewSpout];
+    return (await Promise.all(finds.map((find) => find(state, topology, listComponents(program))))).flat().length;
+  };
+  const programs = [{}, { tasks: 3 }, { field: "file" as const }, { spouts: ["a", "b"] }];
+  assert.deepEqual(await Promise.all(programs.map(countMisfits)), [0, 1, 1, 1]);
 });
 
 it("held items are released only by the window that reports them, also after a restart", () => {
