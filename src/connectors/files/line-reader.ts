@@ -168,7 +168,7 @@ export class LineReader {
     // PowerShell's `>>` appends UTF-16 to any file, and its ASCII is valid in the other encodings.
     if (!isWideEncoding(encoding) && bytes.includes(0) && bytes.includes("\r\0\n")) return false;
     if (encoding === defaultEncoding) return isUtf8(bytes);
-    return decodeLines(bytes, encoding) !== null;
+    return decodeLines(bytes, encoding, this.#stated === undefined) !== null;
   }
 
   #refuse(error: ReportableError): null {

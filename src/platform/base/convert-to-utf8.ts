@@ -52,6 +52,6 @@ export async function* convertToUtf8(chunks: AsyncIterable<Uint8Array>, name: st
 /** Returns null if the bytes aren't valid. */
 function toUtf8(bytes: Buffer, encoding: string): Buffer | null {
   if (encoding === "utf-8") return isUtf8(bytes) ? bytes : null;
-  const text = decodeLines(bytes, encoding);
+  const text = decodeLines(bytes, encoding, true);
   return text === null ? null : Buffer.from(text);
 }

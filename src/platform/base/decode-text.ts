@@ -53,11 +53,11 @@ export function decodeDamagedText(bytes: Uint8Array): string {
 }
 
 /**
- * Decodes some lines of a longer text, and keeps a byte order mark. Returns null if they aren't valid, or if a text in
- * GB 18030 continues in UTF-8.
+ * Decodes some lines of a longer text, and keeps a byte order mark. Returns null if they aren't valid, or if a text
+ * that was detected as GB 18030 continues in UTF-8.
  */
-export function decodeLines(bytes: Uint8Array, encoding: string): string | null {
-  if (encoding === "gb18030" && hasChineseUtf8Line(bytes)) return null;
+export function decodeLines(bytes: Uint8Array, encoding: string, isDetected: boolean): string | null {
+  if (isDetected && encoding === "gb18030" && hasChineseUtf8Line(bytes)) return null;
   try {
     return new TextDecoder(encoding, { fatal: true, ignoreBOM: true }).decode(bytes);
   } catch {

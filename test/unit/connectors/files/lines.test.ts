@@ -161,6 +161,11 @@ describe("lines of a file", () => {
       });
   });
 
+  it("are read in a stated GB 18030 even if they are also valid UTF-8", () =>
+    withFile(Buffer.from("上海\n"), async (file, runtime) => {
+      assert.deepEqual(await new Reading(runtime, file, { encoding: "gb18030" }).readTexts(), ["涓婃捣"]);
+    }));
+
   it("stop where a GBK file continues in UTF-8", () =>
     withFile(encodeGbk("北京\n"), async (file, runtime) => {
       const reading = new Reading(runtime, file);
