@@ -285,6 +285,8 @@ export interface FileStat {
   readonly kind: "file" | "directory" | "other";
   readonly size: number;
   readonly modifiedMs: number;
+  /** When the file was created. Where that isn't recorded, it is absent or the time of the inode's last change. */
+  readonly createdMs?: number | undefined;
   /** The inode number, which identifies the file across renames. It may be reused after the file is deleted. */
   readonly inode: string;
   /** The permission bits, such as 0o755. Absent where there are none: on Windows, and in the simulated world. */

@@ -9,6 +9,8 @@ export interface Offset extends AckedPosition, ReadPart {
   /** The last known inode and path of the file. */
   readonly inode: string;
   readonly path: string;
+  /** When that file was created, which tells it from a later one with its inode. */
+  readonly createdMs?: number | undefined;
   /** How often the offset has moved to another inode or to other content. Default: 0. */
   readonly moves?: number | undefined;
   /** The last path at which a pattern found the file. It differs from `path` after a rotation out of the pattern. */

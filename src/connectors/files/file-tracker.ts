@@ -2,6 +2,7 @@
  * Keeps an offset for each file of a pattern, for FileSpout and for Trident's FileBatchSpout. An offset stays with the
  * task that has created it, and follows its file when that is renamed, edited or moved (docs/design/connectors.md).
  */
+import type { FileHandle } from "../../runtime/index.ts";
 import { requireValidPattern } from "../../storm/topology/index.ts";
 import type { ErrorContext } from "../ongoing-error.ts";
 import { compareVersions, rewrittenFileError } from "./edited-file.ts";
@@ -9,7 +10,7 @@ import type { FileOffsets, Offset } from "./file-offsets.ts";
 import type { FileSpoutOptions } from "./file-options.ts";
 import { type FoundFile, findFiles, inspectFile, leftMs, quietMs } from "./find-files.ts";
 import { LineReader } from "./line-reader.ts";
-import { findOutside, followRules, isExcluded, isRelated, isRotation, matchFiles } from "./match-files.ts";
+import { findOutside, followRules, isExcluded, isRelated, isRotation, isSameFile, matchFiles } from "./match-files.ts";
 import { beginsWith, hasHead, hasMark, markAt, nothingRead } from "./read-part.ts";
 import { TrackedFile } from "./tracked-file.ts";
 
@@ -77,6 +78,7 @@ export class FileTracker {
       file.found = found !== undefined && (await this.#isIntact(file, found)) ? found : null;
       if (file.found === null) continue;
       file.path = file.found.path;
+      file.createdMs = file.found.createdMs;
       file.matchedPath = file.path;
       unclaimed.delete(file.inode);
     }
@@ -170,7 +172,8 @@ export class FileTracker {
   async #adopt(found: FoundFile, related: readonly Sought[], listed: readonly FoundFile[]): Promise<boolean> {
     const { context, options } = this.#options;
     const { inode, path } = found;
-    const replaced = related.find((offset) => offset.path === path);
+    const replaced = (await this.#findRenamed(found, related)) ?? related.find((offset) => offset.path === path);
+    if (replaced?.file !== undefined && found.size === 0) replaced.file.emptyMs = context.runtime.clock.nowMs();
     if (!this.#isMine(replaced?.key ?? inode)) return true;
     // The listing may have missed the new place of the content, so an offset gets a second scan.
     if (related.some(({ missingMs }) => missingMs === undefined || found.size === 0)) return false;
@@ -190,13 +193,27 @@ export class FileTracker {
     return true;
   }
 
+  /** Returns the offset that the file had under another name, if it still has most of those lines. */
+  async #findRenamed(found: FoundFile, related: readonly Sought[]): Promise<Sought | undefined> {
+    const { context, options } = this.#options;
+    for (const offset of related.filter((each) => each.path !== found.path && isSameFile(each, found))) {
+      const old = { path: found.path, read: offset, position: offset.end };
+      const compare = (handle: FileHandle) =>
+        compareVersions(new LineReader(context, options, true), handle, old, true);
+      if (((await inspectFile(context.runtime.fs, found, compare)) ?? "other") !== "other") return offset;
+    }
+    return undefined;
+  }
+
   /** Returns where to read a file that has replaced `old`, or null while that cannot be known. */
   #findStart(found: FoundFile, old: TrackedFile): Promise<Omit<Offset, "key" | "inode" | "path"> | null> {
     const { context, options } = this.#options;
     const mayGrow = this.#isRecent(found) && this.#canWait(found);
+    const begunMs = Math.max(old.emptyMs, Math.min(found.createdMs ?? 0, found.modifiedMs));
+    const isRefilled = begunMs - (old.missingMs ?? begunMs) > quietMs;
     return inspectFile(context.runtime.fs, found, async (handle) => {
       if (mayGrow && found.size < old.read.end && (await hasHead(handle, old.read))) return null;
-      const edit = await compareVersions(new LineReader(context, options), handle, old, mayGrow);
+      const edit = await compareVersions(new LineReader(context, options), handle, old, mayGrow, isRefilled);
       if (edit === "other") return { ...nothingRead, position: 0 };
       // Until the old version's lines are acked, only its offset can replay them after a crash.
       return edit === "unfinished" || (old.acked.position < old.position && this.#canWait(found)) ? null : edit;

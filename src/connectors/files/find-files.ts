@@ -16,6 +16,7 @@ export interface FoundFile {
   readonly inode: string;
   readonly size: number;
   readonly modifiedMs: number;
+  readonly createdMs?: number | undefined;
 }
 
 /** An unterminated last line is treated as complete once the file has not changed for this long. */
@@ -45,8 +46,8 @@ export async function findFiles(fs: FileSystem, pattern: string): Promise<FoundF
   for (const path of paths) {
     const stat = await fs.stat(path);
     if (stat?.kind !== "file") continue;
-    const { inode, size, modifiedMs } = stat;
-    found.set(inode, { path, inode, size, modifiedMs });
+    const { inode, size, modifiedMs, createdMs } = stat;
+    found.set(inode, { path, inode, size, modifiedMs, createdMs });
   }
   return [...found.values()].sort(compareAge);
 }

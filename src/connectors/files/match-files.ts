@@ -45,10 +45,17 @@ export function isRotation(from: string, to: string): boolean {
   return dot > 0 && to.startsWith(from.slice(0, dot)) && Number(to.slice(dot)) > Number(from.slice(dot));
 }
 
+/** Linux reuses an inode at once, so the creation time must agree too. Without one, only the content can tell. */
+export function isSameFile({ inode, createdMs }: Offset, found: FoundFile): boolean {
+  return inode === found.inode && createdMs === found.createdMs;
+}
+
 /** The rules for a running spout. */
 export const followRules: readonly MatchRule[] = [
   // The file was kept or renamed. If it is newer than its disappearance, another file may have got the inode.
-  ({ inode, missingMs }, found) => inode === found.inode && found.modifiedMs <= (missingMs ?? found.modifiedMs),
+  (offset, found) =>
+    isSameFile(offset, found) ||
+    (offset.inode === found.inode && found.modifiedMs <= (offset.missingMs ?? found.modifiedMs)),
   // An editor has saved the file, or it was regenerated or restored.
   ({ path }, found) => path === found.path,
   // The topology was submitted from a copy of its folder.

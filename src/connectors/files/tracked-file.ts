@@ -26,6 +26,8 @@ export class TrackedFile {
   readonly key: string;
   inode: string;
   path: string;
+  /** See `Offset.createdMs`. */
+  createdMs: number | undefined;
   /** See `Offset.moves`. */
   moves: number;
   /** See `Offset.matchedPath`. */
@@ -34,6 +36,8 @@ export class TrackedFile {
   found: FoundFile | null = null;
   /** See `Offset.missingMs`. */
   missingMs: number | undefined;
+  /** When a scan last found an empty file in its place. */
+  emptyMs = 0;
   /** True means that the rest is read from an edited version of the file. */
   isEdited = false;
   /** Where the next read begins. After a restart, it is before the end of `read` if lines were not acked. */
@@ -52,6 +56,7 @@ export class TrackedFile {
     this.key = offset.key;
     this.inode = offset.inode;
     this.path = offset.path;
+    this.createdMs = offset.createdMs;
     this.moves = offset.moves ?? 0;
     this.matchedPath = offset.matchedPath;
     this.missingMs = offset.missingMs;
@@ -63,14 +68,20 @@ export class TrackedFile {
   }
 
   toOffset(): Offset {
-    const { key, inode, path, moves, matchedPath, missingMs } = this;
-    return { key, inode, path, moves, matchedPath, missingMs, ...this.acked.toStored(), ...this.read };
+    const { key, inode, path, createdMs, moves, matchedPath, missingMs } = this;
+    return { key, inode, path, createdMs, moves, matchedPath, missingMs, ...this.acked.toStored(), ...this.read };
   }
 
   /** Notes that the content is now in `found`, inside or outside the pattern. The caller has verified that. */
   moveTo(found: FoundFile, isOutside = false): void {
     if (found.inode !== this.inode) this.moves++;
-    Object.assign(this, { found, inode: found.inode, path: found.path, missingMs: undefined });
+    Object.assign(this, {
+      found,
+      inode: found.inode,
+      path: found.path,
+      createdMs: found.createdMs,
+      missingMs: undefined,
+    });
     if (!isOutside) this.matchedPath = found.path;
     this.#compared = { ...this.#compared, version: toVersion(found), isIntact: true };
   }

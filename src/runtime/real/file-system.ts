@@ -163,9 +163,10 @@ async function stat(path: string): Promise<FileStat | null> {
     const found = await call<fs.BigIntStats>(path, (done) => fs.stat(toRawPath(path), { bigint: true }, done));
     const kind = getKind(found);
     const modifiedMs = Number(found.mtimeNs) / 1e6;
+    const createdMs = Number(found.birthtimeNs) / 1e6 || undefined;
     const bits = Number(found.mode);
     const rights = isWindows ? {} : { mode: bits & 0o777, ownerId: Number(found.uid), isSticky: (bits & 0o1000) !== 0 };
-    return { kind, size: Number(found.size), modifiedMs, inode: String(found.ino), ...rights };
+    return { kind, size: Number(found.size), modifiedMs, createdMs, inode: String(found.ino), ...rights };
   } catch (error) {
     if (error instanceof FsError && noFileCodes.includes(error.code)) return null;
     throw error;

@@ -22,6 +22,7 @@ interface Change {
 
 export class DiskFile {
   readonly inode: string;
+  readonly createdMs: number;
   size = 0;
   /** The link target, if this file is a symbolic link. */
   target: string | null = null;
@@ -32,6 +33,7 @@ export class DiskFile {
 
   constructor(inode: string, modifiedMs: number) {
     this.inode = inode;
+    this.createdMs = modifiedMs;
     this.modifiedMs = modifiedMs;
   }
 

@@ -93,7 +93,7 @@ export class SimulatedFileSystem implements FileSystem {
       if (node === undefined) return null;
       const { modifiedMs, inode } = node;
       if (node instanceof DiskDirectory) return { kind: "directory", size: 0, modifiedMs, inode };
-      return { kind: "file", size: node.size, modifiedMs, inode };
+      return { kind: "file", size: node.size, modifiedMs, createdMs: node.createdMs, inode };
     });
   }
 

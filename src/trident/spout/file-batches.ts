@@ -126,7 +126,8 @@ export class FileBatches implements BatchCoordinator<readonly FileRange[]> {
     for (const offset of keepFileRanges(previous).map(toEndOffset)) {
       const stored = byKey.get(offset.key);
       const isNewer = (stored?.moves ?? 0) > (offset.moves ?? 0);
-      if (!isNewer) byKey.set(offset.key, { ...offset, matchedPath: stored?.matchedPath });
+      if (!isNewer)
+        byKey.set(offset.key, { ...offset, createdMs: stored?.createdMs, matchedPath: stored?.matchedPath });
     }
     const offsets = [...byKey.values()];
     await requireFilesHost(this.#context, offsets);

@@ -75,6 +75,7 @@ async function start(build: Build, letters = "abc", pattern = "/in") {
   let running = await submit();
   assert.deepEqual(await step(), [[...letters].sort().join("")]);
   return {
+    fs,
     step,
     write:
       (text: string, to = path) =>
@@ -96,7 +97,19 @@ async function start(build: Build, letters = "abc", pattern = "/in") {
     /** Stores the offsets under their inodes, with only the fields that 92f5a384b has stored. */
     downgrade: async () => {
       const { texts } = transactional as unknown as { texts: Map<string, string> };
-      const newer = ["key", "moves", "inode", "end", "checksum", "head", "lineCount", "samples", "tail", "matchedPath"];
+      const newer = [
+        "key",
+        "moves",
+        "inode",
+        "end",
+        "checksum",
+        "head",
+        "lineCount",
+        "samples",
+        "tail",
+        "matchedPath",
+        "createdMs",
+      ];
       const strip = (_key: string, value: Record<string, unknown> | null) =>
         value?.mark === undefined
           ? value
@@ -222,6 +235,41 @@ for (const [name, build] of Object.entries({
       assert.deepEqual(await step(move("/away", "/in/back.txt")), [""]);
       assert.deepEqual(await step(move("/in/back.txt", "/away"), write("yz", "/away"), move("/away", path)), ["yz"]);
       assert.deepEqual(await step(write("abcd", "/in/back.txt")), ["d"]);
+    });
+
+    it("keeps its place in a file that is both renamed and changed", async () => {
+      const { step, write, move, whileKilled } = await start(build, hundred);
+      const [b, c, d] = ["/in/b.txt", "/in/c.txt", "/in/d.txt"];
+      assert.deepEqual(await step(write(hundred, "/saved"), move("/saved", path)), [""]);
+      assert.deepEqual(await step(move(path, "/away")), [""]);
+      assert.deepEqual(await step(write(`${hundred}x`, "/away"), move("/away", b)), ["x"]);
+      assert.deepEqual(await whileKilled(move(b, c), write(`a${hundred}xy`, c)), ["y", rewritten]);
+      assert.deepEqual(await step(move(c, "/away")), [""]);
+      assert.deepEqual(await step(write(`ba${hundred}xyz`, "/away"), move("/away", d)), ["z", rewritten]);
+    });
+
+    it("reads a file that has got the inode of a deleted one with the same lines", async ({ mock }) => {
+      const { step, write, remove, whileKilled, fs } = await start(build, "aabb");
+      const stat = fs.stat.bind(fs);
+      mock.method(fs, "stat", (file: string) => stat(file).then((found) => found && { ...found, inode: "7" }));
+      assert.deepEqual(await step(), [""]);
+      assert.deepEqual(await step(remove(path)), [""]);
+      assert.deepEqual(await step(write("aabb", "/in/b.txt")), ["aabb"]);
+      assert.deepEqual(await whileKilled(remove("/in/b.txt"), write("abab", "/in/c.txt")), ["aabb"]);
+    });
+
+    it("reads a log with few distinct lines whole if it is refilled after a while", async () => {
+      const { step, write, move, remove, wait } = await start(build, "abb".repeat(30));
+      const sorted = (a: number, b: number) => ["a".repeat(a) + "b".repeat(b)];
+      assert.deepEqual(await step(remove(path), wait(20_000), write("ba".repeat(40))), sorted(40, 40));
+      assert.deepEqual(await step(write(""), wait(20_000), write("aab".repeat(10))), sorted(20, 10));
+      const edited = write(`b${"aab".repeat(10)}`, "/away");
+      assert.deepEqual(await step(move(path, "/away"), wait(20_000), edited, move("/away", path)), ["", rewritten]);
+    });
+
+    it("keeps its place in a file that is deleted, and restored with an edit after a while", async () => {
+      const { step, write, remove, wait } = await start(build, hundred);
+      assert.deepEqual(await step(remove(path), wait(20_000), write(`a${hundred}x`)), ["x", rewritten]);
     });
 
     it("continues the files of a folder that was restored and rotated", async () => {
