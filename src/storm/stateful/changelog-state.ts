@@ -14,8 +14,9 @@ import { serializeValue } from "./state-serializer.ts";
 /** A value as stored in the table. An object is serialized and wrapped in a list, because user code may mutate it. */
 type SavedValue = string | number | bigint | boolean | null | readonly [text: string];
 
-/** Values by key that are not committed. Undefined means that the key was deleted. */
-type Uncommitted<V> = Map<MapKey, V | undefined>;
+/** A value that is not committed. Undefined means that the key was deleted. */
+type Cell<V> = { value: V | undefined };
+type Uncommitted<V> = Map<MapKey, Cell<V>>;
 
 export class ChangelogState<V> implements CheckpointedState<V> {
   readonly #table: ValueTable<SavedValue>;
@@ -28,6 +29,10 @@ export class ChangelogState<V> implements CheckpointedState<V> {
   /** Caches the committed objects that were returned to user code, so that each `get` returns the same object. */
   #objects = new Map<MapKey, V>();
   #size = 0;
+  /** The last lookup, and its entry in `#changed`. A `put` usually follows a `get` of the same key. */
+  #lastKey: MapKey | null = null;
+  #lastValue: V | undefined;
+  #lastCell: Cell<V> | undefined;
 
   /**
    * Loads the log, including a checkpoint that an earlier worker prepared but did not commit. `seed`: see `KeyTable`.
@@ -58,8 +63,8 @@ export class ChangelogState<V> implements CheckpointedState<V> {
     // Throws the same error for undefined as a row-based state does.
     if (value === undefined) serializeValue(value);
     const mapKey = toMapKey(key);
-    if (this.#find(mapKey) === undefined) this.#size++;
-    this.#changed.set(mapKey, value);
+    if ((mapKey === this.#lastKey ? this.#lastValue : this.#find(mapKey)) === undefined) this.#size++;
+    this.#change(mapKey, value);
   }
 
   delete(key: StateKey): V | undefined {
@@ -67,7 +72,7 @@ export class ChangelogState<V> implements CheckpointedState<V> {
     const value = this.#find(mapKey);
     if (value === undefined) return undefined;
     this.#size--;
-    this.#changed.set(mapKey, undefined);
+    this.#change(mapKey, undefined);
     return value;
   }
 
@@ -84,10 +89,11 @@ export class ChangelogState<V> implements CheckpointedState<V> {
   async prepare(txid: number): Promise<void> {
     if (this.#changed.size === 0 && this.#prepared.size === 0 && this.#log.txid === null) return;
     if (this.#prepared.size === 0) this.#prepared = this.#changed;
-    else for (const [mapKey, value] of this.#changed) this.#prepared.set(mapKey, value);
+    else for (const [mapKey, cell] of this.#changed) this.#prepared.set(mapKey, cell);
     this.#changed = new Map();
+    this.#lastKey = null;
     this.#open.clear();
-    for (const [mapKey, value] of this.#prepared) this.#open.set(this.#table.keys.add(mapKey), toSavedValue(value));
+    for (const [mapKey, { value }] of this.#prepared) this.#open.set(this.#table.keys.add(mapKey), toSavedValue(value));
     await this.#log.write(txid, this.#open);
   }
 
@@ -111,9 +117,21 @@ export class ChangelogState<V> implements CheckpointedState<V> {
   }
 
   #find(mapKey: MapKey): V | undefined {
-    const changed = this.#changed.get(mapKey);
-    if (changed !== undefined || this.#changed.has(mapKey)) return changed;
-    if (this.#prepared.size > 0 && this.#prepared.has(mapKey)) return this.#prepared.get(mapKey);
+    this.#lastKey = mapKey;
+    this.#lastCell = this.#changed.get(mapKey);
+    const cell = this.#lastCell ?? (this.#prepared.size > 0 ? this.#prepared.get(mapKey) : undefined);
+    this.#lastValue = cell === undefined ? this.#findCommitted(mapKey) : cell.value;
+    return this.#lastValue;
+  }
+
+  /** `mapKey` must be the key of the last lookup. */
+  #change(mapKey: MapKey, value: V | undefined): void {
+    if (this.#lastCell === undefined) this.#changed.set(mapKey, { value });
+    else this.#lastCell.value = value;
+    this.#lastKey = null;
+  }
+
+  #findCommitted(mapKey: MapKey): V | undefined {
     const saved = this.#table.get(mapKey);
     if (!Array.isArray(saved)) return saved as V | undefined;
     const known = this.#objects.get(mapKey) ?? (readTaggedJson(saved[0] as string) as V);
@@ -129,7 +147,7 @@ export class ChangelogState<V> implements CheckpointedState<V> {
   }
 
   #keepObjects(): void {
-    for (const [mapKey, value] of this.#prepared) {
+    for (const [mapKey, { value }] of this.#prepared) {
       if (typeof value === "object" && value !== null) this.#objects.set(mapKey, value);
       else if (this.#objects.size > 0) this.#objects.delete(mapKey);
     }
@@ -141,6 +159,7 @@ export class ChangelogState<V> implements CheckpointedState<V> {
     this.#changed = new Map();
     this.#prepared = new Map();
     this.#objects = new Map();
+    this.#lastKey = null;
     this.#size = this.#table.size;
   }
 }
