@@ -17,6 +17,7 @@ export const windowsExamples: Readonly<Record<string, WindowsDescription>> = {
   "a window by count with the default slide": { ...describeCounts(3, 1, 5), slide: null },
   "a failed result fails all tuples of its window": { ...describeCounts(2, 2, 7), failedRow: 2 },
   "a tumbling window by event time includes its end": describeTimes("a1 a10 a11 a20 | a21 a35 |"),
+  "a result of a window by event time fails": describeTimes("a1 a5 a12 a25 |", { failedRow: 1 }),
   "a sliding window by event time": describeTimes("a1 a6 | a12 a17 a23 |", { slide: { ms: 5 } }),
   "a window whose length is no multiple of its slide": describeTimes("a1 a6 a9 a13 a22 |", { slide: { ms: 7 } }),
   "a hopping window by event time": describeTimes("a2 a8 a12 a19 a28 a31 |", { length: { ms: 3 } }),
