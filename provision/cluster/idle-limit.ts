@@ -55,7 +55,7 @@ export function describeIdleLimit(spec: ClusterSpec, environment: Environment): 
     };
   const source = spec.idleStop === undefined ? idleStopVariable : "idleStop";
   return {
-    en: `The cluster will stop after being idle for ${limit} (${source}). Topologies and files are kept, but in-memory state is lost.`,
-    zh: `集群闲置 ${limit} 后会自动停止（${source}）。topology 和文件都会保留，但只存在于内存中的状态会丢失。`,
+    en: `The cluster will stop after being idle for ${limit} (${source}). Topologies and files are kept.`,
+    zh: `集群闲置 ${limit} 后会自动停止（${source}）。topology 和文件都会保留。`,
   };
 }

@@ -88,8 +88,8 @@ export class Config {
   /** The milliseconds between the checkpoints of stateful bolts. Default: 1000. */
   static readonly TOPOLOGY_STATE_CHECKPOINT_INTERVAL = "topology.state.checkpoint.interval.ms";
   /**
-   * The class that stores the states of stateful bolts.
-   * Default: `org.apache.storm.state.InMemoryKeyValueStateProvider`.
+   * Where stateful bolts store their states: `sqlite`, `redis` or `memory`. By default, and with the name of Storm's
+   * default class, they are in the cluster's ZooKeeper.
    */
   static readonly TOPOLOGY_STATE_PROVIDER = "topology.state.provider";
   /** The settings of the state provider, as a string. Default: none. */

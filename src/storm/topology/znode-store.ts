@@ -82,8 +82,9 @@ export class ZnodeStore implements Pick<Database, "get" | "write" | "writeIf" | 
     if (!(await this.#call((state) => state.replace(this.#path, before.text, text)))) return false;
     this.#index = { text, entries };
     this.#isSwept = true;
-    const garbage = new Set(existing).difference(new Set(listNames(entries)));
-    await Promise.all([...garbage].map((name) => this.#call((state) => state.remove(`${this.#path}/${name}`))));
+    const used = new Set(listNames(entries));
+    const garbage = existing.filter((name) => !used.has(name));
+    await Promise.all(garbage.map((name) => this.#call((state) => state.remove(`${this.#path}/${name}`))));
     return true;
   }
 

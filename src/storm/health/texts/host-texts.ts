@@ -17,8 +17,8 @@ export const hostTexts = {
       zh: "集群因闲置 {limit}，已于 {time} 自动停止",
     },
     why: {
-      en: "this limit is set by STORM_LAB_IDLE_STOP or by idleStop in cluster.yaml. Only in-memory state was lost",
-      zh: "这个时限由 STORM_LAB_IDLE_STOP 或 cluster.yaml 里的 idleStop 设置。只有内存中的状态会丢失",
+      en: "this limit is set by STORM_LAB_IDLE_STOP or by idleStop in cluster.yaml",
+      zh: "这个时限由 STORM_LAB_IDLE_STOP 或 cluster.yaml 里的 idleStop 设置",
     },
     hint: { en: "storm-lab up", zh: "storm-lab up" },
   },
