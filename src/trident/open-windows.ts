@@ -15,7 +15,7 @@ export interface PassedWindows {
   readonly lengthsMs: readonly number[];
   /** True means that there are windows in event time. */
   readonly isOpenUntilEnd: boolean;
-  /** The idle timeouts of the event-time windows. */
+  /** The idle timeouts of the event-time windows and joins. */
   readonly idleTimeoutsMs: readonly number[];
 }
 

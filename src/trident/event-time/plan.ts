@@ -132,7 +132,8 @@ function addEventTime({ inputs, time, rule, factory, layout, createOperator, dra
   const shape = JSON.stringify({ ...rule, ...layout });
   const state: PersistedState = { factory: toJournalFactory(factory), use: "journal", shape };
   const make = () => new CommitStep({ state, rule, watermarkRule, shape, createOperator, sources, late });
-  const idleTimeoutsMs = draft.isOpenUntilEnd === true ? [watermarkRule.firstTupleMs, watermarkRule.idleMs] : [];
+  // Only an empty batch shows the watermark that all partitions have paused, and are to be waited for again.
+  const idleTimeoutsMs = time === null ? [] : [watermarkRule.firstTupleMs, watermarkRule.idleMs];
   const results = addOperation(senders as [Flow, ...Flow[]], {
     ...draft,
     make,

@@ -54,7 +54,7 @@ export interface Node {
   readonly windowLengthMs?: number;
   /** True means that the node keeps windows in event time, which only later tuples or the end of a local run close. */
   readonly isOpenUntilEnd?: boolean;
-  /** The idle timeouts of the node's event-time windows. */
+  /** The idle timeouts of the node's watermark. */
   readonly idleTimeoutsMs?: readonly number[];
   /**
    * Whether the node is a no-op. Such nodes mirror Storm's internal operations, because the graph's shape determines

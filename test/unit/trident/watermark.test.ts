@@ -4,6 +4,7 @@ import { describe, it } from "node:test";
 import {
   Count,
   Duration,
+  FileBatchSpout,
   FixedBatchSpout,
   type IOpaquePartitionedTridentSpout,
   type ITridentSpout,
@@ -159,6 +160,33 @@ for (const query of [
     await tasks.start();
     assert.deepEqual(await tasks.run(4, toEvents(50)), ['["late",50]']);
   });
+
+it("a join waits for both streams again when they resume after a pause", async () => {
+  const cluster = new VirtualCluster();
+  const { runtime, world } = cluster;
+  const topology = new TridentTopology();
+  const addSide = (name: string) => {
+    const lines = topology.newStream(name, new FileBatchSpout(`/${name}.txt`));
+    const stream = lines.map((tuple) => [tuple.getString(0), Number(tuple.getString(0))], ["id", "time"]);
+    return { stream, keyFields: ["id"] };
+  };
+  const limit = { timeField: "time", timeToLive: Duration.of(5) };
+  const joined: unknown[] = [];
+  topology
+    .persistentJoin([addSide("a"), addSide("b")], limit, new MemoryMapStateFactory("open"), ["id", "first", "second"])
+    .peek(({ values }) => joined.push(values[1]));
+  topology.newStream("endless", new FixedBatchSpout(["none"], 1, [0]).setCycle(true));
+  const write = (name: string, text: string) =>
+    world.finish(runtime.fs.writeFile(`/${name}.txt`, Buffer.from(text)), { what: "the write", deadlineMs: 1000 });
+  for (const name of ["a", "b"]) await write(name, "1\n");
+  await cluster.submit(topology.build(), { "topology.sleep.spout.wait.strategy.time.ms": 100 });
+  await world.run({ forMs: 70_000 });
+  for (const name of ["a", "b"]) {
+    await write(name, "1\n10\n20\n30\n");
+    await world.run({ forMs: 3000 });
+  }
+  assert.deepEqual(joined.sort(), [1, 10, 20, 30]);
+});
 
 describe("user-defined live sources", () => {
   const createSpout = (more = {}): IOpaquePartitionedTridentSpout<null> => ({
