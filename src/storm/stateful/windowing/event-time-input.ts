@@ -32,6 +32,8 @@ export interface EventTimeOptions {
   readonly lagMs: number;
   readonly watermarkMs: number;
   readonly sourcesResume: boolean;
+  /** True if an earlier run has read tuples that the sources won't emit again. */
+  readonly isRestart: boolean;
   /** Returns true while the tuples of a saved window are on their way to the task. */
   readonly awaitsSaved: () => boolean;
   readonly onPassed: (passed: readonly Timed<Tuple>[]) => void;
@@ -63,7 +65,7 @@ export class EventTimeInput implements WindowListener {
     this.#options = options;
     this.#streamOrigins = inputs.map(({ componentId }) => [noRun, 0, componentId, null]);
     // After a restart, a silent partition may only be taking a break.
-    this.times = new PartitionTimes(timed, createWatermarkRule(lagMs, inputs.length > 1 || progress !== null));
+    this.times = new PartitionTimes(timed, createWatermarkRule(lagMs, inputs.length > 1 || options.isRestart));
     this.earlier = new EarlierProgress(progress, shape);
     if (context.windowFlow !== null) context.windowFlow.listener = this;
   }

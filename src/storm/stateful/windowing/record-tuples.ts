@@ -21,6 +21,17 @@ export interface WindowSnapshot extends Pick<RecordHeader, "seen" | "expired" | 
   readonly tuples: readonly Tuple[];
 }
 
+/** What the bolt knew about the tuples that an earlier worker has saved. */
+export interface Resumed {
+  readonly seen: WeakSet<Tuple>;
+  readonly expired: WeakSet<Tuple>;
+  readonly endMs: number | null;
+}
+
+export function toResumed({ tuples, seen, expired = 0, endMs }: WindowSnapshot): Resumed {
+  return { seen: new WeakSet(tuples.slice(0, seen)), expired: new WeakSet(tuples.slice(0, expired)), endMs };
+}
+
 export function listInputs(context: SystemContext): SavedStream[] {
   return [...context.getSources(context.thisComponentId)].flatMap(([componentId, streams]) =>
     [...streams.keys()].map((streamId) => {

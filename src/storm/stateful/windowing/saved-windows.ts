@@ -23,6 +23,8 @@ export interface OpenWindows {
   readonly received: number;
   /** Returns null while a window is being processed, or its effects may still be rolled back. */
   takeSnapshot(): WindowSnapshot | null;
+  /** Called before the first tuple if any of the bolt's tasks has saved a record. */
+  noteEarlierRun(): void;
   /** Announces the tuples of a snapshot, which are about to arrive. `ownTuples` are those for this task. */
   resume(snapshot: WindowSnapshot, ownTuples: readonly Tuple[]): void;
   /** How far the event-time windows are finished, if any is. */
@@ -76,7 +78,9 @@ export class SavedWindows {
   async open(): Promise<void> {
     const { savepoints, runtime } = this.#context;
     await this.#restore(savepoints.findRestored("window")?.entries ?? []);
-    for (const name of await this.#records.list()) if (this.#isOwn(name)) await this.#replay(name);
+    const names = await this.#records.list();
+    if (names.length > 0) this.#windows.noteEarlierRun();
+    for (const name of names) if (this.#isOwn(name)) await this.#replay(name);
     savepoints.add({
       isAtRest: () => this.#isAtRest(),
       countChanges: () => this.#writes,

@@ -25,7 +25,7 @@ import { EarlierProgress } from "./earlier-progress.ts";
 import { EventTimeInput } from "./event-time-input.ts";
 import { FinishedWindows } from "./finished-windows.ts";
 import { LateTuples } from "./late-tuples.ts";
-import { listInputs, type WindowSnapshot } from "./record-tuples.ts";
+import { listInputs, type Resumed, toResumed, type WindowSnapshot } from "./record-tuples.ts";
 import { type OpenWindows, SavedWindows } from "./saved-windows.ts";
 import { toKnownTime } from "./watermark.ts";
 import { readEventTimeConf, readWindowShape, windowKeys } from "./window-conf.ts";
@@ -40,13 +40,6 @@ const blockedRetryMs = 5;
 /** Smaller shifts of the wall clock are ignored as jitter, so that consecutive windows stay exactly adjacent. */
 const clockChangeMsMin = 1000;
 const lateField = "late_tuple";
-
-/** What the bolt knew about the tuples that an earlier worker has saved. */
-interface Resumed {
-  readonly seen: WeakSet<Tuple>;
-  readonly expired: WeakSet<Tuple>;
-  readonly endMs: number | null;
-}
 
 export class WindowedBoltExecutor<B extends IWindowedBolt = IWindowedBolt>
   extends WrappingBolt<B>
@@ -83,6 +76,7 @@ export class WindowedBoltExecutor<B extends IWindowedBolt = IWindowedBolt>
   private late!: LateTuples;
   private saved: SavedWindows | null = null;
   private resumed: Resumed | null = null;
+  private hasEarlierRun = false;
   /** True once the bolt has called `getExpired`, here or in an earlier worker. It then keeps a running aggregate. */
   private readsExpired = false;
   /** True if such an aggregate survives a restart. Otherwise it begins again with the whole first window. */
@@ -201,17 +195,18 @@ export class WindowedBoltExecutor<B extends IWindowedBolt = IWindowedBolt>
     this.begin(progress);
   }
 
-  resume({ tuples, seen, expired, endMs }: WindowSnapshot, ownTuples: readonly Tuple[]): void {
+  noteEarlierRun(): void {
+    this.hasEarlierRun = true;
+    if (this.finished !== null) this.begin(this.finished.stored);
+  }
+
+  resume(snapshot: WindowSnapshot, ownTuples: readonly Tuple[]): void {
     this.isRecordDue = false;
     for (const tuple of ownTuples) this.dueTuples.add(tuple);
-    this.inferProgress(endMs);
-    this.resumed = {
-      seen: new WeakSet(tuples.slice(0, seen)),
-      expired: new WeakSet(tuples.slice(0, expired ?? 0)),
-      endMs,
-    };
+    this.inferProgress(snapshot.endMs);
+    this.resumed = toResumed(snapshot);
     this.windows.resumed = this.resumed;
-    if (expired !== undefined) this.noteExpiredRead();
+    if (snapshot.expired !== undefined) this.noteExpiredRead();
   }
 
   /** Resolves when the bolt is idle. */
@@ -302,6 +297,7 @@ export class WindowedBoltExecutor<B extends IWindowedBolt = IWindowedBolt>
         shape,
         ...readEventTimeConf(settings),
         sourcesResume: hasResumingSources(context.components, context.thisComponentId),
+        isRestart: this.hasEarlierRun || progress !== null,
         awaitsSaved: () => this.dueTuples.size > 0 || this.isRecordDue,
         onPassed: (passed) => {
           for (const { item, atMs } of passed) this.windows.add(item, atMs);
