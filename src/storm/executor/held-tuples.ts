@@ -7,27 +7,27 @@ import type { BoltTask } from "./bolt-task.ts";
 import type { BoltExecutor } from "./executor.ts";
 import type { TaskTuple } from "./tuple.ts";
 
-/** A tuple is renewed at the second look, which leaves a third of the timeout for its way to the window. */
-const looksPerTimeout = 3;
+/** A tuple is renewed at the second look, which must come before the second sweep of `QueueProbes`. */
+const looksPerTimeout = 4;
+/** A look may be this early, because it would otherwise have to wait for the next call. */
+const earlyMs = 500;
 
 export class HeldTuples {
   /** What each task held at the last look. Most of these tuples are acked before the next, and cost no message. */
-  readonly #seen = new Map<BoltTask, readonly TaskTuple[]>();
-  #seconds = 0;
+  readonly #seen = new Map<BoltTask, { readonly atMs: number; readonly tuples: readonly TaskTuple[] }>();
 
-  /** Call it once a second. */
-  renew(bolts: readonly BoltExecutor[]): void {
-    this.#seconds++;
+  /** Call it once a second. It goes by `nowMs`, because a slow bolt delays the calls. */
+  renew(bolts: readonly BoltExecutor[], nowMs: number): void {
     for (const { tasks } of bolts)
       for (const task of tasks) {
         const { holder, trees, conf } = task.context;
         trees?.renew();
         task.results?.onSecond();
         if (holder?.listTuples === undefined) continue;
-        const intervalSecs = Math.max(1, Math.floor(readMessageTimeoutMs(conf) / 1000 / looksPerTimeout));
-        if (this.#seconds % intervalSecs !== 0) continue;
-        for (const tuple of this.#seen.get(task) ?? []) if (!tuple.settled) task.resetTimeout(tuple);
-        this.#seen.set(task, holder.listTuples() as readonly TaskTuple[]);
+        const seen = this.#seen.get(task);
+        if (seen !== undefined && nowMs - seen.atMs < readMessageTimeoutMs(conf) / looksPerTimeout - earlyMs) continue;
+        for (const tuple of seen?.tuples ?? []) if (!tuple.settled) task.resetTimeout(tuple);
+        this.#seen.set(task, { atMs: nowMs, tuples: holder.listTuples() as readonly TaskTuple[] });
       }
   }
 }

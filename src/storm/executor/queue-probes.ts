@@ -6,9 +6,12 @@
  * so after such a sweep no earlier tuple is still waiting in one. A tuple may time out only when two sweeps have passed
  * it, most of a message timeout apart. The second one covers a bolt that buffers tuples and pauses when it writes them.
  *
+ * A window resets the timeouts of the tuples that it holds, and these messages wait in the ackers' queues. So in front
+ * of a window, a sweep ends with the ackers.
+ *
  * Silence needs no interpretation: a blocked thread answers when it continues, and a crashed worker when it is back.
  */
-import { findReachable } from "../topology/index.ts";
+import { findReachable, isWindowed } from "../topology/index.ts";
 import { computeDepths, type TopologyPlan } from "./plan.ts";
 
 /** Sends a probe or its answer. Both carry the same id, which is at least 1. */
@@ -42,9 +45,10 @@ export class QueueProbes {
     const components = [...plan.components.values()].filter(({ id }) => depths.has(id));
     const downstream = findReachable(componentId, components);
     const bolts = components.filter(({ id }) => downstream.has(id));
-    this.#levels = [...Map.groupBy(bolts, ({ id }) => depths.get(id) ?? 0)]
+    const levels = [...Map.groupBy(bolts, ({ id }) => depths.get(id) ?? 0)]
       .sort(([a], [b]) => a - b)
       .map(([, level]) => level.flatMap(({ tasks }) => tasks));
+    this.#levels = bolts.some(({ conf }) => isWindowed(conf)) ? [...levels, plan.ackerTasks] : levels;
     this.#taskId = taskId;
     this.#send = send;
   }

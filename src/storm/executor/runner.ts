@@ -131,7 +131,7 @@ export class TaskRunner {
       findExecutor,
       onSecond: () => {
         stalls.sample(bolts);
-        heldTuples.renew(bolts);
+        heldTuples.renew(bolts, runtime.clock.monotonicMs());
         this.#watches.sample();
       },
     });

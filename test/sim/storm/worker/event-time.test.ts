@@ -123,6 +123,35 @@ describe("event-time windows on a cluster", () => {
     assert.deepEqual(countRows(run), fourWindows);
   });
 
+  it("hold each line once if the acker is far behind", async () => {
+    // Each executor has its own worker, and the first is the acker.
+    const conf = { "topology.message.timeout.secs": 4 };
+    const run = new TimedRun({ ...plainSetup, workers: 6, lengthMs: 2000, slideMs: 2000, conf });
+    await run.append("times", listLines(0, 100));
+    await run.begin();
+    await run.wait(2000);
+    await run.block(0, async () => {
+      await run.append("times", listLines(100, 1000));
+      await run.wait(12_000);
+    });
+    await run.append("times", listLines(1000, 2500));
+    await run.wait(5000);
+    assert.deepEqual(countRows(run), ["2000 a: 20"]);
+  });
+
+  it("wait a minute for a file after a restart, even if none has closed yet", async () => {
+    const run = new TimedRun(plainSetup);
+    await run.append("slow", listLines(0, 5000));
+    await run.append("fast", listLines(10_000, 45_000));
+    await run.begin();
+    await run.wait(5000);
+    await run.restart();
+    await run.wait(25_000);
+    await run.append("slow", listLines(5000, 10_000));
+    await run.wait(70_000);
+    assert.deepEqual(countRows(run), fourWindows);
+  });
+
   it("equal those of a plain loop, in spite of failed tuples and restarts", async () => {
     for (const seed of generateSeeds({ smoke: 2 })) {
       const random = new SeededRandom(seed, "restarts");

@@ -125,6 +125,14 @@ export class TimedRun {
     this.#workers[index] = await this.fixture.start(1, 6700 + index);
   }
 
+  /** Holds up one worker, as a bolt does that blocks its thread. */
+  async block(index: number, meanwhile: () => Promise<void>): Promise<void> {
+    const { pid } = this.#workers[index]!.process;
+    this.fixture.world.pause(pid);
+    await meanwhile();
+    this.fixture.world.resume(pid);
+  }
+
   async #startAll(): Promise<void> {
     for (let index = 0; index < this.#setup.workers; index++)
       this.#workers[index] = await this.fixture.start(1, 6700 + index);
