@@ -5,7 +5,7 @@
 import { isJavaTopology, type StormTopology, type TopologyInfo } from "../../platform/wire/thrift/index.ts";
 import { stretchTimeout, waitFor } from "../../runtime/index.ts";
 import { type TaskReport, takesPart } from "../savepoint/index.ts";
-import { stateKeys } from "../topology/index.ts";
+import { storesProgress } from "../topology/index.ts";
 import { topologyFromThrift } from "../user-code/index.ts";
 import type { SavepointContext } from "./context.ts";
 import { noRestError, savepointFailedError, unopenedTasksError } from "./errors.ts";
@@ -31,9 +31,7 @@ export type Reports = ReadonlyMap<number, TaskReport>;
 
 /** Returns true if a savepoint of this topology would hold something. */
 export function canSave(topology: StormTopology): boolean {
-  return (
-    !isJavaTopology(topology) && topologyFromThrift(topology).components.some(({ conf }) => stateKeys.kind in conf)
-  );
+  return !isJavaTopology(topology) && storesProgress(topologyFromThrift(topology).components);
 }
 
 /** Throws SL-SAVEPOINT-NO-REST if a component has no slot. */

@@ -20,7 +20,7 @@ import {
   type RegisteredState,
   type SystemContext,
   savepointKeys,
-  stateKeys,
+  storesProgress,
   type TaskHook,
   type TaskProgress,
   type TransactionalState,
@@ -263,7 +263,7 @@ export class TaskContext implements SystemContext {
  * know the confs of other components.
  */
 function keepsState({ conf, components }: TopologyPlan): boolean {
-  return conf[savepointKeys.isEnabled] === true || [...components.values()].some((each) => stateKeys.kind in each.conf);
+  return conf[savepointKeys.isEnabled] === true || storesProgress([...components.values()]);
 }
 
 function put(map: Map<string, Map<string, GroupingSpec>>, first: string, second: string, grouping: GroupingSpec): void {

@@ -151,6 +151,7 @@ export {
   resolveStatePath,
   sinkAddressKey,
   stateKeys,
+  storesProgress,
 } from "./state-generation.ts";
 export type { PublishedEntries, RegisteredState } from "./state-reports.ts";
 export {

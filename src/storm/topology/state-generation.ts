@@ -137,3 +137,8 @@ export function resolveStatePath(
   const generation = getStateGeneration(conf);
   return generation === 0 ? path : `${getGenerationsPath(topologyName)}/${generation}/${path}`;
 }
+
+/** Returns true if a component has a state or a stored position. */
+export function storesProgress(components: readonly { readonly conf: Conf }[]): boolean {
+  return components.some(({ conf }) => stateKeys.kind in conf);
+}

@@ -14,6 +14,7 @@ import {
   parseGenerationRecord,
   savepointKeys,
   stateKeys,
+  storesProgress,
   type TopologyDescription,
   type TransactionalState,
 } from "../topology/index.ts";
@@ -51,7 +52,7 @@ export async function openComponentWorker(
   const transactional = new TransactionalZnodes(runtime, { ...settings, connectionTimeoutMs });
   const host = String(conf["storm.local.hostname"] ?? hostName);
   const hasState = components.some((each) => getStateKind({ ...conf, ...each.conf }) !== null);
-  const isSavable = components.some((each) => stateKeys.kind in each.conf);
+  const isSavable = storesProgress(components);
   const hasOwnGeneration = components.some(
     ({ id, conf: own }) => id === context.componentid && stateKeys.generation in own,
   );

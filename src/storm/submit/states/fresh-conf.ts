@@ -9,7 +9,7 @@ import type { SubmitContext } from "../context.ts";
 export function createFreshConf(
   { runtime }: Pick<SubmitContext, "runtime">,
   isApache: boolean,
-  resetsOffsets = false,
+  { resetsOffsets = false }: { readonly resetsOffsets?: boolean } = {},
 ): Conf {
   const conf = isApache ? { [stateKeys.generation]: Math.floor(runtime.clock.nowMs()) } : { [stateKeys.fresh]: true };
   return resetsOffsets ? { ...conf, [stateKeys.resetsOffsets]: true } : conf;

@@ -12,6 +12,7 @@ import {
   savepointKeys,
   sinkAddressKey,
   stateKeys,
+  storesProgress,
   topologyHostKey,
 } from "../../topology/index.ts";
 import type { StateAccess, SubmitContext } from "../context.ts";
@@ -59,8 +60,7 @@ export async function inspectStates(
 ): Promise<Inspection> {
   const { name, description } = topology;
   const [clusterConf, { supervisors }] = await Promise.all([fetchClusterConf(calls), calls.getClusterInfo()]);
-  const keepsSomething = description.components.some(({ conf }) => stateKeys.kind in conf);
-  const progress = keepsSomething ? await tryReadProgress(access, topology) : null;
+  const progress = storesProgress(description.components) ? await tryReadProgress(access, topology) : null;
   const inherited = progress === null ? {} : findInheritedConf(topology, clusterConf, progress.current);
   const conf = { ...inherited, ...topology.conf };
   const components = resolveComponents(description, { ...clusterConf, ...conf });

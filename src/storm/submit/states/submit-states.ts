@@ -14,6 +14,7 @@ import {
   listKafkaSources,
   requireConsent,
   stateKeys,
+  storesProgress,
 } from "../../topology/index.ts";
 import {
   clearLastingErrors,
@@ -89,7 +90,7 @@ export async function submitWithStates(
   };
   if (progress === null && from === undefined) {
     if (inspection.states.length > 0) context.onEvent({ type: "statesUnchecked", name });
-    if (inspection.components.some(({ conf }) => stateKeys.kind in conf) && !isFresh) requireRowsKept(submit);
+    if (storesProgress(inspection.components) && !isFresh) requireRowsKept(submit);
     return submitUnchecked(context, submit);
   }
   const { runtime, transactional } = access.savepoints;
@@ -116,8 +117,8 @@ async function submitUnchecked(context: SubmitContext, submission: StateSubmissi
   const send = await submission.upload(topology.conf);
   const continues = replaces && !isFresh;
   using lease = continues && isApache ? await drainTopology(context, topology.name) : null;
-  const added = isFresh ? createFreshConf(context, isApache, true) : {};
-  const keepsSomething = topology.description.components.some(({ conf }) => stateKeys.kind in conf);
+  const added = isFresh ? createFreshConf(context, isApache, { resetsOffsets: true }) : {};
+  const keepsSomething = storesProgress(topology.description.components);
   await send(added, isInactive, { skipsDrain: isFresh, waitsForExit: lease !== null || (continues && keepsSomething) });
   return null;
 }
@@ -163,10 +164,12 @@ async function start(submit: Submit, send: Send, handover: Handover): Promise<St
   if (decision.start === "over" && inspection.hasDatabaseStream) {
     if (isInactive) throw inactiveResetError();
     const restore = await prepareRestore(submit, createEmptySavepoint(topology.name, inspection.components));
-    await restore.run(() => send({ ...createFreshConf(context, isApache, true), ...restore.conf }, true, handover));
+    await restore.run(() =>
+      send({ ...createFreshConf(context, isApache, { resetsOffsets: true }), ...restore.conf }, true, handover),
+    );
   } else if (decision.start === "over") {
     const kept = isFresh || progress.current.hasUnfinishedRestore ? {} : { [stateKeys.previous]: "keep" };
-    await send({ ...createFreshConf(context, isApache, true), ...kept }, isInactive, handover);
+    await send({ ...createFreshConf(context, isApache, { resetsOffsets: true }), ...kept }, isInactive, handover);
   } else {
     if (progress.current.started.size > 0 || listKafkaSources(inspection.components).length > 0)
       requireRowsKept(submit);
