@@ -1,6 +1,7 @@
 /** Detects whether a cluster runs Apache Storm or storm-lab, because each needs topologies in a different format. */
 import {
   hostsWithoutJavaKey,
+  keepsProgressKey,
   newestOlderJavaKey,
   nodeSystemsKey,
   noJavaReasonKey,
@@ -20,6 +21,11 @@ export async function fetchClusterConf(calls: NimbusCalls): Promise<Conf> {
 
 export async function detectEngine(calls: NimbusCalls): Promise<Engine> {
   return (await fetchJavaEngineInfo(calls)).engine;
+}
+
+/** Returns true if nimbus's configuration is that of a storm-lab whose workers don't load snapshots of states. */
+export function isOutdatedCluster(conf: Conf): boolean {
+  return ownNimbusKey in conf && !(keepsProgressKey in conf);
 }
 
 /** Fetches the cluster information that is needed to submit a jar. */

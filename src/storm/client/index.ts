@@ -34,6 +34,7 @@ export {
   fetchJavaEngineInfo,
   fetchNodeSystems,
   hasJavaWorkers,
+  isOutdatedCluster,
 } from "./engine.ts";
 export { type UploadProgress, uploadFile } from "./file-upload.ts";
 export { exchangeHttp } from "./http-exchange.ts";

@@ -1,8 +1,7 @@
 /** Collects information about a topology's states from nimbus, ZooKeeper and the hosts before it is submitted. */
-import { keepsProgressKey } from "../../../network/rpc/index.ts";
 import { hiddenText, isStormLabError } from "../../../platform/base/index.ts";
 import { stretchTimeout, withTimeout } from "../../../runtime/index.ts";
-import { fetchClusterConf } from "../../client/index.ts";
+import { fetchClusterConf, isOutdatedCluster } from "../../client/index.ts";
 import { inheritStateConf, listStates } from "../../stateful/identity/index.ts";
 import {
   type ComponentSpec,
@@ -80,7 +79,7 @@ export async function inspectStates(
   }));
   return {
     ...{ name, inherited, components, placement, progress },
-    isOutdated: !isApache && !(keepsProgressKey in clusterConf),
+    isOutdated: isOutdatedCluster(clusterConf),
     states: await Promise.all(states),
     outsideStores: listOutsideStores(components, sources),
     hasDatabaseStream: components.some((each) => each.conf[stateKeys.kind] === "database"),
