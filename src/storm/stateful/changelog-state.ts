@@ -6,6 +6,7 @@
 import { readTaggedJson } from "../../platform/base/index.ts";
 import { fromMapKey, type MapKey, toMapKey } from "../topology/index.ts";
 import { Changelog } from "./changelog/changelog.ts";
+import type { KeyTable } from "./changelog/key-table.ts";
 import type { LogPlace } from "./changelog/stored-log.ts";
 import { Changes, ValueTable } from "./changelog/value-table.ts";
 import type { CheckpointedState, StateKey } from "./key-value-state.ts";
@@ -14,25 +15,25 @@ import { serializeValue } from "./state-serializer.ts";
 /** A value as stored in the table. An object is serialized and wrapped in a list, because user code may mutate it. */
 type SavedValue = string | number | bigint | boolean | null | readonly [text: string];
 
-/** A value that is not committed. Undefined means that the key was deleted. */
-type Cell<V> = { value: V | undefined };
-type Uncommitted<V> = Map<MapKey, Cell<V>>;
+/** The bits that say why a key has a live value. `known`: user code has used it, and must get the same object again. */
+const marks = { known: 1, changed: 2, prepared: 4 } as const;
 
 export class ChangelogState<V> implements CheckpointedState<V> {
+  /** Has the committed values, and the numbers of all keys. */
   readonly #table: ValueTable<SavedValue>;
   readonly #log: Changelog<SavedValue>;
   /** The changes of the log's open transaction. */
   readonly #open = new Changes<SavedValue>();
-  /** The changes since the last `prepare`. `#prepared` holds those that are prepared but not committed. */
-  #changed: Uncommitted<V> = new Map();
-  #prepared: Uncommitted<V> = new Map();
-  /** Caches the committed objects that were returned to user code, so that each `get` returns the same object. */
-  #objects = new Map<MapKey, V>();
+  /** By key number. A live value counts only if its key has a mark, and undefined means that the key was deleted. */
+  #live: (V | undefined)[] = [];
+  #marks: number[] = [];
+  /** The numbers of the keys with these marks. */
+  #changed: number[] = [];
+  #prepared: number[] = [];
   #size = 0;
-  /** The last lookup, and its entry in `#changed`. A `put` usually follows a `get` of the same key. */
+  /** The key that was found last, and its number. A `put` usually follows a `get` of the same key. */
   #lastKey: MapKey | null = null;
-  #lastValue: V | undefined;
-  #lastCell: Cell<V> | undefined;
+  #lastNumber = -1;
 
   /**
    * Loads the log, including a checkpoint that an earlier worker prepared but did not commit. `seed`: see `KeyTable`.
@@ -56,29 +57,34 @@ export class ChangelogState<V> implements CheckpointedState<V> {
   get(key: StateKey): V | undefined;
   get(key: StateKey, otherwise: V): V;
   get(key: StateKey, otherwise?: V): V | undefined {
-    return this.#find(toMapKey(key)) ?? otherwise;
+    return this.#read(this.#find(toMapKey(key))) ?? otherwise;
   }
 
   put(key: StateKey, value: V): void {
     // Throws the same error for undefined as a row-based state does.
     if (value === undefined) serializeValue(value);
     const mapKey = toMapKey(key);
-    if ((mapKey === this.#lastKey ? this.#lastValue : this.#find(mapKey)) === undefined) this.#size++;
-    this.#change(mapKey, value);
+    if (mapKey !== this.#lastKey || this.#lastNumber < 0) this.#lastNumber = this.#table.keys.add(mapKey);
+    this.#lastKey = mapKey;
+    if (this.#read(this.#lastNumber) === undefined) this.#size++;
+    this.#change(this.#lastNumber, value);
   }
 
   delete(key: StateKey): V | undefined {
-    const mapKey = toMapKey(key);
-    const value = this.#find(mapKey);
+    const number = this.#find(toMapKey(key));
+    const value = this.#read(number);
     if (value === undefined) return undefined;
     this.#size--;
-    this.#change(mapKey, undefined);
+    this.#change(number, undefined);
     return value;
   }
 
+  /** Reads by key, because a checkpoint may renumber the keys while a savepoint is iterating. */
   *[Symbol.iterator](): Iterator<readonly [StateKey, V]> {
-    for (const mapKey of this.#listKeys()) {
-      const value = this.#find(mapKey);
+    const { keys } = this.#table;
+    for (let number = 0; number < keys.size; number++) {
+      const mapKey = keys.getKey(number);
+      const value = this.#read(keys === this.#table.keys ? number : this.#find(mapKey));
       if (value !== undefined) yield [fromMapKey(mapKey) as StateKey, value];
     }
   }
@@ -87,24 +93,28 @@ export class ChangelogState<V> implements CheckpointedState<V> {
   async load(): Promise<void> {}
 
   async prepare(txid: number): Promise<void> {
-    if (this.#changed.size === 0 && this.#prepared.size === 0 && this.#log.txid === null) return;
-    if (this.#prepared.size === 0) this.#prepared = this.#changed;
-    else for (const [mapKey, cell] of this.#changed) this.#prepared.set(mapKey, cell);
-    this.#changed = new Map();
-    this.#lastKey = null;
+    if (this.#changed.length === 0 && this.#prepared.length === 0 && this.#log.txid === null) return;
+    for (const number of this.#changed) {
+      if (((this.#marks[number] as number) & marks.prepared) === 0) this.#prepared.push(number);
+      this.#marks[number] = marks.known | marks.prepared;
+    }
+    this.#changed = [];
     this.#open.clear();
-    for (const [mapKey, { value }] of this.#prepared) this.#open.set(this.#table.keys.add(mapKey), toSavedValue(value));
+    for (const number of this.#prepared) this.#open.set(number, toSavedValue(this.#live[number]));
     await this.#log.write(txid, this.#open);
   }
 
   async commit(txid: number): Promise<void> {
     if (this.#log.txid === txid) {
-      const isOwn = this.#prepared.size > 0;
+      const { keys } = this.#table;
       this.#table.apply(this.#open);
-      if (isOwn) this.#keepObjects();
-      else if (this.#open.size > 0) this.#forgetUncommitted();
+      // An earlier worker has prepared these changes.
+      if (this.#prepared.length === 0 && this.#open.size > 0) this.#forgetUncommitted();
+      for (const number of this.#prepared) this.#marks[number] = (this.#marks[number] as number) & ~marks.prepared;
+      this.#prepared = [];
       this.#open.clear();
       this.#log.settle();
+      if (this.#table.keys !== keys) this.#renumber(keys);
     }
     await this.#log.flush();
   }
@@ -116,51 +126,64 @@ export class ChangelogState<V> implements CheckpointedState<V> {
     await this.#log.flush();
   }
 
-  #find(mapKey: MapKey): V | undefined {
+  /** Returns the key's number, or -1. */
+  #find(mapKey: MapKey): number {
     this.#lastKey = mapKey;
-    this.#lastCell = this.#changed.get(mapKey);
-    const cell = this.#lastCell ?? (this.#prepared.size > 0 ? this.#prepared.get(mapKey) : undefined);
-    this.#lastValue = cell === undefined ? this.#findCommitted(mapKey) : cell.value;
-    return this.#lastValue;
+    this.#lastNumber = this.#table.keys.find(mapKey);
+    return this.#lastNumber;
   }
 
-  /** `mapKey` must be the key of the last lookup. */
-  #change(mapKey: MapKey, value: V | undefined): void {
-    if (this.#lastCell === undefined) this.#changed.set(mapKey, { value });
-    else this.#lastCell.value = value;
-    this.#lastKey = null;
-  }
-
-  #findCommitted(mapKey: MapKey): V | undefined {
-    const saved = this.#table.get(mapKey);
+  #read(number: number): V | undefined {
+    if (number < 0) return undefined;
+    if (number < this.#marks.length && this.#marks[number] !== 0) return this.#live[number];
+    const saved = this.#table.at(number);
     if (!Array.isArray(saved)) return saved as V | undefined;
-    const known = this.#objects.get(mapKey) ?? (readTaggedJson(saved[0] as string) as V);
-    this.#objects.set(mapKey, known);
-    return known;
+    this.#setLive(number, readTaggedJson(saved[0] as string) as V, marks.known);
+    return this.#live[number];
   }
 
-  /** Lists each key that may have a value, without duplicates. Prepared keys are already in the table. */
-  *#listKeys(): Iterable<MapKey> {
-    const { keys } = this.#table;
-    for (let number = 0; number < keys.size; number++) yield keys.getKey(number);
-    for (const mapKey of this.#changed.keys()) if (keys.find(mapKey) < 0) yield mapKey;
+  #change(number: number, value: V | undefined): void {
+    const before = number < this.#marks.length ? (this.#marks[number] as number) : 0;
+    if ((before & marks.changed) === 0) this.#changed.push(number);
+    this.#setLive(number, value, before | marks.changed);
   }
 
-  #keepObjects(): void {
-    for (const [mapKey, { value }] of this.#prepared) {
-      if (typeof value === "object" && value !== null) this.#objects.set(mapKey, value);
-      else if (this.#objects.size > 0) this.#objects.delete(mapKey);
+  #setLive(number: number, value: V | undefined, mark: number): void {
+    while (this.#marks.length <= number) {
+      this.#marks.push(0);
+      this.#live.push(undefined);
     }
-    this.#prepared = new Map();
+    this.#marks[number] = mark;
+    this.#live[number] = value;
   }
 
-  /** Drops the uncommitted changes. Cached objects are dropped too, because user code may have mutated them. */
+  /** Moves the live values to the numbers that their keys have after a compaction. Nothing may be prepared. */
+  #renumber(before: KeyTable): void {
+    const live = this.#live;
+    const marked = this.#marks;
+    this.#forgetLive();
+    for (const [number, mark] of marked.entries()) {
+      const value = live[number];
+      const isChanged = (mark & marks.changed) !== 0;
+      if (!isChanged && value === undefined) continue;
+      const now = this.#table.keys.add(before.getKey(number));
+      if (isChanged) this.#change(now, value);
+      else this.#setLive(now, value, mark);
+    }
+  }
+
+  /** Known objects are dropped too, because user code may have mutated them. */
   #forgetUncommitted(): void {
-    this.#changed = new Map();
-    this.#prepared = new Map();
-    this.#objects = new Map();
-    this.#lastKey = null;
+    this.#forgetLive();
     this.#size = this.#table.size;
+  }
+
+  #forgetLive(): void {
+    this.#live = [];
+    this.#marks = [];
+    this.#changed = [];
+    this.#prepared = [];
+    this.#lastKey = null;
   }
 }
 

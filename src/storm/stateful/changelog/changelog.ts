@@ -107,8 +107,10 @@ export class Changelog<V> {
     const { copies, cursor } = this.#collectCopies(changes.size);
     const records = [...formatRecords(keys, copies), ...formatRecords(keys, changes)];
     const head = { ...this.#head, end: this.#head.open + records.length, txid };
+    // Keys that are added during the write have no final value yet.
+    const endsRound = cursor >= keys.size && this.#isCopying(changes.size);
     await this.#save(head, records);
-    this.#open = describeWrite(changes, cursor, cursor >= keys.size && this.#isCopying(changes.size));
+    this.#open = describeWrite(changes, cursor, endsRound);
   }
 
   /** Makes the open transaction final. The table must contain its values. Persisted by the next `write` or `flush`. */
