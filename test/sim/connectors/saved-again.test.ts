@@ -239,7 +239,9 @@ for (const [name, build] of Object.entries({
 
     it("keeps its place in a file that is both renamed and changed", async () => {
       const { step, write, move, whileKilled } = await start(build, hundred);
-      const [b, c, d] = ["/in/b.txt", "/in/c.txt", "/in/d.txt"];
+      const b = "/in/b.txt";
+      const c = "/in/c.txt";
+      const d = "/in/d.txt";
       assert.deepEqual(await step(write(hundred, "/saved"), move("/saved", path)), [""]);
       assert.deepEqual(await step(move(path, "/away")), [""]);
       assert.deepEqual(await step(write(`${hundred}x`, "/away"), move("/away", b)), ["x"]);

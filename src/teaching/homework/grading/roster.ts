@@ -82,7 +82,7 @@ function findEntry(roster: readonly RosterEntry[], { student, parts }: Submissio
   return found.length === 1 ? (found[0] ?? null) : null;
 }
 
-/** Returns a name without its spaces, beginning at each of its words, because the family name may come first or last. */
+/** Returns a name without its spaces, beginning at each of its words, because the family name may be first or last. */
 function listSpellings(name: string): string[] {
   const words = listWords(name);
   return words.map((_, at) => [...words.slice(at), ...words.slice(0, at)].join(""));
