@@ -52,7 +52,7 @@ export function isSameFile({ inode, createdMs }: Offset, found: FoundFile): bool
 
 /** The rules for a running spout. */
 export const followRules: readonly MatchRule[] = [
-  // The file was kept or renamed. If it is newer than its disappearance, another file may have got the inode.
+  // The file was kept or renamed. If it is newer than its disappearance, another file may be reusing the inode.
   (offset, found) =>
     isSameFile(offset, found) ||
     (offset.inode === found.inode && found.modifiedMs <= (offset.missingMs ?? found.modifiedMs)),

@@ -250,7 +250,7 @@ for (const [name, build] of Object.entries({
       assert.deepEqual(await step(write(`ba${hundred}xyz`, "/away"), move("/away", d)), ["z", rewritten]);
     });
 
-    it("reads a file that has got the inode of a deleted one with the same lines", async ({ mock }) => {
+    it("reads a file that reuses the inode of a deleted one with the same lines", async ({ mock }) => {
       const { step, write, remove, whileKilled, fs } = await start(build, "aabb");
       const stat = fs.stat.bind(fs);
       mock.method(fs, "stat", (file: string) => stat(file).then((found) => found && { ...found, inode: "7" }));

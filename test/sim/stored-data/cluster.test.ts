@@ -38,7 +38,7 @@ async function readDatabases(stored: StoredData): Promise<Map<string, ReadonlyMa
   return databases;
 }
 
-/** Starts the stored topologies, whose file has got another line. `counted` gets each new count. */
+/** Starts the stored topologies, whose file has one more line. `counted` gets each new count. */
 async function startCluster(stored: StoredData) {
   const databases = await readDatabases(stored);
   const masters = await startMasters(stored);

@@ -50,7 +50,7 @@ export interface StateRecords extends Generation {
   readonly unfitWindows: ReadonlyMap<string, string>;
   /** The ids of the other bolts with saved windows whose first windows would be incomplete. */
   readonly resizedWindows: readonly string[];
-  /** The ids of the windowed bolts that have run, and have not got another spout in event time. */
+  /** The ids of the windowed bolts that have run, except event-time bolts with a new spout. */
   readonly windowedBolts: ReadonlySet<string>;
   /** The ids of the components whose progress was lost with their workers. */
   readonly forgetful: ReadonlySet<string>;
